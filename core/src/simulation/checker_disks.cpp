@@ -5,6 +5,8 @@
 #include <synod/replica.hpp>
 #include <synod/simulation/checker.hpp>
 
+#include "protocol/values/text.hpp"
+
 namespace synod::simulation {
 namespace {
 
