@@ -33,9 +33,12 @@ struct TcpOptions {
   // Accepted connections whose handshake is not complete. Past this limit the node closes the
   // oldest.
   std::uint32_t handshakes_max = 64;
-  // Connected nodes that are not among those given to reach(). Past this limit the node refuses new
-  // ones.
+  // Guests are connected nodes that are not among those given to reach(). Past this limit a new one
+  // replaces the oldest, if that was connected for `stranger_redial`; otherwise it is refused.
   std::uint32_t guests_max = 64;
+  // The total memory for guests' read buffers and unsent answers. Past it the node closes the
+  // connection that holds most. Values below twice frame_bytes_max are raised to that.
+  std::uint64_t guest_bytes_max = 32u << 20;
   // A machine that is off does not answer. The node then tries the next address.
   Duration connect_timeout = std::chrono::seconds(1);
   // From the connection to the end of the handshake.
@@ -66,6 +69,7 @@ struct TcpStats {
   std::uint64_t handshakes_timed_out = 0;
   std::uint64_t handshakes_dropped = 0;    // There were handshakes_max of them.
   std::uint64_t guests_refused = 0;        // There were guests_max of them.
+  std::uint64_t guests_dropped = 0;        // For a new guest, or for guest_bytes_max.
   std::uint64_t strangers = 0;             // Wrong handshake, cluster or node id.
   std::uint64_t refused = 0;               // By the other side, as a stranger.
   std::uint64_t other_versions = 0;

@@ -69,6 +69,10 @@ class TcpCommunicator::Implementation final
   TcpPeer& peer(NodeId id);
   [[nodiscard]] bool is_stranger(ClusterId cluster) const;
   void refuse(TcpConnection& connection, ClusterId cluster);
+  [[nodiscard]] std::shared_ptr<TcpConnection> guest_to_drop() const;
+  void limit_guests();
+  [[nodiscard]] bool make_room_for_guest();
+  void drop(const std::shared_ptr<TcpConnection>& guest);
   void warn_later(std::string text);
   void warn_once(std::string text);
 
@@ -76,6 +80,7 @@ class TcpCommunicator::Implementation final
   void on_up(TcpConnection& connection) override;
   void on_received(TcpConnection& connection, std::span<Received> received) override;
   void on_long_frame(TcpConnection& connection) override;
+  void on_grown() override { limit_guests(); }
   void on_writable(TcpConnection& connection) override;
   void on_ended(TcpConnection& connection) override;
 
@@ -92,6 +97,7 @@ class TcpCommunicator::Implementation final
   std::vector<std::shared_ptr<TcpConnection>> greeting_;
   std::vector<TcpPeer*> touched_;  // By the send() that runs.
   std::set<std::string> warnings_;  // That were said.
+  std::chrono::steady_clock::time_point warned_at_;
 };
 
 absl::Status TcpCommunicator::Implementation::listen() {
@@ -177,6 +183,60 @@ void TcpCommunicator::Implementation::send(std::span<const Outgoing> turn) {
     }
   }
   for (TcpPeer* const receiver : touched_) receiver->flush();
+  if (std::ranges::any_of(touched_, &TcpPeer::is_guest)) limit_guests();
+}
+
+// The guests' connection that holds most; null if all of them together are within their limit.
+std::shared_ptr<TcpConnection> TcpCommunicator::Implementation::guest_to_drop() const {
+  std::shared_ptr<TcpConnection> largest;
+  std::uint64_t most = 0;
+  std::uint64_t total = 0;
+  const auto count = [&](const std::shared_ptr<TcpConnection>& connection, std::uint64_t queued) {
+    const std::uint64_t bytes = connection->buffer_bytes() + queued;
+    total += bytes;
+    if (bytes > most) largest = connection;
+    most = std::max(most, bytes);
+  };
+  for (const auto& [id, each] : peers_) {
+    if (each->is_guest() && each->is_connected()) count(each->connection(), each->queued_bytes());
+  }
+  for (const auto& connection : shared_.retired) {
+    const TcpPeer* const of = find(connection->peer().id);
+    if (of == nullptr || of->is_guest()) count(connection, 0);
+  }
+  const std::uint64_t two_frames = std::uint64_t{2} * shared_.options.limits.frame_bytes_max;
+  return total > std::max(shared_.options.guest_bytes_max, two_frames) ? largest : nullptr;
+}
+
+void TcpCommunicator::Implementation::limit_guests() {
+  while (const std::shared_ptr<TcpConnection> connection = guest_to_drop()) {
+    warn_later("non-members hold too much of this node's memory, so it closed a connection from " +
+               connection->address() +
+               ". If many nodes are joining, raise TcpOptions::guest_bytes_max. Otherwise keep "
+               "other programs away from this port");
+    drop(connection);
+  }
+}
+
+// Guests take turns: the caller may be a new member, and the only one that can bring this node up to
+// date (H29).
+bool TcpCommunicator::Implementation::make_room_for_guest() {
+  std::vector<std::shared_ptr<TcpConnection>> guests;
+  for (const auto& [id, each] : peers_) {
+    if (each->is_guest() && each->is_connected()) guests.push_back(each->connection());
+  }
+  if (guests.size() < shared_.options.guests_max) return true;
+  const auto oldest = std::ranges::min_element(guests, {}, &TcpConnection::up_since);
+  const auto long_ago = std::chrono::steady_clock::now() - shared_.options.stranger_redial;
+  if (oldest == guests.end() || (*oldest)->up_since() > long_ago) return false;
+  drop(*oldest);
+  return true;
+}
+
+void TcpCommunicator::Implementation::drop(const std::shared_ptr<TcpConnection>& guest) {
+  ++shared_.stats.guests_dropped;
+  guest->close();
+  on_ended(*guest);
 }
 
 Frame TcpCommunicator::Implementation::encode(const Message& message) {
@@ -263,8 +323,15 @@ void TcpCommunicator::Implementation::warn_later(std::string text) {
 }
 
 void TcpCommunicator::Implementation::warn_once(std::string text) {
+  // Strangers can cause any number of different warnings. They may silence the node for a while only.
   constexpr std::size_t kWarningsMax = 1000;
-  if (text.empty() || warnings_.size() >= kWarningsMax || !warnings_.insert(text).second) return;
+  const auto now = std::chrono::steady_clock::now();
+  if (warnings_.size() >= kWarningsMax) {
+    if (now - warned_at_ < 6 * shared_.options.stranger_redial) return;
+    warnings_.clear();
+  }
+  if (text.empty() || !warnings_.insert(text).second) return;
+  warned_at_ = now;
   receiver_->warn(std::move(text));
 }
 
@@ -285,9 +352,7 @@ Verdict TcpCommunicator::Implementation::on_hello(TcpConnection& connection) {
     refuse(connection, hello.cluster);
     return Verdict::kTwin;
   }
-  const auto guests = std::count_if(peers_.begin(), peers_.end(),
-                                    [](const auto& each) { return each.second->is_guest(); });
-  if (known != nullptr || guests < shared_.options.guests_max) return Verdict::kWelcome;
+  if (known != nullptr || make_room_for_guest()) return Verdict::kWelcome;
   ++shared_.stats.guests_refused;
   return Verdict::kFull;
 }

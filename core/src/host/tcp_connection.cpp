@@ -126,7 +126,10 @@ void TcpConnection::on_hello(const asio::error_code& error) {
 }
 
 void TcpConnection::read() {
+  const std::size_t before = buffer_bytes();
   const std::span<std::byte> room = frames_.room();
+  if (buffer_bytes() > before) owner_->on_grown();
+  if (owner_ == nullptr) return;
   socket_.async_read_some(
       asio::buffer(room.data(), room.size()),
       [self = shared_from_this()](const asio::error_code& error, std::size_t bytes) {

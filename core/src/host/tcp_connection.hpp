@@ -40,6 +40,8 @@ class TcpConnectionOwner {
   virtual void on_received(TcpConnection& connection, std::span<Received> received) = 0;
   // It sent a message that is longer than Limits::frame_bytes_max; this side does not read it.
   virtual void on_long_frame(TcpConnection& connection) = 0;
+  // Its read buffer has grown.
+  virtual void on_grown() = 0;
   // A write that was under way has made room for more.
   virtual void on_writable(TcpConnection& connection) = 0;
   // It ended by itself; the last call. Not called after close().
@@ -69,6 +71,7 @@ class TcpConnection : public std::enable_shared_from_this<TcpConnection> {
   [[nodiscard]] bool is_dialled() const { return dialled_; }
   [[nodiscard]] NodeId expected() const { return expected_; }
   [[nodiscard]] std::chrono::steady_clock::time_point up_since() const { return up_since_; }
+  [[nodiscard]] std::size_t buffer_bytes() const { return frames_.capacity(); }
   // Where the other side is, as host:port; of an accepted one the port says nothing.
   [[nodiscard]] std::string address() const;
   // Whether the other side has closed it, also where that is not read yet.

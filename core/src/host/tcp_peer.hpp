@@ -62,6 +62,8 @@ class TcpPeer : public std::enable_shared_from_this<TcpPeer> {
   [[nodiscard]] Rival rival(TcpConnection& connection);
   [[nodiscard]] bool is_guest() const { return !reached_; }
   [[nodiscard]] bool is_connected() const { return connection_ != nullptr; }
+  [[nodiscard]] const std::shared_ptr<TcpConnection>& connection() const { return connection_; }
+  [[nodiscard]] std::uint64_t queued_bytes() const { return queue_.bytes(); }
 
  private:
   using Endpoint = asio::ip::tcp::endpoint;

@@ -195,6 +195,7 @@ TEST_F(TcpHostileTest, thousands_of_idle_sockets_stay_few_and_keep_nobody_out) {
 TEST_F(TcpHostileTest, guests_are_few) {
   TcpOptions options;
   options.guests_max = 3;
+  options.stranger_redial = std::chrono::hours(1);
   build(options);
   std::vector<std::unique_ptr<Stranger>> guests;
   for (std::uint64_t id = 10; id < 15; ++id) {
@@ -207,6 +208,69 @@ TEST_F(TcpHostileTest, guests_are_few) {
   guests[0]->close();
   ASSERT_TRUE(closed(3));
   EXPECT_TRUE(node_serves()) << "one that went makes room";
+}
+
+TEST_F(TcpHostileTest, an_old_guest_gives_way_to_a_new_one) {
+  TcpOptions options;
+  options.guests_max = 1;
+  options.stranger_redial = Duration::zero();
+  build(options);
+  Stranger idle(io_, *node_);
+  idle.say_hello(7);
+  ASSERT_TRUE(run_until(io_, [&] { return node_->is_connected(7); }));
+  EXPECT_TRUE(node_serves());
+  EXPECT_FALSE(node_->is_connected(7));
+}
+
+TEST_F(TcpHostileTest, a_flood_of_warnings_does_not_silence_the_node_for_good) {
+  TcpOptions options;
+  options.stranger_redial = Duration::zero();
+  build(options);
+  for (std::uint64_t i = 1; i <= 1001; ++i) {
+    Stranger stranger(io_, *node_);
+    tcp_detail::Hello hello = Stranger::hello(7);
+    hello.cluster = ClusterId(i);
+    stranger.say(tcp_detail::encode_hello(hello));
+    ASSERT_TRUE(closed(i));
+  }
+  EXPECT_EQ(node_->warnings().size(), 1001u);
+}
+
+TEST_F(TcpHostileTest, incomplete_frames_of_guests_share_one_limit) {
+  TcpOptions options;
+  options.limits.frame_bytes_max = 32'000;
+  options.read_bytes = 1000;
+  options.guest_bytes_max = 100'000;
+  build(options);
+  std::vector<std::unique_ptr<Stranger>> guests;
+  for (std::uint64_t id = 10; id < 30; ++id) {
+    const Bytes frame = Stranger::frame(id, Note{"n", Payload::copy_of(std::string(30'000, 'x'))});
+    guests.push_back(std::make_unique<Stranger>(io_, *node_));
+    guests.back()->say_hello(id);
+    guests.back()->say(std::span(frame).first(frame.size() - 1));
+  }
+  ASSERT_TRUE(run_until(io_, [&] { return stats().guests_dropped >= 17; }));
+  EXPECT_TRUE(node_serves());
+  ASSERT_EQ(node_->warnings().size(), 1u);
+  EXPECT_NE(node_->warnings()[0].find("guest_bytes_max"), std::string::npos);
+}
+
+TEST_F(TcpHostileTest, unread_answers_count_for_a_guest_but_not_for_a_member) {
+  TcpOptions options;
+  options.limits.frame_bytes_max = 100'000;
+  options.guest_bytes_max = 1u << 20;
+  build(options);
+  node_->communicator().reach({Member{.id = NodeId(8)}});
+  Stranger guest(io_, *node_, 4096);
+  Stranger member(io_, *node_, 4096);
+  guest.say_hello(7);
+  member.say_hello(8);
+  ASSERT_TRUE(run_until(io_, [&] { return node_->is_connected(7) && node_->is_connected(8); }));
+  for (int i = 0; i < 1000; ++i) {
+    node_->send({NodeId(7), NodeId(8)}, {Note{"n", Payload::copy_of(std::string(60'000, 'x'))}});
+  }
+  EXPECT_FALSE(node_->is_connected(7));
+  EXPECT_TRUE(node_->is_connected(8));
 }
 
 TEST_F(TcpHostileTest, a_reader_that_is_slow_gets_the_newest_and_costs_a_bounded_queue) {
