@@ -89,6 +89,10 @@ struct ClientPortOptions {
   std::uint32_t request_bytes_max = 2u << 20;
   // How many requests of one client the node works on at once; it reads no more until one is done.
   std::size_t requests_max = 1024;
+  // The port reads this many requests of more than 16 KiB at a time; further ones wait. While one
+  // waits, the port closes a connection that has not sent its whole request within the time-out.
+  std::size_t large_requests_max = 16;
+  Duration large_request_timeout = std::chrono::seconds(5);
 };
 
 // Runs on the node's strand. Its calls may come from any thread.

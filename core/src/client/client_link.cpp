@@ -46,7 +46,7 @@ void ClientLink::greet() {
 }
 
 void ClientLink::read() {
-  if (reading_) return;
+  if (reading_ || (filled_ > kReadBytes && !owner_->may_grow(*this))) return;
   reading_ = true;
   if (buffer_.size() - filled_ < kReadBytes) {
     buffer_.resize(std::max(filled_ + kReadBytes, buffer_.size()));
@@ -76,7 +76,10 @@ void ClientLink::rest() {
 }
 
 void ClientLink::resume() {
-  if (!std::exchange(paused_, false) || owner_ == nullptr) return;
+  if (std::exchange(paused_, false) && owner_ != nullptr) wake();
+}
+
+void ClientLink::wake() {
   asio::post(socket_.get_executor(), [self = shared_from_this()] { self->go_on(); });
 }
 
@@ -109,10 +112,11 @@ bool ClientLink::hand_over() {
       start += kFrameHeadBytes + head.bytes;
     }
   }
-  std::copy(buffer_.begin() + static_cast<std::ptrdiff_t>(start),
-            buffer_.begin() + static_cast<std::ptrdiff_t>(filled_), buffer_.begin());
-  filled_ -= start;
-  if (filled_ == 0) Bytes().swap(buffer_);
+  if (start > 0) {
+    // A new buffer: the old one may have grown for a large frame.
+    buffer_ = Bytes(buffer_.data() + start, buffer_.data() + filled_);
+    filled_ -= start;
+  }
   return sound;
 }
 

@@ -39,6 +39,9 @@ class ClientLink : public std::enable_shared_from_this<ClientLink> {
     }
     // Some bytes came, perhaps a part of a frame.
     virtual void on_heard(ClientLink& /*link*/) {}
+    // Whether the link may buffer a frame that is larger than one read. After false it reads
+    // nothing until wake().
+    virtual bool may_grow(ClientLink& /*link*/) { return true; }
     // What was to be sent is on its way.
     virtual void on_drained(ClientLink& /*link*/) {}
     // It ended by itself; the last call.
@@ -56,6 +59,7 @@ class ClientLink : public std::enable_shared_from_this<ClientLink> {
   // As pause(), and keeps no executor at work until then.
   void rest();
   void resume();
+  void wake();
   void send(Bytes frame);
   [[nodiscard]] std::size_t unsent_bytes() const { return unsent_; }
   // Ends it and forgets the owner.

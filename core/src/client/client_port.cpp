@@ -9,6 +9,7 @@
 #include <mutex>
 #include <optional>
 #include <utility>
+#include <vector>
 
 #include <asio/post.hpp>
 
@@ -36,7 +37,8 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
         options_(options),
         strand_(executor),
         acceptor_(strand_),
-        pause_(strand_) {}
+        pause_(strand_),
+        patience_(strand_) {}
 
   absl::Status listen(const std::string& address);
   [[nodiscard]] std::string address() const;
@@ -47,13 +49,14 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
 
  private:
   // One client, for as long as its connection is there.
-  struct Session final : ClientLink::Owner, std::enable_shared_from_this<Session> {
-    explicit Session(Implementation& on) : port(&on) {}
+  struct Connection final : ClientLink::Owner, std::enable_shared_from_this<Connection> {
+    explicit Connection(Implementation& on) : port(&on) {}
 
     bool on_frame(ClientLink& from, std::span<const std::byte> body) override;
     bool on_long_frame(ClientLink& from, std::span<const std::byte> start) override;
     void on_drained(ClientLink& /*from*/) override { go_on(); }
-    void on_ended(ClientLink& /*from*/) override { port->sessions_.erase(place); }
+    void on_ended(ClientLink& /*from*/) override { port->drop(*this); }
+    bool may_grow(ClientLink& /*from*/) override { return port->begin_large(*this); }
     void answer(std::uint64_t number, absl::StatusOr<Payload> result);
     void go_on();
     [[nodiscard]] bool is_full() const {
@@ -63,18 +66,26 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
     Implementation* port;
     std::shared_ptr<ClientLink> link;
     std::size_t busy = 0;  // Requests without an answer.
-    std::list<std::shared_ptr<Session>>::iterator place;
+    std::list<std::shared_ptr<Connection>>::iterator place;
+    bool sends_large = false;                     // It is in `large_`.
+    std::optional<Timer::time_point> read_since;  // Empty while that request waits for its turn.
   };
 
   void accept();
   void make_room();
+  void drop(Connection& connection);
+  [[nodiscard]] bool begin_large(Connection& connection);
+  void end_large(Connection& connection);
+  void admit_large();
 
   std::unique_ptr<ClientService> service_;
   ClientPortOptions options_;
   Strand strand_;
   tcp_detail::TcpAcceptor acceptor_;  // Once the strand has taken it over from listen().
-  Timer pause_;                                   // After an accept that failed.
-  std::list<std::shared_ptr<Session>> sessions_;  // Those that were heard of last stand at the end.
+  Timer pause_;                       // After an accept that failed.
+  std::list<std::shared_ptr<Connection>> connections_;  // The one that was heard last is the last.
+  std::vector<Connection*> large_;  // Those that are sending a large request, the oldest first.
+  Timer patience_;                  // With the first of them, while another one waits.
   std::atomic<bool> closed_ = false;  // listen() reads it on any thread.
   mutable std::mutex mutex_;
   std::string address_;  // Where the port listens. Guarded by mutex_.
@@ -82,11 +93,12 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
 
 // --- Clients -------------------------------------------------------------------------------------
 
-bool ClientPort::Implementation::Session::on_frame(ClientLink& from,
+bool ClientPort::Implementation::Connection::on_frame(ClientLink& from,
                                                    std::span<const std::byte> body) {
   Request request;
   if (!decode(body, request)) return false;
-  port->sessions_.splice(port->sessions_.end(), port->sessions_, place);
+  port->connections_.splice(port->connections_.end(), port->connections_, place);
+  port->end_large(*this);
   ++busy;
   // The client may be gone when the answer comes.
   client_detail::serve(*port->service_, request,
@@ -97,7 +109,7 @@ bool ClientPort::Implementation::Session::on_frame(ClientLink& from,
   return true;
 }
 
-bool ClientPort::Implementation::Session::on_long_frame(ClientLink& /*from*/,
+bool ClientPort::Implementation::Connection::on_long_frame(ClientLink& /*from*/,
                                                         std::span<const std::byte> start) {
   ++busy;
   answer(decode_number(start),
@@ -108,15 +120,48 @@ bool ClientPort::Implementation::Session::on_long_frame(ClientLink& /*from*/,
   return true;
 }
 
-void ClientPort::Implementation::Session::answer(std::uint64_t number,
+void ClientPort::Implementation::Connection::answer(std::uint64_t number,
                                                  absl::StatusOr<Payload> result) {
   --busy;
   link->send(frame_of(answer_of(number, port->service_->cluster(), std::move(result))));
   go_on();
 }
 
-void ClientPort::Implementation::Session::go_on() {
+void ClientPort::Implementation::Connection::go_on() {
   if (!is_full()) link->resume();
+}
+
+// --- Large requests: the port reads a few at a time, so that incomplete ones need little memory ----
+
+bool ClientPort::Implementation::begin_large(Connection& connection) {
+  if (!std::exchange(connection.sends_large, true)) {
+    large_.push_back(&connection);
+    admit_large();
+  }
+  return connection.read_since.has_value();
+}
+
+void ClientPort::Implementation::end_large(Connection& connection) {
+  if (!std::exchange(connection.sends_large, false)) return;
+  connection.read_since.reset();
+  std::erase(large_, &connection);
+  admit_large();
+}
+
+void ClientPort::Implementation::admit_large() {
+  const std::size_t at_once = std::max<std::size_t>(options_.large_requests_max, 1);
+  for (Connection* const each : std::span(large_).first(std::min(at_once, large_.size()))) {
+    if (each->read_since.has_value()) continue;
+    each->read_since = Timer::clock_type::now();
+    each->link->wake();
+  }
+  if (large_.size() <= at_once) return (void)patience_.cancel();
+  patience_.expires_at(*large_.front()->read_since + options_.large_request_timeout);
+  patience_.async_wait([self = shared_from_this(), at_once](const asio::error_code& error) {
+    // A handler that was already due also runs after the timer was set anew.
+    const bool is_due = !error && self->patience_.expiry() <= Timer::clock_type::now();
+    if (is_due && self->large_.size() > at_once) self->drop(*self->large_.front());
+  });
 }
 
 // --- Connections ---------------------------------------------------------------------------------
@@ -168,14 +213,15 @@ void ClientPort::Implementation::accept() {
 
 void ClientPort::Implementation::serve(Socket socket) {
   if (closed_) return;
-  if (sessions_.size() >= options_.clients_max) make_room();
+  if (connections_.size() >= options_.clients_max) make_room();
+  if (connections_.size() >= options_.clients_max) return;  // The client tries another node.
   (void)::setsockopt(socket.native_handle(), IPPROTO_TCP, TCP_USER_TIMEOUT,
                      &kUnacknowledgedMilliseconds, sizeof(kUnacknowledgedMilliseconds));
-  const auto session = std::make_shared<Session>(*this);
-  session->link =
-      std::make_shared<ClientLink>(std::move(socket), *session, options_.request_bytes_max);
-  session->place = sessions_.insert(sessions_.end(), session);
-  session->link->welcome();
+  const auto connection = std::make_shared<Connection>(*this);
+  connection->link =
+      std::make_shared<ClientLink>(std::move(socket), *connection, options_.request_bytes_max);
+  connection->place = connections_.insert(connections_.end(), connection);
+  connection->link->welcome();
 }
 
 void ClientPort::Implementation::serve_later(asio::ip::tcp::socket socket) {
@@ -190,11 +236,15 @@ void ClientPort::Implementation::serve_later(asio::ip::tcp::socket socket) {
 }
 
 void ClientPort::Implementation::make_room() {
-  const auto idle = std::ranges::find(sessions_, std::size_t{0},
-                                      [](const auto& session) { return session->busy; });
-  if (idle == sessions_.end()) return;
-  (*idle)->link->close();
-  sessions_.erase(idle);
+  const auto idle = std::ranges::find(connections_, std::size_t{0},
+                                      [](const auto& connection) { return connection->busy; });
+  if (idle != connections_.end()) drop(**idle);
+}
+
+void ClientPort::Implementation::drop(Connection& connection) {
+  connection.link->close();
+  end_large(connection);
+  connections_.erase(connection.place);
 }
 
 void ClientPort::Implementation::close() {
@@ -202,7 +252,9 @@ void ClientPort::Implementation::close() {
   asio::error_code ignored;
   acceptor_.close(ignored);
   pause_.cancel();
-  for (const auto& session : std::exchange(sessions_, {})) session->link->close();
+  patience_.cancel();
+  large_.clear();
+  for (const auto& connection : std::exchange(connections_, {})) connection->link->close();
 }
 
 // --- The handle ----------------------------------------------------------------------------------

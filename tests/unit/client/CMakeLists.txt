@@ -1,2 +1,3 @@
-synod_add_test(client_requests_test LABEL unit SOURCES client_life_test.cpp client_requests_test.cpp client_service_test.cpp
-               DEPENDS synod::client)
+synod_add_test(client_requests_test LABEL unit
+  SOURCES client_life_test.cpp client_port_test.cpp client_requests_test.cpp client_service_test.cpp
+  DEPENDS synod::client)

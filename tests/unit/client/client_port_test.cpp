@@ -1,0 +1,95 @@
+// What clients can make a port hold.
+#include <synod/client_port.hpp>
+
+#include <gtest/gtest.h>
+
+#include "client/client_link.hpp"
+#include "requests/client_messages.hpp"
+#include "unit/host/tcp_test_support.hpp"
+
+namespace synod::test {
+namespace {
+
+// Notes the sizes of queries, and answers nothing.
+class SilentService final : public ClientService {
+ public:
+  explicit SilentService(std::vector<std::size_t>& sizes) : sizes_(sizes) {}
+
+  const std::string& name() const override { return name_; }
+  ClusterId cluster() const override { return kCluster; }
+  void open_session(SessionOptions, absl::AnyInvocable<void(absl::StatusOr<SessionId>)>) override {}
+  void end_session(SessionId, absl::AnyInvocable<void(absl::Status)>) override {}
+  void append(const Payload&, AppendOptions, Done) override {}
+  void ask(const Payload& query, ReadOptions, Done) override { sizes_.push_back(query.size()); }
+
+ private:
+  std::string name_ = "test";
+  std::vector<std::size_t>& sizes_;
+};
+
+class ClientPortTest : public ::testing::Test {
+ protected:
+  using Socket = asio::ip::tcp::socket;
+
+  void open(const ClientPortOptions& options) {
+    port_.emplace(io_.get_executor(), std::make_unique<SilentService>(sizes_), options);
+    ASSERT_TRUE(port_->listen("127.0.0.1:0").ok());
+  }
+  // Connects, and sends a query of `size` bytes without its last `missing` ones.
+  Socket ask(std::size_t size, std::size_t missing = 0) {
+    const std::string address = port_->address();
+    const auto number = static_cast<std::uint16_t>(std::stoi(address.substr(address.find(':') + 1)));
+    Socket socket(io_);
+    socket.connect({asio::ip::address_v4::loopback(), number});
+    socket.set_option(asio::ip::tcp::no_delay(true));
+    client_detail::Request request;
+    request.what = client_detail::AskRequest{false, Payload::copy_of(std::string(size, 'x'))};
+    const Bytes frame = client_detail::frame_of(request);
+    asio::write(socket, asio::buffer(client_detail::kGreeting));
+    asio::write(socket, asio::buffer(frame, frame.size() - missing));
+    socket.non_blocking(true);
+    return socket;
+  }
+  static bool is_closed(Socket& socket) {
+    char byte = 0;
+    asio::error_code error;
+    socket.read_some(asio::buffer(&byte, 1), error);
+    return error != asio::error::would_block;
+  }
+  [[nodiscard]] bool serves(std::size_t count) {
+    return run_until(io_, [&] { return sizes_.size() == count; });
+  }
+
+  std::vector<std::size_t> sizes_;
+  asio::io_context io_;
+  std::optional<ClientPort> port_;
+};
+
+TEST_F(ClientPortTest, LargeRequestsTakeTurns) {
+  open({.large_requests_max = 1, .large_request_timeout = std::chrono::hours(1)});
+  std::vector<Socket> clients;
+  for (int i = 0; i < 10; ++i) clients.push_back(ask(60'000));
+  EXPECT_TRUE(serves(10));
+}
+
+TEST_F(ClientPortTest, IncompleteRequestsBeyondTheLimitAreClosed) {
+  open({.large_requests_max = 2, .large_request_timeout = Duration::zero()});
+  std::vector<Socket> clients;
+  for (int i = 0; i < 10; ++i) clients.push_back(ask(40'000, 1));
+  EXPECT_TRUE(run_until(io_, [&] { return std::ranges::count_if(clients, is_closed) == 8; }));
+  const Socket small = ask(10);
+  EXPECT_TRUE(serves(1));
+}
+
+TEST_F(ClientPortTest, RefusesAClientIfAllOthersAreBusy) {
+  open({.clients_max = 1});
+  Socket first = ask(10);
+  ASSERT_TRUE(serves(1));
+  Socket second = ask(20);
+  EXPECT_TRUE(run_until(io_, [&] { return is_closed(second); }));
+  EXPECT_FALSE(is_closed(first));
+  EXPECT_EQ(sizes_, std::vector<std::size_t>{10});
+}
+
+}  // namespace
+}  // namespace synod::test
