@@ -387,6 +387,16 @@ TEST_F(DelegationTest, ForgetsWhatIsOverdueAndWhatItHadWhenTheNodeStops) {
   EXPECT_EQ(place(2).delegation.deadline(), Timestamp::max());
 }
 
+// Members would ignore its note, and the caller would wait until the deadline.
+TEST_F(DelegationTest, ANodeThatIsNoMemberForwardsNothing) {
+  lead(1, 5);
+  place(3).event(ParticipationChanged{
+      Participation::kActive, Participation::kPassive, PassiveReason::kNotMember, {}, {}});
+  EXPECT_EQ(append(3, 300), AppendVerdict::kTaken);
+  context(3).view.cluster = FakeContext(3, 2).view.cluster;
+  EXPECT_EQ(append(3, 301), AppendVerdict::kProceed);
+}
+
 TEST_F(DelegationTest, RubbishFromTheNetworkDoesNothing) {
   lead(1, 5);
   append(2, 200);

@@ -43,7 +43,8 @@ TEST(Node, ThreeAgreeAndEachAppends) {
 
 // Node 4 knows where the others are and nothing else: it learns what they agreed on, hands its own
 // appends over, and has no say.
-TEST(Node, ANodeThatJoinsLearnsAndHandsOver) {
+// H29: the members do not know it, so it must not change their state.
+TEST(Node, ANodeThatIsNoMemberLearnsAndReadsButCannotAppend) {
   Threads threads;
   Cluster3 cluster(threads.io);
   ASSERT_EQ(cluster.nodes[0]->async_append(Deposit{10}, asio::use_future).get().value_or(-1), 10);
@@ -55,7 +56,12 @@ TEST(Node, ANodeThatJoinsLearnsAndHandsOver) {
   TrackLeadership& leadership = joining->decorate<TrackLeadership>();
   joining->decorate<Delegation>({}, leadership);
   ASSERT_TRUE(joining->async_start(asio::use_future).get().ok());
-  EXPECT_EQ(joining->async_append(Deposit{5}, asio::use_future).get().value_or(-1), 15);
+  const std::optional<AppendError> refused =
+      append_error(joining->async_append(Deposit{7}, asio::use_future).get().status());
+  ASSERT_TRUE(refused.has_value());
+  EXPECT_EQ(refused->kind, AppendErrorKind::kExiled);
+  EXPECT_EQ(refused->fate, Fate::kDidNotHappen);
+  EXPECT_EQ(cluster.nodes[0]->async_append(Deposit{5}, asio::use_future).get().value_or(-1), 15);
   EXPECT_EQ(joining->async_read(kLinearizable, total_of, asio::use_future).get().value_or(-1), 15);
   const NodeStatus status = joining->async_status(asio::use_future).get();
   EXPECT_EQ(status.state_digest, 15u);

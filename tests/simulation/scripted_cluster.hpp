@@ -22,7 +22,7 @@ class ScriptedCluster {
     world.observer = &observer;
     observer.begin(world.checker);
     for (std::uint64_t id = 1; id <= options.nodes + spares; ++id) {
-      world.peers.push_back(surroundings.new_place());
+      (void)surroundings.new_place();
       nodes.push_back(std::make_unique<SimulatedNode>(world, NodeId(id), options.seed * 64 + id,
                                                       ClockDrift{std::chrono::seconds(id), 0}));
       nodes.back()->disk_faults().delay_max = std::chrono::milliseconds(2);

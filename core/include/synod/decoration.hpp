@@ -88,6 +88,7 @@ class Decoration {
   virtual void on_start(DecorationContext& /*context*/) {}
   // First to last.
   virtual void on_event(DecorationContext& /*context*/, const Event& /*event*/) {}
+  // Only from members and from the nodes in NodeOptions::peers.
   virtual void on_message(DecorationContext& /*context*/, NodeId /*from*/,
                           std::span<const std::byte> /*bytes*/) {}
   // When on_deadline() is wanted; asked after every hook.

@@ -196,6 +196,8 @@ class Replica {
   [[nodiscard]] std::optional<Payload> outcome_of(const EntryId& id) const;
   [[nodiscard]] std::optional<OriginId> origin_of(std::uint64_t nonce) const;
   [[nodiscard]] bool is_process(const OriginId& origin) const;
+  // Whether `id` is a member, as far as this node has applied the log, or one of its `peers`.
+  [[nodiscard]] bool knows(NodeId id) const;
   // One or more lines for a person: the whole state in short.
   [[nodiscard]] std::string describe() const;
   // Aborts where an invariant of docs/protocol.md does not hold. For tests; costs time.

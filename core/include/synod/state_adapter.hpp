@@ -86,6 +86,8 @@ class StateAdapter final : public NodeState {
     }
     return cluster;
   }
+  bool may_change_members() const override { return HasCluster<S>; }
+
   std::uint64_t concurrency() const override {
     if constexpr (HasConcurrency<S>) {
       if (usable()) {

@@ -47,6 +47,9 @@ inline constexpr Mutant kMutants[] = {
     // --- Founding and finding.
     {"anybody-leads", "H26", "a node obeys an id that is no member",
      "--faults strange-frames --exactly"},
+    {"asks-no-stranger", "H29", "a stranded node does not ask the members that it does not know"},
+    {"fixed-members-ask-strangers", "H29", "a node asks a stranger although members never change",
+     "--faults strange-frames,partition,isolate-one --exactly"},
     {"any-memory-is-reached", "H26",
      "what was said to an earlier memory proves the address of the next one",
      "--faults shared-address,wipe,crash,shrink,leave,pause,stragglers,slow-disk --exactly"},

@@ -69,7 +69,7 @@ void Runner::Implementation::receive(std::span<Received> received) {
       ++stats.messages_received;
       if (const auto* note = std::get_if<Note>(&one.message)) {
         const bool ours = founded_ != ClusterId() && one.cluster == founded_;
-        if (ours) deliver_note(one.from, *note);
+        if (ours && replica_->knows(one.from)) deliver_note(one.from, *note);
       } else if (brings_entries(one.message) && disk_is_behind()) {
         SYNOD_MARK("runner.entries-do-not-wait-for-the-disk");
       } else {

@@ -47,7 +47,7 @@ std::optional<AppendError> Sessions::not_ours(const SessionId& session) const {
                   to_string(founded));
   }
   if (session.is_nil() || runner_.is_process(session.origin)) {
-    return exiled(to_string(session) + " is no session");
+    return exiled(to_string(session) + " is not a session id: open a session first");
   }
   return std::nullopt;
 }

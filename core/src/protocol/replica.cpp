@@ -46,6 +46,7 @@ std::optional<OriginId> Replica::origin_of(std::uint64_t nonce) const {
 bool Replica::is_process(const OriginId& origin) const {
   return implementation_->learner().origins().is_process(origin);
 }
+bool Replica::knows(NodeId id) const { return implementation_->knows(id); }
 std::string Replica::describe() const { return implementation_->describe(); }
 void Replica::check_invariants() const { implementation_->check_invariants(); }
 
@@ -64,7 +65,8 @@ Replica::Implementation::Implementation(const ReplicaOptions& options, StateMach
       fetcher_(shared_),
       founding_(shared_),
       readmission_(shared_, membership_, learner_),
-      memories_(shared_, membership_) {
+      memories_(shared_, membership_),
+      strangers_(shared_, membership_, learner_) {
   replay(std::move(recovered));
   fetcher_.heard();
   founding_.start();
@@ -137,7 +139,10 @@ void Replica::Implementation::on(Deliver deliver) {
   if (founding) return hear_of_founding(speaker, deliver.message);
   if (cluster_id_ == ClusterId()) founding_.called_by(speaker);
   if (!is_ours(deliver)) return;
-  if (!believes(deliver.from, deliver.message)) return;
+  if (!knows(deliver.from)) {
+    doubt(deliver.from);
+    if (!believes(deliver.from, deliver.message)) return;
+  }
   const From from{deliver.from, deliver.incarnation};
   hear(from);
   std::visit([&](const auto& message) { on(from, message); }, deliver.message);

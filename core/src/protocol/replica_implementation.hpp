@@ -25,6 +25,7 @@
 #include "protocol/reads.hpp"
 #include "protocol/shared.hpp"
 #include "protocol/snapshot_codec.hpp"
+#include "protocol/strangers.hpp"
 #include "protocol/witness.hpp"
 
 namespace synod {
@@ -35,13 +36,6 @@ inline constexpr bool kConcernsFounding =
     std::is_same_v<Kind, GenesisNote> || std::is_same_v<Kind, GenesisPrepare> ||
     std::is_same_v<Kind, GenesisPromise> || std::is_same_v<Kind, GenesisPropose> ||
     std::is_same_v<Kind, GenesisAcceptance> || std::is_same_v<Kind, GenesisConflict>;
-
-// What any node of the cluster may say to one that does not know it: it asks.
-template <class Kind>
-inline constexpr bool kAsks =
-    std::is_same_v<Kind, Fetch> || std::is_same_v<Kind, SnapshotRequest> ||
-    std::is_same_v<Kind, ReadQuery> || std::is_same_v<Kind, LeadershipRequest> ||
-    std::is_same_v<Kind, Announcement>;
 
 // step() routes one input to the part that it concerns; settle(), once a turn, does what follows:
 // apply what is contiguous, campaign if an append waits, propose, read, fetch, tell.
@@ -56,6 +50,7 @@ class Replica::Implementation {
   [[nodiscard]] ReplicaView view() const;
   [[nodiscard]] const std::string& violation() const { return violation_; }
   [[nodiscard]] const Learner& learner() const { return learner_; }
+  [[nodiscard]] bool knows(NodeId id);
   [[nodiscard]] std::string describe() const;
   void check_invariants() const;
 
@@ -121,7 +116,7 @@ class Replica::Implementation {
     std::uint64_t checksum;
     Timestamp asked_at;
   };
-  [[nodiscard]] const Served* served_for(const SnapshotRequest& request);
+  [[nodiscard]] const Served* served_for(NodeId asker, const SnapshotRequest& request);
   void forget_unasked_snapshots();
   void on(From from, const SnapshotChunk& chunk);
   void on(From from, const ReadQuery& query);
@@ -172,12 +167,10 @@ class Replica::Implementation {
   void hear_of_founding(const Speaker& speaker, const Message& message);
   void tell_of_the_cluster(const Speaker& speaker);
   [[nodiscard]] bool is_ours(const Deliver& deliver) const;
-  // Whether it is, or was, a member, as far as the log is known here, or this node was told of it.
-  [[nodiscard]] bool knows(NodeId id);
-  // Of one that it does not know only answers are believed. But it is asked, for the log may have
-  // added it meanwhile, and it may be the only one left that can tell.
-  [[nodiscard]] std::uint64_t nonce_for_unknown(NodeId id) const;
-  [[nodiscard]] bool believes(NodeId id, const Message& message);
+  [[nodiscard]] bool is_welcome(NodeId id) { return knows(id) || membership_.welcomes(id); }
+  void doubt(NodeId stranger);
+  // Whether a message counts although this node does not know its sender (H29).
+  [[nodiscard]] bool believes(NodeId stranger, const Message& message);
   void hear(From from);
   [[nodiscard]] bool heard_quorums(Timestamp since, bool has_mandate, NodeId without = {}) const;
   void ask_for_signs_of_life(NodeId without);
@@ -242,6 +235,7 @@ class Replica::Implementation {
   Founding founding_;
   Readmission readmission_;
   Memories memories_;
+  Strangers strangers_;
   Witness witness_;
 
   // Own votes that count once the record behind them is durable: the one rule.
@@ -267,7 +261,6 @@ class Replica::Implementation {
   Timestamp asked_for_cluster_at_;  // When a node without a cluster last asked for this one.
   bool told_of_losses_ = false;
   RoundNum highest_seen_;
-  Timestamp ask_unknown_at_;
   std::string violation_;
   bool shut_down_ = false;
 

@@ -216,6 +216,7 @@ void Replica::Implementation::on(From from, const Fetch& fetch) {
     if (SYNOD_BUGGIFY("replica.answers-a-fetch-in-part")) break;
     answer.entries.push_back(*placed);
   }
+  if (!is_welcome(from.first)) strangers_.answered(bytes);
   shared_.outbox.send(from.first, std::move(answer));
 }
 
@@ -253,6 +254,7 @@ void Replica::Implementation::on(From from, const ReadQuery& query) {
 void Replica::Implementation::on(From from, const ReadAnswer& answer) {
   fetcher_.settled_elsewhere(from.first, answer.settled_to);
   reads_.on(from.first, from.second, answer);
+  strangers_.on(from.first, from.second, answer);
 }
 
 void Replica::Implementation::settle_reads() {

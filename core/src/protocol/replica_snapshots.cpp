@@ -29,7 +29,7 @@ SnapshotPtr Replica::Implementation::make_snapshot() {
 // fetch, or asks for a snapshot that is gone, gets the newest one above which the entries are still
 // there.
 const Replica::Implementation::Served* Replica::Implementation::served_for(
-    const SnapshotRequest& request) {
+    NodeId asker, const SnapshotRequest& request) {
   const auto useful = [this](const SnapshotPtr& snapshot) {
     return snapshot != nullptr && snapshot->round.next() >= learner_.retained_from();
   };
@@ -43,7 +43,8 @@ const Replica::Implementation::Served* Replica::Implementation::served_for(
   auto served = std::find_if(served_.rbegin(), served_.rend(), wanted);
   if (served == served_.rend()) {
     SYNOD_MARK("replica.serves-another-snapshot");
-    if (!begins(snapshot_) && learner_.applied() >= request.round) (void)make_snapshot();
+    const bool needs_one = !begins(snapshot_) && learner_.applied() >= request.round;
+    if (needs_one && (is_welcome(asker) || strangers_.try_spend_snapshot())) (void)make_snapshot();
     if (!begins(snapshot_)) return nullptr;
     const auto newest = [this](const Served& each) { return each.snapshot == snapshot_; };
     served = std::find_if(served_.rbegin(), served_.rend(), newest);
@@ -69,7 +70,7 @@ void Replica::Implementation::forget_unasked_snapshots() {
 
 void Replica::Implementation::on(From from, const SnapshotRequest& request) {
   SnapshotChunk chunk;
-  if (const Served* const served = served_for(request); served != nullptr) {
+  if (const Served* const served = served_for(from.first, request); served != nullptr) {
     const SnapshotPtr& snapshot = served->snapshot;
     const std::uint64_t offset = request.round == snapshot->round ? request.offset : 0;
     const Bytes& bytes = snapshot->bytes;
@@ -84,6 +85,7 @@ void Replica::Implementation::on(From from, const SnapshotRequest& request) {
     chunk.checksum = served->checksum;
     chunk.bytes = Payload(snapshot, std::span(bytes).subspan(start, size));
   }
+  if (!is_welcome(from.first)) strangers_.answered(chunk.bytes.size());
   shared_.outbox.send(from.first, std::move(chunk));
 }
 

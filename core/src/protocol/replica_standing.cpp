@@ -57,30 +57,30 @@ bool Replica::Implementation::knows(NodeId id) {
          membership_.last_chosen(id) != Incarnation(0) || SYNOD_MUTANT("anybody-leads");
 }
 
-// The same for each question to that node, however long its answers take.
-std::uint64_t Replica::Implementation::nonce_for_unknown(NodeId id) const {
-  return mix(mix(shared_.options.seed) ^ id.value());
+// The log may have made the stranger a member, unless the founders are the members for good.
+void Replica::Implementation::doubt(NodeId stranger) {
+  if (!state_.may_change_members() && !SYNOD_MUTANT("fixed-members-ask-strangers")) return;
+  strangers_.called_by(stranger);
+  if (!may_vote()) return;
+  strangers_.on(shared_.options.id, shared_.options.incarnation,
+                ReadAnswer{0, untouched_from(), learner_.applied()});
 }
 
-bool Replica::Implementation::believes(NodeId id, const Message& message) {
-  const bool asks =
-      std::visit([](const auto& each) { return kAsks<std::decay_t<decltype(each)>>; }, message);
-  if (knows(id)) return true;
-  // A node that hears no quorum may have fallen behind, and all members that it knows may have left. Then it
-  // also asks the stranger for entries.
-  if (asks && may_vote() && heard_quorums(lately(), false)) return true;
-  if (const auto* entries = std::get_if<Entries>(&message)) {
-    // Another may have overheard the question.
-    return entries->nonce == nonce_for_unknown(id) || fetcher_.has_asked(id, entries->nonce);
+bool Replica::Implementation::believes(NodeId stranger, const Message& message) {
+  if (const auto* const entries = std::get_if<Entries>(&message)) {
+    const bool was_asked = entries->nonce == strangers_.nonce_for(stranger) ||
+                           fetcher_.has_asked(stranger, entries->nonce);
+    if (!was_asked || !strangers_.trusts(stranger)) return false;
+    if (!entries->entries.empty()) strangers_.supplied_by(stranger);
+    return true;
   }
-  if (std::holds_alternative<SnapshotChunk>(message)) return true;  // Only from one that was asked.
-  if (shared_.now < ask_unknown_at_) return asks;
-  SYNOD_MARK("replica.asks-one-it-does-not-know");
-  ask_unknown_at_ = shared_.now.after(shared_.options.retransmit_after);
-  const RoundNum first = learner_.applied().next();
-  shared_.outbox.send(
-      id, Fetch{nonce_for_unknown(id), first, first.plus(shared_.options.limits.fetch_entries_max)});
-  return asks;
+  // The fetcher takes chunks only from the node that it asked.
+  if (std::holds_alternative<SnapshotChunk>(message)) return strangers_.trusts(stranger);
+  if (std::holds_alternative<Announcement>(message)) return membership_.welcomes(stranger);
+  if (std::holds_alternative<Fetch>(message) || std::holds_alternative<SnapshotRequest>(message)) {
+    return membership_.welcomes(stranger) || strangers_.may_answer();
+  }
+  return std::holds_alternative<ReadQuery>(message);
 }
 
 void Replica::Implementation::hear_of_founding(const Speaker& speaker, const Message& message) {

@@ -50,7 +50,6 @@ Neighbour::Neighbour(World& home, std::uint64_t seed, Places list)
 void Neighbour::make_nodes(Prng& prng, Places list) {
   for (const Member& member : world_.cluster.members) {
     if (!list.contains(member.id)) list[member.id] = world_.surroundings.new_place();
-    world_.peers.push_back(member.id);
   }
   for (const auto& [id, place] : list) {
     nodes_.push_back(std::make_unique<SimulatedNode>(world_, id, prng.next(), ClockDrift{},

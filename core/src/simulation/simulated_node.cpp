@@ -47,9 +47,8 @@ RunnerOptions SimulatedNode::runner_options() {
   options.replica.id = id_;
   options.replica.founded = told_;
   options.replica.limits = limits_;
-  // A spare joins: it knows which nodes to ask.
   if (world_.cluster.find(id_) != nullptr) options.replica.founders = world_.cluster;
-  options.replica.peers = world_.peers;
+  options.replica.peers = peers_;
   // A cluster of one sets this only for its first start, never for a directory that became empty
   // (H21).
   options.replica.found_alone = world_.cluster.members.size() == 1 && founds_alone_;
@@ -58,7 +57,18 @@ RunnerOptions SimulatedNode::runner_options() {
   return options;
 }
 
+// The operator lists the present members when it sets a node up, and never updates that list.
+void SimulatedNode::list_members() {
+  peers_.clear();
+  const bool is_founder = world_.cluster.find(id_) != nullptr;
+  for (const Member& member : world_.checker.newest_cluster().members) {
+    const bool is_listed = is_founder && world_.cluster.find(member.id) != nullptr;
+    if (member.id != id_ && !is_listed) peers_.push_back(member.id);
+  }
+}
+
 void SimulatedNode::start() {
+  if (memory_ == Incarnation(0)) list_members();
   ++lives_;
   stopped_ = absl::OkStatus();
   counts_at_start_ = disk_.counts();
@@ -79,7 +89,7 @@ void SimulatedNode::start() {
                                                     std::move(tell),
                                                     [this](MemoryKind kind) { on_memory(kind); });
   life_->state = std::make_unique<WatchedState>(
-      world_.observer->make_state(process()), world_.checker, process(),
+      world_.observer->make_state(process()), world_.checker, process(), world_.has_fixed_members,
       [this](RoundNum round, const Entry& entry, std::optional<SkipReason> skipped) {
         on_applied(round, entry, skipped);
       });

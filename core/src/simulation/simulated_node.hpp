@@ -151,6 +151,7 @@ class SimulatedNode {
   };
 
   void make_runner();
+  void list_members();
   void tell(Moment moment) const;
   void on_memory(MemoryKind kind);
   void take_time_to_apply();
@@ -177,6 +178,7 @@ class SimulatedNode {
   absl::Status stopped_;
   bool in_service_ = true;
   bool evicted_ = false;
+  std::vector<NodeId> peers_;
   ClusterId told_;            // Which cluster to join; 0: it was not told.
   bool founds_alone_ = true;  // False once it may have lost its memory.
   Incarnation memory_;        // Of the last life.

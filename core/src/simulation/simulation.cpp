@@ -100,6 +100,8 @@ Simulation::Simulation(const SimulationOptions& options)
   own_observer_ = make_observer(options_, stream(options.seed, Stream::kObserver));
   world_.observer = options.observer != nullptr ? options.observer : own_observer_.get();
   world_.observer->begin(world_.checker);
+  world_.has_fixed_members =
+      !brings_its_own_state(options) && !plan_.faults.has_any(Fault::kJoin, Fault::kWindow);
   make_nodes();
   workload_ = std::make_unique<Workload>(world_, nodes_, stream(options.seed, Stream::kWorkload),
                                          options.entries,
@@ -156,7 +158,7 @@ void Simulation::make_nodes() {
   Prng clocks(stream(options_.seed, Stream::kClocks));
   const std::uint64_t spares = plan_.faults.has_any(Fault::kJoin, Fault::kTwoChanges) ? kSpares : 0;
   for (std::uint64_t i = 1; i <= options_.nodes + spares; ++i) {
-    world_.peers.push_back(surroundings_.new_place());
+    (void)surroundings_.new_place();
     nodes_.push_back(std::make_unique<SimulatedNode>(
         world_, NodeId(i), stream(options_.seed, Stream::kNode, i), draw_clock(clocks)));
     nodes_.back()->disk_faults().delay_max = milliseconds(2);

@@ -16,15 +16,19 @@ class WatchedState final : public StateMachine {
   using OnApplied = std::function<void(RoundNum, const Entry&, std::optional<SkipReason>)>;
 
   WatchedState(std::unique_ptr<StateMachine> state, Checker& checker, NodeId node,
-               OnApplied on_applied)
+               bool has_fixed_members, OnApplied on_applied)
       : state_(std::move(state)),
         checker_(checker),
         node_(node),
+        has_fixed_members_(has_fixed_members),
         on_applied_(std::move(on_applied)) {}
 
   ApplyResult apply(RoundNum round, const Entry& entry) override;
   void skip(RoundNum round, const Entry& entry, SkipReason reason) override;
   [[nodiscard]] std::shared_ptr<const Cluster> cluster() const override { return state_->cluster(); }
+  [[nodiscard]] bool may_change_members() const override {
+    return !has_fixed_members_ && state_->may_change_members();
+  }
   [[nodiscard]] std::string_view fault() const override { return state_->fault(); }
   [[nodiscard]] std::uint64_t concurrency() const override { return state_->concurrency(); }
   void keep_outcomes_of(const OriginId& origin) override { state_->keep_outcomes_of(origin); }
@@ -42,6 +46,7 @@ class WatchedState final : public StateMachine {
   std::unique_ptr<StateMachine> state_;
   Checker& checker_;
   NodeId node_;
+  bool has_fixed_members_;
   OnApplied on_applied_;
   RoundNum applied_;
 };

@@ -66,7 +66,7 @@ struct World {
   Scheduler& scheduler;
   SimulatedNetwork& network;
   Checker checker;
-  std::vector<NodeId> peers;  // All ids that there are.
+  bool has_fixed_members = false;  // No entry of this run changes them.
   // By which clusters are told apart.
   ClusterId name = ClusterId::of("simulated");
   // How often the lead went to another node; one that renews its mandate goes on leading.

@@ -43,6 +43,15 @@ bool Delegation::Implementation::may_lead() const {
   return member != nullptr && member->roles.propose;
 }
 
+// Members ignore the notes of other nodes, so such a node refuses its appends itself.
+bool Delegation::Implementation::is_outsider() const {
+  if (active_) {
+    return false;
+  }
+  const ReplicaView view = context_->replica();
+  return view.cluster != nullptr && view.cluster->find(self_) == nullptr;
+}
+
 void Delegation::Implementation::suspect(NodeId node) {
   SYNOD_MARK("delegation.suspects-a-leader");
   suspect_ = node;

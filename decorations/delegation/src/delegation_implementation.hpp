@@ -54,6 +54,7 @@ class Delegation::Implementation {
   // --- Both sides (delegation.cpp) ---
   [[nodiscard]] std::optional<NodeId> leader() const;
   [[nodiscard]] bool may_lead() const;
+  [[nodiscard]] bool is_outsider() const;
   [[nodiscard]] bool leads() const;
   void suspect(NodeId node);
   void put(NodeId to, const delegation::Forward& heading, delegation::ForwardedEntry entry);

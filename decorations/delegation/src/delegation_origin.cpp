@@ -35,7 +35,7 @@ AppendError seen_from_here(const AppendError& error, NodeId node) {
 AppendVerdict Delegation::Implementation::on_append(const AppendRequest& request) {
   const std::optional<NodeId> known = leader();
   if (stopped_ || request.importance != Importance::kGainLeadership ||
-      request.on_behalf_of != NodeId(0) || leads() || known == self_) {
+      request.on_behalf_of != NodeId(0) || leads() || known == self_ || is_outsider()) {
     return AppendVerdict::kProceed;
   }
   const EntryId& id = request.entry.id;

@@ -281,6 +281,11 @@ TEST_F(DecoratedRunnerTest, NotesGoToTheDecorationOfTheirNameAndNotToTheReplica)
   run(network.delay);
   EXPECT_EQ(log, (std::vector<std::string>{"second note 3"}));
   EXPECT_EQ(script().inputs.size(), inputs);
+
+  script().stranger = NodeId(2);
+  peer.send(outgoing);
+  run(network.delay);
+  EXPECT_EQ(log.size(), 1u) << "a stranger's note reached a decoration (H29)";
 }
 
 TEST_F(DecoratedRunnerTest, AReadMayBeServedByADecoration) {

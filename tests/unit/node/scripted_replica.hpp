@@ -21,6 +21,7 @@ struct Script {
   Timestamp deadline = Timestamp::max();
   ReplicaView view;
   std::string violation;
+  NodeId stranger;  // The replica knows all other nodes.
   ReplicaOptions options;
   Recovered recovered;
   std::size_t outputs_taken = 0;

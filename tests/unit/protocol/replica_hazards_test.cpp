@@ -355,33 +355,6 @@ TEST(ReplicaHazards, H16AStrangerIsNotHeard) {
   }
 }
 
-// A node that is no member is asked for what it claims. Another that overheard the question says
-// nothing that counts.
-TEST(ReplicaHazards, H16OnlyTheNodeThatWasAskedIsBelieved) {
-  Nodes nodes(3);
-  nodes.append(1, 1, "a");
-  nodes.run(kMoment);
-  const auto hear = [&](std::uint64_t from, Message message) {
-    nodes.step(
-        2, Deliver{n(from), Incarnation(from), std::move(message), nodes.view(2).cluster_id, true});
-    Output output;
-    nodes.at(2).replica->take_output(output);
-    return output;
-  };
-  const PlacedEntry claimed = placed(2, c(9, 9), entry(77, "claimed"));
-  const Output asked = hear(9, Commit{{claimed}, {}, Duration(0)});
-  ASSERT_EQ(asked.messages.size(), 1u);
-  const std::uint64_t nonce = std::get<Fetch>(asked.messages[0].message).nonce;
-  // It speaks on while its answer is on the way, and is asked again.
-  nodes.run(std::chrono::seconds(1));
-  const Output again = hear(9, Commit{{claimed}, {}, Duration(0)});
-  ASSERT_EQ(again.messages.size(), 1u);
-  EXPECT_EQ(std::get<Fetch>(again.messages[0].message).nonce, nonce);
-  const Entries answer{nonce, r(2), {claimed}, r(2), r(1), r(2)};
-  EXPECT_TRUE(hear(8, answer).events.empty());
-  EXPECT_FALSE(hear(9, answer).events.empty());
-}
-
 // Every state that waits has a deadline, and none of them lies in the past for long.
 TEST(ReplicaHazards, AnIdleNodeDoesNotSpin) {
   const auto turns = [](Nodes& nodes, std::uint64_t id) {

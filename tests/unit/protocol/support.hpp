@@ -27,6 +27,7 @@ class LogState final : public StateMachine {
   ApplyResult apply(RoundNum round, const Entry& entry) override;
   void skip(RoundNum round, const Entry& entry, SkipReason reason) override;
   std::shared_ptr<const Cluster> cluster() const override { return wanted; }
+  bool may_change_members() const override { return changes_members; }
   std::uint64_t concurrency() const override { return window; }
   bool save(Bytes& out) const override;
   bool load(std::span<const std::byte> bytes) override;
@@ -36,6 +37,7 @@ class LogState final : public StateMachine {
   std::vector<std::pair<RoundNum, SkipReason>> skipped;
   std::uint64_t window = 64;
   std::shared_ptr<const Cluster> wanted;  // Null: the founders.
+  bool changes_members = true;
   bool keeps_log = true;  // Otherwise apply() does nothing, and allocates nothing.
 };
 

@@ -68,6 +68,7 @@ class ProbedState final : public StateMachine {
   [[nodiscard]] std::shared_ptr<const Cluster> cluster() const override {
     return adapter_.cluster();
   }
+  [[nodiscard]] bool may_change_members() const override { return adapter_.may_change_members(); }
   [[nodiscard]] std::string_view fault() const override { return adapter_.fault(); }
   [[nodiscard]] std::uint64_t concurrency() const override { return adapter_.concurrency(); }
   void keep_outcomes_of(const OriginId& origin) override { adapter_.keep_outcomes_of(origin); }

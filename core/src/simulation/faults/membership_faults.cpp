@@ -78,6 +78,10 @@ NodeId MembershipFaults::any_member() {
 void MembershipFaults::take_into_service(SimulatedNode& node) {
   if (node.in_service() || node.up()) return;
   node.set_in_service(true);
+  // Its list may be so short that another cluster has most of the addresses in it.
+  if (stage_.plan.faults.has_any(Fault::kNeighbour, Fault::kStrangeDirectory)) {
+    node.join(stage_.founded());
+  }
   node.start();
 }
 

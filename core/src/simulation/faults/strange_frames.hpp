@@ -12,7 +12,8 @@
 
 namespace synod::simulation {
 
-// The stranger says what it overheard of each kind, a little changed.
+// The stranger says what it overheard of each kind, a little changed. If the members are fixed, it
+// also answers each question for entries with a false one.
 class StrangeFrames final : public FaultFamily, private Receiver {
  public:
   using FaultFamily::FaultFamily;
@@ -23,13 +24,12 @@ class StrangeFrames final : public FaultFamily, private Receiver {
  private:
   void appear();
   void say(const Message& overheard);
-  void receive(std::span<Received> /*received*/) override {}
+  void receive(std::span<Received> received) override;
 
   std::array<std::optional<Message>, std::variant_size_v<Message>> overheard_;  // The last ones.
   std::uint64_t deliveries_ = 0;
   Lane lane_;
   NodeId place_;
-  LocalIdentity self_;
   std::unique_ptr<Communicator> communicator_;
 };
 

@@ -1,0 +1,64 @@
+// What a node does for callers that it does not know, and when it learns from them (H29).
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+#include "protocol/learner.hpp"
+#include "protocol/membership.hpp"
+#include "protocol/shared.hpp"
+
+namespace synod {
+
+// An unknown caller is a stranger, or a member that the log added while this node was away. The
+// node first asks the voters that it knows. It asks the caller only if it is *stranded*: for a
+// quorum_timeout it has applied nothing, and no quorum has confirmed that there is nothing to apply.
+class Strangers {
+ public:
+  Strangers(Shared& shared, const Membership& membership, const Learner& learner)
+      : shared_(shared), membership_(membership), learner_(learner) {}
+
+  void called_by(NodeId caller);
+  // A known node says how far the log goes.
+  void on(NodeId from, Incarnation incarnation, const ReadAnswer& answer);
+  // Whether the node may learn from `caller`: it is stranded, or it was, and `caller` has been
+  // supplying the log since.
+  [[nodiscard]] bool trusts(NodeId caller) const;
+  void supplied_by(NodeId caller);
+  // The nonce of the questions that called_by() asks.
+  [[nodiscard]] std::uint64_t nonce_for(NodeId caller) const;
+
+  // A node that joins asks for the log before the state wants it. A short question can cost a
+  // megabyte or a new snapshot, so all such callers share an allowance.
+  [[nodiscard]] bool may_answer() const;
+  void answered(std::size_t bytes);
+  [[nodiscard]] bool try_spend_snapshot();
+
+ private:
+  // The question whether `round`, the first that is not applied here, was settled without this node.
+  struct Doubt {
+    RoundNum round;
+    Timestamp since;
+    AcceptorSet untouched = 0;  // These voters have accepted nothing from that round on.
+  };
+
+  [[nodiscard]] bool is_in_doubt() const;
+  [[nodiscard]] bool is_stranded() const;
+  [[nodiscard]] Duration patience() const;
+  void ask_voters(const Electorate& electorate);
+
+  Shared& shared_;
+  const Membership& membership_;
+  const Learner& learner_;
+  std::optional<Doubt> doubt_;
+  Timestamp ask_at_;           // The node repeats no question before this.
+  std::vector<NodeId> asked_;  // The callers that it has asked since it last asked the voters.
+  NodeId supplier_;
+  Timestamp supplied_at_;
+
+  Timestamp answers_paid_at_;  // When the allowance will have covered all answers so far.
+  Timestamp snapshot_at_;
+};
+
+}  // namespace synod

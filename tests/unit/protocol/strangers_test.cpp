@@ -1,0 +1,157 @@
+// H29: node 2 of three hears callers that name its cluster, but are neither members nor its peers.
+#include <gtest/gtest.h>
+
+#include "unit/protocol/support.hpp"
+
+namespace synod::testing {
+namespace {
+
+class StrangersTest : public ::testing::Test {
+ protected:
+  StrangersTest() {
+    nodes_.append(1, 1, "a");
+    nodes_.run(kMoment);
+    nodes_.lost = [this](const Envelope& envelope) {
+      if (envelope.to.value() <= nodes_.count()) return envelope.from == n(2) && is_mute_;
+      if (const auto* const fetch = std::get_if<Fetch>(&envelope.message)) asked_ = *fetch;
+      return true;
+    };
+  }
+
+  void say(std::uint64_t from, std::uint64_t to, Message message) {
+    nodes_.step(to, Deliver{n(from), memory_of(from), std::move(message), nodes_.view(to).cluster_id});
+    nodes_.turn(to);
+  }
+  // Node 9 behaves like a leader, four times a second.
+  void call(int times) {
+    for (int i = 0; i < times; ++i) {
+      say(9, 2, Commit{{claimed(r(2))}, {}, Duration(0)});
+      nodes_.run(std::chrono::milliseconds(250));
+    }
+  }
+  // Whether node 2 applies the answer to its last question.
+  bool believes(std::uint64_t from) {
+    const RoundNum round = asked_.value().first;
+    say(from, 2, Entries{asked_->nonce, round, {claimed(round)}, round, r(1), round});
+    return nodes_.has(2, "claimed");
+  }
+  static PlacedEntry claimed(RoundNum round) { return {round, c(9, 9), entry(77, "claimed")}; }
+
+  Nodes nodes_{3};
+  bool is_mute_ = false;  // The other members do not hear node 2, so they do not answer it.
+  std::optional<Fetch> asked_;
+};
+
+TEST_F(StrangersTest, ANodeThatAQuorumAnswersAsksNoStranger) {
+  call(40);
+  EXPECT_FALSE(asked_.has_value());
+}
+
+TEST_F(StrangersTest, ANodeThatAppliesEntriesAsksNoStranger) {
+  is_mute_ = true;
+  for (std::uint64_t id = 2; id < 20; ++id) {
+    nodes_.append(1, id, "more");
+    call(2);
+  }
+  EXPECT_FALSE(asked_.has_value());
+}
+
+TEST_F(StrangersTest, ANodeWithFixedMembersAsksNoStranger) {
+  nodes_.at(2).state.changes_members = false;
+  is_mute_ = true;
+  call(40);
+  EXPECT_FALSE(asked_.has_value());
+}
+
+TEST_F(StrangersTest, AStrandedNodeBelievesOnlyTheCallerThatItAsked) {
+  is_mute_ = true;
+  call(4);
+  EXPECT_FALSE(asked_.has_value()) << "the voters have a second to answer";
+  call(2);
+  EXPECT_FALSE(believes(8));
+  EXPECT_TRUE(believes(9));
+}
+
+TEST_F(StrangersTest, AnAnswerIsTooLateOnceAQuorumHasAnswered) {
+  is_mute_ = true;
+  call(6);
+  is_mute_ = false;
+  call(1);
+  EXPECT_FALSE(believes(9));
+}
+
+TEST_F(StrangersTest, AClaimToBeFarAheadEarnsNoLastingTrust) {
+  is_mute_ = true;
+  call(6);
+  const Fetch first = asked_.value();
+  say(9, 2, Entries{first.nonce, first.first, {}, r(1000), r(1), r(1000)});
+  is_mute_ = false;
+  call(1);
+  asked_.reset();
+  ASSERT_TRUE(nodes_.run_until([&] { return asked_.has_value(); })) << "the fetcher asks on";
+  EXPECT_FALSE(believes(9));
+}
+
+TEST_F(StrangersTest, ACallerThatTalksMuchDoesNotDrownOutAnother) {
+  is_mute_ = true;
+  call(6);
+  say(9, 2, ReadQuery{0});
+  say(8, 2, ReadQuery{0});
+  say(9, 2, ReadQuery{0});
+  nodes_.drain();
+  EXPECT_TRUE(believes(8));
+}
+
+TEST_F(StrangersTest, SilenceLongAgoDoesNotCount) {
+  is_mute_ = true;
+  call(1);
+  nodes_.run(std::chrono::seconds(10));
+  call(1);
+  EXPECT_FALSE(asked_.has_value());
+}
+
+TEST_F(StrangersTest, AStrangerMakesNoLeaderFillRounds) {
+  const RoundNum applied = nodes_.view(1).applied;
+  say(9, 1, LeadershipRequest{r(50)});
+  nodes_.run(std::chrono::seconds(1));
+  EXPECT_EQ(nodes_.view(1).applied, applied);
+
+  say(3, 1, LeadershipRequest{r(50)});
+  nodes_.run(std::chrono::seconds(1));
+  EXPECT_EQ(nodes_.view(1).applied, r(50));
+}
+
+TEST_F(StrangersTest, StrangersGetALimitedNumberOfBytesASecond) {
+  nodes_.append(1, 2, std::string(640'000, 'x'));
+  nodes_.run(kMoment);
+  const auto answers_to = [this](std::uint64_t from) {
+    nodes_.kinds.clear();
+    const Deliver fetch{n(from), memory_of(from), Fetch{1, r(1), r(9)}, nodes_.view(2).cluster_id};
+    for (int i = 0; i < 1000; ++i) nodes_.step(2, fetch);
+    nodes_.turn(2);
+    return nodes_.kinds["entries"];
+  };
+  EXPECT_EQ(answers_to(9), 10);
+  EXPECT_EQ(answers_to(8), 0);
+  EXPECT_EQ(answers_to(3), 1000);
+  nodes_.run(std::chrono::seconds(1));
+  EXPECT_EQ(answers_to(8), 10);
+}
+
+TEST_F(StrangersTest, AStrangerRarelyMakesANodeTakeASnapshot) {
+  int snapshots = 0;
+  nodes_.lost = [&](const Envelope& envelope) {
+    const auto* const chunk = std::get_if<SnapshotChunk>(&envelope.message);
+    if (chunk != nullptr && chunk->size > 0) ++snapshots;
+    return false;
+  };
+  for (std::uint64_t id = 2; id < 17; ++id) {
+    say(9, 2, SnapshotRequest{nodes_.view(2).applied, 0});
+    nodes_.append(1, id, "more");
+    nodes_.run(std::chrono::seconds(1));
+  }
+  EXPECT_EQ(snapshots, 2);
+}
+
+}  // namespace
+}  // namespace synod::testing
