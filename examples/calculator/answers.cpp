@@ -105,6 +105,9 @@ std::string status_line(const synod::NodeStatus& status, std::optional<synod::No
   add(line, "silent", listed(status.silent));
   add(line, "further_losses", status.further_losses);
   add(line, "journal", status.storage_bytes);
+  add(line, "current_write_us", std::to_string(status.disk.current_write.count()));
+  add(line, "last_write_us", std::to_string(status.disk.last_write.count()));
+  add(line, "longest_write_us", std::to_string(status.disk.longest_write.count()));
   add(line, "value", reading.has_value() ? to_text(reading->value) : "none");
   add(line, "operations", reading.has_value() ? std::to_string(reading->operations) : "none");
   add(line, "sessions", status.sessions);

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <csignal>
 #include <cstdint>
+#include <cstdlib>
 #include <iostream>
 #include <string>
 #include <utility>
@@ -109,16 +110,26 @@ class NodeProgram {
     std::signal(SIGINT, SIG_DFL);
     std::signal(SIGTERM, SIG_DFL);
     clients_.stop();
+    asio::steady_timer patience(io_, std::chrono::seconds(4));
+    patience.async_wait([this](const asio::error_code& cancelled) {
+      if (!cancelled) give_up();
+    });
     const absl::Status status = co_await service_.shut_down();
+    patience.cancel();
     if (!status.ok()) fail(text_of(status));
     // Answers that were under way leave; a client that does not read them is not waited for.
-    asio::steady_timer patience(io_);
     for (int i = 0; i < 20 && clients_.clients() > 0; ++i) {
       patience.expires_after(std::chrono::milliseconds(10));
       co_await patience.async_wait(asio::use_awaitable);
     }
     clients_.close();
     log(prefix_, "stopped");
+  }
+
+  // A node may be killed at any moment, so it need not wait for a disk that hangs.
+  [[noreturn]] void give_up() {
+    log(prefix_, "stopped without waiting for a write that hangs: check the disk");
+    std::_Exit(1);
   }
 
   asio::awaitable<void> watch() {

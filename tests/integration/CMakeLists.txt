@@ -44,11 +44,14 @@ function(synod_add_integration_tests file)
 endfunction()
 
 if(TARGET synod-calculator)
+  add_library(hanging_disk MODULE hanging_disk.cpp)
+  synod_compile_options(hanging_disk)
   # The programs must be there before the tests of this folder run.
-  add_custom_target(integration_programs DEPENDS synod-calculator)
+  add_custom_target(integration_programs DEPENDS synod-calculator hanging_disk)
   synod_add_integration_tests(calculator_test
-    CASES Answers Repeats Leadership Crashes Memory Hostility Clients
-    ENVIRONMENT SYNOD_CALCULATOR=$<TARGET_FILE:synod-calculator>)
+    CASES Answers Repeats Leadership Crashes Memory Disk Hostility Clients
+    ENVIRONMENT SYNOD_CALCULATOR=$<TARGET_FILE:synod-calculator>
+                SYNOD_HANGING_DISK=$<TARGET_FILE:hanging_disk>)
   synod_add_integration_tests(run_script_test
     CASES RunScript
     ENVIRONMENT SYNOD_CALCULATOR=$<TARGET_FILE:synod-calculator>)

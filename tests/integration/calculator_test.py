@@ -248,6 +248,24 @@ class Memory(ClusterTest):
         self.check_agreement()
 
 
+class Disk(ClusterTest):
+    def test_a_sync_that_hangs_is_shown_and_does_not_prevent_a_stop(self):
+        node, sign = self.nodes()[2], self.cluster.folder / "hang"
+        folder, library = os.path.split(os.environ["SYNOD_HANGING_DISK"])  # LD_PRELOAD splits at spaces.
+        node.kill()
+        node.start(LD_LIBRARY_PATH=folder, LD_PRELOAD=library, SYNOD_HANG_WHILE=str(sign),
+                   ASAN_OPTIONS="verify_asan_link_order=0")
+        wait_until(self.cluster.all_active, "the node is back")
+        sign.touch()
+        self.assertRegex(self.cluster.settle(f"add 1 as={self.cluster.operation()}"), "^ok 1 ")
+        wait_until(lambda: int(node.status()["current_write_us"]) > 2_000_000, "the status shows it")
+        wait_until(lambda: "check the disk" in node.says(), "the node warns")
+        self.assertEqual(node.stop(), 1)
+        self.assertIn("a write that hangs", node.says())
+        node.start()
+        wait_until(lambda: (node.ask("value") or "").startswith("ok 1 "), "the node has lost nothing")
+
+
 class Hostility(ClusterTest):
     def setUp(self):
         super().setUp()

@@ -88,12 +88,12 @@ class Node:
         self.log = cluster.folder / f"node-{number}.log"
         self.process = None
 
-    def start(self):
+    def start(self, **environment):
         with open(self.log, "ab") as log:
             self.process = subprocess.Popen(
                 [PROGRAM, "node", "--id", str(self.number), "--cluster", self.cluster.members,
                  "--data", str(self.directory), "--clients", f"127.0.0.1:{self.port}"],
-                stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+                stdin=subprocess.DEVNULL, stdout=log, stderr=log, env=os.environ | environment)
 
     def says(self):
         return self.log.read_text(errors="replace") if self.log.exists() else ""

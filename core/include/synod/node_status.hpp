@@ -22,11 +22,19 @@ struct RunnerStats {
   std::uint64_t reads = 0;
 };
 
+// How long writes to the storage take, each with its sync. Snapshots do not count.
+struct DiskStatus {
+  Duration current_write = Duration::zero();  // So far; zero if none is under way.
+  Duration last_write = Duration::zero();
+  Duration longest_write = Duration::zero();  // Of those that ended since the node started.
+};
+
 // The state of a node at one moment.
 struct NodeStatus : ReplicaStatus {
   std::string cluster_name;
   std::optional<std::uint64_t> state_digest;  // Empty without a state or its digest().
   std::uint64_t storage_bytes = 0;
+  DiskStatus disk;
   RunnerStats stats;
   bool running = false;
   std::string stopped;  // The reason, if an error stopped the node.

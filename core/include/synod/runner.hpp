@@ -75,6 +75,7 @@ class Runner final : private Receiver {
   [[nodiscard]] std::optional<OriginId> origin_of(std::uint64_t nonce) const;
   [[nodiscard]] bool is_process(const OriginId& row) const;
   [[nodiscard]] const RunnerStats& stats() const;
+  [[nodiscard]] DiskStatus disk() const;
   [[nodiscard]] std::string describe() const;
 
  private:

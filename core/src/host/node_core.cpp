@@ -369,6 +369,7 @@ NodeStatus NodeHost::Core::status() const {
   status.cluster_name = options_.cluster;
   status.state_digest = state_->digest();
   status.storage_bytes = storage_ != nullptr ? storage_->size() : 0;
+  status.disk = runner_ != nullptr ? runner_->disk() : DiskStatus{};
   status.stats = runner_ != nullptr ? runner_->stats() : RunnerStats{};
   status.running = phase_ == Phase::kRunning && !reported_;
   status.stopped = std::string(stop_reason_.message());

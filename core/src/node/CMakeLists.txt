@@ -3,6 +3,7 @@ find_package(absl REQUIRED)
 synod_add_library(node
   SOURCES
     append_waiters.cpp
+    disk_watch.cpp
     log_questions.cpp
     memory_storage.cpp
     retry.cpp

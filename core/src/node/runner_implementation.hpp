@@ -17,6 +17,7 @@
 #include <synod/runner.hpp>
 
 #include "node/append_waiters.hpp"
+#include "node/disk_watch.hpp"
 #include "node/log_questions.hpp"
 #include "node/write_queue.hpp"
 
@@ -43,6 +44,7 @@ class Runner::Implementation {
 
   [[nodiscard]] ReplicaView view() const;
   [[nodiscard]] const Replica* replica() const { return replica_.get(); }
+  [[nodiscard]] DiskStatus disk() const { return disk_watch_.status(runtime_.now()); }
 
   absl::AnyInvocable<void(const Event&)> observer;
   absl::AnyInvocable<void(absl::Status)> stop_observer;
@@ -272,7 +274,7 @@ class Runner::Implementation {
   WriteQueue writes_;
   std::shared_ptr<WriteBatch> identity_batch_;
   Timestamp write_again_ = Timestamp::max();  // After a write that found no space.
-  Timestamp write_began_;                     // The one under way.
+  DiskWatch disk_watch_;
   bool trouble_ = false;
   std::uint64_t bytes_since_snapshot_ = 0;
   bool snapshot_asked_ = false;

@@ -18,7 +18,7 @@ void Runner::Implementation::start_write() {
 // Writes the batch that was begun; also once more, unchanged, after it found no space.
 void Runner::Implementation::write_in_flight() {
   write_again_ = Timestamp::max();
-  write_began_ = now_;
+  disk_watch_.began(now_);
   std::shared_ptr<const QueuedBatch> batch = writes_.in_flight();
   const WriteBatch& records = batch->batch;
   auto done = [this, alive = std::weak_ptr<bool>(alive_),
@@ -36,6 +36,7 @@ void Runner::Implementation::write_in_flight() {
 
 // Steps, and does no more: a storage that is done at once must not make the turn recurse.
 void Runner::Implementation::on_write_done(const absl::Status& status) {
+  disk_watch_.ended(now_);
   if (phase_ == Phase::kFailed || phase_ == Phase::kStopped) {
     return;
   }
@@ -78,8 +79,9 @@ void Runner::Implementation::on_write_done(const absl::Status& status) {
 // A leader whose disk hangs could append nothing, and would keep the others from it. Under a heavy
 // load one write may take long at all nodes: then another leader would be no better.
 void Runner::Implementation::watch_disk() {
-  const bool is_late = now_.since(write_began_) > 5 * options_.replica.quorum_timeout;
-  if (writes_.in_flight() == nullptr || !is_late || !disk_is_behind() || trouble_) return;
+  if (std::optional<Warning> warning = disk_watch_.look(now_)) show(*std::move(warning));
+  const bool hangs = disk_watch_.status(now_).current_write > 5 * options_.replica.quorum_timeout;
+  if (!hangs || !disk_is_behind() || trouble_) return;
   SYNOD_MARK("runner.disk-hangs");
   trouble_ = true;
   step(StorageTrouble{true, "a write has taken several seconds, and much waits for it"});

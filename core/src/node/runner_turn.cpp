@@ -331,8 +331,8 @@ Timestamp Runner::Implementation::deadline() const {
   if (!active()) {
     return Timestamp::max();
   }
-  Timestamp earliest =
-      std::min({replica_->deadline(), writes_.deadline(), write_again_, save_again_, overdue_at_});
+  Timestamp earliest = std::min({replica_->deadline(), writes_.deadline(), disk_watch_.deadline(),
+                                 write_again_, save_again_, overdue_at_});
   if (!retries_.empty()) {
     earliest = std::min(earliest, retries_.front().due);
   }

@@ -114,6 +114,35 @@ TEST_F(RunnerTest, AStorageThatIsDoneAtOnceSendsEverythingOfATurnTogether) {
   EXPECT_EQ(communicator.sends, before + 1);
 }
 
+TEST_F(RunnerTest, WarnsOnceWhileWritesAreLateAndOnceWhenThatIsOver) {
+  using std::chrono::seconds;
+  start();
+  std::vector<std::string> warnings;
+  runner->on_event([&](const Event& event) {
+    if (const auto* const warning = std::get_if<Warning>(&event)) warnings.push_back(warning->text);
+  });
+  storage.mode = WorldStorage::Mode::kNever;
+  std::uint64_t sequence = 0;
+  const auto warnings_during_write = [&](seconds time) {
+    say(vote(++sequence));
+    run(time);
+    EXPECT_EQ(runner->disk().current_write, time);
+    const std::size_t count = warnings.size();
+    EXPECT_TRUE(storage.complete());
+    run();
+    return count;
+  };
+  EXPECT_EQ(warnings_during_write(seconds(1)), 0u);
+  EXPECT_EQ(warnings_during_write(seconds(30)), 1u);
+  EXPECT_EQ(warnings_during_write(seconds(3)), 1u);
+  EXPECT_EQ(warnings_during_write(seconds(1)), 1u);
+  ASSERT_EQ(warnings.size(), 2u);
+  EXPECT_NE(warnings[1].find("in time again"), std::string::npos);
+  EXPECT_EQ(runner->disk().current_write, seconds(0));
+  EXPECT_EQ(runner->disk().last_write, seconds(1));
+  EXPECT_EQ(runner->disk().longest_write, seconds(30));
+}
+
 // Otherwise a node whose disk hangs or is full needs ever more memory.
 TEST_F(RunnerTest, WhatWaitsForTheDiskIsBounded) {
   options.replica.limits.unwritten_bytes_max = 10;
