@@ -35,6 +35,7 @@ void Replica::Implementation::commit(const PlacedEntry& placed, NodeId told_by) 
       break;
   }
   highest_seen_ = std::max(highest_seen_, placed.round);
+  if (placed.round == learner_.applied().next()) strangers_.supplied_by(told_by);
   proposer_.settled(placed);
   try {
     voter_.observe_commit({placed.round, placed.coord, placed.entry, shared_.now});

@@ -44,7 +44,10 @@ const Replica::Implementation::Served* Replica::Implementation::served_for(
   if (served == served_.rend()) {
     SYNOD_MARK("replica.serves-another-snapshot");
     const bool needs_one = !begins(snapshot_) && learner_.applied() >= request.round;
-    if (needs_one && (is_welcome(asker) || strangers_.try_spend_snapshot())) (void)make_snapshot();
+    const bool may_take = is_welcome(asker) || strangers_.may_take_snapshot();
+    if (needs_one && may_take && make_snapshot() != nullptr) {
+      strangers_.took_snapshot(snapshot_->bytes.size());
+    }
     if (!begins(snapshot_)) return nullptr;
     const auto newest = [this](const Served& each) { return each.snapshot == snapshot_; };
     served = std::find_if(served_.rbegin(), served_.rend(), newest);
@@ -95,6 +98,7 @@ RoundNum Replica::Implementation::useful_snapshot_from() const {
 }
 
 void Replica::Implementation::on(From from, const SnapshotChunk& chunk) {
+  if (chunk.size > 0 && knows(from.first)) strangers_.reassure();
   SnapshotPtr whole = fetcher_.on(from.first, chunk, useful_snapshot_from());
   if (whole != nullptr) take_foreign(std::move(whole));
 }

@@ -60,6 +60,7 @@ bool Replica::Implementation::knows(NodeId id) {
 // The log may have made the stranger a member, unless the founders are the members for good.
 void Replica::Implementation::doubt(NodeId stranger) {
   if (!state_.may_change_members() && !SYNOD_MUTANT("fixed-members-ask-strangers")) return;
+  if (to_install_.has_value()) return strangers_.reassure();
   strangers_.called_by(stranger);
   if (!may_vote()) return;
   strangers_.on(shared_.options.id, shared_.options.incarnation,
@@ -70,9 +71,7 @@ bool Replica::Implementation::believes(NodeId stranger, const Message& message) 
   if (const auto* const entries = std::get_if<Entries>(&message)) {
     const bool was_asked = entries->nonce == strangers_.nonce_for(stranger) ||
                            fetcher_.has_asked(stranger, entries->nonce);
-    if (!was_asked || !strangers_.trusts(stranger)) return false;
-    if (!entries->entries.empty()) strangers_.supplied_by(stranger);
-    return true;
+    return was_asked && strangers_.trusts(stranger);
   }
   // The fetcher takes chunks only from the node that it asked.
   if (std::holds_alternative<SnapshotChunk>(message)) return strangers_.trusts(stranger);

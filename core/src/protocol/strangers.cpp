@@ -28,6 +28,9 @@ void Strangers::called_by(NodeId caller) {
 
 void Strangers::ask_voters(const Electorate& electorate) {
   if (!is_in_doubt()) doubt_ = Doubt{learner_.applied().next(), shared_.now};
+  // The callers determine when the node asks, so one question that is lost must not strand it.
+  const Duration waited = shared_.now.since(std::exchange(doubt_->asked_at, shared_.now));
+  doubt_->waited += std::min(waited, patience() * 2 / 5);
   ask_at_ = shared_.now.after(shared_.options.retransmit_after);
   asked_.clear();
   std::vector<NodeId> voters = electorate.ids(electorate.all() & ~doubt_->untouched);
@@ -41,7 +44,10 @@ void Strangers::on(NodeId from, Incarnation incarnation, const ReadAnswer& answe
   if (!is_in_doubt() || answer.untouched_from > doubt_->round) return;
   const Electorate& electorate = *membership_.at(doubt_->round);
   doubt_->untouched |= electorate.bit_of(from, incarnation);
-  if (!electorate.is_phase1_quorum(doubt_->untouched)) return;
+  if (electorate.is_phase1_quorum(doubt_->untouched)) reassure();
+}
+
+void Strangers::reassure() {
   doubt_.reset();
   supplier_ = NodeId();
 }
@@ -50,8 +56,8 @@ bool Strangers::trusts(NodeId caller) const {
   return is_stranded() || (caller == supplier_ && shared_.now.since(supplied_at_) < patience());
 }
 
-void Strangers::supplied_by(NodeId caller) {
-  supplier_ = caller;
+void Strangers::supplied_by(NodeId node) {
+  supplier_ = node;
   supplied_at_ = shared_.now;
 }
 
@@ -66,10 +72,9 @@ void Strangers::answered(std::size_t bytes) {
   answers_paid_at_ = std::max(answers_paid_at_, shared_.now).after(cost);
 }
 
-bool Strangers::try_spend_snapshot() {
-  if (shared_.now < snapshot_at_) return false;
-  snapshot_at_ = shared_.now.after(std::chrono::seconds(10));
-  return true;
+void Strangers::took_snapshot(std::size_t bytes) {
+  constexpr std::size_t kBytesPerMicrosecond = 16;
+  snapshot_at_ = shared_.now.after(Duration(bytes / kBytesPerMicrosecond));
 }
 
 // Members call a silent node in each idle_interval. Without callers the node stops asking the
@@ -81,7 +86,7 @@ bool Strangers::is_in_doubt() const {
 
 bool Strangers::is_stranded() const {
   if (SYNOD_MUTANT("asks-no-stranger")) return false;
-  return is_in_doubt() && shared_.now.since(doubt_->since) >= patience();
+  return is_in_doubt() && doubt_->waited >= patience();
 }
 
 Duration Strangers::patience() const {

@@ -13,7 +13,7 @@ namespace synod {
 
 // An unknown caller is a stranger, or a member that the log added while this node was away. The
 // node first asks the voters that it knows. It asks the caller only if it is *stranded*: for a
-// quorum_timeout it has applied nothing, and no quorum has confirmed that there is nothing to apply.
+// quorum_timeout it has made no progress, and no quorum has confirmed that it is up to date.
 class Strangers {
  public:
   Strangers(Shared& shared, const Membership& membership, const Learner& learner)
@@ -22,10 +22,13 @@ class Strangers {
   void called_by(NodeId caller);
   // A known node says how far the log goes.
   void on(NodeId from, Incarnation incarnation, const ReadAnswer& answer);
+  // The node does not need a stranger: it is getting a snapshot from a known node, for instance.
+  void reassure();
   // Whether the node may learn from `caller`: it is stranded, or it was, and `caller` has been
   // supplying the log since.
   [[nodiscard]] bool trusts(NodeId caller) const;
-  void supplied_by(NodeId caller);
+  // `node`, known or not, supplied the entry of the first round that is not applied.
+  void supplied_by(NodeId node);
   // The nonce of the questions that called_by() asks.
   [[nodiscard]] std::uint64_t nonce_for(NodeId caller) const;
 
@@ -33,13 +36,15 @@ class Strangers {
   // megabyte or a new snapshot, so all such callers share an allowance.
   [[nodiscard]] bool may_answer() const;
   void answered(std::size_t bytes);
-  [[nodiscard]] bool try_spend_snapshot();
+  [[nodiscard]] bool may_take_snapshot() const { return shared_.now >= snapshot_at_; }
+  void took_snapshot(std::size_t bytes);
 
  private:
   // The question whether `round`, the first that is not applied here, was settled without this node.
   struct Doubt {
     RoundNum round;
-    Timestamp since;
+    Timestamp asked_at;
+    Duration waited = Duration::zero();
     AcceptorSet untouched = 0;  // These voters have accepted nothing from that round on.
   };
 

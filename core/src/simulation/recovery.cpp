@@ -245,6 +245,18 @@ void Simulation::demand_appends() {
   }
 }
 
+// A node that is no member and knows no running member has no way to learn: members do not call it.
+bool Simulation::is_forgotten(const SimulatedNode& node) const {
+  const Cluster& members = world_.checker.next_cluster();
+  if (members.find(node.id()) != nullptr) return false;
+  const std::shared_ptr<const Cluster> known = node.view().cluster;
+  return std::ranges::none_of(nodes_, [&](const auto& other) {
+    const NodeId id = other->id();
+    const bool is_known = node.lists(id) || (known != nullptr && known->find(id) != nullptr);
+    return is_known && in_core(*other) && members.find(id) != nullptr;
+  });
+}
+
 // What was settled by now is applied everywhere: more may be settled meanwhile.
 void Simulation::demand_equal_rounds() {
   const auto runs = [this](const Member& member) {
@@ -255,7 +267,8 @@ void Simulation::demand_equal_rounds() {
   const auto equal = [this, runs, settled = world_.checker.settled_to()] {
     return std::all_of(nodes_.begin(), nodes_.end(), [this, runs, settled](const auto& node) {
       if (!in_core(*node)) return true;
-      if (!node->ready() || node->applied() < settled) return false;
+      if (!node->ready()) return false;
+      if (node->applied() < settled) return is_forgotten(*node);
       // The members that the state wants take part, if they run.
       const Cluster* const wanted = node->view().wanted;
       if (wanted != nullptr && std::ranges::all_of(wanted->members, runs)) return false;

@@ -67,6 +67,8 @@ void SimulatedNode::list_members() {
   }
 }
 
+bool SimulatedNode::lists(NodeId peer) const { return std::ranges::count(peers_, peer) > 0; }
+
 void SimulatedNode::start() {
   if (memory_ == Incarnation(0)) list_members();
   ++lives_;

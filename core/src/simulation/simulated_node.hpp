@@ -79,6 +79,7 @@ class SimulatedNode {
   void set_limits(const Limits& limits) { limits_ = limits; }
   // From its next start on it is told to join that cluster.
   void join(ClusterId cluster) { told_ = cluster; }
+  [[nodiscard]] bool lists(NodeId peer) const;
 
   [[nodiscard]] NodeId id() const { return id_; }
   [[nodiscard]] bool up() const { return life_ != nullptr; }

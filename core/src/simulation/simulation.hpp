@@ -52,6 +52,7 @@ class Simulation {
   void heal();
   void demand_liveness();
   void demand_appends();
+  [[nodiscard]] bool is_forgotten(const SimulatedNode& node) const;
   void demand_equal_rounds();
   void demand_calm();
   [[nodiscard]] bool may_be_disturbed() const;

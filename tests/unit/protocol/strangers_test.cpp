@@ -102,9 +102,41 @@ TEST_F(StrangersTest, ACallerThatTalksMuchDoesNotDrownOutAnother) {
   EXPECT_TRUE(believes(8));
 }
 
-TEST_F(StrangersTest, SilenceLongAgoDoesNotCount) {
+TEST_F(StrangersTest, OneLostQuestionStrandsNoNode) {
   is_mute_ = true;
   call(1);
+  nodes_.run(std::chrono::seconds(1));
+  is_mute_ = false;
+  call(1);
+  EXPECT_FALSE(asked_.has_value());
+}
+
+TEST_F(StrangersTest, ANodeThatGetsASnapshotFromAMemberAsksNoStranger) {
+  is_mute_ = true;
+  for (std::uint64_t offset = 0; offset < 20; ++offset) {
+    say(1, 2, SnapshotChunk{r(9), offset, 100, 7, Payload::copy_of("x")});
+    call(1);
+  }
+  EXPECT_FALSE(asked_.has_value());
+}
+
+TEST_F(StrangersTest, ACallerIsTrustedUntilAMemberSuppliesTheLog) {
+  is_mute_ = true;
+  call(6);
+  const auto supply = [&](std::uint64_t from) {
+    const RoundNum round = nodes_.view(2).applied.next();
+    say(from, 2, Entries{asked_.value().nonce, round, {claimed(round)}, round, r(1), round});
+    return nodes_.view(2).applied == round;
+  };
+  EXPECT_TRUE(supply(9));
+  EXPECT_TRUE(supply(9));
+  EXPECT_TRUE(supply(1));
+  EXPECT_FALSE(supply(9));
+}
+
+TEST_F(StrangersTest, SilenceLongAgoDoesNotCount) {
+  is_mute_ = true;
+  call(4);
   nodes_.run(std::chrono::seconds(10));
   call(1);
   EXPECT_FALSE(asked_.has_value());
@@ -139,6 +171,7 @@ TEST_F(StrangersTest, StrangersGetALimitedNumberOfBytesASecond) {
 }
 
 TEST_F(StrangersTest, AStrangerRarelyMakesANodeTakeASnapshot) {
+  nodes_.at(2).state.applied.emplace_back(r(1), std::string(8'000'000, 'x'));  // Half a second.
   int snapshots = 0;
   nodes_.lost = [&](const Envelope& envelope) {
     const auto* const chunk = std::get_if<SnapshotChunk>(&envelope.message);
@@ -148,7 +181,7 @@ TEST_F(StrangersTest, AStrangerRarelyMakesANodeTakeASnapshot) {
   for (std::uint64_t id = 2; id < 17; ++id) {
     say(9, 2, SnapshotRequest{nodes_.view(2).applied, 0});
     nodes_.append(1, id, "more");
-    nodes_.run(std::chrono::seconds(1));
+    nodes_.run(kMoment);
   }
   EXPECT_EQ(snapshots, 2);
 }
