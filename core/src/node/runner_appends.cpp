@@ -81,7 +81,10 @@ void Runner::Implementation::attempt(AppendWaiter waiter) {
       return complete(waiters_.add(std::move(waiter)), reused_number());
     }
   }
-  if (!offer(waiter)) {
+  // The replica refuses such an entry for certain. Once a decoration takes it, its fate is unknown.
+  const bool is_too_large =
+      waiter.request.entry.payload.size() > options_.replica.limits.entry_bytes_max;
+  if (is_too_large || !offer(waiter)) {
     step_or_share(std::move(waiter));
   }
 }

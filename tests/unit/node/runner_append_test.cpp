@@ -288,6 +288,18 @@ TEST_F(DecoratedRunnerTest, NotesGoToTheDecorationOfTheirNameAndNotToTheReplica)
   EXPECT_EQ(log.size(), 1u) << "a stranger's note reached a decoration (H29)";
 }
 
+TEST_F(DecoratedRunnerTest, NoDecorationGetsAnEntryThatIsTooLarge) {
+  options.replica.limits.entry_bytes_max = 3;
+  start();
+  log.clear();
+  AppendRequest request;
+  request.entry.payload = Payload::copy_of("abcd");
+  append(7, std::move(request));
+  run();
+  EXPECT_TRUE(log.empty());
+  EXPECT_EQ(script().count<Append>(), 1u);
+}
+
 TEST_F(DecoratedRunnerTest, AReadMayBeServedByADecoration) {
   start();
   probes[0]->read_verdict = ReadVerdict::kServeNow;
