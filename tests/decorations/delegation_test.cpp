@@ -91,7 +91,7 @@ class DelegationTest : public ::testing::Test {
   AppendVerdict append(std::uint64_t at, std::uint64_t number, AppendRequest request = {}) {
     request.entry.id = id_of(number);
     request.entry.kind = EntryKind::kState;
-    request.entry.payload = Payload::copy_of("payload");
+    if (request.entry.payload.size() == 0) request.entry.payload = Payload::copy_of("payload");
     if (request.deadline == Timestamp::max()) {
       request.deadline = now().after(std::chrono::seconds(10));
     }
@@ -385,6 +385,23 @@ TEST_F(DelegationTest, ForgetsWhatIsOverdueAndWhatItHadWhenTheNodeStops) {
   place(2).delegation.on_shut_down(context(2));
   EXPECT_EQ(place(2).delegation.waiting(), 0u);
   EXPECT_EQ(place(2).delegation.deadline(), Timestamp::max());
+}
+
+TEST_F(DelegationTest, LargeEntriesWaitForRoomInTheWindow) {
+  lead(1, 5);
+  for (std::uint64_t number = 1; number <= 20; ++number) {
+    AppendRequest request;
+    request.entry.payload = Payload::copy_of(std::string(1'000'000, 'x'));
+    append(2, number, std::move(request));
+  }
+  pass(10);
+  EXPECT_EQ(served(1), 5u);
+  apply(2, 1, 1);
+  apply(2, 2, 2);
+  pass(10);
+  ASSERT_EQ(served(1), 7u);
+  EXPECT_EQ(context(1).appends.back().entry.id, id_of(7));
+  EXPECT_EQ(place(2).delegation.waiting(), 18u);
 }
 
 // Members would ignore its note, and the caller would wait until the deadline.

@@ -18,6 +18,9 @@ struct Limits {
 
   // Rounds above the applied one that this node proposes in, whatever the state asks for.
   std::uint64_t window_max = 65'536;
+  // Entries that a leader has proposed and that are not chosen yet. Past it, further ones wait in
+  // its queue. Keep it below what the communicator holds for one node.
+  std::uint64_t window_bytes_max = 16u << 20;
   // Rounds above the applied one that this node accepts in; past it, it catches up first.
   std::uint64_t accepted_ahead_max = 131'072;
   // What one Propose carries at the most.

@@ -59,6 +59,7 @@ void Proposer::assume(Mandate mandate) {
   next_ = std::max(mandate_->first(), learner_.applied().next());
   flight_ = RoundRing<Slot>(learner_.applied().next());
   unchosen_ = 0;
+  unchosen_bytes_ = 0;
   quorum_at_ = shared_.now;
   waiting_since_ = shared_.now;
   resend_at_ = Timestamp::max();
@@ -89,6 +90,7 @@ void Proposer::resign(const CoordNum& to, const AppendError& error) {
   mandate_.reset();
   flight_ = RoundRing<Slot>(learner_.applied().next());
   unchosen_ = 0;
+  unchosen_bytes_ = 0;
   resend_at_ = Timestamp::max();
   repeat_at_ = Timestamp::max();
   renewals_ = 0;
@@ -191,7 +193,7 @@ std::optional<Proposer::Batch> Proposer::next_batch(RoundNum window_end) {
   Batch batch;
   std::size_t bytes = 0;
   while (next_ <= window_end && batch.entries.size() < limits.batch_entries_max &&
-         bytes < limits.batch_bytes_max) {
+         bytes < limits.batch_bytes_max && unchosen_bytes_ <= limits.window_bytes_max) {
     if (learner_.settled(next_) != nullptr) {
       SYNOD_MARK("proposer.round-settled-elsewhere");
       if (!batch.entries.empty()) break;
@@ -232,6 +234,7 @@ const Proposer::Slot& Proposer::place(RoundNum round, const Append& append,
   slot.asked_at = shared_.now;
   if (unchosen_ == 0) waiting_since_ = shared_.now;
   ++unchosen_;
+  unchosen_bytes_ += slot.entry.payload.size();
   return slot;
 }
 
@@ -242,6 +245,7 @@ void Proposer::replace_refused(Batch& batch, RoundNum round, const VoteSections&
                                     {.kind = AppendErrorKind::kUnacceptable,
                                      .fate = Fate::kDidNotHappen,
                                      .rejections = {{shared_.options.id, vote}}}});
+  unchosen_bytes_ -= slot->entry.payload.size();
   slot->entry = Entry{};
   slot->entry.id = shared_.prng.entry_id();
   slot->appended_here = false;
@@ -311,9 +315,14 @@ void Proposer::on(NodeId from, Incarnation incarnation, const Acceptance& accept
   }
 }
 
-void Proposer::choose(RoundNum round, Slot& slot, std::vector<PlacedEntry>& chosen) {
+void Proposer::close(Slot& slot) {
   slot.chosen = true;
   --unchosen_;
+  unchosen_bytes_ -= slot.entry.payload.size();
+}
+
+void Proposer::choose(RoundNum round, Slot& slot, std::vector<PlacedEntry>& chosen) {
+  close(slot);
   quorum_at_ = shared_.now;
   waiting_since_ = shared_.now;
   // Not later because of this: a round that was lost on the way stays open below it.
@@ -375,8 +384,7 @@ bool Proposer::is_elsewhere(const EntryId& id, RoundNum round) const {
 void Proposer::settled(const PlacedEntry& placed) {
   Slot* slot = flight_.find(placed.round);
   if (slot == nullptr || slot->chosen) return;
-  slot->chosen = true;
-  --unchosen_;
+  close(*slot);
   if (unchosen_ == 0) resend_at_ = Timestamp::max();
   if (slot->entry.id == placed.entry.id || !slot->appended_here) return;
   SYNOD_MARK("proposer.round-lost-to-another-entry");

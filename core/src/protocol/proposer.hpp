@@ -141,6 +141,7 @@ class Proposer {
   // What an entry takes in memory and in a message, roughly.
   static std::uint64_t room_of(const Entry& entry) { return entry.payload.size() + 64; }
   const Slot& place(RoundNum round, const Append& append, const ElectoratePtr& electorate);
+  void close(Slot& slot);
   void choose(RoundNum round, Slot& slot, std::vector<PlacedEntry>& chosen);
   void tell(RoundNum round, const Slot& slot);
   void resend();
@@ -167,6 +168,7 @@ class Proposer {
   RoundNum settle_to_;
   RoundRing<Slot> flight_;
   std::size_t unchosen_ = 0;
+  std::uint64_t unchosen_bytes_ = 0;
 
   // Commits that were not told yet.
   std::vector<CommitRun> untold_;

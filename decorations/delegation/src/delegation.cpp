@@ -127,7 +127,8 @@ void Delegation::Implementation::on_message(NodeId from, std::span<const std::by
 
 void Delegation::Implementation::on_event(const Event& event) {
   if (const auto* applied = std::get_if<Applied>(&event)) {
-    if (!forwarded_.empty()) forwarded_.erase(applied->placed.entry.id);
+    const auto forwarded = forwarded_.find(applied->placed.entry.id);
+    if (forwarded != forwarded_.end()) forget(forwarded);
   } else if (const auto* failed = std::get_if<AppendFailed>(&event)) {
     on(*failed);
   } else if (const auto* standing = std::get_if<StandingChanged>(&event)) {
@@ -148,7 +149,8 @@ Timestamp Delegation::Implementation::deadline() const {
   if (stopped_ || context_ == nullptr) {
     return Timestamp::max();
   }
-  if (!parcels_.empty() || (leadership_changed_ && waiting() > 0)) {
+  const bool may_resume = !backlog_.empty() && !window_is_full();
+  if (!parcels_.empty() || may_resume || (leadership_changed_ && waiting() > 0)) {
     return Timestamp();
   }
   return std::min(turn_at_, due_);
@@ -163,12 +165,14 @@ void Delegation::Implementation::on_deadline() {
   if (changed || due_ <= now) {
     look_after_all();
   }
+  resume_backlog();
   flush();
 }
 
 void Delegation::Implementation::shut_down() {
   stopped_ = true;
   forwarded_.clear();
+  backlog_.clear();
   held_.clear();
   parcels_.clear();
 }

@@ -4,6 +4,7 @@
 // side that was asked to append, delegation_server.cpp the side that does it for others.
 #pragma once
 
+#include <deque>
 #include <map>
 #include <optional>
 #include <set>
@@ -27,7 +28,9 @@ class Delegation::Implementation {
   AppendVerdict on_append(const AppendRequest& request);
   void shut_down();
 
-  [[nodiscard]] std::size_t waiting() const { return forwarded_.size() + held_.size(); }
+  [[nodiscard]] std::size_t waiting() const {
+    return forwarded_.size() + held_.size() + backlog_.size();
+  }
   Stats stats;
 
  private:
@@ -44,6 +47,10 @@ class Delegation::Implementation {
     Timestamp due;          // When it is sent again.
   };
   using ForwardedById = std::map<EntryId, Forwarded>;
+  struct Deferred {
+    EntryId id;
+    std::size_t bytes = 0;
+  };
   // What goes to one node in one message.
   struct Parcel {
     NodeId to;
@@ -66,6 +73,9 @@ class Delegation::Implementation {
   void forward(Forwarded& forwarded, NodeId to, bool lead);
   AppendVerdict hold(const EntryId& id);
   void take_turn();
+  [[nodiscard]] bool window_is_full() const { return forwarded_bytes_ > options_.window_bytes_max; }
+  void resume_backlog();
+  void forget(ForwardedById::iterator forwarded);
   void decide_anew(ForwardedById::iterator forwarded);
   void look_after_all();
   void look_after(ForwardedById::iterator forwarded);
@@ -96,6 +106,8 @@ class Delegation::Implementation {
   Timestamp suspected_at_;
 
   ForwardedById forwarded_;
+  std::size_t forwarded_bytes_ = 0;
+  std::deque<Deferred> backlog_;  // They wait for room in the window.
   std::vector<EntryId> held_;  // No leader is known: they wait for this node's turn.
   Timestamp turn_at_ = Timestamp::max();
   Timestamp leading_until_;  // This node took its turn: what comes meanwhile stays here.

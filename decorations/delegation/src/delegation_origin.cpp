@@ -42,6 +42,10 @@ AppendVerdict Delegation::Implementation::on_append(const AppendRequest& request
   if (forwarded_.contains(id)) {
     return AppendVerdict::kTaken;  // A copy of it is under way already.
   }
+  if (window_is_full()) {
+    backlog_.push_back({id, request.entry.payload.size()});
+    return AppendVerdict::kHeld;
+  }
   NodeId to = known.value_or(NodeId(0));
   const bool by_detour = to == NodeId(0) && knows_better_ != NodeId(0);
   if (by_detour) to = std::exchange(knows_better_, NodeId(0));
@@ -55,6 +59,7 @@ AppendVerdict Delegation::Implementation::on_append(const AppendRequest& request
     return hold(id);
   }
   Forwarded& forwarded = forwarded_[id];
+  forwarded_bytes_ += request.entry.payload.size();
   forwarded.entry = request.entry;
   forwarded.rounds = request.rounds;
   forwarded.deadline = request.deadline;
@@ -88,6 +93,21 @@ void Delegation::Implementation::take_turn() {
   }
 }
 
+// Forwarded entries are sent again and again. Without a window, a burst of large ones would keep
+// the leader so busy with copies that the other nodes take it for dead.
+void Delegation::Implementation::resume_backlog() {
+  std::size_t bytes = forwarded_bytes_;
+  for (; !backlog_.empty() && bytes <= options_.window_bytes_max; backlog_.pop_front()) {
+    bytes += backlog_.front().bytes;
+    context_->resume(backlog_.front().id);
+  }
+}
+
+void Delegation::Implementation::forget(ForwardedById::iterator forwarded) {
+  forwarded_bytes_ -= forwarded->second.entry.payload.size();
+  forwarded_.erase(forwarded);
+}
+
 void Delegation::Implementation::forward(Forwarded& forwarded, NodeId to, bool lead) {
   const Timestamp now = context_->now();
   if (forwarded.asked != to) {
@@ -112,7 +132,7 @@ void Delegation::Implementation::take_detour(Forwarded& forwarded, NodeId over) 
 
 void Delegation::Implementation::decide_anew(ForwardedById::iterator forwarded) {
   const EntryId id = forwarded->first;
-  forwarded_.erase(forwarded);
+  forget(forwarded);
   context_->resume(id);
 }
 
@@ -154,7 +174,7 @@ void Delegation::Implementation::look_after(ForwardedById::iterator place) {
                               !forwarded.by_detour && forwarded.redirections == 0;
   const bool leader_is_gone = due && !known.has_value() && !forwarded.lead && !forwarded.by_detour;
   if (forwarded.deadline <= context_->now()) {
-    forwarded_.erase(place);  // The node ends the append.
+    forget(place);  // The node ends the append.
   } else if (leads() || leader_changed || leader_is_gone) {
     decide_anew(place);
   } else if (due) {
@@ -218,7 +238,7 @@ void Delegation::Implementation::on_answer(NodeId from, const delegation::Answer
       if (forwarded.asked == from) on_not_leader(place, from, answer.leader);
       break;
     case delegation::AnswerKind::kFailed:
-      forwarded_.erase(place);
+      forget(place);
       context_->fail(answer.id, seen_from_here(answer.error, from));
       break;
   }
@@ -244,7 +264,7 @@ void Delegation::Implementation::on_not_leader(ForwardedById::iterator place, No
   }
   // No other node is known that does it now, and to ask at once would never end.
   const EntryId id = place->first;
-  forwarded_.erase(place);
+  forget(place);
   (void)hold(id);
 }
 

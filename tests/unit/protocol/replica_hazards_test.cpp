@@ -355,6 +355,20 @@ TEST(ReplicaHazards, H16AStrangerIsNotHeard) {
   }
 }
 
+// More would overflow the queues to the followers, and the leader would send it all again.
+TEST(ReplicaHazards, ALeaderHasALimitedNumberOfBytesUnderWay) {
+  Nodes nodes(3, [](ReplicaOptions& options) { options.limits.window_bytes_max = 2500; });
+  nodes.append(1, 1, "a");
+  nodes.run(kMoment);
+  nodes.cut_off(1);
+  for (std::uint64_t id = 2; id < 12; ++id) nodes.append(1, id, std::string(1000, 'x'));
+  nodes.run(kMoment);
+  EXPECT_EQ(nodes.view(1).rounds_in_flight, 3u);
+  EXPECT_EQ(nodes.view(1).queued_appends, 7u);
+  nodes.reconnect();
+  EXPECT_TRUE(nodes.run_until([&] { return nodes.at(2).state.applied.size() == 11; }));
+}
+
 // Every state that waits has a deadline, and none of them lies in the past for long.
 TEST(ReplicaHazards, AnIdleNodeDoesNotSpin) {
   const auto turns = [](Nodes& nodes, std::uint64_t id) {

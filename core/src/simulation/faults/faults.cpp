@@ -219,6 +219,7 @@ Limits draw_limits(std::uint64_t seed, Limits limits) {
   shrink(limits.promise_page_bytes_max, 1, 256);
   shrink(limits.snapshot_chunk_bytes, 64, 4096);
   shrink(limits.lazy_bytes_max, 1, 4096);
+  shrink(limits.window_bytes_max, 0, 256);
   return limits;
 }
 

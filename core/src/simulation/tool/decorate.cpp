@@ -9,14 +9,16 @@
 
 namespace synod::simulation::tool {
 
-std::vector<std::unique_ptr<Decoration>> decorate(NodeId /*node*/) {
+std::vector<std::unique_ptr<Decoration>> decorate(NodeId node) {
   std::vector<std::unique_ptr<Decoration>> decorations;
   auto leadership = std::make_unique<TrackLeadership>();
   TrackLeadership& leader = *leadership;
   decorations.push_back(std::move(leadership));
   decorations.push_back(std::make_unique<Heartbeats>(leader));
   decorations.push_back(std::make_unique<CatchUp>());
-  decorations.push_back(std::make_unique<Delegation>(leader));
+  Delegation::Options options;
+  if (node.value() % 2 == 0) options.window_bytes_max = 16;  // Simulated entries are tiny.
+  decorations.push_back(std::make_unique<Delegation>(options, leader));
   return decorations;
 }
 

@@ -29,6 +29,8 @@ class Delegation final : public Decoration {
     Duration leader_timeout = std::chrono::milliseconds(800);
     // What one message may carry; a larger entry goes alone.
     std::size_t message_bytes = 256u << 10;
+    // Entries that are forwarded and not applied yet. Past it, further ones wait at this node.
+    std::size_t window_bytes_max = 4u << 20;
     // Whether the forwards of one turn share a message.
     bool batch = true;
   };
