@@ -143,8 +143,10 @@ void TcpPeer::complain() {
   complained_ = true;
   std::string text = "cannot connect to node " + to_string(id_) + " at " + addresses_.front();
   for (std::size_t i = 1; i < addresses_.size(); ++i) text += " or " + addresses_[i];
-  shared_->warn(text + ": start it, or correct its address in the replicated state, or in this node's "
-                       "options if the state does not name the members");
+  shared_->warn(text +
+                ": start it, or correct its address in the replicated state, or in this node's "
+                "options if the state does not name the members. If the node was removed, do not "
+                "start it, but take it out of this node's options");
 }
 
 void TcpPeer::close() {
