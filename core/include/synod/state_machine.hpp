@@ -47,7 +47,7 @@ class StateMachine {
   // The members that the state wants; null: the founders. They take part from the first round on
   // whose members are not settled yet.
   [[nodiscard]] virtual std::shared_ptr<const Cluster> cluster() const = 0;
-  // False if cluster() is null whatever the entries are. The node then never learns from a node
+  // Return false if cluster() always returns null. The node then never learns from a node
   // that is neither a founder nor one of its `peers` (H29).
   [[nodiscard]] virtual bool may_change_members() const { return true; }
   // How many rounds may be under way at once; at least 1.

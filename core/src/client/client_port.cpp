@@ -84,8 +84,8 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
   tcp_detail::TcpAcceptor acceptor_;  // Once the strand has taken it over from listen().
   Timer pause_;                       // After an accept that failed.
   std::list<std::shared_ptr<Connection>> connections_;  // The one that was heard last is the last.
-  std::vector<Connection*> large_;  // Those that are sending a large request, the oldest first.
-  Timer patience_;                  // With the first of them, while another one waits.
+  std::vector<Connection*> large_;    // Those that are sending a large request, the oldest first.
+  Timer patience_;                    // With the first of them, while another one waits.
   std::atomic<bool> closed_ = false;  // listen() reads it on any thread.
   mutable std::mutex mutex_;
   std::string address_;  // Where the port listens. Guarded by mutex_.
@@ -94,7 +94,7 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
 // --- Clients -------------------------------------------------------------------------------------
 
 bool ClientPort::Implementation::Connection::on_frame(ClientLink& from,
-                                                   std::span<const std::byte> body) {
+                                                      std::span<const std::byte> body) {
   Request request;
   if (!decode(body, request)) return false;
   port->connections_.splice(port->connections_.end(), port->connections_, place);
@@ -110,7 +110,7 @@ bool ClientPort::Implementation::Connection::on_frame(ClientLink& from,
 }
 
 bool ClientPort::Implementation::Connection::on_long_frame(ClientLink& /*from*/,
-                                                        std::span<const std::byte> start) {
+                                                           std::span<const std::byte> start) {
   ++busy;
   answer(decode_number(start),
          to_status({.kind = AppendErrorKind::kTooLarge,
@@ -121,7 +121,7 @@ bool ClientPort::Implementation::Connection::on_long_frame(ClientLink& /*from*/,
 }
 
 void ClientPort::Implementation::Connection::answer(std::uint64_t number,
-                                                 absl::StatusOr<Payload> result) {
+                                                    absl::StatusOr<Payload> result) {
   --busy;
   link->send(frame_of(answer_of(number, port->service_->cluster(), std::move(result))));
   go_on();
@@ -131,7 +131,8 @@ void ClientPort::Implementation::Connection::go_on() {
   if (!is_full()) link->resume();
 }
 
-// --- Large requests: the port reads a few at a time, so that incomplete ones need little memory ----
+// --- Large requests: the port reads a few at a time, so that incomplete ones need little memory
+// ----
 
 bool ClientPort::Implementation::begin_large(Connection& connection) {
   if (!std::exchange(connection.sends_large, true)) {

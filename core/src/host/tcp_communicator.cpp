@@ -218,8 +218,8 @@ void TcpCommunicator::Implementation::limit_guests() {
   }
 }
 
-// Guests take turns: the caller may be a new member, and the only one that can bring this node up to
-// date (H29).
+// Guests take turns: the caller may be a new member, and the only one that can bring this node up
+// to date (H29).
 bool TcpCommunicator::Implementation::make_room_for_guest() {
   std::vector<std::shared_ptr<TcpConnection>> guests;
   for (const auto& [id, each] : peers_) {
@@ -323,7 +323,8 @@ void TcpCommunicator::Implementation::warn_later(std::string text) {
 }
 
 void TcpCommunicator::Implementation::warn_once(std::string text) {
-  // Strangers can cause any number of different warnings. They may silence the node for a while only.
+  // Strangers can cause any number of different warnings. They may silence the node for a while
+  // only.
   constexpr std::size_t kWarningsMax = 1000;
   const auto now = std::chrono::steady_clock::now();
   if (warnings_.size() >= kWarningsMax) {

@@ -40,7 +40,8 @@ class Strangers {
   void took_snapshot(std::size_t bytes);
 
  private:
-  // The question whether `round`, the first that is not applied here, was settled without this node.
+  // The question whether `round`, the first that is not applied here, was settled without this
+  // node.
   struct Doubt {
     RoundNum round;
     Timestamp asked_at;

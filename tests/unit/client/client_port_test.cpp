@@ -38,7 +38,8 @@ class ClientPortTest : public ::testing::Test {
   // Connects, and sends a query of `size` bytes without its last `missing` ones.
   Socket ask(std::size_t size, std::size_t missing = 0) {
     const std::string address = port_->address();
-    const auto number = static_cast<std::uint16_t>(std::stoi(address.substr(address.find(':') + 1)));
+    const auto number =
+        static_cast<std::uint16_t>(std::stoi(address.substr(address.find(':') + 1)));
     Socket socket(io_);
     socket.connect({asio::ip::address_v4::loopback(), number});
     socket.set_option(asio::ip::tcp::no_delay(true));

@@ -19,7 +19,8 @@ class StrangersTest : public ::testing::Test {
   }
 
   void say(std::uint64_t from, std::uint64_t to, Message message) {
-    nodes_.step(to, Deliver{n(from), memory_of(from), std::move(message), nodes_.view(to).cluster_id});
+    nodes_.step(to,
+                Deliver{n(from), memory_of(from), std::move(message), nodes_.view(to).cluster_id});
     nodes_.turn(to);
   }
   // Node 9 behaves like a leader, four times a second.
