@@ -12,6 +12,16 @@
 namespace synod {
 namespace {
 
+// Whatever happens to an entry concerns all appends that wait for it, so their cost is quadratic.
+constexpr std::size_t kCopiesMax = 16;
+
+std::size_t copies_of(const EntryId& id, AppendWaiters& waiters) {
+  if (id.is_nil()) return 0;
+  std::size_t copies = 0;
+  for (WaiterSlot slot = waiters.first(id); slot != kNoWaiter; slot = waiters[slot].next) ++copies;
+  return copies;
+}
+
 bool same_attempt(const AppendRequest& a, const AppendRequest& b) {
   return a.rounds == b.rounds && a.importance == b.importance;
 }
@@ -30,10 +40,16 @@ AppendError reused_number() {
 
 void Runner::Implementation::accept(QueuedAppend queued) {
   const bool is_full = waiters_.size() >= options_.replica.limits.appends_max;
-  if ((is_full || disk_is_behind()) && !queued.is_awaited) {
+  const std::size_t copies = copies_of(queued.request.entry.id, waiters_);
+  if ((is_full || copies >= kCopiesMax || disk_is_behind()) && !queued.is_awaited) {
+    const bool may_happen = copies > 0 || may_be_elsewhere(queued.request);
     AppendError error{.kind = AppendErrorKind::kOverloaded,
-                      .fate = fate_of_all(Fate::kDidNotHappen, may_be_elsewhere(queued.request))};
-    if (!is_full) error.detail = "the disk does not keep up";
+                      .fate = fate_of_all(Fate::kDidNotHappen, may_happen)};
+    if (copies >= kCopiesMax) {
+      error.detail = "too many repeats of this entry are waiting: wait for their answer";
+    } else if (!is_full) {
+      error.detail = "the disk does not keep up";
+    }
     if (queued.request.done) {
       completions_.push_back({std::move(queued.request.done), to_status(std::move(error))});
     }

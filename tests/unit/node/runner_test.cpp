@@ -143,6 +143,19 @@ TEST_F(RunnerTest, WarnsOnceWhileWritesAreLateAndOnceWhenThatIsOver) {
   EXPECT_EQ(runner->disk().longest_write, seconds(30));
 }
 
+TEST_F(RunnerTest, OnlyAFewRepeatsOfOneEntryWait) {
+  start();
+  for (int i = 0; i < 100; ++i) append(7);
+  append(8);
+  run();
+  ASSERT_EQ(results.size(), 84u);
+  EXPECT_EQ(error_of(0).kind, AppendErrorKind::kOverloaded);
+  EXPECT_EQ(error_of(0).fate, Fate::kUnknown);
+  say(applied(7, 1));
+  ASSERT_EQ(results.size(), 100u);
+  EXPECT_TRUE(results.back().second.ok());
+}
+
 // Otherwise a node whose disk hangs or is full needs ever more memory.
 TEST_F(RunnerTest, WhatWaitsForTheDiskIsBounded) {
   options.replica.limits.unwritten_bytes_max = 10;
