@@ -26,6 +26,8 @@ namespace {
 // A client that reads no answers is asked for no more requests, and ended after a while.
 constexpr std::size_t kUnsentBytesMax = 256u << 10;
 constexpr int kUnacknowledgedMilliseconds = 30'000;
+// A request outlives its connection. A client that is still there asks again.
+constexpr Duration kWithinMax = std::chrono::minutes(1);
 
 }  // namespace
 
@@ -99,6 +101,7 @@ bool ClientPort::Implementation::Connection::on_frame(ClientLink& from,
   if (!decode(body, request)) return false;
   port->connections_.splice(port->connections_.end(), port->connections_, place);
   port->end_large(*this);
+  request.within = std::min(request.within, kWithinMax);
   ++busy;
   // The client may be gone when the answer comes.
   client_detail::serve(*port->service_, request,

@@ -20,7 +20,10 @@ class SilentService final : public ClientService {
   void open_session(SessionOptions, absl::AnyInvocable<void(absl::StatusOr<SessionId>)>) override {}
   void end_session(SessionId, absl::AnyInvocable<void(absl::Status)>) override {}
   void append(const Payload&, AppendOptions, Done) override {}
-  void ask(const Payload& query, ReadOptions, Done) override { sizes_.push_back(query.size()); }
+  void ask(const Payload& query, ReadOptions options, Done) override {
+    EXPECT_EQ(options.timeout, std::chrono::minutes(1)) << "the client asked for an hour";
+    sizes_.push_back(query.size());
+  }
 
  private:
   std::string name_ = "test";
@@ -44,6 +47,7 @@ class ClientPortTest : public ::testing::Test {
     socket.connect({asio::ip::address_v4::loopback(), number});
     socket.set_option(asio::ip::tcp::no_delay(true));
     client_detail::Request request;
+    request.within = std::chrono::hours(1);
     request.what = client_detail::AskRequest{false, Payload::copy_of(std::string(size, 'x'))};
     const Bytes frame = client_detail::frame_of(request);
     asio::write(socket, asio::buffer(client_detail::kGreeting));
