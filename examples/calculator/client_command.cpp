@@ -29,7 +29,7 @@ synod::ClientOptions options_of(const ClientCommand& command) {
   options.cluster = command.cluster.name;
   options.cluster_id = command.cluster.id;
   options.timeout = command.timeout;
-  // No operation is retried for longer. A client that is killed leaves its session open.
+  // Short, because a client that is killed leaves its session open.
   options.session_timeout = std::clamp<synod::Duration>(
       2 * command.timeout, std::chrono::seconds(30), synod::kSessionTimeoutMax);
   return options;

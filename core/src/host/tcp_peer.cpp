@@ -138,7 +138,8 @@ void TcpPeer::lost(TcpConnection& connection) {
 
 void TcpPeer::complain() {
   constexpr unsigned kPatience = 15;  // Some ten seconds, if connections are refused at once.
-  if (connection_ || complained_ || addresses_.empty()) return;
+  // A refusal has a warning of its own, which this one would contradict.
+  if (connection_ || complained_ || stranger_ || addresses_.empty()) return;
   if (failures_ < kPatience * addresses_.size()) return;
   complained_ = true;
   std::string text = "cannot connect to node " + to_string(id_) + " at " + addresses_.front();
