@@ -404,6 +404,19 @@ TEST_F(DelegationTest, LargeEntriesWaitForRoomInTheWindow) {
   EXPECT_EQ(place(2).delegation.waiting(), 18u);
 }
 
+TEST_F(DelegationTest, EntriesThatComeWithASnapshotLeaveTheWindow) {
+  lead(1, 5);
+  AppendRequest large;
+  large.entry.payload = Payload::copy_of(std::string(5'000'000, 'x'));
+  append(2, 1, std::move(large));
+  EXPECT_EQ(append(2, 2), AppendVerdict::kHeld);
+  place(2).event(Installed{RoundNum(9)});
+  EXPECT_EQ(context(2).resumed, std::vector<EntryId>{id_of(1)});
+  context(2).resumed.clear();  // The node has found it in the snapshot.
+  pass(10);
+  EXPECT_EQ(served(1), 2u);
+}
+
 // Members would ignore its note, and the caller would wait until the deadline.
 TEST_F(DelegationTest, ANodeThatIsNoMemberForwardsNothing) {
   lead(1, 5);

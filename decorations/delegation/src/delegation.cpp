@@ -129,6 +129,9 @@ void Delegation::Implementation::on_event(const Event& event) {
   if (const auto* applied = std::get_if<Applied>(&event)) {
     const auto forwarded = forwarded_.find(applied->placed.entry.id);
     if (forwarded != forwarded_.end()) forget(forwarded);
+  } else if (std::holds_alternative<Installed>(event)) {
+    // The snapshot may contain forwarded entries. The node offers only the others again.
+    while (!forwarded_.empty()) decide_anew(forwarded_.begin());
   } else if (const auto* failed = std::get_if<AppendFailed>(&event)) {
     on(*failed);
   } else if (const auto* standing = std::get_if<StandingChanged>(&event)) {
