@@ -38,20 +38,29 @@ AppendError reused_number() {
 
 // --- Attempts ------------------------------------------------------------------------------------
 
+std::optional<AppendError> Runner::Implementation::overload(const AppendRequest& request) {
+  const std::size_t copies = copies_of(request.entry.id, waiters_);
+  const auto refused = [&](AppendErrorKind kind, const char* why) {
+    const Fate fate = fate_of_all(Fate::kDidNotHappen, copies > 0 || may_be_elsewhere(request));
+    return AppendError{.kind = kind, .fate = fate, .detail = why};
+  };
+  if (disk_is_behind()) {
+    // A client waits for a node that is overloaded, but leaves one whose disk does not work.
+    return trouble_ ? refused(AppendErrorKind::kStorage, "the node's disk is full or hangs")
+                    : refused(AppendErrorKind::kOverloaded, "the disk does not keep up");
+  }
+  if (copies >= kCopiesMax) {
+    return refused(AppendErrorKind::kOverloaded,
+                   "too many repeats of this entry are waiting: wait for their answer");
+  }
+  if (waiters_.size() < options_.replica.limits.appends_max) return std::nullopt;
+  return refused(AppendErrorKind::kOverloaded, "");
+}
+
 void Runner::Implementation::accept(QueuedAppend queued) {
-  const bool is_full = waiters_.size() >= options_.replica.limits.appends_max;
-  const std::size_t copies = copies_of(queued.request.entry.id, waiters_);
-  if ((is_full || copies >= kCopiesMax || disk_is_behind()) && !queued.is_awaited) {
-    const bool may_happen = copies > 0 || may_be_elsewhere(queued.request);
-    AppendError error{.kind = AppendErrorKind::kOverloaded,
-                      .fate = fate_of_all(Fate::kDidNotHappen, may_happen)};
-    if (copies >= kCopiesMax) {
-      error.detail = "too many repeats of this entry are waiting: wait for their answer";
-    } else if (!is_full) {
-      error.detail = "the disk does not keep up";
-    }
+  if (const auto error = overload(queued.request); error.has_value() && !queued.is_awaited) {
     if (queued.request.done) {
-      completions_.push_back({std::move(queued.request.done), to_status(std::move(error))});
+      completions_.push_back({std::move(queued.request.done), to_status(*error)});
     }
     return;
   }

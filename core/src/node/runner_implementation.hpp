@@ -170,6 +170,8 @@ class Runner::Implementation {
   void end_snapshot_waiters();
 
   // --- Appends (runner_appends.cpp) ---
+  // Why the node cannot take this append now.
+  [[nodiscard]] std::optional<AppendError> overload(const AppendRequest& request);
   void accept(QueuedAppend queued);
   void attempt(AppendWaiter waiter);
   void step_or_share(AppendWaiter waiter);
