@@ -79,10 +79,22 @@ void Sessions::end(SessionId session, absl::AnyInvocable<void(absl::Status)> don
 }
 
 void Sessions::change_origins(const OriginChange& change, Timestamp deadline, AppendDone done) {
+  // Each takes a round, also if it is a repeat, so many would delay the end of an outage.
+  constexpr std::size_t kChangesMax = 4096;
+  if (changes_ >= kChangesMax) {
+    return done(
+        to_status({.kind = AppendErrorKind::kOverloaded,
+                   .fate = Fate::kDidNotHappen,
+                   .detail = "too many sessions wait to be opened or ended: try again later"}));
+  }
+  ++changes_;
   AppendRequest request;
   request.entry = entry_of(change);
   request.deadline = deadline;
-  request.done = std::move(done);
+  request.done = [this, done = std::move(done)](absl::StatusOr<AppendReceipt> result) mutable {
+    --changes_;
+    done(std::move(result));
+  };
   runner_.append(std::move(request));
 }
 

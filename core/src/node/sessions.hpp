@@ -35,6 +35,7 @@ class Sessions {
   void change_origins(const OriginChange& change, Timestamp deadline, AppendDone done);
 
   Runner& runner_;
+  std::size_t changes_ = 0;  // Under way.
 };
 
 }  // namespace synod

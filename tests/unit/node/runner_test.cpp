@@ -1,4 +1,5 @@
 // The life of a runner, and the one rule.
+#include "node/sessions.hpp"
 #include "unit/node/runner_fixture.hpp"
 
 namespace synod::testing {
@@ -156,6 +157,21 @@ TEST_F(RunnerTest, OnlyAFewRepeatsOfOneEntryWait) {
   EXPECT_TRUE(results.back().second.ok());
 }
 
+TEST_F(RunnerTest, ALimitedNumberOfSessionsWaitToBeOpened) {
+  start();
+  Sessions sessions(*runner);
+  int refused = 0;
+  for (int outage = 1; outage <= 2; ++outage) {
+    for (int i = 0; i < 4100; ++i) {
+      sessions.open({.nonce = 1}, Timestamp::max(), [&](const absl::StatusOr<SessionId>& opened) {
+        refused += append_error(opened.status())->kind == AppendErrorKind::kOverloaded ? 1 : 0;
+      });
+    }
+    run(2 * options.append_timeout);
+    EXPECT_EQ(refused, 4 * outage);
+  }
+}
+
 // Otherwise a node whose disk hangs or is full needs ever more memory.
 TEST_F(RunnerTest, WhatWaitsForTheDiskIsBounded) {
   options.replica.limits.unwritten_bytes_max = 10;
@@ -189,6 +205,9 @@ TEST_F(RunnerTest, WhatWaitsForTheDiskIsBounded) {
   hear();
   ASSERT_EQ(script().count<StorageTrouble>(), 1u);
   EXPECT_TRUE(script().last<StorageTrouble>()->trouble);
+  append(8);
+  run();
+  EXPECT_EQ(error_of(1).kind, AppendErrorKind::kStorage) << "a client must ask another node";
   storage.complete();
   hear();
   EXPECT_EQ(script().count<Deliver>(), 6u);
