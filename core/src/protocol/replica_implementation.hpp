@@ -13,6 +13,7 @@
 #include <synod/replica.hpp>
 
 #include "protocol/acceptor.hpp"
+#include "protocol/allowance.hpp"
 #include "protocol/election.hpp"
 #include "protocol/fetcher.hpp"
 #include "protocol/founding.hpp"
@@ -237,6 +238,10 @@ class Replica::Implementation {
   Memories memories_;
   Strangers strangers_;
   Witness witness_;
+  // A node that joins asks for the log before the state wants it. A short question can cost a
+  // megabyte or a new snapshot, so all such callers share these.
+  Allowance answers_to_strangers_{64};
+  Allowance snapshots_for_strangers_{16};
 
   // Own votes that count once the record behind them is durable: the one rule.
   struct OwnVote {

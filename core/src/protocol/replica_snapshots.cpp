@@ -44,9 +44,9 @@ const Replica::Implementation::Served* Replica::Implementation::served_for(
   if (served == served_.rend()) {
     SYNOD_MARK("replica.serves-another-snapshot");
     const bool needs_one = !begins(snapshot_) && learner_.applied() >= request.round;
-    const bool may_take = is_welcome(asker) || strangers_.may_take_snapshot();
+    const bool may_take = is_welcome(asker) || snapshots_for_strangers_.is_left(shared_.now);
     if (needs_one && may_take && make_snapshot() != nullptr) {
-      strangers_.took_snapshot(snapshot_->bytes.size());
+      snapshots_for_strangers_.spend(snapshot_->bytes.size(), shared_.now);
     }
     if (!begins(snapshot_)) return nullptr;
     const auto newest = [this](const Served& each) { return each.snapshot == snapshot_; };
@@ -88,7 +88,7 @@ void Replica::Implementation::on(From from, const SnapshotRequest& request) {
     chunk.checksum = served->checksum;
     chunk.bytes = Payload(snapshot, std::span(bytes).subspan(start, size));
   }
-  if (!is_welcome(from.first)) strangers_.answered(chunk.bytes.size());
+  if (!is_welcome(from.first)) answers_to_strangers_.spend(chunk.bytes.size(), shared_.now);
   shared_.outbox.send(from.first, std::move(chunk));
 }
 

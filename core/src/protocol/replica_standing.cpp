@@ -77,7 +77,7 @@ bool Replica::Implementation::believes(NodeId stranger, const Message& message) 
   if (std::holds_alternative<SnapshotChunk>(message)) return strangers_.trusts(stranger);
   if (std::holds_alternative<Announcement>(message)) return membership_.welcomes(stranger);
   if (std::holds_alternative<Fetch>(message) || std::holds_alternative<SnapshotRequest>(message)) {
-    return membership_.welcomes(stranger) || strangers_.may_answer();
+    return membership_.welcomes(stranger) || answers_to_strangers_.is_left(shared_.now);
   }
   return std::holds_alternative<ReadQuery>(message);
 }

@@ -61,22 +61,6 @@ void Strangers::supplied_by(NodeId node) {
   supplied_at_ = shared_.now;
 }
 
-bool Strangers::may_answer() const {
-  constexpr Duration kBurst = std::chrono::milliseconds(100);
-  return answers_paid_at_ < shared_.now.after(kBurst);
-}
-
-void Strangers::answered(std::size_t bytes) {
-  constexpr std::size_t kBytesPerMicrosecond = 64;
-  const Duration cost(1 + bytes / kBytesPerMicrosecond);
-  answers_paid_at_ = std::max(answers_paid_at_, shared_.now).after(cost);
-}
-
-void Strangers::took_snapshot(std::size_t bytes) {
-  constexpr std::size_t kBytesPerMicrosecond = 16;
-  snapshot_at_ = shared_.now.after(Duration(bytes / kBytesPerMicrosecond));
-}
-
 // Members call a silent node in each idle_interval. Without callers the node stops asking the
 // voters, so their silence no longer means anything.
 bool Strangers::is_in_doubt() const {

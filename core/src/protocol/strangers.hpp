@@ -1,4 +1,4 @@
-// What a node does for callers that it does not know, and when it learns from them (H29).
+// When a node may learn from a caller that it does not know (H29).
 #pragma once
 
 #include <cstdint>
@@ -32,13 +32,6 @@ class Strangers {
   // The nonce of the questions that called_by() asks.
   [[nodiscard]] std::uint64_t nonce_for(NodeId caller) const;
 
-  // A node that joins asks for the log before the state wants it. A short question can cost a
-  // megabyte or a new snapshot, so all such callers share an allowance.
-  [[nodiscard]] bool may_answer() const;
-  void answered(std::size_t bytes);
-  [[nodiscard]] bool may_take_snapshot() const { return shared_.now >= snapshot_at_; }
-  void took_snapshot(std::size_t bytes);
-
  private:
   // The question whether `round`, the first that is not applied here, was settled without this
   // node.
@@ -62,9 +55,6 @@ class Strangers {
   std::vector<NodeId> asked_;  // The callers that it has asked since it last asked the voters.
   NodeId supplier_;
   Timestamp supplied_at_;
-
-  Timestamp answers_paid_at_;  // When the allowance will have covered all answers so far.
-  Timestamp snapshot_at_;
 };
 
 }  // namespace synod
