@@ -128,7 +128,8 @@ class NodeProgram {
 
   // A node may be killed at any moment, so it need not wait for a disk that hangs.
   [[noreturn]] void give_up() {
-    log(prefix_, "stopped without waiting for a write that hangs: check the disk");
+    log(prefix_,
+        "the shutdown did not finish within 4 seconds, so the process ends: check the disk");
     std::_Exit(1);
   }
 

@@ -261,7 +261,7 @@ class Disk(ClusterTest):
         wait_until(lambda: int(node.status()["current_write_us"]) > 2_000_000, "the status shows it")
         wait_until(lambda: "check the disk" in node.says(), "the node warns")
         self.assertEqual(node.stop(), 1)
-        self.assertIn("a write that hangs", node.says())
+        self.assertIn("the shutdown did not finish", node.says())
         node.start()
         wait_until(lambda: (node.ask("value") or "").startswith("ok 1 "), "the node has lost nothing")
 

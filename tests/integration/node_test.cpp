@@ -41,9 +41,8 @@ TEST(Node, ThreeAgreeAndEachAppends) {
   cluster.shut_down();
 }
 
-// Node 4 knows where the others are and nothing else: it learns what they agreed on, hands its own
-// appends over, and has no say.
-// H29: the members do not know it, so it must not change their state.
+// Node 4 knows where the others are and nothing else: it learns what they agreed on. The members do
+// not know it, so it must not change their state (H29).
 TEST(Node, ANodeThatIsNoMemberLearnsAndReadsButCannotAppend) {
   Threads threads;
   Cluster3 cluster(threads.io);

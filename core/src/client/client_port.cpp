@@ -87,7 +87,7 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
   Timer pause_;                       // After an accept that failed.
   std::list<std::shared_ptr<Connection>> connections_;  // The one that was heard last is the last.
   std::vector<Connection*> large_;    // Those that are sending a large request, the oldest first.
-  Timer patience_;                    // With the first of them, while another one waits.
+  Timer patience_;                    // Closes the oldest of them if it is late and another waits.
   std::atomic<bool> closed_ = false;  // listen() reads it on any thread.
   mutable std::mutex mutex_;
   std::string address_;  // Where the port listens. Guarded by mutex_.
@@ -134,9 +134,9 @@ void ClientPort::Implementation::Connection::go_on() {
   if (!is_full()) link->resume();
 }
 
-// --- Large requests: the port reads a few at a time, so that incomplete ones need little memory
-// ----
+// --- Large requests ------------------------------------------------------------------------------
 
+// The port reads a few at a time, so that incomplete ones need a limited amount of memory.
 bool ClientPort::Implementation::begin_large(Connection& connection) {
   if (!std::exchange(connection.sends_large, true)) {
     large_.push_back(&connection);

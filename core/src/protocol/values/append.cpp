@@ -124,7 +124,7 @@ std::string reason_of(const AppendError& error) {
                           error.kind == AppendErrorKind::kNoQuorum ||
                           error.kind == AppendErrorKind::kPassive ||
                           error.kind == AppendErrorKind::kShutDown;
-  if (error.detail.empty()) return std::string(meaning());
+  if (error.detail.empty() || error.detail == meaning()) return std::string(meaning());
   return needs_both ? std::string(meaning()) + ": " + error.detail : error.detail;
 }
 
