@@ -204,6 +204,7 @@ void ClientRequests::on(Timestamp now, Answer answer) {
   if (answer.error.has_value()) return failed(now, operation, *std::move(answer.error));
   if (cluster_ == ClusterId()) cluster_ = answer.cluster;
   exiled_ = 0;
+  overloaded_since_.reset();
   const auto* const append = std::get_if<AppendMessage>(&operation.request.what);
   if (append != nullptr && append->entry.session == session_) {
     used_at_ = std::max(used_at_, operation.began);
@@ -214,6 +215,13 @@ void ClientRequests::on(Timestamp now, Answer answer) {
   // The cluster keeps none any more. A single large one shall not make the client slow for ever.
   if (origin_.unreleased() > 0) return;
   outcome_bytes_ = std::max(outcome_bytes_ / 2, std::exchange(latest_bytes_, 0));
+}
+
+// To move would send all requests again, so the client waits for a node that is only busy.
+bool ClientRequests::stays_overloaded(Timestamp now, AppendErrorKind kind) {
+  if (kind != AppendErrorKind::kOverloaded) return false;
+  overloaded_since_ = overloaded_since_.value_or(now);
+  return now.since(*overloaded_since_) >= options_.patience;
 }
 
 void ClientRequests::failed(Timestamp now, Operation& operation, AppendError error) {
@@ -252,7 +260,7 @@ void ClientRequests::failed(Timestamp now, Operation& operation, AppendError err
   // Its time was too short for this node. The next one may be as good.
   const bool ran_out = error.kind == AppendErrorKind::kDeadline && operation.is_last_attempt;
   const bool is_at_fault = (is_the_nodes_fault(error.kind) && !ran_out) || is_elsewhere;
-  if (is_at_fault) complaint_ = text_of(error);
+  if (is_at_fault || stays_overloaded(now, error.kind)) complaint_ = text_of(error);
   const bool may_help = (is_at_fault || error.curable()) && !is_forgotten;
   if (error.fate == Fate::kHappened || (!may_help && !asks_log)) {
     return end(operation.request.number, to_status(error));
@@ -267,6 +275,7 @@ void ClientRequests::failed(Timestamp now, Operation& operation, AppendError err
 
 void ClientRequests::left_node(const std::string& why) {
   complaint_.clear();
+  overloaded_since_.reset();
   trouble_ = why;
   // One that did not answer may still belong to the client's cluster. The next request asks all.
   if (!std::exchange(is_exiled_, false) || idle()) exiled_ = 0;

@@ -82,6 +82,7 @@ class ClientRequests {
   void make_ready(Operation& operation);
   [[nodiscard]] bool has_room_for_outcome() const;
   Operation* take_next();
+  [[nodiscard]] bool stays_overloaded(Timestamp now, AppendErrorKind kind);
   void failed(Timestamp now, Operation& operation, AppendError error);
   void give_up(Operation& operation, AppendErrorKind kind);
   void end(std::uint64_t number, absl::StatusOr<Payload> result);
@@ -101,6 +102,7 @@ class ClientRequests {
   std::deque<std::uint64_t> unnamed_;              // As these, which were never sent: appends.
   std::size_t sent_ = 0;  // Those that the node has.
   Timestamp heard_at_;
+  std::optional<Timestamp> overloaded_since_;  // The node has served nothing since it said so.
   std::uint64_t last_number_ = 0;
   bool closed_ = false;
   Timestamp close_by_;  // By then the closed client has ended its session, or gives that up.

@@ -79,6 +79,24 @@ class ClientRequestsTest : public ::testing::Test {
   std::vector<Result> results;
 };
 
+TEST_F(ClientRequestsTest, LeavesANodeThatStaysOverloaded) {
+  const auto complains_of_overload = [&] {
+    refuse(sent_one<AppendMessage>(), AppendErrorKind::kOverloaded, Fate::kDidNotHappen);
+    wait(milliseconds(600));
+    return !requests.complaint().empty();
+  };
+  append();
+  open_session();
+  EXPECT_FALSE(complains_of_overload());
+  answer(sent_one<AppendMessage>(), payload("outcome"));
+  append();
+  EXPECT_FALSE(complains_of_overload());
+  EXPECT_FALSE(complains_of_overload());
+  EXPECT_TRUE(complains_of_overload());
+  requests.left_node("a:1: overloaded");
+  EXPECT_FALSE(complains_of_overload()) << "the next node gets as much time";
+}
+
 // Otherwise it would belong to whichever cluster answers first.
 TEST(ClientRequests, TheFirstRequestNamesTheClusterAlready) {
   const ClientOptions options{.nodes = {"a:1"}, .cluster = "bank", .cluster_id = ClusterId(5)};
