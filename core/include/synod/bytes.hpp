@@ -83,10 +83,12 @@ class ByteReader {
  public:
   explicit ByteReader(std::span<const std::byte> bytes) : rest_(bytes) {}
 
-  std::uint8_t u8();
+  std::uint8_t u8() { return fixed<std::uint8_t>(); }
   std::uint32_t u32() { return fixed<std::uint32_t>(); }
   std::uint64_t u64() { return fixed<std::uint64_t>(); }
-  std::uint64_t varint();
+  std::uint64_t varint() {
+    return !rest_.empty() && rest_.front() < std::byte{0x80} ? u8() : long_varint();
+  }
   // A byte that must be 0 or 1.
   bool boolean();
   double f64();
@@ -115,6 +117,7 @@ class ByteReader {
   [[nodiscard]] std::size_t left() const { return rest_.size(); }
 
  private:
+  std::uint64_t long_varint();
   template <class Integer>
   Integer fixed() {
     const std::span<const std::byte> part = raw(sizeof(Integer));

@@ -23,7 +23,6 @@
 #pragma once
 
 #include <array>
-#include <bit>
 #include <concepts>
 #include <cstdint>
 #include <limits>
@@ -123,7 +122,7 @@ class Measure {
   void u8(std::uint8_t /*value*/) { size_ += 1; }
   void u64(std::uint64_t /*value*/) { size_ += sizeof(std::uint64_t); }
   void varint(std::uint64_t value) {
-    size_ += (static_cast<std::size_t>(std::bit_width(value | 1)) + 6) / 7;
+    for (++size_; value >= 0x80; value >>= 7) ++size_;
   }
   void raw(std::span<const std::byte> bytes) { size_ += bytes.size(); }
 

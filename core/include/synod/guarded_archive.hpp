@@ -70,10 +70,7 @@ class GuardedOutputArchive
   template <PortableNumber T>
   void numbers(const T* values, std::size_t count) {
     const std::size_t at = out_->size();
-    out_->resize(at + count * sizeof(T));
-    if (count > 0) {
-      std::memcpy(out_->data() + at, values, count * sizeof(T));
-    }
+    ByteWriter(*out_).raw(std::as_bytes(std::span(values, count)));
     guarded::to_little_endian<T>(std::span(*out_).subspan(at));
   }
   template <PortableNumber T>

@@ -51,9 +51,10 @@ class Runner final : private Receiver {
   // `request.done` is called exactly once, on this thread, at the end of a turn.
   void append(AppendRequest request);
   void read(ReadRequest request);
-  // Ends the turn that append() and read() calls began. Without this call the runner posts the end
-  // of the turn by itself; a caller with several requests at once saves that.
+  // Handles the waiting requests now. Otherwise the runner posts a turn for them by itself.
   void run_turn();
+  // The caller promises to call run_turn() after its next requests, so they need not post a turn.
+  void promise_turn();
 
   // Takes a snapshot, saves it in the storage and hands it over. FailedPrecondition: there is no state,
   // or it cannot be saved. ResourceExhausted: the storage has no space.

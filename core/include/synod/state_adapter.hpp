@@ -6,7 +6,6 @@
 
 #include <algorithm>
 #include <deque>
-#include <exception>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -31,16 +30,17 @@ struct AppliedEffect {
 
 namespace adapter {
 
+// The exception that is being handled, as a sentence.
+[[nodiscard]] std::string thrown_by(const char* where);
+
 // What `function` throws, as a sentence; empty where it does not.
 template <class Function>
 [[nodiscard]] std::string caught(const char* where, Function function) {
   try {
     function();
     return {};
-  } catch (const std::exception& failure) {
-    return std::string(where) + " threw: " + failure.what();
   } catch (...) {
-    return std::string(where) + " threw";
+    return thrown_by(where);
   }
 }
 
@@ -58,15 +58,7 @@ class StateAdapter final : public NodeState {
 
   // --- StateMachine ---
   ApplyResult apply(RoundNum round, const Entry& entry) override {
-    if (state_ == nullptr) {
-      return {true, "there is no state"};
-    }
-    if (!poisoned_.empty()) {
-      return {true, poisoned_};
-    }
-    const ApplyContext context{round, entry.id};
-    ApplyResult result = entry.kind == EntryKind::kComponent ? apply_to_component(context, entry)
-                                                             : apply_to_state(context, entry);
+    ApplyResult result = try_to_apply({round, entry.id}, entry);
     if (result.ejected) {
       poisoned_ = result.reason;
     }
@@ -193,29 +185,27 @@ class StateAdapter final : public NodeState {
     }
   }
 
+  ApplyResult try_to_apply(const ApplyContext& context, const Entry& entry) {
+    if (!usable()) return {true, state_ == nullptr ? "there is no state" : poisoned_};
+    const bool is_for_component = entry.kind == EntryKind::kComponent;
+    try {
+      return is_for_component ? apply_to_component(context, entry) : apply_to_state(context, entry);
+    } catch (...) {
+      return {true, adapter::thrown_by(is_for_component ? "a component" : "apply()")};
+    }
+  }
   ApplyResult apply_to_component(const ApplyContext& context, const Entry& entry) {
-    ApplyResult result;
-    std::string failure = adapter::caught("a component", [&] {
-      if constexpr (HasComponents<S>) {
-        result =
-            component_set::apply(state_->components(), entry.tag, context, entry.payload.bytes());
-      } else {
-        result = component_set::unknown_tag(entry.tag);
-      }
-    });
-    return failure.empty() ? result : ApplyResult{true, std::move(failure)};
+    if constexpr (HasComponents<S>) {
+      return component_set::apply(state_->components(), entry.tag, context, entry.payload.bytes());
+    } else {
+      return component_set::unknown_tag(entry.tag);
+    }
   }
   ApplyResult apply_to_state(const ApplyContext& context, const Entry& entry) {
-    ApplyResult result;
-    std::string failure = adapter::caught("apply()", [&] {
-      typename S::Entry typed{};
-      result.reason = decode_value(entry.payload.bytes(), typed);
-      result.ejected = !result.reason.empty();
-      if (!result.ejected) {
-        result = settle(context, typed, state_->apply(context, typed));
-      }
-    });
-    return failure.empty() ? result : ApplyResult{true, std::move(failure)};
+    typename S::Entry typed{};
+    std::string failure = decode_value(entry.payload.bytes(), typed);
+    if (!failure.empty()) return {true, std::move(failure)};
+    return settle(context, typed, state_->apply(context, typed));
   }
   template <class Returned>
   ApplyResult settle(const ApplyContext& context, const typename S::Entry& entry,

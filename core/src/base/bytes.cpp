@@ -1,5 +1,6 @@
 #include <synod/bytes.hpp>
 
+#include <algorithm>
 #include <array>
 #include <bit>
 
@@ -41,24 +42,18 @@ void ByteWriter::bytes(std::span<const std::byte> bytes) {
 
 void ByteWriter::text(std::string_view text) { bytes(std::as_bytes(std::span(text))); }
 
-std::uint8_t ByteReader::u8() {
-  const std::span<const std::byte> part = raw(1);
-  return part.empty() ? 0 : static_cast<std::uint8_t>(part[0]);
-}
-
-std::uint64_t ByteReader::varint() {
+std::uint64_t ByteReader::long_varint() {
+  const std::size_t size_max = ok_ ? std::min(rest_.size(), kVarintBytesMax) : 0;
   std::uint64_t value = 0;
-  for (std::size_t i = 0; ok_ && i < rest_.size() && i < kVarintBytesMax; ++i) {
+  for (std::size_t i = 0; i < size_max; ++i) {
     const auto byte = static_cast<std::uint8_t>(rest_[i]);
+    value |= static_cast<std::uint64_t>(byte & 0x7f) << (7 * i);
+    if (byte >= 0x80) continue;
     // The tenth byte holds one bit; and a number has one form only, the shortest, so that equal
     // things are equal bytes.
-    if (i == kVarintBytesMax - 1 && byte > 1) break;
-    if (i > 0 && byte == 0) break;
-    value |= static_cast<std::uint64_t>(byte & 0x7f) << (7 * i);
-    if (byte < 0x80) {
-      rest_ = rest_.subspan(i + 1);
-      return value;
-    }
+    if (byte == 0 || (i == kVarintBytesMax - 1 && byte > 1)) break;
+    rest_ = rest_.subspan(i + 1);
+    return value;
   }
   ok_ = false;
   return 0;

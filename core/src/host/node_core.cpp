@@ -48,7 +48,7 @@ void NodeHost::Core::put(Item item) {
   bool first = false;
   {
     const std::lock_guard lock(mutex_);
-    first = inbox_.empty();
+    first = !std::exchange(will_drain_, true);
     inbox_.push_back(std::move(item));
   }
   if (first) {
@@ -60,7 +60,9 @@ void NodeHost::Core::drain() {
   {
     const std::lock_guard lock(mutex_);
     std::swap(inbox_, at_hand_);
+    will_drain_ = false;
   }
+  if (at_hand_.empty()) return;
   std::size_t appends = 0;
   for (Item& item : at_hand_) {
     if (auto* append = std::get_if<std::unique_ptr<PendingAppend>>(&item)) {
@@ -87,6 +89,7 @@ void NodeHost::Core::take_up(std::unique_ptr<PendingAppend> append) {
     complete(std::move(append), result);
     if (--waiting_ == 0) at_work_.reset();
   };
+  runner_->promise_turn();
   runner_->append(std::move(request));
 }
 
@@ -129,6 +132,11 @@ void NodeHost::Core::deliver_later() {
 // One post for all that a turn completed. A handler that throws ends this call, as it ends the
 // io_context's run(); those after it are called by the next.
 void NodeHost::Core::deliver() {
+  // Handlers often append. Their appends need no post of their own, which would cost a system call.
+  {
+    const std::lock_guard lock(mutex_);
+    will_drain_ = true;
+  }
   while (delivered_ < completed_.size()) {
     const std::unique_ptr<PendingAppend> append = std::move(completed_[delivered_++]);
     try {
@@ -140,6 +148,7 @@ void NodeHost::Core::deliver() {
   }
   completed_.clear();
   delivered_ = 0;
+  drain();
 }
 
 // Requires: it does not take requests.

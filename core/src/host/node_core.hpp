@@ -86,8 +86,9 @@ class NodeHost::Core final : public std::enable_shared_from_this<NodeHost::Core>
   StorageFactory make_storage_;
 
   // Any thread.
-  std::mutex mutex_;  // Guards inbox_, nothing else.
+  std::mutex mutex_;  // Guards the next two.
   std::vector<Item> inbox_;
+  bool will_drain_ = false;
   std::atomic<bool> start_begun_ = false;
 
   // The strand. In the order in which they need each other.

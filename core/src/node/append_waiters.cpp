@@ -1,5 +1,6 @@
 #include "node/append_waiters.hpp"
 
+#include <bit>
 #include <utility>
 
 #include <synod/check.hpp>
@@ -10,22 +11,30 @@ namespace {
 
 constexpr std::size_t kTableMin = 64;
 
+// Fibonacci hashing spreads the consecutive numbers of one origin evenly, so they hardly collide.
+std::size_t home_of(const EntryId& id, std::size_t places) {
+  const std::uint64_t origin = mix(id.origin.round.value());
+  return (origin + id.number * 0x9e3779b97f4a7c15u) >> (64 - std::countr_zero(places));
+}
+
 }  // namespace
 
 AppendWaiters::AppendWaiters() : table_(kTableMin, kNoWaiter) {}
 
 std::size_t AppendWaiters::place_of(const EntryId& id) const {
   const std::size_t mask = table_.size() - 1;
-  std::size_t place = hash_of(id) & mask;
+  std::size_t place = home_of(id, table_.size());
   while (table_[place] != kNoWaiter && slots_[table_[place]].request.entry.id != id) {
     place = (place + 1) & mask;
   }
   return place;
 }
 
-WaiterSlot AppendWaiters::first(const EntryId& id) const { return table_[place_of(id)]; }
+WaiterSlot AppendWaiters::first(const EntryId& id) const {
+  return size_ == 0 ? kNoWaiter : table_[place_of(id)];
+}
 
-WaiterSlot AppendWaiters::add(AppendWaiter waiter) {
+WaiterSlot AppendWaiters::add(AppendWaiter&& waiter) {
   SYNOD_CHECK(waiter.state != AppendWaiter::State::kFree, "A waiter must wait for something.");
   if (2 * (chains_ + 1) > table_.size()) {
     grow();
@@ -63,7 +72,7 @@ AppendWaiter AppendWaiters::remove(WaiterSlot slot) {
     erase_place(place);
   }
   AppendWaiter waiter = std::move(slots_[slot]);
-  slots_[slot] = AppendWaiter{};
+  slots_[slot].state = AppendWaiter::State::kFree;
   slots_[slot].generation = waiter.generation + 1;
   slots_[slot].next = free_;
   free_ = slot;
@@ -78,7 +87,7 @@ void AppendWaiters::erase_place(std::size_t place) {
   table_[hole] = kNoWaiter;
   --chains_;
   for (std::size_t at = (hole + 1) & mask; table_[at] != kNoWaiter; at = (at + 1) & mask) {
-    const std::size_t home = hash_of(slots_[table_[at]].request.entry.id) & mask;
+    const std::size_t home = home_of(slots_[table_[at]].request.entry.id, table_.size());
     if (((at - home) & mask) >= ((at - hole) & mask)) {
       table_[hole] = std::exchange(table_[at], kNoWaiter);
       hole = at;

@@ -31,7 +31,7 @@ struct AppendWaiter {
   State state = State::kFree;
   bool own = false;       // Its entry gets its number here.
   bool possible = false;  // It may have happened, or may still: an attempt's fate is unknown.
-  std::unique_ptr<AppendError> last_error;
+  std::unique_ptr<AppendError> last_error = nullptr;
 
   WaiterSlot next = kNoWaiter;  // Another one with the same id, or the next free one.
   std::uint32_t generation = 0; // Changes when the slot is freed.
@@ -60,7 +60,7 @@ class AppendWaiters {
   AppendWaiters();
 
   // References to waiters end here.
-  WaiterSlot add(AppendWaiter waiter);
+  WaiterSlot add(AppendWaiter&& waiter);
   // Frees the slot and gives back what it held.
   AppendWaiter remove(WaiterSlot slot);
   // The first one with this id, or kNoWaiter; `next` leads to the others.

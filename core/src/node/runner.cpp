@@ -262,6 +262,7 @@ void Runner::start(absl::AnyInvocable<void(absl::Status)> done) {
 void Runner::append(AppendRequest request) { implementation_->append(std::move(request)); }
 void Runner::read(ReadRequest request) { implementation_->read(std::move(request)); }
 void Runner::run_turn() { implementation_->run_turn(); }
+void Runner::promise_turn() { implementation_->promise_turn(); }
 void Runner::receive(std::span<Received> received) { implementation_->receive(received); }
 void Runner::warn(std::string text) { implementation_->warn(std::move(text)); }
 void Runner::take_snapshot(SnapshotDone done) {

@@ -57,16 +57,14 @@ std::optional<AppendError> Runner::Implementation::overload(const AppendRequest&
   return refused(AppendErrorKind::kOverloaded, "");
 }
 
-void Runner::Implementation::accept(QueuedAppend queued) {
+void Runner::Implementation::accept(QueuedAppend&& queued) {
   if (const auto error = overload(queued.request); error.has_value() && !queued.is_awaited) {
     if (queued.request.done) {
       completions_.push_back({std::move(queued.request.done), to_status(*error)});
     }
     return;
   }
-  AppendWaiter waiter;
-  waiter.request = std::move(queued.request);
-  waiter.below = queued.below;
+  AppendWaiter waiter{.request = std::move(queued.request), .below = queued.below};
   AppendRequest& request = waiter.request;
   const EntryKind kind = request.entry.kind;
   if (request.entry.id.is_nil()) {
@@ -81,7 +79,7 @@ void Runner::Implementation::accept(QueuedAppend queued) {
   attempt(std::move(waiter));
 }
 
-void Runner::Implementation::attempt(AppendWaiter waiter) {
+void Runner::Implementation::attempt(AppendWaiter&& waiter) {
   waiter.state = AppendWaiter::State::kPausing;
   waiter.taken_by = AppendWaiter::kNoDecoration;
   if (waiter.request.deadline <= now_) {
@@ -137,7 +135,7 @@ bool Runner::Implementation::offer(AppendWaiter& waiter) {
 
 // Two appends of one entry that ask for the same share one attempt: an answer of the replica names
 // the entry, not the append.
-void Runner::Implementation::step_or_share(AppendWaiter waiter) {
+void Runner::Implementation::step_or_share(AppendWaiter&& waiter) {
   bool shared = false;
   for (WaiterSlot slot = waiters_.first(waiter.request.entry.id); slot != kNoWaiter;
        slot = waiters_[slot].next) {

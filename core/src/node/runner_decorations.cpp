@@ -34,7 +34,7 @@ void Runner::Implementation::show(const Event& event) {
 // What the runner itself does about an event.
 void Runner::Implementation::obey(const Event& event) {
   if (const auto* applied = std::get_if<Applied>(&event)) {
-    membership_may_have_changed_ = true;
+    membership_may_have_changed_ = membership_may_have_changed_ || state_.may_change_members();
     on(*applied);
   } else if (const auto* failed = std::get_if<AppendFailed>(&event)) {
     on(*failed);

@@ -108,11 +108,11 @@ void Runner::Implementation::end_by_fate(WaiterSlot slot) {
   }
 }
 
-void Runner::Implementation::complete(WaiterSlot slot, AppendReceipt receipt) {
+void Runner::Implementation::complete(WaiterSlot slot, AppendReceipt&& receipt) {
   AppendWaiter waiter = waiters_.remove(slot);
   if (waiter.own) origin_.release(receipt.id);
   if (waiter.request.done) {
-    completions_.push_back({std::move(waiter.request.done), std::move(receipt)});
+    completions_.emplace_back(std::move(waiter.request.done), std::move(receipt));
   }
 }
 

@@ -31,10 +31,11 @@ class Runner::Implementation {
   ~Implementation();
 
   void start(absl::AnyInvocable<void(absl::Status)> done);
-  void append(AppendRequest request, std::size_t below);
-  void append(AppendRequest request) { append(std::move(request), hooks_.size()); }
+  void append(AppendRequest&& request, std::size_t below);
+  void append(AppendRequest&& request) { append(std::move(request), hooks_.size()); }
   void read(ReadRequest request);
   void run_turn();
+  void promise_turn() { turn_promised_ = true; }
   void receive(std::span<Received> received);
   void warn(std::string text);
   void take_snapshot(SnapshotDone done);
@@ -135,7 +136,7 @@ class Runner::Implementation {
   void settle();
   void finish_turn();
   void run_timers();
-  void step(Input input);
+  void step(Input&& input);
   void hand_over_requests();
   void take_output();
   void send_all();
@@ -172,9 +173,9 @@ class Runner::Implementation {
   // --- Appends (runner_appends.cpp) ---
   // Why the node cannot take this append now.
   [[nodiscard]] std::optional<AppendError> overload(const AppendRequest& request);
-  void accept(QueuedAppend queued);
-  void attempt(AppendWaiter waiter);
-  void step_or_share(AppendWaiter waiter);
+  void accept(QueuedAppend&& queued);
+  void attempt(AppendWaiter&& waiter);
+  void step_or_share(AppendWaiter&& waiter);
   [[nodiscard]] bool offer(AppendWaiter& waiter);
   void resume(WaiterSlot slot);
   void go_on();
@@ -187,7 +188,7 @@ class Runner::Implementation {
   void on(const Applied& applied);
   void on_installed();
   void end_by_fate(WaiterSlot slot);
-  void complete(WaiterSlot slot, AppendReceipt receipt);
+  void complete(WaiterSlot slot, AppendReceipt&& receipt);
   void complete(WaiterSlot slot, AppendError error);
   void end(WaiterSlot slot, AppendError error);
   void fail_overdue();
@@ -204,7 +205,7 @@ class Runner::Implementation {
   void draw_origin();
   // False where there is no row yet.
   [[nodiscard]] bool number(AppendWaiter& waiter);
-  void wait_for_number(AppendWaiter waiter);
+  void wait_for_number(AppendWaiter&& waiter);
   void number_those_that_wait();
   void open_row(const AppendRequest& request);
   void look_for_row(bool by_snapshot);
@@ -255,7 +256,9 @@ class Runner::Implementation {
   Timestamp now_;
   bool busy_ = false;
   bool turn_posted_ = false;
+  bool turn_promised_ = false;
   bool stepped_ = false;
+  Timestamp stepped_at_;
   bool membership_may_have_changed_ = true;
   Timestamp armed_ = Timestamp::max();
   Output output_;

@@ -36,7 +36,7 @@ bool Runner::Implementation::number(AppendWaiter& waiter) {
   return true;
 }
 
-void Runner::Implementation::wait_for_number(AppendWaiter waiter) {
+void Runner::Implementation::wait_for_number(AppendWaiter&& waiter) {
   overdue_at_ = std::min(overdue_at_, waiter.request.deadline);
   if (origin_.row().is_nil()) open_row(waiter.request);
   waiter.request.entry.id = prng_.entry_id();  // To be found by, until it has its number.

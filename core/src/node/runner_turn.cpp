@@ -24,7 +24,7 @@ bool brings_entries(const Message& message) {
 // --- What comes from outside: it only waits for the turn -----------------------------------------
 
 void Runner::Implementation::schedule_turn() {
-  if (busy_ || std::exchange(turn_posted_, true)) {
+  if (busy_ || turn_promised_ || std::exchange(turn_posted_, true)) {
     return;
   }
   runtime_.post([this, alive = std::weak_ptr<bool>(alive_)] {
@@ -38,8 +38,8 @@ void Runner::Implementation::schedule_turn() {
   });
 }
 
-void Runner::Implementation::append(AppendRequest request, std::size_t below) {
-  appends_.push_back({std::move(request), below});
+void Runner::Implementation::append(AppendRequest&& request, std::size_t below) {
+  appends_.emplace_back(std::move(request), below);
   schedule_turn();
 }
 
@@ -89,6 +89,7 @@ void Runner::Implementation::warn(std::string text) {
 
 // What is asked for during the start waits for its end.
 void Runner::Implementation::run_turn() {
+  turn_promised_ = false;
   if (!busy_ && phase_ != Phase::kLoading) {
     turn([] {});
   }
@@ -170,7 +171,8 @@ void Runner::Implementation::run_pass() {
 }
 
 void Runner::Implementation::run_timers() {
-  if (replica_->deadline() <= now_) {
+  // A replica that was stepped in this turn looks at its deadlines anyway.
+  if (stepped_at_ != now_ && replica_->deadline() <= now_) {
     step(Tick{});
     take_output();  // What it ends by itself, it ends with the better reason.
   }
@@ -187,19 +189,20 @@ void Runner::Implementation::run_timers() {
   }
 }
 
-void Runner::Implementation::step(Input input) {
+void Runner::Implementation::step(Input&& input) {
   if (phase_ != Phase::kRunning && phase_ != Phase::kStopping) {
     return;
   }
   replica_->step(now_, std::move(input));
   stepped_ = true;
+  stepped_at_ = now_;
 }
 
 void Runner::Implementation::hand_over_requests() {
   for (Input& input : std::exchange(inputs_, {})) {
     step(std::move(input));
   }
-  go_on();
+  if (may_go_on()) go_on();
   std::swap(appends_, appends_at_hand_);
   for (QueuedAppend& queued : appends_at_hand_) {
     ++stats.appends;
@@ -215,10 +218,8 @@ void Runner::Implementation::hand_over_requests() {
 void Runner::Implementation::take_output() {
   stepped_ = false;
   replica_->take_output(output_);
-  for (const Event& event : output_.events) {
-    if (const auto* violation = std::get_if<Violation>(&event)) {
-      fail(absl::InternalError(violation->text));
-    }
+  if (const std::string& violation = replica_->violation(); !violation.empty()) {
+    fail(absl::InternalError(violation));
   }
   const bool speaks = active() || phase_ == Phase::kStopping;
   if (speaks) {

@@ -12,17 +12,14 @@ namespace synod {
 
 namespace {
 
-// As many of the sections as fit, from the front.
-VoteSections fitting(VoteSections sections, std::size_t bytes_max) {
+// Keeps as many of the sections as fit, from the front.
+void trim(VoteSections& sections, std::size_t bytes_max) {
   std::size_t bytes = 0;
-  std::size_t kept = 0;
-  for (const VoteSection& section : sections) {
+  const auto overflows = [&](const VoteSection& section) {
     bytes += section.name.size() + section.bytes.size();
-    if (bytes > bytes_max) break;
-    ++kept;
-  }
-  sections.resize(kept);
-  return sections;
+    return bytes > bytes_max;
+  };
+  sections.erase(std::ranges::find_if(sections, overflows), sections.end());
 }
 
 // Names what the pages say and where they were cut; 0 for a single one. The same answer given again
@@ -91,7 +88,7 @@ Acceptor::PrepareAnswer Acceptor::prepare(const Prepare& prepare) {
   } catch (...) {
     vote = {false, {}};
   }
-  vote.sections = fitting(std::move(vote.sections), shared_.options.limits.vote_bytes_max);
+  trim(vote.sections, shared_.options.limits.vote_bytes_max);
   if (!vote.yea) return Abstention{prepare.coord, prepare.round, false, std::move(vote.sections)};
 
   promised_ = prepare.coord;
@@ -190,10 +187,7 @@ bool Acceptor::accept_one(CoordNum coord, RoundNum round, const Entry& entry, bo
   if (!vote.yea) vote.sections.clear();  // They explain a refusal.
   if (before != nullptr) SYNOD_MARK("acceptor.accepts-again-higher");
   promised_ = coord;
-  Accepted& accepted = accepted_.get(round);
-  accepted.coord = coord;
-  accepted.entry = entry;
-  accepted.sequence = shared_.outbox.sequence();
+  accepted_.put(round, {coord, entry, shared_.outbox.sequence()});
   shared_.outbox.record(AcceptedRecord{{round, coord, entry}});
   add_acceptance(coord, round, std::move(vote.sections), result);
   return true;
@@ -202,14 +196,14 @@ bool Acceptor::accept_one(CoordNum coord, RoundNum round, const Entry& entry, bo
 ProposalVote Acceptor::ask_voter(RoundNum round, CoordNum coord, const Entry& entry) {
   try {
     ProposalVote vote = voter_.contemplate_proposal({round, coord, entry, shared_.now});
-    vote.sections = fitting(std::move(vote.sections), shared_.options.limits.vote_bytes_max);
+    trim(vote.sections, shared_.options.limits.vote_bytes_max);
     return vote;
   } catch (...) {
     return {false, {}};
   }
 }
 
-void Acceptor::add_acceptance(CoordNum coord, RoundNum round, VoteSections vote,
+void Acceptor::add_acceptance(CoordNum coord, RoundNum round, VoteSections&& vote,
                               Accepting& result) const {
   if (!result.accepted.empty()) {
     Acceptance& last = result.accepted.back();
@@ -238,9 +232,9 @@ void Acceptor::restore(const AcceptedRecord& record) {
   restore(PromiseRecord{record.placed.coord});
   if (SYNOD_MUTANT("replay-forgets-acceptances")) return;
   if (record.placed.round < accepted_.first()) return;
-  Accepted& accepted = accepted_.get(record.placed.round);
-  if (record.placed.coord < accepted.coord) return;
-  accepted = {record.placed.coord, record.placed.entry, 0};
+  const Accepted* const before = accepted_.find(record.placed.round);
+  if (before != nullptr && record.placed.coord < before->coord) return;
+  accepted_.put(record.placed.round, {record.placed.coord, record.placed.entry, 0});
 }
 
 void Acceptor::write_anew() {

@@ -77,7 +77,7 @@ class Acceptor {
   [[nodiscard]] bool is_outranked(const CoordNum& coord) const;
   [[nodiscard]] ProposalVote ask_voter(RoundNum round, CoordNum coord, const Entry& entry);
   bool accept_one(CoordNum coord, RoundNum round, const Entry& entry, bool is_bound, Accepting& result);
-  void add_acceptance(CoordNum coord, RoundNum round, VoteSections vote, Accepting& result) const;
+  void add_acceptance(CoordNum coord, RoundNum round, VoteSections&& vote, Accepting& result) const;
   [[nodiscard]] Conflict conflict_with(CoordNum coord, RoundNum round) const;
 
   Shared& shared_;

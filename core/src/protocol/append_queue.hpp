@@ -23,7 +23,7 @@ class AppendQueue {
   [[nodiscard]] bool empty() const { return head_ == waiting_.size(); }
   [[nodiscard]] std::size_t size() const { return waiting_.size() - head_; }
 
-  void push_back(Append append) {
+  void push_back(Append&& append) {
     if (head_ >= 64 && head_ * 2 >= waiting_.size()) {
       waiting_.erase(waiting_.begin(), waiting_.begin() + head());
       head_ = 0;
@@ -42,7 +42,7 @@ class AppendQueue {
   // Cheap at the front, where appends are taken from nearly always.
   Iterator erase(Iterator at) {
     if (at != begin()) return waiting_.erase(at);
-    *at = Append{};
+    at->entry.payload = Payload();
     ++head_;
     if (empty()) clear();
     return begin();

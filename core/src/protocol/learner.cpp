@@ -15,11 +15,6 @@ std::uint64_t cost(const PlacedEntry& placed) { return placed.entry.payload.size
 
 }  // namespace
 
-const PlacedEntry* Learner::settled(RoundNum round) const {
-  const Slot* slot = log_.find(round);
-  return slot == nullptr ? nullptr : &slot->placed;
-}
-
 Learner::Learned Learner::learn(const PlacedEntry& placed, std::optional<std::uint64_t> held_by) {
   const RoundNum round = placed.round;
   if (const Slot* known = log_.find(round); known != nullptr) {
@@ -33,9 +28,7 @@ Learner::Learned Learner::learn(const PlacedEntry& placed, std::optional<std::ui
     return Learned::kTooFar;
   }
   if (ahead > 1) SYNOD_MARK("learner.out-of-order");
-  Slot& slot = log_.get(round);
-  slot.placed = placed;
-  slot.held_by = held_by.value_or(0);
+  log_.put(round, {placed, held_by.value_or(0)});
   ++pending_;
   gaps_stale_ = true;
   if (!held_by.has_value() && !replaying_ && !SYNOD_MUTANT("mark-passes-unlearned")) {
@@ -90,42 +83,39 @@ void Learner::pass_time(RoundNum round, const TimeStep& step) {
   origins_.pass(step.after, step.passed);
 }
 
-void Learner::apply(RoundNum round, Step& step) {
-  const Entry& entry = step.placed.entry;
-  const RoundNum told = SYNOD_MUTANT("state-is-told-another-round") ? round.next() : round;
-  ApplyResult result = state_.apply(told, entry);
-  step.ejected = result.ejected;
-  step.reason = std::move(result.reason);
-  if (step.ejected || !origins_.is_session(entry.id.origin)) return;
-  Bytes outcome;
-  if (!state_.save_outcome(outcome)) return;
-  step.outcome = Payload::copy_of(outcome);
-  origins_.keep_outcome(entry.id, *step.outcome);
+std::optional<Payload> Learner::keep_outcome(const EntryId& id) {
+  Bytes bytes;
+  if (!state_.save_outcome(bytes)) return std::nullopt;
+  Payload outcome = Payload::copy_of(bytes);
+  origins_.keep_outcome(id, outcome);
+  return outcome;
 }
 
-std::optional<Learner::Step> Learner::apply_next() {
-  if (!has_state_) return std::nullopt;
+const PlacedEntry* Learner::next() const {
+  if (!has_state_) return nullptr;
   RoundNum round = applied_.next();
   while (SYNOD_MUTANT("apply-skips-hole") && round < log_.end() && log_.find(round) == nullptr) {
     round = round.next();
   }
-  const Slot* slot = log_.find(round);
-  if (slot == nullptr) return std::nullopt;
+  return settled(round);
+}
 
-  Step step;
-  step.placed = slot->placed;
-  step.skipped = skip_reason(round, step.placed.entry);
+ApplyResult Learner::apply(Applied& step) {
+  const auto& [round, coord, entry] = step.placed;
+  step.skipped = skip_reason(round, entry);
+  const RoundNum told = SYNOD_MUTANT("state-is-told-another-round") ? round.next() : round;
+  ApplyResult result = step.skipped.has_value() ? ApplyResult() : state_.apply(told, entry);
   if (step.skipped.has_value()) {
-    state_.skip(round, step.placed.entry, *step.skipped);
-  } else {
-    apply(round, step);
+    state_.skip(round, entry, *step.skipped);
+  } else if (!result.ejected && origins_.is_session(entry.id.origin)) {
+    step.outcome = keep_outcome(entry.id);
   }
   applied_ = round;
   --pending_;
   gaps_stale_ = true;
   retained_bytes_ += cost(step.placed);
-  digest_ = mix(digest_ ^ mix(round.value() ^ hash_of(step.placed.entry.id)));
-  return step;
+  digest_ = mix(digest_ ^ mix(round.value() ^ hash_of(entry.id)));
+  return result;
 }
 
 void Learner::written(std::uint64_t sequence) {

@@ -30,7 +30,10 @@ class Learner {
   [[nodiscard]] bool has_state() const { return has_state_; }
   [[nodiscard]] std::uint64_t digest() const { return digest_; }
   // The committed entry of `round`, applied or not; null where it is not known or not kept.
-  [[nodiscard]] const PlacedEntry* settled(RoundNum round) const;
+  [[nodiscard]] const PlacedEntry* settled(RoundNum round) const {
+    const Slot* slot = log_.find(round);
+    return slot == nullptr ? nullptr : &slot->placed;
+  }
   // The lowest applied round whose entry is kept, or applied().next() where none is.
   [[nodiscard]] RoundNum retained_from() const { return retained_from_; }
   // Committed entries that wait for a round before them.
@@ -43,15 +46,10 @@ class Learner {
   // acceptance does: then the entry becomes a lazy record.
   [[nodiscard]] Learned learn(const PlacedEntry& placed, std::optional<std::uint64_t> held_by);
 
-  struct Step {
-    PlacedEntry placed;
-    std::optional<SkipReason> skipped;
-    std::optional<Payload> outcome = {};  // Of a session's entry.
-    bool ejected = false;
-    std::string reason;
-  };
-  // Applies the next round, where its entry is known and there is a state.
-  [[nodiscard]] std::optional<Step> apply_next();
+  // The entry to apply next; null if it is not known, or there is no state.
+  [[nodiscard]] const PlacedEntry* next() const;
+  // Applies `step.placed`, and adds to `step` what came of it. Requires: it is next().
+  [[nodiscard]] ApplyResult apply(Applied& step);
 
   // Records up to `sequence` are durable; may let the commit mark rise.
   void written(std::uint64_t sequence);
@@ -76,6 +74,7 @@ class Learner {
   void restart(RoundNum round, std::uint64_t digest, RoundNum time_step, Origins origins);
   // While the journal is read back, nothing is written; at the end all that was applied is durable.
   void begin_replay() { replaying_ = true; }
+  [[nodiscard]] bool is_replaying() const { return replaying_; }
   void end_replay();
   // What a checkpoint beside a snapshot of `round` needs: every committed entry above that no
   // acceptance holds, and the mark. Requires: they are retained.
@@ -90,7 +89,7 @@ class Learner {
   [[nodiscard]] std::optional<SkipReason> skip_reason(RoundNum round, const Entry& entry);
   void warn_of_sessions(const OriginChange& change);
   void pass_time(RoundNum round, const TimeStep& step);
-  void apply(RoundNum round, Step& step);
+  [[nodiscard]] std::optional<Payload> keep_outcome(const EntryId& id);
 
   Shared& shared_;
   StateMachine& state_;

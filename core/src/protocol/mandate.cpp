@@ -75,7 +75,7 @@ Mandate::Added Mandate::add(NodeId from, Incarnation incarnation, const Promise&
 bool Mandate::merge(const PlacedEntry& placed) {
   Forced* forced = forced_.find(placed.round);
   if (forced == nullptr) {
-    forced_.get(placed.round) = {placed.coord, placed.entry};
+    forced_.put(placed.round, {placed.coord, placed.entry});
     return true;
   }
   if (placed.coord == forced->coord) return placed.entry.id == forced->entry.id;

@@ -11,7 +11,6 @@
 namespace synod {
 
 namespace {
-const ElectoratePtr kNone;
 constexpr std::size_t kMembersMax = 64;  // The bits of an AcceptorSet.
 
 // 0: the change does not admit it.
@@ -88,6 +87,9 @@ const std::shared_ptr<const Cluster>& Membership::newest_cluster() const {
 // A state may keep one object and change it in place, so values are compared, and copied.
 void Membership::extend(RoundNum known_to, const std::shared_ptr<const Cluster>& wanted) {
   if (!genesis_.has_value()) return;
+  // Changes are ordered by round, and only a change begins an epoch.
+  const bool stays = !epochs_.empty() && (changes_.empty() || changes_.back().from <= known_to_);
+  if (stays) known_to_ = std::max(known_to_, known_to);
   while (known_to_ < known_to) add(known_to_.next(), newest_cluster());
   const Cluster& cluster = wanted != nullptr ? *wanted : *genesis_cluster_;
   const bool was_counted = std::exchange(restarted_, false);
@@ -195,18 +197,6 @@ void Membership::add(RoundNum round, const std::shared_ptr<const Cluster>& clust
       {early ? round.previous() : round, std::make_shared<const Electorate>(own, incarnation_of)});
 }
 
-const ElectoratePtr& Membership::at(RoundNum round) const {
-  if (round > known_to_) return kNone;
-  for (auto epoch = epochs_.rbegin(); epoch != epochs_.rend(); ++epoch) {
-    if (epoch->from <= round) return epoch->electorate;
-  }
-  return kNone;
-}
-
-const ElectoratePtr& Membership::newest() const {
-  return epochs_.empty() ? kNone : epochs_.back().electorate;
-}
-
 std::vector<NodeId> Membership::acceptors_from(RoundNum round) const {
   std::vector<NodeId> acceptors;
   for (std::size_t i = 0; i < epochs_.size(); ++i) {
@@ -291,7 +281,7 @@ bool Membership::readmit(const Readmit& readmit, RoundNum chosen_in) {
 
 void Membership::forget_below(RoundNum applied) {
   while (epochs_.size() > 1 && epochs_[1].from <= applied) {
-    epochs_.pop_front();
+    epochs_.erase(epochs_.begin());
     ++version_;
   }
 }

@@ -2,7 +2,6 @@
 // All of it is replicated state.
 #pragma once
 
-#include <deque>
 #include <memory>
 #include <optional>
 #include <string>
@@ -92,10 +91,18 @@ class Membership {
     return std::exchange(memory_news_, {});
   }
   // Null above known_to(), and below what was kept.
-  [[nodiscard]] const ElectoratePtr& at(RoundNum round) const;
+  [[nodiscard]] const ElectoratePtr& at(RoundNum round) const {
+    if (round > known_to_) return kNone;
+    for (auto epoch = epochs_.rbegin(); epoch != epochs_.rend(); ++epoch) {
+      if (epoch->from <= round) return epoch->electorate;
+    }
+    return kNone;
+  }
   [[nodiscard]] RoundNum known_to() const { return known_to_; }
   // The electorate of the highest round that is known; null before the genesis.
-  [[nodiscard]] const ElectoratePtr& newest() const;
+  [[nodiscard]] const ElectoratePtr& newest() const {
+    return epochs_.empty() ? kNone : epochs_.back().electorate;
+  }
 
   // Every acceptor of any known round from `round` on.
   [[nodiscard]] std::vector<NodeId> acceptors_from(RoundNum round) const;
@@ -125,6 +132,8 @@ class Membership {
   void restart(RoundNum round, const MembershipContent& content);
 
  private:
+  static inline const ElectoratePtr kNone;
+
   struct Epoch {
     RoundNum from;
     ElectoratePtr electorate;
@@ -141,7 +150,7 @@ class Membership {
   std::optional<GenesisMap> genesis_;
   std::shared_ptr<const Cluster> genesis_cluster_;
   std::vector<IncarnationChange> changes_;  // In the order in which they were chosen.
-  std::deque<Epoch> epochs_;                // By ascending round.
+  std::vector<Epoch> epochs_;               // By ascending round.
   RoundNum known_to_;
   std::uint64_t version_ = 0;
   std::optional<Cluster> wanted_;  // By the state, as long as it does not take part.

@@ -10,7 +10,7 @@
 
 namespace synod {
 
-bool Proposer::enqueue(Append append) {
+bool Proposer::enqueue(Append&& append) {
   const Limits& limits = shared_.options.limits;
   const std::uint64_t bytes = room_of(append.entry);
   if (queue_.size() >= limits.queue_entries_max || queue_bytes_ + bytes > limits.queue_bytes_max) {
@@ -40,6 +40,7 @@ void Proposer::fail_queue(const AppendError& error) {
 }
 
 void Proposer::expire_queue() {
+  if (queue_.empty()) return;
   const auto expired = [&](const Append& append) {
     if (append.deadline > shared_.now) return false;
     SYNOD_MARK("proposer.deadline-in-the-queue");
@@ -223,15 +224,15 @@ std::optional<Proposer::Batch> Proposer::next_batch(RoundNum window_end) {
 
 const Proposer::Slot& Proposer::place(RoundNum round, const Append& append,
                                       const ElectoratePtr& electorate) {
-  Slot& slot = flight_.get(round);
-  SYNOD_CHECK(slot.electorate == nullptr, "a second entry for a round under one mandate");
-  slot.entry = append.entry;
-  slot.electorate = electorate;
-  slot.on_behalf_of = append.on_behalf_of;
-  slot.appended_here = mandate_->forced(round) == nullptr;
-  slot.bound = round < mandate_->forced_end();
-  slot.sent_at = shared_.now;
-  slot.asked_at = shared_.now;
+  SYNOD_CHECK(flight_.find(round) == nullptr, "a second entry for a round under one mandate");
+  const Slot& slot = flight_.put(round, {.entry = append.entry,
+                                         .electorate = electorate,
+                                         .appended_here = mandate_->forced(round) == nullptr,
+                                         .bound = round < mandate_->forced_end(),
+                                         .on_behalf_of = append.on_behalf_of,
+                                         .sent_at = shared_.now,
+                                         .asked_at = shared_.now,
+                                         .rejections = {}});
   if (unchosen_ == 0) waiting_since_ = shared_.now;
   ++unchosen_;
   unchosen_bytes_ += slot.entry.payload.size();
@@ -310,6 +311,7 @@ void Proposer::on(NodeId from, Incarnation incarnation, const Acceptance& accept
     }
     slot->accepted |= bit;
     if (!slot->chosen && slot->electorate->is_phase2_quorum(slot->accepted)) {
+      if (chosen.empty()) chosen.reserve(end.above(round));
       choose(round, *slot, chosen);
     }
   }

@@ -29,7 +29,7 @@ class Proposer {
 
   // --- Appends that wait for a round.
   // False where the queue is full.
-  [[nodiscard]] bool enqueue(Append append);
+  [[nodiscard]] bool enqueue(Append&& append);
   // An entry of the protocol itself, which no load of clients may hold up.
   void enqueue_first(Append append);
   [[nodiscard]] bool wants_mandate() const { return !queue_.empty(); }

@@ -83,7 +83,7 @@ Replica::Implementation::Implementation(const ReplicaOptions& options, StateMach
   shared_.outbox.event(Started{standing_, learner_.applied()});
 }
 
-void Replica::Implementation::step(Timestamp now, Input input) {
+void Replica::Implementation::step(Timestamp now, Input&& input) {
   SYNOD_CHECK(now >= shared_.now, "time went back");
   shared_.now = now;
   if (halted()) return;
@@ -130,7 +130,7 @@ void Replica::Implementation::settle() {
   learner_.forget_old();  // Not before: a checkpoint needs what lies above its snapshot.
 }
 
-void Replica::Implementation::on(Deliver deliver) {
+void Replica::Implementation::on(const Deliver& deliver) {
   if (deliver.from == shared_.options.id || deliver.from == NodeId(0)) return;
   const bool founding = std::visit(
       [](const auto& message) { return kConcernsFounding<std::decay_t<decltype(message)>>; },
@@ -178,7 +178,7 @@ std::optional<AppendErrorKind> Replica::Implementation::append_refusal(const App
   return std::nullopt;
 }
 
-void Replica::Implementation::on(Append append) {
+void Replica::Implementation::on(Append&& append) {
   if (append.entry.id.is_nil()) append.entry.id = shared_.prng.entry_id();
   const EntryId id = append.entry.id;
   if (shut_down_) return fail(id, AppendErrorKind::kShutDown, Fate::kDidNotHappen);
@@ -279,7 +279,7 @@ void Replica::Implementation::tick() {
     SYNOD_MARK("replica.leader-lacks-rounds-for-too-long");
     resign({}, AppendErrorKind::kNoQuorum);
   }
-  reads_.tick(learner_.applied());
+  if (!reads_.empty()) reads_.tick(learner_.applied());
   forget_unasked_snapshots();
 }
 

@@ -45,7 +45,7 @@ class Replica::Implementation {
   Implementation(const ReplicaOptions& options, StateMachine& state, Voter& voter,
                  Recovered recovered, Timestamp now);
 
-  void step(Timestamp now, Input input);
+  void step(Timestamp now, Input&& input);
   void take_output(Output& output);
   [[nodiscard]] Timestamp deadline() const;
   [[nodiscard]] ReplicaView view() const;
@@ -59,8 +59,8 @@ class Replica::Implementation {
   using From = std::pair<NodeId, Incarnation>;
 
   // replica.cpp: inputs.
-  void on(Deliver deliver);
-  void on(Append append);
+  void on(const Deliver& deliver);
+  void on(Append&& append);
   void on(const Read& read);
   void on(const FetchRange& range);
   void on(const Written& written);
@@ -85,6 +85,7 @@ class Replica::Implementation {
   void on(From from, const Acceptance& acceptance);
   void on(From from, const Rejection& rejection);
   void on(From from, const LeadershipRequest& request);
+  [[nodiscard]] std::vector<NodeId> listeners_of(NodeId proposer) const;
   void consider_campaign();
   [[nodiscard]] bool renews() const;
   void campaign();
@@ -122,12 +123,12 @@ class Replica::Implementation {
   void on(From from, const SnapshotChunk& chunk);
   void on(From from, const ReadQuery& query);
   void on(From from, const ReadAnswer& answer);
-  void commit(const PlacedEntry& placed, NodeId told_by);
+  void commit(PlacedEntry placed, NodeId told_by);
   void take_accepted_for_committed();
   void commit_by_id(const CommitRun& run, NodeId told_by);
   void apply_ready();
-  [[nodiscard]] bool extend_window();
-  [[nodiscard]] std::optional<Learner::Step> apply_next();
+  [[nodiscard]] bool extend_window(std::uint64_t rounds);
+  void apply(const PlacedEntry& placed);
   void eject(const std::string& reason);
   [[nodiscard]] SnapshotPtr make_snapshot();
   // Nothing, and why, if this node cannot use it.

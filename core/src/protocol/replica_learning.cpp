@@ -19,7 +19,7 @@ void Replica::Implementation::violate_by_two_entries(RoundNum round, const Entry
                            ", and another one at this node");
 }
 
-void Replica::Implementation::commit(const PlacedEntry& placed, NodeId told_by) {
+void Replica::Implementation::commit(PlacedEntry placed, NodeId told_by) {
   if (placed.round == RoundNum(0)) return;
   const Acceptor::Accepted* accepted = acceptor_.accepted(placed.round);
   const bool held = accepted != nullptr && accepted->entry == placed.entry;
@@ -42,7 +42,7 @@ void Replica::Implementation::commit(const PlacedEntry& placed, NodeId told_by) 
   } catch (...) {
     shared_.outbox.event(Warning{"the voter threw an exception in observe_commit()"});
   }
-  shared_.outbox.event(Committed{placed});
+  shared_.outbox.event(Committed{std::move(placed)});
 }
 
 // H6: only what was accepted at that number, or at a later one with the same id, is what is meant.
@@ -121,9 +121,9 @@ RoundNum Replica::Implementation::window_end() const {
   return std::min(membership_.known_to(), learner_.applied().plus(window));
 }
 
-bool Replica::Implementation::extend_window() {
+bool Replica::Implementation::extend_window(std::uint64_t rounds) {
   if (!learner_.has_state() || !membership_.genesis().has_value()) return true;
-  const RoundNum known_to = learner_.applied().plus(concurrency());
+  const RoundNum known_to = learner_.applied().plus(rounds);
   const std::shared_ptr<const Cluster> wanted = state_.cluster();
   if (const std::string_view fault = state_.fault(); !fault.empty()) {
     eject(std::string(fault));
@@ -134,10 +134,10 @@ bool Replica::Implementation::extend_window() {
 }
 
 // Applies the next round, with what its entry says of the members.
-std::optional<Learner::Step> Replica::Implementation::apply_next() {
-  std::optional<Learner::Step> step = learner_.apply_next();
-  if (!step.has_value()) return step;
-  const auto& [round, coord, entry] = step->placed;
+void Replica::Implementation::apply(const PlacedEntry& placed) {
+  Applied step{placed, std::nullopt, 0, std::nullopt};
+  const ApplyResult result = learner_.apply(step);
+  const auto& [round, coord, entry] = placed;
   if (entry.kind == EntryKind::kMembers) {
     MembersChange change;
     if (decode(entry.payload, change) && membership_.change(change, round)) memories_.all_admitted();
@@ -147,26 +147,17 @@ std::optional<Learner::Step> Replica::Implementation::apply_next() {
       memories_.admitted(readmit.node);
     }
   }
-  return step;
+  if (result.ejected) return eject("round " + to_string(round) + ": " + result.reason);
+  const std::uint64_t window = concurrency();
+  step.concurrency = window;
+  if (!learner_.is_replaying()) shared_.outbox.event(std::move(step));
+  (void)extend_window(window);
 }
 
 void Replica::Implementation::apply_ready() {
-  bool progress = false;
   // No electorate is known before the genesis: nothing can have been chosen.
-  while (membership_.genesis().has_value()) {
-    std::optional<Learner::Step> step = apply_next();
-    if (!step.has_value()) break;
-    progress = true;
-    const RoundNum round = step->placed.round;
-    if (step->ejected) {
-      eject("round " + to_string(round) + ": " + step->reason);
-      break;
-    }
-    shared_.outbox.event(Applied{std::move(step->placed), step->skipped, concurrency(),
-                                 std::move(step->outcome)});
-    if (!extend_window()) break;
-  }
-  if (!progress) return;
+  if (learner_.next() == nullptr || !membership_.genesis().has_value()) return;
+  while (const PlacedEntry* const placed = learner_.next()) apply(*placed);
   const RoundNum applied = learner_.applied();
   highest_seen_ = std::max(highest_seen_, applied);
   acceptor_.drop_applied(applied);
@@ -259,7 +250,7 @@ void Replica::Implementation::on(From from, const ReadAnswer& answer) {
 }
 
 void Replica::Implementation::settle_reads() {
-  if (!learner_.has_state()) return;
+  if (reads_.empty() || !learner_.has_state()) return;
   const auto own = may_vote() ? std::optional(untouched_from()) : std::nullopt;
   if (SYNOD_MUTANT("leader-reads-at-once") && proposer_.leads()) reads_.serve_all();
   reads_.settle(learner_.applied(), own);
@@ -346,16 +337,8 @@ void Replica::Implementation::replay(Recovered recovered) {
     checkpoint_wanted_ = recovered.snapshot->round;
   }
   found();
-  while (learner_.has_state() && !halted() && membership_.genesis().has_value()) {
-    std::optional<Learner::Step> step = apply_next();
-    if (!step.has_value()) break;
-    if (step->ejected) eject("round " + to_string(step->placed.round) + ": " + step->reason);
-    if (!extend_window()) break;
-  }
+  if (!halted()) apply_ready();
   highest_seen_ = std::max(learner_.applied(), acceptor_.accepted_end().previous());
-  acceptor_.drop_applied(learner_.applied());
-  witness_.forget_applied(learner_.applied());
-  membership_.forget_below(learner_.applied());
   learner_.end_replay();
 }
 

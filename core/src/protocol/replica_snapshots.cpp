@@ -173,7 +173,7 @@ void Replica::Implementation::install(SnapshotContent content, bool from_storage
                  ": start the release that wrote it, and delete nothing");
   }
   ejected_.clear();
-  if (!extend_window() || from_storage) return;
+  if (!extend_window(concurrency()) || from_storage) return;
   checkpoint_wanted_ = round;
   shared_.outbox.event(Installed{round});
 }

@@ -160,7 +160,7 @@ void Replica::Implementation::found() {
   cluster_id_ = identity_of(shared_.options.cluster, *map);
   membership_.found(*map);
   learner_.found(map->origins_max);
-  (void)extend_window();
+  (void)extend_window(concurrency());
 }
 
 // Whether the next round counts this memory. One that was replaced votes on until the change binds:

@@ -180,22 +180,24 @@ void Replica::Implementation::on(From from, const Propose& propose) {
       resign(propose.coord, AppendErrorKind::kLost);
     }
   }
-  std::vector<NodeId> listeners{from.first};
-  if (const ElectoratePtr& electorate = membership_.newest();
-      shared_.options.acceptances_to_learners && electorate != nullptr) {
-    for (const Member& member : electorate->cluster()->members) {
-      const bool listens = member.roles.learn && !member.roles.accept && member.id != from.first &&
-                           member.id != shared_.options.id;
-      if (listens) listeners.push_back(member.id);
-    }
-  }
   for (Acceptance& acceptance : answer.accepted) {
-    shared_.outbox.send_after_records(listeners, std::move(acceptance));
+    shared_.outbox.send_after_records(listeners_of(from.first), std::move(acceptance));
   }
   for (Rejection& rejection : answer.rejected) {
     shared_.outbox.send(from.first, std::move(rejection));
   }
   if (answer.conflict.has_value()) shared_.outbox.send(from.first, std::move(*answer.conflict));
+}
+
+// The nodes that hear of an acceptance.
+std::vector<NodeId> Replica::Implementation::listeners_of(NodeId proposer) const {
+  std::vector<NodeId> listeners{proposer};
+  if (!shared_.options.acceptances_to_learners || membership_.newest() == nullptr) return listeners;
+  for (const Member& member : membership_.newest()->cluster()->members) {
+    const bool is_another = member.id != proposer && member.id != shared_.options.id;
+    if (is_another && member.roles.learn && !member.roles.accept) listeners.push_back(member.id);
+  }
+  return listeners;
 }
 
 // --- The proposer's side.
@@ -349,10 +351,10 @@ void Replica::Implementation::on(From from, const Acceptance& acceptance) {
   if (chosen.empty()) return;
   election_.forgive();
   fetcher_.heard();
-  for (const PlacedEntry& placed : chosen) commit(placed, shared_.options.id);
+  const RoundNum last = chosen.back().round;
+  for (PlacedEntry& placed : chosen) commit(std::move(placed), shared_.options.id);
   if (acceptance.coord == proposer_.coord()) {
-    directive(DirectiveKind::kCommit, chosen.back().round, acceptance.coord,
-              proposer_.quorum_age());
+    directive(DirectiveKind::kCommit, last, acceptance.coord, proposer_.quorum_age());
   }
 }
 

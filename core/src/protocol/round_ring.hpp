@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstddef>
+#include <optional>
 #include <utility>
 #include <vector>
 
@@ -27,23 +28,20 @@ class RoundRing {
   [[nodiscard]] Value* find(RoundNum round) {
     if (round < first_ || round >= end_) return nullptr;
     Cell& cell = cells_[index(round)];
-    return cell.present ? &cell.value : nullptr;
+    return cell.has_value() ? &*cell : nullptr;
   }
   [[nodiscard]] const Value* find(RoundNum round) const {
     return const_cast<RoundRing*>(this)->find(round);
   }
 
-  // The value of `round`, made where it is missing. Requires: round >= first().
-  Value& get(RoundNum round) {
+  // Adds or replaces the value of `round`. Requires: round >= first().
+  Value& put(RoundNum round, Value&& value) {
     SYNOD_CHECK(round >= first_, "a round below the ring");
-    grow_to(round);
+    if (round.above(first_) >= cells_.size()) grow_to(round);
     if (round >= end_) end_ = round.next();
     Cell& cell = cells_[index(round)];
-    if (!cell.present) {
-      cell.present = true;
-      ++count_;
-    }
-    return cell.value;
+    if (!cell.has_value()) ++count_;
+    return cell.emplace(std::move(value));
   }
 
   void erase(RoundNum round) {
@@ -67,24 +65,20 @@ class RoundRing {
   }
 
  private:
-  struct Cell {
-    bool present = false;
-    Value value = {};
-  };
+  using Cell = std::optional<Value>;
 
   [[nodiscard]] std::size_t index(RoundNum round) const {
     return static_cast<std::size_t>(round.value()) & (cells_.size() - 1);
   }
 
   void clear(Cell& cell) {
-    if (!cell.present) return;
-    cell = Cell{};
+    if (!cell.has_value()) return;
+    cell.reset();
     --count_;
   }
 
   void grow_to(RoundNum round) {
     const std::size_t needed = static_cast<std::size_t>(round.above(first_)) + 1;
-    if (needed <= cells_.size()) return;
     std::size_t capacity = cells_.empty() ? 16 : cells_.size();
     while (capacity < needed) capacity *= 2;
     std::vector<Cell> grown(capacity);

@@ -28,19 +28,22 @@ struct Speaker {
 class Outbox {
  public:
   // Leaves at once.
-  void send(std::vector<NodeId> to, Message message) {
-    if (!to.empty()) output_.messages.push_back({std::move(to), std::move(message)});
+  void send(std::vector<NodeId> to, Message&& message) {
+    if (!to.empty()) output_.messages.emplace_back(std::move(to), std::move(message));
   }
-  void send(NodeId to, Message message) { send(std::vector<NodeId>{to}, std::move(message)); }
+  void send(NodeId to, Message&& message) { send(std::vector<NodeId>{to}, std::move(message)); }
   // Leaves when every record so far is durable.
-  void send_after_records(std::vector<NodeId> to, Message message) {
+  void send_after_records(std::vector<NodeId> to, Message&& message) {
     if (SYNOD_MUTANT("answer-before-sync")) return send(std::move(to), std::move(message));
-    if (!to.empty()) output_.after_records.push_back({std::move(to), std::move(message)});
+    if (!to.empty()) output_.after_records.emplace_back(std::move(to), std::move(message));
   }
-  void send_after_records(NodeId to, Message message) {
+  void send_after_records(NodeId to, Message&& message) {
     send_after_records(std::vector<NodeId>{to}, std::move(message));
   }
-  void record(Record record) { output_.records.push_back(std::move(record)); }
+  template <class Kind>
+  void record(Kind&& record) {
+    output_.records.emplace_back(std::forward<Kind>(record));
+  }
   void lazy_record(Record record, Timestamp by) {
     if (SYNOD_BUGGIFY("outbox.lazy-record-at-once")) by = Timestamp();
     if (SYNOD_BUGGIFY("outbox.lazy-record-late")) by = by.after(std::chrono::seconds(1));
@@ -61,7 +64,10 @@ class Outbox {
     output_.checkpoint = true;
     output_.checkpoint_round = round;
   }
-  void event(Event event) { output_.events.push_back(std::move(event)); }
+  template <class Kind>
+  void event(Kind&& event) {
+    output_.events.emplace_back(std::forward<Kind>(event));
+  }
 
   // What Written has to reach for the records of this turn to be durable.
   [[nodiscard]] std::uint64_t sequence() const { return taken_ + 1; }

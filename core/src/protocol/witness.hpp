@@ -52,8 +52,8 @@ class Witness {
 
   void consider(RoundNum round, CoordNum coord, const Entry& entry) {
     if (round < seen_.first()) return;
-    Seen& seen = seen_.get(round);
-    if (seen.coord < coord) seen = {coord, entry, 0};
+    const Seen* const seen = seen_.find(round);
+    if (seen == nullptr || seen->coord < coord) seen_.put(round, {coord, entry, 0});
   }
 
   RoundRing<Seen> seen_;

@@ -22,8 +22,10 @@ class Fill {
   void u32(std::uint32_t value) { fixed(value); }
   void u64(std::uint64_t value) { fixed(value); }
   void varint(std::uint64_t value) {
-    for (; value >= 0x80; value >>= 7) *at_++ = static_cast<std::byte>(value | 0x80);
-    *at_++ = static_cast<std::byte>(value);
+    std::byte* at = at_;  // A byte may alias the member, which would be stored and loaded for each.
+    for (; value >= 0x80; value >>= 7) *at++ = static_cast<std::byte>(value | 0x80);
+    *at++ = static_cast<std::byte>(value);
+    at_ = at;
   }
   void raw(std::span<const std::byte> bytes) {
     if (bytes.empty()) return;

@@ -14,9 +14,15 @@ class LearnerTest : public ::testing::Test {
   Learned learn(std::uint64_t round, Entry what, std::optional<std::uint64_t> held_by = {}) {
     return learner_.learn(placed(round, c(1), std::move(what)), held_by);
   }
+  std::optional<Applied> apply_next() {
+    if (learner_.next() == nullptr) return std::nullopt;
+    Applied step{*learner_.next(), std::nullopt, 0};
+    EXPECT_FALSE(learner_.apply(step).ejected);
+    return step;
+  }
   int apply_all() {
     int applied = 0;
-    while (learner_.apply_next().has_value()) ++applied;
+    while (apply_next().has_value()) ++applied;
     return applied;
   }
   std::vector<RoundNum> marks(const Output& output) {
@@ -72,10 +78,10 @@ TEST_F(LearnerTest, AnIdTakesEffectOnce) {
   Entry strange = own;
   strange.id.origin = {r(2), 0};
   learn(4, strange);
-  EXPECT_EQ(learner_.apply_next()->skipped, SkipReason::kNoop);
-  EXPECT_FALSE(learner_.apply_next()->skipped.has_value());
-  EXPECT_EQ(learner_.apply_next()->skipped, SkipReason::kRepeat);
-  EXPECT_EQ(learner_.apply_next()->skipped, SkipReason::kNoOrigin);
+  EXPECT_EQ(apply_next()->skipped, SkipReason::kNoop);
+  EXPECT_FALSE(apply_next()->skipped.has_value());
+  EXPECT_EQ(apply_next()->skipped, SkipReason::kRepeat);
+  EXPECT_EQ(apply_next()->skipped, SkipReason::kNoOrigin);
   EXPECT_EQ(parts_.state.applied.size(), 1u);
   EXPECT_EQ(parts_.state.skipped.size(), 3u);
   EXPECT_EQ(learner_.fate_of(own.id), EntryFate::kHappened);

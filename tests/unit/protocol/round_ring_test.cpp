@@ -13,7 +13,7 @@ namespace {
 TEST(RoundRing, FindsOnlyWhatItWasGiven) {
   RoundRing<int> ring(r(5));
   EXPECT_EQ(ring.find(r(5)), nullptr);
-  ring.get(r(7)) = 70;
+  ring.put(r(7), 70);
   ASSERT_NE(ring.find(r(7)), nullptr);
   EXPECT_EQ(*ring.find(r(7)), 70);
   for (const std::uint64_t absent : {0, 4, 5, 6, 8, 7 + 16, 1000}) {
@@ -25,14 +25,14 @@ TEST(RoundRing, FindsOnlyWhatItWasGiven) {
 
 TEST(RoundRing, KeepsItsValuesWhenItGrows) {
   RoundRing<int> ring(r(13));
-  for (std::uint64_t round = 13; round < 213; ++round) ring.get(r(round)) = static_cast<int>(round);
+  for (std::uint64_t round = 13; round < 213; ++round) ring.put(r(round), static_cast<int>(round));
   for (std::uint64_t round = 13; round < 213; ++round) EXPECT_EQ(*ring.find(r(round)), round);
   EXPECT_EQ(ring.count(), 200u);
 }
 
 TEST(RoundRing, DropsBelowAndFrom) {
   RoundRing<int> ring;
-  for (std::uint64_t round = 1; round <= 10; ++round) ring.get(r(round)) = 1;
+  for (std::uint64_t round = 1; round <= 10; ++round) ring.put(r(round), 1);
   ring.drop_below(r(4));
   ring.drop_from(r(8));
   EXPECT_EQ(ring.first(), r(4));
@@ -47,9 +47,12 @@ TEST(RoundRing, DropsBelowAndFrom) {
 
 TEST(RoundRing, AValueOfADroppedRoundDoesNotComeBack) {
   RoundRing<int> ring;
-  ring.get(r(1)) = 9;
+  ring.put(r(1), 9);
   ring.drop_below(r(2));
-  EXPECT_EQ(ring.get(r(17)), 0);  // The same cell, sixteen rounds on.
+  ring.put(r(16), 1);
+  ring.drop_below(r(3));
+  ring.put(r(18), 1);
+  EXPECT_EQ(ring.find(r(17)), nullptr);  // The same cell, sixteen rounds on.
 }
 
 TEST(RoundRing, AgreesWithAMap) {
@@ -74,7 +77,7 @@ TEST(RoundRing, AgreesWithAMap) {
         model.erase(model.lower_bound(round), model.end());
         break;
       default:
-        ring.get(r(round)) = model[round] = prng.next();
+        model[round] = ring.put(r(round), prng.next());
     }
     const std::uint64_t asked = low + prng.below(300);
     const auto known = model.find(asked);
@@ -89,7 +92,7 @@ TEST(RoundRing, AgreesWithAMap) {
 
 TEST(RoundRingDeath, RefusesARoundBelowIt) {
   RoundRing<int> ring(r(5));
-  EXPECT_DEATH((void)ring.get(r(4)), "below the ring");
+  EXPECT_DEATH(ring.put(r(4), 1), "below the ring");
 }
 
 }  // namespace
