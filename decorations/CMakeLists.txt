@@ -1,5 +1,4 @@
 # One option each, and what it needs of the others: with heartbeats on, track_leadership is built too.
-set(needed_by_delegation track_leadership)
 set(needed_by_heartbeats track_leadership)
 
 set(decorations track_leadership delegation heartbeats catch_up)

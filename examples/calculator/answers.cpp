@@ -46,6 +46,14 @@ std::string members_of(const synod::NodeStatus& status) {
   return listed(ids);
 }
 
+std::string text_of(const synod::PeerStatus& peer) {
+  std::string text(synod::to_string(peer.link));
+  if (peer.heard_ago) text += ",heard_ms:" + std::to_string(peer.heard_ago->count() / 1000);
+  if (peer.applied) text += ",round:" + synod::to_string(*peer.applied);
+  if (peer.round_trip) text += ",round_trip_us:" + std::to_string(peer.round_trip->count());
+  return text;
+}
+
 template <class T>
 void add(std::string& line, std::string_view key, const T& text) {
   if (!line.empty()) line += ' ';
@@ -89,20 +97,29 @@ std::string participation_line(const synod::NodeStatus& status) {
   return line;
 }
 
-std::string status_line(const synod::NodeStatus& status, std::optional<synod::NodeId> leader,
-                        const std::optional<Reading>& reading) {
+std::string leader_line(const synod::Leader& leader) {
+  std::string line;
+  add(line, "leader", leader.is_known() ? synod::to_string(leader.id()) : "none");
+  if (leader.hops > 1) add(line, "via", synod::to_string(leader.via));
+  return line;
+}
+
+std::string status_line(const synod::NodeStatus& status, const std::optional<Reading>& reading) {
   std::string line;
   add(line, "id", synod::to_string(status.id));
   add(line, "cluster", quoted(status.cluster_name));
   add(line, "status", synod::to_string(status.standing));
   line += ' ' + participation_line(status);
-  add(line, "leader", leader.has_value() ? synod::to_string(*leader) : "none");
+  line += ' ' + leader_line(status.leader);
   add(line, "round", synod::to_string(status.applied));
   add(line, "coord", synod::to_string(status.promised));
   add(line, "mandate", synod::to_string(status.mandate));
   add(line, "members", members_of(status));
   if (!status.members_detail.empty()) add(line, "members_detail", quoted(status.members_detail));
   add(line, "silent", listed(status.silent));
+  for (const synod::PeerStatus& peer : status.peers) {
+    add(line, "peer" + synod::to_string(peer.id), text_of(peer));
+  }
   add(line, "further_losses", status.further_losses);
   add(line, "journal", status.storage_bytes);
   add(line, "current_write_us", std::to_string(status.disk.current_write.count()));

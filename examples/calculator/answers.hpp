@@ -24,9 +24,10 @@ namespace calculator {
 [[nodiscard]] std::string failed_operation(const absl::Status& status);
 // Of anything else, which has no effect.
 [[nodiscard]] std::string failed_request(const absl::Status& status);
-// One line of key=value; `reading` is nothing where there is no state, `leader` where none is known.
+// "leader=1", and "via=2" if this node reaches it only through another one.
+[[nodiscard]] std::string leader_line(const synod::Leader& leader);
+// One line of key=value; `reading` is nothing where there is no state.
 [[nodiscard]] std::string status_line(const synod::NodeStatus& status,
-                                      std::optional<synod::NodeId> leader,
                                       const std::optional<Reading>& reading);
 // Whether a node of the cluster with this name and identity (0: any) gave this line.
 [[nodiscard]] bool is_status_of(std::string_view line, const std::string& cluster,

@@ -29,13 +29,9 @@ Service::Service(asio::io_context& io, ServiceOptions options, std::function<voi
 // The decoration that is added last is asked first: an append goes to the leader before anything else.
 void Service::decorate() {
   auto& leadership = node_.decorate<synod::TrackLeadership>();
-  leadership.subscribe([this](std::optional<synod::NodeId> leader) {
-    leader_ = leader.value_or(synod::NodeId()).value();
-    log_("leader=" + (leader.has_value() ? synod::to_string(*leader) : std::string("none")));
-  });
   node_.decorate<synod::Heartbeats>({}, leadership);
   node_.decorate<synod::CatchUp>();
-  node_.decorate<synod::Delegation>({}, leadership);
+  node_.decorate<synod::Delegation>();
 }
 
 void Service::observe() {
@@ -47,6 +43,8 @@ void Service::on(const synod::Event& event) {
     report_participation();
   } else if (const auto* standing = std::get_if<synod::StandingChanged>(&event)) {
     log_("status=" + std::string(synod::to_string(standing->after)));
+  } else if (const auto* changed_leader = std::get_if<synod::LeaderChanged>(&event)) {
+    log_(leader_line(changed_leader->leader));
   } else if (const auto* silence = std::get_if<synod::SilenceChanged>(&event)) {
     log_("node " + synod::to_string(silence->node) + (silence->is_silent ? " is silent" : " is heard again"));
   } else if (const auto* warning = std::get_if<synod::Warning>(&event)) {
@@ -129,9 +127,7 @@ asio::awaitable<std::string> Service::answer(const Status&) {
       co_await node_.async_read(stale, &read_all, asio::use_awaitable);
   std::optional<Reading> known;
   if (reading.ok()) known = *reading;
-  const std::uint64_t leader = leader_;
-  co_return status_line(status,
-                        leader == 0 ? std::nullopt : std::optional(synod::NodeId(leader)), known);
+  co_return status_line(status, known);
 }
 
 asio::awaitable<std::string> Service::answer(const Snapshot&) {

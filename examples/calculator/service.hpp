@@ -3,7 +3,6 @@
 // A node with the calculator on it, and how it answers what clients ask.
 #pragma once
 
-#include <atomic>
 #include <cstdint>
 #include <functional>
 #include <string>
@@ -58,7 +57,6 @@ class Service {
   std::function<void(std::string)> log_;
   synod::Node<Calculator> node_;
   synod::ClientPort clients_;
-  std::atomic<std::uint64_t> leader_ = 0;  // 0: none is known. Written on the node's strand.
 };
 
 }  // namespace calculator

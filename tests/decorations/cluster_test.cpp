@@ -28,7 +28,7 @@ class DecoratedClusterTest : public ::testing::Test {
     auto leadership = std::make_unique<TrackLeadership>();
     auto heartbeats = std::make_unique<Heartbeats>(*leadership);
     auto catch_up = std::make_unique<CatchUp>(catch_up_options);
-    auto delegation = std::make_unique<Delegation>(*leadership);
+    auto delegation = std::make_unique<Delegation>();
     set = {leadership.get(), delegation.get(), heartbeats.get(), catch_up.get()};
     SmallCluster::Decorations decorations;
     decorations.push_back(std::move(leadership));
@@ -37,12 +37,12 @@ class DecoratedClusterTest : public ::testing::Test {
     decorations.push_back(std::move(delegation));
     return decorations;
   }
-  // All run and vote, and `leader` leads.
-  void start(std::uint64_t leader) {
+  // All run and vote, and node 1 leads.
+  void start() {
     cluster.start_all();
     ASSERT_TRUE(cluster.run_until_active());
-    ASSERT_TRUE(cluster.settle(*cluster.append(leader)));
-    ASSERT_EQ(cluster.leader(), leader);
+    ASSERT_TRUE(cluster.settle(*cluster.append(1)));
+    ASSERT_EQ(cluster.leader(), 1u);
     cluster.world.run_for(milliseconds(10));
   }
 
@@ -52,7 +52,7 @@ class DecoratedClusterTest : public ::testing::Test {
 };
 
 TEST_F(DecoratedClusterTest, AppendsAtEveryNodeAndTheLeaderStays) {
-  start(1);
+  start();
   const CoordNum mandate = cluster.view(1).mandate;
   std::vector<std::shared_ptr<SmallCluster::Result>> results;
   for (int round = 0; round < 100; ++round) {
@@ -67,13 +67,12 @@ TEST_F(DecoratedClusterTest, AppendsAtEveryNodeAndTheLeaderStays) {
   EXPECT_EQ(cluster.leader(), 1u);
   EXPECT_EQ(cluster.view(1).mandate, mandate);
   EXPECT_EQ(sets[2].leadership->leader(), NodeId(1));
-  EXPECT_EQ(sets[2].delegation->stats().led_itself, 0u);
   EXPECT_TRUE(cluster.agree());
   EXPECT_EQ(cluster.node(1).state->applied.size(), 301u);
 }
 
 TEST_F(DecoratedClusterTest, ADelegatedAppendIsAppliedWhereItWasAskedWhenItEnds) {
-  start(1);
+  start();
   const auto result = cluster.append(3);
   ASSERT_TRUE(cluster.settle(*result));
   EXPECT_EQ(cluster.node(3).state->applied.back(), result->id);
@@ -83,7 +82,7 @@ TEST_F(DecoratedClusterTest, ADelegatedAppendIsAppliedWhereItWasAskedWhenItEnds)
 }
 
 TEST_F(DecoratedClusterTest, TheLeaderFallsAndTheOthersGoOnWithinTwoSeconds) {
-  start(1);
+  start();
   cluster.crash(1);
   const Timestamp before = cluster.world.now();
   const auto second = cluster.append(2);
@@ -97,7 +96,7 @@ TEST_F(DecoratedClusterTest, TheLeaderFallsAndTheOthersGoOnWithinTwoSeconds) {
 }
 
 TEST_F(DecoratedClusterTest, AllFallDuringLoadAndNothingAcknowledgedIsLost) {
-  start(1);
+  start();
   std::vector<std::shared_ptr<SmallCluster::Result>> results;
   for (int i = 0; i < 50; ++i) {
     results.push_back(cluster.append(1 + i % 3));
@@ -121,7 +120,7 @@ TEST_F(DecoratedClusterTest, AllFallDuringLoadAndNothingAcknowledgedIsLost) {
 }
 
 TEST_F(DecoratedClusterTest, UnderLossRepetitionAndReorderingEachEntryHappensOnceOrNotAtAll) {
-  start(1);
+  start();
   Prng prng(17);
   cluster.network.lost = [&prng](NodeId, NodeId, const Message&) { return prng.chance(0.1); };
   cluster.network.echoed = [&prng](NodeId, NodeId, const Message&) { return prng.chance(0.1); };
@@ -163,7 +162,7 @@ TEST_F(DecoratedClusterTest, UnderLossRepetitionAndReorderingEachEntryHappensOnc
 
 // H15: a node that reaches a majority but not the leader does not unseat it.
 TEST_F(DecoratedClusterTest, ALeaderThatOneFollowerDoesNotReachStays) {
-  start(1);
+  start();
   cluster.network.lost = [](NodeId from, NodeId to, const Message&) {
     return from == NodeId(3) && to == NodeId(1);
   };
@@ -176,19 +175,19 @@ TEST_F(DecoratedClusterTest, ALeaderThatOneFollowerDoesNotReachStays) {
 }
 
 TEST_F(DecoratedClusterTest, AQuietLeaderKeepsItsMandate) {
-  start(2);
-  const CoordNum mandate = cluster.view(2).mandate;
+  start();
+  const CoordNum mandate = cluster.view(1).mandate;
   cluster.world.run_for(seconds(30));
-  EXPECT_EQ(cluster.view(2).mandate, mandate);
+  EXPECT_EQ(cluster.view(1).mandate, mandate);
   for (std::uint64_t id = 1; id <= 3; ++id) {
-    EXPECT_EQ(sets[id].leadership->leader(), NodeId(2));
+    EXPECT_EQ(sets[id].leadership->leader(), NodeId(1));
   }
-  EXPECT_GT(sets[2].heartbeats->noops(), 50u);
+  EXPECT_GT(sets[1].heartbeats->noops(), 50u);
 }
 
 TEST_F(DecoratedClusterTest, ANodeThatMissedMuchCatchesUpInRanges) {
   catch_up_options.range_rounds = 100;
-  start(1);
+  start();
   cluster.crash(3);
   for (int i = 0; i < 1000; ++i) {
     cluster.append(1);
@@ -205,7 +204,7 @@ TEST_F(DecoratedClusterTest, ANodeThatMissedMuchCatchesUpInRanges) {
 
 TEST_F(DecoratedClusterTest, ANodeWhoseRangeIsGoneGetsASnapshotByItself) {
   cluster.options.replica.limits.retained_entries_max = 50;
-  start(1);
+  start();
   cluster.crash(3);
   for (int i = 0; i < 1000; ++i) {
     cluster.append(1);
@@ -224,7 +223,7 @@ TEST_F(DecoratedClusterTest, ANodeWhoseRangeIsGoneGetsASnapshotByItself) {
 }
 
 TEST_F(DecoratedClusterTest, ShutsDownWithWorkUnderWay) {
-  start(1);
+  start();
   std::vector<std::shared_ptr<SmallCluster::Result>> results;
   for (std::uint64_t id = 1; id <= 3; ++id) {
     for (int i = 0; i < 10; ++i) {

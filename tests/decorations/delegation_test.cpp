@@ -16,11 +16,11 @@ constexpr EntryId id_of(std::uint64_t number) { return {{RoundNum(1), 0}, number
 struct Place {
   explicit Place(std::uint64_t id) : context(id) {
     context.random = Prng(100 + id);
-    leadership.on_start(context);
     delegation.on_start(context);
   }
   void event(const Event& event) {
-    leadership.on_event(context, event);
+    if (const auto* changed = std::get_if<LeaderChanged>(&event))
+      context.view.leader = changed->leader;
     delegation.on_event(context, event);
   }
   // As the node does: what is resumed is offered again.
@@ -30,13 +30,12 @@ struct Place {
     return verdict;
   }
   void pass(Duration duration) {
-    context.pass(duration, {&leadership, &delegation});
+    context.pass(duration, {&delegation});
     for (const EntryId& id : std::exchange(context.resumed, {})) offer(id);
   }
 
   FakeContext context;
-  TrackLeadership leadership;
-  Delegation delegation{Delegation::Options{}, leadership};
+  Delegation delegation;
   std::map<EntryId, AppendRequest> requests;
   std::vector<EntryId> led;  // The node was told to append these itself.
 };
@@ -50,12 +49,7 @@ class DelegationTest : public ::testing::Test {
   // All see that `leader` leads.
   void lead(std::uint64_t leader, std::uint64_t counter) {
     for (std::uint64_t id = 1; id <= 3; ++id) {
-      if (id == leader) {
-        place(id).event(MandateWon{coord(counter, leader), RoundNum(1)});
-        place(id).event(StandingChanged{Standing::kFollowing, Standing::kLeading});
-      } else {
-        place(id).event(directive(DirectiveKind::kAccept, leader, counter, now()));
-      }
+      place(id).event(led_by(leader, counter, id == leader ? 0 : 1));
     }
   }
   Timestamp now() { return context(1).time; }
@@ -185,10 +179,7 @@ TEST_F(DelegationTest, AForwardThatIsServedAlreadyIsNotServedTwice) {
   lead(1, 5);
   copies = 3;
   append(2, 200);
-  for (int i = 0; i < 5; ++i) {
-    pass(200);
-    lead(1, 5);
-  }
+  pass(1000);
   EXPECT_EQ(served(1), 1u);
   EXPECT_TRUE(place(2).led.empty());
   EXPECT_GE(place(2).delegation.stats().forwarded, 2u);
@@ -210,137 +201,63 @@ TEST_F(DelegationTest, AnOriginThatMissedTheCommitIsToldToLearn) {
   EXPECT_EQ(place(2).delegation.waiting(), 1u) << "until it is applied here";
 }
 
-TEST_F(DelegationTest, WhileNoNodeLeadsItWaitsItsTurnAndLeadsItself) {
+TEST_F(DelegationTest, WithoutALeaderAppendsWaitAndNoneCampaigns) {
   EXPECT_EQ(append(2, 200), AppendVerdict::kHeld);
-  pass(0);
+  EXPECT_EQ(append(3, 300), AppendVerdict::kHeld);
+  pass(3000);
+  EXPECT_EQ(notes, 0u);
+  lead(3, 4);
+  pass(1);
   EXPECT_TRUE(place(2).led.empty());
-  pass(100);
-  EXPECT_EQ(place(2).led, std::vector{id_of(200)});
-  EXPECT_EQ(append(2, 201), AppendVerdict::kProceed) << "it is about to lead";
+  EXPECT_EQ(place(3).led, std::vector{id_of(300)});
+  EXPECT_EQ(served(3), 1u);
 }
 
-TEST_F(DelegationTest, ANodeThatLeadsBeforeItsTurnIsAskedInstead) {
+TEST_F(DelegationTest, AppendsThatWaitedForALeaderInVainAreForgotten) {
   append(2, 200);
-  lead(3, 4);
-  pass(100);
-  EXPECT_TRUE(place(2).led.empty());
-  EXPECT_EQ(served(3), 1u);
+  pass(10'100);
+  EXPECT_EQ(place(2).delegation.waiting(), 0u);
 }
 
 TEST_F(DelegationTest, ANewLeaderGetsWhatTheOldOneDidNotSettle) {
   lead(1, 5);
   append(2, 200);
   pass(5);
-  place(1).event(MandateLost{coord(5, 1), coord(6, 3)});
-  place(1).event(StandingChanged{Standing::kLeading, Standing::kFollowing});
   lead(3, 6);
   pass(1);
   EXPECT_EQ(served(3), 1u);
 }
 
-TEST_F(DelegationTest, ALeaderThatNeitherAnswersNorShowsItselfIsReplaced) {
+TEST_F(DelegationTest, EntriesAndAnswersTakeTheDetour) {
   lead(1, 5);
-  lost = [](std::uint64_t from, std::uint64_t to) { return from == 1 || to == 1; };
-  append(2, 200);
-  const Duration timeout = Delegation::Options{}.leader_timeout;
-  pass(static_cast<int>(timeout / std::chrono::milliseconds(1)) - 1);
-  EXPECT_TRUE(place(2).led.empty());
-  pass(300);
-  EXPECT_EQ(place(2).led, std::vector{id_of(200)});
-}
-
-// H15: a leader that only does not hear this node is not unseated by it.
-TEST_F(DelegationTest, ALeaderThatIsHeardButNotReachedIsAskedThroughAnother) {
-  lead(1, 5);
-  lost = [](std::uint64_t from, std::uint64_t to) { return from == 2 && to == 1; };
-  append(2, 200);
-  for (int i = 0; i < 10 && served(1) == 0; ++i) {
-    pass(100);
-    lead(1, 5);
-  }
-  EXPECT_TRUE(place(2).led.empty());
-  EXPECT_EQ(served(3), 0u);
-  ASSERT_EQ(served(1), 1u);
-  EXPECT_EQ(context(1).appends[0].on_behalf_of, NodeId(2));
-  EXPECT_GE(place(3).delegation.stats().relayed, 1u);
-}
-
-// H15: a node that does not let this one lead may know which one does.
-TEST_F(DelegationTest, ALeaderThatIsNotEvenHeardIsAskedThroughANodeThatAbstained) {
-  place(1).event(MandateWon{coord(5, 1), RoundNum(1)});
-  place(1).event(StandingChanged{Standing::kFollowing, Standing::kLeading});
-  place(3).event(directive(DirectiveKind::kAccept, 1, 5, now()));
+  place(2).event(led_by(1, 5, 2, 3));
   lost = [](std::uint64_t from, std::uint64_t to) { return from + to == 3; };
   append(2, 200);
-  pass(110);
-  ASSERT_EQ(place(2).led.size(), 1u);
-  place(2).event(AppendFailed{
-      id_of(200), {.kind = AppendErrorKind::kNoQuorum, .abstentions = {{NodeId(3), {}}}}});
-  EXPECT_EQ(place(2).offer(id_of(200)), AppendVerdict::kTaken);
-  pass(250);
-  ASSERT_EQ(served(1), 1u);
-  EXPECT_EQ(context(1).appends[0].on_behalf_of, NodeId(2));
-  // Node 1 reaches it no better.
-  ASSERT_FALSE(context(2).fetches.empty());
-  EXPECT_EQ(context(2).fetches[0].peer, NodeId(3));
+  append(2, 201);
+  pass(1);
+  ASSERT_EQ(served(1), 2u);
+  EXPECT_EQ(context(1).appends[0].on_behalf_of, NodeId(3));
+  context(1).appends[0].done(AppendReceipt{id_of(200), RoundNum(9), {}});
+  end(1, 1, AppendErrorKind::kUnacceptable);
+  pass(1);
+  EXPECT_EQ(context(2).fetches.at(0).peer, NodeId(3));
+  EXPECT_EQ(context(2).failed.at(0).second.rejections.size(), 1u);
 }
 
-TEST_F(DelegationTest, ANodeWithAnOldIdeaOfTheLeaderIsToldBetter) {
-  lead(1, 5);
-  // Node 1 lost its mandate to node 3, and only node 2 does not know.
-  place(1).event(MandateLost{coord(5, 1), coord(6, 3)});
-  place(1).event(StandingChanged{Standing::kLeading, Standing::kFollowing});
-  place(1).event(directive(DirectiveKind::kAccept, 3, 6, now()));
-  place(3).event(MandateWon{coord(6, 3), RoundNum(1)});
-  place(3).event(StandingChanged{Standing::kFollowing, Standing::kLeading});
+TEST_F(DelegationTest, AFormerLeaderPassesEntriesOn) {
+  lead(3, 6);
+  place(2).event(led_by(1, 5));
   append(2, 200);
   pass(5);
   EXPECT_EQ(served(1), 0u);
   EXPECT_EQ(served(3), 1u);
 }
 
-TEST_F(DelegationTest, TwoNodesThatTakeEachOtherForTheLeaderDoNotPlayBall) {
-  place(1).event(directive(DirectiveKind::kAccept, 2, 5, now()));
-  place(2).event(directive(DirectiveKind::kAccept, 1, 4, now()));
+TEST_F(DelegationTest, AnEntryDoesNotGoInACircle) {
+  for (std::uint64_t id = 1; id <= 3; ++id) place(id).event(led_by(id % 3 + 1, id));
   append(1, 100);
-  append(2, 200);
-  pass(150);
-  EXPECT_LT(notes, 12u);
-  EXPECT_EQ(place(1).led.size() + place(2).led.size(), 2u) << "each led in its turn";
-}
-
-TEST_F(DelegationTest, APassiveNodeHandsOverToAMemberThatVotesAndThatLeads) {
-  place(2).event(ParticipationChanged{Participation::kActive, Participation::kPassive,
-                                      PassiveReason::kMemoryLost, RoundNum(0), ""});
-  append(2, 200);
-  pass(5);
-  EXPECT_TRUE(place(2).led.empty());
-  ASSERT_EQ(served(1) + served(3), 1u);
-  const std::uint64_t leader = served(1) == 1 ? 1 : 3;
-  EXPECT_EQ(context(leader).appends[0].importance, Importance::kGainLeadership);
-}
-
-// Found by the simulator: an append waited for ever, since the only voting member had been silent.
-TEST_F(DelegationTest, APassiveNodeAsksTheOnlyVotingMemberAgainAlthoughItWasSilent) {
-  Cluster cluster;
-  cluster.members = {{.id = NodeId(1)},
-                     {.id = NodeId(2), .roles = {.propose = false, .accept = false}}};
-  context(2).view.cluster = std::make_shared<const Cluster>(cluster);
-  append_unheard(2, 200, 2000);
-  pass(200);
-  EXPECT_EQ(served(1), 1u);
-}
-
-// Found by the simulator: the two sent the entry to and fro, without a moment between.
-TEST_F(DelegationTest, APassiveNodeThatIsTakenForTheLeaderPausesBeforeItAsksAgain) {
-  place(1).event(directive(DirectiveKind::kAccept, 2, 5, now()));
-  place(3).event(directive(DirectiveKind::kAccept, 2, 5, now()));
-  place(2).event(ParticipationChanged{Participation::kActive, Participation::kPassive,
-                                      PassiveReason::kMemoryLost, RoundNum(0), ""});
-  append(2, 200);
   pass(50);
-  EXPECT_LT(notes, 12u);
-  EXPECT_EQ(place(2).delegation.waiting(), 1u);
+  EXPECT_EQ(notes, 2u);
 }
 
 // --- Failures ------------------------------------------------------------------------------------
@@ -370,7 +287,8 @@ TEST_F(DelegationTest, ATroubleOfTheLeadersOwnMayGoWellElsewhere) {
   pass(1);
   ASSERT_EQ(context(2).failed.size(), 1u);
   EXPECT_TRUE(context(2).failed[0].second.curable());
-  EXPECT_EQ(context(2).failed[0].second.detail, "node 1 could not append it: the node has stopped");
+  EXPECT_EQ(context(2).failed[0].second.detail,
+            "the leader could not append it: the node has stopped");
 }
 
 TEST_F(DelegationTest, ForgetsWhatIsOverdueAndWhatItHadWhenTheNodeStops) {
@@ -411,8 +329,8 @@ TEST_F(DelegationTest, EntriesThatComeWithASnapshotLeaveTheWindow) {
   append(2, 1, std::move(large));
   EXPECT_EQ(append(2, 2), AppendVerdict::kHeld);
   place(2).event(Installed{RoundNum(9)});
-  EXPECT_EQ(context(2).resumed, std::vector<EntryId>{id_of(1)});
-  context(2).resumed.clear();  // The node has found it in the snapshot.
+  EXPECT_EQ(context(2).resumed, (std::vector{id_of(1), id_of(2)}));
+  context(2).resumed = {id_of(2)};  // The node has found the first one in the snapshot.
   pass(10);
   EXPECT_EQ(served(1), 2u);
 }

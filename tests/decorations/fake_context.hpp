@@ -31,6 +31,7 @@ class FakeContext final : public DecorationContext {
 
   Timestamp now() const override { return time; }
   ReplicaView replica() const override { return view; }
+  Leader leader() const override { return view.leader; }
   Prng& prng() override { return random; }
   void append(AppendRequest request) override { appends.push_back(std::move(request)); }
   void resume(const EntryId& id) override { resumed.push_back(id); }
@@ -77,10 +78,10 @@ inline CoordNum coord(std::uint64_t counter, std::uint64_t proposer) {
   return {counter, NodeId(proposer), Incarnation(proposer)};
 }
 
-// This node obeyed `leader`, which a quorum answered `quorum_age` ago.
-inline Directive directive(DirectiveKind kind, std::uint64_t leader, std::uint64_t counter,
-                           Timestamp at, Duration quorum_age = Duration::zero()) {
-  return {kind, NodeId(leader), RoundNum(1), coord(counter, leader), at, quorum_age};
+// The node reaches `leader` directly, or through `via`.
+inline LeaderChanged led_by(std::uint64_t leader, std::uint64_t counter, std::uint32_t hops = 1,
+                            std::uint64_t via = 0) {
+  return {{coord(counter, leader), Timestamp(), NodeId(via == 0 ? leader : via), hops}};
 }
 
 }  // namespace synod::testing

@@ -29,7 +29,7 @@ class HeartbeatsTest : public ::testing::Test {
 };
 
 TEST_F(HeartbeatsTest, ALeaderSettlesANoopAfterSilence) {
-  event(MandateWon{coord(3, 1), RoundNum(1)});
+  event(led_by(1, 3, 0));
   pass(399);
   EXPECT_TRUE(context.appends.empty());
   pass(1);
@@ -40,7 +40,7 @@ TEST_F(HeartbeatsTest, ALeaderSettlesANoopAfterSilence) {
 }
 
 TEST_F(HeartbeatsTest, SaysNothingWhileOthersKeepTheClusterAwake) {
-  event(MandateWon{coord(3, 1), RoundNum(1)});
+  event(led_by(1, 3, 0));
   for (int i = 0; i < 20; ++i) {
     pass(300);
     event(Applied{{RoundNum(1), {}, {}}, std::nullopt, 1});
@@ -50,9 +50,8 @@ TEST_F(HeartbeatsTest, SaysNothingWhileOthersKeepTheClusterAwake) {
 
 TEST_F(HeartbeatsTest, AFollowerAsksTheLeaderForTheNextRound) {
   context.view.applied = RoundNum(41);
-  pass(500);
-  event(directive(DirectiveKind::kAccept, 3, 5, context.time));
-  pass(500);
+  event(led_by(3, 5));
+  pass(1000);
   ASSERT_EQ(context.fetches.size(), 1u);
   EXPECT_EQ(context.fetches[0].peer, NodeId(3));
   EXPECT_EQ(context.fetches[0].first, RoundNum(42));

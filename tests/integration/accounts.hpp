@@ -123,7 +123,7 @@ inline std::unique_ptr<AccountNode> make_node(asio::io_context& io, NodeId id,
       io, options_of(id, members), tcp(members[id.value() - 1].address), std::move(storage));
   TrackLeadership& leadership = node->decorate<TrackLeadership>();
   node->decorate<Heartbeats>({}, leadership);
-  node->decorate<Delegation>({}, leadership);
+  node->decorate<Delegation>();
   return node;
 }
 

@@ -52,8 +52,7 @@ TEST(Node, ANodeThatIsNoMemberLearnsAndReadsButCannotAppend) {
   options.peers = cluster.members;
   auto joining =
       std::make_unique<AccountNode>(threads.io, std::move(options), tcp("127.0.0.1:0"), memory());
-  TrackLeadership& leadership = joining->decorate<TrackLeadership>();
-  joining->decorate<Delegation>({}, leadership);
+  joining->decorate<Delegation>();
   ASSERT_TRUE(joining->async_start(asio::use_future).get().ok());
   const std::optional<AppendError> refused =
       append_error(joining->async_append(Deposit{7}, asio::use_future).get().status());

@@ -32,7 +32,7 @@ foreach(decoration ${decorations})
   endif()
 endforeach()
 synod_add_test(partial_partition_test LABEL simulation
-  SOURCES partial_partition_test.cpp
+  SOURCES link_graphs_test.cpp partial_partition_test.cpp
   DEPENDS synod::simulation ${decorations})
 
 # The tool over state machines that are wrong: nothing fails in a healthy build.

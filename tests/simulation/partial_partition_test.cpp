@@ -32,7 +32,7 @@ std::vector<std::unique_ptr<Decoration>> recommended() {
   decorations.push_back(std::move(leadership));
   decorations.push_back(std::make_unique<Heartbeats>(tracked));
   decorations.push_back(std::make_unique<CatchUp>());
-  decorations.push_back(std::make_unique<Delegation>(tracked));
+  decorations.push_back(std::make_unique<Delegation>());
   return decorations;
 }
 
@@ -80,7 +80,6 @@ class Scenario {
     options.nodes = size;
     if (!decorated) return options;
     options.decorations = [](NodeId) { return recommended(); };
-    options.replica.stickiness = options.replica.quorum_timeout;
     return options;
   }
 

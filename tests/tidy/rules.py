@@ -24,7 +24,7 @@ BELOW = {
 # The floor of each public header, or of each folder of them, under synod/.
 PUBLIC = {
     "base": "bytes check hash limits prng probe probe_names types",
-    "protocol": "append cluster entry event fields message origin record replica replica_view"
+    "protocol": "append cluster entry event fields leader message origin record replica replica_view"
                 " snapshot state_machine voter",
     "node": "communicator decoration file_system memory_storage node_status request_options retry runner"
             " runtime status storage",

@@ -66,6 +66,8 @@ class DecorationContext {
   virtual ~DecorationContext() = default;
   [[nodiscard]] virtual Timestamp now() const = 0;
   [[nodiscard]] virtual ReplicaView replica() const = 0;
+  // The same as replica().leader, but cheap. LeaderChanged tells of each change.
+  [[nodiscard]] virtual Leader leader() const = 0;
   [[nodiscard]] virtual Prng& prng() = 0;
   // Appends as if from outside, but offered only to the decorations that were added before this one.
   virtual void append(AppendRequest request) = 0;

@@ -12,6 +12,7 @@
 
 #include <synod/append.hpp>
 #include <synod/entry.hpp>
+#include <synod/leader.hpp>
 #include <synod/snapshot.hpp>
 #include <synod/state_machine.hpp>
 #include <synod/types.hpp>
@@ -101,9 +102,6 @@ struct Directive {
   RoundNum round;  // The highest one that it names.
   CoordNum coord;
   Timestamp at;
-  // How long before `at` a quorum last answered the leader, according to the leader; max():
-  // unknown.
-  Duration quorum_age = Duration::max();
 };
 // A promise or an acceptance came in, with what its voter attached. `asked_at` is a moment before
 // the question left: what a lease is counted from.
@@ -123,6 +121,10 @@ struct MandateWon {
 struct MandateLost {
   CoordNum coord;
   CoordNum to;  // The higher number; zero: none. This node's own: MandateWon follows.
+};
+// Another node leads, or none, or the route to the leader is another one.
+struct LeaderChanged {
+  Leader leader;
 };
 struct Ejected {
   RoundNum round;
@@ -177,9 +179,9 @@ struct Violation {
 
 using Event = std::variant<Started, StandingChanged, ParticipationChanged, Installed,
                            ClusterChanged, MemoryChanged, Committed, Applied, Gaps, Directive,
-                           VoteReceived, MandateWon, MandateLost, Ejected, AppendFailed, ReadReady,
-                           ReadFailed, SnapshotTaken, SnapshotFetched, PeerProgress,
-                           RemovalComplete, SilenceChanged, Warning, Violation>;
+                           VoteReceived, MandateWon, MandateLost, LeaderChanged, Ejected,
+                           AppendFailed, ReadReady, ReadFailed, SnapshotTaken, SnapshotFetched,
+                           PeerProgress, RemovalComplete, SilenceChanged, Warning, Violation>;
 
 [[nodiscard]] std::string_view to_string(Standing standing);
 [[nodiscard]] std::string_view to_string(Participation participation);

@@ -69,16 +69,14 @@ struct Conflict {
   }
 };
 
-// "No" to a Prepare by the voter, or because a leader that works is known (`sticky`).
+// "No" to a Prepare by the voter.
 struct Abstention {
   CoordNum coord;
   RoundNum round;
-  bool sticky = false;
   VoteSections vote;
   friend bool operator==(const Abstention&, const Abstention&) = default;
   static auto fields(auto& m) {
-    return std::tie("abstention", m.round, m.coord, ", a leader is alive", m.sticky, ", says {}",
-                    m.vote);
+    return std::tie("abstention", m.round, m.coord, ", says {}", m.vote);
   }
 };
 
@@ -99,13 +97,12 @@ struct Propose {
   RoundNum first;
   std::vector<Entry> entries;
   std::vector<CommitRun> commits;
-  // How long ago a quorum last answered this leader; max() never (H15).
-  Duration quorum_age = Duration::max();
+  Duration trust = Duration::zero();  // As in PeerReport.
   // An earlier leader may have settled the first `bound` entries, so no voter can refuse them.
   std::uint32_t bound = 0;
   friend bool operator==(const Propose&, const Propose&) = default;
   static auto fields(auto& m) {
-    return std::tie("propose", m.first, m.coord, m.entries, ", commit {}", m.commits, m.quorum_age,
+    return std::tie("propose", m.first, m.coord, m.entries, ", commit {}", m.commits, m.trust,
                     ", {} bound", m.bound);
   }
 };
@@ -137,10 +134,8 @@ struct Rejection {
 struct Commit {
   std::vector<PlacedEntry> entries;
   std::vector<CommitRun> by_id;
-  // As in Propose; from a node that does not lead: max().
-  Duration quorum_age = Duration::max();
   friend bool operator==(const Commit&, const Commit&) = default;
-  static auto fields(auto& m) { return std::tie("commit", m.entries, m.by_id, m.quorum_age); }
+  static auto fields(auto& m) { return std::tie("commit", m.entries, m.by_id); }
 };
 
 // --- Learning ------------------------------------------------------------------------------------
@@ -228,12 +223,48 @@ struct TimeAnswer {
   static auto fields(auto& m) { return std::tie("time-answer", m.step, ": {}", m.passed); }
 };
 
-// Asks a voting member to lead for a while, because rounds up to `round` are open and no leader
-// settles them.
+// Asks the leader to settle the rounds up to `round`, for instance for a read. A member that does
+// not lead passes the request on.
 struct LeadershipRequest {
   RoundNum round;
   friend bool operator==(const LeadershipRequest&, const LeadershipRequest&) = default;
   static auto fields(auto& m) { return std::tie("leadership-request", m.round); }
+};
+
+// --- Leadership ----------------------------------------------------------------------------------
+
+// What a node says of itself in a Beat or an Echo. None of it is a vote, so it waits for no sync.
+struct PeerReport {
+  RoundNum applied;
+  CoordNum promised;
+  CoordNum leader;  // With `via` and `hops`, as in synod/leader.hpp.
+  // From the leader: how long the receiver may trust it. From another node: how much longer it
+  // trusts a leader that it has heard itself (H15).
+  Duration trust = Duration::zero();
+  NodeId via;
+  std::uint32_t hops = 0;
+  friend bool operator==(const PeerReport&, const PeerReport&) = default;
+  static auto fields(auto& m) {
+    return std::tie(m.applied, m.promised, ", no leader|, leader {}", m.leader, ", trust {}",
+                    m.trust, ", via {}", m.via, m.hops);
+  }
+};
+
+// Every member sends it to all others, at regular intervals and when its leader changes.
+struct Beat {
+  std::uint64_t sent_at = 0;  // By the sender's clock. The receiver only returns it.
+  PeerReport report;
+  std::vector<NodeId> unheard;  // From the leader: the members that it does not hear.
+  friend bool operator==(const Beat&, const Beat&) = default;
+  static auto fields(auto& m) {
+    return std::tie("beat", m.sent_at, m.report, ", does not hear {}", m.unheard);
+  }
+};
+struct Echo {
+  std::uint64_t sent_at = 0;  // Of the beat.
+  PeerReport report;
+  friend bool operator==(const Echo&, const Echo&) = default;
+  static auto fields(auto& m) { return std::tie("echo", m.sent_at, m.report); }
 };
 
 // --- Identity ------------------------------------------------------------------------------------
@@ -339,11 +370,12 @@ struct Note {
 };
 
 // New kinds go at the end: the place in this list is the kind's number on the wire.
-using Message = std::variant<Prepare, Promise, Conflict, Abstention, Propose, Acceptance, Rejection,
-                             Commit, Fetch, Entries, SnapshotRequest, SnapshotChunk, ReadQuery,
-                             ReadAnswer, LeadershipRequest, GenesisNote, Announcement, Challenge,
-                             Note, GenesisPrepare, GenesisPromise, GenesisPropose,
-                             GenesisAcceptance, GenesisConflict, Vouch, TimeQuery, TimeAnswer>;
+using Message =
+    std::variant<Prepare, Promise, Conflict, Abstention, Propose, Acceptance, Rejection, Commit,
+                 Fetch, Entries, SnapshotRequest, SnapshotChunk, ReadQuery, ReadAnswer,
+                 LeadershipRequest, GenesisNote, Announcement, Challenge, Note, GenesisPrepare,
+                 GenesisPromise, GenesisPropose, GenesisAcceptance, GenesisConflict, Vouch,
+                 TimeQuery, TimeAnswer, Beat, Echo>;
 
 // A message and the nodes that it goes to; never the sender itself.
 struct Outgoing {

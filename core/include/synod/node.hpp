@@ -6,7 +6,7 @@
 //   synod::NodeOptions options{.id = synod::NodeId(1), .cluster = "calc", .members = members};
 //   synod::Node<Calculator> node(io, std::move(options), synod::tcp("127.0.0.1:7101"),
 //                                synod::journal("data/1"));
-//   auto& leadership = node.decorate<synod::TrackLeadership>();
+//   node.decorate<synod::Delegation>();
 //   absl::Status started = co_await node.async_start(asio::use_awaitable);
 //   absl::StatusOr<Result> sum = co_await node.async_append(add(2.0), asio::use_awaitable);
 //

@@ -65,7 +65,6 @@ struct NodeOptions {
   Duration back_off = std::chrono::milliseconds(50);
   Duration commit_delay = std::chrono::milliseconds(1);
   Duration idle_interval = std::chrono::milliseconds(1000);
-  Duration stickiness = Duration::zero();
   Duration quorum_timeout = std::chrono::milliseconds(1000);
   Duration lazy_after = std::chrono::milliseconds(100);
   bool acceptances_to_learners = false;

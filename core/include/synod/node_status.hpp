@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include <synod/replica_view.hpp>
 
@@ -35,6 +36,7 @@ struct NodeStatus : ReplicaStatus {
   std::optional<std::uint64_t> state_digest;  // Empty without a state or its digest().
   std::uint64_t storage_bytes = 0;
   DiskStatus disk;
+  std::vector<PeerStatus> peers;  // The other members, by ascending id.
   RunnerStats stats;
   bool running = false;
   std::string stopped;  // The reason, if an error stopped the node.

@@ -148,15 +148,11 @@ struct ReplicaOptions {
   Duration back_off = std::chrono::milliseconds(50);
   // A commit waits this long for a Propose that can carry it.
   Duration commit_delay = std::chrono::milliseconds(1);
-  // An idle leader repeats its last commits this often. A node that hears nothing asks a peer this
-  // often, with jitter, whether it missed something.
+  // The pace of a node's housekeeping: it asks for admission and calls listed nodes that are not
+  // members this often, and calls a member silent after five such intervals.
   Duration idle_interval = std::chrono::milliseconds(1000);
-  // How long an acceptor abstains from challengers after a leader showed that a quorum follows it.
-  // 0: never. Only for clusters in which the leader appends everything, as with delegation: any
-  // other node cannot append as long as the leader is busy.
-  Duration stickiness = Duration::zero();
-  // A leader resigns if no quorum answers it for this long, and the other nodes no longer shield
-  // it.
+  // A leader resigns if no quorum answers it for this long, and the other nodes elect a new one if
+  // they do not hear it for about this long. The leader sends four beats in this time.
   Duration quorum_timeout = std::chrono::milliseconds(1000);
   // How long lazy records may wait.
   Duration lazy_after = std::chrono::milliseconds(100);
@@ -187,6 +183,11 @@ class Replica {
   // When it next wants a Tick, at the latest.
   [[nodiscard]] Timestamp deadline() const;
   [[nodiscard]] ReplicaView view() const;
+  // The same as view().leader, but cheap.
+  [[nodiscard]] Leader leader() const;
+  // The error for an append that has waited for a leader in vain.
+  [[nodiscard]] AppendError why_no_leader() const;
+  [[nodiscard]] std::vector<PeerStatus> peers(Timestamp now) const;
   // Why it says and does nothing more (Violation, in event.hpp); empty while it works.
   [[nodiscard]] const std::string& violation() const;
   // These read the table of origins (synod/origin.hpp) as of the last applied round: the fate of an

@@ -5,13 +5,32 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
+#include <string_view>
 
 #include <synod/cluster.hpp>
 #include <synod/event.hpp>
 #include <synod/types.hpp>
 
 namespace synod {
+
+// Which messages got through in the last two quorum_timeouts.
+enum class PeerLink : std::uint8_t {
+  kDown,          // This node does not hear the peer.
+  kIncomingOnly,  // It hears the peer, but gets no answers.
+  kUp,
+};
+[[nodiscard]] std::string_view to_string(PeerLink link);
+
+// What a node knows of another member.
+struct PeerStatus {
+  NodeId id;
+  PeerLink link = PeerLink::kDown;
+  std::optional<Duration> heard_ago;   // Empty if this process has not heard it.
+  std::optional<RoundNum> applied;     // As the peer last reported it.
+  std::optional<Duration> round_trip;  // Empty unless the link is up.
+};
 
 // What a node says of itself, in its status and to its decorations.
 struct ReplicaStatus {
@@ -25,6 +44,7 @@ struct ReplicaStatus {
   RoundNum applied;
   RoundNum durably_applied;
   RoundNum highest_seen;  // The highest round that this node heard of.
+  Leader leader;
   CoordNum promised;
   CoordNum mandate;  // Zero: none.
   std::uint64_t concurrency = 1;

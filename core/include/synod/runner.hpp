@@ -76,6 +76,7 @@ class Runner final : private Receiver {
   [[nodiscard]] std::optional<OriginId> origin_of(std::uint64_t nonce) const;
   [[nodiscard]] bool is_process(const OriginId& row) const;
   [[nodiscard]] const RunnerStats& stats() const;
+  [[nodiscard]] std::vector<PeerStatus> peers() const;
   [[nodiscard]] DiskStatus disk() const;
   [[nodiscard]] std::string describe() const;
 

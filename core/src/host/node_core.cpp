@@ -379,6 +379,7 @@ NodeStatus NodeHost::Core::status() const {
   status.state_digest = state_->digest();
   status.storage_bytes = storage_ != nullptr ? storage_->size() : 0;
   status.disk = runner_ != nullptr ? runner_->disk() : DiskStatus{};
+  if (runner_ != nullptr) status.peers = runner_->peers();
   status.stats = runner_ != nullptr ? runner_->stats() : RunnerStats{};
   status.running = phase_ == Phase::kRunning && !reported_;
   status.stopped = std::string(stop_reason_.message());

@@ -86,7 +86,6 @@ RunnerOptions runner_options_of(const NodeOptions& options) {
   replica.back_off = options.back_off;
   replica.commit_delay = options.commit_delay;
   replica.idle_interval = options.idle_interval;
-  replica.stickiness = options.stickiness;
   replica.quorum_timeout = options.quorum_timeout;
   replica.lazy_after = options.lazy_after;
   replica.acceptances_to_learners = options.acceptances_to_learners;

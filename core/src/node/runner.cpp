@@ -291,6 +291,7 @@ bool Runner::is_process(const OriginId& row) const {
   return replica != nullptr && replica->is_process(row);
 }
 const RunnerStats& Runner::stats() const { return implementation_->stats; }
+std::vector<PeerStatus> Runner::peers() const { return implementation_->peers(); }
 DiskStatus Runner::disk() const { return implementation_->disk(); }
 std::string Runner::describe() const { return implementation_->describe(); }
 

@@ -166,6 +166,8 @@ void Runner::Implementation::fail_overdue() {
     if (waiter.last_error != nullptr) {
       error = std::move(*waiter.last_error);
       error.detail = "the last attempt failed: " + reason_of(error);
+    } else if (!replica_->leader().is_known()) {
+      error = replica_->why_no_leader();
     }
     error.kind = AppendErrorKind::kDeadline;
     error.fate = is_out(waiter) ? Fate::kUnknown : Fate::kDidNotHappen;

@@ -45,6 +45,9 @@ class Runner::Implementation {
 
   [[nodiscard]] ReplicaView view() const;
   [[nodiscard]] const Replica* replica() const { return replica_.get(); }
+  [[nodiscard]] std::vector<PeerStatus> peers() const {
+    return replica_ != nullptr ? replica_->peers(runtime_.now()) : std::vector<PeerStatus>();
+  }
   [[nodiscard]] DiskStatus disk() const { return disk_watch_.status(runtime_.now()); }
 
   absl::AnyInvocable<void(const Event&)> observer;
@@ -60,6 +63,7 @@ class Runner::Implementation {
     Context(Implementation& runner, std::size_t place) : runner_(&runner), place_(place) {}
     Timestamp now() const override { return runner_->now_; }
     ReplicaView replica() const override { return runner_->view(); }
+    Leader leader() const override { return runner_->replica_->leader(); }
     Prng& prng() override { return runner_->prng_; }
     void append(AppendRequest request) override { runner_->append(std::move(request), place_); }
     void resume(const EntryId& id) override;

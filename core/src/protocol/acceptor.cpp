@@ -78,10 +78,6 @@ Acceptor::PrepareAnswer Acceptor::prepare(const Prepare& prepare) {
     return Promising{};
   }
 
-  if (leadership_.is_shielded_from(prepare.coord.proposer)) {
-    SYNOD_MARK("acceptor.leader-shielded");
-    return Abstention{prepare.coord, prepare.round, true, {}};
-  }
   CandidateVote vote;
   try {
     vote = voter_.contemplate_candidate({prepare.round, prepare.coord, shared_.now});
@@ -89,7 +85,7 @@ Acceptor::PrepareAnswer Acceptor::prepare(const Prepare& prepare) {
     vote = {false, {}};
   }
   trim(vote.sections, shared_.options.limits.vote_bytes_max);
-  if (!vote.yea) return Abstention{prepare.coord, prepare.round, false, std::move(vote.sections)};
+  if (!vote.yea) return Abstention{prepare.coord, prepare.round, std::move(vote.sections)};
 
   promised_ = prepare.coord;
   shared_.outbox.record(PromiseRecord{promised_});

@@ -10,7 +10,6 @@
 #include <synod/record.hpp>
 #include <synod/voter.hpp>
 
-#include "protocol/leadership.hpp"
 #include "protocol/learner.hpp"
 #include "protocol/round_ring.hpp"
 #include "protocol/shared.hpp"
@@ -22,8 +21,8 @@ namespace synod {
 // record, and its answer leaves after it.
 class Acceptor {
  public:
-  Acceptor(Shared& shared, const Learner& learner, const Leadership& leadership, Voter& voter)
-      : shared_(shared), learner_(learner), leadership_(leadership), voter_(voter) {}
+  Acceptor(Shared& shared, const Learner& learner, Voter& voter)
+      : shared_(shared), learner_(learner), voter_(voter) {}
 
   struct Promising {
     VoteSections vote;
@@ -82,7 +81,6 @@ class Acceptor {
 
   Shared& shared_;
   const Learner& learner_;
-  const Leadership& leadership_;
   Voter& voter_;
 
   // Durable, as records.

@@ -15,7 +15,6 @@ void Election::start(CoordNum coord, RoundNum round, ElectoratePtr electorate) {
   mandate_ = Mandate(coord, round);
   refusals_ = 0;
   outranked_ = false;
-  another_leads_ = false;
   abstentions_.clear();
   attempts_ = 0;
   asked_at_ = shared_.now;
@@ -71,7 +70,6 @@ Election::Verdict Election::on(NodeId from, Incarnation incarnation, const Confl
 
 Election::Verdict Election::on(NodeId from, Incarnation incarnation, const Abstention& abstention) {
   if (!running_ || abstention.coord != mandate_.coord()) return Verdict::kOpen;
-  another_leads_ = another_leads_ || abstention.sticky;
   return refused(electorate_->bit_of(from, incarnation), from, &abstention);
 }
 
@@ -134,10 +132,7 @@ void Election::pause() {
 AppendError Election::error() const {
   return {.kind = outranked_ ? AppendErrorKind::kLost : AppendErrorKind::kNoQuorum,
           .fate = Fate::kDidNotHappen,
-          .abstentions = abstentions_,
-          .detail = another_leads_
-                        ? "the other nodes follow another leader: append there, or use delegation"
-                        : ""};
+          .abstentions = abstentions_};
 }
 
 }  // namespace synod

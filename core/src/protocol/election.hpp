@@ -70,7 +70,6 @@ class Election {
   Mandate mandate_;
   AcceptorSet refusals_ = 0;
   bool outranked_ = false;
-  bool another_leads_ = false;  // An acceptor says so.
   std::vector<Refusal> abstentions_;
   std::uint32_t attempts_ = 0;
   Timestamp asked_at_;

@@ -1,53 +1,53 @@
-// Who leads, as far as this node can tell: the one record of it.
+// Who leads, as far as this node can tell, and how to reach it: the one record of that (ADR 31).
 #pragma once
 
 #include <optional>
 
-#include <synod/types.hpp>
+#include <synod/leader.hpp>
 
+#include "protocol/peers.hpp"
 #include "protocol/shared.hpp"
 
 namespace synod {
 
-// A leader shows itself by what it proposes and commits, and says how long ago a quorum answered
-// it. A leader that no quorum answers is none, whatever its followers hear of it (H15).
+// A leader says with each beat and proposal how long it may be trusted. A node is *in touch* if it
+// leads, or trusts a leader that hears it. Otherwise it looks for a route among its peers' reports.
 class Leadership {
  public:
-  explicit Leadership(const Shared& shared) : shared_(shared), heard_at_(shared.now) {}
+  Leadership(Shared& shared, const Peers& peers)
+      : shared_(shared), peers_(peers), out_of_touch_since_(shared.now) {}
 
-  // A leader showed itself: another node, or this one, which must not promise to a candidate that
-  // does not hear it. What an earlier leader said may come late, and does not count as long as the
-  // later one works.
-  void shown(const CoordNum& coord, Duration quorum_age);
+  // Another node showed that it leads. What an earlier leader said may come late, and does not
+  // count while this node trusts a later one.
+  void shown(const CoordNum& coord, Duration trust);
+  void on(NodeId from, Incarnation incarnation, const PeerReport& report);
+  // `from` said in a beat whether it hears this node.
+  void heard_by(NodeId from, bool hears);
 
-  // The last leader; zero: none yet.
-  [[nodiscard]] const CoordNum& coord() const { return coord_; }
-  [[nodiscard]] NodeId leader() const { return coord_.proposer; }
-  // A leader that was never heard has its time to show itself from the node's start on.
-  [[nodiscard]] Timestamp heard_at() const { return heard_at_; }
-  // Whether a quorum had answered the leader when this node last heard it.
-  [[nodiscard]] bool was_followed() const {
-    return answered_at_.has_value() && heard_at_.since(*answered_at_) < patience();
+  // Brings view() up to date, and tells of a change; true if there was one. `own` is this node's
+  // mandate, or zero.
+  bool update(const CoordNum& own);
+  [[nodiscard]] const Leader& view() const { return view_; }
+  // For how much longer this node trusts another one that it has heard itself.
+  [[nodiscard]] Duration trust() const {
+    return shared_.now < until_ ? until_.since(shared_.now) : Duration::zero();
   }
-  // Whether a promise to `candidate` could unseat a leader that works, also if this node promised a
-  // higher number: the leader works without this node's vote.
-  [[nodiscard]] bool is_shielded_from(NodeId candidate) const {
-    return candidate != leader() && was_answered_within(shared_.options.stickiness);
+  [[nodiscard]] std::optional<Timestamp> out_of_touch_since() const { return out_of_touch_since_; }
+  [[nodiscard]] Timestamp deadline() const {
+    return shared_.now < until_ ? until_ : Timestamp::max();
   }
 
  private:
-  [[nodiscard]] Duration patience() const {
-    return shared_.pace.patience(shared_.options.quorum_timeout);
-  }
-  [[nodiscard]] bool was_answered_within(Duration age) const {
-    return answered_at_.has_value() && shared_.now.since(*answered_at_) < age;
-  }
+  [[nodiscard]] Leader route() const;
 
-  const Shared& shared_;
-  CoordNum coord_;
-  Timestamp heard_at_;
-  std::optional<Timestamp>
-      answered_at_;  // When a quorum last answered the leader, as it says itself.
+  Shared& shared_;
+  const Peers& peers_;
+  CoordNum trusted_;
+  Timestamp until_;
+  bool is_heard_ = true;  // By that leader.
+  std::optional<Timestamp> out_of_touch_since_;
+  Leader view_;
+  Leader last_known_;
 };
 
 }  // namespace synod

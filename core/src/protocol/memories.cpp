@@ -5,58 +5,6 @@
 
 namespace synod {
 
-void Memories::hear(NodeId node, Incarnation memory) {
-  const auto known = heard_.find(node);
-  if (known != heard_.end() && known->second.memory == memory) {
-    known->second.at = shared_.now;
-  } else if (membership_.welcomes(node)) {
-    heard_[node] = {memory, shared_.now};
-    is_stale_ = true;
-  }
-}
-
-void Memories::admitted(NodeId node) {
-  const auto known = heard_.find(node);
-  if (known != heard_.end() && known->second.memory != membership_.last_chosen(node)) {
-    heard_.erase(known);
-  }
-  is_stale_ = true;
-}
-
-void Memories::all_admitted() {
-  std::erase_if(heard_, [this](const auto& each) {
-    return each.second.memory != membership_.last_chosen(each.first);
-  });
-  silence_from_ = shared_.now;
-  is_stale_ = true;
-}
-
-AcceptorSet Memories::heard_since(Timestamp since, const Electorate& electorate) const {
-  AcceptorSet heard = electorate.bit_of(shared_.options.id, shared_.options.incarnation);
-  for (const auto& [node, last] : heard_) {
-    if (last.at >= since) heard |= electorate.bit_of(node, last.memory);
-  }
-  return heard;
-}
-
-bool Memories::heard_all() const {
-  const std::vector<NodeId>& voters = membership_.newest()->acceptors();
-  return std::ranges::all_of(voters, [this](NodeId voter) {
-    return voter == shared_.options.id || heard_.contains(voter);
-  });
-}
-
-bool Memories::has_heard(NodeId node, Timestamp since) const {
-  const auto known = heard_.find(node);
-  return known != heard_.end() && known->second.at >= since;
-}
-
-bool Memories::has_heard(NodeId node, Incarnation memory, Timestamp since) const {
-  if (node == shared_.options.id) return memory == shared_.options.incarnation;
-  const auto known = heard_.find(node);
-  return known != heard_.end() && known->second.at >= since && known->second.memory == memory;
-}
-
 void Memories::look_for_silent() {
   if (shared_.now < look_at_ || membership_.newest() == nullptr) return;
   const Duration idle = shared_.options.idle_interval;
@@ -66,11 +14,13 @@ void Memories::look_for_silent() {
   std::erase_if(silent_, [&](NodeId node) { return std::ranges::find(voters, node) == voters.end(); });
   for (const NodeId voter : voters) {
     if (voter == shared_.options.id) continue;
-    const auto known = heard_.find(voter);
-    const Timestamp last = known != heard_.end() ? known->second.at : silence_from_;
+    const auto known = peers_.rows().find(voter);
+    const Timestamp last = known != peers_.rows().end()
+                               ? known->second.heard_at
+                               : peers_.cleared_at().value_or(silence_from_);
     const bool is_silent = shared_.now.since(last) >= idle * 5;
     const bool was_silent = silent_.contains(voter);
-    if (is_silent == was_silent || (was_silent && known == heard_.end())) continue;
+    if (is_silent == was_silent || (was_silent && known == peers_.rows().end())) continue;
     is_silent ? (void)silent_.insert(voter) : (void)silent_.erase(voter);
     news_.push_back({voter, is_silent});
     is_stale_ = true;
@@ -80,7 +30,7 @@ void Memories::look_for_silent() {
 AcceptorSet Memories::absent_in(const Electorate& electorate) const {
   AcceptorSet absent = 0;
   for (const NodeId voter : electorate.acceptors()) {
-    const bool is_absent = !heard_.contains(voter) || silent_.contains(voter);
+    const bool is_absent = !peers_.rows().contains(voter) || silent_.contains(voter);
     if (voter == shared_.options.id || !is_absent) continue;
     absent |= electorate.bit_of(voter, electorate.incarnation_of(voter));
   }
@@ -93,13 +43,14 @@ AcceptorSet Memories::lost_in(const Electorate& electorate) const {
     const Incarnation counts = electorate.incarnation_of(node);
     if (memory != counts) lost |= electorate.bit_of(node, counts);
   };
-  for (const auto& [node, last] : heard_) look_at(node, last.memory);
+  for (const auto& [node, last] : peers_.rows()) look_at(node, last.memory);
   look_at(shared_.options.id, shared_.options.incarnation);
   return lost;
 }
 
 void Memories::count(RoundNum next) {
   const ElectoratePtr& first = membership_.at(next);
+  if (std::exchange(counted_peers_, peers_.version()) != peers_.version()) is_stale_ = true;
   if (!is_stale_ && counted_version_ == membership_.version() && counted_first_ == first) return;
   is_stale_ = false;
   counted_version_ = membership_.version();

@@ -2,12 +2,12 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <set>
 #include <utility>
 #include <vector>
 
 #include "protocol/membership.hpp"
+#include "protocol/peers.hpp"
 #include "protocol/shared.hpp"
 
 namespace synod {
@@ -15,24 +15,8 @@ namespace synod {
 // A member's memory is lost if the last one that this node heard of is not the one that counts.
 class Memories {
  public:
-  Memories(const Shared& shared, const Membership& membership)
-      : shared_(shared), membership_(membership) {}
-
-  void hear(NodeId node, Incarnation memory);
-  // The log admitted a memory of `node`. Another one that was heard may be older, or newer than the
-  // part of the log that this node reads: it counts as absent until it speaks again.
-  void admitted(NodeId node);
-  void all_admitted();  // After a snapshot or a change of members.
-
-  // The voters, this node among them, that spoke since then with the memory that counts.
-  [[nodiscard]] AcceptorSet heard_since(Timestamp since, const Electorate& electorate) const;
-
-  // Whether this node heard of the memory of every other voter.
-  [[nodiscard]] bool heard_all() const;
-
-  [[nodiscard]] bool has_heard(NodeId node, Timestamp since) const;
-  // With this memory. This node hears itself.
-  [[nodiscard]] bool has_heard(NodeId node, Incarnation memory, Timestamp since) const;
+  Memories(const Shared& shared, const Membership& membership, const Peers& peers)
+      : shared_(shared), membership_(membership), peers_(peers) {}
 
   // Looks now and then which voters are silent.
   void look_for_silent();
@@ -55,16 +39,12 @@ class Memories {
   [[nodiscard]] bool has_stopped(RoundNum next, bool in_doubt, Timestamp answered_at);
 
  private:
-  struct Heard {
-    Incarnation memory;
-    Timestamp at;
-  };
   [[nodiscard]] AcceptorSet lost_in(const Electorate& electorate) const;
   [[nodiscard]] AcceptorSet absent_in(const Electorate& electorate) const;
 
   const Shared& shared_;
   const Membership& membership_;
-  std::map<NodeId, Heard> heard_;
+  const Peers& peers_;
 
   std::set<NodeId> silent_;
   Timestamp silence_from_;  // Of a voter that was never heard.
@@ -77,6 +57,7 @@ class Memories {
   // What they were counted with.
   bool is_stale_ = true;
   std::uint64_t counted_version_ = 0;
+  std::uint64_t counted_peers_ = 0;
   ElectoratePtr counted_first_;
 
   RoundNum stopped_at_;      // The next round, as long as it seems that it can never be settled;

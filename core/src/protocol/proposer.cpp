@@ -62,11 +62,10 @@ void Proposer::assume(Mandate mandate) {
   unchosen_ = 0;
   unchosen_bytes_ = 0;
   quorum_at_ = shared_.now;
+  echoed_ = 0;
   waiting_since_ = shared_.now;
   resend_at_ = Timestamp::max();
   resends_ = 0;
-  repeat_at_ = shared_.now.after(shared_.jittered(shared_.options.idle_interval));
-  last_told_ = {};
   postpone_renewal();
   // One round above all that phase 1 found: an earlier leader may hold an entry there that no other node
   // knows, and that must not be chosen much later (H28).
@@ -93,7 +92,6 @@ void Proposer::resign(const CoordNum& to, const AppendError& error) {
   unchosen_ = 0;
   unchosen_bytes_ = 0;
   resend_at_ = Timestamp::max();
-  repeat_at_ = Timestamp::max();
   renewals_ = 0;
   fail_queue(error);
   shared_.outbox.event(MandateLost{coord, to});
@@ -262,10 +260,6 @@ std::vector<NodeId> Proposer::without_self(const std::vector<NodeId>& ids) const
   return others;
 }
 
-Duration Proposer::quorum_age() const {
-  return leads() ? shared_.now.since(quorum_at_) : Duration::max();
-}
-
 void Proposer::send(Batch batch) {
   shared_.pace.asked(Pace::Question::kAcceptance, mandate_->coord(), batch.first, batch.electorate,
                      shared_.now);
@@ -275,7 +269,7 @@ void Proposer::send(Batch batch) {
   propose.coord = mandate_->coord();
   propose.first = batch.first;
   propose.entries = std::move(batch.entries);
-  propose.quorum_age = quorum_age();
+  propose.trust = trust();
   propose.bound = batch.bound;
   std::vector<NodeId> to =
       without_self(to_all ? batch.electorate->members() : batch.electorate->acceptors());
@@ -285,12 +279,10 @@ void Proposer::send(Batch batch) {
       return std::find(to.begin(), to.end(), origin) != to.end();
     });
     tell_origins();
-    last_told_ = untold_.back();
     propose.commits = std::exchange(untold_, {});
     if (untold_whole_.empty()) tell_by_ = Timestamp::max();
   }
   shared_.outbox.send(std::move(to), std::move(propose));
-  repeat_at_ = shared_.now.after(shared_.jittered(shared_.options.idle_interval));
   if (resend_at_ == Timestamp::max()) {
     resend_at_ = shared_.now.after(shared_.jittered(shared_.options.retransmit_after));
   }

@@ -104,7 +104,9 @@ class Proposer {
   [[nodiscard]] bool tick();
   [[nodiscard]] Timestamp deadline() const;
   [[nodiscard]] std::size_t in_flight() const { return flight_.count(); }
-  [[nodiscard]] Duration quorum_age() const;
+  void on(NodeId from, Incarnation incarnation, const Echo& echo);
+  // How long followers may trust this leader: no longer than until it would resign.
+  [[nodiscard]] Duration trust() const;
   [[nodiscard]] RoundNum next_round() const { return next_; }
   // When `round` was first proposed under this mandate; now where it was not.
   [[nodiscard]] Timestamp sent_at(RoundNum round) const {
@@ -149,9 +151,10 @@ class Proposer {
   [[nodiscard]] bool is_elsewhere(const EntryId& id, RoundNum round) const;
   void fail(const Append& append, AppendErrorKind kind, Fate fate);
   // How long a quorum may be silent.
-  [[nodiscard]] Duration patience() const {
-    return shared_.pace.patience(shared_.options.quorum_timeout);
-  }
+  [[nodiscard]] Duration patience() const;
+  // When a quorum last answered and, if proposals are open, when they last made progress.
+  [[nodiscard]] Timestamp worked_at() const;
+  void count_echo(NodeId from, Incarnation incarnation);
   [[nodiscard]] std::vector<NodeId> without_self(const std::vector<NodeId>& ids) const;
 
   Shared& shared_;
@@ -176,10 +179,9 @@ class Proposer {
   ElectoratePtr untold_to_;
   std::vector<NodeId> told_at_once_;
   Timestamp tell_by_ = Timestamp::max();
-  Timestamp repeat_at_ = Timestamp::max();   // When to repeat the last commit for want of news.
-  CommitRun last_told_;
 
   Timestamp quorum_at_;                      // When a quorum last answered; from the mandate on.
+  AcceptorSet echoed_ = 0;                   // Since a quorum last echoed.
   Timestamp waiting_since_;                  // For the first round in flight, or the last choice.
   Timestamp resend_at_ = Timestamp::max();
   Timestamp resent_at_;

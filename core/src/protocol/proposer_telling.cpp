@@ -27,7 +27,6 @@ void Proposer::tell(RoundNum round, const Slot& slot) {
     SYNOD_MARK("proposer.tells-who-refused");
     Commit commit;
     commit.entries.push_back({round, coord, slot.entry});
-    commit.quorum_age = quorum_age();
     shared_.outbox.send(without_self(slot.electorate->ids(without)), std::move(commit));
   }
   if (slot.on_behalf_of != NodeId(0) && slot.on_behalf_of != shared_.options.id &&
@@ -45,7 +44,6 @@ void Proposer::tell_origins() {
   Commit commit;
   commit.by_id = untold_;
   commit.entries = untold_whole_;
-  commit.quorum_age = quorum_age();
   shared_.outbox.send(std::move(origins), std::move(commit));
 }
 
@@ -63,18 +61,14 @@ void Proposer::flush_commits() {
     }
     Commit commit;
     commit.entries = std::exchange(untold_whole_, {});
-    commit.quorum_age = quorum_age();
     shared_.outbox.send(std::move(others), std::move(commit));
   }
   if (untold_.empty()) return;
-  last_told_ = untold_.back();
   Commit commit;
   commit.by_id = std::exchange(untold_, {});
-  commit.quorum_age = quorum_age();
   const bool to_all = shared_.options.acceptances_to_learners;
   shared_.outbox.send(without_self(to_all ? electorate->members() : electorate->acceptors()),
                       std::move(commit));
-  repeat_at_ = shared_.now.after(shared_.jittered(shared_.options.idle_interval));
 }
 
 void Proposer::resend() {
@@ -87,7 +81,7 @@ void Proposer::resend() {
   for (int runs = 0; runs < kRunsMax && round < flight_.end(); ++runs) {
     Propose propose;
     propose.coord = mandate_->coord();
-    propose.quorum_age = quorum_age();
+    propose.trust = trust();
     ElectoratePtr electorate;
     AcceptorSet everywhere = ~AcceptorSet{0};
     std::size_t bytes = 0;
@@ -115,19 +109,49 @@ void Proposer::resend() {
   }
 }
 
+// An acceptor that promised a higher number to another node echoes, but would not accept.
+void Proposer::on(NodeId from, Incarnation incarnation, const Echo& echo) {
+  if (!leads()) return;
+  const CoordNum& promised = echo.report.promised;
+  if (promised > coord() && promised.proposer != shared_.options.id) {
+    return heard_a_stray(from, incarnation);
+  }
+  count_echo(from, incarnation);
+}
+
+void Proposer::count_echo(NodeId from, Incarnation incarnation) {
+  const ElectoratePtr& electorate = membership_.at(learner_.applied().next());
+  if (electorate == nullptr) return;
+  echoed_ |= electorate->bit_of(from, incarnation) |
+             electorate->bit_of(shared_.options.id, shared_.options.incarnation);
+  if (!electorate->is_phase2_quorum(echoed_ & electorate->all())) return;
+  echoed_ = 0;
+  quorum_at_ = shared_.now;
+}
+
+Timestamp Proposer::worked_at() const {
+  const bool waits = (unchosen_ > 0 || lacks_promises_) && !SYNOD_MUTANT("open-rounds-do-not-age");
+  return waits ? std::min(quorum_at_, waiting_since_) : quorum_at_;
+}
+
+Duration Proposer::patience() const {
+  const Duration usual = shared_.options.quorum_timeout;
+  return SYNOD_MUTANT("patience-is-not-measured") ? usual : shared_.pace.patience(usual);
+}
+
+// Slow disks delay no beats, so they need not delay the news of this node's death.
+Duration Proposer::trust() const {
+  return std::clamp(patience() - shared_.now.since(worked_at()), Duration::zero(),
+                    shared_.options.quorum_timeout);
+}
+
 bool Proposer::tick() {
   if (!leads()) return true;
-  if (shared_.now >= tell_by_ || SYNOD_BUGGIFY("proposer.commits-at-once")) flush_commits();
-  if (shared_.now >= repeat_at_ && !SYNOD_MUTANT("missed-commit-stays-missed")) {
-    const int sooner = SYNOD_BUGGIFY("proposer.commit-repeated-early") ? 20 : 1;
-    repeat_at_ = shared_.now.after(shared_.jittered(shared_.options.idle_interval / sooner));
-    if (const ElectoratePtr& electorate = membership_.newest(); electorate != nullptr) {
-      Commit commit;
-      if (!last_told_.ids.empty()) commit.by_id.push_back(last_told_);
-      commit.quorum_age = quorum_age();
-      shared_.outbox.send(without_self(electorate->members()), std::move(commit));
-    }
+  // The leader may be a quorum by itself.
+  if (shared_.now >= quorum_at_.after(shared_.beat())) {
+    count_echo(shared_.options.id, shared_.options.incarnation);
   }
+  if (shared_.now >= tell_by_ || SYNOD_BUGGIFY("proposer.commits-at-once")) flush_commits();
   if (unchosen_ > 0 && shared_.now >= resend_at_) {
     SYNOD_MARK("proposer.resends");
     resent_at_ = shared_.now;
@@ -137,8 +161,7 @@ bool Proposer::tick() {
         shared_.backed_off(shared_.options.retransmit_after / sooner, ++resends_));
   }
   // H15: a leader that no quorum answers is none, whatever its followers hear of it.
-  const bool waits = unchosen_ > 0 || lacks_promises_;
-  const bool silent = waits && shared_.now.since(waiting_since_) >= patience();
+  const bool silent = trust() == Duration::zero();
   if (!silent || SYNOD_MUTANT("deaf-leader-stays")) return true;
   SYNOD_MARK("proposer.quorum-is-silent");
   return false;
@@ -149,11 +172,8 @@ Timestamp Proposer::deadline() const {
   Timestamp deadline = Timestamp::max();
   if (!queue_.empty()) deadline = shared_.now.after(kExpireInterval);
   if (!leads()) return deadline;
-  deadline = std::min({deadline, tell_by_, repeat_at_, resend_at_});
+  deadline = std::min({deadline, tell_by_, resend_at_, worked_at().after(patience())});
   if (lacks_promises_) deadline = std::min(deadline, ask_promises_at_);
-  if (unchosen_ > 0 || lacks_promises_) {
-    deadline = std::min(deadline, waiting_since_.after(patience()));
-  }
   return deadline;
 }
 

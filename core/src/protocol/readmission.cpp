@@ -34,13 +34,11 @@ void Readmission::on(NodeId from, Incarnation incarnation, const Announcement& a
     candidate.answered = true;
     candidate.answered_at = shared_.now;
     candidate.applied = announcement.applied;
-    candidate.turn = shared_.now.after(shared_.prng.between(Duration(0), turns()));
     // A leader that hears it has let it in long before.
-    candidate.vouch_at = candidate.turn.after(turns());
+    candidate.vouch_at = shared_.now.after(proof_lasts());
   }
   if (announcement.challenge != 0) return;
-  // It answered, and only this node's turn has not come: where it announces itself more often than
-  // turns come, a new challenge each time would put the turn off for ever.
+  // It has answered. A new challenge for each announcement could put off the vouch for ever.
   const bool is_member = membership_.has_member(from);
   const bool is_fresh = is_member && candidate.answered && shared_.now < candidate.vouch_at;
   if (candidate.incarnation == incarnation && is_fresh) return;
@@ -50,8 +48,6 @@ void Readmission::on(NodeId from, Incarnation incarnation, const Announcement& a
   }
   ask(candidate);
 }
-
-Duration Readmission::turns() const { return shared_.options.retransmit_after * 8; }
 
 Readmission::Candidate& Readmission::candidate_of(NodeId node) {
   const auto known = std::find_if(candidates_.begin(), candidates_.end(),
@@ -66,6 +62,8 @@ void Readmission::vouch(NodeId leader) {
   std::erase_if(candidates_, [&](const Candidate& candidate) {
     if (!candidate.answered || shared_.now < candidate.vouch_at) return false;
     if (!membership_.has_member(candidate.node)) return false;
+    // The proof ran out while no node led.
+    if (shared_.now > candidate.vouch_at.after(shared_.options.retransmit_after)) return true;
     SYNOD_MARK("readmission.vouches-for-a-memory");
     shared_.outbox.send(leader,
                         Vouch{{candidate.node, candidate.expected, candidate.incarnation}});
@@ -83,16 +81,7 @@ void Readmission::on(const Vouch& vouch) {
   candidate = {node, incarnation, expected};
   candidate.answered = true;
   candidate.answered_at = shared_.now;
-  candidate.turn = shared_.now;
-  candidate.vouch_at = shared_.now.after(turns());  // Where it leads no more when its turn comes.
-}
-
-bool Readmission::is_due(const Candidate& candidate, bool leads, bool leader_seems_alive) const {
-  // The node may have stopped since, and start with the memory that counts.
-  const bool is_stale = shared_.now > candidate.vouch_at && !SYNOD_MUTANT("admits-on-an-old-proof");
-  if (!candidate.answered || is_stale) return false;
-  const bool turn = shared_.now >= candidate.turn || SYNOD_BUGGIFY("readmission.turn-is-now");
-  return leads || (!leader_seems_alive && turn);
+  candidate.vouch_at = shared_.now.after(proof_lasts());  // If another node leads by then.
 }
 
 std::vector<NodeId> Readmission::silent(std::vector<NodeId> nodes) const {
@@ -138,8 +127,8 @@ void Readmission::heard(NodeId node, Incarnation incarnation) {
   });
 }
 
-std::optional<Readmission::Due> Readmission::due(bool leads, bool leader_seems_alive) {
-  // Another node proposed the readmission before this node's turn. If the readmitted node has lost
+std::optional<Readmission::Due> Readmission::due() {
+  // Another leader may have proposed the readmission. If the readmitted node has lost
   // its memory again since, a later one may count by now, and the lost one must not replace it.
   const std::size_t settled = std::erase_if(candidates_, [this](const Candidate& candidate) {
     return membership_.last_chosen(candidate.node) != candidate.expected ||
@@ -147,7 +136,10 @@ std::optional<Readmission::Due> Readmission::due(bool leads, bool leader_seems_a
   });
   if (settled > 0) SYNOD_MARK("readmission.somebody-else-was-first");
   for (const Candidate& candidate : candidates_) {
-    if (!is_due(candidate, leads, leader_seems_alive)) continue;
+    // The node may have stopped since, and start with the memory that counts.
+    const bool is_stale =
+        shared_.now > candidate.vouch_at && !SYNOD_MUTANT("admits-on-an-old-proof");
+    if (!candidate.answered || is_stale) continue;
     if (!membership_.has_member(candidate.node) && !SYNOD_MUTANT("admits-before-it-is-wanted")) continue;
     return Due{{candidate.node, candidate.expected, candidate.incarnation}, candidate.answered_at};
   }
@@ -162,8 +154,7 @@ Timestamp Readmission::deadline() const {
   Timestamp deadline = Timestamp::max();
   for (const Candidate& candidate : candidates_) {
     if (!candidate.answered) continue;
-    const Timestamp next = candidate.turn > shared_.now ? candidate.turn : candidate.vouch_at;
-    if (next > shared_.now) deadline = std::min(deadline, next);
+    if (candidate.vouch_at > shared_.now) deadline = std::min(deadline, candidate.vouch_at);
   }
   return deadline;
 }

@@ -33,13 +33,13 @@ class Readmission {
   void on(NodeId from, Incarnation incarnation, const Announcement& announcement);
   // A node spoke with this memory: if it is the one that counts, no other takes its place.
   void heard(NodeId node, Incarnation incarnation);
-  // The memory that this node must propose, and when it proved that it is alive: at once if this node
-  // leads; otherwise in its turn, if no node leads. Stays due until it is proposed().
+  // The memory that the leader must propose, and when it proved that it is alive. Stays due until
+  // it is proposed().
   struct Due {
     Readmit memory;
     Timestamp proved_at;
   };
-  [[nodiscard]] std::optional<Due> due(bool leads, bool leader_seems_alive);
+  [[nodiscard]] std::optional<Due> due();
   void proposed(const Readmit& memory);
   // The state wants `nodes` as new members: asks them all to prove that they are alive.
   void ask(const std::vector<NodeId>& nodes);
@@ -62,7 +62,6 @@ class Readmission {
     Incarnation expected;  // Counted when it announced itself; once another does, it is too late.
     std::uint64_t challenge = 0;
     bool answered = false;    // The challenge came back: this memory is alive.
-    Timestamp turn = {};      // When this node proposes it although it does not lead.
     Timestamp vouch_at = {};  // When it tells the leader. By then the proof is too old to propose it.
     RoundNum told = {};  // What it was told with the last challenge: how far this node was.
     RoundNum goal = {};  // The same with the one before. A new member has to be as far as that.
@@ -70,9 +69,7 @@ class Readmission {
     Timestamp answered_at = {};
   };
   [[nodiscard]] Candidate& candidate_of(NodeId node);
-  // Within which every member has its turn.
-  [[nodiscard]] Duration turns() const;
-  [[nodiscard]] bool is_due(const Candidate& candidate, bool leads, bool leader_seems_alive) const;
+  [[nodiscard]] Duration proof_lasts() const { return shared_.options.retransmit_after * 12; }
   void ask(Candidate& candidate);
 
   Shared& shared_;

@@ -32,6 +32,11 @@ void Replica::step(Timestamp now, Input input) { implementation_->step(now, std:
 void Replica::take_output(Output& output) { implementation_->take_output(output); }
 Timestamp Replica::deadline() const { return implementation_->deadline(); }
 ReplicaView Replica::view() const { return implementation_->view(); }
+Leader Replica::leader() const { return implementation_->leader(); }
+AppendError Replica::why_no_leader() const { return implementation_->why_no_leader(); }
+std::vector<PeerStatus> Replica::peers(Timestamp now) const {
+  return implementation_->peers().status(now);
+}
 const std::string& Replica::violation() const { return implementation_->violation(); }
 EntryFate Replica::fate_of(const EntryId& id) const {
   return implementation_->learner().fate_of(id);
@@ -56,8 +61,10 @@ Replica::Implementation::Implementation(const ReplicaOptions& options, StateMach
       state_(state),
       voter_(voter),
       learner_(shared_, state),
-      leadership_(shared_),
-      acceptor_(shared_, learner_, leadership_, voter),
+      peers_(shared_, membership_),
+      leadership_(shared_, peers_),
+      canvass_(shared_, peers_, leadership_),
+      acceptor_(shared_, learner_, voter),
       election_(shared_),
       proposer_(shared_, membership_, learner_),
       reads_(shared_, membership_),
@@ -65,7 +72,7 @@ Replica::Implementation::Implementation(const ReplicaOptions& options, StateMach
       fetcher_(shared_),
       founding_(shared_),
       readmission_(shared_, membership_, learner_),
-      memories_(shared_, membership_),
+      memories_(shared_, membership_, peers_),
       strangers_(shared_, membership_, learner_) {
   replay(std::move(recovered));
   fetcher_.heard();
@@ -77,7 +84,6 @@ Replica::Implementation::Implementation(const ReplicaOptions& options, StateMach
                                  " in this node's options, but the cluster was founded with " +
                                  std::to_string(map->origins_max) + ", which holds for good"});
   }
-  led_to_ = learner_.applied();
   update_participation();
   standing_ = standing();
   shared_.outbox.event(Started{standing_, learner_.applied()});
@@ -108,21 +114,23 @@ void Replica::Implementation::settle() {
   apply_ready();
   update_participation();
   seek_admission();
-  settle_changes();
+  follow_leader();
   admit_others();
   change_members();
   pass_time();
   consider_campaign();
-  propose();
   settle_reads();
+  propose();
+  ask_to_settle();
   if (learner_.has_pending()) fetcher_.gap_below(learner_.end().previous());
   // Entries are of no use before the genesis map is known, and would be fetched over and over.
-  if (may_fetch()) fetcher_.settle(learner_.applied(), peers());
-  if (lacks_state()) fetcher_.fetch_state(learner_.applied(), peers());
+  if (may_fetch()) fetcher_.settle(learner_.applied(), sources());
+  if (lacks_state()) fetcher_.fetch_state(learner_.applied(), sources());
   learner_.emit_mark();
   learner_.refresh_gaps();
   proposer_.tell_origins();
   watch_cluster();
+  beat();
   greet();
   watch_removal();
   update_standing();
@@ -183,7 +191,7 @@ void Replica::Implementation::on(Append&& append) {
   const EntryId id = append.entry.id;
   if (shut_down_) return fail(id, AppendErrorKind::kShutDown, Fate::kDidNotHappen);
   if (const auto refusal = append_refusal(append); refusal.has_value()) {
-    const std::vector<NodeId>& others = peers();
+    const std::vector<NodeId>& others = sources();
     if (append.importance == Importance::kMaintainPeery && !others.empty()) {
       on(FetchRange{others[static_cast<std::size_t>(shared_.prng.below(others.size()))],
                     learner_.applied().next(), learner_.applied().next()});
@@ -289,17 +297,15 @@ bool Replica::Implementation::catches_up() const {
 
 Timestamp Replica::Implementation::deadline() const {
   if (halted()) return Timestamp::max();
-  Timestamp deadline = std::min({founding_.deadline(), election_.deadline(), proposer_.deadline(),
-                                 reads_.deadline(), readmission_.deadline()});
+  Timestamp deadline =
+      std::min({founding_.deadline(), election_.deadline(), proposer_.deadline(), reads_.deadline(),
+                readmission_.deadline(), leadership_.deadline(), canvass_.deadline(), beat_at_});
   if (may_fetch()) deadline = std::min(deadline, fetcher_.deadline(learner_.applied()));
   if (lacks_state()) deadline = std::min(deadline, fetcher_.state_deadline());
-  if (const auto open = reads_.stuck_below(); open.has_value() && *open > learner_.applied()) {
-    deadline = std::min(deadline, ask_to_lead_at_);
-  }
+  if (must_settle()) deadline = std::min(deadline, ask_to_settle_at_);
   if (is_promising()) deadline = std::min(deadline, promising_until_);
-  if (wants_to_lead() && may_campaign()) {
+  if (election_.may_start_at() > shared_.now)
     deadline = std::min(deadline, election_.may_start_at());
-  }
   if (proposer_.leads()) {
     const Duration shortest = learner_.origins().sessions().shortest_timeout;
     deadline = std::min(deadline, timekeeper_.deadline(shortest));
@@ -307,12 +313,8 @@ Timestamp Replica::Implementation::deadline() const {
   if (catches_up()) {
     deadline = std::min(deadline, lacking_since_.after(shared_.options.quorum_timeout));
   }
-  if (must_settle() && may_campaign()) {
-    deadline = std::min(deadline, shared_.now.after(shared_.options.retransmit_after));
-  }
   if (seeks_admission()) deadline = std::min(deadline, readmission_.announce_at());
-  deadline = std::min(deadline, settle_change_at_);
-  if (greets_) deadline = std::min(deadline, greet_at_);
+  if (membership_.newest() != nullptr) deadline = std::min(deadline, greet_at_);
   deadline = std::min(deadline, ask_next_members_at_);
   if (removal_.has_value()) deadline = std::min(deadline, removal_->ask_at);
   // Never in the past: what is due was looked at in this turn.

@@ -14,13 +14,16 @@
 
 #include "protocol/acceptor.hpp"
 #include "protocol/allowance.hpp"
+#include "protocol/canvass.hpp"
 #include "protocol/election.hpp"
 #include "protocol/fetcher.hpp"
 #include "protocol/founding.hpp"
+#include "protocol/leadership.hpp"
 #include "protocol/learner.hpp"
 #include "protocol/log_time.hpp"
 #include "protocol/membership.hpp"
 #include "protocol/memories.hpp"
+#include "protocol/peers.hpp"
 #include "protocol/proposer.hpp"
 #include "protocol/readmission.hpp"
 #include "protocol/reads.hpp"
@@ -51,6 +54,9 @@ class Replica::Implementation {
   [[nodiscard]] ReplicaView view() const;
   [[nodiscard]] const std::string& violation() const { return violation_; }
   [[nodiscard]] const Learner& learner() const { return learner_; }
+  [[nodiscard]] const Peers& peers() const { return peers_; }
+  [[nodiscard]] Leader leader() const;
+  [[nodiscard]] AppendError why_no_leader() const;
   [[nodiscard]] bool knows(NodeId id);
   [[nodiscard]] std::string describe() const;
   void check_invariants() const;
@@ -98,15 +104,21 @@ class Replica::Implementation {
   void count_own_votes(std::uint64_t sequence);
   [[nodiscard]] bool catches_up() const;
   void resign(const CoordNum& to, AppendErrorKind kind);
-  void directive(DirectiveKind kind, RoundNum round, CoordNum coord, Duration quorum_age);
-  [[nodiscard]] bool leader_seems_alive() const;
-  [[nodiscard]] bool lacks_leader() const;
+  void directive(DirectiveKind kind, RoundNum round, CoordNum coord);
   // Within four idle intervals: every node that runs speaks more often.
   [[nodiscard]] Timestamp lately() const { return shared_.now.after(-4 * shared_.options.idle_interval); }
-  [[nodiscard]] bool wants_to_lead() const;
+  [[nodiscard]] bool is_free_to_campaign() const;
   // Another candidate is still fetching this node's promise: a higher number would make it begin
   // anew.
   [[nodiscard]] bool is_promising() const { return shared_.now < promising_until_; }
+
+  // replica_beats.cpp: beats and echoes.
+  void on(From from, const Beat& beat);
+  void on(From from, const Echo& echo);
+  void take(From from, const PeerReport& report);
+  [[nodiscard]] PeerReport report();
+  void follow_leader();
+  void beat();
 
   // replica_learning.cpp: commits, learning, snapshots, reads.
   void on(From from, const Commit& commit);
@@ -147,7 +159,7 @@ class Replica::Implementation {
   void on(From from, const TimeAnswer& answer);
   void pass_time();
   void settle_reads();
-  void ask_to_settle(RoundNum round);
+  void ask_to_settle();
   void asked_to_settle(RoundNum round);
   [[nodiscard]] bool must_settle() const {
     return asked_to_settle_ > learner_.applied() && shared_.now < asked_until_;
@@ -195,8 +207,8 @@ class Replica::Implementation {
   [[nodiscard]] bool may_campaign() const;
   [[nodiscard]] Standing standing() const;
   // The nodes to ask for settled entries; looked up anew only when the electorates change.
-  [[nodiscard]] const std::vector<NodeId>& peers();
-  [[nodiscard]] std::vector<NodeId> find_peers() const;
+  [[nodiscard]] const std::vector<NodeId>& sources();
+  [[nodiscard]] std::vector<NodeId> find_sources() const;
   [[nodiscard]] std::uint64_t concurrency() const;
   [[nodiscard]] RoundNum window_end() const;
   void violate(std::string text);
@@ -208,8 +220,6 @@ class Replica::Implementation {
   // replica_members.cpp: how members come and go.
   [[nodiscard]] bool seeks_admission() const;
   void seek_admission();
-  [[nodiscard]] RoundNum last_to_settle();
-  void settle_changes();
   void watch_cluster();
   [[nodiscard]] bool wants_other_members() const {
     return membership_.wanted() != nullptr || !membership_.refusal().empty();
@@ -227,7 +237,9 @@ class Replica::Implementation {
   Voter& voter_;
   Membership membership_;
   Learner learner_;
+  Peers peers_;
   Leadership leadership_;
+  Canvass canvass_;
   Acceptor acceptor_;
   Election election_;
   Proposer proposer_;
@@ -258,7 +270,6 @@ class Replica::Implementation {
   std::string passive_detail_;
   std::string ejected_;  // Why the node has no state; empty if it has one, or never had.
   Timestamp greet_at_;
-  bool greets_ = false;  // There are other nodes.
   std::optional<RoundNum> admitted_from_;  // Recorded: this incarnation votes from here on.
   std::uint64_t admission_sequence_ = 0;   // Until the record is durable.
   bool storage_trouble_ = false;
@@ -270,11 +281,12 @@ class Replica::Implementation {
   std::string violation_;
   bool shut_down_ = false;
 
-  std::vector<NodeId> peers_;
-  std::optional<std::uint64_t> peers_version_;
+  std::vector<NodeId> sources_;
+  std::optional<std::uint64_t> sources_version_;
 
   Timestamp promising_until_;
-  RoundNum led_to_;  // Applied when this node last heard a leader, or led.
+  Timestamp last_beat_ = shared_.now;
+  Timestamp beat_at_ = shared_.now.after(shared_.beat());
 
   // A leader that lacks rounds below its mandate: how far it was, and since when.
   RoundNum lacking_at_;
@@ -283,9 +295,7 @@ class Replica::Implementation {
   // Settling on request.
   RoundNum asked_to_settle_;
   Timestamp asked_until_;  // A node that still wants it asks again before that.
-  Timestamp ask_to_lead_at_;
-  RoundNum change_asked_for_;  // The last round before a change of members or memories binds.
-  Timestamp settle_change_at_ = Timestamp::max();
+  Timestamp ask_to_settle_at_;
 
   // The members that the state wants: when they were asked for a sign of life, and when to ask them next.
   Timestamp asked_next_members_at_ = Timestamp::max();

@@ -75,8 +75,6 @@ void Replica::Implementation::commit_by_id(const CommitRun& run, NodeId told_by)
 }
 
 void Replica::Implementation::on(From from, const Commit& message) {
-  // A leader that has committed nothing yet repeats an empty Commit. This shows that it is alive,
-  // but is no news of the log: a node that lacks everything must go on asking.
   if (!message.entries.empty() || !message.by_id.empty()) fetcher_.heard();
   RoundNum highest;
   CoordNum coord;
@@ -90,20 +88,7 @@ void Replica::Implementation::on(From from, const Commit& message) {
     if (!run.ids.empty()) highest = std::max(highest, run.first.plus(run.ids.size() - 1));
     coord = std::max(coord, run.coord);
   }
-  if (coord.proposer != from.first) return;
-  // Also where this node promised more, to itself or to a candidate that is gone: a leader that a
-  // quorum follows works without this node's vote, and is not to be unseated (H15).
-  if (coord < acceptor_.promised()) {
-    SYNOD_MARK("replica.hears-a-leader-below-its-promise");
-    if (SYNOD_MUTANT("stray-knows-no-leader")) return;
-    // Unless it tells of less than what is applied here: then it was said long ago, perhaps by one
-    // that leads no more.
-    if (highest < learner_.applied() && !SYNOD_MUTANT("leader-of-the-past-is-shielded")) {
-      SYNOD_MARK("replica.hears-a-leader-of-the-past");
-      return;
-    }
-  }
-  directive(DirectiveKind::kCommit, highest, coord, message.quorum_age);
+  if (coord.proposer == from.first) directive(DirectiveKind::kCommit, highest, coord);
 }
 
 // --- Applying.
@@ -140,11 +125,11 @@ void Replica::Implementation::apply(const PlacedEntry& placed) {
   const auto& [round, coord, entry] = placed;
   if (entry.kind == EntryKind::kMembers) {
     MembersChange change;
-    if (decode(entry.payload, change) && membership_.change(change, round)) memories_.all_admitted();
+    if (decode(entry.payload, change) && membership_.change(change, round)) peers_.all_admitted();
   } else if (entry.kind == EntryKind::kReadmit) {
     Readmit readmit;
     if (decode(entry.payload, readmit) && membership_.readmit(readmit, round)) {
-      memories_.admitted(readmit.node);
+      peers_.admitted(readmit.node);
     }
   }
   if (result.ejected) return eject("round " + to_string(round) + ": " + result.reason);
@@ -254,38 +239,22 @@ void Replica::Implementation::settle_reads() {
   const auto own = may_vote() ? std::optional(untouched_from()) : std::nullopt;
   if (SYNOD_MUTANT("leader-reads-at-once") && proposer_.leads()) reads_.serve_all();
   reads_.settle(learner_.applied(), own);
-  const std::optional<RoundNum> open = reads_.stuck_below();
-  if (!open.has_value() || *open <= learner_.applied()) return;
-  // No node settles the round that the read waits for. This node asks a leader to, or becomes one.
-  if (shared_.now < ask_to_lead_at_) return;
-  ask_to_lead_at_ = shared_.now.after(shared_.jittered(shared_.options.retransmit_after * 2));
-  if (proposer_.leads()) {
-    SYNOD_MARK("replica.leader-settles-for-its-read");
-    asked_to_settle(*open);
-    return propose();
-  }
-  ask_to_settle(*open);
+  if (const std::optional<RoundNum> open = reads_.stuck_below()) asked_to_settle(*open);
 }
 
-// Not for ever: a node that does not hear would unseat for a reader that is long gone (H15).
 void Replica::Implementation::asked_to_settle(RoundNum round) {
   if (shared_.now >= asked_until_) asked_to_settle_ = RoundNum(0);
   asked_to_settle_ = std::max(asked_to_settle_, round);
   asked_until_ = shared_.now.after(shared_.options.campaign_timeout * 4);
 }
 
-// The leader, where there is one; else this node, if it may lead; else any other member.
-void Replica::Implementation::ask_to_settle(RoundNum round) {
-  if (leader_seems_alive()) {
-    SYNOD_MARK("replica.asks-the-leader-to-settle");
-    shared_.outbox.send(leadership_.leader(), LeadershipRequest{round});
-  } else if (may_campaign()) {
-    SYNOD_MARK("replica.leads-to-settle");
-    asked_to_settle(round);
-  } else if (const std::vector<NodeId>& others = peers(); !others.empty()) {
-    const NodeId chosen = others[static_cast<std::size_t>(shared_.prng.below(others.size()))];
-    shared_.outbox.send(chosen, LeadershipRequest{round});
-  }
+// This node, or one whose route leads through it, waits for an open round.
+void Replica::Implementation::ask_to_settle() {
+  if (!must_settle() || shared_.now < ask_to_settle_at_) return;
+  ask_to_settle_at_ = shared_.now.after(shared_.jittered(shared_.options.retransmit_after * 2));
+  if (leader().hops == 0) return;
+  SYNOD_MARK("replica.asks-the-leader-to-settle");
+  shared_.outbox.send(leader().via, LeadershipRequest{asked_to_settle_});
 }
 
 // --- Time.

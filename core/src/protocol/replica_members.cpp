@@ -21,45 +21,7 @@ bool Replica::Implementation::seeks_admission() const {
 
 // A node whose memory does not count asks to be let in.
 void Replica::Implementation::seek_admission() {
-  if (seeks_admission()) readmission_.announce(peers());
-}
-
-// Up to where the log must be settled although no client asks.
-RoundNum Replica::Implementation::last_to_settle() {
-  // A change of members or memories binds once the rounds before it are settled.
-  const RoundNum last = membership_.last_change().previous();
-  if (proposer_.leads() || leadership_.heard_at() > lately()) led_to_ = learner_.applied();
-  RoundNum open = last;
-  // The last entries that a leader proposed before it died may be acknowledged.
-  if (!proposer_.leads() && !leader_seems_alive()) {
-    open = std::max(open, acceptor_.accepted_end().previous());
-  }
-  // Others may be known to it alone. They must not be chosen much later, when it comes back (H28).
-  if (lacks_leader()) open = std::max(open, learner_.applied().next());
-  // A node that hears no quorum would unseat a leader that works (H15).
-  const bool may_ask = open > last && may_vote() && heard_quorums(lately(), false);
-  return may_ask ? open : last;
-}
-
-// The leader sees to it; where there is none, or it does not know why, it is asked after a while.
-void Replica::Implementation::settle_changes() {
-  const RoundNum last = last_to_settle();
-  if (last <= learner_.applied()) {
-    change_asked_for_ = last;
-    settle_change_at_ = Timestamp::max();
-    return;
-  }
-  if (proposer_.leads()) {
-    settle_change_at_ = Timestamp::max();
-    return proposer_.settle_up_to(last);
-  }
-  const bool is_new = std::exchange(change_asked_for_, last) != last;
-  const bool waits = !is_new && settle_change_at_ != Timestamp::max();
-  if (waits && shared_.now < settle_change_at_) return;
-  settle_change_at_ = shared_.now.after(shared_.jittered(shared_.options.retransmit_after * 2));
-  if (!waits) return;
-  SYNOD_MARK("replica.wants-a-change-to-bind");
-  ask_to_settle(last);
+  if (seeks_admission()) readmission_.announce(sources());
 }
 
 // Why the members that the state wants do not take part yet, for a person.
@@ -71,7 +33,7 @@ std::string Replica::Implementation::objection() const {
   };
   if (const ElectoratePtr& present = membership_.newest(); !heard_quorums(lately(), false)) {
     for (const NodeId node : present->acceptors()) {
-      if (node != shared_.options.id && !memories_.has_heard(node, lately())) add(silent, node);
+      if (node != shared_.options.id && !peers_.has_heard(node, lately())) add(silent, node);
     }
     if (!silent.empty()) {
       return "too few of the present members are running, so nothing can change: start " + silent;
@@ -79,7 +41,7 @@ std::string Replica::Implementation::objection() const {
   }
   std::string busy;
   for (const NodeId node : membership_.missing()) {
-    if (node != shared_.options.id) add(memories_.has_heard(node, lately()) ? busy : silent, node);
+    if (node != shared_.options.id) add(peers_.has_heard(node, lately()) ? busy : silent, node);
   }
   if (!silent.empty()) {
     return "this node hears nothing from " + silent +
@@ -113,22 +75,22 @@ void Replica::Implementation::watch_cluster() {
   }
 }
 
-// Calls the nodes that it did not hear lately: members where all is quiet, and those in its own list. A
-// node that lost its directory, has left, or is not a member yet may start with an old list: it must hear
-// of this cluster before it founds another one (H26).
+// Calls the nodes that get no beats: those that the state wants, and those in this node's own list.
+// A node that has left, or is not a member yet, may start with an empty directory and an old list:
+// it must hear of this cluster before it founds another one (H26).
 void Replica::Implementation::greet() {
   if (shared_.now < greet_at_ || membership_.newest() == nullptr) return;
   const Duration idle = shared_.options.idle_interval;
   greet_at_ = shared_.now.after(idle);
-  std::vector<NodeId> nodes = membership_.newest()->members();
-  for (const NodeId newcomer : membership_.missing()) add_once(nodes, newcomer);
+  std::vector<NodeId> nodes = membership_.missing();
   if (may_vote()) {
     for (const NodeId peer : shared_.options.peers) add_once(nodes, peer);
     for (const Member& founder : shared_.options.founders.members) add_once(nodes, founder.id);
   }
   std::erase(nodes, shared_.options.id);
-  greets_ = !nodes.empty();
-  std::erase_if(nodes, [&](NodeId id) { return memories_.has_heard(id, shared_.now.after(-idle / 2)); });
+  std::erase_if(nodes, [&](NodeId id) {
+    return membership_.has_member(id) || peers_.has_heard(id, shared_.now.after(-idle / 2));
+  });
   call(std::move(nodes));
 }
 
@@ -141,13 +103,12 @@ void Replica::Implementation::call(std::vector<NodeId> nodes) {
 // memory that it replaces, as when a node runs with an old directory for a moment.
 void Replica::Implementation::admit_others() {
   if (!may_vote()) return;
-  if (leader_seems_alive()) readmission_.vouch(leadership_.leader());
-  const bool leads = proposer_.leads();
-  while (const auto due = readmission_.due(leads, leader_seems_alive())) {
-    if (!may_campaign()) break;
+  if (leader().hops == 1) readmission_.vouch(leader().id());
+  while (const auto due = readmission_.due()) {
+    if (!proposer_.leads()) break;
     // A leader chooses the admission without another phase 1.
     const Timestamp since = due->proved_at.after(-shared_.options.retransmit_after);
-    const bool lives = heard_quorums(since, leads, due->memory.node);
+    const bool lives = heard_quorums(since, true, due->memory.node);
     if (!lives && !SYNOD_MUTANT("admits-without-quorum")) {
       ask_for_signs_of_life(NodeId(0));
       break;
@@ -162,24 +123,14 @@ void Replica::Implementation::admit_others() {
 // moment, because one that answered earlier may be gone.
 void Replica::Implementation::change_members() {
   const Cluster* const wanted = membership_.wanted();
-  // Where all is quiet, a leader speaks only once in an idle_interval.
-  const bool is_due =
-      proposer_.leads() || !leadership_.was_followed() ||
-      shared_.now.since(leadership_.heard_at()) >= 2 * shared_.options.idle_interval;
   const std::vector<NodeId> missing = membership_.missing();
-  if (wanted == nullptr || !is_due || !may_vote() || !may_campaign() ||
-      !readmission_.silent(missing).empty() || SYNOD_MUTANT("members-never-change")) {
+  if (wanted == nullptr || !proposer_.leads() || !readmission_.silent(missing).empty() ||
+      SYNOD_MUTANT("members-never-change")) {
     ask_next_members_at_ = Timestamp::max();
     next_members_asked_ = 0;
     return;
   }
-  // Without a leader, the members try one after the other.
-  if (ask_next_members_at_ == Timestamp::max()) {
-    const Duration turn = shared_.prng.between(Duration(0), shared_.options.retransmit_after * 8);
-    ask_next_members_at_ = proposer_.leads() ? shared_.now : shared_.now.after(turn);
-    asked_next_members_at_ = Timestamp::max();
-  }
-  if (shared_.now >= ask_next_members_at_) {
+  if (ask_next_members_at_ == Timestamp::max() || shared_.now >= ask_next_members_at_) {
     SYNOD_MARK("replica.asks-the-next-members");
     asked_next_members_at_ = shared_.now;
     // A new question voids the answer to the last one, which may have a long way.
@@ -197,14 +148,14 @@ void Replica::Implementation::change_members() {
   if (!admitted.has_value()) return;
   const MembersChange change{*wanted, *std::move(admitted), membership_.wishes()};
   const Electorate next = membership_.electorate_after(change);
-  AcceptorSet heard = memories_.heard_since(asked_next_members_at_, next);
+  AcceptorSet heard = peers_.heard_since(asked_next_members_at_, next);
   for (const auto& [node, incarnation] : change.admitted) heard |= next.bit_of(node, incarnation);
   // Without a proposer no lost memory could be replaced, nor the change be taken back.
   const bool has_proposer = std::ranges::any_of(wanted->members, [&](const Member& member) {
     const Incarnation counts = next.incarnation_of(member.id);
     const bool is_new = std::ranges::find(missing, member.id) != missing.end();
     return member.roles.propose &&
-           (is_new || memories_.has_heard(member.id, counts, asked_next_members_at_));
+           (is_new || peers_.has_heard(member.id, counts, asked_next_members_at_));
   });
   const bool lives = next.is_phase1_quorum(heard) && next.is_phase2_quorum(heard) && has_proposer;
   if (!lives && !SYNOD_MUTANT("changes-to-silent-members")) return;

@@ -164,7 +164,7 @@ void Replica::Implementation::install(SnapshotContent content, bool from_storage
   cluster_id_ = identity_of(shared_.options.cluster, content.membership.genesis);
   learner_.restart(round, content.digest, content.time_step, std::move(content.origins));
   membership_.restart(round, content.membership);
-  memories_.all_admitted();
+  peers_.all_admitted();
   acceptor_.installed(round);
   witness_.forget_applied(round);
   highest_seen_ = std::max(highest_seen_, round);

@@ -52,7 +52,7 @@ bool Replica::Implementation::is_ours(const Deliver& deliver) const {
 }
 
 bool Replica::Implementation::knows(NodeId id) {
-  const std::vector<NodeId>& others = peers();
+  const std::vector<NodeId>& others = sources();
   return std::find(others.begin(), others.end(), id) != others.end() ||
          membership_.last_chosen(id) != Incarnation(0) || SYNOD_MUTANT("anybody-leads");
 }
@@ -79,7 +79,7 @@ bool Replica::Implementation::believes(NodeId stranger, const Message& message) 
   if (std::holds_alternative<Fetch>(message) || std::holds_alternative<SnapshotRequest>(message)) {
     return membership_.welcomes(stranger) || answers_to_strangers_.is_left(shared_.now);
   }
-  return std::holds_alternative<ReadQuery>(message);
+  return std::holds_alternative<ReadQuery>(message) || std::holds_alternative<Beat>(message);
 }
 
 void Replica::Implementation::hear_of_founding(const Speaker& speaker, const Message& message) {
@@ -121,7 +121,7 @@ void Replica::Implementation::ask_for_signs_of_life(NodeId without) {
 
 void Replica::Implementation::hear(From from) {
   readmission_.heard(from.first, from.second);
-  memories_.hear(from.first, from.second);
+  peers_.hear(from.first, from.second);
 }
 
 // Whether this node heard quorums of both phases since then, or, where it has its mandate, of the second
@@ -129,7 +129,7 @@ void Replica::Implementation::hear(From from) {
 bool Replica::Implementation::heard_quorums(Timestamp since, bool has_mandate, NodeId without) const {
   const ElectoratePtr& electorate = membership_.newest();
   if (electorate == nullptr) return false;
-  const AcceptorSet heard = memories_.heard_since(since, *electorate) &
+  const AcceptorSet heard = peers_.heard_since(since, *electorate) &
                             ~electorate->bit_of(without, electorate->incarnation_of(without));
   return (has_mandate || electorate->is_phase1_quorum(heard)) &&
          electorate->is_phase2_quorum(heard);
@@ -150,7 +150,7 @@ void Replica::Implementation::on(From from, const Challenge& challenge) {
 // A vouch may come late. If the memory that counts has spoken since, it must not be replaced.
 void Replica::Implementation::on(From /*from*/, const Vouch& vouch) {
   const Timestamp since = shared_.now.after(-3 * shared_.options.idle_interval / 2);
-  const bool speaks = memories_.has_heard(vouch.memory.node, vouch.memory.expected, since);
+  const bool speaks = peers_.has_heard(vouch.memory.node, vouch.memory.expected, since);
   if (proposer_.leads() && !speaks) readmission_.on(vouch);
 }
 
@@ -260,7 +260,7 @@ Standing Replica::Implementation::standing() const {
   if (!learner_.has_state()) return Standing::kDisoriented;
   const CoordNum own = renews() ? election_.coord() : proposer_.coord();
   if (proposer_.leads() && acceptor_.promised() <= own) return Standing::kLeading;
-  const bool heard_nothing = highest_seen_ == RoundNum(0) && !leadership_.was_followed();
+  const bool heard_nothing = highest_seen_ == RoundNum(0) && !leader().is_known();
   const bool behind = highest_seen_.above(learner_.applied()) > concurrency() ||
                       fetcher_.is_behind(learner_.applied());
   return heard_nothing || behind ? Standing::kLagging : Standing::kFollowing;
@@ -283,9 +283,9 @@ void Replica::Implementation::watch_losses() {
   memories_.count(next);
   // A node that is behind does not know yet which memories count. One whose own memory is lost learns
   // whether it is behind from the others.
-  const bool has_leader = memories_.can_choose() && (proposer_.leads() || leader_seems_alive());
+  const bool has_leader = memories_.can_choose() && leader().is_known();
   const bool may_be_behind = fetcher_.lacks_what_another_has(learner_.applied()) ||
-                             (participation_ == Participation::kPassive && !memories_.heard_all());
+                             (participation_ == Participation::kPassive && !peers_.heard_all());
   const bool in_doubt = has_leader || may_be_behind;
   // A node without a cluster answers no question about the log, and cannot have been admitted.
   const Timestamp answered_at = std::max(fetcher_.answered_at(), asked_for_cluster_at_);
@@ -296,15 +296,15 @@ void Replica::Implementation::watch_losses() {
 
 // --- The view.
 
-const std::vector<NodeId>& Replica::Implementation::peers() {
-  if (peers_version_ != membership_.version()) {
-    peers_version_ = membership_.version();
-    peers_ = find_peers();
+const std::vector<NodeId>& Replica::Implementation::sources() {
+  if (sources_version_ != membership_.version()) {
+    sources_version_ = membership_.version();
+    sources_ = find_sources();
   }
-  return peers_;
+  return sources_;
 }
 
-std::vector<NodeId> Replica::Implementation::find_peers() const {
+std::vector<NodeId> Replica::Implementation::find_sources() const {
   std::vector<NodeId> peers;
   if (membership_.newest() != nullptr) {
     // Those of an earlier cluster hold what the next one still lacks (H20).
@@ -330,6 +330,7 @@ ReplicaView Replica::Implementation::view() const {
   view.applied = learner_.applied();
   view.durably_applied = learner_.durably_applied();
   view.highest_seen = std::max(highest_seen_, fetcher_.known_settled());
+  view.leader = leader();
   view.promised = acceptor_.promised();
   view.mandate = proposer_.coord();
   view.mandate_from = proposer_.leads_from();

@@ -23,22 +23,8 @@ bool is_own_number(const std::pair<NodeId, Incarnation>& from, const CoordNum& c
 
 }  // namespace
 
-void Replica::Implementation::directive(DirectiveKind kind, RoundNum round, CoordNum coord,
-                                        Duration quorum_age) {
-  shared_.outbox.event(Directive{kind, coord.proposer, round, coord, shared_.now, quorum_age});
-  if (kind != DirectiveKind::kPrepare) leadership_.shown(coord, quorum_age);
-}
-
-bool Replica::Implementation::leader_seems_alive() const {
-  return leadership_.was_followed() && leadership_.leader() != shared_.options.id &&
-         leadership_.coord() >= acceptor_.promised() &&
-         shared_.now.since(leadership_.heard_at()) < shared_.options.retransmit_after * 4;
-}
-
-// No leader was heard for long, and no entry was settled since.
-bool Replica::Implementation::lacks_leader() const {
-  return !proposer_.leads() && learner_.applied() == led_to_ &&
-         leadership_.heard_at() <= lately() && !SYNOD_MUTANT("lost-leader-leaves-entries");
+void Replica::Implementation::directive(DirectiveKind kind, RoundNum round, CoordNum coord) {
+  shared_.outbox.event(Directive{kind, coord.proposer, round, coord, shared_.now});
 }
 
 void Replica::Implementation::on(From from, const Prepare& prepare) {
@@ -64,7 +50,8 @@ void Replica::Implementation::on(From from, const Prepare& prepare) {
   } else if (auto* abstention = std::get_if<Abstention>(&answer)) {
     shared_.outbox.send(from.first, std::move(*abstention));
   } else if (auto* promising = std::get_if<Acceptor::Promising>(&answer)) {
-    directive(DirectiveKind::kPrepare, prepare.round, prepare.coord, Duration::max());
+    directive(DirectiveKind::kPrepare, prepare.round, prepare.coord);
+    if (!repeated) canvass_.stand_back();
     std::vector<Promise> pages = acceptor_.pages(prepare, std::move(promising->vote));
     const std::uint32_t first = prepare.page < pages.size() ? prepare.page : 0;
     const std::uint32_t end = (first / kPagesAtOnce + 1) * kPagesAtOnce;
@@ -148,7 +135,7 @@ void Replica::Implementation::on(From from, const Rejection& rejection) {
 void Replica::Implementation::on(From from, const LeadershipRequest& request) {
   (void)from;
   // Nothing above the window can be open.
-  if (may_campaign()) asked_to_settle(std::min(request.round, window_end()));
+  if (learner_.has_state()) asked_to_settle(std::min(request.round, window_end()));
 }
 
 // --- Phase 2, the acceptor's side.
@@ -159,6 +146,8 @@ void Replica::Implementation::on(From from, const Propose& propose) {
   // whose vote the leader may need, must go on asking for them.
   if (!propose.commits.empty() || propose.first <= learner_.applied().next()) fetcher_.heard();
   acceptor_.note_counter(propose.coord);
+  // Even if this node promised more: a leader that a quorum follows works without its vote (H15).
+  leadership_.shown(propose.coord, propose.trust);
   for (const CommitRun& run : propose.commits) commit_by_id(run, from.first);
   if (propose.entries.empty()) return;
   const std::uint64_t ahead = shared_.options.limits.accepted_ahead_max;
@@ -174,7 +163,7 @@ void Replica::Implementation::on(From from, const Propose& propose) {
   if (last.above(learner_.applied()) <= ahead) highest_seen_ = std::max(highest_seen_, last);
 
   if (!answer.accepted.empty()) {
-    directive(DirectiveKind::kAccept, last, propose.coord, propose.quorum_age);
+    directive(DirectiveKind::kAccept, last, propose.coord);
     if (proposer_.leads() && proposer_.coord() < propose.coord) {
       SYNOD_MARK("replica.leader-accepts-from-another");
       resign(propose.coord, AppendErrorKind::kLost);
@@ -210,10 +199,18 @@ bool Replica::Implementation::may_campaign() const {
   return self != nullptr && self->roles.propose;
 }
 
-bool Replica::Implementation::wants_to_lead() const {
-  if (proposer_.leads() || election_.is_running() || is_promising()) return false;
-  if (proposer_.wants_mandate()) return true;
-  return must_settle() && !leader_seems_alive();
+bool Replica::Implementation::is_free_to_campaign() const {
+  return !proposer_.leads() && election_.may_start() && !is_promising() && may_campaign();
+}
+
+AppendError Replica::Implementation::why_no_leader() const {
+  AppendError error = election_.error();
+  error.detail = cluster_id_ == ClusterId() ? passive_detail_
+                 : error.abstentions.empty()
+                     ? "this node reaches no leader: check that a quorum of the members runs, and "
+                       "that they can connect to each other"
+                     : "no node leads, and voters refused this node's last campaign";
+  return error;
 }
 
 // Whether this node campaigns although it leads.
@@ -223,9 +220,16 @@ void Replica::Implementation::consider_campaign() {
   // A leader that waits for its renewal proposes nothing, and rounds that it lacks may be ones that
   // only it can settle.
   if (proposer_.wants_renewal() && (catches_up() || !may_campaign())) proposer_.postpone_renewal();
-  const bool renewal = proposer_.may_renew() && !election_.is_running();
-  const bool anew = wants_to_lead() && election_.may_start();
-  if ((renewal || anew) && may_campaign()) campaign();
+  // An append that is to gain leadership takes it even from a leader that works.
+  const bool insists = proposer_.wants_mandate();
+  if (!insists && !proposer_.leads() && acceptor_.promised() > election_.coord()) election_.stop();
+  const bool is_free =
+      (insists || leadership_.out_of_touch_since().has_value()) && is_free_to_campaign();
+  const RoundNum applied = learner_.applied();
+  const bool is_due =
+      canvass_.is_due(is_free ? membership_.at(applied.next()).get() : nullptr, applied);
+  const bool renews_now = proposer_.may_renew() && !election_.is_running();
+  if (is_due || (is_free && insists) || renews_now) campaign();
 }
 
 void Replica::Implementation::campaign() {
@@ -252,7 +256,7 @@ void Replica::Implementation::campaign() {
     return proposer_.fail_queue(error);
   }
   election_.start(coord, round, membership_.at(round));
-  directive(DirectiveKind::kPrepare, round, coord, Duration::max());
+  directive(DirectiveKind::kPrepare, round, coord);
   for (Promise& page : acceptor_.pages(prepare, std::move(promising->vote))) {
     own_votes_.push_back({shared_.outbox.sequence(), std::move(page)});
   }
@@ -282,7 +286,6 @@ void Replica::Implementation::conclude(Election::Verdict verdict) {
   const bool renewal = proposer_.leads();
   if (renewal) shared_.outbox.event(MandateLost{proposer_.coord(), mandate.coord()});
   shared_.outbox.event(MandateWon{mandate.coord(), mandate.first()});
-  if (must_settle()) proposer_.settle_up_to(asked_to_settle_);
   if (renewal) return proposer_.renew(std::move(mandate));
   proposer_.assume(std::move(mandate));
 }
@@ -295,15 +298,16 @@ void Replica::Implementation::resign(const CoordNum& to, AppendErrorKind kind) {
 
 void Replica::Implementation::propose() {
   if (proposer_.leads() && !may_campaign()) resign({}, AppendErrorKind::kExiled);
-  if (proposer_.leads() && must_settle()) {
-    proposer_.settle_up_to(asked_to_settle_);
-  }
+  if (!proposer_.leads()) return;
+  if (must_settle()) proposer_.settle_up_to(asked_to_settle_);
+  // A change of members or memories binds once the rounds before it are settled.
+  proposer_.settle_up_to(membership_.last_change().previous());
   while (std::optional<Proposer::Batch> batch = proposer_.next_batch(window_end())) {
     vote_for_own(*batch);
     if (!proposer_.leads() || halted()) return;
     const RoundNum last = batch->first.plus(batch->entries.size() - 1);
     highest_seen_ = std::max(highest_seen_, last);
-    directive(DirectiveKind::kAccept, last, proposer_.coord(), proposer_.quorum_age());
+    directive(DirectiveKind::kAccept, last, proposer_.coord());
     proposer_.send(std::move(*batch));
   }
 }
@@ -354,7 +358,7 @@ void Replica::Implementation::on(From from, const Acceptance& acceptance) {
   const RoundNum last = chosen.back().round;
   for (PlacedEntry& placed : chosen) commit(std::move(placed), shared_.options.id);
   if (acceptance.coord == proposer_.coord()) {
-    directive(DirectiveKind::kCommit, last, acceptance.coord, proposer_.quorum_age());
+    directive(DirectiveKind::kCommit, last, acceptance.coord);
   }
 }
 

@@ -98,6 +98,9 @@ struct Shared {
     return jittered(wait * (1 << (attempts < 3 ? attempts : 3)));
   }
 
+  // The pause between the beats of a leader, and of a node that is out of touch with its leader.
+  [[nodiscard]] Duration beat() const { return options.quorum_timeout / 4; }
+
   ReplicaOptions options;
   Timestamp now;
   Prng prng;

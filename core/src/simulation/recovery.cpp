@@ -304,12 +304,13 @@ void Simulation::append_now_and_then(SimulatedNode* node, Timestamp until, std::
   });
 }
 
-// A node that stays broken may reach some of the core and not its leader. Where no acceptor shields
-// its leader (ReplicaOptions::stickiness), it may take the lead away as often as it has a reason.
+// A node that stays broken may reach some of the core and not its leader. Without delegation it
+// takes the lead away for as long as it has something to append.
 bool Simulation::may_be_disturbed() const {
-  const auto left_out = [this](const auto& node) { return node->in_service() && !in_core(*node); };
-  return options_.replica.stickiness == Duration::zero() &&
-         std::any_of(nodes_.begin(), nodes_.end(), left_out);
+  return std::ranges::any_of(nodes_, [this](const auto& node) {
+    return node->in_service() && !in_core(*node) &&
+           workload_->outstanding_at(set_of(node->id())) > 0;
+  });
 }
 
 // One client appends at one node, and nothing else happens: then no node takes the lead. Only from

@@ -67,10 +67,6 @@ FaultPlan plan_of(SimulationOptions& options, Prng& prng) {
     if (changes_members(fault) || fault == Fault::kTwin) faults.set(fault, false);
   }
   const FaultPlan plan = options.exactly ? draw_strengths(prng, faults) : draw_plan(prng, faults);
-  // Both ways of electing are in use. Decorations of the user's own may keep a leader talking, and
-  // pass on no entries to it: other nodes could then append nothing.
-  const bool sticky = prng.chance(0.5) && !(brings_its_own_state(options) && options.decorations);
-  if (sticky && !options.exactly) options.replica.stickiness = options.replica.quorum_timeout;
   // As many as nodes may append at once after the healing; with sessions beside them, rows go.
   const bool forgetful = prng.chance(0.2);
   if (forgetful && !options.exactly) options.replica.origins_max = 8 + prng.below(8);

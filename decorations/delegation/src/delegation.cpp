@@ -9,91 +9,40 @@
 
 namespace synod {
 
-Delegation::Implementation::Implementation(Options options, TrackLeadership& leadership)
-    : options_(options), leadership_(&leadership) {
-  leadership.subscribe([this](std::optional<NodeId>) { leadership_changed_ = true; });
-}
-
 void Delegation::Implementation::start(DecorationContext& context) {
   context_ = &context;
   const ReplicaView view = context.replica();
   self_ = view.id;
   active_ = view.participation == Participation::kActive;
-  leading_ = view.standing == Standing::kLeading;
-}
-
-// A leader that was suspected counts again as soon as it shows itself.
-std::optional<NodeId> Delegation::Implementation::leader() const {
-  const std::optional<NodeId> leader = leadership_->leader();
-  const bool doubtful =
-      leader == suspect_ && leader.has_value() && leadership_->last_seen(*leader) <= suspected_at_;
-  return doubtful ? std::nullopt : leader;
-}
-
-bool Delegation::Implementation::leads() const {
-  return leading_ || leadership_->leading() || context_->now() < leading_until_;
-}
-
-bool Delegation::Implementation::may_lead() const {
-  if (!active_) {
-    return false;
-  }
-  const ReplicaView view = context_->replica();
-  const Member* member = view.cluster != nullptr ? view.cluster->find(self_) : nullptr;
-  return member != nullptr && member->roles.propose;
-}
-
-// Members ignore the notes of other nodes, so such a node refuses its appends itself.
-bool Delegation::Implementation::is_outsider() const {
-  if (active_) {
-    return false;
-  }
-  const ReplicaView view = context_->replica();
-  return view.cluster != nullptr && view.cluster->find(self_) == nullptr;
-}
-
-void Delegation::Implementation::suspect(NodeId node) {
-  SYNOD_MARK("delegation.suspects-a-leader");
-  suspect_ = node;
-  suspected_at_ = context_->now();
+  own_path_ = {self_};
 }
 
 // --- Messages ------------------------------------------------------------------------------------
 
-bool Delegation::Implementation::has_room(const Parcel& parcel, std::size_t bytes) const {
-  return options_.batch && parcel.bytes + bytes <= options_.message_bytes &&
-         !SYNOD_BUGGIFY("delegation.message-of-one");
+template <class Kind, class Item>
+void Delegation::Implementation::put(NodeId to, const delegation::Path& path, Item item,
+                                     std::size_t bytes) {
+  auto parcel = std::ranges::find_if(parcels_, [&](const Parcel& open) {
+    const auto* const note = std::get_if<Kind>(&open.note);
+    return open.to == to && note != nullptr && note->path == path &&
+           open.bytes + bytes <= options_.message_bytes;
+  });
+  if (parcel == parcels_.end() || !options_.batch || SYNOD_BUGGIFY("delegation.message-of-one")) {
+    parcel = parcels_.insert(parcels_.end(), {to, Kind{path, {}}, 0});
+  }
+  parcel->bytes += bytes;
+  std::get<Kind>(parcel->note).items.push_back(std::move(item));
 }
 
-void Delegation::Implementation::put(NodeId to, const delegation::Forward& heading,
+void Delegation::Implementation::put(NodeId to, const delegation::Path& path,
                                      delegation::ForwardedEntry entry) {
   const std::size_t bytes = entry.entry.payload.size() + 64;
-  for (Parcel& open : parcels_) {
-    auto* const forward = std::get_if<delegation::Forward>(&open.note);
-    const bool fits = open.to == to && forward != nullptr && forward->origin == heading.origin &&
-                      forward->relayed == heading.relayed && forward->lead == heading.lead;
-    if (fits && has_room(open, bytes)) {
-      open.bytes += bytes;
-      forward->entries.push_back(std::move(entry));
-      return;
-    }
-  }
-  delegation::Forward forward = heading;
-  forward.entries.push_back(std::move(entry));
-  parcels_.push_back({to, std::move(forward), bytes});
+  put<delegation::Forward>(to, path, std::move(entry), bytes);
 }
 
-void Delegation::Implementation::put(NodeId to, delegation::Answer answer) {
+void Delegation::Implementation::put(const delegation::Path& path, delegation::Answer answer) {
   const std::size_t bytes = answer.error.detail.size() + 64;
-  for (Parcel& open : parcels_) {
-    auto* const answers = std::get_if<delegation::Answers>(&open.note);
-    if (open.to == to && answers != nullptr && has_room(open, bytes)) {
-      open.bytes += bytes;
-      answers->answers.push_back(std::move(answer));
-      return;
-    }
-  }
-  parcels_.push_back({to, delegation::Answers{{std::move(answer)}}, bytes});
+  put<delegation::Answers>(path.back(), path, std::move(answer), bytes);
 }
 
 void Delegation::Implementation::flush() {
@@ -111,15 +60,29 @@ void Delegation::Implementation::on_message(NodeId from, std::span<const std::by
   ByteReader in(bytes);
   delegation::Note note;
   FieldReader(in, PayloadSource::of_copies(), {.text_bytes = bytes.size()}).get(in.u8(), note);
-  if (!in.done() || stopped_) {
+  const std::size_t hops = std::visit([](const auto& each) { return each.path.size(); }, note);
+  if (!in.done() || stopped_ || hops == 0 || hops > Leader::kHopsMax) {
     return;
   }
   if (auto* const forward = std::get_if<delegation::Forward>(&note)) {
-    on_forward(from, std::move(*forward));
-    return;
+    on_forward(std::move(*forward));
+  } else {
+    on_answers(from, std::get<delegation::Answers>(std::move(note)));
   }
-  for (const delegation::Answer& answer : std::get<delegation::Answers>(note).answers) {
-    on_answer(from, answer);
+}
+
+void Delegation::Implementation::on_answers(NodeId from, delegation::Answers answers) {
+  answers.path.pop_back();
+  const auto settled = delegation::AnswerKind::kSettled;
+  const bool has_the_commit = !answers.path.empty() && from == context_->leader().id();
+  if (!has_the_commit &&
+      std::ranges::count(answers.items, settled, &delegation::Answer::kind) > 0) {
+    SYNOD_MARK("delegation.settled-unseen");
+    // An empty range: the answer says how far `from` is, and the node fetches what it lacks.
+    context_->fetch({from, RoundNum(1), RoundNum(0)});
+  }
+  for (delegation::Answer& answer : answers.items) {
+    answers.path.empty() ? on_answer(answer) : put(answers.path, std::move(answer));
   }
 }
 
@@ -129,21 +92,13 @@ void Delegation::Implementation::on_event(const Event& event) {
   if (const auto* applied = std::get_if<Applied>(&event)) {
     const auto forwarded = forwarded_.find(applied->placed.entry.id);
     if (forwarded != forwarded_.end()) forget(forwarded);
-  } else if (std::holds_alternative<Installed>(event)) {
-    // The snapshot may contain forwarded entries. The node offers only the others again.
-    while (!forwarded_.empty()) decide_anew(forwarded_.begin());
-  } else if (const auto* failed = std::get_if<AppendFailed>(&event)) {
-    on(*failed);
-  } else if (const auto* standing = std::get_if<StandingChanged>(&event)) {
-    leading_ = standing->after == Standing::kLeading;
-    leadership_changed_ = true;
+  } else if (std::holds_alternative<Installed>(event) ||
+             std::holds_alternative<LeaderChanged>(event)) {
+    // A snapshot may contain forwarded entries. The node offers only the others again.
+    decide_anew();
   } else if (const auto* participation = std::get_if<ParticipationChanged>(&event)) {
     active_ = participation->after == Participation::kActive;
-    leadership_changed_ = true;
-  } else if (const auto* lost = std::get_if<MandateLost>(&event)) {
-    if (lost->to.proposer != self_) {
-      leading_until_ = Timestamp();
-    }
+    if (is_outsider()) decide_anew();
   }
 }
 
@@ -152,22 +107,12 @@ Timestamp Delegation::Implementation::deadline() const {
   if (stopped_ || context_ == nullptr) {
     return Timestamp::max();
   }
-  const bool may_resume = !backlog_.empty() && !window_is_full();
-  if (!parcels_.empty() || may_resume || (leadership_changed_ && waiting() > 0)) {
-    return Timestamp();
-  }
-  return std::min(turn_at_, due_);
+  const bool may_resume = !backlog_.empty() && may_forward();
+  return may_resume || !parcels_.empty() ? Timestamp() : due_;
 }
 
 void Delegation::Implementation::on_deadline() {
-  const Timestamp now = context_->now();
-  const bool changed = std::exchange(leadership_changed_, false);
-  if (turn_at_ <= now || (changed && (leads() || leader().has_value()))) {
-    take_turn();
-  }
-  if (changed || due_ <= now) {
-    look_after_all();
-  }
+  if (due_ <= context_->now()) resend();
   resume_backlog();
   flush();
 }
@@ -176,12 +121,11 @@ void Delegation::Implementation::shut_down() {
   stopped_ = true;
   forwarded_.clear();
   backlog_.clear();
-  held_.clear();
   parcels_.clear();
 }
 
-Delegation::Delegation(Options options, TrackLeadership& leadership)
-    : implementation_(std::make_unique<Implementation>(options, leadership)) {}
+Delegation::Delegation(Options options)
+    : implementation_(std::make_unique<Implementation>(options)) {}
 Delegation::~Delegation() = default;
 
 const Delegation::Stats& Delegation::stats() const { return implementation_->stats; }

@@ -6,7 +6,6 @@
 
 #include <deque>
 #include <map>
-#include <optional>
 #include <set>
 #include <vector>
 
@@ -18,7 +17,7 @@ namespace synod {
 
 class Delegation::Implementation {
  public:
-  Implementation(Options options, TrackLeadership& leadership);
+  explicit Implementation(Options options) : options_(options) {}
 
   void start(DecorationContext& context);
   void on_event(const Event& event);
@@ -28,9 +27,7 @@ class Delegation::Implementation {
   AppendVerdict on_append(const AppendRequest& request);
   void shut_down();
 
-  [[nodiscard]] std::size_t waiting() const {
-    return forwarded_.size() + held_.size() + backlog_.size();
-  }
+  [[nodiscard]] std::size_t waiting() const { return forwarded_.size() + backlog_.size(); }
   Stats stats;
 
  private:
@@ -39,16 +36,12 @@ class Delegation::Implementation {
     Entry entry;
     RoundRange rounds;
     Timestamp deadline;
-    NodeId asked;            // The node that it was last sent to.
-    bool lead = false;       // That node was asked to lead.
-    bool by_detour = false;  // It was asked because the leader did not answer.
-    std::uint32_t redirections = 0;
-    Timestamp asked_since;  // Or last heard of.
     Timestamp due;          // When it is sent again.
   };
   using ForwardedById = std::map<EntryId, Forwarded>;
   struct Deferred {
     EntryId id;
+    Timestamp deadline;
     std::size_t bytes = 0;
   };
   // What goes to one node in one message.
@@ -59,62 +52,43 @@ class Delegation::Implementation {
   };
 
   // --- Both sides (delegation.cpp) ---
-  [[nodiscard]] std::optional<NodeId> leader() const;
-  [[nodiscard]] bool may_lead() const;
-  [[nodiscard]] bool is_outsider() const;
-  [[nodiscard]] bool leads() const;
-  void suspect(NodeId node);
-  void put(NodeId to, const delegation::Forward& heading, delegation::ForwardedEntry entry);
-  void put(NodeId to, delegation::Answer answer);
-  [[nodiscard]] bool has_room(const Parcel& parcel, std::size_t bytes) const;
+  template <class Kind, class Item>
+  void put(NodeId to, const delegation::Path& path, Item item, std::size_t bytes);
+  void put(NodeId to, const delegation::Path& path, delegation::ForwardedEntry entry);
+  void put(const delegation::Path& path, delegation::Answer answer);
+  void on_answers(NodeId from, delegation::Answers answers);
   void flush();
 
   // --- The origin (delegation_origin.cpp) ---
-  void forward(Forwarded& forwarded, NodeId to, bool lead);
-  AppendVerdict hold(const EntryId& id);
-  void take_turn();
-  [[nodiscard]] bool window_is_full() const { return forwarded_bytes_ > options_.window_bytes_max; }
+  [[nodiscard]] bool is_outsider() const;
+  void forward(Forwarded& forwarded, const Leader& leader);
+  [[nodiscard]] bool may_forward() const {
+    return forwarded_bytes_ <= options_.window_bytes_max && context_->leader().is_known();
+  }
   void resume_backlog();
   void forget(ForwardedById::iterator forwarded);
-  void decide_anew(ForwardedById::iterator forwarded);
-  void look_after_all();
-  void look_after(ForwardedById::iterator forwarded);
-  void ask_again(ForwardedById::iterator forwarded);
-  void take_detour(Forwarded& forwarded, NodeId over);
-  void learn_from(NodeId node);
-  void on_answer(NodeId from, const delegation::Answer& answer);
-  void on_not_leader(ForwardedById::iterator forwarded, NodeId from, NodeId leader);
-  void on(const AppendFailed& failed);
-  [[nodiscard]] std::optional<NodeId> next_member(bool voting, NodeId except);
+  void decide_anew();
+  void resend();
+  void on_answer(const delegation::Answer& answer);
   void wake(Timestamp at) { due_ = at < due_ ? at : due_; }
 
   // --- The server (delegation_server.cpp) ---
-  void on_forward(NodeId from, delegation::Forward forward);
-  void serve(NodeId origin, delegation::ForwardedEntry forwarded, Importance importance);
-  void on_served(NodeId origin, const EntryId& id, const absl::StatusOr<AppendReceipt>& result);
+  void on_forward(delegation::Forward forward);
+  void serve(const delegation::Path& path, delegation::ForwardedEntry forwarded);
+  void on_served(const delegation::Path& path, const EntryId& id,
+                 const absl::StatusOr<AppendReceipt>& result);
 
   Options options_;
-  TrackLeadership* leadership_;
   DecorationContext* context_ = nullptr;  // Lives as long as the node.
   NodeId self_;
-  bool leading_ = false;
+  delegation::Path own_path_;
   bool active_ = false;
   bool stopped_ = false;
-  bool leadership_changed_ = false;
-
-  NodeId suspect_;  // Did not answer, or says that it does not lead.
-  Timestamp suspected_at_;
 
   ForwardedById forwarded_;
   std::size_t forwarded_bytes_ = 0;
-  std::deque<Deferred> backlog_;  // They wait for room in the window.
-  std::vector<EntryId> held_;  // No leader is known: they wait for this node's turn.
-  Timestamp turn_at_ = Timestamp::max();
-  Timestamp leading_until_;  // This node took its turn: what comes meanwhile stays here.
-  NodeId knows_better_;  // It abstained, so it may follow a leader that this node does not hear.
+  std::deque<Deferred> backlog_;  // They wait for a leader, or for room in the window.
   Timestamp due_ = Timestamp::max();
-  std::size_t rotation_ = 0;
-  Timestamp learned_at_;
 
   std::set<EntryId> served_;  // Being appended here for others.
   std::vector<Parcel> parcels_;

@@ -25,36 +25,36 @@ struct ForwardedEntry {
   }
 };
 
+// The nodes that a forward has left, its origin first. Answers go back the same way.
+using Path = std::vector<NodeId>;
+
 // Asks to append these entries.
 struct Forward {
-  NodeId origin;         // The node to answer.
-  bool relayed = false;  // It came over a third node, and goes no further.
-  bool lead = false;     // The origin may not lead: lead in its place where no node does.
-  std::vector<ForwardedEntry> entries;
+  Path path;
+  std::vector<ForwardedEntry> items;
 
-  static auto fields(auto& m) { return std::tie(m.origin, m.relayed, m.lead, m.entries); }
+  static auto fields(auto& m) { return std::tie(m.path, m.items); }
 };
 
 enum class AnswerKind : std::uint8_t {
-  kWorking,    // An earlier copy is being served.
-  kSettled,    // It took effect. The origin, which asks, has not applied it yet.
-  kNotLeader,  // Nothing was done with it. `leader` may do it, where one is known.
-  kFailed,     // `error`.
+  kWorking,  // An earlier copy is being served.
+  kSettled,  // It took effect. The origin may not have heard of the commit.
+  kFailed,   // `error`.
 };
 constexpr AnswerKind last_of(AnswerKind) { return AnswerKind::kFailed; }
 
 struct Answer {
   EntryId id;
   AnswerKind kind = AnswerKind::kWorking;
-  NodeId leader;
   AppendError error;
 
-  static auto fields(auto& m) { return std::tie(m.id, m.kind, m.leader, m.error); }
+  static auto fields(auto& m) { return std::tie(m.id, m.kind, m.error); }
 };
 struct Answers {
-  std::vector<Answer> answers;
+  Path path;  // Ends with the receiver.
+  std::vector<Answer> items;
 
-  static auto fields(auto& m) { return std::tie(m.answers); }
+  static auto fields(auto& m) { return std::tie(m.path, m.items); }
 };
 
 using Note = std::variant<Forward, Answers>;

@@ -18,8 +18,7 @@ void Heartbeats::on_event(DecorationContext& context, const Event& event) {
   } else if (const auto* started = std::get_if<Started>(&event)) {
     disoriented_ = started->standing == Standing::kDisoriented;
   } else if (!std::holds_alternative<Applied>(event) && !std::holds_alternative<Installed>(event) &&
-             !std::holds_alternative<MandateWon>(event) &&
-             !std::holds_alternative<MandateLost>(event)) {
+             !std::holds_alternative<LeaderChanged>(event)) {
     return;
   }
   rearm(context.now());
@@ -44,7 +43,8 @@ void Heartbeats::on_deadline(DecorationContext& context) {
 void Heartbeats::fetch_next(DecorationContext& context) {
   const ReplicaView view = context.replica();
   const RoundNum next = view.applied.next();
-  std::optional<NodeId> peer = leadership_->leader();
+  std::optional<NodeId> peer;
+  if (leadership_->record().is_known()) peer = leadership_->record().via;
   if (!peer.has_value() && view.cluster != nullptr) {
     std::vector<NodeId> others;
     for (const Member& member : view.cluster->members) {

@@ -271,6 +271,9 @@ void Commands::expect_applied(const std::string& line, Actor& actor) {
 // expect A standing=leading participation=active applied=r3
 void Commands::expect_view(const Words& words, Actor& actor) {
   const ReplicaView view = actor.replica().view();
+  const auto node = [](NodeId id) {
+    return id == NodeId() ? "none" : std::string(1, letter_of(id));
+  };
   for (std::size_t i = 2; i < words.size(); ++i) {
     const std::size_t equals = words[i].find('=');
     const std::string key = words[i].substr(0, equals);
@@ -280,6 +283,8 @@ void Commands::expect_view(const Words& words, Actor& actor) {
                               : key == "reason"        ? std::string(to_string(view.passive_reason))
                               : key == "applied"       ? "r" + to_string(view.applied)
                               : key == "promised"      ? "c" + to_string(view.promised)
+                              : key == "leader"        ? node(view.leader.id())
+                              : key == "via"           ? node(view.leader.via)
                               : key == "mandate"       ? "c" + to_string(view.mandate)
                                                        : "unknown word";
     if (found != wanted) fail(key + " is " + found);

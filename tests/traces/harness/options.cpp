@@ -79,10 +79,10 @@ Casting casting_of(const std::vector<std::string>& words, std::string& letters) 
   ReplicaOptions& options = casting.options;
   options.cluster = ClusterId::of("story");
   options.idle_interval = duration_of(value_of(words, "idle", "3600s"));
-  options.stickiness = duration_of(value_of(words, "stickiness", "0ms"));
   options.retransmit_after = duration_of(value_of(words, "retransmit", "100ms"));
   options.campaign_timeout = duration_of(value_of(words, "campaign", "600ms"));
-  options.quorum_timeout = duration_of(value_of(words, "quorum_timeout", "3600s"));
+  options.quorum_timeout =
+      duration_of(value_of(words, "quorum_timeout", value_of(words, "idle", "3600s")));
   options.origins_max = std::stoull(value_of(words, "origins", "4096"));
   options.limits.retained_entries_max = std::stoull(value_of(words, "retained", "65536"));
   options.limits.window_max = std::stoull(value_of(words, "window_max", "65536"));

@@ -17,11 +17,17 @@ std::string name(NodeId node) { return std::string(1, letter_of(node)); }
 bool is_chatter(const Event& event) {
   return std::holds_alternative<Directive>(event) || std::holds_alternative<VoteReceived>(event) ||
          std::holds_alternative<Committed>(event) || std::holds_alternative<PeerProgress>(event) ||
-         std::holds_alternative<MemoryChanged>(event);
+         std::holds_alternative<MemoryChanged>(event) ||
+         std::holds_alternative<LeaderChanged>(event);
+}
+
+bool is_beat(const Message& message) {
+  return std::holds_alternative<Beat>(message) || std::holds_alternative<Echo>(message);
 }
 
 // A sign of life, and a call for one.
 bool is_chatter(const Message& message) {
+  if (is_beat(message)) return true;
   const auto* const query = std::get_if<ReadQuery>(&message);
   const auto* const answer = std::get_if<ReadAnswer>(&message);
   return (query != nullptr && query->nonce == 0) || (answer != nullptr && answer->nonce == 0);
@@ -68,7 +74,7 @@ void Stage::tell(Happening happening, NodeId node, const std::string& text) {
 }
 
 void Stage::tell(Happening happening, const InFlight& message) {
-  if (!timeline_) return;
+  if (!timeline_ || (!chatty_ && is_beat(message.message))) return;
   Moment moment = simulation::moment_of(message.message);
   const bool arrives = happening == Happening::kDelivered || happening == Happening::kNobodyThere;
   moment.happening = happening;

@@ -55,8 +55,8 @@ TEST(Describe, PhaseOne) {
             "says [lease:8b]");
   Conflict conflict{kCoord, RoundNum(1), {5, NodeId(1), {}}, RoundNum(2), {}};
   EXPECT_EQ(describe(Message(conflict)), "conflict r1 c4.2, promised c5.1, settled to r2");
-  Abstention abstention{kCoord, RoundNum(1), true, {}};
-  EXPECT_EQ(describe(Message(abstention)), "abstention r1 c4.2, a leader is alive");
+  Abstention abstention{kCoord, RoundNum(1), {}};
+  EXPECT_EQ(describe(Message(abstention)), "abstention r1 c4.2");
 }
 
 TEST(Describe, PhaseTwo) {

@@ -52,6 +52,8 @@ std::optional<OriginId> Replica::origin_of(std::uint64_t nonce) const {
   return found == testing::script().rows.end() ? std::nullopt : std::optional(found->second);
 }
 bool Replica::is_process(const OriginId&) const { return false; }
+Leader Replica::leader() const { return {}; }
+AppendError Replica::why_no_leader() const { return {}; }
 bool Replica::knows(NodeId id) const { return id != testing::script().stranger; }
 std::string Replica::describe() const { return "scripted"; }
 void Replica::check_invariants() const {}

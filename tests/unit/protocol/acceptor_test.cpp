@@ -33,8 +33,7 @@ class AcceptorTest : public ::testing::Test {
 
   Parts parts_;
   ScriptedVoter voter_;
-  Leadership leadership_{parts_.shared};
-  Acceptor acceptor_{parts_.shared, parts_.learner, leadership_, voter_};
+  Acceptor acceptor_{parts_.shared, parts_.learner, voter_};
 };
 
 TEST_F(AcceptorTest, EveryPromiseIsARecord) {
@@ -144,23 +143,6 @@ TEST_F(AcceptorTest, AVoterCanRefuseAndCannotCrashTheNode) {
   }
 }
 
-// Decision 12, H15: a leader that a quorum follows is shielded; one that hears no other node is
-// not.
-TEST_F(AcceptorTest, ALeaderThatWorksIsShieldedForAWhile) {
-  parts_.shared.options.stickiness = std::chrono::milliseconds(500);
-  parts_.pass(std::chrono::milliseconds(1000));
-  ASSERT_TRUE(promises(1, c(5, 2)));
-  leadership_.shown(c(5, 2), std::chrono::milliseconds(600));
-  EXPECT_TRUE(promises(1, c(6, 3))) << "the leader heard no quorum";
-  leadership_.shown(c(6, 3), std::chrono::milliseconds(100));
-  const auto answer = acceptor_.prepare({r(1), c(7, 2)});
-  ASSERT_TRUE(std::holds_alternative<Abstention>(answer));
-  EXPECT_TRUE(std::get<Abstention>(answer).sticky);
-  EXPECT_TRUE(promises(1, c(8, 3))) << "the leader itself";
-  parts_.pass(std::chrono::milliseconds(401));
-  EXPECT_TRUE(promises(1, c(9, 2)));
-}
-
 // RT-30: one bogus number near the maximum must not end all campaigns.
 TEST_F(AcceptorTest, NumbersOutOfAllReasonAreIgnored) {
   const CoordNum bogus = c(~0ull, 3);
@@ -185,7 +167,7 @@ TEST_F(AcceptorTest, RemembersWhatItsRecordsSay) {
   ASSERT_TRUE(promises(1, c(3)));
   (void)acceptor_.accept(c(5), r(1), {entry(1), entry(2)});
   (void)acceptor_.accept(c(6), r(2), {entry(3)});
-  Acceptor again(parts_.shared, parts_.learner, leadership_, voter_);
+  Acceptor again(parts_.shared, parts_.learner, voter_);
   for (const Record& record : records()) {
     if (const auto* promise = std::get_if<PromiseRecord>(&record)) again.restore(*promise);
     if (const auto* accepted = std::get_if<AcceptedRecord>(&record)) again.restore(*accepted);

@@ -27,7 +27,7 @@ class ElectionTest : public ::testing::Test {
     return election_.on(n(from), memory_of(from), Conflict{coord_, r(1), c(20, 5), r(0), {}});
   }
   Verdict abstain(std::uint64_t from) {
-    return election_.on(n(from), memory_of(from), Abstention{coord_, r(1), false, {}});
+    return election_.on(n(from), memory_of(from), Abstention{coord_, r(1), {}});
   }
   std::vector<Outgoing> asked() { return parts_.take().after_records; }
 

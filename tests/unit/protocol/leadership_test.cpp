@@ -2,71 +2,133 @@
 
 #include <gtest/gtest.h>
 
+#include "protocol/canvass.hpp"
 #include "unit/protocol/support.hpp"
 
 namespace synod::testing {
 namespace {
 
-using std::chrono::milliseconds;
+using namespace std::chrono_literals;
 
+// Node 1 of five.
 class LeadershipTest : public ::testing::Test {
  protected:
   LeadershipTest() {
-    parts_.shared.options.stickiness = milliseconds(500);
-    parts_.shared.options.quorum_timeout = milliseconds(1000);
-    parts_.pass(milliseconds(5000));
+    membership_.found(genesis_of({1, 2, 3, 4, 5}));
+    membership_.extend(r(10), nullptr);
+    parts_.pass(5s);
+  }
+  const Leader& leader() {
+    leadership_.update({});
+    return leadership_.view();
+  }
+  void echo(std::uint64_t from, const PeerReport& report, Duration round_trip = 0s) {
+    const auto sent_at = parts_.shared.now.after(-round_trip).microseconds();
+    peers_.hear(n(from), memory_of(from));
+    peers_.on(n(from), Echo{static_cast<std::uint64_t>(sent_at), report});
+    leadership_.on(n(from), memory_of(from), report);
+  }
+  static PeerReport route(std::uint64_t via, std::uint32_t hops) {
+    return {r(0), c(5, 2), c(5, 2), hops == 1 ? 500ms : 0ms, n(via), hops};
+  }
+  static PeerReport none(std::uint64_t applied = 0, CoordNum promised = {}) {
+    return {r(applied), promised, {}, 0ms, {}, 0};
+  }
+  bool campaigns_after(Duration time) {
+    leader();
+    (void)canvass_.is_due(membership_.newest().get(), r(0));
+    parts_.pass(time);
+    return canvass_.is_due(membership_.newest().get(), r(0));
   }
 
   Parts parts_;
-  Leadership leadership_{parts_.shared};
+  Membership membership_;
+  Peers peers_{parts_.shared, membership_};
+  Leadership leadership_{parts_.shared, peers_};
+  Canvass canvass_{parts_.shared, peers_, leadership_};
 };
 
-TEST_F(LeadershipTest, AtFirstNoNodeLeads) {
-  EXPECT_EQ(leadership_.coord(), CoordNum{});
-  EXPECT_FALSE(leadership_.was_followed());
-  EXPECT_FALSE(leadership_.is_shielded_from(NodeId(3)));
+TEST_F(LeadershipTest, ALeaderIsTrustedForAsLongAsItAsks) {
+  EXPECT_FALSE(leader().is_known());
+  leadership_.shown(c(5, 2), 400ms);
+  leadership_.shown(c(5, 2), 100ms);  // It was overtaken.
+  EXPECT_EQ(leader().since, parts_.shared.now);
+  parts_.pass(399ms);
+  EXPECT_EQ(leader().id(), n(2));
+  parts_.pass(1ms);
+  EXPECT_FALSE(leader().is_known());
 }
 
-TEST_F(LeadershipTest, ALeaderIsShieldedForAsLongAsAQuorumAnsweredItLately) {
-  leadership_.shown(c(5, 2), milliseconds(100));
-  EXPECT_TRUE(leadership_.is_shielded_from(NodeId(3)));
-  EXPECT_FALSE(leadership_.is_shielded_from(NodeId(2))) << "the leader itself";
-  parts_.pass(milliseconds(399));
-  EXPECT_TRUE(leadership_.is_shielded_from(NodeId(3)));
-  parts_.pass(milliseconds(1));
-  EXPECT_FALSE(leadership_.is_shielded_from(NodeId(3)));
-  EXPECT_TRUE(leadership_.was_followed()) << "when it was last heard";
-}
-
-// H15: it hears no quorum, but its followers hear it.
-TEST_F(LeadershipTest, ALeaderThatNoQuorumAnswersIsNotShielded) {
-  leadership_.shown(c(5, 2), milliseconds(1000));
-  EXPECT_FALSE(leadership_.is_shielded_from(NodeId(3)));
-  EXPECT_FALSE(leadership_.was_followed());
-  leadership_.shown(c(5, 2), milliseconds(-1));
-  EXPECT_FALSE(leadership_.was_followed()) << "no such age";
+TEST_F(LeadershipTest, TrustHasALimit) {
+  leadership_.shown(c(5, 2), Duration::max());
+  EXPECT_EQ(leadership_.trust(), 10s);
 }
 
 TEST_F(LeadershipTest, WhatAnEarlierLeaderSaidMayComeLate) {
-  leadership_.shown(c(5, 2), milliseconds(0));
-  leadership_.shown(c(4, 3), milliseconds(0));
-  EXPECT_EQ(leadership_.leader(), NodeId(2));
-  parts_.pass(milliseconds(1000));
-  leadership_.shown(c(4, 3), milliseconds(0));
-  EXPECT_EQ(leadership_.leader(), NodeId(3)) << "the later one works no more";
+  leadership_.shown(c(5, 2), 1s);
+  leadership_.shown(c(4, 3), 1s);
+  EXPECT_EQ(leader().id(), n(2));
 }
 
-TEST_F(LeadershipTest, WhatAQuorumAnsweredSaysNothingOfTheNextLeader) {
-  leadership_.shown(c(5, 2), milliseconds(0));
-  leadership_.shown(c(6, 3), milliseconds(4000));
-  EXPECT_FALSE(leadership_.is_shielded_from(NodeId(4)));
-  EXPECT_FALSE(leadership_.was_followed());
+TEST_F(LeadershipTest, ALeaderIsBelievedThatItResignedUnlessTheReportIsFromBeforeItsCampaign) {
+  leadership_.shown(c(5, 2), 1s);
+  echo(2, none(0, c(4, 3)));
+  EXPECT_TRUE(leader().is_known());
+  echo(2, none(0, c(5, 2)));
+  EXPECT_FALSE(leader().is_known());
 }
 
-TEST_F(LeadershipTest, MessagesMayOvertakeEachOther) {
-  leadership_.shown(c(5, 2), milliseconds(0));
-  leadership_.shown(c(5, 2), milliseconds(700));
-  EXPECT_TRUE(leadership_.is_shielded_from(NodeId(4)));
+TEST_F(LeadershipTest, TakesTheShortestRouteThatDoesNotLeadBack) {
+  echo(3, route(1, 2));
+  echo(4, route(3, 3));
+  EXPECT_FALSE(leader().is_known());
+  echo(5, route(4, 2));
+  EXPECT_EQ(leader().hops, 3u);
+  parts_.pass(1ms);
+  echo(4, route(2, 1));
+  EXPECT_EQ(leader().via, n(4));
+  parts_.pass(1s);
+  EXPECT_FALSE(leader().is_known()) << "the echoes have stopped";
+}
+
+TEST_F(LeadershipTest, ReportsFromBeforeItLostTouchGiveNeitherARouteNorAQuorum) {
+  leadership_.shown(c(5, 2), 100ms);
+  leader();
+  echo(3, route(2, 1));
+  echo(4, none());
+  echo(5, none());
+  parts_.pass(100ms);
+  EXPECT_FALSE(leader().is_known());
+  EXPECT_FALSE(campaigns_after(400ms));
+}
+
+TEST_F(LeadershipTest, CampaignsOnlyIfAQuorumTrustsNoLeader) {
+  echo(3, route(2, 1));
+  echo(4, none());
+  EXPECT_FALSE(campaigns_after(200ms));
+  echo(5, route(3, 2));
+  EXPECT_TRUE(campaigns_after(10ms));
+}
+
+TEST_F(LeadershipTest, NodesThatAreFurtherGoFirst) {
+  echo(3, none(7));
+  echo(4, none(7));
+  EXPECT_FALSE(campaigns_after(100ms));
+  EXPECT_TRUE(campaigns_after(10ms));
+}
+
+TEST_F(LeadershipTest, TheStatusShowsWhichWayEachLinkWorks) {
+  echo(2, none(7), 3ms);
+  echo(3, none(), -1s);  // Of a beat that this process cannot have sent.
+  const std::vector<PeerStatus> peers = peers_.status(parts_.shared.now.after(20ms));
+  ASSERT_EQ(peers.size(), 4u);
+  EXPECT_EQ(peers[0].link, PeerLink::kUp);
+  EXPECT_EQ(peers[0].applied, r(7));
+  EXPECT_EQ(peers[0].round_trip, 3ms);
+  EXPECT_EQ(peers[0].heard_ago, 20ms);
+  EXPECT_EQ(peers[1].link, PeerLink::kIncomingOnly);
+  EXPECT_EQ(peers[2].heard_ago, std::nullopt);
+  EXPECT_EQ(peers_.status(parts_.shared.now.after(3s))[0].link, PeerLink::kDown);
 }
 
 }  // namespace

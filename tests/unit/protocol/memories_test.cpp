@@ -17,45 +17,46 @@ class MemoriesTest : public ::testing::Test {
     membership_.extend(r(10), nullptr);
     memories_.count(r(1));
     EXPECT_EQ(memories_.further_losses(), -1) << "no other node was heard yet";
-    for (const std::uint64_t id : {2, 3}) memories_.hear(n(id), memory_of(id));
+    for (const std::uint64_t id : {2, 3}) peers_.hear(n(id), memory_of(id));
     memories_.count(r(1));
   }
 
   void admit(std::uint64_t id, Incarnation memory, std::uint64_t from) {
     ASSERT_TRUE(membership_.readmit({n(id), memory_of(id), memory}, r(from - 1)));
-    memories_.admitted(n(id));
+    peers_.admitted(n(id));
     membership_.extend(r(from + 10), nullptr);
   }
 
   Parts parts_;
   Membership membership_;
-  Memories memories_{parts_.shared, membership_};
+  Peers peers_{parts_.shared, membership_};
+  Memories memories_{parts_.shared, membership_, peers_};
 };
 
 TEST_F(MemoriesTest, AMemoryIsLostOnceItsNodeSpeaksWithAnotherOne) {
   EXPECT_EQ(memories_.further_losses(), 1);
-  memories_.hear(n(2), memory_of(2));
+  peers_.hear(n(2), memory_of(2));
   memories_.count(r(1));
   EXPECT_EQ(memories_.further_losses(), 1);
-  memories_.hear(n(2), kAnotherMemory);
+  peers_.hear(n(2), kAnotherMemory);
   memories_.count(r(1));
   EXPECT_EQ(memories_.further_losses(), 0);
-  memories_.hear(n(2), memory_of(2));
+  peers_.hear(n(2), memory_of(2));
   memories_.count(r(1));
   EXPECT_EQ(memories_.further_losses(), 1) << "it runs with the right directory again";
 }
 
 TEST_F(MemoriesTest, AStrangerIsNoMemberWhoseMemoryIsLost) {
-  memories_.hear(n(9), kAnotherMemory);
+  peers_.hear(n(9), kAnotherMemory);
   memories_.count(r(1));
   EXPECT_EQ(memories_.further_losses(), 1);
 }
 
 // The rounds before an admission binds still need the memory that it replaces.
 TEST_F(MemoriesTest, AnAdmissionHelpsOnlyOnceItBinds) {
-  memories_.hear(n(2), kAnotherMemory);
+  peers_.hear(n(2), kAnotherMemory);
   admit(2, kAnotherMemory, 20);
-  memories_.hear(n(2), kAnotherMemory);
+  peers_.hear(n(2), kAnotherMemory);
   memories_.count(r(1));
   EXPECT_EQ(memories_.further_losses(), 0);
   memories_.count(r(20));
@@ -68,11 +69,11 @@ TEST_F(MemoriesTest, ASilentVoterCountsAsLost) {
   memories_.look_for_silent();
   for (int i = 1; i < 5; ++i) {
     parts_.pass(idle);
-    memories_.hear(n(2), memory_of(2));
+    peers_.hear(n(2), memory_of(2));
     memories_.look_for_silent();
   }
-  EXPECT_TRUE(memories_.has_heard(n(2), parts_.shared.now));
-  EXPECT_FALSE(memories_.has_heard(n(3), parts_.shared.now));
+  EXPECT_TRUE(peers_.has_heard(n(2), parts_.shared.now));
+  EXPECT_FALSE(peers_.has_heard(n(3), parts_.shared.now));
   memories_.count(r(1));
   EXPECT_EQ(memories_.further_losses(), 1);
   parts_.pass(idle);
@@ -80,7 +81,7 @@ TEST_F(MemoriesTest, ASilentVoterCountsAsLost) {
   memories_.count(r(1));
   EXPECT_EQ(memories_.further_losses(), 0);
   EXPECT_EQ(memories_.silent(), std::set{n(3)});
-  memories_.hear(n(3), memory_of(3));
+  peers_.hear(n(3), memory_of(3));
   parts_.pass(idle);
   memories_.look_for_silent();
   memories_.count(r(1));
@@ -95,11 +96,11 @@ TEST_F(MemoriesTest, ANodeIsHeardOnlyWithTheMemoryThatCounts) {
   const Electorate& electorate = *membership_.at(r(1));
   parts_.pass(kMoment);
   const Timestamp since = parts_.shared.now;
-  EXPECT_EQ(memories_.heard_since(since, electorate), 0b001u) << "itself";
-  memories_.hear(n(2), memory_of(2));
-  memories_.hear(n(3), kAnotherMemory);
-  EXPECT_EQ(memories_.heard_since(since, electorate), 0b011u);
-  EXPECT_EQ(memories_.heard_since(since.after(kMoment), electorate), 0b001u) << "too long ago";
+  EXPECT_EQ(peers_.heard_since(since, electorate), 0b001u) << "itself";
+  peers_.hear(n(2), memory_of(2));
+  peers_.hear(n(3), kAnotherMemory);
+  EXPECT_EQ(peers_.heard_since(since, electorate), 0b011u);
+  EXPECT_EQ(peers_.heard_since(since.after(kMoment), electorate), 0b001u) << "too long ago";
 }
 
 TEST_F(MemoriesTest, AClusterHasStoppedOnlyAfterAWhileWithoutDoubt) {
@@ -107,8 +108,8 @@ TEST_F(MemoriesTest, AClusterHasStoppedOnlyAfterAWhileWithoutDoubt) {
   const auto has_stopped = [&](std::uint64_t next, bool in_doubt) {
     return memories_.has_stopped(r(next), in_doubt, parts_.shared.now);
   };
-  memories_.hear(n(2), kAnotherMemory);
-  memories_.hear(n(3), kAnotherMemory);
+  peers_.hear(n(2), kAnotherMemory);
+  peers_.hear(n(3), kAnotherMemory);
   memories_.count(r(1));
   EXPECT_LT(memories_.further_losses(), 0);
   EXPECT_FALSE(memories_.can_choose());

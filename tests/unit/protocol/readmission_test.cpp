@@ -26,8 +26,8 @@ class ReadmissionTest : public ::testing::Test {
   }
 
   // The memory that this node proposes now, if there is one.
-  std::optional<Readmit> propose(bool leads, bool leader_seems_alive) {
-    const auto due = readmission_.due(leads, leader_seems_alive);
+  std::optional<Readmit> propose() {
+    const auto due = readmission_.due();
     if (!due.has_value()) return std::nullopt;
     readmission_.proposed(due->memory);
     return due->memory;
@@ -41,25 +41,25 @@ class ReadmissionTest : public ::testing::Test {
 TEST_F(ReadmissionTest, ALeaderProposesAMemoryThatAnsweredItsChallenge) {
   const std::uint64_t challenge = announce(kNew, memory_of(3));
   ASSERT_NE(challenge, 0u);
-  EXPECT_FALSE(propose(true, true).has_value()) << "it has not answered yet";
+  EXPECT_FALSE(propose().has_value()) << "it has not answered yet";
   EXPECT_EQ(announce(kNew, memory_of(3), challenge), 0u);
-  EXPECT_EQ(propose(true, true), (Readmit{n(3), memory_of(3), kNew}));
-  EXPECT_FALSE(propose(true, true).has_value()) << "once";
+  EXPECT_EQ(propose(), (Readmit{n(3), memory_of(3), kNew}));
+  EXPECT_FALSE(propose().has_value()) << "once";
 }
 
 // H16: an answer from an earlier life, or to another challenge, proves nothing.
 TEST_F(ReadmissionTest, OnlyAnAnswerToItsOwnFreshChallengeCounts) {
   const std::uint64_t challenge = announce(kNew, memory_of(3));
   (void)announce(kNew, memory_of(3), challenge + 2);
-  EXPECT_FALSE(propose(true, true).has_value());
+  EXPECT_FALSE(propose().has_value());
   (void)announce(Incarnation(334), memory_of(3), challenge);
-  EXPECT_FALSE(propose(true, true).has_value()) << "another memory";
+  EXPECT_FALSE(propose().has_value()) << "another memory";
   const std::uint64_t second = announce(kNew, memory_of(3));
   EXPECT_NE(second, challenge);
   (void)announce(kNew, memory_of(3), challenge);
-  EXPECT_FALSE(propose(true, true).has_value()) << "the challenge before";
+  EXPECT_FALSE(propose().has_value()) << "the challenge before";
   (void)announce(kNew, memory_of(3), second);
-  EXPECT_TRUE(propose(true, true).has_value());
+  EXPECT_TRUE(propose().has_value());
 }
 
 TEST_F(ReadmissionTest, NothingHappensUnlessTheLastMemoryIsExpected) {
@@ -74,44 +74,37 @@ TEST_F(ReadmissionTest, AMemoryThatWasLostAgainIsNotProposedInPlaceOfALaterOne) 
   constexpr Incarnation kLater(444);
   ASSERT_TRUE(membership_.readmit({n(3), memory_of(3), kNew}, r(4)));
   ASSERT_TRUE(membership_.readmit({n(3), kNew, kLater}, r(5)));
-  EXPECT_FALSE(propose(true, false).has_value());
+  EXPECT_FALSE(propose().has_value());
   EXPECT_EQ(readmission_.deadline(), Timestamp::max());
 }
 
 TEST_F(ReadmissionTest, NobodyIsReadmittedWithoutAMemory) {
   const std::uint64_t challenge = announce(Incarnation(0), memory_of(3));
   (void)announce(Incarnation(0), memory_of(3), challenge);
-  EXPECT_FALSE(propose(true, true).has_value());
+  EXPECT_FALSE(propose().has_value());
 }
 
-TEST_F(ReadmissionTest, WithoutALeaderEachMemberWaitsForItsTurn) {
+TEST_F(ReadmissionTest, AProofThatRanOutWithoutALeaderIsNeitherProposedNorVouchedFor) {
   (void)announce(kNew, memory_of(3), announce(kNew, memory_of(3)));
-  EXPECT_FALSE(propose(false, true).has_value()) << "the leader does it";
-  const Timestamp turn = readmission_.deadline();
-  ASSERT_LT(turn, Timestamp::max());
-  parts_.shared.now = turn;
-  EXPECT_FALSE(propose(false, true).has_value());
-  EXPECT_TRUE(propose(false, false).has_value());
-  EXPECT_EQ(readmission_.deadline(), Timestamp::max());
+  parts_.shared.now = readmission_.deadline().after(std::chrono::seconds(1));
+  EXPECT_FALSE(propose().has_value());
+  readmission_.vouch(n(2));
+  EXPECT_TRUE(parts_.take().messages.empty());
 }
 
-TEST_F(ReadmissionTest, ANodeThatAnnouncesItselfAgainKeepsItsTurn) {
+TEST_F(ReadmissionTest, ANodeThatAnnouncesItselfAgainKeepsItsProof) {
   (void)announce(kNew, memory_of(3), announce(kNew, memory_of(3)));
-  const Timestamp turn = readmission_.deadline();
-  ASSERT_GT(turn, parts_.shared.now);
   EXPECT_EQ(announce(kNew, memory_of(3)), 0u) << "it has answered";
-  parts_.shared.now = turn.after(Duration(1));
-  EXPECT_EQ(propose(false, false), (Readmit{n(3), memory_of(3), kNew}));
+  EXPECT_EQ(propose(), (Readmit{n(3), memory_of(3), kNew}));
   // Another memory has proven nothing yet.
   (void)announce(kNew, memory_of(3), announce(kNew, memory_of(3)));
   EXPECT_NE(announce(Incarnation(334), memory_of(3)), 0u);
-  EXPECT_FALSE(propose(true, true).has_value());
+  EXPECT_FALSE(propose().has_value());
 }
 
 // Found by seed 918 of five nodes: nothing from the node reached the leader, which all others heard.
 TEST_F(ReadmissionTest, AMemberVouchesToALeaderThatDoesNotLetAMemoryIn) {
   (void)announce(kNew, memory_of(3), announce(kNew, memory_of(3)));
-  parts_.shared.now = readmission_.deadline();
   readmission_.vouch(n(2));
   EXPECT_TRUE(parts_.take().messages.empty()) << "the leader may have heard it itself";
   const Timestamp late = readmission_.deadline();
@@ -129,10 +122,10 @@ TEST_F(ReadmissionTest, AMemberVouchesToALeaderThatDoesNotLetAMemoryIn) {
 
 TEST_F(ReadmissionTest, ALeaderProposesAMemoryThatAnotherVouchesFor) {
   readmission_.on(Vouch{{n(3), memory_of(3), kNew}});
-  EXPECT_FALSE(propose(false, true).has_value()) << "it leads no more";
-  EXPECT_LT(readmission_.deadline(), Timestamp::max()) << "then it vouches itself";
-  EXPECT_EQ(propose(true, true), (Readmit{n(3), memory_of(3), kNew}));
-  EXPECT_FALSE(propose(true, true).has_value()) << "once";
+  EXPECT_LT(readmission_.deadline(), Timestamp::max())
+      << "it vouches if another node leads by then";
+  EXPECT_EQ(propose(), (Readmit{n(3), memory_of(3), kNew}));
+  EXPECT_FALSE(propose().has_value()) << "once";
 }
 
 TEST_F(ReadmissionTest, AnOldOrAnEmptyVouchIsOfNoUse) {
@@ -141,11 +134,11 @@ TEST_F(ReadmissionTest, AnOldOrAnEmptyVouchIsOfNoUse) {
   readmission_.on(Vouch{{n(3), memory_of(3), memory_of(3)}});
   readmission_.on(Vouch{{n(3), kLater, kNew}});
   readmission_.on(Vouch{{n(1), memory_of(1), kNew}});  // Of this node, which is alive.
-  EXPECT_FALSE(propose(true, true).has_value());
+  EXPECT_FALSE(propose().has_value());
   readmission_.on(Vouch{{n(3), memory_of(3), kNew}});
   ASSERT_TRUE(membership_.readmit({n(3), memory_of(3), kLater}, r(4)));
   readmission_.on(Vouch{{n(3), memory_of(3), kNew}});
-  EXPECT_FALSE(propose(true, true).has_value()) << "another memory came first";
+  EXPECT_FALSE(propose().has_value()) << "another memory came first";
 }
 
 // One that had to wait for the others could die meanwhile, and lose its memory.
@@ -178,7 +171,7 @@ TEST_F(ReadmissionTest, NewMembersProveTogetherThatTheyAreAlive) {
   answer_all();
   ASSERT_TRUE(newcomers(now).has_value());
   EXPECT_EQ(newcomers(now)->size(), 2u);
-  EXPECT_FALSE(propose(true, true).has_value()) << "the change of members admits them";
+  EXPECT_FALSE(propose().has_value()) << "the change of members admits them";
 }
 
 // The memory may be lost by then, and the change would need it.
@@ -186,7 +179,7 @@ TEST_F(ReadmissionTest, NoMemberVouchesForANewOne) {
   membership_.extend(r(8), std::make_shared<const Cluster>(cluster_of({1, 2, 3, 4})));
   readmission_.on(Vouch{{n(4), Incarnation(0), kNew}});
   EXPECT_FALSE(readmission_.newcomers(membership_.missing(), Timestamp()).has_value());
-  EXPECT_FALSE(propose(true, true).has_value());
+  EXPECT_FALSE(propose().has_value());
 }
 
 TEST_F(ReadmissionTest, ThePassiveNodeAnnouncesItselfNowAndThen) {

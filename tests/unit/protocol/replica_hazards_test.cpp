@@ -136,7 +136,7 @@ TEST(ReplicaHazards, AContradictionStopsTheNode) {
       Nodes nodes(3);
       nodes.cut_off(3);
       nodes.deliver(1, 3, Propose{c(5), r(1), {entry(9, "held")}, {}, {}});
-      if (settled) nodes.deliver(1, 3, Commit{{placed(1, c(5), entry(9, "held"))}, {}, {}});
+      if (settled) nodes.deliver(1, 3, Commit{{placed(1, c(5), entry(9, "held"))}, {}});
       Commit other;
       if (by_id) {
         other.by_id = {{r(1), c(5), {entry(8).id}}};
@@ -231,7 +231,7 @@ TEST(ReplicaHazards, H18TheMarkNeverCoversAnEntryThatWasNotCommitted) {
     if (same_id) committed.tag = 7;  // The same request, told differently.
     const std::uint64_t round = same_id ? 2 : 1;
     nodes.deliver(1, 3, Propose{c(5), r(round), {held}, {}, {}});
-    nodes.deliver(1, 3, Commit{{placed(round, c(6), committed)}, {}, {}});
+    nodes.deliver(1, 3, Commit{{placed(round, c(6), committed)}, {}});
     nodes.run(std::chrono::milliseconds(500));
     const auto records = all_of<CommittedRecord>(nodes.at(3).disk);
     ASSERT_EQ(records.size(), round) << "a record of its own";
@@ -287,7 +287,9 @@ TEST(ReplicaHazards, ForgedNumbersNeitherStopNorSpinANode) {
       Prepare{end, high},
       Promise{c(5), end, end, 4'000'000'000u, 4'000'000'000u, {}, {}},
       Conflict{c(5), end, high, end, {}},
-      Abstention{c(5), end, true, {}},
+      Abstention{c(5), end, {}},
+      Beat{~0ull, {end, c(5), c(5, 2), Duration::max(), n(9), ~0u}, {n(1)}},
+      Echo{~0ull, {end, c(5), c(5, 2), Duration::max(), n(9), ~0u}},
       Propose{c(5), end, {entry(1), entry(2)}, {}, Duration(-1)},
       Propose{high, RoundNum(0), {entry(1)}, {}, Duration::min()},
       Propose{c(6), r(1), {}, {{end, c(6), {}}}, Duration::max()},
@@ -337,10 +339,9 @@ TEST(ReplicaHazards, H16AStrangerIsNotHeard) {
   const RoundNum end = r(1'000);
   for (const Message& message : std::vector<Message>{
            Prepare{r(2), c(9, 3)}, Propose{c(9, 3), r(2), {entry(77)}, {}, Duration(0)},
-           Commit{{placed(1, c(9, 3), entry(77))}, {}, Duration(0)},
-           Commit{{other}, {}, Duration(0)}, Entries{1, r(1), {other}, end, r(1), end},
-           Fetch{1, r(1), r(9)}, ReadQuery{1}, SnapshotRequest{r(0), 0},
-           Announcement{memory_of(3), 0}, LeadershipRequest{end},
+           Commit{{placed(1, c(9, 3), entry(77))}, {}}, Commit{{other}, {}},
+           Entries{1, r(1), {other}, end, r(1), end}, Fetch{1, r(1), r(9)}, ReadQuery{1},
+           SnapshotRequest{r(0), 0}, Announcement{memory_of(3), 0}, LeadershipRequest{end},
            Vouch{{n(3), memory_of(3), Incarnation(7)}}}) {
     Nodes nodes(3);
     nodes.append(1, 1, "a");
@@ -423,9 +424,9 @@ TEST(ReplicaHazards, NodesWithoutAStateDoNotFetchForEver) {
   nodes.run(kMoment);
   for (const std::uint64_t id : {1, 2, 3}) nodes.step(id, Eject{"by hand"});
   nodes.run(kMoment);
-  nodes.messages = 0;
+  nodes.kinds.clear();
   nodes.run(std::chrono::seconds(2));
-  EXPECT_LT(nodes.messages, 100);
+  EXPECT_LT(nodes.kinds["snapshot-request"] + nodes.kinds["fetch"], 20);
   EXPECT_EQ(nodes.view(3).standing, Standing::kDisoriented);
 }
 

@@ -26,7 +26,7 @@ class StrangersTest : public ::testing::Test {
   // Node 9 behaves like a leader, four times a second.
   void call(int times) {
     for (int i = 0; i < times; ++i) {
-      say(9, 2, Commit{{claimed(r(2))}, {}, Duration(0)});
+      say(9, 2, Commit{{claimed(r(2))}, {}});
       nodes_.run(std::chrono::milliseconds(250));
     }
   }

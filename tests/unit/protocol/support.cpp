@@ -105,7 +105,12 @@ Nodes::Nodes(std::size_t count, const Adjust& adjust, std::uint64_t window, Dura
     start(id);
   }
   for (const std::uint64_t id : ids) turn(id);
-  if (founding > Duration(0)) run(founding);
+  // No further than needed: the nodes would elect a leader, and use up round 1.
+  const auto votes = [this](std::uint64_t id) {
+    return view(id).participation == Participation::kActive;
+  };
+  constexpr Duration kStep = std::chrono::milliseconds(1);
+  for (; founding > Duration(0) && !std::ranges::all_of(ids, votes); founding -= kStep) run(kStep);
 }
 
 void Nodes::wipe(std::uint64_t id) {

@@ -113,7 +113,7 @@ Message example_message() {
   noop.id = {{}, 7};
   propose.entries = {add, noop};
   propose.commits = {{RoundNum(299), propose.coord, {{{}, 6}}}};
-  propose.quorum_age = Duration(250);
+  propose.trust = Duration(250);
   return propose;
 }
 

@@ -69,10 +69,10 @@ TEST(RoundTrip, FramesAreAppendedToWhatIsThere) {
 }
 
 TEST(RoundTrip, AnAgeInTheFutureIsNow) {
-  const Bytes frame = testing::frame_of({}, Commit{{}, {}, Duration(-5)});
+  const Bytes frame = testing::frame_of({}, TimeAnswer{{}, Duration(-5)});
   const auto decoded = decode_frame(nullptr, frame, Limits{});
   ASSERT_TRUE(decoded.ok());
-  EXPECT_EQ(std::get<Commit>(decoded->second).quorum_age, Duration::zero());
+  EXPECT_EQ(std::get<TimeAnswer>(decoded->second).passed, Duration::zero());
 }
 
 TEST(RoundTrip, OfAVoteWhatDoesNotFitIsDroppedFromTheEnd) {

@@ -39,8 +39,7 @@ struct SimulationOptions {
   Faults faults = Faults::everything();
   bool exactly = false;
   QuorumPolicy policy = {};
-  // The settings of every node; id, founders and seed are filled in, and in every other run
-  // (never with `exactly`) stickiness.
+  // The settings of every node; id, founders and seed are filled in.
   ReplicaOptions replica = {};
   // Small, so that snapshots are taken, and needed, in a short run. 0: never.
   std::uint64_t snapshot_every_bytes = 16u << 10;

@@ -53,11 +53,11 @@ inline std::vector<Message> one_of_each_kind() {
       Prepare{RoundNum(4), coord},
       Promise{coord, RoundNum(4), RoundNum(4), 0, 1, {placed}, {}},
       Conflict{coord, RoundNum(4), coord, RoundNum(3), placed},
-      Abstention{coord, RoundNum(4), true, {}},
+      Abstention{coord, RoundNum(4), {}},
       Propose{coord, RoundNum(4), {entry, entry}, {run}, Duration(17)},
       Acceptance{coord, RoundNum(4), 2, {}},
       Rejection{coord, RoundNum(4), {}},
-      Commit{{placed}, {run}, Duration::max()},
+      Commit{{placed}, {run}},
       Fetch{8, RoundNum(1), RoundNum(9)},
       Entries{8, RoundNum(5), {placed}, RoundNum(5), RoundNum(1), RoundNum(4)},
       SnapshotRequest{RoundNum(0), 0},
@@ -77,6 +77,8 @@ inline std::vector<Message> one_of_each_kind() {
       Vouch{{NodeId(3), Incarnation(1), Incarnation(2)}},
       TimeQuery{RoundNum(4)},
       TimeAnswer{RoundNum(4), Duration(17)},
+      Beat{9, {RoundNum(4), coord, coord, Duration(17), NodeId(2), 1}, {NodeId(3)}},
+      Echo{9, {RoundNum(4), coord, coord, Duration(17), NodeId(2), 1}},
   };
   return all;
 }

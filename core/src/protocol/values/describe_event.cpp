@@ -57,6 +57,11 @@ struct LineOfEvent {
     return line;
   }
   std::string operator()(const Installed& e) const { return "installed " + text::round(e.round); }
+  std::string operator()(const LeaderChanged& e) const {
+    if (!e.leader.is_known()) return "reaches no leader";
+    return "node " + to_string(e.leader.id()) + " leads at " + text::coord(e.leader.coord) +
+           (e.leader.hops > 1 ? ", reached through node " + to_string(e.leader.via) : "");
+  }
   std::string operator()(const SilenceChanged& e) const {
     return "node " + to_string(e.node) + (e.is_silent ? " is silent" : " is heard again");
   }
@@ -82,8 +87,7 @@ struct LineOfEvent {
   }
   std::string operator()(const Directive& e) const {
     return "obeyed " + name_of(e.kind) + " " + text::round(e.round) + " " + text::coord(e.coord) +
-           " of " + to_string(e.leader) + ", quorum " +
-           (e.quorum_age == Duration::max() ? "unknown" : text::duration(e.quorum_age) + " ago");
+           " of " + to_string(e.leader);
   }
   std::string operator()(const VoteReceived& e) const {
     std::string line = e.acceptance ? "acceptance" : "promise";

@@ -1,4 +1,5 @@
 #include <synod/event.hpp>
+#include <synod/replica_view.hpp>
 
 namespace synod {
 
@@ -42,6 +43,18 @@ std::string_view to_string(PassiveReason reason) {
       return "storage";
   }
   return "unknown";
+}
+
+std::string_view to_string(PeerLink link) {
+  switch (link) {
+    case PeerLink::kDown:
+      return "down";
+    case PeerLink::kIncomingOnly:
+      return "incoming-only";
+    case PeerLink::kUp:
+      return "up";
+  }
+  return "?";
 }
 
 }  // namespace synod

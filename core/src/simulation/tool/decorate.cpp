@@ -18,7 +18,7 @@ std::vector<std::unique_ptr<Decoration>> decorate(NodeId node) {
   decorations.push_back(std::make_unique<CatchUp>());
   Delegation::Options options;
   if (node.value() % 2 == 0) options.window_bytes_max = 16;  // Simulated entries are tiny.
-  decorations.push_back(std::make_unique<Delegation>(options, leader));
+  decorations.push_back(std::make_unique<Delegation>(options));
   return decorations;
 }
 

@@ -7,7 +7,6 @@
 #include <memory>
 
 #include <synod/decoration.hpp>
-#include <synod/decorations/track_leadership.hpp>
 
 namespace synod {
 
@@ -15,18 +14,12 @@ namespace synod {
 // which settles it. It is complete when the entry is applied *here*, so the caller reads its own
 // write; the leader answers refusals, with the voters' reasons. Forwards are datagrams under the
 // entry's own id: they are sent again until the entry is applied, and never cause a second effect.
-// A leader that does not answer at all is asked through another member once, then taken for dead.
-// While no node leads, this one waits its turn, a random time, and leads itself. A node that may
-// not lead hands over to a voting member, in rotation.
+// They follow the node's route to the leader (synod/leader.hpp), and wait while it has none.
 class Delegation final : public Decoration {
  public:
   struct Options {
-    // While no leader is known, a node leads after a random time up to this.
-    Duration turn = std::chrono::milliseconds(100);
     // A forward that is neither answered nor applied is sent again after this.
     Duration resend_after = std::chrono::milliseconds(100);
-    // A leader that answers nothing for this long is not asked again until it shows itself anew.
-    Duration leader_timeout = std::chrono::milliseconds(800);
     // What one message may carry; a larger entry goes alone.
     std::size_t message_bytes = 256u << 10;
     // Entries that are forwarded and not applied yet. Past it, further ones wait at this node.
@@ -38,12 +31,10 @@ class Delegation final : public Decoration {
     std::uint64_t forwarded = 0;   // Entries sent to another node, each sending counts.
     std::uint64_t served = 0;      // Entries appended here for others.
     std::uint64_t relayed = 0;     // Passed on for nodes that do not reach the leader.
-    std::uint64_t led_itself = 0;  // Turns that came while no node led.
   };
 
-  // `leadership` was added before and outlives this object.
-  explicit Delegation(TrackLeadership& leadership) : Delegation(Options{}, leadership) {}
-  Delegation(Options options, TrackLeadership& leadership);
+  Delegation() : Delegation(Options{}) {}
+  explicit Delegation(Options options);
   ~Delegation() override;
 
   [[nodiscard]] const Stats& stats() const;

@@ -1,7 +1,7 @@
 // File: decorations/heartbeats.hpp
 //
-// Sends heartbeats in an idle cluster, so that nodes see that the leader is alive, and notice what
-// they missed although no client appends.
+// Keeps the log of an idle cluster moving, so that a disk that has failed shows before a client
+// needs it.
 #pragma once
 
 #include <synod/decoration.hpp>

@@ -1,0 +1,26 @@
+// File: leader.hpp
+//
+// Who leads, as far as one node can tell. It is a guess that tells the node whom to ask: for a
+// moment, two nodes may both take themselves for the leader. Do not use it as a lock.
+#pragma once
+
+#include <cstdint>
+
+#include <synod/types.hpp>
+
+namespace synod {
+
+// All zero if the node reaches no leader.
+struct Leader {
+  static constexpr std::uint32_t kHopsMax = 3;
+
+  CoordNum coord;          // The number of its mandate.
+  Timestamp since;         // When this node learned of that mandate, by its own clock.
+  NodeId via;              // The next node on the route: the leader itself, unless a link is down.
+  std::uint32_t hops = 0;  // 0: this node leads. 1: it talks to the leader directly.
+
+  [[nodiscard]] NodeId id() const { return coord.proposer; }
+  [[nodiscard]] bool is_known() const { return id() != NodeId(); }
+};
+
+}  // namespace synod

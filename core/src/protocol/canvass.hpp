@@ -1,0 +1,42 @@
+// When a node without a leader may campaign of its own accord (ADR 31).
+#pragma once
+
+#include <optional>
+
+#include "protocol/leadership.hpp"
+#include "protocol/peers.hpp"
+#include "protocol/shared.hpp"
+
+namespace synod {
+
+// A node campaigns only if a phase-1 quorum answers its beats and trusts no leader. A leader that
+// works has the trust of a phase-2 quorum, and the two intersect (H15). Ongaro, "Consensus:
+// Bridging Theory and Practice", section 9.6, calls this a pre-vote.
+class Canvass {
+ public:
+  Canvass(const Shared& shared, const Peers& peers, const Leadership& leadership)
+      : shared_(shared),
+        peers_(peers),
+        leadership_(leadership),
+        not_before_(shared.now.after(shared.beat())) {}
+
+  // Another node campaigns, or this one has just failed to lead: the others get time to win.
+  void stand_back();
+  // Whether this node's turn has come. `electorate` is that of the round after `applied`; null if
+  // this node cannot campaign now.
+  [[nodiscard]] bool is_due(const Electorate* electorate, RoundNum applied);
+  [[nodiscard]] Timestamp deadline() const { return turn_; }
+
+ private:
+  // How many better candidates there are; nothing unless a quorum lacks a leader.
+  [[nodiscard]] std::optional<int> rank(const Electorate& electorate, RoundNum applied) const;
+
+  const Shared& shared_;
+  const Peers& peers_;
+  const Leadership& leadership_;
+  Timestamp not_before_;
+  Timestamp vacant_since_ = Timestamp::max();
+  Timestamp turn_ = Timestamp::max();
+};
+
+}  // namespace synod

@@ -1,0 +1,97 @@
+#include "protocol/peers.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace synod {
+
+void Peers::hear(NodeId node, Incarnation memory) {
+  const auto known = rows_.find(node);
+  if (known != rows_.end() && known->second.memory == memory) {
+    known->second.heard_at = shared_.now;
+  } else if (membership_.welcomes(node) ||
+             std::ranges::count(membership_.members_known(), node) > 0) {
+    rows_[node] = {memory, shared_.now};
+    ++version_;
+  }
+}
+
+void Peers::on(NodeId node, const Beat& beat) {
+  if (const auto known = rows_.find(node); known != rows_.end()) known->second.report = beat.report;
+}
+
+void Peers::on(NodeId node, const Echo& echo) {
+  const auto known = rows_.find(node);
+  const Timestamp sent_at(static_cast<std::int64_t>(echo.sent_at));
+  // An earlier process of this node, with another clock, may have sent the beat.
+  if (known == rows_.end() || sent_at < started_at_ || sent_at > shared_.now) return;
+  Row& row = known->second;
+  if (row.reached_at >= sent_at) return;
+  row.report = echo.report;
+  row.reached_at = sent_at;
+  row.round_trip = shared_.now.since(sent_at);
+}
+
+void Peers::admitted(NodeId node) {
+  const auto known = rows_.find(node);
+  if (known != rows_.end() && known->second.memory != membership_.last_chosen(node)) {
+    rows_.erase(known);
+  }
+  ++version_;
+}
+
+void Peers::all_admitted() {
+  std::erase_if(rows_, [this](const auto& each) {
+    return each.second.memory != membership_.last_chosen(each.first);
+  });
+  cleared_at_ = shared_.now;
+  ++version_;
+}
+
+AcceptorSet Peers::heard_since(Timestamp since, const Electorate& electorate) const {
+  AcceptorSet heard = electorate.bit_of(shared_.options.id, shared_.options.incarnation);
+  for (const auto& [node, row] : rows_) {
+    if (row.heard_at >= since) heard |= electorate.bit_of(node, row.memory);
+  }
+  return heard;
+}
+
+bool Peers::heard_all() const {
+  return std::ranges::all_of(membership_.newest()->acceptors(), [this](NodeId voter) {
+    return voter == shared_.options.id || rows_.contains(voter);
+  });
+}
+
+bool Peers::has_heard(NodeId node, Timestamp since) const {
+  const auto known = rows_.find(node);
+  return known != rows_.end() && known->second.heard_at >= since;
+}
+
+bool Peers::has_heard(NodeId node, Incarnation memory, Timestamp since) const {
+  if (node == shared_.options.id) return memory == shared_.options.incarnation;
+  return has_heard(node, since) && rows_.at(node).memory == memory;
+}
+
+std::vector<PeerStatus> Peers::status(Timestamp now) const {
+  std::vector<PeerStatus> peers;
+  if (membership_.newest() == nullptr) return peers;
+  for (const NodeId node : membership_.newest()->members()) {
+    if (node == shared_.options.id) continue;
+    PeerStatus& peer = peers.emplace_back();
+    peer.id = node;
+    const auto known = rows_.find(node);
+    if (known == rows_.end()) continue;
+    const Row& row = known->second;
+    peer.heard_ago = now.since(row.heard_at);
+    if (row.report.has_value()) peer.applied = row.report->applied;
+    // A follower sends a beat in each quorum_timeout.
+    const Timestamp lately = now.after(-2 * shared_.options.quorum_timeout);
+    if (row.heard_at >= lately) peer.link = PeerLink::kIncomingOnly;
+    if (!row.reached_at.has_value() || row.reached_at->after(row.round_trip) < lately) continue;
+    peer.link = PeerLink::kUp;
+    peer.round_trip = row.round_trip;
+  }
+  return peers;
+}
+
+}  // namespace synod

@@ -1,0 +1,68 @@
+// What this node knows of each other member: one row for each, fed by every message.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <vector>
+
+#include "protocol/membership.hpp"
+#include "protocol/shared.hpp"
+
+namespace synod {
+
+class Peers {
+ public:
+  struct Row {
+    Incarnation memory;  // With which the peer last spoke.
+    Timestamp heard_at;
+    std::optional<PeerReport> report = {};  // Its last one.
+    // When the last beat that it echoed left this node; the link worked both ways then.
+    std::optional<Timestamp> reached_at = {};
+    Duration round_trip = Duration::zero();
+
+    // Whether it echoed a beat that left at `since` or later, and its echoes have not stopped.
+    [[nodiscard]] bool answers(Timestamp since, const Shared& shared) const {
+      return reached_at >= since && shared.now < reached_at->after(round_trip + 3 * shared.beat());
+    }
+  };
+
+  Peers(const Shared& shared, const Membership& membership)
+      : shared_(shared), membership_(membership), started_at_(shared.now) {}
+
+  // Only members, and nodes that the state wants as members, get a row.
+  void hear(NodeId node, Incarnation memory);
+  // Require: hear() was called for the message.
+  void on(NodeId node, const Beat& beat);
+  void on(NodeId node, const Echo& echo);
+  // The log admitted a memory of `node`. Another one that was heard may be older, or newer than the
+  // part of the log that this node reads: it counts as absent until it speaks again.
+  void admitted(NodeId node);
+  void all_admitted();  // After a snapshot or a change of members.
+
+  [[nodiscard]] const std::map<NodeId, Row>& rows() const { return rows_; }
+  // Changes when a row comes or goes, or a memory is admitted.
+  [[nodiscard]] std::uint64_t version() const { return version_; }
+  // When a node without a row is taken to have fallen silent.
+  [[nodiscard]] std::optional<Timestamp> cleared_at() const { return cleared_at_; }
+
+  // The voters, this node among them, that spoke since then with the memory that counts.
+  [[nodiscard]] AcceptorSet heard_since(Timestamp since, const Electorate& electorate) const;
+  // Whether this node heard of the memory of every other voter.
+  [[nodiscard]] bool heard_all() const;
+  [[nodiscard]] bool has_heard(NodeId node, Timestamp since) const;
+  // With this memory. This node hears itself.
+  [[nodiscard]] bool has_heard(NodeId node, Incarnation memory, Timestamp since) const;
+
+  [[nodiscard]] std::vector<PeerStatus> status(Timestamp now) const;
+
+ private:
+  const Shared& shared_;
+  const Membership& membership_;
+  Timestamp started_at_;
+  std::map<NodeId, Row> rows_;
+  std::uint64_t version_ = 0;
+  std::optional<Timestamp> cleared_at_;
+};
+
+}  // namespace synod

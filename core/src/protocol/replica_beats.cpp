@@ -1,0 +1,95 @@
+// Beats and their echoes: they tell how far each member is, who leads, and which links work.
+#include <algorithm>
+#include <utility>
+
+#include <synod/probe.hpp>
+
+#include "base/mutants.hpp"
+#include "protocol/replica_implementation.hpp"
+
+namespace synod {
+
+PeerReport Replica::Implementation::report() {
+  follow_leader();
+  const Leader& leader = leadership_.view();
+  return {.applied = learner_.applied(),
+          .promised = acceptor_.promised(),
+          .leader = leader.coord,
+          .trust = proposer_.leads() ? proposer_.trust() : leadership_.trust(),
+          .via = leader.via,
+          .hops = leader.hops};
+}
+
+// The others hear of a change soon, and at once if this node stops: it gets no further turn.
+void Replica::Implementation::follow_leader() {
+  const bool has_led = leadership_.view().id() == shared_.options.id;
+  if (!leadership_.update(proposer_.coord())) return;
+  if (has_led && !proposer_.leads()) canvass_.stand_back();
+  beat_at_ = std::min(beat_at_, shut_down_ ? shared_.now : last_beat_.after(shared_.beat() / 32));
+}
+
+void Replica::Implementation::beat() {
+  follow_leader();
+  if (shared_.now < beat_at_) return;
+  Beat beat{static_cast<std::uint64_t>(shared_.now.microseconds()), report(), {}};
+  std::vector<NodeId> members = membership_.members_known();
+  const bool is_member = std::erase(members, shared_.options.id) > 0;
+  if (proposer_.leads()) {
+    // A follower that has not yet echoed a new leader sends its own beats only so often.
+    const Timestamp since = shared_.now.after(-shared_.options.quorum_timeout);
+    for (const NodeId member : members) {
+      if (!peers_.has_heard(member, since)) beat.unheard.push_back(member);
+    }
+  }
+  // An earlier leader may have left entries here that the present one does not know of (H28).
+  const RoundNum last = acceptor_.accepted_end().previous();
+  const Acceptor::Accepted* const left = acceptor_.accepted(last);
+  if (left != nullptr && left->coord < beat.report.leader) asked_to_settle(last);
+  const bool is_at_ease = beat.report.hops == 1 || (!is_member && !members.empty());
+  const int sooner = SYNOD_BUGGIFY("replica.beats-early") ? 8 : 1;
+  last_beat_ = shared_.now;
+  beat_at_ =
+      shared_.now.after((is_at_ease ? shared_.options.quorum_timeout : shared_.beat()) / sooner);
+  shared_.outbox.send(std::move(members), std::move(beat));
+}
+
+// A node that this one does not know gets its echo, too: it may have been removed without hearing
+// of it.
+void Replica::Implementation::on(From from, const Beat& beat) {
+  if (knows(from.first)) {
+    peers_.on(from.first, beat);
+    take(from, beat.report);
+    leadership_.heard_by(from.first, std::ranges::count(beat.unheard, shared_.options.id) == 0);
+  }
+  shared_.outbox.send(from.first, Echo{beat.sent_at, report()});
+}
+
+void Replica::Implementation::on(From from, const Echo& echo) {
+  peers_.on(from.first, echo);
+  take(from, echo.report);
+  proposer_.on(from.first, from.second, echo);
+  // No commit is on its way to a node that does not hear a leader.
+  const bool hears_commits = proposer_.leads() || leadership_.trust() > Duration::zero();
+  if (!hears_commits && !SYNOD_MUTANT("missed-commit-stays-missed")) {
+    fetcher_.settled_elsewhere(from.first, echo.report.applied);
+  }
+}
+
+void Replica::Implementation::take(From from, const PeerReport& report) {
+  acceptor_.note_counter(report.promised);
+  if (report.leader.proposer == from.first && report.leader > proposer_.coord()) {
+    resign(report.leader, AppendErrorKind::kLost);
+  }
+  leadership_.on(from.first, from.second, report);
+  if (report.applied > learner_.applied() && !SYNOD_MUTANT("missed-commit-stays-missed")) {
+    fetcher_.gap_below(report.applied, from.first);
+  }
+}
+
+// The record follows the mandate only at the end of the turn.
+Leader Replica::Implementation::leader() const {
+  const Leader& leader = leadership_.view();
+  return leader.id() == shared_.options.id && !proposer_.leads() ? Leader() : leader;
+}
+
+}  // namespace synod
