@@ -47,10 +47,11 @@ if(TARGET synod-calculator)
   add_library(hanging_disk MODULE hanging_disk.cpp)
   synod_compile_options(hanging_disk)
   # The programs must be there before the tests of this folder run.
-  add_custom_target(integration_programs DEPENDS synod-calculator hanging_disk)
+  add_custom_target(integration_programs DEPENDS synod-calculator synod-journal hanging_disk)
   synod_add_integration_tests(calculator_test
-    CASES Answers Repeats Leadership Crashes Memory Disk Hostility Clients
+    CASES Answers Repeats Leadership Crashes Memory Recovery Disk Hostility Clients
     ENVIRONMENT SYNOD_CALCULATOR=$<TARGET_FILE:synod-calculator>
+                SYNOD_JOURNAL=$<TARGET_FILE:synod-journal>
                 SYNOD_HANGING_DISK=$<TARGET_FILE:hanging_disk>)
   synod_add_integration_tests(run_script_test
     CASES RunScript

@@ -248,6 +248,46 @@ class Memory(ClusterTest):
         self.check_agreement()
 
 
+class Recovery(ClusterTest):
+    def recover(self, *words):
+        return subprocess.run([os.environ["SYNOD_JOURNAL"], "recover", *words], capture_output=True,
+                              text=True, check=False)
+
+    def test_one_journal_is_enough_and_old_nodes_stay_out(self):
+        survivor, lost, old = self.nodes()
+        self.cluster.settle(f"add 2 as={self.cluster.operation()}")
+        self.assertRegex(survivor.ask("value"), "^ok 2 ")
+        self.assertRegex(survivor.ask("snapshot"), "^ok")
+        self.assertIn("stop all nodes", self.recover(survivor.directory).stderr)
+        old.kill()  # The next entry needs the survivor's vote.
+        last = f"add 3 as={self.cluster.operation()}"
+        self.cluster.settle(last)
+        survivor.kill()
+        lost.kill()
+        lost.forget()
+
+        self.assertIn("is not empty", self.recover(survivor.directory, "--into", old.directory).stderr)
+        new = self.cluster.folder / "recovered"
+        done = self.recover(survivor.directory, "--into", new)
+        self.assertEqual(done.returncode, 0, done.stderr)
+        self.assertIn("different clusters", self.recover(new, old.directory).stderr)
+        identity = re.search(r"new cluster id is (\w+)", done.stdout)[1]
+        survivor.directory = new
+        survivor.start("--cluster-id", identity)
+        self.assertRegex(self.cluster.settle("value"), "^ok 5 ")
+        self.assertRegex(self.cluster.settle(last), "^ok 5 ")
+
+        old.start()
+        wait_until(lambda: identity in old.says(), "the old node names the other cluster")
+        old.kill()
+        old.forget()
+        for node in lost, old:
+            node.start("--cluster-id", identity)
+        wait_until(self.cluster.all_active, "the others have joined")
+        survivor.kill()
+        self.assertRegex(self.cluster.settle(f"add 1 as={self.cluster.operation()}"), "^ok 6 ")
+
+
 class Disk(ClusterTest):
     def test_a_sync_that_hangs_is_shown_and_does_not_prevent_a_stop(self):
         node, sign = self.nodes()[2], self.cluster.folder / "hang"

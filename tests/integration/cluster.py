@@ -88,11 +88,11 @@ class Node:
         self.log = cluster.folder / f"node-{number}.log"
         self.process = None
 
-    def start(self, **environment):
+    def start(self, *options, **environment):
         with open(self.log, "ab") as log:
             self.process = subprocess.Popen(
                 [PROGRAM, "node", "--id", str(self.number), "--cluster", self.cluster.members,
-                 "--data", str(self.directory), "--clients", f"127.0.0.1:{self.port}"],
+                 "--data", str(self.directory), "--clients", f"127.0.0.1:{self.port}", *options],
                 stdin=subprocess.DEVNULL, stdout=log, stderr=log, env=os.environ | environment)
 
     def says(self):

@@ -5,6 +5,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <tuple>
 #include <vector>
@@ -70,13 +71,17 @@ struct GenesisMap {
   QuorumPolicy policy;
   // Processes and sessions that may have a row in the table of origins (H13).
   std::uint64_t origins_max = 4096;
+  // Set if the cluster was recovered from the journals of another one (ADR 32). This node is then
+  // the only member at first, and `members` are the other cluster's founders, whose votes do not
+  // count.
+  std::optional<GenesisMember> survivor = {};
 
   [[nodiscard]] Cluster cluster() const;
   [[nodiscard]] Incarnation incarnation_of(NodeId id) const;  // 0 where it is no member.
   // Whether it has an incarnation for each member. The terms of a founding are a map that has none.
   [[nodiscard]] bool is_complete() const;
   friend bool operator==(const GenesisMap&, const GenesisMap&) = default;
-  static auto fields(auto& m) { return std::tie(m.members, m.policy, m.origins_max); }
+  static auto fields(auto& m) { return std::tie(m.members, m.policy, m.origins_max, m.survivor); }
 };
 
 // The identity of the cluster that was founded with `map` under the name of which `name` is the id.

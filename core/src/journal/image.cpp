@@ -14,7 +14,8 @@ class ImageReader : public std::enable_shared_from_this<ImageReader> {
  public:
   using Done = absl::AnyInvocable<void(absl::StatusOr<Image>)>;
 
-  ImageReader(FileSystem& files, Done done) : files_(files), done_(std::move(done)) {}
+  ImageReader(FileSystem& files, Done done, ImageOf sets)
+      : files_(files), done_(std::move(done)), sets_(sets) {}
 
   void start() {
     files_.list([self = shared_from_this()](const absl::StatusOr<std::vector<std::string>>& names) {
@@ -29,6 +30,7 @@ class ImageReader : public std::enable_shared_from_this<ImageReader> {
 
   FileSystem& files_;
   Done done_;
+  ImageOf sets_;
   Image image_;
 };
 
@@ -37,7 +39,8 @@ void ImageReader::read_all(const std::vector<std::string>& names) {
   image_.incomplete = incomplete_set(names);
   for (const std::string& name : names) {
     const auto aside = set_aside_as(name);
-    if (aside.has_value() && aside->set.starts_with(kCopied)) {
+    if (aside.has_value() &&
+        (sets_ == ImageOf::kDamagedSetsToo || aside->set.starts_with(kCopied))) {
       image_.copies[aside->set][aside->name] = name;
     } else if (is_of_a_journal(name)) {
       image_.in_place[name] = name;
@@ -68,8 +71,9 @@ void ImageReader::read(const std::string& stored, std::vector<Step>& steps) {
   });
 }
 
-void read_image(FileSystem& files, absl::AnyInvocable<void(absl::StatusOr<Image>)> done) {
-  std::make_shared<ImageReader>(files, std::move(done))->start();
+void read_image(FileSystem& files, absl::AnyInvocable<void(absl::StatusOr<Image>)> done,
+                ImageOf sets) {
+  std::make_shared<ImageReader>(files, std::move(done), sets)->start();
 }
 
 Owner Image::owner() const {

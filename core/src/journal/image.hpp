@@ -39,6 +39,10 @@ struct Image {
   [[nodiscard]] bool has_snapshot(const Places& places, const Scan& scan) const;
 };
 
-void read_image(FileSystem& files, absl::AnyInvocable<void(absl::StatusOr<Image>)> done);
+// Which of the sets that starts have set aside go into Image::copies.
+enum class ImageOf { kCopiedSets, kDamagedSetsToo };
+
+void read_image(FileSystem& files, absl::AnyInvocable<void(absl::StatusOr<Image>)> done,
+                ImageOf sets = ImageOf::kCopiedSets);
 
 }  // namespace synod::journal_format

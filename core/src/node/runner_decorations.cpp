@@ -50,6 +50,7 @@ void Runner::Implementation::obey(const Event& event) {
     membership_may_have_changed_ = true;
     on_installed();
   } else if (std::holds_alternative<ParticipationChanged>(event) ||
+             std::holds_alternative<ClusterChanged>(event) ||
              std::holds_alternative<Started>(event)) {
     membership_may_have_changed_ = true;
   }

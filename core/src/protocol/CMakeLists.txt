@@ -5,5 +5,5 @@ synod_add_library(protocol
           leadership.cpp learner.cpp log_time.cpp mandate.cpp membership.cpp memories.cpp origins.cpp pace.cpp peers.cpp
           proposer.cpp proposer_renewal.cpp proposer_telling.cpp readmission.cpp reads.cpp replica.cpp replica_beats.cpp
           replica_learning.cpp replica_members.cpp replica_snapshots.cpp replica_standing.cpp replica_voting.cpp
-          snapshot_codec.cpp strangers.cpp
+          salvage.cpp snapshot_codec.cpp strangers.cpp
   DEPENDS synod::protocol_values)

@@ -41,6 +41,11 @@ void Membership::restart(RoundNum round, const MembershipContent& content) {
   std::shared_ptr<const Cluster> before = newest_cluster();
   genesis_ = content.genesis;
   genesis_cluster_ = std::make_shared<const Cluster>(genesis_->cluster());
+  first_cluster_ = genesis_cluster_;
+  if (const auto& survivor = genesis_->survivor) {
+    const Member alone{.id = survivor->member.id, .address = survivor->member.address};
+    first_cluster_ = std::make_shared<const Cluster>(Cluster{{alone}, {}});
+  }
   changes_ = content.changes;
   epochs_.clear();
   wanted_.reset();
@@ -56,7 +61,7 @@ void Membership::restart(RoundNum round, const MembershipContent& content) {
     while (known_to_ < last) add(known_to_.next(), cluster);
   }
   // What is new to this node may be what the founding said.
-  if (before == nullptr) before = genesis_cluster_;
+  if (before == nullptr) before = first_cluster_;
   for (const ClusterChange& change : content.clusters) {
     if (change.cluster == *before) continue;
     before = std::make_shared<const Cluster>(change.cluster);
@@ -81,7 +86,7 @@ MembershipContent Membership::content(RoundNum round) const {
 }
 
 const std::shared_ptr<const Cluster>& Membership::newest_cluster() const {
-  return epochs_.empty() ? genesis_cluster_ : epochs_.back().electorate->cluster();
+  return epochs_.empty() ? first_cluster_ : epochs_.back().electorate->cluster();
 }
 
 // A state may keep one object and change it in place, so values are compared, and copied.

@@ -149,6 +149,7 @@ class Membership {
 
   std::optional<GenesisMap> genesis_;
   std::shared_ptr<const Cluster> genesis_cluster_;
+  std::shared_ptr<const Cluster> first_cluster_;  // The same, except after a recovery.
   std::vector<IncarnationChange> changes_;  // In the order in which they were chosen.
   std::vector<Epoch> epochs_;               // By ascending round.
   RoundNum known_to_;

@@ -18,13 +18,16 @@ const std::string kWaitsForState =
     "then reads "
     "its own journal";
 const std::string kStopped =
-    "the cluster has stopped: so many members have lost their journals that the others cannot form a "
-    "quorum. Delete nothing: only the journals may hold the last acknowledged entries. If a member runs "
-    "with a wrong, an older or an empty directory, restart it with the directory that it used last. If "
-    "the directories are copies, stop all nodes, run `synod-journal adopt DIR` for each, and follow what "
-    "it prints. If the journals are lost for good, read the state from a remaining node, found a new "
-    "cluster in new directories, and append an entry that restores this state. The last acknowledged "
-    "entries may be missing";
+    "the cluster has stopped: so many members have lost their journals that the others cannot form "
+    "a "
+    "quorum. Delete nothing: only the journals may hold the last acknowledged entries. If a member "
+    "runs "
+    "with a wrong, an older or an empty directory, restart it with the directory that it used "
+    "last. If "
+    "the directories are copies, stop all nodes, run `synod-journal adopt DIR` for each, and "
+    "follow what "
+    "it prints. If the journals are lost for good, stop all nodes and run "
+    "`synod-journal recover` with the remaining directories (docs/how-to/recover.md)";
 
 }  // namespace
 
@@ -309,6 +312,11 @@ std::vector<NodeId> Replica::Implementation::find_sources() const {
   if (membership_.newest() != nullptr) {
     // Those of an earlier cluster hold what the next one still lacks (H20).
     peers = membership_.members_known();
+    // After a recovery the founders become members again, which this node may not know yet.
+    if (!state_.may_change_members()) {
+      for (const GenesisMember& each : membership_.genesis()->members)
+        add_once(peers, each.member.id);
+    }
   } else {
     for (const Member& member : shared_.options.founders.members) add_once(peers, member.id);
   }

@@ -5,7 +5,7 @@
 namespace synod {
 
 namespace {
-constexpr std::uint8_t kSnapshotVersion = 3;
+constexpr std::uint8_t kSnapshotVersion = 4;
 }  // namespace
 
 void encode_snapshot_head(const SnapshotContent& content, const Origins& origins, Bytes& out) {

@@ -21,6 +21,7 @@ synod_add_test(synod_unit_protocol LABEL unit
     replica_hazards_test.cpp
     replica_test.cpp
     round_ring_test.cpp
+    salvage_test.cpp
     snapshot_codec_test.cpp
     strangers_test.cpp
     support.cpp

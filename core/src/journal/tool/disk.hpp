@@ -4,11 +4,11 @@
 #include <condition_variable>
 #include <deque>
 #include <mutex>
+#include <optional>
 #include <string>
 #include <utility>
 
 #include <absl/functional/any_invocable.h>
-#include <absl/functional/function_ref.h>
 
 #include <synod/posix_file_system.hpp>
 
@@ -18,8 +18,12 @@ class Disk {
       : files_(directory, [this](absl::AnyInvocable<void()> work) { post(std::move(work)); }) {}
 
   [[nodiscard]] synod::FileSystem& files() { return files_; }
-  void run_until(absl::FunctionRef<bool()> done) {
-    while (!done()) {
+  // Calls `begin` with a completion, and returns what that is given.
+  template <class Result, class Begin>
+  Result wait(Begin begin) {
+    std::optional<Result> result;
+    begin([&result](Result given) { result = std::move(given); });
+    while (!result.has_value()) {
       std::unique_lock guard(mutex_);
       wake_.wait(guard, [this] { return !work_.empty(); });
       auto work = std::move(work_.front());
@@ -27,6 +31,7 @@ class Disk {
       guard.unlock();
       work();
     }
+    return *std::move(result);
   }
 
  private:

@@ -1,5 +1,6 @@
 // synod-journal inspect|verify DIR: prints a journal, and says whether it is whole. Reads only.
 // synod-journal adopt DIR: whether it is a copy, and, where a person vouches for it, makes it none.
+// synod-journal recover DIR…: see recover.hpp.
 #include <algorithm>
 #include <cstdio>
 #include <filesystem>
@@ -15,6 +16,7 @@
 #include "journal/image.hpp"
 #include "journal/set_aside.hpp"
 #include "journal/tool/disk.hpp"
+#include "journal/tool/recover.hpp"
 
 namespace {
 
@@ -142,12 +144,11 @@ bool is_directory(const std::string& directory) {
 int examine(const std::string& directory, bool inspect) {
   if (!is_directory(directory)) return kCannotOpen;
   Disk disk(directory);
-  std::optional<absl::StatusOr<Image>> image;
-  read_image(disk.files(), [&](absl::StatusOr<Image> read) { image = std::move(read); });
-  disk.run_until([&] { return image.has_value(); });
-  if (image->ok()) return examine(directory, **image, inspect);
+  const auto image =
+      disk.wait<absl::StatusOr<Image>>([&](auto done) { read_image(disk.files(), done); });
+  if (image.ok()) return examine(directory, *image, inspect);
   std::fprintf(stderr, "%s: %s\n", directory.c_str(),
-               std::string(image->status().message()).c_str());
+               std::string(image.status().message()).c_str());
   return kCannotOpen;
 }
 
@@ -169,11 +170,8 @@ void print_what_is_vouched_for() {
 int adopt(const std::string& directory, AdoptionMode mode) {
   if (!is_directory(directory)) return kCannotOpen;
   Disk disk(directory);
-  std::optional<absl::StatusOr<Adoption>> result;
-  synod::journal_format::adopt(disk.files(), mode,
-                               [&](absl::StatusOr<Adoption> done) { result = std::move(done); });
-  disk.run_until([&] { return result.has_value(); });
-  const absl::StatusOr<Adoption>& adoption = *result;
+  const auto adoption = disk.wait<absl::StatusOr<Adoption>>(
+      [&](auto done) { synod::journal_format::adopt(disk.files(), mode, done); });
   if (!adoption.ok()) {
     std::fprintf(stderr, "%s\n", std::string(adoption.status().message()).c_str());
     return absl::IsDataLoss(adoption.status()) ? kNotWhole : kCannotOpen;
@@ -210,15 +208,34 @@ int adopt(const std::string& directory, AdoptionMode mode) {
 int usage() {
   std::fprintf(stderr,
                "usage: synod-journal inspect|verify DIR\n"
-               "       synod-journal adopt DIR [%s]\n",
+               "       synod-journal adopt DIR [%s]\n"
+               "       synod-journal recover DIR... [--into NEW_DIR]\n",
                std::string(kVouched).c_str());
   return kUsage;
+}
+
+int recover(std::vector<std::string> words) {
+  std::optional<std::string> into;
+  if (words.size() >= 2 && words[words.size() - 2] == "--into") {
+    into = words.back();
+    words.resize(words.size() - 2);
+  }
+  const auto is_option = [](const std::string& word) { return word.starts_with('-'); };
+  if (words.empty() || std::ranges::any_of(words, is_option)) return usage();
+  for (const std::string& directory : words) {
+    if (!is_directory(directory)) return kCannotOpen;
+  }
+  const absl::Status status = recover_cluster(words, into);
+  if (status.ok()) return kFine;
+  std::fprintf(stderr, "%s\n", std::string(status.message()).c_str());
+  return absl::IsDataLoss(status) ? kNotWhole : kCannotOpen;
 }
 
 }  // namespace
 
 int main(int count, char** arguments) {
   const std::vector<std::string> words(arguments + 1, arguments + count);
+  if (!words.empty() && words[0] == "recover") return recover({words.begin() + 1, words.end()});
   const bool adopts = !words.empty() && words[0] == "adopt";
   if (adopts && words.size() == 2) return adopt(words[1], AdoptionMode::kLook);
   if (adopts && words.size() == 3 && words[2] == kVouched) {

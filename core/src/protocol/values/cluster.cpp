@@ -84,6 +84,8 @@ Cluster GenesisMap::cluster() const {
 }
 
 Incarnation GenesisMap::incarnation_of(NodeId id) const {
+  if (survivor.has_value())
+    return survivor->member.id == id ? survivor->incarnation : Incarnation();
   const auto found = std::find_if(members.begin(), members.end(),
                                   [id](const GenesisMember& each) { return each.member.id == id; });
   return found != members.end() ? found->incarnation : Incarnation();
@@ -109,6 +111,10 @@ ClusterId identity_of(ClusterId name, const GenesisMap& map) {
     out.u64(std::uint64_t{roles.propose} | std::uint64_t{roles.accept} << 1 |
             std::uint64_t{roles.learn} << 2);
     out.u64(each.member.weight);
+  }
+  if (map.survivor.has_value()) {
+    out.u64(map.survivor->member.id.value());
+    out.u64(map.survivor->incarnation.value());
   }
   const std::uint64_t value = fingerprint(bytes);
   return ClusterId(value != 0 ? value : 1);

@@ -1,0 +1,174 @@
+#include "journal/tool/recover.hpp"
+
+#include <iostream>
+#include <utility>
+
+#include <synod/journal.hpp>
+
+#include "host/system_seed.hpp"
+#include "journal/image.hpp"
+#include "journal/tool/disk.hpp"
+#include "protocol/salvage.hpp"
+
+namespace {
+
+using namespace synod;
+using namespace synod::journal_format;
+
+absl::Status about(const std::string& directory, const absl::Status& status) {
+  return {status.code(), directory + ": " + std::string(status.message())};
+}
+
+absl::StatusOr<Image> read_stopped(const std::string& directory) {
+  Disk disk(directory);
+  // Any other failure of the lock does not matter: the medium may be read-only.
+  const auto locked = disk.wait<absl::Status>([&](auto done) { disk.files().lock(done); });
+  if (absl::IsFailedPrecondition(locked)) {
+    return absl::FailedPreconditionError("a process uses this directory: stop all nodes first");
+  }
+  return disk.wait<absl::StatusOr<Image>>(
+      [&](auto done) { read_image(disk.files(), done, ImageOf::kDamagedSetsToo); });
+}
+
+// Reads the journals one directory at a time, and says what each holds.
+class Survivors {
+ public:
+  absl::Status add(const std::string& directory);
+  [[nodiscard]] const Owner& first() const { return first_; }
+  [[nodiscard]] Salvage::Result finish() const {
+    return salvage_->finish(first_.node, Incarnation(system_seed() | 1));
+  }
+
+ private:
+  absl::Status add(const Image& image, const Image::Places& places, const std::string& label);
+
+  Owner first_;
+  std::optional<Salvage> salvage_;
+};
+
+absl::Status Survivors::add(const std::string& directory) {
+  absl::StatusOr<Image> image = read_stopped(directory);
+  if (!image.ok()) return image.status();
+  const Owner owner = image->owner();
+  if (owner == Owner()) {
+    return absl::NotFoundError("contains no journal that this release can read: leave it out");
+  }
+  if (!salvage_.has_value()) {
+    first_ = owner;
+    salvage_.emplace(owner.cluster);
+  }
+  if (owner.cluster != first_.cluster) {
+    return absl::FailedPreconditionError("belongs to a cluster with another name: leave it out");
+  }
+  if (image->incomplete.has_value()) image->copies[*image->incomplete].merge(image->in_place);
+  std::cout << directory << ": node " << to_string(owner.node) << '\n';
+  absl::Status status = add(*image, image->in_place, "journal");
+  for (const auto& [set, places] : image->copies) {
+    if (status.ok()) status = add(*image, places, set + "-*");
+  }
+  return status;
+}
+
+absl::Status Survivors::add(const Image& image, const Image::Places& places,
+                            const std::string& label) {
+  if (places.empty()) return absl::OkStatus();
+  Scan scan = image.scan(places);
+  if (!scan.status().ok()) return scan.status();
+  Recovered memory;
+  for (const auto& [name, stored] : places) {
+    if (!snapshot_round(name).has_value()) continue;
+    memory.snapshot = image.snapshot(scan, name, stored).value_or(memory.snapshot);
+  }
+  const bool is_damaged = scan.damaged() || !image.has_snapshot(places, scan);
+  const RoundNum needed = scan.checkpoint_round();
+  memory.records = std::move(scan.records());
+  const Salvage::Holding holding = salvage_->add(memory, needed);
+  if (!holding.refusal.empty()) return absl::DataLossError(holding.refusal);
+  std::cout << "  " << label << (is_damaged ? " (damaged, read in part): " : ": ");
+  if (memory.snapshot != nullptr)
+    std::cout << "snapshot of round " << holding.snapshot.value() << ", ";
+  std::cout << "committed up to round " << holding.committed.value() << ", entries up to round "
+            << holding.last.value() << '\n';
+  return absl::OkStatus();
+}
+
+void print_risks(const Salvage::Result& result) {
+  std::cout
+      << "\nTogether they hold the log of cluster " << to_string(result.old_cluster)
+      << " up to round " << result.last.value() << ".\n"
+      << "- Entries that only the lost disks held are gone, even if they were acknowledged.\n";
+  if (result.unconfirmed > 0) {
+    std::cout << "- Accepted, but not known to be committed: " << result.unconfirmed
+              << " of the entries. They may have been\n  acknowledged, so they take effect.\n";
+  }
+  for (const RoundRange& hole : result.holes) {
+    std::cout << "- Rounds " << hole.first.value() << " to " << hole.last.value()
+              << " are missing. Later entries take effect without them.\n";
+  }
+}
+
+// The records come first: without their snapshot no node votes with them, but a snapshot without
+// the records would look like a whole journal.
+absl::Status write_journal(const std::string& directory, const Owner& owner, Recovered memory) {
+  Disk disk(directory);
+  using Names = absl::StatusOr<std::vector<std::string>>;
+  const Names names = disk.wait<Names>([&](auto done) { disk.files().list(done); });
+  if (!names.ok() && !absl::IsNotFound(names.status())) return names.status();
+  if (names.ok() && !names->empty()) {
+    return absl::FailedPreconditionError("is not empty: name a new directory");
+  }
+  Journal journal(disk.files(), {.cluster = owner.cluster, .node = owner.node});
+  absl::Status status =
+      disk.wait<absl::StatusOr<Loaded>>([&](auto done) { journal.load(done); }).status();
+  const bool has_snapshot = memory.snapshot != nullptr;
+  const WriteBatch batch{std::move(memory.records), has_snapshot,
+                         has_snapshot ? memory.snapshot->round : RoundNum()};
+  // The empty batch proves that the first one was durable: damage in it is then no torn write.
+  const WriteBatch empty;
+  for (const WriteBatch* each : {&batch, &empty}) {
+    if (!status.ok()) break;
+    status = disk.wait<absl::Status>([&](auto done) { (void)journal.write(*each, done); });
+  }
+  if (status.ok() && has_snapshot) {
+    status = disk.wait<absl::Status>([&](auto done) { journal.save(memory.snapshot, done); });
+  }
+  if (status.ok()) return status;
+  return {status.code(),
+          std::string(status.message()) +
+              ". Do not start a node with it: run the command again with a new directory"};
+}
+
+}  // namespace
+
+absl::Status recover_cluster(const std::vector<std::string>& directories,
+                             const std::optional<std::string>& into) {
+  std::cout << std::unitbuf;
+  Survivors survivors;
+  for (const std::string& directory : directories) {
+    if (const absl::Status status = survivors.add(directory); !status.ok())
+      return about(directory, status);
+  }
+  Salvage::Result result = survivors.finish();
+  if (!result.refusal.empty()) return absl::DataLossError(result.refusal);
+  print_risks(result);
+  const std::string node = "node " + to_string(survivors.first().node);
+  if (!into.has_value()) {
+    std::cout << "\nNothing was changed. If a quorum of the old cluster can still run, start that "
+                 "instead.\n"
+              << "Otherwise run this command on the machine of " << node
+              << " with --into NEW_DIR.\n";
+    return absl::OkStatus();
+  }
+  const absl::Status status = write_journal(*into, survivors.first(), std::move(result.memory));
+  if (!status.ok()) return about(*into, status);
+  std::cout
+      << "\nThe new cluster id is " << to_string(result.new_cluster) << ".\n"
+      << "1. Start " << node << " with " << *into
+      << " and this cluster id. It serves alone at first.\n"
+      << "2. Start every other member with an empty directory and this cluster id. They join once\n"
+      << "   all of them run. Until then, new entries are on one disk only.\n"
+      << "3. Restart the clients.\n"
+      << "Never start a node with an old directory again: the old cluster could come back beside\n"
+      << "the new one.\n";
+  return absl::OkStatus();
+}

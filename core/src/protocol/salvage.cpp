@@ -1,0 +1,142 @@
+#include "protocol/salvage.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include <synod/prng.hpp>
+
+#include "protocol/snapshot_codec.hpp"
+
+namespace synod {
+namespace {
+
+// The same state and sessions, with the members of the new cluster.
+SnapshotPtr with_genesis(const Snapshot& snapshot, const GenesisMap& genesis) {
+  SnapshotContent content = *decode_snapshot(snapshot);
+  content.membership = {genesis, {}, content.round, {}, 0};
+  return encode_snapshot(content, content.origins, [&](Bytes& out) {
+    ByteWriter(out).raw(content.state);
+    return true;
+  });
+}
+
+}  // namespace
+
+Salvage::Holding Salvage::add(const Recovered& memory, RoundNum needed) {
+  needed_ = std::max(needed_, needed);
+  Holding holding;
+  const auto check = [&](std::string refusal) {
+    if (holding.refusal.empty()) holding.refusal = std::move(refusal);
+  };
+  if (memory.snapshot != nullptr) {
+    check(add(memory.snapshot));
+    holding.snapshot = holding.committed = memory.snapshot->round;
+  }
+  Log own;
+  for (const Record& record : memory.records) {
+    if (const auto* const genesis = std::get_if<GenesisRecord>(&record)) {
+      check(add(genesis->map));
+    } else if (const auto* const accepted = std::get_if<AcceptedRecord>(&record)) {
+      Found& found = own[accepted->placed.round];
+      if (!found.is_committed) found.placed = accepted->placed;
+    } else if (const auto* const committed = std::get_if<CommittedRecord>(&record)) {
+      own[committed->placed.round] = {committed->placed, true};
+    } else if (const auto* const mark = std::get_if<CommitMarkRecord>(&record)) {
+      holding.committed = std::max(holding.committed, mark->round);
+    }
+  }
+  holding.last = holding.committed;
+  for (auto& [round, found] : own) {
+    // A snapshot of another node may have passed over an acceptance that was never chosen.
+    if (round <= std::max(holding.snapshot, needed)) continue;
+    found.is_committed = found.is_committed || round <= holding.committed;
+    holding.last = std::max(holding.last, round);
+    check(add(found));
+  }
+  return holding;
+}
+
+std::string Salvage::add(const GenesisMap& genesis) {
+  if (!genesis_.has_value()) genesis_ = genesis;
+  const ClusterId first = identity_of(name_, *genesis_);
+  const ClusterId other = identity_of(name_, genesis);
+  if (first == other) return {};
+  return "the journals belong to different clusters, " + to_string(first) + " and " +
+         to_string(other) + ": name only the directories of one";
+}
+
+std::string Salvage::add(const SnapshotPtr& snapshot) {
+  const std::optional<SnapshotContent> content = decode_snapshot(*snapshot);
+  if (!content.has_value())
+    return "the snapshot is of another version: use the release that wrote it";
+  if (snapshot->round > base()) snapshot_ = snapshot;
+  return add(content->membership.genesis);
+}
+
+// A committed entry wins; otherwise the one that was accepted at the highest number (Lamport,
+// "Paxos Made Simple", P2c).
+std::string Salvage::add(const Found& found) {
+  Found& best = log_.try_emplace(found.placed.round, found).first->second;
+  if (best.is_committed && found.is_committed && best.placed.entry.id != found.placed.entry.id) {
+    return "round " + to_string(found.placed.round) +
+           " is committed with another entry here than in an earlier directory: decide which "
+           "history "
+           "to keep, and leave out the other directories";
+  }
+  if (std::tie(found.is_committed, found.placed.coord) >
+      std::tie(best.is_committed, best.placed.coord)) {
+    best = found;
+  }
+  return {};
+}
+
+// Empty if it was no founder: the state, and the other nodes' lists, have its address then.
+std::string Salvage::address_of(NodeId node) const {
+  const Cluster founders = genesis_->cluster();
+  const Member* const founder = founders.find(node);
+  return founder != nullptr ? founder->address : std::string();
+}
+
+Salvage::Result Salvage::finish(NodeId survivor, Incarnation incarnation) const {
+  Result result;
+  if (!genesis_.has_value()) {
+    result.refusal = "none of these journals belongs to a cluster: there is nothing to recover";
+    return result;
+  }
+  for (RoundNum round = base().next(); round <= needed_; round = round.next()) {
+    if (log_.contains(round)) continue;
+    result.refusal = "a damaged journal lacks its snapshot of round " + to_string(needed_) +
+                     ", and the others have no entry for round " + to_string(round) +
+                     ": add a directory that has it, or leave out the damaged journal and lose the "
+                     "later entries";
+    return result;
+  }
+  GenesisMap genesis = *genesis_;
+  genesis.survivor = {{.id = survivor, .address = address_of(survivor)}, incarnation};
+  result.old_cluster = identity_of(name_, *genesis_);
+  result.new_cluster = identity_of(name_, genesis);
+  if (snapshot_ != nullptr) result.memory.snapshot = with_genesis(*snapshot_, genesis);
+  std::vector<Record>& records = result.memory.records;
+  records = {IdentityRecord{incarnation}, GenesisRecord{genesis}};
+  Prng prng(incarnation.value());
+  result.last = base();
+  const auto commit = [&](Entry entry) {
+    if (entry.id.is_nil()) entry.id = prng.entry_id();
+    result.last = result.last.next();
+    records.push_back(CommittedRecord{{result.last, CoordNum(), std::move(entry)}});
+  };
+  for (const auto& [round, found] : log_) {
+    if (round <= base()) continue;
+    if (result.last.next() < round) result.holes.push_back({result.last.next(), round.previous()});
+    while (result.last.next() < round) commit({});
+    if (!found.is_committed) ++result.unconfirmed;
+    // The old cluster's memories must not come to count in the new one.
+    const EntryKind kind = found.placed.entry.kind;
+    const bool says_who_votes = kind == EntryKind::kMembers || kind == EntryKind::kReadmit;
+    commit(says_who_votes ? Entry() : found.placed.entry);
+  }
+  records.push_back(CommitMarkRecord{result.last});
+  return result;
+}
+
+}  // namespace synod

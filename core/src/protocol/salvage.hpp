@@ -1,0 +1,65 @@
+// Makes the first memory of a new cluster from what is left of one that has lost its quorum (ADR
+// 32).
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include <synod/replica.hpp>
+
+namespace synod {
+
+// Does over the memories what a new leader does over promises. If they contain a phase-1 quorum of
+// every round, nothing that was chosen is lost.
+class Salvage {
+ public:
+  // `name` is the id of the cluster's name.
+  explicit Salvage(ClusterId name) : name_(name) {}
+
+  struct Holding {
+    RoundNum snapshot;
+    RoundNum committed;   // Its commit mark.
+    RoundNum last;        // The highest round that it knows anything of.
+    std::string refusal;  // If not empty, this object is of no use any more.
+  };
+  // Its records follow a snapshot of round `needed`, which a damaged memory may lack.
+  [[nodiscard]] Holding add(const Recovered& memory, RoundNum needed = {});
+
+  struct Result {
+    std::string refusal;  // If not empty, the rest means nothing.
+    ClusterId old_cluster;
+    ClusterId new_cluster;
+    Recovered memory;
+    RoundNum last;
+    std::uint64_t unconfirmed = 0;  // Entries that no memory knows to be committed.
+    std::vector<RoundRange> holes;  // No memory has an entry for these rounds: they become no-ops.
+  };
+  // `incarnation` must be random: the new identity depends on it.
+  [[nodiscard]] Result finish(NodeId survivor, Incarnation incarnation) const;
+
+ private:
+  struct Found {
+    PlacedEntry placed;
+    bool is_committed = false;
+  };
+  using Log = std::map<RoundNum, Found>;
+
+  [[nodiscard]] std::string add(const GenesisMap& genesis);
+  [[nodiscard]] std::string add(const SnapshotPtr& snapshot);
+  [[nodiscard]] std::string add(const Found& found);
+  [[nodiscard]] std::string address_of(NodeId node) const;
+  [[nodiscard]] RoundNum base() const {
+    return snapshot_ != nullptr ? snapshot_->round : RoundNum();
+  }
+
+  ClusterId name_;
+  std::optional<GenesisMap> genesis_;
+  SnapshotPtr snapshot_;  // The newest one.
+  Log log_;
+  RoundNum needed_;  // The highest of these.
+};
+
+}  // namespace synod
