@@ -174,6 +174,39 @@ TEST_F(DecoratedClusterTest, ALeaderThatOneFollowerDoesNotReachStays) {
   EXPECT_EQ(cluster.view(1).mandate, mandate);
 }
 
+TEST_F(DecoratedClusterTest, AMemberThatMayNotVoteStillAppends) {
+  start();
+  cluster.network.lost = [](NodeId, NodeId, const Message& message) {
+    return std::holds_alternative<Announcement>(message);
+  };
+  cluster.crash(3);
+  cluster.node(3).disk = {};
+  cluster.start(3);
+  EXPECT_TRUE(cluster.settle(*cluster.append(3)));
+  EXPECT_EQ(cluster.view(3).participation, Participation::kPassive);
+}
+
+TEST_F(DecoratedClusterTest, WithoutAQuorumAnAppendFailsForCertainAndSaysWhy) {
+  start();
+  cluster.crash(1);
+  cluster.crash(2);
+  cluster.world.run_for(seconds(2));
+  const auto result = cluster.append(3);
+  ASSERT_FALSE(cluster.settle(*result, seconds(11)));
+  const AppendError error = append_error(result->outcome.value().status()).value();
+  EXPECT_EQ(error.fate, Fate::kDidNotHappen);
+  EXPECT_NE(error.detail.find("reaches no leader"), std::string::npos) << error.detail;
+}
+
+TEST_F(DecoratedClusterTest, ALongQuorumTimeoutMakesNoMemberSeemSilent) {
+  cluster.options.replica.quorum_timeout = seconds(10);
+  start();
+  cluster.network.lost = [](NodeId, NodeId, const Message& message) {
+    return std::holds_alternative<Fetch>(message);
+  };
+  EXPECT_FALSE(cluster.run_until([this] { return !cluster.view(2).silent.empty(); }, seconds(30)));
+}
+
 TEST_F(DecoratedClusterTest, AQuietLeaderKeepsItsMandate) {
   start();
   const CoordNum mandate = cluster.view(1).mandate;

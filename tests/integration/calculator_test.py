@@ -275,7 +275,8 @@ class Recovery(ClusterTest):
         survivor.directory = new
         survivor.start("--cluster-id", identity)
         self.assertRegex(self.cluster.settle("value"), "^ok 5 ")
-        self.assertRegex(self.cluster.settle(last), "^ok 5 ")
+        self.assertRegex(survivor.ask(last), "^unknown ")  # Its session is of the old cluster.
+        wait_until(lambda: "hears nothing from node 2, node 3" in survivor.says(), "a warning")
 
         old.start()
         wait_until(lambda: identity in old.says(), "the old node names the other cluster")

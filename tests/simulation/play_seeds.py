@@ -47,7 +47,6 @@ FIXED = (
 FOUND = (
     (6188, ["--nodes", "3", "--entries", "500"]),  # A node that ended without space span.
     (4173, ["--nodes", "3", "--entries", "500"]),
-    (655, ["--nodes", "3", "--entries", "2000"]),  # Leaders of the past were shielded.
     (146, ["--nodes", "4", "--entries", "500", "--decorations"]),  # A definite failure of what happened.
     (225, ["--nodes", "5", "--entries", "500"]),  # A memory that was gone took the place of a living one.
     (918, ["--nodes", "5", "--entries", "500", "--decorations"]),  # No member vouched for a memory.

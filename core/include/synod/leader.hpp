@@ -17,10 +17,12 @@ struct Leader {
   CoordNum coord;          // The number of its mandate.
   Timestamp since;         // When this node learned of that mandate, by its own clock.
   NodeId via;              // The next node on the route: the leader itself, unless a link is down.
-  std::uint32_t hops = 0;  // 0: this node leads. 1: it talks to the leader directly.
+  std::uint32_t hops = 0;  // 1 if this node talks to the leader directly.
 
   [[nodiscard]] NodeId id() const { return coord.proposer; }
   [[nodiscard]] bool is_known() const { return id() != NodeId(); }
+  [[nodiscard]] bool is_self() const { return is_known() && hops == 0; }
+  [[nodiscard]] bool is_another() const { return hops > 0; }
 };
 
 }  // namespace synod

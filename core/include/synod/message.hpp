@@ -225,10 +225,10 @@ struct TimeAnswer {
 
 // Asks the leader to settle the rounds up to `round`, for instance for a read. A member that does
 // not lead passes the request on.
-struct LeadershipRequest {
+struct SettleRequest {
   RoundNum round;
-  friend bool operator==(const LeadershipRequest&, const LeadershipRequest&) = default;
-  static auto fields(auto& m) { return std::tie("leadership-request", m.round); }
+  friend bool operator==(const SettleRequest&, const SettleRequest&) = default;
+  static auto fields(auto& m) { return std::tie("settle-request", m.round); }
 };
 
 // --- Leadership ----------------------------------------------------------------------------------
@@ -243,10 +243,12 @@ struct PeerReport {
   Duration trust = Duration::zero();
   NodeId via;
   std::uint32_t hops = 0;
+  bool may_vote = true;
+  bool may_campaign = true;
   friend bool operator==(const PeerReport&, const PeerReport&) = default;
   static auto fields(auto& m) {
     return std::tie(m.applied, m.promised, ", no leader|, leader {}", m.leader, ", trust {}",
-                    m.trust, ", via {}", m.via, m.hops);
+                    m.trust, ", via {}", m.via, m.hops, m.may_vote, m.may_campaign);
   }
 };
 
@@ -370,12 +372,11 @@ struct Note {
 };
 
 // New kinds go at the end: the place in this list is the kind's number on the wire.
-using Message =
-    std::variant<Prepare, Promise, Conflict, Abstention, Propose, Acceptance, Rejection, Commit,
-                 Fetch, Entries, SnapshotRequest, SnapshotChunk, ReadQuery, ReadAnswer,
-                 LeadershipRequest, GenesisNote, Announcement, Challenge, Note, GenesisPrepare,
-                 GenesisPromise, GenesisPropose, GenesisAcceptance, GenesisConflict, Vouch,
-                 TimeQuery, TimeAnswer, Beat, Echo>;
+using Message = std::variant<Prepare, Promise, Conflict, Abstention, Propose, Acceptance, Rejection,
+                             Commit, Fetch, Entries, SnapshotRequest, SnapshotChunk, ReadQuery,
+                             ReadAnswer, SettleRequest, GenesisNote, Announcement, Challenge, Note,
+                             GenesisPrepare, GenesisPromise, GenesisPropose, GenesisAcceptance,
+                             GenesisConflict, Vouch, TimeQuery, TimeAnswer, Beat, Echo>;
 
 // A message and the nodes that it goes to; never the sender itself.
 struct Outgoing {

@@ -90,6 +90,7 @@ inline constexpr Mutant kMutants[] = {
      "an installed snapshot erases what was accepted above it"},
     {"install-lowers-promise", "H4 I20", "an installed snapshot erases the promise"},
     {"campaigns-unasked", "H15", "a node campaigns although a quorum trusts the leader"},
+    {"failed-leader-goes-first", "H15", "nodes that cannot lead keep the others from campaigning"},
     {"resigned-leader-is-trusted", "H15", "followers wait for a leader that says that it resigned"},
     {"unheard-node-takes-no-detour", "H15", "a node talks to a leader that does not hear it"},
     {"open-rounds-do-not-age", "H15",

@@ -39,7 +39,11 @@ void Runner::Implementation::on(const ReadReady& ready) {
 }
 
 void Runner::Implementation::on(const ReadFailed& failed) {
-  complete_read(failed.ticket, to_status(failed.error));
+  AppendError error = failed.error;
+  if (error.kind == AppendErrorKind::kDeadline && !replica_->leader().is_known()) {
+    error.detail = replica_->why_no_leader().detail;
+  }
+  complete_read(failed.ticket, to_status(error));
 }
 
 void Runner::Implementation::complete_read(std::uint64_t ticket, absl::Status status) {

@@ -276,6 +276,7 @@ void Runner::Implementation::belong() {
   founded_ = replica_->view().cluster_id;
   if (founded_ != ClusterId()) {
     communicator_.belong(founded_);
+    membership_may_have_changed_ = true;
   }
 }
 

@@ -11,7 +11,7 @@ void Canvass::stand_back() {
   not_before_ = std::max(not_before_, shared_.now.after(pause));
 }
 
-bool Canvass::is_due(const Electorate* electorate, RoundNum applied) {
+bool Canvass::take_turn(const Electorate* electorate, RoundNum applied) {
   const std::optional<int> better =
       electorate != nullptr ? rank(*electorate, applied) : std::nullopt;
   if (!better.has_value() || SYNOD_MUTANT("lost-leader-leaves-entries")) {
@@ -21,8 +21,16 @@ bool Canvass::is_due(const Electorate* electorate, RoundNum applied) {
   vacant_since_ = std::min(vacant_since_, shared_.now);
   // Even the first candidate waits a little: the echoes of better ones may be on their way.
   const Duration step = shared_.pace.patience(shared_.options.back_off);
-  turn_ = std::max(vacant_since_, not_before_).after(*better * step + step / 8);
-  return shared_.now >= turn_;
+  const bool goes_last =
+      shared_.now < goes_last_until_ && !SYNOD_MUTANT("failed-leader-goes-first");
+  const int place = goes_last ? places_back_ : *better;
+  turn_ = std::max(vacant_since_, not_before_).after(place * step + step / 8);
+  if (shared_.now < turn_) return false;
+  const std::size_t members = electorate->members().size();
+  places_back_ = static_cast<int>(members + shared_.prng.below(members));
+  goes_last_until_ = shared_.now.after(8 * shared_.pace.patience(shared_.options.quorum_timeout));
+  vacant_since_ = turn_ = Timestamp::max();
+  return true;
 }
 
 std::optional<int> Canvass::rank(const Electorate& electorate, RoundNum applied) const {
@@ -30,14 +38,20 @@ std::optional<int> Canvass::rank(const Electorate& electorate, RoundNum applied)
   if (!since.has_value() || leadership_.trust() > Duration::zero()) return std::nullopt;
   const NodeId self = shared_.options.id;
   AcceptorSet vacant = electorate.bit_of(self, shared_.options.incarnation);
+  AcceptorSet reached = vacant;
   int better = 0;
   for (const auto& [node, row] : peers_.rows()) {
-    if (!row.answers(*since, shared_) || row.report->trust > Duration::zero()) continue;
+    if (!row.answers(*since, shared_) || !row.report->may_vote) continue;
+    const PeerReport& report = *row.report;
+    reached |= electorate.bit_of(node, row.memory);
+    if (report.trust > Duration::zero()) continue;
     vacant |= electorate.bit_of(node, row.memory);
-    const RoundNum theirs = row.report->applied;
-    if (theirs > applied || (theirs == applied && node < self)) ++better;
+    const bool is_ahead = report.applied > applied || (report.applied == applied && node < self);
+    if (report.may_campaign && is_ahead) ++better;
   }
-  const bool is_quorum = electorate.is_phase1_quorum(vacant) || SYNOD_MUTANT("campaigns-unasked");
+  const bool is_quorum =
+      (electorate.is_phase1_quorum(vacant) && electorate.is_phase2_quorum(reached)) ||
+      SYNOD_MUTANT("campaigns-unasked");
   return is_quorum ? std::optional(better) : std::nullopt;
 }
 

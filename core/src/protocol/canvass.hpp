@@ -14,7 +14,7 @@ namespace synod {
 // Bridging Theory and Practice", section 9.6, calls this a pre-vote.
 class Canvass {
  public:
-  Canvass(const Shared& shared, const Peers& peers, const Leadership& leadership)
+  Canvass(Shared& shared, const Peers& peers, const Leadership& leadership)
       : shared_(shared),
         peers_(peers),
         leadership_(leadership),
@@ -22,19 +22,22 @@ class Canvass {
 
   // Another node campaigns, or this one has just failed to lead: the others get time to win.
   void stand_back();
-  // Whether this node's turn has come. `electorate` is that of the round after `applied`; null if
-  // this node cannot campaign now.
-  [[nodiscard]] bool is_due(const Electorate* electorate, RoundNum applied);
+  // Call it in every turn. If it returns true, the node must campaign. `electorate` is that of the
+  // round after `applied`; null if this node cannot campaign now.
+  [[nodiscard]] bool take_turn(const Electorate* electorate, RoundNum applied);
   [[nodiscard]] Timestamp deadline() const { return turn_; }
 
  private:
   // How many better candidates there are; nothing unless a quorum lacks a leader.
   [[nodiscard]] std::optional<int> rank(const Electorate& electorate, RoundNum applied) const;
 
-  const Shared& shared_;
+  Shared& shared_;
   const Peers& peers_;
   const Leadership& leadership_;
   Timestamp not_before_;
+  // After a campaign, the node lets all others go first for a while: it may be unable to lead.
+  Timestamp goes_last_until_;
+  int places_back_ = 0;
   Timestamp vacant_since_ = Timestamp::max();
   Timestamp turn_ = Timestamp::max();
 };

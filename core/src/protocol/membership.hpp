@@ -90,7 +90,7 @@ class Membership {
   [[nodiscard]] std::vector<IncarnationChange> take_memory_news() {
     return std::exchange(memory_news_, {});
   }
-  // Null above known_to(), and below what was kept.
+  // Null above known_to(), and below what was kept. Any change of this object ends the reference.
   [[nodiscard]] const ElectoratePtr& at(RoundNum round) const {
     if (round > known_to_) return kNone;
     for (auto epoch = epochs_.rbegin(); epoch != epochs_.rend(); ++epoch) {

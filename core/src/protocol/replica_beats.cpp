@@ -9,20 +9,21 @@
 
 namespace synod {
 
-PeerReport Replica::Implementation::report() {
-  follow_leader();
+PeerReport Replica::Implementation::report() const {
   const Leader& leader = leadership_.view();
   return {.applied = learner_.applied(),
           .promised = acceptor_.promised(),
           .leader = leader.coord,
           .trust = proposer_.leads() ? proposer_.trust() : leadership_.trust(),
           .via = leader.via,
-          .hops = leader.hops};
+          .hops = leader.hops,
+          .may_vote = may_vote(),
+          .may_campaign = may_campaign()};
 }
 
 // The others hear of a change soon, and at once if this node stops: it gets no further turn.
 void Replica::Implementation::follow_leader() {
-  const bool has_led = leadership_.view().id() == shared_.options.id;
+  const bool has_led = leadership_.view().is_self();
   if (!leadership_.update(proposer_.coord())) return;
   if (has_led && !proposer_.leads()) canvass_.stand_back();
   beat_at_ = std::min(beat_at_, shut_down_ ? shared_.now : last_beat_.after(shared_.beat() / 32));
@@ -41,16 +42,23 @@ void Replica::Implementation::beat() {
       if (!peers_.has_heard(member, since)) beat.unheard.push_back(member);
     }
   }
-  // An earlier leader may have left entries here that the present one does not know of (H28).
-  const RoundNum last = acceptor_.accepted_end().previous();
-  const Acceptor::Accepted* const left = acceptor_.accepted(last);
-  if (left != nullptr && left->coord < beat.report.leader) asked_to_settle(last);
   const bool is_at_ease = beat.report.hops == 1 || (!is_member && !members.empty());
   const int sooner = SYNOD_BUGGIFY("replica.beats-early") ? 8 : 1;
   last_beat_ = shared_.now;
-  beat_at_ =
-      shared_.now.after((is_at_ease ? shared_.options.quorum_timeout : shared_.beat()) / sooner);
+  beat_at_ = shared_.now.after((is_at_ease ? shared_.slow_beat() : shared_.beat()) / sooner);
   shared_.outbox.send(std::move(members), std::move(beat));
+  warn_if_out_of_touch();
+}
+
+// Once, after about four quorum_timeouts.
+void Replica::Implementation::warn_if_out_of_touch() {
+  const bool is_out = may_vote() && leadership_.out_of_touch_since().has_value();
+  beats_out_of_touch_ = is_out ? beats_out_of_touch_ + 1 : 0;
+  if (beats_out_of_touch_ != 16) return;
+  if (!leader().is_known()) return shared_.outbox.event(Warning{why_no_leader().detail});
+  shared_.outbox.event(Warning{"this node reaches the leader, node " + to_string(leader().id()) +
+                               ", only through node " + to_string(leader().via) +
+                               ": check the network between this node and the leader"});
 }
 
 // A node that this one does not know gets its echo, too: it may have been removed without hearing
@@ -61,6 +69,7 @@ void Replica::Implementation::on(From from, const Beat& beat) {
     take(from, beat.report);
     leadership_.heard_by(from.first, std::ranges::count(beat.unheard, shared_.options.id) == 0);
   }
+  follow_leader();
   shared_.outbox.send(from.first, Echo{beat.sent_at, report()});
 }
 
@@ -86,10 +95,10 @@ void Replica::Implementation::take(From from, const PeerReport& report) {
   }
 }
 
-// The record follows the mandate only at the end of the turn.
+// The mandate may have ended since the last follow_leader().
 Leader Replica::Implementation::leader() const {
   const Leader& leader = leadership_.view();
-  return leader.id() == shared_.options.id && !proposer_.leads() ? Leader() : leader;
+  return leader.is_self() && !proposer_.leads() ? Leader() : leader;
 }
 
 }  // namespace synod

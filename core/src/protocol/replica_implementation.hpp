@@ -90,7 +90,7 @@ class Replica::Implementation {
   void on(From from, const Propose& propose);
   void on(From from, const Acceptance& acceptance);
   void on(From from, const Rejection& rejection);
-  void on(From from, const LeadershipRequest& request);
+  void on(From from, const SettleRequest& request);
   [[nodiscard]] std::vector<NodeId> listeners_of(NodeId proposer) const;
   void consider_campaign();
   [[nodiscard]] bool renews() const;
@@ -116,9 +116,10 @@ class Replica::Implementation {
   void on(From from, const Beat& beat);
   void on(From from, const Echo& echo);
   void take(From from, const PeerReport& report);
-  [[nodiscard]] PeerReport report();
+  [[nodiscard]] PeerReport report() const;
   void follow_leader();
   void beat();
+  void warn_if_out_of_touch();
 
   // replica_learning.cpp: commits, learning, snapshots, reads.
   void on(From from, const Commit& commit);
@@ -285,6 +286,7 @@ class Replica::Implementation {
   std::optional<std::uint64_t> sources_version_;
 
   Timestamp promising_until_;
+  std::uint64_t beats_out_of_touch_ = 0;
   Timestamp last_beat_ = shared_.now;
   Timestamp beat_at_ = shared_.now.after(shared_.beat());
 
@@ -301,7 +303,7 @@ class Replica::Implementation {
   Timestamp asked_next_members_at_ = Timestamp::max();
   Timestamp ask_next_members_at_ = Timestamp::max();
   std::uint32_t next_members_asked_ = 0;
-  std::uint64_t wish_seen_ = 0;
+  std::optional<std::uint64_t> wish_seen_;
   Timestamp warn_of_objection_at_ = Timestamp::max();
   std::string last_objection_;  // That was told.
 

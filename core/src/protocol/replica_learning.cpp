@@ -250,11 +250,15 @@ void Replica::Implementation::asked_to_settle(RoundNum round) {
 
 // This node, or one whose route leads through it, waits for an open round.
 void Replica::Implementation::ask_to_settle() {
+  // An earlier leader may have left entries here that the present one does not know of (H28).
+  const RoundNum last = acceptor_.accepted_end().previous();
+  const Acceptor::Accepted* const left = acceptor_.accepted(last);
+  if (left != nullptr && left->coord < leader().coord) asked_to_settle(last);
   if (!must_settle() || shared_.now < ask_to_settle_at_) return;
   ask_to_settle_at_ = shared_.now.after(shared_.jittered(shared_.options.retransmit_after * 2));
-  if (leader().hops == 0) return;
+  if (!leader().is_another()) return;
   SYNOD_MARK("replica.asks-the-leader-to-settle");
-  shared_.outbox.send(leader().via, LeadershipRequest{asked_to_settle_});
+  shared_.outbox.send(leader().via, SettleRequest{asked_to_settle_});
 }
 
 // --- Time.

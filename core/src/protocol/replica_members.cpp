@@ -103,7 +103,7 @@ void Replica::Implementation::call(std::vector<NodeId> nodes) {
 // memory that it replaces, as when a node runs with an old directory for a moment.
 void Replica::Implementation::admit_others() {
   if (!may_vote()) return;
-  if (leader().hops == 1) readmission_.vouch(leader().id());
+  if (leader().is_another()) readmission_.vouch(leader().via);
   while (const auto due = readmission_.due()) {
     if (!proposer_.leads()) break;
     // A leader chooses the admission without another phase 1.

@@ -151,10 +151,12 @@ void Replica::Implementation::on(From from, const Challenge& challenge) {
 }
 
 // A vouch may come late. If the memory that counts has spoken since, it must not be replaced.
-void Replica::Implementation::on(From /*from*/, const Vouch& vouch) {
+void Replica::Implementation::on(From from, const Vouch& vouch) {
   const Timestamp since = shared_.now.after(-3 * shared_.options.idle_interval / 2);
   const bool speaks = peers_.has_heard(vouch.memory.node, vouch.memory.expected, since);
-  if (proposer_.leads() && !speaks) readmission_.on(vouch);
+  if (speaks) return;
+  if (proposer_.leads()) return readmission_.on(vouch);
+  if (leader().hops == 1 && leader().id() != from.first) shared_.outbox.send(leader().id(), vouch);
 }
 
 void Replica::Implementation::found() {
@@ -264,8 +266,10 @@ Standing Replica::Implementation::standing() const {
   const CoordNum own = renews() ? election_.coord() : proposer_.coord();
   if (proposer_.leads() && acceptor_.promised() <= own) return Standing::kLeading;
   const bool heard_nothing = highest_seen_ == RoundNum(0) && !leader().is_known();
+  // On a detour the node fetches every entry, so it is often a little behind.
+  const std::uint64_t tolerated = leader().hops > 1 ? concurrency() : 0;
   const bool behind = highest_seen_.above(learner_.applied()) > concurrency() ||
-                      fetcher_.is_behind(learner_.applied());
+                      fetcher_.is_behind(learner_.applied().plus(tolerated));
   return heard_nothing || behind ? Standing::kLagging : Standing::kFollowing;
 }
 

@@ -132,7 +132,7 @@ void Replica::Implementation::on(From from, const Rejection& rejection) {
   election_.overtaken();
 }
 
-void Replica::Implementation::on(From from, const LeadershipRequest& request) {
+void Replica::Implementation::on(From from, const SettleRequest& request) {
   (void)from;
   // Nothing above the window can be open.
   if (learner_.has_state()) asked_to_settle(std::min(request.round, window_end()));
@@ -219,7 +219,11 @@ bool Replica::Implementation::renews() const { return proposer_.leads() && elect
 void Replica::Implementation::consider_campaign() {
   // A leader that waits for its renewal proposes nothing, and rounds that it lacks may be ones that
   // only it can settle.
-  if (proposer_.wants_renewal() && (catches_up() || !may_campaign())) proposer_.postpone_renewal();
+  if (proposer_.wants_renewal() && !election_.is_running()) {
+    // It gives up its number with the campaign, so it must be able to win.
+    const bool can_win = heard_quorums(shared_.now.after(-2 * shared_.beat()), false);
+    if (catches_up() || !may_campaign() || !can_win) proposer_.postpone_renewal();
+  }
   // An append that is to gain leadership takes it even from a leader that works.
   const bool insists = proposer_.wants_mandate();
   if (!insists && !proposer_.leads() && acceptor_.promised() > election_.coord()) election_.stop();
@@ -227,7 +231,7 @@ void Replica::Implementation::consider_campaign() {
       (insists || leadership_.out_of_touch_since().has_value()) && is_free_to_campaign();
   const RoundNum applied = learner_.applied();
   const bool is_due =
-      canvass_.is_due(is_free ? membership_.at(applied.next()).get() : nullptr, applied);
+      canvass_.take_turn(is_free ? membership_.at(applied.next()).get() : nullptr, applied);
   const bool renews_now = proposer_.may_renew() && !election_.is_running();
   if (is_due || (is_free && insists) || renews_now) campaign();
 }

@@ -10,7 +10,7 @@
 namespace synod {
 namespace {
 
-// The same state and sessions, with the members of the new cluster.
+// The same state, with the members of the new cluster.
 SnapshotPtr with_genesis(const Snapshot& snapshot, const GenesisMap& genesis) {
   SnapshotContent content = *decode_snapshot(snapshot);
   content.membership = {genesis, {}, content.round, {}, 0};

@@ -1,6 +1,7 @@
 // What all parts of a replica share: options, the time of this step, random draws, and the outbox.
 #pragma once
 
+#include <algorithm>
 #include <iterator>
 #include <utility>
 #include <variant>
@@ -99,7 +100,13 @@ struct Shared {
   }
 
   // The pause between the beats of a leader, and of a node that is out of touch with its leader.
-  [[nodiscard]] Duration beat() const { return options.quorum_timeout / 4; }
+  [[nodiscard]] Duration beat() const {
+    return std::min(options.quorum_timeout / 4, options.idle_interval);
+  }
+  // The same for a follower. Every member speaks at least once in an idle_interval.
+  [[nodiscard]] Duration slow_beat() const {
+    return std::min(options.quorum_timeout, options.idle_interval);
+  }
 
   ReplicaOptions options;
   Timestamp now;

@@ -307,6 +307,9 @@ void Simulation::append_now_and_then(SimulatedNode* node, Timestamp until, std::
 // A node that stays broken may reach some of the core and not its leader. Without delegation it
 // takes the lead away for as long as it has something to append.
 bool Simulation::may_be_disturbed() const {
+  // A state of the user's comes with decorations of the user's, which may not include delegation.
+  if (options_.decorations && options_.state == nullptr && options_.observer == nullptr)
+    return false;
   return std::ranges::any_of(nodes_, [this](const auto& node) {
     return node->in_service() && !in_core(*node) &&
            workload_->outstanding_at(set_of(node->id())) > 0;
@@ -327,7 +330,7 @@ void Simulation::demand_calm() {
   append_now_and_then(nullptr, world_.scheduler.now().after(unrest + append + calm),
                       ++late_client_);
   (void)run_until(unrest, [] { return false; });
-  // The node may have to take the lead for its client, and to wait for its turn.
+  // The node may have to take the lead for its client.
   if (!demand(append, "I16: no append completes although all is calm",
               [this] { return !late_client_waits_; })) {
     return;

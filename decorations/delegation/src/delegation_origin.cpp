@@ -40,7 +40,7 @@ bool Delegation::Implementation::is_outsider() const {
 AppendVerdict Delegation::Implementation::on_append(const AppendRequest& request) {
   const Leader leader = context_->leader();
   if (stopped_ || request.importance != Importance::kGainLeadership ||
-      request.on_behalf_of != NodeId(0) || leader.id() == self_ || is_outsider()) {
+      request.on_behalf_of != NodeId(0) || leader.is_self() || is_outsider()) {
     return AppendVerdict::kProceed;
   }
   const EntryId& id = request.entry.id;
@@ -101,7 +101,7 @@ void Delegation::Implementation::resend() {
       forget(place);
     } else if (place->second.due > now) {
       wake(place->second.due);
-    } else if (leader.hops > 0) {  // Otherwise LeaderChanged follows in this turn.
+    } else if (leader.is_another()) {  // Otherwise LeaderChanged follows in this turn.
       forward(place->second, leader);
     }
   }
@@ -116,7 +116,8 @@ void Delegation::Implementation::on_answer(const delegation::Answer& answer) {
     forget(place);
     context_->fail(answer.id, seen_from_here(answer.error));
   } else {
-    place->second.due = context_->now().after(4 * options_.resend_after);
+    place->second.due =
+        std::min(context_->now().after(4 * options_.resend_after), place->second.deadline);
   }
 }
 

@@ -12,7 +12,7 @@ namespace synod {
 void Delegation::Implementation::on_forward(delegation::Forward forward) {
   const Leader leader = context_->leader();
   delegation::Path& path = forward.path;
-  if (leader.id() == self_) {
+  if (leader.is_self()) {
     for (delegation::ForwardedEntry& forwarded : forward.items) serve(path, std::move(forwarded));
     return;
   }

@@ -73,7 +73,7 @@ TEST(Values, EveryKindOfMessageHasItsName) {
   EXPECT_EQ(kind_of(SnapshotChunk{}), "snapshot-chunk");
   EXPECT_EQ(kind_of(ReadQuery{}), "read-query");
   EXPECT_EQ(kind_of(ReadAnswer{}), "read-answer");
-  EXPECT_EQ(kind_of(LeadershipRequest{}), "leadership-request");
+  EXPECT_EQ(kind_of(SettleRequest{}), "settle-request");
   EXPECT_EQ(kind_of(GenesisNote{}), "genesis-note");
   EXPECT_EQ(kind_of(Announcement{}), "announcement");
   EXPECT_EQ(kind_of(Challenge{}), "challenge");

@@ -36,9 +36,9 @@ class LeadershipTest : public ::testing::Test {
   }
   bool campaigns_after(Duration time) {
     leader();
-    (void)canvass_.is_due(membership_.newest().get(), r(0));
+    (void)canvass_.take_turn(membership_.newest().get(), r(0));
     parts_.pass(time);
-    return canvass_.is_due(membership_.newest().get(), r(0));
+    return canvass_.take_turn(membership_.newest().get(), r(0));
   }
 
   Parts parts_;
@@ -108,6 +108,14 @@ TEST_F(LeadershipTest, CampaignsOnlyIfAQuorumTrustsNoLeader) {
   EXPECT_FALSE(campaigns_after(200ms));
   echo(5, route(3, 2));
   EXPECT_TRUE(campaigns_after(10ms));
+}
+
+TEST_F(LeadershipTest, NodesThatMayNotVoteMakeNoQuorum) {
+  PeerReport full_disk = none();
+  full_disk.may_vote = false;
+  echo(3, none());
+  echo(4, full_disk);
+  EXPECT_FALSE(campaigns_after(400ms));
 }
 
 TEST_F(LeadershipTest, NodesThatAreFurtherGoFirst) {

@@ -305,8 +305,8 @@ TEST(ReplicaHazards, ForgedNumbersNeitherStopNorSpinANode) {
       SnapshotChunk{end, ~0ull, ~0ull, 1, {}},
       ReadQuery{1},
       ReadAnswer{1, end, end},
-      LeadershipRequest{end},
-      LeadershipRequest{r(100'000)},
+      SettleRequest{end},
+      SettleRequest{r(100'000)},
       GenesisNote{true, {}, false, nobody},
       GenesisPrepare{high, nobody},
       GenesisPromise{high, high, nobody},
@@ -341,7 +341,7 @@ TEST(ReplicaHazards, H16AStrangerIsNotHeard) {
            Prepare{r(2), c(9, 3)}, Propose{c(9, 3), r(2), {entry(77)}, {}, Duration(0)},
            Commit{{placed(1, c(9, 3), entry(77))}, {}}, Commit{{other}, {}},
            Entries{1, r(1), {other}, end, r(1), end}, Fetch{1, r(1), r(9)}, ReadQuery{1},
-           SnapshotRequest{r(0), 0}, Announcement{memory_of(3), 0}, LeadershipRequest{end},
+           SnapshotRequest{r(0), 0}, Announcement{memory_of(3), 0}, SettleRequest{end},
            Vouch{{n(3), memory_of(3), Incarnation(7)}}}) {
     Nodes nodes(3);
     nodes.append(1, 1, "a");
@@ -389,7 +389,7 @@ TEST(ReplicaHazards, AnIdleNodeDoesNotSpin) {
   EXPECT_LT(turns(nodes, 2), 500) << "a follower";
   EXPECT_LT(turns(nodes, 1), 500) << "a leader";
   nodes.step(2, StorageTrouble{true, "full"});
-  nodes.deliver(1, 2, LeadershipRequest{r(50)});
+  nodes.deliver(1, 2, SettleRequest{r(50)});
   EXPECT_LT(turns(nodes, 2), 500) << "asked to lead, and it may not";
 }
 

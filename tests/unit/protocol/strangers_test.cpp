@@ -145,11 +145,11 @@ TEST_F(StrangersTest, SilenceLongAgoDoesNotCount) {
 
 TEST_F(StrangersTest, AStrangerMakesNoLeaderFillRounds) {
   const RoundNum applied = nodes_.view(1).applied;
-  say(9, 1, LeadershipRequest{r(50)});
+  say(9, 1, SettleRequest{r(50)});
   nodes_.run(std::chrono::seconds(1));
   EXPECT_EQ(nodes_.view(1).applied, applied);
 
-  say(3, 1, LeadershipRequest{r(50)});
+  say(3, 1, SettleRequest{r(50)});
   nodes_.run(std::chrono::seconds(1));
   EXPECT_EQ(nodes_.view(1).applied, r(50));
 }

@@ -64,7 +64,7 @@ inline std::vector<Message> one_of_each_kind() {
       SnapshotChunk{RoundNum(6), 0, 5, 77, Payload::copy_of("chunk")},
       ReadQuery{12},
       ReadAnswer{12, RoundNum(6), RoundNum(5)},
-      LeadershipRequest{RoundNum(6)},
+      SettleRequest{RoundNum(6)},
       GenesisNote{true, Incarnation(4), false, map},
       Announcement{Incarnation(1), 13},
       Challenge{13},

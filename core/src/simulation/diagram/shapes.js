@@ -2,15 +2,21 @@
 
 // Light and dark, by kind. Questions are strong, their answers lighter.
 const KIND_COLOURS = {
-  'prepare': ['#6a3fb5', '#b28dff'], 'promise': ['#9b7bd4', '#8d72cc'],
-  'propose': ['#c25400', '#ff9a4d'], 'acceptance': ['#e08a3c', '#cf7f3a'],
+  'prepare': ['#6a3fb5', '#b28dff'],
+  'promise': ['#9b7bd4', '#8d72cc'],
+  'propose': ['#c25400', '#ff9a4d'],
+  'acceptance': ['#e08a3c', '#cf7f3a'],
   'commit': ['#17894a', '#4cc581'],
-  'conflict': ['#c81e2b', '#ff6b74'], 'abstention': ['#b0476a', '#e07a9d'],
+  'conflict': ['#c81e2b', '#ff6b74'],
+  'abstention': ['#b0476a', '#e07a9d'],
   'rejection': ['#9c2f2f', '#d66'],
-  'fetch': ['#0b7285', '#4fc3d9'], 'entries': ['#3a9fb0', '#3a97a8'],
-  'snapshot-request': ['#0b6b5d', '#3fbfae'], 'snapshot-chunk': ['#3f9f91', '#379588'],
-  'read-query': ['#1d5fbf', '#74a9ff'], 'read-answer': ['#5b8fd9', '#5a86cc'],
-  'leadership-request': ['#7a6a00', '#cdbb3f'],
+  'fetch': ['#0b7285', '#4fc3d9'],
+  'entries': ['#3a9fb0', '#3a97a8'],
+  'snapshot-request': ['#0b6b5d', '#3fbfae'],
+  'snapshot-chunk': ['#3f9f91', '#379588'],
+  'read-query': ['#1d5fbf', '#74a9ff'],
+  'read-answer': ['#5b8fd9', '#5a86cc'],
+  'settle-request': ['#7a6a00', '#cdbb3f'],
 };
 const OTHER_COLOUR = ['#5f6b7a', '#a3adba'];
 

@@ -68,7 +68,7 @@ Concerns concerns(const Entries& entries) {
 }
 Concerns concerns(const SnapshotRequest& request) { return at(request.round); }
 Concerns concerns(const SnapshotChunk& chunk) { return at(chunk.round); }
-Concerns concerns(const LeadershipRequest& request) { return at(request.round); }
+Concerns concerns(const SettleRequest& request) { return at(request.round); }
 template <class Other>
 Concerns concerns(const Other&) {
   return {};

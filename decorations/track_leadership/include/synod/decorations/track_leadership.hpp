@@ -22,7 +22,7 @@ class TrackLeadership final : public Decoration {
   [[nodiscard]] std::optional<NodeId> leader() const;
   // The same, unless this node has promised to a later candidate: then that one.
   [[nodiscard]] std::optional<NodeId> lax_leader() const;
-  [[nodiscard]] bool leading() const { return record_.is_known() && record_.hops == 0; }
+  [[nodiscard]] bool leading() const { return record_.is_self(); }
   // With the leader's number, since when it leads, and the route to it.
   [[nodiscard]] const Leader& record() const { return record_; }
   // `subscriber` is told every change of leader(), inside a hook of this decoration: it may queue
