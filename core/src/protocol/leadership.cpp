@@ -9,7 +9,7 @@
 namespace synod {
 
 void Leadership::shown(const CoordNum& coord, Duration trust) {
-  if (coord < trusted_ && shared_.now < until_) {
+  if (coord < view_.coord || (coord < trusted_ && shared_.now < until_)) {
     SYNOD_MARK("leadership.an-earlier-leader-comes-late");
     return;
   }

@@ -18,7 +18,7 @@ class Leadership {
       : shared_(shared), peers_(peers), out_of_touch_since_(shared.now) {}
 
   // Another node showed that it leads. What an earlier leader said may come late, and does not
-  // count while this node trusts a later one.
+  // count while this node knows a later one.
   void shown(const CoordNum& coord, Duration trust);
   void on(NodeId from, Incarnation incarnation, const PeerReport& report);
   // `from` said in a beat whether it hears this node.

@@ -16,20 +16,23 @@ void Peers::hear(NodeId node, Incarnation memory) {
   }
 }
 
-void Peers::on(NodeId node, const Beat& beat) {
-  if (const auto known = rows_.find(node); known != rows_.end()) known->second.report = beat.report;
+bool Peers::is_news(NodeId node, const PeerReport& report) const {
+  const auto known = rows_.find(node);
+  if (known == rows_.end() || !known->second.answers(started_at_, shared_)) return false;
+  return report.leader != known->second.report->leader || report.hops != known->second.report->hops;
 }
 
-void Peers::on(NodeId node, const Echo& echo) {
+bool Peers::on(NodeId node, const Echo& echo) {
   const auto known = rows_.find(node);
   const Timestamp sent_at(static_cast<std::int64_t>(echo.sent_at));
   // An earlier process of this node, with another clock, may have sent the beat.
-  if (known == rows_.end() || sent_at < started_at_ || sent_at > shared_.now) return;
+  if (known == rows_.end() || sent_at < started_at_ || sent_at > shared_.now) return false;
   Row& row = known->second;
-  if (row.reached_at >= sent_at) return;
+  if (row.reached_at >= sent_at) return false;
   row.report = echo.report;
   row.reached_at = sent_at;
   row.round_trip = shared_.now.since(sent_at);
+  return true;
 }
 
 void Peers::admitted(NodeId node) {

@@ -16,7 +16,8 @@ class Peers {
   struct Row {
     Incarnation memory;  // With which the peer last spoke.
     Timestamp heard_at;
-    std::optional<PeerReport> report = {};  // Its last one.
+    std::optional<PeerReport> report =
+        {};  // From its last echo. A beat does not show how old it is.
     // When the last beat that it echoed left this node; the link worked both ways then.
     std::optional<Timestamp> reached_at = {};
     Duration round_trip = Duration::zero();
@@ -32,9 +33,10 @@ class Peers {
 
   // Only members, and nodes that the state wants as members, get a row.
   void hear(NodeId node, Incarnation memory);
-  // Require: hear() was called for the message.
-  void on(NodeId node, const Beat& beat);
-  void on(NodeId node, const Echo& echo);
+  // False if a later beat was echoed already. Requires: hear() was called for the message.
+  bool on(NodeId node, const Echo& echo);
+  // Whether an answering peer's beat says something else about the leader than its last echo.
+  [[nodiscard]] bool is_news(NodeId node, const PeerReport& report) const;
   // The log admitted a memory of `node`. Another one that was heard may be older, or newer than the
   // part of the log that this node reads: it counts as absent until it speaks again.
   void admitted(NodeId node);

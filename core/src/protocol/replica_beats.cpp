@@ -21,11 +21,15 @@ PeerReport Replica::Implementation::report() const {
           .may_campaign = may_campaign()};
 }
 
-// The others hear of a change soon, and at once if this node stops: it gets no further turn.
 void Replica::Implementation::follow_leader() {
   const bool has_led = leadership_.view().is_self();
   if (!leadership_.update(proposer_.coord())) return;
   if (has_led && !proposer_.leads()) canvass_.stand_back();
+  beat_soon();
+}
+
+// At once if this node stops: it gets no further turn.
+void Replica::Implementation::beat_soon() {
   beat_at_ = std::min(beat_at_, shut_down_ ? shared_.now : last_beat_.after(shared_.beat() / 32));
 }
 
@@ -65,7 +69,8 @@ void Replica::Implementation::warn_if_out_of_touch() {
 // of it.
 void Replica::Implementation::on(From from, const Beat& beat) {
   if (knows(from.first)) {
-    peers_.on(from.first, beat);
+    const bool seeks = leadership_.out_of_touch_since().has_value();
+    if (seeks && peers_.is_news(from.first, beat.report)) beat_soon();
     take(from, beat.report);
     leadership_.heard_by(from.first, std::ranges::count(beat.unheard, shared_.options.id) == 0);
   }
@@ -74,9 +79,8 @@ void Replica::Implementation::on(From from, const Beat& beat) {
 }
 
 void Replica::Implementation::on(From from, const Echo& echo) {
-  peers_.on(from.first, echo);
+  if (peers_.on(from.first, echo)) proposer_.on(from.first, from.second, echo);
   take(from, echo.report);
-  proposer_.on(from.first, from.second, echo);
   // No commit is on its way to a node that does not hear a leader.
   const bool hears_commits = proposer_.leads() || leadership_.trust() > Duration::zero();
   if (!hears_commits && !SYNOD_MUTANT("missed-commit-stays-missed")) {

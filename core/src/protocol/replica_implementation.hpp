@@ -118,6 +118,7 @@ class Replica::Implementation {
   void take(From from, const PeerReport& report);
   [[nodiscard]] PeerReport report() const;
   void follow_leader();
+  void beat_soon();
   void beat();
   void warn_if_out_of_touch();
 

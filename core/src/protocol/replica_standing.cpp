@@ -266,8 +266,11 @@ Standing Replica::Implementation::standing() const {
   const CoordNum own = renews() ? election_.coord() : proposer_.coord();
   if (proposer_.leads() && acceptor_.promised() <= own) return Standing::kLeading;
   const bool heard_nothing = highest_seen_ == RoundNum(0) && !leader().is_known();
-  // On a detour the node fetches every entry, so it is often a little behind.
-  const std::uint64_t tolerated = leader().hops > 1 ? concurrency() : 0;
+  // A node that takes a detour, or waits to join, fetches every entry. So it is often a little
+  // behind.
+  const NodeId self = shared_.options.id;
+  const bool joins = !may_vote() && !membership_.has_member(self) && membership_.welcomes(self);
+  const std::uint64_t tolerated = leader().hops > 1 || joins ? concurrency() : 0;
   const bool behind = highest_seen_.above(learner_.applied()) > concurrency() ||
                       fetcher_.is_behind(learner_.applied().plus(tolerated));
   return heard_nothing || behind ? Standing::kLagging : Standing::kFollowing;

@@ -264,7 +264,8 @@ TEST_F(RunnerTest, AFailedWriteStopsTheNodeForGood) {
 TEST_F(RunnerTest, AViolationStopsTheNodeBeforeItSpeaks) {
   start();
   Output output = vote(1);
-  output.events.push_back(Violation{"two entries for one number"});
+  script().violation = "two entries for one number";
+  output.events.push_back(Violation{script().violation});
   say(std::move(output));
   EXPECT_TRUE(left().empty());
   ASSERT_TRUE(stopped.has_value());
