@@ -44,6 +44,33 @@ void expect_found(const CheckResult& result, const std::vector<std::string>& rul
   EXPECT_NE(first.find(says), std::string::npos) << result;
 }
 
+// Wants five members but the one that an entry last named.
+struct AllButOne {
+  using Entry = std::uint64_t;
+  using Outcome = std::uint64_t;
+  std::uint64_t without = 0;
+
+  Outcome apply(const ApplyContext&, Entry node) { return without = node != 0 ? node : without; }
+  std::uint64_t concurrency() const { return 8; }
+  std::shared_ptr<const Cluster> cluster() const {
+    auto wanted = std::make_shared<Cluster>();
+    for (std::uint64_t id = 1; id <= 5; ++id) {
+      if (id != without) wanted->members.push_back({.id = NodeId(id)});
+    }
+    return wanted;
+  }
+  template <class Archive>
+  void serialize(Archive& archive) {
+    archive(without);
+  }
+};
+
+TEST(CheckTest, AStateThatChangesItsMembersPasses) {
+  const auto change = [](Prng& prng) { return prng.chance(0.05) ? 1 + prng.below(6) : 0; };
+  const auto result = check<AllButOne>({.nodes = 5, .seeds = 40, .appends = 30, .entries = change});
+  EXPECT_TRUE(result) << result;
+}
+
 TEST(CheckTest, AGoodStatePasses) {
   const auto result = check<Sum>({
       .seeds = 12,

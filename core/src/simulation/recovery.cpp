@@ -308,8 +308,7 @@ void Simulation::append_now_and_then(SimulatedNode* node, Timestamp until, std::
 // takes the lead away for as long as it has something to append.
 bool Simulation::may_be_disturbed() const {
   // A state of the user's comes with decorations of the user's, which may not include delegation.
-  if (options_.decorations && options_.state == nullptr && options_.observer == nullptr)
-    return false;
+  if (options_.decorations && !brings_its_own_state(options_)) return false;
   return std::ranges::any_of(nodes_, [this](const auto& node) {
     return node->in_service() && !in_core(*node) &&
            workload_->outstanding_at(set_of(node->id())) > 0;
@@ -324,6 +323,7 @@ void Simulation::demand_calm() {
   for (const auto& node : nodes_) {
     if (!in_core(*node)) world_.still_broken |= set_of(node->id());
   }
+  const std::uint64_t changes = cluster_changes_;
   const Duration unrest = patience(kUnrestTimeouts);
   const Duration calm = patience(kCalmTimeouts);
   const Duration append = patience(kAppendTimeouts);
@@ -339,6 +339,8 @@ void Simulation::demand_calm() {
   late_failures_ = 0;
   (void)run_until(calm, [] { return false; });
   if (!world_.checker.ok()) return;
+  // The user's entries may have changed the members, and removed the leader.
+  if (brings_its_own_state(options_) && cluster_changes_ != changes) return;
   const bool all_is_well = world_.leads_taken == taken && late_failures_ == 0;
   if (!all_is_well && grow_core()) return demand_liveness();
   if (!unrecoverable_.empty()) return;

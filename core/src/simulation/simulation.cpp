@@ -53,10 +53,6 @@ Cluster members_of(const SimulationOptions& options) {
   return cluster;
 }
 
-bool brings_its_own_state(const SimulationOptions& options) {
-  return options.state != nullptr || options.observer != nullptr;
-}
-
 // Draws the plan, and fits the options to it.
 FaultPlan plan_of(SimulationOptions& options, Prng& prng) {
   Faults faults = options.faults;
@@ -109,7 +105,10 @@ Simulation::Simulation(const SimulationOptions& options)
 
 void Simulation::watch() {
   const auto is_home = [this](NodeId place) { return place.value() <= nodes_.size(); };
-  world_.watcher = [this](NodeId node, const Event& event) { nemesis_->on_event(node, event); };
+  world_.watcher = [this](NodeId node, const Event& event) {
+    if (std::holds_alternative<ClusterChanged>(event)) ++cluster_changes_;
+    nemesis_->on_event(node, event);
+  };
   world_.network.on_delivery([this, is_home](NodeId from, NodeId to, const Received& received,
                                              std::span<const std::byte> frame) {
     surroundings_.stamp(frame.size() + (received.message.index() << 20) + (to.value() << 40) +

@@ -14,6 +14,10 @@
 
 namespace synod::simulation {
 
+[[nodiscard]] inline bool brings_its_own_state(const SimulationOptions& options) {
+  return options.state != nullptr || options.observer != nullptr;
+}
+
 // Ends a run in whichever phase it is: no demand is looked at any more.
 struct TimeIsUp {};
 
@@ -95,6 +99,7 @@ class Simulation {
   std::string unrecoverable_;     // Why no core can carry on.
   bool stands_still_ = false;     // And that was demanded.
   NodeSet appended_ = 0;             // Nodes at which an append completed.
+  std::uint64_t cluster_changes_ = 0;  // Each node that tells of one counts.
   std::uint64_t late_failures_ = 0;  // Of appends after the healing.
   bool late_client_waits_ = false;   // For the first of them to succeed, or for the next one.
   std::uint64_t late_client_ = 0;    // Counts them.
