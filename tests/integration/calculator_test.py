@@ -253,6 +253,27 @@ class Recovery(ClusterTest):
         return subprocess.run([os.environ["SYNOD_JOURNAL"], "recover", *words], capture_output=True,
                               text=True, check=False)
 
+    def test_journals_that_are_damaged_in_different_places_lose_nothing(self):
+        for number in range(30):
+            self.cluster.settle(f"add 1 as={self.cluster.operation()}")
+            for node in self.nodes():
+                self.assertRegex(node.ask("value"), "^ok ")
+                if number == 5:
+                    self.assertRegex(node.ask("snapshot"), "^ok")
+        for node, share in zip(self.nodes(), (0, 0.3, 0.6)):
+            node.stop()
+            segment = max(node.directory.glob("segment-*"))
+            content = bytearray(segment.read_bytes())
+            content[20 + int(share * len(content.rstrip(b"\0")))] ^= 4
+            segment.write_bytes(content)
+        first, new = self.nodes()[0], self.cluster.folder / "recovered"
+        self.assertIn("snapshot of round", self.recover(first.directory).stdout)
+        done = self.recover(*(node.directory for node in self.nodes()), "--into", new)
+        self.assertEqual(done.stdout.count("damaged"), 3, done)
+        first.directory = new
+        first.start()
+        self.assertRegex(self.cluster.settle("value"), "^ok 30 ")
+
     def test_one_journal_is_enough_and_old_nodes_stay_out(self):
         survivor, lost, old = self.nodes()
         self.cluster.settle(f"add 2 as={self.cluster.operation()}")
@@ -276,7 +297,7 @@ class Recovery(ClusterTest):
         survivor.start("--cluster-id", identity)
         self.assertRegex(self.cluster.settle("value"), "^ok 5 ")
         self.assertRegex(survivor.ask(last), "^unknown ")  # Its session is of the old cluster.
-        wait_until(lambda: "hears nothing from node 2, node 3" in survivor.says(), "a warning")
+        wait_until(lambda: "on one disk only" in survivor.says(), "a warning")
 
         old.start()
         wait_until(lambda: identity in old.says(), "the old node names the other cluster")

@@ -52,9 +52,11 @@ std::string describe_stranger(const Hello& self, const Hello& other, ClusterId f
   if (foreign != ClusterId()) {
     const std::string both = who + " belongs to cluster " + to_string(foreign) +
                              ", but this node to cluster " + to_string(self.cluster);
-    const std::string how = "If they should be one cluster, one of the two was founded by mistake, for "
-                            "instance while volumes were missing: read the state of both, and delete "
-                            "nothing before you know which one has your data";
+    const std::string how =
+        "If they should be one cluster, one of the two was founded by mistake, for "
+        "instance while volumes were missing: read the state of both, and delete "
+        "nothing before you know which one has your data. After a "
+        "recovery, start the node of the old cluster with an empty directory and the new id";
     return expected == NodeId()
                ? both + ". It called this node, which refused it. If its directory is empty, it was "
                         "started with another cluster name: correct that. " + how

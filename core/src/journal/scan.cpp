@@ -306,6 +306,23 @@ void Scan::search(std::uint64_t sequence, std::span<const std::byte> content, st
   }
 }
 
+void read_sound_batches(std::uint64_t sequence, std::span<const std::byte> content,
+                        std::vector<Record>& records) {
+  for (std::uint64_t offset = 0; offset < content.size(); offset += kAlignment) {
+    const std::span<const std::byte> rest = content.subspan(offset);
+    BatchHeader header;
+    if (!may_be_batch(rest) || !get(rest, header)) continue;
+    const bool is_in_place = header.segment == sequence && header.offset == offset;
+    if (!is_in_place || header.body_bytes > rest.size() - kHeaderBytes) continue;
+    const std::span<const std::byte> body = rest.subspan(kHeaderBytes, header.body_bytes);
+    std::vector<Record> batch;
+    if (crc32c(body) == header.body_checksum && decode(body, batch)) {
+      records.insert(records.end(), batch.begin(), batch.end());
+    }
+    offset += aligned(body.size());
+  }
+}
+
 absl::StatusOr<SnapshotPtr> read_snapshot(const Owner& owner, Incarnation memory, RoundNum round,
                                           Bytes content) {
   const std::string name = snapshot_name(round);

@@ -132,6 +132,11 @@ class Scan {
   std::vector<Problem> problems_;
 };
 
+// Appends the records of every sound batch in a segment, whether the chain reaches it or not. Any
+// records between them may be missing.
+void read_sound_batches(std::uint64_t sequence, std::span<const std::byte> content,
+                        std::vector<Record>& records);
+
 // The snapshot in a file. DataLoss where it does not verify, FailedPrecondition where it is
 // another's, another memory's or of a newer version.
 absl::StatusOr<SnapshotPtr> read_snapshot(const Owner& owner, Incarnation memory, RoundNum round,

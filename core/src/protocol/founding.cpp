@@ -88,7 +88,8 @@ std::string Founding::contradiction() const {
     return "this node's directory belongs to cluster " + to_string(found) +
            ", but the node was started with cluster id " + to_string(wanted) +
            ": correct the cluster id, or start the node with its directory for cluster " +
-           to_string(wanted);
+           to_string(wanted) +
+           ". After a recovery, use only the new id, and never an old directory";
   }
   const std::optional<GenesisMap>& voted = vote_.vote().accepted;
   if (map_.has_value() || !voted.has_value() || same_terms(*voted, gathered())) return {};

@@ -43,12 +43,20 @@ std::string Replica::Implementation::objection() const {
   for (const NodeId node : membership_.missing()) {
     if (node != shared_.options.id) add(peers_.has_heard(node, lately()) ? busy : silent, node);
   }
+  if (!silent.empty() && membership_.genesis()->survivor.has_value() &&
+      membership_.newest()->members().size() == 1) {
+    return "this recovered cluster keeps new entries on one disk only, until all members run. "
+           "Start " +
+           silent + " with an empty directory and cluster id " + to_string(cluster_id_);
+  }
   if (!silent.empty()) {
     return "this node hears nothing from " + silent +
            ". Every node named here must run, and be able to connect to the members. If an id or an "
            "address is wrong, append an entry with the right members";
   }
-  if (!busy.empty()) return "the change waits until these nodes have caught up with the log: " + busy;
+  if (!busy.empty())
+    return "the change waits until these nodes have caught up with the log and reach the leader: " +
+           busy;
   return "too few of the wanted members are running, or none that may propose. Start them, or append "
          "an entry that lists running nodes";
 }

@@ -208,8 +208,10 @@ AppendError Replica::Implementation::why_no_leader() const {
   error.detail = cluster_id_ == ClusterId() ? passive_detail_
                  : error.abstentions.empty()
                      ? "this node reaches no leader: check that a quorum of the members runs, and "
-                       "that they can connect to each other"
-                     : "no node leads, and voters refused this node's last campaign";
+                       "that they can connect to each other. If their disks are lost for good, see "
+                       "docs/how-to/recover.md"
+                     : "this node reaches no leader, and voters refused its last campaign: check "
+                       "why they abstain";
   return error;
 }
 

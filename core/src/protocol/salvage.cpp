@@ -97,20 +97,41 @@ std::string Salvage::address_of(NodeId node) const {
   return founder != nullptr ? founder->address : std::string();
 }
 
+std::string Salvage::refusal() const {
+  if (!genesis_.has_value()) {
+    return "none of these journals says which cluster it belongs to: add another directory";
+  }
+  const std::string remedy =
+      ": add a directory that has it. Otherwise move the files of the damaged journal away, and "
+      "lose "
+      "its entries";
+  // Another entry than an acceptance shows may have been chosen there.
+  for (RoundNum round = base().next(); round <= needed_; round = round.next()) {
+    if (log_.contains(round) && log_.at(round).is_committed) continue;
+    return "the snapshot of round " + to_string(needed_) +
+           " is missing, and no journal has the committed entry of round " + to_string(round) +
+           remedy;
+  }
+  const RoundNum last = log_.empty() ? base() : std::max(base(), log_.rbegin()->first);
+  const bool is_sparse = last.above(base()) > log_.size() + Membership::kWindowMax;
+  return is_sparse ? "most of the log is missing, probably with a snapshot" + remedy : "";
+}
+
+// An entry takes effect only if its origin has a row. These open the rows of missing rounds again.
+std::map<RoundNum, Entry> Salvage::lost_openings() const {
+  std::map<RoundNum, Entry> openings;
+  for (const auto& [round, found] : log_) {
+    const OriginId& origin = found.placed.entry.id.origin;
+    if (origin.round <= base() || log_.contains(origin.round)) continue;
+    openings[origin.round] = entry_of(OpenOrigin{origin.round.value() << 32 | origin.key});
+  }
+  return openings;
+}
+
 Salvage::Result Salvage::finish(NodeId survivor, Incarnation incarnation) const {
   Result result;
-  if (!genesis_.has_value()) {
-    result.refusal = "none of these journals belongs to a cluster: there is nothing to recover";
-    return result;
-  }
-  for (RoundNum round = base().next(); round <= needed_; round = round.next()) {
-    if (log_.contains(round)) continue;
-    result.refusal = "a damaged journal lacks its snapshot of round " + to_string(needed_) +
-                     ", and the others have no entry for round " + to_string(round) +
-                     ": add a directory that has it, or leave out the damaged journal and lose the "
-                     "later entries";
-    return result;
-  }
+  result.refusal = refusal();
+  if (!result.refusal.empty()) return result;
   GenesisMap genesis = *genesis_;
   genesis.survivor = {{.id = survivor, .address = address_of(survivor)}, incarnation};
   result.old_cluster = identity_of(name_, *genesis_);
@@ -118,6 +139,7 @@ Salvage::Result Salvage::finish(NodeId survivor, Incarnation incarnation) const 
   if (snapshot_ != nullptr) result.memory.snapshot = with_genesis(*snapshot_, genesis);
   std::vector<Record>& records = result.memory.records;
   records = {IdentityRecord{incarnation}, GenesisRecord{genesis}};
+  std::map<RoundNum, Entry> openings = lost_openings();
   Prng prng(incarnation.value());
   result.last = base();
   const auto commit = [&](Entry entry) {
@@ -128,7 +150,7 @@ Salvage::Result Salvage::finish(NodeId survivor, Incarnation incarnation) const 
   for (const auto& [round, found] : log_) {
     if (round <= base()) continue;
     if (result.last.next() < round) result.holes.push_back({result.last.next(), round.previous()});
-    while (result.last.next() < round) commit({});
+    while (result.last.next() < round) commit(openings[result.last.next()]);
     if (!found.is_committed) ++result.unconfirmed;
     // The old cluster's memories must not come to count in the new one.
     const EntryKind kind = found.placed.entry.kind;

@@ -12,7 +12,7 @@
 
 namespace synod {
 
-// Does over the memories what a new leader does over promises. If they contain a phase-1 quorum of
+// Merges the memories as a new leader merges promises. If they contain a phase-1 quorum of
 // every round, nothing that was chosen is lost.
 class Salvage {
  public:
@@ -35,7 +35,7 @@ class Salvage {
     Recovered memory;
     RoundNum last;
     std::uint64_t unconfirmed = 0;  // Entries that no memory knows to be committed.
-    std::vector<RoundRange> holes;  // No memory has an entry for these rounds: they become no-ops.
+    std::vector<RoundRange> holes;  // No memory has an entry for these rounds.
   };
   // `incarnation` must be random: the new identity depends on it.
   [[nodiscard]] Result finish(NodeId survivor, Incarnation incarnation) const;
@@ -50,6 +50,8 @@ class Salvage {
   [[nodiscard]] std::string add(const GenesisMap& genesis);
   [[nodiscard]] std::string add(const SnapshotPtr& snapshot);
   [[nodiscard]] std::string add(const Found& found);
+  [[nodiscard]] std::string refusal() const;
+  [[nodiscard]] std::map<RoundNum, Entry> lost_openings() const;
   [[nodiscard]] std::string address_of(NodeId node) const;
   [[nodiscard]] RoundNum base() const {
     return snapshot_ != nullptr ? snapshot_->round : RoundNum();
@@ -59,7 +61,7 @@ class Salvage {
   std::optional<GenesisMap> genesis_;
   SnapshotPtr snapshot_;  // The newest one.
   Log log_;
-  RoundNum needed_;  // The highest of these.
+  RoundNum needed_;  // The highest snapshot round that any memory's records depend on.
 };
 
 }  // namespace synod

@@ -63,8 +63,25 @@ TEST_F(SalvageTest, RefusesTwoHistoriesAndTwoClusters) {
 TEST_F(SalvageTest, EntriesWithoutTheirSnapshotNeedTheEarlierOnesFromAnotherMemory) {
   add({accepted(2, 1, 'b')}, r(1));
   EXPECT_NE(result().refusal, "");
-  add({accepted(1, 1, 'a')});
+  add({accepted(1, 1, 'x')});
+  EXPECT_NE(result().refusal, "") << "it may not have been chosen";
+  add({accepted(1, 2, 'a'), CommitMarkRecord{r(1)}});
   EXPECT_EQ(log(), "ab");
+}
+
+TEST_F(SalvageTest, RefusesToFillMillionsOfRounds) {
+  add({accepted(1'000'000'000, 1, 'a')});
+  EXPECT_NE(result().refusal, "");
+}
+
+TEST_F(SalvageTest, AnEntryTakesEffectAlthoughTheRoundThatOpenedItsOriginIsMissing) {
+  Entry later = entry(1, "later");
+  later.id.origin = {r(2), 77};
+  add({CommittedRecord{placed(3, c(1), later)}});
+  LogState state;
+  SwitchedVoter voter;
+  const Replica replica(options_of(3, {}), state, voter, result().memory, Timestamp());
+  EXPECT_EQ(state.applied.size(), 1u);
 }
 
 // Leaders change, messages get lost, and nodes take and install snapshots. Then all nodes stop.

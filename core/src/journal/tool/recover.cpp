@@ -1,5 +1,6 @@
 #include "journal/tool/recover.hpp"
 
+#include <algorithm>
 #include <iostream>
 #include <utility>
 
@@ -28,6 +29,33 @@ absl::StatusOr<Image> read_stopped(const std::string& directory) {
   }
   return disk.wait<absl::StatusOr<Image>>(
       [&](auto done) { read_image(disk.files(), done, ImageOf::kDamagedSetsToo); });
+}
+
+// Whichever memory wrote it: damaged segments may not tell. Salvage checks its cluster.
+SnapshotPtr newest_snapshot(const Image& image, const Image::Places& places) {
+  for (auto place = places.rbegin(); place != places.rend(); ++place) {
+    const std::optional<RoundNum> round = snapshot_round(place->first);
+    if (!round.has_value()) continue;
+    const Bytes& content = image.content.at(place->second);
+    SnapshotHeader header;
+    (void)get(content, header);
+    const auto snapshot = read_snapshot(image.owner(), header.memory, *round, content);
+    if (snapshot.ok()) return *snapshot;
+    std::cout << "  skipped " << snapshot.status().message() << '\n';
+  }
+  return nullptr;
+}
+
+// Without commit marks: the acceptance that a mark means may have been in a damaged batch.
+std::vector<Record> sound_records(const Image& image, const Image::Places& places) {
+  std::vector<Record> records;
+  for (const auto& [name, stored] : places) {
+    const std::optional<std::uint64_t> sequence = segment_sequence(name);
+    if (sequence.has_value()) read_sound_batches(*sequence, image.content.at(stored), records);
+  }
+  std::erase_if(records,
+                [](const Record& each) { return std::holds_alternative<CommitMarkRecord>(each); });
+  return records;
 }
 
 // Reads the journals one directory at a time, and says what each holds.
@@ -74,17 +102,17 @@ absl::Status Survivors::add(const Image& image, const Image::Places& places,
   if (places.empty()) return absl::OkStatus();
   Scan scan = image.scan(places);
   if (!scan.status().ok()) return scan.status();
-  Recovered memory;
-  for (const auto& [name, stored] : places) {
-    if (!snapshot_round(name).has_value()) continue;
-    memory.snapshot = image.snapshot(scan, name, stored).value_or(memory.snapshot);
+  const bool is_damaged = scan.damaged() || !scan.problems().empty();
+  const Recovered memory{std::move(scan.records()), newest_snapshot(image, places)};
+  Salvage::Holding holding = salvage_->add(memory, scan.checkpoint_round());
+  if (is_damaged && holding.refusal.empty()) {
+    const Salvage::Holding rest = salvage_->add({sound_records(image, places), memory.snapshot});
+    holding.refusal = rest.refusal;
+    holding.last = std::max(holding.last, rest.last);
   }
-  const bool is_damaged = scan.damaged() || !image.has_snapshot(places, scan);
-  const RoundNum needed = scan.checkpoint_round();
-  memory.records = std::move(scan.records());
-  const Salvage::Holding holding = salvage_->add(memory, needed);
-  if (!holding.refusal.empty()) return absl::DataLossError(holding.refusal);
-  std::cout << "  " << label << (is_damaged ? " (damaged, read in part): " : ": ");
+  if (!holding.refusal.empty()) return absl::DataLossError(label + ": " + holding.refusal);
+  std::cout << "  " << label << (is_damaged ? " (damaged or torn; bad batches skipped): " : ": ");
+  if (holding.snapshot < scan.checkpoint_round()) std::cout << "lacks its snapshot, ";
   if (memory.snapshot != nullptr)
     std::cout << "snapshot of round " << holding.snapshot.value() << ", ";
   std::cout << "committed up to round " << holding.committed.value() << ", entries up to round "
@@ -96,7 +124,7 @@ void print_risks(const Salvage::Result& result) {
   std::cout
       << "\nTogether they hold the log of cluster " << to_string(result.old_cluster)
       << " up to round " << result.last.value() << ".\n"
-      << "- Entries that only the lost disks held are gone, even if they were acknowledged.\n";
+      << "- Entries that only lost disks or bad batches held are gone, even acknowledged ones.\n";
   if (result.unconfirmed > 0) {
     std::cout << "- Accepted, but not known to be committed: " << result.unconfirmed
               << " of the entries. They may have been\n  acknowledged, so they take effect.\n";
@@ -135,7 +163,7 @@ absl::Status write_journal(const std::string& directory, const Owner& owner, Rec
   if (status.ok()) return status;
   return {status.code(),
           std::string(status.message()) +
-              ". Do not start a node with it: run the command again with a new directory"};
+              ". Do not start a node with this directory. Run the command again with another one"};
 }
 
 }  // namespace
