@@ -18,9 +18,9 @@ namespace synod {
 
 // What the node may do to place an entry.
 enum class Importance : std::uint8_t {
-  kGainLeadership,       // Campaigns if there is no leader.
-  kMaintainLeadership,   // Proposes only while this node leads; otherwise fails with kLost at once.
-  kMaintainPeery,        // The same, but first asks the other nodes what they know of the round.
+  kGainLeadership,      // Takes the lead, unless delegation forwards the entry.
+  kMaintainLeadership,  // Proposes only while this node leads; otherwise fails with kLost at once.
+  kMaintainPeery,       // The same, but first asks the other nodes what they know of the round.
 };
 
 // Rounds first..last, both included.

@@ -15,7 +15,7 @@
 namespace synod {
 
 enum class EntryKind : std::uint8_t {
-  kNoop = 0,       // Built in: fills holes and shows that the leader lives. Told to skip().
+  kNoop = 0,       // Built in: fills rounds that have no other entry. Told to skip().
   kState = 1,      // For the user's state machine.
   kComponent = 2,  // For a replicated part of a decoration, named by `tag`.
   kReadmit = 3,    // Built in: changes which incarnation of a node counts (payload: Readmit).

@@ -122,7 +122,7 @@ struct MandateLost {
   CoordNum coord;
   CoordNum to;  // The higher number; zero: none. This node's own: MandateWon follows.
 };
-// Another node leads, or none, or the route to the leader is another one.
+// The leader, its number or the route to it has changed. The leader may be this node, or unknown.
 struct LeaderChanged {
   Leader leader;
 };

@@ -148,8 +148,9 @@ struct ReplicaOptions {
   Duration back_off = std::chrono::milliseconds(50);
   // A commit waits this long for a Propose that can carry it.
   Duration commit_delay = std::chrono::milliseconds(1);
-  // The pace of a node's housekeeping: it asks for admission and calls listed nodes that are not
-  // members this often, and calls a member silent after five such intervals.
+  // How often a node asks for admission, and contacts listed nodes that are not members. It sends
+  // beats at least this often, and reports a voter as silent after five intervals without a
+  // message.
   Duration idle_interval = std::chrono::milliseconds(1000);
   // A leader resigns if no quorum answers it for this long, and the other nodes elect a new one if
   // they do not hear it for about this long. The leader sends four beats in this time.

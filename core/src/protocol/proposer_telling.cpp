@@ -139,7 +139,7 @@ Duration Proposer::patience() const {
   return SYNOD_MUTANT("patience-is-not-measured") ? usual : shared_.pace.patience(usual);
 }
 
-// Slow disks delay no beats, so they need not delay the news of this node's death.
+// Beats wait for no sync, so trust is at most one quorum_timeout, even on slow disks.
 Duration Proposer::trust() const {
   return std::clamp(patience() - shared_.now.since(worked_at()), Duration::zero(),
                     shared_.options.quorum_timeout);

@@ -42,7 +42,7 @@ inline constexpr bool kConcernsFounding =
     std::is_same_v<Kind, GenesisAcceptance> || std::is_same_v<Kind, GenesisConflict>;
 
 // step() routes one input to the part that it concerns; settle(), once a turn, does what follows:
-// apply what is contiguous, campaign if an append waits, propose, read, fetch, tell.
+// apply what is contiguous, campaign if need be, propose, read, fetch, tell.
 class Replica::Implementation {
  public:
   Implementation(const ReplicaOptions& options, StateMachine& state, Voter& voter,

@@ -1,7 +1,7 @@
 // File: decorations/heartbeats.hpp
 //
-// Keeps the log of an idle cluster moving, so that a disk that has failed shows before a client
-// needs it.
+// Keeps the log of an idle cluster moving, so that a node detects a failed disk even while no
+// client appends.
 #pragma once
 
 #include <synod/decoration.hpp>
@@ -10,7 +10,8 @@
 namespace synod {
 
 // After a silence the leader appends a no-op, if it still leads. Any other node fetches the next
-// round from the leader, or from a random member if it knows no leader. No node campaigns for this.
+// round along its route to the leader, or from a random member if it knows no leader. No node
+// campaigns for this.
 class Heartbeats final : public Decoration {
  public:
   struct Options {

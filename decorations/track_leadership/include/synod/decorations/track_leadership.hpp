@@ -23,7 +23,7 @@ class TrackLeadership final : public Decoration {
   // The same, unless this node has promised to a later candidate: then that one.
   [[nodiscard]] std::optional<NodeId> lax_leader() const;
   [[nodiscard]] bool leading() const { return record_.is_self(); }
-  // With the leader's number, since when it leads, and the route to it.
+  // The leader's coordination number, when this node learned of it, and the route to the leader.
   [[nodiscard]] const Leader& record() const { return record_; }
   // `subscriber` is told every change of leader(), inside a hook of this decoration: it may queue
   // requests in its own context, and must outlive this object.
