@@ -134,8 +134,15 @@ std::map<std::string, FileIdentity> Scan::files() const {
   return files;
 }
 
+// A later checkpoint has a lower round if the node restarted before it had saved a snapshot.
 RoundNum Scan::checkpoint_round() const {
-  return batches_.empty() ? RoundNum(0) : batches_.front().header.checkpoint_round;
+  if (batches_.empty()) return RoundNum(0);
+  RoundNum lowest = batches_.front().header.checkpoint_round;
+  for (const ScannedBatch& batch : batches_) {
+    if (batch.header.checkpoint == Checkpoint::kNone) continue;
+    lowest = std::min(lowest, batch.header.checkpoint_round);
+  }
+  return lowest;
 }
 
 bool Scan::has_checkpoint(RoundNum round) const {

@@ -64,7 +64,7 @@ class Scan {
   [[nodiscard]] const Mark& mark() const { return mark_; }
   [[nodiscard]] std::size_t mark_slot() const { return mark_slot_; }
   [[nodiscard]] Incarnation incarnation() const { return incarnation_; }
-  // The checkpoint that the chain starts from; 0 where it needs no snapshot.
+  // The oldest snapshot with which the chain is usable; 0 if it needs none.
   [[nodiscard]] RoundNum checkpoint_round() const;
   // Whether this journal itself took, or was about to take, a snapshot of `round`.
   [[nodiscard]] bool has_checkpoint(RoundNum round) const;

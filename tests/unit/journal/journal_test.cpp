@@ -125,6 +125,25 @@ TEST(Journal, H19ACheckpointReplacesNothingUntilItsSnapshotIsSaved) {
   }
 }
 
+// A node stops before it has saved a snapshot. It starts again with fewer rounds applied, and takes
+// another one. Then it stops while it removes the older segments.
+TEST(Journal, H19ACheckpointWithoutItsSnapshotDoesNotHideALaterOneOfALowerRound) {
+  JournalOnDisk node;
+  const std::vector<Record> needed = {IdentityRecord{kMemory}, promise(7)};
+  ASSERT_TRUE(node.open_and_load().ok());
+  ASSERT_TRUE(node.write(batch_of(kFirst)).ok());
+  ASSERT_TRUE(node.write(checkpoint_of(5, kFirst)).ok());
+  ASSERT_TRUE(node.write(checkpoint_of(3, needed)).ok());
+  node.journal->save(snapshot(3, 10), [](const absl::Status&) {});
+  while (node.disk.content(segment(1)) != nullptr) ASSERT_TRUE(node.loop.step());
+  node.kill();
+  ASSERT_NE(node.disk.content(segment(2)), nullptr);
+  const auto loaded = node.open_and_load();
+  ASSERT_TRUE(loaded.ok());
+  EXPECT_EQ(loaded->memory, MemoryKind::kIntact) << loaded->detail;
+  EXPECT_TRUE(loaded->records == needed);
+}
+
 // The process ends after the snapshot is saved, and before the older segments are gone.
 TEST(Journal, AStartRemovesWhatASavedSnapshotReplaced) {
   JournalOnDisk node;
