@@ -270,6 +270,8 @@ class Recovery(ClusterTest):
         self.assertIn("snapshot of round", self.recover(first.directory).stdout)
         done = self.recover(*(node.directory for node in self.nodes()), "--into", new)
         self.assertEqual(done.stdout.count("damaged"), 3, done)
+        next(first.directory.glob("snapshot-*")).write_bytes(b"damaged")
+        self.assertRegex(self.recover(first.directory).stderr, "the snapshot of round .* is missing")
         first.directory = new
         first.start()
         self.assertRegex(self.cluster.settle("value"), "^ok 30 ")

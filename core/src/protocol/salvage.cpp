@@ -20,6 +20,26 @@ SnapshotPtr with_genesis(const Snapshot& snapshot, const GenesisMap& genesis) {
   });
 }
 
+// If damage has taken the record of the founding, a founder's last vote stands in for it.
+const GenesisMap* genesis_in(const Recovered& memory) {
+  const GenesisMap* voted = nullptr;
+  bool has_entries = false;
+  for (const Record& record : memory.records) {
+    if (const auto* const genesis = std::get_if<GenesisRecord>(&record)) return &genesis->map;
+    const auto* const vote = std::get_if<GenesisVoteRecord>(&record);
+    if (vote != nullptr && vote->accepted.has_value()) voted = &*vote->accepted;
+    has_entries = has_entries || std::holds_alternative<AcceptedRecord>(record);
+  }
+  return has_entries && memory.snapshot == nullptr ? voted : nullptr;
+}
+
+bool opens(const Entry& entry, const OriginId& origin) {
+  OriginChange change;
+  if (entry.kind != EntryKind::kOrigin || !decode(entry.payload, change)) return false;
+  const auto* const open = std::get_if<OpenOrigin>(&change);
+  return open != nullptr && static_cast<std::uint32_t>(open->nonce) == origin.key;
+}
+
 }  // namespace
 
 Salvage::Holding Salvage::add(const Recovered& memory, RoundNum needed) {
@@ -32,11 +52,11 @@ Salvage::Holding Salvage::add(const Recovered& memory, RoundNum needed) {
     check(add(memory.snapshot));
     holding.snapshot = holding.committed = memory.snapshot->round;
   }
+  const GenesisMap* const genesis = genesis_in(memory);
+  if (genesis != nullptr) check(add(*genesis));
   Log own;
   for (const Record& record : memory.records) {
-    if (const auto* const genesis = std::get_if<GenesisRecord>(&record)) {
-      check(add(genesis->map));
-    } else if (const auto* const accepted = std::get_if<AcceptedRecord>(&record)) {
+    if (const auto* const accepted = std::get_if<AcceptedRecord>(&record)) {
       Found& found = own[accepted->placed.round];
       if (!found.is_committed) found.placed = accepted->placed;
     } else if (const auto* const committed = std::get_if<CommittedRecord>(&record)) {
@@ -44,6 +64,9 @@ Salvage::Holding Salvage::add(const Recovered& memory, RoundNum needed) {
     } else if (const auto* const mark = std::get_if<CommitMarkRecord>(&record)) {
       holding.committed = std::max(holding.committed, mark->round);
     }
+  }
+  if (!own.empty() && genesis == nullptr && memory.snapshot == nullptr) {
+    check("it no longer says which cluster it belongs to: move its files away, or leave it out");
   }
   holding.last = holding.committed;
   for (auto& [round, found] : own) {
@@ -80,8 +103,7 @@ std::string Salvage::add(const Found& found) {
   if (best.is_committed && found.is_committed && best.placed.entry.id != found.placed.entry.id) {
     return "round " + to_string(found.placed.round) +
            " is committed with another entry here than in an earlier directory: decide which "
-           "history "
-           "to keep, and leave out the other directories";
+           "history to keep, and leave out the other directories";
   }
   if (std::tie(found.is_committed, found.placed.coord) >
       std::tie(best.is_committed, best.placed.coord)) {
@@ -102,9 +124,8 @@ std::string Salvage::refusal() const {
     return "none of these journals says which cluster it belongs to: add another directory";
   }
   const std::string remedy =
-      ": add a directory that has it. Otherwise move the files of the damaged journal away, and "
-      "lose "
-      "its entries";
+      ": add a directory that has it. Otherwise move the files of the journal that lacks it "
+      "away, and lose its entries";
   // Another entry than an acceptance shows may have been chosen there.
   for (RoundNum round = base().next(); round <= needed_; round = round.next()) {
     if (log_.contains(round) && log_.at(round).is_committed) continue;
@@ -122,7 +143,13 @@ std::map<RoundNum, Entry> Salvage::lost_openings() const {
   std::map<RoundNum, Entry> openings;
   for (const auto& [round, found] : log_) {
     const OriginId& origin = found.placed.entry.id.origin;
-    if (origin.round <= base() || log_.contains(origin.round)) continue;
+    if (origin.round <= base() || origin.round >= round) continue;
+    if (const auto there = log_.find(origin.round); there != log_.end()) {
+      // An earlier leader may have left an acceptance in the round that chose the opening.
+      const auto& [placed, is_committed] = there->second;
+      if (is_committed || placed.coord >= found.placed.coord || opens(placed.entry, origin))
+        continue;
+    }
     openings[origin.round] = entry_of(OpenOrigin{origin.round.value() << 32 | origin.key});
   }
   return openings;
@@ -148,7 +175,7 @@ Salvage::Result Salvage::finish(NodeId survivor, Incarnation incarnation) const 
     records.push_back(CommittedRecord{{result.last, CoordNum(), std::move(entry)}});
   };
   for (const auto& [round, found] : log_) {
-    if (round <= base()) continue;
+    if (round <= base() || openings.contains(round)) continue;
     if (result.last.next() < round) result.holes.push_back({result.last.next(), round.previous()});
     while (result.last.next() < round) commit(openings[result.last.next()]);
     if (!found.is_committed) ++result.unconfirmed;

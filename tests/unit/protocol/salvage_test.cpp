@@ -57,7 +57,18 @@ TEST_F(SalvageTest, NoOldMemoryIsAdmittedToTheNewCluster) {
 TEST_F(SalvageTest, RefusesTwoHistoriesAndTwoClusters) {
   EXPECT_EQ(add({accepted(1, 1, 'a'), CommitMarkRecord{r(1)}}), "");
   EXPECT_NE(add({accepted(1, 2, 'b'), CommitMarkRecord{r(1)}}), "");
-  EXPECT_NE(add({GenesisRecord{genesis_of({1, 2})}}), "");
+  EXPECT_NE(salvage_.add({{GenesisRecord{genesis_of({1, 2})}}, nullptr}).refusal, "");
+}
+
+TEST_F(SalvageTest, ADamagedMemoryMustStillShowItsCluster) {
+  const auto with = [&](std::optional<GenesisMap> map) {
+    const GenesisVoteRecord vote{c(1), c(1), std::move(map)};
+    return salvage_.add({{vote, accepted(1, 1, 'a')}, nullptr}).refusal;
+  };
+  EXPECT_EQ(with(genesis_of({1, 2, 3})), "");
+  EXPECT_EQ(log(), "a");
+  EXPECT_NE(with(genesis_of({1, 2})), "");
+  EXPECT_NE(with(std::nullopt), "");
 }
 
 TEST_F(SalvageTest, EntriesWithoutTheirSnapshotNeedTheEarlierOnesFromAnotherMemory) {
@@ -82,6 +93,19 @@ TEST_F(SalvageTest, AnEntryTakesEffectAlthoughTheRoundThatOpenedItsOriginIsMissi
   SwitchedVoter voter;
   const Replica replica(options_of(3, {}), state, voter, result().memory, Timestamp());
   EXPECT_EQ(state.applied.size(), 1u);
+}
+
+TEST_F(SalvageTest, AStaleAcceptanceDoesNotHideThatAnOpeningIsMissing) {
+  Entry later = entry(1, "later");
+  later.id.origin = {r(1), 77};
+  add({AcceptedRecord{placed(2, c(2), later)}});
+  add({accepted(1, 1, 'x')});
+  EXPECT_EQ(result().holes, (std::vector<RoundRange>{{r(1), r(1)}}));
+  LogState state;
+  SwitchedVoter voter;
+  const Replica replica(options_of(3, {}), state, voter, result().memory, Timestamp());
+  ASSERT_EQ(state.applied.size(), 1u);
+  EXPECT_EQ(state.applied.begin()->second, "later");
 }
 
 // Leaders change, messages get lost, and nodes take and install snapshots. Then all nodes stop.

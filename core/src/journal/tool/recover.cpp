@@ -46,6 +46,15 @@ SnapshotPtr newest_snapshot(const Image& image, const Image::Places& places) {
   return nullptr;
 }
 
+// If the chain is gone, the names tell: a journal removes the entries up to its oldest snapshot.
+RoundNum needed_snapshot(const Scan& scan, const Image::Places& places) {
+  if (!scan.empty()) return scan.checkpoint_round();
+  for (const auto& [name, stored] : places) {
+    if (const std::optional<RoundNum> round = snapshot_round(name)) return *round;
+  }
+  return {};
+}
+
 // Without commit marks: the acceptance that a mark means may have been in a damaged batch.
 std::vector<Record> sound_records(const Image& image, const Image::Places& places) {
   std::vector<Record> records;
@@ -104,7 +113,8 @@ absl::Status Survivors::add(const Image& image, const Image::Places& places,
   if (!scan.status().ok()) return scan.status();
   const bool is_damaged = scan.damaged() || !scan.problems().empty();
   const Recovered memory{std::move(scan.records()), newest_snapshot(image, places)};
-  Salvage::Holding holding = salvage_->add(memory, scan.checkpoint_round());
+  const RoundNum needed = needed_snapshot(scan, places);
+  Salvage::Holding holding = salvage_->add(memory, needed);
   if (is_damaged && holding.refusal.empty()) {
     const Salvage::Holding rest = salvage_->add({sound_records(image, places), memory.snapshot});
     holding.refusal = rest.refusal;
@@ -112,7 +122,7 @@ absl::Status Survivors::add(const Image& image, const Image::Places& places,
   }
   if (!holding.refusal.empty()) return absl::DataLossError(label + ": " + holding.refusal);
   std::cout << "  " << label << (is_damaged ? " (damaged or torn; bad batches skipped): " : ": ");
-  if (holding.snapshot < scan.checkpoint_round()) std::cout << "lacks its snapshot, ";
+  if (holding.snapshot < needed) std::cout << "lacks its snapshot, ";
   if (memory.snapshot != nullptr)
     std::cout << "snapshot of round " << holding.snapshot.value() << ", ";
   std::cout << "committed up to round " << holding.committed.value() << ", entries up to round "
