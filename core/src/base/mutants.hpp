@@ -52,7 +52,8 @@ inline constexpr Mutant kMutants[] = {
      "--faults strange-frames,partition,isolate-one --exactly"},
     {"any-memory-is-reached", "H26",
      "what was said to an earlier memory proves the address of the next one",
-     "--faults shared-address,wipe,crash,shrink,leave,pause,stragglers,slow-disk --exactly"},
+     "--faults shared-address,wipe,crash,shrink,leave,pause,stragglers,slow-disk --exactly "
+     "--entries 60"},
     {"founder-accepts-before-sync", "H21", "a founder accepts a map before that is recorded"},
     {"founder-forgets-its-vote", "H21", "a restart forgets what a founder voted for",
      "--faults crash,founder-wiped,pause --exactly"},

@@ -226,8 +226,8 @@ void Replica::Implementation::consider_campaign() {
     const bool can_win = heard_quorums(shared_.now.after(-2 * shared_.beat()), false);
     if (catches_up() || !may_campaign() || !can_win) proposer_.postpone_renewal();
   }
-  // An append that is to gain leadership takes it even from a leader that works, but not if too few
-  // nodes run to elect another one.
+  // An append that is to gain leadership takes it even from a leader that works, but only if
+  // this node has lately heard enough nodes to elect another one.
   const bool insists = proposer_.wants_mandate() && !proposer_.leads() &&
                        (!leader().is_known() || heard_quorums(lately(), false));
   if (!insists && !proposer_.leads() && acceptor_.promised() > election_.coord()) election_.stop();

@@ -339,8 +339,8 @@ void Simulation::demand_calm() {
   late_failures_ = 0;
   (void)run_until(calm, [] { return false; });
   if (!world_.checker.ok()) return;
-  // The user's entries may have changed the members, and removed the leader.
-  if (brings_its_own_state(options_) && cluster_changes_ != changes) return;
+  // An entry may have changed the members meanwhile, and removed the leader.
+  if (cluster_changes_ != changes) return;
   const bool all_is_well = world_.leads_taken == taken && late_failures_ == 0;
   if (!all_is_well && grow_core()) return demand_liveness();
   if (!unrecoverable_.empty()) return;
