@@ -1,6 +1,7 @@
 #include "protocol/salvage.hpp"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include <synod/prng.hpp>
@@ -33,11 +34,35 @@ const GenesisMap* genesis_in(const Recovered& memory) {
   return has_entries && memory.snapshot == nullptr ? voted : nullptr;
 }
 
-bool opens(const Entry& entry, const OriginId& origin) {
+std::optional<std::uint32_t> key_opened_by(const Entry& entry) {
   OriginChange change;
-  if (entry.kind != EntryKind::kOrigin || !decode(entry.payload, change)) return false;
+  if (entry.kind != EntryKind::kOrigin || !decode(entry.payload, change)) return std::nullopt;
   const auto* const open = std::get_if<OpenOrigin>(&change);
-  return open != nullptr && static_cast<std::uint32_t>(open->nonce) == origin.key;
+  if (open == nullptr) return std::nullopt;
+  return static_cast<std::uint32_t>(open->nonce);
+}
+
+// Replays the table of origins as the learner will, so that no loss of a row goes unreported.
+std::uint64_t count_without_origin(const Recovered& memory, std::uint64_t origins_max) {
+  SnapshotContent at;
+  at.origins = Origins(origins_max);
+  if (memory.snapshot != nullptr) at = *decode_snapshot(*memory.snapshot);
+  std::uint64_t count = 0;
+  for (const Record& record : memory.records) {
+    const auto* const committed = std::get_if<CommittedRecord>(&record);
+    if (committed == nullptr) continue;
+    const auto& [round, coord, entry] = committed->placed;
+    if (entry.kind == EntryKind::kState || entry.kind == EntryKind::kComponent) {
+      if (at.origins.admit(round, entry) == SkipReason::kNoOrigin) ++count;
+    } else if (entry.kind == EntryKind::kOrigin) {
+      if (OriginChange change; decode(entry.payload, change)) at.origins.obey(round, change);
+    } else if (entry.kind == EntryKind::kTime) {
+      TimeStep step;
+      if (!decode(entry.payload, step) || step.after != at.time_step) continue;
+      at.origins.pass(std::exchange(at.time_step, round), step.passed);
+    }
+  }
+  return count;
 }
 
 }  // namespace
@@ -138,21 +163,29 @@ std::string Salvage::refusal() const {
   return is_sparse ? "most of the log is missing, probably with a snapshot" + remedy : "";
 }
 
-// An entry takes effect only if its origin has a row. These open the rows of missing rounds again.
-std::map<RoundNum, Entry> Salvage::lost_openings() const {
-  std::map<RoundNum, Entry> openings;
+// An entry takes effect only if its origin was opened in the round that it names. Returns what to
+// put into the rounds that are missing, or hold an acceptance that such a name disproves.
+std::map<RoundNum, Entry> Salvage::repairs() const {
+  std::map<RoundNum, Entry> entries;
+  std::map<std::uint32_t, std::set<RoundNum>> named;  // By key.
   for (const auto& [round, found] : log_) {
     const OriginId& origin = found.placed.entry.id.origin;
     if (origin.round <= base() || origin.round >= round) continue;
+    named[origin.key].insert(origin.round);
     if (const auto there = log_.find(origin.round); there != log_.end()) {
-      // An earlier leader may have left an acceptance in the round that chose the opening.
       const auto& [placed, is_committed] = there->second;
-      if (is_committed || placed.coord >= found.placed.coord || opens(placed.entry, origin))
-        continue;
+      const bool may_be_stale = !is_committed && placed.coord < found.placed.coord;
+      if (!may_be_stale || key_opened_by(placed.entry) == origin.key) continue;
     }
-    openings[origin.round] = entry_of(OpenOrigin{origin.round.value() << 32 | origin.key});
+    entries[origin.round] = entry_of(OpenOrigin{origin.round.value() << 32 | origin.key});
   }
-  return openings;
+  // An earlier attempt to open it would give the row another name.
+  for (const auto& [round, found] : log_) {
+    const std::optional<std::uint32_t> key = key_opened_by(found.placed.entry);
+    if (found.is_committed || !key.has_value() || !named.contains(*key)) continue;
+    if (round < *named[*key].begin()) entries.try_emplace(round);
+  }
+  return entries;
 }
 
 Salvage::Result Salvage::finish(NodeId survivor, Incarnation incarnation) const {
@@ -166,7 +199,7 @@ Salvage::Result Salvage::finish(NodeId survivor, Incarnation incarnation) const 
   if (snapshot_ != nullptr) result.memory.snapshot = with_genesis(*snapshot_, genesis);
   std::vector<Record>& records = result.memory.records;
   records = {IdentityRecord{incarnation}, GenesisRecord{genesis}};
-  std::map<RoundNum, Entry> openings = lost_openings();
+  std::map<RoundNum, Entry> repaired = repairs();
   Prng prng(incarnation.value());
   result.last = base();
   const auto commit = [&](Entry entry) {
@@ -175,9 +208,9 @@ Salvage::Result Salvage::finish(NodeId survivor, Incarnation incarnation) const 
     records.push_back(CommittedRecord{{result.last, CoordNum(), std::move(entry)}});
   };
   for (const auto& [round, found] : log_) {
-    if (round <= base() || openings.contains(round)) continue;
+    if (round <= base() || repaired.contains(round)) continue;
     if (result.last.next() < round) result.holes.push_back({result.last.next(), round.previous()});
-    while (result.last.next() < round) commit(openings[result.last.next()]);
+    while (result.last.next() < round) commit(repaired[result.last.next()]);
     if (!found.is_committed) ++result.unconfirmed;
     // The old cluster's memories must not come to count in the new one.
     const EntryKind kind = found.placed.entry.kind;
@@ -185,6 +218,7 @@ Salvage::Result Salvage::finish(NodeId survivor, Incarnation incarnation) const 
     commit(says_who_votes ? Entry() : found.placed.entry);
   }
   records.push_back(CommitMarkRecord{result.last});
+  result.without_origin = count_without_origin(result.memory, genesis.origins_max);
   return result;
 }
 

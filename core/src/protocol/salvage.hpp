@@ -35,6 +35,7 @@ class Salvage {
     Recovered memory;
     RoundNum last;
     std::uint64_t unconfirmed = 0;  // Entries that no memory knows to be committed.
+    std::uint64_t without_origin = 0;  // Entries that have no effect, because their row is gone.
     std::vector<RoundRange> holes;  // No memory has an entry for these rounds.
   };
   // `incarnation` must be random: the new identity depends on it.
@@ -51,7 +52,7 @@ class Salvage {
   [[nodiscard]] std::string add(const SnapshotPtr& snapshot);
   [[nodiscard]] std::string add(const Found& found);
   [[nodiscard]] std::string refusal() const;
-  [[nodiscard]] std::map<RoundNum, Entry> lost_openings() const;
+  [[nodiscard]] std::map<RoundNum, Entry> repairs() const;
   [[nodiscard]] std::string address_of(NodeId node) const;
   [[nodiscard]] RoundNum base() const {
     return snapshot_ != nullptr ? snapshot_->round : RoundNum();

@@ -108,6 +108,18 @@ TEST_F(SalvageTest, AStaleAcceptanceDoesNotHideThatAnOpeningIsMissing) {
   EXPECT_EQ(state.applied.begin()->second, "later");
 }
 
+TEST_F(SalvageTest, AnAttemptToOpenAnOriginThatWasNotChosenIsDropped) {
+  Entry opening = entry_of(OpenOrigin{77});
+  opening.id = entry(9).id;
+  Entry later = entry(1, "later");
+  later.id.origin = {r(2), 77};
+  add({AcceptedRecord{placed(1, c(1), opening)}, AcceptedRecord{placed(2, c(2), opening)},
+       AcceptedRecord{placed(3, c(2), later)}});
+  EXPECT_EQ(result().without_origin, 0u);
+  add({CommittedRecord{placed(1, c(1), opening)}});
+  EXPECT_EQ(result().without_origin, 1u) << "a committed entry stays, and the loss is reported";
+}
+
 // Leaders change, messages get lost, and nodes take and install snapshots. Then all nodes stop.
 // Returns what any of them had applied.
 std::set<std::string> run_and_crash(Nodes& nodes, Prng& prng) {

@@ -139,6 +139,11 @@ void print_risks(const Salvage::Result& result) {
     std::cout << "- Accepted, but not known to be committed: " << result.unconfirmed
               << " of the entries. They may have been\n  acknowledged, so they take effect.\n";
   }
+  if (result.without_origin > 0) {
+    std::cout << "- Without effect, because their session has ended: " << result.without_origin
+              << " of the entries. If a journal is\n  damaged or rounds are missing, they may have "
+                 "been acknowledged: add another directory.\n";
+  }
   for (const RoundRange& hole : result.holes) {
     std::cout << "- Rounds " << hole.first.value() << " to " << hole.last.value()
               << " are missing. Later entries take effect without them.\n";
