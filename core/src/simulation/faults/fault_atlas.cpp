@@ -56,7 +56,8 @@ bool FaultAtlas::can_run(const Cluster& cluster) {
 bool FaultAtlas::may_lose(const SimulatedNode& node) {
   if (!changes_.empty()) return false;
   Checker::Memories memories = intact();
-  return memories.erase(node.id()) > 0 && world_.checker.can_carry_on(memories);
+  if (memories.erase(node.id()) == 0 || !world_.checker.can_carry_on(memories)) return false;
+  return wanted_.empty() || world_.checker.form_quorums(wanted_.rbegin()->second, memories);
 }
 
 std::vector<SimulatedNode*> FaultAtlas::too_many(Prng& prng) {

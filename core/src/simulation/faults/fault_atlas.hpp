@@ -25,6 +25,8 @@ class FaultAtlas {
   // the new cluster rests on.
   void change_begins(std::uint64_t change) { changes_.insert(change); }
   void change_ends(std::uint64_t change) { changes_.erase(change); }
+  // The members change some rounds after the state has named them.
+  void state_wants(RoundNum round, const Cluster& cluster) { wanted_[round] = cluster; }
   // It is lost, or will be found to be at its next start.
   void lose(SimulatedNode& node);
   // Another memory may take its place until trust() is called.
@@ -50,6 +52,7 @@ class FaultAtlas {
   World& world_;
   Workload::Nodes& nodes_;
   std::set<std::uint64_t> changes_;
+  std::map<RoundNum, Cluster> wanted_;
   std::map<NodeId, Incarnation> at_risk_;  // Which memory it was; 0 where nobody knows.
   std::set<NodeId> in_doubt_;              // Of these.
 };

@@ -179,10 +179,10 @@ void MembershipFaults::two_changes() {
 
 // Nobody changes to a cluster that the memories that are known to be intact could not run.
 void MembershipFaults::propose(Fault fault, const Cluster& cluster) {
-  if (stage_.atlas.can_run(cluster)) append(fault, ListState::command(cluster));
+  if (stage_.atlas.can_run(cluster)) append(fault, ListState::command(cluster), cluster);
 }
 
-void MembershipFaults::append(Fault fault, std::string text) {
+void MembershipFaults::append(Fault fault, std::string text, std::optional<Cluster> wanted) {
   SimulatedNode& node = stage_.any_node();
   if (!node.ready() || node.paused()) return;
   stage_.world.tell(Happening::kAppendAsked, node.id(), "is told: " + text);
@@ -193,10 +193,11 @@ void MembershipFaults::append(Fault fault, std::string text) {
   const std::uint64_t number = ++changes_;
   stage_.atlas.change_begins(number);
   stage_.later(kChangeMax, [this, number] { stage_.atlas.change_ends(number); });
-  request.done = [this, fault, number](const absl::StatusOr<AppendReceipt>& result) {
+  request.done = [this, fault, number, wanted](const absl::StatusOr<AppendReceipt>& result) {
     Checker& checker = stage_.world.checker;
     if (result.ok()) {
       checker.on_acknowledged(result->id, result->round);
+      if (wanted.has_value()) stage_.atlas.state_wants(result->round, *wanted);
       stage_.atlas.change_ends(number);
       return stage_.count(fault);
     }

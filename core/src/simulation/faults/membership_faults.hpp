@@ -33,7 +33,7 @@ class MembershipFaults final : public FaultFamily {
 
   void propose(Fault fault, const Cluster& cluster);
   // Appends `text` somewhere; a success counts as one strike of `fault`.
-  void append(Fault fault, std::string text);
+  void append(Fault fault, std::string text, std::optional<Cluster> wanted = {});
   [[nodiscard]] Cluster present() const { return stage_.world.checker.newest_cluster(); }
   // Whether its memory is the one that was chosen last.
   [[nodiscard]] bool is_admitted(const SimulatedNode& node) const;
