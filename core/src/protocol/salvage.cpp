@@ -42,18 +42,27 @@ std::optional<std::uint32_t> key_opened_by(const Entry& entry) {
   return static_cast<std::uint32_t>(open->nonce);
 }
 
-// Replays the table of origins as the learner will, so that no loss of a row goes unreported.
-std::uint64_t count_without_origin(const Recovered& memory, std::uint64_t origins_max) {
+void extend(std::vector<RoundRange>& ranges, RoundNum round) {
+  if (ranges.empty() || ranges.back().last.next() != round) ranges.push_back({round, round});
+  ranges.back().last = round;
+}
+
+// Replays the table of origins as the learner will, so that every entry takes effect or is
+// reported.
+std::vector<RoundRange> without_effect(const Recovered& memory, std::uint64_t origins_max) {
   SnapshotContent at;
   at.origins = Origins(origins_max);
   if (memory.snapshot != nullptr) at = *decode_snapshot(*memory.snapshot);
-  std::uint64_t count = 0;
+  std::vector<RoundRange> rounds;
+  std::set<EntryId> seen;
   for (const Record& record : memory.records) {
     const auto* const committed = std::get_if<CommittedRecord>(&record);
     if (committed == nullptr) continue;
     const auto& [round, coord, entry] = committed->placed;
     if (entry.kind == EntryKind::kState || entry.kind == EntryKind::kComponent) {
-      if (at.origins.admit(round, entry) == SkipReason::kNoOrigin) ++count;
+      const std::optional<SkipReason> skipped = at.origins.admit(round, entry);
+      const bool is_repeat = !seen.insert(entry.id).second || skipped == SkipReason::kRepeat;
+      if (skipped.has_value() && !is_repeat) extend(rounds, round);
     } else if (entry.kind == EntryKind::kOrigin) {
       if (OriginChange change; decode(entry.payload, change)) at.origins.obey(round, change);
     } else if (entry.kind == EntryKind::kTime) {
@@ -62,7 +71,7 @@ std::uint64_t count_without_origin(const Recovered& memory, std::uint64_t origin
       at.origins.pass(std::exchange(at.time_step, round), step.passed);
     }
   }
-  return count;
+  return rounds;
 }
 
 }  // namespace
@@ -211,14 +220,14 @@ Salvage::Result Salvage::finish(NodeId survivor, Incarnation incarnation) const 
     if (round <= base() || repaired.contains(round)) continue;
     if (result.last.next() < round) result.holes.push_back({result.last.next(), round.previous()});
     while (result.last.next() < round) commit(repaired[result.last.next()]);
-    if (!found.is_committed) ++result.unconfirmed;
+    if (!found.is_committed) extend(result.unconfirmed, round);
     // The old cluster's memories must not come to count in the new one.
     const EntryKind kind = found.placed.entry.kind;
     const bool says_who_votes = kind == EntryKind::kMembers || kind == EntryKind::kReadmit;
     commit(says_who_votes ? Entry() : found.placed.entry);
   }
   records.push_back(CommitMarkRecord{result.last});
-  result.without_origin = count_without_origin(result.memory, genesis.origins_max);
+  result.without_effect = without_effect(result.memory, genesis.origins_max);
   return result;
 }
 

@@ -34,8 +34,8 @@ class Salvage {
     ClusterId new_cluster;
     Recovered memory;
     RoundNum last;
-    std::uint64_t unconfirmed = 0;  // Entries that no memory knows to be committed.
-    std::uint64_t without_origin = 0;  // Entries that have no effect, because their row is gone.
+    std::vector<RoundRange> unconfirmed;     // Entries that no memory knows to be committed.
+    std::vector<RoundRange> without_effect;  // The table of origins refuses these entries.
     std::vector<RoundRange> holes;  // No memory has an entry for these rounds.
   };
   // `incarnation` must be random: the new identity depends on it.

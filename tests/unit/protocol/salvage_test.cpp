@@ -37,7 +37,7 @@ TEST_F(SalvageTest, ACommittedEntryWinsAndOtherwiseTheHighestNumber) {
   add({accepted(1, 1, 'a'), CommitMarkRecord{r(1)}, accepted(2, 1, 'b'), accepted(3, 3, 'c')});
   add({accepted(1, 2, 'x'), accepted(2, 2, 'y'), accepted(3, 2, 'z')});
   EXPECT_EQ(log(), "ayc");
-  EXPECT_EQ(result().unconfirmed, 2u);
+  EXPECT_EQ(result().unconfirmed, (std::vector<RoundRange>{{r(2), r(3)}}));
   EXPECT_NE(result().new_cluster, result().old_cluster);
 }
 
@@ -115,9 +115,18 @@ TEST_F(SalvageTest, AnAttemptToOpenAnOriginThatWasNotChosenIsDropped) {
   later.id.origin = {r(2), 77};
   add({AcceptedRecord{placed(1, c(1), opening)}, AcceptedRecord{placed(2, c(2), opening)},
        AcceptedRecord{placed(3, c(2), later)}});
-  EXPECT_EQ(result().without_origin, 0u);
+  EXPECT_EQ(result().without_effect.size(), 0u);
   add({CommittedRecord{placed(1, c(1), opening)}});
-  EXPECT_EQ(result().without_origin, 1u) << "a committed entry stays, and the loss is reported";
+  EXPECT_EQ(result().without_effect.size(), 1u)
+      << "a committed entry stays, and the loss is reported";
+}
+
+TEST_F(SalvageTest, NamesAnEntryThatAnUnconfirmedCloseCancels) {
+  Entry retried = entry(1, "retried");
+  retried.id.origin = {r(1), 77};
+  add({AcceptedRecord{placed(2, c(1), entry_of(CloseEntries{{retried.id}}))},
+       AcceptedRecord{placed(3, c(2), retried)}});
+  EXPECT_EQ(result().without_effect, (std::vector<RoundRange>{{r(3), r(3)}}));
 }
 
 // Leaders change, messages get lost, and nodes take and install snapshots. Then all nodes stop.

@@ -56,14 +56,19 @@ RoundNum needed_snapshot(const Scan& scan, const Image::Places& places) {
 }
 
 // Without commit marks: the acceptance that a mark means may have been in a damaged batch.
-std::vector<Record> sound_records(const Image& image, const Image::Places& places) {
+// Raises `marked` to the highest of them.
+std::vector<Record> sound_records(const Image& image, const Image::Places& places,
+                                  RoundNum& marked) {
   std::vector<Record> records;
   for (const auto& [name, stored] : places) {
     const std::optional<std::uint64_t> sequence = segment_sequence(name);
     if (sequence.has_value()) read_sound_batches(*sequence, image.content.at(stored), records);
   }
-  std::erase_if(records,
-                [](const Record& each) { return std::holds_alternative<CommitMarkRecord>(each); });
+  std::erase_if(records, [&](const Record& record) {
+    const auto* const mark = std::get_if<CommitMarkRecord>(&record);
+    if (mark != nullptr) marked = std::max(marked, mark->round);
+    return mark != nullptr;
+  });
   return records;
 }
 
@@ -72,6 +77,7 @@ class Survivors {
  public:
   absl::Status add(const std::string& directory);
   [[nodiscard]] const Owner& first() const { return first_; }
+  [[nodiscard]] RoundNum marked() const { return marked_; }
   [[nodiscard]] Salvage::Result finish() const {
     return salvage_->finish(first_.node, Incarnation(system_seed() | 1));
   }
@@ -80,6 +86,7 @@ class Survivors {
   absl::Status add(const Image& image, const Image::Places& places, const std::string& label);
 
   Owner first_;
+  RoundNum marked_;  // The highest commit mark of a damaged journal.
   std::optional<Salvage> salvage_;
 };
 
@@ -116,7 +123,8 @@ absl::Status Survivors::add(const Image& image, const Image::Places& places,
   const RoundNum needed = needed_snapshot(scan, places);
   Salvage::Holding holding = salvage_->add(memory, needed);
   if (is_damaged && holding.refusal.empty()) {
-    const Salvage::Holding rest = salvage_->add({sound_records(image, places), memory.snapshot});
+    const Salvage::Holding rest =
+        salvage_->add({sound_records(image, places, marked_), memory.snapshot});
     holding.refusal = rest.refusal;
     holding.last = std::max(holding.last, rest.last);
   }
@@ -130,24 +138,25 @@ absl::Status Survivors::add(const Image& image, const Image::Places& places,
   return absl::OkStatus();
 }
 
-void print_risks(const Salvage::Result& result) {
+void print(const std::vector<RoundRange>& ranges, std::string_view what) {
+  for (const auto& [first, last] : ranges) {
+    std::cout << "- Rounds " << first.value() << " to " << last.value() << ' ' << what << '\n';
+  }
+}
+
+void print_risks(const Salvage::Result& result, RoundNum marked) {
   std::cout
       << "\nTogether they hold the log of cluster " << to_string(result.old_cluster)
       << " up to round " << result.last.value() << ".\n"
       << "- Entries that only lost disks or bad batches held are gone, even acknowledged ones.\n";
-  if (result.unconfirmed > 0) {
-    std::cout << "- Accepted, but not known to be committed: " << result.unconfirmed
-              << " of the entries. They may have been\n  acknowledged, so they take effect.\n";
-  }
-  if (result.without_origin > 0) {
-    std::cout << "- Without effect, because their session has ended: " << result.without_origin
-              << " of the entries. If a journal is\n  damaged or rounds are missing, they may have "
-                 "been acknowledged: add another directory.\n";
-  }
-  for (const RoundRange& hole : result.holes) {
-    std::cout << "- Rounds " << hole.first.value() << " to " << hole.last.value()
-              << " are missing. Later entries take effect without them.\n";
-  }
+  print(result.unconfirmed,
+        "are not known to be committed. They are kept, but other entries may have been chosen.");
+  print(result.without_effect,
+        "have no effect: their entries were given up, or their session had ended. If an earlier "
+        "round is missing or not known to be committed, they may have been acknowledged.");
+  print(result.holes, "are missing. Later entries take effect without them.");
+  if (marked > result.last)
+    print({{result.last.next(), marked}}, "were committed, and are missing.");
 }
 
 // The records come first: without their snapshot no node votes with them, but a snapshot without
@@ -193,7 +202,7 @@ absl::Status recover_cluster(const std::vector<std::string>& directories,
   }
   Salvage::Result result = survivors.finish();
   if (!result.refusal.empty()) return absl::DataLossError(result.refusal);
-  print_risks(result);
+  print_risks(result, survivors.marked());
   const std::string node = "node " + to_string(survivors.first().node);
   if (!into.has_value()) {
     std::cout << "\nNothing was changed. If a quorum of the old cluster can still run, start that "
