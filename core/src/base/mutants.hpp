@@ -135,6 +135,7 @@ inline constexpr Mutant kMutants[] = {
     {"fetch-serves-accepted", "I6", "what is only accepted is served as if it were committed"},
     {"missed-commit-stays-missed", "H8",
      "a node ignores that others are further, and does not ask"},
+    {"echo-ends-no-wait", "H8", "a node waits for a lost answer although another node would answer"},
     {"mark-passes-unlearned", "H18", "what was fetched is no record, and the mark passes it"},
     {"installs-before-saved", "H18",
      "a node goes on from a snapshot that its storage does not hold yet"},

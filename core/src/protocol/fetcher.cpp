@@ -30,6 +30,16 @@ void Fetcher::gap_below(RoundNum round, NodeId peer) {
   if (gap_since_ == Timestamp::max()) gap_since_ = shared_.now;
 }
 
+// The pauses have grown long, and the next question may go to a node that is gone. But the echo has
+// overtaken the last question, so that one is probably lost, and this peer would answer.
+void Fetcher::echoed_by(NodeId peer, Timestamp sent_at) {
+  if (attempts_ < 3 || sent_at < asked_at_ || came_empty_ || download_.has_value()) return;
+  if (SYNOD_MUTANT("echo-ends-no-wait")) return;
+  source_ = peer;
+  attempts_ += attempts_ % 2;  // It is the source's turn.
+  outstanding_ = false;
+}
+
 void Fetcher::heard() {
   const int sooner = SYNOD_BUGGIFY("fetcher.asks-around-early") ? 20 : 1;
   ask_around_at_ = shared_.now.after(shared_.jittered(shared_.options.idle_interval * 2 / sooner));
@@ -50,6 +60,7 @@ void Fetcher::ask(RoundNum applied, const std::vector<NodeId>& peers) {
   const RoundNum first = applied.next();
   const RoundNum last = applied.plus(shared_.options.limits.fetch_entries_max);
   asked_ = choose(peers);
+  asked_at_ = shared_.now;
   shared_.outbox.send(asked_, Fetch{nonce_, first, last});
   ask_again_at_ =
       shared_.now.after(shared_.backed_off(shared_.options.retransmit_after, attempts_));

@@ -21,6 +21,8 @@ class Fetcher {
   void settled_elsewhere(NodeId peer, RoundNum round);
   // A gap may close by itself: what is on its way gets a moment.
   void gap_below(RoundNum round, NodeId peer = NodeId(0));
+  // `peer` has rounds that this node lacks, and has echoed a beat that left at `sent_at`.
+  void echoed_by(NodeId peer, Timestamp sent_at);
   // News came in: no need to ask around for a while.
   void heard();
 
@@ -77,6 +79,7 @@ class Fetcher {
   RoundNum news_;          // The highest round that was ever said to be settled.
   NodeId asked_;  // And its question had this nonce.
   std::uint64_t nonce_ = 0;
+  Timestamp asked_at_;
   Timestamp ask_again_at_;
   std::uint32_t attempts_ = 0;
   Timestamp ask_around_at_;    // After silence, whether something was missed.

@@ -81,6 +81,9 @@ void Replica::Implementation::on(From from, const Beat& beat) {
 void Replica::Implementation::on(From from, const Echo& echo) {
   if (peers_.on(from.first, echo)) proposer_.on(from.first, from.second, echo);
   take(from, echo.report);
+  if (echo.report.applied > learner_.applied()) {
+    fetcher_.echoed_by(from.first, Timestamp(static_cast<std::int64_t>(echo.sent_at)));
+  }
   // No commit is on its way to a node that does not hear a leader.
   const bool hears_commits = proposer_.leads() || leadership_.trust() > Duration::zero();
   if (!hears_commits && !SYNOD_MUTANT("missed-commit-stays-missed")) {
