@@ -8,6 +8,7 @@
 #include <synod/simulation/cluster.hpp>
 
 #include "simulation/exactly.hpp"
+#include "simulation/scripted_cluster.hpp"
 
 namespace synod::simulation {
 namespace {
@@ -47,7 +48,25 @@ INSTANTIATE_TEST_SUITE_P(Some, FaultPair,
                                          "hung-disk,crash", "misdirected-write,misdirected-read",
                                          "wipe,restart-storm", "foreign-directory,wipe",
                                          "slow-apply,long-pause", "read-error,rot", "disk-full,rot",
-                                         "sluggish-disk,partition"));
+                                         "sluggish-disk,partition",
+                                         "eject,swap", "eject,crowded-turns",
+                                         "flexible-quorums,wipe", "acceptances-to-learners,loss",
+                                         "stubborn-voter,reservations", "mixed-options,one-link"));
+
+TEST(PeersTest, ANodeListsOnlyTheMembersThatItWasSetUpWith) {
+  ScriptedCluster cluster(options_of("none", 1), 2);
+  ASSERT_TRUE(cluster.found());
+  cluster.node(4).start();
+  ASSERT_TRUE(cluster.append_now(1, "members 1 2 4"));
+  ASSERT_TRUE(cluster.run_until(std::chrono::seconds(30),
+                                [&] { return ScriptedCluster::votes(cluster.node(4)); }));
+  cluster.node(2).crash();
+  cluster.node(2).start();
+  cluster.node(5).start();
+  EXPECT_FALSE(cluster.node(2).lists(NodeId(4)));
+  EXPECT_TRUE(cluster.node(5).lists(NodeId(4)));
+  EXPECT_FALSE(cluster.node(5).lists(NodeId(3)));
+}
 
 // A restart finds that no quorum of memories is left. What was acknowledged may be lost, so nothing
 // goes on, nothing begins anew, and every node says so.

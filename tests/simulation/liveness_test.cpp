@@ -81,6 +81,19 @@ TEST(LivenessTest, ALeadThatGoesBackAndForthIsFound) {
   expect_broken(simulate(options), "I16", "the lead changes");
 }
 
+// These nodes wait for two seconds before they ask for what they have missed.
+TEST(LivenessTest, AFollowerThatStaysBehindInAnIdleClusterIsFound) {
+  bool found = false;
+  for (std::uint64_t seed = 1; seed <= 300 && !found; ++seed) {
+    SimulationOptions options = quiet(seed, 3);
+    options.entries = 2;
+    options.buggify = false;
+    options.replica.retransmit_after = seconds(8);
+    found = simulate(options).text().find("stays behind in an idle cluster") != std::string::npos;
+  }
+  EXPECT_TRUE(found);
+}
+
 // Members come and go while memories are lost, and never is the one lost that a cluster rests on.
 TEST(LivenessTest, NobodyTakesTheLastMemoryThatANewClusterNeeds) {
   std::uint64_t wiped = 0;

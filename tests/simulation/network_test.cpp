@@ -18,6 +18,7 @@ class Ear final : public Receiver {
  public:
   explicit Ear(Scheduler& scheduler) : scheduler_(scheduler) {}
   void receive(std::span<Received> received) override {
+    ++turns;
     for (const Received& each : received) {
       nonces.push_back(std::get<ReadQuery>(each.message).nonce);
       times.push_back(scheduler_.now());
@@ -25,6 +26,7 @@ class Ear final : public Receiver {
   }
   std::vector<std::uint64_t> nonces;
   std::vector<Timestamp> times;
+  std::uint64_t turns = 0;
 
  private:
   Scheduler& scheduler_;
@@ -75,6 +77,15 @@ TEST_F(NetworkTest, ConditionsOfOneLinkLeaveTheOthersAlone) {
   send(kA, kB, 4);
   run(seconds(1));
   EXPECT_EQ(ear(kB).nonces, std::vector<std::uint64_t>{4});
+}
+
+TEST_F(NetworkTest, GatheredMessagesComeInFewTurns) {
+  network_.gather_for(milliseconds(5));
+  send_many(100);
+  run(seconds(1));
+  EXPECT_EQ(ear(kB).nonces.size(), 100u);
+  EXPECT_LT(ear(kB).turns, 20u);
+  EXPECT_EQ(stats().gathered, 100 - ear(kB).turns);
 }
 
 TEST_F(NetworkTest, ALinkIsWholeWhenEveryLayerIs) {

@@ -37,6 +37,10 @@ FIXED = (
     (60, ["--nodes", "5", "--entries", "500"]),
     (60, ["--nodes", "5", "--entries", "500", "--decorations"]),
     (60, ["--nodes", "7", "--entries", "500"]),
+    # Founded with flexible quorums, which the others draw only now and then.
+    (30, ["--cluster", "4:3/2", "--entries", "300", "--decorations"]),
+    (30, ["--cluster", "5:4/2", "--entries", "300"]),
+    (30, ["--cluster", "5:2/4", "--entries", "300", "--decorations"]),
     # As many rounds at once as a state has by default.
     (300, ["--nodes", "3", "--entries", "150", "--concurrency", "1024"]),
     # After it a run has nothing more to show, so the others hardly ever draw it.

@@ -19,6 +19,7 @@ synod_add_library(simulation
     faults/clock_faults.cpp
     faults/disk_audit.cpp
     faults/disk_faults.cpp
+    faults/eject_faults.cpp
     faults/fault_atlas.cpp
     faults/faults.cpp
     faults/founding_faults.cpp
@@ -32,6 +33,7 @@ synod_add_library(simulation
     faults/snapshot_faults.cpp
     faults/strange_frames.cpp
     faults/twin_faults.cpp
+    faults/usage_faults.cpp
     faults/voter_faults.cpp
     list_state.cpp
     minimize/minimize.cpp

@@ -2,6 +2,8 @@
 
 #include <stdexcept>
 
+#include <synod/hash.hpp>
+
 namespace synod::simulation {
 
 void MoodyVoter::maybe_throw() {
@@ -20,6 +22,9 @@ CandidateVote MoodyVoter::contemplate_candidate(const Candidacy& candidacy) {
 
 ProposalVote MoodyVoter::contemplate_proposal(const Proposal& proposal) {
   maybe_throw();
+  const std::uint64_t entry = hash_of(proposal.entry.id);
+  if (moods_.prng.chance(moods_.stubborn)) moods_.disliked.insert(entry);
+  if (moods_.disliked.contains(entry)) return {false, {{"mood", Payload::copy_of("never")}}};
   if (!moods_.prng.chance(moods_.nay)) return voter_->contemplate_proposal(proposal);
   ++moods_.nays;
   return {false, {{"mood", Payload::copy_of("nay")}}};

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <set>
 
 #include <synod/prng.hpp>
 #include <synod/voter.hpp>
@@ -12,12 +13,14 @@ namespace synod::simulation {
 // Outlive the lives of a node; the voter of each looks at them.
 struct Moods {
   explicit Moods(Prng mood_prng) : prng(mood_prng) {}
-  void calm() { nay = abstain = throws = 0; }
+  void calm() { nay = abstain = throws = stubborn = 0; }
 
   Prng prng;
   double nay = 0;
   double abstain = 0;
   double throws = 0;
+  double stubborn = 0;               // So often it takes a dislike to an entry.
+  std::set<std::uint64_t> disliked;  // Hashes of ids. It refuses these for good, also when calm.
   std::uint64_t nays = 0;  // These count what came of it.
   std::uint64_t abstentions = 0;
   std::uint64_t thrown = 0;

@@ -30,6 +30,9 @@ constexpr std::int64_t kEqualTimeouts = 200;
 // A node that wants to lead when the calm begins may still do so in this time; later, none may.
 constexpr std::int64_t kUnrestTimeouts = 20;
 constexpr std::int64_t kCalmTimeouts = 50;
+// A follower that lost messages, where all is healthy and idle: it sends a beat each second, and
+// fetches from a node that echoes it.
+constexpr std::int64_t kConvergeTimeouts = 2;
 // A client that got no answer tries again after this, or asks after this for more.
 constexpr Duration kRetry = milliseconds(100);
 constexpr Duration kNowAndThen = milliseconds(300);
@@ -40,11 +43,11 @@ constexpr std::uint64_t kLateClients = 1000;
 
 // It happened, or nothing that is healed makes it happen: no healing changes what voters think of
 // an entry.
-bool is_settled(const absl::Status& status) {
+bool is_settled(const absl::Status& status, bool may_refuse) {
   const std::optional<AppendError> error = append_error(status);
-  return status.ok() ||
-         (error && (error->fate == Fate::kHappened ||
-                    error->kind == AppendErrorKind::kUnacceptable || !error->rejections.empty()));
+  if (!error.has_value()) return status.ok();
+  const bool refused = error->kind == AppendErrorKind::kUnacceptable || !error->rejections.empty();
+  return error->fate == Fate::kHappened || (refused && may_refuse);
 }
 
 }  // namespace
@@ -138,6 +141,7 @@ void Simulation::recover() {
   core_ = ~NodeSet{0};
   heal();
   demand_liveness();
+  if (world_.checker.ok() && unrecoverable_.empty()) demand_convergence();
 }
 
 void Simulation::demand_standstill() {
@@ -179,6 +183,12 @@ void Simulation::demand_liveness() {
                        [this](const auto& node) { return !in_core(*node) || node->ready(); });
   };
   if (!demand(patience(kStartTimeouts), "I16: a healed node does not start", started)) return;
+  const auto have_states = [this] {
+    return std::ranges::all_of(nodes_, [this](const auto& node) {
+      return !in_core(*node) || node->has_state() || (node->ready() && is_forgotten(*node));
+    });
+  };
+  if (!demand(patience(kEqualTimeouts), "I16: a node gets no state", have_states)) return;
   demand_appends();
   if (!world_.checker.ok() || !unrecoverable_.empty()) return;
   const auto answered = [this] { return workload_->outstanding_at(core_) == 0; };
@@ -199,7 +209,9 @@ void Simulation::append_at(SimulatedNode& node, std::function<void(bool)> done) 
   const std::uint64_t number = workload_->next_number();
   request.entry = world_.observer->make_entry(number);
   const ClientCall call{kLateClients + node.id().value(), node.id(), number};
-  request.done = [this, call, entry = request.entry,
+  // A healed voter of the simulator refuses no new entry, whatever it thinks of earlier ones.
+  const bool may_refuse = options_.voter || brings_its_own_state(options_) || core_ != ~NodeSet{0};
+  request.done = [this, call, may_refuse, entry = request.entry,
                   done = std::move(done)](const absl::StatusOr<AppendReceipt>& result) {
     world_.observer->on_append_answer(call, entry, result);
     if (result.ok()) {
@@ -207,7 +219,7 @@ void Simulation::append_at(SimulatedNode& node, std::function<void(bool)> done) 
     } else {
       world_.trace(NodeId(0), "an append after the healing failed: " + result.status().ToString());
     }
-    done(is_settled(result.status()));
+    done(is_settled(result.status(), may_refuse));
   };
   world_.observer->on_append(call, request.entry);
   node.append(std::move(request));
@@ -360,6 +372,47 @@ void Simulation::demand_calm() {
     world_.checker.violation("I16", std::to_string(late_failures_) +
                                         " appends fail although all is calm: " + standings());
   }
+}
+
+void Simulation::leave_behind(const SimulatedNode& follower, SimulatedNode& leader) {
+  const auto set_loss = [&](double loss) {
+    for (const auto& other : nodes_) {
+      world_.network.set_conditions(other->id(), follower.id(), NetworkConditions{.loss = loss});
+    }
+  };
+  world_.trace(follower.id(), "loses messages while the last entry is appended");
+  const std::uint64_t lost = world_.network.stats().lost;
+  set_loss(prng_.chance(0.5) ? 1 : 0.7);
+  append_at(leader, [](bool) {});
+  (void)run_until(prng_.between(milliseconds(10), seconds(3)), [] { return false; });
+  set_loss(0);
+  lost_at_rest_ = world_.network.stats().lost - lost;
+  world_.trace(follower.id(), "hears all again");
+}
+
+// No further append shows a follower what it has missed. Requires: all nodes are healed.
+void Simulation::demand_convergence() {
+  // Buggify lets a node answer with nothing, any number of times in a row.
+  Probes plain(options_.seed, false);
+  const ProbeScope scope(plain);
+  ++late_client_;  // Ends the one that appends.
+  const std::vector<Member>& members = world_.checker.next_cluster().members;
+  const SimulatedNode& follower = *nodes_[members[prng_.below(members.size())].id.value() - 1];
+  if (!follower.ready() || !follower.view().leader.is_another()) return;
+  SimulatedNode& leader = *nodes_[follower.view().leader.id().value() - 1];
+  if (!leader.ready()) return;
+  leave_behind(follower, leader);
+  const auto has_all = [&follower, settled = world_.checker.settled_to()] {
+    return !follower.ready() || follower.applied() >= settled;
+  };
+  // A snapshot in tiny chunks takes as long as it is long.
+  const Timestamp end = world_.scheduler.now().after(patience(kEqualTimeouts));
+  do {
+    chunks_ = 0;
+    if (run_until(patience(kConvergeTimeouts), has_all) || !world_.checker.ok()) return;
+  } while (chunks_ > 0 && world_.scheduler.now() < end);
+  world_.checker.violation("I16", "node " + to_string(follower.id()) +
+                                      " stays behind in an idle cluster: " + standings());
 }
 
 }  // namespace synod::simulation

@@ -73,10 +73,26 @@ class SimulatedNetwork::Endpoint final : public Communicator {
   void receive(NodeId from, Received& received) {
     received.reached = address_of(received.from) == from;
     if (from != received.from || !heard_at_.empty()) heard_at_[received.from] = from;
-    receiver_->receive({&received, 1});
+    if (network_.gather_max_ == Duration::zero()) return receiver_->receive({&received, 1});
+    gathered_.push_back(std::move(received));
+    if (gathered_.size() == 1) hand_over_later();
   }
 
  private:
+  // This endpoint may be gone by then.
+  void hand_over_later() {
+    const Duration wait = network_.prng_.between(Duration::zero(), network_.gather_max_);
+    network_.scheduler_.at(network_.scheduler_.now().after(wait), *network_.port(place_).lane,
+                           [&network = network_, place = place_] {
+                             if (Endpoint* there = network.port(place).endpoint) there->hand_over();
+                           });
+  }
+  void hand_over() {
+    std::vector<Received> turn = std::exchange(gathered_, {});
+    if (turn.empty()) return;
+    network_.stats_.gathered += turn.size() - 1;
+    receiver_->receive(turn);
+  }
   [[nodiscard]] NodeId address_of(NodeId node) const {
     const auto listed = list_.find(node);
     return listed == list_.end() ? node : listed->second;
@@ -110,6 +126,7 @@ class SimulatedNetwork::Endpoint final : public Communicator {
   Places heard_at_;  // Empty as long as all speak from the places with their own numbers.
   LocalIdentity self_;
   Receiver* receiver_ = nullptr;
+  std::vector<Received> gathered_;
 };
 
 SimulatedNetwork::SimulatedNetwork(Scheduler& scheduler, std::uint64_t seed,

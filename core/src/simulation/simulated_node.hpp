@@ -92,6 +92,9 @@ class SimulatedNode {
   [[nodiscard]] bool paused() const { return lane_.paused(); }
   // Up, and loaded.
   [[nodiscard]] bool ready() const;
+  [[nodiscard]] bool has_state() const {
+    return ready() && view().standing != Standing::kDisoriented;
+  }
   // Stopped by itself, with this reason; Ok where it did not.
   [[nodiscard]] const absl::Status& stopped() const { return stopped_; }
   // The incarnation of its memory, as far as was seen; 0 after its disk was lost.

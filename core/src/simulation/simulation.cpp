@@ -8,6 +8,7 @@
 #include <synod/status.hpp>
 
 #include "simulation/check/factory_observer.hpp"
+#include "simulation/faults/usage_faults.hpp"
 
 namespace synod::simulation {
 namespace {
@@ -44,23 +45,15 @@ std::uint64_t stream(std::uint64_t seed, Stream kind, std::uint64_t index = 0) {
   return mix(mix(seed + 1) + (static_cast<std::uint64_t>(kind) << 32) + index);
 }
 
-Cluster members_of(const SimulationOptions& options) {
-  Cluster cluster;
-  for (std::uint64_t i = 1; i <= options.nodes; ++i) {
-    cluster.members.push_back(Member{.id = NodeId(i)});
-  }
-  cluster.policy = options.policy;
-  return cluster;
-}
-
 // Draws the plan, and fits the options to it.
 FaultPlan plan_of(SimulationOptions& options, Prng& prng) {
   Faults faults = options.faults;
   // A state of the user's does not know the entries that change members, nor an observer two
-  // processes under one id.
+  // processes under one id. The state may name its members and quorums, and must not be dropped.
   for (std::size_t i = 0; brings_its_own_state(options) && i < kFaultCount; ++i) {
     const auto fault = static_cast<Fault>(i);
     if (changes_members(fault) || fault == Fault::kTwin) faults.set(fault, false);
+    if (Fault::kFlexibleQuorums <= fault && fault <= Fault::kEject) faults.set(fault, false);
   }
   const FaultPlan plan = options.exactly ? draw_strengths(prng, faults) : draw_plan(prng, faults);
   // As many as nodes may append at once after the healing; with sessions beside them, rows go.
@@ -86,7 +79,7 @@ Simulation::Simulation(const SimulationOptions& options)
       probes_(stream(options.seed, Stream::kBuggify), options.buggify),
       plan_(plan_of(options_, prng_)),
       surroundings_(stream(options.seed, Stream::kNetwork), options_.replica.limits),
-      world_(surroundings_, options_, members_of(options)),
+      world_(surroundings_, options_, draw_founders(prng_, options, plan_.faults)),
       until_(options.until == Duration::max() ? Timestamp::max()
                                               : Timestamp().after(options.until)) {
   own_observer_ = make_observer(options_, stream(options.seed, Stream::kObserver));
@@ -113,6 +106,7 @@ void Simulation::watch() {
                                              std::span<const std::byte> frame) {
     surroundings_.stamp(frame.size() + (received.message.index() << 20) + (to.value() << 40) +
                         (from.value() << 50));
+    if (is_home(to) && std::holds_alternative<SnapshotChunk>(received.message)) ++chunks_;
     if (is_home(from) && is_home(to)) nemesis_->on_delivery(to, received);
   });
   if (world_.tracing()) tell_timeline();
@@ -152,12 +146,13 @@ ClockDrift Simulation::draw_clock(Prng& clocks) const {
 void Simulation::make_nodes() {
   Prng clocks(stream(options_.seed, Stream::kClocks));
   const std::uint64_t spares = plan_.faults.has_any(Fault::kJoin, Fault::kTwoChanges) ? kSpares : 0;
-  for (std::uint64_t i = 1; i <= options_.nodes + spares; ++i) {
+  const std::uint64_t founders = world_.cluster.members.size();
+  for (std::uint64_t i = 1; i <= founders + spares; ++i) {
     (void)surroundings_.new_place();
     nodes_.push_back(std::make_unique<SimulatedNode>(
         world_, NodeId(i), stream(options_.seed, Stream::kNode, i), draw_clock(clocks)));
     nodes_.back()->disk_faults().delay_max = milliseconds(2);
-    nodes_.back()->set_in_service(i <= options_.nodes);
+    nodes_.back()->set_in_service(i <= founders);
     if (options_.buggify) {
       nodes_.back()->set_limits(
           draw_limits(stream(options_.seed, Stream::kLimits, i), options_.replica.limits));
@@ -221,7 +216,7 @@ void Simulation::found_in_trouble() {
   nemesis_->begin(false);
   const Duration trouble = prng_.between(seconds(0), kTroubleMax);
   // With quorums of its own a cluster may need every founder's memory.
-  const bool majorities = options_.policy == QuorumPolicy{};
+  const bool majorities = world_.cluster.policy == QuorumPolicy{};
   const std::uint64_t lost = majorities ? prng_.below((options_.nodes - 1) / 2 + 1) : 0;
   for (std::uint64_t i = 0; i < lost; ++i) {
     world_.scheduler.at(begin.after(prng_.between(Duration(0), trouble)),
@@ -298,6 +293,7 @@ Report Simulation::report() {
   report.mandates = world_.mandates_won;
   report.checked = world_.observer->counts();
   report.struck = nemesis_->counts();
+  report.struck[static_cast<std::size_t>(Fault::kLoss)] -= lost_at_rest_;
   report.strikes = nemesis_->strikes();
   report.damage = world_.damage;
   report.probes = probes_.counts();

@@ -59,6 +59,9 @@ class Simulation {
   [[nodiscard]] bool is_forgotten(const SimulatedNode& node) const;
   void demand_equal_rounds();
   void demand_calm();
+  void demand_convergence();
+  // Appends an entry at `leader` while `follower` loses most messages or all, then heals the links.
+  void leave_behind(const SimulatedNode& follower, SimulatedNode& leader);
   [[nodiscard]] bool may_be_disturbed() const;
   // The same as run_until, and a violation where it is false and the core could have done it.
   template <class Predicate>
@@ -103,6 +106,8 @@ class Simulation {
   std::uint64_t late_failures_ = 0;  // Of appends after the healing.
   bool late_client_waits_ = false;   // For the first of them to succeed, or for the next one.
   std::uint64_t late_client_ = 0;    // Counts them.
+  std::uint64_t chunks_ = 0;         // Of snapshots, that were delivered.
+  std::uint64_t lost_at_rest_ = 0;   // Messages that leave_behind() lost, and no fault.
 };
 
 // `reached` depends on what happened alone, not on the time.

@@ -89,6 +89,7 @@ void Workload::next(std::size_t index) {
   if (client.in_session && client.session.row().is_nil()) return open_session(index, *node);
   client.number = ++begun_;
   client.entry = world_.observer->make_entry(client.number);
+  client.rounds = draw_rounds(*node);
   if (client.in_session) client.session.name(client.entry);
   append(index, *node);
 }
@@ -138,7 +139,10 @@ void Workload::begin_anew(Client& client) { client.session = Origin(prng_.next()
 // The least true time in which the clocks of a majority show that `shown` has passed.
 Duration Workload::true_time_of(Duration shown) const {
   std::vector<std::int64_t> rates;
-  for (const auto& node : nodes_) rates.push_back(1'000'000 + node->drift().drift_ppm);
+  for (const auto& node : nodes_) {
+    const bool votes = members_change_ || world_.cluster.find(node->id())->roles.accept;
+    if (votes) rates.push_back(1'000'000 + node->drift().drift_ppm);
+  }
   std::ranges::sort(rates, std::greater());
   const std::int64_t rate = rates[members_change_ ? 0 : rates.size() / 2];
   return shown * 1'000'000 / rate - std::chrono::milliseconds(1);
@@ -157,20 +161,37 @@ void Workload::lost_session(const Client& client) const {
 
 // The same request reaches another node as well, at once or after any time: a client that did not
 // wait for an answer, or a network that kept it.
-void Workload::send_copy(const Entry& entry) {
+void Workload::send_copy(const Entry& entry, RoundRange rounds) {
   constexpr Duration kLatest = std::chrono::seconds(60);
   const Duration when = prng_.chance(0.5) ? Duration::zero() : prng_.between(Duration(0), kLatest);
-  world_.scheduler.at(world_.scheduler.now().after(when), [this, entry] {
+  world_.scheduler.at(world_.scheduler.now().after(when), [this, entry, rounds] {
     SimulatedNode& node = *nodes_[prng_.below(nodes_.size())];
     if (ended_ || !node.ready() || node.paused()) return;
     AppendRequest copy;
     copy.entry = entry;
+    copy.rounds = rounds;
     copy.deadline = node.local_now().after(timeout_);
     node.append(std::move(copy));
   });
 }
 
 // --- Appends -------------------------------------------------------------------------------------
+
+// They may be over already, within the window, or beyond it.
+RoundRange Workload::draw_rounds(const SimulatedNode& node) {
+  if (!reserves_ || !prng_.chance(0.3)) return {};
+  const RoundNum first = node.applied().plus(prng_.below(1 + prng_.below(12)));
+  return {first, first.plus(prng_.below(4))};
+}
+
+void Workload::check_rounds(const Client& client, const EntryId& id) {
+  if (client.rounds == RoundRange{}) return;
+  ++stats_.reserved;
+  const RoundNum effect = world_.checker.effect_of(id);
+  if (client.rounds.contains(effect)) return;
+  world_.checker.violation("I9", "append " + to_string(id) + " took effect in " +
+                                     text::round(effect) + ", outside the rounds that it named");
+}
 
 void Workload::append(std::size_t index, SimulatedNode& node) {
   constexpr double kCopies = 0.1;
@@ -181,6 +202,7 @@ void Workload::append(std::size_t index, SimulatedNode& node) {
   const std::uint64_t operation = begin_operation(client, Doing::kAppending, node);
   AppendRequest request;
   request.entry = client.entry;
+  request.rounds = client.rounds;
   request.deadline = node.local_now().after(timeout_);
   request.until_certain = prng_.chance(kCertain);
   request.done = [this, index, operation](const absl::StatusOr<AppendReceipt>& result) {
@@ -192,7 +214,7 @@ void Workload::append(std::size_t index, SimulatedNode& node) {
   }
   world_.observer->on_append({index, node.id(), client.number}, client.entry);
   node.append(std::move(request));
-  if (client.in_session && prng_.chance(kCopies)) send_copy(client.entry);
+  if (client.in_session && prng_.chance(kCopies)) send_copy(client.entry, client.rounds);
 }
 
 void Workload::appended(std::size_t index, std::uint64_t operation,
@@ -206,6 +228,7 @@ void Workload::appended(std::size_t index, std::uint64_t operation,
     if (client.in_session) client.used_at = client.began_at;
     tell_acknowledged(client, result->round);
     world_.checker.on_acknowledged(result->id, result->round);
+    check_rounds(client, result->id);
     give_up(client);
     return next_soon(index);
   }

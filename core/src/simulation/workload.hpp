@@ -18,6 +18,7 @@ struct WorkloadStats {
   std::uint64_t acknowledged = 0;
   std::uint64_t failed = 0;
   std::uint64_t reads = 0;  // Answered.
+  std::uint64_t reserved = 0;  // Acknowledged in rounds that the client had named.
 };
 
 class Workload {
@@ -28,6 +29,8 @@ class Workload {
   Workload(World& world, Nodes& nodes, std::uint64_t seed, std::uint64_t entries,
            bool members_change);
 
+  // Some appends will name the rounds in which they may take effect.
+  void reserve_rounds() { reserves_ = true; }
   // Lets the clients begin.
   void begin();
   // No client begins anything new.
@@ -59,6 +62,7 @@ class Workload {
     Timestamp began_at;
     Timestamp used_at;
     Entry entry;
+    RoundRange rounds;         // The same for all attempts at the entry.
     std::uint64_t number = 0;  // Of the entry among those of all clients.
     std::uint32_t attempts = 0;
     RoundNum bound;    // Of a read.
@@ -75,7 +79,9 @@ class Workload {
   void begin_anew(Client& client);
   void lost_session(const Client& client) const;
   [[nodiscard]] Duration true_time_of(Duration shown) const;
-  void send_copy(const Entry& entry);
+  void send_copy(const Entry& entry, RoundRange rounds);
+  [[nodiscard]] RoundRange draw_rounds(const SimulatedNode& node);
+  void check_rounds(const Client& client, const EntryId& id);
   void append(std::size_t client, SimulatedNode& node);
   void read(std::size_t client, SimulatedNode& node);
   void appended(std::size_t client, std::uint64_t operation,
@@ -97,6 +103,7 @@ class Workload {
   double loyalty_;         // How often a client goes to the node again that served it.
   double sessions_share_;  // How many entries are appended in a session.
   Duration session_timeout_;
+  bool reserves_ = false;
   bool ended_ = false;
   std::vector<Client> clients_;
   PatientClient patient_;  // Beside them.

@@ -78,6 +78,8 @@ struct World {
   NodeId last_leader;
   // Sees every event, inside the node's turn; may be null.
   std::function<void(NodeId, const Event&)> watcher;
+  // Changes the options of each start of a node; may be null.
+  std::function<void(ReplicaOptions&)> vary_options;
   Observer* observer = nullptr;  // Set before the first node starts.
 };
 

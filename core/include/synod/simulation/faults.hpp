@@ -110,8 +110,18 @@ enum class Fault : std::uint8_t {
   kStrangeFrames,     // A node that is no member sends well-formed messages.
   kMissingVolumes,    // All nodes start with empty directories, and get their own back later.
   kFounderWiped,      // A founder loses its disk during the founding.
+
+  // Unusual ways to use a cluster.
+  kCrowdedTurns,           // A node gets several messages in one turn.
+  kMixedOptions,           // Each start of a node has time-outs of its own.
+  kStubbornVoter,          // Some voters refuse certain entries, and never change their minds.
+  kReservations,           // Appends name the rounds in which they may take effect.
+  kFlexibleQuorums,        // The cluster is founded with quorums other than majorities.
+  kLearner,                // One more founder only learns.
+  kAcceptancesToLearners,  // The same, and most nodes send it their acceptances.
+  kEject,                  // A node drops its state.
 };
-inline constexpr std::size_t kFaultCount = static_cast<std::size_t>(Fault::kFounderWiped) + 1;
+inline constexpr std::size_t kFaultCount = static_cast<std::size_t>(Fault::kEject) + 1;
 
 [[nodiscard]] std::string_view to_string(Fault fault);
 // Whether it comes and goes; the others are there all the time.

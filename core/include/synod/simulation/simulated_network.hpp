@@ -56,6 +56,7 @@ struct NetworkStats {
   std::uint64_t bursts = 0;  // Began.
   std::uint64_t held = 0;    // By a link that was clogged.
   std::uint64_t queued = 0;  // Behind others, for want of bandwidth.
+  std::uint64_t gathered = 0;  // Reached a node in one turn with an earlier message.
   std::uint64_t mutated = 0;
   std::uint64_t mended = 0;  // Of those, given checksums that hold: only the decoder saw them.
   std::uint64_t forged = 0;  // Changed frames that would have been taken for messages: a bug.
@@ -102,6 +103,9 @@ class SimulatedNetwork {
   // Good conditions, no cut in any layer, no clog.
   void heal(NodeId from, NodeId to);
   [[nodiscard]] bool is_cut(NodeId from, NodeId to) const;
+  // From now on a message waits up to so long at its receiver, which then gets all that has arrived
+  // in one turn.
+  void gather_for(Duration max) { gather_max_ = max; }
 
   void on_passage(Watch watch) { watch_ = std::move(watch); }
   void on_delivery(Observer observer) { observer_ = std::move(observer); }
@@ -153,6 +157,7 @@ class SimulatedNetwork {
   Prng prng_;
   NetworkConditions conditions_;
   Limits limits_;
+  Duration gather_max_ = Duration::zero();
   std::vector<Port> ports_;
   Observer observer_;
   Watch watch_;

@@ -31,7 +31,10 @@ constexpr std::array<std::string_view, kFaultCount> kFaultNames = {
     "foreign-directory", "volume-rollback",
     // Strangers.
     "neighbour", "shared-address", "strange-directory", "twin", "strange-frames", "missing-volumes",
-    "founder-wiped"};
+    "founder-wiped",
+    // Usage.
+    "crowded-turns", "mixed-options", "stubborn-voter", "reservations", "flexible-quorums",
+    "learner", "acceptances-to-learners", "eject"};
 
 bool find(std::string_view name, Fault& fault) {
   for (std::size_t i = 0; i < kFaultCount; ++i) {
@@ -70,6 +73,13 @@ bool strikes_at_moments(Fault fault) {
     case Fault::kTorn:
     case Fault::kSharedAddress:
     case Fault::kFounderWiped:
+    case Fault::kCrowdedTurns:
+    case Fault::kMixedOptions:
+    case Fault::kStubbornVoter:
+    case Fault::kReservations:
+    case Fault::kFlexibleQuorums:
+    case Fault::kLearner:
+    case Fault::kAcceptancesToLearners:
       return false;
     default:
       return true;

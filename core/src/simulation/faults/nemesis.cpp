@@ -8,6 +8,7 @@
 
 #include "simulation/faults/clock_faults.hpp"
 #include "simulation/faults/disk_faults.hpp"
+#include "simulation/faults/eject_faults.hpp"
 #include "simulation/faults/founding_faults.hpp"
 #include "simulation/faults/link_faults.hpp"
 #include "simulation/faults/membership_faults.hpp"
@@ -17,6 +18,7 @@
 #include "simulation/faults/snapshot_faults.hpp"
 #include "simulation/faults/strange_frames.hpp"
 #include "simulation/faults/twin_faults.hpp"
+#include "simulation/faults/usage_faults.hpp"
 #include "simulation/faults/voter_faults.hpp"
 
 namespace synod::simulation {
@@ -35,6 +37,8 @@ Nemesis::Nemesis(World& world, Workload::Nodes& nodes, Workload& workload, const
   families_.push_back(std::make_unique<TwinFaults>(stage_));
   families_.push_back(std::make_unique<NeighbourFaults>(stage_));
   families_.push_back(std::make_unique<FoundingFaults>(stage_));
+  families_.push_back(std::make_unique<UsageFaults>(stage_));
+  families_.push_back(std::make_unique<EjectFaults>(stage_));
   // The last: it starts whatever the others healed.
   families_.push_back(std::make_unique<NodeFaults>(stage_));
   for (std::size_t i = 0; i < kFaultCount; ++i) {

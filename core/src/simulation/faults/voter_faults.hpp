@@ -1,4 +1,4 @@
-// Voters that refuse, abstain and throw, at random.
+// Voters that refuse, abstain and throw, at random; and voters that disagree for good.
 #pragma once
 
 #include "simulation/faults/fault_family.hpp"
