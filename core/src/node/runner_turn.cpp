@@ -3,6 +3,7 @@
 
 #include <synod/probe.hpp>
 
+#include "base/mutants.hpp"
 #include "node/runner_implementation.hpp"
 
 namespace synod {
@@ -67,6 +68,10 @@ void Runner::Implementation::receive(std::span<Received> received) {
   turn([this, received] {
     for (Received& one : received) {
       ++stats.messages_received;
+      if (SYNOD_MUTANT("turn-has-one-sender")) {
+        one.from = received.front().from;
+        one.incarnation = received.front().incarnation;
+      }
       if (const auto* note = std::get_if<Note>(&one.message)) {
         const bool ours = founded_ != ClusterId() && one.cluster == founded_;
         if (ours && replica_->knows(one.from)) deliver_note(one.from, *note);

@@ -19,7 +19,7 @@ Electorate::Electorate(std::shared_ptr<const Cluster> cluster, const Incarnation
   for (const Member* member : sorted) {
     members_.push_back(member->id);
     memories_.push_back(incarnation_of(member->id));
-    if (!member->roles.accept) continue;
+    if (!member->roles.accept && !SYNOD_MUTANT("learner-votes")) continue;
     acceptors_.push_back(member->id);
     incarnations_.push_back(memories_.back());
     weights_.push_back(member->weight);
@@ -33,6 +33,7 @@ Electorate::Electorate(std::shared_ptr<const Cluster> cluster, const Incarnation
   phase1_ = cluster_->policy.phase1 == 0 ? majority : cluster_->policy.phase1;
   phase2_ = cluster_->policy.phase2 == 0 ? majority : cluster_->policy.phase2;
   SYNOD_CHECK(phase1_ + phase2_ > total, "the quorums of the two phases need not intersect");
+  if (SYNOD_MUTANT("phase1-is-a-majority")) phase1_ = majority;
 }
 
 AcceptorSet Electorate::bit_of(NodeId id, Incarnation incarnation) const {

@@ -80,6 +80,9 @@ void Learner::pass_time(RoundNum round, const TimeStep& step) {
   // Two leaders may have measured the same stretch.
   if (step.after != time_step_ && !SYNOD_MUTANT("time-step-names-no-other")) return;
   time_step_ = round;
+  if (SYNOD_MUTANT("time-by-own-options")) {
+    return origins_.pass(step.after, std::min(step.passed, shared_.options.quorum_timeout));
+  }
   origins_.pass(step.after, step.passed);
 }
 
@@ -194,7 +197,7 @@ void Learner::forget_old() {
 }
 
 void Learner::drop_state() {
-  has_state_ = false;
+  has_state_ = SYNOD_MUTANT("ejected-node-applies");
   state_.drop();
 }
 

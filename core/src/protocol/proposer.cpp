@@ -140,7 +140,7 @@ bool Proposer::must_fill(RoundNum round, RoundNum window_end) const {
 
 std::optional<Append> Proposer::next_append(RoundNum round) {
   for (auto waiting = queue_.begin(); waiting != queue_.end();) {
-    if (waiting->rounds.first > round) {
+    if (waiting->rounds.first > round && !SYNOD_MUTANT("reservation-starts-early")) {
       ++waiting;
       continue;
     }
@@ -149,7 +149,7 @@ std::optional<Append> Proposer::next_append(RoundNum round) {
     queue_bytes_ -= room_of(append.entry);
     if (append.deadline <= shared_.now) {
       fail(append, AppendErrorKind::kDeadline, Fate::kDidNotHappen);
-    } else if (append.rounds.last < round) {
+    } else if (append.rounds.last < round && !SYNOD_MUTANT("reservation-never-ends")) {
       fail(append, AppendErrorKind::kConverged, Fate::kDidNotHappen);
     } else {
       return append;

@@ -97,6 +97,7 @@ void Replica::Implementation::take(From from, const PeerReport& report) {
     resign(report.leader, AppendErrorKind::kLost);
   }
   leadership_.on(from.first, from.second, report);
+  if (SYNOD_MUTANT("beats-show-no-gap")) return;
   if (report.applied > learner_.applied() && !SYNOD_MUTANT("missed-commit-stays-missed")) {
     fetcher_.gap_below(report.applied, from.first);
   }

@@ -12,6 +12,7 @@
 
 #include <synod/replica.hpp>
 
+#include "base/mutants.hpp"
 #include "protocol/acceptor.hpp"
 #include "protocol/allowance.hpp"
 #include "protocol/canvass.hpp"
@@ -154,6 +155,7 @@ class Replica::Implementation {
     return learner_.has_state() && membership_.genesis().has_value() && !to_install_.has_value();
   }
   [[nodiscard]] bool lacks_state() const {
+    if (SYNOD_MUTANT("ejected-node-waits")) return false;
     return !learner_.has_state() && membership_.genesis().has_value() && !to_install_.has_value();
   }
   void write_checkpoint();

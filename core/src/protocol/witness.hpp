@@ -7,6 +7,7 @@
 
 #include <synod/message.hpp>
 
+#include "base/mutants.hpp"
 #include "protocol/membership.hpp"
 #include "protocol/round_ring.hpp"
 
@@ -32,9 +33,11 @@ class Witness {
          round = round.next()) {
       Seen* seen = seen_.find(round);
       const ElectoratePtr& electorate = membership.at(round);
-      if (seen != nullptr && electorate != nullptr && seen->coord == acceptance.coord) {
+      if (seen != nullptr && electorate != nullptr &&
+          (seen->coord == acceptance.coord || SYNOD_MUTANT("learner-counts-any-number"))) {
         seen->accepted |= electorate->bit_of(from, incarnation);
-        if (electorate->is_phase2_quorum(seen->accepted)) {
+        if (electorate->is_phase2_quorum(seen->accepted) ||
+            SYNOD_MUTANT("learner-needs-no-quorum")) {
           chosen.push_back({round, seen->coord, seen->entry});
         }
       }
