@@ -122,6 +122,11 @@ std::string status_line(const synod::NodeStatus& status, const std::optional<Rea
   }
   add(line, "further_losses", status.further_losses);
   add(line, "journal", status.storage_bytes);
+  if (status.disk.space_left.has_value()) add(line, "space_left", *status.disk.space_left);
+  if (status.snapshots.work != synod::SnapshotWork::kNone) {
+    add(line, "snapshot", std::string(synod::to_string(status.snapshots.work)));
+  }
+  if (status.snapshots.rate_max > 0) add(line, "slowed_to", status.snapshots.rate_max);
   add(line, "current_write_us", std::to_string(status.disk.current_write.count()));
   add(line, "last_write_us", std::to_string(status.disk.last_write.count()));
   add(line, "longest_write_us", std::to_string(status.disk.longest_write.count()));

@@ -131,10 +131,10 @@ asio::awaitable<std::string> Service::answer(const Status&) {
 }
 
 asio::awaitable<std::string> Service::answer(const Snapshot&) {
-  const absl::StatusOr<synod::SnapshotPtr> taken =
+  const absl::StatusOr<synod::SavedSnapshot> taken =
       co_await node_.async_take_snapshot(asio::use_awaitable);
   if (!taken.ok()) co_return failed_request(taken.status());
-  co_return "ok snapshot round=" + synod::to_string((*taken)->round);
+  co_return "ok snapshot round=" + synod::to_string(taken->round);
 }
 
 }  // namespace calculator

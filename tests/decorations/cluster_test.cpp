@@ -251,8 +251,8 @@ TEST_F(DecoratedClusterTest, ANodeWhoseRangeIsGoneGetsASnapshotByItself) {
       [this] { return cluster.node(3).state->applied.size() >= 1002; }, milliseconds(5000)));
   EXPECT_TRUE(cluster.agree());
   cluster.world.run_for(milliseconds(10));
-  ASSERT_NE(cluster.node(3).disk.snapshot, nullptr);
-  EXPECT_GE(cluster.node(3).disk.snapshot->round, RoundNum(900));
+  ASSERT_NE(cluster.node(3).disk.snapshots.newest(), nullptr);
+  EXPECT_GE(cluster.node(3).disk.snapshots.newest()->round, RoundNum(900));
 }
 
 TEST_F(DecoratedClusterTest, ShutsDownWithWorkUnderWay) {

@@ -222,7 +222,7 @@ TEST(Node, ASnapshotTravels) {
   });
   ASSERT_TRUE(node->async_start(asio::use_future).get().ok());
   ASSERT_TRUE(node->async_append(Deposit{10}, asio::use_future).get().ok());
-  const absl::StatusOr<SnapshotPtr> snapshot = node->async_take_snapshot(asio::use_future).get();
+  const absl::StatusOr<SnapshotPtr> snapshot = node->async_copy_snapshot(asio::use_future).get();
   ASSERT_TRUE(snapshot.ok()) << snapshot.status();
   node->eject("on purpose");
   const auto lost = node->async_read(kStale, total_of, asio::use_future).get();

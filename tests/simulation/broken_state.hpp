@@ -40,6 +40,8 @@ class BrokenState final : public StateMachine {
   std::shared_ptr<const Cluster> cluster() const override { return list_.cluster(); }
   std::uint64_t concurrency() const override { return 8; }
   bool save(Bytes& out) const override { return list_.save(out); }
+  std::unique_ptr<FrozenState> freeze() override { return list_.freeze(); }
+  bool load_piece(std::span<const std::byte> bytes) override { return list_.load_piece(bytes); }
   bool load(std::span<const std::byte> bytes) override { return list_.load(bytes); }
   void drop() override { list_.drop(); }
 

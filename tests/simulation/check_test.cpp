@@ -91,6 +91,32 @@ TEST(CheckTest, AGoodStatePasses) {
   EXPECT_GT(result.checked.operations, 500u) << result;
 }
 
+// Each addend is a piece. A leaky one lets its pieces grow after freeze().
+struct Addends : Sum {
+  using Piece = std::int64_t;
+  static inline bool is_leaky = false;
+  std::vector<Piece> all;
+
+  Outcome apply(const ApplyContext&, const Add& add) { return value += all.emplace_back(add.by); }
+  auto freeze() const {
+    return [this, end = all.size(), next = std::size_t{0}]() mutable {
+      return next < (is_leaky ? all.size() : end) ? std::optional(all[next++]) : std::nullopt;
+    };
+  }
+  void restore(Piece piece) { all.push_back(piece); }
+};
+
+TEST(CheckTest, AStateInPiecesPassesOnlyIfTheyStayFrozen) {
+  Addends::is_leaky = false;
+  expect_found(check_few<Addends>(), {"S3"}, "cannot be checked");
+  CheckOptions<Addends> options = few_seeds<Addends>();
+  options.read = [](const Addends& state) { return state.all.size(); };
+  const CheckResult result = check<Addends>(options);
+  EXPECT_TRUE(result) << result;
+  Addends::is_leaky = true;
+  expect_found(check<Addends>(options), {"S3"}, "changes what freeze() returned");
+}
+
 // --- S1 and S2: not deterministic ----------------------------------------------------------------
 
 struct Clocked : Sum {

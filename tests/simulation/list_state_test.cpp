@@ -1,5 +1,7 @@
 #include <gtest/gtest.h>
 
+#include <synod/simulation/whole_state.hpp>
+
 #include <synod/simulation/list_state.hpp>
 
 namespace synod::simulation {
@@ -66,14 +68,16 @@ TEST(ListStateTest, ASnapshotCarriesMembersAndWindow) {
   (void)state.apply(RoundNum(1), told(ListState::command(of({4, 5}))));
   (void)state.apply(RoundNum(2), told(ListState::command(8)));
   Bytes bytes;
-  ASSERT_TRUE(state.save(bytes));
+  ASSERT_TRUE(save_whole(state, bytes));
   ListState copy(2);
-  ASSERT_TRUE(copy.load(bytes));
+  ASSERT_TRUE(load_whole(copy, bytes));
   EXPECT_EQ(copy.items(), state.items());
   EXPECT_EQ(copy.concurrency(), 8u);
   EXPECT_EQ(*copy.cluster(), of({4, 5}));
-  bytes.pop_back();
-  EXPECT_FALSE(copy.load(bytes));
+  bytes.clear();
+  ASSERT_TRUE(state.save(bytes));
+  copy.drop();
+  EXPECT_FALSE(copy.load(bytes)) << "the pieces are missing";
 }
 
 }  // namespace

@@ -62,9 +62,10 @@ void WorldRuntime::wake_at(Timestamp deadline) {
 // --- Storage -------------------------------------------------------------------------------------
 
 void WorldStorage::load(LoadDone done) {
-  absl::StatusOr<Loaded> result =
-      Loaded{disk_->written ? MemoryKind::kIntact : MemoryKind::kAbsent, disk_->records,
-             disk_->snapshot, {}};
+  absl::StatusOr<Loaded> result = Loaded{disk_->written ? MemoryKind::kIntact : MemoryKind::kAbsent,
+                                         disk_->records,
+                                         disk_->snapshots.saved(),
+                                         {}};
   if (!load_status.ok()) {
     result = load_status;
   }
@@ -113,15 +114,22 @@ bool WorldStorage::complete(absl::Status status) {
   return true;
 }
 
-void WorldStorage::save(SnapshotPtr snapshot, WriteDone done) {
-  world_->at(world_->now().after(latency), [this, alive = alive_, snapshot = std::move(snapshot),
-                                            done = std::move(done)]() mutable {
-    if (!*alive) return;
-    if (mode == Mode::kFull) return done(absl::ResourceExhaustedError("full"));
-    disk_->checkpoint.save(snapshot->round, disk_->records);
-    disk_->snapshot = std::move(snapshot);
-    done(absl::OkStatus());
-  });
+void WorldStorage::save(const SnapshotPart& part, WriteDone done) {
+  world_->at(world_->now().after(latency),
+             [this, alive = alive_, part, done = std::move(done)]() mutable {
+               if (!*alive) return;
+               if (mode == Mode::kFull) return done(absl::ResourceExhaustedError("full"));
+               if (part.is_last) disk_->checkpoint.save(part.round, disk_->records);
+               disk_->snapshots.save(part);
+               done(absl::OkStatus());
+             });
+}
+
+void WorldStorage::read(const SnapshotRange& range, SnapshotReadDone done) {
+  world_->at(world_->now(),
+             [done = std::move(done), bytes = disk_->snapshots.read(range)]() mutable {
+               bytes.has_value() ? done(*bytes) : done(absl::NotFoundError("gone"));
+             });
 }
 
 // --- Network -------------------------------------------------------------------------------------

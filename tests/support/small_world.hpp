@@ -58,7 +58,7 @@ class WorldRuntime final : public Runtime {
 struct Disk {
   bool written = false;  // An identity is there.
   std::vector<Record> records;
-  SnapshotPtr snapshot;
+  MemorySnapshots snapshots;
   std::uint64_t writes = 0;
   LastCheckpoint checkpoint;
 };
@@ -83,7 +83,9 @@ class WorldStorage final : public Storage {
 
   void load(LoadDone done) override;
   WriteStart write(const WriteBatch& batch, WriteDone done) override;
-  void save(SnapshotPtr snapshot, WriteDone done) override;
+  void save(const SnapshotPart& part, WriteDone done) override;
+  void read(const SnapshotRange& range, SnapshotReadDone done) override;
+  void hold(std::optional<RoundNum> round) override { disk_->snapshots.hold(round); }
   std::uint64_t size() const override { return disk_->records.size(); }
 
   // Ends the write that is under way; false where there is none.

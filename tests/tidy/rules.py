@@ -25,7 +25,7 @@ BELOW = {
 PUBLIC = {
     "base": "bytes check hash limits prng probe probe_names types",
     "protocol": "append cluster entry event fields leader message origin record replica replica_view"
-                " snapshot state_machine voter",
+                " snapshot snapshot_loader state_machine voter",
     "node": "communicator decoration file_system memory_storage node_status request_options retry runner"
             " runtime status storage",
     "wire": "checksum wire", "requests": "client_options client_service", "journal": "journal",

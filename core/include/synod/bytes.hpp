@@ -24,6 +24,8 @@ class Payload {
   // Copies `bytes` into one allocation of their own.
   [[nodiscard]] static Payload copy_of(std::span<const std::byte> bytes);
   [[nodiscard]] static Payload copy_of(std::string_view text);
+  // Takes `bytes` over.
+  [[nodiscard]] static Payload of(Bytes bytes);
   // Shares `owner`'s bytes. Requires: `bytes` lie in what `owner` keeps alive and never change.
   Payload(std::shared_ptr<const void> owner, std::span<const std::byte> bytes)
       : owner_(std::move(owner)), bytes_(bytes) {}
@@ -33,6 +35,10 @@ class Payload {
     return {reinterpret_cast<const char*>(bytes_.data()), bytes_.size()};
   }
   [[nodiscard]] std::size_t size() const { return bytes_.size(); }
+  // Shares `size` bytes from `offset` on. Requires: they exist.
+  [[nodiscard]] Payload slice(std::size_t offset, std::size_t size) const {
+    return {owner_, bytes_.subspan(offset, size)};
+  }
   // Equal contents.
   friend bool operator==(const Payload& a, const Payload& b) {
     return a.bytes_.size() == b.bytes_.size() &&

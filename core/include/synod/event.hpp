@@ -143,13 +143,13 @@ struct ReadFailed {
   std::uint64_t ticket;
   AppendError error;
 };
+// This node has saved a snapshot of its own state, or could not take one.
 struct SnapshotTaken {
-  SnapshotPtr snapshot;  // Null: the state cannot be saved, or there is none.
+  std::optional<SavedSnapshot> snapshot;  // Empty: the state cannot be saved, or there is none.
 };
-// This node fetched, or was given, a snapshot that another node took. It installs it once its storage holds
-// it.
+// The storage holds a snapshot that this node fetched or was given. The node installs it next.
 struct SnapshotFetched {
-  SnapshotPtr snapshot;
+  SavedSnapshot snapshot;
 };
 // Peer `node` is applied up to `settled_to`, of which it retains entries from `retained_from` on.
 struct PeerProgress {
@@ -168,7 +168,7 @@ struct SilenceChanged {
   bool is_silent = false;
 };
 // Something that an operator should know. One about another node comes once in the life of the
-// process, even if the problem returns.
+// process, even if the problem returns; one about a transfer comes once for each transfer.
 struct Warning {
   std::string text;
 };

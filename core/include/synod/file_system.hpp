@@ -6,6 +6,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <tuple>
 #include <vector>
@@ -44,13 +45,19 @@ class FileSystem {
   // FailedPrecondition where another process holds it. Released when the file system goes.
   virtual void lock(Done done) = 0;
   virtual void list(ListDone done) = 0;
+  // Fewer than `size` bytes only at the end of the file.
+  virtual void read_part(const std::string& name, std::uint64_t offset, std::uint64_t size,
+                         ReadDone done) = 0;
   // The whole file.
-  virtual void read(const std::string& name, ReadDone done) = 0;
+  void read(const std::string& name, ReadDone done) {
+    read_part(name, 0, ~std::uint64_t{0}, std::move(done));
+  }
   // Creates `name` with `size` zero bytes of reserved space, and makes its name durable.
   // ResourceExhausted: no space; then no such file exists.
   virtual void create(const std::string& name, std::uint64_t size, Done done) = 0;
-  // Writes at `offset` within the file's size, and, with `sync`, makes everything ever written to the
-  // file durable (one fdatasync). `bytes` stays unchanged and alive until `done`.
+  // Writes at `offset` within the file or at its end; the file grows if necessary. With `sync`,
+  // makes everything ever written to the file durable (one fdatasync). `bytes` stays unchanged and
+  // alive until `done`.
   virtual void write(const std::string& name, std::uint64_t offset, std::span<const std::byte> bytes,
                      bool sync, Done done) = 0;
   // Frees the space of a file behind its first `size` bytes. A crash may bring them back.
@@ -60,6 +67,8 @@ class FileSystem {
   virtual void remove(const std::string& name, Done done) = 0;
   // The same as long as the file is there, over restarts of the process and of the machine.
   virtual void identify(const std::string& name, IdentifyDone done) = 0;
+  // Returns the free bytes as last measured (empty if unknown), and starts a new measurement.
+  [[nodiscard]] virtual std::optional<std::uint64_t> space_left() { return std::nullopt; }
 };
 
 }  // namespace synod

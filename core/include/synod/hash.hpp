@@ -6,6 +6,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <span>
+#include <vector>
 
 #include <synod/types.hpp>
 
@@ -24,5 +25,16 @@ namespace synod {
 
 // Of a sequence of bytes.
 [[nodiscard]] std::uint64_t fingerprint(std::span<const std::byte> bytes);
+
+// Of bytes that come in parts. It does not matter where they are cut.
+class RunningFingerprint {
+ public:
+  void add(std::span<const std::byte> bytes);
+  [[nodiscard]] std::uint64_t value() const { return mix(blocks_ ^ fingerprint(rest_)); }
+
+ private:
+  std::uint64_t blocks_ = 0;     // The value after the last whole block.
+  std::vector<std::byte> rest_;  // The bytes since then.
+};
 
 }  // namespace synod

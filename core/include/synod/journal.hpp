@@ -62,8 +62,11 @@ class Journal final : public Storage {
   void load(LoadDone done) override;
   // Requires: the first record of all, and of each checkpoint, is an IdentityRecord.
   [[nodiscard]] WriteStart write(const WriteBatch& batch, WriteDone done) override;
-  void save(SnapshotPtr snapshot, WriteDone done) override;
+  void save(const SnapshotPart& part, WriteDone done) override;
+  void read(const SnapshotRange& range, SnapshotReadDone done) override;
+  void hold(std::optional<RoundNum> round) override;
   [[nodiscard]] std::uint64_t size() const override;
+  [[nodiscard]] std::optional<std::uint64_t> space_left() override;
   [[nodiscard]] bool is_nearly_full() const override;
 
  private:

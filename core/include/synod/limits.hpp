@@ -23,6 +23,8 @@ struct Limits {
   std::uint64_t window_bytes_max = 16u << 20;
   // Rounds above the applied one that this node accepts in; past it, it catches up first.
   std::uint64_t accepted_ahead_max = 131'072;
+  // The entries that this node accepts, and those that it learns, while it cannot apply any.
+  std::uint64_t ahead_bytes_max = 128u << 20;
   // What one Propose carries at the most.
   std::uint32_t batch_entries_max = 1024;
   std::uint32_t batch_bytes_max = 256u << 10;
@@ -46,8 +48,14 @@ struct Limits {
   // One page of a promise.
   std::uint32_t promise_page_entries_max = 4096;
   std::uint32_t promise_page_bytes_max = 256u << 10;
+  // The bytes of a snapshot in one message, and in one write to the storage.
   std::uint32_t snapshot_chunk_bytes = 256u << 10;
-  std::uint64_t snapshot_bytes_max = 1ull << 30;
+  std::uint32_t snapshot_part_bytes = 2u << 20;
+  // Entries kept in memory, beyond retained_bytes_max, for members that fetch a snapshot from this
+  // node. At a quarter of this limit, the leader slows appends. Above it, the transfer restarts.
+  std::uint64_t backlog_bytes_max = 512u << 20;
+  // The bytes a second that the cluster still appends when it is slowed the most.
+  std::uint64_t slowed_bytes_min = 1u << 20;
 
   // The node writes records that nothing waits for at the latest when they reach this size.
   std::uint64_t lazy_bytes_max = 1u << 20;

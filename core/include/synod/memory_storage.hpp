@@ -11,7 +11,7 @@
 
 namespace synod {
 
-// Gives absent memory, calls every write done at once (kWritten) and keeps nothing.
+// Gives absent memory, calls every write done at once (kWritten) and keeps only snapshots.
 class MemoryStorage final : public Storage {
  public:
   // `runtime` must outlive it.
@@ -19,11 +19,14 @@ class MemoryStorage final : public Storage {
 
   void load(LoadDone done) override;
   [[nodiscard]] WriteStart write(const WriteBatch& batch, WriteDone done) override;
-  void save(SnapshotPtr snapshot, WriteDone done) override;
+  void save(const SnapshotPart& part, WriteDone done) override;
+  void read(const SnapshotRange& range, SnapshotReadDone done) override;
+  void hold(std::optional<RoundNum> round) override { snapshots_.hold(round); }
   [[nodiscard]] std::uint64_t size() const override { return 0; }
 
  private:
   Runtime& runtime_;
+  MemorySnapshots snapshots_;
 };
 
 }  // namespace synod

@@ -166,28 +166,40 @@ struct Entries {
   }
 };
 
-// Asks for a part of the snapshot of `round`; for the first part, a newer one will do as well.
+// Asks for chunks of the snapshot of `round`. At offset 0, or if it is gone, a newer one will do.
 struct SnapshotRequest {
+  static constexpr std::uint32_t kChunksMax = 16;
   RoundNum round;
   std::uint64_t offset = 0;
+  std::uint32_t chunks = 1;
   friend bool operator==(const SnapshotRequest&, const SnapshotRequest&) = default;
   static auto fields(auto& m) {
-    return std::tie("snapshot-request", m.round, " from byte {}", m.offset);
+    return std::tie("snapshot-request", m.round, " from byte {}", m.offset, m.chunks);
   }
 };
 
-// Offers (no bytes, offset 0, size 0: there is none) or carries a part of a snapshot.
+// Carries bytes of a snapshot. With size 0 the sender has none to send now.
 struct SnapshotChunk {
-  RoundNum round;
+  RoundNum round = {};
   std::uint64_t offset = 0;
   std::uint64_t size = 0;      // Of the whole snapshot.
-  std::uint64_t checksum = 0;  // Of the whole snapshot: `fingerprint` of synod/hash.hpp.
-  Payload bytes;
+  std::uint64_t checksum = 0;  // Of the whole snapshot: RunningFingerprint of synod/hash.hpp.
+  Payload bytes = {};
+  std::uint64_t answer_end = 0;  // Where the last chunk of this answer ends.
+  bool is_coming = false;        // With size 0: the sender is saving or reading it.
   friend bool operator==(const SnapshotChunk&, const SnapshotChunk&) = default;
   static auto fields(auto& m) {
     return std::tie("snapshot-chunk", m.round, " from byte {}", m.offset, " of {}", m.size,
-                    m.checksum, ": {}", m.bytes);
+                    m.checksum, ": {}", m.bytes, m.answer_end, "|, coming", m.is_coming);
   }
+};
+
+// To the sender of a snapshot: the receiver makes progress, and needs the entries from this round
+// on. Round 0: it needs nothing more.
+struct Retain {
+  RoundNum from;
+  friend bool operator==(const Retain&, const Retain&) = default;
+  static auto fields(auto& m) { return std::tie("retain", " nothing| from {}", m.from); }
 };
 
 // --- Reading -------------------------------------------------------------------------------------
@@ -245,10 +257,12 @@ struct PeerReport {
   std::uint32_t hops = 0;
   bool may_vote = true;
   bool may_campaign = true;
+  // Asks the leader to append at most so many bytes a second (ADR 33); 0: no limit.
+  std::uint64_t rate_max = 0;
   friend bool operator==(const PeerReport&, const PeerReport&) = default;
   static auto fields(auto& m) {
     return std::tie(m.applied, m.promised, ", no leader|, leader {}", m.leader, ", trust {}",
-                    m.trust, ", via {}", m.via, m.hops, m.may_vote, m.may_campaign);
+                    m.trust, ", via {}", m.via, m.hops, m.may_vote, m.may_campaign, m.rate_max);
   }
 };
 
@@ -376,7 +390,7 @@ using Message = std::variant<Prepare, Promise, Conflict, Abstention, Propose, Ac
                              Commit, Fetch, Entries, SnapshotRequest, SnapshotChunk, ReadQuery,
                              ReadAnswer, SettleRequest, GenesisNote, Announcement, Challenge, Note,
                              GenesisPrepare, GenesisPromise, GenesisPropose, GenesisAcceptance,
-                             GenesisConflict, Vouch, TimeQuery, TimeAnswer, Beat, Echo>;
+                             GenesisConflict, Vouch, TimeQuery, TimeAnswer, Beat, Echo, Retain>;
 
 // A message and the nodes that it goes to; never the sender itself.
 struct Outgoing {

@@ -235,13 +235,22 @@ class Node {
 
   // --- Snapshots and looking inside --------------------------------------------------------------
 
-  // Takes a snapshot of the state as it is now, and also saves it in the storage:
-  // void(absl::StatusOr<SnapshotPtr>).
+  // Takes a snapshot of the state as it is now, and saves it in the storage:
+  // void(absl::StatusOr<SavedSnapshot>).
   template <class Token>
   auto async_take_snapshot(Token&& token) {
+    return begin<absl::StatusOr<SavedSnapshot>>(std::forward<Token>(token),
+                                                [](const NodeCorePtr& core, auto done) {
+                                                  node_calls::take_snapshot(core, std::move(done));
+                                                });
+  }
+  // The same, and then reads the whole snapshot into memory, for install_snapshot():
+  // void(absl::StatusOr<SnapshotPtr>).
+  template <class Token>
+  auto async_copy_snapshot(Token&& token) {
     return begin<absl::StatusOr<SnapshotPtr>>(std::forward<Token>(token),
                                               [](const NodeCorePtr& core, auto done) {
-                                                node_calls::take_snapshot(core, std::move(done));
+                                                node_calls::copy_snapshot(core, std::move(done));
                                               });
   }
   // Installs a snapshot that a node of this cluster took, if it is newer than the node's state, once the

@@ -91,6 +91,8 @@ void open_session(const NodeCorePtr& core, SessionOptions options,
 void end_session(const NodeCorePtr& core, SessionId session,
                  absl::AnyInvocable<void(absl::Status)> done);
 void take_snapshot(const NodeCorePtr& core,
+                   absl::AnyInvocable<void(absl::StatusOr<SavedSnapshot>)> done);
+void copy_snapshot(const NodeCorePtr& core,
                    absl::AnyInvocable<void(absl::StatusOr<SnapshotPtr>)> done);
 void status(const NodeCorePtr& core, absl::AnyInvocable<void(NodeStatus)> done);
 void shut_down(const NodeCorePtr& core, absl::AnyInvocable<void(absl::Status)> done);

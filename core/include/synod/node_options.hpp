@@ -53,7 +53,8 @@ struct NodeOptions {
 
   // The time-out of an append or a read whose own options have none.
   Duration append_timeout = std::chrono::seconds(10);
-  // The node takes and saves a snapshot after this many appended bytes. 0: never.
+  // The node takes and saves a snapshot after this many appended bytes, or after half the size of
+  // its last snapshot if that is more. 0: only when another node or the caller asks for one.
   std::uint64_t snapshot_every_bytes = 64u << 20;
   // The pause before the node retries a write that failed because the disk was full.
   Duration storage_retry = std::chrono::milliseconds(500);

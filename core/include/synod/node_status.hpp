@@ -23,11 +23,12 @@ struct RunnerStats {
   std::uint64_t reads = 0;
 };
 
-// How long writes to the storage take, each with its sync. Snapshots do not count.
+// How long writes to the storage take, each with its sync. A part of a snapshot is one write.
 struct DiskStatus {
   Duration current_write = Duration::zero();  // So far; zero if none is under way.
   Duration last_write = Duration::zero();
   Duration longest_write = Duration::zero();  // Of those that ended since the node started.
+  std::optional<std::uint64_t> space_left = {};  // In bytes, about a second ago; empty if unknown.
 };
 
 // The state of a node at one moment.

@@ -37,7 +37,8 @@ class PosixFileSystem final : public FileSystem {
 
   void lock(Done done) override;
   void list(ListDone done) override;
-  void read(const std::string& name, ReadDone done) override;
+  void read_part(const std::string& name, std::uint64_t offset, std::uint64_t size,
+                 ReadDone done) override;
   void create(const std::string& name, std::uint64_t size, Done done) override;
   void write(const std::string& name, std::uint64_t offset, std::span<const std::byte> bytes,
              bool sync, Done done) override;
@@ -45,6 +46,7 @@ class PosixFileSystem final : public FileSystem {
   void rename(const std::string& from, const std::string& to, Done done) override;
   void remove(const std::string& name, Done done) override;
   void identify(const std::string& name, IdentifyDone done) override;
+  [[nodiscard]] std::optional<std::uint64_t> space_left() override;
 
  private:
   class Implementation;

@@ -26,6 +26,7 @@
 #include <synod/record.hpp>
 #include <synod/replica_view.hpp>
 #include <synod/snapshot.hpp>
+#include <synod/snapshot_loader.hpp>
 #include <synod/state_machine.hpp>
 #include <synod/types.hpp>
 #include <synod/voter.hpp>
@@ -77,16 +78,23 @@ struct TakeSnapshot {};
 struct InstallSnapshot {
   SnapshotPtr snapshot;
 };
-// The storage holds the snapshot durably. If another node took it, it is installed now.
-struct SnapshotSaved {
-  SnapshotPtr snapshot;
+// The storage has taken Output::snapshot_part, or has dropped that snapshot for lack of space.
+struct PartSaved {
+  bool had_space = true;
+};
+// Comes out in Output::snapshot_reads, and goes back in with `bytes` or an `error`.
+struct SnapshotRead {
+  SnapshotRange range;
+  NodeId receiver = {};  // 0: the node loads the snapshot. If such a read fails, the driver stops.
+  Payload bytes = {};
+  std::string error = {};
 };
 // Gives the mandate up and fails everything that waits; nothing new is taken after it.
 struct ShutDown {};
 struct Tick {};
 
 using Input = std::variant<Deliver, Append, Read, FetchRange, Written, StorageTrouble, TakeSnapshot,
-                           InstallSnapshot, SnapshotSaved, Eject, ShutDown, Tick>;
+                           InstallSnapshot, PartSaved, SnapshotRead, Eject, ShutDown, Tick>;
 
 // --- What comes out ------------------------------------------------------------------------------
 
@@ -108,6 +116,10 @@ struct Output {
   // `checkpoint_round`: older records may go once both are durable (H19).
   bool checkpoint = false;
   RoundNum checkpoint_round;
+  // For the storage. The next part comes after PartSaved.
+  std::optional<SnapshotPart> snapshot_part;
+  std::vector<SnapshotRead> snapshot_reads;
+  std::optional<RoundNum> held_snapshot;  // In every output, while the node sends it.
   std::vector<Event> events;
 
   void clear();
@@ -164,13 +176,13 @@ struct ReplicaOptions {
 // What a storage gave back; empty for a node without memory.
 struct Recovered {
   std::vector<Record> records;  // In the order in which they were written.
-  SnapshotPtr snapshot;         // This node's own; null where there is none.
+  std::optional<LoadedSnapshot> snapshot;
 };
 
 class Replica {
  public:
-  // `state` and `voter` must outlive the replica. The state must be in its initial condition; a
-  // snapshot among `recovered` is loaded into it, and what is committed above is applied.
+  // `state` and `voter` must outlive the replica. The state must be in its initial condition, or
+  // be loaded from `recovered.snapshot`. The replica applies what is committed above it.
   Replica(const ReplicaOptions& options, StateMachine& state, Voter& voter, Recovered recovered,
           Timestamp now);
   ~Replica();

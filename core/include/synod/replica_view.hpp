@@ -8,6 +8,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include <synod/cluster.hpp>
 #include <synod/event.hpp>
@@ -30,6 +31,19 @@ struct PeerStatus {
   std::optional<Duration> heard_ago;   // Empty if this process has not heard it.
   std::optional<RoundNum> applied;     // As the peer last reported it.
   std::optional<Duration> round_trip;  // Empty unless the link is up.
+};
+
+enum class SnapshotWork : std::uint8_t { kNone, kSaving, kFetching, kLoading };
+[[nodiscard]] std::string_view to_string(SnapshotWork work);
+
+struct SnapshotStatus {
+  std::optional<SavedSnapshot> saved;  // The newest one in the storage.
+  SnapshotWork work = SnapshotWork::kNone;
+  std::uint64_t bytes_done = 0;   // Of that work.
+  std::uint64_t bytes_total = 0;  // 0: not known yet.
+  std::vector<NodeId> receivers;  // They fetch a snapshot, or the entries above it, from this node.
+  // The bytes a second to which a transfer slows the cluster's appends; 0: it does not.
+  std::uint64_t rate_max = 0;
 };
 
 // What a node says of itself, in its status and to its decorations.
@@ -58,6 +72,7 @@ struct ReplicaStatus {
   std::uint64_t further_losses = 0;
   std::uint64_t sessions = 0;        // Open ones of clients.
   std::uint64_t log_digest = 0;      // Chained over what was applied; equal rounds, equal digests.
+  SnapshotStatus snapshots;
 };
 
 // Valid until the next step() of the replica.

@@ -28,14 +28,14 @@ struct RunnerOptions {
   std::vector<Member> peers;  // Those of the replica, with their addresses.
   // How long an append or a read without a deadline of its own may take.
   Duration append_timeout = std::chrono::seconds(10);
-  // A snapshot is taken and saved once this many bytes were appended since the last; 0: never.
+  // As NodeOptions::snapshot_every_bytes.
   std::uint64_t snapshot_every_bytes = 64u << 20;
   // How often a write that found no space is tried again.
   Duration storage_retry = std::chrono::milliseconds(500);
 };
 
-// Ok: the snapshot, which the storage now holds as well.
-using SnapshotDone = absl::AnyInvocable<void(absl::StatusOr<SnapshotPtr>)>;
+using SnapshotDone = absl::AnyInvocable<void(absl::StatusOr<SavedSnapshot>)>;
+using SnapshotCopied = absl::AnyInvocable<void(absl::StatusOr<SnapshotPtr>)>;
 
 // Everything is called on the runtime's thread. What is passed by reference outlives the runner.
 class Runner final : private Receiver {
@@ -56,9 +56,11 @@ class Runner final : private Receiver {
   // The caller promises to call run_turn() after its next requests, so they need not post a turn.
   void promise_turn();
 
-  // Takes a snapshot, saves it in the storage and hands it over. FailedPrecondition: there is no state,
+  // Takes a snapshot and saves it in the storage. FailedPrecondition: there is no state,
   // or it cannot be saved. ResourceExhausted: the storage has no space.
   void take_snapshot(SnapshotDone done);
+  // The same, and then reads the whole snapshot into memory.
+  void copy_snapshot(SnapshotCopied done);
   void install_snapshot(SnapshotPtr snapshot);
   void eject(std::string reason);
 

@@ -3,22 +3,69 @@
 // The transferable snapshot: everything that a node needs to continue after a round, even if
 // another node took the snapshot. It contains no promises or acceptances of the node that took it.
 // A node that installs it keeps its own promise, and its own acceptances above the snapshot's round
-// (H4).
+// (H4). Nodes save, send and load snapshots in parts (ADR 33).
 #pragma once
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 
 #include <synod/bytes.hpp>
 #include <synod/types.hpp>
 
 namespace synod {
 
-// The round after which it was taken, and its bytes, which only a replica understands.
+// A snapshot that a storage holds: the round after which it was taken, and its size in bytes.
+struct SavedSnapshot {
+  RoundNum round;
+  std::uint64_t size = 0;
+  friend bool operator==(const SavedSnapshot&, const SavedSnapshot&) = default;
+};
+
+// The next bytes of a snapshot that is being saved. Only a replica understands them.
+struct SnapshotPart {
+  RoundNum round;
+  std::uint64_t offset = 0;
+  Payload bytes;
+  std::uint64_t size_min = 0;  // The whole snapshot is at least this long.
+  bool is_last = false;
+};
+
+// Some bytes of a saved snapshot.
+struct SnapshotRange {
+  RoundNum round;
+  std::uint64_t offset = 0;
+  std::uint64_t size = 0;
+};
+
+// A whole snapshot in memory.
 struct Snapshot {
   RoundNum round;
   Bytes bytes;
 };
 using SnapshotPtr = std::shared_ptr<const Snapshot>;
+
+// All of `snapshot` as one part.
+[[nodiscard]] SnapshotPart as_part(const SnapshotPtr& snapshot);
+
+// The snapshots of a storage that keeps them in memory. synod/storage.hpp explains the functions.
+class MemorySnapshots {
+ public:
+  void save(const SnapshotPart& part);
+  // Empty if that snapshot is gone.
+  [[nodiscard]] std::optional<Payload> read(const SnapshotRange& range) const;
+  void hold(std::optional<RoundNum> round) { held_ = round.has_value() ? find(*round) : nullptr; }
+
+  // The newest complete snapshot, if there is one.
+  [[nodiscard]] const SnapshotPtr& newest() const { return newest_; }
+  [[nodiscard]] std::optional<SavedSnapshot> saved() const;
+
+ private:
+  [[nodiscard]] SnapshotPtr find(RoundNum round) const;
+
+  Bytes unfinished_;
+  SnapshotPtr newest_;
+  SnapshotPtr held_;
+};
 
 }  // namespace synod

@@ -20,6 +20,9 @@
 //   std::uint64_t digest() const;    // Equal states, equal digests.
 //   auto components() { return std::tie(members_); }
 //                                    // Replicated parts of decorations.
+//   using Piece = …;                 // For a large state: docs/how-to/large-state.md.
+//   auto freeze() const;             // A function that returns each piece, then std::nullopt.
+//   void restore(Piece);
 //
 // Everything must be deterministic: no clock, no random numbers, nothing of the machine. All calls
 // come on the node's thread. A function that throws has the state ejected; it never ends the node.
@@ -113,6 +116,13 @@ template <class S>
 concept HasComponents = requires(S& state) {
   std::tuple_size<decltype(state.components())>::value;
 };
+template <class S>
+concept HasPieces = Serializable<typename S::Piece> &&
+    std::default_initializable<typename S::Piece> &&
+    requires(S& state, typename S::Piece piece, std::decay_t<decltype(state.freeze())> next) {
+  { next() } -> std::same_as<std::optional<typename S::Piece>>;
+  state.restore(std::move(piece));
+};
 
 // A member of one of these names that does not fit would be passed over in silence.
 template <class S>
@@ -132,6 +142,11 @@ template <class S>
 concept MentionsSkip = requires {
   &S::skip;
 };
+template <class S>
+concept MentionsPieces = requires(S& state) {
+  state.freeze();
+}
+|| requires(S& state, typename S::Piece piece) { state.restore(std::move(piece)); };
 template <class S>
 concept MentionsDigest = requires {
   &S::digest;
@@ -209,6 +224,10 @@ consteval bool check_state() {
                 "synod::State: a state with a Query needs `auto answer(const Query&) const`");
   static_assert(!MentionsSkip<S> || HasSkip<S>,
                 "synod::State: skip() must have the signature `void skip(synod::RoundNum)`");
+  static_assert(
+      !MentionsPieces<S> || HasPieces<S>,
+      "synod::State: a state in pieces needs a serialisable `Piece`, `void restore(Piece)`, and a "
+      "`freeze()` that returns a function like `std::optional<Piece>()`");
   static_assert(!MentionsDigest<S> || HasDigest<S>,
                 "synod::State: digest() must have the signature `std::uint64_t digest() const`");
   static_assert(!MentionsComponents<S> || HasComponents<S>,

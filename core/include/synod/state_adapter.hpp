@@ -44,6 +44,28 @@ template <class Function>
   }
 }
 
+template <class S>
+class FrozenPieces final : public FrozenState {
+ public:
+  // If freeze() throws, the first piece fails.
+  explicit FrozenPieces(S& state) {
+    (void)caught("freeze()", [&] { next_.emplace(state.freeze()); });
+  }
+
+  Next save_piece(Bytes& out) override {
+    Next result = Next::kFailed;
+    (void)caught("a piece", [&] {
+      const std::optional<typename S::Piece> piece = next_.value()();
+      if (!piece.has_value()) result = Next::kEnd;
+      if (piece.has_value() && encode_value(*piece, out)) result = Next::kPiece;
+    });
+    return result;
+  }
+
+ private:
+  std::optional<std::decay_t<decltype(std::declval<S&>().freeze())>> next_;
+};
+
 }  // namespace adapter
 
 // On the node's thread, like everything that it calls. A state whose function threw is poisoned: it
@@ -105,12 +127,32 @@ class StateAdapter final : public NodeState {
     });
     return failure.empty() && saved;
   }
+  std::unique_ptr<FrozenState> freeze() override {
+    if constexpr (HasPieces<S>) {
+      if (usable()) return std::make_unique<adapter::FrozenPieces<S>>(*state_);
+    }
+    return nullptr;
+  }
+  bool load_piece([[maybe_unused]] std::span<const std::byte> bytes) override {
+    bool loaded = false;
+    if constexpr (HasPieces<S>) {
+      (void)adapter::caught("restore()", [&] {
+        if (loading_ == nullptr) loading_ = std::make_unique<S>();
+        typename S::Piece piece{};
+        if (!decode_value(bytes, piece).empty()) return;
+        loading_->restore(std::move(piece));
+        loaded = true;
+      });
+    }
+    if (!loaded) drop();
+    return loaded;
+  }
   bool load(std::span<const std::byte> bytes) override {
+    std::unique_ptr<S> fresh = std::move(loading_);
     drop();
-    std::unique_ptr<S> fresh;
     bool loaded = false;
     const std::string failure = adapter::caught("load()", [&] {
-      fresh = std::make_unique<S>();
+      if (fresh == nullptr) fresh = std::make_unique<S>();
       ByteReader reader(bytes);
       loaded = reader.u8() == kFormat;
       if constexpr (HasComponents<S>) {
@@ -125,6 +167,7 @@ class StateAdapter final : public NodeState {
   }
   void drop() override {
     state_.reset();
+    loading_.reset();
     poisoned_.clear();
   }
 
@@ -234,6 +277,7 @@ class StateAdapter final : public NodeState {
   }
 
   std::unique_ptr<S> state_;  // Null after an ejection.
+  std::unique_ptr<S> loading_;  // Has some pieces; no caller sees it.
   mutable std::string poisoned_;
   mutable std::uint64_t concurrency_ = kDefaultConcurrency;
   OriginId own_;                  // This node's row in the table of origins.

@@ -35,6 +35,16 @@ enum class SkipReason : std::uint8_t {
   kNoOrigin,  // The row of its origin is gone.
 };
 
+// The pieces of a state as they were when it was frozen, whatever it has applied since.
+class FrozenState {
+ public:
+  enum class Next : std::uint8_t { kPiece, kEnd, kFailed };
+
+  virtual ~FrozenState() = default;
+  // Appends the next piece to `out`, if there is one.
+  [[nodiscard]] virtual Next save_piece(Bytes& out) = 0;
+};
+
 // Called on the node's thread. apply and skip are called once per round, in order, without a hole;
 // both are told the round (H24). Everything must be deterministic: the same on every node.
 class StateMachine {
@@ -60,11 +70,15 @@ class StateMachine {
   // Appends the outcome of the entry that was applied last. False: it cannot be saved.
   virtual bool save_outcome(Bytes& /*out*/) { return false; }
 
-  // Appends the whole state to `out`. False: the state cannot be saved.
+  // Appends the state to `out`, except its pieces. False: the state cannot be saved.
   virtual bool save(Bytes& out) const = 0;
-  // Replaces the state by what save() wrote on some node. False, and no state: it does not decode.
+  // Null if the state has no pieces. The node destroys the result before it calls drop().
+  [[nodiscard]] virtual std::unique_ptr<FrozenState> freeze() { return nullptr; }
+  // To load what some node saved, the node calls drop(), load_piece() for each piece in order, and
+  // load() with what save() wrote. False, and no state: the bytes do not decode.
+  virtual bool load_piece(std::span<const std::byte> /*bytes*/) { return false; }
   virtual bool load(std::span<const std::byte> bytes) = 0;
-  // Drops the state, after an ejection.
+  // Drops the state, and any pieces that were loaded.
   virtual void drop() = 0;
 };
 

@@ -24,9 +24,10 @@ namespace synod {
 // One write: all of it becomes durable, with one sync.
 struct WriteBatch {
   std::vector<Record> records;
-  // These records and the snapshot of `checkpoint_round` are all that is needed. Once both are durable,
-  // every record before them, and every older snapshot, may be removed (H19). Until then a start needs
-  // the records before them as well: the snapshot may be saved later, or never.
+  // These records and the snapshot of `checkpoint_round` are all that is needed. Once both are
+  // durable, every record before them, and every older snapshot that is not held, may be removed
+  // (H19). Until then a start needs the records before them as well: the snapshot may be saved
+  // later, or never.
   bool checkpoint = false;
   RoundNum checkpoint_round;
 };
@@ -43,8 +44,9 @@ struct Loaded {
   // Where damaged: the GenesisRecord, if one can still be read, so that the new memory joins the
   // same cluster; the rest has been set aside.
   std::vector<Record> records;
-  SnapshotPtr snapshot;
+  std::optional<SavedSnapshot> snapshot;
   std::string detail;  // For a person: what was damaged and where it was put.
+  bool wants_checkpoint = false;  // The records take much more space than they need.
 };
 
 enum class WriteStart : std::uint8_t {
@@ -56,6 +58,7 @@ using LoadDone = absl::AnyInvocable<void(absl::StatusOr<Loaded>)>;
 // Ok: durable. ResourceExhausted: there is no space, nothing was written, try again later. Anything
 // else: unknown; the node stops for good, because a second sync that succeeds proves nothing (H11).
 using WriteDone = absl::AnyInvocable<void(absl::Status)>;
+using SnapshotReadDone = absl::AnyInvocable<void(absl::StatusOr<Payload>)>;
 
 // Called on the node's thread; completions come on it too (through Runtime::post), never inside the
 // call that they belong to.
@@ -67,10 +70,21 @@ class Storage {
   // At most one at a time, in order. `batch` belongs to the caller and stays unchanged until the end.
   // The first record of all, where memory is not intact, is an IdentityRecord.
   [[nodiscard]] virtual WriteStart write(const WriteBatch& batch, WriteDone done) = 0;
-  // Saves a snapshot beside the records; may overlap with writes. At most one at a time.
-  virtual void save(SnapshotPtr snapshot, WriteDone done) = 0;
+  // Saves the next part of a snapshot. Saves may overlap with writes and reads, but not with each
+  // other. With its last part the snapshot is durable, and replaces one of the same round. An
+  // unfinished snapshot is dropped after ResourceExhausted, and by a part at offset 0; the node
+  // sends an empty one for that purpose.
+  virtual void save(const SnapshotPart& part, WriteDone done) = 0;
+  // Returns exactly the bytes that were saved, or an error if they are gone or damaged. Several
+  // reads may be under way; they complete in order.
+  virtual void read(const SnapshotRange& range, SnapshotReadDone done) = 0;
+  // Keeps this snapshot until the next call, even if a newer one replaces it: the node sends it.
+  virtual void hold(std::optional<RoundNum> round) = 0;
   // Bytes that it takes up, about.
   [[nodiscard]] virtual std::uint64_t size() const = 0;
+  // The free bytes as last measured; empty if unknown. The node asks about once a second; never
+  // block.
+  [[nodiscard]] virtual std::optional<std::uint64_t> space_left() { return std::nullopt; }
   // It may soon be full: the node takes a snapshot early, so that older records can go.
   [[nodiscard]] virtual bool is_nearly_full() const { return false; }
 };

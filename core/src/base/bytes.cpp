@@ -19,6 +19,11 @@ Payload Payload::copy_of(std::span<const std::byte> bytes) {
   return Payload(std::move(copy), view);
 }
 
+Payload Payload::of(Bytes bytes) {
+  const auto owner = std::make_shared<const Bytes>(std::move(bytes));
+  return {owner, *owner};
+}
+
 Payload Payload::copy_of(std::string_view text) { return copy_of(std::as_bytes(std::span(text))); }
 
 void ByteWriter::varint(std::uint64_t value) {

@@ -1,5 +1,6 @@
 #include <synod/hash.hpp>
 
+#include <algorithm>
 #include <array>
 #include <bit>
 #include <cstring>
@@ -56,6 +57,18 @@ std::uint64_t fingerprint(std::span<const std::byte> bytes) {
     result = absorb(result, load_word(tail.data()));
   }
   return mix(result + kGolden);
+}
+
+void RunningFingerprint::add(std::span<const std::byte> bytes) {
+  constexpr std::size_t kBlock = 4096;
+  while (!bytes.empty()) {
+    const auto taken = bytes.first(std::min(bytes.size(), kBlock - rest_.size()));
+    rest_.insert(rest_.end(), taken.begin(), taken.end());
+    bytes = bytes.subspan(taken.size());
+    if (rest_.size() < kBlock) return;
+    blocks_ = value();
+    rest_.clear();
+  }
 }
 
 }  // namespace synod

@@ -44,6 +44,10 @@ inline constexpr Mutant kMutants[] = {
      "a checkpoint leaves out a learned entry where another one was accepted"},
     {"replay-forgets-acceptances", "H7 H11", "a restart reads promises back, acceptances not"},
     {"replay-forgets-promise", "H7", "a restart reads acceptances back, promises not"},
+    // --- Space.
+    {"start-keeps-reserved-space", "I22", "each crash leaves a segment of full size"},
+    {"saved-snapshot-frees-nothing", "I22", "old segments stay when their snapshot is saved"},
+    {"start-forgets-the-length-of-the-log", "I22", "restarts put the next snapshot off"},
     // --- Founding and finding.
     {"anybody-leads", "H26", "a node obeys an id that is no member",
      "--faults strange-frames --exactly"},
@@ -138,8 +142,7 @@ inline constexpr Mutant kMutants[] = {
      "a node ignores that others are further, and does not ask"},
     {"echo-ends-no-wait", "H8", "a node waits for a lost answer although another node would answer"},
     {"mark-passes-unlearned", "H18", "what was fetched is no record, and the mark passes it"},
-    {"installs-before-saved", "H18",
-     "a node goes on from a snapshot that its storage does not hold yet"},
+    {"sender-keeps-no-entries", "RT-18", "the entries above a snapshot go while it is being sent"},
     {"origins-not-in-snapshot", "H13",
      "an installed snapshot leaves the table of origins as it was"},
     {"client-repeats-as-first", "H13 I15",

@@ -1,6 +1,7 @@
 #include "host/node_core.hpp"
 
 #include <cstdio>
+#include <ctime>
 #include <exception>
 #include <utility>
 
@@ -20,6 +21,13 @@ namespace {
 // A turn ends after so many appends although more are at hand: the followers work on what it sent
 // while the next is made. One long turn would make leader and followers take turns.
 constexpr std::size_t kTurnAppends = 128;
+
+std::string time_of_day() {
+  const std::time_t now = std::time(nullptr);
+  std::tm parts = {};
+  char text[32];
+  return {text, std::strftime(text, sizeof(text), "%FT%TZ", gmtime_r(&now, &parts))};
+}
 
 }  // namespace
 
@@ -315,11 +323,18 @@ void NodeHost::Core::read(ReadOptions options, absl::AnyInvocable<void(absl::Sta
   runner_->read(std::move(request));
 }
 
-void NodeHost::Core::take_snapshot(absl::AnyInvocable<void(absl::StatusOr<SnapshotPtr>)> done) {
+void NodeHost::Core::take_snapshot(absl::AnyInvocable<void(absl::StatusOr<SavedSnapshot>)> done) {
   if (phase_ != Phase::kRunning || shutting_down_) {
     return done(absl::FailedPreconditionError("the node does not run"));
   }
   runner_->take_snapshot(std::move(done));
+}
+
+void NodeHost::Core::copy_snapshot(absl::AnyInvocable<void(absl::StatusOr<SnapshotPtr>)> done) {
+  if (phase_ != Phase::kRunning || shutting_down_) {
+    return done(absl::FailedPreconditionError("the node does not run"));
+  }
+  runner_->copy_snapshot(std::move(done));
 }
 
 void NodeHost::Core::install_snapshot(SnapshotPtr snapshot) {
@@ -345,7 +360,8 @@ void NodeHost::Core::show(const Event& event) {
                                std::holds_alternative<Violation>(event) ||
                                std::holds_alternative<Ejected>(event);
   if (observers_.empty() && is_for_a_person) {
-    const std::string line = "synod: node " + to_string(options_.id) + ": " + synod::describe(event) + "\n";
+    const std::string line = time_of_day() + " synod: node " + to_string(options_.id) + ": " +
+                             synod::describe(event) + "\n";
     std::fputs(line.c_str(), stderr);
   }
   for (auto& observer : observers_) {

@@ -47,7 +47,8 @@ class NodeHost::Core final : public std::enable_shared_from_this<NodeHost::Core>
   void open_session(SessionOptions options,
                     absl::AnyInvocable<void(absl::StatusOr<SessionId>)> done);
   void end_session(SessionId session, absl::AnyInvocable<void(absl::Status)> done);
-  void take_snapshot(absl::AnyInvocable<void(absl::StatusOr<SnapshotPtr>)> done);
+  void take_snapshot(absl::AnyInvocable<void(absl::StatusOr<SavedSnapshot>)> done);
+  void copy_snapshot(absl::AnyInvocable<void(absl::StatusOr<SnapshotPtr>)> done);
   void install_snapshot(SnapshotPtr snapshot);
   void eject(std::string reason);
   void on_event(absl::AnyInvocable<void(const Event&)> observer);

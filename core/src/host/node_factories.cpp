@@ -20,9 +20,14 @@ class JournalInDirectory final : public Storage {
   WriteStart write(const WriteBatch& batch, WriteDone done) override {
     return journal_.write(batch, std::move(done));
   }
-  void save(SnapshotPtr snapshot, WriteDone done) override {
-    journal_.save(std::move(snapshot), std::move(done));
+  void save(const SnapshotPart& part, WriteDone done) override {
+    journal_.save(part, std::move(done));
   }
+  void read(const SnapshotRange& range, SnapshotReadDone done) override {
+    journal_.read(range, std::move(done));
+  }
+  void hold(std::optional<RoundNum> round) override { journal_.hold(round); }
+  std::optional<std::uint64_t> space_left() override { return journal_.space_left(); }
   std::uint64_t size() const override { return journal_.size(); }
   bool is_nearly_full() const override { return journal_.is_nearly_full(); }
 

@@ -81,9 +81,15 @@ void end_session(const NodeCorePtr& core, SessionId session,
   });
 }
 void take_snapshot(const NodeCorePtr& core,
-                   absl::AnyInvocable<void(absl::StatusOr<SnapshotPtr>)> done) {
+                   absl::AnyInvocable<void(absl::StatusOr<SavedSnapshot>)> done) {
   core->run([core = core.get(), done = std::move(done)]() mutable {
     core->take_snapshot(std::move(done));
+  });
+}
+void copy_snapshot(const NodeCorePtr& core,
+                   absl::AnyInvocable<void(absl::StatusOr<SnapshotPtr>)> done) {
+  core->run([core = core.get(), done = std::move(done)]() mutable {
+    core->copy_snapshot(std::move(done));
   });
 }
 void status(const NodeCorePtr& core, absl::AnyInvocable<void(NodeStatus)> done) {

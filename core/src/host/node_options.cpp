@@ -35,6 +35,13 @@ std::string refusal_of(const NodeOptions& options) {
   if (limits.queue_bytes_max < limits.entry_bytes_max) {
     return "Limits::queue_bytes_max must be at least Limits::entry_bytes_max";
   }
+  const std::pair<const char*, std::uint64_t> sizes[] = {
+      {"snapshot_chunk_bytes", limits.snapshot_chunk_bytes},
+      {"snapshot_part_bytes", limits.snapshot_part_bytes},
+      {"slowed_bytes_min", limits.slowed_bytes_min}};
+  for (const auto& [name, size] : sizes) {
+    if (size == 0) return "Limits::" + std::string(name) + " must be greater than zero";
+  }
   // Two rows for each node that may be a member, and as many for sessions.
   const std::uint64_t origins_min = 4ull * options.limits.members_max;
   if (options.origins_max < origins_min) {

@@ -4,7 +4,6 @@
 #include <synod/probe.hpp>
 
 #include <algorithm>
-#include <set>
 #include <utility>
 #include <vector>
 
@@ -12,7 +11,8 @@
 #include "journal/loader.hpp"
 #include "journal/mark_file.hpp"
 #include "journal/segments.hpp"
-#include "journal/snapshot_writer.hpp"
+#include "journal/snapshot_files.hpp"
+#include "journal/sweeper.hpp"
 
 namespace synod {
 
@@ -29,14 +29,21 @@ class Journal::Implementation : public std::enable_shared_from_this<Implementati
         owner_{options.cluster, options.node},
         copies_(options.copies),
         segments_(std::make_shared<journal_format::Segments>(files, options.segment_bytes)),
-        mark_(std::make_shared<journal_format::MarkFile>(files)) {
+        mark_(std::make_shared<journal_format::MarkFile>(files)),
+        snapshots_(std::make_shared<journal_format::SnapshotFiles>(files, owner_)),
+        sweeper_(std::make_shared<journal_format::Sweeper>(files, 2 * options.segment_bytes)) {
     SYNOD_CHECK(options.segment_bytes >= 4096, "segment_bytes is at least 4096");
   }
 
   void load(LoadDone done);
   void write(const WriteBatch& batch, WriteDone done);
-  void save(SnapshotPtr snapshot, WriteDone done);
-  [[nodiscard]] std::uint64_t size() const { return segments_->size(); }
+  void save(const SnapshotPart& part, WriteDone done);
+  void read(const SnapshotRange& range, SnapshotReadDone done);
+  void hold(std::optional<RoundNum> round);
+  [[nodiscard]] std::optional<std::uint64_t> space_left() { return files_.space_left(); }
+  [[nodiscard]] std::uint64_t size() const {
+    return segments_->size() + snapshots_->unfinished_bytes() + sweeper_->bytes();
+  }
   [[nodiscard]] bool is_nearly_full() const { return segments_->lack_space(); }
   void close();
 
@@ -45,6 +52,7 @@ class Journal::Implementation : public std::enable_shared_from_this<Implementati
   // False only for mutants.
   [[nodiscard]] bool is_synced() const;
   void begin_segment();
+  void free_rest_of_segment();
   // Of the first batch of `fresh`, if it is a segment.
   void start_write(const std::string& name, BatchBuffer::Sealed sealed,
                    const FreshSegment& fresh = {});
@@ -54,6 +62,8 @@ class Journal::Implementation : public std::enable_shared_from_this<Implementati
   [[nodiscard]] journal_format::BatchKind kind_of(const WriteBatch& batch) const;
   void remove_what_is_replaced();
   void remove_before(const WrittenCheckpoint& checkpoint);
+  void remove_old_snapshots();
+  void remove(const std::string& name);
   void later(WriteDone done, absl::Status status);
   void fail(const absl::Status& status);
 
@@ -70,6 +80,9 @@ class Journal::Implementation : public std::enable_shared_from_this<Implementati
   const Copies copies_;
   std::shared_ptr<journal_format::Segments> segments_;
   std::shared_ptr<journal_format::MarkFile> mark_;
+  std::shared_ptr<journal_format::SnapshotFiles> snapshots_;
+  std::shared_ptr<journal_format::Sweeper> sweeper_;
+  RoundNum needed_snapshot_;  // Older ones are replaced.
   bool loaded_ = false;
   absl::Status failure_;  // The first; for good.
   journal_format::Tail tail_;
@@ -82,13 +95,12 @@ class Journal::Implementation : public std::enable_shared_from_this<Implementati
   bool marking_ = false;
   bool mark_again_ = false;   // A newer mark is due.
   std::uint64_t marked_ = 0;  // The last batch that a durable mark names.
-  std::set<RoundNum> snapshots_;
   std::vector<WrittenCheckpoint> checkpoints_;  // In the order of the chain.
 };
 
 void Journal::Implementation::load(LoadDone done) {
   auto loader = std::make_shared<journal_format::Loader>(
-      files_, owner_, copies_, segments_, mark_,
+      files_, owner_, copies_, segments_, mark_, snapshots_,
       guarded([this, done = std::move(done)](absl::StatusOr<Opened> opened) mutable {
         if (!opened.ok()) {
           failure_ = opened.status();
@@ -98,7 +110,6 @@ void Journal::Implementation::load(LoadDone done) {
         tail_ = opened->tail;
         marked_ = tail_.batch;
         checkpoints_ = std::move(opened->checkpoints);
-        if (opened->loaded.snapshot != nullptr) snapshots_.insert(opened->loaded.snapshot->round);
         done(std::move(opened->loaded));
       }));
   loader->start();
@@ -155,6 +166,10 @@ void Journal::Implementation::begin_segment() {
   segments_->reserve(
       tail_.segment, journal_format::kSegmentHeaderBytes + buffer_->size(),
       guarded([this](const absl::StatusOr<FreshSegment>& fresh) {
+        const bool has_rest = tail_.offset + journal_format::kHeaderBytes < tail_.segment_bytes;
+        if (absl::IsResourceExhausted(fresh.status()) && batch_->checkpoint && has_rest) {
+          return free_rest_of_segment();
+        }
         if (!fresh.ok()) {
           if (!absl::IsResourceExhausted(fresh.status())) fail(fresh.status());
           return end_write(fresh.status());
@@ -162,6 +177,15 @@ void Journal::Implementation::begin_segment() {
         start_write(journal_format::segment_name(fresh->sequence),
                     buffer_->seal_first(owner_, tail_, kind_of(*batch_), *fresh), *fresh);
       }));
+}
+
+// A checkpoint needs a new segment. On a full disk, the last one has the only space for it.
+void Journal::Implementation::free_rest_of_segment() {
+  const std::string name = journal_format::segment_name(tail_.segment);
+  tail_.segment_bytes = tail_.offset + journal_format::kHeaderBytes;
+  segments_->add_file(name, tail_.segment_bytes);
+  files_.shrink(name, tail_.segment_bytes,
+                guarded([this](const absl::Status& /*status*/) { begin_segment(); }));
 }
 
 void Journal::Implementation::start_write(const std::string& name, BatchBuffer::Sealed sealed,
@@ -216,7 +240,7 @@ journal_format::BatchKind Journal::Implementation::kind_of(const WriteBatch& bat
   using journal_format::Checkpoint;
   if (!batch.checkpoint) return {};
   const RoundNum round = batch.checkpoint_round;
-  const bool complete = round == RoundNum(0) || snapshots_.contains(round);
+  const bool complete = round == RoundNum(0) || snapshots_->contains(round);
   return {complete ? Checkpoint::kComplete : Checkpoint::kAhead, round};
 }
 
@@ -250,7 +274,7 @@ void Journal::Implementation::write_mark() {
 
 // By the last checkpoint that is marked and whose snapshot, or a newer one, is saved.
 void Journal::Implementation::remove_what_is_replaced() {
-  const RoundNum saved = snapshots_.empty() ? RoundNum(0) : *snapshots_.rbegin();
+  const RoundNum saved = snapshots_->newest();
   const auto replaces = [&](const WrittenCheckpoint& checkpoint) {
     return checkpoint.batch <= marked_ &&
            (checkpoint.round <= saved || SYNOD_MUTANT("removed-before-snapshot"));
@@ -266,41 +290,51 @@ void Journal::Implementation::remove_before(const WrittenCheckpoint& checkpoint)
   std::vector<std::string> names;
   for (const auto& [name, bytes] : segments_->files()) {
     const auto sequence = journal_format::segment_sequence(name);
-    const auto round = journal_format::snapshot_round(name);
     if (sequence.has_value() && *sequence < checkpoint.segment) names.push_back(name);
-    if (round.has_value() && *round < checkpoint.round) names.push_back(name);
   }
-  for (const std::string& name : names) {
-    if (const auto round = journal_format::snapshot_round(name)) snapshots_.erase(*round);
-    SYNOD_MARK("journal.removes-what-a-checkpoint-replaced");
-    segments_->remove_file(name);
-    // What cannot be removed now is removed by the next start.
-    files_.remove(name, [](const absl::Status& /*status*/) {});
+  for (const std::string& name : names) remove(name);
+  needed_snapshot_ = checkpoint.round;
+  remove_old_snapshots();
+}
+
+void Journal::Implementation::remove_old_snapshots() {
+  for (const RoundNum round : snapshots_->forget_before(needed_snapshot_)) {
+    remove(journal_format::snapshot_name(round));
   }
+}
+
+void Journal::Implementation::remove(const std::string& name) {
+  SYNOD_MARK("journal.removes-what-a-checkpoint-replaced");
+  sweeper_->remove(name, segments_->files().at(name));
+  segments_->remove_file(name);
 }
 
 // --- The rest
 // -------------------------------------------------------------------------------------
 
-void Journal::Implementation::save(SnapshotPtr snapshot, WriteDone done) {
-  SYNOD_CHECK(snapshot != nullptr, "a snapshot to save");
+void Journal::Implementation::save(const SnapshotPart& part, WriteDone done) {
   if (!failure_.ok()) return later(std::move(done), failure_);
   SYNOD_CHECK(loaded_, "load() comes first");
   SYNOD_CHECK(tail_.incarnation != Incarnation(), "the identity is written before any snapshot");
-  const RoundNum round = snapshot->round;
-  const std::uint64_t bytes = journal_format::kHeaderBytes + snapshot->bytes.size();
-  journal_format::save_snapshot(
-      files_, owner_, tail_.incarnation, std::move(snapshot),
-      guarded([this, round, bytes, done = std::move(done)](const absl::Status& status) mutable {
-        if (!status.ok()) {
-          if (!absl::IsResourceExhausted(status)) fail(status);
-          return done(status);
-        }
-        snapshots_.insert(round);
-        segments_->add_file(journal_format::snapshot_name(round), bytes);
-        remove_what_is_replaced();
-        done(status);
-      }));
+  auto saved = [this, part, done = std::move(done)](const absl::Status& status) mutable {
+    if (!status.ok() && !absl::IsResourceExhausted(status)) fail(status);
+    if (status.ok() && part.is_last) {
+      segments_->add_file(journal_format::snapshot_name(part.round),
+                          journal_format::kHeaderBytes + part.offset + part.bytes.size());
+      if (!SYNOD_MUTANT("saved-snapshot-frees-nothing")) remove_what_is_replaced();
+    }
+    done(status);
+  };
+  snapshots_->save(part, tail_.incarnation, guarded(std::move(saved)));
+}
+
+void Journal::Implementation::read(const SnapshotRange& range, SnapshotReadDone done) {
+  snapshots_->read(range, guarded(std::move(done)));
+}
+
+void Journal::Implementation::hold(std::optional<RoundNum> round) {
+  snapshots_->hold(round);
+  remove_old_snapshots();
 }
 
 // Answers on a later turn, with the help of an operation that changes nothing.
@@ -333,9 +367,17 @@ WriteStart Journal::write(const WriteBatch& batch, WriteDone done) {
   return WriteStart::kPending;
 }
 
-void Journal::save(SnapshotPtr snapshot, WriteDone done) {
-  implementation_->save(std::move(snapshot), std::move(done));
+void Journal::save(const SnapshotPart& part, WriteDone done) {
+  implementation_->save(part, std::move(done));
 }
+
+void Journal::read(const SnapshotRange& range, SnapshotReadDone done) {
+  implementation_->read(range, std::move(done));
+}
+
+void Journal::hold(std::optional<RoundNum> round) { implementation_->hold(round); }
+
+std::optional<std::uint64_t> Journal::space_left() { return implementation_->space_left(); }
 
 std::uint64_t Journal::size() const { return implementation_->size(); }
 

@@ -13,12 +13,13 @@
 namespace synod::journal_format {
 
 Loader::Loader(FileSystem& files, Owner owner, Copies copies, std::shared_ptr<Segments> segments,
-               std::shared_ptr<MarkFile> mark, Done done)
+               std::shared_ptr<MarkFile> mark, std::shared_ptr<SnapshotFiles> snapshots, Done done)
     : files_(&files),
       owner_(owner),
       copies_(copies),
       segments_(std::move(segments)),
       mark_(std::move(mark)),
+      snapshots_(std::move(snapshots)),
       done_(std::move(done)),
       scan_(owner) {}
 
@@ -100,34 +101,33 @@ void Loader::read_snapshot_from(std::size_t next) {
     return on_snapshots_read();
   }
   const RoundNum round = snapshot_rounds_[next];
-  files_->read(snapshot_name(round),
-               [self = shared_from_this(), round, next](absl::StatusOr<Bytes> content) {
-                 if (!content.ok()) return self->fail(content.status());
-                 auto snapshot = read_snapshot(self->owner_, self->scan_.incarnation(), round,
-                                               *std::move(content));
-                 // A person put it there, unless this journal had one of that round: then a write
-                 // went to the wrong place.
-                 const bool is_damage = self->scan_.has_checkpoint(round);
-                 if (absl::IsFailedPrecondition(snapshot.status()) && !is_damage) {
-                   return self->fail(snapshot.status());
-                 }
-                 if (!snapshot.ok()) {
-                   SYNOD_MARK("journal.takes-an-older-snapshot");
-                   return self->read_snapshot_from(next + 1);
-                 }
-                 self->opened_.loaded.snapshot = *std::move(snapshot);
-                 self->on_snapshots_read();
-               });
+  snapshots_->verify(round, scan_.incarnation(),
+                     [self = shared_from_this(), round, next](
+                         const absl::Status& read, absl::StatusOr<SavedSnapshot> snapshot) {
+                       if (!read.ok()) return self->fail(read);
+                       // A person put it there, unless this journal had one of that round: then a
+                       // write went to the wrong place.
+                       const bool is_damage = self->scan_.has_checkpoint(round);
+                       if (absl::IsFailedPrecondition(snapshot.status()) && !is_damage) {
+                         return self->fail(snapshot.status());
+                       }
+                       if (!snapshot.ok()) {
+                         SYNOD_MARK("journal.takes-an-older-snapshot");
+                         return self->read_snapshot_from(next + 1);
+                       }
+                       self->opened_.loaded.snapshot = *std::move(snapshot);
+                       self->on_snapshots_read();
+                     });
 }
 
 void Loader::on_snapshots_read() {
   const RoundNum needed = scan_.checkpoint_round();
-  if (needed > RoundNum(0) && opened_.loaded.snapshot == nullptr) {
+  if (needed > RoundNum(0) && !opened_.loaded.snapshot.has_value()) {
     return set_damage_aside(snapshot_name(needed) +
                             ", which the records need, is missing or damaged");
   }
   opened_.loaded.memory = MemoryKind::kIntact;
-  if (opened_.loaded.snapshot != nullptr) scan_.begin_after(opened_.loaded.snapshot->round);
+  if (opened_.loaded.snapshot.has_value()) scan_.begin_after(opened_.loaded.snapshot->round);
   cut_and_go_on();
 }
 
@@ -204,7 +204,7 @@ void Loader::begin_anew() {
               [self = shared_from_this()](const absl::Status& status) { self->finish(status); });
 }
 
-// What a crash left of a snapshot would be in the way of the next one of that round.
+// What a crash left of files that were being written or removed.
 void Loader::remove_temporary_files(std::vector<Step>& steps) {
   for (const std::string& name : names_) {
     if (name.ends_with(kTemporarySuffix)) steps.push_back(remove_step(name));
@@ -257,6 +257,7 @@ void Loader::cut_and_go_on() {
 // will not be used.
 std::vector<Step> Loader::free_space(bool goes_on) {
   std::vector<Step> steps;
+  remove_temporary_files(steps);
   for (const std::string& name : names_) {
     const auto sequence = segment_sequence(name);
     if (!sequence.has_value() || *sequence <= opened_.tail.segment) continue;
@@ -267,7 +268,7 @@ std::vector<Step> Loader::free_space(bool goes_on) {
     if (goes_on && segment == opened_.tail.segment) continue;
     const std::string name = segment_name(segment);
     const std::uint64_t used = scan_.used_bytes(segment);
-    if (segments_->files().at(name) <= used) continue;
+    if (segments_->files().at(name) <= used || SYNOD_MUTANT("start-keeps-reserved-space")) continue;
     steps.push_back([self = shared_from_this(), name, used](FileSystem::Done next) {
       self->segments_->add_file(name, used);
       self->files_->shrink(name, used, std::move(next));
@@ -320,12 +321,12 @@ void Loader::clear_up(const absl::Status& status) {
   if (mark_->exists()) segments_->add_file(std::string(kMarkName), kMarkFileBytes);
   std::set<std::string> needed;
   for (const std::uint64_t segment : scan_.segments()) needed.insert(segment_name(segment));
-  const SnapshotPtr& snapshot = opened_.loaded.snapshot;
+  const std::optional<SavedSnapshot>& snapshot = opened_.loaded.snapshot;
   std::vector<Step> steps;
-  if (snapshot != nullptr) {
+  if (snapshot.has_value()) {
     const std::string name = snapshot_name(snapshot->round);
     needed.insert(name);
-    segments_->add_file(name, kHeaderBytes + snapshot->bytes.size());
+    segments_->add_file(name, kHeaderBytes + snapshot->size);
     // Its content was synced before it got its name; the name itself may not be durable yet.
     steps.push_back([self = shared_from_this(), name](FileSystem::Done next) {
       self->files_->rename(name, name, std::move(next));
@@ -334,7 +335,7 @@ void Loader::clear_up(const absl::Status& status) {
   for (const std::string& name : names_) {
     const auto sequence = segment_sequence(name);
     const bool old = sequence.has_value() && *sequence <= scan_.batches().back().header.segment;
-    const bool ours = old || snapshot_round(name).has_value() || name.ends_with(kTemporarySuffix);
+    const bool ours = old || snapshot_round(name).has_value();
     if (ours && !needed.contains(name)) steps.push_back(remove_step(name));
   }
   run_in_turn(std::move(steps),
@@ -347,6 +348,9 @@ void Loader::finish(const absl::Status& status) {
   if (!status.ok()) return fail(status);
   if (opened_.loaded.memory == MemoryKind::kIntact) {
     opened_.loaded.records = std::move(scan_.records());
+    // Each start after a crash may begin a segment, even if no entries ever make a snapshot due.
+    const auto is_tiny = [this](std::uint64_t segment) { return scan_.used_bytes(segment) < 4096; };
+    opened_.loaded.wants_checkpoint = std::ranges::count_if(scan_.segments(), is_tiny) >= 16;
     for (const ScannedBatch& batch : scan_.batches()) {
       const BatchHeader& header = batch.header;
       if (header.checkpoint == Checkpoint::kNone) continue;

@@ -16,6 +16,7 @@
 #include "journal/mark_file.hpp"
 #include "journal/scan.hpp"
 #include "journal/segments.hpp"
+#include "journal/snapshot_files.hpp"
 #include "journal/steps.hpp"
 
 namespace synod::journal_format {
@@ -46,9 +47,10 @@ class Loader : public std::enable_shared_from_this<Loader> {
  public:
   using Done = absl::AnyInvocable<void(absl::StatusOr<Opened>)>;
 
-  // Fills `segments` with the files that stay, and tells `mark` whether there is one.
+  // Fills `segments` and `snapshots` with the files that stay, and tells `mark` whether there is
+  // one.
   Loader(FileSystem& files, Owner owner, Copies copies, std::shared_ptr<Segments> segments,
-         std::shared_ptr<MarkFile> mark, Done done);
+         std::shared_ptr<MarkFile> mark, std::shared_ptr<SnapshotFiles> snapshots, Done done);
   void start();
 
  private:
@@ -83,6 +85,7 @@ class Loader : public std::enable_shared_from_this<Loader> {
   Copies copies_;
   std::shared_ptr<Segments> segments_;
   std::shared_ptr<MarkFile> mark_;
+  std::shared_ptr<SnapshotFiles> snapshots_;
   Done done_;
 
   Scan scan_;

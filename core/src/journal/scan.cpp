@@ -330,8 +330,8 @@ void read_sound_batches(std::uint64_t sequence, std::span<const std::byte> conte
   }
 }
 
-absl::StatusOr<SnapshotPtr> read_snapshot(const Owner& owner, Incarnation memory, RoundNum round,
-                                          Bytes content) {
+absl::Status check_snapshot(std::span<const std::byte> content, const SnapshotHeader& expected) {
+  const auto& [owner, round, body_bytes, body_checksum, memory] = expected;
   const std::string name = snapshot_name(round);
   SnapshotHeader header;
   const HeaderKind kind = get(content, header);
@@ -339,11 +339,10 @@ absl::StatusOr<SnapshotPtr> read_snapshot(const Owner& owner, Incarnation memory
   if (absl::Status status = check_owner(name, kind, header.owner, owner); !status.ok()) {
     return status;
   }
-  if (header.round != round || content.size() - kHeaderBytes != header.body_bytes) {
+  if (header.round != round || body_bytes != header.body_bytes) {
     return absl::DataLossError(name + ": not what its header says");
   }
-  const auto body = std::span<const std::byte>(content).subspan(kHeaderBytes);
-  if (crc32c(body) != header.body_checksum) {
+  if (body_checksum != header.body_checksum) {
     return absl::DataLossError(name + ": the checksum does not hold");
   }
   if (header.memory != memory) {
@@ -351,6 +350,15 @@ absl::StatusOr<SnapshotPtr> read_snapshot(const Owner& owner, Incarnation memory
         name + " is not of this journal, but was written with another one, perhaps in another "
                "cluster: move it out of the directory");
   }
+  return absl::OkStatus();
+}
+
+absl::StatusOr<SnapshotPtr> read_snapshot(const Owner& owner, Incarnation memory, RoundNum round,
+                                          Bytes content) {
+  const auto body = std::span(content).subspan(std::min(kHeaderBytes, content.size()));
+  const absl::Status status =
+      check_snapshot(content, {owner, round, body.size(), crc32c(body), memory});
+  if (!status.ok()) return status;
   auto snapshot = std::make_shared<Snapshot>();
   snapshot->round = round;
   content.erase(content.begin(), content.begin() + static_cast<std::ptrdiff_t>(kHeaderBytes));

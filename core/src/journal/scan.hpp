@@ -137,8 +137,10 @@ class Scan {
 void read_sound_batches(std::uint64_t sequence, std::span<const std::byte> content,
                         std::vector<Record>& records);
 
-// The snapshot in a file. DataLoss where it does not verify, FailedPrecondition where it is
-// another's, another memory's or of a newer version.
+// Compares the header at the start of `content` with what it should say. DataLoss where it does not
+// verify, FailedPrecondition where it is another's, another memory's or of a newer version.
+absl::Status check_snapshot(std::span<const std::byte> content, const SnapshotHeader& expected);
+// The snapshot in a whole file, with the same errors.
 absl::StatusOr<SnapshotPtr> read_snapshot(const Owner& owner, Incarnation memory, RoundNum round,
                                           Bytes content);
 

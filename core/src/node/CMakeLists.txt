@@ -16,6 +16,8 @@ synod_add_library(node
     runner_storage.cpp
     runner_turn.cpp
     sessions.cpp
+    snapshot_callers.cpp
+    snapshot_schedule.cpp
     status.cpp
     write_queue.cpp
   DEPENDS

@@ -8,17 +8,19 @@ namespace synod {
 namespace {
 
 constexpr std::chrono::seconds kLateWrite(2);
+constexpr std::uint64_t kSpaceMin = 8u << 20;
 
 }  // namespace
 
-void DiskWatch::ended(Timestamp now) {
-  if (!began_.has_value()) return;
-  last_ = now.since(*std::exchange(began_, std::nullopt));
+void DiskWatch::ended(Timestamp now, Kind kind) {
+  if (began_[kind] == Timestamp::max()) return;
+  last_ = now.since(std::exchange(began_[kind], Timestamp::max()));
   longest_ = std::max(longest_, last_);
 }
 
 Timestamp DiskWatch::deadline() const {
-  return began_.has_value() && !has_warned_ ? began_->after(kLateWrite) : Timestamp::max();
+  return oldest() != Timestamp::max() && !has_warned_ ? oldest().after(kLateWrite)
+                                                      : Timestamp::max();
 }
 
 std::optional<Warning> DiskWatch::look(Timestamp now) {
@@ -31,10 +33,25 @@ std::optional<Warning> DiskWatch::look(Timestamp now) {
                  "machine's load"};
 }
 
+std::optional<Warning> DiskWatch::look_at_space(Storage& storage, std::uint64_t snapshot_size,
+                                                Timestamp now) {
+  if (now >= look_at_space_at_) {
+    space_left_ = storage.space_left();
+    look_at_space_at_ = now.after(std::chrono::milliseconds(500));
+  }
+  // The snapshot that is being saved takes space too, and the state may have grown.
+  const bool is_tight = space_left_.has_value() && *space_left_ < kSpaceMin + snapshot_size / 2;
+  if (!is_tight && !storage.is_nearly_full()) return std::nullopt;
+  const std::optional<Timestamp> before = std::exchange(lacked_space_at_, now);
+  if (before.has_value() && now.since(*before) < std::chrono::hours(1)) return std::nullopt;
+  return Warning{"the storage is nearly full: free some space before this node has to stop voting"};
+}
+
 DiskStatus DiskWatch::status(Timestamp now) const {
-  return {.current_write = now.since(began_.value_or(now)),
+  return {.current_write = now.since(std::min(oldest(), now)),
           .last_write = last_,
-          .longest_write = longest_};
+          .longest_write = longest_,
+          .space_left = space_left_};
 }
 
 }  // namespace synod

@@ -1,10 +1,13 @@
-// Times a node's writes, and tells when one of them hangs.
+// Times a node's writes, and tells when one of them hangs or the space runs out.
 #pragma once
 
+#include <algorithm>
+#include <array>
 #include <optional>
 
 #include <synod/event.hpp>
 #include <synod/node_status.hpp>
+#include <synod/storage.hpp>
 #include <synod/types.hpp>
 
 namespace synod {
@@ -13,20 +16,32 @@ namespace synod {
 // is always slow does not fill the log.
 class DiskWatch {
  public:
-  void began(Timestamp now) { began_ = now; }
+  // One write of each kind may be under way.
+  enum Kind { kRecords, kSnapshot };
+
+  void began(Timestamp now, Kind kind = kRecords) { began_[kind] = now; }
   // Does nothing unless a write is under way.
-  void ended(Timestamp now);
+  void ended(Timestamp now, Kind kind = kRecords);
 
   // When look() has something to say, unless the write ends before.
   [[nodiscard]] Timestamp deadline() const;
   [[nodiscard]] std::optional<Warning> look(Timestamp now);
+  // Looks about once a second whether there is space for the next records and the next snapshot.
+  [[nodiscard]] std::optional<Warning> look_at_space(Storage& storage, std::uint64_t snapshot_size,
+                                                     Timestamp now);
   [[nodiscard]] DiskStatus status(Timestamp now) const;
+  [[nodiscard]] std::optional<std::uint64_t> space_left() const { return space_left_; }
 
  private:
-  std::optional<Timestamp> began_;  // The write that is under way.
+  [[nodiscard]] Timestamp oldest() const { return std::min(began_[kRecords], began_[kSnapshot]); }
+
+  std::array<Timestamp, 2> began_ = {Timestamp::max(), Timestamp::max()};
   Duration last_ = Duration::zero();
   Duration longest_ = Duration::zero();
   bool has_warned_ = false;
+  std::optional<std::uint64_t> space_left_;
+  Timestamp look_at_space_at_;
+  std::optional<Timestamp> lacked_space_at_;
 };
 
 }  // namespace synod

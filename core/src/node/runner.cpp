@@ -8,6 +8,7 @@
 #include <synod/retry.hpp>
 #include <synod/status.hpp>
 
+#include "base/mutants.hpp"
 #include "node/runner_implementation.hpp"
 
 namespace synod {
@@ -98,10 +99,31 @@ void Runner::Implementation::loaded(absl::StatusOr<Loaded> loaded) {
   // A node that is restarted again and again would otherwise never take a snapshot, and its journal
   // would grow for ever.
   for (const Record& record : recovered.records) {
-    if (holds_entry(record)) bytes_since_snapshot_ += size_of(record);
+    if (holds_entry(record)) schedule_.entries_written(size_of(record));
   }
-  recovered.snapshot = std::move(loaded->snapshot);
-  begin(std::move(recovered));
+  if (SYNOD_MUTANT("start-forgets-the-length-of-the-log")) schedule_.checkpoint();
+  if (loaded->wants_checkpoint) schedule_.make_due();
+  if (!loaded->snapshot.has_value()) return begin(std::move(recovered));
+  schedule_.saved(loaded->snapshot->size);
+  load_state(SnapshotLoader(state_, *loaded->snapshot), std::move(recovered));
+}
+
+void Runner::Implementation::load_state(SnapshotLoader loader, Recovered recovered) {
+  if (loader.is_done()) {
+    recovered.snapshot = loader.loaded();
+    return begin(std::move(recovered));
+  }
+  const SnapshotRange range = loader.next(options_.replica.limits.snapshot_part_bytes);
+  if (stop_wanted_ && range.offset > 0) {
+    return start_failed(absl::CancelledError("the node was shut down while it loaded its state"));
+  }
+  storage_.read(range, [this, alive = std::weak_ptr<bool>(alive_), loader = std::move(loader),
+                        recovered = std::move(recovered)](absl::StatusOr<Payload> read) mutable {
+    if (alive.expired()) return;
+    if (!read.ok()) return start_failed(read.status());
+    loader.add(read->bytes());
+    load_state(std::move(loader), std::move(recovered));
+  });
 }
 
 // The identity is durable before the first message leaves: a node that forgot what it called itself
@@ -145,7 +167,6 @@ void Runner::Implementation::begin(Recovered recovered) {
     voter_ = hook.decoration->wrap_voter(std::move(voter_));
     SYNOD_CHECK(voter_ != nullptr, "A decoration must give a voter back.");
   }
-  saved_round_ = recovered.snapshot != nullptr ? recovered.snapshot->round : RoundNum();
   replica_ =
       std::make_unique<Replica>(options_.replica, state_, *voter_, std::move(recovered), now_);
   if (!replica_->violation().empty()) {
@@ -212,7 +233,7 @@ void Runner::Implementation::end_failed() {
 
 void Runner::Implementation::progress_stopping() {
   end_failed();
-  if (phase_ == Phase::kStopping && (trouble_ || writes_.idle()) && !saving_.has_value()) {
+  if (phase_ == Phase::kStopping && (trouble_ || writes_.idle()) && !part_.has_value()) {
     phase_ = Phase::kStopped;
     report_stopped(absl::OkStatus());
   }
@@ -220,7 +241,7 @@ void Runner::Implementation::progress_stopping() {
     phase_ = Phase::kStopped;
   }
   if (phase_ == Phase::kFailed || phase_ == Phase::kStopped) {
-    end_snapshot_waiters();
+    snapshot_callers_.stop();
     leaving_.clear();
   }
   if (stop_wanted_ && (phase_ == Phase::kFailed || phase_ == Phase::kStopped)) {
@@ -268,6 +289,7 @@ void Runner::warn(std::string text) { implementation_->warn(std::move(text)); }
 void Runner::take_snapshot(SnapshotDone done) {
   implementation_->take_snapshot(std::move(done));
 }
+void Runner::copy_snapshot(SnapshotCopied done) { implementation_->take_snapshot(std::move(done)); }
 void Runner::install_snapshot(SnapshotPtr snapshot) {
   implementation_->queue(InstallSnapshot{std::move(snapshot)});
 }

@@ -44,8 +44,6 @@ void Runner::Implementation::obey(const Event& event) {
     on(*read_failed);
   } else if (const auto* taken = std::get_if<SnapshotTaken>(&event)) {
     on(*taken);
-  } else if (const auto* fetched = std::get_if<SnapshotFetched>(&event)) {
-    on(*fetched);
   } else if (std::holds_alternative<Installed>(event)) {
     membership_may_have_changed_ = true;
     on_installed();

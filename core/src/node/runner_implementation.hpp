@@ -19,6 +19,8 @@
 #include "node/append_waiters.hpp"
 #include "node/disk_watch.hpp"
 #include "node/log_questions.hpp"
+#include "node/snapshot_callers.hpp"
+#include "node/snapshot_schedule.hpp"
 #include "node/write_queue.hpp"
 
 namespace synod {
@@ -38,7 +40,7 @@ class Runner::Implementation {
   void promise_turn() { turn_promised_ = true; }
   void receive(std::span<Received> received);
   void warn(std::string text);
-  void take_snapshot(SnapshotDone done);
+  void take_snapshot(SnapshotCallers::Done done);
   // Stepped in the next turn.
   void queue(Input input);
   void shut_down(absl::AnyInvocable<void()> done);
@@ -104,10 +106,6 @@ class Runner::Implementation {
     EntryId id;
     AppendError error;
   };
-  struct Save {
-    SnapshotPtr snapshot;
-    std::vector<SnapshotDone> done;
-  };
   enum class Phase : std::uint8_t {
     kNew,
     kLoading,
@@ -120,6 +118,7 @@ class Runner::Implementation {
   // --- Life (runner.cpp) ---
   void loaded(absl::StatusOr<Loaded> loaded);
   void remember_identity(Recovered recovered);
+  void load_state(SnapshotLoader loader, Recovered recovered);
   void begin(Recovered recovered);
   void start_failed(absl::Status status);
   void fail(absl::Status status);
@@ -165,14 +164,13 @@ class Runner::Implementation {
   void on_trouble(std::string why);
   void watch_disk();
   void on(const SnapshotTaken& taken);
-  void on(const SnapshotFetched& fetched);
-  void save(Save save);
-  void start_save(Save save);
-  void on_saved(const absl::Status& status);
-  void save_what_waits();
-  void save_later(Save ended, const absl::Status& why);
-  void give(Save save, const absl::Status& status);
-  void end_snapshot_waiters();
+  void snapshot_if_due();
+  void pass_on_snapshot_work();
+  [[nodiscard]] bool writes_wait() const {
+    return part_.has_value() && schedule_.puts_first(*part_);
+  }
+  void on_part_saved(const absl::Status& status);
+  void on_read(SnapshotRead read, const absl::StatusOr<Payload>& bytes);
 
   // --- Appends (runner_appends.cpp) ---
   // Why the node cannot take this append now.
@@ -285,15 +283,10 @@ class Runner::Implementation {
   Timestamp write_again_ = Timestamp::max();  // After a write that found no space.
   DiskWatch disk_watch_;
   bool trouble_ = false;
-  std::uint64_t bytes_since_snapshot_ = 0;
-  bool snapshot_asked_ = false;
-  std::vector<SnapshotDone> snapshot_waiters_;
-  std::optional<Save> saving_;
-  std::optional<Save> save_next_;
-  Timestamp save_again_ = Timestamp::max();  // `save_next_`, after one that found no space.
-  bool told_of_no_space_ = false;
-  bool told_of_little_space_ = false;
-  RoundNum saved_round_;
+  SnapshotSchedule schedule_{options_.snapshot_every_bytes, options_.storage_retry};
+  SnapshotCallers snapshot_callers_{runtime_, storage_};
+  std::optional<SnapshotPart> part_;  // Until it is saved.
+  std::optional<RoundNum> held_snapshot_;
 
   // Those that wait.
   AppendWaiters waiters_;

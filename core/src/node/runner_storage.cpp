@@ -1,5 +1,4 @@
 #include <algorithm>
-#include <iterator>
 #include <utility>
 
 #include <synod/probe.hpp>
@@ -9,7 +8,7 @@
 namespace synod {
 
 void Runner::Implementation::start_write() {
-  if (writes_.in_flight() != nullptr || writes_.begin(now_) == nullptr) {
+  if (writes_.in_flight() != nullptr || writes_wait() || writes_.begin(now_) == nullptr) {
     return;
   }
   write_in_flight();
@@ -52,7 +51,7 @@ void Runner::Implementation::on_write_done(const absl::Status& status) {
   ++stats.writes;
   stats.records_written += batch.batch.records.size();
   // What a checkpoint writes anew is no reason for the next one.
-  if (!batch.batch.checkpoint) bytes_since_snapshot_ += batch.entry_bytes;
+  batch.batch.checkpoint ? schedule_.checkpoint() : schedule_.entries_written(batch.entry_bytes);
   const std::uint64_t sequence = batch.sequence;
   writes_.written(leaving_);
   // A node that missed much has to write it first.
@@ -63,23 +62,21 @@ void Runner::Implementation::on_write_done(const absl::Status& status) {
   if (sequence > 0) {
     step(Written{sequence});
   }
-  const std::uint64_t every = options_.snapshot_every_bytes;
+  snapshot_if_due();
+}
+
+void Runner::Implementation::snapshot_if_due() {
+  if (!active()) return;
   const bool early = storage_.is_nearly_full() || SYNOD_BUGGIFY("runner.snapshot-early");
-  const bool enough = bytes_since_snapshot_ >= (early ? every / 32 : every);
-  if (storage_.is_nearly_full() && !std::exchange(told_of_little_space_, true)) {
-    show(Warning{"the storage is nearly full: free some space before this node has to stop voting"});
-  }
-  if (every > 0 && enough && !snapshot_asked_ && !saving_.has_value() && active()) {
-    snapshot_asked_ = true;
-    bytes_since_snapshot_ = 0;
-    step(TakeSnapshot{});
-  }
+  if (schedule_.begins(now_, early, disk_watch_.space_left())) step(TakeSnapshot{});
 }
 
 // A leader whose disk hangs could append nothing, and would keep the others from it. Under a heavy
 // load one write may take long at all nodes: then another leader would be no better.
 void Runner::Implementation::watch_disk() {
   if (std::optional<Warning> warning = disk_watch_.look(now_)) show(*std::move(warning));
+  if (auto warning = disk_watch_.look_at_space(storage_, schedule_.last_size(), now_))
+    show(*std::move(warning));
   const bool hangs = disk_watch_.status(now_).current_write > 5 * options_.replica.quorum_timeout;
   if (!hangs || !disk_is_behind() || trouble_) return;
   SYNOD_MARK("runner.disk-hangs");
@@ -96,105 +93,59 @@ void Runner::Implementation::on_trouble(std::string why) {
 }
 
 void Runner::Implementation::on(const SnapshotTaken& taken) {
-  snapshot_asked_ = false;
-  Save taken_here{taken.snapshot, std::exchange(snapshot_waiters_, {})};
-  if (taken.snapshot == nullptr) {
-    return give(std::move(taken_here),
-                absl::FailedPreconditionError("there is no state, or it cannot be saved"));
+  schedule_.ended(taken.snapshot.has_value(), now_);
+  if (!taken.snapshot.has_value()) {
+    return snapshot_callers_.fail(
+        absl::FailedPreconditionError("there is no state, or it cannot be saved"));
   }
-  if (taken.snapshot->round <= saved_round_) {
-    SYNOD_MARK("runner.snapshot-is-saved-already");
-    return give(std::move(taken_here), absl::OkStatus());
-  }
-  bytes_since_snapshot_ = 0;
-  save(std::move(taken_here));
+  snapshot_callers_.saved(*taken.snapshot);
+  snapshot_if_due();
 }
 
-void Runner::Implementation::on(const SnapshotFetched& fetched) {
-  // Also if the storage holds one of that round: this node may have dropped the state that it holds.
-  save({fetched.snapshot, {}});
-}
-
-// One at a time. Of those that wait the newest is enough, for the callers of the others as well.
-void Runner::Implementation::save(Save save) {
-  if (save_next_.has_value()) {
-    SYNOD_MARK("runner.snapshot-waits-for-another");
-    if (save.snapshot->round < save_next_->snapshot->round) std::swap(save, *save_next_);
-    std::ranges::move(save_next_->done, std::back_inserter(save.done));
+void Runner::Implementation::pass_on_snapshot_work() {
+  if (output_.checkpoint) schedule_.checkpoint();
+  if (held_snapshot_ != output_.held_snapshot) {
+    held_snapshot_ = output_.held_snapshot;
+    storage_.hold(held_snapshot_);
   }
-  save_next_ = std::move(save);
-  if (!saving_.has_value() && save_again_ == Timestamp::max()) save_what_waits();
-}
-
-void Runner::Implementation::start_save(Save save) {
-  saving_ = std::move(save);
-  storage_.save(saving_->snapshot,
-                [this, alive = std::weak_ptr<bool>(alive_)](absl::Status status) {
-                  if (!alive.expired()) {
-                    turn([this, &status] { on_saved(status); });
-                  }
-                });
-}
-
-void Runner::Implementation::on_saved(const absl::Status& status) {
-  if (!saving_.has_value()) {
-    return;
-  }
-  Save ended = std::move(*saving_);
-  saving_.reset();
-  if (phase_ != Phase::kRunning && phase_ != Phase::kStopping) {
-    return give(std::move(ended), absl::FailedPreconditionError("the node has stopped"));
-  }
-  if (absl::IsResourceExhausted(status)) {
-    return save_later(std::move(ended), status);
-  }
-  if (!status.ok()) {
-    std::ranges::move(ended.done, std::back_inserter(snapshot_waiters_));
-    return fail(status);
-  }
-  told_of_no_space_ = false;
-  saved_round_ = ended.snapshot->round;
-  step(SnapshotSaved{ended.snapshot});
-  give(std::move(ended), status);
-  save_what_waits();
-}
-
-// Without a new snapshot no older record may go, and one of another node is not installed: it is tried
-// until there is space.
-void Runner::Implementation::save_later(Save ended, const absl::Status& why) {
-  const std::string text = "the storage has no space for a snapshot of " +
-                           std::to_string(ended.snapshot->bytes.size()) + " bytes: free some space. " +
-                           "The node tries again by itself (" + std::string(why.message()) + ")";
-  if (!std::exchange(told_of_no_space_, true)) show(Warning{text});
-  save_again_ = now_.after(options_.storage_retry);
-  save({ended.snapshot, {}});
-  give(std::move(ended), absl::ResourceExhaustedError(text));
-}
-
-void Runner::Implementation::save_what_waits() {
-  save_again_ = Timestamp::max();
-  if (save_next_.has_value() && active()) {
-    start_save(*std::exchange(save_next_, std::nullopt));
-  }
-}
-
-void Runner::Implementation::give(Save save, const absl::Status& status) {
-  for (SnapshotDone& done : save.done) {
-    absl::StatusOr<SnapshotPtr> result = save.snapshot;
-    if (!status.ok()) result = status;
-    runtime_.post([done = std::move(done), result = std::move(result)]() mutable {
-      done(std::move(result));
+  for (const SnapshotRead& read : output_.snapshot_reads) {
+    storage_.read(read.range, [this, alive = std::weak_ptr<bool>(alive_),
+                               read](const absl::StatusOr<Payload>& bytes) {
+      if (!alive.expired() && active()) turn([&] { on_read(read, bytes); });
     });
   }
+  if (!output_.snapshot_part.has_value()) return;
+  part_ = std::move(output_.snapshot_part);
+  if (part_->offset == 0) schedule_.first_part();
+  disk_watch_.began(now_, DiskWatch::kSnapshot);
+  storage_.save(*part_, [this, alive = std::weak_ptr<bool>(alive_)](const absl::Status& status) {
+    if (!alive.expired()) turn([&] { on_part_saved(status); });
+  });
 }
 
-void Runner::Implementation::end_snapshot_waiters() {
-  Save ended{nullptr, std::exchange(snapshot_waiters_, {})};
-  if (save_next_.has_value()) {
-    std::ranges::move(save_next_->done, std::back_inserter(ended.done));
-    save_next_.reset();
+void Runner::Implementation::on_read(SnapshotRead read, const absl::StatusOr<Payload>& bytes) {
+  // The storage counts on that snapshot. Only a start can tell what is left without it.
+  if (!bytes.ok() && read.receiver == NodeId(0)) return fail(bytes.status());
+  read.bytes = bytes.value_or(Payload());
+  if (!bytes.ok()) read.error = bytes.status().ToString();
+  step(std::move(read));
+}
+
+void Runner::Implementation::on_part_saved(const absl::Status& status) {
+  const SnapshotPart part = *std::exchange(part_, std::nullopt);
+  disk_watch_.ended(now_, DiskWatch::kSnapshot);
+  if (absl::IsResourceExhausted(status)) {
+    const std::string text = "the storage has no space for a snapshot of at least " +
+                             std::to_string(part.size_min) +
+                             " bytes: free some space. The node tries again by itself (" +
+                             std::string(status.message()) + ")";
+    if (schedule_.found_no_space(part.size_min) && active()) show(Warning{text});
+    snapshot_callers_.fail(absl::ResourceExhaustedError(text));
+    return step(PartSaved{false});
   }
-  give(std::move(ended), absl::FailedPreconditionError("the node has stopped"));
+  if (!status.ok()) return fail(status);
+  if (part.is_last) schedule_.saved(part.size_min);
+  step(PartSaved{});
 }
 
 }  // namespace synod

@@ -54,10 +54,8 @@ void Runner::Implementation::queue(Input input) {
   schedule_turn();
 }
 
-void Runner::Implementation::take_snapshot(SnapshotDone done) {
-  if (done) {
-    snapshot_waiters_.push_back(std::move(done));
-  }
+void Runner::Implementation::take_snapshot(SnapshotCallers::Done done) {
+  snapshot_callers_.add(view().applied, std::move(done));
   queue(TakeSnapshot{});
 }
 
@@ -189,9 +187,7 @@ void Runner::Implementation::run_timers() {
   if (write_again_ <= now_) {
     write_in_flight();
   }
-  if (save_again_ <= now_) {
-    save_what_waits();
-  }
+  snapshot_if_due();
 }
 
 void Runner::Implementation::step(Input&& input) {
@@ -231,6 +227,7 @@ void Runner::Implementation::take_output() {
     std::move(output_.messages.begin(), output_.messages.end(), std::back_inserter(leaving_));
     writes_.gather(output_, leaving_);
   }
+  if (active()) pass_on_snapshot_work();
   for (const Event& event : output_.events) {
     show(event);
   }
@@ -338,8 +335,9 @@ Timestamp Runner::Implementation::deadline() const {
   if (!active()) {
     return Timestamp::max();
   }
-  Timestamp earliest = std::min({replica_->deadline(), writes_.deadline(), disk_watch_.deadline(),
-                                 write_again_, save_again_, overdue_at_});
+  Timestamp earliest =
+      std::min({replica_->deadline(), disk_watch_.deadline(), write_again_, overdue_at_});
+  if (!writes_wait()) earliest = std::min(earliest, writes_.deadline());
   if (!retries_.empty()) {
     earliest = std::min(earliest, retries_.front().due);
   }

@@ -152,12 +152,17 @@ bool Acceptor::accept_one(CoordNum coord, RoundNum round, const Entry& entry, bo
     if (!result.conflict.has_value()) result.conflict = conflict_with(coord, round);
     return true;
   }
-  if (round.above(learner_.applied()) > shared_.options.limits.accepted_ahead_max) {
+  const Accepted* before = accepted_.find(round);
+  const Limits& limits = shared_.options.limits;
+  // A leader's own proposals are bounded by its window, and it would not repeat them to itself.
+  const bool is_free = before != nullptr || round == learner_.applied().next() ||
+                       coord.proposer == shared_.options.id;
+  if (round.above(learner_.applied()) > limits.accepted_ahead_max ||
+      (!is_free && !ahead_.take(Learner::cost(entry), round, learner_.applied(), limits))) {
     SYNOD_MARK("acceptor.proposal-too-far-ahead");
     result.too_far = true;
     return false;
   }
-  const Accepted* before = accepted_.find(round);
   if (before != nullptr && before->coord == coord) {
     if (before->entry.id != entry.id || before->entry.kind != entry.kind) {
       result.violation = "round " + to_string(round) + " has two entries at " + to_string(coord) +

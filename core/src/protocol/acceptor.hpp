@@ -89,6 +89,7 @@ class Acceptor {
 
   // Volatile.
   std::uint64_t counter_seen_ = 0;
+  AheadBudget ahead_;
 };
 
 }  // namespace synod

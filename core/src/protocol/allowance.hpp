@@ -2,26 +2,33 @@
 #pragma once
 
 #include <algorithm>
-#include <cstddef>
+#include <cstdint>
 
 #include <synod/types.hpp>
 
 namespace synod {
 
+// Rates are bytes a second, and 0 is no limit.
+[[nodiscard]] inline std::uint64_t lower_rate(std::uint64_t a, std::uint64_t b) {
+  return a == 0 || b == 0 ? std::max(a, b) : std::min(a, b);
+}
+
 // The caller may work as long as its debt is paid off within a tenth of a second.
 class Allowance {
  public:
-  explicit Allowance(std::size_t megabytes_a_second) : bytes_a_microsecond_(megabytes_a_second) {}
+  explicit Allowance(std::uint64_t rate) : rate_(rate) {}
 
+  [[nodiscard]] std::uint64_t rate() const { return rate_; }
   [[nodiscard]] bool is_left(Timestamp now) const {
-    return paid_at_ < now.after(std::chrono::milliseconds(100));
+    return rate_ == 0 || paid_at_ < now.after(std::chrono::milliseconds(100));
   }
-  void spend(std::size_t bytes, Timestamp now) {
-    paid_at_ = std::max(paid_at_, now).after(Duration(1 + bytes / bytes_a_microsecond_));
+  void spend(std::uint64_t bytes, Timestamp now) {
+    if (rate_ != 0)
+      paid_at_ = std::max(paid_at_, now).after(Duration(1 + bytes * 1'000'000 / rate_));
   }
 
  private:
-  std::size_t bytes_a_microsecond_;
+  std::uint64_t rate_;
   Timestamp paid_at_;
 };
 

@@ -2,12 +2,13 @@
 #pragma once
 
 #include <cstdint>
-#include <optional>
 #include <vector>
 
 #include <synod/message.hpp>
 
+#include "protocol/peers.hpp"
 #include "protocol/shared.hpp"
+#include "protocol/snapshot_receiver.hpp"
 
 namespace synod {
 
@@ -15,7 +16,8 @@ namespace synod {
 // decorations fetch in addition goes out beside it and comes back the same way.
 class Fetcher {
  public:
-  explicit Fetcher(Shared& shared) : shared_(shared) {}
+  Fetcher(Shared& shared, const Peers& table, SnapshotReceiver& receiver)
+      : shared_(shared), table_(table), receiver_(receiver) {}
 
   // `peer` (0: some node) is known to have settled every round up to `round`.
   void settled_elsewhere(NodeId peer, RoundNum round);
@@ -32,15 +34,13 @@ class Fetcher {
   void fetch_state(RoundNum applied, const std::vector<NodeId>& peers);
   // The state is gone. Soon another one is fetched; later each time, for it may be dropped again.
   void lost_state();
+  // A snapshot is installed: the entries above it come next.
+  void installed();
   [[nodiscard]] bool has_asked(NodeId peer, std::uint64_t nonce) const {
     return outstanding_ && peer == asked_ && nonce == nonce_;
   }
   // An answer to a question of this node, or of one of its decorations.
   void on(NodeId from, const Entries& entries);
-
-  // A part of a snapshot that is being fetched; gives it back once it is whole. One of a round
-  // before `useful_from` leads nowhere.
-  [[nodiscard]] SnapshotPtr on(NodeId from, const SnapshotChunk& chunk, RoundNum useful_from);
 
   [[nodiscard]] RoundNum known_settled() const { return known_settled_; }
   [[nodiscard]] bool is_behind(RoundNum applied) const { return applied < known_settled_; }
@@ -55,19 +55,13 @@ class Fetcher {
  private:
   void ask(RoundNum applied, const std::vector<NodeId>& peers);
   void ask_around(RoundNum applied, const std::vector<NodeId>& peers);
-  [[nodiscard]] NodeId choose(const std::vector<NodeId>& peers);
-  void ask_for_chunk();
+  [[nodiscard]] NodeId choose(RoundNum round, const std::vector<NodeId>& peers);
+  [[nodiscard]] NodeId draw(RoundNum round, const std::vector<NodeId>& peers);
   void expect(NodeId peer, RoundNum round);
 
-  struct Download {
-    NodeId from;
-    RoundNum round;
-    std::uint64_t size = 0;
-    std::uint64_t checksum = 0;
-    Bytes bytes;
-  };
-
   Shared& shared_;
+  const Peers& table_;
+  SnapshotReceiver& receiver_;
   RoundNum known_settled_;  // Settled somewhere, as far as is known.
   RoundNum had_elsewhere_;  // With all rounds below.
   RoundNum gap_below_;
@@ -85,10 +79,8 @@ class Fetcher {
   Timestamp ask_around_at_;    // After silence, whether something was missed.
   bool asked_around_ = false;  // It asked, and no peer has answered yet.
   Timestamp answered_at_;
-  std::optional<Download> download_;
   Timestamp fetch_state_at_;
   std::uint32_t states_lost_ = 0;
-  bool warned_ = false;  // Of a snapshot that is too large.
 };
 
 }  // namespace synod

@@ -9,12 +9,6 @@
 
 namespace synod {
 
-namespace {
-
-std::uint64_t cost(const PlacedEntry& placed) { return placed.entry.payload.size() + 128; }
-
-}  // namespace
-
 Learner::Learned Learner::learn(const PlacedEntry& placed, std::optional<std::uint64_t> held_by) {
   const RoundNum round = placed.round;
   if (const Slot* known = log_.find(round); known != nullptr) {
@@ -23,12 +17,20 @@ Learner::Learned Learner::learn(const PlacedEntry& placed, std::optional<std::ui
   if (round <= applied_) return Learned::kKnown;
   // While the journal is read back nothing is applied yet, and what it holds was let in before.
   const std::uint64_t ahead = round.above(applied_);
-  if (ahead > shared_.options.limits.accepted_ahead_max && !replaying_) {
+  const Limits& limits = shared_.options.limits;
+  // An entry that can be applied in this turn always fits: it is how the node catches up.
+  const bool is_ready = has_state_ && round == std::max(applied_, ready_to_).next();
+  const bool fits =
+      ahead <= limits.accepted_ahead_max &&
+      (is_ready || held_by.has_value() || placed.coord.proposer == shared_.options.id ||
+       ahead_.take(cost(placed.entry), round, applied_, limits));
+  if (!fits && !replaying_) {
     SYNOD_MARK("learner.too-far-ahead");
     return Learned::kTooFar;
   }
   if (ahead > 1) SYNOD_MARK("learner.out-of-order");
   log_.put(round, {placed, held_by.value_or(0)});
+  if (is_ready) ready_to_ = round;
   ++pending_;
   gaps_stale_ = true;
   if (!held_by.has_value() && !replaying_ && !SYNOD_MUTANT("mark-passes-unlearned")) {
@@ -116,7 +118,8 @@ ApplyResult Learner::apply(Applied& step) {
   applied_ = round;
   --pending_;
   gaps_stale_ = true;
-  retained_bytes_ += cost(step.placed);
+  retained_bytes_ += cost(entry);
+  applied_bytes_ += cost(entry);
   digest_ = mix(digest_ ^ mix(round.value() ^ hash_of(entry.id)));
   return result;
 }
@@ -182,15 +185,15 @@ void Learner::refresh_gaps() {
   shared_.outbox.event(Gaps{gaps_});
 }
 
-void Learner::forget_old() {
+void Learner::forget_old(RoundNum needed_from) {
   Limits limits = shared_.options.limits;
   if (SYNOD_BUGGIFY("learner.forgets-early")) limits.retained_entries_max = 1;
   // Never what the mark has not passed: emit_mark still looks at it.
-  while (retained_from_ <= marked_ && retained_from_ <= applied_ &&
+  while (retained_from_ <= marked_ && retained_from_ < needed_from &&
          (applied_.above(retained_from_) >= limits.retained_entries_max ||
           retained_bytes_ > limits.retained_bytes_max)) {
     SYNOD_MARK("learner.forgets-applied-entries");
-    if (const Slot* slot = log_.find(retained_from_)) retained_bytes_ -= cost(slot->placed);
+    if (const Slot* slot = log_.find(retained_from_)) retained_bytes_ -= cost(slot->placed.entry);
     retained_from_ = retained_from_.next();
   }
   log_.drop_below(retained_from_);
@@ -202,7 +205,7 @@ void Learner::drop_state() {
 }
 
 void Learner::restart(RoundNum round, std::uint64_t digest, RoundNum time_step, Origins origins) {
-  SYNOD_CHECK(round >= applied_ || !has_state_, "a snapshot may not take a node back");
+  SYNOD_CHECK(round >= applied_, "a snapshot may not take a node back");
   applied_ = round;
   digest_ = digest;
   time_step_ = time_step;

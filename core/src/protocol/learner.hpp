@@ -11,6 +11,7 @@
 #include <synod/message.hpp>
 #include <synod/state_machine.hpp>
 
+#include "protocol/ahead_budget.hpp"
 #include "protocol/origins.hpp"
 #include "protocol/round_ring.hpp"
 #include "protocol/shared.hpp"
@@ -36,6 +37,10 @@ class Learner {
   }
   // The lowest applied round whose entry is kept, or applied().next() where none is.
   [[nodiscard]] RoundNum retained_from() const { return retained_from_; }
+  // The memory that an entry takes here, that the retained ones take, and that all ever took.
+  [[nodiscard]] static std::uint64_t cost(const Entry& entry) { return entry.payload.size() + 128; }
+  [[nodiscard]] std::uint64_t retained_bytes() const { return retained_bytes_; }
+  [[nodiscard]] std::uint64_t applied_bytes() const { return applied_bytes_; }
   // Committed entries that wait for a round before them.
   [[nodiscard]] bool has_pending() const { return pending_ > 0; }
   // Beyond the highest round that is known to be committed.
@@ -57,7 +62,8 @@ class Learner {
   void emit_mark();
   void refresh_gaps();
   [[nodiscard]] const std::vector<GapRange>& gaps() const { return gaps_; }
-  void forget_old();
+  // Keeps the entries from `needed_from` on, whatever the limits say.
+  void forget_old(RoundNum needed_from);
 
   void drop_state();
   // How many origins may have a row, as the genesis map says. Requires: nothing is applied.
@@ -97,9 +103,12 @@ class Learner {
   Origins origins_;
   bool refuses_sessions_ = false;
   RoundRing<Slot> log_;
+  AheadBudget ahead_;  // For entries that no acceptance holds.
   RoundNum applied_;
+  RoundNum ready_to_;  // All rounds up to it are known.
   RoundNum retained_from_ = RoundNum(1);
   std::uint64_t retained_bytes_ = 0;
+  std::uint64_t applied_bytes_ = 0;
   std::uint64_t pending_ = 0;
   bool has_state_ = true;
   bool replaying_ = false;

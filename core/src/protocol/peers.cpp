@@ -75,6 +75,13 @@ bool Peers::has_heard(NodeId node, Incarnation memory, Timestamp since) const {
   return has_heard(node, since) && rows_.at(node).memory == memory;
 }
 
+bool Peers::can_supply(NodeId node, RoundNum round) const {
+  const auto row = rows_.find(node);
+  return row != rows_.end() && row->second.report.has_value() &&
+         row->second.report->applied >= round &&
+         row->second.reached_at >= shared_.now.after(-2 * shared_.slow_beat());
+}
+
 std::vector<PeerStatus> Peers::status(Timestamp now) const {
   std::vector<PeerStatus> peers;
   if (membership_.newest() == nullptr) return peers;

@@ -56,6 +56,9 @@ class Peers {
   // With this memory. This node hears itself.
   [[nodiscard]] bool has_heard(NodeId node, Incarnation memory, Timestamp since) const;
 
+  // Whether `node` has lately echoed a beat, and had applied `round` then.
+  [[nodiscard]] bool can_supply(NodeId node, RoundNum round) const;
+
   [[nodiscard]] std::vector<PeerStatus> status(Timestamp now) const;
 
  private:

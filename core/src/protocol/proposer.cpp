@@ -152,6 +152,7 @@ std::optional<Append> Proposer::next_append(RoundNum round) {
     } else if (append.rounds.last < round && !SYNOD_MUTANT("reservation-never-ends")) {
       fail(append, AppendErrorKind::kConverged, Fate::kDidNotHappen);
     } else {
+      allowance_.spend(Learner::cost(append.entry), shared_.now);
       return append;
     }
   }
@@ -167,6 +168,7 @@ std::optional<Append> Proposer::content(RoundNum round, RoundNum window_end) {
     return bound;
   }
   if (round >= mandate_->forced_end() || SYNOD_MUTANT("phase1-ignores-accepted")) {
+    if (!queue_.empty() && !allowance_.is_left(shared_.now)) return std::nullopt;
     if (std::optional<Append> append = next_append(round); append.has_value()) return append;
   }
   if (!must_fill(round, window_end)) return std::nullopt;

@@ -9,6 +9,7 @@
 #include <synod/message.hpp>
 #include <synod/replica.hpp>
 
+#include "protocol/allowance.hpp"
 #include "protocol/append_queue.hpp"
 #include "protocol/electorate.hpp"
 #include "protocol/learner.hpp"
@@ -74,6 +75,11 @@ class Proposer {
     ElectoratePtr electorate;
     std::uint32_t bound = 0;  // An earlier leader may have settled so many of them, from the first on.
   };
+  // The bytes a second that it takes from its queue at most; 0: no limit.
+  [[nodiscard]] std::uint64_t rate_max() const { return allowance_.rate(); }
+  void set_rate_max(std::uint64_t rate) {
+    if (rate != allowance_.rate()) allowance_ = Allowance(rate);
+  }
   // The next run of rounds to propose, within the window up to `window_end`; nothing where there is
   // nothing to propose, or promises are missing. The caller lets the own acceptor vote first, then
   // calls send().
@@ -163,6 +169,7 @@ class Proposer {
 
   AppendQueue queue_;
   std::uint64_t queue_bytes_ = 0;
+  Allowance allowance_{0};
   std::optional<Mandate> mandate_;
   ElectoratePtr covered_;           // The last electorate that the promisers were checked against.
   bool lacks_promises_ = false;     // The next round's electorate has not promised enough.

@@ -20,6 +20,9 @@ void Output::clear() {
   write_lazy_by = Timestamp::max();
   checkpoint = false;
   checkpoint_round = RoundNum(0);
+  snapshot_part.reset();
+  snapshot_reads.clear();
+  held_snapshot.reset();
   events.clear();
 }
 
@@ -69,7 +72,10 @@ Replica::Implementation::Implementation(const ReplicaOptions& options, StateMach
       proposer_(shared_, membership_, learner_),
       reads_(shared_, membership_),
       timekeeper_(shared_),
-      fetcher_(shared_),
+      saver_(shared_, cluster_id_),
+      sender_(shared_, membership_, learner_, saver_),
+      receiver_(shared_, saver_),
+      fetcher_(shared_, peers_, receiver_),
       founding_(shared_),
       readmission_(shared_, membership_, learner_),
       memories_(shared_, membership_, peers_),
@@ -99,6 +105,7 @@ void Replica::Implementation::step(Timestamp now, Input&& input) {
 void Replica::Implementation::take_output(Output& output) {
   if (!halted()) settle();
   shared_.outbox.take(output);
+  output.held_snapshot = sender_.held();
   if (!output.records.empty()) shared_.pace.handed_over(output.sequence, shared_.now);
   if (!halted()) return;
   // A node that contradicts itself or was contradicted says nothing more.
@@ -122,6 +129,7 @@ void Replica::Implementation::settle() {
   settle_reads();
   propose();
   ask_to_settle();
+  settle_snapshots();
   if (learner_.has_pending()) fetcher_.gap_below(learner_.end().previous());
   // Entries are of no use before the genesis map is known, and would be fetched over and over.
   if (may_fetch()) fetcher_.settle(learner_.applied(), sources());
@@ -135,7 +143,8 @@ void Replica::Implementation::settle() {
   watch_removal();
   update_standing();
   write_checkpoint();
-  learner_.forget_old();  // Not before: a checkpoint needs what lies above its snapshot.
+  // Not before: a checkpoint needs what lies above its snapshot.
+  learner_.forget_old(sender_.needed_from());
 }
 
 void Replica::Implementation::on(const Deliver& deliver) {
@@ -207,7 +216,7 @@ void Replica::Implementation::on(const Read& read) {
   AppendError error{.fate = Fate::kDidNotHappen};
   if (shut_down_) {
     error.kind = AppendErrorKind::kShutDown;
-  } else if (!learner_.has_state()) {
+  } else if (!learner_.has_state() && !loader_.has_value()) {
     error.kind = AppendErrorKind::kDisoriented;
     error.detail = ejected_;
   } else if (reads_.begin(read)) {
@@ -247,22 +256,12 @@ void Replica::Implementation::on(const StorageTrouble& trouble) {
   }
 }
 
-void Replica::Implementation::on(const TakeSnapshot& /*take*/) {
-  const SnapshotPtr taken = make_snapshot();
-  // At once: the entries above it are few now, and may be many, or forgotten, when it is saved.
-  if (taken != nullptr && taken->round != last_checkpoint_) checkpoint_wanted_ = taken->round;
-  shared_.outbox.event(SnapshotTaken{taken});
-}
-
-void Replica::Implementation::on(const InstallSnapshot& given) {
-  if (given.snapshot != nullptr) take_foreign(given.snapshot);
-}
-
 void Replica::Implementation::on(const Eject& given) { eject(given.reason); }
 
 void Replica::Implementation::on(const ShutDown& /*shut_down*/) {
   if (shut_down_) return;
   shut_down_ = true;
+  receiver_.end();
   election_.stop();
   resign({}, AppendErrorKind::kShutDown);
   const AppendError error{.kind = AppendErrorKind::kShutDown, .fate = Fate::kDidNotHappen};
@@ -288,7 +287,6 @@ void Replica::Implementation::tick() {
     resign({}, AppendErrorKind::kNoQuorum);
   }
   if (!reads_.empty()) reads_.tick(learner_.applied());
-  forget_unasked_snapshots();
 }
 
 bool Replica::Implementation::catches_up() const {
@@ -297,9 +295,9 @@ bool Replica::Implementation::catches_up() const {
 
 Timestamp Replica::Implementation::deadline() const {
   if (halted()) return Timestamp::max();
-  Timestamp deadline =
-      std::min({founding_.deadline(), election_.deadline(), proposer_.deadline(), reads_.deadline(),
-                readmission_.deadline(), leadership_.deadline(), canvass_.deadline(), beat_at_});
+  Timestamp deadline = std::min({founding_.deadline(), election_.deadline(), proposer_.deadline(),
+                                 reads_.deadline(), readmission_.deadline(), leadership_.deadline(),
+                                 canvass_.deadline(), receiver_.deadline(), beat_at_});
   if (may_fetch()) deadline = std::min(deadline, fetcher_.deadline(learner_.applied()));
   if (lacks_state()) deadline = std::min(deadline, fetcher_.state_deadline());
   if (must_settle()) deadline = std::min(deadline, ask_to_settle_at_);

@@ -18,7 +18,18 @@ PeerReport Replica::Implementation::report() const {
           .via = leader.via,
           .hops = leader.hops,
           .may_vote = may_vote(),
-          .may_campaign = may_campaign()};
+          .may_campaign = may_campaign(),
+          .rate_max = sender_.rate_max()};
+}
+
+// The leader appends no faster than every sender of a snapshot allows (ADR 33).
+void Replica::Implementation::limit_rate() {
+  std::uint64_t rate = sender_.rate_max();
+  for (const auto& [node, row] : peers_.rows()) {
+    const bool is_fresh = row.reached_at >= lately();
+    if (is_fresh && row.report.has_value()) rate = lower_rate(rate, row.report->rate_max);
+  }
+  proposer_.set_rate_max(rate);
 }
 
 void Replica::Implementation::follow_leader() {
@@ -51,6 +62,7 @@ void Replica::Implementation::beat() {
   last_beat_ = shared_.now;
   beat_at_ = shared_.now.after((is_at_ease ? shared_.slow_beat() : shared_.beat()) / sooner);
   shared_.outbox.send(std::move(members), std::move(beat));
+  limit_rate();
   warn_if_out_of_touch();
 }
 
@@ -84,6 +96,7 @@ void Replica::Implementation::on(From from, const Echo& echo) {
   if (echo.report.applied > learner_.applied()) {
     fetcher_.echoed_by(from.first, Timestamp(static_cast<std::int64_t>(echo.sent_at)));
   }
+  limit_rate();
   // No commit is on its way to a node that does not hear a leader.
   const bool hears_commits = proposer_.leads() || leadership_.trust() > Duration::zero();
   if (!hears_commits && !SYNOD_MUTANT("missed-commit-stays-missed")) {

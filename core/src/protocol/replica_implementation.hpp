@@ -29,7 +29,9 @@
 #include "protocol/readmission.hpp"
 #include "protocol/reads.hpp"
 #include "protocol/shared.hpp"
-#include "protocol/snapshot_codec.hpp"
+#include "protocol/snapshot_receiver.hpp"
+#include "protocol/snapshot_saver.hpp"
+#include "protocol/snapshot_sender.hpp"
 #include "protocol/strangers.hpp"
 #include "protocol/witness.hpp"
 
@@ -72,9 +74,6 @@ class Replica::Implementation {
   void on(const FetchRange& range);
   void on(const Written& written);
   void on(const StorageTrouble& trouble);
-  void on(const TakeSnapshot& take);
-  void on(const InstallSnapshot& install);
-  void on(const SnapshotSaved& saved);
   void on(const Eject& eject);
   void on(const ShutDown& shut_down);
   void on(const Tick& tick);
@@ -119,23 +118,15 @@ class Replica::Implementation {
   void take(From from, const PeerReport& report);
   [[nodiscard]] PeerReport report() const;
   void follow_leader();
+  void limit_rate();
   void beat_soon();
   void beat();
   void warn_if_out_of_touch();
 
-  // replica_learning.cpp: commits, learning, snapshots, reads.
+  // replica_learning.cpp: commits, learning, reads.
   void on(From from, const Commit& commit);
   void on(From from, const Fetch& fetch);
   void on(From from, const Entries& entries);
-  void on(From from, const SnapshotRequest& request);
-  struct Served {
-    SnapshotPtr snapshot;
-    std::uint64_t checksum;
-    Timestamp asked_at;
-  };
-  [[nodiscard]] const Served* served_for(NodeId asker, const SnapshotRequest& request);
-  void forget_unasked_snapshots();
-  void on(From from, const SnapshotChunk& chunk);
   void on(From from, const ReadQuery& query);
   void on(From from, const ReadAnswer& answer);
   void commit(PlacedEntry placed, NodeId told_by);
@@ -145,20 +136,13 @@ class Replica::Implementation {
   [[nodiscard]] bool extend_window(std::uint64_t rounds);
   void apply(const PlacedEntry& placed);
   void eject(const std::string& reason);
-  [[nodiscard]] SnapshotPtr make_snapshot();
-  // Nothing, and why, if this node cannot use it.
-  [[nodiscard]] std::optional<SnapshotContent> open(const Snapshot& snapshot, std::string& refusal) const;
-  void take_foreign(SnapshotPtr snapshot);
-  void install(SnapshotContent content, bool from_storage);
-  [[nodiscard]] RoundNum useful_snapshot_from() const;
   [[nodiscard]] bool may_fetch() const {
-    return learner_.has_state() && membership_.genesis().has_value() && !to_install_.has_value();
+    return learner_.has_state() && membership_.genesis().has_value() && !is_installing();
   }
   [[nodiscard]] bool lacks_state() const {
     if (SYNOD_MUTANT("ejected-node-waits")) return false;
-    return !learner_.has_state() && membership_.genesis().has_value() && !to_install_.has_value();
+    return !learner_.has_state() && membership_.genesis().has_value() && !is_installing();
   }
-  void write_checkpoint();
   void on(From from, const TimeQuery& query);
   void on(From from, const TimeAnswer& answer);
   void pass_time();
@@ -180,6 +164,26 @@ class Replica::Implementation {
   void replay(const AdmissionRecord& admission) { admitted_from_ = admission.votes_from; }
   void replay(const GenesisVoteRecord& vote) { founding_.restore(vote); }
   void replay(const ReplacementRecord& /*replaces*/) { founding_.replaces_a_memory(); }
+
+  // replica_snapshots.cpp: taking, sending and installing snapshots.
+  void on(const TakeSnapshot& /*take*/) { wants_snapshot_ = true; }
+  void on(const InstallSnapshot& install);
+  void on(const PartSaved& saved);
+  void on(const SnapshotRead& read);
+  void on(From from, const SnapshotRequest& request);
+  void on(From from, const SnapshotChunk& chunk);
+  void on(From from, const Retain& retain) { sender_.on(from.first, retain); }
+  void settle_snapshots();
+  void take_snapshot();
+  void load(const SnapshotRead& read);
+  void install(const LoadedSnapshot& loaded);
+  void write_checkpoint();
+  [[nodiscard]] RoundNum useful_snapshot_from() const;
+  // The node has all bytes of another node's snapshot.
+  [[nodiscard]] bool is_installing() const {
+    return loader_.has_value() || (saver_.is_receiving() && !receiver_.is_fetching());
+  }
+  [[nodiscard]] SnapshotStatus snapshot_status() const;
 
   // replica_standing.cpp: this node's place in the cluster.
   void hear_of_founding(const Speaker& speaker, const Message& message);
@@ -239,6 +243,7 @@ class Replica::Implementation {
   Shared shared_;
   StateMachine& state_;
   Voter& voter_;
+  ClusterId cluster_id_;  // What was founded; 0 before that is known.
   Membership membership_;
   Learner learner_;
   Peers peers_;
@@ -249,6 +254,9 @@ class Replica::Implementation {
   Proposer proposer_;
   Reads reads_;
   Timekeeper timekeeper_;
+  SnapshotSaver saver_;
+  SnapshotSender sender_;
+  SnapshotReceiver receiver_;
   Fetcher fetcher_;
   Founding founding_;
   Readmission readmission_;
@@ -256,9 +264,8 @@ class Replica::Implementation {
   Strangers strangers_;
   Witness witness_;
   // A node that joins asks for the log before the state wants it. A short question can cost a
-  // megabyte or a new snapshot, so all such callers share these.
-  Allowance answers_to_strangers_{64};
-  Allowance snapshots_for_strangers_{16};
+  // megabyte, so all such callers share this.
+  Allowance answers_to_strangers_{64'000'000};
 
   // Own votes that count once the record behind them is durable: the one rule.
   struct OwnVote {
@@ -277,7 +284,6 @@ class Replica::Implementation {
   std::optional<RoundNum> admitted_from_;  // Recorded: this incarnation votes from here on.
   std::uint64_t admission_sequence_ = 0;   // Until the record is durable.
   bool storage_trouble_ = false;
-  ClusterId cluster_id_;  // What was founded; 0 before that is known.
   Timestamp ask_for_life_at_;  // When this node may ask the members to speak.
   Timestamp asked_for_cluster_at_;  // When a node without a cluster last asked for this one.
   bool told_of_losses_ = false;
@@ -311,18 +317,12 @@ class Replica::Implementation {
   std::string last_objection_;  // That was told.
 
   // Snapshots.
-  SnapshotPtr snapshot_;  // The last one taken or installed here.
-  // The snapshots that other nodes fetch from here, each for as long as a node asks for it. If only
-  // the newest were kept, a slow receiver would begin anew whenever another one begins.
-  std::vector<Served> served_;
-  // Another node's, which is installed once the storage holds it.
-  struct Foreign {
-    SnapshotPtr snapshot;
-    SnapshotContent content;
-  };
-  std::optional<Foreign> to_install_;
+  bool wants_snapshot_ = false;
+  bool saved_since_request_ = false;
+  SnapshotPtr given_;  // By the user; it waits for the saver.
+  std::optional<SnapshotLoader> loader_;
   std::optional<RoundNum> checkpoint_wanted_;
-  std::optional<RoundNum> last_checkpoint_;  // That this process wrote.
+  bool checkpoint_lacks_snapshot_ = false;
   RoundNum replayed_mark_;  // While the journal is read back.
 
   // Removal (H20).

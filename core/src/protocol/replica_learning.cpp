@@ -158,6 +158,7 @@ void Replica::Implementation::eject(const std::string& reason) {
   proposer_.fail_queue(error);
   reads_.fail_all(error);
   election_.stop();
+  saver_.abandon();
   learner_.drop_state();
   fetcher_.lost_state();
   ejected_ = "the node dropped its state: " + reason;
@@ -199,6 +200,9 @@ void Replica::Implementation::on(From from, const Fetch& fetch) {
 
 void Replica::Implementation::on(From from, const Entries& entries) {
   for (const PlacedEntry& placed : entries.entries) commit(placed, from.first);
+  if (from.first == receiver_.sender() && !entries.entries.empty()) {
+    receiver_.made_progress(learner_.applied());
+  }
   fetcher_.on(from.first, entries);
   const std::uint64_t ahead = shared_.options.limits.accepted_ahead_max;
   highest_seen_ =
@@ -292,22 +296,16 @@ void Replica::Implementation::replay(Recovered recovered) {
   if (const GenesisMap* const map = founding_.complete_map()) {
     cluster_id_ = identity_of(shared_.options.cluster, *map);
   }
-  if (recovered.snapshot != nullptr) {
-    // Without it the node would vote as one that has seen nothing.
-    std::string refusal;
-    std::optional<SnapshotContent> content = open(*recovered.snapshot, refusal);
-    if (!content.has_value()) return violate("the journal cannot be used: " + refusal);
-    snapshot_ = recovered.snapshot;
-    install(*std::move(content), true);
-  }
+  if (recovered.snapshot.has_value()) install(*recovered.snapshot);
+  if (halted()) return;
   for (const Record& record : recovered.records) {
     std::visit([this](const auto& each) { replay(each); }, record);
   }
   if (const std::string why = founding_.contradiction(); !why.empty()) violate(why);
   // The node was stopped after it had saved another node's snapshot, and before the checkpoint: what
   // is recorded from here on rests on it, and the storage has to know (H19).
-  if (recovered.snapshot != nullptr && replayed_mark_ < recovered.snapshot->round) {
-    checkpoint_wanted_ = recovered.snapshot->round;
+  if (recovered.snapshot.has_value() && replayed_mark_ < recovered.snapshot->saved.round) {
+    checkpoint_wanted_ = recovered.snapshot->saved.round;
   }
   found();
   if (!halted()) apply_ready();

@@ -11,85 +11,58 @@
 
 namespace synod {
 
-SnapshotPtr Replica::Implementation::make_snapshot() {
-  if (!learner_.has_state() || !membership_.genesis().has_value()) return nullptr;
-  SnapshotContent content;
-  content.round = learner_.applied();
-  content.digest = learner_.digest();
-  content.membership = membership_.content(content.round);
-  content.time_step = learner_.time_step();
-  SnapshotPtr made =
-      encode_snapshot(content, learner_.origins(), [this](Bytes& out) { return state_.save(out); });
-  if (made == nullptr) return nullptr;
-  snapshot_ = made;
-  return made;
+void Replica::Implementation::settle_snapshots() {
+  if (shut_down_) return;
+  receiver_.settle(useful_snapshot_from());
+  // The checkpoint of an installed snapshot goes first: only it says that the journal needs that
+  // one.
+  const bool may_take = saver_.is_idle() && !loader_.has_value() && !checkpoint_wanted_.has_value();
+  if (wants_snapshot_ && may_take) take_snapshot();
+  if (given_ != nullptr && saver_.is_idle() && !loader_.has_value()) {
+    const SnapshotPart whole = as_part(std::exchange(given_, nullptr));
+    if (whole.round >= useful_snapshot_from()) {
+      RunningFingerprint checksum;
+      checksum.add(whole.bytes.bytes());
+      receiver_.end();
+      saver_.receive({{whole.round, whole.bytes.size()}, checksum.value()});
+      saver_.add(whole.bytes);
+    }
+  }
+  saver_.settle();
+  sender_.settle();
+  if (saver_.is_idle() && !loader_.has_value()) sender_.scrub();
 }
 
-// A snapshot that a node is fetching stays, however many are taken meanwhile. A node that begins to
-// fetch, or asks for a snapshot that is gone, gets the newest one above which the entries are still
-// there.
-const Replica::Implementation::Served* Replica::Implementation::served_for(
-    NodeId asker, const SnapshotRequest& request) {
-  const auto useful = [this](const SnapshotPtr& snapshot) {
-    return snapshot != nullptr && snapshot->round.next() >= learner_.retained_from();
-  };
-  // A node that dropped its state may be further than the last snapshot taken here.
-  const auto begins = [&](const SnapshotPtr& snapshot) {
-    return useful(snapshot) && snapshot->round >= request.round;
-  };
-  const auto wanted = [&](const Served& served) {
-    return request.offset == 0 ? begins(served.snapshot) : request.round == served.snapshot->round;
-  };
-  auto served = std::find_if(served_.rbegin(), served_.rend(), wanted);
-  if (served == served_.rend()) {
-    SYNOD_MARK("replica.serves-another-snapshot");
-    const bool needs_one = !begins(snapshot_) && learner_.applied() >= request.round;
-    const bool may_take = is_welcome(asker) || snapshots_for_strangers_.is_left(shared_.now);
-    if (needs_one && may_take && make_snapshot() != nullptr) {
-      snapshots_for_strangers_.spend(snapshot_->bytes.size(), shared_.now);
-    }
-    if (!begins(snapshot_)) return nullptr;
-    const auto newest = [this](const Served& each) { return each.snapshot == snapshot_; };
-    served = std::find_if(served_.rbegin(), served_.rend(), newest);
+void Replica::Implementation::take_snapshot() {
+  wants_snapshot_ = false;
+  if (!learner_.has_state() || !membership_.genesis().has_value()) {
+    return shared_.outbox.event(SnapshotTaken{});
   }
-  if (served == served_.rend()) {
-    constexpr std::size_t kServedMax = 3;  // Each may be as large as the state.
-    if (served_.size() == kServedMax) {
-      SYNOD_MARK("replica.serves-too-many-snapshots");
-      served_.erase(std::ranges::min_element(served_, {}, &Served::asked_at));
-    }
-    served_.push_back({snapshot_, fingerprint(snapshot_->bytes), shared_.now});
-    served = served_.rbegin();
+  const RoundNum round = learner_.applied();
+  // One that was saved before the request may have been damaged since.
+  if (std::exchange(saved_since_request_, false) && saver_.saved().has_value() &&
+      saver_.saved()->round == round) {
+    SYNOD_MARK("replica.snapshot-is-saved-already");
+    checkpoint_wanted_ = round;
+    return shared_.outbox.event(SnapshotTaken{*saver_.saved()});
   }
-  served->asked_at = shared_.now;
-  return &*served;
-}
-
-void Replica::Implementation::forget_unasked_snapshots() {
-  std::erase_if(served_, [this](const Served& served) {
-    return shared_.now.since(served.asked_at) > shared_.options.retransmit_after * 32;
-  });
+  const SnapshotHead head{round, learner_.digest(), membership_.content(round),
+                          learner_.time_step(), learner_.origins()};
+  if (!saver_.take(head, state_)) return;
+  // At once: the entries above it are few now, and may be many, or forgotten, when it is saved.
+  // But attempts that fail must not fill the disk with checkpoints: a later snapshot serves the
+  // first of them.
+  if (!std::exchange(checkpoint_lacks_snapshot_, true)) checkpoint_wanted_ = round;
 }
 
 void Replica::Implementation::on(From from, const SnapshotRequest& request) {
-  SnapshotChunk chunk;
-  if (const Served* const served = served_for(from.first, request); served != nullptr) {
-    const SnapshotPtr& snapshot = served->snapshot;
-    const std::uint64_t offset = request.round == snapshot->round ? request.offset : 0;
-    const Bytes& bytes = snapshot->bytes;
-    const std::size_t start =
-        static_cast<std::size_t>(std::min<std::uint64_t>(offset, bytes.size()));
-    const std::size_t bytes_max =
-        SYNOD_BUGGIFY("replica.chunk-is-small") ? 512 : shared_.options.limits.snapshot_chunk_bytes;
-    const std::size_t size = std::min(bytes_max, bytes.size() - start);
-    chunk.round = snapshot->round;
-    chunk.offset = start;
-    chunk.size = bytes.size();
-    chunk.checksum = served->checksum;
-    chunk.bytes = Payload(snapshot, std::span(bytes).subspan(start, size));
-  }
-  if (!is_welcome(from.first)) answers_to_strangers_.spend(chunk.bytes.size(), shared_.now);
-  shared_.outbox.send(from.first, std::move(chunk));
+  if (sender_.on(from.first, request)) wants_snapshot_ = true;
+}
+
+void Replica::Implementation::on(const SnapshotRead& read) {
+  if (read.receiver == NodeId(0)) return load(read);
+  if (!is_welcome(read.receiver)) answers_to_strangers_.spend(read.range.size, shared_.now);
+  if (sender_.on(read)) wants_snapshot_ = true;
 }
 
 // One before it leaves this node where it is, or takes it back.
@@ -98,91 +71,96 @@ RoundNum Replica::Implementation::useful_snapshot_from() const {
 }
 
 void Replica::Implementation::on(From from, const SnapshotChunk& chunk) {
-  if (chunk.size > 0 && knows(from.first)) strangers_.reassure();
-  SnapshotPtr whole = fetcher_.on(from.first, chunk, useful_snapshot_from());
-  if (whole != nullptr) take_foreign(std::move(whole));
+  if ((chunk.size > 0 || chunk.is_coming) && knows(from.first)) strangers_.reassure();
+  if (!is_installing()) receiver_.on(from.first, chunk);
 }
 
-std::optional<SnapshotContent> Replica::Implementation::open(const Snapshot& snapshot,
-                                                             std::string& refusal) const {
-  std::optional<SnapshotContent> content = decode_snapshot(snapshot);
-  const std::string name = "the snapshot of round " + to_string(snapshot.round);
-  if (!content.has_value()) {
-    refusal = name + " is damaged, or of another version of Synod";
-    return std::nullopt;
-  }
-  const ClusterId cluster = identity_of(shared_.options.cluster, content->membership.genesis);
-  const ClusterId own = cluster_id_ != ClusterId() ? cluster_id_ : shared_.options.founded;
-  if (own != ClusterId() && cluster != own) {
-    refusal = name + " belongs to cluster " + to_string(cluster) + ", but this node to " + to_string(own);
-    return std::nullopt;
-  }
-  return content;
+void Replica::Implementation::on(const InstallSnapshot& install) {
+  if (install.snapshot == nullptr) return;
+  if (given_ == nullptr || given_->round < install.snapshot->round) given_ = install.snapshot;
 }
 
-// H18: it is installed once it is saved. What the node records above it would be of no use without it.
-void Replica::Implementation::take_foreign(SnapshotPtr snapshot) {
-  std::string refusal;
-  std::optional<SnapshotContent> content = open(*snapshot, refusal);
-  if (!content.has_value()) {
-    shared_.outbox.event(Warning{refusal + ": this node does not install it"});
-    return;
+// H18: a snapshot is installed once it is saved. The records above it are of no use without it.
+void Replica::Implementation::on(const PartSaved& saved) {
+  if (!saved.had_space) return saver_.part_found_no_space();
+  if (receiver_.is_fetching() || is_installing()) receiver_.made_progress(learner_.applied());
+  const bool was_taking = saver_.taking().has_value();
+  const bool has_fetched = saver_.part_saved();
+  if (has_fetched || (was_taking && saver_.is_idle())) {
+    checkpoint_lacks_snapshot_ = false;
+    saved_since_request_ = wants_snapshot_;
   }
-  const bool is_older = to_install_.has_value() && snapshot->round <= to_install_->snapshot->round;
-  if (snapshot->round < useful_snapshot_from() || is_older) return;
-  to_install_ = Foreign{std::move(snapshot), *std::move(content)};
-  shared_.outbox.event(SnapshotFetched{to_install_->snapshot});
-  if (SYNOD_MUTANT("installs-before-saved")) on(SnapshotSaved{to_install_->snapshot});
+  if (!has_fetched) return;
+  if (receiver_.is_fetching()) receiver_.end();
+  loader_.emplace(state_, *saver_.saved());
+  shared_.outbox.read({loader_->next(shared_.options.limits.snapshot_part_bytes)});
 }
 
-void Replica::Implementation::on(const SnapshotSaved& saved) {
-  if (!to_install_.has_value() || saved.snapshot->round < to_install_->snapshot->round) return;
-  const bool is_saved = saved.snapshot == to_install_->snapshot;
-  // The node's own one of that round holds the state that it dropped: the other one is saved after
-  // it.
-  if (!is_saved && saved.snapshot->round == to_install_->snapshot->round && !learner_.has_state())
-    return;
-  Foreign foreign = *std::exchange(to_install_, std::nullopt);
-  const ClusterId cluster = identity_of(shared_.options.cluster, foreign.content.membership.genesis);
-  const bool is_ours = cluster_id_ == ClusterId() || cluster == cluster_id_;
-  // Another one may have taken its place in the storage: then this node has applied as much.
-  if (foreign.snapshot->round < useful_snapshot_from() || !is_ours || !is_saved) {
+void Replica::Implementation::load(const SnapshotRead& read) {
+  if (read.range.round < useful_snapshot_from()) {
     SYNOD_MARK("replica.snapshot-is-too-old");
-    return;
+    return loader_.reset();
   }
-  snapshot_ = std::move(foreign.snapshot);
-  install(std::move(foreign.content), false);
+  if (read.range.offset == 0) {
+    resign({}, AppendErrorKind::kLost);
+    election_.stop();
+    learner_.drop_state();
+    ejected_ = "the node is loading the snapshot of round " + to_string(read.range.round);
+  }
+  receiver_.made_progress(learner_.applied());
+  loader_->add(read.bytes.bytes());
+  if (loader_->is_done()) return install(std::exchange(loader_, std::nullopt)->loaded());
+  SYNOD_MARK("replica.loads-in-parts");
+  shared_.outbox.read({loader_->next(shared_.options.limits.snapshot_part_bytes)});
 }
 
 // H4: advances the applied state; promises and acceptances above the snapshot's round stay.
-void Replica::Implementation::install(SnapshotContent content, bool from_storage) {
-  const RoundNum round = content.round;
+void Replica::Implementation::install(const LoadedSnapshot& loaded) {
+  const RoundNum round = loaded.saved.round;
+  std::optional<SnapshotHead> head = decode_head(round, loaded.head);
+  // Without it the node would vote as one that has seen nothing.
+  if (const std::string why = saver_.refusal(round, head); !why.empty()) {
+    return violate("the journal cannot be used: " + why);
+  }
   if (acceptor_.accepted_end() > round.next()) SYNOD_MARK("replica.accepted-above-a-snapshot");
-  resign({}, AppendErrorKind::kLost);
-  election_.stop();
-  founding_.adopt(content.membership.genesis);
-  cluster_id_ = identity_of(shared_.options.cluster, content.membership.genesis);
-  learner_.restart(round, content.digest, content.time_step, std::move(content.origins));
-  membership_.restart(round, content.membership);
+  saver_.set_saved(SnapshotName{loaded.saved, loaded.checksum});
+  founding_.adopt(head->membership.genesis);
+  cluster_id_ = identity_of(shared_.options.cluster, head->membership.genesis);
+  learner_.restart(round, head->digest, head->time_step, std::move(head->origins));
+  membership_.restart(round, head->membership);
   peers_.all_admitted();
   acceptor_.installed(round);
+  fetcher_.installed();
   witness_.forget_applied(round);
   highest_seen_ = std::max(highest_seen_, round);
-  if (!state_.load(content.state)) {
+  // Also without a state: otherwise the storage would keep every snapshot that the node tries.
+  if (!learner_.is_replaying()) checkpoint_wanted_ = round;
+  if (!loaded.has_state) {
     return eject("this program cannot read the state in the snapshot of round " + to_string(round) +
                  ": start the release that wrote it, and delete nothing");
   }
   ejected_.clear();
-  if (!extend_window(concurrency()) || from_storage) return;
-  checkpoint_wanted_ = round;
-  shared_.outbox.event(Installed{round});
+  if (extend_window(concurrency()) && !learner_.is_replaying())
+    shared_.outbox.event(Installed{round});
+}
+
+SnapshotStatus Replica::Implementation::snapshot_status() const {
+  SnapshotStatus status;
+  if (receiver_.is_fetching()) status.work = SnapshotWork::kFetching;
+  saver_.show(status);
+  sender_.show(status);
+  status.rate_max = proposer_.rate_max();
+  if (!loader_.has_value()) return status;
+  status.work = SnapshotWork::kLoading;
+  status.bytes_done = loader_->next(0).offset;
+  status.bytes_total = loader_->loaded().saved.size;
+  return status;
 }
 
 // H19: everything that the node needs beside its snapshot, anew, before older records may go.
 void Replica::Implementation::write_checkpoint() {
   if (!checkpoint_wanted_.has_value()) return;
   const RoundNum round = *std::exchange(checkpoint_wanted_, std::nullopt);
-  last_checkpoint_ = round;
   shared_.outbox.begin_checkpoint(round);
   shared_.outbox.record(IdentityRecord{shared_.options.incarnation});
   founding_.write_anew();

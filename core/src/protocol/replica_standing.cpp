@@ -63,7 +63,7 @@ bool Replica::Implementation::knows(NodeId id) {
 // The log may have made the stranger a member, unless the founders are the members for good.
 void Replica::Implementation::doubt(NodeId stranger) {
   if (!state_.may_change_members() && !SYNOD_MUTANT("fixed-members-ask-strangers")) return;
-  if (to_install_.has_value()) return strangers_.reassure();
+  if (is_installing()) return strangers_.reassure();
   strangers_.called_by(stranger);
   if (!may_vote()) return;
   strangers_.on(shared_.options.id, shared_.options.incarnation,
@@ -82,7 +82,8 @@ bool Replica::Implementation::believes(NodeId stranger, const Message& message) 
   if (std::holds_alternative<Fetch>(message) || std::holds_alternative<SnapshotRequest>(message)) {
     return membership_.welcomes(stranger) || answers_to_strangers_.is_left(shared_.now);
   }
-  return std::holds_alternative<ReadQuery>(message) || std::holds_alternative<Beat>(message);
+  return std::holds_alternative<ReadQuery>(message) || std::holds_alternative<Beat>(message) ||
+         std::holds_alternative<Retain>(message);
 }
 
 void Replica::Implementation::hear_of_founding(const Speaker& speaker, const Message& message) {
@@ -340,7 +341,7 @@ ReplicaView Replica::Implementation::view() const {
   view.participation = participation_;
   view.passive_reason = passive_reason_;
   view.participation_detail = told_of_losses_     ? kStopped
-                              : !ejected_.empty() ? ejected_ + kWaitsForState
+                              : !ejected_.empty() ? ejected_ + (loader_ ? "" : kWaitsForState)
                                                   : passive_detail_;
   view.applied = learner_.applied();
   view.durably_applied = learner_.durably_applied();
@@ -363,6 +364,7 @@ ReplicaView Replica::Implementation::view() const {
   view.further_losses = static_cast<std::uint64_t>(std::max(memories_.further_losses(), 0));
   view.sessions = learner_.origins().sessions().count;
   view.log_digest = learner_.digest();
+  view.snapshots = snapshot_status();
   return view;
 }
 

@@ -207,7 +207,8 @@ AppendError Replica::Implementation::why_no_leader() const {
   AppendError error = election_.error();
   error.detail = cluster_id_ == ClusterId() ? passive_detail_
                  : error.abstentions.empty()
-                     ? "this node reaches no leader: check that a quorum of the members runs, and "
+                     ? "this node reaches no leader: check that a quorum of the members runs, "
+                       "that their disks work and have space, and "
                        "that they can connect to each other. If their disks are lost for good, see "
                        "docs/how-to/recover.md"
                      : "this node reaches no leader, and voters refused its last campaign: check "

@@ -1,5 +1,5 @@
 // A table by round: a ring that slides upwards with the log. Lookups cost a mask and an index; it
-// allocates only when it grows.
+// allocates only when its capacity changes.
 #pragma once
 
 #include <cstddef>
@@ -37,7 +37,7 @@ class RoundRing {
   // Adds or replaces the value of `round`. Requires: round >= first().
   Value& put(RoundNum round, Value&& value) {
     SYNOD_CHECK(round >= first_, "a round below the ring");
-    if (round.above(first_) >= cells_.size()) grow_to(round);
+    if (round.above(first_) >= cells_.size()) resize(round.above(first_) + 1);
     if (round >= end_) end_ = round.next();
     Cell& cell = cells_[index(round)];
     if (!cell.has_value()) ++count_;
@@ -54,6 +54,8 @@ class RoundRing {
     for (; first_ < first && first_ < end_; first_ = first_.next()) clear(cells_[index(first_)]);
     if (first_ < first) first_ = first;
     if (end_ < first_) end_ = first_;
+    // A backlog, or a long journal at a start, must not cost its memory for ever.
+    if (cells_.size() > kCellsKept && end_.above(first_) < kCellsKept / 2) resize(kCellsKept);
   }
 
   // Drops everything from `end` on.
@@ -66,6 +68,7 @@ class RoundRing {
 
  private:
   using Cell = std::optional<Value>;
+  static constexpr std::size_t kCellsKept = 1u << 18;
 
   [[nodiscard]] std::size_t index(RoundNum round) const {
     return static_cast<std::size_t>(round.value()) & (cells_.size() - 1);
@@ -77,16 +80,15 @@ class RoundRing {
     --count_;
   }
 
-  void grow_to(RoundNum round) {
-    const std::size_t needed = static_cast<std::size_t>(round.above(first_)) + 1;
-    std::size_t capacity = cells_.empty() ? 16 : cells_.size();
+  void resize(std::size_t needed) {
+    std::size_t capacity = 16;
     while (capacity < needed) capacity *= 2;
-    std::vector<Cell> grown(capacity);
+    std::vector<Cell> resized(capacity);
     for (RoundNum old = first_; old < end_; old = old.next()) {
-      grown[static_cast<std::size_t>(old.value()) & (capacity - 1)] =
+      resized[static_cast<std::size_t>(old.value()) & (capacity - 1)] =
           std::move(cells_[index(old)]);
     }
-    cells_ = std::move(grown);
+    cells_ = std::move(resized);
   }
 
   RoundNum first_;

@@ -13,16 +13,13 @@ namespace {
 
 // The same state, with the members of the new cluster.
 SnapshotPtr with_genesis(const Snapshot& snapshot, const GenesisMap& genesis) {
-  SnapshotContent content = *decode_snapshot(snapshot);
-  content.membership = {genesis, {}, content.round, {}, 0};
-  return encode_snapshot(content, content.origins, [&](Bytes& out) {
-    ByteWriter(out).raw(content.state);
-    return true;
-  });
+  SnapshotHead head = *head_of(snapshot);
+  head.membership = {genesis, {}, head.round, {}, 0};
+  return with_head(snapshot, head);
 }
 
 // If damage has taken the record of the founding, a founder's last vote stands in for it.
-const GenesisMap* genesis_in(const Recovered& memory) {
+const GenesisMap* genesis_in(const Salvage::Memory& memory) {
   const GenesisMap* voted = nullptr;
   bool has_entries = false;
   for (const Record& record : memory.records) {
@@ -49,10 +46,10 @@ void extend(std::vector<RoundRange>& ranges, RoundNum round) {
 
 // Replays the table of origins as the learner will, so that every entry takes effect or is
 // reported.
-std::vector<RoundRange> without_effect(const Recovered& memory, std::uint64_t origins_max) {
-  SnapshotContent at;
+std::vector<RoundRange> without_effect(const Salvage::Memory& memory, std::uint64_t origins_max) {
+  SnapshotHead at;
   at.origins = Origins(origins_max);
-  if (memory.snapshot != nullptr) at = *decode_snapshot(*memory.snapshot);
+  if (memory.snapshot != nullptr) at = *head_of(*memory.snapshot);
   std::vector<RoundRange> rounds;
   std::set<EntryId> seen;
   for (const Record& record : memory.records) {
@@ -76,7 +73,7 @@ std::vector<RoundRange> without_effect(const Recovered& memory, std::uint64_t or
 
 }  // namespace
 
-Salvage::Holding Salvage::add(const Recovered& memory, RoundNum needed) {
+Salvage::Holding Salvage::add(const Salvage::Memory& memory, RoundNum needed) {
   needed_ = std::max(needed_, needed);
   Holding holding;
   const auto check = [&](std::string refusal) {
@@ -123,11 +120,10 @@ std::string Salvage::add(const GenesisMap& genesis) {
 }
 
 std::string Salvage::add(const SnapshotPtr& snapshot) {
-  const std::optional<SnapshotContent> content = decode_snapshot(*snapshot);
-  if (!content.has_value())
-    return "the snapshot is of another version: use the release that wrote it";
+  const std::optional<SnapshotHead> head = head_of(*snapshot);
+  if (!head.has_value()) return "the snapshot is of another version: use the release that wrote it";
   if (snapshot->round > base()) snapshot_ = snapshot;
-  return add(content->membership.genesis);
+  return add(head->membership.genesis);
 }
 
 // A committed entry wins; otherwise the one that was accepted at the highest number (Lamport,

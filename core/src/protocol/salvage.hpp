@@ -19,6 +19,10 @@ class Salvage {
   // `name` is the id of the cluster's name.
   explicit Salvage(ClusterId name) : name_(name) {}
 
+  struct Memory {
+    std::vector<Record> records;
+    SnapshotPtr snapshot;  // May be null.
+  };
   struct Holding {
     RoundNum snapshot;
     RoundNum committed;   // Its commit mark.
@@ -26,13 +30,13 @@ class Salvage {
     std::string refusal;  // If not empty, this object is of no use any more.
   };
   // Its records follow a snapshot of round `needed`, which a damaged memory may lack.
-  [[nodiscard]] Holding add(const Recovered& memory, RoundNum needed = {});
+  [[nodiscard]] Holding add(const Memory& memory, RoundNum needed = {});
 
   struct Result {
     std::string refusal;  // If not empty, the rest means nothing.
     ClusterId old_cluster;
     ClusterId new_cluster;
-    Recovered memory;
+    Memory memory;
     RoundNum last;
     std::vector<RoundRange> unconfirmed;     // Entries that no memory knows to be committed.
     std::vector<RoundRange> without_effect;  // The table of origins refuses these entries.

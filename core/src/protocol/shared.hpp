@@ -65,6 +65,8 @@ class Outbox {
     output_.checkpoint = true;
     output_.checkpoint_round = round;
   }
+  void save(SnapshotPart part) { output_.snapshot_part = std::move(part); }
+  void read(SnapshotRead read) { output_.snapshot_reads.push_back(std::move(read)); }
   template <class Kind>
   void event(Kind&& event) {
     output_.events.emplace_back(std::forward<Kind>(event));
@@ -106,6 +108,11 @@ struct Shared {
   // The same for a follower. Every member speaks at least once in an idle_interval.
   [[nodiscard]] Duration slow_beat() const {
     return std::min(options.quorum_timeout, options.idle_interval);
+  }
+
+  // Whether an operation of the disk that began then has taken too long to wait for it.
+  [[nodiscard]] bool hangs(Timestamp began) const {
+    return now.since(began) > 5 * options.quorum_timeout;
   }
 
   ReplicaOptions options;

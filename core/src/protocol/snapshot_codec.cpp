@@ -1,31 +1,55 @@
 #include "protocol/snapshot_codec.hpp"
 
 #include <synod/fields.hpp>
+#include <synod/snapshot_loader.hpp>
 
 namespace synod {
 
-namespace {
-constexpr std::uint8_t kSnapshotVersion = 4;
-}  // namespace
-
-void encode_snapshot_head(const SnapshotContent& content, const Origins& origins, Bytes& out) {
-  ByteWriter writer(out);
-  writer.u8(kSnapshotVersion);
-  encode(content, writer);
-  encode(origins, writer);
+bool add_section(Bytes& out, const std::function<bool(Bytes&)>& fill) {
+  const std::size_t at = out.size();
+  ByteWriter(out).u64(0);
+  if (!fill(out)) {
+    out.resize(at);
+    return false;
+  }
+  const std::uint64_t length = out.size() - at - sizeof(length);
+  for (std::size_t i = 0; i < sizeof(length); ++i) {
+    out[at + i] = static_cast<std::byte>(length >> 8 * i);
+  }
+  return true;
 }
 
-std::optional<SnapshotContent> decode_snapshot(const Snapshot& snapshot) {
-  ByteReader reader(snapshot.bytes);
-  SnapshotContent content;
-  if (reader.u8() != kSnapshotVersion) return std::nullopt;
-  decode(reader, content);
-  decode(reader, content.origins);
-  const bool sound = reader.ok() && content.origins.is_sound() &&
-                     content.membership.is_sound(content.round);
-  if (!sound || content.round != snapshot.round) return std::nullopt;
-  content.state = reader.raw(reader.left());
-  return content;
+Bytes begin_snapshot(const SnapshotHead& head) {
+  Bytes bytes = {std::byte{kSnapshotVersion}};
+  (void)add_section(bytes, [&head](Bytes& out) {
+    ByteWriter writer(out);
+    encode(head, writer);
+    return true;
+  });
+  return bytes;
+}
+
+std::optional<SnapshotHead> decode_head(RoundNum round, std::span<const std::byte> section) {
+  ByteReader reader(section);
+  SnapshotHead head;
+  decode(reader, head);
+  const bool sound =
+      reader.done() && head.origins.is_sound() && head.membership.is_sound(head.round);
+  if (!sound || head.round != round) return std::nullopt;
+  return head;
+}
+
+std::optional<SnapshotHead> head_of(const Snapshot& snapshot) {
+  std::span<const std::byte> bytes = snapshot.bytes;
+  return decode_head(snapshot.round, SnapshotSections(bytes.size()).next(bytes).value_or(Bytes()));
+}
+
+SnapshotPtr with_head(const Snapshot& snapshot, const SnapshotHead& head) {
+  std::span<const std::byte> state = snapshot.bytes;
+  (void)SnapshotSections(state.size()).next(state);
+  auto changed = std::make_shared<Snapshot>(Snapshot{head.round, begin_snapshot(head)});
+  ByteWriter(changed->bytes).raw(state);
+  return changed;
 }
 
 }  // namespace synod

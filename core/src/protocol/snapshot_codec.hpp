@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <span>
 #include <vector>
@@ -14,35 +15,30 @@
 
 namespace synod {
 
-struct SnapshotContent {
+inline constexpr std::uint8_t kSnapshotVersion = 5;
+
+// Everything but the state.
+struct SnapshotHead {
   RoundNum round;
   std::uint64_t digest = 0;
   MembershipContent membership;
   RoundNum time_step;
   Origins origins{0};
-  std::span<const std::byte> state;  // Inside the snapshot's bytes.
-  // The table of origins and the state follow.
-  static auto fields(auto& c) { return std::tie(c.round, c.digest, c.membership, c.time_step); }
+  static auto fields(auto& h) {
+    return std::tie(h.round, h.digest, h.membership, h.time_step, h.origins);
+  }
 };
 
-// Writes everything but the state, which `save` then appends; it returns false where it cannot.
-template <class Save>
-[[nodiscard]] SnapshotPtr encode_snapshot(const SnapshotContent& content, const Origins& origins,
-                                          Save save);
-// Nothing where the bytes are no snapshot of this version.
-[[nodiscard]] std::optional<SnapshotContent> decode_snapshot(const Snapshot& snapshot);
-
-// --- Implementation.
-
-void encode_snapshot_head(const SnapshotContent& content, const Origins& origins, Bytes& out);
-
-template <class Save>
-SnapshotPtr encode_snapshot(const SnapshotContent& content, const Origins& origins, Save save) {
-  auto snapshot = std::make_shared<Snapshot>();
-  snapshot->round = content.round;
-  encode_snapshot_head(content, origins, snapshot->bytes);
-  if (!save(snapshot->bytes)) return nullptr;
-  return snapshot;
-}
+// Appends a section with the bytes that `fill` appends. If `fill` returns false, so does this
+// function, and `out` is as it was.
+[[nodiscard]] bool add_section(Bytes& out, const std::function<bool(Bytes&)>& fill);
+// The first bytes of a snapshot: its version and its first section.
+[[nodiscard]] Bytes begin_snapshot(const SnapshotHead& head);
+// Empty unless `section` is the head of a snapshot of `round`.
+[[nodiscard]] std::optional<SnapshotHead> decode_head(RoundNum round,
+                                                      std::span<const std::byte> section);
+[[nodiscard]] std::optional<SnapshotHead> head_of(const Snapshot& snapshot);
+// The same state behind another head. Requires: `snapshot` has a head.
+[[nodiscard]] SnapshotPtr with_head(const Snapshot& snapshot, const SnapshotHead& head);
 
 }  // namespace synod

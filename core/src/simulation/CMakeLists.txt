@@ -13,6 +13,7 @@ synod_add_library(simulation
     check/round_order.cpp
     check/state_ledger.cpp
     check/value_text.cpp
+    check/whole_state.cpp
     checker.cpp
     checker_disks.cpp
     checker_told.cpp
@@ -49,6 +50,7 @@ synod_add_library(simulation
     simulated_runtime.cpp
     simulation.cpp
     timeline/timeline.cpp
+    space_watch.cpp
     watched_state.cpp
     watched_storage.cpp
     workload.cpp

@@ -10,8 +10,6 @@ namespace synod::simulation {
 namespace {
 
 constexpr std::size_t kTextMax = 1u << 20;
-constexpr std::size_t kItemsMax = 1u << 24;
-constexpr std::size_t kItemBytesMin = 3 * sizeof(std::uint64_t);
 constexpr std::size_t kMembersMax = 64;
 constexpr std::uint64_t kWindowMax = 1024;
 constexpr std::string_view kMembers = "members";
@@ -88,6 +86,30 @@ std::optional<Cluster> cluster_of(Words words) {
   return cluster;
 }
 
+// The list only grows, so its length is all that has to be frozen.
+class FrozenList final : public FrozenState {
+ public:
+  explicit FrozenList(const std::vector<ListState::Item>& items)
+      : items_(items), end_(items.size()) {}
+
+  Next save_piece(Bytes& out) override {
+    if (next_ == end_) return Next::kEnd;
+    const ListState::Item& item = items_.at(next_++);
+    ByteWriter writer(out);
+    writer.varint(item.round.value());
+    writer.varint(item.id.origin.round.value());
+    writer.u32(item.id.origin.key);
+    writer.varint(item.id.number);
+    writer.text(item.text);
+    return Next::kPiece;
+  }
+
+ private:
+  const std::vector<ListState::Item>& items_;
+  std::size_t end_;
+  std::size_t next_ = 0;
+};
+
 }  // namespace
 
 ListState::ListState(std::uint64_t concurrency) : initial_(concurrency), window_(concurrency) {}
@@ -145,19 +167,25 @@ bool ListState::save(Bytes& out) const {
   writer.boolean(cluster_ != nullptr);
   if (cluster_ != nullptr) encode(*cluster_, writer);
   writer.varint(items_.size());
-  for (const Item& item : items_) {
-    writer.u64(item.round.value());
-    writer.u64(item.id.origin.round.value());
-    writer.u64(item.id.origin.key);
-    writer.u64(item.id.number);
-    writer.text(item.text);
-  }
   return true;
+}
+
+std::unique_ptr<FrozenState> ListState::freeze() { return std::make_unique<FrozenList>(items_); }
+
+bool ListState::load_piece(std::span<const std::byte> bytes) {
+  ByteReader reader(bytes);
+  Item& item = items_.emplace_back();
+  item.round = RoundNum(reader.varint());
+  item.id.origin.round = RoundNum(reader.varint());
+  item.id.origin.key = reader.u32();
+  item.id.number = reader.varint();
+  item.text = std::string(reader.text(kTextMax));
+  if (!reader.done()) drop();
+  return reader.done();
 }
 
 bool ListState::load(std::span<const std::byte> bytes) {
   ByteReader reader(bytes);
-  drop();
   applied_ = RoundNum(reader.u64());
   window_ = reader.u64();
   if (reader.u8() != 0) {
@@ -165,14 +193,7 @@ bool ListState::load(std::span<const std::byte> bytes) {
     decode(reader, cluster);
     cluster_ = std::make_shared<const Cluster>(std::move(cluster));
   }
-  items_.resize(reader.count(kItemsMax, kItemBytesMin));
-  for (Item& item : items_) {
-    item.round = RoundNum(reader.u64());
-    item.id.origin.round = RoundNum(reader.u64());
-    item.id.origin.key = static_cast<std::uint32_t>(reader.u64());
-    item.id.number = reader.u64();
-    item.text = std::string(reader.text(kTextMax));
-  }
+  if (reader.varint() != items_.size()) reader.fail();
   if (!reader.done()) drop();
   return reader.done();
 }

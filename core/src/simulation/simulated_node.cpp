@@ -86,10 +86,11 @@ void SimulatedNode::start() {
   });
   life_->journal =
       std::make_unique<Journal>(*life_->files, JournalOptions{world_.name, id_, kSegmentBytes});
+  life_->space.emplace(disk_, kSegmentBytes);
   WatchedStorage::Tell tell;
   if (world_.tracing()) tell = [this](Moment moment) { this->tell(std::move(moment)); };
-  life_->storage = std::make_unique<WatchedStorage>(*life_->journal, world_.checker, id_, process(),
-                                                    std::move(tell),
+  life_->storage = std::make_unique<WatchedStorage>(*life_->journal, world_.checker, *life_->space,
+                                                    id_, process(), std::move(tell),
                                                     [this](MemoryKind kind) { on_memory(kind); });
   life_->state = std::make_unique<WatchedState>(
       world_.observer->make_state(process()), world_.checker, process(), world_.has_fixed_members,
@@ -264,8 +265,25 @@ bool SimulatedNode::stopped_for_cause() const {
          (names("simulated open error") && now.open_errors > then.open_errors) ||
          (names("simulated rename error") && now.rename_errors > then.rename_errors) ||
          (names("simulated sync error") && now.sync_errors > then.sync_errors) ||
+         (names("the checksum does not hold") &&
+          (damage_ == Damage::kUnseen || now.misread > then.misread)) ||
          (names("no space for") && !ready() && now.refused > then.refused) ||
          (names("belongs to ") && disk_owner_ != id_ && !ready());
+}
+
+void SimulatedNode::check_space() {
+  if (disk_.counts().operations < check_space_at_ || !ready() || !disk_.is_idle()) return;
+  check_space_at_ = disk_.counts().operations + 16;
+  if (disk_failed() || damage_ == Damage::kUnseen) return;
+  const ReplicaView now = view();
+  // A write that found no space may have left some of its bytes.
+  if (now.passive_reason == PassiveReason::kStorage) return;
+  std::string waste = life_->space->check_files();
+  if (now.snapshots.work == SnapshotWork::kNone && now.standing != Standing::kDisoriented &&
+      !paused() && !life_->shuts_down && !life_->snapshot_failed && stopped_.ok()) {
+    waste += life_->space->check_log(world_.options.snapshot_every_bytes);
+  }
+  if (!waste.empty()) world_.checker.violation("I22", "node " + to_string(id_) + waste);
 }
 
 bool SimulatedNode::disk_failed() const {
@@ -309,6 +327,7 @@ void SimulatedNode::go_on_after_apply() {
 }
 
 void SimulatedNode::shut_down(absl::AnyInvocable<void()> done) {
+  life_->shuts_down = true;
   life_->runner->shut_down(std::move(done));
 }
 
@@ -335,6 +354,8 @@ void SimulatedNode::on_event(const Event& event) {
   if (const auto* won = std::get_if<MandateWon>(&event)) world_.note_mandate(won->coord.proposer);
   if (const auto* started = std::get_if<Started>(&event)) {
     on_loaded(started->applied);
+  } else if (const auto* taken = std::get_if<SnapshotTaken>(&event)) {
+    life_->snapshot_failed = !taken->snapshot.has_value();
   } else if (const auto* installed = std::get_if<Installed>(&event)) {
     on_loaded(installed->round);
   } else if (const auto* cluster = std::get_if<ClusterChanged>(&event)) {

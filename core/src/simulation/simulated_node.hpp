@@ -121,13 +121,18 @@ class SimulatedNode {
   // That its disk was asked for, in all lives.
   [[nodiscard]] std::uint64_t syncs() const { return disk_.syncs(); }
 
+  // Checks I22, if the disk has worked since the last check and is idle now.
+  void check_space();
+
   // Requires: ready().
   void append(AppendRequest request) { life_->runner->append(std::move(request)); }
   void read(ReadRequest request) { life_->runner->read(std::move(request)); }
   // It drops its state.
   void eject() { life_->runner->eject("by the simulator"); }
-  void take_snapshot() {
-    life_->runner->take_snapshot([](const absl::StatusOr<SnapshotPtr>&) {});
+  void take_snapshot() { life_->runner->take_snapshot(nullptr); }
+  void copy_snapshot(SnapshotCopied done) { life_->runner->copy_snapshot(std::move(done)); }
+  void install_snapshot(SnapshotPtr snapshot) {
+    life_->runner->install_snapshot(std::move(snapshot));
   }
   [[nodiscard]] ReplicaView view() const { return life_->runner->view(); }
   [[nodiscard]] Sessions& sessions() { return *life_->sessions; }
@@ -146,12 +151,15 @@ class SimulatedNode {
     std::unique_ptr<SimulatedRuntime> runtime;
     std::unique_ptr<FileSystem> files;
     std::unique_ptr<Journal> journal;
+    std::optional<SpaceWatch> space;
     std::unique_ptr<WatchedStorage> storage;
     std::unique_ptr<WatchedState> state;
     std::unique_ptr<Communicator> communicator;
     std::unique_ptr<Runner> runner;
     std::optional<Sessions> sessions;
     bool ready = false;
+    bool shuts_down = false;
+    bool snapshot_failed = false;  // The last one; the node waits before the next.
   };
 
   void make_runner();
@@ -188,6 +196,7 @@ class SimulatedNode {
   Incarnation memory_;        // Of the last life.
   std::optional<Timestamp> clock_stopped_at_;
   DiskCounts counts_at_start_;
+  std::uint64_t check_space_at_ = 0;  // In operations of the disk.
   NodeId disk_owner_;        // Whose directory it has.
   bool has_memory_ = false;  // Something durable says so.
   bool loss_expected_ = false;

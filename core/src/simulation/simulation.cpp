@@ -63,6 +63,7 @@ FaultPlan plan_of(SimulationOptions& options, Prng& prng) {
     // A node that misses a little needs a snapshot, which comes in many pieces.
     options.replica.limits.retained_entries_max = 16;
     options.replica.limits.snapshot_chunk_bytes = 256;
+    options.replica.limits.snapshot_part_bytes = 1024;
     options.snapshot_every_bytes = std::min<std::uint64_t>(options.snapshot_every_bytes, 4u << 10);
   }
   if (plan.faults.has_any(Fault::kDiskFull, Fault::kHungDisk)) {
@@ -170,6 +171,7 @@ Timestamp Simulation::next_look(Timestamp end) const {
 
 void Simulation::look_after_nodes() {
   nemesis_->look_after_nodes();
+  for (const auto& node : nodes_) node->check_space();
   if (world_.network.stats().forged > 0) {
     world_.checker.violation("F30", "a frame that was changed on the way passed for a message");
   }

@@ -11,12 +11,14 @@ void WatchedStorage::load(LoadDone done) {
     if (loaded.ok() && loaded->memory == MemoryKind::kIntact && !loaded->records.empty()) {
       const auto* identity = std::get_if<IdentityRecord>(&loaded->records.front());
       if (identity != nullptr) incarnation_ = identity->incarnation;
-      if (loaded->snapshot != nullptr) {
+      if (loaded->snapshot.has_value()) {
         checker_.on_checkpoint(node_, incarnation_, loaded->snapshot->round);
         checker_.on_state_loaded(process_);
         checker_.on_installed(process_, loaded->snapshot->round);
       }
       checker_.on_loaded(node_, incarnation_, loaded->records);
+      const std::string waste = space_.check_start(*loaded);
+      if (!waste.empty()) checker_.violation("I22", "node " + to_string(node_) + waste);
     }
     if (loaded.ok()) on_memory_(loaded->memory);
     if (tell_) end(loaded.status(), "loading");
@@ -70,6 +72,7 @@ void WatchedStorage::note(const absl::Status& status) {
 }
 
 void WatchedStorage::written(const WriteBatch& batch) {
+  space_.written(batch);
   for (const Record& record : batch.records) {
     if (const auto* identity = std::get_if<IdentityRecord>(&record)) {
       incarnation_ = identity->incarnation;
@@ -81,11 +84,13 @@ void WatchedStorage::written(const WriteBatch& batch) {
   if (on_first_durable_) std::exchange(on_first_durable_, nullptr)();
 }
 
-void WatchedStorage::save(SnapshotPtr snapshot, WriteDone done) {
-  storage_.save(snapshot, [this, round = snapshot->round,
-                           done = std::move(done)](absl::Status status) mutable {
-    if (tell_) tell_saved(status, round);
-    if (status.ok()) checker_.on_checkpoint(node_, incarnation_, round);
+void WatchedStorage::save(const SnapshotPart& part, WriteDone done) {
+  storage_.save(part, [this, part, done = std::move(done)](absl::Status status) mutable {
+    if (tell_ && (part.is_last || !status.ok())) tell_saved(status, part.round);
+    if (status.ok() && part.is_last) {
+      checker_.on_checkpoint(node_, incarnation_, part.round);
+      space_.saved({part.round, part.size_min});
+    }
     done(std::move(status));
   });
 }

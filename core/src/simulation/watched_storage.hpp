@@ -9,6 +9,8 @@
 #include <synod/simulation/timeline.hpp>
 #include <synod/storage.hpp>
 
+#include "simulation/space_watch.hpp"
+
 namespace synod::simulation {
 
 class WatchedStorage final : public Storage {
@@ -20,10 +22,11 @@ class WatchedStorage final : public Storage {
   using OnMemory = std::function<void(MemoryKind)>;
 
   // All outlive it. Votes are those of `node`, what is applied is the state of `process`.
-  WatchedStorage(Storage& storage, Checker& checker, NodeId node, NodeId process, Tell tell,
-                 OnMemory on_memory)
+  WatchedStorage(Storage& storage, Checker& checker, SpaceWatch& space, NodeId node, NodeId process,
+                 Tell tell, OnMemory on_memory)
       : storage_(storage),
         checker_(checker),
+        space_(space),
         node_(node),
         process_(process),
         tell_(std::move(tell)),
@@ -34,7 +37,11 @@ class WatchedStorage final : public Storage {
 
   void load(LoadDone done) override;
   [[nodiscard]] WriteStart write(const WriteBatch& batch, WriteDone done) override;
-  void save(SnapshotPtr snapshot, WriteDone done) override;
+  void save(const SnapshotPart& part, WriteDone done) override;
+  void read(const SnapshotRange& range, SnapshotReadDone done) override {
+    storage_.read(range, std::move(done));
+  }
+  void hold(std::optional<RoundNum> round) override { storage_.hold(round); }
   [[nodiscard]] std::uint64_t size() const override { return storage_.size(); }
   [[nodiscard]] bool is_nearly_full() const override { return storage_.is_nearly_full(); }
 
@@ -47,6 +54,7 @@ class WatchedStorage final : public Storage {
 
   Storage& storage_;
   Checker& checker_;
+  SpaceWatch& space_;
   NodeId node_;
   NodeId process_;
   Incarnation incarnation_;

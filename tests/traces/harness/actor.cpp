@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "support/snapshot_reads.hpp"
+
 namespace synod::traces {
 
 CandidateVote ScriptedVoter::contemplate_candidate(const Candidacy&) {
@@ -75,7 +77,9 @@ void Actor::start(Timestamp now) {
   state_ = std::make_unique<ScriptedState>(id_, casting_.window, checker_);
   checker_.on_started(id_);
   if (!std::exchange(put_back_, false)) checker_.on_loaded(id_, incarnation_, durable_);
-  replica_ = std::make_unique<Replica>(options, *state_, voter_, Recovered{durable_, saved_}, now);
+  replica_ = std::make_unique<Replica>(
+      options, *state_, voter_, Recovered{durable_, load_snapshot(snapshots_.newest(), *state_)},
+      now);
 }
 
 void Actor::crash() {
@@ -83,12 +87,14 @@ void Actor::crash() {
   pending_.clear();
   released_.clear();
   lazy_.clear();
+  part_.reset();
+  delays_saving_ = false;
 }
 
 void Actor::wipe() {
   if (up()) crash();
   durable_.clear();
-  saved_.reset();
+  snapshots_ = {};
   checkpoint_ = {};
   incarnation_ = Incarnation(incarnation_.value() + 0x100);
   durable_.push_back(IdentityRecord{incarnation_});
@@ -97,11 +103,13 @@ void Actor::wipe() {
 std::string Actor::put_back(Return how) {
   if (up()) crash();
   Loaded loaded = backup_->load(how);
+  const SnapshotPtr snapshot = backup_->snapshot();
   // Volumes are exchanged, so that the other one can come back, too.
-  if (how == Return::kVolume) backup_.emplace(durable_, saved_);
+  if (how == Return::kVolume) back_up();
   if (loaded.memory == MemoryKind::kIntact) {
     durable_ = std::move(loaded.records);
-    saved_ = std::move(loaded.snapshot);
+    snapshots_ = {};
+    if (loaded.snapshot.has_value()) snapshots_.save(as_part(snapshot));
     incarnation_ = std::get<IdentityRecord>(durable_.front()).incarnation;
     put_back_ = true;
     return "intact";
@@ -119,6 +127,9 @@ void Actor::take(std::vector<Outgoing>& messages, std::vector<Event>& events) {
   move_to(output.messages, messages);
   move_to(output.lazy_records, lazy_);
   move_to(output.events, events);
+  move_to(output.snapshot_reads, reads_);
+  snapshots_.hold(output.held_snapshot);
+  if (output.snapshot_part.has_value()) part_ = output.snapshot_part;
   last_sequence_ = output.sequence;
   // A disk that is fast takes the lazy ones at once as well.
   const bool writes = !output.records.empty() || (!slow_ && !lazy_.empty());
@@ -142,6 +153,28 @@ void Actor::take(std::vector<Outgoing>& messages, std::vector<Event>& events) {
     if (slow_ && !batch.checkpoint.has_value()) tell(record, false);
   }
   pending_.push_back(std::move(batch));
+}
+
+void Actor::save(Timestamp now) {
+  const SnapshotPart part = *std::exchange(part_, std::nullopt);
+  delays_saving_ = false;
+  snapshots_.save(part);
+  if (part.is_last) checkpoint_.save(part.round, durable_);
+  step(now, PartSaved{});
+}
+
+bool Actor::work_on_snapshots(Timestamp now) {
+  const bool saves = part_.has_value() && !slow_ && !delays_saving_;
+  const std::vector<SnapshotRead> reads = std::exchange(reads_, {});
+  for (const SnapshotRead& read : reads) step(now, testing::answered(read, snapshots_));
+  if (saves) save(now);
+  return saves || !reads.empty();
+}
+
+SnapshotPtr Actor::last_snapshot() const {
+  MemorySnapshots all = snapshots_;
+  if (part_.has_value()) all.save(*part_);
+  return all.newest();
 }
 
 // Votes are shown twice: while they wait, and once they are durable.

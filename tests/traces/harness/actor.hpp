@@ -51,7 +51,7 @@ class Actor {
   // The disk as well; a node that starts again has a new memory.
   void wipe();
   // Keeps a copy of what is durable.
-  void back_up() { backup_.emplace(durable_, saved_); }
+  void back_up() { backup_.emplace(durable_, snapshots_.newest()); }
   // Puts it back in the place of what is there, and says what a start makes of it. Requires: there
   // is one.
   std::string put_back(Return how);
@@ -77,12 +77,15 @@ class Actor {
   // records are described in `lines`.
   bool write(Timestamp now, std::vector<std::string>& lines);
   [[nodiscard]] bool has_pending() const { return !pending_.empty(); }
-  void save(SnapshotPtr snapshot) {
-    checkpoint_.save(snapshot->round, durable_);
-    saved_ = std::move(snapshot);
-  }
-  [[nodiscard]] SnapshotPtr last_snapshot() const { return last_snapshot_; }
-  void remember_snapshot(SnapshotPtr snapshot) { last_snapshot_ = std::move(snapshot); }
+  // Saves the part of a snapshot that waits. Requires: there is one.
+  void save(Timestamp now);
+  [[nodiscard]] bool has_part() const { return part_.has_value(); }
+  // The next snapshot is saved only when the story says so.
+  void delay_saving() { delays_saving_ = true; }
+  // Answers reads, and saves what need not wait for the story. False if there was nothing to do.
+  bool work_on_snapshots(Timestamp now);
+  // Also one that is not saved yet.
+  [[nodiscard]] SnapshotPtr last_snapshot() const;
 
  private:
   struct Batch {
@@ -105,9 +108,11 @@ class Actor {
   ScriptedVoter voter_;
   std::unique_ptr<Replica> replica_;
   std::vector<Record> durable_;
-  SnapshotPtr saved_;
+  MemorySnapshots snapshots_;
   testing::LastCheckpoint checkpoint_;
-  SnapshotPtr last_snapshot_;
+  std::optional<SnapshotPart> part_;
+  std::vector<SnapshotRead> reads_;
+  bool delays_saving_ = false;
   std::optional<Backup> backup_;
   bool put_back_ = false;  // What is durable may be an older state.
   std::deque<Batch> pending_;

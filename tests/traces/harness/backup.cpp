@@ -38,7 +38,7 @@ struct JournalAlone {
 
 }  // namespace
 
-Backup::Backup(const std::vector<Record>& records, SnapshotPtr snapshot) {
+Backup::Backup(const std::vector<Record>& records, SnapshotPtr snapshot) : snapshot_(snapshot) {
   JournalAlone alone;
   (void)alone.load();
   const bool rests_on_one = snapshot != nullptr;
@@ -47,7 +47,7 @@ Backup::Backup(const std::vector<Record>& records, SnapshotPtr snapshot) {
     SYNOD_CHECK(status.ok(), "a story's journal can be written");
   });
   alone.run();
-  if (rests_on_one) alone.journal.save(std::move(snapshot), [](const absl::Status&) {});
+  if (rests_on_one) alone.journal.save(as_part(snapshot), [](const absl::Status&) {});
   alone.run();
   volume_ = alone.disk.volume();
 }

@@ -20,8 +20,10 @@ class Backup {
   // `records` begin with the identity; `snapshot` may be null.
   Backup(const std::vector<Record>& records, SnapshotPtr snapshot);
   [[nodiscard]] Loaded load(Return how) const;
+  [[nodiscard]] const SnapshotPtr& snapshot() const { return snapshot_; }
 
  private:
+  SnapshotPtr snapshot_;
   SimulatedDisk::Volume volume_;
 };
 

@@ -194,9 +194,10 @@ bool Commands::play_node(const Words& words, Actor& actor) {
     const RoundRange range = range_of(words.at(3));
     stage_->input(actor, FetchRange{node_called(words.at(2).front()), range.first, range.last});
   } else if (verb == "snapshot") {
+    actor.delay_saving();
     stage_->input(actor, TakeSnapshot{});
   } else if (verb == "save") {
-    if (actor.last_snapshot() == nullptr) fail("no snapshot was taken");
+    if (!actor.has_part()) fail("no snapshot was taken");
     stage_->save(actor);
   } else if (verb == "install") {
     Actor* const from = stage_->find(words.back().front());

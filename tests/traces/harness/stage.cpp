@@ -124,8 +124,7 @@ void Stage::settle(Actor& actor) {
   actor.replica().check_invariants();
   std::vector<std::string> unsaid;
   if (!actor.slow() && actor.write(now_, unsaid)) return settle(actor);
-  // What a node fetches is saved at once, unless its disk is slow: then the story says when.
-  if (std::exchange(saves_, false) && !actor.slow()) return save(actor);
+  if (actor.work_on_snapshots(now_)) return settle(actor);
   const ReplicaView view = actor.replica().view();
   checker_.on_digest(actor.id(), view.applied, view.log_digest);
   if (view.cluster != nullptr) {
@@ -134,8 +133,8 @@ void Stage::settle(Actor& actor) {
 }
 
 void Stage::save(Actor& actor) {
-  actor.save(actor.last_snapshot());
-  input(actor, SnapshotSaved{actor.last_snapshot()});
+  actor.save(now_);
+  settle(actor);
 }
 
 void Stage::tell(Actor& actor, const Event& event) {
@@ -169,11 +168,6 @@ void Stage::tell(Actor& actor, const Event& event) {
     checker_.on_removal_complete(actor.id(), removed->boundary);
   } else if (const auto* broken = std::get_if<Violation>(&event)) {
     checker_.violation("I19", broken->text);
-  } else if (const auto* taken = std::get_if<SnapshotTaken>(&event)) {
-    if (taken->snapshot != nullptr) actor.remember_snapshot(taken->snapshot);
-  } else if (const auto* fetched = std::get_if<SnapshotFetched>(&event)) {
-    actor.remember_snapshot(fetched->snapshot);
-    saves_ = true;
   }
 }
 

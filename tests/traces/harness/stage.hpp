@@ -108,7 +108,6 @@ class Stage {
   std::string lines_;
   bool chatty_ = false;
   bool silent_ = false;
-  bool saves_ = false;  // A snapshot that was fetched in this turn.
 };
 
 }  // namespace synod::traces

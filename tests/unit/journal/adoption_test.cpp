@@ -61,7 +61,7 @@ void expect_all_is_back(JournalOnDisk& node) {
   ASSERT_TRUE(loaded.ok());
   EXPECT_EQ(loaded->memory, MemoryKind::kIntact) << loaded->detail;
   EXPECT_TRUE(loaded->records == kAll);
-  EXPECT_NE(loaded->snapshot, nullptr);
+  EXPECT_NE(loaded->snapshot, std::nullopt);
 }
 
 TEST(JournalAdoption, BeforeAnyStart) {

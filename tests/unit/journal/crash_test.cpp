@@ -77,8 +77,8 @@ class Player {
 
 // How many batches `loaded` holds the result of; fails where that is less than was acknowledged,
 // more than was begun, or nothing that ever was.
-std::size_t check(const absl::StatusOr<Loaded>& loaded, std::size_t acknowledged,
-                  std::size_t begun) {
+std::size_t check(JournalOnDisk& node, const absl::StatusOr<Loaded>& loaded,
+                  std::size_t acknowledged, std::size_t begun) {
   EXPECT_TRUE(loaded.ok()) << loaded.status();
   if (!loaded.ok()) return 0;
   EXPECT_NE(loaded->memory, MemoryKind::kDamaged) << loaded->detail;
@@ -86,11 +86,11 @@ std::size_t check(const absl::StatusOr<Loaded>& loaded, std::size_t acknowledged
     if (script().after[held] != loaded->records) continue;
     EXPECT_EQ(loaded->memory, held == 0 ? MemoryKind::kAbsent : MemoryKind::kIntact);
     if (held >= 6) {
-      EXPECT_NE(loaded->snapshot, nullptr);
-      if (loaded->snapshot != nullptr) {
+      EXPECT_NE(loaded->snapshot, std::nullopt);
+      if (loaded->snapshot != std::nullopt) {
         EXPECT_GE(loaded->snapshot->round, RoundNum(held >= 10 ? 6 : 4));
-        EXPECT_TRUE(loaded->snapshot->bytes ==
-                    snapshot(loaded->snapshot->round.value(), 5000)->bytes);
+        EXPECT_TRUE(node.read({loaded->snapshot->round, 0, 5000}).value_or(Payload()) ==
+                    snapshot(loaded->snapshot->round.value(), 5000).bytes);
       }
     }
     return held;
@@ -126,7 +126,7 @@ bool play(std::uint64_t seed, std::size_t first, End how, std::size_t second) {
   SCOPED_TRACE("seed " + std::to_string(seed) + ", " + std::to_string(first) + " steps, end " +
                std::to_string(static_cast<int>(how)) + ", then " + std::to_string(second));
   JournalOnDisk node(seed);
-  EXPECT_EQ(check(node.open_and_load(), 0, 0), 0u);
+  EXPECT_EQ(check(node, node.open_and_load(), 0, 0), 0u);
   Player player(node, 0);
   player.go_on();
   const bool whole = steps(node, first);
@@ -137,16 +137,16 @@ bool play(std::uint64_t seed, std::size_t first, End how, std::size_t second) {
   steps(node, second);
   end(node, how);
 
-  const std::size_t held = check(node.open_and_load(), player.acknowledged(), player.begun());
+  const std::size_t held = check(node, node.open_and_load(), player.acknowledged(), player.begun());
   node.crash_losing_all();
   // What a start gave back is durable (H11b).
-  EXPECT_EQ(check(node.open_and_load(), held, held), held);
+  EXPECT_EQ(check(node, node.open_and_load(), held, held), held);
   Player rest(node, held);
   rest.go_on();
   node.loop.run();
   EXPECT_EQ(rest.acknowledged(), script().batches.size());
   node.crash_losing_all();
-  check(node.open_and_load(), script().batches.size(), script().batches.size());
+  check(node, node.open_and_load(), script().batches.size(), script().batches.size());
   return whole;
 }
 

@@ -383,7 +383,7 @@ TEST(JournalDamage, ASnapshotThatIsNotNeededAndRots) {
   ASSERT_TRUE(loaded.ok());
   EXPECT_EQ(loaded->memory, MemoryKind::kIntact);
   EXPECT_TRUE(loaded->records == kThree);
-  EXPECT_EQ(loaded->snapshot, nullptr);
+  EXPECT_EQ(loaded->snapshot, std::nullopt);
 }
 
 }  // namespace

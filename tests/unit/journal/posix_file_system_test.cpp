@@ -93,6 +93,7 @@ TEST_F(PosixFileSystemTest, AWriteToADeletedFileFails) {
   std::filesystem::remove_all(path_);
   const absl::Status written = write("one", 0, bytes_of("abc"));
   EXPECT_TRUE(absl::IsDataLoss(written)) << written;
+  EXPECT_TRUE(absl::IsDataLoss(read("one").status()));
 }
 
 TEST_F(PosixFileSystemTest, RenamingToItselfIsHarmless) {

@@ -52,11 +52,11 @@ inline Record accepted(std::uint64_t round, std::size_t bytes) {
 // All that a journal holds which is copied.
 inline const std::vector<Record> kAll = {IdentityRecord{kMemory}, promise(1), accepted(1, 3814),
                                          promise(2)};
-inline SnapshotPtr snapshot(std::uint64_t round, std::size_t bytes) {
+inline SnapshotPart snapshot(std::uint64_t round, std::size_t bytes) {
   auto snapshot = std::make_shared<Snapshot>();
   snapshot->round = RoundNum(round);
   snapshot->bytes.assign(bytes, static_cast<std::byte>(round));
-  return snapshot;
+  return as_part(snapshot);
 }
 inline WriteBatch batch_of(std::vector<Record> records) {
   return {std::move(records), false, RoundNum(0)};
@@ -126,9 +126,15 @@ class JournalOnDisk {
     loop.run();
     return result;
   }
-  absl::Status save(SnapshotPtr snapshot) {
+  absl::StatusOr<Payload> read(const SnapshotRange& range) {
+    absl::StatusOr<Payload> result;
+    journal->read(range, [&](absl::StatusOr<Payload> bytes) { result = std::move(bytes); });
+    loop.run();
+    return result;
+  }
+  absl::Status save(const SnapshotPart& part) {
     absl::Status result = absl::UnknownError("no answer");
-    journal->save(std::move(snapshot), [&](absl::Status status) { result = std::move(status); });
+    journal->save(part, [&](absl::Status status) { result = std::move(status); });
     loop.run();
     return result;
   }

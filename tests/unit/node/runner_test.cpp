@@ -309,19 +309,29 @@ TEST_F(RunnerTest, WakesTheReplicaWhenItAsksForIt) {
   EXPECT_EQ(script().count<Tick>(), 1u);
 }
 
+Output saving(std::uint64_t round) {
+  Output output;
+  output.snapshot_part = as_part(std::make_shared<Snapshot>(Snapshot{RoundNum(round), Bytes(3)}));
+  return output;
+}
+
 TEST_F(RunnerTest, SavesASnapshotAndTellsTheReplica) {
   start();
+  script().view.applied = RoundNum(9);
   SnapshotPtr given;
-  runner->take_snapshot([&given](absl::StatusOr<SnapshotPtr> snapshot) { given = *std::move(snapshot); });
+  runner->copy_snapshot(
+      [&given](absl::StatusOr<SnapshotPtr> snapshot) { given = *std::move(snapshot); });
   run();
   EXPECT_EQ(script().count<TakeSnapshot>(), 1u);
-  say(SnapshotTaken{std::make_shared<Snapshot>(Snapshot{RoundNum(9), {}})});
-  EXPECT_EQ(script().count<SnapshotSaved>(), 0u);
+  say(SnapshotTaken{SavedSnapshot{RoundNum(8), 3}});  // It was begun before the call.
+  say(saving(9));
+  EXPECT_EQ(script().count<PartSaved>(), 0u);
   run(storage.latency);
-  ASSERT_EQ(script().count<SnapshotSaved>(), 1u);
-  EXPECT_EQ(script().last<SnapshotSaved>()->snapshot->round, RoundNum(9));
+  EXPECT_EQ(script().count<PartSaved>(), 1u);
+  EXPECT_EQ(given, nullptr);
+  say(SnapshotTaken{SavedSnapshot{RoundNum(9), 3}});
   ASSERT_NE(given, nullptr);
-  EXPECT_EQ(disk.snapshot, given);
+  EXPECT_EQ(given->bytes, Bytes(3));
 }
 
 TEST_F(RunnerTest, TakesASnapshotOnceEnoughWasAppended) {
@@ -398,7 +408,7 @@ TEST_F(RunnerTest, ShutsDownAfterTheWriteThatIsUnderWay) {
 TEST_F(RunnerTest, ShuttingDownWithoutSpaceItWaitsForWhatIsBeingSavedAndSleeps) {
   start();
   storage.latency = std::chrono::milliseconds(100);
-  say(SnapshotTaken{std::make_shared<Snapshot>(Snapshot{RoundNum(9), {}})});
+  say(saving(9));
   storage.mode = WorldStorage::Mode::kNever;
   say(vote(1));
   bool down = false;
@@ -411,7 +421,7 @@ TEST_F(RunnerTest, ShuttingDownWithoutSpaceItWaitsForWhatIsBeingSavedAndSleeps) 
   EXPECT_FALSE(down);
   EXPECT_FALSE(world.run_until(spins, std::chrono::milliseconds(100)));
   EXPECT_TRUE(down);
-  EXPECT_NE(disk.snapshot, nullptr);
+  EXPECT_NE(disk.snapshots.newest(), nullptr);
 }
 
 TEST_F(RunnerTest, TellsTheCommunicatorWhomToReachAndKeepsThoseWhoLeft) {
@@ -453,32 +463,39 @@ TEST_F(RunnerTest, TriesTheAddressOfTheListAndThatOfTheState) {
   EXPECT_EQ(where(), std::vector<std::string>({"listed:1"}));
 }
 
-// The state that the storage holds may be the one that was dropped.
-TEST_F(RunnerTest, AFetchedSnapshotReplacesTheOwnOneOfThatRound) {
-  start();
-  say(SnapshotTaken{std::make_shared<Snapshot>(Snapshot{RoundNum(9), {}})});
-  run(storage.latency);
-  const auto fetched = std::make_shared<Snapshot>(Snapshot{RoundNum(9), Bytes(3)});
-  say(SnapshotFetched{fetched});
-  run(storage.latency);
-  EXPECT_EQ(disk.snapshot, fetched);
-  EXPECT_EQ(script().count<SnapshotSaved>(), 2u);
-}
-
-// An installed snapshot that finds no space: nothing above it is durable until it is saved, and the
-// node takes no other one meanwhile.
-TEST_F(RunnerTest, ASnapshotThatFoundNoSpaceIsSavedOnceThereIsSome) {
+TEST_F(RunnerTest, ASnapshotThatFoundNoSpaceIsTakenAgainAfterAPause) {
+  options.snapshot_every_bytes = 1000;
   start();
   storage.mode = WorldStorage::Mode::kFull;
-  auto snapshot = std::make_shared<Snapshot>();
-  snapshot->round = RoundNum(5);
-  say(SnapshotTaken{snapshot});
-  run(std::chrono::milliseconds(10));
-  EXPECT_EQ(disk.snapshot, nullptr);
-  storage.mode = WorldStorage::Mode::kLater;
+  say(saving(5));
+  run(storage.latency);
+  EXPECT_FALSE(script().last<PartSaved>()->had_space);
+  say(SnapshotTaken{});
+  say(Output());
+  EXPECT_EQ(script().count<TakeSnapshot>(), 0u);
   run(options.storage_retry);
-  ASSERT_NE(disk.snapshot, nullptr);
-  EXPECT_EQ(disk.snapshot->round, RoundNum(5));
+  say(Output());
+  EXPECT_EQ(script().count<TakeSnapshot>(), 1u);
+}
+
+TEST_F(RunnerTest, RecordsDoNotRunFarAheadOfASnapshot) {
+  options.snapshot_every_bytes = 1000;
+  start();
+  storage.latency = std::chrono::seconds(3);
+  say(saving(5));
+  Entry entry;
+  entry.payload = Payload::copy_of(std::string(2000, 'x'));
+  for (std::uint64_t round = 6; round <= 7; ++round) {
+    Output output;
+    output.records.push_back(AcceptedRecord{{RoundNum(round), {}, entry}});
+    output.sequence = round;
+    say(std::move(output));
+  }
+  run(std::chrono::seconds(2));
+  EXPECT_EQ(script().count<Written>(), 1u);
+  EXPECT_EQ(runner->disk().current_write, std::chrono::seconds(2));
+  run(std::chrono::seconds(1));
+  EXPECT_EQ(script().count<Written>(), 2u);
 }
 
 }  // namespace

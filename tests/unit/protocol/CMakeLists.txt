@@ -23,6 +23,7 @@ synod_add_test(synod_unit_protocol LABEL unit
     round_ring_test.cpp
     salvage_test.cpp
     snapshot_codec_test.cpp
+    snapshots_test.cpp
     strangers_test.cpp
     support.cpp
   DEPENDS synod::protocol)

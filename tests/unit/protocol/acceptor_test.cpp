@@ -36,6 +36,25 @@ class AcceptorTest : public ::testing::Test {
   Acceptor acceptor_{parts_.shared, parts_.learner, voter_};
 };
 
+TEST_F(AcceptorTest, ANodeThatCannotApplyHoldsBoundedBytes) {
+  parts_.shared.options.limits.ahead_bytes_max = 2500;
+  const Entry large = entry(1, std::string(1000, 'x'));
+  EXPECT_TRUE(acceptor_.accept(c(5, 2), r(2), std::vector(10, large)).too_far);
+  EXPECT_EQ(acceptor_.accepted_count(), 3u);
+  EXPECT_FALSE(acceptor_.accept(c(5, 2), r(1), {large}).too_far);
+  for (std::uint64_t round = 20; round < 30; ++round) {
+    (void)parts_.learner.learn(placed(round, c(5, 2), large), std::nullopt);
+  }
+  EXPECT_EQ(parts_.learner.end(), r(23));
+  for (std::uint64_t round = 1; round < 5; ++round) {
+    EXPECT_EQ(parts_.learner.learn(placed(round, c(5, 2), large), std::nullopt),
+              Learner::Learned::kNew);
+  }
+  Applied first{*parts_.learner.next(), std::nullopt, 0};
+  (void)parts_.learner.apply(first);
+  EXPECT_TRUE(acceptor_.accept(c(5, 2), r(9), {large}).too_far) << "it still holds the others";
+}
+
 TEST_F(AcceptorTest, EveryPromiseIsARecord) {
   EXPECT_TRUE(promises(1, c(5, 2)));
   EXPECT_EQ(records(), (std::vector<Record>{PromiseRecord{c(5, 2)}}));

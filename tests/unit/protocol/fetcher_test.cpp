@@ -14,6 +14,7 @@ class FetcherTest : public ::testing::Test {
 
   // What it asks for in this turn, if anything.
   std::optional<Fetch> settle(std::uint64_t applied) {
+    receiver_.settle(r(applied + 1));
     fetcher_.settle(r(applied), peers_);
     return fetch_of(parts_.take());
   }
@@ -27,9 +28,16 @@ class FetcherTest : public ::testing::Test {
     return {fetch.nonce,   fetch.first,      std::move(entries),
             r(settled_to), r(retained_from), r(settled_to)};
   }
-  static SnapshotChunk chunk(const Bytes& whole, std::size_t offset, std::size_t size) {
-    const auto part = std::span(whole).subspan(offset, size);
-    return {r(50), offset, whole.size(), fingerprint(whole), Payload::copy_of(part)};
+  SnapshotChunk chunk(std::size_t offset, std::size_t size = std::dynamic_extent) {
+    const auto part = std::span(whole_).subspan(offset, size);
+    RunningFingerprint checksum;
+    checksum.add(whole_);
+    return {r(50),
+            offset,
+            whole_.size(),
+            checksum.value(),
+            Payload::copy_of(part),
+            offset + part.size()};
   }
   // Falls back on a snapshot of node 2.
   void need_snapshot() {
@@ -42,12 +50,29 @@ class FetcherTest : public ::testing::Test {
     EXPECT_EQ(requests[0], (SnapshotRequest{r(5), 0}));
   }
 
-  SnapshotPtr take(std::uint64_t from, const SnapshotChunk& chunk, std::uint64_t useful_from = 5) {
-    return fetcher_.on(n(from), chunk, r(useful_from));
+  Output take(std::uint64_t from, const SnapshotChunk& chunk, std::uint64_t useful_from = 5) {
+    receiver_.on(n(from), chunk);
+    receiver_.settle(r(useful_from));
+    saver_.settle();
+    return parts_.take();
+  }
+  static SnapshotRequest request_in(const Output& output) {
+    return all_of<SnapshotRequest>(output.messages).at(0);
   }
 
   Parts parts_;
-  Fetcher fetcher_{parts_.shared};
+  const Bytes whole_ =
+      begin_snapshot({r(50),
+                      0,
+                      {genesis_of({1, 2, 3}), {}, r(58), {{r(51), cluster_of({1, 2, 3})}}},
+                      r(0),
+                      Origins(9)});
+  ClusterId cluster_;
+  SnapshotSaver saver_{parts_.shared, cluster_};
+  SnapshotReceiver receiver_{parts_.shared, saver_};
+  Membership membership_;
+  Peers table_{parts_.shared, membership_};
+  Fetcher fetcher_{parts_.shared, table_, receiver_};
   const std::vector<NodeId> peers_ = {n(2), n(3)};
   NodeId asked_;
 };
@@ -216,54 +241,92 @@ TEST_F(FetcherTest, WakesWhenThereIsSomethingToDoAndNotBefore) {
   }
 }
 
-TEST_F(FetcherTest, ASnapshotComesInPieces) {
+TEST_F(FetcherTest, ChunksComeInAnyOrderAndMoreOfThemEachTime) {
   need_snapshot();
-  const Bytes whole(10, std::byte{7});
-  EXPECT_EQ(take(2, chunk(whole, 0, 6)), nullptr);
-  const auto requests = all_of<SnapshotRequest>(parts_.take().messages);
-  ASSERT_EQ(requests.size(), 1u);
-  EXPECT_EQ(requests[0], (SnapshotRequest{r(50), 6}));
-  EXPECT_EQ(take(2, chunk(whole, 0, 6)), nullptr) << "a repeat";
-  EXPECT_EQ(take(3, chunk(whole, 6, 4)), nullptr) << "from another node";
-  const SnapshotPtr snapshot = take(2, chunk(whole, 6, 4));
-  ASSERT_NE(snapshot, nullptr);
-  EXPECT_EQ(snapshot->round, r(50));
-  EXPECT_EQ(snapshot->bytes, whole);
+  EXPECT_EQ(request_in(take(2, chunk(0, 6))), (SnapshotRequest{r(50), 6, 2}));
+  EXPECT_TRUE(take(2, chunk(0, 6)).messages.empty()) << "a repeat";
+  EXPECT_FALSE(take(3, chunk(6)).snapshot_part.has_value()) << "from another node";
+  EXPECT_FALSE(take(2, chunk(12)).snapshot_part.has_value());
+  const SnapshotPart part = take(2, chunk(6, 6)).snapshot_part.value();
+  EXPECT_TRUE(part.is_last);
+  EXPECT_EQ(part.bytes, Payload::copy_of(whole_));
+}
+
+TEST_F(FetcherTest, AsksForNoMoreChunksWhileTheDiskIsBehind) {
+  parts_.shared.options.limits.snapshot_part_bytes = 4;
+  need_snapshot();
+  EXPECT_TRUE(take(2, chunk(0, 4)).snapshot_part.has_value());
+  EXPECT_EQ(request_in(take(2, chunk(4, 4))).offset, 8u);
+  EXPECT_TRUE(take(2, chunk(8, 4)).messages.empty());
+  EXPECT_EQ(receiver_.deadline(), Timestamp::max());
+}
+
+TEST_F(FetcherTest, TheEntriesAboveASnapshotComeFromItsSender) {
+  need_snapshot();
+  (void)take(2, chunk(0));
+  fetcher_.installed();
+  parts_.pass(std::chrono::seconds(30));  // The state was slow to load.
+  fetcher_.settled_elsewhere(n(3), r(70));
+  const Fetch fetch = settle(50).value();
+  EXPECT_EQ(asked_, n(2));
+  fetcher_.on(n(2), answer(fetch, 50, 51));
+  EXPECT_EQ(all_of<Retain>(parts_.take().messages), std::vector{Retain{}});
 }
 
 // Found by seed 56 of three nodes, decorated: an answer to a question from before began it anew.
 TEST_F(FetcherTest, AnotherSnapshotTakesThePlaceOfOneOnlyWhereThatIsNotGivenAnyMore) {
   need_snapshot();
-  const Bytes whole(10, std::byte{7});
-  EXPECT_EQ(take(2, chunk(whole, 0, 6)), nullptr);
-  SnapshotChunk other = chunk(Bytes(12, std::byte{8}), 0, 6);
+  (void)take(2, chunk(0, 6));
+  SnapshotChunk other = chunk(0, 6);
   other.round = r(60);
-  EXPECT_EQ(take(2, other), nullptr);
-  auto requests = all_of<SnapshotRequest>(parts_.take().messages);
-  ASSERT_EQ(requests.size(), 1u);
-  EXPECT_EQ(requests[0], (SnapshotRequest{r(50), 6})) << "it goes on";
-  parts_.shared.now = fetcher_.deadline(r(4));
+  EXPECT_TRUE(take(2, other).messages.empty());
+  parts_.shared.now = receiver_.deadline();
   (void)settle(4);
-  (void)parts_.take();
-  EXPECT_EQ(take(2, other), nullptr);
-  requests = all_of<SnapshotRequest>(parts_.take().messages);
-  ASSERT_EQ(requests.size(), 1u);
-  EXPECT_EQ(requests[0], (SnapshotRequest{r(60), 6}));
+  EXPECT_EQ(request_in(take(2, other)).round, r(60));
 }
 
-TEST_F(FetcherTest, ADamagedSnapshotIsDropped) {
+TEST_F(FetcherTest, AsksAPeerThatAnswersInsteadOfASilentOne) {
+  membership_.found(genesis_of({1, 2, 3}));
+  membership_.extend(r(8), nullptr);
+  table_.hear(n(3), Incarnation(3));
+  Echo echo{static_cast<std::uint64_t>(parts_.shared.now.microseconds()), {}};
+  echo.report.applied = r(60);
+  table_.on(n(3), echo);
+  fetcher_.settled_elsewhere(NodeId(0), r(60));
+  for (int i = 0; i < 20; ++i) {
+    fetcher_.installed();
+    ASSERT_TRUE(settle(4).has_value());
+    EXPECT_EQ(asked_, n(3));
+  }
+}
+
+TEST_F(FetcherTest, ASenderThatIsSlowToBeginKeepsItsEntries) {
   need_snapshot();
-  const Bytes whole(10, std::byte{7});
-  SnapshotChunk damaged = chunk(whole, 0, 10);
+  parts_.pass(std::chrono::seconds(3));
+  receiver_.settle(r(5));
+  EXPECT_FALSE(receiver_.is_fetching());
+  EXPECT_TRUE(parts_.take().messages.empty());
+}
+
+TEST_F(FetcherTest, ADamagedSnapshotIsNotSaved) {
+  need_snapshot();
+  SnapshotChunk damaged = chunk(0);
   damaged.checksum ^= 1;
-  EXPECT_EQ(take(2, damaged), nullptr);
+  EXPECT_FALSE(take(2, damaged).snapshot_part.has_value());
+  parts_.shared.now = fetcher_.deadline(r(4));
   EXPECT_TRUE(settle(4).has_value()) << "it begins anew";
+}
+
+TEST_F(FetcherTest, ASnapshotOfAnotherClusterIsNotSaved) {
+  cluster_ = ClusterId(77);
+  need_snapshot();
+  EXPECT_FALSE(take(2, chunk(0)).snapshot_part.has_value());
 }
 
 // Found by seed 1643 of three nodes: a peer that has no other gave it as often as it was asked.
 TEST_F(FetcherTest, ASnapshotThatLeadsNowhereIsNotAskedForAgainAtOnce) {
   need_snapshot();
-  EXPECT_EQ(take(2, chunk(Bytes(10, std::byte{7}), 0, 10), 51), nullptr);
+  EXPECT_FALSE(take(2, chunk(0), 51).snapshot_part.has_value());
   EXPECT_FALSE(settle(50).has_value());
   EXPECT_GT(fetcher_.deadline(r(50)), parts_.shared.now);
   parts_.shared.now = fetcher_.deadline(r(50));
@@ -272,14 +335,11 @@ TEST_F(FetcherTest, ASnapshotThatLeadsNowhereIsNotAskedForAgainAtOnce) {
 
 TEST_F(FetcherTest, ChunksThatDoNotFitAreIgnored) {
   need_snapshot();
-  const Bytes whole(10, std::byte{7});
-  SnapshotChunk longer = chunk(whole, 0, 10);
+  SnapshotChunk longer = chunk(0);
   longer.size = 5;
-  EXPECT_EQ(take(2, longer), nullptr);
-  SnapshotChunk huge = chunk(whole, 0, 10);
-  huge.size = ~0ull;
-  EXPECT_EQ(take(2, huge), nullptr);
-  EXPECT_EQ(take(2, chunk(whole, 0, 10)), nullptr) << "the download is over";
+  (void)take(2, longer);
+  EXPECT_TRUE(saver_.is_idle());
+  EXPECT_TRUE(take(2, chunk(0)).snapshot_part.has_value());
 }
 
 }  // namespace

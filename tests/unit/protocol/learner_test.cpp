@@ -169,10 +169,10 @@ TEST_F(LearnerTest, AGapKeepsItsAgeWhileItShrinks) {
 TEST_F(LearnerTest, KeepsOnlySoManyAppliedEntriesAndNoneAboveTheMarkGoes) {
   parts_.shared.options.limits.retained_entries_max = 10;
   parts_.apply_to(100);
-  learner_.forget_old();
+  learner_.forget_old(learner_.applied().next());
   EXPECT_EQ(learner_.retained_from(), r(1)) << "the mark has not passed them";
   learner_.emit_mark();
-  learner_.forget_old();
+  learner_.forget_old(learner_.applied().next());
   EXPECT_EQ(learner_.retained_from(), r(91));
   EXPECT_EQ(learner_.settled(r(90)), nullptr);
   EXPECT_NE(learner_.settled(r(91)), nullptr);

@@ -68,7 +68,7 @@ TEST(ReplicaHazards, H4ASnapshotKeepsWhatWasAcceptedAboveIt) {
   nodes.deliver(1, 3, Propose{coord, settled.plus(2), {entry(9, "vote")}, {}, {}});
   nodes.step(1, TakeSnapshot{});
   nodes.turn(1);
-  nodes.step(3, InstallSnapshot{nodes.at(1).snapshot});
+  nodes.step(3, InstallSnapshot{nodes.at(1).snapshots.newest()});
   nodes.turn(3);
   EXPECT_EQ(nodes.view(3).applied, settled);
   EXPECT_EQ(nodes.view(3).promised, coord);
@@ -89,7 +89,7 @@ TEST(ReplicaHazards, ANodeWithoutItsStateStillAnswersAnEmptyOne) {
   nodes.run(kMoment);
   nodes.step(1, TakeSnapshot{});
   nodes.turn(1);
-  auto unknown = std::make_shared<Snapshot>(*nodes.at(1).snapshot);
+  auto unknown = std::make_shared<Snapshot>(*nodes.at(1).snapshots.newest());
   unknown->bytes.push_back(std::byte{0});
   nodes.step(2, InstallSnapshot{unknown});
   nodes.turn(2);

@@ -106,7 +106,7 @@ TEST(Replica, AWipedNodeLearnsBySnapshotAndIsReadmitted) {
   nodes.run(std::chrono::seconds(1));
   nodes.crash(3);
   nodes.at(3).disk.clear();  // Wiped, and started by the same command.
-  nodes.at(3).snapshot = nullptr;
+  nodes.at(3).snapshots = {};
   nodes.at(3).events.clear();
   nodes.at(3).options.incarnation = Incarnation(333);
   nodes.start(3);
@@ -162,7 +162,7 @@ TEST(Replica, GoesOnFromItsSnapshotAndItsCheckpoint) {
   const CoordNum promised = nodes.view(2).promised;
   nodes.step(2, TakeSnapshot{});
   nodes.run(kMoment);
-  ASSERT_NE(nodes.at(2).snapshot, nullptr);
+  ASSERT_NE(nodes.at(2).snapshots.newest(), nullptr);
   EXPECT_LT(nodes.at(2).disk.size(), 20u) << "the records below are gone";
   nodes.append(1, 21, "last");
   nodes.run(std::chrono::seconds(1));
@@ -324,10 +324,11 @@ TEST(Replica, ASnapshotFromBeforeTheFirstEntryIsNotServedForEver) {
   std::vector<RoundNum> served;
   nodes.lost = [&served](const Envelope& each) {
     const auto* chunk = std::get_if<SnapshotChunk>(&each.message);
-    if (chunk != nullptr) served.push_back(chunk->round);
+    if (chunk != nullptr && !chunk->is_coming) served.push_back(chunk->round);
     return chunk != nullptr;
   };
   nodes.deliver(2, 1, SnapshotRequest{r(0), 0});
+  nodes.deliver(2, 1, Retain{});
   nodes.drain();
   for (std::uint64_t id = 1; id <= 20; ++id) nodes.append(1, id, "e" + std::to_string(id));
   nodes.run(kMoment);
@@ -339,7 +340,7 @@ TEST(Replica, ASnapshotFromBeforeTheFirstEntryIsNotServedForEver) {
 }
 
 // Found by seed 56 of three nodes, decorated: two that fetched made each other begin anew for ever.
-TEST(Replica, TwoThatFetchDifferentSnapshotsBothGetOn) {
+TEST(Replica, TwoThatFetchShareOneSnapshot) {
   Nodes nodes(3, [](ReplicaOptions& options) {
     options.limits.retained_entries_max = 1;
     options.limits.snapshot_chunk_bytes = 16;
@@ -347,7 +348,7 @@ TEST(Replica, TwoThatFetchDifferentSnapshotsBothGetOn) {
   std::vector<SnapshotChunk> chunks;
   nodes.lost = [&chunks](const Envelope& each) {
     const auto* chunk = std::get_if<SnapshotChunk>(&each.message);
-    if (chunk != nullptr) chunks.push_back(*chunk);
+    if (chunk != nullptr && !chunk->is_coming) chunks.push_back(*chunk);
     return chunk != nullptr;
   };
   const auto ask = [&](std::uint64_t who, RoundNum round, std::uint64_t offset) {
@@ -365,24 +366,19 @@ TEST(Replica, TwoThatFetchDifferentSnapshotsBothGetOn) {
   append_some();
   const SnapshotChunk first = ask(2, r(0), 0);
   append_some();
+  nodes.step(1, TakeSnapshot{});
+  append_some();
   const SnapshotChunk second = ask(3, r(0), 0);
-  EXPECT_GT(second.round, first.round);
+  EXPECT_EQ(second.round, first.round);
   const SnapshotChunk next = ask(2, first.round, 16);
   EXPECT_EQ(next.round, first.round);
   EXPECT_EQ(next.offset, 16u);
   EXPECT_EQ(next.checksum, first.checksum);
   EXPECT_EQ(ask(3, second.round, 16).round, second.round);
-  // As many as are asked for, but not any number: the one that waits longest goes.
-  RoundNum last;
-  for (int more = 0; more < 3; ++more) {
-    append_some();
-    last = ask(3, r(0), 0).round;
-  }
-  EXPECT_GT(ask(2, first.round, 32).round, first.round);
-  // Nor for ever.
+  // But not for ever.
   append_some();
-  nodes.run(std::chrono::minutes(1));
-  EXPECT_GT(ask(3, last, 16).round, last);
+  nodes.run(std::chrono::minutes(2));
+  EXPECT_GT(ask(3, first.round, 32).round, first.round);
 }
 
 // A node sleeps while it waits to repeat a question that gets no answer.
@@ -432,7 +428,7 @@ TEST(Replica, ASnapshotThatNoCheckpointNamesGetsOneAfterARestart) {
   nodes.run(kMoment);
   nodes.step(2, TakeSnapshot{});
   nodes.run(kMoment);
-  const SnapshotPtr snapshot = nodes.at(2).snapshot;
+  const SnapshotPtr snapshot = nodes.at(2).snapshots.newest();
   ASSERT_NE(snapshot, nullptr);
   LogState state;
   IndiscriminateVoter voter;
@@ -442,7 +438,7 @@ TEST(Replica, ASnapshotThatNoCheckpointNamesGetsOneAfterARestart) {
   options.founders = cluster_of({1, 2, 3});
   Recovered recovered;
   recovered.records = {IdentityRecord{options.incarnation}};
-  recovered.snapshot = snapshot;
+  recovered.snapshot = load_snapshot(snapshot, state);
   Replica replica(options, state, voter, std::move(recovered), Timestamp(1'000'000));
   Output output;
   replica.take_output(output);
@@ -456,7 +452,7 @@ SnapshotPtr snapshot_of_a_cluster() {
   nodes.run(kMoment);
   nodes.step(2, TakeSnapshot{});
   nodes.run(kMoment);
-  return nodes.at(2).snapshot;
+  return nodes.at(2).snapshots.newest();
 }
 
 // It would bring the node into that cluster, without what it has voted for in its own.
@@ -476,7 +472,7 @@ TEST(Replica, ASnapshotOfAnotherClusterIsNoneOfItsJournal) {
     } else {
       options.founded = identity_of(options.cluster, other);
     }
-    recovered.snapshot = snapshot;
+    recovered.snapshot = load_snapshot(snapshot, state);
     const Replica replica(options, state, voter, std::move(recovered), Timestamp(1'000'000));
     EXPECT_NE(replica.violation().find("belongs to cluster"), std::string::npos)
         << replica.violation();
@@ -489,7 +485,7 @@ TEST(Replica, RestartsWithASnapshotDoNotRecordItsClusterAgain) {
   nodes.run(kMoment);
   nodes.step(2, TakeSnapshot{});
   nodes.run(kMoment);
-  ASSERT_NE(nodes.at(2).snapshot, nullptr);
+  ASSERT_NE(nodes.at(2).snapshots.newest(), nullptr);
   for (std::uint64_t entry = 2; entry < 5; ++entry) {
     nodes.append(1, entry, "entry");
     nodes.run(std::chrono::seconds(1));  // Its commit is recorded.

@@ -91,7 +91,8 @@ TEST_F(SalvageTest, AnEntryTakesEffectAlthoughTheRoundThatOpenedItsOriginIsMissi
   add({CommittedRecord{placed(3, c(1), later)}});
   LogState state;
   SwitchedVoter voter;
-  const Replica replica(options_of(3, {}), state, voter, result().memory, Timestamp());
+  const Replica replica(options_of(3, {}), state, voter, {result().memory.records, {}},
+                        Timestamp());
   EXPECT_EQ(state.applied.size(), 1u);
 }
 
@@ -103,7 +104,8 @@ TEST_F(SalvageTest, AStaleAcceptanceDoesNotHideThatAnOpeningIsMissing) {
   EXPECT_EQ(result().holes, (std::vector<RoundRange>{{r(1), r(1)}}));
   LogState state;
   SwitchedVoter voter;
-  const Replica replica(options_of(3, {}), state, voter, result().memory, Timestamp());
+  const Replica replica(options_of(3, {}), state, voter, {result().memory.records, {}},
+                        Timestamp());
   ASSERT_EQ(state.applied.size(), 1u);
   EXPECT_EQ(state.applied.begin()->second, "later");
 }
@@ -157,7 +159,7 @@ TEST(SalvagedCluster, AMajorityOfMemoriesLosesNothingAndTheOthersJoin) {
     const std::set<std::string> applied = run_and_crash(nodes, prng);
     Salvage salvage(nodes.at(1).options.cluster);
     for (const std::uint64_t id : {3, 4, 5}) {
-      ASSERT_EQ(salvage.add({nodes.at(id).disk, nodes.at(id).snapshot}).refusal, "");
+      ASSERT_EQ(salvage.add({nodes.at(id).disk, nodes.at(id).snapshots.newest()}).refusal, "");
     }
     const Salvage::Result result = salvage.finish(n(5), Incarnation(777));
     for (std::uint64_t id = 1; id <= 5; ++id) {
@@ -167,7 +169,8 @@ TEST(SalvagedCluster, AMajorityOfMemoriesLosesNothingAndTheOthersJoin) {
       if (id < 5) nodes.wipe(id);
     }
     nodes.at(5).disk = result.memory.records;
-    nodes.at(5).snapshot = result.memory.snapshot;
+    nodes.at(5).snapshots = {};
+    if (result.memory.snapshot) nodes.at(5).snapshots.save(as_part(result.memory.snapshot));
     nodes.at(5).options.incarnation = Incarnation(777);
     nodes.start(5);
     nodes.run(5s);

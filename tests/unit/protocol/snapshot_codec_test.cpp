@@ -8,24 +8,28 @@ namespace synod::testing {
 namespace {
 
 SnapshotPtr made(std::uint64_t round) {
-  SnapshotContent content;
+  SnapshotHead content;
   content.round = r(round);
   content.digest = 77;
   content.membership = {genesis_of({1, 2, 3}),
                         {{n(2), r(9), Incarnation(5)}},
                         r(round + 8),
                         {{r(round + 1), cluster_of({1, 2, 3})}, {r(round + 4), cluster_of({1, 2})}}};
-  Origins origins(100);
-  origins.obey(r(7), OpenOrigin{42});
-  return encode_snapshot(content, origins, [](Bytes& out) {
-    ByteWriter(out).text("state");
-    return true;
-  });
+  content.origins = Origins(100);
+  content.origins.obey(r(7), OpenOrigin{42});
+  Bytes bytes = begin_snapshot(content);
+  for (const std::size_t size : {0, 6}) {
+    EXPECT_TRUE(add_section(bytes, [size](Bytes& out) {
+      out.resize(out.size() + size, std::byte{7});
+      return true;
+    }));
+  }
+  return std::make_shared<Snapshot>(Snapshot{r(round), bytes});
 }
 
 TEST(SnapshotCodec, IsTheSameAfterItsBytes) {
   const SnapshotPtr snapshot = made(12);
-  const auto content = decode_snapshot(*snapshot);
+  const auto content = head_of(*snapshot);
   ASSERT_TRUE(content.has_value());
   EXPECT_EQ(content->round, r(12));
   EXPECT_EQ(content->digest, 77u);
@@ -37,32 +41,48 @@ TEST(SnapshotCodec, IsTheSameAfterItsBytes) {
   ASSERT_EQ(membership.clusters.size(), 2u);
   EXPECT_EQ(membership.clusters[1], (ClusterChange{r(16), cluster_of({1, 2})}));
   EXPECT_EQ(content->origins.find(42), (OriginId{r(7), 42}));
-  ByteReader state(content->state);
-  EXPECT_EQ(state.text(100), "state");
 }
 
 TEST(SnapshotCodec, RefusesEveryPrefixOfItsHead) {
   const SnapshotPtr snapshot = made(12);
-  const std::size_t head = snapshot->bytes.size() - 6;
+  const std::size_t head = snapshot->bytes.size() - 22;
   for (std::size_t size = 0; size < head; ++size) {
     Snapshot cut = *snapshot;
     cut.bytes.resize(size);
-    EXPECT_FALSE(decode_snapshot(cut).has_value()) << size;
+    EXPECT_FALSE(head_of(cut).has_value()) << size;
   }
 }
 
 TEST(SnapshotCodec, RefusesAnotherVersionOrRound) {
   Snapshot other = *made(12);
   other.bytes[0] = std::byte{200};
-  EXPECT_FALSE(decode_snapshot(other).has_value());
+  EXPECT_FALSE(head_of(other).has_value());
   Snapshot moved = *made(12);
   moved.round = r(13);
-  EXPECT_FALSE(decode_snapshot(moved).has_value());
+  EXPECT_FALSE(head_of(moved).has_value());
 }
 
-TEST(SnapshotCodec, GivesNothingWhereTheStateCannotBeSaved) {
-  SnapshotContent content;
-  EXPECT_EQ(encode_snapshot(content, Origins(1), [](Bytes&) { return false; }), nullptr);
+TEST(SnapshotCodec, SectionsAreTheSameWhereverTheBytesAreCut) {
+  const Bytes bytes = made(12)->bytes;
+  for (std::size_t step = 1; step <= bytes.size(); ++step) {
+    SnapshotSections sections(bytes.size());
+    std::vector<Bytes> found;
+    for (std::size_t at = 0; at < bytes.size(); at += step) {
+      auto part = std::span(bytes).subspan(at, std::min(step, bytes.size() - at));
+      while (const std::optional<Bytes> section = sections.next(part)) found.push_back(*section);
+    }
+    ASSERT_EQ(found.size(), 3u) << step;
+    EXPECT_TRUE(decode_head(r(12), found[0]).has_value());
+    EXPECT_EQ(found[1], Bytes());
+    EXPECT_EQ(found[2], Bytes(6, std::byte{7}));
+  }
+}
+
+TEST(SnapshotCodec, ALengthBeyondTheEndLoadsNoState) {
+  Snapshot hostile = *made(12);
+  hostile.bytes.end()[-15] = std::byte{0x7f};
+  LogState state;
+  EXPECT_FALSE(load_snapshot(std::make_shared<Snapshot>(hostile), state)->has_state);
 }
 
 }  // namespace

@@ -116,7 +116,7 @@ Nodes::Nodes(std::size_t count, const Adjust& adjust, std::uint64_t window, Dura
 void Nodes::wipe(std::uint64_t id) {
   crash(id);
   at(id).disk.clear();
-  at(id).snapshot = nullptr;
+  at(id).snapshots = {};
   at(id).options.incarnation = Incarnation(at(id).options.incarnation.value() + 100);
   start(id);
 }
@@ -124,8 +124,9 @@ void Nodes::wipe(std::uint64_t id) {
 void Nodes::start(std::uint64_t id) {
   Node& node = at(id);
   node.state.applied.clear();
-  node.replica = std::make_unique<Replica>(node.options, node.state, node.voter,
-                                           Recovered{node.disk, node.snapshot}, now_);
+  node.replica = std::make_unique<Replica>(
+      node.options, node.state, node.voter,
+      Recovered{node.disk, load_snapshot(node.snapshots.newest(), node.state)}, now_);
 }
 
 void Nodes::crash(std::uint64_t id) {
@@ -198,19 +199,17 @@ void Nodes::turn(std::uint64_t id) {
     node.replica->take_output(node.output);
     ++node.turns;
     Output& out = node.output;
-    for (const Event& event : out.events) {
-      SnapshotPtr snapshot;
-      if (const auto* taken = std::get_if<SnapshotTaken>(&event)) snapshot = taken->snapshot;
-      if (const auto* fetched = std::get_if<SnapshotFetched>(&event)) snapshot = fetched->snapshot;
-      if (snapshot != nullptr) {
-        node.snapshot = snapshot;
-        node.checkpoint.save(snapshot->round, node.disk);
-        node.replica->step(now_, SnapshotSaved{snapshot});
-      }
-      node.events.push_back(event);
+    node.events.insert(node.events.end(), out.events.begin(), out.events.end());
+    node.snapshots.hold(out.held_snapshot);
+    for (const SnapshotRead& read : out.snapshot_reads) step(id, answered(read, node.snapshots));
+    if (out.snapshot_part.has_value()) {
+      node.snapshots.save(*out.snapshot_part);
+      if (out.snapshot_part->is_last) node.checkpoint.save(out.snapshot_part->round, node.disk);
+      step(id, PartSaved{});
     }
     send(node, out.messages);
-    const bool quiet = out.records.empty() && out.events.empty() && out.after_records.empty();
+    const bool quiet = out.records.empty() && out.events.empty() && out.after_records.empty() &&
+                       !out.snapshot_part.has_value() && out.snapshot_reads.empty();
     write(node);
     node.replica->check_invariants();
     if (quiet) return;

@@ -18,6 +18,7 @@
 #include "protocol/learner.hpp"
 #include "protocol/shared.hpp"
 #include "support/last_checkpoint.hpp"
+#include "support/snapshot_reads.hpp"
 
 namespace synod::testing {
 
@@ -141,7 +142,7 @@ class Nodes {
     std::unique_ptr<Replica> replica;  // Null while it is down.
     std::vector<Record> disk;
     LastCheckpoint checkpoint;
-    SnapshotPtr snapshot;
+    MemorySnapshots snapshots;
     std::vector<Record> lazy;
     Timestamp lazy_by = Timestamp::max();
     std::deque<Write> writes;  // Handed out and not durable, while the disk is held.

@@ -64,7 +64,7 @@ enum class Fault : std::uint8_t {
   // Snapshots on their way.
   kSnapshotCut,       // The link is cut at a chunk.
   kSnapshotSource,    // The source dies at a chunk.
-  kSnapshotNewer,     // The source takes a newer one meanwhile.
+  kSnapshotNewer,     // The source takes a newer one, which may be installed by hand.
   kSnapshotReceiver,  // The receiver dies at a chunk or a step of the installation.
   kCrash,             // One node crashes, loses what was not synced and starts again.
   kCrashAll,          // All do, at the same moment.

@@ -39,6 +39,9 @@ class ListState final : public StateMachine {
   // The text of the entry, so that an answer shows whose outcome it is.
   bool save_outcome(Bytes& out) override;
   bool save(Bytes& out) const override;
+  // Each item is a piece.
+  [[nodiscard]] std::unique_ptr<FrozenState> freeze() override;
+  bool load_piece(std::span<const std::byte> bytes) override;
   bool load(std::span<const std::byte> bytes) override;
   void drop() override;
 

@@ -74,6 +74,12 @@ class ProbedState final : public StateMachine {
   void keep_outcomes_of(const OriginId& origin) override { adapter_.keep_outcomes_of(origin); }
   bool save_outcome(Bytes& out) override { return adapter_.save_outcome(out); }
   bool save(Bytes& out) const override { return adapter_.save(out); }
+  std::unique_ptr<FrozenState> freeze() override { return adapter_.freeze(); }
+  bool load_piece(std::span<const std::byte> bytes) override {
+    const bool loaded = adapter_.load_piece(bytes);
+    if (!loaded) watcher_.on_loaded(*this, false);
+    return loaded;
+  }
   bool load(std::span<const std::byte> bytes) override {
     noise_.stir();
     const bool loaded = adapter_.load(bytes);

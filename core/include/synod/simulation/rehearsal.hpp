@@ -147,7 +147,7 @@ class Rehearsal final : public StateObserver, private ProbedState<S>::Watcher {
     }
     const bool due = ledger_.is_due(state.node(), round);
     Bytes snapshot;
-    if (due && !state.save(snapshot)) {
+    if (due && !save_whole(state, snapshot)) {
       return broken("S4", name(state.node()) + " after " + name(round, settled) +
                               ": the state does not serialise");
     }
@@ -222,7 +222,7 @@ class Rehearsal final : public StateObserver, private ProbedState<S>::Watcher {
   [[nodiscard]] static bool maybe_equal(const S& state, const Bytes& other) {
     if constexpr (std::equality_comparable<S>) {
       StateAdapter<S> loaded(nullptr);
-      return other.empty() || (loaded.load(other) && state == *loaded.state());
+      return other.empty() || (load_whole(loaded, other) && state == *loaded.state());
     } else {
       return false;
     }
@@ -377,7 +377,7 @@ std::optional<std::string> Rehearsal<S>::replay_log() {
               ", where a replay of the log gives " + text_of(*outcome);
     }
     Bytes snapshot;
-    const bool due = ledger_.is_due(NodeId(), round) && replay.save(snapshot);
+    const bool due = ledger_.is_due(NodeId(), round) && save_whole(replay, snapshot);
     if (!found) found = compare_state(NodeId(), round, replay, due ? &snapshot : nullptr);
     if (!found && reads.contains(round))
       found = compare_reads(round, *replay.state(), reads[round]);

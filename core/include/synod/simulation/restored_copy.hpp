@@ -17,6 +17,7 @@
 #include <synod/entry.hpp>
 #include <synod/simulation/check_functions.hpp>
 #include <synod/simulation/value_text.hpp>
+#include <synod/simulation/whole_state.hpp>
 #include <synod/state_adapter.hpp>
 #include <synod/types.hpp>
 
@@ -48,9 +49,13 @@ class RestoredCopy {
     for (One* one : {&copy_, &twin_}) {
       one->adapter.on_applied(
           [one](const AppliedEffect<S>& effect) { one->outcome = effect.outcome; });
-      (void)one->adapter.load(snapshot);
+      (void)load_whole(one->adapter, snapshot);
     }
     look_into_memory(original);
+    if constexpr (HasPieces<S>) {
+      snapshot_ = snapshot;
+      frozen_.emplace(twin_.adapter);
+    }
   }
   RestoredCopy(const RestoredCopy&) = delete;
   RestoredCopy& operator=(const RestoredCopy&) = delete;
@@ -77,11 +82,24 @@ class RestoredCopy {
                                                          const Bytes* snapshot,
                                                          const StateReading<S>& read) {
     if (copy_.adapter.state() == nullptr) return forgetful("does not load");
+    // Snapshots alone cannot show a piece that freeze() leaves out of all of them.
+    if (HasPieces<S> && !std::equality_comparable<S> && !HasDigest<S> && !read) {
+      return CopyDifference{"S3",
+                            "cannot be checked: give a state in pieces an operator== or a "
+                            "digest() that covers its pieces, or set CheckOptions::read"};
+    }
     Complaint found = different_outcome(outcome);
     if (!found && snapshot != nullptr) found = different_state(original, *snapshot);
     if (!found) found = different_answers(original, round, read);
     if (found) return copies_agree() ? forgetful(*found) : capricious();
     same_until_ = round;
+    // Most pieces are saved late, when many entries have changed the state.
+    if (frozen_.has_value() && round.above(taken_) == kRounds / 2) frozen_->step();
+    if (frozen_.has_value() && is_over(round) && !stayed_frozen()) {
+      return CopyDifference{"S3",
+                            "the pieces that were frozen after r" + to_string(taken_) +
+                                " show later entries: apply() changes what freeze() returned"};
+    }
     return std::nullopt;
   }
 
@@ -116,14 +134,13 @@ class RestoredCopy {
     if (same_outcomes(outcome, copy_.outcome)) return std::nullopt;
     return "gives the outcome " + shown(copy_.outcome) + ", the original " + shown(outcome);
   }
-  [[nodiscard]] Complaint different_state(const StateAdapter<S>& original,
-                                          const Bytes& snapshot) const {
+  [[nodiscard]] Complaint different_state(const StateAdapter<S>& original, const Bytes& snapshot) {
     if constexpr (std::equality_comparable<S>) {
       if (*original.state() == *copy_.adapter.state()) return std::nullopt;
       return "is not equal to the original, as operator== says";
     } else {
       Bytes own;
-      if (copy_.adapter.save(own) && own == snapshot) return std::nullopt;
+      if (save_whole(copy_.adapter, own) && own == snapshot) return std::nullopt;
       return "has another snapshot than the original, " + first_difference(own, snapshot) +
              " (if that is only the order of an unordered container, give the state an operator==)";
     }
@@ -146,16 +163,31 @@ class RestoredCopy {
     return "is read as " + here + ", the original as " + there;
   }
 
-  [[nodiscard]] bool copies_agree() const {
+  // Through copies, because the order of the pieces may depend on the later entries.
+  [[nodiscard]] bool stayed_frozen() {
+    StateAdapter<S> early(nullptr);
+    StateAdapter<S> late(nullptr);
+    Bytes bytes;
+    if (!std::exchange(frozen_, std::nullopt)->finish(bytes) || !load_whole(late, bytes))
+      return false;
+    if constexpr (std::equality_comparable<S>) {
+      return load_whole(early, snapshot_) && *early.state() == *late.state();
+    } else {
+      return save_whole(late, bytes) && bytes == snapshot_;
+    }
+  }
+
+  [[nodiscard]] bool copies_agree() {
     Bytes of_copy;
     Bytes of_twin;
-    return same_outcomes(copy_.outcome, twin_.outcome) && copy_.adapter.save(of_copy) &&
-           twin_.adapter.save(of_twin) && of_copy == of_twin;
+    return same_outcomes(copy_.outcome, twin_.outcome) && save_whole(copy_.adapter, of_copy) &&
+           save_whole(twin_.adapter, of_twin) && of_copy == of_twin;
   }
   [[nodiscard]] CopyDifference forgetful(const std::string& what) const {
     std::string text = "a copy restored from the snapshot of r" + to_string(taken_) + " " + what;
     if (same_until_ != taken_) text += "; up to r" + to_string(same_until_) + " they were alike";
-    text += ". serialize() forgets or changes something";
+    text += HasPieces<S> ? ". freeze(), restore() or " : ". ";
+    text += "serialize() forgets or changes something";
     text += forgotten_.empty() ? ", or apply() depends on the order of an unordered container"
                                : ": " + forgotten_;
     return {"S3", text};
@@ -170,6 +202,8 @@ class RestoredCopy {
 
   One copy_;
   One twin_;
+  Bytes snapshot_;
+  std::optional<GradualSave> frozen_;  // Of the twin.
   RoundNum taken_;
   RoundNum same_until_;
   std::string forgotten_;

@@ -146,6 +146,8 @@ class SimulatedDisk {
   [[nodiscard]] const Bytes* content(const std::string& name) const;
   [[nodiscard]] std::vector<std::string> names() const;
   [[nodiscard]] std::uint64_t used() const;
+  // No operation runs or waits.
+  [[nodiscard]] bool is_idle() const;
   // Written, not synced yet.
   [[nodiscard]] std::uint64_t unsynced_bytes() const;
   // Syncs that were asked for, also those that failed: for tests that count them.

@@ -79,6 +79,7 @@ inline std::vector<Message> one_of_each_kind() {
       TimeAnswer{RoundNum(4), Duration(17)},
       Beat{9, {RoundNum(4), coord, coord, Duration(17), NodeId(2), 1}, {NodeId(3)}},
       Echo{9, {RoundNum(4), coord, coord, Duration(17), NodeId(2), 1}},
+      Retain{RoundNum(5)},
   };
   return all;
 }

@@ -84,10 +84,11 @@ class StorageContract : public ::testing::TestWithParam<StorageFactory> {
     return write(WriteBatch{std::move(records), false, RoundNum(0)});
   }
 
-  absl::Status save(std::uint64_t round, std::string_view text) {
+  absl::Status save(std::uint64_t round, std::string_view text, std::uint64_t offset = 0,
+                    bool is_last = true) {
     absl::Status result;
     bool answered = false;
-    under_test_->storage().save(snapshot(round, text), [&](absl::Status status) {
+    under_test_->storage().save(part(round, text, offset, is_last), [&](absl::Status status) {
       result = std::move(status);
       answered = true;
     });
@@ -95,12 +96,18 @@ class StorageContract : public ::testing::TestWithParam<StorageFactory> {
     under_test_->run_until([&] { return answered; });
     return result;
   }
-  static SnapshotPtr snapshot(std::uint64_t round, std::string_view text) {
-    auto snapshot = std::make_shared<Snapshot>();
-    snapshot->round = RoundNum(round);
-    const auto bytes = std::as_bytes(std::span(text));
-    snapshot->bytes.assign(bytes.begin(), bytes.end());
-    return snapshot;
+  static SnapshotPart part(std::uint64_t round, std::string_view text, std::uint64_t offset,
+                           bool is_last) {
+    return {RoundNum(round), offset, Payload::copy_of(text), offset + text.size(), is_last};
+  }
+  std::string read(std::uint64_t round, std::uint64_t offset, std::uint64_t size) {
+    std::optional<std::string> text;
+    under_test_->storage().read(
+        {RoundNum(round), offset, size},
+        [&](absl::StatusOr<Payload> bytes) { text = bytes.ok() ? bytes->text() : "failed"; });
+    EXPECT_FALSE(text.has_value()) << "read() answered inside the call";
+    under_test_->run_until([&] { return text.has_value(); });
+    return text.value_or("no answer");
   }
 
   // Opens again: everything in `records`, or nothing at all where the storage forgets.
@@ -124,7 +131,7 @@ TEST_P(StorageContract, BeginsWithAbsentMemory) {
   const Loaded loaded = load();
   EXPECT_EQ(loaded.memory, MemoryKind::kAbsent);
   EXPECT_TRUE(loaded.records.empty());
-  EXPECT_EQ(loaded.snapshot, nullptr);
+  EXPECT_EQ(loaded.snapshot, std::nullopt);
 }
 
 TEST_P(StorageContract, GivesBackEveryRecordInOrder) {
@@ -163,9 +170,9 @@ TEST_P(StorageContract, ACheckpointReplacesWhatWasBefore) {
   ASSERT_TRUE(write(WriteBatch{needed, true, RoundNum(5)}).ok());
   const Loaded loaded = expect_after_reopening(needed);
   if (!GetParam().durable) return;
-  ASSERT_NE(loaded.snapshot, nullptr);
+  ASSERT_NE(loaded.snapshot, std::nullopt);
   EXPECT_EQ(loaded.snapshot->round, RoundNum(5));
-  EXPECT_TRUE(loaded.snapshot->bytes == snapshot(5, "the state after round 5")->bytes);
+  EXPECT_EQ(read(5, 0, loaded.snapshot->size), "the state after round 5");
 }
 
 // The node writes the checkpoint at once, and the snapshot may be saved later.
@@ -187,10 +194,11 @@ TEST_P(StorageContract, SavesWhileItWrites) {
   load();
   ASSERT_TRUE(write({IdentityRecord{kMemory}}).ok());
   bool saved = false;
-  under_test_->storage().save(snapshot(1, std::string(100'000, 's')), [&](absl::Status status) {
-    EXPECT_TRUE(status.ok()) << status;
-    saved = true;
-  });
+  under_test_->storage().save(part(1, std::string(100'000, 's'), 0, true),
+                              [&](absl::Status status) {
+                                EXPECT_TRUE(status.ok()) << status;
+                                saved = true;
+                              });
   std::vector<Record> all = {IdentityRecord{kMemory}};
   for (std::uint64_t counter = 1; counter <= 10; ++counter) {
     all.push_back(promise(counter));
@@ -198,6 +206,43 @@ TEST_P(StorageContract, SavesWhileItWrites) {
   }
   under_test_->run_until([&] { return saved; });
   expect_after_reopening(all);
+}
+
+TEST_P(StorageContract, SavesAndReadsASnapshotInParts) {
+  load();
+  ASSERT_TRUE(write({IdentityRecord{kMemory}}).ok());
+  ASSERT_TRUE(save(4, std::string(90'000, 'x'), 0, false).ok());  // It is given up.
+  ASSERT_TRUE(save(5, std::string(40'000, 'a'), 0, false).ok());
+  ASSERT_TRUE(save(5, std::string(30'000, 'b'), 40'000, false).ok());
+  ASSERT_TRUE(save(5, "end", 70'000).ok());
+  EXPECT_EQ(read(5, 39'998, 4), "aabb");
+  EXPECT_EQ(read(4, 0, 1), "failed");
+  ASSERT_TRUE(save(6, "unfinished", 0, false).ok());
+  const Loaded loaded = expect_after_reopening({IdentityRecord{kMemory}});
+  if (!GetParam().durable) return;
+  EXPECT_EQ(loaded.snapshot, (SavedSnapshot{RoundNum(5), 70'003}));
+  EXPECT_EQ(read(5, 69'999, 4), "bend");
+}
+
+TEST_P(StorageContract, ASnapshotReplacesOneOfTheSameRound) {
+  load();
+  ASSERT_TRUE(write({IdentityRecord{kMemory}}).ok());
+  ASSERT_TRUE(save(5, "dropped").ok());
+  ASSERT_TRUE(save(5, "fetched").ok());
+  EXPECT_EQ(read(5, 0, 7), "fetched");
+}
+
+TEST_P(StorageContract, AHeldSnapshotOutlivesNewerOnes) {
+  load();
+  ASSERT_TRUE(write({IdentityRecord{kMemory}}).ok());
+  ASSERT_TRUE(save(5, "held").ok());
+  under_test_->storage().hold(RoundNum(5));
+  for (std::uint64_t round = 6; round < 9; ++round) {
+    ASSERT_TRUE(write(WriteBatch{{IdentityRecord{kMemory}}, true, RoundNum(round)}).ok());
+    ASSERT_TRUE(save(round, "newer").ok());
+  }
+  EXPECT_EQ(read(5, 0, 4), "held");
+  EXPECT_EQ(read(8, 0, 5), "newer");
 }
 
 inline std::string storage_name(const ::testing::TestParamInfo<StorageFactory>& param) {

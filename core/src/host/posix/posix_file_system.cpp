@@ -52,6 +52,16 @@ class PosixFileSystem::Implementation {
     });
   }
 
+  std::optional<std::uint64_t> space_left() {
+    if (std::exchange(looks_, true)) return space_left_;
+    const auto done = [this](std::optional<std::uint64_t> bytes) {
+      space_left_ = bytes;
+      looks_ = false;
+    };
+    run_on_disk(done, [](posix::Directory& directory) { return directory.space_left(); });
+    return space_left_;
+  }
+
  private:
   void run() {
     std::vector<Operation> taken;
@@ -71,6 +81,8 @@ class PosixFileSystem::Implementation {
 
   posix::Directory directory_;  // Used by the thread alone.
   Post post_;                   // Likewise.
+  std::optional<std::uint64_t> space_left_;  // On the node's thread, like the next one.
+  bool looks_ = false;
   std::mutex mutex_;
   std::condition_variable wake_;
   std::vector<Operation> queue_;  // Guarded by mutex_.
@@ -99,9 +111,11 @@ void PosixFileSystem::list(ListDone done) {
                                [](posix::Directory& directory) { return directory.list(); });
 }
 
-void PosixFileSystem::read(const std::string& name, ReadDone done) {
-  implementation_->run_on_disk(
-      std::move(done), [name](posix::Directory& directory) { return directory.read(name); });
+void PosixFileSystem::read_part(const std::string& name, std::uint64_t offset, std::uint64_t size,
+                                ReadDone done) {
+  implementation_->run_on_disk(std::move(done), [name, offset, size](posix::Directory& directory) {
+    return directory.read(name, offset, size);
+  });
 }
 
 void PosixFileSystem::create(const std::string& name, std::uint64_t size, Done done) {
@@ -139,5 +153,7 @@ void PosixFileSystem::identify(const std::string& name, IdentifyDone done) {
   implementation_->run_on_disk(
       std::move(done), [name](posix::Directory& directory) { return directory.identify(name); });
 }
+
+std::optional<std::uint64_t> PosixFileSystem::space_left() { return implementation_->space_left(); }
 
 }  // namespace synod

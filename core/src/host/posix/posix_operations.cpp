@@ -161,16 +161,20 @@ absl::StatusOr<int> Directory::open_file(const std::string& name) {
   return number;
 }
 
-absl::StatusOr<Bytes> Directory::read(const std::string& name) {
+absl::StatusOr<Bytes> Directory::read(const std::string& name, std::uint64_t offset,
+                                      std::uint64_t size) {
   absl::StatusOr<int> file = open_file(name);
   if (!file.ok()) return file.status();
   struct stat status = {};
   if (::fstat(*file, &status) != 0) return failure("read " + name, errno);
-  Bytes content(static_cast<std::size_t>(status.st_size));
+  if (status.st_nlink == 0) return absl::DataLossError(name + " was deleted while the node ran");
+  const auto end = static_cast<std::uint64_t>(status.st_size);
+  Bytes content(std::min(size, end - std::min(offset, end)));
   std::size_t at = 0;
   while (at < content.size()) {
     const ssize_t got = retried([&] {
-      return ::pread(*file, content.data() + at, content.size() - at, static_cast<off_t>(at));
+      return ::pread(*file, content.data() + at, content.size() - at,
+                     static_cast<off_t>(offset + at));
     });
     if (got < 0) return failure("read " + name, errno);
     if (got == 0) return absl::UnknownError("read " + name + ": it became shorter");
@@ -255,6 +259,12 @@ absl::StatusOr<FileIdentity> Directory::identify(const std::string& name) {
   identity.born = static_cast<std::uint64_t>(status.stx_btime.tv_sec) * kNanoseconds +
                   status.stx_btime.tv_nsec;
   return identity;
+}
+
+std::optional<std::uint64_t> Directory::space_left() {
+  struct statfs status = {};
+  if (!open().ok() || ::fstatfs(directory_.number(), &status) != 0) return std::nullopt;
+  return status.f_bavail * static_cast<std::uint64_t>(status.f_frsize);
 }
 
 }  // namespace synod::posix

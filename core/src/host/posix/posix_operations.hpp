@@ -38,7 +38,7 @@ class Directory {
 
   absl::Status lock();
   absl::StatusOr<std::vector<std::string>> list();
-  absl::StatusOr<Bytes> read(const std::string& name);
+  absl::StatusOr<Bytes> read(const std::string& name, std::uint64_t offset, std::uint64_t size);
   absl::Status create(const std::string& name, std::uint64_t size);
   absl::Status write(const std::string& name, std::uint64_t offset,
                      std::span<const std::byte> bytes, bool sync);
@@ -46,6 +46,7 @@ class Directory {
   absl::Status rename(const std::string& from, const std::string& to);
   absl::Status remove(const std::string& name);
   absl::StatusOr<FileIdentity> identify(const std::string& name);
+  std::optional<std::uint64_t> space_left();
 
  private:
   absl::Status sync_names();

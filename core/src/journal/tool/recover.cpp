@@ -119,7 +119,7 @@ absl::Status Survivors::add(const Image& image, const Image::Places& places,
   Scan scan = image.scan(places);
   if (!scan.status().ok()) return scan.status();
   const bool is_damaged = scan.damaged() || !scan.problems().empty();
-  const Recovered memory{std::move(scan.records()), newest_snapshot(image, places)};
+  const Salvage::Memory memory{std::move(scan.records()), newest_snapshot(image, places)};
   const RoundNum needed = needed_snapshot(scan, places);
   Salvage::Holding holding = salvage_->add(memory, needed);
   if (is_damaged && holding.refusal.empty()) {
@@ -161,7 +161,8 @@ void print_risks(const Salvage::Result& result, RoundNum marked) {
 
 // The records come first: without their snapshot no node votes with them, but a snapshot without
 // the records would look like a whole journal.
-absl::Status write_journal(const std::string& directory, const Owner& owner, Recovered memory) {
+absl::Status write_journal(const std::string& directory, const Owner& owner,
+                           Salvage::Memory memory) {
   Disk disk(directory);
   using Names = absl::StatusOr<std::vector<std::string>>;
   const Names names = disk.wait<Names>([&](auto done) { disk.files().list(done); });
@@ -182,7 +183,8 @@ absl::Status write_journal(const std::string& directory, const Owner& owner, Rec
     status = disk.wait<absl::Status>([&](auto done) { (void)journal.write(*each, done); });
   }
   if (status.ok() && has_snapshot) {
-    status = disk.wait<absl::Status>([&](auto done) { journal.save(memory.snapshot, done); });
+    status =
+        disk.wait<absl::Status>([&](auto done) { journal.save(as_part(memory.snapshot), done); });
   }
   if (status.ok()) return status;
   return {status.code(),

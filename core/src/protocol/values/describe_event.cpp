@@ -119,7 +119,7 @@ struct LineOfEvent {
     return e.snapshot ? "snapshot of " + text::round(e.snapshot->round) : "no snapshot";
   }
   std::string operator()(const SnapshotFetched& e) const {
-    return "fetched the snapshot of " + text::round(e.snapshot->round);
+    return "fetched the snapshot of " + text::round(e.snapshot.round);
   }
   std::string operator()(const PeerProgress& e) const {
     return "peer " + to_string(e.node) + " settled to " + text::round(e.settled_to) +

@@ -233,6 +233,8 @@ std::uint64_t SimulatedDisk::used() const {
   return used;
 }
 
+bool SimulatedDisk::is_idle() const { return std::ranges::all_of(handles_, &Handle::is_idle); }
+
 std::uint64_t SimulatedDisk::unsynced_bytes() const {
   std::uint64_t bytes = 0;
   for (const auto& [name, file] : files_) {

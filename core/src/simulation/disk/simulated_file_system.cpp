@@ -147,11 +147,19 @@ absl::Status SimulatedDisk::Handle::start_write(const Operation& operation) {
   const auto found = disk_->files_.find(operation.name);
   if (found == disk_->files_.end()) return absl::NotFoundError(operation.name);
   File& file = found->second;
-  if (operation.offset + operation.bytes.size() > file.visible.size()) {
+  if (operation.offset > file.visible.size()) {
     return absl::InvalidArgumentError("write past the end of " + operation.name);
   }
   const DiskFaults& faults = disk_->faults_;
   std::span<const std::byte> bytes = operation.bytes;
+  if (const std::uint64_t end = operation.offset + bytes.size(); end > file.visible.size()) {
+    if (disk_->used() + end - file.visible.size() > faults.capacity.value_or(kForGood)) {
+      ++disk_->counts_.refused;
+      return absl::ResourceExhaustedError("no space for a longer " + operation.name);
+    }
+    file.visible.resize(end);
+    file.durable.resize(end);
+  }
   const bool lacks_space = faults.copies_on_write && faults.capacity.has_value() &&
                            disk_->used() + bytes.size() > *faults.capacity;
   // Only the sync may find out, when all is written.
@@ -192,18 +200,24 @@ void SimulatedDisk::Handle::list(ListDone done) {
   add(std::move(operation));
 }
 
-void SimulatedDisk::Handle::read(const std::string& name, ReadDone done) {
+void SimulatedDisk::Handle::read_part(const std::string& name, std::uint64_t offset,
+                                      std::uint64_t size, ReadDone done) {
   Operation operation;
   operation.kind = Kind::kRead;
-  operation.complete = [this, name, done = std::move(done)](const absl::Status& started) mutable {
+  operation.complete = [this, name, offset, size,
+                        done = std::move(done)](const absl::Status& started) mutable {
+    const auto part_of = [&](std::span<const std::byte> whole) {
+      const auto rest = whole.subspan(std::min(offset, whole.size()));
+      return Bytes(rest.data(), rest.data() + std::min(size, rest.size()));
+    };
     if (!started.ok()) return tell(done, started);
     const Bytes* content = disk_->content(name);
     if (content == nullptr) return tell(done, absl::NotFoundError(name));
     if (disk_->misread_.first == name) {
       ++disk_->counts_.misread;
-      return tell(done, std::exchange(disk_->misread_, {}).second);
+      return tell(done, part_of(std::exchange(disk_->misread_, {}).second));
     }
-    tell(done, *content);
+    tell(done, part_of(*content));
   };
   add(std::move(operation));
 }

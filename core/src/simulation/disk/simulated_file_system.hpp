@@ -19,7 +19,8 @@ class SimulatedDisk::Handle final : public FileSystem {
 
   void lock(Done done) override;
   void list(ListDone done) override;
-  void read(const std::string& name, ReadDone done) override;
+  void read_part(const std::string& name, std::uint64_t offset, std::uint64_t size,
+                 ReadDone done) override;
   void create(const std::string& name, std::uint64_t size, Done done) override;
   void write(const std::string& name, std::uint64_t offset, std::span<const std::byte> bytes,
              bool sync, Done done) override;
@@ -31,6 +32,7 @@ class SimulatedDisk::Handle final : public FileSystem {
   // Ends this life. With `prng`, what runs just now may have happened, or the half of it.
   void die(Prng* prng);
   void wake();
+  [[nodiscard]] bool is_idle() const { return queue_.empty() && !halted_; }
   [[nodiscard]] bool holds_lock() const { return locked_; }
 
  private:

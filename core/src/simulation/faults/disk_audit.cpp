@@ -39,19 +39,6 @@ bool newest_snapshot_is_sound(const SimulatedDisk::Image& image, const Owner& ow
   return true;
 }
 
-// Where the bytes of a file end that are not zero.
-std::uint64_t used_bytes(const Bytes& content) {
-  constexpr std::size_t kBlock = 256;
-  constexpr std::array<std::byte, kBlock> kZeros{};
-  std::size_t used = content.size();
-  // Most of a segment was never written.
-  while (used >= kBlock && std::memcmp(&content[used - kBlock], kZeros.data(), kBlock) == 0) {
-    used -= kBlock;
-  }
-  while (used > 0 && content[used - 1] == std::byte{0}) --used;
-  return used;
-}
-
 // The files that a start reads.
 std::vector<std::string> files_in_use(const SimulatedDisk::Image& image) {
   std::vector<std::string> names;
@@ -65,6 +52,18 @@ std::vector<std::string> files_in_use(const SimulatedDisk::Image& image) {
 }
 
 }  // namespace
+
+std::uint64_t used_bytes(const Bytes& content) {
+  constexpr std::size_t kBlock = 256;
+  constexpr std::array<std::byte, kBlock> kZeros{};
+  std::size_t used = content.size();
+  // Most of a segment was never written.
+  while (used >= kBlock && std::memcmp(&content[used - kBlock], kZeros.data(), kBlock) == 0) {
+    used -= kBlock;
+  }
+  while (used > 0 && content[used - 1] == std::byte{0}) --used;
+  return used;
+}
 
 DiskVerdict audit(const SimulatedDisk::Image& image, NodeId node) {
   const Owner owner{ClusterId::of("simulated"), node};

@@ -43,4 +43,7 @@ void apply(const Damage& damage, SimulatedDisk::Image& image);
 [[nodiscard]] std::uint64_t changed_bytes(const SimulatedDisk::Image& before,
                                           const SimulatedDisk::Image& after);
 
+// Where the bytes of a file end that are not zero.
+[[nodiscard]] std::uint64_t used_bytes(const Bytes& content);
+
 }  // namespace synod::simulation

@@ -230,6 +230,11 @@ Limits draw_limits(std::uint64_t seed, Limits limits) {
   shrink(limits.snapshot_chunk_bytes, 64, 4096);
   shrink(limits.lazy_bytes_max, 1, 4096);
   shrink(limits.window_bytes_max, 0, 256);
+  shrink(limits.snapshot_part_bytes, 256, 4096);
+  shrink(limits.retained_bytes_max, 256, 4096);
+  shrink(limits.backlog_bytes_max, 4096, 32'768);
+  shrink(limits.ahead_bytes_max, 2048, 16'384);
+  shrink(limits.slowed_bytes_min, 4096, 16'384);
   return limits;
 }
 

@@ -19,6 +19,14 @@ constexpr double kPerInstallation = 0.4;
 // Longer than saving a snapshot and the checkpoint after it take.
 constexpr Duration kInstallationMax = milliseconds(60);
 
+// As an operator does who installs a snapshot by hand.
+void hand_over(SimulatedNode& source, SimulatedNode& receiver) {
+  source.copy_snapshot([&receiver](const absl::StatusOr<SnapshotPtr>& copy) {
+    const bool is_founded = receiver.ready() && receiver.view().cluster_id != ClusterId();
+    if (copy.ok() && is_founded) receiver.install_snapshot(*copy);
+  });
+}
+
 }  // namespace
 
 bool SnapshotFaults::strike(Fault fault) {
@@ -71,8 +79,10 @@ void SnapshotFaults::interrupt(Fault fault, NodeId from, NodeId to) {
                  [this, from, to] { stage_.world.network.cut(from, to, false, kCutLayer); });
   } else if (fault == Fault::kSnapshotNewer) {
     stage_.count(fault);
-    stage_.later(Duration::zero(), [&source] {
-      if (source.ready()) source.take_snapshot();
+    stage_.later(Duration::zero(), [this, &source, to] {
+      if (!source.ready()) return;
+      stage_.prng.chance(0.7) ? source.take_snapshot()
+                              : hand_over(source, *stage_.nodes[to.value() - 1]);
     });
   } else {
     crash_soon(fault, fault == Fault::kSnapshotSource ? from : to);

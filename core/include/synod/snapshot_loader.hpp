@@ -1,0 +1,73 @@
+// File: snapshot_loader.hpp
+//
+// Loads a snapshot into a state machine part by part (docs/formats/snapshot.md). Applications do
+// not need it: the runner uses it before it makes its replica.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <span>
+
+#include <synod/hash.hpp>
+#include <synod/snapshot.hpp>
+#include <synod/state_machine.hpp>
+
+namespace synod {
+
+// Cuts the bytes of a snapshot into its sections: the head, the pieces, and the rest of the state.
+class SnapshotSections {
+ public:
+  explicit SnapshotSections(std::uint64_t size) : left_(size) {}
+
+  // Takes bytes from the front of `input` until a section is complete, and returns that section.
+  [[nodiscard]] std::optional<Bytes> next(std::span<const std::byte>& input);
+  // The bytes are no snapshot of this version: next() returns nothing more.
+  [[nodiscard]] bool is_malformed() const { return is_malformed_; }
+  [[nodiscard]] bool is_at_end() const { return left_ == 0; }
+
+ private:
+  [[nodiscard]] bool fill(std::uint64_t size, std::span<const std::byte>& input);
+
+  std::uint64_t left_;
+  Bytes buffer_;
+  std::optional<std::uint64_t> length_;  // Of the section in `buffer_`.
+  bool is_first_ = true;
+  bool is_malformed_ = false;
+};
+
+struct LoadedSnapshot {
+  SavedSnapshot saved;
+  std::uint64_t checksum = 0;
+  Bytes head = {};
+  bool has_state = false;  // False: the state did not decode.
+};
+
+// Holds one section in memory at a time.
+class SnapshotLoader {
+ public:
+  // `state` must outlive the loader, which drops it at the first add().
+  SnapshotLoader(StateMachine& state, SavedSnapshot saved)
+      : state_(&state), sections_(saved.size), loaded_{saved} {}
+
+  // What to read and add() next: `size_max` bytes at most, and none at the end.
+  [[nodiscard]] SnapshotRange next(std::uint64_t size_max) const;
+  void add(std::span<const std::byte> bytes);
+  [[nodiscard]] bool is_done() const { return offset_ >= loaded_.saved.size; }
+  // Complete once is_done().
+  [[nodiscard]] const LoadedSnapshot& loaded() const { return loaded_; }
+
+ private:
+  StateMachine* state_;
+  SnapshotSections sections_;
+  LoadedSnapshot loaded_;
+  RunningFingerprint checksum_;
+  std::uint64_t offset_ = 0;
+  bool has_head_ = false;
+  bool decodes_ = true;
+};
+
+// Loads a snapshot that is in memory. Empty if `snapshot` is null.
+[[nodiscard]] std::optional<LoadedSnapshot> load_snapshot(const SnapshotPtr& snapshot,
+                                                          StateMachine& state);
+
+}  // namespace synod

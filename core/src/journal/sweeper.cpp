@@ -1,0 +1,44 @@
+#include "journal/sweeper.hpp"
+
+#include <utility>
+
+#include <synod/probe.hpp>
+
+#include "journal/format.hpp"
+
+namespace synod::journal_format {
+
+void Sweeper::remove(std::string name, std::uint64_t bytes) {
+  waiting_.push_back({std::move(name), bytes});
+  if (!is_busy_) step();
+}
+
+std::uint64_t Sweeper::bytes() const {
+  std::uint64_t bytes = 0;
+  for (const File& file : waiting_) bytes += file.bytes;
+  return bytes;
+}
+
+void Sweeper::step() {
+  is_busy_ = !waiting_.empty();
+  if (!is_busy_) return;
+  const auto next = [self = shared_from_this()](const absl::Status& /*status*/) { self->step(); };
+  File& file = waiting_.front();
+  if (file.bytes <= step_bytes_) {
+    files_.remove(file.name, next);
+    return waiting_.pop_front();
+  }
+  if (file.name.ends_with(kTemporarySuffix)) {
+    SYNOD_MARK("journal.removes-a-file-in-steps");
+    file.bytes -= step_bytes_;
+    return files_.shrink(file.name, file.bytes, next);
+  }
+  // Under its own name, half a file would look like damage.
+  std::string temporary = file.name + std::string(kTemporarySuffix);
+  files_.rename(file.name, temporary, [&file, temporary, next](const absl::Status& status) {
+    file = status.ok() ? File{temporary, file.bytes} : File{file.name, 0};
+    next(status);
+  });
+}
+
+}  // namespace synod::journal_format

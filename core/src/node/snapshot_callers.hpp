@@ -1,0 +1,42 @@
+// The callers that wait for a snapshot of their node.
+#pragma once
+
+#include <deque>
+#include <memory>
+#include <variant>
+
+#include <synod/runner.hpp>
+
+namespace synod {
+
+// Answers each caller once, through Runtime::post.
+class SnapshotCallers {
+ public:
+  using Done = std::variant<SnapshotDone, SnapshotCopied>;
+
+  SnapshotCallers(Runtime& runtime, Storage& storage) : runtime_(runtime), storage_(storage) {}
+
+  // The caller needs a snapshot of `round` or a later one.
+  void add(RoundNum round, Done done) { waiting_.push_back({round, std::move(done)}); }
+  void saved(const SavedSnapshot& snapshot);
+  // Ends the calls that wait for a snapshot to be saved.
+  void fail(const absl::Status& why);
+  // Ends all calls: the node has stopped.
+  void stop();
+
+ private:
+  struct Waiting {
+    RoundNum round;
+    Done done;
+  };
+  void copy(const SavedSnapshot& snapshot, SnapshotCopied done);
+
+  Runtime& runtime_;
+  Storage& storage_;
+  std::deque<Waiting> waiting_;  // By rising round.
+  // In the order of their reads, which hold it weakly.
+  std::shared_ptr<std::deque<SnapshotCopied>> copying_ =
+      std::make_shared<std::deque<SnapshotCopied>>();
+};
+
+}  // namespace synod

@@ -1,0 +1,50 @@
+// Decides when a node takes a snapshot by itself, and so bounds its journal (ADR 33).
+#pragma once
+
+#include <cstdint>
+#include <optional>
+
+#include <synod/snapshot.hpp>
+#include <synod/types.hpp>
+
+namespace synod {
+
+class SnapshotSchedule {
+ public:
+  // With `every_bytes` 0 no snapshot is ever due.
+  SnapshotSchedule(std::uint64_t every_bytes, Duration retry)
+      : every_bytes_(every_bytes), retry_(retry) {}
+
+  void entries_written(std::uint64_t bytes) {
+    bytes_ += bytes;
+    bytes_while_saving_ += bytes;
+  }
+  void first_part() { bytes_while_saving_ = 0; }
+  // A checkpoint was begun, or written: the entries before it no longer count.
+  void checkpoint() { bytes_ = 0; }
+  void make_due() { is_owed_ = true; }
+  // True once for each snapshot; ended() follows. `early`: the storage is nearly full.
+  [[nodiscard]] bool begins(Timestamp now, bool early, std::optional<std::uint64_t> space_left);
+  void ended(bool was_saved, Timestamp now);
+  // Of any snapshot, also another node's. found_no_space() is true the first time in a row.
+  void saved(std::uint64_t size);
+  [[nodiscard]] bool found_no_space(std::uint64_t size_min);
+
+  // Whether the records have run so far ahead of a snapshot that they must wait for this part.
+  [[nodiscard]] bool puts_first(const SnapshotPart& part) const;
+  [[nodiscard]] std::uint64_t last_size() const { return last_size_; }
+
+ private:
+  std::uint64_t every_bytes_;
+  Duration retry_;
+  std::uint64_t bytes_ = 0;  // Of entries since the last checkpoint.
+  std::uint64_t bytes_while_saving_ = 0;
+  std::uint64_t last_size_ = 0;
+  std::uint64_t space_needed_ = 0;
+  bool is_under_way_ = false;
+  bool is_owed_ = false;
+  int failures_ = 0;
+  Timestamp retry_at_;
+};
+
+}  // namespace synod

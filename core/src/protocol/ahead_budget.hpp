@@ -1,0 +1,42 @@
+// Bounds the memory for entries that a node cannot apply yet.
+#pragma once
+
+#include <algorithm>
+#include <cstdint>
+#include <deque>
+#include <utility>
+
+#include <synod/limits.hpp>
+#include <synod/types.hpp>
+
+namespace synod {
+
+// Counts in coarse steps, so that applying an entry costs nothing here.
+class AheadBudget {
+ public:
+  // False if the entries above `applied` have used it up.
+  [[nodiscard]] bool take(std::uint64_t bytes, RoundNum round, RoundNum applied,
+                          const Limits& limits) {
+    for (; !full_.empty() && full_.front().last <= applied; full_.pop_front()) {
+      bytes_ -= full_.front().bytes;
+    }
+    if (bytes_ > limits.ahead_bytes_max) return false;
+    open_ = {std::max(open_.last, round), open_.bytes + bytes};
+    if (open_.bytes > limits.ahead_bytes_max / 64) {
+      bytes_ += open_.bytes;
+      full_.push_back(std::exchange(open_, {}));
+    }
+    return true;
+  }
+
+ private:
+  struct Step {
+    RoundNum last;
+    std::uint64_t bytes = 0;
+  };
+  Step open_;
+  std::deque<Step> full_;
+  std::uint64_t bytes_ = 0;  // Of the full steps.
+};
+
+}  // namespace synod

@@ -1,0 +1,196 @@
+// ADR 33: a node that needs a snapshot arrives while the others work.
+#include <algorithm>
+
+#include <gtest/gtest.h>
+
+#include "simulation/scripted_cluster.hpp"
+
+namespace synod::simulation {
+namespace {
+
+using std::chrono::milliseconds;
+using std::chrono::seconds;
+
+// Node 1 leads under full load. Node 3 is far behind, and has a slow link.
+class SnapshotTransferTest : public testing::Test {
+ protected:
+  void fall_behind(std::uint64_t backlog_bytes_max, std::uint64_t link_bytes_a_second) {
+    SimulationOptions options;
+    Limits& limits = options.replica.limits;
+    limits.retained_entries_max = 64;
+    limits.retained_bytes_max = 16'000;
+    limits.snapshot_chunk_bytes = 1024;
+    limits.snapshot_part_bytes = limits.fetch_bytes_max = 4096;
+    limits.backlog_bytes_max = backlog_bytes_max;
+    limits.slowed_bytes_min = 2000;
+    cluster_.emplace(options);
+    cluster_->world.watcher = [this](NodeId, const Event& event) {
+      if (std::holds_alternative<Installed>(event)) ++installations_;
+      if (const auto* warning = std::get_if<Warning>(&event)) warnings_ += warning->text + "\n";
+    };
+    ASSERT_TRUE(cluster_->found());
+    cluster_->isolate(3);
+    for (int i = 0; i < 300; ++i) ASSERT_TRUE(cluster_->append_now(1, std::string(1000, 'x')));
+    cluster_->isolate(3, false);
+    for (const std::uint64_t from : {1, 2}) {
+      cluster_->world.network.set_conditions(
+          NodeId(from), NodeId(3), NetworkConditions{.bytes_per_second = link_bytes_a_second});
+    }
+  }
+  void keep_appending() {
+    const Timestamp began = cluster_->world.scheduler.now();
+    cluster_->append(cluster_->node(1), "load", seconds(10), [this, began](bool ok) {
+      EXPECT_TRUE(ok);
+      longest_append_ = std::max(longest_append_, cluster_->world.scheduler.now().since(began));
+      keep_appending();
+    });
+  }
+  bool arrives() {
+    return cluster_->run_until(seconds(40), [this] {
+      return cluster_->node(3).applied().plus(4) > cluster_->node(1).applied();
+    });
+  }
+  bool becomes_slowed(bool slowed, Duration within) {
+    return cluster_->run_until(
+        within, [&] { return (cluster_->node(1).view().snapshots.rate_max > 0) == slowed; });
+  }
+  bool warned(const char* words) const { return warnings_.find(words) != std::string::npos; }
+  void TearDown() override { EXPECT_EQ(cluster_->violations(), ""); }
+
+  int installations_ = 0;
+  std::string warnings_;
+  Duration longest_append_ = Duration::zero();
+  std::optional<ScriptedCluster> cluster_;
+};
+
+TEST_F(SnapshotTransferTest, OneSnapshotIsEnoughUnderLoad) {
+  fall_behind(10'000'000, 200'000);
+  keep_appending();
+  EXPECT_TRUE(arrives());
+  EXPECT_EQ(installations_, 1);
+  EXPECT_FALSE(warned("slows")) << warnings_;
+}
+
+TEST_F(SnapshotTransferTest, AppendsAreSlowedButGoOnUntilTheNodeHasArrived) {
+  fall_behind(100'000, 50'000);
+  keep_appending();
+  EXPECT_TRUE(becomes_slowed(true, seconds(5)));
+  EXPECT_TRUE(arrives());
+  EXPECT_EQ(installations_, 1);
+  EXPECT_FALSE(warned("too slow")) << warnings_;
+  EXPECT_LT(longest_append_, milliseconds(200));
+  EXPECT_TRUE(becomes_slowed(false, seconds(1)));
+}
+
+TEST_F(SnapshotTransferTest, AFollowerThatSendsSlowsTheLeader) {
+  fall_behind(100'000, 50'000);
+  cluster_->world.network.cut(NodeId(1), NodeId(3));
+  keep_appending();
+  EXPECT_TRUE(becomes_slowed(true, seconds(5)));
+  EXPECT_TRUE(arrives());
+  EXPECT_FALSE(warned("too slow")) << warnings_;
+}
+
+TEST_F(SnapshotTransferTest, AReceiverWhoseDiskHangsDoesNotSlowTheCluster) {
+  fall_behind(100'000, 50'000);
+  keep_appending();
+  ASSERT_TRUE(becomes_slowed(true, seconds(5)));
+  cluster_->node(3).disk_faults().hung = true;
+  EXPECT_TRUE(becomes_slowed(false, seconds(7)));
+}
+
+TEST_F(SnapshotTransferTest, AHopelessReceiverIsNamedAndNoLongerWaitedFor) {
+  fall_behind(40'000, 8'000);
+  cluster_->world.network.cut(NodeId(1), NodeId(3));
+  keep_appending();
+  ASSERT_TRUE(cluster_->run_until(seconds(30), [this] { return warned("node 3 is too slow"); }));
+  EXPECT_TRUE(becomes_slowed(false, seconds(1)));
+  EXPECT_FALSE(becomes_slowed(true, seconds(5)));
+}
+
+TEST_F(SnapshotTransferTest, ASenderReplacesItsRottenSnapshot) {
+  fall_behind(100'000, 0);
+  cluster_->isolate(3);
+  cluster_->run(seconds(1));
+  for (const std::uint64_t id : {1, 2}) {
+    SimulatedNode& node = cluster_->node(id);
+    node.take_snapshot();
+    cluster_->run(seconds(1));
+    ASSERT_TRUE(node.disk().rot(node.disk().names().back(), 200'000));
+  }
+  cluster_->isolate(3, false);
+  EXPECT_TRUE(arrives());
+  EXPECT_TRUE(warned("cannot read its snapshot")) << warnings_;
+}
+
+TEST_F(SnapshotTransferTest, ASnapshotThatDoesNotFitLeavesItsSpaceToTheRecords) {
+  fall_behind(100'000, 0);
+  cluster_->isolate(3);
+  cluster_->run(seconds(1));
+  SimulatedNode& node = cluster_->node(2);
+  node.disk_faults().capacity = node.disk().used() + 100'000;
+  node.take_snapshot();
+  cluster_->run(seconds(600));
+  EXPECT_TRUE(warned("no space for a snapshot"));
+  for (int i = 0; i < 50; ++i) ASSERT_TRUE(cluster_->append_now(1, std::string(1000, 'x')));
+  node.disk_faults().capacity.reset();
+  cluster_->run(seconds(40));
+  EXPECT_EQ(node.view().snapshots.saved->round, node.applied());
+}
+
+TEST_F(SnapshotTransferTest, ATransferThatIsGivenUpLeavesNoFile) {
+  fall_behind(100'000, 50'000);
+  const auto has_file = [this] {
+    return cluster_->node(3).disk().content("snapshot.new") != nullptr;
+  };
+  ASSERT_TRUE(cluster_->run_until(seconds(5), has_file));
+  cluster_->isolate(3);
+  cluster_->run(seconds(10));
+  EXPECT_FALSE(has_file());
+}
+
+TEST(DamagedSnapshot, ARunningNodeReplacesItByItselfOrAtOnceOnRequest) {
+  for (const bool is_asked : {false, true}) {
+    ScriptedCluster cluster(SimulationOptions{});
+    ASSERT_TRUE(cluster.found() && cluster.append_now(1));
+    SimulatedNode& node = cluster.node(1);
+    node.take_snapshot();
+    cluster.run(milliseconds(100));
+    ASSERT_TRUE(node.disk().rot(node.disk().names().back(), 100));
+    if (is_asked) node.take_snapshot();
+    cluster.run(milliseconds(is_asked ? 100 : 7000));
+    node.crash();
+    node.start();
+    cluster.run(seconds(1));
+    EXPECT_EQ(cluster.violations(), "") << is_asked;
+  }
+}
+
+TEST(BoundedSpace, ASnapshotOnAFullDiskUsesTheRestOfTheSegment) {
+  ScriptedCluster cluster(SimulationOptions{});
+  ASSERT_TRUE(cluster.found() && cluster.append_now(1));
+  for (auto& node : cluster.nodes) {
+    node->disk_faults().capacity = node->disk().used();
+    node->take_snapshot();
+  }
+  cluster.run(seconds(2));
+  EXPECT_TRUE(cluster.append_now(1));
+  EXPECT_TRUE(cluster.node(1).view().snapshots.saved.has_value());
+}
+
+TEST(BoundedSpace, CrashesOfAnIdleClusterDoNotPileUpSegments) {
+  SimulationOptions options;
+  options.snapshot_every_bytes = 64u << 20;
+  ScriptedCluster cluster(options);
+  ASSERT_TRUE(cluster.found());
+  for (int kills = 0; kills < 40; ++kills) {
+    ASSERT_TRUE(cluster.append_now(1));
+    for (auto& node : cluster.nodes) node->kill();
+    ASSERT_TRUE(cluster.found());
+    ASSERT_LT(cluster.node(1).disk().names().size(), 22u);
+  }
+  EXPECT_EQ(cluster.violations(), "");
+}
+
+}  // namespace
+}  // namespace synod::simulation

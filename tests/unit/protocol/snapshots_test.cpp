@@ -1,0 +1,65 @@
+// Sending and installing snapshots. tests/simulation/snapshot_transfer_test.cpp has whole
+// transfers.
+#include <gtest/gtest.h>
+
+#include "protocol/brake.hpp"
+#include "unit/protocol/support.hpp"
+
+namespace synod::testing {
+namespace {
+
+TEST(Brake, SlowsInStepsAndNotForEver) {
+  Parts parts;
+  Brake brake;
+  EXPECT_EQ(brake.rate(127u << 20, parts.shared), 0u);
+  EXPECT_EQ(brake.rate(129u << 20, parts.shared), 32u << 20);
+  EXPECT_EQ(brake.rate(161u << 20, parts.shared), 16u << 20);
+  const auto seconds_at = [&](std::uint64_t rate) {
+    int seconds = 0;
+    for (; brake.rate(400u << 20, parts.shared) == rate && seconds < 1000; ++seconds) {
+      parts.pass(std::chrono::seconds(1));
+    }
+    return seconds;
+  };
+  EXPECT_NEAR(seconds_at(1u << 20), 512, 2);
+  EXPECT_NEAR(seconds_at(0), 600, 2);
+}
+
+TEST(Snapshots, ASenderWithoutSpaceSendsItsReceiverElsewhere) {
+  Nodes nodes(3);
+  Output output;
+  nodes.step(1, Deliver{n(2), nodes.at(2).options.incarnation, SnapshotRequest{},
+                        nodes.cluster_of_node(2)});
+  nodes.at(1).replica->take_output(output);
+  ASSERT_TRUE(output.snapshot_part.has_value());
+  nodes.step(1, PartSaved{false});
+  nodes.at(1).replica->take_output(output);
+  EXPECT_EQ(all_of<SnapshotChunk>(output.messages), std::vector{SnapshotChunk{}});
+}
+
+// H19: otherwise a start could fall back on an older snapshot, and lack the entries above it.
+TEST(Snapshots, AnInstalledOneGetsItsCheckpointBeforeTheNextIsTaken) {
+  Nodes nodes(3);
+  nodes.lost = [](const Envelope& each) { return each.to == n(3); };
+  nodes.append(1, 1, "entry");
+  nodes.run(std::chrono::milliseconds(50));
+  nodes.step(1, TakeSnapshot{});
+  nodes.turn(1);
+  const SnapshotPtr snapshot = nodes.at(1).snapshots.newest();
+  Commit above;
+  above.entries = {{snapshot->round.next(), nodes.view(1).mandate, entry(2, "above")}};
+  nodes.deliver(1, 3, above);
+  Output output;
+  for (const Input& input :
+       std::vector<Input>{InstallSnapshot{snapshot}, TakeSnapshot{}, PartSaved{}}) {
+    nodes.step(3, input);
+    nodes.at(3).replica->take_output(output);
+  }
+  nodes.step(3, answered(output.snapshot_reads.at(0), nodes.at(1).snapshots));
+  nodes.at(3).replica->take_output(output);
+  EXPECT_EQ(nodes.view(3).applied, snapshot->round.next());
+  EXPECT_EQ(output.checkpoint_round, snapshot->round);
+}
+
+}  // namespace
+}  // namespace synod::testing
