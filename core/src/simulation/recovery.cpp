@@ -87,7 +87,17 @@ NodeSet Simulation::choose_core() {
 }
 
 bool Simulation::grow_core() {
-  const NodeSet core = choose_core();
+  NodeSet core = choose_core();
+  // A limitation that the README names: a new member must reach the leader directly.
+  for (const auto& node : nodes_) {
+    if (core != core_ || !in_core(*node) || !node->ready()) continue;
+    const ReplicaView view = node->view();
+    if (view.wanted == nullptr || !view.leader.is_known()) continue;
+    const auto waits = [&](const Member& member) {
+      return has(core_, member.id) && view.cluster->find(member.id) == nullptr;
+    };
+    if (std::ranges::any_of(view.wanted->members, waits)) core |= set_of(view.leader.id());
+  }
   if (core == core_) return false;
   if (core == 0) unrecoverable_ = "what was under way left no core that can carry on";
   if (core == 0) return false;
