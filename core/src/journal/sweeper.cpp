@@ -22,7 +22,9 @@ std::uint64_t Sweeper::bytes() const {
 void Sweeper::step() {
   is_busy_ = !waiting_.empty();
   if (!is_busy_) return;
-  const auto next = [self = shared_from_this()](const absl::Status& /*status*/) { self->step(); };
+  const auto next = [weak = weak_from_this()](const absl::Status& /*status*/) {
+    if (const auto self = weak.lock()) self->step();
+  };
   File& file = waiting_.front();
   if (file.bytes <= step_bytes_) {
     files_.remove(file.name, next);
@@ -35,10 +37,12 @@ void Sweeper::step() {
   }
   // Under its own name, half a file would look like damage.
   std::string temporary = file.name + std::string(kTemporarySuffix);
-  files_.rename(file.name, temporary, [&file, temporary, next](const absl::Status& status) {
-    file = status.ok() ? File{temporary, file.bytes} : File{file.name, 0};
-    next(status);
-  });
+  files_.rename(file.name, temporary,
+                [weak = weak_from_this(), &file, temporary, next](const absl::Status& status) {
+                  if (weak.expired()) return;
+                  file = status.ok() ? File{temporary, file.bytes} : File{file.name, 0};
+                  next(status);
+                });
 }
 
 }  // namespace synod::journal_format

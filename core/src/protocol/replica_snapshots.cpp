@@ -77,6 +77,11 @@ void Replica::Implementation::on(From from, const SnapshotChunk& chunk) {
 
 void Replica::Implementation::on(const InstallSnapshot& install) {
   if (install.snapshot == nullptr) return;
+  // It comes without a checksum, and would replace the node's state and its saved snapshot.
+  if (!has_whole_sections(*install.snapshot)) {
+    return shared_.outbox.event(Warning{saver_.refusal(install.snapshot->round, std::nullopt) +
+                                        ": this node does not install it. Copy it again"});
+  }
   if (given_ == nullptr || given_->round < install.snapshot->round) given_ = install.snapshot;
 }
 

@@ -44,6 +44,14 @@ std::optional<SnapshotHead> head_of(const Snapshot& snapshot) {
   return decode_head(snapshot.round, SnapshotSections(bytes.size()).next(bytes).value_or(Bytes()));
 }
 
+bool has_whole_sections(const Snapshot& snapshot) {
+  ByteReader reader(snapshot.bytes);
+  reader.u8();
+  std::uint64_t sections = 0;
+  for (; reader.ok() && reader.left() > 0; ++sections) reader.raw(reader.u64());
+  return reader.done() && sections >= 2;
+}
+
 SnapshotPtr with_head(const Snapshot& snapshot, const SnapshotHead& head) {
   std::span<const std::byte> state = snapshot.bytes;
   (void)SnapshotSections(state.size()).next(state);

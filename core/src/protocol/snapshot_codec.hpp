@@ -38,6 +38,8 @@ struct SnapshotHead {
 [[nodiscard]] std::optional<SnapshotHead> decode_head(RoundNum round,
                                                       std::span<const std::byte> section);
 [[nodiscard]] std::optional<SnapshotHead> head_of(const Snapshot& snapshot);
+// Whether it has a state behind its head, and ends with a whole section.
+[[nodiscard]] bool has_whole_sections(const Snapshot& snapshot);
 // The same state behind another head. Requires: `snapshot` has a head.
 [[nodiscard]] SnapshotPtr with_head(const Snapshot& snapshot, const SnapshotHead& head);
 

@@ -92,6 +92,10 @@ SnapshotSender::Receiver& SnapshotSender::enter(NodeId node, RoundNum snapshot) 
 
 // False if no saved snapshot will do.
 bool SnapshotSender::serve(NodeId node, SnapshotRequest request) {
+  // A snapshot of the same round replaces even a held one, and may have other bytes.
+  if (held().has_value() && saver_.saved().has_value() && held() == saver_.saved()->round) {
+    offered_ = saver_.saved();
+  }
   const auto goes_on = [&] { return request.offset > 0 && request.round == offered_->round; };
   const auto will_do = [&](const auto& name) { return name && suits(name->round, request); };
   if (!(will_do(offered_) && goes_on()) && !is_busy_for(node) && will_do(saver_.saved())) {

@@ -90,7 +90,7 @@ TEST(ReplicaHazards, ANodeWithoutItsStateStillAnswersAnEmptyOne) {
   nodes.step(1, TakeSnapshot{});
   nodes.turn(1);
   auto unknown = std::make_shared<Snapshot>(*nodes.at(1).snapshots.newest());
-  unknown->bytes.push_back(std::byte{0});
+  ByteWriter(unknown->bytes).u64(0);  // One more section: this state has no pieces.
   nodes.step(2, InstallSnapshot{unknown});
   nodes.turn(2);
   ASSERT_EQ(nodes.view(2).standing, Standing::kDisoriented);

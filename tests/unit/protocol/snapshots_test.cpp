@@ -37,6 +37,40 @@ TEST(Snapshots, ASenderWithoutSpaceSendsItsReceiverElsewhere) {
   EXPECT_EQ(all_of<SnapshotChunk>(output.messages), std::vector{SnapshotChunk{}});
 }
 
+TEST(Snapshots, OneThatIsCutShortIsNotInstalledByHand) {
+  Nodes nodes(3);
+  nodes.lost = [](const Envelope& each) { return each.to == n(3); };
+  nodes.append(1, 1, "entry");
+  nodes.run(std::chrono::milliseconds(50));
+  nodes.step(1, TakeSnapshot{});
+  nodes.turn(1);
+  for (Snapshot cut = *nodes.at(1).snapshots.newest(); !cut.bytes.empty();) {
+    cut.bytes.pop_back();
+    nodes.step(3, InstallSnapshot{std::make_shared<Snapshot>(cut)});
+    nodes.turn(3);
+    ASSERT_EQ(nodes.at(3).snapshots.newest(), nullptr) << cut.bytes.size();
+  }
+}
+
+TEST(Snapshots, OneThatIsSavedAgainIsSentWithItsNewChecksum) {
+  Nodes nodes(3);
+  SnapshotChunk last;
+  nodes.lost = [&last](const Envelope& each) {
+    if (const auto* chunk = std::get_if<SnapshotChunk>(&each.message)) last = *chunk;
+    return false;
+  };
+  for (const std::uint64_t asker : {2, 3}) {
+    nodes.at(1).state.applied = {{r(1), std::to_string(asker)}};
+    nodes.step(1, TakeSnapshot{});
+    nodes.turn(1);
+    nodes.deliver(asker, 1, SnapshotRequest{});
+    nodes.drain();
+    RunningFingerprint checksum;
+    checksum.add(last.bytes.bytes());
+    EXPECT_EQ(last.checksum, checksum.value());
+  }
+}
+
 // H19: otherwise a start could fall back on an older snapshot, and lack the entries above it.
 TEST(Snapshots, AnInstalledOneGetsItsCheckpointBeforeTheNextIsTaken) {
   Nodes nodes(3);
