@@ -25,29 +25,23 @@ std::optional<Report> play(const SimulationOptions& options) {
   return crashes ? report : simulate(options);
 }
 
-SimulationOptions failing(std::uint64_t seed) {
-  SimulationOptions options = exactly("loss,duplication,crash,pause,slow-disk", seed, 300);
+SimulationOptions failing() {
+  SimulationOptions options = exactly("loss,duplication,crash,pause,slow-disk", 2, 300);
   options.nodes = 5;
   return options;
 }
 
-bool shrank_in_every_way(const Minimized& minimized) {
-  return minimized.options.faults.text() == "crash" && minimized.before.strikes.size() > 10 &&
-         minimized.after.strikes.size() == 1 && minimized.options.entries < 30 &&
-         minimized.options.nodes < 5;
-}
-
-// The search is greedy, so it gets stuck early with some seeds.
 TEST(MinimizeTest, KeepsOnlyWhatTheFailureNeeds) {
   std::vector<std::string> said;
-  std::optional<Minimized> minimized;
-  for (std::uint64_t seed = 1; !minimized || !shrank_in_every_way(*minimized); ++seed) {
-    ASSERT_LE(seed, 20u) << (minimized ? minimized->text() : "the last run does not fail");
-    said.clear();
-    minimized =
-        minimize(failing(seed), play, [&](std::string_view line) { said.emplace_back(line); });
-  }
+  const std::optional<Minimized> minimized =
+      minimize(failing(), play, [&](std::string_view line) { said.emplace_back(line); });
+  ASSERT_TRUE(minimized);
+  EXPECT_EQ(minimized->options.faults.text(), "crash") << minimized->text();
+  ASSERT_EQ(minimized->after.strikes.size(), 1u);
   EXPECT_EQ(minimized->after.strikes.front().fault, Fault::kCrash);
+  EXPECT_GT(minimized->before.strikes.size(), 10u);
+  EXPECT_LT(minimized->options.entries, 30u);
+  EXPECT_LT(minimized->options.nodes, 5u);
   EXPECT_GE(said.size(), 4u);
   // What it prints fails for the same reason when it is played again.
   const std::optional<Report> again = play(minimized->options);
