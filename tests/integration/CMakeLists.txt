@@ -32,14 +32,15 @@ endif()
 find_package(Python3 COMPONENTS Interpreter REQUIRED)
 
 # Each case of a Python test file is a CTest test. It drives the real programs, on ports that it finds
-# free, and waits for what it can see, never for a time.
+# free, and waits for what it can see, never for a time. The cases run one at a time. They mostly wait, so
+# they start first, beside the other tests.
 function(synod_add_integration_tests file)
   cmake_parse_arguments(arg "" "" "CASES;ENVIRONMENT" ${ARGN})
   foreach(case IN LISTS arg_CASES)
     add_test(NAME integration.${file}.${case}
              COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/${file}.py ${case})
     set_tests_properties(integration.${file}.${case} PROPERTIES
-      LABELS integration TIMEOUT 300 RUN_SERIAL TRUE ENVIRONMENT "${arg_ENVIRONMENT}")
+      LABELS integration TIMEOUT 300 RESOURCE_LOCK ports COST 1000 ENVIRONMENT "${arg_ENVIRONMENT}")
   endforeach()
 endfunction()
 

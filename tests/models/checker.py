@@ -79,15 +79,15 @@ def _steps(folder):
     return steps
 
 
-def search(path, settings, expected, depth_max=DEPTH_MAX):
+def search(path, settings, expected, depth_max=DEPTH_MAX, states=None):
     """Searches the model at `path`: all of it where it should be safe; else, breadth first, up to
-    the nearest violation."""
+    the nearest violation. `states` is the expected size of the search."""
     with tempfile.TemporaryDirectory(prefix="synod-model-") as folder:
         before = resource.getrusage(resource.RUSAGE_CHILDREN)
         try:
             _make(["spin", "-a"] + ["-D" + setting for setting in settings] + [path], folder)
             # A search of minutes is worth compiling well, one of a moment is not.
-            how = ["-O2"] if expected == SAFE else ["-O0", "-DBFS"]
+            how = ["-O2" if (states or 0) > 300_000 else "-O0"] + ([] if expected == SAFE else ["-DBFS"])
             _make(["gcc", "-w", "-DSAFETY", "-DNOREDUCE", f"-DMEMLIM={MEMORY_MAX}", *how,
                    "-o", "pan", "pan.c"], folder)
             _, said = _call(["./pan", f"-m{depth_max}", "-w22"], folder)

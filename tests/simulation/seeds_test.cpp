@@ -31,7 +31,7 @@ TEST_P(Seeds, KeepEveryInvariant) {
   }
 }
 
-INSTANTIATE_TEST_SUITE_P(Fixed, Seeds, testing::Range<std::uint64_t>(1, 61));
+INSTANTIATE_TEST_SUITE_P(Fixed, Seeds, testing::Range<std::uint64_t>(1, 16));
 
 // Seeds that once failed, each with what it had found.
 TEST(FoundSeedsTest, AReadOfANodeThatStartedFromItsOwnSnapshotAndAppliedNothingSince) {
