@@ -17,7 +17,7 @@ namespace synod {
 // Cuts the bytes of a snapshot into its sections: the head, the pieces, and the rest of the state.
 class SnapshotSections {
  public:
-  explicit SnapshotSections(std::uint64_t size) : left_(size) {}
+  explicit SnapshotSections(std::uint64_t size);
 
   // Takes bytes from the front of `input` until a section is complete, and returns that section.
   [[nodiscard]] std::optional<Bytes> next(std::span<const std::byte>& input);

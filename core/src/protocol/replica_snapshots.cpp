@@ -3,7 +3,6 @@
 #include <utility>
 
 #include <synod/check.hpp>
-#include <synod/hash.hpp>
 #include <synod/probe.hpp>
 
 #include "base/mutants.hpp"
@@ -21,10 +20,8 @@ void Replica::Implementation::settle_snapshots() {
   if (given_ != nullptr && saver_.is_idle() && !loader_.has_value()) {
     const SnapshotPart whole = as_part(std::exchange(given_, nullptr));
     if (whole.round >= useful_snapshot_from()) {
-      RunningFingerprint checksum;
-      checksum.add(whole.bytes.bytes());
       receiver_.end();
-      saver_.receive({{whole.round, whole.bytes.size()}, checksum.value()});
+      saver_.receive({{whole.round, whole.bytes.size()}, checksum_of(whole.bytes.bytes())});
       saver_.add(whole.bytes);
     }
   }
@@ -77,8 +74,7 @@ void Replica::Implementation::on(From from, const SnapshotChunk& chunk) {
 
 void Replica::Implementation::on(const InstallSnapshot& install) {
   if (install.snapshot == nullptr) return;
-  // It comes without a checksum, and would replace the node's state and its saved snapshot.
-  if (!has_whole_sections(*install.snapshot)) {
+  if (!is_sealed(install.snapshot->bytes)) {
     return shared_.outbox.event(Warning{saver_.refusal(install.snapshot->round, std::nullopt) +
                                         ": this node does not install it. Copy it again"});
   }

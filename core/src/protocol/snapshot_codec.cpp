@@ -1,6 +1,9 @@
 #include "protocol/snapshot_codec.hpp"
 
+#include <utility>
+
 #include <synod/fields.hpp>
+#include <synod/hash.hpp>
 #include <synod/snapshot_loader.hpp>
 
 namespace synod {
@@ -44,20 +47,29 @@ std::optional<SnapshotHead> head_of(const Snapshot& snapshot) {
   return decode_head(snapshot.round, SnapshotSections(bytes.size()).next(bytes).value_or(Bytes()));
 }
 
-bool has_whole_sections(const Snapshot& snapshot) {
-  ByteReader reader(snapshot.bytes);
-  reader.u8();
-  std::uint64_t sections = 0;
-  for (; reader.ok() && reader.left() > 0; ++sections) reader.raw(reader.u64());
-  return reader.done() && sections >= 2;
+std::uint64_t checksum_of(std::span<const std::byte> bytes) {
+  RunningFingerprint checksum;
+  checksum.add(bytes);
+  return checksum.value();
+}
+
+Bytes sealed(Bytes sections) {
+  ByteWriter(sections).u64(checksum_of(sections));
+  return sections;
+}
+
+bool is_sealed(std::span<const std::byte> snapshot) {
+  if (snapshot.size() < kSealBytes) return false;
+  return ByteReader(snapshot.last(kSealBytes)).u64() ==
+         checksum_of(snapshot.first(snapshot.size() - kSealBytes));
 }
 
 SnapshotPtr with_head(const Snapshot& snapshot, const SnapshotHead& head) {
   std::span<const std::byte> state = snapshot.bytes;
   (void)SnapshotSections(state.size()).next(state);
-  auto changed = std::make_shared<Snapshot>(Snapshot{head.round, begin_snapshot(head)});
-  ByteWriter(changed->bytes).raw(state);
-  return changed;
+  Bytes changed = begin_snapshot(head);
+  ByteWriter(changed).raw(state.first(state.size() - kSealBytes));
+  return std::make_shared<Snapshot>(Snapshot{head.round, sealed(std::move(changed))});
 }
 
 }  // namespace synod

@@ -16,6 +16,8 @@
 namespace synod {
 
 inline constexpr std::uint8_t kSnapshotVersion = 5;
+// A snapshot ends with its seal: the checksum of all bytes before it.
+inline constexpr std::uint64_t kSealBytes = 8;
 
 // Everything but the state.
 struct SnapshotHead {
@@ -38,8 +40,9 @@ struct SnapshotHead {
 [[nodiscard]] std::optional<SnapshotHead> decode_head(RoundNum round,
                                                       std::span<const std::byte> section);
 [[nodiscard]] std::optional<SnapshotHead> head_of(const Snapshot& snapshot);
-// Whether it has a state behind its head, and ends with a whole section.
-[[nodiscard]] bool has_whole_sections(const Snapshot& snapshot);
+[[nodiscard]] std::uint64_t checksum_of(std::span<const std::byte> bytes);
+[[nodiscard]] Bytes sealed(Bytes sections);
+[[nodiscard]] bool is_sealed(std::span<const std::byte> snapshot);
 // The same state behind another head. Requires: `snapshot` has a head.
 [[nodiscard]] SnapshotPtr with_head(const Snapshot& snapshot, const SnapshotHead& head);
 

@@ -7,6 +7,8 @@
 
 namespace synod {
 
+SnapshotSections::SnapshotSections(std::uint64_t size) : left_(size - std::min(size, kSealBytes)) {}
+
 bool SnapshotSections::fill(std::uint64_t size, std::span<const std::byte>& input) {
   const auto taken = std::min<std::uint64_t>({size - buffer_.size(), input.size(), left_});
   ByteWriter(buffer_).raw(input.first(taken));

@@ -15,7 +15,7 @@ bool SnapshotSaver::take(const SnapshotHead& head, StateMachine& state) {
   }
   job_ = Job{.round = head.round, .pieces = state.freeze(), .rest = Payload::of(std::move(rest))};
   add(Payload::of(begin_snapshot(head)));
-  if (job_->pieces == nullptr) add(std::exchange(job_->rest, {}));
+  if (job_->pieces == nullptr) add_end();
   return true;
 }
 
@@ -25,6 +25,7 @@ void SnapshotSaver::receive(const SnapshotName& name) {
 
 void SnapshotSaver::add(Payload bytes) {
   job_->added += bytes.size();
+  job_->checksum.add(bytes.bytes());
   job_->waiting.push_back(std::move(bytes));
 }
 
@@ -77,8 +78,15 @@ bool SnapshotSaver::add_pieces() {
   add(Payload::of(std::move(bytes)));
   if (next != Next::kEnd) return next == Next::kPiece;
   job_->pieces.reset();
-  add(std::exchange(job_->rest, {}));
+  add_end();
   return true;
+}
+
+void SnapshotSaver::add_end() {
+  add(std::exchange(job_->rest, {}));
+  Bytes seal;
+  ByteWriter(seal).u64(job_->checksum.value());
+  add(Payload::of(std::move(seal)));
 }
 
 SnapshotPart SnapshotSaver::next_part() {
@@ -94,7 +102,6 @@ SnapshotPart SnapshotSaver::next_part() {
     front = front.slice(taken, front.size() - taken);
     if (front.size() == 0) job.waiting.pop_front();
   }
-  job.checksum.add(bytes);
   job.handed_out += size;
   return {.round = job.round,
           .offset = job.handed_out - size,

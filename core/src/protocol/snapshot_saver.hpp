@@ -61,7 +61,7 @@ class SnapshotSaver {
     std::deque<Payload> waiting = {};
     std::uint64_t added = 0;
     std::uint64_t handed_out = 0;
-    RunningFingerprint checksum = {};  // Of what was handed out.
+    RunningFingerprint checksum = {};  // Of what was added.
     // This node's own snapshot: what is still to be added.
     std::unique_ptr<FrozenState> pieces = {};
     Payload rest = {};
@@ -73,6 +73,7 @@ class SnapshotSaver {
   };
 
   [[nodiscard]] bool add_pieces();
+  void add_end();
   [[nodiscard]] SnapshotPart next_part();
   [[nodiscard]] std::string check(const SnapshotPart& part);
   void fail();

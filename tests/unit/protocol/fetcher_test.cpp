@@ -62,11 +62,11 @@ class FetcherTest : public ::testing::Test {
 
   Parts parts_;
   const Bytes whole_ =
-      begin_snapshot({r(50),
-                      0,
-                      {genesis_of({1, 2, 3}), {}, r(58), {{r(51), cluster_of({1, 2, 3})}}},
-                      r(0),
-                      Origins(9)});
+      sealed(begin_snapshot({r(50),
+                             0,
+                             {genesis_of({1, 2, 3}), {}, r(58), {{r(51), cluster_of({1, 2, 3})}}},
+                             r(0),
+                             Origins(9)}));
   ClusterId cluster_;
   SnapshotSaver saver_{parts_.shared, cluster_};
   SnapshotReceiver receiver_{parts_.shared, saver_};

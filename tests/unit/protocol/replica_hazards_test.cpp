@@ -5,6 +5,7 @@
 
 #include <gtest/gtest.h>
 
+#include "protocol/snapshot_codec.hpp"
 #include "unit/protocol/support.hpp"
 
 namespace synod::testing {
@@ -90,7 +91,9 @@ TEST(ReplicaHazards, ANodeWithoutItsStateStillAnswersAnEmptyOne) {
   nodes.step(1, TakeSnapshot{});
   nodes.turn(1);
   auto unknown = std::make_shared<Snapshot>(*nodes.at(1).snapshots.newest());
+  unknown->bytes.resize(unknown->bytes.size() - kSealBytes);
   ByteWriter(unknown->bytes).u64(0);  // One more section: this state has no pieces.
+  unknown->bytes = sealed(unknown->bytes);
   nodes.step(2, InstallSnapshot{unknown});
   nodes.turn(2);
   ASSERT_EQ(nodes.view(2).standing, Standing::kDisoriented);

@@ -24,7 +24,7 @@ SnapshotPtr made(std::uint64_t round) {
       return true;
     }));
   }
-  return std::make_shared<Snapshot>(Snapshot{r(round), bytes});
+  return std::make_shared<Snapshot>(Snapshot{r(round), sealed(bytes)});
 }
 
 TEST(SnapshotCodec, IsTheSameAfterItsBytes) {
@@ -45,7 +45,7 @@ TEST(SnapshotCodec, IsTheSameAfterItsBytes) {
 
 TEST(SnapshotCodec, RefusesEveryPrefixOfItsHead) {
   const SnapshotPtr snapshot = made(12);
-  const std::size_t head = snapshot->bytes.size() - 22;
+  const std::size_t head = snapshot->bytes.size() - 22 - kSealBytes;
   for (std::size_t size = 0; size < head; ++size) {
     Snapshot cut = *snapshot;
     cut.bytes.resize(size);
@@ -80,7 +80,7 @@ TEST(SnapshotCodec, SectionsAreTheSameWhereverTheBytesAreCut) {
 
 TEST(SnapshotCodec, ALengthBeyondTheEndLoadsNoState) {
   Snapshot hostile = *made(12);
-  hostile.bytes.end()[-15] = std::byte{0x7f};
+  hostile.bytes.end()[-23] = std::byte{0x7f};
   LogState state;
   EXPECT_FALSE(load_snapshot(std::make_shared<Snapshot>(hostile), state)->has_state);
 }

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "protocol/brake.hpp"
+#include "protocol/snapshot_codec.hpp"
 #include "unit/protocol/support.hpp"
 
 namespace synod::testing {
@@ -37,19 +38,31 @@ TEST(Snapshots, ASenderWithoutSpaceSendsItsReceiverElsewhere) {
   EXPECT_EQ(all_of<SnapshotChunk>(output.messages), std::vector{SnapshotChunk{}});
 }
 
-TEST(Snapshots, OneThatIsCutShortIsNotInstalledByHand) {
-  Nodes nodes(3);
+SnapshotPtr snapshot_that_node_3_lacks(Nodes& nodes) {
   nodes.lost = [](const Envelope& each) { return each.to == n(3); };
   nodes.append(1, 1, "entry");
   nodes.run(std::chrono::milliseconds(50));
   nodes.step(1, TakeSnapshot{});
   nodes.turn(1);
-  for (Snapshot cut = *nodes.at(1).snapshots.newest(); !cut.bytes.empty();) {
-    cut.bytes.pop_back();
-    nodes.step(3, InstallSnapshot{std::make_shared<Snapshot>(cut)});
+  return nodes.at(1).snapshots.newest();
+}
+
+TEST(Snapshots, ADamagedOneIsNotInstalledByHand) {
+  Nodes nodes(3);
+  const Snapshot whole = *snapshot_that_node_3_lacks(nodes);
+  const auto installs = [&nodes](const Snapshot& snapshot) {
+    nodes.step(3, InstallSnapshot{std::make_shared<Snapshot>(snapshot)});
     nodes.turn(3);
-    ASSERT_EQ(nodes.at(3).snapshots.newest(), nullptr) << cut.bytes.size();
+    return nodes.at(3).snapshots.newest() != nullptr;
+  };
+  for (std::size_t at = 0; at < whole.bytes.size(); ++at) {
+    Snapshot damaged = whole;
+    damaged.bytes[at] ^= std::byte{1};
+    ASSERT_FALSE(installs(damaged)) << "changed at " << at;
+    damaged.bytes.resize(at);
+    ASSERT_FALSE(installs(damaged)) << "cut at " << at;
   }
+  EXPECT_TRUE(installs(whole));
 }
 
 TEST(Snapshots, OneThatIsSavedAgainIsSentWithItsNewChecksum) {
@@ -65,21 +78,14 @@ TEST(Snapshots, OneThatIsSavedAgainIsSentWithItsNewChecksum) {
     nodes.turn(1);
     nodes.deliver(asker, 1, SnapshotRequest{});
     nodes.drain();
-    RunningFingerprint checksum;
-    checksum.add(last.bytes.bytes());
-    EXPECT_EQ(last.checksum, checksum.value());
+    EXPECT_EQ(last.checksum, checksum_of(last.bytes.bytes()));
   }
 }
 
 // H19: otherwise a start could fall back on an older snapshot, and lack the entries above it.
 TEST(Snapshots, AnInstalledOneGetsItsCheckpointBeforeTheNextIsTaken) {
   Nodes nodes(3);
-  nodes.lost = [](const Envelope& each) { return each.to == n(3); };
-  nodes.append(1, 1, "entry");
-  nodes.run(std::chrono::milliseconds(50));
-  nodes.step(1, TakeSnapshot{});
-  nodes.turn(1);
-  const SnapshotPtr snapshot = nodes.at(1).snapshots.newest();
+  const SnapshotPtr snapshot = snapshot_that_node_3_lacks(nodes);
   Commit above;
   above.entries = {{snapshot->round.next(), nodes.view(1).mandate, entry(2, "above")}};
   nodes.deliver(1, 3, above);
