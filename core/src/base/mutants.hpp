@@ -115,6 +115,8 @@ inline constexpr Mutant kMutants[] = {
      "a leader proposes anew where it forgot what binds it"},
     {"late-promise-not-honoured", "H2", "what the new cluster's promises report is not proposed"},
     {"quorum-minus-one-phase1", "I3", "one promise less than a quorum makes a mandate"},
+    {"late-promise-leaves-holes", "H14",
+     "a leader fills no hole below a round that a late promise reports"},
     {"hole-not-filled", "H14 RT-23", "a new leader leaves holes below what it learned of"},
     // --- Phase 2.
     {"quorum-minus-one", "I6", "one acceptance less than a quorum settles a round"},
@@ -140,7 +142,8 @@ inline constexpr Mutant kMutants[] = {
     {"fetch-serves-accepted", "I6", "what is only accepted is served as if it were committed"},
     {"missed-commit-stays-missed", "H8",
      "a node ignores that others are further, and does not ask"},
-    {"echo-ends-no-wait", "H8", "a node waits for a lost answer although another node would answer"},
+    {"echo-ends-no-wait", "H8",
+     "a node waits for a lost answer although another node would answer"},
     {"mark-passes-unlearned", "H18", "what was fetched is no record, and the mark passes it"},
     {"sender-keeps-no-entries", "RT-18", "the entries above a snapshot go while it is being sent"},
     {"origins-not-in-snapshot", "H13",

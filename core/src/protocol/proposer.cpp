@@ -131,7 +131,10 @@ bool Proposer::covers(const ElectoratePtr& electorate, RoundNum round) {
 
 bool Proposer::must_fill(RoundNum round, RoundNum window_end) const {
   // H14: a new leader closes every hole below what it learned of, without waiting for an append.
-  const bool is_expected = round <= settle_to_ || round < learner_.end();
+  // A late promise can report rounds above those that the leader has set out to settle.
+  const bool is_below_bound =
+      round < mandate_->forced_end() && !SYNOD_MUTANT("late-promise-leaves-holes");
+  const bool is_expected = round <= settle_to_ || round < learner_.end() || is_below_bound;
   if (is_expected && !SYNOD_MUTANT("hole-not-filled")) return true;
   return std::any_of(queue_.begin(), queue_.end(), [&](const Append& append) {
     return append.rounds.first > round && append.rounds.first <= window_end;
