@@ -51,6 +51,8 @@ inline constexpr Mutant kMutants[] = {
     // --- Founding and finding.
     {"anybody-leads", "H26", "a node obeys an id that is no member",
      "--faults strange-frames --exactly"},
+    {"ejected-node-asks-no-stranger", "H29",
+     "a stranded node without its state asks only the nodes that it knows"},
     {"asks-no-stranger", "H29", "a stranded node does not ask the members that it does not know"},
     {"fixed-members-ask-strangers", "H29", "a node asks a stranger although members never change",
      "--faults strange-frames,partition,isolate-one --exactly"},

@@ -133,7 +133,7 @@ void Replica::Implementation::settle() {
   if (learner_.has_pending()) fetcher_.gap_below(learner_.end().previous());
   // Entries are of no use before the genesis map is known, and would be fetched over and over.
   if (may_fetch()) fetcher_.settle(learner_.applied(), sources());
-  if (lacks_state()) fetcher_.fetch_state(learner_.applied(), sources());
+  if (lacks_state()) fetcher_.fetch_state(learner_.applied(), strangers_.with_trusted(sources()));
   learner_.emit_mark();
   learner_.refresh_gaps();
   proposer_.tell_origins();

@@ -63,7 +63,8 @@ bool Replica::Implementation::knows(NodeId id) {
 // The log may have made the stranger a member, unless the founders are the members for good.
 void Replica::Implementation::doubt(NodeId stranger) {
   if (!state_.may_change_members() && !SYNOD_MUTANT("fixed-members-ask-strangers")) return;
-  if (is_installing()) return strangers_.reassure();
+  // A node without its state makes no progress, but is not stranded while it knows a leader.
+  if (is_installing() || (lacks_state() && leader().is_known())) return strangers_.reassure();
   strangers_.called_by(stranger);
   if (!may_vote()) return;
   strangers_.on(shared_.options.id, shared_.options.incarnation,

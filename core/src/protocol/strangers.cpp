@@ -14,7 +14,7 @@ namespace synod {
 void Strangers::called_by(NodeId caller) {
   const RoundNum next = learner_.applied().next();
   const ElectoratePtr& electorate = membership_.at(next);
-  if (electorate == nullptr || !learner_.has_state()) return;
+  if (electorate == nullptr) return;
   if (shared_.now >= ask_at_) ask_voters(*electorate);
 
   // Each caller gets a question of its own: one that talks much must not drown out a member.
@@ -23,6 +23,7 @@ void Strangers::called_by(NodeId caller) {
   if (!is_stranded() || was_asked || asked_.size() >= limits.members_max) return;
   SYNOD_MARK("replica.asks-one-it-does-not-know");
   asked_.push_back(caller);
+  if (!learner_.has_state()) return;  // The fetcher asks for a snapshot instead.
   shared_.outbox.send(caller, Fetch{nonce_for(caller), next, next.plus(limits.fetch_entries_max)});
 }
 
@@ -54,6 +55,13 @@ void Strangers::reassure() {
 
 bool Strangers::trusts(NodeId caller) const {
   return is_stranded() || (caller == supplier_ && shared_.now.since(supplied_at_) < patience());
+}
+
+std::vector<NodeId> Strangers::with_trusted(std::vector<NodeId> known) const {
+  if (is_stranded() && !SYNOD_MUTANT("ejected-node-asks-no-stranger")) {
+    known.insert(known.end(), asked_.begin(), asked_.end());
+  }
+  return known;
 }
 
 void Strangers::supplied_by(NodeId node) {

@@ -27,6 +27,8 @@ class Strangers {
   // Whether the node may learn from `caller`: it is stranded, or it was, and `caller` has been
   // supplying the log since.
   [[nodiscard]] bool trusts(NodeId caller) const;
+  // `known`, and the latest callers if the node is stranded.
+  [[nodiscard]] std::vector<NodeId> with_trusted(std::vector<NodeId> known) const;
   // `node`, known or not, supplied the entry of the first round that is not applied.
   void supplied_by(NodeId node);
   // The nonce of the questions that called_by() asks.
