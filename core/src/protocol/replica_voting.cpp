@@ -228,9 +228,12 @@ void Replica::Implementation::consider_campaign() {
     if (catches_up() || !may_campaign() || !can_win) proposer_.postpone_renewal();
   }
   // An append that is to gain leadership takes it even from a leader that works, but only if
-  // this node has lately heard enough nodes to elect another one.
-  const bool insists = proposer_.wants_mandate() && !proposer_.leads() &&
-                       (!leader().is_known() || heard_quorums(lately(), false));
+  // this node has lately heard enough nodes to elect another one, and does not wait for a snapshot.
+  const auto may_take_over = [this] {
+    return heard_quorums(lately(), false) && !receiver_.is_fetching();
+  };
+  const bool insists =
+      proposer_.wants_mandate() && !proposer_.leads() && (!leader().is_known() || may_take_over());
   if (!insists && !proposer_.leads() && acceptor_.promised() > election_.coord()) election_.stop();
   const bool is_free =
       (insists || leadership_.out_of_touch_since().has_value()) && is_free_to_campaign();
