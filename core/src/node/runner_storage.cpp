@@ -136,8 +136,7 @@ void Runner::Implementation::on_part_saved(const absl::Status& status) {
   disk_watch_.ended(now_, DiskWatch::kSnapshot);
   if (absl::IsResourceExhausted(status)) {
     const std::string text = "the storage has no space for a snapshot of at least " +
-                             std::to_string(part.size_min) +
-                             " bytes: free some space. The node tries again by itself (" +
+                             std::to_string(part.size_min) + " bytes: free some space (" +
                              std::string(status.message()) + ")";
     if (schedule_.found_no_space(part.size_min) && active()) show(Warning{text});
     snapshot_callers_.fail(absl::ResourceExhaustedError(text));

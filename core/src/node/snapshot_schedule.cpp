@@ -10,10 +10,19 @@ bool SnapshotSchedule::begins(Timestamp now, bool early, std::optional<std::uint
   // Now and then the node tries anyway: the state may have shrunk.
   const bool is_hopeless = space_left.value_or(space_needed_) < space_needed_;
   if (is_hopeless && now.since(retry_at_) < std::chrono::minutes(5)) return false;
-  // A large state would otherwise be saved all the time.
-  const std::uint64_t due = std::max(every_bytes_, last_size_ / 2);
-  is_under_way_ = is_owed_ || bytes_ > (early ? due / 32 : due);
+  is_under_way_ = is_owed_ || bytes_ > due_after(early, space_left);
   return is_under_way_;
+}
+
+std::uint64_t SnapshotSchedule::due_after(bool early,
+                                          std::optional<std::uint64_t> space_left) const {
+  // A large state would otherwise be saved all the time.
+  const std::uint64_t usual = std::max(every_bytes_, last_size_ / 2) / (early ? 32 : 1);
+  if (!space_left.has_value()) return usual;
+  // Only a snapshot frees the journal, so the journal must not take the space that it needs.
+  const std::uint64_t spare = *space_left - std::min(*space_left, last_size_);
+  const std::uint64_t least = std::max<std::uint64_t>(last_size_ / 16, 4096);
+  return std::min(usual, std::max(spare / 4, least));
 }
 
 void SnapshotSchedule::ended(bool was_saved, Timestamp now) {

@@ -35,6 +35,9 @@ class SnapshotSchedule {
   [[nodiscard]] std::uint64_t last_size() const { return last_size_; }
 
  private:
+  // In bytes of entries.
+  [[nodiscard]] std::uint64_t due_after(bool early, std::optional<std::uint64_t> space_left) const;
+
   std::uint64_t every_bytes_;
   Duration retry_;
   std::uint64_t bytes_ = 0;  // Of entries since the last checkpoint.

@@ -6,6 +6,7 @@ synod_add_test(synod_unit_node LABEL unit
   SOURCES
     append_waiters_test.cpp
     retry_test.cpp
+    snapshot_schedule_test.cpp
     status_test.cpp
     write_queue_test.cpp
   DEPENDS synod::node)

@@ -1,0 +1,29 @@
+#include "node/snapshot_schedule.hpp"
+
+#include <gtest/gtest.h>
+
+namespace synod {
+namespace {
+
+// Writes entries to a disk with `space` bytes left until a snapshot begins; returns how many bytes.
+std::uint64_t written_before_a_snapshot(std::uint64_t state, std::uint64_t space) {
+  SnapshotSchedule schedule(64u << 20, std::chrono::seconds(1));
+  schedule.saved(state);
+  std::uint64_t written = 0;
+  for (; written < space && !schedule.begins({}, false, space - written); written += 1024) {
+    schedule.entries_written(1024);
+  }
+  return written;
+}
+
+TEST(SnapshotSchedule, ASnapshotBeginsWhileItStillFits) {
+  EXPECT_LT(written_before_a_snapshot(200, 600u << 10), 300u << 10);
+  EXPECT_LT(written_before_a_snapshot(2000u << 20, 2800u << 20), 400u << 20);
+}
+
+TEST(SnapshotSchedule, ALargeDiskChangesNothing) {
+  EXPECT_EQ(written_before_a_snapshot(200, 1u << 30) >> 20, 64u);
+}
+
+}  // namespace
+}  // namespace synod
