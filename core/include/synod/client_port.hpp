@@ -84,12 +84,16 @@ class NodeService final : public ClientService {
 };
 
 struct ClientPortOptions {
-  // Beyond this, the port closes the connection that has been idle for longest.
+  // Beyond this, the port closes the connection that has been idle for longest. The port takes at
+  // most half of the file descriptors that the process may open: the journal needs some too.
   std::size_t clients_max = 4096;
   std::uint32_t request_bytes_max = 2u << 20;
   // How many requests of one client the node works on at once; it reads no more until one is done.
   std::size_t requests_max = 1024;
-  // The port reads this many requests of more than 16 KiB at a time; further ones wait. While one
+  // The size of the requests of all clients that the node works on. Beyond it, the port refuses
+  // requests of more than 256 bytes as overloaded, and their clients try again.
+  std::size_t busy_bytes_max = 16u << 20;
+  // The port reads this many requests of more than 4 KiB at a time; further ones wait. While one
   // waits, the port closes a connection that has not sent its whole request within the time-out.
   std::size_t large_requests_max = 16;
   Duration large_request_timeout = std::chrono::seconds(5);

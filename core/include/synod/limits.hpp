@@ -30,6 +30,7 @@ struct Limits {
   std::uint32_t batch_bytes_max = 256u << 10;
   // Appends that wait for anything, at their node. Past it: kOverloaded.
   std::uint64_t appends_max = 262'144;
+  std::uint64_t appends_bytes_max = 256u << 20;
   // Appends that wait for a round, at the leader. Past it: kOverloaded.
   std::uint64_t queue_entries_max = 65'536;
   std::uint64_t queue_bytes_max = 64u << 20;

@@ -15,7 +15,8 @@
 namespace synod::client_detail {
 namespace {
 
-constexpr std::size_t kReadBytes = 16u << 10;
+constexpr std::size_t kFirstReadBytes = 128;
+constexpr std::size_t kReadBytes = 4u << 10;
 
 Bytes greeting() {
   const auto bytes = std::as_bytes(std::span(kGreeting));
@@ -45,11 +46,19 @@ void ClientLink::greet() {
   read();
 }
 
+// The buffer doubles as bytes arrive. Only a large frame takes
+// the buffer beyond kReadBytes, and only to its own end.
+std::size_t ClientLink::next_buffer_size() const {
+  if (filled_ < kReadBytes) return std::clamp(2 * last_filled_, kFirstReadBytes, kReadBytes);
+  return std::min<std::size_t>(2 * filled_, kFrameHeadBytes + decode_head(buffer_).bytes);
+}
+
 void ClientLink::read() {
-  if (reading_ || (filled_ > kReadBytes && !owner_->may_grow(*this))) return;
+  if (reading_ || (filled_ >= kReadBytes && !owner_->may_grow(*this))) return;
   reading_ = true;
-  if (buffer_.size() - filled_ < kReadBytes) {
-    buffer_.resize(std::max(filled_ + kReadBytes, buffer_.size()));
+  if (buffer_.size() == filled_) {
+    buffer_.reserve(next_buffer_size());
+    buffer_.resize(next_buffer_size());
   }
   socket_.async_read_some(
       asio::buffer(buffer_.data() + filled_, buffer_.size() - filled_),
@@ -64,6 +73,7 @@ void ClientLink::read() {
 
 void ClientLink::on_read(std::size_t bytes) {
   filled_ += bytes;
+  last_filled_ = filled_;
   if (bytes > 0) owner_->on_heard(*this);
   if (!hand_over()) return end();
   if (owner_ != nullptr && !paused_) read();

@@ -66,6 +66,7 @@ class ClientLink : public std::enable_shared_from_this<ClientLink> {
   void close();
 
  private:
+  [[nodiscard]] std::size_t next_buffer_size() const;
   void read();
   void on_read(std::size_t bytes);
   void go_on();
@@ -80,6 +81,7 @@ class ClientLink : public std::enable_shared_from_this<ClientLink> {
   Bytes greeting_;
   Bytes buffer_;            // Grows with what comes, whatever a frame says of its length.
   std::size_t filled_ = 0;  // Of the buffer.
+  std::size_t last_filled_ = 0;  // Right after the last read.
   std::size_t skip_ = 0;    // So much of what comes belongs to a frame that is too long.
   std::deque<Bytes> frames_;
   std::size_t unsent_ = 0;

@@ -1,6 +1,7 @@
 #include <synod/client_port.hpp>
 
 #include <netinet/tcp.h>
+#include <sys/resource.h>
 #include <sys/socket.h>
 
 #include <algorithm>
@@ -28,6 +29,24 @@ constexpr std::size_t kUnsentBytesMax = 256u << 10;
 constexpr int kUnacknowledgedMilliseconds = 30'000;
 // A request outlives its connection. A client that is still there asks again.
 constexpr Duration kWithinMax = std::chrono::minutes(1);
+// Small requests bypass the byte limit, because they keep sessions alive.
+constexpr std::size_t kSmallRequestBytes = 256;
+
+ClientPortOptions within_descriptor_limit(ClientPortOptions options) {
+  rlimit limit{};
+  if (::getrlimit(RLIMIT_NOFILE, &limit) == 0) {
+    options.clients_max = std::min<rlim_t>(options.clients_max, limit.rlim_cur / 2);
+  }
+  return options;
+}
+
+absl::Status refusal_when_busy(const Request& request) {
+  const auto* const append = std::get_if<AppendMessage>(&request.what);
+  return to_status(
+      {.kind = AppendErrorKind::kOverloaded,
+       .fate = append != nullptr ? append->entry.fate_if_refused() : Fate::kDidNotHappen,
+       .detail = "the requests in progress exceed ClientPortOptions::busy_bytes_max"});
+}
 
 }  // namespace
 
@@ -36,7 +55,7 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
   Implementation(const asio::any_io_executor& executor, std::unique_ptr<ClientService> service,
                  ClientPortOptions options)
       : service_(std::move(service)),
-        options_(options),
+        options_(within_descriptor_limit(options)),
         strand_(executor),
         acceptor_(strand_),
         pause_(strand_),
@@ -59,15 +78,19 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
     void on_drained(ClientLink& /*from*/) override { go_on(); }
     void on_ended(ClientLink& /*from*/) override { port->drop(*this); }
     bool may_grow(ClientLink& /*from*/) override { return port->begin_large(*this); }
+    void begin(const Request& request, std::size_t bytes);
     void answer(std::uint64_t number, absl::StatusOr<Payload> result);
     void go_on();
     [[nodiscard]] bool is_full() const {
-      return busy >= port->options_.requests_max || link->unsent_bytes() > kUnsentBytesMax;
+      return busy >= port->options_.requests_max ||
+             busy_bytes > port->options_.busy_bytes_max / 2 ||
+             link->unsent_bytes() > kUnsentBytesMax;
     }
 
     Implementation* port;
     std::shared_ptr<ClientLink> link;
     std::size_t busy = 0;  // Requests without an answer.
+    std::size_t busy_bytes = 0;
     std::list<std::shared_ptr<Connection>>::iterator place;
     bool sends_large = false;                     // It is in `large_`.
     std::optional<Timer::time_point> read_since;  // Empty while that request waits for its turn.
@@ -88,6 +111,7 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
   std::list<std::shared_ptr<Connection>> connections_;  // The one that was heard last is the last.
   std::vector<Connection*> large_;    // Those that are sending a large request, the oldest first.
   Timer patience_;                    // Closes the oldest of them if it is late and another waits.
+  std::size_t busy_bytes_ = 0;        // Also of connections that have ended.
   std::atomic<bool> closed_ = false;  // listen() reads it on any thread.
   mutable std::mutex mutex_;
   std::string address_;  // Where the port listens. Guarded by mutex_.
@@ -103,13 +127,28 @@ bool ClientPort::Implementation::Connection::on_frame(ClientLink& from,
   port->end_large(*this);
   request.within = std::min(request.within, kWithinMax);
   ++busy;
-  // The client may be gone when the answer comes.
-  client_detail::serve(*port->service_, request,
-        [weak = weak_from_this(), number = request.number](absl::StatusOr<Payload> result) {
-          if (const auto asked = weak.lock()) asked->answer(number, std::move(result));
-        });
+  if (body.size() > kSmallRequestBytes && port->busy_bytes_ > port->options_.busy_bytes_max) {
+    answer(request.number, refusal_when_busy(request));
+  } else {
+    begin(request, body.size());
+  }
   if (is_full()) from.pause();
   return true;
+}
+
+void ClientPort::Implementation::Connection::begin(const Request& request, std::size_t bytes) {
+  busy_bytes += bytes;
+  port->busy_bytes_ += bytes;
+  // The client, or the port, may be gone when the answer comes.
+  auto done = [weak = weak_from_this(), weak_port = port->weak_from_this(), bytes,
+               number = request.number](absl::StatusOr<Payload> result) {
+    if (const auto open = weak_port.lock()) open->busy_bytes_ -= bytes;
+    if (const auto asked = weak.lock()) {
+      asked->busy_bytes -= bytes;
+      asked->answer(number, std::move(result));
+    }
+  };
+  client_detail::serve(*port->service_, request, std::move(done));
 }
 
 bool ClientPort::Implementation::Connection::on_long_frame(ClientLink& /*from*/,

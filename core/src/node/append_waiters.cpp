@@ -50,6 +50,7 @@ WaiterSlot AppendWaiters::add(AppendWaiter&& waiter) {
   chains_ += table_[place] == kNoWaiter ? 1 : 0;
   waiter.next = table_[place];
   waiter.generation = slots_[slot].generation;
+  payload_bytes_ += waiter.request.entry.payload.size();
   slots_[slot] = std::move(waiter);
   table_[place] = slot;
   ++size_;
@@ -77,6 +78,7 @@ AppendWaiter AppendWaiters::remove(WaiterSlot slot) {
   slots_[slot].next = free_;
   free_ = slot;
   --size_;
+  payload_bytes_ -= waiter.request.entry.payload.size();
   return waiter;
 }
 

@@ -68,6 +68,7 @@ class AppendWaiters {
 
   [[nodiscard]] AppendWaiter& operator[](WaiterSlot slot) { return slots_[slot]; }
   [[nodiscard]] std::size_t size() const { return size_; }
+  [[nodiscard]] std::uint64_t payload_bytes() const { return payload_bytes_; }
   // Slots to go over, free ones among them.
   [[nodiscard]] WaiterSlot slots() const { return static_cast<WaiterSlot>(slots_.size()); }
   [[nodiscard]] WaiterHandle handle(WaiterSlot slot) const {
@@ -87,6 +88,7 @@ class AppendWaiters {
   std::vector<AppendWaiter> slots_;
   WaiterSlot free_ = kNoWaiter;
   std::size_t size_ = 0;
+  std::uint64_t payload_bytes_ = 0;
   std::vector<WaiterSlot> table_;  // Heads of chains; a power of two, at most half full.
   std::size_t chains_ = 0;
 };

@@ -53,8 +53,12 @@ std::optional<AppendError> Runner::Implementation::overload(const AppendRequest&
     return refused(AppendErrorKind::kOverloaded,
                    "too many repeats of this entry are waiting: wait for their answer");
   }
-  if (waiters_.size() < options_.replica.limits.appends_max) return std::nullopt;
-  return refused(AppendErrorKind::kOverloaded, "");
+  const Limits& limits = options_.replica.limits;
+  if (waiters_.size() < limits.appends_max && waiters_.payload_bytes() < limits.appends_bytes_max) {
+    return std::nullopt;
+  }
+  return refused(AppendErrorKind::kOverloaded,
+                 "wait for earlier appends, or raise Limits::appends_max and appends_bytes_max");
 }
 
 void Runner::Implementation::accept(QueuedAppend&& queued) {

@@ -1,6 +1,8 @@
 // What clients can make a port hold.
 #include <synod/client_port.hpp>
 
+#include <sys/resource.h>
+
 #include <gtest/gtest.h>
 
 #include "client/client_link.hpp"
@@ -84,6 +86,31 @@ TEST_F(ClientPortTest, IncompleteRequestsBeyondTheLimitAreClosed) {
   EXPECT_TRUE(run_until(io_, [&] { return std::ranges::count_if(clients, is_closed) == 8; }));
   const Socket small = ask(10);
   EXPECT_TRUE(serves(1));
+}
+
+TEST_F(ClientPortTest, RequestsOfClientsThatLeftStillCount) {
+  open({.busy_bytes_max = 2500});
+  for (std::size_t count = 1; count <= 3; ++count) {
+    ask(1000);
+    ASSERT_TRUE(serves(count));
+  }
+  const Socket refused = ask(1000);
+  ASSERT_TRUE(run_until(io_, [&] { return refused.available() > 0; }));
+  const Socket small = ask(10);
+  ASSERT_TRUE(serves(4));
+  EXPECT_EQ(sizes_.back(), 10u);
+}
+
+TEST_F(ClientPortTest, LeavesHalfOfTheDescriptorsToTheNode) {
+  rlimit usual{};
+  ASSERT_EQ(getrlimit(RLIMIT_NOFILE, &usual), 0);
+  const rlimit low{100, usual.rlim_max};
+  ASSERT_EQ(setrlimit(RLIMIT_NOFILE, &low), 0);
+  open({});
+  ASSERT_EQ(setrlimit(RLIMIT_NOFILE, &usual), 0);
+  std::vector<Socket> clients;
+  for (int i = 0; i < 60; ++i) clients.push_back(ask(10, 1));
+  EXPECT_TRUE(run_until(io_, [&] { return std::ranges::count_if(clients, is_closed) == 10; }));
 }
 
 TEST_F(ClientPortTest, RefusesAClientIfAllOthersAreBusy) {

@@ -324,6 +324,19 @@ TEST_F(RunnerOriginTest, WhatTookEffectBelowASnapshotIsSettled) {
   EXPECT_EQ(asked()[1].released_below, 2u);
 }
 
+TEST_F(RunnerOriginTest, TheBytesOfWaitingAppendsAreLimited) {
+  options.replica.limits.appends_bytes_max = 2500;
+  start();
+  for (int i = 0; i < 5; ++i) {
+    AppendRequest request;
+    request.entry.payload = Payload::of(Bytes(1000));
+    append_own(std::move(request));
+  }
+  run();
+  ASSERT_EQ(results.size(), 2u);
+  EXPECT_TRUE(absl::IsUnavailable(results[0].second.status()));
+}
+
 // What fills the queue may wait for the answer.
 TEST_F(RunnerOriginTest, TheLogIsAskedAlsoWhereTooManyAppendsWait) {
   options.replica.limits.appends_max = 1;
