@@ -159,7 +159,10 @@ void Actor::save(Timestamp now) {
   const SnapshotPart part = *std::exchange(part_, std::nullopt);
   delays_saving_ = false;
   snapshots_.save(part);
-  if (part.is_last) checkpoint_.save(part.round, durable_);
+  if (part.is_last) {
+    checkpoint_.save(part.round, durable_);
+    checker_.on_checkpoint(id_, incarnation_, part.round);
+  }
   step(now, PartSaved{});
 }
 
