@@ -68,7 +68,7 @@ struct ReplicaStatus {
   // Why the members that the state wants do not take part yet; empty if they do.
   std::string members_detail;
   std::vector<NodeId> silent;  // Voters that were not heard for several seconds.
-  // How many more nodes may lose their disks. Silent voters count as lost.
+  // How many more nodes may lose their disks. Voters that are silent or passive count as lost.
   std::uint64_t further_losses = 0;
   std::uint64_t sessions = 0;        // Open ones of clients.
   std::uint64_t log_digest = 0;      // Chained over what was applied; equal rounds, equal digests.

@@ -27,12 +27,16 @@ void Memories::look_for_silent() {
   }
 }
 
+bool Memories::is_absent(NodeId voter) const {
+  if (voter == shared_.options.id) return !may_vote_;
+  const auto row = peers_.rows().find(voter);
+  return row == peers_.rows().end() || silent_.contains(voter) || row->second.is_passive();
+}
+
 AcceptorSet Memories::absent_in(const Electorate& electorate) const {
   AcceptorSet absent = 0;
   for (const NodeId voter : electorate.acceptors()) {
-    const bool is_absent = !peers_.rows().contains(voter) || silent_.contains(voter);
-    if (voter == shared_.options.id || !is_absent) continue;
-    absent |= electorate.bit_of(voter, electorate.incarnation_of(voter));
+    if (is_absent(voter)) absent |= electorate.bit_of(voter, electorate.incarnation_of(voter));
   }
   return absent;
 }
@@ -48,7 +52,8 @@ AcceptorSet Memories::lost_in(const Electorate& electorate) const {
   return lost;
 }
 
-void Memories::count(RoundNum next) {
+void Memories::count(RoundNum next, bool may_vote) {
+  if (std::exchange(may_vote_, may_vote) != may_vote) is_stale_ = true;
   const ElectoratePtr& first = membership_.at(next);
   if (std::exchange(counted_peers_, peers_.version()) != peers_.version()) is_stale_ = true;
   if (!is_stale_ && counted_version_ == membership_.version() && counted_first_ == first) return;

@@ -26,9 +26,9 @@ class Memories {
 
   // Counts the losses in every open round, the first of which is `next`: those before a change of
   // members or memories binds need the earlier electorate.
-  void count(RoundNum next);
-  // How many more memories may be lost, so that every open round can still be settled. Voters that are
-  // silent count as lost: their machines may be.
+  void count(RoundNum next, bool may_vote);
+  // How many more memories may be lost, so that every open round can still be settled. Voters that
+  // are silent or passive count as lost: the cluster cannot rely on them.
   [[nodiscard]] int further_losses() const { return further_losses_; }
   // Whether a leader that has its mandate can still settle them.
   [[nodiscard]] bool can_choose() const { return can_choose_; }
@@ -40,6 +40,7 @@ class Memories {
 
  private:
   [[nodiscard]] AcceptorSet lost_in(const Electorate& electorate) const;
+  [[nodiscard]] bool is_absent(NodeId voter) const;
   [[nodiscard]] AcceptorSet absent_in(const Electorate& electorate) const;
 
   const Shared& shared_;
@@ -56,6 +57,7 @@ class Memories {
   bool can_choose_ = true;
   // What they were counted with.
   bool is_stale_ = true;
+  bool may_vote_ = true;
   std::uint64_t counted_version_ = 0;
   std::uint64_t counted_peers_ = 0;
   ElectoratePtr counted_first_;

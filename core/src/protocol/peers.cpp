@@ -29,6 +29,7 @@ bool Peers::on(NodeId node, const Echo& echo) {
   if (known == rows_.end() || sent_at < started_at_ || sent_at > shared_.now) return false;
   Row& row = known->second;
   if (row.reached_at >= sent_at) return false;
+  if (row.is_passive() == echo.report.may_vote) ++version_;
   row.report = echo.report;
   row.reached_at = sent_at;
   row.round_trip = shared_.now.since(sent_at);

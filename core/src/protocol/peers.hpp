@@ -22,6 +22,7 @@ class Peers {
     std::optional<Timestamp> reached_at = {};
     Duration round_trip = Duration::zero();
 
+    [[nodiscard]] bool is_passive() const { return report.has_value() && !report->may_vote; }
     // Whether it echoed a beat that left at `since` or later, and its echoes have not stopped.
     [[nodiscard]] bool answers(Timestamp since, const Shared& shared) const {
       return reached_at >= since && shared.now < reached_at->after(round_trip + 3 * shared.beat());
@@ -43,7 +44,7 @@ class Peers {
   void all_admitted();  // After a snapshot or a change of members.
 
   [[nodiscard]] const std::map<NodeId, Row>& rows() const { return rows_; }
-  // Changes when a row comes or goes, or a memory is admitted.
+  // Changes when a row comes or goes, a memory is admitted, or a peer starts or stops voting.
   [[nodiscard]] std::uint64_t version() const { return version_; }
   // When a node without a row is taken to have fallen silent.
   [[nodiscard]] std::optional<Timestamp> cleared_at() const { return cleared_at_; }

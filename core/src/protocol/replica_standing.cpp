@@ -292,7 +292,7 @@ void Replica::Implementation::watch_losses() {
   memories_.look_for_silent();
   for (const SilenceChanged& change : memories_.take_news()) shared_.outbox.event(change);
   const RoundNum next = learner_.applied().next();
-  memories_.count(next);
+  memories_.count(next, may_vote());
   // A node that is behind does not know yet which memories count. One whose own memory is lost learns
   // whether it is behind from the others.
   const bool has_leader = memories_.can_choose() && leader().is_known();

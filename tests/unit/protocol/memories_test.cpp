@@ -15,10 +15,10 @@ class MemoriesTest : public ::testing::Test {
   MemoriesTest() {
     membership_.found(genesis_of({1, 2, 3}));
     membership_.extend(r(10), nullptr);
-    memories_.count(r(1));
+    memories_.count(r(1), true);
     EXPECT_EQ(memories_.further_losses(), -1) << "no other node was heard yet";
     for (const std::uint64_t id : {2, 3}) peers_.hear(n(id), memory_of(id));
-    memories_.count(r(1));
+    memories_.count(r(1), true);
   }
 
   void admit(std::uint64_t id, Incarnation memory, std::uint64_t from) {
@@ -36,19 +36,19 @@ class MemoriesTest : public ::testing::Test {
 TEST_F(MemoriesTest, AMemoryIsLostOnceItsNodeSpeaksWithAnotherOne) {
   EXPECT_EQ(memories_.further_losses(), 1);
   peers_.hear(n(2), memory_of(2));
-  memories_.count(r(1));
+  memories_.count(r(1), true);
   EXPECT_EQ(memories_.further_losses(), 1);
   peers_.hear(n(2), kAnotherMemory);
-  memories_.count(r(1));
+  memories_.count(r(1), true);
   EXPECT_EQ(memories_.further_losses(), 0);
   peers_.hear(n(2), memory_of(2));
-  memories_.count(r(1));
+  memories_.count(r(1), true);
   EXPECT_EQ(memories_.further_losses(), 1) << "it runs with the right directory again";
 }
 
 TEST_F(MemoriesTest, AStrangerIsNoMemberWhoseMemoryIsLost) {
   peers_.hear(n(9), kAnotherMemory);
-  memories_.count(r(1));
+  memories_.count(r(1), true);
   EXPECT_EQ(memories_.further_losses(), 1);
 }
 
@@ -57,9 +57,9 @@ TEST_F(MemoriesTest, AnAdmissionHelpsOnlyOnceItBinds) {
   peers_.hear(n(2), kAnotherMemory);
   admit(2, kAnotherMemory, 20);
   peers_.hear(n(2), kAnotherMemory);
-  memories_.count(r(1));
+  memories_.count(r(1), true);
   EXPECT_EQ(memories_.further_losses(), 0);
-  memories_.count(r(20));
+  memories_.count(r(20), true);
   EXPECT_EQ(memories_.further_losses(), 1);
 }
 
@@ -74,17 +74,17 @@ TEST_F(MemoriesTest, ASilentVoterCountsAsLost) {
   }
   EXPECT_TRUE(peers_.has_heard(n(2), parts_.shared.now));
   EXPECT_FALSE(peers_.has_heard(n(3), parts_.shared.now));
-  memories_.count(r(1));
+  memories_.count(r(1), true);
   EXPECT_EQ(memories_.further_losses(), 1);
   parts_.pass(idle);
   memories_.look_for_silent();
-  memories_.count(r(1));
+  memories_.count(r(1), true);
   EXPECT_EQ(memories_.further_losses(), 0);
   EXPECT_EQ(memories_.silent(), std::set{n(3)});
   peers_.hear(n(3), memory_of(3));
   parts_.pass(idle);
   memories_.look_for_silent();
-  memories_.count(r(1));
+  memories_.count(r(1), true);
   EXPECT_EQ(memories_.further_losses(), 1);
   const std::vector<SilenceChanged> news = memories_.take_news();
   ASSERT_EQ(news.size(), 2u);
@@ -110,7 +110,7 @@ TEST_F(MemoriesTest, AClusterHasStoppedOnlyAfterAWhileWithoutDoubt) {
   };
   peers_.hear(n(2), kAnotherMemory);
   peers_.hear(n(3), kAnotherMemory);
-  memories_.count(r(1));
+  memories_.count(r(1), true);
   EXPECT_LT(memories_.further_losses(), 0);
   EXPECT_FALSE(memories_.can_choose());
   EXPECT_FALSE(has_stopped(1, false));

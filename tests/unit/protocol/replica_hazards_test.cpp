@@ -102,6 +102,16 @@ TEST(ReplicaHazards, ANodeWithoutItsStateStillAnswersAnEmptyOne) {
   EXPECT_TRUE(nodes.run_until([&] { return nodes.view(3).applied == nodes.view(1).applied; }));
 }
 
+TEST(ReplicaHazards, AVoterWithAFullDiskIsNoReserve) {
+  Nodes nodes(3);
+  for (const bool is_full : {true, false}) {
+    nodes.step(3, StorageTrouble{is_full, "no space"});
+    nodes.run(std::chrono::seconds(3));
+    EXPECT_EQ(nodes.view(1).further_losses, is_full ? 0u : 1u);
+    EXPECT_EQ(nodes.view(3).further_losses, is_full ? 0u : 1u);
+  }
+}
+
 struct ById {
   const char* what;
   CoordNum coord;
