@@ -58,6 +58,7 @@ FOUND = (
     (888, ["--nodes", "7", "--entries", "500"]),
     (1643, ["--nodes", "3", "--entries", "500"]),  # A snapshot of round 0 was served for ever.
     (16, ["--nodes", "7", "--entries", "500"]),  # Leaders took the lead from each other, and settled nothing.
+    (1004560, ["--nodes", "3", "--entries", "60", "--decorations"]),  # Snapshots that were never loaded piled up.
 )
 
 

@@ -100,6 +100,8 @@ void Replica::Implementation::on(const PartSaved& saved) {
 void Replica::Implementation::load(const SnapshotRead& read) {
   if (read.range.round < useful_snapshot_from()) {
     SYNOD_MARK("replica.snapshot-is-too-old");
+    // Entries overtook it. Only a checkpoint lets the storage remove the snapshots before it.
+    wants_snapshot_ = saved_since_request_ = true;
     return loader_.reset();
   }
   if (read.range.offset == 0) {

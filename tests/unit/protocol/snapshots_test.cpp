@@ -82,6 +82,24 @@ TEST(Snapshots, OneThatIsSavedAgainIsSentWithItsNewChecksum) {
   }
 }
 
+TEST(Snapshots, OneThatEntriesOvertakeStillGetsACheckpoint) {
+  Nodes nodes(3);
+  const SnapshotPtr snapshot = snapshot_that_node_3_lacks(nodes);
+  Commit missed;
+  missed.entries = {{snapshot->round, nodes.view(1).mandate, entry(1, "entry")}};
+  const Deliver overtaking{n(1), nodes.at(1).options.incarnation, missed, nodes.cluster_of_node(1)};
+  Output output;
+  for (const Input& input :
+       std::vector<Input>{InstallSnapshot{snapshot}, overtaking, PartSaved{}}) {
+    nodes.step(3, input);
+    nodes.at(3).replica->take_output(output);
+  }
+  ASSERT_EQ(nodes.view(3).applied, snapshot->round);
+  nodes.step(3, answered(output.snapshot_reads.at(0), nodes.at(1).snapshots));
+  nodes.at(3).replica->take_output(output);
+  EXPECT_EQ(output.checkpoint_round, snapshot->round);
+}
+
 // H19: otherwise a start could fall back on an older snapshot, and lack the entries above it.
 TEST(Snapshots, AnInstalledOneGetsItsCheckpointBeforeTheNextIsTaken) {
   Nodes nodes(3);
