@@ -197,8 +197,7 @@ bool Commands::play_node(const Words& words, Actor& actor) {
     actor.delay_saving();
     stage_->input(actor, TakeSnapshot{});
   } else if (verb == "save") {
-    if (!actor.has_part()) fail("no snapshot was taken");
-    stage_->save(actor);
+    actor.has_part() ? stage_->save(actor) : fail("no snapshot was taken");
   } else if (verb == "install") {
     Actor* const from = stage_->find(words.back().front());
     stage_->input(actor, InstallSnapshot{from->last_snapshot()});
