@@ -15,7 +15,7 @@
 
 namespace synod {
 
-inline constexpr std::uint8_t kSnapshotVersion = 5;
+inline constexpr std::uint8_t kSnapshotVersion = 6;
 // A snapshot ends with its seal: the checksum of all bytes before it.
 inline constexpr std::uint64_t kSealBytes = 8;
 
