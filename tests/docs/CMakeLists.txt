@@ -1,13 +1,10 @@
-# The code in the documents compiles, and their links lead somewhere.
+# The code in the documents compiles, their whole programs run, and their links lead somewhere.
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 
 add_test(NAME docs.links COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/links.py ${PROJECT_SOURCE_DIR})
 add_test(NAME docs.self_test COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/docs_test.py)
 set_tests_properties(docs.links docs.self_test PROPERTIES LABELS docs)
 
-if(CMAKE_CXX_FLAGS MATCHES "-fsanitize")
-  return()
-endif()
 file(GLOB_RECURSE documents CONFIGURE_DEPENDS RELATIVE ${PROJECT_SOURCE_DIR}
      ${PROJECT_SOURCE_DIR}/docs/*.md ${PROJECT_SOURCE_DIR}/decorations/*.md ${PROJECT_SOURCE_DIR}/examples/*.md)
 list(APPEND documents README.md CONTRIBUTING.md)
@@ -35,8 +32,24 @@ execute_process(COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/ext
                         ${CMAKE_CURRENT_BINARY_DIR}/blocks ${headers} ${existing}
                 WORKING_DIRECTORY ${PROJECT_SOURCE_DIR} OUTPUT_VARIABLE units COMMAND_ERROR_IS_FATAL ANY)
 string(REGEX MATCHALL "[^\n]+" units "${units}")
-if(units)
-  get_property(libraries GLOBAL PROPERTY SYNOD_LIBRARIES)
+get_property(libraries GLOBAL PROPERTY SYNOD_LIBRARIES)
+
+add_custom_target(docs_programs)
+foreach(unit IN LISTS units)
+  file(STRINGS ${unit} has_main REGEX "^int main")
+  if(has_main)
+    list(REMOVE_ITEM units ${unit})
+    get_filename_component(name ${unit} NAME_WE)
+    synod_add_executable(${name} SOURCES ${unit} DEPENDS ${libraries})
+    target_compile_options(${name} PRIVATE -UNDEBUG)
+    add_dependencies(docs_programs ${name})
+    add_test(NAME docs.program.${name}
+             COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/run_program.py $<TARGET_FILE:${name}>)
+    set_tests_properties(docs.program.${name} PROPERTIES LABELS docs TIMEOUT 300)
+  endif()
+endforeach()
+
+if(units AND NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize")
   add_library(synod_docs OBJECT ${units})
   target_link_libraries(synod_docs PRIVATE ${libraries} GTest::gtest Asio::asio)
   synod_compile_options(synod_docs)

@@ -53,7 +53,8 @@ def units(document, text, includes):
             # A node needs more of a state than its declaration: its entries have to be serialised.
             states = STATE.findall(code) if "synod/node.hpp" in code else []
             used = "".join(f"template class synod::StateAdapter<{state}>;\n" for state in states)
-            made[f"{stem}_{line}.cpp"] = code + used
+            # The tests run whole programs, so the system chooses their ports.
+            made[f"{stem}_{line}.cpp"] = re.sub(r'(?<=tcp\("127.0.0.1:)\d+', "0", code) + used
         else:
             together += wrapped(kind, line, code)
     if together:
