@@ -77,6 +77,7 @@ class TcpCommunicator::Implementation final
   void warn_once(std::string text);
 
   Verdict on_hello(TcpConnection& connection) override;
+  void on_other_version(TcpConnection& connection) override;
   void on_up(TcpConnection& connection) override;
   void on_received(TcpConnection& connection, std::span<Received> received) override;
   void on_long_frame(TcpConnection& connection) override;
@@ -375,6 +376,12 @@ void TcpCommunicator::Implementation::on_received(TcpConnection& connection,
     return on_ended(connection);
   }
   receiver_->receive(received);
+}
+
+void TcpCommunicator::Implementation::on_other_version(TcpConnection& connection) {
+  warn_later("the node at " + connection.address() +
+             " uses another version of Synod's messages, so this node refuses it: run the same "
+             "release on all nodes");
 }
 
 void TcpCommunicator::Implementation::on_long_frame(TcpConnection& connection) {

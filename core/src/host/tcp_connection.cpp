@@ -111,7 +111,10 @@ void TcpConnection::on_hello(const asio::error_code& error) {
   switch (decode_hello(hello_, peer_)) {
     case HelloStatus::kSound: break;
     case HelloStatus::kNone: ++stats_.strangers; return end();
-    case HelloStatus::kOtherVersion: ++stats_.other_versions; return end();
+    case HelloStatus::kOtherVersion:
+      ++stats_.other_versions;
+      owner_->on_other_version(*this);
+      return end();
   }
   const Verdict verdict = owner_->on_hello(*this);
   if (owner_ == nullptr) return;

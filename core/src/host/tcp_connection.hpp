@@ -35,6 +35,7 @@ class TcpConnectionOwner {
   virtual ~TcpConnectionOwner() = default;
   // The other side has sent its hello. The verdict, which this side sends back, lets it in or not.
   virtual Verdict on_hello(TcpConnection& connection) = 0;
+  virtual void on_other_version(TcpConnection& connection) = 0;  // Instead of on_hello().
   // Both sides have: frames may go, and will come.
   virtual void on_up(TcpConnection& connection) = 0;
   virtual void on_received(TcpConnection& connection, std::span<Received> received) = 0;

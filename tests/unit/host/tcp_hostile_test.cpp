@@ -76,6 +76,8 @@ TEST_F(TcpHostileTest, another_version) {
   ASSERT_TRUE(closed(1));
   EXPECT_EQ(stats().other_versions, 1u);
   EXPECT_TRUE(node_serves());
+  ASSERT_EQ(node_->warnings().size(), 1u);
+  EXPECT_NE(node_->warnings()[0].find("127.0.0.1 uses another version"), std::string::npos);
 }
 
 TEST_F(TcpHostileTest, a_damaged_hello) {
