@@ -86,14 +86,14 @@ TcpPeer::Rival TcpPeer::rival(TcpConnection& connection) {
     left_.erase(place);
     return Rival::kNone;
   }
-  // If only one of them calls again, the other is gone, and this ends. A refused process calls again
-  // after `stranger_redial`.
+  // If only one of them calls again, the other is gone, and this ends.
   if (!is_doubled || session != refused_) {
     doubled_until_ = now + 2 * shared_->options.stranger_redial;
     refused_ = session;
     doubled_ = connection.peer().incarnation;
   }
   if (connection_) retire(*std::exchange(connection_, nullptr));
+  if (reached_ && !dialling_ && !dial_pending_) dial_later();
   return Rival::kDoubled;
 }
 

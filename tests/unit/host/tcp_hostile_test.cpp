@@ -80,6 +80,25 @@ TEST_F(TcpHostileTest, another_version) {
   EXPECT_NE(node_->warnings()[0].find("127.0.0.1 uses another version"), std::string::npos);
 }
 
+TEST_F(TcpHostileTest, a_member_is_called_again_after_its_twins_were_refused) {
+  build();
+  tcp_detail::Hello hello = Stranger::hello(7);
+  hello.cluster = ClusterId(0xf0);
+  node_->communicator().belong(hello.cluster);
+  std::vector<Stranger> twins;
+  const auto call = [&](std::uint64_t session) {
+    hello.session = session;
+    twins.emplace_back(io_, *node_).say(tcp_detail::encode_hello(hello));
+    return run_until(io_, [&] { return twins.back().socket().available() > 0; });
+  };
+  ASSERT_TRUE(call(1) && call(2));
+  TcpEnd successor(io_, 7);
+  node_->reach({&successor});
+  ASSERT_EQ(stats().dialled, 0u);
+  ASSERT_TRUE(call(1));
+  EXPECT_TRUE(run_until(io_, [&] { return successor.stats().accepted > 0; }));
+}
+
 TEST_F(TcpHostileTest, a_damaged_hello) {
   build();
   for (std::size_t place = 0; place < tcp_detail::kHelloBytes; ++place) {
