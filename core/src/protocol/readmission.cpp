@@ -42,11 +42,13 @@ void Readmission::on(NodeId from, Incarnation incarnation, const Announcement& a
   const bool is_member = membership_.has_member(from);
   const bool is_fresh = is_member && candidate.answered && shared_.now < candidate.vouch_at;
   if (candidate.incarnation == incarnation && is_fresh) return;
-  // A first announcement, or one after a proposal that came to nothing: a fresh challenge.
   if (candidate.incarnation != incarnation || candidate.expected != last) {
     candidate = {from, incarnation, last};
   }
-  ask(candidate);
+  // The answer may be on its way, and a new challenge would void it.
+  const bool is_open = candidate.challenge != 0 && !candidate.answered &&
+                       shared_.now.since(candidate.asked_at) < 4 * shared_.options.idle_interval;
+  is_open ? repeat(candidate) : ask(candidate);
 }
 
 Readmission::Candidate& Readmission::candidate_of(NodeId node) {
@@ -113,11 +115,15 @@ std::optional<std::vector<MembersChange::Admission>> Readmission::newcomers(
 
 void Readmission::ask(Candidate& candidate) {
   candidate.answered = false;
+  candidate.asked_at = shared_.now;
   candidate.challenge = shared_.prng.next() | 1;
-  const RoundNum applied = learner_.applied();
-  candidate.goal = candidate.told == RoundNum(0) ? applied : candidate.told;
-  candidate.told = applied;
-  shared_.outbox.send(candidate.node, Challenge{candidate.challenge, applied});
+  candidate.goal = candidate.told == RoundNum(0) ? learner_.applied() : candidate.told;
+  repeat(candidate);
+}
+
+void Readmission::repeat(Candidate& candidate) {
+  candidate.told = learner_.applied();
+  shared_.outbox.send(candidate.node, Challenge{candidate.challenge, candidate.told});
 }
 
 void Readmission::heard(NodeId node, Incarnation incarnation) {

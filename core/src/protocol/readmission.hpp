@@ -66,11 +66,13 @@ class Readmission {
     RoundNum told = {};  // What it was told with the last challenge: how far this node was.
     RoundNum goal = {};  // The same with the one before. A new member has to be as far as that.
     RoundNum applied = {};
+    Timestamp asked_at = {};
     Timestamp answered_at = {};
   };
   [[nodiscard]] Candidate& candidate_of(NodeId node);
   [[nodiscard]] Duration proof_lasts() const { return shared_.options.retransmit_after * 12; }
   void ask(Candidate& candidate);
+  void repeat(Candidate& candidate);
 
   Shared& shared_;
   const Membership& membership_;

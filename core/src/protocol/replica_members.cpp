@@ -132,10 +132,10 @@ void Replica::Implementation::admit_others() {
 void Replica::Implementation::change_members() {
   const Cluster* const wanted = membership_.wanted();
   const std::vector<NodeId> missing = membership_.missing();
-  if (wanted == nullptr || !proposer_.leads() || !readmission_.silent(missing).empty() ||
-      SYNOD_MUTANT("members-never-change")) {
+  const bool has_task = wanted != nullptr && proposer_.leads();
+  if (!has_task) next_members_asked_ = 0;
+  if (!has_task || !readmission_.silent(missing).empty() || SYNOD_MUTANT("members-never-change")) {
     ask_next_members_at_ = Timestamp::max();
-    next_members_asked_ = 0;
     return;
   }
   if (ask_next_members_at_ == Timestamp::max() || shared_.now >= ask_next_members_at_) {

@@ -54,12 +54,23 @@ TEST_F(ReadmissionTest, OnlyAnAnswerToItsOwnFreshChallengeCounts) {
   EXPECT_FALSE(propose().has_value());
   (void)announce(Incarnation(334), memory_of(3), challenge);
   EXPECT_FALSE(propose().has_value()) << "another memory";
+  parts_.pass(4 * parts_.shared.options.idle_interval);
   const std::uint64_t second = announce(kNew, memory_of(3));
   EXPECT_NE(second, challenge);
   (void)announce(kNew, memory_of(3), challenge);
   EXPECT_FALSE(propose().has_value()) << "the challenge before";
   (void)announce(kNew, memory_of(3), second);
   EXPECT_TRUE(propose().has_value());
+}
+
+TEST_F(ReadmissionTest, AnOpenChallengeIsRepeatedForAWhile) {
+  const std::uint64_t challenge = announce(kNew, memory_of(3));
+  parts_.pass(3 * parts_.shared.options.idle_interval);
+  EXPECT_EQ(announce(kNew, memory_of(3)), challenge);
+  parts_.pass(parts_.shared.options.idle_interval);
+  EXPECT_NE(announce(kNew, memory_of(3)), challenge);
+  (void)announce(kNew, memory_of(3), challenge);
+  EXPECT_FALSE(propose().has_value());
 }
 
 TEST_F(ReadmissionTest, NothingHappensUnlessTheLastMemoryIsExpected) {
