@@ -59,12 +59,14 @@ class NodeService final : public ClientService {
       if (std::string wrong = decode_value(bytes.bytes(), query); !wrong.empty()) {
         return done(append_request::invalid("the query: " + wrong));
       }
-      begin_read(
-          core_, *adapter_, options,
-          [query = std::move(query)](const S& state) { return encoded(state.answer(query)); },
-          [done = std::move(done)](absl::StatusOr<absl::StatusOr<Payload>> answer) mutable {
-            done(answer.ok() ? *std::move(answer) : std::move(answer).status());
-          });
+      // The port gets each answer at once, so the answers of one turn do not pile up in memory.
+      auto on_ready = [adapter = adapter_, query = std::move(query),
+                       done = std::move(done)](absl::Status ready) mutable {
+        auto answer = [&query](const S& state) { return encoded(state.answer(query)); };
+        auto result = read_state(*adapter, std::move(ready), answer);
+        done(result.ok() ? *std::move(result) : std::move(result).status());
+      };
+      node_calls::read(core_, options, std::move(on_ready));
     } else {
       done(append_request::invalid(
           "this state answers no queries: define Query and answer() in it"));
@@ -93,6 +95,9 @@ struct ClientPortOptions {
   // The size of the requests of all clients that the node works on. Beyond it, the port refuses
   // requests of more than 256 bytes as overloaded, and their clients try again.
   std::size_t busy_bytes_max = 16u << 20;
+  // The size of the answers that clients have not read yet. Beyond it, the port replaces answers of
+  // more than 256 bytes by the error kOverloaded, and their clients ask again.
+  std::size_t unsent_bytes_max = 16u << 20;
   // The port reads this many requests of more than 4 KiB at a time; further ones wait. While one
   // waits, the port closes a connection that has not sent its whole request within the time-out.
   std::size_t large_requests_max = 16;

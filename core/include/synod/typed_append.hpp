@@ -139,29 +139,36 @@ void begin_append(const NodeCorePtr& core, StateAdapter<S>& adapter, R request,
   node_calls::append(core, std::move(pending));
 }
 
+template <class Function, class S>
+using ReadValue = std::decay_t<std::invoke_result_t<Function&, const S&>>;
+
+// On the node's strand, when a read has ended with `ready`.
+template <class S, class Function>
+absl::StatusOr<ReadValue<Function, S>> read_state(const StateAdapter<S>& adapter,
+                                                  absl::Status ready, Function& function) {
+  using Result = absl::StatusOr<ReadValue<Function, S>>;
+  if (ready.ok() && adapter.state() == nullptr) {
+    ready = to_status({.kind = AppendErrorKind::kDisoriented,
+                       .fate = Fate::kDidNotHappen,
+                       .detail = "the node has no state"});
+  }
+  if (!ready.ok()) return Result(std::move(ready));
+  std::optional<ReadValue<Function, S>> value;
+  const std::string failure =
+      adapter::caught("the reading function", [&] { value.emplace(function(*adapter.state())); });
+  if (!value.has_value()) return Result(absl::InternalError(failure));
+  return Result(absl::in_place, *std::move(value));
+}
+
 template <class S, class Function, class Handler>
 void begin_read(const NodeCorePtr& core, StateAdapter<S>& adapter, ReadOptions options,
                 Function function, Handler handler) {
-  using Value = std::decay_t<std::invoke_result_t<Function&, const S&>>;
-  using Result = absl::StatusOr<Value>;
+  using Result = absl::StatusOr<ReadValue<Function, S>>;
+  auto done = bind_handler<Result>(std::move(handler), node_calls::executor_of(core));
   node_calls::read(
       core, options,
-      [&adapter, function = std::move(function),
-       done = bind_handler<Result>(std::move(handler), node_calls::executor_of(core))](
-          absl::Status status) mutable {
-        if (status.ok() && adapter.state() == nullptr) {
-          status = to_status({.kind = AppendErrorKind::kDisoriented,
-                              .fate = Fate::kDidNotHappen,
-                              .detail = "the node has no state"});
-        }
-        if (!status.ok()) {
-          return done(Result(std::move(status)));
-        }
-        std::optional<Value> value;
-        const std::string failure = adapter::caught(
-            "the reading function", [&] { value.emplace(function(*adapter.state())); });
-        done(value.has_value() ? Result(*std::move(value)) : Result(absl::InternalError(failure)));
-      });
+      [&adapter, function = std::move(function), done = std::move(done)](
+          absl::Status ready) mutable { done(read_state(adapter, std::move(ready), function)); });
 }
 
 }  // namespace synod

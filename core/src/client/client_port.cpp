@@ -29,8 +29,8 @@ constexpr std::size_t kUnsentBytesMax = 256u << 10;
 constexpr int kUnacknowledgedMilliseconds = 30'000;
 // A request outlives its connection. A client that is still there asks again.
 constexpr Duration kWithinMax = std::chrono::minutes(1);
-// Small requests bypass the byte limit, because they keep sessions alive.
-constexpr std::size_t kSmallRequestBytes = 256;
+// Small requests and answers bypass the byte limits, because they keep sessions alive.
+constexpr std::size_t kSmallBytes = 256;
 
 ClientPortOptions within_descriptor_limit(ClientPortOptions options) {
   rlimit limit{};
@@ -46,6 +46,13 @@ absl::Status refusal_when_busy(const Request& request) {
       {.kind = AppendErrorKind::kOverloaded,
        .fate = append != nullptr ? append->entry.fate_if_refused() : Fate::kDidNotHappen,
        .detail = "the requests in progress exceed ClientPortOptions::busy_bytes_max"});
+}
+
+// An append has taken effect by now. Its repeat has no effect, and gets the outcome.
+absl::Status refusal_of_answer(bool is_append) {
+  return to_status({.kind = AppendErrorKind::kOverloaded,
+                    .fate = is_append ? Fate::kUnknown : Fate::kDidNotHappen,
+                    .detail = "the unsent answers exceed ClientPortOptions::unsent_bytes_max"});
 }
 
 }  // namespace
@@ -91,6 +98,7 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
     std::shared_ptr<ClientLink> link;
     std::size_t busy = 0;  // Requests without an answer.
     std::size_t busy_bytes = 0;
+    std::size_t unsent_bytes = 0;  // As last counted in the port's sum.
     std::list<std::shared_ptr<Connection>>::iterator place;
     bool sends_large = false;                     // It is in `large_`.
     std::optional<Timer::time_point> read_since;  // Empty while that request waits for its turn.
@@ -112,6 +120,7 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
   std::vector<Connection*> large_;    // Those that are sending a large request, the oldest first.
   Timer patience_;                    // Closes the oldest of them if it is late and another waits.
   std::size_t busy_bytes_ = 0;        // Also of connections that have ended.
+  std::size_t unsent_bytes_ = 0;
   std::atomic<bool> closed_ = false;  // listen() reads it on any thread.
   mutable std::mutex mutex_;
   std::string address_;  // Where the port listens. Guarded by mutex_.
@@ -127,7 +136,7 @@ bool ClientPort::Implementation::Connection::on_frame(ClientLink& from,
   port->end_large(*this);
   request.within = std::min(request.within, kWithinMax);
   ++busy;
-  if (body.size() > kSmallRequestBytes && port->busy_bytes_ > port->options_.busy_bytes_max) {
+  if (body.size() > kSmallBytes && port->busy_bytes_ > port->options_.busy_bytes_max) {
     answer(request.number, refusal_when_busy(request));
   } else {
     begin(request, body.size());
@@ -141,12 +150,17 @@ void ClientPort::Implementation::Connection::begin(const Request& request, std::
   port->busy_bytes_ += bytes;
   // The client, or the port, may be gone when the answer comes.
   auto done = [weak = weak_from_this(), weak_port = port->weak_from_this(), bytes,
+               is_append = std::holds_alternative<AppendMessage>(request.what),
                number = request.number](absl::StatusOr<Payload> result) {
-    if (const auto open = weak_port.lock()) open->busy_bytes_ -= bytes;
-    if (const auto asked = weak.lock()) {
-      asked->busy_bytes -= bytes;
-      asked->answer(number, std::move(result));
-    }
+    const auto open = weak_port.lock();
+    if (open == nullptr) return;
+    open->busy_bytes_ -= bytes;
+    const auto asked = weak.lock();
+    if (asked == nullptr) return;
+    asked->busy_bytes -= bytes;
+    const bool is_large = result.ok() && result->size() > kSmallBytes;
+    const bool has_room = open->unsent_bytes_ <= open->options_.unsent_bytes_max;
+    asked->answer(number, is_large && !has_room ? refusal_of_answer(is_append) : std::move(result));
   };
   client_detail::serve(*port->service_, request, std::move(done));
 }
@@ -170,6 +184,8 @@ void ClientPort::Implementation::Connection::answer(std::uint64_t number,
 }
 
 void ClientPort::Implementation::Connection::go_on() {
+  port->unsent_bytes_ -= std::exchange(unsent_bytes, link->unsent_bytes());
+  port->unsent_bytes_ += unsent_bytes;
   if (!is_full()) link->resume();
 }
 
@@ -286,6 +302,7 @@ void ClientPort::Implementation::make_room() {
 
 void ClientPort::Implementation::drop(Connection& connection) {
   connection.link->close();
+  unsent_bytes_ -= connection.unsent_bytes;
   end_large(connection);
   connections_.erase(connection.place);
 }

@@ -12,24 +12,27 @@
 namespace synod::test {
 namespace {
 
-// Notes the sizes of queries, and answers nothing.
+// Notes the sizes of queries, and leaves the answers to the test.
 class SilentService final : public ClientService {
  public:
-  explicit SilentService(std::vector<std::size_t>& sizes) : sizes_(sizes) {}
+  SilentService(std::vector<std::size_t>& sizes, std::vector<Done>& answers)
+      : sizes_(sizes), answers_(answers) {}
 
   const std::string& name() const override { return name_; }
   ClusterId cluster() const override { return kCluster; }
   void open_session(SessionOptions, absl::AnyInvocable<void(absl::StatusOr<SessionId>)>) override {}
   void end_session(SessionId, absl::AnyInvocable<void(absl::Status)>) override {}
   void append(const Payload&, AppendOptions, Done) override {}
-  void ask(const Payload& query, ReadOptions options, Done) override {
+  void ask(const Payload& query, ReadOptions options, Done done) override {
     EXPECT_EQ(options.timeout, std::chrono::minutes(1)) << "the client asked for an hour";
     sizes_.push_back(query.size());
+    answers_.push_back(std::move(done));
   }
 
  private:
   std::string name_ = "test";
   std::vector<std::size_t>& sizes_;
+  std::vector<Done>& answers_;
 };
 
 class ClientPortTest : public ::testing::Test {
@@ -37,7 +40,7 @@ class ClientPortTest : public ::testing::Test {
   using Socket = asio::ip::tcp::socket;
 
   void open(const ClientPortOptions& options) {
-    port_.emplace(io_.get_executor(), std::make_unique<SilentService>(sizes_), options);
+    port_.emplace(io_.get_executor(), std::make_unique<SilentService>(sizes_, answers_), options);
     ASSERT_TRUE(port_->listen("127.0.0.1:0").ok());
   }
   // Connects, and sends a query of `size` bytes without its last `missing` ones.
@@ -63,11 +66,19 @@ class ClientPortTest : public ::testing::Test {
     socket.read_some(asio::buffer(&byte, 1), error);
     return error != asio::error::would_block;
   }
+  // The size of the answer that comes next.
+  std::size_t answer_size(Socket& socket) {
+    Bytes head(client_detail::kFrameHeadBytes);
+    EXPECT_TRUE(run_until(io_, [&] { return socket.available() >= head.size(); }));
+    asio::read(socket, asio::buffer(head));
+    return client_detail::decode_head(head).bytes;
+  }
   [[nodiscard]] bool serves(std::size_t count) {
     return run_until(io_, [&] { return sizes_.size() == count; });
   }
 
   std::vector<std::size_t> sizes_;
+  std::vector<ClientService::Done> answers_;
   asio::io_context io_;
   std::optional<ClientPort> port_;
 };
@@ -99,6 +110,23 @@ TEST_F(ClientPortTest, RequestsOfClientsThatLeftStillCount) {
   const Socket small = ask(10);
   ASSERT_TRUE(serves(4));
   EXPECT_EQ(sizes_.back(), 10u);
+}
+
+TEST_F(ClientPortTest, UnsentAnswersAreLimitedInSize) {
+  open({.unsent_bytes_max = 1500});
+  std::vector<Socket> clients;
+  for (std::size_t count = 1; count <= 4; ++count) {
+    clients.push_back(ask(10));
+    ASSERT_TRUE(serves(count));
+  }
+  const Payload large = Payload::copy_of(std::string(1000, 'x'));
+  for (std::size_t i = 0; i < 3; ++i) answers_[i](large);
+  EXPECT_GT(answer_size(clients[0]), large.size());
+  EXPECT_GT(answer_size(clients[1]), large.size());
+  EXPECT_LT(answer_size(clients[2]), large.size());
+  io_.poll();
+  answers_[3](large);
+  EXPECT_GT(answer_size(clients[3]), large.size()) << "the earlier answers have left";
 }
 
 TEST_F(ClientPortTest, LeavesHalfOfTheDescriptorsToTheNode) {
