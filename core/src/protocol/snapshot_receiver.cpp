@@ -41,7 +41,10 @@ void SnapshotReceiver::ask_anew() {
 
 void SnapshotReceiver::ask(std::uint32_t chunks) {
   question_->answer_end = 0;
-  question_->again_at = shared_.now.after(shared_.backed_off(wait_, question_->repeats));
+  // No longer than the fetcher's longest pause: when the link works again, the transfer goes on.
+  const Duration pause = std::min(wait_ * (1 << std::min(question_->repeats, 3u)),
+                                  8 * shared_.options.retransmit_after);
+  question_->again_at = shared_.now.after(shared_.jittered(pause));
   shared_.outbox.send(transfer_->sender,
                       SnapshotRequest{transfer_->name.round, transfer_->received, chunks});
 }
