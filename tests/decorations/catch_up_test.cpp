@@ -11,12 +11,15 @@ namespace {
 
 class CatchUpTest : public ::testing::Test {
  protected:
-  CatchUpTest() { catch_up.on_start(context); }
   void event(const Event& event) { catch_up.on_event(context, event); }
   void pass(int milliseconds) {
     context.pass(std::chrono::milliseconds(milliseconds), {&catch_up});
   }
+  PeerStatus& row(std::uint64_t peer) { return context.table.at(peer - 2); }
   void progress(std::uint64_t peer, std::uint64_t settled_to, std::uint64_t retained_from = 1) {
+    row(peer).link = PeerLink::kUp;
+    row(peer).applied = RoundNum(settled_to);
+    row(peer).retained_from = RoundNum(retained_from);
     event(PeerProgress{NodeId(peer), RoundNum(settled_to), RoundNum(retained_from)});
   }
   // `peer` answers a fetch completely; what comes is applied where nothing is missing below.
@@ -46,6 +49,7 @@ TEST_F(CatchUpTest, DoesNothingWhileNothingIsMissing) {
 }
 
 TEST_F(CatchUpTest, LeavesAShortGapToTheMessagesThatAreOnTheirWay) {
+  progress(2, 2);
   event(Gaps{{{context.time, RoundNum(1), RoundNum(1)}}});
   pass(40);
   EXPECT_TRUE(context.fetches.empty());
@@ -122,17 +126,16 @@ TEST_F(CatchUpTest, AsksOnceForWhatIsGoneAndThenWaitsForTheSnapshot) {
   EXPECT_EQ(context.fetches.back().first, RoundNum(4'501));
 }
 
-TEST_F(CatchUpTest, ALaggingNodeAsksAroundUntilSomebodyIsAhead) {
+TEST_F(CatchUpTest, FindsItsSourcesInTheTableOfPeers) {
+  row(2).applied = RoundNum(20);
+  row(2).link = PeerLink::kDown;
+  row(3).applied = RoundNum(10);
+  row(3).link = PeerLink::kUp;
   event(StandingChanged{Standing::kFollowing, Standing::kLagging});
   pass(60);
-  EXPECT_EQ(context.fetches.size(), 3u);
-  pass(1'000);
-  EXPECT_EQ(context.fetches.size(), 6u);
-  progress(3, 10);
-  pass(0);
-  ASSERT_EQ(context.fetches.size(), 7u);
-  EXPECT_EQ(context.fetches.back().peer, NodeId(3));
-  EXPECT_EQ(context.fetches.back().last, RoundNum(10));
+  ASSERT_EQ(context.fetches.size(), 1u);
+  EXPECT_EQ(context.fetches[0].peer, NodeId(3));
+  EXPECT_EQ(context.fetches[0].last, RoundNum(10));
 }
 
 }  // namespace

@@ -25,6 +25,7 @@ class FakeContext final : public DecorationContext {
     auto cluster = std::make_shared<Cluster>();
     for (std::uint64_t member = 1; member <= members; ++member) {
       cluster->members.push_back({.id = NodeId(member)});
+      if (member != id) table.emplace_back().id = NodeId(member);
     }
     view.cluster = std::move(cluster);
   }
@@ -32,6 +33,7 @@ class FakeContext final : public DecorationContext {
   Timestamp now() const override { return time; }
   ReplicaView replica() const override { return view; }
   Leader leader() const override { return view.leader; }
+  std::vector<PeerStatus> peers() const override { return table; }
   Prng& prng() override { return random; }
   void append(AppendRequest request) override { appends.push_back(std::move(request)); }
   void resume(const EntryId& id) override { resumed.push_back(id); }
@@ -66,6 +68,7 @@ class FakeContext final : public DecorationContext {
 
   Timestamp time{10'000'000};
   ReplicaView view;
+  std::vector<PeerStatus> table;
   Prng random{99};
   std::vector<AppendRequest> appends;
   std::vector<EntryId> resumed;

@@ -10,6 +10,7 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include <absl/functional/any_invocable.h>
 #include <absl/status/status.h>
@@ -68,6 +69,8 @@ class DecorationContext {
   [[nodiscard]] virtual ReplicaView replica() const = 0;
   // The same as replica().leader, but cheap. LeaderChanged tells of each change.
   [[nodiscard]] virtual Leader leader() const = 0;
+  // The other members, by ascending id: how far each one is, and whether it answers.
+  [[nodiscard]] virtual std::vector<PeerStatus> peers() const = 0;
   [[nodiscard]] virtual Prng& prng() = 0;
   // Appends as if from outside, but offered only to the decorations that were added before this one.
   virtual void append(AppendRequest request) = 0;

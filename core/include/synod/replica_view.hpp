@@ -30,6 +30,7 @@ struct PeerStatus {
   PeerLink link = PeerLink::kDown;
   std::optional<Duration> heard_ago;   // Empty if this process has not heard it.
   std::optional<RoundNum> applied;     // As the peer last reported it.
+  RoundNum retained_from;              // It no longer has earlier entries; 0 if unknown.
   std::optional<Duration> round_trip;  // Empty unless the link is up.
 };
 

@@ -66,6 +66,7 @@ class Runner::Implementation {
     Timestamp now() const override { return runner_->now_; }
     ReplicaView replica() const override { return runner_->view(); }
     Leader leader() const override { return runner_->replica_->leader(); }
+    std::vector<PeerStatus> peers() const override { return runner_->peers(); }
     Prng& prng() override { return runner_->prng_; }
     void append(AppendRequest request) override { runner_->append(std::move(request), place_); }
     void resume(const EntryId& id) override;

@@ -5,15 +5,22 @@
 
 namespace synod {
 
-void Peers::hear(NodeId node, Incarnation memory) {
-  const auto known = rows_.find(node);
-  if (known != rows_.end() && known->second.memory == memory) {
-    known->second.heard_at = shared_.now;
-  } else if (membership_.welcomes(node) ||
-             std::ranges::count(membership_.members_known(), node) > 0) {
-    rows_[node] = {memory, shared_.now};
+void Peers::hear(NodeId node, Incarnation memory, const Message& message) {
+  auto known = rows_.find(node);
+  if (known == rows_.end() || known->second.memory != memory) {
+    const bool is_member =
+        membership_.welcomes(node) || std::ranges::count(membership_.members_known(), node) > 0;
+    if (!is_member) return;
+    known = rows_.insert_or_assign(node, Row{memory, shared_.now}).first;
     ++version_;
   }
+  known->second.heard_at = shared_.now;
+  const auto note_progress = [&row = known->second](const auto& each) {
+    if constexpr (requires { each.report; }) row.applied = each.report.applied;
+    if constexpr (requires { each.settled_to; }) row.applied = each.settled_to;
+    if constexpr (requires { each.retained_from; }) row.retained_from = each.retained_from;
+  };
+  std::visit(note_progress, message);
 }
 
 bool Peers::is_news(NodeId node, const PeerReport& report) const {
@@ -78,8 +85,7 @@ bool Peers::has_heard(NodeId node, Incarnation memory, Timestamp since) const {
 
 bool Peers::can_supply(NodeId node, RoundNum round) const {
   const auto row = rows_.find(node);
-  return row != rows_.end() && row->second.report.has_value() &&
-         row->second.report->applied >= round &&
+  return row != rows_.end() && row->second.applied >= round &&
          row->second.reached_at >= shared_.now.after(-2 * shared_.slow_beat());
 }
 
@@ -94,7 +100,8 @@ std::vector<PeerStatus> Peers::status(Timestamp now) const {
     if (known == rows_.end()) continue;
     const Row& row = known->second;
     peer.heard_ago = now.since(row.heard_at);
-    if (row.report.has_value()) peer.applied = row.report->applied;
+    peer.applied = row.applied;
+    peer.retained_from = row.retained_from;
     // A follower sends a beat in each quorum_timeout.
     const Timestamp lately = now.after(-2 * shared_.options.quorum_timeout);
     if (row.heard_at >= lately) peer.link = PeerLink::kIncomingOnly;

@@ -21,6 +21,8 @@ class Peers {
     // When the last beat that it echoed left this node; the link worked both ways then.
     std::optional<Timestamp> reached_at = {};
     Duration round_trip = Duration::zero();
+    std::optional<RoundNum> applied = {};  // From the last message that said so.
+    RoundNum retained_from = {};           // From its last answer to a fetch.
 
     [[nodiscard]] bool is_passive() const { return report.has_value() && !report->may_vote; }
     // Whether it echoed a beat that left at `since` or later, and its echoes have not stopped.
@@ -33,7 +35,7 @@ class Peers {
       : shared_(shared), membership_(membership), started_at_(shared.now) {}
 
   // Only members, and nodes that the state wants as members, get a row.
-  void hear(NodeId node, Incarnation memory);
+  void hear(NodeId node, Incarnation memory, const Message& message);
   // False if a later beat was echoed already. Requires: hear() was called for the message.
   bool on(NodeId node, const Echo& echo);
   // Whether an answering peer's beat says something else about the leader than its last echo.
@@ -53,11 +55,15 @@ class Peers {
   [[nodiscard]] AcceptorSet heard_since(Timestamp since, const Electorate& electorate) const;
   // Whether this node heard of the memory of every other voter.
   [[nodiscard]] bool heard_all() const;
+  // Whether this node has been listening since then, and has heard no phase-1 quorum.
+  [[nodiscard]] bool is_cut_off(Timestamp since, const Electorate& electorate) const {
+    return started_at_ <= since && !electorate.is_phase1_quorum(heard_since(since, electorate));
+  }
   [[nodiscard]] bool has_heard(NodeId node, Timestamp since) const;
   // With this memory. This node hears itself.
   [[nodiscard]] bool has_heard(NodeId node, Incarnation memory, Timestamp since) const;
 
-  // Whether `node` has lately echoed a beat, and had applied `round` then.
+  // Whether `node` has lately echoed a beat, and has applied `round`.
   [[nodiscard]] bool can_supply(NodeId node, RoundNum round) const;
 
   [[nodiscard]] std::vector<PeerStatus> status(Timestamp now) const;

@@ -161,7 +161,7 @@ void Replica::Implementation::on(const Deliver& deliver) {
     if (!believes(deliver.from, deliver.message)) return;
   }
   const From from{deliver.from, deliver.incarnation};
-  hear(from);
+  hear(from, deliver.message);
   std::visit([&](const auto& message) { on(from, message); }, deliver.message);
 }
 

@@ -108,6 +108,8 @@ class Replica::Implementation {
   // Within four idle intervals: every node that runs speaks more often.
   [[nodiscard]] Timestamp lately() const { return shared_.now.after(-4 * shared_.options.idle_interval); }
   [[nodiscard]] bool is_free_to_campaign() const;
+  // Requires: may_campaign().
+  [[nodiscard]] bool is_cut_off() const;
   // Another candidate is still fetching this node's promise: a higher number would make it begin
   // anew.
   [[nodiscard]] bool is_promising() const { return shared_.now < promising_until_; }
@@ -187,13 +189,13 @@ class Replica::Implementation {
 
   // replica_standing.cpp: this node's place in the cluster.
   void hear_of_founding(const Speaker& speaker, const Message& message);
-  void tell_of_the_cluster(const Speaker& speaker);
+  void tell_of_the_cluster(const Speaker& speaker, const Message& message);
   [[nodiscard]] bool is_ours(const Deliver& deliver) const;
   [[nodiscard]] bool is_welcome(NodeId id) { return knows(id) || membership_.welcomes(id); }
   void doubt(NodeId stranger);
   // Whether a message counts although this node does not know its sender (H29).
   [[nodiscard]] bool believes(NodeId stranger, const Message& message);
-  void hear(From from);
+  void hear(From from, const Message& message);
   [[nodiscard]] bool heard_quorums(Timestamp since, bool has_mandate, NodeId without = {}) const;
   void ask_for_signs_of_life(NodeId without);
   // What concerns a founding never comes here.

@@ -88,7 +88,7 @@ bool Replica::Implementation::believes(NodeId stranger, const Message& message) 
 }
 
 void Replica::Implementation::hear_of_founding(const Speaker& speaker, const Message& message) {
-  if (cluster_id_ != ClusterId()) return tell_of_the_cluster(speaker);
+  if (cluster_id_ != ClusterId()) return tell_of_the_cluster(speaker, message);
   std::visit(
       [&](const auto& each) {
         if constexpr (kConcernsFounding<std::decay_t<decltype(each)>>) founding_.on(speaker, each);
@@ -99,9 +99,9 @@ void Replica::Implementation::hear_of_founding(const Speaker& speaker, const Mes
 }
 
 // A node that asks, or bids, or votes for a map, does not know the one that is complete.
-void Replica::Implementation::tell_of_the_cluster(const Speaker& speaker) {
+void Replica::Implementation::tell_of_the_cluster(const Speaker& speaker, const Message& message) {
   if (speaker.cluster != shared_.options.cluster) return;
-  if (speaker.reached) hear({speaker.id, speaker.incarnation});
+  if (speaker.reached) hear({speaker.id, speaker.incarnation}, message);
   asked_for_cluster_at_ = shared_.now;
   GenesisNote note;
   note.answer_wanted = false;
@@ -124,9 +124,9 @@ void Replica::Implementation::ask_for_signs_of_life(NodeId without) {
   call(std::move(others));
 }
 
-void Replica::Implementation::hear(From from) {
+void Replica::Implementation::hear(From from, const Message& message) {
   readmission_.heard(from.first, from.second);
-  peers_.hear(from.first, from.second);
+  peers_.hear(from.first, from.second, message);
 }
 
 // Whether this node heard quorums of both phases since then, or, where it has its mandate, of the second

@@ -89,6 +89,18 @@ TEST_F(FetcherTest, AsksWhoeverKnowsMoreForWhatIsMissing) {
   EXPECT_TRUE(settle(4).has_value()) << "asked again after a while";
 }
 
+// Found by seed 1069183: a slow first chunk made the pauses grow to three seconds.
+TEST_F(FetcherTest, AsksForALostChunkAtLeastOnceASecond) {
+  need_snapshot();
+  parts_.pass(std::chrono::milliseconds(300));
+  (void)take(2, chunk(0, 10));
+  while (receiver_.is_fetching()) {
+    ASSERT_LE(receiver_.deadline().since(parts_.shared.now), std::chrono::seconds(1));
+    parts_.shared.now = receiver_.deadline();
+    receiver_.settle(r(5));
+  }
+}
+
 TEST_F(FetcherTest, GoesOnAtOnceWhileEntriesCome) {
   fetcher_.settled_elsewhere(n(3), r(9));
   const auto fetch = settle(4);
@@ -288,9 +300,9 @@ TEST_F(FetcherTest, AnotherSnapshotTakesThePlaceOfOneOnlyWhereThatIsNotGivenAnyM
 TEST_F(FetcherTest, AsksAPeerThatAnswersInsteadOfASilentOne) {
   membership_.found(genesis_of({1, 2, 3}));
   membership_.extend(r(8), nullptr);
-  table_.hear(n(3), Incarnation(3));
   Echo echo{static_cast<std::uint64_t>(parts_.shared.now.microseconds()), {}};
   echo.report.applied = r(60);
+  table_.hear(n(3), Incarnation(3), echo);
   table_.on(n(3), echo);
   fetcher_.settled_elsewhere(NodeId(0), r(60));
   for (int i = 0; i < 20; ++i) {

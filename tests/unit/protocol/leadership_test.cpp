@@ -24,8 +24,9 @@ class LeadershipTest : public ::testing::Test {
   }
   void echo(std::uint64_t from, const PeerReport& report, Duration round_trip = 0s) {
     const auto sent_at = parts_.shared.now.after(-round_trip).microseconds();
-    peers_.hear(n(from), memory_of(from));
-    peers_.on(n(from), Echo{static_cast<std::uint64_t>(sent_at), report});
+    const Echo message{static_cast<std::uint64_t>(sent_at), report};
+    peers_.hear(n(from), memory_of(from), message);
+    peers_.on(n(from), message);
     leadership_.on(n(from), memory_of(from), report);
   }
   static PeerReport route(std::uint64_t via, std::uint32_t hops) {
@@ -123,6 +124,19 @@ TEST_F(LeadershipTest, NodesThatAreFurtherGoFirst) {
   echo(4, none(7));
   EXPECT_FALSE(campaigns_after(100ms));
   EXPECT_TRUE(campaigns_after(10ms));
+}
+
+TEST_F(LeadershipTest, EveryMessageThatSaysHowFarAPeerIsFeedsItsRow) {
+  const auto row_after = [this](const Message& message) {
+    peers_.hear(n(2), memory_of(2), message);
+    return peers_.status(parts_.shared.now).front();
+  };
+  EXPECT_EQ(row_after(ReadQuery{}).applied, std::nullopt);
+  EXPECT_EQ(row_after(Beat{0, none(7), {}}).applied, r(7));
+  EXPECT_EQ(row_after(ReadAnswer{0, r(10), r(8)}).applied, r(8));
+  const PeerStatus row = row_after(Entries{0, r(1), {}, r(9), r(4), r(9)});
+  EXPECT_EQ(row.applied, r(9));
+  EXPECT_EQ(row.retained_from, r(4));
 }
 
 TEST_F(LeadershipTest, TheStatusShowsWhichWayEachLinkWorks) {

@@ -17,7 +17,7 @@ class MemoriesTest : public ::testing::Test {
     membership_.extend(r(10), nullptr);
     memories_.count(r(1), true);
     EXPECT_EQ(memories_.further_losses(), -1) << "no other node was heard yet";
-    for (const std::uint64_t id : {2, 3}) peers_.hear(n(id), memory_of(id));
+    for (const std::uint64_t id : {2, 3}) peers_.hear(n(id), memory_of(id), ReadQuery{});
     memories_.count(r(1), true);
   }
 
@@ -35,28 +35,28 @@ class MemoriesTest : public ::testing::Test {
 
 TEST_F(MemoriesTest, AMemoryIsLostOnceItsNodeSpeaksWithAnotherOne) {
   EXPECT_EQ(memories_.further_losses(), 1);
-  peers_.hear(n(2), memory_of(2));
+  peers_.hear(n(2), memory_of(2), ReadQuery{});
   memories_.count(r(1), true);
   EXPECT_EQ(memories_.further_losses(), 1);
-  peers_.hear(n(2), kAnotherMemory);
+  peers_.hear(n(2), kAnotherMemory, ReadQuery{});
   memories_.count(r(1), true);
   EXPECT_EQ(memories_.further_losses(), 0);
-  peers_.hear(n(2), memory_of(2));
+  peers_.hear(n(2), memory_of(2), ReadQuery{});
   memories_.count(r(1), true);
   EXPECT_EQ(memories_.further_losses(), 1) << "it runs with the right directory again";
 }
 
 TEST_F(MemoriesTest, AStrangerIsNoMemberWhoseMemoryIsLost) {
-  peers_.hear(n(9), kAnotherMemory);
+  peers_.hear(n(9), kAnotherMemory, ReadQuery{});
   memories_.count(r(1), true);
   EXPECT_EQ(memories_.further_losses(), 1);
 }
 
 // The rounds before an admission binds still need the memory that it replaces.
 TEST_F(MemoriesTest, AnAdmissionHelpsOnlyOnceItBinds) {
-  peers_.hear(n(2), kAnotherMemory);
+  peers_.hear(n(2), kAnotherMemory, ReadQuery{});
   admit(2, kAnotherMemory, 20);
-  peers_.hear(n(2), kAnotherMemory);
+  peers_.hear(n(2), kAnotherMemory, ReadQuery{});
   memories_.count(r(1), true);
   EXPECT_EQ(memories_.further_losses(), 0);
   memories_.count(r(20), true);
@@ -69,7 +69,7 @@ TEST_F(MemoriesTest, ASilentVoterCountsAsLost) {
   memories_.look_for_silent();
   for (int i = 1; i < 5; ++i) {
     parts_.pass(idle);
-    peers_.hear(n(2), memory_of(2));
+    peers_.hear(n(2), memory_of(2), ReadQuery{});
     memories_.look_for_silent();
   }
   EXPECT_TRUE(peers_.has_heard(n(2), parts_.shared.now));
@@ -81,7 +81,7 @@ TEST_F(MemoriesTest, ASilentVoterCountsAsLost) {
   memories_.count(r(1), true);
   EXPECT_EQ(memories_.further_losses(), 0);
   EXPECT_EQ(memories_.silent(), std::set{n(3)});
-  peers_.hear(n(3), memory_of(3));
+  peers_.hear(n(3), memory_of(3), ReadQuery{});
   parts_.pass(idle);
   memories_.look_for_silent();
   memories_.count(r(1), true);
@@ -97,8 +97,8 @@ TEST_F(MemoriesTest, ANodeIsHeardOnlyWithTheMemoryThatCounts) {
   parts_.pass(kMoment);
   const Timestamp since = parts_.shared.now;
   EXPECT_EQ(peers_.heard_since(since, electorate), 0b001u) << "itself";
-  peers_.hear(n(2), memory_of(2));
-  peers_.hear(n(3), kAnotherMemory);
+  peers_.hear(n(2), memory_of(2), ReadQuery{});
+  peers_.hear(n(3), kAnotherMemory, ReadQuery{});
   EXPECT_EQ(peers_.heard_since(since, electorate), 0b011u);
   EXPECT_EQ(peers_.heard_since(since.after(kMoment), electorate), 0b001u) << "too long ago";
 }
@@ -108,8 +108,8 @@ TEST_F(MemoriesTest, AClusterHasStoppedOnlyAfterAWhileWithoutDoubt) {
   const auto has_stopped = [&](std::uint64_t next, bool in_doubt) {
     return memories_.has_stopped(r(next), in_doubt, parts_.shared.now);
   };
-  peers_.hear(n(2), kAnotherMemory);
-  peers_.hear(n(3), kAnotherMemory);
+  peers_.hear(n(2), kAnotherMemory, ReadQuery{});
+  peers_.hear(n(3), kAnotherMemory, ReadQuery{});
   memories_.count(r(1), true);
   EXPECT_LT(memories_.further_losses(), 0);
   EXPECT_FALSE(memories_.can_choose());

@@ -3,6 +3,7 @@
 // Helps a node that fell behind to catch up with the others quickly.
 #pragma once
 
+#include <map>
 #include <vector>
 
 #include <synod/decoration.hpp>
@@ -19,33 +20,22 @@ class CatchUp final : public Decoration {
     std::uint32_t in_flight_max = 4;    // Fetches without an answer.
     // A fetch without an answer is given to another peer after this.
     Duration timeout = std::chrono::milliseconds(500);
-    // A node that lags, and knows no node that is ahead, asks all peers this often.
-    Duration ask_interval = std::chrono::milliseconds(1000);
     // Rounds that may be missing for this long before anything is done: ordinary messages that
     // overtake each other close such gaps by themselves.
     Duration patience = std::chrono::milliseconds(50);
-    // Nodes to ask beside the members.
-    std::vector<NodeId> additional_peers = {};
   };
 
   CatchUp() : CatchUp(Options{}) {}
-  explicit CatchUp(Options options) : options_(std::move(options)) {}
+  explicit CatchUp(Options options) : options_(options) {}
 
   [[nodiscard]] std::uint64_t fetches() const { return fetches_; }
 
   [[nodiscard]] std::string_view name() const override { return "catch_up"; }
-  void on_start(DecorationContext& context) override;
   void on_event(DecorationContext& context, const Event& event) override;
   [[nodiscard]] Timestamp deadline() const override { return due_; }
   void on_deadline(DecorationContext& context) override;
 
  private:
-  struct Peer {
-    NodeId id;
-    RoundNum settled_to;
-    RoundNum retained_from;
-    Timestamp shunned_until;  // It let a fetch time out.
-  };
   struct Range {
     NodeId peer;
     RoundNum first;  // As it was asked for.
@@ -55,31 +45,25 @@ class CatchUp final : public Decoration {
     bool answered = false;
   };
 
-  void on(DecorationContext& context, const PeerProgress& progress);
-  void on(DecorationContext& context, const Gaps& gaps);
   void on_committed(RoundNum round);
+  void on_answer(NodeId peer);
   void wake(Timestamp at);
-  void refresh_peers(const ReplicaView& view);
-  void drop_finished(Timestamp now);
-  void start_ranges(DecorationContext& context, const ReplicaView& view);
-  void ask_around(DecorationContext& context, const ReplicaView& view);
-  [[nodiscard]] bool out_of_patience(Timestamp now);
-  [[nodiscard]] Peer* find(NodeId id);
-  [[nodiscard]] Peer* choose(RoundNum first, Timestamp now);
-  void fetch(DecorationContext& context, Peer& peer, RoundNum first, RoundNum last);
+  void drop_finished(RoundNum applied, Timestamp now);
+  [[nodiscard]] bool out_of_patience(RoundNum applied, RoundNum target, Timestamp now);
+  void start_ranges(DecorationContext& context, const std::vector<PeerStatus>& peers,
+                    RoundNum applied, RoundNum target);
+  [[nodiscard]] bool may_ask(const PeerStatus& peer, RoundNum first) const;
+  [[nodiscard]] const PeerStatus* choose(const std::vector<PeerStatus>& peers, RoundNum first,
+                                         Timestamp now);
 
   Options options_;
-  std::vector<Peer> peers_;    // By ascending id.
-  std::vector<Range> ranges_;  // By ascending rounds.
-  RoundNum applied_;
-  RoundNum target_;            // The highest round that a peer is known to have settled.
-  bool lagging_ = false;
-  std::size_t turn_ = 0;       // Whose turn it is to be asked.
-  bool engaged_ = false;       // Patience is over.
+  std::vector<Range> ranges_;                  // By ascending rounds.
+  std::map<NodeId, Timestamp> shunned_until_;  // Peers whose last fetch brought nothing.
+  std::size_t turn_ = 0;                       // Whose turn it is to be asked.
+  bool engaged_ = false;                       // Patience is over.
   Timestamp behind_since_ = Timestamp::max();
-  RoundNum behind_target_;     // What was missing then.
-  Timestamp snapshot_until_;   // A peer was asked for what it has dropped: a snapshot may be coming.
-  Timestamp ask_at_ = Timestamp::max();
+  RoundNum behind_target_;    // What was missing then.
+  Timestamp snapshot_until_;  // A peer was asked for what it has dropped: a snapshot may be coming.
   Timestamp due_ = Timestamp::max();
   std::uint64_t fetches_ = 0;
 };
