@@ -128,6 +128,7 @@ inline constexpr Mutant kMutants[] = {
     {"definite-failure", "H13 RT-20",
      "of what was proposed a leader that resigns says: did not happen"},
     {"deaf-leader-stays", "H15", "a leader that no quorum answers goes on"},
+    {"deaf-node-campaigns", "H15", "a node that hears no quorum unseats the leader for its append"},
     {"stray-is-left-alone", "H15 I16",
      "an acceptor that promised more than its leader's number never votes again"},
     {"change-among-others", "H28",

@@ -203,6 +203,14 @@ bool Replica::Implementation::is_free_to_campaign() const {
   return !proposer_.leads() && election_.may_start() && !is_promising() && may_campaign();
 }
 
+// Such a node cannot win a campaign. But the others may hear it, and each Prepare would unseat
+// their leader (H15).
+bool Replica::Implementation::is_cut_off() const {
+  const ElectoratePtr& electorate = membership_.at(learner_.applied().next());
+  return !leader().is_known() && peers_.is_cut_off(lately(), *electorate) &&
+         !SYNOD_MUTANT("deaf-node-campaigns");
+}
+
 AppendError Replica::Implementation::why_no_leader() const {
   AppendError error = election_.error();
   error.detail = cluster_id_ == ClusterId() ? passive_detail_
@@ -226,6 +234,11 @@ void Replica::Implementation::consider_campaign() {
     // It gives up its number with the campaign, so it must be able to win.
     const bool can_win = heard_quorums(shared_.now.after(-2 * shared_.beat()), false);
     if (catches_up() || !may_campaign() || !can_win) proposer_.postpone_renewal();
+  }
+  if (proposer_.wants_mandate() && is_free_to_campaign() && is_cut_off()) {
+    proposer_.fail_queue({.kind = AppendErrorKind::kNoQuorum,
+                          .fate = Fate::kDidNotHappen,
+                          .detail = why_no_leader().detail});
   }
   // An append that is to gain leadership takes it even from a leader that works, but only if
   // this node has lately heard enough nodes to elect another one, and does not wait for a snapshot.
