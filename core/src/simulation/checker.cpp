@@ -202,6 +202,11 @@ std::string Checker::what_stops(const Memories& memories) const {
   return {};
 }
 
+RoundNum Checker::last_change() const {
+  return std::max(clusters_.empty() ? RoundNum() : clusters_.rbegin()->first,
+                  changes_.empty() ? RoundNum() : changes_.back().from);
+}
+
 RoundNum Checker::settled_to() const {
   RoundNum round;
   for (const auto& [node, state] : nodes_) round = std::max(round, state.applied);

@@ -88,15 +88,11 @@ NodeSet Simulation::choose_core() {
 
 bool Simulation::grow_core() {
   NodeSet core = choose_core();
-  // A limitation that the README names: a new member must reach the leader directly.
+  // A limitation that the README names: the leader must reach the wanted members directly.
   for (const auto& node : nodes_) {
     if (core != core_ || !in_core(*node) || !node->ready()) continue;
     const ReplicaView view = node->view();
-    if (view.wanted == nullptr || !view.leader.is_known()) continue;
-    const auto waits = [&](const Member& member) {
-      return has(core_, member.id) && view.cluster->find(member.id) == nullptr;
-    };
-    if (std::ranges::any_of(view.wanted->members, waits)) core |= set_of(view.leader.id());
+    if (view.wanted != nullptr && view.leader.is_known()) core |= set_of(view.leader.id());
   }
   if (core == core_) return false;
   if (core == 0) unrecoverable_ = "what was under way left no core that can carry on";
@@ -110,7 +106,8 @@ bool Simulation::grow_core() {
 // Rounds that nodes of the core have heard of and not applied, and those that are not even chosen.
 std::uint64_t Simulation::behind() const {
   std::uint64_t rounds = 0;
-  RoundNum highest = world_.checker.settled_to();
+  // The leader fills the rounds before a change.
+  RoundNum highest = std::max(world_.checker.settled_to(), world_.checker.last_change().previous());
   for (const auto& node : nodes_) {
     if (in_core(*node) && node->ready()) highest = std::max(highest, node->view().highest_seen);
   }
@@ -357,6 +354,8 @@ void Simulation::demand_calm() {
               [this] { return !late_client_waits_; })) {
     return;
   }
+  // A change that was under way may have left the core without a proposer.
+  if (!can_carry_on(core_, nemesis_->intact_memories()) && grow_core()) return demand_liveness();
   const std::uint64_t taken = world_.leads_taken;
   late_failures_ = 0;
   (void)run_until(calm, [] { return false; });

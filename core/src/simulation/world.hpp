@@ -56,7 +56,11 @@ struct World {
   void note_mandate(NodeId leader) {
     if (leader == last_leader) return;
     ++mandates_won;
-    if (!has(still_broken, last_leader)) ++leads_taken;
+    // Several candidates may answer the loss of a broken leader.
+    if (has(still_broken, last_leader)) {
+      election_until = scheduler.now().after(options.replica.campaign_timeout);
+    }
+    if (scheduler.now() > election_until) ++leads_taken;
     last_leader = leader;
   }
 
@@ -74,6 +78,7 @@ struct World {
   // Of these, those that went away from a node whose faults are over.
   std::uint64_t leads_taken = 0;
   NodeSet still_broken = 0;
+  Timestamp election_until;
   DamageCounts damage;
   NodeId last_leader;
   // Sees every event, inside the node's turn; may be null.

@@ -131,6 +131,8 @@ class Checker {
   [[nodiscard]] const std::vector<std::string>& violations() const { return violations_; }
   // The highest round that any node ever applied.
   [[nodiscard]] RoundNum settled_to() const;
+  // The round from which the last change of members or memories binds; 0: there was none.
+  [[nodiscard]] RoundNum last_change() const;
   // The round in which `id` took effect; 0: none.
   [[nodiscard]] RoundNum effect_of(const EntryId& id) const;
   [[nodiscard]] std::uint64_t rounds_chosen() const { return rounds_chosen_; }
