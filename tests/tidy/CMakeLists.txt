@@ -5,10 +5,7 @@ add_test(NAME tidy.tree COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_D
 add_test(NAME tidy.self_test COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/tidy_test.py)
 set_tests_properties(tidy.tree tidy.self_test PROPERTIES LABELS tidy)
 
-# One translation unit per header. It is enough to do this without sanitizers.
-if(CMAKE_CXX_FLAGS MATCHES "-fsanitize")
-  return()
-endif()
+# One translation unit per header. It takes minutes, so only `.ci/run headers` builds it.
 get_property(libraries GLOBAL PROPERTY SYNOD_LIBRARIES)
 file(GLOB_RECURSE headers CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/core/include/synod/*.hpp)
 get_property(decorations GLOBAL PROPERTY SYNOD_DECORATIONS)
@@ -24,7 +21,7 @@ foreach(header IN LISTS headers)
   file(CONFIGURE OUTPUT ${unit} CONTENT "#include <@name@>\n#include <@name@>\n" @ONLY)
   list(APPEND units ${unit})
 endforeach()
-add_library(synod_headers OBJECT ${units})
+add_library(synod_headers OBJECT EXCLUDE_FROM_ALL ${units})
 target_link_libraries(synod_headers PRIVATE ${libraries} GTest::gtest GTest::gmock)
 synod_compile_options(synod_headers)
 synod_only_compile(synod_headers)
