@@ -184,12 +184,22 @@ void PatientClient::deliver(const Request& request, const Waiting& asked) {
   }
   if (node.paused()) return;
   ReachedNode reached(world_, node, {number_ + asked.lane, node.id(), asked.number}, asked.entry);
+  std::shared_ptr<bool>& token = tokens_[node.id()];
+  if (token == nullptr) token = std::make_shared<bool>();
   serve(reached, request,
-        [this, &node, number = request.number,
+        [this, &node, token, number = request.number,
          connection = connection_](absl::StatusOr<Payload> result) {
           answer(connection, answer_of(number, node.view().cluster_id, std::move(result)));
         });
   if (prng_.chance(kConnectionsLost)) leave_node("the connection is lost");
+}
+
+std::uint64_t PatientClient::outstanding_at(NodeSet nodes) const {
+  std::uint64_t count = 0;
+  for (const auto& [node, token] : tokens_) {
+    if (has(nodes, node)) count += static_cast<std::uint64_t>(token.use_count() - 1);
+  }
+  return count;
 }
 
 void PatientClient::answer(std::uint64_t connection, Answer answer) {

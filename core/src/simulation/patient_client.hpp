@@ -26,6 +26,8 @@ class PatientClient {
   void begin();
   // Closes the client, which ends its session; what was sent may still take effect.
   void end();
+  // The requests that these nodes still work on, even if the client has left them.
+  [[nodiscard]] std::uint64_t outstanding_at(NodeSet nodes) const;
 
  private:
   // One that waits for its outcome.
@@ -57,6 +59,8 @@ class PatientClient {
   ClientOptions options_;
   client_detail::ClientRequests requests_;
   std::map<const std::byte*, Waiting> waiting_;  // By where the bytes of the entry lie.
+  // Each request holds its node's token until it is answered, or the node crashes.
+  std::map<NodeId, std::shared_ptr<bool>> tokens_;
   std::size_t node_ = 0;
   std::uint64_t connection_ = 0;  // Counts them: what an earlier one carried is lost.
   bool will_look_ = false;

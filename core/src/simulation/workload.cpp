@@ -50,7 +50,7 @@ void Workload::end() {
 }
 
 std::uint64_t Workload::outstanding_at(NodeSet nodes) const {
-  std::uint64_t count = 0;
+  std::uint64_t count = patient_.outstanding_at(nodes);
   for (const Client& client : clients_) {
     if (client.doing != Doing::kNothing && has(nodes, client.node)) ++count;
   }
