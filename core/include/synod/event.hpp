@@ -145,7 +145,7 @@ struct ReadFailed {
 };
 // This node has saved a snapshot of its own state, or could not take one.
 struct SnapshotTaken {
-  std::optional<SavedSnapshot> snapshot;  // Empty: the state cannot be saved, or there is none.
+  std::optional<SavedSnapshot> snapshot;  // Empty: no state, no space, or serialisation failed.
 };
 // The storage holds a snapshot that this node fetched or was given. The node installs it next.
 struct SnapshotFetched {
@@ -168,7 +168,7 @@ struct SilenceChanged {
   bool is_silent = false;
 };
 // Something that an operator should know. One about another node comes once in the life of the
-// process, even if the problem returns; one about a transfer comes once for each transfer.
+// process, even if the problem returns; one about a transfer to a member comes once per transfer.
 struct Warning {
   std::string text;
 };

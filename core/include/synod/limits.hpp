@@ -23,7 +23,8 @@ struct Limits {
   std::uint64_t window_bytes_max = 16u << 20;
   // Rounds above the applied one that this node accepts in; past it, it catches up first.
   std::uint64_t accepted_ahead_max = 131'072;
-  // The entries that this node accepts, and those that it learns, while it cannot apply any.
+  // Bytes of entries that this node holds but cannot apply yet. The limit applies separately to
+  // accepted entries and to learned ones.
   std::uint64_t ahead_bytes_max = 128u << 20;
   // What one Propose carries at the most.
   std::uint32_t batch_entries_max = 1024;

@@ -166,7 +166,8 @@ struct Entries {
   }
 };
 
-// Asks for chunks of the snapshot of `round`. At offset 0, or if it is gone, a newer one will do.
+// Asks for chunks of the snapshot of `round`. The answer may come from a newer snapshot if `offset`
+// is 0, or if the requested snapshot no longer exists.
 struct SnapshotRequest {
   static constexpr std::uint32_t kChunksMax = 16;
   RoundNum round;

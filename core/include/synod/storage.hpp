@@ -71,9 +71,9 @@ class Storage {
   // The first record of all, where memory is not intact, is an IdentityRecord.
   [[nodiscard]] virtual WriteStart write(const WriteBatch& batch, WriteDone done) = 0;
   // Saves the next part of a snapshot. Saves may overlap with writes and reads, but not with each
-  // other. With its last part the snapshot is durable, and replaces one of the same round. An
-  // unfinished snapshot is dropped after ResourceExhausted, and by a part at offset 0; the node
-  // sends an empty one for that purpose.
+  // other. With its last part the snapshot is durable, and replaces one of the same round. The
+  // storage discards an unfinished snapshot when it reports ResourceExhausted, and when it receives
+  // a part at offset 0. To cancel a snapshot, the node saves an empty part at offset 0.
   virtual void save(const SnapshotPart& part, WriteDone done) = 0;
   // Returns exactly the bytes that were saved, or an error if they are gone or damaged. Several
   // reads may be under way; they complete in order.
@@ -82,8 +82,8 @@ class Storage {
   virtual void hold(std::optional<RoundNum> round) = 0;
   // Bytes that it takes up, about.
   [[nodiscard]] virtual std::uint64_t size() const = 0;
-  // The free bytes as last measured; empty if unknown. The node asks about once a second; never
-  // block.
+  // The free bytes as last measured; empty if unknown. The node calls this up to twice a second,
+  // so it must not block.
   [[nodiscard]] virtual std::optional<std::uint64_t> space_left() { return std::nullopt; }
   // It may soon be full: the node takes a snapshot early, so that older records can go.
   [[nodiscard]] virtual bool is_nearly_full() const { return false; }

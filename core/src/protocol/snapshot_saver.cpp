@@ -55,8 +55,8 @@ void SnapshotSaver::part_found_no_space() {
 void SnapshotSaver::fail() {
   if (!std::exchange(failed_at_, shared_.now).has_value()) {
     shared_.outbox.event(Warning{
-        "the state cannot be saved, so the journal grows: find out why its serialize(), its "
-        "freeze() or one of its pieces throws"});
+        "this node cannot save its state, so its journal keeps growing: find out why the state's "
+        "serialize() or freeze() throws, or why a piece cannot be serialised"});
   }
   drop_job();
 }

@@ -184,8 +184,8 @@ void SnapshotSender::slow_for(NodeId node, Receiver& receiver) {
   SYNOD_MARK("sender.slows-the-appends");
   shared_.outbox.event(Warning{
       "node " + to_string(node) +
-      " catches up from this node's snapshot, and the cluster slows its appends until that is "
-      "done. To allow a larger backlog first, raise Limits::backlog_bytes_max"});
+      " is catching up from this node's snapshot, so the cluster is slowing appends. To let more "
+      "entries accumulate before appends are slowed, raise Limits::backlog_bytes_max"});
 }
 
 // Only the receivers that are furthest behind cause the backlog.
