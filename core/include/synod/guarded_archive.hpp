@@ -10,6 +10,7 @@
 //   - vectors, deques and lists grow only as their elements are really read;
 //   - what is left over is an error, and so are too many levels of nesting;
 //   - shared, weak and raw pointers, polymorphic types and long double do not compile.
+// The output archive refuses a value that the input archive would refuse for these limits.
 // A load function of the user's own must likewise not make room for a number that it read.
 #pragma once
 
@@ -45,6 +46,11 @@ concept PortableNumber = std::is_arithmetic_v<T> && !std::is_same_v<T, long doub
 
 namespace guarded {
 
+// Levels of values within values. A container, a pair or a pointer takes one to four.
+inline constexpr std::size_t kDepthMax = 1024;
+// Elements that take no bytes, in one value.
+inline constexpr std::uint64_t kEmptyElementsMax = 1024;
+
 // Turns numbers of the machine's own order round, and back, where that is another one.
 template <class T>
 void to_little_endian(std::span<std::byte> bytes) {
@@ -77,20 +83,27 @@ class GuardedOutputArchive
   void number(T value) {
     numbers(&value, 1);
   }
+  // These throw cereal::Exception for a value that could not be read back.
+  void length(cereal::size_type size);
+  void enter() {
+    if (++depth_ > guarded::kDepthMax) refuse_depth();
+  }
+  void leave() { --depth_; }
+  void finish() const;
 
  private:
+  [[noreturn]] static void refuse_depth();
+
   Bytes* out_;
+  std::uint64_t lengths_end_;      // Where the output would end if each element took one byte.
+  std::uint64_t longest_end_ = 0;  // The same for the one length that reaches furthest.
+  std::size_t depth_ = 0;
 };
 
 // Reads what a GuardedOutputArchive wrote. Throws cereal::Exception for anything else.
 class GuardedInputArchive
     : public cereal::InputArchive<GuardedInputArchive, cereal::AllowEmptyClassElision> {
  public:
-  // Levels of values within values.
-  static constexpr std::size_t kDepthMax = 256;
-  // Elements that take no bytes, in one input.
-  static constexpr std::uint64_t kEmptyElementsMax = 1024;
-
   // `bytes` must outlive the archive.
   explicit GuardedInputArchive(std::span<const std::byte> bytes);
   ~GuardedInputArchive();
@@ -118,11 +131,12 @@ class GuardedInputArchive
   // A length, which every element of every container has to be paid from.
   void length(cereal::size_type& size) {
     number(size);
-    require(size <= elements_left_ && size <= rest_.size() + kEmptyElementsMax,
+    require(size <= elements_left_ && size <= rest_.size() + guarded::kEmptyElementsMax,
             "a length is more than the input could hold");
     elements_left_ -= size;
   }
-  void enter() { require(++depth_ <= kDepthMax, "the input is nested too deeply"); }
+  // Reading may take a few levels more than writing did.
+  void enter() { require(++depth_ <= guarded::kDepthMax + 16, "the input is nested too deeply"); }
   void leave() { --depth_; }
 
   [[nodiscard]] std::size_t left() const { return rest_.size(); }
@@ -140,6 +154,14 @@ class GuardedInputArchive
 
 // --- What cereal calls ---------------------------------------------------------------------------
 
+template <class T>
+void prologue(GuardedOutputArchive& archive, const T& /*value*/) {
+  archive.enter();
+}
+template <class T>
+void epilogue(GuardedOutputArchive& archive, const T& /*value*/) {
+  archive.leave();
+}
 template <class T>
 void prologue(GuardedInputArchive& archive, const T& /*value*/) {
   archive.enter();
@@ -166,7 +188,7 @@ void CEREAL_SERIALIZE_FUNCTION_NAME(Archive& archive, cereal::NameValuePair<T>& 
 
 template <class T>
 void CEREAL_SAVE_FUNCTION_NAME(GuardedOutputArchive& archive, const cereal::SizeTag<T>& tag) {
-  archive.number(static_cast<cereal::size_type>(tag.size));
+  archive.length(static_cast<cereal::size_type>(tag.size));
 }
 template <class T>
 void CEREAL_LOAD_FUNCTION_NAME(GuardedInputArchive& archive, cereal::SizeTag<T>& tag) {
@@ -302,13 +324,20 @@ concept Serializable = cereal::traits::is_output_serializable<T, GuardedOutputAr
 
 // --- Whole values --------------------------------------------------------------------------------
 
-// Appends `value` to `out`. False, and `out` as it was, where a function of the value's threw.
+// Appends `value` to `out`. Throws what a function of the value throws, or cereal::Exception.
+template <class T>
+void write_value(const T& value, Bytes& out) {
+  GuardedOutputArchive archive(out);
+  archive(value);
+  archive.finish();
+}
+
+// The same, but returns false instead, and leaves `out` as it was.
 template <class T>
 [[nodiscard]] bool encode_value(const T& value, Bytes& out) {
   const std::size_t before = out.size();
   try {
-    GuardedOutputArchive archive(out);
-    archive(value);
+    write_value(value, out);
     return true;
   } catch (...) {
     out.resize(before);

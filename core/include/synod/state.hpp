@@ -8,7 +8,7 @@
 //     using Outcome = Result;        // For the caller; a refusal is an outcome, too.
 //     Outcome apply(const synod::ApplyContext&, const Operation&);
 //                                    // Or std::variant<Outcome, synod::Eject>.
-//     template <class Archive> void serialize(Archive&);  // Snapshots.
+//     template <class Archive> void serialize(Archive&, std::uint32_t version);  // Snapshots.
 //   };
 //
 // A state may also have
@@ -25,7 +25,8 @@
 //   void restore(Piece);
 //
 // Everything must be deterministic: no clock, no random numbers, nothing of the machine. All calls
-// come on the node's thread. A function that throws has the state ejected; it never ends the node.
+// come on the node's thread. An exception never ends the node: while the node saves the state, it
+// makes that snapshot fail; otherwise it ejects the state.
 #pragma once
 
 #include <concepts>

@@ -47,22 +47,24 @@ template <class Function>
 template <class S>
 class FrozenPieces final : public FrozenState {
  public:
-  // If freeze() throws, the first piece fails.
-  explicit FrozenPieces(S& state) {
-    (void)caught("freeze()", [&] { next_.emplace(state.freeze()); });
+  // If freeze() throws, the first piece fails. `failure` gets the reason, and must outlive this.
+  FrozenPieces(S& state, std::string& failure) : failure_(&failure) {
+    failure = caught("freeze()", [&] { next_.emplace(state.freeze()); });
   }
 
   Next save_piece(Bytes& out) override {
+    if (!next_.has_value()) return Next::kFailed;
     Next result = Next::kFailed;
-    (void)caught("a piece", [&] {
-      const std::optional<typename S::Piece> piece = next_.value()();
-      if (!piece.has_value()) result = Next::kEnd;
-      if (piece.has_value() && encode_value(*piece, out)) result = Next::kPiece;
+    *failure_ = caught("saving a piece", [&] {
+      const std::optional<typename S::Piece> piece = (*next_)();
+      if (piece.has_value()) write_value(*piece, out);
+      result = piece.has_value() ? Next::kPiece : Next::kEnd;
     });
     return result;
   }
 
  private:
+  std::string* failure_;
   std::optional<std::decay_t<decltype(std::declval<S&>().freeze())>> next_;
 };
 
@@ -118,53 +120,54 @@ class StateAdapter final : public NodeState {
     }
     ByteWriter writer(out);
     writer.u8(kFormat);
-    bool saved = false;
-    const std::string failure = adapter::caught("save()", [&] {
+    snapshot_failure_ = adapter::caught("serialising the state", [&] {
       if constexpr (HasComponents<S>) {
         component_set::save(state_->components(), writer);
       }
-      saved = encode_value(*state_, out);
+      write_value(*state_, out);
     });
-    return failure.empty() && saved;
+    return snapshot_failure_.empty();
   }
   std::unique_ptr<FrozenState> freeze() override {
     if constexpr (HasPieces<S>) {
-      if (usable()) return std::make_unique<adapter::FrozenPieces<S>>(*state_);
+      if (usable()) return std::make_unique<adapter::FrozenPieces<S>>(*state_, snapshot_failure_);
     }
     return nullptr;
   }
   bool load_piece([[maybe_unused]] std::span<const std::byte> bytes) override {
-    bool loaded = false;
+    snapshot_failure_ = "it has pieces, but the state has no restore()";
     if constexpr (HasPieces<S>) {
-      (void)adapter::caught("restore()", [&] {
+      std::string undecoded;
+      snapshot_failure_ = adapter::caught("restore()", [&] {
         if (loading_ == nullptr) loading_ = std::make_unique<S>();
         typename S::Piece piece{};
-        if (!decode_value(bytes, piece).empty()) return;
-        loading_->restore(std::move(piece));
-        loaded = true;
+        undecoded = decode_value(bytes, piece);
+        if (undecoded.empty()) loading_->restore(std::move(piece));
       });
+      snapshot_failure_ += undecoded;
     }
-    if (!loaded) drop();
-    return loaded;
+    if (!snapshot_failure_.empty()) drop();
+    return snapshot_failure_.empty();
   }
   bool load(std::span<const std::byte> bytes) override {
     std::unique_ptr<S> fresh = std::move(loading_);
     drop();
-    bool loaded = false;
-    const std::string failure = adapter::caught("load()", [&] {
+    std::string undecoded;
+    snapshot_failure_ = adapter::caught("loading the state", [&] {
       if (fresh == nullptr) fresh = std::make_unique<S>();
       ByteReader reader(bytes);
-      loaded = reader.u8() == kFormat;
+      bool is_known = reader.u8() == kFormat;
       if constexpr (HasComponents<S>) {
-        loaded = loaded && component_set::load(fresh->components(), reader);
+        is_known = is_known && component_set::load(fresh->components(), reader);
       }
-      loaded = loaded && reader.ok() && decode_value(reader.raw(reader.left()), *fresh).empty();
+      undecoded = is_known && reader.ok() ? decode_value(reader.raw(reader.left()), *fresh)
+                                          : "it has another format or other components";
     });
-    if (failure.empty() && loaded) {
-      state_ = std::move(fresh);
-    }
+    snapshot_failure_ += undecoded;
+    if (snapshot_failure_.empty()) state_ = std::move(fresh);
     return state_ != nullptr;
   }
+  std::string_view snapshot_failure() const override { return snapshot_failure_; }
   void drop() override {
     state_.reset();
     loading_.reset();
@@ -279,6 +282,7 @@ class StateAdapter final : public NodeState {
   std::unique_ptr<S> state_;  // Null after an ejection.
   std::unique_ptr<S> loading_;  // Has some pieces; no caller sees it.
   mutable std::string poisoned_;
+  mutable std::string snapshot_failure_;
   mutable std::uint64_t concurrency_ = kDefaultConcurrency;
   OriginId own_;                  // This node's row in the table of origins.
   std::deque<std::pair<RoundNum, Outcome>> outcomes_;  // Of its entries, by round.

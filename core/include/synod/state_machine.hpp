@@ -78,6 +78,8 @@ class StateMachine {
   // load() with what save() wrote. False, and no state: the bytes do not decode.
   virtual bool load_piece(std::span<const std::byte> /*bytes*/) { return false; }
   virtual bool load(std::span<const std::byte> bytes) = 0;
+  // Why the last attempt to save or load failed, for a person; may be empty.
+  [[nodiscard]] virtual std::string_view snapshot_failure() const { return {}; }
   // Drops the state, and any pieces that were loaded.
   virtual void drop() = 0;
 };

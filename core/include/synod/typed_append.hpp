@@ -50,17 +50,13 @@ template <class R, class S>
   constexpr std::size_t kKeptMax = 64u << 10;
   Bytes bytes = std::exchange(kept, {});
   bytes.clear();
-  bool encoded = false;
   std::string failure = adapter::caught("making the entry", [&] {
     if constexpr (std::same_as<R, typename S::Entry>) {
-      encoded = encode_value(request, bytes);
+      write_value(request, bytes);
     } else {
-      encoded = encode_value(request.entry(), bytes);
+      write_value(request.entry(), bytes);
     }
   });
-  if (failure.empty() && !encoded) {
-    failure = "the entry cannot be serialised";
-  }
   out.kind = EntryKind::kState;
   out.payload = Payload::copy_of(bytes);
   if (bytes.capacity() <= kKeptMax) kept = std::move(bytes);

@@ -5,6 +5,8 @@
 #include <functional>
 #include <optional>
 #include <span>
+#include <string>
+#include <string_view>
 #include <vector>
 
 #include <synod/cluster.hpp>
@@ -18,6 +20,11 @@ namespace synod {
 inline constexpr std::uint8_t kSnapshotVersion = 6;
 // A snapshot ends with its seal: the checksum of all bytes before it.
 inline constexpr std::uint64_t kSealBytes = 8;
+
+// For a message: " (text)", or nothing if `text` is empty.
+[[nodiscard]] inline std::string in_brackets(std::string_view text) {
+  return text.empty() ? "" : " (" + std::string(text) + ")";
+}
 
 // Everything but the state.
 struct SnapshotHead {

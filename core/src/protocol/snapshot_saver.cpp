@@ -8,6 +8,7 @@
 namespace synod {
 
 bool SnapshotSaver::take(const SnapshotHead& head, StateMachine& state) {
+  state_ = &state;
   Bytes rest;
   if (!add_section(rest, [&state](Bytes& out) { return state.save(out); })) {
     fail();
@@ -54,9 +55,9 @@ void SnapshotSaver::part_found_no_space() {
 
 void SnapshotSaver::fail() {
   if (!std::exchange(failed_at_, shared_.now).has_value()) {
-    shared_.outbox.event(Warning{
-        "this node cannot save its state, so its journal keeps growing: find out why the state's "
-        "serialize() or freeze() throws, or why a piece cannot be serialised"});
+    shared_.outbox.event(
+        Warning{"this node cannot save its state" + in_brackets(state_->snapshot_failure()) +
+                ", so its journal keeps growing: correct the program, and restart the node"});
   }
   drop_job();
 }

@@ -81,6 +81,7 @@ class SnapshotSaver {
 
   Shared& shared_;
   const ClusterId& cluster_;
+  const StateMachine* state_ = nullptr;  // Of the last take().
   std::optional<Job> job_;
   std::optional<Timestamp> part_since_;  // While the storage works on a part.
   std::optional<Timestamp> failed_at_;   // Until the state is saved again.

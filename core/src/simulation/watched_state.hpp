@@ -37,6 +37,7 @@ class WatchedState final : public StateMachine {
   std::unique_ptr<FrozenState> freeze() override { return state_->freeze(); }
   bool load_piece(std::span<const std::byte> bytes) override { return state_->load_piece(bytes); }
   bool load(std::span<const std::byte> bytes) override;
+  std::string_view snapshot_failure() const override { return state_->snapshot_failure(); }
   void drop() override;
 
   // The round after which the state stands: of the last apply or of a snapshot since.

@@ -2,11 +2,29 @@
 
 namespace synod {
 
-GuardedOutputArchive::GuardedOutputArchive(Bytes& out) : OutputArchive(this), out_(&out) {}
+GuardedOutputArchive::GuardedOutputArchive(Bytes& out)
+    : OutputArchive(this), out_(&out), lengths_end_(out.size()) {}
 GuardedOutputArchive::~GuardedOutputArchive() = default;
 
+void GuardedOutputArchive::length(cereal::size_type size) {
+  number(size);
+  lengths_end_ += size;
+  longest_end_ = std::max<std::uint64_t>(longest_end_, out_->size() + size);
+}
+
+void GuardedOutputArchive::finish() const {
+  if (std::max(lengths_end_, longest_end_) <= out_->size() + guarded::kEmptyElementsMax) return;
+  throw cereal::Exception("more than " + std::to_string(guarded::kEmptyElementsMax) +
+                          " elements of the value take no bytes: store their number instead");
+}
+
+void GuardedOutputArchive::refuse_depth() {
+  throw cereal::Exception("the value is nested more than " + std::to_string(guarded::kDepthMax) +
+                          " levels deep: serialise it as a flat list");
+}
+
 GuardedInputArchive::GuardedInputArchive(std::span<const std::byte> bytes)
-    : InputArchive(this), rest_(bytes), elements_left_(bytes.size() + kEmptyElementsMax) {}
+    : InputArchive(this), rest_(bytes), elements_left_(bytes.size() + guarded::kEmptyElementsMax) {}
 GuardedInputArchive::~GuardedInputArchive() = default;
 
 }  // namespace synod

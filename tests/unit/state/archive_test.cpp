@@ -182,6 +182,50 @@ TEST(GuardedArchive, NestingHasAnEnd) {
             "it does not decode: the input is nested too deeply");
 }
 
+// One level of it is nested in each way that the archives read by code of their own.
+struct Trie {
+  std::map<char, std::vector<std::unique_ptr<Trie>>> in_map;
+  std::multimap<char, Trie> in_multimap;
+  std::forward_list<Trie> in_list;
+  template <class Archive>
+  void serialize(Archive& archive, std::uint32_t /*version*/) {
+    archive(in_map, in_multimap, in_list);
+  }
+};
+
+// Otherwise a node could save a snapshot, or append an entry, that no node can read.
+TEST(GuardedArchive, WhatIsTooDeepToReadIsNotWritten) {
+  using Nest = Trie& (*)(Trie&);
+  const Nest ways[] = {
+      [](Trie& at) -> Trie& { return *at.in_map['a'].emplace_back(std::make_unique<Trie>()); },
+      [](Trie& at) -> Trie& { return at.in_multimap.emplace('a', Trie())->second; },
+      [](Trie& at) -> Trie& { return at.in_list.emplace_front(); }};
+  for (const Nest nest : ways) {
+    Trie root;
+    Bytes last;
+    std::size_t depth = 0;
+    Trie* leaf = &root;
+    for (Bytes bytes; encode_value(root, bytes); leaf = &nest(*leaf)) {
+      last = std::exchange(bytes, {});
+      ASSERT_LT(++depth, guarded::kDepthMax);
+    }
+    EXPECT_GT(depth, 100u);
+    Trie read;
+    EXPECT_EQ(decode_value(last, read), "") << "at depth " << depth;
+  }
+}
+
+TEST(GuardedArchive, MoreEmptyElementsThanCanBeReadAreNotWritten) {
+  using Empty = std::tuple<>;
+  std::pair<std::string, std::vector<Empty>> value{std::string(5000, 'x'), {}};
+  value.second.resize(guarded::kEmptyElementsMax);
+  Bytes bytes;
+  ASSERT_TRUE(encode_value(value, bytes));
+  EXPECT_EQ(decode_value(bytes, value), "");
+  value.second.emplace_back();
+  EXPECT_FALSE(encode_value(value, bytes));
+}
+
 TEST(GuardedArchive, AValueThatThrowsLeavesTheOutputAsItWas) {
   struct Thrower {
     void save(GuardedOutputArchive& archive) const {
