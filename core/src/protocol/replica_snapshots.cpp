@@ -74,10 +74,15 @@ void Replica::Implementation::on(From from, const SnapshotChunk& chunk) {
 
 void Replica::Implementation::on(const InstallSnapshot& install) {
   if (install.snapshot == nullptr) return;
-  if (!is_sealed(install.snapshot->bytes)) {
-    return shared_.outbox.event(Warning{saver_.refusal(install.snapshot->round, std::nullopt) +
-                                        ": this node does not install it. Copy it again"});
+  const Snapshot& snapshot = *install.snapshot;
+  const auto head = is_sealed(snapshot.bytes) ? head_of(snapshot) : std::nullopt;
+  if (const std::string why = saver_.refusal(snapshot.round, head); !why.empty()) {
+    return shared_.outbox.event(Warning{
+        why + ": this node does not install it. Copy it again from a node of this cluster"});
   }
+  // At once: an empty node could otherwise found another cluster while it saves the snapshot.
+  founding_.adopt(head->membership.genesis);
+  found();
   if (given_ == nullptr || given_->round < install.snapshot->round) given_ = install.snapshot;
 }
 
@@ -140,7 +145,8 @@ void Replica::Implementation::install(const LoadedSnapshot& loaded) {
   if (!learner_.is_replaying()) checkpoint_wanted_ = round;
   if (!loaded.has_state) {
     return eject("this program cannot read the state in the snapshot of round " + to_string(round) +
-                 ": start the release that wrote it, and delete nothing");
+                 in_brackets(state_.snapshot_failure()) +
+                 ": delete nothing. If another release wrote it, start that release");
   }
   ejected_.clear();
   if (extend_window(concurrency()) && !learner_.is_replaying())

@@ -65,6 +65,18 @@ TEST(Snapshots, ADamagedOneIsNotInstalledByHand) {
   EXPECT_TRUE(installs(whole));
 }
 
+TEST(Snapshots, AnEmptyNodeThatIsGivenOneFoundsNoOtherCluster) {
+  Nodes others(4);
+  const SnapshotPtr snapshot = snapshot_that_node_3_lacks(others);
+  Nodes nodes(3, {}, 64, Duration::zero());
+  Output output;
+  nodes.step(3, InstallSnapshot{snapshot});
+  nodes.at(3).replica->take_output(output);
+  ASSERT_TRUE(output.snapshot_part.has_value());
+  nodes.run(std::chrono::seconds(1));
+  EXPECT_EQ(nodes.view(3).cluster_id, others.view(1).cluster_id);
+}
+
 TEST(Snapshots, OneThatIsSavedAgainIsSentWithItsNewChecksum) {
   Nodes nodes(3);
   SnapshotChunk last;
