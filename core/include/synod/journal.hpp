@@ -67,6 +67,7 @@ class Journal final : public Storage {
   void hold(std::optional<RoundNum> round) override;
   [[nodiscard]] std::uint64_t size() const override;
   [[nodiscard]] std::optional<std::uint64_t> space_left() override;
+  void keep_free(std::uint64_t bytes) override;
   [[nodiscard]] bool is_nearly_full() const override;
 
  private:

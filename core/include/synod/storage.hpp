@@ -85,6 +85,10 @@ class Storage {
   // The free bytes as last measured; empty if unknown. The node calls this up to twice a second,
   // so it must not block.
   [[nodiscard]] virtual std::optional<std::uint64_t> space_left() { return std::nullopt; }
+  // The next snapshot may need so many bytes. Until the next call, a write should fail with
+  // ResourceExhausted rather than take them: only a snapshot frees records. Called before each
+  // write.
+  virtual void keep_free(std::uint64_t /*bytes*/) {}
   // It may soon be full: the node takes a snapshot early, so that older records can go.
   [[nodiscard]] virtual bool is_nearly_full() const { return false; }
 };

@@ -44,6 +44,7 @@ class Journal::Implementation : public std::enable_shared_from_this<Implementati
   [[nodiscard]] std::uint64_t size() const {
     return segments_->size() + snapshots_->unfinished_bytes() + sweeper_->bytes();
   }
+  void keep_free(std::uint64_t bytes) { segments_->keep_free(bytes); }
   [[nodiscard]] bool is_nearly_full() const { return segments_->lack_space(); }
   void close();
 
@@ -381,6 +382,7 @@ std::optional<std::uint64_t> Journal::space_left() { return implementation_->spa
 
 std::uint64_t Journal::size() const { return implementation_->size(); }
 
+void Journal::keep_free(std::uint64_t bytes) { implementation_->keep_free(bytes); }
 bool Journal::is_nearly_full() const { return implementation_->is_nearly_full(); }
 
 }  // namespace synod

@@ -74,23 +74,36 @@ std::uint64_t Segments::size() const {
   return size;
 }
 
+void Segments::create_file(const std::string& name, std::uint64_t bytes, FileSystem::Done done) {
+  const std::optional<std::uint64_t> left = kept_free_ > 0 ? files_->space_left() : std::nullopt;
+  if (!left.has_value() || *left >= kept_free_ + bytes) {
+    return files_->create(name, bytes, std::move(done));
+  }
+  const absl::Status refusal = absl::ResourceExhaustedError(
+      "no space for " + name + " beside the " + std::to_string(kept_free_) +
+      " bytes that the next snapshot may need: free some space");
+  // Completes later, as every operation does.
+  files_->list([refusal, done = std::move(done)](const auto& /*names*/) mutable { done(refusal); });
+}
+
 void Segments::create(std::uint64_t sequence, std::uint64_t bytes, std::uint64_t least,
                       Reserved done) {
-  files_->create(segment_name(sequence), bytes,
-                 [weak = weak_from_this(), sequence, bytes, least,
-                  done = std::move(done)](const absl::Status& status) mutable {
-                   const auto self = weak.lock();
-                   if (self == nullptr) return;
-                   if (bytes >= self->segment_bytes_) self->lack_space_ = absl::IsResourceExhausted(status);
-                   if (absl::IsResourceExhausted(status) && least < bytes) {
-                     SYNOD_MARK("journal.segment-is-small-for-want-of-space");
-                     const std::uint64_t smaller = std::max(least, bytes / 4);
-                     return self->create(sequence, smaller, least, std::move(done));
-                   }
-                   if (!status.ok()) return done(status);
-                   self->add_file(segment_name(sequence), bytes);
-                   self->identify({sequence, bytes}, std::move(done));
-                 });
+  create_file(segment_name(sequence), bytes,
+              [weak = weak_from_this(), sequence, bytes, least,
+               done = std::move(done)](const absl::Status& status) mutable {
+                const auto self = weak.lock();
+                if (self == nullptr) return;
+                if (bytes >= self->segment_bytes_)
+                  self->lack_space_ = absl::IsResourceExhausted(status);
+                if (absl::IsResourceExhausted(status) && least < bytes) {
+                  SYNOD_MARK("journal.segment-is-small-for-want-of-space");
+                  const std::uint64_t smaller = std::max(least, bytes / 4);
+                  return self->create(sequence, smaller, least, std::move(done));
+                }
+                if (!status.ok()) return done(status);
+                self->add_file(segment_name(sequence), bytes);
+                self->identify({sequence, bytes}, std::move(done));
+              });
 }
 
 void Segments::identify(FreshSegment fresh, Reserved done) {

@@ -78,6 +78,8 @@ class Segments : public std::enable_shared_from_this<Segments> {
   // enough. If the disk is nearly full, the segment is smaller than usual. One call at a time; may
   // answer inside the call. ResourceExhausted: no space, and nothing changed.
   void reserve(std::uint64_t last, std::uint64_t bytes, Reserved done);
+  // New segments leave so many bytes of the disk free.
+  void keep_free(std::uint64_t bytes) { kept_free_ = bytes; }
   // Takes back a reserved segment whose first write found no space.
   void give_back(const FreshSegment& fresh) { prepared_ = fresh; }
   // Reserves the one behind `last` ahead of time; trouble shows when it is needed.
@@ -96,6 +98,8 @@ class Segments : public std::enable_shared_from_this<Segments> {
   [[nodiscard]] std::uint64_t size() const;
 
  private:
+  // As FileSystem::create, but fails if the file would take what is to be kept free.
+  void create_file(const std::string& name, std::uint64_t bytes, FileSystem::Done done);
   // Of `least` bytes, if there is no space for `bytes`.
   void create(std::uint64_t sequence, std::uint64_t bytes, std::uint64_t least, Reserved done);
   // Ends with the file that was made, which the header will name.
@@ -104,6 +108,7 @@ class Segments : public std::enable_shared_from_this<Segments> {
   FileSystem* files_;
   std::uint64_t segment_bytes_;
   std::map<std::string, std::uint64_t> sizes_;
+  std::uint64_t kept_free_ = 0;
   FreshSegment prepared_;
   bool preparing_ = false;
   bool lack_space_ = false;

@@ -43,7 +43,7 @@ std::optional<Warning> DiskWatch::look_at_space(Storage& storage, std::uint64_t 
   const bool is_tight = space_left_.has_value() && *space_left_ < kSpaceMin + snapshot_size / 2;
   if (!is_tight && !storage.is_nearly_full()) return std::nullopt;
   const std::optional<Timestamp> before = std::exchange(lacked_space_at_, now);
-  if (before.has_value() && now.since(*before) < std::chrono::hours(1)) return std::nullopt;
+  if (before.has_value() && now.since(*before) < std::chrono::minutes(5)) return std::nullopt;
   return Warning{"the storage is nearly full: free some space before this node has to stop voting"};
 }
 

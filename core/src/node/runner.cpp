@@ -101,7 +101,7 @@ void Runner::Implementation::loaded(absl::StatusOr<Loaded> loaded) {
   for (const Record& record : recovered.records) {
     if (holds_entry(record)) schedule_.entries_written(size_of(record));
   }
-  if (SYNOD_MUTANT("start-forgets-the-length-of-the-log")) schedule_.checkpoint();
+  if (SYNOD_MUTANT("start-forgets-the-length-of-the-log")) schedule_.checkpoint_written();
   if (loaded->wants_checkpoint) schedule_.make_due();
   if (!loaded->snapshot.has_value()) return begin(std::move(recovered));
   schedule_.saved(loaded->snapshot->size);

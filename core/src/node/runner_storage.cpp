@@ -28,6 +28,7 @@ void Runner::Implementation::write_in_flight() {
     batch.reset();  // The queue may then use its buffers again.
     turn([this, &status] { on_write_done(status); });
   };
+  storage_.keep_free(schedule_.space_wanted());
   if (storage_.write(records, std::move(done)) == WriteStart::kWritten) {
     on_write_done(absl::OkStatus());
   }
@@ -51,7 +52,10 @@ void Runner::Implementation::on_write_done(const absl::Status& status) {
   ++stats.writes;
   stats.records_written += batch.batch.records.size();
   // What a checkpoint writes anew is no reason for the next one.
-  batch.batch.checkpoint ? schedule_.checkpoint() : schedule_.entries_written(batch.entry_bytes);
+  // A batch with one small entry consists mostly of its header and its commit mark.
+  constexpr std::uint64_t kBatchOverhead = 128;
+  const std::uint64_t bytes = batch.entry_bytes > 0 ? batch.entry_bytes + kBatchOverhead : 0;
+  batch.batch.checkpoint ? schedule_.checkpoint_written() : schedule_.entries_written(bytes);
   const std::uint64_t sequence = batch.sequence;
   writes_.written(leaving_);
   // A node that missed much has to write it first.
@@ -77,11 +81,12 @@ void Runner::Implementation::watch_disk() {
   if (std::optional<Warning> warning = disk_watch_.look(now_)) show(*std::move(warning));
   if (auto warning = disk_watch_.look_at_space(storage_, schedule_.last_size(), now_))
     show(*std::move(warning));
-  const bool hangs = disk_watch_.status(now_).current_write > 5 * options_.replica.quorum_timeout;
-  if (!hangs || !disk_is_behind() || trouble_) return;
+  // No leader waits longer than ten time-outs for a vote (Pace).
+  const Duration patience = (disk_is_behind() ? 5 : 10) * options_.replica.quorum_timeout;
+  if (disk_watch_.status(now_).current_write <= patience || trouble_) return;
   SYNOD_MARK("runner.disk-hangs");
   trouble_ = true;
-  step(StorageTrouble{true, "a write has taken several seconds, and much waits for it"});
+  step(StorageTrouble{true, "a write has taken several seconds: check the disk"});
 }
 
 void Runner::Implementation::on_trouble(std::string why) {
@@ -103,7 +108,7 @@ void Runner::Implementation::on(const SnapshotTaken& taken) {
 }
 
 void Runner::Implementation::pass_on_snapshot_work() {
-  if (output_.checkpoint) schedule_.checkpoint();
+  if (output_.checkpoint) schedule_.checkpoint_begun();
   if (held_snapshot_ != output_.held_snapshot) {
     held_snapshot_ = output_.held_snapshot;
     storage_.hold(held_snapshot_);
@@ -135,14 +140,16 @@ void Runner::Implementation::on_part_saved(const absl::Status& status) {
   const SnapshotPart part = *std::exchange(part_, std::nullopt);
   disk_watch_.ended(now_, DiskWatch::kSnapshot);
   if (absl::IsResourceExhausted(status)) {
-    const std::string text = "the storage has no space for a snapshot of at least " +
-                             std::to_string(part.size_min) + " bytes: free some space (" +
+    const std::uint64_t size = std::max(part.size_min, schedule_.last_size());
+    const std::string text = "the storage has no space for a snapshot of about " +
+                             std::to_string(size) + " bytes or more: free some space (" +
                              std::string(status.message()) + ")";
     if (schedule_.found_no_space(part.size_min) && active()) show(Warning{text});
     snapshot_callers_.fail(absl::ResourceExhaustedError(text));
     return step(PartSaved{false});
   }
   if (!status.ok()) return fail(status);
+  schedule_.part_saved(part.size_min);
   if (part.is_last) schedule_.saved(part.size_min);
   step(PartSaved{});
 }

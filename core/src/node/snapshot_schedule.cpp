@@ -21,8 +21,11 @@ std::uint64_t SnapshotSchedule::due_after(bool early,
   if (!space_left.has_value()) return usual;
   // Only a snapshot frees the journal, so the journal must not take the space that it needs.
   const std::uint64_t spare = *space_left - std::min(*space_left, last_size_);
-  const std::uint64_t least = std::max<std::uint64_t>(last_size_ / 16, 4096);
-  return std::min(usual, std::max(spare / 4, least));
+  return std::min(usual, std::max(spare / 4, least_worth_saving()));
+}
+
+std::uint64_t SnapshotSchedule::least_worth_saving() const {
+  return std::max<std::uint64_t>(last_size_ / 16, 4096);
 }
 
 void SnapshotSchedule::ended(bool was_saved, Timestamp now) {
@@ -34,11 +37,33 @@ void SnapshotSchedule::ended(bool was_saved, Timestamp now) {
 
 void SnapshotSchedule::saved(std::uint64_t size) {
   last_size_ = size;
+  has_saved_for_checkpoint_ = checkpoint_waits_;
+  unsaved_bytes_ = std::min(unsaved_bytes_, bytes_while_saving_);
+  part_end_ = 0;
   space_needed_ = 0;
 }
 
 bool SnapshotSchedule::found_no_space(std::uint64_t size_min) {
+  part_end_ = 0;
   return std::exchange(space_needed_, size_min) == 0;
+}
+
+void SnapshotSchedule::checkpoint_begun() {
+  bytes_ = 0;
+  checkpoint_waits_ = true;
+}
+
+void SnapshotSchedule::checkpoint_written() {
+  bytes_ = 0;
+  checkpoint_waits_ = has_saved_for_checkpoint_ = false;
+}
+
+std::uint64_t SnapshotSchedule::space_wanted() const {
+  // The records before the checkpoint must get through: only then can the storage free anything.
+  if (has_saved_for_checkpoint_) return 0;
+  if (every_bytes_ == 0 || unsaved_bytes_ <= least_worth_saving()) return 0;
+  const std::uint64_t whole = last_size_ + unsaved_bytes_;
+  return whole - std::min(whole, part_end_);
 }
 
 bool SnapshotSchedule::puts_first(const SnapshotPart& part) const {

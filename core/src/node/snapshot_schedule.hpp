@@ -18,10 +18,14 @@ class SnapshotSchedule {
   void entries_written(std::uint64_t bytes) {
     bytes_ += bytes;
     bytes_while_saving_ += bytes;
+    unsaved_bytes_ += bytes;
   }
-  void first_part() { bytes_while_saving_ = 0; }
-  // A checkpoint was begun, or written: the entries before it no longer count.
-  void checkpoint() { bytes_ = 0; }
+  void first_part() { bytes_while_saving_ = part_end_ = 0; }
+  // The unfinished snapshot has so many bytes on the disk.
+  void part_saved(std::uint64_t end) { part_end_ = end; }
+  // The entries before a checkpoint no longer count.
+  void checkpoint_begun();
+  void checkpoint_written();
   void make_due() { is_owed_ = true; }
   // True once for each snapshot; ended() follows. `early`: the storage is nearly full.
   [[nodiscard]] bool begins(Timestamp now, bool early, std::optional<std::uint64_t> space_left);
@@ -30,22 +34,30 @@ class SnapshotSchedule {
   void saved(std::uint64_t size);
   [[nodiscard]] bool found_no_space(std::uint64_t size_min);
 
+  // The space that records must leave to the next snapshot, if that can free enough to matter.
+  // Entries usually add no more to a state than their own size.
+  [[nodiscard]] std::uint64_t space_wanted() const;
   // Whether the records have run so far ahead of a snapshot that they must wait for this part.
   [[nodiscard]] bool puts_first(const SnapshotPart& part) const;
   [[nodiscard]] std::uint64_t last_size() const { return last_size_; }
 
  private:
-  // In bytes of entries.
+  // Both in bytes of entries.
+  [[nodiscard]] std::uint64_t least_worth_saving() const;
   [[nodiscard]] std::uint64_t due_after(bool early, std::optional<std::uint64_t> space_left) const;
 
   std::uint64_t every_bytes_;
   Duration retry_;
   std::uint64_t bytes_ = 0;  // Of entries since the last checkpoint.
   std::uint64_t bytes_while_saving_ = 0;
+  std::uint64_t unsaved_bytes_ = 0;  // Of entries that no saved snapshot contains.
+  std::uint64_t part_end_ = 0;
   std::uint64_t last_size_ = 0;
   std::uint64_t space_needed_ = 0;
   bool is_under_way_ = false;
   bool is_owed_ = false;
+  bool checkpoint_waits_ = false;  // For the disk.
+  bool has_saved_for_checkpoint_ = false;
   int failures_ = 0;
   Timestamp retry_at_;
 };

@@ -43,6 +43,8 @@ class WatchedStorage final : public Storage {
   }
   void hold(std::optional<RoundNum> round) override { storage_.hold(round); }
   [[nodiscard]] std::uint64_t size() const override { return storage_.size(); }
+  [[nodiscard]] std::optional<std::uint64_t> space_left() override { return storage_.space_left(); }
+  void keep_free(std::uint64_t bytes) override { storage_.keep_free(bytes); }
   [[nodiscard]] bool is_nearly_full() const override { return storage_.is_nearly_full(); }
 
  private:

@@ -1,5 +1,6 @@
 #include <sched.h>
 #include <sys/mount.h>
+#include <sys/resource.h>
 
 #include <synod/posix_file_system.hpp>
 
@@ -63,6 +64,18 @@ class PosixFileSystemTest : public ::testing::Test {
   std::unique_ptr<PosixFileSystem> files_ =
       std::make_unique<PosixFileSystem>(path_, work_.poster());
 };
+
+TEST_F(PosixFileSystemTest, ALackOfDescriptorsMayPass) {
+  ASSERT_TRUE(lock(*files_).ok());
+  rlimit usual{};
+  ASSERT_EQ(getrlimit(RLIMIT_NOFILE, &usual), 0);
+  const rlimit none{0, usual.rlim_max};
+  ASSERT_EQ(setrlimit(RLIMIT_NOFILE, &none), 0);
+  const absl::StatusCode refusal = create("file", 10).code();
+  ASSERT_EQ(setrlimit(RLIMIT_NOFILE, &usual), 0);
+  EXPECT_EQ(refusal, absl::StatusCode::kResourceExhausted);
+  EXPECT_TRUE(create("file", 10).ok());
+}
 
 TEST_F(PosixFileSystemTest, CreatesWritesReadsRenamesRemoves) {
   ASSERT_EQ(lock(*files_), absl::OkStatus());

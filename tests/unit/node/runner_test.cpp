@@ -215,6 +215,20 @@ TEST_F(RunnerTest, WhatWaitsForTheDiskIsBounded) {
   EXPECT_FALSE(script().last<StorageTrouble>()->trouble);
 }
 
+// Otherwise further_losses would count on its vote.
+TEST_F(RunnerTest, AHangingDiskEndsTheVotingAlsoIfLittleWaits) {
+  start();
+  storage.mode = WorldStorage::Mode::kNever;
+  say(vote(1));
+  run(9 * options.replica.quorum_timeout);
+  say(vote(2));
+  EXPECT_EQ(script().count<StorageTrouble>(), 0u);
+  run(2 * options.replica.quorum_timeout);
+  say(vote(3));
+  run();
+  EXPECT_EQ(script().count<StorageTrouble>(), 1u);
+}
+
 TEST_F(RunnerTest, GoesOnByItselfWhenThereIsSpaceAgain) {
   start();
   storage.mode = WorldStorage::Mode::kFull;

@@ -21,6 +21,23 @@ TEST(SnapshotSchedule, ASnapshotBeginsWhileItStillFits) {
   EXPECT_LT(written_before_a_snapshot(2000u << 20, 2800u << 20), 400u << 20);
 }
 
+TEST(SnapshotSchedule, RecordsLeaveSpaceForASnapshotUntilItIsSaved) {
+  SnapshotSchedule schedule(64u << 20, std::chrono::seconds(1));
+  schedule.saved(1'000'000);
+  EXPECT_EQ(schedule.space_wanted(), 0u) << "a snapshot would free nothing";
+  schedule.entries_written(300'000);
+  EXPECT_EQ(schedule.space_wanted(), 1'300'000u);
+  schedule.checkpoint_begun();
+  schedule.first_part();
+  schedule.part_saved(400'000);
+  EXPECT_EQ(schedule.space_wanted(), 900'000u);
+  schedule.saved(1'100'000);
+  schedule.entries_written(200'000);
+  EXPECT_EQ(schedule.space_wanted(), 0u) << "the checkpoint still waits behind these entries";
+  schedule.checkpoint_written();
+  EXPECT_EQ(schedule.space_wanted(), 1'300'000u);
+}
+
 TEST(SnapshotSchedule, ALargeDiskChangesNothing) {
   EXPECT_EQ(written_before_a_snapshot(200, 1u << 30) >> 20, 64u);
 }

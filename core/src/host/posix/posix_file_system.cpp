@@ -53,13 +53,17 @@ class PosixFileSystem::Implementation {
   }
 
   std::optional<std::uint64_t> space_left() {
-    if (std::exchange(looks_, true)) return space_left_;
+    if (looks_ == 0) measure_space();
+    return space_left_;
+  }
+
+  void measure_space() {
+    ++looks_;
     const auto done = [this](std::optional<std::uint64_t> bytes) {
       space_left_ = bytes;
-      looks_ = false;
+      --looks_;
     };
     run_on_disk(done, [](posix::Directory& directory) { return directory.space_left(); });
-    return space_left_;
   }
 
  private:
@@ -82,7 +86,7 @@ class PosixFileSystem::Implementation {
   posix::Directory directory_;  // Used by the thread alone.
   Post post_;                   // Likewise.
   std::optional<std::uint64_t> space_left_;  // On the node's thread, like the next one.
-  bool looks_ = false;
+  int looks_ = 0;                            // Measurements under way.
   std::mutex mutex_;
   std::condition_variable wake_;
   std::vector<Operation> queue_;  // Guarded by mutex_.
@@ -122,6 +126,7 @@ void PosixFileSystem::create(const std::string& name, std::uint64_t size, Done d
   implementation_->run_on_disk(std::move(done), [name, size](posix::Directory& directory) {
     return directory.create(name, size);
   });
+  implementation_->measure_space();
 }
 
 void PosixFileSystem::write(const std::string& name, std::uint64_t offset,

@@ -22,7 +22,10 @@ constexpr std::size_t kOpenMax = 16;
 
 absl::Status failure(const std::string& what, int code) {
   const std::string text = what + ": " + std::generic_category().message(code);
-  if (code == ENOSPC || code == EDQUOT) return absl::ResourceExhaustedError(text);
+  // Nothing was written, and a later attempt may succeed.
+  if (code == ENOSPC || code == EDQUOT || code == EMFILE || code == ENFILE) {
+    return absl::ResourceExhaustedError(text);
+  }
   if (code == ENOENT) return absl::NotFoundError(text);
   if (code == EEXIST) return absl::AlreadyExistsError(text);
   return absl::UnknownError(text);
@@ -264,7 +267,9 @@ absl::StatusOr<FileIdentity> Directory::identify(const std::string& name) {
 std::optional<std::uint64_t> Directory::space_left() {
   struct statfs status = {};
   if (!open().ok() || ::fstatfs(directory_.number(), &status) != 0) return std::nullopt;
-  return status.f_bavail * static_cast<std::uint64_t>(status.f_frsize);
+  if (status.f_blocks == 0) return std::nullopt;  // The file system does not count.
+  const std::uint64_t blocks = ::geteuid() == 0 ? status.f_bfree : status.f_bavail;
+  return blocks * static_cast<std::uint64_t>(status.f_frsize);
 }
 
 }  // namespace synod::posix

@@ -346,6 +346,12 @@ void SimulatedDisk::Handle::remove(const std::string& name, Done done) {
   add(std::move(operation));
 }
 
+std::optional<std::uint64_t> SimulatedDisk::Handle::space_left() {
+  if (disk_ == nullptr || !disk_->faults_.capacity.has_value()) return std::nullopt;
+  const std::uint64_t capacity = *disk_->faults_.capacity;
+  return capacity - std::min(capacity, disk_->used());
+}
+
 void SimulatedDisk::Handle::identify(const std::string& name, IdentifyDone done) {
   Operation operation;
   operation.complete = [this, name, done = std::move(done)](const absl::Status& /*s*/) mutable {

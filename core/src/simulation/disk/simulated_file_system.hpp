@@ -28,6 +28,7 @@ class SimulatedDisk::Handle final : public FileSystem {
   void rename(const std::string& from, const std::string& to, Done done) override;
   void remove(const std::string& name, Done done) override;
   void identify(const std::string& name, IdentifyDone done) override;
+  std::optional<std::uint64_t> space_left() override;
 
   // Ends this life. With `prng`, what runs just now may have happened, or the half of it.
   void die(Prng* prng);
