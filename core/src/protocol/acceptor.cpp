@@ -238,6 +238,13 @@ void Acceptor::restore(const AcceptedRecord& record) {
   accepted_.put(record.placed.round, {record.placed.coord, record.placed.entry, 0});
 }
 
+void Acceptor::end_replay() {
+  for (RoundNum round = accepted_.first(); round < accepted_.end(); round = round.next()) {
+    const Accepted* const held = accepted_.find(round);
+    if (held != nullptr) ahead_.charge(Learner::cost(held->entry), round, shared_.options.limits);
+  }
+}
+
 void Acceptor::write_anew() {
   const bool whole = !SYNOD_MUTANT("checkpoint-without-promise");
   if (whole) shared_.outbox.record(PromiseRecord{promised_});

@@ -68,6 +68,8 @@ class Acceptor {
   // Reads a record back.
   void restore(const PromiseRecord& record);
   void restore(const AcceptedRecord& record);
+  // What is still not applied counts against Limits::ahead_bytes_max, as it did before the restart.
+  void end_replay();
   // What a checkpoint needs of it: the promise, and every acceptance that is left.
   void write_anew();
 

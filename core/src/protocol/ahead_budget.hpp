@@ -21,12 +21,16 @@ class AheadBudget {
       bytes_ -= full_.front().bytes;
     }
     if (bytes_ > limits.ahead_bytes_max) return false;
+    charge(bytes, round, limits);
+    return true;
+  }
+  // For an entry that the node already holds.
+  void charge(std::uint64_t bytes, RoundNum round, const Limits& limits) {
     open_ = {std::max(open_.last, round), open_.bytes + bytes};
     if (open_.bytes > limits.ahead_bytes_max / 64) {
       bytes_ += open_.bytes;
       full_.push_back(std::exchange(open_, {}));
     }
-    return true;
   }
 
  private:

@@ -224,6 +224,11 @@ void Learner::end_replay() {
   replaying_ = false;
   marked_ = applied_;
   durably_applied_ = applied_;
+  ahead_ = {};
+  for (RoundNum round = applied_.next(); round < log_.end(); round = round.next()) {
+    const Slot* const slot = log_.find(round);
+    if (slot != nullptr) ahead_.charge(cost(slot->placed.entry), round, shared_.options.limits);
+  }
 }
 
 void Learner::write_anew(RoundNum round, const std::function<bool(RoundNum)>& accepted) {

@@ -311,6 +311,7 @@ void Replica::Implementation::replay(Recovered recovered) {
   if (!halted()) apply_ready();
   highest_seen_ = std::max(learner_.applied(), acceptor_.accepted_end().previous());
   learner_.end_replay();
+  acceptor_.end_replay();
 }
 
 void Replica::Implementation::replay(const CommittedRecord& committed) {

@@ -36,6 +36,15 @@ class AcceptorTest : public ::testing::Test {
   Acceptor acceptor_{parts_.shared, parts_.learner, voter_};
 };
 
+TEST_F(AcceptorTest, ARestartDoesNotRenewTheBudgetForEntriesThatCannotBeApplied) {
+  parts_.shared.options.limits.ahead_bytes_max = 1000;
+  const std::string large(2000, 'x');
+  acceptor_.restore(AcceptedRecord{placed(5, c(1, 2), entry(5, large))});
+  acceptor_.end_replay();
+  EXPECT_TRUE(acceptor_.accept(c(1, 2), r(6), {entry(6, large)}).too_far);
+  EXPECT_FALSE(acceptor_.accept(c(1, 2), r(1), {entry(1, large)}).too_far) << "the next round";
+}
+
 TEST_F(AcceptorTest, ANodeThatCannotApplyHoldsBoundedBytes) {
   parts_.shared.options.limits.ahead_bytes_max = 2500;
   const Entry large = entry(1, std::string(1000, 'x'));
