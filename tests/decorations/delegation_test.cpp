@@ -279,6 +279,17 @@ TEST_F(DelegationTest, ARefusalArrivesWithItsReasons) {
   EXPECT_EQ(place(2).delegation.waiting(), 0u);
 }
 
+TEST_F(DelegationTest, ARefusalArrivesAlsoAfterTheNewsThatTheLeaderResigned) {
+  lead(1, 5);
+  append(2, 200);
+  pass(1);
+  place(2).event(LeaderChanged{});
+  end(1, 0, AppendErrorKind::kNoQuorum);
+  pass(1);
+  ASSERT_EQ(context(2).failed.size(), 1u);
+  EXPECT_EQ(context(2).failed[0].second.rejections.size(), 1u);
+}
+
 TEST_F(DelegationTest, ATroubleOfTheLeadersOwnMayGoWellElsewhere) {
   lead(1, 5);
   append(2, 200);

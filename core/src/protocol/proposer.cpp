@@ -365,12 +365,6 @@ bool Proposer::on(NodeId from, Incarnation incarnation, const Conflict& conflict
   return hopeless;
 }
 
-AppendError Proposer::error(RoundNum round, AppendErrorKind kind) const {
-  AppendError error{.kind = kind, .fate = Fate::kDidNotHappen};
-  if (const Slot* slot = flight_.find(round); slot != nullptr) error.rejections = slot->rejections;
-  return error;
-}
-
 bool Proposer::is_elsewhere(const EntryId& id, RoundNum round) const {
   for (RoundNum other = flight_.first(); other < flight_.end(); other = other.next()) {
     const Slot* slot = flight_.find(other);

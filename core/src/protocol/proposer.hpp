@@ -95,9 +95,6 @@ class Proposer {
   // Refusals; true where a round cannot be won any more and the mandate is of no use.
   [[nodiscard]] bool on(NodeId from, Incarnation incarnation, const Rejection& rejection);
   [[nodiscard]] bool on(NodeId from, Incarnation incarnation, const Conflict& conflict);
-  // Why, after one of these was true.
-  [[nodiscard]] AppendError error(RoundNum round, AppendErrorKind kind) const;
-
   // A round is settled, here or elsewhere: fails the appends that waited for another entry in it.
   void settled(const PlacedEntry& placed);
   void forget_applied();

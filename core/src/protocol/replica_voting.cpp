@@ -127,8 +127,7 @@ void Replica::Implementation::on(From from, const Rejection& rejection) {
   if (!proposer_.on(from.first, from.second, rejection)) return;
   // The round is stuck at this number, and a number proposes one entry per round only: a new
   // campaign finds out what may still be there, or that the round is free.
-  AppendError error = proposer_.error(rejection.round, AppendErrorKind::kNoQuorum);
-  proposer_.resign({}, error);
+  resign({}, AppendErrorKind::kNoQuorum);
   election_.overtaken();
 }
 

@@ -92,8 +92,10 @@ void Delegation::Implementation::on_event(const Event& event) {
   if (const auto* applied = std::get_if<Applied>(&event)) {
     const auto forwarded = forwarded_.find(applied->placed.entry.id);
     if (forwarded != forwarded_.end()) forget(forwarded);
-  } else if (std::holds_alternative<Installed>(event) ||
-             std::holds_alternative<LeaderChanged>(event)) {
+  } else if (const auto* changed = std::get_if<LeaderChanged>(&event)) {
+    // The answer of a leader that has just resigned may still come, with the voters' reasons.
+    if (changed->leader.is_known()) decide_anew();
+  } else if (std::holds_alternative<Installed>(event)) {
     // A snapshot may contain forwarded entries. The node offers only the others again.
     decide_anew();
   } else if (const auto* participation = std::get_if<ParticipationChanged>(&event)) {

@@ -101,8 +101,10 @@ void Delegation::Implementation::resend() {
       forget(place);
     } else if (place->second.due > now) {
       wake(place->second.due);
-    } else if (leader.is_another()) {  // Otherwise LeaderChanged follows in this turn.
+    } else if (leader.is_another()) {
       forward(place->second, leader);
+    } else {
+      wake(place->second.deadline);  // LeaderChanged resumes it before that.
     }
   }
 }

@@ -301,7 +301,12 @@ TEST_F(ProposerTest, RefusalsEndARoundOnlyWhenItCannotBeWon) {
   EXPECT_FALSE(proposer_.on(n(2), memory_of(2), rejection));
   EXPECT_FALSE(proposer_.on(n(2), memory_of(2), rejection)) << "once per node";
   EXPECT_TRUE(proposer_.on(n(3), memory_of(3), rejection));
-  EXPECT_EQ(proposer_.error(r(1), AppendErrorKind::kNoQuorum).rejections.size(), 2u);
+  append(2);
+  proposer_.resign({}, {.kind = AppendErrorKind::kNoQuorum, .fate = Fate::kDidNotHappen});
+  const auto failed = all_of<AppendFailed>(parts_.take().events);
+  ASSERT_EQ(failed.size(), 2u);
+  EXPECT_EQ(failed[0].error.rejections.size(), 2u);
+  EXPECT_TRUE(failed[1].error.rejections.empty()) << "no voter has seen the entry that waited";
 }
 
 TEST_F(ProposerTest, AConflictWithAHigherPromiseCountsAgainstEveryOpenRound) {
