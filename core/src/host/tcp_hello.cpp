@@ -10,6 +10,9 @@
 namespace synod::tcp_detail {
 namespace {
 
+constexpr const char* kUnlessDead =
+    ". If the earlier process has died, do nothing: its connection times out within seconds";
+
 // "SynH", "SynS", "SynT", "SynF": one for each verdict.
 constexpr std::array<std::uint32_t, 4> kMagic = {0x486e'7953, 0x536e'7953, 0x546e'7953,
                                                  0x466e'7953};
@@ -42,9 +45,11 @@ std::string describe_stranger(const Hello& self, const Hello& other, ClusterId f
            "correct the address of node " + to_string(other.id) + " in this node's list";
   }
   if (other.verdict == Verdict::kTwin) {
-    return "two processes run as node " + to_string(self.id) + ": this one, and another one to which " +
-           who + " is connected. Stop one of the two processes, or give it another id. If the two "
-           "belong to two clusters, correct the addresses in the nodes' lists instead";
+    return "two processes run as node " + to_string(self.id) +
+           ": this one, and another one to which " + who +
+           " is connected. Stop one of the two processes, or give it another id. If the two "
+           "belong to two clusters, correct the addresses in the nodes' lists instead" +
+           kUnlessDead;
   }
   if (other.verdict == Verdict::kFull) {
     return who + " refuses this node: too many non-members are connected to it; stop some of them";
@@ -70,9 +75,12 @@ std::string describe_stranger(const Hello& self, const Hello& other, ClusterId f
            "was started with, or the address in its list";
   }
   return "two processes run as node " + to_string(other.id) + ", one of them at " + address +
-         ". If they belong to two clusters, correct the addresses in the nodes' lists. Otherwise stop "
-         "one of them: if one has an older copy of the other's directory, stop that one, and empty its "
-         "directory before you ever start it again";
+         ". If they belong to two clusters, correct the addresses in the nodes' lists. Otherwise "
+         "stop "
+         "one of them: if one has an older copy of the other's directory, stop that one, and empty "
+         "its "
+         "directory before you ever start it again" +
+         kUnlessDead;
 }
 
 std::array<std::byte, kHelloBytes> encode_hello(const Hello& hello) {

@@ -33,7 +33,13 @@ void TcpPeer::leave() {
   dial_pending_ = false;
 }
 
-void TcpPeer::push(const Frame& frame) { shared_->stats.frames_dropped += queue_.push(frame); }
+void TcpPeer::push(const Frame& frame) {
+  shared_->stats.frames_dropped += queue_.push(frame);
+  // When a peer returns, new beats and proposals must not wait behind megabytes of old ones.
+  constexpr std::uint64_t kBytesForAbsentPeer = 64u << 10;
+  const bool is_absent = !connection_ && failures_ > 0;
+  if (is_absent) shared_->stats.frames_dropped += queue_.trim(kBytesForAbsentPeer);
+}
 
 void TcpPeer::flush() {
   if (connection_) connection_->write(queue_);
@@ -42,6 +48,7 @@ void TcpPeer::flush() {
 void TcpPeer::adopt(TcpConnection& connection) {
   failures_ = 0;
   stranger_ = false;
+  complained_ = false;
   if (connection.is_dialled()) {
     session_found_ = connection.peer().session;
     doubted_ = false;

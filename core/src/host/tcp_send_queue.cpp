@@ -10,9 +10,13 @@ namespace synod::tcp_detail {
 std::size_t TcpSendQueue::push(Frame frame) {
   bytes_ += frame->size();
   frames_.push_back(std::move(frame));
+  return trim(bytes_max_);
+}
+
+std::size_t TcpSendQueue::trim(std::uint64_t bytes_max) {
   const std::size_t kept = first_written_ > 0 ? 1 : 0;
   std::size_t dropped = 0;
-  while ((bytes_ > bytes_max_ || frames_.size() > frames_max_) && frames_.size() > kept + 1) {
+  while ((bytes_ > bytes_max || frames_.size() > frames_max_) && frames_.size() > kept + 1) {
     const auto oldest = frames_.begin() + static_cast<std::ptrdiff_t>(kept);
     bytes_ -= (*oldest)->size();
     frames_.erase(oldest);

@@ -22,8 +22,9 @@ class TcpSendQueue {
   TcpSendQueue(std::uint64_t bytes_max, std::uint32_t frames_max)
       : bytes_max_(bytes_max), frames_max_(frames_max) {}
 
-  // Gives how many frames had to go.
+  // Both give how many frames had to go.
   std::size_t push(Frame frame);
+  std::size_t trim(std::uint64_t bytes_max);
 
   struct Gathered {
     std::size_t parts = 0;

@@ -161,6 +161,18 @@ TEST_F(TcpCommunicatorTest, forms_again_whichever_side_restarts) {
   ASSERT_TRUE(joined(*one, 1, *two, 2));
 }
 
+TEST_F(TcpCommunicatorTest, keeps_little_for_a_peer_that_is_down) {
+  TcpOptions eager;
+  eager.redial_min = eager.redial_max = Duration(200);
+  TcpEnd one(io_, 1, eager);
+  const std::string address = TcpEnd(io_, 2).address();
+  one.communicator().reach({{kTwo, {}, 1, address}});
+  ASSERT_TRUE(run_until(io_, [&] { return one.stats().dialled > 1; }));
+  const Outgoing large[] = {{{kTwo}, Note{"n", Payload::copy_of(std::string(50'000, 'x'))}}};
+  for (int i = 0; i < 10; ++i) one.communicator().send(large);
+  EXPECT_EQ(one.stats().frames_dropped, 9u);
+}
+
 TEST_F(TcpCommunicatorTest, dials_until_somebody_answers) {
   TcpOptions eager;
   eager.redial_min = eager.redial_max = Duration(200);
