@@ -94,13 +94,14 @@ struct ClientPortOptions {
   std::size_t requests_max = 1024;
   // The size of the requests of all clients that the node works on. Beyond it, the port refuses
   // requests of more than 256 bytes as overloaded, and their clients try again.
-  std::size_t busy_bytes_max = 16u << 20;
+  std::size_t busy_bytes_max = 8u << 20;
   // The size of the answers that clients have not read yet. Beyond it, the port replaces answers of
-  // more than 256 bytes by the error kOverloaded, and their clients ask again.
-  std::size_t unsent_bytes_max = 16u << 20;
+  // more than 256 bytes by the error kOverloaded, and their clients ask again. It also reads no
+  // further requests from a client that has unread answers.
+  std::size_t unsent_bytes_max = 8u << 20;
   // The port reads this many requests of more than 4 KiB at a time; further ones wait. While one
   // waits, the port closes a connection that has not sent its whole request within the time-out.
-  std::size_t large_requests_max = 16;
+  std::size_t large_requests_max = 8;
   Duration large_request_timeout = std::chrono::seconds(5);
 };
 

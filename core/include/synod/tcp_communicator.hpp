@@ -38,7 +38,7 @@ struct TcpOptions {
   std::uint32_t guests_max = 64;
   // The total memory for guests' read buffers and unsent answers. Past it the node closes the
   // connection that holds most. Values below twice frame_bytes_max are raised to that.
-  std::uint64_t guest_bytes_max = 32u << 20;
+  std::uint64_t guest_bytes_max = 16u << 20;
   // A machine that is off does not answer. The node then tries the next address.
   Duration connect_timeout = std::chrono::seconds(1);
   // From the connection to the end of the handshake.

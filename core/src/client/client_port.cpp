@@ -91,7 +91,7 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
     [[nodiscard]] bool is_full() const {
       return busy >= port->options_.requests_max ||
              busy_bytes > port->options_.busy_bytes_max / 2 ||
-             link->unsent_bytes() > kUnsentBytesMax;
+             link->unsent_bytes() > (port->has_room_for_answers() ? kUnsentBytesMax : 0);
     }
 
     Implementation* port;
@@ -104,6 +104,9 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
     std::optional<Timer::time_point> read_since;  // Empty while that request waits for its turn.
   };
 
+  [[nodiscard]] bool has_room_for_answers() const {
+    return unsent_bytes_ <= options_.unsent_bytes_max;
+  }
   void accept();
   void make_room();
   void drop(Connection& connection);
@@ -159,7 +162,7 @@ void ClientPort::Implementation::Connection::begin(const Request& request, std::
     if (asked == nullptr) return;
     asked->busy_bytes -= bytes;
     const bool is_large = result.ok() && result->size() > kSmallBytes;
-    const bool has_room = open->unsent_bytes_ <= open->options_.unsent_bytes_max;
+    const bool has_room = open->has_room_for_answers();
     asked->answer(number, is_large && !has_room ? refusal_of_answer(is_append) : std::move(result));
   };
   client_detail::serve(*port->service_, request, std::move(done));
