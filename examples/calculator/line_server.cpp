@@ -1,5 +1,6 @@
 #include "line_server.hpp"
 
+#include <algorithm>
 #include <array>
 #include <optional>
 #include <utility>
@@ -46,11 +47,12 @@ struct LineServer::Shared {
         acceptor(executor),
         pause(executor) {}
 
-  // Ends the connection that has been idle for longest; of those at work none.
-  void make_room() {
-    for (const auto& session : sessions) {
-      if (!session->busy && !session->ended) return session->end();
-    }
+  // Ends the connection that has been idle for longest. False if all are busy.
+  bool make_room() {
+    const auto is_idle = [](const auto& session) { return !session->busy && !session->ended; };
+    const auto idle = std::ranges::find_if(sessions, is_idle);
+    if (idle != sessions.end()) (*idle)->end();
+    return idle != sessions.end();
   }
 
   asio::any_io_executor executor;
@@ -126,7 +128,8 @@ asio::awaitable<void> LineServer::accept(std::shared_ptr<Shared> shared) {
       co_await shared->pause.async_wait(asio::redirect_error(asio::use_awaitable, error));
       continue;
     }
-    if (shared->sessions.size() >= shared->options.clients_max) shared->make_room();
+    const bool is_full = shared->sessions.size() >= shared->options.clients_max;
+    if (is_full && !shared->make_room()) continue;  // The client tries another node.
     asio::error_code ignored;
     socket.set_option(tcp::no_delay(true), ignored);
     auto session =

@@ -88,8 +88,16 @@ class NodeProgram {
 
  private:
   asio::awaitable<void> live() {
+    signals_.async_wait([this](const asio::error_code& error, int) {
+      if (!error) asio::co_spawn(io_, stop(), asio::detached);
+    });
+    asio::steady_timer slow_start(io_, std::chrono::seconds(2));
+    slow_start.async_wait([this](const asio::error_code& cancelled) {
+      if (!cancelled) log(prefix_, "still reading the journal: if it is small, check the disk");
+    });
     absl::Status status = clients_.listen(clients_address_);
     if (status.ok()) status = co_await service_.start();
+    if (is_stopping_) co_return;
     if (!status.ok()) {
       fail("cannot start: " + text_of(status));
       signals_.cancel();
@@ -99,13 +107,11 @@ class NodeProgram {
     clients_.start();
     log(prefix_, "serving clients at " + clients_.address());
     asio::co_spawn(io_, watch(), asio::detached);
-    signals_.async_wait([this](const asio::error_code& error, int) {
-      if (!error) asio::co_spawn(io_, stop(), asio::detached);
-    });
   }
 
   // A second signal ends the process at once.
   asio::awaitable<void> stop() {
+    is_stopping_ = true;
     log(prefix_, "stopping");
     std::signal(SIGINT, SIG_DFL);
     std::signal(SIGTERM, SIG_DFL);
@@ -152,6 +158,7 @@ class NodeProgram {
   asio::signal_set signals_;
   Service service_;
   LineServer clients_;
+  bool is_stopping_ = false;
   int exit_status_ = 0;
 };
 

@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
 """The calculator as a whole: real processes, sockets and journals, and `kill -9`."""
+import contextlib
 import os
 import re
 import signal
@@ -317,8 +318,9 @@ class Disk(ClusterTest):
         node, sign = self.nodes()[2], self.cluster.folder / "hang"
         folder, library = os.path.split(os.environ["SYNOD_HANGING_DISK"])  # LD_PRELOAD splits at spaces.
         node.kill()
-        node.start(LD_LIBRARY_PATH=folder, LD_PRELOAD=library, SYNOD_HANG_WHILE=str(sign),
-                   ASAN_OPTIONS="verify_asan_link_order=0")
+        hanging = {"LD_LIBRARY_PATH": folder, "LD_PRELOAD": library, "SYNOD_HANG_WHILE": str(sign),
+                   "ASAN_OPTIONS": "verify_asan_link_order=0"}
+        node.start(**hanging)
         wait_until(self.cluster.all_active, "the node is back")
         sign.touch()
         self.assertRegex(self.cluster.settle(f"add 1 as={self.cluster.operation()}"), "^ok 1 ")
@@ -326,8 +328,29 @@ class Disk(ClusterTest):
         wait_until(lambda: "check the disk" in node.says(), "the node warns")
         self.assertEqual(node.stop(), 1)
         self.assertIn("the shutdown did not finish", node.says())
+        node.start(**hanging)
+        wait_until(lambda: "still reading the journal" in node.says(), "a start that hangs says so")
+        self.assertEqual(node.stop(), 1)
         node.start()
         wait_until(lambda: (node.ask("value") or "").startswith("ok 1 "), "the node has lost nothing")
+
+    def test_waiting_clients_leave_descriptors_to_the_journal(self):
+        node = self.nodes()[0]
+        for each in self.nodes():
+            each.kill()
+        node.start(descriptors=256)
+        wait_until(node.status, "the node is back")
+        with contextlib.ExitStack() as stack:
+            refused = 0
+            for _ in range(300):
+                lines = stack.enter_context(Lines(node.port))
+                try:  # The answer to the first line shows that the node has begun the second.
+                    lines.send("status\nvalue within=1000s")
+                    refused += lines.receive() is None
+                except ConnectionError:
+                    refused += 1
+            self.assertGreater(refused, 0)
+            self.assertLess(len(os.listdir(f"/proc/{node.process.pid}/fd")), 128)
 
 
 class Hostility(ClusterTest):

@@ -88,10 +88,11 @@ class Node:
         self.log = cluster.folder / f"node-{number}.log"
         self.process = None
 
-    def start(self, *options, **environment):
+    def start(self, *options, descriptors=None, **environment):
+        limit = ["prlimit", f"--nofile={descriptors}"] if descriptors else []
         with open(self.log, "ab") as log:
             self.process = subprocess.Popen(
-                [PROGRAM, "node", "--id", str(self.number), "--cluster", self.cluster.members,
+                [*limit, PROGRAM, "node", "--id", str(self.number), "--cluster", self.cluster.members,
                  "--data", str(self.directory), "--clients", f"127.0.0.1:{self.port}", *options],
                 stdin=subprocess.DEVNULL, stdout=log, stderr=log, env=os.environ | environment)
 
