@@ -86,11 +86,11 @@ NodeSet Simulation::choose_core() {
   return core;
 }
 
-bool Simulation::grow_core() {
+bool Simulation::grow_core(bool waits_for_members) {
   NodeSet core = choose_core();
   // A limitation that the README names: the leader must reach the wanted members directly.
   for (const auto& node : nodes_) {
-    if (core != core_ || !in_core(*node) || !node->ready()) continue;
+    if (!waits_for_members || core != core_ || !in_core(*node) || !node->ready()) continue;
     const ReplicaView view = node->view();
     if (view.wanted != nullptr && view.leader.is_known()) core |= set_of(view.leader.id());
   }
@@ -119,7 +119,8 @@ std::uint64_t Simulation::behind() const {
 }
 
 template <class Predicate>
-bool Simulation::demand(Duration limit, const std::string& what, Predicate reached) {
+bool Simulation::demand(Duration limit, const std::string& what, Predicate reached,
+                        bool waits_for_members) {
   std::uint64_t least_behind = std::numeric_limits<std::uint64_t>::max();
   while (world_.checker.ok() && unrecoverable_.empty()) {
     if (run_until(limit, reached)) return true;
@@ -131,7 +132,7 @@ bool Simulation::demand(Duration limit, const std::string& what, Predicate reach
       continue;
     }
     // Entries that were under way when the core was chosen may have changed which nodes are needed.
-    if (!world_.checker.ok() || grow_core() || !unrecoverable_.empty()) continue;
+    if (!world_.checker.ok() || grow_core(waits_for_members) || !unrecoverable_.empty()) continue;
     world_.checker.violation(what.substr(0, 3), what.substr(5) + ": " + standings());
   }
   return false;
@@ -297,7 +298,7 @@ void Simulation::demand_equal_rounds() {
     });
   };
   (void)demand(patience(kEqualTimeouts), "I16: the nodes do not reach the same round and vote",
-               equal);
+               equal, /*waits_for_members=*/true);
 }
 
 SimulatedNode* Simulation::any_voter() {
@@ -323,11 +324,17 @@ void Simulation::append_now_and_then(SimulatedNode* node, Timestamp until, std::
   });
 }
 
+// A state of the user's comes with decorations of the user's, which may not include delegation. And
+// if voters refuse a forwarded entry, the lead changes anyway.
+bool Simulation::is_shielded_by_delegation() const {
+  return options_.decorations && !brings_its_own_state(options_) &&
+         !plan_.faults.has(Fault::kStubbornVoter);
+}
+
 // A node that stays broken may reach some of the core and not its leader. Without delegation it
 // takes the lead away for as long as it has something to append.
 bool Simulation::may_be_disturbed() const {
-  // A state of the user's comes with decorations of the user's, which may not include delegation.
-  if (options_.decorations && !brings_its_own_state(options_)) return false;
+  if (is_shielded_by_delegation()) return false;
   return std::ranges::any_of(nodes_, [this](const auto& node) {
     return node->in_service() && !in_core(*node) &&
            workload_->outstanding_at(set_of(node->id())) > 0;
@@ -343,6 +350,7 @@ void Simulation::demand_calm() {
     if (!in_core(*node)) world_.still_broken |= set_of(node->id());
   }
   const std::uint64_t changes = cluster_changes_;
+  world_.broken_node_appends = false;
   const Duration unrest = patience(kUnrestTimeouts);
   const Duration calm = patience(kCalmTimeouts);
   const Duration append = patience(kAppendTimeouts);
@@ -362,6 +370,7 @@ void Simulation::demand_calm() {
   if (!world_.checker.ok()) return;
   // An entry may have changed the members meanwhile, and removed the leader.
   if (cluster_changes_ != changes) return;
+  if (world_.broken_node_appends && !is_shielded_by_delegation()) return;
   const bool all_is_well = world_.leads_taken == taken && late_failures_ == 0;
   if (!all_is_well && grow_core()) return demand_liveness();
   if (!unrecoverable_.empty()) return;

@@ -351,6 +351,9 @@ void SimulatedNode::on_event(const Event& event) {
     tell(std::move(moment));
   }
   if (world_.watcher && process() == id_) world_.watcher(id_, event);
+  if (std::holds_alternative<AppendFailed>(event) && has(world_.still_broken, id_)) {
+    world_.broken_node_appends = true;
+  }
   if (const auto* won = std::get_if<MandateWon>(&event)) world_.note_mandate(won->coord.proposer);
   if (const auto* started = std::get_if<Started>(&event)) {
     on_loaded(started->applied);

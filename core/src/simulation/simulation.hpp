@@ -62,10 +62,12 @@ class Simulation {
   void demand_convergence();
   // Appends an entry at `leader` while `follower` loses most messages or all, then heals the links.
   void leave_behind(const SimulatedNode& follower, SimulatedNode& leader);
+  [[nodiscard]] bool is_shielded_by_delegation() const;
   [[nodiscard]] bool may_be_disturbed() const;
   // The same as run_until, and a violation where it is false and the core could have done it.
   template <class Predicate>
-  bool demand(Duration limit, const std::string& what, Predicate reached);
+  bool demand(Duration limit, const std::string& what, Predicate reached,
+              bool waits_for_members = false);
   [[nodiscard]] std::uint64_t behind() const;
   // A random set of nodes whose memories can carry on; empty where even all cannot.
   [[nodiscard]] NodeSet choose_core();
@@ -73,7 +75,7 @@ class Simulation {
   // why.
   void demand_standstill();
   // Adds to the core what it turns out to need. False: it needs nothing, or nothing helps.
-  [[nodiscard]] bool grow_core();
+  [[nodiscard]] bool grow_core(bool waits_for_members = false);
   // Whether these of the `intact` memories can.
   [[nodiscard]] bool can_carry_on(NodeSet nodes, const Checker::Memories& intact) const;
   [[nodiscard]] bool in_core(const SimulatedNode& node) const;

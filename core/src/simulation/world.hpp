@@ -79,6 +79,7 @@ struct World {
   std::uint64_t leads_taken = 0;
   NodeSet still_broken = 0;
   Timestamp election_until;
+  bool broken_node_appends = false;  // It may do so for itself, when no request waits any more.
   DamageCounts damage;
   NodeId last_leader;
   // Sees every event, inside the node's turn; may be null.
