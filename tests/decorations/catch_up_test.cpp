@@ -112,17 +112,14 @@ TEST_F(CatchUpTest, AsksForTheRestOfAnAnswerThatWasCutShort) {
   EXPECT_EQ(context.fetches[1].last, RoundNum(80));
 }
 
-TEST_F(CatchUpTest, AsksOnceForWhatIsGoneAndThenWaitsForTheSnapshot) {
+TEST_F(CatchUpTest, DoesNotAskForWhatIsGoneAndGoesOnAboveTheSnapshot) {
   progress(2, 5'000, 4'000);
-  pass(50);
-  ASSERT_EQ(context.fetches.size(), 1u);
-  progress(2, 5'000, 4'000);  // The answer: nothing but where its log begins.
-  pass(400);
-  EXPECT_EQ(context.fetches.size(), 1u);
+  pass(450);
+  EXPECT_TRUE(context.fetches.empty());
   context.view.applied = RoundNum(4'500);
   event(Installed{RoundNum(4'500)});
-  pass(600);
-  ASSERT_GE(context.fetches.size(), 2u);
+  pass(0);
+  ASSERT_EQ(context.fetches.size(), 1u);
   EXPECT_EQ(context.fetches.back().first, RoundNum(4'501));
 }
 

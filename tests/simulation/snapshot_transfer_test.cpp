@@ -63,6 +63,57 @@ class SnapshotTransferTest : public testing::Test {
   std::optional<ScriptedCluster> cluster_;
 };
 
+// With the default limits, an answer takes several time-outs on this link. Node 2 is down, so node
+// 1 needs node 3. The parameter says whether the entries that node 3 lacks are still retained.
+class SlowLinkTest : public testing::TestWithParam<bool> {};
+
+TEST_P(SlowLinkTest, ANodeCatchesUpAtAboutTheSpeedOfTheLink) {
+  SimulationOptions options;
+  options.replica.limits = Limits();
+  if (!GetParam()) options.replica.limits.retained_entries_max = 8;
+  ScriptedCluster cluster(options);
+  ASSERT_TRUE(cluster.found());
+  cluster.node(3).crash();
+  for (int i = 0; i < 80; ++i) ASSERT_TRUE(cluster.append_now(1, std::string(100'000, 'x')));
+  cluster.run(seconds(1));
+  cluster.node(2).crash();
+  cluster.world.network.set_conditions(NodeId(1), NodeId(3),
+                                       NetworkConditions{.bytes_per_second = 400'000});
+  const RoundNum goal = cluster.node(1).applied();
+  SimulatedNode& node = cluster.node(3);
+  node.start();
+  EXPECT_TRUE(cluster.run_until(seconds(26), [&] {
+    return node.ready() && node.applied() >= goal;
+  })) << "8 MB take 20 s";
+  EXPECT_TRUE(cluster.append_now(1, "x", seconds(2)));
+  EXPECT_EQ(cluster.violations(), "");
+}
+
+INSTANTIATE_TEST_SUITE_P(ByEntriesOrSnapshot, SlowLinkTest, testing::Bool());
+
+// Another program fills the disks, and an operator frees them in steps that are too small for a
+// snapshot. The entries must not take that space.
+TEST(FullDiskTest, SpaceThatIsFreedStepByStepGoesToTheSnapshot) {
+  SimulationOptions options;
+  options.nodes = 1;
+  options.snapshot_every_bytes = 200'000;
+  ScriptedCluster cluster(options);
+  ASSERT_TRUE(cluster.found());
+  SimulatedNode& node = cluster.node(1);
+  const auto append = [&] { return cluster.append_now(1, std::string(1000, 'x'), seconds(1)); };
+  for (int i = 0; i < 300; ++i) ASSERT_TRUE(append());
+  const RoundNum saved = node.view().snapshots.saved.value().round;
+  node.disk_faults().capacity = node.disk().used();
+  for (int step = 0; step < 12; ++step) {
+    while (append()) {
+    }
+    *node.disk_faults().capacity += 50'000;
+    cluster.run(seconds(40));
+  }
+  EXPECT_GT(node.view().snapshots.saved->round, saved);
+  EXPECT_EQ(cluster.violations(), "");
+}
+
 TEST_F(SnapshotTransferTest, OneSnapshotIsEnoughUnderLoad) {
   fall_behind(10'000'000, 200'000);
   keep_appending();
@@ -123,7 +174,7 @@ TEST_F(SnapshotTransferTest, ASenderReplacesItsRottenSnapshot) {
   EXPECT_TRUE(warned("cannot read its snapshot")) << warnings_;
 }
 
-TEST_F(SnapshotTransferTest, ASnapshotThatDoesNotFitLeavesItsSpaceToTheRecords) {
+TEST_F(SnapshotTransferTest, ANodeWithoutSpaceForASnapshotWaitsForIt) {
   fall_behind(100'000, 0);
   cluster_->isolate(3);
   cluster_->run(seconds(1));
@@ -132,10 +183,16 @@ TEST_F(SnapshotTransferTest, ASnapshotThatDoesNotFitLeavesItsSpaceToTheRecords) 
   node.take_snapshot();
   cluster_->run(seconds(600));
   EXPECT_TRUE(warned("no space for a snapshot"));
-  for (int i = 0; i < 50; ++i) ASSERT_TRUE(cluster_->append_now(1, std::string(1000, 'x')));
+  EXPECT_EQ(node.disk().content("snapshot.new"), nullptr);
+  const std::uint64_t used = node.disk().used();
+  while (cluster_->append_now(1, std::string(1000, 'x'), seconds(1))) {
+  }
+  EXPECT_EQ(node.view().passive_reason, PassiveReason::kStorage);
+  EXPECT_LE(node.disk().used(), used) << "the records leave the rest to the snapshot";
   node.disk_faults().capacity.reset();
   cluster_->run(seconds(40));
-  EXPECT_EQ(node.view().snapshots.saved->round, node.applied());
+  EXPECT_GT(node.view().snapshots.saved.value().round, RoundNum(300));
+  EXPECT_TRUE(cluster_->append_now(1)) << "node 1 needs the vote of node 2";
 }
 
 TEST_F(SnapshotTransferTest, ATransferThatIsGivenUpLeavesNoFile) {

@@ -172,7 +172,7 @@ struct SnapshotRequest {
   static constexpr std::uint32_t kChunksMax = 16;
   RoundNum round;
   std::uint64_t offset = 0;
-  std::uint32_t chunks = 1;
+  std::uint32_t chunks = 1;  // 0: a probe, whose answer is a chunk without bytes.
   friend bool operator==(const SnapshotRequest&, const SnapshotRequest&) = default;
   static auto fields(auto& m) {
     return std::tie("snapshot-request", m.round, " from byte {}", m.offset, m.chunks);

@@ -17,7 +17,6 @@ inline constexpr std::string_view kMarkNames[] = {
     "acceptor.proposal-outranked",
     "acceptor.proposal-repeated",
     "acceptor.proposal-too-far-ahead",
-    "catch-up.asks-for-what-nobody-has",
     "catch-up.peer-does-not-answer",
     "delegation.asked-again",
     "delegation.passes-on",

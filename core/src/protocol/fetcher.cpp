@@ -34,6 +34,11 @@ void Fetcher::gap_below(RoundNum round, NodeId peer) {
 void Fetcher::echoed_by(NodeId peer, Timestamp sent_at) {
   if (attempts_ < 3 || sent_at < asked_at_ || came_empty_ || receiver_.is_fetching()) return;
   if (SYNOD_MUTANT("echo-ends-no-wait")) return;
+  unanswered_.erase(peer);
+  turn_to(peer);
+}
+
+void Fetcher::turn_to(NodeId peer) {
   source_ = peer;
   attempts_ += attempts_ % 2;  // It is the source's turn.
   outstanding_ = false;
@@ -69,17 +74,36 @@ NodeId Fetcher::choose(RoundNum round, const std::vector<NodeId>& peers) {
 }
 
 void Fetcher::ask(RoundNum applied, const std::vector<NodeId>& peers) {
-  nonce_ = shared_.prng.next();
+  if (unanswered_.size() > shared_.options.limits.members_max) unanswered_.clear();
+  const Question fresh{shared_.prng.next(), shared_.now};
   outstanding_ = true;
   came_empty_ = false;
-  const RoundNum first = applied.next();
-  const RoundNum last = applied.plus(shared_.options.limits.fetch_entries_max);
-  asked_ = choose(first, peers);
+  asked_from_ = applied.next();
+  asked_ = choose(asked_from_, peers);
   asked_at_ = shared_.now;
-  shared_.outbox.send(asked_, Fetch{nonce_, first, last});
-  ask_again_at_ =
-      shared_.now.after(shared_.backed_off(shared_.options.retransmit_after, attempts_));
+  const auto [open, is_new] = unanswered_.try_emplace(asked_, fresh);
+  shared_.outbox.send(asked_, is_new ? Fetch{fresh.nonce, asked_from_, applied.plus(entries_max_)}
+                                     : Fetch{~open->second.nonce, asked_from_, applied});
+  ask_again_at_ = shared_.now.after(shared_.before_repeat(wait_, attempts_));
   ++attempts_;
+}
+
+bool Fetcher::has_asked(NodeId peer, std::uint64_t nonce) const {
+  const auto open = unanswered_.find(peer);
+  return open != unanswered_.end() && (nonce == open->second.nonce || nonce == ~open->second.nonce);
+}
+
+// An answer delays the beats on the same link. If the link is slow, the node asks only for as many
+// entries as make one chunk of a snapshot.
+void Fetcher::adapt(Duration took, const std::vector<PlacedEntry>& entries) {
+  const Limits& limits = shared_.options.limits;
+  wait_ = shared_.wait_after(took);
+  if (took < shared_.options.quorum_timeout / 12) entries_max_ = limits.fetch_entries_max;
+  if (took < shared_.options.quorum_timeout / 3) return;
+  std::uint64_t bytes = 0;
+  for (const PlacedEntry& placed : entries) bytes += placed.entry.payload.size() + 64;
+  entries_max_ = std::clamp<std::uint64_t>(entries.size() * limits.snapshot_chunk_bytes / bytes, 1,
+                                           std::max(limits.fetch_entries_max, 1u));
 }
 
 void Fetcher::settle(RoundNum applied, const std::vector<NodeId>& peers) {
@@ -118,12 +142,15 @@ void Fetcher::ask_around(RoundNum applied, const std::vector<NodeId>& peers) {
 }
 
 void Fetcher::on(NodeId from, const Entries& entries) {
-  if (entries.nonce == nonce_) {
-    asked_around_ = false;
-    answered_at_ = shared_.now;
-  }
   settled_elsewhere(from, entries.settled_to);
-  if (!outstanding_ || entries.nonce != nonce_) return;
+  if (!has_asked(from, entries.nonce)) return;
+  const Question question = unanswered_.extract(from).mapped();
+  asked_around_ = false;
+  answered_at_ = shared_.now;
+  if (!entries.entries.empty()) adapt(shared_.now.since(question.asked_at), entries.entries);
+  // Another peer's answer may have come first.
+  if (!outstanding_ || (from != asked_ && entries.first != asked_from_)) return;
+  if (entries.nonce != question.nonce && entries.settled_to >= entries.first) return turn_to(from);
   const bool has_arrived = entries.first.plus(entries.entries.size()) > entries.settled_to;
   if (has_arrived && !receiver_.is_fetching()) receiver_.end();
   if (!entries.entries.empty()) {
@@ -144,7 +171,6 @@ void Fetcher::on(NodeId from, const Entries& entries) {
   // It does not have them any more: its snapshot instead.
   if (receiver_.is_fetching()) return;
   SYNOD_MARK("fetcher.snapshot-instead-of-entries");
-  nonce_ = shared_.prng.next();  // A duplicate of this answer must not begin another transfer.
   receiver_.begin(from, entries.first);
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <vector>
 
 #include <synod/message.hpp>
@@ -14,6 +15,10 @@ namespace synod {
 
 // Asks one question at a time. This never affects promises, so any node may ask any other. What
 // decorations fetch in addition goes out beside it and comes back the same way.
+//
+// An answer can be a megabyte, and on a slow link a repeated question would only add another one to
+// the queue. So a peer that owes an answer gets a *probe*: a question for no entries. If the answer
+// to the probe comes first, the other one is lost, and the node asks again.
 class Fetcher {
  public:
   Fetcher(Shared& shared, const Peers& table, SnapshotReceiver& receiver)
@@ -36,9 +41,7 @@ class Fetcher {
   void lost_state();
   // A snapshot is installed: the entries above it come next.
   void installed();
-  [[nodiscard]] bool has_asked(NodeId peer, std::uint64_t nonce) const {
-    return outstanding_ && peer == asked_ && nonce == nonce_;
-  }
+  [[nodiscard]] bool has_asked(NodeId peer, std::uint64_t nonce) const;
   // An answer to a question of this node, or of one of its decorations.
   void on(NodeId from, const Entries& entries);
 
@@ -53,6 +56,13 @@ class Fetcher {
   [[nodiscard]] Timestamp state_deadline() const;
 
  private:
+  struct Question {
+    std::uint64_t nonce = 0;  // Its probes have the complement.
+    Timestamp asked_at;
+  };
+
+  void turn_to(NodeId peer);
+  void adapt(Duration took, const std::vector<PlacedEntry>& entries);
   void ask(RoundNum applied, const std::vector<NodeId>& peers);
   void ask_around(RoundNum applied, const std::vector<NodeId>& peers);
   [[nodiscard]] NodeId choose(RoundNum round, const std::vector<NodeId>& peers);
@@ -71,8 +81,11 @@ class Fetcher {
   bool outstanding_ = false;
   bool came_empty_ = false;  // The answer: the next question waits its time, unless there is news.
   RoundNum news_;          // The highest round that was ever said to be settled.
-  NodeId asked_;  // And its question had this nonce.
-  std::uint64_t nonce_ = 0;
+  std::map<NodeId, Question> unanswered_;
+  std::uint64_t entries_max_ = shared_.options.limits.fetch_entries_max;  // In one answer.
+  Duration wait_ = shared_.options.retransmit_after;                      // For an answer.
+  NodeId asked_;                                                          // Last.
+  RoundNum asked_from_;
   Timestamp asked_at_;
   Timestamp ask_again_at_;
   std::uint32_t attempts_ = 0;

@@ -67,6 +67,16 @@ AcceptorSet Peers::heard_since(Timestamp since, const Electorate& electorate) co
   return heard;
 }
 
+bool Peers::is_cut_off(Timestamp since, const Electorate& electorate) const {
+  AcceptorSet reached = electorate.bit_of(shared_.options.id, shared_.options.incarnation);
+  for (const auto& [node, row] : rows_) {
+    if (row.reached_at >= since.after(-row.round_trip))
+      reached |= electorate.bit_of(node, row.memory);
+  }
+  // A change of members clears the rows of those that leave, and they still vote for a while.
+  return cleared_at_.value_or(started_at_) <= since && !electorate.is_phase1_quorum(reached);
+}
+
 bool Peers::heard_all() const {
   return std::ranges::all_of(membership_.newest()->acceptors(), [this](NodeId voter) {
     return voter == shared_.options.id || rows_.contains(voter);

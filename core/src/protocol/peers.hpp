@@ -55,10 +55,8 @@ class Peers {
   [[nodiscard]] AcceptorSet heard_since(Timestamp since, const Electorate& electorate) const;
   // Whether this node heard of the memory of every other voter.
   [[nodiscard]] bool heard_all() const;
-  // Whether this node has been listening since then, and has heard no phase-1 quorum.
-  [[nodiscard]] bool is_cut_off(Timestamp since, const Electorate& electorate) const {
-    return started_at_ <= since && !electorate.is_phase1_quorum(heard_since(since, electorate));
-  }
+  // Whether this node has run since then, and no phase-1 quorum has echoed the beats of that time.
+  [[nodiscard]] bool is_cut_off(Timestamp since, const Electorate& electorate) const;
   [[nodiscard]] bool has_heard(NodeId node, Timestamp since) const;
   // With this memory. This node hears itself.
   [[nodiscard]] bool has_heard(NodeId node, Incarnation memory, Timestamp since) const;

@@ -77,6 +77,8 @@ void Replica::Implementation::watch_cluster() {
   warn_of_objection_at_ = Timestamp::max();
   if (!wants_other_members()) return last_objection_.clear();
   warn_of_objection_at_ = shared_.now.after(pause);
+  // A node that is joining does not hear all members, and would blame them.
+  if (!membership_.has_member(shared_.options.id) && membership_.refusal().empty()) return;
   if (std::string why = objection(); why != std::exchange(last_objection_, why)) {
     shared_.outbox.event(
         Warning{"the state wants other members, but the present ones stay: " + last_objection_});

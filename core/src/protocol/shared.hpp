@@ -101,6 +101,16 @@ struct Shared {
     return jittered(wait * (1 << (attempts < 3 ? attempts : 3)));
   }
 
+  // The same for a question whose answer usually takes `wait`. The pause is never longer than for
+  // any other message, so a node goes on within a second when the link works again.
+  [[nodiscard]] Duration before_repeat(Duration wait, std::uint32_t repeats) {
+    return jittered(std::min(wait * (1 << std::min(repeats, 3u)), 8 * options.retransmit_after));
+  }
+  // How long to wait for the next answer if the last one `took` so long.
+  [[nodiscard]] Duration wait_after(Duration took) const {
+    return std::clamp(took * 3 / 2, options.retransmit_after, 4 * options.retransmit_after);
+  }
+
   // The pause between the beats of a leader, and of a node that is out of touch with its leader.
   [[nodiscard]] Duration beat() const {
     return std::min(options.quorum_timeout / 4, options.idle_interval);

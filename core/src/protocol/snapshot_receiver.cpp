@@ -41,10 +41,8 @@ void SnapshotReceiver::ask_anew() {
 
 void SnapshotReceiver::ask(std::uint32_t chunks) {
   question_->answer_end = 0;
-  // No longer than the fetcher's longest pause: when the link works again, the transfer goes on.
-  const Duration pause = std::min(wait_ * (1 << std::min(question_->repeats, 3u)),
-                                  8 * shared_.options.retransmit_after);
-  question_->again_at = shared_.now.after(shared_.jittered(pause));
+  question_->is_probe = chunks == 0;
+  question_->again_at = shared_.now.after(shared_.before_repeat(wait_, question_->repeats));
   shared_.outbox.send(transfer_->sender,
                       SnapshotRequest{transfer_->name.round, transfer_->received, chunks});
 }
@@ -66,13 +64,15 @@ void SnapshotReceiver::on(NodeId from, const SnapshotChunk& chunk) {
     transfer_ = Transfer{from, name};
     question_->answer_end = 0;
   }
-  take(chunk);
+  if (chunk.bytes.size() > 0) return take(chunk);
+  // The answer to a probe has overtaken the chunk, so the chunk is lost.
+  if (question_->is_probe && chunk.offset == transfer_->received) ask(1);
 }
 
 void SnapshotReceiver::take(const SnapshotChunk& chunk) {
   Transfer& transfer = *transfer_;
   const bool fits = chunk.offset < chunk.size && chunk.bytes.size() <= chunk.size - chunk.offset;
-  if (!fits || chunk.bytes.size() == 0 || chunk.offset < transfer.received) {
+  if (!fits || chunk.offset < transfer.received) {
     SYNOD_MARK("receiver.chunk-twice");
     return;
   }
@@ -94,8 +94,7 @@ void SnapshotReceiver::take(const SnapshotChunk& chunk) {
   const Duration took = shared_.now.since(question_->asked_at);
   const bool is_quick = took < shared_.options.quorum_timeout / 3;
   window_ = std::clamp(is_quick ? window_ * 2 : window_ / 2, 1u, SnapshotRequest::kChunksMax);
-  wait_ = std::clamp(took * 3 / 2, shared_.options.retransmit_after,
-                     4 * shared_.options.retransmit_after);
+  wait_ = shared_.wait_after(took);
   question_.reset();
 }
 
@@ -106,6 +105,7 @@ void SnapshotReceiver::feed_saver() {
   if (!saver_.has_room()) return;
   for (Payload& bytes : std::exchange(transfer.ready, {})) saver_.add(std::move(bytes));
   transfer.is_whole = transfer.received == transfer.name.size;
+  if (transfer.is_whole) give_ups_ = 0;
 }
 
 void SnapshotReceiver::settle(RoundNum useful_from) {
@@ -123,11 +123,12 @@ void SnapshotReceiver::settle(RoundNum useful_from) {
   if (shared_.now < question_->again_at) return;
   if (has_waited_in_vain()) {
     SYNOD_MARK("receiver.gives-up");
+    give_ups_ = std::min(give_ups_ + 1, 4);
     // The sender may be busy saving a large state. Its snapshot then serves the next attempt.
     return transfer_->received == 0 ? forget() : end();
   }
   ++question_->repeats;
-  ask(1);
+  ask(0);
 }
 
 void SnapshotReceiver::made_progress(RoundNum applied) {
@@ -138,10 +139,12 @@ void SnapshotReceiver::made_progress(RoundNum applied) {
   shared_.outbox.send(transfer_->sender, Retain{std::max(applied, transfer_->name.round).next()});
 }
 
-// The more the node would have to fetch again, the longer it waits.
+// The more the node would have to fetch again, the longer it waits. It also waits longer
+// after each attempt that it gave up: the link may be slow.
 bool SnapshotReceiver::has_waited_in_vain() const {
   const auto megabytes = static_cast<int>(std::min<std::uint64_t>(transfer_->received >> 20, 100));
-  return shared_.now.since(progress_at_) > (12 + megabytes) * shared_.options.retransmit_after;
+  return shared_.now.since(progress_at_) >
+         ((12 << give_ups_) + megabytes) * shared_.options.retransmit_after;
 }
 
 Timestamp SnapshotReceiver::deadline() const {

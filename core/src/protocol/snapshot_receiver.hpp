@@ -50,6 +50,7 @@ class SnapshotReceiver {
     Timestamp again_at = {};
     std::uint32_t repeats = 0;
     std::uint64_t answer_end = 0;
+    bool is_probe = false;  // The last repeat asked for no chunk (see Fetcher).
   };
 
   void ask(std::uint32_t chunks);
@@ -65,6 +66,7 @@ class SnapshotReceiver {
   std::optional<Question> question_;
   std::uint32_t window_ = 1;          // Chunks in one answer.
   Duration wait_ = Duration::zero();  // For the next chunk, before the node asks again.
+  int give_ups_ = 0;                  // In a row.
   Timestamp progress_at_;
   Timestamp tell_at_;
 };

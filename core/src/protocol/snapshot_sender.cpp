@@ -104,10 +104,15 @@ bool SnapshotSender::serve(NodeId node, SnapshotRequest request) {
   if (!will_do(offered_)) return false;
   if (offered_ != saver_.saved()) SYNOD_MARK("sender.sends-a-replaced-snapshot");
   const std::uint64_t offset = goes_on() && request.offset < offered_->size ? request.offset : 0;
-  const std::uint64_t chunks = std::clamp(request.chunks, 1u, SnapshotRequest::kChunksMax);
+  const std::uint64_t chunks = std::min(request.chunks, SnapshotRequest::kChunksMax);
   const std::uint64_t size =
       std::min(chunks * shared_.options.limits.snapshot_chunk_bytes, offered_->size - offset);
   enter(node, offered_->round).waiting.reset();
+  if (chunks == 0) {
+    shared_.outbox.send(node,
+                        SnapshotChunk{offered_->round, offset, offered_->size, offered_->checksum});
+    return true;
+  }
   readings_[node] = {*offered_, shared_.now};
   shared_.outbox.read({{offered_->round, offset, size}, node});
   return true;

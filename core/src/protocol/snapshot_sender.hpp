@@ -74,7 +74,7 @@ class SnapshotSender {
   std::map<NodeId, Reading> readings_;
   std::map<NodeId, Brake> brakes_;
   // A node that joins may ask before the state wants it. All such guests share this.
-  Allowance snapshots_for_guests_{16u << 20};
+  Allowance snapshots_for_guests_{1u << 20};
   bool warned_of_guest_ = false;
   Timestamp scrubbed_at_ = shared_.now;
   std::uint64_t scrubbed_to_ = 0;

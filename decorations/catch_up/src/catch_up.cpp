@@ -19,17 +19,14 @@ void CatchUp::on_event(DecorationContext& context, const Event& event) {
     if (!gaps->gaps.empty()) wake(context.now());
   } else if (std::holds_alternative<Applied>(event)) {
     if (!ranges_.empty()) wake(context.now());
-  } else if (std::holds_alternative<Installed>(event)) {
-    snapshot_until_ = Timestamp();
-    wake(context.now());
-  } else if (std::holds_alternative<StandingChanged>(event) ||
+  } else if (std::holds_alternative<Installed>(event) ||
+             std::holds_alternative<StandingChanged>(event) ||
              std::holds_alternative<Started>(event)) {
     wake(context.now());
   }
 }
 
 void CatchUp::on_answer(NodeId peer) {
-  shunned_until_.erase(peer);
   for (Range& range : ranges_) range.answered = range.answered || range.peer == peer;
 }
 
@@ -43,7 +40,8 @@ void CatchUp::on_committed(RoundNum round) {
 }
 
 // A peer that sent a part of its range is asked again for the rest. A peer that sent nothing is
-// left out for a while, so the range goes to another one.
+// left out for a while, so the range goes to another one. A late peer is left out for long: its
+// link may be slow, and the node's own questions adapt to that.
 void CatchUp::drop_finished(RoundNum applied, Timestamp now) {
   std::erase_if(shunned_until_, [now](const auto& shunned) { return shunned.second <= now; });
   for (Range& range : ranges_) {
@@ -53,7 +51,7 @@ void CatchUp::drop_finished(RoundNum applied, Timestamp now) {
       shunned_until_[range.peer] = now.after(options_.timeout);
     } else if (range.expires <= now) {
       SYNOD_MARK("catch-up.peer-does-not-answer");
-      shunned_until_[range.peer] = now.after(4 * options_.timeout);
+      shunned_until_[range.peer] = now.after(60 * options_.timeout);
     }
   }
   std::erase_if(ranges_, [now](const Range& range) {
@@ -61,30 +59,16 @@ void CatchUp::drop_finished(RoundNum applied, Timestamp now) {
   });
 }
 
-bool CatchUp::may_ask(const PeerStatus& peer, RoundNum first) const {
-  const bool is_busy = std::ranges::count(ranges_, peer.id, &Range::peer) > 0;
-  return peer.applied >= first && peer.link != PeerLink::kDown && !is_busy &&
-         !shunned_until_.contains(peer.id);
-}
-
-// Chooses in rotation a peer that has the range. If all have dropped it, it chooses the one that is
-// furthest, which will offer its snapshot.
-const PeerStatus* CatchUp::choose(const std::vector<PeerStatus>& peers, RoundNum first,
-                                  Timestamp now) {
-  const PeerStatus* furthest = nullptr;
+// In rotation. If all peers have dropped the range, the node itself fetches a snapshot.
+const PeerStatus* CatchUp::choose(const std::vector<PeerStatus>& peers, RoundNum first) {
   for (std::size_t i = 0; i < peers.size(); ++i) {
-    const PeerStatus& peer = peers[(turn_ + i) % peers.size()];
-    if (!may_ask(peer, first)) continue;
-    if (peer.retained_from <= first) {
-      turn_ = (turn_ + i + 1) % peers.size();
-      return &peer;
-    }
-    if (furthest == nullptr || furthest->applied < peer.applied) furthest = &peer;
+    const PeerStatus& peer = peers[turn_++ % peers.size()];
+    const bool has_range = peer.retained_from <= first && peer.applied >= first;
+    const bool answers = peer.link != PeerLink::kDown && !shunned_until_.contains(peer.id);
+    const bool is_busy = std::ranges::count(ranges_, peer.id, &Range::peer) > 0;
+    if (has_range && answers && !is_busy) return &peer;
   }
-  if (furthest == nullptr || !ranges_.empty() || now < snapshot_until_) return nullptr;
-  SYNOD_MARK("catch-up.asks-for-what-nobody-has");
-  snapshot_until_ = now.after(4 * options_.timeout);
-  return furthest;
+  return nullptr;
 }
 
 // Asks for ranges from the lowest round on that no peer was asked for yet.
@@ -104,7 +88,7 @@ void CatchUp::start_ranges(DecorationContext& context, const std::vector<PeerSta
     }
     last = std::min(last, first.plus(options_.range_rounds - 1));
     if (SYNOD_BUGGIFY("catch-up.range-of-one")) last = std::min(last, first);
-    const PeerStatus* const peer = first <= last ? choose(peers, first, context.now()) : nullptr;
+    const PeerStatus* const peer = first <= last ? choose(peers, first) : nullptr;
     if (peer == nullptr) return;
     last = std::min(last, *peer->applied);
     ranges_.push_back({peer->id, first, first, last, context.now().after(options_.timeout)});

@@ -101,6 +101,24 @@ TEST_F(FetcherTest, AsksForALostChunkAtLeastOnceASecond) {
   }
 }
 
+TEST_F(FetcherTest, APeerThatOwesAnAnswerIsOnlyProbed) {
+  const auto ask = [this] {
+    parts_.shared.now = std::max(parts_.shared.now, fetcher_.deadline(r(4)));
+    fetcher_.settle(r(4), {n(3)});
+    return fetch_of(parts_.take()).value();
+  };
+  fetcher_.settled_elsewhere(n(3), r(9));
+  fetcher_.settle(r(4), {n(3)});
+  ASSERT_GE(fetch_of(parts_.take()).value().last, r(9));
+  const Fetch probe = ask();
+  EXPECT_LT(probe.last, probe.first);
+  EXPECT_EQ(ask(), probe);
+  fetcher_.on(n(3), answer(probe, 9, 1));
+  EXPECT_GE(settle(4).value().last, r(9)) << "the first answer is lost";
+  fetcher_.on(n(3), answer(probe, 9, 1));
+  EXPECT_FALSE(settle(4).has_value()) << "the answer to the second probe says nothing new";
+}
+
 TEST_F(FetcherTest, GoesOnAtOnceWhileEntriesCome) {
   fetcher_.settled_elsewhere(n(3), r(9));
   const auto fetch = settle(4);

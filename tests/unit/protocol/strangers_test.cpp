@@ -172,7 +172,7 @@ TEST_F(StrangersTest, StrangersGetALimitedNumberOfBytesASecond) {
 }
 
 TEST_F(StrangersTest, AStrangerRarelyMakesANodeTakeASnapshot) {
-  nodes_.at(2).state.applied.emplace_back(r(1), std::string(8'000'000, 'x'));  // Half a second.
+  nodes_.at(2).state.applied.emplace_back(r(1), std::string(8'000'000, 'x'));
   int snapshots = 0;
   nodes_.lost = [&](const Envelope& envelope) {
     const auto* const chunk = std::get_if<SnapshotChunk>(&envelope.message);
@@ -182,9 +182,9 @@ TEST_F(StrangersTest, AStrangerRarelyMakesANodeTakeASnapshot) {
   for (std::uint64_t id = 2; id < 17; ++id) {
     say(9, 2, SnapshotRequest{nodes_.view(2).applied, 0});
     nodes_.append(1, id, "more");
-    nodes_.run(kMoment);
+    nodes_.run(12 * kMoment);
   }
-  EXPECT_EQ(snapshots, 2);
+  EXPECT_EQ(snapshots, 2) << "the first costs four seconds of the allowance, the second twelve";
 }
 
 }  // namespace

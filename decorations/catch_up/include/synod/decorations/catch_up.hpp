@@ -52,9 +52,7 @@ class CatchUp final : public Decoration {
   [[nodiscard]] bool out_of_patience(RoundNum applied, RoundNum target, Timestamp now);
   void start_ranges(DecorationContext& context, const std::vector<PeerStatus>& peers,
                     RoundNum applied, RoundNum target);
-  [[nodiscard]] bool may_ask(const PeerStatus& peer, RoundNum first) const;
-  [[nodiscard]] const PeerStatus* choose(const std::vector<PeerStatus>& peers, RoundNum first,
-                                         Timestamp now);
+  [[nodiscard]] const PeerStatus* choose(const std::vector<PeerStatus>& peers, RoundNum first);
 
   Options options_;
   std::vector<Range> ranges_;                  // By ascending rounds.
@@ -62,8 +60,7 @@ class CatchUp final : public Decoration {
   std::size_t turn_ = 0;                       // Whose turn it is to be asked.
   bool engaged_ = false;                       // Patience is over.
   Timestamp behind_since_ = Timestamp::max();
-  RoundNum behind_target_;    // What was missing then.
-  Timestamp snapshot_until_;  // A peer was asked for what it has dropped: a snapshot may be coming.
+  RoundNum behind_target_;  // What was missing then.
   Timestamp due_ = Timestamp::max();
   std::uint64_t fetches_ = 0;
 };
