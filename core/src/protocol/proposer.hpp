@@ -1,6 +1,7 @@
 // Phase 2: places entries in rounds under a mandate, counts acceptances, tells what is committed.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -150,6 +151,7 @@ class Proposer {
   void choose(RoundNum round, Slot& slot, std::vector<PlacedEntry>& chosen);
   void tell(RoundNum round, const Slot& slot);
   void resend();
+  [[nodiscard]] bool may_still_arrive(NodeId acceptor, Timestamp sent_at);
   // Whether another attempt with `id` waits or is in flight, besides the one in `round`.
   [[nodiscard]] bool is_elsewhere(const EntryId& id, RoundNum round) const;
   void fail(const Append& append, AppendErrorKind kind, Fate fate);
@@ -189,6 +191,11 @@ class Proposer {
   Timestamp waiting_since_;                  // For the first round in flight, or the last choice.
   Timestamp resend_at_ = Timestamp::max();
   Timestamp resent_at_;
+  struct Link {
+    Timestamp reached_at;  // When the last beat that the acceptor echoed left this node.
+    Timestamp resent_at;
+  };
+  std::map<NodeId, Link> links_;  // Under this mandate.
   std::uint32_t resends_ = 0;
 
   Timestamp stray_at_;                       // The last conflict of an acceptor that promised more.

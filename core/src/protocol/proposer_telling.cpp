@@ -4,6 +4,7 @@
 
 #include <synod/probe.hpp>
 
+#include "base/add_once.hpp"
 #include "base/mutants.hpp"
 
 #include "protocol/proposer.hpp"
@@ -77,6 +78,7 @@ void Proposer::resend() {
   const Timestamp overdue =
       Timestamp(shared_.now.microseconds() - (shared_.options.retransmit_after * 3 / 4).count());
   const Limits& limits = shared_.options.limits;
+  std::vector<NodeId> served;
   RoundNum round = flight_.first();
   for (int runs = 0; runs < kRunsMax && round < flight_.end(); ++runs) {
     Propose propose;
@@ -84,6 +86,7 @@ void Proposer::resend() {
     propose.trust = trust();
     ElectoratePtr electorate;
     AcceptorSet everywhere = ~AcceptorSet{0};
+    Timestamp sent_at;
     std::size_t bytes = 0;
     for (; round < flight_.end() && propose.entries.size() < limits.batch_entries_max &&
            bytes < limits.batch_bytes_max;
@@ -97,21 +100,35 @@ void Proposer::resend() {
       everywhere &= slot->accepted;
       if (slot->bound) ++propose.bound;
       slot->asked_at = shared_.now;
+      sent_at = std::max(sent_at, slot->sent_at);
       bytes += room_of(slot->entry);
       propose.entries.push_back(slot->entry);
       if (SYNOD_MUTANT("another-entry-on-resend")) {
         propose.entries.back().id = shared_.prng.entry_id();
       }
     }
-    if (propose.entries.empty()) return;
+    if (propose.entries.empty()) break;
     std::vector<NodeId> to = without_self(electorate->ids(electorate->all() & ~everywhere));
+    std::erase_if(to, [&](NodeId acceptor) { return may_still_arrive(acceptor, sent_at); });
+    for (const NodeId acceptor : to) add_once(served, acceptor);
     shared_.outbox.send(std::move(to), std::move(propose));
   }
+  for (const NodeId acceptor : served) links_[acceptor].resent_at = shared_.now;
+}
+
+// On a slow link, copies of large proposals would queue up behind each other without end. So they
+// wait until the acceptor has echoed a beat that left after the last copy.
+bool Proposer::may_still_arrive(NodeId acceptor, Timestamp sent_at) {
+  constexpr std::uint64_t kCheapBytes = 16u << 10;
+  if (unchosen_bytes_ + 64 * unchosen_ <= kCheapBytes) return false;
+  const Link& link = links_[acceptor];
+  return link.reached_at < std::max(sent_at, link.resent_at);
 }
 
 // An acceptor that promised a higher number to another node echoes, but would not accept.
 void Proposer::on(NodeId from, Incarnation incarnation, const Echo& echo) {
   if (!leads()) return;
+  links_[from].reached_at = Timestamp(static_cast<std::int64_t>(echo.sent_at));
   const CoordNum& promised = echo.report.promised;
   if (promised > coord() && promised.proposer != shared_.options.id) {
     return heard_a_stray(from, incarnation);

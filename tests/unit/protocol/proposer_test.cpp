@@ -215,6 +215,28 @@ TEST_F(ProposerTest, SendsAgainToThoseWhoDidNotAnswer) {
   EXPECT_EQ(std::get<Propose>(output.messages[0].message).entries[0], entry(1));
 }
 
+TEST_F(ProposerTest, SendsALargeProposalAgainOnlyAfterALaterBeatWasEchoed) {
+  lead(1);
+  ASSERT_TRUE(
+      proposer_.enqueue({entry(1, std::string(100'000, 'x')), {}, {}, Timestamp::max(), {}}));
+  parts_.pass(kMoment);
+  (void)propose();
+  (void)parts_.take();
+  const auto resent_within = [this](int moments) {
+    for (int i = 0; i < moments; ++i) {
+      parts_.pass(kMoment);
+      (void)proposer_.tick();
+    }
+    return parts_.take().messages;
+  };
+  EXPECT_TRUE(resent_within(3).empty());
+  const auto now = static_cast<std::uint64_t>(parts_.shared.now.microseconds());
+  proposer_.on(n(3), memory_of(3), Echo{now, {}});
+  const std::vector<Outgoing> resent = resent_within(20);
+  ASSERT_EQ(resent.size(), 1u);
+  EXPECT_EQ(resent[0].to, std::vector{n(3)});
+}
+
 // A round whose Propose was lost must not starve while later ones are chosen.
 TEST_F(ProposerTest, ALostProposeIsSentAgainAlsoWhileOthersAreChosen) {
   lead(1);
