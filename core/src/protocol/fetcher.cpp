@@ -93,17 +93,21 @@ bool Fetcher::has_asked(NodeId peer, std::uint64_t nonce) const {
   return open != unanswered_.end() && (nonce == open->second.nonce || nonce == ~open->second.nonce);
 }
 
-// An answer delays the beats on the same link. If the link is slow, the node asks only for as many
-// entries as make one chunk of a snapshot.
-void Fetcher::adapt(Duration took, const std::vector<PlacedEntry>& entries) {
+// An answer delays the beats on the same link. So the node asks for as many entries as the link
+// carries in a third of their time-out, but for no less than one chunk of a snapshot.
+void Fetcher::adapt(NodeId peer, Duration took, const std::vector<PlacedEntry>& entries) {
   const Limits& limits = shared_.options.limits;
   wait_ = shared_.wait_after(took);
-  if (took < shared_.options.quorum_timeout / 12) entries_max_ = limits.fetch_entries_max;
-  if (took < shared_.options.quorum_timeout / 3) return;
+  const Duration transfer = took - table_.distance_to(peer);
+  entries_max_ = limits.fetch_entries_max;
+  if (transfer < shared_.options.quorum_timeout / 12) return;
   std::uint64_t bytes = 0;
   for (const PlacedEntry& placed : entries) bytes += placed.entry.payload.size() + 64;
-  entries_max_ = std::clamp<std::uint64_t>(entries.size() * limits.snapshot_chunk_bytes / bytes, 1,
-                                           std::max(limits.fetch_entries_max, 1u));
+  const std::uint64_t percent =
+      33 * shared_.options.quorum_timeout / std::max(transfer, Duration(1));
+  const auto wanted = std::max<std::uint64_t>(bytes * percent / 100, limits.snapshot_chunk_bytes);
+  entries_max_ =
+      std::min(entries_max_, std::max<std::uint64_t>(entries.size() * wanted / bytes, 1));
 }
 
 void Fetcher::settle(RoundNum applied, const std::vector<NodeId>& peers) {
@@ -147,7 +151,7 @@ void Fetcher::on(NodeId from, const Entries& entries) {
   const Question question = unanswered_.extract(from).mapped();
   asked_around_ = false;
   answered_at_ = shared_.now;
-  if (!entries.entries.empty()) adapt(shared_.now.since(question.asked_at), entries.entries);
+  if (!entries.entries.empty()) adapt(from, shared_.now.since(question.asked_at), entries.entries);
   // Another peer's answer may have come first.
   if (!outstanding_ || (from != asked_ && entries.first != asked_from_)) return;
   if (entries.nonce != question.nonce && entries.settled_to >= entries.first) return turn_to(from);

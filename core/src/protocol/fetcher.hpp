@@ -62,7 +62,7 @@ class Fetcher {
   };
 
   void turn_to(NodeId peer);
-  void adapt(Duration took, const std::vector<PlacedEntry>& entries);
+  void adapt(NodeId peer, Duration took, const std::vector<PlacedEntry>& entries);
   void ask(RoundNum applied, const std::vector<NodeId>& peers);
   void ask_around(RoundNum applied, const std::vector<NodeId>& peers);
   [[nodiscard]] NodeId choose(RoundNum round, const std::vector<NodeId>& peers);

@@ -40,6 +40,8 @@ bool Peers::on(NodeId node, const Echo& echo) {
   row.report = echo.report;
   row.reached_at = sent_at;
   row.round_trip = shared_.now.since(sent_at);
+  row.shortest_round_trip =
+      std::min(row.round_trip, row.shortest_round_trip.value_or(row.round_trip));
   return true;
 }
 
@@ -97,6 +99,11 @@ bool Peers::can_supply(NodeId node, RoundNum round) const {
   const auto row = rows_.find(node);
   return row != rows_.end() && row->second.applied >= round &&
          row->second.reached_at >= shared_.now.after(-2 * shared_.slow_beat());
+}
+
+Duration Peers::distance_to(NodeId node) const {
+  const auto row = rows_.find(node);
+  return row == rows_.end() ? Duration() : row->second.shortest_round_trip.value_or(Duration());
 }
 
 std::vector<PeerStatus> Peers::status(Timestamp now) const {

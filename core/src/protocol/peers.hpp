@@ -21,6 +21,7 @@ class Peers {
     // When the last beat that it echoed left this node; the link worked both ways then.
     std::optional<Timestamp> reached_at = {};
     Duration round_trip = Duration::zero();
+    std::optional<Duration> shortest_round_trip = {};
     std::optional<RoundNum> applied = {};  // From the last message that said so.
     RoundNum retained_from = {};           // From its last answer to a fetch.
 
@@ -64,6 +65,8 @@ class Peers {
   // Whether `node` has lately echoed a beat, and has applied `round`.
   [[nodiscard]] bool can_supply(NodeId node, RoundNum round) const;
 
+  // The round trip when the link is idle; zero if unknown.
+  [[nodiscard]] Duration distance_to(NodeId node) const;
   [[nodiscard]] std::vector<PeerStatus> status(Timestamp now) const;
 
  private:

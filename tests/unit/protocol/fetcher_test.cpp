@@ -119,6 +119,20 @@ TEST_F(FetcherTest, APeerThatOwesAnAnswerIsOnlyProbed) {
   EXPECT_FALSE(settle(4).has_value()) << "the answer to the second probe says nothing new";
 }
 
+TEST_F(FetcherTest, AsksForAsManyEntriesAsTheLinkCarries) {
+  fetcher_.settled_elsewhere(n(3), r(9000));
+  Fetch fetch = settle(4).value();
+  const auto count_after = [&](std::size_t entry_bytes, int milliseconds) {
+    parts_.pass(std::chrono::milliseconds(milliseconds));
+    const Entry one = entry(5, std::string(entry_bytes, 'x'));
+    fetcher_.on(n(3), answer(fetch, 9000, 1, {placed(5, c(1), one)}));
+    fetch = settle(4).value();
+    return fetch.last.above(r(4));
+  };
+  EXPECT_EQ(count_after(100'000, 2000), 2u);
+  EXPECT_GT(count_after(10, 100), 3000u) << "the entries have become small";
+}
+
 TEST_F(FetcherTest, GoesOnAtOnceWhileEntriesCome) {
   fetcher_.settled_elsewhere(n(3), r(9));
   const auto fetch = settle(4);
