@@ -201,10 +201,8 @@ std::shared_ptr<TcpConnection> TcpCommunicator::Implementation::guest_to_drop() 
   for (const auto& [id, each] : peers_) {
     if (each->is_guest() && each->is_connected()) count(each->connection(), each->queued_bytes());
   }
-  for (const auto& connection : shared_.retired) {
-    const TcpPeer* const of = find(connection->peer().id);
-    if (of == nullptr || of->is_guest()) count(connection, 0);
-  }
+  // Also those of members: any program can claim a member's id, again and again.
+  for (const auto& connection : shared_.retired) count(connection, 0);
   const std::uint64_t two_frames = std::uint64_t{2} * shared_.options.limits.frame_bytes_max;
   return total > std::max(shared_.options.guest_bytes_max, two_frames) ? largest : nullptr;
 }

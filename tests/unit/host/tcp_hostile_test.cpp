@@ -276,6 +276,23 @@ TEST_F(TcpHostileTest, incomplete_frames_of_guests_share_one_limit) {
   EXPECT_NE(node_->warnings()[0].find("guest_bytes_max"), std::string::npos);
 }
 
+TEST_F(TcpHostileTest, replaced_connections_of_a_member_share_that_limit) {
+  TcpOptions options;
+  options.limits.frame_bytes_max = 32'000;
+  options.read_bytes = 1000;
+  options.guest_bytes_max = 100'000;
+  build(options);
+  node_->communicator().reach({Member{.id = NodeId(8)}});
+  const Bytes frame = Stranger::frame(8, Note{"n", Payload::copy_of(std::string(30'000, 'x'))});
+  std::vector<std::unique_ptr<Stranger>> callers;
+  for (int i = 0; i < 20; ++i) {
+    callers.push_back(std::make_unique<Stranger>(io_, *node_));
+    callers.back()->say_hello(8);
+    callers.back()->say(std::span(frame).first(frame.size() - 1));
+  }
+  EXPECT_TRUE(run_until(io_, [&] { return stats().guests_dropped >= 15; }));
+}
+
 TEST_F(TcpHostileTest, unread_answers_count_for_a_guest_but_not_for_a_member) {
   TcpOptions options;
   options.limits.frame_bytes_max = 100'000;
