@@ -38,11 +38,25 @@ void Service::observe() {
   node_.on_event([this](const synod::Event& event) { on(event); });
 }
 
+// A node that catches up may begin and cease to lag many times a second.
+void Service::report(const synod::StandingChanged& change) {
+  using synod::Standing;
+  const auto now = std::chrono::steady_clock::now();
+  if (change.before == Standing::kFollowing && change.after == Standing::kLagging) {
+    hides_lag_ = now < hide_lags_until_;
+    if (hides_lag_) return;
+    hide_lags_until_ = now + std::chrono::seconds(10);
+  } else if (std::exchange(hides_lag_, false) && change.after == Standing::kFollowing) {
+    return;
+  }
+  log_("status=" + std::string(synod::to_string(change.after)));
+}
+
 void Service::on(const synod::Event& event) {
   if (std::holds_alternative<synod::ParticipationChanged>(event)) {
     report_participation();
   } else if (const auto* standing = std::get_if<synod::StandingChanged>(&event)) {
-    log_("status=" + std::string(synod::to_string(standing->after)));
+    report(*standing);
   } else if (const auto* changed_leader = std::get_if<synod::LeaderChanged>(&event)) {
     log_(leader_line(changed_leader->leader));
   } else if (const auto* silence = std::get_if<synod::SilenceChanged>(&event)) {

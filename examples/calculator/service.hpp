@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstdint>
+#include <chrono>
 #include <functional>
 #include <string>
 
@@ -52,11 +53,14 @@ class Service {
   void decorate();
   void observe();
   void on(const synod::Event& event);
+  void report(const synod::StandingChanged& change);
   void report_participation();
 
   std::function<void(std::string)> log_;
   synod::Node<Calculator> node_;
   synod::ClientPort clients_;
+  std::chrono::steady_clock::time_point hide_lags_until_;
+  bool hides_lag_ = false;
 };
 
 }  // namespace calculator
