@@ -59,6 +59,9 @@ FOUND = (
     (1643, ["--nodes", "3", "--entries", "500"]),  # A snapshot of round 0 was served for ever.
     (16, ["--nodes", "7", "--entries", "500"]),  # Leaders took the lead from each other, and settled nothing.
     (1004560, ["--nodes", "3", "--entries", "60", "--decorations"]),  # Snapshots that were never loaded piled up.
+    (1069183, ["--nodes", "3", "--entries", "60"]),  # A lost chunk was asked for again after three seconds.
+    (1012551, ["--nodes", "3", "--entries", "60"]),  # A deaf node unseated the leader.
+    (2104004, ["--nodes", "3", "--entries", "60"]),  # A slow part of a snapshot left a node passive.
 )
 
 

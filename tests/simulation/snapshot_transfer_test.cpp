@@ -114,6 +114,25 @@ TEST(FullDiskTest, SpaceThatIsFreedStepByStepGoesToTheSnapshot) {
   EXPECT_EQ(cluster.violations(), "");
 }
 
+// Only a checkpoint lets the journal remove anything, and the failed attempt has used the last one.
+TEST(FullDiskTest, ASnapshotAfterAFailedOneFreesAllBeforeIt) {
+  SimulationOptions options;
+  options.nodes = 1;
+  options.snapshot_every_bytes = 0;
+  options.replica.limits = Limits();
+  ScriptedCluster cluster(options);
+  ASSERT_TRUE(cluster.found());
+  SimulatedNode& node = cluster.node(1);
+  for (const bool is_full : {false, true, false}) {
+    for (int i = 0; i < 100; ++i) ASSERT_TRUE(cluster.append_now(1, std::string(1000, 'x')));
+    if (is_full) node.disk_faults().capacity = node.disk().used() + 50'000;
+    node.take_snapshot();
+    cluster.run(seconds(2));
+    node.disk_faults().capacity.reset();
+  }
+  EXPECT_LT(node.disk().used(), node.view().snapshots.saved.value().size + 50'000);
+}
+
 TEST_F(SnapshotTransferTest, OneSnapshotIsEnoughUnderLoad) {
   fall_behind(10'000'000, 200'000);
   keep_appending();

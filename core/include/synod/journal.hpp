@@ -50,7 +50,7 @@ struct JournalOptions {
 //
 // write(): ResourceExhausted only where a new segment could not be reserved. Any other failure is for
 // good: every later write and save fails with it.
-class Journal final : public Storage {
+class Journal : public Storage {
  public:
   // `files` must outlive the journal.
   Journal(FileSystem& files, JournalOptions options);

@@ -76,7 +76,7 @@ class Storage {
   // a part at offset 0. To cancel a snapshot, the node saves an empty part at offset 0.
   virtual void save(const SnapshotPart& part, WriteDone done) = 0;
   // Returns exactly the bytes that were saved, or an error if they are gone or damaged. Several
-  // reads may be under way; they complete in order.
+  // reads may be under way; they complete in order. After ResourceExhausted the node tries again.
   virtual void read(const SnapshotRange& range, SnapshotReadDone done) = 0;
   // Keeps this snapshot until the next call, even if a newer one replaces it: the node sends it.
   virtual void hold(std::optional<RoundNum> round) = 0;

@@ -9,31 +9,17 @@
 namespace synod {
 namespace {
 
+// A base class, so that the files outlive the journal.
+struct OwnFiles {
+  PosixFileSystem files;
+};
+
 // A journal together with the directory that it is in.
-class JournalInDirectory final : public Storage {
+class JournalInDirectory final : private OwnFiles, public Journal {
  public:
   JournalInDirectory(std::string directory, Copies copies, const HostContext& context)
-      : files_(std::move(directory), context.runtime),
-        journal_(files_, {.cluster = context.cluster, .node = context.id, .copies = copies}) {}
-
-  void load(LoadDone done) override { journal_.load(std::move(done)); }
-  WriteStart write(const WriteBatch& batch, WriteDone done) override {
-    return journal_.write(batch, std::move(done));
-  }
-  void save(const SnapshotPart& part, WriteDone done) override {
-    journal_.save(part, std::move(done));
-  }
-  void read(const SnapshotRange& range, SnapshotReadDone done) override {
-    journal_.read(range, std::move(done));
-  }
-  void hold(std::optional<RoundNum> round) override { journal_.hold(round); }
-  std::optional<std::uint64_t> space_left() override { return journal_.space_left(); }
-  std::uint64_t size() const override { return journal_.size(); }
-  bool is_nearly_full() const override { return journal_.is_nearly_full(); }
-
- private:
-  PosixFileSystem files_;
-  Journal journal_;
+      : OwnFiles{PosixFileSystem(std::move(directory), context.runtime)},
+        Journal(files, {.cluster = context.cluster, .node = context.id, .copies = copies}) {}
 };
 
 }  // namespace

@@ -294,7 +294,7 @@ void Journal::Implementation::remove_before(const WrittenCheckpoint& checkpoint)
     if (sequence.has_value() && *sequence < checkpoint.segment) names.push_back(name);
   }
   for (const std::string& name : names) remove(name);
-  needed_snapshot_ = checkpoint.round;
+  needed_snapshot_ = std::max(checkpoint.round, snapshots_->newest());
   remove_old_snapshots();
 }
 
@@ -324,6 +324,7 @@ void Journal::Implementation::save(const SnapshotPart& part, WriteDone done) {
                           journal_format::kHeaderBytes + part.offset + part.bytes.size());
       if (!SYNOD_MUTANT("saved-snapshot-frees-nothing")) remove_what_is_replaced();
     }
+    (void)files_.space_left();  // Measures anew: the next segment must not count on this space.
     done(status);
   };
   snapshots_->save(part, tail_.incarnation, guarded(std::move(saved)));

@@ -29,6 +29,9 @@ class DiskWatch {
   // Looks about once a second whether there is space for the next records and the next snapshot.
   [[nodiscard]] std::optional<Warning> look_at_space(Storage& storage, std::uint64_t snapshot_size,
                                                      Timestamp now);
+  [[nodiscard]] Duration current_write_of_records(Timestamp now) const {
+    return now.since(std::min(began_[kRecords], now));
+  }
   [[nodiscard]] DiskStatus status(Timestamp now) const;
   [[nodiscard]] std::optional<std::uint64_t> space_left() const { return space_left_; }
 

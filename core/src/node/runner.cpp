@@ -101,10 +101,10 @@ void Runner::Implementation::loaded(absl::StatusOr<Loaded> loaded) {
   for (const Record& record : recovered.records) {
     if (holds_entry(record)) schedule_.entries_written(size_of(record));
   }
-  if (SYNOD_MUTANT("start-forgets-the-length-of-the-log")) schedule_.checkpoint_written();
+  if (SYNOD_MUTANT("start-forgets-the-length-of-the-log")) schedule_.checkpoint_written({});
   if (loaded->wants_checkpoint) schedule_.make_due();
   if (!loaded->snapshot.has_value()) return begin(std::move(recovered));
-  schedule_.saved(loaded->snapshot->size);
+  schedule_.saved(*loaded->snapshot);
   load_state(SnapshotLoader(state_, *loaded->snapshot), std::move(recovered));
 }
 
@@ -233,7 +233,8 @@ void Runner::Implementation::end_failed() {
 
 void Runner::Implementation::progress_stopping() {
   end_failed();
-  if (phase_ == Phase::kStopping && (trouble_ || writes_.idle()) && !part_.has_value()) {
+  const bool lacks_space = write_again_ != Timestamp::max();
+  if (phase_ == Phase::kStopping && (lacks_space || writes_.idle()) && !part_.has_value()) {
     phase_ = Phase::kStopped;
     report_stopped(absl::OkStatus());
   }

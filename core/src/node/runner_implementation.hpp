@@ -167,6 +167,7 @@ class Runner::Implementation {
   void on(const SnapshotTaken& taken);
   void snapshot_if_due();
   void pass_on_snapshot_work();
+  void start_read(const SnapshotRead& read);
   [[nodiscard]] bool writes_wait() const {
     return part_.has_value() && schedule_.puts_first(*part_);
   }
@@ -282,6 +283,8 @@ class Runner::Implementation {
   WriteQueue writes_;
   std::shared_ptr<WriteBatch> identity_batch_;
   Timestamp write_again_ = Timestamp::max();  // After a write that found no space.
+  Timestamp read_again_ = Timestamp::max();
+  std::vector<SnapshotRead> postponed_reads_;  // They found no file descriptor, for instance.
   DiskWatch disk_watch_;
   bool trouble_ = false;
   SnapshotSchedule schedule_{options_.snapshot_every_bytes, options_.storage_retry};

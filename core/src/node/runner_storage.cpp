@@ -55,7 +55,8 @@ void Runner::Implementation::on_write_done(const absl::Status& status) {
   // A batch with one small entry consists mostly of its header and its commit mark.
   constexpr std::uint64_t kBatchOverhead = 128;
   const std::uint64_t bytes = batch.entry_bytes > 0 ? batch.entry_bytes + kBatchOverhead : 0;
-  batch.batch.checkpoint ? schedule_.checkpoint_written() : schedule_.entries_written(bytes);
+  batch.batch.checkpoint ? schedule_.checkpoint_written(batch.batch.checkpoint_round)
+                         : schedule_.entries_written(bytes);
   const std::uint64_t sequence = batch.sequence;
   writes_.written(leaving_);
   // A node that missed much has to write it first.
@@ -83,7 +84,8 @@ void Runner::Implementation::watch_disk() {
     show(*std::move(warning));
   // No leader waits longer than ten time-outs for a vote (Pace).
   const Duration patience = (disk_is_behind() ? 5 : 10) * options_.replica.quorum_timeout;
-  if (disk_watch_.status(now_).current_write <= patience || trouble_) return;
+  // The end of a write of records ends the trouble, so a part of a snapshot alone does not count.
+  if (disk_watch_.current_write_of_records(now_) <= patience || trouble_) return;
   SYNOD_MARK("runner.disk-hangs");
   trouble_ = true;
   step(StorageTrouble{true, "a write has taken several seconds: check the disk"});
@@ -92,6 +94,7 @@ void Runner::Implementation::watch_disk() {
 void Runner::Implementation::on_trouble(std::string why) {
   SYNOD_MARK("runner.storage-is-full");
   write_again_ = now_.after(options_.storage_retry);
+  if (schedule_.space_wanted() > 0) schedule_.make_due();
   if (!std::exchange(trouble_, true)) {
     step(StorageTrouble{true, std::move(why)});
   }
@@ -100,25 +103,22 @@ void Runner::Implementation::on_trouble(std::string why) {
 void Runner::Implementation::on(const SnapshotTaken& taken) {
   schedule_.ended(taken.snapshot.has_value(), now_);
   if (!taken.snapshot.has_value()) {
+    const std::string why(state_.snapshot_failure());
     return snapshot_callers_.fail(
-        absl::FailedPreconditionError("there is no state, or it cannot be saved"));
+        absl::FailedPreconditionError(why.empty() ? "there is no state, or it cannot be saved"
+                                                  : "the state cannot be saved: " + why));
   }
   snapshot_callers_.saved(*taken.snapshot);
   snapshot_if_due();
 }
 
 void Runner::Implementation::pass_on_snapshot_work() {
-  if (output_.checkpoint) schedule_.checkpoint_begun();
+  if (output_.checkpoint) schedule_.checkpoint_begun(output_.checkpoint_round);
   if (held_snapshot_ != output_.held_snapshot) {
     held_snapshot_ = output_.held_snapshot;
     storage_.hold(held_snapshot_);
   }
-  for (const SnapshotRead& read : output_.snapshot_reads) {
-    storage_.read(read.range, [this, alive = std::weak_ptr<bool>(alive_),
-                               read](const absl::StatusOr<Payload>& bytes) {
-      if (!alive.expired() && active()) turn([&] { on_read(read, bytes); });
-    });
-  }
+  for (const SnapshotRead& read : output_.snapshot_reads) start_read(read);
   if (!output_.snapshot_part.has_value()) return;
   part_ = std::move(output_.snapshot_part);
   if (part_->offset == 0) schedule_.first_part();
@@ -128,7 +128,18 @@ void Runner::Implementation::pass_on_snapshot_work() {
   });
 }
 
+void Runner::Implementation::start_read(const SnapshotRead& read) {
+  storage_.read(read.range, [this, alive = std::weak_ptr<bool>(alive_),
+                             read](const absl::StatusOr<Payload>& bytes) {
+    if (!alive.expired() && active()) turn([&] { on_read(read, bytes); });
+  });
+}
+
 void Runner::Implementation::on_read(SnapshotRead read, const absl::StatusOr<Payload>& bytes) {
+  if (absl::IsResourceExhausted(bytes.status())) {
+    read_again_ = std::min(read_again_, now_.after(options_.storage_retry));
+    return postponed_reads_.push_back(std::move(read));
+  }
   // The storage counts on that snapshot. Only a start can tell what is left without it.
   if (!bytes.ok() && read.receiver == NodeId(0)) return fail(bytes.status());
   read.bytes = bytes.value_or(Payload());
@@ -150,7 +161,7 @@ void Runner::Implementation::on_part_saved(const absl::Status& status) {
   }
   if (!status.ok()) return fail(status);
   schedule_.part_saved(part.size_min);
-  if (part.is_last) schedule_.saved(part.size_min);
+  if (part.is_last) schedule_.saved({part.round, part.size_min});
   step(PartSaved{});
 }
 

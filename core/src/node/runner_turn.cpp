@@ -187,6 +187,10 @@ void Runner::Implementation::run_timers() {
   if (write_again_ <= now_) {
     write_in_flight();
   }
+  if (read_again_ <= now_) {
+    read_again_ = Timestamp::max();
+    for (const SnapshotRead& read : std::exchange(postponed_reads_, {})) start_read(read);
+  }
   snapshot_if_due();
 }
 
@@ -335,8 +339,8 @@ Timestamp Runner::Implementation::deadline() const {
   if (!active()) {
     return Timestamp::max();
   }
-  Timestamp earliest =
-      std::min({replica_->deadline(), disk_watch_.deadline(), write_again_, overdue_at_});
+  Timestamp earliest = std::min(
+      {replica_->deadline(), disk_watch_.deadline(), write_again_, read_again_, overdue_at_});
   if (!writes_wait()) earliest = std::min(earliest, writes_.deadline());
   if (!retries_.empty()) {
     earliest = std::min(earliest, retries_.front().due);

@@ -35,9 +35,9 @@ void SnapshotSchedule::ended(bool was_saved, Timestamp now) {
   failures_ = was_saved ? 0 : std::min(failures_ + 1, 6);
 }
 
-void SnapshotSchedule::saved(std::uint64_t size) {
-  last_size_ = size;
-  has_saved_for_checkpoint_ = checkpoint_waits_;
+void SnapshotSchedule::saved(const SavedSnapshot& snapshot) {
+  last_size_ = snapshot.size;
+  saved_round_ = snapshot.round;
   unsaved_bytes_ = std::min(unsaved_bytes_, bytes_while_saving_);
   part_end_ = 0;
   space_needed_ = 0;
@@ -48,21 +48,21 @@ bool SnapshotSchedule::found_no_space(std::uint64_t size_min) {
   return std::exchange(space_needed_, size_min) == 0;
 }
 
-void SnapshotSchedule::checkpoint_begun() {
+void SnapshotSchedule::checkpoint_begun(RoundNum round) {
   bytes_ = 0;
-  checkpoint_waits_ = true;
+  waiting_checkpoint_ = round;
 }
 
-void SnapshotSchedule::checkpoint_written() {
+void SnapshotSchedule::checkpoint_written(RoundNum round) {
   bytes_ = 0;
-  checkpoint_waits_ = has_saved_for_checkpoint_ = false;
+  if (waiting_checkpoint_ == round) waiting_checkpoint_.reset();
 }
 
 std::uint64_t SnapshotSchedule::space_wanted() const {
   // The records before the checkpoint must get through: only then can the storage free anything.
-  if (has_saved_for_checkpoint_) return 0;
+  if (waiting_checkpoint_.has_value() && *waiting_checkpoint_ <= saved_round_) return 0;
   if (every_bytes_ == 0 || unsaved_bytes_ <= least_worth_saving()) return 0;
-  const std::uint64_t whole = last_size_ + unsaved_bytes_;
+  const std::uint64_t whole = last_size_ + unsaved_bytes_ + unsaved_bytes_ / 4;
   return whole - std::min(whole, part_end_);
 }
 

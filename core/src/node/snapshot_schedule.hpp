@@ -24,18 +24,18 @@ class SnapshotSchedule {
   // The unfinished snapshot has so many bytes on the disk.
   void part_saved(std::uint64_t end) { part_end_ = end; }
   // The entries before a checkpoint no longer count.
-  void checkpoint_begun();
-  void checkpoint_written();
+  void checkpoint_begun(RoundNum round);
+  void checkpoint_written(RoundNum round);
   void make_due() { is_owed_ = true; }
   // True once for each snapshot; ended() follows. `early`: the storage is nearly full.
   [[nodiscard]] bool begins(Timestamp now, bool early, std::optional<std::uint64_t> space_left);
   void ended(bool was_saved, Timestamp now);
   // Of any snapshot, also another node's. found_no_space() is true the first time in a row.
-  void saved(std::uint64_t size);
+  void saved(const SavedSnapshot& snapshot);
   [[nodiscard]] bool found_no_space(std::uint64_t size_min);
 
   // The space that records must leave to the next snapshot, if that can free enough to matter.
-  // Entries usually add no more to a state than their own size.
+  // Entries usually add little more to a state than their own size.
   [[nodiscard]] std::uint64_t space_wanted() const;
   // Whether the records have run so far ahead of a snapshot that they must wait for this part.
   [[nodiscard]] bool puts_first(const SnapshotPart& part) const;
@@ -56,8 +56,8 @@ class SnapshotSchedule {
   std::uint64_t space_needed_ = 0;
   bool is_under_way_ = false;
   bool is_owed_ = false;
-  bool checkpoint_waits_ = false;  // For the disk.
-  bool has_saved_for_checkpoint_ = false;
+  RoundNum saved_round_;
+  std::optional<RoundNum> waiting_checkpoint_;  // The last one, until it is written.
   int failures_ = 0;
   Timestamp retry_at_;
 };

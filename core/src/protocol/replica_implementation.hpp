@@ -324,6 +324,7 @@ class Replica::Implementation {
   SnapshotPtr given_;  // By the user; it waits for the saver.
   std::optional<SnapshotLoader> loader_;
   std::optional<RoundNum> checkpoint_wanted_;
+  RoundNum checkpoint_round_;  // Of the last one.
   bool checkpoint_lacks_snapshot_ = false;
   RoundNum replayed_mark_;  // While the journal is read back.
 

@@ -92,7 +92,13 @@ void Replica::Implementation::on(const PartSaved& saved) {
   if (receiver_.is_fetching() || is_installing()) receiver_.made_progress(learner_.applied());
   const bool was_taking = saver_.taking().has_value();
   const bool has_fetched = saver_.part_saved();
-  if (has_fetched || (was_taking && saver_.is_idle())) {
+  const bool has_taken = was_taking && saver_.is_idle();
+  // The checkpoint of an earlier attempt would keep the records since then.
+  if (has_taken && checkpoint_round_ != saver_.saved()->round &&
+      learner_.retained_from() <= saver_.saved()->round.next()) {
+    checkpoint_wanted_ = saver_.saved()->round;
+  }
+  if (has_fetched || has_taken) {
     checkpoint_lacks_snapshot_ = false;
     saved_since_request_ = wants_snapshot_;
   }
@@ -170,6 +176,7 @@ SnapshotStatus Replica::Implementation::snapshot_status() const {
 void Replica::Implementation::write_checkpoint() {
   if (!checkpoint_wanted_.has_value()) return;
   const RoundNum round = *std::exchange(checkpoint_wanted_, std::nullopt);
+  checkpoint_round_ = round;
   shared_.outbox.begin_checkpoint(round);
   shared_.outbox.record(IdentityRecord{shared_.options.incarnation});
   founding_.write_anew();

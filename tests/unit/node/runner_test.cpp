@@ -227,6 +227,10 @@ TEST_F(RunnerTest, AHangingDiskEndsTheVotingAlsoIfLittleWaits) {
   say(vote(3));
   run();
   EXPECT_EQ(script().count<StorageTrouble>(), 1u);
+  // To destroy the storage before its write has ended would block the node's thread.
+  runner->shut_down([] {});
+  run();
+  EXPECT_FALSE(stopped.has_value());
 }
 
 TEST_F(RunnerTest, GoesOnByItselfWhenThereIsSpaceAgain) {

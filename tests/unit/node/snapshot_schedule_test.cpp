@@ -8,7 +8,7 @@ namespace {
 // Writes entries to a disk with `space` bytes left until a snapshot begins; returns how many bytes.
 std::uint64_t written_before_a_snapshot(std::uint64_t state, std::uint64_t space) {
   SnapshotSchedule schedule(64u << 20, std::chrono::seconds(1));
-  schedule.saved(state);
+  schedule.saved({RoundNum(1), state});
   std::uint64_t written = 0;
   for (; written < space && !schedule.begins({}, false, space - written); written += 1024) {
     schedule.entries_written(1024);
@@ -23,19 +23,19 @@ TEST(SnapshotSchedule, ASnapshotBeginsWhileItStillFits) {
 
 TEST(SnapshotSchedule, RecordsLeaveSpaceForASnapshotUntilItIsSaved) {
   SnapshotSchedule schedule(64u << 20, std::chrono::seconds(1));
-  schedule.saved(1'000'000);
+  schedule.saved({RoundNum(1), 1'000'000});
   EXPECT_EQ(schedule.space_wanted(), 0u) << "a snapshot would free nothing";
   schedule.entries_written(300'000);
-  EXPECT_EQ(schedule.space_wanted(), 1'300'000u);
-  schedule.checkpoint_begun();
+  EXPECT_EQ(schedule.space_wanted(), 1'375'000u);
+  schedule.checkpoint_begun(RoundNum(2));
   schedule.first_part();
   schedule.part_saved(400'000);
-  EXPECT_EQ(schedule.space_wanted(), 900'000u);
-  schedule.saved(1'100'000);
+  EXPECT_EQ(schedule.space_wanted(), 975'000u);
+  schedule.saved({RoundNum(2), 1'100'000});
   schedule.entries_written(200'000);
   EXPECT_EQ(schedule.space_wanted(), 0u) << "the checkpoint still waits behind these entries";
-  schedule.checkpoint_written();
-  EXPECT_EQ(schedule.space_wanted(), 1'300'000u);
+  schedule.checkpoint_written(RoundNum(2));
+  EXPECT_EQ(schedule.space_wanted(), 1'350'000u);
 }
 
 TEST(SnapshotSchedule, ALargeDiskChangesNothing) {

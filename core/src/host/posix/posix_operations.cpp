@@ -23,8 +23,10 @@ constexpr std::size_t kOpenMax = 16;
 absl::Status failure(const std::string& what, int code) {
   const std::string text = what + ": " + std::generic_category().message(code);
   // Nothing was written, and a later attempt may succeed.
-  if (code == ENOSPC || code == EDQUOT || code == EMFILE || code == ENFILE) {
-    return absl::ResourceExhaustedError(text);
+  if (code == ENOSPC || code == EDQUOT) return absl::ResourceExhaustedError(text);
+  if (code == EMFILE || code == ENFILE) {
+    return absl::ResourceExhaustedError(
+        text + ". This is no lack of disk space: raise the limit of open files (ulimit -n)");
   }
   if (code == ENOENT) return absl::NotFoundError(text);
   if (code == EEXIST) return absl::AlreadyExistsError(text);
@@ -268,8 +270,11 @@ std::optional<std::uint64_t> Directory::space_left() {
   struct statfs status = {};
   if (!open().ok() || ::fstatfs(directory_.number(), &status) != 0) return std::nullopt;
   if (status.f_blocks == 0) return std::nullopt;  // The file system does not count.
-  const std::uint64_t blocks = ::geteuid() == 0 ? status.f_bfree : status.f_bavail;
-  return blocks * static_cast<std::uint64_t>(status.f_frsize);
+  const auto block = static_cast<std::uint64_t>(status.f_frsize);
+  // Root may use reserved blocks too, except up to 16 MiB that ext4 keeps for itself.
+  const std::uint64_t all = status.f_bfree * block;
+  const std::uint64_t of_root = all - std::min<std::uint64_t>(all, 16u << 20);
+  return std::max<std::uint64_t>(status.f_bavail * block, ::geteuid() == 0 ? of_root : 0);
 }
 
 }  // namespace synod::posix
