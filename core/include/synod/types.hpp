@@ -119,10 +119,11 @@ class Timestamp {
     return Timestamp(std::numeric_limits<std::int64_t>::max());
   }
   [[nodiscard]] constexpr std::int64_t microseconds() const { return microseconds_; }
-  // The moment `duration` later; saturates at max().
+  // The moment `duration` later, or earlier if it is negative; saturates at max().
   [[nodiscard]] constexpr Timestamp after(Duration duration) const {
-    const std::int64_t room = max().microseconds_ - microseconds_;
-    return duration.count() >= room ? max() : Timestamp(microseconds_ + duration.count());
+    const bool saturates =
+        duration.count() > 0 && microseconds_ > max().microseconds_ - duration.count();
+    return saturates ? max() : Timestamp(microseconds_ + duration.count());
   }
   [[nodiscard]] constexpr Duration since(Timestamp earlier) const {
     return Duration(microseconds_ - earlier.microseconds_);
