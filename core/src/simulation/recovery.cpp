@@ -159,6 +159,14 @@ void Simulation::demand_standstill() {
   if (unrecoverable_.empty()) return demand_liveness();
   // A cluster of which changes were under way may be beyond recovery for some, and not for others.
   stands_still_ = !plan_.faults.has_any(Fault::kJoin, Fault::kWindow);
+  // With flexible quorums, a leader that still has its mandate needs no phase-1 quorum.
+  const auto leads = [](const auto& node) {
+    return node->ready() && node->view().mandate != CoordNum();
+  };
+  if (world_.checker.next_cluster().policy != QuorumPolicy() &&
+      std::ranges::any_of(nodes_, leads)) {
+    stands_still_ = false;
+  }
   if (!stands_still_) return;
   const std::uint64_t acknowledged = workload_->stats().acknowledged;
   const std::uint64_t chosen = world_.checker.rounds_chosen();
