@@ -25,9 +25,8 @@ namespace synod {
 struct WriteBatch {
   std::vector<Record> records;
   // These records and the snapshot of `checkpoint_round` are all that is needed. Once both are
-  // durable, every record before them, and every older snapshot that is not held, may be removed
-  // (H19). Until then a start needs the records before them as well: the snapshot may be saved
-  // later, or never.
+  // durable, every record before them may be removed (H19). Until then a start needs the records
+  // before them as well: the snapshot may be saved later, or never.
   bool checkpoint = false;
   RoundNum checkpoint_round;
 };
@@ -71,9 +70,10 @@ class Storage {
   // The first record of all, where memory is not intact, is an IdentityRecord.
   [[nodiscard]] virtual WriteStart write(const WriteBatch& batch, WriteDone done) = 0;
   // Saves the next part of a snapshot. Saves may overlap with writes and reads, but not with each
-  // other. With its last part the snapshot is durable, and replaces one of the same round. The
-  // storage discards an unfinished snapshot when it reports ResourceExhausted, and when it receives
-  // a part at offset 0. To cancel a snapshot, the node saves an empty part at offset 0.
+  // other. With its last part the snapshot is durable, and replaces one of the same round, and
+  // older ones that are not held. The storage discards an unfinished snapshot when it reports
+  // ResourceExhausted, and when it receives a part at offset 0. To cancel a snapshot, the node
+  // saves an empty part at offset 0.
   virtual void save(const SnapshotPart& part, WriteDone done) = 0;
   // Returns exactly the bytes that were saved, or an error if they are gone or damaged. Several
   // reads may be under way; they complete in order. After ResourceExhausted the node tries again.

@@ -53,7 +53,10 @@ class Journal::Implementation : public std::enable_shared_from_this<Implementati
   // False only for mutants.
   [[nodiscard]] bool is_synced() const;
   void begin_segment();
-  void free_rest_of_segment();
+  [[nodiscard]] bool segment_has_rest() const {
+    return tail_.offset + journal_format::kHeaderBytes < tail_.segment_bytes;
+  }
+  void free_rest_of_segment(FileSystem::Done done);
   // Of the first batch of `fresh`, if it is a segment.
   void start_write(const std::string& name, BatchBuffer::Sealed sealed,
                    const FreshSegment& fresh = {});
@@ -83,7 +86,6 @@ class Journal::Implementation : public std::enable_shared_from_this<Implementati
   std::shared_ptr<journal_format::MarkFile> mark_;
   std::shared_ptr<journal_format::SnapshotFiles> snapshots_;
   std::shared_ptr<journal_format::Sweeper> sweeper_;
-  RoundNum needed_snapshot_;  // Older ones are replaced.
   bool loaded_ = false;
   absl::Status failure_;  // The first; for good.
   journal_format::Tail tail_;
@@ -167,9 +169,9 @@ void Journal::Implementation::begin_segment() {
   segments_->reserve(
       tail_.segment, journal_format::kSegmentHeaderBytes + buffer_->size(),
       guarded([this](const absl::StatusOr<FreshSegment>& fresh) {
-        const bool has_rest = tail_.offset + journal_format::kHeaderBytes < tail_.segment_bytes;
-        if (absl::IsResourceExhausted(fresh.status()) && batch_->checkpoint && has_rest) {
-          return free_rest_of_segment();
+        // A checkpoint needs a new segment. On a full disk, the last one has the only space for it.
+        if (absl::IsResourceExhausted(fresh.status()) && batch_->checkpoint && segment_has_rest()) {
+          return free_rest_of_segment(guarded([this](const absl::Status&) { begin_segment(); }));
         }
         if (!fresh.ok()) {
           if (!absl::IsResourceExhausted(fresh.status())) fail(fresh.status());
@@ -180,13 +182,11 @@ void Journal::Implementation::begin_segment() {
       }));
 }
 
-// A checkpoint needs a new segment. On a full disk, the last one has the only space for it.
-void Journal::Implementation::free_rest_of_segment() {
+void Journal::Implementation::free_rest_of_segment(FileSystem::Done done) {
   const std::string name = journal_format::segment_name(tail_.segment);
   tail_.segment_bytes = tail_.offset + journal_format::kHeaderBytes;
   segments_->add_file(name, tail_.segment_bytes);
-  files_.shrink(name, tail_.segment_bytes,
-                guarded([this](const absl::Status& /*status*/) { begin_segment(); }));
+  files_.shrink(name, tail_.segment_bytes, std::move(done));
 }
 
 void Journal::Implementation::start_write(const std::string& name, BatchBuffer::Sealed sealed,
@@ -218,6 +218,8 @@ void Journal::Implementation::on_durable(const journal_format::Tail& after) {
   if (new_segment) began_next_ = false;
   if (batch_->checkpoint) {
     checkpoints_.push_back({batch_->checkpoint_round, after.segment, after.batch});
+    // The closed segment stays until the snapshot is saved, and the snapshot may need its space.
+    if (segment_has_rest()) free_rest_of_segment([](const absl::Status& /*status*/) {});
   }
   tail_ = after;
   end_write(absl::OkStatus());
@@ -294,12 +296,11 @@ void Journal::Implementation::remove_before(const WrittenCheckpoint& checkpoint)
     if (sequence.has_value() && *sequence < checkpoint.segment) names.push_back(name);
   }
   for (const std::string& name : names) remove(name);
-  needed_snapshot_ = std::max(checkpoint.round, snapshots_->newest());
-  remove_old_snapshots();
 }
 
+// A start can use any snapshot that is at least as new as the checkpoint.
 void Journal::Implementation::remove_old_snapshots() {
-  for (const RoundNum round : snapshots_->forget_before(needed_snapshot_)) {
+  for (const RoundNum round : snapshots_->forget_before(snapshots_->newest())) {
     remove(journal_format::snapshot_name(round));
   }
 }
@@ -322,6 +323,8 @@ void Journal::Implementation::save(const SnapshotPart& part, WriteDone done) {
     if (status.ok() && part.is_last) {
       segments_->add_file(journal_format::snapshot_name(part.round),
                           journal_format::kHeaderBytes + part.offset + part.bytes.size());
+      // At once: the checkpoint may wait behind records that need this space.
+      remove_old_snapshots();
       if (!SYNOD_MUTANT("saved-snapshot-frees-nothing")) remove_what_is_replaced();
     }
     (void)files_.space_left();  // Measures anew: the next segment must not count on this space.

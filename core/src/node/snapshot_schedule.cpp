@@ -6,7 +6,7 @@
 namespace synod {
 
 bool SnapshotSchedule::begins(Timestamp now, bool early, std::optional<std::uint64_t> space_left) {
-  if (every_bytes_ == 0 || is_under_way_ || now < retry_at_) return false;
+  if (every_bytes_ == 0 || is_under_way_ || now < retry_at_ || is_about_to_free()) return false;
   // Now and then the node tries anyway: the state may have shrunk.
   const bool is_hopeless = space_left.value_or(space_needed_) < space_needed_;
   if (is_hopeless && now.since(retry_at_) < std::chrono::minutes(5)) return false;
@@ -60,7 +60,7 @@ void SnapshotSchedule::checkpoint_written(RoundNum round) {
 
 std::uint64_t SnapshotSchedule::space_wanted() const {
   // The records before the checkpoint must get through: only then can the storage free anything.
-  if (waiting_checkpoint_.has_value() && *waiting_checkpoint_ <= saved_round_) return 0;
+  if (is_about_to_free()) return 0;
   if (every_bytes_ == 0 || unsaved_bytes_ <= least_worth_saving()) return 0;
   const std::uint64_t whole = last_size_ + unsaved_bytes_ + unsaved_bytes_ / 4;
   return whole - std::min(whole, part_end_);

@@ -42,6 +42,10 @@ class SnapshotSchedule {
   [[nodiscard]] std::uint64_t last_size() const { return last_size_; }
 
  private:
+  // A snapshot is saved, and its checkpoint waits for the disk.
+  [[nodiscard]] bool is_about_to_free() const {
+    return waiting_checkpoint_.has_value() && *waiting_checkpoint_ <= saved_round_;
+  }
   // Both in bytes of entries.
   [[nodiscard]] std::uint64_t least_worth_saving() const;
   [[nodiscard]] std::uint64_t due_after(bool early, std::optional<std::uint64_t> space_left) const;

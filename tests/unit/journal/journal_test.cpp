@@ -171,12 +171,12 @@ TEST(Journal, H19ACheckpointRemovesWhatIsOlder) {
   ASSERT_TRUE(node.save(snapshot(1, 10)).ok());
   ASSERT_TRUE(node.write(checkpoint_of(1, kFirst)).ok());
   ASSERT_TRUE(node.save(snapshot(2, 10)).ok());
+  // A start can use the newer snapshot with the older checkpoint.
   EXPECT_EQ(node.disk.names(),
-            (std::vector<std::string>{"mark", segment(3), "snapshot-0000000000000001",
-                                      "snapshot-0000000000000002"}));
+            (std::vector<std::string>{"mark", segment(3), "snapshot-0000000000000002"}));
   EXPECT_EQ(node.journal->size(), node.disk.used());
 
-  // Step by step: as long as the checkpoint is not acknowledged, nothing older is gone.
+  // Step by step: as long as the checkpoint is not acknowledged, the older records stay.
   bool acknowledged = false;
   const WriteBatch second = checkpoint_of(2, kFirst);
   (void)node.journal->write(second, [&](const absl::Status& status) {
@@ -185,7 +185,6 @@ TEST(Journal, H19ACheckpointRemovesWhatIsOlder) {
   });
   while (!acknowledged) {
     EXPECT_NE(node.disk.content(segment(3)), nullptr);
-    EXPECT_NE(node.disk.content("snapshot-0000000000000001"), nullptr);
     ASSERT_TRUE(node.loop.step());
   }
   node.loop.run();
