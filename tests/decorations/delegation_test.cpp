@@ -175,6 +175,19 @@ TEST_F(DelegationTest, ALostForwardIsSentAgainUnderTheSameId) {
   EXPECT_EQ(context(1).appends[0].entry.id, id_of(200));
 }
 
+TEST_F(DelegationTest, ALargeForwardIsSentAgainOnlyAfterALaterBeatWasAnswered) {
+  lead(1, 5);
+  context(2).table[0].reached_ago = std::chrono::seconds(1);
+  AppendRequest large;
+  large.entry.payload = Payload::copy_of(std::string(100'000, 'x'));
+  append(2, 200, std::move(large));
+  pass(900);
+  EXPECT_EQ(place(2).delegation.stats().forwarded, 1u);
+  context(2).table[0].reached_ago = Duration::zero();
+  pass(100);
+  EXPECT_EQ(place(2).delegation.stats().forwarded, 2u);
+}
+
 TEST_F(DelegationTest, AForwardThatIsServedAlreadyIsNotServedTwice) {
   lead(1, 5);
   copies = 3;

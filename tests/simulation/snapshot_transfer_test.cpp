@@ -91,6 +91,28 @@ TEST_P(SlowLinkTest, ANodeCatchesUpAtAboutTheSpeedOfTheLink) {
 
 INSTANTIATE_TEST_SUITE_P(ByEntriesOrSnapshot, SlowLinkTest, testing::Bool());
 
+// The link just carries one batch within a quorum_timeout.
+TEST(SlowLink, ABurstIsNotMultipliedByRepeats) {
+  SimulationOptions options;
+  options.buggify = false;
+  options.replica.limits = Limits();
+  options.concurrency = 1024;
+  ScriptedCluster cluster(options);
+  ASSERT_TRUE(cluster.found());
+  ASSERT_TRUE(cluster.append_now(1));
+  cluster.node(2).crash();
+  const NetworkConditions slow{.delay_min = milliseconds(100), .bytes_per_second = 450'000};
+  cluster.world.network.set_conditions(NodeId(1), NodeId(3), slow);
+  cluster.world.network.set_conditions(NodeId(3), NodeId(1), slow);
+  int succeeded = 0;
+  for (int i = 0; i < 40; ++i) {
+    cluster.append(cluster.node(1), std::string(50'000, 'x'), seconds(100),
+                   [&succeeded](bool ok) { succeeded += ok ? 1 : 0; });
+  }
+  EXPECT_TRUE(cluster.run_until(seconds(6), [&] { return succeeded == 40; })) << "2 MB take 4.5 s";
+  EXPECT_EQ(cluster.violations(), "");
+}
+
 // Another program fills the disks, and an operator frees them in steps that are too small for a
 // snapshot. The entries must not take that space.
 TEST(FullDiskTest, SpaceThatIsFreedStepByStepGoesToTheSnapshot) {
@@ -112,6 +134,53 @@ TEST(FullDiskTest, SpaceThatIsFreedStepByStepGoesToTheSnapshot) {
   }
   EXPECT_GT(node.view().snapshots.saved->round, saved);
   EXPECT_EQ(cluster.violations(), "");
+}
+
+// A state of 200 kB, whatever it applies.
+class FixedState final : public StateMachine {
+ public:
+  ApplyResult apply(RoundNum, const Entry&) override { return {}; }
+  void skip(RoundNum, const Entry&, SkipReason) override {}
+  std::shared_ptr<const Cluster> cluster() const override { return nullptr; }
+  std::uint64_t concurrency() const override { return 1024; }
+  bool save(Bytes& out) const override {
+    out.resize(out.size() + 200'000);
+    return true;
+  }
+  bool load(std::span<const std::byte>) override { return true; }
+  void drop() override {}
+};
+
+// Disks of three times the state. The default limits are scaled down by about a thousand.
+TEST(FullDiskTest, OnTightDisksEveryNodeVotesAgainAfterTheLoad) {
+  for (std::uint64_t seed = 1; seed <= 12; ++seed) {
+    SimulationOptions options;
+    options.seed = seed;
+    options.buggify = false;
+    options.snapshot_every_bytes = 64'000;
+    options.state = [] { return std::make_unique<FixedState>(); };
+    Limits& limits = options.replica.limits;
+    limits.snapshot_part_bytes = 16'000;
+    limits.snapshot_chunk_bytes = 8000;
+    limits.retained_bytes_max = limits.unwritten_bytes_max = 64'000;
+    limits.window_bytes_max = 16'000;
+    limits.ahead_bytes_max = 128'000;
+    limits.lazy_bytes_max = limits.batch_bytes_max = 1000;
+    limits.fetch_bytes_max = 4000;
+    ScriptedCluster cluster(options);
+    for (const auto& node : cluster.nodes) node->disk_faults().capacity = 600'000;
+    ASSERT_TRUE(cluster.found());
+    for (int burst = 0; burst < 200; ++burst) {
+      for (int i = 0; i < 16; ++i) {
+        const std::string text(1 + cluster.prng.below(1000), 'x');
+        cluster.append(cluster.node(1), text, seconds(2), [](bool) {});
+      }
+      cluster.run(milliseconds(50));
+    }
+    cluster.run(seconds(60));
+    for (const auto& node : cluster.nodes) EXPECT_TRUE(cluster.votes(*node)) << "seed " << seed;
+    EXPECT_EQ(cluster.violations(), "");
+  }
 }
 
 // Only a checkpoint lets the journal remove anything, and the failed attempt has used the last one.

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include <synod/probe.hpp>
+
 namespace synod {
 
 void Peers::hear(NodeId node, Incarnation memory, const Message& message) {
@@ -101,6 +103,23 @@ bool Peers::can_supply(NodeId node, RoundNum round) const {
          row->second.reached_at >= shared_.now.after(-2 * shared_.slow_beat());
 }
 
+bool Peers::is_drained(NodeId node, Timestamp sent_at) const {
+  const auto row = rows_.find(node);
+  if (row == rows_.end()) return true;
+  const Timestamp last = std::max(sent_at, row->second.loaded_at);
+  // Not for ever: this node sends no beats to a member that it does not know yet.
+  return last == Timestamp() || row->second.reached_at >= last ||
+         shared_.now.since(last) > 10 * shared_.options.quorum_timeout;
+}
+
+void Peers::load(NodeId node) {
+  if (const auto row = rows_.find(node); row != rows_.end()) row->second.loaded_at = shared_.now;
+}
+
+bool Peers::is_large(std::uint64_t bytes) {
+  return bytes > (16u << 10) || SYNOD_BUGGIFY("peers.small-counts-as-large");
+}
+
 Duration Peers::distance_to(NodeId node) const {
   const auto row = rows_.find(node);
   return row == rows_.end() ? Duration() : row->second.shortest_round_trip.value_or(Duration());
@@ -117,6 +136,7 @@ std::vector<PeerStatus> Peers::status(Timestamp now) const {
     if (known == rows_.end()) continue;
     const Row& row = known->second;
     peer.heard_ago = now.since(row.heard_at);
+    if (row.reached_at.has_value()) peer.reached_ago = now.since(*row.reached_at);
     peer.applied = row.applied;
     peer.retained_from = row.retained_from;
     // A follower sends a beat in each quorum_timeout.

@@ -23,6 +23,7 @@ class Peers {
     Duration round_trip = Duration::zero();
     std::optional<Duration> shortest_round_trip = {};
     std::optional<RoundNum> applied = {};  // From the last message that said so.
+    Timestamp loaded_at = {};              // When this node last sent it a large repeat or promise.
     RoundNum retained_from = {};           // From its last answer to a fetch.
 
     [[nodiscard]] bool is_passive() const { return report.has_value() && !report->may_vote; }
@@ -65,6 +66,13 @@ class Peers {
   // Whether `node` has lately echoed a beat, and has applied `round`.
   [[nodiscard]] bool can_supply(NodeId node, RoundNum round) const;
 
+  // On a slow link, copies of large messages would queue up behind each other without end. So a
+  // copy waits until the peer has echoed a beat that left after `sent_at` and after the last
+  // load(): all earlier messages have then arrived, or are lost.
+  [[nodiscard]] bool is_drained(NodeId node, Timestamp sent_at = {}) const;
+  void load(NodeId node);
+  // Whether messages of so many bytes are subject to that rule.
+  [[nodiscard]] static bool is_large(std::uint64_t bytes);
   // The round trip when the link is idle; zero if unknown.
   [[nodiscard]] Duration distance_to(NodeId node) const;
   [[nodiscard]] std::vector<PeerStatus> status(Timestamp now) const;

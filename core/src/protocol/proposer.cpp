@@ -63,7 +63,7 @@ void Proposer::assume(Mandate mandate) {
   unchosen_bytes_ = 0;
   quorum_at_ = shared_.now;
   echoed_ = 0;
-  links_.clear();
+  withheld_from_.clear();
   waiting_since_ = shared_.now;
   resend_at_ = Timestamp::max();
   resends_ = 0;

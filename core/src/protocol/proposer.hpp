@@ -1,9 +1,9 @@
 // Phase 2: places entries in rounds under a mandate, counts acceptances, tells what is committed.
 #pragma once
 
-#include <map>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include <synod/append.hpp>
@@ -16,6 +16,7 @@
 #include "protocol/learner.hpp"
 #include "protocol/mandate.hpp"
 #include "protocol/membership.hpp"
+#include "protocol/peers.hpp"
 #include "protocol/round_ring.hpp"
 #include "protocol/shared.hpp"
 
@@ -26,8 +27,8 @@ namespace synod {
 // round's electorate (4).
 class Proposer {
  public:
-  Proposer(Shared& shared, const Membership& membership, const Learner& learner)
-      : shared_(shared), membership_(membership), learner_(learner) {}
+  Proposer(Shared& shared, const Membership& membership, const Learner& learner, Peers& peers)
+      : shared_(shared), membership_(membership), learner_(learner), peers_(peers) {}
 
   // --- Appends that wait for a round.
   // False where the queue is full.
@@ -106,6 +107,8 @@ class Proposer {
   void flush_commits();
   // Sends again what got no answer; false where no quorum has answered for too long.
   [[nodiscard]] bool tick();
+  // True once after tick() has held a copy back (Peers::is_drained): the node should send a beat.
+  [[nodiscard]] bool take_wish_for_echoes() { return std::exchange(wants_echoes_, false); }
   [[nodiscard]] Timestamp deadline() const;
   [[nodiscard]] std::size_t in_flight() const { return flight_.count(); }
   void on(NodeId from, Incarnation incarnation, const Echo& echo);
@@ -151,7 +154,6 @@ class Proposer {
   void choose(RoundNum round, Slot& slot, std::vector<PlacedEntry>& chosen);
   void tell(RoundNum round, const Slot& slot);
   void resend();
-  [[nodiscard]] bool may_still_arrive(NodeId acceptor, Timestamp sent_at);
   // Whether another attempt with `id` waits or is in flight, besides the one in `round`.
   [[nodiscard]] bool is_elsewhere(const EntryId& id, RoundNum round) const;
   void fail(const Append& append, AppendErrorKind kind, Fate fate);
@@ -165,6 +167,7 @@ class Proposer {
   Shared& shared_;
   const Membership& membership_;
   const Learner& learner_;
+  Peers& peers_;
 
   AppendQueue queue_;
   std::uint64_t queue_bytes_ = 0;
@@ -191,11 +194,8 @@ class Proposer {
   Timestamp waiting_since_;                  // For the first round in flight, or the last choice.
   Timestamp resend_at_ = Timestamp::max();
   Timestamp resent_at_;
-  struct Link {
-    Timestamp reached_at;  // When the last beat that the acceptor echoed left this node.
-    Timestamp resent_at;
-  };
-  std::map<NodeId, Link> links_;  // Under this mandate.
+  std::vector<NodeId> withheld_from_;  // By the last resend(), until they echo.
+  bool wants_echoes_ = false;
   std::uint32_t resends_ = 0;
 
   Timestamp stray_at_;                       // The last conflict of an acceptor that promised more.

@@ -78,7 +78,9 @@ void Proposer::resend() {
   const Timestamp overdue =
       Timestamp(shared_.now.microseconds() - (shared_.options.retransmit_after * 3 / 4).count());
   const Limits& limits = shared_.options.limits;
+  const bool is_large = Peers::is_large(unchosen_bytes_ + 64 * unchosen_);
   std::vector<NodeId> served;
+  withheld_from_.clear();
   RoundNum round = flight_.first();
   for (int runs = 0; runs < kRunsMax && round < flight_.end(); ++runs) {
     Propose propose;
@@ -99,8 +101,8 @@ void Proposer::resend() {
       electorate = slot->electorate;
       everywhere &= slot->accepted;
       if (slot->bound) ++propose.bound;
-      slot->asked_at = shared_.now;
       sent_at = std::max(sent_at, slot->sent_at);
+      if (!is_large) slot->asked_at = shared_.now;  // Otherwise each acceptor has its own time.
       bytes += room_of(slot->entry);
       propose.entries.push_back(slot->entry);
       if (SYNOD_MUTANT("another-entry-on-resend")) {
@@ -109,26 +111,25 @@ void Proposer::resend() {
     }
     if (propose.entries.empty()) break;
     std::vector<NodeId> to = without_self(electorate->ids(electorate->all() & ~everywhere));
-    std::erase_if(to, [&](NodeId acceptor) { return may_still_arrive(acceptor, sent_at); });
-    for (const NodeId acceptor : to) add_once(served, acceptor);
+    std::erase_if(to, [&](NodeId acceptor) {
+      const bool waits = is_large && !peers_.is_drained(acceptor, sent_at);
+      add_once(waits ? withheld_from_ : served, acceptor);
+      return waits;
+    });
     shared_.outbox.send(std::move(to), std::move(propose));
   }
-  for (const NodeId acceptor : served) links_[acceptor].resent_at = shared_.now;
-}
-
-// On a slow link, copies of large proposals would queue up behind each other without end. So they
-// wait until the acceptor has echoed a beat that left after the last copy.
-bool Proposer::may_still_arrive(NodeId acceptor, Timestamp sent_at) {
-  constexpr std::uint64_t kCheapBytes = 16u << 10;
-  if (unchosen_bytes_ + 64 * unchosen_ <= kCheapBytes) return false;
-  const Link& link = links_[acceptor];
-  return link.reached_at < std::max(sent_at, link.resent_at);
+  wants_echoes_ = !withheld_from_.empty();
+  if (!is_large) return;
+  for (const NodeId acceptor : served) peers_.load(acceptor);
 }
 
 // An acceptor that promised a higher number to another node echoes, but would not accept.
 void Proposer::on(NodeId from, Incarnation incarnation, const Echo& echo) {
   if (!leads()) return;
-  links_[from].reached_at = Timestamp(static_cast<std::int64_t>(echo.sent_at));
+  if (unchosen_ > 0 && std::erase(withheld_from_, from) > 0) {
+    const Timestamp soon = resent_at_.after(shared_.options.retransmit_after / 2);
+    resend_at_ = std::min(resend_at_, std::max(soon, shared_.now));
+  }
   const CoordNum& promised = echo.report.promised;
   if (promised > coord() && promised.proposer != shared_.options.id) {
     return heard_a_stray(from, incarnation);

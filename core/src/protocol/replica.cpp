@@ -69,7 +69,7 @@ Replica::Implementation::Implementation(const ReplicaOptions& options, StateMach
       canvass_(shared_, peers_, leadership_),
       acceptor_(shared_, learner_, voter),
       election_(shared_),
-      proposer_(shared_, membership_, learner_),
+      proposer_(shared_, membership_, learner_, peers_),
       reads_(shared_, membership_),
       timekeeper_(shared_),
       saver_(shared_, cluster_id_),
@@ -277,6 +277,7 @@ void Replica::Implementation::tick() {
   conclude(election_.tick());
   proposer_.expire_queue();
   if (!proposer_.tick()) resign({}, AppendErrorKind::kNoQuorum);
+  if (proposer_.take_wish_for_echoes()) beat_soon();
   // The nodes that knew the rounds below the mandate may be gone. Then only another campaign finds
   // what a majority still holds of these rounds.
   if (!catches_up() || lacking_at_ != learner_.applied()) {

@@ -84,6 +84,7 @@ class Replica::Implementation {
 
   // replica_voting.cpp: phases 1 and 2.
   void on(From from, const Prepare& prepare);
+  void send_promise(NodeId candidate, const Prepare& prepare, VoteSections vote, bool repeated);
   void on(From from, const Promise& promise);
   void on(From from, const Conflict& conflict);
   void on(From from, const Abstention& abstention);
@@ -297,6 +298,7 @@ class Replica::Implementation {
   std::optional<std::uint64_t> sources_version_;
 
   Timestamp promising_until_;
+  std::uint32_t pages_sent_ = 0;  // Of the present promise, if it is large.
   std::uint64_t beats_out_of_touch_ = 0;
   Timestamp last_beat_ = shared_.now;
   Timestamp beat_at_ = shared_.now.after(shared_.beat());

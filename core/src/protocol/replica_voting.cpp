@@ -21,6 +21,14 @@ bool is_own_number(const std::pair<NodeId, Incarnation>& from, const CoordNum& c
   return coord.proposer == from.first && coord.incarnation == from.second;
 }
 
+std::uint64_t bytes_of(const std::vector<Promise>& pages) {
+  std::uint64_t bytes = 0;
+  for (const Promise& page : pages) {
+    for (const PlacedEntry& placed : page.accepted) bytes += placed.entry.payload.size() + 64;
+  }
+  return bytes;
+}
+
 }  // namespace
 
 void Replica::Implementation::directive(DirectiveKind kind, RoundNum round, CoordNum coord) {
@@ -52,24 +60,37 @@ void Replica::Implementation::on(From from, const Prepare& prepare) {
   } else if (auto* promising = std::get_if<Acceptor::Promising>(&answer)) {
     directive(DirectiveKind::kPrepare, prepare.round, prepare.coord);
     if (!repeated) canvass_.stand_back();
-    std::vector<Promise> pages = acceptor_.pages(prepare, std::move(promising->vote));
-    const std::uint32_t first = prepare.page < pages.size() ? prepare.page : 0;
-    const std::uint32_t end = (first / kPagesAtOnce + 1) * kPagesAtOnce;
-    const Duration patience = shared_.pace.patience(shared_.options.campaign_timeout);
-    promising_until_ = end < pages.size() ? shared_.now.after(patience) : Timestamp();
-    for (Promise& page : pages) {
-      if (page.page < first || page.page >= end) continue;
-      if (repeated && SYNOD_MUTANT("repeat-answered-at-once")) {
-        shared_.outbox.send(from.first, std::move(page));
-        continue;
-      }
-      shared_.outbox.send_after_records(from.first, std::move(page));
-    }
+    send_promise(from.first, prepare, std::move(promising->vote), repeated);
     // What this node leads with is outranked by its own word.
     if (proposer_.leads() && proposer_.coord() < prepare.coord) {
       SYNOD_MARK("replica.leader-promises-another");
       resign(prepare.coord, AppendErrorKind::kLost);
     }
+  }
+}
+
+void Replica::Implementation::send_promise(NodeId candidate, const Prepare& prepare,
+                                           VoteSections vote, bool repeated) {
+  std::vector<Promise> pages = acceptor_.pages(prepare, std::move(vote));
+  const std::uint32_t first = prepare.page < pages.size() ? prepare.page : 0;
+  const std::uint32_t end = (first / kPagesAtOnce + 1) * kPagesAtOnce;
+  const Duration patience = shared_.pace.patience(shared_.options.campaign_timeout);
+  promising_until_ = end < pages.size() ? shared_.now.after(patience) : Timestamp();
+  std::erase_if(pages, [&](const Promise& page) { return page.page < first || page.page >= end; });
+  if (Peers::is_large(bytes_of(pages))) {
+    // A candidate that asks for the next pages has the earlier ones. Any other asks again.
+    if (!repeated) pages_sent_ = 0;
+    const bool goes_on = first > 0 && first >= pages_sent_;
+    if (!goes_on && !peers_.is_drained(candidate)) return beat_soon();
+    peers_.load(candidate);
+    pages_sent_ = end;
+  }
+  for (Promise& page : pages) {
+    if (repeated && SYNOD_MUTANT("repeat-answered-at-once")) {
+      shared_.outbox.send(candidate, std::move(page));
+      continue;
+    }
+    shared_.outbox.send_after_records(candidate, std::move(page));
   }
 }
 

@@ -37,6 +37,7 @@ class Delegation::Implementation {
     RoundRange rounds;
     Timestamp deadline;
     Timestamp due;          // When it is sent again.
+    Timestamp sent_at = {};
   };
   using ForwardedById = std::map<EntryId, Forwarded>;
   struct Deferred {
@@ -66,6 +67,7 @@ class Delegation::Implementation {
     return forwarded_bytes_ <= options_.window_bytes_max && context_->leader().is_known();
   }
   void resume_backlog();
+  [[nodiscard]] Timestamp link_drained_to(NodeId via) const;
   void forget(ForwardedById::iterator forwarded);
   void decide_anew();
   void resend();

@@ -78,6 +78,7 @@ void Delegation::Implementation::forget(ForwardedById::iterator forwarded) {
 void Delegation::Implementation::forward(Forwarded& forwarded, const Leader& leader) {
   const Timestamp now = context_->now();
   forwarded.due = std::min(now.after(options_.resend_after), forwarded.deadline);
+  forwarded.sent_at = now;
   wake(forwarded.due);
   ++stats.forwarded;
   put(leader.via, own_path_, {forwarded.entry, forwarded.rounds, forwarded.deadline.since(now)});
@@ -89,22 +90,34 @@ void Delegation::Implementation::decide_anew() {
   for (const Deferred& deferred : std::exchange(backlog_, {})) context_->resume(deferred.id);
 }
 
+// On a slow link, copies of large entries would queue up behind each other. So they wait until a
+// later beat has been answered. Small ones do not wait: then this returns max().
+Timestamp Delegation::Implementation::link_drained_to(NodeId via) const {
+  constexpr std::size_t kSmallBytes = 16u << 10;
+  if (forwarded_bytes_ <= kSmallBytes) return Timestamp::max();
+  const std::vector<PeerStatus> peers = context_->peers();
+  const auto peer = std::ranges::find(peers, via, &PeerStatus::id);
+  if (peer == peers.end() || !peer->reached_ago.has_value()) return Timestamp::max();
+  return context_->now().after(-*peer->reached_ago);
+}
+
 // The node itself ends the appends that are overdue.
 void Delegation::Implementation::resend() {
   const Timestamp now = context_->now();
   std::erase_if(backlog_, [now](const Deferred& deferred) { return deferred.deadline <= now; });
   due_ = backlog_.empty() ? Timestamp::max() : now.after(options_.resend_after);
   const Leader leader = context_->leader();
+  const Timestamp drained_to = link_drained_to(leader.via);
   for (auto next = forwarded_.begin(); next != forwarded_.end();) {
     const auto place = next++;
     if (place->second.deadline <= now) {
       forget(place);
     } else if (place->second.due > now) {
       wake(place->second.due);
-    } else if (leader.is_another()) {
+    } else if (leader.is_another() && place->second.sent_at <= drained_to) {
       forward(place->second, leader);
     } else {
-      wake(place->second.deadline);  // LeaderChanged resumes it before that.
+      wake(now.after(options_.resend_after));
     }
   }
 }

@@ -59,7 +59,8 @@ class ProposerTest : public ::testing::Test {
 
   Parts parts_;
   Membership membership_;
-  Proposer proposer_{parts_.shared, membership_, parts_.learner};
+  Peers peers_{parts_.shared, membership_};
+  Proposer proposer_{parts_.shared, membership_, parts_.learner, peers_};
 };
 
 TEST_F(ProposerTest, ProposesARunWithinTheWindow) {
@@ -229,10 +230,14 @@ TEST_F(ProposerTest, SendsALargeProposalAgainOnlyAfterALaterBeatWasEchoed) {
     }
     return parts_.take().messages;
   };
-  EXPECT_TRUE(resent_within(3).empty());
+  for (const std::uint64_t id : {2, 3}) peers_.hear(n(id), memory_of(id), ReadQuery{});
+  EXPECT_TRUE(resent_within(8).empty());
+  EXPECT_TRUE(proposer_.take_wish_for_echoes());
   const auto now = static_cast<std::uint64_t>(parts_.shared.now.microseconds());
+  ASSERT_TRUE(peers_.on(n(3), Echo{now, {}}));
   proposer_.on(n(3), memory_of(3), Echo{now, {}});
-  const std::vector<Outgoing> resent = resent_within(20);
+  const std::vector<Outgoing> resent = resent_within(1);
+  EXPECT_TRUE(resent_within(20).empty());
   ASSERT_EQ(resent.size(), 1u);
   EXPECT_EQ(resent[0].to, std::vector{n(3)});
 }

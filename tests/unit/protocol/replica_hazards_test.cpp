@@ -191,6 +191,33 @@ TEST(ReplicaHazards, H14ANewLeaderClosesHoles) {
   EXPECT_TRUE(nodes.agree());
 }
 
+// On a slow link the first copy may still be on its way, and further ones would queue up behind it.
+TEST(ReplicaHazards, ALargePromiseIsRepeatedOnlyAfterALaterBeatWasEchoed) {
+  Nodes nodes(3);
+  nodes.append(1, 1, "a");
+  nodes.run(kMoment);
+  nodes.lost = [](const Envelope& each) { return each.to == n(1); };
+  nodes.append(1, 2, std::string(50'000, 'x'));
+  nodes.drain();
+  nodes.crash(1);
+  int promises = 0;
+  bool echoes = false;
+  nodes.lost = [&](const Envelope& each) {
+    if (std::holds_alternative<Echo>(each.message)) return !echoes && promises > 0;
+    if (std::holds_alternative<Prepare>(each.message)) return each.from == n(3);
+    if (!std::holds_alternative<Promise>(each.message)) return false;
+    ++promises;
+    return !echoes;
+  };
+  nodes.append(2, 3, "next");
+  ASSERT_TRUE(nodes.run_until([&] { return promises > 0; }));
+  nodes.run(std::chrono::milliseconds(500));
+  EXPECT_EQ(promises, 1);
+  echoes = true;
+  EXPECT_TRUE(nodes.run_until([&] { return promises > 1; }));
+  EXPECT_TRUE(nodes.agree());
+}
+
 // H17: what a node dropped, it does not speak for.
 TEST(ReplicaHazards, H17APromiseSpeaksOnlyAboveWhatWasApplied) {
   Nodes nodes(3);
