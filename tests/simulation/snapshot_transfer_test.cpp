@@ -113,6 +113,35 @@ TEST(SlowLink, ABurstIsNotMultipliedByRepeats) {
   EXPECT_EQ(cluster.violations(), "");
 }
 
+// The acceptor must not campaign right behind the last pages of its promise: the candidate would
+// win and lose in one moment, and then the two would swap roles for ever.
+TEST(SlowLink, AnElectionEndsAlthoughThePromiseTakesManySeconds) {
+  for (std::uint64_t seed = 1; seed <= 3; ++seed) {
+    SimulationOptions options;
+    options.seed = seed;
+    options.buggify = false;
+    options.replica.limits = Limits();
+    options.concurrency = 1024;
+    options.snapshot_every_bytes = 64u << 20;
+    ScriptedCluster cluster(options);
+    ASSERT_TRUE(cluster.found());
+    ASSERT_TRUE(cluster.append_now(1));
+    cluster.node(2).crash();
+    const NetworkConditions slow{.delay_min = milliseconds(1), .bytes_per_second = 1'000'000};
+    cluster.world.network.set_conditions(NodeId(1), NodeId(3), slow);
+    cluster.world.network.set_conditions(NodeId(3), NodeId(1), slow);
+    for (int i = 0; i < 300; ++i) {
+      cluster.append(cluster.node(1), std::string(50'000, 'x'), seconds(10), [](bool) {});
+    }
+    cluster.run(milliseconds(300));
+    cluster.isolate(3);
+    cluster.run(milliseconds(1500));
+    cluster.isolate(3, false);
+    EXPECT_TRUE(cluster.append_now(1, "x", seconds(150))) << "seed " << seed;
+    EXPECT_EQ(cluster.violations(), "");
+  }
+}
+
 // Another program fills the disks, and an operator frees them in steps that are too small for a
 // snapshot. The entries must not take that space.
 TEST(FullDiskTest, SpaceThatIsFreedStepByStepGoesToTheSnapshot) {

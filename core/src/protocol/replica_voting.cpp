@@ -75,7 +75,8 @@ void Replica::Implementation::send_promise(NodeId candidate, const Prepare& prep
   const std::uint32_t first = prepare.page < pages.size() ? prepare.page : 0;
   const std::uint32_t end = (first / kPagesAtOnce + 1) * kPagesAtOnce;
   const Duration patience = shared_.pace.patience(shared_.options.campaign_timeout);
-  promising_until_ = end < pages.size() ? shared_.now.after(patience) : Timestamp();
+  // Also after the last pages: the candidate needs time to receive them, and to propose.
+  promising_until_ = pages.size() > 1 ? shared_.now.after(patience) : Timestamp();
   std::erase_if(pages, [&](const Promise& page) { return page.page < first || page.page >= end; });
   if (Peers::is_large(bytes_of(pages))) {
     // A candidate that asks for the next pages has the earlier ones. Any other asks again.
