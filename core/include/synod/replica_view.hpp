@@ -29,7 +29,8 @@ struct PeerStatus {
   NodeId id;
   PeerLink link = PeerLink::kDown;
   std::optional<Duration> heard_ago;   // Empty if this process has not heard it.
-  // The age of the last beat that it answered. What this node sent earlier has arrived, or is lost.
+  // Time since this node sent the last beat that the peer answered; empty if there is none.
+  // Earlier messages have arrived, or are lost.
   std::optional<Duration> reached_ago;
   std::optional<RoundNum> applied;     // As the peer last reported it.
   RoundNum retained_from;              // It no longer has earlier entries; 0 if unknown.

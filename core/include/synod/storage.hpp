@@ -70,10 +70,10 @@ class Storage {
   // The first record of all, where memory is not intact, is an IdentityRecord.
   [[nodiscard]] virtual WriteStart write(const WriteBatch& batch, WriteDone done) = 0;
   // Saves the next part of a snapshot. Saves may overlap with writes and reads, but not with each
-  // other. With its last part the snapshot is durable, and replaces one of the same round, and
-  // older ones that are not held. The storage discards an unfinished snapshot when it reports
-  // ResourceExhausted, and when it receives a part at offset 0. To cancel a snapshot, the node
-  // saves an empty part at offset 0.
+  // other. Once its last part is saved, the snapshot is durable and replaces any of the same round.
+  // The storage may then remove older snapshots, except one that is held. It discards an unfinished
+  // snapshot when it reports ResourceExhausted, and when it receives a part at offset 0. To cancel
+  // a snapshot, the node saves an empty part at offset 0.
   virtual void save(const SnapshotPart& part, WriteDone done) = 0;
   // Returns exactly the bytes that were saved, or an error if they are gone or damaged. Several
   // reads may be under way; they complete in order. After ResourceExhausted the node tries again.

@@ -169,7 +169,7 @@ void Journal::Implementation::begin_segment() {
   segments_->reserve(
       tail_.segment, journal_format::kSegmentHeaderBytes + buffer_->size(),
       guarded([this](const absl::StatusOr<FreshSegment>& fresh) {
-        // A checkpoint needs a new segment. On a full disk, the last one has the only space for it.
+        // A checkpoint needs a new segment. On a full disk, free the unused end of the current one.
         if (absl::IsResourceExhausted(fresh.status()) && batch_->checkpoint && segment_has_rest()) {
           return free_rest_of_segment(guarded([this](const absl::Status&) { begin_segment(); }));
         }
@@ -323,7 +323,7 @@ void Journal::Implementation::save(const SnapshotPart& part, WriteDone done) {
     if (status.ok() && part.is_last) {
       segments_->add_file(journal_format::snapshot_name(part.round),
                           journal_format::kHeaderBytes + part.offset + part.bytes.size());
-      // At once: the checkpoint may wait behind records that need this space.
+      // Remove them now: the checkpoint may be queued behind records that need their space.
       remove_old_snapshots();
       if (!SYNOD_MUTANT("saved-snapshot-frees-nothing")) remove_what_is_replaced();
     }

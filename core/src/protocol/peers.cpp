@@ -107,12 +107,12 @@ bool Peers::is_drained(NodeId node, Timestamp sent_at) const {
   const auto row = rows_.find(node);
   if (row == rows_.end()) return true;
   const Timestamp last = std::max(sent_at, row->second.loaded_at);
-  // Not for ever: this node sends no beats to a member that it does not know yet.
+  // The wait has an end: a member that this node does not know yet gets no beats to echo.
   return last == Timestamp() || row->second.reached_at >= last ||
          shared_.now.since(last) > 10 * shared_.options.quorum_timeout;
 }
 
-void Peers::load(NodeId node) {
+void Peers::note_large_send(NodeId node) {
   if (const auto row = rows_.find(node); row != rows_.end()) row->second.loaded_at = shared_.now;
 }
 

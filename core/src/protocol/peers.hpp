@@ -68,9 +68,9 @@ class Peers {
 
   // On a slow link, copies of large messages would queue up behind each other without end. So a
   // copy waits until the peer has echoed a beat that left after `sent_at` and after the last
-  // load(): all earlier messages have then arrived, or are lost.
+  // note_large_send(): all earlier messages have then arrived, or are lost.
   [[nodiscard]] bool is_drained(NodeId node, Timestamp sent_at = {}) const;
-  void load(NodeId node);
+  void note_large_send(NodeId node);
   // Whether messages of so many bytes are subject to that rule.
   [[nodiscard]] static bool is_large(std::uint64_t bytes);
   // The round trip when the link is idle; zero if unknown.

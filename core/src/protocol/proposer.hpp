@@ -194,7 +194,7 @@ class Proposer {
   Timestamp waiting_since_;                  // For the first round in flight, or the last choice.
   Timestamp resend_at_ = Timestamp::max();
   Timestamp resent_at_;
-  std::vector<NodeId> withheld_from_;  // By the last resend(), until they echo.
+  std::vector<NodeId> withheld_from_;  // Acceptors that resend() skipped, until they echo.
   bool wants_echoes_ = false;
   std::uint32_t resends_ = 0;
 

@@ -102,7 +102,8 @@ void Proposer::resend() {
       everywhere &= slot->accepted;
       if (slot->bound) ++propose.bound;
       sent_at = std::max(sent_at, slot->sent_at);
-      if (!is_large) slot->asked_at = shared_.now;  // Otherwise each acceptor has its own time.
+      // For large proposals, Peers records the time for each acceptor.
+      if (!is_large) slot->asked_at = shared_.now;
       bytes += room_of(slot->entry);
       propose.entries.push_back(slot->entry);
       if (SYNOD_MUTANT("another-entry-on-resend")) {
@@ -120,7 +121,7 @@ void Proposer::resend() {
   }
   wants_echoes_ = !withheld_from_.empty();
   if (!is_large) return;
-  for (const NodeId acceptor : served) peers_.load(acceptor);
+  for (const NodeId acceptor : served) peers_.note_large_send(acceptor);
 }
 
 // An acceptor that promised a higher number to another node echoes, but would not accept.

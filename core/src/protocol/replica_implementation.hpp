@@ -298,7 +298,7 @@ class Replica::Implementation {
   std::optional<std::uint64_t> sources_version_;
 
   Timestamp promising_until_;
-  std::uint32_t pages_sent_ = 0;  // Of the present promise, if it is large.
+  std::uint32_t pages_sent_ = 0;  // Of the current promise; counted only if it is large.
   std::uint64_t beats_out_of_touch_ = 0;
   Timestamp last_beat_ = shared_.now;
   Timestamp beat_at_ = shared_.now.after(shared_.beat());

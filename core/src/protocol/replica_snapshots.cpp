@@ -111,7 +111,7 @@ void Replica::Implementation::on(const PartSaved& saved) {
 void Replica::Implementation::load(const SnapshotRead& read) {
   if (read.range.round < useful_snapshot_from()) {
     SYNOD_MARK("replica.snapshot-is-too-old");
-    // Entries overtook it. Only a checkpoint lets the storage remove the snapshots before it.
+    // Entries overtook it. Only a checkpoint lets the storage remove the records before it.
     wants_snapshot_ = saved_since_request_ = true;
     return loader_.reset();
   }
@@ -147,7 +147,7 @@ void Replica::Implementation::install(const LoadedSnapshot& loaded) {
   fetcher_.installed();
   witness_.forget_applied(round);
   highest_seen_ = std::max(highest_seen_, round);
-  // Also without a state: otherwise the storage would keep every snapshot that the node tries.
+  // Also without a state: otherwise the storage would keep the records that the snapshot replaces.
   if (!learner_.is_replaying()) checkpoint_wanted_ = round;
   if (!loaded.has_state) {
     return eject("this program cannot read the state in the snapshot of round " + to_string(round) +

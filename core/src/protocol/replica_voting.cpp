@@ -79,11 +79,11 @@ void Replica::Implementation::send_promise(NodeId candidate, const Prepare& prep
   promising_until_ = pages.size() > 1 ? shared_.now.after(patience) : Timestamp();
   std::erase_if(pages, [&](const Promise& page) { return page.page < first || page.page >= end; });
   if (Peers::is_large(bytes_of(pages))) {
-    // A candidate that asks for the next pages has the earlier ones. Any other asks again.
+    // A request for later pages shows that the earlier ones arrived. Any other is a repeat.
     if (!repeated) pages_sent_ = 0;
     const bool goes_on = first > 0 && first >= pages_sent_;
     if (!goes_on && !peers_.is_drained(candidate)) return beat_soon();
-    peers_.load(candidate);
+    peers_.note_large_send(candidate);
     pages_sent_ = end;
   }
   for (Promise& page : pages) {

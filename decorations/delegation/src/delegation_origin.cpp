@@ -90,8 +90,9 @@ void Delegation::Implementation::decide_anew() {
   for (const Deferred& deferred : std::exchange(backlog_, {})) context_->resume(deferred.id);
 }
 
-// On a slow link, copies of large entries would queue up behind each other. So they wait until a
-// later beat has been answered. Small ones do not wait: then this returns max().
+// Messages that left for `via` up to the returned time have arrived, or are lost. On a slow link,
+// copies of later ones would queue up behind them. Returns max() if the entries are small, or if
+// `via` has answered no beat.
 Timestamp Delegation::Implementation::link_drained_to(NodeId via) const {
   constexpr std::size_t kSmallBytes = 16u << 10;
   if (forwarded_bytes_ <= kSmallBytes) return Timestamp::max();

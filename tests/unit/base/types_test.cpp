@@ -12,7 +12,7 @@ TEST(Types, NumbersSaturate) {
   EXPECT_EQ(RoundNum(5).above(RoundNum(3)), 2u);
   EXPECT_EQ(RoundNum(3).above(RoundNum(5)), 0u);
   EXPECT_EQ(Timestamp(5).after(Duration::max()), Timestamp::max());
-  // Soon after the clock's start, "a while ago" is negative. An overflow here does not compile.
+  // Soon after the clock's start, "a while ago" is negative. An overflow would be a compile error.
   static_assert(Timestamp(5).after(Duration(-8)).after(Duration(1)) == Timestamp(-2));
 }
 
