@@ -67,6 +67,9 @@ class PosixFileSystemTest : public ::testing::Test {
 
 TEST_F(PosixFileSystemTest, ALackOfDescriptorsMayPass) {
   ASSERT_TRUE(lock(*files_).ok());
+  // UBSan opens a pipe when it first checks a class. So take the error path once before.
+  ASSERT_TRUE(create("other", 10).ok());
+  ASSERT_TRUE(absl::IsAlreadyExists(create("other", 10)));
   rlimit usual{};
   ASSERT_EQ(getrlimit(RLIMIT_NOFILE, &usual), 0);
   const rlimit none{0, usual.rlim_max};
