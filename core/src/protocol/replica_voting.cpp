@@ -74,11 +74,15 @@ void Replica::Implementation::send_promise(NodeId candidate, const Prepare& prep
   std::vector<Promise> pages = acceptor_.pages(prepare, std::move(vote));
   const std::uint32_t first = prepare.page < pages.size() ? prepare.page : 0;
   const std::uint32_t end = (first / kPagesAtOnce + 1) * kPagesAtOnce;
-  const Duration patience = shared_.pace.patience(shared_.options.campaign_timeout);
-  // Also after the last pages: the candidate needs time to receive them, and to propose.
-  promising_until_ = pages.size() > 1 ? shared_.now.after(patience) : Timestamp();
+  const bool is_long = pages.size() > 1;
   std::erase_if(pages, [&](const Promise& page) { return page.page < first || page.page >= end; });
-  if (Peers::is_large(bytes_of(pages))) {
+  const bool is_large = Peers::is_large(bytes_of(pages));
+  // Also after the last pages: the candidate needs time to receive them, and to propose.
+  const int crossings = is_large ? static_cast<int>(pages.size()) : 0;
+  const Duration pause = shared_.pace.patience(shared_.options.campaign_timeout) +
+                         crossings * shared_.options.quorum_timeout;
+  promising_until_ = is_long ? shared_.now.after(pause) : Timestamp();
+  if (is_large) {
     // A request for later pages shows that the earlier ones arrived. Any other is a repeat.
     if (!repeated) pages_sent_ = 0;
     const bool goes_on = first > 0 && first >= pages_sent_;

@@ -106,6 +106,20 @@ TEST_F(ElectionTest, ARefusalMayBeTakenBack) {
   EXPECT_EQ(promise(5), Verdict::kWon);
 }
 
+// A small page arrives at once and says nothing about the time that the next one needs.
+TEST_F(ElectionTest, WaitsAsLongForAPageAsALeaderForABatch) {
+  Promise page;
+  page.coord = coord_;
+  page.round = page.speaks_from = r(1);
+  page.pages = 2;
+  ASSERT_EQ(election_.on(n(2), memory_of(2), page), Verdict::kOpen);
+  const Timestamp end = parts_.shared.now.after(parts_.shared.options.quorum_timeout);
+  parts_.shared.now = end.after(Duration(-1));
+  EXPECT_EQ(election_.tick(), Verdict::kOpen);
+  parts_.shared.now = end;
+  EXPECT_EQ(election_.tick(), Verdict::kLost);
+}
+
 TEST_F(ElectionTest, AsksAgainOnlyThoseWhoWereSilent) {
   (void)asked();
   (void)promise(2);
