@@ -91,6 +91,13 @@ TEST_P(SlowLinkTest, ANodeCatchesUpAtAboutTheSpeedOfTheLink) {
 
 INSTANTIATE_TEST_SUITE_P(ByEntriesOrSnapshot, SlowLinkTest, testing::Bool());
 
+// Node 2 goes down, so node 1 needs node 3 and reaches it only over `link`.
+void depend_on_link(ScriptedCluster& cluster, const NetworkConditions& link) {
+  cluster.node(2).crash();
+  cluster.world.network.set_conditions(NodeId(1), NodeId(3), link);
+  cluster.world.network.set_conditions(NodeId(3), NodeId(1), link);
+}
+
 // The link just carries one batch within a quorum_timeout.
 TEST(SlowLink, ABurstIsNotMultipliedByRepeats) {
   SimulationOptions options;
@@ -100,10 +107,7 @@ TEST(SlowLink, ABurstIsNotMultipliedByRepeats) {
   ScriptedCluster cluster(options);
   ASSERT_TRUE(cluster.found());
   ASSERT_TRUE(cluster.append_now(1));
-  cluster.node(2).crash();
-  const NetworkConditions slow{.delay_min = milliseconds(100), .bytes_per_second = 450'000};
-  cluster.world.network.set_conditions(NodeId(1), NodeId(3), slow);
-  cluster.world.network.set_conditions(NodeId(3), NodeId(1), slow);
+  depend_on_link(cluster, {.delay_min = milliseconds(100), .bytes_per_second = 450'000});
   int succeeded = 0;
   for (int i = 0; i < 40; ++i) {
     cluster.append(cluster.node(1), std::string(50'000, 'x'), seconds(100),
@@ -126,10 +130,7 @@ TEST(SlowLink, AnElectionEndsAlthoughThePromiseTakesManySeconds) {
     ScriptedCluster cluster(options);
     ASSERT_TRUE(cluster.found());
     ASSERT_TRUE(cluster.append_now(1));
-    cluster.node(2).crash();
-    const NetworkConditions slow{.delay_min = milliseconds(1), .bytes_per_second = 1'000'000};
-    cluster.world.network.set_conditions(NodeId(1), NodeId(3), slow);
-    cluster.world.network.set_conditions(NodeId(3), NodeId(1), slow);
+    depend_on_link(cluster, {.delay_min = milliseconds(1), .bytes_per_second = 1'000'000});
     for (int i = 0; i < 300; ++i) {
       cluster.append(cluster.node(1), std::string(50'000, 'x'), seconds(10), [](bool) {});
     }
