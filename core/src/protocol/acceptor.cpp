@@ -110,7 +110,7 @@ std::vector<Promise> Acceptor::pages(const Prepare& prepare, VoteSections vote) 
       pages.emplace_back();
       bytes = 0;
     }
-    bytes += accepted->entry.payload.size() + 64;
+    bytes += room_of(accepted->entry);
     pages.back().accepted.push_back({round, accepted->coord, accepted->entry});
   }
   const std::uint32_t telling = telling_of(pages);

@@ -102,7 +102,7 @@ void Fetcher::adapt(NodeId peer, Duration took, const std::vector<PlacedEntry>& 
   entries_max_ = limits.fetch_entries_max;
   if (transfer < shared_.options.quorum_timeout / 12) return;
   std::uint64_t bytes = 0;
-  for (const PlacedEntry& placed : entries) bytes += placed.entry.payload.size() + 64;
+  for (const PlacedEntry& placed : entries) bytes += room_of(placed.entry);
   const std::uint64_t percent =
       33 * shared_.options.quorum_timeout / std::max(transfer, Duration(1));
   const auto wanted = std::max<std::uint64_t>(bytes * percent / 100, limits.snapshot_chunk_bytes);

@@ -147,8 +147,6 @@ class Proposer {
   [[nodiscard]] bool waits_for_open_rounds(const Batch& batch) const;
   // What `round` is to be proposed with; nothing: nothing yet.
   [[nodiscard]] std::optional<Append> content(RoundNum round, RoundNum window_end);
-  // What an entry takes in memory and in a message, roughly.
-  static std::uint64_t room_of(const Entry& entry) { return entry.payload.size() + 64; }
   const Slot& place(RoundNum round, const Append& append, const ElectoratePtr& electorate);
   void close(Slot& slot);
   void choose(RoundNum round, Slot& slot, std::vector<PlacedEntry>& chosen);

@@ -78,7 +78,7 @@ void Proposer::resend() {
   const Timestamp overdue =
       Timestamp(shared_.now.microseconds() - (shared_.options.retransmit_after * 3 / 4).count());
   const Limits& limits = shared_.options.limits;
-  const bool is_large = Peers::is_large(unchosen_bytes_ + 64 * unchosen_);
+  const bool is_large = Peers::is_large(unchosen_bytes_ + kEntryOverhead * unchosen_);
   std::vector<NodeId> served;
   withheld_from_.clear();
   RoundNum round = flight_.first();

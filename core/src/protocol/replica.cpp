@@ -68,6 +68,7 @@ Replica::Implementation::Implementation(const ReplicaOptions& options, StateMach
       leadership_(shared_, peers_),
       canvass_(shared_, peers_, leadership_),
       acceptor_(shared_, learner_, voter),
+      promises_(shared_, peers_),
       election_(shared_),
       proposer_(shared_, membership_, learner_, peers_),
       reads_(shared_, membership_),
@@ -302,7 +303,7 @@ Timestamp Replica::Implementation::deadline() const {
   if (may_fetch()) deadline = std::min(deadline, fetcher_.deadline(learner_.applied()));
   if (lacks_state()) deadline = std::min(deadline, fetcher_.state_deadline());
   if (must_settle()) deadline = std::min(deadline, ask_to_settle_at_);
-  if (is_promising()) deadline = std::min(deadline, promising_until_);
+  deadline = std::min(deadline, promises_.deadline());
   if (election_.may_start_at() > shared_.now)
     deadline = std::min(deadline, election_.may_start_at());
   if (proposer_.leads()) {

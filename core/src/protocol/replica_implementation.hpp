@@ -25,6 +25,7 @@
 #include "protocol/membership.hpp"
 #include "protocol/memories.hpp"
 #include "protocol/peers.hpp"
+#include "protocol/promise_sender.hpp"
 #include "protocol/proposer.hpp"
 #include "protocol/readmission.hpp"
 #include "protocol/reads.hpp"
@@ -84,7 +85,6 @@ class Replica::Implementation {
 
   // replica_voting.cpp: phases 1 and 2.
   void on(From from, const Prepare& prepare);
-  void send_promise(NodeId candidate, const Prepare& prepare, VoteSections vote, bool repeated);
   void on(From from, const Promise& promise);
   void on(From from, const Conflict& conflict);
   void on(From from, const Abstention& abstention);
@@ -111,9 +111,6 @@ class Replica::Implementation {
   [[nodiscard]] bool is_free_to_campaign() const;
   // Requires: may_campaign().
   [[nodiscard]] bool is_cut_off() const;
-  // Another candidate is still fetching this node's promise: a higher number would make it begin
-  // anew.
-  [[nodiscard]] bool is_promising() const { return shared_.now < promising_until_; }
 
   // replica_beats.cpp: beats and echoes.
   void on(From from, const Beat& beat);
@@ -253,6 +250,7 @@ class Replica::Implementation {
   Leadership leadership_;
   Canvass canvass_;
   Acceptor acceptor_;
+  PromiseSender promises_;
   Election election_;
   Proposer proposer_;
   Reads reads_;
@@ -297,8 +295,6 @@ class Replica::Implementation {
   std::vector<NodeId> sources_;
   std::optional<std::uint64_t> sources_version_;
 
-  Timestamp promising_until_;
-  std::uint32_t pages_sent_ = 0;  // Of the current promise; counted only if it is large.
   std::uint64_t beats_out_of_touch_ = 0;
   Timestamp last_beat_ = shared_.now;
   Timestamp beat_at_ = shared_.now.after(shared_.beat());

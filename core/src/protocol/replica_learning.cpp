@@ -189,7 +189,7 @@ void Replica::Implementation::on(From from, const Fetch& fetch) {
   for (RoundNum round = fetch.first; round <= fetch.last; round = round.next()) {
     const PlacedEntry* placed = learner_.settled(round);
     if (placed == nullptr || answer.entries.size() >= limits.fetch_entries_max) break;
-    bytes += placed->entry.payload.size() + 64;
+    bytes += room_of(placed->entry);
     if (bytes > limits.fetch_bytes_max && !answer.entries.empty()) break;
     if (SYNOD_BUGGIFY("replica.answers-a-fetch-in-part")) break;
     answer.entries.push_back(*placed);

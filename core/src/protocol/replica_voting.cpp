@@ -12,21 +12,9 @@ namespace synod {
 
 namespace {
 
-// Of a promise, these many pages answer one Prepare: those of one group, from the one that is asked
-// for on.
-constexpr std::uint32_t kPagesAtOnce = 4;
-
 // A message at `coord` speaks for its proposer's memory only if that memory sent it.
 bool is_own_number(const std::pair<NodeId, Incarnation>& from, const CoordNum& coord) {
   return coord.proposer == from.first && coord.incarnation == from.second;
-}
-
-std::uint64_t bytes_of(const std::vector<Promise>& pages) {
-  std::uint64_t bytes = 0;
-  for (const Promise& page : pages) {
-    for (const PlacedEntry& placed : page.accepted) bytes += placed.entry.payload.size() + 64;
-  }
-  return bytes;
 }
 
 }  // namespace
@@ -60,42 +48,13 @@ void Replica::Implementation::on(From from, const Prepare& prepare) {
   } else if (auto* promising = std::get_if<Acceptor::Promising>(&answer)) {
     directive(DirectiveKind::kPrepare, prepare.round, prepare.coord);
     if (!repeated) canvass_.stand_back();
-    send_promise(from.first, prepare, std::move(promising->vote), repeated);
+    std::vector<Promise> pages = acceptor_.pages(prepare, std::move(promising->vote));
+    if (!promises_.send(from.first, prepare.page, std::move(pages), repeated)) beat_soon();
     // What this node leads with is outranked by its own word.
     if (proposer_.leads() && proposer_.coord() < prepare.coord) {
       SYNOD_MARK("replica.leader-promises-another");
       resign(prepare.coord, AppendErrorKind::kLost);
     }
-  }
-}
-
-void Replica::Implementation::send_promise(NodeId candidate, const Prepare& prepare,
-                                           VoteSections vote, bool repeated) {
-  std::vector<Promise> pages = acceptor_.pages(prepare, std::move(vote));
-  const std::uint32_t first = prepare.page < pages.size() ? prepare.page : 0;
-  const std::uint32_t end = (first / kPagesAtOnce + 1) * kPagesAtOnce;
-  const bool is_long = pages.size() > 1;
-  std::erase_if(pages, [&](const Promise& page) { return page.page < first || page.page >= end; });
-  const bool is_large = Peers::is_large(bytes_of(pages));
-  // Also after the last pages: the candidate needs time to receive them, and to propose.
-  const int crossings = is_large ? static_cast<int>(pages.size()) : 0;
-  const Duration pause = shared_.pace.patience(shared_.options.campaign_timeout) +
-                         crossings * shared_.options.quorum_timeout;
-  promising_until_ = is_long ? shared_.now.after(pause) : Timestamp();
-  if (is_large) {
-    // A request for later pages shows that the earlier ones arrived. Any other is a repeat.
-    if (!repeated) pages_sent_ = 0;
-    const bool goes_on = first > 0 && first >= pages_sent_;
-    if (!goes_on && !peers_.is_drained(candidate)) return beat_soon();
-    peers_.note_large_send(candidate);
-    pages_sent_ = end;
-  }
-  for (Promise& page : pages) {
-    if (repeated && SYNOD_MUTANT("repeat-answered-at-once")) {
-      shared_.outbox.send(candidate, std::move(page));
-      continue;
-    }
-    shared_.outbox.send_after_records(candidate, std::move(page));
   }
 }
 
@@ -120,7 +79,8 @@ void Replica::Implementation::on(From from, const Promise& promise) {
   conclude(election_.on(from.first, from.second, promise));
   const auto missing = missing_page(promise, from.first);
   if (!missing.has_value() || !before.has_value()) return;
-  if (*missing / kPagesAtOnce == *before / kPagesAtOnce || from.first == shared_.options.id) return;
+  constexpr std::uint32_t kGroup = PromiseSender::kPagesAtOnce;
+  if (*missing / kGroup == *before / kGroup || from.first == shared_.options.id) return;
   SYNOD_MARK("replica.asks-for-more-of-a-promise");
   shared_.outbox.send(from.first, Prepare{promise.round, promise.coord, *missing});
 }
@@ -225,7 +185,7 @@ bool Replica::Implementation::may_campaign() const {
 }
 
 bool Replica::Implementation::is_free_to_campaign() const {
-  return !proposer_.leads() && election_.may_start() && !is_promising() && may_campaign();
+  return !proposer_.leads() && election_.may_start() && !promises_.is_busy() && may_campaign();
 }
 
 // Such a node cannot win a campaign. But the others may hear it, and each Prepare would unseat

@@ -16,6 +16,10 @@
 
 namespace synod {
 
+// What an entry takes in a message, roughly.
+inline constexpr std::uint64_t kEntryOverhead = 64;
+inline std::uint64_t room_of(const Entry& entry) { return entry.payload.size() + kEntryOverhead; }
+
 // The sender of a message.
 struct Speaker {
   NodeId id;

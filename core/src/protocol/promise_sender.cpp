@@ -1,0 +1,50 @@
+#include "protocol/promise_sender.hpp"
+
+#include <utility>
+
+#include "base/mutants.hpp"
+
+namespace synod {
+namespace {
+
+std::uint64_t room_of_pages(const std::vector<Promise>& pages) {
+  std::uint64_t bytes = 0;
+  for (const Promise& page : pages) {
+    for (const PlacedEntry& placed : page.accepted) bytes += room_of(placed.entry);
+  }
+  return bytes;
+}
+
+}  // namespace
+
+bool PromiseSender::send(NodeId candidate, std::uint32_t asked_page, std::vector<Promise> pages,
+                         bool repeated) {
+  const std::uint32_t first = asked_page < pages.size() ? asked_page : 0;
+  const std::uint32_t end = (first / kPagesAtOnce + 1) * kPagesAtOnce;
+  const bool is_long = pages.size() > 1;
+  std::erase_if(pages, [&](const Promise& page) { return page.page < first || page.page >= end; });
+  const bool is_large = Peers::is_large(room_of_pages(pages));
+  // Also after the last pages: the candidate needs time to receive them, and to propose.
+  const int crossings = is_large ? static_cast<int>(pages.size()) : 0;
+  const Duration pause = shared_.pace.patience(shared_.options.campaign_timeout) +
+                         crossings * shared_.options.quorum_timeout;
+  busy_until_ = is_long ? shared_.now.after(pause) : Timestamp();
+  if (is_large) {
+    // A request for later pages shows that the earlier ones arrived. Any other is a repeat.
+    if (!repeated) pages_sent_ = 0;
+    const bool goes_on = first > 0 && first >= pages_sent_;
+    if (!goes_on && !peers_.is_drained(candidate)) return false;
+    peers_.note_large_send(candidate);
+    pages_sent_ = end;
+  }
+  for (Promise& page : pages) {
+    if (repeated && SYNOD_MUTANT("repeat-answered-at-once")) {
+      shared_.outbox.send(candidate, std::move(page));
+      continue;
+    }
+    shared_.outbox.send_after_records(candidate, std::move(page));
+  }
+  return true;
+}
+
+}  // namespace synod

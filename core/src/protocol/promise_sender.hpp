@@ -1,0 +1,37 @@
+// Sends this node's promise to a candidate, a few pages at a time and no faster than the link.
+#pragma once
+
+#include <cstdint>
+#include <vector>
+
+#include <synod/message.hpp>
+
+#include "protocol/peers.hpp"
+#include "protocol/shared.hpp"
+
+namespace synod {
+
+class PromiseSender {
+ public:
+  // A Prepare is answered by one group of so many pages, from the page that it asks for.
+  static constexpr std::uint32_t kPagesAtOnce = 4;
+
+  PromiseSender(Shared& shared, Peers& peers) : shared_(shared), peers_(peers) {}
+
+  // `pages` is the whole promise; `repeated`: the node had promised this number before.
+  // False if the pages must wait for the candidate's next echo (Peers::is_drained).
+  [[nodiscard]] bool send(NodeId candidate, std::uint32_t asked_page, std::vector<Promise> pages,
+                          bool repeated);
+
+  // The candidate may still be fetching the promise: a higher number would make it begin anew.
+  [[nodiscard]] bool is_busy() const { return shared_.now < busy_until_; }
+  [[nodiscard]] Timestamp deadline() const { return is_busy() ? busy_until_ : Timestamp::max(); }
+
+ private:
+  Shared& shared_;
+  Peers& peers_;
+  Timestamp busy_until_;
+  std::uint32_t pages_sent_ = 0;  // Of the current promise; counted only if it is large.
+};
+
+}  // namespace synod
