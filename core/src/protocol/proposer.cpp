@@ -366,13 +366,18 @@ bool Proposer::on(NodeId from, Incarnation incarnation, const Conflict& conflict
   return hopeless;
 }
 
-bool Proposer::is_elsewhere(const EntryId& id, RoundNum round) const {
-  for (RoundNum other = flight_.first(); other < flight_.end(); other = other.next()) {
-    const Slot* slot = flight_.find(other);
-    if (other != round && slot != nullptr && slot->entry.id == id) return true;
+template <class Predicate>
+bool Proposer::holds(Predicate matches, RoundNum except) const {
+  for (RoundNum round = flight_.first(); round < flight_.end(); round = round.next()) {
+    const Slot* slot = flight_.find(round);
+    if (round != except && slot != nullptr && matches(slot->entry)) return true;
   }
   return std::any_of(queue_.begin(), queue_.end(),
-                     [&](const Append& append) { return append.entry.id == id; });
+                     [&](const Append& append) { return matches(append.entry); });
+}
+
+bool Proposer::is_under_way(EntryKind kind) const {
+  return holds([kind](const Entry& entry) { return entry.kind == kind; });
 }
 
 void Proposer::settled(const PlacedEntry& placed) {
@@ -382,8 +387,8 @@ void Proposer::settled(const PlacedEntry& placed) {
   if (unchosen_ == 0) resend_at_ = Timestamp::max();
   if (slot->entry.id == placed.entry.id || !slot->appended_here) return;
   SYNOD_MARK("proposer.round-lost-to-another-entry");
-  const Fate fate =
-      is_elsewhere(slot->entry.id, placed.round) ? Fate::kUnknown : Fate::kDidNotHappen;
+  const auto is_another_attempt = [slot](const Entry& entry) { return entry.id == slot->entry.id; };
+  const Fate fate = holds(is_another_attempt, placed.round) ? Fate::kUnknown : Fate::kDidNotHappen;
   shared_.outbox.event(
       AppendFailed{slot->entry.id, {.kind = AppendErrorKind::kRailroaded, .fate = fate}});
 }

@@ -37,6 +37,8 @@ class Proposer {
   void enqueue_first(Append append);
   [[nodiscard]] bool wants_mandate() const { return !queue_.empty(); }
   [[nodiscard]] std::size_t queued() const { return queue_.size(); }
+  // Whether an entry of this kind waits, or is proposed and not applied yet.
+  [[nodiscard]] bool is_under_way(EntryKind kind) const;
   // Fails everything that waits.
   void fail_queue(const AppendError& error);
   // Fails what has waited past its deadline.
@@ -152,8 +154,9 @@ class Proposer {
   void choose(RoundNum round, Slot& slot, std::vector<PlacedEntry>& chosen);
   void tell(RoundNum round, const Slot& slot);
   void resend();
-  // Whether another attempt with `id` waits or is in flight, besides the one in `round`.
-  [[nodiscard]] bool is_elsewhere(const EntryId& id, RoundNum round) const;
+  // Whether such an entry waits, or is in flight in another round than `except`.
+  template <class Predicate>
+  [[nodiscard]] bool holds(Predicate matches, RoundNum except = {}) const;
   void fail(const Append& append, AppendErrorKind kind, Fate fate);
   // How long a quorum may be silent.
   [[nodiscard]] Duration patience() const;

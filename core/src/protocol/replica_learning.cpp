@@ -282,7 +282,9 @@ void Replica::Implementation::pass_time() {
   const ElectoratePtr& electorate = membership_.at(learner_.applied().next());
   if (electorate == nullptr) return;
   const auto step = timekeeper_.due(*electorate, shortest);
-  if (step.has_value()) append_built_in(EntryKind::kTime, encode(*step));
+  // Steps go before the clients' entries. If rounds are slow, repeats would fill the window.
+  if (!step.has_value() || proposer_.is_under_way(EntryKind::kTime)) return;
+  append_built_in(EntryKind::kTime, encode(*step));
 }
 
 // --- Reading a journal back.
