@@ -62,6 +62,10 @@ FOUND = (
     (1069183, ["--nodes", "3", "--entries", "60"]),  # A lost chunk was asked for again after three seconds.
     (1012551, ["--nodes", "3", "--entries", "60"]),  # A deaf node unseated the leader.
     (2104004, ["--nodes", "3", "--entries", "60"]),  # A slow part of a snapshot left a node passive.
+    (3506649, ["--nodes", "4", "--entries", "60", "--decorations"]),  # Steps of time filled the window.
+    (3427069, ["--nodes", "3", "--entries", "60"]),  # A stray write brought an earlier memory back.
+    (3434766, ["--nodes", "5", "--entries", "60", "--decorations"]),  # An old Prepare arrived in the calm.
+    (2204492, ["--nodes", "3", "--entries", "60", "--decorations"]),  # Voters refused an old entry in the calm.
 )
 
 

@@ -349,15 +349,22 @@ bool Simulation::may_be_disturbed() const {
   });
 }
 
+// Counts what the faults left behind, and what may rightly change the lead long after them: an old
+// Prepare, or an old entry that a healed voter still refuses.
+std::uint64_t Simulation::aftermath() const {
+  return world_.network.stats().late_prepares + refusals_in_core_;
+}
+
 // One client appends at one node, and nothing else happens: then no node takes the lead. Only from
 // a leader that stays broken another node may have to.
-void Simulation::demand_calm() {
+void Simulation::demand_calm(bool may_repeat) {
   if (may_be_disturbed()) return;
   world_.still_broken = 0;
   for (const auto& node : nodes_) {
     if (!in_core(*node)) world_.still_broken |= set_of(node->id());
   }
   const std::uint64_t changes = cluster_changes_;
+  const std::uint64_t aftermath_before = aftermath();
   world_.broken_node_appends = false;
   const Duration unrest = patience(kUnrestTimeouts);
   const Duration calm = patience(kCalmTimeouts);
@@ -380,6 +387,8 @@ void Simulation::demand_calm() {
   if (cluster_changes_ != changes) return;
   if (world_.broken_node_appends && !is_shielded_by_delegation()) return;
   const bool all_is_well = world_.leads_taken == taken && late_failures_ == 0;
+  // The second calm has no such excuse.
+  if (!all_is_well && may_repeat && aftermath() != aftermath_before) return demand_calm(false);
   if (!all_is_well && grow_core()) return demand_liveness();
   if (!unrecoverable_.empty()) return;
   if (world_.leads_taken != taken) {

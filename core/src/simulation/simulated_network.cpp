@@ -248,11 +248,14 @@ void SimulatedNetwork::send_over(Link& link, const NetworkConditions& conditions
   if (prng_.chance(conditions.replays)) {
     ++stats_.replayed;
     tell(Happening::kDuplicated, passage);
-    schedule(passage, prng_.between(Duration::zero(), conditions.replay_delay));
+    Passage replay = passage;
+    replay.is_late = true;
+    schedule(std::move(replay), prng_.between(Duration::zero(), conditions.replay_delay));
   }
   Duration first = delay(conditions) + waits;
   if (prng_.chance(conditions.stragglers)) {
     ++stats_.stragglers;
+    passage.is_late = true;
     first += prng_.between(Duration::zero(), conditions.straggler_delay);
   }
   schedule(std::move(passage), first);
@@ -280,6 +283,7 @@ void SimulatedNetwork::deliver(const Passage& passage) {
   const Envelope& envelope = decoded->first;
   Received received{envelope.from, envelope.incarnation, std::move(decoded->second),
                     envelope.cluster, false};
+  if (passage.is_late && std::holds_alternative<Prepare>(received.message)) ++stats_.late_prepares;
   tell(Happening::kDelivered, passage, &received.message);
   if (observer_) observer_(passage.from, passage.to, received, *frame);
   endpoint->receive(passage.from, received);

@@ -58,7 +58,8 @@ class Simulation {
   void demand_appends();
   [[nodiscard]] bool is_forgotten(const SimulatedNode& node) const;
   void demand_equal_rounds();
-  void demand_calm();
+  [[nodiscard]] std::uint64_t aftermath() const;
+  void demand_calm(bool may_repeat = true);
   void demand_convergence();
   // Appends an entry at `leader` while `follower` loses most messages or all, then heals the links.
   void leave_behind(const SimulatedNode& follower, SimulatedNode& leader);
@@ -108,6 +109,7 @@ class Simulation {
   std::uint64_t late_failures_ = 0;  // Of appends after the healing.
   bool late_client_waits_ = false;   // For the first of them to succeed, or for the next one.
   std::uint64_t late_client_ = 0;    // Counts them.
+  std::uint64_t refusals_in_core_ = 0;
   std::uint64_t chunks_ = 0;         // Of snapshots, that were delivered.
   std::uint64_t lost_at_rest_ = 0;   // Messages that leave_behind() lost, and no fault.
 };

@@ -53,6 +53,7 @@ struct NetworkStats {
   std::uint64_t nobody_there = 0;  // The receiver was down.
   std::uint64_t refused = 0;       // Did not decode, or came from a stranger.
   std::uint64_t replayed = 0;
+  std::uint64_t late_prepares = 0;  // Delivered as stragglers or replays.
   std::uint64_t bursts = 0;  // Began.
   std::uint64_t held = 0;    // By a link that was clogged.
   std::uint64_t queued = 0;  // Behind others, for want of bandwidth.
@@ -120,6 +121,7 @@ class SimulatedNetwork {
     NodeId to;
     std::uint64_t number = 0;
     Frame frame;
+    bool is_late = false;  // A straggler or a replay.
   };
   struct Link {
     std::uint8_t cut_by = 0;  // Layers.

@@ -92,7 +92,7 @@ DiskVerdict audit(const SimulatedDisk::Image& image, NodeId node) {
 
 bool is_noticed(const DiskVerdict& before, const DiskVerdict& after) {
   if (!before.sound) return !after.sound;
-  return !after.sound || after.last == before.last;
+  return !after.sound || (after.last == before.last && after.incarnation == before.incarnation);
 }
 
 Damage draw_rot(Prng& prng, const SimulatedDisk::Image& image, std::uint64_t bytes_max) {

@@ -24,7 +24,8 @@ struct DiskVerdict {
 
 // Whether a journal notices that `before` became `after`, or loses nothing by it. What it cannot
 // notice (rot in a last batch that no mark names yet) is outside of what Synod promises, and so is
-// a second change that hides the first.
+// a second change that hides the first, or one that puts an earlier memory in the present one's
+// place.
 [[nodiscard]] bool is_noticed(const DiskVerdict& before, const DiskVerdict& after);
 
 // Some ways to damage an image. Each gives what it changed, or an empty name where there is nothing
