@@ -6,17 +6,18 @@ foreach(needed host client state track_leadership heartbeats catch_up delegation
   endif()
 endforeach()
 
+find_package(absl REQUIRED)
+
 # What does not need a node, for the tests too.
 add_library(calculator_parts STATIC addresses.cpp answers.cpp calculator.cpp client_command.cpp
                                     command_line.cpp connection.cpp line_server.cpp lines.cpp)
 target_include_directories(calculator_parts PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
-target_link_libraries(calculator_parts PUBLIC synod::state synod::client)
+target_link_libraries(calculator_parts PUBLIC synod::state synod::client PRIVATE absl::time)
 synod_compile_options(calculator_parts)
 
-find_package(absl REQUIRED)
 synod_add_executable(synod-calculator
   SOURCES main.cpp node_command.cpp service.cpp
-  DEPENDS calculator_parts absl::time synod::track_leadership synod::heartbeats synod::catch_up
+  DEPENDS calculator_parts synod::track_leadership synod::heartbeats synod::catch_up
           synod::delegation)
 
 # g++ 12 takes Asio's own memory for coroutines, which it inlines on one side only, for a mismatch.

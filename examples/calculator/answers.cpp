@@ -1,9 +1,10 @@
-#include <vector>
 #include "answers.hpp"
 
 #include <algorithm>
 #include <string_view>
+#include <vector>
 
+#include <absl/time/time.h>
 #include <synod/status.hpp>
 
 namespace calculator {
@@ -66,6 +67,10 @@ void add(std::string& line, std::string_view key, std::uint64_t number) {
 }
 
 }  // namespace
+
+std::string to_text(std::chrono::system_clock::time_point time) {
+  return absl::FormatTime("%Y-%m-%dT%H:%M:%E3SZ", absl::FromChrono(time), absl::UTCTimeZone());
+}
 
 std::string to_line(const Result& result) {
   if (result.refusal != Refusal::kNone) return "refused " + std::string(to_string(result.refusal));
@@ -133,6 +138,7 @@ std::string status_line(const synod::NodeStatus& status, const std::optional<Rea
   add(line, "value", reading.has_value() ? to_text(reading->value) : "none");
   add(line, "operations", reading.has_value() ? std::to_string(reading->operations) : "none");
   add(line, "sessions", status.sessions);
+  add(line, "time", to_text(status.time));
   add(line, "incarnation", synod::to_string(status.incarnation));
   add(line, "durable_round", synod::to_string(status.durably_applied));
   add(line, "highest_seen", synod::to_string(status.highest_seen));

@@ -4,6 +4,7 @@
 //   ok VALUE round=R | done: REASON | refused REASON | failed REASON | unknown REASON | error REASON
 #pragma once
 
+#include <chrono>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -17,6 +18,8 @@
 
 namespace calculator {
 
+// In UTC, such as 2026-01-31T12:00:00.000Z.
+[[nodiscard]] std::string to_text(std::chrono::system_clock::time_point time);
 [[nodiscard]] std::string to_line(const Result& result);
 [[nodiscard]] std::string to_line(const Reading& reading);
 // Of an operation that failed: `failed` where it did not happen, `unknown` where it may have, or may

@@ -3,6 +3,7 @@
 #include <sys/resource.h>
 
 #include <algorithm>
+#include <chrono>
 #include <csignal>
 #include <cstdint>
 #include <cstdlib>
@@ -10,8 +11,6 @@
 #include <string>
 #include <utility>
 
-#include <absl/time/clock.h>
-#include <absl/time/time.h>
 #include <asio/co_spawn.hpp>
 #include <asio/detached.hpp>
 #include <asio/io_context.hpp>
@@ -19,6 +18,7 @@
 #include <asio/steady_timer.hpp>
 #include <asio/use_awaitable.hpp>
 
+#include "answers.hpp"
 #include "line_server.hpp"
 #include "service.hpp"
 
@@ -41,8 +41,7 @@ std::size_t clients_max() {
 
 // One line in one write, so that the lines of several processes do not mix.
 void log(const std::string& prefix, const std::string& line) {
-  const std::string time = absl::FormatTime("%Y-%m-%dT%H:%M:%E3SZ ", absl::Now(), absl::UTCTimeZone());
-  std::cerr << time + prefix + line + "\n" << std::flush;
+  std::cerr << to_text(std::chrono::system_clock::now()) + " " + prefix + line + "\n" << std::flush;
 }
 
 ServiceOptions service_options(const NodeCommand& command) {

@@ -104,6 +104,7 @@ class Answers(ClusterTest):
             self.assertEqual(status["further_losses"], "1")
             self.assertGreater(int(status["round"]), 0)
             self.assertGreater(int(status["journal"]), 0)
+            self.assertRegex(status["time"], r"^2\d{3}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$")
             self.assertIn("participation=active", node.says())
             self.assertRegex(node.ask("snapshot"), r"^ok snapshot round=\d+$")
             self.assertTrue(node.ask("help").startswith("help add X"))

@@ -149,6 +149,31 @@ class HearsWarnings final : public Decoration {
   bool heard_ = false;
 };
 
+TEST(NodeMembers, AWarningAndAStatusHaveTheirTime) {
+  using Clock = std::chrono::system_clock;
+  Threads threads;
+  const std::vector<Member> members = members_on_free_ports(2);
+  NodeOptions options = first(members);
+  options.idle_interval = std::chrono::milliseconds(10);
+  options.founding_delay = Duration::zero();
+  std::promise<Clock::time_point> warned;
+  Node<Registry> node(threads.io, std::move(options), tcp(members[0].address), memory());
+  node.on_event([&warned, is_first = true](const Event& event) mutable {
+    const auto* const warning = std::get_if<Warning>(&event);
+    if (warning != nullptr && std::exchange(is_first, false)) warned.set_value(warning->time);
+  });
+  const Clock::time_point started = Clock::now();
+  EXPECT_TRUE(node.async_start(asio::use_future).get().ok());
+  const NewMembers both{{1, 2}, {members[0].address, members[1].address}};
+  EXPECT_TRUE(node.async_append(both, asio::use_future).get().ok());
+  const Clock::time_point warned_at = warned.get_future().get();
+  const NodeStatus status = node.async_status(asio::use_future).get();
+  EXPECT_LE(started, warned_at);
+  EXPECT_LE(warned_at, status.time);
+  EXPECT_LE(status.time, Clock::now());
+  EXPECT_TRUE(node.async_shut_down(asio::use_future).get().ok());
+}
+
 TEST(NodeMembers, AWarningThatNoObserverHearsIsPrinted) {
   Threads threads;
   const std::vector<Member> members = members_on_free_ports(2);

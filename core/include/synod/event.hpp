@@ -4,6 +4,7 @@
 // Committed and ReadReady come only after a quorum has voted durably.
 #pragma once
 
+#include <chrono>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -171,6 +172,8 @@ struct SilenceChanged {
 // process, even if the problem returns; one about a transfer to a member comes once per transfer.
 struct Warning {
   std::string text;
+  // By the machine's clock. Set for the observers of a Node; the protocol reads no such clock.
+  std::chrono::system_clock::time_point time = {};
 };
 // The node found that an invariant of the protocol is broken and speaks no more.
 struct Violation {

@@ -3,6 +3,7 @@
 // What a node says about itself.
 #pragma once
 
+#include <chrono>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -33,6 +34,7 @@ struct DiskStatus {
 
 // The state of a node at one moment.
 struct NodeStatus : ReplicaStatus {
+  std::chrono::system_clock::time_point time;  // Of that moment, by the machine's clock.
   std::string cluster_name;
   std::optional<std::uint64_t> state_digest;  // Empty without a state or its digest().
   std::uint64_t storage_bytes = 0;

@@ -356,6 +356,12 @@ void NodeHost::Core::on_event(absl::AnyInvocable<void(const Event&)> observer) {
 }
 
 void NodeHost::Core::show(const Event& event) {
+  const auto* const warning = std::get_if<Warning>(&event);
+  if (warning == nullptr) return tell_observers(event);
+  tell_observers(Warning{warning->text, std::chrono::system_clock::now()});
+}
+
+void NodeHost::Core::tell_observers(const Event& event) {
   const bool is_for_a_person = std::holds_alternative<Warning>(event) ||
                                std::holds_alternative<Violation>(event) ||
                                std::holds_alternative<Ejected>(event);
@@ -391,6 +397,7 @@ ReplicaView NodeHost::Core::view() const {
 NodeStatus NodeHost::Core::status() const {
   NodeStatus status;
   static_cast<ReplicaStatus&>(status) = view();
+  status.time = std::chrono::system_clock::now();
   status.cluster_name = options_.cluster;
   status.state_digest = state_->digest();
   status.storage_bytes = storage_ != nullptr ? storage_->size() : 0;

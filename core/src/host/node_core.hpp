@@ -77,6 +77,7 @@ class NodeHost::Core final : public std::enable_shared_from_this<NodeHost::Core>
   [[nodiscard]] absl::Status build();
   void started(absl::Status status, absl::AnyInvocable<void(absl::Status)> done);
   void show(const Event& event);
+  void tell_observers(const Event& event);
   void stopped(absl::Status status);
   void ended();
 

@@ -81,7 +81,8 @@ void Segments::create_file(const std::string& name, std::uint64_t bytes, FileSys
   }
   const absl::Status refusal = absl::ResourceExhaustedError(
       "no space for " + name + " beside the " + std::to_string(kept_free_) +
-      " bytes that the next snapshot may need: free some space");
+      " bytes that the next snapshot may need (" + std::to_string(*left) +
+      " bytes are free): free some space");
   // Completes later, as every operation does.
   files_->list([refusal, done = std::move(done)](const auto& /*names*/) mutable { done(refusal); });
 }

@@ -9,6 +9,9 @@ namespace {
 
 constexpr std::chrono::seconds kLateWrite(2);
 constexpr std::uint64_t kSpaceMin = 8u << 20;
+// The advice of docs/how-to/large-state.md.
+constexpr std::uint64_t kPlannedSnapshots = 4;
+constexpr std::uint64_t kPlannedBytes = 200u << 20;
 
 }  // namespace
 
@@ -44,7 +47,11 @@ std::optional<Warning> DiskWatch::look_at_space(Storage& storage, std::uint64_t 
   if (!is_tight && !storage.is_nearly_full()) return std::nullopt;
   const std::optional<Timestamp> before = std::exchange(lacked_space_at_, now);
   if (before.has_value() && now.since(*before) < std::chrono::minutes(5)) return std::nullopt;
-  return Warning{"the storage is nearly full: free some space before this node has to stop voting"};
+  std::string text = "the storage is nearly full";
+  if (space_left_.has_value()) text += " (" + std::to_string(*space_left_) + " bytes are free)";
+  return Warning{text + ": free some space before this node has to stop voting. Plan for " +
+                 std::to_string(kPlannedSnapshots * snapshot_size + kPlannedBytes) +
+                 " bytes in all for this node"};
 }
 
 DiskStatus DiskWatch::status(Timestamp now) const {

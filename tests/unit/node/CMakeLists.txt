@@ -5,6 +5,7 @@ endif()
 synod_add_test(synod_unit_node LABEL unit
   SOURCES
     append_waiters_test.cpp
+    disk_watch_test.cpp
     retry_test.cpp
     snapshot_schedule_test.cpp
     status_test.cpp
