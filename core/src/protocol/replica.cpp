@@ -133,7 +133,12 @@ void Replica::Implementation::settle() {
   settle_snapshots();
   if (learner_.has_pending()) fetcher_.gap_below(learner_.end().previous());
   // Entries are of no use before the genesis map is known, and would be fetched over and over.
-  if (may_fetch()) fetcher_.settle(learner_.applied(), sources());
+  if (may_fetch()) {
+    // A node that founded the cluster alone may know no other node, and still need a snapshot.
+    const std::vector<NodeId> callers =
+        sources().empty() ? strangers_.with_trusted({}) : std::vector<NodeId>();
+    fetcher_.settle(learner_.applied(), callers.empty() ? sources() : callers);
+  }
   if (lacks_state()) fetcher_.fetch_state(learner_.applied(), strangers_.with_trusted(sources()));
   learner_.emit_mark();
   learner_.refresh_gaps();
