@@ -48,10 +48,15 @@ class NodeService final : public ClientService {
       // Another node may understand it: during an upgrade, for instance.
       return done(append_request::invalid("the entry: " + wrong, options.fate_if_refused()));
     }
-    begin_append(core_, *adapter_, std::move(entry), std::move(options),
-                 [done = std::move(done)](absl::StatusOr<typename S::Outcome> outcome) mutable {
-                   done(outcome.ok() ? encoded(*outcome) : std::move(outcome).status());
-                 });
+    auto pending = prepare_append<S, typename S::Entry>(
+        core_, *adapter_, std::move(options),
+        [done = std::move(done)](absl::StatusOr<typename S::Outcome> outcome) mutable {
+          done(outcome.ok() ? encoded(*outcome) : std::move(outcome).status());
+        });
+    // The client's own bytes: this program may write an older version, which has fewer members.
+    pending->entry.kind = EntryKind::kState;
+    pending->entry.payload = Payload::copy_of(bytes.bytes());
+    node_calls::append(core_, std::move(pending));
   }
   void ask(const Payload& bytes, ReadOptions options, Done done) override {
     if constexpr (AnswersQueries<S>) {

@@ -118,9 +118,10 @@ class TypedAppend final : public PendingAppend {
   Done done_;
 };
 
+// An append of an R that still lacks its entry.
 template <class S, class R, class Handler>
-void begin_append(const NodeCorePtr& core, StateAdapter<S>& adapter, R request,
-                  AppendOptions options, Handler handler) {
+std::unique_ptr<PendingAppend> prepare_append(const NodeCorePtr& core, StateAdapter<S>& adapter,
+                                              AppendOptions options, Handler handler) {
   using Result = absl::StatusOr<AppendResult<R, S>>;
   auto done = [&] {
     if constexpr (has_own_executor<Handler>) {
@@ -131,6 +132,13 @@ void begin_append(const NodeCorePtr& core, StateAdapter<S>& adapter, R request,
   }();
   auto pending = std::make_unique<TypedAppend<S, R, decltype(done)>>(adapter, std::move(done));
   pending->options = std::move(options);
+  return pending;
+}
+
+template <class S, class R, class Handler>
+void begin_append(const NodeCorePtr& core, StateAdapter<S>& adapter, R request,
+                  AppendOptions options, Handler handler) {
+  auto pending = prepare_append<S, R>(core, adapter, std::move(options), std::move(handler));
   pending->refusal = append_request::encode<R, S>(request, pending->entry);
   node_calls::append(core, std::move(pending));
 }

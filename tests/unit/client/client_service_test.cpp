@@ -30,5 +30,52 @@ TEST(ClientService, OfARepeatThatItCannotReadANodeDoesNotKnowTheFate) {
   }
 }
 
+// Reads version 1, and writes version 0.
+struct Loan {
+  std::int64_t lent = 0;
+  template <class Archive>
+  void serialize(Archive& archive, std::uint32_t version) {
+    if (version >= 1) archive(lent);
+  }
+};
+
+struct Loans {
+  using Entry = Loan;
+  using Outcome = std::int64_t;
+  std::int64_t lent = 0;
+  std::int64_t apply(const ApplyContext& /*context*/, const Loan& loan) {
+    return lent += loan.lent;
+  }
+  template <class Archive>
+  void serialize(Archive& archive) {
+    archive(lent);
+  }
+};
+
+TEST(ClientService, ANodeThatWritesAnOlderVersionKeepsTheMembersOfANewerEntry) {
+  asio::io_context io;
+  NodeOptions options;
+  options.id = NodeId(1);
+  options.cluster = "loans";
+  options.members = {{.id = NodeId(1), .address = "127.0.0.1:1"}};
+  options.found_alone = true;
+  options.founding_delay = Duration::zero();
+  Node<Loans> node(io, std::move(options), tcp("127.0.0.1:0"), memory());
+  NodeService<Loans> service(node);
+  Bytes newer;
+  ASSERT_TRUE(encode_value(std::uint32_t{1}, newer) && encode_value(std::int64_t{5}, newer));
+  std::int64_t lent = 0;
+  node.async_start([&](const absl::Status& started) {
+    ASSERT_TRUE(started.ok()) << started;
+    service.append(Payload::copy_of(newer), {}, [&](const absl::StatusOr<Payload>& outcome) {
+      EXPECT_EQ(outcome.ok() ? decode_value(outcome->bytes(), lent) : outcome.status().ToString(),
+                "");
+      node.async_shut_down([](const absl::Status& /*stopped*/) {});
+    });
+  });
+  io.run();
+  EXPECT_EQ(lent, 5);
+}
+
 }  // namespace
 }  // namespace synod::test
