@@ -186,6 +186,8 @@ using Event = std::variant<Started, StandingChanged, ParticipationChanged, Insta
                            AppendFailed, ReadReady, ReadFailed, SnapshotTaken, SnapshotFetched,
                            PeerProgress, RemovalComplete, SilenceChanged, Warning, Violation>;
 
+// One line of text, for a log or a trace.
+[[nodiscard]] std::string describe(const Event& event);
 [[nodiscard]] std::string_view to_string(Standing standing);
 [[nodiscard]] std::string_view to_string(Participation participation);
 [[nodiscard]] std::string_view to_string(PassiveReason reason);

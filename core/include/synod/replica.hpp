@@ -225,7 +225,6 @@ class Replica {
 // One line of text for a trace.
 [[nodiscard]] std::string describe(const Message& message);
 [[nodiscard]] std::string describe(const Record& record);
-[[nodiscard]] std::string describe(const Event& event);
 [[nodiscard]] std::string describe(const Entry& entry);
 
 }  // namespace synod
