@@ -76,10 +76,12 @@ TEST(SimulatedRuntimeTest, AClockThatStoodStillGoesOnFromWhereItWas) {
   runtime.wake_at(suspended.after(seconds(2)));
   scheduler.run_until(Timestamp(0).after(seconds(1)));
   const Timestamp stopped = runtime.now();
+  runtime.stop_clock();
   scheduler.pause(lane);
   scheduler.run_until(Timestamp(0).after(seconds(60)));
+  EXPECT_EQ(runtime.now(), stopped) << "a node that read a later time would wait for it again";
   scheduler.resume(lane);
-  runtime.set_clock(stopped);
+  runtime.start_clock();
   EXPECT_EQ(runtime.now(), stopped);
   scheduler.run_until(Timestamp(0).after(seconds(100)));
   // A second was left when it stopped.

@@ -66,6 +66,8 @@ FOUND = (
     (3427069, ["--nodes", "3", "--entries", "60"]),  # A stray write brought an earlier memory back.
     (3434766, ["--nodes", "5", "--entries", "60", "--decorations"]),  # An old Prepare arrived in the calm.
     (2204492, ["--nodes", "3", "--entries", "60", "--decorations"]),  # Voters refused an old entry in the calm.
+    (3704607, ["--nodes", "1", "--entries", "60", "--decorations"]),  # The only founder asked no node for a snapshot.
+    (3604991, ["--nodes", "3", "--entries", "60", "--concurrency", "1024"]),  # A stopped clock ran on.
 )
 
 

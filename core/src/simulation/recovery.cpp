@@ -380,6 +380,7 @@ void Simulation::demand_calm(bool may_repeat) {
   // A change that was under way may have left the core without a proposer.
   if (!can_carry_on(core_, nemesis_->intact_memories()) && grow_core()) return demand_liveness();
   const std::uint64_t taken = world_.leads_taken;
+  const bool change_is_under_way = world_.checker.last_change() > world_.checker.settled_to();
   late_failures_ = 0;
   (void)run_until(calm, [] { return false; });
   if (!world_.checker.ok()) return;
@@ -387,8 +388,10 @@ void Simulation::demand_calm(bool may_repeat) {
   if (cluster_changes_ != changes) return;
   if (world_.broken_node_appends && !is_shielded_by_delegation()) return;
   const bool all_is_well = world_.leads_taken == taken && late_failures_ == 0;
-  // The second calm has no such excuse.
-  if (!all_is_well && may_repeat && aftermath() != aftermath_before) return demand_calm(false);
+  // Repeat the check once; a second failure counts.
+  const bool has_cause = change_is_under_way || aftermath() != aftermath_before;
+  const bool is_excused = may_repeat && late_failures_ == 0 && has_cause;
+  if (!all_is_well && is_excused) return demand_calm(/*may_repeat=*/false);
   if (!all_is_well && grow_core()) return demand_liveness();
   if (!unrecoverable_.empty()) return;
   if (world_.leads_taken != taken) {

@@ -134,7 +134,6 @@ Incarnation SimulatedNode::memory() const {
 
 void SimulatedNode::end_life() {
   memory_ = memory();
-  clock_stopped_at_.reset();
   applying_ = false;
   standing_still_ = false;
   world_.scheduler.end_life(lane_);
@@ -162,15 +161,15 @@ void SimulatedNode::pause(bool clock_too) {
               clock_too ? "is suspended, its clock too" : "stands still");
   standing_still_ = true;
   world_.scheduler.pause(lane_);
-  if (clock_too) clock_stopped_at_ = local_now();
+  if (clock_too) life_->runtime->stop_clock();
 }
 
 void SimulatedNode::resume() {
   if (standing_still_) world_.tell(Happening::kResumes, site_.place, "goes on");
   standing_still_ = false;
   if (!applying_) world_.scheduler.resume(lane_);
-  if (!clock_stopped_at_.has_value()) return;
-  life_->runtime->set_clock(*std::exchange(clock_stopped_at_, std::nullopt));
+  if (!up()) return;
+  life_->runtime->start_clock();
   drift_ = life_->runtime->drift();
 }
 

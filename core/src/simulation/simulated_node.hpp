@@ -194,7 +194,6 @@ class SimulatedNode {
   ClusterId told_;            // Which cluster to join; 0: it was not told.
   bool founds_alone_ = true;  // False once it may have lost its memory.
   Incarnation memory_;        // Of the last life.
-  std::optional<Timestamp> clock_stopped_at_;
   DiskCounts counts_at_start_;
   std::uint64_t check_space_at_ = 0;  // In operations of the disk.
   NodeId disk_owner_;        // Whose directory it has.

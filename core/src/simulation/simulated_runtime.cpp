@@ -18,7 +18,9 @@ Timestamp SimulatedRuntime::local(Timestamp true_time) const {
   return Timestamp(elapsed + gained + drift_.offset.count());
 }
 
-void SimulatedRuntime::set_clock(Timestamp shown) {
+void SimulatedRuntime::start_clock() {
+  if (!stopped_at_.has_value()) return;
+  const Timestamp shown = *std::exchange(stopped_at_, std::nullopt);
   drift_.offset += shown.since(now());
   // What is armed is due at another true moment now.
   arm();

@@ -3,6 +3,8 @@
 // The Runtime of one life of a simulated node: a queue and a number.
 #pragma once
 
+#include <optional>
+
 #include <synod/runtime.hpp>
 #include <synod/simulation/scheduler.hpp>
 
@@ -20,13 +22,14 @@ class SimulatedRuntime final : public Runtime {
   // Both outlive the runtime. Work that is queued when the lane's life ends never runs.
   SimulatedRuntime(Scheduler& scheduler, Lane& lane, ClockDrift drift);
 
-  Timestamp now() override { return local(scheduler_.now()); }
+  Timestamp now() override { return stopped_at_.value_or(local(scheduler_.now())); }
   void post(absl::AnyInvocable<void()> work) override;
   void wake_at(Timestamp deadline) override;
   void on_wake(absl::AnyInvocable<void()> waker) override { waker_ = std::move(waker); }
 
-  // The clock goes on from `shown`, as one that stood still does.
-  void set_clock(Timestamp shown);
+  // As in a suspended machine. start_clock() lets it go on from where it stood, if it was stopped.
+  void stop_clock() { stopped_at_ = now(); }
+  void start_clock();
 
   [[nodiscard]] Timestamp local(Timestamp true_time) const;
   [[nodiscard]] const ClockDrift& drift() const { return drift_; }
@@ -40,6 +43,7 @@ class SimulatedRuntime final : public Runtime {
   Scheduler& scheduler_;
   Lane& lane_;
   ClockDrift drift_;
+  std::optional<Timestamp> stopped_at_;
   absl::AnyInvocable<void()> waker_;
   Timestamp deadline_ = Timestamp::max();
   Timestamp armed_for_ = Timestamp::max();  // Never after `deadline_`.

@@ -90,9 +90,15 @@ DiskVerdict audit(const SimulatedDisk::Image& image, NodeId node) {
   return verdict;
 }
 
+DiskVerdict audit_damaged(const DiskVerdict& before, const SimulatedDisk::Image& image,
+                          NodeId node) {
+  const DiskVerdict found = audit(image, node);
+  return before.sound && found.incarnation != before.incarnation ? DiskVerdict{} : found;
+}
+
 bool is_noticed(const DiskVerdict& before, const DiskVerdict& after) {
   if (!before.sound) return !after.sound;
-  return !after.sound || (after.last == before.last && after.incarnation == before.incarnation);
+  return !after.sound || after.last == before.last;
 }
 
 Damage draw_rot(Prng& prng, const SimulatedDisk::Image& image, std::uint64_t bytes_max) {

@@ -21,11 +21,14 @@ struct DiskVerdict {
 };
 
 [[nodiscard]] DiskVerdict audit(const SimulatedDisk::Image& image, NodeId node);
+// Of a damaged image. A stray write may bring back an earlier memory that is sound in itself; a
+// start takes it for a copy, because it was written to other files.
+[[nodiscard]] DiskVerdict audit_damaged(const DiskVerdict& before,
+                                        const SimulatedDisk::Image& image, NodeId node);
 
 // Whether a journal notices that `before` became `after`, or loses nothing by it. What it cannot
 // notice (rot in a last batch that no mark names yet) is outside of what Synod promises, and so is
-// a second change that hides the first, or one that puts an earlier memory in the present one's
-// place.
+// a second change that hides the first.
 [[nodiscard]] bool is_noticed(const DiskVerdict& before, const DiskVerdict& after);
 
 // Some ways to damage an image. Each gives what it changed, or an empty name where there is nothing

@@ -221,7 +221,7 @@ bool DiskFaultFamily::damage(SimulatedNode& node, const SimulatedDisk::Image& be
   for (const Damage& each : damages) apply(each, after);
   const std::uint64_t changed = changed_bytes(before, after);
   if (changed == 0) return false;
-  const DiskVerdict found = audit(after, node.id());
+  const DiskVerdict found = audit_damaged(was, after, node.id());
   if (!is_noticed(was, found)) return false;
   // A node that runs writes on where it was, also where a start would go on elsewhere.
   const bool loses_the_rest = node.up() && was.sound && found.segment != was.segment;
@@ -303,7 +303,7 @@ void DiskFaultFamily::misread(SimulatedNode& node) {
     if (other.name.empty()) break;
     SimulatedDisk::Image seen = image;
     apply(other, seen);
-    const DiskVerdict found = audit(seen, node.id());
+    const DiskVerdict found = audit_damaged(was, seen, node.id());
     if (seen == image || !is_noticed(was, found)) continue;
     if (was.sound && !found.sound) {
       if (!stage_.atlas.may_lose(node)) continue;
