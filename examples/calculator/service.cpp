@@ -38,7 +38,8 @@ void Service::observe() {
   node_.on_event([this](const synod::Event& event) { on(event); });
 }
 
-// A node that catches up may begin and cease to lag many times a second.
+// A node that catches up may begin and cease to lag many times a second. A lag that begins soon
+// after another is logged only if it lasts.
 void Service::report(const synod::StandingChanged& change) {
   using synod::Standing;
   const auto now = std::chrono::steady_clock::now();
@@ -53,6 +54,9 @@ void Service::report(const synod::StandingChanged& change) {
 }
 
 void Service::on(const synod::Event& event) {
+  if (hides_lag_ && std::chrono::steady_clock::now() >= hide_lags_until_) {
+    report({.before = synod::Standing::kFollowing, .after = synod::Standing::kLagging});
+  }
   if (std::holds_alternative<synod::ParticipationChanged>(event)) {
     report_participation();
   } else if (const auto* standing = std::get_if<synod::StandingChanged>(&event)) {
