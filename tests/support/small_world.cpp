@@ -126,10 +126,11 @@ void WorldStorage::save(const SnapshotPart& part, WriteDone done) {
 }
 
 void WorldStorage::read(const SnapshotRange& range, SnapshotReadDone done) {
-  world_->at(world_->now(),
-             [done = std::move(done), bytes = disk_->snapshots.read(range)]() mutable {
-               bytes.has_value() ? done(*bytes) : done(absl::NotFoundError("gone"));
-             });
+  world_->at(world_->now(), [done = std::move(done), status = read_status,
+                             bytes = disk_->snapshots.read(range)]() mutable {
+    if (!status.ok()) return done(status);
+    bytes.has_value() ? done(*bytes) : done(absl::NotFoundError("gone"));
+  });
 }
 
 // --- Network -------------------------------------------------------------------------------------

@@ -80,6 +80,7 @@ class WorldStorage final : public Storage {
   Mode mode = Mode::kAtOnce;
   Duration latency = std::chrono::milliseconds(1);
   absl::Status load_status;
+  absl::Status read_status;
 
   void load(LoadDone done) override;
   WriteStart write(const WriteBatch& batch, WriteDone done) override;

@@ -61,8 +61,8 @@ struct Limits {
 
   // The node writes records that nothing waits for at the latest when they reach this size.
   std::uint64_t lazy_bytes_max = 1u << 20;
-  // Records that wait for the disk. Past it, entries from other nodes count as lost on their way,
-  // to be fetched later, and appends fail with kOverloaded.
+  // The memory for records that wait for the disk. Past it, entries from other nodes count as lost
+  // on their way, to be fetched later, and appends fail with kOverloaded.
   std::uint64_t unwritten_bytes_max = 64u << 20;
 
   // One vote's sections, all together.

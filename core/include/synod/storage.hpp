@@ -54,8 +54,9 @@ enum class WriteStart : std::uint8_t {
 };
 
 using LoadDone = absl::AnyInvocable<void(absl::StatusOr<Loaded>)>;
-// Ok: durable. ResourceExhausted: there is no space, nothing was written, try again later. Anything
-// else: unknown; the node stops for good, because a second sync that succeeds proves nothing (H11).
+// Ok: durable. ResourceExhausted: there is no space, nothing was written, try again later, perhaps
+// with another batch. Anything else: unknown; the node stops for good, because a second sync that
+// succeeds proves nothing (H11).
 using WriteDone = absl::AnyInvocable<void(absl::Status)>;
 using SnapshotReadDone = absl::AnyInvocable<void(absl::StatusOr<Payload>)>;
 
@@ -76,7 +77,8 @@ class Storage {
   // a snapshot, the node saves an empty part at offset 0.
   virtual void save(const SnapshotPart& part, WriteDone done) = 0;
   // Returns exactly the bytes that were saved, or an error if they are gone or damaged. Several
-  // reads may be under way; they complete in order. After ResourceExhausted the node tries again.
+  // reads may be under way; they complete in order. A running node retries its own reads
+  // after ResourceExhausted.
   virtual void read(const SnapshotRange& range, SnapshotReadDone done) = 0;
   // Keeps this snapshot until the next call, even if a newer one replaces it: the node sends it.
   virtual void hold(std::optional<RoundNum> round) = 0;

@@ -243,7 +243,7 @@ journal_format::BatchKind Journal::Implementation::kind_of(const WriteBatch& bat
   using journal_format::Checkpoint;
   if (!batch.checkpoint) return {};
   const RoundNum round = batch.checkpoint_round;
-  const bool complete = round == RoundNum(0) || snapshots_->contains(round);
+  const bool complete = round <= snapshots_->newest();
   return {complete ? Checkpoint::kComplete : Checkpoint::kAhead, round};
 }
 

@@ -48,7 +48,6 @@ class SnapshotFiles : public std::enable_shared_from_this<SnapshotFiles> {
   // Forgets the snapshots before `round`, except the held one. The caller removes their files.
   [[nodiscard]] std::vector<RoundNum> forget_before(RoundNum round);
 
-  [[nodiscard]] bool contains(RoundNum round) const { return saved_.contains(round); }
   // 0 if there is none.
   [[nodiscard]] RoundNum newest() const {
     return saved_.empty() ? RoundNum(0) : saved_.rbegin()->first;

@@ -48,7 +48,8 @@ std::optional<Warning> DiskWatch::look_at_space(Storage& storage, std::uint64_t 
   const std::optional<Timestamp> before = std::exchange(lacked_space_at_, now);
   if (before.has_value() && now.since(*before) < std::chrono::minutes(5)) return std::nullopt;
   std::string text = "the storage is nearly full";
-  if (space_left_.has_value()) text += " (" + std::to_string(*space_left_) + " bytes are free)";
+  // Otherwise the storage knows more than the last measurement, which may be half a second old.
+  if (is_tight) text += " (" + std::to_string(*space_left_) + " bytes are free)";
   return Warning{text + ": free some space before this node has to stop voting. Plan for " +
                  std::to_string(kPlannedSnapshots * snapshot_size + kPlannedBytes) +
                  " bytes in all for this node"};

@@ -150,7 +150,7 @@ void Runner::Implementation::remember_identity(Recovered recovered) {
 void Runner::Implementation::start_failed(absl::Status status) {
   if (absl::IsResourceExhausted(status)) {
     status = absl::ResourceExhaustedError(
-        "the storage needs space to start: free some, and start the node again (" +
+        "the storage lacks space or file descriptors: provide them, and start the node again (" +
         std::string(status.message()) + ")");
   }
   failure_ = status;
@@ -233,8 +233,7 @@ void Runner::Implementation::end_failed() {
 
 void Runner::Implementation::progress_stopping() {
   end_failed();
-  const bool lacks_space = write_again_ != Timestamp::max();
-  if (phase_ == Phase::kStopping && (lacks_space || writes_.idle()) && !part_.has_value()) {
+  if (phase_ == Phase::kStopping && (lacks_space() || writes_.idle()) && !part_.has_value()) {
     phase_ = Phase::kStopped;
     report_stopped(absl::OkStatus());
   }

@@ -151,6 +151,7 @@ class Runner::Implementation {
   [[nodiscard]] std::vector<Member> listed_members() const;
   // More waits for the disk than this node may hold in memory.
   [[nodiscard]] bool disk_is_behind() const;
+  [[nodiscard]] bool lacks_space() const { return write_again_ != Timestamp::max(); }
   // Tells the communicator what was founded, once that is known.
   void belong();
   [[nodiscard]] Timestamp deadline() const;
@@ -286,7 +287,9 @@ class Runner::Implementation {
   Timestamp read_again_ = Timestamp::max();
   std::vector<SnapshotRead> postponed_reads_;  // They found no file descriptor, for instance.
   DiskWatch disk_watch_;
-  bool trouble_ = false;
+  bool trouble_ =
+      false;  // The disk is full, hangs, or has not yet written what piled up meanwhile.
+  bool told_of_postponed_read_ = false;
   SnapshotSchedule schedule_{options_.snapshot_every_bytes, options_.storage_retry};
   SnapshotCallers snapshot_callers_{runtime_, storage_};
   std::optional<SnapshotPart> part_;  // Until it is saved.

@@ -8,13 +8,12 @@
 namespace synod {
 
 void Runner::Implementation::start_write() {
-  if (writes_.in_flight() != nullptr || writes_wait() || writes_.begin(now_) == nullptr) {
-    return;
-  }
-  write_in_flight();
+  if (writes_.in_flight() != nullptr || writes_wait()) return;
+  if (schedule_.is_about_to_free()) writes_.drop_replaced(schedule_.saved_round());
+  if (writes_.begin(now_) != nullptr) write_in_flight();
 }
 
-// Writes the batch that was begun; also once more, unchanged, after it found no space.
+// Writes the batch that was begun; also once more, after it found no space.
 void Runner::Implementation::write_in_flight() {
   write_again_ = Timestamp::max();
   disk_watch_.began(now_);
@@ -84,8 +83,12 @@ void Runner::Implementation::watch_disk() {
     show(*std::move(warning));
   // No leader waits longer than ten time-outs for a vote (Pace).
   const Duration patience = (disk_is_behind() ? 5 : 10) * options_.replica.quorum_timeout;
-  // The end of a write of records ends the trouble, so a part of a snapshot alone does not count.
-  if (disk_watch_.current_write_of_records(now_) <= patience || trouble_) return;
+  // Only a write of records ends the trouble, so a part of a snapshot counts only if records wait
+  // for it.
+  const Duration delay = writes_wait() && !writes_.idle()
+                             ? disk_watch_.status(now_).current_write
+                             : disk_watch_.current_write_of_records(now_);
+  if (delay <= patience || trouble_) return;
   SYNOD_MARK("runner.disk-hangs");
   trouble_ = true;
   step(StorageTrouble{true, "a write has taken several seconds: check the disk"});
@@ -138,8 +141,12 @@ void Runner::Implementation::start_read(const SnapshotRead& read) {
 void Runner::Implementation::on_read(SnapshotRead read, const absl::StatusOr<Payload>& bytes) {
   if (absl::IsResourceExhausted(bytes.status())) {
     read_again_ = std::min(read_again_, now_.after(options_.storage_retry));
-    return postponed_reads_.push_back(std::move(read));
+    postponed_reads_.push_back(std::move(read));
+    if (std::exchange(told_of_postponed_read_, true)) return;
+    return show(Warning{"this node cannot read its snapshot for now, and keeps trying (" +
+                        std::string(bytes.status().message()) + ")"});
   }
+  told_of_postponed_read_ = false;
   // The storage counts on that snapshot. Only a start can tell what is left without it.
   if (!bytes.ok() && read.receiver == NodeId(0)) return fail(bytes.status());
   read.bytes = bytes.value_or(Payload());

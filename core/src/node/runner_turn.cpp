@@ -109,7 +109,7 @@ bool Runner::Implementation::requests_wait() const {
       return queued || may_go_on() || stepped_ || stop_wanted_ || !leaving_.empty();
     case Phase::kStopping:
       // Without space no further turn gets any further: what is being saved ends it.
-      return queued || (stepped_ && !trouble_);
+      return queued || (stepped_ && !lacks_space());
     case Phase::kFailed:
     case Phase::kStopped:
       return queued || !stop_done_.empty();
@@ -140,7 +140,7 @@ void Runner::Implementation::settle() {
   if (!active()) {
     refuse_requests();
   }
-  for (int pass = 0; pass < kPassesMax && phase_ == Phase::kStopping && !trouble_; ++pass) {
+  for (int pass = 0; pass < kPassesMax && phase_ == Phase::kStopping && !lacks_space(); ++pass) {
     if (stepped_) {
       take_output();
       writes_.want_all();  // A stopping node does not wake for batches that could wait.
@@ -185,6 +185,7 @@ void Runner::Implementation::run_timers() {
   fail_overdue();
   run_retries();
   if (write_again_ <= now_) {
+    writes_.prepare_retry(schedule_.saved_round());
     write_in_flight();
   }
   if (read_again_ <= now_) {

@@ -40,12 +40,13 @@ class SnapshotSchedule {
   // Whether the records have run so far ahead of a snapshot that they must wait for this part.
   [[nodiscard]] bool puts_first(const SnapshotPart& part) const;
   [[nodiscard]] std::uint64_t last_size() const { return last_size_; }
-
- private:
+  [[nodiscard]] RoundNum saved_round() const { return saved_round_; }
   // A snapshot is saved, and its checkpoint waits for the disk.
   [[nodiscard]] bool is_about_to_free() const {
     return waiting_checkpoint_.has_value() && *waiting_checkpoint_ <= saved_round_;
   }
+
+ private:
   // Both in bytes of entries.
   [[nodiscard]] std::uint64_t least_worth_saving() const;
   [[nodiscard]] std::uint64_t due_after(bool early, std::optional<std::uint64_t> space_left) const;

@@ -10,6 +10,17 @@ namespace synod {
 namespace {
 
 constexpr std::uint64_t kBatchBytesMax = 4u << 20;
+// A small record takes much more memory than space on the disk.
+constexpr std::uint64_t kRecordOverhead = 256;
+
+std::uint64_t memory_of(const QueuedBatch& batch) {
+  return batch.bytes + kRecordOverhead * batch.batch.records.size();
+}
+
+bool is_learned(const Record& record) {
+  return std::holds_alternative<CommittedRecord>(record) ||
+         std::holds_alternative<CommitMarkRecord>(record);
+}
 
 }  // namespace
 
@@ -42,7 +53,7 @@ void WriteQueue::add(QueuedBatch& batch, std::vector<Record>& records) {
   for (Record& record : records) {
     const std::size_t size = size_of(record);
     batch.bytes += size;
-    bytes_ += size;
+    bytes_ += size + kRecordOverhead;
     if (holds_entry(record)) batch.entry_bytes += size;
     batch.batch.records.push_back(std::move(record));
   }
@@ -109,9 +120,43 @@ void WriteQueue::written(std::vector<Outgoing>& leaving) {
     leaving.push_back(std::move(held_.front().outgoing));
     held_.pop_front();
   }
-  bytes_ -= in_flight_->bytes;
+  bytes_ -= memory_of(*in_flight_);
   spare_ = std::move(in_flight_);
   in_flight_ = nullptr;
+}
+
+void WriteQueue::drop_replaced(RoundNum saved) {
+  const auto replaces = [saved](const std::shared_ptr<QueuedBatch>& queued) {
+    return queued->batch.checkpoint && queued->batch.checkpoint_round <= saved;
+  };
+  const auto last = std::find_if(pending_.rbegin(), pending_.rend(), replaces);
+  bool has_dropped = false;
+  for (auto queued = pending_.begin(); queued != last.base(); ++queued) {
+    if ((*queued)->batch.checkpoint) continue;
+    has_dropped |= drop_learned(**queued);
+    // Only the checkpoint makes all that durable again.
+    if (has_dropped) (*queued)->sequence = 0;
+  }
+  std::erase_if(pending_, [](const std::shared_ptr<QueuedBatch>& queued) {
+    return !queued->batch.checkpoint && queued->batch.records.empty();
+  });
+}
+
+// The marks go too: without its CommittedRecord, a mark would commit an older acceptance.
+bool WriteQueue::drop_learned(QueuedBatch& queued) {
+  bytes_ -= memory_of(queued);
+  std::vector<Record> records = std::exchange(queued.batch.records, {});
+  queued.bytes = queued.entry_bytes = 0;
+  const bool has_dropped = std::erase_if(records, is_learned) > 0;
+  add(queued, records);
+  return has_dropped;
+}
+
+void WriteQueue::prepare_retry(RoundNum saved) {
+  pending_.push_front(std::move(in_flight_));
+  drop_replaced(saved);
+  in_flight_ = std::move(pending_.front());
+  pending_.pop_front();
 }
 
 void WriteQueue::want_all() {

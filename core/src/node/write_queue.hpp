@@ -37,17 +37,23 @@ class WriteQueue {
 
   // Takes records and after_records out of `output`. What need not wait is added to `leaving`.
   void gather(Output& output, std::vector<Outgoing>& leaving);
-  // The batch to be written next, or null where nothing is due or a write is under way. It stays the
-  // same, unchanged, until written().
+  // The batch to be written next, or null where nothing is due or a write is under way. It stays
+  // the same, unchanged, until written() or prepare_retry().
   [[nodiscard]] std::shared_ptr<const QueuedBatch> begin(Timestamp now);
   // The batch under way is durable: messages that waited for it are added to `leaving`.
   void written(std::vector<Outgoing>& leaving);
+  // The snapshot of `saved` is durable. Drops the learned entries that wait before a checkpoint
+  // which it completes: on a full disk they would take the space that the checkpoint needs to free
+  // any. Votes are never dropped.
+  void drop_replaced(RoundNum saved);
+  // The batch under way found no space. The next attempt writes what is not replaced by then.
+  void prepare_retry(RoundNum saved);
   // Makes every queued batch wanted.
   void want_all();
 
   [[nodiscard]] const std::shared_ptr<QueuedBatch>& in_flight() const { return in_flight_; }
   [[nodiscard]] bool idle() const { return in_flight_ == nullptr && pending_.empty(); }
-  // Of all records that are not durable yet.
+  // The memory that the records take which are not durable yet, roughly.
   [[nodiscard]] std::uint64_t bytes() const { return bytes_; }
   // When a batch is due that nothing waits for.
   [[nodiscard]] Timestamp deadline() const;
@@ -60,6 +66,7 @@ class WriteQueue {
 
   QueuedBatch& open_batch();
   QueuedBatch& add_batch();
+  bool drop_learned(QueuedBatch& queued);
   void add(QueuedBatch& batch, std::vector<Record>& records);
 
   std::uint64_t lazy_bytes_max_;

@@ -233,6 +233,22 @@ TEST_F(RunnerTest, AHangingDiskEndsTheVotingAlsoIfLittleWaits) {
   EXPECT_FALSE(stopped.has_value());
 }
 
+TEST_F(RunnerTest, AStopEndsOnceAHungDiskHasWrittenItsBacklog) {
+  options.replica.limits.unwritten_bytes_max = 10;
+  start();
+  storage.mode = WorldStorage::Mode::kNever;
+  say(vote(1));
+  run(6 * options.replica.quorum_timeout);
+  say(vote(2));
+  ASSERT_EQ(script().count<StorageTrouble>(), 1u);
+  runner->shut_down([] {});
+  run();
+  storage.mode = WorldStorage::Mode::kLater;
+  storage.complete();
+  run(storage.latency);
+  EXPECT_EQ(stopped, absl::OkStatus());
+}
+
 TEST_F(RunnerTest, GoesOnByItselfWhenThereIsSpaceAgain) {
   start();
   storage.mode = WorldStorage::Mode::kFull;
@@ -496,19 +512,58 @@ TEST_F(RunnerTest, ASnapshotThatFoundNoSpaceIsTakenAgainAfterAPause) {
   EXPECT_EQ(script().count<TakeSnapshot>(), 1u);
 }
 
+Output large_vote(std::uint64_t round) {
+  Entry entry;
+  entry.payload = Payload::copy_of(std::string(2000, 'x'));
+  Output output;
+  output.records.push_back(AcceptedRecord{{RoundNum(round), {}, entry}});
+  output.sequence = round;
+  return output;
+}
+
+TEST_F(RunnerTest, AHangingPartEndsTheVotingWhileRecordsWaitForIt) {
+  options.snapshot_every_bytes = 1000;
+  start();
+  storage.latency = 12 * options.replica.quorum_timeout;
+  say(saving(5));
+  say(large_vote(6));
+  run(11 * options.replica.quorum_timeout);
+  say(Output());
+  EXPECT_EQ(script().count<StorageTrouble>(), 0u) << "no record waits yet";
+  say(large_vote(7));
+  say(Output());
+  EXPECT_EQ(script().count<StorageTrouble>(), 1u);
+  run(options.replica.quorum_timeout);
+  ASSERT_EQ(script().count<StorageTrouble>(), 2u);
+  EXPECT_FALSE(script().last<StorageTrouble>()->trouble);
+}
+
+TEST_F(RunnerTest, AReadThatLacksAFileDescriptorIsReportedOnceAndRepeated) {
+  start();
+  say(saving(5));
+  run(storage.latency);
+  int warnings = 0;
+  runner->on_event([&](const Event& event) { warnings += std::holds_alternative<Warning>(event); });
+  storage.read_status = absl::ResourceExhaustedError("Too many open files");
+  Output output;
+  output.snapshot_reads.push_back({{RoundNum(5), 0, 0}, NodeId(2)});
+  say(std::move(output));
+  run(3 * options.storage_retry);
+  EXPECT_EQ(warnings, 1);
+  EXPECT_EQ(script().count<SnapshotRead>(), 0u);
+  storage.read_status = absl::OkStatus();
+  run(options.storage_retry);
+  ASSERT_EQ(script().count<SnapshotRead>(), 1u);
+  EXPECT_EQ(script().last<SnapshotRead>()->error, "");
+}
+
 TEST_F(RunnerTest, RecordsDoNotRunFarAheadOfASnapshot) {
   options.snapshot_every_bytes = 1000;
   start();
   storage.latency = std::chrono::seconds(3);
   say(saving(5));
-  Entry entry;
-  entry.payload = Payload::copy_of(std::string(2000, 'x'));
-  for (std::uint64_t round = 6; round <= 7; ++round) {
-    Output output;
-    output.records.push_back(AcceptedRecord{{RoundNum(round), {}, entry}});
-    output.sequence = round;
-    say(std::move(output));
-  }
+  say(large_vote(6));
+  say(large_vote(7));
   run(std::chrono::seconds(2));
   EXPECT_EQ(script().count<Written>(), 1u);
   EXPECT_EQ(runner->disk().current_write, std::chrono::seconds(2));

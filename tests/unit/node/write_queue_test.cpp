@@ -39,6 +39,56 @@ TEST_F(WriteQueueTest, HoldsAVoteUntilItsRecordIsDurable) {
   EXPECT_TRUE(queue_.idle());
 }
 
+Output learned(std::uint64_t round) {
+  Output output;
+  output.lazy_records.push_back(CommittedRecord{{RoundNum(round), {}, {}}});
+  output.sequence = round;
+  output.write_lazy_by = Timestamp(0);
+  return output;
+}
+
+Output checkpoint(std::uint64_t round) {
+  Output output;
+  output.records.push_back(promise(1));
+  output.sequence = round + 1;
+  output.checkpoint = true;
+  output.checkpoint_round = RoundNum(round);
+  return output;
+}
+
+TEST_F(WriteQueueTest, LearnedEntriesGiveWayToACheckpointOnceItsSnapshotIsSaved) {
+  gather(learned(1));
+  ASSERT_NE(queue_.begin(now_), nullptr);
+  gather(learned(2));
+  gather(checkpoint(2));
+  queue_.prepare_retry(RoundNum(1));
+  EXPECT_EQ(queue_.in_flight()->sequence, 1u);
+  queue_.prepare_retry(RoundNum(2));
+  EXPECT_TRUE(queue_.in_flight()->batch.checkpoint);
+  queue_.written(leaving_);
+  EXPECT_TRUE(queue_.idle());
+  EXPECT_EQ(queue_.bytes(), 0u);
+}
+
+TEST_F(WriteQueueTest, AVoteStaysButOnlyTheCheckpointSaysThatAllIsDurable) {
+  gather(learned(1));
+  gather_vote(2);
+  gather(checkpoint(2));
+  queue_.drop_replaced(RoundNum(2));
+  const auto vote = queue_.begin(now_);
+  EXPECT_EQ(vote->batch.records, std::vector{promise(2)});
+  EXPECT_EQ(vote->sequence, 0u);
+  EXPECT_TRUE(leaving_.empty());
+  queue_.written(leaving_);
+  EXPECT_EQ(leaving_.size(), 1u);
+  EXPECT_EQ(queue_.begin(now_)->sequence, 3u);
+}
+
+TEST_F(WriteQueueTest, ASmallRecordCountsWithItsSizeInMemory) {
+  gather(learned(1));
+  EXPECT_GE(queue_.bytes(), sizeof(Record));
+}
+
 TEST_F(WriteQueueTest, GathersWhatComesDuringAWriteIntoTheNext) {
   gather_vote(1);
   const auto first = queue_.begin(now_);

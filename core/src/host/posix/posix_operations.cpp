@@ -25,8 +25,7 @@ absl::Status failure(const std::string& what, int code) {
   // Nothing was written, and a later attempt may succeed.
   if (code == ENOSPC || code == EDQUOT) return absl::ResourceExhaustedError(text);
   if (code == EMFILE || code == ENFILE) {
-    return absl::ResourceExhaustedError(
-        text + ". This is no lack of disk space: raise the limit of open files (ulimit -n)");
+    return absl::ResourceExhaustedError(text + ". Raise the limit on open files (ulimit -n)");
   }
   if (code == ENOENT) return absl::NotFoundError(text);
   if (code == EEXIST) return absl::AlreadyExistsError(text);
