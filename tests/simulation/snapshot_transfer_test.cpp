@@ -91,6 +91,16 @@ TEST_P(SlowLinkTest, ANodeCatchesUpAtAboutTheSpeedOfTheLink) {
 
 INSTANTIATE_TEST_SUITE_P(ByEntriesOrSnapshot, SlowLinkTest, testing::Bool());
 
+SimulationOptions with_real_limits(std::uint64_t nodes) {
+  SimulationOptions options;
+  options.nodes = nodes;
+  options.buggify = false;
+  options.replica.limits = Limits();
+  options.concurrency = 1024;
+  options.snapshot_every_bytes = 64u << 20;
+  return options;
+}
+
 // Node 2 goes down, so node 1 needs node 3 and reaches it only over `link`.
 void depend_on_link(ScriptedCluster& cluster, const NetworkConditions& link) {
   cluster.node(2).crash();
@@ -121,12 +131,8 @@ TEST(SlowLink, ABurstIsNotMultipliedByRepeats) {
 // win and lose in one moment, and then the two would swap roles for ever.
 TEST(SlowLink, AnElectionEndsAlthoughThePromiseTakesManySeconds) {
   for (std::uint64_t seed = 1; seed <= 3; ++seed) {
-    SimulationOptions options;
+    SimulationOptions options = with_real_limits(3);
     options.seed = seed;
-    options.buggify = false;
-    options.replica.limits = Limits();
-    options.concurrency = 1024;
-    options.snapshot_every_bytes = 64u << 20;
     ScriptedCluster cluster(options);
     ASSERT_TRUE(cluster.found());
     ASSERT_TRUE(cluster.append_now(1));
@@ -141,6 +147,47 @@ TEST(SlowLink, AnElectionEndsAlthoughThePromiseTakesManySeconds) {
     EXPECT_TRUE(cluster.append_now(1, "x", seconds(150))) << "seed " << seed;
     EXPECT_EQ(cluster.violations(), "");
   }
+}
+
+// Two small entries, and a large one behind them: the first page of a promise says nothing about
+// the second.
+void append_small_and_large(ScriptedCluster& cluster) {
+  for (const std::size_t size : {1u, 1u, 1'000'000u}) {
+    cluster.append(cluster.node(1), std::string(size, 'x'), milliseconds(500), [](bool) {});
+  }
+}
+
+TEST(SlowLink, AnElectionEndsAlthoughOnePageTakesSeconds) {
+  ScriptedCluster cluster(with_real_limits(3));
+  ASSERT_TRUE(cluster.found());
+  ASSERT_TRUE(cluster.append_now(1));
+  depend_on_link(cluster, {.delay_min = milliseconds(1), .bytes_per_second = 450'000});
+  cluster.run(seconds(5));
+  const RoundNum large = cluster.node(1).applied().plus(3);
+  append_small_and_large(cluster);
+  EXPECT_TRUE(cluster.run_until(seconds(60), [&] { return cluster.node(3).applied() >= large; }));
+  EXPECT_EQ(cluster.violations(), "");
+}
+
+// Node 2 campaigns first, and can never receive the promises. Nodes 3 to 5 do not need it.
+TEST(SlowLink, ACandidateThatNoQuorumNeedsDoesNotSilenceTheOthers) {
+  ScriptedCluster cluster(with_real_limits(5));
+  ASSERT_TRUE(cluster.found());
+  ASSERT_TRUE(cluster.append_now(1));
+  cluster.world.network.set_conditions({.delay_min = milliseconds(20)});
+  for (const std::uint64_t from : {1u, 3u, 4u, 5u}) {
+    cluster.world.network.set_conditions(
+        NodeId(from), NodeId(2),
+        NetworkConditions{.delay_min = milliseconds(20), .bytes_per_second = 100'000});
+  }
+  cluster.run(seconds(5));
+  append_small_and_large(cluster);
+  cluster.run(milliseconds(35));
+  cluster.node(1).crash();
+  cluster.append(cluster.node(2), "x", seconds(100), [](bool) {});
+  cluster.run(seconds(2));
+  EXPECT_TRUE(cluster.append_now(3, "x", seconds(15)));
+  EXPECT_EQ(cluster.violations(), "");
 }
 
 // Another program fills the disks, and an operator frees them in steps that are too small for a
@@ -180,6 +227,29 @@ class FixedState final : public StateMachine {
   bool load(std::span<const std::byte>) override { return true; }
   void drop() override {}
 };
+
+// The entries that node 3 learned meanwhile are larger than its disk, and its snapshot contains
+// them.
+TEST(FullDiskTest, ANodeDoesNotFillItsFreedDiskWithWhatItsSnapshotReplaces) {
+  SimulationOptions options = with_real_limits(3);
+  options.state = [] { return std::make_unique<FixedState>(); };
+  ScriptedCluster cluster(options);
+  ASSERT_TRUE(cluster.found());
+  SimulatedNode& node = cluster.node(3);
+  const auto append = [&] { return cluster.append_now(1, std::string(100'000, 'x')); };
+  ASSERT_TRUE(append());
+  node.disk_faults().capacity = node.disk().used();
+  for (int i = 0; i < 200; ++i) ASSERT_TRUE(append());
+  ASSERT_FALSE(ScriptedCluster::votes(node));
+  *node.disk_faults().capacity += 2'000'000;
+  EXPECT_TRUE(cluster.run_until(seconds(60), [&] { return ScriptedCluster::votes(node); }));
+  cluster.node(2).crash();
+  EXPECT_TRUE(cluster.append_now(1));
+  node.crash();
+  node.start();
+  EXPECT_TRUE(cluster.append_now(1));
+  EXPECT_EQ(cluster.violations(), "");
+}
 
 // Disks of three times the state. The default limits are scaled down by about a thousand.
 TEST(FullDiskTest, OnTightDisksEveryNodeVotesAgainAfterTheLoad) {

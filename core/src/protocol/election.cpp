@@ -56,8 +56,10 @@ Election::Verdict Election::on(NodeId from, Incarnation incarnation, const Promi
   if (added == Mandate::Added::kPart) {
     // A long promise takes its time, and to ask again would only make it longer.
     const Duration patience = shared_.pace.patience(shared_.options.campaign_timeout);
-    // The next page may be as large as a batch of proposals, so it gets as much time.
-    give_up_at_ = shared_.now.after(std::max(patience, shared_.options.quorum_timeout));
+    // The next page may be as large as a batch of proposals, so it gets as much time. A small
+    // first page says nothing about the link, so each lost campaign doubles that time.
+    give_up_at_ = shared_.now.after(std::max(patience, shared_.options.quorum_timeout) *
+                                    (1 << std::min<std::uint32_t>(losses_, 3)));
     ask_again_at_ = std::max(ask_again_at_, shared_.now.after(patience / 2));
   }
   return Verdict::kOpen;

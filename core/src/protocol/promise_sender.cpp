@@ -17,9 +17,21 @@ std::uint64_t room_of_pages(const std::vector<Promise>& pages) {
 
 }  // namespace
 
-bool PromiseSender::send(NodeId candidate, std::uint32_t asked_page, std::vector<Promise> pages,
-                         bool repeated) {
-  const std::uint32_t first = asked_page < pages.size() ? asked_page : 0;
+// A candidate on a slow link may fail again and again. It must not silence nodes that can elect a
+// leader without it, so it gets the pause only for its first campaign.
+void PromiseSender::stay_busy(const Request& request, Duration pause) {
+  if (!request.is_repeated) {
+    is_retry_ = request.candidate == candidate_ &&
+                shared_.now.since(asked_at_) < 20 * shared_.options.quorum_timeout;
+  }
+  candidate_ = request.candidate;
+  asked_at_ = shared_.now;
+  if (request.is_needed || !is_retry_) busy_until_ = shared_.now.after(pause);
+}
+
+bool PromiseSender::send(const Request& request, std::vector<Promise> pages) {
+  const NodeId candidate = request.candidate;
+  const std::uint32_t first = request.page < pages.size() ? request.page : 0;
   const std::uint32_t end = (first / kPagesAtOnce + 1) * kPagesAtOnce;
   const bool is_long = pages.size() > 1;
   std::erase_if(pages, [&](const Promise& page) { return page.page < first || page.page >= end; });
@@ -28,17 +40,21 @@ bool PromiseSender::send(NodeId candidate, std::uint32_t asked_page, std::vector
   const int crossings = is_large ? static_cast<int>(pages.size()) : 0;
   const Duration pause = shared_.pace.patience(shared_.options.campaign_timeout) +
                          crossings * shared_.options.quorum_timeout;
-  busy_until_ = is_long ? shared_.now.after(pause) : Timestamp();
+  if (is_long) {
+    stay_busy(request, pause);
+  } else {
+    busy_until_ = Timestamp();
+  }
   if (is_large) {
     // A request for later pages shows that the earlier ones arrived. Any other is a repeat.
-    if (!repeated) pages_sent_ = 0;
+    if (!request.is_repeated) pages_sent_ = 0;
     const bool goes_on = first > 0 && first >= pages_sent_;
     if (!goes_on && !peers_.is_drained(candidate)) return false;
     peers_.note_large_send(candidate);
     pages_sent_ = end;
   }
   for (Promise& page : pages) {
-    if (repeated && SYNOD_MUTANT("repeat-answered-at-once")) {
+    if (request.is_repeated && SYNOD_MUTANT("repeat-answered-at-once")) {
       shared_.outbox.send(candidate, std::move(page));
       continue;
     }

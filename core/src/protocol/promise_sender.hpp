@@ -18,18 +18,28 @@ class PromiseSender {
 
   PromiseSender(Shared& shared, Peers& peers) : shared_(shared), peers_(peers) {}
 
-  // `pages` is the whole promise; `repeated`: the node had promised this number before.
-  // False if the pages must wait for the candidate's next echo (Peers::is_drained).
-  [[nodiscard]] bool send(NodeId candidate, std::uint32_t asked_page, std::vector<Promise> pages,
-                          bool repeated);
+  struct Request {
+    NodeId candidate;
+    std::uint32_t page = 0;
+    bool is_repeated = false;  // The node had promised this number before.
+    bool is_needed = true;     // The node hears no quorum without the candidate.
+  };
+  // `pages` is the whole promise. False if they must wait for the candidate's next echo
+  // (Peers::is_drained).
+  [[nodiscard]] bool send(const Request& request, std::vector<Promise> pages);
 
   // The candidate may still be fetching the promise: a higher number would make it begin anew.
   [[nodiscard]] bool is_busy() const { return shared_.now < busy_until_; }
   [[nodiscard]] Timestamp deadline() const { return is_busy() ? busy_until_ : Timestamp::max(); }
 
  private:
+  void stay_busy(const Request& request, Duration pause);
+
   Shared& shared_;
   Peers& peers_;
+  NodeId candidate_;       // Of the last long promise,
+  Timestamp asked_at_;     // when it last asked,
+  bool is_retry_ = false;  // and whether its campaign follows one of its own.
   Timestamp busy_until_;
   std::uint32_t pages_sent_ = 0;  // Of the current promise; counted only if it is large.
 };

@@ -120,6 +120,21 @@ TEST_F(ElectionTest, WaitsAsLongForAPageAsALeaderForABatch) {
   EXPECT_EQ(election_.tick(), Verdict::kLost);
 }
 
+TEST_F(ElectionTest, WaitsTwiceAsLongForAPageAfterALostCampaign) {
+  election_.lose();
+  election_.start(c(10), r(1), electorate_of({1, 2, 3, 4, 5}));
+  Promise page;
+  page.coord = c(10);
+  page.round = page.speaks_from = r(1);
+  page.pages = 2;
+  ASSERT_EQ(election_.on(n(2), memory_of(2), page), Verdict::kOpen);
+  const Timestamp end = parts_.shared.now.after(2 * parts_.shared.options.quorum_timeout);
+  parts_.shared.now = end.after(Duration(-1));
+  EXPECT_EQ(election_.tick(), Verdict::kOpen);
+  parts_.shared.now = end;
+  EXPECT_EQ(election_.tick(), Verdict::kLost);
+}
+
 TEST_F(ElectionTest, AsksAgainOnlyThoseWhoWereSilent) {
   (void)asked();
   (void)promise(2);
