@@ -287,8 +287,8 @@ class Runner::Implementation {
   Timestamp read_again_ = Timestamp::max();
   std::vector<SnapshotRead> postponed_reads_;  // They found no file descriptor, for instance.
   DiskWatch disk_watch_;
-  bool trouble_ =
-      false;  // The disk is full, hangs, or has not yet written what piled up meanwhile.
+  // The disk is full, hangs, or has not yet written what piled up meanwhile.
+  bool trouble_ = false;
   bool told_of_postponed_read_ = false;
   SnapshotSchedule schedule_{options_.snapshot_every_bytes, options_.storage_retry};
   SnapshotCallers snapshot_callers_{runtime_, storage_};

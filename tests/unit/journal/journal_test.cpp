@@ -299,6 +299,19 @@ TEST(Journal, AnotherBatchTakesThePlaceOfOneThatFoundNoSpace) {
   }
 }
 
+TEST(Journal, ASmallBatchDoesNotKeepTheSegmentOfALargeOneThatFoundNoSpace) {
+  JournalOnDisk node;
+  ASSERT_TRUE(node.open_and_load().ok());
+  ASSERT_TRUE(node.write(batch_of(kFirst)).ok());
+  node.disk.faults().capacity = node.disk.used() + 41'000;
+  node.disk.faults().copies_on_write = true;
+  ASSERT_TRUE(absl::IsResourceExhausted(node.write(batch_of({accepted(1, 40'000)}))));
+  ASSERT_GT(node.disk.used(), 40'000u);
+  node.disk.faults().capacity.reset();
+  ASSERT_TRUE(node.write(batch_of({promise(7)})).ok());
+  EXPECT_LT(node.disk.used(), 3 * node.options.segment_bytes);
+}
+
 // The space that a checkpoint frees may be all that there is.
 TEST(Journal, AMarkWithoutSpaceDoesNotKeepWhatIsReplaced) {
   JournalOnDisk node;

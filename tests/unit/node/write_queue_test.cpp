@@ -42,6 +42,7 @@ TEST_F(WriteQueueTest, HoldsAVoteUntilItsRecordIsDurable) {
 Output learned(std::uint64_t round) {
   Output output;
   output.lazy_records.push_back(CommittedRecord{{RoundNum(round), {}, {}}});
+  output.lazy_records.push_back(CommitMarkRecord{RoundNum(round)});
   output.sequence = round;
   output.write_lazy_by = Timestamp(0);
   return output;
@@ -86,7 +87,7 @@ TEST_F(WriteQueueTest, AVoteStaysButOnlyTheCheckpointSaysThatAllIsDurable) {
 
 TEST_F(WriteQueueTest, ASmallRecordCountsWithItsSizeInMemory) {
   gather(learned(1));
-  EXPECT_GE(queue_.bytes(), sizeof(Record));
+  EXPECT_GE(queue_.bytes(), 2 * sizeof(Record));
 }
 
 TEST_F(WriteQueueTest, GathersWhatComesDuringAWriteIntoTheNext) {
