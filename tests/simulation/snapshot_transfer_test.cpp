@@ -169,24 +169,27 @@ TEST(SlowLink, AnElectionEndsAlthoughOnePageTakesSeconds) {
   EXPECT_EQ(cluster.violations(), "");
 }
 
-// Node 2 campaigns first, and can never receive the promises. Nodes 3 to 5 do not need it.
-TEST(SlowLink, ACandidateThatNoQuorumNeedsDoesNotSilenceTheOthers) {
-  ScriptedCluster cluster(with_real_limits(5));
+// Nodes 2 and 3 campaign in turns, and can never receive the promises. The others do not need them.
+TEST(SlowLink, CandidatesThatNoQuorumNeedsDoNotSilenceTheOthers) {
+  ScriptedCluster cluster(with_real_limits(7));
   ASSERT_TRUE(cluster.found());
   ASSERT_TRUE(cluster.append_now(1));
   cluster.world.network.set_conditions({.delay_min = milliseconds(20)});
-  for (const std::uint64_t from : {1u, 3u, 4u, 5u}) {
-    cluster.world.network.set_conditions(
-        NodeId(from), NodeId(2),
-        NetworkConditions{.delay_min = milliseconds(20), .bytes_per_second = 100'000});
+  const NetworkConditions slow{.delay_min = milliseconds(20), .bytes_per_second = 100'000};
+  for (const std::uint64_t from : {1u, 4u, 5u, 6u, 7u}) {
+    for (const std::uint64_t to : {2u, 3u}) {
+      cluster.world.network.set_conditions(NodeId(from), NodeId(to), slow);
+    }
   }
   cluster.run(seconds(5));
   append_small_and_large(cluster);
   cluster.run(milliseconds(35));
   cluster.node(1).crash();
-  cluster.append(cluster.node(2), "x", seconds(100), [](bool) {});
+  for (const std::uint64_t id : {2u, 3u}) {
+    cluster.append(cluster.node(id), "x", seconds(100), [](bool) {});
+  }
   cluster.run(seconds(2));
-  EXPECT_TRUE(cluster.append_now(3, "x", seconds(15)));
+  EXPECT_TRUE(cluster.append_now(4, "x", seconds(15)));
   EXPECT_EQ(cluster.violations(), "");
 }
 

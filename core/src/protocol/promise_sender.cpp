@@ -17,16 +17,12 @@ std::uint64_t room_of_pages(const std::vector<Promise>& pages) {
 
 }  // namespace
 
-// A candidate on a slow link may fail again and again. It must not silence nodes that can elect a
-// leader without it, so it gets the pause only for its first campaign.
+// Candidates on slow links may fail again and again. They must not silence nodes that can elect a
+// leader without them, so only the first campaign of a series gets the pause.
 void PromiseSender::stay_busy(const Request& request, Duration pause) {
-  if (!request.is_repeated) {
-    is_retry_ = request.candidate == candidate_ &&
-                shared_.now.since(asked_at_) < 20 * shared_.options.quorum_timeout;
-  }
-  candidate_ = request.candidate;
-  asked_at_ = shared_.now;
-  if (request.is_needed || !is_retry_) busy_until_ = shared_.now.after(pause);
+  if (!request.is_repeated) is_first_campaign_ = shared_.now >= series_until_;
+  series_until_ = shared_.now.after(20 * shared_.options.quorum_timeout);
+  if (request.is_needed || is_first_campaign_) busy_until_ = shared_.now.after(pause);
 }
 
 bool PromiseSender::send(const Request& request, std::vector<Promise> pages) {

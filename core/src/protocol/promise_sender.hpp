@@ -37,9 +37,8 @@ class PromiseSender {
 
   Shared& shared_;
   Peers& peers_;
-  NodeId candidate_;       // Of the last long promise,
-  Timestamp asked_at_;     // when it last asked,
-  bool is_retry_ = false;  // and whether its campaign follows one of its own.
+  Timestamp series_until_;  // Until then, a campaign with a long promise continues a series.
+  bool is_first_campaign_ = true;
   Timestamp busy_until_;
   std::uint32_t pages_sent_ = 0;  // Of the current promise; counted only if it is large.
 };
