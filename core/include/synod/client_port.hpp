@@ -53,7 +53,7 @@ class NodeService final : public ClientService {
         [done = std::move(done)](absl::StatusOr<typename S::Outcome> outcome) mutable {
           done(outcome.ok() ? encoded(*outcome) : std::move(outcome).status());
         });
-    // The client's own bytes: this program may write an older version, which has fewer members.
+    // The client's own bytes: this program may write an older version, which has fewer fields.
     pending->entry.kind = EntryKind::kState;
     pending->entry.payload = Payload::copy_of(bytes.bytes());
     node_calls::append(core_, std::move(pending));

@@ -52,7 +52,7 @@ struct Loans {
   }
 };
 
-TEST(ClientService, ANodeThatWritesAnOlderVersionKeepsTheMembersOfANewerEntry) {
+TEST(ClientService, ANodeThatWritesAnOlderVersionKeepsTheFieldsOfANewerEntry) {
   asio::io_context io;
   NodeOptions options;
   options.id = NodeId(1);
