@@ -68,6 +68,7 @@ FOUND = (
     (2204492, ["--nodes", "3", "--entries", "60", "--decorations"]),  # Voters refused an old entry in the calm.
     (3704607, ["--nodes", "1", "--entries", "60", "--decorations"]),  # The only founder asked no node for a snapshot.
     (3604991, ["--nodes", "3", "--entries", "60", "--concurrency", "1024"]),  # A stopped clock ran on.
+    (4206193, ["--nodes", "3", "--entries", "60"]),  # A candidate waited a minute for a page.
 )
 
 

@@ -58,8 +58,9 @@ Election::Verdict Election::on(NodeId from, Incarnation incarnation, const Promi
     const Duration patience = shared_.pace.patience(shared_.options.campaign_timeout);
     // The next page may be as large as a batch of proposals, so it gets as much time. A small
     // first page says nothing about the link, so each lost campaign doubles that time.
-    give_up_at_ = shared_.now.after(std::max(patience, shared_.options.quorum_timeout) *
-                                    (1 << std::min<std::uint32_t>(losses_, 3)));
+    const Duration page =
+        shared_.options.quorum_timeout * (1 << std::min<std::uint32_t>(losses_, 3));
+    give_up_at_ = shared_.now.after(std::max(patience, page));
     ask_again_at_ = std::max(ask_again_at_, shared_.now.after(patience / 2));
   }
   return Verdict::kOpen;
