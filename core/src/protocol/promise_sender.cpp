@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include <synod/hash.hpp>
+
 #include "base/mutants.hpp"
 
 namespace synod {
@@ -17,16 +19,20 @@ std::uint64_t room_of_pages(const std::vector<Promise>& pages) {
 
 }  // namespace
 
-// Candidates on slow links may fail again and again. They must not silence nodes that can elect a
-// leader without them, so only the first campaign of a series gets the pause.
+// If all links are slow, a campaign succeeds only if the acceptors pause for it. If only the
+// candidates' links are slow, a pause for each campaign would silence nodes that could elect a
+// leader. An acceptor cannot tell which it is, so the first campaign of a series gets the pause,
+// and half of the later ones. The number decides, so all acceptors decide alike.
 void PromiseSender::stay_busy(const Request& request, Duration pause) {
-  if (!request.is_repeated) is_first_campaign_ = shared_.now >= series_until_;
+  if (!request.is_repeated) {
+    pauses_ = shared_.now >= series_until_ || mix(request.coord.counter) % 2 == 0;
+  }
   series_until_ = shared_.now.after(20 * shared_.options.quorum_timeout);
-  if (request.is_needed || is_first_campaign_) busy_until_ = shared_.now.after(pause);
+  if (request.is_needed || pauses_) busy_until_ = shared_.now.after(pause);
 }
 
 bool PromiseSender::send(const Request& request, std::vector<Promise> pages) {
-  const NodeId candidate = request.candidate;
+  const NodeId candidate = request.coord.proposer;
   const std::uint32_t first = request.page < pages.size() ? request.page : 0;
   const std::uint32_t end = (first / kPagesAtOnce + 1) * kPagesAtOnce;
   const bool is_long = pages.size() > 1;

@@ -19,13 +19,13 @@ class PromiseSender {
   PromiseSender(Shared& shared, Peers& peers) : shared_(shared), peers_(peers) {}
 
   struct Request {
-    NodeId candidate;
+    CoordNum coord;
     std::uint32_t page = 0;
     bool is_repeated = false;  // The node had promised this number before.
     bool is_needed = true;     // The node hears no quorum without the candidate.
   };
-  // `pages` is the whole promise. False if they must wait for the candidate's next echo
-  // (Peers::is_drained).
+  // `pages` is the whole promise. Returns false if the pages must wait for the candidate's next
+  // echo (Peers::is_drained).
   [[nodiscard]] bool send(const Request& request, std::vector<Promise> pages);
 
   // The candidate may still be fetching the promise: a higher number would make it begin anew.
@@ -38,7 +38,7 @@ class PromiseSender {
   Shared& shared_;
   Peers& peers_;
   Timestamp series_until_;  // Until then, a campaign with a long promise continues a series.
-  bool is_first_campaign_ = true;
+  bool pauses_ = true;      // For the current campaign.
   Timestamp busy_until_;
   std::uint32_t pages_sent_ = 0;  // Of the current promise; counted only if it is large.
 };

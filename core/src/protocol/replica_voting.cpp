@@ -50,7 +50,7 @@ void Replica::Implementation::on(From from, const Prepare& prepare) {
     if (!repeated) canvass_.stand_back();
     std::vector<Promise> pages = acceptor_.pages(prepare, std::move(promising->vote));
     const bool is_needed = !heard_quorums(lately(), false, from.first);
-    if (!promises_.send({from.first, prepare.page, repeated, is_needed}, std::move(pages)))
+    if (!promises_.send({prepare.coord, prepare.page, repeated, is_needed}, std::move(pages)))
       beat_soon();
     // What this node leads with is outranked by its own word.
     if (proposer_.leads() && proposer_.coord() < prepare.coord) {

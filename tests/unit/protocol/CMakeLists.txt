@@ -15,6 +15,7 @@ synod_add_test(synod_unit_protocol LABEL unit
     memories_test.cpp
     origins_test.cpp
     pace_test.cpp
+    promise_sender_test.cpp
     proposer_test.cpp
     readmission_test.cpp
     reads_test.cpp
