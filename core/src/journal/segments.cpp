@@ -146,7 +146,7 @@ void Segments::reserve(std::uint64_t last, std::uint64_t bytes, Reserved done) {
   };
   if (prepared.sequence == 0) return create(last + 1, size, bytes, std::move(done));
   SYNOD_CHECK(prepared.sequence == last + 1, "segments are prepared in order");
-  // It is too large if it was made for a large batch that another has replaced.
+  // A segment that was prepared for a larger batch, since replaced, is too large.
   if (prepared.bytes >= bytes && prepared.bytes <= size) return done(prepared);
   const std::string name = segment_name(prepared.sequence);
   files_->remove(name, [weak = weak_from_this(), name, last, size, bytes,
