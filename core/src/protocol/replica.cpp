@@ -73,12 +73,12 @@ Replica::Implementation::Implementation(const ReplicaOptions& options, StateMach
       proposer_(shared_, membership_, learner_, peers_),
       reads_(shared_, membership_),
       timekeeper_(shared_),
-      saver_(shared_, cluster_id_),
-      sender_(shared_, membership_, learner_, saver_),
-      receiver_(shared_, saver_),
-      fetcher_(shared_, peers_, receiver_),
+      snapshots_(shared_, state, cluster_id_, membership_, learner_),
+      fetcher_(shared_, peers_, snapshots_.receiver()),
       founding_(shared_),
       readmission_(shared_, membership_, learner_),
+      participant_(shared_, membership_, learner_, founding_),
+      removal_(shared_, membership_, learner_),
       memories_(shared_, membership_, peers_),
       strangers_(shared_, membership_, learner_) {
   replay(std::move(recovered));
@@ -106,7 +106,7 @@ void Replica::Implementation::step(Timestamp now, Input&& input) {
 void Replica::Implementation::take_output(Output& output) {
   if (!halted()) settle();
   shared_.outbox.take(output);
-  output.held_snapshot = sender_.held();
+  output.held_snapshot = snapshots_.sender().held();
   if (!output.records.empty()) shared_.pace.handed_over(output.sequence, shared_.now);
   if (!halted()) return;
   // A node that contradicts itself or was contradicted says nothing more.
@@ -121,7 +121,7 @@ void Replica::Implementation::settle() {
   tick();
   apply_ready();
   update_participation();
-  seek_admission();
+  if (participant_.seeks_admission()) readmission_.announce(sources());
   follow_leader();
   admit_others();
   change_members();
@@ -130,7 +130,7 @@ void Replica::Implementation::settle() {
   settle_reads();
   propose();
   ask_to_settle();
-  settle_snapshots();
+  if (!shut_down_) snapshots_.settle();
   if (learner_.has_pending()) fetcher_.gap_below(learner_.end().previous());
   // Entries are of no use before the genesis map is known, and would be fetched over and over.
   if (may_fetch()) {
@@ -146,11 +146,11 @@ void Replica::Implementation::settle() {
   watch_cluster();
   beat();
   greet();
-  watch_removal();
+  removal_.settle(fetcher_.is_behind(learner_.applied()));
   update_standing();
   write_checkpoint();
   // Not before: a checkpoint needs what lies above its snapshot.
-  learner_.forget_old(sender_.needed_from());
+  learner_.forget_old(snapshots_.sender().needed_from());
 }
 
 void Replica::Implementation::on(const Deliver& deliver) {
@@ -173,7 +173,7 @@ void Replica::Implementation::on(const Deliver& deliver) {
 
 void Replica::Implementation::fail(const EntryId& id, AppendErrorKind kind, Fate fate) {
   AppendError error{.kind = kind, .fate = fate};
-  if (kind == AppendErrorKind::kPassive) error.detail = passive_detail_;
+  if (kind == AppendErrorKind::kPassive) error.detail = participant_.detail();
   if (kind == AppendErrorKind::kDisoriented) error.detail = ejected_;
   if (kind == AppendErrorKind::kTooLarge) {
     error.detail = "the entry is longer than Limits::entry_bytes_max, " +
@@ -186,7 +186,7 @@ std::optional<AppendErrorKind> Replica::Implementation::append_refusal(const App
   if (append.entry.payload.size() > shared_.options.limits.entry_bytes_max) {
     return AppendErrorKind::kTooLarge;
   }
-  if (storage_trouble_) return AppendErrorKind::kStorage;
+  if (participant_.has_storage_trouble()) return AppendErrorKind::kStorage;
   if (!may_vote()) {
     // A node that lacks entries may be a member without knowing it.
     const bool is_outsider =
@@ -222,7 +222,7 @@ void Replica::Implementation::on(const Read& read) {
   AppendError error{.fate = Fate::kDidNotHappen};
   if (shut_down_) {
     error.kind = AppendErrorKind::kShutDown;
-  } else if (!learner_.has_state() && !loader_.has_value()) {
+  } else if (!learner_.has_state() && !snapshots_.is_loading()) {
     error.kind = AppendErrorKind::kDisoriented;
     error.detail = ejected_;
   } else if (reads_.begin(read)) {
@@ -241,15 +241,14 @@ void Replica::Implementation::on(const Written& written) {
   shared_.pace.written(written.sequence, shared_.now);
   learner_.written(written.sequence);
   founding_.written(written.sequence);
-  if (admission_sequence_ != 0 && written.sequence >= admission_sequence_) admission_sequence_ = 0;
+  participant_.written(written.sequence);
   count_own_votes(written.sequence);
 }
 
 void Replica::Implementation::on(const StorageTrouble& trouble) {
-  if (storage_trouble_ == trouble.trouble) return;
+  if (participant_.has_storage_trouble() == trouble.trouble) return;
   SYNOD_MARK("replica.storage-trouble");
-  storage_trouble_ = trouble.trouble;
-  passive_detail_ = trouble.why;
+  participant_.set_storage_trouble(trouble.trouble ? std::optional(trouble.why) : std::nullopt);
   shared_.pace.forget_writes();
   if (trouble.trouble) {
     election_.stop();
@@ -267,7 +266,7 @@ void Replica::Implementation::on(const Eject& given) { eject(given.reason); }
 void Replica::Implementation::on(const ShutDown& /*shut_down*/) {
   if (shut_down_) return;
   shut_down_ = true;
-  receiver_.end();
+  snapshots_.receiver().end();
   election_.stop();
   resign({}, AppendErrorKind::kShutDown);
   const AppendError error{.kind = AppendErrorKind::kShutDown, .fate = Fate::kDidNotHappen};
@@ -304,7 +303,7 @@ Timestamp Replica::Implementation::deadline() const {
   if (halted()) return Timestamp::max();
   Timestamp deadline = std::min({founding_.deadline(), election_.deadline(), proposer_.deadline(),
                                  reads_.deadline(), readmission_.deadline(), leadership_.deadline(),
-                                 canvass_.deadline(), receiver_.deadline(), beat_at_});
+                                 canvass_.deadline(), snapshots_.receiver().deadline(), beat_at_});
   if (may_fetch()) deadline = std::min(deadline, fetcher_.deadline(learner_.applied()));
   if (lacks_state()) deadline = std::min(deadline, fetcher_.state_deadline());
   if (must_settle()) deadline = std::min(deadline, ask_to_settle_at_);
@@ -318,10 +317,9 @@ Timestamp Replica::Implementation::deadline() const {
   if (catches_up()) {
     deadline = std::min(deadline, lacking_since_.after(shared_.options.quorum_timeout));
   }
-  if (seeks_admission()) deadline = std::min(deadline, readmission_.announce_at());
+  if (participant_.seeks_admission()) deadline = std::min(deadline, readmission_.announce_at());
   if (membership_.newest() != nullptr) deadline = std::min(deadline, greet_at_);
-  deadline = std::min(deadline, ask_next_members_at_);
-  if (removal_.has_value()) deadline = std::min(deadline, removal_->ask_at);
+  deadline = std::min({deadline, ask_next_members_at_, removal_.deadline()});
   // Never in the past: what is due was looked at in this turn.
   constexpr Duration kBreath = Duration(200);
   return std::max(deadline, shared_.now.after(kBreath));

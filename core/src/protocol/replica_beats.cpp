@@ -19,12 +19,12 @@ PeerReport Replica::Implementation::report() const {
           .hops = leader.hops,
           .may_vote = may_vote(),
           .may_campaign = may_campaign(),
-          .rate_max = sender_.rate_max()};
+          .rate_max = snapshots_.sender().rate_max()};
 }
 
 // The leader appends no faster than every sender of a snapshot allows (ADR 33).
 void Replica::Implementation::limit_rate() {
-  std::uint64_t rate = sender_.rate_max();
+  std::uint64_t rate = snapshots_.sender().rate_max();
   for (const auto& [node, row] : peers_.rows()) {
     const bool is_fresh = row.reached_at >= lately();
     if (is_fresh && row.report.has_value()) rate = lower_rate(rate, row.report->rate_max);

@@ -24,15 +24,15 @@
 #include "protocol/log_time.hpp"
 #include "protocol/membership.hpp"
 #include "protocol/memories.hpp"
+#include "protocol/participant.hpp"
 #include "protocol/peers.hpp"
 #include "protocol/promise_sender.hpp"
 #include "protocol/proposer.hpp"
 #include "protocol/readmission.hpp"
 #include "protocol/reads.hpp"
+#include "protocol/removal.hpp"
 #include "protocol/shared.hpp"
-#include "protocol/snapshot_receiver.hpp"
-#include "protocol/snapshot_saver.hpp"
-#include "protocol/snapshot_sender.hpp"
+#include "protocol/snapshot_keeper.hpp"
 #include "protocol/strangers.hpp"
 #include "protocol/witness.hpp"
 
@@ -137,11 +137,12 @@ class Replica::Implementation {
   void apply(const PlacedEntry& placed);
   void eject(const std::string& reason);
   [[nodiscard]] bool may_fetch() const {
-    return learner_.has_state() && membership_.genesis().has_value() && !is_installing();
+    return learner_.has_state() && membership_.genesis().has_value() && !snapshots_.is_installing();
   }
   [[nodiscard]] bool lacks_state() const {
     if (SYNOD_MUTANT("ejected-node-waits")) return false;
-    return !learner_.has_state() && membership_.genesis().has_value() && !is_installing();
+    return !learner_.has_state() && membership_.genesis().has_value() &&
+           !snapshots_.is_installing();
   }
   void on(From from, const TimeQuery& query);
   void on(From from, const TimeAnswer& answer);
@@ -161,29 +162,21 @@ class Replica::Implementation {
   void replay(const AcceptedRecord& accepted) { acceptor_.restore(accepted); }
   void replay(const CommittedRecord& committed);
   void replay(const CommitMarkRecord& mark);
-  void replay(const AdmissionRecord& admission) { admitted_from_ = admission.votes_from; }
+  void replay(const AdmissionRecord& admission) { participant_.restore(admission); }
   void replay(const GenesisVoteRecord& vote) { founding_.restore(vote); }
   void replay(const ReplacementRecord& /*replaces*/) { founding_.replaces_a_memory(); }
 
   // replica_snapshots.cpp: taking, sending and installing snapshots.
-  void on(const TakeSnapshot& /*take*/) { wants_snapshot_ = true; }
+  void on(const TakeSnapshot& /*take*/) { snapshots_.want(); }
   void on(const InstallSnapshot& install);
-  void on(const PartSaved& saved);
+  void on(const PartSaved& saved) { snapshots_.on(saved); }
   void on(const SnapshotRead& read);
-  void on(From from, const SnapshotRequest& request);
+  void on(From from, const SnapshotRequest& request) { snapshots_.on(from.first, request); }
   void on(From from, const SnapshotChunk& chunk);
-  void on(From from, const Retain& retain) { sender_.on(from.first, retain); }
-  void settle_snapshots();
-  void take_snapshot();
+  void on(From from, const Retain& retain) { snapshots_.sender().on(from.first, retain); }
   void load(const SnapshotRead& read);
   void install(const LoadedSnapshot& loaded);
   void write_checkpoint();
-  [[nodiscard]] RoundNum useful_snapshot_from() const;
-  // The node has all bytes of another node's snapshot.
-  [[nodiscard]] bool is_installing() const {
-    return loader_.has_value() || (saver_.is_receiving() && !receiver_.is_fetching());
-  }
-  [[nodiscard]] SnapshotStatus snapshot_status() const;
 
   // replica_standing.cpp: this node's place in the cluster.
   void hear_of_founding(const Speaker& speaker, const Message& message);
@@ -205,13 +198,12 @@ class Replica::Implementation {
   void on(From from, const Vouch& vouch);
   void on(From /*from*/, const Note& /*note*/) {}  // The runner's: it never comes here.
   void found();
-  [[nodiscard]] bool counts_in_next_round() const;
-  [[nodiscard]] bool has_counted() const;
-  [[nodiscard]] bool is_superseded() const;
   void update_participation();
   void update_standing();
   void watch_losses();
-  [[nodiscard]] bool may_vote() const { return participation_ == Participation::kActive; }
+  [[nodiscard]] bool may_vote() const {
+    return participant_.participation() == Participation::kActive;
+  }
   [[nodiscard]] bool may_campaign() const;
   [[nodiscard]] Standing standing() const;
   // The nodes to ask for settled entries; looked up anew only when the electorates change.
@@ -226,8 +218,6 @@ class Replica::Implementation {
   [[nodiscard]] bool halted() const { return !violation_.empty(); }
 
   // replica_members.cpp: how members come and go.
-  [[nodiscard]] bool seeks_admission() const;
-  void seek_admission();
   void watch_cluster();
   [[nodiscard]] bool wants_other_members() const {
     return membership_.wanted() != nullptr || !membership_.refusal().empty();
@@ -238,7 +228,6 @@ class Replica::Implementation {
   void admit_others();
   void change_members();
   void append_built_in(EntryKind kind, Payload payload);
-  void watch_removal();
 
   Shared shared_;
   StateMachine& state_;
@@ -255,12 +244,12 @@ class Replica::Implementation {
   Proposer proposer_;
   Reads reads_;
   Timekeeper timekeeper_;
-  SnapshotSaver saver_;
-  SnapshotSender sender_;
-  SnapshotReceiver receiver_;
+  SnapshotKeeper snapshots_;
   Fetcher fetcher_;
   Founding founding_;
   Readmission readmission_;
+  Participant participant_;
+  Removal removal_;
   Memories memories_;
   Strangers strangers_;
   Witness witness_;
@@ -275,16 +264,10 @@ class Replica::Implementation {
   };
   std::deque<OwnVote> own_votes_;
 
-  // Standing and participation.
+  // Standing.
   Standing standing_ = Standing::kDisoriented;
-  Participation participation_ = Participation::kPassive;
-  PassiveReason passive_reason_ = PassiveReason::kGenesis;
-  std::string passive_detail_;
   std::string ejected_;  // Why the node has no state; empty if it has one, or never had.
   Timestamp greet_at_;
-  std::optional<RoundNum> admitted_from_;  // Recorded: this incarnation votes from here on.
-  std::uint64_t admission_sequence_ = 0;   // Until the record is durable.
-  bool storage_trouble_ = false;
   Timestamp ask_for_life_at_;  // When this node may ask the members to speak.
   Timestamp asked_for_cluster_at_;  // When a node without a cluster last asked for this one.
   bool told_of_losses_ = false;
@@ -316,25 +299,7 @@ class Replica::Implementation {
   Timestamp warn_of_objection_at_ = Timestamp::max();
   std::string last_objection_;  // That was told.
 
-  // Snapshots.
-  bool wants_snapshot_ = false;
-  bool saved_since_request_ = false;
-  SnapshotPtr given_;  // By the user; it waits for the saver.
-  std::optional<SnapshotLoader> loader_;
-  std::optional<RoundNum> checkpoint_wanted_;
-  RoundNum checkpoint_round_;  // Of the last one.
-  bool checkpoint_lacks_snapshot_ = false;
   RoundNum replayed_mark_;  // While the journal is read back.
-
-  // Removal (H20).
-  struct Removal {
-    RoundNum boundary;
-    ElectoratePtr successors;
-    AcceptorSet durable = 0;
-    Timestamp ask_at;
-  };
-  std::optional<Removal> removal_;
-  bool told_of_removal_ = false;
 
   // For check_invariants(): what may never fall.
   mutable CoordNum checked_promise_;

@@ -158,7 +158,7 @@ void Replica::Implementation::eject(const std::string& reason) {
   proposer_.fail_queue(error);
   reads_.fail_all(error);
   election_.stop();
-  saver_.abandon();
+  snapshots_.saver().abandon();
   learner_.drop_state();
   fetcher_.lost_state();
   ejected_ = "the node dropped its state: " + reason;
@@ -200,21 +200,15 @@ void Replica::Implementation::on(From from, const Fetch& fetch) {
 
 void Replica::Implementation::on(From from, const Entries& entries) {
   for (const PlacedEntry& placed : entries.entries) commit(placed, from.first);
-  if (from.first == receiver_.sender() && !entries.entries.empty()) {
-    receiver_.made_progress(learner_.applied());
+  if (from.first == snapshots_.receiver().sender() && !entries.entries.empty()) {
+    snapshots_.receiver().made_progress(learner_.applied());
   }
   fetcher_.on(from.first, entries);
   const std::uint64_t ahead = shared_.options.limits.accepted_ahead_max;
   highest_seen_ =
       std::max(highest_seen_, std::min(entries.settled_to, learner_.applied().plus(ahead)));
   shared_.outbox.event(PeerProgress{from.first, entries.settled_to, entries.retained_from});
-  if (!removal_.has_value()) return;
-  if (entries.durable_to >= removal_->boundary.previous()) {
-    removal_->durable |= removal_->successors->bit_of(from.first, from.second);
-  }
-  // The successors may not have heard of the last round that this node settled: they were not its
-  // members, and perhaps no other node knows it. So this node answers as if they had asked.
-  if (entries.settled_to < removal_->boundary.previous()) {
+  if (removal_.on(from.first, from.second, entries)) {
     const RoundNum first = entries.settled_to.next();
     on(from, Fetch{0, first, first.plus(shared_.options.limits.fetch_entries_max)});
   }
@@ -307,7 +301,7 @@ void Replica::Implementation::replay(Recovered recovered) {
   // The node was stopped after it had saved another node's snapshot, and before the checkpoint: what
   // is recorded from here on rests on it, and the storage has to know (H19).
   if (recovered.snapshot.has_value() && replayed_mark_ < recovered.snapshot->saved.round) {
-    checkpoint_wanted_ = recovered.snapshot->saved.round;
+    snapshots_.want_checkpoint(recovered.snapshot->saved.round);
   }
   found();
   if (!halted()) apply_ready();

@@ -10,20 +10,6 @@
 
 namespace synod {
 
-// --- Admission, and changes of members.
-
-bool Replica::Implementation::seeks_admission() const {
-  return participation_ == Participation::kPassive &&
-         (passive_reason_ == PassiveReason::kMemoryLost ||
-          passive_reason_ == PassiveReason::kNotMember) &&
-         membership_.welcomes(shared_.options.id);
-}
-
-// A node whose memory does not count asks to be let in.
-void Replica::Implementation::seek_admission() {
-  if (seeks_admission()) readmission_.announce(sources());
-}
-
 // Why the members that the state wants do not take part yet, for a person.
 std::string Replica::Implementation::objection() const {
   if (!membership_.refusal().empty()) return membership_.refusal();
@@ -182,44 +168,6 @@ void Replica::Implementation::append_built_in(EntryKind kind, Payload payload) {
   append.entry.payload = std::move(payload);
   append.deadline = shared_.now.after(shared_.options.campaign_timeout * 4);
   proposer_.enqueue_first(std::move(append));
-}
-
-// --- Removal (H20).
-
-void Replica::Implementation::watch_removal() {
-  const RoundNum next = learner_.applied().next();
-  const ElectoratePtr& electorate = membership_.at(next);
-  if (electorate == nullptr) return removal_.reset();  // It has no state.
-  const NodeId self = shared_.options.id;
-  const bool is_member = electorate->has_member(self);
-  // If the state wants this node again, its directory is needed.
-  if (is_member || membership_.welcomes(self)) {
-    told_of_removal_ = false;
-    removal_.reset();
-    return;
-  }
-  if (told_of_removal_ || !membership_.was_dismissed(self)) return;
-  // Later successors count, too: the first ones may have been removed and stopped since.
-  if (!removal_.has_value() || removal_->successors != electorate) {
-    removal_ = Removal{next, electorate, 0, shared_.now};
-  }
-  const ElectoratePtr& successors = removal_->successors;
-  // What it does not know yet may be that the state wants it again.
-  const bool is_behind = fetcher_.is_behind(learner_.applied());
-  if ((!is_behind && successors->is_phase1_quorum(removal_->durable) &&
-       successors->is_phase2_quorum(removal_->durable)) ||
-      SYNOD_MUTANT("removed-too-early")) {
-    SYNOD_MARK("replica.removal-complete");
-    shared_.outbox.event(RemovalComplete{removal_->boundary});
-    removal_.reset();
-    told_of_removal_ = true;
-    return;
-  }
-  if (shared_.now < removal_->ask_at) return;
-  removal_->ask_at = shared_.now.after(shared_.jittered(shared_.options.retransmit_after * 2));
-  std::vector<NodeId> missing = successors->ids(successors->all() & ~removal_->durable);
-  // An empty range: only how far they are is asked for.
-  shared_.outbox.send(std::move(missing), Fetch{shared_.prng.next(), RoundNum(1), RoundNum(0)});
 }
 
 }  // namespace synod

@@ -64,7 +64,8 @@ bool Replica::Implementation::knows(NodeId id) {
 void Replica::Implementation::doubt(NodeId stranger) {
   if (!state_.may_change_members() && !SYNOD_MUTANT("fixed-members-ask-strangers")) return;
   // A node without its state makes no progress, but is not stranded while it knows a leader.
-  if (is_installing() || (lacks_state() && leader().is_known())) return strangers_.reassure();
+  if (snapshots_.is_installing() || (lacks_state() && leader().is_known()))
+    return strangers_.reassure();
   strangers_.called_by(stranger);
   if (!may_vote()) return;
   strangers_.on(shared_.options.id, shared_.options.incarnation,
@@ -170,95 +171,12 @@ void Replica::Implementation::found() {
   (void)extend_window(concurrency());
 }
 
-// Whether the next round counts this memory. One that was replaced votes on until the change binds:
-// nothing else can settle the rounds before.
-bool Replica::Implementation::counts_in_next_round() const {
-  const ElectoratePtr& next = membership_.at(learner_.applied().next());
-  return next != nullptr &&
-         next->incarnation_of(shared_.options.id) == shared_.options.incarnation &&
-         !SYNOD_MUTANT("replaced-memory-stops-early");
-}
-
-// Whether this memory ever counted.
-bool Replica::Implementation::has_counted() const {
-  return admitted_from_.has_value() || membership_.genesis()->incarnation_of(shared_.options.id) ==
-                                           shared_.options.incarnation;
-}
-
-// Another memory of this node was chosen after this one: after a restart the log may not have been
-// applied that far yet, so only a log that is far enough can tell.
-bool Replica::Implementation::is_superseded() const {
-  return learner_.applied().next() >= *admitted_from_ && !counts_in_next_round() &&
-         membership_.last_chosen(shared_.options.id) != shared_.options.incarnation;
-}
-
 void Replica::Implementation::update_participation() {
   found();
-  Participation next = Participation::kPassive;
-  PassiveReason reason = PassiveReason::kNone;
-  std::string detail;
-  RoundNum votes_from;
-  const auto from = membership_.counts_from(shared_.options.id, shared_.options.incarnation,
-                                            learner_.applied().next());
-  // It may have been admitted, replaced and admitted again.
-  const bool is_admitted =
-      admitted_from_.has_value() && (!from.has_value() || *from <= *admitted_from_);
-  if (storage_trouble_) {
-    reason = PassiveReason::kStorage;
-    detail = passive_detail_;
-  } else if (!membership_.genesis().has_value()) {
-    reason = PassiveReason::kGenesis;
-    detail = founding_.detail();
-  } else if (is_admitted && admission_sequence_ == 0 && !is_superseded()) {
-    next = Participation::kActive;
-    votes_from = *admitted_from_;
-  } else if (!from.has_value() && SYNOD_MUTANT("empty-journal-votes")) {
-    next = Participation::kActive;
-  } else if (!from.has_value()) {
-    const bool never = membership_.last_chosen(shared_.options.id) == Incarnation(0);
-    reason = never ? PassiveReason::kNotMember : PassiveReason::kMemoryLost;
-    detail = founding_.detail();
-    const std::vector<NodeId> missing = membership_.missing();
-    if (detail.empty() && std::ranges::find(missing, shared_.options.id) != missing.end()) {
-      detail = "the state wants this node as a member. It can vote once all new members are running and have "
-               "caught up with the log";
-    } else if (detail.empty() && never) {
-      detail = "this node is not a member, so it does not vote. To make it one, append an entry that adds "
-               "it to the members (docs/how-to/members.md)";
-    } else if (detail.empty()) {
-      detail = "this node has lost its journal, so it does not vote. It votes again when a quorum of the "
-               "other nodes has admitted it: make sure that they run";
-    }
-    if (!never && has_counted()) {
-      detail = "this node has run with a later directory than this one, perhaps with an empty one while "
-               "its volume was missing. If the other nodes can form a quorum, they admit this node within "
-               "seconds, and you need not do anything. Otherwise stop the node, and start it with the "
-               "later directory. If another process runs as this node, stop one of the two";
-    }
-  } else if (*from == RoundNum(1)) {
-    next = Participation::kActive;
-    votes_from = *from;
-  } else {
-    // Votes only from where its memory counts, and once it durably holds all that came before.
-    next = Participation::kPartiallyActive;
-    votes_from = *from;
-    const bool caught_up =
-        learner_.durably_applied() >= from->previous() || SYNOD_MUTANT("votes-before-caught-up");
-    if (caught_up && !is_admitted) {
-      admitted_from_ = *from;
-      SYNOD_MARK("replica.new-memory-votes");
-      shared_.outbox.record(AdmissionRecord{*from});
-      admission_sequence_ = shared_.outbox.sequence();
-    }
-  }
-  if (next == participation_ && reason == passive_reason_ && detail == passive_detail_) return;
-  const Participation before = std::exchange(participation_, next);
-  passive_reason_ = reason;
-  passive_detail_ = detail;
-  if (next == Participation::kPassive) election_.stop();
+  if (!participant_.update()) return;
+  if (participant_.participation() == Participation::kPassive) election_.stop();
   // The others learn at once with which memory it runs, and it learns from them what it missed.
-  if (next == Participation::kActive) ask_for_signs_of_life(NodeId(0));
-  shared_.outbox.event(ParticipationChanged{before, next, reason, votes_from, std::move(detail)});
+  if (may_vote()) ask_for_signs_of_life(NodeId(0));
 }
 
 // --- Standing.
@@ -296,8 +214,9 @@ void Replica::Implementation::watch_losses() {
   // A node that is behind does not know yet which memories count. One whose own memory is lost learns
   // whether it is behind from the others.
   const bool has_leader = memories_.can_choose() && leader().is_known();
-  const bool may_be_behind = fetcher_.lacks_what_another_has(learner_.applied()) ||
-                             (participation_ == Participation::kPassive && !peers_.heard_all());
+  const bool may_be_behind =
+      fetcher_.lacks_what_another_has(learner_.applied()) ||
+      (participant_.participation() == Participation::kPassive && !peers_.heard_all());
   const bool in_doubt = has_leader || may_be_behind;
   // A node without a cluster answers no question about the log, and cannot have been admitted.
   const Timestamp answered_at = std::max(fetcher_.answered_at(), asked_for_cluster_at_);
@@ -339,11 +258,12 @@ ReplicaView Replica::Implementation::view() const {
   view.id = shared_.options.id;
   view.incarnation = shared_.options.incarnation;
   view.standing = standing();
-  view.participation = participation_;
-  view.passive_reason = passive_reason_;
-  view.participation_detail = told_of_losses_     ? kStopped
-                              : !ejected_.empty() ? ejected_ + (loader_ ? "" : kWaitsForState)
-                                                  : passive_detail_;
+  view.participation = participant_.participation();
+  view.passive_reason = participant_.reason();
+  view.participation_detail = told_of_losses_ ? kStopped
+                              : !ejected_.empty()
+                                  ? ejected_ + (snapshots_.is_loading() ? "" : kWaitsForState)
+                                  : participant_.detail();
   view.applied = learner_.applied();
   view.durably_applied = learner_.durably_applied();
   view.highest_seen = std::max(highest_seen_, fetcher_.known_settled());
@@ -365,7 +285,8 @@ ReplicaView Replica::Implementation::view() const {
   view.further_losses = static_cast<std::uint64_t>(std::max(memories_.further_losses(), 0));
   view.sessions = learner_.origins().sessions().count;
   view.log_digest = learner_.digest();
-  view.snapshots = snapshot_status();
+  view.snapshots = snapshots_.status();
+  view.snapshots.rate_max = proposer_.rate_max();
   return view;
 }
 

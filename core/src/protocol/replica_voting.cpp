@@ -179,7 +179,8 @@ std::vector<NodeId> Replica::Implementation::listeners_of(NodeId proposer) const
 // --- The proposer's side.
 
 bool Replica::Implementation::may_campaign() const {
-  if (shut_down_ || storage_trouble_ || !learner_.has_state() || !may_vote()) return false;
+  if (shut_down_ || participant_.has_storage_trouble() || !learner_.has_state() || !may_vote())
+    return false;
   const ElectoratePtr& electorate = membership_.at(learner_.applied().next());
   if (electorate == nullptr) return false;
   const Member* self = electorate->cluster()->find(shared_.options.id);
@@ -200,7 +201,7 @@ bool Replica::Implementation::is_cut_off() const {
 
 AppendError Replica::Implementation::why_no_leader() const {
   AppendError error = election_.error();
-  error.detail = cluster_id_ == ClusterId() ? passive_detail_
+  error.detail = cluster_id_ == ClusterId() ? participant_.detail()
                  : error.abstentions.empty()
                      ? "this node reaches no leader: check that a quorum of the members runs, "
                        "that their disks work and have space, and "
@@ -230,7 +231,7 @@ void Replica::Implementation::consider_campaign() {
   // An append that is to gain leadership takes it even from a leader that works, but only if
   // this node has lately heard enough nodes to elect another one, and does not wait for a snapshot.
   const auto may_take_over = [this] {
-    return heard_quorums(lately(), false) && !receiver_.is_fetching();
+    return heard_quorums(lately(), false) && !snapshots_.receiver().is_fetching();
   };
   const bool insists =
       proposer_.wants_mandate() && !proposer_.leads() && (!leader().is_known() || may_take_over());

@@ -15,15 +15,18 @@ synod_add_test(synod_unit_protocol LABEL unit
     memories_test.cpp
     origins_test.cpp
     pace_test.cpp
+    participant_test.cpp
     promise_sender_test.cpp
     proposer_test.cpp
     readmission_test.cpp
     reads_test.cpp
+    removal_test.cpp
     replica_hazards_test.cpp
     replica_test.cpp
     round_ring_test.cpp
     salvage_test.cpp
     snapshot_codec_test.cpp
+    snapshot_keeper_test.cpp
     snapshots_test.cpp
     strangers_test.cpp
     support.cpp
