@@ -45,6 +45,10 @@ class Receiver {
   // A problem with another node that an operator should know: which node refuses which, the
   // address, and what to do. Say each text once.
   virtual void warn(std::string /*text*/) {}
+  // The process of `node` seems to have ended: it closed its connection, and a new one failed. If
+  // it led, the members elect another leader without waiting for a time-out. Optional, and only a
+  // hint: a false report costs a few messages, or a change of leader if a quorum gets it at once.
+  virtual void gone(NodeId /*node*/) {}
 };
 
 // Everything is called on the node's thread.

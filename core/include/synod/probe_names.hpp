@@ -56,6 +56,7 @@ inline constexpr std::string_view kMarkNames[] = {
     "journal.takes-an-older-snapshot",
     "journal.writes-the-last-batch-again",
     "leadership.an-earlier-leader-comes-late",
+    "leadership.leader-is-gone",
     "leadership.leader-says-that-it-resigned",
     "leadership.takes-a-detour",
     "learner.committed-and-not-accepted",

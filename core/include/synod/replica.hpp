@@ -44,6 +44,10 @@ struct Deliver {
   // this one proves nothing about which cluster it belongs to.
   bool reached = false;
 };
+// As Receiver::gone() in synod/communicator.hpp.
+struct PeerGone {
+  NodeId node;
+};
 struct Append {
   Entry entry;  // A nil id becomes one without an origin.
   Importance importance = Importance::kGainLeadership;
@@ -93,8 +97,9 @@ struct SnapshotRead {
 struct ShutDown {};
 struct Tick {};
 
-using Input = std::variant<Deliver, Append, Read, FetchRange, Written, StorageTrouble, TakeSnapshot,
-                           InstallSnapshot, PartSaved, SnapshotRead, Eject, ShutDown, Tick>;
+using Input =
+    std::variant<Deliver, Append, Read, FetchRange, Written, StorageTrouble, TakeSnapshot,
+                 InstallSnapshot, PartSaved, SnapshotRead, Eject, ShutDown, Tick, PeerGone>;
 
 // --- What comes out ------------------------------------------------------------------------------
 

@@ -85,6 +85,7 @@ class Runner final : private Receiver {
  private:
   void receive(std::span<Received> received) override;
   void warn(std::string text) override;
+  void gone(NodeId node) override;
   class Implementation;
   std::unique_ptr<Implementation> implementation_;
 };

@@ -99,6 +99,7 @@ inline constexpr Mutant kMutants[] = {
     {"campaigns-unasked", "H15", "a node campaigns although a quorum trusts the leader"},
     {"failed-leader-goes-first", "H15", "nodes that cannot lead keep the others from campaigning"},
     {"resigned-leader-is-trusted", "H15", "followers wait for a leader that says that it resigned"},
+    {"dead-leader-is-trusted", "H15", "followers wait for a leader whose connections have closed"},
     {"unheard-node-takes-no-detour", "H15", "a node talks to a leader that does not hear it"},
     {"open-rounds-do-not-age", "H15",
      "a leader whose proposals fail stays while its beats are echoed"},

@@ -400,7 +400,7 @@ void TcpCommunicator::Implementation::on_ended(TcpConnection& connection) {
   const NodeId id = connection.is_dialled() ? connection.expected() : connection.peer().id;
   TcpPeer* const found = find(id);
   if (found == nullptr) return;
-  found->lost(connection);
+  if (found->lost(connection) && receiver_ != nullptr) receiver_->gone(id);
   if (!found->is_guest() || found->is_connected()) return;
   found->close();
   peers_.erase(id);

@@ -130,17 +130,25 @@ void TcpPeer::retire(TcpConnection& connection) {
   connection.retire();
 }
 
-void TcpPeer::lost(TcpConnection& connection) {
+bool TcpPeer::lost(TcpConnection& connection) {
+  bool at_once = false;
   if (dialling_.get() == &connection) {
     dialling_ = nullptr;
     doubted_ = false;
     ++failures_;
   } else if (connection_.get() == &connection) {
     connection_ = nullptr;
+    may_be_gone_ = true;
+    failures_ = 0;
+    // A peer that closes each new connection must not keep this node busy.
+    at_once =
+        std::chrono::steady_clock::now() - connection.up_since() > shared_->options.redial_min;
   } else {
-    return;
+    return false;
   }
-  if (reached_ && wants_to_dial() && !dialling_ && !dial_pending_) dial_later();
+  if (reached_ && wants_to_dial() && !dialling_ && !dial_pending_) at_once ? dial() : dial_later();
+  const bool all_failed = !connection_ && failures_ > 0 && failures_ >= addresses_.size();
+  return all_failed && std::exchange(may_be_gone_, false);
 }
 
 void TcpPeer::complain() {

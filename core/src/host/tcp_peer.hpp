@@ -38,8 +38,9 @@ class TcpPeer : public std::enable_shared_from_this<TcpPeer> {
 
   // `connection` came up. Of two, one is kept and the other retired.
   void adopt(TcpConnection& connection);
-  // `connection` ended; nothing happens unless it is this peer's.
-  void lost(TcpConnection& connection);
+  // `connection` ended; nothing happens unless it is this peer's. True, once, if the peer is gone:
+  // its connection had ended, and a call to each of its addresses has now failed.
+  [[nodiscard]] bool lost(TcpConnection& connection);
   // Ends everything; nothing may be called after it.
   void close();
 
@@ -94,6 +95,7 @@ class TcpPeer : public std::enable_shared_from_this<TcpPeer> {
   bool dial_pending_ = false;  // Waiting to dial, or for a name.
   unsigned failures_ = 0;      // Since the last completed handshake.
   bool complained_ = false;
+  bool may_be_gone_ = false;   // The connection ended, and lost() has not reported that yet.
   bool stranger_ = false;      // The last dialling found one.
   std::uint64_t session_found_ = 0;  // At the address; 0: none.
   std::vector<std::uint64_t> left_;  // Sessions whose place another one of the same memory took.

@@ -286,6 +286,7 @@ void Runner::run_turn() { implementation_->run_turn(); }
 void Runner::promise_turn() { implementation_->promise_turn(); }
 void Runner::receive(std::span<Received> received) { implementation_->receive(received); }
 void Runner::warn(std::string text) { implementation_->warn(std::move(text)); }
+void Runner::gone(NodeId node) { implementation_->queue(PeerGone{node}); }
 void Runner::take_snapshot(SnapshotDone done) {
   implementation_->take_snapshot(std::move(done));
 }

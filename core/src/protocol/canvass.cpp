@@ -6,9 +6,14 @@
 
 namespace synod {
 
-void Canvass::stand_back() {
+void Canvass::stand_back(NodeId candidate) {
   const Duration pause = shared_.pace.patience(shared_.options.campaign_timeout / 2);
   not_before_ = std::max(not_before_, shared_.now.after(pause));
+  waits_for_ = candidate;
+}
+
+void Canvass::gone(NodeId node) {
+  if (node == waits_for_) not_before_ = std::min(not_before_, shared_.now);
 }
 
 bool Canvass::take_turn(const Electorate* electorate, RoundNum applied) {

@@ -20,8 +20,10 @@ class Canvass {
         leadership_(leadership),
         not_before_(shared.now.after(shared.beat())) {}
 
-  // Another node campaigns, or this one has just failed to lead: the others get time to win.
-  void stand_back();
+  // `candidate` campaigns, or (0) this node has just failed to lead: the others get time to win.
+  void stand_back(NodeId candidate = {});
+  // A candidate that is gone needs no more time.
+  void gone(NodeId node);
   // Call it in every turn. If it returns true, the node must campaign. `electorate` is that of the
   // round after `applied`; null if this node cannot campaign now.
   [[nodiscard]] bool take_turn(const Electorate* electorate, RoundNum applied);
@@ -35,6 +37,7 @@ class Canvass {
   const Peers& peers_;
   const Leadership& leadership_;
   Timestamp not_before_;
+  NodeId waits_for_;  // Until then.
   // After a campaign, the node lets all others go first for a while: it may be unable to lead.
   Timestamp goes_last_until_;
   int places_back_ = 0;

@@ -37,6 +37,12 @@ void Leadership::heard_by(NodeId from, bool hears) {
   if (from == trusted_.proposer) is_heard_ = hears || SYNOD_MUTANT("unheard-node-takes-no-detour");
 }
 
+void Leadership::gone(NodeId node) {
+  if (node != trusted_.proposer || shared_.now >= until_) return;
+  SYNOD_MARK("leadership.leader-is-gone");
+  until_ = Timestamp();
+}
+
 bool Leadership::update(const CoordNum& own) {
   const bool leads = own != CoordNum();
   if (leads) until_ = Timestamp();

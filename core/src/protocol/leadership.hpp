@@ -23,6 +23,8 @@ class Leadership {
   void on(NodeId from, Incarnation incarnation, const PeerReport& report);
   // `from` said in a beat whether it hears this node.
   void heard_by(NodeId from, bool hears);
+  // The process of `node` seems to have ended. If it has not, its next beat restores the trust.
+  void gone(NodeId node);
 
   // Brings view() up to date, and tells of a change; true if there was one. `own` is this node's
   // mandate, or zero.

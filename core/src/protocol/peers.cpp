@@ -47,6 +47,10 @@ bool Peers::on(NodeId node, const Echo& echo) {
   return true;
 }
 
+void Peers::gone(NodeId node) {
+  if (const auto row = rows_.find(node); row != rows_.end()) row->second.gone_at = shared_.now;
+}
+
 void Peers::admitted(NodeId node) {
   const auto known = rows_.find(node);
   if (known != rows_.end() && known->second.memory != membership_.last_chosen(node)) {
@@ -141,6 +145,7 @@ std::vector<PeerStatus> Peers::status(Timestamp now) const {
     peer.retained_from = row.retained_from;
     // A follower sends a beat in each quorum_timeout.
     const Timestamp lately = now.after(-2 * shared_.options.quorum_timeout);
+    if (row.gone_at >= row.heard_at) continue;
     if (row.heard_at >= lately) peer.link = PeerLink::kIncomingOnly;
     if (!row.reached_at.has_value() || row.reached_at->after(row.round_trip) < lately) continue;
     peer.link = PeerLink::kUp;

@@ -25,11 +25,13 @@ class Peers {
     std::optional<RoundNum> applied = {};  // From the last message that said so.
     Timestamp loaded_at = {};              // When this node last sent it a large repeat or promise.
     RoundNum retained_from = {};           // From its last answer to a fetch.
+    std::optional<Timestamp> gone_at = {};  // When the communicator last reported it gone.
 
     [[nodiscard]] bool is_passive() const { return report.has_value() && !report->may_vote; }
     // Whether it echoed a beat that left at `since` or later, and its echoes have not stopped.
     [[nodiscard]] bool answers(Timestamp since, const Shared& shared) const {
-      return reached_at >= since && shared.now < reached_at->after(round_trip + 3 * shared.beat());
+      return reached_at >= since && reached_at >= gone_at &&
+             shared.now < reached_at->after(round_trip + 3 * shared.beat());
     }
   };
 
@@ -40,6 +42,8 @@ class Peers {
   void hear(NodeId node, Incarnation memory, const Message& message);
   // False if a later beat was echoed already. Requires: hear() was called for the message.
   bool on(NodeId node, const Echo& echo);
+  // It counts as not answering until it echoes a later beat.
+  void gone(NodeId node);
   // Whether an answering peer's beat says something else about the leader than its last echo.
   [[nodiscard]] bool is_news(NodeId node, const PeerReport& report) const;
   // The log admitted a memory of `node`. Another one that was heard may be older, or newer than the

@@ -104,6 +104,13 @@ void Replica::Implementation::on(From from, const Echo& echo) {
   }
 }
 
+void Replica::Implementation::on(const PeerGone& gone) {
+  if (SYNOD_MUTANT("dead-leader-is-trusted")) return;
+  peers_.gone(gone.node);
+  leadership_.gone(gone.node);
+  canvass_.gone(gone.node);
+}
+
 void Replica::Implementation::take(From from, const PeerReport& report) {
   acceptor_.note_counter(report.promised);
   if (report.leader.proposer == from.first && report.leader > proposer_.coord()) {

@@ -115,6 +115,7 @@ class Replica::Implementation {
   // replica_beats.cpp: beats and echoes.
   void on(From from, const Beat& beat);
   void on(From from, const Echo& echo);
+  void on(const PeerGone& gone);
   void take(From from, const PeerReport& report);
   [[nodiscard]] PeerReport report() const;
   void follow_leader();

@@ -47,7 +47,7 @@ void Replica::Implementation::on(From from, const Prepare& prepare) {
     shared_.outbox.send(from.first, std::move(*abstention));
   } else if (auto* promising = std::get_if<Acceptor::Promising>(&answer)) {
     directive(DirectiveKind::kPrepare, prepare.round, prepare.coord);
-    if (!repeated) canvass_.stand_back();
+    if (!repeated) canvass_.stand_back(from.first);
     std::vector<Promise> pages = acceptor_.pages(prepare, std::move(promising->vote));
     const bool is_needed = !heard_quorums(lately(), false, from.first);
     if (!promises_.send({prepare.coord, prepare.page, repeated, is_needed}, std::move(pages)))

@@ -24,6 +24,7 @@ synod_add_library(simulation
     faults/fault_atlas.cpp
     faults/faults.cpp
     faults/founding_faults.cpp
+    faults/leadership_faults.cpp
     faults/link_faults.cpp
     faults/membership_faults.cpp
     faults/nemesis.cpp

@@ -77,6 +77,7 @@ class SimulatedNetwork::Endpoint final : public Communicator {
     gathered_.push_back(std::move(received));
     if (gathered_.size() == 1) hand_over_later();
   }
+  void gone(NodeId node) { receiver_->gone(node); }
 
  private:
   // This endpoint may be gone by then.
@@ -182,6 +183,22 @@ void SimulatedNetwork::heal(NodeId from, NodeId to) {
   clog(from, to, false);
   link(from, to) = Link{};
   link(from, to).conditions = NetworkConditions{};
+}
+
+void SimulatedNetwork::close_connections(NodeId place, NodeId node) {
+  for (std::size_t i = 1; i < ports_.size(); ++i) {
+    const NodeId other(i);
+    if (other != place && !is_cut(place, other) && !is_cut(other, place)) report_gone(other, node);
+  }
+}
+
+void SimulatedNetwork::report_gone(NodeId place, NodeId node) {
+  if (port(place).endpoint == nullptr) return;
+  // The end of the connection, a new call, and its refusal.
+  const Timestamp due = scheduler_.now().after(3 * delay(conditions_));
+  scheduler_.at(due, *port(place).lane, [this, place, node] {
+    if (Endpoint* const there = port(place).endpoint) there->gone(node);
+  });
 }
 
 void SimulatedNetwork::carry(Passage passage, const Message& message) {

@@ -190,6 +190,7 @@ void SimulatedNode::retire() {
 void SimulatedNode::kill() {
   world_.tell(Happening::kCrashes, site_.place, "is killed: what it wrote stays");
   end_life();
+  world_.network.close_connections(site_.place, id_);
   disk_.kill(prng_);
   life_.reset();
 }

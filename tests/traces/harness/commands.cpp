@@ -205,6 +205,8 @@ bool Commands::play_node(const Words& words, Actor& actor) {
     stage_->input(actor, Eject{rest_after(line_, 2)});
   } else if (verb == "full") {
     stage_->input(actor, StorageTrouble{words.at(2) == "yes", "no space"});
+  } else if (verb == "gone") {
+    stage_->input(actor, PeerGone{node_called(words.at(2).front())});
   } else if (verb == "shut-down") {
     stage_->input(actor, ShutDown{});
   } else if (verb == "vote") {

@@ -57,6 +57,33 @@ TEST_F(TcpCommunicatorTest, one_connection_serves_a_pair_in_both_directions) {
   EXPECT_EQ(one.received()[0].incarnation, Incarnation(200));
 }
 
+TEST_F(TcpCommunicatorTest, a_peer_that_ends_is_reported_once) {
+  TcpEnd one(io_, 1);
+  TcpEnd two(io_, 2);
+  TcpEnd never_connected(io_, 3);
+  const Member third{kThree, {}, 1, never_connected.address()};
+  never_connected.communicator().stop();
+  one.communicator().reach({{kTwo, {}, 1, two.address()}, third});
+  ASSERT_TRUE(joined(one, 1, two, 2));
+  two.communicator().stop();
+  ASSERT_TRUE(run_until(io_, [&] { return !one.reported_gone().empty(); }));
+  const std::uint64_t dialled = one.stats().dialled;
+  ASSERT_TRUE(run_until(io_, [&] { return one.stats().dialled >= dialled + 4; }));
+  EXPECT_EQ(one.reported_gone(), std::vector{kTwo});
+}
+
+TEST_F(TcpCommunicatorTest, a_peer_that_answers_the_next_call_is_not_gone) {
+  TcpEnd one(io_, 1);
+  auto two = std::make_unique<TcpEnd>(io_, 2);
+  const std::uint16_t port = two->communicator().port();
+  one.reach({two.get()});
+  ASSERT_TRUE(joined(one, 1, *two, 2));
+  two.reset();
+  TcpEnd again(io_, 2, {}, port);
+  ASSERT_TRUE(joined(one, 1, again, 2));
+  EXPECT_TRUE(one.reported_gone().empty());
+}
+
 TEST_F(TcpCommunicatorTest, of_two_that_dial_each_other_one_connection_stays) {
   TcpEnd one(io_, 1);
   TcpEnd two(io_, 2);

@@ -56,6 +56,7 @@ class TcpEnd final : public Receiver {
     for (Received& message : received) received_.push_back(std::move(message));
   }
   void warn(std::string text) override { warnings_.push_back(std::move(text)); }
+  void gone(NodeId node) override { gone_.push_back(node); }
   void reach(std::initializer_list<const TcpEnd*> others) {
     std::vector<Member> members;
     for (const TcpEnd* other : others) members.push_back({other->id_, {}, 1, other->address()});
@@ -74,6 +75,7 @@ class TcpEnd final : public Receiver {
   [[nodiscard]] const TcpStats& stats() const { return communicator_->stats(); }
   [[nodiscard]] const std::vector<Received>& received() const { return received_; }
   [[nodiscard]] const std::vector<std::string>& warnings() const { return warnings_; }
+  [[nodiscard]] const std::vector<NodeId>& reported_gone() const { return gone_; }
   // How many messages each call of receive() brought.
   [[nodiscard]] const std::vector<std::size_t>& calls() const { return calls_; }
   [[nodiscard]] bool is_connected(std::uint64_t id) const {
@@ -85,6 +87,7 @@ class TcpEnd final : public Receiver {
   std::unique_ptr<TcpCommunicator> communicator_;
   std::vector<Received> received_;
   std::vector<std::string> warnings_;
+  std::vector<NodeId> gone_;
   std::vector<std::size_t> calls_;
 };
 

@@ -111,6 +111,9 @@ enum class Fault : std::uint8_t {
   kMissingVolumes,    // All nodes start with empty directories, and get their own back later.
   kFounderWiped,      // A founder loses its disk during the founding.
 
+  // Leadership.
+  kFalseDeath,  // Nodes are told that the leader is gone, although it runs.
+
   // Unusual ways to use a cluster.
   kCrowdedTurns,           // A node gets several messages in one turn.
   kMixedOptions,           // Each start of a node has time-outs of its own.

@@ -104,6 +104,11 @@ class SimulatedNetwork {
   // Good conditions, no cut in any layer, no clog.
   void heal(NodeId from, NodeId to);
   [[nodiscard]] bool is_cut(NodeId from, NodeId to) const;
+  // The process at `place` has died, and its machine closes its connections: the nodes that it
+  // reaches are told that `node` is gone.
+  void close_connections(NodeId place, NodeId node);
+  // Tells the node at `place` so, soon, whether it is true or not.
+  void report_gone(NodeId place, NodeId node);
   // From now on a message waits up to so long at its receiver, which then gets all that has arrived
   // in one turn.
   void gather_for(Duration max) { gather_max_ = max; }

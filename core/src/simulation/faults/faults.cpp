@@ -32,6 +32,8 @@ constexpr std::array<std::string_view, kFaultCount> kFaultNames = {
     // Strangers.
     "neighbour", "shared-address", "strange-directory", "twin", "strange-frames", "missing-volumes",
     "founder-wiped",
+    // Leadership.
+    "false-death",
     // Usage.
     "crowded-turns", "mixed-options", "stubborn-voter", "reservations", "flexible-quorums",
     "learner", "acceptances-to-learners", "eject"};

@@ -10,6 +10,7 @@
 #include "simulation/faults/disk_faults.hpp"
 #include "simulation/faults/eject_faults.hpp"
 #include "simulation/faults/founding_faults.hpp"
+#include "simulation/faults/leadership_faults.hpp"
 #include "simulation/faults/link_faults.hpp"
 #include "simulation/faults/membership_faults.hpp"
 #include "simulation/faults/neighbour_faults.hpp"
@@ -37,6 +38,7 @@ Nemesis::Nemesis(World& world, Workload::Nodes& nodes, Workload& workload, const
   families_.push_back(std::make_unique<TwinFaults>(stage_));
   families_.push_back(std::make_unique<NeighbourFaults>(stage_));
   families_.push_back(std::make_unique<FoundingFaults>(stage_));
+  families_.push_back(std::make_unique<LeadershipFaults>(stage_));
   families_.push_back(std::make_unique<UsageFaults>(stage_));
   families_.push_back(std::make_unique<EjectFaults>(stage_));
   // The last: it starts whatever the others healed.

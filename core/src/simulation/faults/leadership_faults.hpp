@@ -1,0 +1,18 @@
+// What moves the lead although nothing is broken.
+#pragma once
+
+#include "simulation/faults/fault_family.hpp"
+
+namespace synod::simulation {
+
+class LeadershipFaults final : public FaultFamily {
+ public:
+  using FaultFamily::FaultFamily;
+
+  bool strike(Fault fault) override;
+
+ private:
+  void report_death();
+};
+
+}  // namespace synod::simulation
