@@ -43,6 +43,7 @@ class FakeContext final : public DecorationContext {
     sent.push_back({{to.begin(), to.end()}, {bytes.begin(), bytes.end()}});
   }
   void eject(std::string) override {}
+  void transfer_leadership(NodeId successor) override { transfers.push_back(successor); }
 
   // Lets time pass, and calls the decorations when they asked for it.
   void pass(Duration duration, std::initializer_list<Decoration*> decorations) {
@@ -75,6 +76,7 @@ class FakeContext final : public DecorationContext {
   std::vector<std::pair<EntryId, AppendError>> failed;
   std::vector<FetchRange> fetches;
   std::vector<Sent> sent;
+  std::vector<NodeId> transfers;
 };
 
 inline CoordNum coord(std::uint64_t counter, std::uint64_t proposer) {

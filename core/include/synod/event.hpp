@@ -127,6 +127,11 @@ struct MandateLost {
 struct LeaderChanged {
   Leader leader;
 };
+// A transfer of leadership that was asked for at this node has ended.
+struct TransferEnded {
+  NodeId successor;
+  std::string failure;  // For a person. Empty: `successor` leads.
+};
 struct Ejected {
   RoundNum round;
   std::string reason;
@@ -180,11 +185,12 @@ struct Violation {
   std::string text;
 };
 
-using Event = std::variant<Started, StandingChanged, ParticipationChanged, Installed,
-                           ClusterChanged, MemoryChanged, Committed, Applied, Gaps, Directive,
-                           VoteReceived, MandateWon, MandateLost, LeaderChanged, Ejected,
-                           AppendFailed, ReadReady, ReadFailed, SnapshotTaken, SnapshotFetched,
-                           PeerProgress, RemovalComplete, SilenceChanged, Warning, Violation>;
+using Event =
+    std::variant<Started, StandingChanged, ParticipationChanged, Installed, ClusterChanged,
+                 MemoryChanged, Committed, Applied, Gaps, Directive, VoteReceived, MandateWon,
+                 MandateLost, LeaderChanged, Ejected, AppendFailed, ReadReady, ReadFailed,
+                 SnapshotTaken, SnapshotFetched, PeerProgress, RemovalComplete, SilenceChanged,
+                 TransferEnded, Warning, Violation>;
 
 // One line of text, for a log or a trace.
 [[nodiscard]] std::string describe(const Event& event);

@@ -260,10 +260,14 @@ struct PeerReport {
   bool may_campaign = true;
   // Asks the leader to append at most so many bytes a second (ADR 33); 0: no limit.
   std::uint64_t rate_max = 0;
+  // It may campaign, and quorums of both phases have lately echoed its beats.
+  bool could_win = false;
+  Duration write_time = Duration::zero();  // As ReplicaStatus::write_time.
   friend bool operator==(const PeerReport&, const PeerReport&) = default;
   static auto fields(auto& m) {
     return std::tie(m.applied, m.promised, ", no leader|, leader {}", m.leader, ", trust {}",
-                    m.trust, ", via {}", m.via, m.hops, m.may_vote, m.may_campaign, m.rate_max);
+                    m.trust, ", via {}", m.via, m.hops, m.may_vote, m.may_campaign, m.rate_max,
+                    m.could_win, m.write_time);
   }
 };
 
@@ -282,6 +286,24 @@ struct Echo {
   PeerReport report;
   friend bool operator==(const Echo&, const Echo&) = default;
   static auto fields(auto& m) { return std::tie("echo", m.sent_at, m.report); }
+};
+
+// Asks the leader at `coord` to hand over to `successor`. A member that does not lead passes it on.
+struct TransferRequest {
+  CoordNum coord;
+  NodeId successor;
+  friend bool operator==(const TransferRequest&, const TransferRequest&) = default;
+  static auto fields(auto& m) {
+    return std::tie("transfer-request", m.coord, " to {}", m.successor);
+  }
+};
+// To all members: the leader at `coord` has resigned. `successor` campaigns at once, the others
+// wait.
+struct HandOver {
+  CoordNum coord;
+  NodeId successor;
+  friend bool operator==(const HandOver&, const HandOver&) = default;
+  static auto fields(auto& m) { return std::tie("hand-over", m.coord, " to {}", m.successor); }
 };
 
 // --- Identity ------------------------------------------------------------------------------------
@@ -387,11 +409,12 @@ struct Note {
 };
 
 // New kinds go at the end: the place in this list is the kind's number on the wire.
-using Message = std::variant<Prepare, Promise, Conflict, Abstention, Propose, Acceptance, Rejection,
-                             Commit, Fetch, Entries, SnapshotRequest, SnapshotChunk, ReadQuery,
-                             ReadAnswer, SettleRequest, GenesisNote, Announcement, Challenge, Note,
-                             GenesisPrepare, GenesisPromise, GenesisPropose, GenesisAcceptance,
-                             GenesisConflict, Vouch, TimeQuery, TimeAnswer, Beat, Echo, Retain>;
+using Message =
+    std::variant<Prepare, Promise, Conflict, Abstention, Propose, Acceptance, Rejection, Commit,
+                 Fetch, Entries, SnapshotRequest, SnapshotChunk, ReadQuery, ReadAnswer,
+                 SettleRequest, GenesisNote, Announcement, Challenge, Note, GenesisPrepare,
+                 GenesisPromise, GenesisPropose, GenesisAcceptance, GenesisConflict, Vouch,
+                 TimeQuery, TimeAnswer, Beat, Echo, Retain, TransferRequest, HandOver>;
 
 // A message and the nodes that it goes to; never the sender itself.
 struct Outgoing {

@@ -134,8 +134,8 @@ class Node {
       node_calls::start(core, std::move(done));
     });
   }
-  // Ends pending calls, finishes the current write and closes the port: void(absl::Status), Ok when
-  // the node has stopped.
+  // Hands the lead over, ends pending calls, finishes the current write and closes the port:
+  // void(absl::Status), Ok when the node has stopped.
   template <class Token>
   auto async_shut_down(Token&& token) {
     return begin<absl::Status>(std::forward<Token>(token), [](const NodeCorePtr& core, auto done) {
@@ -231,6 +231,20 @@ class Node {
   requires ReaderFor<Function, S>
   auto async_read(Function&& function, Token&& token) {
     return async_read(ReadOptions(), std::forward<Function>(function), std::forward<Token>(token));
+  }
+
+  // --- Leadership --------------------------------------------------------------------------------
+
+  // Asks the leader, which may be another node, to hand over to `successor`: void(absl::Status), Ok
+  // when that node leads. The leader resigns only if the successor answers, has caught up and
+  // reaches a quorum. Otherwise the call fails with the reason after three
+  // NodeOptions::quorum_timeout.
+  template <class Token>
+  auto async_transfer_leadership(NodeId successor, Token&& token) {
+    return begin<absl::Status>(std::forward<Token>(token),
+                               [successor](const NodeCorePtr& core, auto done) {
+                                 node_calls::transfer_leadership(core, successor, std::move(done));
+                               });
   }
 
   // --- Snapshots and looking inside --------------------------------------------------------------

@@ -94,6 +94,8 @@ void take_snapshot(const NodeCorePtr& core,
                    absl::AnyInvocable<void(absl::StatusOr<SavedSnapshot>)> done);
 void copy_snapshot(const NodeCorePtr& core,
                    absl::AnyInvocable<void(absl::StatusOr<SnapshotPtr>)> done);
+void transfer_leadership(const NodeCorePtr& core, NodeId successor,
+                         absl::AnyInvocable<void(absl::Status)> done);
 void status(const NodeCorePtr& core, absl::AnyInvocable<void(NodeStatus)> done);
 void shut_down(const NodeCorePtr& core, absl::AnyInvocable<void(absl::Status)> done);
 void wait_stopped(const NodeCorePtr& core, absl::AnyInvocable<void(absl::Status)> done);

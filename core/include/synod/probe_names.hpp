@@ -111,6 +111,7 @@ inline constexpr std::string_view kMarkNames[] = {
     "replica.asks-the-next-members",
     "replica.commit-of-another-id-than-it-holds",
     "replica.commit-of-what-it-does-not-hold",
+    "replica.hands-over",
     "replica.hears-a-stranger",
     "replica.leader-accepts-from-another",
     "replica.leader-lacks-rounds-for-too-long",

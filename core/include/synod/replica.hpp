@@ -93,13 +93,17 @@ struct SnapshotRead {
   Payload bytes = {};
   std::string error = {};
 };
-// Gives the mandate up and fails everything that waits; nothing new is taken after it.
+// Asks the leader, which may be another node, to hand over. Answered by TransferEnded.
+struct Transfer {
+  NodeId successor;
+};
+// Hands the lead over, and fails everything that waits; nothing new is taken after it.
 struct ShutDown {};
 struct Tick {};
 
-using Input =
-    std::variant<Deliver, Append, Read, FetchRange, Written, StorageTrouble, TakeSnapshot,
-                 InstallSnapshot, PartSaved, SnapshotRead, Eject, ShutDown, Tick, PeerGone>;
+using Input = std::variant<Deliver, Append, Read, FetchRange, Written, StorageTrouble, TakeSnapshot,
+                           InstallSnapshot, PartSaved, SnapshotRead, Eject, ShutDown, Tick,
+                           PeerGone, Transfer>;
 
 // --- What comes out ------------------------------------------------------------------------------
 

@@ -35,6 +35,9 @@ struct PeerStatus {
   std::optional<RoundNum> applied;     // As the peer last reported it.
   RoundNum retained_from;              // It no longer has earlier entries; 0 if unknown.
   std::optional<Duration> round_trip;  // Empty unless the link is up.
+  // It answers, may propose, reaches a quorum and has caught up: it could take over now.
+  bool could_lead = false;
+  Duration write_time = Duration::zero();  // As it last reported it; see ReplicaStatus.
 };
 
 enum class SnapshotWork : std::uint8_t { kNone, kSaving, kFetching, kLoading };
@@ -68,6 +71,8 @@ struct ReplicaStatus {
   std::uint64_t concurrency = 1;
   std::uint64_t queued_appends = 0;
   std::uint64_t rounds_in_flight = 0;
+  // How long its votes have lately waited for the disk, or the present one, if that is longer.
+  Duration write_time = Duration::zero();
   std::shared_ptr<const Cluster> cluster;  // Of the next round; null before the genesis.
   // Why the members that the state wants do not take part yet; empty if they do.
   std::string members_detail;

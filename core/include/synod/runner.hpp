@@ -64,6 +64,9 @@ class Runner final : private Receiver {
   void install_snapshot(SnapshotPtr snapshot);
   void eject(std::string reason);
 
+  // Asks the leader to hand over to `successor`. The event TransferEnded follows.
+  void transfer_leadership(NodeId successor);
+
   // Sees every event after the decorations did.
   void on_event(absl::AnyInvocable<void(const Event&)> observer);
 

@@ -228,6 +228,9 @@ void NodeHost::Core::stopped(absl::Status status) {
     return;
   }
   stop_reason_ = std::move(status);
+  for (auto& [successor, waiter] : std::exchange(transfer_waiters_, {})) {
+    waiter(to_status(why_not_running()));
+  }
   for (auto& waiter : std::exchange(stop_waiters_, {})) {
     waiter(stop_reason_);
   }
@@ -288,6 +291,7 @@ void NodeHost::Core::drop() {
   observers_.clear();
   shut_down_waiters_.clear();
   stop_waiters_.clear();
+  transfer_waiters_.clear();
 }
 
 // --- Requests ------------------------------------------------------------------------------------
@@ -351,11 +355,26 @@ void NodeHost::Core::eject(std::string reason) {
   }
 }
 
+void NodeHost::Core::transfer_leadership(NodeId successor,
+                                         absl::AnyInvocable<void(absl::Status)> done) {
+  if (!takes_requests() || reported_) return done(to_status(why_not_running()));
+  transfer_waiters_.emplace(successor, std::move(done));
+  runner_->transfer_leadership(successor);
+}
+
+void NodeHost::Core::on(const TransferEnded& ended) {
+  while (auto waiter = transfer_waiters_.extract(ended.successor)) {
+    waiter.mapped()(ended.failure.empty() ? absl::OkStatus()
+                                          : absl::UnavailableError(ended.failure));
+  }
+}
+
 void NodeHost::Core::on_event(absl::AnyInvocable<void(const Event&)> observer) {
   if (observer) observers_.push_back(std::move(observer));
 }
 
 void NodeHost::Core::show(const Event& event) {
+  if (const auto* const ended = std::get_if<TransferEnded>(&event)) on(*ended);
   const auto* const warning = std::get_if<Warning>(&event);
   if (warning == nullptr) return tell_observers(event);
   tell_observers(Warning{warning->text, std::chrono::system_clock::now()});

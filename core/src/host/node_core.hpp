@@ -6,6 +6,7 @@
 
 #include <atomic>
 #include <exception>
+#include <map>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -51,6 +52,7 @@ class NodeHost::Core final : public std::enable_shared_from_this<NodeHost::Core>
   void copy_snapshot(absl::AnyInvocable<void(absl::StatusOr<SnapshotPtr>)> done);
   void install_snapshot(SnapshotPtr snapshot);
   void eject(std::string reason);
+  void transfer_leadership(NodeId successor, absl::AnyInvocable<void(absl::Status)> done);
   void on_event(absl::AnyInvocable<void(const Event&)> observer);
   void shut_down(absl::AnyInvocable<void(absl::Status)> done);
   void wait_stopped(absl::AnyInvocable<void(absl::Status)> done);
@@ -77,6 +79,7 @@ class NodeHost::Core final : public std::enable_shared_from_this<NodeHost::Core>
   [[nodiscard]] absl::Status build();
   void started(absl::Status status, absl::AnyInvocable<void(absl::Status)> done);
   void show(const Event& event);
+  void on(const TransferEnded& ended);
   void tell_observers(const Event& event);
   void stopped(absl::Status status);
   void ended();
@@ -114,6 +117,7 @@ class NodeHost::Core final : public std::enable_shared_from_this<NodeHost::Core>
   std::vector<absl::AnyInvocable<void(const Event&)>> observers_;
   std::vector<absl::AnyInvocable<void(absl::Status)>> shut_down_waiters_;
   std::vector<absl::AnyInvocable<void(absl::Status)>> stop_waiters_;
+  std::multimap<NodeId, absl::AnyInvocable<void(absl::Status)>> transfer_waiters_;  // By successor.
 };
 
 }  // namespace synod

@@ -92,6 +92,12 @@ void copy_snapshot(const NodeCorePtr& core,
     core->copy_snapshot(std::move(done));
   });
 }
+void transfer_leadership(const NodeCorePtr& core, NodeId successor,
+                         absl::AnyInvocable<void(absl::Status)> done) {
+  core->run([core = core.get(), successor, done = std::move(done)]() mutable {
+    core->transfer_leadership(successor, std::move(done));
+  });
+}
 void status(const NodeCorePtr& core, absl::AnyInvocable<void(NodeStatus)> done) {
   core->run([core = core.get(), done = std::move(done)]() mutable { done(core->status()); });
 }

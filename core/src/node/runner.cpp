@@ -295,6 +295,7 @@ void Runner::install_snapshot(SnapshotPtr snapshot) {
   implementation_->queue(InstallSnapshot{std::move(snapshot)});
 }
 void Runner::eject(std::string reason) { implementation_->queue(Eject{std::move(reason)}); }
+void Runner::transfer_leadership(NodeId successor) { implementation_->queue(Transfer{successor}); }
 void Runner::on_event(absl::AnyInvocable<void(const Event&)> observer) {
   implementation_->observer = std::move(observer);
 }

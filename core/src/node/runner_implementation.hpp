@@ -74,6 +74,7 @@ class Runner::Implementation {
     void fetch(FetchRange range) override { runner_->queue(range); }
     void send(std::span<const NodeId> to, std::span<const std::byte> bytes) override;
     void eject(std::string reason) override { runner_->queue(Eject{std::move(reason)}); }
+    void transfer_leadership(NodeId successor) override { runner_->queue(Transfer{successor}); }
 
    private:
     Implementation* runner_;

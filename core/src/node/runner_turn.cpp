@@ -242,6 +242,7 @@ void Runner::Implementation::take_output() {
 }
 
 void Runner::Implementation::finish_turn() {
+  if (phase_ == Phase::kStopping) send_all();  // A leader names its successor as it stops.
   progress_stopping();
   belong();
   send_all();

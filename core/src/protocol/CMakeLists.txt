@@ -43,4 +43,5 @@ synod_add_library(protocol
     snapshot_saver.cpp
     snapshot_sender.cpp
     strangers.cpp
+    succession.cpp
   DEPENDS synod::protocol_values)

@@ -30,6 +30,8 @@ class Leadership {
   // mandate, or zero.
   bool update(const CoordNum& own);
   [[nodiscard]] const Leader& view() const { return view_; }
+  // The number of the last leader that this node knew, also if it no longer trusts it.
+  [[nodiscard]] const CoordNum& latest() const { return last_known_.coord; }
   // For how much longer this node trusts another one that it has heard itself.
   [[nodiscard]] Duration trust() const {
     return shared_.now < until_ ? until_.since(shared_.now) : Duration::zero();

@@ -52,6 +52,10 @@ void Pace::answered(Question question, const CoordNum& coord, RoundNum first, st
   }
 }
 
+Duration Pace::write_time(Timestamp now) const {
+  return handed_sequence_ == 0 ? write_ : std::max(write_, now.since(handed_at_));
+}
+
 Duration Pace::patience(Duration usual) const {
   return std::clamp(kTimesAsLong * std::max(write_, answer_), usual, kStretchMax * usual);
 }

@@ -36,6 +36,8 @@ class Pace {
   // `usual`, or longer where answers take longer: four times as long as they do, at most ten times
   // `usual`.
   [[nodiscard]] Duration patience(Duration usual) const;
+  // How long own records have lately taken, or the present ones so far, if that is longer.
+  [[nodiscard]] Duration write_time(Timestamp now) const;
 
  private:
   struct Followed {

@@ -31,7 +31,7 @@ bool Peers::is_news(NodeId node, const PeerReport& report) const {
   return report.leader != known->second.report->leader || report.hops != known->second.report->hops;
 }
 
-bool Peers::on(NodeId node, const Echo& echo) {
+bool Peers::on(NodeId node, const Echo& echo, RoundNum applied_here) {
   const auto known = rows_.find(node);
   const Timestamp sent_at(static_cast<std::int64_t>(echo.sent_at));
   // An earlier process of this node, with another clock, may have sent the beat.
@@ -40,6 +40,7 @@ bool Peers::on(NodeId node, const Echo& echo) {
   if (row.reached_at >= sent_at) return false;
   if (row.is_passive() == echo.report.may_vote) ++version_;
   row.report = echo.report;
+  row.lag = applied_here.above(echo.report.applied);
   row.reached_at = sent_at;
   row.round_trip = shared_.now.since(sent_at);
   row.shortest_round_trip =
@@ -83,6 +84,17 @@ bool Peers::is_cut_off(Timestamp since, const Electorate& electorate) const {
   }
   // A change of members clears the rows of those that leave, and they still vote for a while.
   return cleared_at_.value_or(started_at_) <= since && !electorate.is_phase1_quorum(reached);
+}
+
+bool Peers::reaches_quorums(const Electorate& electorate) const {
+  AcceptorSet reached = electorate.bit_of(shared_.options.id, shared_.options.incarnation);
+  for (const auto& [node, row] : rows_) {
+    const Timestamp since = shared_.now.after(-2 * shared_.slow_beat() - row.round_trip);
+    const bool votes =
+        row.reached_at >= since && row.reached_at >= row.gone_at && !row.is_passive();
+    if (votes) reached |= electorate.bit_of(node, row.memory);
+  }
+  return electorate.is_phase1_quorum(reached) && electorate.is_phase2_quorum(reached);
 }
 
 bool Peers::heard_all() const {
@@ -150,6 +162,7 @@ std::vector<PeerStatus> Peers::status(Timestamp now) const {
     if (!row.reached_at.has_value() || row.reached_at->after(row.round_trip) < lately) continue;
     peer.link = PeerLink::kUp;
     peer.round_trip = row.round_trip;
+    peer.write_time = row.report->write_time;
   }
   return peers;
 }

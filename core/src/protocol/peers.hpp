@@ -26,6 +26,7 @@ class Peers {
     Timestamp loaded_at = {};              // When this node last sent it a large repeat or promise.
     RoundNum retained_from = {};           // From its last answer to a fetch.
     std::optional<Timestamp> gone_at = {};  // When the communicator last reported it gone.
+    std::uint64_t lag = 0;  // How many rounds it was behind this node when its last echo came.
 
     [[nodiscard]] bool is_passive() const { return report.has_value() && !report->may_vote; }
     // Whether it echoed a beat that left at `since` or later, and its echoes have not stopped.
@@ -41,7 +42,7 @@ class Peers {
   // Only members, and nodes that the state wants as members, get a row.
   void hear(NodeId node, Incarnation memory, const Message& message);
   // False if a later beat was echoed already. Requires: hear() was called for the message.
-  bool on(NodeId node, const Echo& echo);
+  bool on(NodeId node, const Echo& echo, RoundNum applied_here = {});
   // It counts as not answering until it echoes a later beat.
   void gone(NodeId node);
   // Whether an answering peer's beat says something else about the leader than its last echo.
@@ -59,6 +60,8 @@ class Peers {
 
   // The voters, this node among them, that spoke since then with the memory that counts.
   [[nodiscard]] AcceptorSet heard_since(Timestamp since, const Electorate& electorate) const;
+  // Whether quorums of both phases have lately echoed this node's beats.
+  [[nodiscard]] bool reaches_quorums(const Electorate& electorate) const;
   // Whether this node heard of the memory of every other voter.
   [[nodiscard]] bool heard_all() const;
   // Whether this node has run since then, and no phase-1 quorum has echoed the beats of that time.

@@ -37,9 +37,7 @@ Timestamp Replica::deadline() const { return implementation_->deadline(); }
 ReplicaView Replica::view() const { return implementation_->view(); }
 Leader Replica::leader() const { return implementation_->leader(); }
 AppendError Replica::why_no_leader() const { return implementation_->why_no_leader(); }
-std::vector<PeerStatus> Replica::peers(Timestamp now) const {
-  return implementation_->peers().status(now);
-}
+std::vector<PeerStatus> Replica::peers(Timestamp now) const { return implementation_->peers(now); }
 const std::string& Replica::violation() const { return implementation_->violation(); }
 EntryFate Replica::fate_of(const EntryId& id) const {
   return implementation_->learner().fate_of(id);
@@ -67,6 +65,7 @@ Replica::Implementation::Implementation(const ReplicaOptions& options, StateMach
       peers_(shared_, membership_),
       leadership_(shared_, peers_),
       canvass_(shared_, peers_, leadership_),
+      succession_(shared_, membership_, learner_, peers_),
       acceptor_(shared_, learner_, voter),
       promises_(shared_, peers_),
       election_(shared_),
@@ -123,6 +122,7 @@ void Replica::Implementation::settle() {
   update_participation();
   if (participant_.seeks_admission()) readmission_.announce(sources());
   follow_leader();
+  pass_on_the_lead();
   admit_others();
   change_members();
   pass_time();
@@ -268,7 +268,7 @@ void Replica::Implementation::on(const ShutDown& /*shut_down*/) {
   shut_down_ = true;
   snapshots_.receiver().end();
   election_.stop();
-  resign({}, AppendErrorKind::kShutDown);
+  hand_over(succession_.best_successor(), AppendErrorKind::kShutDown);
   const AppendError error{.kind = AppendErrorKind::kShutDown, .fate = Fate::kDidNotHappen};
   proposer_.fail_queue(error);
   reads_.fail_all(error);
@@ -319,7 +319,8 @@ Timestamp Replica::Implementation::deadline() const {
   }
   if (participant_.seeks_admission()) deadline = std::min(deadline, readmission_.announce_at());
   if (membership_.newest() != nullptr) deadline = std::min(deadline, greet_at_);
-  deadline = std::min({deadline, ask_next_members_at_, removal_.deadline()});
+  deadline =
+      std::min({deadline, ask_next_members_at_, removal_.deadline(), succession_.deadline()});
   // Never in the past: what is due was looked at in this turn.
   constexpr Duration kBreath = Duration(200);
   return std::max(deadline, shared_.now.after(kBreath));

@@ -19,7 +19,9 @@ PeerReport Replica::Implementation::report() const {
           .hops = leader.hops,
           .may_vote = may_vote(),
           .may_campaign = may_campaign(),
-          .rate_max = snapshots_.sender().rate_max()};
+          .rate_max = snapshots_.sender().rate_max(),
+          .could_win = may_campaign() && peers_.reaches_quorums(*membership_.newest()),
+          .write_time = shared_.pace.write_time(shared_.now)};
 }
 
 // The leader appends no faster than every sender of a snapshot allows (ADR 33).
@@ -91,7 +93,7 @@ void Replica::Implementation::on(From from, const Beat& beat) {
 }
 
 void Replica::Implementation::on(From from, const Echo& echo) {
-  if (peers_.on(from.first, echo)) proposer_.on(from.first, from.second, echo);
+  if (peers_.on(from.first, echo, learner_.applied())) proposer_.on(from.first, from.second, echo);
   take(from, echo.report);
   if (echo.report.applied > learner_.applied()) {
     fetcher_.echoed_by(from.first, Timestamp(static_cast<std::int64_t>(echo.sent_at)));
@@ -121,6 +123,54 @@ void Replica::Implementation::take(From from, const PeerReport& report) {
   if (report.applied > learner_.applied() && !SYNOD_MUTANT("missed-commit-stays-missed")) {
     fetcher_.gap_below(report.applied, from.first);
   }
+}
+
+void Replica::Implementation::on(From from, const TransferRequest& request) {
+  if (request.coord == proposer_.coord()) {
+    succession_.on(request);
+    return beat_soon();
+  }
+  const bool is_own = from.first == shared_.options.id;
+  if (request.coord == leader().coord && (is_own || leader().hops == 1)) {
+    shared_.outbox.send(leader().via, request);
+  }
+}
+
+void Replica::Implementation::pass_on_the_lead() {
+  if (shut_down_) return succession_.end("this node is shutting down");
+  if (const auto request = succession_.pursue(leader())) {
+    on({shared_.options.id, shared_.options.incarnation}, *request);
+  }
+  const NodeId successor = succession_.due_successor(proposer_.coord());
+  if (successor != NodeId()) hand_over(successor, AppendErrorKind::kLost);
+}
+
+// The successor's phase 1 finds the rounds that are still open.
+void Replica::Implementation::hand_over(NodeId successor, AppendErrorKind kind) {
+  const CoordNum coord = proposer_.coord();
+  resign({}, kind);
+  if (coord == CoordNum() || successor == NodeId()) return;
+  SYNOD_MARK("replica.hands-over");
+  election_.stop();
+  std::vector<NodeId> members = membership_.members_known();
+  std::erase(members, shared_.options.id);
+  shared_.outbox.send(std::move(members), HandOver{coord, successor});
+}
+
+// A late copy must not unseat a later leader.
+void Replica::Implementation::on(From from, const HandOver& message) {
+  const bool is_late = message.coord < std::max(acceptor_.promised(), leadership_.latest()) &&
+                       !SYNOD_MUTANT("late-hand-over-counts");
+  if (message.coord.proposer != from.first || is_late) return;
+  acceptor_.note_counter(message.coord);
+  if (message.successor == shared_.options.id) return succession_.designate();
+  canvass_.stand_back(message.successor);
+}
+
+std::vector<PeerStatus> Replica::Implementation::peers(Timestamp now) const {
+  std::vector<PeerStatus> peers = peers_.status(now);
+  for (PeerStatus& peer : peers) peer.could_lead = succession_.could_lead(peer.id);
+  return peers;
 }
 
 // The mandate may have ended since the last follow_leader().

@@ -34,6 +34,7 @@
 #include "protocol/shared.hpp"
 #include "protocol/snapshot_keeper.hpp"
 #include "protocol/strangers.hpp"
+#include "protocol/succession.hpp"
 #include "protocol/witness.hpp"
 
 namespace synod {
@@ -58,7 +59,7 @@ class Replica::Implementation {
   [[nodiscard]] ReplicaView view() const;
   [[nodiscard]] const std::string& violation() const { return violation_; }
   [[nodiscard]] const Learner& learner() const { return learner_; }
-  [[nodiscard]] const Peers& peers() const { return peers_; }
+  [[nodiscard]] std::vector<PeerStatus> peers(Timestamp now) const;
   [[nodiscard]] Leader leader() const;
   [[nodiscard]] AppendError why_no_leader() const;
   [[nodiscard]] bool knows(NodeId id);
@@ -112,10 +113,15 @@ class Replica::Implementation {
   // Requires: may_campaign().
   [[nodiscard]] bool is_cut_off() const;
 
-  // replica_beats.cpp: beats and echoes.
+  // replica_beats.cpp: beats and echoes, and who leads.
   void on(From from, const Beat& beat);
   void on(From from, const Echo& echo);
   void on(const PeerGone& gone);
+  void on(const Transfer& transfer) { succession_.begin(transfer.successor); }
+  void on(From from, const TransferRequest& request);
+  void on(From from, const HandOver& message);
+  void pass_on_the_lead();
+  void hand_over(NodeId successor, AppendErrorKind kind);
   void take(From from, const PeerReport& report);
   [[nodiscard]] PeerReport report() const;
   void follow_leader();
@@ -239,6 +245,7 @@ class Replica::Implementation {
   Peers peers_;
   Leadership leadership_;
   Canvass canvass_;
+  Succession succession_;
   Acceptor acceptor_;
   PromiseSender promises_;
   Election election_;

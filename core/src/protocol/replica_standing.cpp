@@ -274,6 +274,7 @@ ReplicaView Replica::Implementation::view() const {
   view.concurrency = learner_.has_state() ? concurrency() : 1;
   view.queued_appends = proposer_.queued();
   view.rounds_in_flight = proposer_.in_flight();
+  view.write_time = shared_.pace.write_time(shared_.now);
   view.genesis = membership_.genesis().has_value() ? &*membership_.genesis() : nullptr;
   view.cluster_id = cluster_id_;
   const ElectoratePtr& next = membership_.at(learner_.applied().next());

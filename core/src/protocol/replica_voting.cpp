@@ -242,10 +242,12 @@ void Replica::Implementation::consider_campaign() {
   const bool is_due =
       canvass_.take_turn(is_free ? membership_.at(applied.next()).get() : nullptr, applied);
   const bool renews_now = proposer_.may_renew() && !election_.is_running();
-  if (is_due || (is_free && insists) || renews_now) campaign();
+  const bool succeeds = succession_.is_designated() && is_free_to_campaign();
+  if (is_due || (is_free && insists) || renews_now || succeeds) campaign();
 }
 
 void Replica::Implementation::campaign() {
+  succession_.campaigns();
   CoordNum coord;
   const bool above = !SYNOD_MUTANT("reuse-number-after-restart");
   coord.counter = std::max(acceptor_.counter_seen(), above ? acceptor_.promised().counter : 0) + 1;

@@ -92,6 +92,7 @@ class SimulatedNode {
   [[nodiscard]] bool paused() const { return lane_.paused(); }
   // Up, and loaded.
   [[nodiscard]] bool ready() const;
+  [[nodiscard]] bool shuts_down() const { return life_ != nullptr && life_->shuts_down; }
   [[nodiscard]] bool has_state() const {
     return ready() && view().standing != Standing::kDisoriented;
   }
@@ -130,6 +131,7 @@ class SimulatedNode {
   // It drops its state.
   void eject() { life_->runner->eject("by the simulator"); }
   void take_snapshot() { life_->runner->take_snapshot(nullptr); }
+  void transfer_leadership(NodeId successor) { life_->runner->transfer_leadership(successor); }
   void copy_snapshot(SnapshotCopied done) { life_->runner->copy_snapshot(std::move(done)); }
   void install_snapshot(SnapshotPtr snapshot) {
     life_->runner->install_snapshot(std::move(snapshot));

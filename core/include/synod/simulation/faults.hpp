@@ -113,6 +113,8 @@ enum class Fault : std::uint8_t {
 
   // Leadership.
   kFalseDeath,  // Nodes are told that the leader is gone, although it runs.
+  kTransfer,    // A node asks the leader to hand over to any member.
+  kCleanStop,   // The leader shuts down, and starts again later.
 
   // Unusual ways to use a cluster.
   kCrowdedTurns,           // A node gets several messages in one turn.

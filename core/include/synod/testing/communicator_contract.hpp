@@ -80,6 +80,8 @@ inline std::vector<Message> one_of_each_kind() {
       Beat{9, {RoundNum(4), coord, coord, Duration(17), NodeId(2), 1}, {NodeId(3)}},
       Echo{9, {RoundNum(4), coord, coord, Duration(17), NodeId(2), 1}},
       Retain{RoundNum(5)},
+      TransferRequest{coord, NodeId(2)},
+      HandOver{coord, NodeId(2)},
   };
   return all;
 }

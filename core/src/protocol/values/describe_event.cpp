@@ -62,6 +62,10 @@ struct LineOfEvent {
     return "node " + to_string(e.leader.id()) + " leads at " + text::coord(e.leader.coord) +
            (e.leader.hops > 1 ? ", reached through node " + to_string(e.leader.via) : "");
   }
+  std::string operator()(const TransferEnded& e) const {
+    return "transfer to node " + to_string(e.successor) +
+           (e.failure.empty() ? " done" : " failed: " + e.failure);
+  }
   std::string operator()(const SilenceChanged& e) const {
     return "node " + to_string(e.node) + (e.is_silent ? " is silent" : " is heard again");
   }

@@ -33,7 +33,7 @@ constexpr std::array<std::string_view, kFaultCount> kFaultNames = {
     "neighbour", "shared-address", "strange-directory", "twin", "strange-frames", "missing-volumes",
     "founder-wiped",
     // Leadership.
-    "false-death",
+    "false-death", "transfer", "clean-stop",
     // Usage.
     "crowded-turns", "mixed-options", "stubborn-voter", "reservations", "flexible-quorums",
     "learner", "acceptances-to-learners", "eject"};

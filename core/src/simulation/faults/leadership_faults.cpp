@@ -7,6 +7,12 @@ bool LeadershipFaults::strike(Fault fault) {
     case Fault::kFalseDeath:
       report_death();
       return true;
+    case Fault::kTransfer:
+      transfer();
+      return true;
+    case Fault::kCleanStop:
+      stop_cleanly(stage_.leader());
+      return true;
     default:
       return false;
   }
@@ -18,6 +24,29 @@ void LeadershipFaults::report_death() {
   for (const auto& node : stage_.nodes) {
     if (stage_.prng.chance(0.6)) stage_.world.network.report_gone(node->id(), leader);
   }
+}
+
+void LeadershipFaults::transfer() {
+  SimulatedNode& asked = stage_.any_node();
+  const NodeId successor = stage_.any_node().id();
+  if (asked.ready() && !asked.paused()) asked.transfer_leadership(successor);
+}
+
+void LeadershipFaults::on_event(NodeId /*node*/, const Event& event) {
+  const auto* const ended = std::get_if<TransferEnded>(&event);
+  if (ended != nullptr && ended->failure.empty()) stage_.count(Fault::kTransfer);
+}
+
+// The operator waits a moment for the process to end, and then kills it.
+void LeadershipFaults::stop_cleanly(SimulatedNode& node) {
+  if (!node.ready() || node.paused() || node.shuts_down()) return;
+  stage_.count(Fault::kCleanStop);
+  node.shut_down([] {});
+  stage_.certainly_later(std::chrono::milliseconds(100), [this, &node, life = node.lives()] {
+    if (!node.up() || node.lives() != life) return;
+    stage_.kill(node);
+    stage_.on ? stage_.start_later(node) : FaultStage::start(node);
+  });
 }
 
 }  // namespace synod::simulation

@@ -10,9 +10,12 @@ class LeadershipFaults final : public FaultFamily {
   using FaultFamily::FaultFamily;
 
   bool strike(Fault fault) override;
+  void on_event(NodeId node, const Event& event) override;
 
  private:
   void report_death();
+  void transfer();
+  void stop_cleanly(SimulatedNode& node);
 };
 
 }  // namespace synod::simulation

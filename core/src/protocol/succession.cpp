@@ -1,0 +1,112 @@
+#include "protocol/succession.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/mutants.hpp"
+
+namespace synod {
+
+void Succession::begin(NodeId successor) {
+  const auto refuse = [&](std::string why) {
+    shared_.outbox.event(TransferEnded{successor, std::move(why)});
+  };
+  const ElectoratePtr& electorate = membership_.newest();
+  if (electorate == nullptr || !electorate->has_member(shared_.options.id)) {
+    return refuse("this node is not a member of a cluster: ask a member");
+  }
+  const Member* const member = electorate->cluster()->find(successor);
+  if (member == nullptr || !member->roles.propose) {
+    return refuse("node " + to_string(successor) + " is not a member that may propose");
+  }
+  if (wish_.has_value() && wish_->successor != successor) {
+    return refuse("a transfer to node " + to_string(wish_->successor) + " is under way: try again");
+  }
+  if (wish_.has_value()) return;
+  const Duration limit = 3 * shared_.pace.patience(shared_.options.quorum_timeout);
+  wish_ = Wish{successor, shared_.now.after(limit), shared_.now};
+}
+
+// A successor that cannot win must cost the cluster one leader at most.
+std::optional<TransferRequest> Succession::pursue(const Leader& leader) {
+  if (!wish_.has_value()) return std::nullopt;
+  if (wish_->asked == CoordNum()) wish_->asked = leader.coord;
+  if (leader.id() == wish_->successor) {
+    end({});
+  } else if (leader.coord > wish_->asked && !SYNOD_MUTANT("transfer-unseats-every-leader")) {
+    end("node " + to_string(leader.id()) + " won an election meanwhile: try again");
+  } else if (shared_.now >= wish_->give_up_at) {
+    end(why_too_late(leader));
+  } else if (shared_.now >= wish_->ask_at) {
+    wish_->ask_at = shared_.now.after(shared_.options.retransmit_after);
+    if (leader.is_known()) return TransferRequest{leader.coord, wish_->successor};
+  }
+  return std::nullopt;
+}
+
+std::string Succession::why_too_late(const Leader& leader) const {
+  if (!leader.is_known())
+    return "this node reaches no leader: check that a quorum of the members runs";
+  const std::string name = "node " + to_string(wish_->successor);
+  const char* const why = obstacle(wish_->successor, Timestamp());
+  // Only the leader has a recent echo of each member.
+  if (leader.is_self() && why != nullptr) return name + why;
+  return "node " + to_string(leader.id()) + " still leads: check that " + name +
+         " runs, votes, has caught up, and reaches the leader and a quorum";
+}
+
+void Succession::end(std::string failure) {
+  if (!wish_.has_value()) return;
+  shared_.outbox.event(TransferEnded{std::exchange(wish_, {})->successor, std::move(failure)});
+}
+
+Timestamp Succession::deadline() const {
+  return wish_.has_value() ? std::min(wish_->ask_at, wish_->give_up_at) : Timestamp::max();
+}
+
+// A node that still wants the transfer repeats its request.
+bool Succession::is_current(const Request& request) const {
+  return shared_.now < request.last_at.after(3 * shared_.options.retransmit_after);
+}
+
+void Succession::on(const TransferRequest& request) {
+  const bool is_repeat =
+      request_.has_value() && request_->message == request && is_current(*request_);
+  request_ = Request{request, is_repeat ? request_->first_at : shared_.now, shared_.now};
+}
+
+NodeId Succession::due_successor(const CoordNum& coord) const {
+  if (!request_.has_value() || request_->message.coord != coord || !is_current(*request_))
+    return {};
+  const NodeId successor = request_->message.successor;
+  const Timestamp since = SYNOD_MUTANT("hands-over-to-the-dead") ? Timestamp() : request_->first_at;
+  return obstacle(successor, since) == nullptr ? successor : NodeId();
+}
+
+NodeId Succession::best_successor() const {
+  NodeId best;
+  for (const auto& [node, row] : peers_.rows()) {
+    if (!could_lead(node)) continue;
+    if (best == NodeId() || row.applied > peers_.rows().at(best).applied) best = node;
+  }
+  return best;
+}
+
+const char* Succession::obstacle(NodeId node, Timestamp since) const {
+  const auto row = peers_.rows().find(node);
+  if (row == peers_.rows().end() || !row->second.answers(since, shared_)) {
+    return " does not answer: check that it runs, and its network";
+  }
+  const PeerReport& report = *row->second.report;
+  const ElectoratePtr& electorate = membership_.newest();
+  if (!report.may_campaign || electorate == nullptr || !electorate->has_member(node)) {
+    return " cannot lead now: its status says why";
+  }
+  if (!report.could_win) return " does not reach a quorum: check its network";
+  // Under load even a follower that keeps up is behind by up to two windows.
+  const std::uint64_t window = membership_.known_to().above(learner_.applied());
+  const bool lags = row->second.lag > 2 * window;
+  return lags ? " has not caught up with the log: try again later" : nullptr;
+}
+
+}  // namespace synod
