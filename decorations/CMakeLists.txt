@@ -1,7 +1,7 @@
 # One option each, and what it needs of the others: with heartbeats on, track_leadership is built too.
 set(needed_by_heartbeats track_leadership)
 
-set(decorations track_leadership delegation heartbeats catch_up ensure_leadership)
+set(decorations track_leadership delegation heartbeats catch_up ensure_leadership master_leases)
 set(wanted "")
 foreach(decoration IN LISTS decorations)
   string(TOUPPER SYNOD_${decoration} option_name)

@@ -15,16 +15,20 @@ namespace synod::simulation {
 
 class ScriptedCluster {
  public:
-  explicit ScriptedCluster(SimulationOptions given, std::uint64_t spares = 0)
+  // `drift_ppm` is for the clocks of the first nodes; the others are right.
+  explicit ScriptedCluster(SimulationOptions given, std::uint64_t spares = 0,
+                           std::vector<std::int64_t> drift_ppm = {})
       : options(std::move(given)),
         surroundings(options.seed, options.replica.limits),
         world(surroundings, options, founders(options.nodes)) {
     world.observer = &observer;
     observer.begin(world.checker);
+    drift_ppm.resize(options.nodes + spares);
     for (std::uint64_t id = 1; id <= options.nodes + spares; ++id) {
       (void)surroundings.new_place();
-      nodes.push_back(std::make_unique<SimulatedNode>(world, NodeId(id), options.seed * 64 + id,
-                                                      ClockDrift{std::chrono::seconds(id), 0}));
+      nodes.push_back(
+          std::make_unique<SimulatedNode>(world, NodeId(id), options.seed * 64 + id,
+                                          ClockDrift{std::chrono::seconds(id), drift_ppm[id - 1]}));
       nodes.back()->disk_faults().delay_max = std::chrono::milliseconds(2);
       nodes.back()->set_in_service(id <= options.nodes);
     }
@@ -78,6 +82,14 @@ class ScriptedCluster {
   }
 
   [[nodiscard]] SimulatedNode& node(std::uint64_t id) { return *nodes[id - 1]; }
+  // The running node with the latest mandate; 0: none.
+  [[nodiscard]] std::uint64_t leader() {
+    CoordNum latest;
+    for (auto& each : nodes) {
+      if (each->ready()) latest = std::max(latest, each->view().mandate);
+    }
+    return latest.proposer.value();
+  }
   // Cuts, or mends, everything between this node and the others.
   void isolate(std::uint64_t id, bool is_cut = true) {
     for (auto& other : nodes) {

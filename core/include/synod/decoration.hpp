@@ -50,6 +50,9 @@ struct AppendRequest {
 struct ReadRequest {
   Timestamp deadline = Timestamp::max();
   absl::AnyInvocable<void(absl::Status)> done;  // Ok: read the state now.
+  // As in Read (synod/replica.hpp). A decoration sets `lease`.
+  Duration lease = Duration::zero();
+  bool only_by_lease = false;
 };
 
 enum class AppendVerdict : std::uint8_t {

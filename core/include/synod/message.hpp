@@ -252,7 +252,7 @@ struct PeerReport {
   CoordNum promised;
   CoordNum leader;  // With `via` and `hops`, as in synod/leader.hpp.
   // From the leader: how long the receiver may trust it. From another node: how much longer it
-  // trusts a leader that it has heard itself (H15).
+  // trusts a leader that it has heard itself (H15), or is bound by a master lease.
   Duration trust = Duration::zero();
   NodeId via;
   std::uint32_t hops = 0;
@@ -304,6 +304,35 @@ struct HandOver {
   NodeId successor;
   friend bool operator==(const HandOver&, const HandOver&) = default;
   static auto fields(auto& m) { return std::tie("hand-over", m.coord, " to {}", m.successor); }
+};
+
+// --- Master leases -------------------------------------------------------------------------------
+
+// From the leader: "for `duration`, promise nothing higher than `coord` to another node".
+struct LeaseRequest {
+  CoordNum coord;
+  Duration duration = Duration::zero();
+  std::uint64_t sent_at = 0;  // By the sender's clock. The receiver only returns it.
+  friend bool operator==(const LeaseRequest&, const LeaseRequest&) = default;
+  static auto fields(auto& m) {
+    return std::tie("lease-request", m.coord, " for {}", m.duration, m.sent_at);
+  }
+};
+// May be shorter than the request.
+struct LeaseGrant {
+  CoordNum coord;
+  Duration duration = Duration::zero();
+  std::uint64_t sent_at = 0;  // Of the request.
+  friend bool operator==(const LeaseGrant&, const LeaseGrant&) = default;
+  static auto fields(auto& m) {
+    return std::tie("lease-grant", m.coord, " for {}", m.duration, m.sent_at);
+  }
+};
+// The sender has resigned, and will never read by a lease at `coord` or an earlier number again.
+struct LeaseRelease {
+  CoordNum coord;
+  friend bool operator==(const LeaseRelease&, const LeaseRelease&) = default;
+  static auto fields(auto& m) { return std::tie("lease-release", m.coord); }
 };
 
 // --- Identity ------------------------------------------------------------------------------------
@@ -409,12 +438,12 @@ struct Note {
 };
 
 // New kinds go at the end: the place in this list is the kind's number on the wire.
-using Message =
-    std::variant<Prepare, Promise, Conflict, Abstention, Propose, Acceptance, Rejection, Commit,
-                 Fetch, Entries, SnapshotRequest, SnapshotChunk, ReadQuery, ReadAnswer,
-                 SettleRequest, GenesisNote, Announcement, Challenge, Note, GenesisPrepare,
-                 GenesisPromise, GenesisPropose, GenesisAcceptance, GenesisConflict, Vouch,
-                 TimeQuery, TimeAnswer, Beat, Echo, Retain, TransferRequest, HandOver>;
+using Message = std::variant<Prepare, Promise, Conflict, Abstention, Propose, Acceptance, Rejection,
+                             Commit, Fetch, Entries, SnapshotRequest, SnapshotChunk, ReadQuery,
+                             ReadAnswer, SettleRequest, GenesisNote, Announcement, Challenge, Note,
+                             GenesisPrepare, GenesisPromise, GenesisPropose, GenesisAcceptance,
+                             GenesisConflict, Vouch, TimeQuery, TimeAnswer, Beat, Echo, Retain,
+                             TransferRequest, HandOver, LeaseRequest, LeaseGrant, LeaseRelease>;
 
 // A message and the nodes that it goes to; never the sender itself.
 struct Outgoing {

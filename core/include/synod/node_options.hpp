@@ -68,6 +68,7 @@ struct NodeOptions {
   Duration idle_interval = std::chrono::milliseconds(1000);
   Duration quorum_timeout = std::chrono::milliseconds(1000);
   Duration lazy_after = std::chrono::milliseconds(100);
+  Duration lease_max = std::chrono::seconds(10);
   bool acceptances_to_learners = false;
 };
 

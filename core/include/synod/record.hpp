@@ -90,9 +90,17 @@ struct ReplacementRecord {
   static auto fields(auto& /*r*/) { return std::tie("replacement"); }
 };
 
+// The longest master lease that this memory may have granted. After a restart the node keeps its
+// promise for this long (H10).
+struct LeaseRecord {
+  Duration longest = Duration::zero();
+  friend bool operator==(const LeaseRecord&, const LeaseRecord&) = default;
+  static auto fields(auto& r) { return std::tie("lease", " of {}", r.longest); }
+};
+
 using Record = std::variant<IdentityRecord, GenesisRecord, PromiseRecord, AcceptedRecord,
                             CommittedRecord, CommitMarkRecord, AdmissionRecord, GenesisVoteRecord,
-                            ReplacementRecord>;
+                            ReplacementRecord, LeaseRecord>;
 
 // How many bytes the record takes in a journal.
 [[nodiscard]] std::size_t size_of(const Record& record);

@@ -60,6 +60,9 @@ struct Append {
 struct Read {
   std::uint64_t ticket = 0;
   Timestamp deadline = Timestamp::max();
+  // A leader asks for a master lease of this length, or renews it. 0: it does not.
+  Duration lease = Duration::zero();
+  bool only_by_lease = false;  // The node asks no quorum, and fails the read unless it leads.
 };
 // Fetches committed entries from `peer`, and learns them. The only answer is PeerProgress.
 struct FetchRange {
@@ -178,6 +181,9 @@ struct ReplicaOptions {
   Duration quorum_timeout = std::chrono::milliseconds(1000);
   // How long lazy records may wait.
   Duration lazy_after = std::chrono::milliseconds(100);
+  // The longest master lease that this node grants. 0: none. Set 0 if its clock may stand still, or
+  // be more than 10% off in speed (docs/decorations/master_leases.md).
+  Duration lease_max = std::chrono::seconds(10);
   // Acceptances go to members that learn but do not accept, as well as to the proposer.
   bool acceptances_to_learners = false;
 };

@@ -68,6 +68,7 @@ struct ReplicaStatus {
   Leader leader;
   CoordNum promised;
   CoordNum mandate;  // Zero: none.
+  bool has_lease = false;  // It may answer linearizable reads alone, as of its last turn.
   std::uint64_t concurrency = 1;
   std::uint64_t queued_appends = 0;
   std::uint64_t rounds_in_flight = 0;

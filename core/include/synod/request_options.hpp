@@ -77,9 +77,11 @@ struct AppendOptions {
 enum class Consistency : std::uint8_t {
   kStale,         // What this node has applied, at once.
   kLinearizable,  // At least everything that was acknowledged anywhere before the read began.
+  kByLease,       // The same, by the leader's master lease only. Other nodes refuse it with kLost.
 };
 inline constexpr Consistency kStale = Consistency::kStale;
 inline constexpr Consistency kLinearizable = Consistency::kLinearizable;
+inline constexpr Consistency kByLease = Consistency::kByLease;
 
 struct ReadOptions {
   ReadOptions(Consistency how = kLinearizable) : consistency(how) {}  // NOLINT: meant to convert.

@@ -324,6 +324,7 @@ void NodeHost::Core::read(ReadOptions options, absl::AnyInvocable<void(absl::Sta
   ReadRequest request;
   request.deadline = deadline_after(options.timeout);
   request.done = std::move(done);
+  request.only_by_lease = options.consistency == Consistency::kByLease;
   runner_->read(std::move(request));
 }
 

@@ -95,6 +95,7 @@ RunnerOptions runner_options_of(const NodeOptions& options) {
   replica.idle_interval = options.idle_interval;
   replica.quorum_timeout = options.quorum_timeout;
   replica.lazy_after = options.lazy_after;
+  replica.lease_max = options.lease_max;
   replica.acceptances_to_learners = options.acceptances_to_learners;
   return runner;
 }

@@ -26,6 +26,7 @@ struct IsVote {
   bool operator()(const AdmissionRecord&) const { return true; }
   bool operator()(const GenesisVoteRecord&) const { return true; }
   bool operator()(const ReplacementRecord&) const { return false; }
+  bool operator()(const LeaseRecord&) const { return true; }
 };
 
 bool replaces(const Record& record) { return std::holds_alternative<ReplacementRecord>(record); }

@@ -15,7 +15,7 @@ void Runner::Implementation::accept(ReadRequest request) {
   }
   const std::uint64_t ticket = first_ticket_ + read_waiters_.size();
   read_waiters_.push_back(std::move(request.done));
-  step(Read{ticket, request.deadline});
+  step(Read{ticket, request.deadline, request.lease, request.only_by_lease});
 }
 
 bool Runner::Implementation::offer(ReadRequest& request) {

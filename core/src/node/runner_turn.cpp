@@ -215,6 +215,9 @@ void Runner::Implementation::hand_over_requests() {
     accept(std::move(queued));
   }
   appends_at_hand_.clear();
+  // A lease must be checked against a time after the read began, which may have been in this turn
+  // (H10).
+  if (!reads_.empty()) now_ = std::max(now_, runtime_.now());
   for (ReadRequest& request : std::exchange(reads_, {})) {
     ++stats.reads;
     accept(std::move(request));

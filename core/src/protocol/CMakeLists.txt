@@ -13,6 +13,8 @@ synod_add_library(protocol
     founding.cpp
     leadership.cpp
     learner.cpp
+    lease.cpp
+    lessor.cpp
     log_time.cpp
     mandate.cpp
     membership.cpp
@@ -32,6 +34,7 @@ synod_add_library(protocol
     replica_beats.cpp
     replica_learning.cpp
     replica_members.cpp
+    replica_reading.cpp
     replica_snapshots.cpp
     replica_standing.cpp
     replica_voting.cpp

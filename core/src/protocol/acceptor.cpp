@@ -77,6 +77,8 @@ Acceptor::PrepareAnswer Acceptor::prepare(const Prepare& prepare) {
     SYNOD_MARK("acceptor.prepare-repeated");
     return Promising{};
   }
+  if (!SYNOD_MUTANT("grant-lets-a-prepare-pass") && lessor_.bars(prepare.coord))
+    return std::monostate();
 
   CandidateVote vote;
   try {
@@ -137,6 +139,8 @@ Acceptor::Accepting Acceptor::accept(CoordNum coord, RoundNum first,
     result.conflict = conflict_with(coord, first);
     return result;
   }
+  // Accepting would raise the promise.
+  if (!SYNOD_MUTANT("grant-lets-a-proposal-pass") && lessor_.bars(coord)) return result;
   RoundNum round = first;
   for (const Entry& entry : entries) {
     if (!accept_one(coord, round, entry, round.above(first) < bound, result)) break;
@@ -239,6 +243,7 @@ void Acceptor::restore(const AcceptedRecord& record) {
 }
 
 void Acceptor::end_replay() {
+  lessor_.end_replay(promised_);
   for (RoundNum round = accepted_.first(); round < accepted_.end(); round = round.next()) {
     const Accepted* const held = accepted_.find(round);
     if (held != nullptr) ahead_.charge(Learner::cost(held->entry), round, shared_.options.limits);
@@ -248,6 +253,7 @@ void Acceptor::end_replay() {
 void Acceptor::write_anew() {
   const bool whole = !SYNOD_MUTANT("checkpoint-without-promise");
   if (whole) shared_.outbox.record(PromiseRecord{promised_});
+  lessor_.write_anew();
   if (SYNOD_MUTANT("checkpoint-without-acceptances")) return;
   for (RoundNum round = accepted_.first(); round < accepted_.end(); round = round.next()) {
     Accepted* accepted = accepted_.find(round);

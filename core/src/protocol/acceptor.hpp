@@ -11,6 +11,7 @@
 #include <synod/voter.hpp>
 
 #include "protocol/learner.hpp"
+#include "protocol/lessor.hpp"
 #include "protocol/round_ring.hpp"
 #include "protocol/shared.hpp"
 
@@ -22,13 +23,14 @@ namespace synod {
 class Acceptor {
  public:
   Acceptor(Shared& shared, const Learner& learner, Voter& voter)
-      : shared_(shared), learner_(learner), voter_(voter) {}
+      : shared_(shared), learner_(learner), voter_(voter), lessor_(shared) {}
 
   struct Promising {
     VoteSections vote;
   };
   using PrepareAnswer = std::variant<Promising, Conflict, Abstention, std::monostate>;
-  // Nothing (monostate) where the number is out of all reason (Limits::counter_jump_max).
+  // Nothing (monostate) where the number is out of all reason (Limits::counter_jump_max), or a
+  // master lease bars it: the candidate asks again.
   [[nodiscard]] PrepareAnswer prepare(const Prepare& prepare);
   // The whole promise for a Prepare, in pages: everything accepted from its round on. A connection
   // can hold only so much that is not sent yet, so the candidate asks for a few pages at a time.
@@ -46,6 +48,8 @@ class Acceptor {
                                  std::uint32_t bound = 0);
 
   [[nodiscard]] CoordNum promised() const { return promised_; }
+  [[nodiscard]] Lessor& lessor() { return lessor_; }
+  [[nodiscard]] const Lessor& lessor() const { return lessor_; }
   // The highest counter seen anywhere, promised or not: the next campaign goes above it.
   [[nodiscard]] std::uint64_t counter_seen() const { return counter_seen_; }
   void note_counter(const CoordNum& coord);
@@ -70,7 +74,8 @@ class Acceptor {
   void restore(const AcceptedRecord& record);
   // What is still not applied counts against Limits::ahead_bytes_max, as it did before the restart.
   void end_replay();
-  // What a checkpoint needs of it: the promise, and every acceptance that is left.
+  // What a checkpoint needs of it: the promise, the longest lease, and every acceptance that is
+  // left.
   void write_anew();
 
  private:
@@ -84,6 +89,7 @@ class Acceptor {
   Shared& shared_;
   const Learner& learner_;
   Voter& voter_;
+  Lessor lessor_;
 
   // Durable, as records.
   CoordNum promised_;

@@ -73,6 +73,7 @@ Mandate::Added Mandate::add(NodeId from, Incarnation incarnation, const Promise&
 }
 
 bool Mandate::merge(const PlacedEntry& placed) {
+  last_reported_ = std::max(last_reported_, placed.round);
   Forced* forced = forced_.find(placed.round);
   if (forced == nullptr) {
     forced_.put(placed.round, {placed.coord, placed.entry});
@@ -95,6 +96,13 @@ AcceptorSet Mandate::promisers(const Electorate& electorate, RoundNum round) con
     set |= electorate.bit_of(promiser.id, promiser.incarnation);
   }
   return set;
+}
+
+bool Mandate::finds_free(const Electorate& electorate, RoundNum round) const {
+  const bool is_unreported =
+      round > last_reported_ || SYNOD_MUTANT("lease-read-before-catching-up");
+  return round >= first_ && is_unreported &&
+         electorate.is_phase1_quorum(promisers(electorate, round));
 }
 
 RoundNum Mandate::spoken_for_from() const {

@@ -34,6 +34,8 @@ class Mandate {
   Added add(NodeId from, Incarnation incarnation, const Promise& page);
   // The acceptors that promised for `round` and count in it.
   [[nodiscard]] AcceptorSet promisers(const Electorate& electorate, RoundNum round) const;
+  // Whether the promises show that nothing was chosen in `round` at a lower number.
+  [[nodiscard]] bool finds_free(const Electorate& electorate, RoundNum round) const;
   // From where on every promise so far speaks: what lies below is settled somewhere.
   [[nodiscard]] RoundNum spoken_for_from() const;
   // A node that knows the rounds below spoken_for_from(); none: 0.
@@ -74,6 +76,7 @@ class Mandate {
   bool electing_ = true;  // Until start_where_spoken_for().
   std::vector<Promiser> promisers_;
   RoundRing<Forced> forced_;
+  RoundNum last_reported_;  // The highest round with a reported entry, forgotten or not.
 };
 
 }  // namespace synod

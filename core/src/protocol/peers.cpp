@@ -28,7 +28,9 @@ void Peers::hear(NodeId node, Incarnation memory, const Message& message) {
 bool Peers::is_news(NodeId node, const PeerReport& report) const {
   const auto known = rows_.find(node);
   if (known == rows_.end() || !known->second.answers(started_at_, shared_)) return false;
-  return report.leader != known->second.report->leader || report.hops != known->second.report->hops;
+  const PeerReport& last = *known->second.report;
+  return report.leader != last.leader || report.hops != last.hops ||
+         (report.trust == Duration::zero() && last.trust > Duration::zero());
 }
 
 bool Peers::on(NodeId node, const Echo& echo, RoundNum applied_here) {

@@ -48,6 +48,8 @@ class Proposer {
   [[nodiscard]] bool leads() const { return mandate_.has_value(); }
   [[nodiscard]] CoordNum coord() const { return leads() ? mandate_->coord() : CoordNum{}; }
   [[nodiscard]] RoundNum leads_from() const { return leads() ? mandate_->first() : RoundNum(0); }
+  // Requires: leads().
+  [[nodiscard]] const Mandate& mandate() const { return *mandate_; }
   void assume(Mandate mandate);
   // Ends the mandate; what is proposed may still be chosen, what waits is failed.
   void resign(const CoordNum& to, const AppendError& error);

@@ -9,12 +9,14 @@
 
 namespace synod {
 
-bool Reads::begin(const Read& read) {
-  if (waiting_.size() + asking_.size() >= shared_.options.limits.reads_max) {
+bool Reads::begin(const Read& read, RoundNum lease_from) {
+  if (waiting_.size() + asking_.size() + only_by_lease_.size() >=
+      shared_.options.limits.reads_max) {
     SYNOD_MARK("reads.too-many");
     return false;
   }
-  waiting_.push_back({read.ticket, read.deadline});
+  (read.only_by_lease ? only_by_lease_ : waiting_)
+      .push_back({read.ticket, read.deadline, lease_from});
   return true;
 }
 
@@ -113,12 +115,13 @@ std::optional<RoundNum> Reads::stuck_below() const {
   return open.has_value() ? std::optional(open->previous()) : std::nullopt;
 }
 
-void Reads::expire(std::vector<Ticket>& tickets) {
+void Reads::expire(std::vector<Ticket>& tickets, const char* detail) {
   std::erase_if(tickets, [&](const Ticket& ticket) {
     if (ticket.deadline > shared_.now) return false;
     SYNOD_MARK("reads.deadline");
     shared_.outbox.event(ReadFailed{
-        ticket.number, {.kind = AppendErrorKind::kDeadline, .fate = Fate::kDidNotHappen}});
+        ticket.number,
+        {.kind = AppendErrorKind::kDeadline, .fate = Fate::kDidNotHappen, .detail = detail}});
     return true;
   });
 }
@@ -126,6 +129,8 @@ void Reads::expire(std::vector<Ticket>& tickets) {
 void Reads::tick(RoundNum applied) {
   expire(waiting_);
   expire(asking_);
+  expire(only_by_lease_,
+         "too few members granted a lease: check that they run, and their NodeOptions::lease_max");
   if (asking_.empty() || bound_.has_value() || shared_.now < ask_again_at_) return;
   SYNOD_MARK("reads.asks-again");
   // Cluster and incarnations may have changed: this node asks all acceptors again after a while.
@@ -135,6 +140,7 @@ void Reads::tick(RoundNum applied) {
 
 Timestamp Reads::deadline() const {
   Timestamp deadline = Timestamp::max();
+  for (const Ticket& ticket : only_by_lease_) deadline = std::min(deadline, ticket.deadline);
   if (asking_.empty()) return deadline;
   for (const Ticket& ticket : waiting_) deadline = std::min(deadline, ticket.deadline);
   for (const Ticket& ticket : asking_) deadline = std::min(deadline, ticket.deadline);
@@ -142,15 +148,24 @@ Timestamp Reads::deadline() const {
   return shared_.now < stuck_at_ ? std::min(deadline, stuck_at_) : deadline;
 }
 
-void Reads::serve_all() {
-  for (std::vector<Ticket>* tickets : {&asking_, &waiting_}) {
-    for (const Ticket& ticket : std::exchange(*tickets, {})) {
+void Reads::serve_by_lease(RoundNum applied) {
+  for (std::vector<Ticket>* tickets : {&asking_, &waiting_, &only_by_lease_}) {
+    std::erase_if(*tickets, [&](const Ticket& ticket) {
+      if (applied.next() < ticket.lease_from) return false;
       shared_.outbox.event(ReadReady{ticket.number});
-    }
+      return true;
+    });
+  }
+}
+
+void Reads::refuse_by_lease(const AppendError& error) {
+  for (const Ticket& ticket : std::exchange(only_by_lease_, {})) {
+    shared_.outbox.event(ReadFailed{ticket.number, error});
   }
 }
 
 void Reads::fail_all(const AppendError& error) {
+  refuse_by_lease(error);
   for (const std::vector<Ticket>* tickets : {&waiting_, &asking_}) {
     for (const Ticket& ticket : *tickets) {
       shared_.outbox.event(ReadFailed{ticket.number, error});

@@ -23,9 +23,13 @@ class Reads {
  public:
   Reads(Shared& shared, const Membership& membership) : shared_(shared), membership_(membership) {}
 
-  // False where too many wait.
-  [[nodiscard]] bool begin(const Read& read);
-  [[nodiscard]] bool empty() const { return waiting_.empty() && asking_.empty(); }
+  // False where too many wait. A lease serves the read only when the rounds below `lease_from` are
+  // applied.
+  [[nodiscard]] bool begin(const Read& read, RoundNum lease_from = {});
+  [[nodiscard]] bool empty() const {
+    return waiting_.empty() && asking_.empty() && !waits_for_lease();
+  }
+  [[nodiscard]] bool waits_for_lease() const { return !only_by_lease_.empty(); }
   void on(NodeId from, Incarnation incarnation, const ReadAnswer& answer);
 
   // Asks what is to be asked, serves what can be served. `own` is what this node would answer,
@@ -37,13 +41,16 @@ class Reads {
   void tick(RoundNum applied);
   [[nodiscard]] Timestamp deadline() const;
   void fail_all(const AppendError& error);
-  // Serves everything that waits, as no leader may do without asking (H9): for a mutant.
-  void serve_all();
+  // Requires: this node holds a master lease now, and `applied` is all that is chosen (H9).
+  void serve_by_lease(RoundNum applied);
+  // Fails the reads that only a lease may serve.
+  void refuse_by_lease(const AppendError& error);
 
  private:
   struct Ticket {
     std::uint64_t number;
     Timestamp deadline;
+    RoundNum lease_from;
   };
   struct Answer {
     NodeId id;
@@ -52,13 +59,14 @@ class Reads {
   };
   void ask(RoundNum applied, bool again);
   [[nodiscard]] std::optional<RoundNum> bound(RoundNum applied);
-  void expire(std::vector<Ticket>& tickets);
+  void expire(std::vector<Ticket>& tickets, const char* detail = "");
 
   Shared& shared_;
   const Membership& membership_;
 
   std::vector<Ticket> waiting_;  // For the next question.
   std::vector<Ticket> asking_;   // For the one under way.
+  std::vector<Ticket> only_by_lease_;
   std::uint64_t nonce_ = 0;
   std::vector<Answer> answers_;
   std::optional<RoundNum> bound_;          // h of the question under way, once it is found.

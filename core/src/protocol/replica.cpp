@@ -71,6 +71,7 @@ Replica::Implementation::Implementation(const ReplicaOptions& options, StateMach
       election_(shared_),
       proposer_(shared_, membership_, learner_, peers_),
       reads_(shared_, membership_),
+      lease_(shared_, membership_),
       timekeeper_(shared_),
       snapshots_(shared_, state, cluster_id_, membership_, learner_),
       fetcher_(shared_, peers_, snapshots_.receiver()),
@@ -79,7 +80,8 @@ Replica::Implementation::Implementation(const ReplicaOptions& options, StateMach
       participant_(shared_, membership_, learner_, founding_),
       removal_(shared_, membership_, learner_),
       memories_(shared_, membership_, peers_),
-      strangers_(shared_, membership_, learner_) {
+      strangers_(shared_, membership_, learner_),
+      witness_(options.id) {
   replay(std::move(recovered));
   fetcher_.heard();
   founding_.start();
@@ -218,21 +220,6 @@ void Replica::Implementation::on(Append&& append) {
   }
 }
 
-void Replica::Implementation::on(const Read& read) {
-  AppendError error{.fate = Fate::kDidNotHappen};
-  if (shut_down_) {
-    error.kind = AppendErrorKind::kShutDown;
-  } else if (!learner_.has_state() && !snapshots_.is_loading()) {
-    error.kind = AppendErrorKind::kDisoriented;
-    error.detail = ejected_;
-  } else if (reads_.begin(read)) {
-    return;
-  } else {
-    error.kind = AppendErrorKind::kOverloaded;
-  }
-  shared_.outbox.event(ReadFailed{read.ticket, std::move(error)});
-}
-
 void Replica::Implementation::on(const FetchRange& range) {
   shared_.outbox.send(range.peer, Fetch{shared_.prng.next(), range.first, range.last});
 }
@@ -283,6 +270,8 @@ void Replica::Implementation::tick() {
   proposer_.expire_queue();
   if (!proposer_.tick()) resign({}, AppendErrorKind::kNoQuorum);
   if (proposer_.take_wish_for_echoes()) beat_soon();
+  // The other nodes may be waiting for this one to elect a leader.
+  if (acceptor_.lessor().take_end() && leadership_.out_of_touch_since().has_value()) beat_soon();
   // The nodes that knew the rounds below the mandate may be gone. Then only another campaign finds
   // what a majority still holds of these rounds.
   if (!catches_up() || lacking_at_ != learner_.applied()) {
@@ -306,8 +295,9 @@ Timestamp Replica::Implementation::deadline() const {
                                  canvass_.deadline(), snapshots_.receiver().deadline(), beat_at_});
   if (may_fetch()) deadline = std::min(deadline, fetcher_.deadline(learner_.applied()));
   if (lacks_state()) deadline = std::min(deadline, fetcher_.state_deadline());
+  if (reads_.waits_for_lease()) deadline = std::min(deadline, lease_.deadline());
   if (must_settle()) deadline = std::min(deadline, ask_to_settle_at_);
-  deadline = std::min(deadline, promises_.deadline());
+  deadline = std::min({deadline, promises_.deadline(), acceptor_.lessor().deadline()});
   if (election_.may_start_at() > shared_.now)
     deadline = std::min(deadline, election_.may_start_at());
   if (proposer_.leads()) {

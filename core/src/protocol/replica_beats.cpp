@@ -14,7 +14,9 @@ PeerReport Replica::Implementation::report() const {
   return {.applied = learner_.applied(),
           .promised = acceptor_.promised(),
           .leader = leader.coord,
-          .trust = proposer_.leads() ? proposer_.trust() : leadership_.trust(),
+          .trust = proposer_.leads()
+                       ? proposer_.trust()
+                       : std::max(leadership_.trust(), acceptor_.lessor().time_left()),
           .via = leader.via,
           .hops = leader.hops,
           .may_vote = may_vote(),
@@ -161,7 +163,7 @@ void Replica::Implementation::hand_over(NodeId successor, AppendErrorKind kind) 
 void Replica::Implementation::on(From from, const HandOver& message) {
   const bool is_late = message.coord < std::max(acceptor_.promised(), leadership_.latest()) &&
                        !SYNOD_MUTANT("late-hand-over-counts");
-  if (message.coord.proposer != from.first || is_late) return;
+  if (!is_own_number(from, message.coord) || is_late) return;
   acceptor_.note_counter(message.coord);
   if (message.successor == shared_.options.id) return succession_.designate();
   canvass_.stand_back(message.successor);

@@ -21,6 +21,7 @@
 #include "protocol/founding.hpp"
 #include "protocol/leadership.hpp"
 #include "protocol/learner.hpp"
+#include "protocol/lease.hpp"
 #include "protocol/log_time.hpp"
 #include "protocol/membership.hpp"
 #include "protocol/memories.hpp"
@@ -68,11 +69,14 @@ class Replica::Implementation {
 
  private:
   using From = std::pair<NodeId, Incarnation>;
+  // A message at `coord` speaks for its proposer's memory only if that memory sent it.
+  [[nodiscard]] static bool is_own_number(const From& from, const CoordNum& coord) {
+    return coord.proposer == from.first && coord.incarnation == from.second;
+  }
 
   // replica.cpp: inputs.
   void on(const Deliver& deliver);
   void on(Append&& append);
-  void on(const Read& read);
   void on(const FetchRange& range);
   void on(const Written& written);
   void on(const StorageTrouble& trouble);
@@ -130,12 +134,21 @@ class Replica::Implementation {
   void beat();
   void warn_if_out_of_touch();
 
-  // replica_learning.cpp: commits, learning, reads.
+  // replica_reading.cpp: reads and master leases.
+  void on(const Read& read);
+  void on(From from, const ReadQuery& query);
+  void on(From from, const ReadAnswer& answer);
+  void on(From from, const LeaseRequest& request);
+  void on(From from, const LeaseGrant& grant) { lease_.on(from.first, from.second, grant); }
+  void on(From from, const LeaseRelease& release);
+  void settle_reads();
+  [[nodiscard]] RoundNum untouched_from() const;
+  [[nodiscard]] bool may_read_alone() const;
+
+  // replica_learning.cpp: commits and learning.
   void on(From from, const Commit& commit);
   void on(From from, const Fetch& fetch);
   void on(From from, const Entries& entries);
-  void on(From from, const ReadQuery& query);
-  void on(From from, const ReadAnswer& answer);
   void commit(PlacedEntry placed, NodeId told_by);
   void take_accepted_for_committed();
   void commit_by_id(const CommitRun& run, NodeId told_by);
@@ -154,13 +167,11 @@ class Replica::Implementation {
   void on(From from, const TimeQuery& query);
   void on(From from, const TimeAnswer& answer);
   void pass_time();
-  void settle_reads();
   void ask_to_settle();
   void asked_to_settle(RoundNum round);
   [[nodiscard]] bool must_settle() const {
     return asked_to_settle_ > learner_.applied() && shared_.now < asked_until_;
   }
-  [[nodiscard]] RoundNum untouched_from() const;
   void replay(Recovered recovered);
   // One for each kind of record: one that is not replayed would be forgotten with the next start.
   void replay(const IdentityRecord& /*identity*/) {}  // The options say it.
@@ -172,6 +183,7 @@ class Replica::Implementation {
   void replay(const AdmissionRecord& admission) { participant_.restore(admission); }
   void replay(const GenesisVoteRecord& vote) { founding_.restore(vote); }
   void replay(const ReplacementRecord& /*replaces*/) { founding_.replaces_a_memory(); }
+  void replay(const LeaseRecord& lease) { acceptor_.lessor().restore(lease); }
 
   // replica_snapshots.cpp: taking, sending and installing snapshots.
   void on(const TakeSnapshot& /*take*/) { snapshots_.want(); }
@@ -251,6 +263,7 @@ class Replica::Implementation {
   Election election_;
   Proposer proposer_;
   Reads reads_;
+  Lease lease_;
   Timekeeper timekeeper_;
   SnapshotKeeper snapshots_;
   Fetcher fetcher_;

@@ -1,4 +1,4 @@
-// Learning: commits, applying in order, fetching, reads, and reading a journal back.
+// Learning: commits, applying in order, fetching, and reading a journal back.
 #include <algorithm>
 #include <utility>
 
@@ -214,31 +214,7 @@ void Replica::Implementation::on(From from, const Entries& entries) {
   }
 }
 
-// --- Reads.
-
-RoundNum Replica::Implementation::untouched_from() const {
-  if (SYNOD_MUTANT("read-touches-nothing")) return learner_.applied().next();
-  return std::max({acceptor_.accepted_end(), learner_.end(), learner_.applied().next()});
-}
-
-void Replica::Implementation::on(From from, const ReadQuery& query) {
-  if (!may_vote()) return;
-  shared_.outbox.send(from.first, ReadAnswer{query.nonce, untouched_from(), learner_.applied()});
-}
-
-void Replica::Implementation::on(From from, const ReadAnswer& answer) {
-  fetcher_.settled_elsewhere(from.first, answer.settled_to);
-  reads_.on(from.first, from.second, answer);
-  strangers_.on(from.first, from.second, answer);
-}
-
-void Replica::Implementation::settle_reads() {
-  if (reads_.empty() || !learner_.has_state()) return;
-  const auto own = may_vote() ? std::optional(untouched_from()) : std::nullopt;
-  if (SYNOD_MUTANT("leader-reads-at-once") && proposer_.leads()) reads_.serve_all();
-  reads_.settle(learner_.applied(), own);
-  if (const std::optional<RoundNum> open = reads_.stuck_below()) asked_to_settle(*open);
-}
+// --- Settling on request.
 
 void Replica::Implementation::asked_to_settle(RoundNum round) {
   if (shared_.now >= asked_until_) asked_to_settle_ = RoundNum(0);

@@ -10,15 +10,6 @@
 
 namespace synod {
 
-namespace {
-
-// A message at `coord` speaks for its proposer's memory only if that memory sent it.
-bool is_own_number(const std::pair<NodeId, Incarnation>& from, const CoordNum& coord) {
-  return coord.proposer == from.first && coord.incarnation == from.second;
-}
-
-}  // namespace
-
 void Replica::Implementation::directive(DirectiveKind kind, RoundNum round, CoordNum coord) {
   shared_.outbox.event(Directive{kind, coord.proposer, round, coord, shared_.now});
 }
@@ -188,7 +179,8 @@ bool Replica::Implementation::may_campaign() const {
 }
 
 bool Replica::Implementation::is_free_to_campaign() const {
-  return !proposer_.leads() && election_.may_start() && !promises_.is_busy() && may_campaign();
+  return !proposer_.leads() && election_.may_start() && !promises_.is_busy() && may_campaign() &&
+         acceptor_.lessor().time_left() == Duration::zero();
 }
 
 // Such a node cannot win a campaign. But the others may hear it, and each Prepare would unseat
@@ -235,6 +227,7 @@ void Replica::Implementation::consider_campaign() {
   };
   const bool insists =
       proposer_.wants_mandate() && !proposer_.leads() && (!leader().is_known() || may_take_over());
+  if (insists) acceptor_.lessor().yield();
   if (!insists && !proposer_.leads() && acceptor_.promised() > election_.coord()) election_.stop();
   const bool is_free =
       (insists || leadership_.out_of_touch_since().has_value()) && is_free_to_campaign();

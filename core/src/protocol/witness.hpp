@@ -17,6 +17,8 @@ namespace synod {
 // owner lets in.
 class Witness {
  public:
+  explicit Witness(NodeId self) : self_(self) {}
+
   void saw(const Propose& propose, RoundNum applied, std::uint64_t ahead_max) {
     RoundNum round = propose.first;
     for (const Entry& entry : propose.entries) {
@@ -33,7 +35,10 @@ class Witness {
          round = round.next()) {
       Seen* seen = seen_.find(round);
       const ElectoratePtr& electorate = membership.at(round);
+      // A leader with a lease expects only non-acceptors to count, and only if it showed them the
+      // entry.
       if (seen != nullptr && electorate != nullptr &&
+          std::ranges::count(electorate->acceptors(), self_) == 0 &&
           (seen->coord == acceptance.coord || SYNOD_MUTANT("learner-counts-any-number"))) {
         seen->accepted |= electorate->bit_of(from, incarnation);
         if (electorate->is_phase2_quorum(seen->accepted) ||
@@ -59,6 +64,7 @@ class Witness {
     if (seen == nullptr || seen->coord < coord) seen_.put(round, {coord, entry, 0});
   }
 
+  NodeId self_;
   RoundRing<Seen> seen_;
 };
 

@@ -69,6 +69,9 @@ FaultPlan plan_of(SimulationOptions& options, Prng& prng) {
   if (plan.faults.has_any(Fault::kDiskFull, Fault::kHungDisk)) {
     options.replica.limits.unwritten_bytes_max = 4096;
   }
+  // Such clocks break the assumption of master leases, so the operator allows none.
+  if (plan.faults.has_any(Fault::kClockRates, Fault::kSuspend))
+    options.replica.lease_max = Duration::zero();
   return plan;
 }
 

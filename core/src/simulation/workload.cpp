@@ -285,6 +285,10 @@ void Workload::read(std::size_t index, SimulatedNode& node) {
   client.bound = world_.checker.read_begins();
   ReadRequest request;
   request.deadline = node.local_now().after(timeout_);
+  if (uses_leases_) {
+    request.lease = prng_.between(std::chrono::milliseconds(10), std::chrono::seconds(2));
+    request.only_by_lease = prng_.chance(0.3);
+  }
   request.done = [this, index, operation](const absl::Status& status) {
     was_read(index, operation, status);
   };

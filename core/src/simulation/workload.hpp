@@ -31,6 +31,8 @@ class Workload {
 
   // Some appends will name the rounds in which they may take effect.
   void reserve_rounds() { reserves_ = true; }
+  // From now on reads ask for master leases, of changing lengths.
+  void use_leases() { uses_leases_ = true; }
   // Lets the clients begin.
   void begin();
   // No client begins anything new.
@@ -104,6 +106,7 @@ class Workload {
   double sessions_share_;  // How many entries are appended in a session.
   Duration session_timeout_;
   bool reserves_ = false;
+  bool uses_leases_ = false;
   bool ended_ = false;
   std::vector<Client> clients_;
   PatientClient patient_;  // Beside them.

@@ -179,11 +179,7 @@ bool Commands::play_node(const Words& words, Actor& actor) {
     Append noop;
     stage_->input(actor, std::move(noop));
   } else if (verb == "read") {
-    const std::string within = value_of(words, "within");
-    stage_->tell(simulation::Happening::kReadAsked, actor.id(), "asked to read");
-    stage_->read(
-        actor, Read{++next_ticket_,
-                    within.empty() ? Timestamp::max() : stage_->now().after(duration_of(within))});
+    read(words, actor);
   } else if (verb == "crash") {
     stage_->crash(actor);
   } else if (verb == "write") {
@@ -219,6 +215,15 @@ bool Commands::play_node(const Words& words, Actor& actor) {
     return false;
   }
   return true;
+}
+
+void Commands::read(const Words& words, Actor& actor) {
+  Read read{.ticket = ++next_ticket_, .lease = duration_of(value_of(words, "lease", "0ms"))};
+  const std::string within = value_of(words, "within");
+  if (!within.empty()) read.deadline = stage_->now().after(duration_of(within));
+  read.only_by_lease = words.back() == "only";
+  stage_->tell(simulation::Happening::kReadAsked, actor.id(), "asked to read");
+  stage_->read(actor, read);
 }
 
 void Commands::append(const Words& words, Actor& actor) {
@@ -288,6 +293,7 @@ void Commands::expect_view(const Words& words, Actor& actor) {
                               : key == "applied"       ? "r" + to_string(view.applied)
                               : key == "promised"      ? "c" + to_string(view.promised)
                               : key == "leader"        ? node(view.leader.id())
+                              : key == "lease"         ? (view.has_lease ? "yes" : "no")
                               : key == "via"           ? node(view.leader.via)
                               : key == "mandate"       ? "c" + to_string(view.mandate)
                                                        : "unknown word";

@@ -29,6 +29,7 @@ class Commands {
   bool play_network(const Words& words);
   bool play_node(const Words& words, Actor& actor);
   bool play_question(const Words& words, Actor& actor);
+  void read(const Words& words, Actor& actor);
   void append(const Words& words, Actor& actor);
   void show(Actor& actor);
   void expect_applied(const std::string& line, Actor& actor);

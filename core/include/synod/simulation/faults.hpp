@@ -115,6 +115,7 @@ enum class Fault : std::uint8_t {
   kFalseDeath,  // Nodes are told that the leader is gone, although it runs.
   kTransfer,    // A node asks the leader to hand over to any member.
   kCleanStop,   // The leader shuts down, and starts again later.
+  kLeases,      // Reads ask for master leases, and clocks drift by up to 10%.
 
   // Unusual ways to use a cluster.
   kCrowdedTurns,           // A node gets several messages in one turn.

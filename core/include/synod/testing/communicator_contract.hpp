@@ -82,6 +82,9 @@ inline std::vector<Message> one_of_each_kind() {
       Retain{RoundNum(5)},
       TransferRequest{coord, NodeId(2)},
       HandOver{coord, NodeId(2)},
+      LeaseRequest{coord, Duration(17), 9},
+      LeaseGrant{coord, Duration(17), 9},
+      LeaseRelease{coord},
   };
   return all;
 }

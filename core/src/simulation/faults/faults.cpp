@@ -33,7 +33,7 @@ constexpr std::array<std::string_view, kFaultCount> kFaultNames = {
     "neighbour", "shared-address", "strange-directory", "twin", "strange-frames", "missing-volumes",
     "founder-wiped",
     // Leadership.
-    "false-death", "transfer", "clean-stop",
+    "false-death", "transfer", "clean-stop", "leases",
     // Usage.
     "crowded-turns", "mixed-options", "stubborn-voter", "reservations", "flexible-quorums",
     "learner", "acceptances-to-learners", "eject"};
@@ -75,6 +75,7 @@ bool strikes_at_moments(Fault fault) {
     case Fault::kTorn:
     case Fault::kSharedAddress:
     case Fault::kFounderWiped:
+    case Fault::kLeases:
     case Fault::kCrowdedTurns:
     case Fault::kMixedOptions:
     case Fault::kStubbornVoter:
@@ -206,6 +207,7 @@ FaultPlan draw_strengths(Prng& prng, const Faults& faults) {
   }
   if (faults.has(Fault::kSlowDisk)) plan.disk_delay_max = slow;
   if (faults.has(Fault::kClockDrift)) plan.drift_ppm_max = drift;
+  if (faults.has(Fault::kLeases)) plan.drift_ppm_max = 100'000;
   return plan;
 }
 

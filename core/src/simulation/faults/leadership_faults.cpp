@@ -2,6 +2,15 @@
 
 namespace synod::simulation {
 
+void LeadershipFaults::before_founding() {
+  if (stage_.plan.faults.has(Fault::kLeases)) stage_.workload.use_leases();
+}
+
+void LeadershipFaults::on_delivery(NodeId /*to*/, const Received& received) {
+  const bool is_grant = std::holds_alternative<LeaseGrant>(received.message);
+  if (is_grant && stage_.plan.faults.has(Fault::kLeases)) stage_.count(Fault::kLeases);
+}
+
 bool LeadershipFaults::strike(Fault fault) {
   switch (fault) {
     case Fault::kFalseDeath:

@@ -1,4 +1,4 @@
-// What moves the lead although nothing is broken.
+// What moves the lead, or holds it, although nothing is broken.
 #pragma once
 
 #include "simulation/faults/fault_family.hpp"
@@ -9,8 +9,10 @@ class LeadershipFaults final : public FaultFamily {
  public:
   using FaultFamily::FaultFamily;
 
+  void before_founding() override;
   bool strike(Fault fault) override;
   void on_event(NodeId node, const Event& event) override;
+  void on_delivery(NodeId to, const Received& received) override;
 
  private:
   void report_death();

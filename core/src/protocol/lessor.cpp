@@ -1,0 +1,76 @@
+#include "protocol/lessor.hpp"
+
+#include <algorithm>
+
+#include <synod/probe.hpp>
+
+#include "base/mutants.hpp"
+
+namespace synod {
+namespace {
+
+bool is_same_memory(const CoordNum& a, const CoordNum& b) {
+  return a.proposer == b.proposer && a.incarnation == b.incarnation;
+}
+
+}  // namespace
+
+void Lessor::hold(const CoordNum& holder, Duration duration) {
+  holder_ = holder;
+  until_ = std::max(until_, shared_.now.after(duration));
+  is_granted_ = true;
+}
+
+void Lessor::on(const LeaseRequest& request, const CoordNum& promised) {
+  const Duration duration = std::min(request.duration, shared_.options.lease_max);
+  const bool stands_there = request.coord == promised || SYNOD_MUTANT("grant-at-any-promise");
+  if (!stands_there || duration <= Duration::zero()) return;
+  if (request.coord <= released_ || shared_.now < yields_until_) return;
+  if (duration > longest_) {
+    longest_ = duration;
+    shared_.outbox.record(LeaseRecord{longest_});
+  }
+  hold(request.coord, duration);
+  // The promise must be durable, too: after a restart it names the holder.
+  shared_.outbox.send_after_records(request.coord.proposer,
+                                    LeaseGrant{request.coord, duration, request.sent_at});
+}
+
+void Lessor::on(const LeaseRelease& release) {
+  released_ = std::max(released_, release.coord);
+  const bool is_current = release.coord >= holder_ || SYNOD_MUTANT("old-release-ends-a-grant");
+  if (is_current && is_same_memory(release.coord, holder_)) until_ = std::min(until_, shared_.now);
+}
+
+bool Lessor::bars(const CoordNum& coord) {
+  if (shared_.now >= until_ || is_same_memory(coord, holder_)) return false;
+  SYNOD_MARK("lessor.bars-another-node");
+  yield();
+  return true;
+}
+
+void Lessor::yield() {
+  if (shared_.now >= until_ || SYNOD_MUTANT("lease-is-renewed-for-ever")) return;
+  yields_until_ = until_.after(shared_.pace.patience(shared_.options.campaign_timeout));
+}
+
+bool Lessor::take_end() {
+  if (!is_granted_ || shared_.now < until_) return false;
+  is_granted_ = false;
+  return true;
+}
+
+// A node promises to itself only when its grants have ended.
+void Lessor::end_replay(const CoordNum& promised) {
+  const bool may_have_granted =
+      longest_ > Duration::zero() &&
+      !is_same_memory(promised, {0, shared_.options.id, shared_.options.incarnation});
+  if (may_have_granted && !SYNOD_MUTANT("restart-forgets-the-grant")) hold(promised, longest_);
+}
+
+void Lessor::write_anew() {
+  if (longest_ == Duration::zero() || SYNOD_MUTANT("checkpoint-without-lease")) return;
+  shared_.outbox.record(LeaseRecord{longest_});
+}
+
+}  // namespace synod

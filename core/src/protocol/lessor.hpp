@@ -1,0 +1,53 @@
+// The acceptor's side of a master lease (ADR 35).
+#pragma once
+
+#include <optional>
+
+#include <synod/message.hpp>
+#include <synod/record.hpp>
+
+#include "protocol/shared.hpp"
+
+namespace synod {
+
+// Invariant 14: while a grant lasts, also across a restart, only the memory that holds it can raise
+// the acceptor's promise (H10).
+class Lessor {
+ public:
+  explicit Lessor(Shared& shared) : shared_(shared) {}
+
+  // Grants it, if the acceptor's promise is the leader's number.
+  void on(const LeaseRequest& request, const CoordNum& promised);
+  void on(const LeaseRelease& release);
+
+  // Whether a grant forbids raising the promise to `coord`. If so, the lessor yields.
+  [[nodiscard]] bool bars(const CoordNum& coord);
+  // Lets the present grant run out, and leaves time for a campaign after it. Otherwise a leader
+  // that is read from could never be replaced.
+  void yield();
+  [[nodiscard]] Duration time_left() const {
+    return shared_.now < until_ ? until_.since(shared_.now) : Duration::zero();
+  }
+  // True once after a grant has ended.
+  [[nodiscard]] bool take_end();
+  [[nodiscard]] Timestamp deadline() const { return is_granted_ ? until_ : Timestamp::max(); }
+
+  void restore(const LeaseRecord& record) { longest_ = std::max(longest_, record.longest); }
+  // The journal holds the promise, but not when the last grant began.
+  void end_replay(const CoordNum& promised);
+  // For a checkpoint.
+  void write_anew();
+
+ private:
+  void hold(const CoordNum& holder, Duration duration);
+
+  Shared& shared_;
+  Duration longest_ = Duration::zero();  // Durable before any grant of that length leaves.
+  CoordNum holder_;
+  Timestamp until_;
+  bool is_granted_ = false;  // Until take_end().
+  CoordNum released_;
+  Timestamp yields_until_;
+};
+
+}  // namespace synod

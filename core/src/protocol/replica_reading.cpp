@@ -1,0 +1,93 @@
+// Linearizable reads: by a quorum at any node, or by a master lease at the leader.
+#include <algorithm>
+#include <utility>
+
+#include <synod/probe.hpp>
+
+#include "base/mutants.hpp"
+#include "protocol/replica_implementation.hpp"
+
+namespace synod {
+
+void Replica::Implementation::on(const Read& read) {
+  // Members that count acceptances themselves can apply an entry before the leader knows that it is
+  // chosen.
+  const bool learners_count = shared_.options.acceptances_to_learners && proposer_.leads() &&
+                              !SYNOD_MUTANT("lease-read-ignores-learners");
+  AppendError error{.fate = Fate::kDidNotHappen};
+  if (shut_down_) {
+    error.kind = AppendErrorKind::kShutDown;
+  } else if (!learner_.has_state() && !snapshots_.is_loading()) {
+    error.kind = AppendErrorKind::kDisoriented;
+    error.detail = ejected_;
+  } else if (read.only_by_lease && read.lease <= Duration::zero()) {
+    error.kind = AppendErrorKind::kInvalid;
+    error.detail =
+        "this node has no master leases: add the decoration MasterLeases, with a duration above "
+        "zero";
+  } else if (reads_.begin(read, learners_count ? proposer_.next_round() : RoundNum())) {
+    return lease_.want(read.lease);
+  } else {
+    error.kind = AppendErrorKind::kOverloaded;
+  }
+  shared_.outbox.event(ReadFailed{read.ticket, std::move(error)});
+}
+
+RoundNum Replica::Implementation::untouched_from() const {
+  if (SYNOD_MUTANT("read-touches-nothing")) return learner_.applied().next();
+  return std::max({acceptor_.accepted_end(), learner_.end(), learner_.applied().next()});
+}
+
+void Replica::Implementation::on(From from, const ReadQuery& query) {
+  if (!may_vote()) return;
+  shared_.outbox.send(from.first, ReadAnswer{query.nonce, untouched_from(), learner_.applied()});
+}
+
+void Replica::Implementation::on(From from, const ReadAnswer& answer) {
+  fetcher_.settled_elsewhere(from.first, answer.settled_to);
+  reads_.on(from.first, from.second, answer);
+  strangers_.on(from.first, from.second, answer);
+}
+
+void Replica::Implementation::on(From from, const LeaseRequest& request) {
+  if (may_vote() && is_own_number(from, request.coord))
+    acceptor_.lessor().on(request, acceptor_.promised());
+}
+
+void Replica::Implementation::on(From from, const LeaseRelease& release) {
+  if (is_own_number(from, release.coord)) acceptor_.lessor().on(release);
+}
+
+// A write that this node has missed would be in the next round. Nothing was chosen there at a lower
+// number, by the promises; nor at a higher one, by the grants; and what is chosen at this number,
+// this node learns first.
+bool Replica::Implementation::may_read_alone() const {
+  const RoundNum next = learner_.applied().next();
+  const ElectoratePtr& electorate = membership_.at(next);
+  if (!proposer_.leads() || electorate == nullptr || learner_.settled(next) != nullptr)
+    return false;
+  return acceptor_.promised() == proposer_.coord() && lease_.excludes_rivals(*electorate) &&
+         proposer_.mandate().finds_free(*electorate, next);
+}
+
+void Replica::Implementation::settle_reads() {
+  lease_.follow(proposer_.coord());
+  if (reads_.waits_for_lease() && !proposer_.leads()) {
+    reads_.refuse_by_lease(
+        {.kind = AppendErrorKind::kLost,
+         .fate = Fate::kDidNotHappen,
+         .detail = leader().is_known()
+                       ? "only the leader reads by a lease: ask node " + to_string(leader().id())
+                       : why_no_leader().detail});
+  }
+  if (reads_.empty() || !learner_.has_state()) return;
+  lease_.renew(learner_.applied().next());
+  if (may_read_alone() || (SYNOD_MUTANT("leader-reads-at-once") && proposer_.leads())) {
+    SYNOD_MARK("replica.reads-by-its-lease");
+    reads_.serve_by_lease(learner_.applied());
+  }
+  reads_.settle(learner_.applied(), may_vote() ? std::optional(untouched_from()) : std::nullopt);
+  if (const std::optional<RoundNum> open = reads_.stuck_below()) asked_to_settle(*open);
+}
+
+}  // namespace synod

@@ -1,0 +1,34 @@
+// File: decorations/master_leases.hpp
+//
+// Lets the leader answer linearizable reads without asking other nodes. This relies on clocks: read
+// docs/decorations/master_leases.md first.
+#pragma once
+
+#include <synod/decoration.hpp>
+
+namespace synod {
+
+// Makes each linearizable read ask for a lease. The core grants, checks and releases leases,
+// because a grant binds the acceptor and its journal (ADR 35).
+class MasterLeases final : public Decoration {
+ public:
+  struct Options {
+    // If a leader dies while it is read from, the next election waits this long. It should be
+    // several round trips. Each member grants at most its NodeOptions::lease_max. 0: no leases.
+    Duration duration = std::chrono::seconds(1);
+  };
+
+  MasterLeases() = default;
+  explicit MasterLeases(Options options) : options_(options) {}
+
+  // Call it on the node's executor, at any time. Nodes may have different durations.
+  void set_duration(Duration duration) { options_.duration = duration; }
+
+  [[nodiscard]] std::string_view name() const override { return "master_leases"; }
+  ReadVerdict on_read(DecorationContext& context, ReadRequest& request) override;
+
+ private:
+  Options options_;
+};
+
+}  // namespace synod
