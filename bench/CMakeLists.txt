@@ -24,3 +24,8 @@ synod_add_benchmark(synod-bench-codec
 synod_add_benchmark(synod-bench-journal
   SOURCES journal_bench.cpp
   DEPENDS synod::journal synod::posix synod::wire benchmark::benchmark)
+if(TARGET synod::master_leases)
+  synod_add_benchmark(synod-bench-reads
+    SOURCES read_bench.cpp
+    DEPENDS synod::host synod::state synod::master_leases)
+endif()

@@ -119,6 +119,7 @@ std::string status_line(const synod::NodeStatus& status, const std::optional<Rea
   add(line, "round", synod::to_string(status.applied));
   add(line, "coord", synod::to_string(status.promised));
   add(line, "mandate", synod::to_string(status.mandate));
+  if (status.has_lease) add(line, "lease", "held");
   add(line, "members", members_of(status));
   if (!status.members_detail.empty()) add(line, "members_detail", quoted(status.members_detail));
   add(line, "silent", listed(status.silent));

@@ -54,12 +54,13 @@ class Client {
   void take(const std::string& line) {
     const Request request = parse_request(line);
     const auto* const calculation = std::get_if<Calculation>(&request);
+    const auto* const value = std::get_if<Value>(&request);
     if (const auto* wrong = std::get_if<NotUnderstood>(&request)) {
       log_ << "not understood: " << wrong->reason << std::endl;
       misunderstood_ = true;
     } else if (calculation != nullptr && !calculation->as.has_value()) {
       report(calculate(*calculation));
-    } else if (const auto* value = std::get_if<Value>(&request)) {
+    } else if (value != nullptr && value->consistency != synod::kByLease) {
       report(look(*value));
     } else {
       // One node is asked, or the user has a session of their own.
@@ -98,7 +99,7 @@ class Client {
   std::string look(const Value& value) {
     synod::ClientRequestOptions options;
     options.timeout = value.within;
-    options.stale = value.stale;
+    options.stale = value.consistency == synod::kStale;
     std::optional<absl::StatusOr<Reading>> reading;
     client_.async_ask({}, options,
                       [&](absl::StatusOr<Reading> told) { reading = std::move(told); });

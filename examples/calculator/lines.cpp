@@ -100,15 +100,25 @@ Request parse_value(const std::vector<std::string_view>& words) {
   Value value;
   for (std::size_t at = 1; at < words.size(); ++at) {
     Calculation options;
-    if (words[at] == "stale") {
-      value.stale = true;
+    const bool is_kind = words[at] == "stale" || words[at] == "lease";
+    if (is_kind && value.consistency == synod::kLinearizable) {
+      value.consistency = words[at] == "stale" ? synod::kStale : synod::kByLease;
     } else if (words[at].starts_with("within=") && read_option(words[at], options).empty()) {
       value.within = options.within;
     } else {
-      return NotUnderstood{"the options of value are stale and a time like within=500ms"};
+      return NotUnderstood{"the options of value are stale or lease, and a time like within=500ms"};
     }
   }
   return value;
+}
+
+Request parse_leader(const std::vector<std::string_view>& words) {
+  if (words.size() == 1) return Leader{};
+  const bool is_transfer = words.size() == 3 && words[1] == "transfer";
+  const std::uint64_t successor = is_transfer ? parse_number(words[2]).value_or(0) : 0;
+  if (successor == 0)
+    return NotUnderstood{"say leader, or leader transfer N with the id of a node"};
+  return Leader{synod::NodeId(successor)};
 }
 
 }  // namespace
@@ -119,12 +129,13 @@ std::string_view to_string(OperationKind kind) {
 
 std::string_view help_line() {
   return "help add X, sub X, mul X, div X (or + - * /) with as=SESSION.NUMBER certain "
-         "within=500ms; value [stale] [within=500ms]; session; end SESSION; status; snapshot; help";
+         "within=500ms; value [stale|lease] [within=500ms]; leader [transfer N]; session; "
+         "end SESSION; status; snapshot; help";
 }
 
 bool is_verb(std::string_view word) {
   return operation_of(word).has_value() || word == "value" || word == "session" || word == "end" ||
-         word == "status" || word == "snapshot" || word == "help";
+         word == "leader" || word == "status" || word == "snapshot" || word == "help";
 }
 
 Request parse_request(std::string_view line) {
@@ -135,6 +146,7 @@ Request parse_request(std::string_view line) {
     return parse_calculation(*kind, words);
   }
   if (words[0] == "value") return parse_value(words);
+  if (words[0] == "leader") return parse_leader(words);
   if (!is_verb(words[0])) return NotUnderstood{"unknown request: try help"};
   if (words[0] == "end") {
     End end;

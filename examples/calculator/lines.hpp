@@ -3,7 +3,8 @@
 // The language of the clients' port, which `nc` speaks too: one line asks, one line answers.
 //
 //   add X | sub X | mul X | div X (also + - * /)  [as=SESSION.NUMBER] [certain] [within=500ms]
-//   value [stale] [within=500ms]      session      end SESSION      status      snapshot      help
+//   value [stale | lease] [within=500ms]      leader [transfer N]
+//   session      end SESSION      status      snapshot      help
 #pragma once
 
 #include <cstddef>
@@ -29,13 +30,17 @@ struct Calculation {
   synod::Duration within = synod::Duration::zero();  // Zero: as long as the node likes.
 };
 struct Value {
-  bool stale = false;
+  synod::Consistency consistency = synod::kLinearizable;
   synod::Duration within = synod::Duration::zero();
 };
 // Opens a session, for operations that may have to be repeated.
 struct Session {};
 struct End {
   synod::SessionId session;
+};
+// Asks who leads, after a transfer to `successor` if that is not 0.
+struct Leader {
+  synod::NodeId successor;
 };
 struct Status {};
 struct Snapshot {};
@@ -46,7 +51,7 @@ struct NotUnderstood {
 };
 
 using Request =
-    std::variant<Calculation, Value, Session, End, Status, Snapshot, Help, NotUnderstood>;
+    std::variant<Calculation, Value, Session, End, Leader, Status, Snapshot, Help, NotUnderstood>;
 
 // Reads any bytes whatsoever.
 [[nodiscard]] Request parse_request(std::string_view line);

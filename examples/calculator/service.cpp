@@ -100,6 +100,7 @@ asio::awaitable<std::string> Service::answer(std::string line) {
   if (const auto* value = std::get_if<Value>(&request)) co_return co_await answer(*value);
   if (const auto* session = std::get_if<Session>(&request)) co_return co_await answer(*session);
   if (const auto* end = std::get_if<End>(&request)) co_return co_await answer(*end);
+  if (const auto* leader = std::get_if<Leader>(&request)) co_return co_await answer(*leader);
   if (const auto* status = std::get_if<Status>(&request)) co_return co_await answer(*status);
   if (const auto* snapshot = std::get_if<Snapshot>(&request)) co_return co_await answer(*snapshot);
   if (std::holds_alternative<Help>(request)) co_return std::string(help_line());
@@ -131,11 +132,21 @@ asio::awaitable<std::string> Service::answer(const End& end) {
 }
 
 asio::awaitable<std::string> Service::answer(const Value& value) {
-  synod::ReadOptions options(value.stale ? synod::kStale : synod::kLinearizable);
+  synod::ReadOptions options(value.consistency);
   options.timeout = value.within;
   const absl::StatusOr<Reading> reading =
       co_await node_.async_read(options, &read_all, asio::use_awaitable);
   co_return reading.ok() ? to_line(*reading) : failed_request(reading.status());
+}
+
+asio::awaitable<std::string> Service::answer(const Leader& leader) {
+  if (leader.successor != synod::NodeId()) {
+    const absl::Status done =
+        co_await node_.async_transfer_leadership(leader.successor, asio::use_awaitable);
+    if (!done.ok()) co_return failed_request(done);
+  }
+  const synod::NodeStatus status = co_await node_.async_status(asio::use_awaitable);
+  co_return "ok " + leader_line(status.leader);
 }
 
 asio::awaitable<std::string> Service::answer(const Status&) {

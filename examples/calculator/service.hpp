@@ -48,6 +48,7 @@ class Service {
   [[nodiscard]] asio::awaitable<std::string> answer(const Value& value);
   [[nodiscard]] asio::awaitable<std::string> answer(const Session& session);
   [[nodiscard]] asio::awaitable<std::string> answer(const End& end);
+  [[nodiscard]] asio::awaitable<std::string> answer(const Leader& leader);
   [[nodiscard]] asio::awaitable<std::string> answer(const Status& status);
   [[nodiscard]] asio::awaitable<std::string> answer(const Snapshot& snapshot);
   void decorate();

@@ -187,6 +187,27 @@ class Leadership(ClusterTest):
         self.assertEqual(self.settled_value(), 1800)
         self.check_agreement()
 
+    def test_is_transferred_under_load(self):
+        with Load(self.cluster, 6) as load:
+            for asked, successor in ((1, 2), (1, 3), (3, 1), (2, 2)):
+                load.wait_for(50)
+                self.assertEqual(self.cluster[asked].ask(f"leader transfer {successor}"), f"ok leader={successor}")
+        self.check_exactly_once(load)
+        self.assertIn("node 9 is not a member", self.cluster[1].ask("leader transfer 9"))
+        self.cluster[3].kill()
+        self.assertIn("node 3 does not answer", self.cluster[2].ask("leader transfer 3"))
+
+    def test_only_the_leader_reads_by_lease(self):
+        self.assertIn("no master leases", self.cluster[1].ask("value lease"))
+        for node in self.nodes():
+            self.assertEqual(node.stop(), 0)
+            node.start("--lease", "200ms")
+        wait_until(self.cluster.all_active, "all nodes vote")
+        self.cluster.settle(f"add 5 as={self.cluster.operation()}")
+        leader = wait_until(self.cluster.leader, "a node leads")
+        self.assertRegex(leader.ask("value lease"), "^ok 5 ")
+        self.assertRegex(self.cluster[leader.number % 3 + 1].ask("value lease"), f"^failed .*ask node {leader.number}")
+
 
 class Crashes(ClusterTest):
     def crash(self, victims_of):

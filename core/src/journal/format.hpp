@@ -53,8 +53,8 @@ struct SegmentHeader {
 enum class Checkpoint : std::uint32_t {
   kNone = 0,
   kComplete = 1,  // Its snapshot, or a newer one, was saved before: nothing earlier is needed.
-  kAhead =
-      2,  // Its snapshot was still to be saved: until it is, a start needs the earlier batches.
+  // Its snapshot was still to be saved: until it is, a start needs the earlier batches.
+  kAhead = 2,
 };
 
 struct BatchHeader {

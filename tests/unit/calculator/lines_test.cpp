@@ -56,8 +56,15 @@ TEST(ParseRequest, ReadsOptions) {
 }
 
 TEST(ParseRequest, ReadsTheOthers) {
-  EXPECT_FALSE(std::get<Value>(parse_request("value")).stale);
-  EXPECT_TRUE(std::get<Value>(parse_request("value stale")).stale);
+  EXPECT_EQ(std::get<Value>(parse_request("value")).consistency, synod::kLinearizable);
+  EXPECT_EQ(std::get<Value>(parse_request("value stale")).consistency, synod::kStale);
+  EXPECT_EQ(std::get<Value>(parse_request("value lease")).consistency, synod::kByLease);
+  EXPECT_EQ(std::get<Leader>(parse_request("leader")).successor, synod::NodeId());
+  EXPECT_EQ(std::get<Leader>(parse_request("leader transfer 2")).successor, synod::NodeId(2));
+  for (const char* wrong :
+       {"value stale lease", "leader 2", "leader transfer", "leader transfer 0"}) {
+    EXPECT_TRUE(std::holds_alternative<NotUnderstood>(parse_request(wrong))) << wrong;
+  }
   EXPECT_EQ(std::get<Value>(parse_request("value within=2s")).within, std::chrono::seconds(2));
   EXPECT_TRUE(std::holds_alternative<Session>(parse_request("session")));
   EXPECT_EQ(std::get<End>(parse_request("end 91113f853340618d-12-000000ff")).session.origin,

@@ -1,0 +1,128 @@
+// Reads a second at the leader of three nodes on loopback: stale, by a master lease, and by a
+// quorum.
+#include <algorithm>
+#include <chrono>
+#include <cstdio>
+#include <cstdlib>
+#include <future>
+#include <memory>
+#include <string>
+#include <thread>
+#include <vector>
+
+#include <asio/ip/tcp.hpp>
+#include <asio/use_future.hpp>
+
+#include <synod/decorations/master_leases.hpp>
+#include <synod/node.hpp>
+
+#include "cluster/blob.hpp"
+
+namespace synod::bench {
+namespace {
+
+using namespace std::chrono_literals;
+using Clock = std::chrono::steady_clock;
+using CountNode = Node<BlobCount>;
+
+void demand(const absl::Status& status) {
+  if (status.ok()) return;
+  std::fprintf(stderr, "%s\n", status.ToString().c_str());
+  std::_Exit(1);
+}
+
+// Node 1 leads, and has a thread of its own. The other two share one.
+class ThreeNodes {
+ public:
+  explicit ThreeNodes(Duration lease) {
+    const std::vector<Member> members = on_free_ports();
+    for (const Member& member : members) {
+      NodeOptions options{
+          .id = member.id, .cluster = "reads", .members = members, .founding_delay = 0s};
+      nodes_.push_back(std::make_unique<CountNode>(io_[nodes_.empty() ? 0 : 1], std::move(options),
+                                                   tcp(member.address), memory()));
+      nodes_.back()->decorate<MasterLeases>({.duration = lease});
+      nodes_.back()->async_start(demand);
+    }
+    for (asio::io_context& io : io_) threads_.emplace_back([&io] { io.run(); });
+    demand(nodes_[0]->async_append(Blob{}, asio::use_future).get().status());
+  }
+  ~ThreeNodes() {
+    nodes_.clear();
+    threads_.clear();
+  }
+
+  // Each of `readers` begins its next read when the last one has ended.
+  double reads_per_second(Consistency consistency, int readers) {
+    const Clock::time_point began = Clock::now();
+    end_ = began + 300ms;
+    reads_ = 0;
+    readers_ = readers;
+    done_ = {};
+    std::future<void> done = done_.get_future();
+    for (int i = 0; i < readers; ++i) read(consistency);
+    done.wait();
+    return static_cast<double>(reads_) /
+           std::chrono::duration<double>(Clock::now() - began).count();
+  }
+
+ private:
+  static std::vector<Member> on_free_ports() {
+    asio::io_context io;
+    std::vector<asio::ip::tcp::acceptor> held;
+    std::vector<Member> members;
+    for (std::uint64_t id = 1; id <= 3; ++id) {
+      held.emplace_back(io, asio::ip::tcp::endpoint(asio::ip::address_v4::loopback(), 0));
+      const std::string port = std::to_string(held.back().local_endpoint().port());
+      members.push_back({.id = NodeId(id), .address = "127.0.0.1:" + port});
+    }
+    return members;
+  }
+
+  void read(Consistency consistency) {
+    const auto look = [](const BlobCount& state) { return state.count; };
+    nodes_[0]->async_read(consistency, look,
+                          [this, consistency](const absl::StatusOr<std::uint64_t>& count) {
+                            demand(count.status());
+                            ++reads_;
+                            if (Clock::now() < end_) return read(consistency);
+                            if (--readers_ == 0) done_.set_value();
+                          });
+  }
+
+  asio::io_context io_[2];
+  std::vector<std::unique_ptr<CountNode>> nodes_;
+  std::vector<std::jthread> threads_;
+  Clock::time_point end_;
+  std::uint64_t reads_ = 0;
+  int readers_ = 0;
+  std::promise<void> done_;
+};
+
+double median(std::vector<double> values) {
+  std::ranges::sort(values);
+  return values[values.size() / 2];
+}
+
+}  // namespace
+}  // namespace synod::bench
+
+int main() {
+  using namespace synod;
+  using namespace synod::bench;
+  ThreeNodes leased(std::chrono::seconds(1));
+  ThreeNodes plain(Duration::zero());
+  std::puts("readers     stale/s  by lease/s  by quorum/s  lease/stale  lease/quorum");
+  for (const int readers : {1, 8, 64}) {
+    std::vector<double> stale, lease, quorum, to_stale, to_quorum;
+    for (int turn = 0; turn < 7; ++turn) {
+      stale.push_back(leased.reads_per_second(kStale, readers));
+      lease.push_back(leased.reads_per_second(kByLease, readers));
+      quorum.push_back(plain.reads_per_second(kLinearizable, readers));
+      to_stale.push_back(lease.back() / stale.back());
+      to_quorum.push_back(lease.back() / quorum.back());
+    }
+    std::printf("%7d %11.0f %11.0f %12.0f %12.2f %13.1f\n", readers, median(stale), median(lease),
+                median(quorum), median(to_stale), median(to_quorum));
+  }
+}
