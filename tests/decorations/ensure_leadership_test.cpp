@@ -75,6 +75,26 @@ TEST_F(EnsureLeadershipTest, TheLeaderStaysIfAllDisksAreSlow) {
   EXPECT_EQ(changes(), 0u);
 }
 
+// Only node 2 has a fast disk, and its voter keeps it from campaigning.
+TEST_F(EnsureLeadershipTest, ASuccessorThatCannotWinIsNamedLessAndLess) {
+  struct Modest final : Voter {
+    CandidateVote contemplate_candidate(const Candidacy& candidacy) override {
+      return {candidacy.coord.proposer != NodeId(2), {}};
+    }
+  };
+  cluster_.options.voter = [](NodeId) { return std::make_unique<Modest>(); };
+  found();
+  int resignations = 0;
+  cluster_.world.watcher = [&](NodeId, const Event& event) {
+    resignations += std::holds_alternative<MandateLost>(event) ? 1 : 0;
+  };
+  set_delay(1, 400ms);
+  set_delay(3, 400ms);
+  work_for(5min);
+  EXPECT_GT(resignations, 0);
+  EXPECT_LE(resignations, 12);
+}
+
 TEST_F(EnsureLeadershipTest, ThePreferredNodeLeadsAfterItsProbation) {
   found({{NodeId(2), 1}, {NodeId(3), 2}});
   work_for(4s);
@@ -109,6 +129,7 @@ TEST_F(EnsureLeadershipTest, ListsThatContradictEachOtherMoveTheLeadLessAndLess)
   cluster_.run(30min);
   const std::uint64_t before = changes();
   cluster_.run(30min);
+  EXPECT_GT(before, 10u);
   EXPECT_LE(changes() - before, 15u);
 }
 

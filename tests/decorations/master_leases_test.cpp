@@ -112,7 +112,7 @@ TEST(MasterLeases, AMillionReadsUnderAttackAreNeverStale) {
 TEST(MasterLeases, ClocksBeyondTheBoundGiveAStaleRead) {
   LeasedCluster cluster(5, {-250'000, 250'000, 250'000, -250'000, 250'000});
   for (int i = 0; i < 300 && cluster.world.checker.ok(); ++i) attack(cluster);
-  EXPECT_THAT(cluster.violations(), ::testing::HasSubstr("read"));
+  EXPECT_THAT(cluster.violations(), ::testing::HasSubstr("I11"));
 }
 
 TEST(MasterLeases, AReadSendsNothingAndSyncsNothing) {

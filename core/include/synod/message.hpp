@@ -263,11 +263,13 @@ struct PeerReport {
   // It may campaign, and quorums of both phases have lately echoed its beats.
   bool could_win = false;
   Duration write_time = Duration::zero();  // As ReplicaStatus::write_time.
+  // It will never read by a lease at a number with this counter, or a lower one, again.
+  std::uint64_t released = 0;
   friend bool operator==(const PeerReport&, const PeerReport&) = default;
   static auto fields(auto& m) {
     return std::tie(m.applied, m.promised, ", no leader|, leader {}", m.leader, ", trust {}",
                     m.trust, ", via {}", m.via, m.hops, m.may_vote, m.may_campaign, m.rate_max,
-                    m.could_win, m.write_time);
+                    m.could_win, m.write_time, m.released);
   }
 };
 
@@ -327,12 +329,6 @@ struct LeaseGrant {
   static auto fields(auto& m) {
     return std::tie("lease-grant", m.coord, " for {}", m.duration, m.sent_at);
   }
-};
-// The sender has resigned, and will never read by a lease at `coord` or an earlier number again.
-struct LeaseRelease {
-  CoordNum coord;
-  friend bool operator==(const LeaseRelease&, const LeaseRelease&) = default;
-  static auto fields(auto& m) { return std::tie("lease-release", m.coord); }
 };
 
 // --- Identity ------------------------------------------------------------------------------------
@@ -443,7 +439,7 @@ using Message = std::variant<Prepare, Promise, Conflict, Abstention, Propose, Ac
                              ReadAnswer, SettleRequest, GenesisNote, Announcement, Challenge, Note,
                              GenesisPrepare, GenesisPromise, GenesisPropose, GenesisAcceptance,
                              GenesisConflict, Vouch, TimeQuery, TimeAnswer, Beat, Echo, Retain,
-                             TransferRequest, HandOver, LeaseRequest, LeaseGrant, LeaseRelease>;
+                             TransferRequest, HandOver, LeaseRequest, LeaseGrant>;
 
 // A message and the nodes that it goes to; never the sender itself.
 struct Outgoing {

@@ -64,7 +64,7 @@ inline constexpr std::string_view kMarkNames[] = {
     "learner.mark-waits-for-a-record",
     "learner.out-of-order",
     "learner.too-far-ahead",
-    "lessor.bars-another-node",
+    "lessor.yields",
     "mandate.promise-starts-anew",
     "mandate.starts-above-what-it-asked",
     "mandate.two-numbers-in-one-round",

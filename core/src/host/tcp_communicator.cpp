@@ -45,6 +45,7 @@ class TcpCommunicator::Implementation final
                 .name = {},
                 .owner = this,
                 .warn = [this](std::string text) { warn_later(std::move(text)); },
+                .gone = [this](NodeId node) { report_gone_later(node); },
                 .retired = {}},
         address_(std::move(address)),
         acceptor_(strand),
@@ -75,6 +76,7 @@ class TcpCommunicator::Implementation final
   void drop(const std::shared_ptr<TcpConnection>& guest);
   void warn_later(std::string text);
   void warn_once(std::string text);
+  void report_gone_later(NodeId node);
 
   Verdict on_hello(TcpConnection& connection) override;
   void on_other_version(TcpConnection& connection) override;
@@ -321,6 +323,12 @@ void TcpCommunicator::Implementation::warn_later(std::string text) {
   });
 }
 
+void TcpCommunicator::Implementation::report_gone_later(NodeId node) {
+  asio::post(shared_.strand, [self = shared_from_this(), node] {
+    if (self->receiver_ != nullptr && !self->is_connected(node)) self->receiver_->gone(node);
+  });
+}
+
 void TcpCommunicator::Implementation::warn_once(std::string text) {
   // Strangers can cause any number of different warnings. They may silence the node for a while
   // only.
@@ -400,7 +408,7 @@ void TcpCommunicator::Implementation::on_ended(TcpConnection& connection) {
   const NodeId id = connection.is_dialled() ? connection.expected() : connection.peer().id;
   TcpPeer* const found = find(id);
   if (found == nullptr) return;
-  if (found->lost(connection) && receiver_ != nullptr) receiver_->gone(id);
+  found->lost(connection);
   if (!found->is_guest() || found->is_connected()) return;
   found->close();
   peers_.erase(id);

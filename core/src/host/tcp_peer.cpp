@@ -130,12 +130,12 @@ void TcpPeer::retire(TcpConnection& connection) {
   connection.retire();
 }
 
-bool TcpPeer::lost(TcpConnection& connection) {
+void TcpPeer::lost(TcpConnection& connection) {
   bool at_once = false;
   if (dialling_.get() == &connection) {
     dialling_ = nullptr;
     doubted_ = false;
-    ++failures_;
+    count_failure();
   } else if (connection_.get() == &connection) {
     connection_ = nullptr;
     may_be_gone_ = true;
@@ -144,11 +144,15 @@ bool TcpPeer::lost(TcpConnection& connection) {
     at_once =
         std::chrono::steady_clock::now() - connection.up_since() > shared_->options.redial_min;
   } else {
-    return false;
+    return;
   }
   if (reached_ && wants_to_dial() && !dialling_ && !dial_pending_) at_once ? dial() : dial_later();
-  const bool all_failed = !connection_ && failures_ > 0 && failures_ >= addresses_.size();
-  return all_failed && std::exchange(may_be_gone_, false);
+}
+
+void TcpPeer::count_failure() {
+  ++failures_;
+  const bool all_failed = !connection_ && failures_ >= addresses_.size();
+  if (all_failed && std::exchange(may_be_gone_, false)) shared_->gone(id_);
 }
 
 void TcpPeer::complain() {
@@ -216,7 +220,7 @@ void TcpPeer::dial() {
 // Of several endpoints each attempt takes the next.
 void TcpPeer::dial_at(const std::vector<Endpoint>& endpoints) {
   if (endpoints.empty()) {
-    ++failures_;
+    count_failure();
     return dial_later();
   }
   dialling_ = std::make_shared<TcpConnection>(Socket(shared_->strand), shared_->self,

@@ -23,6 +23,7 @@ class TcpPeer : public std::enable_shared_from_this<TcpPeer> {
     ClusterId name;  // What `self` says until it is known what was founded.
     TcpConnectionOwner* owner = nullptr;
     std::function<void(std::string)> warn;
+    std::function<void(NodeId)> gone;
     std::vector<std::shared_ptr<TcpConnection>> retired;
   };
 
@@ -38,9 +39,8 @@ class TcpPeer : public std::enable_shared_from_this<TcpPeer> {
 
   // `connection` came up. Of two, one is kept and the other retired.
   void adopt(TcpConnection& connection);
-  // `connection` ended; nothing happens unless it is this peer's. True, once, if the peer is gone:
-  // its connection had ended, and a call to each of its addresses has now failed.
-  [[nodiscard]] bool lost(TcpConnection& connection);
+  // `connection` ended; nothing happens unless it is this peer's.
+  void lost(TcpConnection& connection);
   // Ends everything; nothing may be called after it.
   void close();
 
@@ -77,6 +77,8 @@ class TcpPeer : public std::enable_shared_from_this<TcpPeer> {
   [[nodiscard]] bool wants_to_dial() const;
   // Tells a person once that the peer cannot be reached for long.
   void complain();
+  // Reports the peer as gone, once, if its connection had ended and each address has failed since.
+  void count_failure();
   void dial_later();
   void dial();
   void dial_at(const std::vector<Endpoint>& endpoints);
@@ -95,7 +97,7 @@ class TcpPeer : public std::enable_shared_from_this<TcpPeer> {
   bool dial_pending_ = false;  // Waiting to dial, or for a name.
   unsigned failures_ = 0;      // Since the last completed handshake.
   bool complained_ = false;
-  bool may_be_gone_ = false;   // The connection ended, and lost() has not reported that yet.
+  bool may_be_gone_ = false;   // The connection ended, and that is not reported yet.
   bool stranger_ = false;      // The last dialling found one.
   std::uint64_t session_found_ = 0;  // At the address; 0: none.
   std::vector<std::uint64_t> left_;  // Sessions whose place another one of the same memory took.

@@ -53,6 +53,24 @@ bool Acceptor::is_outranked(const CoordNum& coord) const {
   return coord < promised_;
 }
 
+bool Acceptor::is_barred(const CoordNum& coord) {
+  if (!lessor_.bars(coord)) return false;
+  lessor_.yield();
+  return true;
+}
+
+// A node that missed the election, and fetched all entries since, has not promised to this leader.
+void Acceptor::grant(const LeaseRequest& request) {
+  const bool is_late = is_outranked(request.coord) && !SYNOD_MUTANT("grant-at-any-promise");
+  if (!reasonable(request.coord) || is_late || is_barred(request.coord)) return;
+  if (request.coord > promised_) {
+    note_counter(request.coord);
+    promised_ = request.coord;
+    shared_.outbox.record(PromiseRecord{promised_});
+  }
+  lessor_.on(request);
+}
+
 Conflict Acceptor::conflict_with(CoordNum coord, RoundNum round) const {
   Conflict conflict;
   conflict.coord = coord;
@@ -77,7 +95,7 @@ Acceptor::PrepareAnswer Acceptor::prepare(const Prepare& prepare) {
     SYNOD_MARK("acceptor.prepare-repeated");
     return Promising{};
   }
-  if (!SYNOD_MUTANT("grant-lets-a-prepare-pass") && lessor_.bars(prepare.coord))
+  if (!SYNOD_MUTANT("grant-lets-a-prepare-pass") && is_barred(prepare.coord))
     return std::monostate();
 
   CandidateVote vote;
@@ -140,7 +158,7 @@ Acceptor::Accepting Acceptor::accept(CoordNum coord, RoundNum first,
     return result;
   }
   // Accepting would raise the promise.
-  if (!SYNOD_MUTANT("grant-lets-a-proposal-pass") && lessor_.bars(coord)) return result;
+  if (!SYNOD_MUTANT("grant-lets-a-proposal-pass") && is_barred(coord)) return result;
   RoundNum round = first;
   for (const Entry& entry : entries) {
     if (!accept_one(coord, round, entry, round.above(first) < bound, result)) break;

@@ -47,6 +47,10 @@ class Acceptor {
   [[nodiscard]] Accepting accept(CoordNum coord, RoundNum first, const std::vector<Entry>& entries,
                                  std::uint32_t bound = 0);
 
+  // Grants a master lease, unless a higher number was promised. Like accepting, it raises the
+  // promise.
+  void grant(const LeaseRequest& request);
+
   [[nodiscard]] CoordNum promised() const { return promised_; }
   [[nodiscard]] Lessor& lessor() { return lessor_; }
   [[nodiscard]] const Lessor& lessor() const { return lessor_; }
@@ -81,6 +85,8 @@ class Acceptor {
  private:
   [[nodiscard]] bool reasonable(const CoordNum& coord) const;
   [[nodiscard]] bool is_outranked(const CoordNum& coord) const;
+  // By a master lease, which the lessor then lets run out.
+  [[nodiscard]] bool is_barred(const CoordNum& coord);
   [[nodiscard]] ProposalVote ask_voter(RoundNum round, CoordNum coord, const Entry& entry);
   bool accept_one(CoordNum coord, RoundNum round, const Entry& entry, bool is_bound, Accepting& result);
   void add_acceptance(CoordNum coord, RoundNum round, VoteSections&& vote, Accepting& result) const;

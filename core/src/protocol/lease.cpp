@@ -3,14 +3,13 @@
 #include <algorithm>
 #include <utility>
 
-#include "base/add_once.hpp"
 #include "base/mutants.hpp"
 
 namespace synod {
 
 void Lease::follow(const CoordNum& mandate) {
   if (mandate == mandate_) return;
-  if (mandate == CoordNum()) shared_.outbox.send(std::exchange(asked_, {}), LeaseRelease{mandate_});
+  released_ = std::max(released_, mandate_.counter);
   mandate_ = mandate;
   grants_.clear();
   ask_at_ = Timestamp();
@@ -21,13 +20,12 @@ void Lease::renew(RoundNum round) {
   ask_at_ = shared_.now.after(std::min(duration_ / 4, shared_.beat()));
   std::vector<NodeId> acceptors = membership_.acceptors_from(round);
   std::erase(acceptors, shared_.options.id);
-  for (const NodeId acceptor : acceptors) add_once(asked_, acceptor);
   const auto now = static_cast<std::uint64_t>(shared_.now.microseconds());
   shared_.outbox.send(std::move(acceptors), LeaseRequest{mandate_, duration_, now});
 }
 
 Timestamp Lease::deadline() const {
-  return mandate_ != CoordNum() && duration_ > Duration::zero() ? ask_at_ : Timestamp::max();
+  return mandate_ != CoordNum() && is_wanted() ? ask_at_ : Timestamp::max();
 }
 
 // If the lessor's clock is 10% fast, its grant lasts 0.909 of its duration. If this node's clock is
@@ -41,7 +39,8 @@ void Lease::on(NodeId from, Incarnation incarnation, const LeaseGrant& grant) {
   if (known.memory != incarnation || known.trusted_until < until) known = {incarnation, until};
 }
 
-bool Lease::excludes_rivals(const Electorate& electorate) const {
+bool Lease::excludes_rivals(const CoordNum& mandate, const Electorate& electorate) const {
+  if (mandate != mandate_) return false;
   AcceptorSet bound = electorate.bit_of(shared_.options.id, shared_.options.incarnation);
   for (const auto& [node, grant] : grants_) {
     if (shared_.now < grant.trusted_until) bound |= electorate.bit_of(node, grant.memory);

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <map>
-#include <vector>
 
 #include <synod/message.hpp>
 
@@ -17,11 +16,18 @@ class Lease {
  public:
   Lease(Shared& shared, const Membership& membership) : shared_(shared), membership_(membership) {}
 
-  // Call it in every turn, with this node's mandate or zero. The grants for another number count no
-  // more, and a node that has resigned releases them.
+  // Call it once, with the promise that the journal holds: this process leads at higher numbers
+  // only.
+  void start_above(const CoordNum& promised) { released_ = promised.counter; }
+  // Call it in every turn, with this node's mandate or zero. Grants for another number count no
+  // more.
   void follow(const CoordNum& mandate);
+  // For PeerReport::released. Only durable numbers count: a restart may forget any other, and the
+  // node could then lead at a number that a late beat releases.
+  [[nodiscard]] std::uint64_t released() const { return released_; }
   // A read asks for a lease of this length.
   void want(Duration duration) { duration_ = duration; }
+  [[nodiscard]] bool is_wanted() const { return duration_ > Duration::zero(); }
   // Call it while reads wait. Asks the acceptors of `round` and later ones, four times in each
   // lease.
   void renew(RoundNum round);
@@ -31,7 +37,7 @@ class Lease {
 
   // Whether too few acceptors of `electorate` are free to elect another leader and accept its
   // entries. Requires: this node's own acceptor has promised nothing above the mandate.
-  [[nodiscard]] bool excludes_rivals(const Electorate& electorate) const;
+  [[nodiscard]] bool excludes_rivals(const CoordNum& mandate, const Electorate& electorate) const;
 
  private:
   struct Grant {
@@ -44,7 +50,7 @@ class Lease {
   CoordNum mandate_;
   Duration duration_ = Duration::zero();
   Timestamp ask_at_;
-  std::vector<NodeId> asked_;  // Since this node began to lead.
+  std::uint64_t released_ = 0;
   std::map<NodeId, Grant> grants_;
 };
 

@@ -21,11 +21,11 @@ void Lessor::hold(const CoordNum& holder, Duration duration) {
   is_granted_ = true;
 }
 
-void Lessor::on(const LeaseRequest& request, const CoordNum& promised) {
+void Lessor::on(const LeaseRequest& request) {
   const Duration duration = std::min(request.duration, shared_.options.lease_max);
-  const bool stands_there = request.coord == promised || SYNOD_MUTANT("grant-at-any-promise");
-  if (!stands_there || duration <= Duration::zero()) return;
-  if (request.coord <= released_ || shared_.now < yields_until_) return;
+  const bool yields = shared_.now < yields_until_ && is_same_memory(request.coord, holder_);
+  if (duration <= Duration::zero() || yields) return;
+  yields_until_ = Timestamp();
   if (duration > longest_) {
     longest_ = duration;
     shared_.outbox.record(LeaseRecord{longest_});
@@ -36,21 +36,20 @@ void Lessor::on(const LeaseRequest& request, const CoordNum& promised) {
                                     LeaseGrant{request.coord, duration, request.sent_at});
 }
 
-void Lessor::on(const LeaseRelease& release) {
-  released_ = std::max(released_, release.coord);
-  const bool is_current = release.coord >= holder_ || SYNOD_MUTANT("old-release-ends-a-grant");
-  if (is_current && is_same_memory(release.coord, holder_)) until_ = std::min(until_, shared_.now);
+void Lessor::release(const CoordNum& coord) {
+  const bool is_current = coord >= holder_ || SYNOD_MUTANT("old-release-ends-a-grant");
+  if (!is_current || !is_same_memory(coord, holder_)) return;
+  until_ = std::min(until_, shared_.now);
+  yields_until_ = Timestamp();
 }
 
-bool Lessor::bars(const CoordNum& coord) {
-  if (shared_.now >= until_ || is_same_memory(coord, holder_)) return false;
-  SYNOD_MARK("lessor.bars-another-node");
-  yield();
-  return true;
+bool Lessor::bars(const CoordNum& coord) const {
+  return shared_.now < until_ && !is_same_memory(coord, holder_);
 }
 
 void Lessor::yield() {
   if (shared_.now >= until_ || SYNOD_MUTANT("lease-is-renewed-for-ever")) return;
+  SYNOD_MARK("lessor.yields");
   yields_until_ = until_.after(shared_.pace.patience(shared_.options.campaign_timeout));
 }
 

@@ -1,7 +1,7 @@
 // The acceptor's side of a master lease (ADR 35).
 #pragma once
 
-#include <optional>
+#include <algorithm>
 
 #include <synod/message.hpp>
 #include <synod/record.hpp>
@@ -16,12 +16,13 @@ class Lessor {
  public:
   explicit Lessor(Shared& shared) : shared_(shared) {}
 
-  // Grants it, if the acceptor's promise is the leader's number.
-  void on(const LeaseRequest& request, const CoordNum& promised);
-  void on(const LeaseRelease& release);
+  // Requires: the acceptor's promise is the leader's number.
+  void on(const LeaseRequest& request);
+  // The owner of `coord` will never read by a lease at that number, or a lower one, again.
+  void release(const CoordNum& coord);
 
-  // Whether a grant forbids raising the promise to `coord`. If so, the lessor yields.
-  [[nodiscard]] bool bars(const CoordNum& coord);
+  // Whether a grant forbids raising the promise to `coord`.
+  [[nodiscard]] bool bars(const CoordNum& coord) const;
   // Lets the present grant run out, and leaves time for a campaign after it. Otherwise a leader
   // that is read from could never be replaced.
   void yield();
@@ -46,8 +47,7 @@ class Lessor {
   CoordNum holder_;
   Timestamp until_;
   bool is_granted_ = false;  // Until take_end().
-  CoordNum released_;
-  Timestamp yields_until_;
+  Timestamp yields_until_;   // Until then `holder_` gets no grant.
 };
 
 }  // namespace synod

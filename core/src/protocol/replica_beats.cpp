@@ -22,8 +22,10 @@ PeerReport Replica::Implementation::report() const {
           .may_vote = may_vote(),
           .may_campaign = may_campaign(),
           .rate_max = snapshots_.sender().rate_max(),
-          .could_win = may_campaign() && peers_.reaches_quorums(*membership_.newest()),
-          .write_time = shared_.pace.write_time(shared_.now)};
+          .could_win = may_campaign() && peers_.reaches_quorums(*membership_.newest()) &&
+                       !acceptor_.lessor().bars(leader.coord),
+          .write_time = shared_.pace.write_time(shared_.now),
+          .released = lease_.released()};
 }
 
 // The leader appends no faster than every sender of a snapshot allows (ADR 33).
@@ -37,6 +39,7 @@ void Replica::Implementation::limit_rate() {
 }
 
 void Replica::Implementation::follow_leader() {
+  lease_.follow(proposer_.coord());
   const bool has_led = leadership_.view().is_self();
   if (!leadership_.update(proposer_.coord())) return;
   if (has_led && !proposer_.leads()) canvass_.stand_back();
@@ -117,6 +120,7 @@ void Replica::Implementation::on(const PeerGone& gone) {
 
 void Replica::Implementation::take(From from, const PeerReport& report) {
   acceptor_.note_counter(report.promised);
+  acceptor_.lessor().release({report.released, from.first, from.second});
   if (report.leader.proposer == from.first && report.leader > proposer_.coord()) {
     resign(report.leader, AppendErrorKind::kLost);
   }
@@ -165,6 +169,7 @@ void Replica::Implementation::on(From from, const HandOver& message) {
                        !SYNOD_MUTANT("late-hand-over-counts");
   if (!is_own_number(from, message.coord) || is_late) return;
   acceptor_.note_counter(message.coord);
+  acceptor_.lessor().release(message.coord);
   if (message.successor == shared_.options.id) return succession_.designate();
   canvass_.stand_back(message.successor);
 }

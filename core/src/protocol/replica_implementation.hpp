@@ -140,7 +140,6 @@ class Replica::Implementation {
   void on(From from, const ReadAnswer& answer);
   void on(From from, const LeaseRequest& request);
   void on(From from, const LeaseGrant& grant) { lease_.on(from.first, from.second, grant); }
-  void on(From from, const LeaseRelease& release);
   void settle_reads();
   [[nodiscard]] RoundNum untouched_from() const;
   [[nodiscard]] bool may_read_alone() const;

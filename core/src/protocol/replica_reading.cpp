@@ -50,12 +50,9 @@ void Replica::Implementation::on(From from, const ReadAnswer& answer) {
 }
 
 void Replica::Implementation::on(From from, const LeaseRequest& request) {
-  if (may_vote() && is_own_number(from, request.coord))
-    acceptor_.lessor().on(request, acceptor_.promised());
-}
-
-void Replica::Implementation::on(From from, const LeaseRelease& release) {
-  if (is_own_number(from, release.coord)) acceptor_.lessor().on(release);
+  if (!may_vote() || !is_own_number(from, request.coord)) return;
+  if (request.coord > proposer_.coord()) resign(request.coord, AppendErrorKind::kLost);
+  acceptor_.grant(request);
 }
 
 // A write that this node has missed would be in the next round. Nothing was chosen there at a lower
@@ -66,12 +63,12 @@ bool Replica::Implementation::may_read_alone() const {
   const ElectoratePtr& electorate = membership_.at(next);
   if (!proposer_.leads() || electorate == nullptr || learner_.settled(next) != nullptr)
     return false;
-  return acceptor_.promised() == proposer_.coord() && lease_.excludes_rivals(*electorate) &&
+  return acceptor_.promised() == proposer_.coord() &&
+         lease_.excludes_rivals(proposer_.coord(), *electorate) &&
          proposer_.mandate().finds_free(*electorate, next);
 }
 
 void Replica::Implementation::settle_reads() {
-  lease_.follow(proposer_.coord());
   if (reads_.waits_for_lease() && !proposer_.leads()) {
     reads_.refuse_by_lease(
         {.kind = AppendErrorKind::kLost,

@@ -69,10 +69,13 @@ bool Succession::is_current(const Request& request) const {
   return shared_.now < request.last_at.after(3 * shared_.options.retransmit_after);
 }
 
+// Of two requests for different successors, the first one stays.
 void Succession::on(const TransferRequest& request) {
-  const bool is_repeat =
-      request_.has_value() && request_->message == request && is_current(*request_);
-  request_ = Request{request, is_repeat ? request_->first_at : shared_.now, shared_.now};
+  if (!request_.has_value() || request_->message.coord != request.coord || !is_current(*request_)) {
+    request_ = Request{request, shared_.now, shared_.now};
+  } else if (request_->message == request) {
+    request_->last_at = shared_.now;
+  }
 }
 
 NodeId Succession::due_successor(const CoordNum& coord) const {

@@ -19,7 +19,7 @@ void EnsureLeadership::on_event(DecorationContext& context, const Event& event) 
     if (changed->leader.is_known()) note_leader(changed->leader.id(), context.now());
   } else if (const auto* ended = std::get_if<TransferEnded>(&event)) {
     if (ended->successor != successor_) return;
-    if (!ended->failure.empty()) note_failure(successor_);
+    if (!ended->failure.empty()) note_failure(successor_, context.now());
     successor_ = NodeId();
   }
 }
@@ -32,16 +32,15 @@ void EnsureLeadership::note_leader(NodeId leader, Timestamp now) {
   if (has_lasted) {
     failures_.erase(last_leader_);
   } else {
-    note_failure(last_leader_);
+    note_failure(last_leader_, now);
   }
   last_leader_ = leader;
   last_leader_since_ = now;
 }
 
-void EnsureLeadership::note_failure(NodeId node) {
+void EnsureLeadership::note_failure(NodeId node, Timestamp now) {
   fit_since_.erase(node);
-  if (options_.priorities.empty() || node == NodeId()) return;
-  failures_[node] = std::min(failures_[node] + 1, kDoublingsMax);
+  failures_[node] = {std::min(failures_[node].in_a_row + 1, kDoublingsMax), now};
 }
 
 void EnsureLeadership::on_deadline(DecorationContext& context) {
@@ -49,19 +48,22 @@ void EnsureLeadership::on_deadline(DecorationContext& context) {
   if (successor_ != NodeId()) return;
   const ReplicaView own = context.replica();
   const std::vector<PeerStatus> peers = context.peers();
-  const PeerStatus* next = faster(peers, own.write_time);
+  const PeerStatus* next = faster(peers, own.write_time, context.now());
   if (next == nullptr) next = preferred(peers, own, context.now());
   if (next == nullptr) return;
   successor_ = next->id;
   context.transfer_leadership(successor_);
 }
 
-const PeerStatus* EnsureLeadership::faster(const std::vector<PeerStatus>& peers,
-                                           Duration own) const {
+const PeerStatus* EnsureLeadership::faster(const std::vector<PeerStatus>& peers, Duration own,
+                                           Timestamp now) const {
   if (options_.slow_write <= Duration::zero() || own < options_.slow_write) return nullptr;
   const PeerStatus* best = nullptr;
   for (const PeerStatus& peer : peers) {
-    if (!peer.could_lead) continue;
+    const auto failed = failures_.find(peer.id);
+    const bool waits =
+        failed != failures_.end() && now.since(failed->second.last) < probation_of(peer.id);
+    if (!peer.could_lead || waits) continue;
     // Its write may have hung since its last report, as on a disk that all nodes share.
     const Duration at_worst = peer.write_time + peer.reached_ago.value_or(own);
     if (at_worst * kTimesAsFast > own) continue;
@@ -97,7 +99,7 @@ int EnsureLeadership::priority_of(NodeId node) const {
 
 Duration EnsureLeadership::probation_of(NodeId node) const {
   const auto found = failures_.find(node);
-  return options_.probation * (1 << (found == failures_.end() ? 0 : found->second));
+  return options_.probation * (1 << (found == failures_.end() ? 0 : found->second.in_a_row));
 }
 
 }  // namespace synod

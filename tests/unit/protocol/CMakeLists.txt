@@ -9,6 +9,7 @@ synod_add_test(synod_unit_protocol LABEL unit
     founding_test.cpp
     leadership_test.cpp
     learner_test.cpp
+    lease_test.cpp
     log_time_test.cpp
     mandate_test.cpp
     membership_test.cpp
@@ -29,6 +30,7 @@ synod_add_test(synod_unit_protocol LABEL unit
     snapshot_keeper_test.cpp
     snapshots_test.cpp
     strangers_test.cpp
+    succession_test.cpp
     support.cpp
   DEPENDS synod::protocol)
 

@@ -84,7 +84,6 @@ inline std::vector<Message> one_of_each_kind() {
       HandOver{coord, NodeId(2)},
       LeaseRequest{coord, Duration(17), 9},
       LeaseGrant{coord, Duration(17), 9},
-      LeaseRelease{coord},
   };
   return all;
 }

@@ -40,13 +40,19 @@ class EnsureLeadership final : public Decoration {
   void on_deadline(DecorationContext& context) override;
 
  private:
+  struct Failures {
+    int in_a_row = 0;
+    Timestamp last;
+  };
+
   [[nodiscard]] int priority_of(NodeId node) const;
   [[nodiscard]] Duration probation_of(NodeId node) const;
-  [[nodiscard]] const PeerStatus* faster(const std::vector<PeerStatus>& peers, Duration own) const;
+  [[nodiscard]] const PeerStatus* faster(const std::vector<PeerStatus>& peers, Duration own,
+                                         Timestamp now) const;
   [[nodiscard]] const PeerStatus* preferred(const std::vector<PeerStatus>& peers,
                                             const ReplicaView& own, Timestamp now);
   void note_leader(NodeId leader, Timestamp now);
-  void note_failure(NodeId node);
+  void note_failure(NodeId node, Timestamp now);
 
   Options options_;
   Timestamp due_ = Timestamp::max();
@@ -54,7 +60,7 @@ class EnsureLeadership final : public Decoration {
   NodeId last_leader_;
   Timestamp last_leader_since_;
   std::map<NodeId, Timestamp> fit_since_;
-  std::map<NodeId, int> failures_;  // In a row.
+  std::map<NodeId, Failures> failures_;
 };
 
 }  // namespace synod
