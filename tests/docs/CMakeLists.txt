@@ -25,7 +25,8 @@ get_property(decorations GLOBAL PROPERTY SYNOD_DECORATIONS)
 foreach(decoration IN LISTS decorations)
   list(APPEND headers synod/decorations/${decoration}.hpp)
 endforeach()
-list(APPEND headers asio.hpp cereal/types/string.hpp cereal/types/map.hpp cereal/types/vector.hpp)
+list(APPEND headers asio.hpp cereal/types/string.hpp cereal/types/map.hpp cereal/types/vector.hpp
+            my_state.hpp)
 string(REPLACE ";" "," headers "${headers}")
 
 execute_process(COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/extract.py
@@ -52,6 +53,7 @@ endforeach()
 if(units AND NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize")
   add_library(synod_docs OBJECT ${units})
   target_link_libraries(synod_docs PRIVATE ${libraries} GTest::gtest Asio::asio)
+  target_include_directories(synod_docs PRIVATE ${CMAKE_CURRENT_SOURCE_DIR})
   synod_compile_options(synod_docs)
   synod_only_compile(synod_docs)
   target_compile_options(synod_docs PRIVATE -Wno-unused-variable -Wno-unused-but-set-variable)
