@@ -1,13 +1,11 @@
-# One option each, and what it needs of the others: with heartbeats on, track_leadership is built too.
-set(needed_by_heartbeats track_leadership)
-
-set(decorations track_leadership delegation heartbeats catch_up ensure_leadership master_leases)
+# One option each.
+set(decorations track_leadership delegation heartbeats catch_up)
 set(wanted "")
 foreach(decoration IN LISTS decorations)
   string(TOUPPER SYNOD_${decoration} option_name)
   option(${option_name} "Build the decoration ${decoration}" ON)
   if(${option_name})
-    list(APPEND wanted ${decoration} ${needed_by_${decoration}})
+    list(APPEND wanted ${decoration})
   endif()
 endforeach()
 

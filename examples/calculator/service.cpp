@@ -28,8 +28,8 @@ Service::Service(asio::io_context& io, ServiceOptions options, std::function<voi
 
 // The decoration that is added last is asked first: an append goes to the leader before anything else.
 void Service::decorate() {
-  auto& leadership = node_.decorate<synod::TrackLeadership>();
-  node_.decorate<synod::Heartbeats>({}, leadership);
+  node_.decorate<synod::TrackLeadership>();
+  node_.decorate<synod::Heartbeats>();
   node_.decorate<synod::CatchUp>();
   node_.decorate<synod::Delegation>();
 }

@@ -17,8 +17,4 @@ synod_add_test(decorations_test LABEL decorations
     delegation_test.cpp
     heartbeats_test.cpp
     track_leadership_test.cpp
-  DEPENDS synod_test_support ${decorations})
-
-synod_add_test(leadership_decorations_test LABEL decorations
-  SOURCES ensure_leadership_test.cpp master_leases_test.cpp
-  DEPENDS synod::simulation synod::ensure_leadership synod::master_leases)
+  DEPENDS synod_test_support synod::simulation ${decorations})

@@ -26,7 +26,7 @@ class DecoratedClusterTest : public ::testing::Test {
   SmallCluster::Decorations decorate(NodeId node) {
     Set& set = sets[node.value()];
     auto leadership = std::make_unique<TrackLeadership>();
-    auto heartbeats = std::make_unique<Heartbeats>(*leadership);
+    auto heartbeats = std::make_unique<Heartbeats>();
     auto catch_up = std::make_unique<CatchUp>(catch_up_options);
     auto delegation = std::make_unique<Delegation>();
     set = {leadership.get(), delegation.get(), heartbeats.get(), catch_up.get()};
@@ -210,12 +210,12 @@ TEST_F(DecoratedClusterTest, ALongQuorumTimeoutMakesNoMemberSeemSilent) {
 TEST_F(DecoratedClusterTest, AQuietLeaderKeepsItsMandate) {
   start();
   const CoordNum mandate = cluster.view(1).mandate;
-  cluster.world.run_for(seconds(30));
+  cluster.world.run_for(std::chrono::minutes(11));
   EXPECT_EQ(cluster.view(1).mandate, mandate);
   for (std::uint64_t id = 1; id <= 3; ++id) {
     EXPECT_EQ(sets[id].leadership->leader(), NodeId(1));
   }
-  EXPECT_GT(sets[1].heartbeats->noops(), 50u);
+  EXPECT_EQ(sets[1].heartbeats->appended(), 2u);
 }
 
 TEST_F(DecoratedClusterTest, ANodeThatMissedMuchCatchesUpInRanges) {

@@ -121,8 +121,8 @@ inline std::unique_ptr<AccountNode> make_node(asio::io_context& io, NodeId id,
                                               StorageFactory storage) {
   auto node = std::make_unique<AccountNode>(
       io, options_of(id, members), tcp(members[id.value() - 1].address), std::move(storage));
-  TrackLeadership& leadership = node->decorate<TrackLeadership>();
-  node->decorate<Heartbeats>({}, leadership);
+  node->decorate<TrackLeadership>();
+  node->decorate<Heartbeats>();
   node->decorate<Delegation>();
   return node;
 }

@@ -59,8 +59,6 @@ class Server {
       last_ = *change;
       changed_.notify_all();
     });
-    TrackLeadership& leadership = node.decorate<TrackLeadership>();
-    node.decorate<Heartbeats>({}, leadership);
     const absl::Status started = node.async_start(asio::use_future).get();
     EXPECT_TRUE(started.ok()) << started;
   }

@@ -26,11 +26,9 @@ constexpr Duration kThink = milliseconds(20);
 constexpr Duration kGapMax = milliseconds(20 * 600);
 
 std::vector<std::unique_ptr<Decoration>> recommended() {
-  auto leadership = std::make_unique<TrackLeadership>();
-  TrackLeadership& tracked = *leadership;
   std::vector<std::unique_ptr<Decoration>> decorations;
-  decorations.push_back(std::move(leadership));
-  decorations.push_back(std::make_unique<Heartbeats>(tracked));
+  decorations.push_back(std::make_unique<TrackLeadership>());
+  decorations.push_back(std::make_unique<Heartbeats>());
   decorations.push_back(std::make_unique<CatchUp>());
   decorations.push_back(std::make_unique<Delegation>());
   return decorations;

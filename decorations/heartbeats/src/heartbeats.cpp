@@ -1,65 +1,82 @@
 #include <synod/decorations/heartbeats.hpp>
 
+#include <algorithm>
+
 #include <synod/probe.hpp>
 #include <synod/retry.hpp>
 
 namespace synod {
 
-void Heartbeats::on_start(DecorationContext& context) { rearm(context.now()); }
+void Heartbeats::on_start(DecorationContext& context) { begin_silence(context); }
 
-void Heartbeats::rearm(Timestamp now) {
-  const Duration pause = leadership_->leading() ? options_.leader_interval : options_.interval;
-  due_ = pause > Duration::zero() && !disoriented_ ? now.after(pause) : Timestamp::max();
+void Heartbeats::begin_silence(DecorationContext& context) {
+  silent_since_ = context.now();
+  const std::uint64_t permille_max = 10 * std::min<std::uint64_t>(options_.jitter_percent, 50);
+  early_permille_ = static_cast<std::int64_t>(context.prng().below(permille_max + 1));
 }
 
+// A change of leader does not end a silence. Otherwise frequent changes would prolong it for ever.
 void Heartbeats::on_event(DecorationContext& context, const Event& event) {
-  if (const auto* standing = std::get_if<StandingChanged>(&event)) {
-    disoriented_ = standing->after == Standing::kDisoriented;
-  } else if (const auto* started = std::get_if<Started>(&event)) {
-    disoriented_ = started->standing == Standing::kDisoriented;
-  } else if (!std::holds_alternative<Applied>(event) && !std::holds_alternative<Installed>(event) &&
-             !std::holds_alternative<LeaderChanged>(event)) {
-    return;
+  if (std::holds_alternative<Applied>(event) || std::holds_alternative<Installed>(event)) {
+    silent_since_ = context.now();
+  } else if (std::holds_alternative<LeaderChanged>(event)) {
+    leader_ = context.leader();
   }
-  rearm(context.now());
+}
+
+Timestamp Heartbeats::deadline() const {
+  const Duration interval = leader_.is_self() ? options_.leader_interval : options_.interval;
+  if (is_under_way_ || !leader_.is_known() || interval <= Duration::zero()) return Timestamp::max();
+  return silent_since_.after(interval - interval / 1000 * early_permille_);
 }
 
 void Heartbeats::on_deadline(DecorationContext& context) {
-  if (leadership_->leading()) {
-    SYNOD_MARK("heartbeats.leader-appends-a-no-op");
-    AppendRequest noop;
-    noop.importance = Importance::kMaintainLeadership;
-    noop.deadline = context.now().after(4 * options_.leader_interval);
-    noop.retry = do_not_retry();
-    ++noops_;
-    context.append(std::move(noop));
+  if (leader_.is_self()) {
+    append(context);
   } else {
-    fetch_next(context);
+    ask_leader(context);
   }
-  rearm(context.now());
 }
 
-// Fetches what the others settled meanwhile, which affects no promise.
-void Heartbeats::fetch_next(DecorationContext& context) {
-  const ReplicaView view = context.replica();
-  const RoundNum next = view.applied.next();
-  std::optional<NodeId> peer;
-  if (leadership_->record().is_known()) peer = leadership_->record().via;
-  if (!peer.has_value() && view.cluster != nullptr) {
-    std::vector<NodeId> others;
-    for (const Member& member : view.cluster->members) {
-      if (member.id != view.id) {
-        others.push_back(member.id);
-      }
-    }
-    if (!others.empty()) {
-      peer = others[context.prng().below(others.size())];
-    }
-  }
-  if (peer.has_value() && *peer != view.id) {
-    SYNOD_MARK("heartbeats.asks-for-the-next-round");
-    ++fetches_;
-    context.fetch({*peer, next, next});
+void Heartbeats::ask_leader(DecorationContext& context) {
+  SYNOD_MARK("heartbeats.asks-for-the-next-round");
+  Bytes note;
+  ByteWriter(note).u64(context.replica().applied.value());
+  const NodeId leader = leader_.id();
+  context.send(std::span(&leader, 1), note);
+  begin_silence(context);
+}
+
+// A node that has applied less than the leader needs no heartbeat: the core fetches the rest. So
+// one heartbeat answers all nodes that ask, and a late copy of a note has no effect.
+void Heartbeats::on_message(DecorationContext& context, NodeId /*from*/,
+                            std::span<const std::byte> bytes) {
+  ByteReader in(bytes);
+  const RoundNum applied(in.u64());
+  if (!in.done() || !leader_.is_self() || is_under_way_) return;
+  if (applied >= context.replica().applied) append(context);
+}
+
+void Heartbeats::append(DecorationContext& context) {
+  SYNOD_MARK("heartbeats.leader-appends-a-no-op");
+  AppendRequest heartbeat;
+  heartbeat.entry = make_entry();
+  heartbeat.importance = Importance::kMaintainLeadership;
+  heartbeat.retry = do_not_retry();
+  heartbeat.done = [this, &context](const absl::StatusOr<AppendReceipt>& /*result*/) {
+    is_under_way_ = false;
+    begin_silence(context);
+  };
+  is_under_way_ = true;
+  ++appended_;
+  context.append(std::move(heartbeat));
+}
+
+Entry Heartbeats::make_entry() const {
+  try {
+    return options_.make_entry ? options_.make_entry() : Entry();
+  } catch (...) {
+    return {};
   }
 }
 

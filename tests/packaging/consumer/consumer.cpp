@@ -68,8 +68,8 @@ int main() {
         return network.connect(context.strand);
       },
       synod::memory());
-  auto& leadership = node.decorate<synod::TrackLeadership>();
-  node.decorate<synod::Heartbeats>({}, leadership);
+  node.decorate<synod::TrackLeadership>();
+  node.decorate<synod::Heartbeats>();
 
   const absl::Status started = node.async_start(asio::use_future).get();
   const absl::StatusOr<long> first = node.async_append(Addition{20}, asio::use_future).get();

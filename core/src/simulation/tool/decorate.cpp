@@ -11,10 +11,8 @@ namespace synod::simulation::tool {
 
 std::vector<std::unique_ptr<Decoration>> decorate(NodeId node) {
   std::vector<std::unique_ptr<Decoration>> decorations;
-  auto leadership = std::make_unique<TrackLeadership>();
-  TrackLeadership& leader = *leadership;
-  decorations.push_back(std::move(leadership));
-  decorations.push_back(std::make_unique<Heartbeats>(leader));
+  decorations.push_back(std::make_unique<TrackLeadership>());
+  decorations.push_back(std::make_unique<Heartbeats>());
   decorations.push_back(std::make_unique<CatchUp>());
   Delegation::Options options;
   if (node.value() % 2 == 0) options.window_bytes_max = 16;  // Simulated entries are tiny.

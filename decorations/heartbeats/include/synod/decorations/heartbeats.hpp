@@ -4,48 +4,56 @@
 // client appends.
 #pragma once
 
+#include <functional>
+
 #include <synod/decoration.hpp>
-#include <synod/decorations/track_leadership.hpp>
 
 namespace synod {
 
-// After a silence the leader appends a no-op, if it still leads. Any other node fetches the next
-// round along its route to the leader, or from a random member if it knows no leader. No node
-// campaigns for this.
+// A silence begins when this node applies an entry, asks for a heartbeat, or ends one. Once it has
+// lasted for the node's interval, the leader appends a heartbeat, and any other node asks the
+// leader for one. At most one heartbeat of this node is under way. No node campaigns for a
+// heartbeat.
 class Heartbeats final : public Decoration {
  public:
   struct Options {
-    // A node that does not lead and applies nothing for this long asks for the next round. 0: never.
-    Duration interval = std::chrono::milliseconds(1000);
-    // A leader that settles nothing for this long settles a no-op. 0: never.
-    Duration leader_interval = std::chrono::milliseconds(400);
+    // The longest silence while this node does not lead. 0: any.
+    Duration interval = std::chrono::minutes(10);
+    // The longest silence while it leads. 0: any, until another node asks.
+    Duration leader_interval = std::chrono::minutes(5);
+    // A heartbeat comes early by a random part of the interval, up to this one. At most 50 counts.
+    std::uint32_t jitter_percent = 10;
+    // Makes the entry of each heartbeat, without an id, on the node's thread. If it is empty or
+    // throws, the heartbeat is a no-op.
+    std::function<Entry()> make_entry = nullptr;
   };
 
-  // `leadership` was added before and outlives this object.
-  explicit Heartbeats(TrackLeadership& leadership) : Heartbeats(Options{}, leadership) {}
-  Heartbeats(Options options, TrackLeadership& leadership)
-      : options_(options), leadership_(&leadership) {}
+  Heartbeats() : Heartbeats(Options{}) {}
+  explicit Heartbeats(Options options) : options_(std::move(options)) {}
 
-  // How many were sent so far.
-  [[nodiscard]] std::uint64_t noops() const { return noops_; }
-  [[nodiscard]] std::uint64_t fetches() const { return fetches_; }
+  // The heartbeats that this node began to append.
+  [[nodiscard]] std::uint64_t appended() const { return appended_; }
 
   [[nodiscard]] std::string_view name() const override { return "heartbeats"; }
   void on_start(DecorationContext& context) override;
   void on_event(DecorationContext& context, const Event& event) override;
-  [[nodiscard]] Timestamp deadline() const override { return due_; }
+  void on_message(DecorationContext& context, NodeId from,
+                  std::span<const std::byte> bytes) override;
+  [[nodiscard]] Timestamp deadline() const override;
   void on_deadline(DecorationContext& context) override;
 
  private:
-  void rearm(Timestamp now);
-  void fetch_next(DecorationContext& context);
+  void begin_silence(DecorationContext& context);
+  void append(DecorationContext& context);
+  void ask_leader(DecorationContext& context);
+  [[nodiscard]] Entry make_entry() const;
 
   Options options_;
-  TrackLeadership* leadership_;
-  Timestamp due_ = Timestamp::max();
-  bool disoriented_ = false;
-  std::uint64_t noops_ = 0;
-  std::uint64_t fetches_ = 0;
+  Leader leader_;
+  Timestamp silent_since_;
+  std::int64_t early_permille_ = 0;
+  bool is_under_way_ = false;
+  std::uint64_t appended_ = 0;
 };
 
 }  // namespace synod
