@@ -1,17 +1,34 @@
-# One option each.
-set(decorations track_leadership delegation heartbeats catch_up)
-set(wanted "")
-foreach(decoration IN LISTS decorations)
-  string(TOUPPER SYNOD_${decoration} option_name)
-  option(${option_name} "Build the decoration ${decoration}" ON)
-  if(${option_name})
-    list(APPEND wanted ${decoration})
+# Each name is a folder here.
+set(decorations
+  catch_up
+  delegation
+  heartbeats
+  track_leadership
+)
+
+# A decoration is built if this list names it and its own option is on.
+set(SYNOD_DECORATIONS all CACHE STRING "The decorations to build: all, none, or a list of names")
+string(REPLACE "," ";" listed "${SYNOD_DECORATIONS}")
+if(listed STREQUAL "all")
+  set(listed ${decorations})
+elseif(listed STREQUAL "none")
+  set(listed "")
+endif()
+foreach(name IN LISTS listed)
+  if(NOT name IN_LIST decorations)
+    list(JOIN decorations ", " known)
+    message(FATAL_ERROR "SYNOD_DECORATIONS: no decoration is called '${name}'. "
+                        "Give all, none, or a list of these: ${known}.")
   endif()
 endforeach()
 
 foreach(decoration IN LISTS decorations)
-  if(decoration IN_LIST wanted AND EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${decoration}/CMakeLists.txt)
+  string(TOUPPER SYNOD_${decoration} option_name)
+  option(${option_name} "Build the decoration ${decoration}" ON)
+  if(${option_name} AND decoration IN_LIST listed)
     add_subdirectory(${decoration})
     set_property(GLOBAL APPEND PROPERTY SYNOD_DECORATIONS ${decoration})
+  else()
+    set_property(GLOBAL APPEND PROPERTY SYNOD_DECORATIONS_LEFT_OUT ${decoration})
   endif()
 endforeach()
