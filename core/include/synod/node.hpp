@@ -96,11 +96,18 @@ class Node {
   // Pass it to later decorate() calls if they need it; otherwise use it only on get_executor().
   template <HasOptions T, class... Args>
   T& decorate(typename T::Options options = {}, Args&&... args) {
-    return add(std::make_unique<T>(std::move(options), std::forward<Args>(args)...));
+    return decorate(std::make_unique<T>(std::move(options), std::forward<Args>(args)...));
   }
   template <class T, class... Args>
   requires(!HasOptions<T>) T& decorate(Args&&... args) {
-    return add(std::make_unique<T>(std::forward<Args>(args)...));
+    return decorate(std::make_unique<T>(std::forward<Args>(args)...));
+  }
+  // The same for a decoration that is already made.
+  template <std::derived_from<Decoration> T>
+  T& decorate(std::unique_ptr<T> decoration) {
+    T& reference = *decoration;
+    host_.add(std::move(decoration));
+    return reference;
   }
   // The node calls `observer(const AppliedEffect<S>&)` on its strand for every entry that the state
   // applies, also for those that it replays from the journal at its start. It must be quick. What an
@@ -296,13 +303,6 @@ class Node {
       : adapter_(adapter.get()),
         host_(executor, std::move(options), std::move(communicator), std::move(storage),
               std::move(adapter)) {}
-
-  template <class T>
-  T& add(std::unique_ptr<T> decoration) {
-    T& reference = *decoration;
-    host_.add(std::move(decoration));
-    return reference;
-  }
 
   template <class Result, class Token, class Begin>
   auto begin(Token&& token, Begin start) {
