@@ -1,4 +1,4 @@
-# Each name is a folder here.
+# Each name is a folder here, and has a row in recommended/src/recommended.cpp.
 set(decorations
   catch_up
   delegation
@@ -32,3 +32,17 @@ foreach(decoration IN LISTS decorations)
     set_property(GLOBAL APPEND PROPERTY SYNOD_DECORATIONS_LEFT_OUT ${decoration})
   endif()
 endforeach()
+
+# Links the decorations that are built, and defines SYNOD_HAS_<NAME> for each, in this target only.
+function(synod_link_decorations target)
+  get_property(built GLOBAL PROPERTY SYNOD_DECORATIONS)
+  foreach(decoration IN LISTS built)
+    string(TOUPPER SYNOD_HAS_${decoration} definition)
+    target_link_libraries(${target} PRIVATE synod::${decoration})
+    target_compile_definitions(${target} PRIVATE ${definition})
+  endforeach()
+endfunction()
+
+# Always built. It is installed, and its header is checked, like a decoration.
+add_subdirectory(recommended)
+set_property(GLOBAL APPEND PROPERTY SYNOD_DECORATIONS recommended)

@@ -1,20 +1,22 @@
-set(decorations synod::track_leadership synod::delegation synod::heartbeats synod::catch_up)
-foreach(decoration ${decorations})
-  if(NOT TARGET ${decoration})
-    return()
-  endif()
-endforeach()
-
 if(NOT TARGET synod_test_support)
   add_subdirectory(${PROJECT_SOURCE_DIR}/tests/support ${PROJECT_BINARY_DIR}/tests/support)
 endif()
 
-# Each decoration alone, over a node that is not there; and all of them, in whole clusters.
+# <name>_test.cpp needs only the decoration of that name; cluster_test.cpp needs all.
+file(GLOB sources CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *_test.cpp)
+get_property(left_out GLOBAL PROPERTY SYNOD_DECORATIONS_LEFT_OUT)
+foreach(decoration IN LISTS left_out)
+  list(REMOVE_ITEM sources ${decoration}_test.cpp cluster_test.cpp)
+endforeach()
+
 synod_add_test(decorations_test LABEL decorations
-  SOURCES
-    catch_up_test.cpp
-    cluster_test.cpp
-    delegation_test.cpp
-    heartbeats_test.cpp
-    track_leadership_test.cpp
-  DEPENDS synod_test_support synod::simulation ${decorations})
+  SOURCES ${sources}
+  DEPENDS synod_test_support synod::simulation)
+synod_link_decorations(decorations_test)
+
+get_property(built GLOBAL PROPERTY SYNOD_DECORATIONS)
+list(REMOVE_ITEM built recommended)
+list(JOIN built "," built)
+list(JOIN left_out "," left_out)
+target_compile_definitions(decorations_test PRIVATE
+  SYNOD_BUILT="${built}" SYNOD_LEFT_OUT="${left_out}")

@@ -3,7 +3,7 @@
 #include <synod/client.hpp>
 #include <synod/client_port.hpp>
 #include <synod/decorations/heartbeats.hpp>
-#include <synod/decorations/track_leadership.hpp>
+#include <synod/decorations/recommended.hpp>
 #include <synod/in_process_communicator.hpp>
 #include <synod/memory_storage.hpp>
 #include <synod/node.hpp>
@@ -11,6 +11,7 @@
 #include <asio.hpp>
 #include <asio/use_future.hpp>
 
+#include <cstdlib>
 #include <iostream>
 #include <thread>
 
@@ -68,8 +69,9 @@ int main() {
         return network.connect(context.strand);
       },
       synod::memory());
-  node.decorate<synod::TrackLeadership>();
-  node.decorate<synod::Heartbeats>();
+  synod::DecorationList decorations = synod::recommended_decorations();
+  if (synod::set_options<synod::Heartbeats>(decorations, {}) == nullptr) std::abort();
+  synod::decorate_with(node, std::move(decorations));
 
   const absl::Status started = node.async_start(asio::use_future).get();
   const absl::StatusOr<long> first = node.async_append(Addition{20}, asio::use_future).get();
