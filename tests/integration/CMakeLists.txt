@@ -1,9 +1,9 @@
 # Nodes in this process, over TCP and with journals.
-if(TARGET synod::delegation AND TARGET synod::heartbeats)
+if(TARGET synod::delegation)
   synod_add_test(node_test LABEL integration
                  SOURCES client_test.cpp node_test.cpp node_copies_test.cpp node_coroutine_test.cpp node_life_test.cpp
                          node_members_test.cpp
-                 DEPENDS synod::client synod::delegation synod::heartbeats synod::track_leadership)
+                 DEPENDS synod::client synod::delegation synod::recommended)
   add_dependencies(node_test synod-journal)
   target_compile_definitions(node_test PRIVATE
     SYNOD_JOURNAL_COMMAND="$<TARGET_FILE:synod-journal>")

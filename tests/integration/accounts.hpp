@@ -20,8 +20,7 @@
 #include <asio/use_future.hpp>
 
 #include <synod/decorations/delegation.hpp>
-#include <synod/decorations/heartbeats.hpp>
-#include <synod/decorations/track_leadership.hpp>
+#include <synod/decorations/recommended.hpp>
 #include <synod/node.hpp>
 #include <synod/status.hpp>
 
@@ -121,9 +120,7 @@ inline std::unique_ptr<AccountNode> make_node(asio::io_context& io, NodeId id,
                                               StorageFactory storage) {
   auto node = std::make_unique<AccountNode>(
       io, options_of(id, members), tcp(members[id.value() - 1].address), std::move(storage));
-  node->decorate<TrackLeadership>();
-  node->decorate<Heartbeats>();
-  node->decorate<Delegation>();
+  decorate_recommended(*node);
   return node;
 }
 

@@ -240,7 +240,7 @@ TEST(NodeDeathTest, DecoratingARunningNodeIsABrokenInvariant) {
         const std::vector<Member> members = members_on_free_ports(1);
         AccountNode node(io, options_of(NodeId(1), members), tcp(members[0].address), memory());
         node.async_start([](absl::Status) {});
-        node.decorate<TrackLeadership>();
+        node.decorate<Delegation>();
       },
       "before the node starts");
 }

@@ -26,15 +26,11 @@ synod_add_test(simulated_clock_test LABEL simulation
   DEPENDS synod::simulation)
 
 # H15 with and without the decorations.
-set(decorations synod::track_leadership synod::delegation synod::heartbeats synod::catch_up)
-foreach(decoration ${decorations})
-  if(NOT TARGET ${decoration})
-    return()
-  endif()
-endforeach()
-synod_add_test(partial_partition_test LABEL simulation
-  SOURCES link_graphs_test.cpp partial_partition_test.cpp
-  DEPENDS synod::simulation ${decorations})
+if(TARGET synod::delegation)
+  synod_add_test(partial_partition_test LABEL simulation
+    SOURCES link_graphs_test.cpp partial_partition_test.cpp
+    DEPENDS synod::simulation synod::delegation synod::recommended)
+endif()
 
 # The tool over state machines that are wrong: nothing fails in a healthy build.
 add_executable(broken-simulate broken_simulate.cpp)

@@ -5,10 +5,7 @@
 #include <cstdio>
 #include <numeric>
 
-#include <synod/decorations/catch_up.hpp>
-#include <synod/decorations/delegation.hpp>
-#include <synod/decorations/heartbeats.hpp>
-#include <synod/decorations/track_leadership.hpp>
+#include <synod/decorations/recommended.hpp>
 
 #include "simulation/faults/shapes.hpp"
 #include "simulation/scripted_cluster.hpp"
@@ -24,15 +21,6 @@ constexpr Duration kTimeout = seconds(2);
 constexpr Duration kThink = milliseconds(20);
 // Twenty election time-outs, as in the swarm.
 constexpr Duration kGapMax = milliseconds(20 * 600);
-
-std::vector<std::unique_ptr<Decoration>> recommended() {
-  std::vector<std::unique_ptr<Decoration>> decorations;
-  decorations.push_back(std::make_unique<TrackLeadership>());
-  decorations.push_back(std::make_unique<Heartbeats>());
-  decorations.push_back(std::make_unique<CatchUp>());
-  decorations.push_back(std::make_unique<Delegation>());
-  return decorations;
-}
 
 struct Outcome {
   std::uint64_t appends = 0;       // Acknowledged while the network was cut.
@@ -77,7 +65,7 @@ class Scenario {
     SimulationOptions options;
     options.nodes = size;
     if (!decorated) return options;
-    options.decorations = [](NodeId) { return recommended(); };
+    options.decorations = [](NodeId) { return recommended_decorations(); };
     return options;
   }
 

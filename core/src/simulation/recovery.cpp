@@ -332,10 +332,10 @@ void Simulation::append_now_and_then(SimulatedNode* node, Timestamp until, std::
   });
 }
 
-// A state of the user's comes with decorations of the user's, which may not include delegation. And
+// A state of the user's comes with decorations of the user's, which only some nodes may have. And
 // if voters refuse a forwarded entry, the lead changes anyway.
 bool Simulation::is_shielded_by_delegation() const {
-  return options_.decorations && !brings_its_own_state(options_) &&
+  return world_.has_delegation && !brings_its_own_state(options_) &&
          !plan_.faults.has(Fault::kStubbornVoter);
 }
 

@@ -104,11 +104,16 @@ void SimulatedNode::start() {
 
 void SimulatedNode::make_runner() {
   const SimulationOptions& options = world_.options;
+  std::vector<std::unique_ptr<Decoration>> decorations;
+  if (options.decorations) decorations = options.decorations(id_);
+  for (const auto& decoration : decorations) {
+    if (decoration->name() == "delegation") world_.has_delegation = true;
+  }
   life_->runner = std::make_unique<Runner>(
       runner_options(), *life_->runtime, *life_->storage, *life_->communicator, *life_->state,
       std::make_unique<MoodyVoter>(
           options.voter ? options.voter(id_) : std::make_unique<IndiscriminateVoter>(), moods_),
-      options.decorations ? options.decorations(id_) : std::vector<std::unique_ptr<Decoration>>());
+      std::move(decorations));
   life_->sessions.emplace(*life_->runner);
   life_->runner->on_event([this](const Event& event) { on_event(event); });
   life_->runner->on_stopped([this](absl::Status status) {

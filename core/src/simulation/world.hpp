@@ -71,6 +71,7 @@ struct World {
   SimulatedNetwork& network;
   Checker checker;
   bool has_fixed_members = false;  // No entry of this run changes them.
+  bool has_delegation = false;     // A node was started with that decoration.
   // By which clusters are told apart.
   ClusterId name = ClusterId::of("simulated");
   // How often the lead went to another node; one that renews its mandate goes on leading.

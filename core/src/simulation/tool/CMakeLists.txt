@@ -1,21 +1,20 @@
-# With all decorations: they are no part of the core, and this program is none either.
-if(SYNOD_TRACK_LEADERSHIP AND SYNOD_DELEGATION AND SYNOD_HEARTBEATS AND SYNOD_CATCH_UP)
-  # A library besides, not installed: tests run the same tool over a state machine that is broken.
-  add_library(synod_simulate_tool STATIC
-    arguments.cpp
-    child.cpp
-    decorate.cpp
-    fleet.cpp
-    report_text.cpp
-    tool.cpp
-    totals.cpp)
-  target_include_directories(synod_simulate_tool PUBLIC ${PROJECT_SOURCE_DIR}/core/src)
-  target_link_libraries(synod_simulate_tool PUBLIC
-    synod::simulation
-    synod::catch_up synod::delegation synod::heartbeats synod::track_leadership)
-  synod_compile_options(synod_simulate_tool)
+# With the decorations that are built: they are no part of the core, and this program is none either.
+# A library besides, not installed: tests run the same tool over a state machine that is broken.
+add_library(synod_simulate_tool STATIC
+  arguments.cpp
+  child.cpp
+  decorate.cpp
+  fleet.cpp
+  report_text.cpp
+  tool.cpp
+  totals.cpp)
+target_include_directories(synod_simulate_tool PUBLIC ${PROJECT_SOURCE_DIR}/core/src)
+target_link_libraries(synod_simulate_tool PUBLIC synod::simulation)
+synod_link_decorations(synod_simulate_tool)
+synod_compile_options(synod_simulate_tool)
+# Only this source differs between subsets of the decorations.
+set_source_files_properties(decorate.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 
-  synod_add_executable(synod-simulate
-    SOURCES main.cpp
-    DEPENDS synod_simulate_tool)
-endif()
+synod_add_executable(synod-simulate
+  SOURCES main.cpp
+  DEPENDS synod_simulate_tool)

@@ -24,7 +24,7 @@ const char* const kUsage =
     "  --faults LIST       fault classes that may strike: a,b,c, all or none (all)\n"
     "  --exactly           turn on all of these classes; otherwise each seed draws some\n"
     "  --no-buggify        no unlikely behaviour (SYNOD_BUGGIFY), and the usual limits\n"
-    "  --decorations       give every node all decorations\n"
+    "  --decorations       give every node all decorations that are built\n"
     "  --mutant NAME       remove this guard; needs a build with mutants, --mutants lists them\n"
     "  --strikes LIST      only these strikes happen: their numbers as 3,7, or none\n"
     "  --until TIME        end after this much virtual time: 2s, 1500ms, 90us\n"

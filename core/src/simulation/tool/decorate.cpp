@@ -1,22 +1,28 @@
 #include "simulation/tool/decorate.hpp"
 
-#include <utility>
-
-#include <synod/decorations/catch_up.hpp>
+#include <synod/decorations/recommended.hpp>
+#ifdef SYNOD_HAS_DELEGATION
 #include <synod/decorations/delegation.hpp>
+#endif
+#ifdef SYNOD_HAS_HEARTBEATS
 #include <synod/decorations/heartbeats.hpp>
-#include <synod/decorations/track_leadership.hpp>
+#endif
 
 namespace synod::simulation::tool {
 
+// Simulated entries are tiny, and runs are short. With their defaults, some decorations would never
+// act.
 std::vector<std::unique_ptr<Decoration>> decorate(NodeId node) {
-  std::vector<std::unique_ptr<Decoration>> decorations;
-  decorations.push_back(std::make_unique<TrackLeadership>());
-  decorations.push_back(std::make_unique<Heartbeats>());
-  decorations.push_back(std::make_unique<CatchUp>());
-  Delegation::Options options;
-  if (node.value() % 2 == 0) options.window_bytes_max = 16;  // Simulated entries are tiny.
-  decorations.push_back(std::make_unique<Delegation>(options));
+  DecorationList decorations = choose_decorations({.with = "all"}).value();
+  [[maybe_unused]] const bool is_even = node.value() % 2 == 0;
+#ifdef SYNOD_HAS_DELEGATION
+  if (is_even) set_options<Delegation>(decorations, {.window_bytes_max = 16});
+#endif
+#ifdef SYNOD_HAS_HEARTBEATS
+  set_options<Heartbeats>(decorations,
+                          {.interval = std::chrono::seconds(1),
+                           .leader_interval = std::chrono::milliseconds(is_even ? 0 : 400)});
+#endif
   return decorations;
 }
 

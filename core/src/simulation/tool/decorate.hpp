@@ -9,7 +9,7 @@
 
 namespace synod::simulation::tool {
 
-// Every node has all of them, in the order in which a program would have them.
+// Every node has all that are built, in the order in which a program would have them.
 [[nodiscard]] std::vector<std::unique_ptr<Decoration>> decorate(NodeId node);
 
 }  // namespace synod::simulation::tool
