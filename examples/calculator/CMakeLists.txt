@@ -1,24 +1,16 @@
-# The calculator needs four decorations; without one of them it is left out.
-foreach(needed host client state track_leadership heartbeats catch_up delegation)
-  if(NOT TARGET synod::${needed})
-    message(STATUS "The calculator example is left out: it needs synod::${needed}")
-    return()
-  endif()
-endforeach()
-
 find_package(absl REQUIRED)
 
 # What does not need a node, for the tests too.
 add_library(calculator_parts STATIC addresses.cpp answers.cpp calculator.cpp client_command.cpp
                                     command_line.cpp connection.cpp line_server.cpp lines.cpp)
 target_include_directories(calculator_parts PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
-target_link_libraries(calculator_parts PUBLIC synod::state synod::client PRIVATE absl::time)
+target_link_libraries(calculator_parts PUBLIC synod::state synod::client synod::recommended
+                                       PRIVATE absl::time)
 synod_compile_options(calculator_parts)
 
 synod_add_executable(synod-calculator
   SOURCES main.cpp node_command.cpp service.cpp
-  DEPENDS calculator_parts synod::track_leadership synod::heartbeats synod::catch_up
-          synod::delegation)
+  DEPENDS calculator_parts)
 
 # g++ 12 takes Asio's own memory for coroutines, which it inlines on one side only, for a mismatch.
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")

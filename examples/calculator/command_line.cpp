@@ -82,7 +82,8 @@ Command node_command(const std::vector<std::string>& arguments) {
       {"id", required_argument, nullptr, 0},         {"cluster", required_argument, nullptr, 0},
       {"data", required_argument, nullptr, 0},       {"clients", required_argument, nullptr, 0},
       {"found-alone", no_argument, nullptr, 0},      {"name", required_argument, nullptr, 0},
-      {"cluster-id", required_argument, nullptr, 0}, {}};
+      {"cluster-id", required_argument, nullptr, 0}, {"with", required_argument, nullptr, 0},
+      {"without", required_argument, nullptr, 0},    {}};
   const Options options = read_options(arguments, known);
   if (!options.wrong.empty()) return WrongUsage{options.wrong};
   if (!options.rest.empty()) return WrongUsage{"node takes only options"};
@@ -104,6 +105,10 @@ Command node_command(const std::vector<std::string>& arguments) {
   }
   if (!parse_host_and_port(command.clients).has_value()) {
     return WrongUsage{"--clients needs HOST:PORT"};
+  }
+  command.decorations = {.with = options.at("with"), .without = options.at("without")};
+  if (const auto chosen = synod::choose_decorations(command.decorations); !chosen.ok()) {
+    return WrongUsage{std::string(chosen.status().message())};
   }
   return command;
 }
@@ -144,6 +149,7 @@ std::string_view usage() {
          "  synod-calculator node --id N --cluster 1=HOST:PORT,2=HOST:PORT,3=HOST:PORT\n"
          "                        --data DIR --clients HOST:PORT [--found-alone]\n"
          "                        [--name NAME] [--cluster-id ID]\n"
+         "                        [--with DECORATION,...] [--without DECORATION,...]\n"
          "  synod-calculator client --connect HOST:PORT[,HOST:PORT...] [--timeout 5s]\n"
          "                        [--name NAME] [--cluster-id ID] [OPERATION...]\n"
          "Operations come from standard input where none is given, one a line:\n"

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include <synod/cluster.hpp>
+#include <synod/decorations/recommended.hpp>
 #include <synod/types.hpp>
 
 #include "addresses.hpp"
@@ -27,6 +28,7 @@ struct NodeCommand {
   std::string clients;  // "host:port"
   bool found_alone = false;
   ClusterChoice cluster;
+  synod::DecorationChoice decorations;  // choose_decorations() accepts it.
 };
 struct ClientCommand {
   std::vector<HostAndPort> nodes;

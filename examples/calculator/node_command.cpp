@@ -53,6 +53,7 @@ ServiceOptions service_options(const NodeCommand& command) {
   options.node.found_alone = command.found_alone;
   options.directory = command.directory;
   options.clients_max = clients_max() / 2;
+  options.decorations = synod::choose_decorations(command.decorations).value();
   for (const synod::Member& member : command.members) {
     if (member.id == command.id) options.address = member.address;
   }

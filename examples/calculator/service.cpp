@@ -5,9 +5,6 @@
 
 #include <asio/bind_executor.hpp>
 #include <asio/use_awaitable.hpp>
-#include <synod/decorations/catch_up.hpp>
-#include <synod/decorations/delegation.hpp>
-#include <synod/decorations/heartbeats.hpp>
 #include <synod/status.hpp>
 
 namespace calculator {
@@ -22,16 +19,16 @@ Service::Service(asio::io_context& io, ServiceOptions options, std::function<voi
       node_(io, std::move(options.node), synod::tcp(std::move(options.address)),
             synod::journal(std::move(options.directory))),
       clients_(node_, {.clients_max = options.clients_max}) {
-  decorate();
+  decorate(std::move(options.decorations));
   observe();
 }
 
-// The decoration that is added last is asked first: an append goes to the leader before anything else.
-void Service::decorate() {
-  node_.decorate<synod::TrackLeadership>();
-  node_.decorate<synod::Heartbeats>();
-  node_.decorate<synod::CatchUp>();
-  node_.decorate<synod::Delegation>();
+void Service::decorate(synod::DecorationList decorations) {
+  std::string names;
+  for (const auto& each : decorations)
+    names += (names.empty() ? "" : ",") + std::string(each->name());
+  log_("decorations=" + (names.empty() ? "none" : names));
+  synod::decorate_with(node_, std::move(decorations));
 }
 
 void Service::observe() {

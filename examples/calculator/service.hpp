@@ -11,7 +11,7 @@
 #include <asio/awaitable.hpp>
 #include <asio/io_context.hpp>
 #include <synod/client_port.hpp>
-#include <synod/decorations/track_leadership.hpp>
+#include <synod/decorations/recommended.hpp>
 #include <synod/node.hpp>
 
 #include "answers.hpp"
@@ -25,6 +25,7 @@ struct ServiceOptions {
   std::string address;    // Where the other nodes reach it, "host:port".
   std::string directory;  // Of the journal.
   std::size_t clients_max = 4096;
+  synod::DecorationList decorations;
 };
 
 // Runs on one thread, which runs `io`; everything is called there.
@@ -51,7 +52,7 @@ class Service {
   [[nodiscard]] asio::awaitable<std::string> answer(const Leader& leader);
   [[nodiscard]] asio::awaitable<std::string> answer(const Status& status);
   [[nodiscard]] asio::awaitable<std::string> answer(const Snapshot& snapshot);
-  void decorate();
+  void decorate(synod::DecorationList decorations);
   void observe();
   void on(const synod::Event& event);
   void report(const synod::StandingChanged& change);

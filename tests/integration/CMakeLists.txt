@@ -49,8 +49,12 @@ if(TARGET synod-calculator)
   synod_compile_options(hanging_disk)
   # The programs must be there before the tests of this folder run.
   add_custom_target(integration_programs DEPENDS synod-calculator synod-journal hanging_disk)
+  set(cases Answers Decorations Repeats Crashes Memory Recovery Disk Hostility Clients)
+  if(TARGET synod::delegation)
+    list(APPEND cases Leadership)
+  endif()
   synod_add_integration_tests(calculator_test
-    CASES Answers Repeats Leadership Crashes Memory Recovery Disk Hostility Clients
+    CASES ${cases}
     ENVIRONMENT SYNOD_CALCULATOR=$<TARGET_FILE:synod-calculator>
                 SYNOD_JOURNAL=$<TARGET_FILE:synod-journal>
                 SYNOD_HANGING_DISK=$<TARGET_FILE:hanging_disk>)

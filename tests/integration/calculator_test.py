@@ -125,6 +125,19 @@ class Answers(ClusterTest):
         self.assertTrue(self.cluster.settle("value").startswith("ok 3 "))
 
 
+class Decorations(ClusterTest):
+    """Holds with every subset of them."""
+
+    def test_nodes_with_different_ones_calculate_together(self):
+        for node, option in zip(self.nodes(), ("--without=all", "--with=all")):
+            self.assertEqual(node.stop(), 0)
+            node.start(option)
+        wait_until(self.cluster.all_active, "the cluster takes part")
+        self.assertEqual(re.findall(r"decorations=(\S+)", self.nodes()[0].says())[1], "none")
+        self.assertRegex(self.cluster.settle(f"add 3 as={self.cluster.operation()}"), "^ok 3 ")
+        self.check_agreement()
+
+
 class Repeats(ClusterTest):
     def test_take_effect_once_and_give_the_first_result(self):
         operation = self.cluster.operation()

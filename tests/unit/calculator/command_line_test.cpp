@@ -25,6 +25,18 @@ TEST(ParseCommand, ReadsANode) {
   EXPECT_EQ(node->cluster.id, synod::ClusterId());
 }
 
+TEST(ParseCommand, ReadsTheDecorationsAndRefusesUnknownOnes) {
+  std::vector<std::string> words{"node",      "--id=2", "--cluster",  kThree,     "--data=d",
+                                 "--clients", ":0",     "--with=all", "--without"};
+  words.emplace_back("heartbeats,catch_up");
+  const NodeCommand node = std::get<NodeCommand>(parse_command(words));
+  EXPECT_EQ(node.decorations.with, "all");
+  EXPECT_EQ(node.decorations.without, "heartbeats,catch_up");
+  words.back() = "nonsense";
+  EXPECT_TRUE(std::get<WrongUsage>(parse_command(words))
+                  .reason.starts_with("no decoration is called 'nonsense'"));
+}
+
 template <class Kind>
 void expect_to_read_the_cluster(std::vector<std::string> words) {
   const Command usual = parse_command(words);
