@@ -1,5 +1,6 @@
 # Each name is a folder here, and has a row in recommended/src/recommended.cpp.
 set(decorations
+  autofill
   catch_up
   delegation
   heartbeats

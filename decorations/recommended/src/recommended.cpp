@@ -16,7 +16,8 @@ struct Row {
   std::unique_ptr<Decoration> (*make)() = nullptr;  // Null: it is not built.
 };
 
-// Only the decorations that are built have their headers included. The other classes are incomplete.
+// Only the decorations that are built have their headers included. The other classes are
+// incomplete.
 template <class T>
 constexpr Row row(std::string_view name, Advice advice) {
   if constexpr (requires { sizeof(T); }) {
@@ -30,6 +31,7 @@ constexpr Row row(std::string_view name, Advice advice) {
 constexpr Row kRows[] = {
     row<class TrackLeadership>("track_leadership", Advice::kRecommended),
     row<class Heartbeats>("heartbeats", Advice::kRecommended),
+    row<class Autofill>("autofill", Advice::kOnRequest),
     row<class CatchUp>("catch_up", Advice::kRecommended),
     row<class Delegation>("delegation", Advice::kRecommended),
 };

@@ -1,0 +1,50 @@
+// File: decorations/autofill.hpp
+//
+// Closes the gaps below committed rounds, many at once. The core closes them too, one after the
+// other.
+#pragma once
+
+#include <vector>
+
+#include <synod/decoration.hpp>
+
+namespace synod {
+
+// Works on one batch at a time: the lowest rounds that have been missing for `delay`. It fetches
+// exactly these rounds from a peer. The leader appends a no-op in those that no peer has applied.
+// It repeats this until the batch is closed, and never campaigns.
+class Autofill final : public Decoration {
+ public:
+  struct Options {
+    // Younger gaps are left to the messages that are on their way.
+    Duration delay = std::chrono::milliseconds(50);
+    std::uint64_t batch_rounds = 64;
+    // The pause before the first repeat of a batch. It doubles with each repeat, up to 32 times
+    // this.
+    Duration retry_after = std::chrono::milliseconds(200);
+  };
+
+  Autofill() : Autofill(Options{}) {}
+  explicit Autofill(Options options) : options_(options) {}
+
+  [[nodiscard]] std::string_view name() const override { return "autofill"; }
+  void on_event(DecorationContext& context, const Event& event) override;
+  [[nodiscard]] Timestamp deadline() const override;
+  void on_deadline(DecorationContext& context) override;
+
+ private:
+  [[nodiscard]] bool is_batch_open() const;
+  void choose_batch(Timestamp now);
+  void close(DecorationContext& context, const std::vector<PeerStatus>& peers, RoundRange rounds);
+  [[nodiscard]] const PeerStatus* choose_peer(const std::vector<PeerStatus>& peers,
+                                              RoundNum round) const;
+
+  Options options_;
+  std::vector<GapRange> gaps_;
+  std::vector<RoundRange> batch_;
+  std::uint32_t attempts_ = 0;  // At this batch.
+  Timestamp retry_at_;
+  std::size_t turn_ = 0;  // Whose turn it is to be asked.
+};
+
+}  // namespace synod

@@ -1,0 +1,207 @@
+#include <synod/decorations/autofill.hpp>
+
+#include <gtest/gtest.h>
+
+#include "decorations/fake_context.hpp"
+#include "support/small_cluster.hpp"
+
+namespace synod::testing {
+namespace {
+
+using namespace std::chrono_literals;
+
+class AutofillTest : public ::testing::Test {
+ protected:
+  using Ranges = std::vector<std::pair<std::uint64_t, std::uint64_t>>;
+
+  AutofillTest() {
+    for (PeerStatus& peer : context.table) {
+      peer.link = PeerLink::kUp;
+      peer.applied = RoundNum(100);
+    }
+  }
+  // They have been missing since the test began.
+  void miss(const Ranges& ranges) {
+    Gaps gaps;
+    for (const auto& [first, last] : ranges) {
+      gaps.gaps.push_back({began, RoundNum(first), RoundNum(last)});
+    }
+    autofill.on_event(context, gaps);
+  }
+  void pass(Duration time) { context.pass(time, {&autofill}); }
+  void lead() { context.view.leader = led_by(1, 3, 0).leader; }
+  // Since the last call.
+  Ranges fetched() {
+    Ranges ranges;
+    for (const FetchRange& range : std::exchange(context.fetches, {})) {
+      ranges.emplace_back(range.first.value(), range.last.value());
+    }
+    return ranges;
+  }
+
+  FakeContext context{1};
+  const Timestamp began = context.time;
+  Autofill autofill{{.delay = 50ms, .batch_rounds = 4, .retry_after = 200ms}};
+};
+
+TEST_F(AutofillTest, FetchesExactlyTheRoundsThatAreMissingForTheDelay) {
+  autofill.on_event(context, Gaps{{{began, RoundNum(3), RoundNum(4)},
+                                   {began.after(10ms), RoundNum(9), RoundNum(9)}}});
+  pass(50ms - 1us);
+  EXPECT_EQ(fetched(), Ranges{});
+  pass(1us);
+  EXPECT_EQ(fetched(), (Ranges{{3, 4}}));
+}
+
+TEST_F(AutofillTest, BeginsTheNextBatchWhenTheLastOneIsClosed) {
+  miss({{1, 1}, {3, 8}, {10, 10}});
+  pass(50ms);
+  EXPECT_EQ(fetched(), (Ranges{{1, 1}, {3, 5}}));
+  miss({{5, 8}, {10, 10}});
+  pass(0s);
+  EXPECT_EQ(fetched(), Ranges{});
+  miss({{6, 8}, {10, 10}});
+  pass(0s);
+  EXPECT_EQ(fetched(), (Ranges{{6, 8}, {10, 10}}));
+  miss({});
+  EXPECT_EQ(autofill.deadline(), Timestamp::max());
+}
+
+TEST_F(AutofillTest, AsksThePeersInTurnForEverWithPausesThatGrowToABound) {
+  miss({{3, 3}});
+  pass(50ms);
+  ASSERT_EQ(context.fetches.size(), 1u);
+  for (const Duration pause : {200ms, 400ms, 800ms, 1600ms, 3200ms, 6400ms, 6400ms, 6400ms}) {
+    const NodeId last = context.fetches.back().peer;
+    context.fetches.clear();
+    pass(pause - 1us);
+    EXPECT_TRUE(context.fetches.empty());
+    pass(1us);
+    ASSERT_EQ(context.fetches.size(), 1u);
+    EXPECT_NE(context.fetches[0].peer, last);
+  }
+}
+
+TEST_F(AutofillTest, AsksNoPeerThatIsDownOrHasDroppedTheRound) {
+  context.table[0].link = PeerLink::kDown;
+  context.table[1].retained_from = RoundNum(4);
+  miss({{3, 3}});
+  pass(60s);
+  EXPECT_EQ(fetched(), Ranges{});
+}
+
+TEST_F(AutofillTest, WaitsWhileASnapshotIsFetched) {
+  context.view.snapshots.work = SnapshotWork::kFetching;
+  miss({{3, 3}});
+  pass(50ms);
+  EXPECT_EQ(fetched(), Ranges{});
+  context.view.snapshots.work = SnapshotWork::kNone;
+  pass(200ms);
+  EXPECT_EQ(fetched(), (Ranges{{3, 3}}));
+}
+
+TEST_F(AutofillTest, TheLeaderLearnsWhatHasConvergedAndFillsTheRest) {
+  lead();
+  context.table[0].applied = RoundNum(0);
+  miss({{100, 100}, {102, 103}});
+  pass(50ms);
+  EXPECT_EQ(context.fetches.at(0).peer, NodeId(3));
+  EXPECT_EQ(fetched(), (Ranges{{100, 100}}));
+  ASSERT_EQ(context.appends.size(), 2u);
+  for (std::uint64_t i = 0; i < 2; ++i) {
+    const AppendRequest& noop = context.appends[i];
+    EXPECT_EQ(noop.entry.kind, EntryKind::kNoop);
+    EXPECT_EQ(noop.importance, Importance::kMaintainLeadership);
+    EXPECT_EQ(noop.rounds, (RoundRange{RoundNum(102 + i), RoundNum(102 + i)}));
+    EXPECT_EQ(noop.deadline, autofill.deadline());
+  }
+}
+
+TEST_F(AutofillTest, AnotherNodeNeverAppends) {
+  miss({{102, 103}});
+  pass(50ms);
+  EXPECT_EQ(fetched(), (Ranges{{102, 103}}));
+  EXPECT_TRUE(context.appends.empty());
+}
+
+// Three nodes, of which node 1 leads.
+struct GappedCluster {
+  GappedCluster(bool has_autofill, Duration delay)
+      : cluster(3, [has_autofill](NodeId) {
+          SmallCluster::Decorations decorations;
+          if (has_autofill) decorations.push_back(std::make_unique<Autofill>());
+          return decorations;
+        }) {
+    cluster.concurrency = 1024;
+    cluster.start_all();
+    EXPECT_TRUE(cluster.run_until_active());
+    EXPECT_TRUE(cluster.settle(*cluster.append(1)));
+    cluster.network.delay = delay;
+    cluster.world.run_for(5s);
+    EXPECT_EQ(cluster.leader(), 1u);
+  }
+
+  // Appends 200 entries. Node 3 misses the proposal of every twentieth one. Returns how much later
+  // than the leader it has applied them all.
+  Duration lag_after_losses(std::size_t entry_bytes) {
+    const RoundNum before = cluster.view(1).applied;
+    cluster.network.lost = [before](NodeId, NodeId to, const Message& message) {
+      const auto* const propose = std::get_if<Propose>(&message);
+      return to == NodeId(3) && propose != nullptr && propose->first.above(before) % 20 == 10;
+    };
+    const Payload payload = Payload::copy_of(std::string(entry_bytes, 'x'));
+    for (int i = 0; i < 200; ++i) {
+      AppendRequest request;
+      request.entry.payload = payload;
+      cluster.append(1, std::move(request));
+      cluster.world.run_for(100us);
+    }
+    EXPECT_TRUE(cluster.run_until([this] { return cluster.node(1).state->applied.size() == 201; }));
+    const Timestamp settled = cluster.world.now();
+    EXPECT_TRUE(cluster.run_until([this] { return cluster.node(3).state->applied.size() == 201; }));
+    EXPECT_TRUE(cluster.agree());
+    return cluster.world.now().since(settled);
+  }
+
+  SmallCluster cluster;
+};
+
+// Prints the table that docs/decorations/autofill.md shows.
+TEST(AutofillClusterTest, HelpsOnlyWithLargeEntriesOnADistantLink) {
+  for (const Duration delay : {200us, 40'000us}) {
+    for (const std::size_t bytes : {100u, 64u << 10}) {
+      const Duration without = GappedCluster(false, delay).lag_after_losses(bytes);
+      const Duration with = GappedCluster(true, delay).lag_after_losses(bytes);
+      std::cout << "| " << 2 * delay / 1.0ms << " ms | " << bytes << " | " << without / 1ms
+                << " ms | " << with / 1ms << " ms |\n";
+      EXPECT_LE(with, delay > 1ms && bytes > 100 ? without / 2 : without);
+    }
+  }
+}
+
+// The round is missing at the leader, too, but it has proposed an entry there.
+TEST(AutofillClusterTest, ASlowRoundKeepsItsEntryAndItsLeader) {
+  GappedCluster gapped(true, 200us);
+  SmallCluster& cluster = gapped.cluster;
+  const CoordNum mandate = cluster.view(1).mandate;
+  const RoundNum slow = cluster.view(1).applied.next();
+  cluster.network.lost = [slow](NodeId, NodeId, const Message& message) {
+    const auto* const propose = std::get_if<Propose>(&message);
+    return propose != nullptr && propose->first == slow;
+  };
+  const auto first = cluster.append(1);
+  cluster.world.run_for(1ms);
+  const auto second = cluster.append(1);
+  cluster.world.run_for(500ms);
+  ASSERT_FALSE(first->outcome.has_value());
+  cluster.network.lost = nullptr;
+  ASSERT_TRUE(cluster.settle(*first));
+  ASSERT_TRUE(cluster.settle(*second));
+  cluster.world.run_for(10s);
+  EXPECT_EQ((*first->outcome)->round, slow);
+  EXPECT_EQ(cluster.view(3).applied, slow.next());
+  EXPECT_EQ(cluster.view(1).mandate, mandate);
+}
+
+}  // namespace
+}  // namespace synod::testing
