@@ -244,6 +244,14 @@ TEST(CheckTest, FindsADigestThatDiffers) {
   expect_found(check_few<Digesting>(), {"S1", "S3"}, "digest()");
 }
 
+struct ThrowsInDigest : Sum {
+  [[nodiscard]] std::uint64_t digest() const { throw std::runtime_error("no digest"); }
+};
+
+TEST(CheckTest, FindsADigestThatThrows) {
+  expect_found(check_few<ThrowsInDigest>(), {"S4"}, "digest() threw");
+}
+
 // --- S3: snapshots -------------------------------------------------------------------------------
 
 struct Forgetful {

@@ -26,6 +26,8 @@ enum class EntryKind : std::uint8_t {
 
 // A decoration's replicated part; 0 is none.
 using ComponentTag = std::uint16_t;
+// A no-op with this tag is a marker: each node takes its state's digest there (Applied::digest).
+inline constexpr ComponentTag kMarkerTag = 1;
 
 struct Entry {
   EntryId id;
@@ -36,6 +38,7 @@ struct Entry {
   std::uint64_t released_below = 0;
   Payload payload;
 
+  [[nodiscard]] bool is_marker() const { return kind == EntryKind::kNoop && tag == kMarkerTag; }
   friend bool operator==(const Entry&, const Entry&) = default;
 };
 

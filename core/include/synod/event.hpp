@@ -82,6 +82,8 @@ struct Applied {
   std::uint64_t concurrency;    // After it.
   // Of a session's entry that took effect now, where the state can save it.
   std::optional<Payload> outcome = {};
+  // The state's digest after this round, if the entry is a marker and the state gives one.
+  std::optional<std::uint64_t> digest = {};
 };
 // Rounds first..last are missing below a committed one, since `since`.
 struct GapRange {

@@ -3,9 +3,6 @@
 // What a node needs of its state machine beyond the core's interface, for every type of state.
 #pragma once
 
-#include <cstdint>
-#include <optional>
-
 #include <synod/state_machine.hpp>
 
 namespace synod {
@@ -15,8 +12,6 @@ class NodeState : public StateMachine {
  public:
   // False after an ejection, until a snapshot is loaded.
   [[nodiscard]] virtual bool present() const = 0;
-  // The result of the state's digest(); empty if it has none, or if there is no state.
-  [[nodiscard]] virtual std::optional<std::uint64_t> digest() const = 0;
 };
 
 }  // namespace synod

@@ -190,9 +190,8 @@ class StateAdapter final : public NodeState {
   std::optional<std::uint64_t> digest() const override {
     std::optional<std::uint64_t> digest;
     if constexpr (HasDigest<S>) {
-      if (usable()) {
-        poison(adapter::caught("digest()", [&] { digest = state_->digest(); }));
-      }
+      // No poison: all nodes take a digest in the same round, and all would lose their states.
+      if (usable()) (void)adapter::caught("digest()", [&] { digest = state_->digest(); });
     }
     return digest;
   }

@@ -6,6 +6,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -64,6 +65,8 @@ class StateMachine {
   [[nodiscard]] virtual std::uint64_t concurrency() const = 0;
   // Why the state is of no use any more, for instance what a function threw. Empty while it works.
   [[nodiscard]] virtual std::string_view fault() const { return {}; }
+  // Equal states have equal digests. Empty if there is no state, or if it gives no digest.
+  [[nodiscard]] virtual std::optional<std::uint64_t> digest() const { return std::nullopt; }
 
   // The outcomes of this origin's entries are waited for here from now on, in the order of the log.
   virtual void keep_outcomes_of(const OriginId& /*origin*/) {}

@@ -115,6 +115,7 @@ ApplyResult Learner::apply(Applied& step) {
   } else if (!result.ejected && origins_.is_session(entry.id.origin)) {
     step.outcome = keep_outcome(entry.id);
   }
+  if (entry.is_marker() && !replaying_) step.digest = state_.digest();
   applied_ = round;
   --pending_;
   gaps_stale_ = true;

@@ -30,6 +30,7 @@ class WatchedState final : public StateMachine {
     return !has_fixed_members_ && state_->may_change_members();
   }
   [[nodiscard]] std::string_view fault() const override { return state_->fault(); }
+  [[nodiscard]] std::optional<std::uint64_t> digest() const override { return state_->digest(); }
   [[nodiscard]] std::uint64_t concurrency() const override { return state_->concurrency(); }
   void keep_outcomes_of(const OriginId& origin) override { state_->keep_outcomes_of(origin); }
   bool save_outcome(Bytes& out) override { return state_->save_outcome(out); }

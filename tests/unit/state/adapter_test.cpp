@@ -136,7 +136,6 @@ TEST_P(Poison, IsEjectedWithTheNextEntry) {
   adapter.skip(RoundNum(2), Entry{}, SkipReason::kNoop);
   (void)adapter.cluster();
   EXPECT_GE(adapter.concurrency(), 1u);
-  (void)adapter.digest();
   EXPECT_EQ(adapter.state(), nullptr);
   EXPECT_EQ(adapter.fault(), std::string(GetParam()) + "() threw: " + GetParam());
   Bytes bytes;
@@ -146,8 +145,14 @@ TEST_P(Poison, IsEjectedWithTheNextEntry) {
   EXPECT_EQ(result.reason, std::string(GetParam()) + "() threw: " + GetParam());
 }
 
-INSTANTIATE_TEST_SUITE_P(Functions, Poison,
-                         ::testing::Values("skip", "cluster", "concurrency", "digest"));
+INSTANTIATE_TEST_SUITE_P(Functions, Poison, ::testing::Values("skip", "cluster", "concurrency"));
+
+TEST(StateAdapter, ADigestThatThrowsIsNoneAndLeavesTheState) {
+  StateAdapter<Ledger> adapter(std::make_unique<Ledger>());
+  (void)adapter.apply(RoundNum(1), payment(1, 5, "poison digest"));
+  EXPECT_EQ(adapter.digest(), std::nullopt);
+  EXPECT_NE(adapter.state(), nullptr);
+}
 
 TEST(StateAdapter, AStateThatCannotBeSavedSaysSo) {
   StateAdapter<Ledger> adapter(std::make_unique<Ledger>());

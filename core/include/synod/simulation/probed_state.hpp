@@ -70,6 +70,7 @@ class ProbedState final : public StateMachine {
   }
   [[nodiscard]] bool may_change_members() const override { return adapter_.may_change_members(); }
   [[nodiscard]] std::string_view fault() const override { return adapter_.fault(); }
+  [[nodiscard]] std::optional<std::uint64_t> digest() const override { return adapter_.digest(); }
   [[nodiscard]] std::uint64_t concurrency() const override { return adapter_.concurrency(); }
   void keep_outcomes_of(const OriginId& origin) override { adapter_.keep_outcomes_of(origin); }
   bool save_outcome(Bytes& out) override { return adapter_.save_outcome(out); }

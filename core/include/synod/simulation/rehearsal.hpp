@@ -199,6 +199,8 @@ class Rehearsal final : public StateObserver, private ProbedState<S>::Watcher {
     if (const std::optional<std::uint64_t> digest = adapter.digest()) {
       const std::optional<NodeId> other = ledger_.enter_digest(node, round, *digest);
       if (other) return different_state(node, round, *other, "another digest()");
+    } else if (HasDigest<S>) {
+      return "S4: " + name(node) + " after " + name(round, at(round)) + ": digest() threw";
     }
     if (snapshot == nullptr) return std::nullopt;
     const StateLedger::Look* const first = ledger_.enter(node, round, *snapshot);

@@ -71,7 +71,7 @@ std::string time_step(const Entry& entry) {
 std::string content(const Entry& entry) {
   switch (entry.kind) {
     case EntryKind::kNoop:
-      return "noop";
+      return entry.is_marker() ? "marker" : "noop";
     case EntryKind::kState:
       return payload(entry);
     case EntryKind::kComponent:
