@@ -42,7 +42,7 @@ class FakeContext final : public DecorationContext {
   void send(std::span<const NodeId> to, std::span<const std::byte> bytes) override {
     sent.push_back({{to.begin(), to.end()}, {bytes.begin(), bytes.end()}});
   }
-  void eject(std::string) override {}
+  void eject(Eject eject) override { ejections.push_back(std::move(eject)); }
   void transfer_leadership(NodeId successor) override { transfers.push_back(successor); }
 
   // Lets time pass, and calls the decorations when they asked for it.
@@ -77,6 +77,7 @@ class FakeContext final : public DecorationContext {
   std::vector<FetchRange> fetches;
   std::vector<Sent> sent;
   std::vector<NodeId> transfers;
+  std::vector<Eject> ejections;
 };
 
 inline CoordNum coord(std::uint64_t counter, std::uint64_t proposer) {

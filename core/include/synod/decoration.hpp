@@ -84,7 +84,7 @@ class DecorationContext {
   virtual void fetch(FetchRange range) = 0;
   // A datagram to this decoration on other nodes.
   virtual void send(std::span<const NodeId> to, std::span<const std::byte> bytes) = 0;
-  virtual void eject(std::string reason) = 0;
+  virtual void eject(Eject eject) = 0;
   // Asks the leader to hand over to `successor`. The event TransferEnded follows.
   virtual void transfer_leadership(NodeId successor) = 0;
 };

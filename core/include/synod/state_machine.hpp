@@ -10,6 +10,7 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include <synod/bytes.hpp>
 #include <synod/cluster.hpp>
@@ -26,6 +27,9 @@ struct ApplyResult {
 // Drops the state: returned by the apply() of a typed state, or an input of the replica.
 struct Eject {
   std::string reason;
+  // For decorations: the nodes whose states are known to be right, while this one is wrong. If
+  // there are any, the node fetches its next state from one of them, and serves no snapshot before.
+  std::vector<NodeId> sources = {};
 };
 
 enum class SkipReason : std::uint8_t {

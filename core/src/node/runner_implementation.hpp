@@ -73,7 +73,7 @@ class Runner::Implementation {
     void fail(const EntryId& id, AppendError error) override;
     void fetch(FetchRange range) override { runner_->queue(range); }
     void send(std::span<const NodeId> to, std::span<const std::byte> bytes) override;
-    void eject(std::string reason) override { runner_->queue(Eject{std::move(reason)}); }
+    void eject(Eject eject) override { runner_->queue(std::move(eject)); }
     void transfer_leadership(NodeId successor) override { runner_->queue(Transfer{successor}); }
 
    private:

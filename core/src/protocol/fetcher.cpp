@@ -179,6 +179,7 @@ void Fetcher::on(NodeId from, const Entries& entries) {
 }
 
 void Fetcher::installed() {
+  right_sources_.clear();
   outstanding_ = false;
   attempts_ = 0;
 }

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <map>
+#include <utility>
 #include <vector>
 
 #include <synod/message.hpp>
@@ -39,6 +40,9 @@ class Fetcher {
   void fetch_state(RoundNum applied, const std::vector<NodeId>& peers);
   // The state is gone. Soon another one is fetched; later each time, for it may be dropped again.
   void lost_state();
+  // Until a snapshot is installed, only these nodes may supply the state; none: any node may.
+  void restrict_sources(std::vector<NodeId> sources) { right_sources_ = std::move(sources); }
+  [[nodiscard]] const std::vector<NodeId>& right_sources() const { return right_sources_; }
   // A snapshot is installed: the entries above it come next.
   void installed();
   [[nodiscard]] bool has_asked(NodeId peer, std::uint64_t nonce) const;
@@ -94,6 +98,7 @@ class Fetcher {
   Timestamp answered_at_;
   Timestamp fetch_state_at_;
   std::uint32_t states_lost_ = 0;
+  std::vector<NodeId> right_sources_;
 };
 
 }  // namespace synod

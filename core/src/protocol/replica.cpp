@@ -141,7 +141,11 @@ void Replica::Implementation::settle() {
         sources().empty() ? strangers_.with_trusted({}) : std::vector<NodeId>();
     fetcher_.settle(learner_.applied(), callers.empty() ? sources() : callers);
   }
-  if (lacks_state()) fetcher_.fetch_state(learner_.applied(), strangers_.with_trusted(sources()));
+  if (lacks_state()) {
+    const std::vector<NodeId>& right = fetcher_.right_sources();
+    fetcher_.fetch_state(learner_.applied(),
+                         strangers_.with_trusted(right.empty() ? sources() : right));
+  }
   learner_.emit_mark();
   learner_.refresh_gaps();
   proposer_.tell_origins();
@@ -248,7 +252,10 @@ void Replica::Implementation::on(const StorageTrouble& trouble) {
   }
 }
 
-void Replica::Implementation::on(const Eject& given) { eject(given.reason); }
+void Replica::Implementation::on(const Eject& given) {
+  if (learner_.has_state()) fetcher_.restrict_sources(given.sources);
+  eject(given.reason);
+}
 
 void Replica::Implementation::on(const ShutDown& /*shut_down*/) {
   if (shut_down_) return;

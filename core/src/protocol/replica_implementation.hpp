@@ -189,7 +189,7 @@ class Replica::Implementation {
   void on(const InstallSnapshot& install);
   void on(const PartSaved& saved) { snapshots_.on(saved); }
   void on(const SnapshotRead& read);
-  void on(From from, const SnapshotRequest& request) { snapshots_.on(from.first, request); }
+  void on(From from, const SnapshotRequest& request);
   void on(From from, const SnapshotChunk& chunk);
   void on(From from, const Retain& retain) { snapshots_.sender().on(from.first, retain); }
   void load(const SnapshotRead& read);

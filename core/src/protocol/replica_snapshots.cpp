@@ -10,6 +10,12 @@
 
 namespace synod {
 
+void Replica::Implementation::on(From from, const SnapshotRequest& request) {
+  // This node's state was wrong, and its saved snapshot may be, too.
+  if (!fetcher_.right_sources().empty()) return shared_.outbox.send(from.first, SnapshotChunk{});
+  snapshots_.on(from.first, request);
+}
+
 void Replica::Implementation::on(const SnapshotRead& read) {
   if (read.receiver == NodeId(0)) return load(read);
   if (!is_welcome(read.receiver)) answers_to_strangers_.spend(read.range.size, shared_.now);
