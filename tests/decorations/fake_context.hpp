@@ -44,6 +44,7 @@ class FakeContext final : public DecorationContext {
   }
   void eject(Eject eject) override { ejections.push_back(std::move(eject)); }
   void transfer_leadership(NodeId successor) override { transfers.push_back(successor); }
+  void warn(std::string text) override { warnings.push_back(std::move(text)); }
 
   // Lets time pass, and calls the decorations when they asked for it.
   void pass(Duration duration, std::initializer_list<Decoration*> decorations) {
@@ -78,6 +79,7 @@ class FakeContext final : public DecorationContext {
   std::vector<Sent> sent;
   std::vector<NodeId> transfers;
   std::vector<Eject> ejections;
+  std::vector<std::string> warnings;
 };
 
 inline CoordNum coord(std::uint64_t counter, std::uint64_t proposer) {

@@ -87,6 +87,8 @@ class DecorationContext {
   virtual void eject(Eject eject) = 0;
   // Asks the leader to hand over to `successor`. The event TransferEnded follows.
   virtual void transfer_leadership(NodeId successor) = 0;
+  // Tells the operator: the node shows a Warning with this text.
+  virtual void warn(std::string text) = 0;
 };
 
 // All hooks run on the node's thread, one at a time.

@@ -21,6 +21,13 @@ void Runner::Implementation::Context::send(std::span<const NodeId> to,
   runner_->schedule_turn();
 }
 
+void Runner::Implementation::Context::warn(std::string text) {
+  runner_->runtime_.post([runner = runner_, alive = std::weak_ptr<bool>(runner_->alive_),
+                          text = std::move(text)]() mutable {
+    if (!alive.expired()) runner->warn(std::move(text));
+  });
+}
+
 void Runner::Implementation::show(const Event& event) {
   for (Hook& hook : hooks_) {
     hook.decoration->on_event(*hook.context, event);
