@@ -1,0 +1,110 @@
+// File: decorations/verification.hpp
+//
+// Finds a node whose state differs from the others', and replaces that state (ADR 36).
+#pragma once
+
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string>
+#include <vector>
+
+#include <synod/decoration.hpp>
+
+namespace synod {
+
+namespace verification {
+class Comparison;
+struct Report;
+}  // namespace verification
+
+// The leader appends markers, and the nodes tell each other the digests that their states had
+// there. A node judges only itself: it ejects its state if more than half of the acceptors agree on
+// another digest for the same round, and if no snapshot has replaced the state since.
+class Verification final : public Decoration {
+ public:
+  struct Options {
+    // A marker follows this long after the first entry that reached the state since the last
+    // marker. 0: never.
+    Duration interval = std::chrono::minutes(1);
+    // A marker also follows after this many such entries. 0: never.
+    std::uint64_t entries = 0;
+    // Raise it in a release that changes digest(). Different versions are not compared.
+    std::uint32_t digest_version = 0;
+    // After so many ejections without an agreement in between, the node only warns. 0: it never
+    // ejects.
+    std::uint32_t ejections_max = 2;
+    // The pause before a note or a marker is repeated. Must be positive.
+    Duration repeat_after = std::chrono::milliseconds(250);
+  };
+
+  enum class Verdict : std::uint8_t {
+    kAgreed,     // More than half of the acceptors have this node's digest.
+    kOdd,        // More than half of them agree on another one.
+    kUndecided,  // There is no such majority, or this node has no digest.
+  };
+  struct Result {
+    RoundNum round;  // Of the marker.
+    Verdict verdict = Verdict::kUndecided;
+    std::size_t acceptors = 0;
+    std::size_t agreed = 0;         // Acceptors with this node's digest, perhaps itself included.
+    std::vector<NodeId> differing;  // Acceptors with another one.
+  };
+
+  Verification();
+  explicit Verification(Options options);
+  ~Verification() override;
+
+  // Call these two only on the node's executor.
+  // Asks the leader for a marker, until this node applies one.
+  void verify_now();
+  // Of the newest marker that has a result; later answers add to it. Empty until this process
+  // has one.
+  [[nodiscard]] const std::optional<Result>& last_result() const { return last_result_; }
+
+  [[nodiscard]] std::string_view name() const override { return "verification"; }
+  void on_start(DecorationContext& context) override { context_ = &context; }
+  void on_event(DecorationContext& context, const Event& event) override;
+  void on_message(DecorationContext& context, NodeId from,
+                  std::span<const std::byte> bytes) override;
+  [[nodiscard]] Timestamp deadline() const override;
+  void on_deadline(DecorationContext& context) override;
+  void on_shut_down(DecorationContext& /*context*/) override { context_ = nullptr; }
+
+ private:
+  using Comparison = verification::Comparison;
+
+  void on_applied(const Applied& applied);
+  void on_marker(const Applied& applied);
+  void on_report(NodeId from, const verification::Report& report);
+  void report(const Comparison& comparison, std::span<const NodeId> to, bool wants_answer);
+
+  [[nodiscard]] Timestamp marker_deadline() const;
+  void ask_for_marker();
+
+  void judge();
+  void conclude(const Comparison& comparison);
+  void warn_of(const Comparison& comparison, const std::string& consequence);
+
+  Options options_;
+  DecorationContext* context_ = nullptr;  // While the node runs.
+  RoundNum applied_;                      // As far as the events have told.
+
+  RoundNum last_marker_;
+  std::uint64_t entries_ = 0;               // Since the last marker.
+  Timestamp marker_at_ = Timestamp::max();  // By the options; only a leader acts on it.
+  bool wants_marker_ = false;               // A follower passes this on to the leader.
+  bool is_appending_ = false;
+  Timestamp ask_again_at_;
+
+  std::vector<Comparison> comparisons_;  // Of the present state only; the oldest first.
+  Timestamp judge_at_ = Timestamp::max();
+  std::optional<Result> last_result_;
+  std::uint32_t ejections_ = 0;        // Since the last agreement.
+  bool warned_of_difference_ = false;  // Since the last agreement.
+  bool warned_of_no_digest_ = false;
+};
+
+}  // namespace synod

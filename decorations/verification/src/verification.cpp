@@ -1,0 +1,233 @@
+#include <synod/decorations/verification.hpp>
+
+#include <algorithm>
+#include <utility>
+
+#include <synod/fields.hpp>
+#include <synod/retry.hpp>
+
+#include "comparison.hpp"
+#include "verification_note.hpp"
+
+namespace synod {
+namespace {
+
+// A node that lags by more markers gets no answers until it has caught up.
+constexpr std::size_t kComparisonsMax = 8;
+// So many repeat_afters a node waits for silent acceptors before it calls a marker undecided.
+constexpr int kPatience = 8;
+
+Bytes bytes_of(const verification::Note& note) {
+  Bytes bytes;
+  ByteWriter out(bytes);
+  out.u8(static_cast<std::uint8_t>(note.index()));
+  std::visit([&out](const auto& each) { encode(each, out); }, note);
+  return bytes;
+}
+
+Entry marker_for(const Cluster& cluster) {
+  verification::Marker marker;
+  for (const Member& member : cluster.members) {
+    if (member.roles.accept) marker.acceptors.push_back(member.id);
+  }
+  Bytes bytes;
+  ByteWriter out(bytes);
+  encode(marker, out);
+  Entry entry;
+  entry.tag = kMarkerTag;
+  entry.payload = Payload::of(std::move(bytes));
+  return entry;
+}
+
+}  // namespace
+
+Verification::Verification() : Verification(Options{}) {}
+Verification::Verification(Options options) : options_(options) {}
+Verification::~Verification() = default;
+
+// --- Hooks ---------------------------------------------------------------------------------------
+
+void Verification::on_event(DecorationContext& /*context*/, const Event& event) {
+  if (context_ == nullptr) return;
+  if (const auto* applied = std::get_if<Applied>(&event)) {
+    on_applied(*applied);
+  } else if (const auto* started = std::get_if<Started>(&event)) {
+    // The state may come from a wrong snapshot, and a cluster at rest appends no marker by itself.
+    applied_ = started->applied;
+    wants_marker_ = wants_marker_ || applied_ > RoundNum(0);
+  } else if (const auto* installed = std::get_if<Installed>(&event)) {
+    applied_ = installed->round;
+    comparisons_.clear();
+    wants_marker_ = true;
+  } else if (std::holds_alternative<Ejected>(event)) {
+    comparisons_.clear();
+  }
+}
+
+void Verification::on_message(DecorationContext& /*context*/, NodeId from,
+                              std::span<const std::byte> bytes) {
+  ByteReader in(bytes);
+  verification::Note note;
+  FieldReader(in).get(in.u8(), note);
+  if (!in.done() || context_ == nullptr) return;
+  if (const auto* wish = std::get_if<verification::Wish>(&note)) {
+    // Otherwise the sender has yet to apply the last marker.
+    if (last_marker_ <= wish->after) wants_marker_ = true;
+  } else {
+    on_report(from, std::get<verification::Report>(note));
+  }
+}
+
+Timestamp Verification::deadline() const {
+  if (context_ == nullptr) return Timestamp::max();
+  Timestamp deadline = std::min(marker_deadline(), judge_at_);
+  for (const Comparison& each : comparisons_) deadline = std::min(deadline, each.ask_at());
+  return deadline;
+}
+
+void Verification::on_deadline(DecorationContext& context) {
+  const Timestamp now = context.now();
+  if (marker_deadline() <= now) ask_for_marker();
+  for (Comparison& each : comparisons_) {
+    if (each.ask_at() > now) continue;
+    const bool is_old = &each != &comparisons_.back();
+    report(each, each.ask(now, options_.repeat_after, is_old), true);
+    judge_at_ = now;
+  }
+  if (judge_at_ <= now) judge();
+}
+
+// --- Markers -------------------------------------------------------------------------------------
+
+void Verification::verify_now() {
+  wants_marker_ = true;
+  // Outside of a hook, only a request wakes the node.
+  if (context_ != nullptr && marker_deadline() != Timestamp::max()) ask_for_marker();
+}
+
+void Verification::on_applied(const Applied& applied) {
+  applied_ = applied.placed.round;
+  if (applied.placed.entry.is_marker()) return on_marker(applied);
+  if (applied.skipped.has_value()) return;
+  if (++entries_ == 1 && options_.interval > Duration::zero()) {
+    marker_at_ = context_->now().after(options_.interval);
+  }
+  if (entries_ == options_.entries) marker_at_ = context_->now();
+}
+
+Timestamp Verification::marker_deadline() const {
+  if (is_appending_ || (!wants_marker_ && marker_at_ == Timestamp::max())) return Timestamp::max();
+  const Leader leader = context_->leader();
+  if (wants_marker_ && leader.is_known()) return ask_again_at_;
+  return leader.is_self() ? std::max(marker_at_, ask_again_at_) : Timestamp::max();
+}
+
+// Requires: a leader is known.
+void Verification::ask_for_marker() {
+  const Leader leader = context_->leader();
+  const ReplicaView view = context_->replica();
+  ask_again_at_ = context_->now().after(options_.repeat_after);
+  if (leader.is_another()) {
+    return context_->send(std::span(&leader.via, 1), bytes_of(verification::Wish{applied_}));
+  }
+  if (view.cluster == nullptr) return;
+  AppendRequest request;
+  request.entry = marker_for(*view.cluster);
+  request.importance = Importance::kMaintainLeadership;
+  request.retry = do_not_retry();
+  request.done = [this](const absl::StatusOr<AppendReceipt>&) { is_appending_ = false; };
+  is_appending_ = true;
+  context_->append(std::move(request));
+}
+
+void Verification::on_marker(const Applied& applied) {
+  verification::Marker marker;
+  ByteReader in(applied.placed.entry.payload.bytes());
+  decode(in, marker);
+  if (!in.done()) return;
+  last_marker_ = applied_;
+  entries_ = 0;
+  marker_at_ = Timestamp::max();
+  wants_marker_ = false;
+  judge_at_ = ask_again_at_ = context_->now();
+  if (!applied.digest.has_value() && !std::exchange(warned_of_no_digest_, true)) {
+    context_->warn("this node cannot be verified: its state gave no digest in round " +
+                   to_string(applied_) +
+                   ". Give the state a `std::uint64_t digest() const` that does not throw");
+  }
+  if (comparisons_.size() == kComparisonsMax) {
+    // If markers follow each other quickly, none lives long enough to be called undecided.
+    const Comparison& oldest = comparisons_.front();
+    if (!last_result_.has_value() || last_result_->round < oldest.round()) {
+      if (oldest.majority().empty()) conclude(oldest);
+    }
+    comparisons_.erase(comparisons_.begin());
+  }
+  comparisons_.emplace_back(applied_, marker.acceptors, applied.digest, context_->now())
+      .add(context_->replica().id, applied.digest);
+}
+
+// --- Digests -------------------------------------------------------------------------------------
+
+void Verification::report(const Comparison& comparison, std::span<const NodeId> to,
+                          bool wants_answer) {
+  context_->send(to, bytes_of(verification::Report{comparison.round(), options_.digest_version,
+                                                   comparison.own(), wants_answer}));
+}
+
+// A report of a marker that is still to come is dropped: this node asks when it gets there.
+void Verification::on_report(NodeId from, const verification::Report& received) {
+  const auto comparison = std::ranges::find(comparisons_, received.round, &Comparison::round);
+  if (comparison == comparisons_.end()) return;
+  const bool is_comparable = received.version == options_.digest_version;
+  comparison->add(from, is_comparable ? received.digest : std::nullopt);
+  if (received.wants_answer) report(*comparison, std::span(&from, 1), false);
+  judge_at_ = context_->now();
+}
+
+// --- Verdicts ------------------------------------------------------------------------------------
+
+void Verification::judge() {
+  judge_at_ = Timestamp::max();
+  if (comparisons_.empty()) return;
+  // 1. The node installs a snapshot. 2. In the same turn, before the event Installed, a verdict on
+  // the old state comes. 3. The ejection hits the new state.
+  const ReplicaView view = context_->replica();
+  const Timestamp now = context_->now();
+  if (view.applied != applied_ || view.snapshots.work == SnapshotWork::kFetching ||
+      view.snapshots.work == SnapshotWork::kLoading) {
+    judge_at_ = now.after(options_.repeat_after);
+    return;
+  }
+  const auto newest = std::find_if(comparisons_.rbegin(), comparisons_.rend(), [&](const auto& c) {
+    const bool is_overdue = now.since(c.began_at()) >= kPatience * options_.repeat_after;
+    return !c.majority().empty() || c.is_complete() || is_overdue;
+  });
+  if (newest != comparisons_.rend()) conclude(*newest);
+}
+
+void Verification::conclude(const Comparison& comparison) {
+  last_result_ = comparison.result();
+  if (last_result_->verdict == Verdict::kAgreed) {
+    ejections_ = 0;
+    warned_of_difference_ = false;
+  } else if (last_result_->verdict == Verdict::kUndecided) {
+    if (last_result_->differing.empty()) return;
+    warn_of(comparison, "No digest has a majority, so this node keeps its state");
+  } else if (ejections_ >= options_.ejections_max) {
+    warn_of(comparison, "This node keeps its state, because it has reached ejections_max");
+  } else {
+    ++ejections_;
+    context_->eject({comparison.describe(), comparison.majority()});
+    comparisons_.clear();
+  }
+}
+
+void Verification::warn_of(const Comparison& comparison, const std::string& consequence) {
+  if (std::exchange(warned_of_difference_, true)) return;
+  context_->warn(comparison.describe() + ". " + consequence +
+                 ". Check that all nodes run the same program, that apply() and digest() are "
+                 "deterministic, and that serialize() omits nothing");
+}
+
+}  // namespace synod

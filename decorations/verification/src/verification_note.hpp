@@ -1,0 +1,40 @@
+// The bytes of verification. Each note is a datagram: it may be lost, and may come twice or late.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <tuple>
+#include <variant>
+#include <vector>
+
+#include <synod/types.hpp>
+
+namespace synod::verification {
+
+// The payload of a marker.
+struct Marker {
+  std::vector<NodeId> acceptors;
+
+  static auto fields(auto& m) { return std::tie(m.acceptors); }
+};
+
+// The sender's state had this digest after the marker of `round`.
+struct Report {
+  RoundNum round;
+  std::uint32_t version = 0;
+  std::optional<std::uint64_t> digest;
+  bool wants_answer = false;
+
+  static auto fields(auto& m) { return std::tie(m.round, m.version, m.digest, m.wants_answer); }
+};
+
+// Asks for a marker in a later round than `after`.
+struct Wish {
+  RoundNum after;
+
+  static auto fields(auto& m) { return std::tie(m.after); }
+};
+
+using Note = std::variant<Report, Wish>;
+
+}  // namespace synod::verification

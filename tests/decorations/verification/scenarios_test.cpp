@@ -1,0 +1,336 @@
+// Each promise of verification, and its worst enemy, in whole clusters.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "decorations/verification/verified_cluster.hpp"
+
+namespace synod::testing {
+namespace {
+
+using namespace std::chrono_literals;
+using ::testing::AllOf;
+using ::testing::Each;
+using ::testing::ElementsAre;
+using ::testing::HasSubstr;
+using Verdict = Verification::Verdict;
+
+using VerificationTest = VerifiedCluster<DigestedTally>;
+
+bool is_note(const Message& message) { return std::holds_alternative<Note>(message); }
+bool is_wish(const Message& message) {
+  return is_note(message) && std::get<Note>(message).bytes.bytes().front() == std::byte{1};
+}
+bool asks_right_node_for_snapshot(NodeId to, const Message& message) {
+  return to <= NodeId(3) && std::holds_alternative<SnapshotRequest>(message);
+}
+
+// --- Markers.
+
+TEST_F(VerificationTest, AMarkerFollowsAChangeAndThenTheClusterRests) {
+  found(3, {.interval = 10s});
+  run(8s);
+  EXPECT_TRUE(machines[2].markers.empty());
+  run(3s);
+  ASSERT_EQ(machines[2].markers.size(), 1u);
+  EXPECT_EQ(result(2).round, machines[2].markers[0]);
+  EXPECT_EQ(result(2).verdict, Verdict::kAgreed);
+  EXPECT_EQ(result(2).agreed, 3u);
+
+  const auto before = writes();
+  network.record = true;
+  run(2min);
+  EXPECT_EQ(writes(), before);
+  for (const Network::Sent& sent : network.sent) ASSERT_FALSE(is_note(sent.message));
+}
+
+TEST_F(VerificationTest, AMarkerFollowsSoManyEntries) {
+  found(3, {.interval = 0s, .entries = 5});
+  for (int i = 0; i < 13; ++i) {
+    append(1, {1});
+    run(1s);
+  }
+  EXPECT_EQ(machines[1].markers.size(), 2u);
+}
+
+TEST_F(VerificationTest, ANewLeaderVerifiesWhatTheOldOneAppended) {
+  found(3, {.interval = 10s});
+  machines[1].process.reset();
+  run(15s);
+  EXPECT_EQ(result(2).verdict, Verdict::kAgreed);
+  EXPECT_EQ(result(2).agreed, 2u);
+}
+
+TEST_F(VerificationTest, AFollowerThatDoesNotReachTheLeaderGetsOneMarkerWhenItAsks) {
+  found(3, {.interval = 0s});
+  network.lost = [](NodeId from, NodeId to, const Message&) {
+    return from.value() + to.value() == 4;
+  };
+  network.echoed = [](NodeId, NodeId, const Message& message) { return is_note(message); };
+  run(5s);
+  verify(3);
+  EXPECT_EQ(machines[1].markers.size(), 1u);
+  EXPECT_EQ(result(3).verdict, Verdict::kAgreed);
+  EXPECT_EQ(result(3).agreed, 2u);
+}
+
+// --- The odd one out.
+
+TEST_F(VerificationTest, AnOddFollowerSaysWhyAndIsRestoredForGood) {
+  found(3);
+  corrupt(3, 7);
+  save_snapshot(3);
+  verify(2);
+  EXPECT_THAT(machines[3].ejections,
+              ElementsAre("the digests of round " + to_string(machines[3].markers.at(0)) +
+                          " differ: this node has 1007; of 3 acceptors, nodes 1 2 have 1000, "
+                          "node 3 has 1007"));
+  EXPECT_THAT(sums(), Each(1000));
+  EXPECT_EQ(result(1).agreed, 3u);
+  start(3);
+  run(10s);
+  EXPECT_THAT(ejections(), ElementsAre(0, 0, 1));
+  EXPECT_THAT(sums(), Each(1000));
+}
+
+TEST_F(VerificationTest, AnOddLeaderIsRestored) {
+  found(3);
+  corrupt(1, 7);
+  verify(1);
+  append(2, {1});
+  run(1s);
+  EXPECT_THAT(ejections(), ElementsAre(1, 0, 0));
+  EXPECT_THAT(sums(), Each(1001));
+}
+
+TEST_F(VerificationTest, TheVerdictComesAlthoughTheFirstNotesAreLost) {
+  found(3, {.interval = 0s});
+  corrupt(3, 7);
+  network.lost = [](NodeId, NodeId, const Message& message) { return is_note(message); };
+  verify(1, 30s);
+  EXPECT_EQ(result(3).verdict, Verdict::kUndecided);
+  network.lost = nullptr;
+  run(20s);
+  EXPECT_THAT(ejections(), ElementsAre(0, 0, 1));
+  EXPECT_THAT(sums(), Each(1000));
+}
+
+TEST_F(VerificationTest, AnOddNodeIsNotRestoredByAnotherThatHasNoVerdictYet) {
+  found(5);
+  corrupt(4, 7);
+  corrupt(5, 7);
+  network.lost = [](NodeId, NodeId to, const Message& message) {
+    return (to == NodeId(5) && is_note(message)) || asks_right_node_for_snapshot(to, message);
+  };
+  verify(1, 1min);
+  EXPECT_THAT(sums(), ElementsAre(1000, 1000, 1000, 0, 1007));
+  EXPECT_EQ(machines[4].installs, 0);
+  network.lost = nullptr;
+  run(1min);
+  EXPECT_THAT(sums(), Each(1000));
+  EXPECT_THAT(ejections(), ElementsAre(0, 0, 0, 1, 1));
+}
+
+TEST_F(VerificationTest, AnOddNodeServesItsSnapshotToNoOtherNode) {
+  found(5, {.interval = 0s});
+  corrupt(4, 7);
+  network.lost = [](NodeId, NodeId, const Message& message) { return is_note(message); };
+  verify(1, 1s);
+  save_snapshot(4);
+  network.lost = [](NodeId, NodeId to, const Message& message) {
+    return asks_right_node_for_snapshot(to, message);
+  };
+  run(10s);
+  runner(5).eject("by the operator");
+  run(1min);
+  EXPECT_THAT(sums(), ElementsAre(1000, 1000, 1000, 0, 0));
+  EXPECT_EQ(machines[5].installs, 0);
+}
+
+TEST_F(VerificationTest, AnOddNodeThatRestartsFromItsOwnSnapshotIsFoundAgainAtRest) {
+  found(3, {.interval = 0s});
+  corrupt(3, 7);
+  save_snapshot(3);
+  network.lost = [](NodeId, NodeId to, const Message& message) {
+    return asks_right_node_for_snapshot(to, message);
+  };
+  verify(1);
+  ASSERT_THAT(sums(), ElementsAre(1000, 1000, 0));
+  network.lost = nullptr;
+  start(3);
+  run(10s);
+  EXPECT_THAT(sums(), Each(1000));
+}
+
+TEST_F(VerificationTest, ANodeThatNoSnapshotCuresStopsEjectingUntilItHasAgreed) {
+  found(3, {.interval = 0s});
+  machines[3].on_install = [this] { corrupt(3, 7); };
+  corrupt(3, 7);
+  verify(1, 2min);
+  verify(1);
+  EXPECT_THAT(ejections(), ElementsAre(0, 0, 2));
+  EXPECT_THAT(machines[3].warnings, ElementsAre(HasSubstr("ejections_max")));
+  EXPECT_EQ(result(3).verdict, Verdict::kOdd);
+
+  machines[3].on_install = nullptr;
+  corrupt(3, -std::uint64_t{7});
+  verify(1);
+  corrupt(3, 9);
+  verify(1, 1min);
+  EXPECT_THAT(sums(), Each(1000));
+}
+
+TEST_F(VerificationTest, ALearnerIsVerifiedAndHasNoSay) {
+  plan(3);
+  founders.members[1].roles = founders.members[2].roles = {.propose = false, .accept = false};
+  found();
+  corrupt(2, 7);
+  corrupt(3, 7);
+  verify(1);
+  EXPECT_THAT(ejections(), ElementsAre(0, 1, 1));
+  EXPECT_THAT(sums(), Each(1000));
+}
+
+TEST_F(VerificationTest, MembersThatHaveLeftHaveNoSay) {
+  found(5);
+  append(1, {.members = 3});
+  run(10s);
+  for (const std::uint64_t id : {3, 4, 5}) corrupt(id, 7);
+  verify(1);
+  EXPECT_THAT(ejections(), ElementsAre(0, 0, 1, ::testing::_, ::testing::_));
+  EXPECT_EQ(result(3).acceptors, 3u);
+  EXPECT_EQ(result(3).agreed, 3u);
+}
+
+// --- No false alarm.
+
+TEST_F(VerificationTest, LoadLossRestartsAndALostMemoryRaiseNoAlarm) {
+  found(3, {.entries = 3});
+  Prng prng(5);
+  network.lost = [&](NodeId, NodeId, const Message&) { return prng.chance(0.1); };
+  network.echoed = [&](NodeId, NodeId, const Message&) { return prng.chance(0.2); };
+  network.echo_after = 300ms;
+  for (int i = 1; i <= 2000; ++i) {
+    append(1, {1});
+    run(Duration(prng.below(4000)));
+    if (i == 1500) machines[3].disk = {};
+    if (i % 500 == 0) start(2 + i / 500 % 2);
+  }
+  network.lost = nullptr;
+  run(20s);
+  verify(3);
+  EXPECT_GT(machines[1].markers.size(), 20u);
+  EXPECT_THAT(ejections(), Each(0));
+  EXPECT_THAT(warnings(), Each(0));
+  EXPECT_EQ(result(3).agreed, 3u);
+}
+
+TEST_F(VerificationTest, HalfOfTheNodesAreNoMajority) {
+  found(2);
+  corrupt(2, 7);
+  verify(1);
+  verify(2);
+  EXPECT_THAT(ejections(), Each(0));
+  EXPECT_THAT(warnings(), Each(1));
+  EXPECT_EQ(result(1).verdict, Verdict::kUndecided);
+  EXPECT_THAT(result(1).differing, ElementsAre(NodeId(2)));
+}
+
+TEST_F(VerificationTest, IfAllDifferEachWarnsOnceWithAllDigests) {
+  found(3);
+  corrupt(2, 1);
+  corrupt(3, 2);
+  verify(1);
+  verify(1);
+  EXPECT_THAT(ejections(), Each(0));
+  for (const auto& [id, machine] : machines) {
+    EXPECT_THAT(machine.warnings,
+                ElementsAre(HasSubstr("node 1 has 1000, node 2 has 1001, node 3 has 1002")));
+  }
+}
+
+TEST_F(VerificationTest, TwoThatDifferWarnAlthoughTheThirdIsDownAndMarkersComeQuickly) {
+  found(3, {.entries = 1});
+  machines[3].process.reset();
+  corrupt(2, 7);
+  for (int i = 0; i < 50; ++i) {
+    append(1, {1});
+    run(20ms);
+  }
+  EXPECT_THAT(ejections(), Each(0));
+  EXPECT_THAT(warnings(), ElementsAre(1, 1, 0));
+}
+
+TEST_F(VerificationTest, RepeatedNotesMakeNoMajority) {
+  found(3);
+  corrupt(3, 7);
+  network.lost = [](NodeId from, NodeId, const Message& message) {
+    return from == NodeId(2) && is_note(message);
+  };
+  network.echoed = [](NodeId, NodeId, const Message& message) { return is_note(message); };
+  verify(1);
+  EXPECT_THAT(ejections(), Each(0));
+  EXPECT_THAT(result(1).differing, ElementsAre(NodeId(3)));
+}
+
+TEST_F(VerificationTest, ALateVerdictSparesAStateThatASnapshotHasReplaced) {
+  found(3, {.interval = 0s});
+  corrupt(3, 7);
+  network.lost = [](NodeId, NodeId, const Message& message) { return is_note(message); };
+  verify(1, 1s);
+  network.lost = [](NodeId from, NodeId to, const Message&) {
+    return from == NodeId(3) || to == NodeId(3);
+  };
+  append(1, {1});
+  run(100ms);
+  runner(1).copy_snapshot([this](const auto& copy) { runner(3).install_snapshot(copy.value()); });
+  run(100ms);
+  ASSERT_EQ(machines[3].installs, 1);
+  // Without a newer marker, only the old one could give a verdict.
+  network.lost = [](NodeId, NodeId, const Message& message) { return is_wish(message); };
+  run(30s);
+  EXPECT_THAT(ejections(), Each(0));
+  EXPECT_THAT(sums(), Each(1001));
+}
+
+TEST_F(VerificationTest, DigestsOfAnotherVersionAreNotCompared) {
+  plan(3);
+  machines[3].options->digest_version = 1;
+  found();
+  corrupt(3, 7);
+  verify(1);
+  EXPECT_THAT(ejections(), Each(0));
+  EXPECT_THAT(warnings(), Each(0));
+  EXPECT_EQ(result(1).agreed, 2u);
+  EXPECT_EQ(result(3).verdict, Verdict::kUndecided);
+}
+
+TEST_F(VerificationTest, NodesWithoutTheDecorationCountAsSilent) {
+  plan(5);
+  machines[4].options = machines[5].options = std::nullopt;
+  found();
+  corrupt(3, 7);
+  verify(1);
+  EXPECT_THAT(ejections(), Each(0));
+  EXPECT_THAT(warnings(), ElementsAre(1, 1, 1, 0, 0));
+  EXPECT_EQ(result(1).agreed, 2u);
+}
+
+template <class S>
+using VerificationWithoutDigestTest = VerifiedCluster<S>;
+using StatesWithoutDigest = ::testing::Types<Tally, ThrowingTally>;
+TYPED_TEST_SUITE(VerificationWithoutDigestTest, StatesWithoutDigest);
+
+TYPED_TEST(VerificationWithoutDigestTest, EachNodeSaysSoOnceAndKeepsItsState) {
+  this->found(3);
+  this->verify(1);
+  this->verify(2);
+  EXPECT_THAT(this->sums(), Each(1000));
+  for (const auto& [id, machine] : this->machines) {
+    EXPECT_THAT(machine.warnings,
+                ElementsAre(AllOf(HasSubstr("cannot be verified"), HasSubstr("digest() const"))));
+  }
+  EXPECT_EQ(this->result(1).verdict, Verdict::kUndecided);
+}
+
+}  // namespace
+}  // namespace synod::testing
