@@ -1,6 +1,7 @@
 #include <synod/simulation/list_state.hpp>
 
 #include <synod/fields.hpp>
+#include <synod/hash.hpp>
 
 #include <algorithm>
 #include <optional>
@@ -152,6 +153,13 @@ ApplyResult ListState::apply(RoundNum round, const Entry& entry) {
 
 void ListState::skip(RoundNum round, const Entry& /*entry*/, SkipReason /*reason*/) {
   applied_ = round;
+}
+
+// It covers the round, so a digest that is taken in another round than the marker's differs.
+std::optional<std::uint64_t> ListState::digest() const {
+  std::uint64_t digest = mix(applied_.value()) + window_;
+  for (const Item& item : items_) digest = mix(digest ^ hash_of(item.id)) + item.round.value();
+  return digest;
 }
 
 bool ListState::save_outcome(Bytes& out) {

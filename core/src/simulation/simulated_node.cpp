@@ -17,6 +17,13 @@ bool is_told_by_clients(Happening happening) {
          happening == Happening::kReadFailed;
 }
 
+// Of the decoration verification. No fault changes a state, so each alarm is a bug.
+bool is_alarm(const Event& event) {
+  const bool may_be =
+      std::holds_alternative<Ejected>(event) || std::holds_alternative<Warning>(event);
+  return may_be && describe(event).find("the digests of round") != std::string::npos;
+}
+
 }  // namespace
 
 SimulatedNode::SimulatedNode(World& world, NodeId id, std::uint64_t seed, ClockDrift drift,
@@ -358,6 +365,9 @@ void SimulatedNode::on_event(const Event& event) {
   if (world_.watcher && process() == id_) world_.watcher(id_, event);
   if (std::holds_alternative<AppendFailed>(event) && has(world_.still_broken, id_)) {
     world_.broken_node_appends = true;
+  }
+  if (is_alarm(event)) {
+    world_.checker.violation("I8", "node " + to_string(id_) + " says: " + synod::describe(event));
   }
   if (const auto* won = std::get_if<MandateWon>(&event)) world_.note_mandate(won->coord.proposer);
   if (const auto* started = std::get_if<Started>(&event)) {

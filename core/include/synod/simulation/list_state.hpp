@@ -36,6 +36,7 @@ class ListState final : public StateMachine {
   // Null before the first change.
   [[nodiscard]] std::shared_ptr<const Cluster> cluster() const override { return cluster_; }
   [[nodiscard]] std::uint64_t concurrency() const override { return window_; }
+  [[nodiscard]] std::optional<std::uint64_t> digest() const override;
   // The text of the entry, so that an answer shows whose outcome it is.
   bool save_outcome(Bytes& out) override;
   bool save(Bytes& out) const override;
