@@ -3,8 +3,11 @@ set(decorations
   autofill
   catch_up
   delegation
+  ensure_leadership
   heartbeats
+  master_leases
   track_leadership
+  verification
 )
 
 # A decoration is built if this list names it and its own option is on.

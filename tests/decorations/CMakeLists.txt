@@ -20,3 +20,5 @@ list(JOIN built "," built)
 list(JOIN left_out "," left_out)
 target_compile_definitions(decorations_test PRIVATE
   SYNOD_BUILT="${built}" SYNOD_LEFT_OUT="${left_out}")
+
+add_subdirectory(verification)

@@ -33,6 +33,9 @@ constexpr Row kRows[] = {
     row<class Heartbeats>("heartbeats", Advice::kRecommended),
     row<class Autofill>("autofill", Advice::kOnRequest),
     row<class CatchUp>("catch_up", Advice::kRecommended),
+    row<class EnsureLeadership>("ensure_leadership", Advice::kRecommended),
+    row<class MasterLeases>("master_leases", Advice::kOnRequest),
+    row<class Verification>("verification", Advice::kOnRequest),
     row<class Delegation>("delegation", Advice::kRecommended),
 };
 

@@ -7,6 +7,9 @@
 #ifdef SYNOD_HAS_HEARTBEATS
 #include <synod/decorations/heartbeats.hpp>
 #endif
+#ifdef SYNOD_HAS_VERIFICATION
+#include <synod/decorations/verification.hpp>
+#endif
 
 namespace synod::simulation::tool {
 
@@ -22,6 +25,9 @@ std::vector<std::unique_ptr<Decoration>> decorate(NodeId node) {
   set_options<Heartbeats>(decorations,
                           {.interval = std::chrono::seconds(1),
                            .leader_interval = std::chrono::milliseconds(is_even ? 0 : 400)});
+#endif
+#ifdef SYNOD_HAS_VERIFICATION
+  set_options<Verification>(decorations, {.interval = std::chrono::seconds(1), .entries = 16});
 #endif
   return decorations;
 }
