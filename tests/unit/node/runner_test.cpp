@@ -571,5 +571,33 @@ TEST_F(RunnerTest, RecordsDoNotRunFarAheadOfASnapshot) {
   EXPECT_EQ(script().count<Written>(), 2u);
 }
 
+// H10: the process stands still within a turn, and then an observer begins a read.
+TEST_F(RunnerTest, AReadIsJudgedByATimeAfterItBegan) {
+  start();
+  Timestamp began;
+  Timestamp judged;
+  runner->on_event([&](const Event&) {
+    world.run_for(std::chrono::seconds(1));
+    began = world.now();
+    runner->read({});
+  });
+  script().on_step = [&](const Input& input) {
+    if (std::holds_alternative<Read>(input)) judged = script().stepped_at;
+  };
+  say(Warning{});
+  ASSERT_EQ(script().count<Read>(), 1u);
+  EXPECT_EQ(judged, began);
+}
+
+TEST_F(RunnerTest, TheLastWordsOfAnIdleNodeLeave) {
+  start();
+  script().on_step = [](const Input& input) {
+    if (std::holds_alternative<ShutDown>(input)) script().output.messages.push_back(note("last"));
+  };
+  runner->shut_down({});
+  run();
+  EXPECT_EQ(left(), std::vector<std::string>{"last"});
+}
+
 }  // namespace
 }  // namespace synod::testing

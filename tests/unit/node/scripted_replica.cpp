@@ -24,7 +24,8 @@ Replica::Replica(const ReplicaOptions& options, StateMachine&, Voter&, Recovered
 }
 Replica::~Replica() = default;
 
-void Replica::step(Timestamp, Input input) {
+void Replica::step(Timestamp now, Input input) {
+  testing::script().stepped_at = now;
   testing::script().inputs.push_back(input);
   if (testing::script().on_step) {
     testing::script().on_step(input);

@@ -17,6 +17,7 @@ struct Script {
   // Called with each input; may add to `output`.
   std::function<void(const Input&)> on_step;
   std::vector<Input> inputs;
+  Timestamp stepped_at;  // Of the last input.
   Output output;
   Timestamp deadline = Timestamp::max();
   ReplicaView view;
