@@ -8,9 +8,14 @@ target_link_libraries(calculator_parts PUBLIC synod::state synod::client synod::
                                        PRIVATE absl::time)
 synod_compile_options(calculator_parts)
 
+# Only this source differs between subsets of the decorations.
+add_library(calculator_decorations STATIC optional_decorations.cpp)
+synod_link_decorations(calculator_decorations)
+synod_compile_options(calculator_decorations)
+
 synod_add_executable(synod-calculator
   SOURCES main.cpp node_command.cpp service.cpp
-  DEPENDS calculator_parts)
+  DEPENDS calculator_parts calculator_decorations)
 
 # g++ 12 takes Asio's own memory for coroutines, which it inlines on one side only, for a mismatch.
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")

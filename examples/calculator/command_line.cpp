@@ -78,12 +78,17 @@ std::string read_cluster(const Options& options, ClusterChoice& cluster) {
 }
 
 Command node_command(const std::vector<std::string>& arguments) {
-  const option known[] = {
-      {"id", required_argument, nullptr, 0},         {"cluster", required_argument, nullptr, 0},
-      {"data", required_argument, nullptr, 0},       {"clients", required_argument, nullptr, 0},
-      {"found-alone", no_argument, nullptr, 0},      {"name", required_argument, nullptr, 0},
-      {"cluster-id", required_argument, nullptr, 0}, {"with", required_argument, nullptr, 0},
-      {"without", required_argument, nullptr, 0},    {}};
+  const option known[] = {{"id", required_argument, nullptr, 0},
+                          {"cluster", required_argument, nullptr, 0},
+                          {"data", required_argument, nullptr, 0},
+                          {"clients", required_argument, nullptr, 0},
+                          {"found-alone", no_argument, nullptr, 0},
+                          {"name", required_argument, nullptr, 0},
+                          {"cluster-id", required_argument, nullptr, 0},
+                          {"with", required_argument, nullptr, 0},
+                          {"without", required_argument, nullptr, 0},
+                          {"lease", required_argument, nullptr, 0},
+                          {}};
   const Options options = read_options(arguments, known);
   if (!options.wrong.empty()) return WrongUsage{options.wrong};
   if (!options.rest.empty()) return WrongUsage{"node takes only options"};
@@ -107,6 +112,13 @@ Command node_command(const std::vector<std::string>& arguments) {
     return WrongUsage{"--clients needs HOST:PORT"};
   }
   command.decorations = {.with = options.at("with"), .without = options.at("without")};
+  if (options.has("lease")) {
+    command.lease = parse_duration(options.at("lease"));
+    if (command.lease < std::chrono::milliseconds(10) || command.lease > std::chrono::seconds(10)) {
+      return WrongUsage{"--lease needs a time from 10ms to 10s"};
+    }
+    command.decorations.with.insert(0, "master_leases,");
+  }
   if (const auto chosen = synod::choose_decorations(command.decorations); !chosen.ok()) {
     return WrongUsage{std::string(chosen.status().message())};
   }
@@ -149,12 +161,13 @@ std::string_view usage() {
          "  synod-calculator node --id N --cluster 1=HOST:PORT,2=HOST:PORT,3=HOST:PORT\n"
          "                        --data DIR --clients HOST:PORT [--found-alone]\n"
          "                        [--name NAME] [--cluster-id ID]\n"
-         "                        [--with DECORATION,...] [--without DECORATION,...]\n"
+         "                        [--with DECORATION,...] [--without DECORATION,...] [--lease 1s]\n"
          "  synod-calculator client --connect HOST:PORT[,HOST:PORT...] [--timeout 5s]\n"
          "                        [--name NAME] [--cluster-id ID] [OPERATION...]\n"
          "Operations come from standard input where none is given, one a line:\n"
          "  add X, sub X, mul X, div X (or + - * /), each with as=SESSION.NUMBER certain\n"
-         "  within=500ms; value [stale]; session; end SESSION; status; snapshot; help\n";
+         "  within=500ms; value [stale|lease]; leader [transfer N]; verify; session; end SESSION;\n"
+         "  status; snapshot; help\n";
 }
 
 Command parse_command(const std::vector<std::string>& arguments) {

@@ -3,6 +3,7 @@
 // What synod-calculator is told when it is started.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <variant>
@@ -29,6 +30,7 @@ struct NodeCommand {
   bool found_alone = false;
   ClusterChoice cluster;
   synod::DecorationChoice decorations;  // choose_decorations() accepts it.
+  std::optional<synod::Duration> lease;
 };
 struct ClientCommand {
   std::vector<HostAndPort> nodes;

@@ -129,13 +129,14 @@ std::string_view to_string(OperationKind kind) {
 
 std::string_view help_line() {
   return "help add X, sub X, mul X, div X (or + - * /) with as=SESSION.NUMBER certain "
-         "within=500ms; value [stale|lease] [within=500ms]; leader [transfer N]; session; "
+         "within=500ms; value [stale|lease] [within=500ms]; leader [transfer N]; verify; session; "
          "end SESSION; status; snapshot; help";
 }
 
 bool is_verb(std::string_view word) {
   return operation_of(word).has_value() || word == "value" || word == "session" || word == "end" ||
-         word == "leader" || word == "status" || word == "snapshot" || word == "help";
+         word == "leader" || word == "verify" || word == "status" || word == "snapshot" ||
+         word == "help";
 }
 
 Request parse_request(std::string_view line) {
@@ -155,6 +156,7 @@ Request parse_request(std::string_view line) {
   }
   if (words.size() > 1) return NotUnderstood{"this request takes no arguments"};
   if (words[0] == "session") return Session{};
+  if (words[0] == "verify") return Verify{};
   if (words[0] == "status") return Status{};
   if (words[0] == "snapshot") return Snapshot{};
   return Help{};

@@ -4,7 +4,7 @@
 //
 //   add X | sub X | mul X | div X (also + - * /)  [as=SESSION.NUMBER] [certain] [within=500ms]
 //   value [stale | lease] [within=500ms]      leader [transfer N]
-//   session      end SESSION      status      snapshot      help
+//   verify      session      end SESSION      status      snapshot      help
 #pragma once
 
 #include <cstddef>
@@ -42,6 +42,7 @@ struct End {
 struct Leader {
   synod::NodeId successor;
 };
+struct Verify {};
 struct Status {};
 struct Snapshot {};
 struct Help {};
@@ -50,8 +51,8 @@ struct NotUnderstood {
   std::string reason;
 };
 
-using Request =
-    std::variant<Calculation, Value, Session, End, Leader, Status, Snapshot, Help, NotUnderstood>;
+using Request = std::variant<Calculation, Value, Session, End, Leader, Verify, Status, Snapshot,
+                             Help, NotUnderstood>;
 
 // Reads any bytes whatsoever.
 [[nodiscard]] Request parse_request(std::string_view line);

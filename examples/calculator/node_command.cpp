@@ -20,6 +20,7 @@
 
 #include "answers.hpp"
 #include "line_server.hpp"
+#include "optional_decorations.hpp"
 #include "service.hpp"
 
 namespace calculator {
@@ -54,6 +55,7 @@ ServiceOptions service_options(const NodeCommand& command) {
   options.directory = command.directory;
   options.clients_max = clients_max() / 2;
   options.decorations = synod::choose_decorations(command.decorations).value();
+  if (command.lease.has_value()) set_lease(options.decorations, *command.lease);
   for (const synod::Member& member : command.members) {
     if (member.id == command.id) options.address = member.address;
   }

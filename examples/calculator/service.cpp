@@ -4,6 +4,7 @@
 #include <variant>
 
 #include <asio/bind_executor.hpp>
+#include <asio/steady_timer.hpp>
 #include <asio/use_awaitable.hpp>
 #include <synod/status.hpp>
 
@@ -28,6 +29,7 @@ void Service::decorate(synod::DecorationList decorations) {
   for (const auto& each : decorations)
     names += (names.empty() ? "" : ",") + std::string(each->name());
   log_("decorations=" + (names.empty() ? "none" : names));
+  verification_ = verification_in(decorations);
   synod::decorate_with(node_, std::move(decorations));
 }
 
@@ -98,6 +100,7 @@ asio::awaitable<std::string> Service::answer(std::string line) {
   if (const auto* session = std::get_if<Session>(&request)) co_return co_await answer(*session);
   if (const auto* end = std::get_if<End>(&request)) co_return co_await answer(*end);
   if (const auto* leader = std::get_if<Leader>(&request)) co_return co_await answer(*leader);
+  if (const auto* verify = std::get_if<Verify>(&request)) co_return co_await answer(*verify);
   if (const auto* status = std::get_if<Status>(&request)) co_return co_await answer(*status);
   if (const auto* snapshot = std::get_if<Snapshot>(&request)) co_return co_await answer(*snapshot);
   if (std::holds_alternative<Help>(request)) co_return std::string(help_line());
@@ -144,6 +147,19 @@ asio::awaitable<std::string> Service::answer(const Leader& leader) {
   }
   const synod::NodeStatus status = co_await node_.async_status(asio::use_awaitable);
   co_return "ok " + leader_line(status.leader);
+}
+
+asio::awaitable<std::string> Service::answer(const Verify&) {
+  if (verification_ == nullptr) co_return "failed start all nodes with --with verification";
+  const synod::NodeStatus before = co_await node_.async_status(asio::use_awaitable);
+  verify_now(*verification_);
+  asio::steady_timer pause(node_.get_executor());
+  for (int look = 0; look < 400; ++look) {
+    if (const auto line = verdict_line(*verification_, before.applied)) co_return *line;
+    pause.expires_after(std::chrono::milliseconds(10));
+    co_await pause.async_wait(asio::use_awaitable);
+  }
+  co_return "failed no result in 4 seconds: check that a node leads, and that all have --with verification";
 }
 
 asio::awaitable<std::string> Service::answer(const Status&) {

@@ -17,6 +17,7 @@
 #include "answers.hpp"
 #include "calculator.hpp"
 #include "lines.hpp"
+#include "optional_decorations.hpp"
 
 namespace calculator {
 
@@ -50,6 +51,7 @@ class Service {
   [[nodiscard]] asio::awaitable<std::string> answer(const Session& session);
   [[nodiscard]] asio::awaitable<std::string> answer(const End& end);
   [[nodiscard]] asio::awaitable<std::string> answer(const Leader& leader);
+  [[nodiscard]] asio::awaitable<std::string> answer(const Verify& verify);
   [[nodiscard]] asio::awaitable<std::string> answer(const Status& status);
   [[nodiscard]] asio::awaitable<std::string> answer(const Snapshot& snapshot);
   void decorate(synod::DecorationList decorations);
@@ -61,6 +63,7 @@ class Service {
   std::function<void(std::string)> log_;
   synod::Node<Calculator> node_;
   synod::ClientPort clients_;
+  synod::Verification* verification_ = nullptr;  // The node's, if it has that decoration.
   std::chrono::steady_clock::time_point hide_lags_until_;
   bool hides_lag_ = false;
 };

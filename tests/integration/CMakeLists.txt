@@ -53,6 +53,10 @@ if(TARGET synod-calculator)
   if(TARGET synod::delegation)
     list(APPEND cases Leadership)
   endif()
+  get_property(left_out GLOBAL PROPERTY SYNOD_DECORATIONS_LEFT_OUT)
+  if(NOT left_out)
+    list(APPEND cases Extras)
+  endif()
   synod_add_integration_tests(calculator_test
     CASES ${cases}
     ENVIRONMENT SYNOD_CALCULATOR=$<TARGET_FILE:synod-calculator>

@@ -210,16 +210,23 @@ class Leadership(ClusterTest):
         self.cluster[3].kill()
         self.assertIn("node 3 does not answer", self.cluster[2].ask("leader transfer 3"))
 
-    def test_only_the_leader_reads_by_lease(self):
+
+class Extras(ClusterTest):
+    """Needs all decorations."""
+
+    def test_reads_by_lease_and_verifies(self):
+        self.assertIn("--with verification", self.cluster[1].ask("verify"))
         self.assertIn("no master leases", self.cluster[1].ask("value lease"))
         for node in self.nodes():
             self.assertEqual(node.stop(), 0)
-            node.start("--lease", "200ms")
+            node.start("--lease", "200ms", "--with", "verification")
         wait_until(self.cluster.all_active, "all nodes vote")
         self.cluster.settle(f"add 5 as={self.cluster.operation()}")
         leader = wait_until(self.cluster.leader, "a node leads")
         self.assertRegex(leader.ask("value lease"), "^ok 5 ")
         self.assertRegex(self.cluster[leader.number % 3 + 1].ask("value lease"), f"^failed .*ask node {leader.number}")
+        for node in self.nodes():
+            self.assertRegex(node.ask("verify"), "^ok verified .* agreed=[23] acceptors=3")
 
 
 class Crashes(ClusterTest):
