@@ -13,8 +13,9 @@ Comparison::Comparison(RoundNum round, const std::vector<NodeId>& acceptors, Dig
       began_at_(now),
       ask_at_(now) {}
 
-void Comparison::add(NodeId node, Digest digest) {
+void Comparison::add(NodeId node, Digest digest, bool is_confirmed) {
   if (std::erase(silent_, node) == 0 || !digest.has_value()) return;
+  if (!is_confirmed) unconfirmed_.push_back(node);
   std::vector<NodeId>& nodes = nodes_by_digest_[*digest];
   nodes.insert(std::ranges::upper_bound(nodes, node), node);
 }
@@ -33,6 +34,12 @@ std::vector<NodeId> Comparison::majority() const {
   return {};
 }
 
+std::vector<NodeId> Comparison::witnesses() const {
+  std::vector<NodeId> nodes = majority();
+  for (const NodeId node : unconfirmed_) std::erase(nodes, node);
+  return 2 * nodes.size() > acceptors_ ? nodes : std::vector<NodeId>();
+}
+
 Verification::Result Comparison::result() const {
   using Verdict = Verification::Verdict;
   Verification::Result result{round_, Verdict::kUndecided, acceptors_, 0, {}};
@@ -45,8 +52,11 @@ Verification::Result Comparison::result() const {
     }
   }
   std::ranges::sort(result.differing);
-  if (majority().empty()) return result;
-  result.verdict = 2 * result.agreed > acceptors_ ? Verdict::kAgreed : Verdict::kOdd;
+  if (2 * result.agreed > acceptors_) {
+    result.verdict = Verdict::kAgreed;
+  } else if (!witnesses().empty()) {
+    result.verdict = Verdict::kOdd;
+  }
   return result;
 }
 

@@ -54,9 +54,11 @@ void Verification::on_event(DecorationContext& /*context*/, const Event& event) 
   } else if (const auto* started = std::get_if<Started>(&event)) {
     // The state may come from a wrong snapshot, and a cluster at rest appends no marker by itself.
     applied_ = started->applied;
+    is_confirmed_ = applied_ == RoundNum(0);
     wants_marker_ = wants_marker_ || applied_ > RoundNum(0);
   } else if (const auto* installed = std::get_if<Installed>(&event)) {
     applied_ = installed->round;
+    is_confirmed_ = false;
     comparisons_.clear();
     wants_marker_ = true;
   } else if (std::holds_alternative<Ejected>(event)) {
@@ -119,7 +121,12 @@ Timestamp Verification::marker_deadline() const {
   if (is_appending_ || (!wants_marker_ && marker_at_ == Timestamp::max())) return Timestamp::max();
   const Leader leader = context_->leader();
   if (wants_marker_ && leader.is_known()) return ask_again_at_;
-  return leader.is_self() ? std::max(marker_at_, ask_again_at_) : Timestamp::max();
+  if (!leader.is_self()) return Timestamp::max();
+  // Only the newest marker can eject a state, so its notes get time to arrive.
+  const bool is_open = !comparisons_.empty() && !comparisons_.back().is_complete();
+  const Timestamp closed_at =
+      is_open ? comparisons_.back().began_at().after(options_.repeat_after) : Timestamp();
+  return std::max({marker_at_, ask_again_at_, closed_at});
 }
 
 // Requires: a leader is known.
@@ -164,7 +171,7 @@ void Verification::on_marker(const Applied& applied) {
     comparisons_.erase(comparisons_.begin());
   }
   comparisons_.emplace_back(applied_, marker.acceptors, applied.digest, context_->now())
-      .add(context_->replica().id, applied.digest);
+      .add(context_->replica().id, applied.digest, is_confirmed_);
 }
 
 // --- Digests -------------------------------------------------------------------------------------
@@ -172,7 +179,7 @@ void Verification::on_marker(const Applied& applied) {
 void Verification::report(const Comparison& comparison, std::span<const NodeId> to,
                           bool wants_answer) {
   context_->send(to, bytes_of(verification::Report{comparison.round(), options_.digest_version,
-                                                   comparison.own(), wants_answer}));
+                                                   comparison.own(), wants_answer, is_confirmed_}));
 }
 
 // A report of a marker that is still to come is dropped: this node asks when it gets there.
@@ -180,7 +187,7 @@ void Verification::on_report(NodeId from, const verification::Report& received) 
   const auto comparison = std::ranges::find(comparisons_, received.round, &Comparison::round);
   if (comparison == comparisons_.end()) return;
   const bool is_comparable = received.version == options_.digest_version;
-  comparison->add(from, is_comparable ? received.digest : std::nullopt);
+  comparison->add(from, is_comparable ? received.digest : std::nullopt, received.is_confirmed);
   if (received.wants_answer) report(*comparison, std::span(&from, 1), false);
   judge_at_ = context_->now();
 }
@@ -211,14 +218,23 @@ void Verification::conclude(const Comparison& comparison) {
   if (last_result_->verdict == Verdict::kAgreed) {
     ejections_ = 0;
     warned_of_difference_ = false;
+    const std::size_t others = last_result_->agreed - 1;
+    is_confirmed_ =
+        is_confirmed_ || 2 * others > last_result_->acceptors || last_result_->acceptors == 1;
   } else if (last_result_->verdict == Verdict::kUndecided) {
     if (last_result_->differing.empty()) return;
-    warn_of(comparison, "No digest has a majority, so this node keeps its state");
+    warn_of(comparison, comparison.majority().empty()
+                            ? "No digest has a majority, so this node keeps its state"
+                            : "This node keeps its state, because some of the others may have "
+                              "copied theirs from one node. It may be the only right one");
+  } else if (&comparison != &comparisons_.back()) {
+    // If each node acted on another marker, all could eject their states.
+    return;
   } else if (ejections_ >= options_.ejections_max) {
     warn_of(comparison, "This node keeps its state, because it has reached ejections_max");
   } else {
     ++ejections_;
-    context_->eject({comparison.describe(), comparison.majority()});
+    context_->eject({comparison.describe(), comparison.witnesses()});
     comparisons_.clear();
   }
 }

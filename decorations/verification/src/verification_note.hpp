@@ -24,8 +24,11 @@ struct Report {
   std::uint32_t version = 0;
   std::optional<std::uint64_t> digest;
   bool wants_answer = false;
+  bool is_confirmed = false;  // The state is known not to be just a copy of one other node's.
 
-  static auto fields(auto& m) { return std::tie(m.round, m.version, m.digest, m.wants_answer); }
+  static auto fields(auto& m) {
+    return std::tie(m.round, m.version, m.digest, m.wants_answer, m.is_confirmed);
+  }
 };
 
 // Asks for a marker in a later round than `after`.

@@ -204,7 +204,7 @@ TEST_F(VerificationTest, MembersThatHaveLeftHaveNoSay) {
 // --- No false alarm.
 
 TEST_F(VerificationTest, LoadLossRestartsAndALostMemoryRaiseNoAlarm) {
-  found(3, {.entries = 3});
+  found(3, {.entries = 3, .repeat_after = 50ms});
   Prng prng(5);
   network.lost = [&](NodeId, NodeId, const Message&) { return prng.chance(0.1); };
   network.echoed = [&](NodeId, NodeId, const Message&) { return prng.chance(0.2); };
@@ -252,12 +252,41 @@ TEST_F(VerificationTest, TwoThatDifferWarnAlthoughTheThirdIsDownAndMarkersComeQu
   found(3, {.entries = 1});
   machines[3].process.reset();
   corrupt(2, 7);
-  for (int i = 0; i < 50; ++i) {
+  for (int i = 0; i < 150; ++i) {
     append(1, {1});
     run(20ms);
   }
   EXPECT_THAT(ejections(), Each(0));
   EXPECT_THAT(warnings(), ElementsAre(1, 1, 0));
+}
+
+TEST_F(VerificationTest, ACopyOfAWrongStateIsNoSecondWitness) {
+  found(3, {.interval = 0s});
+  network.lost = [](NodeId from, NodeId to, const Message&) {
+    return from == NodeId(2) || to == NodeId(2);
+  };
+  corrupt(1, 7);
+  append(1, {1});
+  run(100ms);
+  runner(1).copy_snapshot([this](const auto& copy) { runner(2).install_snapshot(copy.value()); });
+  run(100ms);
+  network.lost = nullptr;
+  verify(1);
+  start(2);
+  verify(1);
+  EXPECT_THAT(sums(), ElementsAre(1008, 1008, 1001));
+  EXPECT_THAT(ejections(), Each(0));
+  EXPECT_THAT(machines[3].warnings, ElementsAre(HasSubstr("copied")));
+}
+
+TEST_F(VerificationTest, ARestoredNodeIsAWitnessAgainOnceItHasAgreed) {
+  found(3, {.interval = 0s});
+  corrupt(3, 7);
+  verify(1);
+  corrupt(2, 7);
+  verify(1);
+  EXPECT_THAT(ejections(), ElementsAre(0, 1, 1));
+  EXPECT_THAT(sums(), Each(1000));
 }
 
 TEST_F(VerificationTest, RepeatedNotesMakeNoMajority) {

@@ -71,6 +71,16 @@ TEST_F(VerdictTest, AnOldVerdictDoesNotOverruleANewerOne) {
   EXPECT_EQ(verification.last_result().value().round, RoundNum(2));
 }
 
+TEST_F(VerdictTest, OnlyTheNewestMarkerEjects) {
+  apply_marker(verification, context, 2, 8);
+  hear(1, 1, 5);
+  hear(2, 1, 5);
+  EXPECT_TRUE(context.ejections.empty());
+  hear(1, 2, 5);
+  hear(2, 2, 5);
+  EXPECT_EQ(context.ejections.size(), 1u);
+}
+
 TEST_F(VerdictTest, OnlyTheAcceptorsOfTheMarkerCount) {
   context.view.cluster = FakeContext(3, 5).view.cluster;
   for (const std::uint64_t from : {1, 4, 5}) hear(from, 1, 5);
