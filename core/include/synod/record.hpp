@@ -90,8 +90,8 @@ struct ReplacementRecord {
   static auto fields(auto& /*r*/) { return std::tie("replacement"); }
 };
 
-// The longest master lease that this memory may have granted. After a restart the node keeps its
-// promise for this long (H10).
+// The longest master lease that this memory may have granted lately. After a restart the node keeps
+// its promise for this long (H10). The last record counts.
 struct LeaseRecord {
   Duration longest = Duration::zero();
   friend bool operator==(const LeaseRecord&, const LeaseRecord&) = default;

@@ -9,7 +9,6 @@ namespace synod {
 
 void Lease::follow(const CoordNum& mandate) {
   if (mandate == mandate_) return;
-  released_ = std::max(released_, mandate_.counter);
   mandate_ = mandate;
   grants_.clear();
   ask_at_ = Timestamp();

@@ -1,6 +1,7 @@
 // The leader's side of a master lease (ADR 35).
 #pragma once
 
+#include <algorithm>
 #include <map>
 
 #include <synod/message.hpp>
@@ -16,15 +17,17 @@ class Lease {
  public:
   Lease(Shared& shared, const Membership& membership) : shared_(shared), membership_(membership) {}
 
-  // Call it once, with the promise that the journal holds: this process leads at higher numbers
-  // only.
-  void start_above(const CoordNum& promised) { released_ = promised.counter; }
   // Call it in every turn, with this node's mandate or zero. Grants for another number count no
   // more.
   void follow(const CoordNum& mandate);
-  // For PeerReport::released. Only durable numbers count: a restart may forget any other, and the
-  // node could then lead at a number that a late beat releases.
-  [[nodiscard]] std::uint64_t released() const { return released_; }
+  // This node's promise of `coord` is durable, so its later campaigns use higher counters.
+  void spend(const CoordNum& coord) { spent_ = std::max(spent_, coord.counter); }
+  // For PeerReport::released. `live` is the number of this node's mandate or campaign, or zero.
+  // Only spent numbers count: after a restart the node could lead at any other, and a late beat
+  // would release that lease.
+  [[nodiscard]] std::uint64_t released(const CoordNum& live) const {
+    return live == CoordNum() ? spent_ : std::min(spent_, live.counter - 1);
+  }
   // A read asks for a lease of this length.
   void want(Duration duration) { duration_ = duration; }
   [[nodiscard]] bool is_wanted() const { return duration_ > Duration::zero(); }
@@ -50,7 +53,7 @@ class Lease {
   CoordNum mandate_;
   Duration duration_ = Duration::zero();
   Timestamp ask_at_;
-  std::uint64_t released_ = 0;
+  std::uint64_t spent_ = 0;
   std::map<NodeId, Grant> grants_;
 };
 

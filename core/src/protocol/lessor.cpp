@@ -1,6 +1,7 @@
 #include "protocol/lessor.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include <synod/probe.hpp>
 
@@ -53,14 +54,24 @@ void Lessor::yield() {
   yields_until_ = until_.after(shared_.pace.patience(shared_.options.campaign_timeout));
 }
 
-bool Lessor::take_end() {
-  if (!is_granted_ || shared_.now < until_) return false;
-  is_granted_ = false;
-  return true;
+bool Lessor::tick() {
+  if (shared_.now < deadline()) return false;
+  if (std::exchange(is_granted_, false)) return true;
+  longest_ = Duration::zero();
+  shared_.outbox.record(LeaseRecord{});
+  return false;
+}
+
+// A cluster that no longer uses leases must not wait for them after each restart.
+Timestamp Lessor::deadline() const {
+  constexpr Duration kForgetAfter = std::chrono::seconds(30);
+  if (is_granted_) return until_;
+  return longest_ > Duration::zero() ? until_.after(kForgetAfter) : Timestamp::max();
 }
 
 // A node promises to itself only when its grants have ended.
 void Lessor::end_replay(const CoordNum& promised) {
+  until_ = shared_.now;
   const bool may_have_granted =
       longest_ > Duration::zero() &&
       !is_same_memory(promised, {0, shared_.options.id, shared_.options.incarnation});

@@ -29,11 +29,12 @@ class Lessor {
   [[nodiscard]] Duration time_left() const {
     return shared_.now < until_ ? until_.since(shared_.now) : Duration::zero();
   }
-  // True once after a grant has ended.
-  [[nodiscard]] bool take_end();
-  [[nodiscard]] Timestamp deadline() const { return is_granted_ ? until_ : Timestamp::max(); }
+  [[nodiscard]] NodeId holder() const { return holder_.proposer; }
+  // Call it in every turn. True once after a grant has ended.
+  [[nodiscard]] bool tick();
+  [[nodiscard]] Timestamp deadline() const;
 
-  void restore(const LeaseRecord& record) { longest_ = std::max(longest_, record.longest); }
+  void restore(const LeaseRecord& record) { longest_ = record.longest; }
   // The journal holds the promise, but not when the last grant began.
   void end_replay(const CoordNum& promised);
   // For a checkpoint.
@@ -46,7 +47,7 @@ class Lessor {
   Duration longest_ = Duration::zero();  // Durable before any grant of that length leaves.
   CoordNum holder_;
   Timestamp until_;
-  bool is_granted_ = false;  // Until take_end().
+  bool is_granted_ = false;  // Until tick() has reported the end.
   Timestamp yields_until_;   // Until then `holder_` gets no grant.
 };
 

@@ -278,7 +278,7 @@ void Replica::Implementation::tick() {
   if (!proposer_.tick()) resign({}, AppendErrorKind::kNoQuorum);
   if (proposer_.take_wish_for_echoes()) beat_soon();
   // The other nodes may be waiting for this one to elect a leader.
-  if (acceptor_.lessor().take_end() && leadership_.out_of_touch_since().has_value()) beat_soon();
+  if (acceptor_.lessor().tick() && leadership_.out_of_touch_since().has_value()) beat_soon();
   // The nodes that knew the rounds below the mandate may be gone. Then only another campaign finds
   // what a majority still holds of these rounds.
   if (!catches_up() || lacking_at_ != learner_.applied()) {

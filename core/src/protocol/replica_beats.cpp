@@ -10,6 +10,7 @@
 namespace synod {
 
 PeerReport Replica::Implementation::report() const {
+  const CoordNum campaign = election_.is_running() ? election_.coord() : CoordNum();
   const Leader& leader = leadership_.view();
   return {.applied = learner_.applied(),
           .promised = acceptor_.promised(),
@@ -25,7 +26,7 @@ PeerReport Replica::Implementation::report() const {
           .could_win = may_campaign() && peers_.reaches_quorums(*membership_.newest()) &&
                        !acceptor_.lessor().bars(leader.coord),
           .write_time = shared_.pace.write_time(shared_.now),
-          .released = lease_.released()};
+          .released = lease_.released(proposer_.leads() ? proposer_.coord() : campaign)};
 }
 
 // The leader appends no faster than every sender of a snapshot allows (ADR 33).

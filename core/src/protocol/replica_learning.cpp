@@ -284,7 +284,7 @@ void Replica::Implementation::replay(Recovered recovered) {
   highest_seen_ = std::max(learner_.applied(), acceptor_.accepted_end().previous());
   learner_.end_replay();
   acceptor_.end_replay();
-  lease_.start_above(acceptor_.promised());
+  lease_.spend(acceptor_.promised());
 }
 
 void Replica::Implementation::replay(const CommittedRecord& committed) {

@@ -73,9 +73,10 @@ void Replica::Implementation::settle_reads() {
     reads_.refuse_by_lease(
         {.kind = AppendErrorKind::kLost,
          .fate = Fate::kDidNotHappen,
-         .detail = leader().is_known()
-                       ? "only the leader reads by a lease: ask node " + to_string(leader().id())
-                       : why_no_leader().detail});
+         .detail =
+             leader().is_known()
+                 ? "only the leader reads by a lease: ask node " + to_string(leader().id())
+                 : "only the leader reads by a lease, and this node knows none now: try again"});
   }
   if (reads_.empty() || !learner_.has_state()) return;
   lease_.renew(learner_.applied().next());

@@ -193,6 +193,12 @@ bool Replica::Implementation::is_cut_off() const {
 
 AppendError Replica::Implementation::why_no_leader() const {
   AppendError error = election_.error();
+  if (const Lessor& lessor = acceptor_.lessor(); lessor.time_left() > Duration::zero()) {
+    error.detail = "this node reaches no leader, and waits for the master lease of node " +
+                   to_string(lessor.holder()) + " to end in " +
+                   std::to_string(lessor.time_left().count() / 1000) + " ms";
+    return error;
+  }
   error.detail = cluster_id_ == ClusterId() ? participant_.detail()
                  : error.abstentions.empty()
                      ? "this node reaches no leader: check that a quorum of the members runs, "
@@ -346,6 +352,7 @@ void Replica::Implementation::count_own_votes(std::uint64_t sequence) {
   while (!own_votes_.empty() && own_votes_.front().sequence <= sequence && !halted()) {
     OwnVote own = std::move(own_votes_.front());
     own_votes_.pop_front();
+    if (const auto* const promise = std::get_if<Promise>(&own.vote)) lease_.spend(promise->coord);
     std::visit([&](const auto& vote) { on(self, vote); }, own.vote);
   }
 }

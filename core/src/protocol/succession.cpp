@@ -34,7 +34,8 @@ std::optional<TransferRequest> Succession::pursue(const Leader& leader) {
   if (leader.id() == wish_->successor) {
     end({});
   } else if (leader.coord > wish_->asked && !SYNOD_MUTANT("transfer-unseats-every-leader")) {
-    end("node " + to_string(leader.id()) + " won an election meanwhile: try again");
+    end("node " + to_string(leader.id()) + " won an election meanwhile: check the status of node " +
+        to_string(wish_->successor));
   } else if (shared_.now >= wish_->give_up_at) {
     end(why_too_late(leader));
   } else if (shared_.now >= wish_->ask_at) {
@@ -52,7 +53,7 @@ std::string Succession::why_too_late(const Leader& leader) const {
   // Only the leader has a recent echo of each member.
   if (leader.is_self() && why != nullptr) return name + why;
   return "node " + to_string(leader.id()) + " still leads: check that " + name +
-         " runs, votes, has caught up, and reaches the leader and a quorum";
+         " runs, votes, has caught up, has a working disk, and reaches the leader and a quorum";
 }
 
 void Succession::end(std::string failure) {
@@ -106,6 +107,10 @@ const char* Succession::obstacle(NodeId node, Timestamp since) const {
     return " cannot lead now: its status says why";
   }
   if (!report.could_win) return " does not reach a quorum: check its network";
+  // The others would not wait for its campaign.
+  if (report.write_time > shared_.pace.patience(shared_.options.campaign_timeout / 2)) {
+    return " has a disk that is slow or hangs: check it";
+  }
   // Under load even a follower that keeps up is behind by up to two windows.
   const std::uint64_t window = membership_.known_to().above(learner_.applied());
   const bool lags = row->second.lag > 2 * window;

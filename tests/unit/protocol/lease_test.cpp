@@ -47,12 +47,37 @@ TEST_F(LeaseTest, GrantsCountByWeight) {
   EXPECT_TRUE(holds_in(cluster));
 }
 
-TEST_F(LeaseTest, ANumberIsReleasedOnlyWhenItsMandateHasEnded) {
+TEST_F(LeaseTest, ANumberIsReleasedOnlyIfItIsDurableAndNotInUse) {
+  EXPECT_EQ(lease_.released({}), 0u);
+  lease_.spend(c(3));
+  EXPECT_EQ(lease_.released(c(3)), 2u);
+  EXPECT_EQ(lease_.released(c(9)), 3u);
+  EXPECT_EQ(lease_.released({}), 3u);
+}
+
+TEST_F(LeaseTest, ANewMandateNeedsNewGrants) {
   grant(2);
-  EXPECT_EQ(lease_.released(), 0u);
   lease_.follow(c(4));
-  EXPECT_EQ(lease_.released(), 3u);
   EXPECT_FALSE(lease_.excludes_rivals(c(4), *electorate_of({1, 2, 3})));
+}
+
+TEST(Lessor, ForgetsItsLongestGrantHalfAMinuteAfterTheLastOne) {
+  Parts parts;
+  Lessor lessor(parts.shared);
+  lessor.on({c(3, 2), 2s, 0});
+  for (int i = 0; i < 2; ++i) {
+    parts.shared.now = lessor.deadline();
+    EXPECT_EQ(lessor.tick(), i == 0);
+  }
+  EXPECT_EQ(parts.shared.now, Timestamp().after(32s));
+  EXPECT_EQ(lessor.deadline(), Timestamp::max());
+  Lessor restarted(parts.shared);
+  for (const LeaseRecord& record : all_of<LeaseRecord>(parts.take().records))
+    restarted.restore(record);
+  restarted.end_replay(c(3, 2));
+  EXPECT_FALSE(restarted.bars(c(4, 3)));
+  lessor.on({c(3, 2), 1s, 0});
+  EXPECT_EQ(all_of<LeaseRecord>(parts.take().records), std::vector{LeaseRecord{1s}});
 }
 
 TEST(Lessor, RecordsEachLongerGrantBeforeItLeaves) {
