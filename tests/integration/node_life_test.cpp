@@ -35,6 +35,30 @@ TEST(Node, TwoClustersShareOneIoContext) {
   EXPECT_EQ(totals, (std::vector<std::int64_t>{10, 10}));
 }
 
+TEST(Node, AStartWithAFutureNeedsNoWorkGuard) {
+  asio::io_context io;
+  const TemporaryDirectory directory;
+  const std::vector<Member> members = members_on_free_ports(1);
+  const auto node = make_node(io, NodeId(1), members, journal(directory.part(NodeId(1))));
+  std::future<absl::Status> started = node->async_start(asio::use_future);
+  while (started.wait_for(std::chrono::seconds(0)) != std::future_status::ready) {
+    ASSERT_GT(io.run_one(), 0u);
+  }
+  EXPECT_TRUE(started.get().ok());
+  node->async_shut_down([](absl::Status) {});
+  io.run();
+}
+
+TEST(Node, RefusesADecorationThatItHasAlready) {
+  asio::io_context io;
+  const auto node = make_node(io, NodeId(1), members_on_free_ports(1), memory());
+  node->decorate<Delegation>();
+  absl::Status started;
+  node->async_start([&](absl::Status status) { started = std::move(status); });
+  io.run();
+  EXPECT_THAT(std::string(started.message()), ::testing::HasSubstr("delegation twice"));
+}
+
 // One turn completes all three; the handlers are called one after the other, and what one of them
 // throws leaves run(), as with Asio's own operations, and takes nothing from the others.
 TEST(Node, AHandlerThatThrowsTakesNothingFromTheOthers) {

@@ -3,6 +3,7 @@
 #include <cstdio>
 #include <ctime>
 #include <exception>
+#include <set>
 #include <utility>
 
 #include <asio/execution/outstanding_work.hpp>
@@ -187,7 +188,9 @@ void NodeHost::Core::start(absl::AnyInvocable<void(absl::Status)> done) {
     return done(built);
   }
   phase_ = Phase::kRunning;
-  runner_->start([this, done = std::move(done)](absl::Status status) mutable {
+  // While another thread loads the storage, the context has nothing else to wait for.
+  auto work = asio::prefer(strand(), asio::execution::outstanding_work.tracked);
+  runner_->start([this, work, done = std::move(done)](absl::Status status) mutable {
     started(std::move(status), std::move(done));
   });
 }
@@ -195,6 +198,13 @@ void NodeHost::Core::start(absl::AnyInvocable<void(absl::Status)> done) {
 absl::Status NodeHost::Core::build() {
   if (const std::string why = refusal_of(options_); !why.empty()) {
     return absl::InvalidArgumentError(why);
+  }
+  std::set<std::string_view> names;
+  for (const auto& decoration : decorations_) {
+    if (names.insert(decoration->name()).second) continue;
+    return absl::InvalidArgumentError(
+        "the node has the decoration " + std::string(decoration->name()) +
+        " twice. To change one of the recommended set, use set_options()");
   }
   const HostContext context{strand(), runtime_, options_.id, cluster_, options_.limits};
   auto communicator = make_communicator_(context);
