@@ -388,5 +388,20 @@ TEST_F(DelegationTest, RubbishFromTheNetworkDoesNothing) {
   }
 }
 
+TEST(Delegation, WarnsOnceIfTheLeaderAnswersNothing) {
+  Place origin(1);
+  origin.event(led_by(2, 1));
+  for (const std::uint64_t number : {1, 2}) {
+    AppendRequest& request = origin.requests[id_of(number)];
+    request.entry.id = id_of(number);
+    request.deadline = origin.context.time.after(std::chrono::seconds(10));
+    ASSERT_EQ(origin.offer(id_of(number)), AppendVerdict::kTaken);
+  }
+  origin.pass(std::chrono::seconds(2));
+  EXPECT_TRUE(origin.context.warnings.empty());
+  origin.pass(std::chrono::seconds(8));
+  EXPECT_EQ(origin.context.warnings.size(), 1u);
+}
+
 }  // namespace
 }  // namespace synod::testing

@@ -38,6 +38,7 @@ class Delegation::Implementation {
     Timestamp deadline;
     Timestamp due;          // When it is sent again.
     Timestamp sent_at = {};
+    std::uint32_t unanswered = 0;  // Copies in a row.
   };
   using ForwardedById = std::map<EntryId, Forwarded>;
   struct Deferred {
@@ -86,6 +87,7 @@ class Delegation::Implementation {
   delegation::Path own_path_;
   bool active_ = false;
   bool stopped_ = false;
+  NodeId warned_of_;  // The last leader that answered nothing.
 
   ForwardedById forwarded_;
   std::size_t forwarded_bytes_ = 0;

@@ -80,6 +80,14 @@ void Delegation::Implementation::forward(Forwarded& forwarded, const Leader& lea
   forwarded.due = std::min(now.after(options_.resend_after), forwarded.deadline);
   forwarded.sent_at = now;
   wake(forwarded.due);
+  // A leader with delegation answers a copy of an entry that it is working on.
+  constexpr std::uint32_t kUnansweredMax = 30;
+  if (++forwarded.unanswered == kUnansweredMax &&
+      std::exchange(warned_of_, leader.id()) != leader.id()) {
+    context_->warn("the leader, node " + to_string(leader.id()) +
+                   ", does not answer the appends that this node forwards: check that every node "
+                   "has the decoration delegation");
+  }
   ++stats.forwarded;
   put(leader.via, own_path_, {forwarded.entry, forwarded.rounds, forwarded.deadline.since(now)});
 }
@@ -128,6 +136,7 @@ void Delegation::Implementation::on_answer(const delegation::Answer& answer) {
   if (place == forwarded_.end()) {
     return;
   }
+  place->second.unanswered = 0;
   if (answer.kind == delegation::AnswerKind::kFailed) {
     forget(place);
     context_->fail(answer.id, seen_from_here(answer.error));
