@@ -60,8 +60,8 @@ class Client {
       misunderstood_ = true;
     } else if (calculation != nullptr && !calculation->as.has_value()) {
       report(calculate(*calculation));
-    } else if (value != nullptr && value->consistency != synod::kByLease) {
-      report(look(*value));
+    } else if (value != nullptr) {
+      report(value->consistency == synod::kByLease ? ask_leader(line) : look(*value));
     } else {
       // One node is asked, or the user has a session of their own.
       const bool has_time = calculation != nullptr && calculation->within > synod::Duration::zero();
@@ -105,6 +105,18 @@ class Client {
                       [&](absl::StatusOr<Reading> told) { reading = std::move(told); });
     run_until(reading);
     return reading->ok() ? to_line(**reading) : failed_request(reading->status());
+  }
+
+  // Asks the nodes in turn, until one does not refer to another.
+  std::string ask_leader(const std::string& line) {
+    const auto deadline = std::chrono::steady_clock::now() + timeout_;
+    std::string answer = lines_.ask(line, Whom::kMember, deadline).value_or(kNoAnswer);
+    for (std::size_t asked = 1; asked < lines_.nodes() && answer.starts_with("failed lost");
+         ++asked) {
+      lines_.turn_to_next();
+      answer = lines_.ask(line, Whom::kMember, deadline).value_or(answer);
+    }
+    return answer;
   }
 
   template <class Result>

@@ -37,7 +37,10 @@ Options read_options(std::vector<std::string> words, const option* known) {
   int at = 0;
   for (int read = 0; (read = getopt_long(count, pointers.data(), "+:", known, &at)) != -1;) {
     if (read == 0) {
-      options.given[known[at].name] = optarg == nullptr ? "" : optarg;
+      const std::string name = known[at].name;
+      std::string& given = options.given[name];
+      const bool extends = name.starts_with("with") && !given.empty();
+      given = (extends ? given + ',' : "") + (optarg == nullptr ? "" : optarg);
     } else {
       const std::string word = pointers[static_cast<std::size_t>(optind) - 1];
       options.wrong = (read == ':' ? "a value is missing after " : "unknown option: ") + word;

@@ -38,6 +38,11 @@ std::optional<std::string> Connection::ask(const std::string& line, Whom whom, D
   return std::nullopt;
 }
 
+void Connection::turn_to_next() {
+  close();
+  at_ = (at_ + 1) % nodes_.size();
+}
+
 bool Connection::reaches_member(Deadline deadline) {
   if (is_member_) return true;
   const std::optional<std::string> status = ask_node("status", deadline);

@@ -37,6 +37,9 @@ class Connection {
   [[nodiscard]] std::optional<std::string> ask(const std::string& line, Whom whom, Deadline deadline);
   // Whether the last line may have reached a node.
   [[nodiscard]] bool was_sent() const { return was_sent_; }
+  [[nodiscard]] std::size_t nodes() const { return nodes_.size(); }
+  // The next question goes to the next node first.
+  void turn_to_next();
 
  private:
   [[nodiscard]] bool reaches_member(Deadline deadline);

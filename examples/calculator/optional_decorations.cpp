@@ -32,10 +32,11 @@ std::optional<std::string> verdict_line(const synod::Verification& verification,
   using Verdict = synod::Verification::Verdict;
   const std::optional<synod::Verification::Result>& result = verification.last_result();
   if (!result.has_value() || result->round <= after) return std::nullopt;
-  const std::string verdict = result->verdict == Verdict::kAgreed ? "ok verified"
-                              : result->verdict == Verdict::kOdd
-                                  ? "failed this node's state differs from the majority's:"
-                                  : "failed no majority of the nodes has one state:";
+  const std::string verdict =
+      result->verdict == Verdict::kAgreed ? "ok verified"
+      : result->verdict == Verdict::kOdd  ? "failed this node's state differs from the majority's:"
+      : result->differing.empty() ? "failed too few nodes answered; all need --with verification:"
+                                  : "failed the states differ; see the logs:";
   return verdict + " marker=" + to_string(result->round) +
          " agreed=" + std::to_string(result->agreed) +
          " acceptors=" + std::to_string(result->acceptors);

@@ -29,6 +29,7 @@ void Service::decorate(synod::DecorationList decorations) {
   for (const auto& each : decorations)
     names += (names.empty() ? "" : ",") + std::string(each->name());
   log_("decorations=" + (names.empty() ? "none" : names));
+  has_leases_ = names.find("master_leases") != std::string::npos;
   verification_ = verification_in(decorations);
   synod::decorate_with(node_, std::move(decorations));
 }
@@ -132,6 +133,8 @@ asio::awaitable<std::string> Service::answer(const End& end) {
 }
 
 asio::awaitable<std::string> Service::answer(const Value& value) {
+  if (value.consistency == synod::kByLease && !has_leases_)
+    co_return "failed start all nodes with --lease";
   synod::ReadOptions options(value.consistency);
   options.timeout = value.within;
   const absl::StatusOr<Reading> reading =

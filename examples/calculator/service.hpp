@@ -66,6 +66,7 @@ class Service {
   synod::Verification* verification_ = nullptr;  // The node's, if it has that decoration.
   std::chrono::steady_clock::time_point hide_lags_until_;
   bool hides_lag_ = false;
+  bool has_leases_ = false;
 };
 
 }  // namespace calculator

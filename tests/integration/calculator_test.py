@@ -216,15 +216,18 @@ class Extras(ClusterTest):
 
     def test_reads_by_lease_and_verifies(self):
         self.assertIn("--with verification", self.cluster[1].ask("verify"))
-        self.assertIn("no master leases", self.cluster[1].ask("value lease"))
+        self.assertIn("--lease", self.cluster[1].ask("value lease"))
         for node in self.nodes():
             self.assertEqual(node.stop(), 0)
-            node.start("--lease", "200ms", "--with", "verification")
+            node.start("--lease", "200ms", "--with", "verification", "--with", "autofill")
         wait_until(self.cluster.all_active, "all nodes vote")
         self.cluster.settle(f"add 5 as={self.cluster.operation()}")
         leader = wait_until(self.cluster.leader, "a node leads")
         self.assertRegex(leader.ask("value lease"), "^ok 5 ")
         self.assertRegex(self.cluster[leader.number % 3 + 1].ask("value lease"), f"^failed .*ask node {leader.number}")
+        leader_last = ",".join(f"127.0.0.1:{node.port}" for node in sorted(self.nodes(), key=lambda node: node is leader))
+        asked = subprocess.run([PROGRAM, "client", "--connect", leader_last, "value", "lease"], capture_output=True, text=True)
+        self.assertEqual((asked.returncode, asked.stdout), (0, "5\n"), asked.stderr)
         for node in self.nodes():
             self.assertRegex(node.ask("verify"), "^ok verified .* agreed=[23] acceptors=3")
 
