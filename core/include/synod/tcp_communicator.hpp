@@ -3,7 +3,7 @@
 // Carries messages over TCP, with one connection for each pair of nodes. A node without a
 // connection dials until there is one, at growing intervals. If both dial at once, the connection
 // of the node with the lower id stays. So the connection forms again whichever side restarts, and a
-// node can answer one whose address it does not know yet. If a connection ends and the next call
+// node can answer one whose address it does not know yet. If a connection ends and the next dial
 // fails, the node reports the peer as gone. docs/formats/tcp.md shows the bytes.
 //
 // A node closes a connection from another cluster. Both nodes then warn, with the other's address

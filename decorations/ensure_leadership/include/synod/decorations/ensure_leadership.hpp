@@ -18,8 +18,8 @@ class EnsureLeadership final : public Decoration {
     // The leader hands over to a member with a higher priority than its own. A node that is not
     // listed has priority 0. Use the same list at all nodes.
     std::map<NodeId, int> priorities = {};
-    // How long such a member must have been able to lead. This doubles, up to 64 times, whenever
-    // that member loses the lead soon after it got it.
+    // How long such a member must have been able to lead. Its probation doubles whenever it loses
+    // the lead soon after it got it, up to 64 times this.
     Duration probation = std::chrono::seconds(5);
     // If its writes take this long, the leader hands over to a member whose disk is at least four
     // times as fast. 0: never.

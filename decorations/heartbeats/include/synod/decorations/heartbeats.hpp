@@ -17,11 +17,12 @@ namespace synod {
 class Heartbeats final : public Decoration {
  public:
   struct Options {
-    // The longest silence while this node does not lead. 0: any.
+    // The longest silence while this node does not lead. 0: no limit.
     Duration interval = std::chrono::minutes(10);
-    // The longest silence while it leads. 0: any, until another node asks.
+    // The longest silence while it leads. 0: no limit, until another node asks.
     Duration leader_interval = std::chrono::minutes(5);
-    // A heartbeat comes early by a random part of the interval, up to this one. At most 50 counts.
+    // A heartbeat comes early by a random part of the interval, up to this one. Values above 50
+    // count as 50.
     std::uint32_t jitter_percent = 10;
     // Makes the entry of each heartbeat, without an id, on the node's thread. If it is empty or
     // throws, the heartbeat is a no-op.
