@@ -39,7 +39,9 @@ std::optional<std::string> verdict_line(const synod::Verification& verification,
                                   : "failed the states differ; see the logs:";
   return verdict + " marker=" + to_string(result->round) +
          " agreed=" + std::to_string(result->agreed) +
-         " acceptors=" + std::to_string(result->acceptors);
+         " acceptors=" + std::to_string(result->acceptors) +
+         (result->differing.empty() ? ""
+                                    : " differing=" + std::to_string(result->differing.size()));
 }
 #else
 synod::Verification* verification_in(const synod::DecorationList&) { return nullptr; }

@@ -13,9 +13,9 @@ Comparison::Comparison(RoundNum round, const std::vector<NodeId>& acceptors, Dig
       began_at_(now),
       ask_at_(now) {}
 
-void Comparison::add(NodeId node, Digest digest, bool is_confirmed) {
+void Comparison::add(NodeId node, Digest digest, bool is_independent) {
   if (std::erase(silent_, node) == 0 || !digest.has_value()) return;
-  if (!is_confirmed) unconfirmed_.push_back(node);
+  if (!is_independent) copies_.push_back(node);
   std::vector<NodeId>& nodes = nodes_by_digest_[*digest];
   nodes.insert(std::ranges::upper_bound(nodes, node), node);
 }
@@ -36,7 +36,7 @@ std::vector<NodeId> Comparison::majority() const {
 
 std::vector<NodeId> Comparison::witnesses() const {
   std::vector<NodeId> nodes = majority();
-  for (const NodeId node : unconfirmed_) std::erase(nodes, node);
+  for (const NodeId node : copies_) std::erase(nodes, node);
   return 2 * nodes.size() > acceptors_ ? nodes : std::vector<NodeId>();
 }
 

@@ -19,7 +19,7 @@ class Comparison {
 
   Comparison(RoundNum round, const std::vector<NodeId>& acceptors, Digest own, Timestamp now);
 
-  void add(NodeId node, Digest digest, bool is_confirmed);
+  void add(NodeId node, Digest digest, bool is_independent);
   // Returns the acceptors to ask now. It doubles the pause before the next time, if there is one.
   [[nodiscard]] std::vector<NodeId> ask(Timestamp now, Duration pause, bool is_last_time);
 
@@ -30,7 +30,7 @@ class Comparison {
   [[nodiscard]] bool is_complete() const { return silent_.empty(); }
   // The acceptors that agree, if they are more than half of all; otherwise none.
   [[nodiscard]] std::vector<NodeId> majority() const;
-  // The same, counting only confirmed states.
+  // The same, counting only states that cannot be copies of a wrong one.
   [[nodiscard]] std::vector<NodeId> witnesses() const;
   [[nodiscard]] Verification::Result result() const;
   // A sentence with the round and all digests.
@@ -40,7 +40,7 @@ class Comparison {
   RoundNum round_;
   Digest own_;
   std::vector<NodeId> silent_;
-  std::vector<NodeId> unconfirmed_;
+  std::vector<NodeId> copies_;
   std::size_t acceptors_;
   std::map<std::uint64_t, std::vector<NodeId>> nodes_by_digest_;
   Timestamp began_at_;

@@ -54,11 +54,11 @@ void Verification::on_event(DecorationContext& /*context*/, const Event& event) 
   } else if (const auto* started = std::get_if<Started>(&event)) {
     // The state may come from a wrong snapshot, and a cluster at rest appends no marker by itself.
     applied_ = started->applied;
-    is_confirmed_ = applied_ == RoundNum(0);
+    copied_at_ = context_->replica().snapshots.saved.value_or(SavedSnapshot{}).round;
     wants_marker_ = wants_marker_ || applied_ > RoundNum(0);
   } else if (const auto* installed = std::get_if<Installed>(&event)) {
     applied_ = installed->round;
-    is_confirmed_ = false;
+    copied_at_ = applied_;
     comparisons_.clear();
     wants_marker_ = true;
   } else if (std::holds_alternative<Ejected>(event)) {
@@ -120,13 +120,13 @@ void Verification::on_applied(const Applied& applied) {
 Timestamp Verification::marker_deadline() const {
   if (is_appending_ || (!wants_marker_ && marker_at_ == Timestamp::max())) return Timestamp::max();
   const Leader leader = context_->leader();
-  if (wants_marker_ && leader.is_known()) return ask_again_at_;
+  if (wants_marker_ && leader.is_another()) return ask_again_at_;
   if (!leader.is_self()) return Timestamp::max();
   // Only the newest marker can eject a state, so its notes get time to arrive.
   const bool is_open = !comparisons_.empty() && !comparisons_.back().is_complete();
   const Timestamp closed_at =
       is_open ? comparisons_.back().began_at().after(options_.repeat_after) : Timestamp();
-  return std::max({marker_at_, ask_again_at_, closed_at});
+  return std::max({wants_marker_ ? Timestamp() : marker_at_, ask_again_at_, closed_at});
 }
 
 // Requires: a leader is known.
@@ -152,6 +152,9 @@ void Verification::on_marker(const Applied& applied) {
   ByteReader in(applied.placed.entry.payload.bytes());
   decode(in, marker);
   if (!in.done()) return;
+  std::erase_if(agreed_at_, [&](const auto& each) {
+    return std::ranges::count(marker.acceptors, each.first) == 0;
+  });
   last_marker_ = applied_;
   entries_ = 0;
   marker_at_ = Timestamp::max();
@@ -171,7 +174,7 @@ void Verification::on_marker(const Applied& applied) {
     comparisons_.erase(comparisons_.begin());
   }
   comparisons_.emplace_back(applied_, marker.acceptors, applied.digest, context_->now())
-      .add(context_->replica().id, applied.digest, is_confirmed_);
+      .add(context_->replica().id, applied.digest, /*is_independent=*/true);
 }
 
 // --- Digests -------------------------------------------------------------------------------------
@@ -179,7 +182,7 @@ void Verification::on_marker(const Applied& applied) {
 void Verification::report(const Comparison& comparison, std::span<const NodeId> to,
                           bool wants_answer) {
   context_->send(to, bytes_of(verification::Report{comparison.round(), options_.digest_version,
-                                                   comparison.own(), wants_answer, is_confirmed_}));
+                                                   comparison.own(), wants_answer, copied_at_}));
 }
 
 // A report of a marker that is still to come is dropped: this node asks when it gets there.
@@ -187,7 +190,12 @@ void Verification::on_report(NodeId from, const verification::Report& received) 
   const auto comparison = std::ranges::find(comparisons_, received.round, &Comparison::round);
   if (comparison == comparisons_.end()) return;
   const bool is_comparable = received.version == options_.digest_version;
-  comparison->add(from, is_comparable ? received.digest : std::nullopt, received.is_confirmed);
+  const Comparison::Digest digest = is_comparable ? received.digest : std::nullopt;
+  RoundNum& agreed_at = agreed_at_[from];
+  if (digest.has_value() && digest == comparison->own())
+    agreed_at = std::max(agreed_at, received.round);
+  // A state that has agreed with this one since it was loaded has come to differ by its own work.
+  comparison->add(from, digest, received.copied_at <= agreed_at);
   if (received.wants_answer) report(*comparison, std::span(&from, 1), false);
   judge_at_ = context_->now();
 }
@@ -218,9 +226,7 @@ void Verification::conclude(const Comparison& comparison) {
   if (last_result_->verdict == Verdict::kAgreed) {
     ejections_ = 0;
     warned_of_difference_ = false;
-    const std::size_t others = last_result_->agreed - 1;
-    is_confirmed_ =
-        is_confirmed_ || 2 * others > last_result_->acceptors || last_result_->acceptors == 1;
+    if (last_result_->agreed == last_result_->acceptors) copied_at_ = RoundNum();
   } else if (last_result_->verdict == Verdict::kUndecided) {
     if (last_result_->differing.empty()) return;
     warn_of(comparison, comparison.majority().empty()

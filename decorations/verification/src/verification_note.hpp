@@ -24,10 +24,10 @@ struct Report {
   std::uint32_t version = 0;
   std::optional<std::uint64_t> digest;
   bool wants_answer = false;
-  bool is_confirmed = false;  // The state is known not to be just a copy of one other node's.
+  RoundNum copied_at;  // As Verification::copied_at_.
 
   static auto fields(auto& m) {
-    return std::tie(m.round, m.version, m.digest, m.wants_answer, m.is_confirmed);
+    return std::tie(m.round, m.version, m.digest, m.wants_answer, m.copied_at);
   }
 };
 

@@ -279,6 +279,40 @@ TEST_F(VerificationTest, ACopyOfAWrongStateIsNoSecondWitness) {
   EXPECT_THAT(machines[3].warnings, ElementsAre(HasSubstr("copied")));
 }
 
+TEST_F(VerificationTest, CopiesDoNotVouchForEachOther) {
+  found(5, {.interval = 0s});
+  network.lost = [](NodeId from, NodeId to, const Message&) {
+    return from > NodeId(3) || to > NodeId(3);
+  };
+  corrupt(1, 7);
+  append(1, {1});
+  run(100ms);
+  runner(1).copy_snapshot([this](const auto& copy) {
+    runner(3).eject("by the operator");
+    for (const std::uint64_t id : {3, 4, 5}) runner(id).install_snapshot(copy.value());
+  });
+  run(100ms);
+  network.lost = nullptr;
+  verify(1);
+  verify(1);
+  EXPECT_THAT(sums(), ElementsAre(1008, 1001, 1008, 1008, 1008));
+}
+
+TEST_F(VerificationTest, ANodeThatRestartsIsStillAWitness) {
+  for (const bool has_snapshot : {false, true}) {
+    machines.clear();
+    founders = {};
+    found(3, {.interval = 0s});
+    if (has_snapshot) save_snapshot(2);
+    verify(1);
+    corrupt(3, 7);
+    start(2);
+    run(10s);
+    EXPECT_THAT(ejections(), ElementsAre(0, 0, 1));
+    EXPECT_THAT(sums(), Each(1000));
+  }
+}
+
 TEST_F(VerificationTest, ARestoredNodeIsAWitnessAgainOnceItHasAgreed) {
   found(3, {.interval = 0s});
   corrupt(3, 7);

@@ -6,6 +6,7 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <span>
 #include <string>
@@ -42,7 +43,7 @@ class Verification final : public Decoration {
 
   enum class Verdict : std::uint8_t {
     kAgreed,     // More than half of the acceptors have this node's digest.
-    kOdd,        // More than half of them have confirmed states, and agree on another one.
+    kOdd,        // More than half of them agree on another one, independently.
     kUndecided,  // There is no such majority, or this node has no digest.
   };
   struct Result {
@@ -102,9 +103,11 @@ class Verification final : public Decoration {
   std::vector<Comparison> comparisons_;  // Of the present state only; the oldest first.
   Timestamp judge_at_ = Timestamp::max();
   std::optional<Result> last_result_;
-  // A state from a snapshot may be a copy of a wrong one. It counts against other nodes only after
-  // more than half of the acceptors, without this node, have agreed with it.
-  bool is_confirmed_ = true;
+  // The round of the snapshot from which the state was loaded, which may be a copy of a wrong
+  // state. 0: there was none, or all acceptors have agreed since.
+  RoundNum copied_at_;
+  std::map<NodeId, RoundNum>
+      agreed_at_;                      // The last marker at which each node agreed with this one.
   std::uint32_t ejections_ = 0;        // Since the last agreement.
   bool warned_of_difference_ = false;  // Since the last agreement.
   bool warned_of_no_digest_ = false;
