@@ -8,6 +8,8 @@ namespace {
 
 constexpr int kTimesAsLong = 4;
 constexpr int kStretchMax = 10;
+// An idle disk takes no samples, and must not count as slow for ever.
+constexpr Duration kHalfLife = std::chrono::seconds(5);
 
 }  // namespace
 
@@ -24,6 +26,7 @@ void Pace::handed_over(std::uint64_t sequence, Timestamp now) {
 void Pace::written(std::uint64_t sequence, Timestamp now) {
   if (handed_sequence_ == 0 || sequence < handed_sequence_) return;
   handed_sequence_ = 0;
+  written_at_ = now;
   learn(write_, now.since(handed_at_));
 }
 
@@ -53,7 +56,10 @@ void Pace::answered(Question question, const CoordNum& coord, RoundNum first, st
 }
 
 Duration Pace::write_time(Timestamp now) const {
-  return handed_sequence_ == 0 ? write_ : std::max(write_, now.since(handed_at_));
+  const bool is_writing = handed_sequence_ != 0;
+  const std::int64_t halvings = (is_writing ? handed_at_ : now).since(written_at_) / kHalfLife;
+  const Duration lately = write_ / (std::int64_t{1} << std::clamp<std::int64_t>(halvings, 0, 40));
+  return is_writing ? std::max(lately, now.since(handed_at_)) : lately;
 }
 
 Duration Pace::patience(Duration usual) const {

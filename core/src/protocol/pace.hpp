@@ -55,6 +55,7 @@ class Pace {
   Duration answer_ = Duration::zero();  // Of a quorum.
   std::uint64_t handed_sequence_ = 0;   // That is followed; 0: none.
   Timestamp handed_at_;
+  Timestamp written_at_;
   // The last few: those that were given up may still be answered.
   std::array<Followed, 8> followed_;
   std::size_t next_ = 0;
