@@ -54,11 +54,11 @@ void Verification::on_event(DecorationContext& /*context*/, const Event& event) 
   } else if (const auto* started = std::get_if<Started>(&event)) {
     // The state may come from a wrong snapshot, and a cluster at rest appends no marker by itself.
     applied_ = started->applied;
-    copied_at_ = context_->replica().snapshots.saved.value_or(SavedSnapshot{}).round;
+    if (context_->replica().snapshots.saved.has_value()) copy_ = context_->prng().next() | 1;
     wants_marker_ = wants_marker_ || applied_ > RoundNum(0);
   } else if (const auto* installed = std::get_if<Installed>(&event)) {
     applied_ = installed->round;
-    copied_at_ = applied_;
+    copy_ = context_->prng().next() | 1;
     comparisons_.clear();
     wants_marker_ = true;
   } else if (std::holds_alternative<Ejected>(event)) {
@@ -123,9 +123,9 @@ Timestamp Verification::marker_deadline() const {
   if (wants_marker_ && leader.is_another()) return ask_again_at_;
   if (!leader.is_self()) return Timestamp::max();
   // Only the newest marker can eject a state, so its notes get time to arrive.
-  const bool is_open = !comparisons_.empty() && !comparisons_.back().is_complete();
-  const Timestamp closed_at =
-      is_open ? comparisons_.back().began_at().after(options_.repeat_after) : Timestamp();
+  const Timestamp closed_at = comparisons_.empty()
+                                  ? Timestamp()
+                                  : comparisons_.back().began_at().after(options_.repeat_after);
   return std::max({wants_marker_ ? Timestamp() : marker_at_, ask_again_at_, closed_at});
 }
 
@@ -152,7 +152,7 @@ void Verification::on_marker(const Applied& applied) {
   ByteReader in(applied.placed.entry.payload.bytes());
   decode(in, marker);
   if (!in.done()) return;
-  std::erase_if(agreed_at_, [&](const auto& each) {
+  std::erase_if(agreed_, [&](const auto& each) {
     return std::ranges::count(marker.acceptors, each.first) == 0;
   });
   last_marker_ = applied_;
@@ -182,7 +182,7 @@ void Verification::on_marker(const Applied& applied) {
 void Verification::report(const Comparison& comparison, std::span<const NodeId> to,
                           bool wants_answer) {
   context_->send(to, bytes_of(verification::Report{comparison.round(), options_.digest_version,
-                                                   comparison.own(), wants_answer, copied_at_}));
+                                                   comparison.own(), wants_answer, copy_}));
 }
 
 // A report of a marker that is still to come is dropped: this node asks when it gets there.
@@ -191,11 +191,10 @@ void Verification::on_report(NodeId from, const verification::Report& received) 
   if (comparison == comparisons_.end()) return;
   const bool is_comparable = received.version == options_.digest_version;
   const Comparison::Digest digest = is_comparable ? received.digest : std::nullopt;
-  RoundNum& agreed_at = agreed_at_[from];
-  if (digest.has_value() && digest == comparison->own())
-    agreed_at = std::max(agreed_at, received.round);
+  std::uint64_t& agreed = agreed_[from];
+  if (digest.has_value() && digest == comparison->own()) agreed = received.copy;
   // A state that has agreed with this one since it was loaded has come to differ by its own work.
-  comparison->add(from, digest, received.copied_at <= agreed_at);
+  comparison->add(from, digest, received.copy == 0 || received.copy == agreed);
   if (received.wants_answer) report(*comparison, std::span(&from, 1), false);
   judge_at_ = context_->now();
 }
@@ -226,7 +225,7 @@ void Verification::conclude(const Comparison& comparison) {
   if (last_result_->verdict == Verdict::kAgreed) {
     ejections_ = 0;
     warned_of_difference_ = false;
-    if (last_result_->agreed == last_result_->acceptors) copied_at_ = RoundNum();
+    if (last_result_->agreed == last_result_->acceptors) copy_ = 0;
   } else if (last_result_->verdict == Verdict::kUndecided) {
     if (last_result_->differing.empty()) return;
     warn_of(comparison, comparison.majority().empty()

@@ -24,10 +24,10 @@ struct Report {
   std::uint32_t version = 0;
   std::optional<std::uint64_t> digest;
   bool wants_answer = false;
-  RoundNum copied_at;  // As Verification::copied_at_.
+  std::uint64_t copy = 0;  // As Verification::copy_.
 
   static auto fields(auto& m) {
-    return std::tie(m.round, m.version, m.digest, m.wants_answer, m.copied_at);
+    return std::tie(m.round, m.version, m.digest, m.wants_answer, m.copy);
   }
 };
 

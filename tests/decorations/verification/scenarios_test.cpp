@@ -298,19 +298,37 @@ TEST_F(VerificationTest, CopiesDoNotVouchForEachOther) {
   EXPECT_THAT(sums(), ElementsAre(1008, 1001, 1008, 1008, 1008));
 }
 
-TEST_F(VerificationTest, ANodeThatRestartsIsStillAWitness) {
-  for (const bool has_snapshot : {false, true}) {
-    machines.clear();
-    founders = {};
-    found(3, {.interval = 0s});
-    if (has_snapshot) save_snapshot(2);
-    verify(1);
-    corrupt(3, 7);
-    start(2);
-    run(10s);
-    EXPECT_THAT(ejections(), ElementsAre(0, 0, 1));
-    EXPECT_THAT(sums(), Each(1000));
-  }
+TEST_F(VerificationTest, AnAgreementOfAReplacedStateDoesNotVouchForItsCopy) {
+  found(3, {.interval = 0s});
+  verify(1);
+  corrupt(1, 7);
+  runner(1).copy_snapshot([this](const auto& copy) {
+    runner(2).eject("by the operator");
+    runner(2).install_snapshot(copy.value());
+  });
+  run(10s);
+  EXPECT_THAT(sums(), ElementsAre(1007, 1007, 1000));
+  EXPECT_THAT(machines[3].warnings, ElementsAre(HasSubstr("copied")));
+}
+
+TEST_F(VerificationTest, ANodeThatRestartsWithoutASnapshotIsStillAWitness) {
+  found(3, {.interval = 0s});
+  corrupt(3, 7);
+  start(2);
+  run(10s);
+  EXPECT_THAT(ejections(), ElementsAre(0, 0, 1));
+  EXPECT_THAT(sums(), Each(1000));
+}
+
+TEST_F(VerificationTest, AStateFromASnapshotBecomesAWitnessAlsoWhileANodeIsDown) {
+  found(5, {.interval = 0s});
+  machines[5].process.reset();
+  save_snapshot(2);
+  start(2);
+  run(10s);
+  corrupt(4, 7);
+  verify(1);
+  EXPECT_THAT(ejections(), ElementsAre(0, 0, 0, 1, 0));
 }
 
 TEST_F(VerificationTest, ARestoredNodeIsAWitnessAgainOnceItHasAgreed) {

@@ -103,11 +103,11 @@ class Verification final : public Decoration {
   std::vector<Comparison> comparisons_;  // Of the present state only; the oldest first.
   Timestamp judge_at_ = Timestamp::max();
   std::optional<Result> last_result_;
-  // The round of the snapshot from which the state was loaded, which may be a copy of a wrong
-  // state. 0: there was none, or all acceptors have agreed since.
-  RoundNum copied_at_;
-  std::map<NodeId, RoundNum>
-      agreed_at_;                      // The last marker at which each node agreed with this one.
+  // A random name for a state that was loaded from a snapshot, and so may be a copy of a wrong one.
+  // 0: there was no snapshot, or all acceptors have agreed since.
+  std::uint64_t copy_ = 0;
+  // For each node, the name of its last state that agreed with this node.
+  std::map<NodeId, std::uint64_t> agreed_;
   std::uint32_t ejections_ = 0;        // Since the last agreement.
   bool warned_of_difference_ = false;  // Since the last agreement.
   bool warned_of_no_digest_ = false;
