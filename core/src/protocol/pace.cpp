@@ -26,6 +26,8 @@ void Pace::handed_over(std::uint64_t sequence, Timestamp now) {
 void Pace::written(std::uint64_t sequence, Timestamp now) {
   if (handed_sequence_ == 0 || sequence < handed_sequence_) return;
   handed_sequence_ = 0;
+  lately_ = faded_at(handed_at_);
+  learn(lately_, now.since(handed_at_));
   written_at_ = now;
   learn(write_, now.since(handed_at_));
 }
@@ -55,11 +57,15 @@ void Pace::answered(Question question, const CoordNum& coord, RoundNum first, st
   }
 }
 
+Duration Pace::faded_at(Timestamp time) const {
+  const std::int64_t halvings =
+      std::clamp<std::int64_t>(time.since(written_at_) / kHalfLife, 0, 40);
+  return lately_ / (std::int64_t{1} << halvings);
+}
+
 Duration Pace::write_time(Timestamp now) const {
-  const bool is_writing = handed_sequence_ != 0;
-  const std::int64_t halvings = (is_writing ? handed_at_ : now).since(written_at_) / kHalfLife;
-  const Duration lately = write_ / (std::int64_t{1} << std::clamp<std::int64_t>(halvings, 0, 40));
-  return is_writing ? std::max(lately, now.since(handed_at_)) : lately;
+  return handed_sequence_ == 0 ? faded_at(now)
+                               : std::max(faded_at(handed_at_), now.since(handed_at_));
 }
 
 Duration Pace::patience(Duration usual) const {

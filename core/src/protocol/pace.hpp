@@ -50,12 +50,14 @@ class Pace {
   };
 
   static void learn(Duration& smoothed, Duration sample);
+  [[nodiscard]] Duration faded_at(Timestamp time) const;
 
   Duration write_ = Duration::zero();   // From the hand-over of a record until it is durable.
   Duration answer_ = Duration::zero();  // Of a quorum.
   std::uint64_t handed_sequence_ = 0;   // That is followed; 0: none.
   Timestamp handed_at_;
   Timestamp written_at_;
+  Duration lately_ = Duration::zero();  // As write_, but it fades while the disk is idle.
   // The last few: those that were given up may still be answered.
   std::array<Followed, 8> followed_;
   std::size_t next_ = 0;

@@ -65,7 +65,8 @@ const PeerStatus* EnsureLeadership::faster(const std::vector<PeerStatus>& peers,
         failed != failures_.end() && now.since(failed->second.last) < probation_of(peer.id);
     if (!peer.could_lead || waits) continue;
     // Its write may have hung since its last report, as on a disk that all nodes share.
-    const Duration at_worst = peer.write_time + peer.reached_ago.value_or(own);
+    const Duration at_worst = peer.write_time + peer.reached_ago.value_or(own) -
+                              peer.round_trip.value_or(Duration::zero());
     if (at_worst * kTimesAsFast > own) continue;
     if (best == nullptr || priority_of(peer.id) > priority_of(best->id)) best = &peer;
   }

@@ -93,5 +93,17 @@ TEST_F(PaceTest, AWriteThatWaitsForSpaceSaysNothing) {
   EXPECT_EQ(patience(), kUsual);
 }
 
+TEST(Pace, AStallThatHasFadedDoesNotReturnWithTheNextWrite) {
+  const auto at = [](int second) { return Timestamp().after(std::chrono::seconds(second)); };
+  Pace pace;
+  pace.handed_over(1, at(0));
+  EXPECT_EQ(pace.write_time(at(8)), std::chrono::seconds(8));
+  pace.written(1, at(8));
+  EXPECT_EQ(pace.write_time(at(8)), std::chrono::seconds(4));
+  pace.handed_over(2, at(68));
+  pace.written(2, at(68));
+  EXPECT_LT(pace.write_time(at(68)), std::chrono::milliseconds(1));
+}
+
 }  // namespace
 }  // namespace synod::testing
