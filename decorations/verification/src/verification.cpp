@@ -58,6 +58,7 @@ void Verification::on_event(DecorationContext& /*context*/, const Event& event) 
     wants_marker_ = wants_marker_ || applied_ > RoundNum(0);
   } else if (const auto* installed = std::get_if<Installed>(&event)) {
     applied_ = installed->round;
+    agreed_.clear();
     copy_ = context_->prng().next() | 1;
     comparisons_.clear();
     wants_marker_ = true;
@@ -234,11 +235,12 @@ void Verification::conclude(const Comparison& comparison) {
                               "copied theirs from one node. It may be the only right one");
   } else if (&comparison != &comparisons_.back()) {
     // If each node acted on another marker, all could eject their states.
-    return;
+    warn_of(comparison, "This node ejects its state if the newest marker shows the same");
   } else if (ejections_ >= options_.ejections_max) {
     warn_of(comparison, "This node keeps its state, because it has reached ejections_max");
   } else {
     ++ejections_;
+    warned_of_difference_ = false;
     context_->eject({comparison.describe(), comparison.witnesses()});
     comparisons_.clear();
   }

@@ -76,9 +76,29 @@ TEST_F(VerdictTest, OnlyTheNewestMarkerEjects) {
   hear(1, 1, 5);
   hear(2, 1, 5);
   EXPECT_TRUE(context.ejections.empty());
+  EXPECT_EQ(context.warnings.size(), 1u);
   hear(1, 2, 5);
   hear(2, 2, 5);
   EXPECT_EQ(context.ejections.size(), 1u);
+}
+
+TEST_F(VerdictTest, WhatAgreedWithAnEarlierStateIsNoWitnessAgainstTheNext) {
+  FakeContext others(2);
+  Verification copy;
+  copy.on_start(others);
+  copy.on_event(others, Installed{RoundNum(0)});
+  const auto hear_the_copy = [&](std::uint64_t round) {
+    others.sent.clear();
+    apply_marker(copy, others, round, 7);
+    verification.on_message(context, NodeId(2), others.sent.at(0).bytes);
+  };
+  hear_the_copy(1);
+  verification.on_event(context, Installed{RoundNum(2)});
+  apply_marker(verification, context, 3, 9);
+  hear_the_copy(3);
+  hear(1, 3, 7);
+  EXPECT_EQ(verification.last_result().value().differing.size(), 2u);
+  EXPECT_TRUE(context.ejections.empty());
 }
 
 TEST_F(VerdictTest, OnlyTheAcceptorsOfTheMarkerCount) {
