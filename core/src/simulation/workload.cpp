@@ -195,7 +195,7 @@ void Workload::check_rounds(const Client& client, const EntryId& id) {
 
 void Workload::append(std::size_t index, SimulatedNode& node) {
   constexpr double kCopies = 0.1;
-  constexpr double kCertain = 0.1;
+  constexpr double kUntilCertain = 0.1;
   Client& client = clients_[index];
   ++client.attempts;
   ++stats_.appends;
@@ -204,7 +204,7 @@ void Workload::append(std::size_t index, SimulatedNode& node) {
   request.entry = client.entry;
   request.rounds = client.rounds;
   request.deadline = node.local_now().after(timeout_);
-  request.until_certain = prng_.chance(kCertain);
+  request.until_certain = prng_.chance(kUntilCertain);
   request.done = [this, index, operation](const absl::StatusOr<AppendReceipt>& result) {
     appended(index, operation, result);
   };
