@@ -122,6 +122,8 @@ template <class Predicate>
 bool Simulation::demand(Duration limit, const std::string& what, Predicate reached,
                         bool waits_for_members) {
   std::uint64_t least_behind = std::numeric_limits<std::uint64_t>::max();
+  const RoundNum last_change = world_.checker.last_change();
+  bool goal_has_moved = false;
   while (world_.checker.ok() && unrecoverable_.empty()) {
     if (run_until(limit, reached)) return true;
     // A wide window that has to be closed with no-ops, or a log that is fetched entry by entry
@@ -133,6 +135,12 @@ bool Simulation::demand(Duration limit, const std::string& what, Predicate reach
     }
     // Entries that were under way when the core was chosen may have changed which nodes are needed.
     if (!world_.checker.ok() || grow_core(waits_for_members) || !unrecoverable_.empty()) continue;
+    // An admission that was chosen meanwhile has added a window of rounds. Progress counts from
+    // there, once.
+    if (world_.checker.last_change() != last_change && !std::exchange(goal_has_moved, true)) {
+      least_behind = behind_now;
+      continue;
+    }
     world_.checker.violation(what.substr(0, 3), what.substr(5) + ": " + standings());
   }
   return false;
