@@ -2,6 +2,7 @@
 """examples/calculator/run, with a program that is built already."""
 import os
 import pathlib
+import re
 import signal
 import socket
 import subprocess
@@ -46,11 +47,22 @@ class RunScript(unittest.TestCase):
     def run_with(self, text, *arguments):
         process = self.start(*arguments)
         out, log = process.communicate(text, timeout=120)
-        return process.returncode, out, log
+        # The script may end before it has seen who leads.
+        return process.returncode, out, re.sub(r"run: node \d+ leads\n", "", log)
 
     def test_calculates_and_leaves_nothing(self):
         self.assertEqual(self.run_with("add 5\nmul 3\nsub 1\ndiv 2\n"), (0, "5\n15\n14\n7\n", ""))
         self.assertEqual(list(self.folder.iterdir()), [])
+
+    def test_says_who_leads(self):
+        process = self.start()
+        first = process.stderr.readline()
+        self.assertRegex(first, r"^run: node \d leads\n")
+        successor = int(first.split()[2]) % 3 + 1
+        process.stdin.write(f"add 0\nleader transfer {successor}\n")
+        process.stdin.flush()
+        self.assertIn(f"run: node {successor} leads\n", iter(process.stderr.readline, ""))
+        process.communicate("", timeout=120)
 
     def test_goes_on_from_where_it_was(self):
         arguments = ("--data", "kept here")
