@@ -27,7 +27,7 @@ void Delegation::Implementation::put(NodeId to, const delegation::Path& path, It
     return open.to == to && note != nullptr && note->path == path &&
            open.bytes + bytes <= options_.message_bytes;
   });
-  if (parcel == parcels_.end() || !options_.batch || SYNOD_BUGGIFY("delegation.message-of-one")) {
+  if (parcel == parcels_.end() || SYNOD_BUGGIFY("delegation.message-of-one")) {
     parcel = parcels_.insert(parcels_.end(), {to, Kind{path, {}}, 0});
   }
   parcel->bytes += bytes;

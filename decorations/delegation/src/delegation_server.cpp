@@ -19,7 +19,6 @@ void Delegation::Implementation::on_forward(delegation::Forward forward) {
   const bool goes_back = std::ranges::count(path, leader.via) > 0;
   if (!leader.is_known() || goes_back || path.size() == Leader::kHopsMax) return;
   SYNOD_MARK("delegation.passes-on");
-  stats.relayed += forward.items.size();
   path.push_back(self_);
   for (delegation::ForwardedEntry& forwarded : forward.items) {
     put(leader.via, path, std::move(forwarded));

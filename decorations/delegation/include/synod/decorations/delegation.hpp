@@ -24,13 +24,10 @@ class Delegation final : public Decoration {
     std::size_t message_bytes = 256u << 10;
     // Entries that are forwarded and not applied yet. Past it, further ones wait at this node.
     std::size_t window_bytes_max = 4u << 20;
-    // Whether the forwards of one turn share a message.
-    bool batch = true;
   };
   struct Stats {
-    std::uint64_t forwarded = 0;   // Entries sent to another node, each sending counts.
-    std::uint64_t served = 0;      // Entries appended here for others.
-    std::uint64_t relayed = 0;     // Passed on for nodes that do not reach the leader.
+    std::uint64_t forwarded = 0;  // Entries sent to another node, each sending counts.
+    std::uint64_t served = 0;     // Entries appended here for others.
   };
 
   Delegation() : Delegation(Options{}) {}
