@@ -4,4 +4,5 @@ synod_add_library(delegation
     src/delegation.cpp
     src/delegation_origin.cpp
     src/delegation_server.cpp
+    src/read_detour.cpp
   DEPENDS synod::node)

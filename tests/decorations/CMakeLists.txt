@@ -2,11 +2,13 @@ if(NOT TARGET synod_test_support)
   add_subdirectory(${PROJECT_SOURCE_DIR}/tests/support ${PROJECT_BINARY_DIR}/tests/support)
 endif()
 
-# <name>_test.cpp needs only the decoration of that name; cluster_test.cpp needs all.
+# <name>_test.cpp and <name>_scenarios_test.cpp need only the decoration of that name;
+# cluster_test.cpp needs all.
 file(GLOB sources CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *_test.cpp)
 get_property(left_out GLOBAL PROPERTY SYNOD_DECORATIONS_LEFT_OUT)
 foreach(decoration IN LISTS left_out)
-  list(REMOVE_ITEM sources ${decoration}_test.cpp cluster_test.cpp)
+  list(REMOVE_ITEM sources ${decoration}_test.cpp ${decoration}_scenarios_test.cpp
+       cluster_test.cpp)
 endforeach()
 
 synod_add_test(decorations_test LABEL decorations

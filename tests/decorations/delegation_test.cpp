@@ -388,6 +388,83 @@ TEST_F(DelegationTest, RubbishFromTheNetworkDoesNothing) {
   }
 }
 
+// --- Reads ---------------------------------------------------------------------------------------
+
+// Node 2 hears no quorum. Its first read is overdue, and node 1 has the barrier for it.
+class DelegatedReadTest : public DelegationTest {
+ protected:
+  DelegatedReadTest() {
+    lead(1, 5);
+    EXPECT_EQ(read(), ReadVerdict::kProceed);
+    pass(100);
+  }
+  ReadVerdict read(ReadRequest request = {}) {
+    request.done = [this, index = results.size()](absl::Status status) { results[index] = status; };
+    results.emplace_back();
+    const ReadVerdict verdict = place(2).delegation.on_read(context(2), request);
+    if (verdict == ReadVerdict::kProceed) in_replica.push_back(std::move(request));
+    return verdict;
+  }
+  void apply_barrier(std::size_t index) {
+    place(2).event(Applied{{RoundNum(9), {}, context(1).appends.at(index).entry}, {}, 1});
+    pass(0);
+  }
+
+  std::vector<std::optional<absl::Status>> results;
+  std::vector<ReadRequest> in_replica;
+};
+
+// The barrier may have been chosen before the second read began, and a write after it.
+TEST_F(DelegatedReadTest, ABarrierServesOnlyTheReadsThatBeganBeforeIt) {
+  EXPECT_EQ(read(), ReadVerdict::kTaken);
+  apply(2, 77, 8);
+  pass(250);
+  ASSERT_EQ(served(1), 1u);
+  EXPECT_FALSE(results[0].has_value());
+  apply_barrier(0);
+  EXPECT_EQ(results[0], absl::OkStatus());
+  apply_barrier(0);
+  EXPECT_FALSE(results[1].has_value());
+  apply_barrier(1);
+  EXPECT_EQ(results[1], absl::OkStatus());
+}
+
+TEST_F(DelegatedReadTest, AQuorumsAnswerEndsTheDetourButServesNoLaterRead) {
+  read();
+  in_replica[0].done(absl::OkStatus());
+  EXPECT_EQ(results[0], absl::OkStatus());
+  EXPECT_FALSE(results[1].has_value());
+  EXPECT_EQ(read(), ReadVerdict::kProceed);
+  in_replica[1].done(absl::OkStatus());
+  EXPECT_EQ(results[1], absl::OkStatus());
+}
+
+TEST_F(DelegatedReadTest, ANodeWithoutAStateServesNoRead) {
+  context(2).view.standing = Standing::kDisoriented;
+  apply_barrier(0);
+  EXPECT_FALSE(results[0].has_value());
+}
+
+TEST_F(DelegatedReadTest, ANodeThatTakesTheLeadAppendsTheBarrierItself) {
+  lead(2, 6);
+  pass(0);
+  EXPECT_EQ(context(2).appends.at(0).entry, context(1).appends.at(0).entry);
+}
+
+TEST_F(DelegatedReadTest, AReadByLeaseTakesNoDetour) {
+  EXPECT_EQ(read({.done = nullptr, .only_by_lease = true}), ReadVerdict::kProceed);
+}
+
+TEST_F(DelegatedReadTest, ATakenReadEndsAtItsDeadlineOrWithTheNode) {
+  read({.deadline = now().after(std::chrono::milliseconds(30)), .done = nullptr});
+  read();
+  pass(30);
+  EXPECT_EQ(results[1].value().code(), absl::StatusCode::kDeadlineExceeded);
+  EXPECT_FALSE(results[2].has_value());
+  place(2).delegation.on_shut_down(context(2));
+  EXPECT_EQ(results[2].value().code(), absl::StatusCode::kCancelled);
+}
+
 TEST(Delegation, WarnsOnceIfTheLeaderAnswersNothing) {
   Place origin(1);
   origin.event(led_by(2, 1));

@@ -89,6 +89,7 @@ void Delegation::Implementation::on_answers(NodeId from, delegation::Answers ans
 // --- Hooks ---------------------------------------------------------------------------------------
 
 void Delegation::Implementation::on_event(const Event& event) {
+  reads_.on_event(event);
   if (const auto* applied = std::get_if<Applied>(&event)) {
     const auto forwarded = forwarded_.find(applied->placed.entry.id);
     if (forwarded != forwarded_.end()) forget(forwarded);
@@ -110,12 +111,13 @@ Timestamp Delegation::Implementation::deadline() const {
     return Timestamp::max();
   }
   const bool may_resume = !backlog_.empty() && may_forward();
-  return may_resume || !parcels_.empty() ? Timestamp() : due_;
+  return may_resume || !parcels_.empty() ? Timestamp() : std::min(due_, reads_.deadline());
 }
 
 void Delegation::Implementation::on_deadline() {
   if (due_ <= context_->now()) resend();
   resume_backlog();
+  if (reads_.deadline() <= context_->now()) pursue_reads();
   flush();
 }
 
@@ -124,6 +126,7 @@ void Delegation::Implementation::shut_down() {
   forwarded_.clear();
   backlog_.clear();
   parcels_.clear();
+  reads_.shut_down();
 }
 
 Delegation::Delegation(Options options)
@@ -144,6 +147,9 @@ Timestamp Delegation::deadline() const { return implementation_->deadline(); }
 void Delegation::on_deadline(DecorationContext& /*context*/) { implementation_->on_deadline(); }
 AppendVerdict Delegation::on_append(DecorationContext& /*context*/, const AppendRequest& request) {
   return implementation_->on_append(request);
+}
+ReadVerdict Delegation::on_read(DecorationContext& /*context*/, ReadRequest& request) {
+  return implementation_->on_read(request);
 }
 void Delegation::on_shut_down(DecorationContext& /*context*/) { implementation_->shut_down(); }
 

@@ -12,12 +12,13 @@
 #include <synod/decorations/delegation.hpp>
 
 #include "delegation_note.hpp"
+#include "read_detour.hpp"
 
 namespace synod {
 
 class Delegation::Implementation {
  public:
-  explicit Implementation(Options options) : options_(options) {}
+  explicit Implementation(Options options) : options_(options), reads_(options.resend_after) {}
 
   void start(DecorationContext& context);
   void on_event(const Event& event);
@@ -25,6 +26,7 @@ class Delegation::Implementation {
   [[nodiscard]] Timestamp deadline() const;
   void on_deadline();
   AppendVerdict on_append(const AppendRequest& request);
+  ReadVerdict on_read(ReadRequest& request);
   void shut_down();
 
   [[nodiscard]] std::size_t waiting() const { return forwarded_.size() + backlog_.size(); }
@@ -72,6 +74,7 @@ class Delegation::Implementation {
   void forget(ForwardedById::iterator forwarded);
   void decide_anew();
   void resend();
+  void pursue_reads();
   void on_answer(const delegation::Answer& answer);
   void wake(Timestamp at) { due_ = at < due_ ? at : due_; }
 
@@ -82,6 +85,7 @@ class Delegation::Implementation {
                  const absl::StatusOr<AppendReceipt>& result);
 
   Options options_;
+  delegation::ReadDetour reads_;
   DecorationContext* context_ = nullptr;  // Lives as long as the node.
   NodeId self_;
   delegation::Path own_path_;

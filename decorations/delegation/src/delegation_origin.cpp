@@ -59,6 +59,19 @@ AppendVerdict Delegation::Implementation::on_append(const AppendRequest& request
   return AppendVerdict::kTaken;
 }
 
+ReadVerdict Delegation::Implementation::on_read(ReadRequest& request) {
+  return stopped_ ? ReadVerdict::kProceed : reads_.on_read(*context_, request);
+}
+
+// This node may have taken the lead since the reads began.
+void Delegation::Implementation::pursue_reads() {
+  std::optional<AppendRequest> barrier = reads_.on_deadline(*context_);
+  if (!barrier.has_value()) return;
+  const Leader leader = context_->leader();
+  if (leader.is_self()) return context_->append(*std::move(barrier));
+  put(leader.via, own_path_, {barrier->entry, {}, barrier->deadline.since(context_->now())});
+}
+
 // Forwarded entries are sent again and again. Without a window, a burst of large ones would keep
 // the leader so busy with copies that the other nodes take it for dead.
 void Delegation::Implementation::resume_backlog() {

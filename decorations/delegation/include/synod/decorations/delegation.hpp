@@ -1,7 +1,7 @@
 // File: decorations/delegation.hpp
 //
 // Appends work at every node: where another node leads, the entry is sent there instead of taking
-// the lead away from it.
+// the lead away from it. Reads take the same route if the node reaches no quorum.
 #pragma once
 
 #include <memory>
@@ -18,7 +18,8 @@ namespace synod {
 class Delegation final : public Decoration {
  public:
   struct Options {
-    // A forward that is neither answered nor applied is sent again after this.
+    // A forward that is neither answered nor applied is sent again after this. A read waits this
+    // long for a quorum before it takes the route to the leader.
     Duration resend_after = std::chrono::milliseconds(100);
     // What one message may carry; a larger entry goes alone.
     std::size_t message_bytes = 256u << 10;
@@ -46,6 +47,7 @@ class Delegation final : public Decoration {
   [[nodiscard]] Timestamp deadline() const override;
   void on_deadline(DecorationContext& context) override;
   AppendVerdict on_append(DecorationContext& context, const AppendRequest& request) override;
+  ReadVerdict on_read(DecorationContext& context, ReadRequest& request) override;
   void on_shut_down(DecorationContext& context) override;
 
  private:
