@@ -5,128 +5,142 @@
 #include <synod/probe.hpp>
 
 namespace synod {
+namespace {
 
-// Everything is done in on_deadline, once per turn, however many events there were.
-void CatchUp::wake(Timestamp at) { due_ = std::min(due_, at); }
+constexpr std::uint64_t kBytesAroundPayload = 64;
+// The node's own answer covers about this many ranges above the applied round.
+constexpr std::uint64_t kOwnRanges = 2;
+// Entries wait in memory until the rounds below them arrive, so the decoration looks only this many
+// ranges ahead for each fetch in flight.
+constexpr std::uint64_t kRangesAhead = 8;
+constexpr int kLeftOutTimeouts = 60;
 
+// While there are gaps, the rounds above them are left for later: under load they arrive anyway.
+std::vector<RoundRange> missing_rounds(const std::vector<GapRange>& gaps, RoundNum applied) {
+  std::vector<RoundRange> missing;
+  for (const GapRange& gap : gaps) missing.push_back({gap.first, gap.last});
+  if (missing.empty()) missing.push_back({applied.next(), RoundNum::max()});
+  return missing;
+}
+
+}  // namespace
+
+// Everything is done in on_deadline, once per turn, however many events there were. A node that
+// lags asks all the time, so answers keep waking the decoration.
 void CatchUp::on_event(DecorationContext& context, const Event& event) {
   if (const auto* committed = std::get_if<Committed>(&event)) {
-    on_committed(committed->placed.round);
-  } else if (const auto* progress = std::get_if<PeerProgress>(&event)) {
-    on_answer(progress->node);
-    wake(context.now());
+    note_size(committed->placed.entry.payload.size() + kBytesAroundPayload);
   } else if (const auto* gaps = std::get_if<Gaps>(&event)) {
-    if (!gaps->gaps.empty()) wake(context.now());
-  } else if (std::holds_alternative<Applied>(event)) {
-    if (!ranges_.empty()) wake(context.now());
-  } else if (std::holds_alternative<Installed>(event) ||
-             std::holds_alternative<StandingChanged>(event) ||
-             std::holds_alternative<Started>(event)) {
-    wake(context.now());
-  }
-}
-
-void CatchUp::on_answer(NodeId peer) {
-  for (Range& range : ranges_) range.answered = range.answered || range.peer == peer;
-}
-
-void CatchUp::on_committed(RoundNum round) {
-  for (Range& range : ranges_) {
-    if (range.next <= round && round <= range.last) {
-      range.next = round.next();
-      return;
+    gaps_ = gaps->gaps;
+  } else if (const auto* directive = std::get_if<Directive>(&event)) {
+    busy_leader_ = directive->leader;
+    busy_until_ = directive->at.after(options_.timeout);
+  } else if (const auto* progress = std::get_if<PeerProgress>(&event)) {
+    for (std::vector<Range>* ranges : {&ranges_, &late_}) {
+      for (Range& range : *ranges) range.is_answered |= range.peer == progress->node;
     }
+    due_ = context.now();
   }
 }
 
-// A peer that sent a part of its range is asked again for the rest. A peer that sent nothing is
-// left out for a while, so the range goes to another one. A late peer is left out for long: its
-// link may be slow, and the node's own questions adapt to that.
-void CatchUp::drop_finished(RoundNum applied, Timestamp now) {
-  std::erase_if(shunned_until_, [now](const auto& shunned) { return shunned.second <= now; });
-  for (Range& range : ranges_) {
-    range.next = std::max(range.next, applied.next());
-    if (range.next != range.first) continue;
-    if (range.answered) {
-      shunned_until_[range.peer] = now.after(options_.timeout);
-    } else if (range.expires <= now) {
-      SYNOD_MARK("catch-up.peer-does-not-answer");
-      shunned_until_[range.peer] = now.after(60 * options_.timeout);
-    }
+void CatchUp::note_size(std::uint64_t bytes) {
+  if (sample_entries_ > 1 && sample_bytes_ > options_.range_bytes) {
+    sample_bytes_ = sample_bytes_ / sample_entries_ * (sample_entries_ / 2);
+    sample_entries_ /= 2;
   }
-  std::erase_if(ranges_, [now](const Range& range) {
-    return range.answered || range.next > range.last || range.expires <= now;
+  sample_bytes_ += bytes;
+  ++sample_entries_;
+}
+
+std::uint64_t CatchUp::rounds_per_range() const {
+  const std::uint64_t mean = sample_entries_ == 0 ? 1 : sample_bytes_ / sample_entries_;
+  return std::max<std::uint64_t>(std::min(options_.range_rounds, options_.range_bytes / mean), 1);
+}
+
+// An answer begins with the first round of its range. What it lacks is a gap like any other.
+void CatchUp::drop_finished(const std::vector<RoundRange>& missing,
+                            const std::vector<PeerStatus>& peers, Timestamp now) {
+  std::erase_if(ranges_, [&](const Range& range) {
+    const RoundNum first = range.rounds.first;
+    const auto peer = std::ranges::find(peers, range.peer, &PeerStatus::id);
+    if (peer == peers.end() || peer->link == PeerLink::kDown) return true;
+    const bool is_missing = std::ranges::any_of(
+        missing, [first](const RoundRange& gap) { return gap.contains(first); });
+    if (range.is_answered && (!is_missing || peer->retained_from > first)) return true;
+    if (now < range.expires) return false;
+    SYNOD_MARK("catch-up.peer-does-not-answer");
+    late_.push_back(range);
+    return true;
   });
 }
 
-// In rotation. If all peers have dropped the range, the node itself fetches a snapshot.
-const PeerStatus* CatchUp::choose(const std::vector<PeerStatus>& peers, RoundNum first) {
-  for (std::size_t i = 0; i < peers.size(); ++i) {
-    const PeerStatus& peer = peers[turn_++ % peers.size()];
-    const bool has_range = peer.retained_from <= first && peer.applied >= first;
-    const bool answers = peer.link != PeerLink::kDown && !shunned_until_.contains(peer.id);
-    const bool is_busy = std::ranges::count(ranges_, peer.id, &Range::peer) > 0;
-    if (has_range && answers && !is_busy) return &peer;
-  }
-  return nullptr;
+// A late answer means a slow link, on which more answers would only delay the beats. But if the
+// peer has echoed a later beat and sent no answer, a message was lost.
+void CatchUp::forgive(const std::vector<PeerStatus>& peers, Timestamp now) {
+  std::erase_if(late_, [&](const Range& range) {
+    const auto peer = std::ranges::find(peers, range.peer, &PeerStatus::id);
+    const Duration overdue = now.since(range.expires);
+    const bool was_lost =
+        !range.is_answered && peer != peers.end() && peer->reached_ago.value_or(overdue) < overdue;
+    return was_lost || overdue >= kLeftOutTimeouts * options_.timeout;
+  });
 }
 
-// Asks for ranges from the lowest round on that no peer was asked for yet.
-void CatchUp::start_ranges(DecorationContext& context, const std::vector<PeerStatus>& peers,
-                           RoundNum applied, RoundNum target) {
-  const RoundNum horizon = applied.plus(options_.range_rounds * options_.in_flight_max);
-  RoundNum first = applied.next();
-  while (ranges_.size() < options_.in_flight_max) {
-    RoundNum last = std::min(target, horizon);
-    for (const Range& range : ranges_) {
-      if (range.next <= first && first <= range.last) {
-        first = range.last.next();
-      } else if (range.next > first) {
-        last = std::min(last, range.next.previous());
-        break;
+// Proposals would wait behind the answers of a leader that is at work.
+bool CatchUp::may_ask(const PeerStatus& peer, Timestamp now) const {
+  if (peer.id == busy_leader_ && now < busy_until_) return false;
+  return peer.link == PeerLink::kUp && std::ranges::count(late_, peer.id, &Range::peer) == 0 &&
+         std::ranges::count(ranges_, peer.id, &Range::peer) == 0;
+}
+
+std::optional<RoundRange> CatchUp::highest_unasked(const std::vector<RoundRange>& missing,
+                                                   RoundRange within) const {
+  const std::uint64_t size = SYNOD_BUGGIFY("catch-up.range-of-one") ? 1 : rounds_per_range();
+  for (auto gap = missing.rbegin(); gap != missing.rend(); ++gap) {
+    RoundRange rounds{std::max(gap->first, within.first), std::min(gap->last, within.last)};
+    for (const Range& asked : ranges_) {
+      if (asked.rounds.contains(rounds.last)) {
+        rounds.last = asked.rounds.first.previous();
+      } else if (asked.rounds.last < rounds.last) {
+        rounds.first = std::max(rounds.first, asked.rounds.last.next());
       }
     }
-    last = std::min(last, first.plus(options_.range_rounds - 1));
-    if (SYNOD_BUGGIFY("catch-up.range-of-one")) last = std::min(last, first);
-    const PeerStatus* const peer = first <= last ? choose(peers, first) : nullptr;
-    if (peer == nullptr) return;
-    last = std::min(last, *peer->applied);
-    ranges_.push_back({peer->id, first, first, last, context.now().after(options_.timeout)});
-    std::ranges::sort(ranges_, {}, &Range::next);
-    ++fetches_;
-    context.fetch({peer->id, first, last});
+    if (rounds.first > rounds.last) continue;
+    if (rounds.last.above(rounds.first) >= size) {
+      rounds.first = RoundNum(rounds.last.value() - size + 1);
+    }
+    return rounds;
   }
-}
-
-bool CatchUp::out_of_patience(RoundNum applied, RoundNum target, Timestamp now) {
-  if (!engaged_ && (behind_since_ == Timestamp::max() || applied >= behind_target_)) {
-    behind_since_ = now;
-    behind_target_ = target;
-  }
-  engaged_ = engaged_ || now >= behind_since_.after(options_.patience);
-  return engaged_;
+  return std::nullopt;
 }
 
 void CatchUp::on_deadline(DecorationContext& context) {
   const Timestamp now = context.now();
   const ReplicaView view = context.replica();
-  const std::vector<PeerStatus> peers = context.peers();
-  RoundNum target;
-  for (const PeerStatus& peer : peers) target = std::max(target, peer.applied.value_or(target));
   due_ = Timestamp::max();
-  drop_finished(view.applied, now);
-  // A node without a state cannot use entries.
-  if (target <= view.applied || view.standing == Standing::kDisoriented) {
-    engaged_ = false;
-    behind_since_ = Timestamp::max();
-    return;
+  // Entries are of no use to a node without a state, or to one that is about to replace it.
+  if (view.standing == Standing::kDisoriented || view.snapshots.work == SnapshotWork::kFetching) {
+    return ranges_.clear();
   }
-  if (!out_of_patience(view.applied, target, now)) {
-    return wake(behind_since_.after(options_.patience));
+  const std::vector<RoundRange> missing = missing_rounds(gaps_, view.applied);
+  std::vector<PeerStatus> peers = context.peers();
+  forgive(peers, now);
+  drop_finished(missing, peers, now);
+  const RoundNum lowest = view.applied.plus(kOwnRanges * rounds_per_range()).next();
+  const RoundNum highest =
+      view.applied.plus(kRangesAhead * options_.in_flight_max * rounds_per_range());
+  std::ranges::stable_sort(peers, {}, &PeerStatus::round_trip);
+  for (const PeerStatus& peer : peers) {
+    if (ranges_.size() == options_.in_flight_max || !may_ask(peer, now)) continue;
+    const std::optional<RoundRange> rounds =
+        highest_unasked(missing, {std::max(lowest, peer.retained_from),
+                                  std::min(highest, peer.applied.value_or(RoundNum()))});
+    if (!rounds.has_value()) continue;
+    ranges_.push_back({peer.id, *rounds, now.after(options_.timeout)});
+    std::ranges::sort(ranges_, std::greater(), [](const Range& each) { return each.rounds.first; });
+    context.fetch({peer.id, rounds->first, rounds->last});
   }
-  start_ranges(context, peers, view.applied, target);
-  wake(now.after(options_.timeout));
-  for (const Range& range : ranges_) wake(range.expires);
+  for (const Range& range : ranges_) due_ = std::min(due_, range.expires);
 }
 
 }  // namespace synod

@@ -1,6 +1,9 @@
 #include "simulation/tool/decorate.hpp"
 
 #include <synod/decorations/recommended.hpp>
+#ifdef SYNOD_HAS_CATCH_UP
+#include <synod/decorations/catch_up.hpp>
+#endif
 #ifdef SYNOD_HAS_DELEGATION
 #include <synod/decorations/delegation.hpp>
 #endif
@@ -18,6 +21,9 @@ namespace synod::simulation::tool {
 std::vector<std::unique_ptr<Decoration>> decorate(NodeId node) {
   DecorationList decorations = choose_decorations({.with = "all"}).value();
   [[maybe_unused]] const bool is_even = node.value() % 2 == 0;
+#ifdef SYNOD_HAS_CATCH_UP
+  set_options<CatchUp>(decorations, {.range_rounds = is_even ? 2u : 8u});
+#endif
 #ifdef SYNOD_HAS_DELEGATION
   if (is_even) set_options<Delegation>(decorations, {.window_bytes_max = 16});
 #endif

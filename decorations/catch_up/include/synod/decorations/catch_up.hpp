@@ -3,32 +3,30 @@
 // Helps a node that fell behind to catch up with the others quickly.
 #pragma once
 
-#include <map>
+#include <optional>
 #include <vector>
 
 #include <synod/decoration.hpp>
 
 namespace synod {
 
-// Fetches what the node missed in ranges of bounded size, several in flight, over different peers,
-// each with a time-out. Where no peer has a range any more, the replica itself goes over to a
-// snapshot as soon as a peer says so; this decoration then waits and goes on above it.
+// The node itself fetches the rounds that it lacks from the lowest one upwards, or a snapshot if
+// they are gone. This decoration fetches higher ones downwards, from several peers at once. So the
+// two seldom ask for the same round, and a fetch that fails here never holds the node up.
 class CatchUp final : public Decoration {
  public:
   struct Options {
-    std::uint64_t range_rounds = 1024;  // What one fetch asks for at the most.
-    std::uint32_t in_flight_max = 4;    // Fetches without an answer.
+    // What one fetch asks for at the most. Keep both at about half of Limits::fetch_entries_max
+    // and fetch_bytes_max: the decoration leaves the lowest two ranges to the node.
+    std::uint64_t range_rounds = 2048;
+    std::uint64_t range_bytes = 512u << 10;  // Estimated from the latest entries.
+    std::uint32_t in_flight_max = 4;         // Fetches without an answer; one for each peer.
     // A fetch without an answer is given to another peer after this.
     Duration timeout = std::chrono::milliseconds(500);
-    // Rounds that may be missing for this long before anything is done: ordinary messages that
-    // overtake each other close such gaps by themselves.
-    Duration patience = std::chrono::milliseconds(50);
   };
 
   CatchUp() : CatchUp(Options{}) {}
   explicit CatchUp(Options options) : options_(options) {}
-
-  [[nodiscard]] std::uint64_t fetches() const { return fetches_; }
 
   [[nodiscard]] std::string_view name() const override { return "catch_up"; }
   void on_event(DecorationContext& context, const Event& event) override;
@@ -38,31 +36,29 @@ class CatchUp final : public Decoration {
  private:
   struct Range {
     NodeId peer;
-    RoundNum first;  // As it was asked for.
-    RoundNum next;  // The lowest round of it that is not known to be here.
-    RoundNum last;
+    RoundRange rounds;
     Timestamp expires;
-    bool answered = false;
+    bool is_answered = false;  // The peer has answered a fetch since: this one, or the node's own.
   };
 
-  void on_committed(RoundNum round);
-  void on_answer(NodeId peer);
-  void wake(Timestamp at);
-  void drop_finished(RoundNum applied, Timestamp now);
-  [[nodiscard]] bool out_of_patience(RoundNum applied, RoundNum target, Timestamp now);
-  void start_ranges(DecorationContext& context, const std::vector<PeerStatus>& peers,
-                    RoundNum applied, RoundNum target);
-  [[nodiscard]] const PeerStatus* choose(const std::vector<PeerStatus>& peers, RoundNum first);
+  void note_size(std::uint64_t bytes);
+  [[nodiscard]] std::uint64_t rounds_per_range() const;
+  void drop_finished(const std::vector<RoundRange>& missing, const std::vector<PeerStatus>& peers,
+                     Timestamp now);
+  void forgive(const std::vector<PeerStatus>& peers, Timestamp now);
+  [[nodiscard]] bool may_ask(const PeerStatus& peer, Timestamp now) const;
+  [[nodiscard]] std::optional<RoundRange> highest_unasked(const std::vector<RoundRange>& missing,
+                                                          RoundRange within) const;
 
   Options options_;
-  std::vector<Range> ranges_;                  // By ascending rounds.
-  std::map<NodeId, Timestamp> shunned_until_;  // Peers whose last fetch brought nothing.
-  std::size_t turn_ = 0;                       // Whose turn it is to be asked.
-  bool engaged_ = false;                       // Patience is over.
-  Timestamp behind_since_ = Timestamp::max();
-  RoundNum behind_target_;  // What was missing then.
+  std::vector<GapRange> gaps_;
+  std::vector<Range> ranges_;  // In flight, by descending rounds.
+  std::vector<Range> late_;    // Their peers are left out.
+  NodeId busy_leader_;
+  Timestamp busy_until_;
+  std::uint64_t sample_entries_ = 0;  // Of the latest commits.
+  std::uint64_t sample_bytes_ = 0;
   Timestamp due_ = Timestamp::max();
-  std::uint64_t fetches_ = 0;
 };
 
 }  // namespace synod
