@@ -3,12 +3,14 @@
 #include <gtest/gtest.h>
 
 #include "decorations/fake_context.hpp"
+#include "support/small_cluster.hpp"
 
 namespace synod::testing {
 namespace {
 
 class TrackLeadershipTest : public ::testing::Test {
  protected:
+  TrackLeadershipTest() { leadership.on_start(context); }
   void see(const Event& event) { leadership.on_event(context, event); }
 
   FakeContext context{1};
@@ -42,6 +44,57 @@ TEST_F(TrackLeadershipTest, TellsOfAnotherLeaderButNotOfAnotherRouteOrNumber) {
   see(led_by(3, 7));
   see(LeaderChanged{});
   EXPECT_EQ(told, (std::vector<std::uint64_t>{2, 3, 0}));
+}
+
+TEST_F(TrackLeadershipTest, EachViewHasItsOwnRoundsAndTimes) {
+  EXPECT_FALSE(leadership.lax().has_value());
+  context.table[0].heard_ago = Duration(20);
+  context.table[1].heard_ago = Duration(30);
+  see(LeaderChanged{{coord(5, 2), Timestamp(100), NodeId(3), 2}});
+  EXPECT_FALSE(leadership.strict().value().rounds.has_value());
+  see(Committed{{RoundNum(3), coord(4, 1), {}}});
+  see(Committed{{RoundNum(7), coord(5, 2), {}}});
+  see(Committed{{RoundNum(4), coord(5, 2), {}}});
+  see(Directive{DirectiveKind::kPrepare, NodeId(3), RoundNum(8), coord(6, 3), Timestamp(200)});
+  const TrackLeadership::View strict = leadership.strict().value();
+  EXPECT_EQ(strict.rounds, (RoundRange{RoundNum(4), RoundNum(7)}));
+  EXPECT_EQ(strict.since, Timestamp(100));
+  EXPECT_EQ(strict.heard_ago, Duration(20));
+  const TrackLeadership::View lax = leadership.lax().value();
+  EXPECT_EQ(lax.rounds, (RoundRange{RoundNum(8), RoundNum(8)}));
+  EXPECT_EQ(lax.since, Timestamp(200));
+  EXPECT_EQ(lax.heard_ago, Duration(30));
+  see(led_by(3, 6));
+  EXPECT_EQ(leadership.strict().value().rounds, lax.rounds);
+}
+
+TEST(TrackLeadershipClusterTest, ShowsAnIdleLeaderThenItsSilenceThenItsSuccessor) {
+  using std::chrono::milliseconds;
+  std::map<std::uint64_t, TrackLeadership*> at;
+  SmallCluster cluster(3, [&at](NodeId node) {
+    SmallCluster::Decorations decorations;
+    auto leadership = std::make_unique<TrackLeadership>();
+    at[node.value()] = leadership.get();
+    decorations.push_back(std::move(leadership));
+    return decorations;
+  });
+  cluster.start_all();
+  ASSERT_TRUE(cluster.run_until_active() && cluster.settle(*cluster.append(1)));
+  cluster.world.run_for(milliseconds(10'000));
+  const RoundNum last = cluster.view(1).applied;
+  const TrackLeadership::View idle = at[3]->strict().value();
+  EXPECT_EQ(idle.coord, cluster.view(1).mandate);
+  EXPECT_EQ(idle.rounds, (RoundRange{cluster.view(1).mandate_from, last}));
+  EXPECT_LE(idle.heard_ago.value(), milliseconds(250));
+  EXPECT_EQ(at[1]->strict().value().heard_ago, Duration::zero());
+
+  cluster.cut({1}, {2, 3});
+  const Timestamp cut_at = cluster.world.now();
+  cluster.world.run_for(milliseconds(400));
+  EXPECT_EQ(at[3]->strict().value().heard_ago, *idle.heard_ago + milliseconds(400));
+  ASSERT_TRUE(cluster.run_until([&] { return at[3]->leader() > NodeId(1); }));
+  EXPECT_GT(at[3]->strict().value().since, cut_at);
+  EXPECT_EQ(at[3]->strict().value().rounds.value().first, last.next());
 }
 
 }  // namespace

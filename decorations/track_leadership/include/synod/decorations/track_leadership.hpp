@@ -18,9 +18,25 @@ class TrackLeadership final : public Decoration {
  public:
   using Subscriber = absl::AnyInvocable<void(std::optional<NodeId>)>;
 
+  // What this node knows of one leader or candidate.
+  struct View {
+    CoordNum coord;  // Its number. `coord.proposer` is the node.
+    // The lowest and the highest round in which this node has seen it campaign, propose or commit.
+    // Its mandate may begin earlier, and has no last round. Empty if this node has seen none.
+    std::optional<RoundRange> rounds = {};
+    Timestamp since = {};  // When it became the leader or the candidate, by this node's clock.
+    // Time since its last message to this node: zero if it is this node, empty if none has come.
+    std::optional<Duration> heard_ago = {};
+  };
+
+  // The leader; nothing if this node reaches none.
+  [[nodiscard]] std::optional<View> strict() const;
+  // The same, unless this node has followed a later candidate: then that one.
+  [[nodiscard]] std::optional<View> lax() const;
+
   // The node that leads, which may be this one; nothing if this node reaches no leader.
   [[nodiscard]] std::optional<NodeId> leader() const;
-  // The same, unless this node has promised to a later candidate: then that one.
+  // The node of lax().
   [[nodiscard]] std::optional<NodeId> lax_leader() const;
   [[nodiscard]] bool leading() const { return record_.is_self(); }
   // The leader's coordination number, when this node learned of it, and the route to the leader.
@@ -30,11 +46,20 @@ class TrackLeadership final : public Decoration {
   void subscribe(Subscriber subscriber);
 
   [[nodiscard]] std::string_view name() const override { return "track_leadership"; }
+  void on_start(DecorationContext& context) override;
   void on_event(DecorationContext& context, const Event& event) override;
 
  private:
+  void on_leader(const Leader& next);
+  void note_round(const CoordNum& coord, RoundNum round);
+  [[nodiscard]] bool has_candidate() const { return latest_.coord > last_leader_.coord; }
+  [[nodiscard]] View as_of_now(View view) const;
+
+  const DecorationContext* context_ = nullptr;
+  NodeId self_;
   Leader record_;
-  CoordNum candidate_;  // Zero once a leader has reached its number.
+  View last_leader_;  // It stays while this node reaches no leader.
+  View latest_;       // The highest number that this node has followed.
   std::vector<Subscriber> subscribers_;
 };
 
