@@ -104,8 +104,9 @@ void Verification::on_deadline(DecorationContext& context) {
 
 void Verification::verify_now() {
   wants_marker_ = true;
-  // Outside of a hook, only a request wakes the node.
-  if (context_ != nullptr && marker_deadline() != Timestamp::max()) ask_for_marker();
+  // Outside of a hook, only a request wakes the node. A marker that must wait is appended in a
+  // later turn: the next beat causes one.
+  if (context_ != nullptr && marker_deadline() <= context_->now()) ask_for_marker();
 }
 
 void Verification::on_applied(const Applied& applied) {

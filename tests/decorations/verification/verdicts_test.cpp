@@ -115,6 +115,14 @@ TEST_F(VerdictTest, ANodeWithANewMemoryDoesNotCountAgain) {
   EXPECT_EQ(verification.last_result().value().differing, std::vector{NodeId(2)});
 }
 
+TEST_F(VerdictTest, ALeaderThatIsAskedItselfStillGivesTheLastMarkerItsTime) {
+  context.view.leader = led_by(3, 1, 0).leader;
+  verification.verify_now();
+  EXPECT_TRUE(context.appends.empty());
+  context.pass(Verification::Options().repeat_after, {&verification});
+  EXPECT_EQ(context.appends.size(), 1u);
+}
+
 TEST_F(VerdictTest, KeepsTheDigestsOfEightMarkers) {
   for (std::uint64_t round = 2; round <= 9; ++round) apply_marker(verification, context, round, 7);
   context.sent.clear();
