@@ -49,6 +49,7 @@ void TcpPeer::adopt(TcpConnection& connection) {
   failures_ = 0;
   stranger_ = false;
   complained_ = false;
+  may_be_gone_ = false;
   if (connection.is_dialled()) {
     session_found_ = connection.peer().session;
     doubted_ = false;
