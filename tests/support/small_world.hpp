@@ -86,7 +86,7 @@ class WorldStorage final : public Storage {
   WriteStart write(const WriteBatch& batch, WriteDone done) override;
   void save(const SnapshotPart& part, WriteDone done) override;
   void read(const SnapshotRange& range, SnapshotReadDone done) override;
-  void hold(std::optional<RoundNum> round) override { disk_->snapshots.hold(round); }
+  void hold(const std::set<RoundNum>& rounds) override { disk_->snapshots.hold(rounds); }
   std::uint64_t size() const override { return disk_->records.size(); }
 
   // Ends the write that is under way; false where there is none.

@@ -64,7 +64,7 @@ class Journal : public Storage {
   [[nodiscard]] WriteStart write(const WriteBatch& batch, WriteDone done) override;
   void save(const SnapshotPart& part, WriteDone done) override;
   void read(const SnapshotRange& range, SnapshotReadDone done) override;
-  void hold(std::optional<RoundNum> round) override;
+  void hold(const std::set<RoundNum>& rounds) override;
   [[nodiscard]] std::uint64_t size() const override;
   [[nodiscard]] std::optional<std::uint64_t> space_left() override;
   void keep_free(std::uint64_t bytes) override;

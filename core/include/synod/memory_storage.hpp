@@ -21,7 +21,7 @@ class MemoryStorage final : public Storage {
   [[nodiscard]] WriteStart write(const WriteBatch& batch, WriteDone done) override;
   void save(const SnapshotPart& part, WriteDone done) override;
   void read(const SnapshotRange& range, SnapshotReadDone done) override;
-  void hold(std::optional<RoundNum> round) override { snapshots_.hold(round); }
+  void hold(const std::set<RoundNum>& rounds) override { snapshots_.hold(rounds); }
   [[nodiscard]] std::uint64_t size() const override { return 0; }
 
  private:

@@ -61,6 +61,10 @@ class Runner final : private Receiver {
   void take_snapshot(SnapshotDone done);
   // The same, and then reads the whole snapshot into memory.
   void copy_snapshot(SnapshotCopied done);
+  // The newest snapshot that the storage has saved since the start, if there is one. The caller may
+  // read it from the storage until it calls release_snapshot(). There is one such caller at a time.
+  [[nodiscard]] std::optional<SavedSnapshot> hold_snapshot();
+  void release_snapshot();
   void install_snapshot(SnapshotPtr snapshot);
   void eject(std::string reason);
 

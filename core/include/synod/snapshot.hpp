@@ -7,8 +7,10 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <optional>
+#include <set>
 
 #include <synod/bytes.hpp>
 #include <synod/types.hpp>
@@ -54,18 +56,19 @@ class MemorySnapshots {
   void save(const SnapshotPart& part);
   // Empty if that snapshot is gone.
   [[nodiscard]] std::optional<Payload> read(const SnapshotRange& range) const;
-  void hold(std::optional<RoundNum> round) { held_ = round.has_value() ? find(*round) : nullptr; }
+  void hold(const std::set<RoundNum>& rounds);
 
   // The newest complete snapshot, if there is one.
   [[nodiscard]] const SnapshotPtr& newest() const { return newest_; }
   [[nodiscard]] std::optional<SavedSnapshot> saved() const;
 
  private:
-  [[nodiscard]] SnapshotPtr find(RoundNum round) const;
+  void forget_replaced();
 
   Bytes unfinished_;
   SnapshotPtr newest_;
-  SnapshotPtr held_;
+  std::map<RoundNum, SnapshotPtr> kept_;  // The newest one, and those that are held.
+  std::set<RoundNum> held_;
 };
 
 }  // namespace synod

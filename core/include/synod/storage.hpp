@@ -7,6 +7,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -72,16 +73,16 @@ class Storage {
   [[nodiscard]] virtual WriteStart write(const WriteBatch& batch, WriteDone done) = 0;
   // Saves the next part of a snapshot. Saves may overlap with writes and reads, but not with each
   // other. Once its last part is saved, the snapshot is durable and replaces any of the same round.
-  // The storage may then remove older snapshots, except one that is held. It discards an unfinished
-  // snapshot when it reports ResourceExhausted, and when it receives a part at offset 0. To cancel
-  // a snapshot, the node saves an empty part at offset 0.
+  // The storage may then remove older snapshots, except those that are held. It discards an
+  // unfinished snapshot when it reports ResourceExhausted, and when it receives a part at offset 0.
+  // To cancel a snapshot, the node saves an empty part at offset 0.
   virtual void save(const SnapshotPart& part, WriteDone done) = 0;
   // Returns exactly the bytes that were saved, or an error if they are gone or damaged. Several
   // reads may be under way; they complete in order. A running node retries its own reads
   // after ResourceExhausted.
   virtual void read(const SnapshotRange& range, SnapshotReadDone done) = 0;
-  // Keeps this snapshot until the next call, even if a newer one replaces it: the node sends it.
-  virtual void hold(std::optional<RoundNum> round) = 0;
+  // Keeps these snapshots until the next call, even if newer ones replace them.
+  virtual void hold(const std::set<RoundNum>& rounds) = 0;
   // Bytes that it takes up, about.
   [[nodiscard]] virtual std::uint64_t size() const = 0;
   // The free bytes as last measured; empty if unknown. The node calls this up to twice a second,

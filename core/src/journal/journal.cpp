@@ -39,7 +39,7 @@ class Journal::Implementation : public std::enable_shared_from_this<Implementati
   void write(const WriteBatch& batch, WriteDone done);
   void save(const SnapshotPart& part, WriteDone done);
   void read(const SnapshotRange& range, SnapshotReadDone done);
-  void hold(std::optional<RoundNum> round);
+  void hold(const std::set<RoundNum>& rounds);
   [[nodiscard]] std::optional<std::uint64_t> space_left() { return files_.space_left(); }
   [[nodiscard]] std::uint64_t size() const {
     return segments_->size() + snapshots_->unfinished_bytes() + sweeper_->bytes();
@@ -337,8 +337,8 @@ void Journal::Implementation::read(const SnapshotRange& range, SnapshotReadDone 
   snapshots_->read(range, guarded(std::move(done)));
 }
 
-void Journal::Implementation::hold(std::optional<RoundNum> round) {
-  snapshots_->hold(round);
+void Journal::Implementation::hold(const std::set<RoundNum>& rounds) {
+  snapshots_->hold(rounds);
   remove_old_snapshots();
 }
 
@@ -380,7 +380,7 @@ void Journal::read(const SnapshotRange& range, SnapshotReadDone done) {
   implementation_->read(range, std::move(done));
 }
 
-void Journal::hold(std::optional<RoundNum> round) { implementation_->hold(round); }
+void Journal::hold(const std::set<RoundNum>& rounds) { implementation_->hold(rounds); }
 
 std::optional<std::uint64_t> Journal::space_left() { return implementation_->space_left(); }
 

@@ -133,7 +133,7 @@ void SnapshotFiles::read(const SnapshotRange& range, SnapshotReadDone done) {
 std::vector<RoundNum> SnapshotFiles::forget_before(RoundNum round) {
   std::vector<RoundNum> forgotten;
   for (const auto& [older, checksums] : saved_) {
-    if (older < round && older != held_) forgotten.push_back(older);
+    if (older < round && !held_.contains(older)) forgotten.push_back(older);
   }
   for (const RoundNum older : forgotten) saved_.erase(older);
   return forgotten;

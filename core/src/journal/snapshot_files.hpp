@@ -3,7 +3,7 @@
 
 #include <map>
 #include <memory>
-#include <optional>
+#include <set>
 #include <vector>
 
 #include <synod/file_system.hpp>
@@ -44,8 +44,8 @@ class SnapshotFiles : public std::enable_shared_from_this<SnapshotFiles> {
   // These three are those of Storage.
   void save(const SnapshotPart& part, Incarnation memory, WriteDone done);
   void read(const SnapshotRange& range, SnapshotReadDone done);
-  void hold(std::optional<RoundNum> round) { held_ = round; }
-  // Forgets the snapshots before `round`, except the held one. The caller removes their files.
+  void hold(const std::set<RoundNum>& rounds) { held_ = rounds; }
+  // Forgets the snapshots before `round`, except the held ones. The caller removes their files.
   [[nodiscard]] std::vector<RoundNum> forget_before(RoundNum round);
 
   // 0 if there is none.
@@ -62,7 +62,7 @@ class SnapshotFiles : public std::enable_shared_from_this<SnapshotFiles> {
   Owner owner_;
   std::map<RoundNum, BlockChecksums> saved_;
   BlockChecksums unfinished_;
-  std::optional<RoundNum> held_;
+  std::set<RoundNum> held_;
 };
 
 }  // namespace synod::journal_format

@@ -17,6 +17,7 @@ synod_add_library(node
     runner_turn.cpp
     sessions.cpp
     snapshot_callers.cpp
+    snapshot_holds.cpp
     snapshot_schedule.cpp
     status.cpp
     write_queue.cpp

@@ -291,6 +291,8 @@ void Runner::take_snapshot(SnapshotDone done) {
   implementation_->take_snapshot(std::move(done));
 }
 void Runner::copy_snapshot(SnapshotCopied done) { implementation_->take_snapshot(std::move(done)); }
+std::optional<SavedSnapshot> Runner::hold_snapshot() { return implementation_->holds().lend(); }
+void Runner::release_snapshot() { implementation_->holds().take_back(); }
 void Runner::install_snapshot(SnapshotPtr snapshot) {
   implementation_->queue(InstallSnapshot{std::move(snapshot)});
 }

@@ -20,6 +20,7 @@
 #include "node/disk_watch.hpp"
 #include "node/log_questions.hpp"
 #include "node/snapshot_callers.hpp"
+#include "node/snapshot_holds.hpp"
 #include "node/snapshot_schedule.hpp"
 #include "node/write_queue.hpp"
 
@@ -41,6 +42,7 @@ class Runner::Implementation {
   void receive(std::span<Received> received);
   void warn(std::string text);
   void take_snapshot(SnapshotCallers::Done done);
+  [[nodiscard]] SnapshotHolds& holds() { return holds_; }
   // Stepped in the next turn.
   void queue(Input input);
   void shut_down(absl::AnyInvocable<void()> done);
@@ -295,7 +297,7 @@ class Runner::Implementation {
   SnapshotSchedule schedule_{options_.snapshot_every_bytes, options_.storage_retry};
   SnapshotCallers snapshot_callers_{runtime_, storage_};
   std::optional<SnapshotPart> part_;  // Until it is saved.
-  std::optional<RoundNum> held_snapshot_;
+  SnapshotHolds holds_{storage_};
 
   // Those that wait.
   AppendWaiters waiters_;

@@ -117,10 +117,7 @@ void Runner::Implementation::on(const SnapshotTaken& taken) {
 
 void Runner::Implementation::pass_on_snapshot_work() {
   if (output_.checkpoint) schedule_.checkpoint_begun(output_.checkpoint_round);
-  if (held_snapshot_ != output_.held_snapshot) {
-    held_snapshot_ = output_.held_snapshot;
-    storage_.hold(held_snapshot_);
-  }
+  holds_.set_sent(output_.held_snapshot);
   for (const SnapshotRead& read : output_.snapshot_reads) start_read(read);
   if (!output_.snapshot_part.has_value()) return;
   part_ = std::move(output_.snapshot_part);
@@ -169,6 +166,7 @@ void Runner::Implementation::on_part_saved(const absl::Status& status) {
   if (!status.ok()) return fail(status);
   schedule_.part_saved(part.size_min);
   if (part.is_last) schedule_.saved({part.round, part.size_min});
+  if (part.is_last) holds_.saved({part.round, part.size_min});
   step(PartSaved{});
 }
 

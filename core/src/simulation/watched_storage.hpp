@@ -41,7 +41,7 @@ class WatchedStorage final : public Storage {
   void read(const SnapshotRange& range, SnapshotReadDone done) override {
     storage_.read(range, std::move(done));
   }
-  void hold(std::optional<RoundNum> round) override { storage_.hold(round); }
+  void hold(const std::set<RoundNum>& rounds) override { storage_.hold(rounds); }
   [[nodiscard]] std::uint64_t size() const override { return storage_.size(); }
   [[nodiscard]] std::optional<std::uint64_t> space_left() override { return storage_.space_left(); }
   void keep_free(std::uint64_t bytes) override { storage_.keep_free(bytes); }

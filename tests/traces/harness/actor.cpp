@@ -128,7 +128,7 @@ void Actor::take(std::vector<Outgoing>& messages, std::vector<Event>& events) {
   move_to(output.lazy_records, lazy_);
   move_to(output.events, events);
   move_to(output.snapshot_reads, reads_);
-  snapshots_.hold(output.held_snapshot);
+  snapshots_.hold(output.held_snapshot ? std::set{*output.held_snapshot} : std::set<RoundNum>());
   if (output.snapshot_part.has_value()) part_ = output.snapshot_part;
   last_sequence_ = output.sequence;
   // A disk that is fast takes the lazy ones at once as well.

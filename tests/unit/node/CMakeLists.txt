@@ -7,6 +7,7 @@ synod_add_test(synod_unit_node LABEL unit
     append_waiters_test.cpp
     disk_watch_test.cpp
     retry_test.cpp
+    snapshot_holds_test.cpp
     snapshot_schedule_test.cpp
     status_test.cpp
     write_queue_test.cpp

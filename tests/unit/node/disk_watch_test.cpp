@@ -11,7 +11,7 @@ class StorageWithSpace final : public Storage {
   WriteStart write(const WriteBatch& /*batch*/, WriteDone /*done*/) override { return {}; }
   void save(const SnapshotPart& /*part*/, WriteDone /*done*/) override {}
   void read(const SnapshotRange& /*range*/, SnapshotReadDone /*done*/) override {}
-  void hold(std::optional<RoundNum> /*round*/) override {}
+  void hold(const std::set<RoundNum>& /*rounds*/) override {}
   std::uint64_t size() const override { return 0; }
   std::optional<std::uint64_t> space_left() override { return left; }
 

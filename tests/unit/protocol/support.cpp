@@ -200,7 +200,7 @@ void Nodes::turn(std::uint64_t id) {
     ++node.turns;
     Output& out = node.output;
     node.events.insert(node.events.end(), out.events.begin(), out.events.end());
-    node.snapshots.hold(out.held_snapshot);
+    node.snapshots.hold(out.held_snapshot ? std::set{*out.held_snapshot} : std::set<RoundNum>());
     for (const SnapshotRead& read : out.snapshot_reads) step(id, answered(read, node.snapshots));
     if (out.snapshot_part.has_value()) {
       node.snapshots.save(*out.snapshot_part);

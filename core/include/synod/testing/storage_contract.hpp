@@ -232,15 +232,18 @@ TEST_P(StorageContract, ASnapshotReplacesOneOfTheSameRound) {
   EXPECT_EQ(read(5, 0, 7), "fetched");
 }
 
-TEST_P(StorageContract, AHeldSnapshotOutlivesNewerOnes) {
+TEST_P(StorageContract, HeldSnapshotsOutliveNewerOnes) {
   load();
   ASSERT_TRUE(write({IdentityRecord{kMemory}}).ok());
+  ASSERT_TRUE(save(4, "sent").ok());
+  under_test_->storage().hold({RoundNum(4)});
   ASSERT_TRUE(save(5, "held").ok());
-  under_test_->storage().hold(RoundNum(5));
+  under_test_->storage().hold({RoundNum(4), RoundNum(5)});
   for (std::uint64_t round = 6; round < 9; ++round) {
     ASSERT_TRUE(write(WriteBatch{{IdentityRecord{kMemory}}, true, RoundNum(round)}).ok());
     ASSERT_TRUE(save(round, "newer").ok());
   }
+  EXPECT_EQ(read(4, 0, 4), "sent");
   EXPECT_EQ(read(5, 0, 4), "held");
   EXPECT_EQ(read(8, 0, 5), "newer");
 }

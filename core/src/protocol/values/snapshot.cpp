@@ -29,15 +29,23 @@ void MemorySnapshots::save(const SnapshotPart& part) {
   ByteWriter(unfinished_).raw(part.bytes.bytes());
   if (!part.is_last) return;
   newest_ = std::make_shared<Snapshot>(Snapshot{part.round, std::exchange(unfinished_, {})});
+  kept_[part.round] = newest_;
+  forget_replaced();
 }
 
-SnapshotPtr MemorySnapshots::find(RoundNum round) const {
-  if (newest_ != nullptr && newest_->round == round) return newest_;
-  return held_ != nullptr && held_->round == round ? held_ : nullptr;
+void MemorySnapshots::hold(const std::set<RoundNum>& rounds) {
+  held_ = rounds;
+  forget_replaced();
+}
+
+void MemorySnapshots::forget_replaced() {
+  std::erase_if(kept_, [this](const auto& each) {
+    return each.second != newest_ && !held_.contains(each.first);
+  });
 }
 
 std::optional<Payload> MemorySnapshots::read(const SnapshotRange& range) const {
-  const SnapshotPtr snapshot = find(range.round);
+  const SnapshotPtr snapshot = kept_.contains(range.round) ? kept_.at(range.round) : nullptr;
   if (snapshot == nullptr || range.offset + range.size > snapshot->bytes.size())
     return std::nullopt;
   return Payload(snapshot, std::span(snapshot->bytes).subspan(range.offset, range.size));
