@@ -14,6 +14,7 @@ synod_add_test(simulation_test LABEL simulation
     scheduler_test.cpp
     seeds_test.cpp
     snapshot_interruption_test.cpp
+    snapshot_rate_test.cpp
     snapshot_transfer_test.cpp
     state_ledger_test.cpp
     strangers_test.cpp

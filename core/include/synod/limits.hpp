@@ -53,6 +53,8 @@ struct Limits {
   // The bytes of a snapshot in one message, and in one write to the storage.
   std::uint32_t snapshot_chunk_bytes = 256u << 10;
   std::uint32_t snapshot_part_bytes = 2u << 20;
+  // The bytes of snapshots that this node sends in a second, to all nodes together. 0: no limit.
+  std::uint64_t snapshot_rate_max = 0;
   // Entries kept in memory, beyond retained_bytes_max, for members that fetch a snapshot from this
   // node. At a quarter of this limit, the leader slows appends. Above it, the transfer restarts.
   std::uint64_t backlog_bytes_max = 512u << 20;

@@ -19,8 +19,10 @@ class Allowance {
   explicit Allowance(std::uint64_t rate) : rate_(rate) {}
 
   [[nodiscard]] std::uint64_t rate() const { return rate_; }
-  [[nodiscard]] bool is_left(Timestamp now) const {
-    return rate_ == 0 || paid_at_ < now.after(std::chrono::milliseconds(100));
+  [[nodiscard]] bool is_left(Timestamp now) const { return rate_ == 0 || left_at() <= now; }
+  // From then on is_left() holds.
+  [[nodiscard]] Timestamp left_at() const {
+    return paid_at_.after(Duration(1) - std::chrono::milliseconds(100));
   }
   void spend(std::uint64_t bytes, Timestamp now) {
     if (rate_ != 0)

@@ -299,7 +299,7 @@ Timestamp Replica::Implementation::deadline() const {
   if (halted()) return Timestamp::max();
   Timestamp deadline = std::min({founding_.deadline(), election_.deadline(), proposer_.deadline(),
                                  reads_.deadline(), readmission_.deadline(), leadership_.deadline(),
-                                 canvass_.deadline(), snapshots_.receiver().deadline(), beat_at_});
+                                 canvass_.deadline(), snapshots_.deadline(), beat_at_});
   if (may_fetch()) deadline = std::min(deadline, fetcher_.deadline(learner_.applied()));
   if (lacks_state()) deadline = std::min(deadline, fetcher_.state_deadline());
   if (reads_.waits_for_lease()) deadline = std::min(deadline, lease_.deadline());

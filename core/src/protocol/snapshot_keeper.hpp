@@ -1,6 +1,7 @@
 // Decides which snapshot the node takes, saves or loads next, and when a checkpoint is due.
 #pragma once
 
+#include <algorithm>
 #include <optional>
 
 #include "protocol/learner.hpp"
@@ -38,6 +39,9 @@ class SnapshotKeeper {
   void give(SnapshotPtr snapshot);
   // Call it in every turn.
   void settle();
+  [[nodiscard]] Timestamp deadline() const {
+    return std::min(sender_.deadline(), receiver_.deadline());
+  }
   void on(NodeId from, const SnapshotRequest& request);
   void on(const PartSaved& saved);
 

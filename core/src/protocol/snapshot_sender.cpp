@@ -26,7 +26,7 @@ bool SnapshotSender::on(NodeId from, const SnapshotRequest& request) {
     shared_.outbox.send(from, SnapshotChunk{.is_coming = is_coming});
   };
   if (const auto reading = readings_.find(from); reading != readings_.end()) {
-    tell(!shared_.hangs(reading->second.since));
+    tell(!shared_.hangs(reading->second.since.value_or(shared_.now)));
     return false;
   }
   if (has_room_for(from) && serve(from, request)) return false;
@@ -104,18 +104,38 @@ bool SnapshotSender::serve(NodeId node, SnapshotRequest request) {
   if (!will_do(offered_)) return false;
   if (offered_ != saver_.saved()) SYNOD_MARK("sender.sends-a-replaced-snapshot");
   const std::uint64_t offset = goes_on() && request.offset < offered_->size ? request.offset : 0;
-  const std::uint64_t chunks = std::min(request.chunks, SnapshotRequest::kChunksMax);
-  const std::uint64_t size =
-      std::min(chunks * shared_.options.limits.snapshot_chunk_bytes, offered_->size - offset);
+  const std::uint64_t size = std::min(answer_bytes_max(request), offered_->size - offset);
   enter(node, offered_->round).waiting.reset();
-  if (chunks == 0) {
+  if (request.chunks == 0) {
     shared_.outbox.send(node,
                         SnapshotChunk{offered_->round, offset, offered_->size, offered_->checksum});
     return true;
   }
-  readings_[node] = {*offered_, shared_.now};
-  shared_.outbox.read({{offered_->round, offset, size}, node});
+  readings_[node] = {*offered_};
+  waiting_reads_.push_back({{offered_->round, offset, size}, node});
+  start_reads();
   return true;
+}
+
+// At a low rate, answers are small instead of rare: the link gets no bursts, and the receivers do
+// not seem silent.
+std::uint64_t SnapshotSender::answer_bytes_max(const SnapshotRequest& request) const {
+  const std::uint64_t chunks = std::min(request.chunks, SnapshotRequest::kChunksMax);
+  const std::uint64_t asked = chunks * shared_.options.limits.snapshot_chunk_bytes;
+  return sent_bytes_.rate() == 0 ? asked : std::min(asked, sent_bytes_.rate() / 10 + 1);
+}
+
+void SnapshotSender::start_reads() {
+  for (; !waiting_reads_.empty() && sent_bytes_.is_left(shared_.now); waiting_reads_.pop_front()) {
+    const SnapshotRead& read = waiting_reads_.front();
+    sent_bytes_.spend(read.range.size, shared_.now);
+    readings_.at(read.receiver).since = shared_.now;
+    shared_.outbox.read(read);
+  }
+}
+
+Timestamp SnapshotSender::deadline() const {
+  return waiting_reads_.empty() ? Timestamp::max() : sent_bytes_.left_at();
 }
 
 void SnapshotSender::scrub() {
@@ -165,6 +185,7 @@ void SnapshotSender::on(NodeId from, const Retain& retain) {
 }
 
 void SnapshotSender::settle() {
+  start_reads();
   if (receivers_.empty()) return offered_.reset();
   std::erase_if(receivers_, [this](const auto& row) {
     const bool waits_in_vain = row.second.waiting.has_value() && saver_.has_trouble();

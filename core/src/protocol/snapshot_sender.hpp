@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <deque>
 #include <map>
 #include <optional>
 
@@ -14,7 +15,8 @@
 
 namespace synod {
 
-// Sends one snapshot at a time, and has at most one read under way for each receiver.
+// Sends one snapshot at a time, and has at most one read under way for each receiver. With a rate
+// limit, these reads wait for their turn.
 class SnapshotSender {
  public:
   SnapshotSender(Shared& shared, const Membership& membership, const Learner& learner,
@@ -37,6 +39,8 @@ class SnapshotSender {
   [[nodiscard]] std::optional<RoundNum> held() const;
   // The bytes a second that the leader should append at most; 0: no limit.
   [[nodiscard]] std::uint64_t rate_max() const;
+  // When the rate limit allows the next read that waits.
+  [[nodiscard]] Timestamp deadline() const;
   void show(SnapshotStatus& status) const;
 
  private:
@@ -50,7 +54,7 @@ class SnapshotSender {
   };
   struct Reading {
     SnapshotName name;
-    Timestamp since;
+    std::optional<Timestamp> since = {};  // Empty while it waits for the rate limit.
   };
 
   Receiver& enter(NodeId node, RoundNum snapshot);
@@ -61,6 +65,8 @@ class SnapshotSender {
   [[nodiscard]] bool has_room_for(NodeId asker) const;
   [[nodiscard]] bool may_take_for(NodeId asker, const SnapshotRequest& request);
   bool serve(NodeId node, SnapshotRequest request);
+  [[nodiscard]] std::uint64_t answer_bytes_max(const SnapshotRequest& request) const;
+  void start_reads();
   void slow_for(NodeId node, Receiver& receiver);
   void drop_hopeless();
   [[nodiscard]] std::uint64_t backlog() const;
@@ -72,6 +78,8 @@ class SnapshotSender {
   std::optional<SnapshotName> offered_;
   std::map<NodeId, Receiver> receivers_;
   std::map<NodeId, Reading> readings_;
+  std::deque<SnapshotRead> waiting_reads_;
+  Allowance sent_bytes_{shared_.options.limits.snapshot_rate_max};
   std::map<NodeId, Brake> brakes_;
   // A node that joins may ask before the state wants it. All such guests share this.
   Allowance snapshots_for_guests_{1u << 20};

@@ -239,6 +239,7 @@ Limits draw_limits(std::uint64_t seed, Limits limits) {
   shrink(limits.backlog_bytes_max, 4096, 32'768);
   shrink(limits.ahead_bytes_max, 2048, 16'384);
   shrink(limits.slowed_bytes_min, 4096, 16'384);
+  if (prng.chance(0.4) && small) limits.snapshot_rate_max = 32'768 + prng.below(262'144);
   return limits;
 }
 
