@@ -44,6 +44,7 @@ class FakeContext final : public DecorationContext {
   }
   void eject(Eject eject) override { ejections.push_back(std::move(eject)); }
   void transfer_leadership(NodeId successor) override { transfers.push_back(successor); }
+  void take_snapshot() override { ++snapshots; }
   void warn(std::string text) override { warnings.push_back(std::move(text)); }
 
   // Lets time pass, and calls the decorations when they asked for it.
@@ -79,6 +80,7 @@ class FakeContext final : public DecorationContext {
   std::vector<Sent> sent;
   std::vector<NodeId> transfers;
   std::vector<Eject> ejections;
+  int snapshots = 0;
   std::vector<std::string> warnings;
 };
 

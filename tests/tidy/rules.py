@@ -60,7 +60,8 @@ BANNED = [  # pattern, floors that may not hold it, what is wrong
     (r"\bthrow\b(?! *\()", QUIET, "throws"),
     (r"(?<![\w_])assert\(", " ".join(BELOW), "uses assert: SYNOD_CHECK is always on"),
     (r"\bco_(await|return|yield)\b", SEEDED + " host client", "uses a coroutine (docs/adr/0007)"),
-    (r"SYNOD_(HAS_|\w+_LEADERSHIP|DELEGATION|HEARTBEATS|CATCH_UP|AUTOFILL|MASTER_LEASES|VERIFICATION)",
+    (r"SYNOD_(HAS_|\w+_LEADERSHIP|DELEGATION|HEARTBEATS|CATCH_UP|AUTOFILL|MASTER_LEASES|VERIFICATION|"
+     r"SNAPSHOTS)",
      QUIET + " state host",
      "knows a decoration's option: the core serves every subset"),
 ]

@@ -87,6 +87,8 @@ class DecorationContext {
   virtual void eject(Eject eject) = 0;
   // Asks the leader to hand over to `successor`. The event TransferEnded follows.
   virtual void transfer_leadership(NodeId successor) = 0;
+  // Takes a snapshot, and saves it in the storage. The event SnapshotTaken follows.
+  virtual void take_snapshot() = 0;
   // Tells the operator: the node shows a Warning with this text.
   virtual void warn(std::string text) = 0;
 };

@@ -77,6 +77,7 @@ class Runner::Implementation {
     void send(std::span<const NodeId> to, std::span<const std::byte> bytes) override;
     void eject(Eject eject) override { runner_->queue(std::move(eject)); }
     void transfer_leadership(NodeId successor) override { runner_->queue(Transfer{successor}); }
+    void take_snapshot() override { runner_->queue(TakeSnapshot{}); }
     void warn(std::string text) override;
 
    private:

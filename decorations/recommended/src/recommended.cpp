@@ -35,6 +35,7 @@ constexpr Row kRows[] = {
     row<class CatchUp>("catch_up", Advice::kRecommended),
     row<class EnsureLeadership>("ensure_leadership", Advice::kRecommended),
     row<class MasterLeases>("master_leases", Advice::kOnRequest),
+    row<class Snapshots>("snapshots", Advice::kOnRequest),
     row<class Verification>("verification", Advice::kOnRequest),
     row<class Delegation>("delegation", Advice::kRecommended),
 };

@@ -10,6 +10,9 @@
 #ifdef SYNOD_HAS_HEARTBEATS
 #include <synod/decorations/heartbeats.hpp>
 #endif
+#ifdef SYNOD_HAS_SNAPSHOTS
+#include <synod/decorations/snapshots.hpp>
+#endif
 #ifdef SYNOD_HAS_VERIFICATION
 #include <synod/decorations/verification.hpp>
 #endif
@@ -31,6 +34,12 @@ std::vector<std::unique_ptr<Decoration>> decorate(NodeId node) {
   set_options<Heartbeats>(decorations,
                           {.interval = std::chrono::seconds(1),
                            .leader_interval = std::chrono::milliseconds(is_even ? 0 : 400)});
+#endif
+#ifdef SYNOD_HAS_SNAPSHOTS
+  set_options<Snapshots>(decorations, {.entries = is_even ? 64u : 0u,
+                                       .interval = std::chrono::seconds(3),
+                                       .notice = std::chrono::milliseconds(100),
+                                       .patience = std::chrono::seconds(2)});
 #endif
 #ifdef SYNOD_HAS_VERIFICATION
   set_options<Verification>(decorations, {.interval = std::chrono::seconds(1), .entries = 16});
