@@ -1,6 +1,7 @@
 #include "journal/tool/recover.hpp"
 
 #include <algorithm>
+#include <filesystem>
 #include <iostream>
 #include <utility>
 
@@ -8,6 +9,7 @@
 
 #include "host/system_seed.hpp"
 #include "journal/image.hpp"
+#include "journal/tool/backup_file.hpp"
 #include "journal/tool/disk.hpp"
 #include "protocol/salvage.hpp"
 
@@ -72,10 +74,11 @@ std::vector<Record> sound_records(const Image& image, const Image::Places& place
   return records;
 }
 
-// Reads the journals one directory at a time, and says what each holds.
+// Reads the journals and backups one at a time, and says what each holds.
 class Survivors {
  public:
   absl::Status add(const std::string& directory);
+  absl::Status add_backup(const std::string& path);
   [[nodiscard]] const Owner& first() const { return first_; }
   [[nodiscard]] RoundNum marked() const { return marked_; }
   [[nodiscard]] Salvage::Result finish() const {
@@ -83,6 +86,7 @@ class Survivors {
   }
 
  private:
+  absl::Status add_owner(const Owner& owner);
   absl::Status add(const Image& image, const Image::Places& places, const std::string& label);
 
   Owner first_;
@@ -90,20 +94,35 @@ class Survivors {
   std::optional<Salvage> salvage_;
 };
 
+absl::Status Survivors::add_owner(const Owner& owner) {
+  if (!salvage_.has_value()) {
+    first_ = owner;
+    salvage_.emplace(owner.cluster);
+  }
+  if (owner.cluster == first_.cluster) return absl::OkStatus();
+  return absl::FailedPreconditionError("belongs to a cluster with another name: leave it out");
+}
+
+// A backup is a memory without records.
+absl::Status Survivors::add_backup(const std::string& path) {
+  const absl::StatusOr<BackupFile> backup = read_backup(path, BackupUse::kLoad);
+  if (!backup.ok()) return backup.status();
+  if (absl::Status status = add_owner(backup->owner); !status.ok()) return status;
+  std::cout << path << ": " << describe(*backup) << '\n';
+  const std::string refusal = salvage_->add(Salvage::Memory{{}, backup->snapshot}).refusal;
+  return refusal.empty() ? absl::OkStatus() : absl::DataLossError(refusal);
+}
+
 absl::Status Survivors::add(const std::string& directory) {
   absl::StatusOr<Image> image = read_stopped(directory);
   if (!image.ok()) return image.status();
   const Owner owner = image->owner();
   if (owner == Owner()) {
-    return absl::NotFoundError("contains no journal that this release can read: leave it out");
+    return absl::NotFoundError(
+        "contains no journal that this release can read: leave it out. If it contains backups, "
+        "name one of its files");
   }
-  if (!salvage_.has_value()) {
-    first_ = owner;
-    salvage_.emplace(owner.cluster);
-  }
-  if (owner.cluster != first_.cluster) {
-    return absl::FailedPreconditionError("belongs to a cluster with another name: leave it out");
-  }
+  if (absl::Status status = add_owner(owner); !status.ok()) return status;
   if (image->incomplete.has_value()) image->copies[*image->incomplete].merge(image->in_place);
   std::cout << directory << ": node " << to_string(owner.node) << '\n';
   absl::Status status = add(*image, image->in_place, "journal");
@@ -194,13 +213,15 @@ absl::Status write_journal(const std::string& directory, const Owner& owner,
 
 }  // namespace
 
-absl::Status recover_cluster(const std::vector<std::string>& directories,
+absl::Status recover_cluster(const std::vector<std::string>& sources,
                              const std::optional<std::string>& into) {
   std::cout << std::unitbuf;
   Survivors survivors;
-  for (const std::string& directory : directories) {
-    if (const absl::Status status = survivors.add(directory); !status.ok())
-      return about(directory, status);
+  for (const std::string& source : sources) {
+    std::error_code error;
+    const bool is_backup = std::filesystem::is_regular_file(source, error);
+    const absl::Status status = is_backup ? survivors.add_backup(source) : survivors.add(source);
+    if (!status.ok()) return about(source, status);
   }
   Salvage::Result result = survivors.finish();
   if (!result.refusal.empty()) return absl::DataLossError(result.refusal);

@@ -8,7 +8,8 @@
 
 #include <absl/status/status.h>
 
-// Prints what the directories hold, and changes none of them. With `into`, writes there the journal
-// with which the node of the first directory begins the new cluster.
-[[nodiscard]] absl::Status recover_cluster(const std::vector<std::string>& directories,
+// A source is the directory of a journal, or the file of a backup. Prints what the sources hold,
+// and changes none of them. With `into`, writes there the journal with which the node of the first
+// source begins the new cluster.
+[[nodiscard]] absl::Status recover_cluster(const std::vector<std::string>& sources,
                                            const std::optional<std::string>& into);

@@ -1,6 +1,7 @@
 // synod-journal inspect|verify DIR: prints a journal, and says whether it is whole. Reads only.
+// synod-journal inspect|verify BACKUP: says what a backup holds, and whether it is whole.
 // synod-journal adopt DIR: whether it is a copy, and, where a person vouches for it, makes it none.
-// synod-journal recover DIR…: see recover.hpp.
+// synod-journal recover DIR|BACKUP…: see recover.hpp.
 #include <algorithm>
 #include <cstdio>
 #include <filesystem>
@@ -15,6 +16,7 @@
 #include "journal/adoption.hpp"
 #include "journal/image.hpp"
 #include "journal/set_aside.hpp"
+#include "journal/tool/backup_file.hpp"
 #include "journal/tool/disk.hpp"
 #include "journal/tool/recover.hpp"
 
@@ -141,6 +143,21 @@ bool is_directory(const std::string& directory) {
   return false;
 }
 
+bool is_file(const std::string& path) {
+  std::error_code error;
+  return std::filesystem::is_regular_file(path, error);
+}
+
+int examine_backup(const std::string& path) {
+  const absl::StatusOr<BackupFile> backup = read_backup(path, BackupUse::kCheck);
+  if (backup.ok()) {
+    std::printf("%s: whole\n", describe(*backup).c_str());
+    return kFine;
+  }
+  std::fprintf(stderr, "%s: %s\n", path.c_str(), std::string(backup.status().message()).c_str());
+  return absl::IsDataLoss(backup.status()) ? kNotWhole : kCannotOpen;
+}
+
 int examine(const std::string& directory, bool inspect) {
   if (!is_directory(directory)) return kCannotOpen;
   Disk disk(directory);
@@ -207,9 +224,9 @@ int adopt(const std::string& directory, AdoptionMode mode) {
 
 int usage() {
   std::fprintf(stderr,
-               "usage: synod-journal inspect|verify DIR\n"
+               "usage: synod-journal inspect|verify DIR|BACKUP\n"
                "       synod-journal adopt DIR [%s]\n"
-               "       synod-journal recover DIR... [--into NEW_DIR]\n",
+               "       synod-journal recover DIR|BACKUP... [--into NEW_DIR]\n",
                std::string(kVouched).c_str());
   return kUsage;
 }
@@ -222,8 +239,8 @@ int recover(std::vector<std::string> words) {
   }
   const auto is_option = [](const std::string& word) { return word.starts_with('-'); };
   if (words.empty() || std::ranges::any_of(words, is_option)) return usage();
-  for (const std::string& directory : words) {
-    if (!is_directory(directory)) return kCannotOpen;
+  for (const std::string& source : words) {
+    if (!is_file(source) && !is_directory(source)) return kCannotOpen;
   }
   const absl::Status status = recover_cluster(words, into);
   if (status.ok()) return kFine;
@@ -242,5 +259,5 @@ int main(int count, char** arguments) {
     return adopt(words[1], AdoptionMode::kAdopt);
   }
   if (words.size() != 2 || (words[0] != "inspect" && words[0] != "verify")) return usage();
-  return examine(words[1], words[0] == "inspect");
+  return is_file(words[1]) ? examine_backup(words[1]) : examine(words[1], words[0] == "inspect");
 }

@@ -1,0 +1,88 @@
+#include "journal/tool/backup_file.hpp"
+
+#include <algorithm>
+#include <filesystem>
+#include <fstream>
+#include <memory>
+#include <optional>
+#include <utility>
+
+#include <synod/checksum.hpp>
+#include <synod/snapshot_loader.hpp>
+
+#include "protocol/snapshot_codec.hpp"
+
+namespace {
+
+using namespace synod;
+using namespace synod::journal_format;
+
+absl::Status bad_backup(const std::string& what) {
+  return absl::DataLossError(what +
+                             ": copy it again from where it was made, or use another backup");
+}
+
+absl::Status unreadable_backup() {
+  return absl::UnavailableError("cannot be read: check its permissions, and the disk");
+}
+
+absl::Status backup_of_another_release() {
+  return absl::FailedPreconditionError("has another format: use the release that wrote it");
+}
+
+bool read_exactly(std::ifstream& file, Bytes& bytes, std::uint64_t size) {
+  bytes.resize(size);
+  return !file.read(reinterpret_cast<char*>(bytes.data()), static_cast<std::streamsize>(size))
+              .fail();
+}
+
+absl::StatusOr<SnapshotHeader> read_backup_header(std::ifstream& file, std::uint64_t file_bytes) {
+  Bytes bytes;
+  if (!read_exactly(file, bytes, std::min<std::uint64_t>(file_bytes, kHeaderBytes))) {
+    return unreadable_backup();
+  }
+  SnapshotHeader header;
+  const HeaderKind kind = get(bytes, header);
+  if (kind == HeaderKind::kOtherVersion) return backup_of_another_release();
+  if (kind == HeaderKind::kBad) return bad_backup("is no backup, or its header is damaged");
+  if (file_bytes - kHeaderBytes == header.body_bytes) return header;
+  return bad_backup("has " + std::to_string(file_bytes) + " bytes instead of " +
+                    std::to_string(kHeaderBytes + header.body_bytes));
+}
+
+}  // namespace
+
+absl::StatusOr<BackupFile> read_backup(const std::string& path, BackupUse use) {
+  constexpr std::uint64_t kReadBytes = 2u << 20;
+  std::error_code error;
+  const std::uint64_t file_bytes = std::filesystem::file_size(path, error);
+  std::ifstream file(path, std::ios::binary);
+  if (error || !file) return unreadable_backup();
+  const absl::StatusOr<SnapshotHeader> header = read_backup_header(file, file_bytes);
+  if (!header.ok()) return header.status();
+
+  Snapshot whole{header->round, {}};
+  if (use == BackupUse::kLoad) whole.bytes.reserve(header->body_bytes);
+  SnapshotSections sections(header->body_bytes);
+  std::optional<Bytes> first_section;
+  std::uint32_t checksum = 0;
+  Bytes part;
+  for (std::uint64_t left = header->body_bytes; left > 0; left -= part.size()) {
+    if (!read_exactly(file, part, std::min(left, kReadBytes))) return unreadable_backup();
+    std::span<const std::byte> bytes = part;
+    checksum = crc32c(bytes, checksum);
+    if (use == BackupUse::kLoad) ByteWriter(whole.bytes).raw(bytes);
+    if (!first_section.has_value()) first_section = sections.next(bytes);
+  }
+  if (checksum != header->body_checksum) return bad_backup("is damaged, its checksum is wrong");
+  const auto head = decode_head(header->round, first_section.value_or(Bytes()));
+  if (!head.has_value()) return backup_of_another_release();
+  return BackupFile{
+      header->owner, identity_of(header->owner.cluster, head->membership.genesis), header->round,
+      use == BackupUse::kLoad ? std::make_shared<Snapshot>(std::move(whole)) : nullptr};
+}
+
+std::string describe(const BackupFile& backup) {
+  return "backup of node " + to_string(backup.owner.node) + " in cluster " +
+         to_string(backup.identity) + ", up to round " + std::to_string(backup.round.value());
+}

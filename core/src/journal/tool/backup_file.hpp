@@ -1,0 +1,28 @@
+// Reads and checks a backup, for the commands of synod-journal.
+#pragma once
+
+#include <cstdint>
+#include <string>
+
+#include <absl/status/statusor.h>
+
+#include <synod/snapshot.hpp>
+
+#include "journal/format.hpp"
+
+struct BackupFile {
+  synod::journal_format::Owner owner;
+  synod::ClusterId identity;
+  synod::RoundNum round;
+  synod::SnapshotPtr snapshot;  // Null after BackupUse::kCheck.
+};
+
+enum class BackupUse : std::uint8_t {
+  kCheck,  // Needs little memory.
+  kLoad,
+};
+
+// DataLoss if the file is damaged or cut off. It needs no permission to write.
+[[nodiscard]] absl::StatusOr<BackupFile> read_backup(const std::string& path, BackupUse use);
+// One line for a person.
+[[nodiscard]] std::string describe(const BackupFile& backup);
