@@ -28,7 +28,7 @@ PUBLIC = {
                 " snapshot snapshot_loader state_machine voter",
     "node": "communicator decoration file_system memory_storage node_status request_options retry runner"
             " runtime status storage",
-    "wire": "checksum wire", "requests": "client_options client_service", "journal": "journal",
+    "wire": "checksum wire", "requests": "client_options client_service", "journal": "backup journal",
     "state": "component component_set guarded_archive node_state state state_adapter typed_voter",
     "host": "asio_runtime awaited_temporary bound_handler in_process_communicator node node_host"
             " node_options posix_file_system tcp_communicator typed_append",

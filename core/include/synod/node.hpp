@@ -274,6 +274,21 @@ class Node {
                                                 node_calls::copy_snapshot(core, std::move(done));
                                               });
   }
+  // Takes a snapshot, and copies it into a file in `directory` while the node works:
+  // void(absl::StatusOr<Backup>). The backup contains what this node has applied, so it needs no
+  // quorum. The node creates the directory if necessary. See docs/how-to/backups.md.
+  template <class Token>
+  auto async_back_up(std::string directory, BackupOptions options, Token&& token) {
+    return begin<absl::StatusOr<Backup>>(
+        std::forward<Token>(token),
+        [directory = std::move(directory), options](const NodeCorePtr& core, auto done) {
+          node_calls::back_up(core, directory, options, std::move(done));
+        });
+  }
+  template <class Token>
+  auto async_back_up(std::string directory, Token&& token) {
+    return async_back_up(std::move(directory), BackupOptions(), std::forward<Token>(token));
+  }
   // Installs a snapshot that a node of this cluster took, if it is newer than the node's state, once the
   // storage holds it.
   void install_snapshot(SnapshotPtr snapshot) { host_.install_snapshot(std::move(snapshot)); }

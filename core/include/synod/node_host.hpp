@@ -15,6 +15,7 @@
 #include <asio/any_io_executor.hpp>
 
 #include <synod/request_options.hpp>
+#include <synod/backup.hpp>
 #include <synod/bound_handler.hpp>
 #include <synod/entry.hpp>
 #include <synod/event.hpp>
@@ -94,6 +95,8 @@ void take_snapshot(const NodeCorePtr& core,
                    absl::AnyInvocable<void(absl::StatusOr<SavedSnapshot>)> done);
 void copy_snapshot(const NodeCorePtr& core,
                    absl::AnyInvocable<void(absl::StatusOr<SnapshotPtr>)> done);
+void back_up(const NodeCorePtr& core, std::string directory, BackupOptions options,
+             absl::AnyInvocable<void(absl::StatusOr<Backup>)> done);
 void transfer_leadership(const NodeCorePtr& core, NodeId successor,
                          absl::AnyInvocable<void(absl::Status)> done);
 void status(const NodeCorePtr& core, absl::AnyInvocable<void(NodeStatus)> done);

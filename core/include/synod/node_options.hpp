@@ -13,6 +13,7 @@
 #include <absl/status/statusor.h>
 
 #include <synod/asio_runtime.hpp>
+#include <synod/backup.hpp>
 #include <synod/cluster.hpp>
 #include <synod/journal.hpp>
 #include <synod/limits.hpp>
@@ -58,6 +59,10 @@ struct NodeOptions {
   std::uint64_t snapshot_every_bytes = 64u << 20;
   // The pause before the node retries a write that failed because the disk was full.
   Duration storage_retry = std::chrono::milliseconds(500);
+  // Not empty: the node copies each snapshot that it takes into this directory, as a backup. It
+  // warns if that fails. See docs/how-to/backups.md.
+  std::string backup_directory = {};
+  BackupOptions backup = {};
 
   // ReplicaOptions (synod/replica.hpp) explains these.
   std::uint64_t origins_max = 4096;

@@ -221,6 +221,8 @@ absl::Status NodeHost::Core::build() {
                                      *communicator_, *state_, std::move(options_.voter),
                                      std::move(decorations_));
   sessions_.emplace(*runner_);
+  backups_.emplace(options_, runtime_, *runner_, *storage_,
+                   [this](std::string text) { show(Warning{std::move(text)}); });
   runner_->on_event([this](const Event& event) { show(event); });
   runner_->on_stopped([this](absl::Status status) { stopped(std::move(status)); });
   return absl::OkStatus();
@@ -264,7 +266,8 @@ void NodeHost::Core::shut_down(absl::AnyInvocable<void(absl::Status)> done) {
   if (runner_ == nullptr) {
     return ended();
   }
-  runner_->shut_down([self = shared_from_this()] { self->ended(); });
+  runner_->shut_down(
+      [self = shared_from_this()] { self->backups_->stop([self] { self->ended(); }); });
 }
 
 void NodeHost::Core::ended() {
@@ -294,6 +297,7 @@ void NodeHost::Core::abandon(std::shared_ptr<Core> core) {
 void NodeHost::Core::drop() {
   const std::shared_ptr<Core> self = shared_from_this();
   sessions_.reset();
+  backups_.reset();
   runner_.reset();
   inbox_.clear();
   at_hand_.clear();
@@ -352,6 +356,13 @@ void NodeHost::Core::copy_snapshot(absl::AnyInvocable<void(absl::StatusOr<Snapsh
   runner_->copy_snapshot(std::move(done));
 }
 
+void NodeHost::Core::back_up(std::string directory, BackupOptions options, NodeBackups::Done done) {
+  if (phase_ != Phase::kRunning || shutting_down_) {
+    return done(absl::FailedPreconditionError("the node does not run"));
+  }
+  backups_->back_up(std::move(directory), options, std::move(done));
+}
+
 void NodeHost::Core::install_snapshot(SnapshotPtr snapshot) {
   if (runner_ != nullptr && snapshot != nullptr) {
     runner_->install_snapshot(std::move(snapshot));
@@ -386,6 +397,7 @@ void NodeHost::Core::on_event(absl::AnyInvocable<void(const Event&)> observer) {
 
 void NodeHost::Core::show(const Event& event) {
   if (const auto* const ended = std::get_if<TransferEnded>(&event)) on(*ended);
+  if (const auto* const taken = std::get_if<SnapshotTaken>(&event)) backups_->on(*taken);
   const auto* const warning = std::get_if<Warning>(&event);
   if (warning == nullptr) return tell_observers(event);
   tell_observers(Warning{warning->text, std::chrono::system_clock::now()});

@@ -19,6 +19,7 @@
 #include <synod/runner.hpp>
 
 #include "host/context_member.hpp"
+#include "host/node_backups.hpp"
 #include "node/sessions.hpp"
 
 namespace synod {
@@ -50,6 +51,7 @@ class NodeHost::Core final : public std::enable_shared_from_this<NodeHost::Core>
   void end_session(SessionId session, absl::AnyInvocable<void(absl::Status)> done);
   void take_snapshot(absl::AnyInvocable<void(absl::StatusOr<SavedSnapshot>)> done);
   void copy_snapshot(absl::AnyInvocable<void(absl::StatusOr<SnapshotPtr>)> done);
+  void back_up(std::string directory, BackupOptions options, NodeBackups::Done done);
   void install_snapshot(SnapshotPtr snapshot);
   void eject(std::string reason);
   void transfer_leadership(NodeId successor, absl::AnyInvocable<void(absl::Status)> done);
@@ -104,6 +106,7 @@ class NodeHost::Core final : public std::enable_shared_from_this<NodeHost::Core>
   std::vector<std::unique_ptr<Decoration>> decorations_;  // Until the start.
   std::unique_ptr<Runner> runner_;
   std::optional<Sessions> sessions_;  // While there is a runner.
+  std::optional<NodeBackups> backups_;  // Likewise.
   Phase phase_ = Phase::kNew;
   bool shutting_down_ = false;
   bool ended_ = false;     // Nothing runs any more.

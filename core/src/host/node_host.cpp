@@ -92,6 +92,13 @@ void copy_snapshot(const NodeCorePtr& core,
     core->copy_snapshot(std::move(done));
   });
 }
+void back_up(const NodeCorePtr& core, std::string directory, BackupOptions options,
+             absl::AnyInvocable<void(absl::StatusOr<Backup>)> done) {
+  core->run([core = core.get(), directory = std::move(directory), options,
+             done = std::move(done)]() mutable {
+    core->back_up(std::move(directory), options, std::move(done));
+  });
+}
 void transfer_leadership(const NodeCorePtr& core, NodeId successor,
                          absl::AnyInvocable<void(absl::Status)> done) {
   core->run([core = core.get(), successor, done = std::move(done)]() mutable {

@@ -42,6 +42,7 @@ std::string refusal_of(const NodeOptions& options) {
   for (const auto& [name, size] : sizes) {
     if (size == 0) return "Limits::" + std::string(name) + " must be greater than zero";
   }
+  if (options.backup.keep == 0) return "NodeOptions::backup.keep must be at least 1";
   // Two rows for each node that may be a member, and as many for sessions.
   const std::uint64_t origins_min = 4ull * options.limits.members_max;
   if (options.origins_max < origins_min) {

@@ -1,0 +1,27 @@
+// File: backup.hpp
+//
+// A backup is one file with a snapshot, outside the journal. `synod-journal recover` makes a new
+// cluster from it (docs/how-to/backups.md).
+#pragma once
+
+#include <cstdint>
+#include <string>
+
+#include <synod/types.hpp>
+
+namespace synod {
+
+struct BackupOptions {
+  // How many backups of this cluster stay in the directory: those of the highest rounds. At
+  // least 1.
+  std::uint32_t keep = 3;
+};
+
+// A backup that is whole and durable.
+struct Backup {
+  std::string path;
+  RoundNum round;           // The last round whose entry it contains.
+  std::uint64_t bytes = 0;  // Of the file.
+};
+
+}  // namespace synod

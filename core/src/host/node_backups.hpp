@@ -1,0 +1,71 @@
+// The backups of one node (ADR 39).
+#pragma once
+
+#include <deque>
+#include <memory>
+#include <optional>
+#include <string>
+
+#include <synod/backup.hpp>
+#include <synod/node_options.hpp>
+#include <synod/posix_file_system.hpp>
+#include <synod/runner.hpp>
+
+#include "journal/backup_writer.hpp"
+
+namespace synod {
+
+// Writes one backup at a time, with a thread of its own for the disk. Called on the node's strand.
+class NodeBackups {
+ public:
+  using Done = absl::AnyInvocable<void(absl::StatusOr<Backup>)>;
+  using Warn = absl::AnyInvocable<void(std::string)>;
+
+  // The storage must live until stop() is done; the other arguments outlive this object.
+  NodeBackups(const NodeOptions& options, AsioRuntime& runtime, Runner& runner, Storage& storage,
+              Warn warn)
+      : options_(options),
+        runtime_(runtime),
+        runner_(runner),
+        storage_(storage),
+        warn_(std::move(warn)) {}
+
+  // Takes a snapshot, and backs it up.
+  void back_up(std::string directory, BackupOptions options, Done done);
+  // Backs the snapshot up, if NodeOptions::backup_directory is set.
+  void on(const SnapshotTaken& taken);
+  // Ends all backups, and calls `done` when the last write has ended. Call it once, after the
+  // runner has shut down.
+  void stop(absl::AnyInvocable<void()> done);
+
+ private:
+  struct Request {
+    std::string directory;
+    BackupOptions options;
+    Done done;  // Empty: it is for NodeOptions::backup_directory.
+  };
+  struct Running {
+    Request request;
+    Strand at_work;  // The context has nothing else to wait for while the other thread writes.
+    std::unique_ptr<PosixFileSystem> files;
+    std::shared_ptr<journal_format::BackupWriter> writer;
+  };
+
+  void add(Request request);
+  void start_next();
+  void on_written(absl::StatusOr<Backup> result);
+  void answer(Request request, absl::StatusOr<Backup> result);
+
+  const NodeOptions& options_;
+  AsioRuntime& runtime_;
+  Runner& runner_;
+  Storage& storage_;
+  Warn warn_;
+  std::deque<Request> waiting_;
+  std::optional<Running> running_;
+  bool has_warned_ = false;  // Since the last automatic backup that succeeded.
+  bool is_stopping_ = false;
+  absl::AnyInvocable<void()> stopped_;
+};
+
+}  // namespace synod
