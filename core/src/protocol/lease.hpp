@@ -15,7 +15,7 @@ namespace synod {
 // reads does not wait for a lease when its leader dies.
 class Lease {
  public:
-  Lease(Shared& shared, const Membership& membership) : shared_(shared), membership_(membership) {}
+  Lease(Shared& shared, const Electorates& membership) : shared_(shared), membership_(membership) {}
 
   // Call it in every turn, with this node's mandate or zero. Grants for another number count no
   // more.
@@ -49,7 +49,7 @@ class Lease {
   };
 
   Shared& shared_;
-  const Membership& membership_;
+  const Electorates& membership_;
   CoordNum mandate_;
   Duration duration_ = Duration::zero();
   Timestamp ask_at_;

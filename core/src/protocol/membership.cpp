@@ -21,7 +21,7 @@ Incarnation admitted_by(const MembersChange& change, NodeId node) {
 }  // namespace
 
 bool MembershipContent::is_sound(RoundNum round) const {
-  if (known_to < round || known_to.above(round) > Membership::kWindowMax) return false;
+  if (known_to < round || known_to.above(round) > Electorates::kWindowMax) return false;
   if (clusters.empty()) return known_to == round;
   RoundNum from = round.next();
   if (clusters.front().from != from) return false;
@@ -33,11 +33,11 @@ bool MembershipContent::is_sound(RoundNum round) const {
   return true;
 }
 
-void Membership::found(const GenesisMap& genesis) {
+void Electorates::found(const GenesisMap& genesis) {
   restart(RoundNum(0), {.genesis = genesis, .changes = {}, .known_to = {}, .clusters = {}, .wishes = 0});
 }
 
-void Membership::restart(RoundNum round, const MembershipContent& content) {
+void Electorates::restart(RoundNum round, const MembershipContent& content) {
   std::shared_ptr<const Cluster> before = newest_cluster();
   genesis_ = content.genesis;
   genesis_cluster_ = std::make_shared<const Cluster>(genesis_->cluster());
@@ -69,7 +69,7 @@ void Membership::restart(RoundNum round, const MembershipContent& content) {
   }
 }
 
-MembershipContent Membership::content(RoundNum round) const {
+MembershipContent Electorates::content(RoundNum round) const {
   MembershipContent content{*genesis_, changes_, known_to_, {}, wishes_};
   if (SYNOD_MUTANT("snapshot-forgets-a-new-memory")) {
     std::erase_if(content.changes, [&](const auto& change) { return change.from > round.next(); });
@@ -85,12 +85,12 @@ MembershipContent Membership::content(RoundNum round) const {
   return content;
 }
 
-const std::shared_ptr<const Cluster>& Membership::newest_cluster() const {
+const std::shared_ptr<const Cluster>& Electorates::newest_cluster() const {
   return epochs_.empty() ? first_cluster_ : epochs_.back().electorate->cluster();
 }
 
 // A state may keep one object and change it in place, so values are compared, and copied.
-void Membership::extend(RoundNum known_to, const std::shared_ptr<const Cluster>& wanted) {
+void Electorates::extend(RoundNum known_to, const std::shared_ptr<const Cluster>& wanted) {
   if (!genesis_.has_value()) return;
   // Changes are ordered by round, and only a change begins an epoch.
   const bool stays = !epochs_.empty() && (changes_.empty() || changes_.back().from <= known_to_);
@@ -105,13 +105,13 @@ void Membership::extend(RoundNum known_to, const std::shared_ptr<const Cluster>&
   refusal_ = takes_part ? std::string() : synod::refusal(cluster, kMembersMax);
 }
 
-const Cluster* Membership::wanted() const {
+const Cluster* Electorates::wanted() const {
   return wanted_.has_value() && refusal_.empty() ? &*wanted_ : nullptr;
 }
 
 // A member that was never admitted cannot vote, but would count: with enough of them nothing could be
 // settled any more, and so they could not be admitted either.
-std::vector<NodeId> Membership::missing() const {
+std::vector<NodeId> Electorates::missing() const {
   std::vector<NodeId> missing;
   if (wanted() == nullptr || SYNOD_MUTANT("follows-any-cluster")) return missing;
   for (const Member& member : wanted_->members) {
@@ -121,16 +121,16 @@ std::vector<NodeId> Membership::missing() const {
   return missing;
 }
 
-bool Membership::has_member(NodeId node) const {
+bool Electorates::has_member(NodeId node) const {
   return genesis_.has_value() && newest_cluster()->find(node) != nullptr;
 }
 
-bool Membership::welcomes(NodeId node) const {
+bool Electorates::welcomes(NodeId node) const {
   return !genesis_.has_value() || has_member(node) ||
          (wanted() != nullptr && wanted_->find(node) != nullptr);
 }
 
-Electorate Membership::electorate_after(const MembersChange& change) const {
+Electorate Electorates::electorate_after(const MembersChange& change) const {
   return Electorate(std::make_shared<const Cluster>(change.cluster), [&](NodeId id) {
     const Incarnation admitted = admitted_by(change, id);
     return admitted != Incarnation(0) ? admitted : last_chosen(id);
@@ -138,7 +138,7 @@ Electorate Membership::electorate_after(const MembersChange& change) const {
 }
 
 // The state may have changed its mind since this was proposed, or another node's proposal came first.
-bool Membership::change(const MembersChange& change, RoundNum chosen_in) {
+bool Electorates::change(const MembersChange& change, RoundNum chosen_in) {
   if (wanted() == nullptr || change.cluster != *wanted_) return false;
   if (change.wish != wishes_ && !SYNOD_MUTANT("old-wish-changes-members")) return false;
   const std::vector<NodeId> missing = this->missing();
@@ -165,7 +165,7 @@ bool Membership::change(const MembersChange& change, RoundNum chosen_in) {
 
 // Of the earlier memories of a node only the newest that already binds, and those that pend, can still
 // matter.
-void Membership::set_memory(const IncarnationChange& change, RoundNum chosen_in) {
+void Electorates::set_memory(const IncarnationChange& change, RoundNum chosen_in) {
   const auto is_replaced = [&](const IncarnationChange& old) {
     return old.node == change.node && std::ranges::any_of(changes_, [&](const IncarnationChange& other) {
              return other.node == old.node && other.from > old.from && other.from <= chosen_in;
@@ -178,13 +178,13 @@ void Membership::set_memory(const IncarnationChange& change, RoundNum chosen_in)
   memory_news_.push_back(change);
 }
 
-bool Membership::was_dismissed(NodeId node) const {
+bool Electorates::was_dismissed(NodeId node) const {
   return last_chosen(node) == Incarnation(0) &&
          std::any_of(changes_.begin(), changes_.end(),
                      [node](const IncarnationChange& change) { return change.node == node; });
 }
 
-void Membership::add(RoundNum round, const std::shared_ptr<const Cluster>& cluster) {
+void Electorates::add(RoundNum round, const std::shared_ptr<const Cluster>& cluster) {
   const std::shared_ptr<const Cluster>& before = newest_cluster();
   const bool is_same = cluster == before || *cluster == *before;
   known_to_ = round;
@@ -202,7 +202,7 @@ void Membership::add(RoundNum round, const std::shared_ptr<const Cluster>& clust
       {early ? round.previous() : round, std::make_shared<const Electorate>(own, incarnation_of)});
 }
 
-std::vector<NodeId> Membership::acceptors_from(RoundNum round) const {
+std::vector<NodeId> Electorates::acceptors_from(RoundNum round) const {
   std::vector<NodeId> acceptors;
   for (std::size_t i = 0; i < epochs_.size(); ++i) {
     const Epoch& epoch = epochs_[i];
@@ -214,7 +214,7 @@ std::vector<NodeId> Membership::acceptors_from(RoundNum round) const {
   return acceptors;
 }
 
-std::vector<NodeId> Membership::members_known() const {
+std::vector<NodeId> Electorates::members_known() const {
   std::vector<NodeId> members;
   for (const Epoch& epoch : epochs_) {
     for (const NodeId id : epoch.electorate->members()) {
@@ -224,7 +224,7 @@ std::vector<NodeId> Membership::members_known() const {
   return members;
 }
 
-std::vector<RoundNum> Membership::starts_above(RoundNum round) const {
+std::vector<RoundNum> Electorates::starts_above(RoundNum round) const {
   std::vector<RoundNum> starts;
   for (const Epoch& epoch : epochs_) {
     if (epoch.from > round) starts.push_back(epoch.from);
@@ -232,26 +232,26 @@ std::vector<RoundNum> Membership::starts_above(RoundNum round) const {
   return starts;
 }
 
-Incarnation Membership::last_chosen(NodeId node) const {
+Incarnation Electorates::last_chosen(NodeId node) const {
   const IncarnationChange* const last = change_in_force(node, RoundNum::max());
   if (last != nullptr) return last->incarnation;
   return genesis_.has_value() ? genesis_->incarnation_of(node) : Incarnation(0);
 }
 
-const IncarnationChange* Membership::change_in_force(NodeId node, RoundNum round) const {
+const IncarnationChange* Electorates::change_in_force(NodeId node, RoundNum round) const {
   for (auto change = changes_.rbegin(); change != changes_.rend(); ++change) {
     if (change->node == node && change->from <= round) return &*change;
   }
   return nullptr;
 }
 
-Incarnation Membership::incarnation_at(NodeId node, RoundNum round) const {
+Incarnation Electorates::incarnation_at(NodeId node, RoundNum round) const {
   const IncarnationChange* const change = change_in_force(node, round);
   return change != nullptr ? change->incarnation : genesis_->incarnation_of(node);
 }
 
 // Later changes do not matter to the rounds before them: this memory may be needed there.
-std::optional<RoundNum> Membership::counts_from(NodeId node, Incarnation incarnation,
+std::optional<RoundNum> Electorates::counts_from(NodeId node, Incarnation incarnation,
                                                 RoundNum next) const {
   if (!genesis_.has_value() || incarnation == Incarnation(0)) return std::nullopt;
   const bool now = incarnation_at(node, next) == incarnation;
@@ -260,19 +260,19 @@ std::optional<RoundNum> Membership::counts_from(NodeId node, Incarnation incarna
   return change != nullptr ? change->from : RoundNum(1);
 }
 
-RoundNum Membership::last_change() const {
+RoundNum Electorates::last_change() const {
   RoundNum last = epochs_.empty() ? RoundNum(1) : epochs_.back().from;
   for (const IncarnationChange& change : changes_) last = std::max(last, change.from);
   return last;
 }
 
-bool Membership::changes_at(RoundNum round) const {
+bool Electorates::changes_at(RoundNum round) const {
   return std::any_of(changes_.begin(), changes_.end(), [&](const IncarnationChange& change) {
     return change.from == round;
   });
 }
 
-bool Membership::readmit(const Readmit& readmit, RoundNum chosen_in) {
+bool Electorates::readmit(const Readmit& readmit, RoundNum chosen_in) {
   if (readmit.incarnation == Incarnation(0)) return false;
   // The node may have left since this was proposed.
   if (!has_member(readmit.node) && !SYNOD_MUTANT("admits-before-it-is-wanted")) return false;
@@ -284,7 +284,7 @@ bool Membership::readmit(const Readmit& readmit, RoundNum chosen_in) {
   return true;
 }
 
-void Membership::forget_below(RoundNum applied) {
+void Electorates::forget_below(RoundNum applied) {
   while (epochs_.size() > 1 && epochs_[1].from <= applied) {
     epochs_.erase(epochs_.begin());
     ++version_;

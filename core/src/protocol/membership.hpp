@@ -53,7 +53,7 @@ struct MembershipContent {
 
 // Knows the electorates of the rounds from applied+1 to known_to(). Invariant: the answer for a round
 // never changes once it was given.
-class Membership {
+class Electorates {
  public:
   // How far known_to() may be ahead of what is applied.
   static constexpr std::uint64_t kWindowMax = 1u << 20;

@@ -15,7 +15,7 @@ namespace synod {
 // A member's memory is lost if the last one that this node heard of is not the one that counts.
 class Memories {
  public:
-  Memories(const Shared& shared, const Membership& membership, const Peers& peers)
+  Memories(const Shared& shared, const Electorates& membership, const Peers& peers)
       : shared_(shared), membership_(membership), peers_(peers) {}
 
   // Looks now and then which voters are silent.
@@ -44,7 +44,7 @@ class Memories {
   [[nodiscard]] AcceptorSet absent_in(const Electorate& electorate) const;
 
   const Shared& shared_;
-  const Membership& membership_;
+  const Electorates& membership_;
   const Peers& peers_;
 
   std::set<NodeId> silent_;

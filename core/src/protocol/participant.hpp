@@ -17,7 +17,7 @@ namespace synod {
 // that.
 class Participant {
  public:
-  Participant(Shared& shared, const Membership& membership, const Learner& learner,
+  Participant(Shared& shared, const Electorates& membership, const Learner& learner,
               const Founding& founding)
       : shared_(shared), membership_(membership), learner_(learner), founding_(founding) {}
 
@@ -53,7 +53,7 @@ class Participant {
   [[nodiscard]] bool is_superseded() const;
 
   Shared& shared_;
-  const Membership& membership_;
+  const Electorates& membership_;
   const Learner& learner_;
   const Founding& founding_;
 

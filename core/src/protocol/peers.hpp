@@ -36,7 +36,7 @@ class Peers {
     }
   };
 
-  Peers(const Shared& shared, const Membership& membership)
+  Peers(const Shared& shared, const Electorates& membership)
       : shared_(shared), membership_(membership), started_at_(shared.now) {}
 
   // Only members, and nodes that the state wants as members, get a row.
@@ -86,7 +86,7 @@ class Peers {
 
  private:
   const Shared& shared_;
-  const Membership& membership_;
+  const Electorates& membership_;
   Timestamp started_at_;
   std::map<NodeId, Row> rows_;
   std::uint64_t version_ = 0;

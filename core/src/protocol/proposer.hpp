@@ -27,7 +27,7 @@ namespace synod {
 // round's electorate (4).
 class Proposer {
  public:
-  Proposer(Shared& shared, const Membership& membership, const Learner& learner, Peers& peers)
+  Proposer(Shared& shared, const Electorates& membership, const Learner& learner, Peers& peers)
       : shared_(shared), membership_(membership), learner_(learner), peers_(peers) {}
 
   // --- Appends that wait for a round.
@@ -168,7 +168,7 @@ class Proposer {
   [[nodiscard]] std::vector<NodeId> without_self(const std::vector<NodeId>& ids) const;
 
   Shared& shared_;
-  const Membership& membership_;
+  const Electorates& membership_;
   const Learner& learner_;
   Peers& peers_;
 

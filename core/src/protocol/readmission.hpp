@@ -21,7 +21,7 @@ namespace synod {
 // change of members: until then, each of them may lose its memory.
 class Readmission {
  public:
-  Readmission(Shared& shared, const Membership& membership, const Learner& learner)
+  Readmission(Shared& shared, const Electorates& membership, const Learner& learner)
       : shared_(shared), membership_(membership), learner_(learner) {}
 
   // --- The passive node's side: tells `members` of it, now and then.
@@ -75,7 +75,7 @@ class Readmission {
   void repeat(Candidate& candidate);
 
   Shared& shared_;
-  const Membership& membership_;
+  const Electorates& membership_;
   const Learner& learner_;
   Timestamp announce_at_;
   std::vector<Candidate> candidates_;  // At most one a node, and Limits::members_max in all.

@@ -13,7 +13,7 @@ namespace synod {
 // quorums of them durably hold every round before the boundary.
 class Removal {
  public:
-  Removal(Shared& shared, const Membership& membership, const Learner& learner)
+  Removal(Shared& shared, const Electorates& membership, const Learner& learner)
       : shared_(shared), membership_(membership), learner_(learner) {}
 
   // Call it in every turn. `is_behind`: other nodes have applied more than this one.
@@ -34,7 +34,7 @@ class Removal {
   };
 
   Shared& shared_;
-  const Membership& membership_;
+  const Electorates& membership_;
   const Learner& learner_;
   std::optional<Inquiry> inquiry_;
   bool is_reported_ = false;

@@ -251,7 +251,7 @@ class Replica::Implementation {
   StateMachine& state_;
   Voter& voter_;
   ClusterId cluster_id_;  // What was founded; 0 before that is known.
-  Membership membership_;
+  Electorates membership_;
   Learner learner_;
   Peers peers_;
   Leadership leadership_;

@@ -94,7 +94,7 @@ void Replica::Implementation::on(From from, const Commit& message) {
 // --- Applying.
 
 std::uint64_t Replica::Implementation::concurrency() const {
-  return std::clamp<std::uint64_t>(state_.concurrency(), 1, Membership::kWindowMax);
+  return std::clamp<std::uint64_t>(state_.concurrency(), 1, Electorates::kWindowMax);
 }
 
 // The members are settled further ahead where the window shrank.

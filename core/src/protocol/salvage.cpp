@@ -164,7 +164,7 @@ std::string Salvage::refusal() const {
            remedy;
   }
   const RoundNum last = log_.empty() ? base() : std::max(base(), log_.rbegin()->first);
-  const bool is_sparse = last.above(base()) > log_.size() + Membership::kWindowMax;
+  const bool is_sparse = last.above(base()) > log_.size() + Electorates::kWindowMax;
   return is_sparse ? "most of the log is missing, probably with a snapshot" + remedy : "";
 }
 

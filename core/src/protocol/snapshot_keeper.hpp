@@ -18,7 +18,7 @@ namespace synod {
 class SnapshotKeeper {
  public:
   SnapshotKeeper(Shared& shared, StateMachine& state, const ClusterId& cluster,
-                 const Membership& membership, const Learner& learner)
+                 const Electorates& membership, const Learner& learner)
       : shared_(shared),
         state_(state),
         membership_(membership),
@@ -66,7 +66,7 @@ class SnapshotKeeper {
 
   Shared& shared_;
   StateMachine& state_;
-  const Membership& membership_;
+  const Electorates& membership_;
   const Learner& learner_;
   SnapshotSaver saver_;
   SnapshotSender sender_;

@@ -19,7 +19,7 @@ namespace synod {
 // limit, these reads wait for their turn.
 class SnapshotSender {
  public:
-  SnapshotSender(Shared& shared, const Membership& membership, const Learner& learner,
+  SnapshotSender(Shared& shared, const Electorates& membership, const Learner& learner,
                  SnapshotSaver& saver)
       : shared_(shared), membership_(membership), learner_(learner), saver_(saver) {}
 
@@ -72,7 +72,7 @@ class SnapshotSender {
   [[nodiscard]] std::uint64_t backlog() const;
 
   Shared& shared_;
-  const Membership& membership_;
+  const Electorates& membership_;
   const Learner& learner_;
   SnapshotSaver& saver_;
   std::optional<SnapshotName> offered_;

@@ -16,7 +16,7 @@ namespace synod {
 // quorum_timeout it has made no progress, and no quorum has confirmed that it is up to date.
 class Strangers {
  public:
-  Strangers(Shared& shared, const Membership& membership, const Learner& learner)
+  Strangers(Shared& shared, const Electorates& membership, const Learner& learner)
       : shared_(shared), membership_(membership), learner_(learner) {}
 
   void called_by(NodeId caller);
@@ -50,7 +50,7 @@ class Strangers {
   void ask_voters(const Electorate& electorate);
 
   Shared& shared_;
-  const Membership& membership_;
+  const Electorates& membership_;
   const Learner& learner_;
   std::optional<Doubt> doubt_;
   Timestamp ask_at_;           // The node repeats no question before this.

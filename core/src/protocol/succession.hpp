@@ -16,7 +16,7 @@ namespace synod {
 // depend on any of this.
 class Succession {
  public:
-  Succession(Shared& shared, const Membership& membership, const Learner& learner,
+  Succession(Shared& shared, const Electorates& membership, const Learner& learner,
              const Peers& peers)
       : shared_(shared), membership_(membership), learner_(learner), peers_(peers) {}
 
@@ -62,7 +62,7 @@ class Succession {
   [[nodiscard]] bool is_current(const Request& request) const;
 
   Shared& shared_;
-  const Membership& membership_;
+  const Electorates& membership_;
   const Learner& learner_;
   const Peers& peers_;
   std::optional<Wish> wish_;

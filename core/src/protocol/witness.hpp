@@ -29,7 +29,7 @@ class Witness {
   }
 
   void on(NodeId from, Incarnation incarnation, const Acceptance& acceptance,
-          const Membership& membership, std::vector<PlacedEntry>& chosen) {
+          const Electorates& membership, std::vector<PlacedEntry>& chosen) {
     const RoundNum end = std::min(acceptance.first.plus(acceptance.count), seen_.end());
     for (RoundNum round = std::max(acceptance.first, seen_.first()); round < end;
          round = round.next()) {

@@ -70,7 +70,7 @@ class FetcherTest : public ::testing::Test {
   ClusterId cluster_;
   SnapshotSaver saver_{parts_.shared, cluster_};
   SnapshotReceiver receiver_{parts_.shared, saver_};
-  Membership membership_;
+  Electorates membership_;
   Peers table_{parts_.shared, membership_};
   Fetcher fetcher_{parts_.shared, table_, receiver_};
   const std::vector<NodeId> peers_ = {n(2), n(3)};

@@ -43,7 +43,7 @@ class LeadershipTest : public ::testing::Test {
   }
 
   Parts parts_;
-  Membership membership_;
+  Electorates membership_;
   Peers peers_{parts_.shared, membership_};
   Leadership leadership_{parts_.shared, peers_};
   Canvass canvass_{parts_.shared, peers_, leadership_};

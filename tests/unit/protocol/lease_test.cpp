@@ -25,7 +25,7 @@ class LeaseTest : public ::testing::Test {
   }
 
   Parts parts_;
-  Membership membership_;
+  Electorates membership_;
   Lease lease_{parts_.shared, membership_};
 };
 

@@ -24,7 +24,7 @@ class MembershipTest : public ::testing::Test {
   }
 
   std::shared_ptr<const Cluster> wanted_;
-  Membership membership_;
+  Electorates membership_;
 };
 
 TEST_F(MembershipTest, TheGenesisMapHoldsWhereTheStateNamesNoCluster) {
@@ -79,7 +79,7 @@ TEST_F(MembershipTest, AnOldChangeAdmitsNobody) {
   want(cluster_of({1, 2, 3}));
   want(cluster_of({1, 2, 3, 4}));
   EXPECT_FALSE(membership_.change(old, r(1)));
-  Membership installed;
+  Electorates installed;
   installed.restart(r(3), membership_.content(r(3)));
   installed.extend(membership_.known_to(), wanted_);
   EXPECT_EQ(installed.wishes(), membership_.wishes());
@@ -165,9 +165,9 @@ TEST_F(MembershipTest, AMemberThatLeftIsAdmittedAnew) {
   EXPECT_TRUE(membership_.change(
       {cluster_of({1, 2, 3}), {{n(3), Incarnation(7)}}, membership_.wishes()}, r(5)));
   EXPECT_FALSE(membership_.was_dismissed(n(3)));
-  Membership installed;
+  Electorates installed;
   installed.restart(r(6), membership_.content(r(6)));
-  for (Membership* const each : {&membership_, &installed}) {
+  for (Electorates* const each : {&membership_, &installed}) {
     each->extend(r(13), wanted_);
     EXPECT_EQ(each->at(r(13))->incarnation_of(n(3)), Incarnation(7));
   }
@@ -213,7 +213,7 @@ TEST_F(MembershipTest, ASnapshotHoldsTheElectoratesOfTheWindow) {
   for (const std::uint64_t round : {6, 10, 11, 13}) {
     const MembershipContent content = membership_.content(r(round));
     EXPECT_TRUE(content.is_sound(r(round)));
-    Membership installed;
+    Electorates installed;
     installed.restart(r(round), content);
     EXPECT_EQ(installed.known_to(), r(14));
     EXPECT_EQ(installed.content(r(round)), content);
@@ -239,7 +239,7 @@ TEST_F(MembershipTest, ASnapshotThatMakesNoSenseIsNoticed) {
   bad.clusters[0].cluster.members.clear();
   EXPECT_FALSE(bad.is_sound(r(4)));
   bad = good;
-  bad.known_to = r(1).plus(2 * Membership::kWindowMax);
+  bad.known_to = r(1).plus(2 * Electorates::kWindowMax);
   EXPECT_FALSE(bad.is_sound(r(4)));
 }
 

@@ -28,7 +28,7 @@ class MemoriesTest : public ::testing::Test {
   }
 
   Parts parts_;
-  Membership membership_;
+  Electorates membership_;
   Peers peers_{parts_.shared, membership_};
   Memories memories_{parts_.shared, membership_, peers_};
 };

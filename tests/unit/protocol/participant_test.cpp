@@ -19,7 +19,7 @@ class ParticipantTest : public ::testing::Test {
   }
 
   Parts parts_;
-  Membership membership_;
+  Electorates membership_;
   Founding founding_{parts_.shared};
   Participant participant_{parts_.shared, membership_, parts_.learner, founding_};
 };

@@ -20,7 +20,7 @@ class PromiseSenderTest : public ::testing::Test {
   }
 
   Parts parts_;
-  Membership membership_;
+  Electorates membership_;
   Peers peers_{parts_.shared, membership_};
   PromiseSender sender_{parts_.shared, peers_};
 };

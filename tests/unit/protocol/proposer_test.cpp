@@ -58,7 +58,7 @@ class ProposerTest : public ::testing::Test {
   std::vector<AppendFailed> failures() { return all_of<AppendFailed>(parts_.take().events); }
 
   Parts parts_;
-  Membership membership_;
+  Electorates membership_;
   Peers peers_{parts_.shared, membership_};
   Proposer proposer_{parts_.shared, membership_, parts_.learner, peers_};
 };
@@ -117,7 +117,7 @@ TEST_F(ProposerTest, AnEntryOfTheProtocolGoesFirst) {
 
 // H2: the promises of {1, 2} are no quorum of {3, 4, 5}: those are asked first, at the same number.
 TEST_F(ProposerTest, ARoundOfAnotherElectorateNeedsItsOwnPromises) {
-  membership_ = Membership();
+  membership_ = Electorates();
   membership_.found(genesis_of({1, 2, 3}));
   parts_.state.wanted = std::make_shared<const Cluster>(cluster_of({3, 4, 5}));
   membership_.extend(r(2), parts_.state.wanted);

@@ -34,7 +34,7 @@ class ReadmissionTest : public ::testing::Test {
   }
 
   Parts parts_;
-  Membership membership_;
+  Electorates membership_;
   Readmission readmission_{parts_.shared, membership_, parts_.learner};
 };
 

@@ -35,7 +35,7 @@ class ReadsTest : public ::testing::Test {
   }
 
   Parts parts_;
-  Membership membership_;
+  Electorates membership_;
   Reads reads_{parts_.shared, membership_};
   std::uint64_t nonce_ = 0;
   std::vector<NodeId> asked_;

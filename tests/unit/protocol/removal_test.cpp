@@ -30,7 +30,7 @@ class RemovalTest : public ::testing::Test {
   }
 
   Parts parts_{{1, 2, 3, 4}};
-  Membership membership_;
+  Electorates membership_;
   Removal removal_{parts_.shared, membership_, parts_.learner};
 };
 

@@ -21,7 +21,7 @@ class SnapshotKeeperTest : public ::testing::Test {
   }
 
   Parts parts_;
-  Membership membership_;
+  Electorates membership_;
   ClusterId cluster_ = identity_of(parts_.shared.options.cluster, genesis_of({1, 2, 3}));
   SnapshotKeeper keeper_{parts_.shared, parts_.state, cluster_, membership_, parts_.learner};
 };

@@ -28,7 +28,7 @@ class SuccessionTest : public ::testing::Test {
   }
 
   Parts parts_;
-  Membership membership_;
+  Electorates membership_;
   Peers peers_{parts_.shared, membership_};
   Succession succession_{parts_.shared, membership_, parts_.learner, peers_};
 };
