@@ -7,14 +7,14 @@
 
 namespace synod {
 
-void Lease::follow(const CoordNum& mandate) {
+void MasterLease::follow(const CoordNum& mandate) {
   if (mandate == mandate_) return;
   mandate_ = mandate;
   grants_.clear();
   ask_at_ = Timestamp();
 }
 
-void Lease::renew(RoundNum round) {
+void MasterLease::renew(RoundNum round) {
   if (shared_.now < deadline()) return;
   ask_at_ = shared_.now.after(std::min(duration_ / 4, shared_.beat()));
   std::vector<NodeId> acceptors = membership_.acceptors_from(round);
@@ -23,13 +23,13 @@ void Lease::renew(RoundNum round) {
   shared_.outbox.send(std::move(acceptors), LeaseRequest{mandate_, duration_, now});
 }
 
-Timestamp Lease::deadline() const {
+Timestamp MasterLease::deadline() const {
   return mandate_ != CoordNum() && is_wanted() ? ask_at_ : Timestamp::max();
 }
 
 // If the lessor's clock is 10% fast, its grant lasts 0.909 of its duration. If this node's clock is
 // 10% slow, 0.8 of the duration lasts 0.889 of it.
-void Lease::on(NodeId from, Incarnation incarnation, const LeaseGrant& grant) {
+void MasterLease::on(NodeId from, Incarnation incarnation, const LeaseGrant& grant) {
   Timestamp since(static_cast<std::int64_t>(grant.sent_at));
   if (grant.coord != mandate_ || since > shared_.now) return;
   if (SYNOD_MUTANT("lease-counts-from-the-answer")) since = shared_.now;
@@ -38,7 +38,7 @@ void Lease::on(NodeId from, Incarnation incarnation, const LeaseGrant& grant) {
   if (known.memory != incarnation || known.trusted_until < until) known = {incarnation, until};
 }
 
-bool Lease::excludes_rivals(const CoordNum& mandate, const Electorate& electorate) const {
+bool MasterLease::excludes_rivals(const CoordNum& mandate, const Electorate& electorate) const {
   if (mandate != mandate_) return false;
   AcceptorSet bound = electorate.bit_of(shared_.options.id, shared_.options.incarnation);
   for (const auto& [node, grant] : grants_) {

@@ -13,9 +13,9 @@ namespace synod {
 
 // Collects grants for one number. The leader asks only while it is read from, so a cluster without
 // reads does not wait for a lease when its leader dies.
-class Lease {
+class MasterLease {
  public:
-  Lease(Shared& shared, const Electorates& membership) : shared_(shared), membership_(membership) {}
+  MasterLease(Shared& shared, const Electorates& membership) : shared_(shared), membership_(membership) {}
 
   // Call it in every turn, with this node's mandate or zero. Grants for another number count no
   // more.

@@ -262,7 +262,7 @@ class Replica::Implementation {
   Election election_;
   Proposer proposer_;
   Reads reads_;
-  Lease lease_;
+  MasterLease lease_;
   Timekeeper timekeeper_;
   SnapshotKeeper snapshots_;
   Fetcher fetcher_;

@@ -26,7 +26,7 @@ class LeaseTest : public ::testing::Test {
 
   Parts parts_;
   Electorates membership_;
-  Lease lease_{parts_.shared, membership_};
+  MasterLease lease_{parts_.shared, membership_};
 };
 
 TEST_F(LeaseTest, GrantsCountByClusterNumberAndMemory) {
