@@ -8,6 +8,7 @@
 #include <vector>
 
 #include <synod/decoration.hpp>
+#include <synod/simulation/list_state.hpp>
 
 namespace synod::testing {
 
@@ -34,6 +35,8 @@ class FakeContext final : public DecorationContext {
   ReplicaView replica() const override { return view; }
   Leader leader() const override { return view.leader; }
   std::vector<PeerStatus> peers() const override { return table; }
+  const StateMachine& state() const override { return no_state; }
+  void read(ReadRequest request) override { reads.push_back(std::move(request)); }
   Prng& prng() override { return random; }
   void append(AppendRequest request) override { appends.push_back(std::move(request)); }
   void resume(const EntryId& id) override { resumed.push_back(id); }
@@ -74,6 +77,8 @@ class FakeContext final : public DecorationContext {
   std::vector<PeerStatus> table;
   Prng random{99};
   std::vector<AppendRequest> appends;
+  std::vector<ReadRequest> reads;
+  simulation::ListState no_state;
   std::vector<EntryId> resumed;
   std::vector<std::pair<EntryId, AppendError>> failed;
   std::vector<FetchRange> fetches;

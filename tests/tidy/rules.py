@@ -24,15 +24,15 @@ BELOW = {
 # The floor of each public header, or of each folder of them, under synod/.
 PUBLIC = {
     "base": "bytes check hash limits prng probe probe_names types",
-    "protocol": "append cluster entry event fields leader message origin record replica replica_view"
-                " snapshot snapshot_loader state_machine voter",
-    "node": "communicator decoration file_system memory_storage node_status request_options retry runner"
-            " runtime status storage",
+    "protocol": "append cluster component entry event fields leader message origin record replica"
+                " replica_view snapshot snapshot_loader state_machine voter",
+    "node": "communicator component_access decoration file_system memory_storage node_link node_status"
+            " request_options retry runner runtime status storage",
     "wire": "checksum wire", "requests": "client_options client_service", "journal": "backup journal",
-    "state": "component component_set guarded_archive node_state state state_adapter typed_voter",
+    "state": "component_set guarded_archive node_state state state_adapter typed_voter",
     "host": "asio_runtime awaited_temporary bound_handler in_process_communicator node node_host"
             " node_options posix_file_system tcp_communicator typed_append",
-    "client": "client client_port",
+    "client": "admin_port client client_port status_line",
     "simulation": "simulation/", "testing": "testing/", "decorations": "decorations/",
 }
 FLOOR_OF = {name: floor for floor, names in PUBLIC.items() for name in names.split()}

@@ -30,6 +30,8 @@ class AsioRuntime final : public Runtime {
   [[nodiscard]] const Strand& strand() const;
 
   // CLOCK_BOOTTIME, which goes on while the machine is suspended.
+  // The clock of now(), for any thread.
+  [[nodiscard]] static Timestamp boot_time();
   [[nodiscard]] Timestamp now() override;
   void post(absl::AnyInvocable<void()> work) override;
   // Costs a system call only if the deadline is earlier than all that were set since the node last

@@ -30,9 +30,8 @@ class NodeService final : public ClientService {
 
  public:
   // May outlive the node: then every call fails.
-  explicit NodeService(const Node<S>& node) : adapter_(node.adapter_), core_(node.host_.core()) {}
+  explicit NodeService(const Node<S>& node) : adapter_(node.adapter_), core_(node.core()) {}
 
-  [[nodiscard]] const NodeCorePtr& core() const { return core_; }
   const std::string& name() const override { return node_calls::name_of(core_); }
   ClusterId cluster() const override { return node_calls::cluster_of(core_); }
   void open_session(SessionOptions options,
@@ -116,7 +115,7 @@ class ClientPort {
   template <class S>
   explicit ClientPort(const Node<S>& node, ClientPortOptions options = {})
       : ClientPort(node.get_executor(), std::make_unique<NodeService<S>>(node), options) {
-    close_with(NodeService<S>(node).core());
+    close_with(node.core());
   }
   // The service runs on the executor, which must be a strand or have one thread.
   ClientPort(const asio::any_io_executor& executor, std::unique_ptr<ClientService> service,

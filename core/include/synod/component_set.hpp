@@ -1,76 +1,58 @@
 // File: component_set.hpp
 //
-// The replicated parts of decorations within a state, as one: routing by tag, saving and loading.
+// The components of one state, as one: routing by tag, saving and loading. Not for applications.
 #pragma once
 
+#include <concepts>
 #include <cstdint>
-#include <limits>
-#include <span>
+#include <memory>
+#include <optional>
+#include <string>
 #include <tuple>
-#include <type_traits>
+#include <vector>
 
-#include <synod/state.hpp>
+#include <synod/component.hpp>
+#include <synod/state_machine.hpp>
 
-namespace synod::component_set {
+namespace synod {
 
-// The result for an entry whose tag belongs to no component of this state.
-[[nodiscard]] ApplyResult unknown_tag(ComponentTag tag);
-
-template <class... Cs>
-[[nodiscard]] consteval bool sound() {
-  static_assert((Component<std::remove_reference_t<Cs>> && ...),
-                "synod::State: components() contains something that is not a synod::Component");
-  constexpr ComponentTag kTags[] = {std::remove_reference_t<Cs>::kTag..., 0};
-  for (std::size_t i = 0; i < sizeof...(Cs); ++i) {
-    for (std::size_t k = i + 1; k <= sizeof...(Cs); ++k) {
-      if (kTags[i] == kTags[k]) {
-        return false;
-      }
-    }
+// Refers to the components; their state must outlive it.
+class ComponentSet {
+ public:
+  ComponentSet() = default;
+  explicit ComponentSet(std::vector<Component*> components) : components_(std::move(components)) {}
+  template <class... Cs>
+  explicit ComponentSet(std::tuple<Cs&...> components) {
+    static_assert((std::derived_from<Cs, Component> && ...),
+                  "synod::State: components() contains something that is not a synod::Component");
+    static_assert(((count_of<Cs...>(Cs::kTag) == 1 && Cs::kTag != 0) && ...),
+                  "synod::State: two components have one tag, or one has the tag 0");
+    std::apply([this](auto&... each) { components_ = {&each...}; }, components);
   }
-  return true;
-}
 
-template <class... Cs>
-[[nodiscard]] ApplyResult apply(std::tuple<Cs...> components, ComponentTag tag,
-                                const ApplyContext& context, std::span<const std::byte> payload) {
-  static_assert(sound<Cs...>(), "synod::State: two components have one tag, or one has the tag 0");
-  ApplyResult result = unknown_tag(tag);
-  const auto offer = [&](auto& component) {
-    if (component.kTag == tag) {
-      result = component.apply(context, payload);
-    }
-  };
-  std::apply([&](auto&... each) { (offer(each), ...); }, components);
-  return result;
-}
+  [[nodiscard]] Component* find(ComponentTag tag) const;
+  [[nodiscard]] ApplyResult apply(RoundNum round, const Entry& entry);
+  // The entry is a step of time that took effect.
+  void pass(RoundNum round, const Entry& entry);
 
-// Each with its tag and its length, so that what one reads never runs into another's.
-template <class... Cs>
-void save(std::tuple<Cs...> components, ByteWriter& out) {
-  static_assert(sound<Cs...>(), "synod::State: two components have one tag, or one has the tag 0");
-  out.varint(sizeof...(Cs));
-  const auto save_one = [&out](const auto& component) {
-    Bytes bytes;
-    ByteWriter writer(bytes);
-    component.save(writer);
-    out.varint(component.kTag);
-    out.bytes(bytes);
-  };
-  std::apply([&](const auto&... each) { (save_one(each), ...); }, components);
-}
+  // Each is that of the first component that has one.
+  [[nodiscard]] std::shared_ptr<const Cluster> cluster() const;
+  [[nodiscard]] std::optional<std::uint64_t> concurrency() const;
+  [[nodiscard]] bool may_change_members() const;
+  [[nodiscard]] Duration shortest_timeout() const;
 
-// False where the bytes are not of these very components.
-template <class... Cs>
-[[nodiscard]] bool load(std::tuple<Cs...> components, ByteReader& in) {
-  bool loaded = in.varint() == sizeof...(Cs);
-  const auto load_one = [&](auto& component) {
-    loaded = loaded && in.varint() == component.kTag && in.ok();
-    ByteReader reader(in.bytes(std::numeric_limits<std::size_t>::max()));
-    loaded = loaded && in.ok() && component.load(reader) && reader.done();
-  };
-  std::apply([&](auto&... each) { (load_one(each), ...); }, components);
-  return loaded;
-}
+  // The components that were used, by ascending tag. Empty if there is none.
+  [[nodiscard]] Bytes save() const;
+  // Returns why the bytes do not fit these components; empty if they do.
+  [[nodiscard]] std::string load(ByteReader& in);
 
-}  // namespace synod::component_set
+ private:
+  template <class... Cs>
+  static consteval int count_of(ComponentTag tag) {
+    return (int{Cs::kTag == tag} + ... + 0);
+  }
+
+  std::vector<Component*> components_;
+};
+
+}  // namespace synod

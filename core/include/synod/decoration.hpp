@@ -23,6 +23,7 @@
 #include <synod/replica.hpp>
 #include <synod/retry.hpp>
 #include <synod/runtime.hpp>
+#include <synod/state_machine.hpp>
 #include <synod/types.hpp>
 #include <synod/voter.hpp>
 
@@ -55,6 +56,13 @@ struct ReadRequest {
   bool only_by_lease = false;
 };
 
+// A request of an operator, from an admin port (synod/admin_port.hpp).
+struct Command {
+  std::vector<std::string> words;  // At least one.
+  // Call it once, with one line for a person. InvalidArgument: the words make no sense.
+  absl::AnyInvocable<void(absl::StatusOr<std::string>)> done;
+};
+
 enum class AppendVerdict : std::uint8_t {
   kProceed,  // To the decorations that were added before, then to the replica.
   kHeld,     // It waits, and nothing of it leaves, until the decoration calls resume().
@@ -74,9 +82,18 @@ class DecorationContext {
   [[nodiscard]] virtual Leader leader() const = 0;
   // The other members, by ascending id: how far each one is, and whether it answers.
   [[nodiscard]] virtual std::vector<PeerStatus> peers() const = 0;
+  // It may be ahead of the events that the decoration has seen.
+  [[nodiscard]] virtual const StateMachine& state() const = 0;
+  // Null if the node has no state now, or if the state has no such component. Do not keep it.
+  template <class C>
+  [[nodiscard]] const C* component() const {
+    return dynamic_cast<const C*>(state().component(C::kTag));
+  }
   [[nodiscard]] virtual Prng& prng() = 0;
   // Appends as if from outside, but offered only to the decorations that were added before this one.
   virtual void append(AppendRequest request) = 0;
+  // A linearizable read, as if from outside.
+  virtual void read(ReadRequest request) = 0;
   // An append that this decoration holds or took is attempted anew, and offered again.
   virtual void resume(const EntryId& id) = 0;
   // The attempt at an append that this decoration took has failed; the node decides what follows.
@@ -118,6 +135,11 @@ class Decoration {
   }
   // First to last: the first decoration's voter is the innermost but the user's.
   virtual std::unique_ptr<Voter> wrap_voter(std::unique_ptr<Voter> voter) { return voter; }
+  // The form of each command that it takes, such as "window N". The first word selects the
+  // decoration.
+  [[nodiscard]] virtual std::vector<std::string_view> commands() const { return {}; }
+  // Also before on_start() and after on_shut_down().
+  virtual void on_command(Command /*command*/) {}
   // The node stops, and ends its appends itself.
   virtual void on_shut_down(DecorationContext& /*context*/) {}
 };

@@ -111,6 +111,11 @@ class FieldWriter {
     put(item.has_value());
     if (item) put(*item);
   }
+  template <class... Kinds>
+  void put(const std::variant<Kinds...>& value) {
+    out_.u8(static_cast<std::uint8_t>(value.index()));
+    std::visit([this](const auto& kind) { this->put(kind); }, value);
+  }
 
  private:
   Sink& out_;
@@ -193,6 +198,10 @@ class FieldReader {
     if (kind >= kGets.size()) return in_.fail();
     kGets[kind](*this, value);
   }
+  template <class... Kinds>
+  void get(std::variant<Kinds...>& value) {
+    get(in_.u8(), value);
+  }
 
   template <std::unsigned_integral Integer>
   void get(Integer& value) {
@@ -258,6 +267,24 @@ void encode(const Struct& value, ByteWriter& out) {
 template <Listed Struct>
 void decode(ByteReader& in, Struct& value) {
   FieldReader(in).get(value);
+}
+
+// For entries and notes. The value has any type that a field may have.
+template <class Value>
+[[nodiscard]] Payload to_payload(const Value& value) {
+  Bytes bytes;
+  ByteWriter out(bytes);
+  FieldWriter(out).put(value);
+  return Payload::copy_of(bytes);
+}
+// False, and `value` unchanged, unless the bytes are exactly one such value.
+template <class Value>
+[[nodiscard]] bool from_bytes(std::span<const std::byte> bytes, Value& value) {
+  ByteReader in(bytes);
+  Value read{};
+  FieldReader(in).get(read);
+  if (in.done()) value = std::move(read);
+  return in.done();
 }
 
 }  // namespace synod

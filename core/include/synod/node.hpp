@@ -132,6 +132,9 @@ class Node {
     host_.on_event(std::move(observer));
   }
 
+  // The state's Local. Prepare it before the start; afterwards use it only on get_executor().
+  [[nodiscard]] auto& local() requires HasLocal<S> { return adapter_->local(); }
+
   // --- Life --------------------------------------------------------------------------------------
 
   // Binds the port, locks the storage and loads it: void(absl::Status), with an error if one fails.
@@ -254,6 +257,17 @@ class Node {
                                });
   }
 
+  // --- For the authors of decorations --------------------------------------------------------------
+
+  // Makes an operation that completes with a Result, for any completion token. It begins with
+  // `start(std::shared_ptr<NodeLink>, absl::AnyInvocable<void(Result)> done)`.
+  template <class Result, class Start, class Token>
+  auto async_call(Start start, Token&& token) {
+    return begin<Result>(std::forward<Token>(token), [start](const NodeCorePtr& core, auto done) {
+      start(node_calls::link_to(core), absl::AnyInvocable<void(Result)>(std::move(done)));
+    });
+  }
+
   // --- Snapshots and looking inside --------------------------------------------------------------
 
   // Takes a snapshot of the state as it is now, and saves it in the storage:
@@ -307,6 +321,8 @@ class Node {
 
   // The strand on which the node runs.
   [[nodiscard]] asio::any_io_executor get_executor() const { return host_.get_executor(); }
+  // For the ports of the library; applications do not need it.
+  [[nodiscard]] const NodeCorePtr& core() const { return host_.core(); }
 
  private:
   template <class>

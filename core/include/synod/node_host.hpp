@@ -28,6 +28,7 @@
 namespace synod {
 
 class Decoration;  // synod/decoration.hpp
+class NodeLink;    // synod/node_link.hpp
 
 // One append on its way through the inbox. Made on any thread, completed on the node's.
 class PendingAppend {
@@ -79,6 +80,7 @@ using NodeCorePtr = std::shared_ptr<NodeHost::Core>;
 namespace node_calls {
 
 [[nodiscard]] asio::any_io_executor executor_of(const NodeCorePtr& core);
+[[nodiscard]] std::shared_ptr<NodeLink> link_to(const NodeCorePtr& core);
 // The cluster's name.
 [[nodiscard]] const std::string& name_of(const NodeCorePtr& core);
 // On the strand alone; 0 before the founding is known.

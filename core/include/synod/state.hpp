@@ -18,8 +18,11 @@
 //                                    // Rounds under way at once; 1024 without it.
 //   void skip(RoundNum);             // A round that brought nothing for it (H24).
 //   std::uint64_t digest() const;    // Equal states, equal digests.
-//   auto components() { return std::tie(members_); }
-//                                    // Replicated parts of decorations.
+//   auto components() { return std::tie(members, leases); }
+//                                    // Replicated parts of decorations; serialize() leaves them out.
+//   using Local = …;                 // Not replicated: one for each node, kept across snapshots.
+//                                    // apply() gets it as a third argument, `Local&`.
+//   void on_loaded(Local&) const;    // The state came from a snapshot.
 //   using Piece = …;                 // For a large state: docs/how-to/large-state.md.
 //   auto freeze() const;             // A function that returns each piece, then std::nullopt.
 //   void restore(Piece);
@@ -38,9 +41,11 @@
 #include <tuple>
 #include <type_traits>
 #include <variant>
+#include <vector>
 
 #include <synod/bytes.hpp>
 #include <synod/cluster.hpp>
+#include <synod/component.hpp>
 #include <synod/entry.hpp>
 #include <synod/guarded_archive.hpp>
 #include <synod/state_machine.hpp>
@@ -62,17 +67,6 @@ struct ApplyContext {
 // Rounds settled at once, where a state does not say.
 inline constexpr std::uint64_t kDefaultConcurrency = 1024;
 
-// A replicated part of a decoration: a member of the state that entries of its tag go to. Its
-// snapshot is its own; the state's serialize() leaves it out.
-template <class C>
-concept Component = requires(C& component, const C& constant, const ApplyContext& context,
-                             std::span<const std::byte> payload, ByteWriter& out, ByteReader& in) {
-  { C::kTag } -> std::convertible_to<ComponentTag>;  // Not 0.
-  { component.apply(context, payload) } -> std::same_as<ApplyResult>;
-  {constant.save(out)};
-  { component.load(in) } -> std::same_as<bool>;  // False: malformed.
-};
-
 // --- The pieces, each with a name that shows up in messages --------------------------------------
 
 template <class S>
@@ -84,8 +78,33 @@ concept NamesOutcomeType = requires {
   typename S::Outcome;
 };
 template <class S>
-using ApplyReturn = decltype(std::declval<S&>().apply(std::declval<const ApplyContext&>(),
-                                                      std::declval<const typename S::Entry&>()));
+concept HasLocal = requires {
+  typename S::Local;
+};
+template <class S>
+struct LocalOf {
+  using Type = std::monostate;
+};
+template <HasLocal S>
+struct LocalOf<S> {
+  using Type = typename S::Local;
+};
+
+template <HasLocal S>
+auto call_apply(S& state, const ApplyContext& context, const typename S::Entry& entry,
+                typename S::Local& local) -> decltype(state.apply(context, entry, local)) {
+  return state.apply(context, entry, local);
+}
+template <class S>
+requires(!HasLocal<S>) auto call_apply(S& state, const ApplyContext& context,
+                                       const typename S::Entry& entry, std::monostate&)
+    -> decltype(state.apply(context, entry)) {
+  return state.apply(context, entry);
+}
+template <class S>
+using ApplyReturn = decltype(call_apply(std::declval<S&>(), std::declval<const ApplyContext&>(),
+                                        std::declval<const typename S::Entry&>(),
+                                        std::declval<typename LocalOf<S>::Type&>()));
 template <class S>
 concept AppliesEntries = requires {
   typename ApplyReturn<S>;
@@ -114,8 +133,17 @@ concept HasDigest = requires(const S& state) {
   { state.digest() } -> std::convertible_to<std::uint64_t>;
 };
 template <class S>
-concept HasComponents = requires(S& state) {
+concept TiesComponents = requires(S& state) {
   std::tuple_size<decltype(state.components())>::value;
+};
+// A program that chooses its components at run time returns a vector.
+template <class S>
+concept HasComponents = TiesComponents<S> || requires(S& state) {
+  { state.components() } -> std::same_as<std::vector<Component*>>;
+};
+template <class S>
+concept HasOnLoaded = requires(const S& state, typename S::Local& local) {
+  state.on_loaded(local);
 };
 template <class S>
 concept HasPieces = Serializable<typename S::Piece> &&
@@ -155,6 +183,10 @@ concept MentionsDigest = requires {
 template <class S>
 concept MentionsComponents = requires {
   &S::components;
+};
+template <class S>
+concept MentionsOnLoaded = HasLocal<S> && requires {
+  &S::on_loaded;
 };
 
 template <class S>
@@ -201,8 +233,11 @@ consteval bool check_state() {
         "and long double are not supported");
     static_assert(std::copyable<typename S::Outcome>, "synod::State: Outcome must be copyable");
     static_assert(
-        AppliesEntries<S>,
+        HasLocal<S> || AppliesEntries<S>,
         "synod::State: `Outcome apply(const synod::ApplyContext&, const Entry&)` is missing");
+    static_assert(!HasLocal<S> || AppliesEntries<S>,
+                  "synod::State: a state with a Local needs "
+                  "`Outcome apply(const synod::ApplyContext&, const Entry&, Local&)`");
     static_assert(
         !AppliesEntries<S> || AppliesToOutcome<S>,
         "synod::State: apply() must return Outcome or std::variant<Outcome, synod::Eject>");
@@ -233,6 +268,10 @@ consteval bool check_state() {
                 "synod::State: digest() must have the signature `std::uint64_t digest() const`");
   static_assert(!MentionsComponents<S> || HasComponents<S>,
                 "synod::State: `auto components()` must return a std::tie of components");
+  static_assert(std::default_initializable<typename LocalOf<S>::Type>,
+                "synod::State: Local needs a default constructor");
+  static_assert(!MentionsOnLoaded<S> || HasOnLoaded<S>,
+                "synod::State: on_loaded() must have the signature `void on_loaded(Local&) const`");
   return true;
 }
 

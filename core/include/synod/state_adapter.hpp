@@ -14,6 +14,7 @@
 #include <vector>
 
 #include <synod/component_set.hpp>
+#include <synod/hash.hpp>
 #include <synod/node_state.hpp>
 #include <synod/state.hpp>
 
@@ -41,6 +42,25 @@ template <class Function>
     return {};
   } catch (...) {
     return thrown_by(where);
+  }
+}
+
+template <class S>
+[[nodiscard]] ComponentSet components_of([[maybe_unused]] S* state) {
+  if constexpr (HasComponents<S>) {
+    if (state != nullptr) return ComponentSet(state->components());
+  }
+  return {};
+}
+
+// A component with a function `tell(S&)` passes on to its state what has just happened in it.
+template <class S>
+void let_components_tell([[maybe_unused]] S& state) {
+  if constexpr (TiesComponents<S>) {
+    const auto let_tell = [&state](auto& component) {
+      if constexpr (requires { component.tell(state); }) component.tell(state);
+    };
+    std::apply([&](auto&... each) { (let_tell(each), ...); }, state.components());
   }
 }
 
@@ -78,7 +98,7 @@ class StateAdapter final : public NodeState {
   using Outcome = typename S::Outcome;
   using Observer = std::function<void(const AppliedEffect<S>&)>;
 
-  explicit StateAdapter(std::unique_ptr<S> state) : state_(std::move(state)) {}
+  explicit StateAdapter(std::unique_ptr<S> state) { adopt(std::move(state)); }
 
   // --- StateMachine ---
   ApplyResult apply(RoundNum round, const Entry& entry) override {
@@ -88,23 +108,31 @@ class StateAdapter final : public NodeState {
     }
     return result;
   }
-  void skip(RoundNum round, const Entry&, SkipReason) override {
-    if constexpr (HasSkip<S>) {
-      if (usable()) {
-        poison(adapter::caught("skip()", [&] { state_->skip(round); }));
-      }
+  void skip(RoundNum round, const Entry& entry, SkipReason reason) override {
+    if (reason == SkipReason::kTime && usable()) {
+      poison(adapter::caught("a component", [&] {
+        components_.pass(round, entry);
+        adapter::let_components_tell(*state_);
+      }));
     }
+    skip_in_state(round);
   }
   std::shared_ptr<const Cluster> cluster() const override {
     std::shared_ptr<const Cluster> cluster;
+    if constexpr (HasComponents<S>) cluster = components_.cluster();
     if constexpr (HasCluster<S>) {
-      if (usable()) poison(adapter::caught("cluster()", [&] { cluster = state_->cluster(); }));
+      if (usable() && cluster == nullptr) {
+        poison(adapter::caught("cluster()", [&] { cluster = state_->cluster(); }));
+      }
     }
     return cluster;
   }
-  bool may_change_members() const override { return HasCluster<S>; }
+  bool may_change_members() const override { return may_change_members_; }
 
   std::uint64_t concurrency() const override {
+    if constexpr (HasComponents<S>) {
+      if (const auto rounds = components_.concurrency()) return *rounds;
+    }
     if constexpr (HasConcurrency<S>) {
       if (usable()) {
         poison(adapter::caught("concurrency()", [&] { concurrency_ = state_->concurrency(); }));
@@ -113,17 +141,20 @@ class StateAdapter final : public NodeState {
     }
     return concurrency_;
   }
+  const Component* component(ComponentTag tag) const override {
+    return usable() ? components_.find(tag) : nullptr;
+  }
+  Duration shortest_timeout() const override { return components_.shortest_timeout(); }
   std::string_view fault() const override { return poisoned_; }
   bool save(Bytes& out) const override {
     if (!usable()) {
       return false;
     }
-    ByteWriter writer(out);
-    writer.u8(kFormat);
     snapshot_failure_ = adapter::caught("serialising the state", [&] {
-      if constexpr (HasComponents<S>) {
-        component_set::save(state_->components(), writer);
-      }
+      const Bytes components = components_.save();
+      ByteWriter writer(out);
+      writer.u8(components.empty() ? kFormat : kFormatWithComponents);
+      writer.raw(components);
       write_value(*state_, out);
     });
     return snapshot_failure_.empty();
@@ -155,21 +186,18 @@ class StateAdapter final : public NodeState {
     std::string undecoded;
     snapshot_failure_ = adapter::caught("loading the state", [&] {
       if (fresh == nullptr) fresh = std::make_unique<S>();
-      ByteReader reader(bytes);
-      bool is_known = reader.u8() == kFormat;
-      if constexpr (HasComponents<S>) {
-        is_known = is_known && component_set::load(fresh->components(), reader);
+      undecoded = decode_state(bytes, *fresh);
+      if constexpr (HasOnLoaded<S>) {
+        if (undecoded.empty()) std::as_const(*fresh).on_loaded(local_);
       }
-      undecoded = is_known && reader.ok() ? decode_value(reader.raw(reader.left()), *fresh)
-                                          : "it has another format or other components";
     });
     snapshot_failure_ += undecoded;
-    if (snapshot_failure_.empty()) state_ = std::move(fresh);
+    if (snapshot_failure_.empty()) adopt(std::move(fresh));
     return state_ != nullptr;
   }
   std::string_view snapshot_failure() const override { return snapshot_failure_; }
   void drop() override {
-    state_.reset();
+    adopt(nullptr);
     loading_.reset();
     poisoned_.clear();
   }
@@ -191,7 +219,11 @@ class StateAdapter final : public NodeState {
     std::optional<std::uint64_t> digest;
     if constexpr (HasDigest<S>) {
       // No poison: all nodes take a digest in the same round, and all would lose their states.
-      if (usable()) (void)adapter::caught("digest()", [&] { digest = state_->digest(); });
+      if (!usable()) return digest;
+      (void)adapter::caught("digest()", [&] {
+        const Bytes components = components_.save();
+        digest = state_->digest() ^ (components.empty() ? 0 : fingerprint(components));
+      });
     }
     return digest;
   }
@@ -219,10 +251,30 @@ class StateAdapter final : public NodeState {
   // Null where there is none.
   [[nodiscard]] const S* state() const { return usable() ? state_.get() : nullptr; }
   void on_applied(Observer observer) { observers_.push_back(std::move(observer)); }
+  [[nodiscard]] typename LocalOf<S>::Type& local() { return local_; }
 
  private:
   static constexpr std::uint8_t kFormat = 1;
+  static constexpr std::uint8_t kFormatWithComponents = 2;
 
+  // Returns why the bytes do not decode; empty if they do.
+  [[nodiscard]] static std::string decode_state(std::span<const std::byte> bytes, S& state) {
+    ByteReader reader(bytes);
+    const std::uint8_t format = reader.u8();
+    if (format != kFormat && format != kFormatWithComponents) return "it has another format";
+    std::string failure = format == kFormat ? "" : adapter::components_of(&state).load(reader);
+    return failure.empty() ? decode_value(reader.raw(reader.left()), state) : failure;
+  }
+  void adopt(std::unique_ptr<S> state) {
+    components_ = adapter::components_of(state.get());
+    state_ = std::move(state);
+    may_change_members_ = may_change_members_ || components_.may_change_members();
+  }
+  void skip_in_state([[maybe_unused]] RoundNum round) {
+    if constexpr (HasSkip<S>) {
+      if (usable()) poison(adapter::caught("skip()", [&] { state_->skip(round); }));
+    }
+  }
   [[nodiscard]] bool usable() const { return state_ != nullptr && poisoned_.empty(); }
   void poison(std::string failure) const {
     if (!failure.empty()) {
@@ -240,17 +292,18 @@ class StateAdapter final : public NodeState {
     }
   }
   ApplyResult apply_to_component(const ApplyContext& context, const Entry& entry) {
-    if constexpr (HasComponents<S>) {
-      return component_set::apply(state_->components(), entry.tag, context, entry.payload.bytes());
-    } else {
-      return component_set::unknown_tag(entry.tag);
-    }
+    ApplyResult result = components_.apply(context.round, entry);
+    if (result.ejected) return result;
+    adapter::let_components_tell(*state_);
+    skip_in_state(context.round);
+    last_.reset();  // A component gives no outcome.
+    return result;
   }
   ApplyResult apply_to_state(const ApplyContext& context, const Entry& entry) {
     typename S::Entry typed{};
     std::string failure = decode_value(entry.payload.bytes(), typed);
     if (!failure.empty()) return {true, std::move(failure)};
-    return settle(context, typed, state_->apply(context, typed));
+    return settle(context, typed, call_apply(*state_, context, typed, local_));
   }
   template <class Returned>
   ApplyResult settle(const ApplyContext& context, const typename S::Entry& entry,
@@ -278,7 +331,10 @@ class StateAdapter final : public NodeState {
     }
   }
 
+  typename LocalOf<S>::Type local_{};
   std::unique_ptr<S> state_;  // Null after an ejection.
+  ComponentSet components_;   // Of state_.
+  bool may_change_members_ = HasCluster<S>;
   std::unique_ptr<S> loading_;  // Has some pieces; no caller sees it.
   mutable std::string poisoned_;
   mutable std::string snapshot_failure_;

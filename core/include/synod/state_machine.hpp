@@ -14,6 +14,7 @@
 
 #include <synod/bytes.hpp>
 #include <synod/cluster.hpp>
+#include <synod/component.hpp>
 #include <synod/entry.hpp>
 #include <synod/types.hpp>
 
@@ -38,6 +39,7 @@ enum class SkipReason : std::uint8_t {
   kClosed,    // It was closed before it took effect, and never does.
   kReleased,   // Its origin had released it: it took effect before, or never does.
   kNoOrigin,  // The row of its origin is gone.
+  kTime,      // A step of replicated time that took effect; the payload is its TimeStep.
 };
 
 // The pieces of a state as they were when it was frozen, whatever it has applied since.
@@ -71,6 +73,10 @@ class StateMachine {
   [[nodiscard]] virtual std::string_view fault() const { return {}; }
   // Equal states have equal digests. Empty if there is no state, or if it gives no digest.
   [[nodiscard]] virtual std::optional<std::uint64_t> digest() const { return std::nullopt; }
+  // Null if there is no state, or if it has no such component.
+  [[nodiscard]] virtual const Component* component(ComponentTag /*tag*/) const { return nullptr; }
+  // Of the countdowns that run in its components; max() if there is none.
+  [[nodiscard]] virtual Duration shortest_timeout() const { return Duration::max(); }
 
   // The outcomes of this origin's entries are waited for here from now on, in the order of the log.
   virtual void keep_outcomes_of(const OriginId& /*origin*/) {}

@@ -20,13 +20,6 @@ using Timer = asio::basic_waitable_timer<std::chrono::steady_clock,
 // is longer than this: after it, the deadline is looked at again.
 constexpr Duration kWaitMax = std::chrono::hours(1);
 
-Timestamp boot_time() {
-  timespec time = {};
-  const int failed = clock_gettime(CLOCK_BOOTTIME, &time);
-  SYNOD_CHECK(failed == 0, "CLOCK_BOOTTIME is there on every Linux");
-  return Timestamp(std::int64_t{time.tv_sec} * 1'000'000 + time.tv_nsec / 1'000);
-}
-
 }  // namespace
 
 // Handlers share it, so that it outlives the runtime for as long as one is under way.
@@ -73,6 +66,13 @@ AsioRuntime::~AsioRuntime() {
 }
 
 const Strand& AsioRuntime::strand() const { return shared_->strand; }
+
+Timestamp AsioRuntime::boot_time() {
+  timespec time = {};
+  const int failed = clock_gettime(CLOCK_BOOTTIME, &time);
+  SYNOD_CHECK(failed == 0, "CLOCK_BOOTTIME is there on every Linux");
+  return Timestamp(std::int64_t{time.tv_sec} * 1'000'000 + time.tv_nsec / 1'000);
+}
 
 Timestamp AsioRuntime::now() { return boot_time(); }
 

@@ -45,6 +45,7 @@ NodeHost::Core::Core(const asio::any_io_executor& executor, NodeOptions options,
 
 void NodeHost::Core::add(std::unique_ptr<Decoration> decoration) {
   SYNOD_CHECK(!start_begun_, "Decorations are added before the node starts.");
+  added_.push_back(decoration.get());
   decorations_.push_back(std::move(decoration));
 }
 
@@ -426,6 +427,11 @@ void NodeHost::Core::throw_later(std::exception_ptr thrown) {
 }
 
 // --- Looking inside ------------------------------------------------------------------------------
+
+absl::StatusOr<NodeLink::Decorations> NodeHost::Core::decorations() const {
+  if (!takes_requests() || reported_) return to_status(why_not_running());
+  return NodeLink::Decorations(added_);
+}
 
 ReplicaView NodeHost::Core::view() const {
   if (runner_ != nullptr) {

@@ -16,6 +16,7 @@
 
 #include <synod/asio_runtime.hpp>
 #include <synod/node_host.hpp>
+#include <synod/node_link.hpp>
 #include <synod/runner.hpp>
 
 #include "host/context_member.hpp"
@@ -59,6 +60,8 @@ class NodeHost::Core final : public std::enable_shared_from_this<NodeHost::Core>
   void shut_down(absl::AnyInvocable<void(absl::Status)> done);
   void wait_stopped(absl::AnyInvocable<void(absl::Status)> done);
   void throw_later(std::exception_ptr thrown);
+  // An error unless the node runs.
+  [[nodiscard]] absl::StatusOr<NodeLink::Decorations> decorations() const;
   [[nodiscard]] NodeStatus status() const;
   [[nodiscard]] ReplicaView view() const;
   [[nodiscard]] std::string describe() const;
@@ -104,6 +107,7 @@ class NodeHost::Core final : public std::enable_shared_from_this<NodeHost::Core>
   std::unique_ptr<Storage> storage_;
   std::unique_ptr<Communicator> communicator_;
   std::vector<std::unique_ptr<Decoration>> decorations_;  // Until the start.
+  std::vector<Decoration*> added_;                        // The same, also afterwards.
   std::unique_ptr<Runner> runner_;
   std::optional<Sessions> sessions_;  // While there is a runner.
   std::optional<NodeBackups> backups_;  // Likewise.

@@ -35,7 +35,8 @@ void Runner::Implementation::on(const Applied& applied) {
   // The row went before this round; what waits with its name is appended anew (lose_row).
   const bool lacks_row = id.origin == origin_.row() && applied.skipped == SkipReason::kNoOrigin;
   table_changed_ = table_changed_ || lacks_row;
-  const bool took_effect = !applied.skipped || applied.skipped == SkipReason::kNoop;
+  const bool took_effect = !applied.skipped || applied.skipped == SkipReason::kNoop ||
+                           applied.skipped == SkipReason::kTime;
   WaiterSlot slot = waiters_.first(id);
   while (slot != kNoWaiter) {
     const WaiterSlot next = waiters_[slot].next;

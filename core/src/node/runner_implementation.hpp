@@ -69,6 +69,8 @@ class Runner::Implementation {
     ReplicaView replica() const override { return runner_->view(); }
     Leader leader() const override { return runner_->replica_->leader(); }
     std::vector<PeerStatus> peers() const override { return runner_->peers(); }
+    const StateMachine& state() const override { return runner_->state_; }
+    void read(ReadRequest request) override { runner_->read(std::move(request)); }
     Prng& prng() override { return runner_->prng_; }
     void append(AppendRequest request) override { runner_->append(std::move(request), place_); }
     void resume(const EntryId& id) override;

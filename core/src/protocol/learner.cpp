@@ -54,8 +54,7 @@ std::optional<SkipReason> Learner::skip_reason(RoundNum round, const Entry& entr
       }
       return SkipReason::kNoop;
     case EntryKind::kTime:
-      if (TimeStep step; decode(entry.payload, step)) pass_time(round, step);
-      return SkipReason::kNoop;
+      return pass_time(round, entry) ? SkipReason::kTime : SkipReason::kNoop;
     case EntryKind::kNoop:
     case EntryKind::kReadmit:
     case EntryKind::kMembers:
@@ -78,14 +77,21 @@ void Learner::warn_of_sessions(const OriginChange& change) {
   refuses_sessions_ = refused;
 }
 
-void Learner::pass_time(RoundNum round, const TimeStep& step) {
+bool Learner::pass_time(RoundNum round, const Entry& entry) {
+  TimeStep step;
+  if (!decode(entry.payload, step)) return false;
   // Two leaders may have measured the same stretch.
-  if (step.after != time_step_ && !SYNOD_MUTANT("time-step-names-no-other")) return;
+  if (step.after != time_step_ && !SYNOD_MUTANT("time-step-names-no-other")) return false;
   time_step_ = round;
   if (SYNOD_MUTANT("time-by-own-options")) {
-    return origins_.pass(step.after, std::min(step.passed, shared_.options.quorum_timeout));
+    step.passed = std::min(step.passed, shared_.options.quorum_timeout);
   }
   origins_.pass(step.after, step.passed);
+  return true;
+}
+
+Duration Learner::shortest_timeout() const {
+  return std::min(origins_.sessions().shortest_timeout, state_.shortest_timeout());
 }
 
 std::optional<Payload> Learner::keep_outcome(const EntryId& id) {

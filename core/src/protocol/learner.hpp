@@ -72,6 +72,8 @@ class Learner {
   }
   [[nodiscard]] const Origins& origins() const { return origins_; }
   [[nodiscard]] RoundNum time_step() const { return time_step_; }
+  // Of the sessions and the components of the state; max() if no time-out runs.
+  [[nodiscard]] Duration shortest_timeout() const;
   // What is known here of an entry.
   [[nodiscard]] EntryFate fate_of(const EntryId& id) const {
     return id.origin.round > applied_ ? EntryFate::kOpen : origins_.fate_of(id);
@@ -94,7 +96,8 @@ class Learner {
 
   [[nodiscard]] std::optional<SkipReason> skip_reason(RoundNum round, const Entry& entry);
   void warn_of_sessions(const OriginChange& change);
-  void pass_time(RoundNum round, const TimeStep& step);
+  // Whether the step takes effect.
+  [[nodiscard]] bool pass_time(RoundNum round, const Entry& entry);
   [[nodiscard]] std::optional<Payload> keep_outcome(const EntryId& id);
 
   Shared& shared_;

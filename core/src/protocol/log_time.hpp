@@ -1,9 +1,7 @@
 // How time passes in the log: in steps, which are the same on every node. What is replicated and has
-// a time-out counts them (Origins::pass).
+// a time-out counts them (Countdown).
 #pragma once
 
-#include <algorithm>
-#include <chrono>
 #include <optional>
 #include <tuple>
 #include <vector>
@@ -14,17 +12,9 @@
 
 #include "protocol/electorate.hpp"
 #include "protocol/shared.hpp"
+#include "protocol/values/time_step.hpp"
 
 namespace synod {
-
-// What has a time-out counts at most this much of one step, so an outage, however long, costs it no
-// more. It does not count the step during which it was last used. So it ends at most two steps after
-// its time-out, and never before the time-out has passed.
-//
-// A node that restarts begins to measure anew, so no step takes longer than some minutes.
-[[nodiscard]] constexpr Duration step_max(Duration timeout) {
-  return std::min<Duration>(timeout / 4, std::chrono::minutes(10));
-}
 
 // Measures how long ago this node applied the last step. Where it leads, it asks the others, and
 // proposes the longest duration that a majority has measured: a wrong clock, be it the leader's,

@@ -6,7 +6,6 @@
 #include <synod/probe.hpp>
 
 #include "base/mutants.hpp"
-#include "protocol/log_time.hpp"
 
 namespace synod {
 namespace {
@@ -93,7 +92,7 @@ void Origins::obey(RoundNum round, const OriginChange& change) {
 
 void Origins::open(RoundNum round, const OpenOrigin& open) {
   if (const std::optional<OriginId> known = find(open.nonce); known.has_value()) {
-    return row(*known)->use(round);
+    return row(*known)->idle.use(round);
   }
   const bool is_session = open.timeout > Duration::zero();
   if (!make_room(is_session)) return;
@@ -101,17 +100,18 @@ void Origins::open(RoundNum round, const OpenOrigin& open) {
   fresh.name = {round, static_cast<std::uint32_t>(open.nonce)};
   fresh.nonce = open.nonce;
   if (is_session) {
-    fresh.timeout = std::clamp(open.timeout, kSessionTimeoutMin, kSessionTimeoutMax);
+    fresh.idle.timeout = std::clamp(open.timeout, kSessionTimeoutMin, kSessionTimeoutMax);
   }
-  fresh.use(round);
+  fresh.idle.use(round);
   rows_.push_back(std::move(fresh));
   sessions_.reset();
 }
 
 bool Origins::make_room(bool for_session) {
   if (for_session && sessions().count >= sessions_max()) {
-    const auto idle = std::ranges::max_element(rows_, {}, &Row::silent);
-    if (idle->silent < kIdle) {
+    const auto idle =
+        std::ranges::max_element(rows_, {}, [](const Row& row) { return row.idle.silent; });
+    if (idle->idle.silent < kIdle) {
       SYNOD_MARK("origins.too-many-sessions");
       return false;
     }
@@ -121,7 +121,7 @@ bool Origins::make_room(bool for_session) {
   }
   if (rows_.size() < rows_max_) return true;
   const auto unused = std::ranges::min_element(
-      rows_, {}, [](const Row& row) { return std::pair(row.is_session(), row.used); });
+      rows_, {}, [](const Row& row) { return std::pair(row.is_session(), row.idle.used); });
   if (unused == rows_.end() || unused->is_session()) return false;
   SYNOD_MARK("origins.unused-row-goes");
   rows_.erase(unused);
@@ -130,13 +130,10 @@ bool Origins::make_room(bool for_session) {
 
 void Origins::pass(RoundNum began, Duration passed) {
   for (Row& row : rows_) {
-    const bool was_used = row.used > began && !SYNOD_MUTANT("silence-from-before-the-use");
-    if (!row.is_session() || was_used) continue;
-    const Duration most = SYNOD_MUTANT("time-step-without-bound") ? passed : step_max(row.timeout);
-    row.silent += std::clamp(passed, Duration::zero(), most);
+    if (row.is_session()) row.idle.pass({began, passed});
   }
   const std::size_t ended = std::erase_if(
-      rows_, [](const Row& row) { return row.is_session() && row.silent >= row.timeout; });
+      rows_, [](const Row& row) { return row.is_session() && row.idle.has_ended(); });
   if (ended == 0) return;
   SYNOD_MARK("origins.silent-session-ends");
   sessions_.reset();
@@ -148,7 +145,7 @@ const OpenSessions& Origins::sessions() const {
     for (const Row& row : rows_) {
       if (!row.is_session()) continue;
       ++sessions_->count;
-      sessions_->shortest_timeout = std::min(sessions_->shortest_timeout, row.timeout);
+      sessions_->shortest_timeout = std::min(sessions_->shortest_timeout, row.idle.timeout);
     }
     // Time passes in steps, of which it must not take many until one of them is idle.
     if (sessions_->count >= sessions_max()) {
@@ -175,7 +172,7 @@ std::optional<SkipReason> Origins::admit(RoundNum round, const Entry& entry) {
     if (SYNOD_MUTANT("unknown-origin-appends")) return std::nullopt;
     return SkipReason::kNoOrigin;
   }
-  origin->use(round);
+  origin->idle.use(round);
   std::optional<SkipReason> reason;
   if (id.number < origin->low && !SYNOD_MUTANT("released-appends-again")) {
     SYNOD_MARK("origins.entry-was-released");
@@ -235,7 +232,7 @@ bool Origins::is_sound() const {
   RoundNum last_round;
   for (const Row& row : rows_) {
     if (row.name.round <= last_round || row.low == 0 || row.runs.size() > kRunsOfRowMax) return false;
-    if (row.timeout > kSessionTimeoutMax || row.silent > row.timeout) return false;
+    if (row.idle.timeout > kSessionTimeoutMax || row.idle.silent > row.idle.timeout) return false;
     last_round = row.name.round;
     std::uint64_t last = row.low - 1;
     for (const Run& run : row.runs) {

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include <synod/bytes.hpp>
+#include <synod/component.hpp>
 #include <synod/entry.hpp>
 #include <synod/origin.hpp>
 #include <synod/state_machine.hpp>
@@ -85,9 +86,7 @@ class Origins {
   struct Row {
     OriginId name;
     std::uint64_t nonce = 0;
-    Duration timeout = Duration::zero();  // Zero: no session.
-    RoundNum used;                        // The last round that brought an entry of it.
-    Duration silent = Duration::zero();   // Of a session: the steps that began since then.
+    Countdown idle;  // Since the last entry of it. A process has the time-out zero.
     std::uint64_t low = 1;          // Below it all is released.
     std::vector<Run> runs;          // From `low` on, ascending, as few as possible.
     std::vector<Outcome> outcomes;  // By ascending number.
@@ -98,16 +97,11 @@ class Origins {
     void add(std::uint64_t number, bool happened);
     void release_below(std::uint64_t number);
     [[nodiscard]] std::size_t outcome_bytes() const;
-    [[nodiscard]] bool is_session() const { return timeout > Duration::zero(); }
-    void use(RoundNum round) {
-      used = round;
-      silent = Duration::zero();
-    }
+    [[nodiscard]] bool is_session() const { return idle.timeout > Duration::zero(); }
 
     friend bool operator==(const Row&, const Row&) = default;
     static auto fields(auto& row) {
-      return std::tie(row.name, row.nonce, row.timeout, row.used, row.silent, row.low, row.runs,
-                      row.outcomes);
+      return std::tie(row.name, row.nonce, row.idle, row.low, row.runs, row.outcomes);
     }
   };
 

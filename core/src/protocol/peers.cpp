@@ -42,7 +42,9 @@ bool Peers::on(NodeId node, const Echo& echo, RoundNum applied_here) {
   if (row.reached_at >= sent_at) return false;
   if (row.is_passive() == echo.report.may_vote) ++version_;
   row.report = echo.report;
-  row.lag = applied_here.above(echo.report.applied);
+  // Under load even a follower that keeps up is behind by up to two windows.
+  const std::uint64_t window = membership_.known_to().above(applied_here);
+  row.has_caught_up = applied_here.above(echo.report.applied) <= 2 * window;
   row.reached_at = sent_at;
   row.round_trip = shared_.now.since(sent_at);
   row.shortest_round_trip =
@@ -164,6 +166,8 @@ std::vector<PeerStatus> Peers::status(Timestamp now) const {
     if (!row.reached_at.has_value() || row.reached_at->after(row.round_trip) < lately) continue;
     peer.link = PeerLink::kUp;
     peer.round_trip = row.round_trip;
+    peer.votes = !row.is_passive();
+    peer.has_caught_up = row.has_caught_up;
     peer.write_time = row.report->write_time;
   }
   return peers;

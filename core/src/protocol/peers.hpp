@@ -26,7 +26,7 @@ class Peers {
     Timestamp loaded_at = {};              // When this node last sent it a large repeat or promise.
     RoundNum retained_from = {};           // From its last answer to a fetch.
     std::optional<Timestamp> gone_at = {};  // When the communicator last reported it gone.
-    std::uint64_t lag = 0;  // How many rounds it was behind this node when its last echo came.
+    bool has_caught_up = false;             // With this node, when its last echo came.
 
     [[nodiscard]] bool is_passive() const { return report.has_value() && !report->may_vote; }
     // Whether it echoed a beat that left at `since` or later, and its echoes have not stopped.

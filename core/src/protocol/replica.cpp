@@ -308,8 +308,7 @@ Timestamp Replica::Implementation::deadline() const {
   if (election_.may_start_at() > shared_.now)
     deadline = std::min(deadline, election_.may_start_at());
   if (proposer_.leads()) {
-    const Duration shortest = learner_.origins().sessions().shortest_timeout;
-    deadline = std::min(deadline, timekeeper_.deadline(shortest));
+    deadline = std::min(deadline, timekeeper_.deadline(learner_.shortest_timeout()));
   }
   if (catches_up()) {
     deadline = std::min(deadline, lacking_since_.after(shared_.options.quorum_timeout));

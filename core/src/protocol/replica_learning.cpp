@@ -247,8 +247,9 @@ void Replica::Implementation::on(From from, const TimeAnswer& answer) {
 
 void Replica::Implementation::pass_time() {
   timekeeper_.follow(learner_.time_step());
-  const Duration shortest = learner_.origins().sessions().shortest_timeout;
-  if (!proposer_.leads() || !learner_.has_state() || shortest == Duration::max()) return;
+  if (!proposer_.leads() || !learner_.has_state()) return;
+  const Duration shortest = learner_.shortest_timeout();
+  if (shortest == Duration::max()) return;
   const ElectoratePtr& electorate = membership_.at(learner_.applied().next());
   if (electorate == nullptr) return;
   const auto step = timekeeper_.due(*electorate, shortest);

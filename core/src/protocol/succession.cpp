@@ -111,10 +111,7 @@ const char* Succession::obstacle(NodeId node, Timestamp since) const {
   if (report.write_time > shared_.pace.patience(shared_.options.campaign_timeout / 2)) {
     return " has a disk that is slow or hangs: check it";
   }
-  // Under load even a follower that keeps up is behind by up to two windows.
-  const std::uint64_t window = membership_.known_to().above(learner_.applied());
-  const bool lags = row->second.lag > 2 * window;
-  return lags ? " has not caught up with the log: try again later" : nullptr;
+  return row->second.has_caught_up ? nullptr : " has not caught up with the log: try again later";
 }
 
 }  // namespace synod

@@ -32,6 +32,10 @@ class WatchedState final : public StateMachine {
   [[nodiscard]] std::string_view fault() const override { return state_->fault(); }
   [[nodiscard]] std::optional<std::uint64_t> digest() const override { return state_->digest(); }
   [[nodiscard]] std::uint64_t concurrency() const override { return state_->concurrency(); }
+  [[nodiscard]] const Component* component(ComponentTag tag) const override {
+    return state_->component(tag);
+  }
+  [[nodiscard]] Duration shortest_timeout() const override { return state_->shortest_timeout(); }
   void keep_outcomes_of(const OriginId& origin) override { state_->keep_outcomes_of(origin); }
   bool save_outcome(Bytes& out) override { return state_->save_outcome(out); }
   bool save(Bytes& out) const override { return state_->save(out); }

@@ -1,9 +1,99 @@
 #include <synod/component_set.hpp>
 
-namespace synod::component_set {
+#include <algorithm>
+#include <utility>
 
-ApplyResult unknown_tag(ComponentTag tag) {
-  return {true, "no component of this state has the tag " + std::to_string(tag)};
+#include <synod/fields.hpp>
+
+namespace synod {
+namespace {
+
+struct SavedComponent {
+  ComponentTag tag = 0;
+  Payload bytes;
+
+  static auto fields(auto& m) { return std::tie(m.tag, m.bytes); }
+};
+
+std::string lacks_component(ComponentTag tag) {
+  return "no component of this state has the tag " + std::to_string(tag) +
+         ": start a release whose components() lists it";
 }
 
-}  // namespace synod::component_set
+std::string component_cannot_read(ComponentTag tag) {
+  return "the component with the tag " + std::to_string(tag) +
+         " cannot read its bytes: perhaps a newer release wrote them";
+}
+
+}  // namespace
+
+Component* ComponentSet::find(ComponentTag tag) const {
+  const auto found = std::ranges::find(components_, tag, &Component::tag);
+  return found != components_.end() ? *found : nullptr;
+}
+
+ApplyResult ComponentSet::apply(RoundNum round, const Entry& entry) {
+  Component* const component = find(entry.tag);
+  if (component == nullptr) return {true, lacks_component(entry.tag)};
+  if (!component->apply(round, entry.payload)) return {true, component_cannot_read(entry.tag)};
+  return {};
+}
+
+void ComponentSet::pass(RoundNum round, const Entry& entry) {
+  TimeStep step;
+  if (!decode(entry.payload, step)) return;
+  for (Component* component : components_) component->pass(round, step);
+}
+
+std::shared_ptr<const Cluster> ComponentSet::cluster() const {
+  for (const Component* component : components_) {
+    if (auto cluster = component->cluster()) return cluster;
+  }
+  return nullptr;
+}
+
+std::optional<std::uint64_t> ComponentSet::concurrency() const {
+  for (const Component* component : components_) {
+    if (const auto rounds = component->concurrency()) return rounds;
+  }
+  return std::nullopt;
+}
+
+bool ComponentSet::may_change_members() const {
+  return std::ranges::any_of(components_, &Component::may_change_members);
+}
+
+Duration ComponentSet::shortest_timeout() const {
+  Duration shortest = Duration::max();
+  for (const Component* component : components_) {
+    shortest = std::min(shortest, component->shortest_timeout());
+  }
+  return shortest;
+}
+
+Bytes ComponentSet::save() const {
+  std::vector<SavedComponent> used;
+  for (const Component* component : components_) {
+    Payload bytes = component->save();
+    if (bytes.size() > 0) used.push_back({component->tag(), std::move(bytes)});
+  }
+  std::ranges::sort(used, {}, &SavedComponent::tag);
+  Bytes bytes;
+  ByteWriter out(bytes);
+  if (!used.empty()) FieldWriter(out).put(used);
+  return bytes;
+}
+
+std::string ComponentSet::load(ByteReader& in) {
+  std::vector<SavedComponent> used;
+  FieldReader(in).get(used);
+  if (!in.ok()) return "its list of components is damaged";
+  for (const SavedComponent& saved : used) {
+    Component* const component = find(saved.tag);
+    if (component == nullptr) return lacks_component(saved.tag);
+    if (!component->load(saved.bytes)) return component_cannot_read(saved.tag);
+  }
+  return {};
+}
+
+}  // namespace synod

@@ -58,6 +58,82 @@ TEST_F(MembershipTest, AChangeBindsAboveEveryRoundThatIsSettled) {
 
 // It counts in quorums and cannot vote. A cluster of one that named a second member before it was
 // admitted stood still for ever, and so could never admit it.
+// Applies rounds as the replica does, and says which rounds ahead have how many members.
+class WindowRules : public MembershipTest {
+ protected:
+  void begin(std::uint64_t window) { extend(window_ = window); }
+  void apply_window(std::uint64_t window) { extend(++applied_ + (window_ = window)); }
+  void apply() { apply_window(window_); }
+  void apply_members(const std::vector<std::uint64_t>& ids) {
+    want(genesis_of(ids).cluster());
+    ASSERT_TRUE(change(*wanted_, ids));
+    apply();
+  }
+  std::string ahead() {
+    std::string sizes;
+    for (RoundNum round = r(applied_ + 1); membership_.at(round) != nullptr; round = round.next()) {
+      sizes += std::to_string(membership_.at(round)->members().size());
+    }
+    return sizes;
+  }
+
+ private:
+  std::uint64_t applied_ = 0;
+  std::uint64_t window_ = 1;
+};
+
+TEST_F(WindowRules, WithOneRoundAChangeBindsInTheNext) {
+  begin(1);
+  EXPECT_EQ(ahead(), "3");
+  apply_members({1, 2, 3, 4});
+  EXPECT_EQ(ahead(), "4");
+  apply_members({1, 2});
+  EXPECT_EQ(ahead(), "2");
+}
+
+TEST_F(WindowRules, AChangeBindsAtTheEndOfTheWindow) {
+  begin(5);
+  apply_members({1, 2, 3, 4});
+  EXPECT_EQ(ahead(), "33334");
+  apply_members({1, 2});
+  EXPECT_EQ(ahead(), "33342");
+  apply();
+  EXPECT_EQ(ahead(), "33422");
+}
+
+TEST_F(WindowRules, TheWindowGrowsAtOnce) {
+  begin(3);
+  apply_members({1, 2, 3, 4});
+  apply_window(5);
+  EXPECT_EQ(ahead(), "34444");
+  apply_members({2, 3});
+  EXPECT_EQ(ahead(), "44442");
+}
+
+TEST_F(WindowRules, ItShrinksRoundByRoundAlsoInTwoSteps) {
+  begin(5);
+  apply_window(3);
+  EXPECT_EQ(ahead(), "3333");
+  apply_window(1);
+  for (const char* expected : {"333", "33", "3", "3"}) {
+    EXPECT_EQ(ahead(), expected);
+    apply();
+  }
+}
+
+TEST_F(WindowRules, NoChangeTouchesARoundThatALargerWindowHasSettled) {
+  begin(5);
+  apply_window(1);
+  apply_members({1, 2, 3, 4});
+  EXPECT_EQ(ahead(), "3334");
+  apply_members({1, 2, 3, 4, 5});
+  EXPECT_EQ(ahead(), "3345");
+  apply_window(5);
+  EXPECT_EQ(ahead(), "34555");
+  apply_members({1, 2});
+  EXPECT_EQ(ahead(), "45552");
+}
+
 TEST_F(MembershipTest, NewMembersAreAdmittedWithTheChange) {
   extend(8);
   want(cluster_of({1, 2, 3, 4, 5}));

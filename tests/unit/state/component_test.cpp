@@ -19,7 +19,7 @@ TEST(Components, AnUnknownTagEjects) {
   StateAdapter<Ledger> adapter(std::make_unique<Ledger>());
   const ApplyResult result = adapter.apply(RoundNum(1), component_entry(4, "abcd"));
   EXPECT_TRUE(result.ejected);
-  EXPECT_EQ(result.reason, "no component of this state has the tag 4");
+  EXPECT_TRUE(result.reason.starts_with("no component of this state has the tag 4:"));
 }
 
 TEST(Components, AStateWithoutAnyKnowsNoTag) {
@@ -34,29 +34,89 @@ TEST(Components, OneThatThrowsEjects) {
   EXPECT_EQ(result.reason, "a component threw: nothing to count");
 }
 
-TEST(Components, SavingKeepsEachApart) {
-  ByteCount<3> first{.count = 1, .last_round = {}};
-  ByteCount<9> second{.count = 2, .last_round = {}};
-  Bytes bytes;
-  ByteWriter writer(bytes);
-  component_set::save(std::tie(first, second), writer);
-
-  ByteReader in_order(bytes);
-  ByteCount<3> first_after;
-  ByteCount<9> second_after;
-  EXPECT_TRUE(component_set::load(std::tie(first_after, second_after), in_order));
-  EXPECT_TRUE(in_order.done());
-  EXPECT_EQ(first_after.count, 1u);
-  EXPECT_EQ(second_after.count, 2u);
-
-  ByteReader swapped(bytes);
-  EXPECT_FALSE(component_set::load(std::tie(second_after, first_after), swapped));
-  ByteReader fewer(bytes);
-  EXPECT_FALSE(component_set::load(std::tie(first_after), fewer));
+TEST(Components, BytesThatOneCannotReadEject) {
+  StateAdapter<Ledger> adapter(std::make_unique<Ledger>());
+  EXPECT_TRUE(adapter.apply(RoundNum(1), component_entry(3, "too new")).ejected);
 }
 
-static_assert(Component<ByteCount<3>>);
-static_assert(!Component<Sum>);
+TEST(Components, TheStateSkipsTheRoundOfAComponent) {
+  StateAdapter<Ledger> adapter(std::make_unique<Ledger>());
+  ASSERT_FALSE(adapter.apply(RoundNum(1), component_entry(3, "abcd")).ejected);
+  EXPECT_EQ(adapter.state()->skipped, std::vector{RoundNum(1)});
+}
+
+// Three releases of one program.
+struct PlainSum : Sum {
+  std::uint64_t digest() const { return static_cast<std::uint64_t>(total); }
+};
+struct CountingSum : PlainSum {
+  auto components() { return std::tie(first, second); }
+  ByteCount<3> first;
+  ByteCount<9> second;
+};
+struct ReorderedSum : CountingSum {
+  std::vector<Component*> components() { return {&second, &first}; }
+};
+
+template <class S>
+Bytes saved_by(const StateAdapter<S>& adapter) {
+  Bytes bytes;
+  EXPECT_TRUE(adapter.save(bytes));
+  return bytes;
+}
+
+TEST(Components, UnusedOnesChangeNeitherSnapshotNorDigest) {
+  StateAdapter<PlainSum> older(std::make_unique<PlainSum>());
+  StateAdapter<CountingSum> newer(std::make_unique<CountingSum>());
+  EXPECT_EQ(saved_by(older), saved_by(newer));
+  EXPECT_EQ(older.digest(), newer.digest());
+  EXPECT_TRUE(newer.load(saved_by(older)));
+
+  ASSERT_FALSE(newer.apply(RoundNum(1), component_entry(9, "abcd")).ejected);
+  EXPECT_NE(older.digest(), newer.digest());
+  EXPECT_FALSE(older.load(saved_by(newer)));
+  EXPECT_TRUE(older.snapshot_failure().starts_with("no component of this state has the tag 9"));
+}
+
+TEST(Components, TheirOrderDoesNotMatter) {
+  StateAdapter<CountingSum> one(std::make_unique<CountingSum>());
+  ASSERT_FALSE(one.apply(RoundNum(1), component_entry(3, "a")).ejected);
+  ASSERT_FALSE(one.apply(RoundNum(2), component_entry(9, "bb")).ejected);
+  StateAdapter<ReorderedSum> other(nullptr);
+  ASSERT_TRUE(other.load(saved_by(one)));
+  EXPECT_EQ(other.state()->first.count, 1u);
+  EXPECT_EQ(other.state()->second.count, 2u);
+  EXPECT_EQ(other.digest(), one.digest());
+  EXPECT_EQ(other.component(9), &other.state()->second);
+  other.drop();
+  EXPECT_EQ(other.component(9), nullptr);
+}
+
+struct CachingSum : Sum {
+  struct Local {
+    int applies = 0;
+    std::int64_t total_at_load = -1;
+  };
+  Outcome apply(const ApplyContext& context, const Entry& entry, Local& local) {
+    ++local.applies;
+    return Sum::apply(context, entry);
+  }
+  void on_loaded(Local& local) const { local.total_at_load = total; }
+};
+
+TEST(Local, ApplyGetsItAndItSurvivesASnapshot) {
+  StateAdapter<CachingSum> adapter(std::make_unique<CachingSum>());
+  ASSERT_FALSE(adapter.apply(RoundNum(1), payment(1, 5)).ejected);
+  const Bytes snapshot = saved_by(adapter);
+  ASSERT_FALSE(adapter.apply(RoundNum(2), payment(2, 7)).ejected);
+  adapter.drop();
+  ASSERT_TRUE(adapter.load(snapshot));
+  ASSERT_FALSE(adapter.apply(RoundNum(2), payment(2, 7)).ejected);
+  EXPECT_EQ(adapter.local().applies, 3);
+  EXPECT_EQ(adapter.local().total_at_load, 5);
+}
+
+static_assert(State<CachingSum> && check_state<CachingSum>());
 static_assert(State<Ledger> && State<Sum>);
 static_assert(HasComponents<Ledger> && !HasComponents<Sum>);
 

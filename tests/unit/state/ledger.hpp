@@ -14,6 +14,7 @@
 #include <cereal/types/string.hpp>
 #include <cereal/types/vector.hpp>
 
+#include <synod/fields.hpp>
 #include <synod/state_adapter.hpp>
 
 namespace synod::test {
@@ -44,22 +45,20 @@ struct Sum {
 
 // Counts the bytes that it is given.
 template <ComponentTag Tag>
-struct ByteCount {
+struct ByteCount final : Component {
   static constexpr ComponentTag kTag = Tag;
 
-  ApplyResult apply(const ApplyContext& context, std::span<const std::byte> payload) {
-    if (payload.empty()) {
+  ComponentTag tag() const override { return kTag; }
+  bool apply(RoundNum round, const Payload& payload) override {
+    if (payload.size() == 0) {
       throw std::runtime_error("nothing to count");
     }
     count += payload.size();
-    last_round = context.round;
-    return {};
+    last_round = round;
+    return payload.text() != "too new";
   }
-  void save(ByteWriter& out) const { out.u64(count); }
-  bool load(ByteReader& in) {
-    count = in.u64();
-    return in.ok();
-  }
+  Payload save() const override { return count == 0 ? Payload() : to_payload(count); }
+  bool load(const Payload& saved) override { return from_bytes(saved.bytes(), count); }
 
   std::uint64_t count = 0;
   RoundNum last_round;

@@ -72,6 +72,10 @@ class ProbedState final : public StateMachine {
   [[nodiscard]] std::string_view fault() const override { return adapter_.fault(); }
   [[nodiscard]] std::optional<std::uint64_t> digest() const override { return adapter_.digest(); }
   [[nodiscard]] std::uint64_t concurrency() const override { return adapter_.concurrency(); }
+  [[nodiscard]] const Component* component(ComponentTag tag) const override {
+    return adapter_.component(tag);
+  }
+  [[nodiscard]] Duration shortest_timeout() const override { return adapter_.shortest_timeout(); }
   void keep_outcomes_of(const OriginId& origin) override { adapter_.keep_outcomes_of(origin); }
   bool save_outcome(Bytes& out) override { return adapter_.save_outcome(out); }
   bool save(Bytes& out) const override { return adapter_.save(out); }

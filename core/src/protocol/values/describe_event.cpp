@@ -18,6 +18,8 @@ std::string reason_of(SkipReason reason) {
       return "released";
     case SkipReason::kNoOrigin:
       return "no origin";
+    case SkipReason::kTime:
+      return "time";
   }
   return "unknown";
 }

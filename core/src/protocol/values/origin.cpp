@@ -1,18 +1,10 @@
 #include <synod/origin.hpp>
 
-#include <utility>
-
 #include <synod/fields.hpp>
 
 namespace synod {
 
-Payload encode(const OriginChange& change) {
-  Bytes bytes;
-  ByteWriter out(bytes);
-  out.u8(static_cast<std::uint8_t>(change.index()));
-  std::visit([&out](const auto& kind) { encode(kind, out); }, change);
-  return Payload::copy_of(bytes);
-}
+Payload encode(const OriginChange& change) { return to_payload(change); }
 
 Entry entry_of(const OriginChange& change) {
   Entry entry;
@@ -22,12 +14,7 @@ Entry entry_of(const OriginChange& change) {
 }
 
 bool decode(const Payload& payload, OriginChange& change) {
-  ByteReader in(payload.bytes());
-  OriginChange read;
-  FieldReader(in).get(in.u8(), read);
-  if (!in.done()) return false;
-  change = std::move(read);
-  return true;
+  return from_bytes(payload.bytes(), change);
 }
 
 }  // namespace synod

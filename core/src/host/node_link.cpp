@@ -1,0 +1,32 @@
+#include <synod/node_link.hpp>
+
+#include <memory>
+#include <utility>
+
+#include "host/node_core.hpp"
+
+namespace synod {
+namespace {
+
+class CoreLink final : public NodeLink {
+ public:
+  explicit CoreLink(const NodeCorePtr& core) : core_(core) {}
+
+  Timestamp now() const override { return AsioRuntime::boot_time(); }
+  void run(absl::AnyInvocable<void(absl::StatusOr<Decorations>)> work) override {
+    const NodeCorePtr core = core_.lock();
+    if (core == nullptr) return work(absl::CancelledError("the node has stopped"));
+    core->run([core = core.get(), work = std::move(work)]() mutable { work(core->decorations()); });
+  }
+
+ private:
+  std::weak_ptr<NodeHost::Core> core_;
+};
+
+}  // namespace
+
+std::shared_ptr<NodeLink> node_calls::link_to(const NodeCorePtr& core) {
+  return std::make_shared<CoreLink>(core);
+}
+
+}  // namespace synod
