@@ -9,6 +9,7 @@ set(decorations
   snapshots
   track_leadership
   verification
+  window
 )
 
 # A decoration is built if this list names it and its own option is on.

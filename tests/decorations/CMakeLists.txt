@@ -3,17 +3,17 @@ if(NOT TARGET synod_test_support)
 endif()
 
 # <name>_test.cpp and <name>_scenarios_test.cpp need only the decoration of that name;
-# cluster_test.cpp needs all.
+# cluster_test.cpp and components_test.cpp need all.
 file(GLOB sources CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *_test.cpp)
 get_property(left_out GLOBAL PROPERTY SYNOD_DECORATIONS_LEFT_OUT)
 foreach(decoration IN LISTS left_out)
   list(REMOVE_ITEM sources ${decoration}_test.cpp ${decoration}_scenarios_test.cpp
-       cluster_test.cpp)
+       cluster_test.cpp components_test.cpp)
 endforeach()
 
 synod_add_test(decorations_test LABEL decorations
   SOURCES ${sources}
-  DEPENDS synod_test_support synod::simulation)
+  DEPENDS synod_test_support synod::simulation synod::state synod_simulate_tool)
 synod_link_decorations(decorations_test)
 
 get_property(built GLOBAL PROPERTY SYNOD_DECORATIONS)

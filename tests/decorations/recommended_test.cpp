@@ -48,7 +48,8 @@ TEST(RecommendedTest, OneCallGivesANodeTheSetInItsOrder) {
   } node;
   decorate_recommended(node);
   EXPECT_EQ(node.names, those_built({"track_leadership", "heartbeats", "catch_up",
-                                     "ensure_leadership", "delegation"}));
+                                     "ensure_leadership", "delegation", "membership", "window",
+                                     "leases"}));
   EXPECT_EQ(node.names, names_chosen_by({}));
 }
 

@@ -38,6 +38,10 @@ constexpr Row kRows[] = {
     row<class Snapshots>("snapshots", Advice::kOnRequest),
     row<class Verification>("verification", Advice::kOnRequest),
     row<class Delegation>("delegation", Advice::kRecommended),
+    // These do nothing unless the state has their components.
+    row<class MemberControl>("membership", Advice::kRecommended),
+    row<class WindowControl>("window", Advice::kRecommended),
+    row<class Leaser>("leases", Advice::kRecommended),
 };
 
 using Names = std::vector<std::string_view>;
