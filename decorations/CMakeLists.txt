@@ -6,6 +6,7 @@ set(decorations
   ensure_leadership
   heartbeats
   master_leases
+  membership
   snapshots
   track_leadership
   verification

@@ -1,0 +1,198 @@
+// File: decorations/membership.hpp
+//
+// The members of the cluster as replicated state, and a call for each change of them:
+//
+//   struct Shop { synod::Membership members; auto components() { return std::tie(members); } … };
+//   co_await synod::async_add_member(node, synod::NodeId(4), "10.0.0.4:7101", asio::use_awaitable);
+#pragma once
+
+#include <chrono>
+#include <cstdint>
+#include <list>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <tuple>
+#include <utility>
+#include <vector>
+
+#include <synod/component.hpp>
+#include <synod/decoration.hpp>
+#include <synod/node_link.hpp>
+
+namespace synod {
+
+// The leader makes this learner a voter once it has caught up, and removes `replaces` with it.
+struct Promotion {
+  NodeId node;
+  NodeId replaces;  // 0: none.
+
+  friend bool operator==(const Promotion&, const Promotion&) = default;
+  static auto fields(auto& m) { return std::tie(m.node, m.replaces); }
+};
+
+// The members that the state wants. NodeStatus::cluster has those that take part.
+struct Roster {
+  Cluster cluster;
+  std::vector<Promotion> promotions;
+
+  friend bool operator==(const Roster&, const Roster&) = default;
+  static auto fields(auto& m) { return std::tie(m.cluster, m.promotions); }
+};
+
+// The component. Until its first change, the state's cluster() or the founders are the members.
+class Membership final : public Component {
+ public:
+  static constexpr ComponentTag kTag = 2;
+  static constexpr std::string_view kName = "synod::Membership";
+
+  // Null before the first change.
+  [[nodiscard]] const Roster* roster() const { return roster_.get(); }
+  // Counts the changes.
+  [[nodiscard]] std::uint64_t version() const { return version_; }
+
+  [[nodiscard]] ComponentTag tag() const override { return kTag; }
+  [[nodiscard]] bool apply(RoundNum round, const Payload& payload) override;
+  [[nodiscard]] Payload save() const override;
+  [[nodiscard]] bool load(const Payload& saved) override;
+  [[nodiscard]] std::shared_ptr<const Cluster> cluster() const override;
+  [[nodiscard]] bool may_change_members() const override { return true; }
+
+ private:
+  std::uint64_t version_ = 0;
+  std::shared_ptr<const Roster> roster_;
+};
+
+// One or several steps, which the cluster records together or not at all:
+//
+//   synod::MemberChange().promote(NodeId(4)).promote(NodeId(5)).set_quorums({4, 2})
+class MemberChange {
+ public:
+  MemberChange() {}
+
+  // The node becomes a learner, and a voter once it has caught up.
+  MemberChange& add(NodeId node, std::string address);
+  // The node gets the log, and does not vote.
+  MemberChange& add_learner(NodeId node, std::string address);
+  // As add(). `old` leaves in the round in which `node` begins to vote, with the weight of `old`.
+  MemberChange& replace(NodeId old, NodeId node, std::string address);
+  // A learner that has caught up becomes a voter.
+  MemberChange& promote(NodeId node);
+  MemberChange& remove(NodeId node);
+  MemberChange& set_address(NodeId node, std::string address);
+  MemberChange& set_weight(NodeId node, std::uint32_t weight);
+  MemberChange& set_quorums(QuorumPolicy policy);
+
+  // Records the change even if too few of the new voters run. It takes effect once enough do.
+  MemberChange& force();
+  // How long the call waits for the recorded change to take effect. The default is one minute.
+  MemberChange& within(Duration wait);
+
+  // The roster after these steps, or why they do not fit. Steps that `roster` reflects already
+  // change nothing; but only a repeat may remove a node that is not a member.
+  [[nodiscard]] absl::StatusOr<Roster> applied_to(Roster roster, bool is_repeat) const;
+  // Whether `node` is one that add() or replace() named.
+  [[nodiscard]] bool adds(NodeId node) const;
+  [[nodiscard]] bool is_forced() const { return is_forced_; }
+  [[nodiscard]] Duration wait() const { return wait_; }
+
+ private:
+  enum class Kind : std::uint8_t { kAdd, kAddLearner, kReplace, kPromote, kRemove, kSetAddress };
+  struct Step {
+    Kind kind;
+    NodeId node;
+    std::string address = {};
+    NodeId replaces = {};
+  };
+  [[nodiscard]] static absl::Status take(const Step& step, Roster& roster, bool is_repeat);
+  [[nodiscard]] absl::Status check_each_is_named_once() const;
+
+  std::vector<Step> steps_;
+  std::map<NodeId, std::uint32_t> weights_;
+  std::optional<QuorumPolicy> policy_;
+  bool is_forced_ = false;
+  Duration wait_ = std::chrono::minutes(1);
+};
+
+// Whether a call failed only because its wait ended. The change is recorded, and goes on.
+[[nodiscard]] bool change_goes_on(const absl::Status& status);
+
+// The decoration. It changes the Membership on request, and promotes learners while its node leads.
+class MemberControl final : public Decoration {
+ public:
+  static constexpr std::string_view kName = "membership";
+  using Done = absl::AnyInvocable<void(absl::Status)>;
+
+  // On the node's executor only; other callers use async_change_members().
+  void change(MemberChange change, Done done);
+
+  [[nodiscard]] std::string_view name() const override { return kName; }
+  void on_start(DecorationContext& context) override { context_ = &context; }
+  void on_event(DecorationContext& context, const Event& event) override;
+  [[nodiscard]] Timestamp deadline() const override { return look_at_; }
+  void on_deadline(DecorationContext& context) override;
+  [[nodiscard]] std::vector<std::string_view> commands() const override;
+  void on_command(Command command) override;
+  void on_shut_down(DecorationContext& context) override;
+
+ private:
+  // A change that is recorded, and has not taken effect yet.
+  struct Waiter {
+    MemberChange change;
+    Timestamp give_up_at;
+    Done done;
+  };
+
+  void record(MemberChange change, int attempt, Done done);
+  void look_at_waiters(const Roster& roster);
+  void promote_one(const Membership& state);
+
+  DecorationContext* context_ = nullptr;  // While the node runs.
+  std::list<Waiter> waiters_;
+  bool is_promoting_ = false;
+  Timestamp look_at_ = Timestamp::max();
+};
+
+// Each call completes with void(absl::Status): Ok when the change has taken effect at this node. It
+// may be made at any member, and may be repeated after a failure.
+template <class AnyNode, class Token>
+auto async_change_members(AnyNode& node, const MemberChange& change, Token&& token) {
+  const auto start = [change](const std::shared_ptr<NodeLink>& link, auto done) {
+    link->call(&MemberControl::change, std::move(done), change);
+  };
+  return node.template async_call<absl::Status>(start, std::forward<Token>(token));
+}
+template <class AnyNode, class Token>
+auto async_add_member(AnyNode& node, NodeId id, const std::string& address, Token&& token) {
+  return async_change_members(node, MemberChange().add(id, address), std::forward<Token>(token));
+}
+template <class AnyNode, class Token>
+auto async_remove_member(AnyNode& node, NodeId id, Token&& token) {
+  return async_change_members(node, MemberChange().remove(id), std::forward<Token>(token));
+}
+template <class AnyNode, class Token>
+auto async_replace_member(AnyNode& node, NodeId old, NodeId id, const std::string& address,
+                          Token&& token) {
+  return async_change_members(node, MemberChange().replace(old, id, address),
+                              std::forward<Token>(token));
+}
+template <class AnyNode, class Token>
+auto async_promote_member(AnyNode& node, NodeId id, Token&& token) {
+  return async_change_members(node, MemberChange().promote(id), std::forward<Token>(token));
+}
+template <class AnyNode, class Token>
+auto async_set_address(AnyNode& node, NodeId id, const std::string& address, Token&& token) {
+  return async_change_members(node, MemberChange().set_address(id, address),
+                              std::forward<Token>(token));
+}
+template <class AnyNode, class Token>
+auto async_set_weights(AnyNode& node, const std::map<NodeId, std::uint32_t>& weights,
+                       Token&& token) {
+  MemberChange change;
+  for (const auto& [id, weight] : weights) change.set_weight(id, weight);
+  return async_change_members(node, change, std::forward<Token>(token));
+}
+
+}  // namespace synod

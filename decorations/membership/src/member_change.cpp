@@ -1,0 +1,226 @@
+// What each step of a change does to a roster.
+#include <algorithm>
+#include <set>
+
+#include <synod/decorations/membership.hpp>
+#include <synod/limits.hpp>
+
+#include "roster.hpp"
+
+namespace synod {
+namespace {
+
+constexpr Roles kLearnerRoles{.propose = false, .accept = false, .learn = true};
+
+std::string node_name(NodeId node) { return "node " + to_string(node); }
+
+Member* member_of(Roster& roster, NodeId node) {
+  const auto found = std::ranges::find(roster.cluster.members, node, &Member::id);
+  return found != roster.cluster.members.end() ? &*found : nullptr;
+}
+
+absl::Status no_such_member(const Roster& roster, NodeId node) {
+  std::string text = node_name(node) + " is not a member; the members are";
+  for (const Member& member : roster.cluster.members) text += " " + to_string(member.id);
+  return absl::NotFoundError(text);
+}
+
+absl::Status check_address_is_free(const Roster& roster, NodeId node, const std::string& address) {
+  for (const Member& member : roster.cluster.members) {
+    if (member.id == node || address.empty() || member.address != address) continue;
+    return absl::AlreadyExistsError(node_name(member.id) + " has the address " + address +
+                                    ": give another address, or remove that node first");
+  }
+  return absl::OkStatus();
+}
+
+void erase_member(Roster& roster, NodeId node) {
+  std::erase_if(roster.cluster.members, [node](const Member& each) { return each.id == node; });
+  std::erase_if(roster.promotions, [node](const Promotion& each) { return each.node == node; });
+  for (Promotion& promotion : roster.promotions) {
+    if (promotion.replaces == node) promotion.replaces = NodeId();
+  }
+}
+
+absl::Status admit_learner(Roster& roster, NodeId node, const std::string& address) {
+  if (const Member* const known = member_of(roster, node)) {
+    if (known->address == address) return absl::OkStatus();
+    return absl::AlreadyExistsError(node_name(node) + " is a member already, at " + known->address +
+                                    ": use another id, or set its address");
+  }
+  if (absl::Status free = check_address_is_free(roster, node, address); !free.ok()) return free;
+  roster.cluster.members.push_back({.id = node, .roles = kLearnerRoles, .address = address});
+  return absl::OkStatus();
+}
+
+absl::Status plan_promotion(Roster& roster, Promotion wanted) {
+  if (member_of(roster, wanted.replaces) == nullptr) wanted.replaces = NodeId();
+  const bool replaces = wanted.replaces != NodeId();
+  if (membership::is_voter(roster.cluster, wanted.node)) {
+    if (!replaces) return absl::OkStatus();
+    return absl::FailedPreconditionError(node_name(wanted.node) + " is a voter already: remove " +
+                                         node_name(wanted.replaces) + " instead");
+  }
+  for (const Promotion& other : roster.promotions) {
+    if (other == wanted) return absl::OkStatus();
+    if (other.node != wanted.node && (!replaces || other.replaces != wanted.replaces)) continue;
+    return absl::FailedPreconditionError(
+        node_name(other.node) + " is joining" +
+        (other.replaces == NodeId() ? "" : " to replace " + node_name(other.replaces)) +
+        ": wait for that, or remove " + node_name(other.node) + " first");
+  }
+  if (replaces) member_of(roster, wanted.node)->weight = member_of(roster, wanted.replaces)->weight;
+  roster.promotions.push_back(wanted);
+  return absl::OkStatus();
+}
+
+// Fixed quorums may fit the roster and not the one after a promotion.
+absl::Status check_quorums(Roster roster) {
+  const std::size_t members_max = Limits().members_max;
+  if (const std::string why = refusal(roster.cluster, members_max); !why.empty()) {
+    return absl::FailedPreconditionError("these members could not work. " + why);
+  }
+  while (!roster.promotions.empty()) {
+    const Promotion next = roster.promotions.front();
+    roster = membership::promoted(std::move(roster), next);
+    const std::string why = refusal(roster.cluster, members_max);
+    if (why.empty()) continue;
+    const bool is_flexible = roster.cluster.policy != QuorumPolicy();
+    return absl::FailedPreconditionError(
+        "the members could not work once " + node_name(next.node) + " votes. " + why +
+        (is_flexible ? " Add it as a learner, then promote it and set the quorums in one change."
+                     : ""));
+  }
+  return absl::OkStatus();
+}
+
+}  // namespace
+
+Roster membership::promoted(Roster roster, const Promotion& promotion) {
+  const Promotion copy = promotion;
+  if (Member* const member = member_of(roster, copy.node)) member->roles = Roles();
+  std::erase(roster.promotions, copy);
+  erase_member(roster, copy.replaces);
+  return roster;
+}
+
+MemberChange& MemberChange::add(NodeId node, std::string address) {
+  steps_.push_back({Kind::kAdd, node, std::move(address)});
+  return *this;
+}
+MemberChange& MemberChange::add_learner(NodeId node, std::string address) {
+  steps_.push_back({Kind::kAddLearner, node, std::move(address)});
+  return *this;
+}
+MemberChange& MemberChange::replace(NodeId old, NodeId node, std::string address) {
+  steps_.push_back({Kind::kReplace, node, std::move(address), old});
+  return *this;
+}
+MemberChange& MemberChange::promote(NodeId node) {
+  steps_.push_back({Kind::kPromote, node});
+  return *this;
+}
+MemberChange& MemberChange::remove(NodeId node) {
+  steps_.push_back({Kind::kRemove, node});
+  return *this;
+}
+MemberChange& MemberChange::set_address(NodeId node, std::string address) {
+  steps_.push_back({Kind::kSetAddress, node, std::move(address)});
+  return *this;
+}
+MemberChange& MemberChange::set_weight(NodeId node, std::uint32_t weight) {
+  weights_[node] = weight;
+  return *this;
+}
+MemberChange& MemberChange::set_quorums(QuorumPolicy policy) {
+  policy_ = policy;
+  return *this;
+}
+MemberChange& MemberChange::force() {
+  is_forced_ = true;
+  return *this;
+}
+MemberChange& MemberChange::within(Duration wait) {
+  wait_ = wait;
+  return *this;
+}
+
+bool MemberChange::adds(NodeId node) const {
+  return std::ranges::any_of(steps_, [node](const Step& step) {
+    return step.node == node && (step.kind == Kind::kAdd || step.kind == Kind::kReplace);
+  });
+}
+
+// Otherwise a second application of the change could differ from the first.
+absl::Status MemberChange::check_each_is_named_once() const {
+  std::set<NodeId> named;
+  for (const Step& step : steps_) {
+    std::vector<NodeId> nodes = {step.node};
+    if (step.kind == Kind::kReplace) nodes.push_back(step.replaces);
+    for (const NodeId node : nodes) {
+      if (node == NodeId()) return absl::InvalidArgumentError("the ids of nodes start at 1");
+      if (named.insert(node).second) continue;
+      return absl::InvalidArgumentError(
+          "the change names " + node_name(node) + " twice" +
+          (step.replaces == step.node
+               ? ". To replace a machine under the same id, start it with an "
+                 "empty directory, and set its address if that is new"
+               : ": make two changes"));
+    }
+  }
+  return absl::OkStatus();
+}
+
+absl::Status MemberChange::take(const Step& step, Roster& roster, bool is_repeat) {
+  Member* const member = member_of(roster, step.node);
+  const bool votes = membership::is_voter(roster.cluster, step.node);
+  switch (step.kind) {
+    case Kind::kReplace:
+      if (member_of(roster, step.replaces) == nullptr && member == nullptr) {
+        return no_such_member(roster, step.replaces);
+      }
+      [[fallthrough]];
+    case Kind::kAdd:
+      if (absl::Status added = admit_learner(roster, step.node, step.address); !added.ok()) {
+        return added;
+      }
+      return plan_promotion(roster, {step.node, step.replaces});
+    case Kind::kAddLearner:
+      if (votes) return absl::AlreadyExistsError(node_name(step.node) + " is a voter already");
+      return admit_learner(roster, step.node, step.address);
+    case Kind::kPromote: {
+      if (member == nullptr) return no_such_member(roster, step.node);
+      const auto planned = std::ranges::find(roster.promotions, step.node, &Promotion::node);
+      const Promotion promotion =
+          planned != roster.promotions.end() ? *planned : Promotion{step.node, NodeId()};
+      roster = membership::promoted(std::move(roster), promotion);
+      return absl::OkStatus();
+    }
+    case Kind::kRemove:
+      if (member == nullptr && !is_repeat) return no_such_member(roster, step.node);
+      erase_member(roster, step.node);
+      return absl::OkStatus();
+    case Kind::kSetAddress:
+      if (member == nullptr) return no_such_member(roster, step.node);
+      member->address = step.address;
+      return check_address_is_free(roster, step.node, step.address);
+  }
+  return absl::OkStatus();
+}
+
+absl::StatusOr<Roster> MemberChange::applied_to(Roster roster, bool is_repeat) const {
+  if (absl::Status once = check_each_is_named_once(); !once.ok()) return once;
+  for (const Step& step : steps_) {
+    if (absl::Status taken = take(step, roster, is_repeat); !taken.ok()) return taken;
+  }
+  for (const auto& [node, weight] : weights_) {
+    Member* const member = member_of(roster, node);
+    if (member == nullptr) return no_such_member(roster, node);
+    member->weight = weight;
+  }
+  if (policy_.has_value()) roster.cluster.policy = *policy_;
+  if (absl::Status sound = check_quorums(roster); !sound.ok()) return sound;
+  return roster;
+}
+
+}  // namespace synod

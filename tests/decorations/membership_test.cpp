@@ -1,0 +1,273 @@
+#include <synod/decorations/membership.hpp>
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "decorations/component_cluster.hpp"
+
+namespace synod::simulation {
+namespace {
+
+using namespace std::chrono_literals;
+using ::testing::HasSubstr;
+
+struct Staffed : CountingBase {
+  auto components() { return std::tie(members); }
+  std::uint64_t concurrency() const { return 16; }
+
+  Membership members;
+};
+
+std::string place_of(std::uint64_t id) { return "place-" + std::to_string(id); }
+MemberChange adding(std::uint64_t id) { return MemberChange().add(NodeId(id), place_of(id)); }
+MemberChange removing(std::uint64_t id) { return MemberChange().remove(NodeId(id)); }
+std::string message_of(const absl::Status& status) { return std::string(status.message()); }
+
+class StaffedCluster : public ComponentCluster<Staffed> {
+ public:
+  explicit StaffedCluster(std::uint64_t size = 3, std::uint64_t seed = 1)
+      : ComponentCluster(size, 3, seed) {}
+
+  Pending<absl::Status> ask(std::uint64_t id, const MemberChange& wanted) {
+    return call<absl::Status>(id, &MemberControl::change, wanted);
+  }
+  absl::Status change(std::uint64_t id, const MemberChange& wanted) {
+    return wait(ask(id, wanted));
+  }
+  std::string say(std::uint64_t id, const std::string& line) {
+    return command<MemberControl>(id, line);
+  }
+  // Those that take part at node `id`: "1 2*3 (4)" has a weight and a learner.
+  std::string members_at(std::uint64_t id) {
+    std::string text;
+    const ReplicaView view = node(id).view();
+    for (const Member& member : view.cluster->members) {
+      const std::string name = to_string(member.id);
+      text += (text.empty() ? "" : " ") + (member.roles.accept ? name : "(" + name + ")");
+      if (member.weight != 1) text += "*" + std::to_string(member.weight);
+    }
+    return text;
+  }
+};
+
+TEST(Membership, ANewNodeLearnsFirstAndVotesOnceItHasCaughtUp) {
+  StaffedCluster cluster;
+  cluster.begin();
+  const absl::Status waits = cluster.change(2, adding(4).within(5s));
+  EXPECT_TRUE(change_goes_on(waits)) << waits;
+  EXPECT_THAT(message_of(waits), HasSubstr("node 4 does not answer"));
+  EXPECT_EQ(cluster.members_at(1), "1 2 3 (4)");
+
+  // The node that was asked is gone, and a node that is not there costs no fault tolerance.
+  cluster.node(2).crash();
+  EXPECT_TRUE(cluster.count_at(1));
+  cluster.start_spare(4);
+  EXPECT_TRUE(cluster.run_until(20s, [&] { return cluster.members_at(1) == "1 2 3 4"; }));
+  EXPECT_TRUE(cluster.change(1, adding(4)).ok()) << "A repeat finds it done.";
+}
+
+TEST(Membership, ANewNodeStartsFromASnapshot) {
+  StaffedCluster cluster;
+  Limits limits;
+  limits.retained_entries_max = 8;
+  for (auto& each : cluster.nodes) each->set_limits(limits);
+  cluster.begin();
+  for (int i = 0; i < 50; ++i) ASSERT_TRUE(cluster.count_at(1));
+  cluster.start_spare(4);
+  EXPECT_TRUE(cluster.change(1, adding(4)).ok());
+  cluster.run(1s);
+  EXPECT_TRUE(cluster.node(4).view().snapshots.saved.has_value());
+  EXPECT_EQ(cluster.state(4).members, cluster.state(1).members);
+}
+
+TEST(Membership, AReplacementSwapsInOneRound) {
+  StaffedCluster cluster;
+  cluster.begin();
+  std::vector<std::size_t> voters;
+  cluster.world.watcher = [&](NodeId at, const Event& event) {
+    const auto* const changed = std::get_if<ClusterChanged>(&event);
+    if (changed == nullptr || at != NodeId(1)) return;
+    voters.push_back(std::ranges::count_if(changed->cluster->members,
+                                           [](const Member& each) { return each.roles.accept; }));
+  };
+  cluster.node(3).crash();
+  cluster.start_spare(4);
+  EXPECT_TRUE(cluster.change(1, MemberChange().replace(NodeId(3), NodeId(4), place_of(4))).ok());
+  EXPECT_EQ(cluster.members_at(1), "1 2 4");
+  EXPECT_THAT(voters, ::testing::AllOf(::testing::Not(::testing::IsEmpty()), ::testing::Each(3u)));
+}
+
+TEST(Membership, TheLeaderRemovesItselfAndIsToldWhenItMayStop) {
+  StaffedCluster cluster;
+  cluster.begin();
+  bool may_stop = false;
+  cluster.world.watcher = [&](NodeId at, const Event& event) {
+    may_stop = may_stop || (at == NodeId(1) && std::holds_alternative<RemovalComplete>(event));
+  };
+  const absl::Status removed = cluster.change(1, removing(1));
+  EXPECT_TRUE(removed.ok()) << removed;
+  EXPECT_TRUE(cluster.run_until(10s, [&] { return may_stop; }));
+  cluster.node(1).crash();
+  EXPECT_TRUE(cluster.count_at(2));
+  EXPECT_EQ(cluster.members_at(2), "2 3");
+}
+
+TEST(Membership, RefusesAChangeThatWouldLeaveTooFewLiveVoters) {
+  StaffedCluster cluster;
+  cluster.begin();
+  cluster.node(3).crash();
+  cluster.run(3s);
+  const absl::Status refused = cluster.change(1, removing(2));
+  EXPECT_THAT(message_of(refused), HasSubstr("2 of 2 votes, node 3 does not answer"));
+  EXPECT_FALSE(cluster.change(1, MemberChange().set_weight(NodeId(3), 5)).ok());
+  EXPECT_EQ(cluster.state(1).members.version(), 0u);
+
+  // A forced change is recorded, and the cluster works on until it is safe.
+  EXPECT_TRUE(change_goes_on(cluster.change(1, removing(2).force().within(5s))));
+  EXPECT_TRUE(cluster.count_at(1));
+  EXPECT_EQ(cluster.members_at(1), "1 2 3");
+  cluster.node(3).start();
+  EXPECT_TRUE(cluster.run_until(20s, [&] { return cluster.members_at(1) == "1 3"; }));
+}
+
+TEST(Membership, ALearnerStaysOneUntilItIsPromoted) {
+  StaffedCluster cluster;
+  cluster.begin();
+  EXPECT_TRUE(cluster.change(1, MemberChange().add_learner(NodeId(4), place_of(4))).ok());
+  EXPECT_THAT(message_of(cluster.change(1, MemberChange().promote(NodeId(4)))),
+              HasSubstr("node 4 does not answer"));
+  cluster.start_spare(4);
+  cluster.run(20s);
+  EXPECT_EQ(cluster.members_at(4), "1 2 3 (4)");
+  EXPECT_EQ(cluster.state(4).entries, 1u);
+  EXPECT_TRUE(cluster.change(2, MemberChange().promote(NodeId(4))).ok());
+  EXPECT_EQ(cluster.members_at(2), "1 2 3 4");
+}
+
+TEST(Membership, ChangesFromSeveralNodesAtOnceAllTakeEffect) {
+  StaffedCluster cluster;
+  cluster.begin();
+  for (const std::uint64_t id : {4, 5}) cluster.start_spare(id);
+  const std::vector calls = {cluster.ask(1, adding(4)), cluster.ask(2, adding(5)),
+                             cluster.ask(3, MemberChange().set_weight(NodeId(2), 2))};
+  for (const auto& each : calls) EXPECT_EQ(cluster.wait(each), absl::OkStatus());
+  cluster.run(1s);
+  EXPECT_THAT(cluster.members_at(1), ::testing::AnyOf("1 2*2 3 4 5", "1 2*2 3 5 4"));
+}
+
+TEST(Membership, ANodeThatIsCutOffDoesNotCallAChangeDone) {
+  StaffedCluster cluster;
+  cluster.begin();
+  cluster.isolate(3);
+  EXPECT_TRUE(cluster.change(1, MemberChange().set_weight(NodeId(1), 2)).ok());
+  // This is so in the state of node 3.
+  EXPECT_FALSE(cluster.change(3, MemberChange().set_weight(NodeId(1), 1)).ok());
+}
+
+TEST(Membership, ACallEndsIfALaterChangeUndoesIt) {
+  StaffedCluster cluster;
+  cluster.begin();
+  const auto added = cluster.ask(2, adding(4));
+  cluster.run(2s);
+  EXPECT_TRUE(cluster.change(1, removing(4)).ok());
+  EXPECT_TRUE(absl::IsAborted(cluster.wait(added)));
+}
+
+TEST(Membership, AWipedMemberThatWasAddedIsAdmittedAgain) {
+  StaffedCluster cluster;
+  cluster.begin();
+  cluster.start_spare(4);
+  EXPECT_TRUE(cluster.change(1, adding(4)).ok());
+  cluster.run(1s);
+  const Incarnation before = cluster.node(4).memory();
+  cluster.node(4).crash();
+  cluster.node(4).expect_memory_loss();
+  cluster.node(4).replace_disk({}, NodeId(4));
+  cluster.node(4).start();
+  EXPECT_TRUE(cluster.run_until(30s, [&] { return cluster.votes(cluster.node(4)); }));
+  EXPECT_NE(cluster.node(4).memory(), before);
+}
+
+TEST(Membership, TakesCommands) {
+  StaffedCluster cluster;
+  cluster.begin();
+  EXPECT_EQ(cluster.say(1, "member replace 3 4=d weight 2=2"),
+            "1=,voter,self,leader 2=,voter,up,weight-2 3=,voter,up 4=d,replacing-3,down "
+            "pending: node 4 does not vote yet: node 4 does not answer");
+  EXPECT_EQ(cluster.say(1, "member remove 4 address 3=c"),
+            "1=,voter,self,leader 2=,voter,up,weight-2 3=c,voter,up");
+  for (const char* words : {"", " force", " add", " add 4", " add 4=", " add x=a", " remove 3 4",
+                            " weight 2=-1", " quorums 3", "s 1"}) {
+    EXPECT_EQ(cluster.say(1, std::string("member") + words), "failed these words do not fit");
+  }
+}
+
+TEST(MemberChange, SaysWhyItDoesNotFit) {
+  const Roster three{ScriptedCluster::founders(3), {}};
+  const auto after = [](const Roster& roster, const MemberChange& change) {
+    return change.applied_to(roster, false);
+  };
+  const Roster replacing = *after(three, MemberChange().replace(NodeId(3), NodeId(4), "d"));
+  const Roster flexible = *after(three, MemberChange().set_quorums({3, 1}));
+  const std::tuple<const Roster&, MemberChange, std::string> cases[] = {
+      {three, removing(7), "node 7 is not a member; the members are 1 2 3"},
+      {three, adding(0), "start at 1"},
+      {three, adding(3), "is a member already"},
+      {three, adding(4).remove(NodeId(4)), "names node 4 twice"},
+      {three, MemberChange().replace(NodeId(3), NodeId(3), "c"), "empty directory"},
+      {three, MemberChange().replace(NodeId(7), NodeId(4), "d"), "node 7 is not a member"},
+      {three, removing(1).remove(NodeId(2)).remove(NodeId(3)), "at least one member"},
+      {three, MemberChange().set_weight(NodeId(1), 0), "its weight is 0"},
+      {three, MemberChange().set_quorums({2, 1}).force(), "no acceptor in common"},
+      {three, MemberChange().add(NodeId(4), std::string(257, 'a')), "256 bytes"},
+      {flexible, adding(4), "Add it as a learner"},
+      {replacing, MemberChange().add(NodeId(5), "d"), "node 4 has the address d"},
+      {replacing, MemberChange().replace(NodeId(3), NodeId(5), "e"), "to replace node 3"}};
+  for (const auto& [roster, change, why] : cases) {
+    EXPECT_THAT(message_of(after(roster, change).status()), HasSubstr(why));
+  }
+}
+
+MemberChange any_change(Prng& prng) {
+  const std::uint64_t id = 1 + prng.below(6);
+  const std::uint64_t other = 1 + prng.below(6);
+  const std::string address = id <= 3 && prng.below(2) == 0 ? "" : place_of(id);
+  const MemberChange changes[] = {
+      MemberChange().add(NodeId(id), address), removing(id), removing(id).force(),
+      MemberChange().replace(NodeId(other), NodeId(id), address),
+      MemberChange().set_weight(NodeId(id), static_cast<std::uint32_t>(1 + other % 2))};
+  return MemberChange(changes[prng.below(5)]).within(10s);
+}
+
+// Operators at all nodes ask for anything, while nodes crash and are cut off.
+TEST(Membership, AStormOfChangesEndsInTheRosterOfTheState) {
+  std::uint64_t done = 0;
+  for (std::uint64_t seed = 1; seed <= 20; ++seed) {
+    StaffedCluster cluster(3, seed);
+    ASSERT_TRUE(cluster.found());
+    for (const std::uint64_t id : {4, 5, 6}) cluster.start_spare(id);
+    Prng prng(seed);
+    std::vector<Pending<absl::Status>> calls;
+    for (int strike = 0; strike < 20; ++strike) {
+      for (int i = 0; i < 3; ++i) calls.push_back(cluster.ask(1 + prng.below(6), any_change(prng)));
+      cluster.run(prng.between(0ms, 100ms));
+      const std::uint64_t victim = 1 + prng.below(6);
+      const bool crashes = prng.below(2) == 0;
+      crashes ? cluster.node(victim).crash() : cluster.isolate(victim);
+      cluster.run(prng.between(100ms, 2s));
+      crashes ? cluster.node(victim).start() : cluster.isolate(victim, false);
+      cluster.run(prng.between(100ms, 2s));
+    }
+    cluster.run(30s);
+    const std::uint64_t voter = cluster.world.checker.newest_cluster().members.front().id.value();
+    ASSERT_TRUE(cluster.count_at(voter)) << "seed " << seed;
+    const Roster& roster = *cluster.state(voter).members.roster();
+    EXPECT_EQ(roster.promotions.size(), 0u) << "seed " << seed;
+    EXPECT_TRUE(*cluster.node(voter).view().cluster == roster.cluster) << "seed " << seed;
+    done += std::ranges::count_if(calls, [](auto& each) { return *each == absl::OkStatus(); });
+  }
+  EXPECT_GT(done, 100u);
+}
+
+}  // namespace
+}  // namespace synod::simulation
