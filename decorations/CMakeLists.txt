@@ -5,6 +5,7 @@ set(decorations
   delegation
   ensure_leadership
   heartbeats
+  leases
   master_leases
   membership
   snapshots

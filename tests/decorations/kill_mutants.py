@@ -41,6 +41,20 @@ MUTANTS = {
         "heartbeats", "HeartbeatsTest.*", "applied >= context.replica().applied", "true"),
     "follower-appends-heartbeats": (
         "heartbeats", "HeartbeatsTest.*", "!in.done() || !leader_.is_self()", "!in.done()"),
+    "lease-is-trusted-too-long": (
+        "leases", "Leases.NeverHave*", "return duration * 4 / 5;", "return duration * 5 / 4;"),
+    "failed-extension-counts": (
+        "leases", "Leases.*", "  if (status.ok()) {\n    claimant.asked_at", "  if (true) {\n    claimant.asked_at"),
+    "next-holder-keeps-the-token": (
+        "leases", "Leases.*", "  content.token = round.value();", ""),
+    "old-roster-takes-effect": (
+        "membership", "Membership.*", "entry.version != version_ + 1", "false"),
+    "dead-voters-count": (
+        "membership", "Membership.*", "ready >= quorum", "true"),
+    "adaptation-ignores-the-bounds": (
+        "window", "Window.*", ".rounds, bounds_.min, bounds_.max);", ".rounds, 1ul, WindowBounds::kMax);"),
+    "initial-window-overrules": (
+        "window", "Window.*", "if (rounds_ != 0) return true;", ""),
     "candidate-is-the-strict-leader": (
         "track_leadership", "TrackLeadership*", "as_of_now(last_leader_)", "as_of_now(latest_)"),
     "copy-is-a-witness": (

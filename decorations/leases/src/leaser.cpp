@@ -1,0 +1,210 @@
+#include <algorithm>
+
+#include <synod/component_access.hpp>
+#include <synod/decorations/leases.hpp>
+#include <synod/hash.hpp>
+
+#include "lease_parts.hpp"
+
+namespace synod {
+namespace {
+
+// The clocks of the majority may be 10% fast, and the holder's 10% slow: 0.8 / 0.9 < 1 / 1.1.
+Duration trusted_part_of(Duration duration) { return duration * 4 / 5; }
+
+// How long a holder tries to get an entry through in time before its caller gets an error.
+constexpr Duration kConfirmWithin = std::chrono::seconds(10);
+constexpr Duration kPauseAfterFailure = std::chrono::milliseconds(50);
+
+absl::Status too_slow() {
+  return absl::UnavailableError(
+      "the cluster did not confirm the lease in time: check the cluster, or ask for a longer "
+      "lease");
+}
+
+std::optional<std::size_t> place_in_line(const Leases& state, const leases::Claimant& claimant) {
+  const Leases::Line* const line = state.find(claimant.name);
+  if (line == nullptr) return std::nullopt;
+  const auto found = std::ranges::find(line->claims, claimant.claim, &Leases::Claim::id);
+  if (found == line->claims.end()) return std::nullopt;
+  return static_cast<std::size_t>(found - line->claims.begin());
+}
+
+}  // namespace
+
+absl::Status leases::why_not_taken(const Leases& state, const std::string& name) {
+  if (state.is_full()) {
+    return absl::ResourceExhaustedError("the cluster has " + std::to_string(Leases::kClaimsMax) +
+                                        " holders and waiters, the maximum: release some leases");
+  }
+  const Leases::Line* const line = state.find(name);
+  if (line == nullptr) return absl::AlreadyExistsError("the lease was held just now: try again");
+  const NodeId node = line->claims.front().node;
+  return absl::AlreadyExistsError("the lease is held" +
+                                  (node == NodeId() ? "" : " at node " + to_string(node)) +
+                                  ", with the token " + std::to_string(line->token));
+}
+
+// The clock keeps two starts with one seed apart.
+std::uint64_t leases::draw_claim(DecorationContext& context) {
+  return context.prng().next() ^ mix(static_cast<std::uint64_t>(context.now().microseconds()));
+}
+
+Leaser::Leaser() = default;
+
+Leaser::~Leaser() {
+  for (const auto& [id, claimant] : claimants_) {
+    if (claimant->grant != nullptr) claimant->grant->has_ended = true;
+  }
+}
+
+void Leaser::take(std::string name, LeaseOptions options, std::shared_ptr<NodeLink> link,
+                  Taken done) {
+  if (absl::Status terms = leases::check_terms(name, options.duration); !terms.ok()) {
+    return done(std::move(terms));
+  }
+  auto claimant = std::make_unique<Claimant>(
+      Claimant{std::move(name), options, std::move(link), std::move(done)});
+  read_component<Leases>(context_, [this, own = std::move(claimant)](const auto& found) mutable {
+    if (found.ok() && context_ != nullptr) return claim(std::move(own));
+    own->taken(found.ok() ? absl::CancelledError("the node has stopped") : found.status());
+  });
+}
+
+void Leaser::claim(std::unique_ptr<Claimant> claimant) {
+  Claimant& own = *claimant;
+  own.claim = leases::draw_claim(*context_);
+  own.asked_at.reset();
+  claimants_[own.claim] = std::move(claimant);
+  const bool waits = own.options.wait > Duration::zero();
+  append(own, append_to<Leases>(leases::Change(leases::Take{
+                  own.name, own.claim, context_->replica().id, own.options.duration, waits})));
+}
+
+void Leaser::release(std::uint64_t claim, absl::AnyInvocable<void(absl::Status)> done) {
+  const auto found = claimants_.find(claim);
+  if (found == claimants_.end()) return done(absl::OkStatus());
+  found->second->released = std::move(done);
+  give_up(*found->second, absl::OkStatus());
+}
+
+// --- Entries -------------------------------------------------------------------------------------
+
+// now() is the beginning of the turn, so it lies before the entry leaves.
+void Leaser::append(Claimant& claimant, AppendRequest request) {
+  request.done = [this, claim = claimant.claim, asked_at = context_->now()](const auto& result) {
+    on_appended(claim, asked_at, result.status());
+  };
+  claimant.is_appending = true;
+  context_->append(std::move(request));
+}
+
+void Leaser::on_appended(std::uint64_t claim, Timestamp asked_at, const absl::Status& status) {
+  const auto found = claimants_.find(claim);
+  if (found == claimants_.end() || found->second->releases) return;
+  Claimant& claimant = *found->second;
+  claimant.is_appending = false;
+  if (status.ok()) {
+    claimant.asked_at = asked_at;
+    claimant.append_at = asked_at.after(claimant.options.duration / 3);
+  } else if (claimant.asked_at.has_value()) {
+    claimant.append_at = context_->now().after(kPauseAfterFailure);
+  } else {
+    return give_up(claimant, status);
+  }
+  look_at(claimant);
+}
+
+// The caller no longer wants the claim. If the release fails, the claim expires.
+void Leaser::give_up(Claimant& claimant, absl::Status why) {
+  claimant.releases = true;
+  AppendRequest request =
+      append_to<Leases>(leases::Change(leases::Release{claimant.name, claimant.claim}));
+  request.done = [this, claim = claimant.claim](const auto& result) {
+    const auto found = claimants_.find(claim);
+    if (found != claimants_.end()) end(*found->second, result.status());
+  };
+  context_->append(std::move(request));
+  if (claimant.taken) std::exchange(claimant.taken, nullptr)(std::move(why));
+}
+
+void Leaser::end(Claimant& claimant, const absl::Status& why) {
+  const std::unique_ptr<Claimant> gone = std::move(claimants_.extract(claimant.claim).mapped());
+  if (gone->grant != nullptr) gone->grant->has_ended = true;
+  if (gone->taken) gone->taken(why);
+  if (gone->released) gone->released(why);
+}
+
+// --- What the state says -------------------------------------------------------------------------
+
+void Leaser::on_event(DecorationContext& context, const Event& event) {
+  if (claimants_.empty()) return;
+  const auto* const applied = std::get_if<Applied>(&event);
+  if (may_change<Leases>(event) || (applied != nullptr && applied->skipped == SkipReason::kTime)) {
+    look_at_ = context.now();
+  }
+}
+
+void Leaser::on_deadline(DecorationContext& /*context*/) {
+  look_at_ = Timestamp::max();
+  std::vector<std::uint64_t> claims;
+  for (const auto& [claim, claimant] : claimants_) claims.push_back(claim);
+  for (const std::uint64_t claim : claims) look_at(*claimants_.at(claim));
+}
+
+// The state has applied the entry that left after `asked_at`. If it still has the claim, that entry
+// has restarted the countdown, and the claim cannot expire for a whole duration from then.
+void Leaser::look_at(Claimant& claimant) {
+  if (claimant.releases || !claimant.asked_at.has_value()) return;
+  const Timestamp now = context_->now();
+  const Duration duration = claimant.options.duration;
+  if (!claimant.give_up_at.has_value()) claimant.give_up_at = now.after(claimant.options.wait);
+  const Leases* const state = context_->component<Leases>();
+  const auto place = state != nullptr ? place_in_line(*state, claimant) : std::nullopt;
+  if (state != nullptr && !place.has_value()) return on_claim_gone(claimant, *state);
+
+  const Timestamp trusted_until = claimant.asked_at->after(trusted_part_of(duration));
+  if (place == 0u && claimant.grant != nullptr) {
+    claimant.grant->trusted_until = trusted_until;
+  } else if (place == 0u && now < trusted_until) {
+    claimant.grant.reset(new leases::Grant{claimant.link, claimant.claim,
+                                           state->find(claimant.name)->token, trusted_until});
+    std::exchange(claimant.taken, nullptr)(Lease(claimant.grant));
+  }
+  if (claimant.taken) {
+    const bool is_behind_another = place > 0u;
+    const Timestamp end =
+        claimant.give_up_at->after(is_behind_another ? Duration() : kConfirmWithin);
+    if (now >= end && is_behind_another) {
+      return give_up(claimant, leases::why_not_taken(*state, claimant.name));
+    }
+    if (now >= end) return give_up(claimant, too_slow());
+    look_at_ = std::min(look_at_, end);
+  }
+  if (claimant.is_appending) return;
+  if (now < claimant.append_at) return void(look_at_ = std::min(look_at_, claimant.append_at));
+  AppendRequest request =
+      append_to<Leases>(leases::Change(leases::Extend{claimant.name, claimant.claim}));
+  // A later attempt gives more time than a slow one.
+  request.deadline = now.after(trusted_part_of(duration));
+  append(claimant, std::move(request));
+}
+
+// The Take made no claim, or the claim has expired.
+void Leaser::on_claim_gone(Claimant& claimant, const Leases& state) {
+  const bool still_waits = claimant.taken && context_->now() < *claimant.give_up_at;
+  if (!still_waits || state.is_full()) {
+    return end(claimant, leases::why_not_taken(state, claimant.name));
+  }
+  claim(std::move(claimants_.extract(claimant.claim).mapped()));
+}
+
+void Leaser::on_shut_down(DecorationContext& /*context*/) {
+  context_ = nullptr;
+  look_at_ = Timestamp::max();
+  while (!claimants_.empty()) {
+    end(*claimants_.begin()->second, absl::CancelledError("the node has stopped"));
+  }
+}
+
+}  // namespace synod
