@@ -1,4 +1,7 @@
+find_package(absl REQUIRED)
+
 synod_add_library(client
-  SOURCES client_core.cpp client_link.cpp client_port.cpp
+  SOURCES admin_commands.cpp admin_port.cpp client_core.cpp client_link.cpp client_port.cpp
+          status_line.cpp
   DEPENDS synod::requests synod::host
-  PRIVATE_DEPENDS synod::checksum)
+  PRIVATE_DEPENDS synod::checksum absl::strings absl::time)

@@ -16,13 +16,24 @@ namespace {
 constexpr std::size_t kComparisonsMax = 8;
 // So many repeat_afters a node waits for silent acceptors before it calls a marker undecided.
 constexpr int kPatience = 8;
+// How long the command `verify` waits for a result.
+constexpr Duration kVerifyWait = std::chrono::seconds(4);
 
-Bytes bytes_of(const verification::Note& note) {
-  Bytes bytes;
-  ByteWriter out(bytes);
-  out.u8(static_cast<std::uint8_t>(note.index()));
-  std::visit([&out](const auto& each) { encode(each, out); }, note);
-  return bytes;
+Payload payload_of(const verification::Note& note) { return to_payload(note); }
+
+absl::StatusOr<std::string> verdict_line(const Verification::Result& result) {
+  const std::string counts =
+      " marker=" + to_string(result.round) + " agreed=" + std::to_string(result.agreed) +
+      " acceptors=" + std::to_string(result.acceptors) +
+      (result.differing.empty() ? "" : " differing=" + std::to_string(result.differing.size()));
+  if (result.verdict == Verification::Verdict::kAgreed) return "verified" + counts;
+  if (result.verdict == Verification::Verdict::kOdd) {
+    return absl::DataLossError("this node's state differs from the majority's:" + counts);
+  }
+  return absl::UnavailableError((result.differing.empty()
+                                     ? "too few nodes answered; all need verification:"
+                                     : "the states differ; see the logs:") +
+                                counts);
 }
 
 Entry marker_for(const Cluster& cluster) {
@@ -30,12 +41,9 @@ Entry marker_for(const Cluster& cluster) {
   for (const Member& member : cluster.members) {
     if (member.roles.accept) marker.acceptors.push_back(member.id);
   }
-  Bytes bytes;
-  ByteWriter out(bytes);
-  encode(marker, out);
   Entry entry;
   entry.tag = kMarkerTag;
-  entry.payload = Payload::of(std::move(bytes));
+  entry.payload = to_payload(marker);
   return entry;
 }
 
@@ -69,10 +77,8 @@ void Verification::on_event(DecorationContext& /*context*/, const Event& event) 
 
 void Verification::on_message(DecorationContext& /*context*/, NodeId from,
                               std::span<const std::byte> bytes) {
-  ByteReader in(bytes);
   verification::Note note;
-  FieldReader(in).get(in.u8(), note);
-  if (!in.done() || context_ == nullptr) return;
+  if (!from_bytes(bytes, note) || context_ == nullptr) return;
   if (const auto* wish = std::get_if<verification::Wish>(&note)) {
     // Otherwise the sender has yet to apply the last marker.
     if (last_marker_ <= wish->after) wants_marker_ = true;
@@ -85,7 +91,7 @@ Timestamp Verification::deadline() const {
   if (context_ == nullptr) return Timestamp::max();
   Timestamp deadline = std::min(marker_deadline(), judge_at_);
   for (const Comparison& each : comparisons_) deadline = std::min(deadline, each.ask_at());
-  return deadline;
+  return askers_.empty() ? deadline : std::min(deadline, askers_.front().give_up_at);
 }
 
 void Verification::on_deadline(DecorationContext& context) {
@@ -98,6 +104,36 @@ void Verification::on_deadline(DecorationContext& context) {
     judge_at_ = now;
   }
   if (judge_at_ <= now) judge();
+  answer_askers();
+}
+
+void Verification::on_shut_down(DecorationContext& /*context*/) {
+  context_ = nullptr;
+  answer_askers();
+}
+
+// --- The command ---------------------------------------------------------------------------------
+
+void Verification::on_command(Command command) {
+  if (command.words.size() > 1) {
+    return command.done(absl::InvalidArgumentError("these words do not fit"));
+  }
+  if (context_ == nullptr) return command.done(absl::UnavailableError("the node does not run"));
+  askers_.push_back({applied_, context_->now().after(kVerifyWait), std::move(command)});
+  verify_now();
+}
+
+void Verification::answer_askers() {
+  for (Asker& asker : std::exchange(askers_, {})) {
+    if (last_result_.has_value() && last_result_->round > asker.after) {
+      asker.command.done(verdict_line(*last_result_));
+    } else if (context_ == nullptr || context_->now() >= asker.give_up_at) {
+      asker.command.done(absl::DeadlineExceededError(
+          "no result in time: check that a node leads, and that all nodes have verification"));
+    } else {
+      askers_.push_back(std::move(asker));
+    }
+  }
 }
 
 // --- Markers -------------------------------------------------------------------------------------
@@ -137,7 +173,8 @@ void Verification::ask_for_marker() {
   const ReplicaView view = context_->replica();
   ask_again_at_ = context_->now().after(options_.repeat_after);
   if (leader.is_another()) {
-    return context_->send(std::span(&leader.via, 1), bytes_of(verification::Wish{applied_}));
+    const Payload wish = payload_of(verification::Wish{applied_});
+    return context_->send(std::span(&leader.via, 1), wish.bytes());
   }
   if (view.cluster == nullptr) return;
   AppendRequest request;
@@ -151,9 +188,7 @@ void Verification::ask_for_marker() {
 
 void Verification::on_marker(const Applied& applied) {
   verification::Marker marker;
-  ByteReader in(applied.placed.entry.payload.bytes());
-  decode(in, marker);
-  if (!in.done()) return;
+  if (!from_bytes(applied.placed.entry.payload.bytes(), marker)) return;
   std::erase_if(agreed_, [&](const auto& each) {
     return std::ranges::count(marker.acceptors, each.first) == 0;
   });
@@ -183,8 +218,9 @@ void Verification::on_marker(const Applied& applied) {
 
 void Verification::report(const Comparison& comparison, std::span<const NodeId> to,
                           bool wants_answer) {
-  context_->send(to, bytes_of(verification::Report{comparison.round(), options_.digest_version,
-                                                   comparison.own(), wants_answer, copy_}));
+  const Payload note = payload_of(verification::Report{
+      comparison.round(), options_.digest_version, comparison.own(), wants_answer, copy_});
+  context_->send(to, note.bytes());
 }
 
 // A report of a marker that is still to come is dropped: this node asks when it gets there.

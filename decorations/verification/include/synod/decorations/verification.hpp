@@ -72,11 +72,20 @@ class Verification final : public Decoration {
                   std::span<const std::byte> bytes) override;
   [[nodiscard]] Timestamp deadline() const override;
   void on_deadline(DecorationContext& context) override;
-  void on_shut_down(DecorationContext& /*context*/) override { context_ = nullptr; }
+  [[nodiscard]] std::vector<std::string_view> commands() const override { return {"verify"}; }
+  void on_command(Command command) override;
+  void on_shut_down(DecorationContext& context) override;
 
  private:
   using Comparison = verification::Comparison;
+  // Waits for the result of a marker in a later round than `after`.
+  struct Asker {
+    RoundNum after;
+    Timestamp give_up_at;
+    Command command;
+  };
 
+  void answer_askers();
   void on_applied(const Applied& applied);
   void on_marker(const Applied& applied);
   void on_report(NodeId from, const verification::Report& report);
@@ -103,6 +112,7 @@ class Verification final : public Decoration {
   std::vector<Comparison> comparisons_;  // Of the present state only; the oldest first.
   Timestamp judge_at_ = Timestamp::max();
   std::optional<Result> last_result_;
+  std::vector<Asker> askers_;  // The oldest first.
   // A random name for a state that was loaded from a snapshot, and so may be a copy of a wrong one.
   // 0: there was no snapshot, or all acceptors have agreed since.
   std::uint64_t copy_ = 0;

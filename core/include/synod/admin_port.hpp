@@ -1,0 +1,58 @@
+// File: admin_port.hpp
+//
+// Lets an operator look at a node and steer it, with lines of text on a Unix socket:
+//
+//   synod::AdminPort admin(node);
+//   const absl::Status listening = admin.listen("data/admin.sock");
+//
+//   $ echo 'member add 4=10.0.0.4:7101' | nc -NU data/admin.sock
+//
+// It works for any state. Decorations bring commands of their own: docs/how-to/admin-port.md.
+#pragma once
+
+#include <memory>
+#include <string>
+
+#include <absl/functional/any_invocable.h>
+#include <absl/status/status.h>
+
+#include <synod/node.hpp>
+
+namespace synod {
+
+// Runs on the node's strand, and closes when the node stops. Its calls may come from any thread.
+class AdminPort {
+ public:
+  template <class S>
+  explicit AdminPort(const Node<S>& node) : AdminPort(node.core()) {}
+  ~AdminPort();
+  AdminPort(const AdminPort&) = delete;
+  AdminPort& operator=(const AdminPort&) = delete;
+
+  // Creates a socket at `path` that only this process's user may open, and removes it at the end.
+  // It replaces a socket that a killed process has left, and no other file. Call it at most once.
+  [[nodiscard]] absl::Status listen(const std::string& path);
+
+  // Runs one command, for a program that has a port of its own; listen() is not needed for it.
+  // Completes with the answer, one line without a newline: void(std::string). The command `backup`
+  // writes files, so do not pass it on from a network.
+  template <class Token>
+  auto async_ask(const std::string& line, Token&& token) {
+    const auto start = [](auto handler, const NodeCorePtr& core, std::string command) {
+      ask(core, std::move(command),
+          bind_handler<std::string>(std::move(handler), node_calls::executor_of(core)));
+    };
+    return initiate<std::string>(token, start, core_, line);
+  }
+
+ private:
+  class Listener;
+  explicit AdminPort(NodeCorePtr core) : core_(std::move(core)) {}
+  static void ask(const NodeCorePtr& core, std::string line,
+                  absl::AnyInvocable<void(std::string)> done);
+
+  NodeCorePtr core_;
+  std::shared_ptr<Listener> listener_;
+};
+
+}  // namespace synod

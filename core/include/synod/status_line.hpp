@@ -1,0 +1,32 @@
+// File: status_line.hpp
+//
+// What a node says about itself, as lines of key=value for people and scripts. None contains a
+// newline. docs/how-to/admin-port.md lists the keys.
+#pragma once
+
+#include <chrono>
+#include <string>
+#include <string_view>
+
+#include <absl/status/status.h>
+
+#include <synod/leader.hpp>
+#include <synod/node_status.hpp>
+
+namespace synod {
+
+[[nodiscard]] std::string status_line(const NodeStatus& status);
+// Parts of that line.
+[[nodiscard]] std::string participation_line(const NodeStatus& status);
+[[nodiscard]] std::string leader_line(const Leader& leader);
+// Whether a node of the cluster with this name and identity (0: any) gave this status line.
+[[nodiscard]] bool is_status_of(std::string_view line, const std::string& cluster, ClusterId id);
+
+// Why a call failed. If the error is an AppendError, its kind comes first.
+[[nodiscard]] std::string reason_line(const absl::Status& status);
+// In UTC, such as 2026-01-31T12:00:00.000Z.
+[[nodiscard]] std::string time_text(std::chrono::system_clock::time_point time);
+// With a space in the place of each control character.
+[[nodiscard]] std::string one_line(std::string_view text);
+
+}  // namespace synod

@@ -1,0 +1,147 @@
+#include "client/admin_commands.hpp"
+
+#include <algorithm>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include <absl/strings/numbers.h>
+#include <absl/strings/str_split.h>
+
+#include <synod/node_link.hpp>
+#include <synod/status.hpp>
+#include <synod/status_line.hpp>
+
+namespace synod {
+namespace {
+
+using Forms = std::vector<std::string_view>;
+
+absl::Status words_do_not_fit() { return absl::InvalidArgumentError("these words do not fit"); }
+
+void tell_status(const NodeCorePtr& core, Command command) {
+  if (command.words.size() > 1) return command.done(words_do_not_fit());
+  node_calls::status(core, [done = std::move(command.done)](const NodeStatus& status) mutable {
+    done(status_line(status));
+  });
+}
+
+void tell_leader(const NodeCorePtr& core, Command command) {
+  const std::vector<std::string>& words = command.words;
+  if (words.size() == 1) {
+    return node_calls::status(core, [done = std::move(command.done)](const auto& status) mutable {
+      done(leader_line(status.leader));
+    });
+  }
+  std::uint64_t id = 0;
+  if (words.size() != 3 || words[1] != "transfer" || !absl::SimpleAtoi(words[2], &id)) {
+    return command.done(words_do_not_fit());
+  }
+  node_calls::transfer_leadership(
+      core, NodeId(id), [id, done = std::move(command.done)](absl::Status status) mutable {
+        status.ok() ? done("leader=" + std::to_string(id)) : done(std::move(status));
+      });
+}
+
+void save_snapshot(const NodeCorePtr& core, Command command) {
+  if (command.words.size() > 1) return command.done(words_do_not_fit());
+  node_calls::take_snapshot(core, [done = std::move(command.done)](const auto& taken) mutable {
+    taken.ok() ? done("snapshot round=" + to_string(taken->round)) : done(taken.status());
+  });
+}
+
+// After the read, the backup contains every entry that was acknowledged before the command.
+void save_backup(const NodeCorePtr& core, Command command) {
+  const bool is_stale = command.words.size() == 3 && command.words[2] == "stale";
+  if (command.words.size() != 2 && !is_stale) return command.done(words_do_not_fit());
+  auto then = [weak = std::weak_ptr(core),
+               command = std::move(command)](absl::Status read) mutable {
+    const NodeCorePtr node = weak.lock();
+    if (node == nullptr) return command.done(absl::CancelledError("the node has stopped"));
+    if (!read.ok()) return command.done(std::move(read));
+    node_calls::back_up(node, command.words[1], {},
+                        [done = std::move(command.done)](const auto& backup) mutable {
+                          if (!backup.ok()) return done(backup.status());
+                          done("backup=" + backup->path + " round=" + to_string(backup->round) +
+                               " bytes=" + std::to_string(backup->bytes));
+                        });
+  };
+  node_calls::read(core, is_stale ? kStale : kLinearizable, std::move(then));
+}
+
+struct OwnCommand {
+  std::string_view form;
+  void (*run)(const NodeCorePtr&, Command);
+};
+constexpr OwnCommand kOwnCommands[] = {
+    {"status", tell_status},
+    {"leader [transfer N]", tell_leader},
+    {"snapshot", save_snapshot},
+    {"backup DIRECTORY [stale]", save_backup},
+};
+
+std::string_view first_word_of(std::string_view form) { return form.substr(0, form.find(' ')); }
+
+Forms forms_of(std::string_view word, Forms forms) {
+  std::erase_if(forms, [word](std::string_view form) { return first_word_of(form) != word; });
+  return forms;
+}
+
+std::string joined_forms(const Forms& forms) {
+  std::string text;
+  for (const std::string_view form : forms) text += (text.empty() ? "" : "; ") + std::string(form);
+  return text;
+}
+
+std::string admin_answer(const absl::StatusOr<std::string>& result, const std::string& usage) {
+  if (result.ok()) return "ok " + one_line(*result);
+  const std::optional<AppendError> error = append_error(result.status());
+  const std::string reason = reason_line(result.status());
+  if (error.has_value())
+    return (error->fate == Fate::kDidNotHappen ? "failed " : "unknown ") + reason;
+  return absl::IsInvalidArgument(result.status()) ? "error " + reason + ". Say: " + usage
+                                                  : "failed " + reason;
+}
+
+Command command_of(std::vector<std::string> words, const Forms& forms,
+                   absl::AnyInvocable<void(std::string)> done) {
+  return {std::move(words), [usage = joined_forms(forms), done = std::move(done)](
+                                const auto& result) mutable { done(admin_answer(result, usage)); }};
+}
+
+void offer_command(NodeLink::Decorations decorations, std::vector<std::string> words,
+                   absl::AnyInvocable<void(std::string)> done) {
+  Forms all;
+  for (const OwnCommand& own : kOwnCommands) all.push_back(own.form);
+  for (Decoration* const decoration : decorations) {
+    const Forms forms = decoration->commands();
+    if (const Forms fitting = forms_of(words.front(), forms); !fitting.empty()) {
+      return decoration->on_command(command_of(std::move(words), fitting, std::move(done)));
+    }
+    all.insert(all.end(), forms.begin(), forms.end());
+  }
+  done((words.front() == "help"
+            ? "ok commands: "
+            : "error this node lacks the command, or its decoration. It has: ") +
+       joined_forms(all));
+}
+
+}  // namespace
+
+void run_admin_command(const NodeCorePtr& core, const std::string& line,
+                       absl::AnyInvocable<void(std::string)> done) {
+  std::vector<std::string> words =
+      absl::StrSplit(line, absl::ByAnyChar(" \t\r\n"), absl::SkipEmpty());
+  if (words.empty()) return done("error the line is empty: try help");
+  for (const OwnCommand& own : kOwnCommands) {
+    if (first_word_of(own.form) != words.front()) continue;
+    return own.run(core, command_of(std::move(words), {own.form}, std::move(done)));
+  }
+  node_calls::link_to(core)->run(
+      [words = std::move(words), done = std::move(done)](const auto& decorations) mutable {
+        if (!decorations.ok()) return done("failed " + reason_line(decorations.status()));
+        offer_command(*decorations, std::move(words), std::move(done));
+      });
+}
+
+}  // namespace synod

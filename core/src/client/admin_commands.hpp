@@ -1,0 +1,16 @@
+// The commands of the admin port: the node's own, and the way to those of its decorations.
+#pragma once
+
+#include <string>
+
+#include <absl/functional/any_invocable.h>
+
+#include <synod/node_host.hpp>
+
+namespace synod {
+
+// From any thread. `done` gets one line that begins with ok, failed, unknown or error.
+void run_admin_command(const NodeCorePtr& core, const std::string& line,
+                       absl::AnyInvocable<void(std::string)> done);
+
+}  // namespace synod

@@ -1,0 +1,145 @@
+#include <synod/status_line.hpp>
+
+#include <algorithm>
+#include <optional>
+#include <vector>
+
+#include <absl/time/time.h>
+
+#include <synod/status.hpp>
+
+namespace synod {
+namespace {
+
+// As the value of a key.
+std::string quoted_value(std::string_view text) {
+  if (text.empty()) return "none";
+  std::string line = one_line(text);
+  std::ranges::replace(line, '"', '\'');
+  return '"' + line + '"';
+}
+
+std::string listed_ids(const std::vector<NodeId>& ids) {
+  std::string text;
+  for (const NodeId id : ids) text += (text.empty() ? "" : ",") + to_string(id);
+  return text.empty() ? "none" : text;
+}
+
+std::string members_of(const NodeStatus& status) {
+  std::vector<NodeId> ids;
+  if (status.cluster != nullptr) {
+    for (const Member& member : status.cluster->members) ids.push_back(member.id);
+  }
+  return listed_ids(ids);
+}
+
+std::string peer_text(const PeerStatus& peer) {
+  std::string text(to_string(peer.link));
+  if (peer.heard_ago) text += ",heard_ms:" + std::to_string(peer.heard_ago->count() / 1000);
+  if (peer.applied) text += ",round:" + to_string(*peer.applied);
+  if (peer.round_trip) text += ",round_trip_us:" + std::to_string(peer.round_trip->count());
+  return text;
+}
+
+template <class T>
+void add_pair(std::string& line, std::string_view key, const T& text) {
+  if (!line.empty()) line += ' ';
+  line += key;
+  line += '=';
+  line += text;
+}
+void add_pair(std::string& line, std::string_view key, std::uint64_t number) {
+  add_pair(line, key, std::to_string(number));
+}
+
+}  // namespace
+
+std::string one_line(std::string_view text) {
+  std::string line;
+  for (const char c : text) line += c >= ' ' && c != '\x7f' ? c : ' ';
+  return line;
+}
+
+std::string reason_line(const absl::Status& status) {
+  const std::optional<AppendError> error = append_error(status);
+  if (!error.has_value()) {
+    return one_line(std::string_view(status.message().data(), status.message().size()));
+  }
+  return std::string(to_string(error->kind)) + ": " + one_line(reason_of(*error));
+}
+
+std::string time_text(std::chrono::system_clock::time_point time) {
+  return absl::FormatTime("%Y-%m-%dT%H:%M:%E3SZ", absl::FromChrono(time), absl::UTCTimeZone());
+}
+
+std::string participation_line(const NodeStatus& status) {
+  std::string line;
+  add_pair(line, "participation", to_string(status.participation));
+  add_pair(line, "reason", to_string(status.passive_reason));
+  add_pair(line, "detail", quoted_value(status.participation_detail));
+  const bool founded = status.cluster_id != ClusterId();
+  add_pair(line, "cluster_id", founded ? to_string(status.cluster_id) : "none");
+  return line;
+}
+
+std::string leader_line(const Leader& leader) {
+  std::string line;
+  add_pair(line, "leader", leader.is_known() ? to_string(leader.id()) : "none");
+  if (leader.hops > 1) add_pair(line, "via", to_string(leader.via));
+  return line;
+}
+
+std::string status_line(const NodeStatus& status) {
+  std::string line;
+  add_pair(line, "id", to_string(status.id));
+  add_pair(line, "cluster", quoted_value(status.cluster_name));
+  add_pair(line, "status", to_string(status.standing));
+  line += ' ' + participation_line(status);
+  line += ' ' + leader_line(status.leader);
+  add_pair(line, "round", to_string(status.applied));
+  add_pair(line, "coord", to_string(status.promised));
+  add_pair(line, "mandate", to_string(status.mandate));
+  if (status.has_lease) add_pair(line, "lease", "held");
+  add_pair(line, "members", members_of(status));
+  if (!status.members_detail.empty())
+    add_pair(line, "members_detail", quoted_value(status.members_detail));
+  add_pair(line, "silent", listed_ids(status.silent));
+  for (const PeerStatus& peer : status.peers) {
+    add_pair(line, "peer" + to_string(peer.id), peer_text(peer));
+  }
+  add_pair(line, "further_losses", status.further_losses);
+  add_pair(line, "journal", status.storage_bytes);
+  if (status.disk.space_left.has_value()) add_pair(line, "space_left", *status.disk.space_left);
+  if (status.snapshots.work != SnapshotWork::kNone) {
+    add_pair(line, "snapshot", std::string(to_string(status.snapshots.work)));
+  }
+  if (status.snapshots.rate_max > 0) add_pair(line, "slowed_to", status.snapshots.rate_max);
+  add_pair(line, "current_write_us", std::to_string(status.disk.current_write.count()));
+  add_pair(line, "last_write_us", std::to_string(status.disk.last_write.count()));
+  add_pair(line, "longest_write_us", std::to_string(status.disk.longest_write.count()));
+  add_pair(line, "sessions", status.sessions);
+  add_pair(line, "time", time_text(status.time));
+  add_pair(line, "incarnation", to_string(status.incarnation));
+  add_pair(line, "durable_round", to_string(status.durably_applied));
+  add_pair(line, "highest_seen", to_string(status.highest_seen));
+  add_pair(line, "concurrency", status.concurrency);
+  add_pair(line, "queued", status.queued_appends);
+  add_pair(line, "in_flight", status.rounds_in_flight);
+  add_pair(line, "appends", status.stats.appends);
+  add_pair(line, "writes", status.stats.writes);
+  add_pair(line, "messages_sent", status.stats.messages_sent);
+  add_pair(line, "messages_received", status.stats.messages_received);
+  add_pair(line, "log_digest", status.log_digest);
+  add_pair(line, "state_digest", status.state_digest.value_or(0));
+  add_pair(line, "stopped", quoted_value(status.stopped));
+  return line;
+}
+
+bool is_status_of(std::string_view line, const std::string& cluster, ClusterId id) {
+  const auto says = [&](const std::string& text) { return line.find(text) != line.npos; };
+  if (!says(" cluster=" + quoted_value(cluster) + ' ')) return false;
+  return id == ClusterId() ? !says(" cluster_id=none ")
+                           : says(" cluster_id=" + to_string(id) + ' ');
+}
+
+}  // namespace synod
