@@ -63,6 +63,12 @@ Refusal Calculator::calculate(const Operation& operation, double& value) const {
   return std::isfinite(value) ? Refusal::kNone : Refusal::kResultNotFinite;
 }
 
+std::vector<synod::Component*> Calculator::components() {
+  std::vector<synod::Component*> pointers;
+  for (const auto& component : components_) pointers.push_back(component.get());
+  return pointers;
+}
+
 std::uint64_t Calculator::digest() const {
   return synod::mix(history_ ^ synod::mix(round_.value()));
 }

@@ -5,9 +5,11 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <variant>
+#include <vector>
 
 #include <cereal/types/common.hpp>
 #include <synod/hash.hpp>
@@ -80,6 +82,10 @@ struct Reading {
   }
 };
 
+// The members, the window and the leases, as far as this build has them. A program that knows its
+// decorations has them as plain members: `auto components() { return std::tie(members, leases); }`.
+[[nodiscard]] std::vector<std::unique_ptr<synod::Component>> make_components();
+
 class Calculator {
  public:
   using Entry = Operation;
@@ -90,6 +96,7 @@ class Calculator {
   Result apply(const synod::ApplyContext& context, const Operation& operation);
   void skip(synod::RoundNum round) { round_ = round; }
   [[nodiscard]] std::uint64_t digest() const;
+  [[nodiscard]] std::vector<synod::Component*> components();
 
   // The value, the round that it is of, and how many operations changed it, ever.
   [[nodiscard]] Reading answer(const Look& /*query*/) const {
@@ -119,6 +126,7 @@ class Calculator {
   synod::RoundNum round_;
   std::uint64_t operations_ = 0;
   std::uint64_t history_ = 0;  // A fingerprint of all results so far.
+  std::vector<std::unique_ptr<synod::Component>> components_ = make_components();
 };
 
 // The shortest decimal that reads back as the same double.

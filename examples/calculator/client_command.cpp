@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <chrono>
-#include <istream>
 #include <optional>
 #include <ostream>
 #include <string_view>
@@ -41,6 +40,8 @@ const std::string kNoAnswer = "failed no node of the cluster answered in time";
 const std::string kNoFate =
     "unknown no node answered in time: the operation may have an effect. Repeat it with the same "
     "number to find out";
+const std::string kNoConfirmation =
+    "unknown the node did not answer in time: check whether the command took effect";
 
 class Client {
  public:
@@ -62,6 +63,8 @@ class Client {
       report(calculate(*calculation));
     } else if (value != nullptr) {
       report(value->consistency == synod::kByLease ? ask_leader(line) : look(*value));
+    } else if (const auto* admin = std::get_if<Admin>(&request)) {
+      administer(line, *admin);
     } else {
       // One node is asked, or the user has a session of their own.
       const bool has_time = calculation != nullptr && calculation->within > synod::Duration::zero();
@@ -107,6 +110,16 @@ class Client {
     return reading->ok() ? to_line(**reading) : failed_request(reading->status());
   }
 
+  // A repeat of a change at another node could get a misleading answer.
+  void administer(const std::string& line, const Admin& admin) {
+    const auto deadline = std::chrono::steady_clock::now() + timeout_;
+    const auto answer =
+        admin.changes ? lines_.ask_once(line, deadline) : lines_.ask(line, Whom::kMember, deadline);
+    if (answer.has_value() && answer->starts_with("ok ")) return print(answer->substr(3), *answer);
+    misunderstood_ = misunderstood_ || answer.value_or("").starts_with("error ");
+    report(answer.value_or(admin.changes && lines_.was_sent() ? kNoConfirmation : kNoAnswer));
+  }
+
   // Asks the nodes in turn, until one does not refer to another.
   std::string ask_leader(const std::string& line) {
     const auto deadline = std::chrono::steady_clock::now() + timeout_;
@@ -125,19 +138,20 @@ class Client {
     while (!result.has_value()) io_.run_one();
   }
 
+  void print(const std::string& result, const std::string& answer) {
+    out_ << result << std::endl;
+    if (out_) return;
+    log_ << "cannot write the result: " << answer << std::endl;
+    unsuccessful_ = true;
+    out_.clear();
+  }
+
   void report(const std::string& answer) {
     constexpr std::string_view kOk = "ok ";
     const bool ok = answer.starts_with(kOk);
-    const bool valued =
-        ok && answer.find(" round=") != std::string::npos && !answer.starts_with("ok snapshot");
-    if (valued) {
+    if (ok && answer.find(" round=") != std::string::npos) {
       const std::size_t end = answer.find(' ', kOk.size());
-      out_ << answer.substr(kOk.size(), end - kOk.size()) << std::endl;
-      if (out_) return;
-      log_ << "cannot write the result: " << answer << std::endl;
-      unsuccessful_ = true;
-      out_.clear();
-      return;
+      return print(answer.substr(kOk.size(), end - kOk.size()), answer);
     }
     log_ << answer << std::endl;
     const bool told = ok || answer.starts_with("id=") || answer.starts_with("help ") ||
@@ -163,22 +177,16 @@ bool is_blank(std::string_view line) {
 
 }  // namespace
 
-int run_client(const ClientCommand& command, std::istream& in, bool prompt, std::ostream& out,
+int run_client(const ClientCommand& command, const ReadLine& read_line, std::ostream& out,
                std::ostream& log) {
   Client client(command, out, log);
   for (const std::string& request : command.requests) client.take(request);
-  if (!command.requests.empty()) {
-    client.finish();
-    return client.exit_status();
+  while (command.requests.empty()) {
+    std::optional<std::string> line = read_line();
+    if (!line.has_value()) break;
+    if (line->ends_with('\r')) line->pop_back();
+    if (!is_blank(*line)) client.take(*line);
   }
-
-  if (prompt) log << help_line() << "\n> " << std::flush;
-  for (std::string line; std::getline(in, line);) {
-    if (line.ends_with('\r')) line.pop_back();
-    if (!is_blank(line)) client.take(line);
-    if (prompt) log << "> " << std::flush;
-  }
-  if (prompt) log << std::endl;
   client.finish();
   return client.exit_status();
 }

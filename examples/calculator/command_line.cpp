@@ -51,7 +51,8 @@ Options read_options(std::vector<std::string> words, const option* known) {
   return options;
 }
 
-// "add 5 mul 3" and "add 5" "mul 3" are both two requests.
+// "add 5 mul 3" and "add 5" "mul 3" are both two requests. A request that begins with `member` or
+// `lease` takes all remaining words, because they may be verbs too.
 std::vector<std::string> requests_of(const std::vector<std::string>& words) {
   std::string text;
   for (const std::string& word : words) text += word + ' ';
@@ -60,7 +61,10 @@ std::vector<std::string> requests_of(const std::vector<std::string>& words) {
   while (begin != std::string::npos) {
     const std::size_t end = text.find_first_of(" \t\n", begin);
     const std::string word = text.substr(begin, end - begin);
-    if (requests.empty() || is_verb(word)) {
+    const std::string last = requests.empty() ? "" : requests.back() + ' ';
+    const bool goes_on = last.starts_with("member ") || last.starts_with("lease ") ||
+                         (last.starts_with("value ") && word == "lease");
+    if (requests.empty() || (is_verb(word) && !goes_on)) {
       requests.push_back(word);
     } else {
       requests.back() += ' ' + word;
@@ -80,6 +84,24 @@ std::string read_cluster(const Options& options, ClusterChoice& cluster) {
   return {};
 }
 
+// Why the options about decorations are wrong; empty if they are not.
+std::string read_decorations(const Options& options, NodeCommand& command) {
+  command.decorations = {.with = options.at("with"), .without = options.at("without")};
+  if (options.has("lease")) {
+    command.lease = parse_duration(options.at("lease"));
+    if (command.lease < std::chrono::milliseconds(10) || command.lease > std::chrono::seconds(10)) {
+      return "--lease needs a time from 10ms to 10s";
+    }
+    command.decorations.with.insert(0, "master_leases,");
+  }
+  if (options.has("window")) {
+    command.window = parse_number(options.at("window"));
+    if (command.window < 1u || command.window > 65'536u) return "--window needs 1 to 65536 rounds";
+    command.decorations.with.insert(0, "window,");
+  }
+  return std::string(synod::choose_decorations(command.decorations).status().message());
+}
+
 Command node_command(const std::vector<std::string>& arguments) {
   const option known[] = {{"id", required_argument, nullptr, 0},
                           {"cluster", required_argument, nullptr, 0},
@@ -91,6 +113,9 @@ Command node_command(const std::vector<std::string>& arguments) {
                           {"with", required_argument, nullptr, 0},
                           {"without", required_argument, nullptr, 0},
                           {"lease", required_argument, nullptr, 0},
+                          {"window", required_argument, nullptr, 0},
+                          {"join", no_argument, nullptr, 0},
+                          {"admin", required_argument, nullptr, 0},
                           {}};
   const Options options = read_options(arguments, known);
   if (!options.wrong.empty()) return WrongUsage{options.wrong};
@@ -101,6 +126,8 @@ Command node_command(const std::vector<std::string>& arguments) {
   command.directory = options.at("data");
   command.clients = options.at("clients");
   command.found_alone = options.has("found-alone");
+  command.joins = options.has("join");
+  command.admin = options.at("admin");
   if (command.id == synod::NodeId()) return WrongUsage{"--id needs a number above 0"};
   if (command.members.empty()) return WrongUsage{"--cluster needs 1=HOST:PORT,2=HOST:PORT,…"};
   const synod::Cluster cluster{command.members, {}};
@@ -114,16 +141,11 @@ Command node_command(const std::vector<std::string>& arguments) {
   if (!parse_host_and_port(command.clients).has_value()) {
     return WrongUsage{"--clients needs HOST:PORT"};
   }
-  command.decorations = {.with = options.at("with"), .without = options.at("without")};
-  if (options.has("lease")) {
-    command.lease = parse_duration(options.at("lease"));
-    if (command.lease < std::chrono::milliseconds(10) || command.lease > std::chrono::seconds(10)) {
-      return WrongUsage{"--lease needs a time from 10ms to 10s"};
-    }
-    command.decorations.with.insert(0, "master_leases,");
+  if (command.joins && (command.found_alone || command.members.size() == 1)) {
+    return WrongUsage{"--join needs the present members in --cluster, and excludes --found-alone"};
   }
-  if (const auto chosen = synod::choose_decorations(command.decorations); !chosen.ok()) {
-    return WrongUsage{std::string(chosen.status().message())};
+  if (std::string wrong = read_decorations(options, command); !wrong.empty()) {
+    return WrongUsage{std::move(wrong)};
   }
   return command;
 }
@@ -162,15 +184,16 @@ Command client_command(const std::vector<std::string>& arguments) {
 std::string_view usage() {
   return "usage:\n"
          "  synod-calculator node --id N --cluster 1=HOST:PORT,2=HOST:PORT,3=HOST:PORT\n"
-         "                        --data DIR --clients HOST:PORT [--found-alone]\n"
-         "                        [--name NAME] [--cluster-id ID]\n"
+         "                        --data DIR --clients HOST:PORT [--found-alone | --join]\n"
+         "                        [--name NAME] [--cluster-id ID] [--admin SOCKET] [--window N]\n"
          "                        [--with DECORATION,...] [--without DECORATION,...] [--lease 1s]\n"
          "  synod-calculator client --connect HOST:PORT[,HOST:PORT...] [--timeout 5s]\n"
          "                        [--name NAME] [--cluster-id ID] [OPERATION...]\n"
          "Operations come from standard input where none is given, one a line:\n"
          "  add X, sub X, mul X, div X (or + - * /), each with as=SESSION.NUMBER certain\n"
-         "  within=500ms; value [stale|lease]; leader [transfer N]; verify; session; end SESSION;\n"
-         "  status; snapshot; help\n";
+         "  within=500ms; value [stale|lease]; session; end SESSION; status; leader [transfer N];\n"
+         "  members; member add N=HOST:PORT; member remove N; member promote N; window [N];\n"
+         "  leases; lease take NAME 5s; lease release NAME; verify; snapshot; help\n";
 }
 
 Command parse_command(const std::vector<std::string>& arguments) {

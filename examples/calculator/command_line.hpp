@@ -28,9 +28,12 @@ struct NodeCommand {
   std::string directory;
   std::string clients;  // "host:port"
   bool found_alone = false;
+  bool joins = false;  // The other members are those of a cluster that exists.
+  std::string admin;   // The path of the admin port; may be empty.
   ClusterChoice cluster;
   synod::DecorationChoice decorations;  // choose_decorations() accepts it.
   std::optional<synod::Duration> lease;
+  std::optional<std::uint64_t> window;
 };
 struct ClientCommand {
   std::vector<HostAndPort> nodes;

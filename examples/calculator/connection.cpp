@@ -8,8 +8,7 @@
 #include <asio/connect.hpp>
 #include <asio/read_until.hpp>
 #include <asio/write.hpp>
-
-#include "answers.hpp"
+#include <synod/status_line.hpp>
 
 namespace calculator {
 
@@ -38,6 +37,12 @@ std::optional<std::string> Connection::ask(const std::string& line, Whom whom, D
   return std::nullopt;
 }
 
+// The first question finds a node that answers now.
+std::optional<std::string> Connection::ask_once(const std::string& line, Deadline deadline) {
+  was_sent_ = ask("leader", Whom::kMember, deadline).has_value();
+  return was_sent_ ? ask_node(line, deadline) : std::nullopt;
+}
+
 void Connection::turn_to_next() {
   close();
   at_ = (at_ + 1) % nodes_.size();
@@ -46,7 +51,7 @@ void Connection::turn_to_next() {
 bool Connection::reaches_member(Deadline deadline) {
   if (is_member_) return true;
   const std::optional<std::string> status = ask_node("status", deadline);
-  is_member_ = status.has_value() && is_status_of(*status, cluster_.name, cluster_.id);
+  is_member_ = status.has_value() && synod::is_status_of(*status, cluster_.name, cluster_.id);
   if (!is_member_) close();
   return is_member_;
 }

@@ -35,6 +35,8 @@ class Connection {
   // Sends `line` to one node after the other until one answers, with a line; nothing if none does in
   // time.
   [[nodiscard]] std::optional<std::string> ask(const std::string& line, Whom whom, Deadline deadline);
+  // The same for a member, but no second node gets the line.
+  [[nodiscard]] std::optional<std::string> ask_once(const std::string& line, Deadline deadline);
   // Whether the last line may have reached a node.
   [[nodiscard]] bool was_sent() const { return was_sent_; }
   [[nodiscard]] std::size_t nodes() const { return nodes_.size(); }

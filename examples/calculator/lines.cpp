@@ -1,5 +1,6 @@
 #include "lines.hpp"
 
+#include <algorithm>
 #include <array>
 #include <charconv>
 #include <cstdint>
@@ -26,6 +27,19 @@ constexpr std::array<Verb, 8> kOperations{{{"add", OperationKind::kAdd},
                                            {"*", OperationKind::kMul},
                                            {"/", OperationKind::kDiv}}};
 
+constexpr std::string_view kOtherVerbs = "value session end status help";
+constexpr std::string_view kAdminVerbs = "leader snapshot verify members member window leases lease";
+
+struct SecondWords {
+  std::string_view verb;
+  std::string_view words;
+};
+constexpr SecondWords kSecondWords[] = {
+    {"value", "stale lease"},
+    {"leader", "transfer"},
+    {"member", "add remove replace learner promote address weight quorums"},
+    {"lease", "take extend release"}};
+
 std::vector<std::string_view> words_of(std::string_view line) {
   std::vector<std::string_view> words;
   constexpr std::string_view kBlanks = " \t";
@@ -36,6 +50,10 @@ std::vector<std::string_view> words_of(std::string_view line) {
     begin = end == std::string_view::npos ? end : line.find_first_not_of(kBlanks, end);
   }
   return words;
+}
+
+bool is_among(std::string_view words, std::string_view word) {
+  return std::ranges::count(words_of(words), word) > 0;
 }
 
 std::optional<OperationKind> operation_of(std::string_view word) {
@@ -112,15 +130,6 @@ Request parse_value(const std::vector<std::string_view>& words) {
   return value;
 }
 
-Request parse_leader(const std::vector<std::string_view>& words) {
-  if (words.size() == 1) return Leader{};
-  const bool is_transfer = words.size() == 3 && words[1] == "transfer";
-  const std::uint64_t successor = is_transfer ? parse_number(words[2]).value_or(0) : 0;
-  if (successor == 0)
-    return NotUnderstood{"say leader, or leader transfer N with the id of a node"};
-  return Leader{synod::NodeId(successor)};
-}
-
 }  // namespace
 
 std::string_view to_string(OperationKind kind) {
@@ -129,25 +138,43 @@ std::string_view to_string(OperationKind kind) {
 
 std::string_view help_line() {
   return "help add X, sub X, mul X, div X (or + - * /) with as=SESSION.NUMBER certain "
-         "within=500ms; value [stale|lease] [within=500ms]; leader [transfer N]; verify; session; "
-         "end SESSION; status; snapshot; help";
+         "within=500ms; value [stale|lease] [within=500ms]; session; end SESSION; status; "
+         "leader [transfer N]; members; member add N=HOST:PORT; member remove N; member promote N; "
+         "window [N]; leases; lease take NAME 5s; lease release NAME; verify; snapshot; help";
 }
 
 bool is_verb(std::string_view word) {
-  return operation_of(word).has_value() || word == "value" || word == "session" || word == "end" ||
-         word == "leader" || word == "verify" || word == "status" || word == "snapshot" ||
-         word == "help";
+  return operation_of(word) || is_among(kOtherVerbs, word) || is_among(kAdminVerbs, word);
+}
+
+std::vector<std::string_view> completions(std::string_view line) {
+  std::vector<std::string_view> typed = words_of(line);
+  if (typed.empty() || line.ends_with(' ')) typed.emplace_back();
+  std::vector<std::string_view> found;
+  const auto offer = [&](std::string_view words) {
+    for (const std::string_view word : words_of(words)) {
+      if (word.starts_with(typed.back())) found.push_back(word);
+    }
+  };
+  if (typed.size() == 1) {
+    offer("add sub mul div");
+    offer(kOtherVerbs);
+    offer(kAdminVerbs);
+  }
+  for (const auto& [verb, words] : kSecondWords) {
+    if (typed.size() == 2 && typed.front() == verb) offer(words);
+  }
+  return found;
 }
 
 Request parse_request(std::string_view line) {
   const std::vector<std::string_view> words = words_of(line);
   if (words.empty()) return NotUnderstood{"the line is empty"};
+  const std::optional<OperationKind> kind = operation_of(words[0]);
+  if (!kind && is_among(kAdminVerbs, words[0])) return Admin{.changes = words.size() > 1};
   if (words.size() > kWordsMax) return NotUnderstood{"there are too many words"};
-  if (const std::optional<OperationKind> kind = operation_of(words[0])) {
-    return parse_calculation(*kind, words);
-  }
+  if (kind.has_value()) return parse_calculation(*kind, words);
   if (words[0] == "value") return parse_value(words);
-  if (words[0] == "leader") return parse_leader(words);
   if (!is_verb(words[0])) return NotUnderstood{"unknown request: try help"};
   if (words[0] == "end") {
     End end;
@@ -156,9 +183,7 @@ Request parse_request(std::string_view line) {
   }
   if (words.size() > 1) return NotUnderstood{"this request takes no arguments"};
   if (words[0] == "session") return Session{};
-  if (words[0] == "verify") return Verify{};
   if (words[0] == "status") return Status{};
-  if (words[0] == "snapshot") return Snapshot{};
   return Help{};
 }
 

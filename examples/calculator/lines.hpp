@@ -3,8 +3,9 @@
 // The language of the clients' port, which `nc` speaks too: one line asks, one line answers.
 //
 //   add X | sub X | mul X | div X (also + - * /)  [as=SESSION.NUMBER] [certain] [within=500ms]
-//   value [stale | lease] [within=500ms]      leader [transfer N]
-//   verify      session      end SESSION      status      snapshot      help
+//   value [stale | lease] [within=500ms]      session      end SESSION      status      help
+//
+// The commands of the node's admin port work here too, except `backup`.
 #pragma once
 
 #include <cstddef>
@@ -12,6 +13,7 @@
 #include <string>
 #include <string_view>
 #include <variant>
+#include <vector>
 
 #include <synod/request_options.hpp>
 #include <synod/types.hpp>
@@ -38,21 +40,18 @@ struct Session {};
 struct End {
   synod::SessionId session;
 };
-// Asks who leads, after a transfer to `successor` if that is not 0.
-struct Leader {
-  synod::NodeId successor;
+// The node's admin port reads the rest of the line.
+struct Admin {
+  bool changes = false;  // It does more than look.
 };
-struct Verify {};
 struct Status {};
-struct Snapshot {};
 struct Help {};
 // The line was not understood; why, as a sentence that repeats nothing of it.
 struct NotUnderstood {
   std::string reason;
 };
 
-using Request = std::variant<Calculation, Value, Session, End, Leader, Verify, Status, Snapshot,
-                             Help, NotUnderstood>;
+using Request = std::variant<Calculation, Value, Session, End, Admin, Status, Help, NotUnderstood>;
 
 // Reads any bytes whatsoever.
 [[nodiscard]] Request parse_request(std::string_view line);
@@ -60,6 +59,8 @@ using Request = std::variant<Calculation, Value, Session, End, Leader, Verify, S
 [[nodiscard]] std::string_view to_string(OperationKind kind);
 // Whether a request may begin with `word`.
 [[nodiscard]] bool is_verb(std::string_view word);
+// The words that the last one of `line`, which may be empty, could become.
+[[nodiscard]] std::vector<std::string_view> completions(std::string_view line);
 // "500ms", "5s", "20us", "2m": positive, and a day at the most.
 [[nodiscard]] std::optional<synod::Duration> parse_duration(std::string_view text);
 // Decimal digits alone.

@@ -1,8 +1,6 @@
 // File: main.cpp
 //
 // synod-calculator: a calculator that several machines keep in step.
-#include <unistd.h>
-
 #include <iostream>
 #include <string>
 #include <variant>
@@ -11,6 +9,7 @@
 #include "client_command.hpp"
 #include "command_line.hpp"
 #include "node_command.hpp"
+#include "prompt.hpp"
 
 int main(int count, char** words) {
   const std::vector<std::string> arguments(words + 1, words + count);
@@ -19,8 +18,7 @@ int main(int count, char** words) {
     return calculator::run_node(*node);
   }
   if (const auto* client = std::get_if<calculator::ClientCommand>(&command)) {
-    const bool prompt = isatty(STDIN_FILENO) != 0;
-    return calculator::run_client(*client, std::cin, prompt, std::cout, std::cerr);
+    return calculator::run_client(*client, calculator::read_line, std::cout, std::cerr);
   }
   if (const auto* wrong = std::get_if<calculator::WrongUsage>(&command)) {
     std::cerr << wrong->reason << '\n' << calculator::usage();

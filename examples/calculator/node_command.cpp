@@ -17,8 +17,8 @@
 #include <asio/signal_set.hpp>
 #include <asio/steady_timer.hpp>
 #include <asio/use_awaitable.hpp>
+#include <synod/status_line.hpp>
 
-#include "answers.hpp"
 #include "line_server.hpp"
 #include "optional_decorations.hpp"
 #include "service.hpp"
@@ -42,7 +42,8 @@ std::size_t clients_max() {
 
 // One line in one write, so that the lines of several processes do not mix.
 void log(const std::string& prefix, const std::string& line) {
-  std::cerr << to_text(std::chrono::system_clock::now()) + " " + prefix + line + "\n" << std::flush;
+  std::cerr << synod::time_text(std::chrono::system_clock::now()) + " " + prefix + line + "\n"
+            << std::flush;
 }
 
 ServiceOptions service_options(const NodeCommand& command) {
@@ -50,14 +51,17 @@ ServiceOptions service_options(const NodeCommand& command) {
   options.node.id = command.id;
   options.node.cluster = command.cluster.name;
   options.node.cluster_id = command.cluster.id;
-  options.node.members = command.members;
   options.node.found_alone = command.found_alone;
   options.directory = command.directory;
+  options.admin = command.admin;
   options.clients_max = clients_max() / 2;
   options.decorations = synod::choose_decorations(command.decorations).value();
   if (command.lease.has_value()) set_lease(options.decorations, *command.lease);
+  if (command.window.has_value()) set_window(options.decorations, *command.window);
   for (const synod::Member& member : command.members) {
     if (member.id == command.id) options.address = member.address;
+    if (!command.joins) options.node.members.push_back(member);
+    if (command.joins && member.id != command.id) options.node.peers.push_back(member);
   }
   return options;
 }

@@ -1,13 +1,33 @@
 #include "optional_decorations.hpp"
 
+#ifdef SYNOD_HAS_LEASES
+#include <synod/decorations/leases.hpp>
+#endif
 #ifdef SYNOD_HAS_MASTER_LEASES
 #include <synod/decorations/master_leases.hpp>
 #endif
-#ifdef SYNOD_HAS_VERIFICATION
-#include <synod/decorations/verification.hpp>
+#ifdef SYNOD_HAS_MEMBERSHIP
+#include <synod/decorations/membership.hpp>
+#endif
+#ifdef SYNOD_HAS_WINDOW
+#include <synod/decorations/window.hpp>
 #endif
 
 namespace calculator {
+
+std::vector<std::unique_ptr<synod::Component>> make_components() {
+  std::vector<std::unique_ptr<synod::Component>> components;
+#ifdef SYNOD_HAS_MEMBERSHIP
+  components.push_back(std::make_unique<synod::Membership>());
+#endif
+#ifdef SYNOD_HAS_WINDOW
+  components.push_back(std::make_unique<synod::Window>());
+#endif
+#ifdef SYNOD_HAS_LEASES
+  components.push_back(std::make_unique<synod::Leases>());
+#endif
+  return components;
+}
 
 #ifdef SYNOD_HAS_MASTER_LEASES
 void set_lease(synod::DecorationList& decorations, synod::Duration duration) {
@@ -17,36 +37,12 @@ void set_lease(synod::DecorationList& decorations, synod::Duration duration) {
 void set_lease(synod::DecorationList&, synod::Duration) {}
 #endif
 
-#ifdef SYNOD_HAS_VERIFICATION
-synod::Verification* verification_in(const synod::DecorationList& decorations) {
-  for (const auto& each : decorations) {
-    if (auto* const found = dynamic_cast<synod::Verification*>(each.get())) return found;
-  }
-  return nullptr;
-}
-
-void verify_now(synod::Verification& verification) { verification.verify_now(); }
-
-std::optional<std::string> verdict_line(const synod::Verification& verification,
-                                        synod::RoundNum after) {
-  using Verdict = synod::Verification::Verdict;
-  const std::optional<synod::Verification::Result>& result = verification.last_result();
-  if (!result.has_value() || result->round <= after) return std::nullopt;
-  const std::string verdict =
-      result->verdict == Verdict::kAgreed ? "ok verified"
-      : result->verdict == Verdict::kOdd  ? "failed this node's state differs from the majority's:"
-      : result->differing.empty() ? "failed too few nodes answered; all need --with verification:"
-                                  : "failed the states differ; see the logs:";
-  return verdict + " marker=" + to_string(result->round) +
-         " agreed=" + std::to_string(result->agreed) +
-         " acceptors=" + std::to_string(result->acceptors) +
-         (result->differing.empty() ? ""
-                                    : " differing=" + std::to_string(result->differing.size()));
+#ifdef SYNOD_HAS_WINDOW
+void set_window(synod::DecorationList& decorations, std::uint64_t rounds) {
+  synod::set_options<synod::WindowControl>(decorations, {.initial = rounds});
 }
 #else
-synod::Verification* verification_in(const synod::DecorationList&) { return nullptr; }
-void verify_now(synod::Verification&) {}
-std::optional<std::string> verdict_line(const synod::Verification&, synod::RoundNum) { return {}; }
+void set_window(synod::DecorationList&, std::uint64_t) {}
 #endif
 
 }  // namespace calculator

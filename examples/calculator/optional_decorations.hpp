@@ -3,25 +3,14 @@
 // What the calculator asks of single decorations. A build may lack any of them.
 #pragma once
 
-#include <optional>
-#include <string>
+#include <cstdint>
 
 #include <synod/decorations/recommended.hpp>
 
-namespace synod {
-class Verification;
-}
-
 namespace calculator {
 
-// Does nothing if the list has no master leases.
+// Each does nothing if the list lacks its decoration.
 void set_lease(synod::DecorationList& decorations, synod::Duration duration);
-
-// Null if the list has no verification.
-[[nodiscard]] synod::Verification* verification_in(const synod::DecorationList& decorations);
-void verify_now(synod::Verification& verification);
-// The answer to `verify`, once there is a result for a later round than `after`.
-[[nodiscard]] std::optional<std::string> verdict_line(const synod::Verification& verification,
-                                                      synod::RoundNum after);
+void set_window(synod::DecorationList& decorations, std::uint64_t rounds);
 
 }  // namespace calculator

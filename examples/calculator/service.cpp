@@ -3,15 +3,25 @@
 #include <utility>
 #include <variant>
 
-#include <asio/bind_executor.hpp>
-#include <asio/steady_timer.hpp>
 #include <asio/use_awaitable.hpp>
 #include <synod/status.hpp>
+#include <synod/status_line.hpp>
 
 namespace calculator {
 namespace {
 
 Reading read_all(const Calculator& state) { return state.answer({}); }
+
+std::string members_line(const synod::ClusterChanged& change) {
+  std::string voters;
+  std::string learners;
+  for (const synod::Member& member : change.cluster->members) {
+    std::string& ids = member.roles.accept ? voters : learners;
+    ids += (ids.empty() ? "" : ",") + synod::to_string(member.id);
+  }
+  return "voters=" + voters + (learners.empty() ? "" : " learners=" + learners) +
+         " from_round=" + synod::to_string(change.from);
+}
 
 }  // namespace
 
@@ -19,18 +29,20 @@ Service::Service(asio::io_context& io, ServiceOptions options, std::function<voi
     : log_(std::move(log)),
       node_(io, std::move(options.node), synod::tcp(std::move(options.address)),
             synod::journal(std::move(options.directory))),
-      clients_(node_, {.clients_max = options.clients_max}) {
+      clients_(node_, {.clients_max = options.clients_max}),
+      admin_(node_),
+      admin_path_(std::move(options.admin)) {
   decorate(std::move(options.decorations));
   observe();
 }
 
 void Service::decorate(synod::DecorationList decorations) {
   std::string names;
-  for (const auto& each : decorations)
+  for (const auto& each : decorations) {
     names += (names.empty() ? "" : ",") + std::string(each->name());
+    has_leases_ = has_leases_ || each->name() == "master_leases";
+  }
   log_("decorations=" + (names.empty() ? "none" : names));
-  has_leases_ = names.find("master_leases") != std::string::npos;
-  verification_ = verification_in(decorations);
   synod::decorate_with(node_, std::move(decorations));
 }
 
@@ -62,7 +74,7 @@ void Service::on(const synod::Event& event) {
   } else if (const auto* standing = std::get_if<synod::StandingChanged>(&event)) {
     report(*standing);
   } else if (const auto* changed_leader = std::get_if<synod::LeaderChanged>(&event)) {
-    log_(leader_line(changed_leader->leader));
+    log_(synod::leader_line(changed_leader->leader));
   } else if (const auto* silence = std::get_if<synod::SilenceChanged>(&event)) {
     log_("node " + synod::to_string(silence->node) + (silence->is_silent ? " is silent" : " is heard again"));
   } else if (const auto* warning = std::get_if<synod::Warning>(&event)) {
@@ -73,15 +85,23 @@ void Service::on(const synod::Event& event) {
     log_("ejected round=" + synod::to_string(ejected->round) + ": " + ejected->reason);
   } else if (const auto* installed = std::get_if<synod::Installed>(&event)) {
     log_("installed a snapshot of round=" + synod::to_string(installed->round));
+  } else if (const auto* members = std::get_if<synod::ClusterChanged>(&event)) {
+    log_(members_line(*members));
+  } else if (std::holds_alternative<synod::RemovalComplete>(event)) {
+    log_("this node was removed, and is no longer needed: stop it, and delete its directory");
   }
 }
 
 void Service::report_participation() {
-  node_.async_status([this](const synod::NodeStatus& status) { log_(participation_line(status)); });
+  node_.async_status([this](const synod::NodeStatus& status) { log_(synod::participation_line(status)); });
 }
 
 asio::awaitable<absl::Status> Service::start() {
-  co_return co_await node_.async_start(asio::use_awaitable);
+  const absl::Status started = co_await node_.async_start(asio::use_awaitable);
+  if (!started.ok() || admin_path_.empty()) co_return started;
+  const absl::Status listening = admin_.listen(admin_path_);
+  if (!listening.ok()) (void)co_await shut_down();
+  co_return listening;
 }
 
 asio::awaitable<absl::Status> Service::shut_down() {
@@ -100,10 +120,10 @@ asio::awaitable<std::string> Service::answer(std::string line) {
   if (const auto* value = std::get_if<Value>(&request)) co_return co_await answer(*value);
   if (const auto* session = std::get_if<Session>(&request)) co_return co_await answer(*session);
   if (const auto* end = std::get_if<End>(&request)) co_return co_await answer(*end);
-  if (const auto* leader = std::get_if<Leader>(&request)) co_return co_await answer(*leader);
-  if (const auto* verify = std::get_if<Verify>(&request)) co_return co_await answer(*verify);
+  if (std::holds_alternative<Admin>(request)) {
+    co_return co_await admin_.async_ask(line, asio::use_awaitable);
+  }
   if (const auto* status = std::get_if<Status>(&request)) co_return co_await answer(*status);
-  if (const auto* snapshot = std::get_if<Snapshot>(&request)) co_return co_await answer(*snapshot);
   if (std::holds_alternative<Help>(request)) co_return std::string(help_line());
   co_return "error " + std::get<NotUnderstood>(request).reason;
 }
@@ -142,29 +162,6 @@ asio::awaitable<std::string> Service::answer(const Value& value) {
   co_return reading.ok() ? to_line(*reading) : failed_request(reading.status());
 }
 
-asio::awaitable<std::string> Service::answer(const Leader& leader) {
-  if (leader.successor != synod::NodeId()) {
-    const absl::Status done =
-        co_await node_.async_transfer_leadership(leader.successor, asio::use_awaitable);
-    if (!done.ok()) co_return failed_request(done);
-  }
-  const synod::NodeStatus status = co_await node_.async_status(asio::use_awaitable);
-  co_return "ok " + leader_line(status.leader);
-}
-
-asio::awaitable<std::string> Service::answer(const Verify&) {
-  if (verification_ == nullptr) co_return "failed start all nodes with --with verification";
-  const synod::NodeStatus before = co_await node_.async_status(asio::use_awaitable);
-  verify_now(*verification_);
-  asio::steady_timer pause(node_.get_executor());
-  for (int look = 0; look < 400; ++look) {
-    if (const auto line = verdict_line(*verification_, before.applied)) co_return *line;
-    pause.expires_after(std::chrono::milliseconds(10));
-    co_await pause.async_wait(asio::use_awaitable);
-  }
-  co_return "failed no result in 4 seconds: check that a node leads, and that all have --with verification";
-}
-
 asio::awaitable<std::string> Service::answer(const Status&) {
   const synod::NodeStatus status = co_await node_.async_status(asio::use_awaitable);
   const synod::ReadOptions stale(synod::kStale);
@@ -173,13 +170,6 @@ asio::awaitable<std::string> Service::answer(const Status&) {
   std::optional<Reading> known;
   if (reading.ok()) known = *reading;
   co_return status_line(status, known);
-}
-
-asio::awaitable<std::string> Service::answer(const Snapshot&) {
-  const absl::StatusOr<synod::SavedSnapshot> taken =
-      co_await node_.async_take_snapshot(asio::use_awaitable);
-  if (!taken.ok()) co_return failed_request(taken.status());
-  co_return "ok snapshot round=" + synod::to_string(taken->round);
 }
 
 }  // namespace calculator

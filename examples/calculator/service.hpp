@@ -10,6 +10,7 @@
 
 #include <asio/awaitable.hpp>
 #include <asio/io_context.hpp>
+#include <synod/admin_port.hpp>
 #include <synod/client_port.hpp>
 #include <synod/decorations/recommended.hpp>
 #include <synod/node.hpp>
@@ -17,7 +18,6 @@
 #include "answers.hpp"
 #include "calculator.hpp"
 #include "lines.hpp"
-#include "optional_decorations.hpp"
 
 namespace calculator {
 
@@ -25,6 +25,7 @@ struct ServiceOptions {
   synod::NodeOptions node;
   std::string address;    // Where the other nodes reach it, "host:port".
   std::string directory;  // Of the journal.
+  std::string admin;      // The path of the admin port; empty: none.
   std::size_t clients_max = 4096;
   synod::DecorationList decorations;
 };
@@ -50,10 +51,7 @@ class Service {
   [[nodiscard]] asio::awaitable<std::string> answer(const Value& value);
   [[nodiscard]] asio::awaitable<std::string> answer(const Session& session);
   [[nodiscard]] asio::awaitable<std::string> answer(const End& end);
-  [[nodiscard]] asio::awaitable<std::string> answer(const Leader& leader);
-  [[nodiscard]] asio::awaitable<std::string> answer(const Verify& verify);
   [[nodiscard]] asio::awaitable<std::string> answer(const Status& status);
-  [[nodiscard]] asio::awaitable<std::string> answer(const Snapshot& snapshot);
   void decorate(synod::DecorationList decorations);
   void observe();
   void on(const synod::Event& event);
@@ -63,7 +61,8 @@ class Service {
   std::function<void(std::string)> log_;
   synod::Node<Calculator> node_;
   synod::ClientPort clients_;
-  synod::Verification* verification_ = nullptr;  // The node's, if it has that decoration.
+  synod::AdminPort admin_;
+  std::string admin_path_;
   std::chrono::steady_clock::time_point hide_lags_until_;
   bool hides_lag_ = false;
   bool has_leases_ = false;

@@ -1,9 +1,13 @@
 # Nodes in this process, over TCP and with journals.
 if(TARGET synod::delegation)
   synod_add_test(node_test LABEL integration
-                 SOURCES client_test.cpp node_test.cpp node_copies_test.cpp node_coroutine_test.cpp node_life_test.cpp
-                         node_members_test.cpp
+                 SOURCES admin_port_test.cpp client_test.cpp node_test.cpp node_copies_test.cpp
+                         node_coroutine_test.cpp node_life_test.cpp node_members_test.cpp
                  DEPENDS synod::client synod::delegation synod::recommended)
+  if(TARGET synod::leases AND TARGET synod::membership AND TARGET synod::window)
+    target_sources(node_test PRIVATE node_components_test.cpp)
+    target_link_libraries(node_test PRIVATE synod::leases synod::membership synod::window)
+  endif()
   add_dependencies(node_test synod-journal)
   target_compile_definitions(node_test PRIVATE
     SYNOD_JOURNAL_COMMAND="$<TARGET_FILE:synod-journal>")
@@ -63,7 +67,7 @@ if(TARGET synod-calculator)
   endif()
   get_property(left_out GLOBAL PROPERTY SYNOD_DECORATIONS_LEFT_OUT)
   if(NOT left_out)
-    list(APPEND cases Extras)
+    list(APPEND cases Extras Members)
   endif()
   synod_add_integration_tests(calculator_test
     CASES ${cases}

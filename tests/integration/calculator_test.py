@@ -215,7 +215,7 @@ class Extras(ClusterTest):
     """Needs all decorations."""
 
     def test_reads_by_lease_and_verifies(self):
-        self.assertIn("--with verification", self.cluster[1].ask("verify"))
+        self.assertIn("lacks the command, or its decoration", self.cluster[1].ask("verify"))
         self.assertIn("--lease", self.cluster[1].ask("value lease"))
         for node in self.nodes():
             self.assertEqual(node.stop(), 0)
@@ -230,6 +230,71 @@ class Extras(ClusterTest):
         self.assertEqual((asked.returncode, asked.stdout), (0, "5\n"), asked.stderr)
         for node in self.nodes():
             self.assertRegex(node.ask("verify"), "^ok verified .* agreed=[23] acceptors=3")
+
+
+class Members(ClusterTest):
+    """Needs all decorations."""
+
+    def client(self, *words):
+        done = subprocess.run([PROGRAM, "client", "--connect", self.cluster.addresses(), "--timeout", "30s", *words],
+                              capture_output=True, text=True, timeout=120)
+        return done.returncode, done.stdout.strip() or done.stderr
+
+    def test_an_operators_day_under_load(self):
+        with Load(self.cluster, 3) as load:
+            load.wait_for(20)
+            new = self.cluster.one_more()
+            self.assertRegex(self.client("member", "add", f"4=127.0.0.1:{new.peer_port}")[1], r"4=\S+,joining,down")
+            new.start("--join")
+            wait_until(lambda: new.status().get("participation") == "active", "node 4 votes")
+            leader = wait_until(self.cluster.leader, "a node leads")
+            wait_until(lambda: not re.search("down|behind|passive|pending", leader.ask("members")), "all are up")
+            self.assertRegex(leader.ask(f"member remove {leader.number}"), "^ok ")
+            wait_until(lambda: "this node was removed" in leader.says(), "the old leader may stop")
+            leader.kill()
+            self.cluster.nodes.remove(leader)
+            load.wait_for(20)
+            new.kill()
+            new.forget()
+            new.start("--join")
+            wait_until(self.cluster.all_active, "node 4 is admitted again")
+            load.wait_for(20)
+        self.check_exactly_once(load)
+        self.check_agreement()
+        self.assertEqual(self.client("member remove 9")[0], 1)
+        self.assertEqual(self.client("member remove")[0], 2)
+
+    def test_the_window_and_leases_survive_a_restart_of_all(self):
+        self.assertEqual(self.client("window 32"), (0, "window=32"))
+        status, token = self.client("lease", "take", "status", "10m")
+        self.assertEqual(status, 0)
+        for node in self.nodes():
+            node.kill()
+        for node in self.nodes():
+            node.start("--window", "8", "--admin", str(self.cluster.folder / f"admin{node.number}"))
+        wait_until(self.cluster.all_active, "all nodes vote")
+        self.assertIn("the lease is held", self.client("lease take status 1s")[1])
+        self.assertEqual(self.client("lease release status"), (0, f"released {token}"))
+        with socket.socket(socket.AF_UNIX) as admin:
+            admin.connect(str(self.cluster.folder / "admin2"))
+            admin.sendall(b"leases\nwindow\n")
+            admin.shutdown(socket.SHUT_WR)
+            self.assertEqual(admin.makefile().read(), "ok leases=0\nok window=32\n")
+
+    def test_the_prompt_completes_and_remembers(self):
+        terminal, own = os.openpty()
+        client = subprocess.Popen([PROGRAM, "client", "--connect", self.cluster.addresses(), "--timeout", "30s"],
+                                  stdin=own, stderr=own, stdout=subprocess.PIPE, env=os.environ | {"TERM": "xterm"})
+        os.close(own)
+        for keys, answer in ((b"ad\t5\n", b"5\n"), (b"\x1b[A\n", b"10\n")):
+            shown = b""
+            while not shown.endswith(b"> "):
+                shown += os.read(terminal, 4096)
+            os.write(terminal, keys)
+            self.assertEqual(client.stdout.readline(), answer)
+        client.kill()
+        client.communicate()
+        os.close(terminal)
 
 
 class Crashes(ClusterTest):
@@ -481,7 +546,7 @@ class Clients(ClusterTest):
         self.assertEqual((done.returncode, done.stdout), (0, "2\n5\n"))
 
     def test_says_everything_else_on_stderr(self):
-        done = self.client("status", "help", "snapshot")
+        done = self.client("status", "help", "session")
         self.assertEqual((done.returncode, done.stdout), (0, ""))
         self.assertEqual(len(done.stderr.splitlines()), 3)
 

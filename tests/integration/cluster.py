@@ -87,12 +87,13 @@ class Node:
         self.directory = cluster.folder / f"node {number}"
         self.log = cluster.folder / f"node-{number}.log"
         self.process = None
+        self.members = None  # Unless its list differs from the cluster's.
 
     def start(self, *options, descriptors=None, **environment):
         limit = ["prlimit", f"--nofile={descriptors}"] if descriptors else []
         with open(self.log, "ab") as log:
             self.process = subprocess.Popen(
-                [*limit, PROGRAM, "node", "--id", str(self.number), "--cluster", self.cluster.members,
+                [*limit, PROGRAM, "node", "--id", str(self.number), "--cluster", self.members or self.cluster.members,
                  "--data", str(self.directory), "--clients", f"127.0.0.1:{self.port}", *options],
                 stdin=subprocess.DEVNULL, stdout=log, stderr=log, env=os.environ | environment)
 
@@ -161,6 +162,13 @@ class Cluster:
         ports = free_ports(2 * self.count)
         self.members = ",".join(f"{i + 1}=127.0.0.1:{ports[i]}" for i in range(self.count))
         self.nodes = [Node(self, i + 1, ports[i], ports[self.count + i]) for i in range(self.count)]
+
+    def one_more(self):
+        """A node that is not started. The others keep their list of the founders."""
+        node = Node(self, len(self.nodes) + 1, *free_ports(2))
+        node.members = f"{self.members},{node.number}=127.0.0.1:{node.peer_port}"
+        self.nodes.append(node)
+        return node
 
     def taken(self):
         return any("in use" in node.says() for node in self.nodes)

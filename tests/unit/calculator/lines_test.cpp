@@ -59,10 +59,10 @@ TEST(ParseRequest, ReadsTheOthers) {
   EXPECT_EQ(std::get<Value>(parse_request("value")).consistency, synod::kLinearizable);
   EXPECT_EQ(std::get<Value>(parse_request("value stale")).consistency, synod::kStale);
   EXPECT_EQ(std::get<Value>(parse_request("value lease")).consistency, synod::kByLease);
-  EXPECT_EQ(std::get<Leader>(parse_request("leader")).successor, synod::NodeId());
-  EXPECT_EQ(std::get<Leader>(parse_request("leader transfer 2")).successor, synod::NodeId(2));
-  for (const char* wrong :
-       {"value stale lease", "leader 2", "leader transfer", "leader transfer 0"}) {
+  EXPECT_FALSE(std::get<Admin>(parse_request("leader")).changes);
+  EXPECT_TRUE(std::get<Admin>(parse_request("member add 4=a:1")).changes);
+  // The clients' port has no password, so it must not write files.
+  for (const char* wrong : {"value stale lease", "backup somewhere"}) {
     EXPECT_TRUE(std::holds_alternative<NotUnderstood>(parse_request(wrong))) << wrong;
   }
   EXPECT_EQ(std::get<Value>(parse_request("value within=2s")).within, std::chrono::seconds(2));
@@ -70,7 +70,7 @@ TEST(ParseRequest, ReadsTheOthers) {
   EXPECT_EQ(std::get<End>(parse_request("end 91113f853340618d-12-000000ff")).session.origin,
             (synod::OriginId{RoundNum(12), 255}));
   EXPECT_TRUE(std::holds_alternative<Status>(parse_request("status")));
-  EXPECT_TRUE(std::holds_alternative<Snapshot>(parse_request("snapshot")));
+  EXPECT_TRUE(std::holds_alternative<Admin>(parse_request("snapshot")));
   EXPECT_TRUE(std::holds_alternative<Help>(parse_request("help")));
 }
 
@@ -117,6 +117,14 @@ TEST(ParseRequest, UnderstandsNothingElse) {
     ASSERT_TRUE(std::holds_alternative<NotUnderstood>(request)) << line;
     EXPECT_FALSE(std::get<NotUnderstood>(request).reason.empty());
   }
+}
+
+TEST(Completions, AreTheWordsThatMayComeNext) {
+  using Words = std::vector<std::string_view>;
+  EXPECT_EQ(completions("mem"), (Words{"members", "member"}));
+  EXPECT_EQ(completions("member re"), (Words{"remove", "replace"}));
+  EXPECT_EQ(completions("value "), (Words{"stale", "lease"}));
+  EXPECT_EQ(completions("add "), Words());
 }
 
 TEST(ParseDuration, NeedsANumberAndAUnit) {

@@ -1,0 +1,103 @@
+// The calls of leases, the window and the members, as an application writes them.
+#include <asio/co_spawn.hpp>
+#include <asio/use_awaitable.hpp>
+#include <synod/decorations/leases.hpp>
+#include <synod/decorations/membership.hpp>
+#include <synod/decorations/window.hpp>
+
+#include "integration/accounts.hpp"
+
+namespace synod::test {
+namespace {
+
+// The entry is a token; the outcome says whether it is the holder's.
+struct Shop {
+  using Entry = std::uint64_t;
+  using Outcome = bool;
+  struct Local {
+    int refused = 0;
+  };
+
+  bool apply(const ApplyContext&, const Entry& token, Local& local) {
+    local.refused += leases.is_held("till", token) ? 0 : 1;
+    return leases.is_held("till", token);
+  }
+  auto components() { return std::tie(members, window, leases); }
+  template <class Archive>
+  void serialize(Archive& /*archive*/) {}
+
+  Membership members;
+  Window window;
+  Leases leases;
+};
+
+std::unique_ptr<Node<Shop>> open_shop(asio::io_context& io, NodeOptions options,
+                                      const Member& own) {
+  auto node = std::make_unique<Node<Shop>>(io, std::move(options), tcp(own.address), memory());
+  decorate_recommended(*node);
+  EXPECT_TRUE(node->async_start(asio::use_future).get().ok());
+  return node;
+}
+
+asio::awaitable<void> run_the_shop(Node<Shop>& node, Member second) {
+  using namespace std::chrono_literals;
+  const auto& token = asio::use_awaitable;
+  absl::StatusOr<Lease> till = co_await async_take_lease(node, "till", 1min, token);
+  EXPECT_TRUE(till.value().is_held());
+  const std::uint64_t fence = till->token();
+  const absl::StatusOr<bool> in_time = co_await node.async_append(fence, token);
+  const absl::Status released = co_await async_release_lease(node, *till, token);
+  const absl::StatusOr<bool> too_late = co_await node.async_append(fence, token);
+  EXPECT_TRUE(in_time.value() && released.ok() && !too_late.value());
+
+  const absl::Status narrowed = co_await async_set_window(node, 16, token);
+  const absl::Status added = co_await async_add_member(node, second.id, second.address, token);
+  const absl::Status weighed = co_await async_change_members(
+      node, MemberChange().set_weight(second.id, 2).within(1min), token);
+  EXPECT_TRUE(narrowed.ok() && added.ok() && weighed.ok()) << narrowed << added << weighed;
+}
+
+TEST(NodeComponents, WorkFromACoroutine) {
+  Threads threads;
+  const std::vector<Member> members = members_on_free_ports(2);
+  const auto first = open_shop(threads.io, options_of(NodeId(1), {members[0]}), members[0]);
+  const auto second = open_shop(
+      threads.io, {.id = NodeId(2), .cluster = "accounts", .peers = {members[0]}}, members[1]);
+  asio::co_spawn(threads.io, run_the_shop(*first, members[1]), asio::use_future).get();
+
+  const NodeStatus status = first->async_status(asio::use_future).get();
+  EXPECT_EQ(status.concurrency, 16u);
+  EXPECT_EQ(status.cluster->find(NodeId(2))->weight, 2u);
+  auto refused =
+      first->async_read([&](const Shop&) { return first->local().refused; }, asio::use_future);
+  EXPECT_EQ(refused.get().value(), 1);
+}
+
+TEST(NodeComponents, ALeaseEndsWithItsNodeAndMayOutliveIt) {
+  Lease lease;
+  {
+    Threads threads;
+    const std::vector<Member> members = members_on_free_ports(1);
+    const auto node = open_shop(threads.io, options_of(NodeId(1), members), members[0]);
+    const std::chrono::minutes minute(1);
+    lease = async_take_lease(*node, "till", minute, asio::use_future).get().value();
+    auto waiter = async_take_lease(*node, "till", {minute, Duration::max()}, asio::use_future);
+    EXPECT_TRUE(lease.is_held());
+    EXPECT_TRUE(node->async_shut_down(asio::use_future).get().ok());
+    EXPECT_FALSE(waiter.get().ok());
+    EXPECT_FALSE(async_set_window(*node, 4, asio::use_future).get().ok());
+  }
+  EXPECT_TRUE(lease.has_ended());
+}
+
+TEST(NodeComponents, ACallSaysWhichDecorationIsMissing) {
+  Threads threads;
+  const std::vector<Member> members = members_on_free_ports(1);
+  Node<Shop> node(threads.io, options_of(NodeId(1), members), tcp(members[0].address), memory());
+  ASSERT_TRUE(node.async_start(asio::use_future).get().ok());
+  const absl::Status status = async_remove_member(node, NodeId(2), asio::use_future).get();
+  EXPECT_NE(status.message().find("lacks the decoration membership"), std::string::npos) << status;
+}
+
+}  // namespace
+}  // namespace synod::test
