@@ -113,7 +113,17 @@ class FrozenList final : public FrozenState {
 
 }  // namespace
 
-ListState::ListState(std::uint64_t concurrency) : initial_(concurrency), window_(concurrency) {}
+ListState::ListState(std::uint64_t concurrency, MakeComponents components)
+    : initial_(concurrency), window_(concurrency), make_components_(std::move(components)) {
+  make_components();
+}
+
+void ListState::make_components() {
+  if (make_components_) owned_ = make_components_();
+  std::vector<Component*> pointers;
+  for (const auto& each : owned_) pointers.push_back(each.get());
+  components_ = ComponentSet(std::move(pointers));
+}
 
 std::string ListState::command(const Cluster& cluster) {
   std::string text(kMembers);
@@ -145,19 +155,22 @@ void ListState::obey(std::string_view text) {
 }
 
 ApplyResult ListState::apply(RoundNum round, const Entry& entry) {
+  applied_ = round;
+  if (entry.kind == EntryKind::kComponent) return components_.apply(round, entry);
   items_.push_back({round, entry.id, std::string(entry.payload.text())});
   obey(entry.payload.text());
-  applied_ = round;
   return {};
 }
 
-void ListState::skip(RoundNum round, const Entry& /*entry*/, SkipReason /*reason*/) {
+void ListState::skip(RoundNum round, const Entry& entry, SkipReason reason) {
+  if (reason == SkipReason::kTime) components_.pass(round, entry);
   applied_ = round;
 }
 
 // It covers the round, so a digest that is taken in another round than the marker's differs.
 std::optional<std::uint64_t> ListState::digest() const {
-  std::uint64_t digest = mix(applied_.value()) + window_;
+  std::uint64_t digest = mix(applied_.value()) + window_ +
+                         synod::fingerprint(components_.save());
   for (const Item& item : items_) digest = mix(digest ^ hash_of(item.id)) + item.round.value();
   return digest;
 }
@@ -175,6 +188,7 @@ bool ListState::save(Bytes& out) const {
   writer.boolean(cluster_ != nullptr);
   if (cluster_ != nullptr) encode(*cluster_, writer);
   writer.varint(items_.size());
+  writer.raw(components_.save());
   return true;
 }
 
@@ -202,6 +216,8 @@ bool ListState::load(std::span<const std::byte> bytes) {
     cluster_ = std::make_shared<const Cluster>(std::move(cluster));
   }
   if (reader.varint() != items_.size()) reader.fail();
+  make_components();
+  if (reader.left() > 0 && !components_.load(reader).empty()) reader.fail();
   if (!reader.done()) drop();
   return reader.done();
 }
@@ -211,6 +227,7 @@ void ListState::drop() {
   window_ = initial_;
   cluster_.reset();
   items_.clear();
+  components_ = {};
 }
 
 }  // namespace synod::simulation

@@ -48,6 +48,8 @@ struct SimulationOptions {
   std::function<std::unique_ptr<StateMachine>()> state;
   std::function<std::vector<std::unique_ptr<Decoration>>(NodeId)> decorations;
   std::function<std::unique_ptr<Voter>(NodeId)> voter;
+  // Those of the built-in state machine; null: none.
+  std::function<std::vector<std::unique_ptr<Component>>()> components;
   // The payload of the n-th entry; null: a short text with the number.
   std::function<Payload(std::uint64_t)> payload;
   // Takes the place of `state` and `payload`. Null: where these two are null as well, the clients'

@@ -4,11 +4,13 @@
 // to change the cluster and the window.
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include <synod/component_set.hpp>
 #include <synod/state_machine.hpp>
 
 namespace synod::simulation {
@@ -24,7 +26,10 @@ class ListState final : public StateMachine {
     friend bool operator==(const Item&, const Item&) = default;
   };
 
-  explicit ListState(std::uint64_t concurrency = 1);
+  using MakeComponents = std::function<std::vector<std::unique_ptr<Component>>()>;
+
+  // The members are always those of the commands, whatever the components want.
+  explicit ListState(std::uint64_t concurrency = 1, MakeComponents components = nullptr);
 
   // "members 1 2*3 4 quorums 3/2": ids, weights other than 1, a policy other than the majority.
   [[nodiscard]] static std::string command(const Cluster& cluster);
@@ -35,7 +40,15 @@ class ListState final : public StateMachine {
   void skip(RoundNum round, const Entry& entry, SkipReason reason) override;
   // Null before the first change.
   [[nodiscard]] std::shared_ptr<const Cluster> cluster() const override { return cluster_; }
-  [[nodiscard]] std::uint64_t concurrency() const override { return window_; }
+  [[nodiscard]] std::uint64_t concurrency() const override {
+    return components_.concurrency().value_or(window_);
+  }
+  [[nodiscard]] const Component* component(ComponentTag tag) const override {
+    return components_.find(tag);
+  }
+  [[nodiscard]] Duration shortest_timeout() const override {
+    return components_.shortest_timeout();
+  }
   [[nodiscard]] std::optional<std::uint64_t> digest() const override;
   // The text of the entry, so that an answer shows whose outcome it is.
   bool save_outcome(Bytes& out) override;
@@ -51,12 +64,16 @@ class ListState final : public StateMachine {
 
  private:
   void obey(std::string_view text);
+  void make_components();
 
   std::uint64_t initial_;
   std::uint64_t window_;
   RoundNum applied_;
   std::shared_ptr<const Cluster> cluster_;
   std::vector<Item> items_;
+  MakeComponents make_components_;
+  std::vector<std::unique_ptr<Component>> owned_;
+  ComponentSet components_;  // Empty between drop() and load().
 };
 
 }  // namespace synod::simulation

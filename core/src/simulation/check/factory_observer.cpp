@@ -12,7 +12,7 @@ std::string Observer::describe(const Entry& entry) const {
 
 std::unique_ptr<StateMachine> FactoryObserver::make_state(NodeId /*node*/) {
   if (options_.state) return options_.state();
-  return std::make_unique<ListState>(options_.concurrency);
+  return std::make_unique<ListState>(options_.concurrency, options_.components);
 }
 
 Entry FactoryObserver::make_entry(std::uint64_t number) {

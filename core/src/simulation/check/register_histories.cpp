@@ -28,11 +28,12 @@ RegisterModel::Input parse(std::string_view text) {
 
 RegisterHistories::RegisterHistories(const SimulationOptions& options, std::uint64_t seed)
     : concurrency_(options.concurrency),
+      components_(options.components),
       keys_(std::max(kKeysMin, options.entries / kEntriesEachKey)),
       prng_(seed) {}
 
 std::unique_ptr<StateMachine> RegisterHistories::make_state(NodeId node) {
-  auto state = std::make_unique<ListState>(concurrency_);
+  auto state = std::make_unique<ListState>(concurrency_, components_);
   states_[node] = state.get();
   return state;
 }

@@ -35,6 +35,7 @@ class RegisterHistories final : public Observer {
 
  private:
   std::uint64_t concurrency_;
+  ListState::MakeComponents components_;
   std::uint64_t keys_;
   Prng prng_;
   std::map<NodeId, const ListState*> states_;  // Of the present lives.

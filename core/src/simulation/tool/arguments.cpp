@@ -193,6 +193,7 @@ std::optional<std::string> parse(int count, const char* const* words, Arguments&
     }
     if (name == "--decorations") {
       arguments.options.decorations = decorate;
+      arguments.options.components = make_components;
       continue;
     }
     // --seed 7 and --seed=7 are the same.

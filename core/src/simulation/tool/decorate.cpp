@@ -16,6 +16,12 @@
 #ifdef SYNOD_HAS_VERIFICATION
 #include <synod/decorations/verification.hpp>
 #endif
+// Without delegation, the clerk's appends would take the lead when the simulator expects calm.
+#if defined(SYNOD_HAS_DELEGATION) && defined(SYNOD_HAS_LEASES) && defined(SYNOD_HAS_MEMBERSHIP) && \
+    defined(SYNOD_HAS_WINDOW)
+#define SYNOD_HAS_CLERK
+#include "simulation/tool/clerk.hpp"
+#endif
 
 namespace synod::simulation::tool {
 
@@ -44,7 +50,19 @@ std::vector<std::unique_ptr<Decoration>> decorate(NodeId node) {
 #ifdef SYNOD_HAS_VERIFICATION
   set_options<Verification>(decorations, {.interval = std::chrono::seconds(1), .entries = 16});
 #endif
+#ifdef SYNOD_HAS_CLERK
+  decorations.insert(decorations.begin(), std::make_unique<Clerk>(decorations));
+#endif
   return decorations;
+}
+
+std::vector<std::unique_ptr<Component>> make_components() {
+  std::vector<std::unique_ptr<Component>> components;
+#ifdef SYNOD_HAS_CLERK
+  components.push_back(std::make_unique<Leases>());
+  components.push_back(std::make_unique<Window>());
+#endif
+  return components;
 }
 
 }  // namespace synod::simulation::tool
