@@ -17,7 +17,7 @@ synod_add_library(protocol
     lessor.cpp
     log_time.cpp
     mandate.cpp
-    membership.cpp
+    electorates.cpp
     memories.cpp
     origins.cpp
     pace.cpp

@@ -6,7 +6,7 @@
 
 #include <synod/message.hpp>
 
-#include "protocol/membership.hpp"
+#include "protocol/electorates.hpp"
 #include "protocol/shared.hpp"
 
 namespace synod {
@@ -15,7 +15,7 @@ namespace synod {
 // reads does not wait for a lease when its leader dies.
 class MasterLease {
  public:
-  MasterLease(Shared& shared, const Electorates& membership) : shared_(shared), membership_(membership) {}
+  MasterLease(Shared& shared, const Electorates& electorates) : shared_(shared), electorates_(electorates) {}
 
   // Call it in every turn, with this node's mandate or zero. Grants for another number count no
   // more.
@@ -49,7 +49,7 @@ class MasterLease {
   };
 
   Shared& shared_;
-  const Electorates& membership_;
+  const Electorates& electorates_;
   CoordNum mandate_;
   Duration duration_ = Duration::zero();
   Timestamp ask_at_;

@@ -6,11 +6,11 @@
 namespace synod {
 
 void Memories::look_for_silent() {
-  if (shared_.now < look_at_ || membership_.newest() == nullptr) return;
+  if (shared_.now < look_at_ || electorates_.newest() == nullptr) return;
   const Duration idle = shared_.options.idle_interval;
   look_at_ = shared_.now.after(idle);
   if (silence_from_ == Timestamp()) silence_from_ = shared_.now;
-  const std::vector<NodeId>& voters = membership_.newest()->acceptors();
+  const std::vector<NodeId>& voters = electorates_.newest()->acceptors();
   std::erase_if(silent_, [&](NodeId node) { return std::ranges::find(voters, node) == voters.end(); });
   for (const NodeId voter : voters) {
     if (voter == shared_.options.id) continue;
@@ -54,11 +54,11 @@ AcceptorSet Memories::lost_in(const Electorate& electorate) const {
 
 void Memories::count(RoundNum next, bool may_vote) {
   if (std::exchange(may_vote_, may_vote) != may_vote) is_stale_ = true;
-  const ElectoratePtr& first = membership_.at(next);
+  const ElectoratePtr& first = electorates_.at(next);
   if (std::exchange(counted_peers_, peers_.version()) != peers_.version()) is_stale_ = true;
-  if (!is_stale_ && counted_version_ == membership_.version() && counted_first_ == first) return;
+  if (!is_stale_ && counted_version_ == electorates_.version() && counted_first_ == first) return;
   is_stale_ = false;
-  counted_version_ = membership_.version();
+  counted_version_ = electorates_.version();
   counted_first_ = first;
   further_losses_ = std::numeric_limits<int>::max();
   losses_stood_ = std::numeric_limits<int>::max();
@@ -70,8 +70,8 @@ void Memories::count(RoundNum next, bool may_vote) {
         std::min(further_losses_, electorate.losses_stood(lost | absent_in(electorate)));
     can_choose_ = can_choose_ && electorate.can_reach_phase2(lost);
   };
-  count_in(first != nullptr ? *first : *membership_.newest());
-  for (const RoundNum start : membership_.starts_above(next)) count_in(*membership_.at(start));
+  count_in(first != nullptr ? *first : *electorates_.newest());
+  for (const RoundNum start : electorates_.starts_above(next)) count_in(*electorates_.at(start));
 }
 
 bool Memories::has_stopped(RoundNum next, bool in_doubt, Timestamp answered_at) {

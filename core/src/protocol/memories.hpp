@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "protocol/membership.hpp"
+#include "protocol/electorates.hpp"
 #include "protocol/peers.hpp"
 #include "protocol/shared.hpp"
 
@@ -15,8 +15,8 @@ namespace synod {
 // A member's memory is lost if the last one that this node heard of is not the one that counts.
 class Memories {
  public:
-  Memories(const Shared& shared, const Electorates& membership, const Peers& peers)
-      : shared_(shared), membership_(membership), peers_(peers) {}
+  Memories(const Shared& shared, const Electorates& electorates, const Peers& peers)
+      : shared_(shared), electorates_(electorates), peers_(peers) {}
 
   // Looks now and then which voters are silent.
   void look_for_silent();
@@ -44,7 +44,7 @@ class Memories {
   [[nodiscard]] AcceptorSet absent_in(const Electorate& electorate) const;
 
   const Shared& shared_;
-  const Electorates& membership_;
+  const Electorates& electorates_;
   const Peers& peers_;
 
   std::set<NodeId> silent_;

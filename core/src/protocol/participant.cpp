@@ -21,11 +21,11 @@ bool Participant::update() {
 
 Participant::Verdict Participant::judge() {
   if (storage_trouble_) return {.reason = PassiveReason::kStorage, .detail = *storage_trouble_};
-  if (!membership_.genesis().has_value()) return {.detail = founding_.detail()};
+  if (!electorates_.genesis().has_value()) return {.detail = founding_.detail()};
   const auto active_from = [](RoundNum round) {
     return Verdict{Participation::kActive, PassiveReason::kNone, {}, round};
   };
-  const auto from = membership_.counts_from(shared_.options.id, shared_.options.incarnation,
+  const auto from = electorates_.counts_from(shared_.options.id, shared_.options.incarnation,
                                             learner_.applied().next());
   // It may have been admitted, replaced and admitted again.
   const bool is_admitted =
@@ -48,7 +48,7 @@ Participant::Verdict Participant::judge() {
 
 // The log does not name this memory.
 Participant::Verdict Participant::exclusion() const {
-  const bool never = membership_.last_chosen(shared_.options.id) == Incarnation(0);
+  const bool never = electorates_.last_chosen(shared_.options.id) == Incarnation(0);
   const auto because = [never](std::string detail) {
     return Verdict{.reason = never ? PassiveReason::kNotMember : PassiveReason::kMemoryLost,
                    .detail = std::move(detail)};
@@ -61,7 +61,7 @@ Participant::Verdict Participant::exclusion() const {
         "later directory. If another process runs as this node, stop one of the two");
   }
   if (std::string detail = founding_.detail(); !detail.empty()) return because(std::move(detail));
-  if (std::ranges::count(membership_.missing(), shared_.options.id) > 0) {
+  if (std::ranges::count(electorates_.missing(), shared_.options.id) > 0) {
     return because(
         "the state wants this node as a member. It can vote once all new members are running and "
         "have caught up with the log");
@@ -75,7 +75,7 @@ Participant::Verdict Participant::exclusion() const {
 // A memory that was replaced votes on until the change binds: nothing else can settle the rounds
 // before.
 bool Participant::counts_in_next_round() const {
-  const ElectoratePtr& next = membership_.at(learner_.applied().next());
+  const ElectoratePtr& next = electorates_.at(learner_.applied().next());
   return next != nullptr &&
          next->incarnation_of(shared_.options.id) == shared_.options.incarnation &&
          !SYNOD_MUTANT("replaced-memory-stops-early");
@@ -84,20 +84,20 @@ bool Participant::counts_in_next_round() const {
 // Whether this memory ever counted.
 bool Participant::has_counted() const {
   return admitted_from_.has_value() ||
-         membership_.genesis()->incarnation_of(shared_.options.id) == shared_.options.incarnation;
+         electorates_.genesis()->incarnation_of(shared_.options.id) == shared_.options.incarnation;
 }
 
 // Another memory of this node was chosen after this one: after a restart the log may not have been
 // applied that far yet, so only a log that is far enough can tell.
 bool Participant::is_superseded() const {
   return learner_.applied().next() >= *admitted_from_ && !counts_in_next_round() &&
-         membership_.last_chosen(shared_.options.id) != shared_.options.incarnation;
+         electorates_.last_chosen(shared_.options.id) != shared_.options.incarnation;
 }
 
 bool Participant::seeks_admission() const {
   const bool is_excluded =
       now_.reason == PassiveReason::kMemoryLost || now_.reason == PassiveReason::kNotMember;
-  return is_excluded && membership_.welcomes(shared_.options.id);
+  return is_excluded && electorates_.welcomes(shared_.options.id);
 }
 
 void Participant::written(std::uint64_t sequence) {

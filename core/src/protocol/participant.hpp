@@ -7,7 +7,7 @@
 
 #include "protocol/founding.hpp"
 #include "protocol/learner.hpp"
-#include "protocol/membership.hpp"
+#include "protocol/electorates.hpp"
 #include "protocol/shared.hpp"
 
 namespace synod {
@@ -17,9 +17,9 @@ namespace synod {
 // that.
 class Participant {
  public:
-  Participant(Shared& shared, const Electorates& membership, const Learner& learner,
+  Participant(Shared& shared, const Electorates& electorates, const Learner& learner,
               const Founding& founding)
-      : shared_(shared), membership_(membership), learner_(learner), founding_(founding) {}
+      : shared_(shared), electorates_(electorates), learner_(learner), founding_(founding) {}
 
   // Brings participation() up to date, and tells of a change; true if there was one.
   bool update();
@@ -53,7 +53,7 @@ class Participant {
   [[nodiscard]] bool is_superseded() const;
 
   Shared& shared_;
-  const Electorates& membership_;
+  const Electorates& electorates_;
   const Learner& learner_;
   const Founding& founding_;
 

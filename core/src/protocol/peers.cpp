@@ -11,7 +11,7 @@ void Peers::hear(NodeId node, Incarnation memory, const Message& message) {
   auto known = rows_.find(node);
   if (known == rows_.end() || known->second.memory != memory) {
     const bool is_member =
-        membership_.welcomes(node) || std::ranges::count(membership_.members_known(), node) > 0;
+        electorates_.welcomes(node) || std::ranges::count(electorates_.members_known(), node) > 0;
     if (!is_member) return;
     known = rows_.insert_or_assign(node, Row{memory, shared_.now}).first;
     ++version_;
@@ -43,7 +43,7 @@ bool Peers::on(NodeId node, const Echo& echo, RoundNum applied_here) {
   if (row.is_passive() == echo.report.may_vote) ++version_;
   row.report = echo.report;
   // Under load even a follower that keeps up is behind by up to two windows.
-  const std::uint64_t window = membership_.known_to().above(applied_here);
+  const std::uint64_t window = electorates_.known_to().above(applied_here);
   row.has_caught_up = applied_here.above(echo.report.applied) <= 2 * window;
   row.reached_at = sent_at;
   row.round_trip = shared_.now.since(sent_at);
@@ -58,7 +58,7 @@ void Peers::gone(NodeId node) {
 
 void Peers::admitted(NodeId node) {
   const auto known = rows_.find(node);
-  if (known != rows_.end() && known->second.memory != membership_.last_chosen(node)) {
+  if (known != rows_.end() && known->second.memory != electorates_.last_chosen(node)) {
     rows_.erase(known);
   }
   ++version_;
@@ -66,7 +66,7 @@ void Peers::admitted(NodeId node) {
 
 void Peers::all_admitted() {
   std::erase_if(rows_, [this](const auto& each) {
-    return each.second.memory != membership_.last_chosen(each.first);
+    return each.second.memory != electorates_.last_chosen(each.first);
   });
   cleared_at_ = shared_.now;
   ++version_;
@@ -102,7 +102,7 @@ bool Peers::reaches_quorums(const Electorate& electorate) const {
 }
 
 bool Peers::heard_all() const {
-  return std::ranges::all_of(membership_.newest()->acceptors(), [this](NodeId voter) {
+  return std::ranges::all_of(electorates_.newest()->acceptors(), [this](NodeId voter) {
     return voter == shared_.options.id || rows_.contains(voter);
   });
 }
@@ -147,8 +147,8 @@ Duration Peers::distance_to(NodeId node) const {
 
 std::vector<PeerStatus> Peers::status(Timestamp now) const {
   std::vector<PeerStatus> peers;
-  if (membership_.newest() == nullptr) return peers;
-  for (const NodeId node : membership_.newest()->members()) {
+  if (electorates_.newest() == nullptr) return peers;
+  for (const NodeId node : electorates_.newest()->members()) {
     if (node == shared_.options.id) continue;
     PeerStatus& peer = peers.emplace_back();
     peer.id = node;

@@ -6,7 +6,7 @@
 #include <optional>
 #include <vector>
 
-#include "protocol/membership.hpp"
+#include "protocol/electorates.hpp"
 #include "protocol/shared.hpp"
 
 namespace synod {
@@ -36,8 +36,8 @@ class Peers {
     }
   };
 
-  Peers(const Shared& shared, const Electorates& membership)
-      : shared_(shared), membership_(membership), started_at_(shared.now) {}
+  Peers(const Shared& shared, const Electorates& electorates)
+      : shared_(shared), electorates_(electorates), started_at_(shared.now) {}
 
   // Only members, and nodes that the state wants as members, get a row.
   void hear(NodeId node, Incarnation memory, const Message& message);
@@ -86,7 +86,7 @@ class Peers {
 
  private:
   const Shared& shared_;
-  const Electorates& membership_;
+  const Electorates& electorates_;
   Timestamp started_at_;
   std::map<NodeId, Row> rows_;
   std::uint64_t version_ = 0;

@@ -205,7 +205,7 @@ std::optional<Proposer::Batch> Proposer::next_batch(RoundNum window_end) {
       next_ = next_.next();
       continue;
     }
-    const ElectoratePtr& electorate = membership_.at(next_);
+    const ElectoratePtr& electorate = electorates_.at(next_);
     if (electorate == nullptr) break;
     if (batch.electorate != nullptr && batch.electorate != electorate) break;
     if (!covers(electorate, next_) || waits_for_open_rounds(batch)) break;

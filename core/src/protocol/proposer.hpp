@@ -15,7 +15,7 @@
 #include "protocol/electorate.hpp"
 #include "protocol/learner.hpp"
 #include "protocol/mandate.hpp"
-#include "protocol/membership.hpp"
+#include "protocol/electorates.hpp"
 #include "protocol/peers.hpp"
 #include "protocol/round_ring.hpp"
 #include "protocol/shared.hpp"
@@ -27,8 +27,8 @@ namespace synod {
 // round's electorate (4).
 class Proposer {
  public:
-  Proposer(Shared& shared, const Electorates& membership, const Learner& learner, Peers& peers)
-      : shared_(shared), membership_(membership), learner_(learner), peers_(peers) {}
+  Proposer(Shared& shared, const Electorates& electorates, const Learner& learner, Peers& peers)
+      : shared_(shared), electorates_(electorates), learner_(learner), peers_(peers) {}
 
   // --- Appends that wait for a round.
   // False where the queue is full.
@@ -168,7 +168,7 @@ class Proposer {
   [[nodiscard]] std::vector<NodeId> without_self(const std::vector<NodeId>& ids) const;
 
   Shared& shared_;
-  const Electorates& membership_;
+  const Electorates& electorates_;
   const Learner& learner_;
   Peers& peers_;
 

@@ -13,7 +13,7 @@ namespace synod {
 // Gives a candidate that is about to win the time to do so: then nothing is chosen here any more.
 // Each renewal in a row waits longer, in case a candidate makes strays again and again.
 void Proposer::heard_a_stray(NodeId from, Incarnation incarnation) {
-  const ElectoratePtr& electorate = membership_.newest();
+  const ElectoratePtr& electorate = electorates_.newest();
   if (electorate == nullptr || electorate->bit_of(from, incarnation) == 0) return;
   if (SYNOD_MUTANT("stray-is-left-alone")) return;
   stray_at_ = shared_.now;

@@ -139,7 +139,7 @@ void Proposer::on(NodeId from, Incarnation incarnation, const Echo& echo) {
 }
 
 void Proposer::count_echo(NodeId from, Incarnation incarnation) {
-  const ElectoratePtr& electorate = membership_.at(learner_.applied().next());
+  const ElectoratePtr& electorate = electorates_.at(learner_.applied().next());
   if (electorate == nullptr) return;
   echoed_ |= electorate->bit_of(from, incarnation) |
              electorate->bit_of(shared_.options.id, shared_.options.incarnation);

@@ -11,20 +11,20 @@ namespace synod {
 void Readmission::announce(const std::vector<NodeId>& members) {
   if (shared_.now < announce_at_) return;
   announce_at_ = shared_.now.after(shared_.jittered(shared_.options.idle_interval));
-  const Incarnation expected = membership_.last_chosen(shared_.options.id);
+  const Incarnation expected = electorates_.last_chosen(shared_.options.id);
   shared_.outbox.send(members, Announcement{expected, 0, learner_.applied()});
 }
 
 void Readmission::on(NodeId from, const Challenge& challenge) {
-  const Incarnation expected = membership_.last_chosen(shared_.options.id);
+  const Incarnation expected = electorates_.last_chosen(shared_.options.id);
   if (expected == shared_.options.incarnation || challenge.challenge == 0) return;
   SYNOD_MARK("readmission.answers-a-challenge");
   shared_.outbox.send(from, Announcement{expected, challenge.challenge, learner_.applied()});
 }
 
 void Readmission::on(NodeId from, Incarnation incarnation, const Announcement& announcement) {
-  const Incarnation last = membership_.last_chosen(from);
-  if (incarnation == Incarnation(0) || !membership_.welcomes(from)) return;
+  const Incarnation last = electorates_.last_chosen(from);
+  if (incarnation == Incarnation(0) || !electorates_.welcomes(from)) return;
   if (incarnation == last || announcement.expected != last) return;
   Candidate& candidate = candidate_of(from);
   const bool proves = candidate.incarnation == incarnation && candidate.challenge != 0 &&
@@ -39,7 +39,7 @@ void Readmission::on(NodeId from, Incarnation incarnation, const Announcement& a
   }
   if (announcement.challenge != 0) return;
   // It has answered. A new challenge for each announcement could put off the vouch for ever.
-  const bool is_member = membership_.has_member(from);
+  const bool is_member = electorates_.has_member(from);
   const bool is_fresh = is_member && candidate.answered && shared_.now < candidate.vouch_at;
   if (candidate.incarnation == incarnation && is_fresh) return;
   if (candidate.incarnation != incarnation || candidate.expected != last) {
@@ -63,7 +63,7 @@ void Readmission::vouch(NodeId leader) {
   if (SYNOD_MUTANT("nobody-vouches")) return;
   std::erase_if(candidates_, [&](const Candidate& candidate) {
     if (!candidate.answered || shared_.now < candidate.vouch_at) return false;
-    if (!membership_.has_member(candidate.node)) return false;
+    if (!electorates_.has_member(candidate.node)) return false;
     // The proof ran out while no node led.
     if (shared_.now > candidate.vouch_at.after(shared_.options.retransmit_after)) return true;
     SYNOD_MARK("readmission.vouches-for-a-memory");
@@ -75,8 +75,8 @@ void Readmission::vouch(NodeId leader) {
 
 void Readmission::on(const Vouch& vouch) {
   const auto& [node, expected, incarnation] = vouch.memory;
-  const Incarnation last = membership_.last_chosen(node);
-  if (node == shared_.options.id || incarnation == Incarnation(0) || !membership_.has_member(node)) return;
+  const Incarnation last = electorates_.last_chosen(node);
+  if (node == shared_.options.id || incarnation == Incarnation(0) || !electorates_.has_member(node)) return;
   if (incarnation == last || expected != last) return;
   SYNOD_MARK("readmission.another-vouches-for-a-memory");
   Candidate& candidate = candidate_of(node);
@@ -137,8 +137,8 @@ std::optional<Readmission::Due> Readmission::due() {
   // Another leader may have proposed the readmission. If the readmitted node has lost
   // its memory again since, a later one may count by now, and the lost one must not replace it.
   const std::size_t settled = std::erase_if(candidates_, [this](const Candidate& candidate) {
-    return membership_.last_chosen(candidate.node) != candidate.expected ||
-           !membership_.welcomes(candidate.node);
+    return electorates_.last_chosen(candidate.node) != candidate.expected ||
+           !electorates_.welcomes(candidate.node);
   });
   if (settled > 0) SYNOD_MARK("readmission.somebody-else-was-first");
   for (const Candidate& candidate : candidates_) {
@@ -146,7 +146,7 @@ std::optional<Readmission::Due> Readmission::due() {
     const bool is_stale =
         shared_.now > candidate.vouch_at && !SYNOD_MUTANT("admits-on-an-old-proof");
     if (!candidate.answered || is_stale) continue;
-    if (!membership_.has_member(candidate.node) && !SYNOD_MUTANT("admits-before-it-is-wanted")) continue;
+    if (!electorates_.has_member(candidate.node) && !SYNOD_MUTANT("admits-before-it-is-wanted")) continue;
     return Due{{candidate.node, candidate.expected, candidate.incarnation}, candidate.answered_at};
   }
   return std::nullopt;

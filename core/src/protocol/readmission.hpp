@@ -7,7 +7,7 @@
 #include <synod/message.hpp>
 
 #include "protocol/learner.hpp"
-#include "protocol/membership.hpp"
+#include "protocol/electorates.hpp"
 #include "protocol/shared.hpp"
 
 namespace synod {
@@ -21,8 +21,8 @@ namespace synod {
 // change of members: until then, each of them may lose its memory.
 class Readmission {
  public:
-  Readmission(Shared& shared, const Electorates& membership, const Learner& learner)
-      : shared_(shared), membership_(membership), learner_(learner) {}
+  Readmission(Shared& shared, const Electorates& electorates, const Learner& learner)
+      : shared_(shared), electorates_(electorates), learner_(learner) {}
 
   // --- The passive node's side: tells `members` of it, now and then.
   void announce(const std::vector<NodeId>& members);
@@ -75,7 +75,7 @@ class Readmission {
   void repeat(Candidate& candidate);
 
   Shared& shared_;
-  const Electorates& membership_;
+  const Electorates& electorates_;
   const Learner& learner_;
   Timestamp announce_at_;
   std::vector<Candidate> candidates_;  // At most one a node, and Limits::members_max in all.

@@ -40,14 +40,14 @@ std::optional<RoundNum> Reads::bound(RoundNum applied) {
   // An acceptor that is untouched from some round on is untouched from every later one. So the
   // candidates for h are the answers themselves, and the first round that is not applied.
   std::vector<RoundNum> candidates{applied.next()};
-  for (const RoundNum start : membership_.starts_above(applied)) candidates.push_back(start);
+  for (const RoundNum start : electorates_.starts_above(applied)) candidates.push_back(start);
   for (const Answer& answer : answers_) {
     if (answer.untouched_from > applied) candidates.push_back(answer.untouched_from);
   }
   std::sort(candidates.begin(), candidates.end());
   for (const RoundNum h : candidates) {
     const ElectoratePtr& electorate =
-        membership_.at(SYNOD_MUTANT("read-at-the-old-cluster") ? applied.next() : h);
+        electorates_.at(SYNOD_MUTANT("read-at-the-old-cluster") ? applied.next() : h);
     if (electorate == nullptr) {
       // Apply the rounds below first, then look again. A leader must settle them.
       blocked_below_ = h;
@@ -101,7 +101,7 @@ void Reads::ask(RoundNum applied, bool again) {
       shared_.now.after(shared_.backed_off(shared_.options.retransmit_after / sooner, attempts_));
   ++attempts_;
   std::vector<NodeId> to;
-  for (const NodeId id : membership_.acceptors_from(applied.next())) {
+  for (const NodeId id : electorates_.acceptors_from(applied.next())) {
     const bool answered = std::any_of(answers_.begin(), answers_.end(),
                                       [&](const Answer& answer) { return answer.id == id; });
     if (id != shared_.options.id && !(again && answered)) to.push_back(id);

@@ -9,7 +9,7 @@
 #include <synod/message.hpp>
 #include <synod/replica.hpp>
 
-#include "protocol/membership.hpp"
+#include "protocol/electorates.hpp"
 #include "protocol/shared.hpp"
 
 namespace synod {
@@ -21,7 +21,7 @@ namespace synod {
 // one.
 class Reads {
  public:
-  Reads(Shared& shared, const Electorates& membership) : shared_(shared), membership_(membership) {}
+  Reads(Shared& shared, const Electorates& electorates) : shared_(shared), electorates_(electorates) {}
 
   // False where too many wait. A lease serves the read only when the rounds below `lease_from` are
   // applied.
@@ -62,7 +62,7 @@ class Reads {
   void expire(std::vector<Ticket>& tickets, const char* detail = "");
 
   Shared& shared_;
-  const Electorates& membership_;
+  const Electorates& electorates_;
 
   std::vector<Ticket> waiting_;  // For the next question.
   std::vector<Ticket> asking_;   // For the one under way.

@@ -10,17 +10,17 @@ namespace synod {
 
 void Removal::settle(bool is_behind) {
   const RoundNum next = learner_.applied().next();
-  const ElectoratePtr& electorate = membership_.at(next);
+  const ElectoratePtr& electorate = electorates_.at(next);
   if (electorate == nullptr) return inquiry_.reset();  // It has no state.
   const NodeId self = shared_.options.id;
   const bool is_member = electorate->has_member(self);
   // If the state wants this node again, its directory is needed.
-  if (is_member || membership_.welcomes(self)) {
+  if (is_member || electorates_.welcomes(self)) {
     is_reported_ = false;
     inquiry_.reset();
     return;
   }
-  if (is_reported_ || !membership_.was_dismissed(self)) return;
+  if (is_reported_ || !electorates_.was_dismissed(self)) return;
   // Later successors count, too: the first ones may have been removed and stopped since.
   if (!inquiry_.has_value() || inquiry_->successors != electorate) {
     inquiry_ = Inquiry{next, electorate, 0, shared_.now};

@@ -4,7 +4,7 @@
 #include <optional>
 
 #include "protocol/learner.hpp"
-#include "protocol/membership.hpp"
+#include "protocol/electorates.hpp"
 #include "protocol/shared.hpp"
 
 namespace synod {
@@ -13,8 +13,8 @@ namespace synod {
 // quorums of them durably hold every round before the boundary.
 class Removal {
  public:
-  Removal(Shared& shared, const Electorates& membership, const Learner& learner)
-      : shared_(shared), membership_(membership), learner_(learner) {}
+  Removal(Shared& shared, const Electorates& electorates, const Learner& learner)
+      : shared_(shared), electorates_(electorates), learner_(learner) {}
 
   // Call it in every turn. `is_behind`: other nodes have applied more than this one.
   void settle(bool is_behind);
@@ -34,7 +34,7 @@ class Removal {
   };
 
   Shared& shared_;
-  const Electorates& membership_;
+  const Electorates& electorates_;
   const Learner& learner_;
   std::optional<Inquiry> inquiry_;
   bool is_reported_ = false;

@@ -62,25 +62,25 @@ Replica::Implementation::Implementation(const ReplicaOptions& options, StateMach
       state_(state),
       voter_(voter),
       learner_(shared_, state),
-      peers_(shared_, membership_),
+      peers_(shared_, electorates_),
       leadership_(shared_, peers_),
       canvass_(shared_, peers_, leadership_),
-      succession_(shared_, membership_, learner_, peers_),
+      succession_(shared_, electorates_, learner_, peers_),
       acceptor_(shared_, learner_, voter),
       promises_(shared_, peers_),
       election_(shared_),
-      proposer_(shared_, membership_, learner_, peers_),
-      reads_(shared_, membership_),
-      lease_(shared_, membership_),
+      proposer_(shared_, electorates_, learner_, peers_),
+      reads_(shared_, electorates_),
+      lease_(shared_, electorates_),
       timekeeper_(shared_),
-      snapshots_(shared_, state, cluster_id_, membership_, learner_),
+      snapshots_(shared_, state, cluster_id_, electorates_, learner_),
       fetcher_(shared_, peers_, snapshots_.receiver()),
       founding_(shared_),
-      readmission_(shared_, membership_, learner_),
-      participant_(shared_, membership_, learner_, founding_),
-      removal_(shared_, membership_, learner_),
-      memories_(shared_, membership_, peers_),
-      strangers_(shared_, membership_, learner_),
+      readmission_(shared_, electorates_, learner_),
+      participant_(shared_, electorates_, learner_, founding_),
+      removal_(shared_, electorates_, learner_),
+      memories_(shared_, electorates_, peers_),
+      strangers_(shared_, electorates_, learner_),
       witness_(options.id) {
   replay(std::move(recovered));
   fetcher_.heard();
@@ -196,7 +196,7 @@ std::optional<AppendErrorKind> Replica::Implementation::append_refusal(const App
   if (!may_vote()) {
     // A node that lacks entries may be a member without knowing it.
     const bool is_outsider =
-        standing_ != Standing::kLagging && !membership_.welcomes(shared_.options.id);
+        standing_ != Standing::kLagging && !electorates_.welcomes(shared_.options.id);
     return is_outsider ? AppendErrorKind::kExiled : AppendErrorKind::kPassive;
   }
   if (!learner_.has_state()) return AppendErrorKind::kDisoriented;
@@ -314,7 +314,7 @@ Timestamp Replica::Implementation::deadline() const {
     deadline = std::min(deadline, lacking_since_.after(shared_.options.quorum_timeout));
   }
   if (participant_.seeks_admission()) deadline = std::min(deadline, readmission_.announce_at());
-  if (membership_.newest() != nullptr) deadline = std::min(deadline, greet_at_);
+  if (electorates_.newest() != nullptr) deadline = std::min(deadline, greet_at_);
   deadline =
       std::min({deadline, ask_next_members_at_, removal_.deadline(), succession_.deadline()});
   // Never in the past: what is due was looked at in this turn.

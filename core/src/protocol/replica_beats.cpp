@@ -23,7 +23,7 @@ PeerReport Replica::Implementation::report() const {
           .may_vote = may_vote(),
           .may_campaign = may_campaign(),
           .rate_max = snapshots_.sender().rate_max(),
-          .could_win = may_campaign() && peers_.reaches_quorums(*membership_.newest()) &&
+          .could_win = may_campaign() && peers_.reaches_quorums(*electorates_.newest()) &&
                        !acceptor_.lessor().bars(leader.coord),
           .write_time = shared_.pace.write_time(shared_.now),
           .released = lease_.released(proposer_.leads() ? proposer_.coord() : campaign)};
@@ -56,7 +56,7 @@ void Replica::Implementation::beat() {
   follow_leader();
   if (shared_.now < beat_at_) return;
   Beat beat{static_cast<std::uint64_t>(shared_.now.microseconds()), report(), {}};
-  std::vector<NodeId> members = membership_.members_known();
+  std::vector<NodeId> members = electorates_.members_known();
   const bool is_member = std::erase(members, shared_.options.id) > 0;
   if (proposer_.leads()) {
     // A follower that has not yet echoed a new leader sends its own beats only so often.
@@ -159,7 +159,7 @@ void Replica::Implementation::hand_over(NodeId successor, AppendErrorKind kind) 
   if (coord == CoordNum() || successor == NodeId()) return;
   SYNOD_MARK("replica.hands-over");
   election_.stop();
-  std::vector<NodeId> members = membership_.members_known();
+  std::vector<NodeId> members = electorates_.members_known();
   std::erase(members, shared_.options.id);
   shared_.outbox.send(std::move(members), HandOver{coord, successor});
 }

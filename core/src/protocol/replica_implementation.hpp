@@ -23,7 +23,7 @@
 #include "protocol/learner.hpp"
 #include "protocol/lease.hpp"
 #include "protocol/log_time.hpp"
-#include "protocol/membership.hpp"
+#include "protocol/electorates.hpp"
 #include "protocol/memories.hpp"
 #include "protocol/participant.hpp"
 #include "protocol/peers.hpp"
@@ -156,11 +156,11 @@ class Replica::Implementation {
   void apply(const PlacedEntry& placed);
   void eject(const std::string& reason);
   [[nodiscard]] bool may_fetch() const {
-    return learner_.has_state() && membership_.genesis().has_value() && !snapshots_.is_installing();
+    return learner_.has_state() && electorates_.genesis().has_value() && !snapshots_.is_installing();
   }
   [[nodiscard]] bool lacks_state() const {
     if (SYNOD_MUTANT("ejected-node-waits")) return false;
-    return !learner_.has_state() && membership_.genesis().has_value() &&
+    return !learner_.has_state() && electorates_.genesis().has_value() &&
            !snapshots_.is_installing();
   }
   void on(From from, const TimeQuery& query);
@@ -200,7 +200,7 @@ class Replica::Implementation {
   void hear_of_founding(const Speaker& speaker, const Message& message);
   void tell_of_the_cluster(const Speaker& speaker, const Message& message);
   [[nodiscard]] bool is_ours(const Deliver& deliver) const;
-  [[nodiscard]] bool is_welcome(NodeId id) { return knows(id) || membership_.welcomes(id); }
+  [[nodiscard]] bool is_welcome(NodeId id) { return knows(id) || electorates_.welcomes(id); }
   void doubt(NodeId stranger);
   // Whether a message counts although this node does not know its sender (H29).
   [[nodiscard]] bool believes(NodeId stranger, const Message& message);
@@ -238,7 +238,7 @@ class Replica::Implementation {
   // replica_members.cpp: how members come and go.
   void watch_cluster();
   [[nodiscard]] bool wants_other_members() const {
-    return membership_.wanted() != nullptr || !membership_.refusal().empty();
+    return electorates_.wanted() != nullptr || !electorates_.refusal().empty();
   }
   [[nodiscard]] std::string objection() const;
   void greet();
@@ -251,7 +251,7 @@ class Replica::Implementation {
   StateMachine& state_;
   Voter& voter_;
   ClusterId cluster_id_;  // What was founded; 0 before that is known.
-  Electorates membership_;
+  Electorates electorates_;
   Learner learner_;
   Peers peers_;
   Leadership leadership_;

@@ -103,18 +103,18 @@ RoundNum Replica::Implementation::window_end() const {
   const Limits& limits = shared_.options.limits;
   const std::uint64_t window =
       std::min({concurrency(), limits.window_max, limits.accepted_ahead_max});
-  return std::min(membership_.known_to(), learner_.applied().plus(window));
+  return std::min(electorates_.known_to(), learner_.applied().plus(window));
 }
 
 bool Replica::Implementation::extend_window(std::uint64_t rounds) {
-  if (!learner_.has_state() || !membership_.genesis().has_value()) return true;
+  if (!learner_.has_state() || !electorates_.genesis().has_value()) return true;
   const RoundNum known_to = learner_.applied().plus(rounds);
   const std::shared_ptr<const Cluster> wanted = state_.cluster();
   if (const std::string_view fault = state_.fault(); !fault.empty()) {
     eject(std::string(fault));
     return false;
   }
-  membership_.extend(known_to, wanted);
+  electorates_.extend(known_to, wanted);
   return true;
 }
 
@@ -125,10 +125,10 @@ void Replica::Implementation::apply(const PlacedEntry& placed) {
   const auto& [round, coord, entry] = placed;
   if (entry.kind == EntryKind::kMembers) {
     MembersChange change;
-    if (decode(entry.payload, change) && membership_.change(change, round)) peers_.all_admitted();
+    if (decode(entry.payload, change) && electorates_.change(change, round)) peers_.all_admitted();
   } else if (entry.kind == EntryKind::kReadmit) {
     Readmit readmit;
-    if (decode(entry.payload, readmit) && membership_.readmit(readmit, round)) {
+    if (decode(entry.payload, readmit) && electorates_.readmit(readmit, round)) {
       peers_.admitted(readmit.node);
     }
   }
@@ -141,14 +141,14 @@ void Replica::Implementation::apply(const PlacedEntry& placed) {
 
 void Replica::Implementation::apply_ready() {
   // No electorate is known before the genesis: nothing can have been chosen.
-  if (learner_.next() == nullptr || !membership_.genesis().has_value()) return;
+  if (learner_.next() == nullptr || !electorates_.genesis().has_value()) return;
   while (const PlacedEntry* const placed = learner_.next()) apply(*placed);
   const RoundNum applied = learner_.applied();
   highest_seen_ = std::max(highest_seen_, applied);
   acceptor_.drop_applied(applied);
   proposer_.forget_applied();
   witness_.forget_applied(applied);
-  membership_.forget_below(applied);
+  electorates_.forget_below(applied);
 }
 
 void Replica::Implementation::eject(const std::string& reason) {
@@ -250,7 +250,7 @@ void Replica::Implementation::pass_time() {
   if (!proposer_.leads() || !learner_.has_state()) return;
   const Duration shortest = learner_.shortest_timeout();
   if (shortest == Duration::max()) return;
-  const ElectoratePtr& electorate = membership_.at(learner_.applied().next());
+  const ElectoratePtr& electorate = electorates_.at(learner_.applied().next());
   if (electorate == nullptr) return;
   const auto step = timekeeper_.due(*electorate, shortest);
   // Steps go before the clients' entries. If rounds are slow, repeats would fill the window.

@@ -12,12 +12,12 @@ namespace synod {
 
 // Why the members that the state wants do not take part yet, for a person.
 std::string Replica::Implementation::objection() const {
-  if (!membership_.refusal().empty()) return membership_.refusal();
+  if (!electorates_.refusal().empty()) return electorates_.refusal();
   std::string silent;
   const auto add = [](std::string& nodes, NodeId node) {
     nodes += (nodes.empty() ? "node " : ", node ") + to_string(node);
   };
-  if (const ElectoratePtr& present = membership_.newest(); !heard_quorums(lately(), false)) {
+  if (const ElectoratePtr& present = electorates_.newest(); !heard_quorums(lately(), false)) {
     for (const NodeId node : present->acceptors()) {
       if (node != shared_.options.id && !peers_.has_heard(node, lately())) add(silent, node);
     }
@@ -26,11 +26,11 @@ std::string Replica::Implementation::objection() const {
     }
   }
   std::string busy;
-  for (const NodeId node : membership_.missing()) {
+  for (const NodeId node : electorates_.missing()) {
     if (node != shared_.options.id) add(peers_.has_heard(node, lately()) ? busy : silent, node);
   }
-  if (!silent.empty() && membership_.genesis()->survivor.has_value() &&
-      membership_.newest()->members().size() == 1) {
+  if (!silent.empty() && electorates_.genesis()->survivor.has_value() &&
+      electorates_.newest()->members().size() == 1) {
     return "this recovered cluster keeps new entries on one disk only, until all members run. "
            "Start " +
            silent + " with an empty directory and cluster id " + to_string(cluster_id_);
@@ -50,12 +50,12 @@ std::string Replica::Implementation::objection() const {
 // Tells of new members, and, after a while, of members that the state wants and that cannot work: again where
 // the reason is another one by then.
 void Replica::Implementation::watch_cluster() {
-  for (const IncarnationChange& change : membership_.take_memory_news()) {
+  for (const IncarnationChange& change : electorates_.take_memory_news()) {
     shared_.outbox.event(MemoryChanged{change.from, change.node, change.incarnation});
   }
-  for (ClusterChanged& change : membership_.take_news()) shared_.outbox.event(std::move(change));
+  for (ClusterChanged& change : electorates_.take_news()) shared_.outbox.event(std::move(change));
   const Duration pause = shared_.options.idle_interval * 4;
-  if (std::exchange(wish_seen_, membership_.wishes()) != membership_.wishes()) {
+  if (std::exchange(wish_seen_, electorates_.wishes()) != electorates_.wishes()) {
     last_objection_.clear();
     warn_of_objection_at_ = wants_other_members() ? shared_.now.after(pause) : Timestamp::max();
   }
@@ -64,7 +64,7 @@ void Replica::Implementation::watch_cluster() {
   if (!wants_other_members()) return last_objection_.clear();
   warn_of_objection_at_ = shared_.now.after(pause);
   // A node that is joining does not hear all members, and would blame them.
-  if (!membership_.has_member(shared_.options.id) && membership_.refusal().empty()) return;
+  if (!electorates_.has_member(shared_.options.id) && electorates_.refusal().empty()) return;
   if (std::string why = objection(); why != std::exchange(last_objection_, why)) {
     shared_.outbox.event(
         Warning{"the state wants other members, but the present ones stay: " + last_objection_});
@@ -75,17 +75,17 @@ void Replica::Implementation::watch_cluster() {
 // A node that has left, or is not a member yet, may start with an empty directory and an old list:
 // it must hear of this cluster before it founds another one (H26).
 void Replica::Implementation::greet() {
-  if (shared_.now < greet_at_ || membership_.newest() == nullptr) return;
+  if (shared_.now < greet_at_ || electorates_.newest() == nullptr) return;
   const Duration idle = shared_.options.idle_interval;
   greet_at_ = shared_.now.after(idle);
-  std::vector<NodeId> nodes = membership_.missing();
+  std::vector<NodeId> nodes = electorates_.missing();
   if (may_vote()) {
     for (const NodeId peer : shared_.options.peers) add_once(nodes, peer);
     for (const Member& founder : shared_.options.founders.members) add_once(nodes, founder.id);
   }
   std::erase(nodes, shared_.options.id);
   std::erase_if(nodes, [&](NodeId id) {
-    return membership_.has_member(id) || peers_.has_heard(id, shared_.now.after(-idle / 2));
+    return electorates_.has_member(id) || peers_.has_heard(id, shared_.now.after(-idle / 2));
   });
   call(std::move(nodes));
 }
@@ -118,8 +118,8 @@ void Replica::Implementation::admit_others() {
 // all: otherwise the change could leave a cluster that can choose nothing any more. They are asked at one
 // moment, because one that answered earlier may be gone.
 void Replica::Implementation::change_members() {
-  const Cluster* const wanted = membership_.wanted();
-  const std::vector<NodeId> missing = membership_.missing();
+  const Cluster* const wanted = electorates_.wanted();
+  const std::vector<NodeId> missing = electorates_.missing();
   const bool has_task = wanted != nullptr && proposer_.leads();
   if (!has_task) next_members_asked_ = 0;
   if (!has_task || !readmission_.silent(missing).empty() || SYNOD_MUTANT("members-never-change")) {
@@ -142,8 +142,8 @@ void Replica::Implementation::change_members() {
   if (asked_next_members_at_ == Timestamp::max()) return;
   auto admitted = readmission_.newcomers(missing, asked_next_members_at_);
   if (!admitted.has_value()) return;
-  const MembersChange change{*wanted, *std::move(admitted), membership_.wishes()};
-  const Electorate next = membership_.electorate_after(change);
+  const MembersChange change{*wanted, *std::move(admitted), electorates_.wishes()};
+  const Electorate next = electorates_.electorate_after(change);
   AcceptorSet heard = peers_.heard_since(asked_next_members_at_, next);
   for (const auto& [node, incarnation] : change.admitted) heard |= next.bit_of(node, incarnation);
   // Without a proposer no lost memory could be replaced, nor the change be taken back.

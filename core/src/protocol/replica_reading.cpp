@@ -60,7 +60,7 @@ void Replica::Implementation::on(From from, const LeaseRequest& request) {
 // this node learns first.
 bool Replica::Implementation::may_read_alone() const {
   const RoundNum next = learner_.applied().next();
-  const ElectoratePtr& electorate = membership_.at(next);
+  const ElectoratePtr& electorate = electorates_.at(next);
   if (!proposer_.leads() || electorate == nullptr || learner_.settled(next) != nullptr)
     return false;
   return acceptor_.promised() == proposer_.coord() &&

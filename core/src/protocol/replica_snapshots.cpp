@@ -65,7 +65,7 @@ void Replica::Implementation::install(const LoadedSnapshot& loaded) {
   founding_.adopt(head->membership.genesis);
   cluster_id_ = identity_of(shared_.options.cluster, head->membership.genesis);
   learner_.restart(round, head->digest, head->time_step, std::move(head->origins));
-  membership_.restart(round, head->membership);
+  electorates_.restart(round, head->membership);
   peers_.all_admitted();
   acceptor_.installed(round);
   fetcher_.installed();

@@ -57,7 +57,7 @@ bool Replica::Implementation::is_ours(const Deliver& deliver) const {
 bool Replica::Implementation::knows(NodeId id) {
   const std::vector<NodeId>& others = sources();
   return std::find(others.begin(), others.end(), id) != others.end() ||
-         membership_.last_chosen(id) != Incarnation(0) || SYNOD_MUTANT("anybody-leads");
+         electorates_.last_chosen(id) != Incarnation(0) || SYNOD_MUTANT("anybody-leads");
 }
 
 // The log may have made the stranger a member, unless the founders are the members for good.
@@ -80,9 +80,9 @@ bool Replica::Implementation::believes(NodeId stranger, const Message& message) 
   }
   // The fetcher takes chunks only from the node that it asked.
   if (std::holds_alternative<SnapshotChunk>(message)) return strangers_.trusts(stranger);
-  if (std::holds_alternative<Announcement>(message)) return membership_.welcomes(stranger);
+  if (std::holds_alternative<Announcement>(message)) return electorates_.welcomes(stranger);
   if (std::holds_alternative<Fetch>(message) || std::holds_alternative<SnapshotRequest>(message)) {
-    return membership_.welcomes(stranger) || answers_to_strangers_.is_left(shared_.now);
+    return electorates_.welcomes(stranger) || answers_to_strangers_.is_left(shared_.now);
   }
   return std::holds_alternative<ReadQuery>(message) || std::holds_alternative<Beat>(message) ||
          std::holds_alternative<Retain>(message);
@@ -108,7 +108,7 @@ void Replica::Implementation::tell_of_the_cluster(const Speaker& speaker, const 
   note.answer_wanted = false;
   if (speaker.reached) note.reaches = speaker.incarnation;
   note.lives = heard_quorums(shared_.now.after(-32 * shared_.options.retransmit_after), false);
-  note.map = *membership_.genesis();
+  note.map = *electorates_.genesis();
   shared_.outbox.send_after_records(speaker.id, std::move(note));
   if (!note.lives) ask_for_signs_of_life(speaker.id);
 }
@@ -116,7 +116,7 @@ void Replica::Implementation::tell_of_the_cluster(const Speaker& speaker, const 
 // Where all is quiet no member was heard lately. The node that asked for it asks again.
 void Replica::Implementation::ask_for_signs_of_life(NodeId without) {
   // Without the state a node does not know who the members are.
-  const ElectoratePtr& electorate = membership_.newest();
+  const ElectoratePtr& electorate = electorates_.newest();
   if (!may_vote() || electorate == nullptr || shared_.now < ask_for_life_at_) return;
   ask_for_life_at_ = shared_.now.after(shared_.options.retransmit_after);
   std::vector<NodeId> others = electorate->acceptors();
@@ -133,7 +133,7 @@ void Replica::Implementation::hear(From from, const Message& message) {
 // Whether this node heard quorums of both phases since then, or, where it has its mandate, of the second
 // alone. Its own vote counts if it has one; that of `without` does not.
 bool Replica::Implementation::heard_quorums(Timestamp since, bool has_mandate, NodeId without) const {
-  const ElectoratePtr& electorate = membership_.newest();
+  const ElectoratePtr& electorate = electorates_.newest();
   if (electorate == nullptr) return false;
   const AcceptorSet heard = peers_.heard_since(since, *electorate) &
                             ~electorate->bit_of(without, electorate->incarnation_of(without));
@@ -164,9 +164,9 @@ void Replica::Implementation::on(From from, const Vouch& vouch) {
 
 void Replica::Implementation::found() {
   const GenesisMap* map = founding_.complete_map();
-  if (map == nullptr || membership_.genesis().has_value()) return;
+  if (map == nullptr || electorates_.genesis().has_value()) return;
   cluster_id_ = identity_of(shared_.options.cluster, *map);
-  membership_.found(*map);
+  electorates_.found(*map);
   learner_.found(map->origins_max);
   (void)extend_window(concurrency());
 }
@@ -189,7 +189,7 @@ Standing Replica::Implementation::standing() const {
   // A node that takes a detour, or waits to join, fetches every entry. So it is often a little
   // behind.
   const NodeId self = shared_.options.id;
-  const bool joins = !may_vote() && !membership_.has_member(self) && membership_.welcomes(self);
+  const bool joins = !may_vote() && !electorates_.has_member(self) && electorates_.welcomes(self);
   const std::uint64_t tolerated = leader().hops > 1 || joins ? concurrency() : 0;
   const bool behind = highest_seen_.above(learner_.applied()) > concurrency() ||
                       fetcher_.is_behind(learner_.applied().plus(tolerated));
@@ -206,7 +206,7 @@ void Replica::Implementation::update_standing() {
 }
 
 void Replica::Implementation::watch_losses() {
-  if (membership_.newest() == nullptr) return;
+  if (electorates_.newest() == nullptr) return;
   memories_.look_for_silent();
   for (const SilenceChanged& change : memories_.take_news()) shared_.outbox.event(change);
   const RoundNum next = learner_.applied().next();
@@ -228,8 +228,8 @@ void Replica::Implementation::watch_losses() {
 // --- The view.
 
 const std::vector<NodeId>& Replica::Implementation::sources() {
-  if (sources_version_ != membership_.version()) {
-    sources_version_ = membership_.version();
+  if (sources_version_ != electorates_.version()) {
+    sources_version_ = electorates_.version();
     sources_ = find_sources();
   }
   return sources_;
@@ -237,12 +237,12 @@ const std::vector<NodeId>& Replica::Implementation::sources() {
 
 std::vector<NodeId> Replica::Implementation::find_sources() const {
   std::vector<NodeId> peers;
-  if (membership_.newest() != nullptr) {
+  if (electorates_.newest() != nullptr) {
     // Those of an earlier cluster hold what the next one still lacks (H20).
-    peers = membership_.members_known();
+    peers = electorates_.members_known();
     // After a recovery the founders become members again, which this node may not know yet.
     if (!state_.may_change_members()) {
-      for (const GenesisMember& each : membership_.genesis()->members)
+      for (const GenesisMember& each : electorates_.genesis()->members)
         add_once(peers, each.member.id);
     }
   } else {
@@ -276,12 +276,12 @@ ReplicaView Replica::Implementation::view() const {
   view.queued_appends = proposer_.queued();
   view.rounds_in_flight = proposer_.in_flight();
   view.write_time = shared_.pace.write_time(shared_.now);
-  view.genesis = membership_.genesis().has_value() ? &*membership_.genesis() : nullptr;
+  view.genesis = electorates_.genesis().has_value() ? &*electorates_.genesis() : nullptr;
   view.cluster_id = cluster_id_;
-  const ElectoratePtr& next = membership_.at(learner_.applied().next());
-  const ElectoratePtr& electorate = next != nullptr ? next : membership_.newest();
+  const ElectoratePtr& next = electorates_.at(learner_.applied().next());
+  const ElectoratePtr& electorate = next != nullptr ? next : electorates_.newest();
   if (electorate != nullptr) view.cluster = electorate->cluster();
-  view.wanted = membership_.wanted();
+  view.wanted = electorates_.wanted();
   view.members_detail = last_objection_;
   view.silent.assign(memories_.silent().begin(), memories_.silent().end());
   view.further_losses = static_cast<std::uint64_t>(std::max(memories_.further_losses(), 0));

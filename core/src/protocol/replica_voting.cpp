@@ -23,8 +23,8 @@ void Replica::Implementation::on(From from, const Prepare& prepare) {
   }
   // A node that left the cluster, or a stranger, may not unseat a leader. A node that is behind
   // cannot tell whether the candidate is one.
-  const ElectoratePtr& in_window = membership_.at(prepare.round);
-  const ElectoratePtr& electorate = in_window != nullptr ? in_window : membership_.newest();
+  const ElectoratePtr& in_window = electorates_.at(prepare.round);
+  const ElectoratePtr& electorate = in_window != nullptr ? in_window : electorates_.newest();
   const bool stranger = electorate != nullptr && !electorate->has_member(from.first);
   if (stranger && !fetcher_.is_behind(learner_.applied())) {
     SYNOD_MARK("replica.stranger-prepares");
@@ -159,8 +159,8 @@ void Replica::Implementation::on(From from, const Propose& propose) {
 // The nodes that hear of an acceptance.
 std::vector<NodeId> Replica::Implementation::listeners_of(NodeId proposer) const {
   std::vector<NodeId> listeners{proposer};
-  if (!shared_.options.acceptances_to_learners || membership_.newest() == nullptr) return listeners;
-  for (const Member& member : membership_.newest()->cluster()->members) {
+  if (!shared_.options.acceptances_to_learners || electorates_.newest() == nullptr) return listeners;
+  for (const Member& member : electorates_.newest()->cluster()->members) {
     const bool is_another = member.id != proposer && member.id != shared_.options.id;
     if (is_another && member.roles.learn && !member.roles.accept) listeners.push_back(member.id);
   }
@@ -172,7 +172,7 @@ std::vector<NodeId> Replica::Implementation::listeners_of(NodeId proposer) const
 bool Replica::Implementation::may_campaign() const {
   if (shut_down_ || participant_.has_storage_trouble() || !learner_.has_state() || !may_vote())
     return false;
-  const ElectoratePtr& electorate = membership_.at(learner_.applied().next());
+  const ElectoratePtr& electorate = electorates_.at(learner_.applied().next());
   if (electorate == nullptr) return false;
   const Member* self = electorate->cluster()->find(shared_.options.id);
   return self != nullptr && self->roles.propose;
@@ -186,7 +186,7 @@ bool Replica::Implementation::is_free_to_campaign() const {
 // Such a node cannot win a campaign. But the others may hear it, and each Prepare would unseat
 // their leader (H15).
 bool Replica::Implementation::is_cut_off() const {
-  const ElectoratePtr& electorate = membership_.at(learner_.applied().next());
+  const ElectoratePtr& electorate = electorates_.at(learner_.applied().next());
   return !leader().is_known() && peers_.is_cut_off(lately(), *electorate) &&
          !SYNOD_MUTANT("deaf-node-campaigns");
 }
@@ -239,7 +239,7 @@ void Replica::Implementation::consider_campaign() {
       (insists || leadership_.out_of_touch_since().has_value()) && is_free_to_campaign();
   const RoundNum applied = learner_.applied();
   const bool is_due =
-      canvass_.take_turn(is_free ? membership_.at(applied.next()).get() : nullptr, applied);
+      canvass_.take_turn(is_free ? electorates_.at(applied.next()).get() : nullptr, applied);
   const bool renews_now = proposer_.may_renew() && !election_.is_running();
   const bool succeeds = succession_.is_designated() && is_free_to_campaign();
   if (is_due || (is_free && insists) || renews_now || succeeds) campaign();
@@ -269,7 +269,7 @@ void Replica::Implementation::campaign() {
     election_.lose();
     return proposer_.fail_queue(error);
   }
-  election_.start(coord, round, membership_.at(round));
+  election_.start(coord, round, electorates_.at(round));
   directive(DirectiveKind::kPrepare, round, coord);
   for (Promise& page : acceptor_.pages(prepare, std::move(promising->vote))) {
     own_votes_.push_back({shared_.outbox.sequence(), std::move(page)});
@@ -315,7 +315,7 @@ void Replica::Implementation::propose() {
   if (!proposer_.leads()) return;
   if (must_settle()) proposer_.settle_up_to(asked_to_settle_);
   // A change of members or memories binds once the rounds before it are settled.
-  proposer_.settle_up_to(membership_.last_change().previous());
+  proposer_.settle_up_to(electorates_.last_change().previous());
   while (std::optional<Proposer::Batch> batch = proposer_.next_batch(window_end())) {
     vote_for_own(*batch);
     if (!proposer_.leads() || halted()) return;
@@ -365,7 +365,7 @@ void Replica::Implementation::on(From from, const Acceptance& acceptance) {
   std::vector<PlacedEntry> chosen;
   proposer_.on(from.first, from.second, acceptance, chosen);
   if (shared_.options.acceptances_to_learners) {
-    witness_.on(from.first, from.second, acceptance, membership_, chosen);
+    witness_.on(from.first, from.second, acceptance, electorates_, chosen);
   }
   if (chosen.empty()) return;
   election_.forgive();

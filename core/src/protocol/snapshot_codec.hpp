@@ -12,7 +12,7 @@
 #include <synod/cluster.hpp>
 #include <synod/snapshot.hpp>
 
-#include "protocol/membership.hpp"
+#include "protocol/electorates.hpp"
 #include "protocol/origins.hpp"
 
 namespace synod {

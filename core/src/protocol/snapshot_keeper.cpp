@@ -29,7 +29,7 @@ void SnapshotKeeper::settle() {
 
 void SnapshotKeeper::take() {
   is_wanted_ = false;
-  if (!learner_.has_state() || !membership_.genesis().has_value()) {
+  if (!learner_.has_state() || !electorates_.genesis().has_value()) {
     return shared_.outbox.event(SnapshotTaken{});
   }
   const RoundNum round = learner_.applied();
@@ -40,7 +40,7 @@ void SnapshotKeeper::take() {
     checkpoint_wanted_ = round;
     return shared_.outbox.event(SnapshotTaken{*saver_.saved()});
   }
-  const SnapshotHead head{round, learner_.digest(), membership_.content(round),
+  const SnapshotHead head{round, learner_.digest(), electorates_.content(round),
                           learner_.time_step(), learner_.origins()};
   if (!saver_.take(head, state_)) return;
   // At once: the entries above it are few now, and may be many, or forgotten, when it is saved.

@@ -5,7 +5,7 @@
 #include <optional>
 
 #include "protocol/learner.hpp"
-#include "protocol/membership.hpp"
+#include "protocol/electorates.hpp"
 #include "protocol/shared.hpp"
 #include "protocol/snapshot_receiver.hpp"
 #include "protocol/snapshot_saver.hpp"
@@ -18,13 +18,13 @@ namespace synod {
 class SnapshotKeeper {
  public:
   SnapshotKeeper(Shared& shared, StateMachine& state, const ClusterId& cluster,
-                 const Electorates& membership, const Learner& learner)
+                 const Electorates& electorates, const Learner& learner)
       : shared_(shared),
         state_(state),
-        membership_(membership),
+        electorates_(electorates),
         learner_(learner),
         saver_(shared, cluster),
-        sender_(shared, membership, learner, saver_),
+        sender_(shared, electorates, learner, saver_),
         receiver_(shared, saver_) {}
 
   [[nodiscard]] SnapshotSaver& saver() { return saver_; }
@@ -66,7 +66,7 @@ class SnapshotKeeper {
 
   Shared& shared_;
   StateMachine& state_;
-  const Electorates& membership_;
+  const Electorates& electorates_;
   const Learner& learner_;
   SnapshotSaver saver_;
   SnapshotSender sender_;

@@ -59,13 +59,13 @@ bool SnapshotSender::is_busy_for(NodeId asker) const {
   return std::ranges::any_of(receivers_, [&](const auto& row) {
     const auto& [node, receiver] = row;
     return node != asker && is_fetching(receiver) && is_heard(receiver) &&
-           (membership_.welcomes(node) || !membership_.welcomes(asker));
+           (electorates_.welcomes(node) || !electorates_.welcomes(asker));
   });
 }
 
 bool SnapshotSender::has_room_for(NodeId asker) const {
   constexpr std::size_t kGuestsMax = 4;
-  return membership_.welcomes(asker) || receivers_.contains(asker) ||
+  return electorates_.welcomes(asker) || receivers_.contains(asker) ||
          std::max(receivers_.size(), readings_.size()) < kGuestsMax;
 }
 
@@ -73,7 +73,7 @@ bool SnapshotSender::may_take_for(NodeId asker, const SnapshotRequest& request) 
   if (!learner_.has_state() || learner_.applied() < request.round || saver_.is_receiving()) {
     return false;
   }
-  if (membership_.welcomes(asker)) return true;
+  if (electorates_.welcomes(asker)) return true;
   if (!saver_.is_idle() || !snapshots_for_guests_.is_left(shared_.now)) return false;
   constexpr std::uint64_t kCheckpointCost = 4u << 20;
   const std::uint64_t size = saver_.saved().has_value() ? saver_.saved()->size : 0;
@@ -203,7 +203,7 @@ void SnapshotSender::settle() {
 }
 
 void SnapshotSender::slow_for(NodeId node, Receiver& receiver) {
-  const bool may_slow = membership_.welcomes(node) && is_heard(receiver);
+  const bool may_slow = electorates_.welcomes(node) && is_heard(receiver);
   const std::uint64_t appended = learner_.applied_bytes() - receiver.began_at_bytes;
   receiver.rate_max = may_slow ? brakes_[node].rate(appended, shared_) : 0;
   if (receiver.rate_max == 0 || std::exchange(receiver.was_reported, true)) return;
@@ -217,7 +217,7 @@ void SnapshotSender::slow_for(NodeId node, Receiver& receiver) {
 // Only the receivers that are furthest behind cause the backlog.
 void SnapshotSender::drop_hopeless() {
   std::erase_if(receivers_, [this](const auto& row) {
-    const bool is_member = membership_.welcomes(row.first);
+    const bool is_member = electorates_.welcomes(row.first);
     const std::uint64_t backlog_max = is_member ? shared_.options.limits.backlog_bytes_max : 0;
     if (row.second.needs_from > learner_.retained_from() || backlog() <= backlog_max) return false;
     SYNOD_MARK("sender.backlog-is-too-large");

@@ -9,7 +9,7 @@
 #include "protocol/allowance.hpp"
 #include "protocol/brake.hpp"
 #include "protocol/learner.hpp"
-#include "protocol/membership.hpp"
+#include "protocol/electorates.hpp"
 #include "protocol/shared.hpp"
 #include "protocol/snapshot_saver.hpp"
 
@@ -19,9 +19,9 @@ namespace synod {
 // limit, these reads wait for their turn.
 class SnapshotSender {
  public:
-  SnapshotSender(Shared& shared, const Electorates& membership, const Learner& learner,
+  SnapshotSender(Shared& shared, const Electorates& electorates, const Learner& learner,
                  SnapshotSaver& saver)
-      : shared_(shared), membership_(membership), learner_(learner), saver_(saver) {}
+      : shared_(shared), electorates_(electorates), learner_(learner), saver_(saver) {}
 
   // Both return true if this node should take a new snapshot.
   [[nodiscard]] bool on(NodeId from, const SnapshotRequest& request);
@@ -72,7 +72,7 @@ class SnapshotSender {
   [[nodiscard]] std::uint64_t backlog() const;
 
   Shared& shared_;
-  const Electorates& membership_;
+  const Electorates& electorates_;
   const Learner& learner_;
   SnapshotSaver& saver_;
   std::optional<SnapshotName> offered_;

@@ -13,7 +13,7 @@ namespace synod {
 
 void Strangers::called_by(NodeId caller) {
   const RoundNum next = learner_.applied().next();
-  const ElectoratePtr& electorate = membership_.at(next);
+  const ElectoratePtr& electorate = electorates_.at(next);
   if (electorate == nullptr) return;
   if (shared_.now >= ask_at_) ask_voters(*electorate);
 
@@ -43,7 +43,7 @@ void Strangers::ask_voters(const Electorate& electorate) {
 // counts answers to earlier questions: they only make the node wait longer.
 void Strangers::on(NodeId from, Incarnation incarnation, const ReadAnswer& answer) {
   if (!is_in_doubt() || answer.untouched_from > doubt_->round) return;
-  const Electorate& electorate = *membership_.at(doubt_->round);
+  const Electorate& electorate = *electorates_.at(doubt_->round);
   doubt_->untouched |= electorate.bit_of(from, incarnation);
   if (electorate.is_phase1_quorum(doubt_->untouched)) reassure();
 }

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "protocol/learner.hpp"
-#include "protocol/membership.hpp"
+#include "protocol/electorates.hpp"
 #include "protocol/shared.hpp"
 
 namespace synod {
@@ -16,8 +16,8 @@ namespace synod {
 // quorum_timeout it has made no progress, and no quorum has confirmed that it is up to date.
 class Strangers {
  public:
-  Strangers(Shared& shared, const Electorates& membership, const Learner& learner)
-      : shared_(shared), membership_(membership), learner_(learner) {}
+  Strangers(Shared& shared, const Electorates& electorates, const Learner& learner)
+      : shared_(shared), electorates_(electorates), learner_(learner) {}
 
   void called_by(NodeId caller);
   // A known node says how far the log goes.
@@ -50,7 +50,7 @@ class Strangers {
   void ask_voters(const Electorate& electorate);
 
   Shared& shared_;
-  const Electorates& membership_;
+  const Electorates& electorates_;
   const Learner& learner_;
   std::optional<Doubt> doubt_;
   Timestamp ask_at_;           // The node repeats no question before this.

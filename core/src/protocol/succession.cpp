@@ -11,7 +11,7 @@ void Succession::begin(NodeId successor) {
   const auto refuse = [&](std::string why) {
     shared_.outbox.event(TransferEnded{successor, std::move(why)});
   };
-  const ElectoratePtr& electorate = membership_.newest();
+  const ElectoratePtr& electorate = electorates_.newest();
   if (electorate == nullptr || !electorate->has_member(shared_.options.id)) {
     return refuse("this node is not a member of a cluster: ask a member");
   }
@@ -102,7 +102,7 @@ const char* Succession::obstacle(NodeId node, Timestamp since) const {
     return " does not answer: check that it runs, and its network";
   }
   const PeerReport& report = *row->second.report;
-  const ElectoratePtr& electorate = membership_.newest();
+  const ElectoratePtr& electorate = electorates_.newest();
   if (!report.may_campaign || electorate == nullptr || !electorate->has_member(node)) {
     return " cannot lead now: its status says why";
   }

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "protocol/learner.hpp"
-#include "protocol/membership.hpp"
+#include "protocol/electorates.hpp"
 #include "protocol/peers.hpp"
 #include "protocol/shared.hpp"
 
@@ -16,9 +16,9 @@ namespace synod {
 // depend on any of this.
 class Succession {
  public:
-  Succession(Shared& shared, const Electorates& membership, const Learner& learner,
+  Succession(Shared& shared, const Electorates& electorates, const Learner& learner,
              const Peers& peers)
-      : shared_(shared), membership_(membership), learner_(learner), peers_(peers) {}
+      : shared_(shared), electorates_(electorates), learner_(learner), peers_(peers) {}
 
   // --- The node at which a transfer is asked for. Each begin() leads to a TransferEnded; those for
   // one successor at one time share it.
@@ -62,7 +62,7 @@ class Succession {
   [[nodiscard]] bool is_current(const Request& request) const;
 
   Shared& shared_;
-  const Electorates& membership_;
+  const Electorates& electorates_;
   const Learner& learner_;
   const Peers& peers_;
   std::optional<Wish> wish_;

@@ -8,7 +8,7 @@
 #include <synod/message.hpp>
 
 #include "base/mutants.hpp"
-#include "protocol/membership.hpp"
+#include "protocol/electorates.hpp"
 #include "protocol/round_ring.hpp"
 
 namespace synod {
@@ -29,12 +29,12 @@ class Witness {
   }
 
   void on(NodeId from, Incarnation incarnation, const Acceptance& acceptance,
-          const Electorates& membership, std::vector<PlacedEntry>& chosen) {
+          const Electorates& electorates, std::vector<PlacedEntry>& chosen) {
     const RoundNum end = std::min(acceptance.first.plus(acceptance.count), seen_.end());
     for (RoundNum round = std::max(acceptance.first, seen_.first()); round < end;
          round = round.next()) {
       Seen* seen = seen_.find(round);
-      const ElectoratePtr& electorate = membership.at(round);
+      const ElectoratePtr& electorate = electorates.at(round);
       // A leader with a lease expects only non-acceptors to count, and only if it showed them the
       // entry.
       if (seen != nullptr && electorate != nullptr &&

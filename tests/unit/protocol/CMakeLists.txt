@@ -12,7 +12,7 @@ synod_add_test(synod_unit_protocol LABEL unit
     lease_test.cpp
     log_time_test.cpp
     mandate_test.cpp
-    membership_test.cpp
+    electorates_test.cpp
     memories_test.cpp
     origins_test.cpp
     pace_test.cpp

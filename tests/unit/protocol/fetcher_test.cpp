@@ -70,8 +70,8 @@ class FetcherTest : public ::testing::Test {
   ClusterId cluster_;
   SnapshotSaver saver_{parts_.shared, cluster_};
   SnapshotReceiver receiver_{parts_.shared, saver_};
-  Electorates membership_;
-  Peers table_{parts_.shared, membership_};
+  Electorates electorates_;
+  Peers table_{parts_.shared, electorates_};
   Fetcher fetcher_{parts_.shared, table_, receiver_};
   const std::vector<NodeId> peers_ = {n(2), n(3)};
   NodeId asked_;
@@ -330,8 +330,8 @@ TEST_F(FetcherTest, AnotherSnapshotTakesThePlaceOfOneOnlyWhereThatIsNotGivenAnyM
 }
 
 TEST_F(FetcherTest, AsksAPeerThatAnswersInsteadOfASilentOne) {
-  membership_.found(genesis_of({1, 2, 3}));
-  membership_.extend(r(8), nullptr);
+  electorates_.found(genesis_of({1, 2, 3}));
+  electorates_.extend(r(8), nullptr);
   Echo echo{static_cast<std::uint64_t>(parts_.shared.now.microseconds()), {}};
   echo.report.applied = r(60);
   table_.hear(n(3), Incarnation(3), echo);

@@ -14,8 +14,8 @@ using namespace std::chrono_literals;
 class LeadershipTest : public ::testing::Test {
  protected:
   LeadershipTest() {
-    membership_.found(genesis_of({1, 2, 3, 4, 5}));
-    membership_.extend(r(10), nullptr);
+    electorates_.found(genesis_of({1, 2, 3, 4, 5}));
+    electorates_.extend(r(10), nullptr);
     parts_.pass(5s);
   }
   const Leader& leader() {
@@ -37,14 +37,14 @@ class LeadershipTest : public ::testing::Test {
   }
   bool campaigns_after(Duration time) {
     leader();
-    (void)canvass_.take_turn(membership_.newest().get(), r(0));
+    (void)canvass_.take_turn(electorates_.newest().get(), r(0));
     parts_.pass(time);
-    return canvass_.take_turn(membership_.newest().get(), r(0));
+    return canvass_.take_turn(electorates_.newest().get(), r(0));
   }
 
   Parts parts_;
-  Electorates membership_;
-  Peers peers_{parts_.shared, membership_};
+  Electorates electorates_;
+  Peers peers_{parts_.shared, electorates_};
   Leadership leadership_{parts_.shared, peers_};
   Canvass canvass_{parts_.shared, peers_, leadership_};
 };

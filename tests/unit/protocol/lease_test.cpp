@@ -25,8 +25,8 @@ class LeaseTest : public ::testing::Test {
   }
 
   Parts parts_;
-  Electorates membership_;
-  MasterLease lease_{parts_.shared, membership_};
+  Electorates electorates_;
+  MasterLease lease_{parts_.shared, electorates_};
 };
 
 TEST_F(LeaseTest, GrantsCountByClusterNumberAndMemory) {

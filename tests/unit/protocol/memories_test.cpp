@@ -13,8 +13,8 @@ constexpr Incarnation kAnotherMemory(333);
 class MemoriesTest : public ::testing::Test {
  protected:
   MemoriesTest() {
-    membership_.found(genesis_of({1, 2, 3}));
-    membership_.extend(r(10), nullptr);
+    electorates_.found(genesis_of({1, 2, 3}));
+    electorates_.extend(r(10), nullptr);
     memories_.count(r(1), true);
     EXPECT_EQ(memories_.further_losses(), -1) << "no other node was heard yet";
     for (const std::uint64_t id : {2, 3}) peers_.hear(n(id), memory_of(id), ReadQuery{});
@@ -22,15 +22,15 @@ class MemoriesTest : public ::testing::Test {
   }
 
   void admit(std::uint64_t id, Incarnation memory, std::uint64_t from) {
-    ASSERT_TRUE(membership_.readmit({n(id), memory_of(id), memory}, r(from - 1)));
+    ASSERT_TRUE(electorates_.readmit({n(id), memory_of(id), memory}, r(from - 1)));
     peers_.admitted(n(id));
-    membership_.extend(r(from + 10), nullptr);
+    electorates_.extend(r(from + 10), nullptr);
   }
 
   Parts parts_;
-  Electorates membership_;
-  Peers peers_{parts_.shared, membership_};
-  Memories memories_{parts_.shared, membership_, peers_};
+  Electorates electorates_;
+  Peers peers_{parts_.shared, electorates_};
+  Memories memories_{parts_.shared, electorates_, peers_};
 };
 
 TEST_F(MemoriesTest, AMemoryIsLostOnceItsNodeSpeaksWithAnotherOne) {
@@ -93,7 +93,7 @@ TEST_F(MemoriesTest, ASilentVoterCountsAsLost) {
 }
 
 TEST_F(MemoriesTest, ANodeIsHeardOnlyWithTheMemoryThatCounts) {
-  const Electorate& electorate = *membership_.at(r(1));
+  const Electorate& electorate = *electorates_.at(r(1));
   parts_.pass(kMoment);
   const Timestamp since = parts_.shared.now;
   EXPECT_EQ(peers_.heard_since(since, electorate), 0b001u) << "itself";

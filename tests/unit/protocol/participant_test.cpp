@@ -10,8 +10,8 @@ namespace {
 class ParticipantTest : public ::testing::Test {
  protected:
   void found() {
-    membership_.found(genesis_of({1, 2, 3}));
-    membership_.extend(r(1), nullptr);
+    electorates_.found(genesis_of({1, 2, 3}));
+    electorates_.extend(r(1), nullptr);
   }
   Participation participation() {
     participant_.update();
@@ -19,9 +19,9 @@ class ParticipantTest : public ::testing::Test {
   }
 
   Parts parts_;
-  Electorates membership_;
+  Electorates electorates_;
   Founding founding_{parts_.shared};
-  Participant participant_{parts_.shared, membership_, parts_.learner, founding_};
+  Participant participant_{parts_.shared, electorates_, parts_.learner, founding_};
 };
 
 TEST_F(ParticipantTest, AFounderVotesWhileItsStorageWorks) {
@@ -42,9 +42,9 @@ TEST_F(ParticipantTest, ANewMemoryVotesWhenTheLogAndItsAdmissionAreDurable) {
   found();
   EXPECT_EQ(participation(), Participation::kPassive);
   EXPECT_TRUE(participant_.seeks_admission());
-  ASSERT_TRUE(membership_.readmit({n(1), memory_of(1), Incarnation(7)}, r(1)));
+  ASSERT_TRUE(electorates_.readmit({n(1), memory_of(1), Incarnation(7)}, r(1)));
   parts_.apply_to(1);
-  membership_.extend(r(2), nullptr);
+  electorates_.extend(r(2), nullptr);
   parts_.learner.emit_mark();
   EXPECT_EQ(participation(), Participation::kPartiallyActive);
   EXPECT_TRUE(all_of<AdmissionRecord>(parts_.take().records).empty());

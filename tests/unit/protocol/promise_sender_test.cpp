@@ -20,8 +20,8 @@ class PromiseSenderTest : public ::testing::Test {
   }
 
   Parts parts_;
-  Electorates membership_;
-  Peers peers_{parts_.shared, membership_};
+  Electorates electorates_;
+  Peers peers_{parts_.shared, electorates_};
   PromiseSender sender_{parts_.shared, peers_};
 };
 

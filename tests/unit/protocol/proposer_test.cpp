@@ -11,12 +11,12 @@ class ProposerTest : public ::testing::Test {
  protected:
   ProposerTest() {
     parts_.state.window = 8;
-    membership_.found(genesis_of({1, 2, 3}));
+    electorates_.found(genesis_of({1, 2, 3}));
     extend();
   }
 
   void extend() {
-    membership_.extend(parts_.learner.applied().plus(parts_.state.window), parts_.state.cluster());
+    electorates_.extend(parts_.learner.applied().plus(parts_.state.window), parts_.state.cluster());
   }
   // Leads from `first` on, with the promises of nodes 1 and 2, which reported `accepted`.
   void lead(std::uint64_t first, std::vector<PlacedEntry> accepted = {}) {
@@ -36,7 +36,7 @@ class ProposerTest : public ::testing::Test {
   // Proposes everything that it can; the ids of the entries by round.
   std::map<RoundNum, EntryId> propose() {
     std::map<RoundNum, EntryId> ids;
-    while (auto batch = proposer_.next_batch(membership_.known_to())) {
+    while (auto batch = proposer_.next_batch(electorates_.known_to())) {
       RoundNum round = batch->first;
       for (const Entry& each : batch->entries) {
         ids[round] = each.id;
@@ -58,9 +58,9 @@ class ProposerTest : public ::testing::Test {
   std::vector<AppendFailed> failures() { return all_of<AppendFailed>(parts_.take().events); }
 
   Parts parts_;
-  Electorates membership_;
-  Peers peers_{parts_.shared, membership_};
-  Proposer proposer_{parts_.shared, membership_, parts_.learner, peers_};
+  Electorates electorates_;
+  Peers peers_{parts_.shared, electorates_};
+  Proposer proposer_{parts_.shared, electorates_, parts_.learner, peers_};
 };
 
 TEST_F(ProposerTest, ProposesARunWithinTheWindow) {
@@ -117,11 +117,11 @@ TEST_F(ProposerTest, AnEntryOfTheProtocolGoesFirst) {
 
 // H2: the promises of {1, 2} are no quorum of {3, 4, 5}: those are asked first, at the same number.
 TEST_F(ProposerTest, ARoundOfAnotherElectorateNeedsItsOwnPromises) {
-  membership_ = Electorates();
-  membership_.found(genesis_of({1, 2, 3}));
+  electorates_ = Electorates();
+  electorates_.found(genesis_of({1, 2, 3}));
   parts_.state.wanted = std::make_shared<const Cluster>(cluster_of({3, 4, 5}));
-  membership_.extend(r(2), parts_.state.wanted);
-  ASSERT_TRUE(membership_.change(change_to(*parts_.state.wanted, {4, 5}), r(1)));
+  electorates_.extend(r(2), parts_.state.wanted);
+  ASSERT_TRUE(electorates_.change(change_to(*parts_.state.wanted, {4, 5}), r(1)));
   extend();
   lead(1);
   for (std::uint64_t id = 1; id <= 4; ++id) append(id);

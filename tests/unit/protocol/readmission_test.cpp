@@ -13,8 +13,8 @@ constexpr Incarnation kNew(333);
 class ReadmissionTest : public ::testing::Test {
  protected:
   ReadmissionTest() {
-    membership_.found(genesis_of({1, 2, 3}));
-    membership_.extend(r(3), nullptr);
+    electorates_.found(genesis_of({1, 2, 3}));
+    electorates_.extend(r(3), nullptr);
   }
 
   // What node 3 is asked to send back; 0 where it is not asked.
@@ -34,8 +34,8 @@ class ReadmissionTest : public ::testing::Test {
   }
 
   Parts parts_;
-  Electorates membership_;
-  Readmission readmission_{parts_.shared, membership_, parts_.learner};
+  Electorates electorates_;
+  Readmission readmission_{parts_.shared, electorates_, parts_.learner};
 };
 
 TEST_F(ReadmissionTest, ALeaderProposesAMemoryThatAnsweredItsChallenge) {
@@ -83,8 +83,8 @@ TEST_F(ReadmissionTest, NothingHappensUnlessTheLastMemoryIsExpected) {
 TEST_F(ReadmissionTest, AMemoryThatWasLostAgainIsNotProposedInPlaceOfALaterOne) {
   (void)announce(kNew, memory_of(3), announce(kNew, memory_of(3)));
   constexpr Incarnation kLater(444);
-  ASSERT_TRUE(membership_.readmit({n(3), memory_of(3), kNew}, r(4)));
-  ASSERT_TRUE(membership_.readmit({n(3), kNew, kLater}, r(5)));
+  ASSERT_TRUE(electorates_.readmit({n(3), memory_of(3), kNew}, r(4)));
+  ASSERT_TRUE(electorates_.readmit({n(3), kNew, kLater}, r(5)));
   EXPECT_FALSE(propose().has_value());
   EXPECT_EQ(readmission_.deadline(), Timestamp::max());
 }
@@ -147,7 +147,7 @@ TEST_F(ReadmissionTest, AnOldOrAnEmptyVouchIsOfNoUse) {
   readmission_.on(Vouch{{n(1), memory_of(1), kNew}});  // Of this node, which is alive.
   EXPECT_FALSE(propose().has_value());
   readmission_.on(Vouch{{n(3), memory_of(3), kNew}});
-  ASSERT_TRUE(membership_.readmit({n(3), memory_of(3), kLater}, r(4)));
+  ASSERT_TRUE(electorates_.readmit({n(3), memory_of(3), kLater}, r(4)));
   readmission_.on(Vouch{{n(3), memory_of(3), kNew}});
   EXPECT_FALSE(propose().has_value()) << "another memory came first";
 }
@@ -155,7 +155,7 @@ TEST_F(ReadmissionTest, AnOldOrAnEmptyVouchIsOfNoUse) {
 // One that had to wait for the others could die meanwhile, and lose its memory.
 TEST_F(ReadmissionTest, NewMembersProveTogetherThatTheyAreAlive) {
   const auto wanted = std::make_shared<const Cluster>(cluster_of({1, 2, 3, 4, 5}));
-  membership_.extend(r(8), wanted);
+  electorates_.extend(r(8), wanted);
   const auto announce = [&](std::uint64_t id, std::uint64_t challenge) {
     readmission_.on(n(id), memory_of(id), Announcement{Incarnation(0), challenge});
   };
@@ -167,18 +167,18 @@ TEST_F(ReadmissionTest, NewMembersProveTogetherThatTheyAreAlive) {
   };
   parts_.pass(kMoment);
   const auto newcomers = [&](Timestamp since) {
-    return readmission_.newcomers(membership_.missing(), since);
+    return readmission_.newcomers(electorates_.missing(), since);
   };
   announce(4, 0);
   answer_all();
-  EXPECT_EQ(readmission_.silent(membership_.missing()), std::vector{n(5)});
+  EXPECT_EQ(readmission_.silent(electorates_.missing()), std::vector{n(5)});
   parts_.pass(parts_.shared.options.idle_interval);
   announce(5, 0);
   answer_all();
-  EXPECT_TRUE(readmission_.silent(membership_.missing()).empty());
+  EXPECT_TRUE(readmission_.silent(electorates_.missing()).empty());
   const Timestamp now = parts_.shared.now;
   EXPECT_FALSE(newcomers(now).has_value()) << "node 4 may have died";
-  readmission_.ask(membership_.missing());
+  readmission_.ask(electorates_.missing());
   answer_all();
   ASSERT_TRUE(newcomers(now).has_value());
   EXPECT_EQ(newcomers(now)->size(), 2u);
@@ -187,9 +187,9 @@ TEST_F(ReadmissionTest, NewMembersProveTogetherThatTheyAreAlive) {
 
 // The memory may be lost by then, and the change would need it.
 TEST_F(ReadmissionTest, NoMemberVouchesForANewOne) {
-  membership_.extend(r(8), std::make_shared<const Cluster>(cluster_of({1, 2, 3, 4})));
+  electorates_.extend(r(8), std::make_shared<const Cluster>(cluster_of({1, 2, 3, 4})));
   readmission_.on(Vouch{{n(4), Incarnation(0), kNew}});
-  EXPECT_FALSE(readmission_.newcomers(membership_.missing(), Timestamp()).has_value());
+  EXPECT_FALSE(readmission_.newcomers(electorates_.missing(), Timestamp()).has_value());
   EXPECT_FALSE(propose().has_value());
 }
 

@@ -10,8 +10,8 @@ namespace {
 class ReadsTest : public ::testing::Test {
  protected:
   ReadsTest() {
-    membership_.found(genesis_of({1, 2, 3}));
-    membership_.extend(r(64), nullptr);
+    electorates_.found(genesis_of({1, 2, 3}));
+    electorates_.extend(r(64), nullptr);
   }
   void begin(std::uint64_t ticket) { ASSERT_TRUE(reads_.begin({ticket, Timestamp::max()})); }
   // The nonces of the questions since the last look, and the tickets that became ready.
@@ -35,8 +35,8 @@ class ReadsTest : public ::testing::Test {
   }
 
   Parts parts_;
-  Electorates membership_;
-  Reads reads_{parts_.shared, membership_};
+  Electorates electorates_;
+  Reads reads_{parts_.shared, electorates_};
   std::uint64_t nonce_ = 0;
   std::vector<NodeId> asked_;
   std::vector<std::uint64_t> ready_;
@@ -136,11 +136,11 @@ TEST_F(ReadsTest, SaysWhatIsOpenOnceItHasWaited) {
 
 // Both clusters of the window are asked: the first open round is the old one's.
 TEST_F(ReadsTest, AsksTheClusterOfTheFirstOpenRound) {
-  membership_.found(genesis_of({1, 2, 3}));
+  electorates_.found(genesis_of({1, 2, 3}));
   const auto wanted = std::make_shared<const Cluster>(cluster_of({4, 5, 6}));
-  membership_.extend(r(7), wanted);
-  ASSERT_TRUE(membership_.change(change_to(*wanted, {4, 5, 6}), r(1)));
-  membership_.extend(r(64), wanted);
+  electorates_.extend(r(7), wanted);
+  ASSERT_TRUE(electorates_.change(change_to(*wanted, {4, 5, 6}), r(1)));
+  electorates_.extend(r(64), wanted);
   begin(1);
   settle(4, 5);
   EXPECT_NE(std::find(asked_.begin(), asked_.end(), n(2)), asked_.end());

@@ -12,12 +12,12 @@ class RemovalTest : public ::testing::Test {
  protected:
   RemovalTest() {
     const auto successors = std::make_shared<Cluster>(cluster_of({2, 3, 4}));
-    membership_.found(genesis_of({1, 2, 3, 4}));
-    membership_.extend(r(2), successors);
+    electorates_.found(genesis_of({1, 2, 3, 4}));
+    electorates_.extend(r(2), successors);
     MembersChange change = change_to(*successors, {});
-    change.wish = membership_.wishes();
-    EXPECT_TRUE(membership_.change(change, r(2)));
-    membership_.extend(r(3), successors);
+    change.wish = electorates_.wishes();
+    EXPECT_TRUE(electorates_.change(change, r(2)));
+    electorates_.extend(r(3), successors);
     parts_.apply_to(2);
     removal_.settle(false);
   }
@@ -30,8 +30,8 @@ class RemovalTest : public ::testing::Test {
   }
 
   Parts parts_{{1, 2, 3, 4}};
-  Electorates membership_;
-  Removal removal_{parts_.shared, membership_, parts_.learner};
+  Electorates electorates_;
+  Removal removal_{parts_.shared, electorates_, parts_.learner};
 };
 
 TEST_F(RemovalTest, IsReportedOnceWhenAQuorumHoldsEverythingDurably) {

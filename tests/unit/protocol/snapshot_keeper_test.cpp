@@ -10,8 +10,8 @@ namespace {
 class SnapshotKeeperTest : public ::testing::Test {
  protected:
   SnapshotKeeperTest() {
-    membership_.found(genesis_of({1, 2, 3}));
-    membership_.extend(r(64), nullptr);
+    electorates_.found(genesis_of({1, 2, 3}));
+    electorates_.extend(r(64), nullptr);
   }
   bool begins_at(std::uint64_t round) {
     parts_.apply_to(round);
@@ -21,9 +21,9 @@ class SnapshotKeeperTest : public ::testing::Test {
   }
 
   Parts parts_;
-  Electorates membership_;
+  Electorates electorates_;
   ClusterId cluster_ = identity_of(parts_.shared.options.cluster, genesis_of({1, 2, 3}));
-  SnapshotKeeper keeper_{parts_.shared, parts_.state, cluster_, membership_, parts_.learner};
+  SnapshotKeeper keeper_{parts_.shared, parts_.state, cluster_, electorates_, parts_.learner};
 };
 
 TEST_F(SnapshotKeeperTest, SavesOneAtATime) {

@@ -13,8 +13,8 @@ using namespace std::chrono_literals;
 class SuccessionTest : public ::testing::Test {
  protected:
   SuccessionTest() {
-    membership_.found(genesis_of({1, 2, 3}));
-    membership_.extend(r(110), nullptr);
+    electorates_.found(genesis_of({1, 2, 3}));
+    electorates_.extend(r(110), nullptr);
     parts_.apply_to(100);
   }
   void echo(std::uint64_t from, std::uint64_t applied) {
@@ -28,9 +28,9 @@ class SuccessionTest : public ::testing::Test {
   }
 
   Parts parts_;
-  Electorates membership_;
-  Peers peers_{parts_.shared, membership_};
-  Succession succession_{parts_.shared, membership_, parts_.learner, peers_};
+  Electorates electorates_;
+  Peers peers_{parts_.shared, electorates_};
+  Succession succession_{parts_.shared, electorates_, parts_.learner, peers_};
 };
 
 TEST_F(SuccessionTest, TheSuccessorMustAnswerAnewAndHaveCaughtUp) {

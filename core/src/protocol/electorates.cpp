@@ -1,4 +1,4 @@
-#include "protocol/membership.hpp"
+#include "protocol/electorates.hpp"
 
 #include <algorithm>
 #include <iterator>

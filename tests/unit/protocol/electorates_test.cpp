@@ -1,4 +1,4 @@
-#include "protocol/membership.hpp"
+#include "protocol/electorates.hpp"
 
 #include <gtest/gtest.h>
 
@@ -7,59 +7,59 @@
 namespace synod::testing {
 namespace {
 
-class MembershipTest : public ::testing::Test {
+class ElectoratesTest : public ::testing::Test {
  protected:
-  MembershipTest() { membership_.found(genesis_of({1, 2, 3})); }
+  ElectoratesTest() { electorates_.found(genesis_of({1, 2, 3})); }
 
-  void extend(std::uint64_t known_to) { membership_.extend(r(known_to), wanted_); }
+  void extend(std::uint64_t known_to) { electorates_.extend(r(known_to), wanted_); }
   void want(const Cluster& cluster) {
     wanted_ = std::make_shared<const Cluster>(cluster);
-    extend(membership_.known_to().value());
+    extend(electorates_.known_to().value());
   }
   // An entry of round 1.
   bool change(const Cluster& cluster, const std::vector<std::uint64_t>& newcomers = {}) {
     MembersChange change = change_to(cluster, newcomers);
-    change.wish = membership_.wishes();
-    return membership_.change(change, r(1));
+    change.wish = electorates_.wishes();
+    return electorates_.change(change, r(1));
   }
 
   std::shared_ptr<const Cluster> wanted_;
-  Electorates membership_;
+  Electorates electorates_;
 };
 
-TEST_F(MembershipTest, TheGenesisMapHoldsWhereTheStateNamesNoCluster) {
+TEST_F(ElectoratesTest, TheGenesisMapHoldsWhereTheStateNamesNoCluster) {
   extend(8);
-  EXPECT_EQ(membership_.known_to(), r(8));
-  EXPECT_EQ(membership_.at(r(1)), membership_.at(r(8)));
-  EXPECT_EQ(membership_.at(r(9)), nullptr);
-  EXPECT_EQ(membership_.at(r(1))->members(), (std::vector{n(1), n(2), n(3)}));
+  EXPECT_EQ(electorates_.known_to(), r(8));
+  EXPECT_EQ(electorates_.at(r(1)), electorates_.at(r(8)));
+  EXPECT_EQ(electorates_.at(r(9)), nullptr);
+  EXPECT_EQ(electorates_.at(r(1))->members(), (std::vector{n(1), n(2), n(3)}));
 }
 
-TEST_F(MembershipTest, AChangeBindsAboveEveryRoundThatIsSettled) {
+TEST_F(ElectoratesTest, AChangeBindsAboveEveryRoundThatIsSettled) {
   extend(4);
   want(cluster_of({1, 2}));
   extend(6);
-  EXPECT_TRUE(membership_.newest()->has_member(n(3))) << "no entry has changed the members yet";
-  EXPECT_NE(membership_.wanted(), nullptr);
+  EXPECT_TRUE(electorates_.newest()->has_member(n(3))) << "no entry has changed the members yet";
+  EXPECT_NE(electorates_.wanted(), nullptr);
   EXPECT_TRUE(change(cluster_of({1, 2})));
   extend(8);
-  EXPECT_TRUE(membership_.at(r(6))->has_member(n(3)));
-  EXPECT_FALSE(membership_.at(r(7))->has_member(n(3)));
-  EXPECT_EQ(membership_.newest(), membership_.at(r(8)));
-  EXPECT_EQ(membership_.last_change(), r(7));
-  EXPECT_EQ(membership_.wanted(), nullptr);
-  const std::vector<ClusterChanged> news = membership_.take_news();
+  EXPECT_TRUE(electorates_.at(r(6))->has_member(n(3)));
+  EXPECT_FALSE(electorates_.at(r(7))->has_member(n(3)));
+  EXPECT_EQ(electorates_.newest(), electorates_.at(r(8)));
+  EXPECT_EQ(electorates_.last_change(), r(7));
+  EXPECT_EQ(electorates_.wanted(), nullptr);
+  const std::vector<ClusterChanged> news = electorates_.take_news();
   ASSERT_EQ(news.size(), 1u);
   EXPECT_EQ(news[0].from, r(7));
-  membership_.forget_below(r(8));
-  EXPECT_EQ(membership_.at(r(6)), nullptr);
-  EXPECT_NE(membership_.at(r(8)), nullptr);
+  electorates_.forget_below(r(8));
+  EXPECT_EQ(electorates_.at(r(6)), nullptr);
+  EXPECT_NE(electorates_.at(r(8)), nullptr);
 }
 
 // It counts in quorums and cannot vote. A cluster of one that named a second member before it was
 // admitted stood still for ever, and so could never admit it.
 // Applies rounds as the replica does, and says which rounds ahead have how many members.
-class WindowRules : public MembershipTest {
+class WindowRules : public ElectoratesTest {
  protected:
   void begin(std::uint64_t window) { extend(window_ = window); }
   void apply_window(std::uint64_t window) { extend(++applied_ + (window_ = window)); }
@@ -71,8 +71,8 @@ class WindowRules : public MembershipTest {
   }
   std::string ahead() {
     std::string sizes;
-    for (RoundNum round = r(applied_ + 1); membership_.at(round) != nullptr; round = round.next()) {
-      sizes += std::to_string(membership_.at(round)->members().size());
+    for (RoundNum round = r(applied_ + 1); electorates_.at(round) != nullptr; round = round.next()) {
+      sizes += std::to_string(electorates_.at(round)->members().size());
     }
     return sizes;
   }
@@ -134,123 +134,123 @@ TEST_F(WindowRules, NoChangeTouchesARoundThatALargerWindowHasSettled) {
   EXPECT_EQ(ahead(), "45552");
 }
 
-TEST_F(MembershipTest, NewMembersAreAdmittedWithTheChange) {
+TEST_F(ElectoratesTest, NewMembersAreAdmittedWithTheChange) {
   extend(8);
   want(cluster_of({1, 2, 3, 4, 5}));
-  EXPECT_EQ(membership_.missing(), (std::vector{n(4), n(5)}));
+  EXPECT_EQ(electorates_.missing(), (std::vector{n(4), n(5)}));
   EXPECT_FALSE(change(cluster_of({1, 2, 3, 4, 5}), {4})) << "node 5 is missing";
-  EXPECT_EQ(membership_.last_chosen(n(4)), Incarnation(0)) << "it may lose its memory until then";
+  EXPECT_EQ(electorates_.last_chosen(n(4)), Incarnation(0)) << "it may lose its memory until then";
   EXPECT_TRUE(change(cluster_of({1, 2, 3, 4, 5}), {4, 5}));
-  EXPECT_FALSE(membership_.at(r(8))->has_member(n(4)));
-  EXPECT_NE(membership_.at(r(9))->bit_of(n(4), memory_of(4)), 0u);
-  EXPECT_TRUE(membership_.missing().empty());
+  EXPECT_FALSE(electorates_.at(r(8))->has_member(n(4)));
+  EXPECT_NE(electorates_.at(r(9))->bit_of(n(4), memory_of(4)), 0u);
+  EXPECT_TRUE(electorates_.missing().empty());
 }
 
 // A node may have lost its memory in between: nothing held the state to it.
-TEST_F(MembershipTest, AnOldChangeAdmitsNobody) {
+TEST_F(ElectoratesTest, AnOldChangeAdmitsNobody) {
   extend(8);
   want(cluster_of({1, 2, 3, 4}));
   MembersChange old = change_to(cluster_of({1, 2, 3, 4}), {4});
-  old.wish = membership_.wishes();
+  old.wish = electorates_.wishes();
   want(cluster_of({1, 2, 3}));
   want(cluster_of({1, 2, 3, 4}));
-  EXPECT_FALSE(membership_.change(old, r(1)));
+  EXPECT_FALSE(electorates_.change(old, r(1)));
   Electorates installed;
-  installed.restart(r(3), membership_.content(r(3)));
-  installed.extend(membership_.known_to(), wanted_);
-  EXPECT_EQ(installed.wishes(), membership_.wishes());
+  installed.restart(r(3), electorates_.content(r(3)));
+  installed.extend(electorates_.known_to(), wanted_);
+  EXPECT_EQ(installed.wishes(), electorates_.wishes());
   EXPECT_TRUE(change(cluster_of({1, 2, 3, 4}), {4}));
 }
 
-TEST_F(MembershipTest, AChangeThatTheStateNoLongerWantsHasNoEffect) {
+TEST_F(ElectoratesTest, AChangeThatTheStateNoLongerWantsHasNoEffect) {
   extend(8);
   want(cluster_of({1, 2, 3, 4}));
   want(cluster_of({1, 2}));
   EXPECT_FALSE(change(cluster_of({1, 2, 3, 4}), {4}));
-  EXPECT_FALSE(membership_.welcomes(n(4)));
+  EXPECT_FALSE(electorates_.welcomes(n(4)));
   EXPECT_TRUE(change(cluster_of({1, 2})));
   EXPECT_FALSE(change(cluster_of({1, 2}))) << "once";
 }
 
-TEST_F(MembershipTest, AReadmissionBindsFromItsRoundOn) {
+TEST_F(ElectoratesTest, AReadmissionBindsFromItsRoundOn) {
   extend(8);
-  EXPECT_TRUE(membership_.readmit({n(3), memory_of(3), Incarnation(7)}, r(1)));
-  EXPECT_EQ(membership_.last_chosen(n(3)), Incarnation(7));
+  EXPECT_TRUE(electorates_.readmit({n(3), memory_of(3), Incarnation(7)}, r(1)));
+  EXPECT_EQ(electorates_.last_chosen(n(3)), Incarnation(7));
   extend(12);
-  EXPECT_NE(membership_.at(r(8))->bit_of(n(3), memory_of(3)), 0u);
-  EXPECT_EQ(membership_.at(r(8))->bit_of(n(3), Incarnation(7)), 0u);
-  EXPECT_EQ(membership_.at(r(9))->bit_of(n(3), memory_of(3)), 0u);
-  EXPECT_NE(membership_.at(r(9))->bit_of(n(3), Incarnation(7)), 0u);
-  EXPECT_EQ(membership_.counts_from(n(3), Incarnation(7), r(1)), r(9));
-  EXPECT_FALSE(membership_.counts_from(n(3), memory_of(3), r(9)).has_value());
-  EXPECT_EQ(membership_.counts_from(n(1), memory_of(1), r(1)), r(1));
-  EXPECT_FALSE(membership_.counts_from(n(4), Incarnation(0), r(1)).has_value());
+  EXPECT_NE(electorates_.at(r(8))->bit_of(n(3), memory_of(3)), 0u);
+  EXPECT_EQ(electorates_.at(r(8))->bit_of(n(3), Incarnation(7)), 0u);
+  EXPECT_EQ(electorates_.at(r(9))->bit_of(n(3), memory_of(3)), 0u);
+  EXPECT_NE(electorates_.at(r(9))->bit_of(n(3), Incarnation(7)), 0u);
+  EXPECT_EQ(electorates_.counts_from(n(3), Incarnation(7), r(1)), r(9));
+  EXPECT_FALSE(electorates_.counts_from(n(3), memory_of(3), r(9)).has_value());
+  EXPECT_EQ(electorates_.counts_from(n(1), memory_of(1), r(1)), r(1));
+  EXPECT_FALSE(electorates_.counts_from(n(4), Incarnation(0), r(1)).has_value());
 }
 
 // Nothing happens unless the expected memory is the last one chosen.
-TEST_F(MembershipTest, AReadmissionThatExpectsAnotherMemoryHasNoEffect) {
+TEST_F(ElectoratesTest, AReadmissionThatExpectsAnotherMemoryHasNoEffect) {
   extend(8);
   want(cluster_of({1, 2, 3, 4}));
-  EXPECT_FALSE(membership_.readmit({n(3), Incarnation(6), Incarnation(7)}, r(1)));
-  EXPECT_TRUE(membership_.readmit({n(3), memory_of(3), Incarnation(8)}, r(1)));
-  EXPECT_FALSE(membership_.readmit({n(3), memory_of(3), Incarnation(9)}, r(1)));
-  EXPECT_EQ(membership_.last_chosen(n(3)), Incarnation(8));
-  EXPECT_FALSE(membership_.readmit({n(4), Incarnation(0), Incarnation(8)}, r(1)))
+  EXPECT_FALSE(electorates_.readmit({n(3), Incarnation(6), Incarnation(7)}, r(1)));
+  EXPECT_TRUE(electorates_.readmit({n(3), memory_of(3), Incarnation(8)}, r(1)));
+  EXPECT_FALSE(electorates_.readmit({n(3), memory_of(3), Incarnation(9)}, r(1)));
+  EXPECT_EQ(electorates_.last_chosen(n(3)), Incarnation(8));
+  EXPECT_FALSE(electorates_.readmit({n(4), Incarnation(0), Incarnation(8)}, r(1)))
       << "it is no member yet";
 }
 
 // A node that installs a snapshot in between must count the same memories as the others.
-TEST_F(MembershipTest, AChangeThatStillBindsRoundsIsKept) {
+TEST_F(ElectoratesTest, AChangeThatStillBindsRoundsIsKept) {
   extend(8);
-  EXPECT_TRUE(membership_.readmit({n(3), memory_of(3), Incarnation(7)}, r(1)));
+  EXPECT_TRUE(electorates_.readmit({n(3), memory_of(3), Incarnation(7)}, r(1)));
   extend(12);
-  EXPECT_TRUE(membership_.readmit({n(3), Incarnation(7), Incarnation(8)}, r(2)));
+  EXPECT_TRUE(electorates_.readmit({n(3), Incarnation(7), Incarnation(8)}, r(2)));
   extend(16);
-  EXPECT_TRUE(membership_.readmit({n(3), Incarnation(8), Incarnation(9)}, r(3)));
+  EXPECT_TRUE(electorates_.readmit({n(3), Incarnation(8), Incarnation(9)}, r(3)));
   extend(20);
-  membership_.restart(r(3), membership_.content(r(3)));
-  EXPECT_EQ(membership_.at(r(8))->incarnation_of(n(3)), memory_of(3));
-  EXPECT_EQ(membership_.at(r(9))->incarnation_of(n(3)), Incarnation(7));
-  EXPECT_EQ(membership_.at(r(13))->incarnation_of(n(3)), Incarnation(8));
-  EXPECT_EQ(membership_.at(r(17))->incarnation_of(n(3)), Incarnation(9));
+  electorates_.restart(r(3), electorates_.content(r(3)));
+  EXPECT_EQ(electorates_.at(r(8))->incarnation_of(n(3)), memory_of(3));
+  EXPECT_EQ(electorates_.at(r(9))->incarnation_of(n(3)), Incarnation(7));
+  EXPECT_EQ(electorates_.at(r(13))->incarnation_of(n(3)), Incarnation(8));
+  EXPECT_EQ(electorates_.at(r(17))->incarnation_of(n(3)), Incarnation(9));
 }
 
 // Of a node that comes back again and again only what can still matter is kept.
-TEST_F(MembershipTest, ChangesThatAnotherReplacedAreForgotten) {
+TEST_F(ElectoratesTest, ChangesThatAnotherReplacedAreForgotten) {
   for (std::uint64_t i = 0; i < 20; ++i) {
     const RoundNum chosen = r(10 * i + 1);
     extend(10 * i + 8);
-    const Incarnation last = membership_.last_chosen(n(3));
-    ASSERT_TRUE(membership_.readmit({n(3), last, Incarnation(500 + i)}, chosen));
+    const Incarnation last = electorates_.last_chosen(n(3));
+    ASSERT_TRUE(electorates_.readmit({n(3), last, Incarnation(500 + i)}, chosen));
   }
-  EXPECT_LE(membership_.content(r(191)).changes.size(), 2u);
-  EXPECT_FALSE(membership_.readmit({n(3), Incarnation(519), Incarnation(0)}, r(200)));
+  EXPECT_LE(electorates_.content(r(191)).changes.size(), 2u);
+  EXPECT_FALSE(electorates_.readmit({n(3), Incarnation(519), Incarnation(0)}, r(200)));
 }
 
 // Its directory may have been deleted. A cluster of one that named such a node again stood still.
-TEST_F(MembershipTest, AMemberThatLeftIsAdmittedAnew) {
+TEST_F(ElectoratesTest, AMemberThatLeftIsAdmittedAnew) {
   extend(4);
   want(cluster_of({1, 2}));
   EXPECT_TRUE(change(cluster_of({1, 2})));
-  EXPECT_TRUE(membership_.was_dismissed(n(3)));
-  EXPECT_EQ(membership_.last_chosen(n(3)), Incarnation(0));
+  EXPECT_TRUE(electorates_.was_dismissed(n(3)));
+  EXPECT_EQ(electorates_.last_chosen(n(3)), Incarnation(0));
   want(cluster_of({1, 2, 3}));
-  EXPECT_TRUE(membership_.welcomes(n(3)));
+  EXPECT_TRUE(electorates_.welcomes(n(3)));
   EXPECT_FALSE(change(cluster_of({1, 2, 3})));
   extend(12);
-  EXPECT_TRUE(membership_.change(
-      {cluster_of({1, 2, 3}), {{n(3), Incarnation(7)}}, membership_.wishes()}, r(5)));
-  EXPECT_FALSE(membership_.was_dismissed(n(3)));
+  EXPECT_TRUE(electorates_.change(
+      {cluster_of({1, 2, 3}), {{n(3), Incarnation(7)}}, electorates_.wishes()}, r(5)));
+  EXPECT_FALSE(electorates_.was_dismissed(n(3)));
   Electorates installed;
-  installed.restart(r(6), membership_.content(r(6)));
-  for (Electorates* const each : {&membership_, &installed}) {
+  installed.restart(r(6), electorates_.content(r(6)));
+  for (Electorates* const each : {&electorates_, &installed}) {
     each->extend(r(13), wanted_);
     EXPECT_EQ(each->at(r(13))->incarnation_of(n(3)), Incarnation(7));
   }
 }
 
 // One that only proposes does not vote, but the cluster may need it to go on.
-TEST_F(MembershipTest, AProposerIsAdmittedBeforeItTakesPart) {
+TEST_F(ElectoratesTest, AProposerIsAdmittedBeforeItTakesPart) {
   extend(4);
   Cluster cluster = cluster_of({1, 2, 3, 4});
   cluster.members.back().roles = {.propose = true, .accept = false, .learn = true};
@@ -262,49 +262,49 @@ TEST_F(MembershipTest, AProposerIsAdmittedBeforeItTakesPart) {
 }
 
 // H22: what need not intersect is refused, wherever it comes from; the cluster before stays.
-TEST_F(MembershipTest, AClusterThatCannotBeOneIsNotFollowed) {
+TEST_F(ElectoratesTest, AClusterThatCannotBeOneIsNotFollowed) {
   extend(4);
   Cluster bad = cluster_of({1, 2, 3});
   bad.policy = {1, 2};
   for (const Cluster& cluster : {bad, Cluster()}) {
     want(cluster);
-    EXPECT_EQ(membership_.wanted(), nullptr);
+    EXPECT_EQ(electorates_.wanted(), nullptr);
     EXPECT_FALSE(change(cluster));
-    EXPECT_EQ(membership_.newest(), membership_.at(r(1)));
-    EXPECT_NE(membership_.refusal(), "");
+    EXPECT_EQ(electorates_.newest(), electorates_.at(r(1)));
+    EXPECT_NE(electorates_.refusal(), "");
   }
 }
 
 // A node that installs a snapshot knows the same electorates as one that applied every round, also
 // if the state wants others by now.
-TEST_F(MembershipTest, ASnapshotHoldsTheElectoratesOfTheWindow) {
+TEST_F(ElectoratesTest, ASnapshotHoldsTheElectoratesOfTheWindow) {
   extend(9);
   want(cluster_of({1, 3}));
   EXPECT_TRUE(change(cluster_of({1, 3})));
-  EXPECT_TRUE(membership_.readmit({n(3), memory_of(3), Incarnation(7)}, r(5)));
+  EXPECT_TRUE(electorates_.readmit({n(3), memory_of(3), Incarnation(7)}, r(5)));
   extend(12);
   want(cluster_of({1, 2, 3}));
-  EXPECT_TRUE(membership_.readmit({n(3), Incarnation(7), Incarnation(8)}, r(6)));
+  EXPECT_TRUE(electorates_.readmit({n(3), Incarnation(7), Incarnation(8)}, r(6)));
   extend(14);
   for (const std::uint64_t round : {6, 10, 11, 13}) {
-    const MembershipContent content = membership_.content(r(round));
+    const MembershipContent content = electorates_.content(r(round));
     EXPECT_TRUE(content.is_sound(r(round)));
     Electorates installed;
     installed.restart(r(round), content);
     EXPECT_EQ(installed.known_to(), r(14));
     EXPECT_EQ(installed.content(r(round)), content);
     for (std::uint64_t at = round + 1; at <= 14; ++at) {
-      EXPECT_EQ(*installed.at(r(at))->cluster(), *membership_.at(r(at))->cluster()) << at;
+      EXPECT_EQ(*installed.at(r(at))->cluster(), *electorates_.at(r(at))->cluster()) << at;
       EXPECT_EQ(installed.at(r(at))->incarnation_of(n(3)),
-                membership_.at(r(at))->incarnation_of(n(3)))
+                electorates_.at(r(at))->incarnation_of(n(3)))
           << at;
     }
   }
 }
 
-TEST_F(MembershipTest, ASnapshotThatMakesNoSenseIsNoticed) {
+TEST_F(ElectoratesTest, ASnapshotThatMakesNoSenseIsNoticed) {
   extend(10);
-  const MembershipContent good = membership_.content(r(4));
+  const MembershipContent good = electorates_.content(r(4));
   EXPECT_TRUE(good.is_sound(r(4)));
   EXPECT_FALSE(good.is_sound(r(3))) << "round 4 has no cluster";
   EXPECT_FALSE(good.is_sound(r(11)));
