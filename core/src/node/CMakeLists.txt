@@ -2,6 +2,7 @@ find_package(absl REQUIRED)
 
 synod_add_library(node
   SOURCES
+    address_book.cpp
     append_waiters.cpp
     disk_watch.cpp
     log_questions.cpp

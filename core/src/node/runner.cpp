@@ -178,8 +178,7 @@ void Runner::Implementation::begin(Recovered recovered) {
   communicator_.start({options_.replica.cluster, options_.replica.id, options_.replica.incarnation},
                       receiver_);
   belong();
-  members_ = listed_members();
-  communicator_.reach(members_);
+  communicator_.reach(addresses_.members());
   busy_ = true;
   for (Hook& hook : hooks_) {
     hook.decoration->on_start(*hook.context);

@@ -46,7 +46,7 @@ void Runner::Implementation::obey(const Event& event) {
   } else if (const auto* failed = std::get_if<AppendFailed>(&event)) {
     on(*failed);
   } else if (const auto* ready = std::get_if<ReadReady>(&event)) {
-    on(*ready);
+    read_waiters_.end(ready->ticket, absl::OkStatus());
   } else if (const auto* read_failed = std::get_if<ReadFailed>(&event)) {
     on(*read_failed);
   } else if (const auto* taken = std::get_if<SnapshotTaken>(&event)) {

@@ -6,7 +6,6 @@
 // reads, runner_decorations.cpp the hooks.
 #pragma once
 
-#include <deque>
 #include <memory>
 #include <optional>
 #include <string>
@@ -16,9 +15,11 @@
 #include <synod/origin.hpp>
 #include <synod/runner.hpp>
 
+#include "node/address_book.hpp"
 #include "node/append_waiters.hpp"
 #include "node/disk_watch.hpp"
 #include "node/log_questions.hpp"
+#include "node/read_waiters.hpp"
 #include "node/snapshot_callers.hpp"
 #include "node/snapshot_holds.hpp"
 #include "node/snapshot_schedule.hpp"
@@ -100,10 +101,6 @@ class Runner::Implementation {
     AppendDone done;
     absl::StatusOr<AppendReceipt> result;
   };
-  struct ReadCompletion {
-    absl::AnyInvocable<void(absl::Status)> done;
-    absl::Status result;
-  };
   struct Retry {
     Timestamp due;
     WaiterHandle waiter;
@@ -154,8 +151,6 @@ class Runner::Implementation {
   void run_completions();
   void arm();
   void reach_members();
-  // Those that this node was configured with.
-  [[nodiscard]] std::vector<Member> listed_members() const;
   // More waits for the disk than this node may hold in memory.
   [[nodiscard]] bool disk_is_behind() const;
   [[nodiscard]] bool lacks_space() const { return write_again_ != Timestamp::max(); }
@@ -228,9 +223,7 @@ class Runner::Implementation {
   // --- Reads (runner_reads.cpp) ---
   void accept(ReadRequest request);
   bool offer(ReadRequest& request);
-  void on(const ReadReady& ready);
   void on(const ReadFailed& failed);
-  void complete_read(std::uint64_t ticket, absl::Status status);
   void end_reads();
 
   // --- Hooks (runner_decorations.cpp) ---
@@ -281,10 +274,7 @@ class Runner::Implementation {
   std::vector<Input> inputs_;
   std::vector<Completion> completions_;
   std::vector<Completion> completions_at_hand_;
-  std::vector<ReadCompletion> read_completions_;
-  std::vector<Member> members_;
-  std::shared_ptr<const Cluster> cluster_;  // Whose members are reached,
-  std::optional<Cluster> wanted_;           // and those that the state wants.
+  AddressBook addresses_{options_.replica.founders.members, options_.peers};
   ClusterId founded_;  // What the communicator was told.
 
   // Writes and snapshots.
@@ -303,6 +293,7 @@ class Runner::Implementation {
   SnapshotHolds holds_{storage_};
 
   // Those that wait.
+  ReadWaiters read_waiters_;
   AppendWaiters waiters_;
   std::vector<Retry> retries_;               // A heap, the earliest on top.
   std::vector<WaiterHandle> resumed_;        // To be attempted in this turn.
@@ -316,9 +307,6 @@ class Runner::Implementation {
   std::optional<AppendError> row_failed_;
   bool table_changed_ = false;  // In a way that the own row may have gone.
   std::vector<WaiterHandle> without_number_;
-
-  std::deque<absl::AnyInvocable<void(absl::Status)>> read_waiters_;  // By ticket.
-  std::uint64_t first_ticket_ = 1;                                   // Of the front one.
 };
 
 template <class Work>

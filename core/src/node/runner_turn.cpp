@@ -273,11 +273,7 @@ void Runner::Implementation::run_completions() {
     completion.done(std::move(completion.result));
   }
   completions_at_hand_.clear();
-  for (ReadCompletion& completion : std::exchange(read_completions_, {})) {
-    if (completion.done) {
-      completion.done(std::move(completion.result));
-    }
-  }
+  read_waiters_.run_completions();
 }
 
 void Runner::Implementation::belong() {
@@ -291,12 +287,6 @@ void Runner::Implementation::belong() {
   }
 }
 
-std::vector<Member> Runner::Implementation::listed_members() const {
-  std::vector<Member> listed = options_.replica.founders.members;
-  listed.insert(listed.end(), options_.peers.begin(), options_.peers.end());
-  return listed;
-}
-
 bool Runner::Implementation::disk_is_behind() const {
   return writes_.bytes() > options_.replica.limits.unwritten_bytes_max;
 }
@@ -306,36 +296,7 @@ void Runner::Implementation::reach_members() {
     return;
   }
   const ReplicaView view = replica_->view();
-  const bool same_wish =
-      view.wanted == nullptr ? !wanted_.has_value() : wanted_.has_value() && *wanted_ == *view.wanted;
-  if (view.cluster == nullptr || (view.cluster == cluster_ && same_wish)) {
-    return;
-  }
-  cluster_ = view.cluster;
-  wanted_ = view.wanted != nullptr ? std::optional(*view.wanted) : std::nullopt;
-  // A node that the state wants as a member may not know this one.
-  std::vector<Member> reached = wanted_.has_value() ? wanted_->members : std::vector<Member>();
-  reached.insert(reached.end(), cluster_->members.begin(), cluster_->members.end());
-  // A member is where the state says, or, if that is older, where this node's list does: all are tried, the
-  // state's first. Otherwise an old machine that comes back would be taken for the one that replaced it.
-  // Those that left may still ask.
-  for (const Member& member : reached) {
-    std::erase_if(members_, [&](const Member& known) { return known.id == member.id; });
-  }
-  const auto add = [this](const Member& member) {
-    const bool is_known = std::ranges::any_of(members_, [&](const Member& known) {
-      return known.id == member.id && (member.address.empty() || known.address == member.address);
-    });
-    if (!is_known) members_.push_back(member);
-  };
-  const std::vector<Member> list = listed_members();
-  for (const Member& member : reached) {
-    add(member);
-    for (const Member& listed : list) {
-      if (listed.id == member.id) add(listed);
-    }
-  }
-  communicator_.reach(members_);
+  if (addresses_.follow(view.cluster, view.wanted)) communicator_.reach(addresses_.members());
 }
 
 // --- Time ----------------------------------------------------------------------------------------

@@ -4,8 +4,10 @@ endif()
 
 synod_add_test(synod_unit_node LABEL unit
   SOURCES
+    address_book_test.cpp
     append_waiters_test.cpp
     disk_watch_test.cpp
+    read_waiters_test.cpp
     retry_test.cpp
     snapshot_holds_test.cpp
     snapshot_schedule_test.cpp

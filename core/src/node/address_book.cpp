@@ -1,0 +1,41 @@
+#include "node/address_book.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace synod {
+
+AddressBook::AddressBook(std::vector<Member> founders, const std::vector<Member>& peers)
+    : listed_(std::move(founders)) {
+  listed_.insert(listed_.end(), peers.begin(), peers.end());
+  members_ = listed_;
+}
+
+bool AddressBook::follow(const std::shared_ptr<const Cluster>& cluster, const Cluster* wanted) {
+  const bool is_same_wish = wanted == nullptr ? !wanted_.has_value() : wanted_ == *wanted;
+  if (cluster == nullptr || (cluster == cluster_ && is_same_wish)) return false;
+  cluster_ = cluster;
+  wanted_ = wanted != nullptr ? std::optional(*wanted) : std::nullopt;
+  // A node that the state wants as a member may not know this one.
+  std::vector<Member> reached = wanted != nullptr ? wanted->members : std::vector<Member>();
+  reached.insert(reached.end(), cluster->members.begin(), cluster->members.end());
+  for (const Member& member : reached) {
+    std::erase_if(members_, [&](const Member& known) { return known.id == member.id; });
+  }
+  for (const Member& member : reached) {
+    add(member);
+    for (const Member& listed : listed_) {
+      if (listed.id == member.id) add(listed);
+    }
+  }
+  return true;
+}
+
+void AddressBook::add(const Member& member) {
+  const bool is_known = std::ranges::any_of(members_, [&](const Member& known) {
+    return known.id == member.id && (member.address.empty() || known.address == member.address);
+  });
+  if (!is_known) members_.push_back(member);
+}
+
+}  // namespace synod
