@@ -29,6 +29,7 @@ synod_add_library(protocol
     proposer_telling.cpp
     readmission.cpp
     reads.cpp
+    reconfiguration.cpp
     removal.cpp
     replica.cpp
     replica_beats.cpp

@@ -80,6 +80,15 @@ AcceptorSet Peers::heard_since(Timestamp since, const Electorate& electorate) co
   return heard;
 }
 
+bool Peers::heard_quorums(Timestamp since, bool has_mandate, NodeId without) const {
+  const ElectoratePtr& electorate = electorates_.newest();
+  if (electorate == nullptr) return false;
+  const AcceptorSet heard = heard_since(since, *electorate) &
+                            ~electorate->bit_of(without, electorate->incarnation_of(without));
+  return (has_mandate || electorate->is_phase1_quorum(heard)) &&
+         electorate->is_phase2_quorum(heard);
+}
+
 bool Peers::is_cut_off(Timestamp since, const Electorate& electorate) const {
   AcceptorSet reached = electorate.bit_of(shared_.options.id, shared_.options.incarnation);
   for (const auto& [node, row] : rows_) {

@@ -60,6 +60,9 @@ class Peers {
 
   // The voters, this node among them, that spoke since then with the memory that counts.
   [[nodiscard]] AcceptorSet heard_since(Timestamp since, const Electorate& electorate) const;
+  // Whether those of the newest electorate, less `without`, form quorums: of phase 2 if this node
+  // has a mandate, otherwise of both phases.
+  [[nodiscard]] bool heard_quorums(Timestamp since, bool has_mandate, NodeId without = {}) const;
   // Whether quorums of both phases have lately echoed this node's beats.
   [[nodiscard]] bool reaches_quorums(const Electorate& electorate) const;
   // Whether this node heard of the memory of every other voter.

@@ -77,6 +77,7 @@ Replica::Implementation::Implementation(const ReplicaOptions& options, StateMach
       fetcher_(shared_, peers_, snapshots_.receiver()),
       founding_(shared_),
       readmission_(shared_, electorates_, learner_),
+      reconfiguration_(shared_, cluster_id_, electorates_, peers_, readmission_),
       participant_(shared_, electorates_, learner_, founding_),
       removal_(shared_, electorates_, learner_),
       memories_(shared_, electorates_, peers_),
@@ -149,7 +150,7 @@ void Replica::Implementation::settle() {
   learner_.emit_mark();
   learner_.refresh_gaps();
   proposer_.tell_origins();
-  watch_cluster();
+  reconfiguration_.report();
   beat();
   greet();
   removal_.settle(fetcher_.is_behind(learner_.applied()));
@@ -315,8 +316,8 @@ Timestamp Replica::Implementation::deadline() const {
   }
   if (participant_.seeks_admission()) deadline = std::min(deadline, readmission_.announce_at());
   if (electorates_.newest() != nullptr) deadline = std::min(deadline, greet_at_);
-  deadline =
-      std::min({deadline, ask_next_members_at_, removal_.deadline(), succession_.deadline()});
+  deadline = std::min(
+      {deadline, reconfiguration_.deadline(), removal_.deadline(), succession_.deadline()});
   // Never in the past: what is due was looked at in this turn.
   constexpr Duration kBreath = Duration(200);
   return std::max(deadline, shared_.now.after(kBreath));

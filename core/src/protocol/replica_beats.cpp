@@ -33,7 +33,7 @@ PeerReport Replica::Implementation::report() const {
 void Replica::Implementation::limit_rate() {
   std::uint64_t rate = snapshots_.sender().rate_max();
   for (const auto& [node, row] : peers_.rows()) {
-    const bool is_fresh = row.reached_at >= lately();
+    const bool is_fresh = row.reached_at >= shared_.lately();
     if (is_fresh && row.report.has_value()) rate = lower_rate(rate, row.report->rate_max);
   }
   proposer_.set_rate_max(rate);

@@ -17,13 +17,13 @@
 #include "protocol/allowance.hpp"
 #include "protocol/canvass.hpp"
 #include "protocol/election.hpp"
+#include "protocol/electorates.hpp"
 #include "protocol/fetcher.hpp"
 #include "protocol/founding.hpp"
 #include "protocol/leadership.hpp"
 #include "protocol/learner.hpp"
 #include "protocol/lease.hpp"
 #include "protocol/log_time.hpp"
-#include "protocol/electorates.hpp"
 #include "protocol/memories.hpp"
 #include "protocol/participant.hpp"
 #include "protocol/peers.hpp"
@@ -31,6 +31,7 @@
 #include "protocol/proposer.hpp"
 #include "protocol/readmission.hpp"
 #include "protocol/reads.hpp"
+#include "protocol/reconfiguration.hpp"
 #include "protocol/removal.hpp"
 #include "protocol/shared.hpp"
 #include "protocol/snapshot_keeper.hpp"
@@ -111,8 +112,6 @@ class Replica::Implementation {
   [[nodiscard]] bool catches_up() const;
   void resign(const CoordNum& to, AppendErrorKind kind);
   void directive(DirectiveKind kind, RoundNum round, CoordNum coord);
-  // Within four idle intervals: every node that runs speaks more often.
-  [[nodiscard]] Timestamp lately() const { return shared_.now.after(-4 * shared_.options.idle_interval); }
   [[nodiscard]] bool is_free_to_campaign() const;
   // Requires: may_campaign().
   [[nodiscard]] bool is_cut_off() const;
@@ -156,7 +155,8 @@ class Replica::Implementation {
   void apply(const PlacedEntry& placed);
   void eject(const std::string& reason);
   [[nodiscard]] bool may_fetch() const {
-    return learner_.has_state() && electorates_.genesis().has_value() && !snapshots_.is_installing();
+    return learner_.has_state() && electorates_.genesis().has_value() &&
+           !snapshots_.is_installing();
   }
   [[nodiscard]] bool lacks_state() const {
     if (SYNOD_MUTANT("ejected-node-waits")) return false;
@@ -174,7 +174,7 @@ class Replica::Implementation {
   void replay(Recovered recovered);
   // One for each kind of record: one that is not replayed would be forgotten with the next start.
   void replay(const IdentityRecord& /*identity*/) {}  // The options say it.
-  void replay(const GenesisRecord& /*genesis*/) {}  // Before the snapshot.
+  void replay(const GenesisRecord& /*genesis*/) {}    // Before the snapshot.
   void replay(const PromiseRecord& promise) { acceptor_.restore(promise); }
   void replay(const AcceptedRecord& accepted) { acceptor_.restore(accepted); }
   void replay(const CommittedRecord& committed);
@@ -205,7 +205,6 @@ class Replica::Implementation {
   // Whether a message counts although this node does not know its sender (H29).
   [[nodiscard]] bool believes(NodeId stranger, const Message& message);
   void hear(From from, const Message& message);
-  [[nodiscard]] bool heard_quorums(Timestamp since, bool has_mandate, NodeId without = {}) const;
   void ask_for_signs_of_life(NodeId without);
   // What concerns a founding never comes here.
   template <class Genesis>
@@ -236,11 +235,6 @@ class Replica::Implementation {
   [[nodiscard]] bool halted() const { return !violation_.empty(); }
 
   // replica_members.cpp: how members come and go.
-  void watch_cluster();
-  [[nodiscard]] bool wants_other_members() const {
-    return electorates_.wanted() != nullptr || !electorates_.refusal().empty();
-  }
-  [[nodiscard]] std::string objection() const;
   void greet();
   void call(std::vector<NodeId> nodes);
   void admit_others();
@@ -268,6 +262,7 @@ class Replica::Implementation {
   Fetcher fetcher_;
   Founding founding_;
   Readmission readmission_;
+  Reconfiguration reconfiguration_;
   Participant participant_;
   Removal removal_;
   Memories memories_;
@@ -288,7 +283,7 @@ class Replica::Implementation {
   Standing standing_ = Standing::kDisoriented;
   std::string ejected_;  // Why the node has no state; empty if it has one, or never had.
   Timestamp greet_at_;
-  Timestamp ask_for_life_at_;  // When this node may ask the members to speak.
+  Timestamp ask_for_life_at_;       // When this node may ask the members to speak.
   Timestamp asked_for_cluster_at_;  // When a node without a cluster last asked for this one.
   bool told_of_losses_ = false;
   RoundNum highest_seen_;
@@ -310,14 +305,6 @@ class Replica::Implementation {
   RoundNum asked_to_settle_;
   Timestamp asked_until_;  // A node that still wants it asks again before that.
   Timestamp ask_to_settle_at_;
-
-  // The members that the state wants: when they were asked for a sign of life, and when to ask them next.
-  Timestamp asked_next_members_at_ = Timestamp::max();
-  Timestamp ask_next_members_at_ = Timestamp::max();
-  std::uint32_t next_members_asked_ = 0;
-  std::optional<std::uint64_t> wish_seen_;
-  Timestamp warn_of_objection_at_ = Timestamp::max();
-  std::string last_objection_;  // That was told.
 
   RoundNum replayed_mark_;  // While the journal is read back.
 

@@ -107,7 +107,7 @@ void Replica::Implementation::tell_of_the_cluster(const Speaker& speaker, const 
   GenesisNote note;
   note.answer_wanted = false;
   if (speaker.reached) note.reaches = speaker.incarnation;
-  note.lives = heard_quorums(shared_.now.after(-32 * shared_.options.retransmit_after), false);
+  note.lives = peers_.heard_quorums(shared_.now.after(-32 * shared_.options.retransmit_after), false);
   note.map = *electorates_.genesis();
   shared_.outbox.send_after_records(speaker.id, std::move(note));
   if (!note.lives) ask_for_signs_of_life(speaker.id);
@@ -128,17 +128,6 @@ void Replica::Implementation::ask_for_signs_of_life(NodeId without) {
 void Replica::Implementation::hear(From from, const Message& message) {
   readmission_.heard(from.first, from.second);
   peers_.hear(from.first, from.second, message);
-}
-
-// Whether this node heard quorums of both phases since then, or, where it has its mandate, of the second
-// alone. Its own vote counts if it has one; that of `without` does not.
-bool Replica::Implementation::heard_quorums(Timestamp since, bool has_mandate, NodeId without) const {
-  const ElectoratePtr& electorate = electorates_.newest();
-  if (electorate == nullptr) return false;
-  const AcceptorSet heard = peers_.heard_since(since, *electorate) &
-                            ~electorate->bit_of(without, electorate->incarnation_of(without));
-  return (has_mandate || electorate->is_phase1_quorum(heard)) &&
-         electorate->is_phase2_quorum(heard);
 }
 
 // --- Genesis and participation.
@@ -282,7 +271,7 @@ ReplicaView Replica::Implementation::view() const {
   const ElectoratePtr& electorate = next != nullptr ? next : electorates_.newest();
   if (electorate != nullptr) view.cluster = electorate->cluster();
   view.wanted = electorates_.wanted();
-  view.members_detail = last_objection_;
+  view.members_detail = reconfiguration_.last_objection();
   view.silent.assign(memories_.silent().begin(), memories_.silent().end());
   view.further_losses = static_cast<std::uint64_t>(std::max(memories_.further_losses(), 0));
   view.sessions = learner_.origins().sessions().count;

@@ -40,7 +40,7 @@ void Replica::Implementation::on(From from, const Prepare& prepare) {
     directive(DirectiveKind::kPrepare, prepare.round, prepare.coord);
     if (!repeated) canvass_.stand_back(from.first);
     std::vector<Promise> pages = acceptor_.pages(prepare, std::move(promising->vote));
-    const bool is_needed = !heard_quorums(lately(), false, from.first);
+    const bool is_needed = !peers_.heard_quorums(shared_.lately(), false, from.first);
     if (!promises_.send({prepare.coord, prepare.page, repeated, is_needed}, std::move(pages)))
       beat_soon();
     // What this node leads with is outranked by its own word.
@@ -187,7 +187,7 @@ bool Replica::Implementation::is_free_to_campaign() const {
 // their leader (H15).
 bool Replica::Implementation::is_cut_off() const {
   const ElectoratePtr& electorate = electorates_.at(learner_.applied().next());
-  return !leader().is_known() && peers_.is_cut_off(lately(), *electorate) &&
+  return !leader().is_known() && peers_.is_cut_off(shared_.lately(), *electorate) &&
          !SYNOD_MUTANT("deaf-node-campaigns");
 }
 
@@ -218,7 +218,7 @@ void Replica::Implementation::consider_campaign() {
   // only it can settle.
   if (proposer_.wants_renewal() && !election_.is_running()) {
     // It gives up its number with the campaign, so it must be able to win.
-    const bool can_win = heard_quorums(shared_.now.after(-2 * shared_.beat()), false);
+    const bool can_win = peers_.heard_quorums(shared_.now.after(-2 * shared_.beat()), false);
     if (catches_up() || !may_campaign() || !can_win) proposer_.postpone_renewal();
   }
   if (proposer_.wants_mandate() && is_free_to_campaign() && is_cut_off()) {
@@ -229,7 +229,7 @@ void Replica::Implementation::consider_campaign() {
   // An append that is to gain leadership takes it even from a leader that works, but only if
   // this node has lately heard enough nodes to elect another one, and does not wait for a snapshot.
   const auto may_take_over = [this] {
-    return heard_quorums(lately(), false) && !snapshots_.receiver().is_fetching();
+    return peers_.heard_quorums(shared_.lately(), false) && !snapshots_.receiver().is_fetching();
   };
   const bool insists =
       proposer_.wants_mandate() && !proposer_.leads() && (!leader().is_known() || may_take_over());

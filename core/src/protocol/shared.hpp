@@ -123,6 +123,8 @@ struct Shared {
   [[nodiscard]] Duration slow_beat() const {
     return std::min(options.quorum_timeout, options.idle_interval);
   }
+  // Within four idle intervals: every node that runs speaks more often.
+  [[nodiscard]] Timestamp lately() const { return now.after(-4 * options.idle_interval); }
 
   // Whether an operation of the disk that began then has taken too long to wait for it.
   [[nodiscard]] bool hangs(Timestamp began) const {

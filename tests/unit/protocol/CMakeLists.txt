@@ -21,6 +21,7 @@ synod_add_test(synod_unit_protocol LABEL unit
     proposer_test.cpp
     readmission_test.cpp
     reads_test.cpp
+    reconfiguration_test.cpp
     removal_test.cpp
     replica_hazards_test.cpp
     replica_test.cpp
