@@ -50,6 +50,10 @@ std::optional<int> Canvass::rank(const Electorate& electorate, RoundNum applied)
     const PeerReport& report = *row.report;
     reached |= electorate.bit_of(node, row.memory);
     if (report.trust > Duration::zero()) continue;
+    // 1. The peer reports that it has no leader. 2. It elects one, and its later echoes are lost.
+    // 3. This node hears of that leader from a third node, and would unseat it.
+    const Leader& known = leadership_.view();
+    if (known.is_known() && row.reached_at < known.since) continue;
     vacant |= electorate.bit_of(node, row.memory);
     const bool is_ahead = report.applied > applied || (report.applied == applied && node < self);
     if (report.may_campaign && is_ahead) ++better;

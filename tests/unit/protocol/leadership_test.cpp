@@ -153,5 +153,18 @@ TEST_F(LeadershipTest, TheStatusShowsWhichWayEachLinkWorks) {
   EXPECT_EQ(peers_.status(parts_.shared.now.after(3s))[0].link, PeerLink::kDown);
 }
 
+// Found by a seed, in which the leader's own old echo counted against it.
+TEST_F(LeadershipTest, AReportFromBeforeAnElectionDoesNotCountAgainstItsWinner) {
+  leader();
+  echo(2, none());
+  echo(3, none());
+  parts_.pass(10ms);
+  echo(4, route(2, 1));
+  EXPECT_FALSE(campaigns_after(200ms));
+  echo(2, none());
+  echo(3, none());
+  EXPECT_TRUE(campaigns_after(200ms));
+}
+
 }  // namespace
 }  // namespace synod::testing
