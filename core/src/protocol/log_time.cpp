@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <bit>
 #include <functional>
+#include <utility>
 
 #include <synod/probe.hpp>
 
@@ -49,6 +50,9 @@ Duration Timekeeper::measured(const Electorate& electorate) const {
 }
 
 std::optional<TimeStep> Timekeeper::due(const Electorate& electorate, Duration shortest_timeout) {
+  if (shortest_timeout < std::exchange(shortest_timeout_, shortest_timeout)) {
+    rests_until_ = ask_at_ = Timestamp();
+  }
   if (shared_.now < due_at(shortest_timeout)) return std::nullopt;
   const Duration step = step_max(shortest_timeout);
   // Not sooner: what passes between the question and the next step is counted by none.

@@ -49,6 +49,7 @@ class Timekeeper {
   Timestamp since_;
   Timestamp rests_until_;  // After a proposal.
   Timestamp ask_at_;
+  Duration shortest_timeout_ = Duration::max();  // From which these two pauses were computed.
   std::vector<Answer> answers_;  // At most one a node.
 };
 

@@ -44,6 +44,14 @@ class TimekeeperTest : public ::testing::Test {
   Timekeeper keeper_{shared_};
 };
 
+TEST_F(TimekeeperTest, AShorterTimeoutDoesNotWaitForThePauseOfALongOne) {
+  shared_.now = Timestamp().after(10min);
+  EXPECT_EQ(keeper_.due(*electorate_, 24h), std::nullopt);
+  EXPECT_EQ(sent().size(), 1u);  // It is lost.
+  EXPECT_EQ(due_at(10min + 1s), std::nullopt);
+  EXPECT_EQ(sent().size(), 1u);
+}
+
 TEST_F(TimekeeperTest, AsksOnceAQuarterOfTheTimeoutHasPassed) {
   EXPECT_EQ(due_at(1900ms), std::nullopt);
   EXPECT_TRUE(sent().empty());
