@@ -1,4 +1,4 @@
-// Appends that wait for a round, in the order in which they came.
+// Appends that wait for a round, mostly in the order in which they came.
 #pragma once
 
 #include <algorithm>
@@ -37,6 +37,18 @@ class AppendQueue {
     } else {
       waiting_[--head_] = std::move(append);
     }
+  }
+
+  // Overtakes the entries of the state, and no others. It leaves one of them before itself, so they
+  // get at least half of the rounds.
+  void push_early(Append append) {
+    std::size_t behind = 0;  // The last entry that came early, plus one.
+    for (std::size_t i = 0; i < size() && i <= behind + 1; ++i) {
+      if (waiting_[head_ + i].entry.kind != EntryKind::kState) behind = i + 1;
+    }
+    const auto place = static_cast<std::ptrdiff_t>(std::min(behind + 1, size()));
+    push_front(std::move(append));
+    std::rotate(begin(), begin() + 1, begin() + 1 + place);
   }
 
   // Cheap at the front, where appends are taken from nearly always.

@@ -18,7 +18,9 @@ bool Proposer::enqueue(Append&& append) {
     return false;
   }
   queue_bytes_ += bytes;
-  queue_.push_back(std::move(append));
+  // Steps of time go first, so a lease would expire while its extension waits behind the clients.
+  const bool is_early = append.entry.kind == EntryKind::kComponent;
+  is_early ? queue_.push_early(std::move(append)) : queue_.push_back(std::move(append));
   return true;
 }
 

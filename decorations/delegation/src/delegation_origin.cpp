@@ -48,7 +48,9 @@ AppendVerdict Delegation::Implementation::on_append(const AppendRequest& request
     copy->second.deadline = std::max(copy->second.deadline, request.deadline);
     return AppendVerdict::kTaken;
   }
-  if (!may_forward()) {
+  // A lease must not expire because its extension waits behind the clients.
+  const bool is_urgent = request.entry.kind == EntryKind::kComponent && leader.is_another();
+  if (!may_forward() && !is_urgent) {
     backlog_.push_back({id, request.deadline, request.entry.payload.size()});
     wake(context_->now().after(options_.resend_after));
     return AppendVerdict::kHeld;
