@@ -36,7 +36,7 @@ struct PeerStatus {
   RoundNum retained_from;              // It no longer has earlier entries; 0 if unknown.
   std::optional<Duration> round_trip;  // Empty unless the link is up.
   bool votes = false;          // The link is up, and the peer says that it is not passive.
-  bool has_caught_up = false;  // The link is up, and the peer is at most two windows behind.
+  bool has_caught_up = false;  // The link is up, and the peer keeps up with this node.
   // It answers, may propose, reaches a quorum and has caught up: it could take over now.
   bool could_lead = false;
   Duration write_time = Duration::zero();  // As it last reported it; see ReplicaStatus.

@@ -45,6 +45,8 @@ bool Peers::on(NodeId node, const Echo& echo, RoundNum applied_here) {
   // Under load even a follower that keeps up is behind by up to two windows.
   const std::uint64_t window = electorates_.known_to().above(applied_here);
   row.has_caught_up = applied_here.above(echo.report.applied) <= 2 * window;
+  row.keeps_up = echo.report.applied >= row.applied_here.value_or(applied_here);
+  row.applied_here = applied_here;
   row.reached_at = sent_at;
   row.round_trip = shared_.now.since(sent_at);
   row.shortest_round_trip =
@@ -176,7 +178,9 @@ std::vector<PeerStatus> Peers::status(Timestamp now) const {
     peer.link = PeerLink::kUp;
     peer.round_trip = row.round_trip;
     peer.votes = !row.is_passive();
-    peer.has_caught_up = row.has_caught_up;
+    // In a short log, a new node that has nothing is within two windows too.
+    const bool is_acceptor = electorates_.newest()->cluster()->find(node)->roles.accept;
+    peer.has_caught_up = row.has_caught_up && (is_acceptor || row.keeps_up);
     peer.write_time = row.report->write_time;
   }
   return peers;

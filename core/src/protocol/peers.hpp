@@ -26,6 +26,9 @@ class Peers {
     Timestamp loaded_at = {};              // When this node last sent it a large repeat or promise.
     RoundNum retained_from = {};           // From its last answer to a fetch.
     std::optional<Timestamp> gone_at = {};  // When the communicator last reported it gone.
+    // It had all that this node had applied at the echo before, or at this one if it is the first.
+    bool keeps_up = false;
+    std::optional<RoundNum> applied_here = {};  // When its last echo came.
     bool has_caught_up = false;             // With this node, when its last echo came.
 
     [[nodiscard]] bool is_passive() const { return report.has_value() && !report->may_vote; }

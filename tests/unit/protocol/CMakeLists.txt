@@ -17,6 +17,7 @@ synod_add_test(synod_unit_protocol LABEL unit
     origins_test.cpp
     pace_test.cpp
     participant_test.cpp
+    peers_test.cpp
     promise_sender_test.cpp
     proposer_test.cpp
     readmission_test.cpp

@@ -71,7 +71,8 @@ class WindowRules : public ElectoratesTest {
   }
   std::string ahead() {
     std::string sizes;
-    for (RoundNum round = r(applied_ + 1); electorates_.at(round) != nullptr; round = round.next()) {
+    for (RoundNum round = r(applied_ + 1); electorates_.at(round) != nullptr;
+         round = round.next()) {
       sizes += std::to_string(electorates_.at(round)->members().size());
     }
     return sizes;
