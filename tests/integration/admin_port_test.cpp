@@ -59,8 +59,13 @@ TEST_F(AdminPortTest, ServesANodeOfAnyState) {
   EXPECT_EQ(person.receive(), "ok leader=1");
   EXPECT_THAT(person.ask("snapshot"), StartsWith("ok snapshot round="));
   const std::string backups = directory_.part(NodeId(8));
-  EXPECT_THAT(person.ask("backup " + backups), StartsWith("ok backup=" + backups));
-  EXPECT_FALSE(std::filesystem::is_empty(backups));
+  for (int i = 0; i < 5; ++i) {
+    ASSERT_TRUE(node_->async_append(Deposit{1}, asio::use_future).get().ok());
+    EXPECT_THAT(person.ask("backup " + backups), StartsWith("ok backup=" + backups));
+  }
+  const std::filesystem::directory_iterator files(backups);
+  const auto is_backup = [](const auto& file) { return file.path().filename() != "lock"; };
+  EXPECT_EQ(std::count_if(begin(files), end(files), is_backup), 5);
   EXPECT_THAT(person.ask("leader transfer 7"), StartsWith("failed node 7 is not a member"));
   EXPECT_EQ(admin_.async_ask("leader", asio::use_future).get(), "ok leader=1");
 }
@@ -70,7 +75,8 @@ TEST_F(AdminPortTest, SaysWhatItUnderstands) {
   Operator person(path_);
   EXPECT_THAT(person.ask("help"), StartsWith("ok commands: status; leader [transfer N]"));
   EXPECT_THAT(person.ask(std::string("\0\xff", 2)), StartsWith("error this node lacks"));
-  EXPECT_EQ(person.ask("leader 2"), "error these words do not fit. Say: leader [transfer N]");
+  EXPECT_EQ(person.ask("leader 2"), "error wrong arguments. Usage: leader [transfer N]");
+  EXPECT_THAT(person.ask("backup stale"), HasSubstr("absolute path"));
   EXPECT_THAT(person.ask(""), StartsWith("error"));
   EXPECT_THAT(person.ask(std::string(5000, 'x')), HasSubstr("at most 4096 bytes"));
   EXPECT_EQ(person.receive(), "");
@@ -82,7 +88,8 @@ TEST_F(AdminPortTest, IsPrivateBoundedAndGoneWithTheNode) {
   EXPECT_EQ(std::filesystem::status(path_).permissions(), perms::owner_read | perms::owner_write);
   std::vector<std::unique_ptr<Operator>> people;
   for (int i = 0; i < 17; ++i) people.push_back(std::make_unique<Operator>(path_));
-  EXPECT_THAT(people.back()->receive(), HasSubstr("16 connections"));
+  EXPECT_THAT(people.back()->ask("leader"), StartsWith("ok "));
+  EXPECT_THAT(people.front()->receive(), HasSubstr("16 connections"));
   EXPECT_TRUE(node_->async_shut_down(asio::use_future).get().ok());
   threads_.finish();  // Idle connections do not keep the program running.
   EXPECT_FALSE(std::filesystem::exists(path_));

@@ -12,6 +12,8 @@
 namespace synod {
 
 struct BackupOptions {
+  static constexpr std::uint32_t kKeepAll = UINT32_MAX;
+
   // How many backups of this cluster stay in the directory: those of the highest rounds. At
   // least 1.
   std::uint32_t keep = 3;

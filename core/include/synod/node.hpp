@@ -299,9 +299,11 @@ class Node {
           node_calls::back_up(core, directory, options, std::move(done));
         });
   }
+  // The same, and it removes no older backup.
   template <class Token>
   auto async_back_up(std::string directory, Token&& token) {
-    return async_back_up(std::move(directory), BackupOptions(), std::forward<Token>(token));
+    return async_back_up(std::move(directory), {.keep = BackupOptions::kKeepAll},
+                         std::forward<Token>(token));
   }
   // Installs a snapshot that a node of this cluster took, if it is newer than the node's state, once the
   // storage holds it.

@@ -17,10 +17,10 @@ namespace {
 
 using Forms = std::vector<std::string_view>;
 
-absl::Status words_do_not_fit() { return absl::InvalidArgumentError("these words do not fit"); }
+absl::Status wrong_arguments() { return absl::InvalidArgumentError("wrong arguments"); }
 
 void tell_status(const NodeCorePtr& core, Command command) {
-  if (command.words.size() > 1) return command.done(words_do_not_fit());
+  if (command.words.size() > 1) return command.done(wrong_arguments());
   node_calls::status(core, [done = std::move(command.done)](const NodeStatus& status) mutable {
     done(status_line(status));
   });
@@ -35,7 +35,7 @@ void tell_leader(const NodeCorePtr& core, Command command) {
   }
   std::uint64_t id = 0;
   if (words.size() != 3 || words[1] != "transfer" || !absl::SimpleAtoi(words[2], &id)) {
-    return command.done(words_do_not_fit());
+    return command.done(wrong_arguments());
   }
   node_calls::transfer_leadership(
       core, NodeId(id), [id, done = std::move(command.done)](absl::Status status) mutable {
@@ -44,7 +44,7 @@ void tell_leader(const NodeCorePtr& core, Command command) {
 }
 
 void save_snapshot(const NodeCorePtr& core, Command command) {
-  if (command.words.size() > 1) return command.done(words_do_not_fit());
+  if (command.words.size() > 1) return command.done(wrong_arguments());
   node_calls::take_snapshot(core, [done = std::move(command.done)](const auto& taken) mutable {
     taken.ok() ? done("snapshot round=" + to_string(taken->round)) : done(taken.status());
   });
@@ -53,13 +53,16 @@ void save_snapshot(const NodeCorePtr& core, Command command) {
 // After the read, the backup contains every entry that was acknowledged before the command.
 void save_backup(const NodeCorePtr& core, Command command) {
   const bool is_stale = command.words.size() == 3 && command.words[2] == "stale";
-  if (command.words.size() != 2 && !is_stale) return command.done(words_do_not_fit());
+  if (command.words.size() != 2 && !is_stale) return command.done(wrong_arguments());
+  if (!command.words[1].starts_with('/')) {
+    return command.done(absl::InvalidArgumentError("the directory must be an absolute path"));
+  }
   auto then = [weak = std::weak_ptr(core),
                command = std::move(command)](absl::Status read) mutable {
     const NodeCorePtr node = weak.lock();
     if (node == nullptr) return command.done(absl::CancelledError("the node has stopped"));
     if (!read.ok()) return command.done(std::move(read));
-    node_calls::back_up(node, command.words[1], {},
+    node_calls::back_up(node, command.words[1], {.keep = BackupOptions::kKeepAll},
                         [done = std::move(command.done)](const auto& backup) mutable {
                           if (!backup.ok()) return done(backup.status());
                           done("backup=" + backup->path + " round=" + to_string(backup->round) +
@@ -99,7 +102,7 @@ std::string admin_answer(const absl::StatusOr<std::string>& result, const std::s
   const std::string reason = reason_line(result.status());
   if (error.has_value())
     return (error->fate == Fate::kDidNotHappen ? "failed " : "unknown ") + reason;
-  return absl::IsInvalidArgument(result.status()) ? "error " + reason + ". Say: " + usage
+  return absl::IsInvalidArgument(result.status()) ? "error " + reason + ". Usage: " + usage
                                                   : "failed " + reason;
 }
 

@@ -138,8 +138,12 @@ class AdminPort::Listener : public std::enable_shared_from_this<Listener> {
     if (core == nullptr || !acceptor_.is_open()) return;
     std::erase_if(talks_, [](const auto& talk) { return talk.expired(); });
     const auto talk = std::make_shared<AdminTalk>(std::move(socket), core);
+    // Connections that are idle, or whose commands hang, must not lock an operator out.
     if (talks_.size() >= kOperatorsMax) {
-      return talk->say_last("failed the admin port has 16 connections already: close one of them");
+      if (const auto oldest = talks_.front().lock()) {
+        oldest->say_last("unknown the port has 16 connections, and has closed the oldest");
+      }
+      talks_.erase(talks_.begin());
     }
     talks_.push_back(talk);
     talk->read_line();
@@ -152,9 +156,12 @@ class AdminPort::Listener : public std::enable_shared_from_this<Listener> {
   std::vector<std::weak_ptr<AdminTalk>> talks_;
 };
 
+// This may be the last hold on the core, which must end on its strand.
 AdminPort::~AdminPort() {
-  if (listener_ == nullptr) return;
-  post_to(node_calls::executor_of(core_), [listener = listener_] { listener->close(); });
+  const asio::any_io_executor strand = node_calls::executor_of(core_);
+  post_to(strand, [core = std::move(core_), listener = std::move(listener_)] {
+    if (listener != nullptr) listener->close();
+  });
 }
 
 absl::Status AdminPort::listen(const std::string& path) {

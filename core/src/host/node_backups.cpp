@@ -25,12 +25,16 @@ void NodeBackups::back_up(std::string directory, BackupOptions options, Done don
   if (options.keep == 0) {
     return done(absl::InvalidArgumentError("BackupOptions::keep must be at least 1"));
   }
-  if (waiting_.size() >= kWaitingBackupsMax) {
-    return done(absl::UnavailableError("too many backups wait for the one into " +
-                                       running_->request.directory + ": check that disk"));
+  if (waiting_.size() + without_snapshot_ >= kWaitingBackupsMax) {
+    return done(absl::UnavailableError(
+        running_.has_value() ? "too many backups wait for the one into " +
+                                   running_->request.directory + ": check that disk"
+                             : "too many backups wait for a snapshot: wait for their answers"));
   }
+  ++without_snapshot_;
   runner_.take_snapshot([this, request = Request{std::move(directory), options, std::move(done)}](
                             const absl::StatusOr<SavedSnapshot>& saved) mutable {
+    --without_snapshot_;
     saved.ok() ? add(std::move(request)) : request.done(saved.status());
   });
 }

@@ -62,6 +62,7 @@ class NodeBackups {
   Storage& storage_;
   Warn warn_;
   std::deque<Request> waiting_;
+  std::size_t without_snapshot_ = 0;  // Requests that will wait once their snapshot is saved.
   std::optional<Running> running_;
   bool has_warned_ = false;  // Since the last automatic backup that succeeded.
   bool is_stopping_ = false;

@@ -14,9 +14,12 @@ class CoreLink final : public NodeLink {
 
   Timestamp now() const override { return AsioRuntime::boot_time(); }
   void run(absl::AnyInvocable<void(absl::StatusOr<Decorations>)> work) override {
-    const NodeCorePtr core = core_.lock();
+    NodeCorePtr core = core_.lock();
     if (core == nullptr) return work(absl::CancelledError("the node has stopped"));
     core->run([core = core.get(), work = std::move(work)]() mutable { work(core->decorations()); });
+    // This may be the last hold on the core, which must end on its strand.
+    const asio::any_io_executor strand = core->strand();
+    post_to(strand, [core = std::move(core)] {});
   }
 
  private:

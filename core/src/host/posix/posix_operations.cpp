@@ -97,6 +97,26 @@ Descriptor& Descriptor::operator=(Descriptor&& other) noexcept {
   return *this;
 }
 
+// A new directory survives a power failure only if its parent is synced.
+static absl::Status create_durably(const std::filesystem::path& path) {
+  std::error_code error;
+  std::vector<std::filesystem::path> parents;  // Of the directories that do not exist yet.
+  std::filesystem::path each = std::filesystem::absolute(path, error);
+  for (; each.has_relative_path() && !std::filesystem::exists(each, error);) {
+    parents.push_back(each = each.parent_path());
+  }
+  std::filesystem::create_directories(path, error);
+  if (error) return failure("create " + path.string(), error.value());
+  for (const std::filesystem::path& parent : parents) {
+    // A process may be allowed to create a directory in one that it cannot read.
+    const Descriptor opened(::open(parent.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+    if (opened.is_open() && retried([&] { return ::fsync(opened.number()); }) != 0) {
+      return absl::UnknownError(failure("sync " + parent.string(), errno).message());
+    }
+  }
+  return absl::OkStatus();
+}
+
 absl::Status Directory::open() {
   if (directory_.is_open()) return absl::OkStatus();
   const int number =
@@ -119,9 +139,7 @@ absl::Status Directory::lock() {
     return absl::FailedPreconditionError("another process uses the directory " + path_ +
                                          ": stop it, or start this node with its own directory");
   };
-  std::error_code error;
-  std::filesystem::create_directories(path_, error);
-  if (error) return failure("create " + path_, error.value());
+  if (absl::Status status = create_durably(path_); !status.ok()) return status;
   if (absl::Status status = open(); !status.ok()) return status;
   const int directory = directory_.number();
   if (retried([&] { return ::flock(directory, LOCK_EX | LOCK_NB); }) != 0 && errno == EWOULDBLOCK) {
