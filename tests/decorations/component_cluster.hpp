@@ -11,6 +11,7 @@
 #include <vector>
 
 #include <gtest/gtest.h>
+#include <synod/component_access.hpp>
 #include <synod/decorations/recommended.hpp>
 #include <synod/node_link.hpp>
 #include <synod/state_adapter.hpp>
@@ -85,6 +86,14 @@ class ComponentCluster : public ScriptedCluster {
     const auto answer = std::make_shared<std::optional<bool>>();
     count_later(id, [answer](bool ok) { *answer = ok; });
     return wait(answer);
+  }
+
+  // Cuts node `id` off when node 1 applies the next entry of the component C.
+  template <class C>
+  void isolate_at_next_entry(std::uint64_t id) {
+    world.watcher = [this, id, is_cut = false](NodeId at, const Event& event) mutable {
+      if (at == NodeId(1) && may_change<C>(event) && !std::exchange(is_cut, true)) isolate(id);
+    };
   }
 
   // Begins a call of a decoration at node `id`.

@@ -37,6 +37,7 @@ class FakeContext final : public DecorationContext {
   std::vector<PeerStatus> peers() const override { return table; }
   const StateMachine& state() const override { return no_state; }
   void read(ReadRequest request) override { reads.push_back(std::move(request)); }
+  std::string address_refusal(const std::string&) const override { return {}; }
   Prng& prng() override { return random; }
   void append(AppendRequest request) override { appends.push_back(std::move(request)); }
   void resume(const EntryId& id) override { resumed.push_back(id); }

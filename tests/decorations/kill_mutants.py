@@ -49,6 +49,8 @@ MUTANTS = {
         "leases", "Leases.*", "  content.token = round.value();", ""),
     "old-roster-takes-effect": (
         "membership", "Membership.*", "entry.version != version_ + 1", "false"),
+    "winner-tries-again": (
+        "membership", "Membership.*", "*winner == author", "false"),
     "dead-voters-count": (
         "membership", "Membership.*", "ready >= quorum", "true"),
     "adaptation-ignores-the-bounds": (

@@ -201,12 +201,12 @@ TEST(Leases, OfCommandsExpireUnlessACommandExtendsThem) {
     EXPECT_EQ(cluster.say(3, "lease extend door " + token), taken);
   }
   EXPECT_THAT(cluster.say(1, "lease release door 1"), HasSubstr("another holder"));
-  EXPECT_EQ(cluster.say(1, "leases"), "leases=1 door=token-" + token);
+  EXPECT_EQ(cluster.say(1, "leases"), "leases=1 door=token-" + token + ",for-4s");
   cluster.run(7s);
   EXPECT_EQ(cluster.say(1, "leases"), "leases=0");
   for (const char* line :
        {"lease", "lease take a", "lease take a 5", "lease extend a", "leases a"}) {
-    EXPECT_EQ(cluster.say(1, line), "failed these words do not fit") << line;
+    EXPECT_EQ(cluster.say(1, line), "failed wrong arguments") << line;
   }
 }
 
@@ -216,6 +216,69 @@ TEST(Leases, OfAProgramCannotBeEndedByACommand) {
   const Lease lease = cluster.take(2, 5s).value();
   EXPECT_THAT(cluster.say(1, "lease release till"), HasSubstr("a program at node 2"));
   EXPECT_TRUE(cluster.state(1).leases.is_held("till", lease.token()));
+  (void)cluster.say(1, "lease release till " + std::to_string(lease.token()) + " force");
+  EXPECT_TRUE(cluster.run_until(1s, [&] { return lease.has_ended(); }));
+}
+
+TEST(Leases, AreReleasedAfterALongOutageOfTheirNode) {
+  LeaseCluster<> cluster(3);
+  cluster.begin();
+  Lease lease = cluster.take(3, 1h).value();
+  ASSERT_TRUE(cluster.count_at(1));
+  cluster.isolate(3);
+  lease.release();
+  cluster.run(1min);
+  cluster.isolate(3, false);
+  EXPECT_TRUE(cluster.run_until(20s, [&] { return cluster.state(3).told == "+till -till "; }));
+}
+
+TEST(Leases, ATakeThatFailedLeavesNoHolder) {
+  LeaseCluster<> cluster(3);
+  cluster.begin();
+  cluster.isolate_at_next_entry<Leases>(3);
+  (void)cluster.take(3, 1h);
+  cluster.run(1min);
+  cluster.isolate(3, false);
+  EXPECT_TRUE(cluster.run_until(20s, [&] { return cluster.state(1).told == "+till -till "; }));
+}
+
+struct NarrowTills : Tills {
+  std::uint64_t concurrency() const { return 2; }
+};
+
+// Keeps so many appends under way at node 1, and counts them.
+std::shared_ptr<std::uint64_t> crowd_of_clients(LeaseCluster<NarrowTills>& cluster, int clients) {
+  struct Client {
+    LeaseCluster<NarrowTills>* cluster;
+    std::weak_ptr<std::uint64_t> count;
+    void operator()(bool ok) const {
+      if (const auto served = count.lock(); served && ok) ++*served, cluster->count_later(1, *this);
+    }
+  };
+  const auto count = std::make_shared<std::uint64_t>(0);
+  for (int i = 0; i < clients; ++i) cluster.count_later(1, Client{&cluster, count});
+  return count;
+}
+
+TEST(Leases, DoNotWaitBehindClients) {
+  LeaseCluster<NarrowTills> cluster(3);
+  cluster.begin();
+  const Lease lease = cluster.take(1, 2s).value();
+  const auto served = crowd_of_clients(cluster, 3000);
+  EXPECT_FALSE(cluster.run_until(6s, [&] { return !lease.is_held(); }));
+  EXPECT_LT(*served, 9000u) << "Each client waits for longer than the lease lasts.";
+}
+
+TEST(Leases, LeaveHalfOfTheRoundsToClients) {
+  LeaseCluster<NarrowTills> cluster(3);
+  cluster.begin();
+  std::vector<Lease> leases;
+  for (int i = 0; i < 30; ++i) leases.push_back(cluster.take(1, 3s, std::to_string(i)).value());
+  cluster.world.network.set_conditions({.delay_min = 40ms});
+  const auto served = crowd_of_clients(cluster, 20);
+  const RoundNum before = cluster.node(1).applied();
+  cluster.run(5s);
+  EXPECT_GE(*served * 5, cluster.node(1).applied().above(before) * 2);
 }
 
 // Each node wants the lease all the time, and keeps it until it is lost. Holders are cut off,

@@ -173,6 +173,45 @@ TEST(Membership, ACallEndsIfALaterChangeUndoesIt) {
   EXPECT_TRUE(absl::IsAborted(cluster.wait(added)));
 }
 
+TEST(Membership, ALateNodeDoesNotMakeItsChangeASecondTime) {
+  StaffedCluster cluster(5);
+  cluster.begin();
+  cluster.isolate_at_next_entry<Membership>(2);
+  const auto removed = cluster.ask(2, removing(5));
+  cluster.run(1s);
+  if (removed->has_value()) GTEST_SKIP() << "Without delegation, node 2 applies its entry first.";
+  EXPECT_TRUE(cluster.change(1, MemberChange().add(NodeId(5), "")).ok());
+  cluster.isolate(2, false);
+  EXPECT_TRUE(absl::IsAborted(cluster.wait(removed)));
+  cluster.run(3s);
+  EXPECT_EQ(cluster.members_at(1), "1 2 3 4 5");
+}
+
+TEST(Membership, TheOldNodeStaysIfItsReplacementIsWithdrawnAfterItsPromotion) {
+  StaffedCluster cluster;
+  cluster.begin();
+  const auto replacement = MemberChange().replace(NodeId(3), NodeId(4), "d").within(5s);
+  EXPECT_TRUE(change_goes_on(cluster.change(1, replacement)));
+  EXPECT_TRUE(change_goes_on(cluster.change(1, MemberChange().promote(NodeId(4)).force())));
+  ASSERT_EQ(cluster.state(1).members.cluster()->find(NodeId(3)), nullptr);
+  const auto unrelated = MemberChange().add_learner(NodeId(5), "e").within(1s);
+  EXPECT_TRUE(change_goes_on(cluster.change(1, unrelated)));
+  EXPECT_TRUE(cluster.change(1, removing(4)).ok());
+  EXPECT_EQ(cluster.members_at(1), "1 2 3 (5)");
+}
+
+TEST(Membership, ALearnerThatDoesNotReachAVoterIsNotPromoted) {
+  StaffedCluster cluster;
+  cluster.begin();
+  cluster.world.network.cut(NodeId(4), NodeId(3));
+  cluster.start_spare(4);
+  EXPECT_THAT(message_of(cluster.change(1, adding(4).within(10s))),
+              HasSubstr("node 4 does not reach node 3"));
+  EXPECT_EQ(cluster.members_at(1), "1 2 3 (4)");
+  cluster.world.network.cut(NodeId(4), NodeId(3), false);
+  EXPECT_TRUE(cluster.change(1, adding(4)).ok());
+}
+
 TEST(Membership, AWipedMemberThatWasAddedIsAdmittedAgain) {
   StaffedCluster cluster;
   cluster.begin();
@@ -198,7 +237,7 @@ TEST(Membership, TakesCommands) {
             "1=,voter,self,leader 2=,voter,up,weight-2 3=c,voter,up");
   for (const char* words : {"", " force", " add", " add 4", " add 4=", " add x=a", " remove 3 4",
                             " weight 2=-1", " quorums 3", "s 1"}) {
-    EXPECT_EQ(cluster.say(1, std::string("member") + words), "failed these words do not fit");
+    EXPECT_EQ(cluster.say(1, std::string("member") + words), "failed wrong arguments");
   }
 }
 
@@ -221,6 +260,8 @@ TEST(MemberChange, SaysWhyItDoesNotFit) {
       {three, MemberChange().set_quorums({2, 1}).force(), "no acceptor in common"},
       {three, MemberChange().add(NodeId(4), std::string(257, 'a')), "256 bytes"},
       {flexible, adding(4), "Add it as a learner"},
+      {replacing, MemberChange().replace(NodeId(4), NodeId(5), "e"), "node 4 does not vote"},
+      {replacing, MemberChange().replace(NodeId(33), NodeId(4), "d"), "node 33 is not a member"},
       {replacing, MemberChange().add(NodeId(5), "d"), "node 4 has the address d"},
       {replacing, MemberChange().replace(NodeId(3), NodeId(5), "e"), "to replace node 3"}};
   for (const auto& [roster, change, why] : cases) {

@@ -63,7 +63,17 @@ TEST(NodeComponents, WorkFromACoroutine) {
   const auto first = open_shop(threads.io, options_of(NodeId(1), {members[0]}), members[0]);
   const auto second = open_shop(
       threads.io, {.id = NodeId(2), .cluster = "accounts", .peers = {members[0]}}, members[1]);
+  const auto warnings = std::make_shared<std::string>();
+  first->on_event([warnings](const Event& event) {
+    if (const auto* const warning = std::get_if<Warning>(&event)) *warnings += warning->text;
+  });
   asio::co_spawn(threads.io, run_the_shop(*first, members[1]), asio::use_future).get();
+  for (const char* wrong : {"banana", "127.0.0.1", "127.0.0.1:99999", ":7101"}) {
+    const absl::Status added = async_add_member(*first, NodeId(3), wrong, asio::use_future).get();
+    EXPECT_TRUE(absl::IsInvalidArgument(added)) << wrong << ": " << added;
+  }
+  auto warned = first->async_read([&](const Shop&) { return *warnings; }, asio::use_future);
+  EXPECT_NE(warned.get().value().find("still has the option found_alone"), std::string::npos);
 
   const NodeStatus status = first->async_status(asio::use_future).get();
   EXPECT_EQ(status.concurrency, 16u);
@@ -95,8 +105,16 @@ TEST(NodeComponents, ACallSaysWhichDecorationIsMissing) {
   const std::vector<Member> members = members_on_free_ports(1);
   Node<Shop> node(threads.io, options_of(NodeId(1), members), tcp(members[0].address), memory());
   ASSERT_TRUE(node.async_start(asio::use_future).get().ok());
-  const absl::Status status = async_remove_member(node, NodeId(2), asio::use_future).get();
-  EXPECT_NE(status.message().find("lacks the decoration membership"), std::string::npos) << status;
+  const NodeId id(2);
+  std::future<absl::Status> calls[] = {
+      async_remove_member(node, id, asio::use_future),
+      async_replace_member(node, id, NodeId(3), "there", asio::use_future),
+      async_promote_member(node, id, asio::use_future),
+      async_set_address(node, id, "there", asio::use_future),
+      async_set_weights(node, {{id, 2}}, asio::use_future)};
+  for (auto& call : calls) {
+    EXPECT_NE(call.get().message().find("lacks the decoration membership"), std::string::npos);
+  }
 }
 
 }  // namespace

@@ -68,6 +68,10 @@ class Communicator {
   // left but may still ask. A member may be listed several times, with different addresses: try each.
   // Called on every change.
   virtual void reach(const std::vector<Member>& members) = 0;
+  // Why no node could be called at `address`, for a person; empty if its form is right.
+  [[nodiscard]] virtual std::string address_refusal(const std::string& /*address*/) const {
+    return {};
+  }
   // Nothing is received after it, nothing more is sent.
   virtual void stop() = 0;
 };

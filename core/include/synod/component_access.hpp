@@ -20,7 +20,7 @@ namespace synod {
 template <class C, class Then>
 void read_component(DecorationContext* context, Then then) {
   using Result = absl::StatusOr<const C*>;
-  if (context == nullptr) return then(Result(absl::UnavailableError("the node does not run")));
+  if (context == nullptr) return then(Result(absl::UnavailableError("the node is not running")));
   ReadRequest request;
   request.done = [context, then = std::move(then)](const absl::Status& ready) mutable {
     if (!ready.ok()) return then(Result(ready));

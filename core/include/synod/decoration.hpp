@@ -1,6 +1,6 @@
 // File: decoration.hpp
 //
-// A component that watches a node and acts through it: heartbeats, delegation, catch-up and the like.
+// An extension that watches a node and acts through it: heartbeats, delegation, catch-up and the like.
 // Decorations form a list, in the order in which they were added; docs/how-to/decoration.md writes one.
 #pragma once
 
@@ -19,6 +19,7 @@
 #include <synod/append.hpp>
 #include <synod/entry.hpp>
 #include <synod/event.hpp>
+#include <synod/hash.hpp>
 #include <synod/prng.hpp>
 #include <synod/replica.hpp>
 #include <synod/retry.hpp>
@@ -89,6 +90,8 @@ class DecorationContext {
   [[nodiscard]] const C* component() const {
     return dynamic_cast<const C*>(state().component(C::kTag));
   }
+  // As Communicator::address_refusal().
+  [[nodiscard]] virtual std::string address_refusal(const std::string& address) const = 0;
   [[nodiscard]] virtual Prng& prng() = 0;
   // Appends as if from outside, but offered only to the decorations that were added before this one.
   virtual void append(AppendRequest request) = 0;
@@ -109,6 +112,11 @@ class DecorationContext {
   // Tells the operator: the node shows a Warning with this text.
   virtual void warn(std::string text) = 0;
 };
+
+// A random number that also differs between two starts with one seed.
+[[nodiscard]] inline std::uint64_t draw_id(DecorationContext& context) {
+  return context.prng().next() ^ mix(static_cast<std::uint64_t>(context.now().microseconds()));
+}
 
 // All hooks run on the node's thread, one at a time.
 class Decoration {

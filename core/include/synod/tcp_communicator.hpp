@@ -116,6 +116,7 @@ class TcpCommunicator final : public Communicator {
   void belong(ClusterId cluster) override;
   void send(std::span<const Outgoing> turn) override;
   void reach(const std::vector<Member>& members) override;
+  [[nodiscard]] std::string address_refusal(const std::string& address) const override;
   void stop() override;
 
  private:

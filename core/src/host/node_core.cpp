@@ -392,6 +392,15 @@ void NodeHost::Core::on(const TransferEnded& ended) {
   }
 }
 
+void NodeHost::Core::on(const ClusterChanged& changed) {
+  const bool could_found_again = options_.found_alone && options_.cluster_id == ClusterId();
+  if (!could_found_again || changed.cluster->members.size() == 1) return;
+  if (std::exchange(warned_of_founding_, true)) return;
+  show(Warning{"the cluster has grown, but this node still has the option found_alone. Remove it "
+               "before the next start: with an empty directory, the node could found a second "
+               "cluster"});
+}
+
 void NodeHost::Core::on_event(absl::AnyInvocable<void(const Event&)> observer) {
   if (observer) observers_.push_back(std::move(observer));
 }
@@ -399,6 +408,7 @@ void NodeHost::Core::on_event(absl::AnyInvocable<void(const Event&)> observer) {
 void NodeHost::Core::show(const Event& event) {
   if (const auto* const ended = std::get_if<TransferEnded>(&event)) on(*ended);
   if (const auto* const taken = std::get_if<SnapshotTaken>(&event)) backups_->on(*taken);
+  if (const auto* const changed = std::get_if<ClusterChanged>(&event)) on(*changed);
   const auto* const warning = std::get_if<Warning>(&event);
   if (warning == nullptr) return tell_observers(event);
   tell_observers(Warning{warning->text, std::chrono::system_clock::now()});

@@ -85,6 +85,7 @@ class NodeHost::Core final : public std::enable_shared_from_this<NodeHost::Core>
   void started(absl::Status status, absl::AnyInvocable<void(absl::Status)> done);
   void show(const Event& event);
   void on(const TransferEnded& ended);
+  void on(const ClusterChanged& changed);
   void tell_observers(const Event& event);
   void stopped(absl::Status status);
   void ended();
@@ -115,6 +116,7 @@ class NodeHost::Core final : public std::enable_shared_from_this<NodeHost::Core>
   bool shutting_down_ = false;
   bool ended_ = false;     // Nothing runs any more.
   bool reported_ = false;  // Why it stopped is known.
+  bool warned_of_founding_ = false;
   absl::Status stop_reason_;
   std::vector<Item> at_hand_;
   std::vector<std::unique_ptr<PendingAppend>> completed_;  // Their handlers are to be called.

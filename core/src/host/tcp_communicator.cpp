@@ -432,6 +432,11 @@ void TcpCommunicator::send(std::span<const Outgoing> turn) { implementation_->se
 void TcpCommunicator::reach(const std::vector<Member>& members) {
   implementation_->reach(members);
 }
+std::string TcpCommunicator::address_refusal(const std::string& address) const {
+  const auto where = tcp_detail::parse_address(address);
+  const bool is_sound = where.has_value() && !where->host.empty() && where->port != "0";
+  return is_sound ? "" : "the address \"" + address + "\" is not of the form HOST:PORT";
+}
 void TcpCommunicator::stop() { implementation_->stop(); }
 
 }  // namespace synod

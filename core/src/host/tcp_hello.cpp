@@ -61,7 +61,7 @@ std::string describe_stranger(const Hello& self, const Hello& other, ClusterId f
         "If they should be one cluster, one of the two was founded by mistake, for "
         "instance while volumes were missing: read the state of both, and delete "
         "nothing before you know which one has your data. After a "
-        "recovery, start the node of the old cluster with an empty directory and the new id";
+        "recovery that replaces the old cluster, start its node with an empty directory and the new id";
     return expected == NodeId()
                ? both + ". It called this node, which refused it. If its directory is empty, it was "
                         "started with another cluster name: correct that. " + how

@@ -72,6 +72,9 @@ class Runner::Implementation {
     std::vector<PeerStatus> peers() const override { return runner_->peers(); }
     const StateMachine& state() const override { return runner_->state_; }
     void read(ReadRequest request) override { runner_->read(std::move(request)); }
+    std::string address_refusal(const std::string& address) const override {
+      return runner_->communicator_.address_refusal(address);
+    }
     Prng& prng() override { return runner_->prng_; }
     void append(AppendRequest request) override { runner_->append(std::move(request), place_); }
     void resume(const EntryId& id) override;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include <synod/limits.hpp>
 #include <synod/retry.hpp>
 #include <synod/status.hpp>
 
@@ -34,6 +35,8 @@ bool hears_quorum(const ReplicaView& view, const std::vector<PeerStatus>& peers,
 ReadVerdict ReadDetour::on_read(DecorationContext& context, ReadRequest& request) {
   const Leader leader = context.leader();
   if (request.only_by_lease || leader.is_self()) return ReadVerdict::kProceed;
+  // The replica has a limit of its own, and an error for it.
+  if (waiting_.size() >= Limits().reads_max) return ReadVerdict::kProceed;
   const Ticket ticket = ++last_;
   // In the replica, the reads that barriers have served would add up to Limits::reads_max.
   const bool takes = is_cut_off_ && leader.is_known();
@@ -89,7 +92,7 @@ std::optional<AppendRequest> ReadDetour::on_deadline(DecorationContext& context)
   const Duration waited = asking_.empty() ? Duration() : now.since(asking_.begin()->second);
   is_cut_off_ = waited >= patience_ && !hears_quorum(view, context.peers(), waited);
   if (!is_needed() || !view.leader.is_known()) return std::nullopt;
-  if (!barrier_.has_value()) barrier_ = {context.prng().entry_id(), last_};
+  if (!barrier_.has_value()) barrier_ = {EntryId{{}, draw_id(context) | 1}, last_};
   const bool is_due = barrier_->send_at <= now;
   if (is_due) barrier_->send_at = now.after(patience_);
   due_ = std::min(due_, barrier_->send_at);

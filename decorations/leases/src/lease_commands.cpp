@@ -22,6 +22,7 @@ std::string list_leases(const Leases& state) {
     if (++listed > kListedMax) return text + " ...";
     const NodeId node = line.claims.front().node;
     text += " " + absl::CHexEscape(name) + "=token-" + std::to_string(line.token);
+    text += ",for-" + absl::FormatDuration(absl::FromChrono(line.claims.front().countdown.timeout));
     if (node != NodeId()) text += ",node-" + to_string(node);
     if (line.claims.size() > 1) text += ",waiting-" + std::to_string(line.claims.size() - 1);
   }
@@ -46,33 +47,38 @@ void append_and_confirm(DecorationContext& context, const Kind& change, Answer d
   context.append(std::move(request));
 }
 
-// A program trusts its lease for a while without asking, so no command may end it.
-absl::StatusOr<Leases::Line> line_of_command(const Leases& state, const std::string& name,
-                                             std::optional<std::uint64_t> token) {
-  const Leases::Line* const line = state.find(name);
-  if (line == nullptr) return absl::NotFoundError("no lease of this name is held");
-  if (token.has_value() && *token != line->token) {
-    return absl::NotFoundError("the lease has ended, and has another holder now");
-  }
-  if (const NodeId node = line->claims.front().node; node != NodeId()) {
-    return absl::FailedPreconditionError("a program at node " + to_string(node) +
-                                         " holds the lease: stop that program to end it");
-  }
-  return *line;
-}
-
 struct LeaseCommand {
   std::string verb;
   std::string name = {};
   Duration duration = {};
   std::optional<std::uint64_t> token = {};
+  bool is_forced = false;
 };
 
+// A program trusts its lease for a while without asking, so only force may end it.
+absl::StatusOr<Leases::Line> line_of_command(const Leases& state, const LeaseCommand& command) {
+  const Leases::Line* const line = state.find(command.name);
+  if (line == nullptr) return absl::NotFoundError("no lease of this name is held");
+  if (command.token.has_value() && *command.token != line->token) {
+    return absl::NotFoundError("the lease has another holder, with the token " +
+                               std::to_string(line->token));
+  }
+  const Leases::Claim& holder = line->claims.front();
+  if (holder.node == NodeId() || command.is_forced) return *line;
+  return absl::FailedPreconditionError(
+      "a program at node " + to_string(holder.node) + " took the lease. It expires " +
+      absl::FormatDuration(absl::FromChrono(holder.countdown.timeout)) +
+      " after that program has stopped. If it has stopped, you may release it with its token and "
+      "force");
+}
+
 absl::StatusOr<LeaseCommand> parse_lease_command(const std::vector<std::string>& words) {
-  const absl::Status misfit = absl::InvalidArgumentError("these words do not fit");
+  const absl::Status misfit = absl::InvalidArgumentError("wrong arguments");
   if (words == std::vector<std::string>{"leases"}) return LeaseCommand{"list"};
-  if (words[0] != "lease" || words.size() < 3 || words.size() > 4) return misfit;
+  if (words[0] != "lease" || words.size() < 3) return misfit;
   LeaseCommand command{words[1], words[2]};
+  command.is_forced = words.size() == 5 && command.verb == "release" && words[4] == "force";
+  if (words.size() > 4 && !command.is_forced) return misfit;
   if (command.verb == "release" && words.size() == 3) return command;
   if (words.size() == 3) return misfit;
   if (absl::Duration read; command.verb == "take" && absl::ParseDuration(words[3], &read)) {
@@ -90,10 +96,10 @@ void obey(const LeaseCommand& command, const Leases& state, DecorationContext& c
           Answer done) {
   if (command.verb == "list") return done(list_leases(state));
   if (command.verb == "take") {
-    const leases::Take take{command.name, leases::draw_claim(context), NodeId(), command.duration};
+    const leases::Take take{command.name, draw_id(context), NodeId(), command.duration};
     return append_and_confirm(context, take, std::move(done));
   }
-  const absl::StatusOr<Leases::Line> line = line_of_command(state, command.name, command.token);
+  const absl::StatusOr<Leases::Line> line = line_of_command(state, command);
   if (!line.ok()) return done(line.status());
   const std::uint64_t claim = line->claims.front().id;
   if (command.verb == "extend") {
@@ -110,7 +116,7 @@ void obey(const LeaseCommand& command, const Leases& state, DecorationContext& c
 
 std::vector<std::string_view> Leaser::commands() const {
   return {"leases", "lease take NAME DURATION", "lease extend NAME TOKEN",
-          "lease release NAME [TOKEN]"};
+          "lease release NAME [TOKEN [force]]"};
 }
 
 void Leaser::on_command(Command command) {

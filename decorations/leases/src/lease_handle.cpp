@@ -22,11 +22,16 @@ bool Lease::has_ended() const { return grant_ == nullptr || grant_->has_ended; }
 
 std::uint64_t Lease::token() const { return grant_ != nullptr ? grant_->token : 0; }
 
-void Lease::release(absl::AnyInvocable<void(absl::Status)> done) {
-  if (grant_ == nullptr || grant_->has_ended.exchange(true)) {
+void Lease::release() {
+  Leaser::release(*this, [](const absl::Status&) {});
+}
+
+void Leaser::release(Lease& lease, absl::AnyInvocable<void(absl::Status)> done) {
+  const std::shared_ptr<leases::Grant>& grant = lease.grant_;
+  if (grant == nullptr || grant->has_ended.exchange(true)) {
     return done(absl::FailedPreconditionError("the lease has ended already"));
   }
-  grant_->link->call(&Leaser::release, std::move(done), grant_->claim);
+  grant->link->call(&Leaser::release_claim, std::move(done), grant->claim);
 }
 
 }  // namespace synod

@@ -41,7 +41,6 @@ using Change = std::variant<Take, Extend, Release>;
 [[nodiscard]] absl::Status check_terms(const std::string& name, Duration duration);
 // Why a Take left no claim.
 [[nodiscard]] absl::Status why_not_taken(const Leases& state, const std::string& name);
-[[nodiscard]] std::uint64_t draw_claim(DecorationContext& context);
 
 // What a Lease shares with the node's thread.
 struct Grant {

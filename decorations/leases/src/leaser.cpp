@@ -2,7 +2,6 @@
 
 #include <synod/component_access.hpp>
 #include <synod/decorations/leases.hpp>
-#include <synod/hash.hpp>
 
 #include "lease_parts.hpp"
 
@@ -15,6 +14,7 @@ Duration trusted_part_of(Duration duration) { return duration * 4 / 5; }
 // How long a holder tries to get an entry through in time before its caller gets an error.
 constexpr Duration kConfirmWithin = std::chrono::seconds(10);
 constexpr Duration kPauseAfterFailure = std::chrono::milliseconds(50);
+constexpr Duration kPauseBetweenReleases = std::chrono::seconds(1);
 
 absl::Status too_slow() {
   return absl::UnavailableError(
@@ -22,12 +22,18 @@ absl::Status too_slow() {
       "lease");
 }
 
-std::optional<std::size_t> place_in_line(const Leases& state, const leases::Claimant& claimant) {
-  const Leases::Line* const line = state.find(claimant.name);
-  if (line == nullptr) return std::nullopt;
-  const auto found = std::ranges::find(line->claims, claimant.claim, &Leases::Claim::id);
-  if (found == line->claims.end()) return std::nullopt;
-  return static_cast<std::size_t>(found - line->claims.begin());
+enum class Place : std::uint8_t { kUnknown, kGone, kWaiter, kHolder };
+
+// A waiter searches the line only after its own entries, or a long line would cost quadratic time.
+Place place_of(const Leases* state, const leases::Claimant& claimant, bool searches) {
+  if (state == nullptr) return Place::kUnknown;
+  const Leases::Line* const line = state->find(claimant.name);
+  if (line == nullptr) return Place::kGone;
+  if (line->claims.front().id == claimant.claim) return Place::kHolder;
+  if (claimant.grant != nullptr) return Place::kGone;
+  const bool is_in_line =
+      !searches || std::ranges::count(line->claims, claimant.claim, &Leases::Claim::id) > 0;
+  return is_in_line ? Place::kWaiter : Place::kGone;
 }
 
 }  // namespace
@@ -43,11 +49,6 @@ absl::Status leases::why_not_taken(const Leases& state, const std::string& name)
   return absl::AlreadyExistsError("the lease is held" +
                                   (node == NodeId() ? "" : " at node " + to_string(node)) +
                                   ", with the token " + std::to_string(line->token));
-}
-
-// The clock keeps two starts with one seed apart.
-std::uint64_t leases::draw_claim(DecorationContext& context) {
-  return context.prng().next() ^ mix(static_cast<std::uint64_t>(context.now().microseconds()));
 }
 
 Leaser::Leaser() = default;
@@ -73,7 +74,7 @@ void Leaser::take(std::string name, LeaseOptions options, std::shared_ptr<NodeLi
 
 void Leaser::claim(std::unique_ptr<Claimant> claimant) {
   Claimant& own = *claimant;
-  own.claim = leases::draw_claim(*context_);
+  own.claim = draw_id(*context_);
   own.asked_at.reset();
   claimants_[own.claim] = std::move(claimant);
   const bool waits = own.options.wait > Duration::zero();
@@ -81,7 +82,7 @@ void Leaser::claim(std::unique_ptr<Claimant> claimant) {
                   own.name, own.claim, context_->replica().id, own.options.duration, waits})));
 }
 
-void Leaser::release(std::uint64_t claim, absl::AnyInvocable<void(absl::Status)> done) {
+void Leaser::release_claim(std::uint64_t claim, absl::AnyInvocable<void(absl::Status)> done) {
   const auto found = claimants_.find(claim);
   if (found == claimants_.end()) return done(absl::OkStatus());
   found->second->released = std::move(done);
@@ -112,20 +113,30 @@ void Leaser::on_appended(std::uint64_t claim, Timestamp asked_at, const absl::St
   } else {
     return give_up(claimant, status);
   }
-  look_at(claimant);
+  look_at(claimant, /*after_own_entry=*/true);
 }
 
-// The caller no longer wants the claim. If the release fails, the claim expires.
+// The caller no longer wants the claim, which may exist even if its Take has failed.
 void Leaser::give_up(Claimant& claimant, absl::Status why) {
   claimant.releases = true;
+  append_release(claimant);
+  if (claimant.taken) std::exchange(claimant.taken, nullptr)(std::move(why));
+}
+
+void Leaser::append_release(Claimant& claimant) {
   AppendRequest request =
       append_to<Leases>(leases::Change(leases::Release{claimant.name, claimant.claim}));
   request.done = [this, claim = claimant.claim](const auto& result) {
     const auto found = claimants_.find(claim);
-    if (found != claimants_.end()) end(*found->second, result.status());
+    if (found == claimants_.end()) return;
+    Claimant& own = *found->second;
+    if (result.ok()) return end(own, absl::OkStatus());
+    own.append_at = context_->now().after(kPauseBetweenReleases);
+    look_at_ = std::min(look_at_, own.append_at);
+    if (own.released) std::exchange(own.released, nullptr)(result.status());
   };
+  claimant.append_at = Timestamp::max();
   context_->append(std::move(request));
-  if (claimant.taken) std::exchange(claimant.taken, nullptr)(std::move(why));
 }
 
 void Leaser::end(Claimant& claimant, const absl::Status& why) {
@@ -149,30 +160,32 @@ void Leaser::on_deadline(DecorationContext& /*context*/) {
   look_at_ = Timestamp::max();
   std::vector<std::uint64_t> claims;
   for (const auto& [claim, claimant] : claimants_) claims.push_back(claim);
-  for (const std::uint64_t claim : claims) look_at(*claimants_.at(claim));
+  for (const std::uint64_t claim : claims) look_at(*claimants_.at(claim), false);
 }
 
 // The state has applied the entry that left after `asked_at`. If it still has the claim, that entry
 // has restarted the countdown, and the claim cannot expire for a whole duration from then.
-void Leaser::look_at(Claimant& claimant) {
-  if (claimant.releases || !claimant.asked_at.has_value()) return;
+void Leaser::look_at(Claimant& claimant, bool after_own_entry) {
   const Timestamp now = context_->now();
+  if (claimant.releases && now >= claimant.append_at) append_release(claimant);
+  if (claimant.releases) return void(look_at_ = std::min(look_at_, claimant.append_at));
+  if (!claimant.asked_at.has_value()) return;
   const Duration duration = claimant.options.duration;
   if (!claimant.give_up_at.has_value()) claimant.give_up_at = now.after(claimant.options.wait);
   const Leases* const state = context_->component<Leases>();
-  const auto place = state != nullptr ? place_in_line(*state, claimant) : std::nullopt;
-  if (state != nullptr && !place.has_value()) return on_claim_gone(claimant, *state);
+  const Place place = place_of(state, claimant, after_own_entry);
+  if (place == Place::kGone) return on_claim_gone(claimant, *state);
 
   const Timestamp trusted_until = claimant.asked_at->after(trusted_part_of(duration));
-  if (place == 0u && claimant.grant != nullptr) {
+  if (place == Place::kHolder && claimant.grant != nullptr) {
     claimant.grant->trusted_until = trusted_until;
-  } else if (place == 0u && now < trusted_until) {
+  } else if (place == Place::kHolder && now < trusted_until) {
     claimant.grant.reset(new leases::Grant{claimant.link, claimant.claim,
                                            state->find(claimant.name)->token, trusted_until});
     std::exchange(claimant.taken, nullptr)(Lease(claimant.grant));
   }
   if (claimant.taken) {
-    const bool is_behind_another = place > 0u;
+    const bool is_behind_another = place == Place::kWaiter;
     const Timestamp end =
         claimant.give_up_at->after(is_behind_another ? Duration() : kConfirmWithin);
     if (now >= end && is_behind_another) {

@@ -42,6 +42,33 @@ void erase_member(Roster& roster, NodeId node) {
   }
 }
 
+absl::Status remove_member(Roster& roster, NodeId node, bool is_repeat) {
+  const bool is_leaving = std::erase_if(roster.swaps, [node](const Swap& swap) {
+                            return swap.replaced.id == node;
+                          }) > 0;
+  if (member_of(roster, node) == nullptr && !is_leaving && !is_repeat) {
+    return no_such_member(roster, node);
+  }
+  erase_member(roster, node);
+  const auto swap = std::ranges::find(roster.swaps, node, &Swap::node);
+  if (swap == roster.swaps.end()) return absl::OkStatus();
+  erase_member(roster, swap->replaced.id);  // It may have been added again as a learner.
+  roster.cluster.members.push_back(swap->replaced);
+  std::ranges::sort(roster.cluster.members, {}, &Member::id);
+  roster.swaps.erase(swap);
+  return absl::OkStatus();
+}
+
+absl::Status check_can_be_replaced(Roster& roster, NodeId old, bool is_repeat) {
+  if (member_of(roster, old) == nullptr) {
+    return is_repeat ? absl::OkStatus() : no_such_member(roster, old);
+  }
+  const bool is_swapping = std::ranges::count(roster.swaps, old, &Swap::node) > 0;
+  if (membership::is_voter(roster.cluster, old) && !is_swapping) return absl::OkStatus();
+  return absl::FailedPreconditionError(node_name(old) + " does not vote: remove it, and then add " +
+                                       "a node, or replace a voter");
+}
+
 absl::Status admit_learner(Roster& roster, NodeId node, const std::string& address) {
   if (const Member* const known = member_of(roster, node)) {
     if (known->address == address) return absl::OkStatus();
@@ -78,7 +105,7 @@ absl::Status plan_promotion(Roster& roster, Promotion wanted) {
 absl::Status check_quorums(Roster roster) {
   const std::size_t members_max = Limits().members_max;
   if (const std::string why = refusal(roster.cluster, members_max); !why.empty()) {
-    return absl::FailedPreconditionError("these members could not work. " + why);
+    return absl::FailedPreconditionError("the change is refused. " + why);
   }
   while (!roster.promotions.empty()) {
     const Promotion next = roster.promotions.front();
@@ -100,6 +127,9 @@ Roster membership::promoted(Roster roster, const Promotion& promotion) {
   const Promotion copy = promotion;
   if (Member* const member = member_of(roster, copy.node)) member->roles = Roles();
   std::erase(roster.promotions, copy);
+  if (const Member* const old = member_of(roster, copy.replaces)) {
+    roster.swaps.push_back({copy.node, *old});
+  }
   erase_member(roster, copy.replaces);
   return roster;
 }
@@ -176,8 +206,8 @@ absl::Status MemberChange::take(const Step& step, Roster& roster, bool is_repeat
   const bool votes = membership::is_voter(roster.cluster, step.node);
   switch (step.kind) {
     case Kind::kReplace:
-      if (member_of(roster, step.replaces) == nullptr && member == nullptr) {
-        return no_such_member(roster, step.replaces);
+      if (absl::Status may = check_can_be_replaced(roster, step.replaces, is_repeat); !may.ok()) {
+        return may;
       }
       [[fallthrough]];
     case Kind::kAdd:
@@ -197,9 +227,7 @@ absl::Status MemberChange::take(const Step& step, Roster& roster, bool is_repeat
       return absl::OkStatus();
     }
     case Kind::kRemove:
-      if (member == nullptr && !is_repeat) return no_such_member(roster, step.node);
-      erase_member(roster, step.node);
-      return absl::OkStatus();
+      return remove_member(roster, step.node, is_repeat);
     case Kind::kSetAddress:
       if (member == nullptr) return no_such_member(roster, step.node);
       member->address = step.address;

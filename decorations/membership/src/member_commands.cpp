@@ -6,6 +6,7 @@
 
 #include <synod/decorations/membership.hpp>
 
+#include "readiness.hpp"
 #include "roster.hpp"
 
 namespace synod {
@@ -109,14 +110,16 @@ std::string role_of(const Member& member, const Roster& roster, const Cluster& p
 std::string health_of(NodeId node, const ReplicaView& view, std::span<const PeerStatus> peers) {
   if (node == view.id) return "self";
   const auto peer = std::ranges::find(peers, node, &PeerStatus::id);
-  if (peer == peers.end() || peer->link != PeerLink::kUp) return "down";
+  if (peer == peers.end()) return "unknown";
+  if (peer->link != PeerLink::kUp) return "down";
   if (!peer->has_caught_up) return "behind";
   return peer->votes || !membership::is_voter(*view.cluster, node) ? "up" : "passive";
 }
 
 // From this node's own state, so it works without a quorum.
-absl::StatusOr<std::string> list_members(const DecorationContext* context) {
-  if (context == nullptr) return absl::UnavailableError("the node does not run");
+absl::StatusOr<std::string> list_members(const DecorationContext* context,
+                                         const membership::Readiness* readiness) {
+  if (context == nullptr) return absl::UnavailableError("the node is not running");
   const ReplicaView view = context->replica();
   if (view.cluster == nullptr || view.standing == Standing::kDisoriented) {
     return absl::UnavailableError("the node has no state yet: ask another node");
@@ -136,7 +139,7 @@ absl::StatusOr<std::string> list_members(const DecorationContext* context) {
   if (const QuorumPolicy& policy = roster.cluster.policy; policy != QuorumPolicy()) {
     line += " quorums=" + std::to_string(policy.phase1) + "/" + std::to_string(policy.phase2);
   }
-  const std::string pending = membership::why_pending(roster, roster.promotions, *context);
+  const std::string pending = readiness->why_pending(roster, roster.promotions);
   return pending.empty() ? line : line + " pending: " + pending;
 }
 
@@ -156,15 +159,15 @@ std::vector<std::string_view> MemberControl::commands() const {
 
 void MemberControl::on_command(Command command) {
   if (command.words == std::vector<std::string>{"members"}) {
-    return command.done(list_members(context_));
+    return command.done(list_members(context_, readiness_.get()));
   }
   std::optional<MemberChange> wanted = parse_change(std::span(command.words).subspan(1));
   if (command.words.front() != "member" || !wanted.has_value()) {
-    return command.done(absl::InvalidArgumentError("these words do not fit"));
+    return command.done(absl::InvalidArgumentError("wrong arguments"));
   }
   change(*std::move(wanted), [this, done = std::move(command.done)](absl::Status status) mutable {
-    if (status.ok() || change_goes_on(status)) return done(list_members(context_));
-    done(std::move(status));
+    if (!status.ok() && !change_goes_on(status)) return done(std::move(status));
+    done(list_members(context_, readiness_.get()).value_or("recorded"));
   });
 }
 

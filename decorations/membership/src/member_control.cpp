@@ -6,6 +6,7 @@
 #include <synod/limits.hpp>
 #include <synod/status.hpp>
 
+#include "readiness.hpp"
 #include "roster.hpp"
 
 namespace synod {
@@ -15,14 +16,14 @@ namespace {
 constexpr Duration kLookInterval = std::chrono::milliseconds(50);
 // An attempt is lost only if another change is recorded first.
 constexpr int kAttemptsMax = 16;
-constexpr std::size_t kWaitersMax = 256;
+constexpr std::size_t kCallsMax = 256;
 
 // For a call whose entry is in the log.
 absl::Status cannot_follow_change() {
-  return to_status(
-      {.kind = AppendErrorKind::kDecoration,
-       .fate = Fate::kUnknown,
-       .detail = "the node stopped or lost its state: ask another node for the members"});
+  return to_status({.kind = AppendErrorKind::kDecoration,
+                    .fate = Fate::kUnknown,
+                    .detail = "the node has stopped, lost its state or fallen far behind: ask "
+                              "another node for the members"});
 }
 
 }  // namespace
@@ -31,53 +32,97 @@ bool change_goes_on(const absl::Status& status) {
   return absl::IsDeadlineExceeded(status) && !append_error(status).has_value();
 }
 
+MemberControl::MemberControl() = default;
+MemberControl::~MemberControl() = default;
+
+void MemberControl::on_start(DecorationContext& context) {
+  context_ = &context;
+  readiness_ = std::make_unique<membership::Readiness>(context);
+}
+
 // The read comes first: on an old roster, a step could seem to be done already.
 void MemberControl::change(MemberChange change, Done done) {
-  if (waiters_.size() >= kWaitersMax) {
+  if (calls_ >= kCallsMax) {
     return done(absl::ResourceExhaustedError("too many changes of members wait at this node"));
   }
+  ++calls_;
+  done = [this, done = std::move(done)](absl::Status status) mutable {
+    --calls_;
+    done(std::move(status));
+  };
   read_component<Membership>(context_, [this, change = std::move(change),
                                         done = std::move(done)](const auto& found) mutable {
     found.ok() ? record(std::move(change), 0, std::move(done)) : done(found.status());
   });
 }
 
-// The attempt after a successful one finds nothing left to do.
 void MemberControl::record(MemberChange change, int attempt, Done done) {
   const Membership* const state = context_ ? context_->component<Membership>() : nullptr;
   if (state == nullptr) return done(cannot_follow_change());
   const Roster before = membership::roster_of(*context_);
   absl::StatusOr<Roster> after = change.applied_to(before, attempt > 0);
   if (!after.ok()) return done(after.status());
-  if (*after == before) {
-    const Timestamp give_up_at = context_->now().after(change.wait());
-    waiters_.push_back({std::move(change), give_up_at, std::move(done)});
-    look_at_ = context_->now();
-    return;
-  }
+  if (*after == before) return await(std::move(change), std::move(done));
   if (attempt == kAttemptsMax) {
     return done(absl::AbortedError("other changes of members came first: try again"));
   }
-  const std::string risk =
-      membership::why_not_ready(after->cluster, context_->replica(), context_->peers());
-  if (!risk.empty() && !change.is_forced()) {
-    return done(absl::FailedPreconditionError(
-        "the new members could not work now: " + risk +
-        ". Try again when these nodes are ready, or force the change: it then waits for them"));
+  if (absl::Status safe = check(before, *after, change.is_forced()); !safe.ok()) {
+    return done(std::move(safe));
   }
-  AppendRequest request =
-      append_to<Membership>(membership::Versioned{state->version() + 1, *std::move(after)});
-  request.done = [this, change = std::move(change), attempt,
-                  done = std::move(done)](const auto& result) mutable {
-    result.ok() ? record(std::move(change), attempt + 1, std::move(done)) : done(result.status());
+  const membership::Versioned entry{state->version() + 1, draw_id(*context_), *std::move(after)};
+  AppendRequest request = append_to<Membership>(entry);
+  request.done = [this, change = std::move(change), attempt, version = entry.version,
+                  author = entry.author, done = std::move(done)](const auto& result) mutable {
+    if (!result.ok()) return done(result.status());
+    on_appended(std::move(change), attempt, version, author, std::move(done));
   };
   context_->append(std::move(request));
 }
 
-void MemberControl::on_event(DecorationContext& context, const Event& event) {
-  if (may_change<Membership>(event) || std::holds_alternative<LeaderChanged>(event)) {
-    look_at_ = context.now();
+absl::Status MemberControl::check(const Roster& before, const Roster& after, bool is_forced) const {
+  for (const Member& member : after.cluster.members) {
+    const Member* const known = before.cluster.find(member.id);
+    if (known != nullptr && known->address == member.address) continue;
+    const std::string wrong = context_->address_refusal(member.address);
+    if (!wrong.empty()) return absl::InvalidArgumentError(wrong);
   }
+  if (is_forced || membership::has_same_votes(before.cluster, after.cluster)) {
+    return absl::OkStatus();
+  }
+  const std::string risk = readiness_->why_not_ready(after.cluster);
+  if (risk.empty()) return absl::OkStatus();
+  return absl::FailedPreconditionError(
+      "the change is refused: " + risk +
+      ". Try again when these nodes are ready, or force the change: it then waits for them");
+}
+
+// The roster cannot tell whether the entry took effect: a later change may have undone it, and a
+// second attempt would undo that one in turn.
+void MemberControl::on_appended(MemberChange change, int attempt, std::uint64_t version,
+                                std::uint64_t author, Done done) {
+  const Membership* const state = context_ ? context_->component<Membership>() : nullptr;
+  const auto winner = state != nullptr ? state->author_of(version) : std::nullopt;
+  if (!winner.has_value()) return done(cannot_follow_change());
+  if (*winner == author) return await(std::move(change), std::move(done));
+  record(std::move(change), attempt + 1, std::move(done));
+}
+
+void MemberControl::await(MemberChange change, Done done) {
+  const Timestamp give_up_at = context_->now().after(change.wait());
+  waiters_.push_back({std::move(change), give_up_at, std::move(done)});
+  look_at_ = context_->now();
+}
+
+void MemberControl::on_event(DecorationContext& context, const Event& event) {
+  const bool matters = may_change<Membership>(event) ||
+                       std::holds_alternative<LeaderChanged>(event) ||
+                       std::holds_alternative<ClusterChanged>(event);
+  if (matters) look_at_ = context.now();
+}
+
+void MemberControl::on_message(DecorationContext& /*context*/, NodeId from,
+                               std::span<const std::byte> bytes) {
+  readiness_->on_note(from, bytes);
 }
 
 void MemberControl::on_deadline(DecorationContext& context) {
@@ -91,7 +136,10 @@ void MemberControl::on_deadline(DecorationContext& context) {
   const bool promotes = context.leader().is_self() && state->roster() != nullptr &&
                         !state->roster()->promotions.empty();
   if (promotes && !is_promoting_) promote_one(*state);
-  if (promotes || !waiters_.empty()) look_at_ = context.now().after(kLookInterval);
+  look_at_ = readiness_->tell_members();
+  if (promotes || !waiters_.empty()) {
+    look_at_ = std::min(look_at_, context.now().after(kLookInterval));
+  }
 }
 
 void MemberControl::look_at_waiters(const Roster& roster) {
@@ -100,13 +148,13 @@ void MemberControl::look_at_waiters(const Roster& roster) {
     std::ranges::copy_if(roster.promotions, std::back_inserter(own),
                          [&](const Promotion& each) { return waiter.change.adds(each.node); });
     const absl::StatusOr<Roster> again = waiter.change.applied_to(roster, true);
-    const std::string pending = membership::why_pending(roster, own, *context_);
+    const std::string pending = readiness_->why_pending(roster, own);
     if (!again.ok() || *again != roster) {
       waiter.done(absl::AbortedError("the change was recorded, but a later one has undone it"));
     } else if (pending.empty()) {
       waiter.done(absl::OkStatus());
     } else if (context_->now() >= waiter.give_up_at) {
-      waiter.done(absl::DeadlineExceededError("the change is recorded and goes on; " + pending));
+      waiter.done(absl::DeadlineExceededError("the change is recorded and continues; " + pending));
     } else {
       waiters_.push_back(std::move(waiter));
     }
@@ -114,14 +162,13 @@ void MemberControl::look_at_waiters(const Roster& roster) {
 }
 
 void MemberControl::promote_one(const Membership& state) {
-  const ReplicaView view = context_->replica();
-  const std::vector<PeerStatus> peers = context_->peers();
-  for (const Promotion& promotion : state.roster()->promotions) {
-    Roster next = membership::promoted(*state.roster(), promotion);
+  const Roster roster = membership::roster_of(*context_);
+  for (const Promotion& promotion : roster.promotions) {
+    Roster next = membership::promoted(roster, promotion);
     if (!refusal(next.cluster, Limits().members_max).empty()) continue;
-    if (!membership::why_not_ready(next.cluster, view, peers).empty()) continue;
+    if (!readiness_->why_not_ready(next.cluster).empty()) continue;
     AppendRequest request =
-        append_to<Membership>(membership::Versioned{state.version() + 1, std::move(next)});
+        append_to<Membership>(membership::Versioned{state.version() + 1, 0, std::move(next)});
     request.importance = Importance::kMaintainLeadership;
     request.retry = do_not_retry();
     request.done = [this](const auto&) { is_promoting_ = false; };

@@ -5,6 +5,19 @@
 #include "roster.hpp"
 
 namespace synod {
+namespace {
+
+constexpr std::size_t kAuthorsKept = 64;
+
+struct SavedMembership {
+  std::uint64_t version = 0;
+  std::vector<std::uint64_t> authors;
+  Roster roster;
+
+  static auto fields(auto& m) { return std::tie(m.version, m.authors, m.roster); }
+};
+
+}  // namespace
 
 bool Membership::apply(RoundNum /*round*/, const Payload& payload) {
   membership::Versioned entry;
@@ -12,17 +25,25 @@ bool Membership::apply(RoundNum /*round*/, const Payload& payload) {
   if (entry.version != version_ + 1) return true;
   version_ = entry.version;
   roster_ = std::make_shared<const Roster>(std::move(entry.roster));
+  if (authors_.size() >= kAuthorsKept) authors_.erase(authors_.begin());
+  authors_.push_back(entry.author);
   return true;
 }
 
+std::optional<std::uint64_t> Membership::author_of(std::uint64_t version) const {
+  if (version > version_ || version_ - version >= authors_.size()) return std::nullopt;
+  return authors_[authors_.size() - 1 - (version_ - version)];
+}
+
 Payload Membership::save() const {
-  return roster_ == nullptr ? Payload() : to_payload(membership::Versioned{version_, *roster_});
+  return roster_ == nullptr ? Payload() : to_payload(SavedMembership{version_, authors_, *roster_});
 }
 
 bool Membership::load(const Payload& saved) {
-  membership::Versioned content;
+  SavedMembership content;
   if (!from_bytes(saved.bytes(), content)) return false;
   version_ = content.version;
+  authors_ = std::move(content.authors);
   roster_ = std::make_shared<const Roster>(std::move(content.roster));
   return true;
 }
@@ -33,9 +54,17 @@ std::shared_ptr<const Cluster> Membership::cluster() const {
 
 Roster membership::roster_of(const DecorationContext& context) {
   const Membership* const component = context.component<Membership>();
-  if (component != nullptr && component->roster() != nullptr) return *component->roster();
-  if (const auto own = context.state().cluster()) return {*own, {}};
-  return {context.replica().genesis->cluster(), {}};
+  const ReplicaView view = context.replica();
+  if (component == nullptr || component->roster() == nullptr) {
+    const std::shared_ptr<const Cluster> own = context.state().cluster();
+    return {own != nullptr ? *own : view.genesis->cluster()};
+  }
+  Roster roster = *component->roster();
+  std::erase_if(roster.swaps, [&view](const Swap& swap) {
+    return view.wanted == nullptr || is_voter(*view.cluster, swap.node) ||
+           !is_voter(*view.cluster, swap.replaced.id);
+  });
+  return roster;
 }
 
 }  // namespace synod

@@ -1,21 +1,36 @@
-// Whether the nodes of a roster run and have caught up, as one node sees them.
+#include "readiness.hpp"
+
 #include <algorithm>
+
+#include <synod/fields.hpp>
+#include <synod/limits.hpp>
 
 #include "roster.hpp"
 
 namespace synod::membership {
 namespace {
 
+constexpr Duration kTellInterval = std::chrono::milliseconds(250);
+constexpr Duration kReachLasts = std::chrono::seconds(2);
+
 // Why `node` could not vote now; empty if it could.
-std::string trouble_of(NodeId node, const ReplicaStatus& self, std::span<const PeerStatus> peers) {
+std::string trouble_of(NodeId node, const ReplicaView& self, std::span<const PeerStatus> peers) {
   const bool is_new = !is_voter(*self.cluster, node);
   if (node == self.id) {
     return is_new || self.participation != Participation::kPassive ? "" : "is passive";
   }
+  if (is_recovering(self)) return {};
   const auto peer = std::ranges::find(peers, node, &PeerStatus::id);
   if (peer == peers.end() || peer->link != PeerLink::kUp) return "does not answer";
   if (!peer->has_caught_up) return "has not caught up";
   return is_new || peer->votes ? "" : "is passive";
+}
+
+}  // namespace
+
+bool is_voter(const Cluster& cluster, NodeId node) {
+  const Member* const member = cluster.find(node);
+  return member != nullptr && member->roles.accept;
 }
 
 bool has_same_votes(const Cluster& a, const Cluster& b) {
@@ -28,15 +43,54 @@ bool has_same_votes(const Cluster& a, const Cluster& b) {
   return a.policy == b.policy && is_in(a, b) && is_in(b, a);
 }
 
-}  // namespace
-
-bool is_voter(const Cluster& cluster, NodeId node) {
-  const Member* const member = cluster.find(node);
-  return member != nullptr && member->roles.accept;
+bool is_recovering(const ReplicaView& view) {
+  return view.genesis->survivor.has_value() && view.cluster->members.size() == 1 &&
+         view.wanted != nullptr;
 }
 
-std::string why_not_ready(const Cluster& next, const ReplicaStatus& self,
-                          std::span<const PeerStatus> peers) {
+Timestamp Readiness::tell_members() {
+  const Timestamp now = context_.now();
+  if (now < tell_at_) return tell_at_;
+  const ReplicaView view = context_.replica();
+  if (view.cluster == nullptr) return Timestamp::max();
+  const bool is_listed = roster_of(context_).cluster.find(view.id) != nullptr;
+  if (!is_listed || is_voter(*view.cluster, view.id)) return Timestamp::max();
+  std::vector<NodeId> reached;
+  for (const PeerStatus& peer : context_.peers()) {
+    if (peer.link == PeerLink::kUp) reached.push_back(peer.id);
+  }
+  context_.send(reached, to_payload(reached).bytes());
+  reaches_[view.id] = {now, std::move(reached)};
+  return tell_at_ = now.after(kTellInterval);
+}
+
+void Readiness::on_note(NodeId from, std::span<const std::byte> bytes) {
+  std::vector<NodeId> nodes;
+  if (!from_bytes(bytes, nodes) || nodes.size() > Limits().members_max) return;
+  const Timestamp now = context_.now();
+  std::erase_if(reaches_,
+                [&](auto& each) { return now.since(each.second.heard_at) > kReachLasts; });
+  reaches_[from] = {now, std::move(nodes)};
+}
+
+// A voter that this node does not reach either may be down.
+std::string Readiness::trouble_of_learner(NodeId learner, const Cluster& next,
+                                          std::span<const PeerStatus> peers) const {
+  const auto reach = reaches_.find(learner);
+  if (reach == reaches_.end() || context_.now().since(reach->second.heard_at) > kReachLasts) {
+    return "has not said yet which nodes it reaches; it needs the decoration membership";
+  }
+  for (const PeerStatus& peer : peers) {
+    const bool counts = peer.id != learner && peer.link == PeerLink::kUp && is_voter(next, peer.id);
+    if (!counts || std::ranges::count(reach->second.nodes, peer.id) > 0) continue;
+    return "does not reach node " + to_string(peer.id) + "; check both addresses and the network";
+  }
+  return {};
+}
+
+std::string Readiness::why_not_ready(const Cluster& next) const {
+  const ReplicaView self = context_.replica();
+  const std::vector<PeerStatus> peers = context_.peers();
   if (has_same_votes(next, *self.cluster)) return {};
   std::uint64_t total = 0;
   std::uint64_t ready = 0;
@@ -44,10 +98,14 @@ std::string why_not_ready(const Cluster& next, const ReplicaStatus& self,
   for (const Member& member : next.members) {
     if (!member.roles.accept) continue;
     total += member.weight;
-    const std::string trouble = trouble_of(member.id, self, peers);
+    const bool is_new = !is_voter(*self.cluster, member.id);
+    std::string trouble = trouble_of(member.id, self, peers);
+    if (trouble.empty() && is_new && !is_recovering(self)) {
+      trouble = trouble_of_learner(member.id, next, peers);
+    }
     const std::string sentence = "node " + to_string(member.id) + " " + trouble;
     // The core admits a new voter only while it runs.
-    if (!trouble.empty() && !is_voter(*self.cluster, member.id)) return sentence;
+    if (!trouble.empty() && is_new) return sentence;
     if (trouble.empty()) ready += member.weight;
     if (!trouble.empty()) troubles += ", " + sentence;
   }
@@ -58,17 +116,17 @@ std::string why_not_ready(const Cluster& next, const ReplicaStatus& self,
          " votes" + troubles;
 }
 
-std::string why_pending(const Roster& roster, std::span<const Promotion> promotions,
-                        const DecorationContext& context) {
-  const ReplicaView view = context.replica();
+std::string Readiness::why_pending(const Roster& roster,
+                                   std::span<const Promotion> promotions) const {
+  const ReplicaView view = context_.replica();
   if (view.wanted != nullptr || *view.cluster != roster.cluster) {
-    const std::string why = why_not_ready(roster.cluster, view, context.peers());
+    const std::string why = why_not_ready(roster.cluster);
     if (!why.empty()) return why;
     return view.members_detail.empty() ? "the members are changing" : view.members_detail;
   }
   if (promotions.empty()) return {};
   const Promotion& first = promotions.front();
-  const std::string why = why_not_ready(promoted(roster, first).cluster, view, context.peers());
+  const std::string why = why_not_ready(promoted(roster, first).cluster);
   return "node " + to_string(first.node) + " does not vote yet" + (why.empty() ? "" : ": " + why);
 }
 

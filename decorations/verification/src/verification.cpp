@@ -116,9 +116,9 @@ void Verification::on_shut_down(DecorationContext& /*context*/) {
 
 void Verification::on_command(Command command) {
   if (command.words.size() > 1) {
-    return command.done(absl::InvalidArgumentError("these words do not fit"));
+    return command.done(absl::InvalidArgumentError("wrong arguments"));
   }
-  if (context_ == nullptr) return command.done(absl::UnavailableError("the node does not run"));
+  if (context_ == nullptr) return command.done(absl::UnavailableError("the node is not running"));
   askers_.push_back({applied_, context_->now().after(kVerifyWait), std::move(command)});
   verify_now();
 }

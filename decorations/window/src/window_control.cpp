@@ -114,13 +114,14 @@ void WindowControl::on_command(Command command) {
     return command.done(absl::InvalidArgumentError("give a number of rounds, or MIN..MAX"));
   }
   set(*bounds, [this, command = std::move(command)](const absl::Status& status) mutable {
-    status.ok() ? show(std::move(command)) : command.done(status);
+    if (!status.ok()) return command.done(status);
+    context_ != nullptr ? show(std::move(command)) : command.done("recorded");
   });
 }
 
 // From this node's own state, so it works without a quorum.
 void WindowControl::show(Command command) {
-  if (context_ == nullptr) return command.done(absl::UnavailableError("the node does not run"));
+  if (context_ == nullptr) return command.done(absl::UnavailableError("the node is not running"));
   std::string line = "window=" + std::to_string(context_->replica().concurrency);
   if (const Window* const state = context_->component<Window>(); state != nullptr && adapts_) {
     line += " adapts=" + std::to_string(state->bounds().min) + ".." +

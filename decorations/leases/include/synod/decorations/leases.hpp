@@ -139,9 +139,9 @@ class Lease {
   // Higher than that of each earlier holder of the name. 0 if this object holds nothing.
   [[nodiscard]] std::uint64_t token() const;
 
-  // is_held() is false at once. The node tells the cluster in the background; if it cannot, the
-  // lease expires. `done` gets the result on the node's thread.
-  void release(absl::AnyInvocable<void(absl::Status)> done = [](absl::Status) {});
+  // is_held() is false at once. The node tells the cluster in the background, and retries while it
+  // runs.
+  void release();
 
  private:
   friend class Leaser;
@@ -161,6 +161,8 @@ class Leaser final : public Decoration {
 
   // On the node's executor only; other callers use async_take_lease(). `link` leads to this node.
   void take(std::string name, LeaseOptions options, std::shared_ptr<NodeLink> link, Taken done);
+  // From any thread, for async_release_lease(). `done` may run inside a turn, so it must not throw.
+  static void release(Lease& lease, absl::AnyInvocable<void(absl::Status)> done);
 
   [[nodiscard]] std::string_view name() const override { return kName; }
   void on_start(DecorationContext& context) override { context_ = &context; }
@@ -172,14 +174,14 @@ class Leaser final : public Decoration {
   void on_shut_down(DecorationContext& context) override;
 
  private:
-  friend class Lease;
   using Claimant = leases::Claimant;
 
   void claim(std::unique_ptr<Claimant> claimant);
-  void release(std::uint64_t claim, absl::AnyInvocable<void(absl::Status)> done);
+  void release_claim(std::uint64_t claim, absl::AnyInvocable<void(absl::Status)> done);
   void append(Claimant& claimant, AppendRequest request);
   void on_appended(std::uint64_t claim, Timestamp asked_at, const absl::Status& status);
-  void look_at(Claimant& claimant);
+  void look_at(Claimant& claimant, bool after_own_entry);
+  void append_release(Claimant& claimant);
   void on_claim_gone(Claimant& claimant, const Leases& state);
   void give_up(Claimant& claimant, absl::Status why);
   void end(Claimant& claimant, const absl::Status& why);
@@ -200,10 +202,13 @@ auto async_take_lease(AnyNode& node, const std::string& name, LeaseOptions optio
 }
 
 // As Lease::release(), for any completion token: void(absl::Status), Ok when the name is free for
-// the next holder. `lease` must live until the operation has begun.
+// the next holder. After an error the node goes on trying. `lease` must live until the operation
+// has begun.
 template <class AnyNode, class Token>
 auto async_release_lease(AnyNode& node, Lease& lease, Token&& token) {
-  const auto start = [&lease](const auto& /*link*/, auto done) { lease.release(std::move(done)); };
+  const auto start = [&lease](const auto& /*link*/, auto done) {
+    Leaser::release(lease, std::move(done));
+  };
   return node.template async_call<absl::Status>(start, std::forward<Token>(token));
 }
 

@@ -33,13 +33,24 @@ struct Promotion {
   static auto fields(auto& m) { return std::tie(m.node, m.replaces); }
 };
 
+// A promotion that is in the roster, and has not taken effect. If `node` is removed meanwhile,
+// `replaced` stays.
+struct Swap {
+  NodeId node;
+  Member replaced;
+
+  friend bool operator==(const Swap&, const Swap&) = default;
+  static auto fields(auto& m) { return std::tie(m.node, m.replaced); }
+};
+
 // The members that the state wants. NodeStatus::cluster has those that take part.
 struct Roster {
   Cluster cluster;
-  std::vector<Promotion> promotions;
+  std::vector<Promotion> promotions = {};
+  std::vector<Swap> swaps = {};
 
   friend bool operator==(const Roster&, const Roster&) = default;
-  static auto fields(auto& m) { return std::tie(m.cluster, m.promotions); }
+  static auto fields(auto& m) { return std::tie(m.cluster, m.promotions, m.swaps); }
 };
 
 // The component. Until its first change, the state's cluster() or the founders are the members.
@@ -52,6 +63,8 @@ class Membership final : public Component {
   [[nodiscard]] const Roster* roster() const { return roster_.get(); }
   // Counts the changes.
   [[nodiscard]] std::uint64_t version() const { return version_; }
+  // The random number in the entry that made this version; empty unless it is one of the last 64.
+  [[nodiscard]] std::optional<std::uint64_t> author_of(std::uint64_t version) const;
 
   [[nodiscard]] ComponentTag tag() const override { return kTag; }
   [[nodiscard]] bool apply(RoundNum round, const Payload& payload) override;
@@ -63,6 +76,7 @@ class Membership final : public Component {
  private:
   std::uint64_t version_ = 0;
   std::shared_ptr<const Roster> roster_;
+  std::vector<std::uint64_t> authors_;  // The last one is that of version_.
 };
 
 // One or several steps, which the cluster records together or not at all:
@@ -91,7 +105,7 @@ class MemberChange {
   MemberChange& within(Duration wait);
 
   // The roster after these steps, or why they do not fit. Steps that `roster` reflects already
-  // change nothing; but only a repeat may remove a node that is not a member.
+  // change nothing; but only a repeat may remove or replace a node that is not a member.
   [[nodiscard]] absl::StatusOr<Roster> applied_to(Roster roster, bool is_repeat) const;
   // Whether `node` is one that add() or replace() named.
   [[nodiscard]] bool adds(NodeId node) const;
@@ -119,18 +133,27 @@ class MemberChange {
 // Whether a call failed only because its wait ended. The change is recorded, and goes on.
 [[nodiscard]] bool change_goes_on(const absl::Status& status);
 
+namespace membership {
+class Readiness;
+}
+
 // The decoration. It changes the Membership on request, and promotes learners while its node leads.
 class MemberControl final : public Decoration {
  public:
   static constexpr std::string_view kName = "membership";
   using Done = absl::AnyInvocable<void(absl::Status)>;
 
+  MemberControl();
+  ~MemberControl() override;
+
   // On the node's executor only; other callers use async_change_members().
   void change(MemberChange change, Done done);
 
   [[nodiscard]] std::string_view name() const override { return kName; }
-  void on_start(DecorationContext& context) override { context_ = &context; }
+  void on_start(DecorationContext& context) override;
   void on_event(DecorationContext& context, const Event& event) override;
+  void on_message(DecorationContext& context, NodeId from,
+                  std::span<const std::byte> bytes) override;
   [[nodiscard]] Timestamp deadline() const override { return look_at_; }
   void on_deadline(DecorationContext& context) override;
   [[nodiscard]] std::vector<std::string_view> commands() const override;
@@ -146,17 +169,23 @@ class MemberControl final : public Decoration {
   };
 
   void record(MemberChange change, int attempt, Done done);
+  void on_appended(MemberChange change, int attempt, std::uint64_t version, std::uint64_t author,
+                   Done done);
+  void await(MemberChange change, Done done);
+  [[nodiscard]] absl::Status check(const Roster& before, const Roster& after, bool is_forced) const;
   void look_at_waiters(const Roster& roster);
   void promote_one(const Membership& state);
 
   DecorationContext* context_ = nullptr;  // While the node runs.
+  std::unique_ptr<membership::Readiness> readiness_;
   std::list<Waiter> waiters_;
+  std::size_t calls_ = 0;  // That have not ended.
   bool is_promoting_ = false;
   Timestamp look_at_ = Timestamp::max();
 };
 
 // Each call completes with void(absl::Status): Ok when the change has taken effect at this node. It
-// may be made at any member, and may be repeated after a failure.
+// may be made at any member. docs/decorations/membership.md lists the errors.
 template <class AnyNode, class Token>
 auto async_change_members(AnyNode& node, const MemberChange& change, Token&& token) {
   const auto start = [change](const std::shared_ptr<NodeLink>& link, auto done) {
