@@ -40,11 +40,11 @@ constexpr SecondWords kSecondWords[] = {
     {"member", "add remove replace learner promote address weight quorums"},
     {"lease", "take extend release"}};
 
-std::vector<std::string_view> words_of(std::string_view line) {
+std::vector<std::string_view> words_of(std::string_view line, std::size_t most = SIZE_MAX) {
   std::vector<std::string_view> words;
   constexpr std::string_view kBlanks = " \t";
   std::size_t begin = line.find_first_not_of(kBlanks);
-  while (begin != std::string_view::npos && words.size() <= kWordsMax) {
+  while (begin != std::string_view::npos && words.size() < most) {
     const std::size_t end = line.find_first_of(kBlanks, begin);
     words.push_back(line.substr(begin, end - begin));
     begin = end == std::string_view::npos ? end : line.find_first_not_of(kBlanks, end);
@@ -140,7 +140,8 @@ std::string_view help_line() {
   return "help add X, sub X, mul X, div X (or + - * /) with as=SESSION.NUMBER certain "
          "within=500ms; value [stale|lease] [within=500ms]; session; end SESSION; status; "
          "leader [transfer N]; members; member add N=HOST:PORT; member remove N; member promote N; "
-         "window [N]; leases; lease take NAME 5s; lease release NAME; verify; snapshot; help";
+         "member replace OLD N=HOST:PORT; member address N=HOST:PORT; window [N]; leases; "
+         "lease take NAME 5s; lease extend NAME TOKEN; lease release NAME; verify; snapshot; help";
 }
 
 bool is_verb(std::string_view word) {
@@ -168,7 +169,7 @@ std::vector<std::string_view> completions(std::string_view line) {
 }
 
 Request parse_request(std::string_view line) {
-  const std::vector<std::string_view> words = words_of(line);
+  const std::vector<std::string_view> words = words_of(line, kWordsMax + 1);
   if (words.empty()) return NotUnderstood{"the line is empty"};
   const std::optional<OperationKind> kind = operation_of(words[0]);
   if (!kind && is_among(kAdminVerbs, words[0])) return Admin{.changes = words.size() > 1};

@@ -69,12 +69,13 @@ void Service::on(const synod::Event& event) {
   if (hides_lag_ && std::chrono::steady_clock::now() >= hide_lags_until_) {
     report({.before = synod::Standing::kFollowing, .after = synod::Standing::kLagging});
   }
-  if (std::holds_alternative<synod::ParticipationChanged>(event)) {
+  if (const auto* changed = std::get_if<synod::ParticipationChanged>(&event)) {
+    is_outsider_ = changed->reason == synod::PassiveReason::kNotMember;
     report_participation();
   } else if (const auto* standing = std::get_if<synod::StandingChanged>(&event)) {
     report(*standing);
   } else if (const auto* changed_leader = std::get_if<synod::LeaderChanged>(&event)) {
-    log_(synod::leader_line(changed_leader->leader));
+    if (!is_outsider_) log_(synod::leader_line(changed_leader->leader));
   } else if (const auto* silence = std::get_if<synod::SilenceChanged>(&event)) {
     log_("node " + synod::to_string(silence->node) + (silence->is_silent ? " is silent" : " is heard again"));
   } else if (const auto* warning = std::get_if<synod::Warning>(&event)) {

@@ -65,6 +65,7 @@ class Service {
   std::string admin_path_;
   std::chrono::steady_clock::time_point hide_lags_until_;
   bool hides_lag_ = false;
+  bool is_outsider_ = false;  // It gets no beats, so it seems to lose its leader all the time.
   bool has_leases_ = false;
 };
 

@@ -66,8 +66,8 @@ Participant::Verdict Participant::exclusion() const {
         "the state wants this node as a member. It can vote once all new members are running and "
         "have caught up with the log");
   }
-  return because(never ? "this node is not a member, so it does not vote. To make it one, append "
-                         "an entry that adds it to the members (docs/how-to/members.md)"
+  return because(never ? "this node is not a member, so it does not vote. If it should be one and "
+                         "was not added yet, add it (docs/how-to/members.md)"
                        : "this node has lost its journal, so it does not vote. It votes again when "
                          "a quorum of the other nodes has admitted it: make sure that they run");
 }

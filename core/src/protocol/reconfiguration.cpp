@@ -40,15 +40,13 @@ std::string Reconfiguration::objection() const {
   if (!silent.empty()) {
     return "this node hears nothing from " + silent +
            ". Every node named here must run, and be able to connect to the members. If an id or "
-           "an "
-           "address is wrong, append an entry with the right members";
+           "an address is wrong, correct the members";
   }
   if (!busy.empty())
     return "the change waits until these nodes have caught up with the log and reach the leader: " +
            busy;
   return "too few of the wanted members are running, or none that may propose. Start them, or "
-         "append "
-         "an entry that lists running nodes";
+         "change the members to nodes that run";
 }
 
 // Tells of new members, and, after a while, of members that the state wants and that cannot work:
