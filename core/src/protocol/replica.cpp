@@ -65,7 +65,7 @@ Replica::Implementation::Implementation(const ReplicaOptions& options, StateMach
       peers_(shared_, electorates_),
       leadership_(shared_, peers_),
       canvass_(shared_, peers_, leadership_),
-      succession_(shared_, electorates_, learner_, peers_),
+      succession_(shared_, electorates_, peers_),
       acceptor_(shared_, learner_, voter),
       promises_(shared_, peers_),
       election_(shared_),

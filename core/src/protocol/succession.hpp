@@ -4,7 +4,6 @@
 #include <optional>
 #include <string>
 
-#include "protocol/learner.hpp"
 #include "protocol/electorates.hpp"
 #include "protocol/peers.hpp"
 #include "protocol/shared.hpp"
@@ -16,9 +15,8 @@ namespace synod {
 // depend on any of this.
 class Succession {
  public:
-  Succession(Shared& shared, const Electorates& electorates, const Learner& learner,
-             const Peers& peers)
-      : shared_(shared), electorates_(electorates), learner_(learner), peers_(peers) {}
+  Succession(Shared& shared, const Electorates& electorates, const Peers& peers)
+      : shared_(shared), electorates_(electorates), peers_(peers) {}
 
   // --- The node at which a transfer is asked for. Each begin() leads to a TransferEnded; those for
   // one successor at one time share it.
@@ -63,7 +61,6 @@ class Succession {
 
   Shared& shared_;
   const Electorates& electorates_;
-  const Learner& learner_;
   const Peers& peers_;
   std::optional<Wish> wish_;
   std::optional<Request> request_;

@@ -30,7 +30,7 @@ class SuccessionTest : public ::testing::Test {
   Parts parts_;
   Electorates electorates_;
   Peers peers_{parts_.shared, electorates_};
-  Succession succession_{parts_.shared, electorates_, parts_.learner, peers_};
+  Succession succession_{parts_.shared, electorates_, peers_};
 };
 
 TEST_F(SuccessionTest, TheSuccessorMustAnswerAnewAndHaveCaughtUp) {
