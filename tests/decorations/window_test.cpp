@@ -127,6 +127,14 @@ TEST(Window, AnInitialOneYieldsToAnOperator) {
   EXPECT_EQ(cluster.window_at(3), 7u);
 }
 
+// A new leader may propose it before it has applied the operator's entry.
+TEST(Window, AnInitialOneThatComesLateHasNoEffect) {
+  Window window;
+  ASSERT_TRUE(window.apply(RoundNum(1), Payload::copy_of(std::string_view("\0\7\7", 3))));
+  ASSERT_TRUE(window.apply(RoundNum(2), Payload::copy_of(std::string_view("\2\5\5", 3))));
+  EXPECT_EQ(window.concurrency(), 7u);
+}
+
 TEST(Window, RefusesBoundsThatMakeNoSense) {
   WindowCluster cluster;
   cluster.begin();
