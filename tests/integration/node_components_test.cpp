@@ -100,6 +100,26 @@ TEST(NodeComponents, ALeaseEndsWithItsNodeAndMayOutliveIt) {
   EXPECT_TRUE(lease.has_ended());
 }
 
+TEST(NodeSettings, FollowEntriesAndSnapshots) {
+  TemporaryDirectory directory;
+  const std::vector<Member> members = members_on_free_ports(1);
+  const auto settings_of_a_life = [&](const std::vector<std::int64_t>& deposits) {
+    std::vector<std::int64_t> told;
+    Threads threads;
+    auto node = make_node(threads.io, NodeId(1), members, journal(directory.part(NodeId(1))));
+    node->follow_setting(&Account::total, [&told](std::int64_t total) { told.push_back(total); });
+    EXPECT_TRUE(node->async_start(asio::use_future).get().ok());
+    for (const std::int64_t amount : deposits) {
+      EXPECT_TRUE(node->async_append(Deposit{amount}, asio::use_future).get().ok());
+    }
+    EXPECT_TRUE(node->async_take_snapshot(asio::use_future).get().ok());
+    EXPECT_TRUE(node->async_shut_down(asio::use_future).get().ok());
+    return told;
+  };
+  EXPECT_EQ(settings_of_a_life({5, 0, 2}), (std::vector<std::int64_t>{0, 5, 7}));
+  EXPECT_EQ(settings_of_a_life({}), (std::vector<std::int64_t>{0, 7}));
+}
+
 TEST(NodeComponents, ACallSaysWhichDecorationIsMissing) {
   Threads threads;
   const std::vector<Member> members = members_on_free_ports(1);

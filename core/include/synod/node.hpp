@@ -19,6 +19,7 @@
 #include <exception>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <type_traits>
 #include <utility>
@@ -125,6 +126,21 @@ class Node {
     node_calls::run(host_.core(), [adapter = adapter_, guarded = std::move(guarded)]() mutable {
       adapter->on_applied(std::move(guarded));
     });
+  }
+  // Keeps a setting in step with the state. The node calls `set(value)` on its strand with the first
+  // result of `select(const S&)`, and whenever an entry or a snapshot changes that result. `select`
+  // runs after every entry, so it should return a number or a reference. If one of the two throws,
+  // the node ignores that, and tries again after the next entry.
+  template <class Select, class Set>
+  void follow_setting(Select select, Set set) {
+    using Value = std::decay_t<std::invoke_result_t<Select&, const S&>>;
+    auto watcher = [select, set, last = std::optional<Value>()](const S& state) mutable {
+      decltype(auto) value = std::invoke(select, state);
+      if (last.has_value() && *last == value) return;
+      set(value);
+      last = value;
+    };
+    node_calls::run(host_.core(), [adapter = adapter_, watcher] { adapter->watch(watcher); });
   }
   // The node calls `observer(const Event&)` on its strand for every event, after the decorations. A node
   // without an observer prints warnings, violations and the loss of its state to standard error.

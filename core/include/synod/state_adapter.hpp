@@ -193,6 +193,7 @@ class StateAdapter final : public NodeState {
     });
     snapshot_failure_ += undecoded;
     if (snapshot_failure_.empty()) adopt(std::move(fresh));
+    tell_watchers();
     return state_ != nullptr;
   }
   std::string_view snapshot_failure() const override { return snapshot_failure_; }
@@ -251,6 +252,11 @@ class StateAdapter final : public NodeState {
   // Null where there is none.
   [[nodiscard]] const S* state() const { return usable() ? state_.get() : nullptr; }
   void on_applied(Observer observer) { observers_.push_back(std::move(observer)); }
+  // Calls `watcher` now, after each entry of the state, and whenever a snapshot replaces the state.
+  void watch(std::function<void(const S&)> watcher) {
+    watchers_.push_back(std::move(watcher));
+    tell_watchers();
+  }
   [[nodiscard]] typename LocalOf<S>::Type& local() { return local_; }
 
  private:
@@ -269,6 +275,11 @@ class StateAdapter final : public NodeState {
     components_ = adapter::components_of(state.get());
     state_ = std::move(state);
     may_change_members_ = may_change_members_ || components_.may_change_members();
+  }
+  void tell_watchers() {
+    for (const auto& watcher : watchers_) {
+      if (usable()) (void)adapter::caught("a watcher", [&] { watcher(*state_); });
+    }
   }
   void skip_in_state([[maybe_unused]] RoundNum round) {
     if constexpr (HasSkip<S>) {
@@ -324,6 +335,7 @@ class StateAdapter final : public NodeState {
       // The state is right, whatever an observer makes of it.
       (void)adapter::caught("an observer", [&] { observer({context, entry, outcome, *state_}); });
     }
+    if (!watchers_.empty()) tell_watchers();
     if (context.id.origin == own_ && !own_.is_nil()) {
       outcomes_.emplace_back(context.round, std::move(outcome));
     } else {
@@ -343,6 +355,7 @@ class StateAdapter final : public NodeState {
   std::deque<std::pair<RoundNum, Outcome>> outcomes_;  // Of its entries, by round.
   std::optional<Outcome> last_;                        // Of the last entry of another origin.
   std::vector<Observer> observers_;
+  std::vector<std::function<void(const S&)>> watchers_;
 };
 
 }  // namespace synod
