@@ -45,8 +45,11 @@ bool Peers::on(NodeId node, const Echo& echo, RoundNum applied_here) {
   // Under load even a follower that keeps up is behind by up to two windows.
   const std::uint64_t window = electorates_.known_to().above(applied_here);
   row.has_caught_up = applied_here.above(echo.report.applied) <= 2 * window;
-  row.keeps_up = echo.report.applied >= row.applied_here.value_or(applied_here);
-  row.applied_here = applied_here;
+  if (sent_at >= row.goal_at) {
+    row.keeps_up = echo.report.applied >= (row.goal_at.has_value() ? row.goal : applied_here);
+    row.goal = applied_here;
+    row.goal_at = shared_.now;
+  }
   row.reached_at = sent_at;
   row.round_trip = shared_.now.since(sent_at);
   row.shortest_round_trip =

@@ -26,10 +26,11 @@ class Peers {
     Timestamp loaded_at = {};              // When this node last sent it a large repeat or promise.
     RoundNum retained_from = {};           // From its last answer to a fetch.
     std::optional<Timestamp> gone_at = {};  // When the communicator last reported it gone.
-    // It had all that this node had applied at the echo before, or at this one if it is the first.
+    // When a beat reached it, it had all that this node had applied at some moment before the beat.
     bool keeps_up = false;
-    std::optional<RoundNum> applied_here = {};  // When its last echo came.
-    bool has_caught_up = false;             // With this node, when its last echo came.
+    RoundNum goal = {};  // What this node had applied at `goal_at`.
+    std::optional<Timestamp> goal_at = {};
+    bool has_caught_up = false;  // With this node, when its last echo came.
 
     [[nodiscard]] bool is_passive() const { return report.has_value() && !report->may_vote; }
     // Whether it echoed a beat that left at `since` or later, and its echoes have not stopped.
