@@ -84,6 +84,10 @@ class Electorates {
   // Applies an entry that was chosen in `chosen_in`. Binds from the first round on whose members are not
   // settled yet, on every node alike. False where it has no effect.
   bool change(const MembersChange& change, RoundNum chosen_in);
+  // Whether the node that proposed `change` must have had another state than this one.
+  [[nodiscard]] bool contradicts(const MembersChange& change) const {
+    return change.wish > wishes_ || (change.wish == wishes_ && wanted_ != change.cluster);
+  }
   // The changes of clusters since the last call.
   [[nodiscard]] std::vector<ClusterChanged> take_news() { return std::exchange(news_, {}); }
   // The changes of memories since the last call, in the order in which they were chosen.

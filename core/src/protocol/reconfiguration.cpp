@@ -49,6 +49,15 @@ std::string Reconfiguration::objection() const {
          "change the members to nodes that run";
 }
 
+void Reconfiguration::apply(const MembersChange& change, RoundNum round) {
+  if (electorates_.change(change, round)) return peers_.all_admitted();
+  if (!electorates_.contradicts(change)) return;
+  shared_.outbox.event(Warning{
+      "in round " + to_string(round) +
+      " a leader changed to members that this node's state never wanted. The states differ, and "
+      "the cluster may split in two: stop the clients, and compare the nodes"});
+}
+
 // Tells of new members, and, after a while, of members that the state wants and that cannot work:
 // again where the reason is another one by then.
 void Reconfiguration::report() {

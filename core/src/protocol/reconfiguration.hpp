@@ -17,7 +17,7 @@ namespace synod {
 class Reconfiguration {
  public:
   Reconfiguration(Shared& shared, const ClusterId& cluster_id, Electorates& electorates,
-                  const Peers& peers, Readmission& readmission)
+                  Peers& peers, Readmission& readmission)
       : shared_(shared),
         cluster_id_(cluster_id),
         electorates_(electorates),
@@ -27,6 +27,8 @@ class Reconfiguration {
   // Call both in every turn. due() returns the entry that the leader must append now.
   [[nodiscard]] std::optional<MembersChange> due(bool leads);
   void report();
+  // For such an entry, when it is applied.
+  void apply(const MembersChange& change, RoundNum round);
 
   [[nodiscard]] Timestamp deadline() const { return ask_at_; }
   // The reason of the last warning; empty if no change is overdue.
@@ -41,7 +43,7 @@ class Reconfiguration {
   Shared& shared_;
   const ClusterId& cluster_id_;
   Electorates& electorates_;
-  const Peers& peers_;
+  Peers& peers_;
   Readmission& readmission_;
 
   // When the wanted members were asked for a sign of life, and when to ask them next.

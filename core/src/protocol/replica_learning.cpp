@@ -101,9 +101,12 @@ std::uint64_t Replica::Implementation::concurrency() const {
 // A leader does not propose where its own acceptor would not accept yet: nothing would repeat that vote.
 RoundNum Replica::Implementation::window_end() const {
   const Limits& limits = shared_.options.limits;
+  const RoundNum applied = learner_.applied();
+  // A change binds after the largest recent window. A small one would take minutes to get there.
+  const std::uint64_t to_change = electorates_.last_change().previous().above(applied);
   const std::uint64_t window =
-      std::min({concurrency(), limits.window_max, limits.accepted_ahead_max});
-  return std::min(electorates_.known_to(), learner_.applied().plus(window));
+      std::min({std::max(concurrency(), to_change), limits.window_max, limits.accepted_ahead_max});
+  return std::min(electorates_.known_to(), applied.plus(window));
 }
 
 bool Replica::Implementation::extend_window(std::uint64_t rounds) {
@@ -125,7 +128,7 @@ void Replica::Implementation::apply(const PlacedEntry& placed) {
   const auto& [round, coord, entry] = placed;
   if (entry.kind == EntryKind::kMembers) {
     MembersChange change;
-    if (decode(entry.payload, change) && electorates_.change(change, round)) peers_.all_admitted();
+    if (decode(entry.payload, change)) reconfiguration_.apply(change, round);
   } else if (entry.kind == EntryKind::kReadmit) {
     Readmit readmit;
     if (decode(entry.payload, readmit) && electorates_.readmit(readmit, round)) {

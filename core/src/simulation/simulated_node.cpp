@@ -17,11 +17,12 @@ bool is_told_by_clients(Happening happening) {
          happening == Happening::kReadFailed;
 }
 
-// Of the decoration verification. No fault changes a state, so each alarm is a bug.
+// That states differ. No fault changes a state, so each alarm is a bug.
 bool is_alarm(const Event& event) {
   const bool may_be =
       std::holds_alternative<Ejected>(event) || std::holds_alternative<Warning>(event);
-  return may_be && describe(event).find("the digests of round") != std::string::npos;
+  const auto says = [&](const char* words) { return describe(event).find(words) != std::string::npos; };
+  return may_be && (says("the digests of round") || says("state never wanted"));
 }
 
 }  // namespace

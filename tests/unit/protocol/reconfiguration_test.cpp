@@ -44,6 +44,18 @@ TEST_F(ReconfigurationTest, IsDueOnceAQuorumOfTheWantedMembersHasAnsweredTheLead
   EXPECT_FALSE(reconfiguration_.due(true).has_value()) << "The entry is under way.";
 }
 
+TEST_F(ReconfigurationTest, WarnsOfAChangeThatItsOwnStateNeverWanted) {
+  want({1, 2});
+  electorates_.extend(r(3), nullptr);
+  const auto warns_of = [&](std::uint64_t wish) {
+    reconfiguration_.apply({cluster_of({1, 2}), {}, wish}, r(1));
+    return !all_of<Warning>(parts_.take().events).empty();
+  };
+  EXPECT_FALSE(warns_of(electorates_.wishes() - 1)) << "The state has changed its mind since.";
+  EXPECT_TRUE(warns_of(electorates_.wishes()));
+  EXPECT_TRUE(warns_of(electorates_.wishes() + 1));
+}
+
 TEST_F(ReconfigurationTest, WarnsOnceOfANewMemberThatIsSilent) {
   want({1, 2, 3, 4});
   EXPECT_TRUE(warnings_after(Duration(0)).empty());
