@@ -130,6 +130,29 @@ TEST(Membership, RefusesAChangeThatWouldLeaveTooFewLiveVoters) {
   EXPECT_TRUE(cluster.run_until(20s, [&] { return cluster.members_at(1) == "1 3"; }));
 }
 
+TEST(Membership, RefusesToRemoveTheOnlyNodeThatReachesAQuorum) {
+  StaffedCluster cluster;
+  cluster.begin();
+  cluster.world.network.cut(NodeId(2), NodeId(3));
+  cluster.run(5s);
+  EXPECT_THAT(message_of(cluster.change(1, removing(1))), HasSubstr("reach each other"));
+  cluster.world.network.cut(NodeId(2), NodeId(3), false);
+  cluster.run(3s);
+  EXPECT_TRUE(cluster.change(1, removing(1)).ok());
+}
+
+struct Narrowing : Staffed {
+  std::uint64_t concurrency() const { return entries == 0 ? 4096 : 1; }
+};
+
+TEST(Membership, AChangeIsQuickAfterTheWindowHasShrunk) {
+  ComponentCluster<Narrowing> cluster(3);
+  cluster.begin();
+  const MemberChange change = removing(3).within(1s);
+  EXPECT_EQ(cluster.wait(cluster.call<absl::Status>(1, &MemberControl::change, change)),
+            absl::OkStatus());
+}
+
 TEST(Membership, ALearnerStaysOneUntilItIsPromoted) {
   StaffedCluster cluster;
   cluster.begin();
@@ -264,6 +287,9 @@ TEST(MemberChange, SaysWhyItDoesNotFit) {
       {replacing, MemberChange().replace(NodeId(33), NodeId(4), "d"), "node 33 is not a member"},
       {replacing, MemberChange().add(NodeId(5), "d"), "node 4 has the address d"},
       {replacing, MemberChange().replace(NodeId(3), NodeId(5), "e"), "to replace node 3"}};
+  const Roster placed = *after(replacing, MemberChange().set_address(NodeId(1), "a"));
+  const auto swap = MemberChange().set_address(NodeId(1), "d").set_address(NodeId(4), "a");
+  EXPECT_TRUE(after(placed, swap).ok());
   for (const auto& [roster, change, why] : cases) {
     EXPECT_THAT(message_of(after(roster, change).status()), HasSubstr(why));
   }

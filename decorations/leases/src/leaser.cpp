@@ -188,7 +188,8 @@ void Leaser::look_at(Claimant& claimant, bool after_own_entry) {
     const bool is_behind_another = place == Place::kWaiter;
     const Timestamp end =
         claimant.give_up_at->after(is_behind_another ? Duration() : kConfirmWithin);
-    if (now >= end && is_behind_another) {
+    // If its own entries do not get through, its state may be old.
+    if (now >= end && is_behind_another && now < trusted_until) {
       return give_up(claimant, leases::why_not_taken(*state, claimant.name));
     }
     if (now >= end) return give_up(claimant, too_slow());

@@ -75,7 +75,6 @@ absl::Status admit_learner(Roster& roster, NodeId node, const std::string& addre
     return absl::AlreadyExistsError(node_name(node) + " is a member already, at " + known->address +
                                     ": use another id, or set its address");
   }
-  if (absl::Status free = check_address_is_free(roster, node, address); !free.ok()) return free;
   roster.cluster.members.push_back({.id = node, .roles = kLearnerRoles, .address = address});
   return absl::OkStatus();
 }
@@ -231,7 +230,7 @@ absl::Status MemberChange::take(const Step& step, Roster& roster, bool is_repeat
     case Kind::kSetAddress:
       if (member == nullptr) return no_such_member(roster, step.node);
       member->address = step.address;
-      return check_address_is_free(roster, step.node, step.address);
+      return absl::OkStatus();
   }
   return absl::OkStatus();
 }
@@ -240,6 +239,10 @@ absl::StatusOr<Roster> MemberChange::applied_to(Roster roster, bool is_repeat) c
   if (absl::Status once = check_each_is_named_once(); !once.ok()) return once;
   for (const Step& step : steps_) {
     if (absl::Status taken = take(step, roster, is_repeat); !taken.ok()) return taken;
+  }
+  for (const Step& step : steps_) {
+    absl::Status free = check_address_is_free(roster, step.node, step.address);
+    if (!free.ok()) return free;
   }
   for (const auto& [node, weight] : weights_) {
     Member* const member = member_of(roster, node);

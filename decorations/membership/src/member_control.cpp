@@ -150,7 +150,8 @@ void MemberControl::look_at_waiters(const Roster& roster) {
     const absl::StatusOr<Roster> again = waiter.change.applied_to(roster, true);
     const std::string pending = readiness_->why_pending(roster, own);
     if (!again.ok() || *again != roster) {
-      waiter.done(absl::AbortedError("the change was recorded, but a later one has undone it"));
+      waiter.done(
+          absl::AbortedError("the change was recorded, but a later one has altered or undone it"));
     } else if (pending.empty()) {
       waiter.done(absl::OkStatus());
     } else if (context_->now() >= waiter.give_up_at) {

@@ -1,6 +1,7 @@
 #include "readiness.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include <synod/fields.hpp>
 #include <synod/limits.hpp>
@@ -11,7 +12,14 @@ namespace synod::membership {
 namespace {
 
 constexpr Duration kTellInterval = std::chrono::milliseconds(250);
+constexpr Duration kLookAtLinksInterval = std::chrono::seconds(1);
 constexpr Duration kReachLasts = std::chrono::seconds(2);
+
+// The survivor of a recovery knows nothing of the other voters until it admits them all at once.
+bool awaits_recovery(NodeId node, const ReplicaView& view) {
+  return view.genesis->survivor.has_value() && view.cluster->find(node) == nullptr &&
+         view.wanted != nullptr && is_voter(*view.wanted, node);
+}
 
 // Why `node` could not vote now; empty if it could.
 std::string trouble_of(NodeId node, const ReplicaView& self, std::span<const PeerStatus> peers) {
@@ -19,7 +27,7 @@ std::string trouble_of(NodeId node, const ReplicaView& self, std::span<const Pee
   if (node == self.id) {
     return is_new || self.participation != Participation::kPassive ? "" : "is passive";
   }
-  if (is_recovering(self)) return {};
+  if (awaits_recovery(node, self)) return {};
   const auto peer = std::ranges::find(peers, node, &PeerStatus::id);
   if (peer == peers.end() || peer->link != PeerLink::kUp) return "does not answer";
   if (!peer->has_caught_up) return "has not caught up";
@@ -43,22 +51,21 @@ bool has_same_votes(const Cluster& a, const Cluster& b) {
   return a.policy == b.policy && is_in(a, b) && is_in(b, a);
 }
 
-bool is_recovering(const ReplicaView& view) {
-  return view.genesis->survivor.has_value() && view.cluster->members.size() == 1 &&
-         view.wanted != nullptr;
-}
-
 Timestamp Readiness::tell_members() {
   const Timestamp now = context_.now();
   if (now < tell_at_) return tell_at_;
   const ReplicaView view = context_.replica();
   if (view.cluster == nullptr) return Timestamp::max();
-  const bool is_listed = roster_of(context_).cluster.find(view.id) != nullptr;
-  if (!is_listed || is_voter(*view.cluster, view.id)) return Timestamp::max();
+  const bool votes = is_voter(*view.cluster, view.id);
+  if (!votes && roster_of(context_).cluster.find(view.id) == nullptr) return Timestamp::max();
   std::vector<NodeId> reached;
+  bool misses = false;
   for (const PeerStatus& peer : context_.peers()) {
     if (peer.link == PeerLink::kUp) reached.push_back(peer.id);
+    misses = misses || (peer.link != PeerLink::kUp && is_voter(*view.cluster, peer.id));
   }
+  const bool has_news = std::exchange(has_missed_, misses) || misses;
+  if (votes && !has_news) return tell_at_ = now.after(kLookAtLinksInterval);
   context_.send(reached, to_payload(reached).bytes());
   reaches_[view.id] = {now, std::move(reached)};
   return tell_at_ = now.after(kTellInterval);
@@ -73,16 +80,38 @@ void Readiness::on_note(NodeId from, std::span<const std::byte> bytes) {
   reaches_[from] = {now, std::move(nodes)};
 }
 
+const Readiness::Reach* Readiness::reach_of(NodeId node) const {
+  const auto reach = reaches_.find(node);
+  const bool is_fresh =
+      reach != reaches_.end() && context_.now().since(reach->second.heard_at) <= kReachLasts;
+  return is_fresh ? &reach->second : nullptr;
+}
+
+std::uint64_t Readiness::most_votes_among(const std::vector<Member>& ready) const {
+  std::uint64_t most = 0;
+  for (const Member& leader : ready) {
+    const Reach* const reach = reach_of(leader.id);
+    std::uint64_t votes = 0;
+    for (const Member& voter : ready) {
+      const bool counts = voter.id == leader.id || reach == nullptr ||
+                          std::ranges::count(reach->nodes, voter.id) > 0;
+      votes += counts ? voter.weight : 0;
+    }
+    most = std::max(most, votes);
+  }
+  return most;
+}
+
 // A voter that this node does not reach either may be down.
 std::string Readiness::trouble_of_learner(NodeId learner, const Cluster& next,
                                           std::span<const PeerStatus> peers) const {
-  const auto reach = reaches_.find(learner);
-  if (reach == reaches_.end() || context_.now().since(reach->second.heard_at) > kReachLasts) {
+  const Reach* const reach = reach_of(learner);
+  if (reach == nullptr) {
     return "has not said yet which nodes it reaches; it needs the decoration membership";
   }
   for (const PeerStatus& peer : peers) {
     const bool counts = peer.id != learner && peer.link == PeerLink::kUp && is_voter(next, peer.id);
-    if (!counts || std::ranges::count(reach->second.nodes, peer.id) > 0) continue;
+    if (!counts || std::ranges::count(reach->nodes, peer.id) > 0) continue;
     return "does not reach node " + to_string(peer.id) + "; check both addresses and the network";
   }
   return {};
@@ -93,25 +122,26 @@ std::string Readiness::why_not_ready(const Cluster& next) const {
   const std::vector<PeerStatus> peers = context_.peers();
   if (has_same_votes(next, *self.cluster)) return {};
   std::uint64_t total = 0;
-  std::uint64_t ready = 0;
+  std::vector<Member> ready;
   std::string troubles;
   for (const Member& member : next.members) {
     if (!member.roles.accept) continue;
     total += member.weight;
     const bool is_new = !is_voter(*self.cluster, member.id);
     std::string trouble = trouble_of(member.id, self, peers);
-    if (trouble.empty() && is_new && !is_recovering(self)) {
+    if (trouble.empty() && is_new && !awaits_recovery(member.id, self)) {
       trouble = trouble_of_learner(member.id, next, peers);
     }
     const std::string sentence = "node " + to_string(member.id) + " " + trouble;
     // The core admits a new voter only while it runs.
     if (!trouble.empty() && is_new) return sentence;
-    if (trouble.empty()) ready += member.weight;
+    if (trouble.empty()) ready.push_back(member);
     if (!trouble.empty()) troubles += ", " + sentence;
   }
   const auto size_of = [total](std::uint64_t given) { return given != 0 ? given : total / 2 + 1; };
   const std::uint64_t quorum = std::max(size_of(next.policy.phase1), size_of(next.policy.phase2));
-  if (ready >= quorum) return {};
+  if (most_votes_among(ready) >= quorum) return {};
+  if (troubles.empty()) troubles = ", and too few of these voters reach each other";
   return "a quorum would need " + std::to_string(quorum) + " of " + std::to_string(total) +
          " votes" + troubles;
 }

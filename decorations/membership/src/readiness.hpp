@@ -11,12 +11,13 @@
 namespace synod::membership {
 
 // A learner with a wrong address can call the leader and catch up, and still be cut off from the
-// other voters. So each learner tells the members which of them it reaches.
+// other voters. And two voters may work together only through a third. So a learner tells the
+// members which of them it reaches, and so does a voter while it misses one.
 class Readiness {
  public:
   explicit Readiness(DecorationContext& context) : context_(context) {}
 
-  // If this node is a learner, sends its note when that is due. Returns when the next one is.
+  // Sends this node's note if one is due. Returns when to call it again.
   // Requires: the node has a state.
   [[nodiscard]] Timestamp tell_members();
   void on_note(NodeId from, std::span<const std::byte> bytes);
@@ -32,15 +33,17 @@ class Readiness {
     Timestamp heard_at;
     std::vector<NodeId> nodes;
   };
+  // Null unless `node` has sent a note lately.
+  [[nodiscard]] const Reach* reach_of(NodeId node) const;
   [[nodiscard]] std::string trouble_of_learner(NodeId learner, const Cluster& next,
                                                std::span<const PeerStatus> peers) const;
+  // The most votes of `ready` that one of them could collect as their leader.
+  [[nodiscard]] std::uint64_t most_votes_among(const std::vector<Member>& ready) const;
 
   DecorationContext& context_;
   std::map<NodeId, Reach> reaches_;  // By learner; this node's own too.
   Timestamp tell_at_;
+  bool has_missed_ = false;  // A voter, in its last note.
 };
-
-// A recovered cluster has one member, which knows nothing of the others until they are admitted.
-[[nodiscard]] bool is_recovering(const ReplicaView& view);
 
 }  // namespace synod::membership
