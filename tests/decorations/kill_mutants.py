@@ -52,7 +52,7 @@ MUTANTS = {
     "winner-tries-again": (
         "membership", "Membership.*", "*winner == author", "false"),
     "dead-voters-count": (
-        "membership", "Membership.*", "most_votes_among(ready) >= quorum", "true"),
+        "membership", "Membership.*", "most_votes_among(ready, self.id) >= quorum", "true"),
     "adaptation-ignores-the-bounds": (
         "window", "Window.*", ".rounds, bounds_.min, bounds_.max);", ".rounds, 1ul, WindowBounds::kMax);"),
     "initial-window-overrules": (

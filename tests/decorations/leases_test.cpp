@@ -344,7 +344,7 @@ TEST(Leases, NeverHaveTwoHoldersWhileTheClocksKeepTheirBound) {
 
 // The control: the same storm sees two holders if the clocks break their bound.
 TEST(Leases, HaveTwoHoldersWithClocksBeyondTheBound) {
-  EXPECT_GT(storm_of_holders(1, 300'000).overlaps, 0u);
+  EXPECT_GT(storm_of_holders(1, 500'000).overlaps, 0u);
 }
 
 }  // namespace

@@ -136,6 +136,13 @@ TEST(Membership, RefusesToRemoveTheOnlyNodeThatReachesAQuorum) {
   cluster.world.network.cut(NodeId(2), NodeId(3));
   cluster.run(5s);
   EXPECT_THAT(message_of(cluster.change(1, removing(1))), HasSubstr("reach each other"));
+  // After a restart it has links before it has the notes of the others.
+  cluster.node(1).crash();
+  cluster.node(1).start();
+  for (int i = 0; i < 20; ++i) {
+    cluster.run(100ms);
+    EXPECT_FALSE(cluster.change(1, removing(1)).ok());
+  }
   cluster.world.network.cut(NodeId(2), NodeId(3), false);
   cluster.run(3s);
   EXPECT_TRUE(cluster.change(1, removing(1)).ok());

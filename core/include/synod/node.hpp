@@ -129,8 +129,8 @@ class Node {
   }
   // Keeps a setting in step with the state. The node calls `set(value)` on its strand with the first
   // result of `select(const S&)`, and whenever an entry or a snapshot changes that result. `select`
-  // runs after every entry, so it should return a number or a reference. If one of the two throws,
-  // the node ignores that, and tries again after the next entry.
+  // runs after every round, so it should return a number or a reference; never a pointer or a view,
+  // because the node keeps a copy. If one of the two throws, the node tries again in the next round.
   template <class Select, class Set>
   void follow_setting(Select select, Set set) {
     using Value = std::decay_t<std::invoke_result_t<Select&, const S&>>;

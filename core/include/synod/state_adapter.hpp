@@ -106,6 +106,7 @@ class StateAdapter final : public NodeState {
     if (result.ejected) {
       poisoned_ = result.reason;
     }
+    tell_watchers();
     return result;
   }
   void skip(RoundNum round, const Entry& entry, SkipReason reason) override {
@@ -116,6 +117,7 @@ class StateAdapter final : public NodeState {
       }));
     }
     skip_in_state(round);
+    tell_watchers();
   }
   std::shared_ptr<const Cluster> cluster() const override {
     std::shared_ptr<const Cluster> cluster;
@@ -252,7 +254,7 @@ class StateAdapter final : public NodeState {
   // Null where there is none.
   [[nodiscard]] const S* state() const { return usable() ? state_.get() : nullptr; }
   void on_applied(Observer observer) { observers_.push_back(std::move(observer)); }
-  // Calls `watcher` now, after each entry of the state, and whenever a snapshot replaces the state.
+  // Calls `watcher` now, after each round, and whenever a snapshot replaces the state.
   void watch(std::function<void(const S&)> watcher) {
     watchers_.push_back(std::move(watcher));
     tell_watchers();
@@ -335,7 +337,6 @@ class StateAdapter final : public NodeState {
       // The state is right, whatever an observer makes of it.
       (void)adapter::caught("an observer", [&] { observer({context, entry, outcome, *state_}); });
     }
-    if (!watchers_.empty()) tell_watchers();
     if (context.id.origin == own_ && !own_.is_nil()) {
       outcomes_.emplace_back(context.round, std::move(outcome));
     } else {

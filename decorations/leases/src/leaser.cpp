@@ -185,22 +185,27 @@ void Leaser::look_at(Claimant& claimant, bool after_own_entry) {
     std::exchange(claimant.taken, nullptr)(Lease(claimant.grant));
   }
   if (claimant.taken) {
-    const bool is_behind_another = place == Place::kWaiter;
-    const Timestamp end =
-        claimant.give_up_at->after(is_behind_another ? Duration() : kConfirmWithin);
+    const bool is_behind = place == Place::kWaiter;
+    const Timestamp end = claimant.give_up_at->after(is_behind ? Duration() : kConfirmWithin);
     // If its own entries do not get through, its state may be old.
-    if (now >= end && is_behind_another && now < trusted_until) {
-      return give_up(claimant, leases::why_not_taken(*state, claimant.name));
+    const bool knows_why = is_behind && now < trusted_until;
+    if (now >= end) {
+      return give_up(claimant,
+                     knows_why ? leases::why_not_taken(*state, claimant.name) : too_slow());
     }
-    if (now >= end) return give_up(claimant, too_slow());
     look_at_ = std::min(look_at_, end);
   }
+  extend_if_due(claimant);
+}
+
+void Leaser::extend_if_due(Claimant& claimant) {
+  const Timestamp now = context_->now();
   if (claimant.is_appending) return;
   if (now < claimant.append_at) return void(look_at_ = std::min(look_at_, claimant.append_at));
   AppendRequest request =
       append_to<Leases>(leases::Change(leases::Extend{claimant.name, claimant.claim}));
   // A later attempt gives more time than a slow one.
-  request.deadline = now.after(trusted_part_of(duration));
+  request.deadline = now.after(trusted_part_of(claimant.options.duration));
   append(claimant, std::move(request));
 }
 

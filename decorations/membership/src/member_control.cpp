@@ -91,9 +91,9 @@ absl::Status MemberControl::check(const Roster& before, const Roster& after, boo
   }
   const std::string risk = readiness_->why_not_ready(after.cluster);
   if (risk.empty()) return absl::OkStatus();
-  return absl::FailedPreconditionError(
-      "the change is refused: " + risk +
-      ". Try again when these nodes are ready, or force the change: it then waits for them");
+  return absl::FailedPreconditionError("the change is refused: " + risk +
+                                       ". Try again when that is mended. A forced change skips "
+                                       "this check, and can stop the cluster");
 }
 
 // The roster cannot tell whether the entry took effect: a later change may have undone it, and a

@@ -11,8 +11,8 @@
 namespace synod::membership {
 namespace {
 
-constexpr Duration kTellInterval = std::chrono::milliseconds(250);
-constexpr Duration kLookAtLinksInterval = std::chrono::seconds(1);
+constexpr Duration kLearnerTellsEvery = std::chrono::milliseconds(250);
+constexpr Duration kVoterTellsEvery = std::chrono::seconds(1);
 constexpr Duration kReachLasts = std::chrono::seconds(2);
 
 // The survivor of a recovery knows nothing of the other voters until it admits them all at once.
@@ -59,16 +59,12 @@ Timestamp Readiness::tell_members() {
   const bool votes = is_voter(*view.cluster, view.id);
   if (!votes && roster_of(context_).cluster.find(view.id) == nullptr) return Timestamp::max();
   std::vector<NodeId> reached;
-  bool misses = false;
   for (const PeerStatus& peer : context_.peers()) {
     if (peer.link == PeerLink::kUp) reached.push_back(peer.id);
-    misses = misses || (peer.link != PeerLink::kUp && is_voter(*view.cluster, peer.id));
   }
-  const bool has_news = std::exchange(has_missed_, misses) || misses;
-  if (votes && !has_news) return tell_at_ = now.after(kLookAtLinksInterval);
   context_.send(reached, to_payload(reached).bytes());
   reaches_[view.id] = {now, std::move(reached)};
-  return tell_at_ = now.after(kTellInterval);
+  return tell_at_ = now.after(votes ? kVoterTellsEvery : kLearnerTellsEvery);
 }
 
 void Readiness::on_note(NodeId from, std::span<const std::byte> bytes) {
@@ -87,14 +83,16 @@ const Readiness::Reach* Readiness::reach_of(NodeId node) const {
   return is_fresh ? &reach->second : nullptr;
 }
 
-std::uint64_t Readiness::most_votes_among(const std::vector<Member>& ready) const {
+// This node reaches all that are ready. A node without a recent note may reach none.
+std::uint64_t Readiness::most_votes_among(const std::vector<Member>& ready, NodeId self) const {
   std::uint64_t most = 0;
   for (const Member& leader : ready) {
+    if (!leader.roles.propose) continue;
     const Reach* const reach = reach_of(leader.id);
     std::uint64_t votes = 0;
     for (const Member& voter : ready) {
-      const bool counts = voter.id == leader.id || reach == nullptr ||
-                          std::ranges::count(reach->nodes, voter.id) > 0;
+      const bool counts = leader.id == self || voter.id == leader.id ||
+                          (reach != nullptr && std::ranges::count(reach->nodes, voter.id) > 0);
       votes += counts ? voter.weight : 0;
     }
     most = std::max(most, votes);
@@ -140,8 +138,10 @@ std::string Readiness::why_not_ready(const Cluster& next) const {
   }
   const auto size_of = [total](std::uint64_t given) { return given != 0 ? given : total / 2 + 1; };
   const std::uint64_t quorum = std::max(size_of(next.policy.phase1), size_of(next.policy.phase2));
-  if (most_votes_among(ready) >= quorum) return {};
-  if (troubles.empty()) troubles = ", and too few of these voters reach each other";
+  const auto is_awaited = [&self](const Member& each) { return awaits_recovery(each.id, self); };
+  if (troubles.empty() && std::ranges::any_of(ready, is_awaited)) return {};
+  if (most_votes_among(ready, self.id) >= quorum) return {};
+  if (troubles.empty()) troubles = ", and too few of these voters say that they reach each other";
   return "a quorum would need " + std::to_string(quorum) + " of " + std::to_string(total) +
          " votes" + troubles;
 }

@@ -11,8 +11,8 @@
 namespace synod::membership {
 
 // A learner with a wrong address can call the leader and catch up, and still be cut off from the
-// other voters. And two voters may work together only through a third. So a learner tells the
-// members which of them it reaches, and so does a voter while it misses one.
+// other voters. And two voters may work together only through a third. So each member tells the
+// others which of them it reaches.
 class Readiness {
  public:
   explicit Readiness(DecorationContext& context) : context_(context) {}
@@ -38,12 +38,11 @@ class Readiness {
   [[nodiscard]] std::string trouble_of_learner(NodeId learner, const Cluster& next,
                                                std::span<const PeerStatus> peers) const;
   // The most votes of `ready` that one of them could collect as their leader.
-  [[nodiscard]] std::uint64_t most_votes_among(const std::vector<Member>& ready) const;
+  [[nodiscard]] std::uint64_t most_votes_among(const std::vector<Member>& ready, NodeId self) const;
 
   DecorationContext& context_;
   std::map<NodeId, Reach> reaches_;  // By learner; this node's own too.
   Timestamp tell_at_;
-  bool has_missed_ = false;  // A voter, in its last note.
 };
 
 }  // namespace synod::membership

@@ -45,6 +45,14 @@ TEST(Components, TheStateSkipsTheRoundOfAComponent) {
   EXPECT_EQ(adapter.state()->skipped, std::vector{RoundNum(1)});
 }
 
+TEST(Components, WatchersSeeTheirChanges) {
+  StateAdapter<Ledger> adapter(std::make_unique<Ledger>());
+  std::uint64_t count = 0;
+  adapter.watch([&count](const Ledger& ledger) { count = ledger.first.count; });
+  ASSERT_FALSE(adapter.apply(RoundNum(1), component_entry(3, "abcd")).ejected);
+  EXPECT_EQ(count, 4u);
+}
+
 // Three releases of one program.
 struct PlainSum : Sum {
   std::uint64_t digest() const { return static_cast<std::uint64_t>(total); }

@@ -181,6 +181,7 @@ class Leaser final : public Decoration {
   void append(Claimant& claimant, AppendRequest request);
   void on_appended(std::uint64_t claim, Timestamp asked_at, const absl::Status& status);
   void look_at(Claimant& claimant, bool after_own_entry);
+  void extend_if_due(Claimant& claimant);
   void append_release(Claimant& claimant);
   void on_claim_gone(Claimant& claimant, const Leases& state);
   void give_up(Claimant& claimant, absl::Status why);
