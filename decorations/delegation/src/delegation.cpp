@@ -49,8 +49,7 @@ void Delegation::Implementation::flush() {
   for (const Parcel& parcel : parcels_) {
     Bytes bytes;
     ByteWriter out(bytes);
-    out.u8(static_cast<std::uint8_t>(parcel.note.index()));
-    std::visit([&out](const auto& note) { encode(note, out); }, parcel.note);
+    FieldWriter(out).put(parcel.note);
     context_->send(std::span(&parcel.to, 1), bytes);
   }
   parcels_.clear();
@@ -59,7 +58,7 @@ void Delegation::Implementation::flush() {
 void Delegation::Implementation::on_message(NodeId from, std::span<const std::byte> bytes) {
   ByteReader in(bytes);
   delegation::Note note;
-  FieldReader(in, PayloadSource::of_copies(), {.text_bytes = bytes.size()}).get(in.u8(), note);
+  FieldReader(in, PayloadSource::of_copies(), {.text_bytes = bytes.size()}).get(note);
   const std::size_t hops = std::visit([](const auto& each) { return each.path.size(); }, note);
   if (!in.done() || stopped_ || hops == 0 || hops > Leader::kHopsMax) {
     return;

@@ -77,9 +77,7 @@ void Snapshots::on_failed(Timestamp now) {
 void Snapshots::on_message(DecorationContext& context, NodeId from,
                            std::span<const std::byte> bytes) {
   Claim claim;
-  ByteReader in(bytes);
-  decode(in, claim);
-  if (!in.done()) return;
+  if (!from_bytes(bytes, claim)) return;
   if (claim.is_saving || std::tie(claim.saved, from) < std::tie(saved_, id_)) {
     yields_until_ = context.now().after(options_.notice);
   }
@@ -125,10 +123,7 @@ bool Snapshots::wait_for_turn(DecorationContext& context) {
 void Snapshots::tell_others(DecorationContext& context) const {
   std::vector<NodeId> others;
   for (const PeerStatus& peer : context.peers()) others.push_back(peer.id);
-  Bytes bytes;
-  ByteWriter out(bytes);
-  encode(Claim{saving_since_.has_value(), saved_}, out);
-  context.send(others, bytes);
+  context.send(others, to_payload(Claim{saving_since_.has_value(), saved_}).bytes());
 }
 
 }  // namespace synod
