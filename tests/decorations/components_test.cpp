@@ -40,6 +40,32 @@ struct Office : CountingBase {
   bool is_sound = true;
 };
 
+// Gives its node another address now and then. For a user's state, the swarm changes no members.
+class Mover final : public Decoration {
+ public:
+  explicit Mover(MemberControl& control) : control_(control) {}
+  std::string_view name() const override { return "mover"; }
+  void on_start(DecorationContext& context) override { due_ = context.now(); }
+  Timestamp deadline() const override { return due_; }
+  void on_deadline(DecorationContext& context) override {
+    due_ = --moves_ > 0 ? context.now().after(std::chrono::seconds(2)) : Timestamp::max();
+    const std::string address = std::to_string(context.prng().below(9));
+    control_.change(MemberChange().set_address(context.replica().id, address), [](absl::Status) {});
+  }
+
+ private:
+  MemberControl& control_;
+  int moves_ = 3;
+  Timestamp due_ = Timestamp::max();
+};
+
+std::vector<std::unique_ptr<Decoration>> with_mover(NodeId node) {
+  auto decorations = tool::decorate(node);
+  const auto control = std::ranges::find(decorations, MemberControl::kName, &Decoration::name);
+  decorations.push_back(std::make_unique<Mover>(static_cast<MemberControl&>(**control)));
+  return decorations;
+}
+
 TEST(Components, StayAlikeAndSoundUnderAllFaults) {
   std::uint64_t most_changes = 0;
   std::uint64_t most_versions = 0;
@@ -57,7 +83,7 @@ TEST(Components, StayAlikeAndSoundUnderAllFaults) {
             return office.is_sound && office.holders.size() == office.leases.lines().size() &&
                    std::ranges::all_of(office.holders, agrees);
           },
-      .decorations = tool::decorate,
+      .decorations = with_mover,
   });
   EXPECT_TRUE(result) << result;
   EXPECT_GT(most_changes, 10u);

@@ -114,9 +114,8 @@ void SimulatedNode::make_runner() {
   const SimulationOptions& options = world_.options;
   std::vector<std::unique_ptr<Decoration>> decorations;
   if (options.decorations) decorations = options.decorations(id_);
-  for (const auto& decoration : decorations) {
-    if (decoration->name() == "delegation") world_.has_delegation = true;
-  }
+  for (const auto& each : decorations) life_->decorations.push_back(each.get());
+  if (decoration("delegation") != nullptr) world_.has_delegation = true;
   life_->runner = std::make_unique<Runner>(
       runner_options(), *life_->runtime, *life_->storage, *life_->communicator, *life_->state,
       std::make_unique<MoodyVoter>(
@@ -139,6 +138,11 @@ void SimulatedNode::make_runner() {
       stopped_ = status;
     }
   });
+}
+
+Decoration* SimulatedNode::decoration(std::string_view name) const {
+  const auto found = std::ranges::find(life_->decorations, name, &Decoration::name);
+  return found == life_->decorations.end() ? nullptr : *found;
 }
 
 Incarnation SimulatedNode::memory() const {

@@ -128,6 +128,8 @@ class SimulatedNode {
   // Requires: ready().
   void append(AppendRequest request) { life_->runner->append(std::move(request)); }
   void read(ReadRequest request) { life_->runner->read(std::move(request)); }
+  // The decoration with this name; null if the node has none.
+  [[nodiscard]] Decoration* decoration(std::string_view name) const;
   // It drops its state.
   void eject() { life_->runner->eject("by the simulator"); }
   void take_snapshot() { life_->runner->take_snapshot(nullptr); }
@@ -158,6 +160,7 @@ class SimulatedNode {
     std::unique_ptr<WatchedState> state;
     std::unique_ptr<Communicator> communicator;
     std::unique_ptr<Runner> runner;
+    std::vector<Decoration*> decorations;  // The runner's.
     std::optional<Sessions> sessions;
     bool ready = false;
     bool shuts_down = false;

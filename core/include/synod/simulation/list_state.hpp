@@ -28,7 +28,7 @@ class ListState final : public StateMachine {
 
   using MakeComponents = std::function<std::vector<std::unique_ptr<Component>>()>;
 
-  // The members are always those of the commands, whatever the components want.
+  // If a component wants members or a window, the commands no longer change them.
   explicit ListState(std::uint64_t concurrency = 1, MakeComponents components = nullptr);
 
   // "members 1 2*3 4 quorums 3/2": ids, weights other than 1, a policy other than the majority.
@@ -39,7 +39,10 @@ class ListState final : public StateMachine {
   ApplyResult apply(RoundNum round, const Entry& entry) override;
   void skip(RoundNum round, const Entry& entry, SkipReason reason) override;
   // Null before the first change.
-  [[nodiscard]] std::shared_ptr<const Cluster> cluster() const override { return cluster_; }
+  [[nodiscard]] std::shared_ptr<const Cluster> cluster() const override {
+    std::shared_ptr<const Cluster> wanted = components_.cluster();
+    return wanted != nullptr ? wanted : cluster_;
+  }
   [[nodiscard]] std::uint64_t concurrency() const override {
     return components_.concurrency().value_or(window_);
   }

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include <absl/strings/str_split.h>
+
 #include <synod/simulation/list_state.hpp>
 #include <synod/status.hpp>
 
@@ -23,6 +25,32 @@ void remove(Cluster& cluster, NodeId node) {
 Cluster with_majority(Cluster cluster) {
   cluster.policy = {};
   return cluster;
+}
+
+// The steps of the command "member" that lead from `present` to `wanted`, as far as it has such steps.
+std::string member_steps(const Cluster& present, const Cluster& wanted) {
+  std::vector<std::string> leaving;
+  for (const Member& member : present.members) {
+    if (wanted.find(member.id) == nullptr) leaving.push_back(to_string(member.id));
+  }
+  std::string steps;
+  for (const Member& member : wanted.members) {
+    const std::string id = to_string(member.id);
+    const Member* const known = present.find(member.id);
+    if (known == nullptr && leaving.empty()) {
+      steps += " add " + id + "=place" + id;
+    } else if (known == nullptr) {
+      steps += " replace " + leaving.back() + " " + id + "=place" + id;
+      leaving.pop_back();
+    } else if (known->weight != member.weight) {
+      steps += " weight " + id + "=" + std::to_string(member.weight);
+    }
+  }
+  for (const std::string& id : leaving) steps += " remove " + id;
+  if (wanted.policy == present.policy) return steps;
+  if (wanted.policy == QuorumPolicy()) return steps + " quorums majority";
+  return steps + " quorums " + std::to_string(wanted.policy.phase1) + "/" +
+         std::to_string(wanted.policy.phase2);
 }
 
 }  // namespace
@@ -162,7 +190,8 @@ void MembershipFaults::draw_roles() {
 
 void MembershipFaults::change_window(Fault fault) {
   constexpr std::uint64_t kWindows[] = {1, 2, 8};
-  append(fault, ListState::command(kWindows[stage_.prng.below(std::size(kWindows))]));
+  const std::string text = ListState::command(kWindows[stage_.prng.below(std::size(kWindows))]);
+  if (SimulatedNode* const node = any_ready_node()) append(fault, *node, text);
 }
 
 // Both are in the window at the same time, from two nodes that do not know of each other.
@@ -177,22 +206,52 @@ void MembershipFaults::two_changes() {
   propose(Fault::kTwoChanges, other);
 }
 
-// Nobody changes to a cluster that the memories that are known to be intact could not run.
-void MembershipFaults::propose(Fault fault, const Cluster& cluster) {
-  if (stage_.atlas.can_run(cluster)) append(fault, ListState::command(cluster), cluster);
+SimulatedNode* MembershipFaults::any_ready_node() {
+  SimulatedNode& node = stage_.any_node();
+  return node.ready() && !node.paused() ? &node : nullptr;
 }
 
-void MembershipFaults::append(Fault fault, std::string text, std::optional<Cluster> wanted) {
-  SimulatedNode& node = stage_.any_node();
-  if (!node.ready() || node.paused()) return;
+// The operator does not change to a cluster that the intact memories could not run.
+void MembershipFaults::propose(Fault fault, const Cluster& cluster) {
+  SimulatedNode* const node = stage_.atlas.can_run(cluster) ? any_ready_node() : nullptr;
+  if (node == nullptr) return;
+  Decoration* const control = node->decoration("membership");
+  if (control != nullptr && stage_.world.options.seed % 2 == 0) {
+    return command(fault, *node, *control, cluster);
+  }
+  append(fault, *node, ListState::command(cluster), cluster);
+}
+
+std::uint64_t MembershipFaults::begin_change(const SimulatedNode& node, const std::string& text) {
   stage_.world.tell(Happening::kAppendAsked, node.id(), "is told: " + text);
+  const std::uint64_t number = ++changes_;
+  stage_.atlas.change_begins(number);
+  stage_.later(kChangeMax, [this, number] { stage_.atlas.change_ends(number); });
+  return number;
+}
+
+// The change does not end with its answer: the leader may promote a new member much later.
+void MembershipFaults::command(Fault fault, SimulatedNode& node, Decoration& control,
+                               const Cluster& wanted) {
+  const std::string steps = member_steps(present(), wanted);
+  if (steps.empty()) return;
+  const std::string text = "member" + steps + (stage_.prng.chance(0.25) ? " force" : "");
+  (void)begin_change(node, text);
+  const auto done = [this, fault, wanted](const absl::StatusOr<std::string>& answer) {
+    if (!answer.ok()) return;
+    stage_.atlas.state_wants(stage_.world.checker.settled_to(), wanted);
+    stage_.count(fault);
+  };
+  control.on_command({absl::StrSplit(text, ' '), done});
+}
+
+void MembershipFaults::append(Fault fault, SimulatedNode& node, std::string text,
+                              std::optional<Cluster> wanted) {
+  const std::uint64_t number = begin_change(node, text);
   AppendRequest request;
   request.entry.kind = EntryKind::kState;
   request.entry.payload = Payload::copy_of(text);
   request.deadline = node.local_now().after(kAppendMax);
-  const std::uint64_t number = ++changes_;
-  stage_.atlas.change_begins(number);
-  stage_.later(kChangeMax, [this, number] { stage_.atlas.change_ends(number); });
   request.done = [this, fault, number, wanted](const absl::StatusOr<AppendReceipt>& result) {
     Checker& checker = stage_.world.checker;
     if (result.ok()) {

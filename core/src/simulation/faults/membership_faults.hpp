@@ -8,9 +8,9 @@
 
 namespace synod::simulation {
 
-// Only the built-in state understands the entries. Whoever is to become a member was admitted
-// before; whoever was removed is shut down once it says that this is complete, and may join again
-// later with the memory that it has.
+// Only the built-in state understands the entries. If the nodes have the decoration "membership",
+// runs with an even seed use its commands instead. A removed node is shut down once it says that
+// the removal is complete, and may join again later with the memory that it has.
 class MembershipFaults final : public FaultFamily {
  public:
   using FaultFamily::FaultFamily;
@@ -32,8 +32,14 @@ class MembershipFaults final : public FaultFamily {
   void two_changes();
 
   void propose(Fault fault, const Cluster& cluster);
-  // Appends `text` somewhere; a success counts as one strike of `fault`.
-  void append(Fault fault, std::string text, std::optional<Cluster> wanted = {});
+  // A success counts as one strike of `fault`.
+  void append(Fault fault, SimulatedNode& node, std::string text,
+              std::optional<Cluster> wanted = {});
+  void command(Fault fault, SimulatedNode& node, Decoration& control, const Cluster& wanted);
+  // Returns the number of the change.
+  [[nodiscard]] std::uint64_t begin_change(const SimulatedNode& node, const std::string& text);
+  // Null if the node that was drawn takes no requests now.
+  [[nodiscard]] SimulatedNode* any_ready_node();
   [[nodiscard]] Cluster present() const { return stage_.world.checker.newest_cluster(); }
   // Whether its memory is the one that was chosen last.
   [[nodiscard]] bool is_admitted(const SimulatedNode& node) const;

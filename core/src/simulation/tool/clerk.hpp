@@ -1,4 +1,4 @@
-// Uses leases, the window and the members in a simulated node.
+// Uses leases, the window and priorities in a simulated node.
 #pragma once
 
 #include <chrono>
@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
+#include <synod/decorations/ensure_leadership.hpp>
 #include <synod/decorations/leases.hpp>
-#include <synod/decorations/membership.hpp>
 #include <synod/decorations/recommended.hpp>
 #include <synod/decorations/window.hpp>
 
@@ -18,6 +18,9 @@ class Clerk final : public Decoration {
  public:
   explicit Clerk(const DecorationList& others) {
     for (const auto& each : others) desk_->decorations.push_back(each.get());
+    for (Decoration* const each : desk_->decorations) {
+      if (auto* const found = dynamic_cast<EnsureLeadership*>(each)) leadership_ = found;
+    }
   }
   ~Clerk() override { desk_->decorations.clear(); }
 
@@ -36,12 +39,11 @@ class Clerk final : public Decoration {
     const std::uint64_t errand = errands_ > 0 ? prng.below(6) : 0;
     if (errand == 0) {
       held_.release();
+      leadership_->set_priorities({});  // The simulator expects no hand-over in the final calm.
     } else if (errand == 1) {
       desk_->call(&WindowControl::set, ignore, WindowBounds(1 + prng.below(4), 4 + prng.below(9)));
     } else if (errand == 2) {
-      const NodeId member(1 + prng.below(3));
-      desk_->call(&MemberControl::change, ignore,
-                  MemberChange().set_address(member, std::to_string(prng.below(9))));
+      leadership_->set_priorities({{NodeId(1 + prng.below(3)), 1}});
     } else {
       const auto keep = [this](absl::StatusOr<Lease> lease) {
         if (lease.ok() && errands_ > 0) held_ = *std::move(lease);
@@ -63,6 +65,7 @@ class Clerk final : public Decoration {
   };
 
   std::shared_ptr<Desk> desk_ = std::make_shared<Desk>();
+  EnsureLeadership* leadership_ = nullptr;
   Lease held_;
   int errands_ = 12;
   Timestamp due_ = Timestamp::max();

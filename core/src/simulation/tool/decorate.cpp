@@ -10,6 +10,9 @@
 #ifdef SYNOD_HAS_HEARTBEATS
 #include <synod/decorations/heartbeats.hpp>
 #endif
+#ifdef SYNOD_HAS_MEMBERSHIP
+#include <synod/decorations/membership.hpp>
+#endif
 #ifdef SYNOD_HAS_SNAPSHOTS
 #include <synod/decorations/snapshots.hpp>
 #endif
@@ -17,8 +20,8 @@
 #include <synod/decorations/verification.hpp>
 #endif
 // Without delegation, the clerk's appends would take the lead when the simulator expects calm.
-#if defined(SYNOD_HAS_DELEGATION) && defined(SYNOD_HAS_LEASES) && defined(SYNOD_HAS_MEMBERSHIP) && \
-    defined(SYNOD_HAS_WINDOW)
+#if defined(SYNOD_HAS_DELEGATION) && defined(SYNOD_HAS_ENSURE_LEADERSHIP) && \
+    defined(SYNOD_HAS_LEASES) && defined(SYNOD_HAS_WINDOW)
 #define SYNOD_HAS_CLERK
 #include "simulation/tool/clerk.hpp"
 #endif
@@ -51,6 +54,7 @@ std::vector<std::unique_ptr<Decoration>> decorate(NodeId node) {
   set_options<Verification>(decorations, {.interval = std::chrono::seconds(1), .entries = 16});
 #endif
 #ifdef SYNOD_HAS_CLERK
+  set_options<EnsureLeadership>(decorations, {.probation = std::chrono::milliseconds(100)});
   decorations.insert(decorations.begin(), std::make_unique<Clerk>(decorations));
 #endif
   return decorations;
@@ -61,6 +65,9 @@ std::vector<std::unique_ptr<Component>> make_components() {
 #ifdef SYNOD_HAS_CLERK
   components.push_back(std::make_unique<Leases>());
   components.push_back(std::make_unique<Window>());
+#endif
+#ifdef SYNOD_HAS_MEMBERSHIP
+  components.push_back(std::make_unique<Membership>());
 #endif
   return components;
 }
