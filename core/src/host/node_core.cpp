@@ -340,6 +340,7 @@ void NodeHost::Core::read(ReadOptions options, absl::AnyInvocable<void(absl::Sta
   request.deadline = deadline_after(options.timeout);
   request.done = std::move(done);
   request.only_by_lease = options.consistency == Consistency::kByLease;
+  runner_->promise_turn();
   runner_->read(std::move(request));
 }
 
