@@ -14,7 +14,13 @@ using ::testing::HasSubstr;
 struct Staffed : CountingBase {
   auto components() { return std::tie(members); }
   std::uint64_t concurrency() const { return 16; }
+  template <class Archive>
+  void serialize(Archive& archive) {
+    if (Archive::is_loading::value && cannot_load) throw std::runtime_error("cannot load");
+    archive(entries);
+  }
 
+  static inline bool cannot_load = false;
   Membership members;
 };
 
@@ -110,6 +116,70 @@ TEST(Membership, TheLeaderRemovesItselfAndIsToldWhenItMayStop) {
   cluster.node(1).crash();
   EXPECT_TRUE(cluster.count_at(2));
   EXPECT_EQ(cluster.members_at(2), "2 3");
+}
+
+TEST(Membership, DoesNotPromoteALearnerWhoseDiskIsFull) {
+  StaffedCluster cluster(1);
+  cluster.begin();
+  cluster.start_spare(2);
+  ASSERT_TRUE(cluster.change(1, MemberChange().add_learner(NodeId(2), place_of(2))).ok());
+  cluster.node(2).disk_faults().capacity = 1;
+  for (int i = 0; i < 300; ++i) ASSERT_TRUE(cluster.count_at(1));
+  cluster.run(60s);
+  EXPECT_THAT(cluster.say(1, "members"), HasSubstr("learner,passive"));
+  EXPECT_THAT(message_of(cluster.change(1, MemberChange().promote(NodeId(2)))),
+              HasSubstr("node 2 is passive"));
+  EXPECT_TRUE(change_goes_on(cluster.change(1, adding(2).within(10s))));
+  EXPECT_EQ(cluster.members_at(1), "1 (2)");
+  EXPECT_TRUE(cluster.count_at(1));
+}
+
+TEST(Membership, DoesNotRelyOnAVoterWithoutAState) {
+  StaffedCluster cluster;
+  cluster.begin();
+  Staffed::cannot_load = true;
+  cluster.node(3).eject();
+  cluster.run(5s);
+  EXPECT_THAT(cluster.say(1, "members"), HasSubstr("3=,voter,behind"));
+  EXPECT_THAT(message_of(cluster.change(1, removing(2))), HasSubstr("node 3 has no state"));
+  Staffed::cannot_load = false;
+  cluster.run(60s);
+  EXPECT_TRUE(cluster.change(1, removing(2)).ok());
+}
+
+TEST(Membership, ALearnerDoesNotJudgeItselfByItsOwnLinks) {
+  StaffedCluster cluster;
+  cluster.begin();
+  cluster.world.network.cut(NodeId(4), NodeId(3));
+  cluster.world.network.cut(NodeId(3), NodeId(4));
+  cluster.start_spare(4);
+  ASSERT_TRUE(cluster.change(1, MemberChange().add_learner(NodeId(4), place_of(4))).ok());
+  cluster.run(5s);
+  EXPECT_THAT(message_of(cluster.change(4, MemberChange().promote(NodeId(4)))),
+              HasSubstr("node 4 does not reach node 3"));
+}
+
+TEST(Membership, AReplacementGetsTheLatestWeightOfTheOldNode) {
+  StaffedCluster cluster;
+  cluster.begin();
+  ASSERT_TRUE(cluster.change(1, MemberChange().set_weight(NodeId(3), 5)).ok());
+  const MemberChange replace = MemberChange().replace(NodeId(3), NodeId(4), place_of(4)).within(1s);
+  ASSERT_TRUE(change_goes_on(cluster.change(1, replace)));
+  ASSERT_TRUE(cluster.change(1, MemberChange().set_weight(NodeId(3), 1)).ok());
+  cluster.start_spare(4);
+  cluster.run(20s);
+  EXPECT_EQ(cluster.members_at(1), "1 2 4");
+}
+
+TEST(Membership, AForcedRemovalOfTwoNodesCanBeWithdrawn) {
+  StaffedCluster cluster(5);
+  cluster.begin();
+  cluster.node(4).crash();
+  cluster.node(5).crash();
+  cluster.run(5s);
+  ASSERT_TRUE(change_goes_on(cluster.change(1, removing(2).remove(NodeId(3)).force().within(2s))));
+  EXPECT_TRUE(cluster.change(1, MemberChange().add(NodeId(2), "").add(NodeId(3), "")).ok());
+  EXPECT_EQ(cluster.members_at(1), "1 4 5 2 3");
 }
 
 TEST(Membership, RefusesAChangeThatWouldLeaveTooFewLiveVoters) {

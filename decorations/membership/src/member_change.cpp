@@ -63,8 +63,11 @@ absl::Status check_can_be_replaced(Roster& roster, NodeId old, bool is_repeat) {
   if (member_of(roster, old) == nullptr) {
     return is_repeat ? absl::OkStatus() : no_such_member(roster, old);
   }
-  const bool is_swapping = std::ranges::count(roster.swaps, old, &Swap::node) > 0;
-  if (membership::is_voter(roster.cluster, old) && !is_swapping) return absl::OkStatus();
+  if (std::ranges::count(roster.swaps, old, &Swap::node) > 0) {
+    return absl::FailedPreconditionError(node_name(old) +
+                                         " is still replacing another node: wait, or remove it");
+  }
+  if (membership::is_voter(roster.cluster, old)) return absl::OkStatus();
   return absl::FailedPreconditionError(node_name(old) + " does not vote: remove it, and then add " +
                                        "a node, or replace a voter");
 }
@@ -248,6 +251,10 @@ absl::StatusOr<Roster> MemberChange::applied_to(Roster roster, bool is_repeat) c
     Member* const member = member_of(roster, node);
     if (member == nullptr) return no_such_member(roster, node);
     member->weight = weight;
+    for (const Promotion& promotion : roster.promotions) {
+      const bool inherits = promotion.replaces == node && !weights_.contains(promotion.node);
+      if (inherits) member_of(roster, promotion.node)->weight = weight;
+    }
   }
   if (policy_.has_value()) roster.cluster.policy = *policy_;
   if (absl::Status sound = check_quorums(roster); !sound.ok()) return sound;

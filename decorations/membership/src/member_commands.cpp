@@ -107,13 +107,14 @@ std::string role_of(const Member& member, const Roster& roster, const Cluster& p
   return planned->replaces == NodeId() ? "joining" : "replacing-" + to_string(planned->replaces);
 }
 
-std::string health_of(NodeId node, const ReplicaView& view, std::span<const PeerStatus> peers) {
+std::string health_of(NodeId node, const ReplicaView& view, std::span<const PeerStatus> peers,
+                      const membership::Readiness& readiness) {
   if (node == view.id) return "self";
   const auto peer = std::ranges::find(peers, node, &PeerStatus::id);
   if (peer == peers.end()) return "unknown";
   if (peer->link != PeerLink::kUp) return "down";
-  if (!peer->has_caught_up) return "behind";
-  return peer->votes || !membership::is_voter(*view.cluster, node) ? "up" : "passive";
+  if (!peer->has_caught_up || readiness.lacks_state(node)) return "behind";
+  return peer->votes ? "up" : "passive";
 }
 
 // From this node's own state, so it works without a quorum.
@@ -132,7 +133,7 @@ absl::StatusOr<std::string> list_members(const DecorationContext* context,
   std::string line;
   for (const auto& [id, member] : members) {
     line += (line.empty() ? "" : " ") + to_string(id) + "=" + member.address + "," +
-            role_of(member, roster, *view.cluster) + "," + health_of(id, view, peers);
+            role_of(member, roster, *view.cluster) + "," + health_of(id, view, peers, *readiness);
     if (id == view.leader.id()) line += ",leader";
     if (member.weight != 1) line += ",weight-" + std::to_string(member.weight);
   }

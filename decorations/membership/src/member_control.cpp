@@ -22,7 +22,7 @@ constexpr std::size_t kCallsMax = 256;
 absl::Status cannot_follow_change() {
   return to_status({.kind = AppendErrorKind::kDecoration,
                     .fate = Fate::kUnknown,
-                    .detail = "the node has stopped, lost its state or fallen far behind: ask "
+                    .detail = "this node has stopped, lost its state or fallen far behind: ask "
                               "another node for the members"});
 }
 
@@ -130,12 +130,13 @@ void MemberControl::on_deadline(DecorationContext& context) {
   const Membership* const state = context.component<Membership>();
   if (state == nullptr) {
     for (Waiter& waiter : std::exchange(waiters_, {})) waiter.done(cannot_follow_change());
+    if (context.replica().standing == Standing::kDisoriented) look_at_ = readiness_->tell_members();
     return;
   }
   if (!waiters_.empty()) look_at_waiters(membership::roster_of(context));
   const bool promotes = context.leader().is_self() && state->roster() != nullptr &&
                         !state->roster()->promotions.empty();
-  if (promotes && !is_promoting_) promote_one(*state);
+  if (promotes && !is_promoting_) promote(*state);
   look_at_ = readiness_->tell_members();
   if (promotes || !waiters_.empty()) {
     look_at_ = std::min(look_at_, context.now().after(kLookInterval));
@@ -162,10 +163,17 @@ void MemberControl::look_at_waiters(const Roster& roster) {
   }
 }
 
-void MemberControl::promote_one(const Membership& state) {
+// If two voters come back from a forced removal, only both together may make a quorum.
+void MemberControl::promote(const Membership& state) {
   const Roster roster = membership::roster_of(*context_);
+  std::vector<Roster> candidates;
+  Roster with_all = roster;
   for (const Promotion& promotion : roster.promotions) {
-    Roster next = membership::promoted(roster, promotion);
+    candidates.push_back(membership::promoted(roster, promotion));
+    with_all = membership::promoted(std::move(with_all), promotion);
+  }
+  if (candidates.size() > 1) candidates.push_back(std::move(with_all));
+  for (Roster& next : candidates) {
     if (!refusal(next.cluster, Limits().members_max).empty()) continue;
     if (!readiness_->why_not_ready(next.cluster).empty()) continue;
     AppendRequest request =

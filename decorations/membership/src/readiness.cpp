@@ -21,18 +21,12 @@ bool awaits_recovery(NodeId node, const ReplicaView& view) {
          view.wanted != nullptr && is_voter(*view.wanted, node);
 }
 
-// Why `node` could not vote now; empty if it could.
-std::string trouble_of(NodeId node, const ReplicaView& self, std::span<const PeerStatus> peers) {
-  const bool is_new = !is_voter(*self.cluster, node);
-  if (node == self.id) {
-    return is_new || self.participation != Participation::kPassive ? "" : "is passive";
-  }
-  if (awaits_recovery(node, self)) return {};
-  const auto peer = std::ranges::find(peers, node, &PeerStatus::id);
-  if (peer == peers.end() || peer->link != PeerLink::kUp) return "does not answer";
-  if (!peer->has_caught_up) return "has not caught up";
-  return is_new || peer->votes ? "" : "is passive";
-}
+struct Report {
+  bool has_state = false;
+  std::vector<NodeId> reached = {};
+
+  static auto fields(auto& m) { return std::tie(m.has_state, m.reached); }
+};
 
 }  // namespace
 
@@ -56,24 +50,26 @@ Timestamp Readiness::tell_members() {
   if (now < tell_at_) return tell_at_;
   const ReplicaView view = context_.replica();
   if (view.cluster == nullptr) return Timestamp::max();
+  Report report{.has_state = view.standing != Standing::kDisoriented};
   const bool votes = is_voter(*view.cluster, view.id);
-  if (!votes && roster_of(context_).cluster.find(view.id) == nullptr) return Timestamp::max();
-  std::vector<NodeId> reached;
+  const bool is_learner =
+      report.has_state && !votes && roster_of(context_).cluster.find(view.id) != nullptr;
+  if (!votes && !is_learner && report.has_state) return Timestamp::max();
   for (const PeerStatus& peer : context_.peers()) {
-    if (peer.link == PeerLink::kUp) reached.push_back(peer.id);
+    if (peer.link == PeerLink::kUp) report.reached.push_back(peer.id);
   }
-  context_.send(reached, to_payload(reached).bytes());
-  reaches_[view.id] = {now, std::move(reached)};
-  return tell_at_ = now.after(votes ? kVoterTellsEvery : kLearnerTellsEvery);
+  context_.send(report.reached, to_payload(report).bytes());
+  reaches_[view.id] = {now, report.has_state, std::move(report.reached)};
+  return tell_at_ = now.after(is_learner ? kLearnerTellsEvery : kVoterTellsEvery);
 }
 
 void Readiness::on_note(NodeId from, std::span<const std::byte> bytes) {
-  std::vector<NodeId> nodes;
-  if (!from_bytes(bytes, nodes) || nodes.size() > Limits().members_max) return;
+  Report report;
+  if (!from_bytes(bytes, report) || report.reached.size() > Limits().members_max) return;
   const Timestamp now = context_.now();
   std::erase_if(reaches_,
                 [&](auto& each) { return now.since(each.second.heard_at) > kReachLasts; });
-  reaches_[from] = {now, std::move(nodes)};
+  reaches_[from] = {now, report.has_state, std::move(report.reached)};
 }
 
 const Readiness::Reach* Readiness::reach_of(NodeId node) const {
@@ -81,6 +77,22 @@ const Readiness::Reach* Readiness::reach_of(NodeId node) const {
   const bool is_fresh =
       reach != reaches_.end() && context_.now().since(reach->second.heard_at) <= kReachLasts;
   return is_fresh ? &reach->second : nullptr;
+}
+
+bool Readiness::lacks_state(NodeId node) const {
+  const Reach* const reach = reach_of(node);
+  return reach != nullptr && !reach->has_state;
+}
+
+std::string Readiness::trouble_of(NodeId node, const ReplicaView& self,
+                                  std::span<const PeerStatus> peers) const {
+  if (node == self.id) return self.participation != Participation::kPassive ? "" : "is passive";
+  if (awaits_recovery(node, self)) return {};
+  const auto peer = std::ranges::find(peers, node, &PeerStatus::id);
+  if (peer == peers.end() || peer->link != PeerLink::kUp) return "does not answer";
+  if (!peer->has_caught_up) return "has not caught up";
+  if (!peer->votes) return "is passive; its status says why";
+  return lacks_state(node) ? "has no state; its status says why" : "";
 }
 
 // This node reaches all that are ready. A node without a recent note may reach none.
@@ -100,17 +112,26 @@ std::uint64_t Readiness::most_votes_among(const std::vector<Member>& ready, Node
   return most;
 }
 
-// A voter that this node does not reach either may be down.
+// A voter that neither this node nor the leader reaches may be down.
 std::string Readiness::trouble_of_learner(NodeId learner, const Cluster& next,
                                           std::span<const PeerStatus> peers) const {
   const Reach* const reach = reach_of(learner);
   if (reach == nullptr) {
     return "has not said yet which nodes it reaches; it needs the decoration membership";
   }
+  std::vector<NodeId> running;
   for (const PeerStatus& peer : peers) {
-    const bool counts = peer.id != learner && peer.link == PeerLink::kUp && is_voter(next, peer.id);
-    if (!counts || std::ranges::count(reach->nodes, peer.id) > 0) continue;
-    return "does not reach node " + to_string(peer.id) + "; check both addresses and the network";
+    if (peer.link == PeerLink::kUp) running.push_back(peer.id);
+  }
+  const Leader leader = context_.leader();
+  if (const Reach* const of_leader = leader.is_another() ? reach_of(leader.id()) : nullptr) {
+    running.insert(running.end(), of_leader->nodes.begin(), of_leader->nodes.end());
+  }
+  for (const NodeId node : running) {
+    if (node == learner || !is_voter(next, node) || std::ranges::count(reach->nodes, node) > 0) {
+      continue;
+    }
+    return "does not reach node " + to_string(node) + "; check both addresses and the network";
   }
   return {};
 }

@@ -12,15 +12,16 @@ namespace synod::membership {
 
 // A learner with a wrong address can call the leader and catch up, and still be cut off from the
 // other voters. And two voters may work together only through a third. So each member tells the
-// others which of them it reaches.
+// others which of them it reaches, and whether it has a state.
 class Readiness {
  public:
   explicit Readiness(DecorationContext& context) : context_(context) {}
 
   // Sends this node's note if one is due. Returns when to call it again.
-  // Requires: the node has a state.
   [[nodiscard]] Timestamp tell_members();
   void on_note(NodeId from, std::span<const std::byte> bytes);
+  // Whether `node` has said lately that it has no state. Such a node still votes.
+  [[nodiscard]] bool lacks_state(NodeId node) const;
 
   // Why `next` could not choose entries now; empty if it could.
   [[nodiscard]] std::string why_not_ready(const Cluster& next) const;
@@ -31,17 +32,21 @@ class Readiness {
  private:
   struct Reach {
     Timestamp heard_at;
+    bool has_state;
     std::vector<NodeId> nodes;
   };
   // Null unless `node` has sent a note lately.
   [[nodiscard]] const Reach* reach_of(NodeId node) const;
+  // Why `node` could not serve as a voter now; empty if it could.
+  [[nodiscard]] std::string trouble_of(NodeId node, const ReplicaView& self,
+                                       std::span<const PeerStatus> peers) const;
   [[nodiscard]] std::string trouble_of_learner(NodeId learner, const Cluster& next,
                                                std::span<const PeerStatus> peers) const;
   // The most votes of `ready` that one of them could collect as their leader.
   [[nodiscard]] std::uint64_t most_votes_among(const std::vector<Member>& ready, NodeId self) const;
 
   DecorationContext& context_;
-  std::map<NodeId, Reach> reaches_;  // By learner; this node's own too.
+  std::map<NodeId, Reach> reaches_;  // By member, including this node.
   Timestamp tell_at_;
 };
 

@@ -174,7 +174,7 @@ class MemberControl final : public Decoration {
   void await(MemberChange change, Done done);
   [[nodiscard]] absl::Status check(const Roster& before, const Roster& after, bool is_forced) const;
   void look_at_waiters(const Roster& roster);
-  void promote_one(const Membership& state);
+  void promote(const Membership& state);
 
   DecorationContext* context_ = nullptr;  // While the node runs.
   std::unique_ptr<membership::Readiness> readiness_;
