@@ -42,6 +42,12 @@ struct QuorumPolicy {
   std::uint64_t phase1 = 0;  // 0: a majority.
   std::uint64_t phase2 = 0;  // 0: a majority.
 
+  // The two sizes, without zeros, if the acceptors weigh `total` together.
+  [[nodiscard]] QuorumPolicy sizes(std::uint64_t total) const {
+    const std::uint64_t majority = total / 2 + 1;
+    return {phase1 != 0 ? phase1 : majority, phase2 != 0 ? phase2 : majority};
+  }
+
   friend bool operator==(const QuorumPolicy&, const QuorumPolicy&) = default;
   static auto fields(auto& m) { return std::tie(m.phase1, m.phase2); }
 };

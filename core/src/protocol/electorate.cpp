@@ -29,11 +29,11 @@ Electorate::Electorate(std::shared_ptr<const Cluster> cluster, const Incarnation
       living_ |= AcceptorSet{1} << (acceptors_.size() - 1);
   }
   SYNOD_CHECK(acceptors_.size() <= 64, "an electorate of more than 64 acceptors");
-  const std::uint64_t majority = total / 2 + 1;
-  phase1_ = cluster_->policy.phase1 == 0 ? majority : cluster_->policy.phase1;
-  phase2_ = cluster_->policy.phase2 == 0 ? majority : cluster_->policy.phase2;
+  const QuorumPolicy sizes = cluster_->policy.sizes(total);
+  phase1_ = sizes.phase1;
+  phase2_ = sizes.phase2;
   SYNOD_CHECK(phase1_ + phase2_ > total, "the quorums of the two phases need not intersect");
-  if (SYNOD_MUTANT("phase1-is-a-majority")) phase1_ = majority;
+  if (SYNOD_MUTANT("phase1-is-a-majority")) phase1_ = QuorumPolicy().sizes(total).phase1;
 }
 
 AcceptorSet Electorate::bit_of(NodeId id, Incarnation incarnation) const {

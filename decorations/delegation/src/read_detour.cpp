@@ -26,8 +26,7 @@ bool hears_quorum(const ReplicaView& view, const std::vector<PeerStatus>& peers,
     total += member.weight;
     heard += answers ? member.weight : 0;
   }
-  const std::uint64_t needed = view.cluster->policy.phase1;
-  return heard >= (needed == 0 ? total / 2 + 1 : needed);
+  return heard >= view.cluster->policy.sizes(total).phase1;
 }
 
 }  // namespace

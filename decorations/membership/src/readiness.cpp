@@ -157,8 +157,8 @@ std::string Readiness::why_not_ready(const Cluster& next) const {
     if (trouble.empty()) ready.push_back(member);
     if (!trouble.empty()) troubles += ", " + sentence;
   }
-  const auto size_of = [total](std::uint64_t given) { return given != 0 ? given : total / 2 + 1; };
-  const std::uint64_t quorum = std::max(size_of(next.policy.phase1), size_of(next.policy.phase2));
+  const QuorumPolicy sizes = next.policy.sizes(total);
+  const std::uint64_t quorum = std::max(sizes.phase1, sizes.phase2);
   const auto is_awaited = [&self](const Member& each) { return awaits_recovery(each.id, self); };
   if (troubles.empty() && std::ranges::any_of(ready, is_awaited)) return {};
   if (most_votes_among(ready, self.id) >= quorum) return {};

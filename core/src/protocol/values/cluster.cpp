@@ -30,9 +30,7 @@ std::string refusal(const QuorumPolicy& policy, std::uint64_t weight) {
   if (weight > std::numeric_limits<std::uint32_t>::max()) {
     return "The acceptors weigh " + total + " together, which is too much.";
   }
-  const std::uint64_t majority = weight / 2 + 1;
-  const std::uint64_t phase1 = policy.phase1 != 0 ? policy.phase1 : majority;
-  const std::uint64_t phase2 = policy.phase2 != 0 ? policy.phase2 : majority;
+  const auto [phase1, phase2] = policy.sizes(weight);
   if (phase1 > weight || phase2 > weight) {
     return "A quorum needs more than the weight of all acceptors, " + total + ".";
   }
