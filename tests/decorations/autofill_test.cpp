@@ -44,6 +44,13 @@ class AutofillTest : public ::testing::Test {
   Autofill autofill{{.delay = 50ms, .batch_rounds = 4, .retry_after = 200ms}};
 };
 
+TEST_F(AutofillTest, NewOptionsHoldForAGapThatIsOpen) {
+  miss({{3, 9}});
+  autofill.set_options({.delay = 10ms, .batch_rounds = 2});
+  pass(10ms);
+  EXPECT_EQ(fetched(), (Ranges{{3, 4}}));
+}
+
 TEST_F(AutofillTest, FetchesExactlyTheRoundsThatAreMissingForTheDelay) {
   autofill.on_event(context, Gaps{{{began, RoundNum(3), RoundNum(4)},
                                    {began.after(10ms), RoundNum(9), RoundNum(9)}}});

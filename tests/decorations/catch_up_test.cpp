@@ -44,6 +44,15 @@ class CatchUpTest : public ::testing::Test {
   CatchUp catch_up{CatchUp::Options{.range_rounds = 100, .in_flight_max = 3}};
 };
 
+TEST_F(CatchUpTest, ALowerLimitHoldsAlthoughMoreFetchesAreInFlight) {
+  progress(2, 1000);
+  progress(3, 1000);
+  ASSERT_EQ(std::ranges::count(asked(), ':'), 2);
+  catch_up.set_options({.range_rounds = 100, .in_flight_max = 1});
+  progress(4, 1000);
+  EXPECT_EQ(asked(), "");
+}
+
 TEST_F(CatchUpTest, LeavesTheLowestTwoRangesToTheNode) {
   progress(2, 200);
   EXPECT_EQ(asked(), "");

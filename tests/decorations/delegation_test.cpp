@@ -175,6 +175,14 @@ TEST_F(DelegationTest, ALostForwardIsSentAgainUnderTheSameId) {
   EXPECT_EQ(context(1).appends[0].entry.id, id_of(200));
 }
 
+TEST_F(DelegationTest, ANewPauseHoldsForTheNextForward) {
+  lead(1, 5);
+  place(2).delegation.set_options({.resend_after = std::chrono::milliseconds(20)});
+  append_unheard(2, 200, 0);
+  pass(30);
+  EXPECT_EQ(served(1), 1u);
+}
+
 TEST_F(DelegationTest, ALargeForwardIsSentAgainOnlyAfterALaterBeatWasAnswered) {
   lead(1, 5);
   context(2).table[0].reached_ago = std::chrono::seconds(1);

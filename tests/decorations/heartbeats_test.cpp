@@ -40,6 +40,13 @@ class HeartbeatsTest : public ::testing::Test {
   std::unique_ptr<Heartbeats> heartbeats;
 };
 
+TEST_F(HeartbeatsTest, ANewIntervalHoldsAtOnce) {
+  start(1);
+  heartbeats->set_options({.leader_interval = 100ms, .jitter_percent = 0});
+  pass(100ms);
+  EXPECT_EQ(context.appends.size(), 1u);
+}
+
 TEST_F(HeartbeatsTest, TheLeaderAppendsANoopExactlyOneIntervalAfterTheLastEntry) {
   start(1);
   for (int i = 0; i < 20; ++i) {

@@ -74,6 +74,14 @@ class SnapshotsTest : public ::testing::Test {
   std::optional<ScriptedCluster> cluster_;
 };
 
+TEST_F(SnapshotsTest, ANewCountHoldsForTheEntriesSoFar) {
+  found({.entries = 20, .interval = 0s});
+  append(10);
+  static_cast<Snapshots*>(node(2).decoration("snapshots"))->set_options({.entries = 5});
+  run(5s);
+  EXPECT_EQ(taken_, (Counts{0, 1, 0}));
+}
+
 TEST_F(SnapshotsTest, EachNodeSavesAfterTheCountOfEntries) {
   found({.entries = 20, .interval = 0s});
   for (const int before : {0, 1}) {

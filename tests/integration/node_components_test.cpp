@@ -120,6 +120,18 @@ TEST(NodeSettings, FollowEntriesAndSnapshots) {
   EXPECT_EQ(settings_of_a_life({}), (std::vector<std::int64_t>{0, 7}));
 }
 
+TEST(NodeSettings, AnExceptionLeavesRun) {
+  asio::io_context io;
+  const std::vector<Member> members = members_on_free_ports(1);
+  {
+    auto node = make_node(io, NodeId(1), members, memory());
+    node->follow_setting(&Account::total, [](std::int64_t) { throw std::range_error("too small"); });
+    node->async_start([](const absl::Status&) {});
+    EXPECT_THROW(io.run_for(std::chrono::seconds(30)), std::range_error);
+  }
+  io.run();
+}
+
 TEST(NodeComponents, ACallSaysWhichDecorationIsMissing) {
   Threads threads;
   const std::vector<Member> members = members_on_free_ports(1);

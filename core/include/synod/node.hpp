@@ -115,22 +115,15 @@ class Node {
   // observer throws leaves the io_context's run(), and the node calls it again with the next entry.
   template <class Observer>
   void on_applied(Observer observer) {
-    auto guarded = [weak = std::weak_ptr(host_.core()),
-                    observer = std::move(observer)](const AppliedEffect<S>& effect) mutable {
-      try {
-        observer(effect);
-      } catch (...) {
-        if (const auto core = weak.lock()) node_calls::throw_later(core, std::current_exception());
-      }
-    };
-    node_calls::run(host_.core(), [adapter = adapter_, guarded = std::move(guarded)]() mutable {
-      adapter->on_applied(std::move(guarded));
+    node_calls::run(host_.core(), [adapter = adapter_, call = guarded(std::move(observer))]() mutable {
+      adapter->on_applied(std::move(call));
     });
   }
   // Keeps a setting in step with the state. The node calls `set(value)` on its strand with the first
   // result of `select(const S&)`, and whenever an entry or a snapshot changes that result. `select`
   // runs after every round, so it should return a number or a reference; never a pointer or a view,
-  // because the node keeps a copy. If one of the two throws, the node tries again in the next round.
+  // because the node keeps a copy. What one of the two throws leaves the io_context's run(), and the node
+  // tries again in the next round.
   template <class Select, class Set>
   void follow_setting(Select select, Set set) {
     using Value = std::decay_t<std::invoke_result_t<Select&, const S&>>;
@@ -140,7 +133,8 @@ class Node {
       set(value);
       last = value;
     };
-    node_calls::run(host_.core(), [adapter = adapter_, watcher] { adapter->watch(watcher); });
+    node_calls::run(host_.core(),
+                    [adapter = adapter_, call = guarded(watcher)] { adapter->watch(call); });
   }
   // The node calls `observer(const Event&)` on its strand for every event, after the decorations. A node
   // without an observer prints warnings, violations and the loss of its state to standard error.
@@ -352,6 +346,19 @@ class Node {
       : adapter_(adapter.get()),
         host_(executor, std::move(options), std::move(communicator), std::move(storage),
               std::move(adapter)) {}
+
+  // What `function` throws leaves the io_context's run(), but only after the node's turn.
+  template <class Function>
+  auto guarded(Function function) const {
+    return [weak = std::weak_ptr(host_.core()),
+            function = std::move(function)](const auto& argument) mutable {
+      try {
+        function(argument);
+      } catch (...) {
+        if (const auto core = weak.lock()) node_calls::throw_later(core, std::current_exception());
+      }
+    };
+  }
 
   template <class Result, class Token, class Begin>
   auto begin(Token&& token, Begin start) {

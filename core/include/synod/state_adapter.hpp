@@ -254,7 +254,8 @@ class StateAdapter final : public NodeState {
   // Null where there is none.
   [[nodiscard]] const S* state() const { return usable() ? state_.get() : nullptr; }
   void on_applied(Observer observer) { observers_.push_back(std::move(observer)); }
-  // Calls `watcher` now, after each round, and whenever a snapshot replaces the state.
+  // Calls `watcher` now, after each round, and whenever a snapshot replaces the state. It must not
+  // throw.
   void watch(std::function<void(const S&)> watcher) {
     watchers_.push_back(std::move(watcher));
     tell_watchers();
@@ -280,7 +281,7 @@ class StateAdapter final : public NodeState {
   }
   void tell_watchers() {
     for (const auto& watcher : watchers_) {
-      if (usable()) (void)adapter::caught("a watcher", [&] { watcher(*state_); });
+      if (usable()) watcher(*state_);
     }
   }
   void skip_in_state([[maybe_unused]] RoundNum round) {

@@ -131,7 +131,7 @@ void CatchUp::on_deadline(DecorationContext& context) {
       view.applied.plus(kRangesAhead * options_.in_flight_max * rounds_per_range());
   std::ranges::stable_sort(peers, {}, &PeerStatus::round_trip);
   for (const PeerStatus& peer : peers) {
-    if (ranges_.size() == options_.in_flight_max || !may_ask(peer, now)) continue;
+    if (ranges_.size() >= options_.in_flight_max || !may_ask(peer, now)) continue;
     const std::optional<RoundRange> rounds =
         highest_unasked(missing, {std::max(lowest, peer.retained_from),
                                   std::min(highest, peer.applied.value_or(RoundNum()))});

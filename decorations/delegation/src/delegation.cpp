@@ -132,6 +132,7 @@ Delegation::Delegation(Options options)
     : implementation_(std::make_unique<Implementation>(options)) {}
 Delegation::~Delegation() = default;
 
+void Delegation::set_options(Options options) { implementation_->set_options(options); }
 const Delegation::Stats& Delegation::stats() const { return implementation_->stats; }
 std::size_t Delegation::waiting() const { return implementation_->waiting(); }
 void Delegation::on_start(DecorationContext& context) { implementation_->start(context); }

@@ -19,6 +19,10 @@ namespace synod {
 class Delegation::Implementation {
  public:
   explicit Implementation(Options options) : options_(options), reads_(options.resend_after) {}
+  void set_options(Options options) {
+    options_ = options;
+    reads_.set_patience(options.resend_after);
+  }
 
   void start(DecorationContext& context);
   void on_event(const Event& event);

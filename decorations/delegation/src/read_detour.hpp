@@ -18,6 +18,7 @@ class ReadDetour {
  public:
   // A read waits for a quorum for `patience`. A barrier is sent again after the same time.
   explicit ReadDetour(Duration patience) : patience_(patience) {}
+  void set_patience(Duration patience) { patience_ = patience; }
 
   ReadVerdict on_read(DecorationContext& context, ReadRequest& request);
   void on_event(const Event& event);

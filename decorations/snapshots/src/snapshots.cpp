@@ -28,7 +28,8 @@ bool changes_state(const Applied& applied) {
 
 }  // namespace
 
-Snapshots::Snapshots(Options options) : options_(options) {
+void Snapshots::set_options(Options options) {
+  options_ = options;
   options_.notice = std::max<Duration>(options_.notice, std::chrono::milliseconds(kClaimsInNotice));
   options_.patience = std::max(options_.patience, options_.notice);
 }

@@ -138,6 +138,11 @@ void Verification::answer_askers() {
 
 // --- Markers -------------------------------------------------------------------------------------
 
+void Verification::set_options(Options options) {
+  options.digest_version = options_.digest_version;
+  options_ = options;
+}
+
 void Verification::verify_now() {
   wants_marker_ = true;
   // Outside of a hook, only a request wakes the node. A marker that must wait is appended in a
@@ -149,10 +154,12 @@ void Verification::on_applied(const Applied& applied) {
   applied_ = applied.placed.round;
   if (applied.placed.entry.is_marker()) return on_marker(applied);
   if (applied.skipped.has_value()) return;
-  if (++entries_ == 1 && options_.interval > Duration::zero()) {
-    marker_at_ = context_->now().after(options_.interval);
+  const Timestamp now = context_->now();
+  ++entries_;
+  if (options_.interval > Duration::zero()) {
+    marker_at_ = std::min(marker_at_, now.after(options_.interval));
   }
-  if (entries_ == options_.entries) marker_at_ = context_->now();
+  if (options_.entries > 0 && entries_ >= options_.entries) marker_at_ = std::min(marker_at_, now);
 }
 
 Timestamp Verification::marker_deadline() const {

@@ -52,6 +52,15 @@ TEST_F(VerificationTest, AMarkerFollowsSoManyEntries) {
   EXPECT_EQ(machines[1].markers.size(), 2u);
 }
 
+TEST_F(VerificationTest, ALowerCountHoldsFromTheNextEntryOn) {
+  found(3, {.interval = 0s, .entries = 100, .digest_version = 7});
+  for (int i = 0; i < 5; ++i) append(1, {1});
+  machines[1].process->verification->set_options({.interval = 0s, .entries = 2});
+  append(1, {1});
+  run(1s);
+  EXPECT_EQ(result(1).agreed, 3u) << "It keeps the version of its digests.";
+}
+
 TEST_F(VerificationTest, ANewLeaderVerifiesWhatTheOldOneAppended) {
   found(3, {.interval = 10s});
   machines[1].process.reset();

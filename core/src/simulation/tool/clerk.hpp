@@ -39,11 +39,11 @@ class Clerk final : public Decoration {
     const std::uint64_t errand = errands_ > 0 ? prng.below(6) : 0;
     if (errand == 0) {
       held_.release();
-      leadership_->set_priorities({});  // The simulator expects no hand-over in the final calm.
+      leadership_->set_options({});  // The simulator expects no hand-over in the final calm.
     } else if (errand == 1) {
       desk_->call(&WindowControl::set, ignore, WindowBounds(1 + prng.below(4), 4 + prng.below(9)));
     } else if (errand == 2) {
-      leadership_->set_priorities({{NodeId(1 + prng.below(3)), 1}});
+      leadership_->set_options({.priorities = {{NodeId(1 + prng.below(3)), 1}}, .probation = 100ms});
     } else {
       const auto keep = [this](absl::StatusOr<Lease> lease) {
         if (lease.ok() && errands_ > 0) held_ = *std::move(lease);

@@ -54,7 +54,6 @@ std::vector<std::unique_ptr<Decoration>> decorate(NodeId node) {
   set_options<Verification>(decorations, {.interval = std::chrono::seconds(1), .entries = 16});
 #endif
 #ifdef SYNOD_HAS_CLERK
-  set_options<EnsureLeadership>(decorations, {.probation = std::chrono::milliseconds(100)});
   decorations.insert(decorations.begin(), std::make_unique<Clerk>(decorations));
 #endif
   return decorations;

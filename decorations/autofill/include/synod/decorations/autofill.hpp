@@ -27,6 +27,9 @@ class Autofill final : public Decoration {
   Autofill() : Autofill(Options{}) {}
   explicit Autofill(Options options) : options_(options) {}
 
+  // Call it on the node's executor, at any time; see Node::follow_setting().
+  void set_options(Options options) { options_ = options; }
+
   [[nodiscard]] std::string_view name() const override { return "autofill"; }
   void on_event(DecorationContext& context, const Event& event) override;
   [[nodiscard]] Timestamp deadline() const override;

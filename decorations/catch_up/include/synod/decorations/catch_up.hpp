@@ -28,6 +28,9 @@ class CatchUp final : public Decoration {
   CatchUp() : CatchUp(Options{}) {}
   explicit CatchUp(Options options) : options_(options) {}
 
+  // Call it on the node's executor, at any time; see Node::follow_setting().
+  void set_options(Options options) { options_ = options; }
+
   [[nodiscard]] std::string_view name() const override { return "catch_up"; }
   void on_event(DecorationContext& context, const Event& event) override;
   [[nodiscard]] Timestamp deadline() const override { return due_; }

@@ -39,6 +39,9 @@ class Delegation final : public Decoration {
   // Appends that wait here.
   [[nodiscard]] std::size_t waiting() const;
 
+  // Call it on the node's executor, at any time; see Node::follow_setting().
+  void set_options(Options options);
+
   [[nodiscard]] std::string_view name() const override { return "delegation"; }
   void on_start(DecorationContext& context) override;
   void on_event(DecorationContext& context, const Event& event) override;

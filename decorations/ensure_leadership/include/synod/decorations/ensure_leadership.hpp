@@ -29,10 +29,8 @@ class EnsureLeadership final : public Decoration {
   EnsureLeadership() = default;
   explicit EnsureLeadership(Options options) : options_(std::move(options)) {}
 
-  // Replaces the priorities. Call it on the node's executor, for instance from Node::on_applied().
-  void set_priorities(std::map<NodeId, int> priorities) {
-    options_.priorities = std::move(priorities);
-  }
+  // Call it on the node's executor, at any time; see Node::follow_setting().
+  void set_options(Options options) { options_ = std::move(options); }
 
   [[nodiscard]] std::string_view name() const override { return "ensure_leadership"; }
   void on_event(DecorationContext& context, const Event& event) override;

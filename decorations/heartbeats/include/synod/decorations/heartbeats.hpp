@@ -35,6 +35,9 @@ class Heartbeats final : public Decoration {
   // The heartbeats that this node began to append.
   [[nodiscard]] std::uint64_t appended() const { return appended_; }
 
+  // Call it on the node's executor, at any time; see Node::follow_setting().
+  void set_options(Options options) { options_ = std::move(options); }
+
   [[nodiscard]] std::string_view name() const override { return "heartbeats"; }
   void on_start(DecorationContext& context) override;
   void on_event(DecorationContext& context, const Event& event) override;

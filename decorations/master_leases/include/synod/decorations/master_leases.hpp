@@ -21,8 +21,9 @@ class MasterLeases final : public Decoration {
   MasterLeases() = default;
   explicit MasterLeases(Options options) : options_(options) {}
 
-  // Call it on the node's executor, at any time. Nodes may have different durations.
-  void set_duration(Duration duration) { options_.duration = duration; }
+  // Call it on the node's executor, at any time; see Node::follow_setting().
+  // Nodes may have different durations.
+  void set_options(Options options) { options_ = options; }
 
   [[nodiscard]] std::string_view name() const override { return "master_leases"; }
   ReadVerdict on_read(DecorationContext& context, ReadRequest& request) override;

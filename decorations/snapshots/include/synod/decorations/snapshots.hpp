@@ -30,7 +30,10 @@ class Snapshots final : public Decoration {
   };
 
   Snapshots() : Snapshots(Options{}) {}
-  explicit Snapshots(Options options);
+  explicit Snapshots(Options options) { set_options(options); }
+
+  // Call it on the node's executor, at any time; see Node::follow_setting().
+  void set_options(Options options);
 
   [[nodiscard]] std::string_view name() const override { return "snapshots"; }
   void on_start(DecorationContext& context) override;

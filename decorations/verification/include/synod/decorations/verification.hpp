@@ -58,7 +58,9 @@ class Verification final : public Decoration {
   explicit Verification(Options options);
   ~Verification() override;
 
-  // Call these two only on the node's executor.
+  // Call these three only on the node's executor.
+  // Keeps digest_version, which belongs to the program. See Node::follow_setting().
+  void set_options(Options options);
   // Asks the leader for a marker, until this node applies one.
   void verify_now();
   // Of the newest marker that has a result; later answers add to it. Empty until this process
