@@ -215,6 +215,9 @@ class Replica {
   [[nodiscard]] Leader leader() const;
   // The error for an append that has waited for a leader in vain.
   [[nodiscard]] AppendError why_no_leader() const;
+  // Whether a master lease of length `lease` allows a linearizable read of the state as it is. If
+  // not, step a Read. Requires: `now` is after the read began (H10), and no step since take_output().
+  [[nodiscard]] bool may_read_at_once(Timestamp now, Duration lease) const;
   [[nodiscard]] std::vector<PeerStatus> peers(Timestamp now) const;
   // Why it says and does nothing more (Violation, in event.hpp); empty while it works.
   [[nodiscard]] const std::string& violation() const;

@@ -13,6 +13,9 @@ void Runner::Implementation::accept(ReadRequest request) {
   if (offer(request)) {
     return;
   }
+  if (!stepped_ && active() && replica_->may_read_at_once(now_, request.lease)) {
+    return read_waiters_.end(std::move(request.done), absl::OkStatus());
+  }
   const std::uint64_t ticket = read_waiters_.add(std::move(request.done));
   step(Read{ticket, request.deadline, request.lease, request.only_by_lease});
 }

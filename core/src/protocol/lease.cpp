@@ -38,11 +38,12 @@ void MasterLease::on(NodeId from, Incarnation incarnation, const LeaseGrant& gra
   if (known.memory != incarnation || known.trusted_until < until) known = {incarnation, until};
 }
 
-bool MasterLease::excludes_rivals(const CoordNum& mandate, const Electorate& electorate) const {
+bool MasterLease::excludes_rivals(const CoordNum& mandate, const Electorate& electorate,
+                                  Timestamp now) const {
   if (mandate != mandate_) return false;
   AcceptorSet bound = electorate.bit_of(shared_.options.id, shared_.options.incarnation);
   for (const auto& [node, grant] : grants_) {
-    if (shared_.now < grant.trusted_until) bound |= electorate.bit_of(node, grant.memory);
+    if (now < grant.trusted_until) bound |= electorate.bit_of(node, grant.memory);
   }
   const AcceptorSet free = electorate.all() & ~bound;
   return !electorate.is_phase1_quorum(free) || !electorate.is_phase2_quorum(free);

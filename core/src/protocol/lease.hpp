@@ -36,11 +36,16 @@ class MasterLease {
   void renew(RoundNum round);
   // When renew() would ask again.
   [[nodiscard]] Timestamp deadline() const;
+  // Whether it has asked for a lease of this length, and need not ask again yet.
+  [[nodiscard]] bool needs_no_request(Duration duration, Timestamp now) const {
+    return is_wanted() && duration == duration_ && now < ask_at_;
+  }
   void on(NodeId from, Incarnation incarnation, const LeaseGrant& grant);
 
   // Whether too few acceptors of `electorate` are free to elect another leader and accept its
   // entries. Requires: this node's own acceptor has promised nothing above the mandate.
-  [[nodiscard]] bool excludes_rivals(const CoordNum& mandate, const Electorate& electorate) const;
+  [[nodiscard]] bool excludes_rivals(const CoordNum& mandate, const Electorate& electorate,
+                                     Timestamp now) const;
 
  private:
   struct Grant {

@@ -37,6 +37,9 @@ Timestamp Replica::deadline() const { return implementation_->deadline(); }
 ReplicaView Replica::view() const { return implementation_->view(); }
 Leader Replica::leader() const { return implementation_->leader(); }
 AppendError Replica::why_no_leader() const { return implementation_->why_no_leader(); }
+bool Replica::may_read_at_once(Timestamp now, Duration lease) const {
+  return implementation_->may_read_at_once(now, lease);
+}
 std::vector<PeerStatus> Replica::peers(Timestamp now) const { return implementation_->peers(now); }
 const std::string& Replica::violation() const { return implementation_->violation(); }
 EntryFate Replica::fate_of(const EntryId& id) const {

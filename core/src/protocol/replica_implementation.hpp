@@ -64,6 +64,7 @@ class Replica::Implementation {
   [[nodiscard]] std::vector<PeerStatus> peers(Timestamp now) const;
   [[nodiscard]] Leader leader() const;
   [[nodiscard]] AppendError why_no_leader() const;
+  [[nodiscard]] bool may_read_at_once(Timestamp now, Duration lease) const;
   [[nodiscard]] bool knows(NodeId id);
   [[nodiscard]] std::string describe() const;
   void check_invariants() const;
@@ -141,7 +142,7 @@ class Replica::Implementation {
   void on(From from, const LeaseGrant& grant) { lease_.on(from.first, from.second, grant); }
   void settle_reads();
   [[nodiscard]] RoundNum untouched_from() const;
-  [[nodiscard]] bool may_read_alone() const;
+  [[nodiscard]] bool may_read_alone(Timestamp now) const;
 
   // replica_learning.cpp: commits and learning.
   void on(From from, const Commit& commit);

@@ -58,14 +58,20 @@ void Replica::Implementation::on(From from, const LeaseRequest& request) {
 // A write that this node has missed would be in the next round. Nothing was chosen there at a lower
 // number, by the promises; nor at a higher one, by the grants; and what is chosen at this number,
 // this node learns first.
-bool Replica::Implementation::may_read_alone() const {
+bool Replica::Implementation::may_read_alone(Timestamp now) const {
   const RoundNum next = learner_.applied().next();
   const ElectoratePtr& electorate = electorates_.at(next);
   if (!proposer_.leads() || electorate == nullptr || learner_.settled(next) != nullptr)
     return false;
   return acceptor_.promised() == proposer_.coord() &&
-         lease_.excludes_rivals(proposer_.coord(), *electorate) &&
+         lease_.excludes_rivals(proposer_.coord(), *electorate, now) &&
          proposer_.mandate().finds_free(*electorate, next);
+}
+
+// Only a stepped Read renews the lease, or waits for rounds that learners may have applied.
+bool Replica::Implementation::may_read_at_once(Timestamp now, Duration lease) const {
+  return lease_.needs_no_request(lease, now) && !shared_.options.acceptances_to_learners &&
+         !halted() && learner_.has_state() && may_read_alone(now);
 }
 
 void Replica::Implementation::settle_reads() {
@@ -80,7 +86,7 @@ void Replica::Implementation::settle_reads() {
   }
   if (reads_.empty() || !learner_.has_state()) return;
   lease_.renew(learner_.applied().next());
-  if (may_read_alone() || (SYNOD_MUTANT("leader-reads-at-once") && proposer_.leads())) {
+  if (may_read_alone(shared_.now) || (SYNOD_MUTANT("leader-reads-at-once") && proposer_.leads())) {
     SYNOD_MARK("replica.reads-by-its-lease");
     reads_.serve_by_lease(learner_.applied());
   }

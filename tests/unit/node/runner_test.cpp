@@ -589,6 +589,22 @@ TEST_F(RunnerTest, AReadIsJudgedByATimeAfterItBegan) {
   EXPECT_EQ(judged, began);
 }
 
+TEST_F(RunnerTest, AReadSkipsTheReplicaOnlyIfTheLeaseHoldsAfterItBegan) {
+  start();
+  script().lease_until = world.now().after(std::chrono::milliseconds(1500));
+  int served = 0;
+  runner->on_event([&](const Event&) {
+    world.run_for(std::chrono::seconds(1));
+    runner->read({Timestamp::max(), [&served](const absl::Status& status) { served += status.ok(); }});
+  });
+  say(Warning{});
+  EXPECT_EQ(served, 1);
+  EXPECT_EQ(script().count<Read>(), 0u);
+  say(Warning{});
+  EXPECT_EQ(served, 1);
+  EXPECT_EQ(script().count<Read>(), 1u);
+}
+
 TEST_F(RunnerTest, TheLastWordsOfAnIdleNodeLeave) {
   start();
   script().on_step = [](const Input& input) {

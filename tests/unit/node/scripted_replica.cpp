@@ -55,6 +55,9 @@ std::optional<OriginId> Replica::origin_of(std::uint64_t nonce) const {
 bool Replica::is_process(const OriginId&) const { return false; }
 Leader Replica::leader() const { return {}; }
 AppendError Replica::why_no_leader() const { return {}; }
+bool Replica::may_read_at_once(Timestamp now, Duration /*lease*/) const {
+  return now < testing::script().lease_until;
+}
 bool Replica::knows(NodeId id) const { return id != testing::script().stranger; }
 std::string Replica::describe() const { return "scripted"; }
 void Replica::check_invariants() const {}

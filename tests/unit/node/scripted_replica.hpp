@@ -18,6 +18,7 @@ struct Script {
   std::function<void(const Input&)> on_step;
   std::vector<Input> inputs;
   Timestamp stepped_at;  // Of the last input.
+  Timestamp lease_until;
   Output output;
   Timestamp deadline = Timestamp::max();
   ReplicaView view;

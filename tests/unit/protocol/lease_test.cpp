@@ -21,7 +21,7 @@ class LeaseTest : public ::testing::Test {
     lease_.on(n(from), memory_of(from), {coord, 1s, now});
   }
   bool holds_in(const Cluster& cluster) {
-    return lease_.excludes_rivals(c(3), *electorate_of(cluster));
+    return lease_.excludes_rivals(c(3), *electorate_of(cluster), parts_.shared.now);
   }
 
   Parts parts_;
@@ -58,7 +58,7 @@ TEST_F(LeaseTest, ANumberIsReleasedOnlyIfItIsDurableAndNotInUse) {
 TEST_F(LeaseTest, ANewMandateNeedsNewGrants) {
   grant(2);
   lease_.follow(c(4));
-  EXPECT_FALSE(lease_.excludes_rivals(c(4), *electorate_of({1, 2, 3})));
+  EXPECT_FALSE(lease_.excludes_rivals(c(4), *electorate_of({1, 2, 3}), parts_.shared.now));
 }
 
 TEST(Lessor, ForgetsItsLongestGrantHalfAMinuteAfterTheLastOne) {
