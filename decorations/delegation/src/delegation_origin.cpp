@@ -6,7 +6,7 @@
 namespace synod {
 namespace {
 
-// What another node's trouble is may go well at a third one, or here.
+// Reports the leader's own problems as kLost, because another leader may succeed.
 AppendError seen_from_here(const AppendError& error) {
   AppendError seen = error;
   seen.fate = Fate::kUnknown;

@@ -68,8 +68,7 @@ absl::StatusOr<Leases::Line> line_of_command(const Leases& state, const LeaseCom
   return absl::FailedPreconditionError(
       "a program at node " + to_string(holder.node) + " took the lease. It expires " +
       absl::FormatDuration(absl::FromChrono(holder.countdown.timeout)) +
-      " after that program has stopped. If it has stopped, you may release it with its token and "
-      "force");
+      " after that program has stopped. If it has stopped, run `lease release NAME TOKEN force`");
 }
 
 absl::StatusOr<LeaseCommand> parse_lease_command(const std::vector<std::string>& words) {

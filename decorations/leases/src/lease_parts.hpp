@@ -59,7 +59,7 @@ struct Claimant {
   Leaser::Taken taken;  // Until the caller has its answer.
 
   std::uint64_t claim = 0;
-  std::optional<Timestamp> asked_at = {};  // Before the last entry left that took effect.
+  std::optional<Timestamp> asked_at = {};  // Just before it sent its last successful entry.
   Timestamp append_at = {};
   bool is_appending = false;
   std::optional<Timestamp> give_up_at = {};  // Set when it first is in line.

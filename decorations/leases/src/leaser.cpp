@@ -11,7 +11,7 @@ namespace {
 // The clocks of the majority may be 10% fast, and the holder's 10% slow: 0.8 / 0.9 < 1 / 1.1.
 Duration trusted_part_of(Duration duration) { return duration * 4 / 5; }
 
-// How long a holder tries to get an entry through in time before its caller gets an error.
+// How long the node waits for the confirmation of a lease before the call fails.
 constexpr Duration kConfirmWithin = std::chrono::seconds(10);
 constexpr Duration kPauseAfterFailure = std::chrono::milliseconds(50);
 constexpr Duration kPauseBetweenReleases = std::chrono::seconds(1);

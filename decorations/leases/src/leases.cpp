@@ -20,8 +20,8 @@ struct SavedLine {
 
 absl::Status leases::check_terms(const std::string& name, Duration duration) {
   if (name.empty() || name.size() > Leases::kNameBytesMax) {
-    return absl::InvalidArgumentError("the name of a lease has 1 to " +
-                                      std::to_string(Leases::kNameBytesMax) + " bytes");
+    return absl::InvalidArgumentError("a lease name must be 1 to " +
+                                      std::to_string(Leases::kNameBytesMax) + " bytes long");
   }
   if (duration < Leases::kDurationMin || duration > Leases::kDurationMax) {
     return absl::InvalidArgumentError("a lease lasts from one second to 24 hours");

@@ -27,7 +27,7 @@ constexpr Row row(std::string_view name, Advice advice) {
   }
 }
 
-// In the order in which a node gets them. A decoration's own appends pass only the rows above it.
+// In the order in which a node gets them. A decoration's appends pass only through those above it.
 constexpr Row kRows[] = {
     row<class TrackLeadership>("track_leadership", Advice::kRecommended),
     row<class Heartbeats>("heartbeats", Advice::kRecommended),

@@ -31,7 +31,8 @@ absl::StatusOr<std::string> verdict_line(const Verification::Result& result) {
     return absl::DataLossError("this node's state differs from the majority's:" + counts);
   }
   return absl::UnavailableError((result.differing.empty()
-                                     ? "too few nodes answered; all need verification:"
+                                     ? "too few nodes answered; check that all run and have the "
+                                       "decoration verification:"
                                      : "the states differ; see the logs:") +
                                 counts);
 }
@@ -249,8 +250,8 @@ void Verification::on_report(NodeId from, const verification::Report& received) 
 void Verification::judge() {
   judge_at_ = Timestamp::max();
   if (comparisons_.empty()) return;
-  // 1. The node installs a snapshot. 2. In the same turn, before the event Installed, a verdict on
-  // the old state comes. 3. The ejection hits the new state.
+  // Waiting prevents this race: 1. The node installs a snapshot. 2. In the same turn, before the
+  // event Installed, a verdict on the old state comes. 3. The ejection hits the new state.
   const ReplicaView view = context_->replica();
   const Timestamp now = context_->now();
   if (view.applied != applied_ || view.snapshots.work == SnapshotWork::kFetching ||
@@ -275,8 +276,8 @@ void Verification::conclude(const Comparison& comparison) {
     if (last_result_->differing.empty()) return;
     warn_of(comparison, comparison.majority().empty()
                             ? "No digest has a majority, so this node keeps its state"
-                            : "This node keeps its state, because some of the others may have "
-                              "copied theirs from one node. It may be the only right one");
+                            : "This node keeps its state, which may be the only correct one: some "
+                              "of the others may have copied theirs from one node");
   } else if (&comparison != &comparisons_.back()) {
     // If each node acted on another marker, all could eject their states.
     warn_of(comparison, "This node ejects its state if the newest marker shows the same");
