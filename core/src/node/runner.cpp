@@ -5,10 +5,8 @@
 
 #include <synod/check.hpp>
 #include <synod/hash.hpp>
-#include <synod/retry.hpp>
 #include <synod/status.hpp>
 
-#include "base/mutants.hpp"
 #include "node/runner_implementation.hpp"
 
 namespace synod {
@@ -34,13 +32,13 @@ Runner::Implementation::Implementation(RunnerOptions options, Runtime& runtime, 
       communicator_(communicator),
       state_(state),
       receiver_(receiver),
-      default_retry_(retry_until_deadline()),
       voter_(voter != nullptr ? std::move(voter) : std::make_unique<IndiscriminateVoter>()),
-      prng_(options_.replica.seed ^ kRunnerStream),
-      writes_(options_.replica.limits.lazy_bytes_max),
-      questions_(options_.replica.limits.entry_bytes_max) {
+      prng_(options_.replica.seed ^ kRunnerStream) {
+  const HookContext::Surroundings node{shared_, *this,    runtime_, communicator_,
+                                       state_,  appends_, leaving_};
   for (std::unique_ptr<Decoration>& decoration : decorations) {
-    hooks_.push_back({std::move(decoration), std::make_unique<Context>(*this, hooks_.size())});
+    auto context = std::make_unique<HookContext>(node, *decoration, hooks_.size());
+    hooks_.add(std::move(decoration), std::move(context));
   }
 }
 
@@ -95,16 +93,9 @@ void Runner::Implementation::loaded(absl::StatusOr<Loaded> loaded) {
     return;
   }
   options_.replica.incarnation = identity->incarnation;
+  storage_work_.recover(*loaded);
   recovered.records = std::move(loaded->records);
-  // A node that is restarted again and again would otherwise never take a snapshot, and its journal
-  // would grow for ever.
-  for (const Record& record : recovered.records) {
-    if (holds_entry(record)) schedule_.entries_written(size_of(record));
-  }
-  if (SYNOD_MUTANT("start-forgets-the-length-of-the-log")) schedule_.checkpoint_written({});
-  if (loaded->wants_checkpoint) schedule_.make_due();
   if (!loaded->snapshot.has_value()) return begin(std::move(recovered));
-  schedule_.saved(*loaded->snapshot);
   load_state(SnapshotLoader(state_, *loaded->snapshot), std::move(recovered));
 }
 
@@ -163,16 +154,13 @@ void Runner::Implementation::start_failed(absl::Status status) {
 
 void Runner::Implementation::begin(Recovered recovered) {
   now_ = std::max(now_, runtime_.now());
-  for (Hook& hook : hooks_) {
-    voter_ = hook.decoration->wrap_voter(std::move(voter_));
-    SYNOD_CHECK(voter_ != nullptr, "A decoration must give a voter back.");
-  }
+  voter_ = hooks_.wrap(std::move(voter_));
   replica_ =
       std::make_unique<Replica>(options_.replica, state_, *voter_, std::move(recovered), now_);
   if (!replica_->violation().empty()) {
     return start_failed(absl::FailedPreconditionError(replica_->violation()));
   }
-  draw_origin();
+  appends_.start();
   phase_ = Phase::kRunning;
   communicator_started_ = true;
   communicator_.start({options_.replica.cluster, options_.replica.id, options_.replica.incarnation},
@@ -180,9 +168,7 @@ void Runner::Implementation::begin(Recovered recovered) {
   belong();
   communicator_.reach(addresses_.members());
   busy_ = true;
-  for (Hook& hook : hooks_) {
-    hook.decoration->on_start(*hook.context);
-  }
+  hooks_.start();
   busy_ = false;
   stepped_ = true;
   if (start_done_) {
@@ -213,9 +199,15 @@ void Runner::Implementation::begin_stopping() {
   phase_ = Phase::kStopping;
   step(ShutDown{});
   take_output();
-  shut_decorations_down();
+  hooks_.shut_down();
   end_waiters();
-  writes_.want_all();
+  storage_work_.want_all();
+}
+
+AppendError Runner::Implementation::refusal() const {
+  return {.kind = AppendErrorKind::kShutDown,
+          .fate = Fate::kDidNotHappen,
+          .detail = std::string(failure_.message())};
 }
 
 // Ends whatever waits, once, in the turn in which the node failed.
@@ -224,7 +216,7 @@ void Runner::Implementation::end_failed() {
     return;
   }
   if (replica_ != nullptr) {
-    shut_decorations_down();
+    hooks_.shut_down();
   }
   end_waiters();
   report_stopped(failure_);
@@ -232,7 +224,7 @@ void Runner::Implementation::end_failed() {
 
 void Runner::Implementation::progress_stopping() {
   end_failed();
-  if (phase_ == Phase::kStopping && (lacks_space() || writes_.idle()) && !part_.has_value()) {
+  if (phase_ == Phase::kStopping && storage_work_.is_finished()) {
     phase_ = Phase::kStopped;
     report_stopped(absl::OkStatus());
   }
@@ -240,7 +232,7 @@ void Runner::Implementation::progress_stopping() {
     phase_ = Phase::kStopped;
   }
   if (phase_ == Phase::kFailed || phase_ == Phase::kStopped) {
-    snapshot_callers_.stop();
+    storage_work_.snapshot_callers().stop();
     leaving_.clear();
   }
   if (stop_wanted_ && (phase_ == Phase::kFailed || phase_ == Phase::kStopped)) {

@@ -21,19 +21,11 @@ void Runner::Implementation::accept(ReadRequest request) {
 }
 
 bool Runner::Implementation::offer(ReadRequest& request) {
-  for (std::size_t place = hooks_.size(); place-- > 0;) {
-    Hook& hook = hooks_[place];
-    switch (hook.decoration->on_read(*hook.context, request)) {
-      case ReadVerdict::kProceed:
-        break;
-      case ReadVerdict::kServeNow:
-        read_waiters_.end(std::move(request.done), absl::OkStatus());
-        return true;
-      case ReadVerdict::kTaken:
-        return true;
-    }
+  const ReadVerdict verdict = hooks_.offer(request);
+  if (verdict == ReadVerdict::kServeNow) {
+    read_waiters_.end(std::move(request.done), absl::OkStatus());
   }
-  return false;
+  return verdict != ReadVerdict::kProceed;
 }
 
 void Runner::Implementation::on(const ReadFailed& failed) {

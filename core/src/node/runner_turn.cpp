@@ -39,8 +39,8 @@ void Runner::Implementation::schedule_turn() {
   });
 }
 
-void Runner::Implementation::append(AppendRequest&& request, std::size_t below) {
-  appends_.emplace_back(std::move(request), below);
+void Runner::Implementation::append(AppendRequest&& request) {
+  appends_.queue(std::move(request), hooks_.size());
   schedule_turn();
 }
 
@@ -55,7 +55,7 @@ void Runner::Implementation::queue(Input input) {
 }
 
 void Runner::Implementation::take_snapshot(SnapshotCallers::Done done) {
-  snapshot_callers_.add(view().applied, std::move(done));
+  storage_work_.snapshot_callers().add(view().applied, std::move(done));
   queue(TakeSnapshot{});
 }
 
@@ -72,8 +72,8 @@ void Runner::Implementation::receive(std::span<Received> received) {
       }
       if (const auto* note = std::get_if<Note>(&one.message)) {
         const bool ours = founded_ != ClusterId() && one.cluster == founded_;
-        if (ours && replica_->knows(one.from)) deliver_note(one.from, *note);
-      } else if (brings_entries(one.message) && disk_is_behind()) {
+        if (ours && replica_->knows(one.from)) hooks_.deliver(one.from, *note);
+      } else if (brings_entries(one.message) && storage_work_.is_behind()) {
         SYNOD_MARK("runner.entries-do-not-wait-for-the-disk");
       } else {
         step(Deliver{one.from, one.incarnation, std::move(one.message), one.cluster, one.reached});
@@ -99,17 +99,17 @@ void Runner::Implementation::run_turn() {
 }
 
 bool Runner::Implementation::requests_wait() const {
-  const bool queued = !appends_.empty() || !reads_.empty() || !inputs_.empty();
+  const bool queued = appends_.has_queued() || !reads_.empty() || !inputs_.empty();
   switch (phase_) {
     case Phase::kNew:
       return stop_wanted_;
     case Phase::kLoading:
       return false;
     case Phase::kRunning:
-      return queued || may_go_on() || stepped_ || stop_wanted_ || !leaving_.empty();
+      return queued || appends_.may_go_on() || stepped_ || stop_wanted_ || !leaving_.empty();
     case Phase::kStopping:
       // Without space no further turn gets any further: what is being saved ends it.
-      return queued || (stepped_ && !lacks_space());
+      return queued || (stepped_ && !storage_work_.lacks_space());
     case Phase::kFailed:
     case Phase::kStopped:
       return queued || !stop_done_.empty();
@@ -128,7 +128,7 @@ void Runner::Implementation::settle() {
   }
   if (active()) {
     run_timers();
-    watch_disk();
+    storage_work_.watch_disk();
   }
   const int passes_max = SYNOD_BUGGIFY("runner.turn-ends-early") ? 1 : kPassesMax;
   for (int pass = 0; pass < passes_max && active(); ++pass) {
@@ -140,19 +140,19 @@ void Runner::Implementation::settle() {
   if (!active()) {
     refuse_requests();
   }
-  for (int pass = 0; pass < kPassesMax && phase_ == Phase::kStopping && !lacks_space(); ++pass) {
+  for (int pass = 0; pass < kPassesMax && phase_ == Phase::kStopping; ++pass) {
+    if (storage_work_.lacks_space()) return;
     if (stepped_) {
       take_output();
-      writes_.want_all();  // A stopping node does not wake for batches that could wait.
+      storage_work_.want_all();  // A stopping node does not wake for batches that could wait.
     }
-    start_write();
+    storage_work_.start_write();
   }
 }
 
 bool Runner::Implementation::more_to_do() const {
-  const auto due = [this](const Hook& hook) { return hook.decoration->deadline() <= now_; };
-  return stepped_ || may_go_on() || !appends_.empty() || !reads_.empty() || !inputs_.empty() ||
-         std::any_of(hooks_.begin(), hooks_.end(), due);
+  return stepped_ || appends_.may_go_on() || appends_.has_queued() || !reads_.empty() ||
+         !inputs_.empty() || hooks_.deadline() <= now_;
 }
 
 // Ends what came after the end.
@@ -163,13 +163,13 @@ void Runner::Implementation::refuse_requests() {
 }
 
 void Runner::Implementation::run_pass() {
-  run_decoration_deadlines();
+  hooks_.run_deadlines(now_);
   hand_over_requests();
   if (stepped_) {
     take_output();
   }
   if (active()) {
-    start_write();
+    storage_work_.start_write();
   }
 }
 
@@ -182,39 +182,15 @@ void Runner::Implementation::run_timers() {
   if (!active()) {
     return;
   }
-  fail_overdue();
-  run_retries();
-  if (write_again_ <= now_) {
-    writes_.prepare_retry(schedule_.saved_round());
-    write_in_flight();
-  }
-  if (read_again_ <= now_) {
-    read_again_ = Timestamp::max();
-    for (const SnapshotRead& read : std::exchange(postponed_reads_, {})) start_read(read);
-  }
-  snapshot_if_due();
-}
-
-void Runner::Implementation::step(Input&& input) {
-  if (phase_ != Phase::kRunning && phase_ != Phase::kStopping) {
-    return;
-  }
-  replica_->step(now_, std::move(input));
-  stepped_ = true;
-  stepped_at_ = now_;
+  appends_.run_timers();
+  storage_work_.run_timers();
 }
 
 void Runner::Implementation::hand_over_requests() {
   for (Input& input : std::exchange(inputs_, {})) {
     step(std::move(input));
   }
-  if (may_go_on()) go_on();
-  std::swap(appends_, appends_at_hand_);
-  for (QueuedAppend& queued : appends_at_hand_) {
-    ++stats.appends;
-    accept(std::move(queued));
-  }
-  appends_at_hand_.clear();
+  appends_.hand_over(storage_work_.load());
   // A lease must be checked against a time after the read began, which may have been in this turn
   // (H10).
   if (!reads_.empty()) now_ = std::max(now_, runtime_.now());
@@ -233,14 +209,13 @@ void Runner::Implementation::take_output() {
   const bool speaks = active() || phase_ == Phase::kStopping;
   if (speaks) {
     std::move(output_.messages.begin(), output_.messages.end(), std::back_inserter(leaving_));
-    writes_.gather(output_, leaving_);
+    storage_work_.gather(output_);
   }
-  if (active()) pass_on_snapshot_work();
+  if (active()) storage_work_.pass_on_snapshot_work(output_);
   for (const Event& event : output_.events) {
     show(event);
   }
-  // Not before: the table is that after all of them.
-  if (std::exchange(table_changed_, false)) look_for_row(false);
+  appends_.after_events();
   output_.clear();
 }
 
@@ -268,11 +243,7 @@ void Runner::Implementation::send_all() {
 }
 
 void Runner::Implementation::run_completions() {
-  std::swap(completions_, completions_at_hand_);
-  for (Completion& completion : completions_at_hand_) {
-    completion.done(std::move(completion.result));
-  }
-  completions_at_hand_.clear();
+  appends_.run_completions();
   read_waiters_.run_completions();
 }
 
@@ -285,10 +256,6 @@ void Runner::Implementation::belong() {
     communicator_.belong(founded_);
     membership_may_have_changed_ = true;
   }
-}
-
-bool Runner::Implementation::disk_is_behind() const {
-  return writes_.bytes() > options_.replica.limits.unwritten_bytes_max;
 }
 
 void Runner::Implementation::reach_members() {
@@ -305,16 +272,8 @@ Timestamp Runner::Implementation::deadline() const {
   if (!active()) {
     return Timestamp::max();
   }
-  Timestamp earliest = std::min(
-      {replica_->deadline(), disk_watch_.deadline(), write_again_, read_again_, overdue_at_});
-  if (!writes_wait()) earliest = std::min(earliest, writes_.deadline());
-  if (!retries_.empty()) {
-    earliest = std::min(earliest, retries_.front().due);
-  }
-  for (const Hook& hook : hooks_) {
-    earliest = std::min(earliest, hook.decoration->deadline());
-  }
-  return earliest;
+  return std::min(
+      {replica_->deadline(), storage_work_.deadline(), appends_.deadline(), hooks_.deadline()});
 }
 
 void Runner::Implementation::arm() {

@@ -1,13 +1,11 @@
-// The attempts at an append: taken up, offered to the decorations, handed to the replica, and made
-// again after a pause.
+#include "node/appends.hpp"
+
 #include <algorithm>
 #include <utility>
 
 #include <synod/probe.hpp>
-#include <synod/status.hpp>
 
 #include "base/mutants.hpp"
-#include "node/runner_implementation.hpp"
 
 namespace synod {
 namespace {
@@ -36,24 +34,52 @@ AppendError reused_number() {
 
 }  // namespace
 
+// --- What only waits for hand_over() -------------------------------------------------------------
+
+void Appends::resume(const EntryId& id, std::size_t place) {
+  for (WaiterSlot slot = waiters_.first(id); slot != kNoWaiter; slot = waiters_[slot].next) {
+    if (waiters_[slot].taken_by == place) resumed_.push_back(waiters_.handle(slot));
+  }
+}
+
+void Appends::fail(const EntryId& id, std::size_t place, AppendError error) {
+  failures_.push_back({place, id, std::move(error)});
+}
+
+// It is accepted even if the queue is full: the appends that fill the queue may be waiting for it.
+void Appends::queue_awaited(std::optional<AppendRequest> request) {
+  if (request.has_value()) queued_.push_back({*std::move(request), hooks_.size(), true});
+}
+
 // --- Attempts ------------------------------------------------------------------------------------
 
-std::optional<AppendError> Runner::Implementation::overload(const AppendRequest& request) {
+void Appends::hand_over(DiskLoad disk) {
+  if (may_go_on()) go_on();
+  std::swap(queued_, queued_at_hand_);
+  for (Queued& queued : queued_at_hand_) {
+    ++stats_.appends;
+    accept(std::move(queued), disk);
+  }
+  queued_at_hand_.clear();
+}
+
+std::optional<AppendError> Appends::overload(const AppendRequest& request, DiskLoad disk) {
   const std::size_t copies = copies_of(request.entry.id, waiters_);
   const auto refused = [&](AppendErrorKind kind, const char* why) {
     const Fate fate = fate_of_all(Fate::kDidNotHappen, copies > 0 || may_be_elsewhere(request));
     return AppendError{.kind = kind, .fate = fate, .detail = why};
   };
-  if (disk_is_behind()) {
+  if (disk != DiskLoad::kKeepsUp) {
     // A client waits for a node that is overloaded, but leaves one whose disk does not work.
-    return trouble_ ? refused(AppendErrorKind::kStorage, "the node's disk is full or hangs")
-                    : refused(AppendErrorKind::kOverloaded, "the disk does not keep up");
+    return disk == DiskLoad::kBehindInTrouble
+               ? refused(AppendErrorKind::kStorage, "the node's disk is full or hangs")
+               : refused(AppendErrorKind::kOverloaded, "the disk does not keep up");
   }
   if (copies >= kCopiesMax) {
     return refused(AppendErrorKind::kOverloaded,
                    "too many repeats of this entry are waiting: wait for their answer");
   }
-  const Limits& limits = options_.replica.limits;
+  const Limits& limits = shared_.options.replica.limits;
   if (waiters_.size() < limits.appends_max && waiters_.payload_bytes() < limits.appends_bytes_max) {
     return std::nullopt;
   }
@@ -61,85 +87,78 @@ std::optional<AppendError> Runner::Implementation::overload(const AppendRequest&
                  "wait for earlier appends, or raise Limits::appends_max and appends_bytes_max");
 }
 
-void Runner::Implementation::accept(QueuedAppend&& queued) {
-  if (const auto error = overload(queued.request); error.has_value() && !queued.is_awaited) {
-    if (queued.request.done) {
-      completions_.push_back({std::move(queued.request.done), to_status(*error)});
-    }
-    return;
+void Appends::accept(Queued&& queued, DiskLoad disk) {
+  if (const auto error = overload(queued.request, disk); error.has_value() && !queued.is_awaited) {
+    return fates_.refuse(std::move(queued.request.done), *error);
   }
   AppendWaiter waiter{.request = std::move(queued.request), .below = queued.below};
   AppendRequest& request = waiter.request;
   const EntryKind kind = request.entry.kind;
   if (request.entry.id.is_nil()) {
     waiter.own = kind == EntryKind::kState || kind == EntryKind::kComponent;
-    if (!waiter.own) request.entry.id = prng_.entry_id();
+    if (!waiter.own) request.entry.id = shared_.prng.entry_id();
   } else {
     waiter.possible = may_be_elsewhere(request);
   }
   if (request.deadline == Timestamp::max()) {
-    request.deadline = now_.after(options_.append_timeout);
+    request.deadline = shared_.now.after(shared_.options.append_timeout);
   }
   attempt(std::move(waiter));
 }
 
-void Runner::Implementation::attempt(AppendWaiter&& waiter) {
+void Appends::attempt(AppendWaiter&& waiter) {
   waiter.state = AppendWaiter::State::kPausing;
   waiter.taken_by = AppendWaiter::kNoDecoration;
-  if (waiter.request.deadline <= now_) {
-    end(waiters_.add(std::move(waiter)),
-        {.kind = AppendErrorKind::kDeadline, .fate = Fate::kDidNotHappen});
+  if (waiter.request.deadline <= shared_.now) {
+    fates_.end(waiters_.add(std::move(waiter)),
+               {.kind = AppendErrorKind::kDeadline, .fate = Fate::kDidNotHappen});
     return;
   }
-  if (waiter.own && !number(waiter)) {
+  if (waiter.own && !row_.number(waiter.request.entry)) {
     wait_for_number(std::move(waiter));
     return;
   }
   const EntryId id = waiter.request.entry.id;
   const bool is_first = waiter.own && waiter.attempts == 0;
-  if (!id.origin.is_nil() && !is_first && replica_->fate_of(id) != EntryFate::kOpen) {
+  if (!id.origin.is_nil() && !is_first && shared_.replica->fate_of(id) != EntryFate::kOpen) {
     const bool is_reused = waiter.request.is_first && waiter.attempts == 0 &&
-                           replica_->fate_of(id) == EntryFate::kHappened;
+                           shared_.replica->fate_of(id) == EntryFate::kHappened;
     const WaiterSlot slot = waiters_.add(std::move(waiter));
-    return is_reused ? complete(slot, reused_number()) : end_by_fate(slot);
+    return is_reused ? fates_.complete(slot, reused_number()) : fates_.end_by_fate(slot);
   }
   if (const WaiterSlot other = waiters_.first(id); !waiter.own && other != kNoWaiter) {
     if (!(waiters_[other].request.entry.payload == waiter.request.entry.payload)) {
-      return complete(waiters_.add(std::move(waiter)), reused_number());
+      return fates_.complete(waiters_.add(std::move(waiter)), reused_number());
     }
   }
   // The replica refuses such an entry for certain. Once a decoration takes it, its fate is unknown.
   const bool is_too_large =
-      waiter.request.entry.payload.size() > options_.replica.limits.entry_bytes_max;
+      waiter.request.entry.payload.size() > shared_.options.replica.limits.entry_bytes_max;
   if (is_too_large || !offer(waiter)) {
     step_or_share(std::move(waiter));
   }
 }
 
 // True where a decoration took or holds it; `waiter` is then kept.
-bool Runner::Implementation::offer(AppendWaiter& waiter) {
-  for (std::size_t place = waiter.below; place-- > 0;) {
-    Hook& hook = hooks_[place];
-    const AppendVerdict verdict = hook.decoration->on_append(*hook.context, waiter.request);
-    if (verdict == AppendVerdict::kProceed) {
-      continue;
-    }
-    waiter.taken_by = place;
-    if (verdict == AppendVerdict::kTaken) {
-      waiter.state = AppendWaiter::State::kTaken;
-      waiter.possible = true;
-      ++waiter.attempts;
-    }
-    overdue_at_ = std::min(overdue_at_, waiter.request.deadline);
-    waiters_.add(std::move(waiter));
-    return true;
+bool Appends::offer(AppendWaiter& waiter) {
+  const Hooks::Taker taker = hooks_.offer(waiter.request, waiter.below);
+  if (taker.verdict == AppendVerdict::kProceed) {
+    return false;
   }
-  return false;
+  waiter.taken_by = taker.place;
+  if (taker.verdict == AppendVerdict::kTaken) {
+    waiter.state = AppendWaiter::State::kTaken;
+    waiter.possible = true;
+    ++waiter.attempts;
+  }
+  fates_.watch(waiter.request.deadline);
+  waiters_.add(std::move(waiter));
+  return true;
 }
 
 // Two appends of one entry that ask for the same share one attempt: an answer of the replica names
 // the entry, not the append.
-void Runner::Implementation::step_or_share(AppendWaiter&& waiter) {
+void Appends::step_or_share(AppendWaiter&& waiter) {
   bool shared = false;
   for (WaiterSlot slot = waiters_.first(waiter.request.entry.id); slot != kNoWaiter;
        slot = waiters_[slot].next) {
@@ -148,40 +167,19 @@ void Runner::Implementation::step_or_share(AppendWaiter&& waiter) {
                         same_attempt(other.request, waiter.request));
   }
   const AppendRequest& request = waiter.request;
-  overdue_at_ = std::min(overdue_at_, request.deadline);
+  fates_.watch(request.deadline);
   if (shared) SYNOD_MARK("runner.two-appends-share-an-attempt");
   if (!shared) {
-    step(Append{request.entry, request.importance, request.rounds, request.deadline,
-                request.on_behalf_of});
+    shared_.step(Append{request.entry, request.importance, request.rounds, request.deadline,
+                        request.on_behalf_of});
   }
   ++waiter.attempts;
   waiter.state = AppendWaiter::State::kInReplica;
   waiters_.add(std::move(waiter));
 }
 
-void Runner::Implementation::Context::resume(const EntryId& id) {
-  for (WaiterSlot slot = runner_->waiters_.first(id); slot != kNoWaiter;
-       slot = runner_->waiters_[slot].next) {
-    if (runner_->waiters_[slot].taken_by == place_) runner_->resume(slot);
-  }
-  runner_->schedule_turn();
-}
-
-void Runner::Implementation::Context::fail(const EntryId& id, AppendError error) {
-  runner_->failures_.push_back({place_, id, std::move(error)});
-  runner_->schedule_turn();
-}
-
-void Runner::Implementation::resume(WaiterSlot slot) { resumed_.push_back(waiters_.handle(slot)); }
-
-bool Runner::Implementation::may_go_on() const {
-  const bool may_number = row_failed_.has_value() || !origin_.row().is_nil();
-  return !resumed_.empty() || !failures_.empty() || (!without_number_.empty() && may_number) ||
-         questions_.may_go_on();
-}
-
 // What decorations said, and what waited for a number.
-void Runner::Implementation::go_on() {
+void Appends::go_on() {
   for (const Failure& failure : std::exchange(failures_, {})) {
     WaiterSlot slot = waiters_.first(failure.id);
     while (slot != kNoWaiter) {
@@ -197,12 +195,12 @@ void Runner::Implementation::go_on() {
     if (waiters_.holds(resumed)) attempt(waiters_.remove(resumed.slot));
   }
   number_those_that_wait();
-  ask_log();
+  queue_awaited(fates_.next_question());
 }
 
 // --- Attempts that fail --------------------------------------------------------------------------
 
-void Runner::Implementation::on(const AppendFailed& failed) {
+void Appends::on(const AppendFailed& failed) {
   std::uint32_t affected = 0;
   const AppendWaiter* one = nullptr;
   bool alike = true;
@@ -228,40 +226,117 @@ void Runner::Implementation::on(const AppendFailed& failed) {
   }
 }
 
-void Runner::Implementation::attempt_failed(WaiterSlot slot, AppendError error) {
+void Appends::attempt_failed(WaiterSlot slot, AppendError error) {
   AppendWaiter& waiter = waiters_[slot];
   waiter.state = AppendWaiter::State::kPausing;
   waiter.taken_by = AppendWaiter::kNoDecoration;
   waiter.possible = waiter.possible || error.fate == Fate::kUnknown;
   if (SYNOD_MUTANT("unknown-attempt-forgotten")) waiter.possible = false;
-  const bool time_is_left = now_ < waiter.request.deadline;
+  const bool time_is_left = shared_.now < waiter.request.deadline;
   // A shared attempt may have ended at the deadline of the other append.
   const bool curable =
       error.curable() || (error.kind == AppendErrorKind::kDeadline && time_is_left);
-  if (error.fate == Fate::kHappened || !curable || !time_is_left || !active()) {
-    end(slot, std::move(error));
+  if (error.fate == Fate::kHappened || !curable || !time_is_left || !shared_.active()) {
+    fates_.end(slot, std::move(error));
     return;
   }
   RetryPolicy& policy = waiter.request.retry != nullptr ? *waiter.request.retry : *default_retry_;
-  const Duration pause = policy.pause(error, waiter.attempts, prng_);
+  const Duration pause = policy.pause(error, waiter.attempts, shared_.prng);
   if (pause < Duration::zero()) {
-    end(slot, std::move(error));
+    fates_.end(slot, std::move(error));
     return;
   }
   SYNOD_MARK("runner.tries-again");
   waiter.last_error = std::make_unique<AppendError>(std::move(error));
-  retries_.push_back({now_.after(pause), waiters_.handle(slot)});
+  retries_.push_back({shared_.now.after(pause), waiters_.handle(slot)});
   std::push_heap(retries_.begin(), retries_.end(),
                  [](const Retry& a, const Retry& b) { return a.due > b.due; });
 }
 
-void Runner::Implementation::run_retries() {
+void Appends::run_timers() {
+  fates_.fail_overdue();
   const auto later = [](const Retry& a, const Retry& b) { return a.due > b.due; };
-  while (!retries_.empty() && retries_.front().due <= now_) {
+  while (!retries_.empty() && retries_.front().due <= shared_.now) {
     std::pop_heap(retries_.begin(), retries_.end(), later);
     const WaiterHandle waiter = retries_.back().waiter;
     retries_.pop_back();
     if (waiters_.holds(waiter)) attempt(waiters_.remove(waiter.slot));
+  }
+}
+
+// A snapshot passed over rounds: entries took effect unseen. The table, which came with it, tells
+// of which. What is open was in the replica, which let go of it.
+void Appends::on_installed() {
+  SYNOD_MARK("runner.snapshot-passed-over-rounds");
+  look_for_row(true);
+  for (WaiterSlot slot = 0; slot < waiters_.slots(); ++slot) {
+    const AppendWaiter& waiter = waiters_[slot];
+    if (waiter.state == AppendWaiter::State::kFree) {
+      continue;
+    }
+    const EntryId& id = waiter.request.entry.id;
+    if (!id.origin.is_nil() && shared_.replica->fate_of(id) != EntryFate::kOpen) {
+      fates_.end_by_fate(slot);
+    } else if (waiter.state == AppendWaiter::State::kInReplica) {
+      attempt_failed(slot, {.kind = AppendErrorKind::kLost, .fate = Fate::kUnknown});
+    }
+  }
+}
+
+void Appends::end_all(const AppendError& refusal) {
+  fates_.end_all(refusal);
+  for (Queued& queued : std::exchange(queued_, {})) {
+    AppendError error = refusal;
+    error.id = queued.request.entry.id;
+    error.fate = fate_of_all(error.fate, may_be_elsewhere(queued.request));
+    fates_.refuse(std::move(queued.request.done), error);
+  }
+}
+
+// --- Appends that need the own row ---------------------------------------------------------------
+
+void Appends::wait_for_number(AppendWaiter&& waiter) {
+  fates_.watch(waiter.request.deadline);
+  queue_awaited(row_.open_for(waiter.request));
+  waiter.request.entry.id = shared_.prng.entry_id();  // To be found by, until it has its number.
+  row_.wait(waiters_.handle(waiters_.add(std::move(waiter))));
+}
+
+void Appends::number_those_that_wait() {
+  const OwnRow::Waited waited = row_.take_waited();
+  for (const WaiterHandle& waiting : waited.waiters) {
+    if (!waiters_.holds(waiting)) {
+      continue;
+    }
+    if (waited.failure.has_value()) {
+      ++waiters_[waiting.slot].attempts;
+      attempt_failed(waiting.slot, *waited.failure);
+    } else {
+      attempt(waiters_.remove(waiting.slot));
+    }
+  }
+}
+
+// Whatever is under way with the name of a lost row has no effect any more: it is appended anew,
+// unless a snapshot passed over what it may have done before.
+void Appends::look_for_row(bool by_snapshot) {
+  const std::optional<OriginId> lost = row_.look_up();
+  if (!lost.has_value()) {
+    return;
+  }
+  for (WaiterSlot slot = 0; slot < waiters_.slots(); ++slot) {
+    AppendWaiter& waiter = waiters_[slot];
+    const bool concerned = waiter.state != AppendWaiter::State::kFree && waiter.own &&
+                           waiter.request.entry.id.origin == *lost;
+    if (!concerned) {
+      continue;
+    }
+    if (by_snapshot && waiter.attempts > 0) {
+      fates_.complete(slot, AppendError{.kind = AppendErrorKind::kSessionEnded});
+    } else {
+      waiter.possible = false;
+      resumed_.push_back(waiters_.handle(slot));
+    }
   }
 }
 

@@ -1,5 +1,5 @@
-// How appends end: with the effect of their entry, by what the table of origins or the log says of
-// it, at their deadline, or with the node.
+#include "node/append_fates.hpp"
+
 #include <algorithm>
 #include <utility>
 
@@ -8,7 +8,6 @@
 #include <synod/status.hpp>
 
 #include "base/mutants.hpp"
-#include "node/runner_implementation.hpp"
 
 namespace synod {
 namespace {
@@ -30,11 +29,11 @@ bool is_out(const AppendWaiter& waiter) {
 
 }  // namespace
 
-void Runner::Implementation::on(const Applied& applied) {
+void AppendFates::on(const Applied& applied) {
   const EntryId& id = applied.placed.entry.id;
-  // The row went before this round; what waits with its name is appended anew (lose_row).
-  const bool lacks_row = id.origin == origin_.row() && applied.skipped == SkipReason::kNoOrigin;
-  table_changed_ = table_changed_ || lacks_row;
+  // The row went before this round; what waits with its name is appended anew (Appends).
+  const bool lacks_row = id.origin == row_.id() && applied.skipped == SkipReason::kNoOrigin;
+  if (lacks_row) row_.doubt();
   const bool took_effect = !applied.skipped || applied.skipped == SkipReason::kNoop ||
                            applied.skipped == SkipReason::kTime;
   WaiterSlot slot = waiters_.first(id);
@@ -54,37 +53,34 @@ void Runner::Implementation::on(const Applied& applied) {
   }
 }
 
-// A snapshot passed over rounds: entries took effect unseen. The table, which came with it, tells
-// of which. What is open was in the replica, which let go of it.
-void Runner::Implementation::on_installed() {
-  SYNOD_MARK("runner.snapshot-passed-over-rounds");
-  look_for_row(true);
-  for (WaiterSlot slot = 0; slot < waiters_.slots(); ++slot) {
-    const AppendWaiter& waiter = waiters_[slot];
-    if (waiter.state == AppendWaiter::State::kFree) {
-      continue;
-    }
-    const EntryId& id = waiter.request.entry.id;
-    if (!id.origin.is_nil() && replica_->fate_of(id) != EntryFate::kOpen) {
+void AppendFates::on_origin_change(const Entry& entry) {
+  row_.doubt();
+  OriginChange change;
+  if (!decode(entry.payload, change)) {
+    return;
+  }
+  const auto* closed = std::get_if<CloseEntries>(&change);
+  if (closed == nullptr) {
+    return;
+  }
+  for (const EntryId& id : closed->ids) {
+    for (WaiterSlot slot = waiters_.first(id); slot != kNoWaiter; slot = waiters_.first(id)) {
       end_by_fate(slot);
-    } else if (waiter.state == AppendWaiter::State::kInReplica) {
-      attempt_failed(slot, {.kind = AppendErrorKind::kLost, .fate = Fate::kUnknown});
     }
   }
 }
 
-// The table knows what became of the entry.
-void Runner::Implementation::end_by_fate(WaiterSlot slot) {
+void AppendFates::end_by_fate(WaiterSlot slot) {
   AppendWaiter& waiter = waiters_[slot];
   const EntryId id = waiter.request.entry.id;
-  EntryFate fate = replica_->fate_of(id);
+  EntryFate fate = shared_.replica->fate_of(id);
   if (fate == EntryFate::kHappened && SYNOD_MUTANT("install-hides-effects")) {
     fate = EntryFate::kClosed;
   }
   switch (fate) {
     case EntryFate::kHappened: {
       AppendReceipt receipt{id, {}, {}, true};
-      receipt.kept_outcome = replica_->outcome_of(id);
+      receipt.kept_outcome = shared_.replica->outcome_of(id);
       return complete(slot, std::move(receipt));
     }
     case EntryFate::kClosed: {
@@ -109,47 +105,56 @@ void Runner::Implementation::end_by_fate(WaiterSlot slot) {
   }
 }
 
-void Runner::Implementation::complete(WaiterSlot slot, AppendReceipt&& receipt) {
+void AppendFates::complete(WaiterSlot slot, AppendReceipt&& receipt) {
   AppendWaiter waiter = waiters_.remove(slot);
-  if (waiter.own) origin_.release(receipt.id);
+  if (waiter.own) row_.release(receipt.id);
   if (waiter.request.done) {
     completions_.emplace_back(std::move(waiter.request.done), std::move(receipt));
   }
 }
 
-void Runner::Implementation::complete(WaiterSlot slot, AppendError error) {
+void AppendFates::complete(WaiterSlot slot, AppendError error) {
   AppendWaiter waiter = waiters_.remove(slot);
   error.id = waiter.request.entry.id;
-  if (waiter.own) origin_.release(error.id);  // Nothing here asks for it any more.
-  if (waiter.request.done) {
-    completions_.push_back({std::move(waiter.request.done), to_status(error)});
+  if (waiter.own) row_.release(error.id);  // Nothing here asks for it any more.
+  refuse(std::move(waiter.request.done), error);
+}
+
+void AppendFates::refuse(AppendDone done, const AppendError& error) {
+  if (done) completions_.push_back({std::move(done), to_status(error)});
+}
+
+void AppendFates::run_completions() {
+  std::swap(completions_, completions_at_hand_);
+  for (Completion& completion : completions_at_hand_) {
+    completion.done(std::move(completion.result));
   }
+  completions_at_hand_.clear();
 }
 
 // --- Without an answer ---------------------------------------------------------------------------
 
-// No attempt follows. Where it may have happened, the log is asked as long as there is time.
-void Runner::Implementation::end(WaiterSlot slot, AppendError error) {
+void AppendFates::end(WaiterSlot slot, AppendError error) {
   AppendWaiter& waiter = waiters_[slot];
   error.fate = fate_of_all(error.fate, waiter.possible);
-  const bool may_ask = (waiter.request.until_certain && now_ < certain_by(waiter.request)) ||
+  const bool may_ask = (waiter.request.until_certain && shared_.now < certain_by(waiter.request)) ||
                        (waiter.own && waiter.request.importance == Importance::kGainLeadership &&
-                        now_ < waiter.request.deadline);
+                        shared_.now < waiter.request.deadline);
   const bool has_origin = !waiter.request.entry.id.origin.is_nil();
-  if (error.fate != Fate::kUnknown || !may_ask || !has_origin || !active()) {
+  if (error.fate != Fate::kUnknown || !may_ask || !has_origin || !shared_.active()) {
     return complete(slot, std::move(error));
   }
   waiter.possible = true;  // Until the log has answered.
   waiter.state = AppendWaiter::State::kAsking;
-  overdue_at_ = std::min(overdue_at_, certain_by(waiter.request));
+  watch(certain_by(waiter.request));
   waiter.last_error = std::make_unique<AppendError>(std::move(error));
   questions_.add(waiter.request.entry.id);
 }
 
 // The replica ends what it holds at its deadline; this ends what waits between two attempts, is
 // taken by a decoration, or shares an attempt that has more time.
-void Runner::Implementation::fail_overdue() {
-  if (now_ < overdue_at_) {
+void AppendFates::fail_overdue() {
+  if (shared_.now < overdue_at_) {
     return;
   }
   overdue_at_ = Timestamp::max();
@@ -158,8 +163,8 @@ void Runner::Implementation::fail_overdue() {
     if (waiter.state == AppendWaiter::State::kFree) continue;
     const bool asks = waiter.state == AppendWaiter::State::kAsking && waiter.request.until_certain;
     const Timestamp end_by = asks ? certain_by(waiter.request) : waiter.request.deadline;
-    if (end_by > now_) {
-      overdue_at_ = std::min(overdue_at_, end_by);
+    if (end_by > shared_.now) {
+      watch(end_by);
       continue;
     }
     SYNOD_MARK("runner.append-is-overdue");
@@ -167,51 +172,36 @@ void Runner::Implementation::fail_overdue() {
     if (waiter.last_error != nullptr) {
       error = std::move(*waiter.last_error);
       error.detail = "the last attempt failed: " + reason_of(error);
-    } else if (!replica_->leader().is_known()) {
-      error = replica_->why_no_leader();
+    } else if (!shared_.replica->leader().is_known()) {
+      error = shared_.replica->why_no_leader();
     }
     error.kind = AppendErrorKind::kDeadline;
     error.fate = is_out(waiter) ? Fate::kUnknown : Fate::kDidNotHappen;
     end(slot, std::move(error));
   }
   if (overdue_at_ == Timestamp::max()) return;
-  overdue_at_ = std::max(overdue_at_, now_.after(kOverdueSearchPause));
+  overdue_at_ = std::max(overdue_at_, shared_.now.after(kOverdueSearchPause));
 }
 
-AppendError Runner::Implementation::refusal() const {
-  return {.kind = AppendErrorKind::kShutDown,
-          .fate = Fate::kDidNotHappen,
-          .detail = std::string(failure_.message())};
-}
-
-// Nothing will come any more: what waits ends now.
-void Runner::Implementation::end_appends() {
+void AppendFates::end_all(const AppendError& refusal) {
   for (WaiterSlot slot = 0; slot < waiters_.slots(); ++slot) {
     const AppendWaiter& waiter = waiters_[slot];
     if (waiter.state != AppendWaiter::State::kFree) {
       SYNOD_MARK("runner.ends-with-appends-waiting");
-      AppendError error = refusal();
+      AppendError error = refusal;
       error.fate = fate_of_all(error.fate, waiter.possible || is_out(waiter));
       complete(slot, std::move(error));
-    }
-  }
-  for (QueuedAppend& queued : std::exchange(appends_, {})) {
-    if (queued.request.done) {
-      AppendError error = refusal();
-      error.id = queued.request.entry.id;
-      error.fate = fate_of_all(error.fate, may_be_elsewhere(queued.request));
-      completions_.push_back({std::move(queued.request.done), to_status(error)});
     }
   }
 }
 
 // --- Questions -----------------------------------------------------------------------------------
 
-void Runner::Implementation::ask_log() {
+std::optional<AppendRequest> AppendFates::next_question() {
   if (const auto failure = questions_.take_failure()) on_question_failed(*failure);
   const std::optional<CloseEntries> question = questions_.next();
   if (!question.has_value()) {
-    return;
+    return std::nullopt;
   }
   SYNOD_MARK("runner.asks-the-log");
   AppendRequest request;
@@ -219,11 +209,11 @@ void Runner::Implementation::ask_log() {
   request.done = [this](const absl::StatusOr<AppendReceipt>& result) {
     questions_.ended(append_error(result.status()));
   };
-  append_awaited(std::move(request));
+  return request;
 }
 
 // The log has no answer yet, or this node gets none.
-void Runner::Implementation::on_question_failed(const LogQuestions::Failure& failure) {
+void AppendFates::on_question_failed(const LogQuestions::Failure& failure) {
   const AppendError& error = failure.error;
   const bool may_ask_again = error.kind == AppendErrorKind::kDeadline || error.curable();
   for (const EntryId& id : failure.ids) {

@@ -1,0 +1,82 @@
+// What one decoration sees of its node.
+#pragma once
+
+#include <cstddef>
+#include <memory>
+#include <span>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include <synod/communicator.hpp>
+#include <synod/decoration.hpp>
+
+#include "node/appends.hpp"
+#include "node/runner_shared.hpp"
+
+namespace synod {
+
+// Its requests only queue. One that comes between two turns asks for the next turn.
+class HookContext final : public DecorationContext {
+ public:
+  // What a context asks of the runner.
+  class Driver {
+   public:
+    virtual void read(ReadRequest request) = 0;
+    virtual void queue(Input input) = 0;
+    // Only between two turns.
+    virtual void warn(std::string text) = 0;
+    virtual void schedule_turn() = 0;
+
+   protected:
+    ~Driver() = default;
+  };
+  // The same for all decorations of a node.
+  struct Surroundings {
+    const RunnerShared& shared;
+    Driver& driver;
+    Runtime& runtime;
+    const Communicator& communicator;
+    const StateMachine& state;
+    Appends& appends;
+    std::vector<Outgoing>& leaving;
+  };
+
+  HookContext(const Surroundings& node, const Decoration& decoration, std::size_t place)
+      : node_(node), decoration_(decoration), place_(place) {}
+
+  Timestamp now() const override { return node_.shared.now; }
+  ReplicaView replica() const override { return node_.shared.replica->view(); }
+  Leader leader() const override { return node_.shared.replica->leader(); }
+  std::vector<PeerStatus> peers() const override {
+    return node_.shared.replica->peers(node_.runtime.now());
+  }
+  const StateMachine& state() const override { return node_.state; }
+  std::string address_refusal(const std::string& address) const override {
+    return node_.communicator.address_refusal(address);
+  }
+  Prng& prng() override { return node_.shared.prng; }
+
+  void append(AppendRequest request) override;
+  void resume(const EntryId& id) override;
+  void fail(const EntryId& id, AppendError error) override;
+  void send(std::span<const NodeId> to, std::span<const std::byte> bytes) override;
+  void warn(std::string text) override;
+  void read(ReadRequest request) override { node_.driver.read(std::move(request)); }
+  void fetch(FetchRange range) override { node_.driver.queue(range); }
+  void eject(Eject eject) override { node_.driver.queue(std::move(eject)); }
+  void transfer_leadership(NodeId successor) override { node_.driver.queue(Transfer{successor}); }
+  void take_snapshot() override { node_.driver.queue(TakeSnapshot{}); }
+
+ private:
+  void want_turn() {
+    if (!node_.shared.in_turn) node_.driver.schedule_turn();
+  }
+
+  Surroundings node_;
+  const Decoration& decoration_;
+  std::size_t place_;
+  std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);
+};
+
+}  // namespace synod

@@ -1,0 +1,50 @@
+// The decorations of a node, and the order in which their hooks are called.
+#pragma once
+
+#include <cstddef>
+#include <memory>
+#include <vector>
+
+#include <synod/decoration.hpp>
+
+namespace synod {
+
+// Offers requests from the last decoration to the first; calls all other hooks from first to last.
+// The place of a decoration is the number of those that were added before it.
+class Hooks {
+ public:
+  struct Taker {
+    AppendVerdict verdict = AppendVerdict::kProceed;
+    std::size_t place = 0;  // Of the decoration that holds or took the append.
+  };
+
+  void add(std::unique_ptr<Decoration> decoration, std::unique_ptr<DecorationContext> context);
+  [[nodiscard]] std::size_t size() const { return hooks_.size(); }
+
+  [[nodiscard]] std::unique_ptr<Voter> wrap(std::unique_ptr<Voter> voter);
+  void start();
+  void shut_down();
+
+  void show(const Event& event) {
+    for (Hook& hook : hooks_) hook.decoration->on_event(*hook.context, event);
+  }
+  // To the decoration with the note's name, if there is one.
+  void deliver(NodeId from, const Note& note);
+  // To the decorations before the place `below`, until one of them holds or takes it.
+  [[nodiscard]] Taker offer(const AppendRequest& request, std::size_t below);
+  // Until one of them serves or takes it.
+  [[nodiscard]] ReadVerdict offer(ReadRequest& request);
+
+  [[nodiscard]] Timestamp deadline() const;
+  void run_deadlines(Timestamp now);
+
+ private:
+  struct Hook {
+    std::unique_ptr<Decoration> decoration;
+    std::unique_ptr<DecorationContext> context;
+  };
+
+  std::vector<Hook> hooks_;
+};
+
+}  // namespace synod

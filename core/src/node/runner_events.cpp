@@ -1,0 +1,39 @@
+// Who hears of an event: the decorations, then the part that it concerns, then the observer.
+#include <variant>
+
+#include "node/runner_implementation.hpp"
+
+namespace synod {
+
+void Runner::Implementation::show(const Event& event) {
+  hooks_.show(event);
+  obey(event);
+  if (observer) {
+    observer(event);
+  }
+}
+
+// What the runner itself does about an event.
+void Runner::Implementation::obey(const Event& event) {
+  if (const auto* applied = std::get_if<Applied>(&event)) {
+    membership_may_have_changed_ = membership_may_have_changed_ || state_.may_change_members();
+    appends_.on(*applied);
+  } else if (const auto* failed = std::get_if<AppendFailed>(&event)) {
+    appends_.on(*failed);
+  } else if (const auto* ready = std::get_if<ReadReady>(&event)) {
+    read_waiters_.end(ready->ticket, absl::OkStatus());
+  } else if (const auto* read_failed = std::get_if<ReadFailed>(&event)) {
+    on(*read_failed);
+  } else if (const auto* taken = std::get_if<SnapshotTaken>(&event)) {
+    storage_work_.on(*taken);
+  } else if (std::holds_alternative<Installed>(event)) {
+    membership_may_have_changed_ = true;
+    appends_.on_installed();
+  } else if (std::holds_alternative<ParticipationChanged>(event) ||
+             std::holds_alternative<ClusterChanged>(event) ||
+             std::holds_alternative<Started>(event)) {
+    membership_may_have_changed_ = true;
+  }
+}
+
+}  // namespace synod

@@ -1,0 +1,48 @@
+// What the parts of a runner see of it.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <utility>
+
+#include <synod/prng.hpp>
+#include <synod/replica.hpp>
+#include <synod/runner.hpp>
+
+namespace synod {
+
+enum class RunnerPhase : std::uint8_t {
+  kNew,
+  kLoading,
+  kRunning,
+  kStopping,  // Was told to shut down; a write may be under way.
+  kFailed,    // Stopped by itself.
+  kStopped,
+};
+
+// Behind: more waits for the disk than this node may hold in memory.
+enum class DiskLoad : std::uint8_t { kKeepsUp, kBehind, kBehindInTrouble };
+
+// The runner owns all of this, and it alone changes the time and the phase. A part may draw random
+// numbers and step the replica; the runner takes the output.
+struct RunnerShared {
+  const RunnerOptions& options;
+  const Timestamp& now;  // Of this turn.
+  const RunnerPhase& phase;
+  const bool& in_turn;
+  const std::unique_ptr<Replica>& replica;  // Null until the node runs.
+  Prng& prng;
+  bool& stepped;  // Since the output was last taken.
+  Timestamp& stepped_at;
+
+  [[nodiscard]] bool active() const { return phase == RunnerPhase::kRunning; }
+  // Does nothing unless the node runs or is stopping.
+  void step(Input&& input) const {
+    if (phase != RunnerPhase::kRunning && phase != RunnerPhase::kStopping) return;
+    replica->step(now, std::move(input));
+    stepped = true;
+    stepped_at = now;
+  }
+};
+
+}  // namespace synod

@@ -1,0 +1,37 @@
+// Reads the parts of snapshots that the replica asks for.
+#pragma once
+
+#include <memory>
+#include <vector>
+
+#include <synod/storage.hpp>
+
+#include "node/runner_shared.hpp"
+#include "node/storage_driver.hpp"
+
+namespace synod {
+
+// Steps the replica with the bytes or the error. A read that lacks a resource is made again later,
+// with one warning until a read ends in another way.
+class SnapshotReads {
+ public:
+  SnapshotReads(const RunnerShared& shared, StorageDriver& driver, Storage& storage)
+      : shared_(shared), driver_(driver), storage_(storage) {}
+
+  void start(const SnapshotRead& read);
+  [[nodiscard]] Timestamp deadline() const { return read_again_; }
+  void run_timers();
+
+ private:
+  void on_read(SnapshotRead read, const absl::StatusOr<Payload>& bytes);
+
+  const RunnerShared& shared_;
+  StorageDriver& driver_;
+  Storage& storage_;
+  std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);  // Completions look whether it is.
+  Timestamp read_again_ = Timestamp::max();
+  std::vector<SnapshotRead> postponed_;  // They found no file descriptor, for instance.
+  bool has_warned_ = false;
+};
+
+}  // namespace synod
