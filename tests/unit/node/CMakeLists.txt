@@ -15,13 +15,19 @@ synod_add_test(synod_unit_node LABEL unit
     write_queue_test.cpp
   DEPENDS synod::node)
 
-# The runner over a scripted replica, which is linked in the place of the real one.
+# The runner and its parts over a scripted replica, which is linked in the place of the real one.
 synod_add_test(synod_unit_runner LABEL unit
   SOURCES
+    append_fates_test.cpp
+    appends_test.cpp
+    hooks_test.cpp
+    own_row_test.cpp
     runner_append_test.cpp
     runner_origin_test.cpp
     runner_test.cpp
     scripted_replica.cpp
+    snapshot_reads_test.cpp
+    storage_work_test.cpp
   DEPENDS synod_test_support synod::node)
 # The library's replica may be linked besides, for something else in the same object: the first one,
 # which is the scripted one, is taken.
