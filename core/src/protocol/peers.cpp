@@ -77,12 +77,17 @@ void Peers::all_admitted() {
   ++version_;
 }
 
-AcceptorSet Peers::heard_since(Timestamp since, const Electorate& electorate) const {
-  AcceptorSet heard = electorate.bit_of(shared_.options.id, shared_.options.incarnation);
+template <class Predicate>
+AcceptorSet Peers::self_and(const Electorate& electorate, Predicate counts) const {
+  AcceptorSet voters = electorate.bit_of(shared_.options.id, shared_.options.incarnation);
   for (const auto& [node, row] : rows_) {
-    if (row.heard_at >= since) heard |= electorate.bit_of(node, row.memory);
+    if (counts(row)) voters |= electorate.bit_of(node, row.memory);
   }
-  return heard;
+  return voters;
+}
+
+AcceptorSet Peers::heard_since(Timestamp since, const Electorate& electorate) const {
+  return self_and(electorate, [since](const Row& row) { return row.heard_at >= since; });
 }
 
 bool Peers::heard_quorums(Timestamp since, bool has_mandate, NodeId without) const {
@@ -95,23 +100,17 @@ bool Peers::heard_quorums(Timestamp since, bool has_mandate, NodeId without) con
 }
 
 bool Peers::is_cut_off(Timestamp since, const Electorate& electorate) const {
-  AcceptorSet reached = electorate.bit_of(shared_.options.id, shared_.options.incarnation);
-  for (const auto& [node, row] : rows_) {
-    if (row.reached_at >= since.after(-row.round_trip))
-      reached |= electorate.bit_of(node, row.memory);
-  }
+  const AcceptorSet reached =
+      self_and(electorate, [since](const Row& row) { return row.has_echoed(since); });
   // A change of members clears the rows of those that leave, and they still vote for a while.
   return cleared_at_.value_or(started_at_) <= since && !electorate.is_phase1_quorum(reached);
 }
 
 bool Peers::reaches_quorums(const Electorate& electorate) const {
-  AcceptorSet reached = electorate.bit_of(shared_.options.id, shared_.options.incarnation);
-  for (const auto& [node, row] : rows_) {
-    const Timestamp since = shared_.now.after(-2 * shared_.slow_beat() - row.round_trip);
-    const bool votes =
-        row.reached_at >= since && row.reached_at >= row.gone_at && !row.is_passive();
-    if (votes) reached |= electorate.bit_of(node, row.memory);
-  }
+  const Timestamp since = shared_.now.after(-2 * shared_.slow_beat());
+  const AcceptorSet reached = self_and(electorate, [since](const Row& row) {
+    return row.has_echoed(since) && row.reached_at >= row.gone_at && !row.is_passive();
+  });
   return electorate.is_phase1_quorum(reached) && electorate.is_phase2_quorum(reached);
 }
 

@@ -33,6 +33,10 @@ class Peers {
     bool has_caught_up = false;  // With this node, when its last echo came.
 
     [[nodiscard]] bool is_passive() const { return report.has_value() && !report->may_vote; }
+    // Whether its last echo arrived at `since` or later.
+    [[nodiscard]] bool has_echoed(Timestamp since) const {
+      return reached_at >= since.after(-round_trip);
+    }
     // Whether it echoed a beat that left at `since` or later, and its echoes have not stopped.
     [[nodiscard]] bool answers(Timestamp since, const Shared& shared) const {
       return reached_at >= since && reached_at >= gone_at &&
@@ -92,6 +96,10 @@ class Peers {
   [[nodiscard]] std::vector<PeerStatus> status(Timestamp now) const;
 
  private:
+  // The voters among this node and the peers whose row `counts`.
+  template <class Predicate>
+  [[nodiscard]] AcceptorSet self_and(const Electorate& electorate, Predicate counts) const;
+
   const Shared& shared_;
   const Electorates& electorates_;
   Timestamp started_at_;
