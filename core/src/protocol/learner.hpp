@@ -1,6 +1,7 @@
 // The committed entries: learned in any order, applied in order, kept a while for nodes that lag.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <functional>
 #include <optional>
@@ -45,6 +46,10 @@ class Learner {
   [[nodiscard]] bool has_pending() const { return pending_ > 0; }
   // Beyond the highest round that is known to be committed.
   [[nodiscard]] RoundNum end() const { return log_.end() > applied_ ? log_.end() : applied_.next(); }
+
+  // The highest round that this node has seen in use, committed or not.
+  [[nodiscard]] RoundNum highest_seen() const { return highest_seen_; }
+  void saw(RoundNum round) { highest_seen_ = std::max(highest_seen_, round); }
 
   enum class Learned { kNew, kKnown, kTooFar, kContradiction };
   // `held_by` is the sequence of the output with the record that holds the entry; nothing where no
@@ -108,6 +113,7 @@ class Learner {
   RoundRing<Slot> log_;
   AheadBudget ahead_;  // For entries that no acceptance holds.
   RoundNum applied_;
+  RoundNum highest_seen_;
   RoundNum ready_to_;  // All rounds up to it are known.
   RoundNum retained_from_ = RoundNum(1);
   std::uint64_t retained_bytes_ = 0;

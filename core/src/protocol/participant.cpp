@@ -94,6 +94,15 @@ bool Participant::is_superseded() const {
          electorates_.last_chosen(shared_.options.id) != shared_.options.incarnation;
 }
 
+bool Participant::may_campaign() const {
+  if (shared_.is_shut_down || has_storage_trouble() || !learner_.has_state() || !may_vote())
+    return false;
+  const ElectoratePtr& electorate = electorates_.at(learner_.applied().next());
+  if (electorate == nullptr) return false;
+  const Member* self = electorate->cluster()->find(shared_.options.id);
+  return self != nullptr && self->roles.propose;
+}
+
 bool Participant::seeks_admission() const {
   const bool is_excluded =
       now_.reason == PassiveReason::kMemoryLost || now_.reason == PassiveReason::kNotMember;

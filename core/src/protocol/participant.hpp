@@ -25,6 +25,9 @@ class Participant {
   bool update();
   [[nodiscard]] Participation participation() const { return now_.participation; }
   [[nodiscard]] PassiveReason reason() const { return now_.reason; }
+  [[nodiscard]] bool may_vote() const { return participation() == Participation::kActive; }
+  // It votes, has its state, goes on running, and may propose in the next round.
+  [[nodiscard]] bool may_campaign() const;
   // For a person: why the node is passive, and what to do.
   [[nodiscard]] const std::string& detail() const { return now_.detail; }
   // Whether the node has to ask the members to admit its memory.

@@ -29,6 +29,15 @@ void Proposer::enqueue_first(Append append) {
   queue_.push_front(std::move(append));
 }
 
+void Proposer::enqueue_built_in(EntryKind kind, Payload payload) {
+  Append append;
+  append.entry.id = shared_.prng.entry_id();
+  append.entry.kind = kind;
+  append.entry.payload = std::move(payload);
+  append.deadline = shared_.now.after(shared_.options.campaign_timeout * 4);
+  enqueue_first(std::move(append));
+}
+
 void Proposer::fail(const Append& append, AppendErrorKind kind, Fate fate) {
   shared_.outbox.event(AppendFailed{append.entry.id, {.kind = kind, .fate = fate}});
 }

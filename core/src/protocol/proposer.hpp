@@ -35,6 +35,8 @@ class Proposer {
   [[nodiscard]] bool enqueue(Append&& append);
   // An entry of the protocol itself, which no load of clients may hold up.
   void enqueue_first(Append append);
+  // The same for a new entry that no caller waits for. If it is lost, its cause asks for it again.
+  void enqueue_built_in(EntryKind kind, Payload payload);
   [[nodiscard]] bool wants_mandate() const { return !queue_.empty(); }
   [[nodiscard]] std::size_t queued() const { return queue_.size(); }
   // Whether an entry of this kind waits, or is proposed and not applied yet.

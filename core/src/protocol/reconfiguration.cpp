@@ -105,7 +105,7 @@ std::optional<MembersChange> Reconfiguration::due(bool leads) {
     for (const Member& member : wanted->members) {
       if (member.id != shared_.options.id) members.push_back(member.id);
     }
-    shared_.outbox.send(std::move(members), ReadQuery{0});
+    shared_.outbox.call(std::move(members));
   }
   if (asked_at_ == Timestamp::max()) return std::nullopt;
   auto admitted = readmission_.newcomers(missing, asked_at_);

@@ -136,7 +136,7 @@ void Replica::Implementation::settle() {
   settle_reads();
   propose();
   ask_to_settle();
-  if (!shut_down_) snapshots_.settle();
+  if (!shared_.is_shut_down) snapshots_.settle();
   if (learner_.has_pending()) fetcher_.gap_below(learner_.end().previous());
   // Entries are of no use before the genesis map is known, and would be fetched over and over.
   if (may_fetch()) {
@@ -204,7 +204,7 @@ std::optional<AppendErrorKind> Replica::Implementation::append_refusal(const App
     return is_outsider ? AppendErrorKind::kExiled : AppendErrorKind::kPassive;
   }
   if (!learner_.has_state()) return AppendErrorKind::kDisoriented;
-  if (!may_campaign()) return AppendErrorKind::kExiled;
+  if (!participant_.may_campaign()) return AppendErrorKind::kExiled;
   if (append.rounds.last <= learner_.applied()) return AppendErrorKind::kConverged;
   const bool only_leading = append.importance != Importance::kGainLeadership;
   if (only_leading && !proposer_.leads()) return AppendErrorKind::kLost;
@@ -214,7 +214,7 @@ std::optional<AppendErrorKind> Replica::Implementation::append_refusal(const App
 void Replica::Implementation::on(Append&& append) {
   if (append.entry.id.is_nil()) append.entry.id = shared_.prng.entry_id();
   const EntryId id = append.entry.id;
-  if (shut_down_) return fail(id, AppendErrorKind::kShutDown, Fate::kDidNotHappen);
+  if (shared_.is_shut_down) return fail(id, AppendErrorKind::kShutDown, Fate::kDidNotHappen);
   if (const auto refusal = append_refusal(append); refusal.has_value()) {
     const std::vector<NodeId>& others = sources();
     if (append.importance == Importance::kMaintainPeery && !others.empty()) {
@@ -262,8 +262,8 @@ void Replica::Implementation::on(const Eject& given) {
 }
 
 void Replica::Implementation::on(const ShutDown& /*shut_down*/) {
-  if (shut_down_) return;
-  shut_down_ = true;
+  if (shared_.is_shut_down) return;
+  shared_.is_shut_down = true;
   snapshots_.receiver().end();
   election_.stop();
   hand_over(succession_.best_successor(), AppendErrorKind::kShutDown);

@@ -12,21 +12,21 @@ namespace synod {
 PeerReport Replica::Implementation::report() const {
   const CoordNum campaign = election_.is_running() ? election_.coord() : CoordNum();
   const Leader& leader = leadership_.view();
-  return {.applied = learner_.applied(),
-          .promised = acceptor_.promised(),
-          .leader = leader.coord,
-          .trust = proposer_.leads()
-                       ? proposer_.trust()
-                       : std::max(leadership_.trust(), acceptor_.lessor().time_left()),
-          .via = leader.via,
-          .hops = leader.hops,
-          .may_vote = may_vote(),
-          .may_campaign = may_campaign(),
-          .rate_max = snapshots_.sender().rate_max(),
-          .could_win = may_campaign() && peers_.reaches_quorums(*electorates_.newest()) &&
-                       !acceptor_.lessor().bars(leader.coord),
-          .write_time = shared_.pace.write_time(shared_.now),
-          .released = lease_.released(proposer_.leads() ? proposer_.coord() : campaign)};
+  return {
+      .applied = learner_.applied(),
+      .promised = acceptor_.promised(),
+      .leader = leader.coord,
+      .trust = proposer_.leads() ? proposer_.trust()
+                                 : std::max(leadership_.trust(), acceptor_.lessor().time_left()),
+      .via = leader.via,
+      .hops = leader.hops,
+      .may_vote = may_vote(),
+      .may_campaign = participant_.may_campaign(),
+      .rate_max = snapshots_.sender().rate_max(),
+      .could_win = participant_.may_campaign() && peers_.reaches_quorums(*electorates_.newest()) &&
+                   !acceptor_.lessor().bars(leader.coord),
+      .write_time = shared_.pace.write_time(shared_.now),
+      .released = lease_.released(proposer_.leads() ? proposer_.coord() : campaign)};
 }
 
 // The leader appends no faster than every sender of a snapshot allows (ADR 33).
@@ -49,7 +49,8 @@ void Replica::Implementation::follow_leader() {
 
 // At once if this node stops: it gets no further turn.
 void Replica::Implementation::beat_soon() {
-  beat_at_ = std::min(beat_at_, shut_down_ ? shared_.now : last_beat_.after(shared_.beat() / 32));
+  beat_at_ = std::min(beat_at_,
+                      shared_.is_shut_down ? shared_.now : last_beat_.after(shared_.beat() / 32));
 }
 
 void Replica::Implementation::beat() {
@@ -144,7 +145,7 @@ void Replica::Implementation::on(From from, const TransferRequest& request) {
 }
 
 void Replica::Implementation::pass_on_the_lead() {
-  if (shut_down_) return succession_.end("this node is shutting down");
+  if (shared_.is_shut_down) return succession_.end("this node is shutting down");
   if (const auto request = succession_.pursue(leader())) {
     on({shared_.options.id, shared_.options.incarnation}, *request);
   }

@@ -48,6 +48,14 @@ inline constexpr bool kConcernsFounding =
     std::is_same_v<Kind, GenesisPromise> || std::is_same_v<Kind, GenesisPropose> ||
     std::is_same_v<Kind, GenesisAcceptance> || std::is_same_v<Kind, GenesisConflict>;
 
+// The sender of a message: a node, and the memory with which it spoke.
+using From = std::pair<NodeId, Incarnation>;
+
+// A message at `coord` speaks for its proposer's memory only if that memory sent it.
+[[nodiscard]] inline bool is_own_number(const From& from, const CoordNum& coord) {
+  return coord.proposer == from.first && coord.incarnation == from.second;
+}
+
 // step() routes one input to the part that it concerns; settle(), once a turn, does what follows:
 // apply what is contiguous, campaign if need be, propose, read, fetch, tell.
 class Replica::Implementation {
@@ -70,12 +78,6 @@ class Replica::Implementation {
   void check_invariants() const;
 
  private:
-  using From = std::pair<NodeId, Incarnation>;
-  // A message at `coord` speaks for its proposer's memory only if that memory sent it.
-  [[nodiscard]] static bool is_own_number(const From& from, const CoordNum& coord) {
-    return coord.proposer == from.first && coord.incarnation == from.second;
-  }
-
   // replica.cpp: inputs.
   void on(const Deliver& deliver);
   void on(Append&& append);
@@ -99,9 +101,7 @@ class Replica::Implementation {
   void on(From from, const Acceptance& acceptance);
   void on(From from, const Rejection& rejection);
   void on(From from, const SettleRequest& request);
-  [[nodiscard]] std::vector<NodeId> listeners_of(NodeId proposer) const;
   void consider_campaign();
-  [[nodiscard]] bool renews() const;
   void campaign();
   // The first page that is missing of a promise that this node waits for.
   [[nodiscard]] std::optional<std::uint32_t> missing_page(const Promise& promise,
@@ -112,9 +112,8 @@ class Replica::Implementation {
   void count_own_votes(std::uint64_t sequence);
   [[nodiscard]] bool catches_up() const;
   void resign(const CoordNum& to, AppendErrorKind kind);
-  void directive(DirectiveKind kind, RoundNum round, CoordNum coord);
   [[nodiscard]] bool is_free_to_campaign() const;
-  // Requires: may_campaign().
+  // Requires: the node may campaign.
   [[nodiscard]] bool is_cut_off() const;
 
   // replica_beats.cpp: beats and echoes, and who leads.
@@ -207,22 +206,18 @@ class Replica::Implementation {
   [[nodiscard]] bool believes(NodeId stranger, const Message& message);
   void hear(From from, const Message& message);
   void ask_for_signs_of_life(NodeId without);
-  // What concerns a founding never comes here.
-  template <class Genesis>
-  requires kConcernsFounding<Genesis>
-  void on(From /*from*/, const Genesis& /*message*/) {}
+  // These never come here: on(Deliver) takes what concerns a founding, and the runner takes notes.
+  template <class Kind>
+  requires kConcernsFounding<Kind> || std::is_same_v<Kind, Note>
+  void on(From /*from*/, const Kind& /*message*/) {}
   void on(From from, const Announcement& announcement);
   void on(From from, const Challenge& challenge);
   void on(From from, const Vouch& vouch);
-  void on(From /*from*/, const Note& /*note*/) {}  // The runner's: it never comes here.
   void found();
   void update_participation();
   void update_standing();
   void watch_losses();
-  [[nodiscard]] bool may_vote() const {
-    return participant_.participation() == Participation::kActive;
-  }
-  [[nodiscard]] bool may_campaign() const;
+  [[nodiscard]] bool may_vote() const { return participant_.may_vote(); }
   [[nodiscard]] Standing standing() const;
   // The nodes to ask for settled entries; looked up anew only when the electorates change.
   [[nodiscard]] const std::vector<NodeId>& sources();
@@ -237,10 +232,8 @@ class Replica::Implementation {
 
   // replica_members.cpp: how members come and go.
   void greet();
-  void call(std::vector<NodeId> nodes);
   void admit_others();
   void change_members();
-  void append_built_in(EntryKind kind, Payload payload);
 
   Shared shared_;
   StateMachine& state_;
@@ -287,9 +280,7 @@ class Replica::Implementation {
   Timestamp ask_for_life_at_;       // When this node may ask the members to speak.
   Timestamp asked_for_cluster_at_;  // When a node without a cluster last asked for this one.
   bool told_of_losses_ = false;
-  RoundNum highest_seen_;
   std::string violation_;
-  bool shut_down_ = false;
 
   std::vector<NodeId> sources_;
   std::optional<std::uint64_t> sources_version_;

@@ -34,7 +34,7 @@ void Replica::Implementation::commit(PlacedEntry placed, NodeId told_by) {
     case Learner::Learned::kNew:
       break;
   }
-  highest_seen_ = std::max(highest_seen_, placed.round);
+  learner_.saw(placed.round);
   if (placed.round == learner_.applied().next()) strangers_.supplied_by(told_by);
   proposer_.settled(placed);
   try {
@@ -88,7 +88,8 @@ void Replica::Implementation::on(From from, const Commit& message) {
     if (!run.ids.empty()) highest = std::max(highest, run.first.plus(run.ids.size() - 1));
     coord = std::max(coord, run.coord);
   }
-  if (coord.proposer == from.first) directive(DirectiveKind::kCommit, highest, coord);
+  if (coord.proposer == from.first)
+    shared_.report_directive(DirectiveKind::kCommit, highest, coord);
 }
 
 // --- Applying.
@@ -147,7 +148,7 @@ void Replica::Implementation::apply_ready() {
   if (learner_.next() == nullptr || !electorates_.genesis().has_value()) return;
   while (const PlacedEntry* const placed = learner_.next()) apply(*placed);
   const RoundNum applied = learner_.applied();
-  highest_seen_ = std::max(highest_seen_, applied);
+  learner_.saw(applied);
   acceptor_.drop_applied(applied);
   proposer_.forget_applied();
   witness_.forget_applied(applied);
@@ -208,8 +209,7 @@ void Replica::Implementation::on(From from, const Entries& entries) {
   }
   fetcher_.on(from.first, entries);
   const std::uint64_t ahead = shared_.options.limits.accepted_ahead_max;
-  highest_seen_ =
-      std::max(highest_seen_, std::min(entries.settled_to, learner_.applied().plus(ahead)));
+  learner_.saw(std::min(entries.settled_to, learner_.applied().plus(ahead)));
   shared_.outbox.event(PeerProgress{from.first, entries.settled_to, entries.retained_from});
   if (removal_.on(from.first, from.second, entries)) {
     const RoundNum first = entries.settled_to.next();
@@ -258,7 +258,7 @@ void Replica::Implementation::pass_time() {
   const auto step = timekeeper_.due(*electorate, shortest);
   // Steps go before the clients' entries. If rounds are slow, repeats would fill the window.
   if (!step.has_value() || proposer_.is_under_way(EntryKind::kTime)) return;
-  append_built_in(EntryKind::kTime, encode(*step));
+  proposer_.enqueue_built_in(EntryKind::kTime, encode(*step));
 }
 
 // --- Reading a journal back.
@@ -285,7 +285,7 @@ void Replica::Implementation::replay(Recovered recovered) {
   }
   found();
   if (!halted()) apply_ready();
-  highest_seen_ = std::max(learner_.applied(), acceptor_.accepted_end().previous());
+  learner_.saw(std::max(learner_.applied(), acceptor_.accepted_end().previous()));
   learner_.end_replay();
   acceptor_.end_replay();
   lease_.spend(acceptor_.promised());

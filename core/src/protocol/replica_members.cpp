@@ -26,12 +26,7 @@ void Replica::Implementation::greet() {
   std::erase_if(nodes, [&](NodeId id) {
     return electorates_.has_member(id) || peers_.has_heard(id, shared_.now.after(-idle / 2));
   });
-  call(std::move(nodes));
-}
-
-// For a sign of life.
-void Replica::Implementation::call(std::vector<NodeId> nodes) {
-  shared_.outbox.send(std::move(nodes), ReadQuery{0});
+  shared_.outbox.call(std::move(nodes));
 }
 
 // A memory is replaced only if a quorum without it lives. Otherwise the proposal would wait for the
@@ -49,24 +44,14 @@ void Replica::Implementation::admit_others() {
       break;
     }
     readmission_.proposed(due->memory);
-    append_built_in(EntryKind::kReadmit, encode(due->memory));
+    proposer_.enqueue_built_in(EntryKind::kReadmit, encode(due->memory));
   }
 }
 
 void Replica::Implementation::change_members() {
   if (const auto change = reconfiguration_.due(proposer_.leads())) {
-    append_built_in(EntryKind::kMembers, encode(*change));
+    proposer_.enqueue_built_in(EntryKind::kMembers, encode(*change));
   }
-}
-
-// Appends an entry that no caller waits for. If it is lost, its cause asks for it again.
-void Replica::Implementation::append_built_in(EntryKind kind, Payload payload) {
-  Append append;
-  append.entry.id = shared_.prng.entry_id();
-  append.entry.kind = kind;
-  append.entry.payload = std::move(payload);
-  append.deadline = shared_.now.after(shared_.options.campaign_timeout * 4);
-  proposer_.enqueue_first(std::move(append));
 }
 
 }  // namespace synod

@@ -15,7 +15,7 @@ void Replica::Implementation::on(const Read& read) {
   const bool learners_count = shared_.options.acceptances_to_learners && proposer_.leads() &&
                               !SYNOD_MUTANT("lease-read-ignores-learners");
   AppendError error{.fate = Fate::kDidNotHappen};
-  if (shut_down_) {
+  if (shared_.is_shut_down) {
     error.kind = AppendErrorKind::kShutDown;
   } else if (!learner_.has_state() && !snapshots_.is_loading()) {
     error.kind = AppendErrorKind::kDisoriented;

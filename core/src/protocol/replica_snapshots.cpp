@@ -70,7 +70,7 @@ void Replica::Implementation::install(const LoadedSnapshot& loaded) {
   acceptor_.installed(round);
   fetcher_.installed();
   witness_.forget_applied(round);
-  highest_seen_ = std::max(highest_seen_, round);
+  learner_.saw(round);
   // Also without a state: otherwise the storage would keep the records that the snapshot replaces.
   if (!learner_.is_replaying()) snapshots_.want_checkpoint(round);
   if (!loaded.has_state) {

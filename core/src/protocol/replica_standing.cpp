@@ -122,7 +122,7 @@ void Replica::Implementation::ask_for_signs_of_life(NodeId without) {
   std::vector<NodeId> others = electorate->acceptors();
   std::erase(others, shared_.options.id);
   std::erase(others, without);
-  call(std::move(others));
+  shared_.outbox.call(std::move(others));
 }
 
 void Replica::Implementation::hear(From from, const Message& message) {
@@ -172,15 +172,16 @@ void Replica::Implementation::update_participation() {
 
 Standing Replica::Implementation::standing() const {
   if (!learner_.has_state()) return Standing::kDisoriented;
-  const CoordNum own = renews() ? election_.coord() : proposer_.coord();
+  const bool renews = proposer_.leads() && election_.is_running();
+  const CoordNum own = renews ? election_.coord() : proposer_.coord();
   if (proposer_.leads() && acceptor_.promised() <= own) return Standing::kLeading;
-  const bool heard_nothing = highest_seen_ == RoundNum(0) && !leader().is_known();
+  const bool heard_nothing = learner_.highest_seen() == RoundNum(0) && !leader().is_known();
   // A node that takes a detour, or waits to join, fetches every entry. So it is often a little
   // behind.
   const NodeId self = shared_.options.id;
   const bool joins = !may_vote() && !electorates_.has_member(self) && electorates_.welcomes(self);
   const std::uint64_t tolerated = leader().hops > 1 || joins ? concurrency() : 0;
-  const bool behind = highest_seen_.above(learner_.applied()) > concurrency() ||
+  const bool behind = learner_.highest_seen().above(learner_.applied()) > concurrency() ||
                       fetcher_.is_behind(learner_.applied().plus(tolerated));
   return heard_nothing || behind ? Standing::kLagging : Standing::kFollowing;
 }
@@ -255,7 +256,7 @@ ReplicaView Replica::Implementation::view() const {
                                   : participant_.detail();
   view.applied = learner_.applied();
   view.durably_applied = learner_.durably_applied();
-  view.highest_seen = std::max(highest_seen_, fetcher_.known_settled());
+  view.highest_seen = std::max(learner_.highest_seen(), fetcher_.known_settled());
   view.leader = leader();
   view.promised = acceptor_.promised();
   view.mandate = proposer_.coord();

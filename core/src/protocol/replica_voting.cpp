@@ -10,10 +10,6 @@
 
 namespace synod {
 
-void Replica::Implementation::directive(DirectiveKind kind, RoundNum round, CoordNum coord) {
-  shared_.outbox.event(Directive{kind, coord.proposer, round, coord, shared_.now});
-}
-
 void Replica::Implementation::on(From from, const Prepare& prepare) {
   if (!is_own_number(from, prepare.coord)) return;
   acceptor_.note_counter(prepare.coord);
@@ -37,7 +33,7 @@ void Replica::Implementation::on(From from, const Prepare& prepare) {
   } else if (auto* abstention = std::get_if<Abstention>(&answer)) {
     shared_.outbox.send(from.first, std::move(*abstention));
   } else if (auto* promising = std::get_if<Acceptor::Promising>(&answer)) {
-    directive(DirectiveKind::kPrepare, prepare.round, prepare.coord);
+    shared_.report_directive(DirectiveKind::kPrepare, prepare.round, prepare.coord);
     if (!repeated) canvass_.stand_back(from.first);
     std::vector<Promise> pages = acceptor_.pages(prepare, std::move(promising->vote));
     const bool is_needed = !peers_.heard_quorums(shared_.lately(), false, from.first);
@@ -138,17 +134,18 @@ void Replica::Implementation::on(From from, const Propose& propose) {
   if (!answer.violation.empty()) return violate_by_contradiction(answer.violation);
   if (!answer.rejected.empty()) SYNOD_MARK("replica.voter-refuses");
   if (answer.too_far) fetcher_.gap_below(propose.first.previous());
-  if (last.above(learner_.applied()) <= ahead) highest_seen_ = std::max(highest_seen_, last);
+  if (last.above(learner_.applied()) <= ahead) learner_.saw(last);
 
   if (!answer.accepted.empty()) {
-    directive(DirectiveKind::kAccept, last, propose.coord);
+    shared_.report_directive(DirectiveKind::kAccept, last, propose.coord);
     if (proposer_.leads() && proposer_.coord() < propose.coord) {
       SYNOD_MARK("replica.leader-accepts-from-another");
       resign(propose.coord, AppendErrorKind::kLost);
     }
   }
   for (Acceptance& acceptance : answer.accepted) {
-    shared_.outbox.send_after_records(listeners_of(from.first), std::move(acceptance));
+    shared_.outbox.send_after_records(listeners_of(from.first, shared_.options, electorates_),
+                                      std::move(acceptance));
   }
   for (Rejection& rejection : answer.rejected) {
     shared_.outbox.send(from.first, std::move(rejection));
@@ -156,31 +153,11 @@ void Replica::Implementation::on(From from, const Propose& propose) {
   if (answer.conflict.has_value()) shared_.outbox.send(from.first, std::move(*answer.conflict));
 }
 
-// The nodes that hear of an acceptance.
-std::vector<NodeId> Replica::Implementation::listeners_of(NodeId proposer) const {
-  std::vector<NodeId> listeners{proposer};
-  if (!shared_.options.acceptances_to_learners || electorates_.newest() == nullptr) return listeners;
-  for (const Member& member : electorates_.newest()->cluster()->members) {
-    const bool is_another = member.id != proposer && member.id != shared_.options.id;
-    if (is_another && member.roles.learn && !member.roles.accept) listeners.push_back(member.id);
-  }
-  return listeners;
-}
-
 // --- The proposer's side.
 
-bool Replica::Implementation::may_campaign() const {
-  if (shut_down_ || participant_.has_storage_trouble() || !learner_.has_state() || !may_vote())
-    return false;
-  const ElectoratePtr& electorate = electorates_.at(learner_.applied().next());
-  if (electorate == nullptr) return false;
-  const Member* self = electorate->cluster()->find(shared_.options.id);
-  return self != nullptr && self->roles.propose;
-}
-
 bool Replica::Implementation::is_free_to_campaign() const {
-  return !proposer_.leads() && election_.may_start() && !promises_.is_busy() && may_campaign() &&
-         acceptor_.lessor().time_left() == Duration::zero();
+  return !proposer_.leads() && election_.may_start() && !promises_.is_busy() &&
+         participant_.may_campaign() && acceptor_.lessor().time_left() == Duration::zero();
 }
 
 // Such a node cannot win a campaign. But the others may hear it, and each Prepare would unseat
@@ -210,16 +187,13 @@ AppendError Replica::Implementation::why_no_leader() const {
   return error;
 }
 
-// Whether this node campaigns although it leads.
-bool Replica::Implementation::renews() const { return proposer_.leads() && election_.is_running(); }
-
 void Replica::Implementation::consider_campaign() {
   // A leader that waits for its renewal proposes nothing, and rounds that it lacks may be ones that
   // only it can settle.
   if (proposer_.wants_renewal() && !election_.is_running()) {
     // It gives up its number with the campaign, so it must be able to win.
     const bool can_win = peers_.heard_quorums(shared_.now.after(-2 * shared_.beat()), false);
-    if (catches_up() || !may_campaign() || !can_win) proposer_.postpone_renewal();
+    if (catches_up() || !participant_.may_campaign() || !can_win) proposer_.postpone_renewal();
   }
   if (proposer_.wants_mandate() && is_free_to_campaign() && is_cut_off()) {
     proposer_.fail_queue({.kind = AppendErrorKind::kNoQuorum,
@@ -270,7 +244,7 @@ void Replica::Implementation::campaign() {
     return proposer_.fail_queue(error);
   }
   election_.start(coord, round, electorates_.at(round));
-  directive(DirectiveKind::kPrepare, round, coord);
+  shared_.report_directive(DirectiveKind::kPrepare, round, coord);
   for (Promise& page : acceptor_.pages(prepare, std::move(promising->vote))) {
     own_votes_.push_back({shared_.outbox.sequence(), std::move(page)});
   }
@@ -311,7 +285,7 @@ void Replica::Implementation::resign(const CoordNum& to, AppendErrorKind kind) {
 }
 
 void Replica::Implementation::propose() {
-  if (proposer_.leads() && !may_campaign()) resign({}, AppendErrorKind::kExiled);
+  if (proposer_.leads() && !participant_.may_campaign()) resign({}, AppendErrorKind::kExiled);
   if (!proposer_.leads()) return;
   if (must_settle()) proposer_.settle_up_to(asked_to_settle_);
   // A change of members or memories binds once the rounds before it are settled.
@@ -320,8 +294,8 @@ void Replica::Implementation::propose() {
     vote_for_own(*batch);
     if (!proposer_.leads() || halted()) return;
     const RoundNum last = batch->first.plus(batch->entries.size() - 1);
-    highest_seen_ = std::max(highest_seen_, last);
-    directive(DirectiveKind::kAccept, last, proposer_.coord());
+    learner_.saw(last);
+    shared_.report_directive(DirectiveKind::kAccept, last, proposer_.coord());
     proposer_.send(std::move(*batch));
   }
 }
@@ -373,7 +347,7 @@ void Replica::Implementation::on(From from, const Acceptance& acceptance) {
   const RoundNum last = chosen.back().round;
   for (PlacedEntry& placed : chosen) commit(std::move(placed), shared_.options.id);
   if (acceptance.coord == proposer_.coord()) {
-    directive(DirectiveKind::kCommit, last, acceptance.coord);
+    shared_.report_directive(DirectiveKind::kCommit, last, acceptance.coord);
   }
 }
 

@@ -37,6 +37,8 @@ class Outbox {
     if (!to.empty()) output_.messages.emplace_back(std::move(to), std::move(message));
   }
   void send(NodeId to, Message&& message) { send(std::vector<NodeId>{to}, std::move(message)); }
+  // Asks for a sign of life: a node that votes answers any question of a reader.
+  void call(std::vector<NodeId> nodes) { send(std::move(nodes), ReadQuery{0}); }
   // Leaves when every record so far is durable.
   void send_after_records(std::vector<NodeId> to, Message&& message) {
     if (SYNOD_MUTANT("answer-before-sync")) return send(std::move(to), std::move(message));
@@ -131,11 +133,17 @@ struct Shared {
     return now.since(began) > 5 * options.quorum_timeout;
   }
 
+  // Tells the decorations what the proposer of `coord` has asked of this node.
+  void report_directive(DirectiveKind kind, RoundNum round, CoordNum coord) {
+    outbox.event(Directive{kind, coord.proposer, round, coord, now});
+  }
+
   ReplicaOptions options;
   Timestamp now;
   Prng prng;
   Outbox outbox;
   Pace pace;
+  bool is_shut_down = false;  // The node gets no turn after this one.
 };
 
 }  // namespace synod

@@ -6,12 +6,26 @@
 #include <vector>
 
 #include <synod/message.hpp>
+#include <synod/replica.hpp>
 
 #include "base/mutants.hpp"
 #include "protocol/electorates.hpp"
 #include "protocol/round_ring.hpp"
 
 namespace synod {
+
+// The nodes that hear of this node's acceptance.
+[[nodiscard]] inline std::vector<NodeId> listeners_of(NodeId proposer,
+                                                      const ReplicaOptions& options,
+                                                      const Electorates& electorates) {
+  std::vector<NodeId> listeners{proposer};
+  if (!options.acceptances_to_learners || electorates.newest() == nullptr) return listeners;
+  for (const Member& member : electorates.newest()->cluster()->members) {
+    const bool is_another = member.id != proposer && member.id != options.id;
+    if (is_another && member.roles.learn && !member.roles.accept) listeners.push_back(member.id);
+  }
+  return listeners;
+}
 
 // Counts, for each round, the acceptors of the entry that a Propose showed. Bounded by what its
 // owner lets in.

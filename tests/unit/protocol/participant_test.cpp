@@ -58,5 +58,15 @@ TEST_F(ParticipantTest, ANewMemoryVotesWhenTheLogAndItsAdmissionAreDurable) {
   EXPECT_EQ(participation(), Participation::kActive);
 }
 
+TEST_F(ParticipantTest, AVoterCampaignsUntilItShutsDown) {
+  found();
+  EXPECT_FALSE(participant_.may_campaign());
+  participant_.update();
+  EXPECT_TRUE(participant_.may_campaign());
+  parts_.shared.is_shut_down = true;
+  EXPECT_FALSE(participant_.may_campaign());
+  EXPECT_TRUE(participant_.may_vote());
+}
+
 }  // namespace
 }  // namespace synod::testing
