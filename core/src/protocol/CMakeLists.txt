@@ -48,4 +48,5 @@ synod_add_library(protocol
     snapshot_sender.cpp
     strangers.cpp
     succession.cpp
+    violations.cpp
   DEPENDS synod::protocol_values)

@@ -85,6 +85,7 @@ Replica::Implementation::Implementation(const ReplicaOptions& options, StateMach
       removal_(shared_, electorates_, learner_),
       memories_(shared_, electorates_, peers_),
       strangers_(shared_, electorates_, learner_),
+      violations_(shared_),
       witness_(options.id) {
   replay(std::move(recovered));
   fetcher_.heard();
@@ -104,16 +105,16 @@ Replica::Implementation::Implementation(const ReplicaOptions& options, StateMach
 void Replica::Implementation::step(Timestamp now, Input&& input) {
   SYNOD_CHECK(now >= shared_.now, "time went back");
   shared_.now = now;
-  if (halted()) return;
+  if (violations_.any()) return;
   std::visit([this](auto&& taken) { on(std::forward<decltype(taken)>(taken)); }, std::move(input));
 }
 
 void Replica::Implementation::take_output(Output& output) {
-  if (!halted()) settle();
+  if (!violations_.any()) settle();
   shared_.outbox.take(output);
   output.held_snapshot = snapshots_.sender().held();
   if (!output.records.empty()) shared_.pace.handed_over(output.sequence, shared_.now);
-  if (!halted()) return;
+  if (!violations_.any()) return;
   // A node that contradicts itself or was contradicted says nothing more.
   output.messages.clear();
   output.after_records.clear();
@@ -300,7 +301,7 @@ bool Replica::Implementation::catches_up() const {
 }
 
 Timestamp Replica::Implementation::deadline() const {
-  if (halted()) return Timestamp::max();
+  if (violations_.any()) return Timestamp::max();
   Timestamp deadline = std::min({founding_.deadline(), election_.deadline(), proposer_.deadline(),
                                  reads_.deadline(), readmission_.deadline(), leadership_.deadline(),
                                  canvass_.deadline(), snapshots_.deadline(), beat_at_});

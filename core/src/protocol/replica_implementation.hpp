@@ -37,6 +37,7 @@
 #include "protocol/snapshot_keeper.hpp"
 #include "protocol/strangers.hpp"
 #include "protocol/succession.hpp"
+#include "protocol/violations.hpp"
 #include "protocol/witness.hpp"
 
 namespace synod {
@@ -67,7 +68,7 @@ class Replica::Implementation {
   void take_output(Output& output);
   [[nodiscard]] Timestamp deadline() const;
   [[nodiscard]] ReplicaView view() const;
-  [[nodiscard]] const std::string& violation() const { return violation_; }
+  [[nodiscard]] const std::string& violation() const { return violations_.first(); }
   [[nodiscard]] const Learner& learner() const { return learner_; }
   [[nodiscard]] std::vector<PeerStatus> peers(Timestamp now) const;
   [[nodiscard]] Leader leader() const;
@@ -224,11 +225,7 @@ class Replica::Implementation {
   [[nodiscard]] std::vector<NodeId> find_sources() const;
   [[nodiscard]] std::uint64_t concurrency() const;
   [[nodiscard]] RoundNum window_end() const;
-  void violate(std::string text);
-  // Two nodes, or two records, tell different things of one round.
-  void violate_by_contradiction(const std::string& what);
   void violate_by_two_entries(RoundNum round, const EntryId& id, NodeId told_by);
-  [[nodiscard]] bool halted() const { return !violation_.empty(); }
 
   // replica_members.cpp: how members come and go.
   void greet();
@@ -261,6 +258,7 @@ class Replica::Implementation {
   Removal removal_;
   Memories memories_;
   Strangers strangers_;
+  Violations violations_;
   Witness witness_;
   // A node that joins asks for the log before the state wants it. A short question can cost a
   // megabyte, so all such callers share this.
@@ -280,7 +278,6 @@ class Replica::Implementation {
   Timestamp ask_for_life_at_;       // When this node may ask the members to speak.
   Timestamp asked_for_cluster_at_;  // When a node without a cluster last asked for this one.
   bool told_of_losses_ = false;
-  std::string violation_;
 
   std::vector<NodeId> sources_;
   std::optional<std::uint64_t> sources_version_;

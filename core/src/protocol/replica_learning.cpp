@@ -14,9 +14,9 @@ namespace synod {
 
 void Replica::Implementation::violate_by_two_entries(RoundNum round, const EntryId& id,
                                                      NodeId told_by) {
-  violate_by_contradiction("round " + to_string(round) + " is committed with two entries: " +
-                           to_string(id) + " at node " + to_string(told_by) +
-                           ", and another one at this node");
+  violations_.report_contradiction(
+      "round " + to_string(round) + " is committed with two entries: " + to_string(id) +
+      " at node " + to_string(told_by) + ", and another one at this node");
 }
 
 void Replica::Implementation::commit(PlacedEntry placed, NodeId told_by) {
@@ -58,9 +58,9 @@ void Replica::Implementation::commit_by_id(const CommitRun& run, NodeId told_by)
       const bool anything = SYNOD_MUTANT("commit-by-id-without-number");
       const bool held = accepted != nullptr && (accepted->coord >= run.coord || anything);
       if (held && accepted->coord == run.coord && accepted->entry.id != id && !anything) {
-        return violate_by_contradiction("round " + to_string(round) + " is committed at " +
-                                        to_string(run.coord) +
-                                        " with another entry than this node accepted at that number");
+        return violations_.report_contradiction(
+            "round " + to_string(round) + " is committed at " + to_string(run.coord) +
+            " with another entry than this node accepted at that number");
       }
       if (held && (accepted->entry.id == id || anything)) {
         commit({round, run.coord, accepted->entry}, told_by);
@@ -273,18 +273,18 @@ void Replica::Implementation::replay(Recovered recovered) {
     cluster_id_ = identity_of(shared_.options.cluster, *map);
   }
   if (recovered.snapshot.has_value()) install(*recovered.snapshot);
-  if (halted()) return;
+  if (violations_.any()) return;
   for (const Record& record : recovered.records) {
     std::visit([this](const auto& each) { replay(each); }, record);
   }
-  if (const std::string why = founding_.contradiction(); !why.empty()) violate(why);
+  if (const std::string why = founding_.contradiction(); !why.empty()) violations_.report(why);
   // The node was stopped after it had saved another node's snapshot, and before the checkpoint: what
   // is recorded from here on rests on it, and the storage has to know (H19).
   if (recovered.snapshot.has_value() && replayed_mark_ < recovered.snapshot->saved.round) {
     snapshots_.want_checkpoint(recovered.snapshot->saved.round);
   }
   found();
-  if (!halted()) apply_ready();
+  if (!violations_.any()) apply_ready();
   learner_.saw(std::max(learner_.applied(), acceptor_.accepted_end().previous()));
   learner_.end_replay();
   acceptor_.end_replay();
@@ -293,8 +293,8 @@ void Replica::Implementation::replay(Recovered recovered) {
 
 void Replica::Implementation::replay(const CommittedRecord& committed) {
   if (learner_.learn(committed.placed, 0) == Learner::Learned::kContradiction) {
-    violate_by_contradiction("this node's journal contains two entries for round " +
-                             to_string(committed.placed.round));
+    violations_.report_contradiction("this node's journal contains two entries for round " +
+                                     to_string(committed.placed.round));
   }
 }
 
@@ -304,8 +304,8 @@ void Replica::Implementation::replay(const CommitMarkRecord& mark) {
     if (learner_.settled(round) != nullptr) continue;
     const Acceptor::Accepted* held = acceptor_.accepted(round);
     if (held == nullptr) {
-      return violate_by_contradiction("this node's journal lacks the entry of round " +
-                                      to_string(round) + ", which it says was committed");
+      return violations_.report_contradiction("this node's journal lacks the entry of round " +
+                                              to_string(round) + ", which it says was committed");
     }
     SYNOD_MARK("replica.replay-commits-what-was-accepted");
     (void)learner_.learn({round, held->coord, held->entry}, 0);

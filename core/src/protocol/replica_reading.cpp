@@ -71,7 +71,7 @@ bool Replica::Implementation::may_read_alone(Timestamp now) const {
 // Only a stepped Read renews the lease, or waits for rounds that learners may have applied.
 bool Replica::Implementation::may_read_at_once(Timestamp now, Duration lease) const {
   return lease_.needs_no_request(lease, now) && !shared_.options.acceptances_to_learners &&
-         !halted() && learner_.has_state() && may_read_alone(now);
+         !violations_.any() && learner_.has_state() && may_read_alone(now);
 }
 
 void Replica::Implementation::settle_reads() {

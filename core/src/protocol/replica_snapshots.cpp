@@ -58,7 +58,7 @@ void Replica::Implementation::install(const LoadedSnapshot& loaded) {
   std::optional<SnapshotHead> head = decode_head(round, loaded.head);
   // Without it the node would vote as one that has seen nothing.
   if (const std::string why = snapshots_.saver().refusal(round, head); !why.empty()) {
-    return violate("the journal cannot be used: " + why);
+    return violations_.report("the journal cannot be used: " + why);
   }
   if (acceptor_.accepted_end() > round.next()) SYNOD_MARK("replica.accepted-above-a-snapshot");
   snapshots_.saver().set_saved(SnapshotName{loaded.saved, loaded.checksum});

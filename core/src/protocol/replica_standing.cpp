@@ -31,19 +31,6 @@ const std::string kStopped =
 
 }  // namespace
 
-void Replica::Implementation::violate(std::string text) {
-  if (halted()) return;
-  violation_ = std::move(text);
-  shared_.outbox.event(Violation{violation_});
-}
-
-void Replica::Implementation::violate_by_contradiction(const std::string& what) {
-  violate(what +
-          ". The nodes' directories contradict each other. Stop all nodes, and delete nothing: if some "
-          "directories were restored from earlier copies, docs/how-to/storage.md says what to do; "
-          "otherwise report this as a bug, with the logs of all nodes");
-}
-
 // --- Whose cluster it is.
 
 // A node that knows of no founding learns nothing of a log, and one that does learns of its own
@@ -95,7 +82,8 @@ void Replica::Implementation::hear_of_founding(const Speaker& speaker, const Mes
         if constexpr (kConcernsFounding<std::decay_t<decltype(each)>>) founding_.on(speaker, each);
       },
       message);
-  if (!founding_.violation().empty()) return violate_by_contradiction(founding_.violation());
+  if (!founding_.violation().empty())
+    return violations_.report_contradiction(founding_.violation());
   found();
 }
 

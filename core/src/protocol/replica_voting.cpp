@@ -56,8 +56,8 @@ void Replica::Implementation::on(From from, const Promise& promise) {
                                       election_.asked_at()});
   }
   if (!proposer_.on(from.first, from.second, promise)) {
-    return violate_by_contradiction("the promises for " + to_string(promise.coord) +
-                                    " contain two entries with one number");
+    return violations_.report_contradiction("the promises for " + to_string(promise.coord) +
+                                            " contain two entries with one number");
   }
   // It speaks only from further up: what lies between is settled there, and a leader that asked for
   // promises of a new electorate would ask for ever (H17).
@@ -131,7 +131,7 @@ void Replica::Implementation::on(From from, const Propose& propose) {
   }
   if (!may_vote()) return;
   Acceptor::Accepting answer = acceptor_.accept(propose.coord, propose.first, propose.entries, propose.bound);
-  if (!answer.violation.empty()) return violate_by_contradiction(answer.violation);
+  if (!answer.violation.empty()) return violations_.report_contradiction(answer.violation);
   if (!answer.rejected.empty()) SYNOD_MARK("replica.voter-refuses");
   if (answer.too_far) fetcher_.gap_below(propose.first.previous());
   if (last.above(learner_.applied()) <= ahead) learner_.saw(last);
@@ -253,8 +253,8 @@ void Replica::Implementation::campaign() {
 void Replica::Implementation::conclude(Election::Verdict verdict) {
   if (verdict == Election::Verdict::kOpen || !election_.is_running()) return;
   if (verdict == Election::Verdict::kContradiction) {
-    return violate_by_contradiction("the promises for " + to_string(election_.coord()) +
-                                    " contain two entries with one number");
+    return violations_.report_contradiction("the promises for " + to_string(election_.coord()) +
+                                            " contain two entries with one number");
   }
   if (verdict == Election::Verdict::kLost) {
     const AppendError error = election_.error();
@@ -292,7 +292,7 @@ void Replica::Implementation::propose() {
   proposer_.settle_up_to(electorates_.last_change().previous());
   while (std::optional<Proposer::Batch> batch = proposer_.next_batch(window_end())) {
     vote_for_own(*batch);
-    if (!proposer_.leads() || halted()) return;
+    if (!proposer_.leads() || violations_.any()) return;
     const RoundNum last = batch->first.plus(batch->entries.size() - 1);
     learner_.saw(last);
     shared_.report_directive(DirectiveKind::kAccept, last, proposer_.coord());
@@ -305,7 +305,7 @@ void Replica::Implementation::vote_for_own(Proposer::Batch& batch) {
   const CoordNum coord = proposer_.coord();
   if (batch.electorate->bit_of(shared_.options.id, shared_.options.incarnation) == 0) return;
   Acceptor::Accepting own = acceptor_.accept(coord, batch.first, batch.entries, batch.bound);
-  if (!own.violation.empty()) return violate_by_contradiction(own.violation);
+  if (!own.violation.empty()) return violations_.report_contradiction(own.violation);
   if (own.conflict.has_value() && own.conflict->promised > coord) {
     SYNOD_MARK("replica.own-acceptor-promised-another");
     return resign(own.conflict->promised, AppendErrorKind::kLost);
@@ -323,7 +323,7 @@ void Replica::Implementation::vote_for_own(Proposer::Batch& batch) {
 
 void Replica::Implementation::count_own_votes(std::uint64_t sequence) {
   const From self{shared_.options.id, shared_.options.incarnation};
-  while (!own_votes_.empty() && own_votes_.front().sequence <= sequence && !halted()) {
+  while (!own_votes_.empty() && own_votes_.front().sequence <= sequence && !violations_.any()) {
     OwnVote own = std::move(own_votes_.front());
     own_votes_.pop_front();
     if (const auto* const promise = std::get_if<Promise>(&own.vote)) lease_.spend(promise->coord);

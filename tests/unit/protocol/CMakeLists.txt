@@ -34,6 +34,7 @@ synod_add_test(synod_unit_protocol LABEL unit
     strangers_test.cpp
     succession_test.cpp
     support.cpp
+    violations_test.cpp
   DEPENDS synod::protocol)
 
 # By itself, because it counts every allocation of the program.

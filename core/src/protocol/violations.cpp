@@ -1,0 +1,21 @@
+#include "protocol/violations.hpp"
+
+#include <utility>
+
+namespace synod {
+
+void Violations::report(std::string text) {
+  if (any()) return;
+  first_ = std::move(text);
+  shared_.outbox.event(Violation{first_});
+}
+
+void Violations::report_contradiction(const std::string& what) {
+  report(
+      what +
+      ". The nodes' directories contradict each other. Stop all nodes, and delete nothing: if some "
+      "directories were restored from earlier copies, docs/how-to/storage.md says what to do; "
+      "otherwise report this as a bug, with the logs of all nodes");
+}
+
+}  // namespace synod

@@ -1,0 +1,28 @@
+// What stops a replica for good.
+#pragma once
+
+#include <string>
+
+#include "protocol/shared.hpp"
+
+namespace synod {
+
+// Keeps and reports the first violation only: later ones may be its effects.
+class Violations {
+ public:
+  explicit Violations(Shared& shared) : shared_(shared) {}
+
+  // Requires: `text` is not empty.
+  void report(std::string text);
+  // Two nodes, or two records, tell different things of one round.
+  void report_contradiction(const std::string& what);
+
+  [[nodiscard]] bool any() const { return !first_.empty(); }
+  [[nodiscard]] const std::string& first() const { return first_; }
+
+ private:
+  Shared& shared_;
+  std::string first_;
+};
+
+}  // namespace synod
