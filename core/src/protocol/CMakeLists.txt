@@ -11,6 +11,7 @@ synod_add_library(protocol
     fetcher.cpp
     founders_vote.cpp
     founding.cpp
+    journal_content.cpp
     leadership.cpp
     learner.cpp
     lease.cpp

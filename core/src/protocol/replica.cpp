@@ -86,6 +86,7 @@ Replica::Implementation::Implementation(const ReplicaOptions& options, StateMach
       memories_(shared_, electorates_, peers_),
       strangers_(shared_, electorates_, learner_),
       violations_(shared_),
+      journal_(shared_, founding_, participant_, acceptor_, learner_, violations_),
       witness_(options.id) {
   replay(std::move(recovered));
   fetcher_.heard();
@@ -159,7 +160,7 @@ void Replica::Implementation::settle() {
   greet();
   removal_.settle(fetcher_.is_behind(learner_.applied()));
   update_standing();
-  write_checkpoint();
+  if (const auto round = snapshots_.take_due_checkpoint()) journal_.write_checkpoint(*round);
   // Not before: a checkpoint needs what lies above its snapshot.
   learner_.forget_old(snapshots_.sender().needed_from());
 }

@@ -20,6 +20,7 @@
 #include "protocol/electorates.hpp"
 #include "protocol/fetcher.hpp"
 #include "protocol/founding.hpp"
+#include "protocol/journal_content.hpp"
 #include "protocol/leadership.hpp"
 #include "protocol/learner.hpp"
 #include "protocol/lease.hpp"
@@ -173,17 +174,6 @@ class Replica::Implementation {
     return asked_to_settle_ > learner_.applied() && shared_.now < asked_until_;
   }
   void replay(Recovered recovered);
-  // One for each kind of record: one that is not replayed would be forgotten with the next start.
-  void replay(const IdentityRecord& /*identity*/) {}  // The options say it.
-  void replay(const GenesisRecord& /*genesis*/) {}    // Before the snapshot.
-  void replay(const PromiseRecord& promise) { acceptor_.restore(promise); }
-  void replay(const AcceptedRecord& accepted) { acceptor_.restore(accepted); }
-  void replay(const CommittedRecord& committed);
-  void replay(const CommitMarkRecord& mark);
-  void replay(const AdmissionRecord& admission) { participant_.restore(admission); }
-  void replay(const GenesisVoteRecord& vote) { founding_.restore(vote); }
-  void replay(const ReplacementRecord& /*replaces*/) { founding_.replaces_a_memory(); }
-  void replay(const LeaseRecord& lease) { acceptor_.lessor().restore(lease); }
 
   // replica_snapshots.cpp: taking, sending and installing snapshots.
   void on(const TakeSnapshot& /*take*/) { snapshots_.want(); }
@@ -195,7 +185,6 @@ class Replica::Implementation {
   void on(From from, const Retain& retain) { snapshots_.sender().on(from.first, retain); }
   void load(const SnapshotRead& read);
   void install(const LoadedSnapshot& loaded);
-  void write_checkpoint();
 
   // replica_standing.cpp: this node's place in the cluster.
   void hear_of_founding(const Speaker& speaker, const Message& message);
@@ -259,6 +248,7 @@ class Replica::Implementation {
   Memories memories_;
   Strangers strangers_;
   Violations violations_;
+  JournalContent journal_;
   Witness witness_;
   // A node that joins asks for the log before the state wants it. A short question can cost a
   // megabyte, so all such callers share this.
@@ -294,8 +284,6 @@ class Replica::Implementation {
   RoundNum asked_to_settle_;
   Timestamp asked_until_;  // A node that still wants it asks again before that.
   Timestamp ask_to_settle_at_;
-
-  RoundNum replayed_mark_;  // While the journal is read back.
 
   // For check_invariants(): what may never fall.
   mutable CoordNum checked_promise_;

@@ -265,22 +265,17 @@ void Replica::Implementation::pass_time() {
 
 void Replica::Implementation::replay(Recovered recovered) {
   learner_.begin_replay();
-  // The snapshot must be of the same cluster.
-  for (const Record& record : recovered.records) {
-    if (const auto* const genesis = std::get_if<GenesisRecord>(&record)) founding_.restore(*genesis);
-  }
+  journal_.replay_genesis(recovered.records);
   if (const GenesisMap* const map = founding_.complete_map()) {
     cluster_id_ = identity_of(shared_.options.cluster, *map);
   }
   if (recovered.snapshot.has_value()) install(*recovered.snapshot);
   if (violations_.any()) return;
-  for (const Record& record : recovered.records) {
-    std::visit([this](const auto& each) { replay(each); }, record);
-  }
-  if (const std::string why = founding_.contradiction(); !why.empty()) violations_.report(why);
+  journal_.replay(recovered.records);
   // The node was stopped after it had saved another node's snapshot, and before the checkpoint: what
   // is recorded from here on rests on it, and the storage has to know (H19).
-  if (recovered.snapshot.has_value() && replayed_mark_ < recovered.snapshot->saved.round) {
+  if (recovered.snapshot.has_value() &&
+      journal_.replayed_mark() < recovered.snapshot->saved.round) {
     snapshots_.want_checkpoint(recovered.snapshot->saved.round);
   }
   found();
@@ -289,28 +284,6 @@ void Replica::Implementation::replay(Recovered recovered) {
   learner_.end_replay();
   acceptor_.end_replay();
   lease_.spend(acceptor_.promised());
-}
-
-void Replica::Implementation::replay(const CommittedRecord& committed) {
-  if (learner_.learn(committed.placed, 0) == Learner::Learned::kContradiction) {
-    violations_.report_contradiction("this node's journal contains two entries for round " +
-                                     to_string(committed.placed.round));
-  }
-}
-
-void Replica::Implementation::replay(const CommitMarkRecord& mark) {
-  RoundNum round = std::max(learner_.applied(), replayed_mark_).next();
-  for (; round <= mark.round; round = round.next()) {
-    if (learner_.settled(round) != nullptr) continue;
-    const Acceptor::Accepted* held = acceptor_.accepted(round);
-    if (held == nullptr) {
-      return violations_.report_contradiction("this node's journal lacks the entry of round " +
-                                              to_string(round) + ", which it says was committed");
-    }
-    SYNOD_MARK("replica.replay-commits-what-was-accepted");
-    (void)learner_.learn({round, held->coord, held->entry}, 0);
-  }
-  replayed_mark_ = std::max(replayed_mark_, mark.round);
 }
 
 }  // namespace synod

@@ -1,4 +1,4 @@
-// What a snapshot means for the other parts: installing one, and writing a checkpoint.
+// What a snapshot means for the other parts: sending, loading and installing one.
 #include <algorithm>
 #include <utility>
 
@@ -81,26 +81,6 @@ void Replica::Implementation::install(const LoadedSnapshot& loaded) {
   ejected_.clear();
   if (extend_window(concurrency()) && !learner_.is_replaying())
     shared_.outbox.event(Installed{round});
-}
-
-// H19: everything that the node needs beside its snapshot, anew, before older records may go.
-void Replica::Implementation::write_checkpoint() {
-  const std::optional<RoundNum> due = snapshots_.take_due_checkpoint();
-  if (!due.has_value()) return;
-  const RoundNum round = *due;
-  shared_.outbox.begin_checkpoint(round);
-  shared_.outbox.record(IdentityRecord{shared_.options.incarnation});
-  founding_.write_anew();
-  participant_.write_anew();
-  acceptor_.write_anew();
-  const auto accepted = [this](RoundNum at) {
-    const Acceptor::Accepted* held = acceptor_.accepted(at);
-    const PlacedEntry* settled = learner_.settled(at);
-    return held != nullptr && settled != nullptr &&
-           (held->entry == settled->entry ||
-            SYNOD_MUTANT("checkpoint-takes-acceptances-for-learned"));
-  };
-  learner_.write_anew(round, accepted);
 }
 
 }  // namespace synod

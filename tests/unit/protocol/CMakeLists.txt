@@ -7,6 +7,7 @@ synod_add_test(synod_unit_protocol LABEL unit
     fetcher_test.cpp
     founders_vote_test.cpp
     founding_test.cpp
+    journal_content_test.cpp
     leadership_test.cpp
     learner_test.cpp
     lease_test.cpp
