@@ -6,11 +6,13 @@ synod_add_library(protocol
     brake.cpp
     canvass.cpp
     cluster_search.cpp
+    doorkeeper.cpp
     election.cpp
     electorate.cpp
     fetcher.cpp
     founders_vote.cpp
     founding.cpp
+    greeter.cpp
     journal_content.cpp
     leadership.cpp
     learner.cpp
@@ -47,6 +49,7 @@ synod_add_library(protocol
     snapshot_receiver.cpp
     snapshot_saver.cpp
     snapshot_sender.cpp
+    sources.cpp
     strangers.cpp
     succession.cpp
     violations.cpp

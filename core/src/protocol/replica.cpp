@@ -87,6 +87,9 @@ Replica::Implementation::Implementation(const ReplicaOptions& options, StateMach
       strangers_(shared_, electorates_, learner_),
       violations_(shared_),
       journal_(shared_, founding_, participant_, acceptor_, learner_, violations_),
+      sources_(shared_, state, electorates_),
+      doorkeeper_(shared_, cluster_id_, electorates_, sources_, strangers_, fetcher_),
+      greeter_(shared_, electorates_, peers_, participant_),
       witness_(options.id) {
   replay(std::move(recovered));
   fetcher_.heard();
@@ -128,7 +131,7 @@ void Replica::Implementation::settle() {
   tick();
   apply_ready();
   update_participation();
-  if (participant_.seeks_admission()) readmission_.announce(sources());
+  if (participant_.seeks_admission()) readmission_.announce(sources_.all());
   follow_leader();
   pass_on_the_lead();
   admit_others();
@@ -144,20 +147,20 @@ void Replica::Implementation::settle() {
   if (may_fetch()) {
     // A node that founded the cluster alone may know no other node, and still need a snapshot.
     const std::vector<NodeId> callers =
-        sources().empty() ? strangers_.with_trusted({}) : std::vector<NodeId>();
-    fetcher_.settle(learner_.applied(), callers.empty() ? sources() : callers);
+        sources_.all().empty() ? strangers_.with_trusted({}) : std::vector<NodeId>();
+    fetcher_.settle(learner_.applied(), callers.empty() ? sources_.all() : callers);
   }
   if (lacks_state()) {
     const std::vector<NodeId>& right = fetcher_.right_sources();
     fetcher_.fetch_state(learner_.applied(),
-                         strangers_.with_trusted(right.empty() ? sources() : right));
+                         strangers_.with_trusted(right.empty() ? sources_.all() : right));
   }
   learner_.emit_mark();
   learner_.refresh_gaps();
   proposer_.tell_origins();
   reconfiguration_.report();
   beat();
-  greet();
+  greeter_.greet();
   removal_.settle(fetcher_.is_behind(learner_.applied()));
   update_standing();
   if (const auto round = snapshots_.take_due_checkpoint()) journal_.write_checkpoint(*round);
@@ -173,10 +176,10 @@ void Replica::Implementation::on(const Deliver& deliver) {
   const Speaker speaker{deliver.from, deliver.incarnation, deliver.cluster, deliver.reached};
   if (founding) return hear_of_founding(speaker, deliver.message);
   if (cluster_id_ == ClusterId()) founding_.called_by(speaker);
-  if (!is_ours(deliver)) return;
+  if (!doorkeeper_.is_ours(deliver)) return;
   if (!knows(deliver.from)) {
     doubt(deliver.from);
-    if (!believes(deliver.from, deliver.message)) return;
+    if (!doorkeeper_.believes(deliver.from, deliver.message)) return;
   }
   const From from{deliver.from, deliver.incarnation};
   hear(from, deliver.message);
@@ -218,7 +221,7 @@ void Replica::Implementation::on(Append&& append) {
   const EntryId id = append.entry.id;
   if (shared_.is_shut_down) return fail(id, AppendErrorKind::kShutDown, Fate::kDidNotHappen);
   if (const auto refusal = append_refusal(append); refusal.has_value()) {
-    const std::vector<NodeId>& others = sources();
+    const std::vector<NodeId>& others = sources_.all();
     if (append.importance == Importance::kMaintainPeery && !others.empty()) {
       on(FetchRange{others[static_cast<std::size_t>(shared_.prng.below(others.size()))],
                     learner_.applied().next(), learner_.applied().next()});
@@ -320,7 +323,7 @@ Timestamp Replica::Implementation::deadline() const {
     deadline = std::min(deadline, lacking_since_.after(shared_.options.quorum_timeout));
   }
   if (participant_.seeks_admission()) deadline = std::min(deadline, readmission_.announce_at());
-  if (electorates_.newest() != nullptr) deadline = std::min(deadline, greet_at_);
+  deadline = std::min(deadline, greeter_.deadline());
   deadline = std::min(
       {deadline, reconfiguration_.deadline(), removal_.deadline(), succession_.deadline()});
   // Never in the past: what is due was looked at in this turn.

@@ -14,12 +14,13 @@
 
 #include "base/mutants.hpp"
 #include "protocol/acceptor.hpp"
-#include "protocol/allowance.hpp"
 #include "protocol/canvass.hpp"
+#include "protocol/doorkeeper.hpp"
 #include "protocol/election.hpp"
 #include "protocol/electorates.hpp"
 #include "protocol/fetcher.hpp"
 #include "protocol/founding.hpp"
+#include "protocol/greeter.hpp"
 #include "protocol/journal_content.hpp"
 #include "protocol/leadership.hpp"
 #include "protocol/learner.hpp"
@@ -36,6 +37,7 @@
 #include "protocol/removal.hpp"
 #include "protocol/shared.hpp"
 #include "protocol/snapshot_keeper.hpp"
+#include "protocol/sources.hpp"
 #include "protocol/strangers.hpp"
 #include "protocol/succession.hpp"
 #include "protocol/violations.hpp"
@@ -75,7 +77,7 @@ class Replica::Implementation {
   [[nodiscard]] Leader leader() const;
   [[nodiscard]] AppendError why_no_leader() const;
   [[nodiscard]] bool may_read_at_once(Timestamp now, Duration lease) const;
-  [[nodiscard]] bool knows(NodeId id);
+  [[nodiscard]] bool knows(NodeId id) { return sources_.knows(id); }
   [[nodiscard]] std::string describe() const;
   void check_invariants() const;
 
@@ -188,14 +190,8 @@ class Replica::Implementation {
 
   // replica_standing.cpp: this node's place in the cluster.
   void hear_of_founding(const Speaker& speaker, const Message& message);
-  void tell_of_the_cluster(const Speaker& speaker, const Message& message);
-  [[nodiscard]] bool is_ours(const Deliver& deliver) const;
-  [[nodiscard]] bool is_welcome(NodeId id) { return knows(id) || electorates_.welcomes(id); }
   void doubt(NodeId stranger);
-  // Whether a message counts although this node does not know its sender (H29).
-  [[nodiscard]] bool believes(NodeId stranger, const Message& message);
   void hear(From from, const Message& message);
-  void ask_for_signs_of_life(NodeId without);
   // These never come here: on(Deliver) takes what concerns a founding, and the runner takes notes.
   template <class Kind>
   requires kConcernsFounding<Kind> || std::is_same_v<Kind, Note>
@@ -209,15 +205,11 @@ class Replica::Implementation {
   void watch_losses();
   [[nodiscard]] bool may_vote() const { return participant_.may_vote(); }
   [[nodiscard]] Standing standing() const;
-  // The nodes to ask for settled entries; looked up anew only when the electorates change.
-  [[nodiscard]] const std::vector<NodeId>& sources();
-  [[nodiscard]] std::vector<NodeId> find_sources() const;
   [[nodiscard]] std::uint64_t concurrency() const;
   [[nodiscard]] RoundNum window_end() const;
   void violate_by_two_entries(RoundNum round, const EntryId& id, NodeId told_by);
 
   // replica_members.cpp: how members come and go.
-  void greet();
   void admit_others();
   void change_members();
 
@@ -249,10 +241,10 @@ class Replica::Implementation {
   Strangers strangers_;
   Violations violations_;
   JournalContent journal_;
+  Sources sources_;
+  Doorkeeper doorkeeper_;
+  Greeter greeter_;
   Witness witness_;
-  // A node that joins asks for the log before the state wants it. A short question can cost a
-  // megabyte, so all such callers share this.
-  Allowance answers_to_strangers_{64'000'000};
 
   // Own votes that count once the record behind them is durable: the one rule.
   struct OwnVote {
@@ -264,13 +256,7 @@ class Replica::Implementation {
   // Standing.
   Standing standing_ = Standing::kDisoriented;
   std::string ejected_;  // Why the node has no state; empty if it has one, or never had.
-  Timestamp greet_at_;
-  Timestamp ask_for_life_at_;       // When this node may ask the members to speak.
-  Timestamp asked_for_cluster_at_;  // When a node without a cluster last asked for this one.
   bool told_of_losses_ = false;
-
-  std::vector<NodeId> sources_;
-  std::optional<std::uint64_t> sources_version_;
 
   std::uint64_t beats_out_of_touch_ = 0;
   Timestamp last_beat_ = shared_.now;

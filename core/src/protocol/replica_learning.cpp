@@ -198,7 +198,7 @@ void Replica::Implementation::on(From from, const Fetch& fetch) {
     if (SYNOD_BUGGIFY("replica.answers-a-fetch-in-part")) break;
     answer.entries.push_back(*placed);
   }
-  if (!is_welcome(from.first)) answers_to_strangers_.spend(bytes, shared_.now);
+  doorkeeper_.charge(from.first, bytes);
   shared_.outbox.send(from.first, std::move(answer));
 }
 

@@ -18,7 +18,7 @@ void Replica::Implementation::on(From from, const SnapshotRequest& request) {
 
 void Replica::Implementation::on(const SnapshotRead& read) {
   if (read.receiver == NodeId(0)) return load(read);
-  if (!is_welcome(read.receiver)) answers_to_strangers_.spend(read.range.size, shared_.now);
+  doorkeeper_.charge(read.receiver, read.range.size);
   if (snapshots_.sender().on(read)) snapshots_.want();
 }
 

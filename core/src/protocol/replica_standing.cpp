@@ -6,7 +6,6 @@
 #include <synod/hash.hpp>
 #include <synod/probe.hpp>
 
-#include "base/add_once.hpp"
 #include "base/mutants.hpp"
 #include "protocol/replica_implementation.hpp"
 
@@ -33,20 +32,6 @@ const std::string kStopped =
 
 // --- Whose cluster it is.
 
-// A node that knows of no founding learns nothing of a log, and one that does learns of its own
-// alone.
-bool Replica::Implementation::is_ours(const Deliver& deliver) const {
-  const bool ours = cluster_id_ != ClusterId() && deliver.cluster == cluster_id_;
-  if (!ours) SYNOD_MARK("replica.hears-a-stranger");
-  return ours || SYNOD_MUTANT("strangers-are-heard");
-}
-
-bool Replica::Implementation::knows(NodeId id) {
-  const std::vector<NodeId>& others = sources();
-  return std::find(others.begin(), others.end(), id) != others.end() ||
-         electorates_.last_chosen(id) != Incarnation(0) || SYNOD_MUTANT("anybody-leads");
-}
-
 // The log may have made the stranger a member, unless the founders are the members for good.
 void Replica::Implementation::doubt(NodeId stranger) {
   if (!state_.may_change_members() && !SYNOD_MUTANT("fixed-members-ask-strangers")) return;
@@ -59,24 +44,13 @@ void Replica::Implementation::doubt(NodeId stranger) {
                 ReadAnswer{0, untouched_from(), learner_.applied()});
 }
 
-bool Replica::Implementation::believes(NodeId stranger, const Message& message) {
-  if (const auto* const entries = std::get_if<Entries>(&message)) {
-    const bool was_asked = entries->nonce == strangers_.nonce_for(stranger) ||
-                           fetcher_.has_asked(stranger, entries->nonce);
-    return was_asked && strangers_.trusts(stranger);
-  }
-  // The fetcher takes chunks only from the node that it asked.
-  if (std::holds_alternative<SnapshotChunk>(message)) return strangers_.trusts(stranger);
-  if (std::holds_alternative<Announcement>(message)) return electorates_.welcomes(stranger);
-  if (std::holds_alternative<Fetch>(message) || std::holds_alternative<SnapshotRequest>(message)) {
-    return electorates_.welcomes(stranger) || answers_to_strangers_.is_left(shared_.now);
-  }
-  return std::holds_alternative<ReadQuery>(message) || std::holds_alternative<Beat>(message) ||
-         std::holds_alternative<Retain>(message);
-}
-
 void Replica::Implementation::hear_of_founding(const Speaker& speaker, const Message& message) {
-  if (cluster_id_ != ClusterId()) return tell_of_the_cluster(speaker, message);
+  // A node that asks, or bids, or votes for a map, does not know the one that is complete.
+  if (cluster_id_ != ClusterId()) {
+    if (speaker.cluster != shared_.options.cluster) return;
+    if (speaker.reached) hear({speaker.id, speaker.incarnation}, message);
+    return greeter_.tell_of_the_cluster(speaker);
+  }
   std::visit(
       [&](const auto& each) {
         if constexpr (kConcernsFounding<std::decay_t<decltype(each)>>) founding_.on(speaker, each);
@@ -85,32 +59,6 @@ void Replica::Implementation::hear_of_founding(const Speaker& speaker, const Mes
   if (!founding_.violation().empty())
     return violations_.report_contradiction(founding_.violation());
   found();
-}
-
-// A node that asks, or bids, or votes for a map, does not know the one that is complete.
-void Replica::Implementation::tell_of_the_cluster(const Speaker& speaker, const Message& message) {
-  if (speaker.cluster != shared_.options.cluster) return;
-  if (speaker.reached) hear({speaker.id, speaker.incarnation}, message);
-  asked_for_cluster_at_ = shared_.now;
-  GenesisNote note;
-  note.answer_wanted = false;
-  if (speaker.reached) note.reaches = speaker.incarnation;
-  note.lives = peers_.heard_quorums(shared_.now.after(-32 * shared_.options.retransmit_after), false);
-  note.map = *electorates_.genesis();
-  shared_.outbox.send_after_records(speaker.id, std::move(note));
-  if (!note.lives) ask_for_signs_of_life(speaker.id);
-}
-
-// Where all is quiet no member was heard lately. The node that asked for it asks again.
-void Replica::Implementation::ask_for_signs_of_life(NodeId without) {
-  // Without the state a node does not know who the members are.
-  const ElectoratePtr& electorate = electorates_.newest();
-  if (!may_vote() || electorate == nullptr || shared_.now < ask_for_life_at_) return;
-  ask_for_life_at_ = shared_.now.after(shared_.options.retransmit_after);
-  std::vector<NodeId> others = electorate->acceptors();
-  std::erase(others, shared_.options.id);
-  std::erase(others, without);
-  shared_.outbox.call(std::move(others));
 }
 
 void Replica::Implementation::hear(From from, const Message& message) {
@@ -153,7 +101,7 @@ void Replica::Implementation::update_participation() {
   if (!participant_.update()) return;
   if (participant_.participation() == Participation::kPassive) election_.stop();
   // The others learn at once with which memory it runs, and it learns from them what it missed.
-  if (may_vote()) ask_for_signs_of_life(NodeId(0));
+  if (may_vote()) greeter_.ask_for_signs_of_life();
 }
 
 // --- Standing.
@@ -197,39 +145,13 @@ void Replica::Implementation::watch_losses() {
       (participant_.participation() == Participation::kPassive && !peers_.heard_all());
   const bool in_doubt = has_leader || may_be_behind;
   // A node without a cluster answers no question about the log, and cannot have been admitted.
-  const Timestamp answered_at = std::max(fetcher_.answered_at(), asked_for_cluster_at_);
+  const Timestamp answered_at = std::max(fetcher_.answered_at(), greeter_.asked_for_cluster_at());
   const bool has_stopped = memories_.has_stopped(next, in_doubt, answered_at);
   if (has_stopped && !told_of_losses_) shared_.outbox.event(Warning{kStopped});
   told_of_losses_ = has_stopped;
 }
 
 // --- The view.
-
-const std::vector<NodeId>& Replica::Implementation::sources() {
-  if (sources_version_ != electorates_.version()) {
-    sources_version_ = electorates_.version();
-    sources_ = find_sources();
-  }
-  return sources_;
-}
-
-std::vector<NodeId> Replica::Implementation::find_sources() const {
-  std::vector<NodeId> peers;
-  if (electorates_.newest() != nullptr) {
-    // Those of an earlier cluster hold what the next one still lacks (H20).
-    peers = electorates_.members_known();
-    // After a recovery the founders become members again, which this node may not know yet.
-    if (!state_.may_change_members()) {
-      for (const GenesisMember& each : electorates_.genesis()->members)
-        add_once(peers, each.member.id);
-    }
-  } else {
-    for (const Member& member : shared_.options.founders.members) add_once(peers, member.id);
-  }
-  for (const NodeId id : shared_.options.peers) add_once(peers, id);
-  std::erase(peers, shared_.options.id);
-  return peers;
-}
 
 ReplicaView Replica::Implementation::view() const {
   ReplicaView view;

@@ -2,11 +2,13 @@ synod_add_test(synod_unit_protocol LABEL unit
   SOURCES
     acceptor_test.cpp
     cluster_search_test.cpp
+    doorkeeper_test.cpp
     election_test.cpp
     electorate_test.cpp
     fetcher_test.cpp
     founders_vote_test.cpp
     founding_test.cpp
+    greeter_test.cpp
     journal_content_test.cpp
     leadership_test.cpp
     learner_test.cpp
@@ -32,6 +34,7 @@ synod_add_test(synod_unit_protocol LABEL unit
     snapshot_codec_test.cpp
     snapshot_keeper_test.cpp
     snapshots_test.cpp
+    sources_test.cpp
     strangers_test.cpp
     succession_test.cpp
     support.cpp

@@ -14,8 +14,12 @@
 
 #include <synod/replica.hpp>
 
+#include "protocol/acceptor.hpp"
 #include "protocol/electorate.hpp"
+#include "protocol/fetcher.hpp"
 #include "protocol/learner.hpp"
+#include "protocol/participant.hpp"
+#include "protocol/proposer.hpp"
 #include "protocol/shared.hpp"
 #include "support/last_checkpoint.hpp"
 #include "support/snapshot_reads.hpp"
@@ -107,6 +111,36 @@ struct Parts {
   LogState state;
   Learner learner{shared, state};
   Output output;
+};
+
+// The same for a founder that votes. It knows the members of the first ten rounds.
+struct FounderParts : Parts {
+  FounderParts() {
+    electorates.found(genesis_of({1, 2, 3}));
+    electorates.extend(r(10), nullptr);
+    participant.update();
+    pass(std::chrono::seconds(100));
+    take();
+  }
+  // Leads at c(9), with promises that speak from round `first` on.
+  void lead(std::uint64_t first = 1) {
+    Mandate mandate(c(9), r(first));
+    const Promise promise{c(9), r(first), r(first), 0, 1, {}, {}};
+    for (const std::uint64_t id : {1, 2}) (void)mandate.add(n(id), memory_of(id), promise);
+    proposer.assume(std::move(mandate));
+  }
+
+  IndiscriminateVoter voter;
+  ClusterId cluster_id;
+  Electorates electorates;
+  Peers peers{shared, electorates};
+  Founding founding{shared};
+  Participant participant{shared, electorates, learner, founding};
+  Acceptor acceptor{shared, learner, voter};
+  Proposer proposer{shared, electorates, learner, peers};
+  SnapshotSaver saver{shared, cluster_id};
+  SnapshotReceiver receiver{shared, saver};
+  Fetcher fetcher{shared, peers, receiver};
 };
 
 // --- Whole replicas.

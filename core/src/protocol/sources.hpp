@@ -1,0 +1,42 @@
+// The other nodes that this node knows: it listens to them, and asks them for settled entries.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+#include <synod/state_machine.hpp>
+
+#include "protocol/electorates.hpp"
+#include "protocol/shared.hpp"
+
+namespace synod {
+
+// The members of all known rounds, or the founders until there are any, and the listed peers.
+class Sources {
+ public:
+  Sources(const Shared& shared, const StateMachine& state, const Electorates& electorates)
+      : shared_(shared), state_(state), electorates_(electorates) {}
+
+  // Looks them up anew only when the electorates have changed.
+  [[nodiscard]] const std::vector<NodeId>& all() {
+    if (version_ != electorates_.version()) {
+      version_ = electorates_.version();
+      all_ = find();
+    }
+    return all_;
+  }
+  // Whether it is one of them, or was a member once.
+  [[nodiscard]] bool knows(NodeId id);
+
+ private:
+  [[nodiscard]] std::vector<NodeId> find() const;
+
+  const Shared& shared_;
+  const StateMachine& state_;
+  const Electorates& electorates_;
+  std::vector<NodeId> all_;
+  std::optional<std::uint64_t> version_;
+};
+
+}  // namespace synod
