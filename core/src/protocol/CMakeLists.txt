@@ -3,6 +3,7 @@ add_subdirectory(values)
 synod_add_library(protocol
   SOURCES
     acceptor.cpp
+    beats.cpp
     brake.cpp
     canvass.cpp
     cluster_search.cpp
@@ -19,6 +20,7 @@ synod_add_library(protocol
     lease.cpp
     lessor.cpp
     log_time.cpp
+    loss_watch.cpp
     mandate.cpp
     electorates.cpp
     memories.cpp
@@ -43,6 +45,7 @@ synod_add_library(protocol
     replica_standing.cpp
     replica_voting.cpp
     salvage.cpp
+    settle_requests.cpp
     snapshot_codec.cpp
     snapshot_keeper.cpp
     snapshot_loader.cpp

@@ -83,13 +83,16 @@ Replica::Implementation::Implementation(const ReplicaOptions& options, StateMach
       reconfiguration_(shared_, cluster_id_, electorates_, peers_, readmission_),
       participant_(shared_, electorates_, learner_, founding_),
       removal_(shared_, electorates_, learner_),
-      memories_(shared_, electorates_, peers_),
       strangers_(shared_, electorates_, learner_),
       violations_(shared_),
       journal_(shared_, founding_, participant_, acceptor_, learner_, violations_),
       sources_(shared_, state, electorates_),
       doorkeeper_(shared_, cluster_id_, electorates_, sources_, strangers_, fetcher_),
       greeter_(shared_, electorates_, peers_, participant_),
+      beats_(shared_, electorates_, peers_),
+      settle_requests_(shared_, acceptor_, learner_),
+      backlog_(shared_, learner_, proposer_),
+      losses_(shared_, electorates_, learner_, peers_, participant_, fetcher_),
       witness_(options.id) {
   replay(std::move(recovered));
   fetcher_.heard();
@@ -140,7 +143,7 @@ void Replica::Implementation::settle() {
   consider_campaign();
   settle_reads();
   propose();
-  ask_to_settle();
+  settle_requests_.ask(leader());
   if (!shared_.is_shut_down) snapshots_.settle();
   if (learner_.has_pending()) fetcher_.gap_below(learner_.end().previous());
   // Entries are of no use before the genesis map is known, and would be fetched over and over.
@@ -285,43 +288,29 @@ void Replica::Implementation::tick() {
   conclude(election_.tick());
   proposer_.expire_queue();
   if (!proposer_.tick()) resign({}, AppendErrorKind::kNoQuorum);
-  if (proposer_.take_wish_for_echoes()) beat_soon();
+  if (proposer_.take_wish_for_echoes()) beats_.send_soon();
   // The other nodes may be waiting for this one to elect a leader.
-  if (acceptor_.lessor().tick() && leadership_.out_of_touch_since().has_value()) beat_soon();
-  // The nodes that knew the rounds below the mandate may be gone. Then only another campaign finds
-  // what a majority still holds of these rounds.
-  if (!catches_up() || lacking_at_ != learner_.applied()) {
-    lacking_at_ = learner_.applied();
-    lacking_since_ = shared_.now;
-  } else if (shared_.now.since(lacking_since_) >= shared_.options.quorum_timeout) {
-    SYNOD_MARK("replica.leader-lacks-rounds-for-too-long");
-    resign({}, AppendErrorKind::kNoQuorum);
-  }
+  if (acceptor_.lessor().tick() && leadership_.out_of_touch_since().has_value()) beats_.send_soon();
+  if (!backlog_.tick()) resign({}, AppendErrorKind::kNoQuorum);
   if (!reads_.empty()) reads_.tick(learner_.applied());
-}
-
-bool Replica::Implementation::catches_up() const {
-  return proposer_.leads() && learner_.applied().next() < proposer_.leads_from();
 }
 
 Timestamp Replica::Implementation::deadline() const {
   if (violations_.any()) return Timestamp::max();
   Timestamp deadline = std::min({founding_.deadline(), election_.deadline(), proposer_.deadline(),
                                  reads_.deadline(), readmission_.deadline(), leadership_.deadline(),
-                                 canvass_.deadline(), snapshots_.deadline(), beat_at_});
+                                 canvass_.deadline(), snapshots_.deadline(), beats_.deadline()});
   if (may_fetch()) deadline = std::min(deadline, fetcher_.deadline(learner_.applied()));
   if (lacks_state()) deadline = std::min(deadline, fetcher_.state_deadline());
   if (reads_.waits_for_lease()) deadline = std::min(deadline, lease_.deadline());
-  if (must_settle()) deadline = std::min(deadline, ask_to_settle_at_);
+  deadline = std::min(deadline, settle_requests_.deadline());
   deadline = std::min({deadline, promises_.deadline(), acceptor_.lessor().deadline()});
   if (election_.may_start_at() > shared_.now)
     deadline = std::min(deadline, election_.may_start_at());
   if (proposer_.leads()) {
     deadline = std::min(deadline, timekeeper_.deadline(learner_.shortest_timeout()));
   }
-  if (catches_up()) {
-    deadline = std::min(deadline, lacking_since_.after(shared_.options.quorum_timeout));
-  }
+  deadline = std::min(deadline, backlog_.deadline());
   if (participant_.seeks_admission()) deadline = std::min(deadline, readmission_.announce_at());
   deadline = std::min(deadline, greeter_.deadline());
   deadline = std::min(

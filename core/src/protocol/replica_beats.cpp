@@ -44,42 +44,20 @@ void Replica::Implementation::follow_leader() {
   const bool has_led = leadership_.view().is_self();
   if (!leadership_.update(proposer_.coord())) return;
   if (has_led && !proposer_.leads()) canvass_.stand_back();
-  beat_soon();
-}
-
-// At once if this node stops: it gets no further turn.
-void Replica::Implementation::beat_soon() {
-  beat_at_ = std::min(beat_at_,
-                      shared_.is_shut_down ? shared_.now : last_beat_.after(shared_.beat() / 32));
+  beats_.send_soon();
 }
 
 void Replica::Implementation::beat() {
   follow_leader();
-  if (shared_.now < beat_at_) return;
-  Beat beat{static_cast<std::uint64_t>(shared_.now.microseconds()), report(), {}};
-  std::vector<NodeId> members = electorates_.members_known();
-  const bool is_member = std::erase(members, shared_.options.id) > 0;
-  if (proposer_.leads()) {
-    // A follower that has not yet echoed a new leader sends its own beats only so often.
-    const Timestamp since = shared_.now.after(-shared_.options.quorum_timeout);
-    for (const NodeId member : members) {
-      if (!peers_.has_heard(member, since)) beat.unheard.push_back(member);
-    }
-  }
-  const bool is_at_ease = beat.report.hops == 1 || (!is_member && !members.empty());
-  const int sooner = SYNOD_BUGGIFY("replica.beats-early") ? 8 : 1;
-  last_beat_ = shared_.now;
-  beat_at_ = shared_.now.after((is_at_ease ? shared_.slow_beat() : shared_.beat()) / sooner);
-  shared_.outbox.send(std::move(members), std::move(beat));
+  if (!beats_.is_due()) return;
+  beats_.send(report(), proposer_.leads());
   limit_rate();
   warn_if_out_of_touch();
 }
 
-// Once, after about four quorum_timeouts.
 void Replica::Implementation::warn_if_out_of_touch() {
   const bool is_out = may_vote() && leadership_.out_of_touch_since().has_value();
-  beats_out_of_touch_ = is_out ? beats_out_of_touch_ + 1 : 0;
-  if (beats_out_of_touch_ != 16) return;
+  if (!beats_.count_out_of_touch(is_out)) return;
   if (!leader().is_known()) return shared_.outbox.event(Warning{why_no_leader().detail});
   shared_.outbox.event(Warning{"this node reaches the leader, node " + to_string(leader().id()) +
                                ", only through node " + to_string(leader().via) +
@@ -91,7 +69,7 @@ void Replica::Implementation::warn_if_out_of_touch() {
 void Replica::Implementation::on(From from, const Beat& beat) {
   if (knows(from.first)) {
     const bool seeks = leadership_.out_of_touch_since().has_value();
-    if (seeks && peers_.is_news(from.first, beat.report)) beat_soon();
+    if (seeks && peers_.is_news(from.first, beat.report)) beats_.send_soon();
     take(from, beat.report);
     leadership_.heard_by(from.first, std::ranges::count(beat.unheard, shared_.options.id) == 0);
   }
@@ -136,7 +114,7 @@ void Replica::Implementation::take(From from, const PeerReport& report) {
 void Replica::Implementation::on(From from, const TransferRequest& request) {
   if (request.coord == proposer_.coord()) {
     succession_.on(request);
-    return beat_soon();
+    return beats_.send_soon();
   }
   const bool is_own = from.first == shared_.options.id;
   if (request.coord == leader().coord && (is_own || leader().hops == 1)) {

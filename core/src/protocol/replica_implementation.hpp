@@ -14,6 +14,8 @@
 
 #include "base/mutants.hpp"
 #include "protocol/acceptor.hpp"
+#include "protocol/backlog.hpp"
+#include "protocol/beats.hpp"
 #include "protocol/canvass.hpp"
 #include "protocol/doorkeeper.hpp"
 #include "protocol/election.hpp"
@@ -26,7 +28,7 @@
 #include "protocol/learner.hpp"
 #include "protocol/lease.hpp"
 #include "protocol/log_time.hpp"
-#include "protocol/memories.hpp"
+#include "protocol/loss_watch.hpp"
 #include "protocol/participant.hpp"
 #include "protocol/peers.hpp"
 #include "protocol/promise_sender.hpp"
@@ -35,6 +37,7 @@
 #include "protocol/reads.hpp"
 #include "protocol/reconfiguration.hpp"
 #include "protocol/removal.hpp"
+#include "protocol/settle_requests.hpp"
 #include "protocol/shared.hpp"
 #include "protocol/snapshot_keeper.hpp"
 #include "protocol/sources.hpp"
@@ -114,7 +117,6 @@ class Replica::Implementation {
   void propose();
   void vote_for_own(Proposer::Batch& batch);
   void count_own_votes(std::uint64_t sequence);
-  [[nodiscard]] bool catches_up() const;
   void resign(const CoordNum& to, AppendErrorKind kind);
   [[nodiscard]] bool is_free_to_campaign() const;
   // Requires: the node may campaign.
@@ -133,7 +135,6 @@ class Replica::Implementation {
   [[nodiscard]] PeerReport report() const;
   void follow_leader();
   void limit_rate();
-  void beat_soon();
   void beat();
   void warn_if_out_of_touch();
 
@@ -170,11 +171,6 @@ class Replica::Implementation {
   void on(From from, const TimeQuery& query);
   void on(From from, const TimeAnswer& answer);
   void pass_time();
-  void ask_to_settle();
-  void asked_to_settle(RoundNum round);
-  [[nodiscard]] bool must_settle() const {
-    return asked_to_settle_ > learner_.applied() && shared_.now < asked_until_;
-  }
   void replay(Recovered recovered);
 
   // replica_snapshots.cpp: taking, sending and installing snapshots.
@@ -202,7 +198,6 @@ class Replica::Implementation {
   void found();
   void update_participation();
   void update_standing();
-  void watch_losses();
   [[nodiscard]] bool may_vote() const { return participant_.may_vote(); }
   [[nodiscard]] Standing standing() const;
   [[nodiscard]] std::uint64_t concurrency() const;
@@ -237,13 +232,16 @@ class Replica::Implementation {
   Reconfiguration reconfiguration_;
   Participant participant_;
   Removal removal_;
-  Memories memories_;
   Strangers strangers_;
   Violations violations_;
   JournalContent journal_;
   Sources sources_;
   Doorkeeper doorkeeper_;
   Greeter greeter_;
+  Beats beats_;
+  SettleRequests settle_requests_;
+  Backlog backlog_;
+  LossWatch losses_;
   Witness witness_;
 
   // Own votes that count once the record behind them is durable: the one rule.
@@ -256,20 +254,6 @@ class Replica::Implementation {
   // Standing.
   Standing standing_ = Standing::kDisoriented;
   std::string ejected_;  // Why the node has no state; empty if it has one, or never had.
-  bool told_of_losses_ = false;
-
-  std::uint64_t beats_out_of_touch_ = 0;
-  Timestamp last_beat_ = shared_.now;
-  Timestamp beat_at_ = shared_.now.after(shared_.beat());
-
-  // A leader that lacks rounds below its mandate: how far it was, and since when.
-  RoundNum lacking_at_;
-  Timestamp lacking_since_;
-
-  // Settling on request.
-  RoundNum asked_to_settle_;
-  Timestamp asked_until_;  // A node that still wants it asks again before that.
-  Timestamp ask_to_settle_at_;
 
   // For check_invariants(): what may never fall.
   mutable CoordNum checked_promise_;

@@ -217,27 +217,6 @@ void Replica::Implementation::on(From from, const Entries& entries) {
   }
 }
 
-// --- Settling on request.
-
-void Replica::Implementation::asked_to_settle(RoundNum round) {
-  if (shared_.now >= asked_until_) asked_to_settle_ = RoundNum(0);
-  asked_to_settle_ = std::max(asked_to_settle_, round);
-  asked_until_ = shared_.now.after(shared_.options.campaign_timeout * 4);
-}
-
-// This node, or one whose route leads through it, waits for an open round.
-void Replica::Implementation::ask_to_settle() {
-  // An earlier leader may have left entries here that the present one does not know of (H28).
-  const RoundNum last = acceptor_.accepted_end().previous();
-  const Acceptor::Accepted* const left = acceptor_.accepted(last);
-  if (left != nullptr && left->coord < leader().coord) asked_to_settle(last);
-  if (!must_settle() || shared_.now < ask_to_settle_at_) return;
-  ask_to_settle_at_ = shared_.now.after(shared_.jittered(shared_.options.retransmit_after * 2));
-  if (!leader().is_another()) return;
-  SYNOD_MARK("replica.asks-the-leader-to-settle");
-  shared_.outbox.send(leader().via, SettleRequest{asked_to_settle_});
-}
-
 // --- Time.
 
 void Replica::Implementation::on(From from, const TimeQuery& query) {

@@ -91,7 +91,7 @@ void Replica::Implementation::settle_reads() {
     reads_.serve_by_lease(learner_.applied());
   }
   reads_.settle(learner_.applied(), may_vote() ? std::optional(untouched_from()) : std::nullopt);
-  if (const std::optional<RoundNum> open = reads_.stuck_below()) asked_to_settle(*open);
+  if (const std::optional<RoundNum> open = reads_.stuck_below()) settle_requests_.want(*open);
 }
 
 }  // namespace synod

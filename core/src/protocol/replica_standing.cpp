@@ -16,17 +16,6 @@ const std::string kWaitsForState =
     ". It waits for the state of another node. If no other node is as far, restart this one: it "
     "then reads "
     "its own journal";
-const std::string kStopped =
-    "the cluster has stopped: so many members have lost their journals that the others cannot form "
-    "a "
-    "quorum. Delete nothing: only the journals may hold the last acknowledged entries. If a member "
-    "runs "
-    "with a wrong, an older or an empty directory, restart it with the directory that it used "
-    "last. If "
-    "the directories are copies, stop all nodes, run `synod-journal adopt DIR` for each, and "
-    "follow what "
-    "it prints. If the journals are lost for good, stop all nodes and run "
-    "`synod-journal recover` with the remaining directories (docs/how-to/recover.md)";
 
 }  // namespace
 
@@ -128,27 +117,7 @@ void Replica::Implementation::update_standing() {
     shared_.outbox.event(StandingChanged{standing_, now});
     standing_ = now;
   }
-  watch_losses();
-}
-
-void Replica::Implementation::watch_losses() {
-  if (electorates_.newest() == nullptr) return;
-  memories_.look_for_silent();
-  for (const SilenceChanged& change : memories_.take_news()) shared_.outbox.event(change);
-  const RoundNum next = learner_.applied().next();
-  memories_.count(next, may_vote());
-  // A node that is behind does not know yet which memories count. One whose own memory is lost learns
-  // whether it is behind from the others.
-  const bool has_leader = memories_.can_choose() && leader().is_known();
-  const bool may_be_behind =
-      fetcher_.lacks_what_another_has(learner_.applied()) ||
-      (participant_.participation() == Participation::kPassive && !peers_.heard_all());
-  const bool in_doubt = has_leader || may_be_behind;
-  // A node without a cluster answers no question about the log, and cannot have been admitted.
-  const Timestamp answered_at = std::max(fetcher_.answered_at(), greeter_.asked_for_cluster_at());
-  const bool has_stopped = memories_.has_stopped(next, in_doubt, answered_at);
-  if (has_stopped && !told_of_losses_) shared_.outbox.event(Warning{kStopped});
-  told_of_losses_ = has_stopped;
+  losses_.watch(leader().is_known(), greeter_.asked_for_cluster_at());
 }
 
 // --- The view.
@@ -160,7 +129,7 @@ ReplicaView Replica::Implementation::view() const {
   view.standing = standing();
   view.participation = participant_.participation();
   view.passive_reason = participant_.reason();
-  view.participation_detail = told_of_losses_ ? kStopped
+  view.participation_detail = losses_.has_stopped() ? LossWatch::advice()
                               : !ejected_.empty()
                                   ? ejected_ + (snapshots_.is_loading() ? "" : kWaitsForState)
                                   : participant_.detail();
@@ -183,8 +152,9 @@ ReplicaView Replica::Implementation::view() const {
   if (electorate != nullptr) view.cluster = electorate->cluster();
   view.wanted = electorates_.wanted();
   view.members_detail = reconfiguration_.last_objection();
-  view.silent.assign(memories_.silent().begin(), memories_.silent().end());
-  view.further_losses = static_cast<std::uint64_t>(std::max(memories_.further_losses(), 0));
+  view.silent.assign(losses_.memories().silent().begin(), losses_.memories().silent().end());
+  view.further_losses =
+      static_cast<std::uint64_t>(std::max(losses_.memories().further_losses(), 0));
   view.sessions = learner_.origins().sessions().count;
   view.log_digest = learner_.digest();
   view.snapshots = snapshots_.status();

@@ -38,7 +38,7 @@ void Replica::Implementation::on(From from, const Prepare& prepare) {
     std::vector<Promise> pages = acceptor_.pages(prepare, std::move(promising->vote));
     const bool is_needed = !peers_.heard_quorums(shared_.lately(), false, from.first);
     if (!promises_.send({prepare.coord, prepare.page, repeated, is_needed}, std::move(pages)))
-      beat_soon();
+      beats_.send_soon();
     // What this node leads with is outranked by its own word.
     if (proposer_.leads() && proposer_.coord() < prepare.coord) {
       SYNOD_MARK("replica.leader-promises-another");
@@ -109,7 +109,7 @@ void Replica::Implementation::on(From from, const Rejection& rejection) {
 void Replica::Implementation::on(From from, const SettleRequest& request) {
   (void)from;
   // Nothing above the window can be open.
-  if (learner_.has_state()) asked_to_settle(std::min(request.round, window_end()));
+  if (learner_.has_state()) settle_requests_.want(std::min(request.round, window_end()));
 }
 
 // --- Phase 2, the acceptor's side.
@@ -193,7 +193,7 @@ void Replica::Implementation::consider_campaign() {
   if (proposer_.wants_renewal() && !election_.is_running()) {
     // It gives up its number with the campaign, so it must be able to win.
     const bool can_win = peers_.heard_quorums(shared_.now.after(-2 * shared_.beat()), false);
-    if (catches_up() || !participant_.may_campaign() || !can_win) proposer_.postpone_renewal();
+    if (backlog_.exists() || !participant_.may_campaign() || !can_win) proposer_.postpone_renewal();
   }
   if (proposer_.wants_mandate() && is_free_to_campaign() && is_cut_off()) {
     proposer_.fail_queue({.kind = AppendErrorKind::kNoQuorum,
@@ -287,7 +287,7 @@ void Replica::Implementation::resign(const CoordNum& to, AppendErrorKind kind) {
 void Replica::Implementation::propose() {
   if (proposer_.leads() && !participant_.may_campaign()) resign({}, AppendErrorKind::kExiled);
   if (!proposer_.leads()) return;
-  if (must_settle()) proposer_.settle_up_to(asked_to_settle_);
+  if (settle_requests_.is_open()) proposer_.settle_up_to(settle_requests_.round());
   // A change of members or memories binds once the rounds before it are settled.
   proposer_.settle_up_to(electorates_.last_change().previous());
   while (std::optional<Proposer::Batch> batch = proposer_.next_batch(window_end())) {

@@ -1,6 +1,8 @@
 synod_add_test(synod_unit_protocol LABEL unit
   SOURCES
     acceptor_test.cpp
+    backlog_test.cpp
+    beats_test.cpp
     cluster_search_test.cpp
     doorkeeper_test.cpp
     election_test.cpp
@@ -14,6 +16,7 @@ synod_add_test(synod_unit_protocol LABEL unit
     learner_test.cpp
     lease_test.cpp
     log_time_test.cpp
+    loss_watch_test.cpp
     mandate_test.cpp
     electorates_test.cpp
     memories_test.cpp
@@ -31,6 +34,7 @@ synod_add_test(synod_unit_protocol LABEL unit
     replica_test.cpp
     round_ring_test.cpp
     salvage_test.cpp
+    settle_requests_test.cpp
     snapshot_codec_test.cpp
     snapshot_keeper_test.cpp
     snapshots_test.cpp
