@@ -7,6 +7,7 @@ synod_add_library(protocol
     brake.cpp
     canvass.cpp
     cluster_search.cpp
+    commits.cpp
     doorkeeper.cpp
     election.cpp
     electorate.cpp
@@ -14,6 +15,7 @@ synod_add_library(protocol
     founders_vote.cpp
     founding.cpp
     greeter.cpp
+    intake.cpp
     journal_content.cpp
     leadership.cpp
     learner.cpp
@@ -25,6 +27,7 @@ synod_add_library(protocol
     electorates.cpp
     memories.cpp
     origins.cpp
+    own_votes.cpp
     pace.cpp
     participant.cpp
     peers.cpp

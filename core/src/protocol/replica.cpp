@@ -63,7 +63,6 @@ Replica::Implementation::Implementation(const ReplicaOptions& options, StateMach
                                         Voter& voter, Recovered recovered, Timestamp now)
     : shared_(options, now),
       state_(state),
-      voter_(voter),
       learner_(shared_, state),
       peers_(shared_, electorates_),
       leadership_(shared_, peers_),
@@ -93,6 +92,10 @@ Replica::Implementation::Implementation(const ReplicaOptions& options, StateMach
       settle_requests_(shared_, acceptor_, learner_),
       backlog_(shared_, learner_, proposer_),
       losses_(shared_, electorates_, learner_, peers_, participant_, fetcher_),
+      window_(shared_, state, electorates_, learner_),
+      commits_(shared_, voter, acceptor_, learner_, proposer_, fetcher_, strangers_, violations_),
+      own_votes_(shared_, acceptor_, proposer_, violations_),
+      intake_(shared_, electorates_, learner_, participant_, sources_, proposer_),
       witness_(options.id) {
   replay(std::move(recovered));
   fetcher_.heard();
@@ -187,53 +190,6 @@ void Replica::Implementation::on(const Deliver& deliver) {
   const From from{deliver.from, deliver.incarnation};
   hear(from, deliver.message);
   std::visit([&](const auto& message) { on(from, message); }, deliver.message);
-}
-
-void Replica::Implementation::fail(const EntryId& id, AppendErrorKind kind, Fate fate) {
-  AppendError error{.kind = kind, .fate = fate};
-  if (kind == AppendErrorKind::kPassive) error.detail = participant_.detail();
-  if (kind == AppendErrorKind::kDisoriented) error.detail = ejected_;
-  if (kind == AppendErrorKind::kTooLarge) {
-    error.detail = "the entry is longer than Limits::entry_bytes_max, " +
-                   std::to_string(shared_.options.limits.entry_bytes_max) + " bytes";
-  }
-  shared_.outbox.event(AppendFailed{id, std::move(error)});
-}
-
-std::optional<AppendErrorKind> Replica::Implementation::append_refusal(const Append& append) const {
-  if (append.entry.payload.size() > shared_.options.limits.entry_bytes_max) {
-    return AppendErrorKind::kTooLarge;
-  }
-  if (participant_.has_storage_trouble()) return AppendErrorKind::kStorage;
-  if (!may_vote()) {
-    // A node that lacks entries may be a member without knowing it.
-    const bool is_outsider =
-        standing_ != Standing::kLagging && !electorates_.welcomes(shared_.options.id);
-    return is_outsider ? AppendErrorKind::kExiled : AppendErrorKind::kPassive;
-  }
-  if (!learner_.has_state()) return AppendErrorKind::kDisoriented;
-  if (!participant_.may_campaign()) return AppendErrorKind::kExiled;
-  if (append.rounds.last <= learner_.applied()) return AppendErrorKind::kConverged;
-  const bool only_leading = append.importance != Importance::kGainLeadership;
-  if (only_leading && !proposer_.leads()) return AppendErrorKind::kLost;
-  return std::nullopt;
-}
-
-void Replica::Implementation::on(Append&& append) {
-  if (append.entry.id.is_nil()) append.entry.id = shared_.prng.entry_id();
-  const EntryId id = append.entry.id;
-  if (shared_.is_shut_down) return fail(id, AppendErrorKind::kShutDown, Fate::kDidNotHappen);
-  if (const auto refusal = append_refusal(append); refusal.has_value()) {
-    const std::vector<NodeId>& others = sources_.all();
-    if (append.importance == Importance::kMaintainPeery && !others.empty()) {
-      on(FetchRange{others[static_cast<std::size_t>(shared_.prng.below(others.size()))],
-                    learner_.applied().next(), learner_.applied().next()});
-    }
-    return fail(id, *refusal, Fate::kDidNotHappen);
-  }
-  if (!proposer_.enqueue(std::move(append))) {
-    fail(id, AppendErrorKind::kOverloaded, Fate::kDidNotHappen);
-  }
 }
 
 void Replica::Implementation::on(const FetchRange& range) {

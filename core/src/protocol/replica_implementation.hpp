@@ -1,7 +1,6 @@
 // The inside of a Replica: its parts, and the routes between them.
 #pragma once
 
-#include <deque>
 #include <map>
 #include <optional>
 #include <set>
@@ -17,21 +16,25 @@
 #include "protocol/backlog.hpp"
 #include "protocol/beats.hpp"
 #include "protocol/canvass.hpp"
+#include "protocol/commits.hpp"
 #include "protocol/doorkeeper.hpp"
 #include "protocol/election.hpp"
 #include "protocol/electorates.hpp"
 #include "protocol/fetcher.hpp"
 #include "protocol/founding.hpp"
 #include "protocol/greeter.hpp"
+#include "protocol/intake.hpp"
 #include "protocol/journal_content.hpp"
 #include "protocol/leadership.hpp"
 #include "protocol/learner.hpp"
 #include "protocol/lease.hpp"
 #include "protocol/log_time.hpp"
 #include "protocol/loss_watch.hpp"
+#include "protocol/own_votes.hpp"
 #include "protocol/participant.hpp"
 #include "protocol/peers.hpp"
 #include "protocol/promise_sender.hpp"
+#include "protocol/proposal_window.hpp"
 #include "protocol/proposer.hpp"
 #include "protocol/readmission.hpp"
 #include "protocol/reads.hpp"
@@ -87,7 +90,7 @@ class Replica::Implementation {
  private:
   // replica.cpp: inputs.
   void on(const Deliver& deliver);
-  void on(Append&& append);
+  void on(Append&& append) { intake_.take(std::move(append), standing_, ejected_); }
   void on(const FetchRange& range);
   void on(const Written& written);
   void on(const StorageTrouble& trouble);
@@ -96,8 +99,6 @@ class Replica::Implementation {
   void on(const Tick& tick);
   void settle();
   void tick();
-  [[nodiscard]] std::optional<AppendErrorKind> append_refusal(const Append& append) const;
-  void fail(const EntryId& id, AppendErrorKind kind, Fate fate);
 
   // replica_voting.cpp: phases 1 and 2.
   void on(From from, const Prepare& prepare);
@@ -115,7 +116,6 @@ class Replica::Implementation {
                                                           NodeId from) const;
   void conclude(Election::Verdict verdict);
   void propose();
-  void vote_for_own(Proposer::Batch& batch);
   void count_own_votes(std::uint64_t sequence);
   void resign(const CoordNum& to, AppendErrorKind kind);
   [[nodiscard]] bool is_free_to_campaign() const;
@@ -149,12 +149,9 @@ class Replica::Implementation {
   [[nodiscard]] bool may_read_alone(Timestamp now) const;
 
   // replica_learning.cpp: commits and learning.
-  void on(From from, const Commit& commit);
+  void on(From from, const Commit& commit) { commits_.on(from.first, commit); }
   void on(From from, const Fetch& fetch);
   void on(From from, const Entries& entries);
-  void commit(PlacedEntry placed, NodeId told_by);
-  void take_accepted_for_committed();
-  void commit_by_id(const CommitRun& run, NodeId told_by);
   void apply_ready();
   [[nodiscard]] bool extend_window(std::uint64_t rounds);
   void apply(const PlacedEntry& placed);
@@ -200,9 +197,6 @@ class Replica::Implementation {
   void update_standing();
   [[nodiscard]] bool may_vote() const { return participant_.may_vote(); }
   [[nodiscard]] Standing standing() const;
-  [[nodiscard]] std::uint64_t concurrency() const;
-  [[nodiscard]] RoundNum window_end() const;
-  void violate_by_two_entries(RoundNum round, const EntryId& id, NodeId told_by);
 
   // replica_members.cpp: how members come and go.
   void admit_others();
@@ -210,7 +204,6 @@ class Replica::Implementation {
 
   Shared shared_;
   StateMachine& state_;
-  Voter& voter_;
   ClusterId cluster_id_;  // What was founded; 0 before that is known.
   Electorates electorates_;
   Learner learner_;
@@ -242,14 +235,11 @@ class Replica::Implementation {
   SettleRequests settle_requests_;
   Backlog backlog_;
   LossWatch losses_;
+  ProposalWindow window_;
+  Commits commits_;
+  OwnVotes own_votes_;
+  Intake intake_;
   Witness witness_;
-
-  // Own votes that count once the record behind them is durable: the one rule.
-  struct OwnVote {
-    std::uint64_t sequence;
-    std::variant<Promise, Acceptance> vote;
-  };
-  std::deque<OwnVote> own_votes_;
 
   // Standing.
   Standing standing_ = Standing::kDisoriented;

@@ -1,4 +1,4 @@
-// Learning: commits, applying in order, fetching, and reading a journal back.
+// Learning: applying in order, fetching, and reading a journal back.
 #include <algorithm>
 #include <utility>
 
@@ -10,105 +10,7 @@
 
 namespace synod {
 
-// --- Commits.
-
-void Replica::Implementation::violate_by_two_entries(RoundNum round, const EntryId& id,
-                                                     NodeId told_by) {
-  violations_.report_contradiction(
-      "round " + to_string(round) + " is committed with two entries: " + to_string(id) +
-      " at node " + to_string(told_by) + ", and another one at this node");
-}
-
-void Replica::Implementation::commit(PlacedEntry placed, NodeId told_by) {
-  if (placed.round == RoundNum(0)) return;
-  const Acceptor::Accepted* accepted = acceptor_.accepted(placed.round);
-  const bool held = accepted != nullptr && accepted->entry == placed.entry;
-  const auto held_by = held ? std::optional(accepted->sequence) : std::nullopt;
-  switch (learner_.learn(placed, held_by)) {
-    case Learner::Learned::kContradiction:
-      return violate_by_two_entries(placed.round, placed.entry.id, told_by);
-    case Learner::Learned::kTooFar:
-      return fetcher_.settled_elsewhere(told_by, learner_.applied().next());
-    case Learner::Learned::kKnown:
-      return;
-    case Learner::Learned::kNew:
-      break;
-  }
-  learner_.saw(placed.round);
-  if (placed.round == learner_.applied().next()) strangers_.supplied_by(told_by);
-  proposer_.settled(placed);
-  try {
-    voter_.observe_commit({placed.round, placed.coord, placed.entry, shared_.now});
-  } catch (...) {
-    shared_.outbox.event(Warning{"the voter threw an exception in observe_commit()"});
-  }
-  shared_.outbox.event(Committed{std::move(placed)});
-}
-
-// H6: only what was accepted at that number, or at a later one with the same id, is what is meant.
-void Replica::Implementation::commit_by_id(const CommitRun& run, NodeId told_by) {
-  RoundNum round = run.first;
-  for (const EntryId& id : run.ids) {
-    if (const PlacedEntry* known = learner_.settled(round); known != nullptr) {
-      if (known->entry.id != id) {
-        return violate_by_two_entries(round, id, told_by);
-      }
-    } else if (round > learner_.applied()) {
-      const Acceptor::Accepted* accepted = acceptor_.accepted(round);
-      const bool anything = SYNOD_MUTANT("commit-by-id-without-number");
-      const bool held = accepted != nullptr && (accepted->coord >= run.coord || anything);
-      if (held && accepted->coord == run.coord && accepted->entry.id != id && !anything) {
-        return violations_.report_contradiction(
-            "round " + to_string(round) + " is committed at " + to_string(run.coord) +
-            " with another entry than this node accepted at that number");
-      }
-      if (held && (accepted->entry.id == id || anything)) {
-        commit({round, run.coord, accepted->entry}, told_by);
-      } else {
-        SYNOD_MARK("replica.commit-of-what-it-does-not-hold");
-        if (held) SYNOD_MARK("replica.commit-of-another-id-than-it-holds");
-        fetcher_.gap_below(round, told_by);
-      }
-    }
-    round = round.next();
-  }
-}
-
-void Replica::Implementation::on(From from, const Commit& message) {
-  if (!message.entries.empty() || !message.by_id.empty()) fetcher_.heard();
-  RoundNum highest;
-  CoordNum coord;
-  for (const PlacedEntry& placed : message.entries) {
-    commit(placed, from.first);
-    highest = std::max(highest, placed.round);
-    coord = std::max(coord, placed.coord);
-  }
-  for (const CommitRun& run : message.by_id) {
-    commit_by_id(run, from.first);
-    if (!run.ids.empty()) highest = std::max(highest, run.first.plus(run.ids.size() - 1));
-    coord = std::max(coord, run.coord);
-  }
-  if (coord.proposer == from.first)
-    shared_.report_directive(DirectiveKind::kCommit, highest, coord);
-}
-
 // --- Applying.
-
-std::uint64_t Replica::Implementation::concurrency() const {
-  return std::clamp<std::uint64_t>(state_.concurrency(), 1, Electorates::kWindowMax);
-}
-
-// The members are settled further ahead where the window shrank.
-// A leader does not propose where its own acceptor would not accept yet: nothing would repeat that vote.
-RoundNum Replica::Implementation::window_end() const {
-  const Limits& limits = shared_.options.limits;
-  const RoundNum applied = learner_.applied();
-  // A change binds after the largest recent window. A small one would take minutes to get there.
-  const std::uint64_t to_change = electorates_.last_change().previous().above(applied);
-  const std::uint64_t window =
-      std::min({std::max(concurrency(), to_change), limits.window_max, limits.accepted_ahead_max});
-  return std::min(electorates_.known_to(), applied.plus(window));
-}
 
 bool Replica::Implementation::extend_window(std::uint64_t rounds) {
   if (!learner_.has_state() || !electorates_.genesis().has_value()) return true;
@@ -137,7 +39,7 @@ void Replica::Implementation::apply(const PlacedEntry& placed) {
     }
   }
   if (result.ejected) return eject("round " + to_string(round) + ": " + result.reason);
-  const std::uint64_t window = concurrency();
+  const std::uint64_t window = window_.concurrency();
   step.concurrency = window;
   if (!learner_.is_replaying()) shared_.outbox.event(std::move(step));
   (void)extend_window(window);
@@ -171,17 +73,8 @@ void Replica::Implementation::eject(const std::string& reason) {
 
 // --- Fetching.
 
-// For a mutant: an acceptance alone says nothing about what is chosen.
-void Replica::Implementation::take_accepted_for_committed() {
-  for (RoundNum round = learner_.applied().next(); round < acceptor_.accepted_end();
-       round = round.next()) {
-    const Acceptor::Accepted* accepted = acceptor_.accepted(round);
-    if (accepted != nullptr) commit({round, accepted->coord, accepted->entry}, shared_.options.id);
-  }
-}
-
 void Replica::Implementation::on(From from, const Fetch& fetch) {
-  if (SYNOD_MUTANT("fetch-serves-accepted")) take_accepted_for_committed();
+  if (SYNOD_MUTANT("fetch-serves-accepted")) commits_.take_accepted_for_committed();
   const Limits& limits = shared_.options.limits;
   Entries answer;
   answer.nonce = fetch.nonce;
@@ -203,7 +96,7 @@ void Replica::Implementation::on(From from, const Fetch& fetch) {
 }
 
 void Replica::Implementation::on(From from, const Entries& entries) {
-  for (const PlacedEntry& placed : entries.entries) commit(placed, from.first);
+  for (const PlacedEntry& placed : entries.entries) commits_.commit(placed, from.first);
   if (from.first == snapshots_.receiver().sender() && !entries.entries.empty()) {
     snapshots_.receiver().made_progress(learner_.applied());
   }

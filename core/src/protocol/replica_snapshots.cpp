@@ -79,7 +79,7 @@ void Replica::Implementation::install(const LoadedSnapshot& loaded) {
                  ": delete nothing. If another release wrote it, start that release");
   }
   ejected_.clear();
-  if (extend_window(concurrency()) && !learner_.is_replaying())
+  if (extend_window(window_.concurrency()) && !learner_.is_replaying())
     shared_.outbox.event(Installed{round});
 }
 

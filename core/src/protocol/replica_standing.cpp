@@ -82,7 +82,7 @@ void Replica::Implementation::found() {
   cluster_id_ = identity_of(shared_.options.cluster, *map);
   electorates_.found(*map);
   learner_.found(map->origins_max);
-  (void)extend_window(concurrency());
+  (void)extend_window(window_.concurrency());
 }
 
 void Replica::Implementation::update_participation() {
@@ -105,8 +105,8 @@ Standing Replica::Implementation::standing() const {
   // behind.
   const NodeId self = shared_.options.id;
   const bool joins = !may_vote() && !electorates_.has_member(self) && electorates_.welcomes(self);
-  const std::uint64_t tolerated = leader().hops > 1 || joins ? concurrency() : 0;
-  const bool behind = learner_.highest_seen().above(learner_.applied()) > concurrency() ||
+  const std::uint64_t tolerated = leader().hops > 1 || joins ? window_.concurrency() : 0;
+  const bool behind = learner_.highest_seen().above(learner_.applied()) > window_.concurrency() ||
                       fetcher_.is_behind(learner_.applied().plus(tolerated));
   return heard_nothing || behind ? Standing::kLagging : Standing::kFollowing;
 }
@@ -141,7 +141,7 @@ ReplicaView Replica::Implementation::view() const {
   view.mandate = proposer_.coord();
   view.has_lease = lease_.is_wanted() && may_read_alone(shared_.now);
   view.mandate_from = proposer_.leads_from();
-  view.concurrency = learner_.has_state() ? concurrency() : 1;
+  view.concurrency = learner_.has_state() ? window_.concurrency() : 1;
   view.queued_appends = proposer_.queued();
   view.rounds_in_flight = proposer_.in_flight();
   view.write_time = shared_.pace.write_time(shared_.now);

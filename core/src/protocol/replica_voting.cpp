@@ -84,7 +84,7 @@ std::optional<std::uint32_t> Replica::Implementation::missing_page(const Promise
 void Replica::Implementation::on(From from, const Conflict& conflict) {
   acceptor_.note_counter(conflict.promised);
   fetcher_.settled_elsewhere(from.first, conflict.settled_to);
-  if (conflict.settled.has_value()) commit(*conflict.settled, from.first);
+  if (conflict.settled.has_value()) commits_.commit(*conflict.settled, from.first);
   // A settled round is an answer, not a refusal.
   if (conflict.promised > conflict.coord) {
     conclude(election_.on(from.first, from.second, conflict));
@@ -109,7 +109,7 @@ void Replica::Implementation::on(From from, const Rejection& rejection) {
 void Replica::Implementation::on(From from, const SettleRequest& request) {
   (void)from;
   // Nothing above the window can be open.
-  if (learner_.has_state()) settle_requests_.want(std::min(request.round, window_end()));
+  if (learner_.has_state()) settle_requests_.want(std::min(request.round, window_.last()));
 }
 
 // --- Phase 2, the acceptor's side.
@@ -122,7 +122,7 @@ void Replica::Implementation::on(From from, const Propose& propose) {
   acceptor_.note_counter(propose.coord);
   // Even if this node promised more: a leader that a quorum follows works without its vote (H15).
   leadership_.shown(propose.coord, propose.trust);
-  for (const CommitRun& run : propose.commits) commit_by_id(run, from.first);
+  for (const CommitRun& run : propose.commits) commits_.commit_by_id(run, from.first);
   if (propose.entries.empty()) return;
   const std::uint64_t ahead = shared_.options.limits.accepted_ahead_max;
   const RoundNum last = propose.first.plus(propose.entries.size() - 1);
@@ -246,7 +246,7 @@ void Replica::Implementation::campaign() {
   election_.start(coord, round, electorates_.at(round));
   shared_.report_directive(DirectiveKind::kPrepare, round, coord);
   for (Promise& page : acceptor_.pages(prepare, std::move(promising->vote))) {
-    own_votes_.push_back({shared_.outbox.sequence(), std::move(page)});
+    own_votes_.hold(std::move(page));
   }
 }
 
@@ -290,8 +290,8 @@ void Replica::Implementation::propose() {
   if (settle_requests_.is_open()) proposer_.settle_up_to(settle_requests_.round());
   // A change of members or memories binds once the rounds before it are settled.
   proposer_.settle_up_to(electorates_.last_change().previous());
-  while (std::optional<Proposer::Batch> batch = proposer_.next_batch(window_end())) {
-    vote_for_own(*batch);
+  while (std::optional<Proposer::Batch> batch = proposer_.next_batch(window_.last())) {
+    if (const auto rival = own_votes_.vote_on(*batch)) resign(*rival, AppendErrorKind::kLost);
     if (!proposer_.leads() || violations_.any()) return;
     const RoundNum last = batch->first.plus(batch->entries.size() - 1);
     learner_.saw(last);
@@ -300,34 +300,13 @@ void Replica::Implementation::propose() {
   }
 }
 
-// The own acceptor votes like any other; its vote counts once its record is durable.
-void Replica::Implementation::vote_for_own(Proposer::Batch& batch) {
-  const CoordNum coord = proposer_.coord();
-  if (batch.electorate->bit_of(shared_.options.id, shared_.options.incarnation) == 0) return;
-  Acceptor::Accepting own = acceptor_.accept(coord, batch.first, batch.entries, batch.bound);
-  if (!own.violation.empty()) return violations_.report_contradiction(own.violation);
-  if (own.conflict.has_value() && own.conflict->promised > coord) {
-    SYNOD_MARK("replica.own-acceptor-promised-another");
-    return resign(own.conflict->promised, AppendErrorKind::kLost);
-  }
-  for (const Rejection& rejection : own.rejected) {
-    proposer_.replace_refused(batch, rejection.round, rejection.vote);
-    const std::size_t place = static_cast<std::size_t>(rejection.round.above(batch.first));
-    Acceptor::Accepting filler = acceptor_.accept(coord, rejection.round, {batch.entries[place]});
-    for (Acceptance& acceptance : filler.accepted) own.accepted.push_back(std::move(acceptance));
-  }
-  for (Acceptance& acceptance : own.accepted) {
-    own_votes_.push_back({shared_.outbox.sequence(), std::move(acceptance)});
-  }
-}
-
 void Replica::Implementation::count_own_votes(std::uint64_t sequence) {
   const From self{shared_.options.id, shared_.options.incarnation};
-  while (!own_votes_.empty() && own_votes_.front().sequence <= sequence && !violations_.any()) {
-    OwnVote own = std::move(own_votes_.front());
-    own_votes_.pop_front();
-    if (const auto* const promise = std::get_if<Promise>(&own.vote)) lease_.spend(promise->coord);
-    std::visit([&](const auto& vote) { on(self, vote); }, own.vote);
+  while (!violations_.any()) {
+    const std::optional<OwnVotes::Vote> own = own_votes_.take_durable(sequence);
+    if (!own.has_value()) return;
+    if (const auto* const promise = std::get_if<Promise>(&*own)) lease_.spend(promise->coord);
+    std::visit([&](const auto& vote) { on(self, vote); }, *own);
   }
 }
 
@@ -345,7 +324,7 @@ void Replica::Implementation::on(From from, const Acceptance& acceptance) {
   election_.forgive();
   fetcher_.heard();
   const RoundNum last = chosen.back().round;
-  for (PlacedEntry& placed : chosen) commit(std::move(placed), shared_.options.id);
+  for (PlacedEntry& placed : chosen) commits_.commit(std::move(placed), shared_.options.id);
   if (acceptance.coord == proposer_.coord()) {
     shared_.report_directive(DirectiveKind::kCommit, last, acceptance.coord);
   }

@@ -4,6 +4,7 @@ synod_add_test(synod_unit_protocol LABEL unit
     backlog_test.cpp
     beats_test.cpp
     cluster_search_test.cpp
+    commits_test.cpp
     doorkeeper_test.cpp
     election_test.cpp
     electorate_test.cpp
@@ -11,6 +12,7 @@ synod_add_test(synod_unit_protocol LABEL unit
     founders_vote_test.cpp
     founding_test.cpp
     greeter_test.cpp
+    intake_test.cpp
     journal_content_test.cpp
     leadership_test.cpp
     learner_test.cpp
@@ -21,10 +23,12 @@ synod_add_test(synod_unit_protocol LABEL unit
     electorates_test.cpp
     memories_test.cpp
     origins_test.cpp
+    own_votes_test.cpp
     pace_test.cpp
     participant_test.cpp
     peers_test.cpp
     promise_sender_test.cpp
+    proposal_window_test.cpp
     proposer_test.cpp
     readmission_test.cpp
     reads_test.cpp

@@ -1,0 +1,52 @@
+// What a node does when it hears that an entry is committed.
+#pragma once
+
+#include <synod/message.hpp>
+#include <synod/voter.hpp>
+
+#include "protocol/acceptor.hpp"
+#include "protocol/fetcher.hpp"
+#include "protocol/learner.hpp"
+#include "protocol/proposer.hpp"
+#include "protocol/shared.hpp"
+#include "protocol/strangers.hpp"
+#include "protocol/violations.hpp"
+
+namespace synod {
+
+// The only way by which a running node learns an entry. `told_by` is the node that said so.
+class Commits {
+ public:
+  Commits(Shared& shared, Voter& voter, const Acceptor& acceptor, Learner& learner,
+          Proposer& proposer, Fetcher& fetcher, Strangers& strangers, Violations& violations)
+      : shared_(shared),
+        voter_(voter),
+        acceptor_(acceptor),
+        learner_(learner),
+        proposer_(proposer),
+        fetcher_(fetcher),
+        strangers_(strangers),
+        violations_(violations) {}
+
+  void on(NodeId from, const Commit& message);
+  void commit(PlacedEntry placed, NodeId told_by);
+  // H6: only what was accepted at that number, or at a later one with the same id, is what is
+  // meant. The node fetches any other entry.
+  void commit_by_id(const CommitRun& run, NodeId told_by);
+  // For a mutant: an acceptance alone says nothing about what is chosen.
+  void take_accepted_for_committed();
+
+ private:
+  void violate_by_two_entries(RoundNum round, const EntryId& id, NodeId told_by);
+
+  Shared& shared_;
+  Voter& voter_;
+  const Acceptor& acceptor_;
+  Learner& learner_;
+  Proposer& proposer_;
+  Fetcher& fetcher_;
+  Strangers& strangers_;
+  Violations& violations_;
+};
+
+}  // namespace synod

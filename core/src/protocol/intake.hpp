@@ -1,0 +1,47 @@
+// Where an append enters the protocol.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include <synod/append.hpp>
+
+#include "protocol/electorates.hpp"
+#include "protocol/learner.hpp"
+#include "protocol/participant.hpp"
+#include "protocol/proposer.hpp"
+#include "protocol/shared.hpp"
+#include "protocol/sources.hpp"
+
+namespace synod {
+
+// Queues an append in the proposer, or fails it at once. What fails here did not happen.
+class Intake {
+ public:
+  Intake(Shared& shared, const Electorates& electorates, const Learner& learner,
+         const Participant& participant, Sources& sources, Proposer& proposer)
+      : shared_(shared),
+        electorates_(electorates),
+        learner_(learner),
+        participant_(participant),
+        sources_(sources),
+        proposer_(proposer) {}
+
+  // `ejected` says why the node has no state, if it has none.
+  void take(Append&& append, Standing standing, const std::string& ejected);
+
+ private:
+  [[nodiscard]] std::optional<AppendErrorKind> refusal(const Append& append,
+                                                       Standing standing) const;
+  void ask_a_peer();
+  void fail(const EntryId& id, AppendErrorKind kind, const std::string& ejected);
+
+  Shared& shared_;
+  const Electorates& electorates_;
+  const Learner& learner_;
+  const Participant& participant_;
+  Sources& sources_;
+  Proposer& proposer_;
+};
+
+}  // namespace synod

@@ -1,0 +1,46 @@
+// How many rounds may be open at one time.
+#pragma once
+
+#include <algorithm>
+#include <cstdint>
+
+#include <synod/state_machine.hpp>
+
+#include "protocol/electorates.hpp"
+#include "protocol/learner.hpp"
+#include "protocol/shared.hpp"
+
+namespace synod {
+
+class ProposalWindow {
+ public:
+  ProposalWindow(const Shared& shared, const StateMachine& state, const Electorates& electorates,
+                 const Learner& learner)
+      : shared_(shared), state_(state), electorates_(electorates), learner_(learner) {}
+
+  // What the state asks for, within the possible.
+  [[nodiscard]] std::uint64_t concurrency() const {
+    return std::clamp<std::uint64_t>(state_.concurrency(), 1, Electorates::kWindowMax);
+  }
+
+  // The last round in which a leader may propose. The members are settled further ahead where the
+  // window shrank. A leader does not propose where its own acceptor would not accept yet: nothing
+  // would repeat that vote.
+  [[nodiscard]] RoundNum last() const {
+    const Limits& limits = shared_.options.limits;
+    const RoundNum applied = learner_.applied();
+    // A change binds after the largest recent window. A small one would take minutes to get there.
+    const std::uint64_t to_change = electorates_.last_change().previous().above(applied);
+    const std::uint64_t window = std::min(
+        {std::max(concurrency(), to_change), limits.window_max, limits.accepted_ahead_max});
+    return std::min(electorates_.known_to(), applied.plus(window));
+  }
+
+ private:
+  const Shared& shared_;
+  const StateMachine& state_;
+  const Electorates& electorates_;
+  const Learner& learner_;
+};
+
+}  // namespace synod

@@ -1,0 +1,52 @@
+#include "protocol/commits.hpp"
+
+#include <gtest/gtest.h>
+
+#include "unit/protocol/support.hpp"
+
+namespace synod::testing {
+namespace {
+
+// The node has accepted entry 1 in round 1 at c(5, 2).
+class CommitsTest : public ::testing::Test {
+ protected:
+  CommitsTest() { (void)node_.acceptor.accept(c(5, 2), r(1), {entry(1)}); }
+  // Whether the node reports a commit.
+  bool commit_by_id(CoordNum coord, std::uint64_t id) {
+    commits_.on(n(2), Commit{{}, {{r(1), coord, {entry(id).id}}}});
+    return !all_of<Committed>(node_.take().events).empty();
+  }
+
+  FounderParts node_;
+  Strangers strangers_{node_.shared, node_.electorates, node_.learner};
+  Violations violations_{node_.shared};
+  Commits commits_{node_.shared,   node_.voter,   node_.acceptor, node_.learner,
+                   node_.proposer, node_.fetcher, strangers_,     violations_};
+};
+
+TEST_F(CommitsTest, ARepeatedCommitHasNoEffect) {
+  EXPECT_TRUE(commit_by_id(c(5, 2), 1));
+  EXPECT_EQ(node_.learner.highest_seen(), r(1));
+  EXPECT_FALSE(commit_by_id(c(5, 2), 1));
+  EXPECT_FALSE(violations_.any());
+}
+
+TEST_F(CommitsTest, H6AnIdAtALaterNumberCommitsNothing) {
+  EXPECT_FALSE(commit_by_id(c(6, 2), 1));
+  EXPECT_FALSE(violations_.any());
+}
+
+TEST_F(CommitsTest, AnotherIdAtTheSameNumberIsAViolation) {
+  EXPECT_FALSE(commit_by_id(c(5, 2), 2));
+  EXPECT_TRUE(violations_.any());
+}
+
+TEST_F(CommitsTest, ASecondEntryForASettledRoundIsAViolation) {
+  commits_.commit(placed(2, c(5, 2), entry(2)), n(2));
+  EXPECT_FALSE(violations_.any());
+  commits_.commit(placed(2, c(6, 3), entry(3)), n(3));
+  EXPECT_TRUE(violations_.any());
+}
+
+}  // namespace
+}  // namespace synod::testing
