@@ -67,7 +67,8 @@ using From = std::pair<NodeId, Incarnation>;
 }
 
 // step() routes one input to the part that it concerns; settle(), once a turn, does what follows:
-// apply what is contiguous, campaign if need be, propose, read, fetch, tell.
+// apply what is contiguous, campaign if need be, propose, read, fetch, tell. A subject with a state
+// of its own belongs in a part (docs/architecture.md).
 class Replica::Implementation {
  public:
   Implementation(const ReplicaOptions& options, StateMachine& state, Voter& voter,
