@@ -180,7 +180,7 @@ void Runner::Implementation::begin(Recovered recovered) {
 // The node may not speak any more: it cannot remember what it would say, or does not know what is
 // true. It stays as it is, for a look inside.
 void Runner::Implementation::fail(absl::Status status) {
-  if (phase_ == Phase::kFailed || phase_ == Phase::kStopped) {
+  if (shared_.has_ended()) {
     return;
   }
   phase_ = Phase::kFailed;
@@ -231,11 +231,11 @@ void Runner::Implementation::progress_stopping() {
   if (phase_ == Phase::kNew && stop_wanted_) {
     phase_ = Phase::kStopped;
   }
-  if (phase_ == Phase::kFailed || phase_ == Phase::kStopped) {
+  if (shared_.has_ended()) {
     storage_work_.snapshot_callers().stop();
     leaving_.clear();
   }
-  if (stop_wanted_ && (phase_ == Phase::kFailed || phase_ == Phase::kStopped)) {
+  if (stop_wanted_ && shared_.has_ended()) {
     stop_communicator();
     for (auto& done : std::exchange(stop_done_, {})) {
       runtime_.post([done = std::move(done)]() mutable { done(); });

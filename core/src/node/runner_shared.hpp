@@ -36,6 +36,10 @@ struct RunnerShared {
   Timestamp& stepped_at;
 
   [[nodiscard]] bool active() const { return phase == RunnerPhase::kRunning; }
+  // Then the storage may be gone.
+  [[nodiscard]] bool has_ended() const {
+    return phase == RunnerPhase::kFailed || phase == RunnerPhase::kStopped;
+  }
   // Does nothing unless the node runs or is stopping.
   void step(Input&& input) const {
     if (phase != RunnerPhase::kRunning && phase != RunnerPhase::kStopping) return;

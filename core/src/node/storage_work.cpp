@@ -76,9 +76,7 @@ void StorageWork::write_in_flight() {
 // Steps, and does no more: a storage that is done at once must not make the turn recurse.
 void StorageWork::on_write_done(const absl::Status& status) {
   disk_watch_.ended(shared_.now);
-  if (shared_.phase == RunnerPhase::kFailed || shared_.phase == RunnerPhase::kStopped) {
-    return;
-  }
+  if (shared_.has_ended()) return;
   if (absl::IsResourceExhausted(status)) {
     on_trouble(std::string(status.message()));
     return;
@@ -171,6 +169,7 @@ void StorageWork::pass_on_snapshot_work(Output& output) {
 void StorageWork::on_part_saved(const absl::Status& status) {
   const SnapshotPart part = *std::exchange(part_, std::nullopt);
   disk_watch_.ended(shared_.now, DiskWatch::kSnapshot);
+  if (shared_.has_ended()) return;
   if (absl::IsResourceExhausted(status)) {
     const std::uint64_t size = std::max(part.size_min, schedule_.last_size());
     const std::string text = "the storage has no space for a snapshot of about " +

@@ -68,6 +68,16 @@ TEST_F(StorageWorkTest, IsInTroubleUntilAWriteFindsSpaceAgain) {
   EXPECT_FALSE(script().last<StorageTrouble>()->trouble);
 }
 
+TEST_F(StorageWorkTest, HoldsNoSnapshotThatIsSavedAfterTheNodeHasFailed) {
+  Output output;
+  output.snapshot_part.emplace().is_last = true;
+  phase = RunnerPhase::kFailed;
+  work->pass_on_snapshot_work(output);
+  world.run_for(std::chrono::seconds(1));
+  ASSERT_EQ(driver.turns, 1);
+  EXPECT_FALSE(work->holds().lend().has_value());
+}
+
 TEST_F(StorageWorkTest, IgnoresAWriteThatEndsAfterIt) {
   write_vote();
   work.reset();
