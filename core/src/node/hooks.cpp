@@ -21,10 +21,12 @@ std::unique_ptr<Voter> Hooks::wrap(std::unique_ptr<Voter> voter) {
 }
 
 void Hooks::start() {
+  are_running_ = true;
   for (Hook& hook : hooks_) hook.decoration->on_start(*hook.context);
 }
 
 void Hooks::shut_down() {
+  if (!std::exchange(are_running_, false)) return;
   for (Hook& hook : hooks_) hook.decoration->on_shut_down(*hook.context);
 }
 

@@ -23,6 +23,7 @@ class Hooks {
 
   [[nodiscard]] std::unique_ptr<Voter> wrap(std::unique_ptr<Voter> voter);
   void start();
+  // Does nothing before start(), or a second time.
   void shut_down();
 
   void show(const Event& event) {
@@ -45,6 +46,7 @@ class Hooks {
   };
 
   std::vector<Hook> hooks_;
+  bool are_running_ = false;
 };
 
 }  // namespace synod

@@ -215,9 +215,7 @@ void Runner::Implementation::end_failed() {
   if (phase_ != Phase::kFailed || std::exchange(failure_told_, true)) {
     return;
   }
-  if (replica_ != nullptr) {
-    hooks_.shut_down();
-  }
+  hooks_.shut_down();
   end_waiters();
   report_stopped(failure_);
 }

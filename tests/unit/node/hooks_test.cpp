@@ -21,6 +21,7 @@ class Signing final : public Decoration {
   void on_message(DecorationContext&, NodeId, std::span<const std::byte>) override {
     calls_ += name_;
   }
+  void on_shut_down(DecorationContext&) override { calls_ += name_; }
   Timestamp deadline() const override { return due; }
   void on_deadline(DecorationContext&) override { calls_ += name_; }
   AppendVerdict on_append(DecorationContext&, const AppendRequest&) override {
@@ -87,6 +88,15 @@ TEST_F(HooksTest, OfferAnAppendFromLastToFirstUntilOneKeepsIt) {
   EXPECT_EQ(calls, "cb");
   EXPECT_EQ(taker.verdict, AppendVerdict::kHeld);
   EXPECT_EQ(taker.place, 1u);
+}
+
+TEST_F(HooksTest, ShutDownOnceAndOnlyAfterTheStart) {
+  hooks.shut_down();
+  EXPECT_EQ(calls, "");
+  hooks.start();
+  hooks.shut_down();
+  hooks.shut_down();
+  EXPECT_EQ(calls, "abc");
 }
 
 TEST_F(HooksTest, WakeOnlyThoseThatAreDue) {
