@@ -44,6 +44,8 @@ class HookContext final : public DecorationContext {
 
   HookContext(const Surroundings& node, const Decoration& decoration, std::size_t place)
       : node_(node), decoration_(decoration), place_(place) {}
+  HookContext(const HookContext&) = delete;
+  HookContext& operator=(const HookContext&) = delete;
 
   Timestamp now() const override { return node_.shared.now; }
   ReplicaView replica() const override { return node_.shared.replica->view(); }

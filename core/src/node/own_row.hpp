@@ -23,6 +23,8 @@ class OwnRow {
   };
 
   OwnRow(const RunnerShared& shared, StateMachine& state) : shared_(shared), state_(state) {}
+  OwnRow(const OwnRow&) = delete;
+  OwnRow& operator=(const OwnRow&) = delete;
 
   // Draws the nonce of a row that is not open yet.
   void draw();

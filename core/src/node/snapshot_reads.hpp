@@ -17,6 +17,8 @@ class SnapshotReads {
  public:
   SnapshotReads(const RunnerShared& shared, StorageDriver& driver, Storage& storage)
       : shared_(shared), driver_(driver), storage_(storage) {}
+  SnapshotReads(const SnapshotReads&) = delete;
+  SnapshotReads& operator=(const SnapshotReads&) = delete;
 
   void start(const SnapshotRead& read);
   [[nodiscard]] Timestamp deadline() const { return read_again_; }

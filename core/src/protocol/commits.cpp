@@ -81,14 +81,6 @@ void Commits::commit_by_id(const CommitRun& run, NodeId told_by) {
   }
 }
 
-void Commits::take_accepted_for_committed() {
-  for (RoundNum round = learner_.applied().next(); round < acceptor_.accepted_end();
-       round = round.next()) {
-    const Acceptor::Accepted* accepted = acceptor_.accepted(round);
-    if (accepted != nullptr) commit({round, accepted->coord, accepted->entry}, shared_.options.id);
-  }
-}
-
 void Commits::violate_by_two_entries(RoundNum round, const EntryId& id, NodeId told_by) {
   violations_.report_contradiction(
       "round " + to_string(round) + " is committed with two entries: " + to_string(id) +

@@ -33,8 +33,6 @@ class Commits {
   // H6: only what was accepted at that number, or at a later one with the same id, is what is
   // meant. The node fetches any other entry.
   void commit_by_id(const CommitRun& run, NodeId told_by);
-  // For a mutant: an acceptance alone says nothing about what is chosen.
-  void take_accepted_for_committed();
 
  private:
   void violate_by_two_entries(RoundNum round, const EntryId& id, NodeId told_by);

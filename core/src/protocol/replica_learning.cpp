@@ -74,7 +74,12 @@ void Replica::Implementation::eject(const std::string& reason) {
 // --- Fetching.
 
 void Replica::Implementation::on(From from, const Fetch& fetch) {
-  if (SYNOD_MUTANT("fetch-serves-accepted")) commits_.take_accepted_for_committed();
+  if (SYNOD_MUTANT("fetch-serves-accepted")) {
+    for (RoundNum at = learner_.applied().next(); at < acceptor_.accepted_end(); at = at.next()) {
+      const Acceptor::Accepted* const own = acceptor_.accepted(at);
+      if (own != nullptr) commits_.commit({at, own->coord, own->entry}, shared_.options.id);
+    }
+  }
   const Limits& limits = shared_.options.limits;
   Entries answer;
   answer.nonce = fetch.nonce;
