@@ -53,6 +53,10 @@ MUTANTS = {
         "membership", "Membership.*", "*winner == author", "false"),
     "dead-voters-count": (
         "membership", "Membership.*", "most_votes_among(ready, self.id) >= quorum", "true"),
+    "voter-without-a-state-counts": (
+        "membership", "Membership.*", "reach != nullptr && !reach->has_state", "reach != nullptr && false"),
+    "all-save-at-once": (
+        "snapshots", "Snapshots*", "yields_until_ = context.now().after(options_.notice);", "(void)context;"),
     "adaptation-ignores-the-bounds": (
         "window", "Window.*", ".rounds, bounds_.min, bounds_.max);", ".rounds, 1ul, WindowBounds::kMax);"),
     "initial-window-overrules": (

@@ -94,6 +94,18 @@ TEST_F(SnapshotsTest, EachNodeSavesAfterTheCountOfEntries) {
   }
 }
 
+TEST_F(SnapshotsTest, EachNodeSavesAfterSoManyBytes) {
+  found({.entries = 0, .bytes = 250, .interval = 0s});
+  for (const int before : {0, 1}) {
+    for (int i = 0; i < 3; ++i) {
+      EXPECT_EQ(taken_, Counts(3, before));
+      ASSERT_TRUE(cluster_->append_now(1, std::string(100, 'x')));
+      run(5s);
+    }
+    EXPECT_EQ(taken_, Counts(3, before + 1));
+  }
+}
+
 TEST_F(SnapshotsTest, EachNodeSavesAnIntervalAfterTheFirstChange) {
   found({.entries = 0, .interval = 20s});
   run(15s);

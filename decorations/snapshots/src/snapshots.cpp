@@ -45,7 +45,9 @@ void Snapshots::on_start(DecorationContext& context) {
 
 void Snapshots::on_event(DecorationContext& context, const Event& event) {
   if (const auto* const applied = std::get_if<Applied>(&event)) {
-    if (changes_state(*applied)) on_changed(applied->placed.round, 1, context.now());
+    if (!changes_state(*applied)) return;
+    on_changed(applied->placed.round, 1, context.now());
+    unsaved_bytes_ += applied->placed.entry.payload.size();
   } else if (const auto* const taken = std::get_if<SnapshotTaken>(&event)) {
     saving_since_.reset();
     taken->snapshot.has_value() ? on_saved(taken->snapshot->round, context.now())
@@ -61,10 +63,13 @@ void Snapshots::on_changed(RoundNum round, std::uint64_t entries, Timestamp now)
   changed_ = round;
 }
 
-// The entries that the node applied while it saved are not in the snapshot.
+// The entries that the node applied while it saved are not in the snapshot. They count with the mean
+// size.
 void Snapshots::on_saved(RoundNum round, Timestamp now) {
   saved_ = round;
-  unsaved_ = changed_ > round ? std::min(unsaved_, changed_.above(round)) : 0;
+  const std::uint64_t left = changed_ > round ? std::min(unsaved_, changed_.above(round)) : 0;
+  unsaved_bytes_ = left > 0 ? unsaved_bytes_ / unsaved_ * left : 0;
+  unsaved_ = left;
   unsaved_since_ = now;
   waiting_since_.reset();
 }
@@ -87,6 +92,7 @@ void Snapshots::on_message(DecorationContext& context, NodeId from,
 Timestamp Snapshots::due_at() const {
   if (unsaved_ == 0) return Timestamp::max();
   if (options_.entries > 0 && unsaved_ >= options_.entries) return unsaved_since_;
+  if (options_.bytes > 0 && unsaved_bytes_ >= options_.bytes) return unsaved_since_;
   return options_.interval > Duration::zero() ? unsaved_since_.after(options_.interval)
                                               : Timestamp::max();
 }

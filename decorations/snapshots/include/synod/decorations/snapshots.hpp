@@ -20,6 +20,9 @@ class Snapshots final : public Decoration {
   struct Options {
     // A snapshot is due when the state has applied so many entries since the last one. 0: never.
     std::uint64_t entries = 100'000;
+    // It is also due when these entries have so many bytes. 0: never. Keep it well below
+    // NodeOptions::snapshot_every_bytes, at which a node does not wait for its turn.
+    std::uint64_t bytes = 0;
     // It is also due this long after the first of these entries. Zero: never.
     Duration interval = std::chrono::minutes(10);
     // Must exceed a round trip plus the longest time for which a snapshot stops the node's thread.
@@ -57,6 +60,7 @@ class Snapshots final : public Decoration {
   RoundNum saved_;             // The round of the last snapshot.
   RoundNum changed_;           // The last round that changed the state.
   std::uint64_t unsaved_ = 0;  // Entries that changed it since the last snapshot.
+  std::uint64_t unsaved_bytes_ = 0;
   Timestamp unsaved_since_;
   std::optional<Timestamp> waiting_since_;
   std::optional<Timestamp> saving_since_;
