@@ -28,9 +28,9 @@ KNOWN: dict[str, str] = {}
 
 # Seeds, and how they are played.
 FIXED = (
-    (1300, ["--nodes", "3", "--entries", "500"]),
+    (960, ["--nodes", "3", "--entries", "500"]),
     (200, ["--nodes", "3", "--entries", "2000"]),
-    (60, ["--nodes", "3", "--entries", "500", "--decorations"]),
+    (400, ["--nodes", "3", "--entries", "500", "--decorations"]),
     (40, ["--nodes", "1", "--entries", "500", "--decorations"]),
     (40, ["--nodes", "2", "--entries", "500"]),
     (40, ["--nodes", "4", "--entries", "500", "--decorations"]),
