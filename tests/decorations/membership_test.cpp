@@ -159,6 +159,30 @@ TEST(Membership, ALearnerDoesNotJudgeItselfByItsOwnLinks) {
               HasSubstr("node 4 does not reach node 3"));
 }
 
+TEST(Membership, ANodeThatDoesNotHearTheLeaderPromotesNoLearner) {
+  StaffedCluster cluster(5);
+  cluster.begin();
+  for (const auto& [a, b] : {std::pair(2u, 1u), {2u, 3u}, {6u, 3u}}) {
+    cluster.world.network.cut(NodeId(a), NodeId(b));
+    cluster.world.network.cut(NodeId(b), NodeId(a));
+  }
+  cluster.start_spare(6);
+  ASSERT_TRUE(cluster.change(1, MemberChange().add_learner(NodeId(6), place_of(6))).ok());
+  cluster.run(15s);
+  EXPECT_THAT(message_of(cluster.change(2, MemberChange().promote(NodeId(6)))),
+              HasSubstr("without a note from the leader"));
+}
+
+TEST(Membership, AChangeMaySetTheWeightOfTheNodeThatItReplaces) {
+  StaffedCluster cluster;
+  cluster.begin();
+  cluster.start_spare(4);
+  const absl::Status replaced = cluster.change(
+      1, MemberChange().replace(NodeId(3), NodeId(4), place_of(4)).set_weight(NodeId(3), 2));
+  EXPECT_TRUE(replaced.ok()) << replaced;
+  EXPECT_EQ(cluster.members_at(1), "1 2 4*2");
+}
+
 TEST(Membership, AReplacementGetsTheLatestWeightOfTheOldNode) {
   StaffedCluster cluster;
   cluster.begin();

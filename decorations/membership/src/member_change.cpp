@@ -249,6 +249,7 @@ absl::StatusOr<Roster> MemberChange::applied_to(Roster roster, bool is_repeat) c
   }
   for (const auto& [node, weight] : weights_) {
     Member* const member = member_of(roster, node);
+    if (member == nullptr && std::ranges::count(steps_, node, &Step::replaces) > 0) continue;
     if (member == nullptr) return no_such_member(roster, node);
     member->weight = weight;
     for (const Promotion& promotion : roster.promotions) {

@@ -123,8 +123,9 @@ std::string Readiness::trouble_of_learner(NodeId learner, const Cluster& next,
   for (const PeerStatus& peer : peers) {
     if (peer.link == PeerLink::kUp) running.push_back(peer.id);
   }
-  const Leader leader = context_.leader();
-  if (const Reach* const of_leader = leader.is_another() ? reach_of(leader.id()) : nullptr) {
+  if (const Leader leader = context_.leader(); !leader.is_self()) {
+    const Reach* const of_leader = reach_of(leader.id());
+    if (of_leader == nullptr) return "cannot be checked here, without a note from the leader";
     running.insert(running.end(), of_leader->nodes.begin(), of_leader->nodes.end());
   }
   for (const NodeId node : running) {
