@@ -183,6 +183,14 @@ TEST_F(DelegationTest, ANewPauseHoldsForTheNextForward) {
   EXPECT_EQ(served(1), 1u);
 }
 
+TEST_F(DelegationTest, APauseOfZeroDoesNotMakeItSpin) {
+  lead(1, 5);
+  place(2).delegation.set_options({.resend_after = Duration::zero()});
+  append(2, 200);
+  place(2).delegation.on_deadline(context(2));
+  EXPECT_GT(place(2).delegation.deadline(), now());
+}
+
 TEST_F(DelegationTest, ALargeForwardIsSentAgainOnlyAfterALaterBeatWasAnswered) {
   lead(1, 5);
   context(2).table[0].reached_ago = std::chrono::seconds(1);

@@ -18,10 +18,11 @@ namespace synod {
 
 class Delegation::Implementation {
  public:
-  explicit Implementation(Options options) : options_(options), reads_(options.resend_after) {}
+  explicit Implementation(Options options) : reads_(options.resend_after) { set_options(options); }
   void set_options(Options options) {
     options_ = options;
-    reads_.set_patience(options.resend_after);
+    options_.resend_after = std::max<Duration>(options.resend_after, std::chrono::milliseconds(1));
+    reads_.set_patience(options_.resend_after);
   }
 
   void start(DecorationContext& context);

@@ -19,7 +19,7 @@ class Delegation final : public Decoration {
  public:
   struct Options {
     // A forward that is neither answered nor applied is sent again after this. A read waits this
-    // long for a quorum before it takes the route to the leader.
+    // long for a quorum before it takes the route to the leader. At least a millisecond.
     Duration resend_after = std::chrono::milliseconds(100);
     // What one message may carry; a larger entry goes alone.
     std::size_t message_bytes = 256u << 10;
