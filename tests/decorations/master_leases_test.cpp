@@ -98,6 +98,18 @@ void attack(LeasedCluster& cluster) {
   cluster.read_for(prng.between(10ms, 300ms), 4);
 }
 
+TEST(MasterLeases, ADurationOfZeroEndsReadsByLeaseAtOnce) {
+  LeasedCluster cluster(3);
+  cluster.read_for(100ms);
+  ASSERT_TRUE(cluster.node(1).view().has_lease);
+  static_cast<MasterLeases*>(cluster.node(1).decoration("master_leases"))->set_options({0s});
+  cluster.isolate(1);
+  bool is_served = false;
+  cluster.node(1).read({Timestamp::max(), [&](const absl::Status& status) { is_served = status.ok(); }});
+  cluster.run(20s);
+  EXPECT_FALSE(is_served);
+}
+
 TEST(MasterLeases, AMillionReadsUnderAttackAreNeverStale) {
   LeasedCluster cluster(5, {-100'000, 100'000, 100'000, -100'000, 100'000});
   while (cluster.served < 1'000'000 && cluster.world.checker.ok()) {

@@ -86,7 +86,8 @@ void Replica::Implementation::settle_reads() {
   }
   if (reads_.empty() || !learner_.has_state()) return;
   lease_.renew(learner_.applied().next());
-  if (may_read_alone(shared_.now) || (SYNOD_MUTANT("leader-reads-at-once") && proposer_.leads())) {
+  const bool has_lease = lease_.is_wanted() && may_read_alone(shared_.now);
+  if (has_lease || (SYNOD_MUTANT("leader-reads-at-once") && proposer_.leads())) {
     SYNOD_MARK("replica.reads-by-its-lease");
     reads_.serve_by_lease(learner_.applied());
   }
