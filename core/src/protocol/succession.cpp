@@ -12,12 +12,14 @@ void Succession::begin(NodeId successor) {
     shared_.outbox.event(TransferEnded{successor, std::move(why)});
   };
   const ElectoratePtr& electorate = electorates_.newest();
-  if (electorate == nullptr || !electorate->has_member(shared_.options.id)) {
+  if (electorate == nullptr) return refuse("this node knows no cluster yet: try again later");
+  if (!electorate->has_member(shared_.options.id)) {
     return refuse("this node is not a member of a cluster: ask a member");
   }
   const Member* const member = electorate->cluster()->find(successor);
-  if (member == nullptr || !member->roles.propose) {
-    return refuse("node " + to_string(successor) + " is not a member that may propose");
+  if (member == nullptr) return refuse("node " + to_string(successor) + " is not a member");
+  if (!member->roles.propose) {
+    return refuse("node " + to_string(successor) + " may not propose: it may still be a learner");
   }
   if (wish_.has_value() && wish_->successor != successor) {
     return refuse("a transfer to node " + to_string(wish_->successor) + " is under way: try again");

@@ -120,6 +120,9 @@ void Verification::on_command(Command command) {
     return command.done(absl::InvalidArgumentError("wrong arguments"));
   }
   if (context_ == nullptr) return command.done(absl::UnavailableError("the node is not running"));
+  if (const ReplicaView view = context_->replica(); view.cluster && !view.cluster->find(view.id)) {
+    return command.done(absl::FailedPreconditionError("this node is not a member: ask a member"));
+  }
   askers_.push_back({applied_, context_->now().after(kVerifyWait), std::move(command)});
   verify_now();
 }
