@@ -11,7 +11,7 @@ Prints the longest append of each time: median and worst. HOW is one of:
   deaf, mute        the leader receives nothing from its peers, or they nothing from it
   hung-disk         its syncs block; set SYNOD_HANGING_DISK to the library of the target hanging_disk
   full-disk         its writes fail with ENOSPC; needs root, to mount a tmpfs for each node
-idle counts the changes of leader and the writes of a cluster that nobody uses.
+idle counts the changes of leader and the writes of a cluster without clients.
 """
 import contextlib
 import os
