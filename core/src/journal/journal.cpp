@@ -60,6 +60,7 @@ class Journal::Implementation : public std::enable_shared_from_this<Implementati
   // Of the first batch of `fresh`, if it is a segment.
   void start_write(const std::string& name, BatchBuffer::Sealed sealed,
                    const FreshSegment& fresh = {});
+  void write_ahead(BatchBuffer::Sealed& sealed);
   void on_durable(const journal_format::Tail& after);
   void end_write(const absl::Status& status);
   void write_mark();
@@ -94,6 +95,7 @@ class Journal::Implementation : public std::enable_shared_from_this<Implementati
   WriteDone done_;
   // Shared with the file system, which may need it longer than the Journal lives.
   std::shared_ptr<BatchBuffer> buffer_ = std::make_shared<BatchBuffer>();
+  std::uint64_t touched_to_ = 0;  // In the segment: where the zeros of write_ahead() end.
   bool began_next_ = false;  // The next segment may hold a batch that found no space.
   bool marking_ = false;
   bool mark_again_ = false;   // A newer mark is due.
@@ -189,8 +191,20 @@ void Journal::Implementation::free_rest_of_segment(FileSystem::Done done) {
   files_.shrink(name, tail_.segment_bytes, std::move(done));
 }
 
+// A sync takes up to twice as long if the write has used a reserved block for the first time: the
+// file system must record that too. So a small batch also writes the zeros of the next blocks. They
+// may be what finds no space; the next attempt then goes without them.
+void Journal::Implementation::write_ahead(BatchBuffer::Sealed& sealed) {
+  const journal_format::Tail& after = sealed.after;
+  const std::uint64_t stretch = after.segment_bytes / 16;
+  if (after.offset <= touched_to_ || sealed.bytes.size() > stretch / 4) return;
+  touched_to_ = std::min(after.offset + stretch, after.segment_bytes);
+  buffer_->pad(sealed, touched_to_ - after.offset);
+}
+
 void Journal::Implementation::start_write(const std::string& name, BatchBuffer::Sealed sealed,
                                           const FreshSegment& fresh) {
+  if (fresh.sequence == 0) write_ahead(sealed);
   auto done = guarded([this, after = sealed.after, fresh](const absl::Status& status) {
     if (status.ok() || SYNOD_MUTANT("sync-failure-ignored")) return on_durable(after);
     if (absl::IsResourceExhausted(status)) {
@@ -215,7 +229,10 @@ void Journal::Implementation::start_write(const std::string& name, BatchBuffer::
 
 void Journal::Implementation::on_durable(const journal_format::Tail& after) {
   const bool new_segment = after.segment != tail_.segment;
-  if (new_segment) began_next_ = false;
+  if (new_segment) {
+    began_next_ = false;
+    touched_to_ = 0;
+  }
   if (batch_->checkpoint) {
     checkpoints_.push_back({batch_->checkpoint_round, after.segment, after.batch});
     // The closed segment stays until the snapshot is saved, and the snapshot may need its space.

@@ -68,6 +68,11 @@ BatchBuffer::Sealed BatchBuffer::seal_first(const Owner& owner, const Tail& befo
   return sealed;
 }
 
+void BatchBuffer::pad(Sealed& sealed, std::uint64_t zeros) {
+  bytes_.resize(bytes_.size() + zeros);
+  sealed.bytes = std::span(bytes_).last(sealed.bytes.size() + zeros);
+}
+
 std::uint64_t Segments::size() const {
   std::uint64_t size = 0;
   for (const auto& [name, bytes] : sizes_) size += bytes;

@@ -58,6 +58,8 @@ class BatchBuffer {
   Sealed seal(const Tail& before, const BatchKind& kind);
   Sealed seal_first(const Owner& owner, const Tail& before, const BatchKind& kind,
                     const FreshSegment& fresh);
+  // Makes `sealed` longer by so many zeros.
+  void pad(Sealed& sealed, std::uint64_t zeros);
 
  private:
   Sealed seal_at(std::uint64_t offset, const Tail& before, const BatchKind& kind, Tail after);
