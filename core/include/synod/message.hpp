@@ -294,9 +294,11 @@ struct Echo {
 struct TransferRequest {
   CoordNum coord;
   NodeId successor;
+  // `sent_at` of the last beat that the sender got from the receiver: it dates the request.
+  std::uint64_t last_beat = 0;
   friend bool operator==(const TransferRequest&, const TransferRequest&) = default;
   static auto fields(auto& m) {
-    return std::tie("transfer-request", m.coord, " to {}", m.successor);
+    return std::tie("transfer-request", m.coord, " to {}", m.successor, m.last_beat);
   }
 };
 // To all members: the leader at `coord` has resigned. `successor` campaigns at once, the others

@@ -25,7 +25,7 @@
 
 namespace synod {
 
-inline constexpr std::uint16_t kFormatVersion = 5;
+inline constexpr std::uint16_t kFormatVersion = 6;
 // What comes before a frame's body; the same in every format version.
 inline constexpr std::size_t kFrameHeaderBytes = 44;
 

@@ -102,6 +102,7 @@ inline constexpr Mutant kMutants[] = {
     {"dead-leader-is-trusted", "H15", "followers wait for a leader whose connections have closed"},
     {"hands-over-to-the-dead", "H15", "a leader resigns for a successor that has just died"},
     {"late-hand-over-counts", "H15 H16", "an old hand-over unseats a later leader"},
+    {"late-transfer-request-counts", "H15 H16", "an old request for a transfer unseats the leader"},
     {"transfer-unseats-every-leader", "H15",
      "a successor that cannot win costs leader after leader"},
     {"unheard-node-takes-no-detour", "H15", "a node talks to a leader that does not hear it"},

@@ -23,6 +23,7 @@ void Peers::hear(NodeId node, Incarnation memory, const Message& message) {
     if constexpr (requires { each.retained_from; }) row.retained_from = each.retained_from;
   };
   std::visit(note_progress, message);
+  if (const auto* const beat = std::get_if<Beat>(&message)) known->second.last_beat = beat->sent_at;
 }
 
 bool Peers::is_news(NodeId node, const PeerReport& report) const {
@@ -134,6 +135,14 @@ bool Peers::can_supply(NodeId node, RoundNum round) const {
   const auto row = rows_.find(node);
   return row != rows_.end() && row->second.applied >= round &&
          row->second.reached_at >= shared_.now.after(-2 * shared_.slow_beat());
+}
+
+NodeId Peers::retainer_of(RoundNum round) const {
+  for (const auto& [node, row] : rows_) {
+    const bool retains = row.retained_from != RoundNum(0) && row.retained_from <= round;
+    if (retains && can_supply(node, row.has_caught_up ? RoundNum(0) : round)) return node;
+  }
+  return {};
 }
 
 bool Peers::is_drained(NodeId node, Timestamp sent_at) const {

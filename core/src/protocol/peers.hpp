@@ -23,6 +23,7 @@ class Peers {
     Duration round_trip = Duration::zero();
     std::optional<Duration> shortest_round_trip = {};
     std::optional<RoundNum> applied = {};  // From the last message that said so.
+    std::uint64_t last_beat = 0;           // Its `sent_at`, by the peer's clock.
     Timestamp loaded_at = {};              // When this node last sent it a large repeat or promise.
     RoundNum retained_from = {};           // From its last answer to a fetch.
     std::optional<Timestamp> gone_at = {};  // When the communicator last reported it gone.
@@ -83,6 +84,9 @@ class Peers {
 
   // Whether `node` has lately echoed a beat, and has applied `round`.
   [[nodiscard]] bool can_supply(NodeId node, RoundNum round) const;
+  // Such a peer, or one that may have applied it since, whose last answer said that it retains
+  // `round`; 0: none.
+  [[nodiscard]] NodeId retainer_of(RoundNum round) const;
 
   // On a slow link, copies of large messages would queue up behind each other without end. So a
   // copy waits until the peer has echoed a beat that left after `sent_at` and after the last

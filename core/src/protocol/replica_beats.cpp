@@ -112,13 +112,14 @@ void Replica::Implementation::take(From from, const PeerReport& report) {
 }
 
 void Replica::Implementation::on(From from, const TransferRequest& request) {
+  const bool is_own = from.first == shared_.options.id;
+  if (!is_own && succession_.is_late(request)) return;
   if (request.coord == proposer_.coord()) {
     succession_.on(request);
     return beats_.send_soon();
   }
-  const bool is_own = from.first == shared_.options.id;
   if (request.coord == leader().coord && (is_own || leader().hops == 1)) {
-    shared_.outbox.send(leader().via, request);
+    shared_.outbox.send(leader().via, succession_.dated_for(leader().via, request));
   }
 }
 

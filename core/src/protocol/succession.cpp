@@ -67,6 +67,19 @@ Timestamp Succession::deadline() const {
   return wish_.has_value() ? std::min(wish_->ask_at, wish_->give_up_at) : Timestamp::max();
 }
 
+TransferRequest Succession::dated_for(NodeId receiver, TransferRequest request) const {
+  const auto row = peers_.rows().find(receiver);
+  request.last_beat = row == peers_.rows().end() ? 0 : row->second.last_beat;
+  return request;
+}
+
+bool Succession::is_late(const TransferRequest& request) const {
+  const Timestamp left_after(static_cast<std::int64_t>(request.last_beat));
+  // An earlier process of this node, with another clock, may have sent the beat.
+  return (left_after < shared_.lately() || left_after > shared_.now) &&
+         !SYNOD_MUTANT("late-transfer-request-counts");
+}
+
 // A node that still wants the transfer repeats its request.
 bool Succession::is_current(const Request& request) const {
   return shared_.now < request.last_at.after(3 * shared_.options.retransmit_after);
@@ -76,7 +89,7 @@ bool Succession::is_current(const Request& request) const {
 void Succession::on(const TransferRequest& request) {
   if (!request_.has_value() || request_->message.coord != request.coord || !is_current(*request_)) {
     request_ = Request{request, shared_.now, shared_.now};
-  } else if (request_->message == request) {
+  } else if (request_->message.successor == request.successor) {
     request_->last_at = shared_.now;
   }
 }

@@ -26,6 +26,12 @@ class Succession {
   void end(std::string failure);
   [[nodiscard]] Timestamp deadline() const;
 
+  // --- Each node on the way of a request.
+  // `request` as `receiver` must get it.
+  [[nodiscard]] TransferRequest dated_for(NodeId receiver, TransferRequest request) const;
+  // Whether it was so long on its way here that the caller has given up.
+  [[nodiscard]] bool is_late(const TransferRequest& request) const;
+
   // --- The leader.
   // Requires: the request names this node's mandate. The caller then sends a beat.
   void on(const TransferRequest& request);

@@ -50,6 +50,24 @@ class FetcherTest : public ::testing::Test {
     EXPECT_EQ(requests[0], (SnapshotRequest{r(5), 0}));
   }
 
+  // Node 3 answers beats, and once said that it retains all from round 2.
+  void hear_of_a_peer_with_a_long_log() {
+    electorates_.found(genesis_of({1, 2, 3}));
+    electorates_.extend(r(70), nullptr);
+    parts_.pass(std::chrono::seconds(1));
+    table_.hear(n(3), memory_of(3), answer({}, 4, 2));
+    Echo echo{static_cast<std::uint64_t>(parts_.shared.now.microseconds()), {}};
+    echo.report.applied = r(4);
+    table_.hear(n(3), memory_of(3), echo);
+    table_.on(n(3), echo, r(4));
+  }
+  // Node 2 says that it has dropped round 5. Returns the next question.
+  std::optional<Fetch> ask_for_what_is_dropped() {
+    fetcher_.settled_elsewhere(n(2), r(60));
+    fetcher_.on(n(2), answer(settle(4).value(), 60, 40));
+    return settle(4);
+  }
+
   Output take(std::uint64_t from, const SnapshotChunk& chunk, std::uint64_t useful_from = 5) {
     receiver_.on(n(from), chunk);
     receiver_.settle(r(useful_from));
@@ -375,6 +393,27 @@ TEST_F(FetcherTest, ASnapshotThatLeadsNowhereIsNotAskedForAgainAtOnce) {
   EXPECT_GT(fetcher_.deadline(r(50)), parts_.shared.now);
   parts_.shared.now = fetcher_.deadline(r(50));
   EXPECT_TRUE(settle(50).has_value());
+}
+
+// Found by seeds 5020829 and 6021391: a node fetched one snapshot after the other over a lossy link.
+TEST_F(FetcherTest, APeerThatMayRetainTheEntriesIsAskedBeforeASnapshot) {
+  hear_of_a_peer_with_a_long_log();
+  const auto fetch = ask_for_what_is_dropped();
+  ASSERT_TRUE(fetch.has_value());
+  EXPECT_EQ(asked_, n(3));
+  EXPECT_EQ(fetch->first, r(5));
+  EXPECT_FALSE(receiver_.is_fetching());
+}
+
+TEST_F(FetcherTest, APeerThatLacksTheEntriesAfterAllDelaysTheSnapshotOnce) {
+  hear_of_a_peer_with_a_long_log();
+  fetcher_.on(n(3), answer(ask_for_what_is_dropped().value(), 4, 2));
+  parts_.shared.now = fetcher_.deadline(r(4));
+  const auto fetch = settle(4);
+  ASSERT_TRUE(fetch.has_value());
+  ASSERT_EQ(asked_, n(2));
+  fetcher_.on(n(2), answer(*fetch, 60, 40));
+  EXPECT_EQ(receiver_.sender(), n(2));
 }
 
 TEST_F(FetcherTest, ChunksThatDoNotFitAreIgnored) {
