@@ -38,7 +38,7 @@ class MasterLease {
   [[nodiscard]] Timestamp deadline() const;
   // Whether it has asked for a lease of this length, and need not ask again yet.
   [[nodiscard]] bool needs_no_request(Duration duration, Timestamp now) const {
-    return is_wanted() && duration == duration_ && now < ask_at_;
+    return duration == duration_ && now < ask_at_;
   }
   void on(NodeId from, Incarnation incarnation, const LeaseGrant& grant);
 

@@ -61,8 +61,8 @@ void Replica::Implementation::on(From from, const LeaseRequest& request) {
 bool Replica::Implementation::may_read_alone(Timestamp now) const {
   const RoundNum next = learner_.applied().next();
   const ElectoratePtr& electorate = electorates_.at(next);
-  if (!proposer_.leads() || electorate == nullptr || learner_.settled(next) != nullptr)
-    return false;
+  if (!lease_.is_wanted() || !proposer_.leads()) return false;
+  if (electorate == nullptr || learner_.settled(next) != nullptr) return false;
   return acceptor_.promised() == proposer_.coord() &&
          lease_.excludes_rivals(proposer_.coord(), *electorate, now) &&
          proposer_.mandate().finds_free(*electorate, next);
@@ -86,8 +86,7 @@ void Replica::Implementation::settle_reads() {
   }
   if (reads_.empty() || !learner_.has_state()) return;
   lease_.renew(learner_.applied().next());
-  const bool has_lease = lease_.is_wanted() && may_read_alone(shared_.now);
-  if (has_lease || (SYNOD_MUTANT("leader-reads-at-once") && proposer_.leads())) {
+  if (may_read_alone(shared_.now) || (SYNOD_MUTANT("leader-reads-at-once") && proposer_.leads())) {
     SYNOD_MARK("replica.reads-by-its-lease");
     reads_.serve_by_lease(learner_.applied());
   }

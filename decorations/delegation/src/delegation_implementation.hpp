@@ -18,7 +18,7 @@ namespace synod {
 
 class Delegation::Implementation {
  public:
-  explicit Implementation(Options options) : reads_(options.resend_after) { set_options(options); }
+  explicit Implementation(Options options) { set_options(options); }
   void set_options(Options options) {
     options_ = options;
     options_.resend_after = std::max<Duration>(options.resend_after, std::chrono::milliseconds(1));

@@ -17,7 +17,6 @@ namespace synod::delegation {
 class ReadDetour {
  public:
   // A read waits for a quorum for `patience`. A barrier is sent again after the same time.
-  explicit ReadDetour(Duration patience) : patience_(patience) {}
   void set_patience(Duration patience) { patience_ = patience; }
 
   ReadVerdict on_read(DecorationContext& context, ReadRequest& request);
@@ -47,7 +46,7 @@ class ReadDetour {
   void expire(Timestamp now);
   [[nodiscard]] bool is_needed() const;
 
-  Duration patience_;
+  Duration patience_ = Duration::zero();
   Ticket last_ = 0;
   std::map<Ticket, Waiting> waiting_;
   // When each read began that the replica still has, even if a barrier has served it. The replica
