@@ -4,6 +4,7 @@
 // little-endian; var-ints are LEB128, at most ten bytes.
 #pragma once
 
+#include <bit>
 #include <cstddef>
 #include <cstdint>
 #include <cstring>
@@ -128,11 +129,8 @@ class ByteReader {
   Integer fixed() {
     const std::span<const std::byte> part = raw(sizeof(Integer));
     Integer value = 0;
-    if (part.empty()) return value;
-    // A number of steps that the compiler knows becomes one load.
-    for (std::size_t i = 0; i < sizeof(Integer); ++i) {
-      value |= static_cast<Integer>(static_cast<Integer>(part[i]) << (8 * i));
-    }
+    static_assert(std::endian::native == std::endian::little);
+    if (!part.empty()) std::memcpy(&value, part.data(), sizeof(value));
     return value;
   }
 

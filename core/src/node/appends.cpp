@@ -55,6 +55,7 @@ void Appends::queue_awaited(std::optional<AppendRequest> request) {
 
 void Appends::hand_over(DiskLoad disk) {
   if (may_go_on()) go_on();
+  if (queued_.empty()) return;
   std::swap(queued_, queued_at_hand_);
   for (Queued& queued : queued_at_hand_) {
     ++stats_.appends;

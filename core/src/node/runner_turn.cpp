@@ -187,13 +187,14 @@ void Runner::Implementation::run_timers() {
 }
 
 void Runner::Implementation::hand_over_requests() {
-  for (Input& input : std::exchange(inputs_, {})) {
-    step(std::move(input));
+  if (!inputs_.empty()) {
+    for (Input& input : std::exchange(inputs_, {})) step(std::move(input));
   }
   appends_.hand_over(storage_work_.load());
+  if (reads_.empty()) return;
   // A lease must be checked against a time after the read began, which may have been in this turn
   // (H10).
-  if (!reads_.empty()) now_ = std::max(now_, runtime_.now());
+  now_ = std::max(now_, runtime_.now());
   for (ReadRequest& request : std::exchange(reads_, {})) {
     ++stats.reads;
     accept(std::move(request));

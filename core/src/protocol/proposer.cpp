@@ -203,12 +203,13 @@ bool Proposer::waits_for_open_rounds(const Batch& batch) const {
 
 std::optional<Proposer::Batch> Proposer::next_batch(RoundNum window_end) {
   if (!leads() || wants_renewal()) return std::nullopt;
-  Limits limits = shared_.options.limits;
-  if (SYNOD_BUGGIFY("proposer.batch-of-one")) limits.batch_entries_max = 1;
+  const Limits& limits = shared_.options.limits;
+  const std::size_t entries_max =
+      SYNOD_BUGGIFY("proposer.batch-of-one") ? 1 : limits.batch_entries_max;
   next_ = std::max(next_, learner_.applied().next());
   Batch batch;
   std::size_t bytes = 0;
-  while (next_ <= window_end && batch.entries.size() < limits.batch_entries_max &&
+  while (next_ <= window_end && batch.entries.size() < entries_max &&
          bytes < limits.batch_bytes_max && unchosen_bytes_ <= limits.window_bytes_max) {
     if (learner_.settled(next_) != nullptr) {
       SYNOD_MARK("proposer.round-settled-elsewhere");
@@ -225,7 +226,7 @@ std::optional<Proposer::Batch> Proposer::next_batch(RoundNum window_end) {
     if (batch.entries.empty()) {
       batch.first = next_;
       batch.electorate = electorate;
-      batch.entries.reserve(std::min<std::size_t>(queue_.size() + 1, limits.batch_entries_max));
+      batch.entries.reserve(std::min(queue_.size() + 1, entries_max));
     }
     bytes += room_of(append->entry);
     if (place(next_, *append, electorate).bound) ++batch.bound;

@@ -82,14 +82,34 @@ class Outbox {
   [[nodiscard]] std::uint64_t sequence() const { return taken_ + 1; }
   [[nodiscard]] bool has_records() const { return !output_.records.empty(); }
 
+  // Field by field: a swap of the whole costs a small turn a twentieth of its time.
   void take(Output& output) {
-    output.clear();
     if (!output_.records.empty() || !output_.lazy_records.empty()) ++taken_;
-    output_.sequence = taken_;
-    std::swap(output, output_);
+    auto& [messages, records, sequence, after_records, lazy_records, write_lazy_by, checkpoint,
+           checkpoint_round, snapshot_part, snapshot_reads, held_snapshot, events] = output;
+    hand_over(output_.messages, messages);
+    hand_over(output_.records, records);
+    hand_over(output_.after_records, after_records);
+    hand_over(output_.lazy_records, lazy_records);
+    hand_over(output_.snapshot_reads, snapshot_reads);
+    hand_over(output_.events, events);
+    sequence = taken_;
+    write_lazy_by = std::exchange(output_.write_lazy_by, Timestamp::max());
+    checkpoint = std::exchange(output_.checkpoint, false);
+    checkpoint_round = std::exchange(output_.checkpoint_round, RoundNum(0));
+    snapshot_part.reset();
+    snapshot_part.swap(output_.snapshot_part);
+    held_snapshot.reset();
   }
 
  private:
+  // Both keep their memory.
+  template <class Item>
+  static void hand_over(std::vector<Item>& from, std::vector<Item>& to) {
+    to.clear();
+    if (!from.empty()) to.swap(from);
+  }
+
   Output output_;
   std::uint64_t taken_ = 0;
 };
