@@ -1,0 +1,55 @@
+#!/usr/bin/env python3
+"""Compares two builds of synod-bench-cluster.
+
+compare.py OLD NEW [PAIRS [OUTSTANDING [STORAGES]]]      for example: compare.py OLD NEW 50 1,512 journal
+
+Runs the two programs in turns, for a short time each, so that both meet the same state of the machine. For each figure it
+prints the median of NEW / OLD, and in brackets the range that holds the true median with a probability of 90%. Lower is better.
+"""
+import collections
+import math
+import re
+import statistics
+import subprocess
+import sys
+
+ROW = re.compile(r"^((?:memory|journal)(?:, client)?) +\d+ +(\d+) +\S+ +(\S+) +(\S+) +(\S+) .* (\d+)$", re.MULTILINE)
+FIGURES = ("time per entry", "median latency", "99th percentile", "processor time")
+
+
+def measure(program, storage, outstanding):
+    """The figures of each system."""
+    options = f"--seconds 0.2 --warm 0.05 --repeats 1 --tries 1 --no-pinned --only {storage} --outstanding {outstanding}"
+    table = subprocess.run([program, *options.split()], capture_output=True, text=True, check=True).stdout
+    figures = {}
+    for system, rate, median, tail, processor, failed in ROW.findall(table):
+        if int(failed) > 0 or int(rate) == 0:
+            sys.exit(f"appends failed or stood still in {program}:\n{table}")
+        figures[system] = (1 / int(rate), float(median), float(tail), float(processor))
+    return figures
+
+
+def summary(ratios):
+    ratios = sorted(ratios)
+    # The number of ratios below the true median is binomial.
+    outside = max(0, math.floor(len(ratios) / 2 - 1.645 * math.sqrt(len(ratios)) / 2 - 0.5))
+    return f"{statistics.median(ratios):.2f} ({ratios[outside]:.2f}-{ratios[-1 - outside]:.2f})"
+
+
+def main(old, new, pairs="50", loads="1,8,64,512", storages="memory,journal"):
+    ratios = collections.defaultdict(list)
+    for pair in range(int(pairs)):
+        for storage in storages.split(","):
+            for outstanding in map(int, loads.split(",")):
+                order = 1 if pair % 2 == 0 else -1
+                before, after = [measure(program, storage, outstanding) for program in (old, new)[::order]][::order]
+                for system, figures in after.items():
+                    ratios[system, outstanding].append([a / b for a, b in zip(figures, before[system])])
+    print("| system | outstanding | " + " | ".join(FIGURES) + " |\n" + "|---" * (len(FIGURES) + 2) + "|")
+    for (system, outstanding), rows in sorted(ratios.items()):
+        print(f"| {system} | {outstanding} | " + " | ".join(map(summary, zip(*rows))) + " |")
+
+
+if not 3 <= len(sys.argv) <= 6:
+    sys.exit(__doc__)
+main(*sys.argv[1:])
