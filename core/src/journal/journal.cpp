@@ -60,7 +60,7 @@ class Journal::Implementation : public std::enable_shared_from_this<Implementati
   // Of the first batch of `fresh`, if it is a segment.
   void start_write(const std::string& name, BatchBuffer::Sealed sealed,
                    const FreshSegment& fresh = {});
-  void write_ahead(BatchBuffer::Sealed& sealed);
+  std::uint64_t write_ahead(BatchBuffer::Sealed& sealed);
   void on_durable(const journal_format::Tail& after);
   void end_write(const absl::Status& status);
   void write_mark();
@@ -192,21 +192,28 @@ void Journal::Implementation::free_rest_of_segment(FileSystem::Done done) {
 }
 
 // A sync takes up to twice as long if the write has used a reserved block for the first time: the
-// file system must record that too. So a small batch also writes the zeros of the next blocks. They
-// may be what finds no space; the next attempt then goes without them.
-void Journal::Implementation::write_ahead(BatchBuffer::Sealed& sealed) {
+// file system must record that too. So a small batch also writes the zeros of the next blocks.
+// Returns how many it added.
+std::uint64_t Journal::Implementation::write_ahead(BatchBuffer::Sealed& sealed) {
   const journal_format::Tail& after = sealed.after;
   const std::uint64_t stretch = after.segment_bytes / 16;
-  if (after.offset <= touched_to_ || sealed.bytes.size() > stretch / 4) return;
+  if (after.offset <= touched_to_ || sealed.bytes.size() > stretch / 4) return 0;
   touched_to_ = std::min(after.offset + stretch, after.segment_bytes);
   buffer_->pad(sealed, touched_to_ - after.offset);
+  return touched_to_ - after.offset;
 }
 
 void Journal::Implementation::start_write(const std::string& name, BatchBuffer::Sealed sealed,
                                           const FreshSegment& fresh) {
-  if (fresh.sequence == 0) write_ahead(sealed);
-  auto done = guarded([this, after = sealed.after, fresh](const absl::Status& status) {
-    if (status.ok() || SYNOD_MUTANT("sync-failure-ignored")) return on_durable(after);
+  const std::uint64_t zeros = fresh.sequence == 0 ? write_ahead(sealed) : 0;
+  auto done = guarded([this, sealed, zeros, fresh](const absl::Status& status) {
+    if (status.ok() || SYNOD_MUTANT("sync-failure-ignored")) return on_durable(sealed.after);
+    if (absl::IsResourceExhausted(status) && zeros > 0) {
+      // The batch alone may fit.
+      return start_write(
+          journal_format::segment_name(sealed.after.segment),
+          {sealed.bytes.first(sealed.bytes.size() - zeros), sealed.offset, sealed.after});
+    }
     if (absl::IsResourceExhausted(status)) {
       // On some file systems it takes space to write over what is there. A start could find what
       // was written, so the next batch takes its place. Only then does a sync prove anything (H11).

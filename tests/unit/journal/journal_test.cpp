@@ -34,16 +34,10 @@ TEST(Journal, FewBatchesWriteZerosAheadAndNoneNeedsSpaceForThem) {
   ASSERT_TRUE(node.write(batch_of(kFirst)).ok());
   node.disk.faults().copies_on_write = true;
   node.disk.faults().capacity = node.disk.used() + 2000;
-  int long_writes = 0;
   for (std::uint64_t round = 1; round <= 200; ++round) {
-    const WriteBatch batch = batch_of({accepted(round, 1000)});
-    const absl::Status status = node.write(batch);
-    if (status.ok()) continue;
-    ++long_writes;
-    ASSERT_TRUE(absl::IsResourceExhausted(status));
-    ASSERT_TRUE(node.write(batch).ok());
+    ASSERT_TRUE(node.write(batch_of({accepted(round, 1000)})).ok());
   }
-  EXPECT_EQ(long_writes, 4) << "one for each 64 KiB";
+  EXPECT_EQ(node.disk.counts().refused, 4u) << "one for each 64 KiB";
   node.crash();
   const auto loaded = node.open_and_load();
   ASSERT_TRUE(loaded.ok());
