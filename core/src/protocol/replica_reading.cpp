@@ -8,6 +8,16 @@
 #include "protocol/replica_implementation.hpp"
 
 namespace synod {
+namespace {
+
+AppendError has_no_leases() {
+  return {.kind = AppendErrorKind::kInvalid,
+          .fate = Fate::kDidNotHappen,
+          .detail = "this node has no master leases: add the decoration MasterLeases, with a "
+                    "duration above zero"};
+}
+
+}  // namespace
 
 void Replica::Implementation::on(const Read& read) {
   // Members that count acceptances themselves can apply an entry before the leader knows that it is
@@ -21,10 +31,7 @@ void Replica::Implementation::on(const Read& read) {
     error.kind = AppendErrorKind::kDisoriented;
     error.detail = ejected_;
   } else if (read.only_by_lease && read.lease <= Duration::zero()) {
-    error.kind = AppendErrorKind::kInvalid;
-    error.detail =
-        "this node has no master leases: add the decoration MasterLeases, with a duration above "
-        "zero";
+    error = has_no_leases();
   } else if (reads_.begin(read, learners_count ? proposer_.next_round() : RoundNum())) {
     return lease_.want(read.lease);
   } else {
@@ -84,6 +91,7 @@ void Replica::Implementation::settle_reads() {
                  ? "only the leader reads by a lease: ask node " + to_string(leader().id())
                  : "only the leader reads by a lease, and this node knows none now: try again"});
   }
+  if (reads_.waits_for_lease() && !lease_.is_wanted()) reads_.refuse_by_lease(has_no_leases());
   if (reads_.empty() || !learner_.has_state()) return;
   lease_.renew(learner_.applied().next());
   if (may_read_alone(shared_.now) || (SYNOD_MUTANT("leader-reads-at-once") && proposer_.leads())) {
