@@ -69,6 +69,9 @@ FOUND = (
     (3704607, ["--nodes", "1", "--entries", "60", "--decorations"]),  # The only founder asked no node for a snapshot.
     (3604991, ["--nodes", "3", "--entries", "60", "--concurrency", "1024"]),  # A stopped clock ran on.
     (4206193, ["--nodes", "3", "--entries", "60"]),  # A candidate waited a minute for a page.
+    (5020829, ["--nodes", "3", "--entries", "60", "--decorations"]),  # Snapshots, although a peer had the entries.
+    (6021391, ["--nodes", "3", "--entries", "60", "--decorations"]),
+    (6107871, ["--nodes", "3", "--entries", "60", "--decorations"]),  # A late request for a transfer counted.
 )
 
 

@@ -66,7 +66,7 @@ NodeId Fetcher::choose(RoundNum round, const std::vector<NodeId>& peers) {
     if (std::ranges::count(peers, sender) > 0 && !is_silent) return sender;
     receiver_.end();
   }
-  if (detour_ != NodeId(0)) return std::exchange(detour_, {});
+  if (ask_next_ != NodeId(0)) return std::exchange(ask_next_, {});
   // Every other question goes to the node that last showed that it has the missing rounds. The rest
   // go to other peers, because that node may not hear this one.
   const bool trusted = attempts_ % 2 == 0 && source_ != NodeId(0) && source_ != shared_.options.id;
@@ -174,18 +174,18 @@ void Fetcher::on(NodeId from, const Entries& entries) {
   }
   if (entries.settled_to < entries.first || entries.retained_from <= entries.first) return;
   // It does not have them any more: its snapshot instead.
-  if (receiver_.is_fetching() || takes_a_detour(entries.first)) return;
+  if (receiver_.is_fetching() || tries_a_retainer(entries.first)) return;
   SYNOD_MARK("fetcher.snapshot-instead-of-entries");
   receiver_.begin(from, entries.first);
 }
 
 // Entries cost much less than a snapshot. What the table says of a peer may be out of date, so the
 // node tries this only once for a round.
-bool Fetcher::takes_a_detour(RoundNum round) {
-  if (detour_for_ == round || receiver_.sender() != NodeId(0)) return false;
-  detour_ = table_.retainer_of(round);
-  if (detour_ == NodeId(0)) return false;
-  detour_for_ = round;
+bool Fetcher::tries_a_retainer(RoundNum round) {
+  if (retainer_tried_for_ == round || receiver_.sender() != NodeId(0)) return false;
+  ask_next_ = table_.retainer_of(round);
+  if (ask_next_ == NodeId(0)) return false;
+  retainer_tried_for_ = round;
   outstanding_ = false;
   return true;
 }

@@ -66,7 +66,7 @@ class Fetcher {
   };
 
   void turn_to(NodeId peer);
-  [[nodiscard]] bool takes_a_detour(RoundNum round);
+  [[nodiscard]] bool tries_a_retainer(RoundNum round);
   void adapt(NodeId peer, Duration took, const std::vector<PlacedEntry>& entries);
   void ask(RoundNum applied, const std::vector<NodeId>& peers);
   void ask_around(RoundNum applied, const std::vector<NodeId>& peers);
@@ -82,8 +82,8 @@ class Fetcher {
   RoundNum gap_below_;
   Timestamp gap_since_ = Timestamp::max();
   NodeId source_;  // The node that said so last.
-  NodeId detour_;  // Gets the next question, once.
-  RoundNum detour_for_;
+  NodeId ask_next_;  // Gets the next question, once.
+  RoundNum retainer_tried_for_;
   bool has_peers_ = false;
   bool outstanding_ = false;
   bool came_empty_ = false;  // The answer: the next question waits its time, unless there is news.

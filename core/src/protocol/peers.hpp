@@ -84,8 +84,7 @@ class Peers {
 
   // Whether `node` has lately echoed a beat, and has applied `round`.
   [[nodiscard]] bool can_supply(NodeId node, RoundNum round) const;
-  // Such a peer, or one that may have applied it since, whose last answer said that it retains
-  // `round`; 0: none.
+  // A responsive peer that probably has `round`, and last reported that it retains it; 0: none.
   [[nodiscard]] NodeId retainer_of(RoundNum round) const;
 
   // On a slow link, copies of large messages would queue up behind each other without end. So a
