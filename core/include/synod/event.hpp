@@ -133,6 +133,7 @@ struct LeaderChanged {
 struct TransferEnded {
   NodeId successor;
   std::string failure;  // For a person. Empty: `successor` leads.
+  bool may_still_happen = false;  // It failed after the leader was asked.
 };
 struct Ejected {
   RoundNum round;

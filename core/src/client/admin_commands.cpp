@@ -102,6 +102,7 @@ std::string admin_answer(const absl::StatusOr<std::string>& result, const std::s
   const std::string reason = reason_line(result.status());
   if (error.has_value())
     return (error->fate == Fate::kDidNotHappen ? "failed " : "unknown ") + reason;
+  if (absl::IsUnknown(result.status())) return "unknown " + reason;
   return absl::IsInvalidArgument(result.status()) ? "error " + reason + ". Usage: " + usage
                                                   : "failed " + reason;
 }

@@ -388,8 +388,9 @@ void NodeHost::Core::transfer_leadership(NodeId successor,
 
 void NodeHost::Core::on(const TransferEnded& ended) {
   while (auto waiter = transfer_waiters_.extract(ended.successor)) {
-    waiter.mapped()(ended.failure.empty() ? absl::OkStatus()
-                                          : absl::UnavailableError(ended.failure));
+    waiter.mapped()(ended.failure.empty()    ? absl::OkStatus()
+                    : ended.may_still_happen ? absl::UnknownError(ended.failure)
+                                             : absl::UnavailableError(ended.failure));
   }
 }
 

@@ -19,14 +19,17 @@ void Succession::begin(NodeId successor) {
   const Member* const member = electorate->cluster()->find(successor);
   if (member == nullptr) return refuse("node " + to_string(successor) + " is not a member");
   if (!member->roles.propose) {
-    return refuse("node " + to_string(successor) + " may not propose: it may still be a learner");
+    return refuse("node " + to_string(successor) + " may not lead: if it is a learner, promote it");
   }
   if (wish_.has_value() && wish_->successor != successor) {
     return refuse("a transfer to node " + to_string(wish_->successor) + " is under way: try again");
   }
   if (wish_.has_value()) return;
-  const Duration limit = 3 * shared_.pace.patience(shared_.options.quorum_timeout);
-  wish_ = Wish{successor, shared_.now.after(limit), shared_.now};
+  wish_ = Wish{successor, shared_.now.after(time_limit()), shared_.now};
+}
+
+Duration Succession::time_limit() const {
+  return 3 * shared_.pace.patience(shared_.options.quorum_timeout);
 }
 
 // A successor that cannot win must cost the cluster one leader at most.
@@ -60,7 +63,9 @@ std::string Succession::why_too_late(const Leader& leader) const {
 
 void Succession::end(std::string failure) {
   if (!wish_.has_value()) return;
-  shared_.outbox.event(TransferEnded{std::exchange(wish_, {})->successor, std::move(failure)});
+  const Wish wish = *std::exchange(wish_, {});
+  const bool may_still_happen = !failure.empty() && wish.asked != CoordNum();
+  shared_.outbox.event(TransferEnded{wish.successor, std::move(failure), may_still_happen});
 }
 
 Timestamp Succession::deadline() const {
@@ -76,7 +81,7 @@ TransferRequest Succession::dated_for(NodeId receiver, TransferRequest request) 
 bool Succession::is_late(const TransferRequest& request) const {
   const Timestamp left_after(static_cast<std::int64_t>(request.last_beat));
   // An earlier process of this node, with another clock, may have sent the beat.
-  return (left_after < shared_.lately() || left_after > shared_.now) &&
+  return (left_after < shared_.now.after(-time_limit()) || left_after > shared_.now) &&
          !SYNOD_MUTANT("late-transfer-request-counts");
 }
 

@@ -29,7 +29,7 @@ class Succession {
   // --- Each node on the way of a request.
   // `request` as `receiver` must get it.
   [[nodiscard]] TransferRequest dated_for(NodeId receiver, TransferRequest request) const;
-  // Whether it was so long on its way here that the caller has given up.
+  // Whether the beat that it quotes is older than the time limit of a transfer.
   [[nodiscard]] bool is_late(const TransferRequest& request) const;
 
   // --- The leader.
@@ -63,6 +63,7 @@ class Succession {
   // Why `node` could not lead, by its echoes of beats that left since then; null if it could.
   [[nodiscard]] const char* obstacle(NodeId node, Timestamp since) const;
   [[nodiscard]] std::string why_too_late(const Leader& leader) const;
+  [[nodiscard]] Duration time_limit() const;
   [[nodiscard]] bool is_current(const Request& request) const;
 
   Shared& shared_;
