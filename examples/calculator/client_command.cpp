@@ -113,8 +113,17 @@ class Client {
   // A repeat of a change at another node could get a misleading answer.
   void administer(const std::string& line, const Admin& admin) {
     const auto deadline = std::chrono::steady_clock::now() + timeout_;
-    const auto answer =
-        admin.changes ? lines_.ask_once(line, deadline) : lines_.ask(line, Whom::kMember, deadline);
+    const auto ask = [&] {
+      return admin.changes ? lines_.ask_once(line, deadline)
+                           : lines_.ask(line, Whom::kMember, deadline);
+    };
+    auto answer = ask();
+    // A node that was removed did nothing.
+    for (std::size_t asked = 1;
+         asked < lines_.nodes() && answer.value_or("").starts_with("failed exiled"); ++asked) {
+      lines_.turn_to_next();
+      answer = ask();
+    }
     if (answer.has_value() && answer->starts_with("ok ")) return print(answer->substr(3), *answer);
     misunderstood_ = misunderstood_ || answer.value_or("").starts_with("error ");
     report(answer.value_or(admin.changes && lines_.was_sent() ? kNoConfirmation : kNoAnswer));

@@ -208,7 +208,7 @@ class Leadership(ClusterTest):
         self.check_exactly_once(load)
         self.assertIn("node 9 is not a member", self.cluster[1].ask("leader transfer 9"))
         self.cluster[3].kill()
-        self.assertIn("node 3 does not answer", self.cluster[2].ask("leader transfer 3"))
+        self.assertRegex(self.cluster[2].ask("leader transfer 3"), "^unknown node 3 does not answer")
 
 
 class Extras(ClusterTest):
@@ -235,8 +235,10 @@ class Extras(ClusterTest):
 class Members(ClusterTest):
     """Needs all decorations."""
 
-    def client(self, *words):
-        done = subprocess.run([PROGRAM, "client", "--connect", self.cluster.addresses(), "--timeout", "30s", *words],
+    def client(self, *words, first=None):
+        nodes = sorted(self.nodes(), key=lambda node: node is not first)
+        addresses = ",".join(f"127.0.0.1:{node.port}" for node in nodes)
+        done = subprocess.run([PROGRAM, "client", "--connect", addresses, "--timeout", "30s", *words],
                               capture_output=True, text=True, timeout=120)
         return done.returncode, done.stdout.strip() or done.stderr
 
@@ -251,6 +253,8 @@ class Members(ClusterTest):
             wait_until(lambda: not re.search("down|behind|passive|pending", leader.ask("members")), "all are up")
             self.assertRegex(leader.ask(f"member remove {leader.number}"), "^ok ")
             wait_until(lambda: "this node was removed" in leader.says(), "the old leader may stop")
+            self.assertRegex(leader.ask("member weight 4=2"), "^failed exiled.*ask a member")
+            self.assertEqual(self.client("window 8", first=leader), (0, "window=8"))
             leader.kill()
             self.cluster.nodes.remove(leader)
             load.wait_for(20)

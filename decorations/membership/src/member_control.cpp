@@ -89,6 +89,11 @@ absl::Status MemberControl::check(const Roster& before, const Roster& after, boo
   if (is_forced || membership::has_same_votes(before.cluster, after.cluster)) {
     return absl::OkStatus();
   }
+  // Members tell only each other whom they reach.
+  if (const ReplicaView self = context_->replica(); self.cluster->find(self.id) == nullptr) {
+    return to_status(
+        {.kind = AppendErrorKind::kExiled, .fate = Fate::kDidNotHappen, .detail = "ask a member"});
+  }
   const std::string risk = readiness_->why_not_ready(after.cluster);
   if (risk.empty()) return absl::OkStatus();
   return absl::FailedPreconditionError("the change is refused: " + risk +
