@@ -26,6 +26,8 @@ def measure(program, storage, outstanding):
         if int(failed) > 0 or int(rate) == 0:
             sys.exit(f"appends failed or stood still in {program}:\n{table}")
         figures[system] = (1 / int(rate), float(median), float(tail), float(processor))
+    if not figures:
+        sys.exit(f"{program} printed no figures for '{storage}':\n{table}")
     return figures
 
 
