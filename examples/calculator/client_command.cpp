@@ -110,6 +110,12 @@ class Client {
     return reading->ok() ? to_line(**reading) : failed_request(reading->status());
   }
 
+  // A node that was removed has done nothing, so the next one can be asked.
+  static bool is_from_outsider(const std::string& answer) {
+    return answer.starts_with("failed exiled") ||
+           (answer.starts_with("failed ") && answer.ends_with("ask a member"));
+  }
+
   // A repeat of a change at another node could get a misleading answer.
   void administer(const std::string& line, const Admin& admin) {
     const auto deadline = std::chrono::steady_clock::now() + timeout_;
@@ -118,9 +124,8 @@ class Client {
                            : lines_.ask(line, Whom::kMember, deadline);
     };
     auto answer = ask();
-    // A node that was removed did nothing.
-    for (std::size_t asked = 1;
-         asked < lines_.nodes() && answer.value_or("").starts_with("failed exiled"); ++asked) {
+    for (std::size_t asked = 1; asked < lines_.nodes() && is_from_outsider(answer.value_or(""));
+         ++asked) {
       lines_.turn_to_next();
       answer = ask();
     }

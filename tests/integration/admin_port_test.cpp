@@ -66,6 +66,7 @@ TEST_F(AdminPortTest, ServesANodeOfAnyState) {
   const std::filesystem::directory_iterator files(backups);
   const auto is_backup = [](const auto& file) { return file.path().filename() != "lock"; };
   EXPECT_EQ(std::count_if(begin(files), end(files), is_backup), 5);
+  EXPECT_THAT(person.ask("backup " + backups + "/lock/below"), StartsWith("failed "));
   EXPECT_THAT(person.ask("leader transfer 7"), StartsWith("failed node 7 is not a member"));
   EXPECT_EQ(admin_.async_ask("leader", asio::use_future).get(), "ok leader=1");
 }

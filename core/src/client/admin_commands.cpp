@@ -17,6 +17,8 @@ namespace {
 
 using Forms = std::vector<std::string_view>;
 
+constexpr std::string_view kLeaderForm = "leader [transfer N]";
+
 absl::Status wrong_arguments() { return absl::InvalidArgumentError("wrong arguments"); }
 
 void tell_status(const NodeCorePtr& core, Command command) {
@@ -78,7 +80,7 @@ struct OwnCommand {
 };
 constexpr OwnCommand kOwnCommands[] = {
     {"status", tell_status},
-    {"leader [transfer N]", tell_leader},
+    {kLeaderForm, tell_leader},
     {"snapshot", save_snapshot},
     {"backup DIRECTORY [stale]", save_backup},
 };
@@ -102,7 +104,8 @@ std::string admin_answer(const absl::StatusOr<std::string>& result, const std::s
   const std::string reason = reason_line(result.status());
   if (error.has_value())
     return (error->fate == Fate::kDidNotHappen ? "failed " : "unknown ") + reason;
-  if (absl::IsUnknown(result.status())) return "unknown " + reason;
+  // At other commands, this code stands for an error of the disk.
+  if (absl::IsUnknown(result.status()) && usage == kLeaderForm) return "unknown " + reason;
   return absl::IsInvalidArgument(result.status()) ? "error " + reason + ". Usage: " + usage
                                                   : "failed " + reason;
 }

@@ -242,7 +242,7 @@ void NodeHost::Core::stopped(absl::Status status) {
   }
   stop_reason_ = std::move(status);
   for (auto& [successor, waiter] : std::exchange(transfer_waiters_, {})) {
-    waiter(to_status(why_not_running()));
+    waiter(absl::UnknownError("this node has stopped during the transfer"));
   }
   for (auto& waiter : std::exchange(stop_waiters_, {})) {
     waiter(stop_reason_);
