@@ -131,11 +131,18 @@ class DelegationScenarioTest : public ::testing::Test {
 
 // --- Appends ---
 
-TEST_F(DelegationScenarioTest, AnAppendTakesOneRoundTripMoreThanAtTheLeader) {
+// The leader's acceptance follows its proposal, and makes a quorum with the follower's own.
+TEST_F(DelegationScenarioTest, AmongThreeAnAppendTakesNoLongerThanAtTheLeader) {
   found(3);
   const Duration at_leader = median_append(1);
   EXPECT_LT(at_leader, 3 * kHop);
-  EXPECT_EQ((median_append(2) - at_leader).count(), (2 * kHop).count());
+  EXPECT_EQ(median_append(2).count(), at_leader.count());
+}
+
+TEST_F(DelegationScenarioTest, AmongFiveAnAppendTakesOneHopMoreThanAtTheLeader) {
+  found(5);
+  const Duration at_leader = median_append(1);
+  EXPECT_EQ((median_append(2) - at_leader).count(), kHop.count());
 }
 
 TEST_F(DelegationScenarioTest, ErrorsArriveAsAtTheLeaderAlsoThroughARoute) {

@@ -100,10 +100,12 @@ struct Propose {
   Duration trust = Duration::zero();  // As in PeerReport.
   // An earlier leader may have settled the first `bound` entries, so no voter can refuse them.
   std::uint32_t bound = 0;
+  // These members get the acceptances too, and count them themselves (ADR 41).
+  std::vector<NodeId> listeners = {};
   friend bool operator==(const Propose&, const Propose&) = default;
   static auto fields(auto& m) {
     return std::tie("propose", m.first, m.coord, m.entries, ", commit {}", m.commits, m.trust,
-                    ", {} bound", m.bound);
+                    ", {} bound", m.bound, ", tell {}", m.listeners);
   }
 };
 

@@ -184,7 +184,7 @@ struct ReplicaOptions {
   // The longest master lease that this node grants. 0: none. Set 0 if its clock may stand still, or
   // be more than 10% off in speed (docs/decorations/master_leases.md).
   Duration lease_max = std::chrono::seconds(10);
-  // Acceptances go to members that learn but do not accept, as well as to the proposer.
+  // While this node leads, acceptances also go to the members that learn but do not accept.
   bool acceptances_to_learners = false;
 };
 

@@ -23,7 +23,10 @@ std::optional<CoordNum> OwnVotes::vote_on(Proposer::Batch& batch) {
     Acceptor::Accepting filler = acceptor_.accept(coord, rejection.round, {batch.entries[place]});
     for (Acceptance& acceptance : filler.accepted) own.accepted.push_back(std::move(acceptance));
   }
-  for (Acceptance& acceptance : own.accepted) hold(std::move(acceptance));
+  for (Acceptance& acceptance : own.accepted) {
+    if (!batch.listeners.empty()) shared_.outbox.send_after_records(batch.listeners, acceptance);
+    hold(std::move(acceptance));
+  }
   return std::nullopt;
 }
 

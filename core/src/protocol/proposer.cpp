@@ -69,6 +69,7 @@ void Proposer::assume(Mandate mandate) {
   lacks_promises_ = false;
   ask_promises_at_ = shared_.now;
   next_ = std::max(mandate_->first(), learner_.applied().next());
+  listened_end_ = RoundNum(0);
   flight_ = RoundRing<Slot>(learner_.applied().next());
   unchosen_ = 0;
   unchosen_bytes_ = 0;
@@ -235,7 +236,28 @@ std::optional<Proposer::Batch> Proposer::next_batch(RoundNum window_end) {
   }
   mandate_->forget_below(next_);
   if (batch.entries.empty()) return std::nullopt;
+  batch.listeners = listening_learners(*batch.electorate);
   return batch;
+}
+
+std::vector<NodeId> Proposer::listening_learners(const Electorate& electorate) const {
+  if (!shared_.options.acceptances_to_learners) return {};
+  std::vector<NodeId> learners = without_self(electorate.members());
+  std::erase_if(learners,
+                [&](NodeId id) { return std::ranges::count(electorate.acceptors(), id) > 0; });
+  return learners;
+}
+
+// Under load the additional messages would cost more than they save.
+void Proposer::let_origin_listen(Batch& batch) {
+  NodeId& origin = flight_.find(batch.first)->on_behalf_of;
+  if (unchosen_ > 1 || origin == NodeId(0) || origin == shared_.options.id) return;
+  const Electorate& electorate = *batch.electorate;
+  const auto bit_of = [&](NodeId id) { return electorate.bit_of(id, electorate.incarnation_of(id)); };
+  if (bit_of(origin) == 0) return;
+  batch.listeners.push_back(origin);
+  // Otherwise it still gets its commit at once, because it may not hear the other acceptors.
+  if (electorate.is_phase2_quorum(bit_of(origin) | bit_of(shared_.options.id))) origin = NodeId(0);
 }
 
 const Proposer::Slot& Proposer::place(RoundNum round, const Append& append,
@@ -283,9 +305,11 @@ void Proposer::send(Batch batch) {
                      shared_.now);
   if (untold_to_ != nullptr && untold_to_ != batch.electorate) flush_commits();
   const bool to_all = shared_.options.acceptances_to_learners;
+  if (!batch.listeners.empty()) listened_end_ = batch.first.plus(batch.entries.size());
   Propose propose;
   propose.coord = mandate_->coord();
   propose.first = batch.first;
+  propose.listeners = std::move(batch.listeners);
   propose.entries = std::move(batch.entries);
   propose.trust = trust();
   propose.bound = batch.bound;

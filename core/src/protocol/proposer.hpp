@@ -82,6 +82,7 @@ class Proposer {
     std::vector<Entry> entries;
     ElectoratePtr electorate;
     std::uint32_t bound = 0;  // An earlier leader may have settled so many of them, from the first on.
+    std::vector<NodeId> listeners = {};  // As in Propose.
   };
   // The bytes a second that it takes from its queue at most; 0: no limit.
   [[nodiscard]] std::uint64_t rate_max() const { return allowance_.rate(); }
@@ -92,6 +93,8 @@ class Proposer {
   // nothing to propose, or promises are missing. The caller lets the own acceptor vote first, then
   // calls send().
   [[nodiscard]] std::optional<Batch> next_batch(RoundNum window_end);
+  // If the only open round was appended for another node, that node becomes a listener of `batch`.
+  void let_origin_listen(Batch& batch);
   // The own voter refuses an entry of a batch: its append fails, and a no-op takes its place.
   void replace_refused(Batch& batch, RoundNum round, const VoteSections& vote);
   // The commits so far ride along.
@@ -120,7 +123,8 @@ class Proposer {
   void on(NodeId from, Incarnation incarnation, const Echo& echo);
   // How long followers may trust this leader: no longer than until it would resign.
   [[nodiscard]] Duration trust() const;
-  [[nodiscard]] RoundNum next_round() const { return next_; }
+  // A listener may apply a round below this one before the leader knows that it is chosen.
+  [[nodiscard]] RoundNum listened_end() const { return leads() ? listened_end_ : RoundNum(0); }
   // When `round` was first proposed under this mandate; now where it was not.
   [[nodiscard]] Timestamp sent_at(RoundNum round) const {
     const Slot* slot = flight_.find(round);
@@ -167,6 +171,7 @@ class Proposer {
   // When a quorum last answered and, if proposals are open, when they last made progress.
   [[nodiscard]] Timestamp worked_at() const;
   void count_echo(NodeId from, Incarnation incarnation);
+  [[nodiscard]] std::vector<NodeId> listening_learners(const Electorate& electorate) const;
   [[nodiscard]] std::vector<NodeId> without_self(const std::vector<NodeId>& ids) const;
 
   Shared& shared_;
@@ -183,6 +188,7 @@ class Proposer {
   Timestamp ask_promises_at_;       // When to ask for them again.
   RoundNum next_ = RoundNum(1);     // The lowest round that was not proposed under this mandate.
   RoundNum settle_to_;
+  RoundNum listened_end_;
   RoundRing<Slot> flight_;
   std::size_t unchosen_ = 0;
   std::uint64_t unchosen_bytes_ = 0;

@@ -111,6 +111,7 @@ void Proposer::resend() {
       }
     }
     if (propose.entries.empty()) break;
+    propose.listeners = listening_learners(*electorate);
     std::vector<NodeId> to = without_self(electorate->ids(electorate->all() & ~everywhere));
     std::erase_if(to, [&](NodeId acceptor) {
       const bool waits = is_large && !peers_.is_drained(acceptor, sent_at);

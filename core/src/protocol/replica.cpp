@@ -95,8 +95,7 @@ Replica::Implementation::Implementation(const ReplicaOptions& options, StateMach
       window_(shared_, state, electorates_, learner_),
       commits_(shared_, voter, acceptor_, learner_, proposer_, fetcher_, strangers_, violations_),
       own_votes_(shared_, acceptor_, proposer_, violations_),
-      intake_(shared_, electorates_, learner_, participant_, sources_, proposer_),
-      witness_(options.id) {
+      intake_(shared_, electorates_, learner_, participant_, sources_, proposer_) {
   replay(std::move(recovered));
   fetcher_.heard();
   founding_.start();

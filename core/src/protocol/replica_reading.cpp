@@ -20,10 +20,8 @@ AppendError has_no_leases() {
 }  // namespace
 
 void Replica::Implementation::on(const Read& read) {
-  // Members that count acceptances themselves can apply an entry before the leader knows that it is
-  // chosen.
-  const bool learners_count = shared_.options.acceptances_to_learners && proposer_.leads() &&
-                              !SYNOD_MUTANT("lease-read-ignores-learners");
+  const RoundNum lease_from =
+      SYNOD_MUTANT("lease-read-ignores-learners") ? RoundNum() : proposer_.listened_end();
   AppendError error{.fate = Fate::kDidNotHappen};
   if (shared_.is_shut_down) {
     error.kind = AppendErrorKind::kShutDown;
@@ -32,7 +30,7 @@ void Replica::Implementation::on(const Read& read) {
     error.detail = ejected_;
   } else if (read.only_by_lease && read.lease <= Duration::zero()) {
     error = has_no_leases();
-  } else if (reads_.begin(read, learners_count ? proposer_.next_round() : RoundNum())) {
+  } else if (reads_.begin(read, lease_from)) {
     return lease_.want(read.lease);
   } else {
     error.kind = AppendErrorKind::kOverloaded;
@@ -75,10 +73,10 @@ bool Replica::Implementation::may_read_alone(Timestamp now) const {
          proposer_.mandate().finds_free(*electorate, next);
 }
 
-// Only a stepped Read renews the lease, or waits for rounds that learners may have applied.
+// Only a stepped Read renews the lease, or waits for rounds that listeners may have applied.
 bool Replica::Implementation::may_read_at_once(Timestamp now, Duration lease) const {
-  return lease_.needs_no_request(lease, now) && !shared_.options.acceptances_to_learners &&
-         !violations_.any() && learner_.has_state() && may_read_alone(now);
+  return lease_.needs_no_request(lease, now) && !violations_.any() && learner_.has_state() &&
+         learner_.applied().next() >= proposer_.listened_end() && may_read_alone(now);
 }
 
 void Replica::Implementation::settle_reads() {

@@ -126,9 +126,8 @@ void Replica::Implementation::on(From from, const Propose& propose) {
   if (propose.entries.empty()) return;
   const std::uint64_t ahead = shared_.options.limits.accepted_ahead_max;
   const RoundNum last = propose.first.plus(propose.entries.size() - 1);
-  if (shared_.options.acceptances_to_learners) {
-    witness_.saw(propose, learner_.applied(), ahead);
-  }
+  const bool listens = std::ranges::count(propose.listeners, shared_.options.id) > 0;
+  if (listens) witness_.saw(propose, learner_.applied(), ahead);
   if (!may_vote()) return;
   Acceptor::Accepting answer = acceptor_.accept(propose.coord, propose.first, propose.entries, propose.bound);
   if (!answer.violation.empty()) return violations_.report_contradiction(answer.violation);
@@ -144,7 +143,9 @@ void Replica::Implementation::on(From from, const Propose& propose) {
     }
   }
   for (Acceptance& acceptance : answer.accepted) {
-    shared_.outbox.send_after_records(listeners_of(from.first, shared_.options, electorates_),
+    // A repeated proposal writes nothing, so no Written would follow.
+    if (listens && shared_.outbox.has_records()) own_votes_.hold(acceptance);
+    shared_.outbox.send_after_records(counters_of(propose, shared_.options.id),
                                       std::move(acceptance));
   }
   for (Rejection& rejection : answer.rejected) {
@@ -291,6 +292,8 @@ void Replica::Implementation::propose() {
   // A change of members or memories binds once the rounds before it are settled.
   proposer_.settle_up_to(electorates_.last_change().previous());
   while (std::optional<Proposer::Batch> batch = proposer_.next_batch(window_.last())) {
+    // A read by the lease would have to wait for that round.
+    if (!lease_.is_wanted()) proposer_.let_origin_listen(*batch);
     if (const auto rival = own_votes_.vote_on(*batch)) resign(*rival, AppendErrorKind::kLost);
     if (!proposer_.leads() || violations_.any()) return;
     const RoundNum last = batch->first.plus(batch->entries.size() - 1);
@@ -311,13 +314,14 @@ void Replica::Implementation::count_own_votes(std::uint64_t sequence) {
 }
 
 void Replica::Implementation::on(From from, const Acceptance& acceptance) {
-  shared_.pace.answered(Pace::Question::kAcceptance, acceptance.coord, acceptance.first,
-                        acceptance.count, from.first, from.second, shared_.now);
-  shared_.outbox.event(VoteReceived{from.first, true, acceptance.coord, acceptance.first,
-                                    acceptance.vote, proposer_.sent_at(acceptance.first)});
   std::vector<PlacedEntry> chosen;
-  proposer_.on(from.first, from.second, acceptance, chosen);
-  if (shared_.options.acceptances_to_learners) {
+  if (acceptance.coord.proposer == shared_.options.id) {
+    shared_.pace.answered(Pace::Question::kAcceptance, acceptance.coord, acceptance.first,
+                          acceptance.count, from.first, from.second, shared_.now);
+    shared_.outbox.event(VoteReceived{from.first, true, acceptance.coord, acceptance.first,
+                                      acceptance.vote, proposer_.sent_at(acceptance.first)});
+    proposer_.on(from.first, from.second, acceptance, chosen);
+  } else {
     witness_.on(from.first, from.second, acceptance, electorates_, chosen);
   }
   if (chosen.empty()) return;

@@ -1,38 +1,35 @@
-// Learning from acceptances directly, where acceptors send them to the learners as well: one message
-// delay less, and no need of the proposer's word (`ReplicaOptions::acceptances_to_learners`).
+// A listener counts the acceptances itself: it learns an entry one message delay earlier than by
+// the leader's commit (ADR 41).
 #pragma once
 
 #include <algorithm>
 #include <vector>
 
 #include <synod/message.hpp>
-#include <synod/replica.hpp>
 
+#include "base/add_once.hpp"
 #include "base/mutants.hpp"
 #include "protocol/electorates.hpp"
 #include "protocol/round_ring.hpp"
 
 namespace synod {
 
-// The nodes that hear of this node's acceptance.
-[[nodiscard]] inline std::vector<NodeId> listeners_of(NodeId proposer,
-                                                      const ReplicaOptions& options,
-                                                      const Electorates& electorates) {
-  std::vector<NodeId> listeners{proposer};
-  if (!options.acceptances_to_learners || electorates.newest() == nullptr) return listeners;
-  for (const Member& member : electorates.newest()->cluster()->members) {
-    const bool is_another = member.id != proposer && member.id != options.id;
-    if (is_another && member.roles.learn && !member.roles.accept) listeners.push_back(member.id);
+// The nodes that get this node's acceptance of `propose`.
+[[nodiscard]] inline std::vector<NodeId> counters_of(const Propose& propose, NodeId self) {
+  std::vector<NodeId> counters;
+  counters.reserve(propose.listeners.size() + 1);
+  for (const NodeId listener : propose.listeners) {
+    if (listener != self) add_once(counters, listener);
   }
-  return listeners;
+  add_once(counters, propose.coord.proposer);
+  return counters;
 }
 
 // Counts, for each round, the acceptors of the entry that a Propose showed. Bounded by what its
 // owner lets in.
 class Witness {
  public:
-  explicit Witness(NodeId self) : self_(self) {}
-
+  // Requires: `propose` names this node as a listener. A leader with a lease relies on that.
   void saw(const Propose& propose, RoundNum applied, std::uint64_t ahead_max) {
     RoundNum round = propose.first;
     for (const Entry& entry : propose.entries) {
@@ -49,10 +46,7 @@ class Witness {
          round = round.next()) {
       Seen* seen = seen_.find(round);
       const ElectoratePtr& electorate = electorates.at(round);
-      // A leader with a lease expects only non-acceptors to count, and only if it showed them the
-      // entry.
       if (seen != nullptr && electorate != nullptr &&
-          std::ranges::count(electorate->acceptors(), self_) == 0 &&
           (seen->coord == acceptance.coord || SYNOD_MUTANT("learner-counts-any-number"))) {
         seen->accepted |= electorate->bit_of(from, incarnation);
         if (electorate->is_phase2_quorum(seen->accepted) ||
@@ -78,7 +72,6 @@ class Witness {
     if (seen == nullptr || seen->coord < coord) seen_.put(round, {coord, entry, 0});
   }
 
-  NodeId self_;
   RoundRing<Seen> seen_;
 };
 

@@ -236,6 +236,8 @@ void Commands::append(const Words& words, Actor& actor) {
   append.rounds = range_of(value_of(words, "round"));
   const std::string within = value_of(words, "within");
   if (!within.empty()) append.deadline = stage_->now().after(duration_of(within));
+  const std::string origin = value_of(words, "for");
+  if (!origin.empty()) append.on_behalf_of = node_called(origin.front());
   const auto says = [&](const char* word) {
     return std::find(words.begin() + 3, words.end(), word) != words.end();
   };
@@ -280,6 +282,8 @@ void Commands::expect_applied(const std::string& line, Actor& actor) {
 // expect A standing=leading participation=active applied=r3
 void Commands::expect_view(const Words& words, Actor& actor) {
   const ReplicaView view = actor.replica().view();
+  const bool reads_at_once =
+      actor.replica().may_read_at_once(stage_->now(), std::chrono::seconds(1));
   const auto node = [](NodeId id) {
     return id == NodeId() ? "none" : std::string(1, letter_of(id));
   };
@@ -294,6 +298,7 @@ void Commands::expect_view(const Words& words, Actor& actor) {
                               : key == "promised"      ? "c" + to_string(view.promised)
                               : key == "leader"        ? node(view.leader.id())
                               : key == "lease"         ? (view.has_lease ? "yes" : "no")
+                              : key == "reads-at-once" ? (reads_at_once ? "yes" : "no")
                               : key == "via"           ? node(view.leader.via)
                               : key == "mandate"       ? "c" + to_string(view.mandate)
                                                        : "unknown word";
