@@ -258,8 +258,8 @@ class Node {
   // Asks the leader, which may be another node, to hand over to `successor`: void(absl::Status), Ok
   // when that node leads. The leader resigns only if the successor answers, has caught up and
   // reaches a quorum. Otherwise the call fails with the reason, after at most three times
-  // NodeOptions::quorum_timeout, or longer if the disks are slow. If the leader was asked, the code
-  // is kUnknown: the transfer may still happen in the next few seconds.
+  // NodeOptions::quorum_timeout, or longer if the disks are slow. If the leader was asked, or this
+  // node stops meanwhile, the code is kUnknown: the transfer may still happen for as long again.
   template <class Token>
   auto async_transfer_leadership(NodeId successor, Token&& token) {
     return begin<absl::Status>(std::forward<Token>(token),

@@ -53,7 +53,7 @@ struct Append {
   Importance importance = Importance::kGainLeadership;
   RoundRange rounds;
   Timestamp deadline = Timestamp::max();
-  // The node that the entry came from, which learns of the commit at once; 0: none.
+  // The node that delegated the entry: it gets the commit at once, or the acceptances. 0: none.
   NodeId on_behalf_of;
 };
 // Answered by ReadReady or ReadFailed with the same ticket.

@@ -250,14 +250,15 @@ std::vector<NodeId> Proposer::listening_learners(const Electorate& electorate) c
 
 // Under load the additional messages would cost more than they save.
 void Proposer::let_origin_listen(Batch& batch) {
-  NodeId& origin = flight_.find(batch.first)->on_behalf_of;
+  Slot& slot = *flight_.find(batch.first);
+  const NodeId origin = slot.tell_at_once;
   if (unchosen_ > 1 || origin == NodeId(0) || origin == shared_.options.id) return;
-  const Electorate& electorate = *batch.electorate;
-  const auto bit_of = [&](NodeId id) { return electorate.bit_of(id, electorate.incarnation_of(id)); };
+  const Electorate& voters = *batch.electorate;
+  const auto bit_of = [&](NodeId id) { return voters.bit_of(id, voters.incarnation_of(id)); };
   if (bit_of(origin) == 0) return;
   batch.listeners.push_back(origin);
-  // Otherwise it still gets its commit at once, because it may not hear the other acceptors.
-  if (electorate.is_phase2_quorum(bit_of(origin) | bit_of(shared_.options.id))) origin = NodeId(0);
+  // The listener may not hear the other acceptors. If the two are a quorum, it does not need them.
+  if (voters.is_phase2_quorum(bit_of(origin) | bit_of(shared_.options.id))) slot.tell_at_once = {};
 }
 
 const Proposer::Slot& Proposer::place(RoundNum round, const Append& append,
@@ -267,7 +268,7 @@ const Proposer::Slot& Proposer::place(RoundNum round, const Append& append,
                                          .electorate = electorate,
                                          .appended_here = mandate_->forced(round) == nullptr,
                                          .bound = round < mandate_->forced_end(),
-                                         .on_behalf_of = append.on_behalf_of,
+                                         .tell_at_once = append.on_behalf_of,
                                          .sent_at = shared_.now,
                                          .asked_at = shared_.now,
                                          .rejections = {}});
@@ -421,6 +422,8 @@ void Proposer::settled(const PlacedEntry& placed) {
   if (slot == nullptr || slot->chosen) return;
   close(*slot);
   if (unchosen_ == 0) resend_at_ = Timestamp::max();
+  // A listener has counted faster. The other nodes still wait for the commit.
+  if (placed.coord == coord()) tell(placed.round, *slot);
   if (slot->entry.id == placed.entry.id || !slot->appended_here) return;
   SYNOD_MARK("proposer.round-lost-to-another-entry");
   const auto is_another_attempt = [slot](const Entry& entry) { return entry.id == slot->entry.id; };

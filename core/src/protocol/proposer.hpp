@@ -141,7 +141,7 @@ class Proposer {
     bool chosen = false;
     bool appended_here = false;
     bool bound = false;  // An earlier leader may have settled it.
-    NodeId on_behalf_of;
+    NodeId tell_at_once;  // This node gets the commit without delay; 0: none.
     Timestamp sent_at;   // First.
     Timestamp asked_at;  // Last.
     std::vector<Refusal> rejections;

@@ -30,10 +30,10 @@ void Proposer::tell(RoundNum round, const Slot& slot) {
     commit.entries.push_back({round, coord, slot.entry});
     shared_.outbox.send(without_self(slot.electorate->ids(without)), std::move(commit));
   }
-  if (slot.on_behalf_of != NodeId(0) && slot.on_behalf_of != shared_.options.id &&
-      std::find(told_at_once_.begin(), told_at_once_.end(), slot.on_behalf_of) ==
+  if (slot.tell_at_once != NodeId(0) && slot.tell_at_once != shared_.options.id &&
+      std::find(told_at_once_.begin(), told_at_once_.end(), slot.tell_at_once) ==
           told_at_once_.end()) {
-    told_at_once_.push_back(slot.on_behalf_of);
+    told_at_once_.push_back(slot.tell_at_once);
   }
   tell_by_ = std::min(tell_by_, shared_.now.after(shared_.options.commit_delay));
 }

@@ -127,7 +127,7 @@ void Replica::Implementation::on(From from, const Propose& propose) {
   const std::uint64_t ahead = shared_.options.limits.accepted_ahead_max;
   const RoundNum last = propose.first.plus(propose.entries.size() - 1);
   const bool listens = std::ranges::count(propose.listeners, shared_.options.id) > 0;
-  if (listens) witness_.saw(propose, learner_.applied(), ahead);
+  if (listens) witness_.saw(propose, learner_.applied(), shared_.options.limits);
   if (!may_vote()) return;
   Acceptor::Accepting answer = acceptor_.accept(propose.coord, propose.first, propose.entries, propose.bound);
   if (!answer.violation.empty()) return violations_.report_contradiction(answer.violation);
@@ -145,7 +145,7 @@ void Replica::Implementation::on(From from, const Propose& propose) {
   for (Acceptance& acceptance : answer.accepted) {
     // A repeated proposal writes nothing, so no Written would follow.
     if (listens && shared_.outbox.has_records()) own_votes_.hold(acceptance);
-    shared_.outbox.send_after_records(counters_of(propose, shared_.options.id),
+    shared_.outbox.send_after_records(recipients_of(propose, shared_.options),
                                       std::move(acceptance));
   }
   for (Rejection& rejection : answer.rejected) {

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include <synod/message.hpp>
+#include <synod/replica.hpp>
 
 #include "base/add_once.hpp"
 #include "base/mutants.hpp"
@@ -14,27 +15,31 @@
 
 namespace synod {
 
-// The nodes that get this node's acceptance of `propose`.
-[[nodiscard]] inline std::vector<NodeId> counters_of(const Propose& propose, NodeId self) {
-  std::vector<NodeId> counters;
-  counters.reserve(propose.listeners.size() + 1);
-  for (const NodeId listener : propose.listeners) {
-    if (listener != self) add_once(counters, listener);
+// The nodes that get this node's acceptance of `propose`. Only a hostile list is longer than the
+// cluster can be.
+[[nodiscard]] inline std::vector<NodeId> recipients_of(const Propose& propose,
+                                                       const ReplicaOptions& options) {
+  std::vector<NodeId> recipients;
+  if (propose.listeners.size() <= options.limits.members_max) {
+    for (const NodeId listener : propose.listeners) {
+      if (listener != options.id) add_once(recipients, listener);
+    }
   }
-  add_once(counters, propose.coord.proposer);
-  return counters;
+  add_once(recipients, propose.coord.proposer);
+  return recipients;
 }
 
-// Counts, for each round, the acceptors of the entry that a Propose showed. Bounded by what its
-// owner lets in.
+// Counts, for each round, the acceptors of the entry that a Propose showed. It passes over entries
+// that exceed the limits: the leader's commit tells the node of those.
 class Witness {
  public:
   // Requires: `propose` names this node as a listener. A leader with a lease relies on that.
-  void saw(const Propose& propose, RoundNum applied, std::uint64_t ahead_max) {
+  void saw(const Propose& propose, RoundNum applied, const Limits& limits) {
     RoundNum round = propose.first;
     for (const Entry& entry : propose.entries) {
-      const bool useful = round > applied && round.above(applied) <= ahead_max;
-      if (useful) consider(round, propose.coord, entry);
+      const bool useful = round > applied && round.above(applied) <= limits.accepted_ahead_max;
+      const bool fits = bytes_ + entry.payload.size() <= limits.ahead_bytes_max;
+      if (useful && fits) consider(round, propose.coord, entry);
       round = round.next();
     }
   }
@@ -57,7 +62,12 @@ class Witness {
     }
   }
 
-  void forget_applied(RoundNum applied) { seen_.drop_below(applied.next()); }
+  void forget_applied(RoundNum applied) {
+    for (RoundNum at = seen_.first(); at <= applied && at < seen_.end(); at = at.next()) {
+      if (const Seen* const seen = seen_.find(at)) bytes_ -= seen->entry.payload.size();
+    }
+    seen_.drop_below(applied.next());
+  }
 
  private:
   struct Seen {
@@ -69,10 +79,14 @@ class Witness {
   void consider(RoundNum round, CoordNum coord, const Entry& entry) {
     if (round < seen_.first()) return;
     const Seen* const seen = seen_.find(round);
-    if (seen == nullptr || seen->coord < coord) seen_.put(round, {coord, entry, 0});
+    if (seen != nullptr && seen->coord >= coord) return;
+    if (seen != nullptr) bytes_ -= seen->entry.payload.size();
+    bytes_ += entry.payload.size();
+    seen_.put(round, {coord, entry, 0});
   }
 
   RoundRing<Seen> seen_;
+  std::uint64_t bytes_ = 0;  // Of their payloads.
 };
 
 }  // namespace synod

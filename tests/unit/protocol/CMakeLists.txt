@@ -47,6 +47,7 @@ synod_add_test(synod_unit_protocol LABEL unit
     succession_test.cpp
     support.cpp
     violations_test.cpp
+    witness_test.cpp
   DEPENDS synod::protocol)
 
 # By itself, because it counts every allocation of the program.

@@ -124,7 +124,7 @@ enum class Fault : std::uint8_t {
   kReservations,           // Appends name the rounds in which they may take effect.
   kFlexibleQuorums,        // The cluster is founded with quorums other than majorities.
   kLearner,                // One more founder only learns.
-  kAcceptancesToLearners,  // The same, and most nodes send it their acceptances.
+  kAcceptancesToLearners,  // The same, and most leaders name it as a listener.
   kEject,                  // A node drops its state.
 };
 inline constexpr std::size_t kFaultCount = static_cast<std::size_t>(Fault::kEject) + 1;
