@@ -46,6 +46,12 @@ AcceptorSet Electorate::bit_of(NodeId id, Incarnation incarnation) const {
   return 0;
 }
 
+std::vector<NodeId> Electorate::non_acceptors() const {
+  std::vector<NodeId> others = members_;
+  std::erase_if(others, [this](NodeId id) { return std::ranges::count(acceptors_, id) > 0; });
+  return others;
+}
+
 Incarnation Electorate::incarnation_of(NodeId id) const {
   for (std::size_t i = 0; i < members_.size(); ++i) {
     if (members_[i] == id) return memories_[i];

@@ -28,6 +28,8 @@ class Electorate {
   // The bit of the acceptor `id` with the memory `incarnation`; empty where that memory does not
   // count, or `id` is no acceptor.
   [[nodiscard]] AcceptorSet bit_of(NodeId id, Incarnation incarnation) const;
+  // The same with the memory that counts.
+  [[nodiscard]] AcceptorSet bit_of(NodeId id) const { return bit_of(id, incarnation_of(id)); }
   [[nodiscard]] bool is_phase1_quorum(AcceptorSet set) const {
     return weight(set) + (SYNOD_MUTANT("quorum-minus-one-phase1") ? 1 : 0) >= phase1_;
   }
@@ -47,6 +49,7 @@ class Electorate {
 
   [[nodiscard]] const std::vector<NodeId>& acceptors() const { return acceptors_; }
   [[nodiscard]] const std::vector<NodeId>& members() const { return members_; }
+  [[nodiscard]] std::vector<NodeId> non_acceptors() const;
   [[nodiscard]] bool has_member(NodeId id) const { return cluster_->find(id) != nullptr; }
   [[nodiscard]] Incarnation incarnation_of(NodeId id) const;
   // The acceptors in `set`, by ascending id.

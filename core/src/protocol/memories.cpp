@@ -36,7 +36,7 @@ bool Memories::is_absent(NodeId voter) const {
 AcceptorSet Memories::absent_in(const Electorate& electorate) const {
   AcceptorSet absent = 0;
   for (const NodeId voter : electorate.acceptors()) {
-    if (is_absent(voter)) absent |= electorate.bit_of(voter, electorate.incarnation_of(voter));
+    if (is_absent(voter)) absent |= electorate.bit_of(voter);
   }
   return absent;
 }

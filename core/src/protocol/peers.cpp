@@ -94,8 +94,7 @@ AcceptorSet Peers::heard_since(Timestamp since, const Electorate& electorate) co
 bool Peers::heard_quorums(Timestamp since, bool has_mandate, NodeId without) const {
   const ElectoratePtr& electorate = electorates_.newest();
   if (electorate == nullptr) return false;
-  const AcceptorSet heard = heard_since(since, *electorate) &
-                            ~electorate->bit_of(without, electorate->incarnation_of(without));
+  const AcceptorSet heard = heard_since(since, *electorate) & ~electorate->bit_of(without);
   return (has_mandate || electorate->is_phase1_quorum(heard)) &&
          electorate->is_phase2_quorum(heard);
 }

@@ -242,10 +242,7 @@ std::optional<Proposer::Batch> Proposer::next_batch(RoundNum window_end) {
 
 std::vector<NodeId> Proposer::listening_learners(const Electorate& electorate) const {
   if (!shared_.options.acceptances_to_learners) return {};
-  std::vector<NodeId> learners = without_self(electorate.members());
-  std::erase_if(learners,
-                [&](NodeId id) { return std::ranges::count(electorate.acceptors(), id) > 0; });
-  return learners;
+  return without_self(electorate.non_acceptors());
 }
 
 // Under load the additional messages would cost more than they save.
@@ -254,11 +251,11 @@ void Proposer::let_origin_listen(Batch& batch) {
   const NodeId origin = slot.tell_at_once;
   if (unchosen_ > 1 || origin == NodeId(0) || origin == shared_.options.id) return;
   const Electorate& voters = *batch.electorate;
-  const auto bit_of = [&](NodeId id) { return voters.bit_of(id, voters.incarnation_of(id)); };
-  if (bit_of(origin) == 0) return;
+  if (voters.bit_of(origin) == 0) return;
   batch.listeners.push_back(origin);
   // The listener may not hear the other acceptors. If the two are a quorum, it does not need them.
-  if (voters.is_phase2_quorum(bit_of(origin) | bit_of(shared_.options.id))) slot.tell_at_once = {};
+  const AcceptorSet both = voters.bit_of(origin) | voters.bit_of(shared_.options.id);
+  if (voters.is_phase2_quorum(both)) slot.tell_at_once = {};
 }
 
 const Proposer::Slot& Proposer::place(RoundNum round, const Append& append,

@@ -30,10 +30,8 @@ void Proposer::tell(RoundNum round, const Slot& slot) {
     commit.entries.push_back({round, coord, slot.entry});
     shared_.outbox.send(without_self(slot.electorate->ids(without)), std::move(commit));
   }
-  if (slot.tell_at_once != NodeId(0) && slot.tell_at_once != shared_.options.id &&
-      std::find(told_at_once_.begin(), told_at_once_.end(), slot.tell_at_once) ==
-          told_at_once_.end()) {
-    told_at_once_.push_back(slot.tell_at_once);
+  if (slot.tell_at_once != NodeId(0) && slot.tell_at_once != shared_.options.id) {
+    add_once(told_at_once_, slot.tell_at_once);
   }
   tell_by_ = std::min(tell_by_, shared_.now.after(shared_.options.commit_delay));
 }
@@ -54,15 +52,9 @@ void Proposer::flush_commits() {
   if (untold_to_ == nullptr) return;
   const ElectoratePtr electorate = std::exchange(untold_to_, nullptr);
   if (!untold_whole_.empty()) {
-    std::vector<NodeId> others;
-    for (const NodeId id : without_self(electorate->members())) {
-      const auto& acceptors = electorate->acceptors();
-      const bool accepts = std::find(acceptors.begin(), acceptors.end(), id) != acceptors.end();
-      if (!accepts) others.push_back(id);
-    }
     Commit commit;
     commit.entries = std::exchange(untold_whole_, {});
-    shared_.outbox.send(std::move(others), std::move(commit));
+    shared_.outbox.send(without_self(electorate->non_acceptors()), std::move(commit));
   }
   if (untold_.empty()) return;
   Commit commit;
