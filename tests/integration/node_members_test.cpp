@@ -90,6 +90,16 @@ NodeOptions first(const std::vector<Member>& members) {
   return options;
 }
 
+TEST(NodeMembers, AQuorumDoesNotFoundAClusterWhoseMembersCanChange) {
+  Threads threads;
+  const std::vector<Member> members = members_on_free_ports(1);
+  NodeOptions options = first(members);
+  options.found_by_quorum = true;
+  Node<Registry> node(threads.io, std::move(options), tcp(members[0].address), memory());
+  const absl::Status started = node.async_start(asio::use_future).get();
+  EXPECT_NE(started.message().find("found_by_quorum needs fixed members"), std::string::npos) << started;
+}
+
 // A cluster of one has grown to three, and the first node's disk is lost. Started as at first, it would
 // found another cluster.
 TEST(NodeMembers, AFounderWhoseClusterGrewFoundsNoSecondOne) {

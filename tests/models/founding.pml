@@ -9,7 +9,7 @@
  * Settings: WIPES, how many disks are lost in all (2).
  *
  * Ways to break it:
- *   MAJORITY          two founders are enough for both phases.
+ *   MAJORITY          two founders are enough for both phases (found_by_quorum). Safe with WIPES=0.
  *   ACCEPTED_IGNORED  a bidder proposes its own map whatever it hears.
  *   WIPES=3           no founder needs to have its memory.
  *

@@ -70,6 +70,7 @@ RUNS = (
     _run("founding", "two of three are wiped", SAFE, "", 796007),
     _run("founding", "new memories vote", REACHED, "REACH_VOTE_OF_A_NEW_MEMORY"),
     _run("founding", "a majority founds", BROKEN, "MAJORITY WIPES=1"),
+    _run("founding", "a majority founds, no disk is lost", SAFE, "MAJORITY WIPES=0", 12485),
     _run("founding", "what was accepted is ignored", BROKEN, "ACCEPTED_IGNORED WIPES=0"),
     _run("founding", "all are wiped", BROKEN, "WIPES=3"),
 

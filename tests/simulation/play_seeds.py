@@ -41,6 +41,8 @@ FIXED = (
     (30, ["--cluster", "4:3/2", "--entries", "300", "--decorations"]),
     (30, ["--cluster", "5:4/2", "--entries", "300"]),
     (30, ["--cluster", "5:2/4", "--entries", "300", "--decorations"]),
+    # Acceptors, proposers and a learner apart, founded by a quorum.
+    (150, ["--nodes", "3", "--entries", "100", "--roles"]),
     # As many rounds at once as a state has by default.
     (300, ["--nodes", "3", "--entries", "150", "--concurrency", "1024"]),
     # After it a run has nothing more to show, so the others hardly ever draw it.

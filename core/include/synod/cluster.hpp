@@ -57,6 +57,8 @@ struct Cluster {
   QuorumPolicy policy;
 
   [[nodiscard]] const Member* find(NodeId id) const;
+  // Whether the acceptors among `ids` are a quorum in both phases.
+  [[nodiscard]] bool has_quorums(const std::vector<NodeId>& ids) const;
   friend bool operator==(const Cluster&, const Cluster&) = default;
   static auto fields(auto& m) { return std::tie(m.members, m.policy); }
 };
@@ -84,7 +86,8 @@ struct GenesisMap {
 
   [[nodiscard]] Cluster cluster() const;
   [[nodiscard]] Incarnation incarnation_of(NodeId id) const;  // 0 where it is no member.
-  // Whether it has an incarnation for each member. The terms of a founding are a map that has none.
+  // Whether the acceptors that have an incarnation form both quorums. The terms of a founding are a
+  // map without any incarnation.
   [[nodiscard]] bool is_complete() const;
   friend bool operator==(const GenesisMap&, const GenesisMap&) = default;
   static auto fields(auto& m) { return std::tie(m.members, m.policy, m.origins_max, m.survivor); }

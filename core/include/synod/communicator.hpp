@@ -72,6 +72,8 @@ class Communicator {
   [[nodiscard]] virtual std::string address_refusal(const std::string& /*address*/) const {
     return {};
   }
+  // Whether several nodes can listen at one address. If not, such a list of members is refused.
+  [[nodiscard]] virtual bool shares_addresses() const { return false; }
   // Nothing is received after it, nothing more is sent.
   virtual void stop() = 0;
 };

@@ -43,6 +43,11 @@ struct NodeOptions {
   // by mistake, founds nothing. Remove it once the cluster has grown: if the node then loses its
   // directory, it could found a second cluster.
   bool found_alone = false;
+  // Set this at all members to found the cluster as soon as a quorum of the acceptors runs. The other
+  // members join when they start, and those that do not accept need no durable storage. The risk: if a
+  // quorum of the acceptors has empty directories and hears no other member during `founding_delay`, it
+  // founds a second cluster. The state must not change the members. See docs/how-to/roles.md.
+  bool found_by_quorum = false;
   // How long a node with `members` and an empty directory listens before it takes part in a founding.
   // Its cluster may exist already: then members call the node, or its `peers` answer. Tests may set 0.
   Duration founding_delay = std::chrono::seconds(3);

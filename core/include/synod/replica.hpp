@@ -154,6 +154,8 @@ struct ReplicaOptions {
   std::vector<NodeId> peers;
   // Must be set for a cluster of one to start: otherwise a typing error would found one.
   bool found_alone = false;
+  // A quorum of the acceptors founds the cluster, instead of all founders (ADR 42).
+  bool found_by_quorum = false;
   // How long a founder listens for members of an existing cluster before it votes for a new one.
   Duration founding_delay = std::chrono::seconds(3);
   std::uint64_t origins_max = 4096;  // For the genesis map.

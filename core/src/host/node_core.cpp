@@ -212,6 +212,9 @@ absl::Status NodeHost::Core::build() {
   if (!communicator.ok()) {
     return communicator.status();
   }
+  if (const std::string wrong = refusal_of(options_, **communicator, *state_); !wrong.empty()) {
+    return absl::InvalidArgumentError(wrong);
+  }
   auto storage = make_storage_(context);
   if (!storage.ok()) {
     return storage.status();

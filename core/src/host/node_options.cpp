@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include <synod/communicator.hpp>
+
 #include "host/system_seed.hpp"
 
 namespace synod {
@@ -57,6 +59,18 @@ std::string refusal_of(const NodeOptions& options) {
            ". To found a cluster, list all founders, including this node. To join a cluster, leave `members` "
            "empty and set `peers`";
   }
+  constexpr std::uint32_t kFoundersMax = 64;  // As many as may be members later.
+  return refusal(Cluster{options.members, options.policy},
+                 std::min(options.limits.members_max, kFoundersMax));
+}
+
+std::string refusal_of(const NodeOptions& options, const Communicator& communicator,
+                       const StateMachine& state) {
+  if (options.found_by_quorum && state.may_change_members()) {
+    return "NodeOptions::found_by_quorum needs fixed members, but this state can change them: "
+           "leave the option off, found the cluster with the nodes that run, and add the others later";
+  }
+  if (communicator.shares_addresses()) return {};
   std::vector<std::string> addresses;
   for (const Member& member : options.members) {
     const bool is_taken = std::ranges::find(addresses, member.address) != addresses.end();
@@ -65,9 +79,7 @@ std::string refusal_of(const NodeOptions& options) {
     }
     addresses.push_back(member.address);
   }
-  constexpr std::uint32_t kFoundersMax = 64;  // As many as may be members later.
-  return refusal(Cluster{options.members, options.policy},
-                 std::min(options.limits.members_max, kFoundersMax));
+  return {};
 }
 
 RunnerOptions runner_options_of(const NodeOptions& options) {
@@ -85,6 +97,7 @@ RunnerOptions runner_options_of(const NodeOptions& options) {
     replica.peers.push_back(peer.id);
   }
   replica.found_alone = options.found_alone;
+  replica.found_by_quorum = options.found_by_quorum;
   replica.founding_delay = options.founding_delay;
   replica.origins_max = options.origins_max;
   replica.seed = system_seed();

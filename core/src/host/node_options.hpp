@@ -11,6 +11,10 @@ namespace synod {
 // Why a node cannot run with these options; empty if it can.
 [[nodiscard]] std::string refusal_of(const NodeOptions& options);
 
+// Why these options do not fit this communicator or this state; empty if they do.
+[[nodiscard]] std::string refusal_of(const NodeOptions& options, const Communicator& communicator,
+                                     const StateMachine& state);
+
 [[nodiscard]] RunnerOptions runner_options_of(const NodeOptions& options);
 
 }  // namespace synod

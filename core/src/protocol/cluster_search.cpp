@@ -4,11 +4,12 @@
 
 #include "base/add_once.hpp"
 #include "base/mutants.hpp"
+#include "protocol/founders_vote.hpp"
 
 namespace synod {
 
-ClusterSearch::ClusterSearch(Shared& shared) : shared_(shared) {
-  for (const Member& founder : shared_.options.founders.members) places_.push_back(founder.id);
+ClusterSearch::ClusterSearch(Shared& shared)
+    : shared_(shared), places_(voting_founders(shared.options)) {
   for (const NodeId peer : shared_.options.peers) add_once(places_, peer);
 }
 
@@ -19,8 +20,10 @@ bool ClusterSearch::heard(const Speaker& speaker, const GenesisNote& note) {
   const bool counts = speaker.reached || speaker.cluster == shared_.options.founded ||
                       SYNOD_MUTANT("believes-who-calls");
   answers_[speaker.id] = {speaker.cluster, *note.map, counts, note.lives, reaches, shared_.now};
-  const bool founder = shared_.options.founders.find(speaker.id) != nullptr;
-  forbids_to_found_ = forbids_to_found_ || !speaker.reached || !founder;
+  // If all founders are needed, one that has a cluster prevents a second founding by not voting.
+  const bool is_needed = speaker.reached && !shared_.options.found_by_quorum &&
+                         shared_.options.founders.find(speaker.id) != nullptr;
+  forbids_to_found_ = forbids_to_found_ || !is_needed;
   return counts;
 }
 

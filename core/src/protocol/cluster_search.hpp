@@ -27,7 +27,7 @@ class ClusterSearch {
   bool heard(const Speaker& speaker, const GenesisNote& note);
   // The map of this node's cluster; null as long as there is none.
   [[nodiscard]] const GenesisMap* found() const;
-  // Whether a node that would not take part in this founding ever said that it belongs to a cluster.
+  // Whether a node that this founding does not need ever said that it belongs to a cluster.
   // This node may have been added to that cluster, or the founders in its list may have left it: it
   // must not found a second one.
   [[nodiscard]] bool forbids_to_found() const { return forbids_to_found_; }

@@ -178,6 +178,14 @@ void Electorates::set_memory(const IncarnationChange& change, RoundNum chosen_in
   memory_news_.push_back(change);
 }
 
+bool Electorates::needs_no_memory(NodeId node) const {
+  if (!has_member(node) || genesis_->survivor.has_value()) return false;
+  const Member* const founder = genesis_cluster_->find(node);
+  return founder != nullptr && !founder->roles.accept &&
+         genesis_->incarnation_of(node) == Incarnation(0) &&
+         !newest_cluster()->find(node)->roles.accept;
+}
+
 bool Electorates::was_dismissed(NodeId node) const {
   return last_chosen(node) == Incarnation(0) &&
          std::any_of(changes_.begin(), changes_.end(),

@@ -20,6 +20,19 @@ GenesisMap terms_of(GenesisMap map) {
 
 }  // namespace
 
+std::vector<NodeId> voting_founders(const ReplicaOptions& options) {
+  std::vector<NodeId> ids;
+  for (const Member& member : options.founders.members) {
+    if (member.roles.accept || !options.found_by_quorum) ids.push_back(member.id);
+  }
+  return ids;
+}
+
+bool are_enough_to_found(const std::vector<NodeId>& ids, const ReplicaOptions& options) {
+  return options.found_by_quorum ? options.founders.has_quorums(ids)
+                                 : ids.size() == options.founders.members.size();
+}
+
 bool same_terms(const GenesisMap& a, const GenesisMap& b) { return terms_of(a) == terms_of(b); }
 
 bool FoundersVote::reasonable(const CoordNum& coord) const {
@@ -84,10 +97,8 @@ std::string FoundersVote::on(NodeId from, const GenesisPropose& propose) {
 // --- The proposer's side.
 
 Duration FoundersVote::turn_of_own() const {
-  const std::vector<Member>& founders = shared_.options.founders.members;
-  const auto before = std::count_if(founders.begin(), founders.end(), [this](const Member& each) {
-    return each.id < shared_.options.id;
-  });
+  const auto before = std::ranges::count_if(voting_founders(shared_.options),
+                                            [this](NodeId id) { return id < shared_.options.id; });
   return shared_.pace.patience(shared_.options.campaign_timeout) * before;
 }
 
@@ -112,10 +123,10 @@ void FoundersVote::campaign(const GenesisMap& terms) {
 
 // No other node hears of a number before this node has durably recorded that it used it.
 void FoundersVote::ask() {
-  std::vector<NodeId> to;
-  for (const Member& each : shared_.options.founders.members) {
-    if (each.id != shared_.options.id && !campaign_->votes.contains(each.id)) to.push_back(each.id);
-  }
+  std::vector<NodeId> to = voting_founders(shared_.options);
+  std::erase_if(to, [this](NodeId id) {
+    return id == shared_.options.id || campaign_->votes.contains(id);
+  });
   if (campaign_->proposes) {
     shared_.outbox.send_after_records(std::move(to),
                                       GenesisPropose{campaign_->coord, *campaign_->map});
@@ -143,7 +154,7 @@ void FoundersVote::on(NodeId from, const GenesisAcceptance& acceptance) {
   if (acceptance.coord == campaign_->coord) campaign_->votes.insert(from);
 }
 
-// All have to agree, so one that promised more ends the bid; the next one goes above it.
+// One founder that promised more ends the bid; the next one goes above it.
 void FoundersVote::on(NodeId /*from*/, const GenesisConflict& conflict) {
   if (!reasonable(conflict.promised)) return;
   counter_seen_ = std::max(counter_seen_, conflict.promised.counter);
@@ -160,14 +171,16 @@ void FoundersVote::written(std::uint64_t sequence) {
   campaign_->votes.insert(shared_.options.id);
 }
 
-bool FoundersVote::all_voted() const {
+// The own vote is always among them, so the bidder has recorded each step before the next.
+bool FoundersVote::has_enough_votes() const {
   const std::size_t founders = shared_.options.founders.members.size();
   if (SYNOD_MUTANT("majority-founds")) return campaign_->votes.size() * 2 > founders;
-  return campaign_->votes.size() == founders;
+  return campaign_->own_sequence == 0 &&
+         are_enough_to_found({campaign_->votes.begin(), campaign_->votes.end()}, shared_.options);
 }
 
 std::optional<GenesisMap> FoundersVote::advance(const GenesisMap& own) {
-  if (!campaign_.has_value() || !all_voted()) return std::nullopt;
+  if (!campaign_.has_value() || !has_enough_votes()) return std::nullopt;
   if (campaign_->proposes) {
     std::optional<GenesisMap> decided = std::move(campaign_->map);
     campaign_.reset();

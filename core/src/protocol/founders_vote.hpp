@@ -16,7 +16,8 @@ namespace synod {
 // One founder's acceptor and proposer for the genesis map. Both quorums are all founders, so every
 // founder that kept its memory reports what may have been decided, and one that lost its memory may
 // vote again: there is one map unless all founders forget. Votes count by id, whatever the
-// incarnation: which one counts is what is being decided.
+// incarnation: which one counts is what is being decided. With `found_by_quorum`, a quorum of the
+// acceptors is enough, and there is one map unless a founder forgets (ADR 42).
 //
 // Invariants: the promise of a memory never falls; nothing is accepted below it; accepting raises
 // it; a vote, the own one included, is told and counted only once its record is durable.
@@ -48,8 +49,8 @@ class FoundersVote {
   void written(std::uint64_t sequence);
   // Asks again those that did not answer.
   void tick();
-  // Takes the next step of the bid, if all have answered. `own` is proposed unless a promise tells
-  // of another map. Gives the map back once all founders are known to have accepted it.
+  // Takes the next step of the bid, if enough founders have answered. `own` is proposed unless a
+  // promise tells of another map. Gives the map back once enough founders have accepted it.
   [[nodiscard]] std::optional<GenesisMap> advance(const GenesisMap& own);
   void stop() { campaign_.reset(); }
   [[nodiscard]] Timestamp deadline() const;
@@ -68,7 +69,7 @@ class FoundersVote {
   };
 
   [[nodiscard]] bool reasonable(const CoordNum& coord) const;
-  [[nodiscard]] bool all_voted() const;
+  [[nodiscard]] bool has_enough_votes() const;
   [[nodiscard]] Duration turn_of_own() const;
   void record();
   void obey(const CoordNum& coord);
@@ -81,6 +82,10 @@ class FoundersVote {
   Timestamp not_before_;
 };
 
+// The founders that vote on the genesis map.
+[[nodiscard]] std::vector<NodeId> voting_founders(const ReplicaOptions& options);
+// Whether these different founders can found the cluster without the others.
+[[nodiscard]] bool are_enough_to_found(const std::vector<NodeId>& ids, const ReplicaOptions& options);
 // Equal but for addresses and incarnations.
 [[nodiscard]] bool same_terms(const GenesisMap& a, const GenesisMap& b);
 

@@ -45,14 +45,24 @@ bool Founding::may_vote() const { return may_found() && shared_.now >= listens_u
 bool Founding::may_found() const {
   return !map_.has_value() && !is_replacement_ && shared_.options.founded == ClusterId() &&
          (!search_.forbids_to_found() || SYNOD_MUTANT("founds-beside-a-cluster")) &&
-         shared_.options.founders.find(shared_.options.id) != nullptr;
+         votes_on_the_map(shared_.options.id);
+}
+
+bool Founding::votes_on_the_map(NodeId id) const {
+  return std::ranges::count(voting_founders(shared_.options), id) > 0;
+}
+
+bool Founding::names_enough(const GenesisMap& map) const {
+  std::vector<NodeId> named;
+  for (const GenesisMember& each : map.members) {
+    if (each.incarnation != Incarnation(0)) named.push_back(each.member.id);
+  }
+  return are_enough_to_found(named, shared_.options);
 }
 
 bool Founding::may_bid() const {
   return may_vote() && (founders_.size() > 1 || shared_.options.found_alone) &&
-         std::all_of(founders_.begin(), founders_.end(), [](const Founder& founder) {
-           return founder.incarnation != Incarnation(0) && !founder.differs;
-         });
+         std::ranges::none_of(founders_, &Founder::differs) && names_enough(gathered());
 }
 
 GenesisMap Founding::gathered() const {
@@ -220,7 +230,8 @@ Timestamp Founding::deadline() const {
 // Two lists with one address in common would otherwise found one cluster of both.
 Founding::Founder* Founding::voter(const Speaker& speaker) {
   const bool counts = speaker.reached || SYNOD_MUTANT("believes-who-calls");
-  Founder* const founder = may_found() && counts ? find(speaker.id) : nullptr;
+  Founder* const founder =
+      may_found() && counts && votes_on_the_map(speaker.id) ? find(speaker.id) : nullptr;
   if (founder == nullptr) return nullptr;
   founder->incarnation = speaker.incarnation;
   founder->differs = speaker.cluster != shared_.options.cluster;
@@ -241,7 +252,7 @@ void Founding::on(const Speaker& speaker, const GenesisPrepare& prepare) {
 }
 
 void Founding::on(const Speaker& speaker, const GenesisPropose& propose) {
-  if (!propose.map.is_complete()) return;
+  if (!names_enough(propose.map)) return;
   if (takes_bid(speaker, propose.coord, propose.map)) violation_ = vote_.on(speaker.id, propose);
 }
 
@@ -283,6 +294,9 @@ std::string Founding::detail() const {
     return "this node knows no other node to ask: start it with `members` or `peers`";
   }
   if (founders_.empty()) return "waiting for a member of the cluster to answer";
+  if (!votes_on_the_map(shared_.options.id)) {
+    return "waiting for a quorum of the acceptors: start them, or correct their addresses";
+  }
   if (founders_.size() == 1) {
     return shared_.options.found_alone
                ? "founding a cluster of one node, unless another node answers that it belongs to one"
@@ -292,6 +306,7 @@ std::string Founding::detail() const {
   std::vector<Member> silent;
   std::vector<Member> differing;
   for (const Founder& founder : founders_) {
+    if (!votes_on_the_map(founder.member.id)) continue;
     if (founder.incarnation == Incarnation(0)) silent.push_back(founder.member);
     if (founder.differs) differing.push_back(founder.member);
   }
@@ -306,7 +321,8 @@ std::string Founding::detail() const {
            "founders cannot connect to each other: read the status of each, and correct their addresses";
   }
   return "waiting to hear from " + listed(silent) +
-         ": all founders must take part in the founding. Start them, or correct their addresses. If "
+         (shared_.options.found_by_quorum ? ": a quorum of the acceptors" : ": all founders") +
+         " must take part in the founding. Start them, or correct their addresses. If "
          "this cluster exists already, this node's data is missing: stop the node and check its volume";
 }
 

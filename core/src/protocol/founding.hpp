@@ -15,7 +15,7 @@
 namespace synod {
 
 // Of a node that knows of no cluster. The founders vote on the genesis map, which names the memory
-// of each (FoundersVote), once all of them were reached; or the node finds the cluster that there
+// of each (FoundersVote), once enough of them were reached; or the node finds the cluster that there
 // is (ClusterSearch). Where another memory of it is in that map it has lost that one, and the log
 // admits its new one, like that of a node that was never a founder.
 class Founding {
@@ -65,6 +65,9 @@ class Founding {
   };
 
   [[nodiscard]] Founder* find(NodeId id);
+  [[nodiscard]] bool votes_on_the_map(NodeId id) const;
+  // Whether `map` names the memories of enough founders for this node's options.
+  [[nodiscard]] bool names_enough(const GenesisMap& map) const;
   [[nodiscard]] bool may_found() const;
   [[nodiscard]] bool may_vote() const;
   [[nodiscard]] bool may_bid() const;
@@ -87,7 +90,7 @@ class Founding {
   FoundersVote vote_;
   ClusterSearch search_;
   bool is_replacement_ = false;
-  bool ready_ = false;  // To bid: all founders were heard of.
+  bool ready_ = false;  // To bid: enough founders were heard of.
   Timestamp listens_until_;
   Timestamp ask_at_;
   std::uint32_t attempts_ = 0;

@@ -33,7 +33,10 @@ Participant::Verdict Participant::judge() {
   if (is_admitted && admission_sequence_ == 0 && !is_superseded()) {
     return active_from(*admitted_from_);
   }
-  if (!from.has_value()) return SYNOD_MUTANT("empty-journal-votes") ? active_from({}) : exclusion();
+  if (!from.has_value()) {
+    if (electorates_.needs_no_memory(shared_.options.id)) return active_from(RoundNum(1));
+    return SYNOD_MUTANT("empty-journal-votes") ? active_from({}) : exclusion();
+  }
   if (*from == RoundNum(1)) return active_from(*from);
   const bool caught_up =
       learner_.durably_applied() >= from->previous() || SYNOD_MUTANT("votes-before-caught-up");

@@ -143,6 +143,9 @@ void Replica::Implementation::on(From from, const Propose& propose) {
     }
   }
   for (Acceptance& acceptance : answer.accepted) {
+    // A member that only learns keeps the entry for its commit, but has no vote to send.
+    const ElectoratePtr& voters = electorates_.at(acceptance.first);
+    if (voters != nullptr && std::ranges::count(voters->acceptors(), shared_.options.id) == 0) continue;
     // A repeated proposal writes nothing, so no Written would follow.
     if (listens && shared_.outbox.has_records()) own_votes_.hold(acceptance);
     shared_.outbox.send_after_records(recipients_of(propose, shared_.options),

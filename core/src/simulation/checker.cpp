@@ -186,6 +186,7 @@ std::string Checker::what_stops(const Memories& memories) const {
   for (RoundNum round = held.next(); round <= last; round = round.next()) {
     const auto counts = [&](NodeId id) {
       const auto memory = memories.find(id);
+      if (memory != memories.end() && needs_no_memory(id)) return true;
       if (memory == memories.end() || memory->second == Incarnation(0)) return false;
       const Incarnation counting = incarnation_at(id, round);
       return counting == memory->second || counting == Incarnation::max();

@@ -112,7 +112,14 @@ Incarnation Checker::incarnation_at(NodeId node, RoundNum round) const {
   return genesis_ ? genesis_->incarnation_of(node) : Incarnation::max();
 }
 
+bool Checker::needs_no_memory(NodeId node) const {
+  const Member* const founder = genesis_ ? cluster_->find(node) : nullptr;
+  return founder != nullptr && !founder->roles.accept &&
+         genesis_->incarnation_of(node) == Incarnation(0);
+}
+
 void Checker::accept(NodeId node, Incarnation incarnation, const PlacedEntry& placed) {
+  if (needs_no_memory(node)) return;  // It only keeps the entry.
   const Incarnation counting = incarnation_at(node, placed.round);
   if (counting != incarnation && counting != Incarnation::max()) {
     // It counted once: a memory whose place another took may live on, and vote before it knows.

@@ -224,8 +224,9 @@ void Simulation::demand_liveness() {
 bool Simulation::is_voter(const SimulatedNode& node) const {
   if (!in_core(node)) return false;
   const Member* const member = world_.checker.next_cluster().find(node.id());
-  return member != nullptr && member->roles.accept && member->roles.propose &&
-         world_.checker.next_incarnation(node.id()) == node.memory();
+  if (member == nullptr || !member->roles.propose) return false;
+  return world_.checker.needs_no_memory(node.id()) ||
+         (member->roles.accept && world_.checker.next_incarnation(node.id()) == node.memory());
 }
 
 void Simulation::append_at(SimulatedNode& node, std::function<void(bool)> done) {

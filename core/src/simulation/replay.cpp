@@ -28,6 +28,7 @@ std::string replay_line(const SimulationOptions& options) {
                      std::to_string(options.concurrency) + " --faults " + options.faults.text();
   if (options.exactly) line += " --exactly";
   if (!options.buggify) line += " --no-buggify";
+  if (options.replica.found_by_quorum) line += " --roles";
   if (options.decorations) line += " --decorations";
   if (options.strikes) line += " --strikes " + text_of(*options.strikes);
   if (options.until != Duration::max()) {

@@ -120,6 +120,8 @@ class Checker {
   [[nodiscard]] bool form_quorums(const Cluster& cluster, const Memories& memories) const;
   // Why they cannot; empty where they can.
   [[nodiscard]] std::string what_stops(const Memories& memories) const;
+  // Whether the founding named it without a memory, as a member that does not accept (ADR 42).
+  [[nodiscard]] bool needs_no_memory(NodeId node) const;
 
   // What a node found out by itself (Violation), or anything else that is wrong.
   void violation(const std::string& invariant, const std::string& text);

@@ -39,7 +39,8 @@ struct SimulationOptions {
   Faults faults = Faults::everything();
   bool exactly = false;
   QuorumPolicy policy = {};
-  // The settings of every node; id, founders and seed are filled in.
+  // The settings of every node; id, founders and seed are filled in. With `found_by_quorum`, the
+  // `nodes` only accept, two more nodes only propose, and another one only learns.
   ReplicaOptions replica = {};
   // Small, so that snapshots are taken, and needed, in a short run. 0: never.
   std::uint64_t snapshot_every_bytes = 16u << 10;

@@ -49,6 +49,18 @@ const Member* Cluster::find(NodeId id) const {
   return found != members.end() ? &*found : nullptr;
 }
 
+bool Cluster::has_quorums(const std::vector<NodeId>& ids) const {
+  std::uint64_t total = 0;
+  std::uint64_t present = 0;
+  for (const Member& member : members) {
+    if (!member.roles.accept) continue;
+    total += member.weight;
+    if (std::ranges::count(ids, member.id) > 0) present += member.weight;
+  }
+  const QuorumPolicy sizes = policy.sizes(total);
+  return present >= std::max(sizes.phase1, sizes.phase2);
+}
+
 std::string refusal(const Cluster& cluster, std::size_t members_max) {
   if (cluster.members.empty()) return "A cluster has at least one member.";
   if (cluster.members.size() > members_max) {
@@ -90,9 +102,11 @@ Incarnation GenesisMap::incarnation_of(NodeId id) const {
 }
 
 bool GenesisMap::is_complete() const {
-  return !members.empty() && std::none_of(members.begin(), members.end(), [](const auto& each) {
-    return each.incarnation == Incarnation(0);
-  });
+  std::vector<NodeId> named;
+  for (const GenesisMember& each : members) {
+    if (each.incarnation != Incarnation(0)) named.push_back(each.member.id);
+  }
+  return cluster().has_quorums(named);
 }
 
 ClusterId identity_of(ClusterId name, const GenesisMap& map) {

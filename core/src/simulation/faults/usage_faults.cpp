@@ -11,7 +11,13 @@ Cluster draw_founders(Prng& prng, const SimulationOptions& options, const Faults
   for (std::uint64_t i = 1; i <= options.nodes; ++i) {
     cluster.members.push_back(Member{.id = NodeId(i)});
   }
-  if (faults.has(Fault::kLearner) || faults.has(Fault::kAcceptancesToLearners)) {
+  if (options.replica.found_by_quorum) {
+    for (Member& member : cluster.members) member.roles.propose = false;
+    for (std::uint64_t i = 1; i <= 3; ++i) {
+      const Roles roles{.propose = i < 3, .accept = false};
+      cluster.members.push_back({.id = NodeId(options.nodes + i), .roles = roles});
+    }
+  } else if (faults.has(Fault::kLearner) || faults.has(Fault::kAcceptancesToLearners)) {
     cluster.members.push_back(Member{.id = NodeId(options.nodes + 1)});
     cluster.members.back().roles = {.propose = false, .accept = false, .learn = true};
   }
