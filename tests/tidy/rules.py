@@ -26,12 +26,13 @@ PUBLIC = {
     "base": "bytes check hash limits prng probe probe_names types",
     "protocol": "append cluster component entry event fields leader message origin record replica"
                 " replica_view snapshot snapshot_loader state_machine voter",
-    "node": "communicator component_access decoration file_system memory_storage node_link node_status"
-            " request_options retry runner runtime status storage",
+    "node": "communicator communicator_wrapper component_access decoration file_system memory_storage"
+            " node_link node_status request_options retry runner runtime status storage",
     "wire": "checksum wire", "requests": "client_options client_service", "journal": "backup journal",
     "state": "component_set guarded_archive node_state state state_adapter typed_voter",
-    "host": "asio_runtime awaited_temporary bound_handler in_process_communicator node node_host"
-            " node_options posix_file_system tcp_communicator typed_append",
+    "host": "asio_runtime awaited_temporary bound_handler fault_injector in_process_communicator"
+            " multicast_communicator node node_host node_options posix_file_system tcp_communicator"
+            " tracer typed_append",
     "client": "admin_port client client_port status_line",
     "simulation": "simulation/", "testing": "testing/", "decorations": "decorations/",
 }
@@ -42,6 +43,7 @@ THIRD_PARTY = [
     (r"cereal/", "state examples"),
     (r"asio|openssl/", "host client examples"),
     (r"isa-l|xxh", "wire journal"),
+    (r"CLI/|nlohmann/", "examples"),
     (r"gtest/|gmock/", "testing"),
     (r"[\w/]+\.h$", "host client examples"),
 ]

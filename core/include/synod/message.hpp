@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <tuple>
 #include <variant>
 #include <vector>
@@ -453,5 +454,10 @@ struct Outgoing {
 
 // The kind of a message as one word, as in traces: "prepare", "promise", …
 [[nodiscard]] std::string_view kind_of(const Message& message);
+// The same, but the name of a Note instead of "note". Valid as long as the message.
+[[nodiscard]] inline std::string_view type_of(const Message& message) {
+  const Note* const note = std::get_if<Note>(&message);
+  return note != nullptr ? note->name : kind_of(message);
+}
 
 }  // namespace synod

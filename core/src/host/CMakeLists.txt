@@ -15,7 +15,12 @@ synod_add_library(host
     asio_runtime.cpp
     bound_handler.cpp
     context_member.cpp
+    fault_injector.cpp
     in_process_communicator.cpp
+    multicast_communicator.cpp
+    multicast_datagram.cpp
+    multicast_parts.cpp
+    multicast_socket.cpp
     tcp_address.cpp
     tcp_communicator.cpp
     tcp_connection.cpp
@@ -23,6 +28,7 @@ synod_add_library(host
     tcp_hello.cpp
     tcp_peer.cpp
     tcp_send_queue.cpp
+    tracer.cpp
     ${node_sources}
   DEPENDS ${host_below} Asio::asio absl::any_invocable absl::status absl::statusor
   PRIVATE_DEPENDS synod::checksum)

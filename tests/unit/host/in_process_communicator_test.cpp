@@ -3,7 +3,6 @@
 #include <asio/io_context.hpp>
 #include <gtest/gtest.h>
 
-#include <algorithm>
 #include <thread>
 #include <vector>
 
@@ -44,46 +43,6 @@ TEST(InProcessNetwork, a_turn_arrives_in_order_and_in_one_call) {
   io.run();
   EXPECT_EQ(two.recorder.nonces, (std::vector<std::uint64_t>{0, 1, 2}));
   EXPECT_EQ(two.recorder.calls, 1);
-  EXPECT_EQ(network.delivered(), 3u);
-}
-
-TEST(InProcessNetwork, loses_and_repeats_as_much_as_asked) {
-  asio::io_context io;
-  InProcessNetwork network({.loss = 0.25, .duplication = 0.5, .seed = 7});
-  Node one(network, io, 1);
-  Node two(network, io, 2);
-  one.communicator->send(queries(4000, NodeId(2)));
-  io.run();
-  EXPECT_GT(network.lost(), 800u);
-  EXPECT_LT(network.lost(), 1200u);
-  EXPECT_GT(two.recorder.nonces.size(), 4000u);  // About 4000 * 0.75 * 1.5.
-  EXPECT_LT(two.recorder.nonces.size(), 5000u);
-}
-
-TEST(InProcessNetwork, the_same_seed_loses_the_same_messages) {
-  std::vector<std::vector<std::uint64_t>> arrived;
-  for (int run = 0; run < 2; ++run) {
-    asio::io_context io;
-    InProcessNetwork network({.loss = 0.5, .seed = 3});
-    Node one(network, io, 1);
-    Node two(network, io, 2);
-    one.communicator->send(queries(100, NodeId(2)));
-    io.run();
-    arrived.push_back(two.recorder.nonces);
-  }
-  EXPECT_EQ(arrived[0], arrived[1]);
-  EXPECT_LT(arrived[0].size(), 100u);
-}
-
-TEST(InProcessNetwork, delays_let_one_message_overtake_another) {
-  asio::io_context io;
-  InProcessNetwork network({.delay_max = std::chrono::milliseconds(20)});
-  Node one(network, io, 1);
-  Node two(network, io, 2);
-  one.communicator->send(queries(50, NodeId(2)));
-  io.run();
-  EXPECT_EQ(two.recorder.nonces.size(), 50u);
-  EXPECT_FALSE(std::is_sorted(two.recorder.nonces.begin(), two.recorder.nonces.end()));
 }
 
 TEST(InProcessNetwork, clusters_do_not_hear_each_other) {

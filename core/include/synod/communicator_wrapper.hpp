@@ -1,0 +1,61 @@
+// File: communicator_wrapper.hpp
+//
+// The base of a communicator that stands between a node and another communicator. It passes every
+// call on, in both directions. Override send() or receive(), and call the version of this class for
+// the messages that are to continue.
+#pragma once
+
+#include <memory>
+#include <span>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include <synod/communicator.hpp>
+
+namespace synod {
+
+class CommunicatorWrapper : public Communicator, protected Receiver {
+ public:
+  explicit CommunicatorWrapper(std::unique_ptr<Communicator> inner) : inner_(std::move(inner)) {}
+
+  void start(const LocalIdentity& self, Receiver& receiver) override {
+    id_ = self.id;
+    receiver_ = &receiver;
+    inner_->start(self, *this);
+  }
+  void belong(ClusterId cluster) override { inner_->belong(cluster); }
+  void send(std::span<const Outgoing> turn) override { inner_->send(turn); }
+  void reach(const std::vector<Member>& members) override { inner_->reach(members); }
+  [[nodiscard]] std::string address_refusal(const std::string& address) const override {
+    return inner_->address_refusal(address);
+  }
+  [[nodiscard]] bool shares_addresses() const override { return inner_->shares_addresses(); }
+  void stop() override {
+    receiver_ = nullptr;
+    inner_->stop();
+  }
+
+ protected:
+  void receive(std::span<Received> received) override {
+    if (is_running() && !received.empty()) receiver_->receive(received);
+  }
+  void warn(std::string text) override {
+    if (is_running()) receiver_->warn(std::move(text));
+  }
+  void gone(NodeId node) override {
+    if (is_running()) receiver_->gone(node);
+  }
+
+  // Between start() and stop().
+  [[nodiscard]] bool is_running() const { return receiver_ != nullptr; }
+  // The node's id, from start() on.
+  [[nodiscard]] NodeId id() const { return id_; }
+
+ private:
+  std::unique_ptr<Communicator> inner_;
+  Receiver* receiver_ = nullptr;
+  NodeId id_;
+};
+
+}  // namespace synod

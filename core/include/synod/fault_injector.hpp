@@ -1,0 +1,52 @@
+// File: fault_injector.hpp
+//
+// Loses, repeats and delays the messages that a node receives, over any communicator and without
+// privileges. Runs are not repeatable, because they depend on timing; the simulator's are.
+//
+//   synod::Node<Sum> node(io, std::move(options),
+//                         synod::with_faults(synod::tcp("127.0.0.1:7101"), {.loss = 0.1}),
+//                         synod::memory());
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include <synod/asio_runtime.hpp>
+#include <synod/communicator.hpp>
+#include <synod/node_options.hpp>
+
+namespace synod {
+
+// A loss that hits only one type of message.
+struct TypeLoss {
+  std::string type;  // As type_of() gives it.
+  double probability = 1;
+  std::uint64_t first = 0;  // It hits only so many of the first messages of this type; 0: all.
+};
+
+// Probabilities are in [0, 1], and apply to each received message.
+struct FaultOptions {
+  double loss = 0;
+  std::vector<TypeLoss> type_losses = {};
+  double duplication = 0;
+  // The message waits up to ten milliseconds longer, so later ones overtake it.
+  double reordering = 0;
+  // Each message waits for a time between the two. While 65,536 messages wait, further ones are
+  // lost.
+  Duration delay_min = Duration::zero();
+  Duration delay_max = Duration::zero();
+  // Whether the link from this node is cut now. Called on the node's strand. Null: no link is.
+  std::function<bool(NodeId from)> is_cut = nullptr;
+  // The injector mixes it with the node's id, so all nodes can have the same seed.
+  std::uint64_t seed = 1;
+};
+
+[[nodiscard]] CommunicatorFactory with_faults(CommunicatorFactory inner, FaultOptions options);
+// The same for a communicator that is already made, and runs on `strand`.
+[[nodiscard]] std::unique_ptr<Communicator> with_faults(std::unique_ptr<Communicator> inner,
+                                                        Strand strand, FaultOptions options);
+
+}  // namespace synod
