@@ -1,4 +1,4 @@
-foreach(example calculator checked)
+foreach(example common calculator checked console chat broadcast)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${example}/CMakeLists.txt)
     add_subdirectory(${example})
   endif()

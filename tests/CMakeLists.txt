@@ -2,8 +2,9 @@ find_package(GTest REQUIRED)
 include(GoogleTest)
 
 # Each folder's tests can be built by themselves: tests_unit_wire, tests_integration, …
-foreach(folder unit/base unit/protocol unit/node unit/wire unit/journal unit/state unit/host unit/client unit/calculator
-               traces models simulation decorations integration docs packaging tidy)
+foreach(folder unit/base unit/protocol unit/node unit/wire unit/journal unit/state unit/host unit/client
+               unit/calculator unit/common unit/console unit/chat unit/broadcast
+               traces models simulation decorations integration programs docs packaging tidy)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt)
     add_subdirectory(${folder})
     string(REPLACE "/" "_" name tests_${folder})

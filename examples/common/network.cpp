@@ -1,0 +1,134 @@
+#include "common/network.hpp"
+
+#include <fstream>
+#include <utility>
+#include <variant>
+#include <vector>
+
+#include <synod/communicator_wrapper.hpp>
+#include <synod/in_process_communicator.hpp>
+#include <synod/multicast_communicator.hpp>
+#include <synod/status_line.hpp>
+#include <synod/tcp_communicator.hpp>
+
+namespace examples {
+
+struct Tally {
+  std::uint64_t connections_opened = 0;
+  std::uint64_t rejected = 0;
+};
+
+namespace {
+
+using Made = absl::StatusOr<std::unique_ptr<synod::Communicator>>;
+
+Tally tally_of(const synod::TcpStats& stats) {
+  return {stats.handshakes_completed,
+          stats.strangers + stats.other_versions + stats.frames_damaged + stats.frames_too_long};
+}
+Tally tally_of(const synod::MulticastStats& stats) { return {0, stats.damaged + stats.strangers}; }
+
+// Reads a transport's tally. It keeps the last one when the node destroys the transport.
+using Meter = std::shared_ptr<std::function<Tally()>>;
+
+class Metered final : public synod::CommunicatorWrapper {
+ public:
+  Metered(std::unique_ptr<synod::Communicator> transport, Meter meter)
+      : CommunicatorWrapper(std::move(transport)), meter_(std::move(meter)) {}
+  ~Metered() override {
+    *meter_ = [last = (*meter_)()] { return last; };
+  }
+
+ private:
+  Meter meter_;
+};
+
+// The file is read for each message, so a change applies at once.
+bool lists(const std::string& file, synod::NodeId node) {
+  std::ifstream ids(file);
+  for (std::uint64_t id = 0; ids >> id;) {
+    if (id == node.value()) return true;
+  }
+  return false;
+}
+
+bool is_heartbeat(const synod::Message& message) {
+  return std::holds_alternative<synod::Beat>(message) ||
+         std::holds_alternative<synod::Echo>(message);
+}
+
+}  // namespace
+
+struct Network::Shared : std::enable_shared_from_this<Shared> {
+  template <class Transport>
+  Made listen(std::unique_ptr<Transport> transport) {
+    if (const absl::Status status = transport->listen(); !status.ok()) return status;
+    meters.push_back(std::make_shared<Meter::element_type>(
+        [&stats = transport->stats()] { return tally_of(stats); }));
+    return std::make_unique<Metered>(std::move(transport), meters.back());
+  }
+
+  Made transport(const synod::Strand& strand, const std::string& address,
+                 const synod::Limits& limits) {
+    if (switches.transport == "memory") return in_process.connect(strand);
+    if (switches.transport == "multicast") {
+      const synod::MulticastOptions options{.interface = switches.interface, .limits = limits};
+      return listen(std::make_unique<synod::MulticastCommunicator>(strand, address, options));
+    }
+    const synod::TcpOptions options{.limits = limits, .redial_max = std::chrono::milliseconds(250)};
+    return listen(std::make_unique<synod::TcpCommunicator>(strand, address, options));
+  }
+
+  Made make(const synod::Strand& strand, const std::string& address, const synod::Limits& limits,
+            std::function<bool(synod::NodeId)> is_cut) {
+    Made made = transport(strand, address, limits);
+    if (!made.ok()) return made;
+    synod::FaultOptions faults = switches.faults;
+    faults.is_cut = [file = switches.cut_file, is_cut = std::move(is_cut)](synod::NodeId from) {
+      return (is_cut && is_cut(from)) || (!file.empty() && lists(file, from));
+    };
+    return synod::with_tracer(
+        synod::with_faults(*std::move(made), strand, std::move(faults)),
+        [self = shared_from_this()](const synod::Traffic& traffic) { self->trace(traffic); });
+  }
+
+  void trace(const synod::Traffic& traffic) {
+    counters.count(traffic);
+    if (switches.verbosity > (is_heartbeat(traffic.message) ? 1u : 0u)) {
+      log_line(synod::one_line(describe(traffic)));
+    }
+  }
+
+  std::uint64_t sum(std::uint64_t Tally::*figure) const {
+    std::uint64_t total = 0;
+    for (const Meter& meter : meters) total += (*meter)().*figure;
+    return total;
+  }
+
+  Switches switches;
+  synod::InProcessNetwork in_process;
+  Counters counters;
+  std::vector<Meter> meters;
+};
+
+Network::Network(Switches switches) : shared_(std::make_shared<Shared>()) {
+  shared_->switches = std::move(switches);
+}
+
+synod::CommunicatorFactory Network::at(std::string address,
+                                       std::function<bool(synod::NodeId)> is_cut) {
+  return [shared = shared_, address = std::move(address),
+          is_cut = std::move(is_cut)](const synod::HostContext& context) {
+    return shared->make(context.strand, address, context.limits, is_cut);
+  };
+}
+
+Made Network::connect(const synod::Strand& strand, const std::string& address) {
+  return shared_->make(strand, address, {}, nullptr);
+}
+
+Counters& Network::counters() { return shared_->counters; }
+std::uint64_t Network::connections_opened() const { return shared_->sum(&Tally::connections_opened); }
+std::uint64_t Network::rejected() const { return shared_->sum(&Tally::rejected); }
+
+}  // namespace examples

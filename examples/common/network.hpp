@@ -1,0 +1,44 @@
+// Makes the communicators of one process, as its switches say. From the outside in:
+//
+//   the transport -> the fault injector -> the tracer, which logs and counts -> the node
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <string>
+
+#include <absl/status/statusor.h>
+#include <synod/communicator.hpp>
+#include <synod/node_options.hpp>
+
+#include "common/counters.hpp"
+#include "common/switches.hpp"
+
+namespace examples {
+
+// For a program with one thread. A copy is the same network. Its communicators may outlive it.
+class Network {
+ public:
+  explicit Network(Switches switches);
+
+  // For a node that listens at `address`, which is a group for multicast. `is_cut` adds to the cut
+  // file: see synod::FaultOptions.
+  [[nodiscard]] synod::CommunicatorFactory at(std::string address,
+                                              std::function<bool(synod::NodeId)> is_cut = nullptr);
+  // For a program that uses a communicator without a node.
+  [[nodiscard]] absl::StatusOr<std::unique_ptr<synod::Communicator>> connect(
+      const synod::Strand& strand, const std::string& address);
+
+  [[nodiscard]] Counters& counters();
+  // TCP connections that completed their handshake. Each end counts.
+  [[nodiscard]] std::uint64_t connections_opened() const;
+  // Datagrams, frames and connections that were malformed, or came from another cluster.
+  [[nodiscard]] std::uint64_t rejected() const;
+
+ private:
+  struct Shared;
+  std::shared_ptr<Shared> shared_;
+};
+
+}  // namespace examples

@@ -1,0 +1,71 @@
+#include "common/prompt.hpp"
+
+#include <unistd.h>
+
+#include <cstdio>
+#include <cstdlib>
+#include <cstring>
+#include <iostream>
+#include <utility>
+
+#ifdef EXAMPLES_HAVE_EDITLINE
+#include <editline/readline.h>
+#endif
+
+namespace examples {
+namespace {
+
+std::optional<std::string> read_plain_line() {
+  std::string line;
+  int byte = 0;
+  while ((byte = std::getchar()) != EOF && byte != '\n') {
+    if (line.size() <= kLineBytesMax) line.push_back(static_cast<char>(byte));
+  }
+  return byte == EOF && line.empty() ? std::nullopt : std::optional(line);
+}
+
+#ifdef EXAMPLES_HAVE_EDITLINE
+Completer present_completer;  // libedit's callbacks have no argument for it.
+
+// libedit calls this with `count` 0, 1, … until it returns null, and frees the results.
+char* next_completion(const char* /*word*/, int count) {
+  if (present_completer == nullptr) return nullptr;
+  const std::vector<std::string_view> words =
+      present_completer({rl_line_buffer, static_cast<std::size_t>(rl_point)});
+  const auto at = static_cast<std::size_t>(count);
+  return at < words.size() ? strndup(words[at].data(), words[at].size()) : nullptr;
+}
+
+std::optional<std::string> read_edited_line(const std::string& prompt, Completer completer) {
+  present_completer = std::move(completer);
+  rl_outstream = stderr;
+  rl_attempted_completion_function = [](const char* word, int, int) {
+    rl_attempted_completion_over = 1;  // No names of files.
+    return rl_completion_matches(word, next_completion);
+  };
+  char* const read = readline(prompt.c_str());
+  if (read == nullptr) return std::nullopt;
+  std::string line(read);
+  std::free(read);
+  if (!line.empty()) add_history(line.c_str());
+  return line;
+}
+#else
+std::optional<std::string> read_edited_line(const std::string& prompt, Completer /*completer*/) {
+  std::cerr << prompt << std::flush;
+  return read_plain_line();
+}
+#endif
+
+}  // namespace
+
+bool reads_from_a_terminal() { return isatty(STDIN_FILENO) != 0; }
+
+std::optional<std::string> read_line(const std::string& prompt, Completer completer) {
+  if (!reads_from_a_terminal()) return read_plain_line();
+  std::optional<std::string> line = read_edited_line(prompt, std::move(completer));
+  if (!line.has_value()) std::cerr << std::endl;
+  return line;
+}
+
+}  // namespace examples

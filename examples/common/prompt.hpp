@@ -1,0 +1,26 @@
+// Reads commands from standard input. On a terminal, libedit adds editing, history and completion.
+#pragma once
+
+#include <cstddef>
+#include <functional>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace examples {
+
+// Of a longer line, read_line() returns only the first kLineBytesMax + 1 bytes.
+inline constexpr std::size_t kLineBytesMax = 1u << 20;
+
+// The words that can complete the last word of `line`.
+using Completer = std::function<std::vector<std::string_view>(std::string_view line)>;
+
+[[nodiscard]] bool reads_from_a_terminal();
+
+// Blocks until it has a line, and returns nothing at the end of the input. It shows the prompt only
+// on a terminal, on standard error.
+[[nodiscard]] std::optional<std::string> read_line(const std::string& prompt,
+                                                   Completer completer = nullptr);
+
+}  // namespace examples

@@ -1,0 +1,129 @@
+#include "common/stats_file.hpp"
+
+#include <chrono>
+#include <csignal>
+#include <cstdio>
+#include <filesystem>
+#include <fstream>
+#include <utility>
+
+#include <asio/signal_set.hpp>
+#include <asio/steady_timer.hpp>
+#include <nlohmann/json.hpp>
+
+namespace examples {
+
+Figures figures_of(std::string role, const synod::NodeStatus& status, const Switches& switches) {
+  return {.role = std::move(role),
+          .id = status.id.value(),
+          .ballot = synod::to_string(status.promised),
+          .leader = status.leader.id().value(),
+          .decided = status.applied.value(),
+          .fsyncs = switches.is_durable() ? status.stats.writes : 0};
+}
+
+class StatsFile::Writer : public std::enable_shared_from_this<Writer> {
+ public:
+  Writer(const asio::any_io_executor& executor, std::string path, Network network, Source source)
+      : path_(std::move(path)),
+        network_(std::move(network)),
+        source_(std::move(source)),
+        timer_(executor),
+        signals_(executor, SIGUSR1) {}
+
+  absl::Status start() {
+    // Renaming would replace a device such as /dev/null.
+    std::error_code missing;
+    const std::filesystem::file_status file = std::filesystem::symlink_status(path_, missing);
+    if ((exists(file) && !is_regular_file(file)) || !replace("{}")) {
+      return absl::InvalidArgumentError("cannot write " + path_ +
+                                        ": --stats needs a regular file in a writable directory");
+    }
+    is_running_ = true;
+    wait_for_time();
+    wait_for_signal();
+    return absl::OkStatus();
+  }
+
+  void update() {
+    if (!is_running_) return;
+    source_([self = shared_from_this()](const Figures& figures) { self->write(figures); });
+  }
+
+  void stop() {
+    is_running_ = false;
+    timer_.cancel();
+    signals_.cancel();
+  }
+
+ private:
+  void wait_for_time() {
+    timer_.expires_after(std::chrono::seconds(1));
+    timer_.async_wait([self = shared_from_this()](const asio::error_code&) {
+      self->update();
+      if (self->is_running_) self->wait_for_time();
+    });
+  }
+
+  void wait_for_signal() {
+    signals_.async_wait([self = shared_from_this()](const asio::error_code&, int) {
+      self->update();
+      if (self->is_running_) self->wait_for_signal();
+    });
+  }
+
+  void write(const Figures& figures) {
+    nlohmann::json stats = {{"role", figures.role},
+                            {"id", figures.id},
+                            {"ballot", figures.ballot},
+                            {"leader", figures.leader},
+                            {"decided", figures.decided},
+                            {"delivered", figures.delivered},
+                            {"fsyncs", figures.fsyncs},
+                            {"connections_opened", network_.connections_opened()},
+                            {"rejected", network_.rejected()},
+                            {"messages", nlohmann::json::object()}};
+    for (const auto& [type, counts] : network_.counters().types()) {
+      stats["messages"][type] = {
+          {"tx", counts.sent}, {"rx", counts.received}, {"retx", counts.repeated}};
+    }
+    const bool is_written = replace(stats.dump(2, ' ', false, nlohmann::json::error_handler_t::replace));
+    if (std::exchange(was_written_, is_written) && !is_written) log_line("cannot write " + path_);
+  }
+
+  // A reader sees the old file or the new one, never half of it.
+  bool replace(const std::string& text) const {
+    const std::string draft = path_ + ".new";
+    std::ofstream out(draft);
+    out << text << '\n';
+    out.close();
+    return !out.fail() && std::rename(draft.c_str(), path_.c_str()) == 0;
+  }
+
+  std::string path_;
+  Network network_;
+  Source source_;
+  asio::steady_timer timer_;
+  asio::signal_set signals_;
+  bool is_running_ = false;
+  bool was_written_ = true;
+};
+
+StatsFile::StatsFile(const asio::any_io_executor& executor, std::string path, Network network,
+                     Source source) {
+  if (path.empty()) return;
+  writer_ = std::make_shared<Writer>(executor, std::move(path), std::move(network), std::move(source));
+}
+
+absl::Status StatsFile::start() { return writer_ != nullptr ? writer_->start() : absl::OkStatus(); }
+
+void StatsFile::finish() {
+  if (writer_ != nullptr) writer_->update();
+  stop();
+}
+
+void StatsFile::stop() {
+  if (writer_ != nullptr) writer_->stop();
+}
+
+}  // namespace examples

@@ -1,0 +1,137 @@
+#include "common/switches.hpp"
+
+#include <chrono>
+#include <cstdlib>
+#include <iostream>
+#include <limits>
+#include <map>
+#include <optional>
+#include <random>
+#include <utility>
+#include <variant>
+
+#include <absl/strings/ascii.h>
+#include <absl/strings/str_split.h>
+#include <synod/message.hpp>
+#include <synod/status_line.hpp>
+
+namespace examples {
+namespace {
+
+constexpr std::uint64_t kAnyNumber = std::numeric_limits<std::uint64_t>::max();
+using Halves = std::pair<std::string, std::string>;
+
+// "0.1" or "10%".
+std::optional<double> parse_probability(std::string_view text) {
+  if (!text.ends_with('%')) return parse_real(text, 0, 1);
+  const std::optional<double> percent = parse_real(text.substr(0, text.size() - 1), 0, 100);
+  return percent.has_value() ? std::optional(*percent / 100) : std::nullopt;
+}
+
+void add_probability(CommandLine& line, const Option& option, double& target) {
+  line.add(option, [&target](const std::string& value) {
+    const std::optional<double> probability = parse_probability(value);
+    target = probability.value_or(target);
+    return probability.has_value() ? "" : "a probability such as 0.1 or 10%";
+  });
+}
+
+std::string read_delay(const std::string& value, synod::FaultOptions& faults) {
+  const Halves range = absl::StrSplit(value, absl::MaxSplits('-', 1));
+  const auto min = parse_number(range.first, 0, 60'000);
+  const auto max = range.first == value ? min : parse_number(range.second, 0, 60'000);
+  if (!min || !max || *min > *max) return "milliseconds such as 5 or 1-20, at most 60000";
+  faults.delay_min = std::chrono::milliseconds(*min);
+  faults.delay_max = std::chrono::milliseconds(*max);
+  return {};
+}
+
+template <class... Kinds>
+bool is_kind(const std::string& name, const std::variant<Kinds...>*) {
+  return ((synod::kind_of(Kinds{}) == name) || ...);
+}
+
+// The library's name for a type of message; nothing if there is no such type.
+std::optional<std::string> type_named(const std::string& given) {
+  static const std::map<std::string, std::string> kOtherNames = {
+      {"1a", "prepare"},    {"1b", "promise"},    {"2a", "propose"},
+      {"2b", "acceptance"}, {"submit", "submit"}, {"ack", "ack"}};
+  const std::string name = absl::AsciiStrToLower(given);
+  if (const auto other = kOtherNames.find(name); other != kOtherNames.end()) return other->second;
+  const bool is_known = name != "note" && is_kind(name, static_cast<synod::Message*>(nullptr));
+  return is_known ? std::optional(name) : std::nullopt;
+}
+
+// TYPE=P[:firstN],…
+std::string read_type_losses(const std::string& value, synod::FaultOptions& faults) {
+  for (const auto rule : absl::StrSplit(value, ',')) {
+    const Halves sides = absl::StrSplit(rule, absl::MaxSplits('=', 1));
+    const Halves amount = absl::StrSplit(sides.second, absl::MaxSplits(":first", 1));
+    const std::optional<std::string> type = type_named(sides.first);
+    const std::optional<double> probability = parse_probability(amount.first);
+    const auto first = amount.first == sides.second ? 0 : parse_number(amount.second, 1, kAnyNumber);
+    if (!type) return "types such as submit, 1A, 1B, 2A, 2B, ack or fetch";
+    if (!probability || !first) return "rules such as 2B=0.5,submit=1:first3";
+    faults.type_losses.push_back({*type, *probability, *first});
+  }
+  return {};
+}
+
+}  // namespace
+
+void add_verbosity(CommandLine& line, std::uint64_t& verbosity) {
+  const char* const variable = std::getenv("SYNOD_LOG");
+  if (variable != nullptr && *variable != 0) verbosity = parse_number(variable, 0, 9).value_or(1);
+  line.count("-v,--verbose", "Log every message; -vv also logs heartbeats (Env:SYNOD_LOG=1 or 2)",
+             verbosity);
+}
+
+void add_transport_switches(CommandLine& line, Switches& switches,
+                            std::vector<std::string> transports) {
+  line.choice({"--transport", "", "How messages travel"}, switches.transport, std::move(transports));
+  line.text({"--interface", "ADDRESS|NAME", "The interface for multicast (default 127.0.0.1)",
+             "SYNOD_INTERFACE"},
+            switches.interface);
+}
+
+void add_storage_switches(CommandLine& line, Switches& switches) {
+  line.text({"--data-dir", "DIR", "Where the journal is kept", "SYNOD_DATA_DIR"}, switches.data_dir);
+  line.choice({"--sync", "",
+               "always, group: a vote leaves after its sync, and votes share syncs. none: keep "
+               "everything in memory"},
+              switches.sync, {"always", "group", "none"});
+}
+
+void add_testing_switches(CommandLine& line, Switches& switches) {
+  synod::FaultOptions& faults = switches.faults;
+  line.heading("Watching and testing");
+  add_verbosity(line, switches.verbosity);
+  line.text({"--stats", "FILE", "Write counters as JSON: each second, on SIGUSR1, and at the end"},
+            switches.stats_file);
+  add_probability(line, {"--loss", "P", "Lose this share of the received messages", "SYNOD_LOSS"},
+                  faults.loss);
+  line.add({"--loss-types", "TYPE=P[:firstN],...", "Lose only messages of these types"},
+           [&faults](const std::string& value) { return read_type_losses(value, faults); });
+  line.add({"--delay", "MIN-MAX", "Delay each received message by so many milliseconds"},
+           [&faults](const std::string& value) { return read_delay(value, faults); });
+  add_probability(line, {"--duplicate", "P", "Receive this share twice"}, faults.duplication);
+  add_probability(line, {"--reorder", "P", "Let later messages overtake this share"},
+                  faults.reordering);
+  faults.seed = std::random_device()();
+  line.number({"--loss-seed", "S", "The seed for these faults (default: random)", "SYNOD_LOSS_SEED"},
+              faults.seed, 0, kAnyNumber);
+  line.text({"--cut-file", "FILE", "Lose all messages from the node ids that this file lists now",
+             "SYNOD_CUT_FILE"},
+            switches.cut_file);
+}
+
+synod::StorageFactory storage_of(const Switches& switches, const std::string& name) {
+  if (!switches.is_durable()) return synod::memory();
+  return synod::journal(name.empty() ? switches.data_dir : switches.data_dir + "/" + name);
+}
+
+void log_line(const std::string& text) {
+  std::cerr << synod::time_text(std::chrono::system_clock::now()) + " " + text + "\n" << std::flush;
+}
+
+}  // namespace examples

@@ -1,0 +1,46 @@
+// The switches that the example programs have in common: see README.md in this folder.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include <synod/fault_injector.hpp>
+#include <synod/node_options.hpp>
+
+#include "common/command_line.hpp"
+
+namespace examples {
+
+struct Switches {
+  std::string transport = "tcp";  // Or "multicast", or "memory".
+  std::string interface = "127.0.0.1";
+  std::string data_dir = {};  // Empty: in memory.
+  std::string sync = "group";
+  synod::FaultOptions faults = {};
+  std::string cut_file = {};
+  std::string stats_file = {};
+  std::uint64_t verbosity = 0;
+
+  [[nodiscard]] bool is_durable() const { return !data_dir.empty() && sync != "none"; }
+};
+
+// Each function adds some of the switches. Set a program's own defaults in `switches` before.
+
+// -v
+void add_verbosity(CommandLine& line, std::uint64_t& verbosity);
+// --transport with these choices, and --interface.
+void add_transport_switches(CommandLine& line, Switches& switches,
+                            std::vector<std::string> transports);
+// --data-dir and --sync.
+void add_storage_switches(CommandLine& line, Switches& switches);
+// -v, --stats, and the switches that inject faults. Add these last: they have their own heading.
+void add_testing_switches(CommandLine& line, Switches& switches);
+
+// A journal in the data directory, or in its subdirectory `name`; or memory.
+[[nodiscard]] synod::StorageFactory storage_of(const Switches& switches, const std::string& name = {});
+
+// Writes "time text" to standard error in one piece, so the lines of several processes do not mix.
+void log_line(const std::string& text);
+
+}  // namespace examples
