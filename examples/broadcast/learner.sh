@@ -1,0 +1,4 @@
+#!/usr/bin/env bash
+# learner.sh ID [CONFIG] [OPTION…]: runs one learner.
+. "$(dirname "${BASH_SOURCE[0]}")/kit.sh"
+become learner "$@"

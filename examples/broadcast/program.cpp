@@ -1,0 +1,94 @@
+#include "broadcast/program.hpp"
+
+#include <cerrno>
+#include <csignal>
+#include <cstdio>
+#include <cstring>
+#include <fstream>
+#include <utility>
+
+#include <asio/post.hpp>
+
+#include "common/exit_status.hpp"
+
+namespace broadcast {
+
+Setup::Setup(const std::string& command, const std::string& description, std::optional<Role> role)
+    : line("synod-abcast " + command, description),
+      process{role.value_or(Role::kClient), 0},
+      has_role_(role.has_value()) {
+  if (has_role_) {
+    line.number({"ID,--id", "N", "This process's number within its role, from 1", "", true},
+                process.number, 1, config.count(Role::kClient));
+  }
+  line.text({"CONFIG,--config", "FILE", "The configuration (default ./paxos.conf)"}, path_);
+  line.number({"--acceptors", "N", "How many acceptors there are, whatever the file says"},
+              acceptors_, 1, 62);
+  add_transport_switches(line, switches, {"multicast", "tcp"});
+}
+
+std::optional<int> Setup::read(const Arguments& arguments) {
+  if (has_role_) {
+    add_storage_switches(line, switches);
+    add_testing_switches(line, switches);
+  }
+  if (const std::optional<int> status = line.parse(arguments)) return status;
+  if (const std::string wrong = load_config(); !wrong.empty())
+    return line.refuse(path_ + ": " + wrong);
+  const std::uint64_t count = config.count(process.role);
+  if (process.number <= count) return std::nullopt;
+  return line.refuse(path_ + " allows " + to_string(process.role) + "s 1 to " +
+                     std::to_string(count) +
+                     ": choose one of these, or raise the count there for all processes");
+}
+
+std::string Setup::load_config() {
+  std::ifstream file(path_);
+  if (!file) return std::string(std::strerror(errno)) + ": give the path of a configuration file";
+  absl::StatusOr<Config> parsed = Config::parse(file);
+  if (!parsed.ok()) return std::string(parsed.status().message());
+  config = *std::move(parsed);
+  config.acceptors = acceptors_;
+  if (!switches.transport.empty()) config.transport = switches.transport;
+  if (!switches.interface.empty()) config.interface = switches.interface;
+  switches.transport = config.transport;
+  switches.interface = config.interface;
+  return config.refusal();
+}
+
+int Life::run(const examples::Switches& switches, const examples::Network& network,
+              examples::StatsFile::Source figures, std::function<void()> stop) {
+  stop_ = std::move(stop);
+  stats_.emplace(io.get_executor(), switches.stats_file, network, std::move(figures));
+  if (const absl::Status started = stats_->start(); !started.ok()) {
+    finish(examples::kCannotStart, std::string(started.message()));
+  }
+  signals_.async_wait([this](const asio::error_code& cancelled, int) {
+    if (!cancelled) finish(examples::kFine);
+  });
+  io.run();
+  return exit_status_.value_or(examples::kFailed);
+}
+
+void Life::finish(int exit_status, const std::string& why) {
+  if (is_over()) return;
+  exit_status_ = exit_status;
+  if (!why.empty()) examples::log_line(name + ": " + why);
+  asio::post(io, [this] {
+    signals_.cancel();
+    signals_.clear();  // A second signal ends the process at once.
+    stats_->finish();
+    stop_();
+  });
+}
+
+void Life::print(std::string_view text) {
+  if (is_over()) return;
+  if (std::fwrite(text.data(), 1, text.size(), stdout) == text.size() && std::fflush(stdout) == 0)
+    return;
+  if (errno == EPIPE) return finish(examples::kFine);  // The reader has all that it wants.
+  finish(examples::kFailed,
+         "cannot write to standard output: " + std::string(std::strerror(errno)));
+}
+
+}  // namespace broadcast

@@ -1,0 +1,7 @@
+add_custom_target(broadcast_programs DEPENDS synod-abcast)
+set(environment SYNOD_ABCAST=$<TARGET_FILE:synod-abcast>)
+synod_add_integration_tests(checker_test CASES Checker)
+synod_add_integration_tests(kit_test CASES Kit LongKit ENVIRONMENT ${environment})
+synod_add_integration_tests(broadcast_test
+  CASES Usage Values Learners Tools LongLoss LongCrashes LongCatchUp LongStrangers
+  ENVIRONMENT ${environment})
