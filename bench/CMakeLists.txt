@@ -24,6 +24,7 @@ synod_add_benchmark(synod-bench-codec
 synod_add_benchmark(synod-bench-journal
   SOURCES journal_bench.cpp
   DEPENDS synod::journal synod::posix synod::wire benchmark::benchmark)
+synod_add_benchmark(synod-bench-multicast SOURCES multicast_bench.cpp DEPENDS Asio::asio Threads::Threads)
 if(TARGET synod::master_leases)
   synod_add_benchmark(synod-bench-reads
     SOURCES read_bench.cpp
