@@ -50,8 +50,17 @@ struct CommandLine::Parser {
     return option.variable.empty() ? added : added->envname(option.variable);
   }
 
+  // CLI11 puts unknown options there too, before the other words.
+  void take_rest() {
+    *rest = app.remaining();
+    if (rest->empty() || rest->front() == "-" || !rest->front().starts_with('-')) return;
+    if (rest->front() != "--") throw CLI::ExtrasError(std::vector{rest->front()});
+    rest->erase(rest->begin());
+  }
+
   CLI::App app;
   std::string heading = "Options";
+  std::vector<std::string>* rest = nullptr;
 };
 
 CommandLine::CommandLine(std::string program, std::string description, std::string footer)
@@ -117,12 +126,18 @@ void CommandLine::count(const std::string& names, const std::string& help, std::
   parser_->app.add_flag_function(names, set, help)->group(parser_->heading);
 }
 
+void CommandLine::rest(std::vector<std::string>& target) {
+  parser_->app.prefix_command();
+  parser_->rest = &target;
+}
+
 void CommandLine::heading(std::string text) { parser_->heading = std::move(text); }
 
 std::optional<int> CommandLine::parse(std::vector<std::string> arguments) {
   std::ranges::reverse(arguments);  // As CLI11 wants them.
   try {
     parser_->app.parse(std::move(arguments));
+    if (parser_->rest != nullptr) parser_->take_rest();
   } catch (const CLI::CallForHelp&) {
     std::cout << parser_->app.help();
     return kFine;

@@ -45,6 +45,8 @@ class CommandLine {
   void flag(const std::string& names, const std::string& help, bool& target);
   // Counts a flag: -vv gives 2.
   void count(const std::string& names, const std::string& help, std::uint64_t& target);
+  // Takes the first word that is no option and all words after it, even those like "-5" or "-inf".
+  void rest(std::vector<std::string>& target);
   // The help lists the following options under this heading.
   void heading(std::string text);
 
