@@ -13,6 +13,7 @@
 #include <synod/origin.hpp>
 
 #include "answers.hpp"
+#include "common/prompt.hpp"
 #include "connection.hpp"
 #include "lines.hpp"
 
@@ -47,13 +48,14 @@ class Client {
  public:
   Client(const ClientCommand& command, std::ostream& out, std::ostream& log)
       : client_(io_, options_of(command)),
-        lines_(command.nodes, command.cluster),
+        lines_(command),
         timeout_(command.timeout),
         out_(out),
         log_(log) {}
 
   void take(const std::string& line) {
-    const Request request = parse_request(line);
+    const bool is_cut_off = line.size() > examples::kLineBytesMax;
+    const Request request = is_cut_off ? NotUnderstood{"the line is too long"} : parse_request(line);
     const auto* const calculation = std::get_if<Calculation>(&request);
     const auto* const value = std::get_if<Value>(&request);
     if (const auto* wrong = std::get_if<NotUnderstood>(&request)) {
@@ -191,12 +193,12 @@ bool is_blank(std::string_view line) {
 
 }  // namespace
 
-int run_client(const ClientCommand& command, const ReadLine& read_line, std::ostream& out,
-               std::ostream& log) {
+int run_client(const ClientCommand& command, std::ostream& out, std::ostream& log) {
   Client client(command, out, log);
   for (const std::string& request : command.requests) client.take(request);
+  if (command.requests.empty() && examples::reads_from_a_terminal()) log << help_line() << std::endl;
   while (command.requests.empty()) {
-    std::optional<std::string> line = read_line();
+    std::optional<std::string> line = examples::read_line("> ", completions);
     if (!line.has_value()) break;
     if (line->ends_with('\r')) line->pop_back();
     if (!is_blank(*line)) client.take(*line);

@@ -5,7 +5,6 @@
 
 #include <optional>
 #include <string>
-#include <string_view>
 #include <variant>
 #include <vector>
 
@@ -14,6 +13,7 @@
 #include <synod/types.hpp>
 
 #include "addresses.hpp"
+#include "common/switches.hpp"
 
 namespace calculator {
 
@@ -25,8 +25,7 @@ struct ClusterChoice {
 struct NodeCommand {
   synod::NodeId id;
   std::vector<synod::Member> members;  // `id` is among them.
-  std::string directory;
-  std::string clients;  // "host:port"
+  std::string clients;                 // "host:port"
   bool found_alone = false;
   bool joins = false;  // The other members are those of a cluster that exists.
   std::string admin;   // The path of the admin port; may be empty.
@@ -34,23 +33,23 @@ struct NodeCommand {
   synod::DecorationChoice decorations;  // choose_decorations() accepts it.
   std::optional<synod::Duration> lease;
   std::optional<std::uint64_t> window;
+  examples::Switches switches;  // With the directory of the journal.
 };
 struct ClientCommand {
   std::vector<HostAndPort> nodes;
   ClusterChoice cluster;
   synod::Duration timeout = std::chrono::seconds(5);
   std::vector<std::string> requests;  // Empty: from standard input.
+  std::uint64_t verbosity = 0;
 };
-struct HelpCommand {};
-// Wrong usage; why, as a sentence.
-struct WrongUsage {
-  std::string reason;
+// The help or a complaint was printed, and the program is to end.
+struct Exit {
+  int status = 0;
 };
 
-using Command = std::variant<NodeCommand, ClientCommand, HelpCommand, WrongUsage>;
+using Command = std::variant<NodeCommand, ClientCommand, Exit>;
 
 // `arguments` without the program's own name.
 [[nodiscard]] Command parse_command(const std::vector<std::string>& arguments);
-[[nodiscard]] std::string_view usage();
 
 }  // namespace calculator

@@ -58,6 +58,7 @@ bool Connection::reaches_member(Deadline deadline) {
 
 std::optional<std::string> Connection::ask_node(const std::string& line, Deadline deadline) {
   if (!socket_.is_open() && !connect(deadline)) return std::nullopt;
+  trace("sends to", line);
   const std::string request = line + '\n';
   asio::error_code error;
   bool done = false;
@@ -81,6 +82,7 @@ std::optional<std::string> Connection::ask_node(const std::string& line, Deadlin
   }
   std::string answer = received_.substr(0, length - 1);
   received_.erase(0, length);
+  trace("receives from", answer);
   return answer;
 }
 
@@ -113,6 +115,12 @@ bool Connection::run_until(const bool& done, Deadline deadline) {
   io_.restart();
   io_.run();  // Ends what the closing cancelled.
   return false;
+}
+
+void Connection::trace(const std::string& verb, const std::string& line) const {
+  if (!is_verbose_) return;
+  const HostAndPort& node = nodes_[at_];
+  examples::log_line("client " + verb + " " + node.host + ":" + node.port + ": " + line);
 }
 
 void Connection::close() {

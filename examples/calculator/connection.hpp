@@ -29,8 +29,11 @@ enum class Whom : std::uint8_t {
 // Blocks, for one thread.
 class Connection {
  public:
-  Connection(std::vector<HostAndPort> nodes, ClusterChoice cluster)
-      : nodes_(std::move(nodes)), cluster_(std::move(cluster)), socket_(io_) {}
+  explicit Connection(const ClientCommand& command)
+      : nodes_(command.nodes),
+        cluster_(command.cluster),
+        is_verbose_(command.verbosity > 0),
+        socket_(io_) {}
 
   // Sends `line` to one node after the other until one answers, with a line; nothing if none does in
   // time.
@@ -49,10 +52,12 @@ class Connection {
   [[nodiscard]] bool connect(Deadline deadline);
   [[nodiscard]] bool run_until(const bool& done, Deadline deadline);
   void close();
+  void trace(const std::string& verb, const std::string& line) const;
 
   asio::io_context io_;
   std::vector<HostAndPort> nodes_;
   ClusterChoice cluster_;
+  bool is_verbose_;
   bool is_member_ = false;  // The node that is connected.
   bool was_sent_ = false;
   std::size_t at_ = 0;

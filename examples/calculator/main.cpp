@@ -9,7 +9,6 @@
 #include "client_command.hpp"
 #include "command_line.hpp"
 #include "node_command.hpp"
-#include "prompt.hpp"
 
 int main(int count, char** words) {
   const std::vector<std::string> arguments(words + 1, words + count);
@@ -18,12 +17,7 @@ int main(int count, char** words) {
     return calculator::run_node(*node);
   }
   if (const auto* client = std::get_if<calculator::ClientCommand>(&command)) {
-    return calculator::run_client(*client, calculator::read_line, std::cout, std::cerr);
+    return calculator::run_client(*client, std::cout, std::cerr);
   }
-  if (const auto* wrong = std::get_if<calculator::WrongUsage>(&command)) {
-    std::cerr << wrong->reason << '\n' << calculator::usage();
-    return 2;
-  }
-  std::cout << calculator::usage();
-  return 0;
+  return std::get<calculator::Exit>(command).status;
 }

@@ -7,7 +7,6 @@
 #include <csignal>
 #include <cstdint>
 #include <cstdlib>
-#include <iostream>
 #include <string>
 #include <utility>
 
@@ -17,8 +16,10 @@
 #include <asio/signal_set.hpp>
 #include <asio/steady_timer.hpp>
 #include <asio/use_awaitable.hpp>
-#include <synod/status_line.hpp>
 
+#include "common/exit_status.hpp"
+#include "common/network.hpp"
+#include "common/stats_file.hpp"
 #include "line_server.hpp"
 #include "optional_decorations.hpp"
 #include "service.hpp"
@@ -40,26 +41,20 @@ std::size_t clients_max() {
   return static_cast<std::size_t>(std::min(descriptors - kOwnDescriptors, kClientsMax));
 }
 
-// One line in one write, so that the lines of several processes do not mix.
-void log(const std::string& prefix, const std::string& line) {
-  std::cerr << synod::time_text(std::chrono::system_clock::now()) + " " + prefix + line + "\n"
-            << std::flush;
-}
-
-ServiceOptions service_options(const NodeCommand& command) {
+ServiceOptions service_options(const NodeCommand& command, examples::Network& network) {
   ServiceOptions options;
   options.node.id = command.id;
   options.node.cluster = command.cluster.name;
   options.node.cluster_id = command.cluster.id;
   options.node.found_alone = command.found_alone;
-  options.directory = command.directory;
+  options.storage = examples::storage_of(command.switches);
   options.admin = command.admin;
   options.clients_max = clients_max() / 2;
   options.decorations = synod::choose_decorations(command.decorations).value();
   if (command.lease.has_value()) set_lease(options.decorations, *command.lease);
   if (command.window.has_value()) set_window(options.decorations, *command.window);
   for (const synod::Member& member : command.members) {
-    if (member.id == command.id) options.address = member.address;
+    if (member.id == command.id) options.communicator = network.at(member.address);
     if (!command.joins) options.node.members.push_back(member);
     if (command.joins && member.id != command.id) options.node.peers.push_back(member);
   }
@@ -77,8 +72,11 @@ class NodeProgram {
       : prefix_("node " + synod::to_string(command.id) + ": "),
         clients_address_(command.clients),
         signals_(io_, SIGINT, SIGTERM),
-        service_(io_, service_options(command),
-                 [this](const std::string& line) { log(prefix_, line); }),
+        network_(command.switches),
+        service_(io_, service_options(command, network_),
+                 [this](const std::string& line) { log(line); }),
+        stats_(io_.get_executor(), command.switches.stats_file, network_,
+               figures(command.switches)),
         clients_(
             io_.get_executor(),
             [this](std::string line) { return service_.answer(std::move(line)); },
@@ -93,32 +91,46 @@ class NodeProgram {
   }
 
  private:
+  void log(const std::string& line) const { examples::log_line(prefix_ + line); }
+
+  examples::StatsFile::Source figures(const examples::Switches& switches) {
+    return [this, switches](std::function<void(const examples::Figures&)> done) {
+      service_.look([switches, done](const synod::NodeStatus& status, std::uint64_t operations) {
+        examples::Figures figures = examples::figures_of("node", status, switches);
+        figures.delivered = operations;
+        done(figures);
+      });
+    };
+  }
+
   asio::awaitable<void> live() {
     signals_.async_wait([this](const asio::error_code& error, int) {
       if (!error) asio::co_spawn(io_, stop(), asio::detached);
     });
     asio::steady_timer slow_start(io_, std::chrono::seconds(2));
     slow_start.async_wait([this](const asio::error_code& cancelled) {
-      if (!cancelled) log(prefix_, "still reading the journal: if it is small, check the disk");
+      if (!cancelled) log("still reading the journal: if it is small, check the disk");
     });
     absl::Status status = clients_.listen(clients_address_);
+    if (status.ok()) status = stats_.start();
     if (status.ok()) status = co_await service_.start();
     if (is_stopping_) co_return;
     if (!status.ok()) {
-      fail("cannot start: " + text_of(status));
+      fail("cannot start: " + text_of(status), examples::kCannotStart);
+      stats_.finish();
       signals_.cancel();
       clients_.close();
       co_return;
     }
     clients_.start();
-    log(prefix_, "serving clients at " + clients_.address());
+    log("serving clients at " + clients_.address());
     asio::co_spawn(io_, watch(), asio::detached);
   }
 
   // A second signal ends the process at once.
   asio::awaitable<void> stop() {
     is_stopping_ = true;
-    log(prefix_, "stopping");
+    log("stopping");
     std::signal(SIGINT, SIG_DFL);
     std::signal(SIGTERM, SIG_DFL);
     clients_.stop();
@@ -129,20 +141,20 @@ class NodeProgram {
     const absl::Status status = co_await service_.shut_down();
     patience.cancel();
     if (!status.ok()) fail(text_of(status));
+    stats_.finish();
     // Answers that were under way leave; a client that does not read them is not waited for.
     for (int i = 0; i < 20 && clients_.clients() > 0; ++i) {
       patience.expires_after(std::chrono::milliseconds(10));
       co_await patience.async_wait(asio::use_awaitable);
     }
     clients_.close();
-    log(prefix_, "stopped");
+    log("stopped");
   }
 
   // A node may be killed at any moment, so it need not wait for a disk that hangs.
   [[noreturn]] void give_up() {
-    log(prefix_,
-        "the shutdown did not finish within 4 seconds, so the process ends: check the disk");
-    std::_Exit(1);
+    log("the shutdown did not finish within 4 seconds, so the process ends: check the disk");
+    std::_Exit(examples::kFailed);
   }
 
   asio::awaitable<void> watch() {
@@ -153,19 +165,21 @@ class NodeProgram {
     co_await stop();
   }
 
-  void fail(const std::string& why) {
-    log(prefix_, why);
-    exit_status_ = 1;
+  void fail(const std::string& why, int exit_status = examples::kFailed) {
+    log(why);
+    exit_status_ = exit_status;
   }
 
   std::string prefix_;
   std::string clients_address_;
   asio::io_context io_{1};
   asio::signal_set signals_;
+  examples::Network network_;
   Service service_;
+  examples::StatsFile stats_;
   LineServer clients_;
   bool is_stopping_ = false;
-  int exit_status_ = 0;
+  int exit_status_ = examples::kFine;
 };
 
 }  // namespace

@@ -7,7 +7,7 @@
 
 namespace calculator {
 
-// The exit status: 0 after a signal, 1 where the node could not start or stopped by itself.
+// The exit status: 0 after a signal, 1 if the node stopped by itself, 3 if it could not start.
 [[nodiscard]] int run_node(const NodeCommand& command);
 
 }  // namespace calculator

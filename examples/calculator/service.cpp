@@ -27,8 +27,8 @@ std::string members_line(const synod::ClusterChanged& change) {
 
 Service::Service(asio::io_context& io, ServiceOptions options, std::function<void(std::string)> log)
     : log_(std::move(log)),
-      node_(io, std::move(options.node), synod::tcp(std::move(options.address)),
-            synod::journal(std::move(options.directory))),
+      node_(io, std::move(options.node), std::move(options.communicator),
+            std::move(options.storage)),
       clients_(node_, {.clients_max = options.clients_max}),
       admin_(node_),
       admin_path_(std::move(options.admin)) {
@@ -69,7 +69,10 @@ void Service::on(const synod::Event& event) {
   if (hides_lag_ && std::chrono::steady_clock::now() >= hide_lags_until_) {
     report({.before = synod::Standing::kFollowing, .after = synod::Standing::kLagging});
   }
-  if (const auto* changed = std::get_if<synod::ParticipationChanged>(&event)) {
+  if (const auto* applied = std::get_if<synod::Applied>(&event)) {
+    const bool is_operation = applied->placed.entry.kind == synod::EntryKind::kState;
+    if (is_operation && !applied->skipped.has_value()) ++applied_operations_;
+  } else if (const auto* changed = std::get_if<synod::ParticipationChanged>(&event)) {
     is_outsider_ = changed->reason == synod::PassiveReason::kNotMember;
     report_participation();
   } else if (const auto* standing = std::get_if<synod::StandingChanged>(&event)) {
@@ -94,7 +97,15 @@ void Service::on(const synod::Event& event) {
 }
 
 void Service::report_participation() {
-  node_.async_status([this](const synod::NodeStatus& status) { log_(synod::participation_line(status)); });
+  look([this](const synod::NodeStatus& status, std::uint64_t) {
+    log_(synod::participation_line(status));
+  });
+}
+
+void Service::look(std::function<void(const synod::NodeStatus&, std::uint64_t)> done) {
+  node_.async_status([this, done = std::move(done)](const synod::NodeStatus& status) {
+    done(status, applied_operations_);
+  });
 }
 
 asio::awaitable<absl::Status> Service::start() {

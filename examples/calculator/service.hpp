@@ -23,9 +23,9 @@ namespace calculator {
 
 struct ServiceOptions {
   synod::NodeOptions node;
-  std::string address;    // Where the other nodes reach it, "host:port".
-  std::string directory;  // Of the journal.
-  std::string admin;      // The path of the admin port; empty: none.
+  synod::CommunicatorFactory communicator;
+  synod::StorageFactory storage;
+  std::string admin;  // The path of the admin port; empty: none.
   std::size_t clients_max = 4096;
   synod::DecorationList decorations;
 };
@@ -40,6 +40,9 @@ class Service {
   [[nodiscard]] asio::awaitable<absl::Status> shut_down();
   // Ok after a shutting down, else why the node stopped by itself.
   [[nodiscard]] asio::awaitable<absl::Status> wait_stopped();
+
+  // Calls `done` with the node's status, and the number of operations that this process applied.
+  void look(std::function<void(const synod::NodeStatus&, std::uint64_t)> done);
 
   // Answers a line of a client's; the answer has no end of line.
   [[nodiscard]] asio::awaitable<std::string> answer(std::string line);
@@ -64,6 +67,7 @@ class Service {
   synod::AdminPort admin_;
   std::string admin_path_;
   std::chrono::steady_clock::time_point hide_lags_until_;
+  std::uint64_t applied_operations_ = 0;
   bool hides_lag_ = false;
   bool is_outsider_ = false;  // It gets no beats, so it seems to lose its leader all the time.
   bool has_leases_ = false;

@@ -103,8 +103,8 @@ class Node:
 class Cluster:
     """Nodes 1..count, started and taking part; a context manager that leaves nothing behind."""
 
-    def __init__(self, count=3):
-        self.count = count
+    def __init__(self, count=3, options=()):
+        self.count, self.options = count, options
         self.folder = pathlib.Path(tempfile.mkdtemp(prefix="synod calculator "))
         self.nodes, self.members = [], ""
 
@@ -112,7 +112,7 @@ class Cluster:
         for _ in range(5):  # Another process may take a port between finding and binding it.
             self.make_nodes()
             for node in self.nodes:
-                node.start()
+                node.start(*self.options)
             wait_until(lambda: self.all_active() or self.taken(), "the cluster takes part")
             if not self.taken():
                 return self

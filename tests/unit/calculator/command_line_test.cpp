@@ -1,5 +1,6 @@
 #include "command_line.hpp"
 
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include <string>
@@ -11,6 +12,15 @@ namespace {
 
 constexpr const char* kThree = "1=127.0.0.1:1001,2=[::1]:1002,3=host:1003";
 
+// What the program says about wrong usage; empty unless its exit status is 2.
+std::string complaint_about(const std::vector<std::string>& arguments) {
+  ::testing::internal::CaptureStderr();
+  const Command command = parse_command(arguments);
+  const std::string said = ::testing::internal::GetCapturedStderr();
+  const auto* exit = std::get_if<Exit>(&command);
+  return exit != nullptr && exit->status == 2 ? said : "";
+}
+
 TEST(ParseCommand, ReadsANode) {
   const Command command = parse_command(
       {"node", "--id", "2", "--cluster", kThree, "--data=some where", "--clients", ":0"});
@@ -19,7 +29,7 @@ TEST(ParseCommand, ReadsANode) {
   EXPECT_EQ(node->id, synod::NodeId(2));
   ASSERT_EQ(node->members.size(), 3u);
   EXPECT_EQ(node->members[1].address, "[::1]:1002");
-  EXPECT_EQ(node->directory, "some where");
+  EXPECT_EQ(node->switches.data_dir, "some where");
   EXPECT_EQ(node->clients, ":0");
   EXPECT_FALSE(node->found_alone);
   EXPECT_EQ(node->cluster.id, synod::ClusterId());
@@ -33,8 +43,14 @@ TEST(ParseCommand, ReadsTheDecorationsAndRefusesUnknownOnes) {
   EXPECT_EQ(node.decorations.with, "all");
   EXPECT_EQ(node.decorations.without, "heartbeats,catch_up");
   words.back() = "nonsense";
-  EXPECT_TRUE(std::get<WrongUsage>(parse_command(words))
-                  .reason.starts_with("no decoration is called 'nonsense'"));
+  EXPECT_THAT(complaint_about(words), ::testing::HasSubstr("no decoration is called 'nonsense'"));
+}
+
+TEST(ParseCommand, JoinsRepeatedListsOfDecorations) {
+  const Command command =
+      parse_command({"node", "--id=2", "--cluster", kThree, "--data=d", "--clients", ":0",
+                     "--without=heartbeats", "--without", "catch_up,window"});
+  EXPECT_EQ(std::get<NodeCommand>(command).decorations.without, "heartbeats,catch_up,window");
 }
 
 template <class Kind>
@@ -49,7 +65,7 @@ void expect_to_read_the_cluster(std::vector<std::string> words) {
   EXPECT_EQ(std::get<Kind>(command).cluster.id, synod::ClusterId(0x91113f853340618d));
   for (const char* wrong : {"--cluster-id=91113f", "--cluster-id=0000000000000000", "--name="}) {
     words.back() = wrong;
-    EXPECT_TRUE(std::holds_alternative<WrongUsage>(parse_command(words))) << wrong;
+    EXPECT_NE(complaint_about(words), "") << wrong;
   }
 }
 
@@ -61,14 +77,15 @@ TEST(ParseCommand, ReadsWhichClusterIsMeant) {
 
 TEST(ParseCommand, ReadsAClient) {
   const Command command = parse_command({"client", "--connect", "a:1,[::1]:2", "--timeout=500ms",
-                                         "add", "-5", "mul 3", "-", "2", "value"});
+                                         "add", "-5", "mul 3", "-", "2", "div", "-.5", "value"});
   const auto* client = std::get_if<ClientCommand>(&command);
   ASSERT_NE(client, nullptr);
   ASSERT_EQ(client->nodes.size(), 2u);
   EXPECT_EQ(client->nodes[1].host, "::1");
   EXPECT_EQ(client->nodes[1].port, "2");
   EXPECT_EQ(client->timeout, std::chrono::milliseconds(500));
-  EXPECT_EQ(client->requests, (std::vector<std::string>{"add -5", "mul 3", "- 2", "value"}));
+  EXPECT_EQ(client->requests,
+            (std::vector<std::string>{"add -5", "mul 3", "- 2", "div -.5", "value"}));
 }
 
 TEST(ParseCommand, GivesAClientFiveSecondsAndStandardInput) {
@@ -91,7 +108,13 @@ TEST(ParseCommand, RefusesWrongUsage) {
       {"node", "--id", "1", "--cluster", kThree, "--data", "", "--clients", "a:1"},
       {"node", "--id", "1", "--cluster", kThree, "--data", "d", "--clients", "a:70000"},
       {"node", "--id", "1", "--cluster", kThree, "--data", "d", "--clients", "a:1", "more"},
-      {"node", "--id", "1", "--cluster", kThree, "--data", "d", "--clients", "a:1", "--verbose"},
+      {"node", "--id", "1", "--cluster", kThree, "--data", "d", "--clients", "a:1", "--loud"},
+      {"node", "--id", "1", "--cluster", kThree, "--data", "d", "--clients", "a:1", "--lease=1m"},
+      {"node", "--id", "1", "--cluster", kThree, "--data", "d", "--clients", "a:1", "--window=0"},
+      {"node", "--id=1", "--cluster", kThree, "--data=d", "--clients=a:1", "--transport=memory"},
+      {"node", "--id=1", "--cluster", kThree, "--data=d", "--clients=a:1", "--join",
+       "--found-alone"},
+      {"client", "--connect", "a:1", "--loud", "add", "5"},
       {"client"},
       {"client", "--connect", "a"},
       {"client", "--connect", "a:1,", "add", "5"},
@@ -99,15 +122,20 @@ TEST(ParseCommand, RefusesWrongUsage) {
       {"client", "--connect", "a:1", "add"},
       {"client", "--connect", "a:1", "five"}};
   for (const auto& arguments : wrong) {
-    const Command command = parse_command(arguments);
-    ASSERT_TRUE(std::holds_alternative<WrongUsage>(command)) << ::testing::PrintToString(arguments);
-    EXPECT_FALSE(std::get<WrongUsage>(command).reason.empty());
+    EXPECT_NE(complaint_about(arguments), "") << ::testing::PrintToString(arguments);
   }
 }
 
 TEST(ParseCommand, HelpsWhereAsked) {
-  EXPECT_TRUE(std::holds_alternative<HelpCommand>(parse_command({"--help"})));
-  EXPECT_TRUE(std::holds_alternative<HelpCommand>(parse_command({"node", "--help"})));
+  const std::vector<std::vector<std::string>> asking = {
+      {"--help"}, {"node", "--help"}, {"node", "--id=1", "-h"}, {"client", "--help"}};
+  for (const auto& arguments : asking) {
+    ::testing::internal::CaptureStdout();
+    const Command command = parse_command(arguments);
+    EXPECT_THAT(::testing::internal::GetCapturedStdout(),
+                ::testing::HasSubstr("Usage: synod-calculator"));
+    EXPECT_EQ(std::get<Exit>(command).status, 0);
+  }
 }
 
 }  // namespace
