@@ -1,0 +1,19 @@
+# A project of its own: it finds an installed Synod, and uses nothing else of this repository.
+cmake_minimum_required(VERSION 3.25)
+project(board LANGUAGES CXX)
+
+find_package(synod 0.2 REQUIRED COMPONENTS host simulation)
+find_package(GTest REQUIRED)
+add_compile_options(-Wall -Wextra)
+
+add_library(parts STATIC file_storage.cpp pipe_communicator.cpp)
+target_link_libraries(parts PUBLIC synod::host synod::state synod::wire synod::checksum)
+
+add_executable(board main.cpp node_process.cpp)
+target_link_libraries(board PRIVATE parts)
+
+add_executable(board_test contract_test.cpp simulation_test.cpp)
+target_link_libraries(board_test PRIVATE parts synod::simulation GTest::gtest_main)
+
+enable_testing()
+add_test(NAME board_test COMMAND board_test)
