@@ -5,6 +5,7 @@
 
 #include <chrono>
 #include <cstddef>
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -31,6 +32,9 @@ struct ClientOptions {
   Duration session_timeout = std::chrono::minutes(10);
   // Requests that wait for an answer. One more fails with kOverloaded.
   std::size_t requests_max = 65'536;
+  // Gets one line in words for each request that the client sends, each answer, and each node that
+  // it leaves. It runs on the client's strand, and must not throw.
+  std::function<void(const std::string& line)> trace = nullptr;
 };
 
 // Options of one request. Has a constructor because of a bug in g++ 12 (docs/how-to/state.md).

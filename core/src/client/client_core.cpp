@@ -11,8 +11,10 @@
 #include <asio/post.hpp>
 
 #include <synod/asio_runtime.hpp>
+#include <synod/status_line.hpp>
 
 #include "client/client_link.hpp"
+#include "client/client_trace.hpp"
 #include "host/context_member.hpp"
 #include "requests/client_messages.hpp"
 #include "requests/client_requests.hpp"
@@ -146,7 +148,10 @@ void ClientCore::act() {
   look_later();
   if (link_ == nullptr) return connect();
   link_->resume();
-  while (const Request* request = requests_.next_to_send(now)) link_->send(frame_of(*request));
+  while (const Request* request = requests_.next_to_send(now)) {
+    if (options_.trace) options_.trace(trace_line(options_.nodes[node_], *request));
+    link_->send(frame_of(*request));
+  }
 }
 
 // The handler holds the core: what was asked for ends also if the client is destroyed before.
@@ -214,6 +219,7 @@ void ClientCore::hang_up() {
 
 void ClientCore::leave_node(const std::string& why) {
   const std::string trouble = options_.nodes[node_] + ": " + why;
+  if (options_.trace) options_.trace("leaving " + one_line(trouble));
   hang_up();
   requests_.left_node(trouble);
   node_ = (node_ + 1) % options_.nodes.size();
@@ -225,6 +231,7 @@ void ClientCore::leave_node(const std::string& why) {
 bool ClientCore::on_frame(ClientLink& /*link*/, std::span<const std::byte> body) {
   Answer answer;
   if (!decode(body, answer)) return false;
+  if (options_.trace) options_.trace(trace_line(options_.nodes[node_], answer));
   if (!answer.error.has_value()) nodes_left_ = 0;
   has_answered_[node_] = true;
   requests_.on(runtime_.now(), std::move(answer));

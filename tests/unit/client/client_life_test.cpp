@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include <asio/io_context.hpp>
 
@@ -85,6 +86,22 @@ TEST_F(ClientLifeTest, APortListensAtOneAddress) {
   EXPECT_NE(second.message().find("already serves at " + port.address()), std::string::npos) << second;
   Client<Sum> client(io, options);
   append(client);
+}
+
+TEST_F(ClientLifeTest, TheTraceTellsEachRequestAndAnswerAndEachNodeLeft) {
+  using ::testing::StartsWith;
+  const std::string node = port.address();
+  std::vector<std::string> lines;
+  options.nodes = {"127.0.0.1:1", node};
+  options.trace = [&lines](const std::string& line) { lines.push_back(line); };
+  Client<Sum> client(io, options);
+  append(client);
+  EXPECT_THAT(lines, ::testing::ElementsAre(
+                         StartsWith("leaving 127.0.0.1:1: "),
+                         "request 2 to " + node + ": open a session",
+                         StartsWith("answer 2 from " + node + ": done, "),
+                         StartsWith("request 1 to " + node + ": append entry 1 of the session, "),
+                         "answer 1 from " + node + ": done, 8 bytes"));
 }
 
 TEST_F(ClientLifeTest, WhoClosesAClientHearsOfItsEndAlsoOnceItIsDestroyed) {

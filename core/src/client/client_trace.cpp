@@ -1,0 +1,38 @@
+#include "client/client_trace.hpp"
+
+#include <variant>
+
+#include <absl/strings/str_cat.h>
+
+#include <synod/status.hpp>
+#include <synod/status_line.hpp>
+
+namespace synod::client_detail {
+namespace {
+
+std::string in_words(const OpenRequest&) { return "open a session"; }
+std::string in_words(const EndRequest&) { return "end the session"; }
+std::string in_words(const AppendMessage& append) {
+  return absl::StrCat("append entry ", append.entry.number, " of the session",
+                      append.entry.is_first ? "" : " again", ", ", append.payload.size(), " bytes");
+}
+std::string in_words(const AskRequest& ask) {
+  return absl::StrCat("ask a ", ask.stale ? "stale" : "linearizable", " query, ", ask.query.size(),
+                      " bytes");
+}
+
+}  // namespace
+
+std::string trace_line(const std::string& node, const Request& request) {
+  return absl::StrCat("request ", request.number, " to ", node, ": ",
+                      std::visit([](const auto& what) { return in_words(what); }, request.what));
+}
+
+std::string trace_line(const std::string& node, const Answer& answer) {
+  return absl::StrCat("answer ", answer.number, " from ", node, ": ",
+                      answer.error.has_value()
+                          ? "failed, " + reason_line(to_status(*answer.error))
+                          : absl::StrCat("done, ", answer.value.size(), " bytes"));
+}
+
+}  // namespace synod::client_detail
