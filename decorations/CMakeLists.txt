@@ -54,3 +54,6 @@ endfunction()
 # Always built. It is installed, and its header is checked, like a decoration.
 add_subdirectory(recommended)
 set_property(GLOBAL APPEND PROPERTY SYNOD_DECORATIONS recommended)
+
+# No decoration either: it makes a server of a node and the recommended set.
+add_subdirectory(serve)

@@ -8,7 +8,7 @@ set(destination ${CMAKE_INSTALL_LIBDIR}/cmake/synod)
 
 install(TARGETS ${libraries} EXPORT synodTargets ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR})
 install(DIRECTORY core/include/ DESTINATION ${CMAKE_INSTALL_INCLUDEDIR} FILES_MATCHING PATTERN "*.hpp")
-foreach(decoration IN LISTS decorations)
+foreach(decoration IN LISTS decorations ITEMS serve)
   install(DIRECTORY decorations/${decoration}/include/ DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}
           FILES_MATCHING PATTERN "*.hpp")
 endforeach()

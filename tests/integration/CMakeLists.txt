@@ -41,6 +41,9 @@ if(TARGET synod::delegation)
   endif()
 endif()
 
+# A program of its own, because it handles signals.
+synod_add_test(serve_test LABEL integration SOURCES serve_test.cpp DEPENDS synod::serve)
+
 find_package(Python3 COMPONENTS Interpreter REQUIRED)
 
 # Each case of a Python test file is a CTest test. It drives the real programs, on ports that it finds

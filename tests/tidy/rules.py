@@ -17,9 +17,10 @@ BELOW = {
     "client": ["base", "protocol", "node", "wire", "requests", "state", "host"],
     "simulation": ["base", "protocol", "node", "wire", "requests", "journal", "state"],
     "decorations": ["base", "protocol", "node"],
+    "serve": ["base", "protocol", "node", "state", "host", "client", "decorations"],
     "testing": ["base", "protocol", "node", "wire", "journal", "state"],
     "examples": ["base", "protocol", "node", "wire", "journal", "state", "host", "client",
-                 "simulation", "decorations", "testing"],
+                 "simulation", "decorations", "serve", "testing"],
 }
 # The floor of each public header, or of each folder of them, under synod/.
 PUBLIC = {
@@ -35,13 +36,15 @@ PUBLIC = {
             " tracer typed_append",
     "client": "admin_port client client_port status_line",
     "simulation": "simulation/", "testing": "testing/", "decorations": "decorations/",
+    "serve": "serve",
 }
 FLOOR_OF = {name: floor for floor, names in PUBLIC.items() for name in names.split()}
 # The floors that may include each third-party header; a std header has neither dot nor slash.
 THIRD_PARTY = [
-    (r"absl/", "node wire requests journal state host client simulation decorations testing examples"),
+    (r"absl/", "node wire requests journal state host client simulation decorations serve testing"
+               " examples"),
     (r"cereal/", "state examples"),
-    (r"asio|openssl/", "host client examples"),
+    (r"asio|openssl/", "host client serve examples"),
     (r"isa-l|xxh", "wire journal"),
     (r"CLI/|nlohmann/", "examples"),
     (r"gtest/|gmock/", "testing"),

@@ -5,11 +5,11 @@ project(consumer LANGUAGES CXX)
 if(SYNOD_SOURCE)
   add_subdirectory(${SYNOD_SOURCE} synod)
 else()
-  find_package(synod 0.2 REQUIRED COMPONENTS client heartbeats recommended simulation)
+  find_package(synod 0.2 REQUIRED COMPONENTS client heartbeats recommended serve simulation)
 endif()
 
 add_executable(consumer consumer.cpp)
-target_link_libraries(consumer PRIVATE synod::client synod::heartbeats synod::recommended)
+target_link_libraries(consumer PRIVATE synod::client synod::heartbeats synod::recommended synod::serve)
 target_precompile_headers(consumer PRIVATE <synod/node.hpp>)  # As the README recommends.
 
 add_executable(check check.cpp)

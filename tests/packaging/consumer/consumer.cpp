@@ -7,6 +7,7 @@
 #include <synod/in_process_communicator.hpp>
 #include <synod/memory_storage.hpp>
 #include <synod/node.hpp>
+#include <synod/serve.hpp>
 
 #include <asio.hpp>
 #include <asio/use_future.hpp>

@@ -1,0 +1,5 @@
+# Above the core and the decorations, because it needs both.
+synod_add_library(serve
+  INCLUDE ${CMAKE_CURRENT_SOURCE_DIR}/include
+  SOURCES src/serve.cpp
+  DEPENDS synod::client synod::recommended)

@@ -1,0 +1,103 @@
+// File: serve.hpp
+//
+// One call makes a server of a state: a node with its journal, the recommended decorations, a port
+// for clients (synod/client.hpp) and a log. It runs until SIGINT or SIGTERM.
+//
+//   int main() {
+//     return synod::serve<Chat>({.node = {.id = synod::NodeId(1), .cluster = "chat",
+//                                         .members = synod::members_at(addresses)},
+//                                .clients = "10.0.0.1:7201",
+//                                .directory = "data"});
+//   }
+//
+// See docs/how-to/serve.md.
+#pragma once
+
+#include <functional>
+#include <memory>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include <absl/status/status.h>
+#include <asio/io_context.hpp>
+
+#include <synod/admin_port.hpp>
+#include <synod/client_port.hpp>
+#include <synod/decorations/recommended.hpp>
+#include <synod/node.hpp>
+
+namespace synod {
+
+// The results of serve(), for main() to return.
+inline constexpr int kServerStopped = 0;  // By a signal.
+inline constexpr int kServerFailed = 1;   // An error stopped the node, or its shutdown hung.
+inline constexpr int kServerCannotStart =
+    3;  // Wrong options, a taken port, or another node's data.
+
+struct ServeOptions {
+  NodeOptions node = {};
+  // The "host:port" for clients. It opens when the node has loaded its storage.
+  std::string clients = {};
+  // For the journal. Required unless `storage` is set.
+  std::string directory = {};
+  // Not empty: the path of an admin port (synod/admin_port.hpp).
+  std::string admin = {};
+
+  // Null: TCP, at this node's address in `node.members`.
+  CommunicatorFactory communicator = nullptr;
+  // Null: a journal in `directory`.
+  StorageFactory storage = nullptr;
+  DecorationList decorations = recommended_decorations();
+  ClientPortOptions client_port = {};
+  // Gets each line of the log. Null: standard error gets it, after the time and the node's id.
+  std::function<void(const std::string& line)> log = nullptr;
+};
+
+// A program's own work beside the node. Both run on the thread that called serve().
+template <class S>
+struct ServeHooks {
+  // Before the node starts. An error ends the server with kServerCannotStart.
+  std::function<absl::Status(Node<S>& node)> before_start = nullptr;
+  // After the node has stopped, also if the start failed. Cancel and destroy here what you began on
+  // the node's executor: serve() returns when that has no work left, and then destroys it.
+  std::function<void()> after_stop = nullptr;
+};
+
+// Members with these addresses, and the ids 1, 2, 3, ….
+[[nodiscard]] std::vector<Member> members_at(const std::vector<std::string>& addresses);
+
+// The part of serve() that does not depend on the state. Not for applications.
+class ServerLife {
+ public:
+  // Sets the communicator and the storage in `options`, where they are null.
+  ServerLife(asio::io_context& io, ServeOptions& options);
+  ~ServerLife();
+
+  void log(const Event& event) const;
+  [[nodiscard]] int run(const NodeCorePtr& node, ClientPort& clients, AdminPort& admin,
+                        const absl::Status& prepared, std::function<void()> after_stop);
+
+ private:
+  class Implementation;
+  std::unique_ptr<Implementation> implementation_;
+};
+
+// Runs the server on this thread, and returns the exit status. It handles SIGINT and SIGTERM, and
+// ignores SIGPIPE. A second signal ends the process at once. So does a shutdown that takes more
+// than five seconds, with kServerFailed.
+template <class S>
+[[nodiscard]] int serve(ServeOptions options, ServeHooks<S> hooks = {}) {
+  asio::io_context io(1);
+  ServerLife life(io, options);
+  Node<S> node(io, std::move(options.node), std::move(options.communicator),
+               std::move(options.storage));
+  decorate_with(node, std::move(options.decorations));
+  node.on_event([&life](const Event& event) { life.log(event); });
+  ClientPort clients(node, options.client_port);
+  AdminPort admin(node);
+  const absl::Status prepared = hooks.before_start ? hooks.before_start(node) : absl::OkStatus();
+  return life.run(node.core(), clients, admin, prepared, std::move(hooks.after_stop));
+}
+
+}  // namespace synod

@@ -1,0 +1,175 @@
+#include <synod/serve.hpp>
+
+#include <algorithm>
+#include <chrono>
+#include <csignal>
+#include <cstdlib>
+#include <iostream>
+#include <variant>
+
+#include <asio/signal_set.hpp>
+#include <asio/steady_timer.hpp>
+
+#include <synod/communicator.hpp>
+#include <synod/status_line.hpp>
+#include <synod/storage.hpp>
+
+namespace synod {
+namespace {
+
+constexpr std::chrono::seconds kShutdownMax(5);
+
+template <class... Kinds>
+bool is_one_of(const Event& event) {
+  return (std::holds_alternative<Kinds>(event) || ...);
+}
+
+// An operator wants to see these. The others come with each entry.
+bool is_notable(const Event& event) {
+  return is_one_of<Started, ParticipationChanged, Installed, ClusterChanged, LeaderChanged, Ejected,
+                   SnapshotTaken, RemovalComplete, SilenceChanged, Warning, Violation>(event);
+}
+
+std::function<void(const std::string&)> standard_log(NodeId id) {
+  return [name = " node " + to_string(id) + ": "](const std::string& line) {
+    // In one piece, so that the lines of several processes do not mix.
+    std::cerr << time_text(std::chrono::system_clock::now()) + name + line + "\n" << std::flush;
+  };
+}
+
+std::string own_address(const NodeOptions& node) {
+  const auto own = std::ranges::find(node.members, node.id, &Member::id);
+  return own == node.members.end() ? std::string() : own->address;
+}
+
+absl::Status check_complete(const ServeOptions& options) {
+  if (options.clients.empty()) {
+    return absl::InvalidArgumentError("ServeOptions::clients, the address for clients, is missing");
+  }
+  if (options.storage == nullptr && options.directory.empty()) {
+    return absl::InvalidArgumentError("ServeOptions::directory, for the journal, is missing");
+  }
+  if (options.communicator == nullptr && own_address(options.node).empty()) {
+    return absl::InvalidArgumentError(
+        "NodeOptions::members has no address for this node: add it, or set "
+        "ServeOptions::communicator");
+  }
+  return absl::OkStatus();
+}
+
+}  // namespace
+
+class ServerLife::Implementation {
+ public:
+  Implementation(asio::io_context& io, const ServeOptions& options)
+      : io_(io),
+        complete_(check_complete(options)),
+        clients_address_(options.clients),
+        admin_path_(options.admin),
+        log_(options.log ? options.log : standard_log(options.node.id)),
+        signals_(io, SIGINT, SIGTERM),
+        patience_(io) {}
+
+  void log(const std::string& line) const { log_(one_line(line)); }
+
+  int run(const NodeCorePtr& node, ClientPort& clients, AdminPort& admin, absl::Status prepared,
+          std::function<void()> after_stop) {
+    node_ = node;
+    after_stop_ = std::move(after_stop);
+    signals_.async_wait([this](const asio::error_code& cancelled, int) {
+      if (!cancelled) stop();
+    });
+    prepared.Update(complete_);
+    if (prepared.ok()) {
+      node_calls::start(node_, [&](const absl::Status& status) { open(status, clients, admin); });
+    } else {
+      refuse(prepared);
+    }
+    io_.run();
+    node_.reset();
+    return exit_status_;
+  }
+
+ private:
+  void open(absl::Status status, ClientPort& clients, AdminPort& admin) {
+    if (is_stopping_) return;
+    if (status.ok() && !admin_path_.empty()) status = admin.listen(admin_path_);
+    if (status.ok()) status = clients.listen(clients_address_);
+    if (!status.ok()) return refuse(status);
+    log("serving clients at " + clients.address());
+    node_calls::wait_stopped(node_, [this](const absl::Status& stopped) {
+      if (!stopped.ok()) fail(kServerFailed, "failed: ", stopped);
+    });
+  }
+
+  void refuse(const absl::Status& why) { fail(kServerCannotStart, "cannot start: ", why); }
+
+  void fail(int exit_status, const std::string& what, const absl::Status& why) {
+    log(what + std::string(why.message()));
+    exit_status_ = exit_status;
+    stop();
+  }
+
+  void stop() {
+    if (std::exchange(is_stopping_, true)) return;
+    signals_.cancel();
+    signals_.clear();  // The next signal ends the process.
+    patience_.expires_after(kShutdownMax);
+    patience_.async_wait([this](const asio::error_code& cancelled) {
+      if (!cancelled) give_up();
+    });
+    node_calls::shut_down(node_, [this](const absl::Status&) { finish(); });
+  }
+
+  void finish() {
+    patience_.cancel();
+    if (exit_status_ == kServerStopped) log("stopped");
+    if (after_stop_) after_stop_();
+  }
+
+  // A node may be killed at any moment, so it need not wait for a disk that hangs.
+  [[noreturn]] void give_up() const {
+    log("the shutdown did not finish within 5 seconds, so the process ends: check the disk");
+    std::_Exit(kServerFailed);
+  }
+
+  asio::io_context& io_;
+  absl::Status complete_;
+  std::string clients_address_;
+  std::string admin_path_;
+  std::function<void(const std::string&)> log_;
+  std::function<void()> after_stop_;
+  asio::signal_set signals_;
+  asio::steady_timer patience_;
+  NodeCorePtr node_;
+  bool is_stopping_ = false;
+  int exit_status_ = kServerStopped;
+};
+
+std::vector<Member> members_at(const std::vector<std::string>& addresses) {
+  std::vector<Member> members;
+  for (const std::string& address : addresses) {
+    members.push_back({.id = NodeId(members.size() + 1), .address = address});
+  }
+  return members;
+}
+
+ServerLife::ServerLife(asio::io_context& io, ServeOptions& options)
+    : implementation_(std::make_unique<Implementation>(io, options)) {
+  std::signal(SIGPIPE, SIG_IGN);  // The reader of the log may end first.
+  if (options.communicator == nullptr) options.communicator = tcp(own_address(options.node));
+  if (options.storage == nullptr) options.storage = journal(options.directory);
+}
+
+ServerLife::~ServerLife() = default;
+
+void ServerLife::log(const Event& event) const {
+  if (is_notable(event)) implementation_->log(describe(event));
+}
+
+int ServerLife::run(const NodeCorePtr& node, ClientPort& clients, AdminPort& admin,
+                    const absl::Status& prepared, std::function<void()> after_stop) {
+  return implementation_->run(node, clients, admin, prepared, std::move(after_stop));
+}
+
+}  // namespace synod

@@ -1,0 +1,152 @@
+// synod::serve() with its defaults. The chat's tests cover its hooks and several servers.
+#include <synod/serve.hpp>
+
+#include <unistd.h>
+
+#include <csignal>
+#include <filesystem>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <synod/client.hpp>
+#include <synod/storage.hpp>
+
+#include "docs/my_state.hpp"
+
+namespace synod::test {
+namespace {
+
+using ::testing::Contains;
+using ::testing::HasSubstr;
+
+// Keeps nothing. Its writes fail once `is_broken` is set.
+class BrokenStorage final : public Storage {
+ public:
+  BrokenStorage(Runtime& runtime, const bool& is_broken)
+      : runtime_(runtime), is_broken_(is_broken) {}
+
+  void load(LoadDone done) override {
+    runtime_.post([done = std::move(done)]() mutable { done(Loaded{}); });
+  }
+  WriteStart write(const WriteBatch&, WriteDone done) override {
+    if (!is_broken_) return WriteStart::kWritten;
+    runtime_.post([done = std::move(done)]() mutable { done(absl::DataLossError("a bad disk")); });
+    return WriteStart::kPending;
+  }
+  void save(const SnapshotPart&, WriteDone) override {}
+  void read(const SnapshotRange&, SnapshotReadDone) override {}
+  void hold(const std::set<RoundNum>&) override {}
+  std::uint64_t size() const override { return 0; }
+
+ private:
+  Runtime& runtime_;
+  const bool& is_broken_;
+};
+
+class ServeTest : public ::testing::Test {
+ protected:
+  ServeTest() {
+    options.node = {.id = NodeId(1), .cluster = "served", .members = members_at({"127.0.0.1:0"})};
+    options.node.found_alone = true;
+    options.node.founding_delay = Duration::zero();
+    options.clients = "127.0.0.1:0";
+    options.directory = directory;
+    options.log = [this](const std::string& line) { log.push_back(line); };
+  }
+  ~ServeTest() override { std::filesystem::remove_all(directory); }
+
+  void expect_refusal(const std::string& reason) {
+    int stops = 0;
+    hooks.after_stop = [&stops] { ++stops; };
+    EXPECT_EQ(serve<MyState>(std::move(options), hooks), kServerCannotStart);
+    EXPECT_THAT(log, Contains(HasSubstr(reason)));
+    EXPECT_EQ(stops, 1);
+  }
+
+  std::string directory = ::testing::TempDir() + "synod-serve-" + std::to_string(::getpid());
+  std::vector<std::string> log;
+  ServeOptions options;
+  ServeHooks<MyState> hooks;
+};
+
+TEST_F(ServeTest, ServesAClientUntilASignalComes) {
+  asio::any_io_executor executor;
+  std::optional<Client<MyState>> client;
+  absl::StatusOr<int> outcome;
+  options.admin = directory + "/admin";
+  options.log = [&](const std::string& line) {
+    if (!line.starts_with("serving clients at ")) return;
+    EXPECT_TRUE(std::filesystem::is_socket(directory + "/admin"));
+    client.emplace(executor, ClientOptions{.nodes = {line.substr(line.rfind(' ') + 1)}});
+    client->async_append(MyEntry{7}, [&](absl::StatusOr<int> result) {
+      outcome = std::move(result);
+      client->async_close([](const absl::Status&) { std::raise(SIGTERM); });
+    });
+  };
+  hooks.before_start = [&](Node<MyState>& node) {
+    executor = node.get_executor();
+    return absl::OkStatus();
+  };
+  hooks.after_stop = [&] {
+    client.reset();
+    executor = nullptr;
+  };
+  EXPECT_EQ(serve<MyState>(std::move(options), hooks), kServerStopped);
+  EXPECT_EQ(outcome.value_or(0), 7) << outcome.status();
+  EXPECT_TRUE(std::filesystem::exists(directory + "/mark"));
+}
+
+TEST_F(ServeTest, StopsAtASignalDuringTheStart) {
+  hooks.before_start = [](Node<MyState>&) {
+    std::raise(SIGINT);
+    return absl::OkStatus();
+  };
+  EXPECT_EQ(serve<MyState>(std::move(options), hooks), kServerStopped);
+}
+
+TEST_F(ServeTest, FailsIfAnErrorStopsTheNode) {
+  bool is_broken = false;
+  hooks.before_start = [&](Node<MyState>& node) {
+    // The first entry succeeds, and the second one meets the broken disk.
+    node.on_event([&](const Event& event) {
+      if (!std::holds_alternative<Started>(event)) return;
+      node.async_append(MyEntry{1}, [&](const absl::StatusOr<int>&) {
+        is_broken = true;
+        node.async_append(MyEntry{2}, [](const absl::StatusOr<int>&) {});
+      });
+    });
+    return absl::OkStatus();
+  };
+  options.storage = [&](const HostContext& context) -> std::unique_ptr<Storage> {
+    return std::make_unique<BrokenStorage>(context.runtime, is_broken);
+  };
+  EXPECT_EQ(serve<MyState>(std::move(options), hooks), kServerFailed);
+  EXPECT_THAT(log, Contains(HasSubstr("a bad disk")));
+}
+
+TEST_F(ServeTest, NeedsADirectory) {
+  options.directory.clear();
+  expect_refusal("ServeOptions::directory");
+}
+
+TEST_F(ServeTest, NeedsItsOwnAddress) {
+  options.node.members.clear();
+  expect_refusal("no address for this node");
+}
+
+TEST_F(ServeTest, NeedsAnAddressForClients) {
+  options.clients = "nowhere";
+  expect_refusal("cannot listen for clients at nowhere");
+}
+
+TEST_F(ServeTest, AHookCanRefuseTheStart) {
+  hooks.before_start = [](Node<MyState>&) { return absl::InternalError("not today"); };
+  expect_refusal("cannot start: not today");
+}
+
+}  // namespace
+}  // namespace synod::test
