@@ -1,0 +1,67 @@
+#include "chat/connection.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include <absl/strings/str_replace.h>
+#include <asio/connect.hpp>
+#include <asio/ip/tcp.hpp>
+#include <synod/client.hpp>
+
+#include "chat/chat.hpp"
+#include "common/switches.hpp"
+
+namespace chat {
+namespace {
+
+synod::ClientOptions client_options(const ConnectionOptions& given) {
+  synod::ClientOptions options{.cluster = kClusterName, .timeout = given.timeout};
+  for (const Address& server : given.servers) options.nodes.push_back(server.text());
+  options.patience = std::min(options.patience, given.timeout / 4);
+  if (!given.is_traced) return options;
+  options.trace = [name = "client " + std::to_string(given.id) + ": "](const std::string& line) {
+    examples::log_line(name + line);
+  };
+  return options;
+}
+
+synod::ClientRequestOptions within(synod::Duration timeout) {
+  synod::ClientRequestOptions options;
+  options.timeout = timeout;
+  return options;
+}
+
+}  // namespace
+
+struct Connection::Client : synod::Client<Chat> {
+  using synod::Client<Chat>::Client;
+};
+
+Connection::Connection(asio::io_context& io, const ConnectionOptions& options)
+    : client_(std::make_unique<Client>(io, client_options(options))) {}
+
+Connection::~Connection() = default;
+
+void Connection::put(const std::string& message, synod::Duration timeout,
+                     std::function<void(absl::StatusOr<std::uint64_t>)> done) {
+  client_->async_append(Put{message}, within(timeout), std::move(done));
+}
+
+void Connection::get(synod::Duration timeout, std::function<void(absl::StatusOr<Messages>)> done) {
+  client_->async_ask(Get{}, within(timeout), std::move(done));
+}
+
+bool is_listening(const Address& address, synod::Duration patience) {
+  asio::io_context io(1);
+  asio::error_code error;
+  const std::string host = absl::StrReplaceAll(address.host, {{"[", ""}, {"]", ""}});
+  const auto found = asio::ip::tcp::resolver(io).resolve(host, std::to_string(address.port), error);
+  asio::ip::tcp::socket socket(io);
+  bool is_connected = false;
+  asio::async_connect(socket, found,
+                      [&](const asio::error_code& failed, const auto&) { is_connected = !failed; });
+  io.run_for(patience);
+  return is_connected;
+}
+
+}  // namespace chat

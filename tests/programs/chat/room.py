@@ -1,0 +1,105 @@
+"""Real chat servers and clients, for the tests of this folder."""
+import json
+import os
+import pathlib
+import random
+import socket
+import subprocess
+import tempfile
+import time
+import unittest
+
+SERVER, CLIENT, HARNESS = (os.path.abspath(os.environ["SYNOD_CHAT_" + name])
+                           for name in ("SERVER", "CLIENT", "HARNESS"))
+PATIENCE = 60  # Seconds after which a test gives up on what must happen.
+
+
+def wait_until(condition, what):
+    end = time.monotonic() + PATIENCE
+    while not (value := condition()):
+        if time.monotonic() > end:
+            raise AssertionError(f"not within {PATIENCE} s: {what}")
+        time.sleep(0.01)
+    return value
+
+
+def run(*words, given="", **more):
+    return subprocess.run([str(word) for word in words], input=given, capture_output=True,
+                          encoding="latin-1", timeout=280, check=False, **more)
+
+
+def stored(*slots):
+    return [f"[RESPONSE]: message stored in slot {slot}" for slot in slots]
+
+
+class Case(unittest.TestCase):
+    """Has a folder of its own, and ends the processes that it began."""
+
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.folder = pathlib.Path(folder.name)
+
+    def spawn(self, *words, **more):
+        process = subprocess.Popen([str(word) for word in words], cwd=self.folder, text=True, **more)
+        self.addCleanup(process.__exit__, None, None, None)
+        self.addCleanup(process.kill)
+        return process
+
+    def reserve_port(self):
+        """A server can listen at this port, but no other test takes it."""
+        holder = socket.socket()
+        self.addCleanup(holder.close)
+        while True:
+            try:
+                holder.bind(("127.0.0.1", random.randrange(11_000, 20_000)))
+            except OSError:
+                continue
+            holder.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+            return holder.getsockname()[1]
+
+
+class Room:
+    """Servers in the case's folder. The constructor returns when each of them answers."""
+
+    def __init__(self, case, count, *options):
+        self.case, self.count, self.options, self.servers = case, count, options, {}
+        self.ports = [case.reserve_port() for _ in range(count)]
+        self.peers = ",".join(f"127.0.0.1:{case.reserve_port()}" for _ in range(count))
+        self.start(*range(count))
+        for each in range(count):
+            self.get(each)
+
+    def start(self, *ids, options=()):
+        for each in ids:
+            with open(self.case.folder / f"log-{each}", "a", encoding="utf-8") as log:
+                self.servers[each] = self.case.spawn(
+                    SERVER, "-i", each, "-p", self.ports[each], "-c", self.count, "--peers", self.peers,
+                    "--stats", f"stats-{each}", *self.options, *options, stderr=log)
+
+    def kill(self, *ids):
+        for each in ids:
+            self.servers[each].kill()
+        for each in ids:
+            self.servers[each].wait()
+            (self.case.folder / f"stats-{each}").unlink(missing_ok=True)
+
+    def log(self, each):
+        return (self.case.folder / f"log-{each}").read_text()
+
+    def stats(self, each):
+        path = self.case.folder / f"stats-{each}"
+        return json.loads(path.read_text()) if path.exists() else {}
+
+    def client(self, *ids, timeout=PATIENCE * 1000):
+        """The command line of a client of these servers."""
+        return [CLIENT, "--timeout", timeout, "--connect", ",".join(str(self.ports[each]) for each in ids)]
+
+    def say(self, each, *commands):
+        """The answers to commands that must succeed."""
+        done = run(*self.client(each), given="".join(command + "\n" for command in commands))
+        self.case.assertEqual(done.returncode, 0, done.stdout[-500:] + done.stderr + self.log(each))
+        return done.stdout.splitlines()[1:]
+
+    def get(self, each):
+        return json.loads(self.say(each, "get")[0].removeprefix("[RESPONSE]: "))
