@@ -14,6 +14,7 @@
 
 #include "answers.hpp"
 #include "common/prompt.hpp"
+#include "common/switches.hpp"
 #include "connection.hpp"
 #include "lines.hpp"
 
@@ -32,6 +33,7 @@ synod::ClientOptions options_of(const ClientCommand& command) {
   // Short, because a client that is killed leaves its session open.
   options.session_timeout = std::clamp<synod::Duration>(
       2 * command.timeout, std::chrono::seconds(30), synod::kSessionTimeoutMax);
+  if (command.verbosity > 0) options.trace = examples::log_line;
   return options;
 }
 

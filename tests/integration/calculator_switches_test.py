@@ -72,6 +72,10 @@ class LongSwitches(unittest.TestCase):
         self.assertIn(f"client sends to 127.0.0.1:{port}: help\n", done.stderr)
         self.assertIn(f"client receives from 127.0.0.1:{port}: help ", done.stderr)
 
+    def test_the_client_logs_its_requests(self):
+        done = run("client", "--connect", f"127.0.0.1:{self.cluster[1].port}", "-v", "add", "0")
+        self.assertIn("append entry 1 of the session", done.stderr)
+
     def test_the_stats_agree_with_the_status(self):
         self.restart("--stats", str(self.stats))
         self.wait_for_agreement()
