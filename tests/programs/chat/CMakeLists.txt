@@ -2,7 +2,6 @@ if(NOT TARGET synod-chat-server)
   return()
 endif()
 
-find_package(Python3 COMPONENTS Interpreter REQUIRED)
 set(programs SYNOD_CHAT_SERVER=$<TARGET_FILE:synod-chat-server>
              SYNOD_CHAT_CLIENT=$<TARGET_FILE:synod-chat-client>
              SYNOD_CHAT_HARNESS=$<TARGET_FILE:synod-chat-harness>)
