@@ -6,7 +6,7 @@ import time
 PATIENCE = 60  # Seconds until what must happen is taken for what does not.
 
 
-def wait_until(condition, what, patience=PATIENCE):
+def wait_until(condition, what, patience=PATIENCE, pause=0.01):
     """The first true value of `condition()`; fails where there is none in time."""
     end = time.monotonic() + patience
     while True:
@@ -15,7 +15,7 @@ def wait_until(condition, what, patience=PATIENCE):
             return value
         if time.monotonic() > end:
             raise AssertionError(f"not in {patience} s: {what}")
-        time.sleep(0.01)
+        time.sleep(pause)
 
 
 def free_ports(count):

@@ -5,22 +5,15 @@ import pathlib
 import random
 import socket
 import subprocess
+import sys
 import tempfile
-import time
 import unittest
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "integration"))
+from waiting import PATIENCE, wait_until  # noqa: E402
 
 SERVER, CLIENT, HARNESS = (os.path.abspath(os.environ["SYNOD_CHAT_" + name])
                            for name in ("SERVER", "CLIENT", "HARNESS"))
-PATIENCE = 60  # Seconds after which a test gives up on what must happen.
-
-
-def wait_until(condition, what):
-    end = time.monotonic() + PATIENCE
-    while not (value := condition()):
-        if time.monotonic() > end:
-            raise AssertionError(f"not within {PATIENCE} s: {what}")
-        time.sleep(0.01)
-    return value
 
 
 def run(*words, given="", **more):

@@ -5,22 +5,16 @@ import random
 import re
 import socket
 import subprocess
+import sys
 import tempfile
-import time
 import unittest
 
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "integration"))
+from waiting import PATIENCE, wait_until  # noqa: E402
+
 PROGRAM = os.environ["SYNOD_CONSOLE"]
-PATIENCE = 60  # Seconds after which a test stops waiting, and fails.
 TRANSPORTS = ("tcp", "multicast", "memory")
 ENVIRONMENT = {name: value for name, value in os.environ.items() if not name.startswith("SYNOD_")}
-
-
-def wait_until(condition, what, pause=0.005):
-    end = time.monotonic() + PATIENCE
-    while not condition():
-        if time.monotonic() > end:
-            raise AssertionError(f"not in {PATIENCE} s: {what}")
-        time.sleep(pause)
 
 
 def is_free(port):
