@@ -45,8 +45,8 @@ class Member {
   using Done = std::function<void(const absl::Status&)>;
   void start(Done failed, Done ended);
   void stop();
-  // Calls `done` with an instance up to which all values lie that were acknowledged before this
-  // call.
+  // Calls `done` with an instance. Every value that was acknowledged before this call is in that
+  // instance or an earlier one.
   void find_present(std::function<void(std::uint64_t)> done);
   void report(std::function<void(const examples::Figures&)> done);
 

@@ -1,4 +1,4 @@
-// The proposer's side towards the clients. Clients are not members of the cluster, so their
+// The proposer's interface to the clients. Clients are not members of the cluster, so their
 // messages must not reach the node: this communicator takes them out, and passes all others on.
 #pragma once
 
@@ -31,7 +31,7 @@ class Reception final : public synod::CommunicatorWrapper {
  private:
   static constexpr std::size_t kSessionsMax = 4096;
 
-  // In numbers of values.
+  // Counted in values.
   struct Progress {
     std::uint64_t decided = 0;
     std::uint64_t appended = 0;

@@ -1,4 +1,4 @@
-// Makes the communicators of one process, as its switches say. From the outside in:
+// Makes the communicators of one process, as its switches say. A received message passes:
 //
 //   the transport -> the fault injector -> the tracer, which logs and counts -> the node
 #pragma once

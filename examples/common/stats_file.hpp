@@ -25,7 +25,7 @@ struct Figures {
   std::uint64_t fsyncs = 0;    // Writes of the journal, each with one sync.
 };
 
-// `delivered` is left to the program. It also changes the ids, if it shows other ones than the node's.
+// The caller fills in `delivered`, and replaces the ids if it numbers its processes differently.
 [[nodiscard]] Figures figures_of(std::string role, const synod::NodeStatus& status,
                                  const Switches& switches);
 

@@ -33,7 +33,7 @@ class Cluster {
   // Runs the proposals at once, until all are decided or the time is over. Those of one server run
   // in turn. Requires: their servers are up.
   void decide(std::span<Proposal> proposals);
-  // Unless the server has learned the value, it asks those that it reaches.
+  // Unless the server has learned the value, it asks the servers that it can reach.
   void catch_up(Server& server);
 
   // 0 before the start.

@@ -49,7 +49,7 @@ class PolicyVoter final : public synod::TypedVoter<synod::Silence, OverQuota, No
   ProposalAnswer consider_proposal(const synod::Proposal& proposal) override {
     // The log also holds entries of the library, such as no-ops.
     if (proposal.entry.kind != synod::EntryKind::kState) return ProposalAnswer::yes();
-    Notice notice;  // Bytes that are no notice count as they are.
+    Notice notice;  // If the payload does not decode, its raw size counts.
     const std::string failure = synod::decode_value(proposal.entry.payload.bytes(), notice);
     const std::uint64_t bytes =
         failure.empty() ? notice.text.size() : proposal.entry.payload.size();

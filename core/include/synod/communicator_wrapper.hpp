@@ -2,7 +2,7 @@
 //
 // The base of a communicator that stands between a node and another communicator. It passes every
 // call on, in both directions. Override send() or receive(), and call the version of this class for
-// the messages that are to continue.
+// each message that you want to pass on.
 #pragma once
 
 #include <memory>

@@ -1,7 +1,7 @@
 // File: fault_injector.hpp
 //
-// Loses, repeats and delays the messages that a node receives, over any communicator and without
-// privileges. Runs are not repeatable, because they depend on timing; the simulator's are.
+// Drops, duplicates and delays the messages that a node receives, over any communicator and without
+// privileges. Runs depend on timing: for repeatable runs, use the simulator.
 //
 //   synod::Node<Sum> node(io, std::move(options),
 //                         synod::with_faults(synod::tcp("127.0.0.1:7101"), {.loss = 0.1}),
@@ -20,11 +20,11 @@
 
 namespace synod {
 
-// A loss that hits only one type of message.
+// A loss that affects only one type of message.
 struct TypeLoss {
   std::string type;  // As type_of() gives it.
   double probability = 1;
-  std::uint64_t first = 0;  // It hits only so many of the first messages of this type; 0: all.
+  std::uint64_t first = 0;  // Only the first `first` messages of this type can be lost; 0: all.
 };
 
 // Probabilities are in [0, 1], and apply to each received message.
@@ -32,13 +32,13 @@ struct FaultOptions {
   double loss = 0;
   std::vector<TypeLoss> type_losses = {};
   double duplication = 0;
-  // The message waits up to ten milliseconds longer, so later ones overtake it.
+  // A reordered message waits up to ten milliseconds longer, so later ones can overtake it.
   double reordering = 0;
   // Each message waits for a time between the two. While 65,536 messages wait, further ones are
   // lost.
   Duration delay_min = Duration::zero();
   Duration delay_max = Duration::zero();
-  // Whether the link from this node is cut now. Called on the node's strand. Null: no link is.
+  // Whether the link from node `from` is cut now. Called on the node's strand. Null: none is cut.
   std::function<bool(NodeId from)> is_cut = nullptr;
   // The injector mixes it with the node's id, so all nodes can have the same seed.
   std::uint64_t seed = 1;

@@ -45,8 +45,8 @@ struct MulticastStats {
   std::uint64_t frames_refused = 0;      // Longer than frame_bytes_max, sent or received.
 };
 
-// Everything is called on the strand, except the constructor and listen(), which may come before
-// anything runs on it. Destroy it there too, or while nothing runs; that never blocks.
+// Call all functions on the strand. The constructor and listen() may also be called before anything
+// runs on it. Destroy the object on the strand, or while nothing runs; the destructor never blocks.
 class MulticastCommunicator final : public Communicator {
  public:
   MulticastCommunicator(Strand strand, std::string group, MulticastOptions options = {});
@@ -55,11 +55,11 @@ class MulticastCommunicator final : public Communicator {
   MulticastCommunicator& operator=(const MulticastCommunicator&) = delete;
 
   // Joins the group. Call it before start(). kInvalidArgument: the group or an option is wrong.
-  // kUnavailable: the system refuses. Both say why.
+  // kUnavailable: the operating system refused. The status message gives the reason.
   [[nodiscard]] absl::Status listen();
   [[nodiscard]] const MulticastStats& stats() const;
   // For tools that watch a group: `watcher` gets every message for other nodes of this cluster,
-  // with their ids. It misses a message in parts if it misses a part. Call it before start().
+  // with their ids. It misses a split message if one part is lost. Call this before start().
   using Watcher = std::function<void(const Received& received, std::span<const NodeId> to)>;
   void overhear(Watcher watcher);
 

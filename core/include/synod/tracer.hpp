@@ -28,7 +28,7 @@ struct Traffic {
 // One line, such as "node 1 sends to 2, 3: prepare r1 c4.1".
 [[nodiscard]] std::string describe(const Traffic& traffic);
 
-// The node calls it on its strand: before the message leaves, or before the node sees it.
+// The node calls it on its strand: before it sends a message, and before it handles one.
 using Tracer = std::function<void(const Traffic&)>;
 
 [[nodiscard]] CommunicatorFactory with_tracer(CommunicatorFactory inner, Tracer tracer);

@@ -23,7 +23,7 @@ class Clients {
   Clients(asio::io_context& io, History& history, synod::Duration timeout, bool is_traced)
       : io_(io), history_(history), timeout_(timeout), is_traced_(is_traced) {}
 
-  // Keeps a connection that leads to this address already.
+  // Reuses an existing connection to this address.
   void connect(ServerId id, const Address& address);
   // Abandons the puts that wait.
   void disconnect(ServerId id) { lanes_.erase(id); }
@@ -33,7 +33,7 @@ class Clients {
 
   [[nodiscard]] std::size_t puts_waiting(ServerId id) const;
   [[nodiscard]] bool is_getting() const { return gets_ > 0; }
-  // Why the last request that failed at this server did so.
+  // The error of the last failed request at this server.
   [[nodiscard]] const std::string& error(ServerId id) { return errors_[id]; }
   // Names the first put that a server answered with an error; empty if there is none.
   [[nodiscard]] const std::string& refusal() const { return refusal_; }

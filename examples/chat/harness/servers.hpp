@@ -38,7 +38,7 @@ class Servers {
   void crash(ServerId id);
   void wipe(ServerId id);
   void set_paused(ServerId id, bool is_paused);
-  // Servers then hear only those of their group. One that is in no group hears none.
+  // Each server then hears only its own group. A server in no group is isolated.
   void partition(const Groups& groups);
   void heal();
   // Throws a Failure if a server has ended by itself.

@@ -42,7 +42,7 @@ class RefusingVoter final : public Voter {
   int& commits_;
 };
 
-// How the voter of a decoration breaks the voter that it wraps; empty if it does not.
+// What a decoration's voter fails to pass on to or from the voter that it wraps; empty if nothing.
 [[nodiscard]] inline std::string check_wrapped_voter(const DecorationFactory& factory) {
   int commits = 0;
   ScriptedNode node(factory.state());

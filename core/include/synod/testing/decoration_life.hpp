@@ -20,7 +20,7 @@ namespace synod::testing {
 
 struct DecorationFactory {
   std::function<std::unique_ptr<Decoration>()> make;
-  // Give a state with the decoration's component, if it has one.
+  // If the decoration has a component, return a state that holds it.
   std::function<std::unique_ptr<StateMachine>()> state = [] {
     return std::make_unique<BlankState>();
   };

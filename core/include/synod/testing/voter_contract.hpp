@@ -36,7 +36,7 @@ struct VoterFactory {
 };
 inline void PrintTo(const VoterFactory& /*factory*/, std::ostream* out) { *out << "a voter"; }
 
-// Questions voters as a node does. Each check returns how the voter breaks its rule, or nothing.
+// Calls a voter as a node would. Each check describes the broken rule, or returns an empty string.
 class VoterExamination {
  public:
   explicit VoterExamination(VoterFactory factory) : factory_(std::move(factory)) {

@@ -1,7 +1,7 @@
 // File: serve.hpp
 //
-// One call makes a server of a state: a node with its journal, the recommended decorations, a port
-// for clients (synod/client.hpp) and a log. It runs until SIGINT or SIGTERM.
+// One call turns a state into a server: a node with its journal, the recommended decorations, a
+// port for clients (synod/client.hpp) and logging. It runs until SIGINT or SIGTERM.
 //
 //   int main() {
 //     return synod::serve<Chat>({.node = {.id = synod::NodeId(1), .cluster = "chat",
@@ -32,8 +32,8 @@ namespace synod {
 // The results of serve(), for main() to return.
 inline constexpr int kServerStopped = 0;  // By a signal.
 inline constexpr int kServerFailed = 1;   // An error stopped the node, or its shutdown hung.
-inline constexpr int kServerCannotStart =
-    3;  // Wrong options, a taken port, or another node's data.
+// Wrong options, a port in use, or another node's data.
+inline constexpr int kServerCannotStart = 3;
 
 struct ServeOptions {
   NodeOptions node = {};
@@ -54,13 +54,13 @@ struct ServeOptions {
   std::function<void(const std::string& line)> log = nullptr;
 };
 
-// A program's own work beside the node. Both run on the thread that called serve().
+// Hooks for the program's own code. Both run on the thread that called serve().
 template <class S>
 struct ServeHooks {
   // Before the node starts. An error ends the server with kServerCannotStart.
   std::function<absl::Status(Node<S>& node)> before_start = nullptr;
-  // After the node has stopped, also if the start failed. Cancel and destroy here what you began on
-  // the node's executor: serve() returns when that has no work left, and then destroys it.
+  // After the node has stopped, even if the start failed. Cancel and destroy here what you began on
+  // the node's executor: serve() waits until the executor has no work left, and then destroys it.
   std::function<void()> after_stop = nullptr;
 };
 
