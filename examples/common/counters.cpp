@@ -5,11 +5,15 @@
 
 namespace examples {
 
-void Counters::count(const synod::Traffic& traffic) {
+Counters::OfType& Counters::counts_of(const synod::Message& message) {
   constexpr std::size_t kTypesMax = 128;  // A stranger can invent the names of notes.
-  std::string type(synod::type_of(traffic.message));
-  if (types_.size() >= kTypesMax && !types_.contains(type)) type = synod::kind_of(traffic.message);
-  OfType& counts = types_[type];
+  std::string type(synod::type_of(message));
+  if (types_.size() >= kTypesMax && !types_.contains(type)) type = synod::kind_of(message);
+  return types_[type];
+}
+
+void Counters::count(const synod::Traffic& traffic) {
+  OfType& counts = counts_of(traffic.message);
   ++(traffic.is_sent ? counts.sent : counts.received);
   if (traffic.is_sent && is_repeat(traffic)) ++counts.repeated;
 }

@@ -1,6 +1,7 @@
 #include "common/network.hpp"
 
 #include <fstream>
+#include <functional>
 #include <utility>
 #include <variant>
 #include <vector>
@@ -79,13 +80,13 @@ struct Network::Shared : std::enable_shared_from_this<Shared> {
     return listen(std::make_unique<synod::TcpCommunicator>(strand, address, options));
   }
 
-  Made make(const synod::Strand& strand, const std::string& address, const synod::Limits& limits,
-            std::function<bool(synod::NodeId)> is_cut) {
+  Made make(const synod::Strand& strand, const std::string& address, const synod::Limits& limits) {
     Made made = transport(strand, address, limits);
     if (!made.ok()) return made;
     synod::FaultOptions faults = switches.faults;
-    faults.is_cut = [file = switches.cut_file, is_cut = std::move(is_cut)](synod::NodeId from) {
-      return (is_cut && is_cut(from)) || (!file.empty() && lists(file, from));
+    if (!switches.cut_file.empty()) faults.is_cut = std::bind_front(lists, switches.cut_file);
+    faults.on_loss = [self = shared_from_this()](const synod::Received& lost) {
+      self->counters.count_loss(lost.message);
     };
     return synod::with_tracer(
         synod::with_faults(*std::move(made), strand, std::move(faults)),
@@ -115,16 +116,14 @@ Network::Network(Switches switches) : shared_(std::make_shared<Shared>()) {
   shared_->switches = std::move(switches);
 }
 
-synod::CommunicatorFactory Network::at(std::string address,
-                                       std::function<bool(synod::NodeId)> is_cut) {
-  return [shared = shared_, address = std::move(address),
-          is_cut = std::move(is_cut)](const synod::HostContext& context) {
-    return shared->make(context.strand, address, context.limits, is_cut);
+synod::CommunicatorFactory Network::at(std::string address) {
+  return [shared = shared_, address = std::move(address)](const synod::HostContext& context) {
+    return shared->make(context.strand, address, context.limits);
   };
 }
 
 Made Network::connect(const synod::Strand& strand, const std::string& address) {
-  return shared_->make(strand, address, {}, nullptr);
+  return shared_->make(strand, address, {});
 }
 
 Counters& Network::counters() { return shared_->counters; }

@@ -4,7 +4,6 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <memory>
 #include <string>
 
@@ -22,10 +21,8 @@ class Network {
  public:
   explicit Network(Switches switches);
 
-  // For a node that listens at `address`, which is a group for multicast. `is_cut` adds to the cut
-  // file: see synod::FaultOptions.
-  [[nodiscard]] synod::CommunicatorFactory at(std::string address,
-                                              std::function<bool(synod::NodeId)> is_cut = nullptr);
+  // For a node that listens at `address`, which is a group for multicast.
+  [[nodiscard]] synod::CommunicatorFactory at(std::string address);
   // For a program that uses a communicator without a node.
   [[nodiscard]] absl::StatusOr<std::unique_ptr<synod::Communicator>> connect(
       const synod::Strand& strand, const std::string& address);

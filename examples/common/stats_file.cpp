@@ -39,6 +39,11 @@ class StatsFile::Writer : public std::enable_shared_from_this<Writer> {
       return absl::InvalidArgumentError("cannot write " + path_ +
                                         ": --stats needs a regular file in a writable directory");
     }
+    // The signal must not make a blocked write of the program fail.
+    struct sigaction action = {};
+    sigaction(SIGUSR1, nullptr, &action);
+    action.sa_flags |= SA_RESTART;
+    sigaction(SIGUSR1, &action, nullptr);
     is_running_ = true;
     wait_for_time();
     wait_for_signal();
@@ -85,7 +90,8 @@ class StatsFile::Writer : public std::enable_shared_from_this<Writer> {
                             {"messages", nlohmann::json::object()}};
     for (const auto& [type, counts] : network_.counters().types()) {
       stats["messages"][type] = {
-          {"tx", counts.sent}, {"rx", counts.received}, {"retx", counts.repeated}};
+          {"tx", counts.sent}, {"rx", counts.received}, {"retx", counts.repeated},
+          {"lost", counts.lost}};
     }
     const bool is_written = replace(stats.dump(2, ' ', false, nlohmann::json::error_handler_t::replace));
     if (std::exchange(was_written_, is_written) && !is_written) log_line("cannot write " + path_);

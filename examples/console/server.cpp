@@ -83,13 +83,10 @@ void Server::step_down() {
   step(synod::Tick{});
 }
 
-// A replica has no input that only says "step down". But if its storage pauses, it ends its
-// campaign or its mandate, and drops the entries that wait.
 void Server::end_attempt() {
   if (!std::exchange(is_attempting_, false)) return;
   own_number_ = {};
-  replica_->step(stage_.now, synod::StorageTrouble{true, "the server steps down"});
-  replica_->step(stage_.now, synod::StorageTrouble{false, {}});
+  replica_->step(stage_.now, synod::StepDown{});
 }
 
 synod::CandidateVote Server::contemplate_candidate(const synod::Candidacy& candidacy) {

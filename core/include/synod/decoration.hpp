@@ -92,6 +92,8 @@ class DecorationContext {
   }
   // As Communicator::address_refusal().
   [[nodiscard]] virtual std::string address_refusal(const std::string& address) const = 0;
+  // As Communicator::shares_addresses().
+  [[nodiscard]] virtual bool shares_addresses() const { return false; }
   [[nodiscard]] virtual Prng& prng() = 0;
   // Appends as if from outside, but offered only to the decorations that were added before this one.
   virtual void append(AppendRequest request) = 0;

@@ -22,7 +22,7 @@ namespace synod {
 
 // A loss that affects only one type of message.
 struct TypeLoss {
-  std::string type;  // As type_of() gives it.
+  std::string type;  // As type_of() gives it, such as "propose". Any other text hits nothing.
   double probability = 1;
   std::uint64_t first = 0;  // Only the first `first` messages of this type can be lost; 0: all.
 };
@@ -40,6 +40,8 @@ struct FaultOptions {
   Duration delay_max = Duration::zero();
   // Whether the link from node `from` is cut now. Called on the node's strand. Null: none is cut.
   std::function<bool(NodeId from)> is_cut = nullptr;
+  // Gets each message that a loss or a cut link drops, on the node's strand. May be null.
+  std::function<void(const Received& lost)> on_loss = nullptr;
   // The injector mixes it with the node's id, so all nodes can have the same seed.
   std::uint64_t seed = 1;
 };

@@ -100,13 +100,16 @@ struct SnapshotRead {
 struct Transfer {
   NodeId successor;
 };
+// Ends the node's campaign or its mandate, without a successor. Appends that wait fail with kLost. The
+// node may campaign again later.
+struct StepDown {};
 // Hands the lead over, and fails everything that waits; nothing new is taken after it.
 struct ShutDown {};
 struct Tick {};
 
 using Input = std::variant<Deliver, Append, Read, FetchRange, Written, StorageTrouble, TakeSnapshot,
                            InstallSnapshot, PartSaved, SnapshotRead, Eject, ShutDown, Tick,
-                           PeerGone, Transfer>;
+                           PeerGone, Transfer, StepDown>;
 
 // --- What comes out ------------------------------------------------------------------------------
 

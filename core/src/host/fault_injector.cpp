@@ -39,7 +39,10 @@ class FaultInjector final : public CommunicatorWrapper {
   void receive(std::span<Received> received) override {
     std::vector<Received> passed;
     for (Received& each : received) {
-      if (is_cut(each.from) || is_lost(each.message)) continue;
+      if (is_cut(each.from) || is_lost(each.message)) {
+        if (options_.on_loss) options_.on_loss(each);
+        continue;
+      }
       if (prng_.chance(options_.duplication)) pass(each, passed);
       pass(std::move(each), passed);
     }

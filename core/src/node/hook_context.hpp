@@ -54,6 +54,7 @@ class HookContext final : public DecorationContext {
     return node_.shared.replica->peers(node_.runtime.now());
   }
   const StateMachine& state() const override { return node_.state; }
+  bool shares_addresses() const override { return node_.communicator.shares_addresses(); }
   std::string address_refusal(const std::string& address) const override {
     return node_.communicator.address_refusal(address);
   }

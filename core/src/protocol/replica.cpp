@@ -235,6 +235,12 @@ void Replica::Implementation::on(const ShutDown& /*shut_down*/) {
   reads_.fail_all(error);
 }
 
+void Replica::Implementation::on(const StepDown& /*step_down*/) {
+  election_.stop();
+  resign({}, AppendErrorKind::kLost);
+  proposer_.fail_queue({.kind = AppendErrorKind::kLost, .fate = Fate::kDidNotHappen});
+}
+
 void Replica::Implementation::on(const Tick& /*tick*/) {}
 
 // Everything with a deadline looks at the time itself, so a turn for any reason serves it.

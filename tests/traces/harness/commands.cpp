@@ -205,6 +205,8 @@ bool Commands::play_node(const Words& words, Actor& actor) {
     stage_->input(actor, PeerGone{node_called(words.at(2).front())});
   } else if (verb == "transfer") {
     stage_->input(actor, Transfer{node_called(words.at(2).front())});
+  } else if (verb == "step-down") {
+    stage_->input(actor, StepDown{});
   } else if (verb == "shut-down") {
     stage_->input(actor, ShutDown{});
   } else if (verb == "vote") {
