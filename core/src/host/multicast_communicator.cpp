@@ -11,6 +11,7 @@
 
 #include "base/add_once.hpp"
 #include "host/multicast_parts.hpp"
+#include "host/multicast_seniority.hpp"
 #include "host/multicast_socket.hpp"
 #include "host/system_seed.hpp"
 
@@ -21,6 +22,7 @@ class MulticastCommunicator::Implementation : public std::enable_shared_from_thi
   using Group = multicast_detail::Group;
   using Part = multicast_detail::Part;
   using Want = multicast_detail::Want;
+  using Interest = multicast_detail::Joiner::Interest;
 
  public:
   Implementation(Strand strand, std::string group, MulticastOptions options)
@@ -29,12 +31,12 @@ class MulticastCommunicator::Implementation : public std::enable_shared_from_thi
         socket_(strand),
         runtime_(std::move(strand)),
         joiner_(options_.limits.frame_bytes_max, parts_bytes_max()) {
-    runtime_.on_wake([this] { ask_for_parts(); });
+    runtime_.on_wake([this] { finish_turn(); });
   }
 
   static std::string refusal_of(const std::string& address) {
     if (multicast_detail::parse_group(address).has_value()) return {};
-    return "\"" + address + "\" is no multicast group: give one like 239.0.0.1:7000";
+    return "\"" + address + "\" is not a multicast group: give one like 239.0.0.1:7000";
   }
 
   absl::Status listen() {
@@ -57,7 +59,7 @@ class MulticastCommunicator::Implementation : public std::enable_shared_from_thi
                                     "other program uses the port");
     }
     out_.home = *home;
-    splitter_.emplace(bytes - multicast_detail::kOverheadMax, parts_bytes_max(), system_seed());
+    splitter_.emplace(bytes - multicast_detail::kOverheadMax, parts_bytes_max(), system_seed() / 2);
     return absl::OkStatus();
   }
 
@@ -68,12 +70,14 @@ class MulticastCommunicator::Implementation : public std::enable_shared_from_thi
     out_.from = self.id;
     out_.process = Incarnation(system_seed());
     receiver_ = &receiver;
+    seniority_.emplace(out_.process, runtime_.now());
+    do_what_is_due();
     read();
   }
 
   void send(std::span<const Outgoing> turn) {
-    if (receiver_ == nullptr) return;
     const Timestamp now = runtime_.now();
+    if (receiver_ == nullptr || seniority_->is_silent(now)) return;
     splitter_->forget_old(now);
     for (const Outgoing& outgoing : turn) {
       Bytes frame;
@@ -122,7 +126,7 @@ class MulticastCommunicator::Implementation : public std::enable_shared_from_thi
   // --- Sending.
 
   // One datagram for each group, unless it has very many of the receivers.
-  void send(const std::vector<NodeId>& to, std::variant<Part, Want> content) {
+  void send(const std::vector<NodeId>& to, multicast_detail::Content content) {
     out_.content = std::move(content);
     std::map<Group, std::vector<NodeId>> by_group;
     for (const NodeId id : to) {
@@ -147,8 +151,20 @@ class MulticastCommunicator::Implementation : public std::enable_shared_from_thi
     socket_.send_to(asio::buffer(out_bytes_), multicast_detail::endpoint_of(group), 0, error);
     ++(error ? stats_.datagrams_unsent : stats_.datagrams_sent);
     if (error && error != asio::error::would_block && error != asio::error::no_buffer_space) {
-      warn("cannot send on the interface " + options_.interface + ": " + error.message());
+      warn("cannot send on the interface " + options_.interface + ": " + error.message() +
+           ". Check the interface; the node keeps trying");
+      join_again();
     }
+  }
+
+  // The interface may have a new address, or may have been made anew. The old socket's read ends
+  // with an error, and the next one uses the new socket.
+  void join_again() {
+    if (runtime_.now() < join_again_at_) return;
+    join_again_at_ = runtime_.now().after(std::chrono::seconds(1));
+    const auto interface = multicast_detail::find_interface(options_.interface);
+    multicast_detail::UdpSocket fresh(runtime_.strand());
+    if (interface.has_value() && !join(fresh, out_.home, *interface)) std::swap(socket_, fresh);
   }
 
   // --- Receiving.
@@ -162,32 +178,39 @@ class MulticastCommunicator::Implementation : public std::enable_shared_from_thi
 
   // All datagrams that wait make one turn of the node.
   void read_all(asio::error_code error, std::size_t size) {
-    std::vector<Received> received;
     for (int count = 1; !error; ++count) {
-      take(std::span(in_bytes_).first(size), received);
+      take(std::span(in_bytes_).first(size));
       if (count == kDatagramsInTurnMax) break;
       size = socket_.receive(asio::buffer(in_bytes_), 0, error);
     }
-    ask_for_parts();
-    if (receiver_ != nullptr && !received.empty()) receiver_->receive(received);
+    finish_turn();
     if (receiver_ != nullptr) read();
   }
 
-  void take(std::span<const std::byte> bytes, std::vector<Received>& received) {
+  void take(std::span<const std::byte> bytes) {
     ++stats_.datagrams_received;
     Datagram datagram;
     if (!is_from_a_peer(decode(bytes, datagram), datagram)) return;
-    const bool is_for_us = std::ranges::count(datagram.to, out_.from) > 0;
-    if (is_for_us) note_home(datagram);
+    if (seniority_->is_silent(runtime_.now())) return;
+    const bool is_own = is_for_this_node(datagram);
+    if (is_own) note_home(datagram);
     if (const Want* const want = std::get_if<Want>(&datagram.content)) {
-      if (!is_for_us) return;
-      for (Part& part : splitter_->answer(*want, runtime_.now()))
-        send({datagram.from}, std::move(part));
-    } else if (is_for_us || watcher_) {
-      std::optional<Received> message = message_of(datagram, is_for_us);
-      if (!message.has_value()) return;
-      is_for_us ? received.push_back(*std::move(message)) : watcher_(*message, datagram.to);
+      if (is_own) answer(datagram, *want);
+    } else if (!std::holds_alternative<multicast_detail::Presence>(datagram.content)) {
+      const Interest other = watcher_ ? Interest::kWatched : Interest::kNone;
+      joiner_.add(datagram, is_own ? Interest::kOwn : other, runtime_.now());
+      take_frames();
     }
+  }
+
+  bool is_for_this_node(const Datagram& datagram) const {
+    return std::ranges::count(datagram.to, out_.from) > 0;
+  }
+
+  void answer(const Datagram& request, const Want& want) {
+    auto parts = splitter_->answer(want, request.home, runtime_.now());
+    if (!parts.has_value()) return send({request.from}, multicast_detail::Gone{want.frame});
+    for (Part& part : *parts) send({request.from}, std::move(part));
   }
 
   bool is_from_a_peer(multicast_detail::Reading reading, const Datagram& datagram) {
@@ -203,8 +226,11 @@ class MulticastCommunicator::Implementation : public std::enable_shared_from_thi
     } else if (datagram.from != out_.from) {
       return true;
     } else if (datagram.process != out_.process) {
-      warn("another process also runs as node " + to_string(out_.from) +
-           ": stop one of the two, or give it another id");
+      seniority_->heard(datagram, runtime_.now());
+      warn("another process also runs as node " + to_string(out_.from) + " in the group " + group_ +
+           ", so the one that started later keeps silent. Stop one of the two. If they belong to "
+           "two "
+           "clusters, give these different names or groups");
     }
     return false;
   }
@@ -216,31 +242,68 @@ class MulticastCommunicator::Implementation : public std::enable_shared_from_thi
     guests_[datagram.from] = datagram.home;
   }
 
-  std::optional<Received> message_of(const Datagram& datagram, bool is_for_us) {
-    const std::uint64_t refused = joiner_.refused();
-    const std::optional<Payload> frame =
-        joiner_.add(datagram.from, std::get<Part>(datagram.content), is_for_us, runtime_.now());
-    if (joiner_.refused() != refused) {
+  void take_frames() {
+    if (joiner_.take_refusal()) {
       ++stats_.frames_refused;
-      warn("a message was longer than Limits::frame_bytes_max: raise that limit at this node");
+      warn("a message was longer than Limits::frame_bytes_max, " +
+           std::to_string(options_.limits.frame_bytes_max) +
+           " bytes: raise that limit at all nodes");
     }
-    if (!frame.has_value()) return std::nullopt;
-    auto decoded = decode_frame(nullptr, frame->bytes(), options_.limits);
+    for (const Datagram& datagram : joiner_.take_frames()) {
+      std::optional<Received> message = message_of(datagram);
+      if (!message.has_value()) continue;
+      if (is_for_this_node(datagram)) {
+        received_.push_back(*std::move(message));
+      } else if (watcher_) {
+        watcher_(*message, datagram.to);
+      }
+    }
+  }
+
+  std::optional<Received> message_of(const Datagram& datagram) {
+    auto decoded =
+        decode_frame(nullptr, std::get<Part>(datagram.content).bytes.bytes(), options_.limits);
     if (!decoded.ok() || decoded->first.from != datagram.from) {
       ++stats_.damaged;
       return std::nullopt;
     }
-    const auto listed = listed_.find(datagram.from);
+    const Envelope& sender = decoded->first;
+    notice_other_cluster(sender.cluster);
+    const auto listed = listed_.find(sender.from);
     const bool reached =
         listed != listed_.end() && std::ranges::count(listed->second, datagram.home) > 0;
-    return Received{datagram.from, decoded->first.incarnation, std::move(decoded->second),
-                    decoded->first.cluster, reached};
+    return Received{sender.from, sender.incarnation, std::move(decoded->second), sender.cluster,
+                    reached};
   }
 
-  void ask_for_parts() {
+  // The node drops such a message, but says nothing.
+  void notice_other_cluster(ClusterId other) {
+    const ClusterId own = envelope_.cluster;
+    if (other == own || other == out_.name || own == out_.name) return;
+    ++stats_.strangers;
+    warn("this node belongs to cluster " + to_string(own) + ", but cluster " + to_string(other) +
+         " has the same name and also uses the group " + group_ +
+         ". If they should be one cluster, one of them was founded by mistake: stop the nodes of "
+         "that one, and delete nothing before you know which one has your data");
+  }
+
+  void finish_turn() {
     if (receiver_ == nullptr) return;
-    for (auto& [to, want] : joiner_.take_requests(runtime_.now())) send({to}, std::move(want));
-    runtime_.wake_at(joiner_.deadline());
+    do_what_is_due();
+    std::vector<Received> received = std::exchange(received_, {});
+    if (receiver_ != nullptr && !received.empty()) receiver_->receive(received);
+  }
+
+  void do_what_is_due() {
+    const Timestamp now = runtime_.now();
+    if (const auto presence = seniority_->take_presence(now)) {
+      out_.to.clear();
+      out_.content = *presence;
+      transmit(out_.home);
+    }
+    for (auto& [to, want] : joiner_.take_requests(now)) send({to}, std::move(want));
+    take_frames();
+    runtime_.wake_at(std::min(joiner_.deadline(), seniority_->deadline()));
   }
 
   // Later, because send() must not call the receiver.
@@ -262,6 +325,9 @@ class MulticastCommunicator::Implementation : public std::enable_shared_from_thi
   std::map<NodeId, Group> guests_;
   std::optional<multicast_detail::Splitter> splitter_;  // From listen() on.
   multicast_detail::Joiner joiner_;
+  std::optional<multicast_detail::Seniority> seniority_;  // From start() on.
+  std::vector<Received> received_;                        // In this turn.
+  Timestamp join_again_at_;
   Datagram out_;  // Its sender stays the same.
   Bytes out_bytes_;
   Bytes in_bytes_ = Bytes(65'536);

@@ -38,10 +38,31 @@ struct Part {
 struct Want {
   std::uint64_t frame = 0;
   std::vector<std::uint32_t> indexes = {};
+  // The receiver has seen no part from this one on, so those that the sender has already sent to
+  // its group may still be on their way.
+  std::uint32_t unseen_from = 0;
 
   friend bool operator==(const Want&, const Want&) = default;
-  static auto fields(auto& m) { return std::tie(m.frame, m.indexes); }
+  static auto fields(auto& m) { return std::tie(m.frame, m.indexes, m.unseen_from); }
 };
+
+// The answer to a Want if the sender no longer has the frame.
+struct Gone {
+  std::uint64_t frame = 0;
+
+  friend bool operator==(const Gone&, const Gone&) = default;
+  static auto fields(auto& m) { return std::tie(m.frame); }
+};
+
+// To the sender's own group, for any other process with its id.
+struct Presence {
+  Duration age = Duration::zero();  // Since the sender started.
+
+  friend bool operator==(const Presence&, const Presence&) = default;
+  static auto fields(auto& m) { return std::tie(m.age); }
+};
+
+using Content = std::variant<Part, Want, Gone, Presence>;
 
 struct Datagram {
   ClusterId name;  // Of the sender's cluster.
@@ -49,7 +70,7 @@ struct Datagram {
   Incarnation process;  // Drawn at each start.
   Group home;           // Where the sender listens.
   std::vector<NodeId> to;
-  std::variant<Part, Want> content;
+  Content content;
 
   friend bool operator==(const Datagram&, const Datagram&) = default;
 };

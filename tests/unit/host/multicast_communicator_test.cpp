@@ -58,7 +58,7 @@ TEST_F(Multicast, one_datagram_reaches_all_receivers_of_a_group) {
   GroupMember one(io_, 1), two(io_, 2), three(io_, 3);
   one.send({NodeId(2), NodeId(3)});
   EXPECT_TRUE(comes_true([&] { return two.got.size() == 1 && three.got.size() == 1; }));
-  EXPECT_EQ(one.communicator.stats().datagrams_sent, 1u);
+  EXPECT_EQ(one.communicator.stats().datagrams_sent, 2u) << "its presence, and the message";
 }
 
 TEST_F(Multicast, very_many_receivers_take_several_datagrams) {
@@ -67,7 +67,7 @@ TEST_F(Multicast, very_many_receivers_take_several_datagrams) {
   for (std::uint64_t id = 2; id <= 50; ++id) all.emplace_back(id);
   one.send(all);
   EXPECT_TRUE(comes_true([&] { return two.got.size() == 1 && last.got.size() == 1; }));
-  EXPECT_EQ(one.communicator.stats().datagrams_sent, 2u);
+  EXPECT_EQ(one.communicator.stats().datagrams_sent, 3u);
 }
 
 TEST_F(Multicast, a_node_answers_a_caller_that_is_not_in_its_list) {
@@ -91,20 +91,36 @@ TEST_F(Multicast, garbage_and_other_clusters_are_counted_and_not_passed_on) {
   stranger.send({NodeId(1)});
   two.send({NodeId(1)});
   const MulticastStats& stats = one.communicator.stats();
-  ASSERT_TRUE(comes_true([&] { return stats.datagrams_received == 6 && !one.warnings.empty(); }));
+  ASSERT_TRUE(comes_true(
+      [&] { return !one.got.empty() && stats.strangers == 3 && !one.warnings.empty(); }));
   EXPECT_EQ(stats.damaged, 3u);
-  EXPECT_EQ(stats.strangers, 2u);
   EXPECT_THAT(one.got, ::testing::ElementsAre(::testing::Field(&Received::from, NodeId(2))));
   EXPECT_THAT(one.warnings, ::testing::ElementsAre(::testing::HasSubstr("another name")));
 }
 
-TEST_F(Multicast, a_second_process_with_the_same_id_is_named) {
-  GroupMember one(io_, 1), twin(io_, 1);
+TEST_F(Multicast, of_two_processes_with_one_id_only_one_speaks) {
+  GroupMember one(io_, 1), twin(io_, 1), two(io_, 2), three(io_, 3);
+  const auto has_answered = [](const GroupMember& each) {
+    return each.communicator.stats().datagrams_sent >= 3;
+  };
+  ASSERT_TRUE(comes_true([&] { return has_answered(one) && has_answered(twin); }));
+  EXPECT_THAT(one.warnings, ::testing::ElementsAre(::testing::HasSubstr("also runs as node 1")));
+  EXPECT_EQ(one.warnings, twin.warnings);
+  one.send({NodeId(2)});
   twin.send({NodeId(2)});
+  three.send({NodeId(2)});
+  ASSERT_TRUE(comes_true([&] { return two.got.size() >= 2; }));
+  EXPECT_EQ(two.got[1].from, NodeId(3));
+  EXPECT_TRUE(two.warnings.empty()) << "its own datagrams are from no other process";
+}
+
+TEST_F(Multicast, another_cluster_with_the_same_name_is_named) {
+  GroupMember one(io_, 1), two(io_, 2);
+  one.communicator.belong(ClusterId(0xaa));
+  two.communicator.belong(ClusterId(0xbb));
+  two.send({NodeId(1)});
   ASSERT_TRUE(comes_true([&] { return !one.warnings.empty(); }));
-  EXPECT_THAT(one.warnings[0], ::testing::HasSubstr("another process also runs as node 1"));
-  io_.poll();
-  EXPECT_TRUE(twin.warnings.empty()) << "its own datagram is no twin";
+  EXPECT_THAT(one.warnings[0], ::testing::HasSubstr("cluster 00000000000000bb has the same name"));
 }
 
 TEST_F(Multicast, a_message_beyond_the_limit_of_the_receiver_is_refused_with_a_warning) {
@@ -121,8 +137,8 @@ TEST_F(Multicast, wrong_options_get_a_sentence) {
     return std::string(communicator.listen().message());
   };
   using ::testing::HasSubstr;
-  EXPECT_THAT(refusal("127.0.0.1:7000", {}), HasSubstr("is no multicast group"));
-  EXPECT_THAT(refusal("239.0.0.1", {}), HasSubstr("is no multicast group"));
+  EXPECT_THAT(refusal("127.0.0.1:7000", {}), HasSubstr("is not a multicast group"));
+  EXPECT_THAT(refusal("239.0.0.1", {}), HasSubstr("is not a multicast group"));
   EXPECT_THAT(refusal(own_group(0), {.interface = "nonsense0"}), HasSubstr("no IPv4 interface"));
   EXPECT_THAT(refusal(own_group(0), {.interface = "203.0.113.9"}),
               HasSubstr("cannot join the group"));
