@@ -41,14 +41,19 @@ bool Canvass::take_turn(const Electorate* electorate, RoundNum applied) {
 std::optional<int> Canvass::rank(const Electorate& electorate, RoundNum applied) const {
   const std::optional<Timestamp> since = leadership_.out_of_touch_since();
   if (!since.has_value() || leadership_.trust() > Duration::zero()) return std::nullopt;
+  constexpr std::uint64_t kRoundsBehindMax = 64;
   const NodeId self = shared_.options.id;
   AcceptorSet vacant = electorate.bit_of(self, shared_.options.incarnation);
   AcceptorSet reached = vacant;
   int better = 0;
+  bool lacks_much = false;
   for (const auto& [node, row] : peers_.rows()) {
     if (!row.answers(*since, shared_) || !row.report->may_vote) continue;
     const PeerReport& report = *row.report;
     reached |= electorate.bit_of(node, row.memory);
+    // Acceptors that never lead do not compete, but a proposer that this node does not hear may be as
+    // far as they are. This node would have to fetch the log before it could serve.
+    lacks_much = lacks_much || (!report.may_campaign && report.applied.above(applied) > kRoundsBehindMax);
     if (report.trust > Duration::zero()) continue;
     // 1. The peer reports that it has no leader. 2. It elects one, and its later echoes are lost.
     // 3. This node hears of that leader from a third node, and would unseat it.
@@ -58,6 +63,7 @@ std::optional<int> Canvass::rank(const Electorate& electorate, RoundNum applied)
     const bool is_ahead = report.applied > applied || (report.applied == applied && node < self);
     if (report.may_campaign && is_ahead) ++better;
   }
+  if (lacks_much) better += static_cast<int>(electorate.members().size());
   const bool is_quorum =
       (electorate.is_phase1_quorum(vacant) && electorate.is_phase2_quorum(reached)) ||
       SYNOD_MUTANT("campaigns-unasked");

@@ -60,9 +60,13 @@ bool Founding::names_enough(const GenesisMap& map) const {
   return are_enough_to_found(named, shared_.options);
 }
 
+// A quorum needs no founder with other terms. But one that founds nothing may know of a cluster.
 bool Founding::may_bid() const {
+  const auto objects = [this](const Founder& founder) {
+    return shared_.options.found_by_quorum ? shared_.now < founder.objects_until : founder.differs;
+  };
   return may_vote() && (founders_.size() > 1 || shared_.options.found_alone) &&
-         std::ranges::none_of(founders_, &Founder::differs) && names_enough(gathered());
+         std::ranges::none_of(founders_, objects) && names_enough(gathered());
 }
 
 GenesisMap Founding::gathered() const {
@@ -70,7 +74,7 @@ GenesisMap Founding::gathered() const {
   map.policy = shared_.options.founders.policy;
   map.origins_max = shared_.options.origins_max;
   for (const Founder& founder : founders_) {
-    map.members.push_back({founder.member, founder.incarnation});
+    map.members.push_back({founder.member, founder.differs ? Incarnation(0) : founder.incarnation});
   }
   return map;
 }
@@ -171,6 +175,9 @@ void Founding::on(const Speaker& speaker, const GenesisNote& note) {
     hear_of_a_cluster(speaker, note);
   } else if (Founder* founder = voter(speaker)) {
     founder->differs = !note.map.has_value() || !same_terms(*note.map, terms());
+    // A founder repeats its note several times in this while.
+    const Duration lasts = note.map.has_value() ? Duration::zero() : 32 * shared_.options.retransmit_after;
+    founder->objects_until = shared_.now.after(lasts);
     if (note.answer_wanted) tell({speaker.id}, false);
   }
   consider();

@@ -62,6 +62,7 @@ class Founding {
     Member member;
     Incarnation incarnation;  // The last one that was heard; 0: none.
     bool differs = false;     // It does not vote on the same terms.
+    Timestamp objects_until = {};  // It has lately said that it founds no cluster.
   };
 
   [[nodiscard]] Founder* find(NodeId id);

@@ -64,6 +64,11 @@ Participant::Verdict Participant::exclusion() const {
         "later directory. If another process runs as this node, stop one of the two");
   }
   if (std::string detail = founding_.detail(); !detail.empty()) return because(std::move(detail));
+  if (never && electorates_.has_member(shared_.options.id)) {
+    return because(
+        "this node is a member, but votes only after a leader has admitted it: make sure that a "
+        "proposer and a quorum of the other nodes run");
+  }
   if (std::ranges::count(electorates_.missing(), shared_.options.id) > 0) {
     return because(
         "the state wants this node as a member. It can vote once all new members are running and "

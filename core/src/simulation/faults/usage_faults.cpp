@@ -12,7 +12,7 @@ Cluster draw_founders(Prng& prng, const SimulationOptions& options, const Faults
     cluster.members.push_back(Member{.id = NodeId(i)});
   }
   if (options.replica.found_by_quorum) {
-    for (Member& member : cluster.members) member.roles.propose = false;
+    for (Member& member : cluster.members) member.roles.propose = prng.chance(0.2);
     for (std::uint64_t i = 1; i <= 3; ++i) {
       const Roles roles{.propose = i < 3, .accept = false};
       cluster.members.push_back({.id = NodeId(options.nodes + i), .roles = roles});

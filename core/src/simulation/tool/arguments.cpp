@@ -19,7 +19,7 @@ const char* const kUsage =
     "  --seeds N           number of seeds, from S on; they run in child processes (1)\n"
     "  --nodes N           number of nodes (3)\n"
     "  --cluster N[:P/A]   N nodes, with quorums of P promises and A acceptances (majorities)\n"
-    "  --roles             the nodes only accept; adds two proposers and a learner; a quorum founds\n"
+    "  --roles             most nodes only accept; adds two proposers and a learner; a quorum founds\n"
     "  --entries N         number of appends before the cluster is healed (500)\n"
     "  --concurrency N     rounds in progress at once (8)\n"
     "  --faults LIST       fault classes that may strike: a,b,c, all or none (all)\n"
