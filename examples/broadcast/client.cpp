@@ -23,7 +23,7 @@ Client::Client(asio::io_context& io, const Process& process, const Config& confi
       session_(draw_session()),
       runtime_(io.get_executor()) {
   for (const synod::Member& each : config.members(Role::kProposer)) proposers_.push_back(each.id);
-  runtime_.on_wake([this] { send_again(); });
+  runtime_.on_wake([this] { ask(); });
 }
 
 absl::Status Client::start() {
@@ -64,7 +64,7 @@ void Client::send() {
   for (Prefix batch = next_batch(); batch.values > 0; batch = next_batch()) {
     const std::uint64_t first = acknowledged_ + sent_.values;
     const std::string lines(waiting().substr(sent_.bytes, batch.bytes));
-    turn.push_back({proposers_, note_of(Submit{{session_, first, lines}, acknowledged_})});
+    turn.push_back({proposers_, note_of(Submit{{session_, first, lines}, acknowledged_, pass_})});
     if (first < ever_sent_) network_.counters().count_repeat(Submit::kName);
     ever_sent_ = std::max(ever_sent_, first + batch.values);
     sent_ = {sent_.values + batch.values, sent_.bytes + batch.bytes};
@@ -86,32 +86,43 @@ Client::Prefix Client::next_batch() const {
   return batch;
 }
 
-void Client::send_again() {
-  sent_ = {};
+void Client::ask() {
+  const Submit question{{session_, acknowledged_ + sent_.values, {}}, acknowledged_, pass_};
+  communicator_->send(std::vector<synod::Outgoing>{{proposers_, note_of(question)}});
   patience_ = std::min(2 * patience_, kPatienceMax);
-  send();
+  runtime_.wake_at(runtime_.now().after(patience_));
 }
 
 void Client::receive(std::span<synod::Received> received) {
-  std::uint64_t count = acknowledged_;
   for (const synod::Received& each : received) {
     const std::optional<Ack> ack = content_of<Ack>(each.message);
-    if (ack && ack->session == session_ && ack->count <= ever_sent_)
-      count = std::max(count, ack->count);
+    if (!ack.has_value() || ack->session != session_ || ack->count > ever_sent_) continue;
+    if (ack->count > acknowledged_) drop(ack->count - acknowledged_);
+    if (ack->pass == pass_) go_back_to(ack->missing_from);
   }
-  if (count == acknowledged_) return;
-  patience_ = kPatienceMin;
-  runtime_.wake_at(count < ever_sent_ ? runtime_.now().after(patience_) : synod::Timestamp::max());
-  drop(count - acknowledged_);
   send();
 }
 
+// Further answers about the same loss carry the old pass, and have no effect.
+void Client::go_back_to(std::uint64_t value) {
+  ++pass_;
+  sent_ = prefix_of(std::min(std::max(value, acknowledged_) - acknowledged_, sent_.values));
+}
+
+Client::Prefix Client::prefix_of(std::uint64_t values) const {
+  Prefix prefix;
+  for (; prefix.values < values; ++prefix.values)
+    prefix.bytes = waiting().find('\n', prefix.bytes) + 1;
+  return prefix;
+}
+
 void Client::drop(std::uint64_t values) {
-  std::size_t bytes = 0;
-  for (std::uint64_t i = 0; i < values; ++i) bytes = waiting().find('\n', bytes) + 1;
+  const std::size_t bytes = prefix_of(values).bytes;
   const std::string lines(waiting().substr(0, bytes));
   sent_ = values < sent_.values ? Prefix{sent_.values - values, sent_.bytes - bytes} : Prefix{};
   acknowledged_ += values;
+  patience_ = kPatienceMin;
+  runtime_.wake_at(sent_.values > 0 ? runtime_.now().after(patience_) : synod::Timestamp::max());
   dropped_bytes_ += bytes;
   if (dropped_bytes_ > buffer_.size() / 2) buffer_.erase(0, std::exchange(dropped_bytes_, 0));
   if (options_.acknowledged) options_.acknowledged(lines);

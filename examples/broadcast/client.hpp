@@ -27,8 +27,8 @@ struct ClientOptions {
   std::function<void(const std::string&)> log = nullptr;
 };
 
-// If no acknowledgement comes, it sends all unacknowledged values again. For an io_context with one
-// thread.
+// If no acknowledgement comes, it asks the leader what is missing, and sends the values again from
+// there. For an io_context with one thread.
 class Client final : private synod::Receiver {
  public:
   Client(asio::io_context& io, const Process& process, const Config& config,
@@ -48,7 +48,7 @@ class Client final : private synod::Receiver {
   static constexpr std::size_t kBatchBytes = 32u << 10;
   static constexpr std::size_t kWindowBytes = 128u << 10;  // What a socket holds by default.
   static constexpr synod::Duration kPatienceMin = std::chrono::milliseconds(25);
-  static constexpr synod::Duration kPatienceMax = std::chrono::milliseconds(200);
+  static constexpr synod::Duration kPatienceMax = std::chrono::milliseconds(100);
 
   // Of the values that wait: how many, and their bytes.
   struct Prefix {
@@ -63,7 +63,9 @@ class Client final : private synod::Receiver {
   void drop(std::uint64_t values);
   void send();
   [[nodiscard]] Prefix next_batch() const;
-  void send_again();
+  [[nodiscard]] Prefix prefix_of(std::uint64_t values) const;
+  void ask();
+  void go_back_to(std::uint64_t value);
 
   const Process process_;
   const Config config_;
@@ -80,6 +82,7 @@ class Client final : private synod::Receiver {
   std::uint64_t submitted_ = 0;
   std::uint64_t acknowledged_ = 0;
   std::uint64_t ever_sent_ = 0;
+  std::uint64_t pass_ = 1;
   bool will_send_ = false;
   bool is_stopped_ = false;
   synod::Duration patience_ = kPatienceMin;

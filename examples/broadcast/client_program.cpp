@@ -175,8 +175,10 @@ int run_client(const Arguments& arguments) {
   FeedOptions options;
   examples::CommandLine& line = setup.line;
   line.text({"--acks", "FILE", "Write each acknowledged value to this file"}, options.acks_file);
-  line.number({"--window", "N", "The most unacknowledged values"}, options.window, 1, 1'000'000);
-  line.number({"--rate", "N", "The most values in a second"}, options.rate, 1, 1'000'000'000);
+  line.number({"--window", "N", "At most N unacknowledged values (default 65536)"}, options.window,
+              1, 1'000'000);
+  line.number({"--rate", "N", "At most N values a second (default: no limit)"}, options.rate, 1,
+              1'000'000'000);
   line.number(
       {"--timeout", "S", "Give up after so many seconds without an acknowledgement (default 30)"},
       options.timeout, 1, 31'536'000);

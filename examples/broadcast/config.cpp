@@ -64,7 +64,7 @@ std::string refusal_of_role(const Config& config, Role role) {
   for (const Config::Line& line : lines) {
     if (!is_multicast || is_group(line.host)) continue;
     return "the address of the " + name + ", " + synod::one_line(line.host) +
-           ", is no multicast group: use one like 239.0.0.1, or add `transport tcp`";
+           ", is not a multicast group: use one like 239.0.0.1, or add `transport tcp`";
   }
   return {};
 }

@@ -12,11 +12,27 @@
 namespace broadcast {
 namespace {
 
+constexpr const char* kLoopbackHint =
+    ". All processes need the same configuration. If some run on other machines, set `interface`";
+
+// The library speaks of "node 101" where this program says "proposer 1".
+std::string with_role_names(std::string text) {
+  const std::string word = "node ";
+  for (std::size_t at = text.find(word); at != text.npos; at = text.find(word, at + 1)) {
+    const std::size_t begin = at + word.size();
+    const std::size_t end = std::min(text.find_first_not_of("0123456789", begin), text.size());
+    const auto id = examples::parse_number(text.substr(begin, end - begin), 1, 1ull << 32);
+    if (id.has_value()) text.replace(at, end - at, Process::of(synod::NodeId(*id)).name());
+  }
+  return text;
+}
+
 synod::NodeOptions node_options(const Process& process, const Config& config,
                                 const MemberOptions& own, bool is_durable) {
   synod::NodeOptions options;
   options.id = process.node();
   options.cluster = config.cluster;
+  options.cluster_id = own.cluster_id;
   options.members = config.members();
   options.found_by_quorum = true;          // Some processes of the list never start.
   options.acceptances_to_learners = true;  // 2B goes straight to the learners.
@@ -45,6 +61,7 @@ class Member::Implementation {
                  const examples::Switches& switches, examples::Network network,
                  MemberOptions options)
       : process_(process),
+        stays_on_this_machine_(config.transport == "multicast" && config.interface == "127.0.0.1"),
         switches_(switches_for(process, switches)),
         options_(std::move(options)),
         pause_(io),
@@ -121,13 +138,22 @@ class Member::Implementation {
       const bool has_led = std::exchange(leads_, changed->leader.is_self());
       if (leads_ != has_led) log(leads_ ? "leads" : "no longer leads");
     } else if (const auto* part = std::get_if<synod::ParticipationChanged>(&event)) {
-      if (part->after == synod::Participation::kActive) log("ready");
-      log_if_it_lasts(part->detail);
+      if (part->after == synod::Participation::kActive) announce();
+      const bool is_alone =
+          part->reason == synod::PassiveReason::kGenesis && stays_on_this_machine_;
+      log_if_it_lasts(part->detail + (is_alone ? kLoopbackHint : ""));
     } else if (std::holds_alternative<synod::Warning>(event) ||
                std::holds_alternative<synod::Violation>(event) ||
                std::holds_alternative<synod::Ejected>(event)) {
       log(describe(event));
     }
+  }
+
+  void announce() {
+    node_.async_status([this](const synod::NodeStatus& status) {
+      log("belongs to cluster " + synod::to_string(status.cluster_id));
+      log("ready");
+    });
   }
 
   // At each start a node waits for a moment. That needs no explanation.
@@ -140,10 +166,11 @@ class Member::Implementation {
   }
 
   void log(const std::string& text) const {
-    if (options_.log) options_.log(process_.name() + ": " + text);
+    if (options_.log) options_.log(process_.name() + ": " + with_role_names(text));
   }
 
   const Process process_;
+  const bool stays_on_this_machine_;
   const examples::Switches switches_;
   const MemberOptions options_;
   const std::shared_ptr<synod::RetryPolicy> once_ = synod::do_not_retry();

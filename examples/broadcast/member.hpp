@@ -28,7 +28,8 @@ struct MemberOptions {
   // A 2A takes no further batch beyond this size, so it fits into a datagram on the loopback
   // interface.
   std::uint64_t batch_bytes = 24u << 10;
-  std::uint64_t window = 64;  // Open instances.
+  std::uint64_t window = 64;         // Open instances.
+  synod::ClusterId cluster_id = {};  // As in synod::NodeOptions.
 
   std::function<void(const Delivery&)> deliver = nullptr;  // In order, and each one once.
   std::function<void(const std::string&)> log = nullptr;   // Lines for a person.

@@ -62,15 +62,28 @@ void add_timing_options(examples::CommandLine& line, MemberOptions& options) {
              if (time.has_value()) options.election = std::chrono::milliseconds(4 * *time);
              return time.has_value() ? "" : "milliseconds from 5 to 60000";
            });
-  line.add({"--election", "MS",
-            "The silence after which another proposer takes over (default 200). "
-            "It is four heartbeats, and overrides --heartbeat"},
-           [&options](const std::string& value) {
-             const auto time =
-                 examples::parse_number(value.substr(0, value.find('-')), 20, 240'000);
-             if (time.has_value()) options.election = std::chrono::milliseconds(*time);
-             return time.has_value() ? "" : "milliseconds from 20 to 240000";
-           });
+  // Proposers take turns in a fixed order, so they need no random time from a range.
+  line.add(
+      {"--election", "MS",
+       "The silence after which another proposer takes over (default 200). Sets --heartbeat to a "
+       "quarter of this. Of a range such as 200-400, only the lower end counts"},
+      [&options](const std::string& value) {
+        const std::size_t dash = value.find('-');
+        const auto time = examples::parse_number(value.substr(0, dash), 20, 240'000);
+        const auto last = examples::parse_number(value.substr(dash + 1), 20, 240'000);
+        if (!time.has_value() || last < time) return "milliseconds from 20 to 240000";
+        options.election = std::chrono::milliseconds(*time);
+        return "";
+      });
+}
+
+void add_cluster_id(examples::CommandLine& line, MemberOptions& options) {
+  line.add(
+      {"--cluster-id", "ID", "Join only the broadcast with this id, and never begin a new one"},
+      [&options](const std::string& value) {
+        const bool is_sound = synod::parse_cluster_id(value, options.cluster_id);
+        return is_sound ? "" : "the 16 digits that each process logs at its start";
+      });
 }
 
 std::string description_of(Role role) {
@@ -87,13 +100,16 @@ int run_member(Role role, const Arguments& arguments) {
   Life life;
   Printer printer(life);
   add_timing_options(setup.line, options);
+  add_cluster_id(setup.line, options);
   if (role == Role::kLearner) {
     printer.add_options(setup.line);
     options.deliver = [&printer](const Delivery& delivery) { printer.print(delivery); };
   } else if (role == Role::kProposer) {
-    setup.line.number({"--batch-bytes", "N", "Add no further instance to a 2A of this size"},
-                      options.batch_bytes, 1, 1u << 20);
-    setup.line.number({"--window", "N", "The most open instances"}, options.window, 1, 64);
+    setup.line.number(
+        {"--batch-bytes", "N", "Stop adding instances to a 2A at N bytes (default 24576)"},
+        options.batch_bytes, 1, 1u << 20);
+    setup.line.number({"--window", "N", "At most N open instances (default 64)"}, options.window, 1,
+                      64);
   }
   if (const std::optional<int> status = setup.read(arguments)) return *status;
 
@@ -112,6 +128,7 @@ int run_member(Role role, const Arguments& arguments) {
                          std::to_string(instance));
     });
   }
+  if (role == Role::kLearner) life.end_with_the_reader();
   const auto report = [&](auto done) {
     member.report([&printer, done](examples::Figures figures) {
       figures.delivered = printer.printed();

@@ -35,13 +35,15 @@ struct Batch {
   void serialize(auto& archive) { archive(session, first, lines); }
 };
 
-// From a client to all proposers.
+// From a client to all proposers. With an empty batch it asks the leader what is missing below
+// `batch.first`. On a slow link that is much cheaper than repeating values that are only late.
 struct Submit {
   static constexpr const char* kName = "submit";
   Batch batch;
   std::uint64_t acknowledged = 0;  // As far as the client knows.
+  std::uint64_t pass = 0;          // Counts the times that the client went back, from 1.
 
-  void serialize(auto& archive) { archive(batch, acknowledged); }
+  void serialize(auto& archive) { archive(batch, acknowledged, pass); }
 };
 
 // From the leader to a client: the first `count` values of the session are decided.
@@ -49,8 +51,11 @@ struct Ack {
   static constexpr const char* kName = "ack";
   std::uint64_t session = 0;
   std::uint64_t count = 0;
+  // Unless this is 0: in this pass, the leader lacks the values from `missing_from` on.
+  std::uint64_t pass = 0;
+  std::uint64_t missing_from = 0;
 
-  void serialize(auto& archive) { archive(session, count); }
+  void serialize(auto& archive) { archive(session, count, pass, missing_from); }
 };
 
 template <class Content>

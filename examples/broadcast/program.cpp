@@ -1,6 +1,10 @@
 #include "broadcast/program.hpp"
 
+#include <poll.h>
+#include <unistd.h>
+
 #include <cerrno>
+#include <chrono>
 #include <csignal>
 #include <cstdio>
 #include <cstring>
@@ -18,8 +22,8 @@ Setup::Setup(const std::string& command, const std::string& description, std::op
       process{role.value_or(Role::kClient), 0},
       has_role_(role.has_value()) {
   if (has_role_) {
-    line.number({"ID,--id", "N", "This process's number within its role, from 1", "", true},
-                process.number, 1, config.count(Role::kClient));
+    line.number({"ID,--id", "N", "This process's number within its role, from 1"}, process.number,
+                1, config.count(Role::kClient));
   }
   line.text({"CONFIG,--config", "FILE", "The configuration (default ./paxos.conf)"}, path_);
   line.number({"--acceptors", "N", "How many acceptors there are, whatever the file says"},
@@ -28,11 +32,10 @@ Setup::Setup(const std::string& command, const std::string& description, std::op
 }
 
 std::optional<int> Setup::read(const Arguments& arguments) {
-  if (has_role_) {
-    add_storage_switches(line, switches);
-    add_testing_switches(line, switches);
-  }
+  if (process.role == Role::kAcceptor) add_storage_switches(line, switches);
+  if (has_role_) add_testing_switches(line, switches);
   if (const std::optional<int> status = line.parse(arguments)) return status;
+  if (has_role_ && process.number == 0) return line.refuse("ID is required");
   if (const std::string wrong = load_config(); !wrong.empty())
     return line.refuse(path_ + ": " + wrong);
   const std::uint64_t count = config.count(process.role);
@@ -74,7 +77,9 @@ void Life::finish(int exit_status, const std::string& why) {
   if (is_over()) return;
   exit_status_ = exit_status;
   if (!why.empty()) examples::log_line(name + ": " + why);
+  alarm(5);  // A process may be killed at any moment, so it need not wait for a disk that hangs.
   asio::post(io, [this] {
+    reader_check_.cancel();
     signals_.cancel();
     signals_.clear();  // A second signal ends the process at once.
     stats_->finish();
@@ -82,11 +87,20 @@ void Life::finish(int exit_status, const std::string& why) {
   });
 }
 
+void Life::end_with_the_reader() {
+  pollfd output{.fd = STDOUT_FILENO, .events = 0, .revents = 0};
+  if (poll(&output, 1, 0) == 1 && (output.revents & POLLERR) != 0) finish(examples::kFine);
+  if (is_over()) return;
+  reader_check_.expires_after(std::chrono::milliseconds(100));
+  reader_check_.async_wait([this](const asio::error_code&) { end_with_the_reader(); });
+}
+
 void Life::print(std::string_view text) {
   if (is_over()) return;
   if (std::fwrite(text.data(), 1, text.size(), stdout) == text.size() && std::fflush(stdout) == 0)
     return;
-  if (errno == EPIPE) return finish(examples::kFine);  // The reader has all that it wants.
+  // The reader has all that it wants, or a signal asks the process to end while the reader is slow.
+  if (errno == EPIPE || errno == EINTR) return finish(examples::kFine);
   finish(examples::kFailed,
          "cannot write to standard output: " + std::string(std::strerror(errno)));
 }

@@ -9,6 +9,7 @@
 
 #include <asio/io_context.hpp>
 #include <asio/signal_set.hpp>
+#include <asio/steady_timer.hpp>
 
 #include "broadcast/config.hpp"
 #include "common/command_line.hpp"
@@ -59,12 +60,15 @@ class Life {
   [[nodiscard]] bool is_over() const { return exit_status_.has_value(); }
   // Writes to standard output at once. If that fails, it finishes.
   void print(std::string_view text);
+  // Also finishes if the reader of standard output ends while there is nothing to print.
+  void end_with_the_reader();
 
   asio::io_context io{1};
   std::string name = "synod-abcast";  // For its log lines.
 
  private:
   asio::signal_set signals_{io, SIGINT, SIGTERM};
+  asio::steady_timer reader_check_{io};
   std::optional<examples::StatsFile> stats_;
   std::function<void()> stop_;
   std::optional<int> exit_status_;

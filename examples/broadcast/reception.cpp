@@ -25,11 +25,11 @@ void Reception::on(synod::NodeId client, Submit submit) {
   const std::uint64_t end = submit.batch.end();
   if (sessions_.size() >= kSessionsMax && !sessions_.contains(session)) sessions_.clear();
   Progress& progress = sessions_[session];
-  if (end <= progress.decided) return acknowledge(client, {session, progress.decided});
-
-  // After a gap the client has lost a batch. It will send that one again, and all later ones.
   const std::uint64_t expected = std::max(progress.appended, submit.acknowledged);
-  if (end <= expected || submit.batch.first > expected) return;
+  if (submit.batch.first > expected) {
+    return acknowledge(client, {session, progress.decided, submit.pass, expected});
+  }
+  if (end <= expected) return acknowledge(client, {session, progress.decided});
   progress.appended = end;
   log_.append(std::move(submit.batch), [=, weak = std::weak_ptr(self_)](auto decided) {
     if (const auto self = weak.lock()) (*self)->appended(client, session, end, decided);

@@ -1,6 +1,7 @@
 // synod-abcast demo|sniff|check-config
 #include <chrono>
 #include <iostream>
+#include <random>
 #include <set>
 #include <utility>
 
@@ -18,6 +19,9 @@ namespace {
 
 std::string text_of(const synod::Message& message) {
   if (const auto submit = content_of<Submit>(message)) {
+    const std::string sent = std::to_string(submit->batch.first);
+    if (submit->batch.lines.empty())
+      return "submit nothing: is one of " + sent + " values missing?";
     return "submit values " + std::to_string(submit->batch.first + 1) + ".." +
            std::to_string(submit->batch.end());
   }
@@ -26,7 +30,7 @@ std::string text_of(const synod::Message& message) {
   return synod::one_line(synod::describe(message));
 }
 
-// Listens at one group, and sends nothing.
+// Listens at one group.
 class Sniffer final : private synod::Receiver {
  public:
   Sniffer(Life& life, const Config& config, const std::string& group)
@@ -37,8 +41,9 @@ class Sniffer final : private synod::Receiver {
       life.finish(examples::kCannotStart, std::string(joined.message()));
       return;
     }
+    const synod::NodeId own_id(1ull << 62 | std::random_device()());
     communicator_.overhear(std::bind_front(&Sniffer::show, this));
-    communicator_.start({synod::ClusterId::of(config.cluster), synod::NodeId::max(), {}}, *this);
+    communicator_.start({synod::ClusterId::of(config.cluster), own_id, {}}, *this);
   }
   void stop() { communicator_.stop(); }
 
@@ -123,10 +128,12 @@ int run_demo(const Arguments& arguments) {
   std::vector<std::string> values;
   std::uint64_t timeout = 30;
   line.texts({"--submit", "TEXT", "The values. The clients take turns", "", true}, values);
-  line.number({"--acceptors", "N", "Default 3"}, options.acceptors, 1, 62);
-  line.number({"--proposers", "N", "Default 2"}, options.proposers, 1, 62);
-  line.number({"--learners", "N", "Default 2"}, options.learners, 1, 62);
-  line.number({"--clients", "N", "Default 1"}, options.clients, 1, 64);
+  line.number({"--acceptors", "N", "The number of acceptors (default 3)"}, options.acceptors, 1,
+              62);
+  line.number({"--proposers", "N", "The number of proposers (default 2)"}, options.proposers, 1,
+              62);
+  line.number({"--learners", "N", "The number of learners (default 2)"}, options.learners, 1, 62);
+  line.number({"--clients", "N", "The number of clients (default 1)"}, options.clients, 1, 64);
   line.number({"--timeout", "S", "Give up after so many seconds (default 30)"}, timeout, 1, 86'400);
   add_transport_switches(line, options.switches, {"memory", "multicast", "tcp"});
   add_testing_switches(line, options.switches);

@@ -28,7 +28,9 @@ class Usage(CommandCase):
 
     def test_wrong_arguments(self):
         self.expect_refusal("", "Usage")
-        self.expect_refusal("acceptor", "--id")
+        self.expect_refusal("acceptor", "ID is required")
+        self.expect_refusal("proposer 1 --election 400-200", "milliseconds")
+        self.expect_refusal("learner 1 --data-dir data", "--data-dir")
         self.expect_refusal("acceptor 0", "a number from 1")
         self.expect_refusal("acceptors 4 paxos.conf", "allows acceptors 1 to 3")
         self.expect_refusal("learner --id 1 --config missing", "missing: No such file")
@@ -42,7 +44,7 @@ class Usage(CommandCase):
         sound = (self.folder / "paxos.conf").read_text()
         for text, words in ((sound + "acceptor 239.0.0.1\n", "line 5: write ROLE"),
                             (sound + "acceptor 239.0.0.1 70000\n", "the port"),
-                            (sound + "acceptor 10.0.0.1 7000\n", "no multicast group"),
+                            (sound + "acceptor 10.0.0.1 7000\n", "not a multicast group"),
                             (sound + "acceptor 239.0.0.1 7000 64\n", "at most 64"),
                             (sound + "voter 239.0.0.1 7000\n", "must begin with"),
                             (sound + "x" * 5000, "longer than"),
@@ -118,6 +120,14 @@ class Learners(BroadcastCase):
         self.send(1, 1)
         self.expect_complete()
 
+    def test_a_learner_ends_with_its_reader(self):
+        self.start_members(learners=(1,))
+        self.send(1, 1000)
+        self.expect_complete()
+        done = subprocess.run(["bash", "-o", "pipefail", "-c", '"$0" learner 2 | head -2', PROGRAM],
+                              cwd=self.folder, capture_output=True, timeout=PATIENCE)
+        self.assertEqual((done.returncode, done.stdout), (0, b"1:0\n1:1\n"))
+
     def test_which_values_a_learner_prints(self):
         self.start_members(learners=())
         self.start("learner", 1, options=["--with-instance"])
@@ -152,21 +162,28 @@ class Tools(CommandCase):
 
 
 class LongLoss(BroadcastCase):
+    def lost(self, kind):
+        counts = [self.stats(name)["messages"] for name in self.processes]
+        return sum(each.get(kind, {}).get("lost", 0) for each in counts)
+
     def test_a_loss_at_each_step(self):
-        for kind in ("submit", "1A", "1B", "2A", "2B", "ack"):
+        for kind, name in (("submit", "submit"), ("1A", "prepare"), ("1B", "promise"), ("2A", "propose"),
+                           ("2B", "acceptance"), ("ack", "ack")):
             with self.subTest(kind):
                 self.begin_anew()
                 options = ["--loss-types", f"{kind}=1:first4"]
                 self.start_members(options)
                 self.send(1, 20, [*options, "--window", 2])
                 self.expect_complete()
+                self.assertGreaterEqual(self.lost(name), 4)
 
     def test_a_late_learner_loses_its_questions(self):
-        self.start_members(["--loss-types", "fetch=0.7"], learners=(1,))
+        self.start_members(["--loss-types", "fetch=0.7,fetch=1:first1"], learners=(1,))
         self.send(1, 50_000)
         self.expect_complete()
         self.start("learner", 2)
         self.expect_complete()
+        self.assertGreater(self.lost("fetch"), 0)
 
     def test_all_faults_on_many_small_instances(self):
         faults = ["--loss", 0.3, "--duplicate", 0.2, "--reorder", 0.2, "--delay", "0-2"]
@@ -176,12 +193,12 @@ class LongLoss(BroadcastCase):
             for client in (1, 2):
                 self.send(client, 1000, [*faults, "--rate", 500])
             self.expect_complete()
+            self.assertGreater(self.lost("propose"), 10)
 
 
 class LongCrashes(BroadcastCase):
     def test_all_acceptors_are_killed_and_restart_with_their_data(self):
-        durable = ["--data-dir", "data"]
-        self.start_members(durable)
+        self.start_members(durable=True)
         self.send(1, 10_000, ["--rate", 5000, "--acks", "acks"])
         self.wait_for_values(2000)
         self.assertGreater(self.stats("acceptor1")["fsyncs"], 0)
@@ -189,7 +206,7 @@ class LongCrashes(BroadcastCase):
         self.kill(*self.processes)
         acknowledged = self.lines("acks")
         self.assertGreater(len(acknowledged), 1000)
-        self.start_members(durable)
+        self.start_members(durable=True)
         self.wait_for_values(len(acknowledged))
         self.assertEqual(self.lines("learn1")[:len(acknowledged)], acknowledged)
         self.assertEqual(self.verdicts()[:2], ["OK", "OK"])
@@ -203,6 +220,31 @@ class LongCrashes(BroadcastCase):
             self.start(role, *numbers)
             self.wait_until_ready(*names)
         self.expect_complete()
+
+    def test_a_second_process_with_the_same_id_does_no_harm(self):
+        self.start_members()
+        self.send(1, 1000, ["--rate", 400])
+        self.wait_for_values(200)
+        for number in (1, 2):
+            self.processes[f"first{number}"] = self.processes.pop(f"acceptor{number}")
+            self.start("acceptor", number)
+        self.expect_complete()
+        self.assertIn("also runs as acceptor 1", self.log("acceptor1"))
+        self.kill("acceptor1", "acceptor2")
+        self.send(2, 10)
+        self.expect_complete()
+
+    def test_an_acceptor_with_another_configuration_stops_no_majority(self):
+        self.start("acceptor", 3, options=["--acceptors", 5])
+        for role in ("acceptor", "proposer", "learner"):
+            self.start(role, 1, 2)
+        self.send(1, 10)
+        self.expect_complete()
+
+    def test_with_a_cluster_id_empty_acceptors_begin_nothing(self):
+        self.start("acceptor", 1, 2, 3, options=["--cluster-id", "00000000000000aa"])
+        wait_until(lambda: "waiting for a member of cluster 00000000000000aa" in self.log("acceptor1"), "why")
+        self.assertNotIn("ready", self.log("acceptor1"))
 
     def test_a_majority_without_memory_does_not_vote(self):
         self.start_members()

@@ -51,6 +51,7 @@ class LongKit(KitCase):
     def test_loss(self):
         for loss in (0.02, 0.1, 0.2, 0.3):
             self.assertEqual(self.play("run_loss.sh", 1000, loss), COMPLETE, loss)
+        self.assertEqual(self.play("run_loss.sh", 1000, 1), SAFE_BUT_STOPPED, "the loss takes effect")
 
     def test_kills(self):
         self.assertEqual(self.play("run_kill.sh", 1000), COMPLETE)

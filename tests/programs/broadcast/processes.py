@@ -52,8 +52,8 @@ class BroadcastCase(unittest.TestCase):
                     [PROGRAM, role, str(number), "--stats", f"{name}.json", *map(str, options)],
                     cwd=self.folder, stdin=stdin, stdout=out, stderr=log)
 
-    def start_members(self, options=(), learners=(1, 2)):
-        self.start("acceptor", 1, 2, 3, options=options)
+    def start_members(self, options=(), learners=(1, 2), durable=False):
+        self.start("acceptor", 1, 2, 3, options=[*options, *(["--data-dir", "data"] if durable else [])])
         self.start("proposer", 1, 2, options=options)
         self.start("learner", *learners, options=options)
         self.wait_until_ready(*self.processes)
@@ -87,8 +87,10 @@ class BroadcastCase(unittest.TestCase):
         return (self.folder / file).read_bytes().split(b"\n")[:-1]
 
     def stats(self, name):
-        """Figures from after this call."""
+        """Figures from after this call, or the last ones of a process that has ended."""
         file = self.folder / f"{name}.json"
+        if self.processes[name].poll() is not None:
+            return json.loads(file.read_text())
         for _ in range(2):  # The first write may have begun before the call.
             file.unlink(missing_ok=True)
             self.processes[name].send_signal(signal.SIGUSR1)
