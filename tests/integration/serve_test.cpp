@@ -5,6 +5,7 @@
 
 #include <csignal>
 #include <filesystem>
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -22,6 +23,7 @@ namespace {
 
 using ::testing::Contains;
 using ::testing::HasSubstr;
+using ::testing::Not;
 
 // Keeps nothing. Its writes fail once `is_broken` is set.
 class BrokenStorage final : public Storage {
@@ -67,6 +69,20 @@ class ServeTest : public ::testing::Test {
     EXPECT_EQ(stops, 1);
   }
 
+  // Shuts the node down at the first event for which `is_due` holds.
+  void shut_down_when(std::function<bool(const Event&)> is_due) {
+    hooks.before_start = [is_due](Node<MyState>& node) {
+      node.on_event([&node, is_due](const Event& event) {
+        if (is_due(event)) node.async_shut_down([](const absl::Status&) {});
+      });
+      return absl::OkStatus();
+    };
+  }
+  static bool is_activation(const Event& event) {
+    const auto* const change = std::get_if<ParticipationChanged>(&event);
+    return change != nullptr && change->after == Participation::kActive;
+  }
+
   std::string directory = ::testing::TempDir() + "synod-serve-" + std::to_string(::getpid());
   std::vector<std::string> log;
   ServeOptions options;
@@ -104,6 +120,35 @@ TEST_F(ServeTest, StopsAtASignalDuringTheStart) {
   hooks.before_start = [](Node<MyState>&) {
     std::raise(SIGINT);
     return absl::OkStatus();
+  };
+  EXPECT_EQ(serve<MyState>(std::move(options), hooks), kServerStopped);
+}
+
+TEST_F(ServeTest, EndsIfAHookShutsTheNodeDown) {
+  int stops = 0;
+  shut_down_when(is_activation);
+  hooks.after_stop = [&stops] { ++stops; };
+  EXPECT_EQ(serve<MyState>(std::move(options), hooks), kServerStopped);
+  EXPECT_EQ(stops, 1);
+}
+
+TEST_F(ServeTest, EndsIfAHookShutsTheNodeDownAsItStarts) {
+  options.admin = directory + "/admin";
+  shut_down_when([](const Event& event) { return std::holds_alternative<Started>(event); });
+  EXPECT_EQ(serve<MyState>(std::move(options), hooks), kServerStopped);
+}
+
+TEST_F(ServeTest, DoesNotLogTheUsualWaitForTheFounding) {
+  options.node.founding_delay = NodeOptions().founding_delay;
+  shut_down_when(is_activation);
+  EXPECT_EQ(serve<MyState>(std::move(options), hooks), kServerStopped);
+  EXPECT_THAT(log, Not(Contains(HasSubstr("founding"))));
+}
+
+TEST_F(ServeTest, LogsWhyALongWaitLasts) {
+  options.node.found_alone = false;
+  options.log = [](const std::string& line) {
+    if (line.starts_with("no cluster yet: this node is the only founder")) std::raise(SIGTERM);
   };
   EXPECT_EQ(serve<MyState>(std::move(options), hooks), kServerStopped);
 }

@@ -18,6 +18,7 @@ namespace synod {
 namespace {
 
 constexpr std::chrono::seconds kShutdownMax(5);
+constexpr std::chrono::seconds kQuietWait(2);
 
 template <class... Kinds>
 bool is_one_of(const Event& event) {
@@ -67,10 +68,23 @@ class ServerLife::Implementation {
         clients_address_(options.clients),
         admin_path_(options.admin),
         log_(options.log ? options.log : standard_log(options.node.id)),
+        founding_at_(std::chrono::steady_clock::now() +
+                     std::min<Duration>(options.node.founding_delay, std::chrono::minutes(1))),
         signals_(io, SIGINT, SIGTERM),
-        patience_(io) {}
+        patience_(io),
+        quiet_(io) {}
 
   void log(const std::string& line) const { log_(one_line(line)); }
+
+  // Every first start waits for the founding. The reason is of interest only if it outlasts the
+  // founding delay.
+  void log(const Event& event) {
+    if (const auto* const change = std::get_if<ParticipationChanged>(&event)) {
+      quiet_.cancel();
+      if (change->reason == PassiveReason::kGenesis) return log_later(change->detail);
+    }
+    if (is_notable(event)) log(describe(event));
+  }
 
   int run(const NodeCorePtr& node, ClientPort& clients, AdminPort& admin, absl::Status prepared,
           std::function<void()> after_stop) {
@@ -91,6 +105,14 @@ class ServerLife::Implementation {
   }
 
  private:
+  void log_later(const std::string& reason) {
+    if (is_stopping_) return;
+    quiet_.expires_at(std::max(std::chrono::steady_clock::now(), founding_at_) + kQuietWait);
+    quiet_.async_wait([this, reason](const asio::error_code& cancelled) {
+      if (!cancelled) log("no cluster yet: " + reason);
+    });
+  }
+
   void open(absl::Status status, ClientPort& clients, AdminPort& admin) {
     if (is_stopping_) return;
     if (status.ok() && !admin_path_.empty()) status = admin.listen(admin_path_);
@@ -98,7 +120,7 @@ class ServerLife::Implementation {
     if (!status.ok()) return refuse(status);
     log("serving clients at " + clients.address());
     node_calls::wait_stopped(node_, [this](const absl::Status& stopped) {
-      if (!stopped.ok()) fail(kServerFailed, "failed: ", stopped);
+      stopped.ok() ? stop() : fail(kServerFailed, "failed: ", stopped);
     });
   }
 
@@ -112,6 +134,7 @@ class ServerLife::Implementation {
 
   void stop() {
     if (std::exchange(is_stopping_, true)) return;
+    quiet_.cancel();
     signals_.cancel();
     signals_.clear();  // The next signal ends the process.
     patience_.expires_after(kShutdownMax);
@@ -139,8 +162,11 @@ class ServerLife::Implementation {
   std::string admin_path_;
   std::function<void(const std::string&)> log_;
   std::function<void()> after_stop_;
+  std::chrono::steady_clock::time_point
+      founding_at_;  // When the founding delay ends; within a minute.
   asio::signal_set signals_;
   asio::steady_timer patience_;
+  asio::steady_timer quiet_;
   NodeCorePtr node_;
   bool is_stopping_ = false;
   int exit_status_ = kServerStopped;
@@ -163,9 +189,7 @@ ServerLife::ServerLife(asio::io_context& io, ServeOptions& options)
 
 ServerLife::~ServerLife() = default;
 
-void ServerLife::log(const Event& event) const {
-  if (is_notable(event)) implementation_->log(describe(event));
-}
+void ServerLife::log(const Event& event) const { implementation_->log(event); }
 
 int ServerLife::run(const NodeCorePtr& node, ClientPort& clients, AdminPort& admin,
                     const absl::Status& prepared, std::function<void()> after_stop) {

@@ -30,7 +30,7 @@
 namespace synod {
 
 // The results of serve(), for main() to return.
-inline constexpr int kServerStopped = 0;  // By a signal.
+inline constexpr int kServerStopped = 0;  // By a signal, or by Node::async_shut_down().
 inline constexpr int kServerFailed = 1;   // An error stopped the node, or its shutdown hung.
 // Wrong options, a port in use, or another node's data.
 inline constexpr int kServerCannotStart = 3;
