@@ -35,9 +35,10 @@ class FakeContext final : public DecorationContext {
   ReplicaView replica() const override { return view; }
   Leader leader() const override { return view.leader; }
   std::vector<PeerStatus> peers() const override { return table; }
-  const StateMachine& state() const override { return no_state; }
+  const StateMachine& state() const override { return *machine; }
   void read(ReadRequest request) override { reads.push_back(std::move(request)); }
   std::string address_refusal(const std::string&) const override { return {}; }
+  bool shares_addresses() const override { return has_groups; }
   Prng& prng() override { return random; }
   void append(AppendRequest request) override { appends.push_back(std::move(request)); }
   void resume(const EntryId& id) override { resumed.push_back(id); }
@@ -80,6 +81,8 @@ class FakeContext final : public DecorationContext {
   std::vector<AppendRequest> appends;
   std::vector<ReadRequest> reads;
   simulation::ListState no_state;
+  const StateMachine* machine = &no_state;
+  bool has_groups = false;
   std::vector<EntryId> resumed;
   std::vector<std::pair<EntryId, AppendError>> failed;
   std::vector<FetchRange> fetches;

@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "decorations/component_cluster.hpp"
+#include "decorations/fake_context.hpp"
 
 namespace synod::simulation {
 namespace {
@@ -394,6 +395,47 @@ TEST(MemberChange, SaysWhyItDoesNotFit) {
   for (const auto& [roster, change, why] : cases) {
     EXPECT_THAT(message_of(after(roster, change).status()), HasSubstr(why));
   }
+}
+
+// Node 1 of a cluster whose three members have the address "group".
+class MembersInAGroup : public ::testing::Test {
+ protected:
+  MembersInAGroup() {
+    for (const std::uint64_t id : {1, 2, 3}) {
+      genesis_.members.push_back({{.id = NodeId(id), .address = "group"}, Incarnation(id)});
+    }
+    node_.view.genesis = &genesis_;
+    node_.view.cluster = std::make_shared<Cluster>(genesis_.cluster());
+    node_.machine = &state_;
+    control_.on_start(node_);
+  }
+
+  void ask(const MemberChange& change) {
+    control_.change(change, [this](absl::Status status) { answer_ = std::move(status); });
+    node_.reads.back().done(absl::OkStatus());
+    control_.on_deadline(node_);
+  }
+
+  StateAdapter<Staffed> state_{std::make_unique<Staffed>()};
+  testing::FakeContext node_{1};
+  GenesisMap genesis_;
+  MemberControl control_;
+  std::optional<absl::Status> answer_;
+};
+
+TEST_F(MembersInAGroup, ANewMemberMayJoinItOnlyIfTheCommunicatorSharesAddresses) {
+  ask(MemberChange().add(NodeId(4), "group"));
+  EXPECT_THAT(message_of(answer_.value()), HasSubstr("node 1 has the address group"));
+  EXPECT_TRUE(node_.appends.empty());
+  node_.has_groups = true;
+  ask(MemberChange().add(NodeId(4), "group"));
+  EXPECT_EQ(node_.appends.size(), 1u);
+}
+
+TEST_F(MembersInAGroup, ARecordedChangeDoesNotSeemUndone) {
+  node_.has_groups = true;
+  ask(MemberChange().set_address(NodeId(3), "group"));
+  EXPECT_EQ(answer_, absl::OkStatus());
 }
 
 MemberChange any_change(Prng& prng) {

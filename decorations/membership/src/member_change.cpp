@@ -238,14 +238,15 @@ absl::Status MemberChange::take(const Step& step, Roster& roster, bool is_repeat
   return absl::OkStatus();
 }
 
-absl::StatusOr<Roster> MemberChange::applied_to(Roster roster, bool is_repeat) const {
+absl::StatusOr<Roster> MemberChange::applied_to(Roster roster, bool is_repeat,
+                                                bool shares_addresses) const {
   if (absl::Status once = check_each_is_named_once(); !once.ok()) return once;
   for (const Step& step : steps_) {
     if (absl::Status taken = take(step, roster, is_repeat); !taken.ok()) return taken;
   }
   for (const Step& step : steps_) {
     absl::Status free = check_address_is_free(roster, step.node, step.address);
-    if (!free.ok()) return free;
+    if (!free.ok() && !shares_addresses) return free;
   }
   for (const auto& [node, weight] : weights_) {
     Member* const member = member_of(roster, node);

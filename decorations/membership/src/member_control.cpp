@@ -60,7 +60,8 @@ void MemberControl::record(MemberChange change, int attempt, Done done) {
   const Membership* const state = context_ ? context_->component<Membership>() : nullptr;
   if (state == nullptr) return done(cannot_follow_change());
   const Roster before = membership::roster_of(*context_);
-  absl::StatusOr<Roster> after = change.applied_to(before, attempt > 0);
+  absl::StatusOr<Roster> after =
+      change.applied_to(before, attempt > 0, context_->shares_addresses());
   if (!after.ok()) return done(after.status());
   if (*after == before) return await(std::move(change), std::move(done));
   if (attempt == kAttemptsMax) {
@@ -153,7 +154,8 @@ void MemberControl::look_at_waiters(const Roster& roster) {
     std::vector<Promotion> own;
     std::ranges::copy_if(roster.promotions, std::back_inserter(own),
                          [&](const Promotion& each) { return waiter.change.adds(each.node); });
-    const absl::StatusOr<Roster> again = waiter.change.applied_to(roster, true);
+    const absl::StatusOr<Roster> again =
+        waiter.change.applied_to(roster, true, context_->shares_addresses());
     const std::string pending = readiness_->why_pending(roster, own);
     if (!again.ok() || *again != roster) {
       waiter.done(

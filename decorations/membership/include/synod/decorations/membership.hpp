@@ -105,8 +105,10 @@ class MemberChange {
   MemberChange& within(Duration wait);
 
   // The roster after these steps, or why they do not fit. Steps that `roster` reflects already
-  // change nothing; but only a repeat may remove or replace a node that is not a member.
-  [[nodiscard]] absl::StatusOr<Roster> applied_to(Roster roster, bool is_repeat) const;
+  // change nothing; but only a repeat may remove or replace a node that is not a member. Two
+  // members may have one address only with `shares_addresses`, as in a multicast group.
+  [[nodiscard]] absl::StatusOr<Roster> applied_to(Roster roster, bool is_repeat,
+                                                  bool shares_addresses = false) const;
   // Whether `node` is one that add() or replace() named.
   [[nodiscard]] bool adds(NodeId node) const;
   [[nodiscard]] bool is_forced() const { return is_forced_; }
