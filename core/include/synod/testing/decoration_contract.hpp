@@ -8,6 +8,9 @@
 // after `using synod::testing::DecorationContract;`, in one source file. The suite checks what the
 // node relies on, not whether the decoration does its job. docs/how-to/decoration.md explains the
 // rules.
+//
+// It does not check that a decoration ever resumes an append that it holds, or settles one that it
+// takes. The node does not rely on that: such an append fails at its deadline, if it has one.
 #pragma once
 
 #include <algorithm>
@@ -73,7 +76,7 @@ class RefusingVoter final : public Voter {
   const auto [one, other] = std::ranges::mismatch(first.requests(), second.requests());
   if (one != first.requests().end() || other != second.requests().end()) {
     findings.determinism =
-        "two equal runs differ at " + (one != first.requests().end() ? *one : *other);
+        "two runs with the same input differ at " + (one != first.requests().end() ? *one : *other);
   }
   const std::string name(factory.make()->name());
   if (name.empty() || name != factory.make()->name()) findings.name = "name() is empty, or varies";
