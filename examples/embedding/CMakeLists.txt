@@ -3,7 +3,6 @@ cmake_minimum_required(VERSION 3.25)
 project(board LANGUAGES CXX)
 
 find_package(synod 0.2 REQUIRED COMPONENTS host simulation)
-find_package(GTest REQUIRED)
 add_compile_options(-Wall -Wextra)
 
 add_library(parts STATIC file_storage.cpp pipe_communicator.cpp)
@@ -11,6 +10,12 @@ target_link_libraries(parts PUBLIC synod::host synod::state synod::wire synod::c
 
 add_executable(board main.cpp node_process.cpp)
 target_link_libraries(board PRIVATE parts)
+
+find_package(GTest)
+if(NOT GTest_FOUND)
+  message(STATUS "GoogleTest is missing: board_test is not built")
+  return()
+endif()
 
 add_executable(board_test contract_test.cpp simulation_test.cpp)
 target_link_libraries(board_test PRIVATE parts synod::simulation GTest::gtest_main)
