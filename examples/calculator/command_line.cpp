@@ -143,7 +143,7 @@ Command client_command(Words arguments) {
              return timeout.has_value() ? "" : "a time like 500ms or 5s";
            });
   add_cluster_choice(line, command.cluster);
-  examples::add_verbosity(line, command.verbosity);
+  examples::add_verbosity(line, command.verbosity, "Log every request and answer");
   line.rest(operations);
   if (const auto status = line.parse(std::move(arguments))) return Exit{*status};
 

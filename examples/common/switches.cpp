@@ -2,6 +2,7 @@
 
 #include <chrono>
 #include <cstdlib>
+#include <filesystem>
 #include <iostream>
 #include <limits>
 #include <map>
@@ -77,13 +78,21 @@ std::string read_type_losses(const std::string& value, synod::FaultOptions& faul
   return {};
 }
 
+// docs/formats/journal.md lists a journal's files.
+bool holds_journal(const std::string& directory) {
+  std::error_code missing;
+  for (const auto& file : std::filesystem::directory_iterator(directory, missing)) {
+    if (file.path().filename().string().starts_with("segment-")) return true;
+  }
+  return false;
+}
+
 }  // namespace
 
-void add_verbosity(CommandLine& line, std::uint64_t& verbosity) {
+void add_verbosity(CommandLine& line, std::uint64_t& verbosity, const std::string& help) {
   const char* const variable = std::getenv("SYNOD_LOG");
   if (variable != nullptr && *variable != 0) verbosity = parse_number(variable, 0, 9).value_or(1);
-  line.count("-v,--verbose", "Log every message; -vv also logs heartbeats (Env:SYNOD_LOG=1 or 2)",
-             verbosity);
+  line.count("-v,--verbose", help + " (Env:SYNOD_LOG)", verbosity);
 }
 
 void add_transport_switches(CommandLine& line, Switches& switches,
@@ -97,25 +106,27 @@ void add_transport_switches(CommandLine& line, Switches& switches,
 void add_storage_switches(CommandLine& line, Switches& switches) {
   line.text({"--data-dir", "DIR", "Where the journal is kept", "SYNOD_DATA_DIR"}, switches.data_dir);
   line.choice({"--sync", "",
-               "always, group: a vote leaves after its sync, and votes share syncs. none: keep "
-               "everything in memory"},
+               "always, group: sync each vote to disk before sending it. none: write no files, and "
+               "forget everything at exit"},
               switches.sync, {"always", "group", "none"});
 }
 
-void add_testing_switches(CommandLine& line, Switches& switches) {
+void add_testing_switches(CommandLine& line, Switches& switches,
+                          const std::string& verbosity_help) {
   synod::FaultOptions& faults = switches.faults;
   line.heading("Watching and testing");
-  add_verbosity(line, switches.verbosity);
+  add_verbosity(line, switches.verbosity, verbosity_help);
   line.text({"--stats", "FILE", "Write counters as JSON: each second, on SIGUSR1, and at the end"},
             switches.stats_file);
   add_probability(line, {"--loss", "P", "Lose this share of the received messages", "SYNOD_LOSS"},
                   faults.loss);
-  line.add({"--loss-types", "TYPE=P[:firstN],...", "Lose only messages of these types"},
+  line.add({"--loss-types", "TYPE=P[:firstN],...", "Lose messages of type TYPE with probability P"},
            [&faults](const std::string& value) { return read_type_losses(value, faults); });
   line.add({"--delay", "MIN-MAX", "Delay each received message by so many milliseconds"},
            [&faults](const std::string& value) { return read_delay(value, faults); });
-  add_probability(line, {"--duplicate", "P", "Receive this share twice"}, faults.duplication);
-  add_probability(line, {"--reorder", "P", "Let later messages overtake this share"},
+  add_probability(line, {"--duplicate", "P", "Duplicate each received message with probability P"},
+                  faults.duplication);
+  add_probability(line, {"--reorder", "P", "Reorder each received message with probability P"},
                   faults.reordering);
   faults.seed = std::random_device()();
   line.number({"--loss-seed", "S", "The seed for these faults (default: random)", "SYNOD_LOSS_SEED"},
@@ -126,8 +137,14 @@ void add_testing_switches(CommandLine& line, Switches& switches) {
 }
 
 synod::StorageFactory storage_of(const Switches& switches, const std::string& name) {
-  if (!switches.is_durable()) return synod::memory();
-  return synod::journal(name.empty() ? switches.data_dir : switches.data_dir + "/" + name);
+  const std::string directory = name.empty() ? switches.data_dir : switches.data_dir + "/" + name;
+  if (switches.is_durable()) return synod::journal(directory);
+  if (switches.data_dir.empty() || !holds_journal(directory)) return synod::memory();
+  return [directory](const synod::HostContext&) {
+    return absl::FailedPreconditionError(
+        directory + " holds a journal, which --sync none would ignore: leave out --sync none, or " +
+        "use another --data-dir");
+  };
 }
 
 void log_line(const std::string& text) {

@@ -27,17 +27,20 @@ struct Switches {
 
 // Each function adds some of the switches. Set a program's own defaults in `switches` before.
 
-// -v
-void add_verbosity(CommandLine& line, std::uint64_t& verbosity);
+// -v. `help` says what it logs.
+void add_verbosity(CommandLine& line, std::uint64_t& verbosity, const std::string& help);
 // --transport with these choices, and --interface.
 void add_transport_switches(CommandLine& line, Switches& switches,
                             std::vector<std::string> transports);
 // --data-dir and --sync.
 void add_storage_switches(CommandLine& line, Switches& switches);
 // -v, --stats, and the switches that inject faults. Add these last: they have their own heading.
-void add_testing_switches(CommandLine& line, Switches& switches);
+void add_testing_switches(
+    CommandLine& line, Switches& switches,
+    const std::string& verbosity_help = "Log every message; -vv also logs heartbeats");
 
-// A journal in the data directory, or in its subdirectory `name`; or memory.
+// A journal in the data directory, or in its subdirectory `name`; or memory. With --sync none, the
+// factory fails if a journal is there: the node would forget its votes.
 [[nodiscard]] synod::StorageFactory storage_of(const Switches& switches, const std::string& name = {});
 
 // Writes "time text" to standard error in one piece, so the lines of several processes do not mix.

@@ -24,8 +24,9 @@ void add_own_options(examples::CommandLine& line, Settings& settings) {
               settings.seed, 0, std::numeric_limits<std::uint64_t>::max());
   line.flag("--strict", "End with status 1 at the first wrong command", settings.is_strict);
   line.flag("--prompt", "Show the prompt even if the input is piped", settings.forces_prompt);
-  line.texts({"--exec", "CMD", "Run these commands instead of reading any; can be repeated"},
-             settings.commands);
+  line.texts(
+      {"--exec", "CMD", "Run these commands instead of reading standard input; can be repeated"},
+      settings.commands);
   line.text({"--html", "FILE", "At the end, draw the session as a space-time diagram"},
             settings.html_file);
 }
@@ -54,7 +55,7 @@ std::optional<int> read_settings(std::vector<std::string> arguments, Settings& s
       "Exit status: 0 fine; 1 no majority in time, or a wrong command under --strict; 2 wrong "
       "usage; 3 a port or a file cannot be used.");
   add_own_options(line, settings);
-  add_testing_switches(line, settings.switches);
+  add_testing_switches(line, settings.switches, "Log every message");
   std::uint64_t& loss_seed = settings.switches.faults.seed;
   const std::uint64_t drawn = settings.seed = loss_seed;
   const std::optional<int> status = line.parse(std::move(arguments));

@@ -45,6 +45,20 @@ TEST_F(CountersTest, AFetchIsRepeatedOnlyIfItAsksForTheSameRoundAgain) {
   EXPECT_EQ(of("fetch").repeated, 1u);
 }
 
+TEST_F(CountersTest, ALossCountsForItsTypeAndNotAsReceived) {
+  counters_.count_loss(prepare(1, 1));
+  count(synod::Fetch{}, false);
+  EXPECT_EQ(of("prepare").lost, 1u);
+  EXPECT_EQ(of("prepare").received, 0u);
+  EXPECT_EQ(of("fetch").lost, 0u);
+}
+
+TEST_F(CountersTest, InventedNamesOfLostNotesTakeBoundedMemory) {
+  for (int i = 0; i < 1000; ++i) counters_.count_loss(synod::Note{"name" + std::to_string(i), {}});
+  EXPECT_EQ(counters_.types().size(), 129u);
+  EXPECT_EQ(of("note").lost, 1000u - 128u);
+}
+
 TEST_F(CountersTest, InventedNamesTakeBoundedMemory) {
   for (int i = 0; i < 1000; ++i) count(synod::Note{"name" + std::to_string(i), {}}, false);
   EXPECT_EQ(counters_.types().size(), 129u);

@@ -69,7 +69,7 @@ TEST_F(NetworkTest, TheCutFileAppliesAtOnceAndOnlyToTheSendersThatItLists) {
   EXPECT_TRUE(reaches_the_other(1));
 }
 
-TEST_F(NetworkTest, TheLastStatsHaveEveryFieldAndCountNoLostMessageAsReceived) {
+TEST_F(NetworkTest, TheLastStatsHaveEveryFieldAndCountALostMessageOnlyAsLost) {
   StatsFile file = stats_at(folder_ + "/stats");
   ASSERT_TRUE(file.start().ok());
   ASSERT_TRUE(reaches_the_other(1));
@@ -81,7 +81,7 @@ TEST_F(NetworkTest, TheLastStatsHaveEveryFieldAndCountNoLostMessageAsReceived) {
   EXPECT_EQ(stats(), nlohmann::json::parse(R"({
       "role": "tester", "id": 1, "ballot": "4.2", "leader": 2, "decided": 30, "delivered": 20,
       "fsyncs": 10, "connections_opened": 0, "rejected": 0,
-      "messages": {"fetch": {"tx": 2, "rx": 1, "retx": 1}}})"));
+      "messages": {"fetch": {"tx": 2, "rx": 1, "retx": 1, "lost": 1}}})"));
 }
 
 TEST_F(NetworkTest, TheStatsAreWrittenOnASignalAndByThemselves) {
