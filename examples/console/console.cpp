@@ -114,7 +114,7 @@ void Console::query(Words& words) {
   if (asks_majority) return decide({{id, std::nullopt}});
   cluster_.trace().handles_command(id, "Query");
   cluster_.catch_up(cluster_.server(id));
-  answer(id, cluster_.server(id).learned());
+  answer(id, cluster_.server(id).learned().value_or("not learn yet"));
 }
 
 void Console::decide(std::vector<Proposal> proposals) {
@@ -124,7 +124,7 @@ void Console::decide(std::vector<Proposal> proposals) {
 
 void Console::report(const Proposal& proposal) {
   const auto& [id, value, is_decided, chosen] = proposal;
-  if (!value && is_decided) return answer(id, chosen);
+  if (!value && is_decided) return answer(id, chosen.value_or("no value is chosen"));
   std::string line =
       value ? "proposal value `" + printable(*value) + "` " : "Server " + name_of(id) + " Answer: ";
   if (is_decided) {
@@ -139,9 +139,8 @@ void Console::report(const Proposal& proposal) {
                         line);
 }
 
-void Console::answer(synod::NodeId id, const Value& value) {
-  const std::string line =
-      "Server " + name_of(id) + " Answer: " + printable(value.value_or("not learn yet")) + ".";
+void Console::answer(synod::NodeId id, const std::string& text) {
+  const std::string line = "Server " + name_of(id) + " Answer: " + printable(text) + ".";
   print(line);
   cluster_.trace().draw(Happening::kReadAnswered, id, line);
 }

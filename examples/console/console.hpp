@@ -60,7 +60,7 @@ class Console {
   [[nodiscard]] std::string status_of(synod::NodeId id) const;
   void decide(std::vector<Proposal> proposals);
   void report(const Proposal& proposal);
-  void answer(synod::NodeId id, const Value& value);
+  void answer(synod::NodeId id, const std::string& text);
 
   const Settings& settings_;
   Cluster& cluster_;

@@ -32,7 +32,8 @@ std::string Console::status_of(synod::NodeId id) const {
 void Console::stats(Words& /*words*/) {
   examples::Network& network = cluster_.network();
   // This process holds both ends of each connection.
-  print(absl::StrCat("connections opened: ", network.connections_opened() / 2));
+  const std::uint64_t ends = network.connections_opened();
+  print(absl::StrCat("connections opened: ", ends / 2, " (--stats counts their ", ends, " ends)"));
   print(absl::StrCat("disk syncs: ", cluster_.syncs()));
   print(absl::StrCat("rejected: ", network.rejected()));
   for (const auto& [type, counts] : network.counters().types()) {

@@ -114,7 +114,7 @@ class Options(Case):
         stats = json.loads((self.folder / "stats.json").read_text())
         self.assertEqual([stats[name] for name in ("role", "ballot", "decided", "delivered", "fsyncs")],
                          ["console", "1.2", 1, 3, 9])  # Promise, acceptance and value at each server.
-        self.assertEqual(stats["messages"]["prepare"], {"tx": 1, "rx": 2, "retx": 0})
+        self.assertEqual(stats["messages"]["prepare"], {"tx": 1, "rx": 2, "retx": 0, "lost": 0})
 
 
 class Terminal(Case):

@@ -51,7 +51,7 @@ class Sessions(Case):
         lines = self.run_console("s 3; p 1 old; c 3; reset; q 1; q 2 majority; p 2 new; r 3; q 3; "
                                  "status")
         self.assertEqual(lines[1:7], [
-            "Server #1 Answer: not learn yet.", "Server #2 Answer: not learn yet.",
+            "Server #1 Answer: not learn yet.", "Server #2 Answer: no value is chosen.",
             "proposal value `new` success.", "Server #3 Answer: new.",
             "Instance 2. A majority is 2 of 3.",
             "Server #1: up, promised 3.2, accepted Some(3.2, new), learned new."])
@@ -167,7 +167,8 @@ class Connections(Case):
 
     def test_stats_count_the_connections(self):
         lines = self.run_console("s 4; " + "p 1 a; p 4 b; " * 10 + "c 2; r 2; p 2 c; stats")
-        self.assertIn("connections opened: 9", lines)  # Six pairs, and three again for #2.
+        # Six pairs, and three again for #2.
+        self.assertIn("connections opened: 9 (--stats counts their 18 ends)", lines)
 
     def test_two_consoles_in_one_multicast_group_do_not_mix(self):
         first = self.open_console("--trace off --transport multicast")

@@ -37,7 +37,7 @@ def free_base_port(servers=64):
 def values_in(lines):
     """The values that these lines call chosen."""
     patterns = (r"proposal value `(.*)` success\.", r"proposal value .* fail, `(.*)` is chosen\.",
-                r"Server #\d+ Answer: (?!not learn yet|undecided)(.*)\.", r"Server#\d+ learned (.*)",
+                r"Server #\d+ Answer: (?!not learn yet|no value is chosen|undecided)(.*)\.", r"Server#\d+ learned (.*)",
                 r"value accepted by majority: (?!None|.* of instance)(.*)")
     return {found[1] for line in lines for each in patterns if (found := re.fullmatch(each, line))}
 
