@@ -11,8 +11,6 @@
 
 namespace chat {
 
-inline constexpr char kClusterName[] = "chat";
-
 struct Put {
   std::string message;
   template <class Archive>

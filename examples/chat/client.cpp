@@ -127,7 +127,15 @@ class Session {
   std::string reason(const absl::Status& status) const {
     if (!absl::IsDeadlineExceeded(status)) return synod::one_line(std::string(status.message()));
     std::cerr << "synod-chat-client: " + synod::reason_line(status) + "\n";
-    return "no majority" + within();
+    return (is_unanswered(status) ? "no answer from a server" : "no majority") + within();
+  }
+
+  // If no server gave a reason, the error's detail says what went wrong at an address.
+  bool is_unanswered(const absl::Status& status) const {
+    const std::string detail = synod::append_error(status).value_or(synod::AppendError()).detail;
+    return std::ranges::any_of(options_.servers, [&detail](const Address& server) {
+      return detail.starts_with(server.text() + ": ");
+    });
   }
 
   static std::string fate(const absl::Status& status) {
@@ -218,11 +226,13 @@ int main(int count, char** words) {
              servers = value;
              return chat::parse_addresses(value).empty() ? "ports, or HOST:PORT" : "";
            });
+  chat::add_name(line, options.name);
   line.milliseconds({"--timeout", "MS", "How long a command may take (default 2000)"},
                     options.timeout);
-  line.texts({"--exec", "COMMAND", "Run these commands, and do not read any"}, commands);
+  line.texts({"--exec", "COMMAND", "Run these commands instead of reading standard input"},
+             commands);
   line.flag("--strict", "End with status 1 after a wrong command, too", is_strict);
-  examples::add_verbosity(line, verbosity);
+  examples::add_verbosity(line, verbosity, "Log every request and answer");
   if (const std::optional<int> status = line.parse({words + 1, words + count})) return *status;
 
   options.is_traced = verbosity > 0;

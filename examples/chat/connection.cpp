@@ -15,7 +15,7 @@ namespace chat {
 namespace {
 
 synod::ClientOptions client_options(const ConnectionOptions& given) {
-  synod::ClientOptions options{.cluster = kClusterName, .timeout = given.timeout};
+  synod::ClientOptions options{.cluster = given.name, .timeout = given.timeout};
   for (const Address& server : given.servers) options.nodes.push_back(server.text());
   options.patience = std::min(options.patience, given.timeout / 4);
   if (!given.is_traced) return options;

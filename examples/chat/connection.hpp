@@ -13,6 +13,7 @@
 
 #include "chat/address.hpp"
 #include "chat/list_text.hpp"
+#include "chat/name.hpp"
 
 namespace chat {
 
@@ -21,6 +22,7 @@ struct ConnectionOptions {
   synod::Duration timeout;  // Of a request. The connection leaves a silent server well before.
   std::uint64_t id = 0;     // Names the client in the trace.
   bool is_traced = false;
+  std::string name = kDefaultName;
 };
 
 // It asks one server after the other until one answers. A put takes effect at most once.

@@ -184,6 +184,9 @@ absl::StatusOr<Scenario> read_scenario(const std::string& path) {
       place = absl::StrCat(path, ", step ", scenario.size() + 1);
       sequence.add(scenario.emplace_back(read_step(step)));
     }
+    place = path;
+    require(std::ranges::count(scenario, StepType::kStart, &Step::type) > 0,
+            "it starts no server, so it tests nothing: add a Start");
   } catch (const std::invalid_argument& wrong) {
     return absl::InvalidArgumentError(place + ": " + wrong.what());
   }

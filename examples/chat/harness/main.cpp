@@ -1,10 +1,16 @@
 // synod-chat-harness: plays a scenario against real servers, and judges what the clients saw.
 #include <unistd.h>
 
+#include <algorithm>
+#include <cstdlib>
+#include <filesystem>
 #include <fstream>
 #include <iostream>
 #include <optional>
 #include <string>
+#include <vector>
+
+#include <absl/strings/str_split.h>
 
 #include "chat/harness/failure.hpp"
 #include "chat/harness/json.hpp"
@@ -45,7 +51,8 @@ void add_options(examples::CommandLine& line, HarnessArguments& arguments) {
   line.number({"--repeat", "N", "Play N times, or until a run fails"}, arguments.repeat, 1,
               UINT32_MAX);
   line.flag("--no-verdict", "Only play the steps and print the lists", run.has_no_verdict);
-  examples::add_verbosity(line, run.servers.verbosity);
+  examples::add_verbosity(line, run.servers.verbosity,
+                          "Log requests and the servers' messages; -vv also logs heartbeats");
 }
 
 // A wrong answer says more than the step that failed because of it.
@@ -75,9 +82,24 @@ int stop_with(int status, const std::string& why) {
   return status;
 }
 
+bool is_program(const std::filesystem::path& file) {
+  std::error_code missing;
+  return is_regular_file(file, missing) && ::access(file.c_str(), X_OK) == 0;
+}
+
+// Searches as execvp() does.
+bool can_run(const std::string& binary) {
+  if (binary.find('/') != std::string::npos) return is_program(binary);
+  const char* const path = std::getenv("PATH");
+  const std::vector<std::string> folders = absl::StrSplit(path ? path : "/bin:/usr/bin", ':');
+  return std::ranges::any_of(folders, [&binary](const std::filesystem::path& folder) {
+    return is_program(folder / binary);
+  });
+}
+
 int run_harness(const HarnessArguments& arguments) {
   const std::string& binary = arguments.run.servers.binary;
-  if (binary.find('/') != std::string::npos && ::access(binary.c_str(), X_OK) != 0) {
+  if (!can_run(binary)) {
     return stop_with(examples::kWrongUsage, "cannot run " + binary + ": give --server a program");
   }
   const absl::StatusOr<Scenario> scenario = read_scenario(arguments.scenario);

@@ -19,11 +19,21 @@ using namespace std::chrono_literals;
 
 volatile std::sig_atomic_t is_interrupted = 0;
 
+// The first one, for lists that differ.
+std::string difference(const Messages& list, const Messages& expected) {
+  const auto [found, wanted] = std::ranges::mismatch(list, expected);
+  return absl::StrCat("slot ", found - list.begin() + 1, " holds ",
+                      found == list.end() ? "nothing" : excerpt(*found), ", not ",
+                      wanted == expected.end() ? "nothing" : excerpt(*wanted));
+}
+
 void check_expectation(const Step& step, const Messages& list) {
   const std::string has = absl::StrCat("server ", *step.id, " has ");
   const std::size_t count = step.count.value_or(step.equals ? step.equals->size() : list.size());
   if (list.size() != count) throw Failure(absl::StrCat(has, list.size(), " messages, not ", count));
-  if (step.equals && list != *step.equals) throw Failure(has + "another list than expected");
+  if (step.equals && list != *step.equals) {
+    throw Failure(has + "a different list than expected: " + difference(list, *step.equals));
+  }
   for (const std::string& message : step.contains) {
     if (std::ranges::count(list, message) == 0)
       throw Failure(has + "no message " + excerpt(message));
@@ -94,7 +104,7 @@ class Run {
     const Address address = servers_.address(id);
     clients_.connect(id, address);
     if (wait_until([&] { return is_listening(address, timeout_); }, timeout_)) return;
-    throw Failure(absl::StrCat("server ", id, " accepted no connection", within()));
+    throw Failure(absl::StrCat("server ", id, " did not accept a connection", within()));
   }
 
   void disconnect(ServerId id) {
@@ -149,7 +159,7 @@ class Run {
     while (const std::size_t waiting = clients_.puts_waiting(id)) {
       if (wait_until([&] { return clients_.puts_waiting(id) < waiting; }, timeout_)) continue;
       if (!servers_.has_majority(id)) return;
-      throw Failure(absl::StrCat("server ", id, " acknowledged no put", within()));
+      throw Failure(absl::StrCat("server ", id, " did not acknowledge a put", within()));
     }
   }
 
@@ -180,8 +190,8 @@ class Run {
 
   std::string within() const { return absl::StrCat(" within ", timeout_ / 1ms, " ms"); }
   Failure no_answer(ServerId id) {
-    return Failure(
-        absl::StrCat("server ", id, " answered no get", within(), " (", clients_.error(id), ")"));
+    return Failure(absl::StrCat("server ", id, " did not answer a get", within(), " (",
+                                clients_.error(id), ")"));
   }
 
   const RunOptions& options_;

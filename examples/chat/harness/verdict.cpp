@@ -78,7 +78,7 @@ class Judge {
     const std::string got = StrCat(name_of(put), " got slot ", put.slot);
     if (put.slot == 0) return got + ", but slots begin at 1";
     if (!acknowledged_.insert(put.slot).second) return got + ", and so did another put";
-    if (put.slot <= length_before(put)) return got + ", which was taken before the put began";
+    if (put.slot <= length_before(put)) return got + ", which was filled before the put began";
     const Messages& log = longest_.messages;
     if (put.slot > log.size() || log[put.slot - 1] == put.message) return {};
     return got + ", but that slot holds " + excerpt(log[put.slot - 1]);
@@ -100,7 +100,7 @@ class Judge {
       if (put == open.end() || put->first != message) {
         return holds + ", so the log has this message more often than it was put";
       }
-      if (put->second >= slot) return holds + ", but was taken before that put began";
+      if (put->second >= slot) return holds + ", but the slot was filled before that put began";
       open.erase(put);
     }
     return {};

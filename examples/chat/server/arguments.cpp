@@ -14,6 +14,7 @@ void add_identity(examples::CommandLine& line, ServerArguments& arguments) {
   line.number({"-p,--port", "PORT", "The port for clients", "", true}, arguments.clients.port, 1,
               kPortMax);
   line.number({"-c,--count", "COUNT", "The number of servers", "", true}, arguments.count, 1, 64);
+  add_name(line, arguments.name);
   line.milliseconds({"-t,--timeout", "MS", "Replace a leader after this silence (default 1000)"},
                     arguments.timeout);
 }
@@ -53,7 +54,7 @@ void fill_defaults(ServerArguments& arguments, std::uint64_t peer_port) {
   if (has_own_host) arguments.own_peer.host = arguments.clients.host;
   if (arguments.clients.host.empty()) arguments.clients.host = "127.0.0.1";
   std::string& directory = arguments.switches.data_dir;
-  if (directory.empty()) directory = absl::StrCat("synod-chat-data/", arguments.id);
+  if (directory.empty()) directory = absl::StrCat("synod-", arguments.name, "-data/", arguments.id);
 }
 
 }  // namespace
@@ -61,8 +62,8 @@ void fill_defaults(ServerArguments& arguments, std::uint64_t peer_port) {
 std::optional<int> parse_arguments(std::vector<std::string> words, ServerArguments& arguments) {
   std::uint64_t peer_port = 20'000;
   examples::CommandLine line("synod-chat-server", "One server of a replicated chat room.",
-                             "The default data directory is synod-chat-data/ID. Logs, --stats and "
-                             "--cut-file call server ID \"node ID + 1\".");
+                             "The default data directory is synod-NAME-data/ID. In logs, --stats "
+                             "and --cut-file, server 0 is node 1.");
   add_identity(line, arguments);
   add_addresses(line, arguments, peer_port);
   add_storage(line, arguments);

@@ -10,6 +10,7 @@
 #include <synod/types.hpp>
 
 #include "chat/address.hpp"
+#include "chat/name.hpp"
 #include "common/switches.hpp"
 
 namespace chat {
@@ -17,6 +18,7 @@ namespace chat {
 struct ServerArguments {
   std::uint64_t id = 0;  // From 0. The server's node has this id plus one.
   std::uint64_t count = 0;
+  std::string name = kDefaultName;
   Address clients;
   std::vector<Address> peers;  // Of all servers, by id.
   Address own_peer;            // Where this server listens for the others.

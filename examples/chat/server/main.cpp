@@ -25,7 +25,7 @@ synod::NodeOptions node_options(const ServerArguments& arguments) {
   std::vector<std::string> addresses;
   for (const Address& peer : arguments.peers) addresses.push_back(peer.text());
   synod::NodeOptions node{.id = synod::NodeId(arguments.id + 1),
-                          .cluster = kClusterName,
+                          .cluster = arguments.name,
                           .members = synod::members_at(addresses)};
   node.found_alone = arguments.count == 1;
   node.founding_delay = 100ms;  // README.md says why this is enough here.
@@ -66,8 +66,7 @@ class Statistics {
 
  private:
   examples::Figures figures(const synod::NodeStatus& status) const {
-    const bool leads = status.standing == synod::Standing::kLeading;
-    examples::Figures all = examples::figures_of(leads ? "leader" : "follower", status, switches_);
+    examples::Figures all = examples::figures_of("server", status, switches_);
     all.delivered = messages_;
     return all;
   }

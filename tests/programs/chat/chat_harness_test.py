@@ -133,22 +133,24 @@ class FaultyServers(HarnessCase):
 
     def test_a_server_that_never_listens(self):
         self.assert_verdict(self.play("basic", "--timeout", 200, server=self.script("exec sleep 600")),
-                            "fail: .*answered no get within 200 ms")
+                            "fail: .*did not answer a get within 200 ms")
 
     def test_a_put_that_is_too_large(self):
         self.assert_verdict(self.play(cluster(1) + [step("Put", 0, message="x" * (3 << 19))]),
                             "fail: .*refused the put")
 
     def test_expectations_that_do_not_hold(self):
-        for wrong in ({"equals": ["b"]}, {"contains": "b"}, {"count": 2}):
+        for wrong, has in (({"equals": ["b"]}, 'a different list than expected: slot 1 holds "a", not "b"'),
+                           ({"contains": "b"}, 'no message "b"'), ({"count": 2}, "1 messages, not 2")):
             steps = cluster(1) + [step("Put", 0, message="a"), step("Expect", 0, **wrong)]
-            self.assert_verdict(self.play(steps), r"fail: step 4 \(Expect\): server 0 has")
+            self.assert_verdict(self.play(steps), r"fail: step 4 \(Expect\): server 0 has " + has)
 
 
 class Usage(HarnessCase):
     def test_each_wrong_scenario_gets_one_line(self):
         for steps, reason in [
-                ({}, "an array"), ([1], "an object"), ([step("Dance")], "is not one of"),
+                ({}, "an array"), ([], "starts no server"), ([step("Sleep", ms=1)], "starts no server"),
+                ([1], "an object"), ([step("Dance")], "is not one of"),
                 ([step("Sleep", ms=-1)], '"ms" needs a number'), ([step("Get")], '"id" is missing'),
                 ([step("Start", 3, port=1, count=3)], '"count" needs'), ([step("Connect", 0)], "add a Start"),
                 (cluster(1) + [step("Disconnect", 0), step("Get", 0)], "step 4: server 0 has no connection"),
@@ -158,6 +160,13 @@ class Usage(HarnessCase):
             done = self.play(steps)
             self.assertEqual((done.returncode, done.stdout, done.stderr.count("\n")), (2, "", 1), reason)
             self.assertIn(reason, done.stderr)
+
+    def test_a_server_that_is_not_a_program(self):
+        for server in ("synod-no-such-server", self.folder / "missing", self.folder):
+            done = self.play("basic", server=server)
+            self.assertEqual((done.returncode, done.stdout, done.stderr.count("\n")), (2, "", 1), server)
+            self.assertIn("give --server a program", done.stderr)
+        self.assert_verdict(self.play("basic", server="false"), "fail: .*ended with status 1")
 
     def test_files_that_are_not_scenarios(self):
         for content in ("[" * 1_000_000, "[" * 500_000 + "]" * 500_000, "[1e999]", "\0", " " * (5 << 20)):

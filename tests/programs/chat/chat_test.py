@@ -53,6 +53,19 @@ class Client(Case):
             "[ERROR]: no majority within 400 ms; the message was not stored"])
         self.assertEqual(done.returncode, 1)
 
+    def test_a_server_that_does_not_answer_is_not_called_a_minority(self):
+        room = Room(self, 1)
+        client = self.spawn(*room.client(0, timeout=400), stdin=subprocess.PIPE, stdout=subprocess.PIPE,
+                            stderr=subprocess.DEVNULL)
+        self.assertIn("connected", client.stdout.readline())
+        room.kill(0)
+        self.assertEqual(client.communicate("get\nput x\n", PATIENCE)[0].splitlines(), [
+            "[ERROR]: no answer from a server within 400 ms",
+            "[ERROR]: no answer from a server within 400 ms; the message was not stored"])
+
+    def test_its_help_does_not_speak_of_heartbeats(self):
+        self.assertNotIn("heartbeat", run(CLIENT, "--help").stdout)
+
     def test_verbose_shows_requests_and_answers(self):
         done = run(*Room(self, 1).client(0), "-v", "-i", 7, "--exec", "put x")
         self.assertRegex(done.stderr, r"client 7: request \d+ to [\d.:]+ append entry 1 .*\n.* answer")
@@ -82,6 +95,7 @@ class Server(Case):
             room.servers[each].send_signal(number)
             self.assertEqual(room.servers[each].wait(PATIENCE), 0)
         self.assertEqual(room.stats(0)["delivered"], 2)
+        self.assertEqual(room.stats(0)["role"], "server")
         self.assertGreater(room.stats(0)["fsyncs"], 0)
         self.assertRegex(room.log(0), "(?i)acceptance")
 
@@ -108,6 +122,25 @@ class Server(Case):
         room.start(0, options=["--fresh"])
         self.assertEqual(room.get(0), [])
         self.assertTrue(mine.exists())
+
+    def test_sync_none_refuses_a_directory_with_a_journal(self):
+        room = Room(self, 1)
+        room.say(0, "put kept")
+        room.kill(0)
+        self.assert_refused(self.alone("-i", 0, "-c", 1, "--sync", "none"), 3, "holds a journal")
+        room.start(0)
+        self.assertEqual(room.get(0), ["kept"])
+
+    def test_two_chats_with_their_own_names_do_not_mix(self):
+        chat, garden = Room(self, 1), Room(self, 1, name="garden")
+        garden.say(0, "put rose")
+        stray = run(CLIENT, "--connect", garden.ports[0], "--exec", "put weed")
+        self.assertEqual(stray.returncode, 1)
+        self.assertIn("cluster", stray.stdout + stray.stderr)
+        self.assertEqual((chat.get(0), garden.get(0)), ([], ["rose"]))
+        garden.kill(0)
+        self.assert_refused(self.alone("-i", 0, "-c", 1, "--data-dir", "synod-garden-data/0"), 3, "cluster")
+        self.assert_refused(self.alone("-i", 0, "-c", 1, "--name", "../up"), 2, "--name needs")
 
     def test_in_memory_over_multicast(self):
         room = Room(self, 3, "--sync", "none", "--transport", "multicast",
@@ -180,7 +213,7 @@ class LongLeaderKills(Case):
                 (room.case.folder / f"stats-{each}").unlink()
                 room.servers[each].send_signal(signal.SIGUSR1)
                 wait_until(lambda each=each: room.stats(each), "new figures")
-        return [each for each in range(3) if room.stats(each).get("role") == "leader"]
+        return [each for each in range(3) if room.stats(each).get("leader") == each + 1]
 
 
 class LongAbsence(Case):

@@ -55,7 +55,8 @@ class Case(unittest.TestCase):
 class Room:
     """Servers in the case's folder. The constructor returns when each of them answers."""
 
-    def __init__(self, case, count, *options):
+    def __init__(self, case, count, *options, name="chat"):
+        self.name = name
         self.case, self.count, self.options, self.servers = case, count, options, {}
         self.ports = [case.reserve_port() for _ in range(count)]
         self.peers = ",".join(f"127.0.0.1:{case.reserve_port()}" for _ in range(count))
@@ -68,7 +69,7 @@ class Room:
             with open(self.case.folder / f"log-{each}", "a", encoding="utf-8") as log:
                 self.servers[each] = self.case.spawn(
                     SERVER, "-i", each, "-p", self.ports[each], "-c", self.count, "--peers", self.peers,
-                    "--stats", f"stats-{each}", *self.options, *options, stderr=log)
+                    "--name", self.name, "--stats", f"stats-{each}", *self.options, *options, stderr=log)
 
     def kill(self, *ids):
         for each in ids:
@@ -86,7 +87,8 @@ class Room:
 
     def client(self, *ids, timeout=PATIENCE * 1000):
         """The command line of a client of these servers."""
-        return [CLIENT, "--timeout", timeout, "--connect", ",".join(str(self.ports[each]) for each in ids)]
+        return [CLIENT, "--name", self.name, "--timeout", timeout,
+                "--connect", ",".join(str(self.ports[each]) for each in ids)]
 
     def say(self, each, *commands):
         """The answers to commands that must succeed."""

@@ -87,14 +87,14 @@ TEST(ChatVerdict, RefusesAMessageThatWasNeverSent) {
 
 TEST(ChatVerdict, RefusesPutsOutOfOrder) {
   EXPECT_THAT(find_violation({put(1, 2, "a", 2), put(3, 4, "b", 1), get(5, 6, {"b", "a"})}),
-              HasSubstr("taken before the put began"));
+              HasSubstr("filled before the put began"));
   EXPECT_THAT(find_violation({put(1, 2, "a", 2), open_put(3, "b"), get(5, 6, {"b", "a"})}),
-              HasSubstr("taken before that put began"));
+              HasSubstr("filled before that put began"));
 }
 
 TEST(ChatVerdict, RefusesAMessageFromTheFuture) {
-  EXPECT_THAT(find_violation({get(1, 2, {"a"}), put(3, 4, "a", 1)}), HasSubstr("taken before"));
-  EXPECT_THAT(find_violation({get(1, 2, {"a"}), open_put(3, "a")}), HasSubstr("taken before"));
+  EXPECT_THAT(find_violation({get(1, 2, {"a"}), put(3, 4, "a", 1)}), HasSubstr("filled before"));
+  EXPECT_THAT(find_violation({get(1, 2, {"a"}), open_put(3, "a")}), HasSubstr("filled before"));
 }
 
 TEST(ChatVerdict, RefusesWrongSlots) {
