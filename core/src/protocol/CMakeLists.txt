@@ -59,4 +59,5 @@ synod_add_library(protocol
     strangers.cpp
     succession.cpp
     violations.cpp
+    witness.cpp
   DEPENDS synod::protocol_values)

@@ -117,6 +117,9 @@ class Replica::Implementation {
                                                           NodeId from) const;
   void conclude(Election::Verdict verdict);
   void propose();
+  void vote_on(NodeId leader, const Propose& propose, bool listens);
+  // This node has counted a quorum for each of them.
+  void commit_chosen(std::vector<PlacedEntry>& chosen);
   void count_own_votes(std::uint64_t sequence);
   void resign(const CoordNum& to, AppendErrorKind kind);
   [[nodiscard]] bool is_free_to_campaign() const;
@@ -241,7 +244,7 @@ class Replica::Implementation {
   Commits commits_;
   OwnVotes own_votes_;
   Intake intake_;
-  Witness witness_;
+  Witness witness_{shared_.options.limits, electorates_};
 
   // Standing.
   Standing standing_ = Standing::kDisoriented;

@@ -124,11 +124,17 @@ void Replica::Implementation::on(From from, const Propose& propose) {
   leadership_.shown(propose.coord, propose.trust);
   for (const CommitRun& run : propose.commits) commits_.commit_by_id(run, from.first);
   if (propose.entries.empty()) return;
+  const bool listens = std::ranges::count(propose.listeners, shared_.options.id) > 0;
+  if (may_vote()) vote_on(from.first, propose, listens);
+  if (!listens || violations_.any()) return;
+  std::vector<PlacedEntry> chosen;
+  witness_.on(propose, chosen);
+  commit_chosen(chosen);
+}
+
+void Replica::Implementation::vote_on(NodeId leader, const Propose& propose, bool listens) {
   const std::uint64_t ahead = shared_.options.limits.accepted_ahead_max;
   const RoundNum last = propose.first.plus(propose.entries.size() - 1);
-  const bool listens = std::ranges::count(propose.listeners, shared_.options.id) > 0;
-  if (listens) witness_.saw(propose, learner_.applied(), shared_.options.limits);
-  if (!may_vote()) return;
   Acceptor::Accepting answer = acceptor_.accept(propose.coord, propose.first, propose.entries, propose.bound);
   if (!answer.violation.empty()) return violations_.report_contradiction(answer.violation);
   if (!answer.rejected.empty()) SYNOD_MARK("replica.voter-refuses");
@@ -152,9 +158,9 @@ void Replica::Implementation::on(From from, const Propose& propose) {
                                       std::move(acceptance));
   }
   for (Rejection& rejection : answer.rejected) {
-    shared_.outbox.send(from.first, std::move(rejection));
+    shared_.outbox.send(leader, std::move(rejection));
   }
-  if (answer.conflict.has_value()) shared_.outbox.send(from.first, std::move(*answer.conflict));
+  if (answer.conflict.has_value()) shared_.outbox.send(leader, std::move(*answer.conflict));
 }
 
 // --- The proposer's side.
@@ -325,16 +331,19 @@ void Replica::Implementation::on(From from, const Acceptance& acceptance) {
                                       acceptance.vote, proposer_.sent_at(acceptance.first)});
     proposer_.on(from.first, from.second, acceptance, chosen);
   } else {
-    witness_.on(from.first, from.second, acceptance, electorates_, chosen);
+    witness_.on(from.first, from.second, acceptance, chosen);
   }
+  commit_chosen(chosen);
+}
+
+void Replica::Implementation::commit_chosen(std::vector<PlacedEntry>& chosen) {
   if (chosen.empty()) return;
   election_.forgive();
   fetcher_.heard();
   const RoundNum last = chosen.back().round;
+  const CoordNum coord = chosen.back().coord;
   for (PlacedEntry& placed : chosen) commits_.commit(std::move(placed), shared_.options.id);
-  if (acceptance.coord == proposer_.coord()) {
-    shared_.report_directive(DirectiveKind::kCommit, last, acceptance.coord);
-  }
+  if (coord == proposer_.coord()) shared_.report_directive(DirectiveKind::kCommit, last, coord);
 }
 
 }  // namespace synod

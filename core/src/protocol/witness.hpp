@@ -1,92 +1,59 @@
 // A listener counts the acceptances itself: it learns an entry one message delay earlier than by
-// the leader's commit (ADR 41).
+// the leader's commit (ADR 41; Lamport, "Paxos Made Simple", section 2.3).
 #pragma once
 
-#include <algorithm>
+#include <optional>
 #include <vector>
 
 #include <synod/message.hpp>
 #include <synod/replica.hpp>
 
-#include "base/add_once.hpp"
-#include "base/mutants.hpp"
 #include "protocol/electorates.hpp"
 #include "protocol/round_ring.hpp"
 
 namespace synod {
 
-// The nodes that get this node's acceptance of `propose`. Only a hostile list is longer than the
-// cluster can be.
-[[nodiscard]] inline std::vector<NodeId> recipients_of(const Propose& propose,
-                                                       const ReplicaOptions& options) {
-  std::vector<NodeId> recipients;
-  if (propose.listeners.size() <= options.limits.members_max) {
-    for (const NodeId listener : propose.listeners) {
-      if (listener != options.id) add_once(recipients, listener);
-    }
-  }
-  add_once(recipients, propose.coord.proposer);
-  return recipients;
-}
+// The nodes that get this node's acceptance of `propose`.
+[[nodiscard]] std::vector<NodeId> recipients_of(const Propose& propose,
+                                                const ReplicaOptions& options);
 
-// Counts, for each round, the acceptors of the entry that a Propose showed. It passes over entries
-// that exceed the limits: the leader's commit tells the node of those.
+// Counts, for each round, the acceptances at the highest number. They come from other nodes than
+// the proposal does, so they can arrive before it. An entry is chosen when the witness has both the
+// proposal and a quorum. The witness ignores what exceeds the limits; the node learns those entries
+// from the leader's commit.
 class Witness {
  public:
+  Witness(const Limits& limits, const Electorates& electorates)
+      : limits_(limits), electorates_(electorates) {}
+
+  // Both add the entries that are now chosen to `chosen`.
   // Requires: `propose` names this node as a listener. A leader with a lease relies on that.
-  void saw(const Propose& propose, RoundNum applied, const Limits& limits) {
-    RoundNum round = propose.first;
-    for (const Entry& entry : propose.entries) {
-      const bool useful = round > applied && round.above(applied) <= limits.accepted_ahead_max;
-      const bool fits = bytes_ + entry.payload.size() <= limits.ahead_bytes_max;
-      if (useful && fits) consider(round, propose.coord, entry);
-      round = round.next();
-    }
-  }
-
+  void on(const Propose& propose, std::vector<PlacedEntry>& chosen);
   void on(NodeId from, Incarnation incarnation, const Acceptance& acceptance,
-          const Electorates& electorates, std::vector<PlacedEntry>& chosen) {
-    const RoundNum end = std::min(acceptance.first.plus(acceptance.count), seen_.end());
-    for (RoundNum round = std::max(acceptance.first, seen_.first()); round < end;
-         round = round.next()) {
-      Seen* seen = seen_.find(round);
-      const ElectoratePtr& electorate = electorates.at(round);
-      if (seen != nullptr && electorate != nullptr &&
-          (seen->coord == acceptance.coord || SYNOD_MUTANT("learner-counts-any-number"))) {
-        seen->accepted |= electorate->bit_of(from, incarnation);
-        if (electorate->is_phase2_quorum(seen->accepted) ||
-            SYNOD_MUTANT("learner-needs-no-quorum")) {
-          chosen.push_back({round, seen->coord, seen->entry});
-        }
-      }
-    }
-  }
+          std::vector<PlacedEntry>& chosen);
 
-  void forget_applied(RoundNum applied) {
-    for (RoundNum at = seen_.first(); at <= applied && at < seen_.end(); at = at.next()) {
-      if (const Seen* const seen = seen_.find(at)) bytes_ -= seen->entry.payload.size();
-    }
-    seen_.drop_below(applied.next());
-  }
+  // Call this whenever the applied round rises.
+  void forget_applied(RoundNum applied);
 
  private:
-  struct Seen {
+  struct Tally {
     CoordNum coord;
-    Entry entry;
     AcceptorSet accepted = 0;
+    std::optional<Entry> entry = {};  // Empty until the proposal arrives.
+
+    [[nodiscard]] std::size_t bytes() const { return entry ? entry->payload.size() : 0; }
   };
 
-  void consider(RoundNum round, CoordNum coord, const Entry& entry) {
-    if (round < seen_.first()) return;
-    const Seen* const seen = seen_.find(round);
-    if (seen != nullptr && seen->coord >= coord) return;
-    if (seen != nullptr) bytes_ -= seen->entry.payload.size();
-    bytes_ += entry.payload.size();
-    seen_.put(round, {coord, entry, 0});
-  }
+  // The first round that is too far ahead.
+  [[nodiscard]] RoundNum end() const { return tallies_.first().plus(limits_.accepted_ahead_max); }
+  // Replaces a tally at a lower number. Null if the round has one at a higher number.
+  [[nodiscard]] Tally* tally_of(RoundNum round, const CoordNum& coord);
+  void report_if_chosen(RoundNum round, const Tally& tally, std::vector<PlacedEntry>& chosen) const;
 
-  RoundRing<Seen> seen_;
-  std::uint64_t bytes_ = 0;  // Of their payloads.
+  const Limits& limits_;
+  const Electorates& electorates_;
+  RoundRing<Tally> tallies_;
+  std::uint64_t bytes_ = 0;  // Of their entries.
 };
 
 }  // namespace synod

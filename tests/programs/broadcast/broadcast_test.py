@@ -112,8 +112,9 @@ class Learners(BroadcastCase):
 
     def test_2b_alone_is_enough_for_a_learner(self):
         # The proposer starts last, so the learner misses nothing that it would have to fetch.
+        # A third acceptor could miss the founding, and would not be ready without a proposer.
         patient = ["--election", 2000]
-        self.start("acceptor", 1, 2, 3, options=patient)
+        self.start("acceptor", 1, 2, options=patient)
         self.start("learner", 1, options=["--loss-types", "commit=1,entries=1", *patient])
         self.wait_until_ready(*self.processes)
         self.start("proposer", 1, options=patient)
