@@ -228,9 +228,8 @@ class MulticastCommunicator::Implementation : public std::enable_shared_from_thi
     } else if (datagram.process != out_.process) {
       seniority_->heard(datagram, runtime_.now());
       warn("another process also runs as node " + to_string(out_.from) + " in the group " + group_ +
-           ", so the one that started later keeps silent. Stop one of the two. If they belong to "
-           "two "
-           "clusters, give these different names or groups");
+           ". The one that started or resumed later keeps silent: stop that one. If they belong "
+           "to two clusters, give these different names or groups");
     }
     return false;
   }

@@ -77,7 +77,7 @@ void Joiner::add(const Datagram& datagram, Interest interest, Timestamp now) {
   const Sender sender(datagram.from, datagram.process);
   if (const Gone* const gone = std::get_if<Gone>(&datagram.content)) {
     Frame* const frame = find(sender, gone->frame);
-    if (frame == nullptr) return;
+    if (frame == nullptr || frame->first_missing == frame->count) return;
     frame->is_given_up = true;
     return advance(queues_.find(sender), now);
   }

@@ -1,6 +1,7 @@
 // A group cannot refuse a second process with the same id, as a TCP port does. The other nodes
 // would admit the two memories in turns, until none counts. So the younger process keeps silent as
-// long as it hears the older one.
+// long as it hears the older one. A process that was suspended counts as new, because the cluster
+// may have replaced it meanwhile.
 #pragma once
 
 #include <algorithm>
@@ -18,10 +19,11 @@ class Seniority {
   static constexpr Duration kSilence = std::chrono::milliseconds(1500);
 
   Seniority(Incarnation process, Timestamp now)
-      : process_(process), started_at_(now), due_at_(now) {}
+      : process_(process), started_at_(now), ran_at_(now), due_at_(now) {}
 
   // The datagram is from another process with this node's id.
   void heard(const Datagram& datagram, Timestamp now) {
+    runs_at(now);
     const Presence* const presence = std::get_if<Presence>(&datagram.content);
     if (presence != nullptr && is_older(presence->age, datagram.process, now)) {
       silent_until_ = now.after(kSilence);
@@ -30,9 +32,10 @@ class Seniority {
   }
 
   [[nodiscard]] bool is_silent(Timestamp now) const { return now < silent_until_; }
-  [[nodiscard]] Timestamp deadline() const { return due_at_; }
+  [[nodiscard]] Timestamp deadline() const { return std::min(due_at_, ran_at_.after(kSilence / 3)); }
   // One is due at the start, after the other process has spoken, and while this one is silent.
   [[nodiscard]] std::optional<Presence> take_presence(Timestamp now) {
+    runs_at(now);
     if (now < due_at_) return std::nullopt;
     said_at_ = now;
     due_at_ = is_silent(now) ? now.after(kPause) : Timestamp::max();
@@ -40,6 +43,11 @@ class Seniority {
   }
 
  private:
+  void runs_at(Timestamp now) {
+    if (now.since(ran_at_) > kSilence) started_at_ = now;
+    ran_at_ = now;
+  }
+
   // Each process sees the other's age a little late. If they are about equal, chance decides.
   [[nodiscard]] bool is_older(Duration age, Incarnation process, Timestamp now) const {
     const Duration own = now.since(started_at_);
@@ -48,6 +56,7 @@ class Seniority {
 
   Incarnation process_;
   Timestamp started_at_;
+  Timestamp ran_at_;
   Timestamp due_at_;
   Timestamp said_at_;
   Timestamp silent_until_;

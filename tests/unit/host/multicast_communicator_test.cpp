@@ -46,7 +46,8 @@ class GroupMember final : private Receiver {
 class Multicast : public ::testing::Test {
  protected:
   bool comes_true(const std::function<bool()>& condition) {
-    while (!condition() && io_.run_one_for(std::chrono::seconds(30)) > 0) {
+    const auto end = std::chrono::steady_clock::now() + std::chrono::seconds(30);
+    while (!condition() && io_.run_one_until(end) > 0) {
     }
     return condition();
   }

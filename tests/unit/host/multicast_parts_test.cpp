@@ -120,6 +120,7 @@ TEST(MulticastParts, the_receiver_does_not_wait_for_a_frame_that_is_gone) {
   joiner.add(datagram_of(Part{7, 0, 2, true, random_frame(10)}), Interest::kOwn, {});
   joiner.add(datagram_of(Part{8, 0, 1, true, random_frame(5)}), Interest::kOwn, {});
   EXPECT_TRUE(frames_of(joiner).empty());
+  joiner.add(datagram_of(Gone{8}), Interest::kNone, {});  // This receiver has all of it.
   joiner.add(datagram_of(Gone{7}), Interest::kOwn, {});
   EXPECT_TRUE(frames_of(joiner) == std::vector{random_frame(5)});
 }
@@ -197,6 +198,17 @@ TEST(MulticastSeniority, the_later_process_is_silent_as_long_as_the_earlier_one_
     EXPECT_EQ(are_silent(milliseconds(300), drew, std::chrono::seconds(5)),
               std::pair(false, false));
     EXPECT_EQ(are_silent(milliseconds(3), drew, never), std::pair(drew<5, drew> 5));
+  }
+}
+
+TEST(MulticastSeniority, a_process_that_was_suspended_yields_to_its_replacement) {
+  const Timestamp now = Timestamp().after(std::chrono::seconds(10));
+  const Presence younger{std::chrono::seconds(2)};
+  for (const bool was_suspended : {false, true}) {
+    Seniority older(Incarnation(9), Timestamp());
+    while (!was_suspended && older.deadline() < now) (void)older.take_presence(older.deadline());
+    older.heard({ClusterId(1), kSplitting, Incarnation(5), kHome, {}, younger}, now);
+    EXPECT_EQ(older.is_silent(now), was_suspended);
   }
 }
 
