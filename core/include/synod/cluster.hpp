@@ -86,6 +86,9 @@ struct GenesisMap {
 
   [[nodiscard]] Cluster cluster() const;
   [[nodiscard]] Incarnation incarnation_of(NodeId id) const;  // 0 where it is no member.
+  // Whether the map names this founder without a memory, and not as an acceptor. No quorum depends
+  // on what it remembers, so it takes part with any memory (ADR 42).
+  [[nodiscard]] bool needs_no_memory(NodeId id) const;
   // Whether the acceptors that have an incarnation form both quorums. The terms of a founding are a
   // map without any incarnation.
   [[nodiscard]] bool is_complete() const;

@@ -41,15 +41,18 @@ bool ClusterSearch::is_ours(ClusterId cluster) const {
   if (shared_.options.founded != ClusterId()) return cluster == shared_.options.founded;
   bool lives = false;
   bool reaches = false;
-  std::size_t places = 0;
+  std::vector<NodeId> places;
   for (const auto& [id, answer] : answers_) {
     if (answer.cluster != cluster || !answer.counts || !is_fresh(answer)) continue;
-    places += is_listed(id) ? 1 : 0;
+    if (is_listed(id)) places.push_back(id);
     lives = lives || answer.lives;
     reaches = reaches || answer.reaches;
   }
-  places += reaches && is_listed(shared_.options.id) ? 1 : 0;
-  return lives && places * 2 > places_.size();
+  if (reaches && is_listed(shared_.options.id)) places.push_back(shared_.options.id);
+  // With weights, fewer than half of the acceptors can found a cluster.
+  const bool could_found =
+      shared_.options.found_by_quorum && are_enough_to_found(places, shared_.options);
+  return lives && (could_found || places.size() * 2 > places_.size());
 }
 
 const GenesisMap* ClusterSearch::found() const {
@@ -104,7 +107,8 @@ std::string ClusterSearch::detail(bool has_lost_journal) const {
   const bool is_founder = shared_.options.founders.find(shared_.options.id) != nullptr;
   if (is_founder && forbids_to_found_) {
     text += ". This node does not found a second cluster of the same name: to found a new cluster, "
-            "choose another name";
+            "choose another name. If the old cluster is gone for good, stop its remaining nodes, "
+            "and then restart this one";
   }
   return text;
 }

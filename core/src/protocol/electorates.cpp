@@ -115,7 +115,7 @@ std::vector<NodeId> Electorates::missing() const {
   std::vector<NodeId> missing;
   if (wanted() == nullptr || SYNOD_MUTANT("follows-any-cluster")) return missing;
   for (const Member& member : wanted_->members) {
-    const bool votes = member.roles.accept || member.roles.propose;
+    const bool votes = (member.roles.accept || member.roles.propose) && !needs_no_memory(member);
     if (votes && last_chosen(member.id) == Incarnation(0)) missing.push_back(member.id);
   }
   return missing;
@@ -179,11 +179,11 @@ void Electorates::set_memory(const IncarnationChange& change, RoundNum chosen_in
 }
 
 bool Electorates::needs_no_memory(NodeId node) const {
-  if (!has_member(node) || genesis_->survivor.has_value()) return false;
-  const Member* const founder = genesis_cluster_->find(node);
-  return founder != nullptr && !founder->roles.accept &&
-         genesis_->incarnation_of(node) == Incarnation(0) &&
-         !newest_cluster()->find(node)->roles.accept;
+  return has_member(node) && needs_no_memory(*newest_cluster()->find(node));
+}
+
+bool Electorates::needs_no_memory(const Member& member) const {
+  return !member.roles.accept && genesis_->needs_no_memory(member.id);
 }
 
 bool Electorates::was_dismissed(NodeId node) const {

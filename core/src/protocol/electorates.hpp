@@ -77,9 +77,10 @@ class Electorates {
   [[nodiscard]] bool has_member(NodeId node) const;
   // Whether it is a member, or the state wants it as one.
   [[nodiscard]] bool welcomes(NodeId node) const;
-  // Whether it is a member that does not accept, and that the founding named without a memory. No
-  // quorum depends on what it remembers, so it takes part with any memory (ADR 42).
+  // Whether GenesisMap::needs_no_memory() holds for this member, with the roles that it has now or
+  // with the given ones.
   [[nodiscard]] bool needs_no_memory(NodeId node) const;
+  [[nodiscard]] bool needs_no_memory(const Member& member) const;
   // Whether it was a member, and has not been admitted again since.
   [[nodiscard]] bool was_dismissed(NodeId node) const;
   // The voters that `change` would give.

@@ -118,7 +118,9 @@ std::optional<MembersChange> Reconfiguration::due(bool leads) {
   const bool has_proposer = std::ranges::any_of(wanted->members, [&](const Member& member) {
     const Incarnation counts = next.incarnation_of(member.id);
     const bool is_new = std::ranges::find(missing, member.id) != missing.end();
-    return member.roles.propose && (is_new || peers_.has_heard(member.id, counts, asked_at_));
+    const bool can_start_empty = electorates_.needs_no_memory(member);
+    return member.roles.propose &&
+           (is_new || can_start_empty || peers_.has_heard(member.id, counts, asked_at_));
   });
   const bool lives = next.is_phase1_quorum(heard) && next.is_phase2_quorum(heard) && has_proposer;
   if (!lives && !SYNOD_MUTANT("changes-to-silent-members")) return std::nullopt;

@@ -151,7 +151,10 @@ void Replica::Implementation::vote_on(NodeId leader, const Propose& propose, boo
   for (Acceptance& acceptance : answer.accepted) {
     // A member that only learns keeps the entry for its commit, but has no vote to send.
     const ElectoratePtr& voters = electorates_.at(acceptance.first);
-    if (voters != nullptr && std::ranges::count(voters->acceptors(), shared_.options.id) == 0) continue;
+    const NodeId self = shared_.options.id;
+    const bool only_learns = voters != nullptr ? std::ranges::count(voters->acceptors(), self) == 0
+                                               : electorates_.needs_no_memory(self);
+    if (only_learns) continue;
     // A repeated proposal writes nothing, so no Written would follow.
     if (listens && shared_.outbox.has_records()) own_votes_.hold(acceptance);
     shared_.outbox.send_after_records(recipients_of(propose, shared_.options),

@@ -113,9 +113,7 @@ Incarnation Checker::incarnation_at(NodeId node, RoundNum round) const {
 }
 
 bool Checker::needs_no_memory(NodeId node) const {
-  const Member* const founder = genesis_ ? cluster_->find(node) : nullptr;
-  return founder != nullptr && !founder->roles.accept &&
-         genesis_->incarnation_of(node) == Incarnation(0);
+  return genesis_.has_value() && genesis_->needs_no_memory(node);
 }
 
 void Checker::accept(NodeId node, Incarnation incarnation, const PlacedEntry& placed) {

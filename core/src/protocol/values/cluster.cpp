@@ -101,6 +101,12 @@ Incarnation GenesisMap::incarnation_of(NodeId id) const {
   return found != members.end() ? found->incarnation : Incarnation();
 }
 
+bool GenesisMap::needs_no_memory(NodeId id) const {
+  return std::ranges::any_of(members, [id](const GenesisMember& each) {
+    return each.member.id == id && !each.member.roles.accept && each.incarnation == Incarnation(0);
+  });
+}
+
 bool GenesisMap::is_complete() const {
   std::vector<NodeId> named;
   for (const GenesisMember& each : members) {
