@@ -9,6 +9,7 @@
 #include <string>
 
 #include <absl/strings/str_cat.h>
+#include <synod/checksum.hpp>
 
 #include "errors.hpp"
 
@@ -44,6 +45,12 @@ void found(std::vector<Disk>& disks) {
     disk.write(
         {synod::IdentityRecord{map.incarnation_of(disk.owner())}, synod::GenesisRecord{map}});
   }
+}
+
+// With a wrong instance, the servers could choose a second value.
+std::uint32_t checksum_of(std::uint64_t servers, std::uint64_t instance) {
+  const std::uint64_t both[] = {servers, instance};
+  return synod::crc32c(std::as_bytes(std::span(both)));
 }
 
 }  // namespace
@@ -94,7 +101,9 @@ void DataDirectory::read_summary() {
   const fs::path file = path_ / "servers" / "cluster";
   std::string label;
   std::uint64_t servers = 0;
-  if (!(std::ifstream(file) >> label >> servers >> label >> instance_)) {
+  std::uint32_t checksum = 0;
+  if (!(std::ifstream(file) >> label >> servers >> label >> instance_ >> label >> checksum) ||
+      checksum != checksum_of(servers, instance_)) {
     throw CannotRun(file.string() + " is missing or damaged. Use another --data-dir");
   }
   if (servers == servers_) return;
@@ -104,7 +113,8 @@ void DataDirectory::read_summary() {
 
 void DataDirectory::write_summary(const fs::path& folder) const {
   const fs::path draft = folder / "cluster.new";
-  if (!(std::ofstream(draft) << "servers " << servers_ << " instance " << instance_ << std::endl)) {
+  if (!(std::ofstream(draft) << "servers " << servers_ << " instance " << instance_ << " checksum "
+                             << checksum_of(servers_, instance_) << std::endl)) {
     throw CannotRun("cannot write " + draft.string() + ": check its disk");
   }
   put_in_place(draft, folder / "cluster");

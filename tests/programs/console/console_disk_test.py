@@ -80,8 +80,10 @@ class WrongDirectories(Case):
         self.assert_refused("different clusters")
 
     def test_a_damaged_summary(self):
-        (self.servers / "cluster").write_text("?")
-        self.assert_refused("missing or damaged")
+        summary = self.servers / "cluster"
+        for damaged in (summary.read_text().replace("instance ", "instance 7"), "?"):
+            summary.write_text(damaged)
+            self.assert_refused("missing or damaged")
 
     def test_a_file_in_the_place_of_the_directory(self):
         shutil.rmtree(self.folder / "d")
