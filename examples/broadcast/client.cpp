@@ -97,6 +97,7 @@ void Client::receive(std::span<synod::Received> received) {
   for (const synod::Received& each : received) {
     const std::optional<Ack> ack = content_of<Ack>(each.message);
     if (!ack.has_value() || ack->session != session_ || ack->count > ever_sent_) continue;
+    has_lost_its_broadcast_ |= ack->is_new_broadcast;
     if (ack->count > acknowledged_) drop(ack->count - acknowledged_);
     if (ack->pass == pass_) go_back_to(ack->missing_from);
   }
@@ -129,7 +130,7 @@ void Client::drop(std::uint64_t values) {
 }
 
 void Client::warn(std::string text) {
-  if (options_.log) options_.log(process_.name() + ": " + text);
+  if (options_.log) options_.log(process_.name() + ": " + with_role_names(std::move(text)));
 }
 
 }  // namespace broadcast

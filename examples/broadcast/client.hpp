@@ -43,6 +43,8 @@ class Client final : private synod::Receiver {
   [[nodiscard]] bool is_full() const;
   [[nodiscard]] std::uint64_t submitted() const { return submitted_; }
   [[nodiscard]] std::uint64_t acknowledged() const { return acknowledged_; }
+  // Whether a new broadcast has replaced the one that acknowledged its values. It cannot go on then.
+  [[nodiscard]] bool has_lost_its_broadcast() const { return has_lost_its_broadcast_; }
 
  private:
   static constexpr std::size_t kBatchBytes = 32u << 10;
@@ -85,6 +87,7 @@ class Client final : private synod::Receiver {
   std::uint64_t pass_ = 1;
   bool will_send_ = false;
   bool is_stopped_ = false;
+  bool has_lost_its_broadcast_ = false;
   synod::Duration patience_ = kPatienceMin;
 };
 

@@ -107,7 +107,10 @@ have_learned() {
 
 # Waits until both learners have all values, or get no more. check_all.sh judges the run.
 end() {
-  wait_for have_learned $((2 * count)) 1 2
+  if ! wait_for have_learned $((2 * count)) 1 2; then
+    echo 'Nothing was delivered for five seconds. The last lines of the logs:' >&2
+    tail -q -n 1 acceptor[123].log proposer[12].log >&2
+  fi
   stop_all
   echo "$((2 * count)) values proposed; learner 1 printed $(wc -l <learn1), learner 2 printed $(wc -l <learn2)"
 }

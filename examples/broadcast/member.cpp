@@ -15,18 +15,6 @@ namespace {
 constexpr const char* kLoopbackHint =
     ". All processes need the same configuration. If some run on other machines, set `interface`";
 
-// The library speaks of "node 101" where this program says "proposer 1".
-std::string with_role_names(std::string text) {
-  const std::string word = "node ";
-  for (std::size_t at = text.find(word); at != text.npos; at = text.find(word, at + 1)) {
-    const std::size_t begin = at + word.size();
-    const std::size_t end = std::min(text.find_first_not_of("0123456789", begin), text.size());
-    const auto id = examples::parse_number(text.substr(begin, end - begin), 1, 1ull << 32);
-    if (id.has_value()) text.replace(at, end - at, Process::of(synod::NodeId(*id)).name());
-  }
-  return text;
-}
-
 synod::NodeOptions node_options(const Process& process, const Config& config,
                                 const MemberOptions& own, bool is_durable) {
   synod::NodeOptions options;
@@ -61,6 +49,7 @@ class Member::Implementation {
                  const examples::Switches& switches, examples::Network network,
                  MemberOptions options)
       : process_(process),
+        members_(config.members().size()),
         stays_on_this_machine_(config.transport == "multicast" && config.interface == "127.0.0.1"),
         switches_(switches_for(process, switches)),
         options_(std::move(options)),
@@ -137,6 +126,7 @@ class Member::Implementation {
     if (const auto* changed = std::get_if<synod::LeaderChanged>(&event)) {
       const bool has_led = std::exchange(leads_, changed->leader.is_self());
       if (leads_ != has_led) log(leads_ ? "leads" : "no longer leads");
+      if (changed->leader.is_another()) log("follows " + Process::of(changed->leader.id()).name());
     } else if (const auto* part = std::get_if<synod::ParticipationChanged>(&event)) {
       if (part->after == synod::Participation::kActive) announce();
       const bool is_alone =
@@ -152,6 +142,11 @@ class Member::Implementation {
   void announce() {
     node_.async_status([this](const synod::NodeStatus& status) {
       log("belongs to cluster " + synod::to_string(status.cluster_id));
+      if (status.cluster != nullptr && status.cluster->members.size() != members_) {
+        log("warning: the broadcast has " + std::to_string(status.cluster->members.size()) +
+            " acceptors, proposers and learners, but this process is configured for " +
+            std::to_string(members_) + ". Check that all processes have the same counts");
+      }
       log("ready");
     });
   }
@@ -170,6 +165,7 @@ class Member::Implementation {
   }
 
   const Process process_;
+  const std::size_t members_;
   const bool stays_on_this_machine_;
   const examples::Switches switches_;
   const MemberOptions options_;

@@ -54,8 +54,10 @@ struct Ack {
   // Unless this is 0: in this pass, the leader lacks the values from `missing_from` on.
   std::uint64_t pass = 0;
   std::uint64_t missing_from = 0;
+  // This broadcast lacks values that the client says were acknowledged, so it is a new one.
+  bool is_new_broadcast = false;
 
-  void serialize(auto& archive) { archive(session, count, pass, missing_from); }
+  void serialize(auto& archive) { archive(session, count, pass, missing_from, is_new_broadcast); }
 };
 
 template <class Content>

@@ -3,10 +3,10 @@
 #include <poll.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <chrono>
 #include <csignal>
-#include <cstdio>
 #include <cstring>
 #include <fstream>
 #include <utility>
@@ -69,6 +69,9 @@ int Life::run(const examples::Switches& switches, const examples::Network& netwo
   signals_.async_wait([this](const asio::error_code& cancelled, int) {
     if (!cancelled) finish(examples::kFine);
   });
+  signals_while_blocked_.async_wait([this](const asio::error_code&, int) {
+    finish(examples::kFailed, "stopped while its output was blocked: the last line may be cut off");
+  });
   io.run();
   return exit_status_.value_or(examples::kFailed);
 }
@@ -82,6 +85,7 @@ void Life::finish(int exit_status, const std::string& why) {
     reader_check_.cancel();
     signals_.cancel();
     signals_.clear();  // A second signal ends the process at once.
+    signals_while_blocked_.clear();
     stats_->finish();
     stop_();
   });
@@ -95,14 +99,18 @@ void Life::end_with_the_reader() {
   reader_check_.async_wait([this](const asio::error_code&) { end_with_the_reader(); });
 }
 
+// A slow reader blocks the whole process, so the values cannot pile up here.
 void Life::print(std::string_view text) {
-  if (is_over()) return;
-  if (std::fwrite(text.data(), 1, text.size(), stdout) == text.size() && std::fflush(stdout) == 0)
-    return;
-  // The reader has all that it wants, or a signal asks the process to end while the reader is slow.
-  if (errno == EPIPE || errno == EINTR) return finish(examples::kFine);
-  finish(examples::kFailed,
-         "cannot write to standard output: " + std::string(std::strerror(errno)));
+  while (!text.empty() && !is_over()) {
+    const ssize_t written = write(STDOUT_FILENO, text.data(), text.size());
+    if (written < 0 && errno == EPIPE) return finish(examples::kFine);  // The reader has enough.
+    if (written < 0 && errno != EINTR) {
+      return finish(examples::kFailed,
+                    "cannot write to standard output: " + std::string(std::strerror(errno)));
+    }
+    text.remove_prefix(std::max<ssize_t>(written, 0));
+    if (!text.empty()) while_blocked_.poll();
+  }
 }
 
 }  // namespace broadcast

@@ -31,8 +31,13 @@ void Reception::on(synod::NodeId client, Submit submit) {
   }
   if (end <= expected) return acknowledge(client, {session, progress.decided});
   progress.appended = end;
+  const std::uint64_t acknowledged = submit.acknowledged;
   log_.append(std::move(submit.batch), [=, weak = std::weak_ptr(self_)](auto decided) {
-    if (const auto self = weak.lock()) (*self)->appended(client, session, end, decided);
+    const auto self = weak.lock();
+    if (self == nullptr) return;
+    (*self)->appended(client, session, end, decided);
+    if (decided.value_or(acknowledged) >= acknowledged) return;
+    (*self)->acknowledge(client, {.session = session, .is_new_broadcast = true});
   });
 }
 

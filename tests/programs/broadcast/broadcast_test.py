@@ -1,7 +1,13 @@
 """synod-abcast, process by process."""
+import fcntl
+import os
 import random
+import shutil
+import signal
 import socket
 import subprocess
+import sys
+import termios
 import time
 import unittest
 
@@ -102,7 +108,7 @@ class Learners(BroadcastCase):
         self.send(1, 10)
         self.expect_complete()
         sent = {}
-        for name in ("acceptor1", "proposer1", "proposer2", "learner1"):
+        for name in ("acceptor1", "acceptor2", "acceptor3", "proposer1", "proposer2", "learner1"):
             counts = self.stats(name)["messages"]
             sent.setdefault(name[:-1], set()).update(kind for kind in counts if counts[kind]["tx"] > 0)
         paxos = {"prepare", "promise", "propose", "acceptance"}
@@ -128,6 +134,26 @@ class Learners(BroadcastCase):
         done = subprocess.run(["bash", "-o", "pipefail", "-c", '"$0" learner 2 | head -2', PROGRAM],
                               cwd=self.folder, capture_output=True, timeout=PATIENCE)
         self.assertEqual((done.returncode, done.stdout), (0, b"1:0\n1:1\n"))
+
+    def blocked_learner(self, number):
+        """It has begun to write a value that its pipe cannot hold."""
+        learner = subprocess.Popen([PROGRAM, "learner", str(number), "--stop-after", "1", "--stats", "stats"],
+                                   cwd=self.folder, stdout=subprocess.PIPE, stderr=subprocess.PIPE)
+        self.processes[f"learner{number}"] = learner
+        wait_until(lambda: int.from_bytes(fcntl.ioctl(learner.stdout, termios.FIONREAD, bytes(4)), sys.byteorder),
+                   "it writes")
+        return learner
+
+    def test_a_learner_with_a_slow_reader_obeys_signals(self):
+        self.start_members(learners=())
+        self.send(1, [b"x" * 200_000], ["--value-bytes", 200_000])
+        learner = self.blocked_learner(1)
+        learner.send_signal(signal.SIGUSR1)
+        self.assertEqual((len(learner.communicate(timeout=PATIENCE)[0]), learner.returncode), (200_001, 0))
+        learner = self.blocked_learner(2)
+        learner.terminate()
+        self.assertEqual(learner.wait(PATIENCE), 1)
+        self.assertIn(b"may be cut off", learner.communicate()[1])
 
     def test_which_values_a_learner_prints(self):
         self.start_members(learners=())
@@ -228,9 +254,11 @@ class LongCrashes(BroadcastCase):
         self.wait_for_values(200)
         for number in (1, 2):
             self.processes[f"first{number}"] = self.processes.pop(f"acceptor{number}")
+            (self.folder / f"acceptor{number}.log").rename(self.folder / f"first{number}.log")
             self.start("acceptor", number)
         self.expect_complete()
-        self.assertIn("also runs as acceptor 1", self.log("acceptor1"))
+        for name in ("first1", "acceptor1"):
+            wait_until(lambda: "also runs as acceptor 1" in self.log(name), f"{name} warns")
         self.kill("acceptor1", "acceptor2")
         self.send(2, 10)
         self.expect_complete()
@@ -241,6 +269,43 @@ class LongCrashes(BroadcastCase):
             self.start(role, 1, 2)
         self.send(1, 10)
         self.expect_complete()
+        self.start("learner", 3, options=["--acceptors", 1])
+        wait_until(lambda: "is configured for 13" in self.log("learner3"), "it names the difference")
+
+    def test_a_recovered_broadcast_needs_only_its_acceptors(self):
+        self.start_members(durable=True)
+        self.kill("acceptor3")  # So acceptor 1 has every value.
+        self.send(1, 10)
+        self.expect_complete()
+        self.kill(*self.processes)
+        subprocess.run([os.environ["SYNOD_JOURNAL"], "recover", "data/acceptor-1", "--into", "new/acceptor-1"],
+                       cwd=self.folder, capture_output=True, check=True)
+        shutil.rmtree(self.folder / "data")
+        (self.folder / "new").rename(self.folder / "data")
+        self.start("acceptor", 1, options=["--data-dir", "data"])
+        self.wait_until_ready("acceptor1")
+        recovered = ["--cluster-id", self.log("acceptor1").split("belongs to cluster ")[1][:16]]
+        self.start("acceptor", 2, 3, options=["--data-dir", "data", *recovered])
+        self.start("learner", 1, 2, options=recovered)
+        for client in (2, 3):
+            self.start("proposer", 1, 2, options=recovered)
+            self.send(client, 10)
+            self.expect_complete()
+            self.kill("proposer1", "proposer2")
+
+    def test_a_client_that_outlives_its_broadcast_says_so(self):
+        self.start_members()
+        members = list(self.processes)
+        self.start("client", 1, stdin=subprocess.PIPE, options=["--acks", "acks"])
+        client = self.processes["client1"]
+        os.write(client.stdin.fileno(), b"old\n")
+        wait_until(lambda: (self.folder / "acks").exists() and self.lines("acks"), "an acknowledgement")
+        self.kill(*members)
+        self.start("acceptor", 1, 2)
+        self.start("proposer", 1)
+        client.communicate(b"new\n", PATIENCE)
+        self.assertEqual(client.returncode, 1)
+        self.assertIn("have begun a new broadcast", self.log("client1"))
 
     def test_with_a_cluster_id_empty_acceptors_begin_nothing(self):
         self.start("acceptor", 1, 2, 3, options=["--cluster-id", "00000000000000aa"])

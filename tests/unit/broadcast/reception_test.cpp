@@ -36,7 +36,8 @@ class ReceptionTest : public ::testing::Test, private synod::Receiver {
   }
   bool comes_true(const std::function<bool()>& condition) {
     io_.restart();
-    while (!condition() && io_.run_one_for(std::chrono::seconds(30)) > 0) {
+    const auto end = std::chrono::steady_clock::now() + std::chrono::seconds(30);
+    while (!condition() && io_.run_one_until(end) > 0) {
     }
     return condition();
   }
