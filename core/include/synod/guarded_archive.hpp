@@ -141,12 +141,12 @@ class GuardedInputArchive
 
   [[nodiscard]] std::size_t left() const { return rest_.size(); }
   static void require(bool condition, const char* otherwise) {
-    if (!condition) {
-      throw cereal::Exception(otherwise);
-    }
+    if (!condition) refuse(otherwise);
   }
 
  private:
+  [[noreturn]] static void refuse(const char* reason);
+
   std::span<const std::byte> rest_;
   std::uint64_t elements_left_;
   std::size_t depth_ = 0;

@@ -20,8 +20,9 @@ namespace synod {
 namespace {
 
 // A turn ends after so many appends although more are at hand: the followers work on what it sent
-// while the next is made. One long turn would make leader and followers take turns.
-constexpr std::size_t kTurnAppends = 128;
+// while the next is made. One long turn would make leader and followers take turns. Shorter turns
+// cost more syncs.
+constexpr std::size_t kTurnAppends = 256;
 
 std::string time_of_day() {
   const std::time_t now = std::time(nullptr);

@@ -147,7 +147,7 @@ std::vector<Promise> Acceptor::pages(const Prepare& prepare, VoteSections vote) 
   return pages;
 }
 
-Acceptor::Accepting Acceptor::accept(CoordNum coord, RoundNum first,
+Acceptor::Accepting Acceptor::accept(const CoordNum& coord, RoundNum first,
                                      const std::vector<Entry>& entries, std::uint32_t bound) {
   Accepting result;
   if (!reasonable(coord)) return result;
@@ -167,7 +167,7 @@ Acceptor::Accepting Acceptor::accept(CoordNum coord, RoundNum first,
   return result;
 }
 
-bool Acceptor::accept_one(CoordNum coord, RoundNum round, const Entry& entry, bool is_bound,
+bool Acceptor::accept_one(const CoordNum& coord, RoundNum round, const Entry& entry, bool is_bound,
                           Accepting& result) {
   if (round <= learner_.applied() || learner_.settled(round) != nullptr) {
     SYNOD_MARK("acceptor.proposal-for-a-settled-round");
@@ -216,7 +216,7 @@ bool Acceptor::accept_one(CoordNum coord, RoundNum round, const Entry& entry, bo
   return true;
 }
 
-ProposalVote Acceptor::ask_voter(RoundNum round, CoordNum coord, const Entry& entry) {
+ProposalVote Acceptor::ask_voter(RoundNum round, const CoordNum& coord, const Entry& entry) {
   try {
     ProposalVote vote = voter_.contemplate_proposal({round, coord, entry, shared_.now});
     trim(vote.sections, shared_.options.limits.vote_bytes_max);
@@ -226,7 +226,7 @@ ProposalVote Acceptor::ask_voter(RoundNum round, CoordNum coord, const Entry& en
   }
 }
 
-void Acceptor::add_acceptance(CoordNum coord, RoundNum round, VoteSections&& vote,
+void Acceptor::add_acceptance(const CoordNum& coord, RoundNum round, VoteSections&& vote,
                               Accepting& result) const {
   if (!result.accepted.empty()) {
     Acceptance& last = result.accepted.back();

@@ -44,7 +44,7 @@ class Acceptor {
     std::string violation;  // Not empty: the proposer contradicts itself.
   };
   // Requires: `entries` are those of rounds first, first+1, … The first `bound` of them may be settled.
-  [[nodiscard]] Accepting accept(CoordNum coord, RoundNum first, const std::vector<Entry>& entries,
+  [[nodiscard]] Accepting accept(const CoordNum& coord, RoundNum first, const std::vector<Entry>& entries,
                                  std::uint32_t bound = 0);
 
   // Grants a master lease, unless a higher number was promised. Like accepting, it raises the
@@ -87,9 +87,9 @@ class Acceptor {
   [[nodiscard]] bool is_outranked(const CoordNum& coord) const;
   // By a master lease, which the lessor then lets run out.
   [[nodiscard]] bool is_barred(const CoordNum& coord);
-  [[nodiscard]] ProposalVote ask_voter(RoundNum round, CoordNum coord, const Entry& entry);
-  bool accept_one(CoordNum coord, RoundNum round, const Entry& entry, bool is_bound, Accepting& result);
-  void add_acceptance(CoordNum coord, RoundNum round, VoteSections&& vote, Accepting& result) const;
+  [[nodiscard]] ProposalVote ask_voter(RoundNum round, const CoordNum& coord, const Entry& entry);
+  bool accept_one(const CoordNum& coord, RoundNum round, const Entry& entry, bool is_bound, Accepting& result);
+  void add_acceptance(const CoordNum& coord, RoundNum round, VoteSections&& vote, Accepting& result) const;
   [[nodiscard]] Conflict conflict_with(CoordNum coord, RoundNum round) const;
 
   Shared& shared_;

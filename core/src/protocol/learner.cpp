@@ -9,7 +9,7 @@
 
 namespace synod {
 
-Learner::Learned Learner::learn(const PlacedEntry& placed, std::optional<std::uint64_t> held_by) {
+Learner::Learned Learner::learn(const PlacedEntry& placed, const std::optional<std::uint64_t>& held_by) {
   const RoundNum round = placed.round;
   if (const Slot* known = log_.find(round); known != nullptr) {
     return known->placed.entry == placed.entry ? Learned::kKnown : Learned::kContradiction;
@@ -200,7 +200,10 @@ void Learner::forget_old(RoundNum needed_from) {
          (applied_.above(retained_from_) >= limits.retained_entries_max ||
           retained_bytes_ > limits.retained_bytes_max)) {
     SYNOD_MARK("learner.forgets-applied-entries");
-    if (const Slot* slot = log_.find(retained_from_)) retained_bytes_ -= cost(slot->placed.entry);
+    if (const Slot* slot = log_.find(retained_from_)) {
+      retained_bytes_ -= cost(slot->placed.entry);
+      log_.prefetch_after(retained_from_);
+    }
     retained_from_ = retained_from_.next();
   }
   log_.drop_below(retained_from_);

@@ -54,7 +54,7 @@ class Learner {
   enum class Learned { kNew, kKnown, kTooFar, kContradiction };
   // `held_by` is the sequence of the output with the record that holds the entry; nothing where no
   // acceptance does: then the entry becomes a lazy record.
-  [[nodiscard]] Learned learn(const PlacedEntry& placed, std::optional<std::uint64_t> held_by);
+  [[nodiscard]] Learned learn(const PlacedEntry& placed, const std::optional<std::uint64_t>& held_by);
 
   // The entry to apply next; null if it is not known, or there is no state.
   [[nodiscard]] const PlacedEntry* next() const;

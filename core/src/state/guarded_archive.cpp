@@ -27,4 +27,6 @@ GuardedInputArchive::GuardedInputArchive(std::span<const std::byte> bytes)
     : InputArchive(this), rest_(bytes), elements_left_(bytes.size() + guarded::kEmptyElementsMax) {}
 GuardedInputArchive::~GuardedInputArchive() = default;
 
+void GuardedInputArchive::refuse(const char* reason) { throw cereal::Exception(reason); }
+
 }  // namespace synod
