@@ -14,6 +14,7 @@
 #include <gtest/gtest.h>
 
 #include <synod/client.hpp>
+#include <synod/communicator.hpp>
 #include <synod/storage.hpp>
 
 #include "docs/my_state.hpp"
@@ -122,6 +123,14 @@ TEST_F(ServeTest, StopsAtASignalDuringTheStart) {
     return absl::OkStatus();
   };
   EXPECT_EQ(serve<MyState>(std::move(options), hooks), kServerStopped);
+}
+
+TEST_F(ServeTest, CannotStartIfAFactoryThrows) {
+  options.communicator = [](const HostContext&) -> absl::StatusOr<std::unique_ptr<Communicator>> {
+    throw std::runtime_error("the port is taken");
+  };
+  EXPECT_EQ(serve<MyState>(std::move(options), hooks), kServerCannotStart);
+  EXPECT_THAT(log, Contains(HasSubstr("cannot make its communicator: the port is taken")));
 }
 
 TEST_F(ServeTest, EndsIfAHookShutsTheNodeDown) {

@@ -31,6 +31,17 @@ std::string time_of_day() {
   return {text, std::strftime(text, sizeof(text), "%FT%TZ", gmtime_r(&now, &parts))};
 }
 
+// A user's factory may throw: Asio does so if a port is taken.
+template <class Factory>
+auto call_factory(Factory& factory, const HostContext& context, const std::string& what)
+    -> decltype(factory(context)) {
+  try {
+    return factory(context);
+  } catch (const std::exception& thrown) {
+    return absl::UnavailableError("the node cannot make its " + what + ": " + thrown.what());
+  }
+}
+
 }  // namespace
 
 NodeHost::Core::Core(const asio::any_io_executor& executor, NodeOptions options,
@@ -209,14 +220,14 @@ absl::Status NodeHost::Core::build() {
         " twice. To change one of the recommended set, use set_options()");
   }
   const HostContext context{strand(), runtime_, options_.id, cluster_, options_.limits};
-  auto communicator = make_communicator_(context);
+  auto communicator = call_factory(make_communicator_, context, "communicator");
   if (!communicator.ok()) {
     return communicator.status();
   }
   if (const std::string wrong = refusal_of(options_, **communicator, *state_); !wrong.empty()) {
     return absl::InvalidArgumentError(wrong);
   }
-  auto storage = make_storage_(context);
+  auto storage = call_factory(make_storage_, context, "storage");
   if (!storage.ok()) {
     return storage.status();
   }
