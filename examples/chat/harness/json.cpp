@@ -96,10 +96,21 @@ void read_expectation(const Json& json, Step& step) {
           "Expect needs \"equals\", \"contains\" or \"count\"");
 }
 
+// A misspelt key would silently drop a check.
+void check_keys(const Json& step) {
+  static constexpr const char* kKeys[] = {"type",  "id", "port",   "count",  "args",     "message",
+                                          "times", "ms", "groups", "equals", "contains", "timeout"};
+  for (const auto& item : step.items()) {
+    require(std::ranges::count(kKeys, item.key()) > 0,
+            "the key " + excerpt(item.key()) + " is not one of " + absl::StrJoin(kKeys, ", "));
+  }
+}
+
 Step read_step(const Json& json) {
   using enum StepType;
   require(json.is_object(), "a step must be an object");
   Step step{.type = read_type(json)};
+  check_keys(json);
   const StepType type = step.type;
   if (type != kSleep && type != kPartition && type != kHeal)
     step.id = number(json, "id", 0, kIdMax);
@@ -110,6 +121,8 @@ Step read_step(const Json& json) {
   if (type == kStart) read_start(json, step);
   if (type == kPut || type == kPutWait) read_put(json, step);
   if (type == kExpect) read_expectation(json, step);
+  require(type == kExpect || !(json.contains("equals") || json.contains("contains")),
+          "only Expect checks \"equals\" and \"contains\"");
   if (type == kPartition) step.groups = read_groups(field(json, "groups"));
   return step;
 }

@@ -155,6 +155,8 @@ class Usage(HarnessCase):
                 ([step("Start", 3, port=1, count=3)], '"count" needs'), ([step("Connect", 0)], "add a Start"),
                 (cluster(1) + [step("Disconnect", 0), step("Get", 0)], "step 4: server 0 has no connection"),
                 (cluster(1) + [step("Expect", 0)], "Expect needs"),
+                (cluster(1) + [step("Expect", 0, count=0, contain="a")], 'the key "contain"'),
+                (cluster(1) + [step("Get", 0, contains="a")], "only Expect"),
                 (cluster(1) + [step("Put", 0, message="x" * 999, times=999_999)], "use fewer"),
                 ([step("Partition", groups=[[0], [0]])], "each id once"), ("missing", "cannot read")]:
             done = self.play(steps)
@@ -165,7 +167,7 @@ class Usage(HarnessCase):
         for server in ("synod-no-such-server", self.folder / "missing", self.folder):
             done = self.play("basic", server=server)
             self.assertEqual((done.returncode, done.stdout, done.stderr.count("\n")), (2, "", 1), server)
-            self.assertIn("give --server a program", done.stderr)
+            self.assertIn("must name an executable file", done.stderr)
         self.assert_verdict(self.play("basic", server="false"), "fail: .*ended with status 1")
 
     def test_files_that_are_not_scenarios(self):
