@@ -1,6 +1,6 @@
 # The roles, and a whole topology in one process.
 add_library(broadcast_parts STATIC client.cpp config.cpp member.cpp reception.cpp sequence.cpp
-                                   topology.cpp)
+                                   topology.cpp wording.cpp)
 target_link_libraries(broadcast_parts PUBLIC examples_common)
 synod_compile_options(broadcast_parts)
 

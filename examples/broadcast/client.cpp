@@ -4,6 +4,8 @@
 #include <random>
 #include <utility>
 
+#include "broadcast/wording.hpp"
+
 namespace broadcast {
 namespace {
 

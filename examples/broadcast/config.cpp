@@ -91,17 +91,6 @@ Process Process::of(synod::NodeId node) {
 
 synod::NodeId Process::node() const { return synod::NodeId(index_of(role) * kIdsOfARole + number); }
 
-std::string with_role_names(std::string text) {
-  const std::string word = "node ";
-  for (std::size_t at = text.find(word); at != text.npos; at = text.find(word, at + 1)) {
-    const std::size_t begin = at + word.size();
-    const std::size_t end = std::min(text.find_first_not_of("0123456789", begin), text.size());
-    const auto id = examples::parse_number(text.substr(begin, end - begin), 1, 1ull << 32);
-    if (id.has_value()) text.replace(at, end - at, Process::of(synod::NodeId(*id)).name());
-  }
-  return text;
-}
-
 Config Config::usual() {
   const std::string group = "239.0.0.1";
   return {.lines = {{{{group, 7000}}, {{group, 6000}}, {{group, 8000}}, {{group, 5000}}}}};

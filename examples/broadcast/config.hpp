@@ -33,9 +33,6 @@ struct Process {
   [[nodiscard]] std::string name() const { return to_string(role) + " " + std::to_string(number); }
 };
 
-// The library speaks of "node 101" where this program says "proposer 1".
-[[nodiscard]] std::string with_role_names(std::string text);
-
 struct Config {
   struct Line {
     std::string host;

@@ -41,6 +41,10 @@ begin() {
   roles=$1 count=$2 config=${SYNOD_CONFIG:-$here/paxos.conf}
   find_program
   "$SYNOD_ABCAST" check-config "$config" >/dev/null || exit 2
+  if [ -n "${SYNOD_DATA_DIR:-}" ] && compgen -G "$SYNOD_DATA_DIR/acceptor-*" >/dev/null; then
+    echo "$SYNOD_DATA_DIR holds the values of an earlier run: set SYNOD_DATA_DIR to a new directory." >&2
+    exit 3
+  fi
   "$here/clean.sh" && "$here/generate.sh" "$count" >prop1 && "$here/generate.sh" "$count" >prop2 || exit 3
   trap stop_all EXIT
   trap 'exit 130' INT

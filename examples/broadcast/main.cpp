@@ -31,6 +31,7 @@ int main(int count, char** words) {
   if (command == "sniff") return broadcast::run_sniffer(arguments);
   if (command == "check-config") return broadcast::check_config(arguments);
   const bool wants_help = command == "--help" || command == "-h" || command == "help";
+  if (!wants_help && count > 1) std::cerr << "synod-abcast: the first argument is not a command\n";
   (wants_help ? std::cout : std::cerr) << kUsage;
   return wants_help ? examples::kFine : examples::kWrongUsage;
 }

@@ -8,6 +8,7 @@
 #include <synod/node.hpp>
 
 #include "broadcast/reception.hpp"
+#include "broadcast/wording.hpp"
 
 namespace broadcast {
 namespace {

@@ -82,7 +82,7 @@ void add_cluster_id(examples::CommandLine& line, MemberOptions& options) {
       {"--cluster-id", "ID", "Join only the broadcast with this id, and never begin a new one"},
       [&options](const std::string& value) {
         const bool is_sound = synod::parse_cluster_id(value, options.cluster_id);
-        return is_sound ? "" : "the 16 digits that each process logs at its start";
+        return is_sound ? "" : "the 16 hexadecimal digits that each process logs at its start";
       });
 }
 

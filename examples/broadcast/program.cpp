@@ -13,6 +13,7 @@
 
 #include <asio/post.hpp>
 
+#include "broadcast/wording.hpp"
 #include "common/exit_status.hpp"
 
 namespace broadcast {
@@ -28,6 +29,7 @@ Setup::Setup(const std::string& command, const std::string& description, std::op
   line.text({"CONFIG,--config", "FILE", "The configuration (default ./paxos.conf)"}, path_);
   line.number({"--acceptors", "N", "How many acceptors there are, whatever the file says"},
               acceptors_, 1, 62);
+  switches.wording = line_of;
   add_transport_switches(line, switches, {"multicast", "tcp"});
 }
 

@@ -7,34 +7,22 @@
 
 #include <asio/steady_timer.hpp>
 #include <synod/multicast_communicator.hpp>
-#include <synod/replica.hpp>
 #include <synod/status_line.hpp>
 
 #include "broadcast/program.hpp"
 #include "broadcast/topology.hpp"
+#include "broadcast/wording.hpp"
 #include "common/exit_status.hpp"
 
 namespace broadcast {
 namespace {
 
-std::string text_of(const synod::Message& message) {
-  if (const auto submit = content_of<Submit>(message)) {
-    const std::string sent = std::to_string(submit->batch.first);
-    if (submit->batch.lines.empty())
-      return "submit nothing: is one of " + sent + " values missing?";
-    return "submit values " + std::to_string(submit->batch.first + 1) + ".." +
-           std::to_string(submit->batch.end());
-  }
-  if (const auto ack = content_of<Ack>(message))
-    return "ack " + std::to_string(ack->count) + " values";
-  return synod::one_line(synod::describe(message));
-}
-
 // Listens at one group.
 class Sniffer final : private synod::Receiver {
  public:
-  Sniffer(Life& life, const Config& config, const std::string& group)
+  Sniffer(Life& life, const Config& config, const std::string& group, bool shows_heartbeats)
       : life_(life),
+        shows_heartbeats_(shows_heartbeats),
         communicator_(synod::Strand(life.io.get_executor()), group,
                       {.interface = config.interface}) {
     if (const absl::Status joined = communicator_.listen(); !joined.ok()) {
@@ -52,16 +40,12 @@ class Sniffer final : private synod::Receiver {
   void warn(std::string text) override { examples::log_line(text); }
 
   void show(const synod::Received& received, std::span<const synod::NodeId> to) {
-    std::string line = Process::of(received.from).name() + " ->";
-    for (std::size_t i = 0; i < to.size(); ++i) {
-      const Process each = Process::of(to[i]);
-      const bool has_same_role = i > 0 && Process::of(to[i - 1]).role == each.role;
-      line += has_same_role ? "," + std::to_string(each.number) : " " + each.name();
-    }
-    life_.print(line + ": " + text_of(received.message) + "\n");
+    if (examples::is_heartbeat(received.message) && !shows_heartbeats_) return;
+    life_.print(line_of({received.from, true, to, received.message}) + "\n");
   }
 
   Life& life_;
+  const bool shows_heartbeats_;
   synod::MulticastCommunicator communicator_;
 };
 
@@ -78,6 +62,7 @@ std::set<std::string> groups_of(const Config& config, Role role) {
 
 int run_sniffer(const Arguments& arguments) {
   Setup setup("sniff", "Prints the messages in the multicast groups.", std::nullopt);
+  add_verbosity(setup.line, setup.switches.verbosity, "Also print heartbeats");
   std::optional<Role> only;
   setup.line.add({"--group", "ROLE", "Listen only at the group of this role"},
                  [&only](const std::string& value) {
@@ -95,7 +80,7 @@ int run_sniffer(const Arguments& arguments) {
   Life life;
   std::vector<std::unique_ptr<Sniffer>> sniffers;
   for (const std::string& group : groups) {
-    sniffers.push_back(std::make_unique<Sniffer>(life, setup.config, group));
+    sniffers.push_back(std::make_unique<Sniffer>(life, setup.config, group, setup.switches.verbosity > 0));
     if (!life.is_over()) examples::log_line("listening at " + group);
   }
   return life.run({}, examples::Network({}), nullptr, [&] {
@@ -137,6 +122,7 @@ int run_demo(const Arguments& arguments) {
   line.number({"--timeout", "S", "Give up after so many seconds (default 30)"}, timeout, 1, 86'400);
   add_transport_switches(line, options.switches, {"memory", "multicast", "tcp"});
   add_testing_switches(line, options.switches);
+  options.switches.wording = line_of;
   if (const std::optional<int> status = line.parse(arguments)) return *status;
 
   Life life;

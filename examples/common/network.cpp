@@ -53,12 +53,15 @@ bool lists(const std::string& file, synod::NodeId node) {
   return false;
 }
 
+}  // namespace
+
 bool is_heartbeat(const synod::Message& message) {
+  // A fetch of no rounds only asks how far a node is.
+  if (const auto* fetch = std::get_if<synod::Fetch>(&message)) return fetch->last < fetch->first;
+  if (const auto* answer = std::get_if<synod::Entries>(&message)) return answer->entries.empty();
   return std::holds_alternative<synod::Beat>(message) ||
          std::holds_alternative<synod::Echo>(message);
 }
-
-}  // namespace
 
 struct Network::Shared : std::enable_shared_from_this<Shared> {
   template <class Transport>
@@ -96,7 +99,7 @@ struct Network::Shared : std::enable_shared_from_this<Shared> {
   void trace(const synod::Traffic& traffic) {
     counters.count(traffic);
     if (switches.verbosity > (is_heartbeat(traffic.message) ? 1u : 0u)) {
-      log_line(synod::one_line(describe(traffic)));
+      log_line(synod::one_line(switches.wording(traffic)));
     }
   }
 

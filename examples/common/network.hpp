@@ -16,6 +16,9 @@
 
 namespace examples {
 
+// Whether nodes also send this message when they are idle.
+[[nodiscard]] bool is_heartbeat(const synod::Message& message);
+
 // For a program with one thread. A copy is the same network. Its communicators may outlive it.
 class Network {
  public:

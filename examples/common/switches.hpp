@@ -7,6 +7,7 @@
 
 #include <synod/fault_injector.hpp>
 #include <synod/node_options.hpp>
+#include <synod/tracer.hpp>
 
 #include "common/command_line.hpp"
 
@@ -21,6 +22,7 @@ struct Switches {
   std::string cut_file = {};
   std::string stats_file = {};
   std::uint64_t verbosity = 0;
+  std::string (*wording)(const synod::Traffic&) = synod::describe;  // For -v.
 
   [[nodiscard]] bool is_durable() const { return !data_dir.empty() && sync != "none"; }
 };

@@ -176,7 +176,7 @@ class Tools(CommandCase):
         self.assertEqual((done.returncode, done.stdout), (0, "Hello world!\n" * 2))
         done = self.command("demo", "-v", "--loss", "0.2", "--learners", "1", "--submit", "a", "b", "c")
         self.assertEqual((done.returncode, done.stdout), (0, "a\nb\nc\n"))
-        self.assertRegex(done.stderr, r"node 1 sends to .*201.*: acceptance")
+        self.assertRegex(done.stderr, r"acceptor . sends to .*learner 1.*: acceptance")
 
     def test_sniff(self):
         with open(self.folder / "seen", "wb") as out, open(self.folder / "sniff.log", "wb") as log:
@@ -184,7 +184,7 @@ class Tools(CommandCase):
                                                        stderr=log)
         wait_until(lambda: self.log("sniff").count("listening") == 4, "it listens")
         self.send(1, 3)
-        wait_until(lambda: b"client 1 -> proposer 1,2,3,4: submit values 1..3" in self.lines("seen"),
+        wait_until(lambda: b"client 1 sends to proposer 1,2,3,4: submit values 1..3" in self.lines("seen"),
                    "it shows the client's message")
 
 

@@ -32,6 +32,12 @@ class Kit(KitCase):
     def test_catch_up(self):
         self.assertEqual(self.play("run_catch_up.sh", 20_000), COMPLETE)
 
+    def test_the_data_of_an_earlier_run_is_refused(self):
+        (self.folder / "data/acceptor-1").mkdir(parents=True)
+        done = subprocess.run([KIT / "run.sh", KIT, "1"], cwd=self.folder, capture_output=True, text=True,
+                              env=dict(os.environ, SYNOD_DATA_DIR="data"))
+        self.assertEqual((done.returncode, "an earlier run" in done.stderr), (3, True))
+
     def test_every_script_has_help(self):
         for script in set(KIT.glob("*.sh")) - {KIT / "kit.sh"}:
             done = subprocess.run([script, "--help"], cwd=self.folder, capture_output=True, text=True)
