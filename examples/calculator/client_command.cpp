@@ -116,7 +116,7 @@ class Client {
 
   // A node that was removed has done nothing, so the next one can be asked.
   static bool is_from_outsider(const std::string& answer) {
-    return answer.starts_with("failed exiled") ||
+    return answer.starts_with("failed wrong-node") ||
            (answer.starts_with("failed ") && answer.ends_with("ask a member"));
   }
 

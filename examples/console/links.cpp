@@ -14,7 +14,7 @@ bool Links::launch(Flight flight) {
   trace_.draw(Happening::kSent, flight);
   const bool is_cut = cuts_.contains(std::minmax(flight.from, flight.to));
   if (is_cut || !plugged_in_.contains(flight.to)) {
-    trace_.draw(is_cut ? Happening::kCut : Happening::kNobodyThere, flight);
+    trace_.draw(is_cut ? Happening::kCut : Happening::kReceiverDown, flight);
     return false;
   }
   ++departures_;

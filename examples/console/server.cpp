@@ -89,7 +89,7 @@ void Server::end_attempt() {
   replica_->step(stage_.now, synod::StepDown{});
 }
 
-synod::CandidateVote Server::contemplate_candidate(const synod::Candidacy& candidacy) {
+synod::CandidateVote Server::vote_on_candidate(const synod::Candidacy& candidacy) {
   if (candidacy.coord.proposer != id()) return {};
   if (is_attempting_) own_number_ = candidacy.coord;
   return {.yea = is_attempting_};

@@ -62,7 +62,7 @@ class Server final : private synod::Receiver, private synod::Voter {
  private:
   void receive(std::span<synod::Received> received) override;
   void warn(std::string text) override;
-  synod::CandidateVote contemplate_candidate(const synod::Candidacy& candidacy) override;
+  synod::CandidateVote vote_on_candidate(const synod::Candidacy& candidacy) override;
   void observe_commit(const synod::Proposal& committed) override;
 
   void handle(const synod::Received& received);

@@ -50,7 +50,7 @@ void Trace::draw(Happening happening, synod::NodeId server, std::string text) {
 void Trace::draw(Happening happening, const Flight& flight) {
   if (!diagram_) return;
   const bool is_at_receiver =
-      happening == Happening::kDelivered || happening == Happening::kNobodyThere;
+      happening == Happening::kDelivered || happening == Happening::kReceiverDown;
   synod::simulation::Moment moment = synod::simulation::moment_of(flight.message);
   moment.happening = happening;
   moment.node = is_at_receiver ? flight.to : flight.from;

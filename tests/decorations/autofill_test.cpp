@@ -107,7 +107,7 @@ TEST_F(AutofillTest, WaitsWhileASnapshotIsFetched) {
   EXPECT_EQ(fetched(), (Ranges{{3, 3}}));
 }
 
-TEST_F(AutofillTest, TheLeaderLearnsWhatHasConvergedAndFillsTheRest) {
+TEST_F(AutofillTest, TheLeaderLearnsWhatIsSettledAndFillsTheRest) {
   lead();
   context.table[0].applied = RoundNum(0);
   miss({{100, 100}, {102, 103}});

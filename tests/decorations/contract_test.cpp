@@ -193,12 +193,12 @@ enum class Dropped { kNothing, kAbstention, kReason, kCommit };
 template <Dropped kDropped>
 struct Wrapping : Plain {
   struct Outer : Voter {
-    CandidateVote contemplate_candidate(const Candidacy& candidacy) override {
+    CandidateVote vote_on_candidate(const Candidacy& candidacy) override {
       return kDropped == Dropped::kAbstention ? CandidateVote{}
-                                              : inner->contemplate_candidate(candidacy);
+                                              : inner->vote_on_candidate(candidacy);
     }
-    ProposalVote contemplate_proposal(const Proposal& proposal) override {
-      const ProposalVote vote = inner->contemplate_proposal(proposal);
+    ProposalVote vote_on_proposal(const Proposal& proposal) override {
+      const ProposalVote vote = inner->vote_on_proposal(proposal);
       return kDropped == Dropped::kReason ? ProposalVote{vote.yea} : vote;
     }
     void observe_commit(const Proposal& committed) override {

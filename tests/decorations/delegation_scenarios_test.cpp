@@ -16,7 +16,7 @@ using namespace std::chrono_literals;
 class PickyVoter final : public Voter {
  public:
   explicit PickyVoter(NodeId node) : number_(to_string(node)) {}
-  ProposalVote contemplate_proposal(const Proposal& proposal) override {
+  ProposalVote vote_on_proposal(const Proposal& proposal) override {
     if (proposal.entry.kind != EntryKind::kState) return {};
     if (proposal.entry.payload.text().find(number_) == std::string_view::npos) return {};
     return {false, {{"why", Payload::copy_of("not at " + number_)}}};
@@ -157,7 +157,7 @@ TEST_F(DelegationScenarioTest, ErrorsArriveAsAtTheLeaderAlsoThroughARoute) {
     EXPECT_EQ(refused.fate, Fate::kDidNotHappen);
     EXPECT_EQ(reasons(refused), "1: not at 1; ");
     const AppendError late = error_of(id, "x", {RoundNum(1), RoundNum(2)});
-    EXPECT_EQ(late.kind, AppendErrorKind::kConverged);
+    EXPECT_EQ(late.kind, AppendErrorKind::kRangeFull);
     EXPECT_EQ(late.fate, Fate::kDidNotHappen);
   }
 }

@@ -456,7 +456,7 @@ TEST_F(DelegatedReadTest, AQuorumsAnswerEndsTheDetourButServesNoLaterRead) {
 }
 
 TEST_F(DelegatedReadTest, ANodeWithoutAStateServesNoRead) {
-  context(2).view.standing = Standing::kDisoriented;
+  context(2).view.standing = Standing::kNoState;
   apply_barrier(0);
   EXPECT_FALSE(results[0].has_value());
 }

@@ -78,7 +78,7 @@ TEST_F(EnsureLeadershipTest, TheLeaderStaysIfAllDisksAreSlow) {
 // Only node 2 has a fast disk, and its voter keeps it from campaigning.
 TEST_F(EnsureLeadershipTest, ASuccessorThatCannotWinIsNamedLessAndLess) {
   struct Modest final : Voter {
-    CandidateVote contemplate_candidate(const Candidacy& candidacy) override {
+    CandidateVote vote_on_candidate(const Candidacy& candidacy) override {
       return {candidacy.coord.proposer != NodeId(2), {}};
     }
   };

@@ -24,7 +24,7 @@ MUTANTS = {
     "autofill-never-retries": (
         "autofill", "Autofill*", "pause * (1 << std::min(attempts_++, 5u))", "Duration::max()"),
     "autofill-follower-appends": (
-        "autofill", "Autofill*", "has_converged || !context.leader().is_self()", "has_converged"),
+        "autofill", "Autofill*", "is_settled_elsewhere || !context.leader().is_self()", "is_settled_elsewhere"),
     "catch-up-asks-a-busy-leader": (
         "catch_up", "CatchUpScenario.AsksNothing*", "now < busy_until_", "false"),
     "catch-up-never-forgives": (

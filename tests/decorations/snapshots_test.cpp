@@ -237,7 +237,7 @@ class SnapshotsAloneTest : public ::testing::Test {
 };
 
 TEST_F(SnapshotsAloneTest, ANodeThatCannotSaveClaimsNoTurn) {
-  context_.view.standing = Standing::kDisoriented;
+  context_.view.standing = Standing::kNoState;
   context_.pass(5s, {&snapshots_});
   context_.view.standing = Standing::kLagging;
   context_.view.snapshots.work = SnapshotWork::kFetching;

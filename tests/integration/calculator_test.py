@@ -253,7 +253,7 @@ class Members(ClusterTest):
             wait_until(lambda: not re.search("down|behind|passive|pending", leader.ask("members")), "all are up")
             self.assertRegex(leader.ask(f"member remove {leader.number}"), "^ok ")
             wait_until(lambda: "this node was removed" in leader.says(), "the old leader may stop")
-            self.assertRegex(leader.ask("member weight 4=2"), "^failed exiled.*ask a member")
+            self.assertRegex(leader.ask("member weight 4=2"), "^failed wrong-node.*ask a member")
             self.assertEqual(self.client("window 8", first=leader), (0, "window=8"))
             self.assertEqual(self.client("leader transfer 4", first=leader), (0, "leader=4"))
             leader.kill()

@@ -199,7 +199,7 @@ TEST_F(ClientTest, AsksOnlyNodesOfTheClusterThatItNames) {
 
   Client<Account> wrong(threads_.io, {.nodes = {port.address()}, .cluster = "accounts"});
   const auto told = wrong.async_append(Deposit{1}, asio::use_future).get();
-  EXPECT_EQ(kind_of_error(told.status()), AppendErrorKind::kExiled);
+  EXPECT_EQ(kind_of_error(told.status()), AppendErrorKind::kWrongNode);
   EXPECT_EQ(append_error(told.status())->fate, Fate::kDidNotHappen);
   for (const char* part : {"\"accounts\"", "\"others\"", "correct"}) {
     EXPECT_NE(told.status().message().find(part), std::string::npos) << told.status().message();

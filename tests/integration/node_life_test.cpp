@@ -198,8 +198,8 @@ TEST(Node, BeforeTheStartNothingHappens) {
   node.async_end_session(SessionId{ClusterId(), {RoundNum(1), 0}},
                          [&](absl::Status status) { end = kind_of_error(status); });
   io.run();
-  EXPECT_EQ(append, AppendErrorKind::kDisoriented);
-  EXPECT_EQ(end, AppendErrorKind::kDisoriented);
+  EXPECT_EQ(append, AppendErrorKind::kNoState);
+  EXPECT_EQ(end, AppendErrorKind::kNoState);
 }
 
 // One of three alone: whatever it is asked for waits.
@@ -235,10 +235,10 @@ TEST(Node, BeforeTheClusterIsFoundedNoReadIsAnswered) {
   });
   io.run();
   EXPECT_EQ(lonely.started, absl::OkStatus());
-  EXPECT_EQ(kind_of_error(stale), AppendErrorKind::kDisoriented) << stale;
+  EXPECT_EQ(kind_of_error(stale), AppendErrorKind::kNoState) << stale;
 }
 
-// It may soon find the cluster of the session. A client would take "exiled" for an answer.
+// It may soon find the cluster of the session. A client would take "wrong-node" for an answer.
 TEST(Node, BeforeItKnowsItsClusterANodeJudgesNoSession) {
   asio::io_context io;
   Lonely lonely(io);
@@ -255,9 +255,9 @@ TEST(Node, BeforeItKnowsItsClusterANodeJudgesNoSession) {
   });
   io.run();
   ASSERT_TRUE(repeat.has_value());
-  EXPECT_EQ(repeat->kind, AppendErrorKind::kDisoriented);
+  EXPECT_EQ(repeat->kind, AppendErrorKind::kNoState);
   EXPECT_EQ(repeat->fate, Fate::kUnknown);
-  EXPECT_EQ(end, AppendErrorKind::kDisoriented);
+  EXPECT_EQ(end, AppendErrorKind::kNoState);
 }
 
 TEST(Node, ShuttingDownEndsWhatWaits) {

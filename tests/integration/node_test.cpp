@@ -57,7 +57,7 @@ TEST(Node, ANodeThatIsNoMemberLearnsAndReadsButCannotAppend) {
   const std::optional<AppendError> refused =
       append_error(joining->async_append(Deposit{7}, asio::use_future).get().status());
   ASSERT_TRUE(refused.has_value());
-  EXPECT_EQ(refused->kind, AppendErrorKind::kExiled);
+  EXPECT_EQ(refused->kind, AppendErrorKind::kWrongNode);
   EXPECT_EQ(refused->fate, Fate::kDidNotHappen);
   EXPECT_EQ(cluster.nodes[0]->async_append(Deposit{5}, asio::use_future).get().value_or(-1), 15);
   EXPECT_EQ(joining->async_read(kLinearizable, total_of, asio::use_future).get().value_or(-1), 15);

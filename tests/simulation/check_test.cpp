@@ -363,7 +363,7 @@ TEST(CheckTest, WithoutEntriesNothingIsRight) {
 
 class NoNines final : public Voter {
  public:
-  ProposalVote contemplate_proposal(const Proposal& proposal) override {
+  ProposalVote vote_on_proposal(const Proposal& proposal) override {
     Add add;
     const bool is_own = proposal.entry.kind == EntryKind::kState;
     const bool decodes = is_own && decode_value(proposal.entry.payload.bytes(), add).empty();

@@ -226,7 +226,7 @@ class Swarm(DiagramCase):
         self.assertRegex(result["strike"], r"^strike \d+: [a-z-]+ ·")
         self.assertIn("faults", result["groups"])
         self.assertGreater(result["copies"], 10)
-        for fate in ("cut", "delivered", "lost", "nobody-there"):
+        for fate in ("cut", "delivered", "lost", "receiver-down"):
             self.assertIn(fate, result["fates"])
 
     def test_a_spare_has_a_lane_from_when_it_starts_to_when_it_is_retired(self):

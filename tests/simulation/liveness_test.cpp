@@ -41,7 +41,7 @@ TEST(LivenessTest, TheCoreIsAQuorumAndSeldomEverybody) {
 
 class Abstaining final : public Voter {
  public:
-  CandidateVote contemplate_candidate(const Candidacy& /*candidacy*/) override {
+  CandidateVote vote_on_candidate(const Candidacy& /*candidacy*/) override {
     return {false, {}};
   }
 };

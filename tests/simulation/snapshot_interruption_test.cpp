@@ -124,7 +124,7 @@ TEST(SnapshotOfTheSameRound, TheFetchedOneIsInstalledOnceItIsSaved) {
   node.take_snapshot();
   cluster.run(milliseconds(1));
   node.eject();
-  const auto has_state = [&] { return node.view().standing != Standing::kDisoriented; };
+  const auto has_state = [&] { return node.view().standing != Standing::kNoState; };
   const auto is_saving = [&] {
     return std::ranges::any_of(node.disk().names(),
                                [](const auto& name) { return name.ends_with(".new"); });

@@ -43,7 +43,7 @@ TEST(TimelineTest, TellsOfEverythingThatHappens) {
   ASSERT_TRUE(looked.report.ok()) << looked.report.text();
   for (const Happening each :
        {Happening::kSent,          Happening::kDelivered,   Happening::kLost,
-        Happening::kCut,           Happening::kDuplicated,  Happening::kNobodyThere,
+        Happening::kCut,           Happening::kDuplicated,  Happening::kReceiverDown,
         Happening::kStarts,        Happening::kCrashes,     Happening::kWiped,
         Happening::kPauses,        Happening::kResumes,     Happening::kStanding,
         Happening::kParticipation, Happening::kMandate,     Happening::kWriting,
@@ -156,7 +156,7 @@ TEST(TimelineTest, EveryHappeningHasANameOfItsOwn) {
   }
   EXPECT_EQ(names.size(), static_cast<std::size_t>(Happening::kViolation) + 1);
   EXPECT_EQ(to_string(Happening::kViolation), "violation");
-  EXPECT_EQ(to_string(Happening::kNobodyThere), "nobody-there");
+  EXPECT_EQ(to_string(Happening::kReceiverDown), "receiver-down");
   EXPECT_EQ(to_string(Happening::kReadFailed), "read-failed");
 }
 

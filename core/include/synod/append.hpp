@@ -20,7 +20,7 @@ namespace synod {
 enum class Importance : std::uint8_t {
   kGainLeadership,      // Takes the lead, unless delegation forwards the entry.
   kMaintainLeadership,  // Proposes only while this node leads; otherwise fails with kLost at once.
-  kMaintainPeery,       // The same, but first asks the other nodes what they know of the round.
+  kMaintainOrFetch,       // The same, but if it fails, the node also asks a peer for new entries.
 };
 
 // Rounds first..last, both included.
@@ -34,17 +34,17 @@ struct RoundRange {
 
 enum class AppendErrorKind : std::uint8_t {
   kClosed,          // The entry was closed before it took effect.
-  kConverged,       // Every round of the range is settled.
+  kRangeFull,       // Every round of the range is settled.
   kDeadline,        // The deadline passed.
   kDecoration,      // A decoration refused.
-  kDisoriented,     // The node has no state.
-  kExiled,          // The node is not a member of the round's cluster, or may not propose.
+  kNoState,     // The node has no state.
+  kWrongNode,          // The node is not a member, may not propose, or is in another cluster.
   kInvalid,         // The entry cannot be read or written, or the options make no sense.
   kLost,            // The node does not lead: another node does, or the campaign failed.
   kNoQuorum,        // Too few members answered, or too many abstained or rejected.
   kOverloaded,      // A queue is full (Limits::queue_…_max), or there are too many sessions.
   kPassive,         // The node does not vote: its status says why.
-  kRailroaded,      // The round settled with another entry.
+  kRoundTaken,      // The round settled with another entry.
   kShutDown,        // The node has stopped, perhaps because its disk failed.
   kSessionEnded,    // The session ended, or the cluster dropped its record of the process.
   kReleased,        // The client had said that it no longer asks for this entry.

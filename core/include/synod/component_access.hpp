@@ -25,7 +25,7 @@ void read_component(DecorationContext* context, Then then) {
   request.done = [context, then = std::move(then)](const absl::Status& ready) mutable {
     if (!ready.ok()) return then(Result(ready));
     if (const C* const component = context->component<C>()) return then(Result(component));
-    if (context->replica().standing == Standing::kDisoriented) {
+    if (context->replica().standing == Standing::kNoState) {
       return then(Result(absl::UnavailableError("the node has no state: ask another node")));
     }
     then(Result(absl::FailedPreconditionError("the state lacks a member of the type " +

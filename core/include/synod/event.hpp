@@ -22,7 +22,7 @@ namespace synod {
 
 // The node's own state, as it sees itself.
 enum class Standing : std::uint8_t {
-  kDisoriented,  // No state: fetches a snapshot.
+  kNoState,  // No state: fetches a snapshot.
   kLagging,      // Knows of settled rounds that it has not applied, or of none yet.
   kFollowing,
   kLeading,      // Holds a mandate, and knows of no higher one.

@@ -59,7 +59,7 @@ struct SnapshotStatus {
 struct ReplicaStatus {
   NodeId id;
   Incarnation incarnation;
-  Standing standing = Standing::kDisoriented;
+  Standing standing = Standing::kNoState;
   Participation participation = Participation::kPassive;
   PassiveReason passive_reason = PassiveReason::kGenesis;
   std::string participation_detail;

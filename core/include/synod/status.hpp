@@ -12,10 +12,10 @@
 namespace synod {
 
 // The error travels as the status's payload.
-//   kLost kRailroaded kClosed                   -> kAborted
+//   kLost kRoundTaken kClosed                   -> kAborted
 //   kNoQuorum kPassive kOverloaded kStorage     -> kUnavailable
-//   kConverged                                  -> kOutOfRange
-//   kDisoriented kExiled                        -> kFailedPrecondition
+//   kRangeFull                                  -> kOutOfRange
+//   kNoState kWrongNode                         -> kFailedPrecondition
 //   kUnacceptable                               -> kPermissionDenied
 //   kShutDown                                   -> kCancelled
 //   kDeadline                                   -> kDeadlineExceeded

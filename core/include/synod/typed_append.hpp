@@ -152,7 +152,7 @@ absl::StatusOr<ReadValue<Function, S>> read_state(const StateAdapter<S>& adapter
                                                   absl::Status ready, Function& function) {
   using Result = absl::StatusOr<ReadValue<Function, S>>;
   if (ready.ok() && adapter.state() == nullptr) {
-    ready = to_status({.kind = AppendErrorKind::kDisoriented,
+    ready = to_status({.kind = AppendErrorKind::kNoState,
                        .fate = Fate::kDidNotHappen,
                        .detail = "the node has no state"});
   }

@@ -84,11 +84,11 @@ class TypedVoter : public Voter {
   }
 
   // --- Voter ---
-  CandidateVote contemplate_candidate(const Candidacy& candidacy) final {
+  CandidateVote vote_on_candidate(const Candidacy& candidacy) final {
     const CandidateAnswer answer = consider_candidate(candidacy);
     return {answer.is_yes(), sections_of(answer)};
   }
-  ProposalVote contemplate_proposal(const Proposal& proposal) final {
+  ProposalVote vote_on_proposal(const Proposal& proposal) final {
     const ProposalAnswer answer = consider_proposal(proposal);
     return {answer.is_yes(), sections_of(answer)};
   }

@@ -59,8 +59,8 @@ struct ProposalVote {
 class Voter {
  public:
   virtual ~Voter() = default;
-  virtual CandidateVote contemplate_candidate(const Candidacy& /*candidacy*/) { return {}; }
-  virtual ProposalVote contemplate_proposal(const Proposal& /*proposal*/) { return {}; }
+  virtual CandidateVote vote_on_candidate(const Candidacy& /*candidacy*/) { return {}; }
+  virtual ProposalVote vote_on_proposal(const Proposal& /*proposal*/) { return {}; }
   // Every commit of a round that was not applied yet, in no particular order.
   virtual void observe_commit(const Proposal& /*committed*/) {}
 };

@@ -217,7 +217,7 @@ inline constexpr Mutant kMutants[] = {
      "a founder proposes a genesis map of its own over one that was accepted"},
     {"admitted-inside-window", "H1", "a new memory counts from the next round on"},
     {"votes-before-caught-up", "H1", "a new memory votes before it holds what came before"},
-    {"nobody-vouches", "I16", "a memory that only the leader does not hear is never let in"},
+    {"no-member-vouches", "I16", "a memory that only the leader does not hear is never let in"},
     // --- Unusual ways to use a cluster.
     {"turn-has-one-sender", "I6", "all messages of a turn count as the first one's sender's",
      "--faults crowded-turns --exactly --nodes 5"},

@@ -176,7 +176,7 @@ void NodeHost::Core::deliver() {
 // Requires: it does not take requests.
 AppendError NodeHost::Core::why_not_running() const {
   const bool is_new = phase_ == Phase::kNew;
-  return {.kind = is_new ? AppendErrorKind::kDisoriented : AppendErrorKind::kShutDown,
+  return {.kind = is_new ? AppendErrorKind::kNoState : AppendErrorKind::kShutDown,
           .fate = Fate::kDidNotHappen,
           .detail = is_new ? "the node has not been started" : ""};
 }
@@ -347,7 +347,7 @@ void NodeHost::Core::read(ReadOptions options, absl::AnyInvocable<void(absl::Sta
     const bool is_empty =
         view.applied == RoundNum(0) && view.participation == Participation::kPassive;
     if (!is_empty) return done(absl::OkStatus());
-    return done(to_status({.kind = AppendErrorKind::kDisoriented,
+    return done(to_status({.kind = AppendErrorKind::kNoState,
                            .fate = Fate::kDidNotHappen,
                            .detail = "the node has lost its state and not learned it again yet"}));
   }

@@ -8,7 +8,7 @@
 namespace synod {
 
 AppendError knows_no_cluster() {
-  return {.kind = AppendErrorKind::kDisoriented,
+  return {.kind = AppendErrorKind::kNoState,
           .fate = Fate::kDidNotHappen,
           .detail = "the node does not know its cluster yet"};
 }
@@ -38,16 +38,16 @@ void Sessions::open(SessionOptions options, Timestamp deadline,
 std::optional<AppendError> Sessions::not_ours(const SessionId& session) const {
   const ClusterId founded = runner_.view().cluster_id;
   if (founded == ClusterId()) return knows_no_cluster();
-  const auto exiled = [](std::string why) {
+  const auto wrong_node = [](std::string why) {
     return AppendError{
-        .kind = AppendErrorKind::kExiled, .fate = Fate::kDidNotHappen, .detail = std::move(why)};
+        .kind = AppendErrorKind::kWrongNode, .fate = Fate::kDidNotHappen, .detail = std::move(why)};
   };
   if (session.cluster != founded) {
-    return exiled("session " + to_string(session) + " belongs to another cluster; this node's is " +
+    return wrong_node("session " + to_string(session) + " belongs to another cluster; this node's is " +
                   to_string(founded));
   }
   if (session.is_nil() || runner_.is_process(session.origin)) {
-    return exiled(to_string(session) + " is not a session id: open a session first");
+    return wrong_node(to_string(session) + " is not a session id: open a session first");
   }
   return std::nullopt;
 }

@@ -15,7 +15,7 @@ constexpr const char* kPayloadName = "synod/append_error";
 absl::StatusCode code_of(AppendErrorKind kind) {
   switch (kind) {
     case AppendErrorKind::kLost:
-    case AppendErrorKind::kRailroaded:
+    case AppendErrorKind::kRoundTaken:
     case AppendErrorKind::kClosed:
       return absl::StatusCode::kAborted;
     case AppendErrorKind::kNoQuorum:
@@ -23,10 +23,10 @@ absl::StatusCode code_of(AppendErrorKind kind) {
     case AppendErrorKind::kOverloaded:
     case AppendErrorKind::kStorage:
       return absl::StatusCode::kUnavailable;
-    case AppendErrorKind::kConverged:
+    case AppendErrorKind::kRangeFull:
       return absl::StatusCode::kOutOfRange;
-    case AppendErrorKind::kDisoriented:
-    case AppendErrorKind::kExiled:
+    case AppendErrorKind::kNoState:
+    case AppendErrorKind::kWrongNode:
     case AppendErrorKind::kDecoration:
     case AppendErrorKind::kSessionEnded:
     case AppendErrorKind::kReleased:

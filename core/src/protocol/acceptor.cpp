@@ -100,7 +100,7 @@ Acceptor::PrepareAnswer Acceptor::prepare(const Prepare& prepare) {
 
   CandidateVote vote;
   try {
-    vote = voter_.contemplate_candidate({prepare.round, prepare.coord, shared_.now});
+    vote = voter_.vote_on_candidate({prepare.round, prepare.coord, shared_.now});
   } catch (...) {
     vote = {false, {}};
   }
@@ -218,7 +218,7 @@ bool Acceptor::accept_one(const CoordNum& coord, RoundNum round, const Entry& en
 
 ProposalVote Acceptor::ask_voter(RoundNum round, const CoordNum& coord, const Entry& entry) {
   try {
-    ProposalVote vote = voter_.contemplate_proposal({round, coord, entry, shared_.now});
+    ProposalVote vote = voter_.vote_on_proposal({round, coord, entry, shared_.now});
     trim(vote.sections, shared_.options.limits.vote_bytes_max);
     return vote;
   } catch (...) {

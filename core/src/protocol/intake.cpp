@@ -10,7 +10,7 @@ void Intake::take(Append&& append, Standing standing, const std::string& ejected
   const EntryId id = append.entry.id;
   if (shared_.is_shut_down) return fail(id, AppendErrorKind::kShutDown, ejected);
   if (const auto kind = refusal(append, standing)) {
-    if (append.importance == Importance::kMaintainPeery) ask_a_peer();
+    if (append.importance == Importance::kMaintainOrFetch) ask_a_peer();
     return fail(id, *kind, ejected);
   }
   if (!proposer_.enqueue(std::move(append))) fail(id, AppendErrorKind::kOverloaded, ejected);
@@ -25,11 +25,11 @@ std::optional<AppendErrorKind> Intake::refusal(const Append& append, Standing st
     // A node that lacks entries may be a member without knowing it.
     const bool is_outsider =
         standing != Standing::kLagging && !electorates_.welcomes(shared_.options.id);
-    return is_outsider ? AppendErrorKind::kExiled : AppendErrorKind::kPassive;
+    return is_outsider ? AppendErrorKind::kWrongNode : AppendErrorKind::kPassive;
   }
-  if (!learner_.has_state()) return AppendErrorKind::kDisoriented;
-  if (!participant_.may_campaign()) return AppendErrorKind::kExiled;
-  if (append.rounds.last <= learner_.applied()) return AppendErrorKind::kConverged;
+  if (!learner_.has_state()) return AppendErrorKind::kNoState;
+  if (!participant_.may_campaign()) return AppendErrorKind::kWrongNode;
+  if (append.rounds.last <= learner_.applied()) return AppendErrorKind::kRangeFull;
   const bool only_leading = append.importance != Importance::kGainLeadership;
   if (only_leading && !proposer_.leads()) return AppendErrorKind::kLost;
   return std::nullopt;
@@ -47,7 +47,7 @@ void Intake::ask_a_peer() {
 void Intake::fail(const EntryId& id, AppendErrorKind kind, const std::string& ejected) {
   AppendError error{.kind = kind, .fate = Fate::kDidNotHappen};
   if (kind == AppendErrorKind::kPassive) error.detail = participant_.detail();
-  if (kind == AppendErrorKind::kDisoriented) error.detail = ejected;
+  if (kind == AppendErrorKind::kNoState) error.detail = ejected;
   if (kind == AppendErrorKind::kTooLarge) {
     error.detail = "the entry is longer than Limits::entry_bytes_max, " +
                    std::to_string(shared_.options.limits.entry_bytes_max) + " bytes";

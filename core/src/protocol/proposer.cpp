@@ -166,7 +166,7 @@ std::optional<Append> Proposer::next_append(RoundNum round) {
     if (append.deadline <= shared_.now) {
       fail(append, AppendErrorKind::kDeadline, Fate::kDidNotHappen);
     } else if (append.rounds.last < round && !SYNOD_MUTANT("reservation-never-ends")) {
-      fail(append, AppendErrorKind::kConverged, Fate::kDidNotHappen);
+      fail(append, AppendErrorKind::kRangeFull, Fate::kDidNotHappen);
     } else {
       allowance_.spend(Learner::cost(append.entry), shared_.now);
       return append;
@@ -426,7 +426,7 @@ void Proposer::settled(const PlacedEntry& placed) {
   const auto is_another_attempt = [slot](const Entry& entry) { return entry.id == slot->entry.id; };
   const Fate fate = holds(is_another_attempt, placed.round) ? Fate::kUnknown : Fate::kDidNotHappen;
   shared_.outbox.event(
-      AppendFailed{slot->entry.id, {.kind = AppendErrorKind::kRailroaded, .fate = fate}});
+      AppendFailed{slot->entry.id, {.kind = AppendErrorKind::kRoundTaken, .fate = fate}});
 }
 
 void Proposer::forget_applied() { flight_.drop_below(learner_.applied().next()); }

@@ -60,7 +60,7 @@ Readmission::Candidate& Readmission::candidate_of(NodeId node) {
 }
 
 void Readmission::vouch(NodeId leader) {
-  if (SYNOD_MUTANT("nobody-vouches")) return;
+  if (SYNOD_MUTANT("no-member-vouches")) return;
   std::erase_if(candidates_, [&](const Candidate& candidate) {
     if (!candidate.answered || shared_.now < candidate.vouch_at) return false;
     if (!electorates_.has_member(candidate.node)) return false;

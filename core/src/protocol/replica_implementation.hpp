@@ -247,7 +247,7 @@ class Replica::Implementation {
   Witness witness_{shared_.options.limits, electorates_};
 
   // Standing.
-  Standing standing_ = Standing::kDisoriented;
+  Standing standing_ = Standing::kNoState;
   std::string ejected_;  // Why the node has no state; empty if it has one, or never had.
 
   // For check_invariants(): what may never fall.

@@ -59,8 +59,8 @@ void Replica::Implementation::apply_ready() {
 
 void Replica::Implementation::eject(const std::string& reason) {
   if (!learner_.has_state()) return;
-  resign({}, AppendErrorKind::kDisoriented);
-  const AppendError error{.kind = AppendErrorKind::kDisoriented, .fate = Fate::kDidNotHappen};
+  resign({}, AppendErrorKind::kNoState);
+  const AppendError error{.kind = AppendErrorKind::kNoState, .fate = Fate::kDidNotHappen};
   proposer_.fail_queue(error);
   reads_.fail_all(error);
   election_.stop();

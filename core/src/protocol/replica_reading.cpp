@@ -26,7 +26,7 @@ void Replica::Implementation::on(const Read& read) {
   if (shared_.is_shut_down) {
     error.kind = AppendErrorKind::kShutDown;
   } else if (!learner_.has_state() && !snapshots_.is_loading()) {
-    error.kind = AppendErrorKind::kDisoriented;
+    error.kind = AppendErrorKind::kNoState;
     error.detail = ejected_;
   } else if (read.only_by_lease && read.lease <= Duration::zero()) {
     error = has_no_leases();

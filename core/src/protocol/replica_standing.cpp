@@ -96,7 +96,7 @@ void Replica::Implementation::update_participation() {
 // --- Standing.
 
 Standing Replica::Implementation::standing() const {
-  if (!learner_.has_state()) return Standing::kDisoriented;
+  if (!learner_.has_state()) return Standing::kNoState;
   const bool renews = proposer_.leads() && election_.is_running();
   const CoordNum own = renews ? election_.coord() : proposer_.coord();
   if (proposer_.leads() && acceptor_.promised() <= own) return Standing::kLeading;

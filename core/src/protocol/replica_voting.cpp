@@ -298,7 +298,7 @@ void Replica::Implementation::resign(const CoordNum& to, AppendErrorKind kind) {
 }
 
 void Replica::Implementation::propose() {
-  if (proposer_.leads() && !participant_.may_campaign()) resign({}, AppendErrorKind::kExiled);
+  if (proposer_.leads() && !participant_.may_campaign()) resign({}, AppendErrorKind::kWrongNode);
   if (!proposer_.leads()) return;
   if (settle_requests_.is_open()) proposer_.settle_up_to(settle_requests_.round());
   // A change of members or memories binds once the rounds before it are settled.

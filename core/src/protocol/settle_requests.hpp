@@ -1,4 +1,4 @@
-// Open rounds that somebody waits for although no client appends (H23, H28).
+// Open rounds that a node waits for although no client appends (H23, H28).
 #pragma once
 
 #include <synod/leader.hpp>

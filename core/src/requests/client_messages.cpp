@@ -32,14 +32,14 @@ std::optional<AppendError> misdirected(const Request& request, const std::string
   // Another node may have a copy.
   const auto* const append = std::get_if<AppendMessage>(&request.what);
   AppendError error{
-      .kind = AppendErrorKind::kExiled,
+      .kind = AppendErrorKind::kWrongNode,
       .fate = append != nullptr ? append->entry.fate_if_refused() : Fate::kDidNotHappen};
   if (other_name) {
     error.detail = "the client asks for cluster \"" + request.name +
                    "\", but this node belongs to cluster \"" + name +
                    "\": correct the name or the addresses that the client was given";
   } else if (founded == ClusterId()) {
-    error.kind = AppendErrorKind::kDisoriented;
+    error.kind = AppendErrorKind::kNoState;
     error.detail = "the node does not know its cluster yet";
   } else {
     error.detail = "the client uses cluster " + to_string(request.cluster) +

@@ -28,8 +28,8 @@ const absl::Status kLeftBehind =
 bool is_the_nodes_fault(AppendErrorKind kind) {
   switch (kind) {
     case AppendErrorKind::kDeadline:
-    case AppendErrorKind::kDisoriented:
-    case AppendErrorKind::kExiled:
+    case AppendErrorKind::kNoState:
+    case AppendErrorKind::kWrongNode:
     case AppendErrorKind::kLost:
     case AppendErrorKind::kNoQuorum:
     case AppendErrorKind::kPassive:
@@ -104,7 +104,7 @@ ClientRequests::Operation& ClientRequests::begin(Timestamp now, decltype(Request
 }
 
 void ClientRequests::close(Timestamp now, Closed done) {
-  // Where somebody waits for it, a second node may be asked.
+  // If a caller waits for it, a second node may be asked.
   const Duration patience = doubled(options_.patience, done != nullptr ? 1 : 0);
   if (!std::exchange(closed_, true)) close_by_ = now.after(patience);
   if (done) closers_.push_back(std::move(done));
@@ -203,7 +203,7 @@ void ClientRequests::on(Timestamp now, Answer answer) {
   Operation& operation = found->second;
   if (answer.error.has_value()) return failed(now, operation, *std::move(answer.error));
   if (cluster_ == ClusterId()) cluster_ = answer.cluster;
-  exiled_ = 0;
+  wrong_nodes_ = 0;
   overloaded_since_.reset();
   const auto* const append = std::get_if<AppendMessage>(&operation.request.what);
   if (append != nullptr && append->entry.session == session_) {
@@ -225,11 +225,11 @@ bool ClientRequests::stays_overloaded(Timestamp now, AppendErrorKind kind) {
 }
 
 void ClientRequests::failed(Timestamp now, Operation& operation, AppendError error) {
-  if (error.kind == AppendErrorKind::kExiled && !std::exchange(is_exiled_, true)) ++exiled_;
+  if (error.kind == AppendErrorKind::kWrongNode && !std::exchange(is_wrong_node_, true)) ++wrong_nodes_;
   // All nodes belong to another cluster, and none of them will ever tell. One address may lead to
   // several nodes, so this takes a while.
   const bool is_misled =
-      error.kind == AppendErrorKind::kExiled && exiled_ >= options_.nodes.size() &&
+      error.kind == AppendErrorKind::kWrongNode && wrong_nodes_ >= options_.nodes.size() &&
       now >= (operation.until_certain ? operation.deadline
                                       : operation.began.after(options_.patience));
   const auto* const append = std::get_if<AppendMessage>(&operation.request.what);
@@ -278,7 +278,7 @@ void ClientRequests::left_node(const std::string& why) {
   overloaded_since_.reset();
   trouble_ = why;
   // One that did not answer may still belong to the client's cluster. The next request asks all.
-  if (!std::exchange(is_exiled_, false) || idle()) exiled_ = 0;
+  if (!std::exchange(is_wrong_node_, false) || idle()) wrong_nodes_ = 0;
   ready_.clear();
   unnamed_.clear();
   sent_ = 0;

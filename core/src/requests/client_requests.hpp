@@ -111,8 +111,8 @@ class ClientRequests {
   std::string trouble_;  // Why the last node was left.
 
   ClusterId cluster_;       // Of the options, or the one that answered first; 0: none did.
-  std::size_t exiled_ = 0;  // The last so many nodes were of another one, one after the other.
-  bool is_exiled_ = false;  // So is the node that is asked now.
+  std::size_t wrong_nodes_ = 0;  // The last so many nodes were of another one, one after the other.
+  bool is_wrong_node_ = false;  // So is the node that is asked now.
   std::uint64_t nonce_;  // Finds the session, as long as it is open.
   Origin origin_;
   SessionId session_;  // Nil: none was opened.

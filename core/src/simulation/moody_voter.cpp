@@ -13,19 +13,19 @@ void MoodyVoter::maybe_throw() {
   throw 7;  // Users throw anything.
 }
 
-CandidateVote MoodyVoter::contemplate_candidate(const Candidacy& candidacy) {
+CandidateVote MoodyVoter::vote_on_candidate(const Candidacy& candidacy) {
   maybe_throw();
-  if (!moods_.prng.chance(moods_.abstain)) return voter_->contemplate_candidate(candidacy);
+  if (!moods_.prng.chance(moods_.abstain)) return voter_->vote_on_candidate(candidacy);
   ++moods_.abstentions;
   return {false, {{"mood", Payload::copy_of("abstains")}}};
 }
 
-ProposalVote MoodyVoter::contemplate_proposal(const Proposal& proposal) {
+ProposalVote MoodyVoter::vote_on_proposal(const Proposal& proposal) {
   maybe_throw();
   const std::uint64_t entry = hash_of(proposal.entry.id);
   if (moods_.prng.chance(moods_.stubborn)) moods_.disliked.insert(entry);
   if (moods_.disliked.contains(entry)) return {false, {{"mood", Payload::copy_of("never")}}};
-  if (!moods_.prng.chance(moods_.nay)) return voter_->contemplate_proposal(proposal);
+  if (!moods_.prng.chance(moods_.nay)) return voter_->vote_on_proposal(proposal);
   ++moods_.nays;
   return {false, {{"mood", Payload::copy_of("nay")}}};
 }

@@ -32,8 +32,8 @@ class MoodyVoter final : public Voter {
   MoodyVoter(std::unique_ptr<Voter> voter, Moods& moods)
       : voter_(std::move(voter)), moods_(moods) {}
 
-  CandidateVote contemplate_candidate(const Candidacy& candidacy) override;
-  ProposalVote contemplate_proposal(const Proposal& proposal) override;
+  CandidateVote vote_on_candidate(const Candidacy& candidacy) override;
+  ProposalVote vote_on_proposal(const Proposal& proposal) override;
   void observe_commit(const Proposal& committed) override;
 
  private:

@@ -288,8 +288,8 @@ void SimulatedNetwork::deliver(const Passage& passage) {
   const Frame& frame = passage.frame;
   Endpoint* endpoint = port(passage.to).endpoint;
   if (endpoint == nullptr) {
-    ++stats_.nobody_there;
-    return tell(Happening::kNobodyThere, passage);
+    ++stats_.receiver_down;
+    return tell(Happening::kReceiverDown, passage);
   }
   auto decoded = decode_frame(frame, *frame, limits_);
   if (!decoded.ok() || !endpoint->admits(passage.from, decoded->first)) {

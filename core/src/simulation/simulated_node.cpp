@@ -296,7 +296,7 @@ void SimulatedNode::check_space() {
   // A write that found no space may have left some of its bytes.
   if (now.passive_reason == PassiveReason::kStorage) return;
   std::string waste = life_->space->check_files();
-  if (now.snapshots.work == SnapshotWork::kNone && now.standing != Standing::kDisoriented &&
+  if (now.snapshots.work == SnapshotWork::kNone && now.standing != Standing::kNoState &&
       !paused() && !life_->shuts_down && !life_->snapshot_failed && stopped_.ok()) {
     waste += life_->space->check_log(world_.options.snapshot_every_bytes);
   }

@@ -94,7 +94,7 @@ class SimulatedNode {
   [[nodiscard]] bool ready() const;
   [[nodiscard]] bool shuts_down() const { return life_ != nullptr && life_->shuts_down; }
   [[nodiscard]] bool has_state() const {
-    return ready() && view().standing != Standing::kDisoriented;
+    return ready() && view().standing != Standing::kNoState;
   }
   // Stopped by itself, with this reason; Ok where it did not.
   [[nodiscard]] const absl::Status& stopped() const { return stopped_; }

@@ -130,7 +130,7 @@ void Simulation::tell_timeline() {
                                    NodeId to, const Message* message) {
     Moment moment = message != nullptr ? moment_of(*message) : Moment{};
     const bool arrives = happening == Happening::kDelivered ||
-                         happening == Happening::kNobodyThere || happening == Happening::kRefused;
+                         happening == Happening::kReceiverDown || happening == Happening::kRefused;
     moment.happening = happening;
     moment.number = number;
     moment.node = arrives ? to : from;

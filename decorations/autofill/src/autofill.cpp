@@ -38,7 +38,7 @@ void Autofill::on_deadline(DecorationContext& context) {
   // Entries are of no use to a node without a state, or to one that is about to replace it.
   const ReplicaView view = context.replica();
   const SnapshotWork work = view.snapshots.work;
-  if (view.standing == Standing::kDisoriented || work == SnapshotWork::kFetching ||
+  if (view.standing == Standing::kNoState || work == SnapshotWork::kFetching ||
       work == SnapshotWork::kLoading) {
     return;
   }
@@ -63,8 +63,8 @@ void Autofill::choose_batch(Timestamp now) {
 void Autofill::close(DecorationContext& context, const std::vector<PeerStatus>& peers,
                      RoundRange rounds) {
   const PeerStatus* const peer = choose_peer(peers, rounds.first);
-  const bool has_converged = peer != nullptr && peer->applied >= rounds.first;
-  if (has_converged || !context.leader().is_self()) {
+  const bool is_settled_elsewhere = peer != nullptr && peer->applied >= rounds.first;
+  if (is_settled_elsewhere || !context.leader().is_self()) {
     if (peer != nullptr) context.fetch({peer->id, rounds.first, rounds.last});
     return;
   }

@@ -119,7 +119,7 @@ void CatchUp::on_deadline(DecorationContext& context) {
   const ReplicaView view = context.replica();
   due_ = Timestamp::max();
   // Entries are of no use to a node without a state, or to one that is about to replace it.
-  if (view.standing == Standing::kDisoriented || view.snapshots.work == SnapshotWork::kFetching) {
+  if (view.standing == Standing::kNoState || view.snapshots.work == SnapshotWork::kFetching) {
     return ranges_.clear();
   }
   const std::vector<RoundRange> missing = missing_rounds(gaps_, view.applied);

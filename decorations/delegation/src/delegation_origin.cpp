@@ -14,8 +14,8 @@ AppendError seen_from_here(const AppendError& error) {
     case AppendErrorKind::kShutDown:
     case AppendErrorKind::kStorage:
     case AppendErrorKind::kPassive:
-    case AppendErrorKind::kDisoriented:
-    case AppendErrorKind::kExiled:
+    case AppendErrorKind::kNoState:
+    case AppendErrorKind::kWrongNode:
     case AppendErrorKind::kDeadline:
       seen.kind = AppendErrorKind::kLost;
       seen.detail = "the leader could not append it: " + reason_of(error);

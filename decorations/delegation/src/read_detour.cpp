@@ -109,7 +109,7 @@ void ReadDetour::settle_barrier(const ReplicaView& view) {
   if (!barrier_.has_value() || !barrier_->is_applied) return;
   const Ticket last = barrier_->last;
   barrier_.reset();
-  if (view.standing != Standing::kDisoriented) end_up_to(last, absl::OkStatus());
+  if (view.standing != Standing::kNoState) end_up_to(last, absl::OkStatus());
 }
 
 // The replica ends the reads that it knows, with a better reason.

@@ -122,7 +122,7 @@ absl::StatusOr<std::string> list_members(const DecorationContext* context,
                                          const membership::Readiness* readiness) {
   if (context == nullptr) return absl::UnavailableError("the node is not running");
   const ReplicaView view = context->replica();
-  if (view.cluster == nullptr || view.standing == Standing::kDisoriented) {
+  if (view.cluster == nullptr || view.standing == Standing::kNoState) {
     return absl::UnavailableError("the node has no state yet: ask another node");
   }
   const Roster roster = membership::roster_of(*context);

@@ -93,7 +93,7 @@ absl::Status MemberControl::check(const Roster& before, const Roster& after, boo
   // Members tell only each other whom they reach.
   if (const ReplicaView self = context_->replica(); self.cluster->find(self.id) == nullptr) {
     return to_status(
-        {.kind = AppendErrorKind::kExiled, .fate = Fate::kDidNotHappen, .detail = "ask a member"});
+        {.kind = AppendErrorKind::kWrongNode, .fate = Fate::kDidNotHappen, .detail = "ask a member"});
   }
   const std::string risk = readiness_->why_not_ready(after.cluster);
   if (risk.empty()) return absl::OkStatus();
@@ -136,7 +136,7 @@ void MemberControl::on_deadline(DecorationContext& context) {
   const Membership* const state = context.component<Membership>();
   if (state == nullptr) {
     for (Waiter& waiter : std::exchange(waiters_, {})) waiter.done(cannot_follow_change());
-    if (context.replica().standing == Standing::kDisoriented) look_at_ = readiness_->tell_members();
+    if (context.replica().standing == Standing::kNoState) look_at_ = readiness_->tell_members();
     return;
   }
   if (!waiters_.empty()) look_at_waiters(membership::roster_of(context));

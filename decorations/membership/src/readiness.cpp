@@ -50,7 +50,7 @@ Timestamp Readiness::tell_members() {
   if (now < tell_at_) return tell_at_;
   const ReplicaView view = context_.replica();
   if (view.cluster == nullptr) return Timestamp::max();
-  Report report{.has_state = view.standing != Standing::kDisoriented};
+  Report report{.has_state = view.standing != Standing::kNoState};
   const bool votes = is_voter(*view.cluster, view.id);
   const bool is_learner =
       report.has_state && !votes && roster_of(context_).cluster.find(view.id) != nullptr;

@@ -115,7 +115,7 @@ bool Snapshots::wait_for_turn(DecorationContext& context) {
     saving_since_ = now;
     return true;
   }
-  if (view.snapshots.work != SnapshotWork::kNone || view.standing == Standing::kDisoriented) {
+  if (view.snapshots.work != SnapshotWork::kNone || view.standing == Standing::kNoState) {
     waiting_since_.reset();
     return false;
   }

@@ -195,9 +195,9 @@ class Diagram(Case):
                 and found[1] != found[3]]
         self.assertEqual([(str(node), text, str(peer)) for what, node, peer, _, text in moments
                           if what == "delivered"], told)
-        ends = [each for each in moments if each[0] in ("delivered", "lost", "cut", "nobody-there")]
+        ends = [each for each in moments if each[0] in ("delivered", "lost", "cut", "receiver-down")]
         self.assertCountEqual([each[3] for each in ends], [each[3] for each in moments if each[0] == "sent"])
-        self.assertLessEqual({"lost", "cut", "nobody-there", "crashes", "starts", "promised", "accepted",
+        self.assertLessEqual({"lost", "cut", "receiver-down", "crashes", "starts", "promised", "accepted",
                               "chosen", "applied", "narration"}, {each[0] for each in moments})
         self.assertNotIn("</script><b>", (self.folder / "run.html").read_text())
 

@@ -6,11 +6,11 @@
 
 namespace synod::traces {
 
-CandidateVote ScriptedVoter::contemplate_candidate(const Candidacy&) {
+CandidateVote ScriptedVoter::vote_on_candidate(const Candidacy&) {
   return {.yea = opinion != Opinion::kAbstain};
 }
 
-ProposalVote ScriptedVoter::contemplate_proposal(const Proposal&) {
+ProposalVote ScriptedVoter::vote_on_proposal(const Proposal&) {
   return {.yea = opinion != Opinion::kNay};
 }
 

@@ -22,8 +22,8 @@ enum class Opinion { kYes, kNay, kAbstain };
 
 class ScriptedVoter final : public Voter {
  public:
-  CandidateVote contemplate_candidate(const Candidacy&) override;
-  ProposalVote contemplate_proposal(const Proposal&) override;
+  CandidateVote vote_on_candidate(const Candidacy&) override;
+  ProposalVote vote_on_proposal(const Proposal&) override;
   Opinion opinion = Opinion::kYes;
 };
 

@@ -244,7 +244,7 @@ void Commands::append(const Words& words, Actor& actor) {
     return std::find(words.begin() + 3, words.end(), word) != words.end();
   };
   if (says("maintain")) append.importance = Importance::kMaintainLeadership;
-  if (says("peery")) append.importance = Importance::kMaintainPeery;
+  if (says("or-fetch")) append.importance = Importance::kMaintainOrFetch;
   stage_->tell(simulation::Happening::kAppendAsked, actor.id(), "asked to append " + words.at(2));
   stage_->append(actor, std::move(append));
 }

@@ -76,7 +76,7 @@ void Stage::tell(Happening happening, NodeId node, const std::string& text) {
 void Stage::tell(Happening happening, const InFlight& message) {
   if (!timeline_ || (!chatty_ && is_beat(message.message))) return;
   Moment moment = simulation::moment_of(message.message);
-  const bool arrives = happening == Happening::kDelivered || happening == Happening::kNobodyThere;
+  const bool arrives = happening == Happening::kDelivered || happening == Happening::kReceiverDown;
   moment.happening = happening;
   moment.number = message.number;
   moment.node = arrives ? message.to : message.from;
@@ -226,7 +226,7 @@ void Stage::deliver_one(std::list<InFlight>::iterator message) {
   InFlight arrived = std::move(*message);
   in_flight_.erase(message);
   Actor* const actor = find(letter_of(arrived.to));
-  if (actor == nullptr || !actor->up()) return tell(Happening::kNobodyThere, arrived);
+  if (actor == nullptr || !actor->up()) return tell(Happening::kReceiverDown, arrived);
   tell(Happening::kDelivered, arrived);
   if (chatty_ || !is_chatter(arrived.message)) {
     say(*actor, "< " + describe(arrived.message) + " from " + name(arrived.from));

@@ -33,7 +33,7 @@ TEST(Values, AppendErrorsSayWhetherTryingAgainMayHelp) {
   EXPECT_TRUE(curable(AppendErrorKind::kLost, Fate::kDidNotHappen));
   EXPECT_TRUE(curable(AppendErrorKind::kNoQuorum, Fate::kUnknown));
   EXPECT_TRUE(curable(AppendErrorKind::kOverloaded, Fate::kDidNotHappen));
-  EXPECT_TRUE(curable(AppendErrorKind::kRailroaded, Fate::kDidNotHappen));
+  EXPECT_TRUE(curable(AppendErrorKind::kRoundTaken, Fate::kDidNotHappen));
   EXPECT_FALSE(curable(AppendErrorKind::kLost, Fate::kHappened));
   EXPECT_FALSE(curable(AppendErrorKind::kShutDown, Fate::kUnknown));
   EXPECT_FALSE(curable(AppendErrorKind::kTooLarge, Fate::kDidNotHappen));

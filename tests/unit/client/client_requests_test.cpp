@@ -54,9 +54,9 @@ class ClientRequestsTest : public ::testing::Test {
     requests.on(now, {request.number, ClusterId(5), std::move(error), {}});
   }
   // The node that is asked answers that it belongs to another cluster, and is left.
-  void exile(const std::string& node) {
+  void answer_as_wrong_node(const std::string& node) {
     wait(seconds(1));
-    refuse(sent_one<AppendMessage>(), AppendErrorKind::kExiled, Fate::kUnknown,
+    refuse(sent_one<AppendMessage>(), AppendErrorKind::kWrongNode, Fate::kUnknown,
            "it belongs to another cluster");
     EXPECT_FALSE(requests.complaint().empty());
     requests.left_node(node + ": " + requests.complaint());
@@ -136,10 +136,10 @@ TEST(ClientRequests, ANodeServesOnlyClientsOfItsCluster) {
   EXPECT_EQ(kind(ClusterId()), std::nullopt);
   request.cluster = ClusterId(5);
   EXPECT_EQ(kind(ClusterId(5)), std::nullopt);
-  EXPECT_EQ(kind(ClusterId(6)), AppendErrorKind::kExiled);
-  EXPECT_EQ(kind(ClusterId()), AppendErrorKind::kDisoriented) << "it may be founded as another";
+  EXPECT_EQ(kind(ClusterId(6)), AppendErrorKind::kWrongNode);
+  EXPECT_EQ(kind(ClusterId()), AppendErrorKind::kNoState) << "it may be founded as another";
   request.name = "shop";
-  EXPECT_EQ(kind(ClusterId(5)), AppendErrorKind::kExiled);
+  EXPECT_EQ(kind(ClusterId(5)), AppendErrorKind::kWrongNode);
   AppendMessage copy;
   EXPECT_FALSE(copy.entry.is_first);
   request.what = copy;
@@ -403,11 +403,11 @@ TEST_F(ClientRequestsTest, WhereAllNodesAreOfAnotherClusterNobodyCanBeCertain) {
   EXPECT_EQ(sent().size(), 1u);
   requests.left_node("a:1: no answer");
   wait(options.timeout + milliseconds(10));
-  exile("b:1");
+  answer_as_wrong_node("b:1");
   EXPECT_TRUE(results.empty()) << "the other node may know";
-  exile("a:1");
+  answer_as_wrong_node("a:1");
   ASSERT_EQ(results.size(), 1u);
-  EXPECT_EQ(error_of(0).kind, AppendErrorKind::kExiled);
+  EXPECT_EQ(error_of(0).kind, AppendErrorKind::kWrongNode);
   EXPECT_EQ(error_of(0).fate, Fate::kUnknown);
   EXPECT_EQ(error_of(0).detail, "it belongs to another cluster");
   EXPECT_TRUE(requests.idle());
@@ -417,7 +417,7 @@ TEST_F(ClientRequestsTest, WhereAllNodesAreOfAnotherClusterNobodyCanBeCertain) {
 // several nodes.
 TEST_F(ClientRequestsTest, WhereAllNodesAreOfAnotherClusterARequestEndsSoon) {
   const auto refuse_all = [this] {
-    refuse(sent_one<OpenRequest>(), AppendErrorKind::kExiled, Fate::kDidNotHappen, "another");
+    refuse(sent_one<OpenRequest>(), AppendErrorKind::kWrongNode, Fate::kDidNotHappen, "another");
     EXPECT_FALSE(requests.complaint().empty()) << "the next request begins with another node";
     requests.left_node("a:1: another");
     wait(options.patience);
@@ -428,7 +428,7 @@ TEST_F(ClientRequestsTest, WhereAllNodesAreOfAnotherClusterARequestEndsSoon) {
     EXPECT_EQ(results.size(), request) << "the other node may be of the right cluster";
     refuse_all();
     ASSERT_EQ(results.size(), request + 1);
-    EXPECT_EQ(error_of(request).kind, AppendErrorKind::kExiled);
+    EXPECT_EQ(error_of(request).kind, AppendErrorKind::kWrongNode);
     EXPECT_EQ(error_of(request).fate, Fate::kDidNotHappen);
     EXPECT_EQ(error_of(request).detail, "no session could be opened: another");
   }
@@ -440,12 +440,12 @@ TEST_F(ClientRequestsTest, AFirstCopyThatAllNodesRefuseDidNotHappen) {
   for (int node = 0; node < 2; ++node) {
     const Request copy = sent_one<AppendMessage>();
     EXPECT_TRUE(std::get<AppendMessage>(copy.what).entry.is_first);
-    refuse(copy, AppendErrorKind::kExiled, Fate::kDidNotHappen, "another");
+    refuse(copy, AppendErrorKind::kWrongNode, Fate::kDidNotHappen, "another");
     requests.left_node("a:1: another");
     wait(options.patience);
   }
   ASSERT_EQ(results.size(), 1u);
-  EXPECT_EQ(error_of(0).kind, AppendErrorKind::kExiled);
+  EXPECT_EQ(error_of(0).kind, AppendErrorKind::kWrongNode);
   EXPECT_EQ(error_of(0).fate, Fate::kDidNotHappen);
 }
 
@@ -459,7 +459,7 @@ TEST_F(ClientRequestsTest, ANodeThatIsDownMayKnowWhatTheOthersCannot) {
   requests.left_node("b:1: no answer");
   wait(options.timeout + milliseconds(10));
   for (int lap = 0; lap < 3; ++lap) {
-    exile("a:1");
+    answer_as_wrong_node("a:1");
     requests.left_node("b:1: connection refused");
   }
   ASSERT_TRUE(results.empty());

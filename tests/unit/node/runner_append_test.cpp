@@ -107,7 +107,7 @@ TEST_F(RunnerAppendTest, AnEndOfAnotherKindOfAttemptProvesNothing) {
   append(1);
   run();
   EXPECT_EQ(script().count<Append>(), 2u);
-  say(failed(1, AppendErrorKind::kConverged, Fate::kDidNotHappen));
+  say(failed(1, AppendErrorKind::kRangeFull, Fate::kDidNotHappen));
   ASSERT_EQ(results.size(), 2u);
   EXPECT_EQ(error_of(0).fate, Fate::kUnknown);
   EXPECT_EQ(error_of(1).fate, Fate::kUnknown);

@@ -170,15 +170,15 @@ TEST_F(RunnerOriginTest, AQuestionThatNobodyAnswersEndsAsUnknown) {
   request.until_certain = true;
   append_own(std::move(request));
   open_row(12);
-  say(failure(asked()[0], AppendErrorKind::kExiled, Fate::kUnknown));
+  say(failure(asked()[0], AppendErrorKind::kWrongNode, Fate::kUnknown));
   run();
   ASSERT_TRUE(asked_for<CloseEntries>().has_value());
   const std::size_t appends = script().count<Append>();
-  say(failure(script().last<Append>()->entry, AppendErrorKind::kExiled, Fate::kDidNotHappen));
+  say(failure(script().last<Append>()->entry, AppendErrorKind::kWrongNode, Fate::kDidNotHappen));
   run(std::chrono::seconds(1));
   EXPECT_EQ(script().count<Append>(), appends);
   ASSERT_EQ(results.size(), 1u);
-  EXPECT_EQ(error_of(0).kind, AppendErrorKind::kExiled);
+  EXPECT_EQ(error_of(0).kind, AppendErrorKind::kWrongNode);
   EXPECT_EQ(error_of(0).fate, Fate::kUnknown);
 }
 

@@ -54,14 +54,14 @@ TEST(Status, RefusesAPayloadThatIsCutShort) {
 TEST(Status, MapsEachKindAsTheHeaderSays) {
   const auto code = [](AppendErrorKind kind) { return to_status({.kind = kind}).code(); };
   EXPECT_EQ(code(AppendErrorKind::kLost), absl::StatusCode::kAborted);
-  EXPECT_EQ(code(AppendErrorKind::kRailroaded), absl::StatusCode::kAborted);
+  EXPECT_EQ(code(AppendErrorKind::kRoundTaken), absl::StatusCode::kAborted);
   EXPECT_EQ(code(AppendErrorKind::kPassive), absl::StatusCode::kUnavailable);
   EXPECT_EQ(code(AppendErrorKind::kOverloaded), absl::StatusCode::kUnavailable);
   EXPECT_EQ(code(AppendErrorKind::kStorage), absl::StatusCode::kUnavailable);
-  EXPECT_EQ(code(AppendErrorKind::kConverged), absl::StatusCode::kOutOfRange);
+  EXPECT_EQ(code(AppendErrorKind::kRangeFull), absl::StatusCode::kOutOfRange);
   EXPECT_EQ(code(AppendErrorKind::kClosed), absl::StatusCode::kAborted);
-  EXPECT_EQ(code(AppendErrorKind::kDisoriented), absl::StatusCode::kFailedPrecondition);
-  EXPECT_EQ(code(AppendErrorKind::kExiled), absl::StatusCode::kFailedPrecondition);
+  EXPECT_EQ(code(AppendErrorKind::kNoState), absl::StatusCode::kFailedPrecondition);
+  EXPECT_EQ(code(AppendErrorKind::kWrongNode), absl::StatusCode::kFailedPrecondition);
   EXPECT_EQ(code(AppendErrorKind::kDecoration), absl::StatusCode::kFailedPrecondition);
   EXPECT_EQ(code(AppendErrorKind::kUnacceptable), absl::StatusCode::kPermissionDenied);
   EXPECT_EQ(code(AppendErrorKind::kShutDown), absl::StatusCode::kCancelled);

@@ -11,11 +11,11 @@ namespace {
 
 class ScriptedVoter final : public Voter {
  public:
-  CandidateVote contemplate_candidate(const Candidacy&) override {
+  CandidateVote vote_on_candidate(const Candidacy&) override {
     if (throws) throw std::runtime_error("broken voter");
     return {candidate, {}};
   }
-  ProposalVote contemplate_proposal(const Proposal&) override {
+  ProposalVote vote_on_proposal(const Proposal&) override {
     if (throws) throw std::runtime_error("broken voter");
     return {proposal, {}};
   }

@@ -35,13 +35,13 @@ TEST_F(IntakeTest, QueuesAnEntryUpToTheLimit) {
 TEST_F(IntakeTest, ANodeWithoutItsStateSaysWhy) {
   node_.learner.drop_state();
   const AppendError error = take().value();
-  EXPECT_EQ(error.kind, AppendErrorKind::kDisoriented);
+  EXPECT_EQ(error.kind, AppendErrorKind::kNoState);
   EXPECT_EQ(error.fate, Fate::kDidNotHappen);
   EXPECT_EQ(error.detail, "ejected");
 }
 
 TEST_F(IntakeTest, AFollowerAsksAPeerInsteadOfTakingTheLead) {
-  EXPECT_EQ(take(Importance::kMaintainPeery).value().kind, AppendErrorKind::kLost);
+  EXPECT_EQ(take(Importance::kMaintainOrFetch).value().kind, AppendErrorKind::kLost);
   EXPECT_EQ(all_of<Fetch>(node_.output.messages).at(0).first, r(1));
 }
 

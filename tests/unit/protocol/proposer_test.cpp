@@ -317,7 +317,7 @@ TEST_F(ProposerTest, ARoundThatSettledOtherwiseFailsItsAppend) {
   const auto failed = failures();
   ASSERT_EQ(failed.size(), 1u);
   EXPECT_EQ(failed[0].id, entry(1).id);
-  EXPECT_EQ(failed[0].error.kind, AppendErrorKind::kRailroaded);
+  EXPECT_EQ(failed[0].error.kind, AppendErrorKind::kRoundTaken);
 }
 
 TEST_F(ProposerTest, RefusalsEndARoundOnlyWhenItCannotBeWon) {
@@ -374,7 +374,7 @@ TEST_F(ProposerTest, AReservationFillsTheRoundsBelowAndMissesItsOwnOnlyOnce) {
   (void)propose();
   const auto failed = failures();
   ASSERT_EQ(failed.size(), 1u);
-  EXPECT_EQ(failed[0].error.kind, AppendErrorKind::kConverged);
+  EXPECT_EQ(failed[0].error.kind, AppendErrorKind::kRangeFull);
 }
 
 }  // namespace

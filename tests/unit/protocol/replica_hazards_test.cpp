@@ -96,7 +96,7 @@ TEST(ReplicaHazards, ANodeWithoutItsStateStillAnswersAnEmptyOne) {
   unknown->bytes = sealed(unknown->bytes);
   nodes.step(2, InstallSnapshot{unknown});
   nodes.turn(2);
-  ASSERT_EQ(nodes.view(2).standing, Standing::kDisoriented);
+  ASSERT_EQ(nodes.view(2).standing, Standing::kNoState);
   nodes.reconnect();
   nodes.wipe(3);
   EXPECT_TRUE(nodes.run_until([&] { return nodes.view(3).applied == nodes.view(1).applied; }));
@@ -467,7 +467,7 @@ TEST(ReplicaHazards, NodesWithoutAStateDoNotFetchForEver) {
   nodes.kinds.clear();
   nodes.run(std::chrono::seconds(2));
   EXPECT_LT(nodes.kinds["snapshot-request"] + nodes.kinds["fetch"], 20);
-  EXPECT_EQ(nodes.view(3).standing, Standing::kDisoriented);
+  EXPECT_EQ(nodes.view(3).standing, Standing::kNoState);
 }
 
 }  // namespace

@@ -147,7 +147,7 @@ struct FounderParts : Parts {
 
 class SwitchedVoter final : public Voter {
  public:
-  CandidateVote contemplate_candidate(const Candidacy&) override { return {yea, {}}; }
+  CandidateVote vote_on_candidate(const Candidacy&) override { return {yea, {}}; }
   bool yea = true;  // To candidates.
 };
 

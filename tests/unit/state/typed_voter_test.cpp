@@ -45,7 +45,7 @@ AppendError refused(VoteSections abstention, VoteSections rejection) {
 
 TEST(TypedVoter, AYeaArrivesWithItsVote) {
   Moody voter;
-  const CandidateVote vote = voter.contemplate_candidate(candidacy(1));
+  const CandidateVote vote = voter.vote_on_candidate(candidacy(1));
   EXPECT_TRUE(vote.yea);
   VoteReceived received{NodeId(2), false, {}, RoundNum(1), vote.sections, {}};
   ASSERT_TRUE(Moody::yea(received).has_value());
@@ -56,8 +56,8 @@ TEST(TypedVoter, AYeaArrivesWithItsVote) {
 TEST(TypedVoter, RefusalsArriveWithTheFailedAppend) {
   Moody voter("mood");
   const Entry entry;
-  const CandidateVote abstention = voter.contemplate_candidate(candidacy(2));
-  const ProposalVote nay = voter.contemplate_proposal({RoundNum(2), {}, entry, {}});
+  const CandidateVote abstention = voter.vote_on_candidate(candidacy(2));
+  const ProposalVote nay = voter.vote_on_proposal({RoundNum(2), {}, entry, {}});
   EXPECT_FALSE(abstention.yea);
   EXPECT_FALSE(nay.yea);
   const AppendError error = refused(abstention.sections, nay.sections);
@@ -82,8 +82,8 @@ TEST(TypedVoter, WhatDoesNotDecodeIsLeftOut) {
 TEST(TypedVoter, SilenceTakesNoSection) {
   Quiet voter;
   const Entry entry;
-  EXPECT_TRUE(voter.contemplate_candidate(candidacy(1)).sections.empty());
-  EXPECT_TRUE(voter.contemplate_proposal({RoundNum(1), {}, entry, {}}).yea);
+  EXPECT_TRUE(voter.vote_on_candidate(candidacy(1)).sections.empty());
+  EXPECT_TRUE(voter.vote_on_proposal({RoundNum(1), {}, entry, {}}).yea);
 }
 
 }  // namespace

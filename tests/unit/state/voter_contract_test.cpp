@@ -21,11 +21,11 @@ VoterExamination examination_of() {
 
 // It throws, has a memory and gives reasons: all of this is allowed.
 struct ChoosyVoter : Voter {
-  CandidateVote contemplate_candidate(const Candidacy& candidacy) override {
+  CandidateVote vote_on_candidate(const Candidacy& candidacy) override {
     if (candidacy.coord.proposer != NodeId(3)) throw std::runtime_error("no");
     return {};
   }
-  ProposalVote contemplate_proposal(const Proposal& proposal) override {
+  ProposalVote vote_on_proposal(const Proposal& proposal) override {
     return {proposal.entry.payload.size() == 1,
             {{"highest", Payload::copy_of(to_string(highest))}}};
   }
@@ -41,7 +41,7 @@ INSTANTIATE_TEST_SUITE_P(Good, VoterContract,
 
 TEST(VoterContractRefuses, AVoterThatLetsNoNodeLead) {
   struct Bad : Voter {
-    CandidateVote contemplate_candidate(const Candidacy&) override {
+    CandidateVote vote_on_candidate(const Candidacy&) override {
       throw std::runtime_error("no");
     }
   };
@@ -50,7 +50,7 @@ TEST(VoterContractRefuses, AVoterThatLetsNoNodeLead) {
 
 TEST(VoterContractRefuses, AVoterThatAcceptsNoEntryOfTheState) {
   struct Bad : Voter {
-    ProposalVote contemplate_proposal(const Proposal& proposal) override {
+    ProposalVote vote_on_proposal(const Proposal& proposal) override {
       return {proposal.entry.kind != EntryKind::kState};
     }
   };
@@ -59,7 +59,7 @@ TEST(VoterContractRefuses, AVoterThatAcceptsNoEntryOfTheState) {
 
 TEST(VoterContractRefuses, AQuotaThatEachQuestionUsesUp) {
   struct Bad : Voter {
-    ProposalVote contemplate_proposal(const Proposal&) override { return {--quota > 0}; }
+    ProposalVote vote_on_proposal(const Proposal&) override { return {--quota > 0}; }
     int quota = 1000;
   };
   EXPECT_THAT(examination_of<Bad>().check_repeats(),
@@ -68,7 +68,7 @@ TEST(VoterContractRefuses, AQuotaThatEachQuestionUsesUp) {
 
 template <std::size_t kSections, std::size_t kBytes>
 struct WordyVoter : Voter {
-  CandidateVote contemplate_candidate(const Candidacy&) override {
+  CandidateVote vote_on_candidate(const Candidacy&) override {
     return {true, VoteSections(kSections, {"why", Payload::of(Bytes(kBytes))})};
   }
 };

@@ -50,7 +50,7 @@ struct NetworkStats {
   std::uint64_t duplicated = 0;
   std::uint64_t stragglers = 0;
   std::uint64_t cut = 0;           // By a partition.
-  std::uint64_t nobody_there = 0;  // The receiver was down.
+  std::uint64_t receiver_down = 0;  // The receiver was down.
   std::uint64_t refused = 0;       // Did not decode, or came from a stranger.
   std::uint64_t replayed = 0;
   std::uint64_t late_prepares = 0;  // Delivered as stragglers or replays.

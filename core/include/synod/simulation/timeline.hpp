@@ -25,7 +25,7 @@ enum class Happening : std::uint8_t {
   kLost,  // On the way.
   kCut,   // The network does not lead there.
   kDuplicated,
-  kNobodyThere,  // The receiver is down.
+  kReceiverDown,  // The receiver is down.
   kRefused,      // It does not decode, or a stranger sent it.
   // The lives of a node.
   kStarts,
@@ -72,7 +72,7 @@ enum class Happening : std::uint8_t {
   kViolation,  // An invariant is broken.
 };
 
-// The kind as one word, as in the file of a diagram: "sent", "nobody-there" …
+// The kind as one word, as in the file of a diagram: "sent", "receiver-down" …
 [[nodiscard]] std::string_view to_string(Happening happening);
 
 struct Moment {

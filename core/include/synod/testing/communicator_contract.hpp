@@ -239,7 +239,7 @@ TEST_P(CommunicatorContract, a_message_to_several_arrives_at_each) {
   EXPECT_TRUE(all_have_it());
 }
 
-TEST_P(CommunicatorContract, nobody_gets_what_was_meant_for_another) {
+TEST_P(CommunicatorContract, no_node_gets_what_was_meant_for_another) {
   ASSERT_TRUE(arrives(end(1), end(2), ReadQuery{1}));
   ASSERT_TRUE(arrives(end(1), end(3), ReadQuery{2}));
   EXPECT_FALSE(end(2).has(NodeId(1), Incarnation(1), ReadQuery{2}));

@@ -35,10 +35,10 @@ class RefusingVoter final : public Voter {
   static constexpr const char* kSection = "contract";
 
   explicit RefusingVoter(int& commits) : commits_(commits) {}
-  CandidateVote contemplate_candidate(const Candidacy&) override {
+  CandidateVote vote_on_candidate(const Candidacy&) override {
     return {false, {{kSection, {}}}};
   }
-  ProposalVote contemplate_proposal(const Proposal&) override { return {false, {{kSection, {}}}}; }
+  ProposalVote vote_on_proposal(const Proposal&) override { return {false, {{kSection, {}}}}; }
   void observe_commit(const Proposal&) override { ++commits_; }
 
  private:
@@ -60,8 +60,8 @@ class RefusingVoter final : public Voter {
   const Entry entry = {.id = {{RoundNum(1), 0}, 1}, .kind = EntryKind::kState, .payload = {}};
   const Proposal proposal = {RoundNum(1), {1, NodeId(2), Incarnation(2)}, entry, node.time()};
   const bool abstains =
-      refuses(voter->contemplate_candidate({proposal.round, proposal.coord, proposal.now}));
-  const bool rejects = refuses(voter->contemplate_proposal(proposal));
+      refuses(voter->vote_on_candidate({proposal.round, proposal.coord, proposal.now}));
+  const bool rejects = refuses(voter->vote_on_proposal(proposal));
   voter->observe_commit(proposal);
   decoration->on_shut_down(node);
   if (!abstains || !rejects) return "its voter drops a refusal of the inner voter, or the reason";

@@ -123,21 +123,21 @@ class VoterExamination {
     std::vector<Answer> answers;
     for (const NodeId id : factory_.candidates) {
       answers.push_back(answer_to("candidate " + to_string(id), [&] {
-        return voter.contemplate_candidate({first, {1, id, Incarnation(1)}, kNow});
+        return voter.vote_on_candidate({first, {1, id, Incarnation(1)}, kNow});
       }));
     }
     for (std::size_t i = 0; i < entries_.size(); ++i) {
       answers.push_back(answer_to("entry " + std::to_string(i + 1),
-                                  [&] { return voter.contemplate_proposal(proposal(i, first)); }));
+                                  [&] { return voter.vote_on_proposal(proposal(i, first)); }));
     }
     return answers;
   }
 
   // An exception counts as no.
-  template <class Contemplate>
-  [[nodiscard]] static Answer answer_to(const std::string& question, Contemplate contemplate) {
+  template <class Ask>
+  [[nodiscard]] static Answer answer_to(const std::string& question, Ask ask) {
     try {
-      const auto vote = contemplate();
+      const auto vote = ask();
       return {question, vote.yea, vote.sections};
     } catch (...) {
       return {question};

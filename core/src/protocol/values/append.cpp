@@ -6,19 +6,19 @@ bool AppendError::curable() const {
   // To repeat what has taken effect is of no use.
   if (fate == Fate::kHappened) return false;
   switch (kind) {
-    case AppendErrorKind::kDisoriented:
+    case AppendErrorKind::kNoState:
     case AppendErrorKind::kLost:
     case AppendErrorKind::kNoQuorum:
     case AppendErrorKind::kOverloaded:
     case AppendErrorKind::kPassive:
-    case AppendErrorKind::kRailroaded:
+    case AppendErrorKind::kRoundTaken:
     case AppendErrorKind::kStorage:
       return true;
     case AppendErrorKind::kClosed:
-    case AppendErrorKind::kConverged:
+    case AppendErrorKind::kRangeFull:
     case AppendErrorKind::kDeadline:
     case AppendErrorKind::kDecoration:
-    case AppendErrorKind::kExiled:
+    case AppendErrorKind::kWrongNode:
     case AppendErrorKind::kInvalid:
     case AppendErrorKind::kSessionEnded:
     case AppendErrorKind::kReleased:
@@ -33,16 +33,16 @@ bool AppendError::curable() const {
 
 std::string_view to_string(AppendErrorKind kind) {
   switch (kind) {
-    case AppendErrorKind::kConverged:
-      return "converged";
+    case AppendErrorKind::kRangeFull:
+      return "range-full";
     case AppendErrorKind::kDeadline:
       return "deadline";
     case AppendErrorKind::kDecoration:
       return "decoration";
-    case AppendErrorKind::kDisoriented:
-      return "disoriented";
-    case AppendErrorKind::kExiled:
-      return "exiled";
+    case AppendErrorKind::kNoState:
+      return "no-state";
+    case AppendErrorKind::kWrongNode:
+      return "wrong-node";
     case AppendErrorKind::kInvalid:
       return "invalid";
     case AppendErrorKind::kClosed:
@@ -55,8 +55,8 @@ std::string_view to_string(AppendErrorKind kind) {
       return "overloaded";
     case AppendErrorKind::kPassive:
       return "passive";
-    case AppendErrorKind::kRailroaded:
-      return "railroaded";
+    case AppendErrorKind::kRoundTaken:
+      return "round-taken";
     case AppendErrorKind::kShutDown:
       return "shut-down";
     case AppendErrorKind::kSessionEnded:
@@ -78,15 +78,15 @@ std::string_view to_string(AppendErrorKind kind) {
 std::string reason_of(const AppendError& error) {
   const auto meaning = [&]() -> std::string_view {
     switch (error.kind) {
-      case AppendErrorKind::kConverged:
+      case AppendErrorKind::kRangeFull:
         return "all positions of the log that it may take are taken";
       case AppendErrorKind::kDeadline:
         return "the time ran out";
       case AppendErrorKind::kDecoration:
         return "a decoration refused it";
-      case AppendErrorKind::kDisoriented:
+      case AppendErrorKind::kNoState:
         return "the node has no state yet";
-      case AppendErrorKind::kExiled:
+      case AppendErrorKind::kWrongNode:
         return "the node is not a member that may append";
       case AppendErrorKind::kInvalid:
         return "it is invalid";
@@ -100,7 +100,7 @@ std::string reason_of(const AppendError& error) {
         return "too many requests are waiting";
       case AppendErrorKind::kPassive:
         return "the node does not vote";
-      case AppendErrorKind::kRailroaded:
+      case AppendErrorKind::kRoundTaken:
         return "another entry took its position in the log";
       case AppendErrorKind::kShutDown:
         return "the node has stopped";

@@ -5,8 +5,8 @@ namespace synod {
 
 std::string_view to_string(Standing standing) {
   switch (standing) {
-    case Standing::kDisoriented:
-      return "disoriented";
+    case Standing::kNoState:
+      return "no-state";
     case Standing::kLagging:
       return "lagging";
     case Standing::kFollowing:

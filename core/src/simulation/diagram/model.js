@@ -2,7 +2,7 @@
 // What happened, as values: reads the timeline, joins the two ends of each message, finds out how
 // long each state lasted, and gives every event that is shown its place on the axis.
 
-const MESSAGE_ENDS = new Set(['delivered', 'lost', 'cut', 'nobody-there', 'refused']);
+const MESSAGE_ENDS = new Set(['delivered', 'lost', 'cut', 'receiver-down', 'refused']);
 // Events that share the line of the one before them.
 const WITHOUT_LINE = new Set(['lost', 'cut', 'duplicated']);
 
@@ -327,7 +327,7 @@ function fateOf(message) {
     case 'delivered': return `${copy}delivered`;
     case 'lost': return 'lost on the way';
     case 'cut': return 'cut off: the network does not lead there';
-    case 'nobody-there': return `${copy}arrives while the receiver is down`;
+    case 'receiver-down': return `${copy}arrives while the receiver is down`;
     case 'refused': return `${copy}refused by the receiver`;
     default: return 'still under way at the end';
   }

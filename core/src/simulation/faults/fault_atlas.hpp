@@ -53,7 +53,7 @@ class FaultAtlas {
   Workload::Nodes& nodes_;
   std::set<std::uint64_t> changes_;
   std::map<RoundNum, Cluster> wanted_;
-  std::map<NodeId, Incarnation> at_risk_;  // Which memory it was; 0 where nobody knows.
+  std::map<NodeId, Incarnation> at_risk_;  // Which memory it was; 0 if unknown.
   std::set<NodeId> in_doubt_;              // Of these.
 };
 

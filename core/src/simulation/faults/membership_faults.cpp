@@ -13,7 +13,7 @@ namespace {
 using std::chrono::seconds;
 
 constexpr Duration kAppendMax = seconds(10);
-// A change of which nobody knows whether it happened has happened by then, or hardly ever will.
+// A change with an unknown fate has happened by then, or hardly ever will.
 constexpr Duration kChangeMax = seconds(30);
 constexpr Duration kLearnsFor = seconds(2);
 

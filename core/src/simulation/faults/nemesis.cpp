@@ -134,7 +134,7 @@ void Nemesis::replace_disk(SimulatedNode& node) {
   FaultStage::start(node);
 }
 
-// Whoever was shut down after its removal, and is a member once more, is started with what it has.
+// A node that was stopped after its removal and is a member again starts with its old disk.
 void Nemesis::run_again_where_needed(SimulatedNode& node) {
   if (node.in_service() || node.up() || node.lives() == 0) return;
   if (!stage_.world.checker.is_needed(node.id())) return;

@@ -30,7 +30,7 @@ class Nemesis {
   void replace_disk(SimulatedNode& node);
   // Crashes the node and tells the clients. Requires: it is up.
   void crash(SimulatedNode& node) { stage_.crash(node); }
-  // Starts again whatever stopped by itself, as whoever runs a node would; a stop that no fault
+  // Starts again whatever stopped by itself, as an operator would; a stop that no fault
   // justifies is a violation.
   void look_after_nodes();
   // Why the cluster can never go on; empty where it can. An oracle: it looks at memories, not at

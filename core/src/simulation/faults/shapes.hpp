@@ -15,7 +15,7 @@ enum class Shape : std::uint8_t {
   kRing,                 // The same, and the ends reach each other.
   kStar,                 // All reach the leader only.
   kQuorumLoss,           // All reach the second node only.
-  kConstrainedElection,  // The leader reaches nobody, all others reach the second node only.
+  kConstrainedElection,  // The leader reaches no node, all others reach the second node only.
   kOneLink,              // Whole but for the link between the first two nodes.
   kInOnly,               // The leader hears and is not heard.
   kOutOnly,              // The leader is heard and does not hear.
