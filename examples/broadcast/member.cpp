@@ -24,15 +24,15 @@ synod::NodeOptions node_options(const Process& process, const Config& config,
   options.cluster_id = own.cluster_id;
   options.members = config.members();
   options.found_by_quorum = true;          // Some processes of the list never start.
-  options.acceptances_to_learners = true;  // 2B goes straight to the learners.
+  options.tuning.acceptances_to_learners = true;  // 2B goes straight to the learners.
   options.founding_delay = own.founding_delay;
-  options.quorum_timeout = options.campaign_timeout = options.idle_interval = own.election;
-  options.retransmit_after = options.back_off = own.election / 10;
+  options.tuning.quorum_timeout = options.tuning.campaign_timeout = options.tuning.idle_interval = own.election;
+  options.tuning.retransmit_after = options.tuning.back_off = own.election / 10;
   options.limits.window_max = own.window;
   options.limits.batch_bytes_max = static_cast<std::uint32_t>(own.batch_bytes);
   options.limits.fetch_bytes_max = options.limits.snapshot_chunk_bytes = 56u << 10;
   options.limits.promise_page_bytes_max = 24u << 10;
-  if (!is_durable) options.snapshot_every_bytes = 0;  // There is no journal to shorten.
+  if (!is_durable) options.tuning.snapshot_every_bytes = 0;  // There is no journal to shorten.
   return options;
 }
 

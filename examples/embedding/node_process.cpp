@@ -38,7 +38,7 @@ synod::NodeOptions options_of(synod::NodeId id, const Settings& settings) {
   }
   options.founding_delay = {};  // The directory is new, so there is no older cluster to wait for.
   options.limits = pipe_limits();
-  options.snapshot_every_bytes = 16 << 10;  // This keeps the file small.
+  options.tuning.snapshot_every_bytes = 16 << 10;  // This keeps the file small.
   // Node 3 claims a licence that the other nodes do not know of.
   const Policy policy{.quota = 20, .licensed = {synod::NodeId(1), synod::NodeId(2), id}};
   options.voter = std::make_unique<PolicyVoter>(policy);

@@ -179,10 +179,10 @@ TEST(Node, OptionsThatCannotBeAreRefused) {
   EXPECT_THAT(refusal({.id = NodeId(1), .cluster = "accounts", .members = others}),
               ::testing::HasSubstr("does not contain this node"));
   NodeOptions hasty = {.id = NodeId(1), .cluster = "accounts"};
-  hasty.retransmit_after = Duration::zero();
+  hasty.tuning.retransmit_after = Duration::zero();
   EXPECT_THAT(refusal(std::move(hasty)), ::testing::HasSubstr("retransmit_after must be greater than zero"));
   // No append could ever complete.
-  EXPECT_THAT(refusal({.id = NodeId(1), .cluster = "accounts", .origins_max = 8}),
+  EXPECT_THAT(refusal({.id = NodeId(1), .cluster = "accounts", .tuning = {.origins_max = 8}}),
               ::testing::HasSubstr("origins_max"));
 }
 

@@ -162,7 +162,7 @@ TEST(NodeMembers, AWarningAndAStatusHaveTheirTime) {
   Threads threads;
   const std::vector<Member> members = members_on_free_ports(2);
   NodeOptions options = first(members);
-  options.idle_interval = std::chrono::milliseconds(10);
+  options.tuning.idle_interval = std::chrono::milliseconds(10);
   options.founding_delay = Duration::zero();
   std::promise<Clock::time_point> warned;
   Node<Registry> node(threads.io, std::move(options), tcp(members[0].address), memory());
@@ -186,7 +186,7 @@ TEST(NodeMembers, AWarningThatNoObserverHearsIsPrinted) {
   Threads threads;
   const std::vector<Member> members = members_on_free_ports(2);
   NodeOptions options = first(members);
-  options.idle_interval = std::chrono::milliseconds(10);
+  options.tuning.idle_interval = std::chrono::milliseconds(10);
   options.founding_delay = Duration::zero();
   Node<Registry> node(threads.io, std::move(options), tcp(members[0].address), memory());
   HearsWarnings& hears = node.decorate<HearsWarnings>();

@@ -207,7 +207,7 @@ class Node {
   // Opens a session for a client that may retry its entries through this node or another one:
   // void(absl::StatusOr<SessionId>), for AppendOptions::session. The session ends with
   // async_end_session(), or after its time-out without use; later appends in it fail with
-  // kSessionEnded. If the maximum of sessions is open (half of NodeOptions::origins_max), the new one
+  // kSessionEnded. If the maximum of sessions is open (half of Tuning::origins_max), the new one
   // takes the place of the session that was idle for longest, if that was at least a minute;
   // otherwise the call fails with kOverloaded. Clients in other processes can use synod/client.hpp instead.
   template <class Token>
@@ -258,7 +258,7 @@ class Node {
   // Asks the leader, which may be another node, to hand over to `successor`: void(absl::Status), Ok
   // when that node leads. The leader resigns only if the successor answers, has caught up and
   // reaches a quorum. Otherwise the call fails with the reason, after at most three times
-  // NodeOptions::quorum_timeout, or longer if the disks are slow. If the leader was asked, or this
+  // Tuning::quorum_timeout, or longer if the disks are slow. If the leader was asked, or this
   // node stops meanwhile, the code is kUnknown: the transfer may still happen for as long again.
   template <class Token>
   auto async_transfer_leadership(NodeId successor, Token&& token) {

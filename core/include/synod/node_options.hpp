@@ -19,6 +19,7 @@
 #include <synod/limits.hpp>
 #include <synod/node_status.hpp>
 #include <synod/runtime.hpp>
+#include <synod/tuning.hpp>
 #include <synod/types.hpp>
 #include <synod/voter.hpp>
 
@@ -50,36 +51,18 @@ struct NodeOptions {
   bool found_by_quorum = false;
   // How long a node with `members` and an empty directory listens before it takes part in a founding.
   // Its cluster may exist already: then members call the node, or its `peers` answer. Tests may set 0.
-  Duration founding_delay = std::chrono::seconds(3);
+  Duration founding_delay = kDefaultFoundingDelay;
   // Other nodes, with their addresses, that a node with an empty directory asks for its cluster.
   std::vector<Member> peers = {};
   Limits limits = {};
+  Tuning tuning = {};
   // Can refuse promises and acceptances. Null: the node gives every vote that is safe.
   std::unique_ptr<Voter> voter = nullptr;
 
-  // The time-out of an append or a read whose own options have none.
-  Duration append_timeout = std::chrono::seconds(10);
-  // The node takes and saves a snapshot after this many appended bytes, or after half the size of
-  // its last snapshot if that is more. 0: only when another node or the caller asks for one.
-  std::uint64_t snapshot_every_bytes = 64u << 20;
-  // The pause before the node retries a write that failed because the disk was full.
-  Duration storage_retry = std::chrono::milliseconds(500);
   // Not empty: the node copies each snapshot that it takes into this directory, as a backup. It
   // warns if that fails. See docs/how-to/backups.md.
   std::string backup_directory = {};
   BackupOptions backup = {};
-
-  // ReplicaOptions (synod/replica.hpp) explains these.
-  std::uint64_t origins_max = 4096;
-  Duration retransmit_after = std::chrono::milliseconds(100);
-  Duration campaign_timeout = std::chrono::milliseconds(600);
-  Duration back_off = std::chrono::milliseconds(50);
-  Duration commit_delay = std::chrono::milliseconds(1);
-  Duration idle_interval = std::chrono::milliseconds(1000);
-  Duration quorum_timeout = std::chrono::milliseconds(1000);
-  Duration lazy_after = std::chrono::milliseconds(100);
-  Duration lease_max = std::chrono::seconds(10);
-  bool acceptances_to_learners = false;
 };
 
 // The argument of the factories. Its references are valid as long as the node lives.

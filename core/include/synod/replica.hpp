@@ -28,6 +28,7 @@
 #include <synod/snapshot.hpp>
 #include <synod/snapshot_loader.hpp>
 #include <synod/state_machine.hpp>
+#include <synod/tuning.hpp>
 #include <synod/types.hpp>
 #include <synod/voter.hpp>
 
@@ -142,7 +143,7 @@ struct Output {
 
 // --- The replica ---------------------------------------------------------------------------------
 
-struct ReplicaOptions {
+struct ReplicaOptions : Tuning {
   // Of the cluster's name: ClusterId::of().
   ClusterId cluster;
   NodeId id;
@@ -160,37 +161,10 @@ struct ReplicaOptions {
   // A quorum of the acceptors founds the cluster, instead of all founders (ADR 42).
   bool found_by_quorum = false;
   // How long a founder listens for members of an existing cluster before it votes for a new one.
-  Duration founding_delay = std::chrono::seconds(3);
-  std::uint64_t origins_max = 4096;  // For the genesis map.
+  Duration founding_delay = kDefaultFoundingDelay;
   // For jitter, ids and nonces. Requires: another one at each node, and at each start.
   std::uint64_t seed = 1;
   Limits limits = {};
-
-  // The node repeats a question that gets no answer after this time, which doubles up to eight
-  // times, with jitter.
-  Duration retransmit_after = std::chrono::milliseconds(100);
-  // A campaign fails if it gets no quorum in this time. This time, `back_off` and `quorum_timeout`
-  // are for disks that sync fast. If the node measures that a quorum's answer takes longer, it
-  // extends them, up to ten times.
-  Duration campaign_timeout = std::chrono::milliseconds(600);
-  // After a lost campaign the next one waits a random time up to this, doubling up to eight times.
-  Duration back_off = std::chrono::milliseconds(50);
-  // A commit waits this long for a Propose that can carry it.
-  Duration commit_delay = std::chrono::milliseconds(1);
-  // How often a node asks for admission, and contacts listed nodes that are not members. It sends
-  // beats at least this often, and reports a voter as silent after five intervals without a
-  // message.
-  Duration idle_interval = std::chrono::milliseconds(1000);
-  // A leader resigns if no quorum answers it for this long, and the other nodes elect a new one if
-  // they do not hear it for about this long. The leader sends four beats in this time.
-  Duration quorum_timeout = std::chrono::milliseconds(1000);
-  // How long lazy records may wait.
-  Duration lazy_after = std::chrono::milliseconds(100);
-  // The longest master lease that this node grants. 0: none. Set 0 if its clock may stand still, or
-  // be more than 10% off in speed (docs/decorations/master_leases.md).
-  Duration lease_max = std::chrono::seconds(10);
-  // While this node leads, acceptances also go to the members that learn but do not accept.
-  bool acceptances_to_learners = false;
 };
 
 // What a storage gave back; empty for a node without memory.

@@ -45,7 +45,7 @@ struct SessionOptions {
   // that restarts must not use its nonce to find its session: it keeps the SessionId. 0: the node draws
   // a random one.
   std::uint64_t nonce = 0;
-  // How long the node tries to open it. Zero: NodeOptions::append_timeout.
+  // How long the node tries to open it. Zero: Tuning::append_timeout.
   Duration within = Duration::zero();
 };
 
@@ -56,7 +56,7 @@ struct AppendOptions {
   // The rounds in which the entry may be placed. A range of one round asks for exactly this one.
   RoundRange rounds = {};
   Importance importance = Importance::kGainLeadership;
-  // Counted from when the node begins with the append. Zero: NodeOptions::append_timeout.
+  // Counted from when the node begins with the append. Zero: Tuning::append_timeout.
   Duration timeout = Duration::zero();
   // Decides about retries after curable errors. Null: until the time-out, with back-off.
   std::shared_ptr<RetryPolicy> retry;
@@ -87,7 +87,7 @@ struct ReadOptions {
   ReadOptions(Consistency how = kLinearizable) : consistency(how) {}  // NOLINT: meant to convert.
 
   Consistency consistency;
-  Duration timeout = Duration::zero();  // Zero: NodeOptions::append_timeout.
+  Duration timeout = Duration::zero();  // Zero: Tuning::append_timeout.
 };
 
 }  // namespace synod

@@ -26,12 +26,6 @@ namespace synod {
 struct RunnerOptions {
   ReplicaOptions replica;  // `incarnation` is filled in from the storage, or minted.
   std::vector<Member> peers;  // Those of the replica, with their addresses.
-  // How long an append or a read without a deadline of its own may take.
-  Duration append_timeout = std::chrono::seconds(10);
-  // As NodeOptions::snapshot_every_bytes.
-  std::uint64_t snapshot_every_bytes = 64u << 20;
-  // How often a write that found no space is tried again.
-  Duration storage_retry = std::chrono::milliseconds(500);
 };
 
 using SnapshotDone = absl::AnyInvocable<void(absl::StatusOr<SavedSnapshot>)>;

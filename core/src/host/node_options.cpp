@@ -16,13 +16,13 @@ std::string refusal_of(const NodeOptions& options) {
   if (options.cluster.empty()) {
     return "NodeOptions::cluster, the cluster's name, is missing";
   }
-  const std::pair<const char*, Duration> times[] = {{"append_timeout", options.append_timeout},
-                                                    {"retransmit_after", options.retransmit_after},
-                                                    {"campaign_timeout", options.campaign_timeout},
-                                                    {"quorum_timeout", options.quorum_timeout},
-                                                    {"idle_interval", options.idle_interval}};
+  const std::pair<const char*, Duration> times[] = {{"append_timeout", options.tuning.append_timeout},
+                                                    {"retransmit_after", options.tuning.retransmit_after},
+                                                    {"campaign_timeout", options.tuning.campaign_timeout},
+                                                    {"quorum_timeout", options.tuning.quorum_timeout},
+                                                    {"idle_interval", options.tuning.idle_interval}};
   for (const auto& [name, time] : times) {
-    if (time <= Duration::zero()) return "NodeOptions::" + std::string(name) + " must be greater than zero";
+    if (time <= Duration::zero()) return "Tuning::" + std::string(name) + " must be greater than zero";
   }
   // What one message carries may exceed its own limit by one entry.
   const Limits& limits = options.limits;
@@ -47,8 +47,8 @@ std::string refusal_of(const NodeOptions& options) {
   if (options.backup.keep == 0) return "NodeOptions::backup.keep must be at least 1";
   // Two rows for each node that may be a member, and as many for sessions.
   const std::uint64_t origins_min = 4ull * options.limits.members_max;
-  if (options.origins_max < origins_min) {
-    return "NodeOptions::origins_max must be at least " + std::to_string(origins_min) +
+  if (options.tuning.origins_max < origins_min) {
+    return "Tuning::origins_max must be at least " + std::to_string(origins_min) +
            ", four times Limits::members_max";
   }
   if (options.members.empty()) {
@@ -84,10 +84,8 @@ std::string refusal_of(const NodeOptions& options, const Communicator& communica
 
 RunnerOptions runner_options_of(const NodeOptions& options) {
   RunnerOptions runner;
-  runner.append_timeout = options.append_timeout;
-  runner.snapshot_every_bytes = options.snapshot_every_bytes;
-  runner.storage_retry = options.storage_retry;
   ReplicaOptions& replica = runner.replica;
+  static_cast<Tuning&>(replica) = options.tuning;
   replica.cluster = ClusterId::of(options.cluster);
   replica.founded = options.cluster_id;
   replica.id = options.id;
@@ -99,18 +97,8 @@ RunnerOptions runner_options_of(const NodeOptions& options) {
   replica.found_alone = options.found_alone;
   replica.found_by_quorum = options.found_by_quorum;
   replica.founding_delay = options.founding_delay;
-  replica.origins_max = options.origins_max;
   replica.seed = system_seed();
   replica.limits = options.limits;
-  replica.retransmit_after = options.retransmit_after;
-  replica.campaign_timeout = options.campaign_timeout;
-  replica.back_off = options.back_off;
-  replica.commit_delay = options.commit_delay;
-  replica.idle_interval = options.idle_interval;
-  replica.quorum_timeout = options.quorum_timeout;
-  replica.lazy_after = options.lazy_after;
-  replica.lease_max = options.lease_max;
-  replica.acceptances_to_learners = options.acceptances_to_learners;
   return runner;
 }
 

@@ -102,7 +102,7 @@ void Appends::accept(Queued&& queued, DiskLoad disk) {
     waiter.possible = may_be_elsewhere(request);
   }
   if (request.deadline == Timestamp::max()) {
-    request.deadline = shared_.now.after(shared_.options.append_timeout);
+    request.deadline = shared_.now.after(shared_.options.replica.append_timeout);
   }
   attempt(std::move(waiter));
 }

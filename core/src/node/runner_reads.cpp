@@ -8,7 +8,7 @@ namespace synod {
 
 void Runner::Implementation::accept(ReadRequest request) {
   if (request.deadline == Timestamp::max()) {
-    request.deadline = now_.after(options_.append_timeout);
+    request.deadline = now_.after(options_.replica.append_timeout);
   }
   if (offer(request)) {
     return;

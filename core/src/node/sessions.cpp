@@ -29,7 +29,7 @@ void Sessions::open(SessionOptions options, Timestamp deadline,
         done(to_status({.kind = AppendErrorKind::kOverloaded,
                         .fate = Fate::kDidNotHappen,
                         .detail = "the cluster has the maximum of sessions, half of "
-                                  "NodeOptions::origins_max: close clients that are no longer needed, "
+                                  "Tuning::origins_max: close clients that are no longer needed, "
                                   "or try again in a minute"}));
       });
 }

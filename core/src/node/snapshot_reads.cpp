@@ -21,7 +21,7 @@ void SnapshotReads::run_timers() {
 
 void SnapshotReads::on_read(SnapshotRead read, const absl::StatusOr<Payload>& bytes) {
   if (absl::IsResourceExhausted(bytes.status())) {
-    read_again_ = std::min(read_again_, shared_.now.after(shared_.options.storage_retry));
+    read_again_ = std::min(read_again_, shared_.now.after(shared_.options.replica.storage_retry));
     postponed_.push_back(std::move(read));
     if (std::exchange(has_warned_, true)) return;
     return driver_.show(Warning{"this node cannot read its snapshot for now, and keeps trying (" +

@@ -19,7 +19,7 @@ StorageWork::StorageWork(const RunnerShared& shared, StorageDriver& driver, Runt
       stats_(stats),
       leaving_(leaving),
       writes_(shared.options.replica.limits.lazy_bytes_max),
-      schedule_(shared.options.snapshot_every_bytes, shared.options.storage_retry),
+      schedule_(shared.options.replica.snapshot_every_bytes, shared.options.replica.storage_retry),
       snapshot_callers_(runtime, storage) {}
 
 // A node that is restarted again and again would otherwise never take a snapshot, and its journal
@@ -134,7 +134,7 @@ void StorageWork::watch_disk() {
 
 void StorageWork::on_trouble(std::string why) {
   SYNOD_MARK("runner.storage-is-full");
-  write_again_ = shared_.now.after(shared_.options.storage_retry);
+  write_again_ = shared_.now.after(shared_.options.replica.storage_retry);
   if (schedule_.space_wanted() > 0) schedule_.make_due();
   if (!std::exchange(trouble_, true)) {
     shared_.step(StorageTrouble{true, std::move(why)});

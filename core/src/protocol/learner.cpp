@@ -71,7 +71,7 @@ void Learner::warn_of_sessions(const OriginChange& change) {
   if (refused && !refuses_sessions_) {
     shared_.outbox.event(Warning{
         "the cluster refuses new sessions, because " + std::to_string(origins_.sessions().count) +
-        " are open, the maximum (half of NodeOptions::origins_max). Close clients that are no longer "
+        " are open, the maximum (half of Tuning::origins_max). Close clients that are no longer "
         "needed. A session that was not used for a minute makes room for a new one"});
   }
   refuses_sessions_ = refused;

@@ -130,7 +130,7 @@ void Reads::tick(RoundNum applied) {
   expire(waiting_);
   expire(asking_);
   expire(only_by_lease_,
-         "too few members granted a lease: check that they run, and their NodeOptions::lease_max");
+         "too few members granted a lease: check that they run, and their Tuning::lease_max");
   if (asking_.empty() || bound_.has_value() || shared_.now < ask_again_at_) return;
   SYNOD_MARK("reads.asks-again");
   // Cluster and incarnations may have changed: this node asks all acceptors again after a while.

@@ -2,7 +2,7 @@
 //
 // First for a core alone: the simulator heals nodes whose memories can carry on. All others stay as
 // broken as the faults left them, for ever. To heal everything would be too easy. All bounds are
-// counted in election time-outs (ReplicaOptions::campaign_timeout) of the slowest clock, since that
+// counted in election time-outs (Tuning::campaign_timeout) of the slowest clock, since that
 // is how long the loss of one campaign can cost.
 #include <algorithm>
 #include <bit>

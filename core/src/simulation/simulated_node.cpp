@@ -62,7 +62,7 @@ RunnerOptions SimulatedNode::runner_options() {
   options.replica.found_alone = world_.cluster.members.size() == 1 && founds_alone_;
   options.replica.seed = prng_.next();
   if (world_.vary_options) world_.vary_options(options.replica);
-  options.snapshot_every_bytes = world_.options.snapshot_every_bytes;
+  options.replica.snapshot_every_bytes = world_.options.snapshot_every_bytes;
   return options;
 }
 

@@ -29,9 +29,9 @@ synod::NodeOptions node_options(const ServerArguments& arguments) {
                           .members = synod::members_at(addresses)};
   node.found_alone = arguments.count == 1;
   node.founding_delay = 100ms;  // README.md says why this is enough here.
-  node.quorum_timeout = node.idle_interval = arguments.timeout;
-  node.campaign_timeout = arguments.timeout * 6 / 10;
-  node.retransmit_after = arguments.timeout / 10;
+  node.tuning.quorum_timeout = node.tuning.idle_interval = arguments.timeout;
+  node.tuning.campaign_timeout = arguments.timeout * 6 / 10;
+  node.tuning.retransmit_after = arguments.timeout / 10;
   // A server that is further behind gets a snapshot.
   node.limits.retained_entries_max = arguments.snapshot_every;
   return node;

@@ -33,7 +33,7 @@ class RunnerFixture : public ::testing::Test {
     reset_script();
     network.record = true;
     options.replica.id = NodeId(1);
-    options.snapshot_every_bytes = 0;
+    options.replica.snapshot_every_bytes = 0;
   }
 
   void start() {

@@ -238,7 +238,7 @@ TEST_F(RunnerOriginTest, TheLogIsAskedNoLongerThanTheCallerSays) {
 
 // Only the runner knows the usual time-out, and the caller's limit may be shorter than that.
 TEST_F(RunnerOriginTest, TheLogIsAskedAlsoAfterTheUsualTimeOut) {
-  options.append_timeout = std::chrono::seconds(10);
+  options.replica.append_timeout = std::chrono::seconds(10);
   start();
   AppendRequest request;
   request.until_certain = true;

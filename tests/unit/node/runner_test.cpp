@@ -167,7 +167,7 @@ TEST_F(RunnerTest, ALimitedNumberOfSessionsWaitToBeOpened) {
         refused += append_error(opened.status())->kind == AppendErrorKind::kOverloaded ? 1 : 0;
       });
     }
-    run(2 * options.append_timeout);
+    run(2 * options.replica.append_timeout);
     EXPECT_EQ(refused, 4 * outage);
   }
 }
@@ -369,7 +369,7 @@ TEST_F(RunnerTest, SavesASnapshotAndTellsTheReplica) {
 }
 
 TEST_F(RunnerTest, TakesASnapshotOnceEnoughWasAppended) {
-  options.snapshot_every_bytes = 1000;
+  options.replica.snapshot_every_bytes = 1000;
   start();
   Entry entry;
   entry.payload = Payload::copy_of(std::string(600, 'x'));
@@ -385,7 +385,7 @@ TEST_F(RunnerTest, TakesASnapshotOnceEnoughWasAppended) {
 
 // A checkpoint writes the entries above its snapshot again. With many of them, each asked for the next one.
 TEST_F(RunnerTest, ACheckpointIsNoReasonForTheNextSnapshot) {
-  options.snapshot_every_bytes = 1000;
+  options.replica.snapshot_every_bytes = 1000;
   start();
   Entry entry;
   entry.payload = Payload::copy_of(std::string(2000, 'x'));
@@ -400,7 +400,7 @@ TEST_F(RunnerTest, ACheckpointIsNoReasonForTheNextSnapshot) {
 
 // Otherwise the journal of a node that is restarted often would grow for ever.
 TEST_F(RunnerTest, WhatWasAppendedBeforeARestartCountsTowardsTheNextSnapshot) {
-  options.snapshot_every_bytes = 1000;
+  options.replica.snapshot_every_bytes = 1000;
   Entry entry;
   entry.payload = Payload::copy_of(std::string(600, 'x'));
   disk.written = true;
@@ -498,7 +498,7 @@ TEST_F(RunnerTest, TriesTheAddressOfTheListAndThatOfTheState) {
 }
 
 TEST_F(RunnerTest, ASnapshotThatFoundNoSpaceIsTakenAgainAfterAPause) {
-  options.snapshot_every_bytes = 1000;
+  options.replica.snapshot_every_bytes = 1000;
   start();
   storage.mode = WorldStorage::Mode::kFull;
   say(saving(5));
@@ -507,7 +507,7 @@ TEST_F(RunnerTest, ASnapshotThatFoundNoSpaceIsTakenAgainAfterAPause) {
   say(SnapshotTaken{});
   say(Output());
   EXPECT_EQ(script().count<TakeSnapshot>(), 0u);
-  run(options.storage_retry);
+  run(options.replica.storage_retry);
   say(Output());
   EXPECT_EQ(script().count<TakeSnapshot>(), 1u);
 }
@@ -522,7 +522,7 @@ Output large_vote(std::uint64_t round) {
 }
 
 TEST_F(RunnerTest, AHangingPartEndsTheVotingWhileRecordsWaitForIt) {
-  options.snapshot_every_bytes = 1000;
+  options.replica.snapshot_every_bytes = 1000;
   start();
   storage.latency = 12 * options.replica.quorum_timeout;
   say(saving(5));
@@ -548,17 +548,17 @@ TEST_F(RunnerTest, AReadThatLacksAFileDescriptorIsReportedOnceAndRepeated) {
   Output output;
   output.snapshot_reads.push_back({{RoundNum(5), 0, 0}, NodeId(2)});
   say(std::move(output));
-  run(3 * options.storage_retry);
+  run(3 * options.replica.storage_retry);
   EXPECT_EQ(warnings, 1);
   EXPECT_EQ(script().count<SnapshotRead>(), 0u);
   storage.read_status = absl::OkStatus();
-  run(options.storage_retry);
+  run(options.replica.storage_retry);
   ASSERT_EQ(script().count<SnapshotRead>(), 1u);
   EXPECT_EQ(script().last<SnapshotRead>()->error, "");
 }
 
 TEST_F(RunnerTest, RecordsDoNotRunFarAheadOfASnapshot) {
-  options.snapshot_every_bytes = 1000;
+  options.replica.snapshot_every_bytes = 1000;
   start();
   storage.latency = std::chrono::seconds(3);
   say(saving(5));

@@ -23,7 +23,7 @@ class SnapshotReadsTest : public PartFixture {
 TEST_F(SnapshotReadsTest, TryAgainWithOneWarningWhileAResourceLacks) {
   storage.read_status = absl::ResourceExhaustedError("no file descriptor");
   read_for(NodeId(2));
-  ASSERT_EQ(reads.deadline(), now.after(options.storage_retry));
+  ASSERT_EQ(reads.deadline(), now.after(options.replica.storage_retry));
   now = reads.deadline();
   reads.run_timers();
   complete();

@@ -58,7 +58,7 @@ TEST_F(StorageWorkTest, IsInTroubleUntilAWriteFindsSpaceAgain) {
   EXPECT_EQ(work->load(), DiskLoad::kBehind);
   ASSERT_TRUE(storage.complete(absl::ResourceExhaustedError("full")));
   EXPECT_EQ(work->load(), DiskLoad::kBehindInTrouble);
-  ASSERT_EQ(work->deadline(), now.after(options.storage_retry));
+  ASSERT_EQ(work->deadline(), now.after(options.replica.storage_retry));
 
   now = work->deadline();
   work->run_timers();

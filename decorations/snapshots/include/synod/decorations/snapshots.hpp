@@ -1,7 +1,7 @@
 // File: decorations/snapshots.hpp
 //
 // Takes snapshots after a number of entries or after some time, one node after the other. The core
-// takes them by size, with or without this decoration (NodeOptions::snapshot_every_bytes).
+// takes them by size, with or without this decoration (Tuning::snapshot_every_bytes).
 #pragma once
 
 #include <cstdint>
@@ -21,7 +21,7 @@ class Snapshots final : public Decoration {
     // A snapshot is due when the state has applied so many entries since the last one. 0: never.
     std::uint64_t entries = 100'000;
     // It is also due when these entries have so many bytes. 0: never. Keep it well below
-    // NodeOptions::snapshot_every_bytes, at which a node does not wait for its turn.
+    // Tuning::snapshot_every_bytes, at which a node does not wait for its turn.
     std::uint64_t bytes = 0;
     // It is also due this long after the first of these entries. Zero: never.
     Duration interval = std::chrono::minutes(10);

@@ -1,0 +1,57 @@
+// File: tuning.hpp
+//
+// A node's time-outs, intervals and other adjustments. The defaults suit a local network.
+//
+//   options.tuning.quorum_timeout = std::chrono::seconds(3);
+#pragma once
+
+#include <chrono>
+#include <cstdint>
+
+#include <synod/types.hpp>
+
+namespace synod {
+
+inline constexpr Duration kDefaultFoundingDelay = std::chrono::seconds(3);
+
+// Nodes may have different values, except that all founders need the same `origins_max`.
+struct Tuning {
+  // The time-out of an append or a read whose own options have none.
+  Duration append_timeout = std::chrono::seconds(10);
+  // The node takes and saves a snapshot after this many appended bytes, or after half the size of
+  // its last snapshot if that is more. 0: only when another node or the caller asks for one.
+  std::uint64_t snapshot_every_bytes = 64u << 20;
+  // The pause before the node retries a write that failed because the disk was full.
+  Duration storage_retry = std::chrono::milliseconds(500);
+  // How many processes and sessions the cluster remembers; half of them may be sessions. The
+  // founding fixes it for the life of the cluster.
+  std::uint64_t origins_max = 4096;
+
+  // The node repeats a question that gets no answer after this time, which doubles up to eight
+  // times, with jitter.
+  Duration retransmit_after = std::chrono::milliseconds(100);
+  // A campaign fails if it gets no quorum in this time. This time, `back_off` and `quorum_timeout`
+  // are for disks that sync fast. If the node measures that a quorum's answer takes longer, it
+  // extends them, up to ten times.
+  Duration campaign_timeout = std::chrono::milliseconds(600);
+  // After a lost campaign the next one waits a random time up to this, doubling up to eight times.
+  Duration back_off = std::chrono::milliseconds(50);
+  // A commit waits this long for a Propose that can carry it.
+  Duration commit_delay = std::chrono::milliseconds(1);
+  // How often a node asks for admission, and contacts listed nodes that are not members. It sends
+  // beats at least this often, and reports a voter as silent after five intervals without a
+  // message.
+  Duration idle_interval = std::chrono::milliseconds(1000);
+  // A leader resigns if no quorum answers it for this long, and the other nodes elect a new one if
+  // they do not hear it for about this long. The leader sends four beats in this time.
+  Duration quorum_timeout = std::chrono::milliseconds(1000);
+  // How long lazy records may wait.
+  Duration lazy_after = std::chrono::milliseconds(100);
+  // The longest master lease that this node grants. 0: none. Set 0 if its clock may stand still, or
+  // be more than 10% off in speed (docs/decorations/master_leases.md).
+  Duration lease_max = std::chrono::seconds(10);
+  // While this node leads, acceptances also go to the members that learn but do not accept.
+  bool acceptances_to_learners = false;
+};
+
+}  // namespace synod
