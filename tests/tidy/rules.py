@@ -30,9 +30,9 @@ PUBLIC = {
     "node": "communicator communicator_wrapper component_access decoration file_system memory_storage"
             " node_link node_status request_options retry runner runtime status storage",
     "wire": "checksum wire", "requests": "client_options client_service", "journal": "backup journal",
-    "state": "component_set guarded_archive node_state state state_adapter typed_voter",
+    "state": "component_set guarded_archive state state_adapter typed_voter",
     "host": "asio_runtime awaited_temporary bound_handler fault_injector in_process_communicator"
-            " multicast_communicator node node_host node_options posix_file_system tcp_communicator"
+            " multicast_communicator node node_core node_options posix_file_system tcp_communicator"
             " tracer typed_append",
     "client": "admin_port client client_port status_line",
     "simulation": "simulation/", "testing": "testing/", "decorations": "decorations/",

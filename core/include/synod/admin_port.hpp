@@ -40,7 +40,7 @@ class AdminPort {
   auto async_ask(const std::string& line, Token&& token) {
     const auto start = [](auto handler, const NodeCorePtr& core, std::string command) {
       ask(core, std::move(command),
-          bind_handler<std::string>(std::move(handler), node_calls::executor_of(core)));
+          bind_handler<std::string>(std::move(handler), core->executor()));
     };
     return initiate<std::string>(token, start, core_, line);
   }

@@ -32,14 +32,14 @@ class NodeService final : public ClientService {
   // May outlive the node: then every call fails.
   explicit NodeService(const Node<S>& node) : adapter_(node.adapter_), core_(node.core()) {}
 
-  const std::string& name() const override { return node_calls::name_of(core_); }
-  ClusterId cluster() const override { return node_calls::cluster_of(core_); }
+  const std::string& name() const override { return core_->cluster_name(); }
+  ClusterId cluster() const override { return core_->view().cluster_id; }
   void open_session(SessionOptions options,
                     absl::AnyInvocable<void(absl::StatusOr<SessionId>)> done) override {
-    node_calls::open_session(core_, options, std::move(done));
+    core_->post(&NodeCore::open_session, options, std::move(done));
   }
   void end_session(SessionId session, absl::AnyInvocable<void(absl::Status)> done) override {
-    node_calls::end_session(core_, session, std::move(done));
+    core_->post(&NodeCore::end_session, session, std::move(done));
   }
   void append(const Payload& bytes, AppendOptions options, Done done) override {
     typename S::Entry entry{};
@@ -55,7 +55,7 @@ class NodeService final : public ClientService {
     // The client's own bytes: this program may write an older version, which has fewer fields.
     pending->entry.kind = EntryKind::kState;
     pending->entry.payload = Payload::copy_of(bytes.bytes());
-    node_calls::append(core_, std::move(pending));
+    core_->append(std::move(pending));
   }
   void ask(const Payload& bytes, ReadOptions options, Done done) override {
     if constexpr (AnswersQueries<S>) {
@@ -70,7 +70,7 @@ class NodeService final : public ClientService {
         auto result = read_state(*adapter, std::move(ready), answer);
         done(result.ok() ? *std::move(result) : std::move(result).status());
       };
-      node_calls::read(core_, options, std::move(on_ready));
+      core_->post(&NodeCore::read, options, std::move(on_ready));
     } else {
       done(append_request::invalid(
           "this state answers no queries: define Query and answer() in it"));

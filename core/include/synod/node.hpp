@@ -30,7 +30,7 @@
 
 #include <synod/awaited_temporary.hpp>
 #include <synod/bound_handler.hpp>
-#include <synod/node_host.hpp>
+#include <synod/node_core.hpp>
 #include <synod/state.hpp>
 #include <synod/state_adapter.hpp>
 #include <synod/typed_append.hpp>
@@ -107,7 +107,7 @@ class Node {
   template <std::derived_from<Decoration> T>
   T& decorate(std::unique_ptr<T> decoration) {
     T& reference = *decoration;
-    host_.add(std::move(decoration));
+    core()->add(std::move(decoration));
     return reference;
   }
   // The node calls `observer(const AppliedEffect<S>&)` on its strand for every entry that the state
@@ -115,7 +115,7 @@ class Node {
   // observer throws leaves the io_context's run(), and the node calls it again with the next entry.
   template <class Observer>
   void on_applied(Observer observer) {
-    node_calls::run(host_.core(), [adapter = adapter_, call = guarded(std::move(observer))]() mutable {
+    owner_.core()->run([adapter = adapter_, call = guarded(std::move(observer))]() mutable {
       adapter->on_applied(std::move(call));
     });
   }
@@ -133,13 +133,12 @@ class Node {
       set(value);
       last = value;
     };
-    node_calls::run(host_.core(),
-                    [adapter = adapter_, call = guarded(watcher)] { adapter->watch(call); });
+    owner_.core()->run([adapter = adapter_, call = guarded(watcher)] { adapter->watch(call); });
   }
   // The node calls `observer(const Event&)` on its strand for every event, after the decorations. A node
   // without an observer prints warnings, violations and the loss of its state to standard error.
   void on_event(absl::AnyInvocable<void(const Event&)> observer) {
-    host_.on_event(std::move(observer));
+    core()->post(&NodeCore::on_event, std::move(observer));
   }
 
   // The state's Local. Prepare it before the start; afterwards use it only on get_executor().
@@ -151,24 +150,20 @@ class Node {
   template <class Token>
   auto async_start(Token&& token) {
     return begin<absl::Status>(std::forward<Token>(token), [](const NodeCorePtr& core, auto done) {
-      node_calls::start(core, std::move(done));
+      core->start(std::move(done));
     });
   }
   // Hands the lead over, ends pending calls, finishes the current write and closes the port:
   // void(absl::Status), Ok when the node has stopped.
   template <class Token>
   auto async_shut_down(Token&& token) {
-    return begin<absl::Status>(std::forward<Token>(token), [](const NodeCorePtr& core, auto done) {
-      node_calls::shut_down(core, std::move(done));
-    });
+    return post<absl::Status>(std::forward<Token>(token), &NodeCore::shut_down);
   }
   // Completes when the node has stopped: void(absl::Status), Ok after a shutdown, otherwise the
   // error that stopped it.
   template <class Token>
   auto async_wait_stopped(Token&& token) {
-    return begin<absl::Status>(std::forward<Token>(token), [](const NodeCorePtr& core, auto done) {
-      node_calls::wait_stopped(core, std::move(done));
-    });
+    return post<absl::Status>(std::forward<Token>(token), &NodeCore::wait_stopped);
   }
 
   // --- Appending and reading ---------------------------------------------------------------------
@@ -188,7 +183,7 @@ class Node {
         [](auto handler, NodeCorePtr core, StateAdapter<S>* adapter, What what, AppendOptions how) {
           begin_append(core, *adapter, std::move(what), std::move(how), std::move(handler));
         },
-        host_.core(), adapter_, What(std::forward<Request>(request)), std::move(options));
+        owner_.core(), adapter_, What(std::forward<Request>(request)), std::move(options));
   }
   template <class Request, class Token>
   requires ConvertsToEntry<Request, S>
@@ -213,10 +208,7 @@ class Node {
   template <class Token>
   auto async_open_session(SessionOptions options, Token&& token) {
     static_assert(check_kept_outcomes<S>());
-    return begin<absl::StatusOr<SessionId>>(
-        std::forward<Token>(token), [options](const NodeCorePtr& core, auto done) {
-          node_calls::open_session(core, options, std::move(done));
-        });
+    return post<absl::StatusOr<SessionId>>(std::forward<Token>(token), &NodeCore::open_session, options);
   }
   template <class Token>
   auto async_open_session(Token&& token) {
@@ -225,10 +217,7 @@ class Node {
   // Ends a session: void(absl::Status).
   template <class Token>
   auto async_end_session(SessionId session, Token&& token) {
-    return begin<absl::Status>(std::forward<Token>(token),
-                               [session](const NodeCorePtr& core, auto done) {
-                                 node_calls::end_session(core, session, std::move(done));
-                               });
+    return post<absl::Status>(std::forward<Token>(token), &NodeCore::end_session, session);
   }
 
   // Calls `function(const S&)` on the node's strand when the state is as recent as `options`
@@ -245,7 +234,7 @@ class Node {
         [](auto handler, NodeCorePtr core, StateAdapter<S>* adapter, ReadOptions how, What what) {
           begin_read(core, *adapter, how, std::move(what), std::move(handler));
         },
-        host_.core(), adapter_, options, What(std::forward<Function>(function)));
+        owner_.core(), adapter_, options, What(std::forward<Function>(function)));
   }
   template <class Function, class Token>
   requires ReaderFor<Function, S>
@@ -262,10 +251,7 @@ class Node {
   // node stops meanwhile, the code is kUnknown: the transfer may still happen for as long again.
   template <class Token>
   auto async_transfer_leadership(NodeId successor, Token&& token) {
-    return begin<absl::Status>(std::forward<Token>(token),
-                               [successor](const NodeCorePtr& core, auto done) {
-                                 node_calls::transfer_leadership(core, successor, std::move(done));
-                               });
+    return post<absl::Status>(std::forward<Token>(token), &NodeCore::transfer_leadership, successor);
   }
 
   // --- For the authors of decorations --------------------------------------------------------------
@@ -275,7 +261,7 @@ class Node {
   template <class Result, class Start, class Token>
   auto async_call(Start start, Token&& token) {
     return begin<Result>(std::forward<Token>(token), [start](const NodeCorePtr& core, auto done) {
-      start(node_calls::link_to(core), absl::AnyInvocable<void(Result)>(std::move(done)));
+      start(link_to(core), absl::AnyInvocable<void(Result)>(std::move(done)));
     });
   }
 
@@ -285,30 +271,20 @@ class Node {
   // void(absl::StatusOr<SavedSnapshot>).
   template <class Token>
   auto async_take_snapshot(Token&& token) {
-    return begin<absl::StatusOr<SavedSnapshot>>(std::forward<Token>(token),
-                                                [](const NodeCorePtr& core, auto done) {
-                                                  node_calls::take_snapshot(core, std::move(done));
-                                                });
+    return post<absl::StatusOr<SavedSnapshot>>(std::forward<Token>(token), &NodeCore::take_snapshot);
   }
   // The same, and then reads the whole snapshot into memory, for install_snapshot():
   // void(absl::StatusOr<SnapshotPtr>).
   template <class Token>
   auto async_copy_snapshot(Token&& token) {
-    return begin<absl::StatusOr<SnapshotPtr>>(std::forward<Token>(token),
-                                              [](const NodeCorePtr& core, auto done) {
-                                                node_calls::copy_snapshot(core, std::move(done));
-                                              });
+    return post<absl::StatusOr<SnapshotPtr>>(std::forward<Token>(token), &NodeCore::copy_snapshot);
   }
   // Takes a snapshot, and copies it into a file in `directory` while the node works:
   // void(absl::StatusOr<Backup>). The backup contains what this node has applied, so it needs no
   // quorum. The node creates the directory if necessary. See docs/how-to/backups.md.
   template <class Token>
   auto async_back_up(std::string directory, BackupOptions options, Token&& token) {
-    return begin<absl::StatusOr<Backup>>(
-        std::forward<Token>(token),
-        [directory = std::move(directory), options](const NodeCorePtr& core, auto done) {
-          node_calls::back_up(core, directory, options, std::move(done));
-        });
+    return post<absl::StatusOr<Backup>>(std::forward<Token>(token), &NodeCore::back_up, std::move(directory), options);
   }
   // The same, and it removes no older backup.
   template <class Token>
@@ -318,24 +294,22 @@ class Node {
   }
   // Installs a snapshot that a node of this cluster took, if it is newer than the node's state, once the
   // storage holds it.
-  void install_snapshot(SnapshotPtr snapshot) { host_.install_snapshot(std::move(snapshot)); }
+  void install_snapshot(SnapshotPtr snapshot) { core()->post(&NodeCore::install_snapshot, std::move(snapshot)); }
   // Drops the state, like an apply() that throws. The node then fetches a snapshot from another node.
-  void eject(std::string reason) { host_.eject(std::move(reason)); }
+  void eject(std::string reason) { core()->post(&NodeCore::eject, std::move(reason)); }
   // Completes with a copy of the node's status: void(NodeStatus).
   template <class Token>
   auto async_status(Token&& token) {
-    return begin<NodeStatus>(std::forward<Token>(token), [](const NodeCorePtr& core, auto done) {
-      node_calls::status(core, std::move(done));
-    });
+    return post<NodeStatus>(std::forward<Token>(token), &NodeCore::status);
   }
   // Call these two only on get_executor().
-  [[nodiscard]] ReplicaView view() const { return host_.view(); }
-  [[nodiscard]] std::string describe() const { return host_.describe(); }
+  [[nodiscard]] ReplicaView view() const { return core()->view(); }
+  [[nodiscard]] std::string describe() const { return core()->describe(); }
 
   // The strand on which the node runs.
-  [[nodiscard]] asio::any_io_executor get_executor() const { return host_.get_executor(); }
+  [[nodiscard]] asio::any_io_executor get_executor() const { return core()->executor(); }
   // For the ports of the library; applications do not need it.
-  [[nodiscard]] const NodeCorePtr& core() const { return host_.core(); }
+  [[nodiscard]] const NodeCorePtr& core() const { return owner_.core(); }
 
  private:
   template <class>
@@ -345,18 +319,18 @@ class Node {
   Node(Made, std::unique_ptr<StateAdapter<S>> adapter, const asio::any_io_executor& executor,
        NodeOptions options, CommunicatorFactory communicator, StorageFactory storage)
       : adapter_(adapter.get()),
-        host_(executor, std::move(options), std::move(communicator), std::move(storage),
+        owner_(executor, std::move(options), std::move(communicator), std::move(storage),
               std::move(adapter)) {}
 
   // What `function` throws leaves the io_context's run(), but only after the node's turn.
   template <class Function>
   auto guarded(Function function) const {
-    return [weak = std::weak_ptr(host_.core()),
+    return [weak = std::weak_ptr(owner_.core()),
             function = std::move(function)](const auto& argument) mutable {
       try {
         function(argument);
       } catch (...) {
-        if (const auto core = weak.lock()) node_calls::throw_later(core, std::current_exception());
+        if (const auto core = weak.lock()) core->throw_later(std::current_exception());
       }
     };
   }
@@ -366,13 +340,21 @@ class Node {
     return initiate<Result>(
         token,
         [start](auto handler, const NodeCorePtr& core) {
-          start(core, bind_handler<Result>(std::move(handler), node_calls::executor_of(core)));
+          start(core, bind_handler<Result>(std::move(handler), core->executor()));
         },
-        host_.core());
+        owner_.core());
+  }
+
+  // Calls a method of the core on its strand.
+  template <class Result, class Token, class Method, class... Arguments>
+  auto post(Token&& token, Method method, Arguments... arguments) {
+    return begin<Result>(std::forward<Token>(token), [=](const NodeCorePtr& core, auto done) {
+      core->post(method, arguments..., std::move(done));
+    });
   }
 
   StateAdapter<S>* adapter_;  // The core's.
-  NodeHost host_;
+  NodeOwner owner_;
 };
 
 }  // namespace synod

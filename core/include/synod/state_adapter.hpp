@@ -15,7 +15,7 @@
 
 #include <synod/component_set.hpp>
 #include <synod/hash.hpp>
-#include <synod/node_state.hpp>
+#include <synod/state_machine.hpp>
 #include <synod/state.hpp>
 
 namespace synod {
@@ -93,7 +93,7 @@ class FrozenPieces final : public FrozenState {
 // On the node's thread, like everything that it calls. A state whose function threw is poisoned: it
 // may have stopped half-way, so it is not saved, and the node drops it.
 template <class S>
-class StateAdapter final : public NodeState {
+class StateAdapter final : public StateMachine {
  public:
   using Outcome = typename S::Outcome;
   using Observer = std::function<void(const AppliedEffect<S>&)>;
@@ -215,9 +215,6 @@ class StateAdapter final : public NodeState {
     }
     return saved;
   }
-
-  // --- NodeState ---
-  bool present() const override { return usable(); }
   std::optional<std::uint64_t> digest() const override {
     std::optional<std::uint64_t> digest;
     if constexpr (HasDigest<S>) {

@@ -13,7 +13,7 @@
 #include <absl/status/statusor.h>
 
 #include <synod/bound_handler.hpp>
-#include <synod/node_host.hpp>
+#include <synod/node_core.hpp>
 #include <synod/state.hpp>
 #include <synod/state_adapter.hpp>
 #include <synod/status.hpp>
@@ -125,7 +125,7 @@ std::unique_ptr<PendingAppend> prepare_append(const NodeCorePtr& core, StateAdap
   using Result = absl::StatusOr<AppendResult<R, S>>;
   auto done = [&] {
     if constexpr (has_own_executor<Handler>) {
-      return bind_handler<Result>(std::move(handler), node_calls::executor_of(core));
+      return bind_handler<Result>(std::move(handler), core->executor());
     } else {
       return HeldHandler<Handler, Result>(std::move(handler));
     }
@@ -140,7 +140,7 @@ void begin_append(const NodeCorePtr& core, StateAdapter<S>& adapter, R request,
                   AppendOptions options, Handler handler) {
   auto pending = prepare_append<S, R>(core, adapter, std::move(options), std::move(handler));
   pending->refusal = append_request::encode<R, S>(request, pending->entry);
-  node_calls::append(core, std::move(pending));
+  core->append(std::move(pending));
 }
 
 template <class Function, class S>
@@ -168,9 +168,8 @@ template <class S, class Function, class Handler>
 void begin_read(const NodeCorePtr& core, StateAdapter<S>& adapter, ReadOptions options,
                 Function function, Handler handler) {
   using Result = absl::StatusOr<ReadValue<Function, S>>;
-  auto done = bind_handler<Result>(std::move(handler), node_calls::executor_of(core));
-  node_calls::read(
-      core, options,
+  auto done = bind_handler<Result>(std::move(handler), core->executor());
+  core->post(&NodeCore::read, options,
       [&adapter, function = std::move(function), done = std::move(done)](
           absl::Status ready) mutable { done(read_state(adapter, std::move(ready), function)); });
 }

@@ -23,7 +23,7 @@ absl::Status wrong_arguments() { return absl::InvalidArgumentError("wrong argume
 
 void tell_status(const NodeCorePtr& core, Command command) {
   if (command.words.size() > 1) return command.done(wrong_arguments());
-  node_calls::status(core, [done = std::move(command.done)](const NodeStatus& status) mutable {
+  core->post(&NodeCore::status, [done = std::move(command.done)](const NodeStatus& status) mutable {
     done(status_line(status));
   });
 }
@@ -31,7 +31,7 @@ void tell_status(const NodeCorePtr& core, Command command) {
 void tell_leader(const NodeCorePtr& core, Command command) {
   const std::vector<std::string>& words = command.words;
   if (words.size() == 1) {
-    return node_calls::status(core, [done = std::move(command.done)](const auto& status) mutable {
+    return core->post(&NodeCore::status, [done = std::move(command.done)](const auto& status) mutable {
       done(leader_line(status.leader));
     });
   }
@@ -39,15 +39,14 @@ void tell_leader(const NodeCorePtr& core, Command command) {
   if (words.size() != 3 || words[1] != "transfer" || !absl::SimpleAtoi(words[2], &id)) {
     return command.done(wrong_arguments());
   }
-  node_calls::transfer_leadership(
-      core, NodeId(id), [id, done = std::move(command.done)](absl::Status status) mutable {
+  core->post(&NodeCore::transfer_leadership, NodeId(id), [id, done = std::move(command.done)](absl::Status status) mutable {
         status.ok() ? done("leader=" + std::to_string(id)) : done(std::move(status));
       });
 }
 
 void save_snapshot(const NodeCorePtr& core, Command command) {
   if (command.words.size() > 1) return command.done(wrong_arguments());
-  node_calls::take_snapshot(core, [done = std::move(command.done)](const auto& taken) mutable {
+  core->post(&NodeCore::take_snapshot, [done = std::move(command.done)](const auto& taken) mutable {
     taken.ok() ? done("snapshot round=" + to_string(taken->round)) : done(taken.status());
   });
 }
@@ -64,14 +63,14 @@ void save_backup(const NodeCorePtr& core, Command command) {
     const NodeCorePtr node = weak.lock();
     if (node == nullptr) return command.done(absl::CancelledError("the node has stopped"));
     if (!read.ok()) return command.done(std::move(read));
-    node_calls::back_up(node, command.words[1], {.keep = BackupOptions::kKeepAll},
+    node->post(&NodeCore::back_up, command.words[1], {.keep = BackupOptions::kKeepAll},
                         [done = std::move(command.done)](const auto& backup) mutable {
                           if (!backup.ok()) return done(backup.status());
                           done("backup=" + backup->path + " round=" + to_string(backup->round) +
                                " bytes=" + std::to_string(backup->bytes));
                         });
   };
-  node_calls::read(core, is_stale ? kStale : kLinearizable, std::move(then));
+  core->post(&NodeCore::read, is_stale ? kStale : kLinearizable, std::move(then));
 }
 
 struct OwnCommand {
@@ -144,7 +143,7 @@ void run_admin_command(const NodeCorePtr& core, const std::string& line,
     if (first_word_of(own.form) != words.front()) continue;
     return own.run(core, command_of(std::move(words), {own.form}, std::move(done)));
   }
-  node_calls::link_to(core)->run(
+  link_to(core)->run(
       [words = std::move(words), done = std::move(done)](const auto& decorations) mutable {
         if (!decorations.ok()) return done("failed " + reason_line(decorations.status()));
         offer_command(*decorations, std::move(words), std::move(done));

@@ -87,7 +87,7 @@ class AdminTalk : public std::enable_shared_from_this<AdminTalk> {
   }
 
   Unix::socket socket_;
-  std::weak_ptr<NodeHost::Core> core_;
+  std::weak_ptr<NodeCore> core_;
   std::string received_;
   std::string answer_;
   bool is_working_ = false;
@@ -97,7 +97,7 @@ class AdminTalk : public std::enable_shared_from_this<AdminTalk> {
 class AdminPort::Listener : public std::enable_shared_from_this<Listener> {
  public:
   explicit Listener(const NodeCorePtr& core)
-      : core_(core), acceptor_(node_calls::executor_of(core)), pause_(acceptor_.get_executor()) {}
+      : core_(core), acceptor_(core->executor()), pause_(acceptor_.get_executor()) {}
 
   // Before anything else. No client can connect until the permissions are set.
   asio::error_code bind(const std::string& path) {
@@ -149,7 +149,7 @@ class AdminPort::Listener : public std::enable_shared_from_this<Listener> {
     talk->read_line();
   }
 
-  std::weak_ptr<NodeHost::Core> core_;
+  std::weak_ptr<NodeCore> core_;
   Unix::acceptor acceptor_;
   asio::steady_timer pause_;
   std::string path_;  // Empty unless this object created the file.
@@ -158,7 +158,7 @@ class AdminPort::Listener : public std::enable_shared_from_this<Listener> {
 
 // This may be the last hold on the core, which must end on its strand.
 AdminPort::~AdminPort() {
-  const asio::any_io_executor strand = node_calls::executor_of(core_);
+  const asio::any_io_executor strand = core_->executor();
   post_to(strand, [core = std::move(core_), listener = std::move(listener_)] {
     if (listener != nullptr) listener->close();
   });
@@ -178,8 +178,8 @@ absl::Status AdminPort::listen(const std::string& path) {
                                        : error.message()));
   }
   listener_ = listener;
-  node_calls::run(core_, [listener] { listener->accept(); });
-  node_calls::wait_stopped(core_, [weak = std::weak_ptr(listener)](const absl::Status&) {
+  core_->run([listener] { listener->accept(); });
+  core_->post(&NodeCore::wait_stopped, [weak = std::weak_ptr(listener)](const absl::Status&) {
     if (const auto stopped = weak.lock()) stopped->close();
   });
   return absl::OkStatus();

@@ -328,7 +328,7 @@ ClientPort::ClientPort(const asio::any_io_executor& executor,
 
 // A port that outlived its node would keep the executor at work.
 void ClientPort::close_with(const NodeCorePtr& node) {
-  node_calls::wait_stopped(node, [weak = std::weak_ptr(implementation_)](const absl::Status&) {
+  node->post(&NodeCore::wait_stopped, [weak = std::weak_ptr(implementation_)](const absl::Status&) {
     if (const auto port = weak.lock()) port->close();
   });
 }

@@ -3,18 +3,18 @@
 #include <memory>
 #include <utility>
 
-#include "host/node_core.hpp"
+#include "host/hosted_node.hpp"
 
 namespace synod {
 namespace {
 
 class CoreLink final : public NodeLink {
  public:
-  explicit CoreLink(const NodeCorePtr& core) : core_(core) {}
+  explicit CoreLink(const NodeCorePtr& core) : core_(std::static_pointer_cast<HostedNode>(core)) {}
 
   Timestamp now() const override { return AsioRuntime::boot_time(); }
   void run(absl::AnyInvocable<void(absl::StatusOr<Decorations>)> work) override {
-    NodeCorePtr core = core_.lock();
+    std::shared_ptr<HostedNode> core = core_.lock();
     if (core == nullptr) return work(absl::CancelledError("the node has stopped"));
     core->run([core = core.get(), work = std::move(work)]() mutable { work(core->decorations()); });
     // This may be the last hold on the core, which must end on its strand.
@@ -23,12 +23,12 @@ class CoreLink final : public NodeLink {
   }
 
  private:
-  std::weak_ptr<NodeHost::Core> core_;
+  std::weak_ptr<HostedNode> core_;
 };
 
 }  // namespace
 
-std::shared_ptr<NodeLink> node_calls::link_to(const NodeCorePtr& core) {
+std::shared_ptr<NodeLink> link_to(const NodeCorePtr& core) {
   return std::make_shared<CoreLink>(core);
 }
 

@@ -95,7 +95,7 @@ class ServerLife::Implementation {
     });
     prepared.Update(complete_);
     if (prepared.ok()) {
-      node_calls::start(node_, [&](const absl::Status& status) { open(status, clients, admin); });
+      node_->start([&](const absl::Status& status) { open(status, clients, admin); });
     } else {
       refuse(prepared);
     }
@@ -119,7 +119,7 @@ class ServerLife::Implementation {
     if (status.ok()) status = clients.listen(clients_address_);
     if (!status.ok()) return refuse(status);
     log("serving clients at " + clients.address());
-    node_calls::wait_stopped(node_, [this](const absl::Status& stopped) {
+    node_->post(&NodeCore::wait_stopped, [this](const absl::Status& stopped) {
       stopped.ok() ? stop() : fail(kServerFailed, "failed: ", stopped);
     });
   }
@@ -141,7 +141,7 @@ class ServerLife::Implementation {
     patience_.async_wait([this](const asio::error_code& cancelled) {
       if (!cancelled) give_up();
     });
-    node_calls::shut_down(node_, [this](const absl::Status&) { finish(); });
+    node_->post(&NodeCore::shut_down, [this](const absl::Status&) { finish(); });
   }
 
   void finish() {

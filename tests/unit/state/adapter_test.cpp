@@ -90,7 +90,7 @@ TEST_P(Ejection, EndsInASentenceAndNotInAnException) {
   const ApplyResult result = adapter.apply(RoundNum(1), payment(1, 5, GetParam().note));
   EXPECT_TRUE(result.ejected);
   EXPECT_EQ(result.reason, GetParam().reason);
-  EXPECT_FALSE(adapter.present());
+  EXPECT_EQ(adapter.state(), nullptr);
   EXPECT_EQ(adapter.state(), nullptr);
   EXPECT_EQ(adapter.take(RoundNum(1)), std::nullopt);
   Bytes bytes;
@@ -122,7 +122,7 @@ TEST(StateAdapter, ALongerEntryThanItShouldBeEjects) {
 TEST(StateAdapter, WithoutAStateEveryEntryEjects) {
   StateAdapter<Sum> adapter(std::make_unique<Sum>());
   adapter.drop();
-  EXPECT_FALSE(adapter.present());
+  EXPECT_EQ(adapter.state(), nullptr);
   EXPECT_TRUE(adapter.apply(RoundNum(1), payment(1, 5)).ejected);
 }
 
@@ -186,7 +186,7 @@ TEST(StateAdapter, NoPartOfASnapshotIsASnapshot) {
   ASSERT_TRUE(adapter.save(bytes));
   for (std::size_t size = 0; size < bytes.size(); ++size) {
     EXPECT_FALSE(adapter.load(std::span(bytes).first(size))) << size;
-    EXPECT_FALSE(adapter.present());
+    EXPECT_EQ(adapter.state(), nullptr);
   }
   EXPECT_TRUE(adapter.load(bytes));
   bytes.push_back(std::byte{0});

@@ -1,4 +1,4 @@
-#include "host/node_core.hpp"
+#include "host/hosted_node.hpp"
 
 #include <cstdio>
 #include <ctime>
@@ -44,9 +44,9 @@ auto call_factory(Factory& factory, const HostContext& context, const std::strin
 
 }  // namespace
 
-NodeHost::Core::Core(const asio::any_io_executor& executor, NodeOptions options,
+HostedNode::HostedNode(const asio::any_io_executor& executor, NodeOptions options,
                      CommunicatorFactory communicator, StorageFactory storage,
-                     std::unique_ptr<NodeState> state)
+                     std::unique_ptr<StateMachine> state)
     : ContextMember(executor),
       options_(std::move(options)),
       cluster_(ClusterId::of(options_.cluster)),
@@ -55,7 +55,7 @@ NodeHost::Core::Core(const asio::any_io_executor& executor, NodeOptions options,
       runtime_(executor),
       state_(std::move(state)) {}
 
-void NodeHost::Core::add(std::unique_ptr<Decoration> decoration) {
+void HostedNode::add(std::unique_ptr<Decoration> decoration) {
   SYNOD_CHECK(!start_begun_, "Decorations are added before the node starts.");
   added_.push_back(decoration.get());
   decorations_.push_back(std::move(decoration));
@@ -63,10 +63,10 @@ void NodeHost::Core::add(std::unique_ptr<Decoration> decoration) {
 
 // --- The inbox -----------------------------------------------------------------------------------
 
-void NodeHost::Core::append(std::unique_ptr<PendingAppend> append) { put(std::move(append)); }
-void NodeHost::Core::run(absl::AnyInvocable<void()> work) { put(std::move(work)); }
+void HostedNode::append(std::unique_ptr<PendingAppend> append) { put(std::move(append)); }
+void HostedNode::run(absl::AnyInvocable<void()> work) { put(std::move(work)); }
 
-void NodeHost::Core::put(Item item) {
+void HostedNode::put(Item item) {
   bool first = false;
   {
     const std::lock_guard lock(mutex_);
@@ -78,7 +78,7 @@ void NodeHost::Core::put(Item item) {
   }
 }
 
-void NodeHost::Core::drain() {
+void HostedNode::drain() {
   {
     const std::lock_guard lock(mutex_);
     std::swap(inbox_, at_hand_);
@@ -100,7 +100,7 @@ void NodeHost::Core::drain() {
   }
 }
 
-void NodeHost::Core::take_up(std::unique_ptr<PendingAppend> append) {
+void HostedNode::take_up(std::unique_ptr<PendingAppend> append) {
   AppendRequest request;
   if (const auto refusal = prepare(*append, request)) {
     return complete(std::move(append), to_status(*refusal));
@@ -116,7 +116,7 @@ void NodeHost::Core::take_up(std::unique_ptr<PendingAppend> append) {
 }
 
 // Why the node does not take it; otherwise the request is complete but for `done`.
-std::optional<AppendError> NodeHost::Core::prepare(PendingAppend& append, AppendRequest& request) {
+std::optional<AppendError> HostedNode::prepare(PendingAppend& append, AppendRequest& request) {
   const AppendOptions& options = append.options;
   if (!append.refusal.empty()) {
     return AppendError{.kind = AppendErrorKind::kInvalid,
@@ -140,20 +140,20 @@ std::optional<AppendError> NodeHost::Core::prepare(PendingAppend& append, Append
 
 // --- Handlers ------------------------------------------------------------------------------------
 
-void NodeHost::Core::complete(std::unique_ptr<PendingAppend> append,
+void HostedNode::complete(std::unique_ptr<PendingAppend> append,
                               const absl::StatusOr<AppendReceipt>& result) {
   if (append->complete(result) == Completion::kPosted) return;
   completed_.push_back(std::move(append));
   if (completed_.size() == 1) deliver_later();
 }
 
-void NodeHost::Core::deliver_later() {
+void HostedNode::deliver_later() {
   asio::post(strand(), [self = shared_from_this()] { self->deliver(); });
 }
 
 // One post for all that a turn completed. A handler that throws ends this call, as it ends the
 // io_context's run(); those after it are called by the next.
-void NodeHost::Core::deliver() {
+void HostedNode::deliver() {
   // Handlers often append. Their appends need no post of their own, which would cost a system call.
   {
     const std::lock_guard lock(mutex_);
@@ -174,21 +174,26 @@ void NodeHost::Core::deliver() {
 }
 
 // Requires: it does not take requests.
-AppendError NodeHost::Core::why_not_running() const {
+AppendError HostedNode::why_not_running() const {
   const bool is_new = phase_ == Phase::kNew;
   return {.kind = is_new ? AppendErrorKind::kNoState : AppendErrorKind::kShutDown,
           .fate = Fate::kDidNotHappen,
           .detail = is_new ? "the node has not been started" : ""};
 }
 
-Timestamp NodeHost::Core::deadline_after(Duration timeout) {
+Timestamp HostedNode::deadline_after(Duration timeout) {
   // The runner knows the usual time-out, and what time it is.
   return timeout > Duration::zero() ? runtime_.now().after(timeout) : Timestamp::max();
 }
 
 // --- Life ----------------------------------------------------------------------------------------
 
-void NodeHost::Core::start(absl::AnyInvocable<void(absl::Status)> done) {
+void HostedNode::start(Done<absl::Status> done) {
+  start_begun_ = true;
+  run([this, done = std::move(done)]() mutable { start_on_strand(std::move(done)); });
+}
+
+void HostedNode::start_on_strand(Done<absl::Status> done) {
   if (phase_ != Phase::kNew || shutting_down_) {
     return done(absl::FailedPreconditionError("a node is started once"));
   }
@@ -208,7 +213,7 @@ void NodeHost::Core::start(absl::AnyInvocable<void(absl::Status)> done) {
   });
 }
 
-absl::Status NodeHost::Core::build() {
+absl::Status HostedNode::build() {
   if (const std::string why = refusal_of(options_); !why.empty()) {
     return absl::InvalidArgumentError(why);
   }
@@ -244,14 +249,14 @@ absl::Status NodeHost::Core::build() {
   return absl::OkStatus();
 }
 
-void NodeHost::Core::started(absl::Status status, absl::AnyInvocable<void(absl::Status)> done) {
+void HostedNode::started(absl::Status status, Done<absl::Status> done) {
   if (!status.ok()) {
     stopped(status);
   }
   done(std::move(status));
 }
 
-void NodeHost::Core::stopped(absl::Status status) {
+void HostedNode::stopped(absl::Status status) {
   if (std::exchange(reported_, true)) {
     return;
   }
@@ -264,14 +269,14 @@ void NodeHost::Core::stopped(absl::Status status) {
   }
 }
 
-void NodeHost::Core::wait_stopped(absl::AnyInvocable<void(absl::Status)> done) {
+void HostedNode::wait_stopped(Done<absl::Status> done) {
   if (reported_) {
     return done(stop_reason_);
   }
   stop_waiters_.push_back(std::move(done));
 }
 
-void NodeHost::Core::shut_down(absl::AnyInvocable<void(absl::Status)> done) {
+void HostedNode::shut_down(Done<absl::Status> done) {
   if (ended_) {
     return done(absl::OkStatus());
   }
@@ -286,7 +291,7 @@ void NodeHost::Core::shut_down(absl::AnyInvocable<void(absl::Status)> done) {
       [self = shared_from_this()] { self->backups_->stop([self] { self->ended(); }); });
 }
 
-void NodeHost::Core::ended() {
+void HostedNode::ended() {
   ended_ = true;
   phase_ = Phase::kStopped;
   runtime_.rest();
@@ -302,7 +307,7 @@ void NodeHost::Core::ended() {
 // Whatever is put off holds the core, and no caller does any more, so that the last hold is let go
 // on the strand. Not through the inbox, which the core would then hold itself by if the context
 // went before it ran this.
-void NodeHost::Core::abandon(std::shared_ptr<Core> core) {
+void HostedNode::abandon(std::shared_ptr<HostedNode> core) {
   const Strand strand = core->strand();
   asio::post(strand, [core = std::move(core)] {
     core->drain();
@@ -310,8 +315,8 @@ void NodeHost::Core::abandon(std::shared_ptr<Core> core) {
   });
 }
 
-void NodeHost::Core::drop() {
-  const std::shared_ptr<Core> self = shared_from_this();
+void HostedNode::drop() {
+  const std::shared_ptr<HostedNode> self = shared_from_this();
   sessions_.reset();
   backups_.reset();
   runner_.reset();
@@ -326,19 +331,19 @@ void NodeHost::Core::drop() {
 
 // --- Requests ------------------------------------------------------------------------------------
 
-void NodeHost::Core::open_session(SessionOptions options,
-                                  absl::AnyInvocable<void(absl::StatusOr<SessionId>)> done) {
+void HostedNode::open_session(SessionOptions options,
+                                  Done<absl::StatusOr<SessionId>> done) {
   if (!takes_requests()) return done(to_status(why_not_running()));
   if (options.nonce == 0) options.nonce = system_seed();
   sessions_->open(options, deadline_after(options.within), std::move(done));
 }
 
-void NodeHost::Core::end_session(SessionId session, absl::AnyInvocable<void(absl::Status)> done) {
+void HostedNode::end_session(SessionId session, Done<absl::Status> done) {
   if (!takes_requests()) return done(to_status(why_not_running()));
   sessions_->end(session, std::move(done));
 }
 
-void NodeHost::Core::read(ReadOptions options, absl::AnyInvocable<void(absl::Status)> done) {
+void HostedNode::read(ReadOptions options, Done<absl::Status> done) {
   if (!takes_requests()) return done(to_status(why_not_running()));
   if (options.consistency == Consistency::kStale) {
     const ReplicaView view = runner_->view();
@@ -359,49 +364,49 @@ void NodeHost::Core::read(ReadOptions options, absl::AnyInvocable<void(absl::Sta
   runner_->read(std::move(request));
 }
 
-void NodeHost::Core::take_snapshot(absl::AnyInvocable<void(absl::StatusOr<SavedSnapshot>)> done) {
+void HostedNode::take_snapshot(Done<absl::StatusOr<SavedSnapshot>> done) {
   if (phase_ != Phase::kRunning || shutting_down_) {
     return done(absl::FailedPreconditionError("the node does not run"));
   }
   runner_->take_snapshot(std::move(done));
 }
 
-void NodeHost::Core::copy_snapshot(absl::AnyInvocable<void(absl::StatusOr<SnapshotPtr>)> done) {
+void HostedNode::copy_snapshot(Done<absl::StatusOr<SnapshotPtr>> done) {
   if (phase_ != Phase::kRunning || shutting_down_) {
     return done(absl::FailedPreconditionError("the node does not run"));
   }
   runner_->copy_snapshot(std::move(done));
 }
 
-void NodeHost::Core::back_up(std::string directory, BackupOptions options, NodeBackups::Done done) {
+void HostedNode::back_up(std::string directory, BackupOptions options, NodeBackups::Done done) {
   if (phase_ != Phase::kRunning || shutting_down_) {
     return done(absl::FailedPreconditionError("the node does not run"));
   }
   backups_->back_up(std::move(directory), options, std::move(done));
 }
 
-void NodeHost::Core::install_snapshot(SnapshotPtr snapshot) {
+void HostedNode::install_snapshot(SnapshotPtr snapshot) {
   if (runner_ != nullptr && snapshot != nullptr) {
     runner_->install_snapshot(std::move(snapshot));
     runner_->run_turn();
   }
 }
 
-void NodeHost::Core::eject(std::string reason) {
+void HostedNode::eject(std::string reason) {
   if (runner_ != nullptr) {
     runner_->eject(std::move(reason));
     runner_->run_turn();
   }
 }
 
-void NodeHost::Core::transfer_leadership(NodeId successor,
-                                         absl::AnyInvocable<void(absl::Status)> done) {
+void HostedNode::transfer_leadership(NodeId successor,
+                                         Done<absl::Status> done) {
   if (!takes_requests() || reported_) return done(to_status(why_not_running()));
   transfer_waiters_.emplace(successor, std::move(done));
   runner_->transfer_leadership(successor);
 }
 
-void NodeHost::Core::on(const TransferEnded& ended) {
+void HostedNode::on(const TransferEnded& ended) {
   while (auto waiter = transfer_waiters_.extract(ended.successor)) {
     waiter.mapped()(ended.failure.empty()    ? absl::OkStatus()
                     : ended.may_still_happen ? absl::UnknownError(ended.failure)
@@ -409,7 +414,7 @@ void NodeHost::Core::on(const TransferEnded& ended) {
   }
 }
 
-void NodeHost::Core::on(const ClusterChanged& changed) {
+void HostedNode::on(const ClusterChanged& changed) {
   const bool could_found_again = options_.found_alone && options_.cluster_id == ClusterId();
   if (!could_found_again || changed.cluster->members.size() == 1) return;
   if (std::exchange(warned_of_founding_, true)) return;
@@ -418,11 +423,11 @@ void NodeHost::Core::on(const ClusterChanged& changed) {
                "cluster"});
 }
 
-void NodeHost::Core::on_event(absl::AnyInvocable<void(const Event&)> observer) {
+void HostedNode::on_event(absl::AnyInvocable<void(const Event&)> observer) {
   if (observer) observers_.push_back(std::move(observer));
 }
 
-void NodeHost::Core::show(const Event& event) {
+void HostedNode::show(const Event& event) {
   if (const auto* const ended = std::get_if<TransferEnded>(&event)) on(*ended);
   if (const auto* const taken = std::get_if<SnapshotTaken>(&event)) backups_->on(*taken);
   if (const auto* const changed = std::get_if<ClusterChanged>(&event)) on(*changed);
@@ -431,7 +436,7 @@ void NodeHost::Core::show(const Event& event) {
   tell_observers(Warning{warning->text, std::chrono::system_clock::now()});
 }
 
-void NodeHost::Core::tell_observers(const Event& event) {
+void HostedNode::tell_observers(const Event& event) {
   const bool is_for_a_person = std::holds_alternative<Warning>(event) ||
                                std::holds_alternative<Violation>(event) ||
                                std::holds_alternative<Ejected>(event);
@@ -449,18 +454,18 @@ void NodeHost::Core::tell_observers(const Event& event) {
   }
 }
 
-void NodeHost::Core::throw_later(std::exception_ptr thrown) {
+void HostedNode::throw_later(std::exception_ptr thrown) {
   asio::post(strand(), [thrown = std::move(thrown)] { std::rethrow_exception(thrown); });
 }
 
 // --- Looking inside ------------------------------------------------------------------------------
 
-absl::StatusOr<NodeLink::Decorations> NodeHost::Core::decorations() const {
+absl::StatusOr<NodeLink::Decorations> HostedNode::decorations() const {
   if (!takes_requests() || reported_) return to_status(why_not_running());
   return NodeLink::Decorations(added_);
 }
 
-ReplicaView NodeHost::Core::view() const {
+ReplicaView HostedNode::view() const {
   if (runner_ != nullptr) {
     return runner_->view();
   }
@@ -469,7 +474,7 @@ ReplicaView NodeHost::Core::view() const {
   return view;
 }
 
-NodeStatus NodeHost::Core::status() const {
+void HostedNode::status(Done<NodeStatus> done) {
   NodeStatus status;
   static_cast<ReplicaStatus&>(status) = view();
   status.time = std::chrono::system_clock::now();
@@ -481,10 +486,10 @@ NodeStatus NodeHost::Core::status() const {
   status.stats = runner_ != nullptr ? runner_->stats() : RunnerStats{};
   status.running = phase_ == Phase::kRunning && !reported_;
   status.stopped = std::string(stop_reason_.message());
-  return status;
+  done(std::move(status));
 }
 
-std::string NodeHost::Core::describe() const {
+std::string HostedNode::describe() const {
   return runner_ != nullptr ? runner_->describe() : "not started\n";
 }
 

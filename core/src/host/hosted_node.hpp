@@ -1,6 +1,6 @@
-// File: host/node_core.hpp
+// File: host/hosted_node.hpp
 //
-// The inside of a Node: owns runtime, storage, communicator and runner, and brings what comes from
+// The one implementation of NodeCore. It owns runtime, storage, communicator and runner, and brings what comes from
 // any thread to the strand.
 #pragma once
 
@@ -15,7 +15,7 @@
 #include <vector>
 
 #include <synod/asio_runtime.hpp>
-#include <synod/node_host.hpp>
+#include <synod/node_core.hpp>
 #include <synod/node_link.hpp>
 #include <synod/runner.hpp>
 
@@ -25,46 +25,44 @@
 
 namespace synod {
 
-class NodeHost::Core final : public std::enable_shared_from_this<NodeHost::Core>,
+class HostedNode final : public NodeCore, public std::enable_shared_from_this<HostedNode>,
                              public ContextMember {
  public:
-  Core(const asio::any_io_executor& executor, NodeOptions options, CommunicatorFactory communicator,
-       StorageFactory storage, std::unique_ptr<NodeState> state);
+  HostedNode(const asio::any_io_executor& executor, NodeOptions options, CommunicatorFactory communicator,
+       StorageFactory storage, std::unique_ptr<StateMachine> state);
 
   // --- On any thread ---
-  void add(std::unique_ptr<Decoration> decoration);
-  // From here on nothing may be added.
-  void begin_start() { start_begun_ = true; }
-  // Both wait in one inbox, so that they keep their order.
-  void append(std::unique_ptr<PendingAppend> append);
-  void run(absl::AnyInvocable<void()> work);
-  // Comes once, when the handle goes, and takes its hold: the core ends on its strand.
-  static void abandon(std::shared_ptr<Core> core);
+  void add(std::unique_ptr<Decoration> decoration) override;
+  void start(Done<absl::Status> done) override;
+  void append(std::unique_ptr<PendingAppend> append) override;
+  void run(absl::AnyInvocable<void()> work) override;
+  // Comes once, when the owner goes, and takes its hold: the core ends on its strand.
+  static void abandon(std::shared_ptr<HostedNode> core);
   void drop() override;
   [[nodiscard]] const Strand& strand() const { return runtime_.strand(); }
-  [[nodiscard]] const std::string& name() const { return options_.cluster; }
+  [[nodiscard]] const std::string& cluster_name() const override { return options_.cluster; }
+  [[nodiscard]] asio::any_io_executor executor() const override { return strand(); }
 
   // --- On the strand ---
-  void start(absl::AnyInvocable<void(absl::Status)> done);
-  void read(ReadOptions options, absl::AnyInvocable<void(absl::Status)> done);
+  void read(ReadOptions options, Done<absl::Status> done) override;
   void open_session(SessionOptions options,
-                    absl::AnyInvocable<void(absl::StatusOr<SessionId>)> done);
-  void end_session(SessionId session, absl::AnyInvocable<void(absl::Status)> done);
-  void take_snapshot(absl::AnyInvocable<void(absl::StatusOr<SavedSnapshot>)> done);
-  void copy_snapshot(absl::AnyInvocable<void(absl::StatusOr<SnapshotPtr>)> done);
-  void back_up(std::string directory, BackupOptions options, NodeBackups::Done done);
-  void install_snapshot(SnapshotPtr snapshot);
-  void eject(std::string reason);
-  void transfer_leadership(NodeId successor, absl::AnyInvocable<void(absl::Status)> done);
-  void on_event(absl::AnyInvocable<void(const Event&)> observer);
-  void shut_down(absl::AnyInvocable<void(absl::Status)> done);
-  void wait_stopped(absl::AnyInvocable<void(absl::Status)> done);
-  void throw_later(std::exception_ptr thrown);
+                    Done<absl::StatusOr<SessionId>> done) override;
+  void end_session(SessionId session, Done<absl::Status> done) override;
+  void take_snapshot(Done<absl::StatusOr<SavedSnapshot>> done) override;
+  void copy_snapshot(Done<absl::StatusOr<SnapshotPtr>> done) override;
+  void back_up(std::string directory, BackupOptions options, NodeBackups::Done done) override;
+  void install_snapshot(SnapshotPtr snapshot) override;
+  void eject(std::string reason) override;
+  void transfer_leadership(NodeId successor, Done<absl::Status> done) override;
+  void on_event(absl::AnyInvocable<void(const Event&)> observer) override;
+  void shut_down(Done<absl::Status> done) override;
+  void wait_stopped(Done<absl::Status> done) override;
+  void throw_later(std::exception_ptr thrown) override;
   // An error unless the node runs.
   [[nodiscard]] absl::StatusOr<NodeLink::Decorations> decorations() const;
-  [[nodiscard]] NodeStatus status() const;
-  [[nodiscard]] ReplicaView view() const;
-  [[nodiscard]] std::string describe() const;
+  void status(Done<NodeStatus> done) override;
+  [[nodiscard]] ReplicaView view() const override;
+  [[nodiscard]] std::string describe() const override;
 
  private:
   using Item = std::variant<std::unique_ptr<PendingAppend>, absl::AnyInvocable<void()>>;
@@ -81,8 +79,9 @@ class NodeHost::Core final : public std::enable_shared_from_this<NodeHost::Core>
   [[nodiscard]] AppendError why_not_running() const;
   [[nodiscard]] Timestamp deadline_after(Duration timeout);
 
+  void start_on_strand(Done<absl::Status> done);
   [[nodiscard]] absl::Status build();
-  void started(absl::Status status, absl::AnyInvocable<void(absl::Status)> done);
+  void started(absl::Status status, Done<absl::Status> done);
   void show(const Event& event);
   void on(const TransferEnded& ended);
   void on(const ClusterChanged& changed);
@@ -104,7 +103,7 @@ class NodeHost::Core final : public std::enable_shared_from_this<NodeHost::Core>
 
   // The strand. In the order in which they need each other.
   AsioRuntime runtime_;
-  std::unique_ptr<NodeState> state_;
+  std::unique_ptr<StateMachine> state_;
   std::unique_ptr<Storage> storage_;
   std::unique_ptr<Communicator> communicator_;
   std::vector<std::unique_ptr<Decoration>> decorations_;  // Until the start.
@@ -124,9 +123,9 @@ class NodeHost::Core final : public std::enable_shared_from_this<NodeHost::Core>
   std::size_t waiting_ = 0;                                // Appends that the runner has.
   std::optional<Strand> at_work_;  // While there are any, the io_context has something to wait for.
   std::vector<absl::AnyInvocable<void(const Event&)>> observers_;
-  std::vector<absl::AnyInvocable<void(absl::Status)>> shut_down_waiters_;
-  std::vector<absl::AnyInvocable<void(absl::Status)>> stop_waiters_;
-  std::multimap<NodeId, absl::AnyInvocable<void(absl::Status)>> transfer_waiters_;  // By successor.
+  std::vector<Done<absl::Status>> shut_down_waiters_;
+  std::vector<Done<absl::Status>> stop_waiters_;
+  std::multimap<NodeId, Done<absl::Status>> transfer_waiters_;  // By successor.
 };
 
 }  // namespace synod

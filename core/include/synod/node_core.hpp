@@ -1,0 +1,113 @@
+// File: node_core.hpp
+//
+// The part of a Node that does not depend on the type of its state, so it is compiled once. Not for
+// applications: they use synod/node.hpp.
+#pragma once
+
+#include <cstdint>
+#include <exception>
+#include <memory>
+#include <string>
+#include <type_traits>
+#include <utility>
+
+#include <absl/functional/any_invocable.h>
+#include <absl/status/status.h>
+#include <absl/status/statusor.h>
+#include <asio/any_io_executor.hpp>
+
+#include <synod/request_options.hpp>
+#include <synod/backup.hpp>
+#include <synod/bound_handler.hpp>
+#include <synod/entry.hpp>
+#include <synod/event.hpp>
+#include <synod/node_options.hpp>
+#include <synod/state_machine.hpp>
+#include <synod/node_status.hpp>
+#include <synod/replica_view.hpp>
+#include <synod/snapshot.hpp>
+
+namespace synod {
+
+class Decoration;  // synod/decoration.hpp
+class NodeLink;    // synod/node_link.hpp
+
+// One append on its way through the inbox. Made on any thread, completed on the node's.
+class PendingAppend {
+ public:
+  virtual ~PendingAppend() = default;
+  // Converts the receipt to the handler's result. After kHeld, call deliver() on the node's strand,
+  // but not from within the turn.
+  virtual Completion complete(const absl::StatusOr<AppendReceipt>& result) = 0;
+  virtual void deliver() {}
+
+  Entry entry;
+  AppendOptions options;
+  std::string refusal;  // Why it cannot be appended at all; empty where it can.
+};
+
+// The inside of a Node. It calls every `done` exactly once, on the node's strand. It outlives the
+// Node while it shuts down, and while an operation that has not begun refers to it.
+class NodeCore {
+ public:
+  template <class Result>
+  using Done = absl::AnyInvocable<void(Result)>;
+
+  virtual ~NodeCore() = default;
+
+  // --- On any thread ---
+  [[nodiscard]] virtual asio::any_io_executor executor() const = 0;
+  [[nodiscard]] virtual const std::string& cluster_name() const = 0;
+  // Requires: start() has not been called.
+  virtual void add(std::unique_ptr<Decoration> decoration) = 0;
+  // These four share one inbox, so they reach the strand in the order of their calls.
+  virtual void start(Done<absl::Status> done) = 0;
+  virtual void append(std::unique_ptr<PendingAppend> append) = 0;
+  virtual void run(absl::AnyInvocable<void()> work) = 0;
+  // Calls one of the methods below.
+  template <class... Parameters>
+  void post(void (NodeCore::*method)(Parameters...), std::type_identity_t<Parameters>... given) {
+    // The core owns the inbox, so a plain pointer will do.
+    run([this, method, ... kept = std::move(given)]() mutable { (this->*method)(std::move(kept)...); });
+  }
+
+  // --- On the strand. Node describes them. ---
+  virtual void read(ReadOptions options, Done<absl::Status> done) = 0;
+  virtual void open_session(SessionOptions options, Done<absl::StatusOr<SessionId>> done) = 0;
+  virtual void end_session(SessionId session, Done<absl::Status> done) = 0;
+  virtual void take_snapshot(Done<absl::StatusOr<SavedSnapshot>> done) = 0;
+  virtual void copy_snapshot(Done<absl::StatusOr<SnapshotPtr>> done) = 0;
+  virtual void back_up(std::string directory, BackupOptions options, Done<absl::StatusOr<Backup>> done) = 0;
+  virtual void install_snapshot(SnapshotPtr snapshot) = 0;
+  virtual void eject(std::string reason) = 0;
+  virtual void transfer_leadership(NodeId successor, Done<absl::Status> done) = 0;
+  virtual void on_event(absl::AnyInvocable<void(const Event&)> observer) = 0;
+  virtual void status(Done<NodeStatus> done) = 0;
+  virtual void shut_down(Done<absl::Status> done) = 0;
+  virtual void wait_stopped(Done<absl::Status> done) = 0;
+  // Lets an observer's exception leave the io_context's run(), but only after the node's turn.
+  virtual void throw_later(std::exception_ptr thrown) = 0;
+  [[nodiscard]] virtual ReplicaView view() const = 0;
+  [[nodiscard]] virtual std::string describe() const = 0;
+};
+using NodeCorePtr = std::shared_ptr<NodeCore>;
+
+[[nodiscard]] std::shared_ptr<NodeLink> link_to(const NodeCorePtr& core);
+
+// Makes a core. The destructor begins its shutdown, and returns at once.
+class NodeOwner {
+ public:
+  NodeOwner(const asio::any_io_executor& executor, NodeOptions options,
+            CommunicatorFactory communicator, StorageFactory storage,
+            std::unique_ptr<StateMachine> state);
+  ~NodeOwner();
+  NodeOwner(NodeOwner&&) noexcept = default;
+  NodeOwner& operator=(NodeOwner&& other) noexcept;
+
+  [[nodiscard]] const NodeCorePtr& core() const { return core_; }
+
+ private:
+  NodeCorePtr core_;
+};
+
+}  // namespace synod
