@@ -14,7 +14,7 @@
 #include <synod/component_access.hpp>
 #include <synod/decorations/recommended.hpp>
 #include <synod/node_link.hpp>
-#include <synod/state_adapter.hpp>
+#include <synod/detail/state_adapter.hpp>
 
 #include "simulation/scripted_cluster.hpp"
 

@@ -1,6 +1,6 @@
 #include <gtest/gtest.h>
 
-#include <synod/simulation/whole_state.hpp>
+#include <synod/simulation/detail/whole_state.hpp>
 
 #include <synod/simulation/list_state.hpp>
 

@@ -2,7 +2,7 @@
 // library that is right never gets these wrong.
 #include <gtest/gtest.h>
 
-#include <synod/simulation/rehearsal.hpp>
+#include <synod/simulation/detail/rehearsal.hpp>
 
 #include "simulation/sum.hpp"
 

@@ -1,8 +1,8 @@
 #include <gtest/gtest.h>
 
-#include <synod/simulation/machine_noise.hpp>
-#include <synod/simulation/restored_copy.hpp>
-#include <synod/simulation/state_ledger.hpp>
+#include <synod/simulation/detail/machine_noise.hpp>
+#include <synod/simulation/detail/restored_copy.hpp>
+#include <synod/simulation/detail/state_ledger.hpp>
 
 #include "simulation/node_names.hpp"
 

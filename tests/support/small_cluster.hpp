@@ -10,9 +10,9 @@
 #include <string>
 #include <vector>
 
-#include <synod/runner.hpp>
 #include <synod/status.hpp>
 
+#include "node/runner.hpp"
 #include "support/small_world.hpp"
 
 namespace synod::testing {

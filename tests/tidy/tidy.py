@@ -27,16 +27,19 @@ def floor_of(path):
 
 
 def floor_of_header(name):
+    name = name.removeprefix("detail/")
     return FLOOR_OF.get(name.split("/")[0] + "/" if "/" in name else name.removesuffix(".hpp"))
 
 
 def wrong_include(path, floor, quote, target):
     """Why a file of `floor` may not include `target`, or None."""
     allowed = [floor] + BELOW.get(floor, [])
+    if path.startswith("examples/") and target.startswith("synod/") and "/detail/" in target:
+        return f"<{target}> is not part of the API"
     if target.startswith("synod/"):
         found = floor_of_header(target[len("synod/"):])
         if found is None:
-            return f"<{target}> is of no known floor: add it to PUBLIC in tests/tidy/tidy.py"
+            return f"<{target}> is of no known floor: add it to PUBLIC in tests/tidy/rules.py"
     elif quote == '"':
         found = target.split("/")[0]
         if path.startswith("core/include/"):
@@ -80,7 +83,7 @@ def long_functions(code, longest=70):
 def check_code(path, source, hashed):
     floor, code = floor_of(path), without_text(source)
     if path.startswith("core/include/") and floor is None:
-        yield 1, "of no known floor: add it to PUBLIC in tests/tidy/tidy.py"
+        yield 1, "of no known floor: add it to PUBLIC in tests/tidy/rules.py"
     longest = 600 if path.startswith(SHIPPED) else 800
     if source.count("\n") > longest:
         yield 1, f"{source.count(chr(10))} lines; at most {longest}"
@@ -128,8 +131,8 @@ def is_listed(root, path):
 
 
 # A list of names, the macro of their sites, and whether a name may have several.
-NAMED_SITES = [("core/include/synod/probe_names.hpp", r"kMarkNames\[\].*?;", "MARK", False),
-               ("core/include/synod/probe_names.hpp", r"kBuggifyNames\[\].*?;", "BUGGIFY", False),
+NAMED_SITES = [("core/include/synod/detail/probe_names.hpp", r"kMarkNames\[\].*?;", "MARK", False),
+               ("core/include/synod/detail/probe_names.hpp", r"kBuggifyNames\[\].*?;", "BUGGIFY", False),
                ("core/src/base/mutants.hpp", r"kMutants\[\].*?\n\};", "MUTANT", True)]
 
 

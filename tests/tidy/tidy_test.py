@@ -82,7 +82,7 @@ class TidyTest(unittest.TestCase):
                 self.assertTrue(any(line.startswith(path) and expected in line for line in found), found)
 
     def test_names_and_sites_belong_together(self):
-        names = "core/include/synod/probe_names.hpp"
+        names = "core/include/synod/detail/probe_names.hpp"
         listing = ('inline constexpr std::string_view kMarkNames[] = {\n    "a.b",\n    "a.c",\n};\n'
                    'inline constexpr std::string_view kBuggifyNames[] = {\n    "x.y",\n};\n')
         for sites, expected in [('SYNOD_MARK("a.b"); SYNOD_MARK("a.c"); SYNOD_BUGGIFY("x.y");', []),

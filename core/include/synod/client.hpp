@@ -34,12 +34,12 @@
 #include <asio/async_result.hpp>
 #include <asio/execution_context.hpp>
 
-#include <synod/awaited_temporary.hpp>
-#include <synod/bound_handler.hpp>
+#include <synod/detail/awaited_temporary.hpp>
+#include <synod/detail/bound_handler.hpp>
 #include <synod/client_options.hpp>
 #include <synod/state.hpp>
 #include <synod/status.hpp>
-#include <synod/typed_append.hpp>
+#include <synod/detail/typed_append.hpp>
 
 namespace synod {
 

@@ -18,7 +18,7 @@
 #include <absl/status/statusor.h>
 #include <asio/ip/tcp.hpp>
 
-#include <synod/client_service.hpp>
+#include <synod/detail/client_service.hpp>
 #include <synod/node.hpp>
 #include <synod/status.hpp>
 

@@ -28,12 +28,12 @@
 #include <asio/execution_context.hpp>
 #include <asio/io_context.hpp>
 
-#include <synod/awaited_temporary.hpp>
-#include <synod/bound_handler.hpp>
-#include <synod/node_core.hpp>
+#include <synod/detail/awaited_temporary.hpp>
+#include <synod/detail/bound_handler.hpp>
+#include <synod/detail/node_core.hpp>
 #include <synod/state.hpp>
-#include <synod/state_adapter.hpp>
-#include <synod/typed_append.hpp>
+#include <synod/detail/state_adapter.hpp>
+#include <synod/detail/typed_append.hpp>
 
 namespace synod {
 

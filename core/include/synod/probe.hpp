@@ -6,7 +6,7 @@
 //   SYNOD_MARK("journal.torn-tail-cut");             a rare path was reached
 //   if (SYNOD_BUGGIFY("proposer.batch-of-one")) …    be legal, but unlikely: early, small, twice
 //
-// synod/probe_names.hpp lists the names of all sites, so a simulation also knows those that it did
+// synod/detail/probe_names.hpp lists the names of all sites, so a simulation also knows those that it did
 // not reach. A site with another name does not compile, and tests/tidy fails if a name has no site,
 // or two.
 //
@@ -21,7 +21,7 @@
 #include <string>
 #include <string_view>
 
-#include <synod/probe_names.hpp>
+#include <synod/detail/probe_names.hpp>
 
 namespace synod {
 

@@ -1,7 +1,7 @@
 // File: replica.hpp
 //
 // The whole protocol as one deterministic object: same inputs, same outputs. It does no I/O, knows no
-// clock and starts no thread. Its driver (synod/runner.hpp) obeys one rule:
+// clock and starts no thread. Its driver obeys one rule:
 //
 //   A vote is durable before any node counts it, including the node that cast it.
 //

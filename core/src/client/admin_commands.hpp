@@ -5,7 +5,7 @@
 
 #include <absl/functional/any_invocable.h>
 
-#include <synod/node_core.hpp>
+#include <synod/detail/node_core.hpp>
 
 namespace synod {
 

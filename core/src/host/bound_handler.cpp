@@ -1,4 +1,4 @@
-#include <synod/bound_handler.hpp>
+#include <synod/detail/bound_handler.hpp>
 
 namespace synod {
 

@@ -15,10 +15,10 @@
 #include <vector>
 
 #include <synod/asio_runtime.hpp>
-#include <synod/node_core.hpp>
+#include <synod/detail/node_core.hpp>
 #include <synod/node_link.hpp>
-#include <synod/runner.hpp>
 
+#include "node/runner.hpp"
 #include "host/context_member.hpp"
 #include "host/node_backups.hpp"
 #include "node/sessions.hpp"

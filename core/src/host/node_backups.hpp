@@ -9,8 +9,8 @@
 #include <synod/backup.hpp>
 #include <synod/node_options.hpp>
 #include <synod/posix_file_system.hpp>
-#include <synod/runner.hpp>
 
+#include "node/runner.hpp"
 #include "journal/backup_writer.hpp"
 
 namespace synod {

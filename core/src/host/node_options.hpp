@@ -4,7 +4,8 @@
 #include <string>
 
 #include <synod/node_options.hpp>
-#include <synod/runner.hpp>
+
+#include "node/runner.hpp"
 
 namespace synod {
 

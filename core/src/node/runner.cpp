@@ -1,4 +1,4 @@
-#include <synod/runner.hpp>
+#include "node/runner.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -11,8 +11,8 @@
 #include <vector>
 
 #include <synod/check.hpp>
-#include <synod/runner.hpp>
 
+#include "node/runner.hpp"
 #include "node/address_book.hpp"
 #include "node/appends.hpp"
 #include "node/hook_context.hpp"

@@ -7,7 +7,8 @@
 
 #include <synod/prng.hpp>
 #include <synod/replica.hpp>
-#include <synod/runner.hpp>
+
+#include "node/runner.hpp"
 
 namespace synod {
 

@@ -10,7 +10,8 @@
 
 #include <synod/request_options.hpp>
 #include <synod/origin.hpp>
-#include <synod/runner.hpp>
+
+#include "node/runner.hpp"
 
 namespace synod {
 

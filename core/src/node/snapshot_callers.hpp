@@ -5,7 +5,8 @@
 #include <memory>
 #include <variant>
 
-#include <synod/runner.hpp>
+
+#include "node/runner.hpp"
 
 namespace synod {
 

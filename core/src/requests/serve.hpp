@@ -5,7 +5,7 @@
 
 #include <absl/status/statusor.h>
 
-#include <synod/client_service.hpp>
+#include <synod/detail/client_service.hpp>
 
 #include "requests/client_messages.hpp"
 

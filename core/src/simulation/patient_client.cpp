@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include <synod/client_service.hpp>
+#include <synod/detail/client_service.hpp>
 #include <synod/status.hpp>
 
 #include "requests/serve.hpp"

@@ -6,10 +6,10 @@
 #include <string>
 
 #include <synod/journal.hpp>
-#include <synod/runner.hpp>
 #include <synod/simulation/simulated_disk.hpp>
 #include <synod/simulation/simulated_runtime.hpp>
 
+#include "node/runner.hpp"
 #include "node/sessions.hpp"
 #include "simulation/moody_voter.hpp"
 #include "simulation/watched_communicator.hpp"

@@ -1,4 +1,4 @@
-#include <synod/component_set.hpp>
+#include <synod/detail/component_set.hpp>
 
 #include <algorithm>
 #include <utility>

@@ -1,4 +1,4 @@
-#include <synod/state_adapter.hpp>
+#include <synod/detail/state_adapter.hpp>
 
 #include <exception>
 

@@ -11,9 +11,9 @@
 
 #include <gtest/gtest.h>
 #include <synod/decorations/verification.hpp>
-#include <synod/runner.hpp>
-#include <synod/state_adapter.hpp>
+#include <synod/detail/state_adapter.hpp>
 
+#include "node/runner.hpp"
 #include "support/small_world.hpp"
 
 namespace synod::testing {

@@ -8,9 +8,9 @@
 #include <vector>
 
 #include <gtest/gtest.h>
-#include <synod/runner.hpp>
 #include <synod/status.hpp>
 
+#include "node/runner.hpp"
 #include "support/small_world.hpp"
 #include "unit/node/scripted_replica.hpp"
 

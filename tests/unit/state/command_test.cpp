@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include <synod/typed_append.hpp>
+#include <synod/detail/typed_append.hpp>
 
 #include "unit/state/ledger.hpp"
 

@@ -15,7 +15,7 @@
 #include <cereal/types/vector.hpp>
 
 #include <synod/fields.hpp>
-#include <synod/state_adapter.hpp>
+#include <synod/detail/state_adapter.hpp>
 
 namespace synod::test {
 

@@ -22,8 +22,8 @@
 
 #include <synod/simulation/check_options.hpp>
 #include <synod/simulation/check_result.hpp>
-#include <synod/simulation/check_seeds.hpp>
-#include <synod/simulation/rehearsal.hpp>
+#include <synod/simulation/detail/check_seeds.hpp>
+#include <synod/simulation/detail/rehearsal.hpp>
 
 namespace synod::simulation {
 

@@ -10,7 +10,7 @@
 #include <string_view>
 #include <vector>
 
-#include <synod/simulation/check_functions.hpp>
+#include <synod/simulation/detail/check_functions.hpp>
 #include <synod/simulation/cluster.hpp>
 #include <synod/state.hpp>
 

@@ -16,7 +16,7 @@
 //
 // The search is exponential at worst. Keep it to about ten clients and a thousand operations for
 // each key; past its budget it answers kUnknown, which is no pass: look into it.
-// synod/simulation/round_order.hpp is linear, where answers tell their round.
+// synod/simulation/detail/round_order.hpp is linear, where answers tell their round.
 #pragma once
 
 #include <algorithm>

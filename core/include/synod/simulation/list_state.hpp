@@ -10,7 +10,7 @@
 #include <string_view>
 #include <vector>
 
-#include <synod/component_set.hpp>
+#include <synod/detail/component_set.hpp>
 #include <synod/state_machine.hpp>
 
 namespace synod::simulation {

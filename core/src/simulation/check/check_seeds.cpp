@@ -1,4 +1,4 @@
-#include <synod/simulation/check_seeds.hpp>
+#include <synod/simulation/detail/check_seeds.hpp>
 
 #include <algorithm>
 #include <cerrno>

@@ -1,4 +1,4 @@
-#include <synod/simulation/client_history.hpp>
+#include <synod/simulation/detail/client_history.hpp>
 
 #include <synod/status.hpp>
 

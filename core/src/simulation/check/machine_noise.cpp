@@ -1,4 +1,4 @@
-#include <synod/simulation/machine_noise.hpp>
+#include <synod/simulation/detail/machine_noise.hpp>
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-#include <synod/simulation/restored_copy.hpp>
+#include <synod/simulation/detail/restored_copy.hpp>
 
 #include <algorithm>
 

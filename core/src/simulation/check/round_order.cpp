@@ -1,4 +1,4 @@
-#include <synod/simulation/round_order.hpp>
+#include <synod/simulation/detail/round_order.hpp>
 
 #include <numeric>
 #include <tuple>

@@ -1,4 +1,4 @@
-#include <synod/simulation/state_ledger.hpp>
+#include <synod/simulation/detail/state_ledger.hpp>
 
 #include <bit>
 

@@ -1,4 +1,4 @@
-#include <synod/simulation/value_text.hpp>
+#include <synod/simulation/detail/value_text.hpp>
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-#include <synod/simulation/whole_state.hpp>
+#include <synod/simulation/detail/whole_state.hpp>
 
 #include <utility>
 

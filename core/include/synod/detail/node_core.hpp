@@ -18,7 +18,7 @@
 
 #include <synod/request_options.hpp>
 #include <synod/backup.hpp>
-#include <synod/bound_handler.hpp>
+#include <synod/detail/bound_handler.hpp>
 #include <synod/entry.hpp>
 #include <synod/event.hpp>
 #include <synod/node_options.hpp>

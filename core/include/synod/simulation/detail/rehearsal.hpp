@@ -19,12 +19,12 @@
 
 #include <synod/hash.hpp>
 #include <synod/simulation/check_options.hpp>
-#include <synod/simulation/check_seeds.hpp>
-#include <synod/simulation/client_history.hpp>
-#include <synod/simulation/probed_state.hpp>
-#include <synod/simulation/restored_copy.hpp>
-#include <synod/simulation/round_order.hpp>
-#include <synod/simulation/state_ledger.hpp>
+#include <synod/simulation/detail/check_seeds.hpp>
+#include <synod/simulation/detail/client_history.hpp>
+#include <synod/simulation/detail/probed_state.hpp>
+#include <synod/simulation/detail/restored_copy.hpp>
+#include <synod/simulation/detail/round_order.hpp>
+#include <synod/simulation/detail/state_ledger.hpp>
 
 namespace synod::simulation {
 

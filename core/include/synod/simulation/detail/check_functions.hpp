@@ -13,7 +13,7 @@
 #include <vector>
 
 #include <synod/prng.hpp>
-#include <synod/simulation/value_text.hpp>
+#include <synod/simulation/detail/value_text.hpp>
 #include <synod/types.hpp>
 
 namespace synod::simulation {

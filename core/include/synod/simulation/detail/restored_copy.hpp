@@ -15,10 +15,10 @@
 
 #include <synod/bytes.hpp>
 #include <synod/entry.hpp>
-#include <synod/simulation/check_functions.hpp>
-#include <synod/simulation/value_text.hpp>
-#include <synod/simulation/whole_state.hpp>
-#include <synod/state_adapter.hpp>
+#include <synod/simulation/detail/check_functions.hpp>
+#include <synod/simulation/detail/value_text.hpp>
+#include <synod/simulation/detail/whole_state.hpp>
+#include <synod/detail/state_adapter.hpp>
 #include <synod/types.hpp>
 
 namespace synod::simulation {
@@ -29,7 +29,7 @@ namespace synod::simulation {
                                                std::span<const std::byte> copy,
                                                std::span<const std::byte> another_copy);
 
-// By its rule: S2 or S3 (synod/simulation/rehearsal.hpp).
+// By its rule: S2 or S3 (synod/simulation/detail/rehearsal.hpp).
 struct CopyDifference {
   std::string rule;
   std::string text;

@@ -12,10 +12,10 @@
 #include <absl/status/status.h>
 #include <absl/status/statusor.h>
 
-#include <synod/bound_handler.hpp>
-#include <synod/node_core.hpp>
+#include <synod/detail/bound_handler.hpp>
+#include <synod/detail/node_core.hpp>
 #include <synod/state.hpp>
-#include <synod/state_adapter.hpp>
+#include <synod/detail/state_adapter.hpp>
 #include <synod/status.hpp>
 
 namespace synod {

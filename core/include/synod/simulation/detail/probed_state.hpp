@@ -10,8 +10,8 @@
 #include <utility>
 
 #include <synod/prng.hpp>
-#include <synod/simulation/machine_noise.hpp>
-#include <synod/state_adapter.hpp>
+#include <synod/simulation/detail/machine_noise.hpp>
+#include <synod/detail/state_adapter.hpp>
 #include <synod/state_machine.hpp>
 #include <synod/types.hpp>
 

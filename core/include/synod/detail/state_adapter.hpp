@@ -13,7 +13,7 @@
 #include <utility>
 #include <vector>
 
-#include <synod/component_set.hpp>
+#include <synod/detail/component_set.hpp>
 #include <synod/hash.hpp>
 #include <synod/state_machine.hpp>
 #include <synod/state.hpp>
