@@ -43,7 +43,8 @@ class Client final : private synod::Receiver {
   [[nodiscard]] bool is_full() const;
   [[nodiscard]] std::uint64_t submitted() const { return submitted_; }
   [[nodiscard]] std::uint64_t acknowledged() const { return acknowledged_; }
-  // Whether a new broadcast has replaced the one that acknowledged its values. It cannot go on then.
+  // Whether a new broadcast has replaced the one that acknowledged its values. It cannot go on
+  // then.
   [[nodiscard]] bool has_lost_its_broadcast() const { return has_lost_its_broadcast_; }
 
  private:

@@ -23,10 +23,11 @@ synod::NodeOptions node_options(const Process& process, const Config& config,
   options.cluster = config.cluster;
   options.cluster_id = own.cluster_id;
   options.members = config.members();
-  options.found_by_quorum = true;          // Some processes of the list never start.
+  options.found_by_quorum = true;                 // Some processes of the list never start.
   options.tuning.acceptances_to_learners = true;  // 2B goes straight to the learners.
   options.founding_delay = own.founding_delay;
-  options.tuning.quorum_timeout = options.tuning.campaign_timeout = options.tuning.idle_interval = own.election;
+  options.tuning.quorum_timeout = options.tuning.campaign_timeout = options.tuning.idle_interval =
+      own.election;
   options.tuning.retransmit_after = options.tuning.back_off = own.election / 10;
   options.limits.window_max = own.window;
   options.limits.batch_bytes_max = static_cast<std::uint32_t>(own.batch_bytes);

@@ -80,7 +80,8 @@ int run_sniffer(const Arguments& arguments) {
   Life life;
   std::vector<std::unique_ptr<Sniffer>> sniffers;
   for (const std::string& group : groups) {
-    sniffers.push_back(std::make_unique<Sniffer>(life, setup.config, group, setup.switches.verbosity > 0));
+    sniffers.push_back(
+        std::make_unique<Sniffer>(life, setup.config, group, setup.switches.verbosity > 0));
     if (!life.is_over()) examples::log_line("listening at " + group);
   }
   return life.run({}, examples::Network({}), nullptr, [&] {

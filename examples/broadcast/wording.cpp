@@ -15,7 +15,8 @@ namespace {
 std::string text_of(const synod::Message& message) {
   if (const auto submit = content_of<Submit>(message)) {
     const Batch& batch = submit->batch;
-    if (batch.lines.empty()) return "which of " + std::to_string(batch.first) + " values are missing?";
+    if (batch.lines.empty())
+      return "which of " + std::to_string(batch.first) + " values are missing?";
     return "submit values " + std::to_string(batch.first + 1) + ".." + std::to_string(batch.end());
   }
   const auto ack = content_of<Ack>(message);
@@ -36,7 +37,8 @@ std::string with_role_names(std::string text) {
 }
 
 std::string line_of(const synod::Traffic& traffic) {
-  std::string line = Process::of(traffic.node).name() + (traffic.is_sent ? " sends to" : " receives from");
+  std::string line =
+      Process::of(traffic.node).name() + (traffic.is_sent ? " sends to" : " receives from");
   std::optional<Role> last;
   for (const synod::NodeId peer : traffic.peers) {
     const Process each = Process::of(peer);

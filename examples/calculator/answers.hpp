@@ -1,7 +1,8 @@
 // File: answers.hpp
 //
 // What the clients' port answers, each a line without its end:
-//   ok VALUE round=R | done: REASON | refused REASON | failed REASON | unknown REASON | error REASON
+//   ok VALUE round=R | done: REASON | refused REASON | failed REASON | unknown REASON |
+//   error REASON
 #pragma once
 
 #include <optional>
@@ -17,8 +18,8 @@ namespace calculator {
 
 [[nodiscard]] std::string to_line(const Result& result);
 [[nodiscard]] std::string to_line(const Reading& reading);
-// Of an operation that failed: `failed` where it did not happen, `unknown` where it may have, or may
-// yet happen.
+// Of an operation that failed: `failed` where it did not happen, `unknown` where it may have, or
+// may yet happen.
 [[nodiscard]] std::string failed_operation(const absl::Status& status);
 // Of anything else, which has no effect.
 [[nodiscard]] std::string failed_request(const absl::Status& status);

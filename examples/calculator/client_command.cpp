@@ -57,7 +57,8 @@ class Client {
 
   void take(const std::string& line) {
     const bool is_cut_off = line.size() > examples::kLineBytesMax;
-    const Request request = is_cut_off ? NotUnderstood{"the line is too long"} : parse_request(line);
+    const Request request =
+        is_cut_off ? NotUnderstood{"the line is too long"} : parse_request(line);
     const auto* const calculation = std::get_if<Calculation>(&request);
     const auto* const value = std::get_if<Value>(&request);
     if (const auto* wrong = std::get_if<NotUnderstood>(&request)) {
@@ -198,7 +199,8 @@ bool is_blank(std::string_view line) {
 int run_client(const ClientCommand& command, std::ostream& out, std::ostream& log) {
   Client client(command, out, log);
   for (const std::string& request : command.requests) client.take(request);
-  if (command.requests.empty() && examples::reads_from_a_terminal()) log << help_line() << std::endl;
+  if (command.requests.empty() && examples::reads_from_a_terminal())
+    log << help_line() << std::endl;
   while (command.requests.empty()) {
     std::optional<std::string> line = examples::read_line("> ", completions);
     if (!line.has_value()) break;

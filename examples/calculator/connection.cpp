@@ -63,19 +63,20 @@ std::optional<std::string> Connection::ask_node(const std::string& line, Deadlin
   asio::error_code error;
   bool done = false;
   std::size_t length = 0;
-  asio::async_write(socket_, asio::buffer(request), [&](const asio::error_code& failed, std::size_t) {
-    if (failed) {
-      error = failed;
-      done = true;
-      return;
-    }
-    asio::async_read_until(socket_, asio::dynamic_buffer(received_, kAnswerBytesMax), '\n',
-                           [&](const asio::error_code& ended, std::size_t size) {
-                             error = ended;
-                             length = size;
-                             done = true;
-                           });
-  });
+  asio::async_write(
+      socket_, asio::buffer(request), [&](const asio::error_code& failed, std::size_t) {
+        if (failed) {
+          error = failed;
+          done = true;
+          return;
+        }
+        asio::async_read_until(socket_, asio::dynamic_buffer(received_, kAnswerBytesMax), '\n',
+                               [&](const asio::error_code& ended, std::size_t size) {
+                                 error = ended;
+                                 length = size;
+                                 done = true;
+                               });
+      });
   if (!run_until(done, deadline) || error) {
     close();
     return std::nullopt;

@@ -35,9 +35,10 @@ class Connection {
         is_verbose_(command.verbosity > 0),
         socket_(io_) {}
 
-  // Sends `line` to one node after the other until one answers, with a line; nothing if none does in
-  // time.
-  [[nodiscard]] std::optional<std::string> ask(const std::string& line, Whom whom, Deadline deadline);
+  // Sends `line` to one node after the other until one answers, with a line; nothing if none does
+  // in time.
+  [[nodiscard]] std::optional<std::string> ask(const std::string& line, Whom whom,
+                                               Deadline deadline);
   // The same for a member, but no second node gets the line.
   [[nodiscard]] std::optional<std::string> ask_once(const std::string& line, Deadline deadline);
   // Whether the last line may have reached a node.

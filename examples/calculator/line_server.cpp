@@ -59,7 +59,7 @@ struct LineServer::Shared {
   Answer answer;
   LineServerOptions options;
   tcp::acceptor acceptor;
-  asio::steady_timer pause;  // After an accept that failed.
+  asio::steady_timer pause;                      // After an accept that failed.
   std::list<std::shared_ptr<Session>> sessions;  // The one that was active last is at the end.
   bool stopping = false;
 };
@@ -132,8 +132,7 @@ asio::awaitable<void> LineServer::accept(std::shared_ptr<Shared> shared) {
     if (is_full && !shared->make_room()) continue;  // The client tries another node.
     asio::error_code ignored;
     socket.set_option(tcp::no_delay(true), ignored);
-    auto session =
-        std::make_shared<Session>(std::move(socket), shared->options.line_bytes_max);
+    auto session = std::make_shared<Session>(std::move(socket), shared->options.line_bytes_max);
     session->place = shared->sessions.insert(shared->sessions.end(), session);
     meet(shared, session);
   }
@@ -160,7 +159,8 @@ asio::awaitable<void> LineServer::serve(std::shared_ptr<Shared> shared,
   shared->sessions.erase(session->place);
 }
 
-// Reads no further before everything that it read is answered: the client's own buffers fill up then.
+// Reads no further before everything that it read is answered: the client's own buffers fill up
+// then.
 asio::awaitable<void> LineServer::answer_lines(Shared& shared, Session& session) {
   std::array<char, 4096> bytes;
   bool open = true;

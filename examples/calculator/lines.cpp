@@ -28,7 +28,8 @@ constexpr std::array<Verb, 8> kOperations{{{"add", OperationKind::kAdd},
                                            {"/", OperationKind::kDiv}}};
 
 constexpr std::string_view kOtherVerbs = "value session end status help";
-constexpr std::string_view kAdminVerbs = "leader snapshot verify members member window leases lease";
+constexpr std::string_view kAdminVerbs =
+    "leader snapshot verify members member window leases lease";
 
 struct SecondWords {
   std::string_view verb;
@@ -200,8 +201,8 @@ std::optional<synod::Duration> parse_duration(std::string_view text) {
     std::string_view name;
     std::uint64_t microseconds;
   };
-  constexpr std::array<Unit, 4> kUnits{{{"us", 1}, {"ms", 1'000}, {"s", 1'000'000},
-                                        {"m", 60'000'000}}};
+  constexpr std::array<Unit, 4> kUnits{
+      {{"us", 1}, {"ms", 1'000}, {"s", 1'000'000}, {"m", 60'000'000}}};
   const std::size_t digits = text.find_first_not_of("0123456789");
   if (digits == std::string_view::npos) return std::nullopt;
   const std::optional<std::uint64_t> count = parse_number(text.substr(0, digits));

@@ -24,7 +24,7 @@ namespace calculator {
 
 struct Calculation {
   OperationKind kind = OperationKind::kAdd;
-  double operand = 0.0;                        // Perhaps not finite: the nodes refuse that.
+  double operand = 0.0;  // Perhaps not finite: the nodes refuse that.
   // Its place in a session; nothing: the client will not repeat it. With a higher number the client
   // asks no more for the lower ones.
   std::optional<synod::SessionEntry> as;
@@ -89,8 +89,8 @@ class LineBuffer {
 
   std::size_t line_bytes_max_;
   std::string waiting_;
-  std::size_t begin_ = 0;   // Of the next line, in waiting_.
-  bool too_long_ = false;   // The line under way has lost its beginning.
+  std::size_t begin_ = 0;  // Of the next line, in waiting_.
+  bool too_long_ = false;  // The line under way has lost its beginning.
 };
 
 }  // namespace calculator

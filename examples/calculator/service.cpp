@@ -80,7 +80,8 @@ void Service::on(const synod::Event& event) {
   } else if (const auto* changed_leader = std::get_if<synod::LeaderChanged>(&event)) {
     if (!is_outsider_) log_(synod::leader_line(changed_leader->leader));
   } else if (const auto* silence = std::get_if<synod::SilenceChanged>(&event)) {
-    log_("node " + synod::to_string(silence->node) + (silence->is_silent ? " is silent" : " is heard again"));
+    log_("node " + synod::to_string(silence->node) +
+         (silence->is_silent ? " is silent" : " is heard again"));
   } else if (const auto* warning = std::get_if<synod::Warning>(&event)) {
     log_("warning: " + warning->text);
   } else if (const auto* violation = std::get_if<synod::Violation>(&event)) {
@@ -147,8 +148,8 @@ asio::awaitable<std::string> Service::answer(const Calculation& calculation) {
   options.until_certain = calculation.certain;
   options.session = calculation.as;
   Operation operation(calculation.kind, calculation.operand);
-  const absl::StatusOr<Result> result = co_await node_.async_append(
-      std::move(operation), std::move(options), asio::use_awaitable);
+  const absl::StatusOr<Result> result =
+      co_await node_.async_append(std::move(operation), std::move(options), asio::use_awaitable);
   co_return result.ok() ? to_line(*result) : failed_operation(result.status());
 }
 

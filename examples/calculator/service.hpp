@@ -3,8 +3,8 @@
 // A node with the calculator on it, and how it answers what clients ask.
 #pragma once
 
-#include <cstdint>
 #include <chrono>
+#include <cstdint>
 #include <functional>
 #include <string>
 

@@ -6,8 +6,8 @@
 #include <iostream>
 #include <utility>
 
-#include <CLI/CLI.hpp>
 #include <absl/strings/str_join.h>
+#include <CLI/CLI.hpp>
 
 #include "common/exit_status.hpp"
 
@@ -118,7 +118,10 @@ void CommandLine::choice(Option option, std::string& target, std::vector<std::st
 }
 
 void CommandLine::flag(const std::string& names, const std::string& help, bool& target) {
-  parser_->app.add_flag_callback(names, [&target] { target = true; }, help)->group(parser_->heading);
+  parser_->app
+      .add_flag_callback(
+          names, [&target] { target = true; }, help)
+      ->group(parser_->heading);
 }
 
 void CommandLine::count(const std::string& names, const std::string& help, std::uint64_t& target) {

@@ -130,7 +130,9 @@ Made Network::connect(const synod::Strand& strand, const std::string& address) {
 }
 
 Counters& Network::counters() { return shared_->counters; }
-std::uint64_t Network::connections_opened() const { return shared_->sum(&Tally::connections_opened); }
+std::uint64_t Network::connections_opened() const {
+  return shared_->sum(&Tally::connections_opened);
+}
 std::uint64_t Network::rejected() const { return shared_->sum(&Tally::rejected); }
 
 }  // namespace examples

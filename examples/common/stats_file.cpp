@@ -89,11 +89,13 @@ class StatsFile::Writer : public std::enable_shared_from_this<Writer> {
                             {"rejected", network_.rejected()},
                             {"messages", nlohmann::json::object()}};
     for (const auto& [type, counts] : network_.counters().types()) {
-      stats["messages"][type] = {
-          {"tx", counts.sent}, {"rx", counts.received}, {"retx", counts.repeated},
-          {"lost", counts.lost}};
+      stats["messages"][type] = {{"tx", counts.sent},
+                                 {"rx", counts.received},
+                                 {"retx", counts.repeated},
+                                 {"lost", counts.lost}};
     }
-    const bool is_written = replace(stats.dump(2, ' ', false, nlohmann::json::error_handler_t::replace));
+    const bool is_written =
+        replace(stats.dump(2, ' ', false, nlohmann::json::error_handler_t::replace));
     if (std::exchange(was_written_, is_written) && !is_written) log_line("cannot write " + path_);
   }
 
@@ -118,7 +120,8 @@ class StatsFile::Writer : public std::enable_shared_from_this<Writer> {
 StatsFile::StatsFile(const asio::any_io_executor& executor, std::string path, Network network,
                      Source source) {
   if (path.empty()) return;
-  writer_ = std::make_shared<Writer>(executor, std::move(path), std::move(network), std::move(source));
+  writer_ =
+      std::make_shared<Writer>(executor, std::move(path), std::move(network), std::move(source));
 }
 
 absl::Status StatsFile::start() { return writer_ != nullptr ? writer_->start() : absl::OkStatus(); }

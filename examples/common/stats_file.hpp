@@ -22,7 +22,7 @@ struct Figures {
   std::uint64_t leader = 0;    // 0: it knows none.
   std::uint64_t decided = 0;   // Rounds.
   std::uint64_t delivered = 0;
-  std::uint64_t fsyncs = 0;    // Writes of the journal, each with one sync.
+  std::uint64_t fsyncs = 0;  // Writes of the journal, each with one sync.
 };
 
 // The caller fills in `delivered`, and replaces the ids if it numbers its processes differently.
@@ -35,7 +35,8 @@ class StatsFile {
   // Calls its argument with the present figures, at once or later.
   using Source = std::function<void(std::function<void(const Figures&)>)>;
 
-  StatsFile(const asio::any_io_executor& executor, std::string path, Network network, Source source);
+  StatsFile(const asio::any_io_executor& executor, std::string path, Network network,
+            Source source);
   ~StatsFile() { stop(); }
   StatsFile(const StatsFile&) = delete;
   StatsFile& operator=(const StatsFile&) = delete;

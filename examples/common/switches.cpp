@@ -70,7 +70,8 @@ std::string read_type_losses(const std::string& value, synod::FaultOptions& faul
     const Halves amount = absl::StrSplit(sides.second, absl::MaxSplits(":first", 1));
     const std::optional<std::string> type = type_named(sides.first);
     const std::optional<double> probability = parse_probability(amount.first);
-    const auto first = amount.first == sides.second ? 0 : parse_number(amount.second, 1, kAnyNumber);
+    const auto first =
+        amount.first == sides.second ? 0 : parse_number(amount.second, 1, kAnyNumber);
     if (!type) return "types such as submit, 1A, 1B, 2A, 2B, ack or fetch";
     if (!probability || !first) return "rules such as 2B=0.5,submit=1:first3";
     faults.type_losses.push_back({*type, *probability, *first});
@@ -97,14 +98,16 @@ void add_verbosity(CommandLine& line, std::uint64_t& verbosity, const std::strin
 
 void add_transport_switches(CommandLine& line, Switches& switches,
                             std::vector<std::string> transports) {
-  line.choice({"--transport", "", "How messages travel"}, switches.transport, std::move(transports));
+  line.choice({"--transport", "", "How messages travel"}, switches.transport,
+              std::move(transports));
   line.text({"--interface", "ADDRESS|NAME", "The interface for multicast (default 127.0.0.1)",
              "SYNOD_INTERFACE"},
             switches.interface);
 }
 
 void add_storage_switches(CommandLine& line, Switches& switches) {
-  line.text({"--data-dir", "DIR", "Where the journal is kept", "SYNOD_DATA_DIR"}, switches.data_dir);
+  line.text({"--data-dir", "DIR", "Where the journal is kept", "SYNOD_DATA_DIR"},
+            switches.data_dir);
   line.choice({"--sync", "",
                "always, group: sync each vote to disk before sending it. none: write no files, and "
                "forget everything at exit"},
@@ -129,8 +132,9 @@ void add_testing_switches(CommandLine& line, Switches& switches,
   add_probability(line, {"--reorder", "P", "Reorder each received message with probability P"},
                   faults.reordering);
   faults.seed = std::random_device()();
-  line.number({"--loss-seed", "S", "The seed for these faults (default: random)", "SYNOD_LOSS_SEED"},
-              faults.seed, 0, kAnyNumber);
+  line.number(
+      {"--loss-seed", "S", "The seed for these faults (default: random)", "SYNOD_LOSS_SEED"},
+      faults.seed, 0, kAnyNumber);
   line.text({"--cut-file", "FILE", "Lose all messages from the node ids that this file lists now",
              "SYNOD_CUT_FILE"},
             switches.cut_file);

@@ -43,7 +43,8 @@ void add_testing_switches(
 
 // A journal in the data directory, or in its subdirectory `name`; or memory. With --sync none, the
 // factory fails if a journal is there: the node would forget its votes.
-[[nodiscard]] synod::StorageFactory storage_of(const Switches& switches, const std::string& name = {});
+[[nodiscard]] synod::StorageFactory storage_of(const Switches& switches,
+                                               const std::string& name = {});
 
 // Writes "time text" to standard error in one piece, so the lines of several processes do not mix.
 void log_line(const std::string& text);

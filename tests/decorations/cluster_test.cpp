@@ -230,8 +230,8 @@ TEST_F(DecoratedClusterTest, ANodeThatMissedMuchCatchesUpInRanges) {
   }
   ASSERT_TRUE(cluster.settle(*cluster.append(1)));
   cluster.start(3);
-  EXPECT_TRUE(cluster.run_until(
-      [this] { return cluster.node(3).state->applied.size() >= 1002; }, milliseconds(2000)));
+  EXPECT_TRUE(cluster.run_until([this] { return cluster.node(3).state->applied.size() >= 1002; },
+                                milliseconds(2000)));
   EXPECT_TRUE(cluster.agree());
 }
 
@@ -247,8 +247,8 @@ TEST_F(DecoratedClusterTest, ANodeWhoseRangeIsGoneGetsASnapshotByItself) {
   }
   ASSERT_TRUE(cluster.settle(*cluster.append(1)));
   cluster.start(3);
-  EXPECT_TRUE(cluster.run_until(
-      [this] { return cluster.node(3).state->applied.size() >= 1002; }, milliseconds(5000)));
+  EXPECT_TRUE(cluster.run_until([this] { return cluster.node(3).state->applied.size() >= 1002; },
+                                milliseconds(5000)));
   EXPECT_TRUE(cluster.agree());
   cluster.world.run_for(milliseconds(10));
   ASSERT_NE(cluster.node(3).disk.snapshots.newest(), nullptr);
@@ -273,7 +273,8 @@ TEST_F(DecoratedClusterTest, ShutsDownWithWorkUnderWay) {
   }
 }
 
-// The one rule, with the real replica: a storage that never ends keeps votes in and lets proposals out.
+// The one rule, with the real replica: a storage that never ends keeps votes in and lets proposals
+// out.
 TEST(OneRuleTest, WithoutDurabilityNothingIsVotedAndNothingCommits) {
   SmallCluster cluster(3, nullptr);
   cluster.start_all();

@@ -13,8 +13,8 @@
 #include <gtest/gtest.h>
 #include <synod/component_access.hpp>
 #include <synod/decorations/recommended.hpp>
-#include <synod/node_link.hpp>
 #include <synod/detail/state_adapter.hpp>
+#include <synod/node_link.hpp>
 
 #include "simulation/scripted_cluster.hpp"
 

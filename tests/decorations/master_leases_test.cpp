@@ -105,7 +105,8 @@ TEST(MasterLeases, ADurationOfZeroEndsReadsByLeaseAtOnce) {
   static_cast<MasterLeases*>(cluster.node(1).decoration("master_leases"))->set_options({0s});
   cluster.isolate(1);
   bool is_served = false;
-  cluster.node(1).read({Timestamp::max(), [&](const absl::Status& status) { is_served = status.ok(); }});
+  cluster.node(1).read(
+      {Timestamp::max(), [&](const absl::Status& status) { is_served = status.ok(); }});
   cluster.run(20s);
   EXPECT_FALSE(is_served);
 }

@@ -37,8 +37,9 @@ TEST_F(TrackLeadershipTest, KnowsWhetherThisNodeLeads) {
 
 TEST_F(TrackLeadershipTest, TellsOfAnotherLeaderButNotOfAnotherRouteOrNumber) {
   std::vector<std::uint64_t> told;
-  leadership.subscribe(
-      [&told](std::optional<NodeId> leader) { told.push_back(leader.value_or(NodeId(0)).value()); });
+  leadership.subscribe([&told](std::optional<NodeId> leader) {
+    told.push_back(leader.value_or(NodeId(0)).value());
+  });
   see(led_by(2, 5));
   see(led_by(2, 6, 2, 3));
   see(led_by(3, 7));

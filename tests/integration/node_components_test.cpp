@@ -125,7 +125,8 @@ TEST(NodeSettings, AnExceptionLeavesRun) {
   const std::vector<Member> members = members_on_free_ports(1);
   {
     auto node = make_node(io, NodeId(1), members, memory());
-    node->follow_setting(&Account::total, [](std::int64_t) { throw std::range_error("too small"); });
+    node->follow_setting(&Account::total,
+                         [](std::int64_t) { throw std::range_error("too small"); });
     node->async_start([](const absl::Status&) {});
     EXPECT_THROW(io.run_for(std::chrono::seconds(30)), std::range_error);
   }

@@ -118,7 +118,7 @@ asio::awaitable<void> make_everything_in_place(AnyNode& node) {
 
 TEST_F(NodeInACoroutine, TakesWhatIsMadeInPlace) { run(make_everything_in_place(node_)); }
 
-// --- Its end --------------------------------------------------------------------------------------
+// --- Its end -------------------------------------------------------------------------------------
 
 asio::awaitable<void> run_a_node(asio::io_context& io, bool in_append,
                                  std::shared_ptr<int> /*held*/) {

@@ -180,7 +180,8 @@ TEST(Node, OptionsThatCannotBeAreRefused) {
               ::testing::HasSubstr("does not contain this node"));
   NodeOptions hasty = {.id = NodeId(1), .cluster = "accounts"};
   hasty.tuning.retransmit_after = Duration::zero();
-  EXPECT_THAT(refusal(std::move(hasty)), ::testing::HasSubstr("retransmit_after must be greater than zero"));
+  EXPECT_THAT(refusal(std::move(hasty)),
+              ::testing::HasSubstr("retransmit_after must be greater than zero"));
   // No append could ever complete.
   EXPECT_THAT(refusal({.id = NodeId(1), .cluster = "accounts", .tuning = {.origins_max = 8}}),
               ::testing::HasSubstr("origins_max"));
@@ -280,7 +281,8 @@ TEST(Node, TheNextNodeMayStartAsSoonAsOneHasShutDown) {
   const std::vector<Member> members = members_on_free_ports(1);
   const auto make = [&] {
     return std::make_unique<AccountNode>(io, options_of(NodeId(1), members),
-                                         tcp(members[0].address), journal(directory.part(NodeId(1))));
+                                         tcp(members[0].address),
+                                         journal(directory.part(NodeId(1))));
   };
   const auto first = make();
   const auto second = make();

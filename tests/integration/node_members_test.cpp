@@ -97,11 +97,12 @@ TEST(NodeMembers, AQuorumDoesNotFoundAClusterWhoseMembersCanChange) {
   options.found_by_quorum = true;
   Node<Registry> node(threads.io, std::move(options), tcp(members[0].address), memory());
   const absl::Status started = node.async_start(asio::use_future).get();
-  EXPECT_NE(started.message().find("found_by_quorum needs fixed members"), std::string::npos) << started;
+  EXPECT_NE(started.message().find("found_by_quorum needs fixed members"), std::string::npos)
+      << started;
 }
 
-// A cluster of one has grown to three, and the first node's disk is lost. Started as at first, it would
-// found another cluster.
+// A cluster of one has grown to three, and the first node's disk is lost. Started as at first, it
+// would found another cluster.
 TEST(NodeMembers, AFounderWhoseClusterGrewFoundsNoSecondOne) {
   Threads threads;
   const std::vector<Member> members = members_on_free_ports(3);
@@ -136,7 +137,9 @@ TEST(NodeMembers, AFounderWhoseClusterGrewFoundsNoSecondOne) {
   one = std::make_unique<Server>(threads.io, std::move(told), members[0].address);
   one->wait_until_active();
   const absl::StatusOr<std::uint64_t> changes =
-      one->node.async_read({}, [](const Registry& state) { return state.changes; }, asio::use_future)
+      one->node
+          .async_read(
+              {}, [](const Registry& state) { return state.changes; }, asio::use_future)
           .get();
   ASSERT_TRUE(changes.ok()) << changes.status();
   EXPECT_EQ(*changes, 1u);
@@ -197,7 +200,8 @@ TEST(NodeMembers, AWarningThatNoObserverHearsIsPrinted) {
   hears.warned.get_future().wait();
   EXPECT_TRUE(node.async_shut_down(asio::use_future).get().ok());
   const std::string printed = ::testing::internal::GetCapturedStderr();
-  EXPECT_NE(printed.find("synod: node 1: warning: the state wants other members"), std::string::npos)
+  EXPECT_NE(printed.find("synod: node 1: warning: the state wants other members"),
+            std::string::npos)
       << printed;
   EXPECT_NE(printed.find("hears nothing from node 2"), std::string::npos) << printed;
 }

@@ -14,7 +14,8 @@ asio::awaitable<void> use(synod::Node<synod::test::Items>& node) {
   (void)co_await node.async_read(
       synod::kStale, [key = std::string("k")](const auto& all) { return all.items.count(key); },
       asio::use_awaitable);
-  synod::Client<synod::test::Items> client(co_await asio::this_coro::executor, {.cluster = "items"});
+  synod::Client<synod::test::Items> client(co_await asio::this_coro::executor,
+                                           {.cluster = "items"});
   synod::Node<synod::test::Items> another(asio::make_strand(co_await asio::this_coro::executor),
                                           {.cluster = "items"}, synod::tcp("127.0.0.1:0"),
                                           synod::journal("items"));

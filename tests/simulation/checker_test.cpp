@@ -188,7 +188,8 @@ TEST_F(CheckerTest, AVoteOfAMemoryThatDoesNotCount) {
 
 TEST_F(CheckerTest, TwoGenesisMapsThatAllFoundersAccepted) {
   GenesisMap map;
-  for (const NodeId node : {kA, kB, kC}) map.members.push_back({Member{.id = node}, Incarnation(1)});
+  for (const NodeId node : {kA, kB, kC})
+    map.members.push_back({Member{.id = node}, Incarnation(1)});
   GenesisMap other = map;
   other.members[0].incarnation = Incarnation(2);
   for (const NodeId node : {kA, kB, kC}) {
@@ -278,7 +279,8 @@ TEST_F(CheckerTest, ARemovalThatIsCompleteTooEarly) {
   expect_broken("I13");
 }
 
-// Found by seed 128 of three nodes and 2,000 entries: a start read back commits that no mark covered.
+// Found by seed 128 of three nodes and 2,000 entries: a start read back commits that no mark
+// covered.
 TEST_F(CheckerTest, ARoundIsHeldWithoutAMarkWhereItsCommitIsDurableAndAllBelowIt) {
   found();
   Cluster other = three();

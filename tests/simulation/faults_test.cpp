@@ -48,9 +48,9 @@ INSTANTIATE_TEST_SUITE_P(Some, FaultPair,
                                          "hung-disk,crash", "misdirected-write,misdirected-read",
                                          "wipe,restart-storm", "foreign-directory,wipe",
                                          "slow-apply,long-pause", "read-error,rot", "disk-full,rot",
-                                         "sluggish-disk,partition",
-                                         "eject,swap", "eject,crowded-turns",
-                                         "flexible-quorums,wipe", "acceptances-to-learners,loss",
+                                         "sluggish-disk,partition", "eject,swap",
+                                         "eject,crowded-turns", "flexible-quorums,wipe",
+                                         "acceptances-to-learners,loss",
                                          "stubborn-voter,reservations", "mixed-options,one-link"));
 
 TEST(PeersTest, ANodeListsOnlyTheMembersThatItWasSetUpWith) {

@@ -7,8 +7,8 @@
 #include <vector>
 
 #include <synod/prng.hpp>
-#include <synod/simulation/register_model.hpp>
 #include <synod/simulation/detail/round_order.hpp>
+#include <synod/simulation/register_model.hpp>
 
 namespace synod::simulation {
 namespace {

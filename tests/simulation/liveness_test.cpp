@@ -41,9 +41,7 @@ TEST(LivenessTest, TheCoreIsAQuorumAndSeldomEverybody) {
 
 class Abstaining final : public Voter {
  public:
-  CandidateVote vote_on_candidate(const Candidacy& /*candidacy*/) override {
-    return {false, {}};
-  }
+  CandidateVote vote_on_candidate(const Candidacy& /*candidacy*/) override { return {false, {}}; }
 };
 
 TEST(LivenessTest, AClusterThatElectsNobodyIsFound) {

@@ -11,7 +11,8 @@
 
 namespace synod::testing {
 
-// Drops the records before a checkpoint once both that and its snapshot are there, as a journal does.
+// Drops the records before a checkpoint once both that and its snapshot are there, as a journal
+// does.
 class LastCheckpoint {
  public:
   // What is added to `records` next is a checkpoint of `round`.

@@ -88,7 +88,7 @@ class SmallCluster {
 
   World world;
   Network network{world};
-  RunnerOptions options;           // For nodes that start from now on.
+  RunnerOptions options;  // For nodes that start from now on.
   std::uint64_t concurrency = 64;
 
  private:

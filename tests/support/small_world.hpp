@@ -1,7 +1,7 @@
 // File: tests/support/small_world.hpp
 //
-// A clock, a storage and a network for tests of one runner or a few: everything happens when the test
-// says so, in the same order every time.
+// A clock, a storage and a network for tests of one runner or a few: everything happens when the
+// test says so, in the same order every time.
 #pragma once
 
 #include <functional>
@@ -18,7 +18,8 @@
 
 namespace synod::testing {
 
-// Time, and what happens at which moment. Work of one moment runs in the order in which it was added.
+// Time, and what happens at which moment. Work of one moment runs in the order in which it was
+// added.
 class World {
  public:
   [[nodiscard]] Timestamp now() const { return now_; }

@@ -20,7 +20,7 @@ namespace synod {
 enum class Importance : std::uint8_t {
   kGainLeadership,      // Takes the lead, unless delegation forwards the entry.
   kMaintainLeadership,  // Proposes only while this node leads; otherwise fails with kLost at once.
-  kMaintainOrFetch,       // The same, but if it fails, the node also asks a peer for new entries.
+  kMaintainOrFetch,     // The same, but if it fails, the node also asks a peer for new entries.
 };
 
 // Rounds first..last, both included.
@@ -37,8 +37,8 @@ enum class AppendErrorKind : std::uint8_t {
   kRangeFull,       // Every round of the range is settled.
   kDeadline,        // The deadline passed.
   kDecoration,      // A decoration refused.
-  kNoState,     // The node has no state.
-  kWrongNode,          // The node is not a member, may not propose, or is in another cluster.
+  kNoState,         // The node has no state.
+  kWrongNode,       // The node is not a member, may not propose, or is in another cluster.
   kInvalid,         // The entry cannot be read or written, or the options make no sense.
   kLost,            // The node does not lead: another node does, or the campaign failed.
   kNoQuorum,        // Too few members answered, or too many abstained or rejected.

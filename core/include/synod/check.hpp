@@ -23,9 +23,9 @@ CheckFailureHandler set_check_failure_handler(CheckFailureHandler handler);
 
 // Aborts with the expression, the explanation and the place unless `condition` holds.
 // `explanation` is evaluated only on failure and converts to std::string_view.
-#define SYNOD_CHECK(condition, explanation)                                   \
-  do {                                                                        \
-    if (!(condition)) [[unlikely]] {                                          \
-      ::synod::check_failed(#condition, (explanation), __FILE__, __LINE__);   \
-    }                                                                         \
+#define SYNOD_CHECK(condition, explanation)                                 \
+  do {                                                                      \
+    if (!(condition)) [[unlikely]] {                                        \
+      ::synod::check_failed(#condition, (explanation), __FILE__, __LINE__); \
+    }                                                                       \
   } while (false)

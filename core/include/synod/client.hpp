@@ -34,12 +34,12 @@
 #include <asio/async_result.hpp>
 #include <asio/execution_context.hpp>
 
+#include <synod/client_options.hpp>
 #include <synod/detail/awaited_temporary.hpp>
 #include <synod/detail/bound_handler.hpp>
-#include <synod/client_options.hpp>
+#include <synod/detail/typed_append.hpp>
 #include <synod/state.hpp>
 #include <synod/status.hpp>
-#include <synod/detail/typed_append.hpp>
 
 namespace synod {
 
@@ -86,8 +86,9 @@ class Client {
   template <std::derived_from<asio::execution_context> Context>
   Client(Context& context, ClientOptions options)
       : Client(context.get_executor(), std::move(options)) {}
-  // Pending requests fail with kShutDown. If the executor still runs, the client ends its session in
-  // the background. Until then io_context::run() does not return, for ClientOptions::patience at most.
+  // Pending requests fail with kShutDown. If the executor still runs, the client ends its session
+  // in the background. Until then io_context::run() does not return, for ClientOptions::patience at
+  // most.
   ~Client() {
     if (core_ != nullptr) client_calls::close(core_, nullptr);
   }
@@ -150,11 +151,10 @@ class Client {
           auto done = bind_handler<Result>(std::move(handler), client_calls::executor_of(core));
           if (!sound)
             return done(Result(append_request::invalid("the query cannot be serialised")));
-          client_calls::ask(
-              core, std::move(asked), how,
-              [done = std::move(done)](absl::StatusOr<Payload> answer) mutable {
-                done(client_calls::decoded<Value>(std::move(answer)));
-              });
+          client_calls::ask(core, std::move(asked), how,
+                            [done = std::move(done)](absl::StatusOr<Payload> answer) mutable {
+                              done(client_calls::decoded<Value>(std::move(answer)));
+                            });
         },
         core_, Payload::copy_of(bytes), encoded, options);
   }

@@ -27,17 +27,17 @@ struct Roles {
 struct Member {
   NodeId id;
   Roles roles = {};
-  std::uint32_t weight = 1;    // Counts under every policy; 0 is refused for an acceptor.
-  std::string address = {};    // For the communicator; the protocol never reads it.
+  std::uint32_t weight = 1;  // Counts under every policy; 0 is refused for an acceptor.
+  std::string address = {};  // For the communicator; the protocol never reads it.
 
   friend bool operator==(const Member&, const Member&) = default;
   static auto fields(auto& m) { return std::tie(m.id, m.roles, m.weight, m.address); }
 };
 
 // How much weight of a round's acceptors a phase needs. Majority (the default) is more than half of
-// all the weight in both phases. Flexible quorums (Howard, Malkhi and Spiegelman 2016) name the two;
-// they are refused unless together they exceed the whole weight, so that the two phases of one round
-// always share an acceptor.
+// all the weight in both phases. Flexible quorums (Howard, Malkhi and Spiegelman 2016) name the
+// two; they are refused unless together they exceed the whole weight, so that the two phases of one
+// round always share an acceptor.
 struct QuorumPolicy {
   std::uint64_t phase1 = 0;  // 0: a majority.
   std::uint64_t phase2 = 0;  // 0: a majority.

@@ -60,13 +60,13 @@ class Communicator {
   // The node knows the identity of its cluster: every later message carries `cluster`. Called once,
   // after start().
   virtual void belong(ClusterId cluster) = 0;
-  // Sends each message to each of its receivers: everything that one turn of the node has to say, so
-  // that what goes to one peer can leave with one system call. Encode a message once for all its
+  // Sends each message to each of its receivers: everything that one turn of the node has to say,
+  // so that what goes to one peer can leave with one system call. Encode a message once for all its
   // receivers. A receiver that is not known is passed over. Must not call the receiver.
   virtual void send(std::span<const Outgoing> turn) = 0;
-  // The members that the node may want to talk to from now on, with their addresses; also those that
-  // left but may still ask. A member may be listed several times, with different addresses: try each.
-  // Called on every change.
+  // The members that the node may want to talk to from now on, with their addresses; also those
+  // that left but may still ask. A member may be listed several times, with different addresses:
+  // try each. Called on every change.
   virtual void reach(const std::vector<Member>& members) = 0;
   // Why no node could be called at `address`, for a person; empty if its form is right.
   [[nodiscard]] virtual std::string address_refusal(const std::string& /*address*/) const {

@@ -1,7 +1,8 @@
 // File: decoration.hpp
 //
-// An extension that watches a node and acts through it: heartbeats, delegation, catch-up and the like.
-// Decorations form a list, in the order in which they were added; docs/how-to/decoration.md writes one.
+// An extension that watches a node and acts through it: heartbeats, delegation, catch-up and the
+// like. Decorations form a list, in the order in which they were added; docs/how-to/decoration.md
+// writes one.
 #pragma once
 
 #include <cstdint>
@@ -45,8 +46,8 @@ struct AppendRequest {
   // At most so long past the deadline: a client that is gone would otherwise be asked for for ever.
   // Zero: without limit.
   Duration certain_within = Duration::zero();
-  std::shared_ptr<RetryPolicy> retry;   // Null: until the deadline, with back-off.
-  AppendDone done;                      // May be empty.
+  std::shared_ptr<RetryPolicy> retry;  // Null: until the deadline, with back-off.
+  AppendDone done;                     // May be empty.
 };
 
 struct ReadRequest {
@@ -72,8 +73,8 @@ enum class AppendVerdict : std::uint8_t {
 };
 enum class ReadVerdict : std::uint8_t { kProceed, kServeNow, kTaken };
 
-// What a decoration may see and ask for. Requests are queued and run after the hook has returned, so a
-// decoration is never called from inside its own request.
+// What a decoration may see and ask for. Requests are queued and run after the hook has returned,
+// so a decoration is never called from inside its own request.
 class DecorationContext {
  public:
   virtual ~DecorationContext() = default;
@@ -95,7 +96,8 @@ class DecorationContext {
   // As Communicator::shares_addresses().
   [[nodiscard]] virtual bool shares_addresses() const { return false; }
   [[nodiscard]] virtual Prng& prng() = 0;
-  // Appends as if from outside, but offered only to the decorations that were added before this one.
+  // Appends as if from outside, but offered only to the decorations that were added before this
+  // one.
   virtual void append(AppendRequest request) = 0;
   // A linearizable read, as if from outside.
   virtual void read(ReadRequest request) = 0;

@@ -42,7 +42,8 @@ struct Entry {
   friend bool operator==(const Entry&, const Entry&) = default;
 };
 
-// An entry together with the round and the coordination number that it was accepted or committed at.
+// An entry together with the round and the coordination number that it was accepted or committed
+// at.
 struct PlacedEntry {
   RoundNum round;
   CoordNum coord;
@@ -64,9 +65,9 @@ struct Readmit {
   static auto fields(auto& m) { return std::tie(m.node, m.expected, "->{}", m.incarnation); }
 };
 
-// The payload of a kMembers entry: from the first round on whose members are not settled yet, `cluster`
-// takes part. `admitted` says which memory counts of each member that is new. Nothing happens unless the
-// state wants this cluster, and has wanted it ever since its wish number `wish`.
+// The payload of a kMembers entry: from the first round on whose members are not settled yet,
+// `cluster` takes part. `admitted` says which memory counts of each member that is new. Nothing
+// happens unless the state wants this cluster, and has wanted it ever since its wish number `wish`.
 struct MembersChange {
   struct Admission {
     NodeId node;

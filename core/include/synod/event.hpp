@@ -23,9 +23,9 @@ namespace synod {
 // The node's own state, as it sees itself.
 enum class Standing : std::uint8_t {
   kNoState,  // No state: fetches a snapshot.
-  kLagging,      // Knows of settled rounds that it has not applied, or of none yet.
+  kLagging,  // Knows of settled rounds that it has not applied, or of none yet.
   kFollowing,
-  kLeading,      // Holds a mandate, and knows of no higher one.
+  kLeading,  // Holds a mandate, and knows of no higher one.
 };
 
 // Whether the node votes.
@@ -79,7 +79,7 @@ struct Committed {
 struct Applied {
   PlacedEntry placed;
   std::optional<SkipReason> skipped;
-  std::uint64_t concurrency;    // After it.
+  std::uint64_t concurrency;  // After it.
   // Of a session's entry that took effect now, where the state can save it.
   std::optional<Payload> outcome = {};
   // The state's digest after this round, if the entry is a marker and the state gives one.
@@ -97,8 +97,8 @@ struct Gaps {
   std::vector<GapRange> gaps;
 };
 enum class DirectiveKind : std::uint8_t { kPrepare, kAccept, kCommit };
-// This node followed a message of `leader`, which may be this node itself. With kCommit, `coord` may be
-// lower than this node's promise.
+// This node followed a message of `leader`, which may be this node itself. With kCommit, `coord`
+// may be lower than this node's promise.
 struct Directive {
   DirectiveKind kind;
   NodeId leader;
@@ -132,7 +132,7 @@ struct LeaderChanged {
 // A transfer of leadership that was asked for at this node has ended.
 struct TransferEnded {
   NodeId successor;
-  std::string failure;  // For a person. Empty: `successor` leads.
+  std::string failure;            // For a person. Empty: `successor` leads.
   bool may_still_happen = false;  // It failed after the leader was asked.
 };
 struct Ejected {

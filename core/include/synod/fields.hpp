@@ -13,9 +13,8 @@
 // "fetch r7..9". They are no part of the bytes, and follow these rules:
 //  - Words at the beginning name the kind.
 //  - Any others belong to the field behind them, whose text takes the place of {}. They are left
-//  out
-//    where the field is as in a new struct, unless it is a round, a node or an incarnation. What
-//    stands before a | is said in that case instead.
+//    out where the field is as in a new struct, unless it is a round, a node or an incarnation.
+//    What stands before a | is said in that case instead.
 //  - A plain number, a flag and a duration are shown only with words of their own.
 //
 // A field may have any type for which FieldWriter and FieldReader have an overload. Each value has

@@ -1,7 +1,7 @@
 // File: file_system.hpp
 //
-// The disk, as the journal needs it: small, asynchronous, and honest about what is durable. The POSIX
-// one owns a thread; the simulated one tears, rots, fills and stalls.
+// The disk, as the journal needs it: small, asynchronous, and honest about what is durable. The
+// POSIX one owns a thread; the simulated one tears, rots, fills and stalls.
 #pragma once
 
 #include <cstdint>
@@ -19,8 +19,8 @@
 
 namespace synod {
 
-// Identifies a file. A rename or a move keeps the identity; a copy gets a new one. All 0 if the file
-// system cannot tell.
+// Identifies a file. A rename or a move keeps the identity; a copy gets a new one. All 0 if the
+// file system cannot tell.
 struct FileIdentity {
   std::uint64_t number = 0;  // The inode's; 0 where numbers may change with a mount.
   std::uint64_t born = 0;    // When the file was made, in nanoseconds since 1970.
@@ -58,8 +58,8 @@ class FileSystem {
   // Writes at `offset` within the file or at its end; the file grows if necessary. With `sync`,
   // makes everything ever written to the file durable (one fdatasync). `bytes` stays unchanged and
   // alive until `done`.
-  virtual void write(const std::string& name, std::uint64_t offset, std::span<const std::byte> bytes,
-                     bool sync, Done done) = 0;
+  virtual void write(const std::string& name, std::uint64_t offset,
+                     std::span<const std::byte> bytes, bool sync, Done done) = 0;
   // Frees the space of a file behind its first `size` bytes. A crash may bring them back.
   virtual void shrink(const std::string& name, std::uint64_t size, Done done) = 0;
   // Makes `to` durably name what `from` named; replaces an older `to` at once.

@@ -31,8 +31,8 @@ enum class Copies : std::uint8_t {
 };
 
 struct JournalOptions {
-  // The journal's owner: the digest of the cluster's name, and the node. The journal refuses any other
-  // owner's directory.
+  // The journal's owner: the digest of the cluster's name, and the node. The journal refuses any
+  // other owner's directory.
   ClusterId cluster = {};
   NodeId node = {};
   // Space reserved at a time; a batch that is larger gets a segment of its own size. At least 4096.
@@ -42,14 +42,14 @@ struct JournalOptions {
 
 // Called on the node's thread. Requires: no other FileSystem user in the same directory.
 //
-// load(): FailedPrecondition if another process, node or cluster owns the directory, or if a release
-// with another format wrote it: nothing is touched. Damage is no error: everything is renamed to
-// `damaged-<n>-<name>`, and stays damaged until the first write. A copy counts as damaged, and is
-// renamed to `copied-<n>-<name>`; `synod-journal adopt` brings it back where it is known to
-// be the latest. A read that fails is an error.
+// load(): FailedPrecondition if another process, node or cluster owns the directory, or if a
+// release with another format wrote it: nothing is touched. Damage is no error: everything is
+// renamed to `damaged-<n>-<name>`, and stays damaged until the first write. A copy counts as
+// damaged, and is renamed to `copied-<n>-<name>`; `synod-journal adopt` brings it back where it is
+// known to be the latest. A read that fails is an error.
 //
-// write(): ResourceExhausted only where a new segment could not be reserved. Any other failure is for
-// good: every later write and save fails with it.
+// write(): ResourceExhausted only where a new segment could not be reserved. Any other failure is
+// for good: every later write and save fails with it.
 class Journal : public Storage {
  public:
   // `files` must outlive the journal.

@@ -41,7 +41,8 @@ struct Limits {
   // false number near the maximum would end all campaigns.
   std::uint64_t counter_jump_max = 1ull << 32;
 
-  // Applied entries kept in memory to serve nodes that fetch; a node further behind gets a snapshot.
+  // Applied entries kept in memory to serve nodes that fetch; a node further behind gets a
+  // snapshot.
   std::uint64_t retained_entries_max = 65'536;
   std::uint64_t retained_bytes_max = 64u << 20;
   // One answer to a fetch.

@@ -377,8 +377,8 @@ struct Challenge {
   }
 };
 
-// From a voting member to the leader that it follows, if a memory answered its challenge but was not
-// admitted for some time. The leader may be the only node that does not hear it.
+// From a voting member to the leader that it follows, if a memory answered its challenge but was
+// not admitted for some time. The leader may be the only node that does not hear it.
 struct Vouch {
   Readmit memory;
   friend bool operator==(const Vouch&, const Vouch&) = default;
@@ -418,7 +418,8 @@ struct GenesisAcceptance {
   friend bool operator==(const GenesisAcceptance&, const GenesisAcceptance&) = default;
   static auto fields(auto& m) { return std::tie("genesis-acceptance", m.coord); }
 };
-// "No" to a GenesisPrepare or a GenesisPropose at `coord`: `promised`, which is higher, was promised.
+// "No" to a GenesisPrepare or a GenesisPropose at `coord`: `promised`, which is higher, was
+// promised.
 struct GenesisConflict {
   CoordNum coord;
   CoordNum promised;

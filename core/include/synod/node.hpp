@@ -31,9 +31,9 @@
 #include <synod/detail/awaited_temporary.hpp>
 #include <synod/detail/bound_handler.hpp>
 #include <synod/detail/node_core.hpp>
-#include <synod/state.hpp>
 #include <synod/detail/state_adapter.hpp>
 #include <synod/detail/typed_append.hpp>
+#include <synod/state.hpp>
 
 namespace synod {
 
@@ -111,19 +111,20 @@ class Node {
     return reference;
   }
   // The node calls `observer(const AppliedEffect<S>&)` on its strand for every entry that the state
-  // applies, also for those that it replays from the journal at its start. It must be quick. What an
-  // observer throws leaves the io_context's run(), and the node calls it again with the next entry.
+  // applies, also for those that it replays from the journal at its start. It must be quick. What
+  // an observer throws leaves the io_context's run(), and the node calls it again with the next
+  // entry.
   template <class Observer>
   void on_applied(Observer observer) {
     owner_.core()->run([adapter = adapter_, call = guarded(std::move(observer))]() mutable {
       adapter->on_applied(std::move(call));
     });
   }
-  // Keeps a setting in step with the state. The node calls `set(value)` on its strand with the first
-  // result of `select(const S&)`, and whenever an entry or a snapshot changes that result. `select`
-  // runs after every round, so it should return a number or a reference; never a pointer or a view,
-  // because the node keeps a copy. What one of the two throws leaves the io_context's run(), and the node
-  // tries again in the next round.
+  // Keeps a setting in step with the state. The node calls `set(value)` on its strand with the
+  // first result of `select(const S&)`, and whenever an entry or a snapshot changes that result.
+  // `select` runs after every round, so it should return a number or a reference; never a pointer
+  // or a view, because the node keeps a copy. What one of the two throws leaves the io_context's
+  // run(), and the node tries again in the next round.
   template <class Select, class Set>
   void follow_setting(Select select, Set set) {
     using Value = std::decay_t<std::invoke_result_t<Select&, const S&>>;
@@ -135,8 +136,9 @@ class Node {
     };
     owner_.core()->run([adapter = adapter_, call = guarded(watcher)] { adapter->watch(call); });
   }
-  // The node calls `observer(const Event&)` on its strand for every event, after the decorations. A node
-  // without an observer prints warnings, violations and the loss of its state to standard error.
+  // The node calls `observer(const Event&)` on its strand for every event, after the decorations. A
+  // node without an observer prints warnings, violations and the loss of its state to standard
+  // error.
   void on_event(absl::AnyInvocable<void(const Event&)> observer) {
     core()->post(&NodeCore::on_event, std::move(observer));
   }
@@ -170,8 +172,8 @@ class Node {
 
   // Appends an entry, void(absl::StatusOr<Outcome>), or a typed command, void(absl::StatusOr<its
   // Result>). If it fails, append_error(status)->fate is the entry's fate. Appends that run at the
-  // same time may take effect in any order. If the order matters, wait for each append before you start
-  // the next. The call ignores cancellation slots: use AppendOptions::timeout.
+  // same time may take effect in any order. If the order matters, wait for each append before you
+  // start the next. The call ignores cancellation slots: use AppendOptions::timeout.
   template <class Request, class Token>
   requires Appendable<std::remove_cvref_t<Request>, S>
   auto async_append(Request&& request, AppendOptions options, Token&& token) {
@@ -204,11 +206,13 @@ class Node {
   // async_end_session(), or after its time-out without use; later appends in it fail with
   // kSessionEnded. If the maximum of sessions is open (half of Tuning::origins_max), the new one
   // takes the place of the session that was idle for longest, if that was at least a minute;
-  // otherwise the call fails with kOverloaded. Clients in other processes can use synod/client.hpp instead.
+  // otherwise the call fails with kOverloaded. Clients in other processes can use synod/client.hpp
+  // instead.
   template <class Token>
   auto async_open_session(SessionOptions options, Token&& token) {
     static_assert(check_kept_outcomes<S>());
-    return post<absl::StatusOr<SessionId>>(std::forward<Token>(token), &NodeCore::open_session, options);
+    return post<absl::StatusOr<SessionId>>(std::forward<Token>(token), &NodeCore::open_session,
+                                           options);
   }
   template <class Token>
   auto async_open_session(Token&& token) {
@@ -221,8 +225,8 @@ class Node {
   }
 
   // Calls `function(const S&)` on the node's strand when the state is as recent as `options`
-  // demand, and completes with its result: void(absl::StatusOr<that>). The function returns a copy of what
-  // it reads.
+  // demand, and completes with its result: void(absl::StatusOr<that>). The function returns a copy
+  // of what it reads.
   template <class Function, class Token>
   requires ReaderFor<Function, S>
   auto async_read(ReadOptions options, Function&& function, Token&& token) {
@@ -251,10 +255,11 @@ class Node {
   // node stops meanwhile, the code is kUnknown: the transfer may still happen for as long again.
   template <class Token>
   auto async_transfer_leadership(NodeId successor, Token&& token) {
-    return post<absl::Status>(std::forward<Token>(token), &NodeCore::transfer_leadership, successor);
+    return post<absl::Status>(std::forward<Token>(token), &NodeCore::transfer_leadership,
+                              successor);
   }
 
-  // --- For the authors of decorations --------------------------------------------------------------
+  // --- For the authors of decorations ------------------------------------------------------------
 
   // Makes an operation that completes with a Result, for any completion token. It begins with
   // `start(std::shared_ptr<NodeLink>, absl::AnyInvocable<void(Result)> done)`.
@@ -271,7 +276,8 @@ class Node {
   // void(absl::StatusOr<SavedSnapshot>).
   template <class Token>
   auto async_take_snapshot(Token&& token) {
-    return post<absl::StatusOr<SavedSnapshot>>(std::forward<Token>(token), &NodeCore::take_snapshot);
+    return post<absl::StatusOr<SavedSnapshot>>(std::forward<Token>(token),
+                                               &NodeCore::take_snapshot);
   }
   // The same, and then reads the whole snapshot into memory, for install_snapshot():
   // void(absl::StatusOr<SnapshotPtr>).
@@ -284,7 +290,8 @@ class Node {
   // quorum. The node creates the directory if necessary. See docs/how-to/backups.md.
   template <class Token>
   auto async_back_up(std::string directory, BackupOptions options, Token&& token) {
-    return post<absl::StatusOr<Backup>>(std::forward<Token>(token), &NodeCore::back_up, std::move(directory), options);
+    return post<absl::StatusOr<Backup>>(std::forward<Token>(token), &NodeCore::back_up,
+                                        std::move(directory), options);
   }
   // The same, and it removes no older backup.
   template <class Token>
@@ -292,10 +299,13 @@ class Node {
     return async_back_up(std::move(directory), {.keep = BackupOptions::kKeepAll},
                          std::forward<Token>(token));
   }
-  // Installs a snapshot that a node of this cluster took, if it is newer than the node's state, once the
-  // storage holds it.
-  void install_snapshot(SnapshotPtr snapshot) { core()->post(&NodeCore::install_snapshot, std::move(snapshot)); }
-  // Drops the state, like an apply() that throws. The node then fetches a snapshot from another node.
+  // Installs a snapshot that a node of this cluster took, if it is newer than the node's state,
+  // once the storage holds it.
+  void install_snapshot(SnapshotPtr snapshot) {
+    core()->post(&NodeCore::install_snapshot, std::move(snapshot));
+  }
+  // Drops the state, like an apply() that throws. The node then fetches a snapshot from another
+  // node.
   void eject(std::string reason) { core()->post(&NodeCore::eject, std::move(reason)); }
   // Completes with a copy of the node's status: void(NodeStatus).
   template <class Token>
@@ -320,7 +330,7 @@ class Node {
        NodeOptions options, CommunicatorFactory communicator, StorageFactory storage)
       : adapter_(adapter.get()),
         owner_(executor, std::move(options), std::move(communicator), std::move(storage),
-              std::move(adapter)) {}
+               std::move(adapter)) {}
 
   // What `function` throws leaves the io_context's run(), but only after the node's turn.
   template <class Function>

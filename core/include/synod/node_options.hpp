@@ -36,21 +36,23 @@ struct NodeOptions {
   // it, nodes whose volumes are all missing after a restart found a second cluster.
   ClusterId cluster_id = {};
   // The founders with their addresses: the same list on each founder. After the founding the
-  // replicated state determines the members. The list then gives addresses, and tells a node with an
-  // empty directory which cluster is its own. Leave it empty on a node that joins.
+  // replicated state determines the members. The list then gives addresses, and tells a node with
+  // an empty directory which cluster is its own. Leave it empty on a node that joins.
   std::vector<Member> members = {};
   QuorumPolicy policy = {};
-  // Set this to found a cluster of one node. Without it, a node whose list names only itself, perhaps
-  // by mistake, founds nothing. Remove it once the cluster has grown: if the node then loses its
-  // directory, it could found a second cluster.
+  // Set this to found a cluster of one node. Without it, a node whose list names only itself,
+  // perhaps by mistake, founds nothing. Remove it once the cluster has grown: if the node then
+  // loses its directory, it could found a second cluster.
   bool found_alone = false;
-  // Set this at all members to found the cluster as soon as a quorum of the acceptors runs. The other
-  // members join when they start, and those that do not accept need no durable storage. The risk: if a
-  // quorum of the acceptors has empty directories and hears no other member during `founding_delay`, it
-  // founds a second cluster. The state must not change the members. See docs/how-to/roles.md.
+  // Set this at all members to found the cluster as soon as a quorum of the acceptors runs. The
+  // other members join when they start, and those that do not accept need no durable storage. The
+  // risk: if a quorum of the acceptors has empty directories and hears no other member during
+  // `founding_delay`, it founds a second cluster. The state must not change the members. See
+  // docs/how-to/roles.md.
   bool found_by_quorum = false;
-  // How long a node with `members` and an empty directory listens before it takes part in a founding.
-  // Its cluster may exist already: then members call the node, or its `peers` answer. Tests may set 0.
+  // How long a node with `members` and an empty directory listens before it takes part in a
+  // founding. Its cluster may exist already: then members call the node, or its `peers` answer.
+  // Tests may set 0.
   Duration founding_delay = kDefaultFoundingDelay;
   // Other nodes, with their addresses, that a node with an empty directory asks for its cluster.
   std::vector<Member> peers = {};

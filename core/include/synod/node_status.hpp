@@ -16,9 +16,9 @@ namespace synod {
 // Counters since the start; they only grow.
 struct RunnerStats {
   std::uint64_t turns = 0;
-  std::uint64_t messages_sent = 0;      // Each receiver counts.
+  std::uint64_t messages_sent = 0;  // Each receiver counts.
   std::uint64_t messages_received = 0;
-  std::uint64_t writes = 0;             // Each is one sync.
+  std::uint64_t writes = 0;  // Each is one sync.
   std::uint64_t records_written = 0;
   std::uint64_t appends = 0;
   std::uint64_t reads = 0;
@@ -28,7 +28,7 @@ struct RunnerStats {
 struct DiskStatus {
   Duration current_write = Duration::zero();  // So far; zero if none is under way.
   Duration last_write = Duration::zero();
-  Duration longest_write = Duration::zero();  // Of those that ended since the node started.
+  Duration longest_write = Duration::zero();     // Of those that ended since the node started.
   std::optional<std::uint64_t> space_left = {};  // In bytes, about a second ago; empty if unknown.
 };
 

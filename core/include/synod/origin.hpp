@@ -5,9 +5,9 @@
 // has no second effect (H13).
 //
 // An origin opens its row through the log. The round of that entry and a part of what the origin
-// drew name the row, so no name is used twice, even if the cluster is restored from old copies. Each
-// entry names its row and has the next number of its origin; every retry and every copy keeps both.
-// Each entry also says which numbers are released, and the row drops those.
+// drew name the row, so no name is used twice, even if the cluster is restored from old copies.
+// Each entry names its row and has the next number of its origin; every retry and every copy keeps
+// both. Each entry also says which numbers are released, and the row drops those.
 #pragma once
 
 #include <chrono>
@@ -30,7 +30,7 @@ enum class EntryFate : std::uint8_t {
   kClosed,    // It never takes effect.
   // In these cases no copy takes effect any more, and the table has forgotten whether one did:
   kReleased,  // Its origin released it.
-  kUnknown,  // Its row is gone.
+  kUnknown,   // Its row is gone.
 };
 
 // --- What changes the table: the payload of a kOrigin entry --------------------------------------
@@ -65,8 +65,8 @@ using OriginChange = std::variant<OpenOrigin, CloseEntries, EndOrigin>;
 inline constexpr Duration kSessionTimeoutMin = std::chrono::seconds(1);
 inline constexpr Duration kSessionTimeoutMax = std::chrono::hours(24 * 365);
 
-// The cluster keeps outcomes for a client that retries, so much a session. Each counts for its bytes
-// and the overhead.
+// The cluster keeps outcomes for a client that retries, so much a session. Each counts for its
+// bytes and the overhead.
 inline constexpr std::size_t kOutcomeBytesMax = 256u << 10;
 inline constexpr std::size_t kOutcomeOverhead = 64;
 
@@ -113,7 +113,7 @@ class Origin {
  private:
   std::uint64_t nonce_;
   OriginId row_;
-  std::uint64_t low_ = 1;     // The lowest number that is not released.
+  std::uint64_t low_ = 1;      // The lowest number that is not released.
   std::deque<bool> released_;  // From `low_` on.
 };
 

@@ -19,9 +19,9 @@ namespace synod {
 // Errors: ResourceExhausted for no space or no quota, NotFound, AlreadyExists, FailedPrecondition
 // where another process holds the directory, otherwise Unknown with what errno means.
 //
-// A file's identity is its inode number and birth time (statx). Where the file system keeps no birth
-// time it is unknown, because inode numbers alone are given to one file after the other; on FUSE and
-// on overlays, which may number anew at every mount, it is the birth time alone.
+// A file's identity is its inode number and birth time (statx). Where the file system keeps no
+// birth time it is unknown, because inode numbers alone are given to one file after the other; on
+// FUSE and on overlays, which may number anew at every mount, it is the birth time alone.
 class PosixFileSystem final : public FileSystem {
  public:
   using Post = absl::AnyInvocable<void(absl::AnyInvocable<void()>)>;

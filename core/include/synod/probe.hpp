@@ -6,9 +6,9 @@
 //   SYNOD_MARK("journal.torn-tail-cut");             a rare path was reached
 //   if (SYNOD_BUGGIFY("proposer.batch-of-one")) …    be legal, but unlikely: early, small, twice
 //
-// synod/detail/probe_names.hpp lists the names of all sites, so a simulation also knows those that it did
-// not reach. A site with another name does not compile, and tests/tidy fails if a name has no site,
-// or two.
+// synod/detail/probe_names.hpp lists the names of all sites, so a simulation also knows those that
+// it did not reach. A site with another name does not compile, and tests/tidy fails if a name has
+// no site, or two.
 //
 // An idle site costs one load of a thread-local pointer and one branch. Still, do not put one in
 // code that runs for every entry.

@@ -74,7 +74,7 @@ struct AdmissionRecord {
 // last one counts, until the map is complete.
 struct GenesisVoteRecord {
   CoordNum promised;
-  CoordNum accepted_at;                // Zero, where nothing was accepted.
+  CoordNum accepted_at;  // Zero, where nothing was accepted.
   std::optional<GenesisMap> accepted;
   friend bool operator==(const GenesisVoteRecord&, const GenesisVoteRecord&) = default;
   static auto fields(auto& r) {

@@ -1,7 +1,7 @@
 // File: replica.hpp
 //
-// The whole protocol as one deterministic object: same inputs, same outputs. It does no I/O, knows no
-// clock and starts no thread. Its driver obeys one rule:
+// The whole protocol as one deterministic object: same inputs, same outputs. It does no I/O, knows
+// no clock and starts no thread. Its driver obeys one rule:
 //
 //   A vote is durable before any node counts it, including the node that cast it.
 //
@@ -101,8 +101,8 @@ struct SnapshotRead {
 struct Transfer {
   NodeId successor;
 };
-// Ends the node's campaign or its mandate, without a successor. Appends that wait fail with kLost. The
-// node may campaign again later.
+// Ends the node's campaign or its mandate, without a successor. Appends that wait fail with kLost.
+// The node may campaign again later.
 struct StepDown {};
 // Hands the lead over, and fails everything that waits; nothing new is taken after it.
 struct ShutDown {};
@@ -195,7 +195,8 @@ class Replica {
   // The error for an append that has waited for a leader in vain.
   [[nodiscard]] AppendError why_no_leader() const;
   // Whether a master lease of length `lease` allows a linearizable read of the state as it is. If
-  // not, step a Read. Requires: `now` is after the read began (H10), and no step since take_output().
+  // not, step a Read. Requires: `now` is after the read began (H10), and no step since
+  // take_output().
   [[nodiscard]] bool may_read_at_once(Timestamp now, Duration lease) const;
   [[nodiscard]] std::vector<PeerStatus> peers(Timestamp now) const;
   // Why it says and does nothing more (Violation, in event.hpp); empty while it works.

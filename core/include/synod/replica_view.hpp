@@ -28,15 +28,15 @@ enum class PeerLink : std::uint8_t {
 struct PeerStatus {
   NodeId id;
   PeerLink link = PeerLink::kDown;
-  std::optional<Duration> heard_ago;   // Empty if this process has not heard it.
+  std::optional<Duration> heard_ago;  // Empty if this process has not heard it.
   // Time since this node sent the last beat that the peer answered; empty if there is none.
   // Earlier messages have arrived, or are lost.
   std::optional<Duration> reached_ago;
   std::optional<RoundNum> applied;     // As the peer last reported it.
   RoundNum retained_from;              // It no longer has earlier entries; 0 if unknown.
   std::optional<Duration> round_trip;  // Empty unless the link is up.
-  bool votes = false;          // The link is up, and the peer says that it is not passive.
-  bool has_caught_up = false;  // The link is up, and the peer keeps up with this node.
+  bool votes = false;                  // The link is up, and the peer says that it is not passive.
+  bool has_caught_up = false;          // The link is up, and the peer keeps up with this node.
   // It answers, may propose, reaches a quorum and has caught up: it could take over now.
   bool could_lead = false;
   Duration write_time = Duration::zero();  // As it last reported it; see ReplicaStatus.
@@ -69,7 +69,7 @@ struct ReplicaStatus {
   RoundNum highest_seen;  // The highest round that this node heard of.
   Leader leader;
   CoordNum promised;
-  CoordNum mandate;  // Zero: none.
+  CoordNum mandate;        // Zero: none.
   bool has_lease = false;  // It may answer linearizable reads alone, as of its last turn.
   std::uint64_t concurrency = 1;
   std::uint64_t queued_appends = 0;
@@ -82,8 +82,8 @@ struct ReplicaStatus {
   std::vector<NodeId> silent;  // Voters that were not heard for several seconds.
   // How many more nodes may lose their disks. Voters that are silent or passive count as lost.
   std::uint64_t further_losses = 0;
-  std::uint64_t sessions = 0;        // Open ones of clients.
-  std::uint64_t log_digest = 0;      // Chained over what was applied; equal rounds, equal digests.
+  std::uint64_t sessions = 0;    // Open ones of clients.
+  std::uint64_t log_digest = 0;  // Chained over what was applied; equal rounds, equal digests.
   SnapshotStatus snapshots;
 };
 

@@ -32,7 +32,9 @@ struct SessionEntry {
   [[nodiscard]] Fate fate_if_refused() const {
     return is_first ? Fate::kDidNotHappen : Fate::kUnknown;
   }
-  static auto fields(auto& m) { return std::tie(m.session, m.number, m.released_below, m.is_first); }
+  static auto fields(auto& m) {
+    return std::tie(m.session, m.number, m.released_below, m.is_first);
+  }
 };
 
 // Options of a new session.
@@ -41,9 +43,9 @@ struct SessionOptions {
   // a majority, or up to 50% later. From one second to one year.
   Duration timeout = std::chrono::minutes(10);
   // Makes a retry of this call open no second session, at any node. If the first one has ended
-  // meanwhile, the retry opens a new session, with another SessionId and no numbers used. So a client
-  // that restarts must not use its nonce to find its session: it keeps the SessionId. 0: the node draws
-  // a random one.
+  // meanwhile, the retry opens a new session, with another SessionId and no numbers used. So a
+  // client that restarts must not use its nonce to find its session: it keeps the SessionId. 0: the
+  // node draws a random one.
   std::uint64_t nonce = 0;
   // How long the node tries to open it. Zero: Tuning::append_timeout.
   Duration within = Duration::zero();

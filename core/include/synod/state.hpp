@@ -19,7 +19,7 @@
 //   void skip(RoundNum);             // A round that brought nothing for it (H24).
 //   std::uint64_t digest() const;    // Equal states, equal digests.
 //   auto components() { return std::tie(members, leases); }
-//                                    // Replicated parts of decorations; serialize() leaves them out.
+//                                    // Replicated parts of decorations; serialize() omits them.
 //   using Local = …;                 // Not replicated: one for each node, kept across snapshots.
 //                                    // apply() gets it as a third argument, `Local&`.
 //   void on_loaded(Local&) const;    // The state came from a snapshot.
@@ -248,8 +248,8 @@ consteval bool check_state() {
       Serializable<S>,
       "synod::State: the state needs cereal's serialize(), or save() and load(), for snapshots");
   static_assert(!MentionsClusterAt<S>,
-                "synod::State: instead of cluster_at(round), return the members that the state wants "
-                "from `std::shared_ptr<const synod::Cluster> cluster() const`");
+                "synod::State: instead of cluster_at(round), return the members that the state "
+                "wants from `std::shared_ptr<const synod::Cluster> cluster() const`");
   static_assert(!MentionsCluster<S> || HasCluster<S>,
                 "synod::State: cluster() must have the signature "
                 "`std::shared_ptr<const synod::Cluster> cluster() const`");

@@ -37,7 +37,7 @@ enum class SkipReason : std::uint8_t {
   kNoop,      // A built-in entry.
   kRepeat,    // It took effect in an earlier round.
   kClosed,    // It was closed before it took effect, and never does.
-  kReleased,   // Its origin had released it: it took effect before, or never does.
+  kReleased,  // Its origin had released it: it took effect before, or never does.
   kNoOrigin,  // The row of its origin is gone.
   kTime,      // A step of replicated time that took effect; the payload is its TimeStep.
 };

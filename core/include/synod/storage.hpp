@@ -45,7 +45,7 @@ struct Loaded {
   // same cluster; the rest has been set aside.
   std::vector<Record> records;
   std::optional<SavedSnapshot> snapshot;
-  std::string detail;  // For a person: what was damaged and where it was put.
+  std::string detail;             // For a person: what was damaged and where it was put.
   bool wants_checkpoint = false;  // The records take much more space than they need.
 };
 
@@ -68,8 +68,8 @@ class Storage {
   virtual ~Storage() = default;
   // Called once, first. Whatever it gives back is durable before `done` is called.
   virtual void load(LoadDone done) = 0;
-  // At most one at a time, in order. `batch` belongs to the caller and stays unchanged until the end.
-  // The first record of all, where memory is not intact, is an IdentityRecord.
+  // At most one at a time, in order. `batch` belongs to the caller and stays unchanged until the
+  // end. The first record of all, where memory is not intact, is an IdentityRecord.
   [[nodiscard]] virtual WriteStart write(const WriteBatch& batch, WriteDone done) = 0;
   // Saves the next part of a snapshot. Saves may overlap with writes and reads, but not with each
   // other. Once its last part is saved, the snapshot is durable and replaces any of the same round.

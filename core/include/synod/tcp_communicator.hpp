@@ -64,30 +64,30 @@ struct TcpStats {
   std::uint64_t dialled = 0;
   std::uint64_t accepted = 0;
   std::uint64_t handshakes_completed = 0;
-  std::uint64_t closed = 0;                // Of those that were dialled or accepted.
+  std::uint64_t closed = 0;  // Of those that were dialled or accepted.
 
   // Why a connection was closed, or not let in.
   std::uint64_t handshakes_timed_out = 0;
-  std::uint64_t handshakes_dropped = 0;    // There were handshakes_max of them.
-  std::uint64_t guests_refused = 0;        // There were guests_max of them.
-  std::uint64_t guests_dropped = 0;        // For a new guest, or for guest_bytes_max.
-  std::uint64_t strangers = 0;             // Wrong handshake, cluster or node id.
-  std::uint64_t refused = 0;               // By the other side, as a stranger.
+  std::uint64_t handshakes_dropped = 0;  // There were handshakes_max of them.
+  std::uint64_t guests_refused = 0;      // There were guests_max of them.
+  std::uint64_t guests_dropped = 0;      // For a new guest, or for guest_bytes_max.
+  std::uint64_t strangers = 0;           // Wrong handshake, cluster or node id.
+  std::uint64_t refused = 0;             // By the other side, as a stranger.
   std::uint64_t other_versions = 0;
   std::uint64_t frames_too_long = 0;
-  std::uint64_t frames_damaged = 0;        // Not a frame, a wrong checksum, or not the peer's own.
+  std::uint64_t frames_damaged = 0;  // Not a frame, a wrong checksum, or not the peer's own.
 
   std::uint64_t frames_sent = 0;
   std::uint64_t bytes_sent = 0;
-  std::uint64_t writes = 0;                // System calls that wrote something.
+  std::uint64_t writes = 0;  // System calls that wrote something.
   std::uint64_t frames_received = 0;
   std::uint64_t bytes_received = 0;
-  std::uint64_t reads = 0;                 // System calls that read something.
+  std::uint64_t reads = 0;  // System calls that read something.
 
   // Messages that went nowhere.
-  std::uint64_t frames_dropped = 0;        // The queue to their receiver was full.
-  std::uint64_t frames_refused = 0;        // Longer than frame_bytes_max.
-  std::uint64_t frames_unknown = 0;        // Of a kind that this version does not know.
+  std::uint64_t frames_dropped = 0;  // The queue to their receiver was full.
+  std::uint64_t frames_refused = 0;  // Longer than frame_bytes_max.
+  std::uint64_t frames_unknown = 0;  // Of a kind that this version does not know.
   std::uint64_t receivers_unknown = 0;
 };
 

@@ -48,9 +48,8 @@ class Number {
 using RoundNum = Number<struct RoundTag>;
 // Names a node for as long as the cluster lives. 0 is no node.
 using NodeId = Number<struct NodeTag>;
-// Names one memory of a node: drawn at random when a node starts without an intact journal, and kept
-// as long as that journal stays intact. 0 is no memory: a member
-// that was never admitted.
+// Names one memory of a node: drawn at random when a node starts without an intact journal, and
+// kept as long as that journal stays intact. 0 is no memory: a member that was never admitted.
 using Incarnation = Number<struct IncarnationTag>;
 // Identifies a cluster by its founding, not by its name: identity_of() in cluster.hpp. 0 is none.
 class ClusterId : public Number<struct ClusterTag> {
@@ -78,7 +77,8 @@ struct OriginId {
   constexpr OriginId(RoundNum opened_in, std::uint32_t drawn) : round(opened_in), key(drawn) {}
 
   RoundNum round;  // The one that opened the origin's row in the replicated table; 0: no origin.
-  // A part of what the origin drew. A cluster that is restored from old copies uses its rounds again.
+  // A part of what the origin drew. A cluster that is restored from old copies uses its rounds
+  // again.
   std::uint32_t key = 0;
 
   [[nodiscard]] constexpr bool is_nil() const { return round == RoundNum(); }
@@ -137,10 +137,10 @@ class Timestamp {
 
 [[nodiscard]] std::string to_string(RoundNum round);
 [[nodiscard]] std::string to_string(NodeId node);
-[[nodiscard]] std::string to_string(Incarnation incarnation);   // 16 hexadecimal digits
-[[nodiscard]] std::string to_string(ClusterId cluster);         // 16 hexadecimal digits
-[[nodiscard]] std::string to_string(const CoordNum& coord);     // counter.proposer: 7.2
-[[nodiscard]] std::string to_string(const EntryId& id);         // origin.number
+[[nodiscard]] std::string to_string(Incarnation incarnation);  // 16 hexadecimal digits
+[[nodiscard]] std::string to_string(ClusterId cluster);        // 16 hexadecimal digits
+[[nodiscard]] std::string to_string(const CoordNum& coord);    // counter.proposer: 7.2
+[[nodiscard]] std::string to_string(const EntryId& id);        // origin.number
 
 // Reads what to_string(ClusterId) writes. False, and `cluster` unchanged, where `text` is anything
 // else.

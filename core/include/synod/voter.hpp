@@ -2,8 +2,8 @@
 //
 // A voter lets the application refuse promises and acceptances. The node asks it only if "yes"
 // would be safe, so a refusal costs progress, never safety. Only a new entry
-// for the state or for a decoration can be refused. The node accepts all others whatever the voter answers,
-// because no later round can be applied before them.
+// for the state or for a decoration can be refused. The node accepts all others whatever the voter
+// answers, because no later round can be applied before them.
 #pragma once
 
 #include <span>

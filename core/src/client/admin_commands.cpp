@@ -31,17 +31,19 @@ void tell_status(const NodeCorePtr& core, Command command) {
 void tell_leader(const NodeCorePtr& core, Command command) {
   const std::vector<std::string>& words = command.words;
   if (words.size() == 1) {
-    return core->post(&NodeCore::status, [done = std::move(command.done)](const auto& status) mutable {
-      done(leader_line(status.leader));
-    });
+    return core->post(&NodeCore::status,
+                      [done = std::move(command.done)](const auto& status) mutable {
+                        done(leader_line(status.leader));
+                      });
   }
   std::uint64_t id = 0;
   if (words.size() != 3 || words[1] != "transfer" || !absl::SimpleAtoi(words[2], &id)) {
     return command.done(wrong_arguments());
   }
-  core->post(&NodeCore::transfer_leadership, NodeId(id), [id, done = std::move(command.done)](absl::Status status) mutable {
-        status.ok() ? done("leader=" + std::to_string(id)) : done(std::move(status));
-      });
+  core->post(&NodeCore::transfer_leadership, NodeId(id),
+             [id, done = std::move(command.done)](absl::Status status) mutable {
+               status.ok() ? done("leader=" + std::to_string(id)) : done(std::move(status));
+             });
 }
 
 void save_snapshot(const NodeCorePtr& core, Command command) {
@@ -64,11 +66,11 @@ void save_backup(const NodeCorePtr& core, Command command) {
     if (node == nullptr) return command.done(absl::CancelledError("the node has stopped"));
     if (!read.ok()) return command.done(std::move(read));
     node->post(&NodeCore::back_up, command.words[1], {.keep = BackupOptions::kKeepAll},
-                        [done = std::move(command.done)](const auto& backup) mutable {
-                          if (!backup.ok()) return done(backup.status());
-                          done("backup=" + backup->path + " round=" + to_string(backup->round) +
-                               " bytes=" + std::to_string(backup->bytes));
-                        });
+               [done = std::move(command.done)](const auto& backup) mutable {
+                 if (!backup.ok()) return done(backup.status());
+                 done("backup=" + backup->path + " round=" + to_string(backup->round) +
+                      " bytes=" + std::to_string(backup->bytes));
+               });
   };
   core->post(&NodeCore::read, is_stale ? kStale : kLinearizable, std::move(then));
 }

@@ -16,10 +16,10 @@
 #include "client/client_link.hpp"
 #include "client/client_trace.hpp"
 #include "host/context_member.hpp"
-#include "requests/client_messages.hpp"
-#include "requests/client_requests.hpp"
 #include "host/system_seed.hpp"
 #include "host/tcp_address.hpp"
+#include "requests/client_messages.hpp"
+#include "requests/client_requests.hpp"
 
 namespace synod {
 
@@ -112,10 +112,11 @@ class ClientCore final : public std::enable_shared_from_this<ClientCore>,
 
 // --- Requests ------------------------------------------------------------------------------------
 
-// Both processes would use one session, and the cluster would take an entry of the one for a repeat of
-// the other's.
+// Both processes would use one session, and the cluster would take an entry of the one for a repeat
+// of the other's.
 std::string ClientCore::refusal() const {
-  return is_forked() ? "this client was created before a fork: create a new one in this process" : refusal_;
+  return is_forked() ? "this client was created before a fork: create a new one in this process"
+                     : refusal_;
 }
 
 void ClientCore::append(Payload entry, const ClientRequestOptions& options, Done done) {
@@ -181,22 +182,21 @@ void ClientCore::connect() {
   if (const auto number = tcp_detail::numeric_endpoint(*where)) {
     return connect_to(std::vector{*number}, dial);
   }
-  resolver_.async_resolve(where->host, where->port,
-                          [self = shared_from_this(), dial](const asio::error_code& error,
-                                                            const auto& endpoints) {
-                            if (dial != self->dials_) return;
-                            if (error) return self->connected(dial, error);
-                            self->connect_to(endpoints, dial);
-                          });
+  resolver_.async_resolve(
+      where->host, where->port,
+      [self = shared_from_this(), dial](const asio::error_code& error, const auto& endpoints) {
+        if (dial != self->dials_) return;
+        if (error) return self->connected(dial, error);
+        self->connect_to(endpoints, dial);
+      });
 }
 
 template <class Endpoints>
 void ClientCore::connect_to(const Endpoints& endpoints, std::uint64_t dial) {
-  asio::async_connect(*dialling_, endpoints,
-                      [self = shared_from_this(), dial, socket = dialling_](
-                          const asio::error_code& error, const auto&) {
-                        self->connected(dial, error);
-                      });
+  asio::async_connect(
+      *dialling_, endpoints,
+      [self = shared_from_this(), dial, socket = dialling_](
+          const asio::error_code& error, const auto&) { self->connected(dial, error); });
 }
 
 void ClientCore::connected(std::uint64_t dial, const asio::error_code& error) {

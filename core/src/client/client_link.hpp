@@ -79,10 +79,10 @@ class ClientLink : public std::enable_shared_from_this<ClientLink> {
   Owner* owner_;  // Null once it has ended.
   std::uint32_t frame_bytes_max_;
   Bytes greeting_;
-  Bytes buffer_;            // Grows with what comes, whatever a frame says of its length.
-  std::size_t filled_ = 0;  // Of the buffer.
+  Bytes buffer_;                 // Grows with what comes, whatever a frame says of its length.
+  std::size_t filled_ = 0;       // Of the buffer.
   std::size_t last_filled_ = 0;  // Right after the last read.
-  std::size_t skip_ = 0;    // So much of what comes belongs to a frame that is too long.
+  std::size_t skip_ = 0;         // So much of what comes belongs to a frame that is too long.
   std::deque<Bytes> frames_;
   std::size_t unsent_ = 0;
   bool writing_ = false;

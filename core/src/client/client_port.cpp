@@ -120,9 +120,9 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
   tcp_detail::TcpAcceptor acceptor_;  // Once the strand has taken it over from listen().
   Timer pause_;                       // After an accept that failed.
   std::list<std::shared_ptr<Connection>> connections_;  // The one that was heard last is the last.
-  std::vector<Connection*> large_;    // Those that are sending a large request, the oldest first.
-  Timer patience_;                    // Closes the oldest of them if it is late and another waits.
-  std::size_t busy_bytes_ = 0;        // Also of connections that have ended.
+  std::vector<Connection*> large_;  // Those that are sending a large request, the oldest first.
+  Timer patience_;                  // Closes the oldest of them if it is late and another waits.
+  std::size_t busy_bytes_ = 0;      // Also of connections that have ended.
   std::size_t unsent_bytes_ = 0;
   std::atomic<bool> closed_ = false;  // listen() reads it on any thread.
   mutable std::mutex mutex_;

@@ -16,8 +16,8 @@ namespace {
 using Timer = asio::basic_waitable_timer<std::chrono::steady_clock,
                                          asio::wait_traits<std::chrono::steady_clock>, Strand>;
 
-// The timer's own clock stops while the machine is suspended and may run at another pace, so no wait
-// is longer than this: after it, the deadline is looked at again.
+// The timer's own clock stops while the machine is suspended and may run at another pace, so no
+// wait is longer than this: after it, the deadline is looked at again.
 constexpr Duration kWaitMax = std::chrono::hours(1);
 
 }  // namespace
@@ -55,8 +55,7 @@ struct AsioRuntime::Shared : std::enable_shared_from_this<Shared> {
   bool closed = false;
 };
 
-AsioRuntime::AsioRuntime(const asio::any_io_executor& executor)
-    : AsioRuntime(Strand(executor)) {}
+AsioRuntime::AsioRuntime(const asio::any_io_executor& executor) : AsioRuntime(Strand(executor)) {}
 
 AsioRuntime::AsioRuntime(Strand strand) : shared_(std::make_shared<Shared>(std::move(strand))) {}
 

@@ -45,8 +45,8 @@ auto call_factory(Factory& factory, const HostContext& context, const std::strin
 }  // namespace
 
 HostedNode::HostedNode(const asio::any_io_executor& executor, NodeOptions options,
-                     CommunicatorFactory communicator, StorageFactory storage,
-                     std::unique_ptr<StateMachine> state)
+                       CommunicatorFactory communicator, StorageFactory storage,
+                       std::unique_ptr<StateMachine> state)
     : ContextMember(executor),
       options_(std::move(options)),
       cluster_(ClusterId::of(options_.cluster)),
@@ -141,7 +141,7 @@ std::optional<AppendError> HostedNode::prepare(PendingAppend& append, AppendRequ
 // --- Handlers ------------------------------------------------------------------------------------
 
 void HostedNode::complete(std::unique_ptr<PendingAppend> append,
-                              const absl::StatusOr<AppendReceipt>& result) {
+                          const absl::StatusOr<AppendReceipt>& result) {
   if (append->complete(result) == Completion::kPosted) return;
   completed_.push_back(std::move(append));
   if (completed_.size() == 1) deliver_later();
@@ -238,9 +238,9 @@ absl::Status HostedNode::build() {
   }
   storage_ = *std::move(storage);
   communicator_ = *std::move(communicator);
-  runner_ = std::make_unique<Runner>(runner_options_of(options_), runtime_, *storage_,
-                                     *communicator_, *state_, std::move(options_.voter),
-                                     std::move(decorations_));
+  runner_ =
+      std::make_unique<Runner>(runner_options_of(options_), runtime_, *storage_, *communicator_,
+                               *state_, std::move(options_.voter), std::move(decorations_));
   sessions_.emplace(*runner_);
   backups_.emplace(options_, runtime_, *runner_, *storage_,
                    [this](std::string text) { show(Warning{std::move(text)}); });
@@ -331,8 +331,7 @@ void HostedNode::drop() {
 
 // --- Requests ------------------------------------------------------------------------------------
 
-void HostedNode::open_session(SessionOptions options,
-                                  Done<absl::StatusOr<SessionId>> done) {
+void HostedNode::open_session(SessionOptions options, Done<absl::StatusOr<SessionId>> done) {
   if (!takes_requests()) return done(to_status(why_not_running()));
   if (options.nonce == 0) options.nonce = system_seed();
   sessions_->open(options, deadline_after(options.within), std::move(done));
@@ -399,8 +398,7 @@ void HostedNode::eject(std::string reason) {
   }
 }
 
-void HostedNode::transfer_leadership(NodeId successor,
-                                         Done<absl::Status> done) {
+void HostedNode::transfer_leadership(NodeId successor, Done<absl::Status> done) {
   if (!takes_requests() || reported_) return done(to_status(why_not_running()));
   transfer_waiters_.emplace(successor, std::move(done));
   runner_->transfer_leadership(successor);
@@ -418,9 +416,10 @@ void HostedNode::on(const ClusterChanged& changed) {
   const bool could_found_again = options_.found_alone && options_.cluster_id == ClusterId();
   if (!could_found_again || changed.cluster->members.size() == 1) return;
   if (std::exchange(warned_of_founding_, true)) return;
-  show(Warning{"the cluster has grown, but this node still has the option found_alone. Remove it "
-               "before the next start: with an empty directory, the node could found a second "
-               "cluster"});
+  show(
+      Warning{"the cluster has grown, but this node still has the option found_alone. Remove it "
+              "before the next start: with an empty directory, the node could found a second "
+              "cluster"});
 }
 
 void HostedNode::on_event(absl::AnyInvocable<void(const Event&)> observer) {

@@ -1,7 +1,7 @@
 // File: host/hosted_node.hpp
 //
-// The one implementation of NodeCore. It owns runtime, storage, communicator and runner, and brings what comes from
-// any thread to the strand.
+// The one implementation of NodeCore. It owns runtime, storage, communicator and runner, and brings
+// what comes from any thread to the strand.
 #pragma once
 
 #include <atomic>
@@ -18,18 +18,20 @@
 #include <synod/detail/node_core.hpp>
 #include <synod/node_link.hpp>
 
-#include "node/runner.hpp"
 #include "host/context_member.hpp"
 #include "host/node_backups.hpp"
+#include "node/runner.hpp"
 #include "node/sessions.hpp"
 
 namespace synod {
 
-class HostedNode final : public NodeCore, public std::enable_shared_from_this<HostedNode>,
-                             public ContextMember {
+class HostedNode final : public NodeCore,
+                         public std::enable_shared_from_this<HostedNode>,
+                         public ContextMember {
  public:
-  HostedNode(const asio::any_io_executor& executor, NodeOptions options, CommunicatorFactory communicator,
-       StorageFactory storage, std::unique_ptr<StateMachine> state);
+  HostedNode(const asio::any_io_executor& executor, NodeOptions options,
+             CommunicatorFactory communicator, StorageFactory storage,
+             std::unique_ptr<StateMachine> state);
 
   // --- On any thread ---
   void add(std::unique_ptr<Decoration> decoration) override;
@@ -45,8 +47,7 @@ class HostedNode final : public NodeCore, public std::enable_shared_from_this<Ho
 
   // --- On the strand ---
   void read(ReadOptions options, Done<absl::Status> done) override;
-  void open_session(SessionOptions options,
-                    Done<absl::StatusOr<SessionId>> done) override;
+  void open_session(SessionOptions options, Done<absl::StatusOr<SessionId>> done) override;
   void end_session(SessionId session, Done<absl::Status> done) override;
   void take_snapshot(Done<absl::StatusOr<SavedSnapshot>> done) override;
   void copy_snapshot(Done<absl::StatusOr<SnapshotPtr>> done) override;
@@ -109,7 +110,7 @@ class HostedNode final : public NodeCore, public std::enable_shared_from_this<Ho
   std::vector<std::unique_ptr<Decoration>> decorations_;  // Until the start.
   std::vector<Decoration*> added_;                        // The same, also afterwards.
   std::unique_ptr<Runner> runner_;
-  std::optional<Sessions> sessions_;  // While there is a runner.
+  std::optional<Sessions> sessions_;    // While there is a runner.
   std::optional<NodeBackups> backups_;  // Likewise.
   Phase phase_ = Phase::kNew;
   bool shutting_down_ = false;

@@ -38,7 +38,8 @@ class InProcessNetwork::Implementation {
     for (const Outgoing& outgoing : turn) {
       for (const NodeId to : outgoing.to) {
         // Each node is where its id says.
-        by_receiver[to].push_back({from.id, from.incarnation, outgoing.message, from.cluster, true});
+        by_receiver[to].push_back(
+            {from.id, from.incarnation, outgoing.message, from.cluster, true});
       }
     }
     // Under the lock, so that a strand is used only while its node has not stopped.

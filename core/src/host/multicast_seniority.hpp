@@ -32,7 +32,9 @@ class Seniority {
   }
 
   [[nodiscard]] bool is_silent(Timestamp now) const { return now < silent_until_; }
-  [[nodiscard]] Timestamp deadline() const { return std::min(due_at_, ran_at_.after(kSilence / 3)); }
+  [[nodiscard]] Timestamp deadline() const {
+    return std::min(due_at_, ran_at_.after(kSilence / 3));
+  }
   // One is due at the start, after the other process has spoken, and while this one is silent.
   [[nodiscard]] std::optional<Presence> take_presence(Timestamp now) {
     runs_at(now);

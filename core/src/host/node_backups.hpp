@@ -10,8 +10,8 @@
 #include <synod/node_options.hpp>
 #include <synod/posix_file_system.hpp>
 
-#include "node/runner.hpp"
 #include "journal/backup_writer.hpp"
+#include "node/runner.hpp"
 
 namespace synod {
 

@@ -38,8 +38,8 @@ CommunicatorFactory tcp(std::string address) {
 }
 
 StorageFactory journal(std::string directory, Copies copies) {
-  return [directory = std::move(directory), copies](
-             const HostContext& context) -> absl::StatusOr<std::unique_ptr<Storage>> {
+  return [directory = std::move(directory),
+          copies](const HostContext& context) -> absl::StatusOr<std::unique_ptr<Storage>> {
     return std::make_unique<JournalInDirectory>(directory, copies, context);
   };
 }

@@ -16,20 +16,21 @@ std::string refusal_of(const NodeOptions& options) {
   if (options.cluster.empty()) {
     return "NodeOptions::cluster, the cluster's name, is missing";
   }
-  const std::pair<const char*, Duration> times[] = {{"append_timeout", options.tuning.append_timeout},
-                                                    {"retransmit_after", options.tuning.retransmit_after},
-                                                    {"campaign_timeout", options.tuning.campaign_timeout},
-                                                    {"quorum_timeout", options.tuning.quorum_timeout},
-                                                    {"idle_interval", options.tuning.idle_interval}};
+  const std::pair<const char*, Duration> times[] = {
+      {"append_timeout", options.tuning.append_timeout},
+      {"retransmit_after", options.tuning.retransmit_after},
+      {"campaign_timeout", options.tuning.campaign_timeout},
+      {"quorum_timeout", options.tuning.quorum_timeout},
+      {"idle_interval", options.tuning.idle_interval}};
   for (const auto& [name, time] : times) {
-    if (time <= Duration::zero()) return "Tuning::" + std::string(name) + " must be greater than zero";
+    if (time <= Duration::zero())
+      return "Tuning::" + std::string(name) + " must be greater than zero";
   }
   // What one message carries may exceed its own limit by one entry.
   const Limits& limits = options.limits;
-  const std::uint64_t frame_min =
-      std::uint64_t{limits.entry_bytes_max} + (64u << 10) +
-      std::max({limits.batch_bytes_max, limits.promise_page_bytes_max, limits.fetch_bytes_max,
-                limits.snapshot_chunk_bytes});
+  const std::uint64_t frame_min = std::uint64_t{limits.entry_bytes_max} + (64u << 10) +
+                                  std::max({limits.batch_bytes_max, limits.promise_page_bytes_max,
+                                            limits.fetch_bytes_max, limits.snapshot_chunk_bytes});
   if (limits.frame_bytes_max < frame_min) {
     return "Limits::frame_bytes_max must be at least " + std::to_string(frame_min) +
            " with these limits, so that a message can carry the largest entry";
@@ -56,8 +57,8 @@ std::string refusal_of(const NodeOptions& options) {
   }
   if (Cluster{options.members, {}}.find(options.id) == nullptr) {
     return "NodeOptions::members does not contain this node, node " + to_string(options.id) +
-           ". To found a cluster, list all founders, including this node. To join a cluster, leave `members` "
-           "empty and set `peers`";
+           ". To found a cluster, list all founders, including this node. To join a cluster, leave "
+           "`members` empty and set `peers`";
   }
   constexpr std::uint32_t kFoundersMax = 64;  // As many as may be members later.
   return refusal(Cluster{options.members, options.policy},
@@ -68,7 +69,8 @@ std::string refusal_of(const NodeOptions& options, const Communicator& communica
                        const StateMachine& state) {
   if (options.found_by_quorum && state.may_change_members()) {
     return "NodeOptions::found_by_quorum needs fixed members, but this state can change them: "
-           "leave the option off, found the cluster with the nodes that run, and add the others later";
+           "leave the option off, found the cluster with the nodes that run, and add the others "
+           "later";
   }
   if (communicator.shares_addresses()) return {};
   std::vector<std::string> addresses;

@@ -24,7 +24,8 @@ asio::ip::tcp::endpoint own_endpoint(const HostAndPort& where, const Strand& str
     return {asio::ip::tcp::v4(), static_cast<std::uint16_t>(std::stoul(where.port))};
   }
   asio::ip::basic_resolver<asio::ip::tcp, Strand> resolver(strand);
-  const auto found = resolver.resolve(where.host, where.port, asio::ip::tcp::resolver::passive, error);
+  const auto found =
+      resolver.resolve(where.host, where.port, asio::ip::tcp::resolver::passive, error);
   return error ? asio::ip::tcp::endpoint() : found.begin()->endpoint();
 }
 
@@ -50,8 +51,8 @@ std::optional<asio::ip::tcp::endpoint> numeric_endpoint(const HostAndPort& where
 
 std::string text_of(const asio::error_code& error) {
   if (error != asio::error::address_in_use) return error.message();
-  return "the address is in use by another process, or by a node or client port of this one, which may "
-         "have been destroyed and not ended yet";
+  return "the address is in use by another process, or by a node or client port of this one, which "
+         "may have been destroyed and not ended yet";
 }
 
 asio::error_code listen_at(const HostAndPort& where, TcpAcceptor& acceptor) {

@@ -32,9 +32,8 @@ constexpr Duration kAcceptPause = std::chrono::milliseconds(100);
 }  // namespace
 
 // Handlers share it; after stop() none of them does anything.
-class TcpCommunicator::Implementation final
-    : public std::enable_shared_from_this<Implementation>,
-      private tcp_detail::TcpConnectionOwner {
+class TcpCommunicator::Implementation final : public std::enable_shared_from_this<Implementation>,
+                                              private tcp_detail::TcpConnectionOwner {
  public:
   Implementation(Strand strand, std::string address, TcpOptions options)
       : shared_{.strand = strand,
@@ -98,7 +97,7 @@ class TcpCommunicator::Implementation final
   std::map<NodeId, std::shared_ptr<TcpPeer>> peers_;
   // Accepted, and not up yet; the oldest first.
   std::vector<std::shared_ptr<TcpConnection>> greeting_;
-  std::vector<TcpPeer*> touched_;  // By the send() that runs.
+  std::vector<TcpPeer*> touched_;   // By the send() that runs.
   std::set<std::string> warnings_;  // That were said.
   std::chrono::steady_clock::time_point warned_at_;
 };
@@ -109,7 +108,8 @@ absl::Status TcpCommunicator::Implementation::listen() {
     return absl::InvalidArgumentError("\"" + address_ + "\" is not of the form HOST:PORT.");
   }
   if (const asio::error_code error = tcp_detail::listen_at(*where, acceptor_)) {
-    return absl::UnavailableError("Cannot listen at " + address_ + ": " + tcp_detail::text_of(error) + ".");
+    return absl::UnavailableError("Cannot listen at " + address_ + ": " +
+                                  tcp_detail::text_of(error) + ".");
   }
   port_ = acceptor_.local_endpoint().port();
   return absl::OkStatus();
@@ -161,8 +161,8 @@ void TcpCommunicator::Implementation::on_accepted(Socket socket) {
     greeting_.front()->close();
     greeting_.erase(greeting_.begin());
   }
-  greeting_.push_back(std::make_shared<TcpConnection>(std::move(socket), shared_.self,
-                                                      shared_.options, shared_.stats, *shared_.owner));
+  greeting_.push_back(std::make_shared<TcpConnection>(
+      std::move(socket), shared_.self, shared_.options, shared_.stats, *shared_.owner));
   greeting_.back()->accept();
 }
 
@@ -310,9 +310,9 @@ void TcpCommunicator::Implementation::refuse(TcpConnection& connection, ClusterI
   if (TcpPeer* const wanted = connection.is_dialled() ? find(connection.expected()) : nullptr) {
     wanted->found_a_stranger();
   }
-  std::string text = tcp_detail::describe_stranger(
-      shared_.self, other, is_stranger(cluster) ? cluster : ClusterId(), connection.address(),
-      connection.expected());
+  std::string text = tcp_detail::describe_stranger(shared_.self, other,
+                                                   is_stranger(cluster) ? cluster : ClusterId(),
+                                                   connection.address(), connection.expected());
   warn_once(std::move(text));
 }
 
@@ -392,8 +392,8 @@ void TcpCommunicator::Implementation::on_other_version(TcpConnection& connection
 
 void TcpCommunicator::Implementation::on_long_frame(TcpConnection& connection) {
   warn_once("node " + to_string(connection.peer().id) + " at " + connection.address() +
-            " sends messages that are longer than this node reads: set Limits::frame_bytes_max to the "
-            "same value at all nodes, here it is " +
+            " sends messages that are longer than this node reads: set Limits::frame_bytes_max to "
+            "the same value at all nodes, here it is " +
             std::to_string(shared_.options.limits.frame_bytes_max) + " bytes");
 }
 
@@ -415,8 +415,8 @@ void TcpCommunicator::Implementation::on_ended(TcpConnection& connection) {
 }
 
 TcpCommunicator::TcpCommunicator(Strand strand, std::string address, TcpOptions options)
-    : implementation_(std::make_shared<Implementation>(std::move(strand), std::move(address),
-                                                       options)) {}
+    : implementation_(
+          std::make_shared<Implementation>(std::move(strand), std::move(address), options)) {}
 TcpCommunicator::~TcpCommunicator() { implementation_->stop(); }
 
 absl::Status TcpCommunicator::listen() { return implementation_->listen(); }
@@ -429,9 +429,7 @@ void TcpCommunicator::start(const LocalIdentity& self, Receiver& receiver) {
 }
 void TcpCommunicator::belong(ClusterId cluster) { implementation_->belong(cluster); }
 void TcpCommunicator::send(std::span<const Outgoing> turn) { implementation_->send(turn); }
-void TcpCommunicator::reach(const std::vector<Member>& members) {
-  implementation_->reach(members);
-}
+void TcpCommunicator::reach(const std::vector<Member>& members) { implementation_->reach(members); }
 std::string TcpCommunicator::address_refusal(const std::string& address) const {
   const auto where = tcp_detail::parse_address(address);
   const bool is_sound = where.has_value() && !where->host.empty() && where->port != "0";

@@ -92,8 +92,8 @@ void TcpConnection::send_hello(Verdict verdict) {
   Hello self = self_;
   self.verdict = verdict;
   const std::array<std::byte, kHelloBytes> hello = encode_hello(self);
-  const ssize_t sent = ::send(socket_.native_handle(), hello.data(), hello.size(),
-                              MSG_NOSIGNAL | MSG_DONTWAIT);
+  const ssize_t sent =
+      ::send(socket_.native_handle(), hello.data(), hello.size(), MSG_NOSIGNAL | MSG_DONTWAIT);
   // The buffer of a new socket has room for it; where it has not, the reading is made to fail.
   if (sent != static_cast<ssize_t>(hello.size())) ::shutdown(socket_.native_handle(), SHUT_RDWR);
 }
@@ -109,8 +109,11 @@ void TcpConnection::on_hello(const asio::error_code& error) {
   if (owner_ == nullptr) return;
   if (error) return end();
   switch (decode_hello(hello_, peer_)) {
-    case HelloStatus::kSound: break;
-    case HelloStatus::kNone: ++stats_.strangers; return end();
+    case HelloStatus::kSound:
+      break;
+    case HelloStatus::kNone:
+      ++stats_.strangers;
+      return end();
     case HelloStatus::kOtherVersion:
       ++stats_.other_versions;
       owner_->on_other_version(*this);
@@ -166,9 +169,14 @@ void TcpConnection::hand_over() {
 
 void TcpConnection::count(StreamFault fault) {
   switch (fault) {
-    case StreamFault::kNone: break;
-    case StreamFault::kDamaged: ++stats_.frames_damaged; break;
-    case StreamFault::kOtherVersion: ++stats_.other_versions; break;
+    case StreamFault::kNone:
+      break;
+    case StreamFault::kDamaged:
+      ++stats_.frames_damaged;
+      break;
+    case StreamFault::kOtherVersion:
+      ++stats_.other_versions;
+      break;
   }
 }
 
@@ -180,8 +188,8 @@ void TcpConnection::write(TcpSendQueue& queue) {
     msghdr message = {};
     message.msg_iov = parts.data();
     message.msg_iovlen = gathered.parts;
-    const ssize_t written = ::sendmsg(socket_.native_handle(), &message,
-                                      MSG_NOSIGNAL | MSG_DONTWAIT);
+    const ssize_t written =
+        ::sendmsg(socket_.native_handle(), &message, MSG_NOSIGNAL | MSG_DONTWAIT);
     if (written < 0 && errno == EINTR) continue;
     if (written < 0 && errno != EAGAIN && errno != EWOULDBLOCK) {
       // The reading finds it out, and ends the connection from a handler.

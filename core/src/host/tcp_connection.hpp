@@ -93,11 +93,11 @@ class TcpConnection : public std::enable_shared_from_this<TcpConnection> {
   void end();
 
   Socket socket_;
-  Timer timer_;  // For the handshake, and for a retired connection.
+  Timer timer_;        // For the handshake, and for a retired connection.
   const Hello& self_;  // The owner's, like the next three: valid until the owner is null.
   const TcpOptions& options_;
   TcpStats& stats_;
-  TcpConnectionOwner* owner_;     // Null once the connection has ended.
+  TcpConnectionOwner* owner_;  // Null once the connection has ended.
   bool dialled_ = false;
   NodeId expected_;
 

@@ -16,10 +16,13 @@ StreamFault fault_of(FrameStatus status) {
   switch (status) {
     case FrameStatus::kNeedMore:
     case FrameStatus::kTooLong:
-    case FrameStatus::kReady: return StreamFault::kNone;
-    case FrameStatus::kOtherVersion: return StreamFault::kOtherVersion;
+    case FrameStatus::kReady:
+      return StreamFault::kNone;
+    case FrameStatus::kOtherVersion:
+      return StreamFault::kOtherVersion;
     case FrameStatus::kNoFrame:
-    case FrameStatus::kDamaged: return StreamFault::kDamaged;
+    case FrameStatus::kDamaged:
+      return StreamFault::kDamaged;
   }
   return StreamFault::kDamaged;
 }
@@ -81,7 +84,8 @@ TcpFrames::Taken TcpFrames::take(NodeId from, std::vector<Received>& received) {
 
 StreamFault TcpFrames::take_one(std::span<const std::byte> frame, NodeId from,
                                 std::vector<Received>& received, std::uint64_t& unknown) const {
-  // Without an owner: a payload that is kept for long must not hold everything that was read with it.
+  // Without an owner: a payload that is kept for long must not hold everything that was read with
+  // it.
   absl::StatusOr<std::pair<Envelope, Message>> decoded = decode_frame(nullptr, frame, limits_);
   if (!decoded.ok()) {
     if (decoded.status().code() != absl::StatusCode::kUnimplemented) return StreamFault::kDamaged;

@@ -26,8 +26,9 @@ std::string describe_stranger(const Hello& self, const Hello& other, ClusterId f
     if (expected == NodeId()) return {};  // The end that called says it.
     return "the address " + address + ", listed for node " + to_string(expected) +
            ", is the address of this node, node " + to_string(self.id) + ". If node " +
-           to_string(expected) + " no longer exists, remove it from the members. Otherwise correct the "
-           "address, or restart this node with the right id";
+           to_string(expected) +
+           " no longer exists, remove it from the members. Otherwise correct the address, or "
+           "restart this node with the right id";
   }
   if (expected != NodeId() && expected != other.id) {
     return "the address " + address + " of node " + to_string(expected) + " leads to node " +
@@ -35,8 +36,9 @@ std::string describe_stranger(const Hello& self, const Hello& other, ClusterId f
   }
   const std::string who = "node " + to_string(other.id) + " at " + address;
   if (other.id == self.id) {
-    return who + " has the same id as this node: stop one of the two. If you want two nodes, give one of "
-                 "them another id and an empty directory";
+    return who +
+           " has the same id as this node: stop one of the two. If you want two nodes, give one of "
+           "them another id and an empty directory";
   }
   if (other.verdict == Verdict::kTwin && foreign != ClusterId()) {
     return who + " belongs to cluster " + to_string(foreign) +
@@ -58,28 +60,30 @@ std::string describe_stranger(const Hello& self, const Hello& other, ClusterId f
     const std::string both = who + " belongs to cluster " + to_string(foreign) +
                              ", but this node to cluster " + to_string(self.cluster);
     const std::string how =
-        "If they should be one cluster, one of the two was founded by mistake, for "
-        "instance while volumes were missing: read the state of both, and delete "
-        "nothing before you know which one has your data. After a "
-        "recovery that replaces the old cluster, start its node with an empty directory and the new id";
+        "If they should be one cluster, one of the two was founded by mistake, for instance while "
+        "volumes were missing: read the state of both, and delete nothing before you know which "
+        "one has your data. After a recovery that replaces the old cluster, start its node with an "
+        "empty directory and the new id";
     return expected == NodeId()
-               ? both + ". It called this node, which refused it. If its directory is empty, it was "
-                        "started with another cluster name: correct that. " + how
-               : both + ": correct its address in this node's list. If the address is right, one of the two "
-                        "nodes was started with a wrong cluster name or an old directory: restart that "
-                        "node with the right one. " + how;
+               ? both +
+                     ". It called this node, which refused it. If its directory is empty, it was "
+                     "started with another cluster name: correct that. " +
+                     how
+               : both +
+                     ": correct its address in this node's list. If the address is right, one of "
+                     "the two nodes was started with a wrong cluster name or an old directory: "
+                     "restart that node with the right one. " +
+                     how;
   }
   if (other.verdict == Verdict::kStranger) {
     return who + " belongs to cluster " + to_string(other.cluster) +
-           " and refuses this node, which has no cluster yet: correct the cluster name that this node "
-           "was started with, or the address in its list";
+           " and refuses this node, which has no cluster yet: correct the cluster name that this "
+           "node was started with, or the address in its list";
   }
   return "two processes run as node " + to_string(other.id) + ", one of them at " + address +
          ". If they belong to two clusters, correct the addresses in the nodes' lists. Otherwise "
-         "stop "
-         "one of them: if one has an older copy of the other's directory, stop that one, and empty "
-         "its "
-         "directory before you ever start it again" +
+         "stop one of them: if one has an older copy of the other's directory, stop that one, and "
+         "empty its directory before you ever start it again" +
          kUnlessDead;
 }
 

@@ -34,13 +34,13 @@ struct Hello {
 
 enum class HelloStatus : std::uint8_t {
   kSound,
-  kNone,          // Something else, or damaged.
+  kNone,  // Something else, or damaged.
   kOtherVersion,
 };
 
 // Why two nodes do not talk, and what to do, for a person at `self`. `other` said hello at
-// `address`, which is in the list of `self` as that of `expected` (0: it called), and belongs to the
-// cluster `foreign` (0: to none, or to that of `self`).
+// `address`, which is in the list of `self` as that of `expected` (0: it called), and belongs to
+// the cluster `foreign` (0: to none, or to that of `self`).
 [[nodiscard]] std::string describe_stranger(const Hello& self, const Hello& other,
                                             ClusterId foreign, const std::string& address,
                                             NodeId expected);

@@ -112,8 +112,8 @@ bool TcpPeer::wants_to_dial() const {
   return !founded && !is_reached(connection_->peer().session);
 }
 
-// A side dials only where it knows of no connection, so a newer one shows that the older is gone, and
-// is kept; except that
+// A side dials only where it knows of no connection, so a newer one shows that the older is gone,
+// and is kept; except that
 // 1. this node and the other dial each other at the same moment, and
 // 2. both connections come up, in either order, at both;
 // then both must choose the same one: that which the lower id dialled.
@@ -187,11 +187,10 @@ void TcpPeer::dial_later() {
   const Duration bound =
       std::min(options.redial_max, options.redial_min * (1 << std::min(failures_, 16u)));
   dial_pending_ = true;
-  // There is no pause before the next address. An empty node founds no second cluster if its members
-  // call it in time (NodeOptions::founding_delay).
+  // There is no pause before the next address. An empty node founds no second cluster if its
+  // members call it in time (NodeOptions::founding_delay).
   const bool all_tried = addresses_.empty() || failures_ % addresses_.size() == 0;
-  const Duration pause =
-      stranger_ ? options.redial_max : shared_->prng.between(Duration(0), bound);
+  const Duration pause = stranger_ ? options.redial_max : shared_->prng.between(Duration(0), bound);
   redial_.expires_after(all_tried ? pause : Duration(0));
   redial_.async_wait([self = weak_from_this()](const asio::error_code& error) {
     const std::shared_ptr<TcpPeer> peer = self.lock();
@@ -207,15 +206,17 @@ void TcpPeer::dial() {
   if (!where) return;
   if (const std::optional<Endpoint> number = numeric_endpoint(*where)) return dial_at({*number});
   dial_pending_ = true;
-  resolver_.async_resolve(
-      where->host, where->port,
-      [self = weak_from_this()](const asio::error_code& error, const Resolver::results_type& found) {
-        const std::shared_ptr<TcpPeer> peer = self.lock();
-        if (!peer || !peer->dial_pending_) return;
-        peer->dial_pending_ = false;
-        if (!peer->wants_to_dial() || peer->dialling_) return;
-        peer->dial_at(error ? std::vector<Endpoint>() : std::vector<Endpoint>(found.begin(), found.end()));
-      });
+  resolver_.async_resolve(where->host, where->port,
+                          [self = weak_from_this()](const asio::error_code& error,
+                                                    const Resolver::results_type& found) {
+                            const std::shared_ptr<TcpPeer> peer = self.lock();
+                            if (!peer || !peer->dial_pending_) return;
+                            peer->dial_pending_ = false;
+                            if (!peer->wants_to_dial() || peer->dialling_) return;
+                            peer->dial_at(error
+                                              ? std::vector<Endpoint>()
+                                              : std::vector<Endpoint>(found.begin(), found.end()));
+                          });
 }
 
 // Of several endpoints each attempt takes the next.

@@ -57,8 +57,8 @@ class TcpPeer : public std::enable_shared_from_this<TcpPeer> {
   enum class Rival {
     kNone,     // The same, or the one after a restart.
     kGone,     // The one before: it called, and ended.
-    kDoubled,  // The one before, and both live: one memory runs in two processes, as after a machine
-               // was copied. Neither is connected while both call.
+    kDoubled,  // The one before, and both live: one memory runs in two processes, as after a
+               // machine was copied. Neither is connected while both call.
   };
   [[nodiscard]] Rival rival(TcpConnection& connection);
   [[nodiscard]] bool is_guest() const { return !reached_; }
@@ -97,14 +97,14 @@ class TcpPeer : public std::enable_shared_from_this<TcpPeer> {
   bool dial_pending_ = false;  // Waiting to dial, or for a name.
   unsigned failures_ = 0;      // Since the last completed handshake.
   bool complained_ = false;
-  bool may_be_gone_ = false;   // The connection ended, and that is not reported yet.
-  bool stranger_ = false;      // The last dialling found one.
+  bool may_be_gone_ = false;         // The connection ended, and that is not reported yet.
+  bool stranger_ = false;            // The last dialling found one.
   std::uint64_t session_found_ = 0;  // At the address; 0: none.
   std::vector<std::uint64_t> left_;  // Sessions whose place another one of the same memory took.
   std::chrono::steady_clock::time_point doubled_until_;
-  Incarnation doubled_;              // The memory that two processes have.
-  std::uint64_t refused_ = 0;        // The last session of it that was refused.
-  bool doubted_ = false;             // Two say that they are this node: the address decides.
+  Incarnation doubled_;        // The memory that two processes have.
+  std::uint64_t refused_ = 0;  // The last session of it that was refused.
+  bool doubted_ = false;       // Two say that they are this node: the address decides.
 };
 
 }  // namespace synod::tcp_detail

@@ -15,8 +15,8 @@ namespace synod::tcp_detail {
 
 using Frame = std::shared_ptr<const Bytes>;
 
-// Bounded: past either bound the oldest frame goes, for the newest says the most. Never the one that
-// is partly written, which would break the stream, nor the one that was pushed last.
+// Bounded: past either bound the oldest frame goes, for the newest says the most. Never the one
+// that is partly written, which would break the stream, nor the one that was pushed last.
 class TcpSendQueue {
  public:
   TcpSendQueue(std::uint64_t bytes_max, std::uint32_t frames_max)
@@ -46,8 +46,8 @@ class TcpSendQueue {
   std::uint64_t bytes_max_;
   std::uint32_t frames_max_;
   std::deque<Frame> frames_;
-  std::uint64_t bytes_ = 0;            // Of all frames, whole.
-  std::size_t first_written_ = 0;      // So much of the first is written.
+  std::uint64_t bytes_ = 0;        // Of all frames, whole.
+  std::size_t first_written_ = 0;  // So much of the first is written.
 };
 
 }  // namespace synod::tcp_detail

@@ -173,7 +173,8 @@ std::string Adopter::describe(const std::string& what, const Places& places) con
          to_string(Image::last_round(scan)) + ")";
 }
 
-// The mark and the snapshots, then the last segment first: what a crash leaves is whole, but earlier.
+// The mark and the snapshots, then the last segment first: what a crash leaves is whole, but
+// earlier.
 std::vector<std::string> removal_order(const Places& places) {
   std::vector<std::string> order;
   std::vector<std::string> segments;

@@ -32,8 +32,8 @@ std::string explain_copy(const Owner& owner, const std::vector<CopiedFile>& copi
   const CopiedFile& first = copied.front();
   return "the directory contains a copy of the journal of " + describe(owner) +
          ". A copy may lack the node's latest votes, so the node starts with an empty journal. If "
-         "the other nodes run, do nothing: they admit this node again. If they cannot form a quorum, "
-         "stop this node and run `synod-journal adopt DIR` (" +
+         "the other nodes run, do nothing: they admit this node again. If they cannot form a "
+         "quorum, stop this node and run `synod-journal adopt DIR` (" +
          first.name + " was written as " + describe(first.written) + ", and is now " +
          describe(first.found) + ")";
 }

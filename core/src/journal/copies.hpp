@@ -1,10 +1,10 @@
 // Copies of a journal: segments, or a mark, that are not the files that they were written to.
 //
 // A backup that is put back is sound in itself and says of no vote that it cast since. But it lies
-// in new files, and the headers of segments and marks name the file that they were written to. A tool
-// may keep the old segments, since they have not changed, and bring back the old mark alone. Snapshots
-// need no such name: they hold nothing but what is settled, and which of them is needed, the segments
-// say.
+// in new files, and the headers of segments and marks name the file that they were written to. A
+// tool may keep the old segments, since they have not changed, and bring back the old mark alone.
+// Snapshots need no such name: they hold nothing but what is settled, and which of them is needed,
+// the segments say.
 #pragma once
 
 #include <map>

@@ -96,10 +96,10 @@ class Journal::Implementation : public std::enable_shared_from_this<Implementati
   // Shared with the file system, which may need it longer than the Journal lives.
   std::shared_ptr<BatchBuffer> buffer_ = std::make_shared<BatchBuffer>();
   std::uint64_t touched_to_ = 0;  // In the segment: where the zeros of write_ahead() end.
-  bool began_next_ = false;  // The next segment may hold a batch that found no space.
+  bool began_next_ = false;       // The next segment may hold a batch that found no space.
   bool marking_ = false;
-  bool mark_again_ = false;   // A newer mark is due.
-  std::uint64_t marked_ = 0;  // The last batch that a durable mark names.
+  bool mark_again_ = false;                     // A newer mark is due.
+  std::uint64_t marked_ = 0;                    // The last batch that a durable mark names.
   std::vector<WrittenCheckpoint> checkpoints_;  // In the order of the chain.
 };
 
@@ -120,8 +120,7 @@ void Journal::Implementation::load(LoadDone done) {
   loader->start();
 }
 
-// --- Writing
-// --------------------------------------------------------------------------------------
+// --- Writing -------------------------------------------------------------------------------------
 
 void Journal::Implementation::check_batch(const WriteBatch& batch) {
   SYNOD_CHECK(loaded_ || !failure_.ok(), "load() comes first");
@@ -335,8 +334,7 @@ void Journal::Implementation::remove(const std::string& name) {
   segments_->remove_file(name);
 }
 
-// --- The rest
-// -------------------------------------------------------------------------------------
+// --- The rest ------------------------------------------------------------------------------------
 
 void Journal::Implementation::save(const SnapshotPart& part, WriteDone done) {
   if (!failure_.ok()) return later(std::move(done), failure_);

@@ -23,7 +23,7 @@ Loader::Loader(FileSystem& files, Owner owner, Copies copies, std::shared_ptr<Se
       done_(std::move(done)),
       scan_(owner) {}
 
-// --- Reading --------------------------------------------------------------------------------------
+// --- Reading -------------------------------------------------------------------------------------
 
 void Loader::start() {
   files_->lock([self = shared_from_this()](absl::Status status) {
@@ -132,10 +132,10 @@ void Loader::on_snapshots_read() {
 }
 
 std::string Loader::explanation() const {
-  std::string text = "the journal is damaged, and entries or votes are missing (it was durable up to "
-                     "batch " +
-                     std::to_string(scan_.synced()) + ", and is sound up to batch " +
-                     std::to_string(scan_.last()) + ")";
+  std::string text =
+      "the journal is damaged, and entries or votes are missing (it was durable up to batch " +
+      std::to_string(scan_.synced()) + ", and is sound up to batch " +
+      std::to_string(scan_.last()) + ")";
   for (const Problem& problem : scan_.problems()) {
     text +=
         "; " + problem.file + ", offset " + std::to_string(problem.offset) + ": " + problem.what;
@@ -143,7 +143,7 @@ std::string Loader::explanation() const {
   return text;
 }
 
-// --- Damaged or absent ----------------------------------------------------------------------------
+// --- Damaged or absent ---------------------------------------------------------------------------
 
 void Loader::set_damage_aside(std::string why) {
   SYNOD_MARK("journal.sets-damage-aside");
@@ -192,7 +192,8 @@ void Loader::begin_anew() {
   if (!snapshot_rounds_.empty()) {
     return set_damage_aside("the journal has a snapshot, but no segments");
   }
-  if (std::ranges::any_of(names_, [](const auto& name) { return set_aside_as(name).has_value(); })) {
+  if (std::ranges::any_of(names_,
+                          [](const auto& name) { return set_aside_as(name).has_value(); })) {
     lose("an earlier start set this journal aside, and the node wrote nothing since");
   }
   std::vector<Step> steps;
@@ -211,7 +212,7 @@ void Loader::remove_temporary_files(std::vector<Step>& steps) {
   }
 }
 
-// --- Intact ---------------------------------------------------------------------------------------
+// --- Intact --------------------------------------------------------------------------------------
 
 Step Loader::remove_step(std::string name) {
   return [self = shared_from_this(), name = std::move(name)](FileSystem::Done next) {
@@ -243,18 +244,19 @@ void Loader::cut_and_go_on() {
   const bool marked = last_is_marked() || SYNOD_MUTANT("no-rewrite-at-start");
   const bool clean = scan_.clean_end() && !SYNOD_BUGGIFY("journal.start-rewrites-anyway");
   const bool goes_on = marked && clean;
-  run_in_turn(free_space(goes_on), [self = shared_from_this(), goes_on](const absl::Status& status) {
-    if (!status.ok()) return self->fail(status);
-    if (!goes_on) return self->begin_segment();
-    SYNOD_MARK("journal.goes-on-in-its-last-segment");
-    // The mark may have been read from the cache of a process that was killed: before anything is
-    // removed that an earlier mark names, it is written again (H11b).
-    self->write_mark(status);
-  });
+  run_in_turn(free_space(goes_on),
+              [self = shared_from_this(), goes_on](const absl::Status& status) {
+                if (!status.ok()) return self->fail(status);
+                if (!goes_on) return self->begin_segment();
+                SYNOD_MARK("journal.goes-on-in-its-last-segment");
+                // The mark may have been read from the cache of a process that was killed: before
+                // anything is removed that an earlier mark names, it is written again (H11b).
+                self->write_mark(status);
+              });
 }
 
-// What a start needs least: the segments behind the chain, and what was reserved in those of the chain and
-// will not be used.
+// What a start needs least: the segments behind the chain, and what was reserved in those of the
+// chain and will not be used.
 std::vector<Step> Loader::free_space(bool goes_on) {
   std::vector<Step> steps;
   remove_temporary_files(steps);
@@ -289,7 +291,8 @@ void Loader::begin_segment() {
     tail.batch = last.header.number - 1;
     tail.checksum = last.header.chain;
   }
-  if (absl::Status encoded = buffer_.encode(records); !encoded.ok()) return fail(std::move(encoded));
+  if (absl::Status encoded = buffer_.encode(records); !encoded.ok())
+    return fail(std::move(encoded));
   segments_->reserve(tail.segment, kSegmentHeaderBytes + buffer_.size(),
                      [self = shared_from_this()](absl::StatusOr<FreshSegment> fresh) {
                        self->restart(std::move(fresh));

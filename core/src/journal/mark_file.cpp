@@ -14,19 +14,20 @@ void MarkFile::write(Mark mark, FileSystem::Done done) {
   std::vector<Step> steps;
   if (!state_->exists) {
     steps.push_back([files = files_, name, state = state_](FileSystem::Done next) {
-      files->create(name, kMarkFileBytes, [state, next = std::move(next)](absl::Status made) mutable {
-        state->exists = made.ok();
-        next(std::move(made));
-      });
+      files->create(name, kMarkFileBytes,
+                    [state, next = std::move(next)](absl::Status made) mutable {
+                      state->exists = made.ok();
+                      next(std::move(made));
+                    });
     });
   }
   if (!state_->file.has_value()) {
     steps.push_back([files = files_, name, state = state_](FileSystem::Done next) {
-      files->identify(name, [state, next = std::move(next)](
-                                const absl::StatusOr<FileIdentity>& found) mutable {
-        if (found.ok()) state->file = *found;
-        next(found.status());
-      });
+      files->identify(
+          name, [state, next = std::move(next)](const absl::StatusOr<FileIdentity>& found) mutable {
+            if (found.ok()) state->file = *found;
+            next(found.status());
+          });
     });
   }
   steps.push_back([files = files_, name, state = state_, mark = std::move(mark),
@@ -35,10 +36,9 @@ void MarkFile::write(Mark mark, FileSystem::Done done) {
     auto bytes = std::make_shared<Bytes>(kMarkSlotBytes);
     put(mark, *bytes);
     const std::span<const std::byte> content(*bytes);
-    files->write(name, offset, content, true,
-                 [bytes, next = std::move(next)](absl::Status status) mutable {
-                   next(std::move(status));
-                 });
+    files->write(
+        name, offset, content, true,
+        [bytes, next = std::move(next)](absl::Status status) mutable { next(std::move(status)); });
   });
   run_in_turn(std::move(steps),
               [state = state_, slot, done = std::move(done)](const absl::Status& status) mutable {

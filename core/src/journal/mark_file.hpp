@@ -10,8 +10,9 @@
 
 namespace synod::journal_format {
 
-// Two slots in turn, so that a torn write leaves the mark before. Always with a sync. Where there is
-// no space for the file the mark is left out: it narrows what H12 leaves open and nothing rests on it.
+// Two slots in turn, so that a torn write leaves the mark before. Always with a sync. Where there
+// is no space for the file the mark is left out: it narrows what H12 leaves open and nothing rests
+// on it.
 class MarkFile {
  public:
   // `files` must outlive it.

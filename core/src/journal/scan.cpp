@@ -19,7 +19,8 @@ absl::Status check_owner(std::string_view file, HeaderKind kind, const Owner& fo
   if (kind == HeaderKind::kOtherVersion) {
     return absl::FailedPreconditionError(
         std::string(file) + " has another format than this release reads (" +
-        std::to_string(kVersion) + "): start the node with the release that wrote the file. Do not " +
+        std::to_string(kVersion) +
+        "): start the node with the release that wrote the file. Do not " +
         "delete the directory, which contains the cluster's data");
   }
   if (found == owner) return absl::OkStatus();
@@ -29,7 +30,8 @@ absl::Status check_owner(std::string_view file, HeaderKind kind, const Owner& fo
                                          ": start each of them with its own directory");
   }
   return absl::FailedPreconditionError(
-      "the directory belongs to a cluster with another name than this node was started with: start " +
+      "the directory belongs to a cluster with another name than this node was started with: "
+      "start " +
       describe(owner) + " with the name with which the cluster was founded. Empty the directory " +
       "only if the node never took part in a cluster: otherwise it contains the cluster's data");
 }
@@ -347,8 +349,9 @@ absl::Status check_snapshot(std::span<const std::byte> content, const SnapshotHe
   }
   if (header.memory != memory) {
     return absl::FailedPreconditionError(
-        name + " is not of this journal, but was written with another one, perhaps in another "
-               "cluster: move it out of the directory");
+        name +
+        " is not of this journal, but was written with another one, perhaps in another "
+        "cluster: move it out of the directory");
   }
   return absl::OkStatus();
 }

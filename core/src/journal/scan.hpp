@@ -35,12 +35,12 @@ struct ScannedBatch {
 
 // Fed with the mark, then with the segments by ascending sequence. The chain is the whole truth
 // about what belongs together:
-//  - A segment whose first batch is a sound checkpoint can begin the chain. It does so if its snapshot
-//    was saved before it, or if the batches before it are gone or bad.
+//  - A segment whose first batch is a sound checkpoint can begin the chain. It does so if its
+//    snapshot was saved before it, or if the batches before it are gone or bad.
 //  - Any other segment goes on behind the batch that its header names, wherever that is: batches
 //    behind that one were cut, or written again by the start that made the segment (H11b).
-//  - Every sound header of a batch, or of a segment, proves that the batch before it was synced, and
-//    what its checksum was.
+//  - Every sound header of a batch, or of a segment, proves that the batch before it was synced,
+//    and what its checksum was.
 // If the chain does not hold what was proven synced, something that may have been acknowledged is
 // lost; if it does, whatever is bad behind it is the torn end of something that was not.
 class Scan {
@@ -57,8 +57,8 @@ class Scan {
   [[nodiscard]] std::uint64_t last() const { return empty() ? 0 : batches_.back().header.number; }
   // The highest batch that is proven to have been durable.
   [[nodiscard]] std::uint64_t synced() const { return synced_; }
-  // The last batch is proven durable as it is written where the chain holds it: an earlier writing of
-  // it proves that nothing is lost, not that this one is more than cached. Requires: not empty.
+  // The last batch is proven durable as it is written where the chain holds it: an earlier writing
+  // of it proves that nothing is lost, not that this one is more than cached. Requires: not empty.
   [[nodiscard]] bool last_is_proven() const;
   // What the mark alone says.
   [[nodiscard]] const Mark& mark() const { return mark_; }
@@ -68,8 +68,8 @@ class Scan {
   [[nodiscard]] RoundNum checkpoint_round() const;
   // Whether this journal itself took, or was about to take, a snapshot of `round`.
   [[nodiscard]] bool has_checkpoint(RoundNum round) const;
-  // Drops what is not needed beside a snapshot of `round`: what comes before the last checkpoint that it
-  // serves.
+  // Drops what is not needed beside a snapshot of `round`: what comes before the last checkpoint
+  // that it serves.
   void begin_after(RoundNum round);
   // The chain, in order. Empty exactly if nothing usable was found.
   [[nodiscard]] const std::vector<ScannedBatch>& batches() const { return batches_; }
@@ -78,8 +78,8 @@ class Scan {
   [[nodiscard]] const std::vector<Problem>& problems() const { return problems_; }
   // The last segment of the chain holds nothing but zeros behind its last batch.
   [[nodiscard]] bool clean_end() const { return clean_end_; }
-  // How much of a segment to keep: its batches, and one more header, which may prove that the last one was
-  // synced.
+  // How much of a segment to keep: its batches, and one more header, which may prove that the last
+  // one was synced.
   [[nodiscard]] std::uint64_t used_bytes(std::uint64_t sequence) const {
     return found_.at(sequence).sound_end + kHeaderBytes;
   }

@@ -126,11 +126,12 @@ void Segments::identify(FreshSegment fresh, Reserved done) {
 void Segments::prepare(std::uint64_t last) {
   if (prepared()) return;
   preparing_ = true;
-  create(last + 1, segment_bytes_, segment_bytes_, [this](const absl::StatusOr<FreshSegment>& fresh) {
-    preparing_ = false;
-    if (fresh.ok()) prepared_ = *fresh;
-    if (waiting_) std::exchange(waiting_, nullptr)();
-  });
+  create(last + 1, segment_bytes_, segment_bytes_,
+         [this](const absl::StatusOr<FreshSegment>& fresh) {
+           preparing_ = false;
+           if (fresh.ok()) prepared_ = *fresh;
+           if (waiting_) std::exchange(waiting_, nullptr)();
+         });
 }
 
 void Segments::reserve(std::uint64_t last, std::uint64_t bytes, Reserved done) {

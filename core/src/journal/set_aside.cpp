@@ -20,7 +20,8 @@ struct Parts {
 };
 
 std::optional<Parts> parts_of(std::string_view stored, std::string_view kind) {
-  if (!stored.starts_with(kind) || !stored.substr(kind.size()).starts_with('-')) return std::nullopt;
+  if (!stored.starts_with(kind) || !stored.substr(kind.size()).starts_with('-'))
+    return std::nullopt;
   Parts parts;
   const char* const begin = stored.data() + kind.size() + 1;
   const char* const end = stored.data() + stored.size();

@@ -91,11 +91,11 @@ void AppendFates::end_by_fate(WaiterSlot slot) {
       return complete(slot, std::move(error));
     }
     case EntryFate::kReleased:
-      return complete(slot, AppendError{.kind = AppendErrorKind::kReleased,
-                                        .fate = Fate::kUnknown,
-                                        .detail = "the client released this number with a later "
-                                                  "entry, so the cluster no longer knows whether the "
-                                                  "entry took effect"});
+      return complete(
+          slot, AppendError{.kind = AppendErrorKind::kReleased,
+                            .fate = Fate::kUnknown,
+                            .detail = "the client released this number with a later entry, so the "
+                                      "cluster no longer knows whether the entry took effect"});
     case EntryFate::kOpen:
     case EntryFate::kUnknown: {
       const bool was_sent = waiter.possible || waiter.attempts > 0;

@@ -25,7 +25,7 @@ struct AppendWaiter {
   };
 
   AppendRequest request;
-  std::size_t below = 0;        // Offered to the decorations before this one.
+  std::size_t below = 0;                 // Offered to the decorations before this one.
   std::size_t taken_by = kNoDecoration;  // The one that holds or took this attempt.
   std::uint32_t attempts = 0;
   State state = State::kFree;
@@ -33,8 +33,8 @@ struct AppendWaiter {
   bool possible = false;  // It may have happened, or may still: an attempt's fate is unknown.
   std::unique_ptr<AppendError> last_error = nullptr;
 
-  WaiterSlot next = kNoWaiter;  // Another one with the same id, or the next free one.
-  std::uint32_t generation = 0; // Changes when the slot is freed.
+  WaiterSlot next = kNoWaiter;   // Another one with the same id, or the next free one.
+  std::uint32_t generation = 0;  // Changes when the slot is freed.
 };
 
 // A client may have handed the entry to another node as well.

@@ -27,9 +27,10 @@ bool same_attempt(const AppendRequest& a, const AppendRequest& b) {
 AppendError reused_number() {
   return {.kind = AppendErrorKind::kInvalid,
           .fate = Fate::kUnknown,
-          .detail = "another entry has the same number. Perhaps two processes use one session: after a "
-                    "fork, in a copied virtual machine, or because a client that restarted opened its "
-                    "session with the same nonce"};
+          .detail =
+              "another entry has the same number. Perhaps two processes use one session: after a "
+              "fork, in a copied virtual machine, or because a client that restarted opened its "
+              "session with the same nonce"};
 }
 
 }  // namespace

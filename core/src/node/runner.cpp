@@ -276,9 +276,7 @@ void Runner::promise_turn() { implementation_->promise_turn(); }
 void Runner::receive(std::span<Received> received) { implementation_->receive(received); }
 void Runner::warn(std::string text) { implementation_->warn(std::move(text)); }
 void Runner::gone(NodeId node) { implementation_->queue(PeerGone{node}); }
-void Runner::take_snapshot(SnapshotDone done) {
-  implementation_->take_snapshot(std::move(done));
-}
+void Runner::take_snapshot(SnapshotDone done) { implementation_->take_snapshot(std::move(done)); }
 void Runner::copy_snapshot(SnapshotCopied done) { implementation_->take_snapshot(std::move(done)); }
 std::optional<SavedSnapshot> Runner::hold_snapshot() { return implementation_->holds().lend(); }
 void Runner::release_snapshot() { implementation_->holds().take_back(); }

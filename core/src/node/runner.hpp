@@ -24,7 +24,7 @@
 namespace synod {
 
 struct RunnerOptions {
-  ReplicaOptions replica;  // `incarnation` is filled in from the storage, or minted.
+  ReplicaOptions replica;     // `incarnation` is filled in from the storage, or minted.
   std::vector<Member> peers;  // Those of the replica, with their addresses.
 };
 
@@ -68,8 +68,9 @@ class Runner final : private Receiver {
   // Sees every event after the decorations did.
   void on_event(absl::AnyInvocable<void(const Event&)> observer);
 
-  // Refuses new work, ends everything that waits with kShutDown, finishes the write that is under way,
-  // stops the communicator, then calls `done`; never blocks. Also after the node stopped by itself.
+  // Refuses new work, ends everything that waits with kShutDown, finishes the write that is under
+  // way, stops the communicator, then calls `done`; never blocks. Also after the node stopped by
+  // itself.
   void shut_down(absl::AnyInvocable<void()> done);
   // Called once with the reason, when the node stopped by itself or was shut down (Ok).
   void on_stopped(absl::AnyInvocable<void(absl::Status)> observer);

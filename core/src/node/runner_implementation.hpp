@@ -12,12 +12,12 @@
 
 #include <synod/check.hpp>
 
-#include "node/runner.hpp"
 #include "node/address_book.hpp"
 #include "node/appends.hpp"
 #include "node/hook_context.hpp"
 #include "node/hooks.hpp"
 #include "node/read_waiters.hpp"
+#include "node/runner.hpp"
 #include "node/runner_shared.hpp"
 #include "node/storage_driver.hpp"
 #include "node/storage_work.hpp"

@@ -15,14 +15,15 @@ AppendError knows_no_cluster() {
 
 // The row is named by the round that opened it, which only the table knows.
 void Sessions::open(SessionOptions options, Timestamp deadline,
-                        absl::AnyInvocable<void(absl::StatusOr<SessionId>)> done) {
+                    absl::AnyInvocable<void(absl::StatusOr<SessionId>)> done) {
   if (options.timeout < kSessionTimeoutMin || options.timeout > kSessionTimeoutMax) {
-    return done(
-        absl::InvalidArgumentError("SessionOptions::timeout must be between one second and one year"));
+    return done(absl::InvalidArgumentError(
+        "SessionOptions::timeout must be between one second and one year"));
   }
   change_origins(
       OpenOrigin{options.nonce, options.timeout}, deadline,
-      [this, nonce = options.nonce, done = std::move(done)](absl::StatusOr<AppendReceipt> result) mutable {
+      [this, nonce = options.nonce,
+       done = std::move(done)](absl::StatusOr<AppendReceipt> result) mutable {
         if (!result.ok()) return done(std::move(result).status());
         const std::optional<OriginId> row = runner_.origin_of(nonce);
         if (row.has_value()) return done(SessionId{runner_.view().cluster_id, *row});
@@ -43,8 +44,8 @@ std::optional<AppendError> Sessions::not_ours(const SessionId& session) const {
         .kind = AppendErrorKind::kWrongNode, .fate = Fate::kDidNotHappen, .detail = std::move(why)};
   };
   if (session.cluster != founded) {
-    return wrong_node("session " + to_string(session) + " belongs to another cluster; this node's is " +
-                  to_string(founded));
+    return wrong_node("session " + to_string(session) +
+                      " belongs to another cluster; this node's is " + to_string(founded));
   }
   if (session.is_nil() || runner_.is_process(session.origin)) {
     return wrong_node(to_string(session) + " is not a session id: open a session first");
@@ -58,9 +59,10 @@ std::optional<AppendError> Sessions::name(const SessionEntry& place, AppendReque
     return refusal;
   }
   if (place.number == 0) {
-    return AppendError{.kind = AppendErrorKind::kInvalid,
-                       .fate = Fate::kDidNotHappen,
-                       .detail = "SessionEntry::number is missing: a session's entries count from 1"};
+    return AppendError{
+        .kind = AppendErrorKind::kInvalid,
+        .fate = Fate::kDidNotHappen,
+        .detail = "SessionEntry::number is missing: a session's entries count from 1"};
   }
   request.entry.id = {place.session.origin, place.number};
   request.entry.released_below = place.released_below;

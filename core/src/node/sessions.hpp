@@ -8,8 +8,8 @@
 #include <absl/status/status.h>
 #include <absl/status/statusor.h>
 
-#include <synod/request_options.hpp>
 #include <synod/origin.hpp>
+#include <synod/request_options.hpp>
 
 #include "node/runner.hpp"
 

@@ -5,7 +5,6 @@
 #include <memory>
 #include <variant>
 
-
 #include "node/runner.hpp"
 
 namespace synod {

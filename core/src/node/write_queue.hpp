@@ -15,22 +15,22 @@ namespace synod {
 
 struct QueuedBatch {
   WriteBatch batch;
-  std::uint64_t ordinal = 0;     // Counts batches.
-  std::uint64_t sequence = 0;    // What Written says once it is durable.
+  std::uint64_t ordinal = 0;   // Counts batches.
+  std::uint64_t sequence = 0;  // What Written says once it is durable.
   std::uint64_t bytes = 0;
-  std::uint64_t entry_bytes = 0; // Of acceptances and learned entries.
-  bool wanted = false;           // A caller or a message waits for it.
+  std::uint64_t entry_bytes = 0;  // Of acceptances and learned entries.
+  bool wanted = false;            // A caller or a message waits for it.
   Timestamp write_by = Timestamp::max();
 };
 
 // An acceptance or a learned entry: what a snapshot makes superfluous.
 [[nodiscard]] bool holds_entry(const Record& record);
 
-// Gathers the records of outputs into batches. One batch is written at a time; what gathers while it
-// runs is the next one, so that many turns share one sync. A checkpoint is a batch of its own.
+// Gathers the records of outputs into batches. One batch is written at a time; what gathers while
+// it runs is the next one, so that many turns share one sync. A checkpoint is a batch of its own.
 //
-// Invariant: a message of Output::after_records is let go only when every record that was handed out
-// before it, or with it, is durable.
+// Invariant: a message of Output::after_records is let go only when every record that was handed
+// out before it, or with it, is durable.
 class WriteQueue {
  public:
   explicit WriteQueue(std::uint64_t lazy_bytes_max) : lazy_bytes_max_(lazy_bytes_max) {}
@@ -75,7 +75,7 @@ class WriteQueue {
   std::shared_ptr<QueuedBatch> in_flight_;
   std::shared_ptr<QueuedBatch> spare_;  // Kept for its buffers.
   std::uint64_t last_ordinal_ = 0;
-  std::deque<Held> held_;               // By ascending ordinal.
+  std::deque<Held> held_;  // By ascending ordinal.
 };
 
 }  // namespace synod

@@ -197,12 +197,13 @@ bool Acceptor::accept_one(const CoordNum& coord, RoundNum round, const Entry& en
   }
   SYNOD_CHECK(before == nullptr || before->coord < coord, "accepted above the promise");
   ProposalVote vote = ask_voter(round, coord, entry);
-  // What an earlier leader may have settled, and what the protocol appends by itself, must be settled before
-  // anything after it is applied: a refusal would stop the cluster, and not the entry.
+  // What an earlier leader may have settled, and what the protocol appends by itself, must be
+  // settled before anything after it is applied: a refusal would stop the cluster, and not the
+  // entry.
   const bool is_refusable = entry.kind == EntryKind::kState || entry.kind == EntryKind::kComponent;
   const bool is_of_another = coord.proposer != shared_.options.id;
-  const bool may_refuse = (is_refusable && !is_bound) ||
-                          (is_of_another && SYNOD_MUTANT("voter-refuses-what-binds"));
+  const bool may_refuse =
+      (is_refusable && !is_bound) || (is_of_another && SYNOD_MUTANT("voter-refuses-what-binds"));
   if (!vote.yea && may_refuse) {
     result.rejected.push_back({coord, round, std::move(vote.sections)});
     return true;

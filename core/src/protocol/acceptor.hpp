@@ -43,9 +43,10 @@ class Acceptor {
     bool too_far = false;   // Rounds above what it may accept ahead were passed over.
     std::string violation;  // Not empty: the proposer contradicts itself.
   };
-  // Requires: `entries` are those of rounds first, first+1, … The first `bound` of them may be settled.
-  [[nodiscard]] Accepting accept(const CoordNum& coord, RoundNum first, const std::vector<Entry>& entries,
-                                 std::uint32_t bound = 0);
+  // Requires: `entries` are those of rounds first, first+1, … The first `bound` of them may be
+  // settled.
+  [[nodiscard]] Accepting accept(const CoordNum& coord, RoundNum first,
+                                 const std::vector<Entry>& entries, std::uint32_t bound = 0);
 
   // Grants a master lease, unless a higher number was promised. Like accepting, it raises the
   // promise.
@@ -88,8 +89,10 @@ class Acceptor {
   // By a master lease, which the lessor then lets run out.
   [[nodiscard]] bool is_barred(const CoordNum& coord);
   [[nodiscard]] ProposalVote ask_voter(RoundNum round, const CoordNum& coord, const Entry& entry);
-  bool accept_one(const CoordNum& coord, RoundNum round, const Entry& entry, bool is_bound, Accepting& result);
-  void add_acceptance(const CoordNum& coord, RoundNum round, VoteSections&& vote, Accepting& result) const;
+  bool accept_one(const CoordNum& coord, RoundNum round, const Entry& entry, bool is_bound,
+                  Accepting& result);
+  void add_acceptance(const CoordNum& coord, RoundNum round, VoteSections&& vote,
+                      Accepting& result) const;
   [[nodiscard]] Conflict conflict_with(CoordNum coord, RoundNum round) const;
 
   Shared& shared_;

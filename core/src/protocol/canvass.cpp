@@ -51,9 +51,10 @@ std::optional<int> Canvass::rank(const Electorate& electorate, RoundNum applied)
     if (!row.answers(*since, shared_) || !row.report->may_vote) continue;
     const PeerReport& report = *row.report;
     reached |= electorate.bit_of(node, row.memory);
-    // Acceptors that never lead do not compete, but a proposer that this node does not hear may be as
-    // far as they are. This node would have to fetch the log before it could serve.
-    lacks_much = lacks_much || (!report.may_campaign && report.applied.above(applied) > kRoundsBehindMax);
+    // Acceptors that never lead do not compete, but a proposer that this node does not hear may be
+    // as far as they are. This node would have to fetch the log before it could serve.
+    lacks_much =
+        lacks_much || (!report.may_campaign && report.applied.above(applied) > kRoundsBehindMax);
     if (report.trust > Duration::zero()) continue;
     // 1. The peer reports that it has no leader. 2. It elects one, and its later echoes are lost.
     // 3. This node hears of that leader from a third node, and would unseat it.

@@ -91,24 +91,26 @@ std::string ClusterSearch::detail(bool has_lost_journal) const {
                              "Keep its files: they may "
                              "hold the last acknowledged entries. "
                            : ", and this node's directory is empty. If it should not be, stop this "
-                             "node and check its "
-                             "volume. ";
+                             "node and check its volume. ";
   const bool may_join = std::any_of(answers_.begin(), answers_.end(),
                                     [](const auto& each) { return each.second.counts; });
   if (may_join) {
-    text += "This node joins a cluster by itself once a quorum of that cluster runs and more than half of "
-            "the nodes in this node's list belong to it. ";
+    text +=
+        "This node joins a cluster by itself once a quorum of that cluster runs and more than half "
+        "of the nodes in this node's list belong to it. ";
   }
   const std::string only = clusters.size() == 1 ? to_string(clusters.begin()->first) : "";
   text += may_join ? "To join at once, " : "To join, ";
-  text += only.empty() ? "find out which cluster is the right one, and restart this node with its cluster id"
-                       : "make sure that " + only + " is the right cluster, and restart this node with this "
-                                                    "cluster id";
+  text += only.empty()
+              ? "find out which cluster is the right one, and restart this node with its cluster id"
+              : "make sure that " + only +
+                    " is the right cluster, and restart this node with this cluster id";
   const bool is_founder = shared_.options.founders.find(shared_.options.id) != nullptr;
   if (is_founder && forbids_to_found_) {
-    text += ". This node does not found a second cluster of the same name: to found a new cluster, "
-            "choose another name. If the old cluster is gone for good, stop its remaining nodes, "
-            "and then restart this one";
+    text +=
+        ". This node does not found a second cluster of the same name: to found a new cluster, "
+        "choose another name. If the old cluster is gone for good, stop its remaining nodes, "
+        "and then restart this one";
   }
   return text;
 }

@@ -22,8 +22,8 @@ class ClusterSearch {
  public:
   explicit ClusterSearch(Shared& shared);
 
-  // A node answers with the map of its cluster. Returns whether the answer counts: this node reached
-  // the other one, or was told to join its cluster.
+  // A node answers with the map of its cluster. Returns whether the answer counts: this node
+  // reached the other one, or was told to join its cluster.
   bool heard(const Speaker& speaker, const GenesisNote& note);
   // The map of this node's cluster; null as long as there is none.
   [[nodiscard]] const GenesisMap* found() const;

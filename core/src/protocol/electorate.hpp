@@ -60,9 +60,9 @@ class Electorate {
   [[nodiscard]] std::uint64_t weight(AcceptorSet set) const;
 
   std::shared_ptr<const Cluster> cluster_;
-  std::vector<NodeId> members_;    // By ascending id.
+  std::vector<NodeId> members_;        // By ascending id.
   std::vector<Incarnation> memories_;  // Of each member.
-  std::vector<NodeId> acceptors_;  // By ascending id; the place is the bit.
+  std::vector<NodeId> acceptors_;      // By ascending id; the place is the bit.
   std::vector<Incarnation> incarnations_;
   std::vector<std::uint32_t> weights_;
   AcceptorSet living_ = 0;  // Those that were ever admitted.

@@ -34,7 +34,8 @@ bool MembershipContent::is_sound(RoundNum round) const {
 }
 
 void Electorates::found(const GenesisMap& genesis) {
-  restart(RoundNum(0), {.genesis = genesis, .changes = {}, .known_to = {}, .clusters = {}, .wishes = 0});
+  restart(RoundNum(0),
+          {.genesis = genesis, .changes = {}, .known_to = {}, .clusters = {}, .wishes = 0});
 }
 
 void Electorates::restart(RoundNum round, const MembershipContent& content) {
@@ -78,7 +79,8 @@ MembershipContent Electorates::content(RoundNum round) const {
     const Cluster& cluster = *epoch.electorate->cluster();
     const RoundNum from = std::max(epoch.from, round.next());
     // Where only memories changed, or the next epoch covers all that is left of this one.
-    if (!content.clusters.empty() && content.clusters.back().from == from) content.clusters.pop_back();
+    if (!content.clusters.empty() && content.clusters.back().from == from)
+      content.clusters.pop_back();
     if (!content.clusters.empty() && content.clusters.back().cluster == cluster) continue;
     if (from <= known_to_) content.clusters.push_back({from, cluster});
   }
@@ -109,8 +111,8 @@ const Cluster* Electorates::wanted() const {
   return wanted_.has_value() && refusal_.empty() ? &*wanted_ : nullptr;
 }
 
-// A member that was never admitted cannot vote, but would count: with enough of them nothing could be
-// settled any more, and so they could not be admitted either.
+// A member that was never admitted cannot vote, but would count: with enough of them nothing could
+// be settled any more, and so they could not be admitted either.
 std::vector<NodeId> Electorates::missing() const {
   std::vector<NodeId> missing;
   if (wanted() == nullptr || SYNOD_MUTANT("follows-any-cluster")) return missing;
@@ -137,7 +139,8 @@ Electorate Electorates::electorate_after(const MembersChange& change) const {
   });
 }
 
-// The state may have changed its mind since this was proposed, or another node's proposal came first.
+// The state may have changed its mind since this was proposed, or another node's proposal came
+// first.
 bool Electorates::change(const MembersChange& change, RoundNum chosen_in) {
   if (wanted() == nullptr || change.cluster != *wanted_) return false;
   if (change.wish != wishes_ && !SYNOD_MUTANT("old-wish-changes-members")) return false;
@@ -146,7 +149,8 @@ bool Electorates::change(const MembersChange& change, RoundNum chosen_in) {
   if (std::ranges::any_of(missing, is_left_out)) return false;
   const RoundNum from = known_to_.next();
   for (const NodeId node : missing) set_memory({node, from, admitted_by(change, node)}, chosen_in);
-  // A node that is no member may lose its memory. If the state wants it again, it is admitted again.
+  // A node that is no member may lose its memory. If the state wants it again, it is admitted
+  // again.
   const auto leave = [&](NodeId node) {
     const bool leaves = change.cluster.find(node) == nullptr;
     if (leaves && !SYNOD_MUTANT("removed-memory-still-counts")) {
@@ -163,11 +167,12 @@ bool Electorates::change(const MembersChange& change, RoundNum chosen_in) {
   return true;
 }
 
-// Of the earlier memories of a node only the newest that already binds, and those that pend, can still
-// matter.
+// Of the earlier memories of a node only the newest that already binds, and those that pend, can
+// still matter.
 void Electorates::set_memory(const IncarnationChange& change, RoundNum chosen_in) {
   const auto is_replaced = [&](const IncarnationChange& old) {
-    return old.node == change.node && std::ranges::any_of(changes_, [&](const IncarnationChange& other) {
+    return old.node == change.node &&
+           std::ranges::any_of(changes_, [&](const IncarnationChange& other) {
              return other.node == old.node && other.from > old.from && other.from <= chosen_in;
            });
   };
@@ -260,7 +265,7 @@ Incarnation Electorates::incarnation_at(NodeId node, RoundNum round) const {
 
 // Later changes do not matter to the rounds before them: this memory may be needed there.
 std::optional<RoundNum> Electorates::counts_from(NodeId node, Incarnation incarnation,
-                                                RoundNum next) const {
+                                                 RoundNum next) const {
   if (!genesis_.has_value() || incarnation == Incarnation(0)) return std::nullopt;
   const bool now = incarnation_at(node, next) == incarnation;
   if (!now && last_chosen(node) != incarnation) return std::nullopt;
@@ -275,9 +280,8 @@ RoundNum Electorates::last_change() const {
 }
 
 bool Electorates::changes_at(RoundNum round) const {
-  return std::any_of(changes_.begin(), changes_.end(), [&](const IncarnationChange& change) {
-    return change.from == round;
-  });
+  return std::any_of(changes_.begin(), changes_.end(),
+                     [&](const IncarnationChange& change) { return change.from == round; });
 }
 
 bool Electorates::readmit(const Readmit& readmit, RoundNum chosen_in) {
@@ -288,7 +292,8 @@ bool Electorates::readmit(const Readmit& readmit, RoundNum chosen_in) {
   if (!is_expected && !SYNOD_MUTANT("readmission-replaces-any-memory")) return false;
   SYNOD_MARK("membership.another-memory-counts");
   const bool early = SYNOD_MUTANT("admitted-inside-window");
-  set_memory({readmit.node, early ? chosen_in.next() : known_to_.next(), readmit.incarnation}, chosen_in);
+  set_memory({readmit.node, early ? chosen_in.next() : known_to_.next(), readmit.incarnation},
+             chosen_in);
   return true;
 }
 

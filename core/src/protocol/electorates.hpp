@@ -1,5 +1,5 @@
-// Which electorate each round has: from the genesis map, and the entries that change members or memories.
-// All of it is replicated state.
+// Which electorate each round has: from the genesis map, and the entries that change members or
+// memories. All of it is replicated state.
 #pragma once
 
 #include <memory>
@@ -48,11 +48,13 @@ struct MembershipContent {
   // Whether a snapshot of `round` can say this.
   [[nodiscard]] bool is_sound(RoundNum round) const;
   friend bool operator==(const MembershipContent&, const MembershipContent&) = default;
-  static auto fields(auto& m) { return std::tie(m.genesis, m.changes, m.known_to, m.clusters, m.wishes); }
+  static auto fields(auto& m) {
+    return std::tie(m.genesis, m.changes, m.known_to, m.clusters, m.wishes);
+  }
 };
 
-// Knows the electorates of the rounds from applied+1 to known_to(). Invariant: the answer for a round
-// never changes once it was given.
+// Knows the electorates of the rounds from applied+1 to known_to(). Invariant: the answer for a
+// round never changes once it was given.
 class Electorates {
  public:
   // How far known_to() may be ahead of what is applied.
@@ -62,9 +64,9 @@ class Electorates {
   void found(const GenesisMap& genesis);
   [[nodiscard]] const std::optional<GenesisMap>& genesis() const { return genesis_; }
 
-  // Settles the electorates of every round up to `known_to`, with the members that there are. `wanted`
-  // is the cluster that the state wants now, null for the founders'. Requires: every node calls it after
-  // each round, with the same arguments.
+  // Settles the electorates of every round up to `known_to`, with the members that there are.
+  // `wanted` is the cluster that the state wants now, null for the founders'. Requires: every node
+  // calls it after each round, with the same arguments.
   void extend(RoundNum known_to, const std::shared_ptr<const Cluster>& wanted);
   // The cluster that the state wants; null if it takes part already, or cannot be one.
   [[nodiscard]] const Cluster* wanted() const;
@@ -85,8 +87,8 @@ class Electorates {
   [[nodiscard]] bool was_dismissed(NodeId node) const;
   // The voters that `change` would give.
   [[nodiscard]] Electorate electorate_after(const MembersChange& change) const;
-  // Applies an entry that was chosen in `chosen_in`. Binds from the first round on whose members are not
-  // settled yet, on every node alike. False where it has no effect.
+  // Applies an entry that was chosen in `chosen_in`. Binds from the first round on whose members
+  // are not settled yet, on every node alike. False where it has no effect.
   bool change(const MembersChange& change, RoundNum chosen_in);
   // Whether the node that proposed `change` must have had another state than this one.
   [[nodiscard]] bool contradicts(const MembersChange& change) const {
@@ -125,8 +127,8 @@ class Electorates {
   [[nodiscard]] RoundNum last_change() const;
   // The last incarnation chosen for `node`, in force or pending; 0: never admitted.
   [[nodiscard]] Incarnation last_chosen(NodeId node) const;
-  // From where on `incarnation` of `node` counts, if it does in round `next` or will later by the last
-  // change that was chosen; nothing otherwise.
+  // From where on `incarnation` of `node` counts, if it does in round `next` or will later by the
+  // last change that was chosen; nothing otherwise.
   [[nodiscard]] std::optional<RoundNum> counts_from(NodeId node, Incarnation incarnation,
                                                     RoundNum next) const;
   // The same for the memory of a member.
@@ -158,8 +160,8 @@ class Electorates {
   std::optional<GenesisMap> genesis_;
   std::shared_ptr<const Cluster> genesis_cluster_;
   std::shared_ptr<const Cluster> first_cluster_;  // The same, except after a recovery.
-  std::vector<IncarnationChange> changes_;  // In the order in which they were chosen.
-  std::vector<Epoch> epochs_;               // By ascending round.
+  std::vector<IncarnationChange> changes_;        // In the order in which they were chosen.
+  std::vector<Epoch> epochs_;                     // By ascending round.
   RoundNum known_to_;
   std::uint64_t version_ = 0;
   std::optional<Cluster> wanted_;  // By the state, as long as it does not take part.

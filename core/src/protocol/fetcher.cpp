@@ -201,8 +201,9 @@ void Fetcher::lost_state() {
   outstanding_ = false;
   const Duration wait = shared_.options.idle_interval * 4;
   if (shared_.now > fetch_state_at_.after(150 * wait)) states_lost_ = 0;
-  fetch_state_at_ = states_lost_ == 0 ? shared_.now
-                                      : shared_.now.after(shared_.backed_off(wait, states_lost_ - 1));
+  fetch_state_at_ = states_lost_ == 0
+                        ? shared_.now
+                        : shared_.now.after(shared_.backed_off(wait, states_lost_ - 1));
   ++states_lost_;
 }
 

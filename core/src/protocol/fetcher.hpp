@@ -51,9 +51,11 @@ class Fetcher {
 
   [[nodiscard]] RoundNum known_settled() const { return known_settled_; }
   [[nodiscard]] bool is_behind(RoundNum applied) const { return applied < known_settled_; }
-  // Another node said that it has applied more. This node may also know of later rounds only, while no node
-  // has the next one.
-  [[nodiscard]] bool lacks_what_another_has(RoundNum applied) const { return applied < had_elsewhere_; }
+  // Another node said that it has applied more. This node may also know of later rounds only, while
+  // no node has the next one.
+  [[nodiscard]] bool lacks_what_another_has(RoundNum applied) const {
+    return applied < had_elsewhere_;
+  }
   // When a node last answered a question of this one.
   [[nodiscard]] Timestamp answered_at() const { return answered_at_; }
   [[nodiscard]] Timestamp deadline(RoundNum applied) const;
@@ -81,13 +83,13 @@ class Fetcher {
   RoundNum had_elsewhere_;  // With all rounds below.
   RoundNum gap_below_;
   Timestamp gap_since_ = Timestamp::max();
-  NodeId source_;  // The node that said so last.
+  NodeId source_;    // The node that said so last.
   NodeId ask_next_;  // Gets the next question, once.
   RoundNum retainer_tried_for_;
   bool has_peers_ = false;
   bool outstanding_ = false;
   bool came_empty_ = false;  // The answer: the next question waits its time, unless there is news.
-  RoundNum news_;          // The highest round that was ever said to be settled.
+  RoundNum news_;            // The highest round that was ever said to be settled.
   std::map<NodeId, Question> unanswered_;
   std::uint64_t entries_max_ = shared_.options.limits.fetch_entries_max;  // In one answer.
   Duration wait_ = shared_.options.retransmit_after;                      // For an answer.

@@ -124,9 +124,8 @@ void FoundersVote::campaign(const GenesisMap& terms) {
 // No other node hears of a number before this node has durably recorded that it used it.
 void FoundersVote::ask() {
   std::vector<NodeId> to = voting_founders(shared_.options);
-  std::erase_if(to, [this](NodeId id) {
-    return id == shared_.options.id || campaign_->votes.contains(id);
-  });
+  std::erase_if(
+      to, [this](NodeId id) { return id == shared_.options.id || campaign_->votes.contains(id); });
   if (campaign_->proposes) {
     shared_.outbox.send_after_records(std::move(to),
                                       GenesisPropose{campaign_->coord, *campaign_->map});

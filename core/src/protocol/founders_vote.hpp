@@ -85,7 +85,8 @@ class FoundersVote {
 // The founders that vote on the genesis map.
 [[nodiscard]] std::vector<NodeId> voting_founders(const ReplicaOptions& options);
 // Whether these different founders can found the cluster without the others.
-[[nodiscard]] bool are_enough_to_found(const std::vector<NodeId>& ids, const ReplicaOptions& options);
+[[nodiscard]] bool are_enough_to_found(const std::vector<NodeId>& ids,
+                                       const ReplicaOptions& options);
 // Equal but for addresses and incarnations.
 [[nodiscard]] bool same_terms(const GenesisMap& a, const GenesisMap& b);
 

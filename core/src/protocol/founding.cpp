@@ -130,8 +130,8 @@ void Founding::consider() {
   if (!vote_.campaigns() && shared_.now >= vote_.may_campaign_at()) vote_.campaign(terms());
 }
 
-// The map is replicated state, and the same on every node, with the addresses that the founders decided.
-// Those in this node's own list may be newer, but belong to this node alone.
+// The map is replicated state, and the same on every node, with the addresses that the founders
+// decided. Those in this node's own list may be newer, but belong to this node alone.
 void Founding::complete(GenesisMap map) {
   map_ = std::move(map);
   shared_.outbox.record(GenesisRecord{*map_});
@@ -176,7 +176,8 @@ void Founding::on(const Speaker& speaker, const GenesisNote& note) {
   } else if (Founder* founder = voter(speaker)) {
     founder->differs = !note.map.has_value() || !same_terms(*note.map, terms());
     // A founder repeats its note several times in this while.
-    const Duration lasts = note.map.has_value() ? Duration::zero() : 32 * shared_.options.retransmit_after;
+    const Duration lasts =
+        note.map.has_value() ? Duration::zero() : 32 * shared_.options.retransmit_after;
     founder->objects_until = shared_.now.after(lasts);
     if (note.answer_wanted) tell({speaker.id}, false);
   }
@@ -285,12 +286,12 @@ std::string Founding::detail() const {
       !map_.has_value() && !clusters.empty())
     return clusters;
   if (is_replacement_) {
-    return "this node does not vote, because its journal was damaged or was a copy. The other nodes "
-           "admit it again if they can form a quorum: make sure that they run with their own "
-           "directories. If all journals are copies, stop all nodes, run `synod-journal adopt DIR` for "
-           "each, and follow what it prints. A cluster of one node cannot continue without its journal. "
-           "Only if no entry was ever appended to this cluster, move this node's files to another "
-           "directory and start it again, so that it can take part in the founding";
+    return "this node does not vote, because its journal was damaged or was a copy. The other "
+           "nodes admit it again if they can form a quorum: make sure that they run with their own "
+           "directories. If all journals are copies, stop all nodes, run `synod-journal adopt DIR` "
+           "for each, and follow what it prints. A cluster of one node cannot continue without its "
+           "journal. Only if no entry was ever appended to this cluster, move this node's files to "
+           "another directory and start it again, so that it can take part in the founding";
   }
   if (map_.has_value()) return {};
   if (shared_.options.founded != ClusterId()) {
@@ -306,9 +307,11 @@ std::string Founding::detail() const {
   }
   if (founders_.size() == 1) {
     return shared_.options.found_alone
-               ? "founding a cluster of one node, unless another node answers that it belongs to one"
-               : "this node is the only founder in its list. If it belongs to a cluster, start it with all "
-                 "members of that cluster. Only to found a new cluster of one node, set `found_alone`";
+               ? "founding a cluster of one node, unless another node answers that it belongs to "
+                 "one"
+               : "this node is the only founder in its list. If it belongs to a cluster, start it "
+                 "with all members of that cluster. Only to found a new cluster of one node, set "
+                 "`found_alone`";
   }
   std::vector<Member> silent;
   std::vector<Member> differing;
@@ -321,16 +324,18 @@ std::string Founding::detail() const {
     return "these nodes have other options than this one, or do not take part in the founding: " +
            listed(differing) +
            ". Start all founders with the same cluster name, members, roles, weights, policy and "
-           "origins_max. If these are the same, the status of the nodes named here gives the reason";
+           "origins_max. If these are the same, the status of the nodes named here gives the "
+           "reason";
   }
   if (silent.empty()) {
-    return "all founders have answered this node. The founding takes a few seconds. If it takes longer, two "
-           "founders cannot connect to each other: read the status of each, and correct their addresses";
+    return "all founders have answered this node. The founding takes a few seconds. If it takes "
+           "longer, two founders cannot connect to each other: read the status of each, and "
+           "correct their addresses";
   }
   return "waiting to hear from " + listed(silent) +
          (shared_.options.found_by_quorum ? ": a quorum of the acceptors" : ": all founders") +
-         " must take part in the founding. Start them, or correct their addresses. If "
-         "this cluster exists already, this node's data is missing: stop the node and check its volume";
+         " must take part in the founding. Start them, or correct their addresses. If this cluster "
+         "exists already, this node's data is missing: stop the node and check its volume";
 }
 
 }  // namespace synod

@@ -15,9 +15,9 @@
 namespace synod {
 
 // Of a node that knows of no cluster. The founders vote on the genesis map, which names the memory
-// of each (FoundersVote), once enough of them were reached; or the node finds the cluster that there
-// is (ClusterSearch). Where another memory of it is in that map it has lost that one, and the log
-// admits its new one, like that of a node that was never a founder.
+// of each (FoundersVote), once enough of them were reached; or the node finds the cluster that
+// there is (ClusterSearch). Where another memory of it is in that map it has lost that one, and the
+// log admits its new one, like that of a node that was never a founder.
 class Founding {
  public:
   explicit Founding(Shared& shared);
@@ -60,8 +60,8 @@ class Founding {
  private:
   struct Founder {
     Member member;
-    Incarnation incarnation;  // The last one that was heard; 0: none.
-    bool differs = false;     // It does not vote on the same terms.
+    Incarnation incarnation;       // The last one that was heard; 0: none.
+    bool differs = false;          // It does not vote on the same terms.
     Timestamp objects_until = {};  // It has lately said that it founds no cluster.
   };
 

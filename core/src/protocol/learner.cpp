@@ -9,7 +9,8 @@
 
 namespace synod {
 
-Learner::Learned Learner::learn(const PlacedEntry& placed, const std::optional<std::uint64_t>& held_by) {
+Learner::Learned Learner::learn(const PlacedEntry& placed,
+                                const std::optional<std::uint64_t>& held_by) {
   const RoundNum round = placed.round;
   if (const Slot* known = log_.find(round); known != nullptr) {
     return known->placed.entry == placed.entry ? Learned::kKnown : Learned::kContradiction;
@@ -242,7 +243,8 @@ void Learner::end_replay() {
 }
 
 void Learner::write_anew(RoundNum round, const std::function<bool(RoundNum)>& accepted) {
-  SYNOD_CHECK(retained_from_ <= round.next(), "a checkpoint without the entries above its snapshot");
+  SYNOD_CHECK(retained_from_ <= round.next(),
+              "a checkpoint without the entries above its snapshot");
   for (RoundNum later = round.next(); later < log_.end(); later = later.next()) {
     Slot* slot = log_.find(later);
     if (slot == nullptr) continue;

@@ -45,7 +45,9 @@ class Learner {
   // Committed entries that wait for a round before them.
   [[nodiscard]] bool has_pending() const { return pending_ > 0; }
   // Beyond the highest round that is known to be committed.
-  [[nodiscard]] RoundNum end() const { return log_.end() > applied_ ? log_.end() : applied_.next(); }
+  [[nodiscard]] RoundNum end() const {
+    return log_.end() > applied_ ? log_.end() : applied_.next();
+  }
 
   // The highest round that this node has seen in use, committed or not.
   [[nodiscard]] RoundNum highest_seen() const { return highest_seen_; }
@@ -54,7 +56,8 @@ class Learner {
   enum class Learned { kNew, kKnown, kTooFar, kContradiction };
   // `held_by` is the sequence of the output with the record that holds the entry; nothing where no
   // acceptance does: then the entry becomes a lazy record.
-  [[nodiscard]] Learned learn(const PlacedEntry& placed, const std::optional<std::uint64_t>& held_by);
+  [[nodiscard]] Learned learn(const PlacedEntry& placed,
+                              const std::optional<std::uint64_t>& held_by);
 
   // The entry to apply next; null if it is not known, or there is no state.
   [[nodiscard]] const PlacedEntry* next() const;
@@ -127,9 +130,9 @@ class Learner {
 
   // Durability of what was applied.
   std::uint64_t durable_sequence_ = 0;
-  RoundNum marked_;           // The last mark handed out.
+  RoundNum marked_;  // The last mark handed out.
   std::uint64_t mark_sequence_ = 0;
-  RoundNum mark_in_flight_;   // The mark of mark_sequence_.
+  RoundNum mark_in_flight_;  // The mark of mark_sequence_.
   RoundNum last_mark_;
   std::uint64_t last_mark_sequence_ = 0;
   RoundNum durably_applied_;

@@ -15,7 +15,8 @@ namespace synod {
 // reads does not wait for a lease when its leader dies.
 class MasterLease {
  public:
-  MasterLease(Shared& shared, const Electorates& electorates) : shared_(shared), electorates_(electorates) {}
+  MasterLease(Shared& shared, const Electorates& electorates)
+      : shared_(shared), electorates_(electorates) {}
 
   // Call it in every turn, with this node's mandate or zero. Grants for another number count no
   // more.

@@ -1,5 +1,5 @@
-// How time passes in the log: in steps, which are the same on every node. What is replicated and has
-// a time-out counts them (Countdown).
+// How time passes in the log: in steps, which are the same on every node. What is replicated and
+// has a time-out counts them (Countdown).
 #pragma once
 
 #include <optional>
@@ -50,7 +50,7 @@ class Timekeeper {
   Timestamp rests_until_;  // After a proposal.
   Timestamp ask_at_;
   Duration shortest_timeout_ = Duration::max();  // From which these two pauses were computed.
-  std::vector<Answer> answers_;  // At most one a node.
+  std::vector<Answer> answers_;                  // At most one a node.
 };
 
 }  // namespace synod

@@ -148,7 +148,8 @@ void Mandate::start_where_spoken_for() {
   electing_ = false;
   if (spoken_for_from() > first_) SYNOD_MARK("mandate.starts-above-what-it-asked");
   first_ = spoken_for_from();
-  if (!SYNOD_MUTANT("mandate-starts-below-what-it-dropped")) first_ = std::max(first_, forced_.first());
+  if (!SYNOD_MUTANT("mandate-starts-below-what-it-dropped"))
+    first_ = std::max(first_, forced_.first());
   forced_.drop_below(first_);
 }
 

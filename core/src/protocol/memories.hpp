@@ -1,4 +1,5 @@
-// The memories of the members, as far as this node heard of them: which are alive, and which are lost.
+// The memories of the members, as far as this node heard of them: which are alive, and which are
+// lost.
 #pragma once
 
 #include <cstdint>
@@ -33,9 +34,10 @@ class Memories {
   // Whether a leader that has its mandate can still settle them.
   [[nodiscard]] bool can_choose() const { return can_choose_; }
 
-  // Whether the cluster stands still for good: too many memories are lost, nothing speaks against it
-  // (`in_doubt`), and `next` has stayed the next round for as long as it takes to hear of news. Another
-  // node must have answered meanwhile: one that others do not hear may have missed everything.
+  // Whether the cluster stands still for good: too many memories are lost, nothing speaks against
+  // it (`in_doubt`), and `next` has stayed the next round for as long as it takes to hear of news.
+  // Another node must have answered meanwhile: one that others do not hear may have missed
+  // everything.
   [[nodiscard]] bool has_stopped(RoundNum next, bool in_doubt, Timestamp answered_at);
 
  private:

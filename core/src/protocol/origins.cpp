@@ -132,8 +132,8 @@ void Origins::pass(RoundNum began, Duration passed) {
   for (Row& row : rows_) {
     if (row.is_session()) row.idle.pass({began, passed});
   }
-  const std::size_t ended = std::erase_if(
-      rows_, [](const Row& row) { return row.is_session() && row.idle.has_ended(); });
+  const std::size_t ended =
+      std::erase_if(rows_, [](const Row& row) { return row.is_session() && row.idle.has_ended(); });
   if (ended == 0) return;
   SYNOD_MARK("origins.silent-session-ends");
   sessions_.reset();
@@ -231,7 +231,8 @@ EntryFate Origins::fate_of(const EntryId& id) const {
 bool Origins::is_sound() const {
   RoundNum last_round;
   for (const Row& row : rows_) {
-    if (row.name.round <= last_round || row.low == 0 || row.runs.size() > kRunsOfRowMax) return false;
+    if (row.name.round <= last_round || row.low == 0 || row.runs.size() > kRunsOfRowMax)
+      return false;
     if (row.idle.timeout > kSessionTimeoutMax || row.idle.silent > row.idle.timeout) return false;
     last_round = row.name.round;
     std::uint64_t last = row.low - 1;

@@ -25,8 +25,8 @@ struct OpenSessions {
 // Part of the replicated state: the same on every node after the same round, and in every snapshot.
 // It is bounded. At most half of the rows are sessions: a new one takes the place of the one that
 // was idle for longest, if that is at least kIdle. If a process needs a row and none is free, the
-// process that was idle for longest loses its row. A row that would hold too much goes, too. This is
-// safe at any time: an entry without a row has no effect, and its origin opens another row.
+// process that was idle for longest loses its row. A row that would hold too much goes, too. This
+// is safe at any time: an entry without a row has no effect, and its origin opens another row.
 class Origins {
  public:
   // A session that was idle for so long makes room for another, whatever its time-out.
@@ -86,7 +86,7 @@ class Origins {
   struct Row {
     OriginId name;
     std::uint64_t nonce = 0;
-    Countdown idle;  // Since the last entry of it. A process has the time-out zero.
+    Countdown idle;                 // Since the last entry of it. A process has the time-out zero.
     std::uint64_t low = 1;          // Below it all is released.
     std::vector<Run> runs;          // From `low` on, ascending, as few as possible.
     std::vector<Outcome> outcomes;  // By ascending number.
@@ -116,7 +116,7 @@ class Origins {
   void erase(const OriginId& name);
 
   std::uint64_t rows_max_;
-  std::vector<Row> rows_;                     // By ascending round.
+  std::vector<Row> rows_;                         // By ascending round.
   mutable std::optional<OpenSessions> sessions_;  // Until a row comes or goes.
 };
 

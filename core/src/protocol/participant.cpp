@@ -26,7 +26,7 @@ Participant::Verdict Participant::judge() {
     return Verdict{Participation::kActive, PassiveReason::kNone, {}, round};
   };
   const auto from = electorates_.counts_from(shared_.options.id, shared_.options.incarnation,
-                                            learner_.applied().next());
+                                             learner_.applied().next());
   // It may have been admitted, replaced and admitted again.
   const bool is_admitted =
       admitted_from_.has_value() && (!from.has_value() || *from <= *admitted_from_);

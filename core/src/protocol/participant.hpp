@@ -5,9 +5,9 @@
 #include <string>
 #include <utility>
 
+#include "protocol/electorates.hpp"
 #include "protocol/founding.hpp"
 #include "protocol/learner.hpp"
-#include "protocol/electorates.hpp"
 #include "protocol/shared.hpp"
 
 namespace synod {

@@ -80,8 +80,8 @@ void Proposer::assume(Mandate mandate) {
   resend_at_ = Timestamp::max();
   resends_ = 0;
   postpone_renewal();
-  // One round above all that phase 1 found: an earlier leader may hold an entry there that no other node
-  // knows, and that must not be chosen much later (H28).
+  // One round above all that phase 1 found: an earlier leader may hold an entry there that no other
+  // node knows, and that must not be chosen much later (H28).
   if (!SYNOD_MUTANT("lost-leader-leaves-entries")) {
     settle_up_to(std::max({mandate_->forced_end(), learner_.end(), next_}));
   }

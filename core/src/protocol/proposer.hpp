@@ -13,9 +13,9 @@
 #include "protocol/allowance.hpp"
 #include "protocol/append_queue.hpp"
 #include "protocol/electorate.hpp"
+#include "protocol/electorates.hpp"
 #include "protocol/learner.hpp"
 #include "protocol/mandate.hpp"
-#include "protocol/electorates.hpp"
 #include "protocol/peers.hpp"
 #include "protocol/round_ring.hpp"
 #include "protocol/shared.hpp"
@@ -55,7 +55,8 @@ class Proposer {
   void assume(Mandate mandate);
   // Ends the mandate; what is proposed may still be chosen, what waits is failed.
   void resign(const CoordNum& to, const AppendError& error);
-  // A late promise, or one that was asked for because the electorate changed. False: a contradiction.
+  // A late promise, or one that was asked for because the electorate changed. False: a
+  // contradiction.
   [[nodiscard]] bool on(NodeId from, Incarnation incarnation, const Promise& promise);
   // The first page that is missing of a promise that a new electorate needs.
   [[nodiscard]] std::optional<std::uint32_t> missing_page_of(NodeId id) const {
@@ -81,7 +82,8 @@ class Proposer {
     RoundNum first;
     std::vector<Entry> entries;
     ElectoratePtr electorate;
-    std::uint32_t bound = 0;  // An earlier leader may have settled so many of them, from the first on.
+    std::uint32_t bound =
+        0;  // An earlier leader may have settled so many of them, from the first on.
     std::vector<NodeId> listeners = {};  // As in Propose.
   };
   // The bytes a second that it takes from its queue at most; 0: no limit.
@@ -140,10 +142,10 @@ class Proposer {
     AcceptorSet rejected = 0;
     bool chosen = false;
     bool appended_here = false;
-    bool bound = false;  // An earlier leader may have settled it.
+    bool bound = false;   // An earlier leader may have settled it.
     NodeId tell_at_once;  // This node gets the commit without delay; 0: none.
-    Timestamp sent_at;   // First.
-    Timestamp asked_at;  // Last.
+    Timestamp sent_at;    // First.
+    Timestamp asked_at;   // Last.
     std::vector<Refusal> rejections;
   };
 
@@ -151,9 +153,10 @@ class Proposer {
   [[nodiscard]] bool covers(const ElectoratePtr& electorate, RoundNum round);
   [[nodiscard]] std::optional<Append> next_append(RoundNum round);
   [[nodiscard]] bool must_fill(RoundNum round, RoundNum window_end) const;
-  // Whether the next entry changes who votes, and earlier rounds are still open. It waits for them: if
-  // only its leader holds it when that stops, the next entry that another leader settles takes its
-  // place. Behind open rounds it could be chosen much later, when the nodes that it admits are gone (H28).
+  // Whether the next entry changes who votes, and earlier rounds are still open. It waits for them:
+  // if only its leader holds it when that stops, the next entry that another leader settles takes
+  // its place. Behind open rounds it could be chosen much later, when the nodes that it admits are
+  // gone (H28).
   [[nodiscard]] bool waits_for_open_rounds(const Batch& batch) const;
   // What `round` is to be proposed with; nothing: nothing yet.
   [[nodiscard]] std::optional<Append> content(RoundNum round, RoundNum window_end);
@@ -183,10 +186,10 @@ class Proposer {
   std::uint64_t queue_bytes_ = 0;
   Allowance allowance_{0};
   std::optional<Mandate> mandate_;
-  ElectoratePtr covered_;           // The last electorate that the promisers were checked against.
-  bool lacks_promises_ = false;     // The next round's electorate has not promised enough.
-  Timestamp ask_promises_at_;       // When to ask for them again.
-  RoundNum next_ = RoundNum(1);     // The lowest round that was not proposed under this mandate.
+  ElectoratePtr covered_;        // The last electorate that the promisers were checked against.
+  bool lacks_promises_ = false;  // The next round's electorate has not promised enough.
+  Timestamp ask_promises_at_;    // When to ask for them again.
+  RoundNum next_ = RoundNum(1);  // The lowest round that was not proposed under this mandate.
   RoundNum settle_to_;
   RoundNum listened_end_;
   RoundRing<Slot> flight_;
@@ -195,14 +198,14 @@ class Proposer {
 
   // Commits that were not told yet.
   std::vector<CommitRun> untold_;
-  std::vector<PlacedEntry> untold_whole_;    // For members that do not accept.
+  std::vector<PlacedEntry> untold_whole_;  // For members that do not accept.
   ElectoratePtr untold_to_;
   std::vector<NodeId> told_at_once_;
   Timestamp tell_by_ = Timestamp::max();
 
-  Timestamp quorum_at_;                      // When a quorum last answered; from the mandate on.
-  AcceptorSet echoed_ = 0;                   // Since a quorum last echoed.
-  Timestamp waiting_since_;                  // For the first round in flight, or the last choice.
+  Timestamp quorum_at_;      // When a quorum last answered; from the mandate on.
+  AcceptorSet echoed_ = 0;   // Since a quorum last echoed.
+  Timestamp waiting_since_;  // For the first round in flight, or the last choice.
   Timestamp resend_at_ = Timestamp::max();
   Timestamp resent_at_;
   std::vector<NodeId> withheld_from_;  // Acceptors that resend() skipped, until they echo.

@@ -67,8 +67,7 @@ void Readmission::vouch(NodeId leader) {
     // The proof ran out while no node led.
     if (shared_.now > candidate.vouch_at.after(shared_.options.retransmit_after)) return true;
     SYNOD_MARK("readmission.vouches-for-a-memory");
-    shared_.outbox.send(leader,
-                        Vouch{{candidate.node, candidate.expected, candidate.incarnation}});
+    shared_.outbox.send(leader, Vouch{{candidate.node, candidate.expected, candidate.incarnation}});
     return true;  // Where it is not let in, it announces itself once more.
   });
 }
@@ -76,7 +75,8 @@ void Readmission::vouch(NodeId leader) {
 void Readmission::on(const Vouch& vouch) {
   const auto& [node, expected, incarnation] = vouch.memory;
   const Incarnation last = electorates_.last_chosen(node);
-  if (node == shared_.options.id || incarnation == Incarnation(0) || !electorates_.has_member(node)) return;
+  if (node == shared_.options.id || incarnation == Incarnation(0) || !electorates_.has_member(node))
+    return;
   if (incarnation == last || expected != last) return;
   SYNOD_MARK("readmission.another-vouches-for-a-memory");
   Candidate& candidate = candidate_of(node);
@@ -146,7 +146,8 @@ std::optional<Readmission::Due> Readmission::due() {
     const bool is_stale =
         shared_.now > candidate.vouch_at && !SYNOD_MUTANT("admits-on-an-old-proof");
     if (!candidate.answered || is_stale) continue;
-    if (!electorates_.has_member(candidate.node) && !SYNOD_MUTANT("admits-before-it-is-wanted")) continue;
+    if (!electorates_.has_member(candidate.node) && !SYNOD_MUTANT("admits-before-it-is-wanted"))
+      continue;
     return Due{{candidate.node, candidate.expected, candidate.incarnation}, candidate.answered_at};
   }
   return std::nullopt;

@@ -6,8 +6,8 @@
 
 #include <synod/message.hpp>
 
-#include "protocol/learner.hpp"
 #include "protocol/electorates.hpp"
+#include "protocol/learner.hpp"
 #include "protocol/shared.hpp"
 
 namespace synod {
@@ -17,8 +17,8 @@ namespace synod {
 // the entry binds, promises that the old memory gave count for nothing: a promise that its node
 // forgot does no harm (H1 becomes H2). Nothing but the log decides.
 //
-// New members prove their memories in the same way, but one entry admits them all, together with the
-// change of members: until then, each of them may lose its memory.
+// New members prove their memories in the same way, but one entry admits them all, together with
+// the change of members: until then, each of them may lose its memory.
 class Readmission {
  public:
   Readmission(Shared& shared, const Electorates& electorates, const Learner& learner)
@@ -61,8 +61,9 @@ class Readmission {
     Incarnation incarnation;
     Incarnation expected;  // Counted when it announced itself; once another does, it is too late.
     std::uint64_t challenge = 0;
-    bool answered = false;    // The challenge came back: this memory is alive.
-    Timestamp vouch_at = {};  // When it tells the leader. By then the proof is too old to propose it.
+    bool answered = false;  // The challenge came back: this memory is alive.
+    Timestamp vouch_at =
+        {};              // When it tells the leader. By then the proof is too old to propose it.
     RoundNum told = {};  // What it was told with the last challenge: how far this node was.
     RoundNum goal = {};  // The same with the one before. A new member has to be as far as that.
     RoundNum applied = {};

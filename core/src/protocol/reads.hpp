@@ -21,7 +21,8 @@ namespace synod {
 // one.
 class Reads {
  public:
-  Reads(Shared& shared, const Electorates& electorates) : shared_(shared), electorates_(electorates) {}
+  Reads(Shared& shared, const Electorates& electorates)
+      : shared_(shared), electorates_(electorates) {}
 
   // False where too many wait. A lease serves the read only when the rounds below `lease_from` are
   // applied.

@@ -3,8 +3,8 @@
 
 #include <optional>
 
-#include "protocol/learner.hpp"
 #include "protocol/electorates.hpp"
+#include "protocol/learner.hpp"
 #include "protocol/shared.hpp"
 
 namespace synod {

@@ -13,8 +13,9 @@ namespace {
 AppendError has_no_leases() {
   return {.kind = AppendErrorKind::kInvalid,
           .fate = Fate::kDidNotHappen,
-          .detail = "this node has no master leases: add the decoration MasterLeases, with a "
-                    "duration above zero"};
+          .detail =
+              "this node has no master leases: add the decoration MasterLeases, with a "
+              "duration above zero"};
 }
 
 }  // namespace

@@ -14,8 +14,7 @@ namespace {
 
 const std::string kWaitsForState =
     ". It waits for the state of another node. If no other node is as far, restart this one: it "
-    "then reads "
-    "its own journal";
+    "then reads its own journal";
 
 }  // namespace
 

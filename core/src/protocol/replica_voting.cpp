@@ -135,7 +135,8 @@ void Replica::Implementation::on(From from, const Propose& propose) {
 void Replica::Implementation::vote_on(NodeId leader, const Propose& propose, bool listens) {
   const std::uint64_t ahead = shared_.options.limits.accepted_ahead_max;
   const RoundNum last = propose.first.plus(propose.entries.size() - 1);
-  Acceptor::Accepting answer = acceptor_.accept(propose.coord, propose.first, propose.entries, propose.bound);
+  Acceptor::Accepting answer =
+      acceptor_.accept(propose.coord, propose.first, propose.entries, propose.bound);
   if (!answer.violation.empty()) return violations_.report_contradiction(answer.violation);
   if (!answer.rejected.empty()) SYNOD_MARK("replica.voter-refuses");
   if (answer.too_far) fetcher_.gap_below(propose.first.previous());

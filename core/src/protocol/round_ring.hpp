@@ -45,8 +45,8 @@ class RoundRing {
     return cell.emplace(std::move(value));
   }
 
-  // For a caller that walks upwards: a ring of retained entries is larger than the processor's cache.
-  // Requires: the ring has held a value.
+  // For a caller that walks upwards: a ring of retained entries is larger than the processor's
+  // cache. Requires: the ring has held a value.
   void prefetch_after(RoundNum round) const {
     constexpr std::size_t kCellsAhead = 16;
     constexpr std::size_t kCacheLine = 64;

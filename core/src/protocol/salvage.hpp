@@ -40,7 +40,7 @@ class Salvage {
     RoundNum last;
     std::vector<RoundRange> unconfirmed;     // Entries that no memory knows to be committed.
     std::vector<RoundRange> without_effect;  // The table of origins refuses these entries.
-    std::vector<RoundRange> holes;  // No memory has an entry for these rounds.
+    std::vector<RoundRange> holes;           // No memory has an entry for these rounds.
   };
   // `incarnation` must be random: the new identity depends on it.
   [[nodiscard]] Result finish(NodeId survivor, Incarnation incarnation) const;

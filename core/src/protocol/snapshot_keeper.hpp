@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <optional>
 
-#include "protocol/learner.hpp"
 #include "protocol/electorates.hpp"
+#include "protocol/learner.hpp"
 #include "protocol/shared.hpp"
 #include "protocol/snapshot_receiver.hpp"
 #include "protocol/snapshot_saver.hpp"

@@ -8,8 +8,8 @@
 
 #include "protocol/allowance.hpp"
 #include "protocol/brake.hpp"
-#include "protocol/learner.hpp"
 #include "protocol/electorates.hpp"
+#include "protocol/learner.hpp"
 #include "protocol/shared.hpp"
 #include "protocol/snapshot_saver.hpp"
 

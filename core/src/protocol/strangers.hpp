@@ -5,8 +5,8 @@
 #include <optional>
 #include <vector>
 
-#include "protocol/learner.hpp"
 #include "protocol/electorates.hpp"
+#include "protocol/learner.hpp"
 #include "protocol/shared.hpp"
 
 namespace synod {

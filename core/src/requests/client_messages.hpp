@@ -10,8 +10,8 @@
 #include <variant>
 
 #include <synod/append.hpp>
-#include <synod/request_options.hpp>
 #include <synod/bytes.hpp>
+#include <synod/request_options.hpp>
 #include <synod/types.hpp>
 
 namespace synod::client_detail {
@@ -72,7 +72,7 @@ struct Answer {
 
 // --- Frames --------------------------------------------------------------------------------------
 
-inline constexpr std::size_t kFrameHeadBytes = 8;  // Length and checksum of the body.
+inline constexpr std::size_t kFrameHeadBytes = 8;    // Length and checksum of the body.
 inline constexpr std::size_t kFrameStartBytes = 10;  // They hold the number of a request.
 inline constexpr std::uint32_t kFrameBytesMax = 1u << 30;
 // An entry, a query or an answer: what surrounds it takes the rest.

@@ -16,8 +16,8 @@ constexpr Duration kGrace = std::chrono::milliseconds(500);
 constexpr Duration kPauseMin = std::chrono::milliseconds(20);
 constexpr Duration kPauseMax = std::chrono::seconds(1);
 constexpr std::size_t kDoublingsMax = 5;
-constexpr Duration kWaitMax = std::chrono::years(1);  // Before it is doubled.
-constexpr std::size_t kSentMax = 1024;  // So many requests a node works on at once.
+constexpr Duration kWaitMax = std::chrono::years(1);   // Before it is doubled.
+constexpr std::size_t kSentMax = 1024;                 // So many requests a node works on at once.
 constexpr std::size_t kOutcomeBytesGuess = 16u << 10;  // As long as none is known.
 const std::string kNoSession = "no session could be opened: ";
 const std::string kClosed = "the client was closed";
@@ -153,8 +153,8 @@ void ClientRequests::make_ready(Operation& operation) {
   (is_unnamed ? unnamed_ : ready_).push_back(operation.request.number);
 }
 
-// The cluster keeps the outcomes from the first entry on that the client still asks for. One that it
-// does not keep is lost with the node that has it.
+// The cluster keeps the outcomes from the first entry on that the client still asks for. One that
+// it does not keep is lost with the node that has it.
 bool ClientRequests::has_room_for_outcome() const {
   const std::size_t each = outcome_bytes_ > 0 ? outcome_bytes_ : kOutcomeBytesGuess;
   return origin_.unreleased() == 0 ||
@@ -163,8 +163,7 @@ bool ClientRequests::has_room_for_outcome() const {
 
 ClientRequests::Operation* ClientRequests::take_next() {
   while (sent_ < kSentMax) {
-    std::deque<std::uint64_t>& next =
-        ready_.empty() && has_room_for_outcome() ? unnamed_ : ready_;
+    std::deque<std::uint64_t>& next = ready_.empty() && has_room_for_outcome() ? unnamed_ : ready_;
     if (next.empty()) return nullptr;
     const auto found = operations_.find(next.front());
     next.pop_front();
@@ -225,13 +224,14 @@ bool ClientRequests::stays_overloaded(Timestamp now, AppendErrorKind kind) {
 }
 
 void ClientRequests::failed(Timestamp now, Operation& operation, AppendError error) {
-  if (error.kind == AppendErrorKind::kWrongNode && !std::exchange(is_wrong_node_, true)) ++wrong_nodes_;
+  if (error.kind == AppendErrorKind::kWrongNode && !std::exchange(is_wrong_node_, true))
+    ++wrong_nodes_;
   // All nodes belong to another cluster, and none of them will ever tell. One address may lead to
   // several nodes, so this takes a while.
   const bool is_misled =
       error.kind == AppendErrorKind::kWrongNode && wrong_nodes_ >= options_.nodes.size() &&
-      now >= (operation.until_certain ? operation.deadline
-                                      : operation.began.after(options_.patience));
+      now >=
+          (operation.until_certain ? operation.deadline : operation.began.after(options_.patience));
   const auto* const append = std::get_if<AppendMessage>(&operation.request.what);
   // Another process uses this session, too. Any node would answer with the outcome of its entry.
   const bool is_reused = error.kind == AppendErrorKind::kInvalid && error.fate == Fate::kUnknown &&
@@ -239,8 +239,10 @@ void ClientRequests::failed(Timestamp now, Operation& operation, AppendError err
   const bool is_forgotten = error.kind == AppendErrorKind::kSessionEnded ||
                             error.kind == AppendErrorKind::kReleased || is_misled || is_reused;
   if (error.kind == AppendErrorKind::kSessionEnded) used_at_ = Timestamp();
-  if (std::holds_alternative<OpenRequest>(operation.request.what)) session_trouble_ = text_of(error);
-  // A node that did not read the entry says only that it did not take it. Another one may have a copy.
+  if (std::holds_alternative<OpenRequest>(operation.request.what))
+    session_trouble_ = text_of(error);
+  // A node that did not read the entry says only that it did not take it. Another one may have a
+  // copy.
   const bool is_unread = error.kind == AppendErrorKind::kTooLarge ||
                          (error.kind == AppendErrorKind::kInvalid && !is_reused);
   if (is_unread && error.fate == Fate::kDidNotHappen && append != nullptr) {

@@ -70,7 +70,7 @@ class ClientRequests {
     std::uint32_t attempts = 0;
     bool is_last_attempt = false;  // The node had only the time that was left.
     bool may_have_happened = false;
-    std::size_t unread = 0;  // So many nodes could not read it after its deadline.
+    std::size_t unread = 0;        // So many nodes could not read it after its deadline.
     Timestamp answer_by;           // Of a request that was sent.
     Timestamp again_at;            // After a pause.
     std::string last_reason = {};  // Why an attempt failed; empty: none did.
@@ -100,7 +100,7 @@ class ClientRequests {
   std::map<std::uint64_t, Operation> operations_;  // By the number of the request.
   std::deque<std::uint64_t> ready_;                // Those to be sent, in order.
   std::deque<std::uint64_t> unnamed_;              // As these, which were never sent: appends.
-  std::size_t sent_ = 0;  // Those that the node has.
+  std::size_t sent_ = 0;                           // Those that the node has.
   Timestamp heard_at_;
   std::optional<Timestamp> overloaded_since_;  // The node has served nothing since it said so.
   std::uint64_t last_number_ = 0;
@@ -110,16 +110,16 @@ class ClientRequests {
   std::string complaint_;
   std::string trouble_;  // Why the last node was left.
 
-  ClusterId cluster_;       // Of the options, or the one that answered first; 0: none did.
+  ClusterId cluster_;            // Of the options, or the one that answered first; 0: none did.
   std::size_t wrong_nodes_ = 0;  // The last so many nodes were of another one, one after the other.
-  bool is_wrong_node_ = false;  // So is the node that is asked now.
-  std::uint64_t nonce_;  // Finds the session, as long as it is open.
+  bool is_wrong_node_ = false;   // So is the node that is asked now.
+  std::uint64_t nonce_;          // Finds the session, as long as it is open.
   Origin origin_;
-  SessionId session_;  // Nil: none was opened.
-  Timestamp used_at_;  // When a request began that has renewed it; 0: it is gone.
+  SessionId session_;              // Nil: none was opened.
+  Timestamp used_at_;              // When a request began that has renewed it; 0: it is gone.
   std::size_t outcome_bytes_ = 0;  // Of the largest one lately; 0: none is known.
   std::size_t latest_bytes_ = 0;   // The same since the cluster kept none.
-  std::string session_trouble_;  // Why it could not be opened the last time.
+  std::string session_trouble_;    // Why it could not be opened the last time.
   bool opening_ = false;
 };
 

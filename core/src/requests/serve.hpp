@@ -1,4 +1,5 @@
-// What a node answers to a client's request, whatever carries the two: a connection, or the simulator.
+// What a node answers to a client's request, whatever carries the two: a connection, or the
+// simulator.
 #pragma once
 
 #include <cstdint>

@@ -197,8 +197,8 @@ std::string Checker::what_stops(const Memories& memories) const {
     for (const Member& member : cluster.members) {
       if (!counts(member.id)) lost += (lost.empty() ? "" : ",") + to_string(member.id);
     }
-    return "no quorum or no proposer is left for " + text::round(round) + ": the memories of " + lost +
-           " that count in it are gone";
+    return "no quorum or no proposer is left for " + text::round(round) + ": the memories of " +
+           lost + " that count in it are gone";
   }
   return {};
 }

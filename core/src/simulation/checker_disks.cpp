@@ -169,9 +169,9 @@ bool Checker::is_quorum(const Cluster& cluster, std::uint64_t stated, Has has) c
 }
 
 bool Checker::can_settle(const Cluster& cluster, Has has) const {
-  const bool is_led = std::any_of(
-      cluster.members.begin(), cluster.members.end(),
-      [&](const Member& member) { return member.roles.propose && has(member.id); });
+  const bool is_led =
+      std::any_of(cluster.members.begin(), cluster.members.end(),
+                  [&](const Member& member) { return member.roles.propose && has(member.id); });
   return is_led && is_quorum(cluster, cluster.policy.phase1, has) &&
          is_quorum(cluster, cluster.policy.phase2, has);
 }

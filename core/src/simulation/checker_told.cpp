@@ -81,8 +81,7 @@ void Checker::finish() {
       violation("I9", "append " + to_string(id) + ", acknowledged in " +
                           text::round(client.acknowledged) + ", is not in the log");
     }
-    const bool is_final =
-        client.never_happens || (client.did_not_happen && !client.appended_again);
+    const bool is_final = client.never_happens || (client.did_not_happen && !client.appended_again);
     if (is_final && effect != RoundNum()) {
       violation("I15", "append " + to_string(id) + " was said not to happen and took effect in " +
                            text::round(effect));

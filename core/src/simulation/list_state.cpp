@@ -64,7 +64,8 @@ Roles roles_of(std::string_view letters) {
 }
 
 std::string letters_of(const Roles& roles) {
-  return std::string(roles.propose ? "p" : "") + (roles.accept ? "a" : "") + (roles.learn ? "l" : "");
+  return std::string(roles.propose ? "p" : "") + (roles.accept ? "a" : "") +
+         (roles.learn ? "l" : "");
 }
 
 std::optional<Cluster> cluster_of(Words words) {
@@ -169,8 +170,7 @@ void ListState::skip(RoundNum round, const Entry& entry, SkipReason reason) {
 
 // It covers the round, so a digest that is taken in another round than the marker's differs.
 std::optional<std::uint64_t> ListState::digest() const {
-  std::uint64_t digest = mix(applied_.value()) + window_ +
-                         synod::fingerprint(components_.save());
+  std::uint64_t digest = mix(applied_.value()) + window_ + synod::fingerprint(components_.save());
   for (const Item& item : items_) digest = mix(digest ^ hash_of(item.id)) + item.round.value();
   return digest;
 }

@@ -21,7 +21,7 @@ struct Moods {
   double throws = 0;
   double stubborn = 0;               // So often it takes a dislike to an entry.
   std::set<std::uint64_t> disliked;  // Hashes of ids. It refuses these for good, also when calm.
-  std::uint64_t nays = 0;  // These count what came of it.
+  std::uint64_t nays = 0;            // These count what came of it.
   std::uint64_t abstentions = 0;
   std::uint64_t thrown = 0;
 };

@@ -118,9 +118,8 @@ void PatientClient::append(std::uint64_t lane) {
   waiting_[place] = {*number, lane, std::move(entry)};
   ClientRequestOptions how;
   how.until_certain = prng_.chance(kCertain);
-  requests_.append(
-      world_.scheduler.now(), payload, how,
-      [this, place](const absl::StatusOr<Payload>& result) { ended(place, result); });
+  requests_.append(world_.scheduler.now(), payload, how,
+                   [this, place](const absl::StatusOr<Payload>& result) { ended(place, result); });
   act();
 }
 
@@ -147,11 +146,11 @@ void PatientClient::act() {
     world_.scheduler.at(world_.scheduler.now().after(kLook), [this] { look(); });
   }
   while (const Request* request = requests_.next_to_send(world_.scheduler.now())) {
-    world_.scheduler.at(world_.scheduler.now().after(delay()),
-                        [this, request = *request, asked = asked_by(*request),
-                         connection = connection_] {
-                          if (connection == connection_) deliver(request, asked);
-                        });
+    world_.scheduler.at(
+        world_.scheduler.now().after(delay()),
+        [this, request = *request, asked = asked_by(*request), connection = connection_] {
+          if (connection == connection_) deliver(request, asked);
+        });
   }
 }
 

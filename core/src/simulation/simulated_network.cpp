@@ -65,8 +65,8 @@ class SimulatedNetwork::Endpoint final : public Communicator {
     if (network_.port(place_).endpoint == this) network_.port(place_).endpoint = nullptr;
   }
 
-  // A node that calls itself as this one does is refused, and so is a second process of one id while
-  // the first is connected. What cluster it is in, the receiver judges.
+  // A node that calls itself as this one does is refused, and so is a second process of one id
+  // while the first is connected. What cluster it is in, the receiver judges.
   [[nodiscard]] bool admits(NodeId from, const Envelope& sender) const {
     return sender.from != self_.id && !is_taken(from, sender);
   }

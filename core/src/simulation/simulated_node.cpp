@@ -21,7 +21,9 @@ bool is_told_by_clients(Happening happening) {
 bool is_alarm(const Event& event) {
   const bool may_be =
       std::holds_alternative<Ejected>(event) || std::holds_alternative<Warning>(event);
-  const auto says = [&](const char* words) { return describe(event).find(words) != std::string::npos; };
+  const auto says = [&](const char* words) {
+    return describe(event).find(words) != std::string::npos;
+  };
   return may_be && (says("the digests of round") || says("state never wanted"));
 }
 
@@ -392,7 +394,8 @@ void SimulatedNode::on_event(const Event& event) {
     ++world_.damage.repaired;
     damage_ = Damage::kNone;
   } else if (const auto* warning = std::get_if<Warning>(&event)) {
-    if (warning->text.find("the cluster has stopped") != std::string::npos) warned_of_losses_ = true;
+    if (warning->text.find("the cluster has stopped") != std::string::npos)
+      warned_of_losses_ = true;
   } else if (const auto* broken = std::get_if<Violation>(&event)) {
     world_.checker.violation("I19", "node " + to_string(id_) + " says: " + broken->text);
   } else if (const auto* applied = std::get_if<Applied>(&event)) {

@@ -93,9 +93,7 @@ class SimulatedNode {
   // Up, and loaded.
   [[nodiscard]] bool ready() const;
   [[nodiscard]] bool shuts_down() const { return life_ != nullptr && life_->shuts_down; }
-  [[nodiscard]] bool has_state() const {
-    return ready() && view().standing != Standing::kNoState;
-  }
+  [[nodiscard]] bool has_state() const { return ready() && view().standing != Standing::kNoState; }
   // Stopped by itself, with this reason; Ok where it did not.
   [[nodiscard]] const absl::Status& stopped() const { return stopped_; }
   // The incarnation of its memory, as far as was seen; 0 after its disk was lost.
@@ -201,8 +199,8 @@ class SimulatedNode {
   Incarnation memory_;        // Of the last life.
   DiskCounts counts_at_start_;
   std::uint64_t check_space_at_ = 0;  // In operations of the disk.
-  NodeId disk_owner_;        // Whose directory it has.
-  bool has_memory_ = false;  // Something durable says so.
+  NodeId disk_owner_;                 // Whose directory it has.
+  bool has_memory_ = false;           // Something durable says so.
   bool loss_expected_ = false;
   enum class Damage : std::uint8_t { kNone, kUnseen, kDetected } damage_ = Damage::kNone;
   bool warned_of_losses_ = false;

@@ -55,8 +55,9 @@ FaultPlan plan_of(SimulationOptions& options, Prng& prng) {
     if (changes_members(fault) || fault == Fault::kTwin) faults.set(fault, false);
     if (Fault::kFlexibleQuorums <= fault && fault <= Fault::kEject) faults.set(fault, false);
   }
-  // A cluster that a quorum founds has fixed members. If its founders forget, it may be founded twice.
-  // If they hear a neighbour of the same name, which is founded without them, they rightly wait.
+  // A cluster that a quorum founds has fixed members. If its founders forget, it may be founded
+  // twice. If they hear a neighbour of the same name, which is founded without them, they rightly
+  // wait.
   for (std::size_t i = 0; options.replica.found_by_quorum && i < kFaultCount; ++i) {
     const auto fault = static_cast<Fault>(i);
     const bool hits_the_founding = fault == Fault::kFounderWiped || fault == Fault::kSharedAddress;
@@ -230,7 +231,8 @@ void Simulation::found_in_trouble() {
   nemesis_->begin(false);
   const Duration trouble = prng_.between(seconds(0), kTroubleMax);
   // With quorums of its own a cluster may need every founder's memory.
-  const bool majorities = world_.cluster.policy == QuorumPolicy{} && !options_.replica.found_by_quorum;
+  const bool majorities =
+      world_.cluster.policy == QuorumPolicy{} && !options_.replica.found_by_quorum;
   const std::uint64_t lost = majorities ? prng_.below((options_.nodes - 1) / 2 + 1) : 0;
   for (std::uint64_t i = 0; i < lost; ++i) {
     world_.scheduler.at(begin.after(prng_.between(Duration(0), trouble)),

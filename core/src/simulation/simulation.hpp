@@ -101,17 +101,17 @@ class Simulation {
   std::unique_ptr<Workload> workload_;
   std::unique_ptr<Nemesis> nemesis_;
   NodeSet core_ = 0;
-  std::uint64_t first_core_ = 0;  // Its size.
-  std::string unrecoverable_;     // Why no core can carry on.
-  bool stands_still_ = false;     // And that was demanded.
-  NodeSet appended_ = 0;             // Nodes at which an append completed.
+  std::uint64_t first_core_ = 0;       // Its size.
+  std::string unrecoverable_;          // Why no core can carry on.
+  bool stands_still_ = false;          // And that was demanded.
+  NodeSet appended_ = 0;               // Nodes at which an append completed.
   std::uint64_t cluster_changes_ = 0;  // Each node that tells of one counts.
-  std::uint64_t late_failures_ = 0;  // Of appends after the healing.
-  bool late_client_waits_ = false;   // For the first of them to succeed, or for the next one.
-  std::uint64_t late_client_ = 0;    // Counts them.
+  std::uint64_t late_failures_ = 0;    // Of appends after the healing.
+  bool late_client_waits_ = false;     // For the first of them to succeed, or for the next one.
+  std::uint64_t late_client_ = 0;      // Counts them.
   std::uint64_t refusals_in_core_ = 0;
-  std::uint64_t chunks_ = 0;         // Of snapshots, that were delivered.
-  std::uint64_t lost_at_rest_ = 0;   // Messages that leave_behind() lost, and no fault.
+  std::uint64_t chunks_ = 0;        // Of snapshots, that were delivered.
+  std::uint64_t lost_at_rest_ = 0;  // Messages that leave_behind() lost, and no fault.
 };
 
 // `reached` depends on what happened alone, not on the time.

@@ -25,7 +25,9 @@ class WatchedState final : public StateMachine {
 
   ApplyResult apply(RoundNum round, const Entry& entry) override;
   void skip(RoundNum round, const Entry& entry, SkipReason reason) override;
-  [[nodiscard]] std::shared_ptr<const Cluster> cluster() const override { return state_->cluster(); }
+  [[nodiscard]] std::shared_ptr<const Cluster> cluster() const override {
+    return state_->cluster();
+  }
   [[nodiscard]] bool may_change_members() const override {
     return !has_fixed_members_ && state_->may_change_members();
   }

@@ -43,7 +43,7 @@ class Delegation::Implementation {
     Entry entry;
     RoundRange rounds;
     Timestamp deadline;
-    Timestamp due;          // When it is sent again.
+    Timestamp due;  // When it is sent again.
     Timestamp sent_at = {};
     std::uint32_t unanswered = 0;  // Copies in a row.
   };

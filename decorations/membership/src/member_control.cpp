@@ -92,8 +92,9 @@ absl::Status MemberControl::check(const Roster& before, const Roster& after, boo
   }
   // Members tell only each other whom they reach.
   if (const ReplicaView self = context_->replica(); self.cluster->find(self.id) == nullptr) {
-    return to_status(
-        {.kind = AppendErrorKind::kWrongNode, .fate = Fate::kDidNotHappen, .detail = "ask a member"});
+    return to_status({.kind = AppendErrorKind::kWrongNode,
+                      .fate = Fate::kDidNotHappen,
+                      .detail = "ask a member"});
   }
   const std::string risk = readiness_->why_not_ready(after.cluster);
   if (risk.empty()) return absl::OkStatus();

@@ -63,8 +63,8 @@ void Snapshots::on_changed(RoundNum round, std::uint64_t entries, Timestamp now)
   changed_ = round;
 }
 
-// The entries that the node applied while it saved are not in the snapshot. They count with the mean
-// size.
+// The entries that the node applied while it saved are not in the snapshot. They count with the
+// mean size.
 void Snapshots::on_saved(RoundNum round, Timestamp now) {
   saved_ = round;
   const std::uint64_t left = changed_ > round ? std::min(unsaved_, changed_.above(round)) : 0;

@@ -229,8 +229,8 @@ void Verification::on_marker(const Applied& applied) {
 
 void Verification::report(const Comparison& comparison, std::span<const NodeId> to,
                           bool wants_answer) {
-  const Payload note = payload_of(verification::Report{
-      comparison.round(), options_.digest_version, comparison.own(), wants_answer, copy_});
+  const Payload note = payload_of(verification::Report{comparison.round(), options_.digest_version,
+                                                       comparison.own(), wants_answer, copy_});
   context_->send(to, note.bytes());
 }
 

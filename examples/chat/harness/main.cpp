@@ -100,7 +100,8 @@ bool can_run(const std::string& binary) {
 int run_harness(const HarnessArguments& arguments) {
   const std::string& binary = arguments.run.servers.binary;
   if (!can_run(binary)) {
-    return stop_with(examples::kWrongUsage, "cannot run " + binary + ": --server must name an executable file");
+    return stop_with(examples::kWrongUsage,
+                     "cannot run " + binary + ": --server must name an executable file");
   }
   const absl::StatusOr<Scenario> scenario = read_scenario(arguments.scenario);
   if (!scenario.ok())

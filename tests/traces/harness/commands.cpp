@@ -23,7 +23,8 @@ RoundRange range_of(const std::string& text) {
   return {round_of(text.substr(0, dots)), round_of(text.substr(dots + 2))};
 }
 
-// "7", for an entry without an origin, or "r2/5.7", for the seventh of the row that r2 opened for 5.
+// "7", for an entry without an origin, or "r2/5.7", for the seventh of the row that r2 opened
+// for 5.
 EntryId id_of(const std::string& text) {
   const std::size_t dot = text.find('.');
   if (dot == std::string::npos) return {{}, std::stoull(text)};

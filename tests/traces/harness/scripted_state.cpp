@@ -35,7 +35,9 @@ void ScriptedState::change_members(std::string_view text) {
   if (text == "founders") return cluster_.reset();
   Cluster cluster;
   if (const std::size_t at = text.find('!'); at != std::string_view::npos) {
-    const auto digit = [&](std::size_t place) { return static_cast<std::uint64_t>(text[place] - '0'); };
+    const auto digit = [&](std::size_t place) {
+      return static_cast<std::uint64_t>(text[place] - '0');
+    };
     cluster.policy = {digit(at + 1), digit(at + 3)};
     text = text.substr(0, at);
   }

@@ -177,9 +177,8 @@ void Stage::send(Actor& actor, Outgoing outgoing) {
   if (chatty_ || !is_chatter(outgoing.message)) say(actor, line);
   checker_.on_vote(actor.id(), actor.incarnation(), outgoing.message);
   for (const NodeId to : outgoing.to) {
-    in_flight_.push_back(
-        {actor.id(), to, actor.incarnation(), outgoing.message, ++sent_, actor.cluster(),
-                          now_.after(casting_.latency)});
+    in_flight_.push_back({actor.id(), to, actor.incarnation(), outgoing.message, ++sent_,
+                          actor.cluster(), now_.after(casting_.latency)});
     tell(Happening::kSent, in_flight_.back());
   }
 }
@@ -296,10 +295,9 @@ void Stage::write(Actor& actor) {
 }
 
 bool Stage::deliver_next() {
-  const auto next = std::find_if(in_flight_.begin(), in_flight_.end(),
-                                 [this](const InFlight& each) {
-                                   return each.due <= now_ && !is_held(each);
-                                 });
+  const auto next =
+      std::find_if(in_flight_.begin(), in_flight_.end(),
+                   [this](const InFlight& each) { return each.due <= now_ && !is_held(each); });
   if (next == in_flight_.end()) return false;
   deliver_one(next);
   return true;

@@ -111,8 +111,7 @@ TEST(Describe, Events) {
       "skipped r4 c4.2 x (repeat)");
   EXPECT_EQ(describe(Event(Gaps{{{Timestamp(), RoundNum(2), RoundNum(3)}}})), "gaps r2..3");
   const AppendError error{.kind = AppendErrorKind::kNoQuorum, .fate = Fate::kUnknown};
-  EXPECT_EQ(describe(Event(AppendFailed{{{}, 5}, error})),
-            "append #5 failed: no-quorum, unknown");
+  EXPECT_EQ(describe(Event(AppendFailed{{{}, 5}, error})), "append #5 failed: no-quorum, unknown");
   EXPECT_EQ(describe(Event(MandateLost{kCoord, {}})), "mandate c4.2 lost");
 }
 

@@ -61,18 +61,17 @@ TEST_P(Refusing, ChangesNothing) {
 
 INSTANTIATE_TEST_SUITE_P(
     All, Refusing,
-    ::testing::Values(
-        Refused{OperationKind::kDiv, 0.0, Refusal::kDivisionByZero},
-        Refused{OperationKind::kDiv, -0.0, Refusal::kDivisionByZero},
-        Refused{OperationKind::kAdd, kInfinity, Refusal::kOperandNotFinite},
-        Refused{OperationKind::kDiv, -kInfinity, Refusal::kOperandNotFinite},
-        Refused{OperationKind::kMul, std::nan(""), Refusal::kOperandNotFinite},
-        Refused{OperationKind::kMul, 2.0, Refusal::kResultNotFinite},
-        Refused{OperationKind::kDiv, 0.25, Refusal::kResultNotFinite},
-        Refused{OperationKind::kAdd, std::numeric_limits<double>::max(),
-                Refusal::kResultNotFinite},
-        Refused{OperationKind::kSub, -std::numeric_limits<double>::max(),
-                Refusal::kResultNotFinite}));
+    ::testing::Values(Refused{OperationKind::kDiv, 0.0, Refusal::kDivisionByZero},
+                      Refused{OperationKind::kDiv, -0.0, Refusal::kDivisionByZero},
+                      Refused{OperationKind::kAdd, kInfinity, Refusal::kOperandNotFinite},
+                      Refused{OperationKind::kDiv, -kInfinity, Refusal::kOperandNotFinite},
+                      Refused{OperationKind::kMul, std::nan(""), Refusal::kOperandNotFinite},
+                      Refused{OperationKind::kMul, 2.0, Refusal::kResultNotFinite},
+                      Refused{OperationKind::kDiv, 0.25, Refusal::kResultNotFinite},
+                      Refused{OperationKind::kAdd, std::numeric_limits<double>::max(),
+                              Refusal::kResultNotFinite},
+                      Refused{OperationKind::kSub, -std::numeric_limits<double>::max(),
+                              Refusal::kResultNotFinite}));
 
 // A client could otherwise put it into the log, and no node could apply it.
 TEST(Calculator, AnOperationOfANewerProgramDoesNotDecode) {

@@ -22,7 +22,7 @@ Calculation calculation(std::string_view line) {
 
 TEST(ParseRequest, ReadsEachOperationByNameAndBySign) {
   const std::vector<std::pair<std::string, OperationKind>> words = {
-      {"add", OperationKind::kAdd}, {"+", OperationKind::kAdd}, {"sub", OperationKind::kSub},
+      {"add", OperationKind::kAdd}, {"+", OperationKind::kAdd},   {"sub", OperationKind::kSub},
       {"-", OperationKind::kSub},   {"mul", OperationKind::kMul}, {"*", OperationKind::kMul},
       {"div", OperationKind::kDiv}, {"/", OperationKind::kDiv}};
   for (const auto& [word, kind] : words) {

@@ -83,7 +83,8 @@ class ClientLifeTest : public ::testing::Test {
 // The second call closed the port that was serving.
 TEST_F(ClientLifeTest, APortListensAtOneAddress) {
   const absl::Status second = port.listen("127.0.0.1:0");
-  EXPECT_NE(second.message().find("already serves at " + port.address()), std::string::npos) << second;
+  EXPECT_NE(second.message().find("already serves at " + port.address()), std::string::npos)
+      << second;
   Client<Sum> client(io, options);
   append(client);
 }
@@ -96,12 +97,12 @@ TEST_F(ClientLifeTest, TheTraceTellsEachRequestAndAnswerAndEachNodeLeft) {
   options.trace = [&lines](const std::string& line) { lines.push_back(line); };
   Client<Sum> client(io, options);
   append(client);
-  EXPECT_THAT(lines, ::testing::ElementsAre(
-                         StartsWith("leaving 127.0.0.1:1: "),
-                         "request 2 to " + node + ": open a session",
-                         StartsWith("answer 2 from " + node + ": done, "),
-                         StartsWith("request 1 to " + node + ": append entry 1 of the session, "),
-                         "answer 1 from " + node + ": done, 8 bytes"));
+  EXPECT_THAT(lines,
+              ::testing::ElementsAre(
+                  StartsWith("leaving 127.0.0.1:1: "), "request 2 to " + node + ": open a session",
+                  StartsWith("answer 2 from " + node + ": done, "),
+                  StartsWith("request 1 to " + node + ": append entry 1 of the session, "),
+                  "answer 1 from " + node + ": done, 8 bytes"));
 }
 
 TEST_F(ClientLifeTest, WhoClosesAClientHearsOfItsEndAlsoOnceItIsDestroyed) {
@@ -116,8 +117,8 @@ TEST_F(ClientLifeTest, WhoClosesAClientHearsOfItsEndAlsoOnceItIsDestroyed) {
   EXPECT_EQ(asked.ended.size(), 1u);
 }
 
-// Parent and child shared the session: an entry of the one was taken for a repeat of the other's, and
-// its append was acknowledged without an effect.
+// Parent and child shared the session: an entry of the one was taken for a repeat of the other's,
+// and its append was acknowledged without an effect.
 TEST_F(ClientLifeTest, AClientIsOfNoUseAfterAFork) {
   Client<Sum> client(io, options);
   append(client);
@@ -126,9 +127,8 @@ TEST_F(ClientLifeTest, AClientIsOfNoUseAfterAFork) {
   if (child == 0) {
     io.notify_fork(asio::execution_context::fork_child);
     std::optional<absl::Status> told;
-    client.async_append(Payment{1, "tea"}, [&](const absl::StatusOr<std::int64_t>& sum) {
-      told = sum.status();
-    });
+    client.async_append(Payment{1, "tea"},
+                        [&](const absl::StatusOr<std::int64_t>& sum) { told = sum.status(); });
     while (!told.has_value() && io.run_one_for(std::chrono::seconds(5)) > 0) {
     }
     const bool is_refused = told.has_value() && told->message().find("a fork") != std::string::npos;

@@ -12,18 +12,15 @@ using std::chrono::seconds;
 
 constexpr SessionId kSession{ClusterId(5), {RoundNum(12), 0}};
 
-Payload payload(std::string_view text) {
-  return Payload::copy_of(std::as_bytes(std::span(text)));
-}
+Payload payload(std::string_view text) { return Payload::copy_of(std::as_bytes(std::span(text))); }
 
 class ClientRequestsTest : public ::testing::Test {
  protected:
   using Result = absl::StatusOr<Payload>;
 
   void append(const ClientRequestOptions& how = {}) {
-    requests.append(now, payload("entry"), how, [this](Result result) {
-      results.push_back(std::move(result));
-    });
+    requests.append(now, payload("entry"), how,
+                    [this](Result result) { results.push_back(std::move(result)); });
   }
   // What the node gets now.
   std::vector<Request> sent() {
@@ -236,7 +233,8 @@ TEST_F(ClientRequestsTest, AnUnknownFateStaysUnknownIfTheEntryIsTooLarge) {
   EXPECT_EQ(error_of(0).fate, Fate::kUnknown);
 }
 
-// A copy of the client used the number. Every other node would answer with the outcome of its entry.
+// A copy of the client used the number. Every other node would answer with the outcome of its
+// entry.
 TEST_F(ClientRequestsTest, ANumberThatAnotherEntryHasEndsTheAppend) {
   append();
   open_session();

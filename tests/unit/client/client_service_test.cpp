@@ -3,8 +3,8 @@
 
 #include <optional>
 
-#include <asio/io_context.hpp>
 #include <gtest/gtest.h>
+#include <asio/io_context.hpp>
 
 #include "unit/state/ledger.hpp"
 

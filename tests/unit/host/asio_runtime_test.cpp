@@ -1,7 +1,7 @@
 #include <synod/asio_runtime.hpp>
 
-#include <asio/io_context.hpp>
 #include <gtest/gtest.h>
+#include <asio/io_context.hpp>
 
 #include <ctime>
 #include <memory>

@@ -6,8 +6,8 @@
 #include <synod/testing/communicator_contract.hpp>
 #include <synod/tracer.hpp>
 
-#include <asio/io_context.hpp>
 #include <gtest/gtest.h>
+#include <asio/io_context.hpp>
 
 #include <chrono>
 #include <map>
@@ -69,7 +69,8 @@ class MulticastWorld final : public CommunicatorWorld {
   explicit MulticastWorld(std::uint32_t datagram_bytes) : datagram_bytes_(datagram_bytes) {}
   std::unique_ptr<Communicator> make(NodeId id) override {
     auto made = std::make_unique<MulticastCommunicator>(
-        Strand(io_.get_executor()), address(id), MulticastOptions{.datagram_bytes = datagram_bytes_});
+        Strand(io_.get_executor()), address(id),
+        MulticastOptions{.datagram_bytes = datagram_bytes_});
     const absl::Status listening = made->listen();
     EXPECT_TRUE(listening.ok()) << listening.message();
     return made;

@@ -1,7 +1,7 @@
 #include <synod/in_process_communicator.hpp>
 
-#include <asio/io_context.hpp>
 #include <gtest/gtest.h>
+#include <asio/io_context.hpp>
 
 #include <thread>
 #include <vector>

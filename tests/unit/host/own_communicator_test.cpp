@@ -1,4 +1,5 @@
-// A communicator of one's own, as docs/how-to/communicator.md quotes it, and the contract test on it.
+// A communicator of one's own, as docs/how-to/communicator.md quotes it, and the contract test on
+// it.
 #include <synod/asio_runtime.hpp>
 #include <synod/communicator.hpp>
 #include <synod/testing/communicator_contract.hpp>
@@ -35,8 +36,9 @@ class UdpCommunicator final : public synod::Communicator {
     peers_.clear();
     for (const synod::Member& member : members) {
       const std::string port = member.address.substr(member.address.rfind(':') + 1);
-      peers_.emplace(member.id, asio::ip::udp::endpoint(asio::ip::address_v4::loopback(),
-                                                        static_cast<std::uint16_t>(std::stoul(port))));
+      peers_.emplace(member.id,
+                     asio::ip::udp::endpoint(asio::ip::address_v4::loopback(),
+                                             static_cast<std::uint16_t>(std::stoul(port))));
     }
   }
 

@@ -28,7 +28,8 @@ TEST_F(TcpCommunicatorTest, a_taken_port_is_a_clear_error_before_the_start) {
 }
 
 TEST_F(TcpCommunicatorTest, an_address_that_is_none_is_an_error) {
-  for (const char* address : {"", "localhost", "localhost:", "localhost:70000", "host:1x", "::1:80"}) {
+  for (const char* address :
+       {"", "localhost", "localhost:", "localhost:70000", "host:1x", "::1:80"}) {
     TcpCommunicator communicator(Strand(io_.get_executor()), address);
     EXPECT_EQ(communicator.listen().code(), absl::StatusCode::kInvalidArgument) << address;
   }
@@ -97,7 +98,8 @@ TEST_F(TcpCommunicatorTest, of_two_that_dial_each_other_one_connection_stays) {
   ASSERT_TRUE(run_until(io_, settled));
   EXPECT_EQ(one.stats().dialled, 1u);
   EXPECT_EQ(two.stats().dialled, 1u);
-  EXPECT_EQ(one.stats().handshakes_completed, 2u) << "both came up, and the two agreed on which stays";
+  EXPECT_EQ(one.stats().handshakes_completed, 2u)
+      << "both came up, and the two agreed on which stays";
   one.send({kTwo}, {ReadQuery{1}});
   two.send({kOne}, {ReadQuery{2}});
   EXPECT_TRUE(run_until(io_, [&] { return one.received().size() + two.received().size() == 2; }));
@@ -133,9 +135,8 @@ TEST_F(TcpCommunicatorTest, a_turn_to_a_peer_is_one_write_and_arrives_in_one_cal
   std::vector<Message> turn;
   for (std::uint64_t nonce = 0; nonce < 100; ++nonce) turn.push_back(ReadQuery{nonce});
   one.send({kTwo, kThree}, turn);
-  ASSERT_TRUE(run_until(io_, [&] {
-    return two.received().size() == 100 && three.received().size() == 100;
-  }));
+  ASSERT_TRUE(run_until(
+      io_, [&] { return two.received().size() == 100 && three.received().size() == 100; }));
   EXPECT_EQ(one.stats().writes, 2u);
   EXPECT_EQ(one.stats().frames_sent, 200u);
   EXPECT_EQ(two.stats().reads, 1u);
@@ -147,7 +148,8 @@ TEST_F(TcpCommunicatorTest, frames_of_every_size_come_through_whole) {
   TcpEnd two(io_, 2);
   one.reach({&two});
   std::vector<Message> sent;
-  for (const std::size_t size : {0u, 1u, 1000u, 65'400u, 65'536u, 70'000u, 200'000u, 3'000'000u, 5u}) {
+  for (const std::size_t size :
+       {0u, 1u, 1000u, 65'400u, 65'536u, 70'000u, 200'000u, 3'000'000u, 5u}) {
     sent.push_back(Note{"n", Payload::copy_of(std::string(size, 'x'))});
   }
   one.send({kTwo}, sent);

@@ -1,4 +1,5 @@
-// What others may do to a node's port. Each time: that connection ends, it is counted, the node goes on.
+// What others may do to a node's port. Each time: that connection ends, it is counted, the node
+// goes on.
 #include "unit/host/tcp_test_support.hpp"
 
 #include <synod/prng.hpp>

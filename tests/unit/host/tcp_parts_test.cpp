@@ -36,7 +36,8 @@ TEST(TcpAddress, is_taken_apart) {
   EXPECT_EQ(parse_address("127.0.0.1:0"), (HostAndPort{"127.0.0.1", "0"}));
   EXPECT_EQ(parse_address("[::1]:80"), (HostAndPort{"::1", "80"}));
   EXPECT_EQ(parse_address(":80"), (HostAndPort{"", "80"}));
-  for (const char* none : {"", "node", "node:", "node:x", "node:65536", "node:-1", "::1", "[::1]"}) {
+  for (const char* none :
+       {"", "node", "node:", "node:x", "node:65536", "node:-1", "::1", "[::1]"}) {
     EXPECT_EQ(parse_address(none), std::nullopt) << none;
   }
 }
@@ -113,11 +114,12 @@ std::vector<Received> fed(TcpFrames& frames, std::span<const std::byte> bytes, s
 }
 
 TEST(TcpFrames, pieces_of_any_size_give_the_same_messages) {
-  const Envelope envelope = {.cluster = ClusterId(1), .from = NodeId(2), .incarnation = Incarnation(3)};
+  const Envelope envelope = {
+      .cluster = ClusterId(1), .from = NodeId(2), .incarnation = Incarnation(3)};
   Bytes bytes;
   for (std::size_t i = 0; i < 300; ++i) {
-    encode_frame(envelope, Note{std::to_string(i), Payload::copy_of(std::string(i * i % 5000, 'x'))},
-                 bytes);
+    encode_frame(envelope,
+                 Note{std::to_string(i), Payload::copy_of(std::string(i * i % 5000, 'x'))}, bytes);
   }
   for (const std::size_t piece : {1u, 7u, 44u, 45u, 1000u, 1u << 20}) {
     TcpFrames frames(Limits(), 1024);
@@ -134,7 +136,8 @@ TEST(TcpFrames, pieces_of_any_size_give_the_same_messages) {
 
 TEST(TcpFrames, memory_grows_only_with_what_came) {
   Bytes bytes;
-  const Envelope envelope = {.cluster = ClusterId(1), .from = NodeId(2), .incarnation = Incarnation(3)};
+  const Envelope envelope = {
+      .cluster = ClusterId(1), .from = NodeId(2), .incarnation = Incarnation(3)};
   encode_frame(envelope, Note{"large", Payload::copy_of(std::string(4'000'000, 'x'))}, bytes);
   TcpFrames frames(Limits(), 1024);
   std::size_t came = 0;

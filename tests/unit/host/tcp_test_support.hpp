@@ -8,12 +8,12 @@
 #include "host/tcp_frames.hpp"
 #include "host/tcp_hello.hpp"
 
+#include <gtest/gtest.h>
 #include <asio/connect.hpp>
 #include <asio/io_context.hpp>
 #include <asio/ip/tcp.hpp>
 #include <asio/read.hpp>
 #include <asio/write.hpp>
-#include <gtest/gtest.h>
 
 #include <chrono>
 #include <memory>
@@ -115,8 +115,11 @@ class Stranger {
   [[nodiscard]] asio::ip::tcp::socket& socket() { return socket_; }
 
   static tcp_detail::Hello hello(std::uint64_t id) {
-    return {.version = kFormatVersion, .cluster = kCluster, .id = NodeId(id),
-            .incarnation = Incarnation(id * 100), .session = 1};
+    return {.version = kFormatVersion,
+            .cluster = kCluster,
+            .id = NodeId(id),
+            .incarnation = Incarnation(id * 100),
+            .session = 1};
   }
   static Bytes frame(std::uint64_t from, const Message& message, ClusterId cluster = kCluster) {
     Bytes bytes;

@@ -175,7 +175,8 @@ void expect_refused(JournalOnDisk& node, const std::string& naming) {
   EXPECT_TRUE(node.disk.image() == before);
 }
 
-// It installed a snapshot while it waited. Its checkpoint has a promise, as each has, but of nothing.
+// It installed a snapshot while it waited. Its checkpoint has a promise, as each has, but of
+// nothing.
 TEST(JournalAdoption, OfACopyThatAMemoryReplacedWhichOnlyLearned) {
   JournalOnDisk node;
   copy(node);
@@ -198,8 +199,9 @@ TEST(JournalAdoption, IsRefusedWhereThereAreTwoCopies) {
   ASSERT_TRUE(node.open_and_load().ok());  // Sets it aside.
   node.close();
   put(node.disk, later);
-  expect_refused(node, "copied-1-* (incarnation 1122334455667788, rounds up to 2); "
-                       "the files without a prefix (incarnation 1122334455667788, rounds up to 3)");
+  expect_refused(node,
+                 "copied-1-* (incarnation 1122334455667788, rounds up to 2); "
+                 "the files without a prefix (incarnation 1122334455667788, rounds up to 3)");
   ASSERT_TRUE(node.open_and_load().ok());  // Sets that one aside, too.
   node.close();
   expect_refused(node, "copied-2-* (incarnation 1122334455667788, rounds up to 3)");

@@ -158,9 +158,9 @@ TEST(JournalCopies, ASnapshotNeedsNoIdentity) {
   EXPECT_EQ(loaded->memory, MemoryKind::kIntact) << loaded->detail;
 }
 
-// A tool that restores a backup leaves files alone that have not changed since. After a crash a start
-// writes to a new segment, so the earlier ones have not, but for the space that they gave back: only the
-// mark is replaced.
+// A tool that restores a backup leaves files alone that have not changed since. After a crash a
+// start writes to a new segment, so the earlier ones have not, but for the space that they gave
+// back: only the mark is replaced.
 TEST(JournalCopies, ABackupThatLeavesTheOldSegmentsAloneIsOne) {
   JournalOnDisk node;
   ASSERT_TRUE(node.open_and_load().ok());

@@ -85,12 +85,12 @@ std::unique_ptr<StorageUnderTest> make() {
 
 }  // namespace
 
-INSTANTIATE_TEST_SUITE_P(
-    All, StorageContract,
-    ::testing::Values(StorageFactory{"memory", false, make<MemoryUnderTest>},
-                      StorageFactory{"journal_on_simulated_disk", true,
-                                     make<JournalOnSimulatedDisk>},
-                      StorageFactory{"journal_on_posix", true, make<JournalOnPosix>}),
-    storage_name);
+INSTANTIATE_TEST_SUITE_P(All, StorageContract,
+                         ::testing::Values(StorageFactory{"memory", false, make<MemoryUnderTest>},
+                                           StorageFactory{"journal_on_simulated_disk", true,
+                                                          make<JournalOnSimulatedDisk>},
+                                           StorageFactory{"journal_on_posix", true,
+                                                          make<JournalOnPosix>}),
+                         storage_name);
 
 }  // namespace synod::testing

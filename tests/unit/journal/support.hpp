@@ -122,7 +122,8 @@ class JournalOnDisk {
     absl::Status result = absl::UnknownError("no answer");
     const WriteStart start =
         journal->write(batch, [&](absl::Status status) { result = std::move(status); });
-    if (start == WriteStart::kWritten) return absl::InternalError("a journal is never done at once");
+    if (start == WriteStart::kWritten)
+      return absl::InternalError("a journal is never done at once");
     loop.run();
     return result;
   }

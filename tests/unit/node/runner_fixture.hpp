@@ -37,8 +37,7 @@ class RunnerFixture : public ::testing::Test {
   }
 
   void start() {
-    runner.emplace(options, runtime, storage, communicator, state, nullptr,
-                   std::move(decorations));
+    runner.emplace(options, runtime, storage, communicator, state, nullptr, std::move(decorations));
     runner->on_stopped([this](absl::Status status) { stopped = status; });
     runner->start([this](absl::Status status) { started = status; });
     world.run_for(Duration(0));

@@ -383,7 +383,8 @@ TEST_F(RunnerTest, TakesASnapshotOnceEnoughWasAppended) {
   EXPECT_EQ(script().count<TakeSnapshot>(), 1u);
 }
 
-// A checkpoint writes the entries above its snapshot again. With many of them, each asked for the next one.
+// A checkpoint writes the entries above its snapshot again. With many of them, each asked for the
+// next one.
 TEST_F(RunnerTest, ACheckpointIsNoReasonForTheNextSnapshot) {
   options.replica.snapshot_every_bytes = 1000;
   start();
@@ -595,7 +596,8 @@ TEST_F(RunnerTest, AReadSkipsTheReplicaOnlyIfTheLeaseHoldsAfterItBegan) {
   int served = 0;
   runner->on_event([&](const Event&) {
     world.run_for(std::chrono::seconds(1));
-    runner->read({Timestamp::max(), [&served](const absl::Status& status) { served += status.ok(); }});
+    runner->read(
+        {Timestamp::max(), [&served](const absl::Status& status) { served += status.ok(); }});
   });
   say(Warning{});
   EXPECT_EQ(served, 1);

@@ -1,7 +1,7 @@
 // File: tests/unit/node/scripted_replica.hpp
 //
-// Stands in for the real Replica, by being linked in its place: it notes what it is stepped with and
-// says what the test tells it to.
+// Stands in for the real Replica, by being linked in its place: it notes what it is stepped with
+// and says what the test tells it to.
 #pragma once
 
 #include <functional>

@@ -9,7 +9,9 @@ Outgoing note(const std::string& name) { return {{NodeId(2)}, Note{name, {}}}; }
 
 std::string name_of(const Outgoing& outgoing) { return std::get<Note>(outgoing.message).name; }
 
-Record promise(std::uint64_t counter) { return PromiseRecord{{counter, NodeId(1), Incarnation(1)}}; }
+Record promise(std::uint64_t counter) {
+  return PromiseRecord{{counter, NodeId(1), Incarnation(1)}};
+}
 
 class WriteQueueTest : public ::testing::Test {
  protected:

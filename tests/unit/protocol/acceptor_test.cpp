@@ -215,8 +215,8 @@ TEST_F(AcceptorTest, ACheckpointHoldsThePromiseAndWhatIsLeft) {
   acceptor_.drop_applied(r(1));
   (void)records();
   acceptor_.write_anew();
-  EXPECT_EQ(records(), (std::vector<Record>{PromiseRecord{c(7)},
-                                            AcceptedRecord{placed(2, c(5), entry(2))}}));
+  EXPECT_EQ(records(),
+            (std::vector<Record>{PromiseRecord{c(7)}, AcceptedRecord{placed(2, c(5), entry(2))}}));
 }
 
 }  // namespace

@@ -69,7 +69,8 @@ TEST_F(ClusterSearchTest, WhoIsNotInTheListDoesNotCount) {
   EXPECT_EQ(search_.found(), nullptr);
 }
 
-// The cluster is {1, 4, 5} by now, and the node was started with the founders and the present members.
+// The cluster is {1, 4, 5} by now, and the node was started with the founders and the present
+// members.
 TEST_F(ClusterSearchTest, PeersAreInTheListToo) {
   parts_.shared.options.peers = {n(4), n(5)};
   ClusterSearch search(parts_.shared);

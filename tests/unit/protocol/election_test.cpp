@@ -167,7 +167,8 @@ TEST_F(ElectionTest, TheMandateBeginsWhereAllPromisesSpeak) {
   EXPECT_EQ(election_.take_mandate().first(), r(6));
 }
 
-// A node that is far behind hears of rounds that it has no room for: they are settled, to be fetched.
+// A node that is far behind hears of rounds that it has no room for: they are settled, to be
+// fetched.
 TEST_F(ElectionTest, APromiseFromFarAheadCostsNoMemory) {
   Promise far;
   far.coord = coord_;

@@ -35,9 +35,8 @@ TEST(Electorate, OnlyTheMemoryInForceCounts) {
 
 TEST(Electorate, AMemberThatWasNeverAdmittedIsDead) {
   const auto cluster = std::make_shared<const Cluster>(cluster_of({1, 2, 3}));
-  const Electorate electorate(cluster, [](NodeId id) {
-    return id == n(3) ? Incarnation(0) : memory_of(id.value());
-  });
+  const Electorate electorate(
+      cluster, [](NodeId id) { return id == n(3) ? Incarnation(0) : memory_of(id.value()); });
   EXPECT_EQ(electorate.bit_of(n(3), Incarnation(0)), 0u);
   EXPECT_TRUE(electorate.can_reach_phase1(0));
   EXPECT_FALSE(electorate.can_reach_phase1(1));

@@ -222,8 +222,8 @@ TEST_F(FetcherTest, AnEmptyAnswerIsNotFollowedByAQuestionAtOnce) {
   EXPECT_LE(questions, 2);
 }
 
-// Found by seed 501663 of three nodes: it had just heard that there was nothing, missed the next entry,
-// and waited for so long that it took the lead to serve a read.
+// Found by seed 501663 of three nodes: it had just heard that there was nothing, missed the next
+// entry, and waited for so long that it took the lead to serve a read.
 TEST_F(FetcherTest, NewsAfterAnEmptyAnswerIsFollowedAtOnce) {
   fetcher_.settled_elsewhere(n(3), r(9));
   const auto fetch = settle(4);
@@ -395,7 +395,8 @@ TEST_F(FetcherTest, ASnapshotThatLeadsNowhereIsNotAskedForAgainAtOnce) {
   EXPECT_TRUE(settle(50).has_value());
 }
 
-// Found by seeds 5020829 and 6021391: a node fetched one snapshot after the other over a lossy link.
+// Found by seeds 5020829 and 6021391: a node fetched one snapshot after the other over a lossy
+// link.
 TEST_F(FetcherTest, APeerThatMayRetainTheEntriesIsAskedBeforeASnapshot) {
   hear_of_a_peer_with_a_long_log();
   const auto fetch = ask_for_what_is_dropped();

@@ -119,8 +119,8 @@ TEST_F(FoundingTest, WhoIsNotReachedHasNoPartInIt) {
   EXPECT_NE(founding_.detail().find("from node 2"), std::string::npos);
 }
 
-// H26: the cluster is {1, 4, 5} by now. Node 1 lost its disk and was started with the first list, and
-// so were the nodes 2 and 3, which had left. They must not found a second cluster.
+// H26: the cluster is {1, 4, 5} by now. Node 1 lost its disk and was started with the first list,
+// and so were the nodes 2 and 3, which had left. They must not found a second cluster.
 TEST_F(FoundingTest, ACallFromAMemberOfAClusterForbidsToFoundAnother) {
   GenesisMap before = map_;
   before.members[0].incarnation = Incarnation(7);
@@ -142,7 +142,8 @@ TEST_F(FoundingTest, ACallFromAMemberOfAClusterForbidsToFoundAnother) {
   founding_.on(founder(2), GenesisPrepare{c(1, 2), terms_});
   EXPECT_TRUE(all_of<GenesisPrepare>(write()).empty());
   EXPECT_TRUE(parts_.take().records.empty());
-  EXPECT_EQ(founding_.complete_map(), nullptr) << "a call does not prove that it is this node's cluster";
+  EXPECT_EQ(founding_.complete_map(), nullptr)
+      << "a call does not prove that it is this node's cluster";
   EXPECT_NE(founding_.detail().find("choose another name"), std::string::npos);
 }
 

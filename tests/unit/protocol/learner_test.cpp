@@ -85,7 +85,8 @@ TEST_F(LearnerTest, AnIdTakesEffectOnce) {
   EXPECT_EQ(parts_.state.applied.size(), 1u);
   EXPECT_EQ(parts_.state.skipped.size(), 3u);
   EXPECT_EQ(learner_.fate_of(own.id), EntryFate::kHappened);
-  EXPECT_EQ(learner_.fate_of({{r(9), 0}, 1}), EntryFate::kOpen) << "its row may be in a round to come";
+  EXPECT_EQ(learner_.fate_of({{r(9), 0}, 1}), EntryFate::kOpen)
+      << "its row may be in a round to come";
 }
 
 TEST_F(LearnerTest, WarnsOnceThatNoSessionCanBeOpened) {

@@ -123,11 +123,12 @@ TEST_F(OriginsTest, NothingOfAnOriginThatEndedTakesEffect) {
   EXPECT_GT(open(7), row);
 }
 
-// Clients that were killed leave their sessions: without this, they keep new ones out for as long as
-// their time-out says.
+// Clients that were killed leave their sessions: without this, they keep new ones out for as long
+// as their time-out says.
 TEST_F(OriginsTest, AnIdleSessionMakesRoomForAnother) {
   const OriginId idle = open(7, 24h);
-  EXPECT_LE(step_max(table_.sessions().shortest_timeout), 1min) << "time must pass while it is full";
+  EXPECT_LE(step_max(table_.sessions().shortest_timeout), 1min)
+      << "time must pass while it is full";
   pass(1min);
   pass(59s);
   obey(OpenOrigin{8, 24h});

@@ -15,7 +15,8 @@ class PromiseSenderTest : public ::testing::Test {
     EXPECT_FALSE(sender_.is_busy());
     std::vector<Promise> pages(2);
     pages[1].page = 1;
-    EXPECT_TRUE(sender_.send({.coord = c(counter, 2 + counter % 2), .is_needed = is_needed}, pages));
+    EXPECT_TRUE(
+        sender_.send({.coord = c(counter, 2 + counter % 2), .is_needed = is_needed}, pages));
     return sender_.is_busy();
   }
 

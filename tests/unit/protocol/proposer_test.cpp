@@ -46,7 +46,8 @@ class ProposerTest : public ::testing::Test {
     }
     return ids;
   }
-  std::vector<PlacedEntry> accept(std::uint64_t from, std::uint64_t first, std::uint32_t count = 1) {
+  std::vector<PlacedEntry> accept(std::uint64_t from, std::uint64_t first,
+                                  std::uint32_t count = 1) {
     return accept(from, memory_of(from), first, count);
   }
   std::vector<PlacedEntry> accept(std::uint64_t from, Incarnation incarnation, std::uint64_t first,
@@ -101,8 +102,8 @@ TEST_F(ProposerTest, ANewLeaderSettlesOneRoundAndThenWaits) {
   EXPECT_EQ(propose().size(), 2u);
 }
 
-// Where clients fill the queue, a member was never readmitted: its entry waited behind them until it was
-// too late.
+// Where clients fill the queue, a member was never readmitted: its entry waited behind them until
+// it was too late.
 TEST_F(ProposerTest, AnEntryOfTheProtocolGoesFirst) {
   lead(1);
   parts_.shared.options.limits.queue_entries_max = 2;

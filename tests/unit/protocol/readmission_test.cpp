@@ -78,8 +78,8 @@ TEST_F(ReadmissionTest, NothingHappensUnlessTheLastMemoryIsExpected) {
   EXPECT_EQ(announce(memory_of(3), memory_of(3)), 0u) << "it counts already";
 }
 
-// Found by seed 225 of five nodes: a member that was stopped while others admitted this memory, and a
-// later one after it was lost as well, put it in the place of the one that was alive.
+// Found by seed 225 of five nodes: a member that was stopped while others admitted this memory, and
+// a later one after it was lost as well, put it in the place of the one that was alive.
 TEST_F(ReadmissionTest, AMemoryThatWasLostAgainIsNotProposedInPlaceOfALaterOne) {
   (void)announce(kNew, memory_of(3), announce(kNew, memory_of(3)));
   constexpr Incarnation kLater(444);
@@ -113,7 +113,8 @@ TEST_F(ReadmissionTest, ANodeThatAnnouncesItselfAgainKeepsItsProof) {
   EXPECT_FALSE(propose().has_value());
 }
 
-// Found by seed 918 of five nodes: nothing from the node reached the leader, which all others heard.
+// Found by seed 918 of five nodes: nothing from the node reached the leader, which all others
+// heard.
 TEST_F(ReadmissionTest, AMemberVouchesToALeaderThatDoesNotLetAMemoryIn) {
   (void)announce(kNew, memory_of(3), announce(kNew, memory_of(3)));
   readmission_.vouch(n(2));

@@ -307,8 +307,8 @@ TEST(Replica, AnEmptyCommitDoesNotKeepANodeFromAsking) {
   EXPECT_TRUE(asks_although_it_hears(Commit{}));
 }
 
-// A leader that waits for this very node: nothing will be committed, and thus told, before it votes.
-// Found by seed 425 of three nodes, where a joiner that had nothing got half of all votes.
+// A leader that waits for this very node: nothing will be committed, and thus told, before it
+// votes. Found by seed 425 of three nodes, where a joiner that had nothing got half of all votes.
 TEST(Replica, AProposalFarAheadDoesNotKeepANodeFromAsking) {
   Propose propose;
   propose.coord = c(9, 1);
@@ -495,9 +495,10 @@ TEST(Replica, RestartsWithASnapshotDoNotRecordItsClusterAgain) {
     nodes.start(2);
     nodes.run(kMoment);
   }
-  EXPECT_EQ(std::ranges::count_if(nodes.at(2).disk, [](const Record& each) {
-              return std::holds_alternative<GenesisRecord>(each);
-            }), 1);
+  EXPECT_EQ(std::ranges::count_if(
+                nodes.at(2).disk,
+                [](const Record& each) { return std::holds_alternative<GenesisRecord>(each); }),
+            1);
 }
 
 }  // namespace

@@ -11,10 +11,11 @@ SnapshotPtr made(std::uint64_t round) {
   SnapshotHead content;
   content.round = r(round);
   content.digest = 77;
-  content.membership = {genesis_of({1, 2, 3}),
-                        {{n(2), r(9), Incarnation(5)}},
-                        r(round + 8),
-                        {{r(round + 1), cluster_of({1, 2, 3})}, {r(round + 4), cluster_of({1, 2})}}};
+  content.membership = {
+      genesis_of({1, 2, 3}),
+      {{n(2), r(9), Incarnation(5)}},
+      r(round + 8),
+      {{r(round + 1), cluster_of({1, 2, 3})}, {r(round + 4), cluster_of({1, 2})}}};
   content.origins = Origins(100);
   content.origins.obey(r(7), OpenOrigin{42});
   Bytes bytes = begin_snapshot(content);

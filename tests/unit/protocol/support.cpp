@@ -173,7 +173,8 @@ void Nodes::write(Node& node) {
   if (!out.records.empty() || lazy_due) {
     ++node.syncs;
     // What comes before a checkpoint is no part of it.
-    if (out.checkpoint && !node.lazy.empty()) hand_over(node, Write{std::exchange(node.lazy, {}), {}});
+    if (out.checkpoint && !node.lazy.empty())
+      hand_over(node, Write{std::exchange(node.lazy, {}), {}});
     write.records = std::exchange(node.lazy, {});
     node.lazy_by = Timestamp::max();
     write.sequence = out.sequence;

@@ -14,8 +14,8 @@
 #include <cereal/types/string.hpp>
 #include <cereal/types/vector.hpp>
 
-#include <synod/fields.hpp>
 #include <synod/detail/state_adapter.hpp>
+#include <synod/fields.hpp>
 
 namespace synod::test {
 

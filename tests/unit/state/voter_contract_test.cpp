@@ -41,9 +41,7 @@ INSTANTIATE_TEST_SUITE_P(Good, VoterContract,
 
 TEST(VoterContractRefuses, AVoterThatLetsNoNodeLead) {
   struct Bad : Voter {
-    CandidateVote vote_on_candidate(const Candidacy&) override {
-      throw std::runtime_error("no");
-    }
+    CandidateVote vote_on_candidate(const Candidacy&) override { throw std::runtime_error("no"); }
   };
   EXPECT_EQ(examination_of<Bad>().check_progress(), "it lets no candidate lead");
 }

@@ -204,9 +204,8 @@ TEST(Hostile, MoreFoundersThanTheLimitAreRefused) {
     GenesisMap map;
     map.members.resize(members);
     const bool fits = members == 64;
-    for (const Message& message :
-         std::vector<Message>{GenesisPrepare{{}, map}, GenesisPromise{{}, {}, map},
-                              GenesisPropose{{}, map}}) {
+    for (const Message& message : std::vector<Message>{
+             GenesisPrepare{{}, map}, GenesisPromise{{}, {}, map}, GenesisPropose{{}, map}}) {
       EXPECT_EQ(testing::message_of(message.index(), testing::body_of(message)).has_value(), fits)
           << kind_of(message) << " " << members;
     }

@@ -1,7 +1,7 @@
 // File: awaited_temporary.hpp
 //
-// Begins asynchronous operations, and finds arguments that do not fit, or that g++ 12 may destroy twice.
-// Not for applications: they use synod/node.hpp.
+// Begins asynchronous operations, and finds arguments that do not fit, or that g++ 12 may destroy
+// twice. Not for applications: they use synod/node.hpp.
 //
 // In an expression with a co_await, g++ before 13 treats the initialiser of a member as a second
 // object, in the braces of an aggregate and in the captures of a lambda. The member is a copy of
@@ -63,28 +63,30 @@ inline constexpr bool may_be_freed_twice =
 // expression the compiler frees the options twice.
 template <class Executor>
 concept AwaitedExecutor = awaited_temporary::kCompilerFreesTwice &&
-                          (std::same_as<Executor, asio::any_io_executor> ||
-                           std::same_as<Executor, asio::strand<asio::any_io_executor>>);
+    (std::same_as<Executor, asio::any_io_executor> ||
+     std::same_as<Executor, asio::strand<asio::any_io_executor>>);
 template <class Executor, class Options>
 consteval void refuse_awaited_executor() {
   static_assert(!AwaitedExecutor<Executor>,
-                "synod: g++ 12 may destroy the options twice if the expression contains a co_await: "
-                "get the executor in a statement of its own");
+                "synod: g++ 12 may destroy the options twice if the expression contains a "
+                "co_await: get the executor in a statement of its own");
 }
 
-// Whether the token is a callback that cannot take the result. Callbacks with `auto` parameters are not
-// checked.
+// Whether the token is a callback that cannot take the result. Callbacks with `auto` parameters are
+// not checked.
 template <class Token, class Result>
-concept TakesSomethingElse = requires { &std::remove_cvref_t<Token>::operator(); } &&
-                             !std::invocable<std::remove_cvref_t<Token>, Result>;
+concept TakesSomethingElse = requires {
+  &std::remove_cvref_t<Token>::operator();
+}
+&&!std::invocable<std::remove_cvref_t<Token>, Result>;
 
 // Does not compile for such an argument.
 template <class Argument, class Token, class Result>
 consteval void refuse_freed_twice() {
   if constexpr (!TakesSomethingElse<Token, Result>) {
     static_assert(!may_be_freed_twice<Argument, Token, Result>,
-                  "synod: g++ 12 may destroy this argument of a co_await expression twice: make it a "
-                  "variable first, also if it is a lambda, and pass that without std::move");
+                  "synod: g++ 12 may destroy this argument of a co_await expression twice: make it "
+                  "a variable first, also if it is a lambda, and pass that without std::move");
   }
 }
 
@@ -93,8 +95,8 @@ template <class Result, class Token, class Initiation, class... Arguments>
 auto initiate(Token& token, Initiation&& initiation, Arguments&&... arguments) {
   if constexpr (TakesSomethingElse<Token, Result>) {
     static_assert(!TakesSomethingElse<Token, Result>,
-                  "synod: this callback has the wrong parameter type: the comment of the function that you "
-                  "called names the right one, usually absl::Status or absl::StatusOr<…>");
+                  "synod: this callback has the wrong parameter type: the comment of the function "
+                  "that you called names the right one, usually absl::Status or absl::StatusOr<…>");
   } else {
     return asio::async_initiate<Token, void(Result)>(std::forward<Initiation>(initiation), token,
                                                      std::forward<Arguments>(arguments)...);

@@ -11,8 +11,8 @@
 #include <absl/functional/any_invocable.h>
 #include <asio/any_io_executor.hpp>
 #include <asio/associated_executor.hpp>
-#include <asio/io_context.hpp>
 #include <asio/execution/outstanding_work.hpp>
+#include <asio/io_context.hpp>
 #include <asio/post.hpp>
 #include <asio/prefer.hpp>
 

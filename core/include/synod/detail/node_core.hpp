@@ -16,16 +16,16 @@
 #include <absl/status/statusor.h>
 #include <asio/any_io_executor.hpp>
 
-#include <synod/request_options.hpp>
 #include <synod/backup.hpp>
 #include <synod/detail/bound_handler.hpp>
 #include <synod/entry.hpp>
 #include <synod/event.hpp>
 #include <synod/node_options.hpp>
-#include <synod/state_machine.hpp>
 #include <synod/node_status.hpp>
 #include <synod/replica_view.hpp>
+#include <synod/request_options.hpp>
 #include <synod/snapshot.hpp>
+#include <synod/state_machine.hpp>
 
 namespace synod {
 
@@ -68,7 +68,9 @@ class NodeCore {
   template <class... Parameters>
   void post(void (NodeCore::*method)(Parameters...), std::type_identity_t<Parameters>... given) {
     // The core owns the inbox, so a plain pointer will do.
-    run([this, method, ... kept = std::move(given)]() mutable { (this->*method)(std::move(kept)...); });
+    run([this, method, ... kept = std::move(given)]() mutable {
+      (this->*method)(std::move(kept)...);
+    });
   }
 
   // --- On the strand. Node describes them. ---
@@ -77,7 +79,8 @@ class NodeCore {
   virtual void end_session(SessionId session, Done<absl::Status> done) = 0;
   virtual void take_snapshot(Done<absl::StatusOr<SavedSnapshot>> done) = 0;
   virtual void copy_snapshot(Done<absl::StatusOr<SnapshotPtr>> done) = 0;
-  virtual void back_up(std::string directory, BackupOptions options, Done<absl::StatusOr<Backup>> done) = 0;
+  virtual void back_up(std::string directory, BackupOptions options,
+                       Done<absl::StatusOr<Backup>> done) = 0;
   virtual void install_snapshot(SnapshotPtr snapshot) = 0;
   virtual void eject(std::string reason) = 0;
   virtual void transfer_leadership(NodeId successor, Done<absl::Status> done) = 0;

@@ -15,8 +15,8 @@
 
 #include <synod/detail/component_set.hpp>
 #include <synod/hash.hpp>
-#include <synod/state_machine.hpp>
 #include <synod/state.hpp>
+#include <synod/state_machine.hpp>
 
 namespace synod {
 
@@ -350,7 +350,7 @@ class StateAdapter final : public StateMachine {
   mutable std::string poisoned_;
   mutable std::string snapshot_failure_;
   mutable std::uint64_t concurrency_ = kDefaultConcurrency;
-  OriginId own_;                  // This node's row in the table of origins.
+  OriginId own_;                                       // This node's row in the table of origins.
   std::deque<std::pair<RoundNum, Outcome>> outcomes_;  // Of its entries, by round.
   std::optional<Outcome> last_;                        // Of the last entry of another origin.
   std::vector<Observer> observers_;

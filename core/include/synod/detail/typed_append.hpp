@@ -14,8 +14,8 @@
 
 #include <synod/detail/bound_handler.hpp>
 #include <synod/detail/node_core.hpp>
-#include <synod/state.hpp>
 #include <synod/detail/state_adapter.hpp>
+#include <synod/state.hpp>
 #include <synod/status.hpp>
 
 namespace synod {
@@ -169,7 +169,8 @@ void begin_read(const NodeCorePtr& core, StateAdapter<S>& adapter, ReadOptions o
                 Function function, Handler handler) {
   using Result = absl::StatusOr<ReadValue<Function, S>>;
   auto done = bind_handler<Result>(std::move(handler), core->executor());
-  core->post(&NodeCore::read, options,
+  core->post(
+      &NodeCore::read, options,
       [&adapter, function = std::move(function), done = std::move(done)](
           absl::Status ready) mutable { done(read_state(adapter, std::move(ready), function)); });
 }

@@ -10,8 +10,8 @@
 #include <string_view>
 #include <vector>
 
-#include <synod/simulation/detail/check_functions.hpp>
 #include <synod/simulation/cluster.hpp>
+#include <synod/simulation/detail/check_functions.hpp>
 #include <synod/state.hpp>
 
 namespace synod::simulation {

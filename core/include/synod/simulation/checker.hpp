@@ -218,7 +218,7 @@ class Checker {
   };
   std::map<std::pair<NodeId, Incarnation>, CoordNum> genesis_promised_;
   std::map<CoordNum, GenesisAccepted> genesis_accepted_;
-  std::vector<Change> changes_;  // By the rounds from which they bind.
+  std::vector<Change> changes_;                        // By the rounds from which they bind.
   std::set<std::pair<NodeId, Incarnation>> admitted_;  // By an entry of the log.
   std::vector<Round> rounds_;
   std::map<NodeId, Node> nodes_;

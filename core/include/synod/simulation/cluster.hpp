@@ -42,7 +42,8 @@ struct SimulationOptions {
   // The settings of every node; id, founders and seed are filled in. With `found_by_quorum`, the
   // `nodes` only accept, two more nodes only propose, and another one only learns.
   ReplicaOptions replica = {};
-  // Small, so that snapshots are taken, and needed, in a short run. 0: never. It replaces the value in `replica`.
+  // Small, so that snapshots are taken, and needed, in a short run. 0: never. It replaces the value
+  // in `replica`.
   std::uint64_t snapshot_every_bytes = 16u << 10;
 
   // Called for each start of each node; null: a ListState, no decoration, a voter that agrees.

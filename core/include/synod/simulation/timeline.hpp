@@ -26,7 +26,7 @@ enum class Happening : std::uint8_t {
   kCut,   // The network does not lead there.
   kDuplicated,
   kReceiverDown,  // The receiver is down.
-  kRefused,      // It does not decode, or a stranger sent it.
+  kRefused,       // It does not decode, or a stranger sent it.
   // The lives of a node.
   kStarts,
   kCrashes,

@@ -45,7 +45,8 @@ inline std::vector<Message> one_of_each_kind() {
   const Entry entry = {EntryId{{RoundNum(1), 0}, 2}, EntryKind::kState, 0, 99,
                        Payload::copy_of("some payload")};
   const PlacedEntry placed = {RoundNum(5), coord, entry};
-  const CommitRun run = {RoundNum(3), coord, {EntryId{{RoundNum(3), 0}, 4}, EntryId{{RoundNum(5), 0}, 6}}};
+  const CommitRun run = {
+      RoundNum(3), coord, {EntryId{{RoundNum(3), 0}, 4}, EntryId{{RoundNum(5), 0}, 6}}};
   GenesisMap map;
   map.members = {{{NodeId(1), {}, 1, "one:1"}, Incarnation(11)},
                  {{NodeId(2), {}, 1, "two:2"}, Incarnation(22)}};
@@ -145,7 +146,8 @@ class CommunicatorContract : public ::testing::TestWithParam<CommunicatorWorldFa
 
   CommunicatorContract() : world_(GetParam()()) {
     for (std::uint64_t id = 1; id <= 3; ++id) ends_.push_back(make(NodeId(id), Incarnation(id)));
-    for (const auto& end : ends_) members_.push_back({end->id(), {}, 1, world_->address(end->id())});
+    for (const auto& end : ends_)
+      members_.push_back({end->id(), {}, 1, world_->address(end->id())});
     for (const auto& end : ends_) end->start(members_);
   }
 
@@ -185,7 +187,8 @@ TEST_P(CommunicatorContract, a_message_says_to_which_cluster_its_sender_belongs)
   end(3).belong(ClusterId(77));
   ASSERT_TRUE(arrives(end(3), end(2), ReadQuery{3}));
   EXPECT_EQ(end(2).received().back().cluster, ClusterId(77)) << "the sender's, not the receiver's";
-  for (const std::size_t number : {std::size_t{1}, std::size_t{2}}) end(number).belong(ClusterId(77));
+  for (const std::size_t number : {std::size_t{1}, std::size_t{2}})
+    end(number).belong(ClusterId(77));
   ASSERT_TRUE(arrives(end(1), end(2), ReadQuery{2}));
   EXPECT_EQ(end(2).received().back().cluster, ClusterId(77));
 }

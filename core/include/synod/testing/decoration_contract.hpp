@@ -35,9 +35,7 @@ class RefusingVoter final : public Voter {
   static constexpr const char* kSection = "contract";
 
   explicit RefusingVoter(int& commits) : commits_(commits) {}
-  CandidateVote vote_on_candidate(const Candidacy&) override {
-    return {false, {{kSection, {}}}};
-  }
+  CandidateVote vote_on_candidate(const Candidacy&) override { return {false, {{kSection, {}}}}; }
   ProposalVote vote_on_proposal(const Proposal&) override { return {false, {{kSection, {}}}}; }
   void observe_commit(const Proposal&) override { ++commits_; }
 

@@ -46,9 +46,10 @@ class PosixFileSystem::Implementation {
   void run_on_disk(Done done, Work work) {
     add([done = std::move(done), work = std::move(work),
          alive = std::weak_ptr<bool>(alive_)](posix::Directory& directory) mutable -> Completion {
-      return [done = std::move(done), result = work(directory), alive = std::move(alive)]() mutable {
-        if (!alive.expired()) done(std::move(result));
-      };
+      return
+          [done = std::move(done), result = work(directory), alive = std::move(alive)]() mutable {
+            if (!alive.expired()) done(std::move(result));
+          };
     });
   }
 
@@ -83,8 +84,8 @@ class PosixFileSystem::Implementation {
     return !taken.empty();
   }
 
-  posix::Directory directory_;  // Used by the thread alone.
-  Post post_;                   // Likewise.
+  posix::Directory directory_;               // Used by the thread alone.
+  Post post_;                                // Likewise.
   std::optional<std::uint64_t> space_left_;  // On the node's thread, like the next one.
   int looks_ = 0;                            // Measurements under way.
   std::mutex mutex_;

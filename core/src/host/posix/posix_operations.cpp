@@ -1,8 +1,8 @@
 #include "host/posix/posix_operations.hpp"
 
 #include <fcntl.h>
-#include <sys/file.h>
 #include <linux/magic.h>
+#include <sys/file.h>
 #include <sys/stat.h>
 #include <sys/vfs.h>
 #include <unistd.h>
@@ -52,9 +52,8 @@ bool is_deleted(int file) {
 absl::Status write_all(int file, const std::string& name, std::uint64_t offset,
                        std::span<const std::byte> bytes) {
   while (!bytes.empty()) {
-    const ssize_t written = retried([&] {
-      return ::pwrite(file, bytes.data(), bytes.size(), static_cast<off_t>(offset));
-    });
+    const ssize_t written = retried(
+        [&] { return ::pwrite(file, bytes.data(), bytes.size(), static_cast<off_t>(offset)); });
     if (written < 0) return failure("write " + name, errno);
     if (written == 0) return absl::UnknownError("write " + name + ": nothing was written");
     offset += static_cast<std::uint64_t>(written);
@@ -145,9 +144,8 @@ absl::Status Directory::lock() {
   if (retried([&] { return ::flock(directory, LOCK_EX | LOCK_NB); }) != 0 && errno == EWOULDBLOCK) {
     return in_use();
   }
-  const int number = retried([&] {
-    return ::openat(directory_.number(), kLockName, O_RDWR | O_CREAT | O_CLOEXEC, 0644);
-  });
+  const int number = retried(
+      [&] { return ::openat(directory_.number(), kLockName, O_RDWR | O_CREAT | O_CLOEXEC, 0644); });
   if (number < 0) return failure("open " + path_ + "/" + kLockName, errno);
   Descriptor file(number);
   if (retried([&] { return ::flock(number, LOCK_EX | LOCK_NB); }) != 0) {
@@ -253,14 +251,16 @@ absl::Status Directory::rename(const std::string& from, const std::string& to) {
   files_.erase(from);
   files_.erase(to);
   const int here = directory_.number();
-  if (::renameat(here, from.c_str(), here, to.c_str()) != 0) return failure("rename " + from, errno);
+  if (::renameat(here, from.c_str(), here, to.c_str()) != 0)
+    return failure("rename " + from, errno);
   return sync_names();
 }
 
 absl::Status Directory::remove(const std::string& name) {
   if (absl::Status status = open(); !status.ok()) return status;
   files_.erase(name);
-  if (::unlinkat(directory_.number(), name.c_str(), 0) != 0) return failure("remove " + name, errno);
+  if (::unlinkat(directory_.number(), name.c_str(), 0) != 0)
+    return failure("remove " + name, errno);
   return sync_names();
 }
 
@@ -278,8 +278,8 @@ absl::StatusOr<FileIdentity> Directory::identify(const std::string& name) {
   constexpr std::uint64_t kNanoseconds = 1'000'000'000;
   FileIdentity identity;
   identity.number = numbers_may_change(*file) ? 0 : status.stx_ino;
-  identity.born = static_cast<std::uint64_t>(status.stx_btime.tv_sec) * kNanoseconds +
-                  status.stx_btime.tv_nsec;
+  identity.born =
+      static_cast<std::uint64_t>(status.stx_btime.tv_sec) * kNanoseconds + status.stx_btime.tv_nsec;
   return identity;
 }
 

@@ -65,20 +65,23 @@ absl::Status print_snapshots(const Image& image, const Scan& scan) {
 // What a start would do with it that the content does not show.
 void print_copies(const Image& image, const Scan& scan) {
   if (!image.copied(image.in_place, scan).empty()) {
-    std::printf("this is a copy: a node that starts with it sets it aside. To make it the node's "
-                "journal, see `synod-journal adopt`\n");
+    std::printf(
+        "this is a copy: a node that starts with it sets it aside. To make it the node's "
+        "journal, see `synod-journal adopt`\n");
   }
   for (const auto& [set, places] : image.copies) {
-    std::printf("the directory also contains %s-*, a copy that a start has set aside: see "
-                "`synod-journal adopt`\n",
-                set.c_str());
+    std::printf(
+        "the directory also contains %s-*, a copy that a start has set aside: see "
+        "`synod-journal adopt`\n",
+        set.c_str());
   }
 }
 
 int explain_interruption(const std::string& set) {
-  std::printf("a start, or `adopt`, was interrupted while it renamed this journal's files to or from "
-              "%s-*\n",
-              set.c_str());
+  std::printf(
+      "a start, or `adopt`, was interrupted while it renamed this journal's files to or from "
+      "%s-*\n",
+      set.c_str());
   std::puts(set.starts_with(kCopied)
                 ? "to continue from the copy, run `synod-journal adopt DIR`; otherwise start the "
                   "node: it begins an empty journal"
@@ -92,11 +95,12 @@ int examine(const std::string& directory, const Image& image, bool inspect) {
   const bool has_segments = std::ranges::any_of(
       image.in_place, [](const auto& place) { return segment_sequence(place.first).has_value(); });
   if (!has_segments) {
-    std::fprintf(stderr,
-                 image.in_place.empty()
-                     ? "%s: contains no journal\n"
-                     : "%s: contains files of a journal, but its segments are missing: it is damaged\n",
-                 directory.c_str());
+    std::fprintf(
+        stderr,
+        image.in_place.empty()
+            ? "%s: contains no journal\n"
+            : "%s: contains files of a journal, but its segments are missing: it is damaged\n",
+        directory.c_str());
     print_copies(image, scan);
     return kCannotOpen;
   }
@@ -123,14 +127,13 @@ int examine(const std::string& directory, const Image& image, bool inspect) {
   std::printf("whole up to batch %llu, durable at least up to batch %llu\n",
               static_cast<unsigned long long>(scan.last()),
               static_cast<unsigned long long>(scan.synced()));
-  std::puts(absl::IsFailedPrecondition(snapshots)
-                ? "the node does not start with these files"
+  std::puts(absl::IsFailedPrecondition(snapshots) ? "the node does not start with these files"
             : lost ? "damaged: entries or votes that were durable may be missing. When the node "
                      "starts, it sets these files aside and learns from the other nodes. If those "
                      "cannot form a quorum, as in a cluster of one, the cluster stops"
             : torn ? "torn: the next start drops what is bad. If a crash interrupted the write, "
-                     "nothing that was acknowledged is lost. If the disk damaged it later, the last "
-                     "acknowledged entries may be lost"
+                     "nothing that was acknowledged is lost. If the disk damaged it later, the "
+                     "last acknowledged entries may be lost"
                    : "whole");
   print_copies(image, scan);
   return lost || torn ? kNotWhole : kFine;
@@ -176,10 +179,12 @@ void print_what_is_vouched_for() {
       "This journal is a copy. To make it the node's journal, run the command again with\n"
       "%s. Do this only if the node has not run since the copying began,\n"
       "neither with the original nor with an empty directory. If you restore a whole cluster from\n"
-      "copies, none of its nodes may have run since the first copy was begun. A start that only set\n"
+      "copies, none of its nodes may have run since the first copy was begun. A start that only "
+      "set\n"
       "the copy aside does not matter.\n"
       "If you are not sure, do not adopt the copy: the cluster may lose acknowledged entries, and\n"
-      "its nodes may disagree. Start the node as it is: it begins an empty journal and learns from\n"
+      "its nodes may disagree. Start the node as it is: it begins an empty journal and learns "
+      "from\n"
       "the other nodes.\n",
       std::string(kVouched).c_str());
 }
@@ -195,8 +200,7 @@ int adopt(const std::string& directory, AdoptionMode mode) {
   }
   std::printf("journal of %s, incarnation %s, rounds up to %s: checked, whole\n",
               synod::journal_format::describe(adoption->owner).c_str(),
-              to_string(adoption->incarnation).c_str(),
-              to_string(adoption->last_round).c_str());
+              to_string(adoption->incarnation).c_str(), to_string(adoption->last_round).c_str());
   for (const CopiedFile& file : adoption->copied) {
     std::printf("copied: %s was written as %s, and is now %s\n", file.name.c_str(),
                 synod::journal_format::describe(file.written).c_str(),

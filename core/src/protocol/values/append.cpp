@@ -120,10 +120,9 @@ std::string reason_of(const AppendError& error) {
     return "unknown";
   };
   // The detail of these does not say by itself what happened.
-  const bool needs_both = error.kind == AppendErrorKind::kDeadline ||
-                          error.kind == AppendErrorKind::kNoQuorum ||
-                          error.kind == AppendErrorKind::kPassive ||
-                          error.kind == AppendErrorKind::kShutDown;
+  const bool needs_both =
+      error.kind == AppendErrorKind::kDeadline || error.kind == AppendErrorKind::kNoQuorum ||
+      error.kind == AppendErrorKind::kPassive || error.kind == AppendErrorKind::kShutDown;
   if (error.detail.empty() || error.detail == meaning()) return std::string(meaning());
   return needs_both ? std::string(meaning()) + ": " + error.detail : error.detail;
 }

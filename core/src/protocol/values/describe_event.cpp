@@ -77,7 +77,8 @@ struct LineOfEvent {
   }
   std::string operator()(const MemoryChanged& e) const {
     return "node " + to_string(e.node) +
-           (e.memory == Incarnation(0) ? " does not vote" : " votes with memory " + to_string(e.memory)) +
+           (e.memory == Incarnation(0) ? " does not vote"
+                                       : " votes with memory " + to_string(e.memory)) +
            " from " + text::round(e.from);
   }
   std::string operator()(const Committed& e) const { return "committed " + text::placed(e.placed); }

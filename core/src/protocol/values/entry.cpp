@@ -13,8 +13,6 @@ bool decode(const Payload& payload, MembersChange& change) {
 }
 
 Payload encode(const TimeStep& step) { return to_payload(step); }
-bool decode(const Payload& payload, TimeStep& step) {
-  return from_bytes(payload.bytes(), step);
-}
+bool decode(const Payload& payload, TimeStep& step) { return from_bytes(payload.bytes(), step); }
 
 }  // namespace synod

@@ -41,8 +41,10 @@ std::string members_change(const Entry& entry) {
   MembersChange change;
   if (!decode(entry.payload, change)) return "members " + id(entry.id) + " (malformed)";
   const auto node_of = [](const auto& each) {
-    if constexpr (requires { each.node; }) return to_string(each.node);
-    else return to_string(each.id);
+    if constexpr (requires { each.node; })
+      return to_string(each.node);
+    else
+      return to_string(each.id);
   };
   const std::string admitted = listed(change.admitted, node_of);
   return "members(" + listed(change.cluster.members, node_of).substr(1) +

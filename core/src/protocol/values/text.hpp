@@ -18,7 +18,7 @@ namespace synod::text {
 [[nodiscard]] std::string placed(const PlacedEntry& placed);  // r7 c4.2 x
 // 1 2 3
 [[nodiscard]] std::string genesis(const GenesisMap& map);
-[[nodiscard]] std::string duration(Duration duration);     // 250ms, 30us, or never
+[[nodiscard]] std::string duration(Duration duration);  // 250ms, 30us, or never
 // " a b c" of the first few, then " +N".
 template <class Range, class Describe>
 [[nodiscard]] std::string listed(const Range& range, Describe describe) {

@@ -139,9 +139,8 @@ class SeedLoop {
       if (lines.size() > kTraceLines) lines.pop_front();
     };
     const Report again = simulate_with(*observer);
-    result_.fails_again = !again.ok() &&
-                          without_memory(again.violations.front()) ==
-                              without_memory(report.violations.front());
+    result_.fails_again = !again.ok() && without_memory(again.violations.front()) ==
+                                             without_memory(report.violations.front());
     if (!again.ok()) result_.trace.assign(lines.begin(), lines.end());
   }
 

@@ -7,8 +7,8 @@
 #include <string>
 
 #include <synod/prng.hpp>
-#include <synod/simulation/detail/client_history.hpp>
 #include <synod/simulation/cluster.hpp>
+#include <synod/simulation/detail/client_history.hpp>
 #include <synod/simulation/list_state.hpp>
 #include <synod/simulation/observer.hpp>
 #include <synod/simulation/register_model.hpp>

@@ -27,7 +27,8 @@ std::string members_not_restored(std::span<const std::byte> original,
     text += "byte " + std::to_string(at) + " on held " + hexadecimal(part(original)) +
             " where a restored one has " + hexadecimal(part(copy));
   }
-  return text.empty() ? text : text + " (gdb's `ptype /o` names the members; some of this may be padding)";
+  return text.empty() ? text
+                      : text + " (gdb's `ptype /o` names the members; some of this may be padding)";
 }
 
 }  // namespace synod::simulation

@@ -57,8 +57,7 @@ void SimulatedDisk::Handle::wake() {
   });
 }
 
-// --- One operation after the other
-// ----------------------------------------------------------------
+// --- One operation after the other ---------------------------------------------------------------
 
 void SimulatedDisk::Handle::add(Operation operation) {
   if (disk_ == nullptr) return;
@@ -171,8 +170,7 @@ absl::Status SimulatedDisk::Handle::start_write(const Operation& operation) {
   return absl::ResourceExhaustedError("no space for a write to " + operation.name);
 }
 
-// --- The operations
-// -------------------------------------------------------------------------------
+// --- The operations ------------------------------------------------------------------------------
 
 absl::Status SimulatedDisk::Handle::take_lock() {
   for (const Handle* other : disk_->handles_) {
@@ -246,8 +244,8 @@ void SimulatedDisk::Handle::create(const std::string& name, std::uint64_t size, 
 
 void SimulatedDisk::Handle::overlay(const Unsynced& newer, Unsynced& older) {
   const std::uint64_t first = std::max(newer.offset, older.offset);
-  const std::uint64_t end = std::min(newer.offset + newer.bytes.size(),
-                                     older.offset + older.bytes.size());
+  const std::uint64_t end =
+      std::min(newer.offset + newer.bytes.size(), older.offset + older.bytes.size());
   for (std::uint64_t at = first; at < end; ++at) {
     older.bytes[at - older.offset] = newer.bytes[at - newer.offset];
   }
@@ -310,7 +308,8 @@ absl::Status SimulatedDisk::Handle::shrink_file(const std::string& name, std::ui
 void SimulatedDisk::Handle::shrink(const std::string& name, std::uint64_t size, Done done) {
   Operation operation;
   operation.change = [this, name, size] { (void)shrink_file(name, size); };
-  operation.complete = [this, name, size, done = std::move(done)](const absl::Status& /*s*/) mutable {
+  operation.complete = [this, name, size,
+                        done = std::move(done)](const absl::Status& /*s*/) mutable {
     tell(done, shrink_file(name, size));
   };
   add(std::move(operation));

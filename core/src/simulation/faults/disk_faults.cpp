@@ -225,8 +225,7 @@ bool DiskFaultFamily::damage(SimulatedNode& node, const SimulatedDisk::Image& be
   if (!is_noticed(was, found)) return false;
   // A node that runs writes on where it was, also where a start would go on elsewhere.
   const bool loses_the_rest = node.up() && was.sound && found.segment != was.segment;
-  const bool loses =
-      (was.whole && !found.whole) || (was.sound && !found.sound) || loses_the_rest;
+  const bool loses = (was.whole && !found.whole) || (was.sound && !found.sound) || loses_the_rest;
   if (loses) {
     if (!stage_.atlas.is_at_risk(node) && !stage_.atlas.may_lose(node)) return false;
     stage_.atlas.lose(node);

@@ -27,7 +27,8 @@ Cluster with_majority(Cluster cluster) {
   return cluster;
 }
 
-// The steps of the command "member" that lead from `present` to `wanted`, as far as it has such steps.
+// The steps of the command "member" that lead from `present` to `wanted`, as far as it has such
+// steps.
 std::string member_steps(const Cluster& present, const Cluster& wanted) {
   std::vector<std::string> leaving;
   for (const Member& member : present.members) {
@@ -180,7 +181,8 @@ void MembershipFaults::draw_quorums() {
 
 // Some members only accept, only propose or only learn.
 void MembershipFaults::draw_roles() {
-  constexpr Roles kDrawn[] = {{}, {}, {true, false, true}, {false, true, true}, {false, false, true}};
+  constexpr Roles kDrawn[] = {
+      {}, {}, {true, false, true}, {false, true, true}, {false, false, true}};
   Cluster cluster = with_majority(present());
   for (Member& member : cluster.members) {
     member.roles = kDrawn[stage_.prng.below(std::size(kDrawn))];

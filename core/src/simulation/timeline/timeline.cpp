@@ -13,7 +13,7 @@ namespace {
 
 constexpr std::array<std::string_view, 42> kHappeningNames = {
     "sent",          "delivered",       "lost",          "cut",
-    "duplicated",    "receiver-down",    "refused",       "starts",
+    "duplicated",    "receiver-down",   "refused",       "starts",
     "crashes",       "wiped",           "pauses",        "resumes",
     "stops",         "retires",         "standing",      "participation",
     "mandate",       "mandate-lost",    "writing",       "promised",

@@ -17,9 +17,9 @@ class Child {
  public:
   using Clock = std::chrono::steady_clock;
 
-  // Starts it: it plays `seeds` seeds from that of `options` on, one after the other, since a process
-  // of its own costs a short run as much as a tenth of its time. `limit` in seconds of real time
-  // for each; 0: any.
+  // Starts it: it plays `seeds` seeds from that of `options` on, one after the other, since a
+  // process of its own costs a short run as much as a tenth of its time. `limit` in seconds of real
+  // time for each; 0: any.
   Child(const SimulationOptions& options, std::uint64_t seeds, std::uint64_t limit);
   // Ends it where it still runs.
   ~Child();

@@ -43,7 +43,8 @@ class Clerk final : public Decoration {
     } else if (errand == 1) {
       desk_->call(&WindowControl::set, ignore, WindowBounds(1 + prng.below(4), 4 + prng.below(9)));
     } else if (errand == 2) {
-      leadership_->set_options({.priorities = {{NodeId(1 + prng.below(3)), 1}}, .probation = 100ms});
+      leadership_->set_options(
+          {.priorities = {{NodeId(1 + prng.below(3)), 1}}, .probation = 100ms});
     } else {
       const auto keep = [this](absl::StatusOr<Lease> lease) {
         if (lease.ok() && errands_ > 0) held_ = *std::move(lease);

@@ -75,8 +75,7 @@ class Fleet {
   Children::iterator replace(Children::iterator child) {
     const std::unique_ptr<Child> ended = std::move(*child);
     if (ended->left() > 0) {
-      children_.push_back(
-          std::make_unique<Child>(ended->next(), ended->left(), arguments_.limit));
+      children_.push_back(std::make_unique<Child>(ended->next(), ended->left(), arguments_.limit));
     }
     return children_.erase(child);
   }

@@ -21,8 +21,8 @@ namespace synod::simulation {
 class StateObserver : public Observer {
  public:
   [[nodiscard]] virtual StateCounts compared() const = 0;
-  // Replays this seed's log on a new state, and returns the first difference. Only after a seed that
-  // found nothing.
+  // Replays this seed's log on a new state, and returns the first difference. Only after a seed
+  // that found nothing.
   [[nodiscard]] virtual std::optional<std::string> replay_log() = 0;
   // Something was found. Only while the seed runs.
   [[nodiscard]] bool is_broken() const { return !checker().ok(); }

@@ -9,9 +9,9 @@
 #include <string>
 #include <utility>
 
+#include <synod/detail/state_adapter.hpp>
 #include <synod/prng.hpp>
 #include <synod/simulation/detail/machine_noise.hpp>
-#include <synod/detail/state_adapter.hpp>
 #include <synod/state_machine.hpp>
 #include <synod/types.hpp>
 

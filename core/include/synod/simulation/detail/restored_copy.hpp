@@ -14,11 +14,11 @@
 #include <utility>
 
 #include <synod/bytes.hpp>
+#include <synod/detail/state_adapter.hpp>
 #include <synod/entry.hpp>
 #include <synod/simulation/detail/check_functions.hpp>
 #include <synod/simulation/detail/value_text.hpp>
 #include <synod/simulation/detail/whole_state.hpp>
-#include <synod/detail/state_adapter.hpp>
 #include <synod/types.hpp>
 
 namespace synod::simulation {

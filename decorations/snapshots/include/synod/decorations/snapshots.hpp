@@ -13,8 +13,8 @@ namespace synod {
 
 // A node whose snapshot is due tells the other members, until the snapshot is saved. It does so for
 // the period `notice`, and begins if no other node was saving or had priority in that period. The
-// node whose last snapshot is the oldest goes first. No node waits for an answer, so a node that dies
-// delays the others by at most `notice`.
+// node whose last snapshot is the oldest goes first. No node waits for an answer, so a node that
+// dies delays the others by at most `notice`.
 class Snapshots final : public Decoration {
  public:
   struct Options {

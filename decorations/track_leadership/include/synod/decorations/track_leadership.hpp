@@ -41,8 +41,8 @@ class TrackLeadership final : public Decoration {
   [[nodiscard]] bool leading() const { return record_.is_self(); }
   // The leader's coordination number, when this node learned of it, and the route to the leader.
   [[nodiscard]] const Leader& record() const { return record_; }
-  // Calls `subscriber` from a hook of this decoration whenever leader() changes. It may queue requests
-  // in its own context. What it refers to must outlive this object.
+  // Calls `subscriber` from a hook of this decoration whenever leader() changes. It may queue
+  // requests in its own context. What it refers to must outlive this object.
   void subscribe(Subscriber subscriber);
 
   [[nodiscard]] std::string_view name() const override { return "track_leadership"; }
