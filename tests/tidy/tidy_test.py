@@ -21,6 +21,7 @@ BAD = {
     "host in the simulation": ("core/src/simulation/x.cpp", "#include <synod/node.hpp>\n", "of floor host"),
     "decoration looks inside": ("decorations/beats/x.cpp", '#include "protocol/learner.hpp"\n', "private to the core"),
     "decoration on the host": ("decorations/beats/x.cpp", "#include <synod/node.hpp>\n", "of floor host"),
+    "example looks inside": ("examples/a/x.cpp", "#include <synod/detail/node_core.hpp>\n", "not part of the API"),
     "clock": ("core/src/node/x.cpp", "auto t = std::chrono::steady_clock::now();\n", "reads a clock"),
     "random": ("core/src/base/x.cpp", "std::random_device d;\n", "other than Prng"),
     "mutex": ("decorations/beats/x.cpp", "std::mutex m;\n", "a mutex"),
