@@ -83,6 +83,7 @@ Conflict Acceptor::conflict_with(CoordNum coord, RoundNum round) const {
   return conflict;
 }
 
+// Phase 1b (Lamport, "Paxos Made Simple", section 2.2). One promise covers all rounds (section 3).
 Acceptor::PrepareAnswer Acceptor::prepare(const Prepare& prepare) {
   if (!reasonable(prepare.coord)) return std::monostate();
   note_counter(prepare.coord);
@@ -147,6 +148,7 @@ std::vector<Promise> Acceptor::pages(const Prepare& prepare, VoteSections vote) 
   return pages;
 }
 
+// Phase 2b: the acceptor accepts unless it has promised a higher number ("Paxos Made Simple", P1a).
 Acceptor::Accepting Acceptor::accept(const CoordNum& coord, RoundNum first,
                                      const std::vector<Entry>& entries, std::uint32_t bound) {
   Accepting result;
@@ -210,6 +212,8 @@ bool Acceptor::accept_one(const CoordNum& coord, RoundNum round, const Entry& en
   }
   if (!vote.yea) vote.sections.clear();  // They explain a refusal.
   if (before != nullptr) SYNOD_MARK("acceptor.accepts-again-higher");
+  // This node may have missed the Prepare. Without the promise, a lower number could later replace
+  // this acceptance, although a quorum has counted it.
   promised_ = coord;
   accepted_.put(round, {coord, entry, shared_.outbox.sequence()});
   shared_.outbox.record(AcceptedRecord{{round, coord, entry}});

@@ -1,4 +1,4 @@
-// How many rounds may be open at one time.
+// How many rounds may be open at one time: the alpha of Lamport, "Paxos Made Simple", section 3.
 #pragma once
 
 #include <algorithm>

@@ -175,6 +175,9 @@ std::optional<Append> Proposer::next_append(RoundNum round) {
   return std::nullopt;
 }
 
+// Phase 2a. An entry that the promises report may be chosen already, so the leader must propose it
+// again (Lamport, "Paxos Made Simple", P2c). It fills the gaps between such entries with no-ops,
+// because no node can apply a round behind a gap (section 3).
 std::optional<Append> Proposer::content(RoundNum round, RoundNum window_end) {
   const Mandate::Forced* forced = mandate_->forced(round);
   if (forced != nullptr && !SYNOD_MUTANT("phase1-ignores-accepted")) {
@@ -328,6 +331,8 @@ void Proposer::send(Batch batch) {
   }
 }
 
+// The leader is the distinguished learner of "Paxos Made Simple", section 2.3. It counts acceptors,
+// not messages, because the network can duplicate an acceptance.
 void Proposer::on(NodeId from, Incarnation incarnation, const Acceptance& acceptance,
                   std::vector<PlacedEntry>& chosen) {
   const bool any_number = SYNOD_MUTANT("acceptance-of-another-number");

@@ -233,6 +233,7 @@ void Replica::Implementation::consider_campaign() {
   if (is_due || (is_free && insists) || renews_now || succeeds) campaign();
 }
 
+// Phase 1a, for all rounds above the applied one (Lamport, "Paxos Made Simple", section 3).
 void Replica::Implementation::campaign() {
   succession_.campaigns();
   CoordNum coord;
