@@ -228,8 +228,8 @@ class MulticastCommunicator::Implementation : public std::enable_shared_from_thi
     } else if (datagram.process != out_.process) {
       seniority_->heard(datagram, runtime_.now());
       warn("another process also runs as node " + to_string(out_.from) + " in the group " + group_ +
-           ". The one that started or resumed later keeps silent: stop that one. If they belong "
-           "to two clusters, give these different names or groups");
+           ", so one of them keeps silent. Stop the one that the cluster has not admitted. If they "
+           "belong to two clusters, give these different names or groups");
     }
     return false;
   }

@@ -1,7 +1,8 @@
 // A group cannot refuse a second process with the same id, as a TCP port does. The other nodes
 // would admit the two memories in turns, until none counts. So the younger process keeps silent as
 // long as it hears the older one. A process that was suspended counts as new, because the cluster
-// may have replaced it meanwhile.
+// may have replaced it meanwhile. But two processes that already hear each other keep their order:
+// otherwise a pause of their machine could silence the one that votes.
 #pragma once
 
 #include <algorithm>
@@ -24,6 +25,7 @@ class Seniority {
   // The datagram is from another process with this node's id.
   void heard(const Datagram& datagram, Timestamp now) {
     runs_at(now);
+    rivalled_until_ = now.after(kSilence);
     const Presence* const presence = std::get_if<Presence>(&datagram.content);
     if (presence != nullptr && is_older(presence->age, datagram.process, now)) {
       silent_until_ = now.after(kSilence);
@@ -46,7 +48,13 @@ class Seniority {
 
  private:
   void runs_at(Timestamp now) {
-    if (now.since(ran_at_) > kSilence) started_at_ = now;
+    if (now.since(ran_at_) > kSilence) {
+      if (ran_at_ < rivalled_until_) {
+        rivalled_until_ = now.after(kSilence);
+      } else {
+        started_at_ = now;
+      }
+    }
     ran_at_ = now;
   }
 
@@ -59,6 +67,7 @@ class Seniority {
   Incarnation process_;
   Timestamp started_at_;
   Timestamp ran_at_;
+  Timestamp rivalled_until_;
   Timestamp due_at_;
   Timestamp said_at_;
   Timestamp silent_until_;

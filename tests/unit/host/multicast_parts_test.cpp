@@ -212,6 +212,16 @@ TEST(MulticastSeniority, a_process_that_was_suspended_yields_to_its_replacement)
   }
 }
 
+TEST(MulticastSeniority, a_pause_does_not_change_the_order_of_two_that_hear_each_other) {
+  Seniority older(Incarnation(1), Timestamp());
+  for (const int second : {1, 10}) {
+    const Timestamp now = Timestamp().after(std::chrono::seconds(second));
+    const Presence younger{std::chrono::seconds(second - 1)};
+    older.heard({ClusterId(1), kSplitting, Incarnation(5), kHome, {}, younger}, now);
+    EXPECT_FALSE(older.is_silent(now)) << second;
+  }
+}
+
 TEST(MulticastDatagram, every_changed_byte_and_every_cut_is_noticed) {
   const Datagram datagram{ClusterId::of("test"), NodeId(1),
                           Incarnation(5),        {0xef00'0001, 7000},
