@@ -71,9 +71,7 @@ int Life::run(const examples::Switches& switches, const examples::Network& netwo
   signals_.async_wait([this](const asio::error_code& cancelled, int) {
     if (!cancelled) finish(examples::kFine);
   });
-  signals_while_blocked_.async_wait([this](const asio::error_code&, int) {
-    finish(examples::kFailed, "stopped while its output was blocked: the last line may be cut off");
-  });
+  signals_while_blocked_.async_wait([this](const asio::error_code&, int) { is_signalled_ = true; });
   io.run();
   return exit_status_.value_or(examples::kFailed);
 }
@@ -103,7 +101,13 @@ void Life::end_with_the_reader() {
 
 // A slow reader blocks the whole process, so the values cannot pile up here.
 void Life::print(std::string_view text) {
+  const std::size_t whole = text.size();
   while (!text.empty() && !is_over()) {
+    while_blocked_.poll();
+    if (is_signalled_ && text.size() == whole) return finish(examples::kFine);
+    if (is_signalled_) {
+      return finish(examples::kFailed, "stopped during a write: the last line may be cut off");
+    }
     const ssize_t written = write(STDOUT_FILENO, text.data(), text.size());
     if (written < 0 && errno == EPIPE) return finish(examples::kFine);  // The reader has enough.
     if (written < 0 && errno != EINTR) {
@@ -111,7 +115,6 @@ void Life::print(std::string_view text) {
                     "cannot write to standard output: " + std::string(std::strerror(errno)));
     }
     text.remove_prefix(std::max<ssize_t>(written, 0));
-    if (!text.empty()) while_blocked_.poll();
   }
 }
 

@@ -70,6 +70,7 @@ class Life {
   asio::signal_set signals_{io, SIGINT, SIGTERM};
   asio::io_context while_blocked_;  // print() runs inside a handler, so it must not run `io`.
   asio::signal_set signals_while_blocked_{while_blocked_, SIGINT, SIGTERM};
+  bool is_signalled_ = false;
   asio::steady_timer reader_check_{io};
   std::optional<examples::StatsFile> stats_;
   std::function<void()> stop_;
