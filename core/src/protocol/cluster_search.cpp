@@ -48,10 +48,11 @@ bool ClusterSearch::is_ours(ClusterId cluster) const {
     lives = lives || answer.lives;
     reaches = reaches || answer.reaches;
   }
-  if (reaches && is_listed(shared_.options.id)) places.push_back(shared_.options.id);
-  // With weights, fewer than half of the acceptors can found a cluster.
+  // With weights, fewer than half of the acceptors can found a cluster. This node's own weight does
+  // not count: a heavy node would join any cluster that calls it.
   const bool could_found =
       shared_.options.found_by_quorum && are_enough_to_found(places, shared_.options);
+  if (reaches && is_listed(shared_.options.id)) places.push_back(shared_.options.id);
   return lives && (could_found || places.size() * 2 > places_.size());
 }
 

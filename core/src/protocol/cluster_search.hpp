@@ -16,6 +16,7 @@ namespace synod {
 // 1. it lives: one of its nodes says that a quorum spoke lately;
 // 2. it has more than half of the places in this node's list: that of another node, which this node
 //    reaches and which says so; this node's own, where a member of that cluster reaches it there;
+//    with `found_by_quorum`, other acceptors that form a quorum are enough;
 // 3. no other cluster has both.
 // Or where it was told to join that cluster.
 class ClusterSearch {

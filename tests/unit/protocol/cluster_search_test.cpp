@@ -44,6 +44,13 @@ TEST_F(ClusterSearchTest, ItsOwnPlaceIsOfTheClusterThatReachesItThere) {
   EXPECT_NE(search_.found(), nullptr);
 }
 
+TEST_F(ClusterSearchTest, AHeavyAcceptorIsNotItsOwnQuorum) {
+  parts_.shared.options.found_by_quorum = true;
+  parts_.shared.options.founders.members.front().weight = 3;
+  answer(4, map_, true, true);
+  EXPECT_EQ(search_.found(), nullptr);
+}
+
 // The answer was meant for the memory that had this id before.
 TEST_F(ClusterSearchTest, WhatWasSaidToAnotherMemoryProvesNothing) {
   search_.heard({n(2), memory_of(2), identity_of(ClusterId::of("test"), map_), true},
