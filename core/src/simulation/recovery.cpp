@@ -88,7 +88,7 @@ NodeSet Simulation::choose_core() {
 
 bool Simulation::grow_core(bool waits_for_members) {
   NodeSet core = choose_core();
-  // A limitation that the README names: the leader must reach the wanted members directly.
+  // A limitation that docs/limitations.md names: the leader must reach the wanted members directly.
   for (const auto& node : nodes_) {
     if (!waits_for_members || core != core_ || !in_core(*node) || !node->ready()) continue;
     const ReplicaView view = node->view();
