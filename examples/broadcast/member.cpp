@@ -144,8 +144,9 @@ class Member::Implementation {
   void announce() {
     node_.async_status([this](const synod::NodeStatus& status) {
       log("belongs to cluster " + synod::to_string(status.cluster_id));
-      if (status.cluster != nullptr && status.cluster->members.size() != members_) {
-        log("warning: the broadcast has " + std::to_string(status.cluster->members.size()) +
+      const synod::GenesisMap* const founded = node_.view().genesis;
+      if (founded != nullptr && founded->members.size() != members_) {
+        log("warning: the broadcast has " + std::to_string(founded->members.size()) +
             " acceptors, proposers and learners, but this process is configured for " +
             std::to_string(members_) + ". Check that all processes have the same counts");
       }

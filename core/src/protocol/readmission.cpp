@@ -146,6 +146,9 @@ std::optional<Readmission::Due> Readmission::due() {
     const bool is_stale =
         shared_.now > candidate.vouch_at && !SYNOD_MUTANT("admits-on-an-old-proof");
     if (!candidate.answered || is_stale) continue;
+    // After a recovery, such a node has asked before it became a member. A proposer that waited for
+    // its admission to bind could leave the cluster without a leader to settle those rounds.
+    if (electorates_.needs_no_memory(candidate.node)) continue;
     if (!electorates_.has_member(candidate.node) && !SYNOD_MUTANT("admits-before-it-is-wanted"))
       continue;
     return Due{{candidate.node, candidate.expected, candidate.incarnation}, candidate.answered_at};
