@@ -195,7 +195,8 @@ void Journal::Implementation::free_rest_of_segment(FileSystem::Done done) {
 // Returns how many it added.
 std::uint64_t Journal::Implementation::write_ahead(BatchBuffer::Sealed& sealed) {
   const journal_format::Tail& after = sealed.after;
-  const std::uint64_t stretch = after.segment_bytes / 16;
+  // A longer stretch delays its batch by more than the zeros save.
+  const std::uint64_t stretch = std::min<std::uint64_t>(after.segment_bytes / 16, 128u << 10);
   if (after.offset <= touched_to_ || sealed.bytes.size() > stretch / 4) return 0;
   touched_to_ = std::min(after.offset + stretch, after.segment_bytes);
   buffer_->pad(sealed, touched_to_ - after.offset);
