@@ -228,8 +228,13 @@ class MulticastCommunicator::Implementation : public std::enable_shared_from_thi
     } else if (datagram.process != out_.process) {
       seniority_->heard(datagram, runtime_.now());
       warn("another process also runs as node " + to_string(out_.from) + " in the group " + group_ +
-           ", so one of them keeps silent. Stop the one that the cluster has not admitted. If they "
+           ", so one of them keeps silent. Stop one of the two, and keep its directory. If they "
            "belong to two clusters, give these different names or groups");
+      if (seniority_->is_silent(runtime_.now())) {
+        warn(
+            "this process keeps silent while it hears the other one. If the cluster works, stop "
+            "this one. Otherwise it may need this one's vote: stop the other one");
+      }
     }
     return false;
   }

@@ -105,8 +105,11 @@ TEST_F(Multicast, of_two_processes_with_one_id_only_one_speaks) {
     return each.communicator.stats().datagrams_sent >= 3;
   };
   ASSERT_TRUE(comes_true([&] { return has_answered(one) && has_answered(twin); }));
-  EXPECT_THAT(one.warnings, ::testing::ElementsAre(::testing::HasSubstr("also runs as node 1")));
-  EXPECT_EQ(one.warnings, twin.warnings);
+  ASSERT_TRUE(comes_true([&] { return one.warnings.size() + twin.warnings.size() == 3; }));
+  EXPECT_THAT(one.warnings.front(), ::testing::HasSubstr("also runs as node 1"));
+  EXPECT_EQ(one.warnings.front(), twin.warnings.front());
+  const GroupMember& silent = one.warnings.size() == 2 ? one : twin;
+  EXPECT_THAT(silent.warnings.back(), ::testing::HasSubstr("this process keeps silent"));
   one.send({NodeId(2)});
   twin.send({NodeId(2)});
   three.send({NodeId(2)});
