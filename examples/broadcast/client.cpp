@@ -99,7 +99,7 @@ void Client::receive(std::span<synod::Received> received) {
   for (const synod::Received& each : received) {
     const std::optional<Ack> ack = content_of<Ack>(each.message);
     if (!ack.has_value() || ack->session != session_ || ack->count > ever_sent_) continue;
-    has_lost_its_broadcast_ |= ack->is_new_broadcast;
+    if (ack->is_new_broadcast) survivors_ = ack->count;
     if (ack->count > acknowledged_) drop(ack->count - acknowledged_);
     if (ack->pass == pass_) go_back_to(ack->missing_from);
   }

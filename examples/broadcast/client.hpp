@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -43,9 +44,9 @@ class Client final : private synod::Receiver {
   [[nodiscard]] bool is_full() const;
   [[nodiscard]] std::uint64_t submitted() const { return submitted_; }
   [[nodiscard]] std::uint64_t acknowledged() const { return acknowledged_; }
-  // Whether a new broadcast has replaced the one that acknowledged its values. It cannot go on
-  // then.
-  [[nodiscard]] bool has_lost_its_broadcast() const { return has_lost_its_broadcast_; }
+  // If a new broadcast lacks values that an earlier one acknowledged: how many it has. The client
+  // cannot go on then.
+  [[nodiscard]] std::optional<std::uint64_t> survivors() const { return survivors_; }
 
  private:
   static constexpr std::size_t kBatchBytes = 32u << 10;
@@ -88,7 +89,7 @@ class Client final : private synod::Receiver {
   std::uint64_t pass_ = 1;
   bool will_send_ = false;
   bool is_stopped_ = false;
-  bool has_lost_its_broadcast_ = false;
+  std::optional<std::uint64_t> survivors_;
   synod::Duration patience_ = kPatienceMin;
 };
 

@@ -129,10 +129,11 @@ class Feed {
 
   void watch() {
     if (life_.is_over()) return;
-    if (client_.has_lost_its_broadcast()) {
+    if (const std::optional<std::uint64_t> survivors = client_.survivors()) {
       return life_.finish(examples::kFailed,
-                          "the acceptors have begun a new broadcast, which lacks this client's "
-                          "values. Start the acceptors with their data, or send all values again");
+                          "the acceptors have begun a new broadcast, which has only the first " +
+                              std::to_string(*survivors) +
+                              " values of this client. If that is intended, send the others again");
     }
     if (is_waiting() && Clock::now() - progress_at_ > std::chrono::seconds(options_.timeout)) {
       return life_.finish(

@@ -128,7 +128,10 @@ class Member::Implementation {
     if (const auto* changed = std::get_if<synod::LeaderChanged>(&event)) {
       const bool has_led = std::exchange(leads_, changed->leader.is_self());
       if (leads_ != has_led) log(leads_ ? "leads" : "no longer leads");
-      if (changed->leader.is_another()) log("follows " + Process::of(changed->leader.id()).name());
+      // After a recovery an acceptor leads at first, but it serves no clients.
+      const Process leader = Process::of(changed->leader.id());
+      if (changed->leader.is_another() && leader.role == Role::kProposer)
+        log("follows " + leader.name());
     } else if (const auto* part = std::get_if<synod::ParticipationChanged>(&event)) {
       if (part->after == synod::Participation::kActive) announce();
       const bool is_alone =

@@ -79,8 +79,8 @@ int Life::run(const examples::Switches& switches, const examples::Network& netwo
 void Life::finish(int exit_status, const std::string& why) {
   if (is_over()) return;
   exit_status_ = exit_status;
-  if (!why.empty()) examples::log_line(name + ": " + why);
   alarm(5);  // A process may be killed at any moment, so it need not wait for a disk that hangs.
+  if (!why.empty()) examples::log_line(name + ": " + why);
   asio::post(io, [this] {
     reader_check_.cancel();
     signals_.cancel();

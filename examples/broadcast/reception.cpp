@@ -37,7 +37,7 @@ void Reception::on(synod::NodeId client, Submit submit) {
     if (self == nullptr) return;
     (*self)->appended(client, session, end, decided);
     if (decided.value_or(acknowledged) >= acknowledged) return;
-    (*self)->acknowledge(client, {.session = session, .is_new_broadcast = true});
+    (*self)->acknowledge(client, {.session = session, .count = *decided, .is_new_broadcast = true});
   });
 }
 

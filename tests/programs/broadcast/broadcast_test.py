@@ -305,7 +305,7 @@ class LongCrashes(BroadcastCase):
         self.start("proposer", 1)
         client.communicate(b"new\n", PATIENCE)
         self.assertEqual(client.returncode, 1)
-        self.assertIn("have begun a new broadcast", self.log("client1"))
+        self.assertIn("a new broadcast, which has only the first 0 values", self.log("client1"))
 
     def test_with_a_cluster_id_empty_acceptors_begin_nothing(self):
         self.start("acceptor", 1, 2, 3, options=["--cluster-id", "00000000000000aa"])
