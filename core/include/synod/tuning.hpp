@@ -24,17 +24,17 @@ struct Tuning {
   // The pause before the node retries a write that failed because the disk was full.
   Duration storage_retry = std::chrono::milliseconds(500);
   // How many processes and sessions the cluster remembers; half of them may be sessions. The
-  // founding fixes it for the life of the cluster.
+  // founding fixes it for the life of the cluster. At least four times Limits::members_max.
   std::uint64_t origins_max = 4096;
 
-  // The node repeats a question that gets no answer after this time, which doubles up to eight
+  // The node repeats a question that gets no answer after this time, which doubles up to three
   // times, with jitter.
   Duration retransmit_after = std::chrono::milliseconds(100);
-  // A campaign fails if it gets no quorum in this time. This time, `back_off` and `quorum_timeout`
+  // A campaign fails if it gets no quorum in this time. This, `back_off` and `quorum_timeout`
   // are for disks that sync fast. If the node measures that a quorum's answer takes longer, it
   // extends them, up to ten times.
   Duration campaign_timeout = std::chrono::milliseconds(600);
-  // After a lost campaign the next one waits a random time up to this, doubling up to eight times.
+  // After a lost campaign the next one waits a random time up to this, doubling up to three times.
   Duration back_off = std::chrono::milliseconds(50);
   // A commit waits this long for a Propose that can carry it.
   Duration commit_delay = std::chrono::milliseconds(1);
@@ -45,7 +45,7 @@ struct Tuning {
   // A leader resigns if no quorum answers it for this long, and the other nodes elect a new one if
   // they do not hear it for about this long. The leader sends four beats in this time.
   Duration quorum_timeout = std::chrono::milliseconds(1000);
-  // How long lazy records may wait.
+  // How long the node may delay writing records that no vote depends on, such as commits.
   Duration lazy_after = std::chrono::milliseconds(100);
   // The longest master lease that this node grants. 0: none. Set 0 if its clock may stand still, or
   // be more than 10% off in speed (docs/decorations/master_leases.md).
