@@ -16,14 +16,13 @@ endforeach()
 # Each tests/unit/<floor>/<name>_fuzz.cpp is a libFuzzer target of that name, and a test that tries a
 # fixed number of inputs, the same ones each time.
 if(SYNOD_FUZZ)
-  get_property(libraries GLOBAL PROPERTY SYNOD_LIBRARIES)
   file(GLOB sources CONFIGURE_DEPENDS unit/*/*_fuzz.cpp)
   foreach(source IN LISTS sources)
     get_filename_component(name ${source} NAME_WE)
     if(NOT TARGET ${name})  # The folder's own file may have made it.
       add_executable(${name} ${source})
       target_include_directories(${name} PRIVATE ${PROJECT_SOURCE_DIR}/core/src ${PROJECT_SOURCE_DIR}/tests)
-      target_link_libraries(${name} PRIVATE ${libraries})
+      target_link_libraries(${name} PRIVATE synod::host)
       target_link_options(${name} PRIVATE -fsanitize=fuzzer)
       synod_compile_options(${name})
     endif()
