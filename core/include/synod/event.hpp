@@ -12,6 +12,7 @@
 #include <vector>
 
 #include <synod/append.hpp>
+#include <synod/detail/one_of.hpp>
 #include <synod/entry.hpp>
 #include <synod/leader.hpp>
 #include <synod/snapshot.hpp>
@@ -188,12 +189,14 @@ struct Violation {
   std::string text;
 };
 
-using Event =
-    std::variant<Started, StandingChanged, ParticipationChanged, Installed, ClusterChanged,
+struct EventKinds {
+  using List = std::variant<Started, StandingChanged, ParticipationChanged, Installed, ClusterChanged,
                  MemoryChanged, Committed, Applied, Gaps, Directive, VoteReceived, MandateWon,
                  MandateLost, LeaderChanged, Ejected, AppendFailed, ReadReady, ReadFailed,
                  SnapshotTaken, SnapshotFetched, PeerProgress, RemovalComplete, SilenceChanged,
                  TransferEnded, Warning, Violation>;
+};
+using Event = OneOf<EventKinds>;
 
 // One line of text, for a log or a trace.
 [[nodiscard]] std::string describe(const Event& event);

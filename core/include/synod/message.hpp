@@ -15,6 +15,7 @@
 #include <vector>
 
 #include <synod/cluster.hpp>
+#include <synod/detail/one_of.hpp>
 #include <synod/entry.hpp>
 #include <synod/types.hpp>
 #include <synod/voter.hpp>
@@ -440,12 +441,15 @@ struct Note {
 };
 
 // New kinds go at the end: the place in this list is the kind's number on the wire.
-using Message = std::variant<Prepare, Promise, Conflict, Abstention, Propose, Acceptance, Rejection,
+struct MessageKinds {
+  using List = std::variant<Prepare, Promise, Conflict, Abstention, Propose, Acceptance, Rejection,
                              Commit, Fetch, Entries, SnapshotRequest, SnapshotChunk, ReadQuery,
                              ReadAnswer, SettleRequest, GenesisNote, Announcement, Challenge, Note,
                              GenesisPrepare, GenesisPromise, GenesisPropose, GenesisAcceptance,
                              GenesisConflict, Vouch, TimeQuery, TimeAnswer, Beat, Echo, Retain,
                              TransferRequest, HandOver, LeaseRequest, LeaseGrant>;
+};
+using Message = OneOf<MessageKinds>;
 
 // A message and the nodes that it goes to; never the sender itself.
 struct Outgoing {

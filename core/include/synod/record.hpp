@@ -11,6 +11,7 @@
 #include <vector>
 
 #include <synod/cluster.hpp>
+#include <synod/detail/one_of.hpp>
 #include <synod/entry.hpp>
 #include <synod/types.hpp>
 
@@ -98,9 +99,12 @@ struct LeaseRecord {
   static auto fields(auto& r) { return std::tie("lease", " of {}", r.longest); }
 };
 
-using Record = std::variant<IdentityRecord, GenesisRecord, PromiseRecord, AcceptedRecord,
+struct RecordKinds {
+  using List = std::variant<IdentityRecord, GenesisRecord, PromiseRecord, AcceptedRecord,
                             CommittedRecord, CommitMarkRecord, AdmissionRecord, GenesisVoteRecord,
                             ReplacementRecord, LeaseRecord>;
+};
+using Record = OneOf<RecordKinds>;
 
 // How many bytes the record takes in a journal.
 [[nodiscard]] std::size_t size_of(const Record& record);

@@ -18,6 +18,7 @@
 
 #include <synod/append.hpp>
 #include <synod/cluster.hpp>
+#include <synod/detail/one_of.hpp>
 #include <synod/entry.hpp>
 #include <synod/event.hpp>
 #include <synod/limits.hpp>
@@ -108,9 +109,12 @@ struct StepDown {};
 struct ShutDown {};
 struct Tick {};
 
-using Input = std::variant<Deliver, Append, Read, FetchRange, Written, StorageTrouble, TakeSnapshot,
+struct InputKinds {
+  using List = std::variant<Deliver, Append, Read, FetchRange, Written, StorageTrouble, TakeSnapshot,
                            InstallSnapshot, PartSaved, SnapshotRead, Eject, ShutDown, Tick,
                            PeerGone, Transfer, StepDown>;
+};
+using Input = OneOf<InputKinds>;
 
 // --- What comes out ------------------------------------------------------------------------------
 

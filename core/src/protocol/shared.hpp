@@ -75,7 +75,7 @@ class Outbox {
   void read(SnapshotRead read) { output_.snapshot_reads.push_back(std::move(read)); }
   template <class Kind>
   void event(Kind&& event) {
-    output_.events.emplace_back(std::forward<Kind>(event));
+    output_.events.emplace_back(std::in_place_type<std::remove_cvref_t<Kind>>, std::forward<Kind>(event));
   }
 
   // What Written has to reach for the records of this turn to be durable.

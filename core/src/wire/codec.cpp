@@ -14,7 +14,7 @@ std::byte* wire::append_body(const Message& message, std::size_t before, Bytes& 
       message);
 }
 
-bool wire::is_known_kind(std::uint8_t kind) { return kind < std::variant_size_v<Message>; }
+bool wire::is_known_kind(std::uint8_t kind) { return kind < Message::kKinds; }
 
 bool wire::decode_body(std::uint8_t kind, std::span<const std::byte> body, PayloadSource payloads,
                        const Limits& limits, Message& message) {

@@ -52,7 +52,7 @@ TEST(Frame, AnotherVersionIsToldFromGarbage) {
 
 TEST(Frame, AnUnknownKindHasAnErrorOfItsOwn) {
   const Bytes frame = testing::frame_of(kEnvelope, ReadQuery{5});
-  const Bytes unknown = with_header(frame, 6, std::byte{std::variant_size_v<Message>});
+  const Bytes unknown = with_header(frame, 6, std::byte{Message::kKinds});
   EXPECT_EQ(status_of(unknown), FrameStatus::kReady);
   EXPECT_EQ(decode_frame(nullptr, unknown, Limits{}).status().code(),
             absl::StatusCode::kUnimplemented);

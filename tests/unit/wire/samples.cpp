@@ -94,8 +94,8 @@ Envelope random_envelope(Prng& prng) {
 std::vector<Message> sample_messages(std::size_t each) {
   Prng prng(1);
   std::vector<Message> samples;
-  for (std::size_t i = 0; i < each * std::variant_size_v<Message>; ++i) {
-    samples.push_back(random_message(prng, i % std::variant_size_v<Message>));
+  for (std::size_t i = 0; i < each * Message::kKinds; ++i) {
+    samples.push_back(random_message(prng, i % Message::kKinds));
   }
   return samples;
 }
@@ -103,8 +103,8 @@ std::vector<Message> sample_messages(std::size_t each) {
 std::vector<Record> sample_records(std::size_t each) {
   Prng prng(2);
   std::vector<Record> samples;
-  for (std::size_t i = 0; i < each * std::variant_size_v<Record>; ++i) {
-    samples.push_back(random_record(prng, i % std::variant_size_v<Record>));
+  for (std::size_t i = 0; i < each * Record::kKinds; ++i) {
+    samples.push_back(random_record(prng, i % Record::kKinds));
   }
   return samples;
 }

@@ -173,7 +173,7 @@ class CommunicatorContract : public ::testing::TestWithParam<CommunicatorWorldFa
 
 TEST_P(CommunicatorContract, every_kind_of_message_arrives_as_it_was_sent) {
   const std::vector<Message> all = one_of_each_kind();
-  ASSERT_EQ(all.size(), std::variant_size_v<Message>);
+  ASSERT_EQ(all.size(), Message::kKinds);
   for (std::size_t kind = 0; kind < all.size(); ++kind) {
     ASSERT_EQ(all[kind].index(), kind);
     EXPECT_TRUE(arrives(end(1), end(2), all[kind])) << kind_of(all[kind]);

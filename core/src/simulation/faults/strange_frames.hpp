@@ -26,7 +26,7 @@ class StrangeFrames final : public FaultFamily, private Receiver {
   void say(const Message& overheard);
   void receive(std::span<Received> received) override;
 
-  std::array<std::optional<Message>, std::variant_size_v<Message>> overheard_;  // The last ones.
+  std::array<std::optional<Message>, Message::kKinds> overheard_;  // The last ones.
   std::uint64_t deliveries_ = 0;
   Lane lane_;
   NodeId place_;
