@@ -23,14 +23,16 @@ Message propose_of(std::int64_t entries) {
   Propose propose;
   propose.coord = {1, NodeId(1), Incarnation(101)};
   propose.first = RoundNum(1'000'000);
+  std::vector<Entry> run;
   for (std::int64_t i = 0; i < entries; ++i) {
     Entry entry;
     entry.id = {{RoundNum(123'456), 0}, static_cast<std::uint64_t>(i)};
     entry.kind = EntryKind::kState;
     entry.released_below = 1;
     entry.payload = Payload::copy_of(std::string(kPayloadBytes, 'x'));
-    propose.entries.push_back(std::move(entry));
+    run.push_back(std::move(entry));
   }
+  propose.entries = std::move(run);
   return propose;
 }
 

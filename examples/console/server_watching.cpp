@@ -15,7 +15,8 @@ const synod::PlacedEntry* Server::accepted() const {
 
 void Server::remember(const synod::Record& record) {
   const auto* const accepted = get_if<synod::AcceptedRecord>(&record);
-  if (accepted != nullptr) accepted_[accepted->placed.round] = accepted->placed;
+  if (accepted == nullptr) return;
+  for (const auto& placed : entries_of(accepted->run)) accepted_[placed.round] = placed;
 }
 
 void Server::on(const synod::Event& event) {
@@ -50,7 +51,9 @@ void Server::on_durable(const synod::Record& record) {
     stage_.trace.handles(id(), synod::Prepare{{}, promise->coord}, id());
   }
   const auto* const accepted = get_if<synod::AcceptedRecord>(&record);
-  if (accepted != nullptr && accepted->placed.coord.proposer == id()) on_proposed(accepted->placed);
+  if (accepted != nullptr && accepted->run.coord.proposer == id()) {
+    for (const auto& placed : entries_of(accepted->run)) on_proposed(placed);
+  }
   stage_.trace.draw(id(), record);
 }
 

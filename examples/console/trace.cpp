@@ -66,8 +66,9 @@ void Trace::draw(synod::NodeId server, const synod::Record& durable) {
   if (moment.happening == Happening::kDurable) return;  // It is no vote.
   const auto* const accepted = get_if<synod::AcceptedRecord>(&durable);
   moment.node = server;
-  moment.text = accepted == nullptr ? "promised " + to_string(moment.coord)
-                                    : "accepted " + wording_.of_accepted(accepted->placed);
+  moment.text = accepted == nullptr
+                    ? "promised " + to_string(moment.coord)
+                    : "accepted " + wording_.of_accepted(accepted->run.placed(accepted->run.first));
   add(std::move(moment));
 }
 

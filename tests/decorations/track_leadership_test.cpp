@@ -53,9 +53,9 @@ TEST_F(TrackLeadershipTest, EachViewHasItsOwnRoundsAndTimes) {
   context.table[1].heard_ago = Duration(30);
   see(LeaderChanged{{coord(5, 2), Timestamp(100), NodeId(3), 2}});
   EXPECT_FALSE(leadership.strict().value().rounds.has_value());
-  see(Committed{{RoundNum(3), coord(4, 1), {}}});
-  see(Committed{{RoundNum(7), coord(5, 2), {}}});
-  see(Committed{{RoundNum(4), coord(5, 2), {}}});
+  see(Committed{{RoundNum(3), coord(4, 1), Entry()}});
+  see(Committed{{RoundNum(7), coord(5, 2), Entry()}});
+  see(Committed{{RoundNum(4), coord(5, 2), Entry()}});
   see(Directive{DirectiveKind::kPrepare, NodeId(3), RoundNum(8), coord(6, 3), Timestamp(200)});
   const TrackLeadership::View strict = leadership.strict().value();
   EXPECT_EQ(strict.rounds, (RoundRange{RoundNum(4), RoundNum(7)}));

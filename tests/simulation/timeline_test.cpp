@@ -136,7 +136,7 @@ TEST(TimelineTest, SaysWhichRoundsAMessageConcerns) {
   EXPECT_EQ(prepare.last, RoundNum::max());
   Propose propose;
   propose.first = RoundNum(7);
-  propose.entries.resize(3);
+  propose.entries = std::vector<Entry>(3);
   const Moment proposed = moment_of(Message(propose));
   EXPECT_EQ(proposed.first, RoundNum(7));
   EXPECT_EQ(proposed.last, RoundNum(9));

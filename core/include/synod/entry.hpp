@@ -5,6 +5,9 @@
 #pragma once
 
 #include <cstdint>
+#include <initializer_list>
+#include <memory>
+#include <span>
 #include <tuple>
 #include <vector>
 
@@ -52,6 +55,58 @@ struct PlacedEntry {
   friend bool operator==(const PlacedEntry&, const PlacedEntry&) = default;
   static auto fields(auto& m) { return std::tie(m.round, m.coord, m.entry); }
 };
+
+// Immutable entries with shared ownership. The proposal, the acceptor, the record and the learner
+// all point into one run, so a copy costs the same for any number of entries.
+class EntryRun {
+ public:
+  EntryRun() = default;
+  EntryRun(Entry entry);
+  EntryRun(std::vector<Entry> entries);
+  EntryRun(std::initializer_list<Entry> entries);
+
+  [[nodiscard]] const Entry* begin() const { return first_.get(); }
+  [[nodiscard]] const Entry* end() const { return begin() + size(); }
+  [[nodiscard]] std::size_t size() const { return first_ != nullptr ? size_ : 0; }
+  [[nodiscard]] bool empty() const { return size() == 0; }
+  [[nodiscard]] const Entry& operator[](std::size_t place) const { return begin()[place]; }
+  // The result keeps the whole run alive. Requires: the entries exist.
+  [[nodiscard]] EntryRun slice(std::size_t offset, std::size_t count) const;
+  // Equal contents.
+  friend bool operator==(const EntryRun& a, const EntryRun& b);
+
+ private:
+  std::shared_ptr<const Entry> first_;
+  std::size_t size_ = 0;
+};
+
+// The entries of consecutive rounds, all accepted or committed at one coordination number.
+struct PlacedRun {
+  PlacedRun() = default;
+  PlacedRun(RoundNum from, const CoordNum& number, EntryRun run)
+      : first(from), coord(number), entries(std::move(run)) {}
+  PlacedRun(const PlacedEntry& one) : PlacedRun(one.round, one.coord, one.entry) {}
+
+  RoundNum first;
+  CoordNum coord;
+  EntryRun entries;
+
+  [[nodiscard]] RoundNum end() const { return first.plus(entries.size()); }
+  [[nodiscard]] RoundNum last() const { return end().previous(); }
+  // These three require rounds of the run. part() excludes `to`.
+  [[nodiscard]] const Entry& at(RoundNum round) const {
+    return entries[round.value() - first.value()];
+  }
+  [[nodiscard]] PlacedEntry placed(RoundNum round) const { return {round, coord, at(round)}; }
+  [[nodiscard]] PlacedRun part(RoundNum from, RoundNum to) const {
+    return {from, coord, entries.slice(from.above(first), to.above(from))};
+  }
+  friend bool operator==(const PlacedRun&, const PlacedRun&) = default;
+};
+
+// Convert between the two forms. Both copy the entries, and keep their order.
+[[nodiscard]] std::vector<PlacedRun> runs_of(std::span<const PlacedEntry> entries);
+[[nodiscard]] std::vector<PlacedEntry> entries_of(const PlacedRun& run);
 
 // The payload of a kReadmit entry: from the first round on whose members are not settled yet,
 // `incarnation` is the memory of `node` that counts. Nothing happens unless the node is a member,

@@ -73,8 +73,9 @@ struct MemoryChanged {
   NodeId node;
   Incarnation memory;
 };
+// The node has learned these entries. It may still lack earlier rounds.
 struct Committed {
-  PlacedEntry placed;
+  PlacedRun run;
 };
 // A round was applied, or skipped: then `skipped` says why and the state did not see the entry.
 struct Applied {
@@ -190,11 +191,12 @@ struct Violation {
 };
 
 struct EventKinds {
-  using List = std::variant<Started, StandingChanged, ParticipationChanged, Installed, ClusterChanged,
-                 MemoryChanged, Committed, Applied, Gaps, Directive, VoteReceived, MandateWon,
-                 MandateLost, LeaderChanged, Ejected, AppendFailed, ReadReady, ReadFailed,
-                 SnapshotTaken, SnapshotFetched, PeerProgress, RemovalComplete, SilenceChanged,
-                 TransferEnded, Warning, Violation>;
+  using List =
+      std::variant<Started, StandingChanged, ParticipationChanged, Installed, ClusterChanged,
+                   MemoryChanged, Committed, Applied, Gaps, Directive, VoteReceived, MandateWon,
+                   MandateLost, LeaderChanged, Ejected, AppendFailed, ReadReady, ReadFailed,
+                   SnapshotTaken, SnapshotFetched, PeerProgress, RemovalComplete, SilenceChanged,
+                   TransferEnded, Warning, Violation>;
 };
 using Event = OneOf<EventKinds>;
 

@@ -101,6 +101,10 @@ class FieldWriter {
     if (settles) put(entry.released_below);
     put(entry.payload);
   }
+  void put(const EntryRun& entries) {
+    out_.varint(entries.size());
+    for (const Entry& entry : entries) put(entry);
+  }
   template <class Item>
   void put(const std::vector<Item>& items) {
     out_.varint(items.size());
@@ -225,6 +229,7 @@ class FieldReader {
   void get(Payload& payload) { payload = payloads_.take(in_.bytes(in_.left())); }
   void get(std::string& text) { text = in_.text(limits_.text_bytes); }
   void get(Entry& entry);
+  void get(EntryRun& entries);
   void get(GenesisMap& map);
   // What lies past the limit is dropped, from the end, as by the voter itself.
   void get(VoteSections& sections);

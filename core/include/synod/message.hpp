@@ -97,7 +97,7 @@ struct CommitRun {
 struct Propose {
   CoordNum coord;
   RoundNum first;
-  std::vector<Entry> entries;
+  EntryRun entries;
   std::vector<CommitRun> commits;
   Duration trust = Duration::zero();  // As in PeerReport.
   // An earlier leader may have settled the first `bound` entries, so no voter can refuse them.
@@ -443,11 +443,11 @@ struct Note {
 // New kinds go at the end: the place in this list is the kind's number on the wire.
 struct MessageKinds {
   using List = std::variant<Prepare, Promise, Conflict, Abstention, Propose, Acceptance, Rejection,
-                             Commit, Fetch, Entries, SnapshotRequest, SnapshotChunk, ReadQuery,
-                             ReadAnswer, SettleRequest, GenesisNote, Announcement, Challenge, Note,
-                             GenesisPrepare, GenesisPromise, GenesisPropose, GenesisAcceptance,
-                             GenesisConflict, Vouch, TimeQuery, TimeAnswer, Beat, Echo, Retain,
-                             TransferRequest, HandOver, LeaseRequest, LeaseGrant>;
+                            Commit, Fetch, Entries, SnapshotRequest, SnapshotChunk, ReadQuery,
+                            ReadAnswer, SettleRequest, GenesisNote, Announcement, Challenge, Note,
+                            GenesisPrepare, GenesisPromise, GenesisPropose, GenesisAcceptance,
+                            GenesisConflict, Vouch, TimeQuery, TimeAnswer, Beat, Echo, Retain,
+                            TransferRequest, HandOver, LeaseRequest, LeaseGrant>;
 };
 using Message = OneOf<MessageKinds>;
 

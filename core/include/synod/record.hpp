@@ -38,12 +38,12 @@ struct PromiseRecord {
   static auto fields(auto& r) { return std::tie("promise", r.coord); }
 };
 
-// An acceptance; raises the promise to its number.
+// The acceptance of a run of rounds. It raises the promise to the run's number.
 struct AcceptedRecord {
-  PlacedEntry placed;
+  PlacedRun run;
   friend bool operator==(const AcceptedRecord&, const AcceptedRecord&) = default;
   static auto fields(auto& r) {
-    return std::tie("accepted", r.placed.round, r.placed.coord, r.placed.entry);
+    return std::tie("accepted", r.run.first, r.run.coord, r.run.entries);
   }
 };
 

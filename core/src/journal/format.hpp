@@ -16,7 +16,7 @@
 
 namespace synod::journal_format {
 
-inline constexpr std::uint32_t kVersion = 4;
+inline constexpr std::uint32_t kVersion = 5;
 inline constexpr std::size_t kHeaderBytes = 64;
 // A segment's header, and behind it the header that says which file it was written to.
 inline constexpr std::size_t kSegmentHeaderBytes = 2 * kHeaderBytes;

@@ -112,7 +112,7 @@ RoundNum Image::last_round(const Scan& scan) {
   RoundNum last = scan.checkpoint_round();
   for (const Record& record : scan.records()) {
     if (const auto* const accepted = std::get_if<AcceptedRecord>(&record)) {
-      last = std::max(last, accepted->placed.round);
+      last = std::max(last, accepted->run.last());
     } else if (const auto* const committed = std::get_if<CommittedRecord>(&record)) {
       last = std::max(last, committed->placed.round);
     } else if (const auto* const mark = std::get_if<CommitMarkRecord>(&record)) {

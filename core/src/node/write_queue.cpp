@@ -10,11 +10,17 @@ namespace synod {
 namespace {
 
 constexpr std::uint64_t kBatchBytesMax = 4u << 20;
-// A small record takes much more memory than space on the disk.
-constexpr std::uint64_t kRecordOverhead = 256;
+
+// A small record or entry takes much more memory than space on the disk.
+std::uint64_t overhead_of(const Record& record) {
+  const auto* const accepted = std::get_if<AcceptedRecord>(&record);
+  return 256 * (accepted != nullptr ? accepted->run.entries.size() : 1);
+}
 
 std::uint64_t memory_of(const QueuedBatch& batch) {
-  return batch.bytes + kRecordOverhead * batch.batch.records.size();
+  std::uint64_t bytes = batch.bytes;
+  for (const Record& record : batch.batch.records) bytes += overhead_of(record);
+  return bytes;
 }
 
 bool is_learned(const Record& record) {
@@ -53,7 +59,7 @@ void WriteQueue::add(QueuedBatch& batch, std::vector<Record>& records) {
   for (Record& record : records) {
     const std::size_t size = size_of(record);
     batch.bytes += size;
-    bytes_ += size + kRecordOverhead;
+    bytes_ += size + overhead_of(record);
     if (holds_entry(record)) batch.entry_bytes += size;
     batch.batch.records.push_back(std::move(record));
   }

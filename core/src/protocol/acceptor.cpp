@@ -77,8 +77,8 @@ Conflict Acceptor::conflict_with(CoordNum coord, RoundNum round) const {
   conflict.round = round;
   conflict.promised = promised_;
   conflict.settled_to = learner_.applied();
-  if (const PlacedEntry* settled = learner_.settled(round); settled != nullptr) {
-    conflict.settled = *settled;
+  if (const PlacedRun* settled = learner_.settled(round); settled != nullptr) {
+    conflict.settled = settled->placed(round);
   }
   return conflict;
 }
@@ -122,17 +122,17 @@ std::vector<Promise> Acceptor::pages(const Prepare& prepare, VoteSections vote) 
                                    : std::max(prepare.round, learner_.applied().next());
   std::size_t bytes = 0;
   for (RoundNum round = speaks_from; round < accepted_.end(); round = round.next()) {
-    const Accepted* accepted = accepted_.find(round);
+    const HeldRun* accepted = accepted_.find(round);
     if (accepted == nullptr) continue;
     const bool full = pages.back().accepted.size() >= limits.promise_page_entries_max ||
-                      bytes + accepted->entry.payload.size() > limits.promise_page_bytes_max;
+                      bytes + accepted->at(round).payload.size() > limits.promise_page_bytes_max;
     if (full && !pages.back().accepted.empty()) {
       SYNOD_MARK("acceptor.promise-in-pages");
       pages.emplace_back();
       bytes = 0;
     }
-    bytes += room_of(accepted->entry);
-    pages.back().accepted.push_back({round, accepted->coord, accepted->entry});
+    bytes += room_of(accepted->at(round));
+    pages.back().accepted.push_back(accepted->placed(round));
   }
   const std::uint32_t telling = telling_of(pages);
   for (std::size_t i = 0; i < pages.size(); ++i) {
@@ -149,8 +149,8 @@ std::vector<Promise> Acceptor::pages(const Prepare& prepare, VoteSections vote) 
 }
 
 // Phase 2b: the acceptor accepts unless it has promised a higher number ("Paxos Made Simple", P1a).
-Acceptor::Accepting Acceptor::accept(const CoordNum& coord, RoundNum first,
-                                     const std::vector<Entry>& entries, std::uint32_t bound) {
+Acceptor::Accepting Acceptor::accept(const CoordNum& coord, RoundNum first, const EntryRun& entries,
+                                     std::uint32_t bound) {
   Accepting result;
   if (!reasonable(coord)) return result;
   note_counter(coord);
@@ -161,22 +161,35 @@ Acceptor::Accepting Acceptor::accept(const CoordNum& coord, RoundNum first,
   }
   // Accepting would raise the promise.
   if (!SYNOD_MUTANT("grant-lets-a-proposal-pass") && is_barred(coord)) return result;
+  const PlacedRun run(first, coord, entries);
+  RoundNum new_from = first;
   RoundNum round = first;
   for (const Entry& entry : entries) {
-    if (!accept_one(coord, round, entry, round.above(first) < bound, result)) break;
+    const Judged judged = judge(coord, round, entry, round.above(first) < bound, result);
+    if (judged == Judged::kStop) break;
+    if (judged != Judged::kNew) keep(run, std::exchange(new_from, round.next()), round);
     round = round.next();
   }
+  keep(run, new_from, round);
   return result;
 }
 
-bool Acceptor::accept_one(const CoordNum& coord, RoundNum round, const Entry& entry, bool is_bound,
-                          Accepting& result) {
+// The answer for these rounds leaves only after their record is durable.
+void Acceptor::keep(const PlacedRun& run, RoundNum from, RoundNum to) {
+  if (from == to) return;
+  SYNOD_CHECK(run.coord == promised_, "an acceptance raises the promise to its number");
+  accepted_.put(run.part(from, to), shared_.outbox.sequence());
+  shared_.outbox.record(AcceptedRecord{run.part(from, to)});
+}
+
+inline Acceptor::Judged Acceptor::judge(const CoordNum& coord, RoundNum round, const Entry& entry,
+                                        bool is_bound, Accepting& result) {
   if (round <= learner_.applied() || learner_.settled(round) != nullptr) {
     SYNOD_MARK("acceptor.proposal-for-a-settled-round");
     if (!result.conflict.has_value()) result.conflict = conflict_with(coord, round);
-    return true;
+    return Judged::kNothingToKeep;
   }
-  const Accepted* before = accepted_.find(round);
+  const HeldRun* before = accepted_.find(round);
   const Limits& limits = shared_.options.limits;
   // A leader's own proposals are bounded by its window, and it would not repeat them to itself.
   const bool is_free = before != nullptr || round == learner_.applied().next() ||
@@ -185,17 +198,17 @@ bool Acceptor::accept_one(const CoordNum& coord, RoundNum round, const Entry& en
       (!is_free && !ahead_.take(Learner::cost(entry), round, learner_.applied(), limits))) {
     SYNOD_MARK("acceptor.proposal-too-far-ahead");
     result.too_far = true;
-    return false;
+    return Judged::kStop;
   }
   if (before != nullptr && before->coord == coord) {
-    if (before->entry.id != entry.id || before->entry.kind != entry.kind) {
+    if (before->at(round).id != entry.id || before->at(round).kind != entry.kind) {
       result.violation = "round " + to_string(round) + " has two entries at " + to_string(coord) +
-                         ": " + to_string(before->entry.id) + " and " + to_string(entry.id);
-      return false;
+                         ": " + to_string(before->at(round).id) + " and " + to_string(entry.id);
+      return Judged::kStop;
     }
     SYNOD_MARK("acceptor.proposal-repeated");
     add_acceptance(coord, round, {}, result);
-    return true;
+    return Judged::kNothingToKeep;
   }
   SYNOD_CHECK(before == nullptr || before->coord < coord, "accepted above the promise");
   ProposalVote vote = ask_voter(round, coord, entry);
@@ -208,31 +221,29 @@ bool Acceptor::accept_one(const CoordNum& coord, RoundNum round, const Entry& en
       (is_refusable && !is_bound) || (is_of_another && SYNOD_MUTANT("voter-refuses-what-binds"));
   if (!vote.yea && may_refuse) {
     result.rejected.push_back({coord, round, std::move(vote.sections)});
-    return true;
+    return Judged::kNothingToKeep;
   }
   if (!vote.yea) vote.sections.clear();  // They explain a refusal.
   if (before != nullptr) SYNOD_MARK("acceptor.accepts-again-higher");
   // This node may have missed the Prepare. Without the promise, a lower number could later replace
   // this acceptance, although a quorum has counted it.
   promised_ = coord;
-  accepted_.put(round, {coord, entry, shared_.outbox.sequence()});
-  shared_.outbox.record(AcceptedRecord{{round, coord, entry}});
   add_acceptance(coord, round, std::move(vote.sections), result);
-  return true;
+  return Judged::kNew;
 }
 
-ProposalVote Acceptor::ask_voter(RoundNum round, const CoordNum& coord, const Entry& entry) {
+inline ProposalVote Acceptor::ask_voter(RoundNum round, const CoordNum& coord, const Entry& entry) {
   try {
     ProposalVote vote = voter_.vote_on_proposal({round, coord, entry, shared_.now});
-    trim(vote.sections, shared_.options.limits.vote_bytes_max);
+    if (!vote.sections.empty()) trim(vote.sections, shared_.options.limits.vote_bytes_max);
     return vote;
   } catch (...) {
     return {false, {}};
   }
 }
 
-void Acceptor::add_acceptance(const CoordNum& coord, RoundNum round, VoteSections&& vote,
-                              Accepting& result) const {
+inline void Acceptor::add_acceptance(const CoordNum& coord, RoundNum round, VoteSections&& vote,
+                                     Accepting& result) const {
   if (!result.accepted.empty()) {
     Acceptance& last = result.accepted.back();
     if (last.first.plus(last.count) == round && last.vote == vote) {
@@ -257,19 +268,21 @@ void Acceptor::restore(const PromiseRecord& record) {
 }
 
 void Acceptor::restore(const AcceptedRecord& record) {
-  restore(PromiseRecord{record.placed.coord});
+  const PlacedRun& run = record.run;
+  restore(PromiseRecord{run.coord});
   if (SYNOD_MUTANT("replay-forgets-acceptances")) return;
-  if (record.placed.round < accepted_.first()) return;
-  const Accepted* const before = accepted_.find(record.placed.round);
-  if (before != nullptr && record.placed.coord < before->coord) return;
-  accepted_.put(record.placed.round, {record.placed.coord, record.placed.entry, 0});
+  for (RoundNum at = std::max(run.first, accepted_.first()); at < run.end(); at = at.next()) {
+    const HeldRun* const before = accepted_.find(at);
+    if (before == nullptr || before->coord <= run.coord) accepted_.put(run.part(at, at.next()), 0);
+  }
 }
 
 void Acceptor::end_replay() {
   lessor_.end_replay(promised_);
   for (RoundNum round = accepted_.first(); round < accepted_.end(); round = round.next()) {
-    const Accepted* const held = accepted_.find(round);
-    if (held != nullptr) ahead_.charge(Learner::cost(held->entry), round, shared_.options.limits);
+    const HeldRun* const held = accepted_.find(round);
+    if (held != nullptr)
+      ahead_.charge(Learner::cost(held->at(round)), round, shared_.options.limits);
   }
 }
 
@@ -278,12 +291,8 @@ void Acceptor::write_anew() {
   if (whole) shared_.outbox.record(PromiseRecord{promised_});
   lessor_.write_anew();
   if (SYNOD_MUTANT("checkpoint-without-acceptances")) return;
-  for (RoundNum round = accepted_.first(); round < accepted_.end(); round = round.next()) {
-    Accepted* accepted = accepted_.find(round);
-    if (accepted == nullptr) continue;
-    accepted->sequence = shared_.outbox.sequence();
-    shared_.outbox.record(AcceptedRecord{{round, accepted->coord, accepted->entry}});
-  }
+  accepted_.renew(accepted_.first(), shared_.outbox.sequence(),
+                  [this](const PlacedRun& run) { shared_.outbox.record(AcceptedRecord{run}); });
 }
 
 }  // namespace synod

@@ -12,7 +12,7 @@
 
 #include "protocol/learner.hpp"
 #include "protocol/lessor.hpp"
-#include "protocol/round_ring.hpp"
+#include "protocol/run_table.hpp"
 #include "protocol/shared.hpp"
 
 namespace synod {
@@ -45,8 +45,8 @@ class Acceptor {
   };
   // Requires: `entries` are those of rounds first, first+1, … The first `bound` of them may be
   // settled.
-  [[nodiscard]] Accepting accept(const CoordNum& coord, RoundNum first,
-                                 const std::vector<Entry>& entries, std::uint32_t bound = 0);
+  [[nodiscard]] Accepting accept(const CoordNum& coord, RoundNum first, const EntryRun& entries,
+                                 std::uint32_t bound = 0);
 
   // Grants a master lease, unless a higher number was promised. Like accepting, it raises the
   // promise.
@@ -59,12 +59,8 @@ class Acceptor {
   [[nodiscard]] std::uint64_t counter_seen() const { return counter_seen_; }
   void note_counter(const CoordNum& coord);
 
-  struct Accepted {
-    CoordNum coord;
-    Entry entry;
-    std::uint64_t sequence = 0;  // Of the output that its record leaves with.
-  };
-  [[nodiscard]] const Accepted* accepted(RoundNum round) const { return accepted_.find(round); }
+  // The run in which this node last accepted `round`, or null.
+  [[nodiscard]] const HeldRun* accepted(RoundNum round) const { return accepted_.find(round); }
   // Beyond the highest round in which anything is accepted.
   [[nodiscard]] RoundNum accepted_end() const { return accepted_.end(); }
   [[nodiscard]] std::size_t accepted_count() const { return accepted_.count(); }
@@ -89,8 +85,11 @@ class Acceptor {
   // By a master lease, which the lessor then lets run out.
   [[nodiscard]] bool is_barred(const CoordNum& coord);
   [[nodiscard]] ProposalVote ask_voter(RoundNum round, const CoordNum& coord, const Entry& entry);
-  bool accept_one(const CoordNum& coord, RoundNum round, const Entry& entry, bool is_bound,
-                  Accepting& result);
+  // kNew: the acceptor must remember the entry. kStop: it ignores the rest of the run.
+  enum class Judged { kNew, kNothingToKeep, kStop };
+  void keep(const PlacedRun& run, RoundNum from, RoundNum to);
+  [[nodiscard]] Judged judge(const CoordNum& coord, RoundNum round, const Entry& entry,
+                             bool is_bound, Accepting& result);
   void add_acceptance(const CoordNum& coord, RoundNum round, VoteSections&& vote,
                       Accepting& result) const;
   [[nodiscard]] Conflict conflict_with(CoordNum coord, RoundNum round) const;
@@ -102,7 +101,7 @@ class Acceptor {
 
   // Durable, as records.
   CoordNum promised_;
-  RoundRing<Accepted> accepted_;
+  RunTable accepted_;
 
   // Volatile.
   std::uint64_t counter_seen_ = 0;

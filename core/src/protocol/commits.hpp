@@ -29,12 +29,17 @@ class Commits {
         violations_(violations) {}
 
   void on(NodeId from, const Commit& message);
-  void commit(PlacedEntry placed, NodeId told_by);
+  void commit(const PlacedRun& run, NodeId told_by);
   // H6: only what was accepted at that number, or at a later one with the same id, is what is
   // meant. The node fetches any other entry.
   void commit_by_id(const CommitRun& run, NodeId told_by);
 
  private:
+  // The acceptor's run, if it has the same entry in `round` as `run`. Otherwise null.
+  [[nodiscard]] const HeldRun* holder_of(const PlacedRun& run, RoundNum round) const;
+  // The acceptor's run, if `round` is new and the commit means its entry. Otherwise null.
+  [[nodiscard]] const HeldRun* resolve(const CommitRun& run, RoundNum round, NodeId told_by);
+  void learn(PlacedRun run, const HeldRun* holder, NodeId told_by);
   void violate_by_two_entries(RoundNum round, const EntryId& id, NodeId told_by);
 
   Shared& shared_;

@@ -35,13 +35,13 @@ void JournalContent::restore(const CommitMarkRecord& mark) {
   RoundNum round = std::max(learner_.applied(), replayed_mark_).next();
   for (; round <= mark.round; round = round.next()) {
     if (learner_.settled(round) != nullptr) continue;
-    const Acceptor::Accepted* held = acceptor_.accepted(round);
+    const HeldRun* held = acceptor_.accepted(round);
     if (held == nullptr) {
       return violations_.report_contradiction("this node's journal lacks the entry of round " +
                                               to_string(round) + ", which it says was committed");
     }
     SYNOD_MARK("replica.replay-commits-what-was-accepted");
-    (void)learner_.learn({round, held->coord, held->entry}, 0);
+    (void)learner_.learn(held->part(round, round.next()), 0);
   }
   replayed_mark_ = std::max(replayed_mark_, mark.round);
 }
@@ -53,10 +53,10 @@ void JournalContent::write_checkpoint(RoundNum round) {
   participant_.write_anew();
   acceptor_.write_anew();
   const auto accepted = [this](RoundNum at) {
-    const Acceptor::Accepted* held = acceptor_.accepted(at);
-    const PlacedEntry* settled = learner_.settled(at);
+    const HeldRun* held = acceptor_.accepted(at);
+    const PlacedRun* settled = learner_.settled(at);
     return held != nullptr && settled != nullptr &&
-           (held->entry == settled->entry ||
+           (held->at(at) == settled->at(at) ||
             SYNOD_MUTANT("checkpoint-takes-acceptances-for-learned"));
   };
   learner_.write_anew(round, accepted);

@@ -9,11 +9,9 @@
 
 namespace synod {
 
-Learner::Learned Learner::learn(const PlacedEntry& placed,
-                                const std::optional<std::uint64_t>& held_by) {
-  const RoundNum round = placed.round;
-  if (const Slot* known = log_.find(round); known != nullptr) {
-    return known->placed.entry == placed.entry ? Learned::kKnown : Learned::kContradiction;
+Learner::Learned Learner::admit(const PlacedRun& run, RoundNum round, bool is_accepted) {
+  if (const HeldRun* known = log_.find(round); known != nullptr) {
+    return known->at(round) == run.at(round) ? Learned::kKnown : Learned::kContradiction;
   }
   if (round <= applied_) return Learned::kKnown;
   // While the journal is read back nothing is applied yet, and what it holds was let in before.
@@ -21,29 +19,41 @@ Learner::Learned Learner::learn(const PlacedEntry& placed,
   const Limits& limits = shared_.options.limits;
   // An entry that can be applied in this turn always fits: it is how the node catches up.
   const bool is_ready = has_state_ && round == std::max(applied_, ready_to_).next();
-  const bool fits =
-      ahead <= limits.accepted_ahead_max &&
-      (is_ready || held_by.has_value() || placed.coord.proposer == shared_.options.id ||
-       ahead_.take(cost(placed.entry), round, applied_, limits));
+  const bool fits = ahead <= limits.accepted_ahead_max &&
+                    (is_ready || is_accepted || run.coord.proposer == shared_.options.id ||
+                     ahead_.take(cost(run.at(round)), round, applied_, limits));
   if (!fits && !replaying_) {
     SYNOD_MARK("learner.too-far-ahead");
     return Learned::kTooFar;
   }
-  if (ahead > 1) SYNOD_MARK("learner.out-of-order");
-  log_.put(round, {placed, held_by.value_or(0)});
   if (is_ready) ready_to_ = round;
-  ++pending_;
-  gaps_stale_ = true;
-  if (!held_by.has_value() && !replaying_ && !SYNOD_MUTANT("mark-passes-unlearned")) {
-    SYNOD_MARK("learner.committed-and-not-accepted");
-    shared_.outbox.lazy_record(CommittedRecord{placed},
-                               shared_.now.after(shared_.options.lazy_after));
-  }
   return Learned::kNew;
 }
 
+void Learner::keep(const PlacedRun& run, const std::optional<std::uint64_t>& held_by) {
+  SYNOD_CHECK(run.first > applied_, "an applied round is not learned again");
+  if (run.first > applied_.next()) SYNOD_MARK("learner.out-of-order");
+  log_.put(run, held_by.value_or(0));
+  pending_ += run.entries.size();
+  gaps_stale_ = true;
+  if (held_by.has_value() || replaying_ || SYNOD_MUTANT("mark-passes-unlearned")) return;
+  // Without these records, a replay would take an older acceptance for the committed entry (H18).
+  SYNOD_MARK("learner.committed-and-not-accepted");
+  const Timestamp by = shared_.now.after(shared_.options.lazy_after);
+  for (RoundNum at = run.first; at < run.end(); at = at.next()) {
+    shared_.outbox.lazy_record(CommittedRecord{run.placed(at)}, by);
+  }
+}
+
+Learner::Learned Learner::learn(const PlacedRun& one, const std::optional<std::uint64_t>& held_by) {
+  SYNOD_CHECK(one.entries.size() == 1, "learn() takes one round");
+  const Learned learned = admit(one, one.first, held_by.has_value());
+  if (learned == Learned::kNew) keep(one, held_by);
+  return learned;
+}
+
 // What is built in takes effect here, and the state hears of a round that brought it nothing.
-std::optional<SkipReason> Learner::skip_reason(RoundNum round, const Entry& entry) {
+inline std::optional<SkipReason> Learner::skip_reason(RoundNum round, const Entry& entry) {
   switch (entry.kind) {
     case EntryKind::kState:
     case EntryKind::kComponent:
@@ -103,15 +113,6 @@ std::optional<Payload> Learner::keep_outcome(const EntryId& id) {
   return outcome;
 }
 
-const PlacedEntry* Learner::next() const {
-  if (!has_state_) return nullptr;
-  RoundNum round = applied_.next();
-  while (SYNOD_MUTANT("apply-skips-hole") && round < log_.end() && log_.find(round) == nullptr) {
-    round = round.next();
-  }
-  return settled(round);
-}
-
 ApplyResult Learner::apply(Applied& step) {
   const auto& [round, coord, entry] = step.placed;
   step.skipped = skip_reason(round, entry);
@@ -147,13 +148,13 @@ void Learner::written(std::uint64_t sequence) {
 void Learner::emit_mark() {
   if (SYNOD_BUGGIFY("learner.mark-a-turn-later")) return;
   RoundNum mark = marked_;
-  for (RoundNum round = marked_.next(); round <= applied_; round = round.next()) {
-    const Slot* slot = log_.find(round);
-    if (slot == nullptr || slot->held_by > durable_sequence_) {
+  while (mark < applied_) {
+    const HeldRun* const run = log_.find(mark.next());
+    if (run == nullptr || run->sequence > durable_sequence_) {
       SYNOD_MARK("learner.mark-waits-for-a-record");
       break;
     }
-    mark = round;
+    mark = mark.next();
   }
   if (mark == marked_) return;
   marked_ = mark;
@@ -194,20 +195,21 @@ void Learner::refresh_gaps() {
 }
 
 void Learner::forget_old(RoundNum needed_from) {
-  Limits limits = shared_.options.limits;
-  if (SYNOD_BUGGIFY("learner.forgets-early")) limits.retained_entries_max = 1;
-  // Never what the mark has not passed: emit_mark still looks at it.
-  while (retained_from_ <= marked_ && retained_from_ < needed_from &&
-         (applied_.above(retained_from_) >= limits.retained_entries_max ||
-          retained_bytes_ > limits.retained_bytes_max)) {
-    SYNOD_MARK("learner.forgets-applied-entries");
-    if (const Slot* slot = log_.find(retained_from_)) {
-      retained_bytes_ -= cost(slot->placed.entry);
-      log_.prefetch_after(retained_from_);
-    }
-    retained_from_ = retained_from_.next();
+  const Limits& limits = shared_.options.limits;
+  const std::uint64_t entries_max =
+      SYNOD_BUGGIFY("learner.forgets-early") ? 1 : limits.retained_entries_max;
+  // emit_mark() still needs the rounds that the mark has not passed.
+  const RoundNum end = std::min(marked_.next(), needed_from);
+  RoundNum from = retained_from_;
+  std::uint64_t bytes = retained_bytes_;
+  for (; from < end && (applied_.above(from) >= entries_max || bytes > limits.retained_bytes_max);
+       from = from.next()) {
+    if (const HeldRun* const run = log_.find(from)) bytes -= cost(run->at(from));
   }
-  log_.drop_below(retained_from_);
+  if (from > retained_from_) SYNOD_MARK("learner.forgets-applied-entries");
+  retained_from_ = from;
+  retained_bytes_ = bytes;
+  log_.drop_below(from);
 }
 
 void Learner::drop_state() {
@@ -237,20 +239,19 @@ void Learner::end_replay() {
   durably_applied_ = applied_;
   ahead_ = {};
   for (RoundNum round = applied_.next(); round < log_.end(); round = round.next()) {
-    const Slot* const slot = log_.find(round);
-    if (slot != nullptr) ahead_.charge(cost(slot->placed.entry), round, shared_.options.limits);
+    const HeldRun* const run = log_.find(round);
+    if (run != nullptr) ahead_.charge(cost(run->at(round)), round, shared_.options.limits);
   }
 }
 
 void Learner::write_anew(RoundNum round, const std::function<bool(RoundNum)>& accepted) {
   SYNOD_CHECK(retained_from_ <= round.next(),
               "a checkpoint without the entries above its snapshot");
-  for (RoundNum later = round.next(); later < log_.end(); later = later.next()) {
-    Slot* slot = log_.find(later);
-    if (slot == nullptr) continue;
-    slot->held_by = shared_.outbox.sequence();
-    if (!accepted(later)) shared_.outbox.record(CommittedRecord{slot->placed});
-  }
+  log_.renew(round.next(), shared_.outbox.sequence(), [&](const PlacedRun& run) {
+    for (RoundNum at = run.first; at < run.end(); at = at.next()) {
+      if (!accepted(at)) shared_.outbox.record(CommittedRecord{run.placed(at)});
+    }
+  });
   if (marked_ > round) shared_.outbox.record(CommitMarkRecord{marked_});
 }
 

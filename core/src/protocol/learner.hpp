@@ -14,7 +14,7 @@
 
 #include "protocol/ahead_budget.hpp"
 #include "protocol/origins.hpp"
-#include "protocol/round_ring.hpp"
+#include "protocol/run_table.hpp"
 #include "protocol/shared.hpp"
 
 namespace synod {
@@ -31,11 +31,8 @@ class Learner {
   [[nodiscard]] RoundNum durably_applied() const { return durably_applied_; }
   [[nodiscard]] bool has_state() const { return has_state_; }
   [[nodiscard]] std::uint64_t digest() const { return digest_; }
-  // The committed entry of `round`, applied or not; null where it is not known or not kept.
-  [[nodiscard]] const PlacedEntry* settled(RoundNum round) const {
-    const Slot* slot = log_.find(round);
-    return slot == nullptr ? nullptr : &slot->placed;
-  }
+  // The run with the committed entry of `round`, applied or not. Null if it is unknown or dropped.
+  [[nodiscard]] const PlacedRun* settled(RoundNum round) const { return log_.find(round); }
   // The lowest applied round whose entry is kept, or applied().next() where none is.
   [[nodiscard]] RoundNum retained_from() const { return retained_from_; }
   // The memory that an entry takes here, that the retained ones take, and that all ever took.
@@ -54,14 +51,23 @@ class Learner {
   void saw(RoundNum round) { highest_seen_ = std::max(highest_seen_, round); }
 
   enum class Learned { kNew, kKnown, kTooFar, kContradiction };
-  // `held_by` is the sequence of the output with the record that holds the entry; nothing where no
-  // acceptance does: then the entry becomes a lazy record.
-  [[nodiscard]] Learned learn(const PlacedEntry& placed,
-                              const std::optional<std::uint64_t>& held_by);
+  // Compares one round of `run` with the log. After kNew, the caller must keep() that round.
+  [[nodiscard]] Learned admit(const PlacedRun& run, RoundNum round, bool is_accepted);
+  // `held_by` is the sequence of the output whose AcceptedRecord contains the entries. If there is
+  // none, the learner writes them as lazy records.
+  void keep(const PlacedRun& run, const std::optional<std::uint64_t>& held_by);
+  // Both steps, for a run of one round.
+  [[nodiscard]] Learned learn(const PlacedRun& one, const std::optional<std::uint64_t>& held_by);
 
-  // The entry to apply next; null if it is not known, or there is no state.
-  [[nodiscard]] const PlacedEntry* next() const;
-  // Applies `step.placed`, and adds to `step` what came of it. Requires: it is next().
+  // The round to apply next. 0 if its entry is unknown, or if there is no state.
+  [[nodiscard]] RoundNum next() const {
+    RoundNum round = applied_.next();
+    while (SYNOD_MUTANT("apply-skips-hole") && round < log_.end() && settled(round) == nullptr) {
+      round = round.next();
+    }
+    return has_state_ && settled(round) != nullptr ? round : RoundNum(0);
+  }
+  // Applies `step.placed`, and adds to `step` what came of it. Requires: its round is next().
   [[nodiscard]] ApplyResult apply(Applied& step);
 
   // Records up to `sequence` are durable; may let the commit mark rise.
@@ -97,11 +103,6 @@ class Learner {
   void write_anew(RoundNum round, const std::function<bool(RoundNum)>& accepted);
 
  private:
-  struct Slot {
-    PlacedEntry placed;
-    std::uint64_t held_by = 0;
-  };
-
   [[nodiscard]] std::optional<SkipReason> skip_reason(RoundNum round, const Entry& entry);
   void warn_of_sessions(const OriginChange& change);
   // Whether the step takes effect.
@@ -113,7 +114,7 @@ class Learner {
   RoundNum time_step_;  // The last step of time.
   Origins origins_;
   bool refuses_sessions_ = false;
-  RoundRing<Slot> log_;
+  RunTable log_;
   AheadBudget ahead_;  // For entries that no acceptance holds.
   RoundNum applied_;
   RoundNum highest_seen_;

@@ -17,10 +17,11 @@ std::optional<CoordNum> OwnVotes::vote_on(Proposer::Batch& batch) {
     SYNOD_MARK("replica.own-acceptor-promised-another");
     return own.conflict->promised;
   }
+  proposer_.replace_refused(batch, own.rejected);
   for (const Rejection& rejection : own.rejected) {
-    proposer_.replace_refused(batch, rejection.round, rejection.vote);
     const std::size_t place = static_cast<std::size_t>(rejection.round.above(batch.first));
-    Acceptor::Accepting filler = acceptor_.accept(coord, rejection.round, {batch.entries[place]});
+    Acceptor::Accepting filler =
+        acceptor_.accept(coord, rejection.round, batch.entries.slice(place, 1));
     for (Acceptance& acceptance : filler.accepted) own.accepted.push_back(std::move(acceptance));
   }
   for (Acceptance& acceptance : own.accepted) {

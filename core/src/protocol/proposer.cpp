@@ -70,7 +70,7 @@ void Proposer::assume(Mandate mandate) {
   ask_promises_at_ = shared_.now;
   next_ = std::max(mandate_->first(), learner_.applied().next());
   listened_end_ = RoundNum(0);
-  flight_ = RoundRing<Slot>(learner_.applied().next());
+  flights_ = {};
   unchosen_ = 0;
   unchosen_bytes_ = 0;
   quorum_at_ = shared_.now;
@@ -90,18 +90,19 @@ void Proposer::assume(Mandate mandate) {
 void Proposer::resign(const CoordNum& to, const AppendError& error) {
   if (!leads()) return;
   flush_commits();
-  for (RoundNum round = flight_.first(); round < flight_.end(); round = round.next()) {
-    const Slot* slot = flight_.find(round);
-    if (slot == nullptr || slot->chosen || !slot->appended_here) continue;
+  for (const Flight& flight : flights_) {
+    if (flight.is_chosen || !flight.provenance.is_appended_here) continue;
+    // An acceptor may hold the entries, and the next leader may then settle them.
     SYNOD_MARK("proposer.resigns-over-an-open-round");
     AppendError unknown = error;
     unknown.fate = SYNOD_MUTANT("definite-failure") ? Fate::kDidNotHappen : Fate::kUnknown;
-    unknown.rejections = slot->rejections;
-    shared_.outbox.event(AppendFailed{slot->entry.id, std::move(unknown)});
+    unknown.rejections = flight.rejections;
+    for (const Entry& entry : flight.run.entries)
+      shared_.outbox.event(AppendFailed{entry.id, unknown});
   }
   const CoordNum coord = mandate_->coord();
   mandate_.reset();
-  flight_ = RoundRing<Slot>(learner_.applied().next());
+  flights_ = {};
   unchosen_ = 0;
   unchosen_bytes_ = 0;
   resend_at_ = Timestamp::max();
@@ -154,55 +155,56 @@ bool Proposer::must_fill(RoundNum round, RoundNum window_end) const {
   });
 }
 
-std::optional<Append> Proposer::next_append(RoundNum round) {
+// The first append that may take `round`. Fails those before it that can take no round any more.
+inline AppendQueue::Iterator Proposer::next_append(RoundNum round) {
   for (auto waiting = queue_.begin(); waiting != queue_.end();) {
     if (waiting->rounds.first > round && !SYNOD_MUTANT("reservation-starts-early")) {
       ++waiting;
       continue;
     }
-    Append append = std::move(*waiting);
+    const bool is_late = waiting->deadline <= shared_.now;
+    const bool fits = waiting->rounds.last >= round || SYNOD_MUTANT("reservation-never-ends");
+    if (fits && !is_late) return waiting;
+    queue_bytes_ -= room_of(waiting->entry);
+    fail(*waiting, is_late ? AppendErrorKind::kDeadline : AppendErrorKind::kRangeFull,
+         Fate::kDidNotHappen);
     waiting = queue_.erase(waiting);
-    queue_bytes_ -= room_of(append.entry);
-    if (append.deadline <= shared_.now) {
-      fail(append, AppendErrorKind::kDeadline, Fate::kDidNotHappen);
-    } else if (append.rounds.last < round && !SYNOD_MUTANT("reservation-never-ends")) {
-      fail(append, AppendErrorKind::kRangeFull, Fate::kDidNotHappen);
-    } else {
-      allowance_.spend(Learner::cost(append.entry), shared_.now);
-      return append;
-    }
   }
-  return std::nullopt;
+  return queue_.end();
 }
 
 // Phase 2a. An entry that the promises report may be chosen already, so the leader must propose it
 // again (Lamport, "Paxos Made Simple", P2c). It fills the gaps between such entries with no-ops,
 // because no node can apply a round behind a gap (section 3).
-std::optional<Append> Proposer::content(RoundNum round, RoundNum window_end) {
-  const Mandate::Forced* forced = mandate_->forced(round);
-  if (forced != nullptr && !SYNOD_MUTANT("phase1-ignores-accepted")) {
-    SYNOD_MARK("proposer.proposes-what-binds");
-    Append bound;
-    bound.entry = forced->entry;
-    return bound;
-  }
-  if (round >= mandate_->forced_end() || SYNOD_MUTANT("phase1-ignores-accepted")) {
+inline std::optional<Provenance> Proposer::add_entry(std::vector<Entry>& entries,
+                                                     RoundNum window_end) {
+  const bool is_bound = next_ < mandate_->forced_end();
+  if (!is_bound || SYNOD_MUTANT("phase1-ignores-accepted")) {
     if (!queue_.empty() && !allowance_.is_left(shared_.now)) return std::nullopt;
-    if (std::optional<Append> append = next_append(round); append.has_value()) return append;
+    if (const auto append = next_append(next_); append != queue_.end()) {
+      const NodeId origin = append->on_behalf_of;
+      queue_bytes_ -= room_of(append->entry);
+      allowance_.spend(Learner::cost(append->entry), shared_.now);
+      entries.push_back(std::move(append->entry));
+      queue_.erase(append);
+      return Provenance{.is_appended_here = true, .is_bound = is_bound, .tell_at_once = origin};
+    }
+  } else if (const Mandate::Forced* const forced = mandate_->forced(next_)) {
+    SYNOD_MARK("proposer.proposes-what-binds");
+    entries.push_back(forced->entry);
+    return Provenance{.is_bound = true};
   }
-  if (!must_fill(round, window_end)) return std::nullopt;
+  if (!must_fill(next_, window_end)) return std::nullopt;
   SYNOD_MARK("proposer.fills-a-hole");
-  Append filler;
-  filler.entry.id = shared_.prng.entry_id();
-  return filler;
+  entries.emplace_back().id = shared_.prng.entry_id();
+  return Provenance{.is_appended_here = true, .is_bound = is_bound};
 }
 
-bool Proposer::waits_for_open_rounds(const Batch& batch) const {
+bool Proposer::waits_for_open_rounds() const {
   if (queue_.empty() || next_ < mandate_->forced_end()) return false;
   const EntryKind kind = queue_.begin()->entry.kind;
   const bool says_who_votes = kind == EntryKind::kReadmit || kind == EntryKind::kMembers;
-  return says_who_votes && (unchosen_ > 0 || !batch.entries.empty()) &&
-         !SYNOD_MUTANT("change-among-others");
+  return says_who_votes && unchosen_ > 0 && !SYNOD_MUTANT("change-among-others");
 }
 
 std::optional<Proposer::Batch> Proposer::next_batch(RoundNum window_end) {
@@ -212,35 +214,53 @@ std::optional<Proposer::Batch> Proposer::next_batch(RoundNum window_end) {
       SYNOD_BUGGIFY("proposer.batch-of-one") ? 1 : limits.batch_entries_max;
   next_ = std::max(next_, learner_.applied().next());
   Batch batch;
+  std::vector<Entry> entries;
+  provenances_.clear();
   std::size_t bytes = 0;
-  while (next_ <= window_end && batch.entries.size() < entries_max &&
-         bytes < limits.batch_bytes_max && unchosen_bytes_ <= limits.window_bytes_max) {
+  while (next_ <= window_end && entries.size() < entries_max && bytes < limits.batch_bytes_max &&
+         unchosen_bytes_ <= limits.window_bytes_max) {
     if (learner_.settled(next_) != nullptr) {
       SYNOD_MARK("proposer.round-settled-elsewhere");
-      if (!batch.entries.empty()) break;
+      if (!entries.empty()) break;
       next_ = next_.next();
       continue;
     }
     const ElectoratePtr& electorate = electorates_.at(next_);
     if (electorate == nullptr) break;
     if (batch.electorate != nullptr && batch.electorate != electorate) break;
-    if (!covers(electorate, next_) || waits_for_open_rounds(batch)) break;
-    std::optional<Append> append = content(next_, window_end);
-    if (!append.has_value()) break;
-    if (batch.entries.empty()) {
+    if ((entries.empty() && !covers(electorate, next_)) || waits_for_open_rounds()) break;
+    const std::optional<Provenance> provenance = add_entry(entries, window_end);
+    if (!provenance.has_value()) break;
+    if (entries.size() == 1) {
       batch.first = next_;
       batch.electorate = electorate;
-      batch.entries.reserve(std::min(queue_.size() + 1, entries_max));
+      entries.reserve(std::min(queue_.size() + 1, entries_max));
     }
-    bytes += room_of(append->entry);
-    if (place(next_, *append, electorate).bound) ++batch.bound;
-    batch.entries.push_back(std::move(append->entry));
+    provenances_.push_back(*provenance);
+    if (provenance->is_bound) ++batch.bound;
+    bytes += room_of(entries.back());
+    if (unchosen_++ == 0) waiting_since_ = shared_.now;
+    unchosen_bytes_ += entries.back().payload.size();
     next_ = next_.next();
   }
   mandate_->forget_below(next_);
-  if (batch.entries.empty()) return std::nullopt;
+  if (entries.empty()) return std::nullopt;
+  batch.entries = std::move(entries);
   batch.listeners = listening_learners(*batch.electorate);
+  launch(batch);
   return batch;
+}
+
+// Makes one flight of each stretch of rounds with the same provenance.
+void Proposer::launch(const Batch& batch) {
+  for (std::size_t from = 0, to = 0; from < provenances_.size(); from = to) {
+    while (to < provenances_.size() && provenances_[to] == provenances_[from]) ++to;
+    flights_.add({.run = {batch.first.plus(from), coord(), batch.entries.slice(from, to - from)},
+                  .electorate = batch.electorate,
+                  .provenance = provenances_[from],
+                  .sent_at = shared_.now,
+                  .asked_at = shared_.now});
+  }
 }
 
 std::vector<NodeId> Proposer::listening_learners(const Electorate& electorate) const {
@@ -250,46 +270,38 @@ std::vector<NodeId> Proposer::listening_learners(const Electorate& electorate) c
 
 // Under load the additional messages would cost more than they save.
 void Proposer::let_origin_listen(Batch& batch) {
-  Slot& slot = *flight_.find(batch.first);
-  const NodeId origin = slot.tell_at_once;
+  NodeId& origin = std::prev(flights_.end())->provenance.tell_at_once;
   if (unchosen_ > 1 || origin == NodeId(0) || origin == shared_.options.id) return;
   const Electorate& voters = *batch.electorate;
   if (voters.bit_of(origin) == 0) return;
   batch.listeners.push_back(origin);
   // The listener may not hear the other acceptors. If the two are a quorum, it does not need them.
   const AcceptorSet both = voters.bit_of(origin) | voters.bit_of(shared_.options.id);
-  if (voters.is_phase2_quorum(both)) slot.tell_at_once = {};
+  if (voters.is_phase2_quorum(both)) origin = {};
 }
 
-const Proposer::Slot& Proposer::place(RoundNum round, const Append& append,
-                                      const ElectoratePtr& electorate) {
-  SYNOD_CHECK(flight_.find(round) == nullptr, "a second entry for a round under one mandate");
-  const Slot& slot = flight_.put(round, {.entry = append.entry,
-                                         .electorate = electorate,
-                                         .appended_here = mandate_->forced(round) == nullptr,
-                                         .bound = round < mandate_->forced_end(),
-                                         .tell_at_once = append.on_behalf_of,
-                                         .sent_at = shared_.now,
-                                         .asked_at = shared_.now,
-                                         .rejections = {}});
-  if (unchosen_ == 0) waiting_since_ = shared_.now;
-  ++unchosen_;
-  unchosen_bytes_ += slot.entry.payload.size();
-  return slot;
-}
-
-void Proposer::replace_refused(Batch& batch, RoundNum round, const VoteSections& vote) {
-  Slot* slot = flight_.find(round);
-  SYNOD_CHECK(slot != nullptr, "a refused round that was not placed");
-  shared_.outbox.event(AppendFailed{slot->entry.id,
-                                    {.kind = AppendErrorKind::kUnacceptable,
-                                     .fate = Fate::kDidNotHappen,
-                                     .rejections = {{shared_.options.id, vote}}}});
-  unchosen_bytes_ -= slot->entry.payload.size();
-  slot->entry = Entry{};
-  slot->entry.id = shared_.prng.entry_id();
-  slot->appended_here = false;
-  batch.entries[static_cast<std::size_t>(round.above(batch.first))] = slot->entry;
+// The batch has not left this node, so the number still proposes only one entry for each round.
+void Proposer::replace_refused(Batch& batch, const std::vector<Rejection>& rejections) {
+  if (rejections.empty()) return;
+  std::vector<Entry> entries(batch.entries.begin(), batch.entries.end());
+  for (const Rejection& rejection : rejections) {
+    Entry& entry = entries.at(rejection.round.above(batch.first));
+    shared_.outbox.event(AppendFailed{entry.id,
+                                      {.kind = AppendErrorKind::kUnacceptable,
+                                       .fate = Fate::kDidNotHappen,
+                                       .rejections = {{shared_.options.id, rejection.vote}}}});
+    unchosen_bytes_ -= entry.payload.size();
+    entry = {};
+    entry.id = shared_.prng.entry_id();
+    flights_.within(rejection.round, rejection.round.next()).from->provenance.is_appended_here =
+        false;
+  }
+  batch.entries = std::move(entries);
+  // All flights move to the new run. The old one would keep the refused payloads in memory.
+  const PlacedRun run(batch.first, coord(), batch.entries);
+  for (Flight& flight : flights_.within(run.first, run.end())) {
+    flight.run = run.part(flight.run.first, flight.run.end());
+  }
 }
 
 std::vector<NodeId> Proposer::without_self(const std::vector<NodeId>& ids) const {
@@ -333,35 +345,35 @@ void Proposer::send(Batch batch) {
 
 // The leader is the distinguished learner of "Paxos Made Simple", section 2.3. It counts acceptors,
 // not messages, because the network can duplicate an acceptance.
-void Proposer::on(NodeId from, Incarnation incarnation, const Acceptance& acceptance,
-                  std::vector<PlacedEntry>& chosen) {
+std::vector<PlacedRun> Proposer::on(NodeId from, Incarnation incarnation,
+                                    const Acceptance& acceptance) {
+  std::vector<PlacedRun> chosen;
   const bool any_number = SYNOD_MUTANT("acceptance-of-another-number");
-  if (!leads() || (acceptance.coord != mandate_->coord() && !any_number)) return;
-  const RoundNum end = std::min(acceptance.first.plus(acceptance.count), flight_.end());
-  for (RoundNum round = std::max(acceptance.first, flight_.first()); round < end;
-       round = round.next()) {
-    Slot* slot = flight_.find(round);
-    if (slot == nullptr) continue;
-    AcceptorSet bit = slot->electorate->bit_of(from, incarnation);
-    if ((slot->accepted & bit) != 0 && SYNOD_MUTANT("count-replies")) {
-      bit = (slot->accepted + 1) & ~slot->accepted;  // The next free one.
+  if (!leads() || (acceptance.coord != mandate_->coord() && !any_number)) return chosen;
+  for (Flight& flight :
+       flights_.within(acceptance.first, acceptance.first.plus(acceptance.count))) {
+    AcceptorSet bit = flight.electorate->bit_of(from, incarnation);
+    if ((flight.accepted & bit) != 0 && SYNOD_MUTANT("count-replies")) {
+      bit = (flight.accepted + 1) & ~flight.accepted;  // The next free one.
     }
-    slot->accepted |= bit;
-    if (!slot->chosen && slot->electorate->is_phase2_quorum(slot->accepted)) {
-      if (chosen.empty()) chosen.reserve(end.above(round));
-      choose(round, *slot, chosen);
-    }
+    flight.accepted |= bit;
+    if (flight.is_chosen || !flight.electorate->is_phase2_quorum(flight.accepted)) continue;
+    choose(flight);
+    chosen.push_back(flight.run);
   }
+  return chosen;
 }
 
-void Proposer::close(Slot& slot) {
-  slot.chosen = true;
-  --unchosen_;
-  unchosen_bytes_ -= slot.entry.payload.size();
+void Proposer::close(Flight& flight) {
+  SYNOD_CHECK(!flight.is_chosen && unchosen_ >= flight.run.entries.size(),
+              "a round is closed once");
+  flight.is_chosen = true;
+  unchosen_ -= flight.run.entries.size();
+  for (const Entry& entry : flight.run.entries) unchosen_bytes_ -= entry.payload.size();
 }
 
-void Proposer::choose(RoundNum round, Slot& slot, std::vector<PlacedEntry>& chosen) {
-  close(slot);
+void Proposer::choose(Flight& flight) {
+  close(flight);
   quorum_at_ = shared_.now;
   waiting_since_ = shared_.now;
   // Not later because of this: a round that was lost on the way stays open below it.
@@ -373,19 +385,18 @@ void Proposer::choose(RoundNum round, Slot& slot, std::vector<PlacedEntry>& chos
     const Timestamp soon = resent_at_.after(shared_.options.retransmit_after / 8);
     resend_at_ = std::min(resend_at_, std::max(soon, shared_.now));
   }
-  chosen.push_back({round, mandate_->coord(), slot.entry});
-  tell(round, slot);
+  tell(flight);
 }
 
 bool Proposer::on(NodeId from, Incarnation incarnation, const Rejection& rejection) {
   if (!leads() || rejection.coord != mandate_->coord()) return false;
-  Slot* slot = flight_.find(rejection.round);
-  if (slot == nullptr || slot->chosen) return false;
-  const AcceptorSet bit = slot->electorate->bit_of(from, incarnation);
-  if (bit == 0 || (slot->rejected & bit) != 0) return false;
-  slot->rejected |= bit;
-  slot->rejections.push_back({from, rejection.vote});
-  return !slot->electorate->can_reach_phase2(slot->rejected | slot->refused);
+  const auto [flight, end] = flights_.within(rejection.round, rejection.round.next());
+  if (flight == end || flight->is_chosen) return false;
+  const AcceptorSet bit = flight->electorate->bit_of(from, incarnation);
+  if (bit == 0 || (flight->rejected & bit) != 0) return false;
+  flight->rejected |= bit;
+  flight->rejections.push_back({from, rejection.vote});
+  return !flight->electorate->can_reach_phase2(flight->rejected | flight->refused);
 }
 
 // An acceptor that promised a higher number refuses every open round. One such node is no veto.
@@ -394,11 +405,10 @@ bool Proposer::on(NodeId from, Incarnation incarnation, const Conflict& conflict
   if (conflict.promised <= conflict.coord) return false;
   heard_a_stray(from, incarnation);
   bool hopeless = false;
-  for (RoundNum round = flight_.first(); round < flight_.end(); round = round.next()) {
-    Slot* slot = flight_.find(round);
-    if (slot == nullptr || slot->chosen) continue;
-    slot->refused |= slot->electorate->bit_of(from, incarnation);
-    hopeless |= !slot->electorate->can_reach_phase2(slot->rejected | slot->refused);
+  for (Flight& flight : flights_) {
+    if (flight.is_chosen) continue;
+    flight.refused |= flight.electorate->bit_of(from, incarnation);
+    hopeless |= !flight.electorate->can_reach_phase2(flight.rejected | flight.refused);
   }
   SYNOD_MARK("proposer.outranked");
   if (hopeless) SYNOD_MARK("proposer.outranked-by-too-many");
@@ -407,9 +417,10 @@ bool Proposer::on(NodeId from, Incarnation incarnation, const Conflict& conflict
 
 template <class Predicate>
 bool Proposer::holds(Predicate matches, RoundNum except) const {
-  for (RoundNum round = flight_.first(); round < flight_.end(); round = round.next()) {
-    const Slot* slot = flight_.find(round);
-    if (round != except && slot != nullptr && matches(slot->entry)) return true;
+  for (const Flight& flight : flights_) {
+    for (RoundNum at = flight.run.first; at < flight.run.end(); at = at.next()) {
+      if (at != except && matches(flight.run.at(at))) return true;
+    }
   }
   return std::any_of(queue_.begin(), queue_.end(),
                      [&](const Append& append) { return matches(append.entry); });
@@ -419,21 +430,28 @@ bool Proposer::is_under_way(EntryKind kind) const {
   return holds([kind](const Entry& entry) { return entry.kind == kind; });
 }
 
-void Proposer::settled(const PlacedEntry& placed) {
-  Slot* slot = flight_.find(placed.round);
-  if (slot == nullptr || slot->chosen) return;
-  close(*slot);
-  if (unchosen_ == 0) resend_at_ = Timestamp::max();
-  // A listener has counted faster. The other nodes still wait for the commit.
-  if (placed.coord == coord()) tell(placed.round, *slot);
-  if (slot->entry.id == placed.entry.id || !slot->appended_here) return;
-  SYNOD_MARK("proposer.round-lost-to-another-entry");
-  const auto is_another_attempt = [slot](const Entry& entry) { return entry.id == slot->entry.id; };
-  const Fate fate = holds(is_another_attempt, placed.round) ? Fate::kUnknown : Fate::kDidNotHappen;
-  shared_.outbox.event(
-      AppendFailed{slot->entry.id, {.kind = AppendErrorKind::kRoundTaken, .fate = fate}});
+void Proposer::settled(const PlacedRun& run) {
+  for (Flight& flight : flights_.within(run.first, run.end())) {
+    if (flight.is_chosen) continue;
+    close(flight);
+    if (unchosen_ == 0) resend_at_ = Timestamp::max();
+    // A listener has counted faster. The other nodes still wait for the commit.
+    if (run.coord == coord()) tell(flight);
+    if (flight.provenance.is_appended_here) fail_if_replaced(flight, run);
+  }
 }
 
-void Proposer::forget_applied() { flight_.drop_below(learner_.applied().next()); }
+void Proposer::fail_if_replaced(const Flight& flight, const PlacedRun& settled) {
+  for (RoundNum at = flight.run.first; at < flight.run.end(); at = at.next()) {
+    const EntryId& id = flight.run.at(at).id;
+    if (id == settled.at(at).id) continue;
+    SYNOD_MARK("proposer.round-lost-to-another-entry");
+    const auto is_another_attempt = [&id](const Entry& entry) { return entry.id == id; };
+    const Fate fate = holds(is_another_attempt, at) ? Fate::kUnknown : Fate::kDidNotHappen;
+    shared_.outbox.event(AppendFailed{id, {.kind = AppendErrorKind::kRoundTaken, .fate = fate}});
+  }
+}
+
+void Proposer::forget_applied() { flights_.drop_below(learner_.applied().next()); }
 
 }  // namespace synod

@@ -14,10 +14,10 @@
 #include "protocol/append_queue.hpp"
 #include "protocol/electorate.hpp"
 #include "protocol/electorates.hpp"
+#include "protocol/flights.hpp"
 #include "protocol/learner.hpp"
 #include "protocol/mandate.hpp"
 #include "protocol/peers.hpp"
-#include "protocol/round_ring.hpp"
 #include "protocol/shared.hpp"
 
 namespace synod {
@@ -80,11 +80,10 @@ class Proposer {
   // --- Proposing.
   struct Batch {
     RoundNum first;
-    std::vector<Entry> entries;
+    EntryRun entries;
     ElectoratePtr electorate;
-    std::uint32_t bound =
-        0;  // An earlier leader may have settled so many of them, from the first on.
-    std::vector<NodeId> listeners = {};  // As in Propose.
+    std::uint32_t bound = 0;  // As in Propose, like the next one.
+    std::vector<NodeId> listeners = {};
   };
   // The bytes a second that it takes from its queue at most; 0: no limit.
   [[nodiscard]] std::uint64_t rate_max() const { return allowance_.rate(); }
@@ -97,19 +96,20 @@ class Proposer {
   [[nodiscard]] std::optional<Batch> next_batch(RoundNum window_end);
   // If the only open round was appended for another node, that node becomes a listener of `batch`.
   void let_origin_listen(Batch& batch);
-  // The own voter refuses an entry of a batch: its append fails, and a no-op takes its place.
-  void replace_refused(Batch& batch, RoundNum round, const VoteSections& vote);
+  // This node's voter has refused entries of `batch`. Their appends fail, and no-ops replace them.
+  void replace_refused(Batch& batch, const std::vector<Rejection>& rejections);
   // The commits so far ride along.
   void send(Batch batch);
 
-  // --- Counting. What is chosen is added to `chosen`.
-  void on(NodeId from, Incarnation incarnation, const Acceptance& acceptance,
-          std::vector<PlacedEntry>& chosen);
+  // --- Counting.
+  // Returns the runs that this acceptance makes chosen.
+  [[nodiscard]] std::vector<PlacedRun> on(NodeId from, Incarnation incarnation,
+                                          const Acceptance& acceptance);
   // Refusals; true where a round cannot be won any more and the mandate is of no use.
   [[nodiscard]] bool on(NodeId from, Incarnation incarnation, const Rejection& rejection);
   [[nodiscard]] bool on(NodeId from, Incarnation incarnation, const Conflict& conflict);
-  // A round is settled, here or elsewhere: fails the appends that waited for another entry in it.
-  void settled(const PlacedEntry& placed);
+  // The rounds are settled, here or elsewhere. Fails the appends that lost their round.
+  void settled(const PlacedRun& run);
   void forget_applied();
 
   // --- Telling.
@@ -121,7 +121,7 @@ class Proposer {
   // True once after tick() has held a copy back (Peers::is_drained): the node should send a beat.
   [[nodiscard]] bool take_wish_for_echoes() { return std::exchange(wants_echoes_, false); }
   [[nodiscard]] Timestamp deadline() const;
-  [[nodiscard]] std::size_t in_flight() const { return flight_.count(); }
+  [[nodiscard]] std::size_t in_flight() const { return flights_.rounds(); }
   void on(NodeId from, Incarnation incarnation, const Echo& echo);
   // How long followers may trust this leader: no longer than until it would resign.
   [[nodiscard]] Duration trust() const;
@@ -129,41 +129,28 @@ class Proposer {
   [[nodiscard]] RoundNum listened_end() const { return leads() ? listened_end_ : RoundNum(0); }
   // When `round` was first proposed under this mandate; now where it was not.
   [[nodiscard]] Timestamp sent_at(RoundNum round) const {
-    const Slot* slot = flight_.find(round);
-    return slot == nullptr ? shared_.now : slot->sent_at;
+    const Flight* const flight = flights_.from(round);
+    return flight == nullptr || flight->run.first > round ? shared_.now : flight->sent_at;
   }
 
  private:
-  struct Slot {
-    Entry entry;
-    ElectoratePtr electorate;
-    AcceptorSet accepted = 0;
-    AcceptorSet refused = 0;
-    AcceptorSet rejected = 0;
-    bool chosen = false;
-    bool appended_here = false;
-    bool bound = false;   // An earlier leader may have settled it.
-    NodeId tell_at_once;  // This node gets the commit without delay; 0: none.
-    Timestamp sent_at;    // First.
-    Timestamp asked_at;   // Last.
-    std::vector<Refusal> rejections;
-  };
-
   void heard_a_stray(NodeId from, Incarnation incarnation);
   [[nodiscard]] bool covers(const ElectoratePtr& electorate, RoundNum round);
-  [[nodiscard]] std::optional<Append> next_append(RoundNum round);
+  [[nodiscard]] AppendQueue::Iterator next_append(RoundNum round);
   [[nodiscard]] bool must_fill(RoundNum round, RoundNum window_end) const;
   // Whether the next entry changes who votes, and earlier rounds are still open. It waits for them:
   // if only its leader holds it when that stops, the next entry that another leader settles takes
   // its place. Behind open rounds it could be chosen much later, when the nodes that it admits are
   // gone (H28).
-  [[nodiscard]] bool waits_for_open_rounds(const Batch& batch) const;
-  // What `round` is to be proposed with; nothing: nothing yet.
-  [[nodiscard]] std::optional<Append> content(RoundNum round, RoundNum window_end);
-  const Slot& place(RoundNum round, const Append& append, const ElectoratePtr& electorate);
-  void close(Slot& slot);
-  void choose(RoundNum round, Slot& slot, std::vector<PlacedEntry>& chosen);
-  void tell(RoundNum round, const Slot& slot);
+  [[nodiscard]] bool waits_for_open_rounds() const;
+  // Adds the entry for round next_ to `entries`. Returns nothing if there is none yet.
+  [[nodiscard]] std::optional<Provenance> add_entry(std::vector<Entry>& entries,
+                                                    RoundNum window_end);
+  void launch(const Batch& batch);
+  void close(Flight& flight);
+  void choose(Flight& flight);
+  void fail_if_replaced(const Flight& flight, const PlacedRun& settled);
+  void tell(const Flight& flight);
   void resend();
   // Whether such an entry waits, or is in flight in another round than `except`.
   template <class Predicate>
@@ -192,7 +179,8 @@ class Proposer {
   RoundNum next_ = RoundNum(1);  // The lowest round that was not proposed under this mandate.
   RoundNum settle_to_;
   RoundNum listened_end_;
-  RoundRing<Slot> flight_;
+  Flights flights_;
+  std::vector<Provenance> provenances_;  // Of each round of the batch that is being made.
   std::size_t unchosen_ = 0;
   std::uint64_t unchosen_bytes_ = 0;
 

@@ -11,28 +11,29 @@
 
 namespace synod {
 
-void Proposer::tell(RoundNum round, const Slot& slot) {
-  if (untold_to_ != nullptr && untold_to_ != slot.electorate) flush_commits();
-  untold_to_ = slot.electorate;
-  const CoordNum coord = mandate_->coord();
-  const bool joins = !untold_.empty() && untold_.back().coord == coord &&
-                     untold_.back().first.plus(untold_.back().ids.size()) == round;
-  if (!joins) untold_.push_back({round, coord, {}});
-  untold_.back().ids.push_back(slot.entry.id);
+// Acceptors hold the entries already, so the commit only names their ids. It waits for the next
+// proposal, which carries it without a message of its own.
+void Proposer::tell(const Flight& flight) {
+  const PlacedRun& run = flight.run;
+  const Electorate& electorate = *flight.electorate;
+  if (untold_to_ != nullptr && untold_to_ != flight.electorate) flush_commits();
+  untold_to_ = flight.electorate;
+  const bool joins = !untold_.empty() && untold_.back().coord == run.coord &&
+                     untold_.back().first.plus(untold_.back().ids.size()) == run.first;
+  if (!joins)
+    untold_.emplace_back(CommitRun{run.first, run.coord, {}}).ids.reserve(run.entries.size());
+  for (const Entry& entry : run.entries) untold_.back().ids.push_back(entry.id);
 
   const bool whole = !shared_.options.acceptances_to_learners &&
-                     slot.electorate->members().size() > slot.electorate->acceptors().size();
-  if (whole) untold_whole_.push_back({round, coord, slot.entry});
-  // Nodes that are known not to hold the entry get it whole, at once.
-  if (const AcceptorSet without = slot.rejected | slot.refused; without != 0) {
+                     electorate.members().size() > electorate.acceptors().size();
+  if (whole) std::ranges::move(entries_of(run), std::back_inserter(untold_whole_));
+  // Nodes that are known not to hold the entries get them whole, at once.
+  if (const AcceptorSet without = flight.rejected | flight.refused; without != 0) {
     SYNOD_MARK("proposer.tells-who-refused");
-    Commit commit;
-    commit.entries.push_back({round, coord, slot.entry});
-    shared_.outbox.send(without_self(slot.electorate->ids(without)), std::move(commit));
+    shared_.outbox.send(without_self(electorate.ids(without)), Commit{entries_of(run), {}});
   }
-  if (slot.tell_at_once != NodeId(0) && slot.tell_at_once != shared_.options.id) {
-    add_once(told_at_once_, slot.tell_at_once);
-  }
+  const NodeId origin = flight.provenance.tell_at_once;
+  if (origin != NodeId(0) && origin != shared_.options.id) add_once(told_at_once_, origin);
   tell_by_ = std::min(tell_by_, shared_.now.after(shared_.options.commit_delay));
 }
 
@@ -73,36 +74,36 @@ void Proposer::resend() {
   const bool is_large = Peers::is_large(unchosen_bytes_ + kEntryOverhead * unchosen_);
   std::vector<NodeId> served;
   withheld_from_.clear();
-  RoundNum round = flight_.first();
-  for (int runs = 0; runs < kRunsMax && round < flight_.end(); ++runs) {
-    Propose propose;
-    propose.coord = mandate_->coord();
-    propose.trust = trust();
-    ElectoratePtr electorate;
+  const auto is_due = [&](const Flight& each) {
+    return !each.is_chosen && each.asked_at <= overdue;
+  };
+  auto flight = flights_.begin();
+  for (int runs = 0; runs < kRunsMax; ++runs) {
+    flight = std::find_if(flight, flights_.end(), is_due);
+    if (flight == flights_.end()) break;
+    Propose propose{coord(), flight->run.first, {}, {}, trust()};
+    const ElectoratePtr electorate = flight->electorate;
     AcceptorSet everywhere = ~AcceptorSet{0};
     Timestamp sent_at;
-    std::size_t bytes = 0;
-    for (; round < flight_.end() && propose.entries.size() < limits.batch_entries_max &&
-           bytes < limits.batch_bytes_max;
-         round = round.next()) {
-      Slot* slot = flight_.find(round);
-      const bool open = slot != nullptr && !slot->chosen && slot->asked_at <= overdue;
-      if (!open && propose.entries.empty()) continue;
-      if (!open || (electorate != nullptr && electorate != slot->electorate)) break;
-      if (propose.entries.empty()) propose.first = round;
-      electorate = slot->electorate;
-      everywhere &= slot->accepted;
-      if (slot->bound) ++propose.bound;
-      sent_at = std::max(sent_at, slot->sent_at);
+    std::vector<Entry> entries;
+    // Joins neighbouring flights within the limits of a batch. The first one was sent before, so it
+    // fits.
+    for (std::size_t bytes = 0; flight != flights_.end() && is_due(*flight); ++flight) {
+      const EntryRun& more = flight->run.entries;
+      for (const Entry& entry : more) bytes += room_of(entry);
+      const bool joins = flight->run.first == propose.first.plus(entries.size()) &&
+                         flight->electorate == electorate && bytes <= limits.batch_bytes_max &&
+                         entries.size() + more.size() <= limits.batch_entries_max;
+      if (!joins && !entries.empty()) break;
+      entries.insert(entries.end(), more.begin(), more.end());
+      everywhere &= flight->accepted;
+      if (flight->provenance.is_bound) propose.bound += static_cast<std::uint32_t>(more.size());
+      sent_at = std::max(sent_at, flight->sent_at);
       // For large proposals, Peers records the time for each acceptor.
-      if (!is_large) slot->asked_at = shared_.now;
-      bytes += room_of(slot->entry);
-      propose.entries.push_back(slot->entry);
-      if (SYNOD_MUTANT("another-entry-on-resend")) {
-        propose.entries.back().id = shared_.prng.entry_id();
-      }
+      if (!is_large) flight->asked_at = shared_.now;
     }
-    if (propose.entries.empty()) break;
+    if (SYNOD_MUTANT("another-entry-on-resend")) entries.front().id = shared_.prng.entry_id();
+    propose.entries = std::move(entries);
     propose.listeners = listening_learners(*electorate);
     std::vector<NodeId> to = without_self(electorate->ids(electorate->all() & ~everywhere));
     std::erase_if(to, [&](NodeId acceptor) {

@@ -119,7 +119,7 @@ class Replica::Implementation {
   void propose();
   void vote_on(NodeId leader, const Propose& propose, bool listens);
   // This node has counted a quorum for each of them.
-  void commit_chosen(std::vector<PlacedEntry>& chosen);
+  void commit_chosen(const std::vector<PlacedRun>& chosen);
   void count_own_votes(std::uint64_t sequence);
   void resign(const CoordNum& to, AppendErrorKind kind);
   [[nodiscard]] bool is_free_to_campaign() const;
@@ -159,7 +159,7 @@ class Replica::Implementation {
   void on(From from, const Entries& entries);
   void apply_ready();
   [[nodiscard]] bool extend_window(std::uint64_t rounds);
-  void apply(const PlacedEntry& placed);
+  void apply(RoundNum round);
   void eject(const std::string& reason);
   [[nodiscard]] bool may_fetch() const {
     return learner_.has_state() && electorates_.genesis().has_value() &&

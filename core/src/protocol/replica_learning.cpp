@@ -25,10 +25,10 @@ bool Replica::Implementation::extend_window(std::uint64_t rounds) {
 }
 
 // Applies the next round, with what its entry says of the members.
-void Replica::Implementation::apply(const PlacedEntry& placed) {
-  Applied step{placed, std::nullopt, 0, std::nullopt};
+inline void Replica::Implementation::apply(RoundNum round) {
+  Applied step{learner_.settled(round)->placed(round), std::nullopt, 0, std::nullopt};
   const ApplyResult result = learner_.apply(step);
-  const auto& [round, coord, entry] = placed;
+  const Entry& entry = step.placed.entry;
   if (entry.kind == EntryKind::kMembers) {
     MembersChange change;
     if (decode(entry.payload, change)) reconfiguration_.apply(change, round);
@@ -47,8 +47,8 @@ void Replica::Implementation::apply(const PlacedEntry& placed) {
 
 void Replica::Implementation::apply_ready() {
   // No electorate is known before the genesis: nothing can have been chosen.
-  if (learner_.next() == nullptr || !electorates_.genesis().has_value()) return;
-  while (const PlacedEntry* const placed = learner_.next()) apply(*placed);
+  if (learner_.next() == RoundNum(0) || !electorates_.genesis().has_value()) return;
+  while (learner_.next() != RoundNum(0)) apply(learner_.next());
   const RoundNum applied = learner_.applied();
   learner_.saw(applied);
   acceptor_.drop_applied(applied);
@@ -76,8 +76,8 @@ void Replica::Implementation::eject(const std::string& reason) {
 void Replica::Implementation::on(From from, const Fetch& fetch) {
   if (SYNOD_MUTANT("fetch-serves-accepted")) {
     for (RoundNum at = learner_.applied().next(); at < acceptor_.accepted_end(); at = at.next()) {
-      const Acceptor::Accepted* const own = acceptor_.accepted(at);
-      if (own != nullptr) commits_.commit({at, own->coord, own->entry}, shared_.options.id);
+      const HeldRun* const own = acceptor_.accepted(at);
+      if (own != nullptr) commits_.commit(own->placed(at), shared_.options.id);
     }
   }
   const Limits& limits = shared_.options.limits;
@@ -89,19 +89,19 @@ void Replica::Implementation::on(From from, const Fetch& fetch) {
   answer.durable_to = learner_.durably_applied();
   std::size_t bytes = 0;
   for (RoundNum round = fetch.first; round <= fetch.last; round = round.next()) {
-    const PlacedEntry* placed = learner_.settled(round);
-    if (placed == nullptr || answer.entries.size() >= limits.fetch_entries_max) break;
-    bytes += room_of(placed->entry);
+    const PlacedRun* const run = learner_.settled(round);
+    if (run == nullptr || answer.entries.size() >= limits.fetch_entries_max) break;
+    bytes += room_of(run->at(round));
     if (bytes > limits.fetch_bytes_max && !answer.entries.empty()) break;
     if (SYNOD_BUGGIFY("replica.answers-a-fetch-in-part")) break;
-    answer.entries.push_back(*placed);
+    answer.entries.push_back(run->placed(round));
   }
   doorkeeper_.charge(from.first, bytes);
   shared_.outbox.send(from.first, std::move(answer));
 }
 
 void Replica::Implementation::on(From from, const Entries& entries) {
-  for (const PlacedEntry& placed : entries.entries) commits_.commit(placed, from.first);
+  for (const PlacedRun& run : runs_of(entries.entries)) commits_.commit(run, from.first);
   if (from.first == snapshots_.receiver().sender() && !entries.entries.empty()) {
     snapshots_.receiver().made_progress(learner_.applied());
   }

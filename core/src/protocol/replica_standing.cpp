@@ -181,7 +181,7 @@ void Replica::Implementation::check_invariants() const {
   SYNOD_CHECK(learner_.durably_applied() <= learner_.applied(), "durable before it is applied");
   for (RoundNum round = learner_.applied().next(); round < acceptor_.accepted_end();
        round = round.next()) {
-    const Acceptor::Accepted* accepted = acceptor_.accepted(round);
+    const HeldRun* accepted = acceptor_.accepted(round);
     if (accepted == nullptr) continue;
     SYNOD_CHECK(accepted->coord <= acceptor_.promised(), "accepted above the promise");
   }

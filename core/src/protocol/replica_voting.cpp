@@ -129,7 +129,7 @@ void Replica::Implementation::on(From from, const Propose& propose) {
   if (!listens || violations_.any()) return;
   std::vector<PlacedEntry> chosen;
   witness_.on(propose, chosen);
-  commit_chosen(chosen);
+  commit_chosen(runs_of(chosen));
 }
 
 void Replica::Implementation::vote_on(NodeId leader, const Propose& propose, bool listens) {
@@ -328,26 +328,25 @@ void Replica::Implementation::count_own_votes(std::uint64_t sequence) {
 }
 
 void Replica::Implementation::on(From from, const Acceptance& acceptance) {
-  std::vector<PlacedEntry> chosen;
   if (acceptance.coord.proposer == shared_.options.id) {
     shared_.pace.answered(Pace::Question::kAcceptance, acceptance.coord, acceptance.first,
                           acceptance.count, from.first, from.second, shared_.now);
     shared_.outbox.event(VoteReceived{from.first, true, acceptance.coord, acceptance.first,
                                       acceptance.vote, proposer_.sent_at(acceptance.first)});
-    proposer_.on(from.first, from.second, acceptance, chosen);
-  } else {
-    witness_.on(from.first, from.second, acceptance, chosen);
+    return commit_chosen(proposer_.on(from.first, from.second, acceptance));
   }
-  commit_chosen(chosen);
+  std::vector<PlacedEntry> chosen;
+  witness_.on(from.first, from.second, acceptance, chosen);
+  commit_chosen(runs_of(chosen));
 }
 
-void Replica::Implementation::commit_chosen(std::vector<PlacedEntry>& chosen) {
+void Replica::Implementation::commit_chosen(const std::vector<PlacedRun>& chosen) {
   if (chosen.empty()) return;
   election_.forgive();
   fetcher_.heard();
-  const RoundNum last = chosen.back().round;
+  const RoundNum last = chosen.back().last();
   const CoordNum coord = chosen.back().coord;
-  for (PlacedEntry& placed : chosen) commits_.commit(std::move(placed), shared_.options.id);
+  for (const PlacedRun& run : chosen) commits_.commit(run, shared_.options.id);
   if (coord == proposer_.coord()) shared_.report_directive(DirectiveKind::kCommit, last, coord);
 }
 

@@ -39,19 +39,9 @@ class RoundRing {
     SYNOD_CHECK(round >= first_, "a round below the ring");
     if (round.above(first_) >= cells_.size()) resize(round.above(first_) + 1);
     if (round >= end_) end_ = round.next();
-    prefetch_after(round);
     Cell& cell = cells_[index(round)];
     if (!cell.has_value()) ++count_;
     return cell.emplace(std::move(value));
-  }
-
-  // For a caller that walks upwards: a ring of retained entries is larger than the processor's
-  // cache. Requires: the ring has held a value.
-  void prefetch_after(RoundNum round) const {
-    constexpr std::size_t kCellsAhead = 16;
-    constexpr std::size_t kCacheLine = 64;
-    const auto* const cell = reinterpret_cast<const char*>(&cells_[index(round.plus(kCellsAhead))]);
-    for (std::size_t at = 0; at < sizeof(Cell); at += kCacheLine) __builtin_prefetch(cell + at, 1);
   }
 
   void erase(RoundNum round) {

@@ -88,8 +88,9 @@ Salvage::Holding Salvage::add(const Salvage::Memory& memory, RoundNum needed) {
   Log own;
   for (const Record& record : memory.records) {
     if (const auto* const accepted = std::get_if<AcceptedRecord>(&record)) {
-      Found& found = own[accepted->placed.round];
-      if (!found.is_committed) found.placed = accepted->placed;
+      for (const PlacedEntry& placed : entries_of(accepted->run)) {
+        if (!own[placed.round].is_committed) own[placed.round].placed = placed;
+      }
     } else if (const auto* const committed = std::get_if<CommittedRecord>(&record)) {
       own[committed->placed.round] = {committed->placed, true};
     } else if (const auto* const mark = std::get_if<CommitMarkRecord>(&record)) {

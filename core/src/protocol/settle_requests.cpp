@@ -15,7 +15,7 @@ void SettleRequests::want(RoundNum round) {
 void SettleRequests::ask(const Leader& leader) {
   // An earlier leader may have left entries here that the present one does not know of (H28).
   const RoundNum last = acceptor_.accepted_end().previous();
-  const Acceptor::Accepted* const left = acceptor_.accepted(last);
+  const HeldRun* const left = acceptor_.accepted(last);
   if (left != nullptr && left->coord < leader.coord) want(last);
   if (!is_open() || shared_.now < ask_at_) return;
   ask_at_ = shared_.now.after(shared_.jittered(shared_.options.retransmit_after * 2));

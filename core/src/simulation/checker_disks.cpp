@@ -27,9 +27,11 @@ void Checker::on_durable(NodeId node, Incarnation incarnation, const Record& rec
   if (const auto* promised = std::get_if<PromiseRecord>(&record)) {
     promise(node, incarnation, promised->coord, rewritten);
   } else if (const auto* accepted = std::get_if<AcceptedRecord>(&record)) {
-    check_mandate(accepted->placed);
-    promise(node, incarnation, accepted->placed.coord, rewritten);
-    accept(node, incarnation, accepted->placed);
+    for (const PlacedEntry& placed : entries_of(accepted->run)) {
+      check_mandate(placed);
+      promise(node, incarnation, placed.coord, rewritten);
+      accept(node, incarnation, placed);
+    }
   } else if (const auto* genesis = std::get_if<GenesisRecord>(&record)) {
     on_genesis(genesis->map);
   } else if (const auto* vote = std::get_if<GenesisVoteRecord>(&record)) {
@@ -93,7 +95,7 @@ void Checker::on_loaded(NodeId node, Incarnation incarnation, const std::vector<
     if (const auto* promised = std::get_if<PromiseRecord>(&record)) {
       found = std::max(found, promised->coord);
     } else if (const auto* accepted = std::get_if<AcceptedRecord>(&record)) {
-      found = std::max(found, accepted->placed.coord);
+      found = std::max(found, accepted->run.coord);
     }
   }
   if (found < nodes_[node].promised[incarnation]) {

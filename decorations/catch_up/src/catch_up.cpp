@@ -29,7 +29,8 @@ std::vector<RoundRange> missing_rounds(const std::vector<GapRange>& gaps, RoundN
 // lags asks all the time, so answers keep waking the decoration.
 void CatchUp::on_event(DecorationContext& context, const Event& event) {
   if (const auto* committed = std::get_if<Committed>(&event)) {
-    note_size(committed->placed.entry.payload.size() + kBytesAroundPayload);
+    for (const Entry& entry : committed->run.entries)
+      note_size(entry.payload.size() + kBytesAroundPayload);
   } else if (const auto* gaps = std::get_if<Gaps>(&event)) {
     gaps_ = gaps->gaps;
   } else if (const auto* directive = std::get_if<Directive>(&event)) {

@@ -45,7 +45,8 @@ void TrackLeadership::on_event(DecorationContext& /*context*/, const Event& even
     note_round(directive->coord, directive->round);
   } else if (const auto* committed = std::get_if<Committed>(&event)) {
     // A node that takes a detour gets no message from the leader, but fetches its entries.
-    note_round(committed->placed.coord, committed->placed.round);
+    note_round(committed->run.coord, committed->run.first);
+    note_round(committed->run.coord, committed->run.last());
   } else if (const auto* changed = std::get_if<LeaderChanged>(&event)) {
     on_leader(changed->leader);
   }

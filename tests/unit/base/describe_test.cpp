@@ -65,7 +65,7 @@ TEST(Describe, PhaseTwo) {
   propose.first = RoundNum(1);
   propose.entries = {state_entry(1, "x"), state_entry(2, "y"), state_entry(3, "z")};
   EXPECT_EQ(describe(Message(propose)), "propose r1 c4.2 x y z");
-  propose.entries.resize(1);
+  propose.entries = propose.entries.slice(0, 1);
   propose.first = RoundNum(4);
   propose.commits = {{RoundNum(1), kCoord, {{{}, 1}, {{}, 2}, {{}, 3}}}};
   EXPECT_EQ(describe(Message(propose)), "propose r4 c4.2 x, commit [r1 c4.2 #1 #2 #3]");

@@ -87,7 +87,7 @@ TEST(Values, EveryKindOfMessageHasItsName) {
 }
 
 TEST(Values, ARecordsSizeGrowsWithItsPayload) {
-  AcceptedRecord record;
+  CommittedRecord record;
   const std::size_t empty = size_of(record);
   record.placed.entry.payload = Payload::copy_of(std::string(1000, 'x'));
   EXPECT_EQ(size_of(record), empty + 1001) << "The length takes a byte more.";

@@ -283,7 +283,7 @@ TEST(Journal, NoSpaceToWriteOverAFileIsSurvived) {
       std::set<RoundNum> rounds;
       for (const Record& record : loaded->records) {
         const auto* const accepted = std::get_if<AcceptedRecord>(&record);
-        if (accepted != nullptr) rounds.insert(accepted->placed.round);
+        if (accepted != nullptr) rounds.insert(accepted->run.first);
       }
       EXPECT_EQ(rounds.size(), round) << slack;
     }

@@ -59,7 +59,8 @@ TEST_F(AcceptorTest, ANodeThatCannotApplyHoldsBoundedBytes) {
     EXPECT_EQ(parts_.learner.learn(placed(round, c(5, 2), large), std::nullopt),
               Learner::Learned::kNew);
   }
-  Applied first{*parts_.learner.next(), std::nullopt, 0};
+  Applied first{parts_.learner.settled(parts_.learner.next())->placed(parts_.learner.next()),
+                std::nullopt, 0};
   (void)parts_.learner.apply(first);
   EXPECT_TRUE(acceptor_.accept(c(5, 2), r(9), {large}).too_far) << "it still holds the others";
 }
@@ -90,8 +91,7 @@ TEST_F(AcceptorTest, AcceptsFromItsPromiseOnAndRecordsIt) {
   const auto answer = acceptor_.accept(c(5), r(1), {entry(1), entry(2)});
   ASSERT_EQ(answer.accepted.size(), 1u);
   EXPECT_EQ(answer.accepted[0], (Acceptance{c(5), r(1), 2, {}}));
-  EXPECT_EQ(records(), (std::vector<Record>{AcceptedRecord{placed(1, c(5), entry(1))},
-                                            AcceptedRecord{placed(2, c(5), entry(2))}}));
+  EXPECT_EQ(records(), (std::vector<Record>{AcceptedRecord{{r(1), c(5), {entry(1), entry(2)}}}}));
 }
 
 // Decision 2: otherwise an older candidate could still win the very rounds that were accepted.
@@ -115,7 +115,7 @@ TEST_F(AcceptorTest, AnotherEntryAtTheSameNumberIsNeverAccepted) {
 TEST_F(AcceptorTest, ALaterNumberReplacesWhatWasAccepted) {
   (void)acceptor_.accept(c(5), r(1), {entry(1)});
   EXPECT_EQ(acceptor_.accept(c(6), r(1), {entry(2)}).accepted.size(), 1u);
-  EXPECT_EQ(acceptor_.accepted(r(1))->entry, entry(2));
+  EXPECT_EQ(acceptor_.accepted(r(1))->at(r(1)), entry(2));
 }
 
 // H17: acceptances of applied rounds are gone, so the promise says from where on it speaks.
@@ -202,8 +202,8 @@ TEST_F(AcceptorTest, RemembersWhatItsRecordsSay) {
   }
   EXPECT_EQ(again.promised(), c(6));
   EXPECT_EQ(again.counter_seen(), 6u);
-  EXPECT_EQ(again.accepted(r(1))->entry, entry(1));
-  EXPECT_EQ(again.accepted(r(2))->entry, entry(3));
+  EXPECT_EQ(again.accepted(r(1))->at(r(1)), entry(1));
+  EXPECT_EQ(again.accepted(r(2))->at(r(2)), entry(3));
   EXPECT_EQ(again.accepted(r(2))->coord, c(6));
 }
 

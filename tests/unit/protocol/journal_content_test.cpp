@@ -30,8 +30,8 @@ TEST(JournalContent, TheMarkCommitsWhatWasAcceptedUnlessAnotherEntryWasLearned) 
                AcceptedRecord{placed(3, c(1), entry(3))},
                CommittedRecord{placed(2, c(2), entry(9))}, CommitMarkRecord{r(2)}});
   ASSERT_EQ(node.learner.end(), r(3));
-  EXPECT_EQ(node.learner.settled(r(1))->entry.id, entry(1).id);
-  EXPECT_EQ(node.learner.settled(r(2))->entry.id, entry(9).id);
+  EXPECT_EQ(node.learner.settled(r(1))->at(r(1)).id, entry(1).id);
+  EXPECT_EQ(node.learner.settled(r(2))->at(r(2)).id, entry(9).id);
   EXPECT_EQ(node.journal.replayed_mark(), r(2));
   EXPECT_FALSE(node.violations.any());
 }

@@ -15,8 +15,8 @@ class LearnerTest : public ::testing::Test {
     return learner_.learn(placed(round, c(1), std::move(what)), held_by);
   }
   std::optional<Applied> apply_next() {
-    if (learner_.next() == nullptr) return std::nullopt;
-    Applied step{*learner_.next(), std::nullopt, 0};
+    if (learner_.next() == r(0)) return std::nullopt;
+    Applied step{learner_.settled(learner_.next())->placed(learner_.next()), std::nullopt, 0};
     EXPECT_FALSE(learner_.apply(step).ejected);
     return step;
   }

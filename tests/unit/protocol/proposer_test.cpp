@@ -53,7 +53,10 @@ class ProposerTest : public ::testing::Test {
   std::vector<PlacedEntry> accept(std::uint64_t from, Incarnation incarnation, std::uint64_t first,
                                   std::uint32_t count) {
     std::vector<PlacedEntry> chosen;
-    proposer_.on(n(from), incarnation, Acceptance{c(9), r(first), count, {}}, chosen);
+    for (const auto& run :
+         proposer_.on(n(from), incarnation, Acceptance{c(9), r(first), count, {}})) {
+      std::ranges::move(entries_of(run), std::back_inserter(chosen));
+    }
     return chosen;
   }
   std::vector<AppendFailed> failures() { return all_of<AppendFailed>(parts_.take().events); }
@@ -164,11 +167,9 @@ TEST_F(ProposerTest, AcceptancesAtAnotherNumberDoNotCount) {
   lead(1);
   append(1);
   (void)propose();
-  std::vector<PlacedEntry> chosen;
   for (std::uint64_t id = 1; id <= 3; ++id) {
-    proposer_.on(n(id), memory_of(id), Acceptance{c(8), r(1), 1, {}}, chosen);
+    EXPECT_TRUE(proposer_.on(n(id), memory_of(id), Acceptance{c(8), r(1), 1, {}}).empty());
   }
-  EXPECT_TRUE(chosen.empty());
 }
 
 TEST_F(ProposerTest, AnAcceptanceOfAnyLengthCostsOnlyWhatIsInFlight) {

@@ -87,7 +87,7 @@ void Parts::apply_to(std::uint64_t round) {
   while (learner.applied() < RoundNum(round)) {
     const std::uint64_t next = learner.applied().next().value();
     (void)learner.learn(placed(next, c(1), entry(1'000'000 + next)), 0);
-    Applied step{*learner.next(), std::nullopt, 0};
+    Applied step{learner.settled(learner.next())->placed(learner.next()), std::nullopt, 0};
     (void)learner.apply(step);
   }
 }

@@ -121,7 +121,7 @@ TEST(Hostile, UnknownEnumeratorsAreRefused) {
   EXPECT_FALSE(testing::message_of(15, note).has_value());
 
   Propose propose;
-  propose.entries.resize(1);
+  propose.entries = std::vector<Entry>(1);
   Bytes body = testing::body_of(propose);
   const std::size_t entry_at = 10 + 1 + 1;  // Number, first round, count.
   ASSERT_TRUE(testing::message_of(4, body).has_value());
@@ -137,9 +137,9 @@ TEST(Hostile, UnknownEnumeratorsAreRefused) {
 
 TEST(Hostile, AnOptionalFieldThatSaysNothingIsRefused) {
   Propose propose;
-  propose.entries.resize(1);
-  Entry& entry = propose.entries[0];
+  Entry entry;
   entry.tag = 1;
+  propose.entries = entry;
   Bytes tagged = testing::body_of(propose);
   const std::size_t field_at = 10 + 1 + 1 + 1 + 3;  // Number, first round, count, head, id.
   ASSERT_EQ(tagged[field_at], std::byte{1});
@@ -148,6 +148,7 @@ TEST(Hostile, AnOptionalFieldThatSaysNothingIsRefused) {
 
   entry.tag = 0;
   entry.released_below = 1;
+  propose.entries = entry;
   Bytes settling = testing::body_of(propose);
   ASSERT_EQ(settling[field_at], std::byte{1});
   settling[field_at] = std::byte{0};
@@ -174,7 +175,7 @@ TEST(Hostile, GreatCountsCostLittleMemory) {
 TEST(Hostile, ManySmallThingsCostAFewTimesTheirBytes) {
   constexpr std::size_t kItems = 50'000;
   Propose propose;
-  propose.entries.resize(kItems);
+  propose.entries = std::vector<Entry>(kItems);
   Commit commit;
   commit.by_id.resize(kItems);
   Entries entries;

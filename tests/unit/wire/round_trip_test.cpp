@@ -91,10 +91,12 @@ TEST(RoundTrip, OfAVoteWhatDoesNotFitIsDroppedFromTheEnd) {
 Propose propose_of(std::size_t entries) {
   Propose propose{{7, NodeId(1), Incarnation(99)}, RoundNum(1000), {}, {}, Duration(50)};
   Prng prng(5);
+  std::vector<Entry> run;
   for (std::size_t i = 0; i < entries; ++i) {
-    propose.entries.push_back(
+    run.push_back(
         {prng.entry_id(), EntryKind::kState, 0, 0, Payload::copy_of(std::string(256, 'p'))});
   }
+  propose.entries = std::move(run);
   return propose;
 }
 

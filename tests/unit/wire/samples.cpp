@@ -60,6 +60,11 @@ class Filler {
     if (prng_.chance(0.5)) fill(entry.released_below);
     fill(entry.payload);
   }
+  void fill(EntryRun& run) {
+    std::vector<Entry> entries;
+    fill(entries);
+    run = std::move(entries);
+  }
   template <class Item>
   void fill(std::vector<Item>& items) {
     items.resize(prng_.below(4));

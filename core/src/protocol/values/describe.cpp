@@ -89,9 +89,9 @@ class Line {
   static std::string of(const std::optional<Item>& item) {
     return item ? of(*item) : "";
   }
-  template <class Item>
-  static std::string of(const std::vector<Item>& items) {
-    const std::string text = text::listed(items, [](const Item& item) { return of(item); });
+  template <std::ranges::range Items>
+  static std::string of(const Items& items) {
+    const std::string text = text::listed(items, [](const auto& item) { return of(item); });
     return text.substr(text.empty() ? 0 : 1);
   }
 

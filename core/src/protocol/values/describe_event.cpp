@@ -81,7 +81,10 @@ struct LineOfEvent {
                                        : " votes with memory " + to_string(e.memory)) +
            " from " + text::round(e.from);
   }
-  std::string operator()(const Committed& e) const { return "committed " + text::placed(e.placed); }
+  std::string operator()(const Committed& e) const {
+    return "committed " + text::round(e.run.first) + " " + text::coord(e.run.coord) +
+           text::listed(e.run.entries, text::entry);
+  }
   std::string operator()(const Applied& e) const {
     if (!e.skipped) return "applied " + text::placed(e.placed);
     return "skipped " + text::placed(e.placed) + " (" + reason_of(*e.skipped) + ")";

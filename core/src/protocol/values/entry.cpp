@@ -1,6 +1,51 @@
+#include <algorithm>
+
+#include <synod/check.hpp>
 #include <synod/fields.hpp>
 
 namespace synod {
+
+EntryRun::EntryRun(Entry entry) : first_(std::make_shared<Entry>(std::move(entry))), size_(1) {}
+
+EntryRun::EntryRun(std::vector<Entry> entries) : size_(entries.size()) {
+  if (entries.empty()) return;
+  // A run may be retained for long, and the limits do not count unused capacity.
+  if (entries.capacity() > 2 * entries.size()) entries.shrink_to_fit();
+  const auto owner = std::make_shared<std::vector<Entry>>(std::move(entries));
+  first_ = {owner, owner->data()};
+}
+
+EntryRun::EntryRun(std::initializer_list<Entry> entries) : EntryRun(std::vector(entries)) {}
+
+EntryRun EntryRun::slice(std::size_t offset, std::size_t count) const {
+  SYNOD_CHECK(offset <= size() && count <= size() - offset, "a slice lies within its run");
+  EntryRun part;
+  part.first_ = {first_, begin() + offset};
+  part.size_ = count;
+  return part;
+}
+
+bool operator==(const EntryRun& a, const EntryRun& b) { return std::ranges::equal(a, b); }
+
+std::vector<PlacedRun> runs_of(std::span<const PlacedEntry> entries) {
+  std::vector<PlacedRun> runs;
+  for (auto next = entries.begin(); next != entries.end();) {
+    const PlacedEntry& first = *next;
+    std::vector<Entry> run;
+    while (next != entries.end() && next->coord == first.coord &&
+           next->round == first.round.plus(run.size())) {
+      run.push_back((next++)->entry);
+    }
+    runs.emplace_back(first.round, first.coord, std::move(run));
+  }
+  return runs;
+}
+
+std::vector<PlacedEntry> entries_of(const PlacedRun& run) {
+  std::vector<PlacedEntry> entries;
+  for (RoundNum at = run.first; at < run.end(); at = at.next()) entries.push_back(run.placed(at));
+  return entries;
+}
 
 Payload encode(const Readmit& readmit) { return to_payload(readmit); }
 bool decode(const Payload& payload, Readmit& readmit) {

@@ -45,6 +45,12 @@ void FieldReader::get(Entry& entry) {
   get(entry.payload);
 }
 
+[[gnu::flatten]] void FieldReader::get(EntryRun& entries) {
+  std::vector<Entry> read;
+  get(read);
+  entries = std::move(read);
+}
+
 void FieldReader::get(GenesisMap& map) {
   get<GenesisMap>(map);
   if (map.members.size() > limits_.founders) in_.fail();

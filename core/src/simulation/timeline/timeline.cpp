@@ -199,7 +199,7 @@ Moment moment_of(const Record& record) {
     moment.coord = promise->coord;
   } else if (const auto* accepted = std::get_if<AcceptedRecord>(&record)) {
     moment.happening = Happening::kAccepted;
-    put(moment, at(accepted->placed.round, accepted->placed.coord));
+    put(moment, {accepted->run.first, accepted->run.last(), accepted->run.coord});
   } else if (const auto* committed = std::get_if<CommittedRecord>(&record)) {
     put(moment, at(committed->placed.round, committed->placed.coord));
   } else if (const auto* mark = std::get_if<CommitMarkRecord>(&record)) {
