@@ -20,7 +20,7 @@ constexpr std::size_t kPayloadBytes = 256;
 const Envelope kEnvelope{ClusterId(1), NodeId(1), Incarnation(101)};
 
 Message propose_of(std::int64_t entries) {
-  Propose propose;
+  protocol::Propose propose;
   propose.coord = {1, NodeId(1), Incarnation(101)};
   propose.first = RoundNum(1'000'000);
   std::vector<Entry> run;

@@ -51,11 +51,12 @@ class Trio {
       options.founders = founders;
       options.seed = id;
       Node& node = nodes_[id - 1];
-      node.replica = std::make_unique<Replica>(options, node.state, node.voter, Recovered{}, now_);
+      node.replica = std::make_unique<protocol::Replica>(options, node.state, node.voter,
+                                                         protocol::Recovered{}, now_);
     }
     pass(std::chrono::seconds(5));  // Founders listen for three.
     founded_ = nodes_[0].replica->view().cluster_id;
-    Append open;
+    protocol::Append open;
     open.entry = entry_of(OpenOrigin{origin_.nonce()});
     step(nodes_[0], std::move(open));
     pass(std::chrono::seconds(1));
@@ -69,7 +70,7 @@ class Trio {
   void settle(const std::vector<Payload>& payloads) {
     const std::uint64_t wanted = nodes_[0].state.applied + payloads.size();
     for (const Payload& payload : payloads) {
-      Append append;
+      protocol::Append append;
       append.entry.kind = EntryKind::kState;
       append.entry.payload = payload;
       origin_.name(append.entry);
@@ -90,14 +91,14 @@ class Trio {
   struct Node {
     CountingState state;
     IndiscriminateVoter voter;
-    std::unique_ptr<Replica> replica;
-    Output output;
-    std::vector<Input> inbox;
-    std::vector<Input> at_hand;
+    std::unique_ptr<protocol::Replica> replica;
+    protocol::Output output;
+    std::vector<protocol::Input> inbox;
+    std::vector<protocol::Input> at_hand;
     bool stepped = true;
   };
 
-  void step(Node& node, Input input) {
+  void step(Node& node, protocol::Input input) {
     const std::uint64_t before = allocations();
     node.replica->step(now_, std::move(input));
     allocations_in_core += allocations() - before;
@@ -109,10 +110,10 @@ class Trio {
     const std::uint64_t before = allocations();
     node.replica->take_output(node.output);
     allocations_in_core += allocations() - before;
-    Output& output = node.output;
+    protocol::Output& output = node.output;
     if (!output.records.empty() || !output.lazy_records.empty()) {
       ++syncs;
-      step(node, Written{output.sequence});
+      step(node, protocol::Written{output.sequence});
     }
     send(node, output.messages);
     send(node, output.after_records);
@@ -131,8 +132,8 @@ class Trio {
     return founded_ != ClusterId() ? founded_ : nodes_[from - 1].replica->view().cluster_id;
   }
   void deliver(std::uint64_t from, NodeId to, Message message) {
-    nodes_[to.value() - 1].inbox.push_back(
-        Deliver{NodeId(from), Incarnation(100 + from), std::move(message), cluster_of(from), true});
+    nodes_[to.value() - 1].inbox.push_back(protocol::Deliver{
+        NodeId(from), Incarnation(100 + from), std::move(message), cluster_of(from), true});
   }
 
   void drain() {
@@ -140,7 +141,7 @@ class Trio {
     while (!std::all_of(nodes_.begin(), nodes_.end(), idle)) {
       for (Node& node : nodes_) {
         std::swap(node.inbox, node.at_hand);
-        for (Input& input : node.at_hand) step(node, std::move(input));
+        for (protocol::Input& input : node.at_hand) step(node, std::move(input));
         node.at_hand.clear();
         while (node.stepped) take_output(node);
       }
@@ -153,7 +154,7 @@ class Trio {
     while (now_ < end) {
       now_ = now_.after(std::min(Duration(1000), end.since(now_)));
       for (Node& node : nodes_) {
-        if (node.replica->deadline() <= now_) step(node, Tick{});
+        if (node.replica->deadline() <= now_) step(node, protocol::Tick{});
       }
       drain();
     }

@@ -61,7 +61,7 @@ struct Ack {
 };
 
 template <class Content>
-[[nodiscard]] synod::Note note_of(const Content& content) {
+[[nodiscard]] synod::protocol::Note note_of(const Content& content) {
   synod::Bytes bytes;
   synod::write_value(content, bytes);
   return {Content::kName, synod::Payload::of(std::move(bytes))};
@@ -70,7 +70,7 @@ template <class Content>
 // Nothing if the message is of another type, or malformed.
 template <class Content>
 [[nodiscard]] std::optional<Content> content_of(const synod::Message& message) {
-  const auto* const note = std::get_if<synod::Note>(&message);
+  const auto* const note = std::get_if<synod::protocol::Note>(&message);
   if (note == nullptr || note->name != Content::kName) return std::nullopt;
   Content content;
   if (!synod::decode_value(note->bytes.bytes(), content).empty()) return std::nullopt;

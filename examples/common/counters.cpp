@@ -21,15 +21,15 @@ void Counters::count(const synod::Traffic& traffic) {
 bool Counters::is_repeat(const synod::Traffic& traffic) {
   const synod::Message& message = traffic.message;
   Place place;
-  if (const auto* prepare = std::get_if<synod::Prepare>(&message)) {
+  if (const auto* prepare = std::get_if<synod::protocol::Prepare>(&message)) {
     place = {prepare->coord, prepare->round, prepare->page};
-  } else if (const auto* promise = std::get_if<synod::Promise>(&message)) {
+  } else if (const auto* promise = std::get_if<synod::protocol::Promise>(&message)) {
     place = {promise->coord, promise->round, promise->page};
-  } else if (const auto* propose = std::get_if<synod::Propose>(&message)) {
+  } else if (const auto* propose = std::get_if<synod::protocol::Propose>(&message)) {
     place = {propose->coord, propose->first, 0};
-  } else if (const auto* acceptance = std::get_if<synod::Acceptance>(&message)) {
+  } else if (const auto* acceptance = std::get_if<synod::protocol::Acceptance>(&message)) {
     place = {acceptance->coord, acceptance->first, 0};
-  } else if (const auto* fetch = std::get_if<synod::Fetch>(&message)) {
+  } else if (const auto* fetch = std::get_if<synod::protocol::Fetch>(&message)) {
     place = {{}, fetch->first, 0};
   } else {
     return false;

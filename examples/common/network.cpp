@@ -57,10 +57,12 @@ bool lists(const std::string& file, synod::NodeId node) {
 
 bool is_heartbeat(const synod::Message& message) {
   // A fetch of no rounds only asks how far a node is.
-  if (const auto* fetch = std::get_if<synod::Fetch>(&message)) return fetch->last < fetch->first;
-  if (const auto* answer = std::get_if<synod::Entries>(&message)) return answer->entries.empty();
-  return std::holds_alternative<synod::Beat>(message) ||
-         std::holds_alternative<synod::Echo>(message);
+  if (const auto* fetch = std::get_if<synod::protocol::Fetch>(&message))
+    return fetch->last < fetch->first;
+  if (const auto* answer = std::get_if<synod::protocol::Entries>(&message))
+    return answer->entries.empty();
+  return std::holds_alternative<synod::protocol::Beat>(message) ||
+         std::holds_alternative<synod::protocol::Echo>(message);
 }
 
 struct Network::Shared : std::enable_shared_from_this<Shared> {

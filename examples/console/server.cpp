@@ -35,13 +35,14 @@ synod::ReplicaOptions options_for(const Disk& disk, const std::vector<synod::Rec
 
 // The other messages only serve to find a leader. Any message may be lost, so these need not leave.
 bool is_paxos(const synod::Message& message) {
-  return is_request(message) || holds_alternative<synod::Promise>(message) ||
-         holds_alternative<synod::Acceptance>(message) ||
-         holds_alternative<synod::Conflict>(message) || holds_alternative<synod::Entries>(message);
+  return is_request(message) || holds_alternative<synod::protocol::Promise>(message) ||
+         holds_alternative<synod::protocol::Acceptance>(message) ||
+         holds_alternative<synod::protocol::Conflict>(message) ||
+         holds_alternative<synod::protocol::Entries>(message);
 }
 
 bool tells_of_rounds_above(synod::RoundNum applied, const synod::Message& message) {
-  const auto* const commit = get_if<synod::Commit>(&message);
+  const auto* const commit = get_if<synod::protocol::Commit>(&message);
   return commit != nullptr && !commit->by_id.empty() && commit->by_id.back().first > applied;
 }
 
@@ -49,7 +50,7 @@ bool tells_of_rounds_above(synod::RoundNum applied, const synod::Message& messag
 
 Server::Server(Stage& stage, Disk& disk, std::unique_ptr<synod::Communicator> communicator)
     : stage_(stage), disk_(disk), communicator_(std::move(communicator)) {
-  synod::Recovered recovered{.records = disk_.load(), .snapshot = {}};
+  synod::protocol::Recovered recovered{.records = disk_.load(), .snapshot = {}};
   for (const synod::Record& record : recovered.records) remember(record);
   const synod::ReplicaOptions options = options_for(disk_, recovered.records, stage_);
   replica_.emplace(options, state_, static_cast<Voter&>(*this), std::move(recovered), stage_.now);
@@ -68,25 +69,25 @@ Server::~Server() {
 void Server::attempt(const Value& value) {
   // The last leader has stepped down, but no heartbeat says so.
   if (const synod::Leader leader = replica_->leader(); leader.is_known()) {
-    step(synod::PeerGone{leader.id()});
+    step(synod::protocol::PeerGone{leader.id()});
   }
   own_entry_ = Decree{stage_.instance, value}.as_entry(stage_.prng.entry_id());
   is_attempting_ = true;
   has_succeeded_ = false;
-  synod::Append append;
+  synod::protocol::Append append;
   append.entry = own_entry_;
   step(std::move(append));
 }
 
 void Server::step_down() {
   must_step_down_ = true;
-  step(synod::Tick{});
+  step(synod::protocol::Tick{});
 }
 
 void Server::end_attempt() {
   if (!std::exchange(is_attempting_, false)) return;
   own_number_ = {};
-  replica_->step(stage_.now, synod::StepDown{});
+  replica_->step(stage_.now, synod::protocol::StepDown{});
 }
 
 synod::CandidateVote Server::vote_on_candidate(const synod::Candidacy& candidacy) {
@@ -103,7 +104,7 @@ void Server::observe_commit(const synod::Proposal& committed) {
 // --- Driving the replica -------------------------------------------------------------------------
 
 void Server::tick() {
-  if (replica_->deadline() <= stage_.now) step(synod::Tick{});
+  if (replica_->deadline() <= stage_.now) step(synod::protocol::Tick{});
 }
 
 void Server::ask_around() {
@@ -127,10 +128,10 @@ void Server::handle(const synod::Received& received) {
   const auto& [from, incarnation, message, cluster, reached] = received;
   stage_.links.arrive(from, id(), message);
   stage_.trace.handles(id(), message, from);
-  if (const auto* const refusal = get_if<synod::Conflict>(&message)) {
+  if (const auto* const refusal = get_if<synod::protocol::Conflict>(&message)) {
     must_step_down_ = refusal->coord == own_number_;
   }
-  step(synod::Deliver{from, incarnation, message, cluster, reached});
+  step(synod::protocol::Deliver{from, incarnation, message, cluster, reached});
   if (tells_of_rounds_above(view().applied, message)) ask(from);
 }
 
@@ -139,10 +140,10 @@ void Server::warn(std::string text) {
   if (stage_.settings.switches.verbosity > 0) examples::log_line(name_of(id()) + ": " + text);
 }
 
-void Server::step(synod::Input input) {
+void Server::step(synod::protocol::Input input) {
   const bool had_learned = learned().has_value();
   replica_->step(stage_.now, std::move(input));
-  synod::Output output;
+  synod::protocol::Output output;
   do {
     // Before take_output(), in which a leader would begin its next round.
     if (std::exchange(must_step_down_, false)) end_attempt();
@@ -155,7 +156,7 @@ void Server::step(synod::Input input) {
 }
 
 // The one rule: a vote is durable before any server counts it. Returns whether it wrote records.
-bool Server::carry_out(synod::Output& output) {
+bool Server::carry_out(synod::protocol::Output& output) {
   for (const synod::Event& event : output.events) on(event);
   std::vector<synod::Record> records = std::move(output.lazy_records);
   records.insert(records.end(), output.records.begin(), output.records.end());
@@ -163,14 +164,15 @@ bool Server::carry_out(synod::Output& output) {
   for (const synod::Record& record : records) on_durable(record);
   send(std::move(output.messages));
   send(std::move(output.after_records));
-  if (!records.empty()) replica_->step(stage_.now, synod::Written{output.sequence});
+  if (!records.empty()) replica_->step(stage_.now, synod::protocol::Written{output.sequence});
   return !records.empty();
 }
 
 void Server::send(std::vector<synod::Outgoing> messages) {
   std::erase_if(messages, [](const synod::Outgoing& each) { return !is_paxos(each.message); });
   for (synod::Outgoing& each : messages) {
-    if (auto* const promise = get_if<synod::Promise>(&each.message)) promise->vote = news();
+    if (auto* const promise = get_if<synod::protocol::Promise>(&each.message))
+      promise->vote = news();
     stage_.links.depart(id(), each);
   }
   std::erase_if(messages, [](const synod::Outgoing& each) { return each.to.empty(); });

@@ -67,8 +67,8 @@ class Server final : private synod::Receiver, private synod::Voter {
 
   void handle(const synod::Received& received);
   void ask(synod::NodeId peer);
-  void step(synod::Input input);
-  bool carry_out(synod::Output& output);
+  void step(synod::protocol::Input input);
+  bool carry_out(synod::protocol::Output& output);
   void end_attempt();
   void send(std::vector<synod::Outgoing> messages);
   void on(const synod::Event& event);
@@ -82,7 +82,7 @@ class Server final : private synod::Receiver, private synod::Voter {
   Disk& disk_;
   std::unique_ptr<synod::Communicator> communicator_;
   WriteOnce state_;
-  std::optional<synod::Replica> replica_;
+  std::optional<synod::protocol::Replica> replica_;
   std::map<synod::RoundNum, synod::PlacedEntry> accepted_;
 
   synod::Entry own_entry_;  // Of the last attempt.

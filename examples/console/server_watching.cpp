@@ -36,9 +36,10 @@ void Server::on(const synod::VoteReceived& vote) {
   if (vote.acceptance && vote.coord == proposed_at_) acceptors_.insert(vote.voter);
   if (vote.voter != id()) return;
   if (vote.acceptance) {
-    return stage_.trace.handles(id(), synod::Acceptance{vote.coord, vote.round, 1, {}}, id());
+    return stage_.trace.handles(id(), synod::protocol::Acceptance{vote.coord, vote.round, 1, {}},
+                                id());
   }
-  synod::Promise promise;
+  synod::protocol::Promise promise;
   promise.vote = news();
   if (accepted_.contains(vote.round)) promise.accepted = {accepted_.at(vote.round)};
   stage_.trace.handles(id(), promise, id());
@@ -48,7 +49,7 @@ void Server::on_durable(const synod::Record& record) {
   remember(record);
   const auto* const promise = get_if<synod::PromiseRecord>(&record);
   if (promise != nullptr && promise->coord.proposer == id()) {
-    stage_.trace.handles(id(), synod::Prepare{{}, promise->coord}, id());
+    stage_.trace.handles(id(), synod::protocol::Prepare{{}, promise->coord}, id());
   }
   const auto* const accepted = get_if<synod::AcceptedRecord>(&record);
   if (accepted != nullptr && accepted->run.coord.proposer == id()) {
@@ -66,7 +67,7 @@ void Server::on_proposed(const synod::PlacedEntry& placed) {
                           stage_.trace.wording().of_value(placed.entry) +
                           ": a promise reported it, so it may be chosen.");
   }
-  synod::Propose propose;
+  synod::protocol::Propose propose;
   propose.coord = placed.coord;
   propose.entries = {placed.entry};
   stage_.trace.handles(id(), propose, id());

@@ -35,14 +35,14 @@ class Wording {
   void forget_proposals() { proposed_.clear(); }
 
  private:
-  static std::string of(const synod::Prepare& prepare);
-  std::string of(const synod::Promise& promise) const;
-  std::string of(const synod::Conflict& conflict) const;
-  std::string of(const synod::Propose& propose);
-  static std::string of(const synod::Acceptance& acceptance);
-  std::string of(const synod::Commit& commit) const;
-  static std::string of(const synod::Fetch&) { return "Query"; }
-  std::string of(const synod::Entries& answer) const;
+  static std::string of(const synod::protocol::Prepare& prepare);
+  std::string of(const synod::protocol::Promise& promise) const;
+  std::string of(const synod::protocol::Conflict& conflict) const;
+  std::string of(const synod::protocol::Propose& propose);
+  static std::string of(const synod::protocol::Acceptance& acceptance);
+  std::string of(const synod::protocol::Commit& commit) const;
+  static std::string of(const synod::protocol::Fetch&) { return "Query"; }
+  std::string of(const synod::protocol::Entries& answer) const;
 
   const std::uint64_t& instance_;
   std::map<synod::EntryId, std::string> proposed_;  // A commit names its value by this id.

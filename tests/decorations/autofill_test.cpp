@@ -153,7 +153,7 @@ struct GappedCluster {
   Duration lag_after_losses(std::size_t entry_bytes) {
     const RoundNum before = cluster.view(1).applied;
     cluster.network.lost = [before](NodeId, NodeId to, const Message& message) {
-      const auto* const propose = std::get_if<Propose>(&message);
+      const auto* const propose = std::get_if<protocol::Propose>(&message);
       return to == NodeId(3) && propose != nullptr && propose->first.above(before) % 20 == 10;
     };
     const Payload payload = Payload::copy_of(std::string(entry_bytes, 'x'));
@@ -193,7 +193,7 @@ TEST(AutofillClusterTest, ASlowRoundKeepsItsEntryAndItsLeader) {
   const CoordNum mandate = cluster.view(1).mandate;
   const RoundNum slow = cluster.view(1).applied.next();
   cluster.network.lost = [slow](NodeId, NodeId, const Message& message) {
-    const auto* const propose = std::get_if<Propose>(&message);
+    const auto* const propose = std::get_if<protocol::Propose>(&message);
     return propose != nullptr && propose->first == slow;
   };
   const auto first = cluster.append(1);

@@ -116,11 +116,12 @@ class LaggingCluster : public ScriptedCluster {
 
   // The node's own questions begin with the first round that it has not applied.
   void watch(NodeId from, NodeId to, const Message& message) {
-    if (const auto* answer = std::get_if<Entries>(&message); answer && to == laggard().id()) {
+    if (const auto* answer = std::get_if<protocol::Entries>(&message);
+        answer && to == laggard().id()) {
       fetched += answer->entries.size();
       for (const PlacedEntry& placed : answer->entries) arrived_.insert(placed.round);
     }
-    const auto* const fetch = std::get_if<Fetch>(&message);
+    const auto* const fetch = std::get_if<protocol::Fetch>(&message);
     if (fetch == nullptr || from != laggard().id() || !laggard().ready()) return;
     if (fetch->first <= laggard().applied().next()) return;
     ++ranges_from[to.value()];
@@ -229,7 +230,8 @@ TEST(CatchUpScenario, ANodeOutsideTheClusterIsASourceIfItIsListed) {
     cluster.options.replica.peers = {NodeId(1), NodeId(2)};
     cluster.start(4);
     cluster.network.lost = [](NodeId from, NodeId to, const Message& message) {
-      return to == NodeId(3) && (from != NodeId(4) || !std::holds_alternative<Entries>(message));
+      return to == NodeId(3) &&
+             (from != NodeId(4) || !std::holds_alternative<protocol::Entries>(message));
     };
     for (int i = 0; i < 100; ++i) ASSERT_TRUE(cluster.settle(*cluster.append(1)));
     EXPECT_EQ(cluster.run_until([&] { return cluster.node(3).state->applied.size() == 100; }, 60s),

@@ -177,7 +177,7 @@ TEST_F(DecoratedClusterTest, ALeaderThatOneFollowerDoesNotReachStays) {
 TEST_F(DecoratedClusterTest, AMemberThatMayNotVoteStillAppends) {
   start();
   cluster.network.lost = [](NodeId, NodeId, const Message& message) {
-    return std::holds_alternative<Announcement>(message);
+    return std::holds_alternative<protocol::Announcement>(message);
   };
   cluster.crash(3);
   cluster.node(3).disk = {};
@@ -202,7 +202,7 @@ TEST_F(DecoratedClusterTest, ALongQuorumTimeoutMakesNoMemberSeemSilent) {
   cluster.options.replica.quorum_timeout = seconds(10);
   start();
   cluster.network.lost = [](NodeId, NodeId, const Message& message) {
-    return std::holds_alternative<Fetch>(message);
+    return std::holds_alternative<protocol::Fetch>(message);
   };
   EXPECT_FALSE(cluster.run_until([this] { return !cluster.view(2).silent.empty(); }, seconds(30)));
 }
@@ -290,9 +290,9 @@ TEST(OneRuleTest, WithoutDurabilityNothingIsVotedAndNothingCommits) {
   cluster.world.run_for(seconds(5));
   std::size_t proposals = 0;
   for (const Network::Sent& sent : cluster.network.sent) {
-    EXPECT_FALSE(std::holds_alternative<Acceptance>(sent.message));
-    EXPECT_FALSE(std::holds_alternative<Promise>(sent.message));
-    proposals += std::holds_alternative<Propose>(sent.message) ? 1 : 0;
+    EXPECT_FALSE(std::holds_alternative<protocol::Acceptance>(sent.message));
+    EXPECT_FALSE(std::holds_alternative<protocol::Promise>(sent.message));
+    proposals += std::holds_alternative<protocol::Propose>(sent.message) ? 1 : 0;
   }
   EXPECT_GT(proposals, 0u);
   for (std::uint64_t id = 1; id <= 3; ++id) {

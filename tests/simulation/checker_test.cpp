@@ -326,7 +326,7 @@ TEST_F(CheckerTest, WhatWasSaidNotToHappenDoes) {
 }
 
 TEST_F(CheckerTest, APromiseThatIsToldBeforeItIsDurable) {
-  Promise told;
+  protocol::Promise told;
   told.coord = coord(3, kB);
   checker.on_durable(kA, kMemory, PromiseRecord{coord(3, kB)});
   checker.on_vote(kA, kMemory, told);
@@ -337,9 +337,9 @@ TEST_F(CheckerTest, APromiseThatIsToldBeforeItIsDurable) {
 
 TEST_F(CheckerTest, AnAcceptanceThatIsToldBeforeItIsDurable) {
   accept(kA, 1, coord(1, kB), 5);
-  checker.on_vote(kA, kMemory, Acceptance{coord(1, kB), RoundNum(1), 1, {}});
+  checker.on_vote(kA, kMemory, protocol::Acceptance{coord(1, kB), RoundNum(1), 1, {}});
   EXPECT_TRUE(checker.ok());
-  checker.on_vote(kA, kMemory, Acceptance{coord(1, kB), RoundNum(1), 2, {}});
+  checker.on_vote(kA, kMemory, protocol::Acceptance{coord(1, kB), RoundNum(1), 2, {}});
   expect_broken("I6");
 }
 

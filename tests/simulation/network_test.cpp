@@ -20,7 +20,7 @@ class Ear final : public Receiver {
   void receive(std::span<Received> received) override {
     ++turns;
     for (const Received& each : received) {
-      nonces.push_back(std::get<ReadQuery>(each.message).nonce);
+      nonces.push_back(std::get<protocol::ReadQuery>(each.message).nonce);
       times.push_back(scheduler_.now());
     }
   }
@@ -44,7 +44,7 @@ class NetworkTest : public testing::Test {
     endpoints_[i]->start({ClusterId::of("test"), node, Incarnation(1)}, ears_[i]);
   }
   void send(NodeId from, NodeId to, std::uint64_t nonce) {
-    const Outgoing outgoing{{to}, ReadQuery{nonce}};
+    const Outgoing outgoing{{to}, protocol::ReadQuery{nonce}};
     endpoints_[from.value() - 1]->send({&outgoing, 1});
   }
   void send_many(std::uint64_t count) {
@@ -199,7 +199,7 @@ TEST_F(NetworkTest, ANodeIsLookedForWhereItWasHeardWhileItIsNotAtItsAddress) {
   network_.add(NodeId(4), lane);
   auto second = network_.connect(NodeId(4), {{kA, kC}});
   second->start({ClusterId::of("test"), kB, Incarnation(2)}, elsewhere);
-  const Outgoing outgoing{{kA}, ReadQuery{1}};
+  const Outgoing outgoing{{kA}, protocol::ReadQuery{1}};
   second->send({&outgoing, 1});
   run(seconds(1));
   EXPECT_TRUE(ear(kC).nonces.empty()) << "the first process of that id is connected";
@@ -223,7 +223,7 @@ TEST_F(NetworkTest, WhoHasTheReceiversOwnIdIsRefused) {
   network_.add(NodeId(4), lane);
   auto second = network_.connect(NodeId(4));
   second->start({ClusterId::of("test"), kB, Incarnation(2)}, elsewhere);
-  const Outgoing outgoing{{kB}, ReadQuery{1}};
+  const Outgoing outgoing{{kB}, protocol::ReadQuery{1}};
   second->send({&outgoing, 1});
   run(seconds(1));
   EXPECT_TRUE(ear(kB).nonces.empty());
@@ -235,8 +235,8 @@ TEST_F(NetworkTest, WhoHasTheReceiversOwnIdIsRefused) {
 TEST(MutationTest, AMendedFrameReachesTheDecoder) {
   Prng prng(3);
   Bytes frame;
-  encode_frame({ClusterId::of("test"), kA, Incarnation(1)}, Fetch{7, RoundNum(1), RoundNum(9)},
-               frame);
+  encode_frame({ClusterId::of("test"), kA, Incarnation(1)},
+               protocol::Fetch{7, RoundNum(1), RoundNum(9)}, frame);
   std::uint64_t past_the_checksums = 0;
   for (int i = 0; i < 1000; ++i) {
     Bytes changed = frame;

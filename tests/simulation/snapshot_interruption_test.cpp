@@ -29,7 +29,8 @@ class SnapshotInterruptionTest : public testing::Test {
     std::uint64_t seen = 0;
     cluster.world.network.on_delivery(
         [&seen](NodeId /*from*/, NodeId to, const Received& received, std::span<const std::byte>) {
-          if (to == NodeId(kBehind) && std::holds_alternative<SnapshotChunk>(received.message))
+          if (to == NodeId(kBehind) &&
+              std::holds_alternative<protocol::SnapshotChunk>(received.message))
             ++seen;
         });
     fall_behind(cluster);

@@ -34,7 +34,7 @@ class SnapshotRateTest : public testing::Test {
     goal_ = cluster_->node(1).applied();
     cluster_->world.network.on_delivery(
         [this](NodeId, NodeId to, const Received& received, std::span<const std::byte>) {
-          const auto* const chunk = std::get_if<SnapshotChunk>(&received.message);
+          const auto* const chunk = std::get_if<protocol::SnapshotChunk>(&received.message);
           if (chunk != nullptr) received_[to.value()] += chunk->bytes.size();
         });
     cut(false);

@@ -131,17 +131,18 @@ TEST(TimelineTest, TellsOfAViolationWhenItHappens) {
 }
 
 TEST(TimelineTest, SaysWhichRoundsAMessageConcerns) {
-  const Moment prepare = moment_of(Message(Prepare{RoundNum(4), CoordNum{2, NodeId(1), {}}}));
+  const Moment prepare =
+      moment_of(Message(protocol::Prepare{RoundNum(4), CoordNum{2, NodeId(1), {}}}));
   EXPECT_EQ(prepare.first, RoundNum(4));
   EXPECT_EQ(prepare.last, RoundNum::max());
-  Propose propose;
+  protocol::Propose propose;
   propose.first = RoundNum(7);
   propose.entries = std::vector<Entry>(3);
   const Moment proposed = moment_of(Message(propose));
   EXPECT_EQ(proposed.first, RoundNum(7));
   EXPECT_EQ(proposed.last, RoundNum(9));
   EXPECT_EQ(proposed.word, "propose");
-  Commit commit;
+  protocol::Commit commit;
   commit.by_id = {{RoundNum(5), {}, {EntryId{{}, 1}, EntryId{{}, 2}}}};
   commit.entries = {{RoundNum(3), {}, {}}};
   const Moment committed = moment_of(Message(commit));

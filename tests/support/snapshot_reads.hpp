@@ -5,7 +5,8 @@
 
 namespace synod::testing {
 
-inline SnapshotRead answered(SnapshotRead read, const MemorySnapshots& snapshots) {
+inline protocol::SnapshotRead answered(protocol::SnapshotRead read,
+                                       const MemorySnapshots& snapshots) {
   const std::optional<Payload> bytes = snapshots.read(read.range);
   read.bytes = bytes.value_or(Payload());
   if (!bytes.has_value()) read.error = "gone";

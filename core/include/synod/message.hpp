@@ -20,7 +20,7 @@
 #include <synod/types.hpp>
 #include <synod/voter.hpp>
 
-namespace synod {
+namespace synod::protocol {
 
 // --- Phase 1 -------------------------------------------------------------------------------------
 
@@ -449,7 +449,13 @@ struct MessageKinds {
                             GenesisConflict, Vouch, TimeQuery, TimeAnswer, Beat, Echo, Retain,
                             TransferRequest, HandOver, LeaseRequest, LeaseGrant>;
 };
-using Message = OneOf<MessageKinds>;
+
+}  // namespace synod::protocol
+
+namespace synod {
+
+// A communicator carries any message without looking into it.
+using Message = OneOf<protocol::MessageKinds>;
 
 // A message and the nodes that it goes to; never the sender itself.
 struct Outgoing {
@@ -461,7 +467,7 @@ struct Outgoing {
 [[nodiscard]] std::string_view kind_of(const Message& message);
 // The same, but the name of a Note instead of "note". Valid as long as the message.
 [[nodiscard]] inline std::string_view type_of(const Message& message) {
-  const Note* const note = std::get_if<Note>(&message);
+  const auto* const note = std::get_if<protocol::Note>(&message);
   return note != nullptr ? note->name : kind_of(message);
 }
 

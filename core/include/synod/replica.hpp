@@ -35,6 +35,46 @@
 
 namespace synod {
 
+struct ReplicaOptions : Tuning {
+  // Of the cluster's name: ClusterId::of().
+  ClusterId cluster;
+  NodeId id;
+  Incarnation incarnation;
+  // The identity of the cluster that this node must join, if it is known. The node then joins no
+  // other cluster and founds none.
+  ClusterId founded;
+  // The initial members and their policy: for the founding, and to find peers before that. Empty
+  // for a node that joins.
+  Cluster founders;
+  // Nodes to ask for what is known, beside the members: for a node that joins.
+  std::vector<NodeId> peers;
+  // Must be set for a cluster of one to start: otherwise a typing error would found one.
+  bool found_alone = false;
+  // A quorum of the acceptors founds the cluster, instead of all founders (ADR 42).
+  bool found_by_quorum = false;
+  // How long a founder listens for members of an existing cluster before it votes for a new one.
+  Duration founding_delay = kDefaultFoundingDelay;
+  // For jitter, ids and nonces. Requires: another one at each node, and at each start.
+  std::uint64_t seed = 1;
+  Limits limits = {};
+};
+
+// Fetches committed entries from `peer`, and learns them. The only answer is PeerProgress.
+struct FetchRange {
+  NodeId peer;
+  RoundNum first;
+  RoundNum last;
+};
+
+// One line of text for a trace.
+[[nodiscard]] std::string describe(const Message& message);
+[[nodiscard]] std::string describe(const Record& record);
+[[nodiscard]] std::string describe(const Entry& entry);
+
+}  // namespace synod
+
+namespace synod::protocol {
+
 // --- What goes in --------------------------------------------------------------------------------
 
 struct Deliver {
@@ -65,12 +105,6 @@ struct Read {
   // A leader asks for a master lease of this length, or renews it. 0: it does not.
   Duration lease = Duration::zero();
   bool only_by_lease = false;  // The node asks no quorum, and fails the read unless it leads.
-};
-// Fetches committed entries from `peer`, and learns them. The only answer is PeerProgress.
-struct FetchRange {
-  NodeId peer;
-  RoundNum first;
-  RoundNum last;
 };
 // Every record handed out up to `sequence` (Output::sequence) is durable.
 struct Written {
@@ -110,9 +144,9 @@ struct ShutDown {};
 struct Tick {};
 
 struct InputKinds {
-  using List = std::variant<Deliver, Append, Read, FetchRange, Written, StorageTrouble, TakeSnapshot,
-                           InstallSnapshot, PartSaved, SnapshotRead, Eject, ShutDown, Tick,
-                           PeerGone, Transfer, StepDown>;
+  using List = std::variant<Deliver, Append, Read, FetchRange, Written, StorageTrouble,
+                            TakeSnapshot, InstallSnapshot, PartSaved, SnapshotRead, Eject, ShutDown,
+                            Tick, PeerGone, Transfer, StepDown>;
 };
 using Input = OneOf<InputKinds>;
 
@@ -146,30 +180,6 @@ struct Output {
 };
 
 // --- The replica ---------------------------------------------------------------------------------
-
-struct ReplicaOptions : Tuning {
-  // Of the cluster's name: ClusterId::of().
-  ClusterId cluster;
-  NodeId id;
-  Incarnation incarnation;
-  // The identity of the cluster that this node must join, if it is known. The node then joins no
-  // other cluster and founds none.
-  ClusterId founded;
-  // The initial members and their policy: for the founding, and to find peers before that. Empty
-  // for a node that joins.
-  Cluster founders;
-  // Nodes to ask for what is known, beside the members: for a node that joins.
-  std::vector<NodeId> peers;
-  // Must be set for a cluster of one to start: otherwise a typing error would found one.
-  bool found_alone = false;
-  // A quorum of the acceptors founds the cluster, instead of all founders (ADR 42).
-  bool found_by_quorum = false;
-  // How long a founder listens for members of an existing cluster before it votes for a new one.
-  Duration founding_delay = kDefaultFoundingDelay;
-  // For jitter, ids and nonces. Requires: another one at each node, and at each start.
-  std::uint64_t seed = 1;
-  Limits limits = {};
-};
 
 // What a storage gave back; empty for a node without memory.
 struct Recovered {
@@ -224,9 +234,4 @@ class Replica {
   std::unique_ptr<Implementation> implementation_;
 };
 
-// One line of text for a trace.
-[[nodiscard]] std::string describe(const Message& message);
-[[nodiscard]] std::string describe(const Record& record);
-[[nodiscard]] std::string describe(const Entry& entry);
-
-}  // namespace synod
+}  // namespace synod::protocol

@@ -89,7 +89,8 @@ void BackupWriter::copy_part(FileSystem::Done done) {
 // Each part is synced, so that a journal on the same disk does not wait behind gigabytes.
 void BackupWriter::write_part(const Payload& bytes, FileSystem::Done done) {
   const std::uint64_t offset = std::exchange(copied_, copied_ + bytes.size());
-  const std::uint64_t seal_at = plan_.snapshot.size - std::min(plan_.snapshot.size, kSealBytes);
+  const std::uint64_t seal_at =
+      plan_.snapshot.size - std::min(plan_.snapshot.size, protocol::kSealBytes);
   const std::size_t before_seal = std::clamp(seal_at, offset, copied_) - offset;
   sealed_.add(bytes.bytes().first(before_seal));
   ByteWriter(seal_).raw(bytes.bytes().subspan(before_seal));
@@ -105,7 +106,8 @@ void BackupWriter::write_header(FileSystem::Done done) {
   if (ByteReader(seal_).u64() != sealed_.value()) {
     return done(absl::AbortedError("the snapshot changed while the node copied it: back up again"));
   }
-  put(SnapshotHeader{plan_.owner, plan_.snapshot.round, copied_, checksum_, Incarnation()},
+  put(protocol::SnapshotHeader{plan_.owner, plan_.snapshot.round, copied_, checksum_,
+                               Incarnation()},
       header_);
   files_.write(kUnfinishedBackup, 0, header_, true, std::move(done));
 }

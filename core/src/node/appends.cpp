@@ -172,8 +172,8 @@ void Appends::step_or_share(AppendWaiter&& waiter) {
   fates_.watch(request.deadline);
   if (shared) SYNOD_MARK("runner.two-appends-share-an-attempt");
   if (!shared) {
-    shared_.step(Append{request.entry, request.importance, request.rounds, request.deadline,
-                        request.on_behalf_of});
+    shared_.step(protocol::Append{request.entry, request.importance, request.rounds,
+                                  request.deadline, request.on_behalf_of});
   }
   ++waiter.attempts;
   waiter.state = AppendWaiter::State::kInReplica;

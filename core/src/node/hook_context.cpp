@@ -28,7 +28,7 @@ void HookContext::send(std::span<const NodeId> to, std::span<const std::byte> by
   if (outgoing.to.empty() || !node_.shared.active()) {
     return;
   }
-  outgoing.message = Note{std::string(decoration_.name()), Payload::copy_of(bytes)};
+  outgoing.message = protocol::Note{std::string(decoration_.name()), Payload::copy_of(bytes)};
   node_.leaving.push_back(std::move(outgoing));
   want_turn();
 }

@@ -23,7 +23,7 @@ class HookContext final : public DecorationContext {
   class Driver {
    public:
     virtual void read(ReadRequest request) = 0;
-    virtual void queue(Input input) = 0;
+    virtual void queue(protocol::Input input) = 0;
     // Only between two turns.
     virtual void warn(std::string text) = 0;
     virtual void schedule_turn() = 0;
@@ -68,8 +68,10 @@ class HookContext final : public DecorationContext {
   void read(ReadRequest request) override { node_.driver.read(std::move(request)); }
   void fetch(FetchRange range) override { node_.driver.queue(range); }
   void eject(Eject eject) override { node_.driver.queue(std::move(eject)); }
-  void transfer_leadership(NodeId successor) override { node_.driver.queue(Transfer{successor}); }
-  void take_snapshot() override { node_.driver.queue(TakeSnapshot{}); }
+  void transfer_leadership(NodeId successor) override {
+    node_.driver.queue(protocol::Transfer{successor});
+  }
+  void take_snapshot() override { node_.driver.queue(protocol::TakeSnapshot{}); }
 
  private:
   void want_turn() {

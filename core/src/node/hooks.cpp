@@ -30,7 +30,7 @@ void Hooks::shut_down() {
   for (Hook& hook : hooks_) hook.decoration->on_shut_down(*hook.context);
 }
 
-void Hooks::deliver(NodeId from, const Note& note) {
+void Hooks::deliver(NodeId from, const protocol::Note& note) {
   for (Hook& hook : hooks_) {
     if (hook.decoration->name() == note.name) {
       hook.decoration->on_message(*hook.context, from, note.bytes.bytes());

@@ -30,7 +30,7 @@ class Hooks {
     for (Hook& hook : hooks_) hook.decoration->on_event(*hook.context, event);
   }
   // To the decoration with the note's name, if there is one.
-  void deliver(NodeId from, const Note& note);
+  void deliver(NodeId from, const protocol::Note& note);
   // To the decorations before the place `below`, until one of them holds or takes it.
   [[nodiscard]] Taker offer(const AppendRequest& request, std::size_t below);
   // Until one of them serves or takes it.

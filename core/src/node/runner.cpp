@@ -70,7 +70,7 @@ void Runner::Implementation::loaded(absl::StatusOr<Loaded> loaded) {
     start_failed(loaded.status());
     return;
   }
-  Recovered recovered;
+  protocol::Recovered recovered;
   if (loaded->memory != MemoryKind::kIntact) {
     if (!loaded->detail.empty() && observer) {
       observer(Warning{std::move(loaded->detail)});
@@ -99,7 +99,7 @@ void Runner::Implementation::loaded(absl::StatusOr<Loaded> loaded) {
   load_state(SnapshotLoader(state_, *loaded->snapshot), std::move(recovered));
 }
 
-void Runner::Implementation::load_state(SnapshotLoader loader, Recovered recovered) {
+void Runner::Implementation::load_state(SnapshotLoader loader, protocol::Recovered recovered) {
   if (loader.is_done()) {
     recovered.snapshot = loader.loaded();
     return begin(std::move(recovered));
@@ -119,11 +119,11 @@ void Runner::Implementation::load_state(SnapshotLoader loader, Recovered recover
 
 // The identity is durable before the first message leaves: a node that forgot what it called itself
 // while others were founding a cluster with that name would count as dead from the start.
-void Runner::Implementation::remember_identity(Recovered recovered) {
+void Runner::Implementation::remember_identity(protocol::Recovered recovered) {
   identity_batch_ = std::make_shared<WriteBatch>();
   identity_batch_->records.push_back(IdentityRecord{options_.replica.incarnation});
   for (const Record& record : recovered.records) identity_batch_->records.push_back(record);
-  auto kept = std::make_shared<Recovered>(std::move(recovered));
+  auto kept = std::make_shared<protocol::Recovered>(std::move(recovered));
   auto done = [this, alive = std::weak_ptr<bool>(alive_), batch = identity_batch_,
                kept](absl::Status status) {
     if (alive.expired()) {
@@ -152,11 +152,11 @@ void Runner::Implementation::start_failed(absl::Status status) {
   }
 }
 
-void Runner::Implementation::begin(Recovered recovered) {
+void Runner::Implementation::begin(protocol::Recovered recovered) {
   now_ = std::max(now_, runtime_.now());
   voter_ = hooks_.wrap(std::move(voter_));
-  replica_ =
-      std::make_unique<Replica>(options_.replica, state_, *voter_, std::move(recovered), now_);
+  replica_ = std::make_unique<protocol::Replica>(options_.replica, state_, *voter_,
+                                                 std::move(recovered), now_);
   if (!replica_->violation().empty()) {
     return start_failed(absl::FailedPreconditionError(replica_->violation()));
   }
@@ -197,7 +197,7 @@ void Runner::Implementation::shut_down(absl::AnyInvocable<void()> done) {
 
 void Runner::Implementation::begin_stopping() {
   phase_ = Phase::kStopping;
-  step(ShutDown{});
+  step(protocol::ShutDown{});
   take_output();
   hooks_.shut_down();
   end_waiters();
@@ -275,16 +275,18 @@ void Runner::run_turn() { implementation_->run_turn(); }
 void Runner::promise_turn() { implementation_->promise_turn(); }
 void Runner::receive(std::span<Received> received) { implementation_->receive(received); }
 void Runner::warn(std::string text) { implementation_->warn(std::move(text)); }
-void Runner::gone(NodeId node) { implementation_->queue(PeerGone{node}); }
+void Runner::gone(NodeId node) { implementation_->queue(protocol::PeerGone{node}); }
 void Runner::take_snapshot(SnapshotDone done) { implementation_->take_snapshot(std::move(done)); }
 void Runner::copy_snapshot(SnapshotCopied done) { implementation_->take_snapshot(std::move(done)); }
 std::optional<SavedSnapshot> Runner::hold_snapshot() { return implementation_->holds().lend(); }
 void Runner::release_snapshot() { implementation_->holds().take_back(); }
 void Runner::install_snapshot(SnapshotPtr snapshot) {
-  implementation_->queue(InstallSnapshot{std::move(snapshot)});
+  implementation_->queue(protocol::InstallSnapshot{std::move(snapshot)});
 }
 void Runner::eject(std::string reason) { implementation_->queue(Eject{std::move(reason)}); }
-void Runner::transfer_leadership(NodeId successor) { implementation_->queue(Transfer{successor}); }
+void Runner::transfer_leadership(NodeId successor) {
+  implementation_->queue(protocol::Transfer{successor});
+}
 void Runner::on_event(absl::AnyInvocable<void(const Event&)> observer) {
   implementation_->observer = std::move(observer);
 }
@@ -296,11 +298,11 @@ void Runner::on_stopped(absl::AnyInvocable<void(absl::Status)> observer) {
 }
 ReplicaView Runner::view() const { return implementation_->view(); }
 std::optional<OriginId> Runner::origin_of(std::uint64_t nonce) const {
-  const Replica* const replica = implementation_->replica();
+  const protocol::Replica* const replica = implementation_->replica();
   return replica == nullptr ? std::nullopt : replica->origin_of(nonce);
 }
 bool Runner::is_process(const OriginId& row) const {
-  const Replica* const replica = implementation_->replica();
+  const protocol::Replica* const replica = implementation_->replica();
   return replica != nullptr && replica->is_process(row);
 }
 const RunnerStats& Runner::stats() const { return implementation_->stats; }

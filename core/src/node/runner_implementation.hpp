@@ -41,11 +41,11 @@ class Runner::Implementation final : private StorageDriver, private HookContext:
   void take_snapshot(SnapshotCallers::Done done);
   [[nodiscard]] SnapshotHolds& holds() { return storage_work_.holds(); }
   // Stepped in the next turn.
-  void queue(Input input) override;
+  void queue(protocol::Input input) override;
   void shut_down(absl::AnyInvocable<void()> done);
 
   [[nodiscard]] ReplicaView view() const;
-  [[nodiscard]] const Replica* replica() const { return replica_.get(); }
+  [[nodiscard]] const protocol::Replica* replica() const { return replica_.get(); }
   [[nodiscard]] std::vector<PeerStatus> peers() const {
     return replica_ != nullptr ? replica_->peers(runtime_.now()) : std::vector<PeerStatus>();
   }
@@ -62,9 +62,9 @@ class Runner::Implementation final : private StorageDriver, private HookContext:
 
   // --- Life (runner.cpp) ---
   void loaded(absl::StatusOr<Loaded> loaded);
-  void remember_identity(Recovered recovered);
-  void load_state(SnapshotLoader loader, Recovered recovered);
-  void begin(Recovered recovered);
+  void remember_identity(protocol::Recovered recovered);
+  void load_state(SnapshotLoader loader, protocol::Recovered recovered);
+  void begin(protocol::Recovered recovered);
   void start_failed(absl::Status status);
   void fail(absl::Status status) override;
   void begin_stopping();
@@ -90,7 +90,7 @@ class Runner::Implementation final : private StorageDriver, private HookContext:
   void settle();
   void finish_turn();
   void run_timers();
-  void step(Input&& input) { shared_.step(std::move(input)); }
+  void step(protocol::Input&& input) { shared_.step(std::move(input)); }
   void hand_over_requests();
   void take_output();
   void send_all();
@@ -127,7 +127,7 @@ class Runner::Implementation final : private StorageDriver, private HookContext:
   std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);  // Completions look whether it is.
   Phase phase_ = Phase::kNew;
   std::unique_ptr<Voter> voter_;
-  std::unique_ptr<Replica> replica_;
+  std::unique_ptr<protocol::Replica> replica_;
   Prng prng_;
   std::shared_ptr<WriteBatch> identity_batch_;
   absl::AnyInvocable<void(absl::Status)> start_done_;
@@ -147,10 +147,10 @@ class Runner::Implementation final : private StorageDriver, private HookContext:
   Timestamp stepped_at_;
   bool membership_may_have_changed_ = true;
   Timestamp armed_ = Timestamp::max();
-  Output output_;
+  protocol::Output output_;
   std::vector<Outgoing> leaving_;
   std::vector<ReadRequest> reads_;
-  std::vector<Input> inputs_;
+  std::vector<protocol::Input> inputs_;
   AddressBook addresses_{options_.replica.founders.members, options_.peers};
   ClusterId founded_;  // What the communicator was told.
 

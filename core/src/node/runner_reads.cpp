@@ -17,7 +17,7 @@ void Runner::Implementation::accept(ReadRequest request) {
     return read_waiters_.end(std::move(request.done), absl::OkStatus());
   }
   const std::uint64_t ticket = read_waiters_.add(std::move(request.done));
-  step(Read{ticket, request.deadline, request.lease, request.only_by_lease});
+  step(protocol::Read{ticket, request.deadline, request.lease, request.only_by_lease});
 }
 
 bool Runner::Implementation::offer(ReadRequest& request) {

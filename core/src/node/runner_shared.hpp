@@ -31,7 +31,7 @@ struct RunnerShared {
   const Timestamp& now;  // Of this turn.
   const RunnerPhase& phase;
   const bool& in_turn;
-  const std::unique_ptr<Replica>& replica;  // Null until the node runs.
+  const std::unique_ptr<protocol::Replica>& replica;  // Null until the node runs.
   Prng& prng;
   bool& stepped;  // Since the output was last taken.
   Timestamp& stepped_at;
@@ -42,7 +42,7 @@ struct RunnerShared {
     return phase == RunnerPhase::kFailed || phase == RunnerPhase::kStopped;
   }
   // Does nothing unless the node runs or is stopping.
-  void step(Input&& input) const {
+  void step(protocol::Input&& input) const {
     if (phase != RunnerPhase::kRunning && phase != RunnerPhase::kStopping) return;
     replica->step(now, std::move(input));
     stepped = true;

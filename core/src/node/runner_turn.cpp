@@ -15,8 +15,9 @@ constexpr int kPassesMax = 32;
 
 // Whether a node has to remember entries that come with it.
 bool brings_entries(const Message& message) {
-  const auto* const commit = std::get_if<Commit>(&message);
-  return std::holds_alternative<Propose>(message) || std::holds_alternative<Entries>(message) ||
+  const auto* const commit = std::get_if<protocol::Commit>(&message);
+  return std::holds_alternative<protocol::Propose>(message) ||
+         std::holds_alternative<protocol::Entries>(message) ||
          (commit != nullptr && !commit->entries.empty());
 }
 
@@ -49,14 +50,14 @@ void Runner::Implementation::read(ReadRequest request) {
   schedule_turn();
 }
 
-void Runner::Implementation::queue(Input input) {
+void Runner::Implementation::queue(protocol::Input input) {
   inputs_.push_back(std::move(input));
   schedule_turn();
 }
 
 void Runner::Implementation::take_snapshot(SnapshotCallers::Done done) {
   storage_work_.snapshot_callers().add(view().applied, std::move(done));
-  queue(TakeSnapshot{});
+  queue(protocol::TakeSnapshot{});
 }
 
 void Runner::Implementation::receive(std::span<Received> received) {
@@ -70,13 +71,14 @@ void Runner::Implementation::receive(std::span<Received> received) {
         one.from = received.front().from;
         one.incarnation = received.front().incarnation;
       }
-      if (const auto* note = std::get_if<Note>(&one.message)) {
+      if (const auto* note = std::get_if<protocol::Note>(&one.message)) {
         const bool ours = founded_ != ClusterId() && one.cluster == founded_;
         if (ours && replica_->knows(one.from)) hooks_.deliver(one.from, *note);
       } else if (brings_entries(one.message) && storage_work_.is_behind()) {
         SYNOD_MARK("runner.entries-do-not-wait-for-the-disk");
       } else {
-        step(Deliver{one.from, one.incarnation, std::move(one.message), one.cluster, one.reached});
+        step(protocol::Deliver{one.from, one.incarnation, std::move(one.message), one.cluster,
+                               one.reached});
       }
     }
   });
@@ -176,7 +178,7 @@ void Runner::Implementation::run_pass() {
 void Runner::Implementation::run_timers() {
   // A replica that was stepped in this turn looks at its deadlines anyway.
   if (stepped_at_ != now_ && replica_->deadline() <= now_) {
-    step(Tick{});
+    step(protocol::Tick{});
     take_output();  // What it ends by itself, it ends with the better reason.
   }
   if (!active()) {
@@ -188,7 +190,7 @@ void Runner::Implementation::run_timers() {
 
 void Runner::Implementation::hand_over_requests() {
   if (!inputs_.empty()) {
-    for (Input& input : std::exchange(inputs_, {})) step(std::move(input));
+    for (protocol::Input& input : std::exchange(inputs_, {})) step(std::move(input));
   }
   appends_.hand_over(storage_work_.load());
   if (reads_.empty()) return;

@@ -6,7 +6,7 @@
 
 namespace synod {
 
-void SnapshotReads::start(const SnapshotRead& read) {
+void SnapshotReads::start(const protocol::SnapshotRead& read) {
   storage_.read(read.range, [this, alive = std::weak_ptr<bool>(alive_),
                              read](const absl::StatusOr<Payload>& bytes) {
     if (!alive.expired() && shared_.active()) driver_.run_as_turn([&] { on_read(read, bytes); });
@@ -16,10 +16,10 @@ void SnapshotReads::start(const SnapshotRead& read) {
 void SnapshotReads::run_timers() {
   if (shared_.now < read_again_) return;
   read_again_ = Timestamp::max();
-  for (const SnapshotRead& read : std::exchange(postponed_, {})) start(read);
+  for (const protocol::SnapshotRead& read : std::exchange(postponed_, {})) start(read);
 }
 
-void SnapshotReads::on_read(SnapshotRead read, const absl::StatusOr<Payload>& bytes) {
+void SnapshotReads::on_read(protocol::SnapshotRead read, const absl::StatusOr<Payload>& bytes) {
   if (absl::IsResourceExhausted(bytes.status())) {
     read_again_ = std::min(read_again_, shared_.now.after(shared_.options.replica.storage_retry));
     postponed_.push_back(std::move(read));

@@ -20,19 +20,19 @@ class SnapshotReads {
   SnapshotReads(const SnapshotReads&) = delete;
   SnapshotReads& operator=(const SnapshotReads&) = delete;
 
-  void start(const SnapshotRead& read);
+  void start(const protocol::SnapshotRead& read);
   [[nodiscard]] Timestamp deadline() const { return read_again_; }
   void run_timers();
 
  private:
-  void on_read(SnapshotRead read, const absl::StatusOr<Payload>& bytes);
+  void on_read(protocol::SnapshotRead read, const absl::StatusOr<Payload>& bytes);
 
   const RunnerShared& shared_;
   StorageDriver& driver_;
   Storage& storage_;
   std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);  // Completions look whether it is.
   Timestamp read_again_ = Timestamp::max();
-  std::vector<SnapshotRead> postponed_;  // They found no file descriptor, for instance.
+  std::vector<protocol::SnapshotRead> postponed_;  // They found no file descriptor, for instance.
   bool has_warned_ = false;
 };
 

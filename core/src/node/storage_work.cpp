@@ -99,10 +99,10 @@ void StorageWork::on_write_done(const absl::Status& status) {
   // A node that missed much has to write it first.
   if (trouble_ && writes_.bytes() <= shared_.options.replica.limits.unwritten_bytes_max / 2) {
     trouble_ = false;
-    shared_.step(StorageTrouble{false, {}});
+    shared_.step(protocol::StorageTrouble{false, {}});
   }
   if (sequence > 0) {
-    shared_.step(Written{sequence});
+    shared_.step(protocol::Written{sequence});
   }
   snapshot_if_due();
 }
@@ -110,7 +110,8 @@ void StorageWork::on_write_done(const absl::Status& status) {
 void StorageWork::snapshot_if_due() {
   if (!shared_.active()) return;
   const bool early = storage_.is_nearly_full() || SYNOD_BUGGIFY("runner.snapshot-early");
-  if (schedule_.begins(shared_.now, early, disk_watch_.space_left())) shared_.step(TakeSnapshot{});
+  if (schedule_.begins(shared_.now, early, disk_watch_.space_left()))
+    shared_.step(protocol::TakeSnapshot{});
 }
 
 // A leader whose disk hangs could append nothing, and would keep the others from it. Under a heavy
@@ -129,7 +130,7 @@ void StorageWork::watch_disk() {
   if (delay <= patience || trouble_) return;
   SYNOD_MARK("runner.disk-hangs");
   trouble_ = true;
-  shared_.step(StorageTrouble{true, "a write has taken several seconds: check the disk"});
+  shared_.step(protocol::StorageTrouble{true, "a write has taken several seconds: check the disk"});
 }
 
 void StorageWork::on_trouble(std::string why) {
@@ -137,7 +138,7 @@ void StorageWork::on_trouble(std::string why) {
   write_again_ = shared_.now.after(shared_.options.replica.storage_retry);
   if (schedule_.space_wanted() > 0) schedule_.make_due();
   if (!std::exchange(trouble_, true)) {
-    shared_.step(StorageTrouble{true, std::move(why)});
+    shared_.step(protocol::StorageTrouble{true, std::move(why)});
   }
 }
 
@@ -153,10 +154,10 @@ void StorageWork::on(const SnapshotTaken& taken) {
   snapshot_if_due();
 }
 
-void StorageWork::pass_on_snapshot_work(Output& output) {
+void StorageWork::pass_on_snapshot_work(protocol::Output& output) {
   if (output.checkpoint) schedule_.checkpoint_begun(output.checkpoint_round);
   holds_.set_sent(output.held_snapshot);
-  for (const SnapshotRead& read : output.snapshot_reads) reads_.start(read);
+  for (const protocol::SnapshotRead& read : output.snapshot_reads) reads_.start(read);
   if (!output.snapshot_part.has_value()) return;
   part_ = std::move(output.snapshot_part);
   if (part_->offset == 0) schedule_.first_part();
@@ -177,13 +178,13 @@ void StorageWork::on_part_saved(const absl::Status& status) {
                              std::string(status.message()) + ")";
     if (schedule_.found_no_space(part.size_min) && shared_.active()) driver_.show(Warning{text});
     snapshot_callers_.fail(absl::ResourceExhaustedError(text));
-    return shared_.step(PartSaved{false});
+    return shared_.step(protocol::PartSaved{false});
   }
   if (!status.ok()) return driver_.fail(status);
   schedule_.part_saved(part.size_min);
   if (part.is_last) schedule_.saved({part.round, part.size_min});
   if (part.is_last) holds_.saved({part.round, part.size_min});
-  shared_.step(PartSaved{});
+  shared_.step(protocol::PartSaved{});
 }
 
 }  // namespace synod

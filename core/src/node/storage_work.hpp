@@ -31,13 +31,13 @@ class StorageWork {
   void recover(const Loaded& loaded);
 
   // Takes the records out of `output`, and the messages that wait for them.
-  void gather(Output& output) { writes_.gather(output, leaving_); }
+  void gather(protocol::Output& output) { writes_.gather(output, leaving_); }
   // Begins the next write, if one is due and none is under way.
   void start_write();
   // No batch waits for its time any more.
   void want_all() { writes_.want_all(); }
 
-  void pass_on_snapshot_work(Output& output);
+  void pass_on_snapshot_work(protocol::Output& output);
   void on(const SnapshotTaken& taken);
   [[nodiscard]] SnapshotCallers& snapshot_callers() { return snapshot_callers_; }
   [[nodiscard]] SnapshotHolds& holds() { return holds_; }

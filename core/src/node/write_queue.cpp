@@ -66,7 +66,7 @@ void WriteQueue::add(QueuedBatch& batch, std::vector<Record>& records) {
   records.clear();
 }
 
-void WriteQueue::gather(Output& output, std::vector<Outgoing>& leaving) {
+void WriteQueue::gather(protocol::Output& output, std::vector<Outgoing>& leaving) {
   // Lazy records and records of one output share its number: never part them.
   const bool records = !output.records.empty() || !output.lazy_records.empty();
   const bool joins = output.checkpoint || pending_.empty() || !records;

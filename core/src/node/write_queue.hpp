@@ -36,7 +36,7 @@ class WriteQueue {
   explicit WriteQueue(std::uint64_t lazy_bytes_max) : lazy_bytes_max_(lazy_bytes_max) {}
 
   // Takes records and after_records out of `output`. What need not wait is added to `leaving`.
-  void gather(Output& output, std::vector<Outgoing>& leaving);
+  void gather(protocol::Output& output, std::vector<Outgoing>& leaving);
   // The batch to be written next, or null where nothing is due or a write is under way. It stays
   // the same, unchanged, until written() or prepare_retry().
   [[nodiscard]] std::shared_ptr<const QueuedBatch> begin(Timestamp now);

@@ -8,7 +8,7 @@
 #include <synod/probe.hpp>
 #include "base/mutants.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 namespace {
 
@@ -295,4 +295,4 @@ void Acceptor::write_anew() {
                   [this](const PlacedRun& run) { shared_.outbox.record(AcceptedRecord{run}); });
 }
 
-}  // namespace synod
+}  // namespace synod::protocol

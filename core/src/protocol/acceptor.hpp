@@ -15,7 +15,7 @@
 #include "protocol/run_table.hpp"
 #include "protocol/shared.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 // Invariants (docs/protocol.md): the promise never falls (1); nothing is accepted below it (2);
 // accepting raises it (3); one entry per round and coordination number (5). Every "yes" is a
@@ -108,4 +108,4 @@ class Acceptor {
   AheadBudget ahead_;
 };
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -9,7 +9,7 @@
 #include <synod/limits.hpp>
 #include <synod/types.hpp>
 
-namespace synod {
+namespace synod::protocol {
 
 // Counts in coarse steps, so that applying an entry costs nothing here.
 class AheadBudget {
@@ -43,4 +43,4 @@ class AheadBudget {
   std::uint64_t bytes_ = 0;  // Of the full steps.
 };
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -6,7 +6,7 @@
 
 #include <synod/types.hpp>
 
-namespace synod {
+namespace synod::protocol {
 
 // Rates are bytes a second, and 0 is no limit.
 [[nodiscard]] inline std::uint64_t lower_rate(std::uint64_t a, std::uint64_t b) {
@@ -34,4 +34,4 @@ class Allowance {
   Timestamp paid_at_;
 };
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -8,7 +8,7 @@
 
 #include <synod/replica.hpp>
 
-namespace synod {
+namespace synod::protocol {
 
 // A queue that keeps its buffer: once it has grown, nothing is allocated per append.
 class AppendQueue {
@@ -78,4 +78,4 @@ class AppendQueue {
   std::size_t head_ = 0;  // What lies before was taken out.
 };
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -7,7 +7,7 @@
 #include "protocol/proposer.hpp"
 #include "protocol/shared.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 // The nodes that knew these rounds may be gone. Then only another campaign finds what a majority
 // still holds of them.
@@ -44,4 +44,4 @@ class Backlog {
   Timestamp since_;
 };
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -6,7 +6,7 @@
 
 #include <synod/probe.hpp>
 
-namespace synod {
+namespace synod::protocol {
 
 void Beats::send(const PeerReport& report, bool leads) {
   Beat beat{static_cast<std::uint64_t>(shared_.now.microseconds()), report, {}};
@@ -37,4 +37,4 @@ bool Beats::count_out_of_touch(bool is_out) {
   return beats_out_of_touch_ == 16;
 }
 
-}  // namespace synod
+}  // namespace synod::protocol

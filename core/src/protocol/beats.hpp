@@ -9,7 +9,7 @@
 #include "protocol/peers.hpp"
 #include "protocol/shared.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 // A follower that hears its leader, and a node that is no member, beat more slowly than the others.
 class Beats {
@@ -36,4 +36,4 @@ class Beats {
   Timestamp beat_at_ = shared_.now.after(shared_.beat());
 };
 
-}  // namespace synod
+}  // namespace synod::protocol

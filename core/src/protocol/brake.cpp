@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace synod {
+namespace synod::protocol {
 
 // 32 times the lowest rate from four sixteenths on, and half as much with each further sixteenth.
 std::uint64_t Brake::rate(std::uint64_t appended, const Shared& shared) {
@@ -18,4 +18,4 @@ std::uint64_t Brake::rate(std::uint64_t appended, const Shared& shared) {
   return lowest << (9 - std::min<std::uint64_t>(sixteenths, 9));
 }
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -5,7 +5,7 @@
 
 #include "protocol/shared.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 // One for each member, across its transfers. The member may slow the cluster for as long as the
 // lowest rate takes to fill the backlog. It gets that time again after a long pause, so one that
@@ -23,4 +23,4 @@ class Brake {
   Timestamp used_at_;
 };
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -4,7 +4,7 @@
 
 #include "base/mutants.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 void Canvass::stand_back(NodeId candidate) {
   const Duration pause = shared_.pace.patience(shared_.options.campaign_timeout / 2);
@@ -71,4 +71,4 @@ std::optional<int> Canvass::rank(const Electorate& electorate, RoundNum applied)
   return is_quorum ? std::optional(better) : std::nullopt;
 }
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -7,7 +7,7 @@
 #include "protocol/peers.hpp"
 #include "protocol/shared.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 // A node campaigns only if a phase-1 quorum answers its beats and trusts no leader. A leader that
 // works has the trust of a phase-2 quorum, and the two intersect (H15). Ongaro, "Consensus:
@@ -45,4 +45,4 @@ class Canvass {
   Timestamp turn_ = Timestamp::max();
 };
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -6,7 +6,7 @@
 #include "base/mutants.hpp"
 #include "protocol/founders_vote.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 ClusterSearch::ClusterSearch(Shared& shared)
     : shared_(shared), places_(voting_founders(shared.options)) {
@@ -116,4 +116,4 @@ std::string ClusterSearch::detail(bool has_lost_journal) const {
   return text;
 }
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -9,7 +9,7 @@
 
 #include "protocol/shared.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 // A name proves nothing: a cluster that is called the same may have been founded by others, and an
 // address may have belonged to it once. So a node takes a cluster for its own where
@@ -55,4 +55,4 @@ class ClusterSearch {
   bool forbids_to_found_ = false;
 };
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -8,7 +8,7 @@
 
 #include "base/mutants.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 void Commits::on(NodeId from, const Commit& message) {
   if (!message.entries.empty() || !message.by_id.empty()) fetcher_.heard();
@@ -114,4 +114,4 @@ void Commits::violate_by_two_entries(RoundNum round, const EntryId& id, NodeId t
       " at node " + to_string(told_by) + ", and another one at this node");
 }
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -12,7 +12,7 @@
 #include "protocol/strangers.hpp"
 #include "protocol/violations.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 // The only way by which a running node learns an entry. `told_by` is the node that said so.
 class Commits {
@@ -52,4 +52,4 @@ class Commits {
   Violations& violations_;
 };
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -6,7 +6,7 @@
 
 #include "base/mutants.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 bool Doorkeeper::is_ours(const Deliver& deliver) const {
   const bool ours = cluster_id_ != ClusterId() && deliver.cluster == cluster_id_;
@@ -35,4 +35,4 @@ void Doorkeeper::charge(NodeId node, std::uint64_t bytes) {
   if (!is_welcome) answers_to_strangers_.spend(bytes, shared_.now);
 }
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -10,7 +10,7 @@
 #include "protocol/sources.hpp"
 #include "protocol/strangers.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 class Doorkeeper {
  public:
@@ -43,4 +43,4 @@ class Doorkeeper {
   Allowance answers_to_strangers_{64'000'000};
 };
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -5,7 +5,7 @@
 #include <synod/check.hpp>
 #include <synod/probe.hpp>
 
-namespace synod {
+namespace synod::protocol {
 
 void Election::start(CoordNum coord, RoundNum round, ElectoratePtr electorate) {
   SYNOD_CHECK(!running_, "two campaigns of one node at a time");
@@ -139,4 +139,4 @@ AppendError Election::error() const {
           .abstentions = abstentions_};
 }
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -11,7 +11,7 @@
 #include "protocol/mandate.hpp"
 #include "protocol/shared.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 // At most one bid at a time (H7). One tally of ids, which ends when it is won or cannot be won; one
 // conflict is not a veto.
@@ -80,4 +80,4 @@ class Election {
   bool worked_ = true;  // The last mandate settled something.
 };
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -7,7 +7,7 @@
 
 #include "base/mutants.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 Electorate::Electorate(std::shared_ptr<const Cluster> cluster, const IncarnationOf& incarnation_of)
     : cluster_(std::move(cluster)) {
@@ -98,4 +98,4 @@ AcceptorSet Electorate::all() const {
   return acceptors_.size() == 64 ? ~AcceptorSet{0} : (AcceptorSet{1} << acceptors_.size()) - 1;
 }
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -11,7 +11,7 @@
 
 #include "base/mutants.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 // A set of acceptors of one electorate, one bit each. A tally is such a set, never a count of
 // replies: two answers of one node are one (docs/protocol.md, invariant 4).
@@ -73,4 +73,4 @@ class Electorate {
 
 using ElectoratePtr = std::shared_ptr<const Electorate>;
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -8,7 +8,7 @@
 #include "base/add_once.hpp"
 #include "base/mutants.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 namespace {
 constexpr std::size_t kMembersMax = 64;  // The bits of an AcceptorSet.
@@ -304,4 +304,4 @@ void Electorates::forget_below(RoundNum applied) {
   }
 }
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -16,7 +16,7 @@
 
 #include "protocol/electorate.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 // From round `from` on, `incarnation` is the memory of `node` that counts.
 struct IncarnationChange {
@@ -172,4 +172,4 @@ class Electorates {
   std::vector<IncarnationChange> memory_news_;
 };
 
-}  // namespace synod
+}  // namespace synod::protocol

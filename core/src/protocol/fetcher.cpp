@@ -6,7 +6,7 @@
 
 #include "base/mutants.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 void Fetcher::settled_elsewhere(NodeId peer, RoundNum round) {
   had_elsewhere_ = std::max(had_elsewhere_, round);
@@ -233,4 +233,4 @@ Timestamp Fetcher::deadline(RoundNum applied) const {
   return deadline;
 }
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -12,7 +12,7 @@
 #include "protocol/shared.hpp"
 #include "protocol/snapshot_receiver.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 // Asks one question at a time. This never affects promises, so any node may ask any other. What
 // decorations fetch in addition goes out beside it and comes back the same way.
@@ -106,4 +106,4 @@ class Fetcher {
   std::vector<NodeId> right_sources_;
 };
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -13,7 +13,7 @@
 
 #include "protocol/electorate.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 // Why a round has its entry.
 struct Provenance {
@@ -103,4 +103,4 @@ class Flights {
   std::size_t rounds_ = 0;
 };
 
-}  // namespace synod
+}  // namespace synod::protocol

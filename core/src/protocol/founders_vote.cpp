@@ -6,7 +6,7 @@
 
 #include "base/mutants.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 namespace {
 
@@ -204,4 +204,4 @@ Timestamp FoundersVote::deadline() const {
   return campaign_.has_value() ? campaign_->ask_again_at : Timestamp::max();
 }
 
-}  // namespace synod
+}  // namespace synod::protocol

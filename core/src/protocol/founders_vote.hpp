@@ -11,7 +11,7 @@
 
 #include "protocol/shared.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 // One founder's acceptor and proposer for the genesis map. Both quorums are all founders, so every
 // founder that kept its memory reports what may have been decided, and one that lost its memory may
@@ -90,4 +90,4 @@ class FoundersVote {
 // Equal but for addresses and incarnations.
 [[nodiscard]] bool same_terms(const GenesisMap& a, const GenesisMap& b);
 
-}  // namespace synod
+}  // namespace synod::protocol

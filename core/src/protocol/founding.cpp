@@ -7,7 +7,7 @@
 #include "base/add_once.hpp"
 #include "base/mutants.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 namespace {
 
@@ -338,4 +338,4 @@ std::string Founding::detail() const {
          "exists already, this node's data is missing: stop the node and check its volume";
 }
 
-}  // namespace synod
+}  // namespace synod::protocol

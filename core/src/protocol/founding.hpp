@@ -12,7 +12,7 @@
 #include "protocol/founders_vote.hpp"
 #include "protocol/shared.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 // Of a node that knows of no cluster. The founders vote on the genesis map, which names the memory
 // of each (FoundersVote), once enough of them were reached; or the node finds the cluster that
@@ -98,4 +98,4 @@ class Founding {
   std::string violation_;
 };
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -5,7 +5,7 @@
 
 #include "base/add_once.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 // A node that has left, or is not a member yet, may start with an empty directory and an old list:
 // it must hear of this cluster before it founds another one (H26).
@@ -49,4 +49,4 @@ void Greeter::tell_of_the_cluster(const Speaker& speaker) {
   if (!note.lives) ask_for_signs_of_life(speaker.id);
 }
 
-}  // namespace synod
+}  // namespace synod::protocol

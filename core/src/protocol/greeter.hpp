@@ -6,7 +6,7 @@
 #include "protocol/peers.hpp"
 #include "protocol/shared.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 class Greeter {
  public:
@@ -39,4 +39,4 @@ class Greeter {
   Timestamp asked_for_cluster_at_;
 };
 
-}  // namespace synod
+}  // namespace synod::protocol

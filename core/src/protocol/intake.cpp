@@ -3,7 +3,7 @@
 #include <utility>
 #include <vector>
 
-namespace synod {
+namespace synod::protocol {
 
 void Intake::take(Append&& append, Standing standing, const std::string& ejected) {
   if (append.entry.id.is_nil()) append.entry.id = shared_.prng.entry_id();
@@ -55,4 +55,4 @@ void Intake::fail(const EntryId& id, AppendErrorKind kind, const std::string& ej
   shared_.outbox.event(AppendFailed{id, std::move(error)});
 }
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -13,7 +13,7 @@
 #include "protocol/shared.hpp"
 #include "protocol/sources.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 // Queues an append in the proposer, or fails it at once. What fails here did not happen.
 class Intake {
@@ -44,4 +44,4 @@ class Intake {
   Proposer& proposer_;
 };
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -8,7 +8,7 @@
 
 #include "base/mutants.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 void JournalContent::replay_genesis(const std::vector<Record>& records) {
   for (const Record& record : records) {
@@ -62,4 +62,4 @@ void JournalContent::write_checkpoint(RoundNum round) {
   learner_.write_anew(round, accepted);
 }
 
-}  // namespace synod
+}  // namespace synod::protocol

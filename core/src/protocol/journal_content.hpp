@@ -12,7 +12,7 @@
 #include "protocol/shared.hpp"
 #include "protocol/violations.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 // Hands each record to the part that wrote it. It applies nothing: the replica does that
 // afterwards.
@@ -60,4 +60,4 @@ class JournalContent {
   RoundNum replayed_mark_;
 };
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -6,7 +6,7 @@
 
 #include "base/mutants.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 void Leadership::shown(const CoordNum& coord, Duration trust) {
   if (coord < view_.coord || (coord < trusted_ && shared_.now < until_)) {
@@ -84,4 +84,4 @@ Leader Leadership::route() const {
   return best;
 }
 
-}  // namespace synod
+}  // namespace synod::protocol

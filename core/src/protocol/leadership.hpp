@@ -8,7 +8,7 @@
 #include "protocol/peers.hpp"
 #include "protocol/shared.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 // A leader says with each beat and proposal how long it may be trusted. A node is *in touch* if it
 // leads, or trusts a leader that hears it. Otherwise it looks for a route among its peers' reports.
@@ -54,4 +54,4 @@ class Leadership {
   Leader last_known_;
 };
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -7,7 +7,7 @@
 #include <synod/probe.hpp>
 #include "base/mutants.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 Learner::Learned Learner::admit(const PlacedRun& run, RoundNum round, bool is_accepted) {
   if (const HeldRun* known = log_.find(round); known != nullptr) {
@@ -255,4 +255,4 @@ void Learner::write_anew(RoundNum round, const std::function<bool(RoundNum)>& ac
   if (marked_ > round) shared_.outbox.record(CommitMarkRecord{marked_});
 }
 
-}  // namespace synod
+}  // namespace synod::protocol

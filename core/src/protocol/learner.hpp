@@ -17,7 +17,7 @@
 #include "protocol/run_table.hpp"
 #include "protocol/shared.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 // Invariants: rounds are applied in order and without a hole (8); a round never has two committed
 // entries (6); the commit mark passes a round only when the journal durably holds its committed
@@ -139,4 +139,4 @@ class Learner {
   RoundNum durably_applied_;
 };
 
-}  // namespace synod
+}  // namespace synod::protocol

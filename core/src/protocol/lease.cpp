@@ -5,7 +5,7 @@
 
 #include "base/mutants.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 void MasterLease::follow(const CoordNum& mandate) {
   if (mandate == mandate_) return;
@@ -49,4 +49,4 @@ bool MasterLease::excludes_rivals(const CoordNum& mandate, const Electorate& ele
   return !electorate.is_phase1_quorum(free) || !electorate.is_phase2_quorum(free);
 }
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -9,7 +9,7 @@
 #include "protocol/electorates.hpp"
 #include "protocol/shared.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 // Collects grants for one number. The leader asks only while it is read from, so a cluster without
 // reads does not wait for a lease when its leader dies.
@@ -63,4 +63,4 @@ class MasterLease {
   std::map<NodeId, Grant> grants_;
 };
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -7,7 +7,7 @@
 
 #include "base/mutants.hpp"
 
-namespace synod {
+namespace synod::protocol {
 namespace {
 
 bool is_same_memory(const CoordNum& a, const CoordNum& b) {
@@ -83,4 +83,4 @@ void Lessor::write_anew() {
   shared_.outbox.record(LeaseRecord{longest_});
 }
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -8,7 +8,7 @@
 
 #include "protocol/shared.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 // Invariant 14: while a grant lasts, also across a restart, only the memory that holds it can raise
 // the acceptor's promise (H10).
@@ -51,4 +51,4 @@ class Lessor {
   Timestamp yields_until_;   // Until then `holder_` gets no grant.
 };
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -9,7 +9,7 @@
 
 #include "base/mutants.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 void Timekeeper::follow(RoundNum step) {
   if (step_ == step) return;
@@ -86,4 +86,4 @@ Timestamp Timekeeper::deadline(Duration shortest_timeout) const {
   return std::max(due_at(shortest_timeout), ask_at_);
 }
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -14,7 +14,7 @@
 #include "protocol/shared.hpp"
 #include "protocol/values/time_step.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 // Measures how long ago this node applied the last step. Where it leads, it asks the others, and
 // proposes the longest duration that a majority has measured: a wrong clock, be it the leader's,
@@ -53,4 +53,4 @@ class Timekeeper {
   std::vector<Answer> answers_;                  // At most one a node.
 };
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace synod {
+namespace synod::protocol {
 
 std::string LossWatch::advice() {
   return "the cluster has stopped: so many members have lost their journals that the others cannot "
@@ -34,4 +34,4 @@ void LossWatch::watch(bool knows_leader, Timestamp asked_for_cluster_at) {
   has_stopped_ = has_stopped;
 }
 
-}  // namespace synod
+}  // namespace synod::protocol

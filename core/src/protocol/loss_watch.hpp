@@ -11,7 +11,7 @@
 #include "protocol/peers.hpp"
 #include "protocol/shared.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 // `Memories` counts the losses. This part rules out that the node is merely behind, and tells the
 // operator of silent voters and of a standstill, once each.
@@ -45,4 +45,4 @@ class LossWatch {
   bool has_stopped_ = false;
 };
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -8,7 +8,7 @@
 #include "base/mutants.hpp"
 #include "protocol/shared.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 namespace {
 
@@ -153,4 +153,4 @@ void Mandate::start_where_spoken_for() {
   forced_.drop_below(first_);
 }
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -11,7 +11,7 @@
 #include "protocol/electorate.hpp"
 #include "protocol/round_ring.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 class Outbox;
 
@@ -79,4 +79,4 @@ class Mandate {
   RoundNum last_reported_;  // The highest round with a reported entry, forgotten or not.
 };
 
-}  // namespace synod
+}  // namespace synod::protocol

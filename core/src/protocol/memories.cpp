@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <limits>
 
-namespace synod {
+namespace synod::protocol {
 
 void Memories::look_for_silent() {
   if (shared_.now < look_at_ || electorates_.newest() == nullptr) return;
@@ -85,4 +85,4 @@ bool Memories::has_stopped(RoundNum next, bool in_doubt, Timestamp answered_at) 
          shared_.now >= stopped_since_.after(shared_.options.idle_interval * 4);
 }
 
-}  // namespace synod
+}  // namespace synod::protocol

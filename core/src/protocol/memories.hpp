@@ -11,7 +11,7 @@
 #include "protocol/peers.hpp"
 #include "protocol/shared.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 // A member's memory is lost if the last one that this node heard of is not the one that counts.
 class Memories {
@@ -68,4 +68,4 @@ class Memories {
   Timestamp stopped_since_;  // and since when.
 };
 
-}  // namespace synod
+}  // namespace synod::protocol

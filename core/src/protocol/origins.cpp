@@ -7,7 +7,7 @@
 
 #include "base/mutants.hpp"
 
-namespace synod {
+namespace synod::protocol {
 namespace {
 
 constexpr std::size_t kRunsOfRowMax = 65'536;
@@ -246,4 +246,4 @@ bool Origins::is_sound() const {
   return true;
 }
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -15,7 +15,7 @@
 #include <synod/state_machine.hpp>
 #include <synod/types.hpp>
 
-namespace synod {
+namespace synod::protocol {
 
 struct OpenSessions {
   std::uint64_t count = 0;
@@ -120,4 +120,4 @@ class Origins {
   mutable std::optional<OpenSessions> sessions_;  // Until a row comes or goes.
 };
 
-}  // namespace synod
+}  // namespace synod::protocol

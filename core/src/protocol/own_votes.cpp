@@ -2,7 +2,7 @@
 
 #include <synod/probe.hpp>
 
-namespace synod {
+namespace synod::protocol {
 
 std::optional<CoordNum> OwnVotes::vote_on(Proposer::Batch& batch) {
   const CoordNum coord = proposer_.coord();
@@ -38,4 +38,4 @@ std::optional<OwnVotes::Vote> OwnVotes::take_durable(std::uint64_t sequence) {
   return vote;
 }
 
-}  // namespace synod
+}  // namespace synod::protocol

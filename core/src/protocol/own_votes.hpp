@@ -15,7 +15,7 @@
 #include "protocol/shared.hpp"
 #include "protocol/violations.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 class OwnVotes {
  public:
@@ -45,4 +45,4 @@ class OwnVotes {
   std::deque<Held> held_;
 };
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace synod {
+namespace synod::protocol {
 namespace {
 
 constexpr int kTimesAsLong = 4;
@@ -72,4 +72,4 @@ Duration Pace::patience(Duration usual) const {
   return std::clamp(kTimesAsLong * std::max(write_, answer_), usual, kStretchMax * usual);
 }
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -8,7 +8,7 @@
 
 #include "protocol/electorate.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 // A quorum's answer waits for syncs, on this node's disk and on others. If a leader on slow disks
 // gives up sooner, the next one does the same, and nothing is ever chosen. So patience follows the
@@ -63,4 +63,4 @@ class Pace {
   std::size_t next_ = 0;
 };
 
-}  // namespace synod
+}  // namespace synod::protocol

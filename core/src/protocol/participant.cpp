@@ -6,7 +6,7 @@
 
 #include "base/mutants.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 bool Participant::update() {
   Verdict next = judge();
@@ -125,4 +125,4 @@ void Participant::write_anew() {
   if (admitted_from_.has_value()) shared_.outbox.record(AdmissionRecord{*admitted_from_});
 }
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -10,7 +10,7 @@
 #include "protocol/learner.hpp"
 #include "protocol/shared.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 // A node votes only with the memory that the log names (invariant 10). A memory that was admitted
 // after the founding votes once it durably holds all rounds before its admission, and has recorded
@@ -66,4 +66,4 @@ class Participant {
   std::optional<std::string> storage_trouble_;
 };
 
-}  // namespace synod
+}  // namespace synod::protocol

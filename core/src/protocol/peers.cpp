@@ -5,7 +5,7 @@
 
 #include <synod/probe.hpp>
 
-namespace synod {
+namespace synod::protocol {
 
 void Peers::hear(NodeId node, Incarnation memory, const Message& message) {
   auto known = rows_.find(node);
@@ -196,4 +196,4 @@ std::vector<PeerStatus> Peers::status(Timestamp now) const {
   return peers;
 }
 
-}  // namespace synod
+}  // namespace synod::protocol

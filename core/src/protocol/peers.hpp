@@ -9,7 +9,7 @@
 #include "protocol/electorates.hpp"
 #include "protocol/shared.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 class Peers {
  public:
@@ -111,4 +111,4 @@ class Peers {
   std::optional<Timestamp> cleared_at_;
 };
 
-}  // namespace synod
+}  // namespace synod::protocol

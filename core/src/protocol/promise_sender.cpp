@@ -6,7 +6,7 @@
 
 #include "base/mutants.hpp"
 
-namespace synod {
+namespace synod::protocol {
 namespace {
 
 std::uint64_t room_of_pages(const std::vector<Promise>& pages) {
@@ -65,4 +65,4 @@ bool PromiseSender::send(const Request& request, std::vector<Promise> pages) {
   return true;
 }
 
-}  // namespace synod
+}  // namespace synod::protocol

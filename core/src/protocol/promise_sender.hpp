@@ -9,7 +9,7 @@
 #include "protocol/peers.hpp"
 #include "protocol/shared.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 class PromiseSender {
  public:
@@ -43,4 +43,4 @@ class PromiseSender {
   std::uint32_t pages_sent_ = 0;  // Of the current promise; counted only if it is large.
 };
 
-}  // namespace synod
+}  // namespace synod::protocol

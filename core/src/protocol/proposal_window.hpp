@@ -10,7 +10,7 @@
 #include "protocol/learner.hpp"
 #include "protocol/shared.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 class ProposalWindow {
  public:
@@ -43,4 +43,4 @@ class ProposalWindow {
   const Learner& learner_;
 };
 
-}  // namespace synod
+}  // namespace synod::protocol

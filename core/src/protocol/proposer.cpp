@@ -8,7 +8,7 @@
 
 #include "base/mutants.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 bool Proposer::enqueue(Append&& append) {
   const Limits& limits = shared_.options.limits;
@@ -454,4 +454,4 @@ void Proposer::fail_if_replaced(const Flight& flight, const PlacedRun& settled) 
 
 void Proposer::forget_applied() { flights_.drop_below(learner_.applied().next()); }
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -20,7 +20,7 @@
 #include "protocol/peers.hpp"
 #include "protocol/shared.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 // Invariants: one entry per round and number, ever (5); a round that phase 1 bound is proposed with
 // that entry; a round is proposed only if the acceptors that promised are a phase-1 quorum of that
@@ -205,4 +205,4 @@ class Proposer {
   std::uint32_t renewals_ = 0;               // In a row.
 };
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -8,7 +8,7 @@
 
 #include "protocol/proposer.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 // Gives a candidate that is about to win the time to do so: then nothing is chosen here any more.
 // Each renewal in a row waits longer, in case a candidate makes strays again and again.
@@ -33,4 +33,4 @@ void Proposer::renew(Mandate mandate) {
   settle_up_to(next_);
 }
 
-}  // namespace synod
+}  // namespace synod::protocol

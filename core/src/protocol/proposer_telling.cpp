@@ -9,7 +9,7 @@
 
 #include "protocol/proposer.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 // Acceptors hold the entries already, so the commit only names their ids. It waits for the next
 // proposal, which carries it without a message of its own.
@@ -190,4 +190,4 @@ Timestamp Proposer::deadline() const {
   return deadline;
 }
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -6,7 +6,7 @@
 
 #include "base/mutants.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 void Readmission::announce(const std::vector<NodeId>& members) {
   if (shared_.now < announce_at_) return;
@@ -169,4 +169,4 @@ Timestamp Readmission::deadline() const {
   return deadline;
 }
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -10,7 +10,7 @@
 #include "protocol/learner.hpp"
 #include "protocol/shared.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 // A passive node announces the memory that it has. A voting member answers with a fresh challenge,
 // and, once that came back, proposes the entry Readmit(id, expected, new). From the round in which
@@ -82,4 +82,4 @@ class Readmission {
   std::vector<Candidate> candidates_;  // At most one a node, and Limits::members_max in all.
 };
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -7,7 +7,7 @@
 
 #include "base/mutants.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 bool Reads::begin(const Read& read, RoundNum lease_from) {
   if (waiting_.size() + asking_.size() + only_by_lease_.size() >=
@@ -175,4 +175,4 @@ void Reads::fail_all(const AppendError& error) {
   asking_.clear();
 }
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -12,7 +12,7 @@
 #include "protocol/electorates.hpp"
 #include "protocol/shared.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 // A read asks the acceptors, after it began, from which round on they have neither accepted nor
 // settled anything. The first round h for which a phase-1 quorum of cluster(h) says so bounds what
@@ -77,4 +77,4 @@ class Reads {
   std::uint32_t attempts_ = 0;
 };
 
-}  // namespace synod
+}  // namespace synod::protocol

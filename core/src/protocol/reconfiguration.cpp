@@ -7,7 +7,7 @@
 
 #include "base/mutants.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 // Why the members that the state wants do not take part yet, for a person.
 std::string Reconfiguration::objection() const {
@@ -129,4 +129,4 @@ std::optional<MembersChange> Reconfiguration::due(bool leads) {
   return change;
 }
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -10,7 +10,7 @@
 #include "protocol/readmission.hpp"
 #include "protocol/shared.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 // At the leader, it finds the moment at which the wanted members can work. At every node, it
 // reports changes, and warns if a change does not come.
@@ -56,4 +56,4 @@ class Reconfiguration {
   std::string last_objection_;
 };
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -6,7 +6,7 @@
 
 #include "base/mutants.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 void Removal::settle(bool is_behind) {
   const RoundNum next = learner_.applied().next();
@@ -51,4 +51,4 @@ bool Removal::on(NodeId from, Incarnation incarnation, const Entries& entries) {
   return entries.settled_to < last;
 }
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -7,7 +7,7 @@
 #include "protocol/learner.hpp"
 #include "protocol/shared.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 // A removed node asks its successors how far they are. It reports RemovalComplete once, when
 // quorums of them durably hold every round before the boundary.
@@ -40,4 +40,4 @@ class Removal {
   bool is_reported_ = false;
 };
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -10,7 +10,7 @@
 #include "base/mutants.hpp"
 #include "protocol/replica_implementation.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 void Output::clear() {
   messages.clear();
@@ -281,4 +281,4 @@ Timestamp Replica::Implementation::deadline() const {
   return std::max(deadline, shared_.now.after(kBreath));
 }
 
-}  // namespace synod
+}  // namespace synod::protocol

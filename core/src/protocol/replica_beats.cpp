@@ -7,7 +7,7 @@
 #include "base/mutants.hpp"
 #include "protocol/replica_implementation.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 PeerReport Replica::Implementation::report() const {
   const CoordNum campaign = election_.is_running() ? election_.coord() : CoordNum();
@@ -167,4 +167,4 @@ Leader Replica::Implementation::leader() const {
   return leader.is_self() && !proposer_.leads() ? Leader() : leader;
 }
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -49,7 +49,7 @@
 #include "protocol/violations.hpp"
 #include "protocol/witness.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 // What a node without a cluster may say, and hear.
 template <class Kind>
@@ -255,4 +255,4 @@ class Replica::Implementation {
   mutable RoundNum checked_applied_;
 };
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -8,7 +8,7 @@
 #include "base/mutants.hpp"
 #include "protocol/replica_implementation.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 // --- Applying.
 
@@ -163,4 +163,4 @@ void Replica::Implementation::replay(Recovered recovered) {
   lease_.spend(acceptor_.promised());
 }
 
-}  // namespace synod
+}  // namespace synod::protocol

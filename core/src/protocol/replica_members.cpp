@@ -7,7 +7,7 @@
 #include "base/mutants.hpp"
 #include "protocol/replica_implementation.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 // A memory is replaced only if a quorum without it lives. Otherwise the proposal would wait for the
 // memory that it replaces, as when a node runs with an old directory for a moment.
@@ -34,4 +34,4 @@ void Replica::Implementation::change_members() {
   }
 }
 
-}  // namespace synod
+}  // namespace synod::protocol

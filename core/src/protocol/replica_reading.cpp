@@ -7,7 +7,7 @@
 #include "base/mutants.hpp"
 #include "protocol/replica_implementation.hpp"
 
-namespace synod {
+namespace synod::protocol {
 namespace {
 
 AppendError has_no_leases() {
@@ -101,4 +101,4 @@ void Replica::Implementation::settle_reads() {
   if (const std::optional<RoundNum> open = reads_.stuck_below()) settle_requests_.want(*open);
 }
 
-}  // namespace synod
+}  // namespace synod::protocol

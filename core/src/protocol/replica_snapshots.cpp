@@ -8,7 +8,7 @@
 #include "base/mutants.hpp"
 #include "protocol/replica_implementation.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 void Replica::Implementation::on(From from, const SnapshotRequest& request) {
   // This node's state was wrong, and its saved snapshot may be, too.
@@ -83,4 +83,4 @@ void Replica::Implementation::install(const LoadedSnapshot& loaded) {
     shared_.outbox.event(Installed{round});
 }
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -9,7 +9,7 @@
 #include "base/mutants.hpp"
 #include "protocol/replica_implementation.hpp"
 
-namespace synod {
+namespace synod::protocol {
 namespace {
 
 const std::string kWaitsForState =
@@ -189,4 +189,4 @@ void Replica::Implementation::check_invariants() const {
   checked_applied_ = learner_.applied();
 }
 
-}  // namespace synod
+}  // namespace synod::protocol

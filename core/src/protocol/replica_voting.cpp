@@ -8,7 +8,7 @@
 #include "base/mutants.hpp"
 #include "protocol/replica_implementation.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 void Replica::Implementation::on(From from, const Prepare& prepare) {
   if (!is_own_number(from, prepare.coord)) return;
@@ -350,4 +350,4 @@ void Replica::Implementation::commit_chosen(const std::vector<PlacedRun>& chosen
   if (coord == proposer_.coord()) shared_.report_directive(DirectiveKind::kCommit, last, coord);
 }
 
-}  // namespace synod
+}  // namespace synod::protocol

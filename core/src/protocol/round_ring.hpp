@@ -10,7 +10,7 @@
 #include <synod/check.hpp>
 #include <synod/types.hpp>
 
-namespace synod {
+namespace synod::protocol {
 
 // Holds values for some of the rounds from first() on. Invariant: every present round lies in
 // [first, first + capacity).
@@ -97,4 +97,4 @@ class RoundRing {
   std::vector<Cell> cells_;
 };
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -9,7 +9,7 @@
 
 #include "protocol/round_ring.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 struct HeldRun : PlacedRun {
   std::uint64_t sequence = 0;  // Of the output with the record of these entries.
@@ -69,4 +69,4 @@ class RunTable {
   RoundRing<Share> rounds_;
 };
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -8,7 +8,7 @@
 
 #include "protocol/snapshot_codec.hpp"
 
-namespace synod {
+namespace synod::protocol {
 namespace {
 
 // The same state, with the members of the new cluster.
@@ -228,4 +228,4 @@ Salvage::Result Salvage::finish(NodeId survivor, Incarnation incarnation) const 
   return result;
 }
 
-}  // namespace synod
+}  // namespace synod::protocol

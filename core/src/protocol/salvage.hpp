@@ -10,7 +10,7 @@
 
 #include <synod/replica.hpp>
 
-namespace synod {
+namespace synod::protocol {
 
 // Merges the memories as a new leader merges promises. If they contain a phase-1 quorum of
 // every round, nothing that was chosen is lost.
@@ -69,4 +69,4 @@ class Salvage {
   RoundNum needed_;  // The highest snapshot round that any memory's records depend on.
 };
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -4,7 +4,7 @@
 
 #include <synod/probe.hpp>
 
-namespace synod {
+namespace synod::protocol {
 
 void SettleRequests::want(RoundNum round) {
   if (shared_.now >= wanted_until_) round_ = RoundNum(0);
@@ -24,4 +24,4 @@ void SettleRequests::ask(const Leader& leader) {
   shared_.outbox.send(leader.via, SettleRequest{round_});
 }
 
-}  // namespace synod
+}  // namespace synod::protocol

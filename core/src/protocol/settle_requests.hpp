@@ -7,7 +7,7 @@
 #include "protocol/learner.hpp"
 #include "protocol/shared.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 // This node, or one whose route leads through it, may wait for an open round. A leader settles it;
 // any other node passes the request on towards the leader.
@@ -37,4 +37,4 @@ class SettleRequests {
   Timestamp ask_at_;
 };
 
-}  // namespace synod
+}  // namespace synod::protocol

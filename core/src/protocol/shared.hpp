@@ -14,7 +14,7 @@
 
 #include "protocol/pace.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 // What an entry takes in a message, roughly.
 inline constexpr std::uint64_t kEntryOverhead = 64;
@@ -75,7 +75,8 @@ class Outbox {
   void read(SnapshotRead read) { output_.snapshot_reads.push_back(std::move(read)); }
   template <class Kind>
   void event(Kind&& event) {
-    output_.events.emplace_back(std::in_place_type<std::remove_cvref_t<Kind>>, std::forward<Kind>(event));
+    output_.events.emplace_back(std::in_place_type<std::remove_cvref_t<Kind>>,
+                                std::forward<Kind>(event));
   }
 
   // What Written has to reach for the records of this turn to be durable.
@@ -166,4 +167,4 @@ struct Shared {
   bool is_shut_down = false;  // The node gets no turn after this one.
 };
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -6,7 +6,7 @@
 #include <synod/hash.hpp>
 #include <synod/snapshot_loader.hpp>
 
-namespace synod {
+namespace synod::protocol {
 
 bool add_section(Bytes& out, const std::function<bool(Bytes&)>& fill) {
   const std::size_t at = out.size();
@@ -72,4 +72,4 @@ SnapshotPtr with_head(const Snapshot& snapshot, const SnapshotHead& head) {
   return std::make_shared<Snapshot>(Snapshot{head.round, sealed(std::move(changed))});
 }
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -15,7 +15,7 @@
 #include "protocol/electorates.hpp"
 #include "protocol/origins.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 inline constexpr std::uint8_t kSnapshotVersion = 6;
 // A snapshot ends with its seal: the checksum of all bytes before it.
@@ -53,4 +53,4 @@ struct SnapshotHead {
 // The same state behind another head. Requires: `snapshot` has a head.
 [[nodiscard]] SnapshotPtr with_head(const Snapshot& snapshot, const SnapshotHead& head);
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -6,7 +6,7 @@
 
 #include "protocol/snapshot_codec.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 void SnapshotKeeper::settle() {
   receiver_.settle(useful_from());
@@ -119,4 +119,4 @@ SnapshotStatus SnapshotKeeper::status() const {
   return status;
 }
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -11,7 +11,7 @@
 #include "protocol/snapshot_saver.hpp"
 #include "protocol/snapshot_sender.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 // The storage saves one snapshot at a time: the node's own, a fetched one, or one that the user
 // gave it. The node loads another node's snapshot only once it is saved (H18).
@@ -81,4 +81,4 @@ class SnapshotKeeper {
   bool checkpoint_lacks_snapshot_ = false;
 };
 
-}  // namespace synod
+}  // namespace synod::protocol

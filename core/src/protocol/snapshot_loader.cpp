@@ -7,7 +7,8 @@
 
 namespace synod {
 
-SnapshotSections::SnapshotSections(std::uint64_t size) : left_(size - std::min(size, kSealBytes)) {}
+SnapshotSections::SnapshotSections(std::uint64_t size)
+    : left_(size - std::min(size, protocol::kSealBytes)) {}
 
 bool SnapshotSections::fill(std::uint64_t size, std::span<const std::byte>& input) {
   const auto taken = std::min<std::uint64_t>({size - buffer_.size(), input.size(), left_});
@@ -21,7 +22,7 @@ std::optional<Bytes> SnapshotSections::next(std::span<const std::byte>& input) {
   if (!length_.has_value()) {
     if (!fill(sizeof(std::uint64_t) + (is_first_ ? 1 : 0), input)) return std::nullopt;
     ByteReader reader(buffer_);
-    const bool is_other_version = is_first_ && reader.u8() != kSnapshotVersion;
+    const bool is_other_version = is_first_ && reader.u8() != protocol::kSnapshotVersion;
     length_ = reader.u64();
     is_malformed_ = is_other_version || *length_ > left_;
     buffer_.clear();

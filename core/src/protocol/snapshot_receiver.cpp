@@ -5,7 +5,7 @@
 
 #include <synod/probe.hpp>
 
-namespace synod {
+namespace synod::protocol {
 
 void SnapshotReceiver::begin(NodeId sender, RoundNum round) {
   if (saver_.lacks_space()) return end();
@@ -151,4 +151,4 @@ Timestamp SnapshotReceiver::deadline() const {
   return question_.has_value() ? question_->again_at : Timestamp::max();
 }
 
-}  // namespace synod
+}  // namespace synod::protocol

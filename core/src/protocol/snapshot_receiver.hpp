@@ -9,7 +9,7 @@
 #include "protocol/shared.hpp"
 #include "protocol/snapshot_saver.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 // Asks for more chunks only when the saver has taken the last ones, so it holds a few megabytes.
 class SnapshotReceiver {
@@ -71,4 +71,4 @@ class SnapshotReceiver {
   Timestamp tell_at_;
 };
 
-}  // namespace synod
+}  // namespace synod::protocol

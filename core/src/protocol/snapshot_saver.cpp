@@ -5,7 +5,7 @@
 
 #include <synod/probe.hpp>
 
-namespace synod {
+namespace synod::protocol {
 
 bool SnapshotSaver::take(const SnapshotHead& head, StateMachine& state) {
   state_ = &state;
@@ -186,4 +186,4 @@ void SnapshotSaver::show(SnapshotStatus& status) const {
   if (is_receiving()) status.bytes_total = job_->foreign->size;
 }
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -9,7 +9,7 @@
 #include "protocol/shared.hpp"
 #include "protocol/snapshot_codec.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 // Two nodes, or two starts of one, may write different bytes for the same round.
 struct SnapshotName : SavedSnapshot {
@@ -91,4 +91,4 @@ class SnapshotSaver {
   std::optional<SnapshotName> saved_;
 };
 
-}  // namespace synod
+}  // namespace synod::protocol

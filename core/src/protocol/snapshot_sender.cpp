@@ -8,7 +8,7 @@
 
 #include "base/mutants.hpp"
 
-namespace synod {
+namespace synod::protocol {
 namespace {
 
 // In idle_intervals. After so much silence a receiver no longer slows the appends, and then loses
@@ -259,4 +259,4 @@ void SnapshotSender::show(SnapshotStatus& status) const {
   for (const auto& [node, receiver] : receivers_) status.receivers.push_back(node);
 }
 
-}  // namespace synod
+}  // namespace synod::protocol

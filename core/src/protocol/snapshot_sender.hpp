@@ -13,7 +13,7 @@
 #include "protocol/shared.hpp"
 #include "protocol/snapshot_saver.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 // Sends one snapshot at a time, and has at most one read under way for each receiver. With a rate
 // limit, these reads wait for their turn.
@@ -88,4 +88,4 @@ class SnapshotSender {
   std::uint64_t scrubbed_to_ = 0;
 };
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -5,7 +5,7 @@
 #include "base/add_once.hpp"
 #include "base/mutants.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 bool Sources::knows(NodeId id) {
   const std::vector<NodeId>& others = all();
@@ -31,4 +31,4 @@ std::vector<NodeId> Sources::find() const {
   return peers;
 }
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -10,7 +10,7 @@
 #include "protocol/electorates.hpp"
 #include "protocol/shared.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 // The members of all known rounds, or the founders until there are any, and the listed peers.
 class Sources {
@@ -39,4 +39,4 @@ class Sources {
   std::optional<std::uint64_t> version_;
 };
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -9,7 +9,7 @@
 
 #include "base/mutants.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 void Strangers::called_by(NodeId caller) {
   const RoundNum next = learner_.applied().next();
@@ -91,4 +91,4 @@ std::uint64_t Strangers::nonce_for(NodeId caller) const {
   return mix(mix(shared_.options.seed) ^ caller.value());
 }
 
-}  // namespace synod
+}  // namespace synod::protocol

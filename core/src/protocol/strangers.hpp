@@ -9,7 +9,7 @@
 #include "protocol/learner.hpp"
 #include "protocol/shared.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 // An unknown caller is a stranger, or a member that the log added while this node was away. The
 // node first asks the voters that it knows. It asks the caller only if it is *stranded*: for a
@@ -59,4 +59,4 @@ class Strangers {
   Timestamp supplied_at_;
 };
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -5,7 +5,7 @@
 
 #include "base/mutants.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 void Succession::begin(NodeId successor) {
   const auto refuse = [&](std::string why) {
@@ -134,4 +134,4 @@ const char* Succession::obstacle(NodeId node, Timestamp since) const {
   return row->second.has_caught_up ? nullptr : " has not caught up with the log: try again later";
 }
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -8,7 +8,7 @@
 #include "protocol/peers.hpp"
 #include "protocol/shared.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 // Any member may ask for a transfer. The leader resigns only after the successor has echoed a beat
 // that left after the request. The successor then runs an ordinary phase 1, so safety does not
@@ -74,4 +74,4 @@ class Succession {
   Timestamp designated_until_;
 };
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-namespace synod {
+namespace synod::protocol {
 
 void Violations::report(std::string text) {
   if (any()) return;
@@ -18,4 +18,4 @@ void Violations::report_contradiction(const std::string& what) {
       "otherwise report this as a bug, with the logs of all nodes");
 }
 
-}  // namespace synod
+}  // namespace synod::protocol

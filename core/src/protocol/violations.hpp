@@ -5,7 +5,7 @@
 
 #include "protocol/shared.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 // Keeps and reports the first violation only: later ones may be its effects.
 class Violations {
@@ -25,4 +25,4 @@ class Violations {
   std::string first_;
 };
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -5,7 +5,7 @@
 #include "base/add_once.hpp"
 #include "base/mutants.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 std::vector<NodeId> recipients_of(const Propose& propose, const ReplicaOptions& options) {
   std::vector<NodeId> recipients;
@@ -71,4 +71,4 @@ void Witness::forget_applied(RoundNum applied) {
   tallies_.drop_below(applied.next());
 }
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -11,7 +11,7 @@
 #include "protocol/electorates.hpp"
 #include "protocol/round_ring.hpp"
 
-namespace synod {
+namespace synod::protocol {
 
 // The nodes that get this node's acceptance of `propose`.
 [[nodiscard]] std::vector<NodeId> recipients_of(const Propose& propose,
@@ -56,4 +56,4 @@ class Witness {
   std::uint64_t bytes_ = 0;  // Of their entries.
 };
 
-}  // namespace synod
+}  // namespace synod::protocol

@@ -11,11 +11,11 @@ namespace synod::simulation {
 
 void Checker::on_vote(NodeId node, Incarnation incarnation, const Message& message) {
   const std::string who = "node " + to_string(node) + " said that it ";
-  if (const auto* promise = std::get_if<Promise>(&message)) {
+  if (const auto* promise = std::get_if<protocol::Promise>(&message)) {
     if (nodes_[node].promised[incarnation] < promise->coord) {
       violation("I5", who + "promised " + to_string(promise->coord) + " before that was durable");
     }
-  } else if (const auto* acceptance = std::get_if<Acceptance>(&message)) {
+  } else if (const auto* acceptance = std::get_if<protocol::Acceptance>(&message)) {
     const RoundNum end = acceptance->first.plus(acceptance->count);
     for (RoundNum round = acceptance->first; round < end; round = round.next()) {
       if (holds(node, incarnation, round, acceptance->coord)) continue;

@@ -300,7 +300,8 @@ void SimulatedNetwork::deliver(const Passage& passage) {
   const Envelope& envelope = decoded->first;
   Received received{envelope.from, envelope.incarnation, std::move(decoded->second),
                     envelope.cluster, false};
-  if (passage.is_late && std::holds_alternative<Prepare>(received.message)) ++stats_.late_prepares;
+  if (passage.is_late && std::holds_alternative<protocol::Prepare>(received.message))
+    ++stats_.late_prepares;
   tell(Happening::kDelivered, passage, &received.message);
   if (observer_) observer_(passage.from, passage.to, received, *frame);
   endpoint->receive(passage.from, received);

@@ -118,8 +118,8 @@ void Simulation::watch() {
                                              std::span<const std::byte> frame) {
     surroundings_.stamp(frame.size() + (received.message.index() << 20) + (to.value() << 40) +
                         (from.value() << 50));
-    if (is_home(to) && std::holds_alternative<SnapshotChunk>(received.message)) ++chunks_;
-    const bool refuses = std::holds_alternative<Rejection>(received.message);
+    if (is_home(to) && std::holds_alternative<protocol::SnapshotChunk>(received.message)) ++chunks_;
+    const bool refuses = std::holds_alternative<protocol::Rejection>(received.message);
     if (refuses && is_home(from) && has(core_, from)) ++refusals_in_core_;
     if (is_home(from) && is_home(to)) nemesis_->on_delivery(to, received);
   });

@@ -16,12 +16,13 @@ using Verdict = Verification::Verdict;
 
 using VerificationTest = VerifiedCluster<DigestedTally>;
 
-bool is_note(const Message& message) { return std::holds_alternative<Note>(message); }
+bool is_note(const Message& message) { return std::holds_alternative<protocol::Note>(message); }
 bool is_wish(const Message& message) {
-  return is_note(message) && std::get<Note>(message).bytes.bytes().front() == std::byte{1};
+  return is_note(message) &&
+         std::get<protocol::Note>(message).bytes.bytes().front() == std::byte{1};
 }
 bool asks_right_node_for_snapshot(NodeId to, const Message& message) {
-  return to <= NodeId(3) && std::holds_alternative<SnapshotRequest>(message);
+  return to <= NodeId(3) && std::holds_alternative<protocol::SnapshotRequest>(message);
 }
 
 // --- Markers.

@@ -77,9 +77,9 @@ void Actor::start(Timestamp now) {
   state_ = std::make_unique<ScriptedState>(id_, casting_.window, checker_);
   checker_.on_started(id_);
   if (!std::exchange(put_back_, false)) checker_.on_loaded(id_, incarnation_, durable_);
-  replica_ = std::make_unique<Replica>(
-      options, *state_, voter_, Recovered{durable_, load_snapshot(snapshots_.newest(), *state_)},
-      now);
+  replica_ = std::make_unique<protocol::Replica>(
+      options, *state_, voter_,
+      protocol::Recovered{durable_, load_snapshot(snapshots_.newest(), *state_)}, now);
 }
 
 void Actor::crash() {
@@ -121,7 +121,7 @@ std::string Actor::put_back(Return how) {
 }
 
 void Actor::take(std::vector<Outgoing>& messages, std::vector<Event>& events) {
-  Output output;
+  protocol::Output output;
   replica_->take_output(output);
   move_to(released_, messages);
   move_to(output.messages, messages);
@@ -163,13 +163,13 @@ void Actor::save(Timestamp now) {
     checkpoint_.save(part.round, durable_);
     checker_.on_checkpoint(id_, incarnation_, part.round);
   }
-  step(now, PartSaved{});
+  step(now, protocol::PartSaved{});
 }
 
 bool Actor::work_on_snapshots(Timestamp now) {
   const bool saves = part_.has_value() && !slow_ && !delays_saving_;
-  const std::vector<SnapshotRead> reads = std::exchange(reads_, {});
-  for (const SnapshotRead& read : reads) step(now, testing::answered(read, snapshots_));
+  const std::vector<protocol::SnapshotRead> reads = std::exchange(reads_, {});
+  for (const protocol::SnapshotRead& read : reads) step(now, testing::answered(read, snapshots_));
   if (saves) save(now);
   return saves || !reads.empty();
 }
@@ -206,7 +206,7 @@ bool Actor::write(Timestamp now, std::vector<std::string>& lines) {
     durable_.push_back(std::move(record));
   }
   move_to(batch.after, released_);
-  step(now, Written{batch.sequence});
+  step(now, protocol::Written{batch.sequence});
   return true;
 }
 

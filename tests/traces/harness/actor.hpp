@@ -64,10 +64,10 @@ class Actor {
   // That it says it belongs to. Requires: it is up.
   [[nodiscard]] ClusterId cluster() const;
   [[nodiscard]] const ScriptedState& state() const { return *state_; }
-  [[nodiscard]] Replica& replica() { return *replica_; }
+  [[nodiscard]] protocol::Replica& replica() { return *replica_; }
   ScriptedVoter& voter() { return voter_; }
 
-  void step(Timestamp now, Input input) { replica_->step(now, std::move(input)); }
+  void step(Timestamp now, protocol::Input input) { replica_->step(now, std::move(input)); }
   // Moves everything that may leave now into `messages` and `events`.
   void take(std::vector<Outgoing>& messages, std::vector<Event>& events);
   // With a slow disk nothing becomes durable but by write().
@@ -106,12 +106,12 @@ class Actor {
   std::uint64_t lives_ = 0;
   std::unique_ptr<ScriptedState> state_;
   ScriptedVoter voter_;
-  std::unique_ptr<Replica> replica_;
+  std::unique_ptr<protocol::Replica> replica_;
   std::vector<Record> durable_;
   MemorySnapshots snapshots_;
   testing::LastCheckpoint checkpoint_;
   std::optional<SnapshotPart> part_;
-  std::vector<SnapshotRead> reads_;
+  std::vector<protocol::SnapshotRead> reads_;
   bool delays_saving_ = false;
   std::optional<Backup> backup_;
   bool put_back_ = false;  // What is durable may be an older state.

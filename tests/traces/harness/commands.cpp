@@ -166,18 +166,18 @@ bool Commands::play_node(const Words& words, Actor& actor) {
   if (verb == "append") {
     append(words, actor);
   } else if (verb == "open") {
-    Append open;
+    protocol::Append open;
     const std::string timeout = value_of(words, "session");
     open.entry = entry_of(OpenOrigin{std::stoull(words.at(2)),
                                      timeout.empty() ? Duration::zero() : duration_of(timeout)});
     stage_->input(actor, std::move(open));
   } else if (verb == "close") {
-    Append close;
+    protocol::Append close;
     close.entry = entry_of(CloseEntries{{id_of(words.at(2))}});
     stage_->input(actor, std::move(close));
   } else if (verb == "campaign") {
     // A no-op needs a mandate like any other entry.
-    Append noop;
+    protocol::Append noop;
     stage_->input(actor, std::move(noop));
   } else if (verb == "read") {
     read(words, actor);
@@ -186,30 +186,30 @@ bool Commands::play_node(const Words& words, Actor& actor) {
   } else if (verb == "write") {
     stage_->write(actor);
   } else if (verb == "tick") {
-    stage_->input(actor, Tick{});
+    stage_->input(actor, protocol::Tick{});
   } else if (verb == "fetch") {
     const RoundRange range = range_of(words.at(3));
     stage_->input(actor, FetchRange{node_called(words.at(2).front()), range.first, range.last});
   } else if (verb == "snapshot") {
     actor.delay_saving();
-    stage_->input(actor, TakeSnapshot{});
+    stage_->input(actor, protocol::TakeSnapshot{});
   } else if (verb == "save") {
     actor.has_part() ? stage_->save(actor) : fail("no snapshot was taken");
   } else if (verb == "install") {
     Actor* const from = stage_->find(words.back().front());
-    stage_->input(actor, InstallSnapshot{from->last_snapshot()});
+    stage_->input(actor, protocol::InstallSnapshot{from->last_snapshot()});
   } else if (verb == "eject") {
     stage_->input(actor, Eject{rest_after(line_, 2)});
   } else if (verb == "full") {
-    stage_->input(actor, StorageTrouble{words.at(2) == "yes", "no space"});
+    stage_->input(actor, protocol::StorageTrouble{words.at(2) == "yes", "no space"});
   } else if (verb == "gone") {
-    stage_->input(actor, PeerGone{node_called(words.at(2).front())});
+    stage_->input(actor, protocol::PeerGone{node_called(words.at(2).front())});
   } else if (verb == "transfer") {
-    stage_->input(actor, Transfer{node_called(words.at(2).front())});
+    stage_->input(actor, protocol::Transfer{node_called(words.at(2).front())});
   } else if (verb == "step-down") {
-    stage_->input(actor, StepDown{});
+    stage_->input(actor, protocol::StepDown{});
   } else if (verb == "shut-down") {
-    stage_->input(actor, ShutDown{});
+    stage_->input(actor, protocol::ShutDown{});
   } else if (verb == "vote") {
     actor.voter().opinion = words.at(2) == "yes"   ? Opinion::kYes
                             : words.at(2) == "nay" ? Opinion::kNay
@@ -221,7 +221,8 @@ bool Commands::play_node(const Words& words, Actor& actor) {
 }
 
 void Commands::read(const Words& words, Actor& actor) {
-  Read read{.ticket = ++next_ticket_, .lease = duration_of(value_of(words, "lease", "0ms"))};
+  protocol::Read read{.ticket = ++next_ticket_,
+                      .lease = duration_of(value_of(words, "lease", "0ms"))};
   const std::string within = value_of(words, "within");
   if (!within.empty()) read.deadline = stage_->now().after(duration_of(within));
   read.only_by_lease = words.back() == "only";
@@ -230,7 +231,7 @@ void Commands::read(const Words& words, Actor& actor) {
 }
 
 void Commands::append(const Words& words, Actor& actor) {
-  Append append;
+  protocol::Append append;
   const std::string id = value_of(words, "id");
   append.entry.id = id.empty() ? EntryId{{}, ++next_id_} : id_of(id);
   append.entry.kind = EntryKind::kState;

@@ -22,14 +22,15 @@ bool is_chatter(const Event& event) {
 }
 
 bool is_beat(const Message& message) {
-  return std::holds_alternative<Beat>(message) || std::holds_alternative<Echo>(message);
+  return std::holds_alternative<protocol::Beat>(message) ||
+         std::holds_alternative<protocol::Echo>(message);
 }
 
 // A sign of life, and a call for one.
 bool is_chatter(const Message& message) {
   if (is_beat(message)) return true;
-  const auto* const query = std::get_if<ReadQuery>(&message);
-  const auto* const answer = std::get_if<ReadAnswer>(&message);
+  const auto* const query = std::get_if<protocol::ReadQuery>(&message);
+  const auto* const answer = std::get_if<protocol::ReadAnswer>(&message);
   return (query != nullptr && query->nonce == 0) || (answer != nullptr && answer->nonce == 0);
 }
 
@@ -110,7 +111,7 @@ Actor* Stage::find(char letter) {
 
 // --- What nodes say ------------------------------------------------------------------------------
 
-void Stage::input(Actor& actor, Input input) {
+void Stage::input(Actor& actor, protocol::Input input) {
   actor.step(now_, std::move(input));
   settle(actor);
 }
@@ -183,7 +184,7 @@ void Stage::send(Actor& actor, Outgoing outgoing) {
   }
 }
 
-void Stage::append(Actor& actor, Append append) {
+void Stage::append(Actor& actor, protocol::Append append) {
   if (append.entry.kind == EntryKind::kState) {
     checker_.on_append(append.entry.id);
     appended_at_[append.entry.id] = actor.id();
@@ -191,7 +192,7 @@ void Stage::append(Actor& actor, Append append) {
   input(actor, std::move(append));
 }
 
-void Stage::read(Actor& actor, const Read& read) {
+void Stage::read(Actor& actor, const protocol::Read& read) {
   read_bounds_[read.ticket] = checker_.read_begins();
   input(actor, read);
 }
@@ -230,8 +231,8 @@ void Stage::deliver_one(std::list<InFlight>::iterator message) {
   if (chatty_ || !is_chatter(arrived.message)) {
     say(*actor, "< " + describe(arrived.message) + " from " + name(arrived.from));
   }
-  input(*actor, Deliver{arrived.from, arrived.incarnation, std::move(arrived.message),
-                        arrived.cluster, true});
+  input(*actor, protocol::Deliver{arrived.from, arrived.incarnation, std::move(arrived.message),
+                                  arrived.cluster, true});
 }
 
 std::size_t Stage::deliver(const Selection& selection, bool all) {
@@ -323,7 +324,7 @@ Timestamp Stage::next_deadline() const {
 
 void Stage::tick_due() {
   for (auto& [letter, actor] : actors_) {
-    if (actor->up() && actor->replica().deadline() <= now_) input(*actor, Tick{});
+    if (actor->up() && actor->replica().deadline() <= now_) input(*actor, protocol::Tick{});
   }
 }
 

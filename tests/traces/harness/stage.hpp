@@ -38,10 +38,10 @@ class Stage {
   explicit Stage(Casting casting, const std::string& letters);
 
   // --- What a story can do ----------------------------------------------------------------------
-  void input(Actor& actor, Input input);
+  void input(Actor& actor, protocol::Input input);
   // As input(), and what becomes of them is checked as a client would.
-  void append(Actor& actor, Append append);
-  void read(Actor& actor, const Read& read);
+  void append(Actor& actor, protocol::Append append);
+  void read(Actor& actor, const protocol::Read& read);
   void start(Actor& actor);
   void crash(Actor& actor);
   // Its disk holds the last snapshot that it took or fetched.

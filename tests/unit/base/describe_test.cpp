@@ -15,7 +15,7 @@ Entry state_entry(std::uint64_t id, std::string_view payload) {
   return entry;
 }
 
-TEST(Describe, Entries) {
+TEST(Describe, protocol::Entries) {
   EXPECT_EQ(describe(Entry{}), "noop");
   EXPECT_EQ(describe(state_entry(5, "x")), "x");
   EXPECT_EQ(describe(state_entry(5, "")), "#5");
@@ -43,8 +43,8 @@ TEST(Describe, Entries) {
 }
 
 TEST(Describe, PhaseOne) {
-  EXPECT_EQ(describe(Message(Prepare{RoundNum(1), kCoord})), "prepare r1 c4.2");
-  Promise promise{kCoord, RoundNum(1), RoundNum(3), 0, 1, {}, {}};
+  EXPECT_EQ(describe(Message(protocol::Prepare{RoundNum(1), kCoord})), "prepare r1 c4.2");
+  protocol::Promise promise{kCoord, RoundNum(1), RoundNum(3), 0, 1, {}, {}};
   EXPECT_EQ(describe(Message(promise)), "promise r1 c4.2 from r3, nothing accepted");
   promise.accepted = {{RoundNum(3), kCoord, state_entry(1, "x")},
                       {RoundNum(5), kCoord, state_entry(2, "y")}};
@@ -53,14 +53,14 @@ TEST(Describe, PhaseOne) {
   EXPECT_EQ(describe(Message(promise)),
             "promise r1 c4.2 from r3, 2 pages, accepted [r3 c4.2 x] [r5 c4.2 y], "
             "says [lease:8b]");
-  Conflict conflict{kCoord, RoundNum(1), {5, NodeId(1), {}}, RoundNum(2), {}};
+  protocol::Conflict conflict{kCoord, RoundNum(1), {5, NodeId(1), {}}, RoundNum(2), {}};
   EXPECT_EQ(describe(Message(conflict)), "conflict r1 c4.2, promised c5.1, settled to r2");
-  Abstention abstention{kCoord, RoundNum(1), {}};
+  protocol::Abstention abstention{kCoord, RoundNum(1), {}};
   EXPECT_EQ(describe(Message(abstention)), "abstention r1 c4.2");
 }
 
 TEST(Describe, PhaseTwo) {
-  Propose propose;
+  protocol::Propose propose;
   propose.coord = kCoord;
   propose.first = RoundNum(1);
   propose.entries = {state_entry(1, "x"), state_entry(2, "y"), state_entry(3, "z")};
@@ -69,14 +69,14 @@ TEST(Describe, PhaseTwo) {
   propose.first = RoundNum(4);
   propose.commits = {{RoundNum(1), kCoord, {{{}, 1}, {{}, 2}, {{}, 3}}}};
   EXPECT_EQ(describe(Message(propose)), "propose r4 c4.2 x, commit [r1 c4.2 #1 #2 #3]");
-  EXPECT_EQ(describe(Message(Acceptance{kCoord, RoundNum(1), 3, {}})),
+  EXPECT_EQ(describe(Message(protocol::Acceptance{kCoord, RoundNum(1), 3, {}})),
             "acceptance r1 c4.2 for 3 rounds");
-  EXPECT_EQ(describe(Message(Commit{{}, propose.commits})), "commit [r1 c4.2 #1 #2 #3]");
-  EXPECT_EQ(describe(Message(Commit{})), "commit");
+  EXPECT_EQ(describe(Message(protocol::Commit{{}, propose.commits})), "commit [r1 c4.2 #1 #2 #3]");
+  EXPECT_EQ(describe(Message(protocol::Commit{})), "commit");
 }
 
 TEST(Describe, LongListsAreCut) {
-  Propose propose{kCoord, RoundNum(1), std::vector<Entry>(100), {}};
+  protocol::Propose propose{kCoord, RoundNum(1), std::vector<Entry>(100), {}};
   const std::string line = describe(Message(propose));
   EXPECT_LT(line.size(), 120u);
   EXPECT_TRUE(line.ends_with(" +84")) << line;

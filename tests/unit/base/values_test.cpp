@@ -59,31 +59,31 @@ TEST(Values, EnumeratorsHaveNamesOfTheirOwn) {
 }
 
 TEST(Values, EveryKindOfMessageHasItsName) {
-  EXPECT_EQ(kind_of(Prepare{}), "prepare");
-  EXPECT_EQ(kind_of(Promise{}), "promise");
-  EXPECT_EQ(kind_of(Conflict{}), "conflict");
-  EXPECT_EQ(kind_of(Abstention{}), "abstention");
-  EXPECT_EQ(kind_of(Propose{}), "propose");
-  EXPECT_EQ(kind_of(Acceptance{}), "acceptance");
-  EXPECT_EQ(kind_of(Rejection{}), "rejection");
-  EXPECT_EQ(kind_of(Commit{}), "commit");
-  EXPECT_EQ(kind_of(Fetch{}), "fetch");
-  EXPECT_EQ(kind_of(Entries{}), "entries");
-  EXPECT_EQ(kind_of(SnapshotRequest{}), "snapshot-request");
-  EXPECT_EQ(kind_of(SnapshotChunk{}), "snapshot-chunk");
-  EXPECT_EQ(kind_of(ReadQuery{}), "read-query");
-  EXPECT_EQ(kind_of(ReadAnswer{}), "read-answer");
-  EXPECT_EQ(kind_of(SettleRequest{}), "settle-request");
-  EXPECT_EQ(kind_of(GenesisNote{}), "genesis-note");
-  EXPECT_EQ(kind_of(Announcement{}), "announcement");
-  EXPECT_EQ(kind_of(Challenge{}), "challenge");
-  EXPECT_EQ(kind_of(Note{}), "note");
-  EXPECT_EQ(kind_of(GenesisPrepare{}), "genesis-prepare");
-  EXPECT_EQ(kind_of(GenesisPromise{}), "genesis-promise");
-  EXPECT_EQ(kind_of(GenesisPropose{}), "genesis-propose");
-  EXPECT_EQ(kind_of(GenesisAcceptance{}), "genesis-acceptance");
-  EXPECT_EQ(kind_of(GenesisConflict{}), "genesis-conflict");
-  EXPECT_EQ(kind_of(Vouch{}), "vouch");
+  EXPECT_EQ(kind_of(protocol::Prepare{}), "prepare");
+  EXPECT_EQ(kind_of(protocol::Promise{}), "promise");
+  EXPECT_EQ(kind_of(protocol::Conflict{}), "conflict");
+  EXPECT_EQ(kind_of(protocol::Abstention{}), "abstention");
+  EXPECT_EQ(kind_of(protocol::Propose{}), "propose");
+  EXPECT_EQ(kind_of(protocol::Acceptance{}), "acceptance");
+  EXPECT_EQ(kind_of(protocol::Rejection{}), "rejection");
+  EXPECT_EQ(kind_of(protocol::Commit{}), "commit");
+  EXPECT_EQ(kind_of(protocol::Fetch{}), "fetch");
+  EXPECT_EQ(kind_of(protocol::Entries{}), "entries");
+  EXPECT_EQ(kind_of(protocol::SnapshotRequest{}), "snapshot-request");
+  EXPECT_EQ(kind_of(protocol::SnapshotChunk{}), "snapshot-chunk");
+  EXPECT_EQ(kind_of(protocol::ReadQuery{}), "read-query");
+  EXPECT_EQ(kind_of(protocol::ReadAnswer{}), "read-answer");
+  EXPECT_EQ(kind_of(protocol::SettleRequest{}), "settle-request");
+  EXPECT_EQ(kind_of(protocol::GenesisNote{}), "genesis-note");
+  EXPECT_EQ(kind_of(protocol::Announcement{}), "announcement");
+  EXPECT_EQ(kind_of(protocol::Challenge{}), "challenge");
+  EXPECT_EQ(kind_of(protocol::Note{}), "note");
+  EXPECT_EQ(kind_of(protocol::GenesisPrepare{}), "genesis-prepare");
+  EXPECT_EQ(kind_of(protocol::GenesisPromise{}), "genesis-promise");
+  EXPECT_EQ(kind_of(protocol::GenesisPropose{}), "genesis-propose");
+  EXPECT_EQ(kind_of(protocol::GenesisAcceptance{}), "genesis-acceptance");
+  EXPECT_EQ(kind_of(protocol::GenesisConflict{}), "genesis-conflict");
+  EXPECT_EQ(kind_of(protocol::Vouch{}), "vouch");
 }
 
 TEST(Values, ARecordsSizeGrowsWithItsPayload) {

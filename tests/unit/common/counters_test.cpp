@@ -11,7 +11,7 @@ class CountersTest : public ::testing::Test {
     const synod::NodeId peers[] = {synod::NodeId(8), synod::NodeId(9)};
     counters_.count({synod::NodeId(node), is_sent, peers, message});
   }
-  static synod::Prepare prepare(std::uint64_t counter, std::uint64_t round) {
+  static synod::protocol::Prepare prepare(std::uint64_t counter, std::uint64_t round) {
     return {synod::RoundNum(round), {counter, synod::NodeId(1), synod::Incarnation(1)}};
   }
   Counters::OfType of(const std::string& type) const { return counters_.types().at(type); }
@@ -40,27 +40,29 @@ TEST_F(CountersTest, ARepeatIsWhatTheSameNodeHasSentBefore) {
 
 TEST_F(CountersTest, AFetchIsRepeatedOnlyIfItAsksForTheSameRoundAgain) {
   for (const std::uint64_t round : {1, 9, 9}) {
-    count(synod::Fetch{round, synod::RoundNum(round), synod::RoundNum(20)});
+    count(synod::protocol::Fetch{round, synod::RoundNum(round), synod::RoundNum(20)});
   }
   EXPECT_EQ(of("fetch").repeated, 1u);
 }
 
 TEST_F(CountersTest, ALossCountsForItsTypeAndNotAsReceived) {
   counters_.count_loss(prepare(1, 1));
-  count(synod::Fetch{}, false);
+  count(synod::protocol::Fetch{}, false);
   EXPECT_EQ(of("prepare").lost, 1u);
   EXPECT_EQ(of("prepare").received, 0u);
   EXPECT_EQ(of("fetch").lost, 0u);
 }
 
 TEST_F(CountersTest, InventedNamesOfLostNotesTakeBoundedMemory) {
-  for (int i = 0; i < 1000; ++i) counters_.count_loss(synod::Note{"name" + std::to_string(i), {}});
+  for (int i = 0; i < 1000; ++i)
+    counters_.count_loss(synod::protocol::Note{"name" + std::to_string(i), {}});
   EXPECT_EQ(counters_.types().size(), 129u);
   EXPECT_EQ(of("note").lost, 1000u - 128u);
 }
 
 TEST_F(CountersTest, InventedNamesTakeBoundedMemory) {
-  for (int i = 0; i < 1000; ++i) count(synod::Note{"name" + std::to_string(i), {}}, false);
+  for (int i = 0; i < 1000; ++i)
+    count(synod::protocol::Note{"name" + std::to_string(i), {}}, false);
   EXPECT_EQ(counters_.types().size(), 129u);
   EXPECT_EQ(of("note").received, 1000u - 128u);
 }

@@ -35,7 +35,7 @@ class NetworkTest : public ::testing::Test, private synod::Receiver {
 
   bool reaches_the_other(std::uint64_t from) {
     const synod::Outgoing fetch{{synod::NodeId(3 - from)},
-                                synod::Fetch{1, synod::RoundNum(1), synod::RoundNum(2)}};
+                                synod::protocol::Fetch{1, synod::RoundNum(1), synod::RoundNum(2)}};
     ends_[from - 1]->send({&fetch, 1});
     io_.restart();
     io_.poll();

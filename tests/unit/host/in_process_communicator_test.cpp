@@ -12,7 +12,8 @@ namespace {
 struct Recorder final : Receiver {
   void receive(std::span<Received> received) override {
     ++calls;
-    for (Received& one : received) nonces.push_back(std::get<ReadQuery>(one.message).nonce);
+    for (Received& one : received)
+      nonces.push_back(std::get<protocol::ReadQuery>(one.message).nonce);
   }
   int calls = 0;
   std::vector<std::uint64_t> nonces;
@@ -30,7 +31,8 @@ struct Node {
 
 std::vector<Outgoing> queries(std::uint64_t count, NodeId to) {
   std::vector<Outgoing> turn;
-  for (std::uint64_t nonce = 0; nonce < count; ++nonce) turn.push_back({{to}, ReadQuery{nonce}});
+  for (std::uint64_t nonce = 0; nonce < count; ++nonce)
+    turn.push_back({{to}, protocol::ReadQuery{nonce}});
   return turn;
 }
 

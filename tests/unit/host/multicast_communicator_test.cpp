@@ -24,7 +24,7 @@ class GroupMember final : private Receiver {
     communicator.start({ClusterId::of(name), NodeId(id), Incarnation(id)}, *this);
   }
   // Node ids from 1 to 50 are in the same group.
-  void send(std::vector<NodeId> to, Message message = ReadQuery{1}) {
+  void send(std::vector<NodeId> to, Message message = protocol::ReadQuery{1}) {
     std::vector<Member> members;
     for (std::uint64_t id = 1; id <= 50; ++id)
       members.push_back({.id = NodeId(id), .address = own_group(0)});
@@ -129,7 +129,7 @@ TEST_F(Multicast, another_cluster_with_the_same_name_is_named) {
 
 TEST_F(Multicast, a_message_beyond_the_limit_of_the_receiver_is_refused_with_a_warning) {
   GroupMember one(io_, 1), two(io_, 2, "test", {.limits = {.frame_bytes_max = 100'000}});
-  one.send({NodeId(2)}, Note{"large", Payload::copy_of(std::string(200'000, 'x'))});
+  one.send({NodeId(2)}, protocol::Note{"large", Payload::copy_of(std::string(200'000, 'x'))});
   ASSERT_TRUE(comes_true([&] { return !two.warnings.empty(); }));
   EXPECT_THAT(two.warnings[0], ::testing::HasSubstr("frame_bytes_max"));
   EXPECT_TRUE(two.got.empty());

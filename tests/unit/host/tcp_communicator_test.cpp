@@ -51,8 +51,8 @@ TEST_F(TcpCommunicatorTest, one_connection_serves_a_pair_in_both_directions) {
   one.reach({&two});
   ASSERT_TRUE(joined(one, 1, two, 2));
   two.reach({&one});
-  two.send({kOne}, {ReadQuery{1}});
-  one.send({kTwo}, {ReadQuery{2}});
+  two.send({kOne}, {protocol::ReadQuery{1}});
+  one.send({kTwo}, {protocol::ReadQuery{2}});
   ASSERT_TRUE(run_until(io_, [&] { return one.received().size() + two.received().size() == 2; }));
   EXPECT_EQ(one.stats().dialled + two.stats().dialled, 1u);
   EXPECT_EQ(one.received()[0].incarnation, Incarnation(200));
@@ -100,8 +100,8 @@ TEST_F(TcpCommunicatorTest, of_two_that_dial_each_other_one_connection_stays) {
   EXPECT_EQ(two.stats().dialled, 1u);
   EXPECT_EQ(one.stats().handshakes_completed, 2u)
       << "both came up, and the two agreed on which stays";
-  one.send({kTwo}, {ReadQuery{1}});
-  two.send({kOne}, {ReadQuery{2}});
+  one.send({kTwo}, {protocol::ReadQuery{1}});
+  two.send({kOne}, {protocol::ReadQuery{2}});
   EXPECT_TRUE(run_until(io_, [&] { return one.received().size() + two.received().size() == 2; }));
 }
 
@@ -109,19 +109,20 @@ TEST_F(TcpCommunicatorTest, what_was_sent_before_the_connection_was_up_arrives) 
   TcpEnd one(io_, 1);
   TcpEnd two(io_, 2);
   one.reach({&two});
-  one.send({kTwo}, {ReadQuery{1}, ReadQuery{2}});
+  one.send({kTwo}, {protocol::ReadQuery{1}, protocol::ReadQuery{2}});
   ASSERT_TRUE(run_until(io_, [&] { return two.received().size() == 2; }));
-  EXPECT_EQ(two.received()[0].message, Message(ReadQuery{1}));
+  EXPECT_EQ(two.received()[0].message, Message(protocol::ReadQuery{1}));
 }
 
 TEST_F(TcpCommunicatorTest, a_node_that_nobody_knows_is_answered_over_its_own_connection) {
   TcpEnd member(io_, 1);
   TcpEnd joiner(io_, 9);
   joiner.reach({&member});
-  joiner.send({kOne}, {Fetch{5, RoundNum(1), RoundNum(2)}});
+  joiner.send({kOne}, {protocol::Fetch{5, RoundNum(1), RoundNum(2)}});
   ASSERT_TRUE(run_until(io_, [&] { return !member.received().empty(); }));
   EXPECT_EQ(member.received()[0].from, NodeId(9));
-  member.send({NodeId(9)}, {Entries{5, RoundNum(1), {}, RoundNum(0), RoundNum(1), RoundNum(0)}});
+  member.send({NodeId(9)},
+              {protocol::Entries{5, RoundNum(1), {}, RoundNum(0), RoundNum(1), RoundNum(0)}});
   EXPECT_TRUE(run_until(io_, [&] { return !joiner.received().empty(); }));
 }
 
@@ -133,7 +134,7 @@ TEST_F(TcpCommunicatorTest, a_turn_to_a_peer_is_one_write_and_arrives_in_one_cal
   ASSERT_TRUE(joined(one, 1, two, 2));
   ASSERT_TRUE(joined(one, 1, three, 3));
   std::vector<Message> turn;
-  for (std::uint64_t nonce = 0; nonce < 100; ++nonce) turn.push_back(ReadQuery{nonce});
+  for (std::uint64_t nonce = 0; nonce < 100; ++nonce) turn.push_back(protocol::ReadQuery{nonce});
   one.send({kTwo, kThree}, turn);
   ASSERT_TRUE(run_until(
       io_, [&] { return two.received().size() == 100 && three.received().size() == 100; }));
@@ -150,7 +151,7 @@ TEST_F(TcpCommunicatorTest, frames_of_every_size_come_through_whole) {
   std::vector<Message> sent;
   for (const std::size_t size :
        {0u, 1u, 1000u, 65'400u, 65'536u, 70'000u, 200'000u, 3'000'000u, 5u}) {
-    sent.push_back(Note{"n", Payload::copy_of(std::string(size, 'x'))});
+    sent.push_back(protocol::Note{"n", Payload::copy_of(std::string(size, 'x'))});
   }
   one.send({kTwo}, sent);
   ASSERT_TRUE(run_until(io_, [&] { return two.received().size() == sent.size(); }));
@@ -163,9 +164,10 @@ TEST_F(TcpCommunicatorTest, a_frame_over_the_limit_is_not_sent) {
   TcpEnd one(io_, 1, small);
   TcpEnd two(io_, 2);
   one.reach({&two});
-  one.send({kTwo}, {Note{"n", Payload::copy_of(std::string(1000, 'x'))}, ReadQuery{1}});
+  one.send({kTwo},
+           {protocol::Note{"n", Payload::copy_of(std::string(1000, 'x'))}, protocol::ReadQuery{1}});
   ASSERT_TRUE(run_until(io_, [&] { return two.received().size() == 1; }));
-  EXPECT_EQ(two.received()[0].message, Message(ReadQuery{1}));
+  EXPECT_EQ(two.received()[0].message, Message(protocol::ReadQuery{1}));
   EXPECT_EQ(one.stats().frames_refused, 1u);
 }
 
@@ -197,7 +199,8 @@ TEST_F(TcpCommunicatorTest, keeps_little_for_a_peer_that_is_down) {
   const std::string address = TcpEnd(io_, 2).address();
   one.communicator().reach({{kTwo, {}, 1, address}});
   ASSERT_TRUE(run_until(io_, [&] { return one.stats().dialled > 1; }));
-  const Outgoing large[] = {{{kTwo}, Note{"n", Payload::copy_of(std::string(50'000, 'x'))}}};
+  const Outgoing large[] = {
+      {{kTwo}, protocol::Note{"n", Payload::copy_of(std::string(50'000, 'x'))}}};
   for (int i = 0; i < 10; ++i) one.communicator().send(large);
   EXPECT_EQ(one.stats().frames_dropped, 9u);
 }
@@ -246,7 +249,7 @@ TEST_F(TcpCommunicatorTest, a_member_that_left_is_not_dialled_any_more) {
   while (io_.run_one_for(std::chrono::milliseconds(5)) > 0) {
   }
   EXPECT_EQ(one.stats().dialled, 1u);
-  one.send({kTwo}, {ReadQuery{1}});
+  one.send({kTwo}, {protocol::ReadQuery{1}});
   EXPECT_EQ(one.stats().receivers_unknown, 1u);
 }
 
@@ -265,9 +268,9 @@ TEST_F(TcpCommunicatorTest, stop_from_inside_receive_is_safe) {
   stopper.communicator = &two;
   two.start({kCluster, kTwo, Incarnation(200)}, stopper);
   one.communicator().reach({{kTwo, {}, 1, "127.0.0.1:" + std::to_string(two.port())}});
-  one.send({kTwo}, {ReadQuery{1}});
+  one.send({kTwo}, {protocol::ReadQuery{1}});
   ASSERT_TRUE(run_until(io_, [&] { return stopper.calls == 1; }));
-  one.send({kTwo}, {ReadQuery{2}});
+  one.send({kTwo}, {protocol::ReadQuery{2}});
   ASSERT_TRUE(run_until(io_, [&] { return !one.is_connected(2); }));
   EXPECT_EQ(stopper.calls, 1);
 }
@@ -309,8 +312,8 @@ TEST_F(TcpCommunicatorTest, a_node_without_a_cluster_is_let_in_and_called_back) 
   member.reach({&newcomer});
   newcomer.reach({&member});
   const auto both_reached = [&] {
-    newcomer.send({NodeId(1)}, {ReadQuery{1}});
-    member.send({NodeId(2)}, {ReadQuery{1}});
+    newcomer.send({NodeId(1)}, {protocol::ReadQuery{1}});
+    member.send({NodeId(2)}, {protocol::ReadQuery{1}});
     return !member.received().empty() && member.received().back().reached &&
            !newcomer.received().empty() && newcomer.received().back().reached;
   };

@@ -23,7 +23,7 @@ class TcpHostileTest : public ::testing::Test {
     const std::size_t before = node_->received().size();
     TcpEnd friendly(io_, 2);
     friendly.reach({node_.get()});
-    friendly.send({NodeId(1)}, {ReadQuery{1}});
+    friendly.send({NodeId(1)}, {protocol::ReadQuery{1}});
     return run_until(io_, [&] { return node_->received().size() == before + 1; });
   }
 
@@ -130,12 +130,13 @@ TEST_F(TcpHostileTest, a_frame_that_is_too_long_is_skipped) {
   build(options);
   Stranger stranger(io_, *node_);
   stranger.say_hello(7);
-  const Bytes frame = Stranger::frame(7, Note{"n", Payload::copy_of(std::string(2000, 'x'))});
+  const Bytes frame =
+      Stranger::frame(7, protocol::Note{"n", Payload::copy_of(std::string(2000, 'x'))});
   stranger.say(frame);
-  stranger.say(Stranger::frame(7, ReadQuery{5}));
+  stranger.say(Stranger::frame(7, protocol::ReadQuery{5}));
   ASSERT_TRUE(run_until(io_, [&] { return !node_->received().empty(); }));
   EXPECT_EQ(stats().frames_too_long, 1u);
-  EXPECT_EQ(std::get<ReadQuery>(node_->received().front().message).nonce, 5u);
+  EXPECT_EQ(std::get<protocol::ReadQuery>(node_->received().front().message).nonce, 5u);
   ASSERT_EQ(node_->warnings().size(), 1u);
   EXPECT_NE(node_->warnings()[0].find("frame_bytes_max"), std::string::npos);
 }
@@ -144,28 +145,28 @@ TEST_F(TcpHostileTest, what_came_before_a_wrong_checksum_is_delivered_and_nothin
   build();
   Stranger stranger(io_, *node_);
   stranger.say_hello(7);
-  Bytes bytes = Stranger::frame(7, ReadQuery{1});
-  Bytes damaged = Stranger::frame(7, ReadQuery{2});
+  Bytes bytes = Stranger::frame(7, protocol::ReadQuery{1});
+  Bytes damaged = Stranger::frame(7, protocol::ReadQuery{2});
   damaged.back() ^= std::byte{1};
-  const Bytes after = Stranger::frame(7, ReadQuery{3});
+  const Bytes after = Stranger::frame(7, protocol::ReadQuery{3});
   bytes.insert(bytes.end(), damaged.begin(), damaged.end());
   bytes.insert(bytes.end(), after.begin(), after.end());
   stranger.say(bytes);
   ASSERT_TRUE(closed(1));
   EXPECT_EQ(stats().frames_damaged, 1u);
   ASSERT_EQ(node_->received().size(), 1u);
-  EXPECT_EQ(node_->received()[0].message, Message(ReadQuery{1}));
+  EXPECT_EQ(node_->received()[0].message, Message(protocol::ReadQuery{1}));
 }
 
 TEST_F(TcpHostileTest, a_frame_in_anothers_name_or_of_another_cluster) {
   build();
   Stranger forger(io_, *node_);
   forger.say_hello(7);
-  forger.say(Stranger::frame(8, ReadQuery{1}));
+  forger.say(Stranger::frame(8, protocol::ReadQuery{1}));
   ASSERT_TRUE(closed(1));
   Stranger mixed(io_, *node_);
   mixed.say_hello(7);
-  mixed.say(Stranger::frame(7, ReadQuery{1}, ClusterId::of("another")));
+  mixed.say(Stranger::frame(7, protocol::ReadQuery{1}, ClusterId::of("another")));
   ASSERT_TRUE(closed(2));
   EXPECT_EQ(stats().frames_damaged, 1u);
   EXPECT_EQ(stats().strangers, 1u);
@@ -181,7 +182,7 @@ TEST_F(TcpHostileTest, half_a_hello_and_half_a_frame_then_the_end) {
   ASSERT_TRUE(closed(1));
   Stranger second(io_, *node_);
   second.say_hello(7);
-  const Bytes frame = Stranger::frame(7, ReadQuery{1});
+  const Bytes frame = Stranger::frame(7, protocol::ReadQuery{1});
   second.say(std::span(frame).first(frame.size() - 1));
   second.half_close();
   ASSERT_TRUE(closed(2));
@@ -266,7 +267,8 @@ TEST_F(TcpHostileTest, incomplete_frames_of_guests_share_one_limit) {
   build(options);
   std::vector<std::unique_ptr<Stranger>> guests;
   for (std::uint64_t id = 10; id < 30; ++id) {
-    const Bytes frame = Stranger::frame(id, Note{"n", Payload::copy_of(std::string(30'000, 'x'))});
+    const Bytes frame =
+        Stranger::frame(id, protocol::Note{"n", Payload::copy_of(std::string(30'000, 'x'))});
     guests.push_back(std::make_unique<Stranger>(io_, *node_));
     guests.back()->say_hello(id);
     guests.back()->say(std::span(frame).first(frame.size() - 1));
@@ -284,7 +286,8 @@ TEST_F(TcpHostileTest, replaced_connections_of_a_member_share_that_limit) {
   options.guest_bytes_max = 100'000;
   build(options);
   node_->communicator().reach({Member{.id = NodeId(8)}});
-  const Bytes frame = Stranger::frame(8, Note{"n", Payload::copy_of(std::string(30'000, 'x'))});
+  const Bytes frame =
+      Stranger::frame(8, protocol::Note{"n", Payload::copy_of(std::string(30'000, 'x'))});
   std::vector<std::unique_ptr<Stranger>> callers;
   for (int i = 0; i < 20; ++i) {
     callers.push_back(std::make_unique<Stranger>(io_, *node_));
@@ -306,7 +309,8 @@ TEST_F(TcpHostileTest, unread_answers_count_for_a_guest_but_not_for_a_member) {
   member.say_hello(8);
   ASSERT_TRUE(run_until(io_, [&] { return node_->is_connected(7) && node_->is_connected(8); }));
   for (int i = 0; i < 1000; ++i) {
-    node_->send({NodeId(7), NodeId(8)}, {Note{"n", Payload::copy_of(std::string(60'000, 'x'))}});
+    node_->send({NodeId(7), NodeId(8)},
+                {protocol::Note{"n", Payload::copy_of(std::string(60'000, 'x'))}});
   }
   EXPECT_FALSE(node_->is_connected(7));
   EXPECT_TRUE(node_->is_connected(8));
@@ -321,7 +325,8 @@ TEST_F(TcpHostileTest, a_reader_that_is_slow_gets_the_newest_and_costs_a_bounded
   ASSERT_TRUE(run_until(io_, [&] { return node_->is_connected(7); }));
   constexpr std::uint64_t kMessages = 1000;
   for (std::uint64_t i = 0; i < kMessages; ++i) {
-    node_->send({NodeId(7)}, {Note{std::to_string(i), Payload::copy_of(std::string(60'000, 'x'))}});
+    node_->send({NodeId(7)},
+                {protocol::Note{std::to_string(i), Payload::copy_of(std::string(60'000, 'x'))}});
   }
   EXPECT_GT(stats().frames_dropped, 0u);
 
@@ -342,7 +347,7 @@ TEST_F(TcpHostileTest, a_reader_that_is_slow_gets_the_newest_and_costs_a_bounded
     return received.size() == expected;
   };
   ASSERT_TRUE(run_until(io_, read_all));
-  EXPECT_EQ(std::get<Note>(received.back().message).name, std::to_string(kMessages - 1));
+  EXPECT_EQ(std::get<protocol::Note>(received.back().message).name, std::to_string(kMessages - 1));
   EXPECT_EQ(stats().frames_sent, expected);
 }
 

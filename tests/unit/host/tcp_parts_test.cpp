@@ -118,15 +118,16 @@ TEST(TcpFrames, pieces_of_any_size_give_the_same_messages) {
       .cluster = ClusterId(1), .from = NodeId(2), .incarnation = Incarnation(3)};
   Bytes bytes;
   for (std::size_t i = 0; i < 300; ++i) {
-    encode_frame(envelope,
-                 Note{std::to_string(i), Payload::copy_of(std::string(i * i % 5000, 'x'))}, bytes);
+    encode_frame(
+        envelope,
+        protocol::Note{std::to_string(i), Payload::copy_of(std::string(i * i % 5000, 'x'))}, bytes);
   }
   for (const std::size_t piece : {1u, 7u, 44u, 45u, 1000u, 1u << 20}) {
     TcpFrames frames(Limits(), 1024);
     const std::vector<Received> received = fed(frames, bytes, piece);
     ASSERT_EQ(received.size(), 300u) << piece;
     for (std::size_t i = 0; i < received.size(); ++i) {
-      const Note& note = std::get<Note>(received[i].message);
+      const protocol::Note& note = std::get<protocol::Note>(received[i].message);
       EXPECT_EQ(note.name, std::to_string(i));
       EXPECT_EQ(note.bytes.size(), i * i % 5000);
       EXPECT_EQ(received[i].incarnation, Incarnation(3));
@@ -138,7 +139,8 @@ TEST(TcpFrames, memory_grows_only_with_what_came) {
   Bytes bytes;
   const Envelope envelope = {
       .cluster = ClusterId(1), .from = NodeId(2), .incarnation = Incarnation(3)};
-  encode_frame(envelope, Note{"large", Payload::copy_of(std::string(4'000'000, 'x'))}, bytes);
+  encode_frame(envelope, protocol::Note{"large", Payload::copy_of(std::string(4'000'000, 'x'))},
+               bytes);
   TcpFrames frames(Limits(), 1024);
   std::size_t came = 0;
   for (const std::size_t next : {std::size_t{44}, std::size_t{1000}, std::size_t{100'000}}) {

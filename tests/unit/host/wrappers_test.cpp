@@ -28,7 +28,7 @@ class FaultyLink final : private Receiver {
   void send(std::uint64_t count) {
     std::vector<Outgoing> turn;
     for (std::uint64_t nonce = 0; nonce < count; ++nonce)
-      turn.push_back({{NodeId(2)}, ReadQuery{nonce}});
+      turn.push_back({{NodeId(2)}, protocol::ReadQuery{nonce}});
     sender_->send(turn);
   }
   void send(Message message) {
@@ -49,7 +49,7 @@ class FaultyLink final : private Receiver {
   void receive(std::span<Received> received) override {
     for (const Received& each : received) {
       types.emplace_back(type_of(each.message));
-      if (const auto* query = std::get_if<ReadQuery>(&each.message))
+      if (const auto* query = std::get_if<protocol::ReadQuery>(&each.message))
         nonces_.push_back(query->nonce);
     }
   }
@@ -81,8 +81,8 @@ TEST(FaultInjector, the_seed_decides_which_messages_are_lost) {
 
 TEST(FaultInjector, loses_the_first_messages_of_a_type) {
   FaultyLink link({.type_losses = {{"read-query", 1, 2}, {"submit", 1, 0}}});
-  link.send(Note{"submit", {}});
-  link.send(Note{"ack", {}});
+  link.send(protocol::Note{"submit", {}});
+  link.send(protocol::Note{"ack", {}});
   link.send(4);
   EXPECT_EQ(link.arrived(), (std::vector<std::uint64_t>{2, 3}));
   EXPECT_EQ(link.types, (std::vector<std::string>{"ack", "read-query", "read-query"}));
@@ -131,7 +131,7 @@ TEST(Tracer, describes_what_is_sent_and_what_is_received) {
                     [&lines](const Traffic& traffic) { lines.push_back(describe(traffic)); }));
     ends.back()->start({ClusterId::of("test"), id, Incarnation(1)}, node);
   }
-  const Prepare prepare{RoundNum(1), {4, NodeId(1), Incarnation(1)}};
+  const protocol::Prepare prepare{RoundNum(1), {4, NodeId(1), Incarnation(1)}};
   ends[0]->send(std::vector<Outgoing>{{{NodeId(2), NodeId(3)}, prepare}});
   io.run();
   EXPECT_EQ(lines, (std::vector<std::string>{"node 1 sends to 2, 3: prepare r1 c4.1",

@@ -23,7 +23,9 @@ class BackupWriterTest : public ::testing::Test {
     ASSERT_TRUE(source_.write(batch_of({IdentityRecord{kMemory}})).ok());
   }
   // The seal lies across the end of a part.
-  static Bytes body(std::uint64_t filler) { return sealed(Bytes(4996, std::byte(filler))); }
+  static Bytes body(std::uint64_t filler) {
+    return protocol::sealed(Bytes(4996, std::byte(filler)));
+  }
   void save(std::uint64_t round, std::uint64_t filler) {
     const auto whole = std::make_shared<Snapshot>(Snapshot{RoundNum(round), body(filler)});
     source_.journal->save(as_part(whole),

@@ -33,11 +33,11 @@ TEST_F(AppendsTest, TryAgainAtTheirDeadline) {
   hand_over({{}, 1});
   const Timestamp overdue = appends.deadline();
   appends.on(AppendFailed{{{}, 1}, {.kind = AppendErrorKind::kLost, .fate = Fate::kDidNotHappen}});
-  EXPECT_EQ(script().count<Append>(), 1u);
+  EXPECT_EQ(script().count<protocol::Append>(), 1u);
   ASSERT_LT(appends.deadline(), overdue);
   now = appends.deadline();
   appends.run_timers();
-  EXPECT_EQ(script().count<Append>(), 2u);
+  EXPECT_EQ(script().count<protocol::Append>(), 2u);
 }
 
 TEST_F(AppendsTest, OpenTheRowEvenIfTheyAreFull) {
@@ -45,8 +45,8 @@ TEST_F(AppendsTest, OpenTheRowEvenIfTheyAreFull) {
   hand_over({});
   EXPECT_FALSE(stepped);
   appends.hand_over(DiskLoad::kKeepsUp);
-  ASSERT_EQ(script().count<Append>(), 1u);
-  EXPECT_EQ(script().last<Append>()->entry.kind, EntryKind::kOrigin);
+  ASSERT_EQ(script().count<protocol::Append>(), 1u);
+  EXPECT_EQ(script().last<protocol::Append>()->entry.kind, EntryKind::kOrigin);
 }
 
 TEST_F(AppendsTest, EndWhatIsUnderWayAsUnknownAndWhatIsQueuedAsNotHappened) {

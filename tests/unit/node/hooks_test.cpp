@@ -40,7 +40,7 @@ class Signing final : public Decoration {
 class CountingDriver final : public HookContext::Driver {
  public:
   void read(ReadRequest) override {}
-  void queue(Input) override {}
+  void queue(protocol::Input) override {}
   void warn(std::string) override { ++warnings; }
   void schedule_turn() override { ++turns_wanted; }
 
@@ -77,8 +77,8 @@ class HooksTest : public PartFixture {
 TEST_F(HooksTest, ShowEventsFromFirstToLastAndNotesOnlyByName) {
   hooks.show(Warning{"text"});
   EXPECT_EQ(std::exchange(calls, {}), "abc");
-  hooks.deliver(NodeId(2), Note{"b", {}});
-  hooks.deliver(NodeId(2), Note{"unknown", {}});
+  hooks.deliver(NodeId(2), protocol::Note{"b", {}});
+  hooks.deliver(NodeId(2), protocol::Note{"unknown", {}});
   EXPECT_EQ(calls, "b");
 }
 
@@ -141,7 +141,7 @@ TEST_F(HookContextTest, SendsToOtherNodesWhileItsNodeRuns) {
   contexts[1]->send(to, {});
   ASSERT_EQ(leaving.size(), 1u);
   EXPECT_EQ(leaving[0].to, std::vector{NodeId(2)});
-  EXPECT_EQ(std::get<Note>(leaving[0].message).name, "b");
+  EXPECT_EQ(std::get<protocol::Note>(leaving[0].message).name, "b");
 }
 
 TEST_F(HookContextTest, WarnsLaterUnlessItIsGoneByThen) {

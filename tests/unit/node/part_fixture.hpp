@@ -33,7 +33,8 @@ class PartFixture : public ::testing::Test {
   PartFixture() {
     reset_script();
     options.replica.id = NodeId(1);
-    replica = std::make_unique<Replica>(options.replica, state, voter, Recovered{}, now);
+    replica = std::make_unique<protocol::Replica>(options.replica, state, voter,
+                                                  protocol::Recovered{}, now);
   }
 
   // An append of an entry with this id; what its caller hears is added to `results`.
@@ -57,7 +58,7 @@ class PartFixture : public ::testing::Test {
   bool in_turn = true;
   NoState state;
   IndiscriminateVoter voter;
-  std::unique_ptr<Replica> replica;
+  std::unique_ptr<protocol::Replica> replica;
   Prng prng{1};
   bool stepped = false;
   Timestamp stepped_at;

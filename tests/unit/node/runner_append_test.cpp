@@ -12,7 +12,7 @@ TEST_F(RunnerAppendTest, EndsWithAReceiptWhenTheEntryIsApplied) {
   start();
   append(1);
   run();
-  ASSERT_EQ(script().count<Append>(), 1u);
+  ASSERT_EQ(script().count<protocol::Append>(), 1u);
   EXPECT_TRUE(results.empty());
   say(applied(1, 12));
   ASSERT_EQ(results.size(), 1u);
@@ -36,7 +36,7 @@ TEST_F(RunnerAppendTest, TwoAppendsOfOneEntryBothEnd) {
   append(1);
   append(1);
   run();
-  EXPECT_EQ(script().count<Append>(), 1u);
+  EXPECT_EQ(script().count<protocol::Append>(), 1u);
   say(applied(1, 3));
   EXPECT_EQ(results.size(), 2u);
 }
@@ -46,15 +46,15 @@ TEST_F(RunnerAppendTest, TriesAgainUntilTheDeadlineWhereThatMayHelp) {
   AppendRequest request;
   request.deadline = world.now().after(std::chrono::seconds(1));
   append(1, std::move(request));
-  script().on_step = [](const Input& input) {
-    if (const auto* append = std::get_if<Append>(&input)) {
+  script().on_step = [](const protocol::Input& input) {
+    if (const auto* append = std::get_if<protocol::Append>(&input)) {
       script().output.events.push_back(AppendFailed{
           append->entry.id, {{}, AppendErrorKind::kLost, Fate::kDidNotHappen, {}, {}, {}}});
     }
   };
   run(std::chrono::milliseconds(999));
   EXPECT_TRUE(results.empty());
-  EXPECT_GT(script().count<Append>(), 3u);
+  EXPECT_GT(script().count<protocol::Append>(), 3u);
   run(std::chrono::milliseconds(2));
   ASSERT_EQ(results.size(), 1u);
   EXPECT_EQ(error_of(0).kind, AppendErrorKind::kDeadline);
@@ -85,7 +85,7 @@ TEST_F(RunnerAppendTest, MayBeAppliedBetweenTwoAttempts) {
   ASSERT_EQ(results.size(), 1u);
   EXPECT_TRUE(results[0].second.ok());
   run(std::chrono::seconds(1));
-  EXPECT_EQ(script().count<Append>(), 1u);
+  EXPECT_EQ(script().count<protocol::Append>(), 1u);
 }
 
 TEST_F(RunnerAppendTest, IsNotRetriedWhereThatCannotHelp) {
@@ -106,7 +106,7 @@ TEST_F(RunnerAppendTest, AnEndOfAnotherKindOfAttemptProvesNothing) {
   append(1, std::move(reserved));
   append(1);
   run();
-  EXPECT_EQ(script().count<Append>(), 2u);
+  EXPECT_EQ(script().count<protocol::Append>(), 2u);
   say(failed(1, AppendErrorKind::kRangeFull, Fate::kDidNotHappen));
   ASSERT_EQ(results.size(), 2u);
   EXPECT_EQ(error_of(0).fate, Fate::kUnknown);
@@ -122,7 +122,7 @@ TEST_F(RunnerAppendTest, ReadsEndInAnyOrder) {
                   }});
   }
   run();
-  ASSERT_EQ(script().count<Read>(), 3u);
+  ASSERT_EQ(script().count<protocol::Read>(), 3u);
   say(ReadReady{2});
   say(ReadFailed{1, {}});
   say(ReadReady{2});
@@ -192,12 +192,12 @@ TEST_F(DecoratedRunnerTest, ADecorationsOwnAppendIsOfferedToThoseBeforeItOnly) {
   probes[1]->context_->append({});
   run();
   EXPECT_EQ(log, (std::vector<std::string>{"first append"}));
-  EXPECT_EQ(script().count<Append>(), 1u);
+  EXPECT_EQ(script().count<protocol::Append>(), 1u);
   log.clear();
   probes[0]->context_->append({});
   run();
   EXPECT_TRUE(log.empty());
-  EXPECT_EQ(script().count<Append>(), 2u);
+  EXPECT_EQ(script().count<protocol::Append>(), 2u);
 }
 
 TEST_F(DecoratedRunnerTest, ATakenAppendEndsWhenItsEntryIsAppliedHere) {
@@ -205,7 +205,7 @@ TEST_F(DecoratedRunnerTest, ATakenAppendEndsWhenItsEntryIsAppliedHere) {
   probes[0]->verdict = AppendVerdict::kTaken;
   append(1);
   run(std::chrono::seconds(5));
-  EXPECT_EQ(script().count<Append>(), 0u);
+  EXPECT_EQ(script().count<protocol::Append>(), 0u);
   EXPECT_TRUE(results.empty());
   say(applied(1, 4));
   ASSERT_EQ(results.size(), 1u);
@@ -241,7 +241,7 @@ TEST_F(DecoratedRunnerTest, AHeldAppendIsOfferedAgainWhenItIsResumed) {
   probes[1]->context_->resume(probes[1]->offered);
   run();
   EXPECT_EQ(log, (std::vector<std::string>{"second append", "second append", "first append"}));
-  EXPECT_EQ(script().count<Append>(), 1u);
+  EXPECT_EQ(script().count<protocol::Append>(), 1u);
 }
 
 TEST_F(DecoratedRunnerTest, AFailedAttemptOfADecorationIsMadeAgain) {
@@ -252,7 +252,7 @@ TEST_F(DecoratedRunnerTest, AFailedAttemptOfADecorationIsMadeAgain) {
   probes[1]->verdict = AppendVerdict::kProceed;
   probes[1]->context_->fail(probes[1]->offered, {.fate = Fate::kDidNotHappen});
   run(std::chrono::milliseconds(10));
-  EXPECT_EQ(script().count<Append>(), 1u);
+  EXPECT_EQ(script().count<protocol::Append>(), 1u);
   say(failed(1, AppendErrorKind::kTooLarge, Fate::kDidNotHappen));
   ASSERT_EQ(results.size(), 1u);
   EXPECT_EQ(error_of(0).fate, Fate::kUnknown) << "a copy that the decoration sent may be under way";
@@ -275,8 +275,8 @@ TEST_F(DecoratedRunnerTest, NotesGoToTheDecorationOfTheirNameAndNotToTheReplica)
     void receive(std::span<Received>) override {}
   } deaf;
   peer.start({ClusterId(1), NodeId(2), Incarnation(5)}, deaf);
-  const Outgoing outgoing[] = {{{NodeId(1)}, Note{"second", Payload::copy_of("abc")}},
-                               {{NodeId(1)}, Note{"nobody", Payload::copy_of("abc")}}};
+  const Outgoing outgoing[] = {{{NodeId(1)}, protocol::Note{"second", Payload::copy_of("abc")}},
+                               {{NodeId(1)}, protocol::Note{"nobody", Payload::copy_of("abc")}}};
   peer.send(outgoing);
   run(network.delay);
   EXPECT_EQ(log, (std::vector<std::string>{"second note 3"}));
@@ -297,7 +297,7 @@ TEST_F(DecoratedRunnerTest, NoDecorationGetsAnEntryThatIsTooLarge) {
   append(7, std::move(request));
   run();
   EXPECT_TRUE(log.empty());
-  EXPECT_EQ(script().count<Append>(), 1u);
+  EXPECT_EQ(script().count<protocol::Append>(), 1u);
 }
 
 TEST_F(DecoratedRunnerTest, AReadMayBeServedByADecoration) {
@@ -307,7 +307,7 @@ TEST_F(DecoratedRunnerTest, AReadMayBeServedByADecoration) {
   runner->read({Timestamp::max(), [&served](absl::Status status) { served = status.ok(); }});
   run();
   EXPECT_TRUE(served);
-  EXPECT_EQ(script().count<Read>(), 0u);
+  EXPECT_EQ(script().count<protocol::Read>(), 0u);
 }
 
 TEST_F(DecoratedRunnerTest, AreToldOfTheEndOnce) {

@@ -62,7 +62,7 @@ class RunnerFixture : public ::testing::Test {
   // The row that the runner asked for was opened in `round`.
   void open_row(std::uint64_t round) {
     run();
-    const auto* const asked = script().last<Append>();
+    const auto* const asked = script().last<protocol::Append>();
     ASSERT_NE(asked, nullptr);
     OriginChange change;
     ASSERT_TRUE(decode(asked->entry.payload, change));
@@ -71,7 +71,7 @@ class RunnerFixture : public ::testing::Test {
   }
   void run(Duration duration = Duration(0)) { world.run_for(duration); }
   // Makes the replica say something in the next turn, which begins now.
-  void say(Output output) {
+  void say(protocol::Output output) {
     const std::uint64_t sequence = std::max(output.sequence, script().output.sequence);
     script().output = std::move(output);
     script().output.sequence = sequence;
@@ -79,7 +79,7 @@ class RunnerFixture : public ::testing::Test {
     run();
   }
   void say(Event event) {
-    Output output;
+    protocol::Output output;
     output.events.push_back(std::move(event));
     say(std::move(output));
   }
@@ -91,12 +91,12 @@ class RunnerFixture : public ::testing::Test {
   static AppendFailed failed(std::uint64_t id, AppendErrorKind kind, Fate fate) {
     return {EntryId{{}, id}, {.kind = kind, .fate = fate}};
   }
-  static Outgoing note(const std::string& name) { return {{NodeId(2)}, Note{name, {}}}; }
+  static Outgoing note(const std::string& name) { return {{NodeId(2)}, protocol::Note{name, {}}}; }
   // Names of the notes that left.
   std::vector<std::string> left() const {
     std::vector<std::string> names;
     for (const Network::Sent& sent : network.sent) {
-      names.push_back(std::get<Note>(sent.message).name);
+      names.push_back(std::get<protocol::Note>(sent.message).name);
     }
     return names;
   }

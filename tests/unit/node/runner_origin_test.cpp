@@ -14,8 +14,8 @@ class RunnerOriginTest : public RunnerFixture {
   // The entries of the state that the replica was asked to append.
   std::vector<Entry> asked() const {
     std::vector<Entry> entries;
-    for (const Input& input : script().inputs) {
-      const auto* const append = std::get_if<Append>(&input);
+    for (const protocol::Input& input : script().inputs) {
+      const auto* const append = std::get_if<protocol::Append>(&input);
       if (append != nullptr && append->entry.kind == EntryKind::kState) {
         entries.push_back(append->entry);
       }
@@ -43,7 +43,7 @@ class RunnerOriginTest : public RunnerFixture {
   template <class Kind>
   static std::optional<Kind> asked_for() {
     OriginChange change;
-    const auto* const append = script().last<Append>();
+    const auto* const append = script().last<protocol::Append>();
     if (append == nullptr || append->entry.kind != EntryKind::kOrigin ||
         !decode(append->entry.payload, change) || !std::holds_alternative<Kind>(change)) {
       return std::nullopt;
@@ -57,7 +57,7 @@ TEST_F(RunnerOriginTest, TheFirstAppendOpensARowAndAllWaitForIt) {
   append_own();
   append_own();
   run();
-  EXPECT_EQ(script().count<Append>(), 1u);
+  EXPECT_EQ(script().count<protocol::Append>(), 1u);
   EXPECT_TRUE(asked_for<OpenOrigin>().has_value());
   open_row(12);
   ASSERT_EQ(asked().size(), 2u);
@@ -99,9 +99,9 @@ TEST_F(RunnerOriginTest, WhereNoRowCanBeOpenedTheAppendFailsAsItWouldHave) {
   request.retry = do_not_retry();
   append_own(std::move(request));
   run();
-  ASSERT_EQ(script().count<Append>(), 1u);
-  EXPECT_EQ(script().last<Append>()->importance, Importance::kMaintainLeadership);
-  say(failure(script().last<Append>()->entry, AppendErrorKind::kLost, Fate::kUnknown));
+  ASSERT_EQ(script().count<protocol::Append>(), 1u);
+  EXPECT_EQ(script().last<protocol::Append>()->importance, Importance::kMaintainLeadership);
+  say(failure(script().last<protocol::Append>()->entry, AppendErrorKind::kLost, Fate::kUnknown));
   run();
   ASSERT_EQ(results.size(), 1u);
   EXPECT_EQ(error_of(0).kind, AppendErrorKind::kLost);
@@ -122,7 +122,7 @@ TEST_F(RunnerOriginTest, AFailureOfUnknownFateIsAskedOfTheLog) {
   ASSERT_TRUE(asked_for<CloseEntries>().has_value());
   EXPECT_EQ(asked_for<CloseEntries>()->ids, std::vector{id});
   script().fates[id] = EntryFate::kClosed;
-  say(Applied{{RoundNum(14), {}, script().last<Append>()->entry}, SkipReason::kNoop, 1});
+  say(Applied{{RoundNum(14), {}, script().last<protocol::Append>()->entry}, SkipReason::kNoop, 1});
   ASSERT_EQ(results.size(), 1u);
   EXPECT_EQ(error_of(0).kind, AppendErrorKind::kNoQuorum);
   EXPECT_EQ(error_of(0).fate, Fate::kDidNotHappen);
@@ -141,18 +141,18 @@ TEST_F(RunnerOriginTest, AQuestionThatIsLostWithAnElectionIsAskedAgain) {
   say(failure(asked()[0], AppendErrorKind::kNoQuorum, Fate::kUnknown));
   run();
   ASSERT_TRUE(asked_for<CloseEntries>().has_value());
-  const Append first = *script().last<Append>();
+  const protocol::Append first = *script().last<protocol::Append>();
   // The replica ends it at its deadline, and says what went wrong last.
   script().deadline = first.deadline;
-  script().on_step = [&first](const Input& input) {
-    if (!std::holds_alternative<Tick>(input)) return;
+  script().on_step = [&first](const protocol::Input& input) {
+    if (!std::holds_alternative<protocol::Tick>(input)) return;
     script().on_step = nullptr;
     script().deadline = Timestamp::max();
     script().output.events.push_back(failure(first.entry, AppendErrorKind::kLost, Fate::kUnknown));
   };
   run(first.deadline.since(world.now()));
   EXPECT_TRUE(results.empty());
-  const Append second = *script().last<Append>();
+  const protocol::Append second = *script().last<protocol::Append>();
   EXPECT_NE(second.entry.id, first.entry.id);
   ASSERT_TRUE(asked_for<CloseEntries>().has_value());
   EXPECT_EQ(asked_for<CloseEntries>()->ids, std::vector{id});
@@ -173,10 +173,11 @@ TEST_F(RunnerOriginTest, AQuestionThatNobodyAnswersEndsAsUnknown) {
   say(failure(asked()[0], AppendErrorKind::kWrongNode, Fate::kUnknown));
   run();
   ASSERT_TRUE(asked_for<CloseEntries>().has_value());
-  const std::size_t appends = script().count<Append>();
-  say(failure(script().last<Append>()->entry, AppendErrorKind::kWrongNode, Fate::kDidNotHappen));
+  const std::size_t appends = script().count<protocol::Append>();
+  say(failure(script().last<protocol::Append>()->entry, AppendErrorKind::kWrongNode,
+              Fate::kDidNotHappen));
   run(std::chrono::seconds(1));
-  EXPECT_EQ(script().count<Append>(), appends);
+  EXPECT_EQ(script().count<protocol::Append>(), appends);
   ASSERT_EQ(results.size(), 1u);
   EXPECT_EQ(error_of(0).kind, AppendErrorKind::kWrongNode);
   EXPECT_EQ(error_of(0).fate, Fate::kUnknown);
@@ -214,7 +215,7 @@ TEST_F(RunnerOriginTest, PastTheDeadlineItIsUnknownUnlessTheCallerWantsToBeCerta
   const EntryId id = asked()[1].id;
   EXPECT_EQ(asked_for<CloseEntries>()->ids, std::vector{id});
   script().fates[id] = EntryFate::kHappened;
-  say(Applied{{RoundNum(14), {}, script().last<Append>()->entry}, SkipReason::kNoop, 1});
+  say(Applied{{RoundNum(14), {}, script().last<protocol::Append>()->entry}, SkipReason::kNoop, 1});
   ASSERT_EQ(results.size(), 2u);
   EXPECT_TRUE(results[1].second.ok());
 }
@@ -297,7 +298,7 @@ TEST_F(RunnerOriginTest, WhatTookEffectBeforeTheRowWentIsNotAppendedAgain) {
   append_own();
   open_row(12);
   script().rows.clear();
-  Output output;
+  protocol::Output output;
   output.events.push_back(
       Applied{{RoundNum(20), {}, entry_of(OpenOrigin{99})}, SkipReason::kNoop, 1});
   output.events.push_back(effect(asked()[0], 21));

@@ -9,12 +9,12 @@ using RunnerTest = RunnerFixture;
 
 Record a_promise() { return PromiseRecord{{1, NodeId(1), Incarnation(1)}}; }
 
-Output vote(std::uint64_t sequence) {
-  Output output;
+protocol::Output vote(std::uint64_t sequence) {
+  protocol::Output output;
   output.records.push_back(a_promise());
   output.sequence = sequence;
-  output.messages.push_back({{NodeId(2)}, Note{"now", {}}});
-  output.after_records.push_back({{NodeId(2)}, Note{"vote", {}}});
+  output.messages.push_back({{NodeId(2)}, protocol::Note{"now", {}}});
+  output.after_records.push_back({{NodeId(2)}, protocol::Note{"vote", {}}});
   return output;
 }
 
@@ -74,12 +74,12 @@ TEST_F(RunnerTest, AVoteDoesNotLeaveWhileItsRecordIsNotDurable) {
   say(vote(1));
   run(std::chrono::seconds(60));
   EXPECT_EQ(left(), std::vector<std::string>{"now"});
-  EXPECT_EQ(script().count<Written>(), 0u);
+  EXPECT_EQ(script().count<protocol::Written>(), 0u);
   storage.complete();
   run();
   EXPECT_EQ(left(), (std::vector<std::string>{"now", "vote"}));
-  ASSERT_NE(script().last<Written>(), nullptr);
-  EXPECT_EQ(script().last<Written>()->sequence, 1u);
+  ASSERT_NE(script().last<protocol::Written>(), nullptr);
+  EXPECT_EQ(script().last<protocol::Written>()->sequence, 1u);
 }
 
 TEST_F(RunnerTest, WhatGathersDuringAWriteSharesTheNext) {
@@ -95,7 +95,7 @@ TEST_F(RunnerTest, WhatGathersDuringAWriteSharesTheNext) {
   EXPECT_EQ(storage.under_way()->records.size(), 2u);
   storage.complete();
   run();
-  EXPECT_EQ(script().last<Written>()->sequence, 3u);
+  EXPECT_EQ(script().last<protocol::Written>()->sequence, 3u);
   EXPECT_EQ(runner->stats().writes, 2u);
   EXPECT_EQ(runner->stats().records_written, 3u);
 }
@@ -103,14 +103,14 @@ TEST_F(RunnerTest, WhatGathersDuringAWriteSharesTheNext) {
 TEST_F(RunnerTest, AStorageThatIsDoneAtOnceSendsEverythingOfATurnTogether) {
   start();
   const std::size_t before = communicator.sends;
-  script().on_step = [](const Input& input) {
-    const auto* written = std::get_if<Written>(&input);
+  script().on_step = [](const protocol::Input& input) {
+    const auto* written = std::get_if<protocol::Written>(&input);
     if (written != nullptr && written->sequence < 5) {
       script().output = vote(written->sequence + 1);
     }
   };
   say(vote(1));
-  EXPECT_EQ(script().last<Written>()->sequence, 5u);
+  EXPECT_EQ(script().last<protocol::Written>()->sequence, 5u);
   EXPECT_EQ(left().size(), 10u);
   EXPECT_EQ(communicator.sends, before + 1);
 }
@@ -182,17 +182,19 @@ TEST_F(RunnerTest, WhatWaitsForTheDiskIsBounded) {
   } deaf;
   peer.start({{}, NodeId(2), Incarnation(2)}, deaf);
   const auto hear = [&] {
-    const Outgoing messages[] = {{{NodeId(1)}, Propose{}}, {{NodeId(1)}, Commit{}}};
+    const Outgoing messages[] = {{{NodeId(1)}, protocol::Propose{}},
+                                 {{NodeId(1)}, protocol::Commit{}}};
     peer.send(messages);
     run(std::chrono::milliseconds(1));
   };
   storage.mode = WorldStorage::Mode::kNever;
   hear();
-  EXPECT_EQ(script().count<Deliver>(), 2u);
+  EXPECT_EQ(script().count<protocol::Deliver>(), 2u);
   say(vote(1));
   hear();
-  ASSERT_EQ(script().count<Deliver>(), 3u);
-  EXPECT_TRUE(std::holds_alternative<Commit>(script().last<Deliver>()->message)) << "who leads";
+  ASSERT_EQ(script().count<protocol::Deliver>(), 3u);
+  EXPECT_TRUE(std::holds_alternative<protocol::Commit>(script().last<protocol::Deliver>()->message))
+      << "who leads";
   append(7);
   run();
   ASSERT_EQ(results.size(), 1u);
@@ -200,19 +202,19 @@ TEST_F(RunnerTest, WhatWaitsForTheDiskIsBounded) {
   EXPECT_EQ(error_of(0).fate, Fate::kDidNotHappen);
 
   // Another node may lead better.
-  EXPECT_EQ(script().count<StorageTrouble>(), 0u);
+  EXPECT_EQ(script().count<protocol::StorageTrouble>(), 0u);
   run(5 * options.replica.quorum_timeout);
   hear();
-  ASSERT_EQ(script().count<StorageTrouble>(), 1u);
-  EXPECT_TRUE(script().last<StorageTrouble>()->trouble);
+  ASSERT_EQ(script().count<protocol::StorageTrouble>(), 1u);
+  EXPECT_TRUE(script().last<protocol::StorageTrouble>()->trouble);
   append(8);
   run();
   EXPECT_EQ(error_of(1).kind, AppendErrorKind::kStorage) << "a client must ask another node";
   storage.complete();
   hear();
-  EXPECT_EQ(script().count<Deliver>(), 6u);
-  ASSERT_EQ(script().count<StorageTrouble>(), 2u);
-  EXPECT_FALSE(script().last<StorageTrouble>()->trouble);
+  EXPECT_EQ(script().count<protocol::Deliver>(), 6u);
+  ASSERT_EQ(script().count<protocol::StorageTrouble>(), 2u);
+  EXPECT_FALSE(script().last<protocol::StorageTrouble>()->trouble);
 }
 
 // Otherwise further_losses would count on its vote.
@@ -222,11 +224,11 @@ TEST_F(RunnerTest, AHangingDiskEndsTheVotingAlsoIfLittleWaits) {
   say(vote(1));
   run(9 * options.replica.quorum_timeout);
   say(vote(2));
-  EXPECT_EQ(script().count<StorageTrouble>(), 0u);
+  EXPECT_EQ(script().count<protocol::StorageTrouble>(), 0u);
   run(2 * options.replica.quorum_timeout);
   say(vote(3));
   run();
-  EXPECT_EQ(script().count<StorageTrouble>(), 1u);
+  EXPECT_EQ(script().count<protocol::StorageTrouble>(), 1u);
   // To destroy the storage before its write has ended would block the node's thread.
   runner->shut_down([] {});
   run();
@@ -240,7 +242,7 @@ TEST_F(RunnerTest, AStopEndsOnceAHungDiskHasWrittenItsBacklog) {
   say(vote(1));
   run(6 * options.replica.quorum_timeout);
   say(vote(2));
-  ASSERT_EQ(script().count<StorageTrouble>(), 1u);
+  ASSERT_EQ(script().count<protocol::StorageTrouble>(), 1u);
   runner->shut_down([] {});
   run();
   storage.mode = WorldStorage::Mode::kLater;
@@ -254,16 +256,16 @@ TEST_F(RunnerTest, GoesOnByItselfWhenThereIsSpaceAgain) {
   storage.mode = WorldStorage::Mode::kFull;
   say(vote(1));
   run(std::chrono::milliseconds(2000));
-  EXPECT_EQ(script().count<StorageTrouble>(), 1u);
-  EXPECT_TRUE(script().last<StorageTrouble>()->trouble);
-  EXPECT_EQ(script().last<StorageTrouble>()->why, "disk full");
+  EXPECT_EQ(script().count<protocol::StorageTrouble>(), 1u);
+  EXPECT_TRUE(script().last<protocol::StorageTrouble>()->trouble);
+  EXPECT_EQ(script().last<protocol::StorageTrouble>()->why, "disk full");
   EXPECT_EQ(left(), std::vector<std::string>{"now"});
   EXPECT_FALSE(stopped.has_value());
 
   storage.mode = WorldStorage::Mode::kLater;
   run(std::chrono::milliseconds(600));
-  EXPECT_EQ(script().count<StorageTrouble>(), 2u);
-  EXPECT_FALSE(script().last<StorageTrouble>()->trouble);
+  EXPECT_EQ(script().count<protocol::StorageTrouble>(), 2u);
+  EXPECT_FALSE(script().last<protocol::StorageTrouble>()->trouble);
   EXPECT_EQ(left(), (std::vector<std::string>{"now", "vote"}));
   EXPECT_EQ(disk.records.size(), 2u);
 }
@@ -297,7 +299,7 @@ TEST_F(RunnerTest, AFailedWriteStopsTheNodeForGood) {
 
 TEST_F(RunnerTest, AViolationStopsTheNodeBeforeItSpeaks) {
   start();
-  Output output = vote(1);
+  protocol::Output output = vote(1);
   script().violation = "two entries for one number";
   output.events.push_back(Violation{script().violation});
   say(std::move(output));
@@ -316,7 +318,7 @@ TEST_F(RunnerTest, WhatItsStorageRulesOutDoesNotStart) {
 
 TEST_F(RunnerTest, LazyRecordsAreWrittenWhenTheirTimeComes) {
   start();
-  Output output;
+  protocol::Output output;
   output.lazy_records.push_back(CommitMarkRecord{RoundNum(3)});
   output.sequence = 1;
   output.write_lazy_by = world.now().after(Duration(100'000));
@@ -325,26 +327,26 @@ TEST_F(RunnerTest, LazyRecordsAreWrittenWhenTheirTimeComes) {
   EXPECT_EQ(runner->stats().writes, 0u);
   run(Duration(1'000));
   EXPECT_EQ(runner->stats().writes, 1u);
-  EXPECT_EQ(script().last<Written>()->sequence, 1u);
+  EXPECT_EQ(script().last<protocol::Written>()->sequence, 1u);
 }
 
 TEST_F(RunnerTest, WakesTheReplicaWhenItAsksForIt) {
   start();
-  script().on_step = [](const Input& input) {
-    if (std::holds_alternative<Tick>(input)) {
+  script().on_step = [](const protocol::Input& input) {
+    if (std::holds_alternative<protocol::Tick>(input)) {
       script().deadline = Timestamp::max();
     }
   };
   script().deadline = world.now().after(Duration(5'000));
-  say(Output{});
+  say(protocol::Output{});
   run(Duration(4'999));
-  EXPECT_EQ(script().count<Tick>(), 0u);
+  EXPECT_EQ(script().count<protocol::Tick>(), 0u);
   run(Duration(1));
-  EXPECT_EQ(script().count<Tick>(), 1u);
+  EXPECT_EQ(script().count<protocol::Tick>(), 1u);
 }
 
-Output saving(std::uint64_t round) {
-  Output output;
+protocol::Output saving(std::uint64_t round) {
+  protocol::Output output;
   output.snapshot_part = as_part(std::make_shared<Snapshot>(Snapshot{RoundNum(round), Bytes(3)}));
   return output;
 }
@@ -356,12 +358,12 @@ TEST_F(RunnerTest, SavesASnapshotAndTellsTheReplica) {
   runner->copy_snapshot(
       [&given](absl::StatusOr<SnapshotPtr> snapshot) { given = *std::move(snapshot); });
   run();
-  EXPECT_EQ(script().count<TakeSnapshot>(), 1u);
+  EXPECT_EQ(script().count<protocol::TakeSnapshot>(), 1u);
   say(SnapshotTaken{SavedSnapshot{RoundNum(8), 3}});  // It was begun before the call.
   say(saving(9));
-  EXPECT_EQ(script().count<PartSaved>(), 0u);
+  EXPECT_EQ(script().count<protocol::PartSaved>(), 0u);
   run(storage.latency);
-  EXPECT_EQ(script().count<PartSaved>(), 1u);
+  EXPECT_EQ(script().count<protocol::PartSaved>(), 1u);
   EXPECT_EQ(given, nullptr);
   say(SnapshotTaken{SavedSnapshot{RoundNum(9), 3}});
   ASSERT_NE(given, nullptr);
@@ -374,13 +376,13 @@ TEST_F(RunnerTest, TakesASnapshotOnceEnoughWasAppended) {
   Entry entry;
   entry.payload = Payload::copy_of(std::string(600, 'x'));
   for (std::uint64_t round = 1; round <= 2; ++round) {
-    EXPECT_EQ(script().count<TakeSnapshot>(), 0u);
-    Output output;
+    EXPECT_EQ(script().count<protocol::TakeSnapshot>(), 0u);
+    protocol::Output output;
     output.records.push_back(AcceptedRecord{{RoundNum(round), {}, entry}});
     output.sequence = round;
     say(std::move(output));
   }
-  EXPECT_EQ(script().count<TakeSnapshot>(), 1u);
+  EXPECT_EQ(script().count<protocol::TakeSnapshot>(), 1u);
 }
 
 // A checkpoint writes the entries above its snapshot again. With many of them, each asked for the
@@ -390,13 +392,13 @@ TEST_F(RunnerTest, ACheckpointIsNoReasonForTheNextSnapshot) {
   start();
   Entry entry;
   entry.payload = Payload::copy_of(std::string(2000, 'x'));
-  Output output;
+  protocol::Output output;
   output.checkpoint = true;
   output.checkpoint_round = RoundNum(1);
   output.records = {IdentityRecord{Incarnation(77)}, AcceptedRecord{{RoundNum(2), {}, entry}}};
   output.sequence = 1;
   say(std::move(output));
-  EXPECT_EQ(script().count<TakeSnapshot>(), 0u);
+  EXPECT_EQ(script().count<protocol::TakeSnapshot>(), 0u);
 }
 
 // Otherwise the journal of a node that is restarted often would grow for ever.
@@ -407,12 +409,12 @@ TEST_F(RunnerTest, WhatWasAppendedBeforeARestartCountsTowardsTheNextSnapshot) {
   disk.written = true;
   disk.records = {IdentityRecord{Incarnation(77)}, AcceptedRecord{{RoundNum(1), {}, entry}}};
   start();
-  EXPECT_EQ(script().count<TakeSnapshot>(), 0u);
-  Output output;
+  EXPECT_EQ(script().count<protocol::TakeSnapshot>(), 0u);
+  protocol::Output output;
   output.records.push_back(AcceptedRecord{{RoundNum(2), {}, entry}});
   output.sequence = 1;
   say(std::move(output));
-  EXPECT_EQ(script().count<TakeSnapshot>(), 1u);
+  EXPECT_EQ(script().count<protocol::TakeSnapshot>(), 1u);
 }
 
 TEST_F(RunnerTest, ShutsDownAfterTheWriteThatIsUnderWay) {
@@ -423,7 +425,7 @@ TEST_F(RunnerTest, ShutsDownAfterTheWriteThatIsUnderWay) {
   bool down = false;
   runner->shut_down([&down] { down = true; });
   run();
-  EXPECT_EQ(script().count<ShutDown>(), 1u);
+  EXPECT_EQ(script().count<protocol::ShutDown>(), 1u);
   ASSERT_EQ(results.size(), 1u);
   EXPECT_EQ(error_of(0).kind, AppendErrorKind::kShutDown);
   EXPECT_EQ(error_of(0).fate, Fate::kUnknown);
@@ -504,19 +506,19 @@ TEST_F(RunnerTest, ASnapshotThatFoundNoSpaceIsTakenAgainAfterAPause) {
   storage.mode = WorldStorage::Mode::kFull;
   say(saving(5));
   run(storage.latency);
-  EXPECT_FALSE(script().last<PartSaved>()->had_space);
+  EXPECT_FALSE(script().last<protocol::PartSaved>()->had_space);
   say(SnapshotTaken{});
-  say(Output());
-  EXPECT_EQ(script().count<TakeSnapshot>(), 0u);
+  say(protocol::Output());
+  EXPECT_EQ(script().count<protocol::TakeSnapshot>(), 0u);
   run(options.replica.storage_retry);
-  say(Output());
-  EXPECT_EQ(script().count<TakeSnapshot>(), 1u);
+  say(protocol::Output());
+  EXPECT_EQ(script().count<protocol::TakeSnapshot>(), 1u);
 }
 
-Output large_vote(std::uint64_t round) {
+protocol::Output large_vote(std::uint64_t round) {
   Entry entry;
   entry.payload = Payload::copy_of(std::string(2000, 'x'));
-  Output output;
+  protocol::Output output;
   output.records.push_back(AcceptedRecord{{RoundNum(round), {}, entry}});
   output.sequence = round;
   return output;
@@ -529,14 +531,14 @@ TEST_F(RunnerTest, AHangingPartEndsTheVotingWhileRecordsWaitForIt) {
   say(saving(5));
   say(large_vote(6));
   run(11 * options.replica.quorum_timeout);
-  say(Output());
-  EXPECT_EQ(script().count<StorageTrouble>(), 0u) << "no record waits yet";
+  say(protocol::Output());
+  EXPECT_EQ(script().count<protocol::StorageTrouble>(), 0u) << "no record waits yet";
   say(large_vote(7));
-  say(Output());
-  EXPECT_EQ(script().count<StorageTrouble>(), 1u);
+  say(protocol::Output());
+  EXPECT_EQ(script().count<protocol::StorageTrouble>(), 1u);
   run(options.replica.quorum_timeout);
-  ASSERT_EQ(script().count<StorageTrouble>(), 2u);
-  EXPECT_FALSE(script().last<StorageTrouble>()->trouble);
+  ASSERT_EQ(script().count<protocol::StorageTrouble>(), 2u);
+  EXPECT_FALSE(script().last<protocol::StorageTrouble>()->trouble);
 }
 
 TEST_F(RunnerTest, AReadThatLacksAFileDescriptorIsReportedOnceAndRepeated) {
@@ -546,16 +548,16 @@ TEST_F(RunnerTest, AReadThatLacksAFileDescriptorIsReportedOnceAndRepeated) {
   int warnings = 0;
   runner->on_event([&](const Event& event) { warnings += std::holds_alternative<Warning>(event); });
   storage.read_status = absl::ResourceExhaustedError("Too many open files");
-  Output output;
+  protocol::Output output;
   output.snapshot_reads.push_back({{RoundNum(5), 0, 0}, NodeId(2)});
   say(std::move(output));
   run(3 * options.replica.storage_retry);
   EXPECT_EQ(warnings, 1);
-  EXPECT_EQ(script().count<SnapshotRead>(), 0u);
+  EXPECT_EQ(script().count<protocol::SnapshotRead>(), 0u);
   storage.read_status = absl::OkStatus();
   run(options.replica.storage_retry);
-  ASSERT_EQ(script().count<SnapshotRead>(), 1u);
-  EXPECT_EQ(script().last<SnapshotRead>()->error, "");
+  ASSERT_EQ(script().count<protocol::SnapshotRead>(), 1u);
+  EXPECT_EQ(script().last<protocol::SnapshotRead>()->error, "");
 }
 
 TEST_F(RunnerTest, RecordsDoNotRunFarAheadOfASnapshot) {
@@ -566,10 +568,10 @@ TEST_F(RunnerTest, RecordsDoNotRunFarAheadOfASnapshot) {
   say(large_vote(6));
   say(large_vote(7));
   run(std::chrono::seconds(2));
-  EXPECT_EQ(script().count<Written>(), 1u);
+  EXPECT_EQ(script().count<protocol::Written>(), 1u);
   EXPECT_EQ(runner->disk().current_write, std::chrono::seconds(2));
   run(std::chrono::seconds(1));
-  EXPECT_EQ(script().count<Written>(), 2u);
+  EXPECT_EQ(script().count<protocol::Written>(), 2u);
 }
 
 // H10: the process stands still within a turn, and then an observer begins a read.
@@ -582,11 +584,11 @@ TEST_F(RunnerTest, AReadIsJudgedByATimeAfterItBegan) {
     began = world.now();
     runner->read({});
   });
-  script().on_step = [&](const Input& input) {
-    if (std::holds_alternative<Read>(input)) judged = script().stepped_at;
+  script().on_step = [&](const protocol::Input& input) {
+    if (std::holds_alternative<protocol::Read>(input)) judged = script().stepped_at;
   };
   say(Warning{});
-  ASSERT_EQ(script().count<Read>(), 1u);
+  ASSERT_EQ(script().count<protocol::Read>(), 1u);
   EXPECT_EQ(judged, began);
 }
 
@@ -601,16 +603,17 @@ TEST_F(RunnerTest, AReadSkipsTheReplicaOnlyIfTheLeaseHoldsAfterItBegan) {
   });
   say(Warning{});
   EXPECT_EQ(served, 1);
-  EXPECT_EQ(script().count<Read>(), 0u);
+  EXPECT_EQ(script().count<protocol::Read>(), 0u);
   say(Warning{});
   EXPECT_EQ(served, 1);
-  EXPECT_EQ(script().count<Read>(), 1u);
+  EXPECT_EQ(script().count<protocol::Read>(), 1u);
 }
 
 TEST_F(RunnerTest, TheLastWordsOfAnIdleNodeLeave) {
   start();
-  script().on_step = [](const Input& input) {
-    if (std::holds_alternative<ShutDown>(input)) script().output.messages.push_back(note("last"));
+  script().on_step = [](const protocol::Input& input) {
+    if (std::holds_alternative<protocol::ShutDown>(input))
+      script().output.messages.push_back(note("last"));
   };
   runner->shut_down({});
   run();

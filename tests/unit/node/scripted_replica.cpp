@@ -2,8 +2,7 @@
 
 #include <utility>
 
-namespace synod {
-namespace testing {
+namespace synod::testing {
 namespace {
 Script the_script;
 }  // namespace
@@ -11,7 +10,9 @@ Script the_script;
 Script& script() { return the_script; }
 void reset_script() { the_script = Script{}; }
 
-}  // namespace testing
+}  // namespace synod::testing
+
+namespace synod::protocol {
 
 void Output::clear() { *this = Output{}; }
 
@@ -62,4 +63,4 @@ bool Replica::knows(NodeId id) const { return id != testing::script().stranger; 
 std::string Replica::describe() const { return "scripted"; }
 void Replica::check_invariants() const {}
 
-}  // namespace synod
+}  // namespace synod::protocol

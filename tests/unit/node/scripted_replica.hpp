@@ -15,17 +15,17 @@ namespace synod::testing {
 
 struct Script {
   // Called with each input; may add to `output`.
-  std::function<void(const Input&)> on_step;
-  std::vector<Input> inputs;
+  std::function<void(const protocol::Input&)> on_step;
+  std::vector<protocol::Input> inputs;
   Timestamp stepped_at;  // Of the last input.
   Timestamp lease_until;
-  Output output;
+  protocol::Output output;
   Timestamp deadline = Timestamp::max();
   ReplicaView view;
   std::string violation;
   NodeId stranger;  // The replica knows all other nodes.
   ReplicaOptions options;
-  Recovered recovered;
+  protocol::Recovered recovered;
   std::size_t outputs_taken = 0;
   // The table of origins: what became of entries (open, where nothing is said), and the rows.
   std::map<EntryId, EntryFate> fates;
@@ -35,7 +35,7 @@ struct Script {
   template <class Kind>
   [[nodiscard]] std::size_t count() const {
     std::size_t number = 0;
-    for (const Input& input : inputs) {
+    for (const protocol::Input& input : inputs) {
       number += std::holds_alternative<Kind>(input) ? 1 : 0;
     }
     return number;
@@ -43,7 +43,7 @@ struct Script {
   template <class Kind>
   [[nodiscard]] const Kind* last() const {
     const Kind* found = nullptr;
-    for (const Input& input : inputs) {
+    for (const protocol::Input& input : inputs) {
       const Kind* kind = std::get_if<Kind>(&input);
       found = kind != nullptr ? kind : found;
     }

@@ -36,8 +36,8 @@ TEST_F(SnapshotReadsTest, StopTheNodeOnlyIfItCannotLoadASnapshotItself) {
   storage.read_status = absl::DataLossError("damaged");
   read_for(NodeId(2));
   EXPECT_TRUE(driver.failure.ok());
-  ASSERT_EQ(script().count<SnapshotRead>(), 1u);
-  EXPECT_NE(script().last<SnapshotRead>()->error, "");
+  ASSERT_EQ(script().count<protocol::SnapshotRead>(), 1u);
+  EXPECT_NE(script().last<protocol::SnapshotRead>()->error, "");
   read_for(NodeId(0));
   EXPECT_TRUE(absl::IsDataLoss(driver.failure));
 }

@@ -16,10 +16,10 @@ class StorageWorkTest : public PartFixture {
 
   // Begins to write a record for which a message waits.
   void write_vote() {
-    Output output;
+    protocol::Output output;
     output.records.emplace_back(IdentityRecord{Incarnation(1)});
     output.sequence = 1;
-    output.after_records.push_back({{NodeId(2)}, Note{"vote", {}}});
+    output.after_records.push_back({{NodeId(2)}, protocol::Note{"vote", {}}});
     work->gather(output);
     work->start_write();
   }
@@ -40,7 +40,7 @@ TEST_F(StorageWorkTest, LetsAVoteGoInTheTurnThatEndsItsWrite) {
   ASSERT_TRUE(storage.complete());
   EXPECT_EQ(driver.turns, 1);
   EXPECT_EQ(leaving.size(), 1u);
-  EXPECT_EQ(script().count<Written>(), 1u);
+  EXPECT_EQ(script().count<protocol::Written>(), 1u);
   EXPECT_TRUE(work->is_finished());
 }
 
@@ -64,12 +64,12 @@ TEST_F(StorageWorkTest, IsInTroubleUntilAWriteFindsSpaceAgain) {
   work->run_timers();
   ASSERT_TRUE(storage.complete());
   EXPECT_EQ(work->load(), DiskLoad::kKeepsUp);
-  ASSERT_EQ(script().count<StorageTrouble>(), 2u);
-  EXPECT_FALSE(script().last<StorageTrouble>()->trouble);
+  ASSERT_EQ(script().count<protocol::StorageTrouble>(), 2u);
+  EXPECT_FALSE(script().last<protocol::StorageTrouble>()->trouble);
 }
 
 TEST_F(StorageWorkTest, HoldsNoSnapshotThatIsSavedAfterTheNodeHasFailed) {
-  Output output;
+  protocol::Output output;
   output.snapshot_part.emplace().is_last = true;
   phase = RunnerPhase::kFailed;
   work->pass_on_snapshot_work(output);

@@ -5,9 +5,11 @@
 namespace synod {
 namespace {
 
-Outgoing note(const std::string& name) { return {{NodeId(2)}, Note{name, {}}}; }
+Outgoing note(const std::string& name) { return {{NodeId(2)}, protocol::Note{name, {}}}; }
 
-std::string name_of(const Outgoing& outgoing) { return std::get<Note>(outgoing.message).name; }
+std::string name_of(const Outgoing& outgoing) {
+  return std::get<protocol::Note>(outgoing.message).name;
+}
 
 Record promise(std::uint64_t counter) {
   return PromiseRecord{{counter, NodeId(1), Incarnation(1)}};
@@ -15,10 +17,10 @@ Record promise(std::uint64_t counter) {
 
 class WriteQueueTest : public ::testing::Test {
  protected:
-  void gather(Output output) { queue_.gather(output, leaving_); }
+  void gather(protocol::Output output) { queue_.gather(output, leaving_); }
   // An output with one record and one message that waits for it.
   void gather_vote(std::uint64_t sequence) {
-    Output output;
+    protocol::Output output;
     output.records.push_back(promise(sequence));
     output.sequence = sequence;
     output.after_records.push_back(note("vote " + std::to_string(sequence)));
@@ -41,8 +43,8 @@ TEST_F(WriteQueueTest, HoldsAVoteUntilItsRecordIsDurable) {
   EXPECT_TRUE(queue_.idle());
 }
 
-Output learned(std::uint64_t round) {
-  Output output;
+protocol::Output learned(std::uint64_t round) {
+  protocol::Output output;
   output.lazy_records.push_back(CommittedRecord{{RoundNum(round), {}, {}}});
   output.lazy_records.push_back(CommitMarkRecord{RoundNum(round)});
   output.sequence = round;
@@ -50,8 +52,8 @@ Output learned(std::uint64_t round) {
   return output;
 }
 
-Output checkpoint(std::uint64_t round) {
-  Output output;
+protocol::Output checkpoint(std::uint64_t round) {
+  protocol::Output output;
   output.records.push_back(promise(1));
   output.sequence = round + 1;
   output.checkpoint = true;
@@ -113,7 +115,7 @@ TEST_F(WriteQueueTest, GathersWhatComesDuringAWriteIntoTheNext) {
 TEST_F(WriteQueueTest, ABatchIsBounded) {
   constexpr std::size_t kEntryBytes = 1u << 20;
   for (std::uint64_t sequence = 1; sequence <= 20; ++sequence) {
-    Output output;
+    protocol::Output output;
     Entry entry;
     entry.payload = Payload::copy_of(std::string(kEntryBytes, 'x'));
     output.records.push_back(AcceptedRecord{{RoundNum(sequence), {}, std::move(entry)}});
@@ -133,7 +135,7 @@ TEST_F(WriteQueueTest, ABatchIsBounded) {
 
 TEST_F(WriteQueueTest, AnAnswerWithoutARecordWaitsForEveryEarlierOne) {
   gather_vote(1);
-  Output repeated;
+  protocol::Output repeated;
   repeated.sequence = 1;
   repeated.after_records.push_back(note("again"));
   gather(std::move(repeated));
@@ -143,14 +145,14 @@ TEST_F(WriteQueueTest, AnAnswerWithoutARecordWaitsForEveryEarlierOne) {
   ASSERT_EQ(leaving_.size(), 2u);
   EXPECT_EQ(name_of(leaving_[1]), "again");
 
-  Output later;
+  protocol::Output later;
   later.after_records.push_back(note("at once"));
   gather(std::move(later));
   EXPECT_EQ(leaving_.size(), 3u);
 }
 
 TEST_F(WriteQueueTest, LazyRecordsWaitForTheirTimeOrForCompany) {
-  Output lazy;
+  protocol::Output lazy;
   lazy.lazy_records.push_back(CommitMarkRecord{RoundNum(1)});
   lazy.sequence = 1;
   lazy.write_lazy_by = Timestamp(50);
@@ -165,7 +167,7 @@ TEST_F(WriteQueueTest, LazyRecordsWaitForTheirTimeOrForCompany) {
 }
 
 TEST_F(WriteQueueTest, LazyRecordsAloneAreWrittenWhenDue) {
-  Output lazy;
+  protocol::Output lazy;
   lazy.lazy_records.push_back(CommitMarkRecord{RoundNum(1)});
   lazy.write_lazy_by = Timestamp(50);
   gather(std::move(lazy));
@@ -174,7 +176,7 @@ TEST_F(WriteQueueTest, LazyRecordsAloneAreWrittenWhenDue) {
 }
 
 TEST_F(WriteQueueTest, LazyRecordsPastTheByteBoundAreWrittenAtOnce) {
-  Output lazy;
+  protocol::Output lazy;
   Entry entry;
   entry.payload = Payload::copy_of(std::string(2000, 'x'));
   lazy.lazy_records.push_back(CommittedRecord{{RoundNum(1), {}, entry}});
@@ -183,7 +185,7 @@ TEST_F(WriteQueueTest, LazyRecordsPastTheByteBoundAreWrittenAtOnce) {
 }
 
 TEST_F(WriteQueueTest, AMessageThatWaitsCausesTheWriteOfLazyRecords) {
-  Output lazy;
+  protocol::Output lazy;
   lazy.lazy_records.push_back(CommitMarkRecord{RoundNum(1)});
   lazy.after_records.push_back(note("waits"));
   gather(std::move(lazy));
@@ -193,7 +195,7 @@ TEST_F(WriteQueueTest, AMessageThatWaitsCausesTheWriteOfLazyRecords) {
 
 TEST_F(WriteQueueTest, ACheckpointIsABatchOfItsOwnInItsPlace) {
   gather_vote(1);
-  Output checkpoint;
+  protocol::Output checkpoint;
   checkpoint.records.push_back(promise(1));
   checkpoint.sequence = 2;
   checkpoint.checkpoint = true;

@@ -6,7 +6,7 @@
 
 #include "unit/protocol/support.hpp"
 
-namespace synod::testing {
+namespace synod::protocol::testing {
 namespace {
 
 class ScriptedVoter final : public Voter {
@@ -220,4 +220,4 @@ TEST_F(AcceptorTest, ACheckpointHoldsThePromiseAndWhatIsLeft) {
 }
 
 }  // namespace
-}  // namespace synod::testing
+}  // namespace synod::protocol::testing

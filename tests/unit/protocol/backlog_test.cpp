@@ -4,7 +4,7 @@
 
 #include "unit/protocol/support.hpp"
 
-namespace synod::testing {
+namespace synod::protocol::testing {
 namespace {
 
 class BacklogTest : public ::testing::Test {
@@ -37,4 +37,4 @@ TEST_F(BacklogTest, EndsWithTheLastRoundBelowTheMandate) {
 }
 
 }  // namespace
-}  // namespace synod::testing
+}  // namespace synod::protocol::testing

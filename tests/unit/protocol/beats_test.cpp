@@ -4,7 +4,7 @@
 
 #include "unit/protocol/support.hpp"
 
-namespace synod::testing {
+namespace synod::protocol::testing {
 namespace {
 
 class BeatsTest : public ::testing::Test {
@@ -43,4 +43,4 @@ TEST_F(BeatsTest, TellsOnceOfEachLongTimeOutOfTouch) {
 }
 
 }  // namespace
-}  // namespace synod::testing
+}  // namespace synod::protocol::testing

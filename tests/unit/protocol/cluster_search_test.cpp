@@ -4,7 +4,7 @@
 
 #include "unit/protocol/support.hpp"
 
-namespace synod::testing {
+namespace synod::protocol::testing {
 namespace {
 
 // Node 1 with an empty disk and the list 1, 2, 3.
@@ -110,4 +110,4 @@ TEST_F(ClusterSearchTest, ToldWhichItJoinsThatOneAtOnceAndNoOther) {
 }
 
 }  // namespace
-}  // namespace synod::testing
+}  // namespace synod::protocol::testing

@@ -4,7 +4,7 @@
 
 #include "unit/protocol/support.hpp"
 
-namespace synod::testing {
+namespace synod::protocol::testing {
 namespace {
 
 // The node has accepted entry 1 in round 1 at c(5, 2).
@@ -49,4 +49,4 @@ TEST_F(CommitsTest, ASecondEntryForASettledRoundIsAViolation) {
 }
 
 }  // namespace
-}  // namespace synod::testing
+}  // namespace synod::protocol::testing

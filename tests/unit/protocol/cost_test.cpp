@@ -5,7 +5,7 @@
 #include "unit/protocol/support.hpp"
 #include "unit/wire/allocation_count.hpp"
 
-namespace synod::testing {
+namespace synod::protocol::testing {
 namespace {
 
 constexpr std::uint64_t kWindow = 4096;
@@ -144,4 +144,4 @@ TEST(Allocations, OfABatchDoNotGrowWithItsEntries) {
 }
 
 }  // namespace
-}  // namespace synod::testing
+}  // namespace synod::protocol::testing

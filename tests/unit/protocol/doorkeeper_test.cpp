@@ -4,7 +4,7 @@
 
 #include "unit/protocol/support.hpp"
 
-namespace synod::testing {
+namespace synod::protocol::testing {
 namespace {
 
 class DoorkeeperTest : public ::testing::Test {
@@ -45,4 +45,4 @@ TEST_F(DoorkeeperTest, AllStrangersShareOneAllowance) {
 }
 
 }  // namespace
-}  // namespace synod::testing
+}  // namespace synod::protocol::testing

@@ -4,7 +4,7 @@
 
 #include "unit/protocol/support.hpp"
 
-namespace synod::testing {
+namespace synod::protocol::testing {
 namespace {
 
 using Verdict = Election::Verdict;
@@ -210,4 +210,4 @@ TEST(ElectionDeath, TwoCampaignsAtATimeAreABrokenInvariant) {
 }
 
 }  // namespace
-}  // namespace synod::testing
+}  // namespace synod::protocol::testing

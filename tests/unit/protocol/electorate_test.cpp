@@ -6,7 +6,7 @@
 
 #include "unit/protocol/support.hpp"
 
-namespace synod::testing {
+namespace synod::protocol::testing {
 namespace {
 
 TEST(Electorate, AMajorityIsMoreThanHalf) {
@@ -102,4 +102,4 @@ TEST(ElectorateDeath, RefusesQuorumsThatNeedNotIntersect) {
 }
 
 }  // namespace
-}  // namespace synod::testing
+}  // namespace synod::protocol::testing

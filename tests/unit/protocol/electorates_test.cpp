@@ -4,7 +4,7 @@
 
 #include "unit/protocol/support.hpp"
 
-namespace synod::testing {
+namespace synod::protocol::testing {
 namespace {
 
 class ElectoratesTest : public ::testing::Test {
@@ -321,4 +321,4 @@ TEST_F(ElectoratesTest, ASnapshotThatMakesNoSenseIsNoticed) {
 }
 
 }  // namespace
-}  // namespace synod::testing
+}  // namespace synod::protocol::testing

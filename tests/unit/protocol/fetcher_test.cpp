@@ -5,7 +5,7 @@
 
 #include "unit/protocol/support.hpp"
 
-namespace synod::testing {
+namespace synod::protocol::testing {
 namespace {
 
 class FetcherTest : public ::testing::Test {
@@ -427,4 +427,4 @@ TEST_F(FetcherTest, ChunksThatDoNotFitAreIgnored) {
 }
 
 }  // namespace
-}  // namespace synod::testing
+}  // namespace synod::protocol::testing

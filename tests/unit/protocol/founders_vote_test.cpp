@@ -4,7 +4,7 @@
 
 #include "unit/protocol/support.hpp"
 
-namespace synod::testing {
+namespace synod::protocol::testing {
 namespace {
 
 // The map of {1, 2, 3} with another memory of `forgetful`.
@@ -223,4 +223,4 @@ TEST_F(FoundersVoteTest, TheLowestIdBidsFirst) {
 }
 
 }  // namespace
-}  // namespace synod::testing
+}  // namespace synod::protocol::testing

@@ -4,7 +4,7 @@
 
 #include "unit/protocol/support.hpp"
 
-namespace synod::testing {
+namespace synod::protocol::testing {
 namespace {
 
 const ClusterId kName = ClusterId::of("test");
@@ -302,4 +302,4 @@ TEST(FoundingNodes, FoundAndSettleEntriesWhateverMinorityIsWipedMeanwhile) {
 }
 
 }  // namespace
-}  // namespace synod::testing
+}  // namespace synod::protocol::testing

@@ -4,7 +4,7 @@
 
 #include "unit/protocol/support.hpp"
 
-namespace synod::testing {
+namespace synod::protocol::testing {
 namespace {
 
 class GreeterTest : public ::testing::Test {
@@ -50,4 +50,4 @@ TEST_F(GreeterTest, SaysThatTheClusterLivesOnlyAfterItHeardAQuorum) {
 }
 
 }  // namespace
-}  // namespace synod::testing
+}  // namespace synod::protocol::testing

@@ -4,7 +4,7 @@
 
 #include "unit/protocol/support.hpp"
 
-namespace synod::testing {
+namespace synod::protocol::testing {
 namespace {
 
 class IntakeTest : public ::testing::Test {
@@ -46,4 +46,4 @@ TEST_F(IntakeTest, AFollowerAsksAPeerInsteadOfTakingTheLead) {
 }
 
 }  // namespace
-}  // namespace synod::testing
+}  // namespace synod::protocol::testing

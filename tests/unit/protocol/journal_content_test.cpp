@@ -4,7 +4,7 @@
 
 #include "unit/protocol/support.hpp"
 
-namespace synod::testing {
+namespace synod::protocol::testing {
 namespace {
 
 // The parts of a node that has just started.
@@ -61,4 +61,4 @@ TEST(JournalContent, ACheckpointRestoresThePromiseAndTheAcceptances) {
 }
 
 }  // namespace
-}  // namespace synod::testing
+}  // namespace synod::protocol::testing

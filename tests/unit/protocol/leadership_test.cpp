@@ -5,7 +5,7 @@
 #include "protocol/canvass.hpp"
 #include "unit/protocol/support.hpp"
 
-namespace synod::testing {
+namespace synod::protocol::testing {
 namespace {
 
 using namespace std::chrono_literals;
@@ -167,4 +167,4 @@ TEST_F(LeadershipTest, AReportFromBeforeAnElectionDoesNotCountAgainstItsWinner) 
 }
 
 }  // namespace
-}  // namespace synod::testing
+}  // namespace synod::protocol::testing

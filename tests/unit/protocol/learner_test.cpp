@@ -4,7 +4,7 @@
 
 #include "unit/protocol/support.hpp"
 
-namespace synod::testing {
+namespace synod::protocol::testing {
 namespace {
 
 using Learned = Learner::Learned;
@@ -242,4 +242,4 @@ TEST(Outbox, AMarkAboveTheSnapshotDoesNotGoBeforeItsCheckpoint) {
 }
 
 }  // namespace
-}  // namespace synod::testing
+}  // namespace synod::protocol::testing

@@ -5,7 +5,7 @@
 #include "protocol/lessor.hpp"
 #include "unit/protocol/support.hpp"
 
-namespace synod::testing {
+namespace synod::protocol::testing {
 namespace {
 
 using namespace std::chrono_literals;
@@ -105,4 +105,4 @@ TEST(Lessor, OnlyTheMemoryOfTheHolderPassesOrReleases) {
 }
 
 }  // namespace
-}  // namespace synod::testing
+}  // namespace synod::protocol::testing

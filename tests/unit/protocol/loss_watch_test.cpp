@@ -4,7 +4,7 @@
 
 #include "unit/protocol/support.hpp"
 
-namespace synod::testing {
+namespace synod::protocol::testing {
 namespace {
 
 // Nodes 2 and 3 have lost their memories.
@@ -36,4 +36,4 @@ TEST_F(LossWatchTest, ANodeThatIsBehindDoesNotJudge) {
 }
 
 }  // namespace
-}  // namespace synod::testing
+}  // namespace synod::protocol::testing

@@ -4,7 +4,7 @@
 
 #include "unit/protocol/support.hpp"
 
-namespace synod::testing {
+namespace synod::protocol::testing {
 namespace {
 
 Promise promise(std::uint64_t speaks_from, std::vector<PlacedEntry> accepted = {}) {
@@ -159,4 +159,4 @@ TEST(Mandate, SenselessPagesAreIgnored) {
 }
 
 }  // namespace
-}  // namespace synod::testing
+}  // namespace synod::protocol::testing

@@ -4,7 +4,7 @@
 
 #include "unit/protocol/support.hpp"
 
-namespace synod::testing {
+namespace synod::protocol::testing {
 namespace {
 
 constexpr Incarnation kAnotherMemory(333);
@@ -128,4 +128,4 @@ TEST_F(MemoriesTest, AClusterHasStoppedOnlyAfterAWhileWithoutDoubt) {
 }
 
 }  // namespace
-}  // namespace synod::testing
+}  // namespace synod::protocol::testing

@@ -4,7 +4,7 @@
 
 #include "unit/protocol/support.hpp"
 
-namespace synod::testing {
+namespace synod::protocol::testing {
 namespace {
 
 class OwnVotesTest : public ::testing::Test {
@@ -38,4 +38,4 @@ TEST_F(OwnVotesTest, AHigherPromiseOutranksTheMandate) {
 }
 
 }  // namespace
-}  // namespace synod::testing
+}  // namespace synod::protocol::testing

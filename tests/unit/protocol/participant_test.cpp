@@ -4,7 +4,7 @@
 
 #include "unit/protocol/support.hpp"
 
-namespace synod::testing {
+namespace synod::protocol::testing {
 namespace {
 
 class ParticipantTest : public ::testing::Test {
@@ -69,4 +69,4 @@ TEST_F(ParticipantTest, AVoterCampaignsUntilItShutsDown) {
 }
 
 }  // namespace
-}  // namespace synod::testing
+}  // namespace synod::protocol::testing

@@ -4,7 +4,7 @@
 
 #include "unit/protocol/support.hpp"
 
-namespace synod::testing {
+namespace synod::protocol::testing {
 namespace {
 
 TEST(PeersTest, ALearnerHasCaughtUpOnlyIfItKeepsUp) {
@@ -34,4 +34,4 @@ TEST(PeersTest, ALearnerHasCaughtUpOnlyIfItKeepsUp) {
 }
 
 }  // namespace
-}  // namespace synod::testing
+}  // namespace synod::protocol::testing

@@ -4,7 +4,7 @@
 
 #include "unit/protocol/support.hpp"
 
-namespace synod::testing {
+namespace synod::protocol::testing {
 namespace {
 
 class PromiseSenderTest : public ::testing::Test {
@@ -41,4 +41,4 @@ TEST_F(PromiseSenderTest, OtherwisePausesForTheFirstCampaignAndAboutHalfOfTheLat
 }
 
 }  // namespace
-}  // namespace synod::testing
+}  // namespace synod::protocol::testing

@@ -4,7 +4,7 @@
 
 #include "unit/protocol/support.hpp"
 
-namespace synod::testing {
+namespace synod::protocol::testing {
 namespace {
 
 class ProposalWindowTest : public ::testing::Test {
@@ -28,4 +28,4 @@ TEST_F(ProposalWindowTest, EndsWhereTheMembersAreUnknownOrTheOwnAcceptorStops) {
 }
 
 }  // namespace
-}  // namespace synod::testing
+}  // namespace synod::protocol::testing

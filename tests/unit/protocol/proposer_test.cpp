@@ -4,7 +4,7 @@
 
 #include "unit/protocol/support.hpp"
 
-namespace synod::testing {
+namespace synod::protocol::testing {
 namespace {
 
 class ProposerTest : public ::testing::Test {
@@ -380,4 +380,4 @@ TEST_F(ProposerTest, AReservationFillsTheRoundsBelowAndMissesItsOwnOnlyOnce) {
 }
 
 }  // namespace
-}  // namespace synod::testing
+}  // namespace synod::protocol::testing

@@ -4,7 +4,7 @@
 
 #include "unit/protocol/support.hpp"
 
-namespace synod::testing {
+namespace synod::protocol::testing {
 namespace {
 
 constexpr Incarnation kNew(333);
@@ -209,4 +209,4 @@ TEST_F(ReadmissionTest, ThePassiveNodeAnnouncesItselfNowAndThen) {
 }
 
 }  // namespace
-}  // namespace synod::testing
+}  // namespace synod::protocol::testing

@@ -4,7 +4,7 @@
 
 #include "unit/protocol/support.hpp"
 
-namespace synod::testing {
+namespace synod::protocol::testing {
 namespace {
 
 class ReadsTest : public ::testing::Test {
@@ -172,4 +172,4 @@ TEST_F(ReadsTest, IsBoundedAndCanBeEnded) {
 }
 
 }  // namespace
-}  // namespace synod::testing
+}  // namespace synod::protocol::testing

@@ -4,7 +4,7 @@
 
 #include "unit/protocol/support.hpp"
 
-namespace synod::testing {
+namespace synod::protocol::testing {
 namespace {
 
 // Node 1 of {1, 2, 3}.
@@ -66,4 +66,4 @@ TEST_F(ReconfigurationTest, WarnsOnceOfANewMemberThatIsSilent) {
 }
 
 }  // namespace
-}  // namespace synod::testing
+}  // namespace synod::protocol::testing

@@ -4,7 +4,7 @@
 
 #include "unit/protocol/support.hpp"
 
-namespace synod::testing {
+namespace synod::protocol::testing {
 namespace {
 
 // Node 1 has left; from round 3 on the members are 2, 3 and 4.
@@ -55,4 +55,4 @@ TEST_F(RemovalTest, AsksAgainOnlyThoseThatLackSomething) {
 }
 
 }  // namespace
-}  // namespace synod::testing
+}  // namespace synod::protocol::testing

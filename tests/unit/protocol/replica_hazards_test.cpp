@@ -8,7 +8,7 @@
 #include "protocol/snapshot_codec.hpp"
 #include "unit/protocol/support.hpp"
 
-namespace synod::testing {
+namespace synod::protocol::testing {
 namespace {
 
 // The numbers of every Prepare that leaves a node from here on.
@@ -471,4 +471,4 @@ TEST(ReplicaHazards, NodesWithoutAStateDoNotFetchForEver) {
 }
 
 }  // namespace
-}  // namespace synod::testing
+}  // namespace synod::protocol::testing

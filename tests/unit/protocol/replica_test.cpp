@@ -8,7 +8,7 @@
 
 #include "unit/protocol/support.hpp"
 
-namespace synod::testing {
+namespace synod::protocol::testing {
 namespace {
 
 TEST(Replica, SettlesWhatIsAppendedEverywhere) {
@@ -502,4 +502,4 @@ TEST(Replica, RestartsWithASnapshotDoNotRecordItsClusterAgain) {
 }
 
 }  // namespace
-}  // namespace synod::testing
+}  // namespace synod::protocol::testing

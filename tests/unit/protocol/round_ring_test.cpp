@@ -7,7 +7,7 @@
 
 #include "unit/protocol/support.hpp"
 
-namespace synod::testing {
+namespace synod::protocol::testing {
 namespace {
 
 TEST(RoundRing, FindsOnlyWhatItWasGiven) {
@@ -96,4 +96,4 @@ TEST(RoundRingDeath, RefusesARoundBelowIt) {
 }
 
 }  // namespace
-}  // namespace synod::testing
+}  // namespace synod::protocol::testing

@@ -4,7 +4,7 @@
 
 #include "unit/protocol/support.hpp"
 
-namespace synod::testing {
+namespace synod::protocol::testing {
 namespace {
 
 SnapshotPtr made(std::uint64_t round) {
@@ -87,4 +87,4 @@ TEST(SnapshotCodec, ALengthBeyondTheEndLoadsNoState) {
 }
 
 }  // namespace
-}  // namespace synod::testing
+}  // namespace synod::protocol::testing

@@ -4,7 +4,7 @@
 
 #include "unit/protocol/support.hpp"
 
-namespace synod::testing {
+namespace synod::protocol::testing {
 namespace {
 
 class SnapshotKeeperTest : public ::testing::Test {
@@ -53,4 +53,4 @@ TEST_F(SnapshotKeeperTest, ACheckpointThatIsDueGoesBeforeTheNextSnapshot) {
 }
 
 }  // namespace
-}  // namespace synod::testing
+}  // namespace synod::protocol::testing

@@ -6,7 +6,7 @@
 #include "protocol/snapshot_codec.hpp"
 #include "unit/protocol/support.hpp"
 
-namespace synod::testing {
+namespace synod::protocol::testing {
 namespace {
 
 TEST(Brake, SlowsInStepsAndNotForEver) {
@@ -132,4 +132,4 @@ TEST(Snapshots, AnInstalledOneGetsItsCheckpointBeforeTheNextIsTaken) {
 }
 
 }  // namespace
-}  // namespace synod::testing
+}  // namespace synod::protocol::testing

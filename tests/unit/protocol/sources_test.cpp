@@ -4,7 +4,7 @@
 
 #include "unit/protocol/support.hpp"
 
-namespace synod::testing {
+namespace synod::protocol::testing {
 namespace {
 
 class SourcesTest : public ::testing::Test {
@@ -30,4 +30,4 @@ TEST_F(SourcesTest, FollowTheMembersOfTheLog) {
 }
 
 }  // namespace
-}  // namespace synod::testing
+}  // namespace synod::protocol::testing

@@ -3,7 +3,7 @@
 
 #include "unit/protocol/support.hpp"
 
-namespace synod::testing {
+namespace synod::protocol::testing {
 namespace {
 
 class StrangersTest : public ::testing::Test {
@@ -188,4 +188,4 @@ TEST_F(StrangersTest, AStrangerRarelyMakesANodeTakeASnapshot) {
 }
 
 }  // namespace
-}  // namespace synod::testing
+}  // namespace synod::protocol::testing

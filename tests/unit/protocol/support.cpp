@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace synod::testing {
+namespace synod::protocol::testing {
 
 ApplyResult LogState::apply(RoundNum round, const Entry& entry) {
   if (keeps_log) applied.emplace_back(round, std::string(entry.payload.text()));
@@ -296,4 +296,4 @@ bool Nodes::agree() {
   return true;
 }
 
-}  // namespace synod::testing
+}  // namespace synod::protocol::testing

@@ -24,7 +24,9 @@
 #include "support/last_checkpoint.hpp"
 #include "support/snapshot_reads.hpp"
 
-namespace synod::testing {
+namespace synod::protocol::testing {
+
+using namespace synod::testing;
 
 // The log itself as a state.
 class LogState final : public StateMachine {
@@ -242,4 +244,4 @@ class Nodes {
   Timestamp now_;
 };
 
-}  // namespace synod::testing
+}  // namespace synod::protocol::testing

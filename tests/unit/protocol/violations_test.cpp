@@ -4,7 +4,7 @@
 
 #include "unit/protocol/support.hpp"
 
-namespace synod::testing {
+namespace synod::protocol::testing {
 namespace {
 
 TEST(Violations, OnlyTheFirstOneIsKeptAndReported) {
@@ -27,4 +27,4 @@ TEST(Violations, AContradictionSaysWhatToDo) {
 }
 
 }  // namespace
-}  // namespace synod::testing
+}  // namespace synod::protocol::testing

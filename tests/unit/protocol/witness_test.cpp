@@ -4,7 +4,7 @@
 
 #include "unit/protocol/support.hpp"
 
-namespace synod::testing {
+namespace synod::protocol::testing {
 namespace {
 
 class WitnessTest : public ::testing::Test {
@@ -82,4 +82,4 @@ TEST_F(WitnessTest, AListOfListenersLongerThanAnyClusterIsIgnored) {
 }
 
 }  // namespace
-}  // namespace synod::testing
+}  // namespace synod::protocol::testing

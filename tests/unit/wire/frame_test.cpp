@@ -34,7 +34,7 @@ TEST(Frame, AnotherVersionIsToldFromGarbage) {
   for (const int version : {1, kFormatVersion + 1}) {
     Envelope envelope = kEnvelope;
     envelope.version = static_cast<std::uint16_t>(version);
-    frame = testing::frame_of(envelope, ReadQuery{5});
+    frame = testing::frame_of(envelope, protocol::ReadQuery{5});
     EXPECT_EQ(status_of(frame), FrameStatus::kOtherVersion);
     const absl::Status refused = decode_frame(nullptr, frame, Limits{}).status();
     EXPECT_EQ(refused.code(), absl::StatusCode::kFailedPrecondition);
@@ -51,7 +51,7 @@ TEST(Frame, AnotherVersionIsToldFromGarbage) {
 }
 
 TEST(Frame, AnUnknownKindHasAnErrorOfItsOwn) {
-  const Bytes frame = testing::frame_of(kEnvelope, ReadQuery{5});
+  const Bytes frame = testing::frame_of(kEnvelope, protocol::ReadQuery{5});
   const Bytes unknown = with_header(frame, 6, std::byte{Message::kKinds});
   EXPECT_EQ(status_of(unknown), FrameStatus::kReady);
   EXPECT_EQ(decode_frame(nullptr, unknown, Limits{}).status().code(),
@@ -59,7 +59,8 @@ TEST(Frame, AnUnknownKindHasAnErrorOfItsOwn) {
 }
 
 TEST(Frame, TheReservedByteIsZero) {
-  const Bytes frame = with_header(testing::frame_of(kEnvelope, ReadQuery{5}), 7, std::byte{1});
+  const Bytes frame =
+      with_header(testing::frame_of(kEnvelope, protocol::ReadQuery{5}), 7, std::byte{1});
   EXPECT_EQ(status_of(frame), FrameStatus::kNoFrame);
 }
 
@@ -70,7 +71,7 @@ TEST(Frame, GarbageIsKnownByItsFirstByte) {
 }
 
 TEST(Frame, ALengthIsBelievedOnlyUnderItsChecksum) {
-  Bytes frame = testing::frame_of(kEnvelope, ReadQuery{5});
+  Bytes frame = testing::frame_of(kEnvelope, protocol::ReadQuery{5});
   put_little_endian(0xffff'ffff, frame.data() + 8);
   EXPECT_EQ(status_of(frame), FrameStatus::kDamaged);
   EXPECT_EQ(status_of(with_header(frame, 8, std::byte{0xff})), FrameStatus::kTooLong);
@@ -78,7 +79,7 @@ TEST(Frame, ALengthIsBelievedOnlyUnderItsChecksum) {
 
 TEST(Frame, TheLimitHoldsToTheByte) {
   const Bytes frame =
-      testing::frame_of(kEnvelope, Note{"n", Payload::copy_of(std::string(1000, 'x'))});
+      testing::frame_of(kEnvelope, protocol::Note{"n", Payload::copy_of(std::string(1000, 'x'))});
   Limits limits;
   limits.frame_bytes_max = static_cast<std::uint32_t>(frame.size());
   EXPECT_EQ(status_of(frame, limits), FrameStatus::kReady);
@@ -92,7 +93,7 @@ TEST(Frame, TheLimitHoldsToTheByte) {
 
 TEST(Frame, BodiesAreNotTakenForOneAnother) {
   // Both kinds are a round and a number; only the header tells them apart.
-  const Bytes prepare = testing::frame_of(kEnvelope, Prepare{RoundNum(1), {}});
+  const Bytes prepare = testing::frame_of(kEnvelope, protocol::Prepare{RoundNum(1), {}});
   Bytes changed = prepare;
   changed[6] = std::byte{6};
   EXPECT_FALSE(decode_frame(nullptr, changed, Limits{}).ok());
@@ -101,7 +102,7 @@ TEST(Frame, BodiesAreNotTakenForOneAnother) {
 // --- The example of docs/formats/wire.md ---------------------------------------------------------
 
 Message example_message() {
-  Propose propose;
+  protocol::Propose propose;
   propose.coord = {4, NodeId(2), kEnvelope.incarnation};
   propose.first = RoundNum(300);
   Entry add;

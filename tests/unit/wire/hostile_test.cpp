@@ -116,11 +116,11 @@ TEST(Hostile, WhatDecodesAsARecordIsInItsOneForm) {
 }
 
 TEST(Hostile, UnknownEnumeratorsAreRefused) {
-  Bytes note = testing::body_of(GenesisNote{});
+  Bytes note = testing::body_of(protocol::GenesisNote{});
   note[0] = std::byte{2};
   EXPECT_FALSE(testing::message_of(15, note).has_value());
 
-  Propose propose;
+  protocol::Propose propose;
   propose.entries = std::vector<Entry>(1);
   Bytes body = testing::body_of(propose);
   const std::size_t entry_at = 10 + 1 + 1;  // Number, first round, count.
@@ -136,7 +136,7 @@ TEST(Hostile, UnknownEnumeratorsAreRefused) {
 }
 
 TEST(Hostile, AnOptionalFieldThatSaysNothingIsRefused) {
-  Propose propose;
+  protocol::Propose propose;
   Entry entry;
   entry.tag = 1;
   propose.entries = entry;
@@ -174,15 +174,15 @@ TEST(Hostile, GreatCountsCostLittleMemory) {
 // The dearest bodies per byte: as many of the shortest items as there is room for.
 TEST(Hostile, ManySmallThingsCostAFewTimesTheirBytes) {
   constexpr std::size_t kItems = 50'000;
-  Propose propose;
+  protocol::Propose propose;
   propose.entries = std::vector<Entry>(kItems);
-  Commit commit;
+  protocol::Commit commit;
   commit.by_id.resize(kItems);
-  Entries entries;
+  protocol::Entries entries;
   entries.entries.resize(kItems);
-  Acceptance acceptance;
+  protocol::Acceptance acceptance;
   acceptance.vote.resize(kItems);
-  GenesisNote note;
+  protocol::GenesisNote note;
   note.map.emplace().members.resize(1024);
   for (const Message& message : std::vector<Message>{propose, commit, entries, acceptance, note}) {
     const Bytes frame = testing::frame_of({}, message);
@@ -193,7 +193,7 @@ TEST(Hostile, ManySmallThingsCostAFewTimesTheirBytes) {
 }
 
 TEST(Hostile, MoreMembersThanTheLimitAreRefused) {
-  GenesisNote note;
+  protocol::GenesisNote note;
   note.map.emplace().members.resize(65);
   EXPECT_FALSE(testing::message_of(15, testing::body_of(note)).has_value());
   note.map->members.resize(64);
@@ -205,8 +205,9 @@ TEST(Hostile, MoreFoundersThanTheLimitAreRefused) {
     GenesisMap map;
     map.members.resize(members);
     const bool fits = members == 64;
-    for (const Message& message : std::vector<Message>{
-             GenesisPrepare{{}, map}, GenesisPromise{{}, {}, map}, GenesisPropose{{}, map}}) {
+    for (const Message& message : std::vector<Message>{protocol::GenesisPrepare{{}, map},
+                                                       protocol::GenesisPromise{{}, {}, map},
+                                                       protocol::GenesisPropose{{}, map}}) {
       EXPECT_EQ(testing::message_of(message.index(), testing::body_of(message)).has_value(), fits)
           << kind_of(message) << " " << members;
     }

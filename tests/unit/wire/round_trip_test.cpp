@@ -69,27 +69,27 @@ TEST(RoundTrip, FramesAreAppendedToWhatIsThere) {
 }
 
 TEST(RoundTrip, AnAgeInTheFutureIsNow) {
-  const Bytes frame = testing::frame_of({}, TimeAnswer{{}, Duration(-5)});
+  const Bytes frame = testing::frame_of({}, protocol::TimeAnswer{{}, Duration(-5)});
   const auto decoded = decode_frame(nullptr, frame, Limits{});
   ASSERT_TRUE(decoded.ok());
-  EXPECT_EQ(std::get<TimeAnswer>(decoded->second).passed, Duration::zero());
+  EXPECT_EQ(std::get<protocol::TimeAnswer>(decoded->second).passed, Duration::zero());
 }
 
 TEST(RoundTrip, OfAVoteWhatDoesNotFitIsDroppedFromTheEnd) {
-  Acceptance acceptance;
+  protocol::Acceptance acceptance;
   const Limits limits;
   const Payload half = Payload::copy_of(std::string(limits.vote_bytes_max / 2, 'x'));
   acceptance.vote = {{"", half}, {"a", half}, {"b", {}}};
   const Bytes frame = testing::frame_of({}, acceptance);
   const auto decoded = decode_frame(nullptr, frame, limits);
   ASSERT_TRUE(decoded.ok());
-  const VoteSections& vote = std::get<Acceptance>(decoded->second).vote;
+  const VoteSections& vote = std::get<protocol::Acceptance>(decoded->second).vote;
   ASSERT_EQ(vote.size(), 1u);
   EXPECT_EQ(vote[0].bytes, half);
 }
 
-Propose propose_of(std::size_t entries) {
-  Propose propose{{7, NodeId(1), Incarnation(99)}, RoundNum(1000), {}, {}, Duration(50)};
+protocol::Propose propose_of(std::size_t entries) {
+  protocol::Propose propose{{7, NodeId(1), Incarnation(99)}, RoundNum(1000), {}, {}, Duration(50)};
   Prng prng(5);
   std::vector<Entry> run;
   for (std::size_t i = 0; i < entries; ++i) {
@@ -104,7 +104,7 @@ TEST(RoundTrip, PayloadsShareTheOwnersBytes) {
   const auto frame = std::make_shared<const Bytes>(testing::frame_of({}, Message(propose_of(3))));
   const auto decoded = decode_frame(frame, *frame, Limits{});
   ASSERT_TRUE(decoded.ok());
-  for (const Entry& entry : std::get<Propose>(decoded->second).entries) {
+  for (const Entry& entry : std::get<protocol::Propose>(decoded->second).entries) {
     const std::byte* const at = entry.payload.bytes().data();
     EXPECT_TRUE(std::less_equal<>()(frame->data(), at));
     EXPECT_TRUE(std::less<>()(at, frame->data() + frame->size()));
@@ -113,12 +113,12 @@ TEST(RoundTrip, PayloadsShareTheOwnersBytes) {
 }
 
 TEST(RoundTrip, WithoutAnOwnerPayloadsOutliveTheFrame) {
-  const Propose propose = propose_of(3);
+  const protocol::Propose propose = propose_of(3);
   Bytes frame = testing::frame_of({}, Message(propose));
   const auto decoded = decode_frame(nullptr, frame, Limits{});
   ASSERT_TRUE(decoded.ok());
   std::fill(frame.begin(), frame.end(), std::byte{0});
-  EXPECT_TRUE(std::get<Propose>(decoded->second) == propose);
+  EXPECT_TRUE(std::get<protocol::Propose>(decoded->second) == propose);
 }
 
 TEST(RoundTrip, DecodingAProposeAllocatesOnceWhateverItsLength) {
@@ -140,7 +140,8 @@ TEST(RoundTrip, DecodingAProposeAllocatesOnceWhateverItsLength) {
 
 TEST(RoundTrip, EncodingIntoAReusedBufferAllocatesNothing) {
   const Message propose = propose_of(64);
-  const Message acceptance = Acceptance{{7, NodeId(1), Incarnation(99)}, RoundNum(1000), 64, {}};
+  const Message acceptance =
+      protocol::Acceptance{{7, NodeId(1), Incarnation(99)}, RoundNum(1000), 64, {}};
   Bytes buffer;
   encode_frame({}, propose, buffer);
   buffer.clear();

@@ -41,6 +41,7 @@ class CommunicatorWorld {
 
 // One message of each kind, the places of the list in order.
 inline std::vector<Message> one_of_each_kind() {
+  using namespace protocol;
   const CoordNum coord = {7, NodeId(2), Incarnation(0xabc)};
   const Entry entry = {EntryId{{RoundNum(1), 0}, 2}, EntryKind::kState, 0, 99,
                        Payload::copy_of("some payload")};
@@ -69,7 +70,7 @@ inline std::vector<Message> one_of_each_kind() {
       GenesisNote{true, Incarnation(4), false, map},
       Announcement{Incarnation(1), 13},
       Challenge{13},
-      Note{"somebody", Payload::copy_of("note")},
+      Note{"decoration", Payload::copy_of("note")},
       GenesisPrepare{coord, map},
       GenesisPromise{coord, coord, map},
       GenesisPropose{coord, map},
@@ -182,14 +183,14 @@ TEST_P(CommunicatorContract, every_kind_of_message_arrives_as_it_was_sent) {
 
 // A node may not know yet which cluster it is in; once it does, every message says so.
 TEST_P(CommunicatorContract, a_message_says_to_which_cluster_its_sender_belongs) {
-  ASSERT_TRUE(arrives(end(1), end(2), ReadQuery{1}));
+  ASSERT_TRUE(arrives(end(1), end(2), protocol::ReadQuery{1}));
   EXPECT_EQ(end(2).received().back().cluster, ClusterId::of("contract"));
   end(3).belong(ClusterId(77));
-  ASSERT_TRUE(arrives(end(3), end(2), ReadQuery{3}));
+  ASSERT_TRUE(arrives(end(3), end(2), protocol::ReadQuery{3}));
   EXPECT_EQ(end(2).received().back().cluster, ClusterId(77)) << "the sender's, not the receiver's";
   for (const std::size_t number : {std::size_t{1}, std::size_t{2}})
     end(number).belong(ClusterId(77));
-  ASSERT_TRUE(arrives(end(1), end(2), ReadQuery{2}));
+  ASSERT_TRUE(arrives(end(1), end(2), protocol::ReadQuery{2}));
   EXPECT_EQ(end(2).received().back().cluster, ClusterId(77));
 }
 
@@ -200,7 +201,7 @@ TEST_P(CommunicatorContract, a_member_is_reached_as_long_as_there_is_no_cluster)
       if (from == to) continue;
       std::uint64_t nonce = 1000 * from->id().value();
       do {
-        ASSERT_TRUE(arrives(*from, *to, ReadQuery{++nonce}));
+        ASSERT_TRUE(arrives(*from, *to, protocol::ReadQuery{++nonce}));
       } while (!to->received().back().reached && nonce % 1000 < 500);
       EXPECT_TRUE(to->received().back().reached)
           << from->id().value() << " at " << to->id().value();
@@ -214,7 +215,7 @@ TEST_P(CommunicatorContract, a_caller_that_is_not_in_the_list_is_not_reached) {
   ends_[1] = nullptr;
   ends_[1] = make(NodeId(2), Incarnation(102));
   end(2).start({members_[1], members_[2]});
-  ASSERT_TRUE(arrives(end(1), end(2), ReadQuery{1}));
+  ASSERT_TRUE(arrives(end(1), end(2), protocol::ReadQuery{1}));
   const bool is_where_its_id_says = members_[0].address.empty();
   EXPECT_EQ(end(2).received().back().reached, is_where_its_id_says);
 }
@@ -223,14 +224,14 @@ TEST_P(CommunicatorContract, every_pair_is_joined_both_ways) {
   for (const auto& from : ends_) {
     for (const auto& to : ends_) {
       if (from == to) continue;
-      EXPECT_TRUE(arrives(*from, *to, ReadQuery{from->id().value()}))
+      EXPECT_TRUE(arrives(*from, *to, protocol::ReadQuery{from->id().value()}))
           << from->id().value() << " to " << to->id().value();
     }
   }
 }
 
 TEST_P(CommunicatorContract, a_message_to_several_arrives_at_each) {
-  const Message message = ReadQuery{42};
+  const Message message = protocol::ReadQuery{42};
   const auto all_have_it = [&] {
     return end(2).has(NodeId(1), Incarnation(1), message) &&
            end(3).has(NodeId(1), Incarnation(1), message);
@@ -243,74 +244,75 @@ TEST_P(CommunicatorContract, a_message_to_several_arrives_at_each) {
 }
 
 TEST_P(CommunicatorContract, no_node_gets_what_was_meant_for_another) {
-  ASSERT_TRUE(arrives(end(1), end(2), ReadQuery{1}));
-  ASSERT_TRUE(arrives(end(1), end(3), ReadQuery{2}));
-  EXPECT_FALSE(end(2).has(NodeId(1), Incarnation(1), ReadQuery{2}));
-  EXPECT_FALSE(end(3).has(NodeId(1), Incarnation(1), ReadQuery{1}));
+  ASSERT_TRUE(arrives(end(1), end(2), protocol::ReadQuery{1}));
+  ASSERT_TRUE(arrives(end(1), end(3), protocol::ReadQuery{2}));
+  EXPECT_FALSE(end(2).has(NodeId(1), Incarnation(1), protocol::ReadQuery{2}));
+  EXPECT_FALSE(end(3).has(NodeId(1), Incarnation(1), protocol::ReadQuery{1}));
   EXPECT_TRUE(end(1).received().empty());
 }
 
 TEST_P(CommunicatorContract, a_large_message_arrives) {
   const std::string payload(world_->payload_bytes_max(), 'x');
-  const Message large = Note{"large", Payload::copy_of(payload)};
+  const Message large = protocol::Note{"large", Payload::copy_of(payload)};
   EXPECT_TRUE(arrives(end(1), end(2), large));
 }
 
 TEST_P(CommunicatorContract, an_unknown_receiver_is_passed_over) {
-  end(1).send({NodeId(77)}, {ReadQuery{1}});
+  end(1).send({NodeId(77)}, {protocol::ReadQuery{1}});
   for (int attempt = 0; attempt < kAttempts && end(2).received().empty(); ++attempt) {
-    end(1).send({NodeId(77), NodeId(2)}, {ReadQuery{2}});
+    end(1).send({NodeId(77), NodeId(2)}, {protocol::ReadQuery{2}});
     world_->run();
   }
-  EXPECT_TRUE(end(2).has(NodeId(1), Incarnation(1), ReadQuery{2}));
+  EXPECT_TRUE(end(2).has(NodeId(1), Incarnation(1), protocol::ReadQuery{2}));
 }
 
 TEST_P(CommunicatorContract, sending_nothing_is_no_mistake) {
   end(1).send({NodeId(2)}, {});
-  end(1).send({}, {ReadQuery{1}});
-  ASSERT_TRUE(arrives(end(1), end(2), ReadQuery{2}));
-  EXPECT_FALSE(end(2).has(NodeId(1), Incarnation(1), ReadQuery{1}));
+  end(1).send({}, {protocol::ReadQuery{1}});
+  ASSERT_TRUE(arrives(end(1), end(2), protocol::ReadQuery{2}));
+  EXPECT_FALSE(end(2).has(NodeId(1), Incarnation(1), protocol::ReadQuery{1}));
 }
 
 TEST_P(CommunicatorContract, nothing_comes_or_goes_after_stop) {
-  ASSERT_TRUE(arrives(end(1), end(2), ReadQuery{1}));
-  end(1).send({NodeId(2)}, {ReadQuery{2}});  // Perhaps under way while the receiver stops.
+  ASSERT_TRUE(arrives(end(1), end(2), protocol::ReadQuery{1}));
+  end(1).send({NodeId(2)},
+              {protocol::ReadQuery{2}});  // Perhaps under way while the receiver stops.
   end(2).stop();
   const std::size_t before = end(2).received().size();
-  end(1).send({NodeId(2)}, {ReadQuery{3}});
-  end(2).send({NodeId(3)}, {ReadQuery{4}});
-  ASSERT_TRUE(arrives(end(1), end(3), ReadQuery{5}));
+  end(1).send({NodeId(2)}, {protocol::ReadQuery{3}});
+  end(2).send({NodeId(3)}, {protocol::ReadQuery{4}});
+  ASSERT_TRUE(arrives(end(1), end(3), protocol::ReadQuery{5}));
   EXPECT_EQ(end(2).received().size(), before);
-  EXPECT_FALSE(end(3).has(NodeId(2), Incarnation(2), ReadQuery{4}));
+  EXPECT_FALSE(end(3).has(NodeId(2), Incarnation(2), protocol::ReadQuery{4}));
 }
 
 TEST_P(CommunicatorContract, stopping_twice_is_no_mistake) {
   end(2).stop();
   end(2).stop();
-  EXPECT_TRUE(arrives(end(1), end(3), ReadQuery{1}));
+  EXPECT_TRUE(arrives(end(1), end(3), protocol::ReadQuery{1}));
 }
 
 TEST_P(CommunicatorContract, a_node_that_starts_again_is_heard_with_its_new_incarnation) {
   for (const std::size_t number : {std::size_t{1}, std::size_t{2}, std::size_t{3}}) {
     const NodeId id(number);
     const std::size_t other = number == 1 ? 2 : 1;
-    ASSERT_TRUE(arrives(end(number), end(other), ReadQuery{1}));
+    ASSERT_TRUE(arrives(end(number), end(other), protocol::ReadQuery{1}));
     end(number).stop();
     ends_[number - 1] = nullptr;
     ends_[number - 1] = make(id, Incarnation(100 + number));
     end(number).start(members_);
-    EXPECT_TRUE(arrives(end(number), end(other), ReadQuery{2})) << "from node " << number;
-    EXPECT_TRUE(arrives(end(other), end(number), ReadQuery{3})) << "to node " << number;
-    EXPECT_FALSE(end(other).has(id, Incarnation(number), ReadQuery{2}));
+    EXPECT_TRUE(arrives(end(number), end(other), protocol::ReadQuery{2})) << "from node " << number;
+    EXPECT_TRUE(arrives(end(other), end(number), protocol::ReadQuery{3})) << "to node " << number;
+    EXPECT_FALSE(end(other).has(id, Incarnation(number), protocol::ReadQuery{2}));
   }
 }
 
 TEST_P(CommunicatorContract, members_may_be_told_again) {
   for (const auto& one : ends_) one->reach(members_);
-  EXPECT_TRUE(arrives(end(1), end(2), ReadQuery{1}));
+  EXPECT_TRUE(arrives(end(1), end(2), protocol::ReadQuery{1}));
   for (const auto& one : ends_) one->reach(members_);
-  EXPECT_TRUE(arrives(end(1), end(2), ReadQuery{2}));
-  EXPECT_TRUE(arrives(end(2), end(1), ReadQuery{3}));
+  EXPECT_TRUE(arrives(end(1), end(2), protocol::ReadQuery{2}));
+  EXPECT_TRUE(arrives(end(2), end(1), protocol::ReadQuery{3}));
 }
 
 }  // namespace synod::testing

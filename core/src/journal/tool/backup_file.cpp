@@ -36,12 +36,13 @@ bool read_exactly(std::ifstream& file, Bytes& bytes, std::uint64_t size) {
               .fail();
 }
 
-absl::StatusOr<SnapshotHeader> read_backup_header(std::ifstream& file, std::uint64_t file_bytes) {
+absl::StatusOr<protocol::SnapshotHeader> read_backup_header(std::ifstream& file,
+                                                            std::uint64_t file_bytes) {
   Bytes bytes;
   if (!read_exactly(file, bytes, std::min<std::uint64_t>(file_bytes, kHeaderBytes))) {
     return unreadable_backup();
   }
-  SnapshotHeader header;
+  protocol::SnapshotHeader header;
   const HeaderKind kind = get(bytes, header);
   if (kind == HeaderKind::kOtherVersion) return backup_of_another_release();
   if (kind == HeaderKind::kBad) return bad_backup("is no backup, or its header is damaged");
@@ -58,7 +59,7 @@ absl::StatusOr<BackupFile> read_backup(const std::string& path, BackupUse use) {
   const std::uint64_t file_bytes = std::filesystem::file_size(path, error);
   std::ifstream file(path, std::ios::binary);
   if (error || !file) return unreadable_backup();
-  const absl::StatusOr<SnapshotHeader> header = read_backup_header(file, file_bytes);
+  const absl::StatusOr<protocol::SnapshotHeader> header = read_backup_header(file, file_bytes);
   if (!header.ok()) return header.status();
 
   Snapshot whole{header->round, {}};
@@ -75,7 +76,7 @@ absl::StatusOr<BackupFile> read_backup(const std::string& path, BackupUse use) {
     if (!first_section.has_value()) first_section = sections.next(bytes);
   }
   if (checksum != header->body_checksum) return bad_backup("is damaged, its checksum is wrong");
-  const auto head = decode_head(header->round, first_section.value_or(Bytes()));
+  const auto head = protocol::decode_head(header->round, first_section.value_or(Bytes()));
   if (!head.has_value()) return backup_of_another_release();
   return BackupFile{
       header->owner, identity_of(header->owner.cluster, head->membership.genesis), header->round,

@@ -39,7 +39,7 @@ SnapshotPtr newest_snapshot(const Image& image, const Image::Places& places) {
     const std::optional<RoundNum> round = snapshot_round(place->first);
     if (!round.has_value()) continue;
     const Bytes& content = image.content.at(place->second);
-    SnapshotHeader header;
+    protocol::SnapshotHeader header;
     (void)get(content, header);
     const auto snapshot = read_snapshot(image.owner(), header.memory, *round, content);
     if (snapshot.ok()) return *snapshot;
@@ -81,7 +81,7 @@ class Survivors {
   absl::Status add_backup(const std::string& path);
   [[nodiscard]] const Owner& first() const { return first_; }
   [[nodiscard]] RoundNum marked() const { return marked_; }
-  [[nodiscard]] Salvage::Result finish() const {
+  [[nodiscard]] protocol::Salvage::Result finish() const {
     return salvage_->finish(first_.node, Incarnation(system_seed() | 1));
   }
 
@@ -91,7 +91,7 @@ class Survivors {
 
   Owner first_;
   RoundNum marked_;  // The highest commit mark of a damaged journal.
-  std::optional<Salvage> salvage_;
+  std::optional<protocol::Salvage> salvage_;
 };
 
 absl::Status Survivors::add_owner(const Owner& owner) {
@@ -109,7 +109,8 @@ absl::Status Survivors::add_backup(const std::string& path) {
   if (!backup.ok()) return backup.status();
   if (absl::Status status = add_owner(backup->owner); !status.ok()) return status;
   std::cout << path << ": " << describe(*backup) << '\n';
-  const std::string refusal = salvage_->add(Salvage::Memory{{}, backup->snapshot}).refusal;
+  const std::string refusal =
+      salvage_->add(protocol::Salvage::Memory{{}, backup->snapshot}).refusal;
   return refusal.empty() ? absl::OkStatus() : absl::DataLossError(refusal);
 }
 
@@ -138,11 +139,11 @@ absl::Status Survivors::add(const Image& image, const Image::Places& places,
   Scan scan = image.scan(places);
   if (!scan.status().ok()) return scan.status();
   const bool is_damaged = scan.damaged() || !scan.problems().empty();
-  const Salvage::Memory memory{std::move(scan.records()), newest_snapshot(image, places)};
+  const protocol::Salvage::Memory memory{std::move(scan.records()), newest_snapshot(image, places)};
   const RoundNum needed = needed_snapshot(scan, places);
-  Salvage::Holding holding = salvage_->add(memory, needed);
+  protocol::Salvage::Holding holding = salvage_->add(memory, needed);
   if (is_damaged && holding.refusal.empty()) {
-    const Salvage::Holding rest =
+    const protocol::Salvage::Holding rest =
         salvage_->add({sound_records(image, places, marked_), memory.snapshot});
     holding.refusal = rest.refusal;
     holding.last = std::max(holding.last, rest.last);
@@ -163,7 +164,7 @@ void print(const std::vector<RoundRange>& ranges, std::string_view what) {
   }
 }
 
-void print_risks(const Salvage::Result& result, RoundNum marked) {
+void print_risks(const protocol::Salvage::Result& result, RoundNum marked) {
   std::cout
       << "\nTogether they hold the log of cluster " << to_string(result.old_cluster)
       << " up to round " << result.last.value() << ".\n"
@@ -181,7 +182,7 @@ void print_risks(const Salvage::Result& result, RoundNum marked) {
 // The records come first: without their snapshot no node votes with them, but a snapshot without
 // the records would look like a whole journal.
 absl::Status write_journal(const std::string& directory, const Owner& owner,
-                           Salvage::Memory memory) {
+                           protocol::Salvage::Memory memory) {
   Disk disk(directory);
   using Names = absl::StatusOr<std::vector<std::string>>;
   const Names names = disk.wait<Names>([&](auto done) { disk.files().list(done); });
@@ -223,7 +224,7 @@ absl::Status recover_cluster(const std::vector<std::string>& sources,
     const absl::Status status = is_backup ? survivors.add_backup(source) : survivors.add(source);
     if (!status.ok()) return about(source, status);
   }
-  Salvage::Result result = survivors.finish();
+  protocol::Salvage::Result result = survivors.finish();
   if (!result.refusal.empty()) return absl::DataLossError(result.refusal);
   print_risks(result, survivors.marked());
   const std::string node = "node " + to_string(survivors.first().node);

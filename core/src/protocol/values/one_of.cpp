@@ -36,8 +36,8 @@ template <class Kinds>
 OneOf<Kinds>::~OneOf() = default;
 
 template class OneOf<EventKinds>;
-template class OneOf<InputKinds>;
-template class OneOf<MessageKinds>;
+template class OneOf<protocol::InputKinds>;
+template class OneOf<protocol::MessageKinds>;
 template class OneOf<RecordKinds>;
 
 }  // namespace synod

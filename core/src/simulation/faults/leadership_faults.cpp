@@ -7,7 +7,7 @@ void LeadershipFaults::before_founding() {
 }
 
 void LeadershipFaults::on_delivery(NodeId /*to*/, const Received& received) {
-  const bool is_grant = std::holds_alternative<LeaseGrant>(received.message);
+  const bool is_grant = std::holds_alternative<protocol::LeaseGrant>(received.message);
   if (is_grant && stage_.plan.faults.has(Fault::kLeases)) stage_.count(Fault::kLeases);
 }
 

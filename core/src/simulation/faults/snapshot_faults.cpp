@@ -62,7 +62,7 @@ void SnapshotFaults::wait_until_behind(SimulatedNode& node, RoundNum until, Time
 void SnapshotFaults::heal() { starving_ = false; }
 
 void SnapshotFaults::on_delivery(NodeId to, const Received& received) {
-  if (!stage_.on || !std::holds_alternative<SnapshotChunk>(received.message)) return;
+  if (!stage_.on || !std::holds_alternative<protocol::SnapshotChunk>(received.message)) return;
   for (const Fault fault : {Fault::kSnapshotCut, Fault::kSnapshotSource, Fault::kSnapshotNewer,
                             Fault::kSnapshotReceiver}) {
     const bool strikes = stage_.plan.faults.has(fault) && stage_.prng.chance(kPerChunk);

@@ -78,12 +78,13 @@ void StrangeFrames::say(const Message& overheard) {
 void StrangeFrames::receive(std::span<Received> received) {
   if (!stage_.world.has_fixed_members) return;
   for (const Received& each : received) {
-    const auto* const fetch = std::get_if<Fetch>(&each.message);
+    const auto* const fetch = std::get_if<protocol::Fetch>(&each.message);
     if (fetch == nullptr) continue;
     const RoundNum round = fetch->first;
     PlacedEntry invented{round, {}, {}};
     invented.entry.id = stage_.prng.entry_id();
-    const Outgoing lie{{each.from}, Entries{fetch->nonce, round, {invented}, round, round, round}};
+    const Outgoing lie{{each.from},
+                       protocol::Entries{fetch->nonce, round, {invented}, round, round, round}};
     communicator_->send({&lie, 1});
   }
 }

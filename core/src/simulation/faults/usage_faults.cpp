@@ -52,7 +52,7 @@ void UsageFaults::vary(ReplicaOptions& options) {
 }
 
 void UsageFaults::on_delivery(NodeId to, const Received& received) {
-  const auto* const acceptance = std::get_if<Acceptance>(&received.message);
+  const auto* const acceptance = std::get_if<protocol::Acceptance>(&received.message);
   if (acceptance == nullptr || acceptance->coord.proposer == to) return;
   if (is_on(Fault::kAcceptancesToLearners)) stage_.count(Fault::kAcceptancesToLearners);
 }

@@ -38,18 +38,22 @@ RoundNum last_of(RoundNum first, std::size_t count) {
 Concerns from(RoundNum first, const CoordNum& coord) { return {first, RoundNum::max(), coord}; }
 Concerns at(RoundNum round, const CoordNum& coord = {}) { return {round, round, coord}; }
 
-Concerns concerns(const Prepare& prepare) { return from(prepare.round, prepare.coord); }
-Concerns concerns(const Promise& promise) { return from(promise.round, promise.coord); }
-Concerns concerns(const Conflict& conflict) { return at(conflict.round, conflict.coord); }
-Concerns concerns(const Abstention& abstention) { return at(abstention.round, abstention.coord); }
-Concerns concerns(const Propose& propose) {
+Concerns concerns(const protocol::Prepare& prepare) { return from(prepare.round, prepare.coord); }
+Concerns concerns(const protocol::Promise& promise) { return from(promise.round, promise.coord); }
+Concerns concerns(const protocol::Conflict& conflict) { return at(conflict.round, conflict.coord); }
+Concerns concerns(const protocol::Abstention& abstention) {
+  return at(abstention.round, abstention.coord);
+}
+Concerns concerns(const protocol::Propose& propose) {
   return {propose.first, last_of(propose.first, propose.entries.size()), propose.coord};
 }
-Concerns concerns(const Acceptance& acceptance) {
+Concerns concerns(const protocol::Acceptance& acceptance) {
   return {acceptance.first, last_of(acceptance.first, acceptance.count), acceptance.coord};
 }
-Concerns concerns(const Rejection& rejection) { return at(rejection.round, rejection.coord); }
-Concerns concerns(const Commit& commit) {
+Concerns concerns(const protocol::Rejection& rejection) {
+  return at(rejection.round, rejection.coord);
+}
+Concerns concerns(const protocol::Commit& commit) {
   Concerns all;
   const auto add = [&](RoundNum first, RoundNum last, const CoordNum& coord) {
     all.first = all.first == RoundNum() ? first : std::min(all.first, first);
@@ -57,18 +61,18 @@ Concerns concerns(const Commit& commit) {
     all.coord = std::max(all.coord, coord);
   };
   for (const PlacedEntry& each : commit.entries) add(each.round, each.round, each.coord);
-  for (const CommitRun& run : commit.by_id) {
+  for (const protocol::CommitRun& run : commit.by_id) {
     add(run.first, last_of(run.first, run.ids.size()), run.coord);
   }
   return all;
 }
-Concerns concerns(const Fetch& fetch) { return {fetch.first, fetch.last, {}}; }
-Concerns concerns(const Entries& entries) {
+Concerns concerns(const protocol::Fetch& fetch) { return {fetch.first, fetch.last, {}}; }
+Concerns concerns(const protocol::Entries& entries) {
   return {entries.first, last_of(entries.first, entries.entries.size()), {}};
 }
-Concerns concerns(const SnapshotRequest& request) { return at(request.round); }
-Concerns concerns(const SnapshotChunk& chunk) { return at(chunk.round); }
-Concerns concerns(const SettleRequest& request) { return at(request.round); }
+Concerns concerns(const protocol::SnapshotRequest& request) { return at(request.round); }
+Concerns concerns(const protocol::SnapshotChunk& chunk) { return at(chunk.round); }
+Concerns concerns(const protocol::SettleRequest& request) { return at(request.round); }
 template <class Other>
 Concerns concerns(const Other&) {
   return {};
