@@ -104,8 +104,8 @@ class Journal::Implementation : public std::enable_shared_from_this<Implementati
 };
 
 void Journal::Implementation::load(LoadDone done) {
-  auto loader = std::make_shared<journal_format::Loader>(
-      files_, owner_, copies_, segments_, mark_, snapshots_,
+  journal_format::open_journal(
+      {files_, owner_, segments_, mark_, snapshots_}, copies_,
       guarded([this, done = std::move(done)](absl::StatusOr<Opened> opened) mutable {
         if (!opened.ok()) {
           failure_ = opened.status();
@@ -117,7 +117,6 @@ void Journal::Implementation::load(LoadDone done) {
         checkpoints_ = std::move(opened->checkpoints);
         done(std::move(opened->loaded));
       }));
-  loader->start();
 }
 
 // --- Writing -------------------------------------------------------------------------------------

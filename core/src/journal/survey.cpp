@@ -1,0 +1,123 @@
+#include "journal/survey.hpp"
+
+#include <algorithm>
+#include <functional>
+#include <utility>
+
+#include <synod/probe.hpp>
+
+#include "base/mutants.hpp"
+#include "journal/copies.hpp"
+#include "journal/set_aside.hpp"
+
+namespace synod::journal_format {
+namespace {
+
+std::string explain_damage(const Scan& scan) {
+  std::string text =
+      "the journal is damaged, and entries or votes are missing (it was durable up to batch " +
+      std::to_string(scan.synced()) + ", and is sound up to batch " + std::to_string(scan.last()) +
+      ")";
+  for (const Problem& problem : scan.problems()) {
+    text +=
+        "; " + problem.file + ", offset " + std::to_string(problem.offset) + ": " + problem.what;
+  }
+  return text;
+}
+
+}  // namespace
+
+void Survey::run(FileSystem::Done done) {
+  parts_.files.lock([this, done = std::move(done)](const absl::Status& locked) mutable {
+    if (!locked.ok()) return done(locked);
+    parts_.files.list([this, done = std::move(done)](auto listed) mutable {
+      if (!listed.ok()) return done(listed.status());
+      names = *std::move(listed);
+      std::ranges::sort(names);
+      read_files(std::move(done));
+    });
+  });
+}
+
+void Survey::read_files(FileSystem::Done done) {
+  static_assert(kMarkName < "segment-", "the scan needs the mark before the segments");
+  std::vector<Step> steps;
+  for (const std::string& name : names) {
+    if (name != kMarkName && !segment_sequence(name).has_value()) continue;
+    steps.push_back(std::bind_front(&Survey::read, this, name));
+  }
+  steps.push_back(std::bind_front(&Survey::check_segments, this));
+  for (auto name = names.rbegin(); name != names.rend(); ++name) {
+    const std::optional<RoundNum> round = snapshot_round(*name);
+    if (round.has_value()) steps.push_back(std::bind_front(&Survey::try_snapshot, this, *round));
+  }
+  run_in_turn(std::move(steps), [this, done = std::move(done)](const absl::Status& status) mutable {
+    if (status.ok()) check_snapshot();
+    done(status);
+  });
+}
+
+void Survey::read(const std::string& name, FileSystem::Done done) {
+  parts_.files.read(name, [this, name, done = std::move(done)](const auto& content) mutable {
+    if (!content.ok()) return done(content.status());
+    parts_.segments->add_file(name, content->size());
+    if (const auto sequence = segment_sequence(name)) {
+      scan.add_segment(*sequence, *content);
+    } else {
+      scan.add_mark(*content);
+      parts_.mark->found(scan.mark_slot());
+    }
+    done(scan.status());
+  });
+}
+
+void Survey::check_segments(FileSystem::Done done) {
+  if (const auto set = incomplete_set(names)) {
+    defect = Defect{*set, "an earlier start, or `synod-journal adopt`, was interrupted"};
+  }
+  if (scan.damaged()) found_damage(explain_damage(scan));
+  if (defect.has_value() || scan.empty() || copies_ == Copies::kTrusted) return done({});
+  // A copy may lack the votes that the node gave after it was made (H25).
+  find_copies(parts_.files, scan.files(), [this, done = std::move(done)](auto copied) mutable {
+    if (copied.ok() && !copied->empty() && !SYNOD_MUTANT("copy-is-the-original")) {
+      SYNOD_MARK("journal.sets-a-copy-aside");
+      defect = Defect{next_set(kCopied, names), explain_copy(parts_.owner, *copied)};
+    }
+    done(copied.status());
+  });
+}
+
+void Survey::try_snapshot(RoundNum round, FileSystem::Done done) {
+  if (scan.empty()) found_damage("the journal has a snapshot, but no segments");
+  if (defect.has_value() || snapshot.has_value() || round < scan.checkpoint_round())
+    return done({});
+  auto verified = [this, round, done = std::move(done)](
+                      const absl::Status& read, absl::StatusOr<SavedSnapshot> found) mutable {
+    if (!read.ok()) return done(read);
+    // A person put a foreign snapshot here, unless this journal had one of that round. In that
+    // case a write went to the wrong place, which is damage.
+    const bool is_foreign = absl::IsFailedPrecondition(found.status());
+    if (is_foreign && !scan.has_checkpoint(round)) return done(found.status());
+    if (found.ok()) snapshot = *found;
+    if (!found.ok()) SYNOD_MARK("journal.takes-an-older-snapshot");
+    done({});
+  };
+  parts_.snapshots->verify(round, scan.incarnation(), std::move(verified));
+}
+
+void Survey::check_snapshot() {
+  if (defect.has_value() || scan.empty()) return;
+  if (snapshot.has_value()) return scan.begin_after(snapshot->round);
+  if (const RoundNum needed = scan.checkpoint_round(); needed > RoundNum(0)) {
+    found_damage(snapshot_name(needed) + ", which the records need, is missing or damaged");
+  }
+}
+
+// The first defect counts.
+void Survey::found_damage(std::string why) {
+  if (defect.has_value()) return;
+  SYNOD_MARK("journal.sets-damage-aside");
+  defect = Defect{next_set(kDamaged, names), std::move(why)};
+}
+
+}  // namespace synod::journal_format

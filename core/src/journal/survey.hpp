@@ -1,0 +1,62 @@
+// Reads the directory of a journal and judges it. It changes no file.
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include <synod/file_system.hpp>
+#include <synod/journal.hpp>
+
+#include "journal/mark_file.hpp"
+#include "journal/scan.hpp"
+#include "journal/segments.hpp"
+#include "journal/snapshot_files.hpp"
+#include "journal/steps.hpp"
+
+namespace synod::journal_format {
+
+// The parts of a journal. A start tells them which files exist.
+struct JournalParts {
+  FileSystem& files;
+  Owner owner;
+  std::shared_ptr<Segments> segments;
+  std::shared_ptr<MarkFile> mark;
+  std::shared_ptr<SnapshotFiles> snapshots;
+};
+
+class Survey {
+ public:
+  // The journal is damaged or a copy, so the node must not vote with it.
+  struct Defect {
+    std::string set;  // As in set_aside.hpp.
+    std::string why;
+  };
+
+  Survey(const JournalParts& parts, Copies copies)
+      : scan(parts.owner), parts_(parts), copies_(copies) {}
+
+  // Fails if the directory belongs to another process, node or release, or cannot be read. A defect
+  // is no failure. `done` must keep the survey alive.
+  void run(FileSystem::Done done);
+
+  // The results.
+  std::vector<std::string> names;  // Sorted. Their numbers have a fixed width, so they ascend.
+  Scan scan;
+  std::optional<SavedSnapshot> snapshot;  // The newest sound one that the records can follow.
+  std::optional<Defect> defect;
+
+ private:
+  void read_files(FileSystem::Done done);
+  void read(const std::string& name, FileSystem::Done done);
+  void check_segments(FileSystem::Done done);
+  void try_snapshot(RoundNum round, FileSystem::Done done);
+  void check_snapshot();
+  void found_damage(std::string why);
+
+  const JournalParts& parts_;
+  const Copies copies_;
+};
+
+}  // namespace synod::journal_format
