@@ -168,6 +168,7 @@ void Replica::Implementation::settle() {
   greeter_.greet();
   removal_.settle(fetcher_.is_behind(learner_.applied()));
   update_standing();
+  losses_.watch(leader().is_known(), greeter_.asked_for_cluster_at());
   if (const auto round = snapshots_.take_due_checkpoint()) journal_.write_checkpoint(*round);
   // Not before: a checkpoint needs what lies above its snapshot.
   learner_.forget_old(snapshots_.sender().needed_from());

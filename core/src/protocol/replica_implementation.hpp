@@ -186,7 +186,7 @@ class Replica::Implementation {
   void load(const SnapshotRead& read);
   void install(const LoadedSnapshot& loaded);
 
-  // replica_standing.cpp: this node's place in the cluster.
+  // replica_members.cpp: which nodes belong to the cluster.
   void hear_of_founding(const Speaker& speaker, const Message& message);
   void doubt(NodeId stranger);
   void hear(From from, const Message& message);
@@ -199,13 +199,15 @@ class Replica::Implementation {
   void on(From from, const Vouch& vouch);
   void found();
   void update_participation();
-  void update_standing();
-  [[nodiscard]] bool may_vote() const { return participant_.may_vote(); }
-  [[nodiscard]] Standing standing() const;
-
-  // replica_members.cpp: how members come and go.
   void admit_others();
   void change_members();
+  [[nodiscard]] bool may_vote() const { return participant_.may_vote(); }
+
+  // replica_standing.cpp: what the replica reports about itself.
+  [[nodiscard]] Standing standing() const;
+  [[nodiscard]] bool lags() const;
+  void update_standing();
+  [[nodiscard]] std::string participation_detail() const;
 
   Shared shared_;
   StateMachine& state_;

@@ -1,125 +1,45 @@
-// This node's place in the cluster: genesis, participation, standing; and the view.
+// What a replica reports about itself: its standing and its view.
 #include <algorithm>
 #include <utility>
 
 #include <synod/check.hpp>
-#include <synod/hash.hpp>
-#include <synod/probe.hpp>
 
-#include "base/mutants.hpp"
 #include "protocol/replica_implementation.hpp"
 
 namespace synod::protocol {
-namespace {
-
-const std::string kWaitsForState =
-    ". It waits for the state of another node. If no other node is as far, restart this one: it "
-    "then reads its own journal";
-
-}  // namespace
-
-// --- Whose cluster it is.
-
-// The log may have made the stranger a member, unless the founders are the members for good.
-void Replica::Implementation::doubt(NodeId stranger) {
-  if (!state_.may_change_members() && !SYNOD_MUTANT("fixed-members-ask-strangers")) return;
-  // A node without its state makes no progress, but is not stranded while it knows a leader.
-  if (snapshots_.is_installing() || (lacks_state() && leader().is_known()))
-    return strangers_.reassure();
-  strangers_.called_by(stranger);
-  if (!may_vote()) return;
-  strangers_.on(shared_.options.id, shared_.options.incarnation,
-                ReadAnswer{0, untouched_from(), learner_.applied()});
-}
-
-void Replica::Implementation::hear_of_founding(const Speaker& speaker, const Message& message) {
-  // A node that asks, or bids, or votes for a map, does not know the one that is complete.
-  if (cluster_id_ != ClusterId()) {
-    if (speaker.cluster != shared_.options.cluster) return;
-    if (speaker.reached) hear({speaker.id, speaker.incarnation}, message);
-    return greeter_.tell_of_the_cluster(speaker);
-  }
-  std::visit(
-      [&](const auto& each) {
-        if constexpr (kConcernsFounding<std::decay_t<decltype(each)>>) founding_.on(speaker, each);
-      },
-      message);
-  if (!founding_.violation().empty())
-    return violations_.report_contradiction(founding_.violation());
-  found();
-}
-
-void Replica::Implementation::hear(From from, const Message& message) {
-  readmission_.heard(from.first, from.second);
-  peers_.hear(from.first, from.second, message);
-}
-
-// --- Genesis and participation.
-
-void Replica::Implementation::on(From from, const Announcement& announcement) {
-  if (may_vote()) readmission_.on(from.first, from.second, announcement);
-}
-
-void Replica::Implementation::on(From from, const Challenge& challenge) {
-  if (may_vote()) return;
-  readmission_.on(from.first, challenge);
-  fetcher_.settled_elsewhere(from.first, challenge.settled_to);
-}
-
-// A vouch may come late. If the memory that counts has spoken since, it must not be replaced.
-void Replica::Implementation::on(From from, const Vouch& vouch) {
-  const Timestamp since = shared_.now.after(-3 * shared_.options.idle_interval / 2);
-  const bool speaks = peers_.has_heard(vouch.memory.node, vouch.memory.expected, since);
-  if (speaks) return;
-  if (proposer_.leads()) return readmission_.on(vouch);
-  if (leader().hops == 1 && leader().id() != from.first) shared_.outbox.send(leader().id(), vouch);
-}
-
-void Replica::Implementation::found() {
-  const GenesisMap* map = founding_.complete_map();
-  if (map == nullptr || electorates_.genesis().has_value()) return;
-  cluster_id_ = identity_of(shared_.options.cluster, *map);
-  electorates_.found(*map);
-  learner_.found(map->origins_max);
-  (void)extend_window(window_.concurrency());
-}
-
-void Replica::Implementation::update_participation() {
-  found();
-  if (!participant_.update()) return;
-  if (participant_.participation() == Participation::kPassive) election_.stop();
-  // The others learn at once with which memory it runs, and it learns from them what it missed.
-  if (may_vote()) greeter_.ask_for_signs_of_life();
-}
-
-// --- Standing.
 
 Standing Replica::Implementation::standing() const {
   if (!learner_.has_state()) return Standing::kNoState;
-  const bool renews = proposer_.leads() && election_.is_running();
-  const CoordNum own = renews ? election_.coord() : proposer_.coord();
+  // A leader that renews its mandate has promised the new number to itself.
+  const CoordNum own = election_.is_running() ? election_.coord() : proposer_.coord();
   if (proposer_.leads() && acceptor_.promised() <= own) return Standing::kLeading;
-  const bool heard_nothing = learner_.highest_seen() == RoundNum(0) && !leader().is_known();
-  // A node that takes a detour, or waits to join, fetches every entry. So it is often a little
-  // behind.
+  return lags() ? Standing::kLagging : Standing::kFollowing;
+}
+
+bool Replica::Implementation::lags() const {
+  const RoundNum applied = learner_.applied();
+  if (learner_.highest_seen() == RoundNum(0) && !leader().is_known()) return true;
+  if (learner_.highest_seen().above(applied) > window_.concurrency()) return true;
+  // A node that takes a detour, or waits to join, fetches every entry. It is often a little behind.
   const NodeId self = shared_.options.id;
   const bool joins = !may_vote() && !electorates_.has_member(self) && electorates_.welcomes(self);
-  const std::uint64_t tolerated = leader().hops > 1 || joins ? window_.concurrency() : 0;
-  const bool behind = learner_.highest_seen().above(learner_.applied()) > window_.concurrency() ||
-                      fetcher_.is_behind(learner_.applied().plus(tolerated));
-  return heard_nothing || behind ? Standing::kLagging : Standing::kFollowing;
+  return fetcher_.is_behind(applied.plus(leader().hops > 1 || joins ? window_.concurrency() : 0));
 }
 
 void Replica::Implementation::update_standing() {
-  const Standing now = standing();
-  if (now != standing_) {
-    shared_.outbox.event(StandingChanged{standing_, now});
-    standing_ = now;
-  }
-  losses_.watch(leader().is_known(), greeter_.asked_for_cluster_at());
+  const Standing before = std::exchange(standing_, standing());
+  if (standing_ != before) shared_.outbox.event(StandingChanged{before, standing_});
 }
 
-// --- The view.
+// The most urgent problem comes first.
+std::string Replica::Implementation::participation_detail() const {
+  if (losses_.has_stopped()) return LossWatch::advice();
+  if (ejected_.empty()) return participant_.detail();
+  if (snapshots_.is_loading()) return ejected_;
+  return ejected_ +
+         ". It waits for the state of another node. If no other node is as far, restart this one: "
+         "it then reads its own journal";
+}
 
 ReplicaView Replica::Implementation::view() const {
   ReplicaView view;
@@ -128,10 +48,7 @@ ReplicaView Replica::Implementation::view() const {
   view.standing = standing();
   view.participation = participant_.participation();
   view.passive_reason = participant_.reason();
-  view.participation_detail = losses_.has_stopped() ? LossWatch::advice()
-                              : !ejected_.empty()
-                                  ? ejected_ + (snapshots_.is_loading() ? "" : kWaitsForState)
-                                  : participant_.detail();
+  view.participation_detail = participation_detail();
   view.applied = learner_.applied();
   view.durably_applied = learner_.durably_applied();
   view.highest_seen = std::max(learner_.highest_seen(), fetcher_.known_settled());
