@@ -3,17 +3,13 @@
 #include <isa-l/crc.h>
 
 #include <algorithm>
+#include <cstring>
 
 namespace synod {
 namespace {
 
-// The library counts in an int.
-constexpr std::size_t kStepMax = 1u << 30;
-
-}  // namespace
-
-std::uint32_t crc32c(std::span<const std::byte> bytes, std::uint32_t before) {
-  std::uint32_t sum = ~before;
+std::uint32_t sum_by_library(std::span<const std::byte> bytes, std::uint32_t sum) {
+  constexpr std::size_t kStepMax = 1u << 30;  // The library counts in an int.
   while (!bytes.empty()) {
     const std::size_t step = std::min(bytes.size(), kStepMax);
     // The library does not write to the buffer, although its interface does not say so.
@@ -21,7 +17,36 @@ std::uint32_t crc32c(std::span<const std::byte> bytes, std::uint32_t before) {
     sum = crc32_iscsi(start, static_cast<int>(step), sum);
     bytes = bytes.subspan(step);
   }
-  return ~sum;
+  return sum;
+}
+
+#ifdef __x86_64__
+// ISA-L uses the wide vector registers, and version 2.30 leaves them dirty. That stalls the next
+// SSE instruction for longer than a short input takes with the processor's own instruction.
+[[gnu::target("avx")]] std::uint32_t sum_on_x86(std::span<const std::byte> bytes,
+                                                std::uint32_t sum) {
+  if (bytes.size() > 4096) {
+    sum = sum_by_library(bytes, sum);
+    __builtin_ia32_vzeroupper();
+    return sum;
+  }
+  for (std::uint64_t word = 0; bytes.size() >= sizeof(word); bytes = bytes.subspan(sizeof(word))) {
+    std::memcpy(&word, bytes.data(), sizeof(word));
+    sum = static_cast<std::uint32_t>(__builtin_ia32_crc32di(sum, word));
+  }
+  for (const std::byte byte : bytes)
+    sum = __builtin_ia32_crc32qi(sum, static_cast<std::uint8_t>(byte));
+  return sum;
+}
+#endif
+
+}  // namespace
+
+std::uint32_t crc32c(std::span<const std::byte> bytes, std::uint32_t before) {
+#ifdef __x86_64__
+  if (__builtin_cpu_supports("avx")) return ~sum_on_x86(bytes, ~before);
+#endif
+  return ~sum_by_library(bytes, ~before);
 }
 
 }  // namespace synod

@@ -26,5 +26,15 @@ TEST(Checksum, GoesOnFromWhatIsBefore) {
   }
 }
 
+// Short and long inputs take different paths.
+TEST(Checksum, IsTheSameHoweverTheInputIsCut) {
+  std::vector<std::byte> bytes(9000);
+  for (std::size_t i = 0; i < bytes.size(); ++i) bytes[i] = static_cast<std::byte>(i * i / 7);
+  const std::span<const std::byte> all(bytes);
+  for (std::size_t cut = 0; cut <= all.size(); ++cut) {
+    ASSERT_EQ(crc32c(all.subspan(cut), crc32c(all.first(cut))), crc32c(all)) << cut;
+  }
+}
+
 }  // namespace
 }  // namespace synod
