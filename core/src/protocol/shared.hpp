@@ -73,10 +73,10 @@ class Outbox {
   }
   void save(SnapshotPart part) { output_.snapshot_part = std::move(part); }
   void read(SnapshotRead read) { output_.snapshot_reads.push_back(std::move(read)); }
-  template <class Kind>
-  void event(Kind&& event) {
-    output_.events.emplace_back(std::in_place_type<std::remove_cvref_t<Kind>>,
-                                std::forward<Kind>(event));
+  void event(Event&& event) { output_.events.push_back(std::move(event)); }
+  // The one event that comes for each entry.
+  void event(Applied&& applied) {
+    output_.events.emplace_back(std::in_place_type<Applied>, std::move(applied));
   }
 
   // What Written has to reach for the records of this turn to be durable.
