@@ -195,9 +195,12 @@ void Loader::write_segment(BatchKind kind, FileSystem::Done done) {
 
 void Loader::write_mark(FileSystem::Done done) {
   const Tail& tail = opened_.tail;
-  parts_.segments->add_file(std::string(kMarkName), kMarkFileBytes);
   parts_.mark->write({parts_.owner, tail.incarnation, tail.batch, tail.segment, tail.checksum},
-                     std::move(done));
+                     [this, done = std::move(done)](const absl::Status& status) mutable {
+                       if (parts_.mark->exists())
+                         parts_.segments->add_file(std::string(kMarkName), kMarkFileBytes);
+                       done(status);
+                     });
 }
 
 void Loader::report_intact() {
