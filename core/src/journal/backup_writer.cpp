@@ -106,8 +106,7 @@ void BackupWriter::write_header(FileSystem::Done done) {
   if (ByteReader(seal_).u64() != sealed_.value()) {
     return done(absl::AbortedError("the snapshot changed while the node copied it: back up again"));
   }
-  put(protocol::SnapshotHeader{plan_.owner, plan_.snapshot.round, copied_, checksum_,
-                               Incarnation()},
+  put(SnapshotHeader{plan_.owner, plan_.snapshot.round, copied_, checksum_, Incarnation()},
       header_);
   files_.write(kUnfinishedBackup, 0, header_, true, std::move(done));
 }

@@ -36,13 +36,12 @@ bool read_exactly(std::ifstream& file, Bytes& bytes, std::uint64_t size) {
               .fail();
 }
 
-absl::StatusOr<protocol::SnapshotHeader> read_backup_header(std::ifstream& file,
-                                                            std::uint64_t file_bytes) {
+absl::StatusOr<SnapshotHeader> read_backup_header(std::ifstream& file, std::uint64_t file_bytes) {
   Bytes bytes;
   if (!read_exactly(file, bytes, std::min<std::uint64_t>(file_bytes, kHeaderBytes))) {
     return unreadable_backup();
   }
-  protocol::SnapshotHeader header;
+  SnapshotHeader header;
   const HeaderKind kind = get(bytes, header);
   if (kind == HeaderKind::kOtherVersion) return backup_of_another_release();
   if (kind == HeaderKind::kBad) return bad_backup("is no backup, or its header is damaged");
@@ -59,7 +58,7 @@ absl::StatusOr<BackupFile> read_backup(const std::string& path, BackupUse use) {
   const std::uint64_t file_bytes = std::filesystem::file_size(path, error);
   std::ifstream file(path, std::ios::binary);
   if (error || !file) return unreadable_backup();
-  const absl::StatusOr<protocol::SnapshotHeader> header = read_backup_header(file, file_bytes);
+  const absl::StatusOr<SnapshotHeader> header = read_backup_header(file, file_bytes);
   if (!header.ok()) return header.status();
 
   Snapshot whole{header->round, {}};

@@ -39,7 +39,7 @@ SnapshotPtr newest_snapshot(const Image& image, const Image::Places& places) {
     const std::optional<RoundNum> round = snapshot_round(place->first);
     if (!round.has_value()) continue;
     const Bytes& content = image.content.at(place->second);
-    protocol::SnapshotHeader header;
+    SnapshotHeader header;
     (void)get(content, header);
     const auto snapshot = read_snapshot(image.owner(), header.memory, *round, content);
     if (snapshot.ok()) return *snapshot;
