@@ -94,7 +94,17 @@ class ByteReader {
   std::uint32_t u32() { return fixed<std::uint32_t>(); }
   std::uint64_t u64() { return fixed<std::uint64_t>(); }
   std::uint64_t varint() {
-    return !rest_.empty() && rest_.front() < std::byte{0x80} ? u8() : long_varint();
+    std::uint64_t value = 0;
+    // With nine bytes left, the loop needs no checks of the length, and the value cannot overflow.
+    for (std::size_t i = 0; i < 9 && rest_.size() >= 9 && ok_; ++i) {
+      const auto byte = static_cast<std::uint64_t>(rest_[i]);
+      value |= (byte & 0x7f) << (7 * i);
+      if (byte >= 0x80) continue;
+      if (byte == 0 && i > 0) break;
+      rest_ = rest_.subspan(i + 1);
+      return value;
+    }
+    return checked_varint();
   }
   // A byte that must be 0 or 1.
   bool boolean();
@@ -124,7 +134,7 @@ class ByteReader {
   [[nodiscard]] std::size_t left() const { return rest_.size(); }
 
  private:
-  std::uint64_t long_varint();
+  std::uint64_t checked_varint();
   template <class Integer>
   Integer fixed() {
     const std::span<const std::byte> part = raw(sizeof(Integer));

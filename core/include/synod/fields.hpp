@@ -226,7 +226,7 @@ class FieldReader {
     value = in_.ok() ? static_cast<Enum>(read) : Enum(0);
   }
   void get(Duration& age);
-  void get(Payload& payload) { payload = payloads_.take(in_.bytes(in_.left())); }
+  void get(Payload& payload) { payload = payloads_.take(in_.raw(in_.varint())); }
   void get(std::string& text) { text = in_.text(limits_.text_bytes); }
   void get(Entry& entry);
   void get(EntryRun& entries);

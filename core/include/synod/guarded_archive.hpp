@@ -118,9 +118,9 @@ class GuardedInputArchive
         require(std::to_integer<unsigned>(rest_[i]) <= 1, "a bool is neither 0 nor 1");
       }
     }
-    if (count > 0) {
-      std::memcpy(values, rest_.data(), count * sizeof(T));
-    }
+    // For an array, g++ would expand memcpy to a string instruction that is slower than this call.
+    if (count > 1) copy_to(values, count * sizeof(T));
+    if (count == 1) std::memcpy(values, rest_.data(), sizeof(T));
     guarded::to_little_endian<T>(std::as_writable_bytes(std::span(values, count)));
     rest_ = rest_.subspan(count * sizeof(T));
   }
@@ -145,6 +145,7 @@ class GuardedInputArchive
   }
 
  private:
+  void copy_to(void* to, std::size_t size) const;
   [[noreturn]] static void refuse(const char* reason);
 
   std::span<const std::byte> rest_;

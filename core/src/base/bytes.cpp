@@ -47,7 +47,7 @@ void ByteWriter::bytes(std::span<const std::byte> bytes) {
 
 void ByteWriter::text(std::string_view text) { bytes(std::as_bytes(std::span(text))); }
 
-std::uint64_t ByteReader::long_varint() {
+std::uint64_t ByteReader::checked_varint() {
   const std::size_t size_max = ok_ ? std::min(rest_.size(), kVarintBytesMax) : 0;
   std::uint64_t value = 0;
   for (std::size_t i = 0; i < size_max; ++i) {
@@ -56,7 +56,7 @@ std::uint64_t ByteReader::long_varint() {
     if (byte >= 0x80) continue;
     // The tenth byte holds one bit; and a number has one form only, the shortest, so that equal
     // things are equal bytes.
-    if (byte == 0 || (i == kVarintBytesMax - 1 && byte > 1)) break;
+    if ((byte == 0 && i > 0) || (i == kVarintBytesMax - 1 && byte > 1)) break;
     rest_ = rest_.subspan(i + 1);
     return value;
   }

@@ -427,6 +427,7 @@ void HostedNode::on_event(absl::AnyInvocable<void(const Event&)> observer) {
 }
 
 void HostedNode::show(const Event& event) {
+  if (observers_.empty() && std::holds_alternative<Applied>(event)) return;
   if (const auto* const ended = std::get_if<TransferEnded>(&event)) on(*ended);
   if (const auto* const taken = std::get_if<SnapshotTaken>(&event)) backups_->on(*taken);
   if (const auto* const changed = std::get_if<ClusterChanged>(&event)) on(*changed);

@@ -106,11 +106,9 @@ void AppendFates::end_by_fate(WaiterSlot slot) {
 }
 
 void AppendFates::complete(WaiterSlot slot, AppendReceipt&& receipt) {
-  AppendWaiter waiter = waiters_.remove(slot);
-  if (waiter.own) row_.release(receipt.id);
-  if (waiter.request.done) {
-    completions_.emplace_back(std::move(waiter.request.done), std::move(receipt));
-  }
+  if (waiters_[slot].own) row_.release(receipt.id);
+  if (AppendDone done = waiters_.finish(slot))
+    completions_.emplace_back(std::move(done), std::move(receipt));
 }
 
 void AppendFates::complete(WaiterSlot slot, AppendError error) {

@@ -4,7 +4,6 @@
 #include <utility>
 
 #include <synod/check.hpp>
-#include <synod/hash.hpp>
 
 namespace synod {
 namespace {
@@ -13,7 +12,7 @@ constexpr std::size_t kTableMin = 64;
 
 // Fibonacci hashing spreads the consecutive numbers of one origin evenly, so they hardly collide.
 std::size_t home_of(const EntryId& id, std::size_t places) {
-  const std::uint64_t origin = mix(id.origin.round.value());
+  const std::uint64_t origin = id.origin.round.value() * 0xc2b2ae3d27d4eb4fu;
   return (origin + id.number * 0x9e3779b97f4a7c15u) >> (64 - std::countr_zero(places));
 }
 
@@ -30,13 +29,9 @@ std::size_t AppendWaiters::place_of(const EntryId& id) const {
   return place;
 }
 
-WaiterSlot AppendWaiters::first(const EntryId& id) const {
-  return size_ == 0 ? kNoWaiter : table_[place_of(id)];
-}
-
 WaiterSlot AppendWaiters::add(AppendWaiter&& waiter) {
   SYNOD_CHECK(waiter.state != AppendWaiter::State::kFree, "A waiter must wait for something.");
-  if (2 * (chains_ + 1) > table_.size()) {
+  if (8 * (chains_ + 1) > table_.size()) {
     grow();
   }
   WaiterSlot slot = free_;
@@ -57,7 +52,22 @@ WaiterSlot AppendWaiters::add(AppendWaiter&& waiter) {
   return slot;
 }
 
+AppendDone AppendWaiters::finish(WaiterSlot slot) {
+  AppendWaiter& waiter = unlink(slot);
+  waiter.request.entry.payload = {};
+  waiter.request.retry.reset();
+  waiter.last_error.reset();
+  return std::move(waiter.request.done);
+}
+
 AppendWaiter AppendWaiters::remove(WaiterSlot slot) {
+  const AppendWaiter::State state = slots_[slot].state;
+  AppendWaiter waiter = std::move(unlink(slot));
+  waiter.state = state;
+  return waiter;
+}
+
+AppendWaiter& AppendWaiters::unlink(WaiterSlot slot) {
   const std::size_t place = place_of(slots_[slot].request.entry.id);
   SYNOD_CHECK(table_[place] != kNoWaiter, "A waiter that is removed must be in the table.");
   const WaiterSlot after = slots_[slot].next;
@@ -72,11 +82,10 @@ AppendWaiter AppendWaiters::remove(WaiterSlot slot) {
   } else {
     erase_place(place);
   }
-  AppendWaiter waiter = std::move(slots_[slot]);
-  slots_[slot].state = AppendWaiter::State::kFree;
-  slots_[slot].generation = waiter.generation + 1;
-  slots_[slot].next = free_;
-  free_ = slot;
+  AppendWaiter& waiter = slots_[slot];
+  waiter.state = AppendWaiter::State::kFree;
+  ++waiter.generation;
+  waiter.next = std::exchange(free_, slot);
   --size_;
   payload_bytes_ -= waiter.request.entry.payload.size();
   return waiter;

@@ -29,8 +29,9 @@ struct AppendWaiter {
   std::size_t taken_by = kNoDecoration;  // The one that holds or took this attempt.
   std::uint32_t attempts = 0;
   State state = State::kFree;
-  bool own = false;       // Its entry gets its number here.
-  bool possible = false;  // It may have happened, or may still: an attempt's fate is unknown.
+  bool is_awaited = false;  // Other appends wait for it, so the limits do not apply.
+  bool own = false;         // Its entry gets its number here.
+  bool possible = false;    // It may have happened, or may still: an attempt's fate is unknown.
   std::unique_ptr<AppendError> last_error = nullptr;
 
   WaiterSlot next = kNoWaiter;   // Another one with the same id, or the next free one.
@@ -61,10 +62,13 @@ class AppendWaiters {
 
   // References to waiters end here.
   WaiterSlot add(AppendWaiter&& waiter);
-  // Frees the slot and gives back what it held.
+  // Both free the slot.
+  AppendDone finish(WaiterSlot slot);
   AppendWaiter remove(WaiterSlot slot);
   // The first one with this id, or kNoWaiter; `next` leads to the others.
-  [[nodiscard]] WaiterSlot first(const EntryId& id) const;
+  [[nodiscard]] WaiterSlot first(const EntryId& id) const {
+    return size_ == 0 ? kNoWaiter : table_[place_of(id)];
+  }
 
   [[nodiscard]] AppendWaiter& operator[](WaiterSlot slot) { return slots_[slot]; }
   [[nodiscard]] std::size_t size() const { return size_; }
@@ -82,6 +86,7 @@ class AppendWaiters {
 
  private:
   [[nodiscard]] std::size_t place_of(const EntryId& id) const;
+  AppendWaiter& unlink(WaiterSlot slot);
   void erase_place(std::size_t place);
   void grow();
 
@@ -89,7 +94,7 @@ class AppendWaiters {
   WaiterSlot free_ = kNoWaiter;
   std::size_t size_ = 0;
   std::uint64_t payload_bytes_ = 0;
-  std::vector<WaiterSlot> table_;  // Heads of chains; a power of two, at most half full.
+  std::vector<WaiterSlot> table_;  // Heads of chains; a power of two, at most an eighth full.
   std::size_t chains_ = 0;
 };
 

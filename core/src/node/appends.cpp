@@ -49,7 +49,8 @@ void Appends::fail(const EntryId& id, std::size_t place, AppendError error) {
 
 // It is accepted even if the queue is full: the appends that fill the queue may be waiting for it.
 void Appends::queue_awaited(std::optional<AppendRequest> request) {
-  if (request.has_value()) queued_.push_back({*std::move(request), hooks_.size(), true});
+  if (request.has_value())
+    queued_.emplace_back(*std::move(request), hooks_.size()).is_awaited = true;
 }
 
 // --- Attempts ------------------------------------------------------------------------------------
@@ -58,7 +59,7 @@ void Appends::hand_over(DiskLoad disk) {
   if (may_go_on()) go_on();
   if (queued_.empty()) return;
   std::swap(queued_, queued_at_hand_);
-  for (Queued& queued : queued_at_hand_) {
+  for (AppendWaiter& queued : queued_at_hand_) {
     ++stats_.appends;
     accept(std::move(queued), disk);
   }
@@ -89,12 +90,11 @@ std::optional<AppendError> Appends::overload(const AppendRequest& request, DiskL
                  "wait for earlier appends, or raise Limits::appends_max and appends_bytes_max");
 }
 
-void Appends::accept(Queued&& queued, DiskLoad disk) {
-  if (const auto error = overload(queued.request, disk); error.has_value() && !queued.is_awaited) {
-    return fates_.refuse(std::move(queued.request.done), *error);
-  }
-  AppendWaiter waiter{.request = std::move(queued.request), .below = queued.below};
+void Appends::accept(AppendWaiter&& waiter, DiskLoad disk) {
   AppendRequest& request = waiter.request;
+  if (const auto error = overload(request, disk); error.has_value() && !waiter.is_awaited) {
+    return fates_.refuse(std::move(request.done), *error);
+  }
   const EntryKind kind = request.entry.kind;
   if (request.entry.id.is_nil()) {
     waiter.own = kind == EntryKind::kState || kind == EntryKind::kComponent;
@@ -128,7 +128,7 @@ void Appends::attempt(AppendWaiter&& waiter) {
     const WaiterSlot slot = waiters_.add(std::move(waiter));
     return is_reused ? fates_.complete(slot, reused_number()) : fates_.end_by_fate(slot);
   }
-  if (const WaiterSlot other = waiters_.first(id); !waiter.own && other != kNoWaiter) {
+  if (const WaiterSlot other = waiter.own ? kNoWaiter : waiters_.first(id); other != kNoWaiter) {
     if (!(waiters_[other].request.entry.payload == waiter.request.entry.payload)) {
       return fates_.complete(waiters_.add(std::move(waiter)), reused_number());
     }
@@ -160,24 +160,21 @@ bool Appends::offer(AppendWaiter& waiter) {
 
 // Two appends of one entry that ask for the same share one attempt: an answer of the replica names
 // the entry, not the append.
-void Appends::step_or_share(AppendWaiter&& waiter) {
+void Appends::step_or_share(AppendWaiter&& added) {
+  ++added.attempts;
+  added.state = AppendWaiter::State::kInReplica;
+  const AppendWaiter& waiter = waiters_[waiters_.add(std::move(added))];
   bool shared = false;
-  for (WaiterSlot slot = waiters_.first(waiter.request.entry.id); slot != kNoWaiter;
-       slot = waiters_[slot].next) {
+  for (WaiterSlot slot = waiter.next; slot != kNoWaiter; slot = waiters_[slot].next) {
     const AppendWaiter& other = waiters_[slot];
     shared = shared || (other.state == AppendWaiter::State::kInReplica &&
                         same_attempt(other.request, waiter.request));
   }
   const AppendRequest& request = waiter.request;
   fates_.watch(request.deadline);
-  if (shared) SYNOD_MARK("runner.two-appends-share-an-attempt");
-  if (!shared) {
-    shared_.step(protocol::Append{request.entry, request.importance, request.rounds,
-                                  request.deadline, request.on_behalf_of});
-  }
-  ++waiter.attempts;
-  waiter.state = AppendWaiter::State::kInReplica;
-  waiters_.add(std::move(waiter));
+  if (shared) return SYNOD_MARK("runner.two-appends-share-an-attempt");
+  shared_.step(std::in_place_type<protocol::Append>, request.entry, request.importance,
+               request.rounds, request.deadline, request.on_behalf_of);
 }
 
 // What decorations said, and what waited for a number.
@@ -287,7 +284,7 @@ void Appends::on_installed() {
 
 void Appends::end_all(const AppendError& refusal) {
   fates_.end_all(refusal);
-  for (Queued& queued : std::exchange(queued_, {})) {
+  for (AppendWaiter& queued : std::exchange(queued_, {})) {
     AppendError error = refusal;
     error.id = queued.request.entry.id;
     error.fate = fate_of_all(error.fate, may_be_elsewhere(queued.request));

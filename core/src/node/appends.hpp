@@ -67,12 +67,6 @@ class Appends {
   void run_completions() { fates_.run_completions(); }
 
  private:
-  struct Queued {
-    AppendRequest request;
-    std::size_t below;
-    // Other appends wait for it: it is taken also where too many do.
-    bool is_awaited = false;
-  };
   struct Retry {
     Timestamp due;
     WaiterHandle waiter;
@@ -86,10 +80,10 @@ class Appends {
 
   // Why the node cannot take this append now.
   [[nodiscard]] std::optional<AppendError> overload(const AppendRequest& request, DiskLoad disk);
-  void accept(Queued&& queued, DiskLoad disk);
+  void accept(AppendWaiter&& waiter, DiskLoad disk);
   void attempt(AppendWaiter&& waiter);
   [[nodiscard]] bool offer(AppendWaiter& waiter);
-  void step_or_share(AppendWaiter&& waiter);
+  void step_or_share(AppendWaiter&& added);
   void go_on();
   void attempt_failed(WaiterSlot slot, AppendError error);
   void queue_awaited(std::optional<AppendRequest> request);
@@ -101,8 +95,8 @@ class Appends {
   Hooks& hooks_;
   RunnerStats& stats_;
   std::shared_ptr<RetryPolicy> default_retry_ = retry_until_deadline();
-  std::vector<Queued> queued_;
-  std::vector<Queued> queued_at_hand_;
+  std::vector<AppendWaiter> queued_;
+  std::vector<AppendWaiter> queued_at_hand_;
   AppendWaiters waiters_;
   OwnRow row_;
   AppendFates fates_{shared_, waiters_, row_};

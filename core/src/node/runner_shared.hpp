@@ -42,9 +42,10 @@ struct RunnerShared {
     return phase == RunnerPhase::kFailed || phase == RunnerPhase::kStopped;
   }
   // Does nothing unless the node runs or is stopping.
-  void step(protocol::Input&& input) const {
+  template <class... Arguments>
+  void step(Arguments&&... input) const {
     if (phase != RunnerPhase::kRunning && phase != RunnerPhase::kStopping) return;
-    replica->step(now, std::move(input));
+    replica->step(now, protocol::Input(std::forward<Arguments>(input)...));
     stepped = true;
     stepped_at = now;
   }

@@ -27,6 +27,10 @@ GuardedInputArchive::GuardedInputArchive(std::span<const std::byte> bytes)
     : InputArchive(this), rest_(bytes), elements_left_(bytes.size() + guarded::kEmptyElementsMax) {}
 GuardedInputArchive::~GuardedInputArchive() = default;
 
+void GuardedInputArchive::copy_to(void* to, std::size_t size) const {
+  std::memcpy(to, rest_.data(), size);
+}
+
 void GuardedInputArchive::refuse(const char* reason) { throw cereal::Exception(reason); }
 
 }  // namespace synod
