@@ -194,9 +194,13 @@ void Journal::Implementation::free_rest_of_segment(FileSystem::Done done) {
 // Returns how many it added.
 std::uint64_t Journal::Implementation::write_ahead(BatchBuffer::Sealed& sealed) {
   const journal_format::Tail& after = sealed.after;
-  // A longer stretch delays its batch by more than the zeros save.
-  const std::uint64_t stretch = std::min<std::uint64_t>(after.segment_bytes / 16, 128u << 10);
-  if (after.offset <= touched_to_ || sealed.bytes.size() > stretch / 4) return 0;
+  // For a larger batch, writing each block twice would cost more than it saves.
+  constexpr std::uint64_t kBatchBytesMax = 32u << 10;
+  // The zeros delay their batch, so they should last for many batches.
+  const std::uint64_t stretch =
+      std::min<std::uint64_t>(after.segment_bytes / 4, 256 * sealed.bytes.size());
+  if (after.offset <= touched_to_ || sealed.bytes.size() > std::min(kBatchBytesMax, stretch / 16))
+    return 0;
   touched_to_ = std::min(after.offset + stretch, after.segment_bytes);
   buffer_->pad(sealed, touched_to_ - after.offset);
   return touched_to_ - after.offset;

@@ -51,9 +51,12 @@ bool is_deleted(int file) {
 
 absl::Status write_all(int file, const std::string& name, std::uint64_t offset,
                        std::span<const std::byte> bytes) {
+  // Linux caches a large write in large pages, which slows every later sync of a part of them.
+  constexpr std::size_t kWriteBytesMax = 128u << 10;
   while (!bytes.empty()) {
-    const ssize_t written = retried(
-        [&] { return ::pwrite(file, bytes.data(), bytes.size(), static_cast<off_t>(offset)); });
+    const std::size_t size = std::min(bytes.size(), kWriteBytesMax);
+    const ssize_t written =
+        retried([&] { return ::pwrite(file, bytes.data(), size, static_cast<off_t>(offset)); });
     if (written < 0) return failure("write " + name, errno);
     if (written == 0) return absl::UnknownError("write " + name + ": nothing was written");
     offset += static_cast<std::uint64_t>(written);
