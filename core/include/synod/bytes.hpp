@@ -11,6 +11,7 @@
 #include <memory>
 #include <span>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace synod {
@@ -29,27 +30,33 @@ class Payload {
   [[nodiscard]] static Payload of(Bytes bytes);
   // Shares `owner`'s bytes. Requires: `bytes` lie in what `owner` keeps alive and never change.
   Payload(std::shared_ptr<const void> owner, std::span<const std::byte> bytes)
-      : owner_(std::move(owner)), bytes_(bytes) {}
-
-  [[nodiscard]] std::span<const std::byte> bytes() const { return bytes_; }
-  [[nodiscard]] std::string_view text() const {
-    return {reinterpret_cast<const char*>(bytes_.data()), bytes_.size()};
+      : first_(std::move(owner), bytes.data()), size_(bytes.size()) {}
+  Payload(const Payload&) = default;
+  Payload(Payload&& other) noexcept
+      : first_(std::move(other.first_)), size_(std::exchange(other.size_, 0)) {}
+  Payload& operator=(Payload other) noexcept {
+    first_.swap(other.first_);
+    size_ = other.size_;
+    return *this;
   }
-  [[nodiscard]] std::size_t size() const { return bytes_.size(); }
+
+  [[nodiscard]] std::span<const std::byte> bytes() const { return {first_.get(), size_}; }
+  [[nodiscard]] std::string_view text() const {
+    return {reinterpret_cast<const char*>(first_.get()), size_};
+  }
+  [[nodiscard]] std::size_t size() const { return size_; }
   // Shares `size` bytes from `offset` on. Requires: they exist.
   [[nodiscard]] Payload slice(std::size_t offset, std::size_t size) const {
-    return {owner_, bytes_.subspan(offset, size)};
+    return {first_, bytes().subspan(offset, size)};
   }
   // Equal contents.
   friend bool operator==(const Payload& a, const Payload& b) {
-    return a.bytes_.size() == b.bytes_.size() &&
-           (a.bytes_.data() == b.bytes_.data() ||
-            std::memcmp(a.bytes_.data(), b.bytes_.data(), a.size()) == 0);
+    return (a.first_ == b.first_ && a.size_ == b.size_) || a.text() == b.text();
   }
 
  private:
-  std::shared_ptr<const void> owner_;
-  std::span<const std::byte> bytes_;
+  std::shared_ptr<const std::byte> first_;
+  std::size_t size_ = 0;
 };
 
 // Appends to a vector that the caller owns and may reuse.

@@ -101,7 +101,7 @@ class FieldWriter {
     if (settles) put(entry.released_below);
     put(entry.payload);
   }
-  void put(const EntryRun& entries) {
+  [[gnu::flatten]] void put(const EntryRun& entries) {
     out_.varint(entries.size());
     for (const Entry& entry : entries) put(entry);
   }

@@ -251,7 +251,7 @@ inline void Acceptor::add_acceptance(const CoordNum& coord, RoundNum round, Vote
       return;
     }
   }
-  result.accepted.push_back({coord, round, 1, std::move(vote)});
+  result.accepted.emplace_back(coord, round, 1u, std::move(vote));
 }
 
 void Acceptor::installed(RoundNum round) {

@@ -16,7 +16,9 @@ constexpr std::size_t kRunsOfRowMax = 65'536;
 
 // --- One row -------------------------------------------------------------------------------------
 
+// Numbers nearly always come in order, so both functions look at the last run first.
 const Origins::Run* Origins::Row::find(std::uint64_t number) const {
+  if (runs.empty() || runs.back().last < number) return nullptr;
   const auto after =
       std::upper_bound(runs.begin(), runs.end(), number,
                        [](std::uint64_t wanted, const Run& run) { return wanted < run.first; });
@@ -26,6 +28,10 @@ const Origins::Run* Origins::Row::find(std::uint64_t number) const {
 }
 
 void Origins::Row::add(std::uint64_t number, bool happened) {
+  if (!runs.empty() && runs.back().last + 1 == number && runs.back().happened == happened) {
+    runs.back().last = number;
+    return;
+  }
   const auto after =
       std::upper_bound(runs.begin(), runs.end(), number,
                        [](std::uint64_t wanted, const Run& run) { return wanted < run.first; });

@@ -26,7 +26,11 @@ bool Replica::Implementation::extend_window(std::uint64_t rounds) {
 
 // Applies the next round, with what its entry says of the members.
 inline void Replica::Implementation::apply(RoundNum round) {
-  Applied step{learner_.settled(round)->placed(round), std::nullopt, 0, std::nullopt};
+  const PlacedRun& run = *learner_.settled(round);
+  Applied step;
+  step.placed.round = round;
+  step.placed.coord = run.coord;
+  step.placed.entry = run.at(round);
   const ApplyResult result = learner_.apply(step);
   const Entry& entry = step.placed.entry;
   if (entry.kind == EntryKind::kMembers) {
