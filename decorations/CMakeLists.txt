@@ -55,5 +55,5 @@ endfunction()
 add_subdirectory(recommended)
 set_property(GLOBAL APPEND PROPERTY SYNOD_DECORATIONS recommended)
 
-# No decoration either: it makes a server of a node and the recommended set.
+# Not a decoration either: it builds a server from a node and the recommended set.
 add_subdirectory(serve)

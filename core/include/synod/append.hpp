@@ -47,7 +47,7 @@ enum class AppendErrorKind : std::uint8_t {
   kRoundTaken,      // The round settled with another entry.
   kShutDown,        // The node has stopped, perhaps because its disk failed.
   kSessionEnded,    // The session ended, or the cluster dropped its record of the process.
-  kReleased,        // The client had said that it no longer asks for this entry.
+  kReleased,        // The client had already released this entry.
   kStorage,         // The node's disk is full.
   kTooLarge,        // Larger than Limits::entry_bytes_max.
   kUnacceptable,    // The node's own voter refused.
@@ -70,7 +70,7 @@ struct Refusal {
   static auto fields(auto& m) { return std::tie(m.node, m.sections); }
 };
 
-// To make one, name what you know of it: AppendError{.kind = …, .fate = …, .detail = …}.
+// Set only the fields that you know: AppendError{.kind = …, .fate = …, .detail = …}.
 struct AppendError {
   EntryId id = {};  // The entry's id; nil if it got none.
   AppendErrorKind kind = AppendErrorKind::kLost;
@@ -89,7 +89,7 @@ struct AppendError {
 // The entry of an append took effect.
 struct AppendReceipt {
   EntryId id;
-  RoundNum round;  // In which it took effect; 0 for a repeat, because the table does not keep it.
+  RoundNum round;  // The entry's round; 0 for a repeat, because the table does not keep it.
   CoordNum coord;
   bool repeat = false;  // It had taken effect before this append.
   // The outcome that the table of origins keeps for a session.

@@ -1,6 +1,6 @@
 // File: asio_runtime.hpp
 //
-// A node's time and turns on Asio, in production.
+// The production Runtime: a node's clock, timer and work queue on Asio.
 #pragma once
 
 #include <memory>
@@ -16,8 +16,8 @@ namespace synod {
 // has a strand of its own.
 using Strand = asio::strand<asio::any_io_executor>;
 
-// Runs on one strand, with one timer. Destroy it on that strand, or while nothing runs on it: that
-// never blocks, and whatever was posted and has not run yet is dropped, never run.
+// Runs on one strand, with one timer. Destroy it on that strand, or while nothing runs on it: the
+// destructor never blocks, and drops posted work that has not run yet.
 class AsioRuntime final : public Runtime {
  public:
   // `executor` belongs to a context that outlives the runtime.
@@ -29,8 +29,7 @@ class AsioRuntime final : public Runtime {
 
   [[nodiscard]] const Strand& strand() const;
 
-  // CLOCK_BOOTTIME, which goes on while the machine is suspended.
-  // The clock of now(), for any thread.
+  // Reads the clock of now() from any thread: CLOCK_BOOTTIME, which also counts suspended time.
   [[nodiscard]] static Timestamp boot_time();
   [[nodiscard]] Timestamp now() override;
   void post(absl::AnyInvocable<void()> work) override;

@@ -23,7 +23,7 @@ struct BackupOptions {
 struct Backup {
   std::string path;
   RoundNum round;           // The last round whose entry it contains.
-  std::uint64_t bytes = 0;  // Of the file.
+  std::uint64_t bytes = 0;  // The file's size.
 };
 
 }  // namespace synod

@@ -1,6 +1,6 @@
 // File: bytes.hpp
 //
-// Bytes in and out, by hand and with every length checked before it is believed. Numbers are
+// Writes and reads bytes. The reader checks every length before it uses it. Numbers are
 // little-endian; var-ints are LEB128, at most ten bytes.
 #pragma once
 
@@ -26,9 +26,9 @@ class Payload {
   // Copies `bytes` into one allocation of their own.
   [[nodiscard]] static Payload copy_of(std::span<const std::byte> bytes);
   [[nodiscard]] static Payload copy_of(std::string_view text);
-  // Takes `bytes` over.
+  // Takes ownership of `bytes`.
   [[nodiscard]] static Payload of(Bytes bytes);
-  // Shares `owner`'s bytes. Requires: `bytes` lie in what `owner` keeps alive and never change.
+  // Shares `owner`'s bytes. Requires: `owner` keeps `bytes` alive, and they never change.
   Payload(std::shared_ptr<const void> owner, std::span<const std::byte> bytes)
       : first_(std::move(owner), bytes.data()), size_(bytes.size()) {}
   Payload(const Payload&) = default;
@@ -70,7 +70,7 @@ class ByteWriter {
   void varint(std::uint64_t value);
   void boolean(bool value) { u8(value ? 1 : 0); }
   void f64(double value);
-  // The bytes alone.
+  // Writes the bytes without a length.
   void raw(std::span<const std::byte> bytes);
   // A var-int length, then the bytes.
   void bytes(std::span<const std::byte> bytes);
@@ -91,8 +91,8 @@ class ByteWriter {
   Bytes* out_;
 };
 
-// Reads what a ByteWriter wrote. After anything that does not fit, ok() is false for good and every
-// read gives zero or nothing: check it once at the end, and before any loop over a count.
+// Reads a ByteWriter's output. After the first failure, ok() stays false and every read returns
+// zero or nothing. Check ok() at the end, and before any loop over a count.
 class ByteReader {
  public:
   explicit ByteReader(std::span<const std::byte> bytes) : rest_(bytes) {}
@@ -116,7 +116,7 @@ class ByteReader {
   // A byte that must be 0 or 1.
   bool boolean();
   double f64();
-  // Exactly `size` bytes of what is left; they belong to the input.
+  // Returns the next `size` bytes as a view into the input.
   std::span<const std::byte> raw(std::size_t size) {
     if (!ok_ || size > rest_.size()) {
       ok_ = false;
@@ -129,8 +129,8 @@ class ByteReader {
   // A var-int length of at most `max`, then that many bytes.
   std::span<const std::byte> bytes(std::size_t max);
   std::string_view text(std::size_t max);
-  // A count of things that take at least `bytes_each_min` bytes each, of which at most `max` are
-  // allowed: never more than what is left could hold, so a caller may reserve room for it.
+  // Reads a count of at most `max` items, each of at least `bytes_each_min` bytes. Fails if the
+  // remaining input cannot hold that many, so the caller may safely reserve room for them.
   std::size_t count(std::size_t max, std::size_t bytes_each_min);
 
   // Records a failure that the caller found in what it read.

@@ -1,8 +1,8 @@
 // File: check.hpp
 //
-// SYNOD_CHECK guards what may never be false if this library is right. It is always on, in every
-// build: a broken invariant of a consensus protocol must stop the process, because going on would
-// spread the damage to other machines. It is never used on input from a network, a disk or a user.
+// SYNOD_CHECK guards the library's own invariants. It is always on, in every build: a broken
+// invariant of a consensus protocol must stop the process, because going on would spread the damage
+// to other machines. It is never used on input from a network, a disk or a user.
 #pragma once
 
 #include <string_view>

@@ -10,7 +10,7 @@
 
 namespace synod {
 
-// Of `bytes`, or, given the checksum of what lies before them, of both together.
+// Returns the checksum of `bytes`. To extend a checksum, pass it as `before`.
 [[nodiscard]] std::uint32_t crc32c(std::span<const std::byte> bytes, std::uint32_t before = 0);
 
 }  // namespace synod

@@ -97,7 +97,7 @@ class Client {
 
   // Appends an entry, void(absl::StatusOr<Outcome>), or a typed command, void(absl::StatusOr<its
   // Result>), like Node::async_append. If it fails, append_error(status)->fate is the entry's fate.
-  // Entries that are appended at the same time may take effect in any order: where it matters, wait
+  // Entries that are appended at the same time may take effect in any order: if order matters, wait
   // for one before the next. The call ignores cancellation slots: use the options' time-out.
   template <class Request, class Token>
   requires Appendable<std::remove_cvref_t<Request>, S>

@@ -85,7 +85,7 @@ class NodeService final : public ClientService {
     return append_request::happened("the outcome cannot be serialised");
   }
 
-  StateAdapter<S>* adapter_;  // The core's.
+  StateAdapter<S>* adapter_;  // Owned by the core.
   NodeCorePtr core_;
 };
 
@@ -131,7 +131,7 @@ class ClientPort {
   [[nodiscard]] std::string address() const;
   // Serves a client on a connection that your program accepted. Requires: nothing was read from it.
   void serve(asio::ip::tcp::socket socket);
-  // Whether a connection that begins with this byte is from a synod::Client; no text begins so.
+  // Whether a connection with this first byte is from a synod::Client. Text never starts with it.
   [[nodiscard]] static bool begins_with(std::byte first) { return first == std::byte{0}; }
 
  private:

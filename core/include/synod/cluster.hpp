@@ -85,7 +85,7 @@ struct GenesisMap {
   std::optional<GenesisMember> survivor = {};
 
   [[nodiscard]] Cluster cluster() const;
-  [[nodiscard]] Incarnation incarnation_of(NodeId id) const;  // 0 where it is no member.
+  [[nodiscard]] Incarnation incarnation_of(NodeId id) const;  // 0 for a non-member.
   // Whether the map names this founder without a memory, and not as an acceptor. No quorum depends
   // on what it remembers, so it takes part with any memory (ADR 42).
   [[nodiscard]] bool needs_no_memory(NodeId id) const;
@@ -96,8 +96,8 @@ struct GenesisMap {
   static auto fields(auto& m) { return std::tie(m.members, m.policy, m.origins_max, m.survivor); }
 };
 
-// The identity of the cluster that was founded with `map` under the name of which `name` is the id.
-// It depends on the founders' incarnations, which are random, so no second founding has the same
+// The identity of the cluster that was founded with `map` under the name whose id is `name`. It
+// depends on the founders' incarnations, which are random, so no second founding has the same
 // identity. It depends on all of the map but the addresses.
 [[nodiscard]] ClusterId identity_of(ClusterId name, const GenesisMap& map);
 

@@ -1,9 +1,9 @@
 // File: communicator.hpp
 //
 // Carries messages between nodes, like datagrams: a communicator may lose, repeat, reorder and
-// delay messages, but must never change or invent one. The node repeats what matters, so a
-// communicator is short. docs/how-to/communicator.md shows how to write one; the contract test is
-// synod/testing/communicator_contract.hpp.
+// delay messages, but must never change or invent one. The node retransmits if necessary, so a
+// communicator can be simple. docs/how-to/communicator.md shows how to write one; the contract test
+// is synod/testing/communicator_contract.hpp.
 #pragma once
 
 #include <span>
@@ -23,8 +23,8 @@ struct LocalIdentity {
   Incarnation incarnation;
 };
 
-// A message that came in, of the same format version. The node judges whether its sender belongs to
-// the same cluster; a communicator may close a connection for it, and drop what came over it.
+// An incoming message of this format version. The node checks the sender's cluster. The
+// communicator may also close a connection from another cluster, and drop its messages.
 struct Received {
   NodeId from;
   Incarnation incarnation;
@@ -35,8 +35,8 @@ struct Received {
   bool reached = false;
 };
 
-// The node's side. All that is at hand should come in one call: it makes one turn of the node, with
-// one write and one sending.
+// The node's side. Pass all available messages in one call: the node then handles them in one turn,
+// with one write and one send.
 class Receiver {
  public:
   virtual ~Receiver() = default;
@@ -51,7 +51,7 @@ class Receiver {
   virtual void gone(NodeId /*node*/) {}
 };
 
-// Everything is called on the node's thread.
+// The node calls all methods on its own thread.
 class Communicator {
  public:
   virtual ~Communicator() = default;
@@ -60,21 +60,21 @@ class Communicator {
   // The node knows the identity of its cluster: every later message carries `cluster`. Called once,
   // after start().
   virtual void belong(ClusterId cluster) = 0;
-  // Sends each message to each of its receivers: everything that one turn of the node has to say,
-  // so that what goes to one peer can leave with one system call. Encode a message once for all its
-  // receivers. A receiver that is not known is passed over. Must not call the receiver.
+  // Sends each message to its receivers, and skips unknown ones. The node passes all messages of a
+  // turn together, so one system call per peer can be enough. Encode each message only once. Must
+  // not call the Receiver.
   virtual void send(std::span<const Outgoing> turn) = 0;
   // The members that the node may want to talk to from now on, with their addresses; also those
   // that left but may still ask. A member may be listed several times, with different addresses:
   // try each. Called on every change.
   virtual void reach(const std::vector<Member>& members) = 0;
-  // Why no node could be called at `address`, for a person; empty if its form is right.
+  // Explains why `address` is malformed; empty if it is well-formed.
   [[nodiscard]] virtual std::string address_refusal(const std::string& /*address*/) const {
     return {};
   }
   // Whether several nodes can listen at one address. If not, such a list of members is refused.
   [[nodiscard]] virtual bool shares_addresses() const { return false; }
-  // Nothing is received after it, nothing more is sent.
+  // After this call, the communicator neither sends nor delivers messages.
   virtual void stop() = 0;
 };
 

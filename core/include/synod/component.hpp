@@ -46,7 +46,7 @@ class Component {
   // Empty while the component is as it was constructed. Snapshots and digests then leave it out, so
   // a release that adds a component works beside one that lacks it, until the first use.
   [[nodiscard]] virtual Payload save() const = 0;
-  // Called on a new object, with what save() gave. False: the bytes do not decode.
+  // Called on a new object, with the result of save(). False: the bytes do not decode.
   [[nodiscard]] virtual bool load(const Payload& saved) = 0;
 
   // A result takes the place of the state's own cluster() or concurrency().
@@ -54,8 +54,8 @@ class Component {
   [[nodiscard]] virtual bool may_change_members() const { return false; }
   [[nodiscard]] virtual std::optional<std::uint64_t> concurrency() const { return std::nullopt; }
 
-  // Of its running countdowns; max() if there is none. The leader appends steps of time only while
-  // a countdown runs. The node asks in every turn.
+  // The shortest time-out of its running countdowns; max() if there is none. The leader appends
+  // steps of time only while a countdown runs. The node asks in every turn.
   [[nodiscard]] virtual Duration shortest_timeout() const { return Duration::max(); }
   // A step of replicated time took effect in `round`.
   virtual void pass(RoundNum /*round*/, const TimeStep& /*step*/) {}

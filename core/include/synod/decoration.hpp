@@ -41,10 +41,10 @@ struct AppendRequest {
   NodeId on_behalf_of = NodeId(0);
   // With an id: no copy of the entry was handed to any node before.
   bool is_first = false;
-  // Does not end with an unknown fate, but asks the log until it knows, also past the deadline.
+  // If the fate is unknown, the node asks the log until it is certain, even past the deadline.
   bool until_certain = false;
-  // At most so long past the deadline: a client that is gone would otherwise be asked for for ever.
-  // Zero: without limit.
+  // How long the node keeps asking after the deadline; zero: no limit. Without a limit, it could
+  // ask for ever on behalf of a client that is gone.
   Duration certain_within = Duration::zero();
   std::shared_ptr<RetryPolicy> retry;  // Null: until the deadline, with back-off.
   AppendDone done;                     // May be empty.
@@ -67,7 +67,7 @@ struct Command {
 
 enum class AppendVerdict : std::uint8_t {
   kProceed,  // To the decorations that were added before, then to the replica.
-  kHeld,     // It waits, and nothing of it leaves, until the decoration calls resume().
+  kHeld,     // The append waits at this node until the decoration calls resume().
   kTaken,  // The decoration gets the entry into the log. The append ends when the entry is applied
            // here, or at its deadline; the decoration may end this attempt by fail() or resume().
 };
@@ -84,7 +84,7 @@ class DecorationContext {
   [[nodiscard]] virtual Leader leader() const = 0;
   // The other members, by ascending id: how far each one is, and whether it answers.
   [[nodiscard]] virtual std::vector<PeerStatus> peers() const = 0;
-  // It may be ahead of the events that the decoration has seen.
+  // The state may be ahead of the events that the decoration has seen.
   [[nodiscard]] virtual const StateMachine& state() const = 0;
   // Null if the node has no state now, or if the state has no such component. Do not keep it.
   template <class C>
@@ -101,7 +101,7 @@ class DecorationContext {
   virtual void append(AppendRequest request) = 0;
   // A linearizable read, as if from outside.
   virtual void read(ReadRequest request) = 0;
-  // An append that this decoration holds or took is attempted anew, and offered again.
+  // Retries an append that this decoration held or took. The node offers it again.
   virtual void resume(const EntryId& id) = 0;
   // The attempt at an append that this decoration took has failed; the node decides what follows.
   virtual void fail(const EntryId& id, AppendError error) = 0;
@@ -129,15 +129,15 @@ class Decoration {
   // The name of its messages; the same on all nodes, different from every other decoration's.
   [[nodiscard]] virtual std::string_view name() const = 0;
   virtual void on_start(DecorationContext& /*context*/) {}
-  // First to last.
+  // The node calls the decorations from first to last.
   virtual void on_event(DecorationContext& /*context*/, const Event& /*event*/) {}
   // Only from members and from the nodes in NodeOptions::peers.
   virtual void on_message(DecorationContext& /*context*/, NodeId /*from*/,
                           std::span<const std::byte> /*bytes*/) {}
-  // When on_deadline() is wanted; asked after every hook.
+  // When the node should call on_deadline(). The node asks after every hook.
   [[nodiscard]] virtual Timestamp deadline() const { return Timestamp::max(); }
   virtual void on_deadline(DecorationContext& /*context*/) {}
-  // Last to first, for every attempt.
+  // For every attempt, the node calls the decorations from last to first.
   virtual AppendVerdict on_append(DecorationContext& /*context*/,
                                   const AppendRequest& /*request*/) {
     return AppendVerdict::kProceed;
@@ -145,12 +145,12 @@ class Decoration {
   virtual ReadVerdict on_read(DecorationContext& /*context*/, ReadRequest& /*request*/) {
     return ReadVerdict::kProceed;
   }
-  // First to last: the first decoration's voter is the innermost but the user's.
+  // The first decoration wraps the user's voter, and each later one wraps the previous result.
   virtual std::unique_ptr<Voter> wrap_voter(std::unique_ptr<Voter> voter) { return voter; }
   // The form of each command that it takes, such as "window N". The first word selects the
   // decoration.
   [[nodiscard]] virtual std::vector<std::string_view> commands() const { return {}; }
-  // Also before on_start() and after on_shut_down().
+  // The node may also call this before on_start() and after on_shut_down().
   virtual void on_command(Command /*command*/) {}
   // The node stops, and ends its appends itself.
   virtual void on_shut_down(DecorationContext& /*context*/) {}

@@ -1,7 +1,7 @@
 // File: entry.hpp
 //
-// What the log holds. The core never looks into a payload: the adapter above gives the bytes their
-// types (synod/state.hpp).
+// The entries of the log. The core never looks into a payload: the adapter above gives the bytes
+// their types (synod/state.hpp).
 #pragma once
 
 #include <cstdint>
@@ -23,7 +23,7 @@ enum class EntryKind : std::uint8_t {
   kComponent = 2,  // For a replicated part of a decoration, named by `tag`.
   kReadmit = 3,    // Built in: changes which incarnation of a node counts (payload: Readmit).
   kOrigin = 4,     // Built in: changes the table of origins (payload: OriginChange, origin.hpp).
-  kTime = 5,       // Built in: lets the log's time go on (payload: TimeStep).
+  kTime = 5,       // Built in: advances replicated time (payload: TimeStep).
   kMembers = 6,    // Built in: changes the members (payload: MembersChange).
 };
 
@@ -36,8 +36,8 @@ struct Entry {
   EntryId id;
   EntryKind kind = EntryKind::kNoop;
   ComponentTag tag = 0;
-  // The origin knows the outcome of each of its entries with a number below this one, or asks for
-  // it no more: the table may forget them (H13).
+  // The origin no longer needs the outcomes of its entries below this number, so the table may
+  // forget them (H13).
   std::uint64_t released_below = 0;
   Payload payload;
 
@@ -108,9 +108,9 @@ struct PlacedRun {
 [[nodiscard]] std::vector<PlacedRun> runs_of(std::span<const PlacedEntry> entries);
 [[nodiscard]] std::vector<PlacedEntry> entries_of(const PlacedRun& run);
 
-// The payload of a kReadmit entry: from the first round on whose members are not settled yet,
-// `incarnation` is the memory of `node` that counts. Nothing happens unless the node is a member,
-// and `expected` is the last memory chosen for it.
+// The payload of a kReadmit entry. `incarnation` becomes the voting memory of `node`, starting at
+// the first round whose members are not settled yet. The entry has no effect unless the node is a
+// member and `expected` is the last memory chosen for it.
 struct Readmit {
   NodeId node;
   Incarnation expected;
@@ -120,9 +120,9 @@ struct Readmit {
   static auto fields(auto& m) { return std::tie(m.node, m.expected, "->{}", m.incarnation); }
 };
 
-// The payload of a kMembers entry: from the first round on whose members are not settled yet,
-// `cluster` takes part. `admitted` says which memory counts of each member that is new. Nothing
-// happens unless the state wants this cluster, and has wanted it ever since its wish number `wish`.
+// The payload of a kMembers entry. `cluster` takes over at the first round whose members are not
+// settled yet. `admitted` names each new member's incarnation. The entry has no effect unless the
+// state has wanted this cluster continuously since its wish number `wish`.
 struct MembersChange {
   struct Admission {
     NodeId node;
@@ -145,8 +145,8 @@ struct MembersChange {
 [[nodiscard]] Payload encode(const Readmit& readmit);
 [[nodiscard]] bool decode(const Payload& payload, Readmit& readmit);
 
-// The payload of a kTime entry: so much time has passed since the step of round `after`, by the
-// clocks of a majority. Nothing happens unless that is the last step.
+// The payload of a kTime entry: `passed` has elapsed since the step of round `after`, by the clocks
+// of a majority. Nothing happens unless that is the last step.
 struct TimeStep {
   RoundNum after;
   Duration passed = Duration::zero();

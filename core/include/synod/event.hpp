@@ -1,6 +1,6 @@
 // File: event.hpp
 //
-// What a node tells its decorations and its embedder, in the order in which it happens. Applied,
+// The events that a node reports, in order, to its decorations and the application. Applied,
 // Committed and ReadReady come only after a quorum has voted durably.
 #pragma once
 
@@ -81,8 +81,8 @@ struct Committed {
 struct Applied {
   PlacedEntry placed;
   std::optional<SkipReason> skipped;
-  std::uint64_t concurrency;  // After it.
-  // Of a session's entry that took effect now, where the state can save it.
+  std::uint64_t concurrency;  // The window after this round.
+  // Set for a session's entry that has just taken effect, if the state can save the outcome.
   std::optional<Payload> outcome = {};
   // The state's digest after this round, if the entry is a marker and the state gives one.
   std::optional<std::uint64_t> digest = {};
@@ -108,8 +108,8 @@ struct Directive {
   CoordNum coord;
   Timestamp at;
 };
-// A promise or an acceptance came in, with what its voter attached. `asked_at` is a moment before
-// the question left: what a lease is counted from.
+// A promise or an acceptance arrived, with its voter's sections. `asked_at` is a time before the
+// node sent the request, so a lease can count from it.
 struct VoteReceived {
   NodeId voter;
   bool acceptance;
@@ -185,7 +185,7 @@ struct Warning {
   // By the machine's clock. Set for the observers of a Node; the protocol reads no such clock.
   std::chrono::system_clock::time_point time = {};
 };
-// The node found that an invariant of the protocol is broken and speaks no more.
+// The node detected a broken protocol invariant, and sends no more messages.
 struct Violation {
   std::string text;
 };

@@ -22,7 +22,7 @@ namespace synod {
 
 // A loss that affects only one type of message.
 struct TypeLoss {
-  std::string type;  // As type_of() gives it, such as "propose". Any other text hits nothing.
+  std::string type;  // A result of type_of(), such as "propose". Other text matches nothing.
   double probability = 1;
   std::uint64_t first = 0;  // Only the first `first` messages of this type can be lost; 0: all.
 };

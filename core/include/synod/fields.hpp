@@ -9,12 +9,12 @@
 //     static auto fields(auto& m) { return std::tie("fetch", m.nonce, m.first, "..{}", m.last); }
 //   };
 //
-// The fields are written in the order of the list. Its words make a line of a trace out of it:
-// "fetch r7..9". They are no part of the bytes, and follow these rules:
+// The encoder writes the fields in list order. The strings in the list format a trace line, such as
+// "fetch r7..9". They are not encoded, and follow these rules:
 //  - Words at the beginning name the kind.
-//  - Any others belong to the field behind them, whose text takes the place of {}. They are left
-//    out where the field is as in a new struct, unless it is a round, a node or an incarnation.
-//    What stands before a | is said in that case instead.
+//  - Any others belong to the following field, whose text takes the place of {}. They are left
+//    out if the field has its default value, unless it is a round, a node or an incarnation.
+//    In that case the trace shows the text before a | instead.
 //  - A plain number, a flag and a duration are shown only with words of their own.
 //
 // A field may have any type for which FieldWriter and FieldReader have an overload. Each value has
@@ -79,7 +79,7 @@ class FieldWriter {
   template <class Enum>
   requires std::is_enum_v<Enum>
   void put(Enum value) { out_.u8(static_cast<std::uint8_t>(value)); }
-  // 0: never. Otherwise the microseconds, plus one; what lies in the future is now.
+  // Encodes max() as 0, and other ages as microseconds plus one. A negative age counts as zero.
   void put(Duration age) {
     if (age == Duration::max()) return out_.u8(0);
     out_.varint(age < Duration::zero() ? 1 : static_cast<std::uint64_t>(age.count()) + 1);
@@ -139,10 +139,10 @@ class Measure {
   std::size_t size_ = 0;
 };
 
-// Gives payloads the bytes that they share.
+// Makes payloads that share one buffer.
 class PayloadSource {
  public:
-  // `body` belongs to `owner`; without one it is copied when the first payload is taken out of it.
+  // `owner` keeps `body` alive. Without an owner, take() copies the body once.
   PayloadSource(std::shared_ptr<const void> owner, std::span<const std::byte> body)
       : owner_(std::move(owner)), body_(body), shared_(body.data()) {}
 
@@ -164,19 +164,19 @@ class PayloadSource {
   bool copies_ = false;
   std::shared_ptr<const void> owner_;
   std::span<const std::byte> body_;
-  const std::byte* shared_ = nullptr;  // Where the body starts in what `owner_` owns.
+  const std::byte* shared_ = nullptr;  // The start of the body in `owner_`'s buffer.
 };
 
-// What is refused although it would fit into the bytes that there are.
+// The reader enforces these limits even if the input is long enough.
 struct FieldLimits {
   std::size_t text_bytes = 256;
   std::size_t founders = 1024;
   std::size_t vote_bytes = std::numeric_limits<std::size_t>::max();
 };
 
-// Reads what a FieldWriter wrote. Nothing is believed before it is checked: no room is made for
-// more than the bytes that are left could hold. After a failure `in` has failed, and what was read
-// is of no use.
+// Reads a FieldWriter's output. It checks all input, and never allocates more items than the
+// remaining bytes could hold. After a failure, in.ok() is false and the caller must discard the
+// value.
 class FieldReader {
  public:
   explicit FieldReader(ByteReader& in, PayloadSource payloads = PayloadSource::of_copies(),
@@ -217,7 +217,7 @@ class FieldReader {
   }
   void get(Incarnation& incarnation) { incarnation = Incarnation(in_.u64()); }
   void get(bool& value) { value = in_.boolean(); }
-  // `last_of` stands beside the enumeration.
+  // Requires: an overload of `last_of` for the enumeration.
   template <class Enum>
   requires std::is_enum_v<Enum>
   void get(Enum& value) {
@@ -231,7 +231,7 @@ class FieldReader {
   void get(Entry& entry);
   void get(EntryRun& entries);
   void get(GenesisMap& map);
-  // What lies past the limit is dropped, from the end, as by the voter itself.
+  // Drops trailing sections that exceed the limit, as the sender does.
   void get(VoteSections& sections);
   template <class Item>
   void get(std::vector<Item>& items) {
@@ -250,7 +250,7 @@ class FieldReader {
   struct Shortest : Measure {
     void varint(std::uint64_t /*value*/) { u8(0); }
   };
-  // The least that an item takes: what is optional is not there in a new one.
+  // The minimum encoded size of an item. A default-constructed item has no optional parts.
   template <class Item>
   [[nodiscard]] static std::size_t bytes_min() {
     Shortest sink;

@@ -1,7 +1,7 @@
 // File: file_system.hpp
 //
-// The disk, as the journal needs it: small, asynchronous, and honest about what is durable. The
-// POSIX one owns a thread; the simulated one tears, rots, fills and stalls.
+// The journal's asynchronous interface to the disk. The POSIX implementation owns a thread. The
+// simulated one injects torn writes, corruption, full disks and stalls.
 #pragma once
 
 #include <cstdint>
@@ -22,7 +22,7 @@ namespace synod {
 // Identifies a file. A rename or a move keeps the identity; a copy gets a new one. All 0 if the
 // file system cannot tell.
 struct FileIdentity {
-  std::uint64_t number = 0;  // The inode's; 0 where numbers may change with a mount.
+  std::uint64_t number = 0;  // The inode number; 0 if a remount may change it.
   std::uint64_t born = 0;    // When the file was made, in nanoseconds since 1970.
   friend bool operator==(const FileIdentity&, const FileIdentity&) = default;
   static auto fields(auto& f) { return std::tie(f.number, f.born); }
@@ -41,8 +41,8 @@ class FileSystem {
 
   virtual ~FileSystem() = default;
 
-  // Takes the directory for this process alone, creating it where it is missing; fails with
-  // FailedPrecondition where another process holds it. Released when the file system goes.
+  // Locks the directory until this object is destroyed, and creates it if necessary. Fails with
+  // FailedPrecondition if another process holds the lock.
   virtual void lock(Done done) = 0;
   virtual void list(ListDone done) = 0;
   // Fewer than `size` bytes only at the end of the file.
@@ -60,12 +60,12 @@ class FileSystem {
   // alive until `done`.
   virtual void write(const std::string& name, std::uint64_t offset,
                      std::span<const std::byte> bytes, bool sync, Done done) = 0;
-  // Frees the space of a file behind its first `size` bytes. A crash may bring them back.
+  // Truncates a file to `size` bytes. A crash may undo this.
   virtual void shrink(const std::string& name, std::uint64_t size, Done done) = 0;
-  // Makes `to` durably name what `from` named; replaces an older `to` at once.
+  // Renames `from` to `to` durably, and atomically replaces any existing `to`.
   virtual void rename(const std::string& from, const std::string& to, Done done) = 0;
   virtual void remove(const std::string& name, Done done) = 0;
-  // The same as long as the file is there, over restarts of the process and of the machine.
+  // A file keeps its identity across restarts of the process and of the machine.
   virtual void identify(const std::string& name, IdentifyDone done) = 0;
   // Returns the free bytes as last measured (empty if unknown), and starts a new measurement.
   [[nodiscard]] virtual std::optional<std::uint64_t> space_left() { return std::nullopt; }

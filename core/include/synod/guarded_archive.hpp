@@ -8,7 +8,7 @@
 //   - all lengths of one input together may be no more than the bytes that it has, and a few for
 //     elements that take none;
 //   - vectors, deques and lists grow only as their elements are really read;
-//   - what is left over is an error, and so are too many levels of nesting;
+//   - trailing bytes are an error, and so are too many levels of nesting;
 //   - shared, weak and raw pointers, polymorphic types and long double do not compile.
 // The output archive refuses a value that the input archive would refuse for these limits.
 // A load function of the user's own must likewise not make room for a number that it read.
@@ -51,7 +51,7 @@ inline constexpr std::size_t kDepthMax = 1024;
 // Elements that take no bytes, in one value.
 inline constexpr std::uint64_t kEmptyElementsMax = 1024;
 
-// Turns numbers of the machine's own order round, and back, where that is another one.
+// Swaps the bytes of each number on a big-endian machine.
 template <class T>
 void to_little_endian(std::span<std::byte> bytes) {
   if constexpr (std::endian::native == std::endian::big && sizeof(T) > 1) {
@@ -128,7 +128,7 @@ class GuardedInputArchive
   void number(T& value) {
     numbers(&value, 1);
   }
-  // A length, which every element of every container has to be paid from.
+  // Reads a length, and charges it to the element budget that all containers share.
   void length(cereal::size_type& size) {
     number(size);
     require(size <= elements_left_ && size <= rest_.size() + guarded::kEmptyElementsMax,
@@ -219,7 +219,7 @@ void CEREAL_LOAD_FUNCTION_NAME(GuardedInputArchive& archive, cereal::BinaryData<
 
 namespace guarded {
 
-// Reads into the back of `container`, whose growth what was read has paid for.
+// Grows `container` only in proportion to the input.
 template <class Container>
 void load_elements(GuardedInputArchive& archive, Container& container) {
   cereal::size_type size = 0;
@@ -275,8 +275,7 @@ void CEREAL_LOAD_FUNCTION_NAME(GuardedInputArchive& archive, std::forward_list<T
                   std::make_move_iterator(in_order.end()));
 }
 
-// cereal turns equal keys round, so that a node that loaded a snapshot would differ from the
-// others.
+// cereal reverses the order of equal keys, so a node that loaded a snapshot would diverge.
 template <class K, class V, class C, class A>
 void CEREAL_LOAD_FUNCTION_NAME(GuardedInputArchive& archive, std::multimap<K, V, C, A>& elements) {
   cereal::size_type size = 0;
@@ -346,8 +345,8 @@ template <class T>
   }
 }
 
-// Reads `bytes`, all of them, into `value`. Empty where it went well, else why not, as a sentence;
-// then `value` is of no use.
+// Decodes all of `bytes` into `value`. Returns an empty string on success. Otherwise returns the
+// reason, and the caller must discard `value`.
 template <class T>
 [[nodiscard]] std::string decode_value(std::span<const std::byte> bytes, T& value) {
   try {

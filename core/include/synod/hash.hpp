@@ -1,6 +1,6 @@
 // File: hash.hpp
 //
-// Fast fingerprints that are the same on every machine. Not against an adversary.
+// Fast fingerprints that are the same on every machine. They are not cryptographic.
 #pragma once
 
 #include <cstddef>
@@ -23,10 +23,9 @@ namespace synod {
   return mix(id.origin.round.value() + id.origin.key + 0x9e3779b97f4a7c15ull * (id.number + 1));
 }
 
-// Of a sequence of bytes.
 [[nodiscard]] std::uint64_t fingerprint(std::span<const std::byte> bytes);
 
-// Of bytes that come in parts. It does not matter where they are cut.
+// Fingerprints a stream of bytes. The result does not depend on how the caller splits it.
 class RunningFingerprint {
  public:
   void add(std::span<const std::byte> bytes);

@@ -1,7 +1,7 @@
 // File: journal.hpp
 //
 // The durable Storage: numbered segments of checksummed, chained batches, over a FileSystem. It has
-// no thread and no clock; whatever waits, waits for the file system's completions.
+// no thread and no clock; the file system's completions drive it.
 //
 // Each batch takes one write and one sync, and the journal writes batch k+1 only after batch k is
 // synced. So a sound header of batch k+1 proves that batch k was durable. For the last batch, which
@@ -42,19 +42,19 @@ struct JournalOptions {
 
 // Called on the node's thread. Requires: no other FileSystem user in the same directory.
 //
-// load(): FailedPrecondition if another process, node or cluster owns the directory, or if a
-// release with another format wrote it: nothing is touched. Damage is no error: everything is
-// renamed to `damaged-<n>-<name>`, and stays damaged until the first write. A copy counts as
-// damaged, and is renamed to `copied-<n>-<name>`; `synod-journal adopt` brings it back where it is
-// known to be the latest. A read that fails is an error.
+// load() fails with FailedPrecondition, and changes nothing, if another process, node or cluster
+// owns the directory, or if it has another format. A failed read is an error too, but damage is
+// not: the journal renames all files to `damaged-<n>-<name>`, and reports damage until the first
+// write. It treats a copy the same way, with the names `copied-<n>-<name>`. If you know that the
+// copy is current, restore it with `synod-journal adopt`.
 //
-// write(): ResourceExhausted only where a new segment could not be reserved. Any other failure is
-// for good: every later write and save fails with it.
+// write() fails with ResourceExhausted only if the journal cannot reserve a new segment. Any other
+// failure is permanent: every later write and save fails with it.
 class Journal : public Storage {
  public:
   // `files` must outlive the journal.
   Journal(FileSystem& files, JournalOptions options);
-  // Queues the mark of the last batch, if no write is under way. Completions still owed never come.
+  // Queues the mark of the last batch, if no write is under way. Drops pending completions.
   ~Journal() override;
   Journal(const Journal&) = delete;
   Journal& operator=(const Journal&) = delete;

@@ -1,7 +1,7 @@
 // File: leader.hpp
 //
-// Who leads, as far as one node can tell. It is a guess that tells the node whom to ask: for a
-// moment, two nodes may both take themselves for the leader. Do not use it as a lock.
+// One node's view of the leader. It is only a hint for routing: for a moment, two nodes may both
+// believe that they lead. Do not use it as a lock.
 #pragma once
 
 #include <cstdint>

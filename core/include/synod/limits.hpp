@@ -26,10 +26,10 @@ struct Limits {
   // Bytes of entries that this node holds but cannot apply yet. The limit applies separately to
   // accepted entries and to learned ones.
   std::uint64_t ahead_bytes_max = 128u << 20;
-  // What one Propose carries at the most.
+  // The maximum size of one Propose.
   std::uint32_t batch_entries_max = 1024;
   std::uint32_t batch_bytes_max = 256u << 10;
-  // Appends that wait for anything, at their node. Past it: kOverloaded.
+  // All pending appends of this node. Further ones fail with kOverloaded.
   std::uint64_t appends_max = 262'144;
   std::uint64_t appends_bytes_max = 256u << 20;
   // Appends that wait for a round, at the leader. Past it: kOverloaded.
@@ -59,7 +59,7 @@ struct Limits {
   // Entries kept in memory, beyond retained_bytes_max, for members that fetch a snapshot from this
   // node. At a quarter of this limit, the leader slows appends. Above it, the transfer restarts.
   std::uint64_t backlog_bytes_max = 512u << 20;
-  // The bytes a second that the cluster still appends when it is slowed the most.
+  // The lowest rate, in bytes per second, to which the leader slows appends.
   std::uint64_t slowed_bytes_min = 1u << 20;
 
   // The node writes records that nothing waits for at the latest when they reach this size.

@@ -11,7 +11,7 @@
 
 namespace synod {
 
-// Gives absent memory, calls every write done at once (kWritten) and keeps only snapshots.
+// Loads as kAbsent, completes every write at once (kWritten), and keeps only snapshots.
 class MemoryStorage final : public Storage {
  public:
   // `runtime` must outlive it.

@@ -36,8 +36,8 @@ struct Prepare {
 };
 
 // One page of a promise at `coord`; a few answer one Prepare. The promise counts only once all
-// pages have come, and only for rounds from `speaks_from` on: what lies below is settled, and to be
-// fetched (H17).
+// pages have come, and only for rounds from `speaks_from` on: earlier rounds are settled, and the
+// candidate must fetch them (H17).
 struct Promise {
   CoordNum coord;
   RoundNum round;  // As in the Prepare.
@@ -59,11 +59,11 @@ struct Promise {
 // "No" to a Prepare or a Propose at `coord`: this node promised `promised`, or the round is
 // settled.
 struct Conflict {
-  CoordNum coord;       // What was asked for.
-  RoundNum round;       // The round that was asked for.
+  CoordNum coord;       // The number in the request.
+  RoundNum round;       // The round in the request.
   CoordNum promised;    // The greatest number seen here; above `coord`, or the round is settled.
   RoundNum settled_to;  // Every round up to this one is settled here.
-  std::optional<PlacedEntry> settled;  // The entry of `round`, where it is settled and retained.
+  std::optional<PlacedEntry> settled;  // The entry of `round`, if it is settled and retained.
   friend bool operator==(const Conflict&, const Conflict&) = default;
   static auto fields(auto& m) {
     return std::tie("conflict", m.round, m.coord, ", promised {}", m.promised, ", settled to {}",
@@ -134,7 +134,7 @@ struct Rejection {
   }
 };
 
-// Tells what is committed: whole entries to those that may not hold them, ids to the others.
+// Announces commits: whole entries to nodes that may lack them, ids to the others.
 struct Commit {
   std::vector<PlacedEntry> entries;
   std::vector<CommitRun> by_id;
@@ -154,7 +154,7 @@ struct Fetch {
   static auto fields(auto& m) { return std::tie("fetch", m.nonce, m.first, "..{}", m.last); }
 };
 
-// The answer: as many of them, without a hole, as fit; none where `first` is not settled here.
+// Answers a Fetch with as many consecutive entries as fit; none if `first` is not settled here.
 struct Entries {
   std::uint64_t nonce = 0;
   RoundNum first;
@@ -211,7 +211,7 @@ struct Retain {
 
 // Asks for the lowest round from which on the acceptor has neither accepted nor settled anything.
 struct ReadQuery {
-  std::uint64_t nonce = 0;  // 0: only a sign of life is wanted.
+  std::uint64_t nonce = 0;  // 0: the sender only wants a sign of life.
   friend bool operator==(const ReadQuery&, const ReadQuery&) = default;
   static auto fields(auto& m) { return std::tie("read-query", m.nonce); }
 };
@@ -226,8 +226,8 @@ struct ReadAnswer {
   }
 };
 
-// Asks how long ago, by its own clock, a member applied the log's step of time of round `step`;
-// only one for which that is the last step answers.
+// Asks a member how long ago, by its own clock, it applied the time step in round `step`. The
+// member answers only if that is its latest step.
 struct TimeQuery {
   RoundNum step;
   friend bool operator==(const TimeQuery&, const TimeQuery&) = default;
@@ -250,7 +250,7 @@ struct SettleRequest {
 
 // --- Leadership ----------------------------------------------------------------------------------
 
-// What a node says of itself in a Beat or an Echo. None of it is a vote, so it waits for no sync.
+// The sender's status in a Beat or an Echo. None of it is a vote, so it waits for no sync.
 struct PeerReport {
   RoundNum applied;
   CoordNum promised;
@@ -262,12 +262,12 @@ struct PeerReport {
   std::uint32_t hops = 0;
   bool may_vote = true;
   bool may_campaign = true;
-  // Asks the leader to append at most so many bytes a second (ADR 33); 0: no limit.
+  // Asks the leader to append at most this many bytes a second (ADR 33); 0: no limit.
   std::uint64_t rate_max = 0;
-  // It may campaign, and quorums of both phases have lately echoed its beats.
+  // The sender may campaign, and quorums of both phases have lately echoed its beats.
   bool could_win = false;
   Duration write_time = Duration::zero();  // As ReplicaStatus::write_time.
-  // It will never read by a lease at a number with this counter, or a lower one, again.
+  // The sender will never again read by a lease at this counter or a lower one.
   std::uint64_t released = 0;
   friend bool operator==(const PeerReport&, const PeerReport&) = default;
   static auto fields(auto& m) {
@@ -339,16 +339,16 @@ struct LeaseGrant {
 
 // --- Identity ------------------------------------------------------------------------------------
 
-// Asked by a node that does not know the genesis map, and the answer to it.
+// A request for the genesis map from a node that lacks it, or the answer.
 struct GenesisNote {
   bool answer_wanted = true;
-  // In an answer: the memory of the receiver that the sender found at the address in its own list.
-  // The answer may come to the next one.
+  // In an answer: the receiver's incarnation, as the sender found it at the address in its own
+  // list. A later incarnation may receive the answer.
   std::optional<Incarnation> reaches;
   // The sender recently heard from a quorum of its cluster.
   bool lives = false;
-  // The complete map, where the sender knows it. Of a founder that does not: the terms that it was
-  // given, which is the map without any incarnation. Of others: nothing.
+  // The complete map, if the sender knows it. Otherwise a founder sends its terms (the map without
+  // incarnations), and any other node sends nothing.
   std::optional<GenesisMap> map;
   friend bool operator==(const GenesisNote&, const GenesisNote&) = default;
   static auto fields(auto& m) {
@@ -357,8 +357,8 @@ struct GenesisNote {
   }
 };
 
-// A node whose incarnation does not count asks to be let in; the answer is a challenge, which the
-// node sends back, so that an announcement from an earlier life is not taken for a new one (H16).
+// A node whose incarnation does not count asks for admission. It must echo the challenge that it
+// gets in reply, so the members cannot mistake an old announcement for a new one (H16).
 struct Announcement {
   Incarnation expected;         // The incarnation that the node found in force for its id.
   std::uint64_t challenge = 0;  // 0: none yet.
@@ -400,7 +400,7 @@ struct GenesisPrepare {
 };
 struct GenesisPromise {
   CoordNum coord;
-  CoordNum accepted_at;                // Zero, where nothing was accepted.
+  CoordNum accepted_at;                // Zero if the sender accepted nothing.
   std::optional<GenesisMap> accepted;  // The map that was accepted last, at `accepted_at`.
   friend bool operator==(const GenesisPromise&, const GenesisPromise&) = default;
   static auto fields(auto& m) {
@@ -419,8 +419,7 @@ struct GenesisAcceptance {
   friend bool operator==(const GenesisAcceptance&, const GenesisAcceptance&) = default;
   static auto fields(auto& m) { return std::tie("genesis-acceptance", m.coord); }
 };
-// "No" to a GenesisPrepare or a GenesisPropose at `coord`: `promised`, which is higher, was
-// promised.
+// Refuses a GenesisPrepare or a GenesisPropose at `coord`: the sender promised a higher number.
 struct GenesisConflict {
   CoordNum coord;
   CoordNum promised;

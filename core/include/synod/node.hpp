@@ -111,8 +111,8 @@ class Node {
     return reference;
   }
   // The node calls `observer(const AppliedEffect<S>&)` on its strand for every entry that the state
-  // applies, also for those that it replays from the journal at its start. It must be quick. What
-  // an observer throws leaves the io_context's run(), and the node calls it again with the next
+  // applies, also for those that it replays from the journal at its start. It must be quick. If it
+  // throws, the exception leaves the io_context's run(), and the node calls it again with the next
   // entry.
   template <class Observer>
   void on_applied(Observer observer) {
@@ -123,8 +123,8 @@ class Node {
   // Keeps a setting in step with the state. The node calls `set(value)` on its strand with the
   // first result of `select(const S&)`, and whenever an entry or a snapshot changes that result.
   // `select` runs after every round, so it should return a number or a reference; never a pointer
-  // or a view, because the node keeps a copy. What one of the two throws leaves the io_context's
-  // run(), and the node tries again in the next round.
+  // or a view, because the node keeps a copy. If either throws, the exception leaves the
+  // io_context's run(), and the node tries again in the next round.
   template <class Select, class Set>
   void follow_setting(Select select, Set set) {
     using Value = std::decay_t<std::invoke_result_t<Select&, const S&>>;
@@ -332,7 +332,7 @@ class Node {
         owner_(executor, std::move(options), std::move(communicator), std::move(storage),
                std::move(adapter)) {}
 
-  // What `function` throws leaves the io_context's run(), but only after the node's turn.
+  // An exception from `function` leaves the io_context's run(), but only after the node's turn.
   template <class Function>
   auto guarded(Function function) const {
     return [weak = std::weak_ptr(owner_.core()),
@@ -363,7 +363,7 @@ class Node {
     });
   }
 
-  StateAdapter<S>* adapter_;  // The core's.
+  StateAdapter<S>* adapter_;  // Owned by the core.
   NodeOwner owner_;
 };
 

@@ -1,6 +1,6 @@
 // File: node_status.hpp
 //
-// What a node says about itself.
+// The status that a node reports.
 #pragma once
 
 #include <chrono>

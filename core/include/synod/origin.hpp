@@ -4,10 +4,10 @@
 // row in a replicated table. The row records the fates of its entries, so a retry or a late copy
 // has no second effect (H13).
 //
-// An origin opens its row through the log. The round of that entry and a part of what the origin
-// drew name the row, so no name is used twice, even if the cluster is restored from old copies.
-// Each entry names its row and has the next number of its origin; every retry and every copy keeps
-// both. Each entry also says which numbers are released, and the row drops those.
+// An origin opens its row through the log. The round of that entry and a part of the origin's nonce
+// name the row, so no name is used twice, even if the cluster is restored from old copies. Each
+// entry names its row and has the next number of its origin; every retry and every copy keeps both.
+// Each entry also says which numbers are released, and the row drops those.
 #pragma once
 
 #include <chrono>
@@ -65,8 +65,8 @@ using OriginChange = std::variant<OpenOrigin, CloseEntries, EndOrigin>;
 inline constexpr Duration kSessionTimeoutMin = std::chrono::seconds(1);
 inline constexpr Duration kSessionTimeoutMax = std::chrono::hours(24 * 365);
 
-// The cluster keeps outcomes for a client that retries, so much a session. Each counts for its
-// bytes and the overhead.
+// The cluster keeps this many bytes of outcomes per session, for a client that retries. Each
+// outcome counts as its size plus the overhead.
 inline constexpr std::size_t kOutcomeBytesMax = 256u << 10;
 inline constexpr std::size_t kOutcomeOverhead = 64;
 

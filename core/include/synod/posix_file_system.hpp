@@ -13,15 +13,15 @@
 
 namespace synod {
 
-// Called on the node's thread; `post` is called on the file system's own and must bring the work to
-// the node's (Runtime::post does). What is queued while one operation runs is taken over at once.
+// Call it on the node's thread. It calls `post` on its own thread, and `post` must pass the work to
+// the node's thread, as Runtime::post does. It takes queued operations in batches.
 //
 // Errors: ResourceExhausted for no space or no quota, NotFound, AlreadyExists, FailedPrecondition
-// where another process holds the directory, otherwise Unknown with what errno means.
+// if another process holds the directory, otherwise Unknown with errno's text.
 //
-// A file's identity is its inode number and birth time (statx). Where the file system keeps no
-// birth time it is unknown, because inode numbers alone are given to one file after the other; on
-// FUSE and on overlays, which may number anew at every mount, it is the birth time alone.
+// A file's identity is its inode number and birth time (statx). Without a birth time the identity
+// is unknown, because file systems reuse inode numbers. FUSE and overlays may renumber inodes at
+// every mount, so there the identity is the birth time alone.
 class PosixFileSystem final : public FileSystem {
  public:
   using Post = absl::AnyInvocable<void(absl::AnyInvocable<void()>)>;
@@ -29,7 +29,7 @@ class PosixFileSystem final : public FileSystem {
   PosixFileSystem(std::string directory, Post post);
   // `runtime` must outlive the file system.
   PosixFileSystem(std::string directory, Runtime& runtime);
-  // Called on the node's thread. Finishes what is queued, which blocks, then releases the lock.
+  // Called on the node's thread. Blocks until the queued operations finish, then releases the lock.
   // Completions that have not run by then never will.
   ~PosixFileSystem() override;
   PosixFileSystem(const PosixFileSystem&) = delete;

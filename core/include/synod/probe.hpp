@@ -38,14 +38,13 @@ struct ProbeCounts {
   [[nodiscard]] std::size_t sites_fired() const;
   // For a person: "51 of 70 marks, 12 of 24 buggify sites".
   [[nodiscard]] std::string text() const;
-  // The names of what was not reached, one to a line, indented by two.
+  // The names of the unreached sites, one to a line, indented by two.
   [[nodiscard]] std::string unreached() const;
 };
 
-// Counts what is reached, and decides for each SYNOD_BUGGIFY. Deterministic: whether a site is
-// active follows from the seed and its name (one in four is), and whether an active one fires, from
-// these and from how often it was asked (one time in four). Neither the order of sites nor other
-// sites matter.
+// Counts the sites that a run reaches, and decides whether each SYNOD_BUGGIFY fires. The seed and
+// the site's name determine whether a site is active (one in four). Together with its call count,
+// they determine whether it fires (one call in four). Sites do not affect each other.
 class Probes {
  public:
   // With `buggify` false no site fires.
@@ -57,13 +56,13 @@ class Probes {
   [[nodiscard]] const ProbeCounts& counts() const { return counts_; }
 
  private:
-  std::array<std::uint64_t, kBuggifyCount> streams_ = {};  // What each site draws from.
+  std::array<std::uint64_t, kBuggifyCount> streams_ = {};  // The seed of each site.
   std::array<bool, kBuggifyCount> active_ = {};
   std::array<std::uint64_t, kBuggifyCount> asked_ = {};
   ProbeCounts counts_;
 };
 
-// Makes `probes` those of this thread for as long as it lives.
+// Installs `probes` on this thread for the lifetime of this object.
 class ProbeScope {
  public:
   explicit ProbeScope(Probes& probes);

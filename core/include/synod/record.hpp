@@ -31,7 +31,7 @@ struct GenesisRecord {
   static auto fields(auto& r) { return std::tie("genesis", r.map); }
 };
 
-// Nothing below `coord` is promised or accepted from here on; also a node's own campaign.
+// The node no longer promises or accepts below `coord`, which may be its own campaign's number.
 struct PromiseRecord {
   CoordNum coord;
   friend bool operator==(const PromiseRecord&, const PromiseRecord&) = default;
@@ -47,7 +47,7 @@ struct AcceptedRecord {
   }
 };
 
-// A committed entry that is not what the acceptance of its round holds (H18).
+// A committed entry that this node's acceptance for the round does not contain (H18).
 struct CommittedRecord {
   PlacedEntry placed;
   friend bool operator==(const CommittedRecord&, const CommittedRecord&) = default;
@@ -56,15 +56,15 @@ struct CommittedRecord {
   }
 };
 
-// Every round up to `round` is committed, with the entry of its CommittedRecord where there is one
-// among the records before, else of its last AcceptedRecord among them.
+// Every round up to `round` is committed. Its entry is in a preceding CommittedRecord if there is
+// one, and otherwise in the round's last preceding AcceptedRecord.
 struct CommitMarkRecord {
   RoundNum round;
   friend bool operator==(const CommitMarkRecord&, const CommitMarkRecord&) = default;
   static auto fields(auto& r) { return std::tie("mark", r.round); }
 };
 
-// The lowest round that this incarnation may vote in, where it was admitted after the genesis.
+// The lowest round that this incarnation may vote in, if it was admitted after the genesis.
 struct AdmissionRecord {
   RoundNum votes_from;
   friend bool operator==(const AdmissionRecord&, const AdmissionRecord&) = default;
@@ -75,7 +75,7 @@ struct AdmissionRecord {
 // last one counts, until the map is complete.
 struct GenesisVoteRecord {
   CoordNum promised;
-  CoordNum accepted_at;  // Zero, where nothing was accepted.
+  CoordNum accepted_at;  // Zero if the node accepted nothing.
   std::optional<GenesisMap> accepted;
   friend bool operator==(const GenesisVoteRecord&, const GenesisVoteRecord&) = default;
   static auto fields(auto& r) {
@@ -84,8 +84,8 @@ struct GenesisVoteRecord {
   }
 };
 
-// Written with the identity of a memory that takes the place of a damaged one. Something that was
-// acknowledged may be lost, so it founds no cluster: it learns of the one that there is (H21).
+// Accompanies the identity of a memory that replaces a damaged one. The node may have lost
+// acknowledged data, so it joins the existing cluster and never founds one (H21).
 struct ReplacementRecord {
   friend bool operator==(const ReplacementRecord&, const ReplacementRecord&) = default;
   static auto fields(auto& /*r*/) { return std::tie("replacement"); }

@@ -46,7 +46,7 @@ struct ReplicaOptions : Tuning {
   // The initial members and their policy: for the founding, and to find peers before that. Empty
   // for a node that joins.
   Cluster founders;
-  // Nodes to ask for what is known, beside the members: for a node that joins.
+  // Nodes that a joining node may ask, in addition to the members.
   std::vector<NodeId> peers;
   // Must be set for a cluster of one to start: otherwise a typing error would found one.
   bool found_alone = false;
@@ -54,7 +54,7 @@ struct ReplicaOptions : Tuning {
   bool found_by_quorum = false;
   // How long a founder listens for members of an existing cluster before it votes for a new one.
   Duration founding_delay = kDefaultFoundingDelay;
-  // For jitter, ids and nonces. Requires: another one at each node, and at each start.
+  // For jitter, ids and nonces. Requires: a different seed at each node, and at each start.
   std::uint64_t seed = 1;
   Limits limits = {};
 };
@@ -81,7 +81,7 @@ struct Deliver {
   NodeId from;
   Incarnation incarnation;  // The sender's.
   Message message;
-  ClusterId cluster;  // That the sender says it belongs to.
+  ClusterId cluster;  // The cluster that the sender claims to belong to.
   // This node called `from` at the address in its own list, and found it there. A node that calls
   // this one proves nothing about which cluster it belongs to.
   bool reached = false;
@@ -139,7 +139,7 @@ struct Transfer {
 // Ends the node's campaign or its mandate, without a successor. Appends that wait fail with kLost.
 // The node may campaign again later.
 struct StepDown {};
-// Hands the lead over, and fails everything that waits; nothing new is taken after it.
+// Hands the lead over, fails all pending requests, and refuses new ones.
 struct ShutDown {};
 struct Tick {};
 
@@ -153,13 +153,13 @@ using Input = OneOf<InputKinds>;
 // --- What comes out ------------------------------------------------------------------------------
 
 struct Output {
-  // May leave at once.
+  // The driver may send these at once.
   std::vector<Outgoing> messages;
   // To be written in order, with one sync, before anything depends on them. `sequence` is the
   // number of the last one, or of the last one ever if there are none here.
   std::vector<Record> records;
   std::uint64_t sequence = 0;
-  // May leave when these records and every earlier one are durable, even if `records` is empty.
+  // Send these once `records` and all earlier records are durable, even if `records` is empty.
   std::vector<Outgoing> after_records;
   // Go with the next write, before `records`. Nothing waits for them, but they get a write of their
   // own when they reach Limits::lazy_bytes_max or at `write_lazy_by`. Numbered together with
@@ -181,7 +181,7 @@ struct Output {
 
 // --- The replica ---------------------------------------------------------------------------------
 
-// What a storage gave back; empty for a node without memory.
+// The data that the storage loaded; empty for a node without memory.
 struct Recovered {
   std::vector<Record> records;  // In the order in which they were written.
   std::optional<LoadedSnapshot> snapshot;
@@ -197,11 +197,11 @@ class Replica {
   Replica(const Replica&) = delete;
   Replica& operator=(const Replica&) = delete;
 
-  // Requires: `now` never falls.
+  // Requires: `now` never decreases.
   void step(Timestamp now, Input input);
   // Moves everything since the last call into `output`, whose buffers are reused.
   void take_output(Output& output);
-  // When it next wants a Tick, at the latest.
+  // The latest time at which the replica needs its next Tick.
   [[nodiscard]] Timestamp deadline() const;
   [[nodiscard]] ReplicaView view() const;
   // The same as view().leader, but cheap.
@@ -213,7 +213,7 @@ class Replica {
   // take_output().
   [[nodiscard]] bool may_read_at_once(Timestamp now, Duration lease) const;
   [[nodiscard]] std::vector<PeerStatus> peers(Timestamp now) const;
-  // Why it says and does nothing more (Violation, in event.hpp); empty while it works.
+  // Why the replica has halted (Violation, in event.hpp); empty while it works.
   [[nodiscard]] const std::string& violation() const;
   // These read the table of origins (synod/origin.hpp) as of the last applied round: the fate of an
   // entry; its outcome, if the table keeps it; the row that was opened with `nonce`; and whether a
@@ -226,7 +226,7 @@ class Replica {
   [[nodiscard]] bool knows(NodeId id) const;
   // One or more lines for a person: the whole state in short.
   [[nodiscard]] std::string describe() const;
-  // Aborts where an invariant of docs/protocol.md does not hold. For tests; costs time.
+  // Aborts if an invariant of docs/protocol.md does not hold. For tests; costs time.
   void check_invariants() const;
 
  private:

@@ -1,6 +1,6 @@
 // File: replica_view.hpp
 //
-// What status lines, tests and decorations may see of a replica.
+// The view of a replica for status lines, tests and decorations.
 #pragma once
 
 #include <cstdint>
@@ -55,7 +55,7 @@ struct SnapshotStatus {
   std::uint64_t rate_max = 0;
 };
 
-// What a node says of itself, in its status and to its decorations.
+// The status that a node reports to callers and decorations.
 struct ReplicaStatus {
   NodeId id;
   Incarnation incarnation;
@@ -82,8 +82,8 @@ struct ReplicaStatus {
   std::vector<NodeId> silent;  // Voters that were not heard for several seconds.
   // How many more nodes may lose their disks. Voters that are silent or passive count as lost.
   std::uint64_t further_losses = 0;
-  std::uint64_t sessions = 0;    // Open ones of clients.
-  std::uint64_t log_digest = 0;  // Chained over what was applied; equal rounds, equal digests.
+  std::uint64_t sessions = 0;    // Open client sessions.
+  std::uint64_t log_digest = 0;  // A chained digest of the log; equal for equal rounds.
   SnapshotStatus snapshots;
 };
 
@@ -91,7 +91,7 @@ struct ReplicaStatus {
 struct ReplicaView : ReplicaStatus {
   RoundNum mandate_from;
   const GenesisMap* genesis = nullptr;  // Null before the founding.
-  const Cluster* wanted = nullptr;      // What the state wants instead, until that takes part.
+  const Cluster* wanted = nullptr;      // The members that the state wants, until they apply.
 };
 
 }  // namespace synod

@@ -1,6 +1,6 @@
 // File: request_options.hpp
 //
-// Options of what is asked of a Node: appends, reads, and sessions of clients.
+// Options for a Node's appends, reads and client sessions.
 #pragma once
 
 #include <chrono>
@@ -28,7 +28,7 @@ struct SessionEntry {
   // asking the log.
   bool is_first = false;
 
-  // What a node says that does not take the entry: another one may have it.
+  // The fate that a node reports if it refuses the entry. Another node may have a copy.
   [[nodiscard]] Fate fate_if_refused() const {
     return is_first ? Fate::kDidNotHappen : Fate::kUnknown;
   }
@@ -42,10 +42,10 @@ struct SessionOptions {
   // The cluster ends the session when it has not been used for this long, measured by the clocks of
   // a majority, or up to 50% later. From one second to one year.
   Duration timeout = std::chrono::minutes(10);
-  // Makes a retry of this call open no second session, at any node. If the first one has ended
-  // meanwhile, the retry opens a new session, with another SessionId and no numbers used. So a
-  // client that restarts must not use its nonce to find its session: it keeps the SessionId. 0: the
-  // node draws a random one.
+  // Keeps a retry of this call from opening a second session, at any node. If the first one has
+  // ended meanwhile, the retry opens a new session, with another SessionId and no numbers used. So
+  // a client that restarts must not use its nonce to find its session: it keeps the SessionId. 0:
+  // the node draws a random one.
   std::uint64_t nonce = 0;
   // How long the node tries to open it. Zero: Tuning::append_timeout.
   Duration within = Duration::zero();

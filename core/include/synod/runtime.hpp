@@ -1,6 +1,6 @@
 // File: runtime.hpp
 //
-// Time and turns, as a node needs them: what Asio gives in production and the simulator in tests.
+// A node's clock, timer and work queue: from Asio in production, from the simulator in tests.
 #pragma once
 
 #include <absl/functional/any_invocable.h>
@@ -19,7 +19,7 @@ class Runtime {
   // Runs `work` on the node's thread, later, never inside this call. Callable from any thread.
   virtual void post(absl::AnyInvocable<void()> work) = 0;
   // Calls the waker set by on_wake() on the node's thread at `deadline` or soon after; replaces the
-  // deadline before. max() is none. A waking too early is harmless.
+  // previous deadline. max() means none. An early call is harmless.
   virtual void wake_at(Timestamp deadline) = 0;
   // Must be set once, before the first wake_at().
   virtual void on_wake(absl::AnyInvocable<void()> waker) = 0;

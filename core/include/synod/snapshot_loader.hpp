@@ -21,7 +21,7 @@ class SnapshotSections {
 
   // Takes bytes from the front of `input` until a section is complete, and returns that section.
   [[nodiscard]] std::optional<Bytes> next(std::span<const std::byte>& input);
-  // The bytes are no snapshot of this version: next() returns nothing more.
+  // The bytes are not a snapshot of this version: next() returns nothing more.
   [[nodiscard]] bool is_malformed() const { return is_malformed_; }
   [[nodiscard]] bool is_at_end() const { return left_ == 0; }
 

@@ -1,6 +1,6 @@
 // File: state.hpp
 //
-// What an application brings: a deterministic state machine as a plain class. docs/how-to/state.md
+// The application supplies a deterministic state machine as a plain class. docs/how-to/state.md
 // writes one.
 //
 //   struct Calculator {              // No base class.
@@ -16,7 +16,7 @@
 //                                    // The members that it wants; null: the founders.
 //   std::uint64_t concurrency() const;
 //                                    // Rounds under way at once; 1024 without it.
-//   void skip(RoundNum);             // A round that brought nothing for it (H24).
+//   void skip(RoundNum);             // A round without an entry for the state (H24).
 //   std::uint64_t digest() const;    // Equal states, equal digests.
 //   auto components() { return std::tie(members, leases); }
 //                                    // Replicated parts of decorations; serialize() omits them.
@@ -60,11 +60,11 @@ struct ApplyContext {
   EntryId id;  // Of the process or session that appended it, and its number there.
 };
 
-// apply() may also give synod::Eject{reason}: the state is of no use any more,
-// for instance because it met an entry of a newer version of the program. The node goes on without
-// it until a snapshot comes.
+// apply() may also return synod::Eject{reason} if the state has become unusable, for instance after
+// an entry from a newer version of the program. The node then runs without a state until it gets a
+// snapshot.
 
-// Rounds settled at once, where a state does not say.
+// The number of rounds in flight if the state has no concurrency().
 inline constexpr std::uint64_t kDefaultConcurrency = 1024;
 
 // --- The pieces, each with a name that shows up in messages --------------------------------------
@@ -153,12 +153,12 @@ concept HasPieces = Serializable<typename S::Piece> &&
   state.restore(std::move(piece));
 };
 
-// A member of one of these names that does not fit would be passed over in silence.
+// These detect a member with the right name but a wrong signature, which the node would ignore.
 template <class S>
 concept MentionsCluster = requires {
   &S::cluster;
 };
-// What version 0.1 asked for instead.
+// Version 0.1 required cluster_at() instead of cluster().
 template <class S>
 concept MentionsClusterAt = requires {
   &S::cluster_at;
@@ -216,7 +216,7 @@ concept MentionsQuery = requires {
   typename S::Query;
 };
 
-// True, or a message that says what is missing.
+// Returns true, or makes the compiler name the missing member.
 template <class S>
 consteval bool check_state() {
   static_assert(NamesEntryType<S>,

@@ -22,7 +22,7 @@ namespace synod {
 
 struct ApplyResult {
   bool ejected = false;  // The state could not apply the entry and is of no use any more.
-  std::string reason;    // Why, where ejected.
+  std::string reason;    // Set if `ejected`.
 };
 
 // Drops the state: returned by the apply() of a typed state, or an input of the replica.
@@ -61,24 +61,24 @@ class StateMachine {
   virtual ApplyResult apply(RoundNum round, const Entry& entry) = 0;
   virtual void skip(RoundNum round, const Entry& entry, SkipReason reason) = 0;
 
-  // The members that the state wants; null: the founders. They take part from the first round on
-  // whose members are not settled yet.
+  // The members that the state wants; null: the founders. They take over at the first round whose
+  // members are not settled yet.
   [[nodiscard]] virtual std::shared_ptr<const Cluster> cluster() const = 0;
   // Return false if cluster() always returns null. The node then never learns from a node
   // that is neither a founder nor one of its `peers` (H29).
   [[nodiscard]] virtual bool may_change_members() const { return true; }
   // How many rounds may be under way at once; at least 1.
   [[nodiscard]] virtual std::uint64_t concurrency() const = 0;
-  // Why the state is of no use any more, for instance what a function threw. Empty while it works.
+  // Why the state is unusable, for instance an exception's text. Empty while it works.
   [[nodiscard]] virtual std::string_view fault() const { return {}; }
   // Equal states have equal digests. Empty if there is no state, or if it gives no digest.
   [[nodiscard]] virtual std::optional<std::uint64_t> digest() const { return std::nullopt; }
   // Null if there is no state, or if it has no such component.
   [[nodiscard]] virtual const Component* component(ComponentTag /*tag*/) const { return nullptr; }
-  // Of the countdowns that run in its components; max() if there is none.
+  // The shortest time-out of the components' running countdowns; max() if there is none.
   [[nodiscard]] virtual Duration shortest_timeout() const { return Duration::max(); }
 
-  // The outcomes of this origin's entries are waited for here from now on, in the order of the log.
+  // From now on, keep the outcomes of this origin's entries: the node takes them in log order.
   virtual void keep_outcomes_of(const OriginId& /*origin*/) {}
   // Appends the outcome of the entry that was applied last. False: it cannot be saved.
   virtual bool save_outcome(Bytes& /*out*/) { return false; }

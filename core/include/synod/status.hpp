@@ -1,6 +1,6 @@
 // File: status.hpp
 //
-// An append that failed, as an absl::Status, and back: one table for both ways.
+// Converts between an AppendError and an absl::Status.
 #pragma once
 
 #include <optional>
@@ -23,7 +23,7 @@ namespace synod {
 //   kAlreadyApplied                             -> kAlreadyExists
 //   kDecoration kSessionEnded kReleased         -> kFailedPrecondition
 [[nodiscard]] absl::Status to_status(const AppendError& error);
-// What to_status() was given. Each failed append has one; nothing for any other status.
+// Extracts the error from the status of a failed append. Empty for any other status.
 [[nodiscard]] std::optional<AppendError> append_error(const absl::Status& status);
 
 }  // namespace synod

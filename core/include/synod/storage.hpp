@@ -40,9 +40,9 @@ enum class MemoryKind : std::uint8_t {
 
 struct Loaded {
   MemoryKind memory = MemoryKind::kAbsent;
-  // Where intact: the records in order, the first of them an IdentityRecord, and the snapshot.
-  // Where damaged: the GenesisRecord, if one can still be read, so that the new memory joins the
-  // same cluster; the rest has been set aside.
+  // kIntact: the records in order, starting with an IdentityRecord, and the snapshot. kDamaged:
+  // only the GenesisRecord, if it is readable, so that the new memory joins the same cluster. The
+  // storage has set the rest aside.
   std::vector<Record> records;
   std::optional<SavedSnapshot> snapshot;
   std::string detail;             // For a person: what was damaged and where it was put.
@@ -66,10 +66,10 @@ using SnapshotReadDone = absl::AnyInvocable<void(absl::StatusOr<Payload>)>;
 class Storage {
  public:
   virtual ~Storage() = default;
-  // Called once, first. Whatever it gives back is durable before `done` is called.
+  // The node calls this once, first. All loaded data must be durable before `done` runs.
   virtual void load(LoadDone done) = 0;
-  // At most one at a time, in order. `batch` belongs to the caller and stays unchanged until the
-  // end. The first record of all, where memory is not intact, is an IdentityRecord.
+  // The node starts one write at a time, and keeps `batch` unchanged until it completes. Unless the
+  // memory is intact, the very first record is an IdentityRecord.
   [[nodiscard]] virtual WriteStart write(const WriteBatch& batch, WriteDone done) = 0;
   // Saves the next part of a snapshot. Saves may overlap with writes and reads, but not with each
   // other. Once its last part is saved, the snapshot is durable and replaces any of the same round.
@@ -83,16 +83,16 @@ class Storage {
   virtual void read(const SnapshotRange& range, SnapshotReadDone done) = 0;
   // Keeps these snapshots until the next call, even if newer ones replace them.
   virtual void hold(const std::set<RoundNum>& rounds) = 0;
-  // Bytes that it takes up, about.
+  // The approximate size of the storage in bytes.
   [[nodiscard]] virtual std::uint64_t size() const = 0;
   // The free bytes as last measured; empty if unknown. The node calls this up to twice a second,
   // so it must not block.
   [[nodiscard]] virtual std::optional<std::uint64_t> space_left() { return std::nullopt; }
-  // The next snapshot may need so many bytes. Until the next call, a write should fail with
+  // The next snapshot may need this many bytes. Until the next call, a write should fail with
   // ResourceExhausted rather than take them: only a snapshot frees records. Called before each
   // write.
   virtual void keep_free(std::uint64_t /*bytes*/) {}
-  // It may soon be full: the node takes a snapshot early, so that older records can go.
+  // If true, the node takes a snapshot early, so that the storage can remove older records.
   [[nodiscard]] virtual bool is_nearly_full() const { return false; }
 };
 

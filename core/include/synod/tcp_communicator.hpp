@@ -25,10 +25,10 @@
 namespace synod {
 
 struct TcpOptions {
-  // frame_bytes_max bounds what one frame may take, here and there.
+  // frame_bytes_max limits both sent and received frames.
   Limits limits = {};
-  // What may wait for one peer. Past either limit the node drops the oldest frames. A single frame
-  // that is larger may still wait alone.
+  // The size of each peer's send queue. Past either limit the node drops the oldest frames. A
+  // single frame that is larger may still wait alone.
   std::uint64_t queue_bytes_max = 32u << 20;
   std::uint32_t queue_frames_max = 65'536;
   // Accepted connections whose handshake is not complete. Past this limit the node closes the
@@ -51,11 +51,11 @@ struct TcpOptions {
   // If two processes run with one memory, neither is connected until one of them has not called for
   // twice this time.
   Duration stranger_redial = std::chrono::seconds(10);
-  // A connection ends when what was sent stays unacknowledged for this long.
+  // The node closes a connection if sent data stays unacknowledged for this long.
   Duration unacknowledged_max = std::chrono::seconds(10);
-  // What is read at once, unless a longer frame is on its way.
+  // The size of one read, unless a longer frame is arriving.
   std::uint32_t read_bytes = 64u << 10;
-  // For the draws before dialling; 0: from the system.
+  // Seeds the random pauses before dialling; 0: the system supplies a seed.
   std::uint64_t seed = 0;
 };
 
@@ -91,8 +91,8 @@ struct TcpStats {
   std::uint64_t receivers_unknown = 0;
 };
 
-// Everything is called on the strand, except the constructor and listen(), which may come before
-// anything runs on it. Destroy it there too, or while nothing runs; that never blocks.
+// Call all functions on the strand. The constructor and listen() may also run before the strand
+// does. Destroy the object on the strand, or while nothing runs; the destructor never blocks.
 class TcpCommunicator final : public Communicator {
  public:
   // Will listen at `address`: "host:port", "[::1]:port", or ":port" for all interfaces.
@@ -101,9 +101,9 @@ class TcpCommunicator final : public Communicator {
   TcpCommunicator(const TcpCommunicator&) = delete;
   TcpCommunicator& operator=(const TcpCommunicator&) = delete;
 
-  // Binds the port; from here on others' connections wait. Before start(); may resolve a name, and
-  // then blocks. kInvalidArgument for an address that is none, kUnavailable where it is in use or
-  // not this machine's; both name the address.
+  // Binds the port; incoming connections then wait. Call it before start(). It blocks if it
+  // resolves a name. Errors name the address: kInvalidArgument if it is malformed, kUnavailable if
+  // it is in use or belongs to another machine.
   [[nodiscard]] absl::Status listen();
   // The port that was bound, which for port 0 the system chose; 0 before listen().
   [[nodiscard]] std::uint16_t port() const;

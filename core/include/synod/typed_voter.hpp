@@ -38,7 +38,7 @@ class TypedVote {
   Says says_;
 };
 
-// Nothing to say. Takes no bytes.
+// An empty value. Takes no bytes.
 struct Silence {
   template <class Archive>
   void serialize(Archive&) {}
@@ -94,7 +94,7 @@ class TypedVoter : public Voter {
   }
 
  private:
-  // Silence needs no section; a value that throws has none either, and the vote stays what it is.
+  // Omits the section if the value is empty or fails to serialise. The vote itself still counts.
   template <class Yes, class No>
   [[nodiscard]] VoteSections sections_of(const TypedVote<Yes, No>& answer) const {
     Bytes bytes;

@@ -25,14 +25,14 @@ class Number {
   [[nodiscard]] static constexpr Number max() {
     return Number(std::numeric_limits<std::uint64_t>::max());
   }
-  // The number `steps` further, or max() where that would overflow.
+  // The number `steps` further, or max() if that would overflow.
   [[nodiscard]] constexpr Number plus(std::uint64_t steps) const {
     return steps > max().value_ - value_ ? max() : Number(value_ + steps);
   }
   [[nodiscard]] constexpr Number next() const { return plus(1); }
   // The number before, or zero.
   [[nodiscard]] constexpr Number previous() const { return Number(value_ == 0 ? 0 : value_ - 1); }
-  // How far this one lies above `lower`; zero where it does not.
+  // How far this one lies above `lower`; zero if it does not.
   [[nodiscard]] constexpr std::uint64_t above(Number lower) const {
     return value_ > lower.value_ ? value_ - lower.value_ : 0;
   }
@@ -77,8 +77,7 @@ struct OriginId {
   constexpr OriginId(RoundNum opened_in, std::uint32_t drawn) : round(opened_in), key(drawn) {}
 
   RoundNum round;  // The one that opened the origin's row in the replicated table; 0: no origin.
-  // A part of what the origin drew. A cluster that is restored from old copies uses its rounds
-  // again.
+  // A part of the origin's nonce, because a cluster restored from old copies reuses round numbers.
   std::uint32_t key = 0;
 
   [[nodiscard]] constexpr bool is_nil() const { return round == RoundNum(); }
@@ -142,12 +141,11 @@ class Timestamp {
 [[nodiscard]] std::string to_string(const CoordNum& coord);    // counter.proposer: 7.2
 [[nodiscard]] std::string to_string(const EntryId& id);        // origin.number
 
-// Reads what to_string(ClusterId) writes. False, and `cluster` unchanged, where `text` is anything
-// else.
+// Parses the output of to_string(ClusterId). Otherwise returns false and changes nothing.
 [[nodiscard]] bool parse_cluster_id(std::string_view text, ClusterId& cluster);
 
 [[nodiscard]] std::string to_string(const SessionId& session);  // cluster-row
-// Reads that back, in the same way.
+// The same for to_string(SessionId).
 [[nodiscard]] bool parse_session_id(std::string_view text, SessionId& session);
 
 }  // namespace synod

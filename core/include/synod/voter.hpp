@@ -30,7 +30,7 @@ struct VoteSection {
 };
 using VoteSections = std::vector<VoteSection>;
 
-// The section called `name`; null where there is none.
+// The section called `name`; null if there is none.
 [[nodiscard]] const VoteSection* find_section(const VoteSections& sections, std::string_view name);
 
 struct Candidacy {
@@ -65,7 +65,7 @@ class Voter {
   virtual void observe_commit(const Proposal& /*committed*/) {}
 };
 
-// Says yes to everything; what a node has without a voter of the user's.
+// The default voter: says yes to everything.
 class IndiscriminateVoter final : public Voter {};
 
 }  // namespace synod

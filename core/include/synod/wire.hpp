@@ -26,7 +26,7 @@
 namespace synod {
 
 inline constexpr std::uint16_t kFormatVersion = 6;
-// What comes before a frame's body; the same in every format version.
+// The size of a frame's header; the same in every format version.
 inline constexpr std::size_t kFrameHeaderBytes = 44;
 
 // A frame's sender, as the frame names it.
@@ -39,13 +39,13 @@ struct Envelope {
   friend bool operator==(const Envelope&, const Envelope&) = default;
 };
 
-// What some bytes begin with.
+// The result of peek_frame().
 enum class FrameStatus : std::uint8_t {
-  kNeedMore,      // So far a frame, but not all of it has come.
+  kNeedMore,      // Valid so far, but incomplete.
   kReady,         // A whole frame; decode_frame() tells whether its body is sound.
   kOtherVersion,  // Sound, but of another format version: its body cannot be read here.
   kNoFrame,       // Does not start as a frame does.
-  kDamaged,       // The checksum of the header does not hold.
+  kDamaged,       // The checksum of the header is wrong.
   kTooLong,       // Longer than Limits::frame_bytes_max.
 };
 [[nodiscard]] std::string_view to_string(FrameStatus status);
@@ -54,26 +54,26 @@ enum class FrameStatus : std::uint8_t {
 // nothing else, except for a genesis map.
 void encode_frame(const Envelope& envelope, const Message& message, Bytes& out);
 
-// Looks at what `bytes` start with. Sets `frame_size` for kReady, and for kNeedMore where the size
-// is known already; otherwise to 0. After anything but these two a stream cannot be read on.
+// Inspects the start of `bytes`. Sets `frame_size` if the header is complete and valid, else to 0.
+// The caller may skip a kTooLong frame; after other errors it must stop reading the stream.
 [[nodiscard]] FrameStatus peek_frame(std::span<const std::byte> bytes, const Limits& limits,
                                      std::size_t& frame_size);
 
-// Decodes `frame`, which must be one frame and nothing else (a datagram, or `frame_size` bytes).
-// Payloads share `owner`, which keeps `frame` alive: nothing is copied, but an entry that is kept
-// for long holds all that its owner holds. Without an owner a frame that carries payloads is copied
-// once, into an allocation that only they share: right where many frames are read into one buffer.
+// Decodes exactly one frame (a datagram, or `frame_size` bytes). Payloads share `owner`, which
+// keeps `frame` alive. This avoids a copy, but a long-lived entry pins the owner's whole buffer.
+// Without an owner, the decoder copies a frame with payloads once; prefer that if one buffer holds
+// many frames.
 //
 // Errors: kFailedPrecondition for another format version, kUnimplemented for a kind of message that
-// this version does not know, kInvalidArgument for anything else that is no sound frame.
+// this version does not know, kInvalidArgument for any other invalid frame.
 [[nodiscard]] absl::StatusOr<std::pair<Envelope, Message>> decode_frame(
     std::shared_ptr<const void> owner, std::span<const std::byte> frame, const Limits& limits);
 
 // Appends the record, without length or checksum: those are the journal's.
 void encode_record(const Record& record, ByteWriter& out);
-// Reads one record and leaves what comes after it; nothing, and `in` failed, where there is none.
-// Payloads are copied. No limit applies but that of what is left, since a record that was once
-// acknowledged must be readable whatever the limits are today.
+// Reads one record, and copies its payloads. On invalid input it returns nothing and fails `in`.
+// Only the input's size limits a record, because an acknowledged record must stay readable after
+// the limits change.
 [[nodiscard]] std::optional<Record> decode_record(ByteReader& in);
 
 }  // namespace synod

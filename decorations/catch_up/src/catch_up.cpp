@@ -25,8 +25,8 @@ std::vector<RoundRange> missing_rounds(const std::vector<GapRange>& gaps, RoundN
 
 }  // namespace
 
-// Everything is done in on_deadline, once per turn, however many events there were. A node that
-// lags asks all the time, so answers keep waking the decoration.
+// on_deadline() does all the work, once per turn, however many events there were. A node that lags
+// asks all the time, so answers keep waking the decoration.
 void CatchUp::on_event(DecorationContext& context, const Event& event) {
   if (const auto* committed = std::get_if<Committed>(&event)) {
     for (const Entry& entry : committed->run.entries)
@@ -58,7 +58,7 @@ std::uint64_t CatchUp::rounds_per_range() const {
   return std::max<std::uint64_t>(std::min(options_.range_rounds, options_.range_bytes / mean), 1);
 }
 
-// An answer begins with the first round of its range. What it lacks is a gap like any other.
+// An answer begins with the first round of its range. Omitted rounds remain ordinary gaps.
 void CatchUp::drop_finished(const std::vector<RoundRange>& missing,
                             const std::vector<PeerStatus>& peers, Timestamp now) {
   std::erase_if(ranges_, [&](const Range& range) {

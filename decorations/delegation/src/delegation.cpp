@@ -104,7 +104,7 @@ void Delegation::Implementation::on_event(const Event& event) {
   }
 }
 
-// What one turn has to say is gathered, and sent in the same turn.
+// The decoration batches the notes of a turn, and sends them in that turn.
 Timestamp Delegation::Implementation::deadline() const {
   if (stopped_ || context_ == nullptr) {
     return Timestamp::max();

@@ -38,7 +38,7 @@ class Delegation::Implementation {
   Stats stats;
 
  private:
-  // An append that another node was asked for, until it is applied here, fails, or is overdue.
+  // A forwarded append, until this node applies it, or it fails or expires.
   struct Forwarded {
     Entry entry;
     RoundRange rounds;
@@ -53,7 +53,7 @@ class Delegation::Implementation {
     Timestamp deadline;
     std::size_t bytes = 0;
   };
-  // What goes to one node in one message.
+  // One message for one node.
   struct Parcel {
     NodeId to;
     delegation::Note note;

@@ -1,6 +1,6 @@
 // File: delegation_note.hpp
 //
-// What nodes say to each other about delegated appends. Each note is a datagram: it may be lost,
+// The notes that nodes exchange about delegated appends. Each note is a datagram: it may be lost,
 // and may come twice or late.
 #pragma once
 
@@ -39,7 +39,7 @@ struct Forward {
 enum class AnswerKind : std::uint8_t {
   kWorking,  // An earlier copy is being served.
   kSettled,  // It took effect. The origin may not have heard of the commit.
-  kFailed,   // `error`.
+  kFailed,   // See `error`.
 };
 constexpr AnswerKind last_of(AnswerKind) { return AnswerKind::kFailed; }
 

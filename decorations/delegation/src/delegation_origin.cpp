@@ -28,7 +28,7 @@ AppendError seen_from_here(const AppendError& error) {
 
 }  // namespace
 
-// Members ignore the notes of other nodes, so such a node refuses its appends itself.
+// Members ignore notes from non-members, so a non-member refuses its appends itself.
 bool Delegation::Implementation::is_outsider() const {
   if (active_) {
     return false;

@@ -49,8 +49,8 @@ class ReadDetour {
   Duration patience_ = Duration::zero();
   Ticket last_ = 0;
   std::map<Ticket, Waiting> waiting_;
-  // When each read began that the replica still has, even if a barrier has served it. The replica
-  // keeps asking for these, so its answer shows that the quorum is back.
+  // The start times of the reads that the replica still has, even if a barrier has served them. The
+  // replica keeps asking for these, so its answer shows that the quorum is back.
   std::map<Ticket, Timestamp> asking_;
   bool is_cut_off_ = false;
   std::optional<Barrier> barrier_;

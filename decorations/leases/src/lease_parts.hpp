@@ -1,4 +1,4 @@
-// What the sources of this decoration share.
+// Declarations that this decoration's source files share.
 #pragma once
 
 #include <atomic>

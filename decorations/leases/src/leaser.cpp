@@ -91,7 +91,7 @@ void Leaser::release_claim(std::uint64_t claim, absl::AnyInvocable<void(absl::St
 
 // --- Entries -------------------------------------------------------------------------------------
 
-// now() is the beginning of the turn, so it lies before the entry leaves.
+// now() is the start of the turn, so it precedes the sending of the entry.
 void Leaser::append(Claimant& claimant, AppendRequest request) {
   request.done = [this, claim = claimant.claim, asked_at = context_->now()](const auto& result) {
     on_appended(claim, asked_at, result.status());
@@ -187,7 +187,7 @@ void Leaser::look_at(Claimant& claimant, bool after_own_entry) {
   if (claimant.taken) {
     const bool is_behind = place == Place::kWaiter;
     const Timestamp end = claimant.give_up_at->after(is_behind ? Duration() : kConfirmWithin);
-    // If its own entries do not get through, its state may be old.
+    // If the node's own entries do not get through, its state may be stale.
     const bool knows_why = is_behind && now < trusted_until;
     if (now >= end) {
       return give_up(claimant,
@@ -204,7 +204,7 @@ void Leaser::extend_if_due(Claimant& claimant) {
   if (now < claimant.append_at) return void(look_at_ = std::min(look_at_, claimant.append_at));
   AppendRequest request =
       append_to<Leases>(leases::Change(leases::Extend{claimant.name, claimant.claim}));
-  // A later attempt gives more time than a slow one.
+  // The lease counts from the start of an attempt, so a retry gains more than a slow attempt.
   request.deadline = now.after(trusted_part_of(claimant.options.duration));
   append(claimant, std::move(request));
 }

@@ -1,4 +1,4 @@
-// What each step of a change does to a roster.
+// Applies the steps of a change to a roster.
 #include <algorithm>
 #include <set>
 

@@ -1,4 +1,4 @@
-// The words with which an operator lists and changes the members.
+// The commands with which an operator lists and changes the members.
 #include <algorithm>
 #include <optional>
 

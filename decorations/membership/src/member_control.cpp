@@ -90,7 +90,7 @@ absl::Status MemberControl::check(const Roster& before, const Roster& after, boo
   if (is_forced || membership::has_same_votes(before.cluster, after.cluster)) {
     return absl::OkStatus();
   }
-  // Members tell only each other whom they reach.
+  // Only members receive the reachability reports.
   if (const ReplicaView self = context_->replica(); self.cluster->find(self.id) == nullptr) {
     return to_status({.kind = AppendErrorKind::kWrongNode,
                       .fate = Fate::kDidNotHappen,

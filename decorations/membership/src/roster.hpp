@@ -1,4 +1,4 @@
-// What the sources of this decoration share.
+// Declarations that this decoration's source files share.
 #pragma once
 
 #include <cstdint>
@@ -18,7 +18,7 @@ struct Versioned {
   static auto fields(auto& m) { return std::tie(m.version, m.author, m.roster); }
 };
 
-// What the state wants, also before the first change. Requires: the node has a state.
+// The state's roster, even before the first change. Requires: the node has a state.
 [[nodiscard]] Roster roster_of(const DecorationContext& context);
 // Requires: `promotion` is one of the roster's.
 [[nodiscard]] Roster promoted(Roster roster, const Promotion& promotion);

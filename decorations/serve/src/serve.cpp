@@ -150,7 +150,7 @@ class ServerLife::Implementation {
     if (after_stop_) after_stop_();
   }
 
-  // A node may be killed at any moment, so it need not wait for a disk that hangs.
+  // Killing a node is always safe, so the process need not wait for a hung disk.
   [[noreturn]] void give_up() const {
     log("the shutdown did not finish within 5 seconds, so the process ends: check the disk");
     std::_Exit(kServerFailed);

@@ -9,7 +9,7 @@
 namespace synod {
 namespace {
 
-// So many notes go out in one `notice`, because the network may lose some.
+// The node sends this many notes per `notice`, because the network may lose some.
 constexpr int kClaimsInNotice = 4;
 
 // The sender's snapshot is due.

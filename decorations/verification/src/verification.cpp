@@ -14,7 +14,7 @@ namespace {
 
 // A node that lags by more markers gets no answers until it has caught up.
 constexpr std::size_t kComparisonsMax = 8;
-// So many repeat_afters a node waits for silent acceptors before it calls a marker undecided.
+// A node waits this many repeat_afters for silent acceptors, then calls the marker undecided.
 constexpr int kPatience = 8;
 // How long the command `verify` waits for a result.
 constexpr Duration kVerifyWait = std::chrono::seconds(4);
@@ -234,7 +234,7 @@ void Verification::report(const Comparison& comparison, std::span<const NodeId> 
   context_->send(to, note.bytes());
 }
 
-// A report of a marker that is still to come is dropped: this node asks when it gets there.
+// The node drops a report for a marker that it has not applied yet, and asks later.
 void Verification::on_report(NodeId from, const verification::Report& received) {
   const auto comparison = std::ranges::find(comparisons_, received.round, &Comparison::round);
   if (comparison == comparisons_.end()) return;
@@ -242,7 +242,7 @@ void Verification::on_report(NodeId from, const verification::Report& received) 
   const Comparison::Digest digest = is_comparable ? received.digest : std::nullopt;
   std::uint64_t& agreed = agreed_[from];
   if (digest.has_value() && digest == comparison->own()) agreed = received.copy;
-  // A state that has agreed with this one since it was loaded has come to differ by its own work.
+  // If a state has agreed with this one since it was loaded, it diverged independently.
   comparison->add(from, digest, received.copy == 0 || received.copy == agreed);
   if (received.wants_answer) report(*comparison, std::span(&from, 1), false);
   judge_at_ = context_->now();
@@ -282,7 +282,7 @@ void Verification::conclude(const Comparison& comparison) {
                             : "This node keeps its state, which may be the only correct one: some "
                               "of the others may have copied theirs from one node");
   } else if (&comparison != &comparisons_.back()) {
-    // If each node acted on another marker, all could eject their states.
+    // If each node acted on a different marker, all could eject their states.
     warn_of(comparison, "This node ejects its state if the newest marker shows the same");
   } else if (ejections_ >= options_.ejections_max) {
     warn_of(comparison, "This node keeps its state, because it has reached ejections_max");

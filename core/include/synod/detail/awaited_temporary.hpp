@@ -32,7 +32,7 @@ struct Nothing {
   void operator()(Arguments&&...) const {}
 };
 
-// What a call gives that takes a Token and completes with a Result.
+// The return type of a call that takes a Token and completes with a Result.
 template <class Token, class Result>
 using Begun =
     decltype(asio::async_initiate<Token, void(Result)>(Nothing(), std::declval<Token&>()));

@@ -41,7 +41,7 @@ class BoundHandler {
       : executor_(std::move(executor)), handler_(std::move(handler)) {}
 
   void operator()(Result result) {
-    // What is left here afterwards must not keep the executor at work.
+    // Move the executor out, so that this object no longer counts as outstanding work.
     const Executor executor = std::move(executor_);
     auto call = [handler = std::move(handler_), value = std::move(result)]() mutable {
       std::move(handler)(std::move(value));
@@ -82,7 +82,6 @@ struct NoExecutor {};
 
 }  // namespace bound_handler_detail
 
-// Whether the handler has an executor of its own.
 template <class Handler>
 inline constexpr bool has_own_executor =
     !std::same_as<asio::associated_executor_t<Handler, bound_handler_detail::NoExecutor>,

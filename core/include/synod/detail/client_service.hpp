@@ -1,6 +1,6 @@
 // File: client_service.hpp
 //
-// What a node does for clients in other processes, whatever the type of its state. Not for
+// A node's interface for clients in other processes, whatever the type of its state. Not for
 // applications: they use synod/client_port.hpp.
 #pragma once
 

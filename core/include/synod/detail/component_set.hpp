@@ -35,7 +35,7 @@ class ComponentSet {
   // The entry is a step of time that took effect.
   void pass(RoundNum round, const Entry& entry);
 
-  // Each is that of the first component that has one.
+  // Each returns the value of the first component that has one.
   [[nodiscard]] std::shared_ptr<const Cluster> cluster() const;
   [[nodiscard]] std::optional<std::uint64_t> concurrency() const;
   [[nodiscard]] bool may_change_members() const;

@@ -43,7 +43,7 @@ class PendingAppend {
 
   Entry entry;
   AppendOptions options;
-  std::string refusal;  // Why it cannot be appended at all; empty where it can.
+  std::string refusal;  // Why the node must refuse the append; empty if it is valid.
 };
 
 // The inside of a Node. It calls every `done` exactly once, on the node's strand. It outlives the

@@ -1,7 +1,7 @@
 // File: state_adapter.hpp
 //
-// Makes the core's state machine, bytes in, ok or eject out, of an application's typed state.
-// Nothing that a user's function throws passes it.
+// Adapts an application's typed state to the core's byte-level StateMachine. The adapter catches
+// all exceptions from the state's functions.
 #pragma once
 
 #include <algorithm>
@@ -20,7 +20,7 @@
 
 namespace synod {
 
-// What on_applied() observers are told.
+// The argument of on_applied() observers.
 template <class S>
 struct AppliedEffect {
   ApplyContext context;
@@ -34,7 +34,7 @@ namespace adapter {
 // The exception that is being handled, as a sentence.
 [[nodiscard]] std::string thrown_by(const char* where);
 
-// What `function` throws, as a sentence; empty where it does not.
+// Calls `function`, and describes any exception that it throws; empty if there is none.
 template <class Function>
 [[nodiscard]] std::string caught(const char* where, Function function) {
   try {
@@ -53,7 +53,7 @@ template <class S>
   return {};
 }
 
-// A component with a function `tell(S&)` passes on to its state what has just happened in it.
+// Lets each component that has a function `tell(S&)` report its latest changes to the state.
 template <class S>
 void let_components_tell([[maybe_unused]] S& state) {
   if constexpr (TiesComponents<S>) {
@@ -218,7 +218,7 @@ class StateAdapter final : public StateMachine {
   std::optional<std::uint64_t> digest() const override {
     std::optional<std::uint64_t> digest;
     if constexpr (HasDigest<S>) {
-      // No poison: all nodes take a digest in the same round, and all would lose their states.
+      // Do not poison the state: all nodes take a digest in the same round, so all would fail.
       if (!usable()) return digest;
       (void)adapter::caught("digest()", [&] {
         const Bytes components = components_.save();
@@ -239,7 +239,7 @@ class StateAdapter final : public StateMachine {
     }
     return outcome;
   }
-  // What save_outcome() wrote, on any node.
+  // Decodes an outcome that save_outcome() wrote on any node.
   [[nodiscard]] static std::optional<Outcome> decode_outcome(const Payload& bytes) {
     std::optional<Outcome> outcome;
     if constexpr (KeepsOutcomes<S>) {
@@ -248,7 +248,7 @@ class StateAdapter final : public StateMachine {
     }
     return outcome;
   }
-  // Null where there is none.
+  // Null if there is no usable state.
   [[nodiscard]] const S* state() const { return usable() ? state_.get() : nullptr; }
   void on_applied(Observer observer) { observers_.push_back(std::move(observer)); }
   // Calls `watcher` now, after each round, and whenever a snapshot replaces the state. It must not
@@ -332,7 +332,7 @@ class StateAdapter final : public StateMachine {
   }
   void keep(const ApplyContext& context, const typename S::Entry& entry, Outcome outcome) {
     for (const Observer& observer : observers_) {
-      // The state is right, whatever an observer makes of it.
+      // An exception from an observer does not invalidate the state.
       (void)adapter::caught("an observer", [&] { observer({context, entry, outcome, *state_}); });
     }
     if (context.id.origin == own_ && !own_.is_nil()) {

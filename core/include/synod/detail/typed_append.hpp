@@ -1,7 +1,7 @@
 // File: typed_append.hpp
 //
-// Between what an application appends and reads, typed, and what a node does with it, in bytes. Not
-// for applications: they use synod/node.hpp.
+// Converts between an application's typed appends and reads and the node's bytes. Not for
+// applications: they use synod/node.hpp.
 #pragma once
 
 #include <memory>
@@ -44,8 +44,7 @@ struct ResultOf<R, S> {
 
 template <class R, class S>
 [[nodiscard]] std::string encode(const R& request, Entry& out) {
-  // Kept from one append to the next; taken out while it is used, as the entry's own functions
-  // might append as well.
+  // Appends reuse this buffer. Take it out during use, because the entry's functions may append.
   thread_local Bytes kept;
   constexpr std::size_t kKeptMax = 64u << 10;
   Bytes bytes = std::exchange(kept, {});
@@ -65,13 +64,13 @@ template <class R, class S>
 
 }  // namespace append_request
 
-// What appending an R gives.
+// The result type of appending an R.
 template <class R, class S>
 using AppendResult = typename append_request::ResultOf<R, S>::Type;
 
 namespace append_request {
 
-// What a command makes of the state's outcome.
+// Converts the state's outcome to the command's result.
 template <class R, class S>
 [[nodiscard]] absl::StatusOr<AppendResult<R, S>> project(typename S::Outcome outcome) {
   using Result = absl::StatusOr<AppendResult<R, S>>;

@@ -1,7 +1,7 @@
 // File: check.hpp
 //
-// Whether your state survives: simulated clusters of it, seed by seed, while nodes crash, messages
-// are lost and disks stall. docs/how-to/simulate-your-state.md explains what it finds.
+// Tests your state in simulated clusters, seed by seed, while nodes crash, messages are lost and
+// disks stall. docs/how-to/simulate-your-state.md explains what it finds.
 //
 //   TEST(CounterTest, SurvivesFaults) {
 //     const auto result = synod::simulation::check<Counter>({
@@ -13,8 +13,8 @@
 //     EXPECT_TRUE(result) << result;
 //   }
 //
-// Beside all that the simulator checks, it compares the states of all nodes after each round, and
-// the outcomes, restores snapshots and lets the copies run along, and replays what clients saw.
+// In addition to the simulator's checks, it compares all nodes' states and outcomes after each
+// round, runs restored snapshots beside the originals, and replays the clients' histories.
 #pragma once
 
 #include <source_location>

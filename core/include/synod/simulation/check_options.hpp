@@ -1,7 +1,6 @@
 // File: check_options.hpp
 //
-// What a check of a state is asked to do. For designated initialisers, in this order; all but
-// `entries` may be left out.
+// The options of check(), for designated initialisers. Only `entries` is required.
 #pragma once
 
 #include <cstdint>
@@ -34,8 +33,8 @@ struct CheckOptions {
   ClusterRule<S> across_nodes = {};  // Of the states of all nodes.
   StateReading<S> read = {};         // What clients read, at every node.
 
-  // For each start of each node. Null: a default state, no decoration, a voter that agrees. Voters
-  // must not refuse for good what `entries` makes: once all is healed, appends must have an answer.
+  // Called at each start of a node. Null: a default state, no decorations, a voter that agrees.
+  // Voters must not refuse an entry for ever: appends must complete once the faults end.
   std::function<std::unique_ptr<S>()> state = nullptr;
   std::function<std::vector<std::unique_ptr<Decoration>>(NodeId)> decorations = nullptr;
   std::function<std::unique_ptr<Voter>(NodeId)> voter = nullptr;

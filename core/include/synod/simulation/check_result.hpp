@@ -1,6 +1,6 @@
 // File: check_result.hpp
 //
-// What became of a check: true, or the first seed that failed with all that is known of it.
+// The result of a check: success, or the details of the first seed that failed.
 #pragma once
 
 #include <cstdint>
@@ -12,7 +12,7 @@
 
 namespace synod::simulation {
 
-// What was looked at in the states of one seed, or of all.
+// Counts the comparisons of one seed, or of all seeds.
 struct StateCounts {
   std::uint64_t states = 0;     // Compared with another node's after the same round.
   std::uint64_t outcomes = 0;   // The same.
@@ -40,7 +40,7 @@ struct CheckResult {
 
   [[nodiscard]] bool ok() const { return violations.empty(); }
   explicit operator bool() const { return ok(); }
-  // The totals in a line; of a failure, what happened and how to see it again.
+  // The totals in one line. After a failure, also its cause and how to reproduce it.
   [[nodiscard]] std::string text() const;
   friend std::ostream& operator<<(std::ostream& out, const CheckResult& result) {
     return out << result.text();

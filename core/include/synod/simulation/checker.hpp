@@ -29,8 +29,8 @@ namespace synod::simulation {
 // What a client knows of an append that failed.
 enum class ClientView : std::uint8_t {
   kUnknown,
-  kDidNotHappen,  // As far as the node knows that it asked last.
-  kNeverHappens,  // Nor does any copy of it.
+  kDidNotHappen,  // According to the node that the client asked last.
+  kNeverHappens,  // No copy of the entry will take effect either.
 };
 
 class Checker {
@@ -54,13 +54,13 @@ class Checker {
                   bool rewritten = false);
   // A start of `node` found `records` intact.
   void on_loaded(NodeId node, Incarnation incarnation, const std::vector<Record>& records);
-  // All up to `round` is in a snapshot that is durable, and so is what this node needs beyond it.
+  // The node's snapshot of `round` is durable, and so are the records that it needs beyond it.
   void on_checkpoint(NodeId node, Incarnation incarnation, RoundNum round);
   // An earlier copy of the node's memory was put in the place of the present one.
   void on_rolled_back(NodeId node);
   // Which memory of a member counts at first; kReadmit entries change it.
   void on_genesis(const GenesisMap& map);
-  // Nothing as long as no node has a complete one.
+  // Empty until a node has a complete map.
   [[nodiscard]] const std::optional<GenesisMap>& genesis() const { return genesis_; }
 
   // --- The state machines -----------------------------------------------------------------------
@@ -68,8 +68,7 @@ class Checker {
   // `concurrency`: the state's, after the round before.
   void on_applied(NodeId node, RoundNum round, const Entry& entry,
                   std::optional<SkipReason> skipped, std::uint64_t concurrency = 1);
-  // The state is replaced by a snapshot's; which round that is, on_installed() says, maybe only
-  // after the next applies.
+  // The node loaded a snapshot. on_installed() reports its round, possibly after further applies.
   void on_state_loaded(NodeId node);
   void on_installed(NodeId node, RoundNum round);
   void on_digest(NodeId node, RoundNum applied, std::uint64_t digest);
@@ -77,7 +76,7 @@ class Checker {
   void on_cluster(NodeId node, RoundNum from, std::shared_ptr<const Cluster> cluster);
   // `node` says that only this memory of `changed` votes from this round on; 0: none.
   void on_memory(NodeId node, NodeId changed, RoundNum from, Incarnation memory);
-  // What `node` takes for the cluster of the next round that it will apply.
+  // `node` reports the cluster of the next round that it will apply.
   void on_next_cluster(NodeId node, RoundNum round, std::shared_ptr<const Cluster> cluster);
   // `node` says that it may be stopped for good.
   void on_removal_complete(NodeId node, RoundNum boundary);
@@ -98,11 +97,11 @@ class Checker {
   // --- The members that are needed --------------------------------------------------------------
   // The cluster of the highest round of which any is known.
   [[nodiscard]] const Cluster& newest_cluster() const;
-  // Of the lowest round that no node has applied.
+  // The cluster of the lowest round that no node has applied.
   [[nodiscard]] const Cluster& next_cluster() const { return cluster_at(settled_to().next()); }
-  // Whether it is a member in any round that no node has applied and whose cluster is known.
+  // Whether `node` is a member in any round that no node has applied and whose cluster is known.
   [[nodiscard]] bool is_needed(NodeId node) const;
-  // The memory of `node` that counts in that round; max() where nothing is known, 0 for none.
+  // The memory of `node` that counts in that round; max() if unknown, 0 for none.
   [[nodiscard]] Incarnation next_incarnation(NodeId node) const {
     return incarnation_at(node, settled_to().next());
   }
@@ -118,15 +117,15 @@ class Checker {
   }
   // Whether those of them that were chosen last form all quorums of `cluster`.
   [[nodiscard]] bool form_quorums(const Cluster& cluster, const Memories& memories) const;
-  // Why they cannot; empty where they can.
+  // Why these memories cannot carry on; empty if they can.
   [[nodiscard]] std::string what_stops(const Memories& memories) const;
-  // Whether the founding named it without a memory, as a member that does not accept (ADR 42).
+  // Whether the founding named `node` without a memory, as a member that does not accept (ADR 42).
   [[nodiscard]] bool needs_no_memory(NodeId node) const;
 
-  // What a node found out by itself (Violation), or anything else that is wrong.
+  // Records a violation that a node (Violation) or another check found.
   void violation(const std::string& invariant, const std::string& text);
 
-  // Once all is quiet: what was acknowledged is there, what did not happen is not.
+  // The final check: acknowledged entries took effect, and entries reported as not applied did not.
   void finish();
 
   [[nodiscard]] bool ok() const { return violations_.empty(); }
@@ -157,12 +156,12 @@ class Checker {
   struct Node {
     RoundNum applied;
     bool knows_applied = true;  // Otherwise: above what it was before the state was loaded.
-    // What it takes for the cluster of the next round, and that round.
+    // The node's next round, and the cluster that it reported for that round.
     std::pair<RoundNum, std::shared_ptr<const Cluster>> next_cluster;
     // By incarnation: the greatest number durably promised, and what is durably applied.
     std::map<Incarnation, CoordNum> promised;
     std::map<Incarnation, RoundNum> durable_to;
-    // Up to where that memory holds everything; 0 where nothing is known of it.
+    // The round up to which `memory` holds all entries; 0 if unknown.
     [[nodiscard]] RoundNum held_by(Incarnation memory) const {
       const auto it = durable_to.find(memory);
       return it == durable_to.end() ? RoundNum(0) : it->second;
@@ -194,11 +193,11 @@ class Checker {
   [[nodiscard]] const Cluster& cluster_at(RoundNum round) const;
   void disagree(NodeId node, RoundNum round);
   using Has = absl::FunctionRef<bool(NodeId)>;
-  // Whether `has` is true of so much of the round's acceptors that they are a quorum.
+  // Whether the acceptors for which `has` is true form a quorum.
   [[nodiscard]] bool is_quorum(const Cluster& cluster, std::uint64_t stated, Has has) const;
   // Whether both quorums and a proposer are among those that `has` names.
   [[nodiscard]] bool can_settle(const Cluster& cluster, Has has) const;
-  // Max() where nothing is known yet.
+  // max() if not known yet.
   [[nodiscard]] Incarnation incarnation_at(NodeId node, RoundNum round) const;
   [[nodiscard]] bool is_chosen(const Cluster& cluster, const Accepted& accepted) const;
 

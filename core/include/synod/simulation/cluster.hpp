@@ -54,17 +54,17 @@ struct SimulationOptions {
   std::function<std::vector<std::unique_ptr<Component>>()> components;
   // The payload of the n-th entry; null: a short text with the number.
   std::function<Payload(std::uint64_t)> payload;
-  // Takes the place of `state` and `payload`. Null: where these two are null as well, the clients'
-  // histories are recorded and checked for linearizability.
+  // Replaces `state` and `payload`. If all three are null, the simulator records the clients'
+  // histories and checks them for linearizability.
   Observer* observer = nullptr;
-  // The name that strangers and other clusters within reach go by: the same as that of this one.
+  // The cluster name that strangers and neighbouring clusters use; by default this cluster's.
   std::string neighbours_name = "simulated";
   // SYNOD_BUGGIFY sites fire, and each node draws Limits of its own, often tiny ones.
   bool buggify = true;
-  // Where given, only these of the faults that strike at moments do, counted from 1: what is left
-  // of a failing run that was made smaller. The others begin when they did.
+  // If set, only the strikes with these indices (from 1) happen, as in a minimised run. They keep
+  // their original start times.
   std::optional<std::vector<std::uint64_t>> strikes = std::nullopt;
-  // The run ends after so much virtual time, whatever is left to do: nothing is demanded of it.
+  // The run ends after this much virtual time, even if work remains.
   Duration until = Duration::max();
   // Gets everything that happens in the whole cluster; null: nothing is built.
   Timeline timeline = nullptr;
@@ -80,10 +80,10 @@ struct Strike {
   friend bool operator==(const Strike&, const Strike&) = default;
 };
 
-// What became of damage to what was durable: rot, and writes that were lost or went astray (H12).
+// Counts damage to durable data: bit rot, and lost or misdirected writes (H12).
 struct DamageCounts {
   std::uint64_t bytes = 0;     // Changed on disks without a write.
-  std::uint64_t detected = 0;  // Memories that a start gave up for it.
+  std::uint64_t detected = 0;  // Memories that a starting node discarded as damaged.
   std::uint64_t repaired = 0;  // Those of them whose node was admitted anew, and voted again.
 };
 

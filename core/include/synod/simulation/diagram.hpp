@@ -24,17 +24,16 @@ struct DiagramOptions {
   std::string subtitle = {};  // For example, the command that plays the run again.
   // The lanes, from left to right. A node that is not listed gets its lane when it starts.
   std::vector<NodeId> nodes;
-  // What a lane is called; null: its number.
+  // Returns a lane's label. Null: the node's id.
   std::function<std::string(NodeId)> name = nullptr;
-  // Only what happens from `from` to `until`; of what was before, nothing but how it left each
-  // node.
+  // The period to draw. Earlier moments only determine each node's initial condition.
   Timestamp from = Timestamp();
   Timestamp until = Timestamp::max();
   // If there are more moments than this, only the last ones are drawn, and the page says so.
   std::size_t moments_max = 200'000;
 };
 
-// Of one seed of a cluster of so many nodes; `command` plays it again.
+// The options for one seed's diagram; `command` replays the seed.
 [[nodiscard]] DiagramOptions diagram_of_seed(std::uint64_t seed, std::uint64_t nodes,
                                              std::string command);
 
@@ -42,14 +41,14 @@ class Diagram {
  public:
   explicit Diagram(DiagramOptions options) : options_(std::move(options)) {}
 
-  // In the order in which they happen. Those of seldom interest are not drawn.
+  // Add moments in chronological order. The diagram omits minor details.
   void add(const Moment& moment);
   // The whole page. No text of a moment can become markup.
   [[nodiscard]] std::string html() const;
-  // Writes it. False where the file cannot be written.
+  // Writes the page to `path`. Returns false on failure.
   [[nodiscard]] bool save(const std::string& path) const;
 
-  // Those that lie in the window and were left out because they were too many.
+  // How many moments of the period the diagram omits because of moments_max.
   [[nodiscard]] std::uint64_t left_out() const { return left_out_; }
 
  private:
@@ -58,7 +57,7 @@ class Diagram {
 
   DiagramOptions options_;
   std::deque<Moment> moments_;
-  // Of those that lie before, or were left out: what says how they left the nodes and the network.
+  // Earlier or omitted moments that determine the initial condition of nodes and network.
   std::vector<Moment> before_;
   std::uint64_t left_out_ = 0;
   Timestamp first_drawn_;

@@ -1,7 +1,7 @@
 // File: faults.hpp
 //
-// What goes wrong in a simulated cluster. Each seed draws which classes are on and how strong they
-// are ("swarm"): a run in which everything fails at once finds less than many that differ.
+// The faults of a simulated cluster. Each seed draws which classes are on and how strong they are
+// ("swarm"): a run in which everything fails at once finds less than many that differ.
 #pragma once
 
 #include <array>
@@ -27,7 +27,7 @@ enum class Fault : std::uint8_t {
   kBursts,               // A link loses everything for a moment.
   kReplay,               // A message comes again up to a minute later, also to a later life.
   kIsolateLeader,        // The leader is cut off from all.
-  kIsolateOne,           // Any one node is.
+  kIsolateOne,           // Any one node is cut off.
   kMinority,             // The greatest minority is cut off from the majority.
   kLeaderInOnly,         // The leader hears and is not heard.
   kLeaderOutOnly,        // The leader is heard and does not hear.
@@ -41,7 +41,7 @@ enum class Fault : std::uint8_t {
   kFlapping,             // A link comes and goes.
   kClog,                 // A link holds everything back, then floods.
   kSwizzle,              // All links of some nodes clog one by one, and open in another order.
-  kBandwidth,            // A link carries so many bytes a second.
+  kBandwidth,            // A link has limited bandwidth.
   kHostileFrames,        // Frames are changed on the way.
   // Clocks; drift within the bound is kClockDrift.
   kClockRates,  // Clocks run at half to twice the true rate.
@@ -53,10 +53,10 @@ enum class Fault : std::uint8_t {
   // Members, changed by entries of the log.
   kJoin,          // A node with an empty disk starts, is admitted and added.
   kLeave,         // A member is removed, and shut down once that is complete.
-  kRemoveLeader,  // The same, the leader.
+  kRemoveLeader,  // The same for the leader.
   kSwap,          // One goes and another comes in one step.
   kShrink,        // One member is left.
-  kGrow,          // All that are admitted are members.
+  kGrow,          // All admitted nodes become members.
   kQuorums,       // Weights and quorum policy change.
   kRoles,         // Members only propose, accept or learn.
   kTwoChanges,    // Two changes at once, from two nodes.
@@ -67,30 +67,30 @@ enum class Fault : std::uint8_t {
   kSnapshotNewer,     // The source takes a newer one, which may be installed by hand.
   kSnapshotReceiver,  // The receiver dies at a chunk or a step of the installation.
   kCrash,             // One node crashes, loses what was not synced and starts again.
-  kCrashAll,          // All do, at the same moment.
+  kCrashAll,          // All nodes crash at the same moment.
   kPause,             // A node stands still for a while, and then all its timers are due.
-  kWipe,              // A node loses its disk; never so many that the rest is no quorum.
+  kWipe,              // A node loses its disk; a quorum always stays intact.
   kClockDrift,        // Clocks differ and run at different rates.
   kSlowDisk,          // A disk takes long.
 
   // Disks.
-  kUnsynced,          // A crash loses any subset of what was not synced, not only the last of it.
-  kTorn,              // It leaves a write in part.
+  kUnsynced,          // A crash loses any subset of the unsynced writes, not only the last.
+  kTorn,              // A crash leaves a partial write.
   kRot,               // Bytes that were synced long ago change; enough memories are left intact.
-  kRotEverywhere,     // They do on so many disks that the memories left are no quorum.
+  kRotEverywhere,     // Bytes change on so many disks that no quorum stays intact.
   kLostWrite,         // A write that was synced is not there.
-  kMisdirectedWrite,  // It is there, but in another place.
-  kMisdirectedRead,   // A read at a start gives something else.
+  kMisdirectedWrite,  // A write lands in the wrong place.
+  kMisdirectedRead,   // A read at a start returns wrong data.
   kReadError,         // A read fails, at a start.
   kWriteError,        // A write fails.
   kOpenError,         // A file cannot be created.
-  kRenameError,       // It cannot be renamed.
+  kRenameError,       // A file cannot be renamed.
   kSyncError,         // A sync fails, once.
   kSyncDead,          // Every sync fails, for a while and over several starts.
-  kSyncLie,       // One fails, and what it should have saved is read back until the power fails.
-  kDiskFull,      // There is no space, for a while.
-  kSluggishDisk,  // One disk takes 10 to 1000 times as long, for a while.
-  kHungDisk,      // Nothing that it was asked for completes, for a while.
+  kSyncLie,           // A sync fails, but its data stays readable until the power fails.
+  kDiskFull,          // There is no space, for a while.
+  kSluggishDisk,      // One disk takes 10 to 1000 times as long, for a while.
+  kHungDisk,          // A disk completes no operation for a while.
 
   // Nodes.
   kCrashMidway,       // A node crashes before, within or after an operation of its disk.
@@ -130,15 +130,15 @@ enum class Fault : std::uint8_t {
 inline constexpr std::size_t kFaultCount = static_cast<std::size_t>(Fault::kEject) + 1;
 
 [[nodiscard]] std::string_view to_string(Fault fault);
-// Whether it comes and goes; the others are there all the time.
+// Whether the fault comes and goes; the others are continuous.
 [[nodiscard]] bool strikes_at_moments(Fault fault);
 
-// Whether it strikes by entries of the log that change the cluster or the window.
+// Whether the fault appends entries that change the cluster or the window.
 [[nodiscard]] bool changes_members(Fault fault);
 // Whether a node may have to start without what it remembered.
 [[nodiscard]] bool may_cost_a_memory(Fault fault);
 
-// By class, how often it did something: a message lost, a crash, a slow sync.
+// How often each class struck: a lost message, a crash, a slow sync.
 using FaultCounts = std::array<std::uint64_t, kFaultCount>;
 
 // A set of fault classes.
@@ -154,39 +154,38 @@ class Faults {
   [[nodiscard]] static Faults none() { return {}; }
   // The names, with commas; "none" for none of them.
   [[nodiscard]] std::string text() const;
-  // Reads what text() writes, "none", and "all" among others; false, and unchanged, for anything
-  // else.
+  // Parses the output of text(), and "all". Otherwise returns false and changes nothing.
   [[nodiscard]] bool parse(std::string_view text);
 
  private:
   std::array<bool, kFaultCount> on_ = {};
 };
 
-// `limits`, or one time in two some of them made tiny: batches of one entry, pages of one, chunks
-// of a few bytes, queues that overflow. Nothing that a cluster cannot live with.
+// Returns `limits`. For half of the seeds it makes some of them tiny: batches and pages of one
+// entry, chunks of a few bytes, queues that overflow. The cluster can still make progress.
 [[nodiscard]] Limits draw_limits(std::uint64_t seed, Limits limits);
 
 // What one seed drew.
 struct FaultPlan {
   Faults faults;
   NetworkConditions network;                        // While faults are on: of the worst link.
-  Duration mean_between = std::chrono::seconds(2);  // Two faults of those that strike at moments.
-  Duration mean_length = std::chrono::seconds(1);   // Of one of them.
+  Duration mean_between = std::chrono::seconds(2);  // The mean time between two strikes.
+  Duration mean_length = std::chrono::seconds(1);   // The mean duration of a strike.
   Duration disk_delay_max = std::chrono::milliseconds(5);
   std::int64_t drift_ppm_max = 0;
   double nay = 0;  // Of the votes of a voter.
   double abstain = 0;
   double throws = 0;
   // For those that strike at moments.
-  std::int64_t sluggishness = 10;                 // A sluggish disk takes so many times as long.
+  std::int64_t sluggishness = 10;                 // A sluggish disk takes this many times as long.
   Duration hang_max = std::chrono::seconds(5);    // Of a disk.
   Duration pause_max = std::chrono::seconds(60);  // Of a long pause.
   Duration apply_max = std::chrono::milliseconds(100);
   std::uint64_t rotten_bytes_max = 1;  // At one strike.
 };
 
-// Each class of `allowed` is on with one in three to one in twelve, which is drawn first: some runs
-// have few faults, some many, none all. Strengths are drawn as well.
+// Draws a probability from 1/12 to 1/3, and enables each class of `allowed` with it. So some runs
+// have few faults and some have many. Also draws the strengths.
 [[nodiscard]] FaultPlan draw_plan(Prng& prng, const Faults& allowed);
 // Everything in `faults` is on, with drawn strengths.
 [[nodiscard]] FaultPlan draw_strengths(Prng& prng, const Faults& faults);

@@ -1,22 +1,21 @@
 // File: linearizability.hpp
 //
-// Whether what clients saw could have come from one copy that does one thing at a time: the search
-// of Wing and Gong (1993) with Lowe's memo (2017), over a model of the one copy. A model is a class
-// with
+// Checks whether a client history is linearizable with respect to a sequential model. It uses the
+// search of Wing and Gong (1993) with Lowe's memoisation (2017). A model is a class with
 //
 //   using State = …; using Input = …; using Output = …;   // State: copyable, ==.
 //   State initial() const;
-//   // The state after `input`, where `output` is what it would have answered; nothing where it is
+//   // The state after `input` if the model could answer with `output`; nothing if it could
 //   // not. No output: the client got no answer, and any is right.
 //   std::optional<State> step(const State&, const Input&, const std::optional<Output>&) const;
-//   // Or, where more than one state may follow: all of them.
+//   // Or, if more than one state may follow: all of them.
 //   std::vector<State> step(…) const;
 //   // Optional: operations of different keys have nothing to do with each other.
 //   Key key(const Input&) const;
 //
 // The search is exponential at worst. Keep it to about ten clients and a thousand operations for
 // each key; past its budget it answers kUnknown, which is no pass: look into it.
-// synod/simulation/detail/round_order.hpp is linear, where answers tell their round.
+// synod/simulation/detail/round_order.hpp is linear, if answers include their round.
 #pragma once
 
 #include <algorithm>
@@ -35,8 +34,8 @@
 
 namespace synod::simulation {
 
-// What a client did. Moments count whatever happens in the history, or are times; of two operations
-// one is before the other if it returned at a lower moment than the other was invoked at.
+// One client operation. Its times may be logical or real. An operation precedes another if it
+// returned before the other was invoked.
 template <class Input, class Output>
 struct Operation {
   static constexpr std::uint64_t kNever = std::numeric_limits<std::uint64_t>::max();
@@ -56,7 +55,7 @@ using OperationOf = Operation<typename M::Input, typename M::Output>;
 template <class M>
 using HistoryOf = std::vector<OperationOf<M>>;
 
-// step() says at most one state that follows …
+// step() returns at most one successor state …
 template <class M>
 concept StepsToOne = requires(const M& model, const typename M::State& state,
                               const typename M::Input& input,
@@ -105,9 +104,9 @@ enum class Verdict : std::uint8_t { kLinearizable, kIllegal, kUnknown };
 struct LinearizabilityResult {
   Verdict verdict = Verdict::kLinearizable;
   std::uint64_t steps = 0;  // Of the model, in all parts.
-  std::uint64_t parts = 0;  // Keys; 1 where the model has none.
-  // Unless linearizable: the operations of the part that is wrong, the longest order of some of
-  // them that is right, and the one that returned and fits nowhere behind it.
+  std::uint64_t parts = 0;  // Keys; 1 if the model has none.
+  // On failure: the operations of the failing part, the longest legal order of some of them, and a
+  // completed operation that cannot follow that order.
   std::vector<std::size_t> part;
   std::vector<std::size_t> order;
   std::optional<std::size_t> misfit;
@@ -117,8 +116,8 @@ struct LinearizabilityResult {
 
 inline constexpr std::uint64_t kStepsMax = 500'000;
 
-// The search in one part. Its list holds the calls and returns of what is not placed yet, in the
-// order of their moments; whatever stands before the first return may come next.
+// Searches one part. The list holds the calls and returns of unplaced operations in time order. Any
+// call before the first return may come next.
 template <SequentialModel M>
 class LinearizabilitySearch {
  public:
@@ -183,7 +182,7 @@ class LinearizabilitySearch {
   void list_events() {
     struct Edge {
       std::uint64_t when;
-      bool returns;  // Calls come first: what touches overlaps.
+      bool returns;  // At equal times calls sort first, so the operations overlap.
       std::size_t operation;
     };
     std::vector<Edge> edges;
@@ -218,7 +217,7 @@ class LinearizabilitySearch {
   }
   void flip(std::size_t operation) { placed_bits_[operation / 64] ^= 1ull << (operation % 64); }
 
-  // What never returned is tried last: placed too early, it only gets in the way.
+  // Tries operations that never returned last, because placing them early slows the search.
   void try_call() {
     const std::size_t index = events_[at_].operation;
     if (operation(index).indeterminate() != at_last_resort_ || !place(index, 0)) {
@@ -260,7 +259,7 @@ class LinearizabilitySearch {
     at_last_resort_ = false;
   }
 
-  // Takes the last one back, and goes on with its next alternative, or with what stands behind it.
+  // Backtracks: undoes the last placement, then tries its next alternative or the next call.
   bool back_up() {
     if (longest_.size() < order_.size() || !misfit_) keep_longest();
     if (order_.empty()) return false;
@@ -328,7 +327,7 @@ template <SequentialModel M>
   return parts;
 }
 
-// `steps_max` is for each part. A part that is illegal goes before one that is unknown.
+// `steps_max` applies to each part. kIllegal takes precedence over kUnknown.
 template <SequentialModel M>
 [[nodiscard]] LinearizabilityResult check_linearizable(const M& model, const HistoryOf<M>& history,
                                                        std::uint64_t steps_max = kStepsMax) {

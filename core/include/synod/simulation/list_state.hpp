@@ -15,8 +15,8 @@
 
 namespace synod::simulation {
 
-// An entry whose text is a command changes the members or the window that the state wants. What is
-// no sound command is an item like any other.
+// An entry whose text is a command changes the members or the window that the state wants. An
+// invalid command is an ordinary item.
 class ListState final : public StateMachine {
  public:
   struct Item {

@@ -28,8 +28,7 @@ struct Minimized {
   [[nodiscard]] std::string text() const;
 };
 
-// The number of what a failing run broke first: "I3" of "I3: r7 is chosen twice"; "" where it is
-// ok.
+// The first invariant that a run broke, such as "I3"; empty if the run passed.
 [[nodiscard]] std::string broken_invariant(const Report& report);
 
 // nullopt if the run does not fail, or does not end. `say` receives a line for each step that made

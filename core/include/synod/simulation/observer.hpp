@@ -26,7 +26,7 @@ struct ClientCall {
   std::uint64_t number = 0;  // Of the entry that is appended, as make_entry() was told.
 };
 
-// What was checked beyond the invariants.
+// Counts the checks beyond the invariants.
 struct HistoryCounts {
   std::uint64_t histories = 0;   // Checked for linearizability, each by itself.
   std::uint64_t operations = 0;  // In them.
@@ -46,7 +46,7 @@ class Observer {
 
   // An attempt. The same entry may come again, also at another node.
   virtual void on_append(const ClientCall& /*call*/, const Entry& /*entry*/) {}
-  // Never called where the node died before.
+  // Not called if the node dies first.
   virtual void on_append_answer(const ClientCall& /*call*/, const Entry& /*entry*/,
                                 const absl::StatusOr<AppendReceipt>& /*result*/) {}
   virtual void on_read(const ClientCall& /*call*/) {}
@@ -55,12 +55,12 @@ class Observer {
 
   // The checker of this run, before anything else.
   virtual void begin(Checker& checker) { checker_ = &checker; }
-  // All is quiet, and nothing was found so far.
+  // Called at the end of a run that has found no violation so far.
   virtual void finish() {}
   [[nodiscard]] virtual HistoryCounts counts() const { return {}; }
 
  protected:
-  // Where to tell what is wrong.
+  // Report violations to this checker.
   [[nodiscard]] Checker& checker() const { return *checker_; }
 
  private:

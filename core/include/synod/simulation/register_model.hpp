@@ -19,9 +19,9 @@ struct RegisterModel {
     std::uint64_t key = 0;
     Kind kind = Kind::kRead;
     std::uint64_t value = 0;     // Written.
-    std::uint64_t expected = 0;  // By a kReplace; where it is not there, nothing is written.
+    std::uint64_t expected = 0;  // A kReplace writes only if it finds this value.
   };
-  // Of a read: what was there. Of a replacement: 1 if it was made, else 0. Of a write: nothing.
+  // A read returns the value. A replacement returns 1 on success, else 0. Unused for a write.
   using Output = std::uint64_t;
 
   [[nodiscard]] static State initial() { return 0; }
@@ -49,7 +49,7 @@ using RegisterHistory = HistoryOf<RegisterModel>;
 
 // "client 2 reads k3: 17 [4, 9]".
 [[nodiscard]] std::string to_string(const RegisterOperation& operation);
-// The verdict, and what to look at, in lines.
+// Describes the verdict and the relevant operations, on several lines.
 [[nodiscard]] std::string describe(const LinearizabilityResult& result,
                                    const RegisterHistory& history);
 

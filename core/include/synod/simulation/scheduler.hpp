@@ -15,8 +15,8 @@ namespace synod::simulation {
 
 using Work = absl::AnyInvocable<void()>;
 
-// One node's share of the queue. What was queued for an earlier life of it is dropped; while it is
-// paused everything that falls due waits, in order, until it goes on.
+// One node's share of the queue. The scheduler drops work from the node's earlier lives. While the
+// lane is paused, due work waits in order.
 class Lane {
  public:
   [[nodiscard]] std::uint64_t life() const { return life_; }
@@ -38,29 +38,29 @@ class Scheduler {
   // True time, which no node sees: each has its own clock.
   [[nodiscard]] Timestamp now() const { return now_; }
   [[nodiscard]] bool empty() const { return heap_.empty(); }
-  // When the next piece of work is due; max() where there is none.
+  // When the next piece of work is due; max() if there is none.
   [[nodiscard]] Timestamp next_due() const {
     return heap_.empty() ? Timestamp::max() : heap_.front().when;
   }
   // Pieces of work run so far.
   [[nodiscard]] std::uint64_t steps() const { return steps_; }
 
-  // Runs `work` at `when`, or now where that is past, but never inside this call.
+  // Runs `work` at `when`, or now if that is past, but never inside this call.
   void at(Timestamp when, Work work) { push(when, nullptr, 0, std::move(work)); }
   // The same, unless the life of `lane` ends before.
   void at(Timestamp when, Lane& lane, Work work) { push(when, &lane, lane.life_, std::move(work)); }
-  // The same, whichever life the lane then is in: for what comes from outside.
+  // The same, but survives a restart of the lane: for work that comes from outside the node.
   void at_any_life(Timestamp when, Lane& lane, Work work) { push(when, &lane, 0, std::move(work)); }
 
   void pause(Lane& lane) { lane.paused_ = true; }
   void resume(Lane& lane);
-  // Ends the lane's life: what it had queued never runs.
+  // Ends the lane's life, and drops its queued work.
   void end_life(Lane& lane);
 
-  // Runs what falls due up to `until`, and sets the time to it. Requires: what is run does not make
-  // more work for the same moment for ever (at most a million pieces at one).
+  // Runs all work that is due by `until`, and advances the time to `until`. Requires: at most a
+  // million pieces of work fall on one moment.
   void run_until(Timestamp until);
-  // Runs the next piece of work; false where there is none.
+  // Runs the next piece of work; false if there is none.
   bool run_one();
 
  private:

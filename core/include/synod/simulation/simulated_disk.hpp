@@ -1,7 +1,7 @@
 // File: simulated_disk.hpp
 //
-// A disk in memory that does what disks do: it loses what was not synced, tears writes, rots, fills
-// up, stalls and fails. Deterministic: all chance comes from a Prng, all time from a scheduler.
+// A disk in memory with realistic faults: it loses unsynced data, tears writes, rots, fills up,
+// stalls and fails. Deterministic: all chance comes from a Prng, all time from a scheduler.
 #pragma once
 
 #include <cstdint>
@@ -24,21 +24,21 @@
 
 namespace synod {
 
-// What goes wrong from now on. May be changed at any time; operations look when they run.
+// The disk's faults. The caller may change them at any time; each operation checks when it runs.
 struct DiskFaults {
-  // So many of the next operations of a kind fail, and do nothing. Opening is creating a file.
+  // How many of the next operations of each kind fail without effect. "Open" means create().
   std::uint64_t read_errors = 0;
   std::uint64_t write_errors = 0;
   std::uint64_t open_errors = 0;
   std::uint64_t rename_errors = 0;
-  // So many of the next syncs fail. What such a sync should have saved is not saved by any later
-  // one either, although a read still gives it back until the power fails.
+  // How many of the next syncs fail. No later sync saves their data, although reads still return it
+  // until the power fails.
   std::uint64_t sync_errors = 0;
   std::optional<std::uint64_t> capacity = std::nullopt;  // Bytes of all files together.
-  // As btrfs and thin volumes do: to write over what is there takes space as well. Without it, the
-  // write fails half way, or at its end.
+  // Overwriting needs free space too, as on btrfs and thin volumes. If there is none, the write
+  // fails half-way or at its end.
   bool copies_on_write = false;
-  bool hung = false;                 // Nothing completes until this is taken back: wake().
+  bool hung = false;                 // No operation completes until wake().
   Duration delay_min = Duration(0);  // Of each operation.
   Duration delay_max = Duration(0);
   // When the power fails: whether any subset of the writes that were not synced may survive (else
@@ -48,7 +48,7 @@ struct DiskFaults {
 };
 inline constexpr std::uint64_t kForGood = ~std::uint64_t{0};  // For the numbers of errors.
 
-// What really went wrong, and how often.
+// Counts the faults that occurred.
 struct DiskCounts {
   std::uint64_t operations = 0;  // Completed.
   std::uint64_t read_errors = 0;
@@ -57,9 +57,9 @@ struct DiskCounts {
   std::uint64_t rename_errors = 0;
   std::uint64_t sync_errors = 0;
   std::uint64_t refused = 0;      // For want of space.
-  std::uint64_t misread = 0;      // Reads that gave something else.
-  std::uint64_t lost_writes = 0;  // Not synced, and gone with the power.
-  std::uint64_t torn_writes = 0;  // Of which a part is left.
+  std::uint64_t misread = 0;      // Reads that returned wrong data.
+  std::uint64_t lost_writes = 0;  // Unsynced writes that a power failure lost.
+  std::uint64_t torn_writes = 0;  // Writes that survived in part.
 };
 
 // Where a trap springs: before the operation, in the middle of it, or after it but before its
@@ -88,32 +88,31 @@ class SimulatedDisk {
   // completion.
   [[nodiscard]] std::unique_ptr<FileSystem> make_file_system(Schedule schedule);
 
-  // The process dies (kill -9): what it queued never runs, what runs just now is done or half done.
-  // Nothing that was written is lost. The file systems made before are dead and complete nothing.
+  // The process dies (kill -9). Queued operations never run, and the current one may be half done.
+  // Written data survives. Existing file systems complete no more operations.
   void kill(Prng& prng);
-  // As kill(), and the power fails too: of what was not synced, some bytes survive and some do not;
-  // whole writes, halves of them, pages, sectors, or a byte here and there. What did not survive is
-  // as it was before, or zero. See DiskFaults::reorders and tears.
+  // As kill(), but the power fails too. Unsynced data survives at random: whole writes, halves,
+  // pages, sectors or single bytes. Lost bytes revert to their old value, or to zero. See
+  // DiskFaults::reorders and tears.
   void crash(Prng& prng);
   // As crash(), but `survives` decides.
   void crash_with(Survives survives);
 
   [[nodiscard]] DiskFaults& faults() { return faults_; }
   [[nodiscard]] const DiskCounts& counts() const { return counts_; }
-  // At the `operations`-th operation from now on (1: the next) the present life comes to a halt:
-  // nothing of it begins or completes any more. Then `sprung` is called, inside an operation: it
-  // must see to it that the life ends, but later. A life that ends earlier takes the trap with it;
-  // 0 takes it away.
+  // Halts the node's disk activity at the `operations`-th operation from now (1: the next). The
+  // disk then calls `sprung` inside that operation; `sprung` must arrange to end the node's life
+  // later. An earlier end of that life removes the trap, and so does passing 0.
   void set_trap(std::uint64_t operations, TrapMoment moment, absl::AnyInvocable<void()> sprung);
-  // Lets what hung go on.
+  // Resumes hung operations.
   void wake();
-  // Flips one bit at least of a byte of a file, for good. False where there is no such byte.
+  // Permanently flips at least one bit of a byte. Returns false if there is no such byte.
   bool rot(const std::string& name, std::uint64_t offset);
   // Replaces bytes of a file, for good: for writes that went astray. Requires: they are in the
   // file.
   void overwrite(const std::string& name, std::uint64_t offset, std::span<const std::byte> bytes);
-  // The next read of `name`, in this life or the next, gives these bytes; the one after it gives
-  // what is there. At most one such file at a time, and not beyond become() and roll_back().
+  // The next read of `name` returns these bytes, even after a restart; later reads are correct.
+  // Applies to one file at a time. become() and roll_back() cancel it.
   void misread(const std::string& name, Bytes bytes) { misread_ = {name, std::move(bytes)}; }
   [[nodiscard]] bool will_misread() const { return !misread_.first.empty(); }
   // The last writes to a file that were synced, the latest last, and what they replaced.
@@ -124,13 +123,13 @@ class SimulatedDisk {
   [[nodiscard]] const std::deque<PastWrite>& past_writes(const std::string& name) const;
   // Sets every byte to what `content` holds, durably; for tests that need a certain disk.
   void put(const std::string& name, Bytes content);
-  // What would be left if the power failed and all that is not synced were lost.
+  // The files' durable content, without unsynced writes.
   using Image = std::map<std::string, Bytes>;
   [[nodiscard]] Image image() const;
   // Replaces all files by new ones, like a copy or a restored backup. Requires: no node uses the
   // disk.
   void become(const Image& image);
-  // As image(), and which files they are.
+  // As image(), with the files' identities.
   struct VolumeFile {
     Bytes content;
     FileIdentity identity;
@@ -140,9 +139,9 @@ class SimulatedDisk {
   // Restores the same files, like a snapshot of a volume or of a machine. Requires: no node uses
   // the disk.
   void roll_back(const Volume& volume);
-  // From now on it says, or does not say, which file is which.
+  // Sets whether the disk reports file identities.
   void tell_identities(bool tells) { tells_identities_ = tells; }
-  // As a reader would see it now; null where there is none.
+  // The file as a reader would see it now; null if it does not exist.
   [[nodiscard]] const Bytes* content(const std::string& name) const;
   [[nodiscard]] std::vector<std::string> names() const;
   [[nodiscard]] std::uint64_t used() const;
@@ -186,7 +185,7 @@ class SimulatedDisk {
   Trap trap_;
   std::pair<std::string, Bytes> misread_;
   std::map<std::string, File> files_;
-  std::vector<Handle*> handles_;  // Those that live.
+  std::vector<Handle*> handles_;  // The live file systems.
   std::uint64_t syncs_ = 0;
   std::uint64_t born_first_;
   std::uint64_t files_made_ = 0;

@@ -2,7 +2,7 @@
 //
 // A network that loses, repeats, reorders, delays, cuts and damages, and never forges. Every
 // message is encoded as a frame, carried and decoded, as between machines. Each direction between
-// two nodes is a link of its own, with conditions of its own where it was given some.
+// two nodes is a link of its own, and may have its own conditions.
 //
 // A machine's address is its place, a small number. Node 3 is looked for at place 3 unless a list
 // says otherwise; another node may be there, also one of another cluster.
@@ -40,7 +40,7 @@ struct NetworkConditions {
   Duration burst_length = std::chrono::milliseconds(200);
   // This share is changed on the way. A checksum or the decoder must refuse it.
   double mutations = 0;
-  std::uint64_t bytes_per_second = 0;  // What follows queues behind. 0: any number.
+  std::uint64_t bytes_per_second = 0;  // Later messages queue. 0: no limit.
 };
 
 struct NetworkStats {
@@ -59,11 +59,11 @@ struct NetworkStats {
   std::uint64_t queued = 0;         // Behind others, for want of bandwidth.
   std::uint64_t gathered = 0;       // Reached a node in one turn with an earlier message.
   std::uint64_t mutated = 0;
-  std::uint64_t mended = 0;  // Of those, given checksums that hold: only the decoder saw them.
+  std::uint64_t mended = 0;  // Mutated frames with valid checksums, to test the decoder.
   std::uint64_t forged = 0;  // Changed frames that would have been taken for messages: a bug.
 };
 
-// Where nodes are looked for, as far as it is not the place with their own number.
+// The places of nodes whose place differs from their id.
 using Places = std::map<NodeId, NodeId>;
 
 class SimulatedNetwork {
@@ -72,8 +72,8 @@ class SimulatedNetwork {
   // which node speaks.
   using Observer = std::function<void(NodeId from, NodeId to, const Received&,
                                       std::span<const std::byte> frame)>;
-  // Sees what becomes of each message, from kSent to kRefused. `message` is null where it is not at
-  // hand; `number` tells which one it is.
+  // Observes each message's progress, from kSent to kRefused. `number` identifies the message;
+  // `message` may be null.
   using Watch = std::function<void(Happening, std::uint64_t number, NodeId from, NodeId to,
                                    const Message* message)>;
 
@@ -84,22 +84,22 @@ class SimulatedNetwork {
   // The lane that deliveries to `place` run in from now on; it outlives the network. Places are
   // small numbers from 1.
   void add(NodeId place, Lane& lane);
-  // A communicator for one life of the node at `place`; it must not outlive the network. A node
-  // that was heard from elsewhere is answered there for as long as a node listens there: as
-  // where the newer of two connections counts.
+  // A communicator for one life of the node at `place`; it must not outlive the network. If a peer
+  // sends from another place, answers go there for as long as a node listens there, as if a newer
+  // connection had replaced the old one.
   [[nodiscard]] std::unique_ptr<Communicator> connect(NodeId place, Places list = {});
 
-  // Of every link that was not given conditions of its own.
+  // Applies to every link without conditions of its own.
   void set_conditions(NetworkConditions conditions) { conditions_ = conditions; }
   [[nodiscard]] const NetworkConditions& conditions() const { return conditions_; }
-  // Of the way from one node to another alone; nothing: as all the others again.
+  // Applies to one direction of one link. nullopt restores the shared conditions.
   void set_conditions(NodeId from, NodeId to, std::optional<NetworkConditions> conditions);
-  // Cuts, or mends, the way from one node to another: one direction. It is whole when every layer
-  // is: so that one fault does not mend what another one cut.
+  // Cuts or mends one direction of a link. The link works only if no layer cuts it, so one fault
+  // cannot mend another fault's cut.
   void cut(NodeId from, NodeId to, bool is_cut = true, std::uint8_t layer = 0);
   // Mends everything in one layer.
   void mend_all(std::uint8_t layer = 0);
-  // A clogged link holds back what is sent; open again, it delivers all of it at once.
+  // A clogged link holds messages back, and delivers them all when it opens again.
   void clog(NodeId from, NodeId to, bool is_clogged = true);
   // Good conditions, no cut in any layer, no clog.
   void heal(NodeId from, NodeId to);
@@ -107,10 +107,9 @@ class SimulatedNetwork {
   // The process at `place` has died, and its machine closes its connections: the nodes that it
   // reaches are told that `node` is gone.
   void close_connections(NodeId place, NodeId node);
-  // Tells the node at `place` so, soon, whether it is true or not.
+  // Soon tells the node at `place` that `node` is gone, even if that is false.
   void report_gone(NodeId place, NodeId node);
-  // From now on a message waits up to so long at its receiver, which then gets all that has arrived
-  // in one turn.
+  // From now on messages wait up to `max` at their receiver, which then gets them in one turn.
   void gather_for(Duration max) { gather_max_ = max; }
 
   void on_passage(Watch watch) { watch_ = std::move(watch); }

@@ -1,6 +1,6 @@
 // File: simulated_runtime.hpp
 //
-// The Runtime of one life of a simulated node: a queue and a number.
+// The Runtime of one life of a simulated node.
 #pragma once
 
 #include <optional>

@@ -23,10 +23,10 @@ enum class Happening : std::uint8_t {
   kSent,
   kDelivered,
   kLost,  // On the way.
-  kCut,   // The network does not lead there.
+  kCut,   // The link is cut.
   kDuplicated,
-  kReceiverDown,  // The receiver is down.
-  kRefused,       // It does not decode, or a stranger sent it.
+  kReceiverDown,
+  kRefused,  // It does not decode, or a stranger sent it.
   // The lives of a node.
   kStarts,
   kCrashes,
@@ -35,7 +35,7 @@ enum class Happening : std::uint8_t {
   kResumes,
   kStops,    // By itself; `text` says why.
   kRetires,  // It was removed from the cluster, and is gone for good.
-  // What it takes itself for; `word` is the standing or the participation that it has from now on.
+  // A node's own view; `word` is its new standing or participation.
   kStanding,
   kParticipation,
   kMandate,  // Promises of a quorum are in.
@@ -66,7 +66,7 @@ enum class Happening : std::uint8_t {
   kReadAsked,
   kReadAnswered,
   kReadFailed,
-  kNarration,  // What a person says about it.
+  kNarration,  // A comment for the reader.
   kNote,       // Anything else.
   kDetail,     // The same, seldom of interest.
   kViolation,  // An invariant is broken.

@@ -24,22 +24,22 @@
 
 namespace synod::testing {
 
-// Where communicators that reach each other come from. It outlives them.
+// Makes communicators that reach each other, and outlives them.
 class CommunicatorWorld {
  public:
   virtual ~CommunicatorWorld() = default;
   // A communicator for `id`, not started yet; the last one made for it is gone.
   virtual std::unique_ptr<Communicator> make(NodeId id) = 0;
-  // Where the communicator made for `id` is found; may be empty where addresses mean nothing.
+  // The address of the communicator for `id`; may be empty if the transport has no addresses.
   virtual std::string address(NodeId id) = 0;
-  // Lets things happen: until there is nothing to do, or for some milliseconds. It is called again
-  // and again, so it need not be long enough for anything.
+  // Runs pending work until none is left, or for a few milliseconds. The suite calls this
+  // repeatedly, so one call need not finish anything.
   virtual void run() = 0;
   // The largest payload that a message may have there.
   virtual std::size_t payload_bytes_max() { return 900'000; }
 };
 
-// One message of each kind, the places of the list in order.
+// One message of each kind, in the order of MessageKinds::List.
 inline std::vector<Message> one_of_each_kind() {
   using namespace protocol;
   const CoordNum coord = {7, NodeId(2), Incarnation(0xabc)};
@@ -90,7 +90,7 @@ inline std::vector<Message> one_of_each_kind() {
   return all;
 }
 
-// A communicator with a node's side that remembers what it was given.
+// A communicator with a Receiver that records all messages.
 class CommunicatorEnd final : public Receiver {
  public:
   CommunicatorEnd(CommunicatorWorld& world, NodeId id, Incarnation incarnation)
@@ -157,7 +157,7 @@ class CommunicatorContract : public ::testing::TestWithParam<CommunicatorWorldFa
   }
   CommunicatorEnd& end(std::size_t number) { return *ends_[number - 1]; }
 
-  // Sends it until it arrives, since any one may be lost.
+  // Resends the message until it arrives, because any copy may be lost.
   bool arrives(CommunicatorEnd& from, CommunicatorEnd& to, const Message& message) {
     for (int attempt = 0; attempt < kAttempts; ++attempt) {
       from.send({to.id()}, {message});
@@ -194,7 +194,7 @@ TEST_P(CommunicatorContract, a_message_says_to_which_cluster_its_sender_belongs)
   EXPECT_EQ(end(2).received().back().cluster, ClusterId(77));
 }
 
-// Who calls proves nothing about whose it is: it is called back, at the address that reach() gave.
+// An incoming call does not prove the caller's cluster, so the node calls its listed address.
 TEST_P(CommunicatorContract, a_member_is_reached_as_long_as_there_is_no_cluster) {
   for (const auto& to : ends_) {
     for (const auto& from : ends_) {
@@ -209,7 +209,7 @@ TEST_P(CommunicatorContract, a_member_is_reached_as_long_as_there_is_no_cluster)
   }
 }
 
-// It may be a node of another cluster that has this node's address in an old list.
+// The caller may be a node of another cluster that has this node's address in an old list.
 TEST_P(CommunicatorContract, a_caller_that_is_not_in_the_list_is_not_reached) {
   end(2).stop();
   ends_[1] = nullptr;

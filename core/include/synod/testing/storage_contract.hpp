@@ -110,7 +110,7 @@ class StorageContract : public ::testing::TestWithParam<StorageFactory> {
     return text.value_or("no answer");
   }
 
-  // Opens again: everything in `records`, or nothing at all where the storage forgets.
+  // Reopens the storage, and expects `records`, or nothing if the storage is not durable.
   Loaded expect_after_reopening(const std::vector<Record>& records) {
     under_test_->reopen();
     Loaded loaded = load();
@@ -211,7 +211,7 @@ TEST_P(StorageContract, SavesWhileItWrites) {
 TEST_P(StorageContract, SavesAndReadsASnapshotInParts) {
   load();
   ASSERT_TRUE(write({IdentityRecord{kMemory}}).ok());
-  ASSERT_TRUE(save(4, std::string(90'000, 'x'), 0, false).ok());  // It is given up.
+  ASSERT_TRUE(save(4, std::string(90'000, 'x'), 0, false).ok());  // Never finished.
   ASSERT_TRUE(save(5, std::string(40'000, 'a'), 0, false).ok());
   ASSERT_TRUE(save(5, std::string(30'000, 'b'), 40'000, false).ok());
   ASSERT_TRUE(save(5, "end", 70'000).ok());

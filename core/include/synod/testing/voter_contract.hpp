@@ -68,7 +68,7 @@ class VoterExamination {
     return {};
   }
 
-  // The node drops what does not fit, and find_section() finds only the first of a name.
+  // The node drops excess sections, and find_section() finds only the first of a name.
   [[nodiscard]] std::string check_sections() const {
     for (const Answer& answer : ask(*factory_.make())) {
       std::set<std::string> names;

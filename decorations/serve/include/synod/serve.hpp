@@ -70,7 +70,7 @@ struct ServeHooks {
 // The part of serve() that does not depend on the state. Not for applications.
 class ServerLife {
  public:
-  // Sets the communicator and the storage in `options`, where they are null.
+  // Sets the communicator and the storage in `options`, if they are null.
   ServerLife(asio::io_context& io, ServeOptions& options);
   ~ServerLife();
 

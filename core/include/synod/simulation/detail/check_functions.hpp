@@ -1,7 +1,7 @@
 // File: check_functions.hpp
 //
-// The functions that a check takes from its user, whatever they return; what does not fit is said
-// in a sentence. Each is empty at first.
+// Wraps the functions that the user passes to check(). A static_assert explains a wrong signature.
+// Each wrapper is empty by default.
 #pragma once
 
 #include <concepts>
@@ -18,7 +18,7 @@
 
 namespace synod::simulation {
 
-// What a rule says: nothing, or what is wrong.
+// A rule's result: empty, or a description of the violation.
 using Complaint = std::optional<std::string>;
 
 [[nodiscard]] inline Complaint complaint_of(bool holds) {
@@ -60,8 +60,8 @@ class EntrySource {
   std::function<typename S::Entry(Prng&)> source_;
 };
 
-// What holds for a state after every round: `bool(const S&)`, or a function that gives what is
-// wrong as a std::optional<std::string>.
+// An invariant that a state must satisfy after every round: `bool(const S&)`, or a function that
+// returns the violation as a std::optional<std::string>.
 template <class S>
 class StateRule {
  public:
@@ -85,7 +85,7 @@ class StateRule {
   std::function<Complaint(const S&)> rule_;
 };
 
-// What holds between the states of all nodes that run, each as far as it is.
+// An invariant over the states of all running nodes, which may be at different rounds.
 template <class S>
 class ClusterRule {
  public:
@@ -110,9 +110,8 @@ class ClusterRule {
   std::function<Complaint(const States&)> rule_;
 };
 
-// What a client reads: a function of `const S&`, or of that and a Prng& that says what to look at,
-// and which gives anything that can be shown: with operator<<, or serialised. It must look at
-// nothing else.
+// A client's read: a function of `const S&`, and optionally of a Prng& that selects the data. Its
+// result must have operator<< or be serialisable, and must depend only on the arguments.
 template <class S>
 class StateReading {
  public:
@@ -130,7 +129,7 @@ class StateReading {
     }
   }
   explicit operator bool() const { return reading_ != nullptr; }
-  // The same seed looks at the same.
+  // The same seed selects the same data.
   [[nodiscard]] std::string operator()(const S& state, std::uint64_t seed) const {
     Prng prng(seed);
     return reading_(state, prng);

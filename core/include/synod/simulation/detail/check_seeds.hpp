@@ -1,7 +1,7 @@
 // File: check_seeds.hpp
 //
-// The part of a check that is the same for every state: seed by seed until one fails, and what is
-// said about that one. Users include synod/simulation/check.hpp.
+// The part of a check that does not depend on the state: it runs seeds until one fails, and reports
+// that one. Users include synod/simulation/check.hpp.
 #pragma once
 
 #include <cstdint>
@@ -24,18 +24,18 @@ class StateObserver : public Observer {
   // Replays this seed's log on a new state, and returns the first difference. Only after a seed
   // that found nothing.
   [[nodiscard]] virtual std::optional<std::string> replay_log() = 0;
-  // Something was found. Only while the seed runs.
+  // Whether the checker found a violation. Call it only while the seed runs.
   [[nodiscard]] bool is_broken() const { return !checker().ok(); }
 };
 using MakeStateObserver = std::function<std::unique_ptr<StateObserver>(std::uint64_t seed)>;
 
-// Plays `seeds` seeds from options.seed on. The environment has the last word: SYNOD_SEED=17 plays
-// that seed alone and writes its trace to the standard error, SYNOD_SEEDS=10000 plays so many.
+// Runs `seeds` seeds from options.seed on. The environment overrides this: SYNOD_SEED=17 runs only
+// that seed and traces it to standard error; SYNOD_SEEDS=10000 sets the number of seeds.
 [[nodiscard]] CheckResult check_seeds(SimulationOptions options, std::uint64_t seeds,
                                       const MakeStateObserver& make_observer,
                                       const std::source_location& where);
 
-// "Suite.Name" where `function` is the body of a GoogleTest case, else empty.
+// "Suite.Name" if `function` is the body of a GoogleTest case, else empty.
 [[nodiscard]] std::string test_name_of(std::string_view function);
 
 }  // namespace synod::simulation

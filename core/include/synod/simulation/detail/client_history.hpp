@@ -1,7 +1,7 @@
 // File: client_history.hpp
 //
-// What clients did in one run, as a history: attempts at one entry are one operation, from the
-// first attempt to the first answer that says that it took effect.
+// The clients' history in one run. All attempts at one entry form one operation, which lasts from
+// the first attempt to the first answer that confirms the effect.
 #pragma once
 
 #include <cstdint>
@@ -23,7 +23,7 @@ class ClientHistory {
 
   struct Append {
     std::uint64_t client = 0;
-    EntryId id;  // Nil where the client was never told.
+    EntryId id;  // Nil if the client never learned the id.
     std::uint64_t invoked = 0;
     std::uint64_t returned = kNever;  // kNever: no client was told that it took effect.
     std::uint64_t undecided = 0;      // Attempts that may have placed it, or may still.
@@ -37,12 +37,12 @@ class ClientHistory {
     std::uint64_t invoked = 0;
     std::uint64_t returned = kNever;
     NodeId node;
-    RoundNum applied;        // By that node, when it was read.
-    std::uint64_t seed = 0;  // Says what was looked at …
-    std::string text;        // … and what was there.
+    RoundNum applied;        // The node's applied round at the time of the read.
+    std::uint64_t seed = 0;  // Selects the data to read.
+    std::string text;        // The result.
   };
 
-  // Counts whatever happens; of two moments the lower one was before.
+  // A logical clock: each call returns a higher value.
   [[nodiscard]] std::uint64_t now() { return ++moment_; }
 
   // `number` names the entry, whose id may not be known yet. Each attempt begins and ends.
@@ -50,11 +50,11 @@ class ClientHistory {
   void append_ends(std::uint64_t number, const absl::StatusOr<AppendReceipt>& result);
 
   void read_begins(std::uint64_t client);
-  // To be filled in further. Requires: the client began one.
+  // The caller completes the returned record. Requires: the client began a read.
   Read& read_ends(std::uint64_t client, NodeId node, RoundNum applied);
 
   [[nodiscard]] const std::vector<Append>& appends() const { return appends_; }
-  // Those that ended.
+  // The completed reads.
   [[nodiscard]] const std::vector<Read>& reads() const { return reads_; }
 
  private:

@@ -1,7 +1,7 @@
 // File: machine_noise.hpp
 //
-// What differs between two machines although their program is the same: where things lie in memory,
-// and what lay there before. In a simulation all nodes share one process, so it is made.
+// Machines that run the same program still differ in their addresses and in the contents of
+// uninitialised memory. Simulated nodes share one process, so these helpers add such differences.
 #pragma once
 
 #include <array>
@@ -14,7 +14,7 @@
 
 namespace synod::simulation {
 
-// Allocates and frees now and then, so that what others allocate between lies elsewhere.
+// Allocates and frees blocks at random, so that other allocations get different addresses.
 class HeapNoise {
  public:
   explicit HeapNoise(Prng prng) : prng_(prng) {}

@@ -22,7 +22,7 @@ class ProbedState final : public StateMachine {
  public:
   using Outcome = typename S::Outcome;
 
-  // Is told after the state has done each thing.
+  // The state notifies its watcher after each operation.
   class Watcher {
    public:
     virtual ~Watcher() = default;
@@ -36,7 +36,7 @@ class ProbedState final : public StateMachine {
     virtual void on_gone(ProbedState& state) = 0;
   };
 
-  // `watcher` outlives it.
+  // `watcher` must outlive this object.
   ProbedState(NodeId node, std::unique_ptr<S> state, Watcher& watcher, Prng prng)
       : node_(node), adapter_(std::move(state)), watcher_(watcher), noise_(prng) {
     adapter_.on_applied([this](const AppliedEffect<S>& effect) { outcome_ = effect.outcome; });

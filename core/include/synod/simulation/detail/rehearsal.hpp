@@ -1,8 +1,8 @@
 // File: rehearsal.hpp
 //
-// One seed with states of a user's type: gives each node a state under observation and each client
-// its entries, compares what the nodes' states do, and what clients saw with the log. What is wrong
-// it names by number:
+// Runs one seed with the user's state type. It supplies the nodes' states and the clients' entries,
+// compares the states with each other, and compares the clients' results with the log. It reports
+// violations by rule:
 //   S1 equal rounds, equal states        S2 equal rounds, equal outcomes
 //   S3 a restored snapshot is as good as the state that it was taken of
 //   S4 no state is ejected, every entry and every state serialises
@@ -33,7 +33,7 @@ class Rehearsal final : public StateObserver, private ProbedState<S>::Watcher {
  public:
   using Outcome = typename S::Outcome;
 
-  // `options` outlives it.
+  // `options` must outlive this object.
   Rehearsal(const CheckOptions<S>& options, std::uint64_t seed)
       : options_(options), prng_(mix(seed)), entries_prng_(prng_.fork()), reads_(prng_.fork()) {}
 
@@ -101,7 +101,7 @@ class Rehearsal final : public StateObserver, private ProbedState<S>::Watcher {
     ProbedState<S>* state = nullptr;  // Null: the node is down.
     std::unique_ptr<RestoredCopy<S>> copy = nullptr;
     RoundNum applied = RoundNum();
-    bool loaded = false;  // A snapshot, in this life.
+    bool loaded = false;  // The node has loaded a snapshot since its start.
   };
   struct LogRound {
     bool known = false;
@@ -151,7 +151,7 @@ class Rehearsal final : public StateObserver, private ProbedState<S>::Watcher {
       return broken("S4", name(state.node()) + " after " + name(round, settled) +
                               ": the state does not serialise");
     }
-    // The copies first: they know best why something differs.
+    // Check the copies first, because they give the most precise diagnosis.
     run_copy(probe, round, outcome, due ? &snapshot : nullptr);
     if (!is_first) report(compare_outcome(state.node(), round, settled, outcome));
     report(compare_state(state.node(), round, state.adapter(), due ? &snapshot : nullptr));
@@ -193,7 +193,7 @@ class Rehearsal final : public StateObserver, private ProbedState<S>::Watcher {
            history_of(node);
   }
 
-  // S1. `snapshot`: null where this round is not looked at.
+  // S1. `snapshot` is null if the ledger skips this round.
   [[nodiscard]] Complaint compare_state(NodeId node, RoundNum round, const StateAdapter<S>& adapter,
                                         const Bytes* snapshot) {
     if (const std::optional<std::uint64_t> digest = adapter.digest()) {
@@ -219,8 +219,8 @@ class Rehearsal final : public StateObserver, private ProbedState<S>::Watcher {
   static constexpr const char* kUnorderedHint =
       " (if that is only the order of an unordered container, give the state an operator==)";
 
-  // Snapshots may differ where operator== says that the states do not. Those that are not kept any
-  // more get the benefit of the doubt.
+  // Equal states (by operator==) may have different snapshots. A snapshot that the ledger has
+  // dropped counts as equal.
   [[nodiscard]] static bool maybe_equal(const S& state, const Bytes& other) {
     if constexpr (std::equality_comparable<S>) {
       StateAdapter<S> loaded(nullptr);
@@ -238,7 +238,7 @@ class Rehearsal final : public StateObserver, private ProbedState<S>::Watcher {
                                  : "alike last after r" + to_string(agreed);
     return text + history_of(node);
   }
-  // What the node went through that others did not.
+  // A note for the report if the node has loaded a snapshot.
   [[nodiscard]] std::string history_of(NodeId node) const {
     const auto probe = probes_.find(node);
     const bool loaded = probe != probes_.end() && probe->second.loaded;
@@ -304,7 +304,7 @@ class Rehearsal final : public StateObserver, private ProbedState<S>::Watcher {
   std::map<NodeId, Probe> probes_;
 
   ClientHistory clients_;
-  std::map<EntryId, Outcome> answers_;  // That clients were told.
+  std::map<EntryId, Outcome> answers_;  // The outcomes that clients received.
   HistoryCounts counted_;
 };
 
@@ -336,7 +336,7 @@ void Rehearsal<S>::check_order() {
   }
 }
 
-// What was read after `round`, as text, must be what is read of `state`.
+// Each read after `round` must have returned the same text as a read of `state`.
 template <class S>
 Complaint Rehearsal<S>::compare_reads(RoundNum round, const S& state,
                                       const std::vector<const ClientHistory::Read*>& reads) const {

@@ -1,9 +1,8 @@
 // File: restored_copy.hpp
 //
-// A second state, restored from a snapshot of the first, that applies the same entries for a while,
-// and a third, restored of the same snapshot. Where the copies do not agree with each other, the
-// state is not deterministic; where they do, what tells them from the first is what serialize()
-// forgot.
+// Restores two copies of a state from one snapshot, and applies the original's entries to them for
+// a while. If the copies differ from each other, the state is not deterministic. If they differ
+// only from the original, serialize() omits something.
 #pragma once
 
 #include <cstdint>
@@ -23,8 +22,8 @@
 
 namespace synod::simulation {
 
-// Where an object looks different in memory from two copies of it that look alike: there is
-// something that the copies were not given, and no pointer. Empty where there is no such place.
+// Describes the bytes in which two copies agree but differ from the original. Such bytes suggest a
+// member that was not restored, rather than a pointer. Empty if there are none.
 [[nodiscard]] std::string members_not_restored(std::span<const std::byte> original,
                                                std::span<const std::byte> copy,
                                                std::span<const std::byte> another_copy);
@@ -40,7 +39,7 @@ class RestoredCopy {
  public:
   using Outcome = typename S::Outcome;
 
-  // For so many rounds the copy runs along.
+  // The copy follows the original for this many rounds.
   static constexpr std::uint64_t kRounds = 24;
 
   // `snapshot` is the original's after `round`.
@@ -74,8 +73,8 @@ class RestoredCopy {
   }
   [[nodiscard]] bool is_over(RoundNum round) const { return round.above(taken_) >= kRounds; }
 
-  // What tells it from the original after `round`, if anything. `snapshot`: the original's, null
-  // where it was not looked at; then the states themselves are not compared.
+  // How the copy differs from the original after `round`, if at all. `snapshot` is the original's;
+  // if it is null, this function does not compare the states themselves.
   [[nodiscard]] std::optional<CopyDifference> difference(const StateAdapter<S>& original,
                                                          RoundNum round,
                                                          const std::optional<Outcome>& outcome,

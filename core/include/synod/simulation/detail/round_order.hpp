@@ -16,7 +16,7 @@
 
 namespace synod::simulation {
 
-// Where an operation stands: in `round` it took effect, or it read what was there after `round`.
+// An operation's log position: it took effect in `round`, or read the state after `round`.
 struct RoundPlace {
   RoundNum round = RoundNum();
   bool reads = false;
@@ -25,9 +25,8 @@ struct RoundPlace {
   std::uint64_t returned = std::numeric_limits<std::uint64_t>::max();
 };
 
-// What is wrong with an order by rounds: `first` stands behind `second`, or both changed something
-// in one round, although `first` had returned before `second` was invoked; or `first`'s answer is
-// wrong.
+// Why the log order is not a linearization: `first` follows `second` although it returned before
+// `second` was invoked, or both wrote in one round, or `first` got a wrong answer.
 struct RoundOrderFault {
   enum class Kind : std::uint8_t { kTwoInOneRound, kAgainstTime, kWrongAnswer };
   Kind kind = Kind::kAgainstTime;
@@ -35,13 +34,13 @@ struct RoundOrderFault {
   std::size_t second = 0;
 };
 
-// The places of `places` from the lowest round to the highest, reads behind what changed it.
+// The indices of `places` by ascending round. Within a round, reads follow the write.
 [[nodiscard]] std::vector<std::size_t> in_round_order(const std::vector<RoundPlace>& places);
-// Without a model: two in one round, or against time.
+// Finds the faults that need no model: kTwoInOneRound and kAgainstTime.
 [[nodiscard]] std::optional<RoundOrderFault> find_disorder(const std::vector<RoundPlace>& places);
 
-// `places[i]` is where `history[i]` stands. Leave out what took no effect; what took effect and
-// never returned must be there, because others saw it.
+// `places[i]` is the position of `history[i]`. Omit operations that had no effect. Include those
+// that took effect but never returned, because other clients saw them.
 template <SequentialModel M>
 [[nodiscard]] std::optional<RoundOrderFault> check_round_order(
     const M& model, const HistoryOf<M>& history, const std::vector<RoundPlace>& places) {

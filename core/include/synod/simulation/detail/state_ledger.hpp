@@ -1,11 +1,11 @@
 // File: state_ledger.hpp
 //
-// What the states of nodes were after each round: the first node to get there is compared with all
-// that come later. Knows bytes alone.
+// Records the nodes' serialised states after each round, and compares each with the state of the
+// first node that reached the round.
 //
-// Costs are bounded. A state whose snapshot has at most kSmallBytes is looked at after every round;
-// a larger one after every 2nd, 4th, … round, in proportion to its size. Of at most kKeptBytes
-// snapshots the bytes are kept, of the rest only their fingerprint.
+// To bound the cost, the ledger checks a state of up to kSmallBytes after every round, and a larger
+// one after every 2nd, 4th, … round, in proportion to its size. It keeps at most kKeptBytes of
+// snapshots, and only fingerprints of the rest.
 #pragma once
 
 #include <cstdint>
@@ -31,19 +31,18 @@ class StateLedger {
     Bytes bytes;              // Empty: not kept any more.
   };
 
-  // Whether a state of this node is to be looked at after `round`.
+  // Whether the caller should enter this node's state after `round`.
   [[nodiscard]] bool is_due(NodeId node, RoundNum round) const;
-  // Keeps the first look at a round. Null: this is it, or it has the same bytes; else the first
-  // one.
+  // Keeps the first snapshot of each round. Returns that one if `bytes` differ, otherwise null.
   [[nodiscard]] const Look* enter(NodeId node, RoundNum round, const Bytes& bytes);
-  // Two looks were found to be of equal states although their bytes differ, or have the same bytes.
+  // Records that the node's state after `round` equals the first one, even if the bytes differ.
   void agree(NodeId node, RoundNum round) { agreed_[node] = round; }
   // The last round after which this node's state equalled another's; 0: none.
   [[nodiscard]] RoundNum agreed(NodeId node) const;
   // Looks that were compared with an earlier one.
   [[nodiscard]] std::uint64_t compared() const { return compared_; }
 
-  // The first digest of a round; the node that had another one, if it was another.
+  // Keeps the first digest of each round. If `digest` differs, returns the first one's node.
   [[nodiscard]] std::optional<NodeId> enter_digest(NodeId node, RoundNum round,
                                                    std::uint64_t digest);
 
@@ -57,7 +56,7 @@ class StateLedger {
   std::map<RoundNum, Digest> digests_;
   std::map<NodeId, RoundNum> agreed_;
   std::map<NodeId, std::uint64_t> stride_;  // A power of two.
-  std::deque<RoundNum> kept_;               // Whose bytes are there, oldest first.
+  std::deque<RoundNum> kept_;               // Rounds that still have bytes, oldest first.
   std::uint64_t kept_bytes_ = 0;
   std::uint64_t compared_ = 0;
 };

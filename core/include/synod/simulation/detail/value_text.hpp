@@ -1,6 +1,6 @@
 // File: value_text.hpp
 //
-// Values of users' types, compared and shown by whatever they offer.
+// Compares and prints values of the user's types, with the operations that each type has.
 #pragma once
 
 #include <concepts>
@@ -27,8 +27,7 @@ template <class T>
 concept Comparable =
     std::equality_comparable<T> || Serializable<T> || std::has_unique_object_representations_v<T>;
 
-// By operator==, else by what is serialised, else byte by byte. True where there is nothing to go
-// by.
+// Compares by operator==, else by serialised form, else byte by byte. True if T supports none.
 template <class T>
 [[nodiscard]] bool same_values(const T& a, const T& b) {
   if constexpr (std::equality_comparable<T>) {
@@ -44,9 +43,9 @@ template <class T>
   }
 }
 
-// "0x0102…": the first of them.
+// Formats the first `shown_max` bytes as "0x0102…".
 [[nodiscard]] std::string hexadecimal(std::span<const std::byte> bytes, std::size_t shown_max = 16);
-// Where two byte strings part, and what stands there; for a person.
+// Describes the first difference between two byte strings.
 [[nodiscard]] std::string first_difference(std::span<const std::byte> here,
                                            std::span<const std::byte> there);
 

@@ -19,7 +19,7 @@ class GradualSave {
   [[nodiscard]] bool finish(Bytes& out);
 
  private:
-  Bytes bytes_;  // What save() wrote, the pieces, and at last the length of the former.
+  Bytes bytes_;  // The output of save(), the pieces, and finally the length of that output.
   bool is_sound_;
   std::uint64_t pieces_at_;
   std::unique_ptr<FrozenState> pieces_;
@@ -28,7 +28,7 @@ class GradualSave {
 [[nodiscard]] inline bool save_whole(StateMachine& state, Bytes& out) {
   return GradualSave(state).finish(out);
 }
-// Requires: `bytes` come from the above.
+// Requires: `bytes` come from GradualSave or save_whole().
 [[nodiscard]] bool load_whole(StateMachine& state, std::span<const std::byte> bytes);
 
 }  // namespace synod::simulation

@@ -16,7 +16,7 @@ namespace synod {
 class Autofill final : public Decoration {
  public:
   struct Options {
-    // Younger gaps are left to the messages that are on their way.
+    // The decoration ignores younger gaps, because messages in flight may close them.
     Duration delay = std::chrono::milliseconds(50);
     std::uint64_t batch_rounds = 64;
     // The pause before the first repeat of a batch. It doubles with each repeat, up to 32 times
@@ -47,7 +47,7 @@ class Autofill final : public Decoration {
   std::vector<RoundRange> batch_;
   std::uint32_t attempts_ = 0;  // At this batch.
   Timestamp retry_at_;
-  std::size_t turn_ = 0;  // Whose turn it is to be asked.
+  std::size_t turn_ = 0;  // Selects the next peer to ask.
 };
 
 }  // namespace synod

@@ -16,12 +16,12 @@ namespace synod {
 class CatchUp final : public Decoration {
  public:
   struct Options {
-    // What one fetch asks for at the most. Keep both at about half of Limits::fetch_entries_max
-    // and fetch_bytes_max: the decoration leaves the lowest two ranges to the node.
+    // The maximum size of one fetch. Keep both at about half of Limits::fetch_entries_max and
+    // fetch_bytes_max: the decoration leaves the lowest two ranges to the node.
     std::uint64_t range_rounds = 2048;
     std::uint64_t range_bytes = 512u << 10;  // Estimated from the latest entries.
     std::uint32_t in_flight_max = 4;         // Fetches without an answer; one for each peer.
-    // A fetch without an answer is given to another peer after this.
+    // After this time without an answer, the decoration asks another peer.
     Duration timeout = std::chrono::milliseconds(500);
   };
 
@@ -56,7 +56,7 @@ class CatchUp final : public Decoration {
   Options options_;
   std::vector<GapRange> gaps_;
   std::vector<Range> ranges_;  // In flight, by descending rounds.
-  std::vector<Range> late_;    // Their peers are left out.
+  std::vector<Range> late_;    // Overdue; the decoration does not ask their peers.
   NodeId busy_leader_;
   Timestamp busy_until_;
   std::uint64_t sample_entries_ = 0;  // Of the latest commits.

@@ -1,7 +1,7 @@
 // File: decorations/delegation.hpp
 //
-// Appends work at every node: where another node leads, the entry is sent there instead of taking
-// the lead away from it. Reads take the same route if the node reaches no quorum.
+// Lets every node append: a follower forwards the entry to the leader instead of taking the lead.
+// Reads take the same route if the node reaches no quorum.
 #pragma once
 
 #include <memory>
@@ -10,18 +10,18 @@
 
 namespace synod {
 
-// An append that would gain leadership, at a node that does not lead, is forwarded to the leader,
-// which settles it. It is complete when the entry is applied *here*, so the caller reads its own
-// write; the leader answers refusals, with the voters' reasons. Forwards are datagrams under the
-// entry's own id: they are sent again until the entry is applied, and never cause a second effect.
-// They follow the node's route to the leader (synod/leader.hpp), and wait while it has none.
+// A follower forwards each kGainLeadership append to the leader. The append completes when the
+// follower applies the entry, so the caller reads its own write. The leader reports refusals with
+// the voters' reasons. The follower resends the entry under the same id until it applies it, so
+// copies have no second effect. Forwards follow the node's route to the leader (synod/leader.hpp),
+// and wait while there is none.
 class Delegation final : public Decoration {
  public:
   struct Options {
     // A forward that is neither answered nor applied is sent again after this. A read waits this
     // long for a quorum before it takes the route to the leader. At least a millisecond.
     Duration resend_after = std::chrono::milliseconds(100);
-    // What one message may carry; a larger entry goes alone.
+    // The maximum size of one message; a larger entry goes alone.
     std::size_t message_bytes = 256u << 10;
     // Entries that are forwarded and not applied yet. Past it, further ones wait at this node.
     std::size_t window_bytes_max = 4u << 20;

@@ -24,7 +24,7 @@
 
 namespace synod {
 
-// What a state's `void on_lease(const synod::LeaseChange&)` gets: on every node, in log order.
+// Passed to a state's `void on_lease(const synod::LeaseChange&)` on every node, in log order.
 struct LeaseChange {
   enum class Kind : std::uint8_t { kTaken, kReleased, kExpired };
 
@@ -36,7 +36,7 @@ struct LeaseChange {
   friend bool operator==(const LeaseChange&, const LeaseChange&) = default;
 };
 
-// The component: for each name its holder, and the line behind it.
+// The component: the holder and the queue of waiters for each name.
 class Leases final : public Component {
  public:
   static constexpr ComponentTag kTag = 4;
@@ -49,7 +49,7 @@ class Leases final : public Component {
   // A holder or a waiter. It ends when its countdown does.
   struct Claim {
     std::uint64_t id = 0;  // Random.
-    NodeId node;           // That keeps it alive; 0: an operator took it with a command.
+    NodeId node;           // The node that extends it; 0: an operator took it with a command.
     Countdown countdown;
 
     static auto fields(auto& m) { return std::tie(m.id, m.node, m.countdown); }

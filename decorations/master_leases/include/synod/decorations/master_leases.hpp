@@ -13,7 +13,7 @@ namespace synod {
 class MasterLeases final : public Decoration {
  public:
   struct Options {
-    // If a leader dies while it is read from, the next election waits this long. It should be
+    // If a leader dies while it serves reads, the next election waits this long. It should be
     // several round trips. Each member grants at most its Tuning::lease_max. 0: no leases.
     Duration duration = std::chrono::seconds(1);
   };

@@ -181,7 +181,7 @@ class MemberControl final : public Decoration {
   DecorationContext* context_ = nullptr;  // While the node runs.
   std::unique_ptr<membership::Readiness> readiness_;
   std::list<Waiter> waiters_;
-  std::size_t calls_ = 0;  // That have not ended.
+  std::size_t calls_ = 0;  // Pending calls.
   bool is_promoting_ = false;
   Timestamp look_at_ = Timestamp::max();
 };

@@ -18,9 +18,9 @@ namespace synod {
 class Snapshots final : public Decoration {
  public:
   struct Options {
-    // A snapshot is due when the state has applied so many entries since the last one. 0: never.
+    // A snapshot is due when the state has applied this many entries since the last one. 0: never.
     std::uint64_t entries = 100'000;
-    // It is also due when these entries have so many bytes. 0: never. Keep it well below
+    // It is also due when these entries have this many bytes. 0: never. Keep it well below
     // Tuning::snapshot_every_bytes, at which a node does not wait for its turn.
     std::uint64_t bytes = 0;
     // It is also due this long after the first of these entries. Zero: never.

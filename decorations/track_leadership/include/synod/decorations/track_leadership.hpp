@@ -1,6 +1,6 @@
 // File: decorations/track_leadership.hpp
 //
-// Shows the node's record of who leads (synod/leader.hpp), and tells subscribers when it changes.
+// Shows the node's record of the leader (synod/leader.hpp), and tells subscribers when it changes.
 // It costs no message, and prevents no node from doing anything.
 #pragma once
 

@@ -34,7 +34,7 @@ class Verification final : public Decoration {
     std::uint64_t entries = 0;
     // Raise it in a release that changes digest(). Different versions are not compared.
     std::uint32_t digest_version = 0;
-    // After so many ejections without an agreement in between, the node only warns. 0: it never
+    // After this many ejections without an agreement in between, the node only warns. 0: it never
     // ejects.
     std::uint32_t ejections_max = 2;
     // The pause before a note or a marker is repeated. Must be positive.
@@ -63,8 +63,7 @@ class Verification final : public Decoration {
   void set_options(Options options);
   // Asks the leader for a marker, until this node applies one.
   void verify_now();
-  // Of the newest marker that has a result; later answers add to it. Empty until this process
-  // has one.
+  // The newest marker result; later answers update it. Empty until this process has one.
   [[nodiscard]] const std::optional<Result>& last_result() const { return last_result_; }
 
   [[nodiscard]] std::string_view name() const override { return "verification"; }
@@ -102,7 +101,7 @@ class Verification final : public Decoration {
 
   Options options_;
   DecorationContext* context_ = nullptr;  // While the node runs.
-  RoundNum applied_;                      // As far as the events have told.
+  RoundNum applied_;                      // According to the events so far.
 
   RoundNum last_marker_;
   std::uint64_t entries_ = 0;               // Since the last marker.

@@ -68,7 +68,7 @@ class WindowControl final : public Decoration {
     std::optional<WindowBounds> initial = {};
     // While it proposes, the leader checks this often whether the window is too small.
     Duration interval = std::chrono::milliseconds(100);
-    // It shrinks the window if a quarter of it was enough for so long.
+    // The leader shrinks the window if a quarter of it was enough for this long.
     Duration shrink_after = std::chrono::seconds(5);
   };
 
@@ -97,7 +97,7 @@ class WindowControl final : public Decoration {
   DecorationContext* context_ = nullptr;  // While the node runs.
   bool adapts_ = false;                   // The bounds differ.
   bool is_appending_ = false;
-  RoundNum applied_;        // As far as the events have told.
+  RoundNum applied_;        // According to the events so far.
   std::uint64_t peak_ = 0;  // The most rounds that were needed at once since peak_since_.
   Timestamp peak_since_;
   Timestamp adapt_at_ = Timestamp::max();
