@@ -14,11 +14,11 @@ namespace {
 
 using Places = Image::Places;
 
-// Whether a memory that holds the record may have said something that it must not forget.
+// Whether the record shows that the node may have cast a vote that it must not forget.
 struct IsVote {
   bool operator()(const IdentityRecord&) const { return false; }
   bool operator()(const GenesisRecord&) const { return false; }
-  // A checkpoint has one also where none was given.
+  // A checkpoint has this record even if the node never promised.
   bool operator()(const PromiseRecord& promise) const { return promise.coord.counter > 0; }
   bool operator()(const AcceptedRecord&) const { return true; }
   bool operator()(const CommittedRecord&) const { return false; }
@@ -31,7 +31,7 @@ struct IsVote {
 
 bool replaces(const Record& record) { return std::holds_alternative<ReplacementRecord>(record); }
 
-// Only a memory that took the place of another, and holds no vote, surely has not voted.
+// A memory has certainly not voted only if it replaced another and holds no vote.
 bool may_have_voted(const Scan& scan) {
   return std::ranges::none_of(scan.records(), replaces) ||
          std::ranges::any_of(scan.records(),
@@ -81,7 +81,7 @@ class Adopter : public std::enable_shared_from_this<Adopter> {
   Done done_;
   Image image_;
   Places chosen_;
-  std::string set_;  // The chosen one, if it is not in its place.
+  std::string set_;  // The chosen set; empty if the chosen files are in place.
   std::size_t mark_slot_ = 0;
   Adoption adoption_;
 };
@@ -109,7 +109,7 @@ absl::Status Adopter::judge() {
   return absl::OkStatus();
 }
 
-// No file shows which of two copies is the later one, so there must be one alone.
+// No file shows which of two copies is the later one, so there must be only one.
 absl::Status Adopter::choose() {
   if (image_.incomplete.has_value()) return choose_the_incomplete();
   chosen_ = image_.in_place;
@@ -173,8 +173,8 @@ std::string Adopter::describe(const std::string& what, const Places& places) con
          to_string(Image::last_round(scan)) + ")";
 }
 
-// The mark and the snapshots, then the last segment first: what a crash leaves is whole, but
-// earlier.
+// The mark and the snapshots first, then the segments from last to first. So a crash leaves an
+// earlier, whole journal.
 std::vector<std::string> removal_order(const Places& places) {
   std::vector<std::string> order;
   std::vector<std::string> segments;
@@ -185,7 +185,7 @@ std::vector<std::string> removal_order(const Places& places) {
   return order;
 }
 
-// From the first step to the last, the next start finds a copy, or the memory that took its place.
+// After a crash at any step, the next start finds a copy, or the memory that replaced it.
 void Adopter::act() {
   std::vector<Step> steps;
   if (adoption_.brings_back) {

@@ -1,4 +1,4 @@
-// Adopts a copy of a journal in the place of its original, because a person vouches for it.
+// Makes a copy of a journal count as the original, if the operator vouches for it.
 //
 // A copy does not show whether the node ran on after it was made. The person who adopts it vouches
 // that the node did not, neither with the original nor with an empty directory.
@@ -26,12 +26,12 @@ struct Adoption {
   RoundNum last_round;
   bool is_a_copy = false;  // Otherwise there is nothing to adopt.
   std::vector<CopiedFile> copied;
-  // A start has set the copy aside and begun a new memory, which has never voted and goes.
+  // A start set the copy aside and began a new memory, which never voted. Adoption removes it.
   bool brings_back = false;
 };
 
-// Takes the directory's lock, checks, and with kAdopt names in every segment the file that it lies
-// in now. Interrupted, it leaves a copy, and can be run again.
+// Locks and checks the directory. With kAdopt, writes each segment's present file identity into its
+// header. After an interruption the journal is still a copy, and the caller can try again.
 //
 // FailedPrecondition: in use, or of another version, or there are two copies, or a memory that may
 // have voted is in the place of the copy. DataLoss: the copy is not whole. NotFound: there is no

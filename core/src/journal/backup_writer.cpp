@@ -118,7 +118,7 @@ void BackupWriter::remove_unfinished(FileSystem::Done done) {
 }
 
 // By round, not by age: a node that lost its memory and is far behind must not replace good backups
-// by older states. The caller is told of the new one, so that stays in any case.
+// by older states. The new backup always stays, because the caller gets its name.
 void BackupWriter::remove_old(std::vector<std::string> names) {
   const std::string prefix = backup_prefix(plan_);
   std::erase_if(names, [&](const std::string& name) { return !is_backup_name(name, prefix); });

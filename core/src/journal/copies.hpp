@@ -1,10 +1,9 @@
-// Copies of a journal: segments, or a mark, that are not the files that they were written to.
+// Detects copies of a journal: segments, or a mark, that are not in their original files.
 //
-// A backup that is put back is sound in itself and says of no vote that it cast since. But it lies
-// in new files, and the headers of segments and marks name the file that they were written to. A
-// tool may keep the old segments, since they have not changed, and bring back the old mark alone.
-// Snapshots need no such name: they hold nothing but what is settled, and which of them is needed,
-// the segments say.
+// A restored backup is sound in itself, but lacks the votes that the node has cast since. It lies
+// in new files, though, and the headers of segments and marks identify the original file. The mark
+// needs this too: a tool may keep unchanged segments, and restore only the old mark. Snapshots do
+// not: they hold only settled rounds, and the segments say which one is needed.
 #pragma once
 
 #include <map>
@@ -26,12 +25,12 @@ struct CopiedFile {
   FileIdentity found;
 };
 
-// Those of `written` that are other files by now. May answer inside the call where there are none
-// to look at. `files` must outlive it.
+// Finds the files in `written` whose identity has changed. May call `done` before it returns if
+// `written` is empty. `files` must outlive the operation.
 void find_copies(FileSystem& files, const std::map<std::string, FileIdentity>& written,
                  absl::AnyInvocable<void(absl::StatusOr<std::vector<CopiedFile>>)> done);
 
-// For a person: what was found, and what to do where the copy is the latest.
+// Tells the operator what the node found, and what to do if the copy is the latest.
 [[nodiscard]] std::string explain_copy(const Owner& owner, const std::vector<CopiedFile>& copied);
 
 }  // namespace synod::journal_format

@@ -20,7 +20,7 @@ struct FileHeader {
   static auto fields(auto& h) { return std::tie("SYNODFIL", h.file); }
 };
 
-// What a file begins with is followed by the format's version; a batch's magic is shorter.
+// The format's version follows a file's magic, but not a batch's, which is shorter.
 template <std::size_t kSize>
 constexpr bool kBeginsFile = kSize > sizeof(kBatchMagic) + 1;
 
@@ -85,7 +85,7 @@ class HeaderReader {
   HeaderKind kind_ = HeaderKind::kSound;
 };
 
-// The fields, zeros, and the checksum of both, which it gives.
+// Writes the fields, zeros, and the checksum of both. Returns the checksum.
 template <class Header>
 std::uint32_t put_header(const Header& header, std::span<std::byte> out) {
   SYNOD_CHECK(out.size() >= kHeaderBytes, "a header needs 64 bytes");
@@ -191,7 +191,7 @@ std::optional<RoundNum> snapshot_round(std::string_view name) {
 }
 
 bool all_zero(std::span<const std::byte> bytes) {
-  // A segment's tail is compared with itself, one byte further on: as fast as memory is.
+  // Comparing the bytes with themselves, shifted by one, runs at the speed of memory.
   return bytes.empty() || (bytes.front() == std::byte{0} &&
                            std::memcmp(bytes.data(), bytes.data() + 1, bytes.size() - 1) == 0);
 }

@@ -1,6 +1,6 @@
 // The files of a journal in bytes. docs/formats/journal.md says the same in tables. Every header
-// takes 64 bytes and ends in its own checksum, so that no field is believed before it is checked.
-// It lists its fields once, behind its magic; each stands there at its full width.
+// takes 64 bytes and ends in its own checksum, so that the reader can check all fields before it
+// uses them. It lists its fields once, behind its magic; each stands there at its full width.
 #pragma once
 
 #include <cstdint>
@@ -27,7 +27,7 @@ inline constexpr std::size_t kMarkFileBytes = 2 * kMarkSlotBytes;
 inline constexpr std::string_view kMarkName = "mark";
 inline constexpr std::string_view kTemporarySuffix = ".new";
 
-// Whose file it is.
+// The cluster and the node that a file belongs to.
 struct Owner {
   ClusterId cluster;
   NodeId node;
@@ -39,11 +39,10 @@ struct SegmentHeader {
   Owner owner;
   Incarnation incarnation;
   std::uint64_t sequence = 0;
-  // What it goes on from: its first batch is `first_batch`, behind the one whose checksum is
-  // `chain`.
+  // The segment begins with `first_batch`, which follows the batch whose checksum is `chain`.
   std::uint64_t first_batch = 0;
   std::uint32_t chain = 0;
-  // The file that it was written to: what lies in another one is a copy. Has a header of its own.
+  // The original file; a segment in any other file is a copy. This field has its own header.
   FileIdentity file;
   static auto fields(auto& h) {
     return std::tie("SYNODSEG", h.owner, h.incarnation, h.sequence, h.first_batch, h.chain);
@@ -60,7 +59,7 @@ enum class Checkpoint : std::uint32_t {
 struct BatchHeader {
   Checkpoint checkpoint = Checkpoint::kNone;
   std::uint64_t number = 0;
-  // Where it belongs: a batch found anywhere else is a stranger.
+  // The batch's position. The scan rejects a batch that it finds anywhere else.
   std::uint64_t segment = 0;
   std::uint64_t offset = 0;
   Incarnation incarnation;
@@ -68,7 +67,7 @@ struct BatchHeader {
   std::uint32_t body_bytes = 0;
   std::uint32_t body_checksum = 0;
   std::uint32_t chain = 0;     // The checksum of the batch before; 0 at the first of all.
-  std::uint32_t checksum = 0;  // Of this header: what it ends in.
+  std::uint32_t checksum = 0;  // Of this header, in its last bytes.
   static auto fields(auto& h) {
     return std::tie("SYNB", h.checkpoint, h.number, h.segment, h.offset, h.incarnation,
                     h.checkpoint_round, h.body_bytes, h.body_checksum, h.chain);
@@ -99,14 +98,14 @@ struct SnapshotHeader {
   }
 };
 
-// What the first 64 bytes of a file or slot are.
+// The result of checking the first 64 bytes of a file or slot.
 enum class HeaderKind : std::uint8_t { kSound, kBad, kOtherVersion };
 
 // Each writes 64 bytes to the start of `out`, which must hold them; for a segment or a mark 128.
 void put(const SegmentHeader& header, std::span<std::byte> out);
 // The second half alone.
 void put(const FileIdentity& file, std::span<std::byte> out);
-std::uint32_t put(const BatchHeader& header, std::span<std::byte> out);  // Gives its checksum.
+std::uint32_t put(const BatchHeader& header, std::span<std::byte> out);  // Returns its checksum.
 void put(const Mark& mark, std::span<std::byte> out);
 void put(const SnapshotHeader& header, std::span<std::byte> out);
 
@@ -114,11 +113,11 @@ void put(const SnapshotHeader& header, std::span<std::byte> out);
 [[nodiscard]] HeaderKind get(std::span<const std::byte> in, Mark& mark);
 [[nodiscard]] HeaderKind get(std::span<const std::byte> in, SnapshotHeader& header);
 [[nodiscard]] bool get(std::span<const std::byte> in, BatchHeader& header);
-// Whose file it is, where it begins with any sound header that says so.
+// The file's owner, if `content` begins with a sound header that names one.
 [[nodiscard]] std::optional<Owner> owner_of(std::span<const std::byte> content);
 
 inline constexpr std::uint32_t kBatchMagic = 0x424e5953;  // "SYNB"
-// Cheap, because a search asks this of every eighth byte: false where no header of a batch is.
+// False if `in` cannot begin a batch header. Cheap, because a search tries every eighth byte.
 [[nodiscard]] inline bool may_be_batch(std::span<const std::byte> in) {
   if (in.size() < kHeaderBytes) return false;
   std::uint32_t magic = 0;

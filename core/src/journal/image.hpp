@@ -1,4 +1,4 @@
-// All that a directory holds of journals, read at once: for the commands that judge it.
+// All journal files of a directory, read into memory for the commands that check them.
 #pragma once
 
 #include <map>
@@ -17,7 +17,7 @@
 namespace synod::journal_format {
 
 struct Image {
-  // The files of one journal, by the names that they have in their place, and as they are stored.
+  // Maps the original names of one journal's files to their present names.
   using Places = std::map<std::string, std::string>;
 
   Places in_place;
@@ -26,16 +26,16 @@ struct Image {
   std::map<std::string, Bytes> content;   // By stored name, as are the identities.
   std::map<std::string, FileIdentity> identity;
 
-  // As the first sound header says.
+  // The owner that the first sound header names.
   [[nodiscard]] Owner owner() const;
   [[nodiscard]] Scan scan(const Places& places) const;
   // The segments of the chain, and the mark, that are not the files that they were written to.
   [[nodiscard]] std::vector<CopiedFile> copied(const Places& places, const Scan& scan) const;
   [[nodiscard]] absl::StatusOr<SnapshotPtr> snapshot(const Scan& scan, const std::string& name,
                                                      const std::string& stored) const;
-  // The highest one that the journal tells anything of: of two copies, the later has the higher.
+  // The highest round that the journal mentions. It helps to tell the later of two copies.
   [[nodiscard]] static RoundNum last_round(const Scan& scan);
-  // Whether there is the one that the chain needs.
+  // Whether `places` has the snapshot that the chain needs.
   [[nodiscard]] bool has_snapshot(const Places& places, const Scan& scan) const;
 };
 

@@ -21,7 +21,7 @@ using journal_format::FreshSegment;
 using journal_format::Opened;
 using journal_format::WrittenCheckpoint;
 
-// What callbacks of the file system hold on to weakly: they find nothing once the Journal is gone.
+// The file system's callbacks hold this weakly, so they do nothing once the Journal is gone.
 class Journal::Implementation : public std::enable_shared_from_this<Implementation> {
  public:
   Implementation(FileSystem& files, const JournalOptions& options)
@@ -57,7 +57,7 @@ class Journal::Implementation : public std::enable_shared_from_this<Implementati
     return tail_.offset + journal_format::kHeaderBytes < tail_.segment_bytes;
   }
   void free_rest_of_segment(FileSystem::Done done);
-  // Of the first batch of `fresh`, if it is a segment.
+  // If `fresh` names a segment, this is that segment's first batch.
   void start_write(const std::string& name, BatchBuffer::Sealed sealed,
                    const FreshSegment& fresh = {});
   std::uint64_t write_ahead(BatchBuffer::Sealed& sealed);
@@ -88,7 +88,7 @@ class Journal::Implementation : public std::enable_shared_from_this<Implementati
   std::shared_ptr<journal_format::SnapshotFiles> snapshots_;
   std::shared_ptr<journal_format::Sweeper> sweeper_;
   bool loaded_ = false;
-  absl::Status failure_;  // The first; for good.
+  absl::Status failure_;  // The first failure, which is permanent.
   journal_format::Tail tail_;
   // The write under way.
   const WriteBatch* batch_ = nullptr;
@@ -218,8 +218,8 @@ void Journal::Implementation::start_write(const std::string& name, BatchBuffer::
           {sealed.bytes.first(sealed.bytes.size() - zeros), sealed.offset, sealed.after});
     }
     if (absl::IsResourceExhausted(status)) {
-      // On some file systems it takes space to write over what is there. A start could find what
-      // was written, so the next batch takes its place. Only then does a sync prove anything (H11).
+      // Some file systems need free space even to overwrite. A start could find the partial write,
+      // so the next batch must replace it. Only then does a sync prove anything (H11).
       SYNOD_MARK("journal.no-space-to-write-over-a-segment");
       if (fresh.sequence != 0) {
         segments_->give_back(fresh);
@@ -286,8 +286,8 @@ void Journal::Implementation::write_mark() {
   mark_->write({owner_, tail_.incarnation, tail_.batch, tail_.segment, tail_.checksum},
                guarded([this, batch = tail_.batch](const absl::Status& status) {
                  marking_ = false;
-                 // The mark before it holds, and the next batch tries again. But what is replaced
-                 // may go: it may be all the space that there is.
+                 // Without space, the previous mark stays valid, and the next batch tries again.
+                 // Remove the replaced files anyway: they may hold all the space.
                  const bool lacks_space = absl::IsResourceExhausted(status);
                  if (lacks_space) SYNOD_MARK("journal.no-space-to-write-a-mark");
                  if (!status.ok() && !lacks_space) return fail(status);
@@ -302,7 +302,7 @@ void Journal::Implementation::write_mark() {
                }));
 }
 
-// By the last checkpoint that is marked and whose snapshot, or a newer one, is saved.
+// Removes the segments before the last marked checkpoint whose snapshot, or a newer one, is saved.
 void Journal::Implementation::remove_what_is_replaced() {
   const RoundNum saved = snapshots_->newest();
   const auto replaces = [&](const WrittenCheckpoint& checkpoint) {

@@ -1,4 +1,4 @@
-// Opens a journal, and makes durable what it returns.
+// Opens a journal, and makes sure that the records it returns are durable.
 #pragma once
 
 #include <vector>

@@ -10,12 +10,11 @@
 
 namespace synod::journal_format {
 
-// Two slots in turn, so that a torn write leaves the mark before. Always with a sync. Where there
-// is no space for the file the mark is left out: it narrows what H12 leaves open and nothing rests
-// on it.
+// Writes two slots in turn, each with a sync, so that a torn write leaves the previous mark. Skips
+// the mark if there is no space for the file: it only narrows the gap that H12 leaves.
 class MarkFile {
  public:
-  // `files` must outlive it.
+  // `files` must outlive this object.
   explicit MarkFile(FileSystem& files) : files_(&files) {}
 
   // The file is there, and the newest mark is in `slot`.
@@ -25,8 +24,8 @@ class MarkFile {
   }
   void forget() { *state_ = {}; }
   [[nodiscard]] bool exists() const { return state_->exists; }
-  // At most one at a time. The first one takes some operations, any other a single one, which is
-  // asked for at once: the mark outlives this object.
+  // One write at a time. The first takes several file operations. Each later one takes a single
+  // operation, which starts at once, so the write can outlive this object.
   void write(Mark mark, FileSystem::Done done);
 
  private:

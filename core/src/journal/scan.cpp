@@ -13,7 +13,7 @@
 namespace synod::journal_format {
 namespace {
 
-// Whether a sound header may be read on; otherwise why not, for a person.
+// Fails, with advice for the operator, if a sound header has another owner or format version.
 absl::Status check_owner(std::string_view file, HeaderKind kind, const Owner& found,
                          const Owner& owner) {
   if (kind == HeaderKind::kOtherVersion) {
@@ -66,7 +66,7 @@ void Scan::add_mark(std::span<const std::byte> content) {
     }
     status_.Update(check_owner(kMarkName, kind, mark.owner, owner_));
     if (!status_.ok()) continue;
-    // Of two that name one batch, the later is that of the start which wrote it again.
+    // If two marks name one batch, the later mark is from the start that rewrote the batch.
     const bool is_newer =
         mark.number > mark_.number || (mark.number == mark_.number && mark.segment > mark_.segment);
     if (!is_newer) continue;
@@ -84,7 +84,7 @@ void Scan::prove(std::uint64_t number, std::uint32_t checksum) {
   proofs_.push_back({number, checksum});
 }
 
-// What lies before the chain's start was replaced by its checkpoint.
+// The chain's checkpoint has replaced all batches before it.
 bool Scan::holds(const Proof& proof) const {
   const std::uint64_t base = batches_.empty() ? 1 : batches_.front().header.number;
   if (proof.number < base) return true;
@@ -93,8 +93,8 @@ bool Scan::holds(const Proof& proof) const {
          std::ranges::find(written_again_, proof) != written_again_.end();
 }
 
-// A start writes its last batch again where no mark that it could read named it. What was proven of
-// the first writing holds for the second, if that says the same.
+// A start rewrites the last batch unless that is proven durable. Proofs for the first copy also
+// hold for the second, if both have the same content.
 void Scan::compare_writings(const BatchHeader& again) {
   if (batches_.empty() || again.number < batches_.front().header.number) return;
   if (again.number > last()) return;
@@ -171,8 +171,7 @@ void Scan::begin_after(RoundNum round) {
   }
 }
 
-// Reads one batch, of whatever chain, without believing anything unchecked. Empty, or what is
-// wrong.
+// Reads and verifies one batch of any chain. Returns the problem, or an empty string.
 std::string Scan::read_batch(std::span<const std::byte> content, std::uint64_t offset,
                              const SegmentHeader& segment, BatchHeader& header,
                              std::vector<Record>& records) {
@@ -250,11 +249,11 @@ void Scan::take(const BatchHeader& header, std::span<Record> records) {
   batches_.push_back(batch);
 }
 
-// Takes every batch that follows the last one. Gives the offset of the first that does not, having
-// told what is wrong with it unless there are only zeros.
+// Takes every batch that continues the chain, and returns the offset at which it stopped. Reports a
+// problem there unless only zeros remain.
 std::uint64_t Scan::take_following(const SegmentHeader& segment,
                                    std::span<const std::byte> content) {
-  std::vector<Record> records;  // Of one batch after the other.
+  std::vector<Record> records;  // Reused for each batch.
   while (true) {
     const std::uint64_t offset = std::min<std::uint64_t>(batches_.back().end, content.size());
     clean_end_ = all_zero(content.subspan(offset));
@@ -301,8 +300,8 @@ void Scan::add_segment(std::uint64_t sequence, std::span<const std::byte> conten
   search(sequence, content, end);
 }
 
-// Looks for headers of batches behind something bad: each proves that the one before was synced.
-// A payload that holds a copy of journal bytes does not count, since it lies at another offset.
+// Looks for headers of batches after damage: each proves that the one before was synced. A payload
+// that holds a copy of journal bytes does not count, since it lies at another offset.
 void Scan::search(std::uint64_t sequence, std::span<const std::byte> content, std::uint64_t from) {
   for (std::uint64_t at = aligned(from); at + kHeaderBytes <= content.size(); at += kAlignment) {
     const std::span<const std::byte> here = content.subspan(at);

@@ -1,5 +1,5 @@
-// What the files of a journal say: the batches that follow from each other, and how much more there
-// must have been. Shared by loading and by the command that verifies.
+// Finds the chain of batches in a journal's files, and detects whether durable batches are missing.
+// The loader and `synod-journal verify` share it.
 #pragma once
 
 #include <cstdint>
@@ -18,7 +18,7 @@
 
 namespace synod::journal_format {
 
-// Something in a file that is not as it was written, or not of this chain.
+// A part of a file that is damaged, or does not belong to this chain.
 struct Problem {
   std::string file;
   std::uint64_t offset = 0;
@@ -33,16 +33,14 @@ struct ScannedBatch {
   std::size_t records_end = 0;
 };
 
-// Fed with the mark, then with the segments by ascending sequence. The chain is the whole truth
-// about what belongs together:
-//  - A segment whose first batch is a sound checkpoint can begin the chain. It does so if its
-//    snapshot was saved before it, or if the batches before it are gone or bad.
-//  - Any other segment goes on behind the batch that its header names, wherever that is: batches
-//    behind that one were cut, or written again by the start that made the segment (H11b).
-//  - Every sound header of a batch, or of a segment, proves that the batch before it was synced,
-//    and what its checksum was.
-// If the chain does not hold what was proven synced, something that may have been acknowledged is
-// lost; if it does, whatever is bad behind it is the torn end of something that was not.
+// The caller adds the mark, then the segments by ascending sequence. These rules define the chain:
+// - A segment whose first batch is a sound checkpoint can begin the chain. It does so if its
+//   snapshot was saved before it, or if the batches before it are gone or bad.
+// - Any other segment continues after the batch that its header names. The start that made the
+//   segment cut off or rewrote any batches after that one (H11b).
+// - Every sound header of a batch or segment proves that the previous batch was synced, and gives
+//   its checksum. If the chain lacks such a batch, acknowledged records may be lost. Otherwise the
+//   scan treats damage after the chain as a torn write that the node never acknowledged.
 class Scan {
  public:
   explicit Scan(Owner owner) : owner_(owner) {}
@@ -50,17 +48,16 @@ class Scan {
   void add_mark(std::span<const std::byte> content);
   void add_segment(std::uint64_t sequence, std::span<const std::byte> content);
 
-  // FailedPrecondition: the directory is another's, or of a newer version.
+  // FailedPrecondition: the directory has another owner or format version.
   [[nodiscard]] const absl::Status& status() const { return status_; }
   [[nodiscard]] bool empty() const { return batches_.empty(); }
   [[nodiscard]] bool damaged() const;
   [[nodiscard]] std::uint64_t last() const { return empty() ? 0 : batches_.back().header.number; }
   // The highest batch that is proven to have been durable.
   [[nodiscard]] std::uint64_t synced() const { return synced_; }
-  // The last batch is proven durable as it is written where the chain holds it: an earlier writing
-  // of it proves that nothing is lost, not that this one is more than cached. Requires: not empty.
+  // Whether the chain's copy of the last batch is proven durable. A proof for an earlier copy shows
+  // that nothing is lost, but this copy may be only in the cache. Requires: !empty().
   [[nodiscard]] bool last_is_proven() const;
-  // What the mark alone says.
   [[nodiscard]] const Mark& mark() const { return mark_; }
   [[nodiscard]] std::size_t mark_slot() const { return mark_slot_; }
   [[nodiscard]] Incarnation incarnation() const { return incarnation_; }
@@ -68,8 +65,7 @@ class Scan {
   [[nodiscard]] RoundNum checkpoint_round() const;
   // Whether this journal itself took, or was about to take, a snapshot of `round`.
   [[nodiscard]] bool has_checkpoint(RoundNum round) const;
-  // Drops what is not needed beside a snapshot of `round`: what comes before the last checkpoint
-  // that it serves.
+  // Drops the batches before the last checkpoint that a snapshot of `round` completes.
   void begin_after(RoundNum round);
   // The chain, in order. Empty exactly if nothing usable was found.
   [[nodiscard]] const std::vector<ScannedBatch>& batches() const { return batches_; }
@@ -89,7 +85,7 @@ class Scan {
   [[nodiscard]] std::map<std::string, FileIdentity> files() const;
 
  private:
-  // A batch that was durable, as something else says.
+  // A later header, or the mark, shows that this batch was durable.
   struct Proof {
     std::uint64_t number = 0;
     std::uint32_t checksum = 0;
@@ -105,7 +101,7 @@ class Scan {
                     const std::vector<Record>& records);
   // Moves the records away.
   void take(const BatchHeader& header, std::span<Record> records);
-  // A segment begins with `again`, which the chain may hold already: whether it is the same.
+  // A segment begins with `again`. Notes whether this repeats a batch of the chain.
   void compare_writings(const BatchHeader& again);
   std::uint64_t take_following(const SegmentHeader& segment, std::span<const std::byte> content);
   void search(std::uint64_t sequence, std::span<const std::byte> content, std::uint64_t from);
@@ -118,7 +114,7 @@ class Scan {
   Incarnation incarnation_;
   std::uint64_t synced_ = 0;
   std::vector<Proof> proofs_;
-  std::vector<Proof> written_again_;  // Of batches that the chain holds in another writing.
+  std::vector<Proof> written_again_;  // Earlier copies of batches that a start rewrote.
   Mark mark_;
   std::size_t mark_slot_ = 0;
   bool clean_end_ = false;
@@ -137,8 +133,8 @@ class Scan {
 void read_sound_batches(std::uint64_t sequence, std::span<const std::byte> content,
                         std::vector<Record>& records);
 
-// Compares the header at the start of `content` with what it should say. DataLoss where it does not
-// verify, FailedPrecondition where it is another's, another memory's or of a newer version.
+// Compares the header at the start of `content` with `expected`. DataLoss if it does not verify;
+// FailedPrecondition if it has another owner, incarnation or format version.
 absl::Status check_snapshot(std::span<const std::byte> content, const SnapshotHeader& expected);
 // The snapshot in a whole file, with the same errors.
 absl::StatusOr<SnapshotPtr> read_snapshot(const Owner& owner, Incarnation memory, RoundNum round,

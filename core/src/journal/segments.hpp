@@ -50,9 +50,9 @@ class BatchBuffer {
     Tail after;
   };
 
-  // InvalidArgument where the records take 4 GiB or more.
+  // InvalidArgument if the records take 4 GiB or more.
   absl::Status encode(std::span<const Record> records);
-  // What the batch takes in a segment, without the segment's header.
+  // The batch's size in a segment, without the segment's header.
   [[nodiscard]] std::uint64_t size() const { return bytes_.size() - kSegmentHeaderBytes; }
   // Both only after encode(). The bytes belong to the buffer.
   Sealed seal(const Tail& before, const BatchKind& kind);
@@ -84,7 +84,7 @@ class Segments : public std::enable_shared_from_this<Segments> {
   void keep_free(std::uint64_t bytes) { kept_free_ = bytes; }
   // Takes back a reserved segment whose first write found no space.
   void give_back(const FreshSegment& fresh) { prepared_ = fresh; }
-  // Reserves the one behind `last` ahead of time; trouble shows when it is needed.
+  // Reserves the segment after `last` ahead of time. A failure shows only in reserve().
   void prepare(std::uint64_t last);
   // Whether the next segment is there, or on its way.
   [[nodiscard]] bool prepared() const {
@@ -100,11 +100,11 @@ class Segments : public std::enable_shared_from_this<Segments> {
   [[nodiscard]] std::uint64_t size() const;
 
  private:
-  // As FileSystem::create, but fails if the file would take what is to be kept free.
+  // As FileSystem::create, but fails if the file would use the space that keep_free() protects.
   void create_file(const std::string& name, std::uint64_t bytes, FileSystem::Done done);
-  // Of `least` bytes, if there is no space for `bytes`.
+  // If there is no space for `bytes`, tries smaller sizes down to `least`.
   void create(std::uint64_t sequence, std::uint64_t bytes, std::uint64_t least, Reserved done);
-  // Ends with the file that was made, which the header will name.
+  // Adds the new file's identity, which the segment's header needs.
   void identify(FreshSegment fresh, Reserved done);
 
   FileSystem* files_;

@@ -24,13 +24,13 @@ struct SetAside {
 
 // Whether the name is one of a segment, a snapshot or the mark.
 [[nodiscard]] bool is_of_a_journal(std::string_view name);
-// Nothing where no start has set the file aside.
+// Empty unless a start has set the file aside.
 [[nodiscard]] std::optional<SetAside> set_aside_as(std::string_view stored);
 [[nodiscard]] std::string set_aside_name(std::string_view set, std::string_view name);
 
 // The set that a start would make now.
 [[nodiscard]] std::string next_set(std::string_view kind, const std::vector<std::string>& names);
-// The one that does not have all of its files yet.
+// The set that does not have all of its files yet.
 [[nodiscard]] std::optional<std::string> incomplete_set(const std::vector<std::string>& names);
 
 [[nodiscard]] Step mark_incomplete(FileSystem& files, const std::string& set);

@@ -1,4 +1,4 @@
-// Reads the directory of a journal and judges it. It changes no file.
+// Reads the directory of a journal and checks it, without changing any file.
 #pragma once
 
 #include <memory>

@@ -12,10 +12,10 @@
 namespace synod {
 namespace {
 
-// Overdue appends are looked for this often at the most: each search goes over all that wait.
+// The shortest pause between searches for overdue appends: each search visits all waiters.
 constexpr Duration kOverdueSearchPause = std::chrono::milliseconds(1);
 
-// Until when the log is asked what became of it. Requires: it has its deadline.
+// Until when the node asks the log for the entry's fate. Requires: `request` has a deadline.
 Timestamp certain_by(const AppendRequest& request) {
   return request.certain_within > Duration::zero() ? request.deadline.after(request.certain_within)
                                                    : Timestamp::max();
@@ -31,7 +31,7 @@ bool is_out(const AppendWaiter& waiter) {
 
 void AppendFates::on(const Applied& applied) {
   const EntryId& id = applied.placed.entry.id;
-  // The row went before this round; what waits with its name is appended anew (Appends).
+  // The node lost its row before this round. Appends retries the entries that name that row.
   const bool lacks_row = id.origin == row_.id() && applied.skipped == SkipReason::kNoOrigin;
   if (lacks_row) row_.doubt();
   const bool took_effect = !applied.skipped || applied.skipped == SkipReason::kNoop ||
@@ -114,7 +114,7 @@ void AppendFates::complete(WaiterSlot slot, AppendReceipt&& receipt) {
 void AppendFates::complete(WaiterSlot slot, AppendError error) {
   AppendWaiter waiter = waiters_.remove(slot);
   error.id = waiter.request.entry.id;
-  if (waiter.own) row_.release(error.id);  // Nothing here asks for it any more.
+  if (waiter.own) row_.release(error.id);  // No caller needs its outcome any more.
   refuse(std::move(waiter.request.done), error);
 }
 
@@ -149,8 +149,8 @@ void AppendFates::end(WaiterSlot slot, AppendError error) {
   questions_.add(waiter.request.entry.id);
 }
 
-// The replica ends what it holds at its deadline; this ends what waits between two attempts, is
-// taken by a decoration, or shares an attempt that has more time.
+// The replica times out the appends that it holds. This function times out those that wait between
+// attempts, that a decoration took, or that share an attempt with a later deadline.
 void AppendFates::fail_overdue() {
   if (shared_.now < overdue_at_) {
     return;
@@ -210,7 +210,7 @@ std::optional<AppendRequest> AppendFates::next_question() {
   return request;
 }
 
-// The log has no answer yet, or this node gets none.
+// The question timed out, or this node cannot append it.
 void AppendFates::on_question_failed(const LogQuestions::Failure& failure) {
   const AppendError& error = failure.error;
   const bool may_ask_again = error.kind == AppendErrorKind::kDeadline || error.curable();

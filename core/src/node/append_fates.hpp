@@ -1,5 +1,5 @@
-// How appends end: with the effect of their entry, by what the table of origins or the log says of
-// it, at their deadline, or with the node.
+// Ends appends: when their entry takes effect, when the table of origins or the log shows their
+// fate, at their deadline, or when the node stops.
 #pragma once
 
 #include <algorithm>
@@ -26,18 +26,18 @@ class AppendFates {
         questions_(shared.options.replica.limits.entry_bytes_max) {}
 
   void on(const Applied& applied);
-  // The table knows what became of the entry.
+  // Ends the append with the fate that the table of origins records.
   void end_by_fate(WaiterSlot slot);
-  // No attempt follows. Where it may have happened, the log is asked as long as there is time.
+  // Makes no more attempts. If the entry's fate is unknown, may ask the log while time remains.
   void end(WaiterSlot slot, AppendError error);
-  // Ends it with exactly this error.
+  // Ends the append with exactly this error.
   void complete(WaiterSlot slot, AppendError error);
   // For a request that never became a waiter.
   void refuse(AppendDone done, const AppendError& error);
-  // Nothing will come any more: what waits ends now.
+  // Ends all waiting appends, because the node stops.
   void end_all(const AppendError& refusal);
 
-  // A waiter is overdue from then on.
+  // Makes fail_overdue() check the waiters at `deadline`.
   void watch(Timestamp deadline) { overdue_at_ = std::min(overdue_at_, deadline); }
   [[nodiscard]] Timestamp deadline() const { return overdue_at_; }
   void fail_overdue();

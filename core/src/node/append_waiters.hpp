@@ -26,12 +26,12 @@ struct AppendWaiter {
 
   AppendRequest request;
   std::size_t below = 0;                 // Offered to the decorations before this one.
-  std::size_t taken_by = kNoDecoration;  // The one that holds or took this attempt.
+  std::size_t taken_by = kNoDecoration;  // The decoration that holds or took this attempt.
   std::uint32_t attempts = 0;
   State state = State::kFree;
   bool is_awaited = false;  // Other appends wait for it, so the limits do not apply.
   bool own = false;         // Its entry gets its number here.
-  bool possible = false;    // It may have happened, or may still: an attempt's fate is unknown.
+  bool possible = false;    // An attempt may have taken effect, or may still do so.
   std::unique_ptr<AppendError> last_error = nullptr;
 
   WaiterSlot next = kNoWaiter;   // Another one with the same id, or the next free one.
@@ -43,12 +43,12 @@ struct AppendWaiter {
   return !request.entry.id.origin.is_nil() && !request.is_first;
 }
 
-// What is said of the whole append, where an attempt before may have happened.
+// The fate of the whole append. `possible`: an earlier attempt may have taken effect.
 [[nodiscard]] inline Fate fate_of_all(Fate fate, bool possible) {
   return possible && fate == Fate::kDidNotHappen ? Fate::kUnknown : fate;
 }
 
-// Names a waiter for later: it may have ended by then.
+// Refers to a waiter that may have ended since.
 struct WaiterHandle {
   WaiterSlot slot = kNoWaiter;
   std::uint32_t generation = 0;
@@ -60,7 +60,7 @@ class AppendWaiters {
  public:
   AppendWaiters();
 
-  // References to waiters end here.
+  // Invalidates all references to waiters.
   WaiterSlot add(AppendWaiter&& waiter);
   // Both free the slot.
   AppendDone finish(WaiterSlot slot);
@@ -73,12 +73,12 @@ class AppendWaiters {
   [[nodiscard]] AppendWaiter& operator[](WaiterSlot slot) { return slots_[slot]; }
   [[nodiscard]] std::size_t size() const { return size_; }
   [[nodiscard]] std::uint64_t payload_bytes() const { return payload_bytes_; }
-  // Slots to go over, free ones among them.
+  // The number of slots, including free ones.
   [[nodiscard]] WaiterSlot slots() const { return static_cast<WaiterSlot>(slots_.size()); }
   [[nodiscard]] WaiterHandle handle(WaiterSlot slot) const {
     return {slot, slots_[slot].generation};
   }
-  // True where the waiter has not ended.
+  // True if the waiter has not ended.
   [[nodiscard]] bool holds(const WaiterHandle& handle) const {
     return slots_[handle.slot].generation == handle.generation &&
            slots_[handle.slot].state != AppendWaiter::State::kFree;

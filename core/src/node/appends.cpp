@@ -35,7 +35,7 @@ AppendError reused_number() {
 
 }  // namespace
 
-// --- What only waits for hand_over() -------------------------------------------------------------
+// --- Calls that wait for hand_over() -------------------------------------------------------------
 
 void Appends::resume(const EntryId& id, std::size_t place) {
   for (WaiterSlot slot = waiters_.first(id); slot != kNoWaiter; slot = waiters_[slot].next) {
@@ -47,7 +47,7 @@ void Appends::fail(const EntryId& id, std::size_t place, AppendError error) {
   failures_.push_back({place, id, std::move(error)});
 }
 
-// It is accepted even if the queue is full: the appends that fill the queue may be waiting for it.
+// The node accepts this request even if the queue is full: the queued appends may depend on it.
 void Appends::queue_awaited(std::optional<AppendRequest> request) {
   if (request.has_value())
     queued_.emplace_back(*std::move(request), hooks_.size()).is_awaited = true;
@@ -141,7 +141,7 @@ void Appends::attempt(AppendWaiter&& waiter) {
   }
 }
 
-// True where a decoration took or holds it; `waiter` is then kept.
+// Returns true, and keeps `waiter`, if a decoration takes or holds the append.
 bool Appends::offer(AppendWaiter& waiter) {
   const Hooks::Taker taker = hooks_.offer(waiter.request, waiter.below);
   if (taker.verdict == AppendVerdict::kProceed) {
@@ -158,8 +158,8 @@ bool Appends::offer(AppendWaiter& waiter) {
   return true;
 }
 
-// Two appends of one entry that ask for the same share one attempt: an answer of the replica names
-// the entry, not the append.
+// Two appends of one entry that have the same rounds and importance share one attempt: an answer of
+// the replica names the entry, not the append.
 void Appends::step_or_share(AppendWaiter&& added) {
   ++added.attempts;
   added.state = AppendWaiter::State::kInReplica;
@@ -177,7 +177,7 @@ void Appends::step_or_share(AppendWaiter&& added) {
                request.rounds, request.deadline, request.on_behalf_of);
 }
 
-// What decorations said, and what waited for a number.
+// Handles the attempts that decorations failed or resumed, and the appends that await a number.
 void Appends::go_on() {
   for (const Failure& failure : std::exchange(failures_, {})) {
     WaiterSlot slot = waiters_.first(failure.id);
@@ -263,8 +263,8 @@ void Appends::run_timers() {
   }
 }
 
-// A snapshot passed over rounds: entries took effect unseen. The table, which came with it, tells
-// of which. What is open was in the replica, which let go of it.
+// The node skipped rounds by installing a snapshot, whose table of origins shows which entries took
+// effect. The replica has dropped its open appends, so their attempts fail.
 void Appends::on_installed() {
   SYNOD_MARK("runner.snapshot-passed-over-rounds");
   look_for_row(true);
@@ -297,7 +297,7 @@ void Appends::end_all(const AppendError& refusal) {
 void Appends::wait_for_number(AppendWaiter&& waiter) {
   fates_.watch(waiter.request.deadline);
   queue_awaited(row_.open_for(waiter.request));
-  waiter.request.entry.id = shared_.prng.entry_id();  // To be found by, until it has its number.
+  waiter.request.entry.id = shared_.prng.entry_id();  // A provisional id, until it has a number.
   row_.wait(waiters_.handle(waiters_.add(std::move(waiter))));
 }
 
@@ -316,8 +316,8 @@ void Appends::number_those_that_wait() {
   }
 }
 
-// Whatever is under way with the name of a lost row has no effect any more: it is appended anew,
-// unless a snapshot passed over what it may have done before.
+// Entries that name a lost row can no longer take effect. The node appends them again, unless they
+// may have taken effect in rounds that a snapshot skipped.
 void Appends::look_for_row(bool by_snapshot) {
   const std::optional<OriginId> lost = row_.look_up();
   if (!lost.has_value()) {

@@ -1,5 +1,4 @@
-// The attempts at an append: taken up, offered to the decorations, handed to the replica, and made
-// again after a pause.
+// Accepts appends, offers them to the decorations, hands them to the replica, and retries them.
 #pragma once
 
 #include <algorithm>
@@ -20,9 +19,8 @@
 
 namespace synod {
 
-// Holds each append from its request to its end, which AppendFates decides. What comes from outside
-// or from a decoration only waits for hand_over(), so no decoration is called inside its own
-// request.
+// Holds each append from its request to its end, which AppendFates decides. Requests from callers
+// and decorations only wait for hand_over(), so no decoration is called inside its own request.
 class Appends {
  public:
   Appends(const RunnerShared& shared, Hooks& hooks, StateMachine& state, RunnerStats& stats)
@@ -33,7 +31,7 @@ class Appends {
   // Called once, when there is a replica.
   void start() { row_.draw(); }
 
-  // It is offered to the decorations before the place `below`.
+  // hand_over() offers the request to the decorations before the place `below`.
   void queue(AppendRequest&& request, std::size_t below) {
     queued_.emplace_back(std::move(request), below);
   }
@@ -51,7 +49,7 @@ class Appends {
   void on(const Applied& applied) { fates_.on(applied); }
   void on(const AppendFailed& failed);
   void on_installed();
-  // After the last event of an output, and not before: the table is that after all of them.
+  // Call only after an output's last event: the table of origins already reflects all of them.
   void after_events() {
     if (row_.take_doubt()) look_for_row(false);
   }
@@ -61,7 +59,7 @@ class Appends {
   }
   void run_timers();
 
-  // Nothing will come any more: what waits or is queued ends now.
+  // Ends all waiting and queued appends, because the node stops.
   void end_all(const AppendError& refusal);
   // Tells the callers of the appends that have ended.
   void run_completions() { fates_.run_completions(); }

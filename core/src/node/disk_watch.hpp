@@ -23,7 +23,7 @@ class DiskWatch {
   // Does nothing unless a write is under way.
   void ended(Timestamp now, Kind kind = kRecords);
 
-  // When look() has something to say, unless the write ends before.
+  // When look() will warn, unless the write ends first.
   [[nodiscard]] Timestamp deadline() const;
   [[nodiscard]] std::optional<Warning> look(Timestamp now);
   // Looks about once a second whether there is space for the next records and the next snapshot.

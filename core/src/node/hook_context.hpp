@@ -1,4 +1,4 @@
-// What one decoration sees of its node.
+// One decoration's interface to its node.
 #pragma once
 
 #include <cstddef>
@@ -16,7 +16,7 @@
 
 namespace synod {
 
-// Its requests only queue. One that comes between two turns asks for the next turn.
+// Requests only queue. A request between two turns schedules the next turn.
 class HookContext final : public DecorationContext {
  public:
   // What a context asks of the runner.

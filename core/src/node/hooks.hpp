@@ -29,11 +29,11 @@ class Hooks {
   void show(const Event& event) {
     for (Hook& hook : hooks_) hook.decoration->on_event(*hook.context, event);
   }
-  // To the decoration with the note's name, if there is one.
+  // Delivers to the decoration with the note's name, if there is one.
   void deliver(NodeId from, const protocol::Note& note);
-  // To the decorations before the place `below`, until one of them holds or takes it.
+  // Offers the append to the decorations before the place `below`, until one holds or takes it.
   [[nodiscard]] Taker offer(const AppendRequest& request, std::size_t below);
-  // Until one of them serves or takes it.
+  // Offers the read to the decorations, until one serves or takes it.
   [[nodiscard]] ReadVerdict offer(ReadRequest& request);
 
   [[nodiscard]] Timestamp deadline() const;

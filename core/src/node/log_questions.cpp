@@ -4,7 +4,7 @@
 
 namespace synod {
 
-// Of an id, and of the question without any.
+// The encoded sizes of an id, and of a question without ids.
 constexpr std::size_t kIdBytes = 25;
 constexpr std::size_t kQuestionBytes = 16;
 

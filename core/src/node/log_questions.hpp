@@ -1,6 +1,6 @@
 // File: log_questions.hpp
 //
-// What the log is asked: did these entries take effect?
+// Asks the log whether entries took effect.
 #pragma once
 
 #include <cstddef>

@@ -18,7 +18,7 @@ void OwnRow::draw() {
   origin_ = Origin(nonce);
 }
 
-// The row is part of the first append's attempt: it is placed as that is to be, and once.
+// Opening the row is part of the first append's attempt: same importance and deadline, no retry.
 std::optional<AppendRequest> OwnRow::open_for(const AppendRequest& first) {
   if (std::exchange(opens_, true)) {
     return std::nullopt;
@@ -44,7 +44,7 @@ OwnRow::Waited OwnRow::take_waited() {
   return {std::exchange(waiting_, {}), std::move(failure)};
 }
 
-// A row goes if it was not used for long, or held too much.
+// The table drops a row that was idle for too long, or grew too large.
 std::optional<OriginId> OwnRow::look_up() {
   const OriginId before = id();
   const OriginId row = shared_.replica->origin_of(origin_.nonce()).value_or(OriginId());

@@ -13,8 +13,8 @@
 
 namespace synod {
 
-// Opens the row, numbers entries, and begins anew where the row is lost. At most one request to
-// open it is under way, and no nonce names two rows.
+// Opens the row, numbers entries, and begins anew if the row is lost. At most one request to open
+// it is under way, and no nonce names two rows.
 class OwnRow {
  public:
   struct Waited {
@@ -30,7 +30,7 @@ class OwnRow {
   void draw();
   [[nodiscard]] const OriginId& id() const { return origin_.row(); }  // Nil: not open.
 
-  // False where there is no row yet. An entry keeps its number, as long as its row is there.
+  // Returns false if there is no row yet. An entry keeps its number, as long as its row is there.
   [[nodiscard]] bool number(Entry& entry) {
     if (id().is_nil()) return false;
     if (entry.id.origin != id()) origin_.name(entry);
@@ -45,10 +45,10 @@ class OwnRow {
   [[nodiscard]] bool may_go_on() const {
     return !waiting_.empty() && (failure_.has_value() || !id().is_nil());
   }
-  // Those that waited, once the row is open or could not be opened.
+  // Returns the waiters once the row is open, or opening it has failed.
   [[nodiscard]] Waited take_waited();
 
-  // The table changed in a way that the row may have come or gone.
+  // A change of the table may have added or removed the row.
   void doubt() { in_doubt_ = true; }
   [[nodiscard]] bool take_doubt() { return std::exchange(in_doubt_, false); }
   // Looks the row up in the table. Returns the row that was lost, if one was.

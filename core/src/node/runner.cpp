@@ -117,8 +117,8 @@ void Runner::Implementation::load_state(SnapshotLoader loader, protocol::Recover
   });
 }
 
-// The identity is durable before the first message leaves: a node that forgot what it called itself
-// while others were founding a cluster with that name would count as dead from the start.
+// The identity must be durable before the first message leaves. Otherwise the node could forget an
+// incarnation with which the others found the cluster, and would count as lost from the start.
 void Runner::Implementation::remember_identity(protocol::Recovered recovered) {
   identity_batch_ = std::make_shared<WriteBatch>();
   identity_batch_->records.push_back(IdentityRecord{options_.replica.incarnation});
@@ -177,8 +177,8 @@ void Runner::Implementation::begin(protocol::Recovered recovered) {
   run_turn();
 }
 
-// The node may not speak any more: it cannot remember what it would say, or does not know what is
-// true. It stays as it is, for a look inside.
+// The node must send nothing more: it cannot record its votes, or cannot trust its own data. It
+// keeps its state for inspection.
 void Runner::Implementation::fail(absl::Status status) {
   if (shared_.has_ended()) {
     return;

@@ -31,7 +31,7 @@ struct RunnerOptions {
 using SnapshotDone = absl::AnyInvocable<void(absl::StatusOr<SavedSnapshot>)>;
 using SnapshotCopied = absl::AnyInvocable<void(absl::StatusOr<SnapshotPtr>)>;
 
-// Everything is called on the runtime's thread. What is passed by reference outlives the runner.
+// Call all methods on the runtime's thread. Arguments passed by reference must outlive the runner.
 class Runner final : private Receiver {
  public:
   Runner(RunnerOptions options, Runtime& runtime, Storage& storage, Communicator& communicator,

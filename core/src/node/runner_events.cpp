@@ -1,4 +1,4 @@
-// Who hears of an event: the decorations, then the part that it concerns, then the observer.
+// An event goes to the decorations, then to the part that it concerns, then to the observer.
 #include <variant>
 
 #include "node/runner_implementation.hpp"
@@ -13,7 +13,7 @@ void Runner::Implementation::show(const Event& event) {
   }
 }
 
-// What the runner itself does about an event.
+// The runner's own reaction to an event.
 void Runner::Implementation::obey(const Event& event) {
   if (const auto* applied = std::get_if<Applied>(&event)) {
     membership_may_have_changed_ = membership_may_have_changed_ || state_.may_change_members();

@@ -1,7 +1,7 @@
 // File: runner_implementation.hpp
 //
-// The inside of a Runner. It lives and runs turns, and routes requests and events to its parts:
-// Appends, StorageWork and Hooks. runner.cpp holds its life, runner_turn.cpp its turns,
+// The inside of a Runner. It starts, stops, runs turns, and routes requests and events to its
+// parts: Appends, StorageWork and Hooks. runner.cpp holds its life, runner_turn.cpp its turns,
 // runner_events.cpp the routes of events, runner_reads.cpp the reads.
 #pragma once
 
@@ -97,7 +97,7 @@ class Runner::Implementation final : private StorageDriver, private HookContext:
   void run_completions();
   void arm();
   void reach_members();
-  // Tells the communicator what was founded, once that is known.
+  // Tells the communicator the cluster's identity, once the node knows it.
   void belong();
   [[nodiscard]] Timestamp deadline() const;
   [[nodiscard]] bool requests_wait() const;
@@ -124,7 +124,7 @@ class Runner::Implementation final : private StorageDriver, private HookContext:
   Hooks hooks_;  // Outlives the voter that the decorations have wrapped.
 
   // Life.
-  std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);  // Completions look whether it is.
+  std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);  // Completions hold it weakly.
   Phase phase_ = Phase::kNew;
   std::unique_ptr<Voter> voter_;
   std::unique_ptr<protocol::Replica> replica_;
@@ -152,7 +152,7 @@ class Runner::Implementation final : private StorageDriver, private HookContext:
   std::vector<ReadRequest> reads_;
   std::vector<protocol::Input> inputs_;
   AddressBook addresses_{options_.replica.founders.members, options_.peers};
-  ClusterId founded_;  // What the communicator was told.
+  ClusterId founded_;  // The identity that the communicator has.
 
   // The parts.
   const RunnerShared shared_{.options = options_,

@@ -36,7 +36,7 @@ void Runner::Implementation::on(const ReadFailed& failed) {
   read_waiters_.end(failed.ticket, to_status(error));
 }
 
-// Nothing will come any more: what waits ends now.
+// Ends all waiting and queued reads, because the node stops.
 void Runner::Implementation::end_reads() {
   read_waiters_.end_all(to_status(refusal()));
   for (ReadRequest& request : std::exchange(reads_, {})) {

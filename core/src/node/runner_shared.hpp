@@ -1,4 +1,4 @@
-// What the parts of a runner see of it.
+// The state that a runner shares with its parts.
 #pragma once
 
 #include <cstdint>
@@ -37,7 +37,7 @@ struct RunnerShared {
   Timestamp& stepped_at;
 
   [[nodiscard]] bool active() const { return phase == RunnerPhase::kRunning; }
-  // Then the storage may be gone.
+  // If true, the storage may be gone.
   [[nodiscard]] bool has_ended() const {
     return phase == RunnerPhase::kFailed || phase == RunnerPhase::kStopped;
   }

@@ -13,7 +13,7 @@ namespace {
 // at once) goes on in the next one after this many passes, so that others get their turns too.
 constexpr int kPassesMax = 32;
 
-// Whether a node has to remember entries that come with it.
+// Whether the message carries entries that the node must write.
 bool brings_entries(const Message& message) {
   const auto* const commit = std::get_if<protocol::Commit>(&message);
   return std::holds_alternative<protocol::Propose>(message) ||
@@ -23,7 +23,7 @@ bool brings_entries(const Message& message) {
 
 }  // namespace
 
-// --- What comes from outside: it only waits for the turn -----------------------------------------
+// --- Requests from outside, which wait for a turn ------------------------------------------------
 
 void Runner::Implementation::schedule_turn() {
   if (busy_ || turn_promised_ || std::exchange(turn_posted_, true)) {
@@ -92,7 +92,7 @@ void Runner::Implementation::warn(std::string text) {
 
 // --- The turn ------------------------------------------------------------------------------------
 
-// What is asked for during the start waits for its end.
+// Requests that arrive while the node loads wait until it has started.
 void Runner::Implementation::run_turn() {
   turn_promised_ = false;
   if (!busy_ && phase_ != Phase::kLoading) {
@@ -110,7 +110,7 @@ bool Runner::Implementation::requests_wait() const {
     case Phase::kRunning:
       return queued || appends_.may_go_on() || stepped_ || stop_wanted_ || !leaving_.empty();
     case Phase::kStopping:
-      // Without space no further turn gets any further: what is being saved ends it.
+      // Without space, another turn makes no progress. A pending save starts the last turn.
       return queued || (stepped_ && !storage_work_.lacks_space());
     case Phase::kFailed:
     case Phase::kStopped:
@@ -157,7 +157,7 @@ bool Runner::Implementation::more_to_do() const {
          !inputs_.empty() || hooks_.deadline() <= now_;
 }
 
-// Ends what came after the end.
+// Fails the requests that arrive once the node no longer runs.
 void Runner::Implementation::refuse_requests() {
   if (phase_ == Phase::kFailed && !failure_told_) return;
   inputs_.clear();
@@ -179,7 +179,7 @@ void Runner::Implementation::run_timers() {
   // A replica that was stepped in this turn looks at its deadlines anyway.
   if (stepped_at_ != now_ && replica_->deadline() <= now_) {
     step(protocol::Tick{});
-    take_output();  // What it ends by itself, it ends with the better reason.
+    take_output();  // The replica goes first, because its errors are more precise.
   }
   if (!active()) {
     return;

@@ -35,7 +35,7 @@ void Sessions::open(SessionOptions options, Timestamp deadline,
       });
 }
 
-// A node that does not know its cluster yet may be of the session's: the client asks it again.
+// A node that does not know its cluster yet may belong to the session's, so the client retries.
 std::optional<AppendError> Sessions::not_ours(const SessionId& session) const {
   const ClusterId founded = runner_.view().cluster_id;
   if (founded == ClusterId()) return knows_no_cluster();
@@ -81,7 +81,7 @@ void Sessions::end(SessionId session, absl::AnyInvocable<void(absl::Status)> don
 }
 
 void Sessions::change_origins(const OriginChange& change, Timestamp deadline, AppendDone done) {
-  // Each takes a round, also if it is a repeat, so many would delay the end of an outage.
+  // Each change takes a round, even a repeat, so many would delay the end of an outage.
   constexpr std::size_t kChangesMax = 4096;
   if (changes_ >= kChangesMax) {
     return done(

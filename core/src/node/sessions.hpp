@@ -15,7 +15,7 @@
 
 namespace synod {
 
-// What a node says as long as it is looking for its cluster.
+// The error that a node returns until it knows its cluster.
 [[nodiscard]] AppendError knows_no_cluster();
 
 // Requires of each call: the runner has been started, and has not been told to shut down.
@@ -27,7 +27,7 @@ class Sessions {
   void open(SessionOptions options, Timestamp deadline,
             absl::AnyInvocable<void(absl::StatusOr<SessionId>)> done);
   void end(SessionId session, absl::AnyInvocable<void(absl::Status)> done);
-  // Gives the entry its place in the session. An error where the session is none of this cluster.
+  // Gives the entry its id in the session. Fails if the session is not one of this cluster's.
   [[nodiscard]] std::optional<AppendError> name(const SessionEntry& place,
                                                 AppendRequest& request) const;
 

@@ -34,7 +34,7 @@ class SnapshotCallers {
   Runtime& runtime_;
   Storage& storage_;
   std::deque<Waiting> waiting_;  // By rising round.
-  // In the order of their reads, which hold it weakly.
+  // In the order of their reads. The reads' completions hold the queue weakly.
   std::shared_ptr<std::deque<SnapshotCopied>> copying_ =
       std::make_shared<std::deque<SnapshotCopied>>();
 };

@@ -28,7 +28,7 @@ void SnapshotReads::on_read(protocol::SnapshotRead read, const absl::StatusOr<Pa
                                 std::string(bytes.status().message()) + ")"});
   }
   has_warned_ = false;
-  // The storage counts on that snapshot. Only a start can tell what is left without it.
+  // The journal depends on that snapshot. Only a restart can tell what remains usable.
   if (!bytes.ok() && read.receiver == NodeId(0)) return driver_.fail(bytes.status());
   read.bytes = bytes.value_or(Payload());
   if (!bytes.ok()) read.error = bytes.status().ToString();

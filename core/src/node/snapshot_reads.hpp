@@ -30,7 +30,7 @@ class SnapshotReads {
   const RunnerShared& shared_;
   StorageDriver& driver_;
   Storage& storage_;
-  std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);  // Completions look whether it is.
+  std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);  // Completions hold it weakly.
   Timestamp read_again_ = Timestamp::max();
   std::vector<protocol::SnapshotRead> postponed_;  // They found no file descriptor, for instance.
   bool has_warned_ = false;

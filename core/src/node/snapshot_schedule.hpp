@@ -30,7 +30,8 @@ class SnapshotSchedule {
   // True once for each snapshot; ended() follows. `early`: the storage is nearly full.
   [[nodiscard]] bool begins(Timestamp now, bool early, std::optional<std::uint64_t> space_left);
   void ended(bool was_saved, Timestamp now);
-  // Of any snapshot, also another node's. found_no_space() is true the first time in a row.
+  // Both apply to any snapshot, including another node's. found_no_space() returns true only for
+  // the first failure in a row.
   void saved(const SavedSnapshot& snapshot);
   [[nodiscard]] bool found_no_space(std::uint64_t size_min);
 

@@ -1,4 +1,4 @@
-// What the work on the storage asks of the runner.
+// The runner's interface for StorageWork and SnapshotReads.
 #pragma once
 
 #include <absl/functional/function_ref.h>

@@ -73,7 +73,7 @@ void StorageWork::write_in_flight() {
   }
 }
 
-// Steps, and does no more: a storage that is done at once must not make the turn recurse.
+// Starts no further write, so that a synchronous storage cannot make the turn recurse.
 void StorageWork::on_write_done(const absl::Status& status) {
   disk_watch_.ended(shared_.now);
   if (shared_.has_ended()) return;
@@ -88,15 +88,15 @@ void StorageWork::on_write_done(const absl::Status& status) {
   const QueuedBatch& batch = *writes_.in_flight();
   ++stats_.writes;
   stats_.records_written += batch.batch.records.size();
-  // What a checkpoint writes anew is no reason for the next one.
-  // A batch with one small entry consists mostly of its header and its commit mark.
+  // Entries that a checkpoint rewrites do not count towards the next one. A batch with one small
+  // entry consists mostly of its header and its commit mark.
   constexpr std::uint64_t kBatchOverhead = 128;
   const std::uint64_t bytes = batch.entry_bytes > 0 ? batch.entry_bytes + kBatchOverhead : 0;
   batch.batch.checkpoint ? schedule_.checkpoint_written(batch.batch.checkpoint_round)
                          : schedule_.entries_written(bytes);
   const std::uint64_t sequence = batch.sequence;
   writes_.written(leaving_);
-  // A node that missed much has to write it first.
+  // The trouble ends only when the node has written enough of its backlog.
   if (trouble_ && writes_.bytes() <= shared_.options.replica.limits.unwritten_bytes_max / 2) {
     trouble_ = false;
     shared_.step(protocol::StorageTrouble{false, {}});
@@ -114,7 +114,7 @@ void StorageWork::snapshot_if_due() {
     shared_.step(protocol::TakeSnapshot{});
 }
 
-// A leader whose disk hangs could append nothing, and would keep the others from it. Under a heavy
+// A leader whose disk hangs could append nothing, and would block the other nodes. Under a heavy
 // load one write may take long at all nodes: then another leader would be no better.
 void StorageWork::watch_disk() {
   if (auto warning = disk_watch_.look(shared_.now)) driver_.show(*std::move(warning));

@@ -20,21 +20,21 @@
 namespace synod {
 
 // Has at most one write of records and one part of a snapshot under way. Steps the replica with
-// what became of them, and with the beginning and the end of trouble with the disk. Messages that
-// waited for a write go to `leaving`.
+// their results, and with the beginning and the end of trouble with the disk. Messages that waited
+// for a write go to `leaving`.
 class StorageWork {
  public:
   StorageWork(const RunnerShared& shared, StorageDriver& driver, Runtime& runtime, Storage& storage,
               const StateMachine& state, RunnerStats& stats, std::vector<Outgoing>& leaving);
 
-  // What an intact storage held at the start counts towards the next snapshot.
+  // The entries that the storage held at the start count towards the next snapshot.
   void recover(const Loaded& loaded);
 
   // Takes the records out of `output`, and the messages that wait for them.
   void gather(protocol::Output& output) { writes_.gather(output, leaving_); }
   // Begins the next write, if one is due and none is under way.
   void start_write();
-  // No batch waits for its time any more.
+  // Makes all queued batches due now.
   void want_all() { writes_.want_all(); }
 
   void pass_on_snapshot_work(protocol::Output& output);
@@ -56,7 +56,7 @@ class StorageWork {
     return trouble_ ? DiskLoad::kBehindInTrouble : DiskLoad::kBehind;
   }
   [[nodiscard]] bool lacks_space() const { return write_again_ != Timestamp::max(); }
-  // A node that stops has nothing more to wait for.
+  // Whether a stopping node has nothing more to wait for.
   [[nodiscard]] bool is_finished() const {
     return (lacks_space() || writes_.idle()) && !part_.has_value();
   }
@@ -77,7 +77,7 @@ class StorageWork {
   const StateMachine& state_;
   RunnerStats& stats_;
   std::vector<Outgoing>& leaving_;
-  std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);  // Completions look whether it is.
+  std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);  // Completions hold it weakly.
 
   WriteQueue writes_;
   Timestamp write_again_ = Timestamp::max();  // After a write that found no space.

@@ -67,17 +67,17 @@ void WriteQueue::add(QueuedBatch& batch, std::vector<Record>& records) {
 }
 
 void WriteQueue::gather(protocol::Output& output, std::vector<Outgoing>& leaving) {
-  // Lazy records and records of one output share its number: never part them.
+  // An output's records and lazy records share its sequence number, so keep them together.
   const bool records = !output.records.empty() || !output.lazy_records.empty();
   const bool joins = output.checkpoint || pending_.empty() || !records;
-  // A batch needs one segment: a disk that was full must not need all that was missed at once.
+  // A batch must fit in one segment, and a disk that was full may lack space for the whole backlog.
   const bool is_full = !joins && pending_.back()->bytes >= kBatchBytesMax;
   if (is_full || (!joins && SYNOD_BUGGIFY("write-queue.batch-not-joined"))) add_batch();
   if (!output.lazy_records.empty()) {
     QueuedBatch& batch = open_batch();
     add(batch, output.lazy_records);
     batch.write_by = std::min(batch.write_by, output.write_lazy_by);
-    // The number of a checkpoint's output is said by the checkpoint, which comes after these.
+    // If the output has a checkpoint, that later batch reports the sequence number.
     batch.sequence = output.checkpoint ? batch.sequence : output.sequence;
     const bool enough = batch.bytes >= lazy_bytes_max_;
     if (enough) SYNOD_MARK("write-queue.lazy-bytes-reach-their-bound");
@@ -140,7 +140,7 @@ void WriteQueue::drop_replaced(RoundNum saved) {
   for (auto queued = pending_.begin(); queued != last.base(); ++queued) {
     if ((*queued)->batch.checkpoint) continue;
     has_dropped |= drop_learned(**queued);
-    // Only the checkpoint makes all that durable again.
+    // Only the checkpoint makes the dropped rounds durable, so it must report the sequence.
     if (has_dropped) (*queued)->sequence = 0;
   }
   std::erase_if(pending_, [](const std::shared_ptr<QueuedBatch>& queued) {

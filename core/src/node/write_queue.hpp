@@ -1,6 +1,6 @@
 // File: write_queue.hpp
 //
-// Where the one rule is kept: what is written, in which order, and which messages wait for it.
+// Orders the writes, and holds messages until their records are durable (invariant 7).
 #pragma once
 
 #include <cstdint>
@@ -16,18 +16,19 @@ namespace synod {
 struct QueuedBatch {
   WriteBatch batch;
   std::uint64_t ordinal = 0;   // Counts batches.
-  std::uint64_t sequence = 0;  // What Written says once it is durable.
+  std::uint64_t sequence = 0;  // Written reports this once the batch is durable.
   std::uint64_t bytes = 0;
   std::uint64_t entry_bytes = 0;  // Of acceptances and learned entries.
   bool wanted = false;            // A caller or a message waits for it.
   Timestamp write_by = Timestamp::max();
 };
 
-// An acceptance or a learned entry: what a snapshot makes superfluous.
+// Whether the record is an acceptance or a learned entry, which a snapshot can replace.
 [[nodiscard]] bool holds_entry(const Record& record);
 
-// Gathers the records of outputs into batches. One batch is written at a time; what gathers while
-// it runs is the next one, so that many turns share one sync. A checkpoint is a batch of its own.
+// Gathers the records of outputs into batches. The node writes one batch at a time. Records that
+// arrive meanwhile form the next one, so that many turns share one sync. A checkpoint is a batch of
+// its own.
 //
 // Invariant: a message of Output::after_records is let go only when every record that was handed
 // out before it, or with it, is durable.
@@ -35,10 +36,10 @@ class WriteQueue {
  public:
   explicit WriteQueue(std::uint64_t lazy_bytes_max) : lazy_bytes_max_(lazy_bytes_max) {}
 
-  // Takes records and after_records out of `output`. What need not wait is added to `leaving`.
+  // Takes records and after_records out of `output`. Messages that need not wait go to `leaving`.
   void gather(protocol::Output& output, std::vector<Outgoing>& leaving);
-  // The batch to be written next, or null where nothing is due or a write is under way. It stays
-  // the same, unchanged, until written() or prepare_retry().
+  // The batch to be written next, or null if nothing is due or a write is under way. It stays the
+  // same, unchanged, until written() or prepare_retry().
   [[nodiscard]] std::shared_ptr<const QueuedBatch> begin(Timestamp now);
   // The batch under way is durable: messages that waited for it are added to `leaving`.
   void written(std::vector<Outgoing>& leaving);
@@ -46,16 +47,16 @@ class WriteQueue {
   // which it completes: on a full disk they would take the space that the checkpoint needs to free
   // any. Votes are never dropped.
   void drop_replaced(RoundNum saved);
-  // The batch under way found no space. The next attempt writes what is not replaced by then.
+  // The batch under way found no space. The next attempt omits records that `saved` replaces.
   void prepare_retry(RoundNum saved);
   // Makes every queued batch wanted.
   void want_all();
 
   [[nodiscard]] const std::shared_ptr<QueuedBatch>& in_flight() const { return in_flight_; }
   [[nodiscard]] bool idle() const { return in_flight_ == nullptr && pending_.empty(); }
-  // The memory that the records take which are not durable yet, roughly.
+  // The approximate memory of the records that are not durable yet.
   [[nodiscard]] std::uint64_t bytes() const { return bytes_; }
-  // When a batch is due that nothing waits for.
+  // When the next batch is due, even if nothing waits for it.
   [[nodiscard]] Timestamp deadline() const;
 
  private:

@@ -22,8 +22,8 @@ void trim(VoteSections& sections, std::size_t bytes_max) {
   sections.erase(std::ranges::find_if(sections, overflows), sections.end());
 }
 
-// Names what the pages say and where they were cut; 0 for a single one. The same answer given again
-// has the same name, so that its pages complete the first one's.
+// A hash of the pages' content and boundaries; 0 for a single page. A repeated answer has the same
+// hash, so the candidate can combine pages from both.
 std::uint32_t telling_of(const std::vector<Promise>& pages) {
   if (pages.size() == 1) return 0;
   std::uint64_t telling = 0;
@@ -43,6 +43,7 @@ void Acceptor::note_counter(const CoordNum& coord) {
   if (reasonable(coord)) counter_seen_ = std::max(counter_seen_, coord.counter);
 }
 
+// The promise never falls, so one huge counter could use up the numbers for all later campaigns.
 bool Acceptor::reasonable(const CoordNum& coord) const {
   const std::uint64_t base = std::max(counter_seen_, promised_.counter);
   return coord.counter <= base || coord.counter - base <= shared_.options.limits.counter_jump_max;
@@ -91,7 +92,7 @@ Acceptor::PrepareAnswer Acceptor::prepare(const Prepare& prepare) {
     SYNOD_MARK("acceptor.prepare-outranked");
     return conflict_with(prepare.coord, prepare.round);
   }
-  // The same campaign asks again: its answer may have been lost. Nothing new to remember.
+  // The same campaign asks again: its answer may have been lost. The promise is already recorded.
   if (prepare.coord == promised_) {
     SYNOD_MARK("acceptor.prepare-repeated");
     return Promising{};
@@ -116,7 +117,7 @@ Acceptor::PrepareAnswer Acceptor::prepare(const Prepare& prepare) {
 std::vector<Promise> Acceptor::pages(const Prepare& prepare, VoteSections vote) const {
   const Limits& limits = shared_.options.limits;
   std::vector<Promise> pages(1);
-  // Never at or below what was applied: acceptances of settled rounds are gone (H17).
+  // The promise covers no applied round: the acceptor has dropped those acceptances (H17).
   const RoundNum speaks_from = SYNOD_MUTANT("speaks-for-applied-rounds")
                                    ? prepare.round
                                    : std::max(prepare.round, learner_.applied().next());
@@ -212,9 +213,8 @@ inline Acceptor::Judged Acceptor::judge(const CoordNum& coord, RoundNum round, c
   }
   SYNOD_CHECK(before == nullptr || before->coord < coord, "accepted above the promise");
   ProposalVote vote = ask_voter(round, coord, entry);
-  // What an earlier leader may have settled, and what the protocol appends by itself, must be
-  // settled before anything after it is applied: a refusal would stop the cluster, and not the
-  // entry.
+  // The voter may refuse neither a built-in entry nor one that may be chosen already. No node can
+  // apply later rounds before this one, so a refusal would stall the cluster.
   const bool is_refusable = entry.kind == EntryKind::kState || entry.kind == EntryKind::kComponent;
   const bool is_of_another = coord.proposer != shared_.options.id;
   const bool may_refuse =
@@ -269,6 +269,7 @@ void Acceptor::restore(const PromiseRecord& record) {
 
 void Acceptor::restore(const AcceptedRecord& record) {
   const PlacedRun& run = record.run;
+  // Accepting raises the promise without a PromiseRecord, so the replay must raise it too.
   restore(PromiseRecord{run.coord});
   if (SYNOD_MUTANT("replay-forgets-acceptances")) return;
   for (RoundNum at = std::max(run.first, accepted_.first()); at < run.end(); at = at.next()) {

@@ -1,4 +1,4 @@
-// What this node promised and accepted: the memory that quorums are made of.
+// This node's acceptor: its promise and its accepted entries.
 #pragma once
 
 #include <optional>
@@ -18,8 +18,8 @@
 namespace synod::protocol {
 
 // Invariants (docs/protocol.md): the promise never falls (1); nothing is accepted below it (2);
-// accepting raises it (3); one entry per round and coordination number (5). Every "yes" is a
-// record, and its answer leaves after it.
+// accepting raises it (3); one entry per round and coordination number (5). The acceptor records
+// each vote, and answers once that is durable.
 class Acceptor {
  public:
   Acceptor(Shared& shared, const Learner& learner, Voter& voter)
@@ -29,18 +29,18 @@ class Acceptor {
     VoteSections vote;
   };
   using PrepareAnswer = std::variant<Promising, Conflict, Abstention, std::monostate>;
-  // Nothing (monostate) where the number is out of all reason (Limits::counter_jump_max), or a
-  // master lease bars it: the candidate asks again.
+  // Returns no answer (monostate) if the number exceeds Limits::counter_jump_max, or if a master
+  // lease bars it. The candidate then asks again.
   [[nodiscard]] PrepareAnswer prepare(const Prepare& prepare);
   // The whole promise for a Prepare, in pages: everything accepted from its round on. A connection
-  // can hold only so much that is not sent yet, so the candidate asks for a few pages at a time.
+  // can hold only limited unsent data, so the candidate asks for a few pages at a time.
   [[nodiscard]] std::vector<Promise> pages(const Prepare& prepare, VoteSections vote) const;
 
   struct Accepting {
     std::vector<Acceptance> accepted;  // Runs with one vote each.
     std::vector<Rejection> rejected;
     std::optional<Conflict> conflict;
-    bool too_far = false;   // Rounds above what it may accept ahead were passed over.
+    bool too_far = false;   // The acceptor skipped rounds that are too far ahead.
     std::string violation;  // Not empty: the proposer contradicts itself.
   };
   // Requires: `entries` are those of rounds first, first+1, … The first `bound` of them may be
@@ -65,24 +65,22 @@ class Acceptor {
   [[nodiscard]] RoundNum accepted_end() const { return accepted_.end(); }
   [[nodiscard]] std::size_t accepted_count() const { return accepted_.count(); }
 
-  // What is settled and applied needs no vote any more.
+  // Applied rounds are settled, so they need no more votes.
   void drop_applied(RoundNum applied) { accepted_.drop_below(applied.next()); }
-  // A snapshot of `round` was installed: what was accepted above it stays, and so does the promise
-  // (H4).
+  // After installing a snapshot of `round`, keeps the promise and all later acceptances (H4).
   void installed(RoundNum round);
   // Reads a record back.
   void restore(const PromiseRecord& record);
   void restore(const AcceptedRecord& record);
-  // What is still not applied counts against Limits::ahead_bytes_max, as it did before the restart.
+  // Charges the unapplied entries to Limits::ahead_bytes_max, as before the restart.
   void end_replay();
-  // What a checkpoint needs of it: the promise, the longest lease, and every acceptance that is
-  // left.
+  // Records the promise, the longest lease and all remaining acceptances for a checkpoint.
   void write_anew();
 
  private:
   [[nodiscard]] bool reasonable(const CoordNum& coord) const;
   [[nodiscard]] bool is_outranked(const CoordNum& coord) const;
-  // By a master lease, which the lessor then lets run out.
+  // Whether a master lease bars `coord`. If so, the lessor lets that lease run out.
   [[nodiscard]] bool is_barred(const CoordNum& coord);
   [[nodiscard]] ProposalVote ask_voter(RoundNum round, const CoordNum& coord, const Entry& entry);
   // kNew: the acceptor must remember the entry. kStop: it ignores the rest of the run.

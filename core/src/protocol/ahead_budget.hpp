@@ -14,7 +14,7 @@ namespace synod::protocol {
 // Counts in coarse steps, so that applying an entry costs nothing here.
 class AheadBudget {
  public:
-  // False if the entries above `applied` have used it up.
+  // False if the entries above `applied` have used up the budget.
   [[nodiscard]] bool take(std::uint64_t bytes, RoundNum round, RoundNum applied,
                           const Limits& limits) {
     for (; !full_.empty() && full_.front().last <= applied; full_.pop_front()) {

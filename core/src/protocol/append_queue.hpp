@@ -75,7 +75,7 @@ class AppendQueue {
   [[nodiscard]] std::ptrdiff_t head() const { return static_cast<std::ptrdiff_t>(head_); }
 
   std::vector<Append> waiting_;
-  std::size_t head_ = 0;  // What lies before was taken out.
+  std::size_t head_ = 0;  // The appends before this index have left the queue.
 };
 
 }  // namespace synod::protocol

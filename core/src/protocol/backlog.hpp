@@ -39,7 +39,7 @@ class Backlog {
   const Shared& shared_;
   const Learner& learner_;
   const Proposer& proposer_;
-  // How far the node is, and since when.
+  // The applied round, and when it last changed.
   RoundNum applied_;
   Timestamp since_;
 };

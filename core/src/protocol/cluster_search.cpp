@@ -27,7 +27,7 @@ bool ClusterSearch::heard(const Speaker& speaker, const GenesisNote& note) {
   return counts;
 }
 
-// What was said once may be over. A node that searches asks several times in this while.
+// Answers go stale. A searching node asks several times within this period.
 bool ClusterSearch::is_fresh(const Answer& answer) const {
   return shared_.now.since(answer.at) <= shared_.options.retransmit_after * 32;
 }
@@ -71,7 +71,7 @@ std::string ClusterSearch::detail(bool has_lost_journal) const {
   const bool any_is_fresh = std::any_of(answers_.begin(), answers_.end(),
                                         [this](const auto& each) { return is_fresh(each.second); });
   for (const auto& [id, answer] : answers_) {
-    // Why it does not found a cluster remains to be said.
+    // Keep stale answers if only they explain why this node does not found a cluster.
     if (!is_fresh(answer) && (any_is_fresh || !forbids_to_found_)) continue;
     std::string& ids = clusters[answer.cluster];
     ids += (ids.empty() ? "" : ", ") + to_string(id);

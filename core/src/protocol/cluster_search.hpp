@@ -11,14 +11,14 @@
 
 namespace synod::protocol {
 
-// A name proves nothing: a cluster that is called the same may have been founded by others, and an
-// address may have belonged to it once. So a node takes a cluster for its own where
-// 1. it lives: one of its nodes says that a quorum spoke lately;
-// 2. it has more than half of the places in this node's list: that of another node, which this node
-//    reaches and which says so; this node's own, where a member of that cluster reaches it there;
-//    with `found_by_quorum`, other acceptors that form a quorum are enough;
-// 3. no other cluster has both.
-// Or where it was told to join that cluster.
+// A name proves nothing: other nodes may have founded a cluster of the same name, at an address in
+// this node's list. So a node joins a cluster only if
+// 1. the cluster is alive: one of its nodes has recently heard from a quorum;
+// 2. more than half of the nodes in this node's list belong to it. Another node counts if this
+//    node reaches it and it reports that cluster. This node counts if a member reaches it.
+//    With `found_by_quorum`, other acceptors that form a quorum are enough;
+// 3. no other cluster meets both conditions.
+// If the options name a cluster id, the node joins that cluster or none.
 class ClusterSearch {
  public:
   explicit ClusterSearch(Shared& shared);
@@ -32,7 +32,7 @@ class ClusterSearch {
   // This node may have been added to that cluster, or the founders in its list may have left it: it
   // must not found a second one.
   [[nodiscard]] bool forbids_to_found() const { return forbids_to_found_; }
-  // Which clusters answer, and what ends the waiting; for a person. Empty where none answers.
+  // Tells the operator which clusters answer, and what ends the wait. Empty if none answers.
   [[nodiscard]] std::string detail(bool has_lost_journal) const;
 
  private:

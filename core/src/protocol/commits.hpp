@@ -30,8 +30,8 @@ class Commits {
 
   void on(NodeId from, const Commit& message);
   void commit(const PlacedRun& run, NodeId told_by);
-  // H6: only what was accepted at that number, or at a later one with the same id, is what is
-  // meant. The node fetches any other entry.
+  // The commit refers to this node's entry only if the node accepted that id at the commit's number
+  // or a higher one (H6). Otherwise the node fetches the entry.
   void commit_by_id(const CommitRun& run, NodeId told_by);
 
  private:

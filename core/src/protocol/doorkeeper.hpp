@@ -23,8 +23,7 @@ class Doorkeeper {
         strangers_(strangers),
         fetcher_(fetcher) {}
 
-  // A node that knows of no founding learns nothing of a log, and one that does learns of its own
-  // alone.
+  // Whether the message is from this node's cluster. False until the node knows its cluster.
   [[nodiscard]] bool is_ours(const Deliver& deliver) const;
   // Whether a message counts although this node does not know its sender.
   [[nodiscard]] bool believes(NodeId stranger, const Message& message) const;

@@ -122,6 +122,8 @@ void Election::overtaken() {
   pause();
 }
 
+// Two candidates can outbid each other for ever (Lamport, "Paxos Made Simple", section 2.4). A
+// random, growing pause lets one of them finish.
 void Election::pause() {
   ++losses_;
   if (SYNOD_BUGGIFY("election.no-pause")) {

@@ -13,8 +13,8 @@
 
 namespace synod::protocol {
 
-// At most one bid at a time (H7). One tally of ids, which ends when it is won or cannot be won; one
-// conflict is not a veto.
+// Runs at most one campaign at a time (H7). The campaign ends when a quorum has promised, none can
+// any more, or it times out. One conflict is not a veto.
 class Election {
  public:
   explicit Election(Shared& shared) : shared_(shared) {}
@@ -23,7 +23,7 @@ class Election {
 
   [[nodiscard]] bool is_running() const { return running_; }
   [[nodiscard]] CoordNum coord() const { return mandate_.coord(); }
-  // Whether a new bid may begin: not while one runs, nor before the pause after a lost one is over.
+  // Whether a campaign may begin: none is running, and the pause after a lost one is over.
   [[nodiscard]] bool may_start() const { return !running_ && shared_.now >= not_before_; }
   [[nodiscard]] Timestamp may_start_at() const { return not_before_; }
   [[nodiscard]] Timestamp asked_at() const { return asked_at_; }
@@ -51,10 +51,10 @@ class Election {
     losses_ = 0;
     worked_ = true;
   }
-  // The mandate went, to another node or because voters refuse a round. If it settled nothing, this
-  // counts as a lost bid: otherwise nodes campaign for ever, without any pause.
+  // The leader lost its mandate, to a rival or because voters refuse a round. If it settled
+  // nothing, this counts as a lost bid: otherwise nodes campaign for ever, without any pause.
   void overtaken();
-  // Why the bid was lost.
+  // Why the campaign failed.
   [[nodiscard]] AppendError error() const;
 
  private:

@@ -32,10 +32,13 @@ Electorate::Electorate(std::shared_ptr<const Cluster> cluster, const Incarnation
   const QuorumPolicy sizes = cluster_->policy.sizes(total);
   phase1_ = sizes.phase1;
   phase2_ = sizes.phase2;
+  // Only quorums of different phases must intersect (Howard, Malkhi and Spiegelman, "Flexible
+  // Paxos: Quorum Intersection Revisited").
   SYNOD_CHECK(phase1_ + phase2_ > total, "the quorums of the two phases need not intersect");
   if (SYNOD_MUTANT("phase1-is-a-majority")) phase1_ = QuorumPolicy().sizes(total).phase1;
 }
 
+// Another incarnation of the node does not know its votes, and could contradict them.
 AcceptorSet Electorate::bit_of(NodeId id, Incarnation incarnation) const {
   for (std::size_t i = 0; i < acceptors_.size(); ++i) {
     if (acceptors_[i] != id) continue;

@@ -25,7 +25,7 @@ class Electorate {
   Electorate(std::shared_ptr<const Cluster> cluster, const IncarnationOf& incarnation_of);
 
   [[nodiscard]] const std::shared_ptr<const Cluster>& cluster() const { return cluster_; }
-  // The bit of the acceptor `id` with the memory `incarnation`; empty where that memory does not
+  // The bit of the acceptor `id` with the memory `incarnation`; empty if that memory does not
   // count, or `id` is no acceptor.
   [[nodiscard]] AcceptorSet bit_of(NodeId id, Incarnation incarnation) const;
   // The same with the memory that counts.
@@ -43,8 +43,8 @@ class Electorate {
   [[nodiscard]] bool can_reach_phase2(AcceptorSet without) const {
     return weight(living_ & ~without) >= phase2_;
   }
-  // How many acceptors besides those in `lost`, whichever they are, can be lost while both quorums
-  // still come together; nothing can be decided where it is negative.
+  // How many more acceptors, besides `lost`, both quorums can do without in the worst case.
+  // Negative if one of the quorums is already impossible.
   [[nodiscard]] int losses_stood(AcceptorSet lost) const;
 
   [[nodiscard]] const std::vector<NodeId>& acceptors() const { return acceptors_; }

@@ -13,7 +13,7 @@ namespace synod::protocol {
 namespace {
 constexpr std::size_t kMembersMax = 64;  // The bits of an AcceptorSet.
 
-// 0: the change does not admit it.
+// Returns 0 if the change does not admit `node`.
 Incarnation admitted_by(const MembersChange& change, NodeId node) {
   const auto admitted = std::ranges::find(change.admitted, node, &MembersChange::Admission::node);
   return admitted != change.admitted.end() ? admitted->incarnation : Incarnation(0);
@@ -61,7 +61,7 @@ void Electorates::restart(RoundNum round, const MembershipContent& content) {
     const auto cluster = std::make_shared<const Cluster>(content.clusters[i].cluster);
     while (known_to_ < last) add(known_to_.next(), cluster);
   }
-  // What is new to this node may be what the founding said.
+  // A node that knew no cluster reports only changes since the founding.
   if (before == nullptr) before = first_cluster_;
   for (const ClusterChange& change : content.clusters) {
     if (change.cluster == *before) continue;
@@ -78,7 +78,7 @@ MembershipContent Electorates::content(RoundNum round) const {
   for (const Epoch& epoch : epochs_) {
     const Cluster& cluster = *epoch.electorate->cluster();
     const RoundNum from = std::max(epoch.from, round.next());
-    // Where only memories changed, or the next epoch covers all that is left of this one.
+    // Leave out epochs that end at the snapshot, or that change only incarnations.
     if (!content.clusters.empty() && content.clusters.back().from == from)
       content.clusters.pop_back();
     if (!content.clusters.empty() && content.clusters.back().cluster == cluster) continue;
@@ -111,8 +111,8 @@ const Cluster* Electorates::wanted() const {
   return wanted_.has_value() && refusal_.empty() ? &*wanted_ : nullptr;
 }
 
-// A member that was never admitted cannot vote, but would count: with enough of them nothing could
-// be settled any more, and so they could not be admitted either.
+// A member that was never admitted cannot vote, but enlarges the quorums. With enough such members
+// the cluster could choose no entry, not even their admission.
 std::vector<NodeId> Electorates::missing() const {
   std::vector<NodeId> missing;
   if (wanted() == nullptr || SYNOD_MUTANT("follows-any-cluster")) return missing;
@@ -147,6 +147,7 @@ bool Electorates::change(const MembersChange& change, RoundNum chosen_in) {
   const std::vector<NodeId> missing = this->missing();
   const auto is_left_out = [&](NodeId node) { return admitted_by(change, node) == Incarnation(0); };
   if (std::ranges::any_of(missing, is_left_out)) return false;
+  // A leader may have proposed in any round up to known_to_, so their quorums must not change.
   const RoundNum from = known_to_.next();
   for (const NodeId node : missing) set_memory({node, from, admitted_by(change, node)}, chosen_in);
   // A node that is no member may lose its memory. If the state wants it again, it is admitted
@@ -167,8 +168,7 @@ bool Electorates::change(const MembersChange& change, RoundNum chosen_in) {
   return true;
 }
 
-// Of the earlier memories of a node only the newest that already binds, and those that pend, can
-// still matter.
+// Of a node's earlier incarnations, keeps only the one in force and the pending ones.
 void Electorates::set_memory(const IncarnationChange& change, RoundNum chosen_in) {
   const auto is_replaced = [&](const IncarnationChange& old) {
     return old.node == change.node &&

@@ -37,7 +37,7 @@ struct ClusterChange {
   static auto fields(auto& m) { return std::tie(m.from, m.cluster); }
 };
 
-// What a snapshot says of the membership: all that the rounds after it need.
+// The membership in a snapshot: everything that later rounds need.
 struct MembershipContent {
   GenesisMap genesis;
   std::vector<IncarnationChange> changes;
@@ -45,7 +45,7 @@ struct MembershipContent {
   std::vector<ClusterChange> clusters;  // The first from the round after the snapshot's.
   std::uint64_t wishes = 0;             // How often the state changed the cluster that it wants.
 
-  // Whether a snapshot of `round` can say this.
+  // Whether this content is valid for a snapshot of `round`.
   [[nodiscard]] bool is_sound(RoundNum round) const;
   friend bool operator==(const MembershipContent&, const MembershipContent&) = default;
   static auto fields(auto& m) {
@@ -68,27 +68,27 @@ class Electorates {
   // `wanted` is the cluster that the state wants now, null for the founders'. Requires: every node
   // calls it after each round, with the same arguments.
   void extend(RoundNum known_to, const std::shared_ptr<const Cluster>& wanted);
-  // The cluster that the state wants; null if it takes part already, or cannot be one.
+  // The cluster that the state wants; null if it is already in force, or invalid.
   [[nodiscard]] const Cluster* wanted() const;
-  // Why the cluster that the state wants cannot be one; empty if it can.
+  // Why the cluster that the state wants is invalid; empty if it is valid.
   [[nodiscard]] const std::string& refusal() const { return refusal_; }
   [[nodiscard]] std::uint64_t wishes() const { return wishes_; }
   // The nodes that have to be admitted together with the change to that cluster.
   [[nodiscard]] std::vector<NodeId> missing() const;
-  // Whether it is a member in the last rounds that are known.
+  // Whether `node` is a member in the last rounds that are known.
   [[nodiscard]] bool has_member(NodeId node) const;
-  // Whether it is a member, or the state wants it as one.
+  // Whether `node` is a member, or the state wants it as one.
   [[nodiscard]] bool welcomes(NodeId node) const;
   // Whether GenesisMap::needs_no_memory() holds for this member, with the roles that it has now or
   // with the given ones.
   [[nodiscard]] bool needs_no_memory(NodeId node) const;
   [[nodiscard]] bool needs_no_memory(const Member& member) const;
-  // Whether it was a member, and has not been admitted again since.
+  // Whether `node` was a member, and has not been admitted again since.
   [[nodiscard]] bool was_dismissed(NodeId node) const;
   // The voters that `change` would give.
   [[nodiscard]] Electorate electorate_after(const MembersChange& change) const;
-  // Applies an entry that was chosen in `chosen_in`. Binds from the first round on whose members
-  // are not settled yet, on every node alike. False where it has no effect.
+  // Applies an entry that was chosen in `chosen_in`. On every node it takes effect in the first
+  // round whose members are not fixed yet. Returns false if it has no effect.
   bool change(const MembersChange& change, RoundNum chosen_in);
   // Whether the node that proposed `change` must have had another state than this one.
   [[nodiscard]] bool contradicts(const MembersChange& change) const {
@@ -100,7 +100,7 @@ class Electorates {
   [[nodiscard]] std::vector<IncarnationChange> take_memory_news() {
     return std::exchange(memory_news_, {});
   }
-  // Null above known_to(), and below what was kept. Any change of this object ends the reference.
+  // Null above known_to(), and for forgotten rounds. Any change invalidates the reference.
   [[nodiscard]] const ElectoratePtr& at(RoundNum round) const {
     if (round > known_to_) return kNone;
     for (auto epoch = epochs_.rbegin(); epoch != epochs_.rend(); ++epoch) {
@@ -123,22 +123,22 @@ class Electorates {
   // The rounds above `round` at which the electorate changes, as far as is known.
   [[nodiscard]] std::vector<RoundNum> starts_above(RoundNum round) const;
 
-  // From where the last change of members or memories binds; 1: there was none.
+  // The round in which the last change of members or memories takes effect; 1 if there was none.
   [[nodiscard]] RoundNum last_change() const;
   // The last incarnation chosen for `node`, in force or pending; 0: never admitted.
   [[nodiscard]] Incarnation last_chosen(NodeId node) const;
-  // From where on `incarnation` of `node` counts, if it does in round `next` or will later by the
-  // last change that was chosen; nothing otherwise.
+  // The first round in which `incarnation` of `node` counts. Empty unless it counts in round
+  // `next`, or is the last one chosen.
   [[nodiscard]] std::optional<RoundNum> counts_from(NodeId node, Incarnation incarnation,
                                                     RoundNum next) const;
-  // The same for the memory of a member.
+  // Like change(), for an entry that replaces a member's incarnation.
   bool readmit(const Readmit& readmit, RoundNum chosen_in);
 
   // Forgets the electorates of rounds below `applied`.
   void forget_below(RoundNum applied);
   // For a snapshot of `round`, the last that was applied.
   [[nodiscard]] MembershipContent content(RoundNum round) const;
-  // Starts anew from what a snapshot says, after `round`. Requires: it is sound.
+  // Restarts from a snapshot of `round`. Requires: `content` is sound.
   void restart(RoundNum round, const MembershipContent& content);
 
  private:
@@ -149,7 +149,7 @@ class Electorates {
     ElectoratePtr electorate;
   };
 
-  // Null where the genesis map says which memory counts.
+  // Null if the genesis map says which memory counts.
   [[nodiscard]] const IncarnationChange* change_in_force(NodeId node, RoundNum round) const;
   [[nodiscard]] Incarnation incarnation_at(NodeId node, RoundNum round) const;
   [[nodiscard]] bool changes_at(RoundNum round) const;
@@ -164,10 +164,10 @@ class Electorates {
   std::vector<Epoch> epochs_;                     // By ascending round.
   RoundNum known_to_;
   std::uint64_t version_ = 0;
-  std::optional<Cluster> wanted_;  // By the state, as long as it does not take part.
+  std::optional<Cluster> wanted_;  // By the state, and not yet in force.
   std::string refusal_;
   std::uint64_t wishes_ = 0;
-  bool restarted_ = false;  // The wish that it hears next was counted in the snapshot.
+  bool restarted_ = false;  // The snapshot has already counted the state's next wish.
   std::vector<ClusterChanged> news_;
   std::vector<IncarnationChange> memory_news_;
 };

@@ -164,7 +164,7 @@ void Fetcher::on(NodeId from, const Entries& entries) {
     return;
   }
   came_empty_ = true;
-  // Nothing came: the next question waits its time. The node that claimed to have more now denies
+  // The answer is empty, so the next question waits. A peer that claimed more rounds may now deny
   // it.
   const bool denied = entries.settled_to < known_settled_ && (from == source_ || attempts_ >= 8);
   if (denied) {
@@ -173,7 +173,7 @@ void Fetcher::on(NodeId from, const Entries& entries) {
     had_elsewhere_ = std::min(had_elsewhere_, entries.settled_to);
   }
   if (entries.settled_to < entries.first || entries.retained_from <= entries.first) return;
-  // It does not have them any more: its snapshot instead.
+  // The peer has dropped these entries, so fetch its snapshot instead.
   if (receiver_.is_fetching() || tries_a_retainer(entries.first)) return;
   SYNOD_MARK("fetcher.snapshot-instead-of-entries");
   receiver_.begin(from, entries.first);
@@ -220,8 +220,8 @@ Timestamp Fetcher::state_deadline() const {
   return has_peers_ && !receiver_.is_fetching() ? fetch_state_at_ : Timestamp::max();
 }
 
-// Exactly when settle() would do something. Whatever it would not look at must not count: a moment
-// that has passed, and that nothing moves on, would wake the node again and again.
+// Must match exactly when settle() has work. A past deadline that settle() does not advance would
+// wake the node again and again.
 Timestamp Fetcher::deadline(RoundNum applied) const {
   if (!has_peers_ || receiver_.is_fetching()) return Timestamp::max();
   const Timestamp answer_due = outstanding_ ? ask_again_at_ : shared_.now;

@@ -1,4 +1,4 @@
-// Learning what others know: ranges of committed entries, and snapshots where those are gone.
+// Fetches committed entries from other nodes, or a snapshot if they have dropped the entries.
 #pragma once
 
 #include <cstdint>
@@ -14,8 +14,8 @@
 
 namespace synod::protocol {
 
-// Asks one question at a time. This never affects promises, so any node may ask any other. What
-// decorations fetch in addition goes out beside it and comes back the same way.
+// Asks one question at a time. This never affects promises, so any node may ask any other.
+// Decorations may send their own fetches in parallel.
 //
 // An answer can be a megabyte, and on a slow link a repeated question would only add another one to
 // the queue. So a peer that owes an answer gets a *probe*: a question for no entries. If the answer
@@ -27,18 +27,18 @@ class Fetcher {
 
   // `peer` (0: some node) is known to have settled every round up to `round`.
   void settled_elsewhere(NodeId peer, RoundNum round);
-  // A gap may close by itself: what is on its way gets a moment.
+  // Waits a moment before fetching: messages in transit may close the gap.
   void gap_below(RoundNum round, NodeId peer = NodeId(0));
   // `peer` has rounds that this node lacks, and has echoed a beat that left at `sent_at`.
   void echoed_by(NodeId peer, Timestamp sent_at);
-  // News came in: no need to ask around for a while.
+  // The node has heard news, so it need not poll its peers for a while.
   void heard();
 
   // Asks one of `peers` if there is something to ask; the node has applied up to `applied`.
   void settle(RoundNum applied, const std::vector<NodeId>& peers);
-  // For a node that dropped its state after it had applied up to `applied`: a peer's, not older.
+  // Fetches a peer's snapshot of `applied` or later, after this node has dropped its state.
   void fetch_state(RoundNum applied, const std::vector<NodeId>& peers);
-  // The state is gone. Soon another one is fetched; later each time, for it may be dropped again.
+  // Schedules a fetch of the state. The delay grows if the node keeps dropping its state.
   void lost_state();
   // Until a snapshot is installed, only these nodes may supply the state; none: any node may.
   void restrict_sources(std::vector<NodeId> sources) { right_sources_ = std::move(sources); }
@@ -83,12 +83,12 @@ class Fetcher {
   RoundNum had_elsewhere_;  // With all rounds below.
   RoundNum gap_below_;
   Timestamp gap_since_ = Timestamp::max();
-  NodeId source_;    // The node that said so last.
+  NodeId source_;    // The peer that last reported such rounds.
   NodeId ask_next_;  // Gets the next question, once.
   RoundNum retainer_tried_for_;
   bool has_peers_ = false;
   bool outstanding_ = false;
-  bool came_empty_ = false;  // The answer: the next question waits its time, unless there is news.
+  bool came_empty_ = false;  // The last answer was empty: wait before asking again.
   RoundNum news_;            // The highest round that was ever said to be settled.
   std::map<NodeId, Question> unanswered_;
   std::uint64_t entries_max_ = shared_.options.limits.fetch_entries_max;  // In one answer.
@@ -98,8 +98,8 @@ class Fetcher {
   Timestamp asked_at_;
   Timestamp ask_again_at_;
   std::uint32_t attempts_ = 0;
-  Timestamp ask_around_at_;    // After silence, whether something was missed.
-  bool asked_around_ = false;  // It asked, and no peer has answered yet.
+  Timestamp ask_around_at_;    // When to ask, after silence, whether this node missed entries.
+  bool asked_around_ = false;  // This node asked, and no peer has answered yet.
   Timestamp answered_at_;
   Timestamp fetch_state_at_;
   std::uint32_t states_lost_ = 0;

@@ -48,7 +48,7 @@ void FoundersVote::write_anew() {
 
 // --- The acceptor's side.
 
-// Another founder bids: an own bid is lost, and the next one waits until this one had its time.
+// Another founder bids. This node gives up its own bid, and gives the other time to finish.
 void FoundersVote::obey(const CoordNum& coord) {
   counter_seen_ = std::max(counter_seen_, coord.counter);
   campaign_.reset();
@@ -62,7 +62,7 @@ void FoundersVote::on(NodeId from, const GenesisPrepare& prepare) {
     return shared_.outbox.send(from, GenesisConflict{prepare.coord, vote_.promised});
   }
   obey(prepare.coord);
-  // The same bid asks again: its answer may have been lost. Nothing new to remember.
+  // The same bid asks again: its answer may have been lost. The promise is already recorded.
   if (prepare.coord != vote_.promised) {
     vote_.promised = prepare.coord;
     record();
@@ -112,7 +112,7 @@ void FoundersVote::campaign(const GenesisMap& terms) {
   campaign_->coord = {std::max(promised, counter_seen_) + 1, shared_.options.id,
                       shared_.options.incarnation};
   campaign_->terms = terms;
-  // What this node accepted before is its part of phase 1.
+  // This node's own earlier acceptance counts as a report in phase 1.
   campaign_->bound_at = vote_.accepted_at;
   campaign_->map = vote_.accepted;
   vote_.promised = campaign_->coord;

@@ -28,15 +28,15 @@ class FoundersVote {
   // The last record that was read back.
   void restore(const GenesisVoteRecord& record) { vote_ = record; }
   [[nodiscard]] const GenesisVoteRecord& vote() const { return vote_; }
-  // What a checkpoint needs.
+  // Records the vote for a checkpoint.
   void write_anew();
 
   // --- The acceptor's side. Requires: the terms are this node's, and the number is the sender's.
   void on(NodeId from, const GenesisPrepare& prepare);
-  // What is wrong with the proposal, where it breaks the protocol; else empty.
+  // Returns how the proposal violates the protocol; empty if it does not.
   [[nodiscard]] std::string on(NodeId from, const GenesisPropose& propose);
 
-  // --- The proposer's side. Only founders' answers are given to it.
+  // --- The proposer's side. The caller passes only founders' answers.
   [[nodiscard]] bool campaigns() const { return campaign_.has_value(); }
   // Founders bid one after the other, the lowest id first, so that two do not outbid each other.
   void wait_for_turn();
@@ -49,8 +49,8 @@ class FoundersVote {
   void written(std::uint64_t sequence);
   // Asks again those that did not answer.
   void tick();
-  // Takes the next step of the bid, if enough founders have answered. `own` is proposed unless a
-  // promise tells of another map. Gives the map back once enough founders have accepted it.
+  // Takes the next step of the bid, if enough founders have answered. Proposes `own` unless a
+  // promise reports another map. Returns the map once enough founders have accepted it.
   [[nodiscard]] std::optional<GenesisMap> advance(const GenesisMap& own);
   void stop() { campaign_.reset(); }
   [[nodiscard]] Timestamp deadline() const;
@@ -61,9 +61,9 @@ class FoundersVote {
     GenesisMap terms;
     bool proposes = false;           // Phase 2.
     std::set<NodeId> votes;          // Of this phase.
-    CoordNum bound_at;               // Where promises told of a map: the highest number of one.
-    std::optional<GenesisMap> map;   // That one; in phase 2, what is proposed.
-    std::uint64_t own_sequence = 0;  // What Written must reach for the own vote to count; 0: none.
+    CoordNum bound_at;               // The highest number at which a promise reported a map.
+    std::optional<GenesisMap> map;   // That map; in phase 2, the proposed one.
+    std::uint64_t own_sequence = 0;  // The own vote counts once Written reaches this; 0: none.
     std::uint32_t attempts = 0;
     Timestamp ask_again_at;
   };

@@ -156,7 +156,7 @@ void Founding::written(std::uint64_t sequence) {
   consider();
 }
 
-// --- Who is there.
+// --- Finding the other nodes.
 
 void Founding::called_by(const Speaker& speaker) {
   const std::vector<NodeId> known = others();
@@ -184,8 +184,8 @@ void Founding::on(const Speaker& speaker, const GenesisNote& note) {
   consider();
 }
 
-// What this founder voted for, or what names its memory, is its own cluster. Any other has to prove
-// it.
+// A map is this node's own if the node voted for it, or if it names the node's incarnation. Any
+// other map must pass the checks of ClusterSearch.
 void Founding::hear_of_a_cluster(const Speaker& speaker, const GenesisNote& note) {
   if (identity_of(shared_.options.cluster, *note.map) != speaker.cluster) return;
   if (!search_.heard(speaker, note)) return;

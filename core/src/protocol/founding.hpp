@@ -14,10 +14,10 @@
 
 namespace synod::protocol {
 
-// Of a node that knows of no cluster. The founders vote on the genesis map, which names the memory
-// of each (FoundersVote), once enough of them were reached; or the node finds the cluster that
-// there is (ClusterSearch). Where another memory of it is in that map it has lost that one, and the
-// log admits its new one, like that of a node that was never a founder.
+// Runs while the node knows no cluster. Once enough founders reach each other, they vote on the
+// genesis map, which names their incarnations (FoundersVote). Or the node finds an existing cluster
+// (ClusterSearch). If the map names another incarnation of this node, the node has lost its memory,
+// and the log must admit it like a new member.
 class Founding {
  public:
   explicit Founding(Shared& shared);
@@ -31,10 +31,9 @@ class Founding {
   // This memory takes the place of a damaged one: it never founds a cluster, it finds one.
   // Otherwise founders that are all damaged would begin anew, without what they acknowledged.
   void replaces_a_memory() { is_replacement_ = true; }
-  // The journal was read back: whether the options still fit what it voted for; empty if so.
+  // After the replay: how the options contradict the journal; empty if they do not.
   [[nodiscard]] std::string contradiction() const;
 
-  // Begins, or goes on.
   void start();
   // A member of some cluster calls this node, and takes it for another member.
   void called_by(const Speaker& speaker);
@@ -50,11 +49,11 @@ class Founding {
   [[nodiscard]] Timestamp deadline() const;
   // A map that came by a snapshot.
   void adopt(const GenesisMap& map);
-  // What a checkpoint needs.
+  // Records the state of the founding for a checkpoint.
   void write_anew();
-  // For a person: the nodes that it waits for, or that were started with other options.
+  // Tells the operator which founders this node waits for, or which have other options.
   [[nodiscard]] std::string detail() const;
-  // What a founder said that breaks the protocol; empty as long as none did.
+  // How a founder violated the protocol; empty if none did.
   [[nodiscard]] const std::string& violation() const { return violation_; }
 
  private:
@@ -72,7 +71,7 @@ class Founding {
   [[nodiscard]] bool may_found() const;
   [[nodiscard]] bool may_vote() const;
   [[nodiscard]] bool may_bid() const;
-  // The founder that speaks, where this node may vote with it; its memory is noted.
+  // Returns the speaker if this node may vote with it, or null. Notes the speaker's incarnation.
   [[nodiscard]] Founder* voter(const Speaker& speaker);
   [[nodiscard]] bool takes_bid(const Speaker& speaker, const CoordNum& coord,
                                const GenesisMap& map);
@@ -91,7 +90,7 @@ class Founding {
   FoundersVote vote_;
   ClusterSearch search_;
   bool is_replacement_ = false;
-  bool ready_ = false;  // To bid: enough founders were heard of.
+  bool ready_ = false;  // This node has heard enough founders to bid.
   Timestamp listens_until_;
   Timestamp ask_at_;
   std::uint32_t attempts_ = 0;

@@ -25,7 +25,7 @@ void Greeter::greet() {
   shared_.outbox.call(std::move(nodes));
 }
 
-// Where all is quiet no member was heard lately. The node that asked for it asks again.
+// In an idle cluster this node may not have heard a quorum lately. The caller must check again.
 void Greeter::ask_for_signs_of_life(NodeId without) {
   // Without the state a node does not know who the members are.
   const ElectoratePtr& electorate = electorates_.newest();

@@ -35,7 +35,7 @@ std::optional<AppendErrorKind> Intake::refusal(const Append& append, Standing st
   return std::nullopt;
 }
 
-// For the next round, which keeps this node in touch although it cannot append.
+// Fetches the next round, which keeps this node in touch although it cannot append.
 void Intake::ask_a_peer() {
   const std::vector<NodeId>& others = sources_.all();
   if (others.empty()) return;

@@ -15,7 +15,7 @@
 
 namespace synod::protocol {
 
-// Queues an append in the proposer, or fails it at once. What fails here did not happen.
+// Queues an append in the proposer, or fails it at once. An append that fails here has no effect.
 class Intake {
  public:
   Intake(Shared& shared, const Electorates& electorates, const Learner& learner,

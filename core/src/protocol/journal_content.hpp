@@ -1,4 +1,4 @@
-// What the journal holds of each part: read back at a start, and written anew at a checkpoint.
+// Replays each part's records at a start, and rewrites them at a checkpoint.
 #pragma once
 
 #include <vector>
@@ -39,7 +39,7 @@ class JournalContent {
   void write_checkpoint(RoundNum round);
 
  private:
-  // One for each kind of record: one that is not replayed would be forgotten with the next start.
+  // One overload for each kind of record, so that the replay cannot miss a kind.
   void restore(const IdentityRecord& /*identity*/) {}  // The options say it.
   void restore(const GenesisRecord& /*genesis*/) {}    // Before the snapshot.
   void restore(const PromiseRecord& promise) { acceptor_.restore(promise); }

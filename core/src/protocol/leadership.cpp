@@ -25,7 +25,7 @@ void Leadership::shown(const CoordNum& coord, Duration trust) {
 
 void Leadership::on(NodeId from, Incarnation incarnation, const PeerReport& report) {
   if (report.leader.proposer == from) return shown(report.leader, report.trust);
-  // A report with a lower promise is from before its campaign.
+  // A report with a lower promise predates the leader's campaign.
   const bool is_later = report.promised >= trusted_ || incarnation != trusted_.incarnation;
   const bool has_resigned = from == trusted_.proposer && is_later && shared_.now < until_;
   if (!has_resigned || SYNOD_MUTANT("resigned-leader-is-trusted")) return;

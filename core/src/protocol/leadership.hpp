@@ -17,8 +17,8 @@ class Leadership {
   Leadership(Shared& shared, const Peers& peers)
       : shared_(shared), peers_(peers), out_of_touch_since_(shared.now) {}
 
-  // Another node showed that it leads. What an earlier leader said may come late, and does not
-  // count while this node knows a later one.
+  // Another node showed that it leads. Ignores an earlier leader's delayed message while this node
+  // knows a later leader.
   void shown(const CoordNum& coord, Duration trust);
   void on(NodeId from, Incarnation incarnation, const PeerReport& report);
   // `from` said in a beat whether it hears this node.
@@ -32,7 +32,7 @@ class Leadership {
   [[nodiscard]] const Leader& view() const { return view_; }
   // The number of the last leader that this node knew, also if it no longer trusts it.
   [[nodiscard]] const CoordNum& latest() const { return last_known_.coord; }
-  // For how much longer this node trusts another one that it has heard itself.
+  // How much longer this node trusts a leader that it has heard directly.
   [[nodiscard]] Duration trust() const {
     return shared_.now < until_ ? until_.since(shared_.now) : Duration::zero();
   }

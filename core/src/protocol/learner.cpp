@@ -14,7 +14,7 @@ Learner::Learned Learner::admit(const PlacedRun& run, RoundNum round, bool is_ac
     return known->at(round) == run.at(round) ? Learned::kKnown : Learned::kContradiction;
   }
   if (round <= applied_) return Learned::kKnown;
-  // While the journal is read back nothing is applied yet, and what it holds was let in before.
+  // The limits do not apply during a replay: the journal's entries have passed them before.
   const std::uint64_t ahead = round.above(applied_);
   const Limits& limits = shared_.options.limits;
   // An entry that can be applied in this turn always fits: it is how the node catches up.
@@ -52,7 +52,7 @@ Learner::Learned Learner::learn(const PlacedRun& one, const std::optional<std::u
   return learned;
 }
 
-// What is built in takes effect here, and the state hears of a round that brought it nothing.
+// Built-in entries take effect here. The state machine sees their rounds as skipped.
 inline std::optional<SkipReason> Learner::skip_reason(RoundNum round, const Entry& entry) {
   switch (entry.kind) {
     case EntryKind::kState:
@@ -74,7 +74,7 @@ inline std::optional<SkipReason> Learner::skip_reason(RoundNum round, const Entr
   return SkipReason::kNoop;
 }
 
-// Once, until a session can be opened again.
+// Warns once, until the cluster can open a session again.
 void Learner::warn_of_sessions(const OriginChange& change) {
   const auto* const open = std::get_if<OpenOrigin>(&change);
   if (open == nullptr || open->timeout <= Duration::zero()) return;
@@ -143,8 +143,8 @@ void Learner::written(std::uint64_t sequence) {
   }
 }
 
-// The mark may pass a round once its record is durable, or where it is a lazy record handed out
-// before: those are written in order, before the mark.
+// The mark may pass a round once its record is durable. It need not wait for an earlier lazy
+// record, because the storage writes those in order, before the mark.
 void Learner::emit_mark() {
   if (SYNOD_BUGGIFY("learner.mark-a-turn-later")) return;
   RoundNum mark = marked_;
@@ -161,7 +161,7 @@ void Learner::emit_mark() {
   shared_.outbox.lazy_record(CommitMarkRecord{mark}, shared_.now.after(shared_.options.lazy_after));
   last_mark_ = mark;
   last_mark_sequence_ = shared_.outbox.sequence();
-  // Besides the last one, one mark is followed at a time: under load the last is never durable yet.
+  // Track one earlier mark too: under load, the latest mark is never durable yet.
   if (mark_sequence_ <= durable_sequence_) {
     mark_in_flight_ = mark;
     mark_sequence_ = shared_.outbox.sequence();

@@ -33,9 +33,9 @@ class Learner {
   [[nodiscard]] std::uint64_t digest() const { return digest_; }
   // The run with the committed entry of `round`, applied or not. Null if it is unknown or dropped.
   [[nodiscard]] const PlacedRun* settled(RoundNum round) const { return log_.find(round); }
-  // The lowest applied round whose entry is kept, or applied().next() where none is.
+  // The lowest applied round whose entry is kept, or applied().next() if none is.
   [[nodiscard]] RoundNum retained_from() const { return retained_from_; }
-  // The memory that an entry takes here, that the retained ones take, and that all ever took.
+  // Bytes of memory: for one entry, for the retained entries, and for all ever applied.
   [[nodiscard]] static std::uint64_t cost(const Entry& entry) { return entry.payload.size() + 128; }
   [[nodiscard]] std::uint64_t retained_bytes() const { return retained_bytes_; }
   [[nodiscard]] std::uint64_t applied_bytes() const { return applied_bytes_; }
@@ -67,12 +67,12 @@ class Learner {
     }
     return has_state_ && settled(round) != nullptr ? round : RoundNum(0);
   }
-  // Applies `step.placed`, and adds to `step` what came of it. Requires: its round is next().
+  // Applies `step.placed`, and adds to `step` the outcome. Requires: its round is next().
   [[nodiscard]] ApplyResult apply(Applied& step);
 
   // Records up to `sequence` are durable; may let the commit mark rise.
   void written(std::uint64_t sequence);
-  // Says how far the journal can be replayed; called once a turn.
+  // Records the commit mark, up to which a replay may apply entries. Call it once a turn.
   void emit_mark();
   void refresh_gaps();
   [[nodiscard]] const std::vector<GapRange>& gaps() const { return gaps_; }
@@ -88,18 +88,17 @@ class Learner {
   [[nodiscard]] RoundNum time_step() const { return time_step_; }
   // Of the sessions and the components of the state; max() if no time-out runs.
   [[nodiscard]] Duration shortest_timeout() const;
-  // What is known here of an entry.
   [[nodiscard]] EntryFate fate_of(const EntryId& id) const {
     return id.origin.round > applied_ ? EntryFate::kOpen : origins_.fate_of(id);
   }
   // Goes on from a snapshot after `round`, which the storage holds; `digest` is its log's.
   void restart(RoundNum round, std::uint64_t digest, RoundNum time_step, Origins origins);
-  // While the journal is read back, nothing is written; at the end all that was applied is durable.
+  // The learner writes nothing during the replay. Afterwards all applied rounds are durable.
   void begin_replay() { replaying_ = true; }
   [[nodiscard]] bool is_replaying() const { return replaying_; }
   void end_replay();
-  // What a checkpoint beside a snapshot of `round` needs: every committed entry above that no
-  // acceptance holds, and the mark. Requires: they are retained.
+  // For a checkpoint with a snapshot of `round`, records the mark and every later committed entry
+  // that no acceptance holds. Requires: the learner retains these entries.
   void write_anew(RoundNum round, const std::function<bool(RoundNum)>& accepted);
 
  private:

@@ -30,6 +30,7 @@ Timestamp MasterLease::deadline() const {
 // If the lessor's clock is 10% fast, its grant lasts 0.909 of its duration. If this node's clock is
 // 10% slow, 0.8 of the duration lasts 0.889 of it.
 void MasterLease::on(NodeId from, Incarnation incarnation, const LeaseGrant& grant) {
+  // Count from the request: the grant began after it, but the answer may have been delayed.
   Timestamp since(static_cast<std::int64_t>(grant.sent_at));
   if (grant.coord != mandate_ || since > shared_.now) return;
   if (SYNOD_MUTANT("lease-counts-from-the-answer")) since = shared_.now;

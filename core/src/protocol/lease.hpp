@@ -37,7 +37,7 @@ class MasterLease {
   void renew(RoundNum round);
   // When renew() would ask again.
   [[nodiscard]] Timestamp deadline() const;
-  // Whether it has asked for a lease of this length, and need not ask again yet.
+  // Whether the leader has asked for a lease of this length, and need not ask again yet.
   [[nodiscard]] bool needs_no_request(Duration duration, Timestamp now) const {
     return duration == duration_ && now < ask_at_;
   }

@@ -55,7 +55,7 @@ std::optional<TimeStep> Timekeeper::due(const Electorate& electorate, Duration s
   }
   if (shared_.now < due_at(shortest_timeout)) return std::nullopt;
   const Duration step = step_max(shortest_timeout);
-  // Not sooner: what passes between the question and the next step is counted by none.
+  // Wait for a full step: no step counts the time between the query and the next step.
   const Duration reached = measured(electorate);
   if (reached >= step) {
     SYNOD_MARK("timekeeper.time-goes-on");
@@ -71,7 +71,7 @@ std::optional<TimeStep> Timekeeper::due(const Electorate& electorate, Duration s
     shared_.outbox.send(std::move(others), TimeQuery{*step_});
   }
   if (reached > Duration::zero()) {
-    // Some applied the last step a little later than this node.
+    // Some acceptors applied the last step a little later than this node.
     ask_at_ = std::min(ask_at_, shared_.now.after(std::max(step - reached, pause / 4)));
   }
   return std::nullopt;

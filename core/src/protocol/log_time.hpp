@@ -1,5 +1,5 @@
-// How time passes in the log: in steps, which are the same on every node. What is replicated and
-// has a time-out counts them (Countdown).
+// How time passes in the log: in steps, which are the same on every node. Replicated time-outs
+// count these steps (Countdown).
 #pragma once
 
 #include <optional>
@@ -16,9 +16,9 @@
 
 namespace synod::protocol {
 
-// Measures how long ago this node applied the last step. Where it leads, it asks the others, and
-// proposes the longest duration that a majority has measured: a wrong clock, be it the leader's,
-// makes no session end early.
+// Measures how long ago this node applied the last step. A leader asks the acceptors, and proposes
+// the longest duration that a majority has measured. So one wrong clock, even the leader's, ends no
+// session early.
 class Timekeeper {
  public:
   explicit Timekeeper(Shared& shared) : shared_(shared) {}
@@ -28,10 +28,10 @@ class Timekeeper {
   void on(NodeId from, const TimeQuery& query);
   void on(NodeId from, Incarnation incarnation, const TimeAnswer& answer);
 
-  // For a leader: what it is to append, once it is time. Asks the others before.
+  // Returns the step that the leader must append now, if any. Queries the acceptors first.
   [[nodiscard]] std::optional<TimeStep> due(const Electorate& electorate,
                                             Duration shortest_timeout);
-  // When due() is to be asked again.
+  // When to call due() again.
   [[nodiscard]] Timestamp deadline(Duration shortest_timeout) const;
 
  private:

@@ -30,7 +30,7 @@ class LossWatch {
   // Call it in every turn. `asked_for_cluster_at`: when a node without a cluster last spoke.
   void watch(bool knows_leader, Timestamp asked_for_cluster_at);
   [[nodiscard]] bool has_stopped() const { return has_stopped_; }
-  // For a person: what to do then.
+  // Tells the operator what to do if the cluster has stopped.
   [[nodiscard]] static std::string advice();
   [[nodiscard]] const Memories& memories() const { return memories_; }
 

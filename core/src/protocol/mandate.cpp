@@ -28,7 +28,7 @@ bool reasonable(const Promise& page) {
 
 Mandate::Added Mandate::add(NodeId from, Incarnation incarnation, const Promise& page) {
   if (!reasonable(page)) return Added::kNothing;
-  // The rounds below are settled, whichever nodes promise later: what binds there need not be kept.
+  // The lower rounds are settled, whichever nodes promise later, so drop their reported entries.
   if (electing_ || SYNOD_MUTANT("late-promise-settles-rounds")) {
     forced_.drop_below(std::max(first_, page.speaks_from));
   }
@@ -46,8 +46,8 @@ Mandate::Added Mandate::add(NodeId from, Incarnation incarnation, const Promise&
     promiser->id = from;
   }
   if (promiser->complete() && promiser->incarnation == incarnation) return Added::kNothing;
-  // Pages of another answer (the node applied more, or lost its memory, between two tellings) do
-  // not make up one promise: start it anew.
+  // Pages of different answers do not form one promise, so start again. The acceptor may have
+  // applied more rounds, or lost its memory, between the answers.
   const bool same_answer =
       promiser->incarnation == incarnation && promiser->speaks_from == page.speaks_from &&
       promiser->telling == page.telling && promiser->pages_seen.size() == page.pages;
@@ -72,6 +72,8 @@ Mandate::Added Mandate::add(NodeId from, Incarnation incarnation, const Promise&
   return is_new ? Added::kPart : Added::kNothing;
 }
 
+// Keeps the entry with the highest number: if any entry was chosen in that round, it is this one
+// (Lamport, "Paxos Made Simple", section 2.2). Returns false for two entries at one number.
 bool Mandate::merge(const PlacedEntry& placed) {
   last_reported_ = std::max(last_reported_, placed.round);
   Forced* forced = forced_.find(placed.round);
@@ -88,6 +90,7 @@ bool Mandate::merge(const PlacedEntry& placed) {
   return true;
 }
 
+// A partial promise does not count: a missing page may report a chosen entry.
 AcceptorSet Mandate::promisers(const Electorate& electorate, RoundNum round) const {
   AcceptorSet set = 0;
   for (const Promiser& promiser : promisers_) {
@@ -148,6 +151,7 @@ void Mandate::start_where_spoken_for() {
   electing_ = false;
   if (spoken_for_from() > first_) SYNOD_MARK("mandate.starts-above-what-it-asked");
   first_ = spoken_for_from();
+  // Even a partial promise makes add() drop reports. The leader must not take those rounds as free.
   if (!SYNOD_MUTANT("mandate-starts-below-what-it-dropped"))
     first_ = std::max(first_, forced_.first());
   forced_.drop_below(first_);

@@ -1,4 +1,4 @@
-// The right to propose at one coordination number, and what it obliges to.
+// The right to propose at one coordination number, and the entries that phase 1 prescribes.
 #pragma once
 
 #include <cstdint>
@@ -25,7 +25,7 @@ class Mandate {
   Mandate(CoordNum coord, RoundNum first) : coord_(coord), first_(first), forced_(first) {}
 
   [[nodiscard]] CoordNum coord() const { return coord_; }
-  // The lowest round that it may propose in. Below it everything is settled.
+  // The lowest round in which the leader may propose. All lower rounds are settled.
   [[nodiscard]] RoundNum first() const { return first_; }
 
   enum class Added { kNothing, kPart, kComplete, kContradiction };
@@ -36,12 +36,12 @@ class Mandate {
   [[nodiscard]] AcceptorSet promisers(const Electorate& electorate, RoundNum round) const;
   // Whether the promises show that nothing was chosen in `round` at a lower number.
   [[nodiscard]] bool finds_free(const Electorate& electorate, RoundNum round) const;
-  // From where on every promise so far speaks: what lies below is settled somewhere.
+  // The first round that all promises so far cover. All lower rounds are settled.
   [[nodiscard]] RoundNum spoken_for_from() const;
   // A node that knows the rounds below spoken_for_from(); none: 0.
   [[nodiscard]] NodeId furthest() const;
   [[nodiscard]] bool has_promise_of(NodeId id) const;
-  // The first page that is missing of its promise; nothing where that is complete.
+  // The first missing page of that acceptor's promise; empty if the promise is complete.
   [[nodiscard]] std::optional<std::uint32_t> missing_page_of(NodeId id) const;
   // Asks these acceptors for their promises from `round` on, or for what is missing of them.
   void ask(std::vector<NodeId> acceptors, RoundNum round, Outbox& outbox) const;
@@ -52,9 +52,9 @@ class Mandate {
     CoordNum coord;
     Entry entry;
   };
-  // What `round` must be proposed with; null: anything.
+  // The entry that the leader must propose in `round`; null if the promises report none.
   [[nodiscard]] const Forced* forced(RoundNum round) const { return forced_.find(round); }
-  // Beyond the highest round that is bound.
+  // One past the highest round with a prescribed entry.
   [[nodiscard]] RoundNum forced_end() const { return forced_.end(); }
   void forget_below(RoundNum round) { forced_.drop_below(round); }
 

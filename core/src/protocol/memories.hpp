@@ -31,11 +31,11 @@ class Memories {
   // How many more memories may be lost, so that every open round can still be settled. Voters that
   // are silent or passive count as lost: the cluster cannot rely on them.
   [[nodiscard]] int further_losses() const { return further_losses_; }
-  // Whether a leader that has its mandate can still settle them.
+  // Whether a leader that has its mandate can still settle the open rounds.
   [[nodiscard]] bool can_choose() const { return can_choose_; }
 
-  // Whether the cluster stands still for good: too many memories are lost, nothing speaks against
-  // it (`in_doubt`), and `next` has stayed the next round for as long as it takes to hear of news.
+  // Whether the cluster stands still for good: too many memories are lost, the caller is not
+  // `in_doubt`, and `next` has stayed the next round for as long as it takes to hear of news.
   // Another node must have answered meanwhile: one that others do not hear may have missed
   // everything.
   [[nodiscard]] bool has_stopped(RoundNum next, bool in_doubt, Timestamp answered_at);
@@ -57,7 +57,7 @@ class Memories {
   int further_losses_ = 0;
   int losses_stood_ = 0;  // The same if no silent voter is lost.
   bool can_choose_ = true;
-  // What they were counted with.
+  // The inputs of the last count.
   bool is_stale_ = true;
   bool may_vote_ = true;
   std::uint64_t counted_version_ = 0;

@@ -153,7 +153,7 @@ const OpenSessions& Origins::sessions() const {
       ++sessions_->count;
       sessions_->shortest_timeout = std::min(sessions_->shortest_timeout, row.idle.timeout);
     }
-    // Time passes in steps, of which it must not take many until one of them is idle.
+    // No more sessions fit, so take short steps of time to find an idle one soon.
     if (sessions_->count >= sessions_max()) {
       sessions_->shortest_timeout = std::min(sessions_->shortest_timeout, 2 * kIdle);
     }

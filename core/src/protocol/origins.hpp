@@ -1,4 +1,4 @@
-// The table of origins: what makes a repeat harmless (H13).
+// The table of origins, which makes repeated entries harmless (H13).
 #pragma once
 
 #include <algorithm>
@@ -34,31 +34,31 @@ class Origins {
 
   explicit Origins(std::uint64_t rows_max) : rows_max_(rows_max) {}
 
-  // Obeys what was applied in `round`. Requires: `round` is above every one before, here and below.
+  // Applies `change`. Requires, as does admit(): `round` is above all earlier ones.
   void obey(RoundNum round, const OriginChange& change);
-  // Whether `entry` takes effect in `round`, which is then remembered; else why not.
+  // Returns why `entry` has no effect in `round`. Otherwise records that it took effect.
   [[nodiscard]] std::optional<SkipReason> admit(RoundNum round, const Entry& entry);
   // So much time has passed since round `began`, which brought the step before (log_time.hpp): ends
   // the sessions that were not used for their time-out.
   void pass(RoundNum began, Duration passed);
   [[nodiscard]] const OpenSessions& sessions() const;
 
-  // Whether it is a client's session, and the outcomes of its entries are kept.
+  // Whether `origin` is a client's session. The table keeps outcomes only for sessions.
   [[nodiscard]] bool is_session(const OriginId& origin) const;
-  // Whether it is a process of a node.
+  // Whether `origin` is a process of a node.
   [[nodiscard]] bool is_process(const OriginId& origin) const;
-  // Of an entry that took effect. One that does not fit is dropped.
+  // Keeps the outcome of an entry that took effect, if the row has room for it.
   void keep_outcome(const EntryId& id, Payload outcome);
-  // Null where it was not kept.
+  // Null if the table did not keep the outcome.
   [[nodiscard]] const Payload* outcome_of(const EntryId& id) const;
 
-  // The row that was opened with `nonce`; nothing where there is none.
+  // The row that was opened with `nonce`; empty if there is none.
   [[nodiscard]] std::optional<OriginId> find(std::uint64_t nonce) const;
   // Requires: the round that names the entry's origin is applied.
   [[nodiscard]] EntryFate fate_of(const EntryId& id) const;
   [[nodiscard]] std::size_t size() const { return rows_.size(); }
 
-  // Whether it can have come about so: for one that was read.
+  // Checks the invariants of a decoded table.
   [[nodiscard]] bool is_sound() const;
 
   static auto fields(auto& table) { return std::tie(table.rows_max_, table.rows_); }
@@ -86,14 +86,15 @@ class Origins {
   struct Row {
     OriginId name;
     std::uint64_t nonce = 0;
-    Countdown idle;                 // Since the last entry of it. A process has the time-out zero.
-    std::uint64_t low = 1;          // Below it all is released.
+    // Since the origin's last entry. A process has the time-out zero.
+    Countdown idle;
+    std::uint64_t low = 1;          // All lower numbers are released.
     std::vector<Run> runs;          // From `low` on, ascending, as few as possible.
     std::vector<Outcome> outcomes;  // By ascending number.
 
-    // Nothing where `number` is in no run.
+    // Null if `number` is in no run.
     [[nodiscard]] const Run* find(std::uint64_t number) const;
-    // Requires: it is in no run.
+    // Requires: `number` is in no run.
     void add(std::uint64_t number, bool happened);
     void release_below(std::uint64_t number);
     [[nodiscard]] std::size_t outcome_bytes() const;

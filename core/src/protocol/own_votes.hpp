@@ -1,5 +1,4 @@
-// The votes that this node gives to itself. They count once their records are durable: the one
-// rule.
+// This node's votes for itself. They count once their records are durable (invariant 7).
 #pragma once
 
 #include <cstdint>

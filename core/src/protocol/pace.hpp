@@ -1,4 +1,4 @@
-// How long it takes until a quorum answers, as this node sees it: how patient to be.
+// Measures how long a quorum takes to answer, and stretches the time-outs to match.
 #pragma once
 
 #include <array>
@@ -19,22 +19,20 @@ class Pace {
  public:
   enum class Question : std::uint8_t { kPromise, kAcceptance };
 
-  // Own records were handed over for writing; they are durable.
+  // The node handed its records to the storage; the storage made them durable.
   void handed_over(std::uint64_t sequence, Timestamp now);
   void written(std::uint64_t sequence, Timestamp now);
-  // What is under way says nothing: it waits for space.
+  // Discards the current sample: a write that waits for space does not show the disk's speed.
   void forget_writes() { handed_sequence_ = 0; }
 
-  // One question of each kind and number is followed, until a quorum of `electorate` said yes to
-  // it.
+  // Times one question of each kind and number, until a quorum of `electorate` has agreed.
   void asked(Question question, const CoordNum& coord, RoundNum round, ElectoratePtr electorate,
              Timestamp now);
-  // Yes, for the rounds from `first` on, and as many as `count`.
+  // `from` has agreed for `count` rounds, starting at `first`.
   void answered(Question question, const CoordNum& coord, RoundNum first, std::uint64_t count,
                 NodeId from, Incarnation incarnation, Timestamp now);
 
-  // `usual`, or longer where answers take longer: four times as long as they do, at most ten times
-  // `usual`.
+  // Four times the measured time, but at least `usual` and at most ten times `usual`.
   [[nodiscard]] Duration patience(Duration usual) const;
   // How long own records have lately taken, or the present ones so far, if that is longer.
   [[nodiscard]] Duration write_time(Timestamp now) const;
@@ -54,11 +52,11 @@ class Pace {
 
   Duration write_ = Duration::zero();   // From the hand-over of a record until it is durable.
   Duration answer_ = Duration::zero();  // Of a quorum.
-  std::uint64_t handed_sequence_ = 0;   // That is followed; 0: none.
+  std::uint64_t handed_sequence_ = 0;   // Of the write being timed; 0: none.
   Timestamp handed_at_;
   Timestamp written_at_;
   Duration lately_ = Duration::zero();  // As write_, but it fades while the disk is idle.
-  // The last few: those that were given up may still be answered.
+  // The last few questions. Even an abandoned one may still get its answer.
   std::array<Followed, 8> followed_;
   std::size_t next_ = 0;
 };

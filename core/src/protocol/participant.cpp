@@ -27,7 +27,7 @@ Participant::Verdict Participant::judge() {
   };
   const auto from = electorates_.counts_from(shared_.options.id, shared_.options.incarnation,
                                              learner_.applied().next());
-  // It may have been admitted, replaced and admitted again.
+  // This memory may have been admitted, replaced and admitted again.
   const bool is_admitted =
       admitted_from_.has_value() && (!from.has_value() || *from <= *admitted_from_);
   if (is_admitted && admission_sequence_ == 0 && !is_superseded()) {
@@ -80,8 +80,7 @@ Participant::Verdict Participant::exclusion() const {
                          "a quorum of the other nodes has admitted it: make sure that they run");
 }
 
-// A memory that was replaced votes on until the change binds: nothing else can settle the rounds
-// before.
+// A replaced memory keeps voting until the change takes effect: the earlier rounds may need it.
 bool Participant::counts_in_next_round() const {
   const ElectoratePtr& next = electorates_.at(learner_.applied().next());
   return next != nullptr &&

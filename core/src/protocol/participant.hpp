@@ -26,7 +26,7 @@ class Participant {
   [[nodiscard]] Participation participation() const { return now_.participation; }
   [[nodiscard]] PassiveReason reason() const { return now_.reason; }
   [[nodiscard]] bool may_vote() const { return participation() == Participation::kActive; }
-  // It votes, has its state, goes on running, and may propose in the next round.
+  // Whether the node votes, has its state, is not stopping, and may propose in the next round.
   [[nodiscard]] bool may_campaign() const;
   // For a person: why the node is passive, and what to do.
   [[nodiscard]] const std::string& detail() const { return now_.detail; }

@@ -27,18 +27,19 @@ class Peers {
     Timestamp loaded_at = {};              // When this node last sent it a large repeat or promise.
     RoundNum retained_from = {};           // From its last answer to a fetch.
     std::optional<Timestamp> gone_at = {};  // When the communicator last reported it gone.
-    // When a beat reached it, it had all that this node had applied at some moment before the beat.
+    // The peer's echo showed all that this node had applied at some moment before the beat.
     bool keeps_up = false;
     RoundNum goal = {};  // What this node had applied at `goal_at`.
     std::optional<Timestamp> goal_at = {};
     bool has_caught_up = false;  // With this node, when its last echo came.
 
     [[nodiscard]] bool is_passive() const { return report.has_value() && !report->may_vote; }
-    // Whether its last echo arrived at `since` or later.
+    // Whether the peer's last echo arrived at `since` or later.
     [[nodiscard]] bool has_echoed(Timestamp since) const {
       return reached_at >= since.after(-round_trip);
     }
-    // Whether it echoed a beat that left at `since` or later, and its echoes have not stopped.
+    // Whether the peer echoed a beat that left at `since` or later, and its echoes have not
+    // stopped.
     [[nodiscard]] bool answers(Timestamp since, const Shared& shared) const {
       return reached_at >= since && reached_at >= gone_at &&
              shared.now < reached_at->after(round_trip + 3 * shared.beat());
@@ -52,7 +53,7 @@ class Peers {
   void hear(NodeId node, Incarnation memory, const Message& message);
   // False if a later beat was echoed already. Requires: hear() was called for the message.
   bool on(NodeId node, const Echo& echo, RoundNum applied_here = {});
-  // It counts as not answering until it echoes a later beat.
+  // `node` counts as not answering until it echoes a later beat.
   void gone(NodeId node);
   // Whether an answering peer's beat says something else about the leader than its last echo.
   [[nodiscard]] bool is_news(NodeId node, const PeerReport& report) const;
@@ -79,7 +80,7 @@ class Peers {
   // Whether this node has run since then, and no phase-1 quorum has echoed the beats of that time.
   [[nodiscard]] bool is_cut_off(Timestamp since, const Electorate& electorate) const;
   [[nodiscard]] bool has_heard(NodeId node, Timestamp since) const;
-  // With this memory. This node hears itself.
+  // The same, but only with this memory. This node always hears itself.
   [[nodiscard]] bool has_heard(NodeId node, Incarnation memory, Timestamp since) const;
 
   // Whether `node` has lately echoed a beat, and has applied `round`.

@@ -18,14 +18,14 @@ class ProposalWindow {
                  const Learner& learner)
       : shared_(shared), state_(state), electorates_(electorates), learner_(learner) {}
 
-  // What the state asks for, within the possible.
+  // The state's concurrency, clamped to the supported range.
   [[nodiscard]] std::uint64_t concurrency() const {
     return std::clamp<std::uint64_t>(state_.concurrency(), 1, Electorates::kWindowMax);
   }
 
-  // The last round in which a leader may propose. The members are settled further ahead where the
-  // window shrank. A leader does not propose where its own acceptor would not accept yet: nothing
-  // would repeat that vote.
+  // The last round in which a leader may propose. If the window has shrunk, the members are fixed
+  // further ahead. The leader stays within the rounds that its own acceptor accepts, because it
+  // never repeats a proposal to itself.
   [[nodiscard]] RoundNum last() const {
     const Limits& limits = shared_.options.limits;
     const RoundNum applied = learner_.applied();

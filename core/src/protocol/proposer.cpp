@@ -376,12 +376,12 @@ void Proposer::choose(Flight& flight) {
   close(flight);
   quorum_at_ = shared_.now;
   waiting_since_ = shared_.now;
-  // Not later because of this: a round that was lost on the way stays open below it.
+  // Do not postpone the next resend: the proposal for a lower round may have been lost.
   if (unchosen_ == 0) {
     resends_ = 0;
     resend_at_ = Timestamp::max();
   } else if (std::exchange(resends_, 0) > 0) {
-    // What was sent again gets through: the rest follows soon.
+    // The repeats get through, so resend the rest soon.
     const Timestamp soon = resent_at_.after(shared_.options.retransmit_after / 8);
     resend_at_ = std::min(resend_at_, std::max(soon, shared_.now));
   }

@@ -1,4 +1,4 @@
-// Phase 2: places entries in rounds under a mandate, counts acceptances, tells what is committed.
+// Phase 2: places entries in rounds under a mandate, counts acceptances, and sends commits.
 #pragma once
 
 #include <optional>
@@ -30,20 +30,19 @@ class Proposer {
   Proposer(Shared& shared, const Electorates& electorates, const Learner& learner, Peers& peers)
       : shared_(shared), electorates_(electorates), learner_(learner), peers_(peers) {}
 
-  // --- Appends that wait for a round.
-  // False where the queue is full.
+  // --- Appends that wait for a round. Returns false if the queue is full.
   [[nodiscard]] bool enqueue(Append&& append);
   // An entry of the protocol itself, which no load of clients may hold up.
   void enqueue_first(Append append);
-  // The same for a new entry that no caller waits for. If it is lost, its cause asks for it again.
+  // The same for a new entry that no caller waits for. If the entry is lost, its sender retries.
   void enqueue_built_in(EntryKind kind, Payload payload);
   [[nodiscard]] bool wants_mandate() const { return !queue_.empty(); }
   [[nodiscard]] std::size_t queued() const { return queue_.size(); }
   // Whether an entry of this kind waits, or is proposed and not applied yet.
   [[nodiscard]] bool is_under_way(EntryKind kind) const;
-  // Fails everything that waits.
+  // Fails all queued appends.
   void fail_queue(const AppendError& error);
-  // Fails what has waited past its deadline.
+  // Fails the queued appends whose deadline has passed.
   void expire_queue();
 
   // --- The mandate.
@@ -53,7 +52,7 @@ class Proposer {
   // Requires: leads().
   [[nodiscard]] const Mandate& mandate() const { return *mandate_; }
   void assume(Mandate mandate);
-  // Ends the mandate; what is proposed may still be chosen, what waits is failed.
+  // Ends the mandate and fails the queued appends. Proposed entries may still be chosen.
   void resign(const CoordNum& to, const AppendError& error);
   // A late promise, or one that was asked for because the electorate changed. False: a
   // contradiction.
@@ -62,19 +61,20 @@ class Proposer {
   [[nodiscard]] std::optional<std::uint32_t> missing_page_of(NodeId id) const {
     return leads() && lacks_promises_ ? mandate_->missing_page_of(id) : std::nullopt;
   }
-  // An acceptor that promised more than this mandate's number is lost to it, and is won back by a
-  // campaign above that promise: once its candidate has had its time and rounds are chosen all the
-  // same. True until assume(), resign() or postpone_renewal(); nothing new is proposed meanwhile.
+  // An acceptor that promised a higher number refuses this leader's proposals. The leader wins it
+  // back by campaigning above that promise, if a quorum still answers after the rival has had time
+  // to win. True until assume(), resign() or postpone_renewal(); the leader proposes nothing new
+  // meanwhile.
   [[nodiscard]] bool wants_renewal() const {
     return leads() && stray_at_ >= renew_from_ && quorum_at_ >= renew_from_;
   }
-  // Whether what was proposed is chosen: a new number finds nothing to decide anew.
+  // Whether a renewal is due and all proposals are chosen, so that the new number repeats none.
   [[nodiscard]] bool may_renew() const { return wants_renewal() && unchosen_ == 0; }
-  // Goes on at the number of `mandate`; what waits goes on waiting.
+  // Continues at the number of `mandate`, and keeps the queued appends.
   void renew(Mandate mandate);
-  // Not now: the next conflict counts as the first.
+  // The next conflict starts the wait for a renewal again.
   void postpone_renewal() { renew_from_ = Timestamp::max(); }
-  // Settles every round up to `round`, with no-ops where there is nothing else.
+  // Settles every round up to `round`, with no-ops if no entries wait.
   void settle_up_to(RoundNum round) { settle_to_ = std::max(settle_to_, round); }
 
   // --- Proposing.
@@ -82,15 +82,15 @@ class Proposer {
     RoundNum first;
     EntryRun entries;
     ElectoratePtr electorate;
-    std::uint32_t bound = 0;  // As in Propose, like the next one.
+    std::uint32_t bound = 0;  // This and `listeners` are as in Propose.
     std::vector<NodeId> listeners = {};
   };
-  // The bytes a second that it takes from its queue at most; 0: no limit.
+  // The bytes a second that the leader takes from its queue at most; 0: no limit.
   [[nodiscard]] std::uint64_t rate_max() const { return allowance_.rate(); }
   void set_rate_max(std::uint64_t rate) {
     if (rate != allowance_.rate()) allowance_ = Allowance(rate);
   }
-  // The next run of rounds to propose, within the window up to `window_end`; nothing where there is
+  // The next run of rounds to propose, within the window up to `window_end`; empty if there is
   // nothing to propose, or promises are missing. The caller lets the own acceptor vote first, then
   // calls send().
   [[nodiscard]] std::optional<Batch> next_batch(RoundNum window_end);
@@ -98,25 +98,24 @@ class Proposer {
   void let_origin_listen(Batch& batch);
   // This node's voter has refused entries of `batch`. Their appends fail, and no-ops replace them.
   void replace_refused(Batch& batch, const std::vector<Rejection>& rejections);
-  // The commits so far ride along.
+  // The proposal also carries the pending commits.
   void send(Batch batch);
 
   // --- Counting.
   // Returns the runs that this acceptance makes chosen.
   [[nodiscard]] std::vector<PlacedRun> on(NodeId from, Incarnation incarnation,
                                           const Acceptance& acceptance);
-  // Refusals; true where a round cannot be won any more and the mandate is of no use.
+  // Both return true if a round can no longer get a quorum: the leader must then resign.
   [[nodiscard]] bool on(NodeId from, Incarnation incarnation, const Rejection& rejection);
   [[nodiscard]] bool on(NodeId from, Incarnation incarnation, const Conflict& conflict);
   // The rounds are settled, here or elsewhere. Fails the appends that lost their round.
   void settled(const PlacedRun& run);
   void forget_applied();
 
-  // --- Telling.
-  // To those on whose behalf something was appended.
+  // --- Sending commits. tell_origins() serves the nodes that delegated the entries.
   void tell_origins();
   void flush_commits();
-  // Sends again what got no answer; false where no quorum has answered for too long.
+  // Repeats unanswered proposals. Returns false if no quorum has answered for too long.
   [[nodiscard]] bool tick();
   // True once after tick() has held a copy back (Peers::is_drained): the node should send a beat.
   [[nodiscard]] bool take_wish_for_echoes() { return std::exchange(wants_echoes_, false); }
@@ -127,7 +126,7 @@ class Proposer {
   [[nodiscard]] Duration trust() const;
   // A listener may apply a round below this one before the leader knows that it is chosen.
   [[nodiscard]] RoundNum listened_end() const { return leads() ? listened_end_ : RoundNum(0); }
-  // When `round` was first proposed under this mandate; now where it was not.
+  // When `round` was first proposed under this mandate; now if it was not.
   [[nodiscard]] Timestamp sent_at(RoundNum round) const {
     const Flight* const flight = flights_.from(round);
     return flight == nullptr || flight->run.first > round ? shared_.now : flight->sent_at;
@@ -138,10 +137,9 @@ class Proposer {
   [[nodiscard]] bool covers(const ElectoratePtr& electorate, RoundNum round);
   [[nodiscard]] AppendQueue::Iterator next_append(RoundNum round);
   [[nodiscard]] bool must_fill(RoundNum round, RoundNum window_end) const;
-  // Whether the next entry changes who votes, and earlier rounds are still open. It waits for them:
-  // if only its leader holds it when that stops, the next entry that another leader settles takes
-  // its place. Behind open rounds it could be chosen much later, when the nodes that it admits are
-  // gone (H28).
+  // Whether the next entry changes who votes while earlier rounds are open. Such an entry waits.
+  // Then, if only its leader holds it and stops, the next leader's first entry replaces it. Behind
+  // open rounds it could be chosen much later, when the nodes that it admits are gone (H28).
   [[nodiscard]] bool waits_for_open_rounds() const;
   // Adds the entry for round next_ to `entries`. Returns nothing if there is none yet.
   [[nodiscard]] std::optional<Provenance> add_entry(std::vector<Entry>& entries,
@@ -184,7 +182,7 @@ class Proposer {
   std::size_t unchosen_ = 0;
   std::uint64_t unchosen_bytes_ = 0;
 
-  // Commits that were not told yet.
+  // Commits that the leader has not sent yet.
   std::vector<CommitRun> untold_;
   std::vector<PlacedEntry> untold_whole_;  // For members that do not accept.
   ElectoratePtr untold_to_;
@@ -201,7 +199,7 @@ class Proposer {
   std::uint32_t resends_ = 0;
 
   Timestamp stray_at_;                       // The last conflict of an acceptor that promised more.
-  Timestamp renew_from_ = Timestamp::max();  // When the candidate of the first one had its time.
+  Timestamp renew_from_ = Timestamp::max();  // When the first stray's candidate has had its time.
   std::uint32_t renewals_ = 0;               // In a row.
 };
 

@@ -29,7 +29,7 @@ void Proposer::renew(Mandate mandate) {
   mandate_.reset();
   ++renewals_;
   assume(std::move(mandate));
-  // It shows itself at the new number at once, to those as well that it won back.
+  // Propose at once, so that all acceptors, including the strays, see the new number.
   settle_up_to(next_);
 }
 

@@ -1,4 +1,4 @@
-// The proposer's news: commits, and what has to be said again.
+// How the proposer sends commits and repeats proposals.
 #include <algorithm>
 #include <utility>
 
@@ -27,7 +27,7 @@ void Proposer::tell(const Flight& flight) {
   const bool whole = !shared_.options.acceptances_to_learners &&
                      electorate.members().size() > electorate.acceptors().size();
   if (whole) std::ranges::move(entries_of(run), std::back_inserter(untold_whole_));
-  // Nodes that are known not to hold the entries get them whole, at once.
+  // Acceptors that refused the entries get them whole, at once.
   if (const AcceptorSet without = flight.rejected | flight.refused; without != 0) {
     SYNOD_MARK("proposer.tells-who-refused");
     shared_.outbox.send(without_self(electorate.ids(without)), Commit{entries_of(run), {}});
@@ -67,7 +67,7 @@ void Proposer::flush_commits() {
 
 void Proposer::resend() {
   constexpr int kRunsMax = 16;
-  // What left only now is not late.
+  // Do not repeat proposals that have only just left.
   const Timestamp overdue =
       Timestamp(shared_.now.microseconds() - (shared_.options.retransmit_after * 3 / 4).count());
   const Limits& limits = shared_.options.limits;
@@ -173,7 +173,7 @@ bool Proposer::tick() {
     resend_at_ = shared_.now.after(
         shared_.backed_off(shared_.options.retransmit_after / sooner, ++resends_));
   }
-  // H15: a leader that no quorum answers is none, whatever its followers hear of it.
+  // H15: a leader must resign if no quorum answers it, even if its followers still hear it.
   const bool silent = trust() == Duration::zero();
   if (!silent || SYNOD_MUTANT("deaf-leader-stays")) return true;
   SYNOD_MARK("proposer.quorum-is-silent");

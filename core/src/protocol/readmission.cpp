@@ -34,11 +34,11 @@ void Readmission::on(NodeId from, Incarnation incarnation, const Announcement& a
     candidate.answered = true;
     candidate.answered_at = shared_.now;
     candidate.applied = announcement.applied;
-    // A leader that hears it has let it in long before.
+    // A leader that hears the candidate admits it long before then.
     candidate.vouch_at = shared_.now.after(proof_lasts());
   }
   if (announcement.challenge != 0) return;
-  // It has answered. A new challenge for each announcement could put off the vouch for ever.
+  // The node has answered. A new challenge for each announcement could put off the vouch for ever.
   const bool is_member = electorates_.has_member(from);
   const bool is_fresh = is_member && candidate.answered && shared_.now < candidate.vouch_at;
   if (candidate.incarnation == incarnation && is_fresh) return;
@@ -68,7 +68,7 @@ void Readmission::vouch(NodeId leader) {
     if (shared_.now > candidate.vouch_at.after(shared_.options.retransmit_after)) return true;
     SYNOD_MARK("readmission.vouches-for-a-memory");
     shared_.outbox.send(leader, Vouch{{candidate.node, candidate.expected, candidate.incarnation}});
-    return true;  // Where it is not let in, it announces itself once more.
+    return true;  // If the leader does not admit the node, it announces itself again.
   });
 }
 

@@ -24,7 +24,7 @@ class Readmission {
   Readmission(Shared& shared, const Electorates& electorates, const Learner& learner)
       : shared_(shared), electorates_(electorates), learner_(learner) {}
 
-  // --- The passive node's side: tells `members` of it, now and then.
+  // --- The passive node's side: announces its memory to `members` periodically.
   void announce(const std::vector<NodeId>& members);
   void on(NodeId from, const Challenge& challenge);
   [[nodiscard]] Timestamp announce_at() const { return announce_at_; }
@@ -46,10 +46,10 @@ class Readmission {
   // Their memories; nothing if one of them has not answered since then, or lacks much of the log.
   [[nodiscard]] std::optional<std::vector<MembersChange::Admission>> newcomers(
       const std::vector<NodeId>& nodes, Timestamp since) const;
-  // Tells the leader that this node follows of memories that it should have let in by now.
+  // Tells the leader of proven memories that it should have admitted by now.
   void vouch(NodeId leader);
-  // At the leader: a member vouches for a memory that this node may not hear. What it vouches for
-  // was alive after the expected one was gone, so it matters neither when it said so nor how often.
+  // At the leader: a member vouches for a memory that this node may not hear. That memory was alive
+  // after the expected one was gone, so a late or repeated vouch does no harm.
   void on(const Vouch& vouch);
   // Those of `nodes` that did not prove lately that they are alive.
   [[nodiscard]] std::vector<NodeId> silent(std::vector<NodeId> nodes) const;
@@ -59,13 +59,13 @@ class Readmission {
   struct Candidate {
     NodeId node;
     Incarnation incarnation;
-    Incarnation expected;  // Counted when it announced itself; once another does, it is too late.
+    // The incarnation to replace. If another one counts, the candidate lapses.
+    Incarnation expected;
     std::uint64_t challenge = 0;
-    bool answered = false;  // The challenge came back: this memory is alive.
-    Timestamp vouch_at =
-        {};              // When it tells the leader. By then the proof is too old to propose it.
-    RoundNum told = {};  // What it was told with the last challenge: how far this node was.
-    RoundNum goal = {};  // The same with the one before. A new member has to be as far as that.
+    bool answered = false;    // The challenge came back: this memory is alive.
+    Timestamp vouch_at = {};  // When to tell the leader. The proof is then too old to propose.
+    RoundNum told = {};       // This node's applied round, as sent with the last challenge.
+    RoundNum goal = {};  // The same for the challenge before. A new member must reach this round.
     RoundNum applied = {};
     Timestamp asked_at = {};
     Timestamp answered_at = {};

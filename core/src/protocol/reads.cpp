@@ -21,7 +21,7 @@ bool Reads::begin(const Read& read, RoundNum lease_from) {
 }
 
 void Reads::on(NodeId from, Incarnation incarnation, const ReadAnswer& answer) {
-  // An answer to an earlier question, perhaps of an earlier life, says nothing about this one.
+  // An answer to an earlier query, perhaps from before a restart, may miss later writes.
   const bool any_question = SYNOD_MUTANT("read-counts-old-answers");
   if (asking_.empty() || (answer.nonce != nonce_ && !any_question)) {
     SYNOD_MARK("reads.answer-too-late");

@@ -24,8 +24,8 @@ class Reads {
   Reads(Shared& shared, const Electorates& electorates)
       : shared_(shared), electorates_(electorates) {}
 
-  // False where too many wait. A lease serves the read only when the rounds below `lease_from` are
-  // applied.
+  // Returns false if too many reads wait. A lease serves the read only when the rounds below
+  // `lease_from` are applied.
   [[nodiscard]] bool begin(const Read& read, RoundNum lease_from = {});
   [[nodiscard]] bool empty() const {
     return waiting_.empty() && asking_.empty() && !waits_for_lease();
@@ -33,11 +33,11 @@ class Reads {
   [[nodiscard]] bool waits_for_lease() const { return !only_by_lease_.empty(); }
   void on(NodeId from, Incarnation incarnation, const ReadAnswer& answer);
 
-  // Asks what is to be asked, serves what can be served. `own` is what this node would answer,
-  // where it votes.
+  // Sends the next query, and serves the reads that are ready. `own` is this node's own answer, if
+  // it votes.
   void settle(RoundNum applied, std::optional<RoundNum> own);
-  // What has to be settled for the oldest question, where it has waited long enough that no leader
-  // seems to be at it.
+  // The last round that the current query needs settled, if it has waited so long that no leader
+  // seems to be settling it.
   [[nodiscard]] std::optional<RoundNum> stuck_below() const;
   void tick(RoundNum applied);
   [[nodiscard]] Timestamp deadline() const;

@@ -58,8 +58,8 @@ void Reconfiguration::apply(const MembersChange& change, RoundNum round) {
       "the cluster may split in two: stop the clients, and compare the nodes"});
 }
 
-// Tells of new members, and, after a while, of members that the state wants and that cannot work:
-// again where the reason is another one by then.
+// Reports new members. Warns after a while if the wanted members cannot work, and again whenever
+// the reason changes.
 void Reconfiguration::report() {
   for (const IncarnationChange& change : electorates_.take_memory_news()) {
     shared_.outbox.event(MemoryChanged{change.from, change.node, change.incarnation});
@@ -97,7 +97,7 @@ std::optional<MembersChange> Reconfiguration::due(bool leads) {
   if (ask_at_ == Timestamp::max() || shared_.now >= ask_at_) {
     SYNOD_MARK("replica.asks-the-next-members");
     asked_at_ = shared_.now;
-    // A new question voids the answer to the last one, which may have a long way.
+    // A new question voids the answer to the last one, which may still be in transit.
     ask_at_ = shared_.now.after(shared_.pace.patience(
         shared_.backed_off(shared_.options.retransmit_after * 4, times_asked_++)));
     readmission_.ask(missing);

@@ -11,7 +11,7 @@ namespace synod::protocol {
 void Removal::settle(bool is_behind) {
   const RoundNum next = learner_.applied().next();
   const ElectoratePtr& electorate = electorates_.at(next);
-  if (electorate == nullptr) return inquiry_.reset();  // It has no state.
+  if (electorate == nullptr) return inquiry_.reset();  // The node has no state.
   const NodeId self = shared_.options.id;
   const bool is_member = electorate->has_member(self);
   // If the state wants this node again, its directory is needed.
@@ -26,7 +26,7 @@ void Removal::settle(bool is_behind) {
     inquiry_ = Inquiry{next, electorate, 0, shared_.now};
   }
   const ElectoratePtr& successors = inquiry_->successors;
-  // What it does not know yet may be that the state wants it again.
+  // A node that is behind may not know yet that the state wants it again.
   if ((!is_behind && successors->is_phase1_quorum(inquiry_->durable) &&
        successors->is_phase2_quorum(inquiry_->durable)) ||
       SYNOD_MUTANT("removed-too-early")) {
@@ -39,7 +39,7 @@ void Removal::settle(bool is_behind) {
   if (shared_.now < inquiry_->ask_at) return;
   inquiry_->ask_at = shared_.now.after(shared_.jittered(shared_.options.retransmit_after * 2));
   std::vector<NodeId> missing = successors->ids(successors->all() & ~inquiry_->durable);
-  // An empty range: only how far they are is asked for.
+  // An empty range asks only how far the successors are.
   shared_.outbox.send(std::move(missing), Fetch{shared_.prng.next(), RoundNum(1), RoundNum(0)});
 }
 

@@ -124,7 +124,7 @@ void Replica::Implementation::take_output(Output& output) {
   output.held_snapshot = snapshots_.sender().held();
   if (!output.records.empty()) shared_.pace.handed_over(output.sequence, shared_.now);
   if (!violations_.any()) return;
-  // A node that contradicts itself or was contradicted says nothing more.
+  // After a violation, the node sends no messages and writes no records.
   output.messages.clear();
   output.after_records.clear();
   output.records.clear();
@@ -170,7 +170,7 @@ void Replica::Implementation::settle() {
   update_standing();
   losses_.watch(leader().is_known(), greeter_.asked_for_cluster_at());
   if (const auto round = snapshots_.take_due_checkpoint()) journal_.write_checkpoint(*round);
-  // Not before: a checkpoint needs what lies above its snapshot.
+  // This comes last, because a checkpoint needs the entries above its snapshot.
   learner_.forget_old(snapshots_.sender().needed_from());
 }
 
@@ -244,7 +244,7 @@ void Replica::Implementation::on(const StepDown& /*step_down*/) {
 
 void Replica::Implementation::on(const Tick& /*tick*/) {}
 
-// Everything with a deadline looks at the time itself, so a turn for any reason serves it.
+// Each part checks its own deadlines, so any turn serves them.
 void Replica::Implementation::tick() {
   founding_.tick();
   conclude(election_.tick());
@@ -277,7 +277,7 @@ Timestamp Replica::Implementation::deadline() const {
   deadline = std::min(deadline, greeter_.deadline());
   deadline = std::min(
       {deadline, reconfiguration_.deadline(), removal_.deadline(), succession_.deadline()});
-  // Never in the past: what is due was looked at in this turn.
+  // Never return a past time: this turn has handled everything that was due.
   constexpr Duration kBreath = Duration(200);
   return std::max(deadline, shared_.now.after(kBreath));
 }

@@ -51,7 +51,7 @@
 
 namespace synod::protocol {
 
-// What a node without a cluster may say, and hear.
+// The messages that a node may send and receive before it knows its cluster.
 template <class Kind>
 inline constexpr bool kConcernsFounding =
     std::is_same_v<Kind, GenesisNote> || std::is_same_v<Kind, GenesisPrepare> ||
@@ -190,7 +190,7 @@ class Replica::Implementation {
   void hear_of_founding(const Speaker& speaker, const Message& message);
   void doubt(NodeId stranger);
   void hear(From from, const Message& message);
-  // These never come here: on(Deliver) takes what concerns a founding, and the runner takes notes.
+  // These never arrive here: on(Deliver) handles founding messages, and the runner handles notes.
   template <class Kind>
   requires kConcernsFounding<Kind> || std::is_same_v<Kind, Note>
   void on(From /*from*/, const Kind& /*message*/) {}
@@ -211,7 +211,7 @@ class Replica::Implementation {
 
   Shared shared_;
   StateMachine& state_;
-  ClusterId cluster_id_;  // What was founded; 0 before that is known.
+  ClusterId cluster_id_;  // The cluster's identity; 0 until the node knows it.
   Electorates electorates_;
   Learner learner_;
   Peers peers_;
@@ -252,7 +252,7 @@ class Replica::Implementation {
   Standing standing_ = Standing::kNoState;
   std::string ejected_;  // Why the node has no state; empty if it has one, or never had.
 
-  // For check_invariants(): what may never fall.
+  // For check_invariants(): these values must never fall.
   mutable CoordNum checked_promise_;
   mutable RoundNum checked_applied_;
 };

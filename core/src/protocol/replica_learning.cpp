@@ -154,7 +154,7 @@ void Replica::Implementation::replay(Recovered recovered) {
   if (violations_.any()) return;
   journal_.replay(recovered.records);
   // The node was stopped after it had saved another node's snapshot, and before the checkpoint:
-  // what is recorded from here on rests on it, and the storage has to know (H19).
+  // later records depend on that snapshot, and the storage has to know (H19).
   if (recovered.snapshot.has_value() &&
       journal_.replayed_mark() < recovered.snapshot->saved.round) {
     snapshots_.want_checkpoint(recovered.snapshot->saved.round);

@@ -22,7 +22,7 @@ void Replica::Implementation::doubt(NodeId stranger) {
 }
 
 void Replica::Implementation::hear_of_founding(const Speaker& speaker, const Message& message) {
-  // A node that asks, or bids, or votes for a map, does not know the one that is complete.
+  // A node that sends a founding message does not know the complete map yet.
   if (cluster_id_ != ClusterId()) {
     if (speaker.cluster != shared_.options.cluster) return;
     if (speaker.reached) hear({speaker.id, speaker.incarnation}, message);
@@ -75,7 +75,7 @@ void Replica::Implementation::update_participation() {
   found();
   if (!participant_.update()) return;
   if (participant_.participation() == Participation::kPassive) election_.stop();
-  // The others learn at once with which memory it runs, and it learns from them what it missed.
+  // The others learn this node's incarnation at once, and their answers show what it missed.
   if (may_vote()) greeter_.ask_for_signs_of_life();
 }
 

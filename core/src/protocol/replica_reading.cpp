@@ -39,6 +39,7 @@ void Replica::Implementation::on(const Read& read) {
   shared_.outbox.event(ReadFailed{read.ticket, std::move(error)});
 }
 
+// Acceptances count too: an entry may be chosen and acknowledged before this node hears of that.
 RoundNum Replica::Implementation::untouched_from() const {
   if (SYNOD_MUTANT("read-touches-nothing")) return learner_.applied().next();
   return std::max({acceptor_.accepted_end(), learner_.end(), learner_.applied().next()});
@@ -61,9 +62,9 @@ void Replica::Implementation::on(From from, const LeaseRequest& request) {
   acceptor_.grant(request);
 }
 
-// A write that this node has missed would be in the next round. Nothing was chosen there at a lower
-// number, by the promises; nor at a higher one, by the grants; and what is chosen at this number,
-// this node learns first.
+// Any write that this node has missed implies that the next round is chosen. The promises rule that
+// out at a lower number, and the grants at a higher one. At its own number the leader learns of the
+// choice first, except for listeners (see Proposer::listened_end()).
 bool Replica::Implementation::may_read_alone(Timestamp now) const {
   const RoundNum next = learner_.applied().next();
   const ElectoratePtr& electorate = electorates_.at(next);

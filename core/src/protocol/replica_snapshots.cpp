@@ -56,7 +56,7 @@ void Replica::Implementation::on(const InstallSnapshot& install) {
 void Replica::Implementation::install(const LoadedSnapshot& loaded) {
   const RoundNum round = loaded.saved.round;
   std::optional<SnapshotHead> head = decode_head(round, loaded.head);
-  // Without it the node would vote as one that has seen nothing.
+  // Without the snapshot, the node would vote as if it had never seen those rounds.
   if (const std::string why = snapshots_.saver().refusal(round, head); !why.empty()) {
     return violations_.report("the journal cannot be used: " + why);
   }

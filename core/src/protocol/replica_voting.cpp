@@ -14,7 +14,7 @@ void Replica::Implementation::on(From from, const Prepare& prepare) {
   if (!is_own_number(from, prepare.coord)) return;
   acceptor_.note_counter(prepare.coord);
   if (!may_vote()) {
-    // A member that does not vote yet, because it lacks the rounds below.
+    // This node may be unable to vote only because it lacks the lower rounds.
     return fetcher_.gap_below(prepare.round.previous(), from.first);
   }
   // A node that left the cluster, or a stranger, may not unseat a leader. A node that is behind
@@ -39,7 +39,7 @@ void Replica::Implementation::on(From from, const Prepare& prepare) {
     const bool is_needed = !peers_.heard_quorums(shared_.lately(), false, from.first);
     if (!promises_.send({prepare.coord, prepare.page, repeated, is_needed}, std::move(pages)))
       beats_.send_soon();
-    // What this node leads with is outranked by its own word.
+    // This node has just promised a number above its own mandate.
     if (proposer_.leads() && proposer_.coord() < prepare.coord) {
       SYNOD_MARK("replica.leader-promises-another");
       resign(prepare.coord, AppendErrorKind::kLost);
@@ -59,8 +59,8 @@ void Replica::Implementation::on(From from, const Promise& promise) {
     return violations_.report_contradiction("the promises for " + to_string(promise.coord) +
                                             " contain two entries with one number");
   }
-  // It speaks only from further up: what lies between is settled there, and a leader that asked for
-  // promises of a new electorate would ask for ever (H17).
+  // The promise starts above the requested round, so the acceptor has settled the rounds between.
+  // The leader must fetch them, or it would ask a new electorate for promises for ever (H17).
   const bool asked = proposer_.leads() && promise.coord == proposer_.coord();
   if (asked && promise.speaks_from > promise.round) {
     fetcher_.settled_elsewhere(from.first, promise.speaks_from.previous());
@@ -101,7 +101,7 @@ void Replica::Implementation::on(From from, const Abstention& abstention) {
 void Replica::Implementation::on(From from, const Rejection& rejection) {
   if (!proposer_.on(from.first, from.second, rejection)) return;
   // The round is stuck at this number, and a number proposes one entry per round only: a new
-  // campaign finds out what may still be there, or that the round is free.
+  // campaign finds the round's accepted entry, or finds the round free.
   resign({}, AppendErrorKind::kNoQuorum);
   election_.overtaken();
 }
@@ -174,8 +174,8 @@ bool Replica::Implementation::is_free_to_campaign() const {
          participant_.may_campaign() && acceptor_.lessor().time_left() == Duration::zero();
 }
 
-// Such a node cannot win a campaign. But the others may hear it, and each Prepare would unseat
-// their leader (H15).
+// A node that is cut off cannot win a campaign. But the others may hear it, and each Prepare would
+// unseat their leader (H15).
 bool Replica::Implementation::is_cut_off() const {
   const ElectoratePtr& electorate = electorates_.at(learner_.applied().next());
   return !leader().is_known() && peers_.is_cut_off(shared_.lately(), *electorate) &&
@@ -205,7 +205,7 @@ void Replica::Implementation::consider_campaign() {
   // A leader that waits for its renewal proposes nothing, and rounds that it lacks may be ones that
   // only it can settle.
   if (proposer_.wants_renewal() && !election_.is_running()) {
-    // It gives up its number with the campaign, so it must be able to win.
+    // The leader gives up its number with the campaign, so it must be able to win.
     const bool can_win = peers_.heard_quorums(shared_.now.after(-2 * shared_.beat()), false);
     if (backlog_.exists() || !participant_.may_campaign() || !can_win) proposer_.postpone_renewal();
   }
@@ -214,8 +214,8 @@ void Replica::Implementation::consider_campaign() {
                           .fate = Fate::kDidNotHappen,
                           .detail = why_no_leader().detail});
   }
-  // An append that is to gain leadership takes it even from a leader that works, but only if
-  // this node has lately heard enough nodes to elect another one, and does not wait for a snapshot.
+  // An append with kGainLeadership takes the lead even from a leader that works, but only if this
+  // node has lately heard enough nodes to elect another one, and does not wait for a snapshot.
   const auto may_take_over = [this] {
     return peers_.heard_quorums(shared_.lately(), false) && !snapshots_.receiver().is_fetching();
   };
@@ -243,9 +243,9 @@ void Replica::Implementation::campaign() {
   coord.incarnation = shared_.options.incarnation;
   const RoundNum round = learner_.applied().next();
   const Prepare prepare{round, coord};
-  // The own promise first: durable before the Prepare leaves, also where it does not count. Without
-  // it the number would be free again after a crash, and could propose two entries for one round
-  // (H7).
+  // The node's own promise must be durable before the Prepare leaves, even if it counts in no
+  // quorum. Otherwise the node could reuse the number after a crash, and propose two entries for
+  // one round (H7).
   Acceptor::PrepareAnswer own = acceptor_.prepare(prepare);
   auto* promising = std::get_if<Acceptor::Promising>(&own);
   if (promising == nullptr) {
@@ -280,8 +280,8 @@ void Replica::Implementation::conclude(Election::Verdict verdict) {
     return proposer_.fail_queue(error);
   }
   Mandate mandate = election_.take_mandate();
-  // The rounds below the one from which the promises speak are settled: fetch them from the node
-  // that said so (H17).
+  // The rounds below those that the promises cover are settled. Fetch them from the acceptor that
+  // reported this (H17).
   if (mandate.first() > learner_.applied().next()) {
     SYNOD_MARK("replica.leads-and-lacks-rounds");
     fetcher_.settled_elsewhere(mandate.furthest(), mandate.first().previous());

@@ -19,9 +19,9 @@ class RoundRing {
  public:
   explicit RoundRing(RoundNum first = RoundNum(1)) : first_(first), end_(first) {}
 
-  // The lowest round that it may hold.
+  // The lowest round that the ring may hold.
   [[nodiscard]] RoundNum first() const { return first_; }
-  // Beyond the highest round that it was ever given since it was empty.
+  // One past the highest round that the ring has held since it was last empty.
   [[nodiscard]] RoundNum end() const { return end_; }
   [[nodiscard]] std::size_t count() const { return count_; }
 

@@ -143,7 +143,7 @@ std::string Salvage::add(const Found& found) {
   return {};
 }
 
-// Empty if it was no founder: the state, and the other nodes' lists, have its address then.
+// Empty if `node` was not a founder: the state, and the other nodes' lists, have its address then.
 std::string Salvage::address_of(NodeId node) const {
   const Cluster founders = genesis_->cluster();
   const Member* const founder = founders.find(node);
@@ -157,7 +157,7 @@ std::string Salvage::refusal() const {
   const std::string remedy =
       ": add a directory that has it. Otherwise move the files of the journal that lacks it "
       "away, and lose its entries";
-  // Another entry than an acceptance shows may have been chosen there.
+  // An acceptance is not enough: another entry may have been chosen in such a round.
   for (RoundNum round = base().next(); round <= needed_; round = round.next()) {
     if (log_.contains(round) && log_.at(round).is_committed) continue;
     return "the snapshot of round " + to_string(needed_) +
@@ -185,7 +185,7 @@ std::map<RoundNum, Entry> Salvage::repairs() const {
     }
     entries[origin.round] = entry_of(OpenOrigin{origin.round.value() << 32 | origin.key});
   }
-  // An earlier attempt to open it would give the row another name.
+  // An earlier attempt to open the origin would give the row another name.
   for (const auto& [round, found] : log_) {
     const std::optional<std::uint32_t> key = key_opened_by(found.placed.entry);
     if (found.is_committed || !key.has_value() || !named.contains(*key)) continue;

@@ -26,10 +26,10 @@ class Salvage {
   struct Holding {
     RoundNum snapshot;
     RoundNum committed;   // Its commit mark.
-    RoundNum last;        // The highest round that it knows anything of.
+    RoundNum last;        // The highest round that the memory mentions.
     std::string refusal;  // If not empty, this object is of no use any more.
   };
-  // Its records follow a snapshot of round `needed`, which a damaged memory may lack.
+  // The memory's records follow a snapshot of round `needed`, which a damaged memory may lack.
   [[nodiscard]] Holding add(const Memory& memory, RoundNum needed = {});
 
   struct Result {

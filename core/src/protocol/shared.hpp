@@ -16,7 +16,7 @@
 
 namespace synod::protocol {
 
-// What an entry takes in a message, roughly.
+// The approximate size of an entry in a message, without its payload.
 inline constexpr std::uint64_t kEntryOverhead = 64;
 inline std::uint64_t room_of(const Entry& entry) { return entry.payload.size() + kEntryOverhead; }
 
@@ -24,7 +24,7 @@ inline std::uint64_t room_of(const Entry& entry) { return entry.payload.size() +
 struct Speaker {
   NodeId id;
   Incarnation incarnation;
-  ClusterId cluster;     // That it says it belongs to.
+  ClusterId cluster;     // As the sender claims.
   bool reached = false;  // This node called the address in its own list, and found `id` there.
 };
 
@@ -37,7 +37,7 @@ class Outbox {
     if (!to.empty()) output_.messages.emplace_back(std::move(to), std::move(message));
   }
   void send(NodeId to, Message&& message) { send(std::vector<NodeId>{to}, std::move(message)); }
-  // Asks for a sign of life: a node that votes answers any question of a reader.
+  // Asks for a sign of life: a node that votes answers any ReadQuery.
   void call(std::vector<NodeId> nodes) { send(std::move(nodes), ReadQuery{0}); }
   // Leaves when every record so far is durable.
   void send_after_records(std::vector<NodeId> to, Message&& message) {
@@ -57,8 +57,8 @@ class Outbox {
     output_.lazy_records.push_back(std::move(record));
     if (by < output_.write_lazy_by) output_.write_lazy_by = by;
   }
-  // What is recorded from here on in this turn is all that is needed beside the snapshot of
-  // `round`. What was recorded before goes before it: the snapshot may never be saved.
+  // The remaining records of this turn, with the snapshot of `round`, replace all earlier ones. The
+  // node still writes the earlier records first, because it may never save the snapshot.
   void begin_checkpoint(RoundNum round) {
     std::vector<Record>& before = output_.lazy_records;
     // A mark above the snapshot is part of the checkpoint: the journal may have nothing below it.
@@ -79,7 +79,7 @@ class Outbox {
     output_.events.emplace_back(std::in_place_type<Applied>, std::move(applied));
   }
 
-  // What Written has to reach for the records of this turn to be durable.
+  // The records of this turn are durable once Written reaches this number.
   [[nodiscard]] std::uint64_t sequence() const { return taken_ + 1; }
   [[nodiscard]] bool has_records() const { return !output_.records.empty(); }
 
@@ -104,7 +104,7 @@ class Outbox {
   }
 
  private:
-  // Both keep their memory.
+  // Both vectors keep their capacity.
   template <class Item>
   static void hand_over(std::vector<Item>& from, std::vector<Item>& to) {
     to.clear();

@@ -33,7 +33,7 @@ void SnapshotKeeper::take() {
     return shared_.outbox.event(SnapshotTaken{});
   }
   const RoundNum round = learner_.applied();
-  // One that was saved before the request may have been damaged since.
+  // A snapshot that was saved before the request may have been damaged since.
   if (std::exchange(saved_since_request_, false) && saver_.saved().has_value() &&
       saver_.saved()->round == round) {
     SYNOD_MARK("replica.snapshot-is-saved-already");
@@ -43,9 +43,9 @@ void SnapshotKeeper::take() {
   const SnapshotHead head{round, learner_.digest(), electorates_.content(round),
                           learner_.time_step(), learner_.origins()};
   if (!saver_.take(head, state_)) return;
-  // At once: the entries above it are few now, and may be many, or forgotten, when it is saved.
-  // But attempts that fail must not fill the disk with checkpoints: a later snapshot serves the
-  // first of them.
+  // Write the checkpoint now: few entries lie above the snapshot, but once it is saved there may be
+  // many, or the learner may have dropped them. Failed attempts must not fill the disk with
+  // checkpoints, so a later snapshot completes the first one.
   if (!std::exchange(checkpoint_lacks_snapshot_, true)) checkpoint_wanted_ = round;
 }
 
@@ -83,7 +83,7 @@ void SnapshotKeeper::on(const PartSaved& saved) {
 bool SnapshotKeeper::goes_on_loading(RoundNum round) {
   if (round >= useful_from()) return true;
   SYNOD_MARK("replica.snapshot-is-too-old");
-  // Entries overtook it. Only a checkpoint lets the storage remove the records before it.
+  // Entries overtook the snapshot. Only a checkpoint lets the storage remove the records before it.
   is_wanted_ = saved_since_request_ = true;
   loader_.reset();
   return false;

@@ -35,7 +35,7 @@ class SnapshotKeeper {
 
   // Asks for a snapshot of the node's own state. SnapshotTaken follows.
   void want() { is_wanted_ = true; }
-  // Requires: it is a sound snapshot of this cluster.
+  // Requires: `snapshot` is a sound snapshot of this cluster.
   void give(SnapshotPtr snapshot);
   // Call it in every turn.
   void settle();

@@ -56,7 +56,7 @@ void SnapshotReceiver::on(NodeId from, const SnapshotChunk& chunk) {
   }
   const SnapshotName name{{chunk.round, chunk.size}, chunk.checksum};
   if (chunk.size == 0 || name != transfer_->name) {
-    // The answer to a question from before the transfer, unless it is the only answer that comes.
+    // This probably answers a request from before the transfer. Ignore it, unless no other comes.
     if (transfer_->received > 0 && question_->repeats == 0) return;
     if (chunk.size == 0) return end();
     if (transfer_->received > 0) SYNOD_MARK("receiver.chunk-of-another-snapshot");

@@ -21,7 +21,7 @@ class SnapshotReceiver {
   // This node needs nothing more from the sender.
   void end();
   void on(NodeId from, const SnapshotChunk& chunk);
-  // Feeds the saver, and asks for more. A snapshot before `useful_from` leads nowhere.
+  // Feeds the saver, and asks for more. A snapshot before `useful_from` is useless.
   void settle(RoundNum useful_from);
   // This node has saved, loaded or learned something: the sender should go on keeping its entries.
   void made_progress(RoundNum applied);

@@ -111,7 +111,7 @@ SnapshotPart SnapshotSaver::next_part() {
           .is_last = job.has_all() && job.handed_out == job.added};
 }
 
-// Why the snapshot that this node receives is of no use; empty if nothing speaks against it so far.
+// Why the incoming snapshot is unusable; empty if it is sound so far.
 std::string SnapshotSaver::check(const SnapshotPart& part) {
   if (part.is_last && job_->checksum.value() != job_->foreign->checksum) {
     return refusal(part.round, std::nullopt);

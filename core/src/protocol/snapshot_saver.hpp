@@ -29,7 +29,7 @@ class SnapshotSaver {
   void receive(const SnapshotName& name);
   // The next bytes of the snapshot that it receives.
   void add(Payload bytes);
-  // Gives the snapshot up, unless it has all of its bytes.
+  // Gives the snapshot up, unless the saver has all of its bytes.
   void abandon();
 
   // Hands out the next part; called once a turn.
@@ -62,7 +62,7 @@ class SnapshotSaver {
     std::uint64_t added = 0;
     std::uint64_t handed_out = 0;
     RunningFingerprint checksum = {};  // Of what was added.
-    // This node's own snapshot: what is still to be added.
+    // This node's own snapshot: the bytes that remain to be added.
     std::unique_ptr<FrozenState> pieces = {};
     Payload rest = {};
     // Another node's snapshot.

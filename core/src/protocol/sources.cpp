@@ -16,7 +16,7 @@ bool Sources::knows(NodeId id) {
 std::vector<NodeId> Sources::find() const {
   std::vector<NodeId> peers;
   if (electorates_.newest() != nullptr) {
-    // Those of an earlier cluster hold what the next one still lacks (H20).
+    // Members of an earlier cluster may hold entries that the next one still lacks (H20).
     peers = electorates_.members_known();
     // After a recovery the founders become members again, which this node may not know yet.
     if (!state_.may_change_members()) {

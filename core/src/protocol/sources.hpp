@@ -26,7 +26,7 @@ class Sources {
     }
     return all_;
   }
-  // Whether it is one of them, or was a member once.
+  // Whether `id` is in all(), or has an admitted incarnation.
   [[nodiscard]] bool knows(NodeId id);
 
  private:

@@ -18,18 +18,17 @@ class Succession {
   Succession(Shared& shared, const Electorates& electorates, const Peers& peers)
       : shared_(shared), electorates_(electorates), peers_(peers) {}
 
-  // --- The node at which a transfer is asked for. Each begin() leads to a TransferEnded; those for
-  // one successor at one time share it.
+  // --- The node that wants a transfer. Each begin() leads to a TransferEnded; concurrent calls for
+  // one successor share that event.
   void begin(NodeId successor);
   // Call it in every turn. Ends the transfer, or returns a request that the leader must get now.
   [[nodiscard]] std::optional<TransferRequest> pursue(const Leader& leader);
   void end(std::string failure);
   [[nodiscard]] Timestamp deadline() const;
 
-  // --- Each node on the way of a request.
-  // `request` as `receiver` must get it.
+  // --- Each node that sends a request. Returns `request`, quoting the last beat of `receiver`.
   [[nodiscard]] TransferRequest dated_for(NodeId receiver, TransferRequest request) const;
-  // Whether the beat that it quotes is older than the time limit of a transfer.
+  // Whether the beat that the request quotes is older than the time limit of a transfer.
   [[nodiscard]] bool is_late(const TransferRequest& request) const;
 
   // --- The leader.

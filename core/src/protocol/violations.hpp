@@ -14,7 +14,7 @@ class Violations {
 
   // Requires: `text` is not empty.
   void report(std::string text);
-  // Two nodes, or two records, tell different things of one round.
+  // Two nodes, or two records, disagree about one round.
   void report_contradiction(const std::string& what);
 
   [[nodiscard]] bool any() const { return !first_.empty(); }

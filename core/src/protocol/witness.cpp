@@ -46,6 +46,7 @@ void Witness::on(NodeId from, Incarnation incarnation, const Acceptance& accepta
   }
 }
 
+// Acceptances at different numbers do not add up: only a quorum at one number chooses an entry.
 Witness::Tally* Witness::tally_of(RoundNum round, const CoordNum& coord) {
   if (Tally* const known = tallies_.find(round)) {
     if (known->coord == coord || SYNOD_MUTANT("learner-counts-any-number")) return known;

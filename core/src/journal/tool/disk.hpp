@@ -1,4 +1,4 @@
-// A directory, for a command: the caller's thread is the node's.
+// Lets a command use a directory. Completions run on the caller's thread.
 #pragma once
 
 #include <condition_variable>
@@ -18,7 +18,7 @@ class Disk {
       : files_(directory, [this](absl::AnyInvocable<void()> work) { post(std::move(work)); }) {}
 
   [[nodiscard]] synod::FileSystem& files() { return files_; }
-  // Calls `begin` with a completion, and returns what that is given.
+  // Calls `begin` with a completion, and returns the result that the completion receives.
   template <class Result, class Begin>
   Result wait(Begin begin) {
     std::optional<Result> result;

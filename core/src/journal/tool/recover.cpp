@@ -33,7 +33,7 @@ absl::StatusOr<Image> read_stopped(const std::string& directory) {
       [&](auto done) { read_image(disk.files(), done, ImageOf::kDamagedSetsToo); });
 }
 
-// Whichever memory wrote it: damaged segments may not tell. Salvage checks its cluster.
+// Accepts any incarnation, which damaged segments may not show. Salvage checks the cluster.
 SnapshotPtr newest_snapshot(const Image& image, const Image::Places& places) {
   for (auto place = places.rbegin(); place != places.rend(); ++place) {
     const std::optional<RoundNum> round = snapshot_round(place->first);
@@ -57,8 +57,8 @@ RoundNum needed_snapshot(const Scan& scan, const Image::Places& places) {
   return {};
 }
 
-// Without commit marks: the acceptance that a mark means may have been in a damaged batch.
-// Raises `marked` to the highest of them.
+// Leaves out commit marks, which may refer to an acceptance in a damaged batch. Raises `marked` to
+// the highest of them.
 std::vector<Record> sound_records(const Image& image, const Image::Places& places,
                                   RoundNum& marked) {
   std::vector<Record> records;

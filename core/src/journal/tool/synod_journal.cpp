@@ -1,6 +1,6 @@
 // synod-journal inspect|verify DIR: prints a journal, and says whether it is whole. Reads only.
 // synod-journal inspect|verify BACKUP: says what a backup holds, and whether it is whole.
-// synod-journal adopt DIR: whether it is a copy, and, where a person vouches for it, makes it none.
+// synod-journal adopt DIR: detects a copy, and adopts it if the operator vouches for it.
 // synod-journal recover DIR|BACKUP…: see recover.hpp.
 #include <algorithm>
 #include <cstdio>
@@ -62,7 +62,7 @@ absl::Status print_snapshots(const Image& image, const Scan& scan) {
   return worst;
 }
 
-// What a start would do with it that the content does not show.
+// Reports copies, which a start sets aside even if their content is sound.
 void print_copies(const Image& image, const Scan& scan) {
   if (!image.copied(image.in_place, scan).empty()) {
     std::printf(

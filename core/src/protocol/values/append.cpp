@@ -3,7 +3,7 @@
 namespace synod {
 
 bool AppendError::curable() const {
-  // To repeat what has taken effect is of no use.
+  // Repeating an entry that has taken effect is useless.
   if (fate == Fate::kHappened) return false;
   switch (kind) {
     case AppendErrorKind::kNoState:
@@ -119,7 +119,7 @@ std::string reason_of(const AppendError& error) {
     }
     return "unknown";
   };
-  // The detail of these does not say by itself what happened.
+  // For these kinds, the detail alone does not say what happened.
   const bool needs_both =
       error.kind == AppendErrorKind::kDeadline || error.kind == AppendErrorKind::kNoQuorum ||
       error.kind == AppendErrorKind::kPassive || error.kind == AppendErrorKind::kShutDown;

@@ -11,7 +11,7 @@ namespace {
 
 constexpr std::size_t kAddressBytesMax = 256;
 
-// Of one member, whatever the others are.
+// Checks one member, regardless of the others.
 std::string refusal(const Member& member) {
   const std::string name = "Member " + to_string(member.id);
   if (member.id == NodeId()) return "A member has the id 0: ids start at 1.";

@@ -60,7 +60,7 @@ class Line {
   }
   template <class Tag>
   static bool is_blank(const Number<Tag>&, const Number<Tag>&) {
-    return false;  // Round 0 says something.
+    return false;  // Round 0 is worth printing.
   }
   static bool is_blank(bool field, bool /*blank*/) { return !field; }
   template <class Field>

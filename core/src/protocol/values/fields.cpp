@@ -38,7 +38,7 @@ void FieldReader::get(Entry& entry) {
   get(entry.id);
   entry.tag = 0;
   entry.released_below = 0;
-  // Where an optional field is there, it says something: else one entry would have two forms.
+  // An optional field that is present must not be zero, or an entry would have two encodings.
   if (tagged) get(entry.tag);
   if (settles) get(entry.released_below);
   if (tagged != (entry.tag != 0) || settles != (entry.released_below != 0)) in_.fail();

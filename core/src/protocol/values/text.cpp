@@ -11,7 +11,7 @@ namespace {
 constexpr std::size_t kShownPayloadMax = 24;
 constexpr std::uint64_t kShownNumberMax = 99'999'999;
 
-// What was drawn at random, by its first digits.
+// Shortens a random number to its first digits.
 std::string drawn(std::uint64_t number) {
   return number <= kShownNumberMax ? std::to_string(number)
                                    : to_string(Incarnation(number)).substr(0, 8);
