@@ -54,8 +54,8 @@ std::uint64_t ByteReader::checked_varint() {
     const auto byte = static_cast<std::uint8_t>(rest_[i]);
     value |= static_cast<std::uint64_t>(byte & 0x7f) << (7 * i);
     if (byte >= 0x80) continue;
-    // The tenth byte holds one bit; and a number has one form only, the shortest, so that equal
-    // things are equal bytes.
+    // The tenth byte holds one bit. Only the shortest encoding is valid, so equal values have equal
+    // bytes.
     if ((byte == 0 && i > 0) || (i == kVarintBytesMax - 1 && byte > 1)) break;
     rest_ = rest_.subspan(i + 1);
     return value;

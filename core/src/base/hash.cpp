@@ -26,7 +26,7 @@ std::uint64_t load_word(const std::byte* at) {
   return word;
 }
 
-// One to one in both arguments, so that no two words ever meet in a lane.
+// Injective in each argument, so two different words never give a lane the same value.
 std::uint64_t absorb(std::uint64_t lane, std::uint64_t word) {
   return std::rotl((lane ^ word) * kMultiplier, 29);
 }

@@ -1,8 +1,8 @@
-// Seeded bugs: each takes one guard out. A harness that kills none of them proves nothing.
+// Seeded bugs: each removes one guard, to show that the tests notice.
 //
-// Only a build with the CMake option SYNOD_MUTANTS has them, which is refused for releases and for
-// installation; there one of them is chosen at run time. Anywhere else SYNOD_MUTANT is the constant
-// false, and nothing is left of it. docs/testing.md says how they are run.
+// Only a build with the CMake option SYNOD_MUTANTS contains them, and selects one at run time.
+// Releases and installation refuse that option. In other builds SYNOD_MUTANT is the constant false.
+// docs/testing.md explains how to run the mutants.
 #pragma once
 
 #include <cstddef>
@@ -15,11 +15,11 @@ struct Mutant {
   std::string_view name;
   std::string_view guards;  // The hazard, invariant or regression that its guard stands for.
   std::string_view breaks;  // What goes wrong.
-  // How the simulator is started to meet it, where that is not by what it does anyway.
+  // The simulator flags that expose the mutant, if the defaults do not.
   std::string_view options = {};
 };
 
-// Sorted by the part of the node that they stand in; one line each.
+// Grouped by the part of the node that they affect.
 inline constexpr Mutant kMutants[] = {
     // --- Durability.
     {"skip-sync-promise", "H11 RT-02", "a promise is written and not synced"},
@@ -243,10 +243,9 @@ inline constexpr Mutant kMutants[] = {
      "--faults none"},
 };
 
-// Makes it the one that is alive; false where there is none of that name, or in a build without
-// them.
+// Activates the named mutant. Returns false if this build has no such mutant.
 bool choose_mutant(std::string_view name);
-// Whether this build has them.
+// Whether this build contains the mutants.
 [[nodiscard]] bool has_mutants();
 
 namespace mutants_internal {
@@ -256,7 +255,7 @@ inline constexpr std::size_t kNone = std::size(kMutants);
 extern constinit std::size_t chosen;
 #endif
 
-// Not constant on purpose: calling it ends the compilation.
+// Deliberately not constexpr: a call from place_of() is a compile error.
 inline void this_mutant_is_not_in_the_list() {}
 
 consteval std::size_t place_of(std::string_view name) {

@@ -30,7 +30,7 @@ std::uint64_t Prng::next() {
 
 std::uint64_t Prng::below(std::uint64_t bound) {
   SYNOD_CHECK(bound > 0, "there is no number below zero");
-  // Draws below 2^64 mod bound are thrown away: what is left divides evenly.
+  // Rejects draws below 2^64 mod bound, so that all results are equally likely.
   const std::uint64_t uneven = (0 - bound) % bound;
   std::uint64_t draw = next();
   while (draw < uneven) draw = next();

@@ -9,10 +9,10 @@
 namespace synod {
 namespace {
 
-// Of the whole: a draw below it happens one time in four.
+// A quarter of the 64-bit range.
 constexpr std::uint64_t kQuarter = 1ull << 62;
 
-// Where the draws of one site begin; the same for each of them.
+// The start of a buggify site's random stream. It depends only on the seed and the name.
 std::uint64_t stream_of(std::uint64_t seed, std::string_view name) {
   const std::uint64_t site = fingerprint(std::as_bytes(std::span(name)));
   return mix(seed ^ mix(site));

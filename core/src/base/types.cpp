@@ -17,7 +17,7 @@ std::string hexadecimal(std::uint64_t value, std::size_t digits = 16) {
   return text;
 }
 
-// Of the whole text.
+// Fails unless the whole text is a number.
 bool parse_number(std::string_view text, int base, std::uint64_t& number) {
   const char* const end = text.data() + text.size();
   const auto read = std::from_chars(text.data(), end, number, base);

@@ -105,7 +105,7 @@ std::string admin_answer(const absl::StatusOr<std::string>& result, const std::s
   const std::string reason = reason_line(result.status());
   if (error.has_value())
     return (error->fate == Fate::kDidNotHappen ? "failed " : "unknown ") + reason;
-  // At other commands, this code stands for an error of the disk.
+  // For other commands, this code means a disk error.
   if (absl::IsUnknown(result.status()) && usage == kLeaderForm) return "unknown " + reason;
   return absl::IsInvalidArgument(result.status()) ? "error " + reason + ". Usage: " + usage
                                                   : "failed " + reason;

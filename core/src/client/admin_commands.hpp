@@ -1,4 +1,4 @@
-// The commands of the admin port: the node's own, and the way to those of its decorations.
+// Runs the admin port's commands, or forwards them to the node's decorations.
 #pragma once
 
 #include <string>

@@ -99,7 +99,7 @@ class AdminPort::Listener : public std::enable_shared_from_this<Listener> {
   explicit Listener(const NodeCorePtr& core)
       : core_(core), acceptor_(core->executor()), pause_(acceptor_.get_executor()) {}
 
-  // Before anything else. No client can connect until the permissions are set.
+  // Call this first. No client can connect until the permissions are set.
   asio::error_code bind(const std::string& path) {
     if (is_abandoned_socket(path, acceptor_.get_executor())) unlink(path.c_str());
     asio::error_code error;
@@ -156,7 +156,7 @@ class AdminPort::Listener : public std::enable_shared_from_this<Listener> {
   std::vector<std::weak_ptr<AdminTalk>> talks_;
 };
 
-// This may be the last hold on the core, which must end on its strand.
+// This may be the last reference to the core, which must be destroyed on its strand.
 AdminPort::~AdminPort() {
   const asio::any_io_executor strand = core_->executor();
   post_to(strand, [core = std::move(core_), listener = std::move(listener_)] {

@@ -28,7 +28,7 @@ using client_calls::Done;
 
 namespace {
 
-// Time-outs are looked for this often, while anything waits.
+// How often the client checks for time-outs while requests are pending.
 constexpr Duration kLook = std::chrono::milliseconds(10);
 constexpr Duration kPause = std::chrono::milliseconds(20);
 
@@ -77,7 +77,7 @@ class ClientCore final : public std::enable_shared_from_this<ClientCore>,
  private:
   [[nodiscard]] bool is_forked() const { return ::getpid() != process_; }
   [[nodiscard]] std::string refusal() const;
-  // Does what the requests need now: another node, a connection, or to send them.
+  // Switches nodes, connects or sends, as the pending requests require.
   void act();
   void look_later();
   void look();
@@ -96,11 +96,11 @@ class ClientCore final : public std::enable_shared_from_this<ClientCore>,
   asio::ip::basic_resolver<asio::ip::tcp, Strand> resolver_;
   Timer timer_;
   pid_t process_ = ::getpid();
-  std::string refusal_;  // Why the options are of no use; empty: they are fine.
+  std::string refusal_;  // Why the options are invalid; empty if they are valid.
   ClientRequests requests_;
   bool will_look_ = false;
 
-  std::size_t node_ = 0;  // Among the options' nodes.
+  std::size_t node_ = 0;  // An index into options_.nodes.
   std::vector<bool> has_answered_ = std::vector<bool>(options_.nodes.size());
   std::shared_ptr<ClientLink> link_;
   std::shared_ptr<Socket> dialling_;
@@ -155,7 +155,7 @@ void ClientCore::act() {
   }
 }
 
-// The handler holds the core: what was asked for ends also if the client is destroyed before.
+// The handler keeps the core alive, so requests complete even if the client is destroyed first.
 void ClientCore::look_later() {
   if (std::exchange(will_look_, true)) return;
   timer_.expires_after(kLook);
@@ -174,7 +174,7 @@ void ClientCore::look() {
 void ClientCore::connect() {
   if (dialling_ != nullptr || link_ != nullptr || runtime_.now() < connect_at_) return;
   dialling_ = std::make_shared<Socket>(strand());
-  // The next node may be there at once. Where none is, each gets more time in the next lap.
+  // Give up early, since the next node may answer at once. Each lap allows more time.
   const std::size_t laps = nodes_left_ / options_.nodes.size();
   dial_by_ = runtime_.now().after(doubled(options_.patience / 4, laps));
   const auto where = tcp_detail::parse_address(options_.nodes[node_]);
@@ -223,7 +223,7 @@ void ClientCore::leave_node(const std::string& why) {
   hang_up();
   requests_.left_node(trouble);
   node_ = (node_ + 1) % options_.nodes.size();
-  // After all of them a pause, which grows.
+  // Once all nodes have failed, the client backs off exponentially.
   const std::size_t laps = ++nodes_left_ / options_.nodes.size();
   connect_at_ = laps == 0 ? Timestamp() : runtime_.now().after(doubled(kPause, laps));
 }

@@ -22,8 +22,8 @@ using Socket = asio::basic_stream_socket<asio::ip::tcp, Strand>;
 using Timer = asio::basic_waitable_timer<std::chrono::steady_clock,
                                          asio::wait_traits<std::chrono::steady_clock>, Strand>;
 
-// The first bytes of a client. The first of all is none that a text begins with, so that both can
-// be served on one port.
+// A client's first bytes. No text starts with a zero byte, so one port can serve both this protocol
+// and a text protocol.
 inline constexpr std::string_view kGreeting{"\0synod\0\1", 8};
 
 class ClientLink : public std::enable_shared_from_this<ClientLink> {
@@ -33,7 +33,7 @@ class ClientLink : public std::enable_shared_from_this<ClientLink> {
    public:
     virtual ~Owner() = default;
     virtual bool on_frame(ClientLink& link, std::span<const std::byte> body) = 0;
-    // A frame is longer than it may be: only `start` of its body is kept, kFrameStartBytes.
+    // A frame exceeds the limit. `start` holds the first kFrameStartBytes of its body.
     virtual bool on_long_frame(ClientLink& /*link*/, std::span<const std::byte> /*start*/) {
       return false;
     }
@@ -42,9 +42,9 @@ class ClientLink : public std::enable_shared_from_this<ClientLink> {
     // Whether the link may buffer a frame that is larger than one read. After false it reads
     // nothing until wake().
     virtual bool may_grow(ClientLink& /*link*/) { return true; }
-    // What was to be sent is on its way.
+    // The link has written all queued frames.
     virtual void on_drained(ClientLink& /*link*/) {}
-    // It ended by itself; the last call.
+    // The link ended without a call to close(). This is the last callback.
     virtual void on_ended(ClientLink& link) = 0;
   };
 
@@ -54,15 +54,15 @@ class ClientLink : public std::enable_shared_from_this<ClientLink> {
   void welcome();
   // The client's side: greets.
   void greet();
-  // No frame is handed over between these two.
+  // The link delivers no frame until resume().
   void pause() { paused_ = true; }
-  // As pause(), and keeps no executor at work until then.
+  // Like pause(), but also cancels the read, so that an idle link keeps no executor busy.
   void rest();
   void resume();
   void wake();
   void send(Bytes frame);
   [[nodiscard]] std::size_t unsent_bytes() const { return unsent_; }
-  // Ends it and forgets the owner.
+  // Closes the socket and forgets the owner.
   void close();
 
  private:
@@ -70,19 +70,19 @@ class ClientLink : public std::enable_shared_from_this<ClientLink> {
   void read();
   void on_read(std::size_t bytes);
   void go_on();
-  // Hands over what is complete; false where it cannot go on.
+  // Delivers all complete frames. Returns false if the link must end.
   [[nodiscard]] bool hand_over();
   void write();
   void end();
 
   Socket socket_;
-  Owner* owner_;  // Null once it has ended.
+  Owner* owner_;  // Null once the link has ended.
   std::uint32_t frame_bytes_max_;
   Bytes greeting_;
-  Bytes buffer_;                 // Grows with what comes, whatever a frame says of its length.
+  Bytes buffer_;                 // Grows with the bytes received, not with a claimed length.
   std::size_t filled_ = 0;       // Of the buffer.
   std::size_t last_filled_ = 0;  // Right after the last read.
-  std::size_t skip_ = 0;         // So much of what comes belongs to a frame that is too long.
+  std::size_t skip_ = 0;         // Bytes of an oversized frame still to discard.
   std::deque<Bytes> frames_;
   std::size_t unsent_ = 0;
   bool writing_ = false;

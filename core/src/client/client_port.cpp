@@ -24,7 +24,7 @@ using namespace client_detail;
 
 namespace {
 
-// A client that reads no answers is asked for no more requests, and ended after a while.
+// If a client reads no answers, the port stops reading its requests and later disconnects it.
 constexpr std::size_t kUnsentBytesMax = 256u << 10;
 constexpr int kUnacknowledgedMilliseconds = 30'000;
 // A request outlives its connection. A client that is still there asks again.
@@ -119,7 +119,7 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
   Strand strand_;
   tcp_detail::TcpAcceptor acceptor_;  // Once the strand has taken it over from listen().
   Timer pause_;                       // After an accept that failed.
-  std::list<std::shared_ptr<Connection>> connections_;  // The one that was heard last is the last.
+  std::list<std::shared_ptr<Connection>> connections_;  // Least recently heard first.
   std::vector<Connection*> large_;  // Those that are sending a large request, the oldest first.
   Timer patience_;                  // Closes the oldest of them if it is late and another waits.
   std::size_t busy_bytes_ = 0;      // Also of connections that have ended.
@@ -326,7 +326,7 @@ ClientPort::ClientPort(const asio::any_io_executor& executor,
                        std::unique_ptr<ClientService> service, ClientPortOptions options)
     : implementation_(std::make_shared<Implementation>(executor, std::move(service), options)) {}
 
-// A port that outlived its node would keep the executor at work.
+// A port that outlived its node would keep the executor busy.
 void ClientPort::close_with(const NodeCorePtr& node) {
   node->post(&NodeCore::wait_stopped, [weak = std::weak_ptr(implementation_)](const absl::Status&) {
     if (const auto port = weak.lock()) port->close();

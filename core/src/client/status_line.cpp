@@ -11,7 +11,7 @@
 namespace synod {
 namespace {
 
-// As the value of a key.
+// Formats `text` as the value of a key=value pair.
 std::string quoted_value(std::string_view text) {
   if (text.empty()) return "none";
   std::string line = one_line(text);

@@ -16,13 +16,13 @@ namespace {
 using Timer = asio::basic_waitable_timer<std::chrono::steady_clock,
                                          asio::wait_traits<std::chrono::steady_clock>, Strand>;
 
-// The timer's own clock stops while the machine is suspended and may run at another pace, so no
-// wait is longer than this: after it, the deadline is looked at again.
+// The timer's clock stops while the machine is suspended, and may drift. So the runtime checks the
+// deadline at least this often.
 constexpr Duration kWaitMax = std::chrono::hours(1);
 
 }  // namespace
 
-// Handlers share it, so that it outlives the runtime for as long as one is under way.
+// Shared with pending handlers, which may outlive the runtime.
 struct AsioRuntime::Shared : std::enable_shared_from_this<Shared> {
   explicit Shared(Strand on) : strand(std::move(on)), timer(strand) {}
 

@@ -1,6 +1,6 @@
-// Something that keeps handlers for its callers. One of them may be a coroutine that owns it: when
-// the io_context ends, Asio destroys the handlers that it has itself, and the member has to destroy
-// its own, or neither of the two ever goes.
+// An object that stores its callers' handlers. A handler may be a coroutine that owns the object.
+// When the io_context ends, Asio destroys only the handlers that Asio holds, so the object must
+// destroy its own to break the cycle.
 #pragma once
 
 #include <asio/any_io_executor.hpp>

@@ -19,9 +19,9 @@
 namespace synod {
 namespace {
 
-// A turn ends after so many appends although more are at hand: the followers work on what it sent
-// while the next is made. One long turn would make leader and followers take turns. Shorter turns
-// cost more syncs.
+// The node ends a turn after this many appends, so that the followers work on one batch while the
+// leader prepares the next. With one long turn they would wait for each other. Shorter turns cost
+// more syncs.
 constexpr std::size_t kTurnAppends = 256;
 
 std::string time_of_day() {
@@ -115,7 +115,7 @@ void HostedNode::take_up(std::unique_ptr<PendingAppend> append) {
   runner_->append(std::move(request));
 }
 
-// Why the node does not take it; otherwise the request is complete but for `done`.
+// Returns why the node refuses the append, or else fills in all of `request` except `done`.
 std::optional<AppendError> HostedNode::prepare(PendingAppend& append, AppendRequest& request) {
   const AppendOptions& options = append.options;
   if (!append.refusal.empty()) {
@@ -151,8 +151,8 @@ void HostedNode::deliver_later() {
   asio::post(strand(), [self = shared_from_this()] { self->deliver(); });
 }
 
-// One post for all that a turn completed. A handler that throws ends this call, as it ends the
-// io_context's run(); those after it are called by the next.
+// One post delivers all completions of a turn. If a handler throws, the exception leaves the
+// io_context's run(), and the next call runs the remaining handlers.
 void HostedNode::deliver() {
   // Handlers often append. Their appends need no post of their own, which would cost a system call.
   {
@@ -173,7 +173,7 @@ void HostedNode::deliver() {
   drain();
 }
 
-// Requires: it does not take requests.
+// Requires: !takes_requests().
 AppendError HostedNode::why_not_running() const {
   const bool is_new = phase_ == Phase::kNew;
   return {.kind = is_new ? AppendErrorKind::kNoState : AppendErrorKind::kShutDown,
@@ -182,7 +182,7 @@ AppendError HostedNode::why_not_running() const {
 }
 
 Timestamp HostedNode::deadline_after(Duration timeout) {
-  // The runner knows the usual time-out, and what time it is.
+  // For max(), the runner applies its default time-out.
   return timeout > Duration::zero() ? runtime_.now().after(timeout) : Timestamp::max();
 }
 
@@ -304,9 +304,8 @@ void HostedNode::ended() {
   }
 }
 
-// Whatever is put off holds the core, and no caller does any more, so that the last hold is let go
-// on the strand. Not through the inbox, which the core would then hold itself by if the context
-// went before it ran this.
+// From now on only deferred work references the core, so the core is destroyed on the strand. This
+// bypasses the inbox: if the context ended first, the core would own itself through it.
 void HostedNode::abandon(std::shared_ptr<HostedNode> core) {
   const Strand strand = core->strand();
   asio::post(strand, [core = std::move(core)] {
@@ -347,7 +346,7 @@ void HostedNode::read(ReadOptions options, Done<absl::Status> done) {
   if (options.consistency == Consistency::kStale) {
     const ReplicaView view = runner_->view();
     if (view.cluster_id == ClusterId()) return done(to_status(knows_no_cluster()));
-    // A new memory has not learned anything yet: what its state began with is no value of the past.
+    // A new memory has learned nothing yet, and its initial state is not a valid stale value.
     const bool is_empty =
         view.applied == RoundNum(0) && view.participation == Participation::kPassive;
     if (!is_empty) return done(absl::OkStatus());

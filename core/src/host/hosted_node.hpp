@@ -1,7 +1,7 @@
 // File: host/hosted_node.hpp
 //
-// The one implementation of NodeCore. It owns runtime, storage, communicator and runner, and brings
-// what comes from any thread to the strand.
+// The only implementation of NodeCore. It owns the runtime, storage, communicator and runner, and
+// moves calls from any thread to the strand.
 #pragma once
 
 #include <atomic>
@@ -38,7 +38,7 @@ class HostedNode final : public NodeCore,
   void start(Done<absl::Status> done) override;
   void append(std::unique_ptr<PendingAppend> append) override;
   void run(absl::AnyInvocable<void()> work) override;
-  // Comes once, when the owner goes, and takes its hold: the core ends on its strand.
+  // The owner calls this once to give up its reference. The core is destroyed on its strand.
   static void abandon(std::shared_ptr<HostedNode> core);
   void drop() override;
   [[nodiscard]] const Strand& strand() const { return runtime_.strand(); }
@@ -102,7 +102,7 @@ class HostedNode final : public NodeCore,
   bool will_drain_ = false;
   std::atomic<bool> start_begun_ = false;
 
-  // The strand. In the order in which they need each other.
+  // On the strand only. Declared in dependency order.
   AsioRuntime runtime_;
   std::unique_ptr<StateMachine> state_;
   std::unique_ptr<Storage> storage_;
@@ -115,14 +115,14 @@ class HostedNode final : public NodeCore,
   Phase phase_ = Phase::kNew;
   bool shutting_down_ = false;
   bool ended_ = false;     // Nothing runs any more.
-  bool reported_ = false;  // Why it stopped is known.
+  bool reported_ = false;  // stop_reason_ is set.
   bool warned_of_founding_ = false;
   absl::Status stop_reason_;
   std::vector<Item> at_hand_;
   std::vector<std::unique_ptr<PendingAppend>> completed_;  // Their handlers are to be called.
   std::size_t delivered_ = 0;                              // Of completed_.
   std::size_t waiting_ = 0;                                // Appends that the runner has.
-  std::optional<Strand> at_work_;  // While there are any, the io_context has something to wait for.
+  std::optional<Strand> at_work_;  // Keeps the io_context running while appends are pending.
   std::vector<absl::AnyInvocable<void(const Event&)>> observers_;
   std::vector<Done<absl::Status>> shut_down_waiters_;
   std::vector<Done<absl::Status>> stop_waiters_;

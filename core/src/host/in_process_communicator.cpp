@@ -14,7 +14,7 @@ namespace synod {
 // A node as the network knows it.
 struct InProcessEndpoint {
   Strand strand;
-  ClusterId name;  // Nodes with another one are on another network.
+  ClusterId name;  // Nodes with different names cannot reach each other.
   LocalIdentity self;
   Receiver* receiver = nullptr;  // Null after stop(); on the strand only.
 };
@@ -37,7 +37,7 @@ class InProcessNetwork::Implementation {
     std::map<NodeId, std::vector<Received>> by_receiver;
     for (const Outgoing& outgoing : turn) {
       for (const NodeId to : outgoing.to) {
-        // Each node is where its id says.
+        // The id is the address here, so the sender always counts as reached.
         by_receiver[to].push_back(
             {from.id, from.incarnation, outgoing.message, from.cluster, true});
       }

@@ -176,7 +176,7 @@ class MulticastCommunicator::Implementation : public std::enable_shared_from_thi
                           });
   }
 
-  // All datagrams that wait make one turn of the node.
+  // The node handles the waiting datagrams in one turn.
   void read_all(asio::error_code error, std::size_t size) {
     for (int count = 1; !error; ++count) {
       take(std::span(in_bytes_).first(size));
@@ -239,7 +239,7 @@ class MulticastCommunicator::Implementation : public std::enable_shared_from_thi
     return false;
   }
 
-  // So this node can answer a node that is not in its list.
+  // Remembers the sender's group, so that this node can answer a node that is not in its list.
   void note_home(const Datagram& datagram) {
     if (listed_.contains(datagram.from)) return;
     if (guests_.size() >= kGuestsMax) guests_.clear();  // Those that still run will call again.
@@ -280,7 +280,7 @@ class MulticastCommunicator::Implementation : public std::enable_shared_from_thi
                     reached};
   }
 
-  // The node drops such a message, but says nothing.
+  // Warns here, because the node drops such messages silently.
   void notice_other_cluster(ClusterId other) {
     const ClusterId own = envelope_.cluster;
     if (other == own || other == out_.name || own == out_.name) return;

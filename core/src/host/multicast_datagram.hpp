@@ -76,14 +76,14 @@ struct Datagram {
 };
 
 inline constexpr std::size_t kReceiversMax = 32;  // In one datagram.
-// What a datagram takes at most, besides the bytes of its part.
+// The maximum size of a datagram without its payload.
 inline constexpr std::size_t kOverheadMax = 80 + 10 * kReceiversMax;
 
 enum class Reading : std::uint8_t { kSound, kDamaged, kOtherVersion };
 
 // Replaces what `out` holds.
 void encode(const Datagram& datagram, Bytes& out);
-// The part that it reads refers to `bytes`, and does not own them.
+// A decoded part refers to `bytes` and does not own them.
 [[nodiscard]] Reading decode(std::span<const std::byte> bytes, Datagram& datagram);
 
 }  // namespace synod::multicast_detail

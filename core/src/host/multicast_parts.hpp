@@ -35,7 +35,7 @@ class Splitter {
 
  private:
   static constexpr Duration kKeptFor = std::chrono::seconds(3);
-  // After so many bytes in one period, the sender is busy.
+  // After this many bytes in one period, the sender is busy.
   static constexpr std::uint64_t kBusyBytes = 64u << 10;
   static constexpr Duration kPeriod = std::chrono::milliseconds(50);
   static constexpr std::size_t kGroupsMax = 64;
@@ -55,7 +55,7 @@ class Splitter {
   std::uint64_t bytes_max_;
   std::uint64_t next_frame_;
   std::map<std::uint64_t, Kept> kept_;
-  std::uint64_t bytes_ = 0;  // Of those.
+  std::uint64_t bytes_ = 0;  // The total size of kept_.
   Timestamp asked_at_;
   Timestamp period_ends_at_;
   std::uint64_t bytes_in_period_ = 0;
@@ -68,8 +68,8 @@ class Splitter {
 //  3. The copies would fill the link, and none would finish.
 class Joiner {
  public:
-  // After this time without a part it asks for a single one. That is cheap if the others are only
-  // late. The time grows, and after so many attempts it gives the frame up.
+  // After this long without a part, the receiver asks for a single one, which is cheap if the rest
+  // are only late. The wait grows, and after kAttemptsMax attempts the receiver drops the frame.
   static constexpr Duration kPatience = std::chrono::milliseconds(20);
   static constexpr int kAttemptsMax = 20;
 
@@ -132,7 +132,7 @@ class Joiner {
   std::uint64_t frame_bytes_max_;
   std::uint64_t bytes_max_;
   Queues queues_;
-  // The last frame in parts that has ended: a late part must not begin it again.
+  // Each sender's last finished multi-part frame. A late part must not reopen it.
   std::map<Sender, std::uint64_t> ended_;
   std::vector<Datagram> ready_;
   std::uint64_t bytes_ = 0;

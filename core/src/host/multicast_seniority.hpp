@@ -37,7 +37,7 @@ class Seniority {
   [[nodiscard]] Timestamp deadline() const {
     return std::min(due_at_, ran_at_.after(kSilence / 3));
   }
-  // One is due at the start, after the other process has spoken, and while this one is silent.
+  // A presence is due at the start, after the other process has spoken, and during silence.
   [[nodiscard]] std::optional<Presence> take_presence(Timestamp now) {
     runs_at(now);
     if (now < due_at_) return std::nullopt;

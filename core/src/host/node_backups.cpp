@@ -39,7 +39,7 @@ void NodeBackups::back_up(std::string directory, BackupOptions options, Done don
   });
 }
 
-// One that waits already will take the newest snapshot.
+// If an automatic backup is already waiting, it will use the newest snapshot.
 void NodeBackups::on(const SnapshotTaken& taken) {
   if (options_.backup_directory.empty() || !taken.snapshot.has_value()) return;
   if (std::ranges::any_of(waiting_, [](const Request& each) { return !each.done; })) return;

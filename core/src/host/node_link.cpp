@@ -17,7 +17,7 @@ class CoreLink final : public NodeLink {
     std::shared_ptr<HostedNode> core = core_.lock();
     if (core == nullptr) return work(absl::CancelledError("the node has stopped"));
     core->run([core = core.get(), work = std::move(work)]() mutable { work(core->decorations()); });
-    // This may be the last hold on the core, which must end on its strand.
+    // This may be the last reference to the core, which must be destroyed on its strand.
     const asio::any_io_executor strand = core->strand();
     post_to(strand, [core = std::move(core)] {});
   }

@@ -26,7 +26,7 @@ std::string refusal_of(const NodeOptions& options) {
     if (time <= Duration::zero())
       return "Tuning::" + std::string(name) + " must be greater than zero";
   }
-  // What one message carries may exceed its own limit by one entry.
+  // A message's payload may exceed its limit by one entry.
   const Limits& limits = options.limits;
   const std::uint64_t frame_min = std::uint64_t{limits.entry_bytes_max} + (64u << 10) +
                                   std::max({limits.batch_bytes_max, limits.promise_page_bytes_max,

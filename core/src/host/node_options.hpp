@@ -1,4 +1,4 @@
-// What a node makes of its options.
+// Validates a node's options and converts them for the runner.
 #pragma once
 
 #include <string>

@@ -1,4 +1,4 @@
-// Random bits from the system, where no seed was given.
+// Random bits from the system, for callers that have no seed.
 #pragma once
 
 #include <cstdint>

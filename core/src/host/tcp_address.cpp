@@ -58,7 +58,7 @@ std::string text_of(const asio::error_code& error) {
 asio::error_code listen_at(const HostAndPort& where, TcpAcceptor& acceptor) {
   asio::error_code error;
   const asio::ip::tcp::endpoint endpoint = own_endpoint(where, acceptor.get_executor(), error);
-  // Connections of the process before would otherwise keep the port for a minute.
+  // Without reuse_address, the previous process's connections would block the port for a minute.
   const bool listens = !error && !acceptor.open(endpoint.protocol(), error) &&
                        !acceptor.set_option(TcpAcceptor::reuse_address(true), error) &&
                        !acceptor.bind(endpoint, error) &&

@@ -18,16 +18,16 @@ struct HostAndPort {
   friend bool operator==(const HostAndPort&, const HostAndPort&) = default;
 };
 
-// Nothing where `address` is no "host:port", "[address]:port" or ":port".
+// Returns nullopt unless `address` is "host:port", "[address]:port" or ":port".
 [[nodiscard]] std::optional<HostAndPort> parse_address(std::string_view address);
-// Nothing where the host is a name, which a resolver has to look up.
+// Returns nullopt if the host is a name that needs a resolver.
 [[nodiscard]] std::optional<asio::ip::tcp::endpoint> numeric_endpoint(const HostAndPort& where);
 
 using TcpAcceptor = asio::basic_socket_acceptor<asio::ip::tcp, Strand>;
 // Opens `acceptor`, and listens at an address of this machine. After an error it is closed, and may
 // be opened again.
 [[nodiscard]] asio::error_code listen_at(const HostAndPort& where, TcpAcceptor& acceptor);
-// Why it could not listen, for a person.
+// Explains an error from listen_at() to the operator.
 [[nodiscard]] std::string text_of(const asio::error_code& error);
 
 }  // namespace synod::tcp_detail

@@ -26,12 +26,12 @@ using Tcp = asio::ip::tcp;
 
 namespace {
 
-// After an accept that failed, for want of file descriptors say.
+// The pause after a failed accept, for example when file descriptors run out.
 constexpr Duration kAcceptPause = std::chrono::milliseconds(100);
 
 }  // namespace
 
-// Handlers share it; after stop() none of them does anything.
+// Shared with pending handlers, which do nothing after stop().
 class TcpCommunicator::Implementation final : public std::enable_shared_from_this<Implementation>,
                                               private tcp_detail::TcpConnectionOwner {
  public:
@@ -97,8 +97,8 @@ class TcpCommunicator::Implementation final : public std::enable_shared_from_thi
   std::map<NodeId, std::shared_ptr<TcpPeer>> peers_;
   // Accepted, and not up yet; the oldest first.
   std::vector<std::shared_ptr<TcpConnection>> greeting_;
-  std::vector<TcpPeer*> touched_;   // By the send() that runs.
-  std::set<std::string> warnings_;  // That were said.
+  std::vector<TcpPeer*> touched_;   // By the current send().
+  std::set<std::string> warnings_;  // Already reported.
   std::chrono::steady_clock::time_point warned_at_;
 };
 
@@ -156,7 +156,7 @@ void TcpCommunicator::Implementation::accept() {
 
 void TcpCommunicator::Implementation::on_accepted(Socket socket) {
   if (greeting_.size() >= shared_.options.handshakes_max) {
-    // The oldest has had the most time; one that means it needs next to none.
+    // Drop the oldest handshake: a real peer finishes almost at once.
     ++shared_.stats.handshakes_dropped;
     greeting_.front()->close();
     greeting_.erase(greeting_.begin());
@@ -189,7 +189,7 @@ void TcpCommunicator::Implementation::send(std::span<const Outgoing> turn) {
   if (std::ranges::any_of(touched_, &TcpPeer::is_guest)) limit_guests();
 }
 
-// The guests' connection that holds most; null if all of them together are within their limit.
+// The guest connection that uses the most memory; null if the total is within the limit.
 std::shared_ptr<TcpConnection> TcpCommunicator::Implementation::guest_to_drop() const {
   std::shared_ptr<TcpConnection> largest;
   std::uint64_t most = 0;
@@ -297,7 +297,7 @@ TcpPeer& TcpCommunicator::Implementation::peer(NodeId id) {
   return *known;
 }
 
-// A node that is in no cluster yet cannot tell: the other one does.
+// A node without a cluster cannot tell, and leaves the decision to its peer.
 bool TcpCommunicator::Implementation::is_stranger(ClusterId cluster) const {
   const bool knows = shared_.self.cluster != shared_.name;
   return knows && cluster != shared_.self.cluster && cluster != shared_.name;
@@ -316,7 +316,7 @@ void TcpCommunicator::Implementation::refuse(TcpConnection& connection, ClusterI
   warn_once(std::move(text));
 }
 
-// The caller may be the receiver.
+// Defers the warning, because the receiver may be the current caller.
 void TcpCommunicator::Implementation::warn_later(std::string text) {
   asio::post(shared_.strand, [self = shared_from_this(), text = std::move(text)]() mutable {
     if (self->receiver_ != nullptr) self->warn_once(std::move(text));

@@ -16,7 +16,7 @@ namespace synod::tcp_detail {
 namespace {
 
 constexpr std::size_t kGatherMax = 1024;  // IOV_MAX on Linux.
-// A retired connection that the other side does not end is ended after this.
+// How long this side waits for the peer to close a retired connection.
 constexpr Duration kRetiredMax = std::chrono::seconds(1);
 constexpr int kKeepaliveSeconds = 5;
 
@@ -57,7 +57,7 @@ void TcpConnection::on_dialled(const asio::error_code& error) {
 void TcpConnection::accept() {
   ++stats_.accepted;
   end_after(options_.handshake_timeout);
-  // An error ends it once the reading fails.
+  // After an error the read fails, which ends the connection.
   if (!prepare_socket()) socket_.close();
   read_hello();
 }
@@ -94,7 +94,7 @@ void TcpConnection::send_hello(Verdict verdict) {
   const std::array<std::byte, kHelloBytes> hello = encode_hello(self);
   const ssize_t sent =
       ::send(socket_.native_handle(), hello.data(), hello.size(), MSG_NOSIGNAL | MSG_DONTWAIT);
-  // The buffer of a new socket has room for it; where it has not, the reading is made to fail.
+  // A new socket's buffer has room for the hello. If the send still fails, make the read fail.
   if (sent != static_cast<ssize_t>(hello.size())) ::shutdown(socket_.native_handle(), SHUT_RDWR);
 }
 
@@ -192,7 +192,7 @@ void TcpConnection::write(TcpSendQueue& queue) {
         ::sendmsg(socket_.native_handle(), &message, MSG_NOSIGNAL | MSG_DONTWAIT);
     if (written < 0 && errno == EINTR) continue;
     if (written < 0 && errno != EAGAIN && errno != EWOULDBLOCK) {
-      // The reading finds it out, and ends the connection from a handler.
+      // The read then fails, and its handler ends the connection.
       ::shutdown(socket_.native_handle(), SHUT_RDWR);
       return;
     }
@@ -231,7 +231,7 @@ void TcpConnection::end_after(Duration time) {
 }
 
 void TcpConnection::end() {
-  // It may be the owner that holds the last reference.
+  // The owner may hold the last reference.
   const std::shared_ptr<TcpConnection> kept = shared_from_this();
   TcpConnectionOwner* const owner = owner_;
   close();

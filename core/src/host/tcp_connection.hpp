@@ -1,4 +1,4 @@
-// One connection: handshake, reading, writing. What to do with it is its owner's business.
+// One connection: handshake, reading and writing. Its owner makes all decisions.
 #pragma once
 
 #include <synod/asio_runtime.hpp>
@@ -33,38 +33,38 @@ class TcpConnection;
 class TcpConnectionOwner {
  public:
   virtual ~TcpConnectionOwner() = default;
-  // The other side has sent its hello. The verdict, which this side sends back, lets it in or not.
+  // The peer has sent its hello. Returns whether this node admits the peer.
   virtual Verdict on_hello(TcpConnection& connection) = 0;
   virtual void on_other_version(TcpConnection& connection) = 0;  // Instead of on_hello().
-  // Both sides have: frames may go, and will come.
+  // Both sides have sent their hellos and may now send frames.
   virtual void on_up(TcpConnection& connection) = 0;
   virtual void on_received(TcpConnection& connection, std::span<Received> received) = 0;
-  // It sent a message that is longer than Limits::frame_bytes_max; this side does not read it.
+  // The peer sent a message longer than Limits::frame_bytes_max, which this side skips.
   virtual void on_long_frame(TcpConnection& connection) = 0;
-  // Its read buffer has grown.
+  // A connection's read buffer has grown.
   virtual void on_grown() = 0;
   // A write that was under way has made room for more.
   virtual void on_writable(TcpConnection& connection) = 0;
-  // It ended by itself; the last call. Not called after close().
+  // The connection has ended. This is the last callback; close() does not trigger it.
   virtual void on_ended(TcpConnection& connection) = 0;
 };
 
-// Dialled or accepted, then up once both have said hello, then perhaps retired: one that is retired
-// sends no more and reads until the other side ends it, so that nothing under way is lost.
+// A connection is dialled or accepted, and is up once both sides have said hello. A retired one
+// stops sending but reads until the peer closes it, so that no frame in flight is lost.
 class TcpConnection : public std::enable_shared_from_this<TcpConnection> {
  public:
   TcpConnection(Socket socket, const Hello& self, const TcpOptions& options, TcpStats& stats,
                 TcpConnectionOwner& owner);
 
-  // One of these comes first. `peer` is the node that the owner expects at `endpoint`.
+  // Call one of these first. `peer` is the node that the owner expects at `endpoint`.
   void dial(NodeId peer, const asio::ip::tcp::endpoint& endpoint);
   void accept();
 
-  // Writes as much as the socket takes, with one system call for as much as one can carry; does
-  // nothing where a write is under way.
+  // Writes as much as the socket takes, in as few system calls as possible. Does nothing while a
+  // write is pending.
   void write(TcpSendQueue& queue);
   void retire();
-  // Ends it at once and forgets the owner.
+  // Closes the socket at once and forgets the owner.
   void close();
 
   // Valid from on_hello() on.
@@ -73,9 +73,9 @@ class TcpConnection : public std::enable_shared_from_this<TcpConnection> {
   [[nodiscard]] NodeId expected() const { return expected_; }
   [[nodiscard]] std::chrono::steady_clock::time_point up_since() const { return up_since_; }
   [[nodiscard]] std::size_t buffer_bytes() const { return frames_.capacity(); }
-  // Where the other side is, as host:port; of an accepted one the port says nothing.
+  // The peer's host:port, or only its host for an accepted connection.
   [[nodiscard]] std::string address() const;
-  // Whether the other side has closed it, also where that is not read yet.
+  // Whether the peer has closed the connection, even if no read has reported that yet.
   [[nodiscard]] bool is_left();
 
  private:

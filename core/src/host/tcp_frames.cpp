@@ -9,7 +9,7 @@
 namespace synod::tcp_detail {
 namespace {
 
-// A buffer that grew beyond this many reads is given back once it is empty.
+// A buffer larger than this many reads is freed once it is empty.
 constexpr std::size_t kKeptReads = 16;
 
 StreamFault fault_of(FrameStatus status) {
@@ -38,7 +38,7 @@ std::span<std::byte> TcpFrames::room() {
     start_ = end_ = 0;
     if (capacity_ == 0 || capacity_ > kKeptReads * read_bytes_) move_into(read_bytes_);
   } else if (capacity_ - end_ < read_bytes_ / 2) {
-    // What is left is part of one frame, and so shorter than the greatest capacity by a read.
+    // The remaining bytes belong to one frame, so the maximum capacity leaves room for a read.
     const std::size_t capacity_max = std::size_t{limits_.frame_bytes_max} + read_bytes_;
     const bool grows = left > capacity_ / 2 && capacity_ < capacity_max;
     move_into(grows ? std::min(2 * capacity_, capacity_max) : capacity_);
@@ -84,8 +84,7 @@ TcpFrames::Taken TcpFrames::take(NodeId from, std::vector<Received>& received) {
 
 StreamFault TcpFrames::take_one(std::span<const std::byte> frame, NodeId from,
                                 std::vector<Received>& received, std::uint64_t& unknown) const {
-  // Without an owner: a payload that is kept for long must not hold everything that was read with
-  // it.
+  // Pass no owner, so that the decoder copies: a long-lived payload must not pin the buffer.
   absl::StatusOr<std::pair<Envelope, Message>> decoded = decode_frame(nullptr, frame, limits_);
   if (!decoded.ok()) {
     if (decoded.status().code() != absl::StatusCode::kUnimplemented) return StreamFault::kDamaged;

@@ -1,4 +1,4 @@
-// A stream of bytes taken apart into frames.
+// Splits a byte stream into frames.
 #pragma once
 
 #include <synod/communicator.hpp>
@@ -13,18 +13,17 @@
 
 namespace synod::tcp_detail {
 
-// Why a stream cannot be read on.
+// Why the rest of a stream is unreadable.
 enum class StreamFault : std::uint8_t { kNone, kDamaged, kOtherVersion };
 
-// Memory grows only with bytes that came: a frame that claims to be large gets more room once the
-// room that there was is full.
+// The buffer grows only when received bytes fill it, whatever length a frame claims.
 class TcpFrames {
  public:
   TcpFrames(const Limits& limits, std::size_t read_bytes);
 
   // Where the next bytes go; never empty.
   [[nodiscard]] std::span<std::byte> room();
-  // So many bytes have come into room().
+  // The caller has written `bytes` bytes into room().
   void filled(std::size_t bytes) { end_ += bytes; }
 
   struct Taken {
@@ -41,16 +40,16 @@ class TcpFrames {
  private:
   StreamFault take_one(std::span<const std::byte> frame, NodeId from,
                        std::vector<Received>& received, std::uint64_t& unknown) const;
-  // Moves what is left to the front of a buffer of that size, of the same one where it has it.
+  // Moves the unread bytes to the front, and reallocates if the capacity changes.
   void move_into(std::size_t capacity);
 
   Limits limits_;
   std::size_t read_bytes_;
   std::unique_ptr<std::byte[]> buffer_;
   std::size_t capacity_ = 0;
-  std::uint64_t skip_ = 0;  // So much of a frame that is too long is still to come.
-  std::size_t start_ = 0;   // What came and was not taken yet lies from here
-  std::size_t end_ = 0;     // to here.
+  std::uint64_t skip_ = 0;  // Bytes of an oversized frame still to discard.
+  std::size_t start_ = 0;   // The start of the unread bytes.
+  std::size_t end_ = 0;     // Their end.
 };
 
 }  // namespace synod::tcp_detail

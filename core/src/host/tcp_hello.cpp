@@ -23,7 +23,7 @@ constexpr std::size_t kSummedBytes = kHelloBytes - sizeof(std::uint32_t);
 std::string describe_stranger(const Hello& self, const Hello& other, ClusterId foreign,
                               const std::string& address, NodeId expected) {
   if (other.session == self.session) {
-    if (expected == NodeId()) return {};  // The end that called says it.
+    if (expected == NodeId()) return {};  // The dialling end reports it.
     return "the address " + address + ", listed for node " + to_string(expected) +
            ", is the address of this node, node " + to_string(self.id) + ". If node " +
            to_string(expected) +
@@ -118,7 +118,7 @@ HelloStatus decode_hello(std::span<const std::byte, kHelloBytes> bytes, Hello& h
   hello.id = NodeId(in.u64());
   hello.incarnation = Incarnation(in.u64());
   hello.session = in.u64();
-  // No process draws it: it stands for none.
+  // Session 0 means "none", so it is invalid in a hello.
   return hello.session != 0 ? HelloStatus::kSound : HelloStatus::kNone;
 }
 

@@ -1,5 +1,5 @@
-// The first thing that each side of a connection says. It has one size, so that a stranger costs no
-// more than that.
+// The first message from each side of a connection. Its fixed size limits the memory that a
+// stranger can take.
 #pragma once
 
 #include <synod/types.hpp>
@@ -14,12 +14,12 @@ namespace synod::tcp_detail {
 
 inline constexpr std::size_t kHelloBytes = 44;
 
-// What the side that accepted thinks of the one that dialled.
+// The accepting node's verdict on the dialling node.
 enum class Verdict : std::uint8_t {
   kWelcome,
   kStranger,  // It belongs to another cluster, or has this node's id.
   kTwin,      // Another process is connected under its id.
-  kFull,      // Too many are connected that are no members.
+  kFull,      // Too many non-members are connected.
 };
 
 struct Hello {
@@ -27,7 +27,7 @@ struct Hello {
   ClusterId cluster;
   NodeId id;
   Incarnation incarnation;
-  // Drawn at each start: tells a connection of a process that is gone from one of this process.
+  // Drawn at each start, to distinguish this process from earlier ones.
   std::uint64_t session = 0;
   Verdict verdict = Verdict::kWelcome;  // A hello that refuses has all other fields, too.
 };
@@ -38,9 +38,9 @@ enum class HelloStatus : std::uint8_t {
   kOtherVersion,
 };
 
-// Why two nodes do not talk, and what to do, for a person at `self`. `other` said hello at
-// `address`, which is in the list of `self` as that of `expected` (0: it called), and belongs to
-// the cluster `foreign` (0: to none, or to that of `self`).
+// Tells the operator of `self` why two nodes refuse each other, and what to do. `other` said hello
+// from `address`, which `self` lists for node `expected` (0 if `other` dialled). `foreign` is the
+// cluster of `other` (0 if it has none, or the same as `self`).
 [[nodiscard]] std::string describe_stranger(const Hello& self, const Hello& other,
                                             ClusterId foreign, const std::string& address,
                                             NodeId expected);

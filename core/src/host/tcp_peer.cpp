@@ -82,19 +82,19 @@ TcpPeer::Rival TcpPeer::rival(TcpConnection& connection) {
   const std::uint64_t session = connection.peer().session;
   const bool is_connected = connection_ && !connection_->is_left();
   if (is_connected && connection_->peer().session == session) return Rival::kNone;
-  // Its hello was read late: perhaps its successor is connected by now.
+  // The process has already hung up, and its successor may be connected by now.
   if (connection.is_left()) return Rival::kGone;
   const auto now = std::chrono::steady_clock::now();
   const auto place = std::find(left_.begin(), left_.end(), session);
   const bool is_doubled = now < doubled_until_;
-  // Another memory is none of the two, and does not make their time longer.
+  // Refuse a process with a different memory too, but do not extend the ban.
   if (is_doubled && connection.peer().incarnation != doubled_) return Rival::kDoubled;
   if (!is_doubled && place == left_.end()) return Rival::kNone;
   if (!is_doubled && !is_connected) {
     left_.erase(place);
     return Rival::kNone;
   }
-  // If only one of them calls again, the other is gone, and this ends.
+  // If only one process keeps calling, the other is gone, and the ban expires.
   if (!is_doubled || session != refused_) {
     doubled_until_ = now + 2 * shared_->options.stranger_redial;
     refused_ = session;
@@ -112,11 +112,11 @@ bool TcpPeer::wants_to_dial() const {
   return !founded && !is_reached(connection_->peer().session);
 }
 
-// A side dials only where it knows of no connection, so a newer one shows that the older is gone,
-// and is kept; except that
-// 1. this node and the other dial each other at the same moment, and
-// 2. both connections come up, in either order, at both;
-// then both must choose the same one: that which the lower id dialled.
+// A node normally dials only if it has no connection, so a new connection replaces the old one.
+// There is one exception:
+// 1. Both nodes dial each other at the same moment.
+// 2. Both connections come up at both nodes, in either order.
+// Both nodes must then keep the same connection: the one that the lower id dialled.
 bool TcpPeer::keeps_old(const TcpConnection& fresh) const {
   const TcpConnection& old = *connection_;
   if (old.peer().session != fresh.peer().session) return false;
@@ -219,7 +219,7 @@ void TcpPeer::dial() {
                           });
 }
 
-// Of several endpoints each attempt takes the next.
+// Successive attempts cycle through the endpoints.
 void TcpPeer::dial_at(const std::vector<Endpoint>& endpoints) {
   if (endpoints.empty()) {
     count_failure();

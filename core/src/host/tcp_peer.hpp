@@ -1,4 +1,4 @@
-// One other node: what waits for it, the connection to it, and the dialling where there is none.
+// One peer: its send queue, its connection, and the attempts to dial it.
 #pragma once
 
 #include <synod/prng.hpp>
@@ -20,7 +20,7 @@ class TcpPeer : public std::enable_shared_from_this<TcpPeer> {
     TcpStats stats;
     Prng prng;
     Hello self;
-    ClusterId name;  // What `self` says until it is known what was founded.
+    ClusterId name;  // The value of self.cluster until the node knows its cluster's id.
     TcpConnectionOwner* owner = nullptr;
     std::function<void(std::string)> warn;
     std::function<void(NodeId)> gone;
@@ -29,31 +29,31 @@ class TcpPeer : public std::enable_shared_from_this<TcpPeer> {
 
   TcpPeer(NodeId id, Shared& shared);
 
-  // From here on this node wants a connection to the peer, and dials if there is none: of several
-  // addresses each attempt takes the next. Empty ones cannot be dialled.
+  // From now on this node dials the peer whenever it has no connection. Successive attempts cycle
+  // through `addresses`. Without an address the node does not dial.
   void reach(std::vector<std::string> addresses);
   // From here on the peer is only a guest, which stays as long as its connection.
   void leave();
   void push(const Frame& frame);
   void flush();
 
-  // `connection` came up. Of two, one is kept and the other retired.
+  // `connection` came up. If there are now two, keeps one and retires the other.
   void adopt(TcpConnection& connection);
   // `connection` ended; nothing happens unless it is this peer's.
   void lost(TcpConnection& connection);
   // Ends everything; nothing may be called after it.
   void close();
 
-  // Another node than the one that is wanted lives at the address: it is called again rarely.
+  // The wrong node answered at the address, so this node redials less often.
   void found_a_stranger() { stranger_ = true; }
 
   [[nodiscard]] NodeId id() const { return id_; }
   // Whether this process was found at the address that reach() gave.
   [[nodiscard]] bool is_reached(std::uint64_t session) const { return session == session_found_; }
-  // Whether another memory of this id is connected. It keeps its place while its connection lasts,
-  // unless the one that says `hello` is found at the address: that is looked at from here on.
+  // Whether another memory of this id is connected. If so, this node dials the listed address, and
+  // replaces the live connection only if the sender of `hello` answers there.
   [[nodiscard]] bool is_taken_from(const Hello& hello);
-  // What a process of this id that says hello is to the one that is connected.
+  // How a process that says hello relates to the connected process with the same id.
   enum class Rival {
     kNone,     // The same, or the one after a restart.
     kGone,     // The one before: it called, and ended.
@@ -72,10 +72,10 @@ class TcpPeer : public std::enable_shared_from_this<TcpPeer> {
 
   [[nodiscard]] bool keeps_old(const TcpConnection& fresh) const;
   void retire(TcpConnection& connection);
-  // Also if the other node called, as long as one of the two is in no cluster: a call does not
-  // prove which cluster a node belongs to.
+  // True even if the peer has dialled in, while either node has no cluster: an incoming call does
+  // not prove which cluster the caller belongs to.
   [[nodiscard]] bool wants_to_dial() const;
-  // Tells a person once that the peer cannot be reached for long.
+  // Warns the operator once if the peer stays unreachable.
   void complain();
   // Reports the peer as gone, once, if its connection had ended and each address has failed since.
   void count_failure();
@@ -98,13 +98,13 @@ class TcpPeer : public std::enable_shared_from_this<TcpPeer> {
   unsigned failures_ = 0;      // Since the last completed handshake.
   bool complained_ = false;
   bool may_be_gone_ = false;         // The connection ended, and that is not reported yet.
-  bool stranger_ = false;            // The last dialling found one.
+  bool stranger_ = false;            // The last dial reached the wrong node.
   std::uint64_t session_found_ = 0;  // At the address; 0: none.
-  std::vector<std::uint64_t> left_;  // Sessions whose place another one of the same memory took.
+  std::vector<std::uint64_t> left_;  // Sessions replaced by a later one of the same memory.
   std::chrono::steady_clock::time_point doubled_until_;
   Incarnation doubled_;        // The memory that two processes have.
-  std::uint64_t refused_ = 0;  // The last session of it that was refused.
-  bool doubted_ = false;       // Two say that they are this node: the address decides.
+  std::uint64_t refused_ = 0;  // That memory's last refused session.
+  bool doubted_ = false;       // Two processes claim this id; the address decides.
 };
 
 }  // namespace synod::tcp_detail

@@ -30,7 +30,7 @@ TcpSendQueue::Gathered TcpSendQueue::gather(std::span<iovec> parts) const {
   std::size_t skip = first_written_;
   for (const Frame& frame : frames_) {
     if (gathered.parts == parts.size()) break;
-    // sendmsg() takes a pointer to what it does not change.
+    // iovec needs a non-const pointer, but sendmsg() only reads.
     auto* start = const_cast<std::byte*>(frame->data()) + skip;
     const std::size_t size = frame->size() - skip;
     parts[gathered.parts++] = {start, size};

@@ -1,4 +1,4 @@
-// What waits to be written to one peer: encoded frames, shared with the other receivers.
+// The send queue for one peer: encoded frames, shared with the other receivers.
 #pragma once
 
 #include <synod/bytes.hpp>
@@ -15,14 +15,14 @@ namespace synod::tcp_detail {
 
 using Frame = std::shared_ptr<const Bytes>;
 
-// Bounded: past either bound the oldest frame goes, for the newest says the most. Never the one
-// that is partly written, which would break the stream, nor the one that was pushed last.
+// Above either limit the queue drops its oldest frames, which matter least. It keeps the newest
+// frame, and a partly written one, whose loss would break the stream.
 class TcpSendQueue {
  public:
   TcpSendQueue(std::uint64_t bytes_max, std::uint32_t frames_max)
       : bytes_max_(bytes_max), frames_max_(frames_max) {}
 
-  // Both give how many frames had to go.
+  // Both return the number of dropped frames.
   std::size_t push(Frame frame);
   std::size_t trim(std::uint64_t bytes_max);
 
@@ -30,9 +30,9 @@ class TcpSendQueue {
     std::size_t parts = 0;
     std::size_t bytes = 0;
   };
-  // Fills `parts` with what is to be written next.
+  // Fills `parts` with the next bytes to write.
   [[nodiscard]] Gathered gather(std::span<iovec> parts) const;
-  // Takes off what was written. Gives how many frames that completed.
+  // Removes the written bytes. Returns the number of completed frames.
   std::size_t written(std::size_t bytes);
   // The next connection starts with a whole frame.
   void start_anew() { first_written_ = 0; }
@@ -46,8 +46,8 @@ class TcpSendQueue {
   std::uint64_t bytes_max_;
   std::uint32_t frames_max_;
   std::deque<Frame> frames_;
-  std::uint64_t bytes_ = 0;        // Of all frames, whole.
-  std::size_t first_written_ = 0;  // So much of the first is written.
+  std::uint64_t bytes_ = 0;        // Including the written part of the first frame.
+  std::size_t first_written_ = 0;  // Bytes of the first frame already written.
 };
 
 }  // namespace synod::tcp_detail

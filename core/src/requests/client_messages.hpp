@@ -38,7 +38,7 @@ struct EndRequest {
 };
 
 struct Request {
-  std::uint64_t number = 0;            // The answer has the same.
+  std::uint64_t number = 0;            // The answer repeats it.
   std::string name;                    // Of the cluster that the client wants; empty: any.
   ClusterId cluster;                   // Its identity; 0: the client does not know it.
   Duration within = Duration::zero();  // How long the node is to try.
@@ -54,16 +54,16 @@ struct Answer {
   static auto fields(auto& m) { return std::tie(m.number, m.cluster, m.error, m.value); }
 };
 
-// Why a node of the cluster `name` cannot serve the request; nothing: it can. `founded` is the
+// Why a node of the cluster `name` cannot serve the request; nullopt if it can. `founded` is the
 // cluster's identity, or 0 while the node does not know it.
 [[nodiscard]] std::optional<AppendError> misdirected(const Request& request,
                                                      const std::string& name, ClusterId founded);
 
-// With its length and its checksum.
+// The frame includes the length and the checksum.
 [[nodiscard]] Bytes frame_of(const Request& request);
 [[nodiscard]] Bytes frame_of(const Answer& answer);
 [[nodiscard]] std::uint64_t decode_number(std::span<const std::byte> start);
-// The body of a frame. False where it is none.
+// Decodes the body of a frame. Returns false if it is malformed.
 [[nodiscard]] bool decode(std::span<const std::byte> body, Request& request);
 [[nodiscard]] bool decode(std::span<const std::byte> body, Answer& answer);
 
@@ -73,16 +73,16 @@ struct Answer {
 // --- Frames --------------------------------------------------------------------------------------
 
 inline constexpr std::size_t kFrameHeadBytes = 8;    // Length and checksum of the body.
-inline constexpr std::size_t kFrameStartBytes = 10;  // They hold the number of a request.
+inline constexpr std::size_t kFrameStartBytes = 10;  // Enough for a request's number.
 inline constexpr std::uint32_t kFrameBytesMax = 1u << 30;
-// An entry, a query or an answer: what surrounds it takes the rest.
+// The limit for an entry, a query or an answer. It leaves room for the other fields.
 inline constexpr std::size_t kMessageBytesMax = kFrameBytesMax - 4096;
 
 struct FrameHead {
   std::uint32_t bytes = 0;
   std::uint32_t checksum = 0;
 };
-// Requires: kFrameHeadBytes of them.
+// Requires: at least kFrameHeadBytes bytes.
 [[nodiscard]] FrameHead decode_head(std::span<const std::byte> bytes);
 
 }  // namespace synod::client_detail

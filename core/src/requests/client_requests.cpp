@@ -11,14 +11,14 @@
 namespace synod::client_detail {
 namespace {
 
-// How much longer than the node tries the client waits for its answer.
+// How long the client waits for an answer beyond the node's own deadline.
 constexpr Duration kGrace = std::chrono::milliseconds(500);
 constexpr Duration kPauseMin = std::chrono::milliseconds(20);
 constexpr Duration kPauseMax = std::chrono::seconds(1);
 constexpr std::size_t kDoublingsMax = 5;
 constexpr Duration kWaitMax = std::chrono::years(1);   // Before it is doubled.
-constexpr std::size_t kSentMax = 1024;                 // So many requests a node works on at once.
-constexpr std::size_t kOutcomeBytesGuess = 16u << 10;  // As long as none is known.
+constexpr std::size_t kSentMax = 1024;                 // Requests in flight at a node.
+constexpr std::size_t kOutcomeBytesGuess = 16u << 10;  // Until the first outcome.
 const std::string kNoSession = "no session could be opened: ";
 const std::string kClosed = "the client was closed";
 const absl::Status kLeftBehind =
@@ -104,7 +104,7 @@ ClientRequests::Operation& ClientRequests::begin(Timestamp now, decltype(Request
 }
 
 void ClientRequests::close(Timestamp now, Closed done) {
-  // If a caller waits for it, a second node may be asked.
+  // If the caller waits for the result, allow time to ask a second node.
   const Duration patience = doubled(options_.patience, done != nullptr ? 1 : 0);
   if (!std::exchange(closed_, true)) close_by_ = now.after(patience);
   if (done) closers_.push_back(std::move(done));
@@ -153,8 +153,8 @@ void ClientRequests::make_ready(Operation& operation) {
   (is_unnamed ? unnamed_ : ready_).push_back(operation.request.number);
 }
 
-// The cluster keeps the outcomes from the first entry on that the client still asks for. One that
-// it does not keep is lost with the node that has it.
+// The cluster keeps a limited amount of outcomes, starting at the client's oldest pending entry.
+// Any other outcome is lost if the node that has it fails.
 bool ClientRequests::has_room_for_outcome() const {
   const std::size_t each = outcome_bytes_ > 0 ? outcome_bytes_ : kOutcomeBytesGuess;
   return origin_.unreleased() == 0 ||
@@ -211,12 +211,12 @@ void ClientRequests::on(Timestamp now, Answer answer) {
     outcome_bytes_ = std::max(outcome_bytes_, latest_bytes_);
   }
   end(answer.number, std::move(answer.value));
-  // The cluster keeps none any more. A single large one shall not make the client slow for ever.
+  // Once all outcomes are released, lower the estimate: one large outcome must not slow the rest.
   if (origin_.unreleased() > 0) return;
   outcome_bytes_ = std::max(outcome_bytes_ / 2, std::exchange(latest_bytes_, 0));
 }
 
-// To move would send all requests again, so the client waits for a node that is only busy.
+// Switching nodes would resend all requests, so the client waits for a node that is only busy.
 bool ClientRequests::stays_overloaded(Timestamp now, AppendErrorKind kind) {
   if (kind != AppendErrorKind::kOverloaded) return false;
   overloaded_since_ = overloaded_since_.value_or(now);
@@ -226,8 +226,8 @@ bool ClientRequests::stays_overloaded(Timestamp now, AppendErrorKind kind) {
 void ClientRequests::failed(Timestamp now, Operation& operation, AppendError error) {
   if (error.kind == AppendErrorKind::kWrongNode && !std::exchange(is_wrong_node_, true))
     ++wrong_nodes_;
-  // All nodes belong to another cluster, and none of them will ever tell. One address may lead to
-  // several nodes, so this takes a while.
+  // If all nodes belong to another cluster, none will ever know the outcome. One address may lead
+  // to several nodes, so the client keeps trying for a while.
   const bool is_misled =
       error.kind == AppendErrorKind::kWrongNode && wrong_nodes_ >= options_.nodes.size() &&
       now >=
@@ -259,7 +259,7 @@ void ClientRequests::failed(Timestamp now, Operation& operation, AppendError err
   }
   const bool asks_log =
       operation.until_certain && error.fate == Fate::kUnknown && !is_forgotten && !is_unread;
-  // Its time was too short for this node. The next one may be as good.
+  // The request had too little time left, which is not the node's fault.
   const bool ran_out = error.kind == AppendErrorKind::kDeadline && operation.is_last_attempt;
   const bool is_at_fault = (is_the_nodes_fault(error.kind) && !ran_out) || is_elsewhere;
   if (is_at_fault || stays_overloaded(now, error.kind)) complaint_ = text_of(error);
@@ -267,7 +267,7 @@ void ClientRequests::failed(Timestamp now, Operation& operation, AppendError err
   if (error.fate == Fate::kHappened || (!may_help && !asks_log)) {
     return end(operation.request.number, to_status(error));
   }
-  // Where no retry helps, the log can still be asked.
+  // If no retry helps, the client can still learn the entry's fate from the log.
   if (!may_help) operation.deadline = std::min(operation.deadline, now);
   if (operation.stage == Stage::kSent) --sent_;
   operation.stage = Stage::kPausing;
@@ -279,7 +279,7 @@ void ClientRequests::left_node(const std::string& why) {
   complaint_.clear();
   overloaded_since_.reset();
   trouble_ = why;
-  // One that did not answer may still belong to the client's cluster. The next request asks all.
+  // A silent node may still belong to the client's cluster. The next request tries all nodes.
   if (!std::exchange(is_wrong_node_, false) || idle()) wrong_nodes_ = 0;
   ready_.clear();
   unnamed_.clear();
@@ -336,8 +336,8 @@ void ClientRequests::end(std::uint64_t number, absl::StatusOr<Payload> result) {
 
 // --- The session ---------------------------------------------------------------------------------
 
-// The cluster forgets a session that is not used. Before that may have happened the client renews
-// it: the fate of an entry whose session is gone would be unknown.
+// The cluster forgets an unused session, which leaves the fate of its entries unknown. So the
+// client renews the session well before its time-out.
 bool ClientRequests::session_is_fresh(Timestamp now) const {
   return !session_.is_nil() && used_at_ != Timestamp() &&
          now.since(used_at_) < options_.session_timeout / 3;
@@ -371,7 +371,7 @@ void ClientRequests::opened(Timestamp began, const absl::StatusOr<Payload>& resu
   }
 }
 
-// Where a retry may help, the appends that have more time wait for the next one.
+// Fails the waiting appends. After a mere time-out, they wait for the next attempt instead.
 void ClientRequests::no_session(AppendError error) {
   if (error.kind == AppendErrorKind::kDeadline) return;
   error.fate = Fate::kDidNotHappen;  // The entries were not sent.
@@ -383,7 +383,7 @@ void ClientRequests::no_session(AppendError error) {
   for (const std::uint64_t number : hopeless) end(number, to_status(error));
 }
 
-// It had no effect: it becomes the first entry of the next session.
+// The append had no effect, so the client sends it as a new entry of the next session.
 void ClientRequests::begin_anew(Operation& operation) {
   SessionEntry& entry = std::get<AppendMessage>(operation.request.what).entry;
   if (entry.session == session_) origin_.release({session_.origin, entry.number});

@@ -1,5 +1,5 @@
-// What a client asks for, over however many attempts, nodes and sessions. Without I/O: the owner
-// sends what there is to send, and brings the answers and the time.
+// Tracks a client's requests across attempts, nodes and sessions. Does no I/O: the owner sends the
+// requests, and supplies the answers and the time.
 #pragma once
 
 #include <cstdint>
@@ -18,7 +18,7 @@
 
 namespace synod::client_detail {
 
-// Doubles a wait so many times, but at most five. The longest duration does not overflow.
+// Doubles `duration` `times` times, but at most five times. Never overflows.
 [[nodiscard]] Duration doubled(Duration duration, std::size_t times);
 
 class ClientRequests {
@@ -33,19 +33,19 @@ class ClientRequests {
   void ask(Timestamp now, Payload query, const ClientRequestOptions& options, Done done);
   // Ends all requests, and then the session. `done` may be null.
   void close(Timestamp now, Closed done);
-  // Destroys all that wait, without calling them.
+  // Destroys all pending handlers without calling them.
   void drop();
 
-  // The next request for the node that is asked now; null: no more. Valid until the next call.
+  // The next request for the current node, or null. Valid until the next call.
   [[nodiscard]] const Request* next_to_send(Timestamp now);
   void on(Timestamp now, Answer answer);
   // Something came from the node, if only a part of an answer.
   void heard(Timestamp now) { heard_at_ = now; }
-  // Ends what is overdue, and finds what is to be sent again. Requires: called often enough.
+  // Ends overdue requests and schedules retries. The owner must call it regularly.
   void tick(Timestamp now);
-  // Why another node should be asked; empty: the node that is asked now does its work.
+  // Why the client should switch nodes; empty if the current node works.
   [[nodiscard]] const std::string& complaint() const { return complaint_; }
-  // Another node is asked from now on: it gets whatever this one has not answered.
+  // The client has switched nodes. The new node gets all unanswered requests.
   void left_node(const std::string& why);
   [[nodiscard]] bool closed() const { return closed_; }
   // Nothing waits for an answer.
@@ -55,10 +55,10 @@ class ClientRequests {
   enum class Stage : std::uint8_t {
     kNeedsSession,
     kReady,    // To be sent.
-    kSent,     // The node that is asked now has it.
+    kSent,     // The current node has it.
     kPausing,  // An attempt has failed.
   };
-  // One thing that is asked for, over all attempts.
+  // One request, across all its attempts.
   struct Operation {
     Request request;
     Timestamp began;
@@ -70,7 +70,7 @@ class ClientRequests {
     std::uint32_t attempts = 0;
     bool is_last_attempt = false;  // The node had only the time that was left.
     bool may_have_happened = false;
-    std::size_t unread = 0;        // So many nodes could not read it after its deadline.
+    std::size_t unread = 0;        // Nodes that could not read it after its deadline.
     Timestamp answer_by;           // Of a request that was sent.
     Timestamp again_at;            // After a pause.
     std::string last_reason = {};  // Why an attempt failed; empty: none did.
@@ -93,33 +93,33 @@ class ClientRequests {
   void opened(Timestamp began, const absl::StatusOr<Payload>& result);
   void no_session(AppendError error);
   void begin_anew(Operation& operation);
-  // Only when it is sent for the first time: by then more of the others are released.
+  // Numbers the entry when the client first sends it, to release as many others as possible.
   void name(AppendMessage& append);
 
   const ClientOptions options_;
   std::map<std::uint64_t, Operation> operations_;  // By the number of the request.
   std::deque<std::uint64_t> ready_;                // Those to be sent, in order.
-  std::deque<std::uint64_t> unnamed_;              // As these, which were never sent: appends.
-  std::size_t sent_ = 0;                           // Those that the node has.
+  std::deque<std::uint64_t> unnamed_;              // Appends that were never sent.
+  std::size_t sent_ = 0;                           // Requests in flight.
   Timestamp heard_at_;
   std::optional<Timestamp> overloaded_since_;  // The node has served nothing since it said so.
   std::uint64_t last_number_ = 0;
   bool closed_ = false;
-  Timestamp close_by_;  // By then the closed client has ended its session, or gives that up.
+  Timestamp close_by_;  // The deadline for ending the session after close().
   std::vector<Closed> closers_;
   std::string complaint_;
-  std::string trouble_;  // Why the last node was left.
+  std::string trouble_;  // Why the client left the last node.
 
-  ClusterId cluster_;            // Of the options, or the one that answered first; 0: none did.
-  std::size_t wrong_nodes_ = 0;  // The last so many nodes were of another one, one after the other.
-  bool is_wrong_node_ = false;   // So is the node that is asked now.
-  std::uint64_t nonce_;          // Finds the session, as long as it is open.
+  ClusterId cluster_;            // From the options or the first answer; 0 if unknown.
+  std::size_t wrong_nodes_ = 0;  // Consecutive nodes that belonged to another cluster.
+  bool is_wrong_node_ = false;   // The current node is one of them.
+  std::uint64_t nonce_;          // Identifies the session while it is open.
   Origin origin_;
   SessionId session_;              // Nil: none was opened.
-  Timestamp used_at_;              // When a request began that has renewed it; 0: it is gone.
-  std::size_t outcome_bytes_ = 0;  // Of the largest one lately; 0: none is known.
-  std::size_t latest_bytes_ = 0;   // The same since the cluster kept none.
-  std::string session_trouble_;    // Why it could not be opened the last time.
+  Timestamp used_at_;              // When the last renewing request began; 0: session gone.
+  std::size_t outcome_bytes_ = 0;  // The largest recent outcome; 0 if none is known.
+  std::size_t latest_bytes_ = 0;   // The largest since all outcomes were last released.
+  std::string session_trouble_;    // Why the last attempt to open a session failed.
   bool opening_ = false;
 };
 

@@ -1,5 +1,4 @@
-// What a node answers to a client's request, whatever carries the two: a connection, or the
-// simulator.
+// Answers a client's request, whether it came over a connection or from the simulator.
 #pragma once
 
 #include <cstdint>
@@ -12,10 +11,10 @@
 
 namespace synod::client_detail {
 
-// `service` is not used any more once this has returned.
+// Does not use `service` after returning.
 void serve(ClientService& service, const Request& request, ClientService::Done done);
 
-// `cluster` is the node's, when it answers.
+// `cluster` is the node's cluster at the time of the answer.
 [[nodiscard]] Answer answer_of(std::uint64_t number, ClusterId cluster,
                                absl::StatusOr<Payload> result);
 

@@ -1,4 +1,4 @@
-// What the nodes' state machines do, against each other and against what was chosen.
+// Checks the nodes' state machines against each other and against the chosen entries.
 #include <synod/simulation/checker.hpp>
 
 #include <algorithm>
@@ -42,7 +42,7 @@ void Checker::on_cluster(NodeId node, RoundNum from, std::shared_ptr<const Clust
   }
 }
 
-// Nodes tell of these changes in the order of the log, and again after a restart.
+// Nodes report these changes in log order, and again after a restart.
 void Checker::on_memory(NodeId node, NodeId changed, RoundNum from, Incarnation memory) {
   const Change change{changed, from, memory};
   if (std::find(changes_.begin(), changes_.end(), change) != changes_.end()) return;
@@ -73,7 +73,7 @@ void Checker::on_applied(NodeId node, RoundNum round, const Entry& entry,
   }
   state.applied = round;
   state.knows_applied = true;
-  // By now the node has told of all changes before this round.
+  // By now the node has reported all changes before this round.
   const auto& [next, cluster] = state.next_cluster;
   if (next == round && !(*cluster == cluster_at(round))) disagree(node, round);
   Round& known = at(round);
@@ -132,7 +132,7 @@ void Checker::on_digest(NodeId node, RoundNum applied, std::uint64_t digest) {
   known.digest = digest;
 }
 
-// H20: a node that is stopped now is not needed any more.
+// H20: the cluster must no longer need a node that reports its removal as complete.
 void Checker::on_removal_complete(NodeId node, RoundNum boundary) {
   const Cluster& cluster = cluster_at(boundary);
   const auto held = [&](NodeId id) { return nodes_[id].held_by(incarnation_at(id, boundary)); };

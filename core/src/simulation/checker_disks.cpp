@@ -1,4 +1,4 @@
-// What the nodes have on their disks: promises and acceptances, and what these choose.
+// Checks the promises and acceptances on the nodes' disks, and derives the chosen entries.
 #include <algorithm>
 #include <utility>
 
@@ -103,7 +103,7 @@ void Checker::on_loaded(NodeId node, Incarnation incarnation, const std::vector<
                         to_string(nodes_[node].promised[incarnation]) + " and remembers " +
                         to_string(found));
   }
-  // What was synced and never reported is durable all the same.
+  // A synced record is durable even if the storage never reported it.
   for (const Record& record : records) on_durable(node, incarnation, record, true);
 }
 
@@ -122,7 +122,7 @@ void Checker::accept(NodeId node, Incarnation incarnation, const PlacedEntry& pl
   if (needs_no_memory(node)) return;  // It only keeps the entry.
   const Incarnation counting = incarnation_at(node, placed.round);
   if (counting != incarnation && counting != Incarnation::max()) {
-    // It counted once: a memory whose place another took may live on, and vote before it knows.
+    // A replaced memory may keep running, and vote before it learns of its replacement.
     const bool was_replaced =
         (genesis_ && genesis_->incarnation_of(node) == incarnation) ||
         std::any_of(changes_.begin(), changes_.end(), [&](const Change& change) {
@@ -184,8 +184,8 @@ bool Checker::is_chosen(const Cluster& cluster, const Accepted& accepted) const 
   });
 }
 
-// H2: what is proposed in a round was promised by a quorum of that round's cluster, in the memories
-// that count in it. Looked at when the first acceptance of it is durable.
+// H2: a proposal needs promises from a quorum of its round's cluster, made by the memories that
+// count in that round. The check runs when the first acceptance becomes durable.
 void Checker::check_mandate(const PlacedEntry& placed) {
   if (!genesis_) return;
   const Round& round = at(placed.round);

@@ -1,4 +1,4 @@
-// What nodes tell each other, and what clients were told.
+// Checks what nodes tell each other and their clients.
 #include <synod/simulation/checker.hpp>
 
 #include <algorithm>
@@ -27,8 +27,7 @@ void Checker::on_vote(NodeId node, Incarnation incarnation, const Message& messa
 
 bool Checker::holds(NodeId node, Incarnation incarnation, RoundNum round, const CoordNum& coord) {
   const Incarnation counting = incarnation_at(node, round);
-  if (counting != incarnation && counting != Incarnation::max())
-    return true;  // I13 looks after it.
+  if (counting != incarnation && counting != Incarnation::max()) return true;  // See I13.
   const std::vector<Accepted>& accepted = at(round).accepted;
   return std::any_of(accepted.begin(), accepted.end(), [&](const Accepted& each) {
     return each.coord == coord && std::find(each.by.begin(), each.by.end(), node) != each.by.end();
@@ -46,7 +45,7 @@ void Checker::on_acknowledged(const EntryId& id, RoundNum round) {
   const RoundNum effect = effect_of(id);
   clients_[id].acknowledged = effect;
   acknowledged_to_ = std::max(acknowledged_to_, effect);
-  // For a repeat no round is named.
+  // The receipt for a repeat names no round.
   if (effect == RoundNum() || (round != RoundNum() && effect != round)) {
     violation("I9", "append " + to_string(id) + " was acknowledged in " + text::round(round) +
                         ", where it had no effect");

@@ -45,7 +45,7 @@ std::optional<std::uint64_t> number(std::string_view text) {
   return value;
 }
 
-// Two numbers around `separator`; `otherwise` for the second where there is none.
+// Parses two numbers around `separator`. The second defaults to `otherwise`.
 std::optional<std::pair<std::uint64_t, std::uint64_t>> pair_of(std::string_view word,
                                                                char separator,
                                                                std::uint64_t otherwise) {
@@ -168,7 +168,7 @@ void ListState::skip(RoundNum round, const Entry& entry, SkipReason reason) {
   applied_ = round;
 }
 
-// It covers the round, so a digest that is taken in another round than the marker's differs.
+// The digest covers the round, so it differs if the node takes it outside the marker's round.
 std::optional<std::uint64_t> ListState::digest() const {
   std::uint64_t digest = mix(applied_.value()) + window_ + synod::fingerprint(components_.save());
   for (const Item& item : items_) digest = mix(digest ^ hash_of(item.id)) + item.round.value();

@@ -1,4 +1,4 @@
-// A voter that says no, or throws, as its node's moods tell it; otherwise it asks another one.
+// A voter that refuses or throws according to its node's moods, and otherwise delegates.
 #pragma once
 
 #include <cstdint>
@@ -10,7 +10,7 @@
 
 namespace synod::simulation {
 
-// Outlive the lives of a node; the voter of each looks at them.
+// The moods survive a node's restarts.
 struct Moods {
   explicit Moods(Prng mood_prng) : prng(mood_prng) {}
   void calm() { nay = abstain = throws = stubborn = 0; }
@@ -19,16 +19,16 @@ struct Moods {
   double nay = 0;
   double abstain = 0;
   double throws = 0;
-  double stubborn = 0;               // So often it takes a dislike to an entry.
+  double stubborn = 0;               // The chance that the voter dislikes an entry.
   std::set<std::uint64_t> disliked;  // Hashes of ids. It refuses these for good, also when calm.
-  std::uint64_t nays = 0;            // These count what came of it.
+  std::uint64_t nays = 0;            // These count the outcomes.
   std::uint64_t abstentions = 0;
   std::uint64_t thrown = 0;
 };
 
 class MoodyVoter final : public Voter {
  public:
-  // `moods` outlives it.
+  // `moods` must outlive the voter.
   MoodyVoter(std::unique_ptr<Voter> voter, Moods& moods)
       : voter_(std::move(voter)), moods_(moods) {}
 

@@ -9,7 +9,7 @@
 namespace synod::simulation {
 namespace {
 
-// Where the header keeps these: docs/formats/wire.md.
+// Offsets in the header: see docs/formats/wire.md.
 constexpr std::size_t kBodyBytesAt = 8;
 constexpr std::size_t kBodyChecksumAt = kFrameHeaderBytes - 8;
 constexpr std::size_t kHeaderChecksumAt = kFrameHeaderBytes - 4;
@@ -19,7 +19,7 @@ std::size_t place(Prng& prng, const Bytes& frame) {
 }
 
 std::byte any_byte(Prng& prng) {
-  // Numbers go wrong at their ends.
+  // Boundary values expose the most bugs.
   constexpr std::byte kTelling[] = {std::byte{0}, std::byte{1}, std::byte{0x7f}, std::byte{0x80},
                                     std::byte{0xff}};
   if (prng.chance(0.5)) return kTelling[prng.below(std::size(kTelling))];

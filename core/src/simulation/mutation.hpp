@@ -6,9 +6,8 @@
 
 namespace synod::simulation {
 
-// Changes `frame` in one of several ways: flips bits, overwrites a run, cuts it, adds to it or
-// doubles a piece. With `mended` both checksums hold afterwards, so that the decoder has to look
-// after itself.
+// Mutates `frame`: flips bits, overwrites a run, truncates, extends or duplicates a piece. With
+// `mended` it repairs both checksums, so that the decoder must validate the content.
 void mutate_frame(Prng& prng, bool mended, Bytes& frame);
 
 }  // namespace synod::simulation

@@ -79,7 +79,7 @@ void Neighbour::end() {
   for (auto& node : nodes_) crash(node->id());
 }
 
-// A founder that members of the first cluster call may belong to that one: it waits, and says so.
+// A founder that the first cluster calls may belong to it, so it may wait if it reports why.
 void Neighbour::demand_life() const {
   if (world_.checker.has_effects() || world_.scheduler.now().since(begun_) < kIdleMax) return;
   const bool says_why = std::any_of(nodes_.begin(), nodes_.end(), [](const auto& node) {

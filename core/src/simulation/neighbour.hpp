@@ -1,5 +1,5 @@
-// Another cluster within reach of the first: nodes, clients and a checker of its own. It has the
-// same name and the same ids, as where every cluster is started with the same commands.
+// A second cluster within reach of the first, with its own nodes, clients and checker. It has the
+// same name and ids, as happens if operators start every cluster with the same commands.
 #pragma once
 
 #include <memory>
@@ -10,23 +10,23 @@ namespace synod::simulation {
 
 class Neighbour {
  public:
-  // Its nodes have machines of their own, but for those in `list`. What is wrong with it is wrong
-  // with `home`, which outlives it.
+  // The nodes get their own machines, except those in `list`. The neighbour reports violations to
+  // `home`, which must outlive it.
   Neighbour(World& home, std::uint64_t seed, Places list = {});
 
   // Starts all of its nodes but `absent`, and its clients.
   void begin(NodeId absent = {});
   // The power fails at one of its nodes, if it is up.
   void crash(NodeId id);
-  // At all, for good.
+  // Crashes all its nodes for good.
   void end();
 
   [[nodiscard]] SimulatedNode& node(NodeId id) { return *nodes_[id.value() - 1]; }
-  // So many of its entries.
+  // The number of acknowledged entries.
   [[nodiscard]] std::uint64_t acknowledged() const { return workload_->stats().acknowledged; }
-  // It was whole, on a good network: by now it has done something.
+  // Checks that the cluster has made progress. Requires: its nodes and links were healthy.
   void demand_life() const;
-  // What was acknowledged is there, and its clients saw one order.
+  // Checks that the log has all acknowledged entries, and that the clients saw one order.
   void finish();
 
  private:

@@ -46,7 +46,7 @@ class ReachedNode final : public ClientService {
     node_.sessions().end(session, std::move(done));
   }
   void append(const Payload& /*entry*/, AppendOptions options, Done done) override;
-  // Its clients append alone.
+  // The simulated client only appends.
   void ask(const Payload& /*query*/, ReadOptions /*options*/, Done done) override {
     done(absl::UnimplementedError("no queries"));
   }
@@ -111,7 +111,7 @@ void PatientClient::append(std::uint64_t lane) {
   const std::optional<std::uint64_t> number = next_number_();
   if (!number.has_value()) return;
   Entry entry = world_.observer->make_entry(*number);
-  // A client sends entries of the state, and each is known here by its bytes.
+  // A client sends only state entries. The payload's address identifies each one here.
   if (entry.kind != EntryKind::kState || entry.payload.size() == 0) return;
   const std::byte* const place = entry.payload.bytes().data();
   const Payload payload = entry.payload;
@@ -123,7 +123,7 @@ void PatientClient::append(std::uint64_t lane) {
   act();
 }
 
-// What the library says in the end is true of all copies that it sent.
+// The library's final result must hold for all copies that it sent.
 void PatientClient::ended(const std::byte* entry, const absl::StatusOr<Payload>& result) {
   const Waiting waiting = std::move(waiting_.extract(entry).mapped());
   const EntryId& id = waiting.entry.id;

@@ -1,4 +1,4 @@
-// A client as applications have it: the requests of synod::Client, over connections that fail.
+// A realistic client: the request logic of synod::Client, over connections that fail.
 #pragma once
 
 #include <functional>
@@ -13,14 +13,14 @@
 
 namespace synod::simulation {
 
-// Appends some entries at a time, and holds the library to what it says of each.
+// Appends several entries at a time, and checks the library's result for each.
 class PatientClient {
  public:
   using Nodes = std::vector<std::unique_ptr<SimulatedNode>>;
-  // The number of the next entry; nothing where there is none any more.
+  // Returns the number of the next entry, or nullopt if none is left.
   using NextNumber = std::function<std::optional<std::uint64_t>()>;
 
-  // `number` tells it from other clients. All outlive it.
+  // `number` identifies the client. `world` and `nodes` must outlive it.
   PatientClient(World& world, Nodes& nodes, std::uint64_t number, std::uint64_t seed,
                 NextNumber next_number);
   void begin();
@@ -30,7 +30,7 @@ class PatientClient {
   [[nodiscard]] std::uint64_t outstanding_at(NodeSet nodes) const;
 
  private:
-  // One that waits for its outcome.
+  // An append that waits for its outcome.
   struct Waiting {
     std::uint64_t number = 0;
     std::uint64_t lane = 0;
@@ -45,7 +45,7 @@ class PatientClient {
   void act();
   void look();
   void leave_node(const std::string& why);
-  // What is appended; nothing where the request is another.
+  // The append that `request` carries; empty for other requests.
   [[nodiscard]] Waiting asked_by(const client_detail::Request& request);
   void deliver(const client_detail::Request& request, const Waiting& asked);
   void answer(std::uint64_t connection, client_detail::Answer answer);
@@ -58,11 +58,11 @@ class PatientClient {
   NextNumber next_number_;
   ClientOptions options_;
   client_detail::ClientRequests requests_;
-  std::map<const std::byte*, Waiting> waiting_;  // By where the bytes of the entry lie.
+  std::map<const std::byte*, Waiting> waiting_;  // By the payload's address.
   // Each request holds its node's token until it is answered, or the node crashes.
   std::map<NodeId, std::shared_ptr<bool>> tokens_;
   std::size_t node_ = 0;
-  std::uint64_t connection_ = 0;  // Counts them: what an earlier one carried is lost.
+  std::uint64_t connection_ = 0;  // Numbers the connections; messages on earlier ones are lost.
   bool will_look_ = false;
 };
 

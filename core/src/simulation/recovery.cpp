@@ -1,9 +1,8 @@
-// What must work again once faults are over, and how soon: liveness (I16, I17).
+// Checks liveness once the faults are over (I16, I17).
 //
-// First for a core alone: the simulator heals nodes whose memories can carry on. All others stay as
-// broken as the faults left them, for ever. To heal everything would be too easy. All bounds are
-// counted in election time-outs (Tuning::campaign_timeout) of the slowest clock, since that
-// is how long the loss of one campaign can cost.
+// The simulator first heals only a core: nodes whose memories suffice to carry on. The others stay
+// broken, because healing everything would be too easy. All bounds count election time-outs
+// (Tuning::campaign_timeout) on the slowest clock, since a lost campaign can cost that long.
 #include <algorithm>
 #include <bit>
 #include <limits>
@@ -30,19 +29,19 @@ constexpr std::int64_t kEqualTimeouts = 200;
 // A node that wants to lead when the calm begins may still do so in this time; later, none may.
 constexpr std::int64_t kUnrestTimeouts = 20;
 constexpr std::int64_t kCalmTimeouts = 50;
-// A follower that lost messages, where all is healthy and idle: it sends a beat each second, and
+// For a follower that lost messages in a healthy, idle cluster. It sends a beat each second, and
 // fetches from a node that echoes it.
 constexpr std::int64_t kConvergeTimeouts = 2;
-// A client that got no answer tries again after this, or asks after this for more.
+// A client's pause before a retry, and its pause between appends.
 constexpr Duration kRetry = milliseconds(100);
 constexpr Duration kNowAndThen = milliseconds(300);
-// So long nothing happens where nothing can.
+// How long the simulator checks that an unrecoverable cluster makes no progress.
 constexpr Duration kStandstill = seconds(120);
-// They are clients of their own, after all others.
+// Clients that append after the healing get numbers above all others.
 constexpr std::uint64_t kLateClients = 1000;
 
-// It happened, or nothing that is healed makes it happen: no healing changes what voters think of
-// an entry.
+// Whether the append took effect or was refused for good. Healing does not change a voter's opinion
+// of an entry.
 bool is_settled(const absl::Status& status, bool may_refuse) {
   const std::optional<AppendError> error = append_error(status);
   if (!error.has_value()) return status.ok();
@@ -126,8 +125,8 @@ bool Simulation::demand(Duration limit, const std::string& what, Predicate reach
   bool goal_has_moved = false;
   while (world_.checker.ok() && unrecoverable_.empty()) {
     if (run_until(limit, reached)) return true;
-    // A wide window that has to be closed with no-ops, or a log that is fetched entry by entry
-    // where limits are tiny, takes as long as it is long.
+    // Keep waiting while the core makes progress. Filling a wide window with no-ops, or fetching a
+    // log under tiny limits, takes time in proportion to its length.
     const std::uint64_t behind_now = behind();
     if (behind_now < least_behind) {
       least_behind = behind_now;
@@ -165,7 +164,7 @@ void Simulation::demand_standstill() {
   heal();
   unrecoverable_ = nemesis_->unrecoverable();
   if (unrecoverable_.empty()) return demand_liveness();
-  // A cluster of which changes were under way may be beyond recovery for some, and not for others.
+  // If membership changes were under way, only some of the nodes may be beyond recovery.
   stands_still_ = !plan_.faults.has_any(Fault::kJoin, Fault::kWindow);
   // With flexible quorums, a leader that still has its mandate needs no phase-1 quorum.
   const auto leads = [](const auto& node) {
@@ -191,7 +190,7 @@ void Simulation::demand_standstill() {
 }
 
 void Simulation::heal() {
-  // One run in four ends its faults with a restart of all that is to be healed.
+  // One run in four ends its faults by restarting the whole core.
   if (prng_.below(4) == 0) {
     for (auto& node : nodes_) {
       if (in_core(*node) && node->up()) nemesis_->crash(*node);
@@ -250,7 +249,7 @@ void Simulation::append_at(SimulatedNode& node, std::function<void(bool)> done) 
   node.append(std::move(request));
 }
 
-// Also a node that was ready may be about to end, and begin again: its removal waited for its disk.
+// Even a ready node may be about to stop and restart, if its removal was waiting for its disk.
 void Simulation::append_until_done(SimulatedNode& node) {
   const auto again = [this, &node] {
     world_.scheduler.at(world_.scheduler.now().after(kRetry),
@@ -263,7 +262,7 @@ void Simulation::append_until_done(SimulatedNode& node) {
   });
 }
 
-// At all at once: one may have to learn from what another settles that it is a member again.
+// Appends at all voters at once: one may learn only from another's entry that it is a member again.
 void Simulation::demand_appends() {
   appended_ = 0;
   NodeSet asked = 0;
@@ -275,7 +274,7 @@ void Simulation::demand_appends() {
   for (auto& node : nodes_) {
     if (!world_.checker.ok() || !unrecoverable_.empty()) return;
     if (!has(asked, node->id())) continue;
-    // A node that is removed meanwhile cannot.
+    // A node that is removed meanwhile need not complete its append.
     (void)demand(patience(kAppendTimeouts),
                  "I16: an append does not complete at node " + to_string(node->id()),
                  [&] { return has(appended_, node->id()) || !is_voter(*node); });
@@ -294,7 +293,7 @@ bool Simulation::is_forgotten(const SimulatedNode& node) const {
   });
 }
 
-// What was settled by now is applied everywhere: more may be settled meanwhile.
+// Each node of the core must apply the rounds settled so far. More may be settled meanwhile.
 void Simulation::demand_equal_rounds() {
   const auto runs = [this](const Member& member) {
     return std::ranges::any_of(nodes_, [&](const auto& node) {
@@ -309,7 +308,7 @@ void Simulation::demand_equal_rounds() {
       // The members that the state wants take part, if they run.
       const Cluster* const wanted = node->view().wanted;
       if (wanted != nullptr && std::ranges::all_of(wanted->members, runs)) return false;
-      // Also one that had lost its memory votes again.
+      // Every member must vote again, even one that lost its memory.
       return world_.checker.next_cluster().find(node->id()) == nullptr ||
              node->view().participation == Participation::kActive;
     });
@@ -325,8 +324,8 @@ SimulatedNode* Simulation::any_voter() {
   return nullptr;
 }
 
-// At one node, for as long as it is a member: changes that were decided may still have to bind.
-// Ends when a later client begins: two at two nodes would take the lead from each other.
+// Appends at one node while it is a member; chosen changes may still remove it. Stops when a later
+// client begins, because two appending nodes would take the lead from each other.
 void Simulation::append_now_and_then(SimulatedNode* node, Timestamp until, std::uint64_t client) {
   if (client != late_client_) return;
   if (node == nullptr || !is_voter(*node)) node = any_voter();
@@ -364,8 +363,8 @@ std::uint64_t Simulation::aftermath() const {
   return world_.network.stats().late_prepares + refusals_in_core_;
 }
 
-// One client appends at one node, and nothing else happens: then no node takes the lead. Only from
-// a leader that stays broken another node may have to.
+// If one client appends at one node and nothing else happens, the leader must not change, unless it
+// is a node that stays broken.
 void Simulation::demand_calm(bool may_repeat) {
   if (may_be_disturbed()) return;
   world_.still_broken = 0;
@@ -442,7 +441,7 @@ void Simulation::demand_convergence() {
   // Buggify lets a node answer with nothing, any number of times in a row.
   Probes plain(options_.seed, false);
   const ProbeScope scope(plain);
-  ++late_client_;  // Ends the one that appends.
+  ++late_client_;  // Stops the appending client.
   const std::vector<Member>& members = world_.checker.next_cluster().members;
   const SimulatedNode& follower = *nodes_[members[prng_.below(members.size())].id.value() - 1];
   if (!follower.ready() || !follower.view().leader.is_another()) return;
@@ -452,7 +451,7 @@ void Simulation::demand_convergence() {
   const auto has_all = [&follower, settled = world_.checker.settled_to()] {
     return !follower.ready() || follower.applied() >= settled;
   };
-  // A snapshot in tiny chunks takes as long as it is long.
+  // Keep waiting while snapshot chunks arrive: with tiny chunks a transfer is slow.
   const Timestamp end = world_.scheduler.now().after(patience(kEqualTimeouts));
   do {
     chunks_ = 0;

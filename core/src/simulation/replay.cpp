@@ -1,4 +1,4 @@
-// The one line that plays a run again.
+// The command line that replays a run.
 #include <synod/simulation/cluster.hpp>
 
 namespace synod::simulation {

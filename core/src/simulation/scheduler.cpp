@@ -43,7 +43,7 @@ void Scheduler::resume(Lane& lane) {
 void Scheduler::end_life(Lane& lane) {
   ++lane.life_;
   lane.paused_ = false;
-  // What came from outside while the lane was paused still comes, to the next life.
+  // The next life receives the external events that arrived during the pause.
   for (Lane::Waiting& each : std::exchange(lane.waiting_, {})) {
     if (each.life == 0) push(now_, &lane, 0, std::move(each.work));
   }
@@ -63,7 +63,7 @@ bool Scheduler::run_one() {
   go_on_to(due.when);
   SYNOD_CHECK(steps_ - steps_before_now_ < kStepsAtOnceMax,
               "Time must advance: a node that has work for each moment, and never waits, spins.");
-  // Taken out first: what it runs may take the slot, or move all of them.
+  // Move the work out first: it may reuse the slot or reallocate all slots.
   Slot& slot = slots_[due.slot];
   Lane* const lane = slot.lane;
   const std::uint64_t life = slot.life;

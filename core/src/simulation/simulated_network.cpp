@@ -14,7 +14,7 @@ namespace synod::simulation {
 
 namespace {
 
-// Exponentially distributed, near enough, in whole numbers alone: the same on every machine.
+// Roughly exponential. Uses only integers, so that every machine gets the same result.
 Duration exponential(Prng& prng, Duration mean) {
   const std::uint64_t draw = prng.next() | 1;
   const auto zeros = static_cast<std::uint64_t>(std::countl_zero(draw));
@@ -65,8 +65,8 @@ class SimulatedNetwork::Endpoint final : public Communicator {
     if (network_.port(place_).endpoint == this) network_.port(place_).endpoint = nullptr;
   }
 
-  // A node that calls itself as this one does is refused, and so is a second process of one id
-  // while the first is connected. What cluster it is in, the receiver judges.
+  // Refuses a sender with this node's id, and a second process of an id while the first is
+  // connected. The receiver checks the sender's cluster.
   [[nodiscard]] bool admits(NodeId from, const Envelope& sender) const {
     return sender.from != self_.id && !is_taken(from, sender);
   }
@@ -98,13 +98,13 @@ class SimulatedNetwork::Endpoint final : public Communicator {
     const auto listed = list_.find(node);
     return listed == list_.end() ? node : listed->second;
   }
-  // The life that answers as this node there; null: none does.
+  // The endpoint that answers as `node` at `place`, or null.
   [[nodiscard]] const Endpoint* found_at(NodeId place, NodeId node) const {
     const bool exists = place.value() < network_.ports_.size();
     const Endpoint* const there = exists ? network_.port(place).endpoint : nullptr;
     return there != nullptr && there->self_.id == node ? there : nullptr;
   }
-  // As a connection that lasts. The process at the node's address gets its place nevertheless.
+  // Models a lasting connection, which only the process at the node's address can displace.
   [[nodiscard]] bool is_taken(NodeId from, const Envelope& sender) const {
     const NodeId address = address_of(sender.from);
     const auto heard = heard_at_.find(sender.from);
@@ -113,7 +113,7 @@ class SimulatedNetwork::Endpoint final : public Communicator {
     const Endpoint* const there = found_at(first, sender.from);
     return there != nullptr && there->self_.cluster == sender.cluster;
   }
-  // A node that answers at its address counts before one that called from elsewhere.
+  // Prefers the process at the node's address to one that called from elsewhere.
   [[nodiscard]] NodeId place_of(NodeId node) const {
     const NodeId address = address_of(node);
     const auto heard = heard_at_.find(node);
@@ -124,7 +124,7 @@ class SimulatedNetwork::Endpoint final : public Communicator {
   SimulatedNetwork& network_;
   NodeId place_;
   Places list_;
-  Places heard_at_;  // Empty as long as all speak from the places with their own numbers.
+  Places heard_at_;  // Empty while each sender's place equals its id.
   LocalIdentity self_;
   Receiver* receiver_ = nullptr;
   std::vector<Received> gathered_;
@@ -249,7 +249,7 @@ Duration SimulatedNetwork::queueing(Link& link, const NetworkConditions& conditi
 }
 
 void SimulatedNetwork::send_over(Link& link, const NetworkConditions& conditions, Passage passage) {
-  // As a sender that drops the oldest when its queue is full: nothing waits for ever.
+  // Models a bounded send queue: drops a frame that would wait too long.
   const Duration waits = queueing(link, conditions, passage.frame->size());
   if (waits > kQueueingMax) {
     link.busy_until = scheduler_.now().after(kQueueingMax);
@@ -307,7 +307,7 @@ void SimulatedNetwork::deliver(const Passage& passage) {
   endpoint->receive(passage.from, received);
 }
 
-// Nothing is delivered, whatever comes of it: only what is refused may be.
+// Only decodes the mutated frame. The decoder must refuse it unless its checksums were mended.
 void SimulatedNetwork::deliver_changed(const Passage& passage, bool mended) {
   const auto decoded = decode_frame(passage.frame, *passage.frame, limits_);
   if (!decoded.ok()) {
@@ -324,7 +324,7 @@ void SimulatedNetwork::mutate_over(const NetworkConditions& conditions, const Pa
   stats_.mended += mended ? 1 : 0;
   auto changed = std::make_shared<Bytes>(*passage.frame);
   mutate_frame(prng_, mended, *changed);
-  if (*changed == *passage.frame) return tell(Happening::kLost, passage);  // As good as that.
+  if (*changed == *passage.frame) return tell(Happening::kLost, passage);  // Drop it.
   Passage arriving{passage.from, passage.to, passage.number, std::move(changed)};
   scheduler_.at_any_life(
       scheduler_.now().after(delay(conditions)), *port(passage.to).lane,

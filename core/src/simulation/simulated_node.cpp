@@ -11,13 +11,13 @@ namespace {
 // Small, so that a run fills many segments: as in production, a snapshot is due after some of them.
 constexpr std::uint64_t kSegmentBytes = 8u << 10;
 
-// What clients say of themselves says more.
+// The clients report these events themselves, in more detail.
 bool is_told_by_clients(Happening happening) {
   return happening == Happening::kAppendFailed || happening == Happening::kReadAnswered ||
          happening == Happening::kReadFailed;
 }
 
-// That states differ. No fault changes a state, so each alarm is a bug.
+// Whether the event reports diverged states. No fault changes a state, so each alarm is a bug.
 bool is_alarm(const Event& event) {
   const bool may_be =
       std::holds_alternative<Ejected>(event) || std::holds_alternative<Warning>(event);
@@ -88,7 +88,7 @@ void SimulatedNode::start() {
   warned_of_losses_ = false;
   world_.tell(Happening::kStarts, site_.place, "starts");
   world_.checker.on_started(process());
-  world_.network.add(site_.place, lane_);  // Another may have been there.
+  world_.network.add(site_.place, lane_);  // Reclaim the place from any guest.
   life_ = std::make_unique<Life>();
   life_->runtime = std::make_unique<SimulatedRuntime>(world_.scheduler, lane_, drift_);
   life_->files = disk_.make_file_system([this](Duration delay, Work work) {
@@ -197,7 +197,7 @@ void SimulatedNode::retire() {
   in_service_ = false;
   world_.trace(site_.place, "is removed, and shuts down");
   shut_down([this] {
-    // Not inside a call of what is to end.
+    // Deferred, so that the runner is not destroyed inside its own callback.
     world_.scheduler.at(world_.scheduler.now(), lane_, [this] {
       world_.tell(Happening::kRetires, site_.place, "is retired");
       end_life();
@@ -250,8 +250,8 @@ void SimulatedNode::roll_back(const SimulatedDisk::Volume& volume) {
 
 // --- Memory --------------------------------------------------------------------------------------
 
-// A memory is thrown away only where something was done to it: a node that takes a torn end for rot
-// would lose it in every power failure.
+// A node may discard its memory only if a fault damaged it. A node that mistook a torn tail for rot
+// would lose its memory in every power failure.
 void SimulatedNode::on_memory(MemoryKind kind) {
   const bool damaged = kind == MemoryKind::kDamaged;
   world_.tell(damaged ? Happening::kDiskFault : Happening::kNote, site_.place,
@@ -357,7 +357,7 @@ void SimulatedNode::on_applied(RoundNum round, const Entry& entry,
   if (!skipped) take_time_to_apply();
 }
 
-// A start, or an installation, says which round the state that it loaded stands after.
+// A start or an installation reports the last round that the loaded state includes.
 void SimulatedNode::on_loaded(RoundNum round) {
   life_->state->loaded_after(round);
   world_.checker.on_installed(process(), round);
@@ -399,7 +399,7 @@ void SimulatedNode::on_event(const Event& event) {
   } else if (const auto* broken = std::get_if<Violation>(&event)) {
     world_.checker.violation("I19", "node " + to_string(id_) + " says: " + broken->text);
   } else if (const auto* applied = std::get_if<Applied>(&event)) {
-    // One look for each turn: at the last of its applies.
+    // Check once per turn, at the turn's last apply.
     if (applied->placed.round != life_->state->applied()) return;
     const ReplicaView now = view();
     if (now.applied == applied->placed.round) {

@@ -23,22 +23,22 @@ namespace synod::simulation {
 struct Site {
   NodeId place;
   Places list = {};
-  // Tells it from the others of its cluster, also from one with the same id; 0: its id does.
+  // Distinguishes processes with the same node id; 0 means the node id.
   NodeId process = {};
 };
 
 class SimulatedNode {
  public:
-  // At the place with its own number.
+  // Runs at the place whose number is `id`.
   SimulatedNode(World& world, NodeId id, std::uint64_t seed, ClockDrift drift)
       : SimulatedNode(world, id, seed, drift, {.place = id}) {}
   SimulatedNode(World& world, NodeId id, std::uint64_t seed, ClockDrift drift, Site site);
   ~SimulatedNode();
 
   void start();
-  // The process and the machine die: what was not synced is lost, in part.
+  // The process and the machine die. Some unsynced writes are lost.
   void crash();
-  // As crash(), also where the process is down already.
+  // Like crash(), but the process may already be down.
   void lose_power();
   // The process alone dies.
   void kill();
@@ -46,38 +46,38 @@ class SimulatedNode {
   // long; `crashed` runs after it.
   void crash_midway(std::uint64_t operations, TrapMoment moment,
                     absl::AnyInvocable<void()> crashed);
-  // The disk is replaced by one that holds copies of the files of `image`, which `owner` wrote.
-  // Requires: it is down.
+  // Replaces the disk with copies of the files in `image`, which `owner` wrote. Requires: the node
+  // is down.
   void replace_disk(const SimulatedDisk::Image& image, NodeId owner);
-  // It is replaced by an earlier state of its own, or by itself: the very files.
+  // Restores one of the node's own volumes. The files keep their identities.
   void roll_back(const SimulatedDisk::Volume& volume);
   // From the next start on the memory may be found damaged, or be an earlier one.
   void expect_memory_loss() {
     loss_expected_ = true;
     founds_alone_ = false;
   }
-  // So many durable bytes of its disk changed without a write.
+  // Records that a fault changed this many durable bytes.
   void note_damage(std::uint64_t bytes) {
     world_.damage.bytes += bytes;
     damage_ = Damage::kUnseen;
   }
-  // Its disk goes to another machine. Requires: it is down.
+  // Moves the disk to another machine. Requires: the node is down.
   void move(Site site) { site_ = std::move(site); }
-  // Its machine is given away, or is its own again: it is not to be started meanwhile.
+  // Takes the node's machine away, or returns it. An evicted node must not start.
   void evict(bool evicted = true) { evicted_ = evicted; }
-  // Stands still; with `clock_too` it does not notice, since its clock stops as well.
+  // Freezes the node. With `clock_too` its clock stops as well, so it does not notice.
   void pause(bool clock_too = false);
   void resume();
-  // From now on each apply takes up to so long; zero ends the one under way, too.
+  // From now on each apply takes up to `max`. Zero also ends the current apply.
   void slow_apply(Duration max);
-  // Ends by itself, as a user would; `done` runs when nothing of it is left to do.
+  // Shuts the node down cleanly, and then calls `done`.
   void shut_down(absl::AnyInvocable<void()> done);
   // Shuts down and goes out of service: it was removed from the cluster.
   void retire();
 
   // From the next start on.
   void set_limits(const Limits& limits) { limits_ = limits; }
-  // From its next start on it is told to join that cluster.
+  // Tells the node to join `cluster`, from its next start on.
   void join(ClusterId cluster) { told_ = cluster; }
   [[nodiscard]] bool lists(NodeId peer) const;
 
@@ -87,37 +87,37 @@ class SimulatedNode {
   [[nodiscard]] bool in_service() const { return in_service_; }
   void set_in_service(bool in_service) { in_service_ = in_service; }
   [[nodiscard]] bool evicted() const { return evicted_; }
-  // It is down, and should not be.
+  // Whether the node is down but should run.
   [[nodiscard]] bool may_start() const { return !up() && in_service_ && !evicted_; }
   [[nodiscard]] bool paused() const { return lane_.paused(); }
   // Up, and loaded.
   [[nodiscard]] bool ready() const;
   [[nodiscard]] bool shuts_down() const { return life_ != nullptr && life_->shuts_down; }
   [[nodiscard]] bool has_state() const { return ready() && view().standing != Standing::kNoState; }
-  // Stopped by itself, with this reason; Ok where it did not.
+  // Why the node stopped by itself; Ok if it did not.
   [[nodiscard]] const absl::Status& stopped() const { return stopped_; }
-  // The incarnation of its memory, as far as was seen; 0 after its disk was lost.
+  // The node's last known incarnation; 0 after it lost its disk.
   [[nodiscard]] Incarnation memory() const;
   [[nodiscard]] std::int64_t drift_ppm() const { return drift_.drift_ppm; }
   [[nodiscard]] Moods& moods() { return moods_; }
-  // Whether the reason names something that its disk really did to it in this life.
+  // Whether stopped() names a disk fault that really occurred in this life.
   [[nodiscard]] bool stopped_for_cause() const;
-  // Whether a write or what belongs to it failed in this life: then it stops, if only at its next
-  // write.
+  // Whether a write, open, rename or sync failed in this life. If so, the node stops, at the latest
+  // at its next write.
   [[nodiscard]] bool disk_failed() const;
-  // Whether it says that it cannot go on because too many memories are lost, or its own is.
+  // Whether the node has stopped, is passive, or has warned that too many memories are lost.
   [[nodiscard]] bool says_it_stands_still() const;
   [[nodiscard]] std::uint64_t slow_applies() const { return slow_applies_; }
   // Counts starts.
   [[nodiscard]] std::uint64_t lives() const { return lives_; }
-  // Something durable of its own is on its disk.
+  // Whether the node has durable records of its own.
   [[nodiscard]] bool has_memory() const { return has_memory_; }
   // Not another node's directory.
   [[nodiscard]] bool has_its_own_disk() const { return disk_owner_ == id_; }
   [[nodiscard]] SimulatedDisk& disk() { return disk_; }
   [[nodiscard]] const SimulatedDisk& disk() const { return disk_; }
   [[nodiscard]] DiskFaults& disk_faults() { return disk_.faults(); }
-  // That its disk was asked for, in all lives.
+  // The number of syncs, over all lives.
   [[nodiscard]] std::uint64_t syncs() const { return disk_.syncs(); }
 
   // Checks I22, if the disk has worked since the last check and is idle now.
@@ -128,7 +128,7 @@ class SimulatedNode {
   void read(ReadRequest request) { life_->runner->read(std::move(request)); }
   // The decoration with this name; null if the node has none.
   [[nodiscard]] Decoration* decoration(std::string_view name) const;
-  // It drops its state.
+  // Makes the node drop its state.
   void eject() { life_->runner->eject("by the simulator"); }
   void take_snapshot() { life_->runner->take_snapshot(nullptr); }
   void transfer_leadership(NodeId successor) { life_->runner->transfer_leadership(successor); }
@@ -142,13 +142,13 @@ class SimulatedNode {
     return life_->runner->origin_of(nonce);
   }
   [[nodiscard]] std::string describe() const { return life_->runner->describe(); }
-  // With what it had from snapshots, which a state machine is not told the round of.
+  // Includes rounds from snapshots, whose numbers the state machine never sees.
   [[nodiscard]] RoundNum applied() const { return view().applied; }
   [[nodiscard]] const ClockDrift& drift() const { return drift_; }
   [[nodiscard]] Timestamp local_now() const { return life_->runtime->now(); }
 
  private:
-  // In the order in which they need each other.
+  // Declared in dependency order.
   struct Life {
     std::unique_ptr<SimulatedRuntime> runtime;
     std::unique_ptr<FileSystem> files;
@@ -177,7 +177,7 @@ class SimulatedNode {
   void end_life();
   [[nodiscard]] RunnerOptions runner_options();
 
-  // As the checker and the observer know it.
+  // The id under which the checker and the observer know this process.
   [[nodiscard]] NodeId process() const { return site_.process == NodeId() ? id_ : site_.process; }
 
   World& world_;
@@ -200,7 +200,7 @@ class SimulatedNode {
   DiskCounts counts_at_start_;
   std::uint64_t check_space_at_ = 0;  // In operations of the disk.
   NodeId disk_owner_;                 // Whose directory it has.
-  bool has_memory_ = false;           // Something durable says so.
+  bool has_memory_ = false;           // The disk has durable records.
   bool loss_expected_ = false;
   enum class Damage : std::uint8_t { kNone, kUnseen, kDetected } damage_ = Damage::kNone;
   bool warned_of_losses_ = false;

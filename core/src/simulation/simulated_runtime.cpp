@@ -22,7 +22,7 @@ void SimulatedRuntime::start_clock() {
   if (!stopped_at_.has_value()) return;
   const Timestamp shown = *std::exchange(stopped_at_, std::nullopt);
   drift_.offset += shown.since(now());
-  // What is armed is due at another true moment now.
+  // The timer is now due at a different true time.
   arm();
 }
 
@@ -41,7 +41,7 @@ void SimulatedRuntime::post(absl::AnyInvocable<void()> work) {
 
 void SimulatedRuntime::wake_at(Timestamp deadline) {
   deadline_ = deadline;
-  // What is armed earlier is armed anew when it goes off: deadlines move with every turn.
+  // Deadlines move every turn, so let an earlier timer fire and rearm itself.
   if (deadline < armed_for_) arm();
 }
 

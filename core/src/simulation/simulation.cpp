@@ -16,19 +16,19 @@ namespace {
 using std::chrono::milliseconds;
 using std::chrono::seconds;
 
-// Founding takes one exchange; a minute stands a hundred of its longest pauses.
+// Founding takes one exchange. A minute covers a hundred of its longest pauses.
 constexpr Duration kWarmUpMax = seconds(60);
 // The longest that a drawn partition lasts is two minutes, and a run should see several.
 constexpr Duration kFaultsMax = seconds(600);
 constexpr Duration kStartsApartMax = seconds(2);
 constexpr Duration kTroubleMax = seconds(5);
-// Whatever is still open at a shut-down has a deadline of at most ten seconds, on a clock that may
-// be half as fast.
+// A request that is pending at shutdown has a deadline of at most ten seconds, on a clock that may
+// run at half speed.
 constexpr Duration kShutDownMax = seconds(60);
 // Nodes that may join later.
 constexpr std::uint64_t kSpares = 2;
 
-// Sub-streams: what one of them draws does not move the others.
+// Independent random streams: draws from one do not affect the others.
 enum class Stream : std::uint64_t {
   kPlan = 1,
   kNetwork,
@@ -48,8 +48,8 @@ std::uint64_t stream(std::uint64_t seed, Stream kind, std::uint64_t index = 0) {
 // Draws the plan, and fits the options to it.
 FaultPlan plan_of(SimulationOptions& options, Prng& prng) {
   Faults faults = options.faults;
-  // A state of the user's does not know the entries that change members, nor an observer two
-  // processes under one id. The state may name its members and quorums, and must not be dropped.
+  // A user's state does not understand membership entries, and a user's observer cannot handle
+  // twins. The state may name its members and quorums, and must not be dropped.
   for (std::size_t i = 0; brings_its_own_state(options) && i < kFaultCount; ++i) {
     const auto fault = static_cast<Fault>(i);
     if (changes_members(fault) || fault == Fault::kTwin) faults.set(fault, false);
@@ -64,7 +64,7 @@ FaultPlan plan_of(SimulationOptions& options, Prng& prng) {
     if (changes_members(fault) || hits_the_founding) faults.set(fault, false);
   }
   const FaultPlan plan = options.exactly ? draw_strengths(prng, faults) : draw_plan(prng, faults);
-  // As many as nodes may append at once after the healing; with sessions beside them, rows go.
+  // Enough rows for all nodes to append after the healing, but sessions then force evictions.
   const bool forgetful = prng.chance(0.2);
   if (forgetful && !options.exactly) options.replica.origins_max = 8 + prng.below(8);
   if (plan.faults.has_any(Fault::kSnapshotCut, Fault::kSnapshotReceiver)) {
@@ -195,7 +195,7 @@ Report Simulation::run() {
   try {
     play();
   } catch (const TimeIsUp&) {
-    // Whatever was left to do is left.
+    // Skip the rest of the run.
   }
   return report();
 }
@@ -230,7 +230,7 @@ void Simulation::found_in_trouble() {
   }
   nemesis_->begin(false);
   const Duration trouble = prng_.between(seconds(0), kTroubleMax);
-  // With quorums of its own a cluster may need every founder's memory.
+  // With custom quorums, a cluster may need every founder's memory.
   const bool majorities =
       world_.cluster.policy == QuorumPolicy{} && !options_.replica.found_by_quorum;
   const std::uint64_t lost = majorities ? prng_.below((options_.nodes - 1) / 2 + 1) : 0;
@@ -256,7 +256,7 @@ void Simulation::warm_up() {
 void Simulation::suffer() {
   workload_->begin();
   nemesis_->begin();
-  // Time may run out with entries left: a plan may be as harsh as that.
+  // Under a harsh plan, time may run out with entries left.
   (void)run_until(kFaultsMax,
                   [this] { return workload_->done() && workload_->outstanding() == 0; });
 }

@@ -18,7 +18,7 @@ namespace synod::simulation {
   return options.state != nullptr || options.observer != nullptr;
 }
 
-// Ends a run in whichever phase it is: no demand is looked at any more.
+// Ends a run in any phase, and skips the remaining checks.
 struct TimeIsUp {};
 
 class Simulation {
@@ -31,20 +31,20 @@ class Simulation {
   void make_nodes();
   [[nodiscard]] ClockDrift draw_clock(Prng& clocks) const;
   void watch();
-  // Tells the timeline what becomes of messages, what is chosen and what is broken.
+  // Reports messages, chosen entries and violations to the timeline.
   void tell_timeline();
-  // All that a run goes through, as far as nothing is broken.
+  // Runs the phases in order, until the first violation.
   void play();
   void warm_up();
-  // Where a quorum founds: some nodes come late, or faults strike meanwhile.
+  // Founds the cluster while nodes start late and faults strike.
   void found_in_trouble();
   void suffer();
   void end_all();
-  // Runs until `reached`, or until `limit` of virtual time is over: then, false. Throws TimeIsUp
-  // where SimulationOptions::until comes before that.
+  // Runs until `reached` holds. Returns false after `limit` of virtual time. Throws TimeIsUp if
+  // SimulationOptions::until comes first.
   template <class Predicate>
   bool run_until(Duration limit, Predicate reached);
-  // When something will have happened: the first of equal steps.
+  // The time of the next event, or `end` if earlier, rounded up to a whole step.
   [[nodiscard]] Timestamp next_look(Timestamp end) const;
   void look_after_nodes();
   [[nodiscard]] bool is_founded_by_all() const;
@@ -65,32 +65,32 @@ class Simulation {
   void leave_behind(const SimulatedNode& follower, SimulatedNode& leader);
   [[nodiscard]] bool is_shielded_by_delegation() const;
   [[nodiscard]] bool may_be_disturbed() const;
-  // The same as run_until, and a violation where it is false and the core could have done it.
+  // Like run_until(), but reports a violation if a sufficient core misses the goal.
   template <class Predicate>
   bool demand(Duration limit, const std::string& what, Predicate reached,
               bool waits_for_members = false);
   [[nodiscard]] std::uint64_t behind() const;
-  // A random set of nodes whose memories can carry on; empty where even all cannot.
+  // A random set of nodes whose memories can carry on; empty if there is no such set.
   [[nodiscard]] NodeSet choose_core();
   // All nodes are healed, but cannot form quorums: then nothing may be settled, and each must say
   // why.
   void demand_standstill();
-  // Adds to the core what it turns out to need. False: it needs nothing, or nothing helps.
+  // Adds the nodes that the core turns out to need. Returns false if it needs none, or none help.
   [[nodiscard]] bool grow_core(bool waits_for_members = false);
-  // Whether these of the `intact` memories can.
+  // Whether the `intact` memories of `nodes` can carry on.
   [[nodiscard]] bool can_carry_on(NodeSet nodes, const Checker::Memories& intact) const;
   [[nodiscard]] bool in_core(const SimulatedNode& node) const;
-  // Of the core, and may vote in the next round.
+  // Whether the node is in the core and may propose in the next round.
   [[nodiscard]] bool is_voter(const SimulatedNode& node) const;
   void append_until_done(SimulatedNode& node);
   [[nodiscard]] SimulatedNode* any_voter();
   void append_now_and_then(SimulatedNode* node, Timestamp until, std::uint64_t client);
   void append_at(SimulatedNode& node, std::function<void(bool)> done);
-  // In the slowest clock's seconds.
+  // The true time that this many election time-outs take on the slowest clock.
   [[nodiscard]] Duration patience(std::int64_t election_timeouts) const;
 
   SimulationOptions options_;
-  std::unique_ptr<Observer> own_observer_;  // Where the options name none.
+  std::unique_ptr<Observer> own_observer_;  // Used if the options name none.
   Prng prng_;
   Probes probes_;
   FaultPlan plan_;
@@ -101,20 +101,20 @@ class Simulation {
   std::unique_ptr<Workload> workload_;
   std::unique_ptr<Nemesis> nemesis_;
   NodeSet core_ = 0;
-  std::uint64_t first_core_ = 0;       // Its size.
+  std::uint64_t first_core_ = 0;       // The size of the first core.
   std::string unrecoverable_;          // Why no core can carry on.
-  bool stands_still_ = false;          // And that was demanded.
+  bool stands_still_ = false;          // The run demanded a standstill.
   NodeSet appended_ = 0;               // Nodes at which an append completed.
-  std::uint64_t cluster_changes_ = 0;  // Each node that tells of one counts.
+  std::uint64_t cluster_changes_ = 0;  // ClusterChanged events at all nodes.
   std::uint64_t late_failures_ = 0;    // Of appends after the healing.
-  bool late_client_waits_ = false;     // For the first of them to succeed, or for the next one.
-  std::uint64_t late_client_ = 0;      // Counts them.
+  bool late_client_waits_ = false;     // Its append has not succeeded yet.
+  std::uint64_t late_client_ = 0;      // Numbers the late clients.
   std::uint64_t refusals_in_core_ = 0;
-  std::uint64_t chunks_ = 0;        // Of snapshots, that were delivered.
-  std::uint64_t lost_at_rest_ = 0;  // Messages that leave_behind() lost, and no fault.
+  std::uint64_t chunks_ = 0;        // Snapshot chunks delivered.
+  std::uint64_t lost_at_rest_ = 0;  // Messages lost by leave_behind(), not by faults.
 };
 
-// `reached` depends on what happened alone, not on the time.
+// `reached` must depend only on events, not on the time.
 template <class Predicate>
 bool Simulation::run_until(Duration limit, Predicate reached) {
   const Timestamp end = world_.scheduler.now().after(limit);

@@ -11,7 +11,7 @@ namespace synod::simulation {
 
 class WatchedCommunicator final : public Communicator {
  public:
-  // The checker outlives it.
+  // `checker` must outlive this object.
   WatchedCommunicator(std::unique_ptr<Communicator> communicator, Checker& checker)
       : communicator_(std::move(communicator)), checker_(checker) {}
 

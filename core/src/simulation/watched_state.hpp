@@ -47,9 +47,9 @@ class WatchedState final : public StateMachine {
   std::string_view snapshot_failure() const override { return state_->snapshot_failure(); }
   void drop() override;
 
-  // The round after which the state stands: of the last apply or of a snapshot since.
+  // The last round that the state includes, from an apply or a snapshot.
   [[nodiscard]] RoundNum applied() const { return applied_; }
-  // The state that was loaded last stands after `round`, unless it has applied more since.
+  // Records that the loaded state includes all rounds up to `round`.
   void loaded_after(RoundNum round) { applied_ = std::max(applied_, round); }
 
  private:

@@ -18,10 +18,10 @@ class WatchedStorage final : public Storage {
   // Receives a moment for each call and each answer; may be null.
   using Tell = std::function<void(Moment)>;
 
-  // What a start found.
+  // Receives the kind of memory that a start found.
   using OnMemory = std::function<void(MemoryKind)>;
 
-  // All outlive it. Votes are those of `node`, what is applied is the state of `process`.
+  // The references must outlive this object. Votes count for `node`, applies for `process`.
   WatchedStorage(Storage& storage, Checker& checker, SpaceWatch& space, NodeId node, NodeId process,
                  Tell tell, OnMemory on_memory)
       : storage_(storage),
@@ -63,7 +63,7 @@ class WatchedStorage final : public Storage {
   Tell tell_;
   OnMemory on_memory_;
   std::function<void()> on_first_durable_;
-  absl::Status failure_;  // The first that is for good.
+  absl::Status failure_;  // The first permanent failure.
 };
 
 }  // namespace synod::simulation

@@ -62,7 +62,7 @@ void Workload::next_after(std::size_t client, Duration pause) {
 }
 
 void Workload::next_soon(std::size_t client) {
-  // Now and then one is away, perhaps for longer than its session lasts.
+  // Now and then a client pauses, perhaps for longer than its session lasts.
   const Duration pause_max = prng_.chance(0.01) ? session_timeout_ * 2 : think_max_;
   next_after(client, prng_.between(Duration::zero(), pause_max));
 }
@@ -101,7 +101,7 @@ std::uint64_t Workload::begin_operation(Client& client, Doing doing, const Simul
   return ++client.operation;
 }
 
-// False where the client does not wait for that answer.
+// Returns false if the client is not waiting for this answer.
 bool Workload::end_operation(Client& client, std::uint64_t operation) {
   if (client.doing == Doing::kNothing || client.operation != operation) {
     world_.checker.violation("I17", "a request was answered twice");
@@ -149,7 +149,7 @@ Duration Workload::true_time_of(Duration shown) const {
 }
 
 void Workload::lost_session(const Client& client) const {
-  // It may be there still, and have forgotten the entry.
+  // The session may still exist and only have forgotten the entry.
   if (nodes_[client.node.value() - 1]->origin_of(client.session.nonce()).has_value()) return;
   const Duration silent = world_.scheduler.now().since(client.used_at);
   if (silent < true_time_of(session_timeout_)) {
@@ -177,7 +177,7 @@ void Workload::send_copy(const Entry& entry, RoundRange rounds) {
 
 // --- Appends -------------------------------------------------------------------------------------
 
-// They may be over already, within the window, or beyond it.
+// The rounds may lie in the past, within the window, or beyond it.
 RoundRange Workload::draw_rounds(const SimulatedNode& node) {
   if (!reserves_ || !prng_.chance(0.3)) return {};
   const RoundNum first = node.applied().plus(prng_.below(1 + prng_.below(12)));
@@ -261,15 +261,15 @@ void Workload::tell_acknowledged(const Client& client, RoundNum round) const {
   world_.tell(std::move(moment));
 }
 
-// The client asks no more for its entry.
+// The client stops retrying its entry.
 void Workload::give_up(Client& client) {
   client.session.release(client.entry.id);
   client.attempts = 0;
   if (prng_.chance(0.01)) begin_anew(client);
 }
 
-// An entry of unknown fate is sent again, often to another node, under the same id. What has no
-// session cannot be: a second append would be another entry.
+// The client may resend an entry of unknown fate under the same id, often to another node. That
+// needs a session: without one, a second append would be a new entry.
 void Workload::retry_or_go_on(std::size_t index) {
   Client& client = clients_[index];
   const bool has_session = client.in_session && client.entry.id.origin == client.session.row();

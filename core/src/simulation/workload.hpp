@@ -1,5 +1,5 @@
-// Clients that append and read, one thing at a time each: some entries in a session of their own,
-// some as a node's. They do what a client should not; one that does what it should is beside them.
+// Clients that append and read, one request at a time, with or without a session. They misbehave on
+// purpose. One well-behaved client runs alongside them.
 #pragma once
 
 #include <cstdint>
@@ -25,7 +25,7 @@ class Workload {
  public:
   using Nodes = std::vector<std::unique_ptr<SimulatedNode>>;
 
-  // Both outlive the workload. `members_change`: the majority may become any other.
+  // `world` and `nodes` must outlive the workload. With `members_change`, any node may vote.
   Workload(World& world, Nodes& nodes, std::uint64_t seed, std::uint64_t entries,
            bool members_change);
 
@@ -37,17 +37,17 @@ class Workload {
   void begin();
   // No client begins anything new.
   void end();
-  // What clients wait for at this node, they will never hear of.
+  // The clients that wait at this node will get no answer.
   void node_died(NodeId node);
 
   // All entries were tried.
   [[nodiscard]] bool done() const { return begun_ >= entries_; }
   // Operations that have no answer yet.
   [[nodiscard]] std::uint64_t outstanding() const { return outstanding_at(~NodeSet{0}); }
-  // Of those, the ones that were asked of one of these nodes.
+  // Unanswered operations at these nodes.
   [[nodiscard]] std::uint64_t outstanding_at(NodeSet nodes) const;
   [[nodiscard]] const WorkloadStats& stats() const { return stats_; }
-  // Of an entry that something other than a client appends.
+  // Allocates a number for an entry that the workload does not append itself.
   [[nodiscard]] std::uint64_t next_number() { return ++begun_; }
 
  private:
@@ -55,12 +55,12 @@ class Workload {
   struct Client {
     Doing doing = Doing::kNothing;
     NodeId node;                  // The node that it asked last.
-    std::uint64_t operation = 0;  // Tells a late answer from the one that is waited for.
+    std::uint64_t operation = 0;  // Distinguishes the awaited answer from late ones.
     Origin session;
-    bool in_session = false;  // The entry is; otherwise the node numbers it.
+    bool in_session = false;  // Otherwise the node numbers the entry.
     bool refused = false;     // There were too many sessions when it wanted one.
-    // In true time: when it first tried what it does, and when that was of the last thing that its
-    // session was used for. A repeat is answered without using it.
+    // In true time: the first attempt of the current operation, and of the last operation that used
+    // the session. A repeat does not count as a use.
     Timestamp began_at;
     Timestamp used_at;
     Entry entry;
@@ -68,7 +68,7 @@ class Workload {
     std::uint64_t number = 0;  // Of the entry among those of all clients.
     std::uint32_t attempts = 0;
     RoundNum bound;    // Of a read.
-    NodeId served_by;  // The node that did what it was asked last; none after a failure.
+    NodeId served_by;  // The node that served it last; none after a failure.
   };
 
   void next_after(std::size_t client, Duration pause);
@@ -102,14 +102,14 @@ class Workload {
   Duration think_max_;
   Duration timeout_;
   double reads_share_;
-  double loyalty_;         // How often a client goes to the node again that served it.
-  double sessions_share_;  // How many entries are appended in a session.
+  double loyalty_;         // The chance that a client returns to the node that served it.
+  double sessions_share_;  // The share of entries that use a session.
   Duration session_timeout_;
   bool reserves_ = false;
   bool uses_leases_ = false;
   bool ended_ = false;
   std::vector<Client> clients_;
-  PatientClient patient_;  // Beside them.
+  PatientClient patient_;  // The well-behaved client.
   WorkloadStats stats_;
 };
 

@@ -17,7 +17,7 @@ using NodeSet = std::uint64_t;
 constexpr NodeSet set_of(NodeId node) { return NodeSet{1} << node.value(); }
 constexpr bool has(NodeSet nodes, NodeId node) { return (nodes & set_of(node)) != 0; }
 
-// What all clusters of one simulation share: time, and the ways between machines.
+// The scheduler and the network, which all clusters of a simulation share.
 struct Surroundings {
   Surroundings(std::uint64_t network_seed, const Limits& limits)
       : network(scheduler, network_seed, NetworkConditions{}, limits) {}
@@ -29,7 +29,7 @@ struct Surroundings {
 
   Scheduler scheduler;
   SimulatedNetwork network;
-  std::uint64_t places = 0;  // There are so many, from 1 on.
+  std::uint64_t places = 0;  // The number of machines, numbered from 1.
   std::uint64_t hash = 0;
 };
 
@@ -44,13 +44,13 @@ struct World {
         network(shared.network),
         checker(cluster) {}
 
-  // What costs something to describe is described only then.
+  // Callers build expensive descriptions only if this is true.
   [[nodiscard]] bool tracing() const {
     return options.trace != nullptr || options.timeline != nullptr;
   }
-  // Tells the timeline and the trace; the time is filled in. Machines go by their places.
+  // Adds the time and reports to the timeline and the trace. Places identify the machines.
   void tell(Moment moment) const;
-  // The same for what needs nothing but a text.
+  // The same for an event that has only a text.
   void tell(Happening happening, NodeId node, std::string_view text) const;
   void trace(NodeId node, std::string_view text) const { tell(Happening::kNote, node, text); }
   void note_mandate(NodeId leader) {
@@ -72,11 +72,11 @@ struct World {
   Checker checker;
   bool has_fixed_members = false;  // No entry of this run changes them.
   bool has_delegation = false;     // A node was started with that decoration.
-  // By which clusters are told apart.
+  // The name distinguishes clusters.
   ClusterId name = ClusterId::of("simulated");
   // How often the lead went to another node; one that renews its mandate goes on leading.
   std::uint64_t mandates_won = 0;
-  // Of these, those that went away from a node whose faults are over.
+  // The leader changes that deposed a healed node.
   std::uint64_t leads_taken = 0;
   NodeSet still_broken = 0;
   Timestamp election_until;

@@ -1,4 +1,4 @@
-// Each kind of message as a body of bytes. The kind's number itself stands in the frame's header.
+// Encodes and decodes message bodies. The frame's header holds the message's kind.
 #pragma once
 
 #include <cstdint>
@@ -10,12 +10,11 @@
 
 namespace synod::wire {
 
-// Appends room of `before` bytes and then the message's body to `out`; gives where the room starts.
+// Appends `before` spare bytes and then the body to `out`. Returns the start of the spare bytes.
 std::byte* append_body(const Message& message, std::size_t before, Bytes& out);
 
 [[nodiscard]] bool is_known_kind(std::uint8_t kind);
-// Makes `message` the one of that kind that `body` is. False where the bytes are none, or more than
-// one.
+// Decodes `body` as a message of this kind. Returns false if it is malformed or has extra bytes.
 [[nodiscard]] bool decode_body(std::uint8_t kind, std::span<const std::byte> body,
                                PayloadSource payloads, const Limits& limits, Message& message);
 

@@ -49,7 +49,7 @@ bool starts_with_magic(std::span<const std::byte> bytes) {
                     kMagic.begin());
 }
 
-// Believes nothing but the magic bytes before the checksum holds. Requires: a header's worth.
+// Trusts only the magic bytes until the checksum matches. Requires: a whole header.
 FrameStatus read_header(std::span<const std::byte> bytes, const Limits& limits, Header& header) {
   if (!starts_with_magic(bytes)) return FrameStatus::kNoFrame;
   ByteReader sum(bytes.subspan(kHeaderSummedBytes));

@@ -1,5 +1,5 @@
-// Where fields go: first to a Measure, then to a Fill, by the very same code, so that there is room
-// for exactly what is written and no check is needed at each byte.
+// Sinks for fields. The same code writes first to a Measure and then to a Fill, so the buffer has
+// exactly the right size and needs no check at each byte.
 #pragma once
 
 #include <bit>
@@ -14,7 +14,7 @@ namespace synod::wire {
 
 class Fill {
  public:
-  // Requires: at `at` there is room for what was measured.
+  // Requires: `at` has room for the measured size.
   explicit Fill(std::byte* at) : at_(at) {}
 
   void u8(std::uint8_t value) { *at_++ = static_cast<std::byte>(value); }
@@ -22,7 +22,7 @@ class Fill {
   void u32(std::uint32_t value) { fixed(value); }
   void u64(std::uint64_t value) { fixed(value); }
   void varint(std::uint64_t value) {
-    std::byte* at = at_;  // A byte may alias the member, which would be stored and loaded for each.
+    std::byte* at = at_;  // A local copy: byte stores may alias at_ and force reloads.
     for (; value >= 0x80; value >>= 7) *at++ = static_cast<std::byte>(value | 0x80);
     *at++ = static_cast<std::byte>(value);
     at_ = at;
@@ -51,8 +51,8 @@ class Fill {
   std::byte* at_;
 };
 
-// Appends what `write(sink)` gives to `out`, after `before` bytes that the caller fills in. Gives
-// where those start.
+// Appends `before` bytes for the caller to fill in, and then the output of `write(sink)`. Returns
+// the start of the appended bytes.
 template <class Write>
 std::byte* append_measured(Bytes& out, std::size_t before, const Write& write) {
   Measure measure;

@@ -10,8 +10,8 @@
 
 namespace synod {
 
-// One queue, one thread. An operation runs there as a whole and gives back what the node's thread
-// shall do about it.
+// One queue and one disk thread. Each operation runs on that thread and returns a completion for
+// the node's thread.
 class PosixFileSystem::Implementation {
  public:
   using Completion = absl::AnyInvocable<void()>;
@@ -76,7 +76,7 @@ class PosixFileSystem::Implementation {
     }
   }
 
-  // Waits for work and takes all of it; false when there is none and there will be none.
+  // Waits for work and takes all of it. Returns false once stopping with an empty queue.
   bool take(std::vector<Operation>& taken) {
     std::unique_lock guard(mutex_);
     wake_.wait(guard, [this] { return stopping_ || !queue_.empty(); });
@@ -93,7 +93,7 @@ class PosixFileSystem::Implementation {
   std::vector<Operation> queue_;  // Guarded by mutex_.
   bool stopping_ = false;         // Guarded by mutex_.
   std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);
-  std::thread thread_;  // Last, so that it starts when everything is there.
+  std::thread thread_;  // Last, so that it starts after the other members exist.
 };
 
 PosixFileSystem::PosixFileSystem(std::string directory, Post post)

@@ -32,7 +32,7 @@ absl::Status failure(const std::string& what, int code) {
   return absl::UnknownError(text);
 }
 
-// Calls again what a signal interrupted.
+// Repeats the call if a signal interrupted it.
 template <class Call>
 auto retried(Call call) {
   auto result = call();
@@ -40,8 +40,8 @@ auto retried(Call call) {
   return result;
 }
 
-// Asks for nothing else: since Linux 6.13, a file whose times were read costs the next sync a third
-// more.
+// Asks only for the link count: since Linux 6.13, reading a file's times makes the next sync a
+// third slower.
 bool is_deleted(int file) {
   struct statx status = {};
   if (::statx(file, "", AT_EMPTY_PATH, STATX_NLINK, &status) == 0) return status.stx_nlink == 0;
@@ -65,7 +65,7 @@ absl::Status write_all(int file, const std::string& name, std::uint64_t offset,
   return absl::OkStatus();
 }
 
-// Reserves and zeroes; by hand where the file system cannot.
+// Allocates zeroed space. Writes zeros if the file system lacks fallocate().
 absl::Status reserve(int file, const std::string& name, std::uint64_t size) {
   if (size == 0) return absl::OkStatus();
   if (retried([&] { return ::fallocate(file, 0, 0, static_cast<off_t>(size)); }) == 0) {
@@ -130,7 +130,7 @@ absl::Status Directory::open() {
 
 absl::Status Directory::sync_names() {
   if (retried([&] { return ::fsync(directory_.number()); }) == 0) return absl::OkStatus();
-  // Not "no space": what became of the names is unknown.
+  // Never report "no space" here: the state of the directory entries is unknown.
   return absl::UnknownError(failure("sync " + path_, errno).message());
 }
 
@@ -214,7 +214,7 @@ absl::Status Directory::create(const std::string& name, std::uint64_t size) {
   if (number < 0) return failure("create " + name, errno);
   Descriptor file(number);
   absl::Status status = reserve(number, name, size);
-  // With the size and the reservation, so that a later fdatasync has only bytes to write.
+  // Sync the size and the allocation now, so that a later fdatasync writes only data.
   if (status.ok() && retried([&] { return ::fsync(number); }) != 0) {
     status = failure("sync " + name, errno);
   }
@@ -232,10 +232,10 @@ absl::Status Directory::write(const std::string& name, std::uint64_t offset,
   if (!file.ok()) return file.status();
   if (absl::Status status = write_all(*file, name, offset, bytes); !status.ok()) return status;
   if (!sync) return absl::OkStatus();
-  // Once only, whatever it says: after a failure the pages count as clean, and a second sync that
-  // succeeds proves nothing (H11). An interrupted one has not failed.
+  // Never retry a failed sync: the kernel marks the pages clean, so a later success proves nothing
+  // (H11). An interrupted sync has not failed.
   if (retried([&] { return ::fdatasync(*file); }) != 0) return failure("sync " + name, errno);
-  // What is written to a deleted file is gone with the process.
+  // Data in a deleted file disappears when the process exits.
   if (!is_deleted(*file)) return absl::OkStatus();
   return absl::DataLossError(name + " was deleted while the node ran");
 }
@@ -289,7 +289,7 @@ absl::StatusOr<FileIdentity> Directory::identify(const std::string& name) {
 std::optional<std::uint64_t> Directory::space_left() {
   struct statfs status = {};
   if (!open().ok() || ::fstatfs(directory_.number(), &status) != 0) return std::nullopt;
-  if (status.f_blocks == 0) return std::nullopt;  // The file system does not count.
+  if (status.f_blocks == 0) return std::nullopt;  // It reports no sizes.
   const auto block = static_cast<std::uint64_t>(status.f_frsize);
   // Root may use reserved blocks too, except up to 16 MiB that ext4 keeps for itself.
   const std::uint64_t all = status.f_bfree * block;

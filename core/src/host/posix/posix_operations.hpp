@@ -1,4 +1,4 @@
-// What a disk does, one blocking call each, over one directory.
+// Blocking disk operations on one directory.
 #pragma once
 
 #include <cstdint>
@@ -31,7 +31,7 @@ class Descriptor {
   int number_ = -1;
 };
 
-// Meant for one thread. Keeps the files that it wrote to open, and the lock until it goes.
+// Not thread-safe. Caches open files, and holds the lock until it is destroyed.
 class Directory {
  public:
   explicit Directory(std::string path) : path_(std::move(path)) {}

@@ -14,15 +14,15 @@
 namespace synod::simulation {
 namespace {
 
-// What an object held that was never given a value is another in each run.
+// Cuts off the memory dump, because uninitialised bytes differ between runs.
 std::string_view without_memory(std::string_view violation) {
   return violation.substr(0, violation.find("in the object of"));
 }
 
 constexpr std::size_t kTraceLines = 8;
 constexpr std::size_t kTraceLineMax = 150;
-// Drawn by each seed: so small that nodes take snapshots, and so different that they load them at
-// all moments.
+// Each seed draws a threshold: small, so that nodes take snapshots, and varied, so that they load
+// them at different moments.
 constexpr std::uint64_t kSnapshotBytesMin = 512;
 constexpr std::uint64_t kSnapshotDoublings = 6;
 
@@ -49,7 +49,7 @@ std::string replay_command(std::uint64_t seed, const std::source_location& where
   return command;
 }
 
-// For the one that aborts the process: a broken invariant of the library itself.
+// The replay command to print if a failed check in the library aborts the process.
 std::string g_replay;
 
 void on_check_failure(std::string_view report) {
@@ -125,11 +125,11 @@ class SeedLoop {
     result_.replay = replay_command(seed, where_);
   }
 
-  // Once more, keeping the end of the trace.
+  // Runs the seed again to capture the end of the trace.
   void explain(const Report& report) {
     fail(report.violations.front(), options_.seed);
     result_.violations = report.violations;
-    if (options_.trace) return;  // It is all there already.
+    if (options_.trace) return;  // The user already has the whole trace.
     const std::unique_ptr<StateObserver> observer = make_observer_(options_.seed);
     std::deque<std::string> lines;
     options_.trace = [&](std::string_view line) {
@@ -144,7 +144,7 @@ class SeedLoop {
     if (!again.ok()) result_.trace.assign(lines.begin(), lines.end());
   }
 
-  // The seed that failed, or the first, as a page for a browser.
+  // Draws the seed as an HTML page if SYNOD_HTML is set.
   void draw_if_asked(std::uint64_t seed) {
     const char* const path = std::getenv("SYNOD_HTML");
     if (path == nullptr || *path == '\0') return;
@@ -197,7 +197,7 @@ std::string test_name_of(std::string_view function) {
   const std::size_t end = function.find(kEnd);
   if (end == std::string_view::npos) return {};
   const std::string_view before = function.substr(0, end);
-  const std::size_t start = before.find_last_of(" :") + 1;  // 0 where there is none.
+  const std::size_t start = before.find_last_of(" :") + 1;  // 0 if not found.
   std::string name(before.substr(start));
   const std::size_t joint = name.find('_');
   if (joint == std::string::npos || name.find('_', joint + 1) != std::string::npos) return {};

@@ -1,4 +1,4 @@
-// Nodes and clients as SimulationOptions describes them; what clients see is not recorded.
+// Makes states and entries as SimulationOptions specifies. Records no client history.
 #pragma once
 
 #include <memory>
@@ -10,7 +10,7 @@ namespace synod::simulation {
 
 class FactoryObserver final : public Observer {
  public:
-  // `options` outlives it.
+  // `options` must outlive the observer.
   explicit FactoryObserver(const SimulationOptions& options) : options_(options) {}
 
   std::unique_ptr<StateMachine> make_state(NodeId node) override;
@@ -20,7 +20,7 @@ class FactoryObserver final : public Observer {
   const SimulationOptions& options_;
 };
 
-// The one that belongs to these options, where they name none.
+// The default observer, for options that name none.
 [[nodiscard]] std::unique_ptr<Observer> make_observer(const SimulationOptions& options,
                                                       std::uint64_t seed);
 

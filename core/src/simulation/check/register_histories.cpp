@@ -14,7 +14,7 @@ std::string text_of(const RegisterModel::Input& write) {
   return "k" + std::to_string(write.key) + "=" + std::to_string(write.value);
 }
 
-// Requires: `text` is of text_of()'s making.
+// Requires: `text` comes from text_of().
 RegisterModel::Input parse(std::string_view text) {
   std::uint64_t key = 0;
   std::uint64_t value = 0;
@@ -38,7 +38,7 @@ std::unique_ptr<StateMachine> RegisterHistories::make_state(NodeId node) {
   return state;
 }
 
-// No value is written twice, so a read tells whose it saw.
+// Each value is unique, so a read identifies the write that it saw.
 Entry RegisterHistories::make_entry(std::uint64_t number) {
   Entry entry;
   entry.kind = EntryKind::kState;

@@ -17,7 +17,7 @@ namespace synod::simulation {
 
 class RegisterHistories final : public Observer {
  public:
-  // Of the options, those that concern states and clients.
+  // Uses only the options for states and clients.
   RegisterHistories(const SimulationOptions& options, std::uint64_t seed);
 
   std::unique_ptr<StateMachine> make_state(NodeId node) override;
@@ -30,7 +30,7 @@ class RegisterHistories final : public Observer {
   void finish() override;
   [[nodiscard]] HistoryCounts counts() const override { return counts_; }
 
-  // Everything so far, as the model wants it.
+  // All operations so far, in the model's format.
   [[nodiscard]] RegisterHistory history() const;
 
  private:
@@ -40,13 +40,13 @@ class RegisterHistories final : public Observer {
   Prng prng_;
   std::map<NodeId, const ListState*> states_;  // Of the present lives.
   ClientHistory clients_;
-  std::vector<RegisterModel::Input> writes_;            // By place in clients_.
-  std::map<std::uint64_t, RegisterOperation> reading_;  // By client: asked for.
+  std::vector<RegisterModel::Input> writes_;            // Indexed as in clients_.
+  std::map<std::uint64_t, RegisterOperation> reading_;  // Pending, by client.
   RegisterHistory reads_;
   HistoryCounts counts_;
 };
 
-// What the list holds for a key; 0: nothing.
+// The key's value in the list; 0 if it has none.
 [[nodiscard]] std::uint64_t register_in(const ListState& state, std::uint64_t key);
 
 }  // namespace synod::simulation

@@ -8,7 +8,7 @@ namespace {
 
 using Kind = RegisterModel::Input::Kind;
 
-// About the one that fits nowhere, so that a person can see it at a glance.
+// How many operations the report shows before the one that cannot be linearized.
 constexpr std::size_t kShownMax = 12;
 
 std::string moment(std::uint64_t when) {
@@ -33,7 +33,7 @@ std::optional<RegisterModel::State> RegisterModel::step(State state, const Input
 }
 
 RegisterHistory bound_by_reads(const RegisterHistory& history) {
-  // When a value was first seen for certain; never: it may have been.
+  // When a client first certainly saw each value; kNever if one only may have seen it.
   std::map<std::pair<std::uint64_t, std::uint64_t>, std::uint64_t> first_seen;
   for (const RegisterOperation& each : history) {
     const bool reads = each.input.kind == Kind::kRead && each.output;

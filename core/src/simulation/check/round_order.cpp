@@ -27,8 +27,8 @@ std::vector<std::size_t> in_round_order(const std::vector<RoundPlace>& places) {
   return order;
 }
 
-// From the last to the first: of all that stands behind, the one that returned first is the one
-// that may have returned too early. Reads of one round may stand in any order.
+// Scans backwards: of all later operations, only the one that returned first needs checking. Reads
+// of the same round may come in any order.
 std::optional<RoundOrderFault> find_disorder(const std::vector<RoundPlace>& places) {
   const std::vector<std::size_t> order = in_round_order(places);
   const auto same_place = [&](std::size_t a, std::size_t b) {

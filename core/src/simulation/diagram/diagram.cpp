@@ -10,7 +10,7 @@
 namespace synod::simulation {
 namespace {
 
-// What says how a node, or the network, is from then on.
+// Whether the event changes the lasting state of a node or the network.
 bool is_lasting(Happening happening) {
   switch (happening) {
     case Happening::kStarts:
@@ -33,7 +33,7 @@ bool is_lasting(Happening happening) {
 
 void append_number(std::string& json, std::uint64_t number) { json += std::to_string(number); }
 
-// max() does not fit into a number of JavaScript: -1.
+// Writes max() as -1, because it does not fit into a JavaScript number.
 void append_round(std::string& json, RoundNum round) {
   json += round == RoundNum::max() ? "-1" : to_string(round);
 }
@@ -42,8 +42,8 @@ std::string coord_text(const CoordNum& coord) {
   return coord == CoordNum() ? std::string() : "c" + to_string(coord);
 }
 
-// [time, happening, node, peer, number, word, text, first, last, coord, nodes…], as diagram.js
-// reads it. Strings are places in the table.
+// Writes [time, happening, node, peer, number, word, text, first, last, coord, nodes…] for the
+// page's script. Strings are indexes into the table.
 void append_moment(std::string& json, const Moment& moment, StringTable& table) {
   json += '[';
   json += std::to_string(moment.at.microseconds());

@@ -7,7 +7,7 @@ namespace {
 
 constexpr std::string_view kReplacement = "\\ufffd";
 
-// How long the UTF-8 sequence at the beginning of `text` is; 0: it is none.
+// The length of the UTF-8 sequence at the start of `text`; 0 if it is invalid.
 std::size_t sequence_length(std::string_view text) {
   const auto lead = static_cast<unsigned char>(text[0]);
   const std::size_t length = lead < 0x80                   ? 1

@@ -9,10 +9,10 @@
 
 namespace synod::simulation {
 
-// A string literal with its quotes. Markup is escaped, and what is no UTF-8 becomes U+FFFD.
+// Appends a quoted string. Escapes markup, and replaces invalid UTF-8 with U+FFFD.
 void append_json(std::string& json, std::string_view text);
 
-// Each string once; a place in the list stands for it.
+// Stores each string once and identifies it by its index.
 class StringTable {
  public:
   std::uint64_t index_of(std::string_view text);

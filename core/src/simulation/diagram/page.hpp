@@ -12,7 +12,7 @@ extern const std::string_view before_title;
 extern const std::string_view after_title;
 extern const std::string_view after_moments;
 
-// As text between tags.
+// Escapes `text` for use between HTML tags.
 [[nodiscard]] std::string escaped(std::string_view text);
 
 }  // namespace synod::simulation::page

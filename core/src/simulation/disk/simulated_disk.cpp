@@ -14,7 +14,7 @@ constexpr std::size_t kPastMax = 6;
 // and sectors far more often than single bytes.
 class Fate {
  public:
-  // `offset`: where the write begins.
+  // `tears`: whether the write may survive in part.
   Fate(Prng& prng, bool tears) : prng_(&prng) {
     kind_ = prng.below(tears ? 5 : 2);
     constexpr std::uint64_t kUnits[] = {1, 512, 4096};
@@ -26,9 +26,9 @@ class Fate {
 
   [[nodiscard]] bool whole() const { return kind_ == 0; }
   [[nodiscard]] bool tears() const { return kind_ > 1; }
-  // Whether what does not survive is zero, and not what was there before.
+  // Whether lost bytes become zero instead of keeping their old value.
   [[nodiscard]] bool zeroes() const { return zeroes_; }
-  // Asked by ascending offset.
+  // Call with ascending offsets.
   bool survives(std::uint64_t offset) {
     if (kind_ < 2) return kind_ == 0;
     if (unit_ > 1) {
@@ -102,7 +102,7 @@ void SimulatedDisk::lose_power(Prng& prng) {
   bool lost_one = false;
   for (auto& [name, file] : files_) {
     for (const Unsynced& unsynced : file.unsynced) {
-      // In order, all is lost behind the first that is lost.
+      // Without reordering, the disk loses every write after the first lost one.
       const bool too_late = lost_one && !faults_.reorders;
       Fate fate(prng, faults_.tears && !too_late);
       const bool survives = fate.whole() && !too_late;
@@ -121,7 +121,7 @@ void SimulatedDisk::lose_power(Prng& prng) {
   }
 }
 
-// Everywhere but under what was not synced, readers see what is durable already.
+// Only the unsynced ranges differ between the visible and the durable content.
 void SimulatedDisk::show_what_is_durable(File& file) {
   for (const Unsynced& unsynced : file.unsynced) {
     const auto at = static_cast<std::ptrdiff_t>(unsynced.offset);

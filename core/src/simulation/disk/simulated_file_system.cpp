@@ -6,7 +6,7 @@
 namespace synod {
 namespace {
 
-// One error fewer of those that are to come; true where there was one.
+// Consumes one pending error. Returns false if there is none.
 bool take_error(std::uint64_t& errors, std::uint64_t& count) {
   if (errors == 0) return false;
   if (errors != kForGood) --errors;
@@ -95,7 +95,7 @@ bool SimulatedDisk::Handle::springs(TrapMoment moment) {
 void SimulatedDisk::Handle::finish_front() {
   if (halted_) return;
   if (disk_->faults_.hung) {
-    hung_ = true;  // It began, and ends after wake().
+    hung_ = true;  // The operation completes after wake().
     return;
   }
   Operation operation = std::move(queue_.front());
@@ -161,7 +161,7 @@ absl::Status SimulatedDisk::Handle::start_write(const Operation& operation) {
   }
   const bool lacks_space = faults.copies_on_write && faults.capacity.has_value() &&
                            disk_->used() + bytes.size() > *faults.capacity;
-  // Only the sync may find out, when all is written.
+  // The write stops halfway, or completes and fails only at the sync.
   if (lacks_space && disk_->prng_.chance(0.5)) bytes = bytes.first(bytes.size() / 2);
   std::ranges::copy(bytes, file.visible.begin() + static_cast<std::ptrdiff_t>(operation.offset));
   file.unsynced.push_back({operation.offset, Bytes(bytes.begin(), bytes.end())});
@@ -268,7 +268,7 @@ absl::Status SimulatedDisk::Handle::finish_write(const std::string& name, bool s
     remember(file, unsynced);
     std::copy(unsynced.bytes.begin(), unsynced.bytes.end(),
               file.durable.begin() + static_cast<std::ptrdiff_t>(unsynced.offset));
-    // What was given up there may still reach the disk, but not over what was written since.
+    // An abandoned write may still reach the disk, but must not overwrite newer data.
     for (Unsynced& other : file.unsynced) {
       if (other.given_up) overlay(unsynced, other);
     }

@@ -10,8 +10,8 @@
 
 namespace synod {
 
-// Runs operations one after the other. A write reaches the page cache when it starts and, if
-// synced, the disk when it completes; what concerns names happens on completion.
+// Runs operations in sequence. A write reaches the page cache when it starts and, if synced, the
+// disk when it completes. Directory changes take effect on completion.
 class SimulatedDisk::Handle final : public FileSystem {
  public:
   Handle(SimulatedDisk& disk, Schedule schedule);
@@ -30,7 +30,7 @@ class SimulatedDisk::Handle final : public FileSystem {
   void identify(const std::string& name, IdentifyDone done) override;
   std::optional<std::uint64_t> space_left() override;
 
-  // Ends this life. With `prng`, what runs just now may have happened, or the half of it.
+  // Ends this life. With `prng`, the running operation may still take effect.
   void die(Prng* prng);
   void wake();
   [[nodiscard]] bool is_idle() const { return queue_.empty() && !halted_; }
@@ -65,7 +65,7 @@ class SimulatedDisk::Handle final : public FileSystem {
   absl::Status start_write(const Operation& operation);
   // The error that the next operation of this kind has to fail with, if any.
   absl::Status next_error(Kind kind);
-  // True, and all is over, where the trap springs at this moment of an operation.
+  // Halts the handle and returns true if the trap springs at this moment of an operation.
   bool springs(TrapMoment moment);
   absl::Status create_file(const std::string& name, std::uint64_t size);
   absl::Status finish_write(const std::string& name, bool sync, const absl::Status& started);

@@ -1,4 +1,4 @@
-// Clocks that stop. Those that run wrong do so from the beginning: Simulation::make_nodes().
+// Clocks that stop. Simulation::make_nodes() sets up the clocks that drift.
 #pragma once
 
 #include "simulation/faults/fault_family.hpp"

@@ -27,7 +27,7 @@ bool snapshot_is_there(const SimulatedDisk::Image& image, const Owner& owner,
   });
 }
 
-// The newest one is what the next checkpoint rests on, read or not.
+// The next checkpoint depends on the newest snapshot, even if no start reads it.
 bool newest_snapshot_is_sound(const SimulatedDisk::Image& image, const Owner& owner,
                               Incarnation memory) {
   for (auto file = image.rbegin(); file != image.rend(); ++file) {
@@ -70,7 +70,7 @@ DiskVerdict audit(const SimulatedDisk::Image& image, NodeId node) {
   journal_format::Scan scan(owner);
   const auto mark = image.find(std::string(journal_format::kMarkName));
   if (mark != image.end()) scan.add_mark(mark->second);
-  std::uint64_t newest = 0;  // Of the segments in use: what comes is written behind it.
+  std::uint64_t newest = 0;  // The newest segment in use, where the next batches go.
   for (const auto& [name, content] : image) {
     const auto sequence = journal_format::segment_sequence(name);
     if (!sequence.has_value()) continue;
@@ -128,7 +128,7 @@ Damage draw_misread(Prng& prng, const SimulatedDisk::Image& image) {
   damage.name = names[prng.below(names.size())];
   damage.bytes = image.at(damage.name);
   const Bytes& other = image.at(names[prng.below(names.size())]);
-  // One sector of it, or all, comes from another place.
+  // One sector, or the whole file, comes from the wrong place.
   if (prng.chance(0.3)) {
     const std::size_t size = damage.bytes.size();
     damage.bytes = other;

@@ -9,12 +9,12 @@ using std::chrono::milliseconds;
 
 constexpr Duration kHealthyDelayMax = milliseconds(2);
 constexpr int kDrawsMax = 8;
-// An audit reads a whole disk: so many strikes of one run are enough.
+// Limits the strikes per run, because each audit reads a whole disk.
 constexpr std::uint64_t kDamagesMax = 60;
 
 bool strikes_disks(Fault fault) { return Fault::kUnsynced <= fault && fault <= Fault::kHungDisk; }
 
-// A file that is not in its place yet: an audit cannot judge what it will be good for.
+// A temporary file that awaits its rename. An audit cannot judge damage to it.
 bool is_in_the_making(const std::string& name) { return name.ends_with(".new"); }
 
 }  // namespace
@@ -60,7 +60,7 @@ void DiskFaultFamily::count_up() {
 
 bool DiskFaultFamily::strike(Fault fault) {
   SimulatedNode& node = stage_.any_node();
-  // What happens to another node's directory says nothing about this one's memory.
+  // Damage to another node's directory does not affect this node's memory.
   if (!node.has_its_own_disk()) return strikes_disks(fault);
   switch (fault) {
     case Fault::kDiskFull:
@@ -90,7 +90,7 @@ void DiskFaultFamily::crash_for_a_while(SimulatedNode& node) {
 
 // --- Errors --------------------------------------------------------------------------------------
 
-// Reads happen at starts only, so one is needed.
+// A read error comes with a restart, so that the node reads its journal.
 bool DiskFaultFamily::strike_with_error(Fault fault, SimulatedNode& node) {
   DiskFaults& faults = node.disk_faults();
   switch (fault) {
@@ -134,7 +134,7 @@ void DiskFaultFamily::end_sync_errors(SimulatedNode& node) {
   failing_.erase(failing);
 }
 
-// After a sync that lied, the process reads from the cache what is not on the disk; then the power
+// After a sync that lied, the process reads cached data that is not on the disk. Then the power
 // fails.
 void DiskFaultFamily::before_restart(SimulatedNode& node) {
   const auto failing = failing_.find(node.id());
@@ -185,7 +185,7 @@ bool DiskFaultFamily::strike_with_damage(Fault fault, SimulatedNode& node) {
   if (!rots && !misplaced && fault != Fault::kLostWrite) return false;
   if (++damages_ > kDamagesMax) return true;
   stage_.settle_disk(node);
-  // Copied once: whole disks are most of what a strike costs.
+  // Copy the disk only once: copying is most of the cost of a strike.
   const SimulatedDisk::Image image = node.disk().image();
   const DiskVerdict was = audit(image, node.id());
   for (int draw = 0; draw < kDrawsMax; ++draw) {
@@ -199,7 +199,7 @@ bool DiskFaultFamily::strike_with_damage(Fault fault, SimulatedNode& node) {
     stage_.count(fault);
     stage_.world.tell(Happening::kDiskFault, node.id(),
                       std::string(to_string(fault)) + " in " + damages.front().name);
-    // Found at the next start; it may also wait for one that comes by itself.
+    // The node finds the damage at its next start. Force a restart half of the time.
     if (stage_.prng.chance(0.5)) {
       stage_.later(stage_.length(), [this, &node] { crash_for_a_while(node); });
     }
@@ -208,13 +208,12 @@ bool DiskFaultFamily::strike_with_damage(Fault fault, SimulatedNode& node) {
   return true;
 }
 
-// False, and nothing is changed, where it changes nothing, where no journal could notice it, and
-// where the cluster cannot afford it.
+// Returns false and leaves the disk alone if the damage changes nothing, if no journal could notice
+// it, or if the cluster cannot afford it.
 bool DiskFaultFamily::damage(SimulatedNode& node, const SimulatedDisk::Image& before,
                              const DiskVerdict& was, const std::vector<Damage>& damages) {
   if (damages.empty() || damages.front().name.empty()) return false;
-  // What the start under way, or the next one, has misread would have shown beside what is there
-  // now.
+  // A current or pending misread was audited against the present content, so leave that unchanged.
   const bool loading = node.up() && !node.ready();
   if (loading || node.disk().will_misread()) return false;
   SimulatedDisk::Image after = before;
@@ -223,7 +222,7 @@ bool DiskFaultFamily::damage(SimulatedNode& node, const SimulatedDisk::Image& be
   if (changed == 0) return false;
   const DiskVerdict found = audit_damaged(was, after, node.id());
   if (!is_noticed(was, found)) return false;
-  // A node that runs writes on where it was, also where a start would go on elsewhere.
+  // A running node keeps writing to its segment, even if a restart would resume in another.
   const bool loses_the_rest = node.up() && was.sound && found.segment != was.segment;
   const bool loses = (was.whole && !found.whole) || (was.sound && !found.sound) || loses_the_rest;
   if (loses) {
@@ -266,7 +265,7 @@ std::vector<Damage> DiskFaultFamily::draw_lost_write(SimulatedNode& node,
   return damages;
 }
 
-// Once: what is left cannot go on, and the run shows that it says so.
+// Strikes once. The cluster cannot continue, and the run checks that the nodes report this.
 void DiskFaultFamily::rot_everywhere() {
   if (rotted_everywhere_ || !stage_.atlas.none_at_risk()) return;
   for (SimulatedNode* node : stage_.atlas.too_many(stage_.prng)) {

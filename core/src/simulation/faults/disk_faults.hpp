@@ -28,9 +28,9 @@ class DiskFaultFamily final : public FaultFamily {
   void fill_up(SimulatedNode& node);
   void slow_down(SimulatedNode& node);
   void hang(SimulatedNode& node);
-  // Damage to what was durable.
+  // Damage to durable data.
   bool strike_with_damage(Fault fault, SimulatedNode& node);
-  // `before`: all of the node's disk, of which the verdict is what it `was`.
+  // `before` is the node's whole disk, and `was` is the verdict on it.
   bool damage(SimulatedNode& node, const SimulatedDisk::Image& before, const DiskVerdict& was,
               const std::vector<Damage>& damages);
   [[nodiscard]] std::vector<Damage> draw_lost_write(SimulatedNode& node,

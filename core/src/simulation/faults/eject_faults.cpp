@@ -4,7 +4,7 @@
 
 namespace synod::simulation {
 
-// The last state stays: a cluster without any has nothing more to show.
+// Never ejects the last state: without one, the rest of the run would test nothing.
 bool EjectFaults::strike(Fault fault) {
   if (fault != Fault::kEject) return false;
   SimulatedNode& node = stage_.any_node();

@@ -11,13 +11,13 @@
 
 namespace synod::simulation {
 
-// A memory is at risk from the moment in which its disk is damaged or lost until another memory of
-// the same node votes: until then a quorum that needs it cannot be made.
+// A memory is at risk from the damage or loss of its disk until another memory of the same node
+// votes. Meanwhile no quorum can rely on it.
 class FaultAtlas {
  public:
   FaultAtlas(World& world, Workload::Nodes& nodes) : world_(world), nodes_(nodes) {}
 
-  // Whether those that are left can form all quorums if this memory is lost, too.
+  // Whether the remaining memories can form all quorums if this one is lost too.
   [[nodiscard]] bool may_lose(const SimulatedNode& node);
   // Whether the memories that are intact form all quorums of `cluster`.
   [[nodiscard]] bool can_run(const Cluster& cluster);
@@ -27,26 +27,25 @@ class FaultAtlas {
   void change_ends(std::uint64_t change) { changes_.erase(change); }
   // The members change some rounds after the state has named them.
   void state_wants(RoundNum round, const Cluster& cluster) { wanted_[round] = cluster; }
-  // It is lost, or will be found to be at its next start.
+  // The node's memory is lost, or the node will find it lost at its next start.
   void lose(SimulatedNode& node);
-  // Another memory may take its place until trust() is called.
+  // Another memory may replace the node's until trust() is called.
   void doubt(const SimulatedNode& node);
   void trust(NodeId node) { in_doubt_.erase(node); }
   [[nodiscard]] bool is_at_risk(const SimulatedNode& node);
   [[nodiscard]] bool none_at_risk();
-  // Some, so many that the rest cannot form quorums.
+  // Picks enough nodes that the rest cannot form quorums.
   [[nodiscard]] std::vector<SimulatedNode*> too_many(Prng& prng);
 
   // Of the nodes in service, those whose memory is not at risk.
   [[nodiscard]] Checker::Memories intact();
 
-  // Why no quorum can be formed any more, from the memories that run and those on the disks; empty
-  // where one can.
+  // Why the memories, running or on disk, can no longer form a quorum; empty if they can.
   [[nodiscard]] std::string unrecoverable() const;
 
  private:
   void look_again();
-  // As memory() says, or its disk where it is down; 0: none that is sound.
+  // The running node's incarnation, or else the one on its disk; 0 if none is sound.
   [[nodiscard]] Incarnation memory_of(const SimulatedNode& node) const;
 
   World& world_;
@@ -54,7 +53,7 @@ class FaultAtlas {
   std::set<std::uint64_t> changes_;
   std::map<RoundNum, Cluster> wanted_;
   std::map<NodeId, Incarnation> at_risk_;  // Which memory it was; 0 if unknown.
-  std::set<NodeId> in_doubt_;              // Of these.
+  std::set<NodeId> in_doubt_;              // A subset of at_risk_.
 };
 
 }  // namespace synod::simulation

@@ -1,4 +1,4 @@
-// What the families of fault classes have in common, and what they may use.
+// The base class of the fault families, and their shared context.
 #pragma once
 
 #include <array>
@@ -34,27 +34,27 @@ class FaultStage {
                          if (on && begun == period) work();
                        });
   }
-  // The same, also when the faults are over.
+  // Runs `work` after `pause`, even if the faults are over.
   template <class Later>
   void certainly_later(Duration pause, Later work) {
     world.scheduler.at(world.scheduler.now().after(pause), std::move(work));
   }
-  // Of one fault: around the plan's mean.
+  // Draws the duration of a fault, around the plan's mean.
   [[nodiscard]] Duration length() {
     return prng.between(std::chrono::milliseconds(1), 2 * plan.mean_length);
   }
-  // Of those that are in service.
+  // A random node that is in service.
   [[nodiscard]] SimulatedNode& any_node() {
     SimulatedNode* node = nullptr;
     while (node == nullptr || !node->in_service()) node = nodes[prng.below(nodes.size())].get();
     return *node;
   }
-  // The nodes of the present healing, which may be some only: what the others suffer goes on.
+  // Whether the current healing includes `node`. The other nodes keep their faults.
   [[nodiscard]] bool heals(NodeId node) const { return has(healing, node); }
   [[nodiscard]] bool is_founder(const SimulatedNode& node) const {
     return world.cluster.find(node.id()) != nullptr;
   }
-  // What was founded; 0 as long as no node knows of it.
+  // The founded cluster's id; 0 until a node knows it.
   [[nodiscard]] ClusterId founded() const {
     const std::optional<GenesisMap>& genesis = world.checker.genesis();
     return genesis.has_value() ? identity_of(world.name, *genesis) : ClusterId();
@@ -74,7 +74,7 @@ class FaultStage {
     node.crash();
     workload.node_died(node.id());
   }
-  // What was written is on the disk, or gone: damage is judged by what is there.
+  // Cuts the power if writes are unsynced, so that an audit sees the disk's final content.
   void settle_disk(SimulatedNode& node) {
     if (node.disk().unsynced_bytes() == 0) return;
     const bool was_up = node.up();
@@ -83,25 +83,25 @@ class FaultStage {
     workload.node_died(node.id());
     start_later(node);
   }
-  // The process dies, what it wrote stays. Requires: it is up.
+  // Kills the process; its writes survive. Requires: the node is up.
   void kill(SimulatedNode& node) {
     node.kill();
     workload.node_died(node.id());
   }
-  // Its memory is gone; it is down.
+  // Erases the node's disk and leaves the node down.
   void wipe(SimulatedNode& node) {
     atlas.lose(node);
     if (node.up()) crash(node);
     node.replace_disk({}, node.id());
   }
-  // Where it is down, in service and has its machine.
+  // Starts the node if it is down, in service and not evicted.
   static void start(SimulatedNode& node) {
     if (node.may_start()) node.start();
   }
   void start_later(SimulatedNode& node) {
     later(length(), [&node] { start(node); });
   }
-  // The node that leads, as far as any says so; otherwise any node.
+  // The leader with the highest ballot, or a random node if none leads.
   [[nodiscard]] SimulatedNode& leader() {
     SimulatedNode* leads = nullptr;
     for (auto& node : nodes) {
@@ -119,13 +119,13 @@ class FaultStage {
   Prng prng;
   FaultAtlas atlas;
   bool on = false;           // Faults strike.
-  std::uint64_t period = 0;  // Counts the times that they began to.
+  std::uint64_t period = 0;  // Counts the periods of faults.
   NodeSet healing = 0;       // While heal() runs.
   FaultCounts struck{};      // How often each class did something.
 };
 
-// Some classes that belong together. Those that are there all the time begin and heal; those that
-// strike at moments also take back by themselves what they did.
+// A group of related fault classes. Continuous faults last from begin() to heal(). Faults that
+// strike at moments also undo themselves.
 class FaultFamily {
  public:
   explicit FaultFamily(FaultStage& stage) : stage_(stage) {}
@@ -135,19 +135,18 @@ class FaultFamily {
 
   // The nodes are about to be started for the first time.
   virtual void before_founding() {}
-  // The faults begin: what is on all the time is switched on.
+  // Switches the continuous faults on.
   virtual void begin() {}
-  // Does what `fault` does at a moment; false where it is not of this family.
+  // Injects `fault` now. Returns false if it belongs to another family.
   virtual bool strike(Fault fault) = 0;
-  // The faults are over for the nodes that FaultStage::heals(): what they suffer, and the links
-  // between two of them, is taken back.
+  // Undoes the faults of the nodes that FaultStage::heals(), and of the links between them.
   virtual void heal() {}
-  // What happens in the world, inside a node's turn: what is done about it is done later.
+  // These run inside a node's turn, so a family must defer its reaction.
   virtual void on_delivery(NodeId /*to*/, const Received& /*received*/) {}
   virtual void on_event(NodeId /*node*/, const Event& /*event*/) {}
-  // All is quiet, and nothing was found so far.
+  // Runs at the end of a run that has found no violation so far.
   virtual void finish() {}
-  // Adds to the stage's counts what only the world counted.
+  // Adds the counts kept by the network and the nodes to those of the stage.
   virtual void count_up() {}
   // A node that stopped by itself, for a good reason, is down and about to be started again.
   virtual void before_restart(SimulatedNode& /*node*/) {}

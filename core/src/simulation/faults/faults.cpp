@@ -163,7 +163,7 @@ bool Faults::parse(std::string_view text) {
 FaultPlan draw_strengths(Prng& prng, const Faults& faults) {
   using std::chrono::microseconds;
   using std::chrono::milliseconds;
-  // Everything is drawn, also for what is off: taking one class away leaves the others as they are.
+  // Draw values for disabled classes too, so that removing one class does not change the others.
   FaultPlan plan;
   plan.faults = faults;
   const double loss = share(prng, 40);
@@ -214,7 +214,7 @@ FaultPlan draw_strengths(Prng& prng, const Faults& faults) {
 Limits draw_limits(std::uint64_t seed, Limits limits) {
   Prng prng(seed);
   const bool small = prng.chance(0.5);
-  // Each is drawn, also where it stays as it is: one more does not move the others.
+  // Draw for unchanged limits too, so that one limit does not affect the others.
   const auto shrink = [&](auto& limit, std::uint64_t least, std::uint64_t most) {
     const bool shrinks = prng.chance(0.4) && small;
     const std::uint64_t drawn = least + prng.below(most - least + 1);
@@ -244,7 +244,7 @@ Limits draw_limits(std::uint64_t seed, Limits limits) {
 }
 
 FaultPlan draw_plan(Prng& prng, const Faults& allowed) {
-  // After it a run has nothing more to show, so it is worth few of them.
+  // This fault is rare, because a run tests nothing more after it.
   constexpr std::uint64_t kRotEverywhereOneIn = 12;
   Faults faults;
   const std::uint64_t rarity = 3 + prng.below(10);

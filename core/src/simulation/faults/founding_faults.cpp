@@ -8,14 +8,14 @@ namespace {
 using std::chrono::milliseconds;
 using std::chrono::seconds;
 
-// A founding that nothing disturbs takes about as long.
+// About the duration of an undisturbed founding.
 constexpr Duration kFoundingMax = milliseconds(30);
 constexpr Duration kMissingMin = seconds(1);
 
 }  // namespace
 
-// Founders crash while the cluster is being founded, and remember. One may lose its disk, and goes
-// on with an empty one.
+// Founders crash during the founding and keep their disks. One may lose its disk and continue with
+// an empty one.
 void FoundingFaults::before_founding() {
   if (!stage_.plan.faults.has(Fault::kFounderWiped)) return;
   for (auto& node : stage_.nodes) {

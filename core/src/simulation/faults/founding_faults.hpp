@@ -1,4 +1,4 @@
-// Directories that are empty when a cluster is founded, or as if it were to be.
+// Empty directories, during the founding or in a way that invites a second founding.
 #pragma once
 
 #include <map>

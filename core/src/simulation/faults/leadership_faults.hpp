@@ -1,4 +1,4 @@
-// What moves the lead, or holds it, although nothing is broken.
+// Events that move or pin the leadership although nothing is broken.
 #pragma once
 
 #include "simulation/faults/fault_family.hpp"

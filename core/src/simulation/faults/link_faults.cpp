@@ -5,7 +5,7 @@ namespace {
 
 using std::chrono::milliseconds;
 
-// Apart from the cuts of partitions, which mend by themselves.
+// A separate layer from partitions, which mend on their own schedule.
 constexpr std::uint8_t kFlapLayer = 1;
 constexpr Duration kFlapMax = milliseconds(200);
 

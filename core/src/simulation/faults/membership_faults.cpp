@@ -107,7 +107,7 @@ NodeId MembershipFaults::any_member() {
 void MembershipFaults::take_into_service(SimulatedNode& node) {
   if (node.in_service() || node.up()) return;
   node.set_in_service(true);
-  // Its list may be so short that another cluster has most of the addresses in it.
+  // The node's list may be so short that another cluster has most of its addresses.
   if (stage_.plan.faults.has_any(Fault::kNeighbour, Fault::kStrangeDirectory)) {
     node.join(stage_.founded());
   }
@@ -270,7 +270,7 @@ void MembershipFaults::append(Fault fault, SimulatedNode& node, std::string text
   node.append(std::move(request));
 }
 
-// H20: not before it says so.
+// H20: retire a node only after it reports that its removal is complete.
 void MembershipFaults::on_event(NodeId node, const Event& event) {
   if (!std::holds_alternative<RemovalComplete>(event)) return;
   SimulatedNode& removed = *stage_.nodes[node.value() - 1];

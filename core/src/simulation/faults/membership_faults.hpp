@@ -1,4 +1,4 @@
-// An operator who changes the members by entries of the log, in good times and bad.
+// An operator who changes the members through log entries, even during faults.
 #pragma once
 
 #include <string>
@@ -41,7 +41,7 @@ class MembershipFaults final : public FaultFamily {
   // Null if the node that was drawn takes no requests now.
   [[nodiscard]] SimulatedNode* any_ready_node();
   [[nodiscard]] Cluster present() const { return stage_.world.checker.newest_cluster(); }
-  // Whether its memory is the one that was chosen last.
+  // Whether the node's memory is the one that was chosen last.
   [[nodiscard]] bool is_admitted(const SimulatedNode& node) const;
   [[nodiscard]] SimulatedNode* outsider(bool runs);
   [[nodiscard]] NodeId any_member();

@@ -9,9 +9,9 @@ using std::chrono::seconds;
 
 // Longer than founders listen before they vote.
 constexpr Duration kLateMax = seconds(6);
-// So long a node that searches for its cluster counts what strangers said.
+// How long a node that searches for its cluster counts the answers of strangers.
 constexpr Duration kAnswersLast = seconds(10);
-// A directory of which something can be believed holds so many entries.
+// A foreign directory needs this many entries to be convincing.
 constexpr std::uint64_t kEntriesMin = 10;
 
 }  // namespace

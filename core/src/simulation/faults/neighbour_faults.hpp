@@ -1,5 +1,5 @@
-// Other clusters of the same name within reach: nothing that they say or store may be taken for
-// ours, nor ours for theirs.
+// Other reachable clusters with the same name. No cluster may mistake another's messages or files
+// for its own.
 #pragma once
 
 #include <map>
@@ -31,7 +31,7 @@ class NeighbourFaults final : public FaultFamily {
   std::vector<std::unique_ptr<Neighbour>> all_;
   Neighbour* newer_ = nullptr;   // One of its nodes has a machine that was ours.
   Neighbour* former_ = nullptr;  // Its directories come back.
-  // By the node whose machine they have: whose node of the same id is there.
+  // For each evicted node, the cluster whose node with the same id runs on its machine.
   std::map<NodeId, Neighbour*> guests_;
   Timestamp answers_are_old_at_;  // After the last guest left.
 };

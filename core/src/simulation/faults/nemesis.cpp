@@ -41,7 +41,7 @@ Nemesis::Nemesis(World& world, Workload::Nodes& nodes, Workload& workload, const
   families_.push_back(std::make_unique<LeadershipFaults>(stage_));
   families_.push_back(std::make_unique<UsageFaults>(stage_));
   families_.push_back(std::make_unique<EjectFaults>(stage_));
-  // The last: it starts whatever the others healed.
+  // Last, because it starts the nodes that the other families have healed.
   families_.push_back(std::make_unique<NodeFaults>(stage_));
   for (std::size_t i = 0; i < kFaultCount; ++i) {
     const auto fault = static_cast<Fault>(i);
@@ -110,9 +110,8 @@ void Nemesis::look_after_nodes() {
   }
 }
 
-// A node without a cluster says which ones answer, and that it can be started with one of them.
-// Its operator does so after a while, and knows which is the right one: the node's list may name no
-// member any more.
+// A node without a cluster reports which clusters answer it. After a while the operator restarts
+// the node with the right cluster id, because its list may no longer name any member.
 void Nemesis::join_as_told(NodeId id) {
   const auto node = std::ranges::find(stage_.nodes, id, &SimulatedNode::id);
   const auto join = [this, &node = **node, life = (*node)->lives()] {
@@ -160,8 +159,8 @@ void Nemesis::strike_later() {
                [this] { strike_next(); });
 }
 
-// Each strike draws from a stream of its own: one that is left out does not move the moments of the
-// others. Nor does a class that is taken away, since each strike is of the class that draws most.
+// Each strike has its own random stream, so omitting one does not shift the others. Neither does
+// removing a class, because each strike picks the class with the highest draw.
 void Nemesis::strike_next() {
   const std::uint64_t seed = mix(seed_ + ++moments_);
   const auto draw = [seed](Fault fault) { return mix(seed + static_cast<std::uint64_t>(fault)); };

@@ -1,4 +1,4 @@
-// Lets faults strike, and takes them back.
+// Injects faults and heals them.
 #pragma once
 
 #include <cstdint>
@@ -13,16 +13,16 @@ namespace synod::simulation {
 
 class Nemesis {
  public:
-  // All outlive it.
+  // The world, the nodes and the workload must outlive the nemesis.
   Nemesis(World& world, Workload::Nodes& nodes, Workload& workload, const FaultPlan& plan,
           std::uint64_t seed);
 
   void before_founding();
   void finish();
-  // Before the cluster is `founded`, only what costs no memory and changes no members strikes.
+  // Unless the cluster is `founded`, skips strikes that may cost a memory or change the members.
   void begin(bool founded = true);
-  // No fault strikes any more, and for these nodes everything is taken back: the links between
-  // them are good, their disks are fast, they run. What the others suffer stays as it is.
+  // Stops all strikes and heals `nodes`: they run, with fast disks and good links between them. The
+  // other nodes keep their faults.
   void heal(NodeSet nodes);
   void on_delivery(NodeId to, const Received& received);
   void on_event(NodeId node, const Event& event);
@@ -30,17 +30,16 @@ class Nemesis {
   void replace_disk(SimulatedNode& node);
   // Crashes the node and tells the clients. Requires: it is up.
   void crash(SimulatedNode& node) { stage_.crash(node); }
-  // Starts again whatever stopped by itself, as an operator would; a stop that no fault
-  // justifies is a violation.
+  // Restarts nodes that stopped by themselves, as an operator would. A stop that no fault justifies
+  // is a violation.
   void look_after_nodes();
-  // Why the cluster can never go on; empty where it can. An oracle: it looks at memories, not at
-  // time.
+  // Why the cluster can never continue; empty if it can. Judges by the memories, not by time-outs.
   [[nodiscard]] std::string unrecoverable() const { return stage_.atlas.unrecoverable(); }
   // Of the nodes in service, those whose memory no fault has put at risk.
   [[nodiscard]] Checker::Memories intact_memories() { return stage_.atlas.intact(); }
   // How often each class did something.
   [[nodiscard]] FaultCounts counts();
-  // Those that struck at moments, in order.
+  // The strikes so far, in order.
   [[nodiscard]] const std::vector<Strike>& strikes() const { return strikes_; }
 
  private:
@@ -55,7 +54,7 @@ class Nemesis {
   FaultStage stage_;
   std::vector<std::unique_ptr<FaultFamily>> families_;
   std::uint64_t seed_;
-  std::uint64_t moments_ = 0;  // At which something strikes, or would if it were not left out.
+  std::uint64_t moments_ = 0;  // Counts strikes, including omitted ones.
   std::vector<Strike> strikes_;
   bool founded_ = true;
   std::vector<Fault> striking_;                 // Those that are on and strike at moments.

@@ -1,4 +1,4 @@
-// Faults between the nodes: whole links, good or bad, for all the time, and partitions.
+// Network faults: lasting link conditions, and partitions.
 #pragma once
 
 #include "simulation/faults/fault_family.hpp"
@@ -29,9 +29,9 @@ class NetworkFaults final : public FaultFamily {
   [[nodiscard]] std::vector<NodeId> in_order();
   void mend_later();
 
-  std::uint64_t partition_ = 0;  // Tells the present one from those before.
-  Timestamp keep_until_;         // The present one is a long one.
-  NodeSet cut_off_ = 0;          // One side of the present one, where it has two.
+  std::uint64_t partition_ = 0;  // Numbers the partitions.
+  Timestamp keep_until_;         // The end of a long partition.
+  NodeSet cut_off_ = 0;          // One side of the partition, if it has two.
 };
 
 }  // namespace synod::simulation

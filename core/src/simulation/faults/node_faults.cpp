@@ -98,7 +98,7 @@ void NodeFaults::crash_midway(SimulatedNode& node) {
   node.crash_midway(1 + stage_.prng.below(1 + stage_.prng.below(60)), moment, [this, &node] {
     stage_.count(Fault::kCrashMidway);
     stage_.workload.node_died(node.id());
-    // Also where the faults ended meanwhile.
+    // Restart even if the faults have ended meanwhile.
     stage_.certainly_later(stage_.length(), [&node] { FaultStage::start(node); });
   });
 }
@@ -153,8 +153,8 @@ void NodeFaults::wipe(SimulatedNode& node) {
   stage_.start_later(node);
 }
 
-// The first strike at a node takes the copy, the second puts it back: file by file, which the
-// journal notices, or as the volume that it was.
+// The first strike at a node takes a backup. The second restores it, either file by file, which the
+// journal notices, or as a whole volume.
 void NodeFaults::put_back_a_backup(SimulatedNode& node, Fault fault) {
   if (put_aside_.contains(node.id())) return;
   const auto backup = backups_.find(node.id());

@@ -30,7 +30,7 @@ class NodeFaults final : public FaultFamily {
   void mix_up_directories(SimulatedNode& node);
 
   std::map<NodeId, SimulatedDisk::Volume> backups_;
-  // Of those that have another node's directory.
+  // The original volumes of nodes that now have another node's directory.
   std::map<NodeId, SimulatedDisk::Volume> put_aside_;
 };
 

@@ -1,4 +1,4 @@
-// Partial partitions: networks in which some reach some.
+// Partial partitions: only some pairs of nodes reach each other.
 #pragma once
 
 #include <cstdint>

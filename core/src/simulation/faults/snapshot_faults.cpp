@@ -13,13 +13,13 @@ using std::chrono::seconds;
 constexpr std::uint8_t kStarveLayer = 2;
 constexpr std::uint8_t kCutLayer = 3;
 constexpr Duration kStarveMax = seconds(20);
-// A transfer has some tens of chunks: each of them may be the one.
+// The chance of a strike per chunk. A transfer has a few dozen chunks.
 constexpr double kPerChunk = 0.06;
 constexpr double kPerInstallation = 0.4;
 // Longer than saving a snapshot and the checkpoint after it take.
 constexpr Duration kInstallationMax = milliseconds(60);
 
-// As an operator does who installs a snapshot by hand.
+// Installs a snapshot by hand, as an operator would.
 void hand_over(SimulatedNode& source, SimulatedNode& receiver) {
   source.copy_snapshot([&receiver](const absl::StatusOr<SnapshotPtr>& copy) {
     const bool is_founded = receiver.ready() && receiver.view().cluster_id != ClusterId();

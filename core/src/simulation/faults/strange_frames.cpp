@@ -10,15 +10,15 @@
 namespace synod::simulation {
 namespace {
 
-// No node of any simulation has one of these.
+// No simulated node has one of these ids.
 constexpr std::uint64_t kFirstStranger = 61;
 constexpr std::uint64_t kStrangers = 3;
 constexpr std::uint64_t kFramesMax = 40;
 constexpr std::uint64_t kOneInOverheard = 16;
-// Most changes are refused by the decoder.
+// The decoder refuses most changes.
 constexpr int kTriesMax = 50;
 
-// Another message, that is as well-formed.
+// Mutates `message` into another well-formed message, if possible.
 Message change(Prng& prng, const Message& message, const Limits& limits) {
   Bytes frame;
   encode_frame({ClusterId(), NodeId(kFirstStranger), Incarnation()}, message, frame);
@@ -55,7 +55,7 @@ void StrangeFrames::appear() {
     stage_.world.network.add(place_, lane_);
   }
   ClusterId says = ClusterId::of(stage_.world.options.neighbours_name);
-  // Any node tells the identity to one that it refuses: the stranger may have learned it.
+  // A node reveals the cluster's id when it refuses a caller, so the stranger may know it.
   const SimulatedNode& node = stage_.any_node();
   if (stage_.prng.chance(0.5) && node.ready() && node.view().cluster_id != ClusterId()) {
     says = node.view().cluster_id;

@@ -1,4 +1,4 @@
-// Well-formed messages from a node that is no member: all that can reach a port can send them.
+// Well-formed messages from a non-member. Any program that reaches the port can send them.
 #pragma once
 
 #include <array>

@@ -7,7 +7,7 @@ namespace {
 
 using std::chrono::seconds;
 
-// One process is let in where the other was silent for seconds, so never more often.
+// The leader admits one process only after the other has been silent for seconds.
 constexpr std::size_t kAdmissionsMax = 3;
 constexpr Duration kAdmissionsTime = seconds(5);
 
@@ -23,8 +23,8 @@ bool TwinFaults::strike(Fault fault) {
   return true;
 }
 
-// With an empty directory or a copy of the node's, and the same list. The others may let it in, in
-// the place of the node.
+// The twin has the node's list, and an empty directory or a copy of the node's. The cluster may
+// admit it in place of the node.
 void TwinFaults::start_twin(SimulatedNode& node) {
   const NodeId place = stage_.world.surroundings.new_place();
   twins_.push_back(std::make_unique<SimulatedNode>(stage_.world, node.id(), stage_.prng.next(),
@@ -66,7 +66,7 @@ void TwinFaults::on_event(NodeId /*node*/, const Event& event) {
   const Entry& entry = applied->placed.entry;
   if (!there_is_one() || entry.kind != EntryKind::kReadmit) return;
   if (!decode(entry.payload, admitted) || admitted.node != twins_.back()->id()) return;
-  // Several nodes may propose to let it in: only the first entry has an effect.
+  // Several nodes may propose the admission; only the first entry has an effect.
   if (std::exchange(admitted_, admitted.incarnation) == admitted.incarnation) return;
   const Timestamp now = stage_.world.scheduler.now();
   // While one is down the others rightly let the other in. A new leader has yet to hear both.

@@ -21,14 +21,14 @@ class TwinFaults final : public FaultFamily {
   [[nodiscard]] bool there_is_one() const { return !twins_.empty() && twins_.back()->up(); }
   void start_twin(SimulatedNode& node);
   void end_twin();
-  // How often its two processes were started.
+  // How often the node and its twin have started.
   [[nodiscard]] std::uint64_t lives_of(NodeId id) const;
 
   std::vector<std::unique_ptr<SimulatedNode>> twins_;  // Of these only the last may be up.
-  RoundNum seen_to_;                  // Whatever was applied up to here was looked at.
-  std::deque<Timestamp> admissions_;  // The last ones of the id that there is twice,
-  Incarnation admitted_;              // The last one.
-  std::uint64_t lives_seen_ = 0;      // since either of its processes was started.
+  RoundNum seen_to_;                                   // The last round examined.
+  std::deque<Timestamp> admissions_;                   // Recent admissions of the duplicated id.
+  Incarnation admitted_;                               // The memory admitted last.
+  std::uint64_t lives_seen_ = 0;                       // lives_of() at that admission.
   CoordNum admitted_by_;
 };
 

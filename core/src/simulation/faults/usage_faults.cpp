@@ -35,7 +35,7 @@ void UsageFaults::before_founding() {
   if (is_on(Fault::kReservations)) stage_.workload.reserve_rounds();
 }
 
-// No time gets longer, so the limits for liveness hold as they are.
+// Only shortens time-outs, so the liveness bounds still hold.
 void UsageFaults::vary(ReplicaOptions& options) {
   constexpr int kDivisors[] = {1, 1, 2, 5};
   Prng prng(mix(options.seed));

@@ -1,4 +1,4 @@
-// Legal, but unusual ways to set a cluster up and to use it. No healing takes them back.
+// Legal but unusual ways to set up and use a cluster. Healing does not undo them.
 #pragma once
 
 #include "simulation/faults/fault_family.hpp"

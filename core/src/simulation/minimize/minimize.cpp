@@ -9,7 +9,7 @@ namespace {
 using Strikes = std::vector<std::uint64_t>;
 
 constexpr int kPassesMax = 3;
-// Past what the run needs, since what is demanded at the end of a phase is found missing after it.
+// Extra time, because the simulator detects an unmet demand only after its phase has ended.
 constexpr Duration kMargin = std::chrono::milliseconds(1);
 
 std::size_t count_of(const Faults& faults) {
@@ -66,7 +66,7 @@ class Minimizer {
     return play_(options);
   }
 
-  // Keeps `candidate` where it breaks the same invariant.
+  // Keeps `candidate` if it breaks the same invariant.
   bool attempt(const SimulationOptions& candidate, const std::string& what) {
     std::optional<Report> report = play(candidate);
     if (!report || broken_invariant(*report) != invariant_) return false;
@@ -82,7 +82,7 @@ class Minimizer {
     return attempt(candidate, "faults " + faults.text());
   }
 
-  // What is off in this seed anyway goes first: that changes nothing.
+  // First removes the classes that this seed does not use, which leaves the run unchanged.
   void fewer_classes() {
     if (count_of(result_.options.faults) == 0 || attempt_faults(Faults::none())) return;
     const Faults drawn = drawn_in(result_.after);
@@ -101,13 +101,13 @@ class Minimizer {
     return attempt(candidate, std::to_string(strikes.size()) + " strikes");
   }
 
-  // Delta debugging: halves, then quarters, down to single ones (Zeller and Hildebrandt 2002). From
-  // the back, since what strikes early needs fewer entries to get there.
+  // Delta debugging: removes halves, then quarters, down to single strikes (Zeller and Hildebrandt
+  // 2002). Starts at the back, because early strikes need fewer entries.
   void fewer_strikes() {
     if (result_.options.strikes && result_.options.strikes->empty()) return;
-    // A run that aborted does not say what struck; none may do.
+    // An aborted run reports no strikes, but it may fail without any.
     if (attempt_strikes({}) || indexes_of(result_.after).empty()) return;
-    // Those after the failure never happened.
+    // Drop the strikes after the failure.
     if (!result_.options.strikes && !attempt_strikes(indexes_of(result_.after))) return;
     std::size_t size = (result_.options.strikes->size() + 1) / 2;
     while (size > 0) {
@@ -124,7 +124,7 @@ class Minimizer {
   }
 
   void fewer_entries() {
-    std::uint64_t enough = 0;  // Below this it does not fail, as far as was tried.
+    std::uint64_t enough = 0;  // No attempt with fewer entries has failed.
     while (enough < result_.options.entries) {
       SimulationOptions candidate = result_.options;
       candidate.entries = enough + (result_.options.entries - enough) / 2;

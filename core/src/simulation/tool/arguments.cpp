@@ -77,7 +77,7 @@ bool parse_cluster(std::string_view text, SimulationOptions& options) {
     if (slash == std::string_view::npos) return false;
     if (!parse_number(quorums.substr(0, slash), policy.phase1)) return false;
     if (!parse_number(quorums.substr(slash + 1), policy.phase2)) return false;
-    // The two phases of a round must meet.
+    // The quorums of the two phases must intersect.
     if (policy.phase1 + policy.phase2 <= nodes) return false;
     if (policy.phase1 > nodes || policy.phase2 > nodes) return false;
   }

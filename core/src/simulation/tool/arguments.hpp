@@ -19,17 +19,17 @@ struct Arguments {
   bool stop = false;
   bool probes = false;
   bool totals = false;
-  bool mutants = false;  // Lists them, and that is all.
+  bool mutants = false;  // Only list the mutants.
   bool minimize = false;
   bool help = false;
   std::string html;                // The file to draw to; empty: nothing is drawn.
   Timestamp from;                  // Where the picture begins.
-  std::uint64_t events = 200'000;  // At most so many in the picture.
+  std::uint64_t events = 200'000;  // The most events to draw.
 };
 
 extern const char* const kUsage;
 
-// Sets what the words say; nullopt, or what is wrong with them.
+// Parses the command line into `arguments`. Returns an error message, or nullopt.
 [[nodiscard]] std::optional<std::string> parse(int count, const char* const* words,
                                                Arguments& arguments);
 

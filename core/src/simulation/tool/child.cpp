@@ -25,7 +25,7 @@ namespace {
 constexpr int kToldWhy = 71;
 constexpr auto kForever = Child::Clock::time_point::max();
 
-// What a failed check needs: its handler is a plain function. One run at a time.
+// Globals, because the handler for failed checks is a plain function. One run at a time.
 int g_descriptor = -1;
 const SimulationOptions* g_options = nullptr;
 std::function<void(std::string_view)> g_before_the_end;
@@ -48,7 +48,7 @@ Report report_of(const SimulationOptions& options, const std::string& violation)
   return report;
 }
 
-// A report behind its length.
+// A report, prefixed with its length.
 std::string framed(const Report& report) {
   const std::string text = encode(report);
   const std::uint64_t size = text.size();
@@ -62,8 +62,7 @@ void tell_parent_and_end(std::string_view failure) {
   _exit(kToldWhy);
 }
 
-// A process that plays some runs and ends gives nothing back to the system on the way: it would ask
-// for the same pages again at once.
+// Keeps freed memory in the process, because the next run would ask for the same pages again.
 void keep_freed_memory() {
 #ifdef __GLIBC__
   constexpr int kAtOnce = 4 << 20;

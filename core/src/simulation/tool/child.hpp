@@ -1,4 +1,4 @@
-// Runs in a process of their own, which may abort, hang or be ended without harm to others.
+// Plays runs in a child process, which may abort, hang or be killed without harming other runs.
 #pragma once
 
 #include <sys/types.h>
@@ -17,26 +17,25 @@ class Child {
  public:
   using Clock = std::chrono::steady_clock;
 
-  // Starts it: it plays `seeds` seeds from that of `options` on, one after the other, since a
-  // process of its own costs a short run as much as a tenth of its time. `limit` in seconds of real
-  // time for each; 0: any.
+  // Starts a process that plays `seeds` seeds in sequence, from options.seed on. A process per seed
+  // would add up to a tenth to a short run. `limit` is in real seconds per seed; 0 means none.
   Child(const SimulationOptions& options, std::uint64_t seeds, std::uint64_t limit);
-  // Ends it where it still runs.
+  // Kills the process if it still runs.
   ~Child();
   Child(const Child&) = delete;
   Child& operator=(const Child&) = delete;
 
   // Readable when there is something to take.
   [[nodiscard]] int descriptor() const { return descriptor_; }
-  // Reads what is there: the reports of the runs that are over since the last call. A run that died
-  // of a failed check, of a signal or of the limit has that for its violation, and is the last.
+  // Returns the reports of the runs that ended since the last call. A failed check, a signal or the
+  // time limit counts as the run's violation, and ends the child.
   [[nodiscard]] std::vector<Report> take();
-  // Nothing more comes.
+  // Whether the process has ended.
   [[nodiscard]] bool ended() const { return process_ < 0; }
-  // Where it ended too early: the first seed that it did not play, and how many.
+  // If the child ended early: the first seed that it did not play, and how many remain.
   [[nodiscard]] const SimulationOptions& next() const { return next_; }
   [[nodiscard]] std::uint64_t left() const { return left_; }
-  // The last report was made by the limit.
+  // Whether the last run exceeded the time limit.
   [[nodiscard]] bool timed_out() const { return timed_out_; }
 
  private:
@@ -54,11 +53,11 @@ class Child {
   bool timed_out_ = false;
 };
 
-// Plays in a child and waits for it; nullopt where it did not end in time.
+// Plays one seed in a child and waits for it. Returns nullopt after a time-out.
 [[nodiscard]] std::optional<Report> play_in_child(const SimulationOptions& options,
                                                   std::uint64_t limit);
 
-// Says on standard error how to replay a run of this process that a failed check ends.
+// If a check fails in this process, prints the replay command to standard error.
 void report_check_failures(const SimulationOptions& options,
                            std::function<void(std::string_view)> before_the_end);
 

@@ -21,7 +21,7 @@ namespace {
 
 using Clock = Child::Clock;
 
-// That one process plays one after the other.
+// The most seeds that one process plays.
 constexpr std::uint64_t kSeedsMax = 16;
 
 volatile sig_atomic_t g_interrupted = 0;
@@ -61,7 +61,7 @@ class Fleet {
  private:
   using Children = std::list<std::unique_ptr<Child>>;
 
-  // Smaller ones towards the end, so that all processes end at the same time.
+  // Batches shrink towards the end, so that all processes finish together.
   void start() {
     SimulationOptions options = arguments_.options;
     options.seed = next_;
@@ -71,7 +71,7 @@ class Fleet {
     children_.push_back(std::make_unique<Child>(options, seeds, arguments_.limit));
   }
 
-  // Another one plays what a child that died has left.
+  // A new child plays the seeds that a dead child has left.
   Children::iterator replace(Children::iterator child) {
     const std::unique_ptr<Child> ended = std::move(*child);
     if (ended->left() > 0) {
@@ -87,7 +87,7 @@ class Fleet {
   }
 
   void tell(const Report& report) {
-    // What a child says that died with us is no failure.
+    // A child that died of the same interrupt has not failed.
     if (g_interrupted != 0 || has_enough()) return;
     sum_.add(report);
     if (!report.ok()) failures_.push_back(report);

@@ -1,4 +1,4 @@
-// Many seeds, some in a process of their own each, so that none can end the others.
+// Plays many seeds in child processes, so that one crash does not end the other runs.
 #pragma once
 
 #include "simulation/tool/arguments.hpp"
@@ -6,11 +6,11 @@
 
 namespace synod::simulation::tool {
 
-// Where --totals or --probes ask for them.
+// Prints the totals that --totals or --probes ask for.
 void print_sums(const Arguments& arguments, const Totals& totals);
 
-// Plays them all, tells failures as they come, how far it got, and at the end what it was in sum.
-// The exit status: 0, 1 where one failed, 130 where it was interrupted.
+// Plays all seeds, and prints failures, progress and a summary. Returns the exit status: 0, 1 if a
+// seed failed, or 130 after an interrupt.
 [[nodiscard]] int play_fleet(const Arguments& arguments);
 
 }  // namespace synod::simulation::tool

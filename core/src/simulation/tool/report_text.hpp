@@ -10,7 +10,7 @@
 namespace synod::simulation::tool {
 
 [[nodiscard]] std::string encode(const Report& report);
-// nullopt where it is not whole.
+// Returns nullopt if the text is incomplete or malformed.
 [[nodiscard]] std::optional<Report> decode(std::string_view text);
 
 }  // namespace synod::simulation::tool

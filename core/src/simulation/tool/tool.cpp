@@ -36,7 +36,7 @@ bool save(const Diagram& diagram, const std::string& path) {
   return saved;
 }
 
-// In this process, so that a debugger sees it. A failed check is drawn as well.
+// Plays in this process, so that a debugger sees the run. The diagram also shows a failed check.
 int play_one(Arguments arguments) {
   Diagram diagram = diagram_of(arguments);
   const bool draws = !arguments.html.empty();
@@ -87,7 +87,7 @@ int play_minimized(Arguments arguments) {
   return play_one(std::move(arguments));
 }
 
-// One to a line: name, what it stands for, what it breaks, how to start; with tabs.
+// Prints one mutant per line: name, hazard, effect and flags, separated by tabs.
 int list_mutants() {
   for (const Mutant& mutant : kMutants) {
     std::string line;

@@ -5,7 +5,7 @@
 
 namespace synod::simulation::tool {
 
-// Does what the words say, over `defaults`; the exit status.
+// Runs the command line, whose flags override `defaults`. Returns the exit status.
 [[nodiscard]] int run(int count, const char* const* words, const SimulationOptions& defaults = {});
 
 }  // namespace synod::simulation::tool

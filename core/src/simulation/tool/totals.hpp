@@ -1,4 +1,4 @@
-// What many seeds came to.
+// Totals over many seeds.
 #pragma once
 
 #include <cstdint>
@@ -20,7 +20,7 @@ struct Totals {
   ProbeCounts reached;
 
   void add(const Report& report);
-  // Sums, and how often each class of faults struck, one to a line. Zeros are what none did.
+  // Prints the sums and how often each fault class struck, one per line, including zeros.
   void print() const;
 };
 
