@@ -565,7 +565,7 @@ class Clients(ClusterTest):
         self.assertEqual(self.client("five").returncode, 2)
         self.assertEqual(subprocess.run([PROGRAM, "client"], capture_output=True).returncode, 2)
 
-    def test_says_unknown_or_failed_where_nobody_answers(self):
+    def test_says_unknown_or_failed_if_no_node_answers(self):
         closed = f"127.0.0.1:{self.nodes()[0].port}"
         self.nodes()[0].kill()
         done = self.client("--timeout", "1s", "add 1", connect=closed)

@@ -161,7 +161,7 @@ struct WithGarbage : Sum {
   std::int64_t forgotten;
 };
 
-TEST(CheckTest, FindsAMemberThatNobodyInitialises) {
+TEST(CheckTest, FindsAnUninitialisedMember) {
   expect_found(check_few<WithGarbage>(), {"S1", "S2"}, "r");
 }
 

@@ -48,7 +48,7 @@ namespace {
 
 using std::chrono::seconds;
 
-TEST(WallClockTest, AWallClockThatJumpsByYearsHasNoEffectSinceNobodyReadsIt) {
+TEST(WallClockTest, AWallClockThatJumpsByYearsHasNoEffectSinceNoNodeReadsIt) {
   SimulationOptions options;
   options.seed = 11;
   options.entries = 100;

@@ -44,7 +44,7 @@ class Abstaining final : public Voter {
   CandidateVote vote_on_candidate(const Candidacy& /*candidacy*/) override { return {false, {}}; }
 };
 
-TEST(LivenessTest, AClusterThatElectsNobodyIsFound) {
+TEST(LivenessTest, AClusterThatElectsNoLeaderIsFound) {
   SimulationOptions options = quiet(1, 3);
   options.entries = 2;
   options.voter = [](NodeId) { return std::make_unique<Abstaining>(); };
@@ -93,7 +93,7 @@ TEST(LivenessTest, AFollowerThatStaysBehindInAnIdleClusterIsFound) {
 }
 
 // Members come and go while memories are lost, and never is the one lost that a cluster rests on.
-TEST(LivenessTest, NobodyTakesTheLastMemoryThatANewClusterNeeds) {
+TEST(LivenessTest, NoFaultTakesTheLastMemoryThatANewClusterNeeds) {
   std::uint64_t wiped = 0;
   for (std::uint64_t seed = 1; seed <= 20; ++seed) {
     SimulationOptions options = quiet(seed, 3);

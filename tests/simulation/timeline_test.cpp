@@ -202,7 +202,7 @@ TEST(DiagramTest, OfTooManyTheLastAreDrawnAndItSaysSo) {
   EXPECT_THAT(html, HasSubstr("\"crashes\""));
 }
 
-TEST(DiagramTest, WhoeverJoinsGetsALane) {
+TEST(DiagramTest, AJoiningNodeGetsALane) {
   Diagram diagram({.title = "", .nodes = {NodeId(1), NodeId(2)}});
   diagram.add({.happening = Happening::kStarts, .node = NodeId(1), .text = "starts"});
   diagram.add({.happening = Happening::kStarts, .node = NodeId(4), .text = "starts"});

@@ -140,7 +140,7 @@ std::optional<Readmission::Due> Readmission::due() {
     return electorates_.last_chosen(candidate.node) != candidate.expected ||
            !electorates_.welcomes(candidate.node);
   });
-  if (settled > 0) SYNOD_MARK("readmission.somebody-else-was-first");
+  if (settled > 0) SYNOD_MARK("readmission.other-leader-was-first");
   for (const Candidate& candidate : candidates_) {
     // The node may have stopped since, and start with the memory that counts.
     const bool is_stale =

@@ -24,15 +24,15 @@ TEST(Cluster, AnOrdinaryOneIsAllowed) {
   EXPECT_EQ(refusal(cluster_of({1}), 1), "");
 }
 
-TEST(Cluster, NoMembersTooManyTwinsAndNobodyAreRefused) {
+TEST(Cluster, NoMembersTooManyTwinsAndIdZeroAreRefused) {
   EXPECT_FALSE(allowed({}));
   EXPECT_NE(refusal(cluster_of({1, 1, 1}), 2), "");
   Cluster twins = cluster_of({1, 1, 1});
   twins.members[2].id = NodeId(1);
   EXPECT_EQ(refusal(twins, 64), "Member 1 is named twice.");
-  Cluster nobody = cluster_of({1, 1});
-  nobody.members[1].id = NodeId();
-  EXPECT_FALSE(allowed(nobody));
+  Cluster id_zero = cluster_of({1, 1});
+  id_zero.members[1].id = NodeId();
+  EXPECT_FALSE(allowed(id_zero));
 }
 
 TEST(Cluster, AnAcceptorWeighsSomethingAndAllTogetherNotTooMuch) {

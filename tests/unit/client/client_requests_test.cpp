@@ -393,7 +393,7 @@ TEST_F(ClientRequestsTest, WhatWasNeverSentIsCertain) {
 }
 
 // The cluster is gone, or has none of these nodes any more.
-TEST_F(ClientRequestsTest, WhereAllNodesAreOfAnotherClusterNobodyCanBeCertain) {
+TEST_F(ClientRequestsTest, IfAllNodesAreOfAnotherClusterTheClientCannotBeCertain) {
   ClientRequestOptions certain;
   certain.until_certain = true;
   append(certain);
@@ -555,7 +555,7 @@ TEST_F(ClientRequestsTest, ClosingTwiceEndsTheSessionOnceAndBothHearOfIt) {
   EXPECT_TRUE(requests.idle());
 }
 
-// The cluster would keep a session that nobody knows until its time-out.
+// The cluster would keep a session that no client knows until its time-out.
 TEST_F(ClientRequestsTest, ASessionThatIsBeingOpenedIsEndedOnceItIsOpen) {
   append();
   const Request open = sent_one<OpenRequest>();

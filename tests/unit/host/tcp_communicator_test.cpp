@@ -114,7 +114,7 @@ TEST_F(TcpCommunicatorTest, what_was_sent_before_the_connection_was_up_arrives) 
   EXPECT_EQ(two.received()[0].message, Message(protocol::ReadQuery{1}));
 }
 
-TEST_F(TcpCommunicatorTest, a_node_that_nobody_knows_is_answered_over_its_own_connection) {
+TEST_F(TcpCommunicatorTest, an_unknown_node_is_answered_over_its_own_connection) {
   TcpEnd member(io_, 1);
   TcpEnd joiner(io_, 9);
   joiner.reach({&member});
@@ -205,7 +205,7 @@ TEST_F(TcpCommunicatorTest, keeps_little_for_a_peer_that_is_down) {
   EXPECT_EQ(one.stats().frames_dropped, 9u);
 }
 
-TEST_F(TcpCommunicatorTest, dials_until_somebody_answers) {
+TEST_F(TcpCommunicatorTest, dials_until_the_peer_answers) {
   TcpOptions eager;
   eager.redial_min = eager.redial_max = Duration(200);
   TcpEnd one(io_, 1, eager);
@@ -219,7 +219,7 @@ TEST_F(TcpCommunicatorTest, dials_until_somebody_answers) {
   EXPECT_TRUE(joined(one, 1, two, 2));
 }
 
-// Where the state says nobody listens, or a node of another cluster.
+// An address from the state may lead to no process, or to a node of another cluster.
 TEST_F(TcpCommunicatorTest, of_several_addresses_each_is_tried) {
   TcpOptions eager;
   eager.redial_min = eager.redial_max = Duration(200);

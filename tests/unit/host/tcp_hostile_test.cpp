@@ -57,13 +57,13 @@ TEST_F(TcpHostileTest, another_cluster) {
   EXPECT_TRUE(node_serves());
 }
 
-TEST_F(TcpHostileTest, one_that_says_it_is_this_node_or_nobody) {
+TEST_F(TcpHostileTest, one_that_says_it_is_this_node_or_node_zero) {
   build();
   Stranger self(io_, *node_);
   self.say_hello(1);
   ASSERT_TRUE(closed(1));
-  Stranger nobody(io_, *node_);
-  nobody.say_hello(0);
+  Stranger id_zero(io_, *node_);
+  id_zero.say_hello(0);
   ASSERT_TRUE(closed(2));
   EXPECT_EQ(stats().strangers, 2u);
 }
@@ -199,7 +199,7 @@ TEST_F(TcpHostileTest, one_that_says_nothing_is_closed_in_time) {
   EXPECT_EQ(stats().handshakes_timed_out, 1u);
 }
 
-TEST_F(TcpHostileTest, thousands_of_idle_sockets_stay_few_and_keep_nobody_out) {
+TEST_F(TcpHostileTest, thousands_of_idle_sockets_stay_few_and_keep_no_peer_out) {
   TcpOptions options;
   options.handshakes_max = 16;
   options.handshake_timeout = std::chrono::hours(1);

@@ -190,7 +190,7 @@ TEST_F(PosixFileSystemTest, NoSpaceIsToldFromOtherFailuresAndPassesWhenSomeIsFre
   EXPECT_EQ(::umount2(directory_.path().c_str(), MNT_DETACH), 0);
 }
 
-TEST_F(PosixFileSystemTest, FinishesWhatIsQueuedAndTellsNobody) {
+TEST_F(PosixFileSystemTest, FinishesWhatIsQueuedAndCallsNoHandler) {
   ASSERT_EQ(lock(*files_), absl::OkStatus());
   const Bytes bytes = bytes_of("x");
   files_->create("last", 1, [](const absl::Status&) { FAIL(); });

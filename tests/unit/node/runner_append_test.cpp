@@ -276,7 +276,7 @@ TEST_F(DecoratedRunnerTest, NotesGoToTheDecorationOfTheirNameAndNotToTheReplica)
   } deaf;
   peer.start({ClusterId(1), NodeId(2), Incarnation(5)}, deaf);
   const Outgoing outgoing[] = {{{NodeId(1)}, protocol::Note{"second", Payload::copy_of("abc")}},
-                               {{NodeId(1)}, protocol::Note{"nobody", Payload::copy_of("abc")}}};
+                               {{NodeId(1)}, protocol::Note{"absent", Payload::copy_of("abc")}}};
   peer.send(outgoing);
   run(network.delay);
   EXPECT_EQ(log, (std::vector<std::string>{"second note 3"}));

@@ -164,7 +164,7 @@ TEST_F(RunnerOriginTest, AQuestionThatIsLostWithAnElectionIsAskedAgain) {
 
 // A node that was removed gets no answer from the log: it does not ask for ever, and guesses
 // nothing.
-TEST_F(RunnerOriginTest, AQuestionThatNobodyAnswersEndsAsUnknown) {
+TEST_F(RunnerOriginTest, AnUnansweredQuestionEndsAsUnknown) {
   start();
   AppendRequest request;
   request.until_certain = true;

@@ -89,7 +89,7 @@ TEST_F(ElectionTest, IsLostWhenNoQuorumCanComeTogether) {
   EXPECT_EQ(election_.error().fate, Fate::kDidNotHappen);
 }
 
-TEST_F(ElectionTest, AConflictSaysThatSomebodyElseLeads) {
+TEST_F(ElectionTest, AConflictSaysThatAnotherNodeLeads) {
   (void)conflict(2);
   (void)conflict(3);
   EXPECT_EQ(conflict(4), Verdict::kLost);

@@ -148,7 +148,7 @@ TEST_F(ElectoratesTest, NewMembersAreAdmittedWithTheChange) {
 }
 
 // A node may have lost its memory in between: nothing held the state to it.
-TEST_F(ElectoratesTest, AnOldChangeAdmitsNobody) {
+TEST_F(ElectoratesTest, AnOldChangeAdmitsNoNode) {
   extend(8);
   want(cluster_of({1, 2, 3, 4}));
   MembersChange old = change_to(cluster_of({1, 2, 3, 4}), {4});

@@ -95,7 +95,7 @@ class FetcherTest : public ::testing::Test {
   NodeId asked_;
 };
 
-TEST_F(FetcherTest, AsksWhoeverKnowsMoreForWhatIsMissing) {
+TEST_F(FetcherTest, AsksAPeerThatKnowsMoreForWhatIsMissing) {
   fetcher_.settled_elsewhere(n(3), r(9));
   const auto fetch = settle(4);
   ASSERT_TRUE(fetch.has_value());
@@ -194,7 +194,7 @@ TEST_F(FetcherTest, AfterSilenceAQuestionWithoutAnAnswerIsAskedAgainSoonAndThenN
 
 // The fetcher asks a node that shows that it has what is missing, also after many questions that
 // went elsewhere.
-TEST_F(FetcherTest, WhoeverShowsItAgainIsAskedAlsoAfterManyQuestionsInVain) {
+TEST_F(FetcherTest, APeerThatShowsItAgainIsAskedAlsoAfterManyQuestionsInVain) {
   std::vector<NodeId> many;
   for (std::uint64_t id = 2; id <= 40; ++id) many.push_back(n(id));
   fetcher_.settled_elsewhere(n(3), r(9));

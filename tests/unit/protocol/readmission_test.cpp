@@ -89,7 +89,7 @@ TEST_F(ReadmissionTest, AMemoryThatWasLostAgainIsNotProposedInPlaceOfALaterOne) 
   EXPECT_EQ(readmission_.deadline(), Timestamp::max());
 }
 
-TEST_F(ReadmissionTest, NobodyIsReadmittedWithoutAMemory) {
+TEST_F(ReadmissionTest, NoNodeIsReadmittedWithoutAMemory) {
   const std::uint64_t challenge = announce(Incarnation(0), memory_of(3));
   (void)announce(Incarnation(0), memory_of(3), challenge);
   EXPECT_FALSE(propose().has_value());

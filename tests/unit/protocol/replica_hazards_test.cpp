@@ -230,7 +230,7 @@ TEST(ReplicaHazards, H17APromiseSpeaksOnlyAboveWhatWasApplied) {
 }
 
 // The same for a leader: what only a dead node knew to be settled is found out from the others.
-TEST(ReplicaHazards, H17ALeaderAboveASettledRoundThatNobodyHasStartsAnew) {
+TEST(ReplicaHazards, H17ALeaderAboveASettledRoundThatNoNodeHasStartsAnew) {
   Nodes nodes(3);
   nodes.append(1, 1, "a");
   nodes.run(kMoment);
@@ -321,7 +321,7 @@ TEST(ReplicaHazards, ForgedNumbersNeitherStopNorSpinANode) {
   far_commit.by_id = {{end.previous(), c(5), {entry(1).id, entry(2).id, entry(3).id}}};
   Commit whole;
   whole.entries = {{end, c(5), entry(1)}, {RoundNum(0), c(5), entry(1)}};
-  GenesisMap nobody;
+  GenesisMap empty_map;
   const std::vector<Message> forged = {
       Prepare{end, c(5)},
       Prepare{end, high},
@@ -347,10 +347,10 @@ TEST(ReplicaHazards, ForgedNumbersNeitherStopNorSpinANode) {
       ReadAnswer{1, end, end},
       SettleRequest{end},
       SettleRequest{r(100'000)},
-      GenesisNote{true, {}, false, nobody},
-      GenesisPrepare{high, nobody},
-      GenesisPromise{high, high, nobody},
-      GenesisPropose{high, nobody},
+      GenesisNote{true, {}, false, empty_map},
+      GenesisPrepare{high, empty_map},
+      GenesisPromise{high, high, empty_map},
+      GenesisPropose{high, empty_map},
       GenesisAcceptance{high},
       GenesisConflict{c(5), high},
       Announcement{Incarnation(1), 1},

@@ -94,7 +94,7 @@ inline constexpr std::string_view kMarkNames[] = {
     "readmission.another-vouches-for-a-memory",
     "readmission.answers-a-challenge",
     "readmission.memory-is-alive",
-    "readmission.somebody-else-was-first",
+    "readmission.other-leader-was-first",
     "readmission.vouches-for-a-memory",
     "reads.answer-too-late",
     "reads.asks-again",
