@@ -1,18 +1,7 @@
-# Each name is a folder here, and has a row in recommended/src/recommended.cpp.
-set(decorations
-  autofill
-  catch_up
-  delegation
-  ensure_leadership
-  heartbeats
-  leases
-  master_leases
-  membership
-  snapshots
-  track_leadership
-  verification
-  window
-)
+# Each folder here is a decoration, with include/ and src/ and a row in recommended/src/recommended.cpp.
+file(GLOB decorations CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} */src)
+list(TRANSFORM decorations REPLACE "/src$" "")
+list(REMOVE_ITEM decorations recommended serve)
 
 # A decoration is built if this list names it and its own option is on.
 set(SYNOD_DECORATIONS all CACHE STRING "The decorations to build: all, none, or a list of names")
@@ -34,7 +23,9 @@ foreach(decoration IN LISTS decorations)
   string(TOUPPER SYNOD_${decoration} option_name)
   option(${option_name} "Build the decoration ${decoration}" ON)
   if(${option_name} AND decoration IN_LIST listed)
-    add_subdirectory(${decoration})
+    file(GLOB sources CONFIGURE_DEPENDS ${decoration}/src/*.cpp)
+    synod_add_library(${decoration} INCLUDE ${CMAKE_CURRENT_SOURCE_DIR}/${decoration}/include
+                      SOURCES ${sources} DEPENDS synod::node PRIVATE_DEPENDS absl::strings absl::time)
     set_property(GLOBAL APPEND PROPERTY SYNOD_DECORATIONS ${decoration})
   else()
     set_property(GLOBAL APPEND PROPERTY SYNOD_DECORATIONS_LEFT_OUT ${decoration})

@@ -28,11 +28,14 @@ function(synod_only_compile target)
 endfunction()
 
 # The library synod::NAME. Public headers come from the folder given by INCLUDE (default:
-# core/include), private ones from core/src.
+# core/include), private ones from core/src. Without SOURCES, it takes all sources in its folder.
 function(synod_add_library name)
   cmake_parse_arguments(arg "" "INCLUDE" "SOURCES;DEPENDS;PRIVATE_DEPENDS" ${ARGN})
   if(NOT arg_INCLUDE)
     set(arg_INCLUDE ${PROJECT_SOURCE_DIR}/core/include)
+  endif()
+  if(NOT arg_SOURCES)
+    file(GLOB arg_SOURCES CONFIGURE_DEPENDS *.cpp)
   endif()
   set(target synod_${name})
   add_library(${target} STATIC ${arg_SOURCES})

@@ -83,7 +83,7 @@ def compile_mutant(build, decoration, guard, replacement, folder):
     if text.count(guard) != 1:
         raise LookupError(f"the sources of {decoration} must contain this once: {guard}")
     (folder / "mutant.cpp").write_text(text.replace(guard, replacement))
-    words = last_command(build, f"synod_{decoration}", f"-o decorations/{decoration}/")
+    words = last_command(build, f"synod_{decoration}", f"-o decorations/CMakeFiles/synod_{decoration}.dir/")
     words = words[1 if words[0].endswith("ccache") else 0:words.index("-MD")]
     subprocess.run([*words, "-O0", "-g0", "-w", f"-I{sources[0].parent}", "-c", folder / "mutant.cpp",
                     "-o", folder / "mutant.o"], cwd=build, check=True)

@@ -1,8 +1,4 @@
-find_package(absl REQUIRED)
-
 synod_add_library(journal
-  SOURCES adoption.cpp backup_writer.cpp copies.cpp format.cpp image.cpp journal.cpp loader.cpp mark_file.cpp scan.cpp segments.cpp set_aside.cpp
-          snapshot_files.cpp steps.cpp survey.cpp sweeper.cpp
   DEPENDS synod::node
   PRIVATE_DEPENDS synod::wire synod::checksum absl::status absl::statusor)
 

@@ -1,30 +1,4 @@
-find_package(absl REQUIRED)
-
 synod_add_library(node
-  SOURCES
-    address_book.cpp
-    append_fates.cpp
-    append_waiters.cpp
-    appends.cpp
-    disk_watch.cpp
-    hook_context.cpp
-    hooks.cpp
-    log_questions.cpp
-    memory_storage.cpp
-    own_row.cpp
-    retry.cpp
-    runner.cpp
-    runner_events.cpp
-    runner_reads.cpp
-    runner_turn.cpp
-    sessions.cpp
-    snapshot_callers.cpp
-    snapshot_holds.cpp
-    snapshot_reads.cpp
-    snapshot_schedule.cpp
-    status.cpp
-    storage_work.cpp
-    write_queue.cpp
   DEPENDS
     synod::protocol
     absl::any_invocable

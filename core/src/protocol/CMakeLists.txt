@@ -1,65 +1,6 @@
 add_subdirectory(values)
 
 synod_add_library(protocol
-  SOURCES
-    acceptor.cpp
-    beats.cpp
-    brake.cpp
-    canvass.cpp
-    cluster_search.cpp
-    commits.cpp
-    doorkeeper.cpp
-    election.cpp
-    electorate.cpp
-    fetcher.cpp
-    founders_vote.cpp
-    founding.cpp
-    greeter.cpp
-    intake.cpp
-    journal_content.cpp
-    leadership.cpp
-    learner.cpp
-    lease.cpp
-    lessor.cpp
-    log_time.cpp
-    loss_watch.cpp
-    mandate.cpp
-    electorates.cpp
-    memories.cpp
-    origins.cpp
-    own_votes.cpp
-    pace.cpp
-    participant.cpp
-    peers.cpp
-    promise_sender.cpp
-    proposer.cpp
-    proposer_renewal.cpp
-    proposer_telling.cpp
-    readmission.cpp
-    reads.cpp
-    reconfiguration.cpp
-    removal.cpp
-    replica.cpp
-    replica_beats.cpp
-    replica_learning.cpp
-    replica_members.cpp
-    replica_reading.cpp
-    replica_snapshots.cpp
-    replica_standing.cpp
-    replica_voting.cpp
-    salvage.cpp
-    settle_requests.cpp
-    snapshot_codec.cpp
-    snapshot_keeper.cpp
-    snapshot_loader.cpp
-    snapshot_receiver.cpp
-    snapshot_saver.cpp
-    snapshot_sender.cpp
-    sources.cpp
-    strangers.cpp
-    succession.cpp
-    violations.cpp
-    witness.cpp
   DEPENDS synod::protocol_values)
 # One unit, so that the compiler can inline the parts into each other.
 set_target_properties(synod_protocol PROPERTIES UNITY_BUILD_BATCH_SIZE 0)

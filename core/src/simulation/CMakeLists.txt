@@ -1,61 +1,8 @@
 add_subdirectory(disk)
 
+file(GLOB sources CONFIGURE_DEPENDS *.cpp check/*.cpp faults/*.cpp minimize/*.cpp timeline/*.cpp)
 synod_add_library(simulation
-  SOURCES
-    check/check_result.cpp
-    check/check_seeds.cpp
-    check/client_history.cpp
-    check/factory_observer.cpp
-    check/machine_noise.cpp
-    check/register_histories.cpp
-    check/register_model.cpp
-    check/restored_copy.cpp
-    check/round_order.cpp
-    check/state_ledger.cpp
-    check/value_text.cpp
-    check/whole_state.cpp
-    checker.cpp
-    checker_disks.cpp
-    checker_told.cpp
-    faults/clock_faults.cpp
-    faults/disk_audit.cpp
-    faults/disk_faults.cpp
-    faults/eject_faults.cpp
-    faults/fault_atlas.cpp
-    faults/faults.cpp
-    faults/founding_faults.cpp
-    faults/leadership_faults.cpp
-    faults/link_faults.cpp
-    faults/membership_faults.cpp
-    faults/nemesis.cpp
-    faults/neighbour_faults.cpp
-    faults/network_faults.cpp
-    faults/node_faults.cpp
-    faults/shapes.cpp
-    faults/snapshot_faults.cpp
-    faults/strange_frames.cpp
-    faults/twin_faults.cpp
-    faults/usage_faults.cpp
-    faults/voter_faults.cpp
-    list_state.cpp
-    minimize/minimize.cpp
-    moody_voter.cpp
-    mutation.cpp
-    neighbour.cpp
-    patient_client.cpp
-    recovery.cpp
-    replay.cpp
-    scheduler.cpp
-    simulated_network.cpp
-    simulated_node.cpp
-    simulated_runtime.cpp
-    simulation.cpp
-    timeline/timeline.cpp
-    space_watch.cpp
-    watched_state.cpp
-    watched_storage.cpp
-    workload.cpp
-    world.cpp
+  SOURCES ${sources}
   DEPENDS
     synod::requests
     synod::node

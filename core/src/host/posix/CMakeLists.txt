@@ -1,4 +1,3 @@
 # The real disk: a target of its own, so that the journal's command and tests need no Asio.
 synod_add_library(posix
-  SOURCES posix_file_system.cpp posix_operations.cpp
   DEPENDS synod::node Threads::Threads)
