@@ -21,6 +21,7 @@
 #include <gtest/gtest.h>
 
 #include <synod/communicator.hpp>
+#include <synod/testing/filler.hpp>
 
 namespace synod::testing {
 
@@ -41,52 +42,9 @@ class CommunicatorWorld {
 
 // One message of each kind, in the order of MessageKinds::List.
 inline std::vector<Message> one_of_each_kind() {
-  using namespace protocol;
-  const CoordNum coord = {7, NodeId(2), Incarnation(0xabc)};
-  const Entry entry = {EntryId{{RoundNum(1), 0}, 2}, EntryKind::kState, 0, 99,
-                       Payload::copy_of("some payload")};
-  const PlacedEntry placed = {RoundNum(5), coord, entry};
-  const CommitRun run = {
-      RoundNum(3), coord, {EntryId{{RoundNum(3), 0}, 4}, EntryId{{RoundNum(5), 0}, 6}}};
-  GenesisMap map;
-  map.members = {{{NodeId(1), {}, 1, "one:1"}, Incarnation(11)},
-                 {{NodeId(2), {}, 1, "two:2"}, Incarnation(22)}};
-  std::vector<Message> all = {
-      Prepare{RoundNum(4), coord},
-      Promise{coord, RoundNum(4), RoundNum(4), 0, 1, {placed}, {}},
-      Conflict{coord, RoundNum(4), coord, RoundNum(3), placed},
-      Abstention{coord, RoundNum(4), {}},
-      Propose{coord, RoundNum(4), {entry, entry}, {run}, Duration(17)},
-      Acceptance{coord, RoundNum(4), 2, {}},
-      Rejection{coord, RoundNum(4), {}},
-      Commit{{placed}, {run}},
-      Fetch{8, RoundNum(1), RoundNum(9)},
-      Entries{8, RoundNum(5), {placed}, RoundNum(5), RoundNum(1), RoundNum(4)},
-      SnapshotRequest{RoundNum(0), 0},
-      SnapshotChunk{RoundNum(6), 0, 5, 77, Payload::copy_of("chunk")},
-      ReadQuery{12},
-      ReadAnswer{12, RoundNum(6), RoundNum(5)},
-      SettleRequest{RoundNum(6)},
-      GenesisNote{true, Incarnation(4), false, map},
-      Announcement{Incarnation(1), 13},
-      Challenge{13},
-      Note{"decoration", Payload::copy_of("note")},
-      GenesisPrepare{coord, map},
-      GenesisPromise{coord, coord, map},
-      GenesisPropose{coord, map},
-      GenesisAcceptance{coord},
-      GenesisConflict{coord, coord},
-      Vouch{{NodeId(3), Incarnation(1), Incarnation(2)}},
-      TimeQuery{RoundNum(4)},
-      TimeAnswer{RoundNum(4), Duration(17)},
-      Beat{9, {RoundNum(4), coord, coord, Duration(17), NodeId(2), 1}, {NodeId(3)}},
-      Echo{9, {RoundNum(4), coord, coord, Duration(17), NodeId(2), 1}},
-      Retain{RoundNum(5)},
-      TransferRequest{coord, NodeId(2)},
-      HandOver{coord, NodeId(2)},
-      LeaseRequest{coord, Duration(17), 9},
-      LeaseGrant{coord, Duration(17), 9},
-  };
+  Prng prng(1);
+  std::vector<Message> all(Message::kKinds);
+  for (std::size_t kind = 0; kind < all.size(); ++kind) Filler(prng).fill(all[kind], kind);
   return all;
 }
 
@@ -174,7 +132,6 @@ class CommunicatorContract : public ::testing::TestWithParam<CommunicatorWorldFa
 
 TEST_P(CommunicatorContract, every_kind_of_message_arrives_as_it_was_sent) {
   const std::vector<Message> all = one_of_each_kind();
-  ASSERT_EQ(all.size(), Message::kKinds);
   for (std::size_t kind = 0; kind < all.size(); ++kind) {
     ASSERT_EQ(all[kind].index(), kind);
     EXPECT_TRUE(arrives(end(1), end(2), all[kind])) << kind_of(all[kind]);
