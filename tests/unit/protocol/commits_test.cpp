@@ -48,5 +48,22 @@ TEST_F(CommitsTest, ASecondEntryForASettledRoundIsAViolation) {
   EXPECT_TRUE(violations_.any());
 }
 
+TEST_F(CommitsTest, H18RecordsExactlyTheEntriesOfARunThatNoAcceptanceHolds) {
+  (void)node_.acceptor.accept(c(5, 2), r(2), {entry(2), entry(3), entry(4)});
+  commits_.commit({r(1), c(6, 3), {entry(1), entry(2), entry(9), entry(4), entry(5)}}, n(3));
+  EXPECT_EQ(all_of<CommittedRecord>(node_.take().lazy_records),
+            (std::vector<CommittedRecord>{{placed(3, c(6, 3), entry(9))},
+                                          {placed(5, c(6, 3), entry(5))}}));
+}
+
+TEST_F(CommitsTest, H6IdsCommitOnlyTheRoundsOfARunThatWereAcceptedAtTheirNumber) {
+  (void)node_.acceptor.accept(c(5, 2), r(2), {entry(2), entry(3), entry(4)});
+  (void)node_.acceptor.accept(c(6, 3), r(3), {entry(3)});
+  commits_.commit_by_id({r(2), c(6, 3), {entry(2).id, entry(3).id, entry(4).id}}, n(3));
+  const auto committed = all_of<Committed>(node_.take().events);
+  ASSERT_EQ(committed.size(), 1u);
+  EXPECT_EQ(committed[0].run, PlacedRun(r(3), c(6, 3), entry(3)));
+}
+
 }  // namespace
 }  // namespace synod::protocol::testing

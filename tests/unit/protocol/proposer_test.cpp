@@ -379,5 +379,15 @@ TEST_F(ProposerTest, AReservationFillsTheRoundsBelowAndMissesItsOwnOnlyOnce) {
   EXPECT_EQ(failed[0].error.kind, AppendErrorKind::kRangeFull);
 }
 
+TEST_F(ProposerTest, VotesForPartsOfABatchChooseOnlyWhereTheyOverlap) {
+  lead(1);
+  for (std::uint64_t id = 1; id <= 5; ++id) append(id);
+  ASSERT_EQ(propose().size(), 5u);
+  EXPECT_TRUE(accept(1, 1, 3).empty());
+  EXPECT_EQ(accept(2, 3, 3), std::vector{placed(3, c(9), entry(3))});
+  EXPECT_EQ(accept(3, 2, 3), (std::vector{placed(2, c(9), entry(2)), placed(4, c(9), entry(4))}));
+  EXPECT_EQ(proposer_.in_flight(), 5u);
+}
+
 }  // namespace
 }  // namespace synod::protocol::testing
