@@ -15,7 +15,7 @@ Entry state_entry(std::uint64_t id, std::string_view payload) {
   return entry;
 }
 
-TEST(Describe, protocol::Entries) {
+TEST(Describe, Entries) {
   EXPECT_EQ(describe(Entry{}), "noop");
   EXPECT_EQ(describe(state_entry(5, "x")), "x");
   EXPECT_EQ(describe(state_entry(5, "")), "#5");
