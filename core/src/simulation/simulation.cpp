@@ -8,10 +8,33 @@
 #include <synod/status.hpp>
 
 #include "simulation/check/factory_observer.hpp"
-#include "simulation/faults/usage_faults.hpp"
 
 namespace synod::simulation {
 namespace {
+
+// The nodes of `options`, and what `faults` add: other quorums, and a member that only learns.
+Cluster draw_founders(Prng& prng, const SimulationOptions& options, const Faults& faults) {
+  Cluster cluster;
+  for (std::uint64_t i = 1; i <= options.nodes; ++i) {
+    cluster.members.push_back(Member{.id = NodeId(i)});
+  }
+  if (options.replica.found_by_quorum) {
+    for (Member& member : cluster.members) member.roles.propose = prng.chance(0.2);
+    for (std::uint64_t i = 1; i <= 3; ++i) {
+      const Roles roles{.propose = i < 3, .accept = false};
+      cluster.members.push_back({.id = NodeId(options.nodes + i), .roles = roles});
+    }
+  } else if (faults.has(Fault::kLearner) || faults.has(Fault::kAcceptancesToLearners)) {
+    cluster.members.push_back(Member{.id = NodeId(options.nodes + 1)});
+    cluster.members.back().roles = {.propose = false, .accept = false, .learn = true};
+  }
+  cluster.policy = options.policy;
+  const std::uint64_t phase2 = 1 + prng.below(options.nodes);
+  if (faults.has(Fault::kFlexibleQuorums) && options.policy == QuorumPolicy{}) {
+    cluster.policy = {options.nodes + 1 - phase2, phase2};
+  }
+  return cluster;
+}
 
 using std::chrono::milliseconds;
 using std::chrono::seconds;

@@ -3,6 +3,7 @@
 
 #include <array>
 #include <cstdint>
+#include <memory>
 #include <utility>
 #include <vector>
 
@@ -154,5 +155,22 @@ class FaultFamily {
  protected:
   FaultStage& stage_;
 };
+
+// Each family is private to the source of its name.
+[[nodiscard]] std::unique_ptr<FaultFamily> make_clock_faults(FaultStage& stage);
+[[nodiscard]] std::unique_ptr<FaultFamily> make_disk_faults(FaultStage& stage);
+[[nodiscard]] std::unique_ptr<FaultFamily> make_eject_faults(FaultStage& stage);
+[[nodiscard]] std::unique_ptr<FaultFamily> make_founding_faults(FaultStage& stage);
+[[nodiscard]] std::unique_ptr<FaultFamily> make_leadership_faults(FaultStage& stage);
+[[nodiscard]] std::unique_ptr<FaultFamily> make_link_faults(FaultStage& stage);
+[[nodiscard]] std::unique_ptr<FaultFamily> make_membership_faults(FaultStage& stage);
+[[nodiscard]] std::unique_ptr<FaultFamily> make_neighbour_faults(FaultStage& stage);
+[[nodiscard]] std::unique_ptr<FaultFamily> make_network_faults(FaultStage& stage);
+[[nodiscard]] std::unique_ptr<FaultFamily> make_node_faults(FaultStage& stage);
+[[nodiscard]] std::unique_ptr<FaultFamily> make_snapshot_faults(FaultStage& stage);
+[[nodiscard]] std::unique_ptr<FaultFamily> make_strange_frames(FaultStage& stage);
+[[nodiscard]] std::unique_ptr<FaultFamily> make_twin_faults(FaultStage& stage);
+[[nodiscard]] std::unique_ptr<FaultFamily> make_usage_faults(FaultStage& stage);
+[[nodiscard]] std::unique_ptr<FaultFamily> make_voter_faults(FaultStage& stage);
 
 }  // namespace synod::simulation

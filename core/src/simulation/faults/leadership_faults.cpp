@@ -1,61 +1,75 @@
-#include "simulation/faults/leadership_faults.hpp"
+// Events that move or pin the leadership although nothing is broken.
+#include "simulation/faults/fault_family.hpp"
 
 namespace synod::simulation {
+namespace {
 
-void LeadershipFaults::before_founding() {
-  if (stage_.plan.faults.has(Fault::kLeases)) stage_.workload.use_leases();
-}
+class LeadershipFaults final : public FaultFamily {
+ public:
+  using FaultFamily::FaultFamily;
 
-void LeadershipFaults::on_delivery(NodeId /*to*/, const Received& received) {
-  const bool is_grant = std::holds_alternative<protocol::LeaseGrant>(received.message);
-  if (is_grant && stage_.plan.faults.has(Fault::kLeases)) stage_.count(Fault::kLeases);
-}
-
-bool LeadershipFaults::strike(Fault fault) {
-  switch (fault) {
-    case Fault::kFalseDeath:
-      report_death();
-      return true;
-    case Fault::kTransfer:
-      transfer();
-      return true;
-    case Fault::kCleanStop:
-      stop_cleanly(stage_.leader());
-      return true;
-    default:
-      return false;
+  void before_founding() override {
+    if (stage_.plan.faults.has(Fault::kLeases)) stage_.workload.use_leases();
   }
-}
 
-void LeadershipFaults::report_death() {
-  stage_.count(Fault::kFalseDeath);
-  const NodeId leader = stage_.leader().id();
-  for (const auto& node : stage_.nodes) {
-    if (stage_.prng.chance(0.6)) stage_.world.network.report_gone(node->id(), leader);
+  bool strike(Fault fault) override {
+    switch (fault) {
+      case Fault::kFalseDeath:
+        report_death();
+        return true;
+      case Fault::kTransfer:
+        transfer();
+        return true;
+      case Fault::kCleanStop:
+        stop_cleanly(stage_.leader());
+        return true;
+      default:
+        return false;
+    }
   }
-}
 
-void LeadershipFaults::transfer() {
-  SimulatedNode& asked = stage_.any_node();
-  const NodeId successor = stage_.any_node().id();
-  if (asked.ready() && !asked.paused()) asked.transfer_leadership(successor);
-}
+  void on_event(NodeId /*node*/, const Event& event) override {
+    const auto* const ended = std::get_if<TransferEnded>(&event);
+    if (ended != nullptr && ended->failure.empty()) stage_.count(Fault::kTransfer);
+  }
 
-void LeadershipFaults::on_event(NodeId /*node*/, const Event& event) {
-  const auto* const ended = std::get_if<TransferEnded>(&event);
-  if (ended != nullptr && ended->failure.empty()) stage_.count(Fault::kTransfer);
-}
+  void on_delivery(NodeId /*to*/, const Received& received) override {
+    const bool is_grant = std::holds_alternative<protocol::LeaseGrant>(received.message);
+    if (is_grant && stage_.plan.faults.has(Fault::kLeases)) stage_.count(Fault::kLeases);
+  }
 
-// The operator waits a moment for the process to end, and then kills it.
-void LeadershipFaults::stop_cleanly(SimulatedNode& node) {
-  if (!node.ready() || node.paused() || node.shuts_down()) return;
-  stage_.count(Fault::kCleanStop);
-  node.shut_down([] {});
-  stage_.certainly_later(std::chrono::milliseconds(100), [this, &node, life = node.lives()] {
-    if (!node.up() || node.lives() != life) return;
-    stage_.kill(node);
-    stage_.on ? stage_.start_later(node) : FaultStage::start(node);
-  });
+ private:
+  void report_death() {
+    stage_.count(Fault::kFalseDeath);
+    const NodeId leader = stage_.leader().id();
+    for (const auto& node : stage_.nodes) {
+      if (stage_.prng.chance(0.6)) stage_.world.network.report_gone(node->id(), leader);
+    }
+  }
+
+  void transfer() {
+    SimulatedNode& asked = stage_.any_node();
+    const NodeId successor = stage_.any_node().id();
+    if (asked.ready() && !asked.paused()) asked.transfer_leadership(successor);
+  }
+
+  // The operator waits a moment for the process to end, and then kills it.
+  void stop_cleanly(SimulatedNode& node) {
+    if (!node.ready() || node.paused() || node.shuts_down()) return;
+    stage_.count(Fault::kCleanStop);
+    node.shut_down([] {});
+    stage_.certainly_later(std::chrono::milliseconds(100), [this, &node, life = node.lives()] {
+      if (!node.up() || node.lives() != life) return;
+      stage_.kill(node);
+      stage_.on ? stage_.start_later(node) : FaultStage::start(node);
+    });
+  }
+};
+
+}  // namespace
+
+std::unique_ptr<FaultFamily> make_leadership_faults(FaultStage& stage) {
+  return std::make_unique<LeadershipFaults>(stage);
 }
 
 }  // namespace synod::simulation

@@ -1,6 +1,12 @@
-#include "simulation/faults/neighbour_faults.hpp"
-
+// Other reachable clusters with the same name. No cluster may mistake another's messages or files
+// for its own.
+#include <map>
+#include <memory>
 #include <utility>
+#include <vector>
+
+#include "simulation/faults/fault_family.hpp"
+#include "simulation/neighbour.hpp"
 
 namespace synod::simulation {
 namespace {
@@ -14,99 +20,116 @@ constexpr Duration kAnswersLast = seconds(10);
 // A foreign directory needs this many entries to be convincing.
 constexpr std::uint64_t kEntriesMin = 10;
 
+class NeighbourFaults final : public FaultFamily {
+ public:
+  using FaultFamily::FaultFamily;
+
+  // Another cluster is being founded at the same time, and both lists name the machine of one of
+  // our founders. One of the others comes late, so that its id is free for a while.
+  void before_founding() override {
+    const std::uint64_t founders = stage_.world.cluster.members.size();
+    if (!stage_.plan.faults.has(Fault::kSharedAddress) || founders < 2) return;
+    stage_.count(Fault::kSharedAddress);
+    const std::uint64_t shared = stage_.prng.below(founders);
+    const std::uint64_t late = (shared + 1 + stage_.prng.below(founders - 1)) % founders;
+    const NodeId id = stage_.nodes[shared]->id();
+    found({{id, id}}).begin(id);
+    SimulatedNode& node = *stage_.nodes[late];
+    node.evict();
+    stage_.certainly_later(stage_.prng.between(Duration::zero(), kLateMax), [&node] {
+      node.evict(false);
+      FaultStage::start(node);
+    });
+  }
+
+  bool strike(Fault fault) override {
+    if (fault != Fault::kNeighbour && fault != Fault::kStrangeDirectory) return false;
+    fault == Fault::kNeighbour ? give_machine_away() : bring_directory();
+    return true;
+  }
+
+  // The rest of the other clusters goes on, and goes on calling.
+  void heal() override {
+    for (auto& node : stage_.nodes) {
+      if (stage_.heals(node->id())) give_back(*node);
+    }
+  }
+
+  void finish() override {
+    for (auto& each : all_) each->finish();
+  }
+
+ private:
+  Neighbour& found(Places list = {}) {
+    all_.push_back(std::make_unique<Neighbour>(stage_.world, stage_.prng.next(), std::move(list)));
+    return *all_.back();
+  }
+
+  // A newer cluster gets the address of one of our nodes, which the others go on calling.
+  void give_machine_away() {
+    SimulatedNode& host = stage_.any_node();
+    if (newer_ != nullptr || !may_lose_its_machine(host)) return;
+    stage_.count(Fault::kNeighbour);
+    make_room(host, found({{host.id(), host.id()}}));
+    newer_ = guests_[host.id()];
+    newer_->begin();
+  }
+
+  // The first strike founds another cluster, far away. The next ones start a node of it, with its
+  // intact directory, where ours was and with our list; the rest of its cluster is gone or goes on.
+  void bring_directory() {
+    if (former_ == nullptr) {
+      former_ = &found();
+      return former_->begin();
+    }
+    SimulatedNode& host = stage_.any_node();
+    if (former_->acknowledged() < kEntriesMin || !may_lose_its_machine(host)) return;
+    stage_.count(Fault::kStrangeDirectory);
+    stage_.prng.chance(0.5) ? former_->end() : former_->crash(host.id());
+    make_room(host, *former_);
+    former_->node(host.id()).move({.place = host.id()});
+    former_->node(host.id()).start();
+    stage_.later(stage_.length() * 4, [this, &host] {
+      give_back(host);
+      FaultStage::start(host);
+    });
+  }
+
+  // Strangers never have half of the machines in a node's list: it would rightly join them.
+  [[nodiscard]] bool may_lose_its_machine(const SimulatedNode& host) const {
+    const std::size_t founders = stage_.world.cluster.members.size();
+    if (stage_.world.scheduler.now() < answers_are_old_at_) return false;
+    return !host.evicted() && stage_.is_founder(host) && (guests_.size() + 1) * 2 < founders;
+  }
+
+  void make_room(SimulatedNode& host, Neighbour& guest) {
+    if (host.up()) stage_.crash(host);
+    host.evict();
+    guests_[host.id()] = &guest;
+  }
+
+  void give_back(SimulatedNode& host) {
+    const auto guest = guests_.find(host.id());
+    if (guest == guests_.end()) return;
+    if (guest->second == newer_) newer_->demand_life();
+    guest->second->crash(host.id());
+    guests_.erase(guest);
+    answers_are_old_at_ = stage_.world.scheduler.now().after(kAnswersLast);
+    host.evict(false);
+  }
+
+  std::vector<std::unique_ptr<Neighbour>> all_;
+  Neighbour* newer_ = nullptr;   // One of its nodes has a machine that was ours.
+  Neighbour* former_ = nullptr;  // Its directories come back.
+  // For each evicted node, the cluster whose node with the same id runs on its machine.
+  std::map<NodeId, Neighbour*> guests_;
+  Timestamp answers_are_old_at_;  // After the last guest left.
+};
+
 }  // namespace
 
-Neighbour& NeighbourFaults::found(Places list) {
-  all_.push_back(std::make_unique<Neighbour>(stage_.world, stage_.prng.next(), std::move(list)));
-  return *all_.back();
-}
-
-// Another cluster is being founded at the same time, and both lists name the machine of one of our
-// founders. One of the others comes late, so that its id is free for a while.
-void NeighbourFaults::before_founding() {
-  const std::uint64_t founders = stage_.world.cluster.members.size();
-  if (!stage_.plan.faults.has(Fault::kSharedAddress) || founders < 2) return;
-  stage_.count(Fault::kSharedAddress);
-  const std::uint64_t shared = stage_.prng.below(founders);
-  const std::uint64_t late = (shared + 1 + stage_.prng.below(founders - 1)) % founders;
-  const NodeId id = stage_.nodes[shared]->id();
-  found({{id, id}}).begin(id);
-  SimulatedNode& node = *stage_.nodes[late];
-  node.evict();
-  stage_.certainly_later(stage_.prng.between(Duration::zero(), kLateMax), [&node] {
-    node.evict(false);
-    FaultStage::start(node);
-  });
-}
-
-bool NeighbourFaults::strike(Fault fault) {
-  if (fault != Fault::kNeighbour && fault != Fault::kStrangeDirectory) return false;
-  fault == Fault::kNeighbour ? give_machine_away() : bring_directory();
-  return true;
-}
-
-// Strangers never have half of the machines in a node's list: it would rightly join them.
-bool NeighbourFaults::may_lose_its_machine(const SimulatedNode& host) const {
-  const std::size_t founders = stage_.world.cluster.members.size();
-  if (stage_.world.scheduler.now() < answers_are_old_at_) return false;
-  return !host.evicted() && stage_.is_founder(host) && (guests_.size() + 1) * 2 < founders;
-}
-
-// A newer cluster gets the address of one of our nodes, which the others go on calling.
-void NeighbourFaults::give_machine_away() {
-  SimulatedNode& host = stage_.any_node();
-  if (newer_ != nullptr || !may_lose_its_machine(host)) return;
-  stage_.count(Fault::kNeighbour);
-  make_room(host, found({{host.id(), host.id()}}));
-  newer_ = guests_[host.id()];
-  newer_->begin();
-}
-
-// The first strike founds another cluster, far away. The next ones start a node of it, with its
-// intact directory, where ours was and with our list; the rest of its cluster is gone or goes on.
-void NeighbourFaults::bring_directory() {
-  if (former_ == nullptr) {
-    former_ = &found();
-    return former_->begin();
-  }
-  SimulatedNode& host = stage_.any_node();
-  if (former_->acknowledged() < kEntriesMin || !may_lose_its_machine(host)) return;
-  stage_.count(Fault::kStrangeDirectory);
-  stage_.prng.chance(0.5) ? former_->end() : former_->crash(host.id());
-  make_room(host, *former_);
-  former_->node(host.id()).move({.place = host.id()});
-  former_->node(host.id()).start();
-  stage_.later(stage_.length() * 4, [this, &host] {
-    give_back(host);
-    FaultStage::start(host);
-  });
-}
-
-void NeighbourFaults::make_room(SimulatedNode& host, Neighbour& guest) {
-  if (host.up()) stage_.crash(host);
-  host.evict();
-  guests_[host.id()] = &guest;
-}
-
-void NeighbourFaults::give_back(SimulatedNode& host) {
-  const auto guest = guests_.find(host.id());
-  if (guest == guests_.end()) return;
-  if (guest->second == newer_) newer_->demand_life();
-  guest->second->crash(host.id());
-  guests_.erase(guest);
-  answers_are_old_at_ = stage_.world.scheduler.now().after(kAnswersLast);
-  host.evict(false);
-}
-
-// The rest of the other clusters goes on, and goes on calling.
-void NeighbourFaults::heal() {
-  for (auto& node : stage_.nodes) {
-    if (stage_.heals(node->id())) give_back(*node);
-  }
-}
-
-void NeighbourFaults::finish() {
-  for (auto& each : all_) each->finish();
+std::unique_ptr<FaultFamily> make_neighbour_faults(FaultStage& stage) {
+  return std::make_unique<NeighbourFaults>(stage);
 }
 
 }  // namespace synod::simulation

@@ -6,43 +6,27 @@
 
 #include <synod/hash.hpp>
 
-#include "simulation/faults/clock_faults.hpp"
-#include "simulation/faults/disk_faults.hpp"
-#include "simulation/faults/eject_faults.hpp"
-#include "simulation/faults/founding_faults.hpp"
-#include "simulation/faults/leadership_faults.hpp"
-#include "simulation/faults/link_faults.hpp"
-#include "simulation/faults/membership_faults.hpp"
-#include "simulation/faults/neighbour_faults.hpp"
-#include "simulation/faults/network_faults.hpp"
-#include "simulation/faults/node_faults.hpp"
-#include "simulation/faults/snapshot_faults.hpp"
-#include "simulation/faults/strange_frames.hpp"
-#include "simulation/faults/twin_faults.hpp"
-#include "simulation/faults/usage_faults.hpp"
-#include "simulation/faults/voter_faults.hpp"
-
 namespace synod::simulation {
 
 Nemesis::Nemesis(World& world, Workload::Nodes& nodes, Workload& workload, const FaultPlan& plan,
                  std::uint64_t seed)
     : stage_(world, nodes, workload, plan, seed), seed_(seed) {
-  families_.push_back(std::make_unique<NetworkFaults>(stage_));
-  families_.push_back(std::make_unique<LinkFaults>(stage_));
-  families_.push_back(std::make_unique<ClockFaults>(stage_));
-  families_.push_back(std::make_unique<VoterFaults>(stage_));
-  families_.push_back(std::make_unique<MembershipFaults>(stage_));
-  families_.push_back(std::make_unique<SnapshotFaults>(stage_));
-  families_.push_back(std::make_unique<DiskFaultFamily>(stage_));
-  families_.push_back(std::make_unique<StrangeFrames>(stage_));
-  families_.push_back(std::make_unique<TwinFaults>(stage_));
-  families_.push_back(std::make_unique<NeighbourFaults>(stage_));
-  families_.push_back(std::make_unique<FoundingFaults>(stage_));
-  families_.push_back(std::make_unique<LeadershipFaults>(stage_));
-  families_.push_back(std::make_unique<UsageFaults>(stage_));
-  families_.push_back(std::make_unique<EjectFaults>(stage_));
+  families_.push_back(make_network_faults(stage_));
+  families_.push_back(make_link_faults(stage_));
+  families_.push_back(make_clock_faults(stage_));
+  families_.push_back(make_voter_faults(stage_));
+  families_.push_back(make_membership_faults(stage_));
+  families_.push_back(make_snapshot_faults(stage_));
+  families_.push_back(make_disk_faults(stage_));
+  families_.push_back(make_strange_frames(stage_));
+  families_.push_back(make_twin_faults(stage_));
+  families_.push_back(make_neighbour_faults(stage_));
+  families_.push_back(make_founding_faults(stage_));
+  families_.push_back(make_leadership_faults(stage_));
+  families_.push_back(make_usage_faults(stage_));
+  families_.push_back(make_eject_faults(stage_));
   // Last, because it starts the nodes that the other families have healed.
-  families_.push_back(std::make_unique<NodeFaults>(stage_));
+  families_.push_back(make_node_faults(stage_));
   for (std::size_t i = 0; i < kFaultCount; ++i) {
     const auto fault = static_cast<Fault>(i);
     if (strikes_at_moments(fault) && plan.faults.has(fault)) striking_.push_back(fault);

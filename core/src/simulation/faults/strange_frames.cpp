@@ -1,10 +1,14 @@
-#include "simulation/faults/strange_frames.hpp"
-
+// Well-formed messages from a non-member. Any program that reaches the port can send them.
+#include <array>
 #include <memory>
+#include <optional>
 #include <utility>
+#include <variant>
 
+#include <synod/communicator.hpp>
 #include <synod/wire.hpp>
 
+#include "simulation/faults/fault_family.hpp"
 #include "simulation/mutation.hpp"
 
 namespace synod::simulation {
@@ -31,62 +35,80 @@ Message change(Prng& prng, const Message& message, const Limits& limits) {
   return message;
 }
 
+// The stranger says what it overheard of each kind, a little changed. If the members are fixed, it
+// also answers each question for entries with a false one.
+class StrangeFrames final : public FaultFamily, private Receiver {
+ public:
+  using FaultFamily::FaultFamily;
+
+  bool strike(Fault fault) override {
+    if (fault != Fault::kStrangeFrames) return false;
+    appear();
+    for (std::uint64_t left = 1 + stage_.prng.below(kFramesMax); left > 0; --left) {
+      const std::optional<Message>& overheard = overheard_[stage_.prng.below(overheard_.size())];
+      if (overheard) say(*overheard);
+    }
+    return true;
+  }
+
+  void on_delivery(NodeId /*to*/, const Received& received) override {
+    if (!stage_.plan.faults.has(Fault::kStrangeFrames)) return;
+    std::optional<Message>& last = overheard_[received.message.index()];
+    if (!last || ++deliveries_ % kOneInOverheard == 0) last = received.message;
+  }
+
+ private:
+  void appear() {
+    if (place_ == NodeId()) {
+      place_ = stage_.world.surroundings.new_place();
+      stage_.world.network.add(place_, lane_);
+    }
+    ClusterId says = ClusterId::of(stage_.world.options.neighbours_name);
+    // A node reveals the cluster's id when it refuses a caller, so the stranger may know it.
+    const SimulatedNode& node = stage_.any_node();
+    if (stage_.prng.chance(0.5) && node.ready() && node.view().cluster_id != ClusterId()) {
+      says = node.view().cluster_id;
+    }
+    const NodeId id(kFirstStranger + stage_.prng.below(kStrangers));
+    communicator_ = stage_.world.network.connect(place_);
+    communicator_->start({says, id, Incarnation(stage_.prng.next())}, *this);
+  }
+
+  void say(const Message& overheard) {
+    stage_.count(Fault::kStrangeFrames);
+    Outgoing outgoing{{stage_.any_node().id()}, overheard};
+    if (stage_.prng.chance(0.8)) {
+      outgoing.message = change(stage_.prng, overheard, stage_.world.options.replica.limits);
+    }
+    communicator_->send({&outgoing, 1});
+  }
+
+  // If members change, a stranded node must believe a caller that it does not know (H29).
+  void receive(std::span<Received> received) override {
+    if (!stage_.world.has_fixed_members) return;
+    for (const Received& each : received) {
+      const auto* const fetch = std::get_if<protocol::Fetch>(&each.message);
+      if (fetch == nullptr) continue;
+      const RoundNum round = fetch->first;
+      PlacedEntry invented{round, {}, {}};
+      invented.entry.id = stage_.prng.entry_id();
+      const Outgoing lie{{each.from},
+                         protocol::Entries{fetch->nonce, round, {invented}, round, round, round}};
+      communicator_->send({&lie, 1});
+    }
+  }
+
+  std::array<std::optional<Message>, Message::kKinds> overheard_;  // The last ones.
+  std::uint64_t deliveries_ = 0;
+  Lane lane_;
+  NodeId place_;
+  std::unique_ptr<Communicator> communicator_;
+};
+
 }  // namespace
 
-void StrangeFrames::on_delivery(NodeId /*to*/, const Received& received) {
-  if (!stage_.plan.faults.has(Fault::kStrangeFrames)) return;
-  std::optional<Message>& last = overheard_[received.message.index()];
-  if (!last || ++deliveries_ % kOneInOverheard == 0) last = received.message;
-}
-
-bool StrangeFrames::strike(Fault fault) {
-  if (fault != Fault::kStrangeFrames) return false;
-  appear();
-  for (std::uint64_t left = 1 + stage_.prng.below(kFramesMax); left > 0; --left) {
-    const std::optional<Message>& overheard = overheard_[stage_.prng.below(overheard_.size())];
-    if (overheard) say(*overheard);
-  }
-  return true;
-}
-
-void StrangeFrames::appear() {
-  if (place_ == NodeId()) {
-    place_ = stage_.world.surroundings.new_place();
-    stage_.world.network.add(place_, lane_);
-  }
-  ClusterId says = ClusterId::of(stage_.world.options.neighbours_name);
-  // A node reveals the cluster's id when it refuses a caller, so the stranger may know it.
-  const SimulatedNode& node = stage_.any_node();
-  if (stage_.prng.chance(0.5) && node.ready() && node.view().cluster_id != ClusterId()) {
-    says = node.view().cluster_id;
-  }
-  const NodeId id(kFirstStranger + stage_.prng.below(kStrangers));
-  communicator_ = stage_.world.network.connect(place_);
-  communicator_->start({says, id, Incarnation(stage_.prng.next())}, *this);
-}
-
-void StrangeFrames::say(const Message& overheard) {
-  stage_.count(Fault::kStrangeFrames);
-  Outgoing outgoing{{stage_.any_node().id()}, overheard};
-  if (stage_.prng.chance(0.8)) {
-    outgoing.message = change(stage_.prng, overheard, stage_.world.options.replica.limits);
-  }
-  communicator_->send({&outgoing, 1});
-}
-
-// If members change, a stranded node must believe a caller that it does not know (H29).
-void StrangeFrames::receive(std::span<Received> received) {
-  if (!stage_.world.has_fixed_members) return;
-  for (const Received& each : received) {
-    const auto* const fetch = std::get_if<protocol::Fetch>(&each.message);
-    if (fetch == nullptr) continue;
-    const RoundNum round = fetch->first;
-    PlacedEntry invented{round, {}, {}};
-    invented.entry.id = stage_.prng.entry_id();
-    const Outgoing lie{{each.from},
-                       protocol::Entries{fetch->nonce, round, {invented}, round, round, round}};
-    communicator_->send({&lie, 1});
-  }
+std::unique_ptr<FaultFamily> make_strange_frames(FaultStage& stage) {
+  return std::make_unique<StrangeFrames>(stage);
 }
 
 }  // namespace synod::simulation
