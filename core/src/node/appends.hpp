@@ -9,6 +9,7 @@
 #include <vector>
 
 #include <synod/decoration.hpp>
+#include <synod/node_status.hpp>
 #include <synod/retry.hpp>
 
 #include "node/append_fates.hpp"

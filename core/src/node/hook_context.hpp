@@ -10,6 +10,7 @@
 
 #include <synod/communicator.hpp>
 #include <synod/decoration.hpp>
+#include <synod/runtime.hpp>
 
 #include "node/appends.hpp"
 #include "node/runner_shared.hpp"

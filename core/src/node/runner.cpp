@@ -7,8 +7,6 @@
 #include <synod/hash.hpp>
 #include <synod/status.hpp>
 
-#include "node/runner_implementation.hpp"
-
 namespace synod {
 namespace {
 
@@ -21,17 +19,14 @@ const IdentityRecord* identity_of(const std::vector<Record>& records) {
 
 }  // namespace
 
-Runner::Implementation::Implementation(RunnerOptions options, Runtime& runtime, Storage& storage,
-                                       Communicator& communicator, StateMachine& state,
-                                       std::unique_ptr<Voter> voter,
-                                       std::vector<std::unique_ptr<Decoration>> decorations,
-                                       Receiver& receiver)
+Runner::Runner(RunnerOptions options, Runtime& runtime, Storage& storage,
+               Communicator& communicator, StateMachine& state, std::unique_ptr<Voter> voter,
+               std::vector<std::unique_ptr<Decoration>> decorations)
     : options_(std::move(options)),
       runtime_(runtime),
       storage_(storage),
       communicator_(communicator),
       state_(state),
-      receiver_(receiver),
       voter_(voter != nullptr ? std::move(voter) : std::make_unique<IndiscriminateVoter>()),
       prng_(options_.replica.seed ^ kRunnerStream) {
   const HookContext::Surroundings node{shared_, *this,    runtime_, communicator_,
@@ -42,11 +37,11 @@ Runner::Implementation::Implementation(RunnerOptions options, Runtime& runtime, 
   }
 }
 
-Runner::Implementation::~Implementation() { stop_communicator(); }
+Runner::~Runner() { stop_communicator(); }
 
 // --- Life ----------------------------------------------------------------------------------------
 
-void Runner::Implementation::start(absl::AnyInvocable<void(absl::Status)> done) {
+void Runner::start(absl::AnyInvocable<void(absl::Status)> done) {
   SYNOD_CHECK(phase_ == Phase::kNew, "A runner is started once.");
   phase_ = Phase::kLoading;
   now_ = runtime_.now();
@@ -64,7 +59,7 @@ void Runner::Implementation::start(absl::AnyInvocable<void(absl::Status)> done) 
   });
 }
 
-void Runner::Implementation::loaded(absl::StatusOr<Loaded> loaded) {
+void Runner::loaded(absl::StatusOr<Loaded> loaded) {
   now_ = std::max(now_, runtime_.now());
   if (!loaded.ok()) {
     start_failed(loaded.status());
@@ -72,8 +67,8 @@ void Runner::Implementation::loaded(absl::StatusOr<Loaded> loaded) {
   }
   protocol::Recovered recovered;
   if (loaded->memory != MemoryKind::kIntact) {
-    if (!loaded->detail.empty() && observer) {
-      observer(Warning{std::move(loaded->detail)});
+    if (!loaded->detail.empty() && observer_) {
+      observer_(Warning{std::move(loaded->detail)});
     }
     // The clock keeps two starts of one configuration from minting the same incarnation (H1).
     prng_ = Prng(prng_.next() ^ mix(static_cast<std::uint64_t>(now_.microseconds())));
@@ -99,7 +94,7 @@ void Runner::Implementation::loaded(absl::StatusOr<Loaded> loaded) {
   load_state(SnapshotLoader(state_, *loaded->snapshot), std::move(recovered));
 }
 
-void Runner::Implementation::load_state(SnapshotLoader loader, protocol::Recovered recovered) {
+void Runner::load_state(SnapshotLoader loader, protocol::Recovered recovered) {
   if (loader.is_done()) {
     recovered.snapshot = loader.loaded();
     return begin(std::move(recovered));
@@ -119,26 +114,24 @@ void Runner::Implementation::load_state(SnapshotLoader loader, protocol::Recover
 
 // The identity must be durable before the first message leaves. Otherwise the node could forget an
 // incarnation with which the others found the cluster, and would count as lost from the start.
-void Runner::Implementation::remember_identity(protocol::Recovered recovered) {
-  identity_batch_ = std::make_shared<WriteBatch>();
-  identity_batch_->records.push_back(IdentityRecord{options_.replica.incarnation});
-  for (const Record& record : recovered.records) identity_batch_->records.push_back(record);
+void Runner::remember_identity(protocol::Recovered recovered) {
+  const auto batch = std::make_shared<WriteBatch>();
+  batch->records.push_back(IdentityRecord{options_.replica.incarnation});
+  for (const Record& record : recovered.records) batch->records.push_back(record);
   auto kept = std::make_shared<protocol::Recovered>(std::move(recovered));
-  auto done = [this, alive = std::weak_ptr<bool>(alive_), batch = identity_batch_,
-               kept](absl::Status status) {
+  // The completion keeps the batch alive while the storage writes it.
+  auto done = [this, alive = std::weak_ptr<bool>(alive_), batch, kept](absl::Status status) {
     if (alive.expired()) {
       return;
     }
-    identity_batch_.reset();
     status.ok() ? begin(std::move(*kept)) : start_failed(std::move(status));
   };
-  if (storage_.write(*identity_batch_, std::move(done)) == WriteStart::kWritten) {
-    identity_batch_.reset();
+  if (storage_.write(*batch, std::move(done)) == WriteStart::kWritten) {
     begin(std::move(*kept));
   }
 }
 
-void Runner::Implementation::start_failed(absl::Status status) {
+void Runner::start_failed(absl::Status status) {
   if (absl::IsResourceExhausted(status)) {
     status = absl::ResourceExhaustedError(
         "the storage lacks space or file descriptors: provide them, and start the node again (" +
@@ -152,7 +145,7 @@ void Runner::Implementation::start_failed(absl::Status status) {
   }
 }
 
-void Runner::Implementation::begin(protocol::Recovered recovered) {
+void Runner::begin(protocol::Recovered recovered) {
   now_ = std::max(now_, runtime_.now());
   voter_ = hooks_.wrap(std::move(voter_));
   replica_ = std::make_unique<protocol::Replica>(options_.replica, state_, *voter_,
@@ -164,7 +157,7 @@ void Runner::Implementation::begin(protocol::Recovered recovered) {
   phase_ = Phase::kRunning;
   communicator_started_ = true;
   communicator_.start({options_.replica.cluster, options_.replica.id, options_.replica.incarnation},
-                      receiver_);
+                      *this);
   belong();
   communicator_.reach(addresses_.members());
   busy_ = true;
@@ -179,7 +172,7 @@ void Runner::Implementation::begin(protocol::Recovered recovered) {
 
 // The node must send nothing more: it cannot record its votes, or cannot trust its own data. It
 // keeps its state for inspection.
-void Runner::Implementation::fail(absl::Status status) {
+void Runner::fail(absl::Status status) {
   if (shared_.has_ended()) {
     return;
   }
@@ -187,7 +180,7 @@ void Runner::Implementation::fail(absl::Status status) {
   failure_ = std::move(status);
 }
 
-void Runner::Implementation::shut_down(absl::AnyInvocable<void()> done) {
+void Runner::shut_down(absl::AnyInvocable<void()> done) {
   if (done) {
     stop_done_.push_back(std::move(done));
   }
@@ -195,7 +188,7 @@ void Runner::Implementation::shut_down(absl::AnyInvocable<void()> done) {
   schedule_turn();
 }
 
-void Runner::Implementation::begin_stopping() {
+void Runner::begin_stopping() {
   phase_ = Phase::kStopping;
   step(protocol::ShutDown{});
   take_output();
@@ -204,14 +197,14 @@ void Runner::Implementation::begin_stopping() {
   storage_work_.want_all();
 }
 
-AppendError Runner::Implementation::refusal() const {
+AppendError Runner::refusal() const {
   return {.kind = AppendErrorKind::kShutDown,
           .fate = Fate::kDidNotHappen,
           .detail = std::string(failure_.message())};
 }
 
 // Ends whatever waits, once, in the turn in which the node failed.
-void Runner::Implementation::end_failed() {
+void Runner::end_failed() {
   if (phase_ != Phase::kFailed || std::exchange(failure_told_, true)) {
     return;
   }
@@ -220,7 +213,7 @@ void Runner::Implementation::end_failed() {
   report_stopped(failure_);
 }
 
-void Runner::Implementation::progress_stopping() {
+void Runner::progress_stopping() {
   end_failed();
   if (phase_ == Phase::kStopping && storage_work_.is_finished()) {
     phase_ = Phase::kStopped;
@@ -241,73 +234,18 @@ void Runner::Implementation::progress_stopping() {
   }
 }
 
-void Runner::Implementation::stop_communicator() {
+void Runner::stop_communicator() {
   if (std::exchange(communicator_started_, false)) {
     communicator_.stop();
   }
 }
 
-void Runner::Implementation::report_stopped(absl::Status status) {
-  if (!std::exchange(stop_reported_, true) && stop_observer) {
-    runtime_.post([observe = std::move(stop_observer), status = std::move(status)]() mutable {
+void Runner::report_stopped(absl::Status status) {
+  if (!std::exchange(stop_reported_, true) && stop_observer_) {
+    runtime_.post([observe = std::move(stop_observer_), status = std::move(status)]() mutable {
       observe(std::move(status));
     });
   }
 }
-
-// --- The outside ---------------------------------------------------------------------------------
-
-Runner::Runner(RunnerOptions options, Runtime& runtime, Storage& storage,
-               Communicator& communicator, StateMachine& state, std::unique_ptr<Voter> voter,
-               std::vector<std::unique_ptr<Decoration>> decorations)
-    : implementation_(std::make_unique<Implementation>(
-          std::move(options), runtime, storage, communicator, state, std::move(voter),
-          std::move(decorations), static_cast<Receiver&>(*this))) {}
-
-Runner::~Runner() = default;
-
-void Runner::start(absl::AnyInvocable<void(absl::Status)> done) {
-  implementation_->start(std::move(done));
-}
-void Runner::append(AppendRequest request) { implementation_->append(std::move(request)); }
-void Runner::read(ReadRequest request) { implementation_->read(std::move(request)); }
-void Runner::run_turn() { implementation_->run_turn(); }
-void Runner::promise_turn() { implementation_->promise_turn(); }
-void Runner::receive(std::span<Received> received) { implementation_->receive(received); }
-void Runner::warn(std::string text) { implementation_->warn(std::move(text)); }
-void Runner::gone(NodeId node) { implementation_->queue(protocol::PeerGone{node}); }
-void Runner::take_snapshot(SnapshotDone done) { implementation_->take_snapshot(std::move(done)); }
-void Runner::copy_snapshot(SnapshotCopied done) { implementation_->take_snapshot(std::move(done)); }
-std::optional<SavedSnapshot> Runner::hold_snapshot() { return implementation_->holds().lend(); }
-void Runner::release_snapshot() { implementation_->holds().take_back(); }
-void Runner::install_snapshot(SnapshotPtr snapshot) {
-  implementation_->queue(protocol::InstallSnapshot{std::move(snapshot)});
-}
-void Runner::eject(std::string reason) { implementation_->queue(Eject{std::move(reason)}); }
-void Runner::transfer_leadership(NodeId successor) {
-  implementation_->queue(protocol::Transfer{successor});
-}
-void Runner::on_event(absl::AnyInvocable<void(const Event&)> observer) {
-  implementation_->observer = std::move(observer);
-}
-void Runner::shut_down(absl::AnyInvocable<void()> done) {
-  implementation_->shut_down(std::move(done));
-}
-void Runner::on_stopped(absl::AnyInvocable<void(absl::Status)> observer) {
-  implementation_->stop_observer = std::move(observer);
-}
-ReplicaView Runner::view() const { return implementation_->view(); }
-std::optional<OriginId> Runner::origin_of(std::uint64_t nonce) const {
-  const protocol::Replica* const replica = implementation_->replica();
-  return replica == nullptr ? std::nullopt : replica->origin_of(nonce);
-}
-bool Runner::is_process(const OriginId& row) const {
-  const protocol::Replica* const replica = implementation_->replica();
-  return replica != nullptr && replica->is_process(row);
-}
-const RunnerStats& Runner::stats() const { return implementation_->stats; }
-std::vector<PeerStatus> Runner::peers() const { return implementation_->peers(); }
-DiskStatus Runner::disk() const { return implementation_->disk(); }
-std::string Runner::describe() const { return implementation_->describe(); }
 
 }  // namespace synod

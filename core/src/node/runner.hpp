@@ -3,6 +3,10 @@
 // Runs a replica with its decorations and its I/O, and obeys the replica's one rule. It works in
 // turns. In each turn it steps every waiting input, takes one output, sends its messages and writes
 // its records. Messages that wait for the records leave when these are durable.
+//
+// It routes requests and events to its parts: Appends, StorageWork and Hooks. runner.cpp holds its
+// life, runner_turn.cpp its turns, runner_events.cpp the routes of events, runner_reads.cpp the
+// reads.
 #pragma once
 
 #include <memory>
@@ -14,6 +18,7 @@
 #include <absl/status/status.h>
 #include <absl/status/statusor.h>
 
+#include <synod/check.hpp>
 #include <synod/communicator.hpp>
 #include <synod/decoration.hpp>
 #include <synod/node_status.hpp>
@@ -21,18 +26,19 @@
 #include <synod/runtime.hpp>
 #include <synod/storage.hpp>
 
+#include "node/address_book.hpp"
+#include "node/appends.hpp"
+#include "node/hook_context.hpp"
+#include "node/hooks.hpp"
+#include "node/read_waiters.hpp"
+#include "node/runner_shared.hpp"
+#include "node/storage_driver.hpp"
+#include "node/storage_work.hpp"
+
 namespace synod {
 
-struct RunnerOptions {
-  ReplicaOptions replica;     // `incarnation` is filled in from the storage, or minted.
-  std::vector<Member> peers;  // Those of the replica, with their addresses.
-};
-
-using SnapshotDone = absl::AnyInvocable<void(absl::StatusOr<SavedSnapshot>)>;
-using SnapshotCopied = absl::AnyInvocable<void(absl::StatusOr<SnapshotPtr>)>;
-
 // Call all methods on the runtime's thread. Arguments passed by reference must outlive the runner.
-class Runner final : private Receiver {
+class Runner final : private Receiver, private StorageDriver, private HookContext::Driver {
  public:
   Runner(RunnerOptions options, Runtime& runtime, Storage& storage, Communicator& communicator,
          StateMachine& state, std::unique_ptr<Voter> voter,
@@ -44,52 +50,193 @@ class Runner final : private Receiver {
 
   // `request.done` is called exactly once, on this thread, at the end of a turn.
   void append(AppendRequest request);
-  void read(ReadRequest request);
+  void read(ReadRequest request) override;
   // Handles the waiting requests now. Otherwise the runner posts a turn for them by itself.
   void run_turn();
   // The caller promises to call run_turn() after its next requests, so they need not post a turn.
-  void promise_turn();
+  void promise_turn() { turn_promised_ = true; }
 
   // Takes a snapshot and saves it in the storage. FailedPrecondition: there is no state,
   // or it cannot be saved. ResourceExhausted: the storage has no space.
-  void take_snapshot(SnapshotDone done);
+  void take_snapshot(SnapshotDone done) { ask_for_snapshot(std::move(done)); }
   // The same, and then reads the whole snapshot into memory.
-  void copy_snapshot(SnapshotCopied done);
+  void copy_snapshot(SnapshotCopied done) { ask_for_snapshot(std::move(done)); }
   // The newest snapshot that the storage has saved since the start, if there is one. The caller may
   // read it from the storage until it calls release_snapshot(). There is one such caller at a time.
-  [[nodiscard]] std::optional<SavedSnapshot> hold_snapshot();
-  void release_snapshot();
-  void install_snapshot(SnapshotPtr snapshot);
-  void eject(std::string reason);
+  [[nodiscard]] std::optional<SavedSnapshot> hold_snapshot() {
+    return storage_work_.holds().lend();
+  }
+  void release_snapshot() { storage_work_.holds().take_back(); }
+  void install_snapshot(SnapshotPtr snapshot) {
+    queue(protocol::InstallSnapshot{std::move(snapshot)});
+  }
+  void eject(std::string reason) { queue(Eject{std::move(reason)}); }
 
   // Asks the leader to hand over to `successor`. The event TransferEnded follows.
-  void transfer_leadership(NodeId successor);
+  void transfer_leadership(NodeId successor) { queue(protocol::Transfer{successor}); }
 
   // Sees every event after the decorations did.
-  void on_event(absl::AnyInvocable<void(const Event&)> observer);
+  void on_event(absl::AnyInvocable<void(const Event&)> observer) {
+    observer_ = std::move(observer);
+  }
 
   // Refuses new work, ends everything that waits with kShutDown, finishes the write that is under
   // way, stops the communicator, then calls `done`; never blocks. Also after the node stopped by
   // itself.
   void shut_down(absl::AnyInvocable<void()> done);
   // Called once with the reason, when the node stopped by itself or was shut down (Ok).
-  void on_stopped(absl::AnyInvocable<void(absl::Status)> observer);
+  void on_stopped(absl::AnyInvocable<void(absl::Status)> observer) {
+    stop_observer_ = std::move(observer);
+  }
 
   [[nodiscard]] ReplicaView view() const;
   // The row that a session opened with `nonce`, as far as the log is applied here; see Replica.
-  [[nodiscard]] std::optional<OriginId> origin_of(std::uint64_t nonce) const;
-  [[nodiscard]] bool is_process(const OriginId& row) const;
-  [[nodiscard]] const RunnerStats& stats() const;
-  [[nodiscard]] std::vector<PeerStatus> peers() const;
-  [[nodiscard]] DiskStatus disk() const;
+  [[nodiscard]] std::optional<OriginId> origin_of(std::uint64_t nonce) const {
+    return replica_ == nullptr ? std::nullopt : replica_->origin_of(nonce);
+  }
+  [[nodiscard]] bool is_process(const OriginId& row) const {
+    return replica_ != nullptr && replica_->is_process(row);
+  }
+  [[nodiscard]] const RunnerStats& stats() const { return stats_; }
+  [[nodiscard]] std::vector<PeerStatus> peers() const {
+    return replica_ != nullptr ? replica_->peers(runtime_.now()) : std::vector<PeerStatus>();
+  }
+  [[nodiscard]] DiskStatus disk() const { return storage_work_.status(runtime_.now()); }
   [[nodiscard]] std::string describe() const;
 
  private:
+  using Phase = RunnerPhase;
+
   void receive(std::span<Received> received) override;
   void warn(std::string text) override;
-  void gone(NodeId node) override;
-  class Implementation;
-  std::unique_ptr<Implementation> implementation_;
+  void gone(NodeId node) override { queue(protocol::PeerGone{node}); }
+  // Stepped in the next turn.
+  void queue(protocol::Input input) override;
+  void ask_for_snapshot(SnapshotCallers::Done done);
+
+  // --- Life (runner.cpp) ---
+  void loaded(absl::StatusOr<Loaded> loaded);
+  void remember_identity(protocol::Recovered recovered);
+  void load_state(SnapshotLoader loader, protocol::Recovered recovered);
+  void begin(protocol::Recovered recovered);
+  void start_failed(absl::Status status);
+  void fail(absl::Status status) override;
+  void begin_stopping();
+  void progress_stopping();
+  void end_failed();
+  void end_waiters() {
+    appends_.end_all(refusal());
+    end_reads();
+  }
+  [[nodiscard]] AppendError refusal() const;
+  void stop_communicator();
+  void report_stopped(absl::Status status);
+
+  // --- Turns (runner_turn.cpp) ---
+  void schedule_turn() override;
+  // Runs `work`, and whatever it leads to, as one turn.
+  template <class Work>
+  void turn(Work work);
+  void run_as_turn(absl::FunctionRef<void()> work) override { turn(work); }
+  void begin_turn();
+  void run_pass();
+  void refuse_requests();
+  void settle();
+  void finish_turn();
+  void run_timers();
+  void step(protocol::Input&& input) { shared_.step(std::move(input)); }
+  void hand_over_requests();
+  void take_output();
+  void send_all();
+  void run_completions();
+  void arm();
+  void reach_members();
+  // Tells the communicator the cluster's identity, once the node knows it.
+  void belong();
+  [[nodiscard]] Timestamp deadline() const;
+  [[nodiscard]] bool requests_wait() const;
+  [[nodiscard]] bool more_to_do() const;
+  [[nodiscard]] bool active() const { return phase_ == Phase::kRunning; }
+
+  // --- Reads (runner_reads.cpp) ---
+  void accept(ReadRequest request);
+  bool offer(ReadRequest& request);
+  void on(const ReadFailed& failed);
+  void end_reads();
+
+  // --- Events (runner_events.cpp) ---
+  void show(const Event& event) override;
+  void obey(const Event& event);
+
+  // For the owner.
+  absl::AnyInvocable<void(const Event&)> observer_;
+  absl::AnyInvocable<void(absl::Status)> stop_observer_;
+  RunnerStats stats_;
+
+  // Constant after construction.
+  RunnerOptions options_;
+  Runtime& runtime_;
+  Storage& storage_;
+  Communicator& communicator_;
+  StateMachine& state_;
+  Hooks hooks_;  // Outlives the voter that the decorations have wrapped.
+
+  // Life.
+  std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);  // Completions hold it weakly.
+  Phase phase_ = Phase::kNew;
+  std::unique_ptr<Voter> voter_;
+  std::unique_ptr<protocol::Replica> replica_;
+  Prng prng_;
+  absl::AnyInvocable<void(absl::Status)> start_done_;
+  std::vector<absl::AnyInvocable<void()>> stop_done_;
+  bool stop_wanted_ = false;
+  bool communicator_started_ = false;
+  bool failure_told_ = false;
+  bool stop_reported_ = false;
+  absl::Status failure_;
+
+  // The turn.
+  Timestamp now_;
+  bool busy_ = false;
+  bool turn_posted_ = false;
+  bool turn_promised_ = false;
+  bool stepped_ = false;
+  Timestamp stepped_at_;
+  bool membership_may_have_changed_ = true;
+  Timestamp armed_ = Timestamp::max();
+  protocol::Output output_;
+  std::vector<Outgoing> leaving_;
+  std::vector<ReadRequest> reads_;
+  std::vector<protocol::Input> inputs_;
+  AddressBook addresses_{options_.replica.founders.members, options_.peers};
+  ClusterId founded_;  // The identity that the communicator has.
+
+  // The parts.
+  const RunnerShared shared_{.options = options_,
+                             .now = now_,
+                             .phase = phase_,
+                             .in_turn = busy_,
+                             .replica = replica_,
+                             .prng = prng_,
+                             .stepped = stepped_,
+                             .stepped_at = stepped_at_};
+  StorageWork storage_work_{shared_, *this, runtime_, storage_, state_, stats_, leaving_};
+  ReadWaiters read_waiters_;
+  Appends appends_{shared_, hooks_, state_, stats_};
 };
+
+template <class Work>
+void Runner::turn(Work work) {
+  SYNOD_CHECK(!busy_, "A storage or a communicator must not call back inside a call of the node.");
+  busy_ = true;
+  begin_turn();
+  work();
+  settle();
+  finish_turn();
+  busy_ = false;
+  if (requests_wait()) {
+    schedule_turn();
+  }
+}
 
 }  // namespace synod

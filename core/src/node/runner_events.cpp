@@ -1,20 +1,20 @@
 // An event goes to the decorations, then to the part that it concerns, then to the observer.
 #include <variant>
 
-#include "node/runner_implementation.hpp"
+#include "node/runner.hpp"
 
 namespace synod {
 
-void Runner::Implementation::show(const Event& event) {
+void Runner::show(const Event& event) {
   hooks_.show(event);
   obey(event);
-  if (observer) {
-    observer(event);
+  if (observer_) {
+    observer_(event);
   }
 }
 
 // The runner's own reaction to an event.
-void Runner::Implementation::obey(const Event& event) {
+void Runner::obey(const Event& event) {
   if (const auto* applied = std::get_if<Applied>(&event)) {
     membership_may_have_changed_ = membership_may_have_changed_ || state_.may_change_members();
     appends_.on(*applied);

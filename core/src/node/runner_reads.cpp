@@ -2,11 +2,11 @@
 
 #include <synod/status.hpp>
 
-#include "node/runner_implementation.hpp"
+#include "node/runner.hpp"
 
 namespace synod {
 
-void Runner::Implementation::accept(ReadRequest request) {
+void Runner::accept(ReadRequest request) {
   if (request.deadline == Timestamp::max()) {
     request.deadline = now_.after(options_.replica.append_timeout);
   }
@@ -20,7 +20,7 @@ void Runner::Implementation::accept(ReadRequest request) {
   step(protocol::Read{ticket, request.deadline, request.lease, request.only_by_lease});
 }
 
-bool Runner::Implementation::offer(ReadRequest& request) {
+bool Runner::offer(ReadRequest& request) {
   const ReadVerdict verdict = hooks_.offer(request);
   if (verdict == ReadVerdict::kServeNow) {
     read_waiters_.end(std::move(request.done), absl::OkStatus());
@@ -28,7 +28,7 @@ bool Runner::Implementation::offer(ReadRequest& request) {
   return verdict != ReadVerdict::kProceed;
 }
 
-void Runner::Implementation::on(const ReadFailed& failed) {
+void Runner::on(const ReadFailed& failed) {
   AppendError error = failed.error;
   if (error.kind == AppendErrorKind::kDeadline && !replica_->leader().is_known()) {
     error.detail = replica_->why_no_leader().detail;
@@ -37,7 +37,7 @@ void Runner::Implementation::on(const ReadFailed& failed) {
 }
 
 // Ends all waiting and queued reads, because the node stops.
-void Runner::Implementation::end_reads() {
+void Runner::end_reads() {
   read_waiters_.end_all(to_status(refusal()));
   for (ReadRequest& request : std::exchange(reads_, {})) {
     read_waiters_.end(std::move(request.done), to_status(refusal()));

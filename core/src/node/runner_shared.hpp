@@ -4,13 +4,17 @@
 #include <cstdint>
 #include <memory>
 #include <utility>
+#include <vector>
 
 #include <synod/prng.hpp>
 #include <synod/replica.hpp>
 
-#include "node/runner.hpp"
-
 namespace synod {
+
+struct RunnerOptions {
+  ReplicaOptions replica;     // `incarnation` is filled in from the storage, or minted.
+  std::vector<Member> peers;  // Those of the replica, with their addresses.
+};
 
 enum class RunnerPhase : std::uint8_t {
   kNew,

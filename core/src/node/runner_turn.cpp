@@ -4,7 +4,7 @@
 #include <synod/probe.hpp>
 
 #include "base/mutants.hpp"
-#include "node/runner_implementation.hpp"
+#include "node/runner.hpp"
 
 namespace synod {
 namespace {
@@ -25,7 +25,7 @@ bool brings_entries(const Message& message) {
 
 // --- Requests from outside, which wait for a turn ------------------------------------------------
 
-void Runner::Implementation::schedule_turn() {
+void Runner::schedule_turn() {
   if (busy_ || turn_promised_ || std::exchange(turn_posted_, true)) {
     return;
   }
@@ -40,33 +40,33 @@ void Runner::Implementation::schedule_turn() {
   });
 }
 
-void Runner::Implementation::append(AppendRequest&& request) {
+void Runner::append(AppendRequest request) {
   appends_.queue(std::move(request), hooks_.size());
   schedule_turn();
 }
 
-void Runner::Implementation::read(ReadRequest request) {
+void Runner::read(ReadRequest request) {
   reads_.push_back(std::move(request));
   schedule_turn();
 }
 
-void Runner::Implementation::queue(protocol::Input input) {
+void Runner::queue(protocol::Input input) {
   inputs_.push_back(std::move(input));
   schedule_turn();
 }
 
-void Runner::Implementation::take_snapshot(SnapshotCallers::Done done) {
+void Runner::ask_for_snapshot(SnapshotCallers::Done done) {
   storage_work_.snapshot_callers().add(view().applied, std::move(done));
   queue(protocol::TakeSnapshot{});
 }
 
-void Runner::Implementation::receive(std::span<Received> received) {
+void Runner::receive(std::span<Received> received) {
   if (!active()) {
     return;
   }
   turn([this, received] {
     for (Received& one : received) {
-      ++stats.messages_received;
+      ++stats_.messages_received;
       if (SYNOD_MUTANT("turn-has-one-sender")) {
         one.from = received.front().from;
         one.incarnation = received.front().incarnation;
@@ -84,7 +84,7 @@ void Runner::Implementation::receive(std::span<Received> received) {
   });
 }
 
-void Runner::Implementation::warn(std::string text) {
+void Runner::warn(std::string text) {
   if (active()) {
     turn([&] { show(Warning{std::move(text)}); });
   }
@@ -93,14 +93,14 @@ void Runner::Implementation::warn(std::string text) {
 // --- The turn ------------------------------------------------------------------------------------
 
 // Requests that arrive while the node loads wait until it has started.
-void Runner::Implementation::run_turn() {
+void Runner::run_turn() {
   turn_promised_ = false;
   if (!busy_ && phase_ != Phase::kLoading) {
     turn([] {});
   }
 }
 
-bool Runner::Implementation::requests_wait() const {
+bool Runner::requests_wait() const {
   const bool queued = appends_.has_queued() || !reads_.empty() || !inputs_.empty();
   switch (phase_) {
     case Phase::kNew:
@@ -119,12 +119,12 @@ bool Runner::Implementation::requests_wait() const {
   return false;
 }
 
-void Runner::Implementation::begin_turn() {
-  ++stats.turns;
+void Runner::begin_turn() {
+  ++stats_.turns;
   now_ = std::max(now_, runtime_.now());
 }
 
-void Runner::Implementation::settle() {
+void Runner::settle() {
   if (active() && stop_wanted_) {
     begin_stopping();
   }
@@ -152,19 +152,19 @@ void Runner::Implementation::settle() {
   }
 }
 
-bool Runner::Implementation::more_to_do() const {
+bool Runner::more_to_do() const {
   return stepped_ || appends_.may_go_on() || appends_.has_queued() || !reads_.empty() ||
          !inputs_.empty() || hooks_.deadline() <= now_;
 }
 
 // Fails the requests that arrive once the node no longer runs.
-void Runner::Implementation::refuse_requests() {
+void Runner::refuse_requests() {
   if (phase_ == Phase::kFailed && !failure_told_) return;
   inputs_.clear();
   end_waiters();
 }
 
-void Runner::Implementation::run_pass() {
+void Runner::run_pass() {
   hooks_.run_deadlines(now_);
   hand_over_requests();
   if (stepped_) {
@@ -175,7 +175,7 @@ void Runner::Implementation::run_pass() {
   }
 }
 
-void Runner::Implementation::run_timers() {
+void Runner::run_timers() {
   // A replica that was stepped in this turn looks at its deadlines anyway.
   if (stepped_at_ != now_ && replica_->deadline() <= now_) {
     step(protocol::Tick{});
@@ -188,7 +188,7 @@ void Runner::Implementation::run_timers() {
   storage_work_.run_timers();
 }
 
-void Runner::Implementation::hand_over_requests() {
+void Runner::hand_over_requests() {
   if (!inputs_.empty()) {
     for (protocol::Input& input : std::exchange(inputs_, {})) step(std::move(input));
   }
@@ -198,12 +198,12 @@ void Runner::Implementation::hand_over_requests() {
   // (H10).
   now_ = std::max(now_, runtime_.now());
   for (ReadRequest& request : std::exchange(reads_, {})) {
-    ++stats.reads;
+    ++stats_.reads;
     accept(std::move(request));
   }
 }
 
-void Runner::Implementation::take_output() {
+void Runner::take_output() {
   stepped_ = false;
   replica_->take_output(output_);
   if (const std::string& violation = replica_->violation(); !violation.empty()) {
@@ -222,7 +222,7 @@ void Runner::Implementation::take_output() {
   output_.clear();
 }
 
-void Runner::Implementation::finish_turn() {
+void Runner::finish_turn() {
   if (phase_ == Phase::kStopping) send_all();  // A leader names its successor as it stops.
   progress_stopping();
   belong();
@@ -234,23 +234,23 @@ void Runner::Implementation::finish_turn() {
   arm();
 }
 
-void Runner::Implementation::send_all() {
+void Runner::send_all() {
   if (leaving_.empty() || !communicator_started_) {
     return;
   }
   for (const Outgoing& outgoing : leaving_) {
-    stats.messages_sent += outgoing.to.size();
+    stats_.messages_sent += outgoing.to.size();
   }
   communicator_.send(leaving_);
   leaving_.clear();
 }
 
-void Runner::Implementation::run_completions() {
+void Runner::run_completions() {
   appends_.run_completions();
   read_waiters_.run_completions();
 }
 
-void Runner::Implementation::belong() {
+void Runner::belong() {
   if (founded_ != ClusterId() || !active()) {
     return;
   }
@@ -261,7 +261,7 @@ void Runner::Implementation::belong() {
   }
 }
 
-void Runner::Implementation::reach_members() {
+void Runner::reach_members() {
   if (!std::exchange(membership_may_have_changed_, false)) {
     return;
   }
@@ -271,7 +271,7 @@ void Runner::Implementation::reach_members() {
 
 // --- Time ----------------------------------------------------------------------------------------
 
-Timestamp Runner::Implementation::deadline() const {
+Timestamp Runner::deadline() const {
   if (!active()) {
     return Timestamp::max();
   }
@@ -279,7 +279,7 @@ Timestamp Runner::Implementation::deadline() const {
       {replica_->deadline(), storage_work_.deadline(), appends_.deadline(), hooks_.deadline()});
 }
 
-void Runner::Implementation::arm() {
+void Runner::arm() {
   const Timestamp wanted = deadline();
   if (wanted != armed_) {
     armed_ = wanted;
@@ -289,7 +289,7 @@ void Runner::Implementation::arm() {
 
 // --- Looking inside ------------------------------------------------------------------------------
 
-ReplicaView Runner::Implementation::view() const {
+ReplicaView Runner::view() const {
   if (replica_ != nullptr) {
     return replica_->view();
   }
@@ -299,7 +299,7 @@ ReplicaView Runner::Implementation::view() const {
   return view;
 }
 
-std::string Runner::Implementation::describe() const {
+std::string Runner::describe() const {
   std::string text = replica_ != nullptr ? replica_->describe() : std::string("not started\n");
   if (!failure_.ok()) {
     text += "\nstopped: " + std::string(failure_.message());

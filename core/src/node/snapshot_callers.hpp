@@ -5,9 +5,16 @@
 #include <memory>
 #include <variant>
 
-#include "node/runner.hpp"
+#include <absl/functional/any_invocable.h>
+#include <absl/status/statusor.h>
+
+#include <synod/runtime.hpp>
+#include <synod/storage.hpp>
 
 namespace synod {
+
+using SnapshotDone = absl::AnyInvocable<void(absl::StatusOr<SavedSnapshot>)>;
+using SnapshotCopied = absl::AnyInvocable<void(absl::StatusOr<SnapshotPtr>)>;
 
 // Answers each caller once, through Runtime::post.
 class SnapshotCallers {

@@ -6,6 +6,8 @@
 #include <string>
 #include <vector>
 
+#include <synod/node_status.hpp>
+#include <synod/runtime.hpp>
 #include <synod/storage.hpp>
 
 #include "node/disk_watch.hpp"
