@@ -152,6 +152,14 @@ TEST_P(PartialPartitionTest, H15StaysLiveAndTheLeadStaysWhereItWorks) {
   }
 }
 
+constexpr Shape kShapes[] = {Shape::kChain,
+                             Shape::kRing,
+                             Shape::kStar,
+                             Shape::kQuorumLoss,
+                             Shape::kConstrainedElection,
+                             Shape::kOneLink,
+                             Shape::kInOnly,
+                             Shape::kOutOnly};
 INSTANTIATE_TEST_SUITE_P(Shapes, PartialPartitionTest, testing::ValuesIn(kShapes));
 
 }  // namespace

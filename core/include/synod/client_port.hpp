@@ -130,9 +130,8 @@ class ClientPort {
   // The address where it listens, with the port that the system chose if it was 0.
   [[nodiscard]] std::string address() const;
   // Serves a client on a connection that your program accepted. Requires: nothing was read from it.
+  // A synod::Client's first byte is zero. Text never starts with it.
   void serve(asio::ip::tcp::socket socket);
-  // Whether a connection with this first byte is from a synod::Client. Text never starts with it.
-  [[nodiscard]] static bool begins_with(std::byte first) { return first == std::byte{0}; }
 
  private:
   class Implementation;

@@ -197,7 +197,6 @@ void HostedNode::start_on_strand(Done<absl::Status> done) {
   if (phase_ != Phase::kNew || shutting_down_) {
     return done(absl::FailedPreconditionError("a node is started once"));
   }
-  phase_ = Phase::kStarting;
   const absl::Status built = build();
   if (!built.ok()) {
     runner_.reset();

@@ -67,7 +67,7 @@ class HostedNode final : public NodeCore,
 
  private:
   using Item = std::variant<std::unique_ptr<PendingAppend>, absl::AnyInvocable<void()>>;
-  enum class Phase : std::uint8_t { kNew, kStarting, kRunning, kStopped };
+  enum class Phase : std::uint8_t { kNew, kRunning, kStopped };
 
   void put(Item item);
   void drain();

@@ -47,7 +47,6 @@ class TcpPeer : public std::enable_shared_from_this<TcpPeer> {
   // The wrong node answered at the address, so this node redials less often.
   void found_a_stranger() { stranger_ = true; }
 
-  [[nodiscard]] NodeId id() const { return id_; }
   // Whether this process was found at the address that reach() gave.
   [[nodiscard]] bool is_reached(std::uint64_t session) const { return session == session_found_; }
   // Whether another memory of this id is connected. If so, this node dials the listed address, and

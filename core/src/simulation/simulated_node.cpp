@@ -156,8 +156,6 @@ void SimulatedNode::end_life() {
   applying_ = false;
   standing_still_ = false;
   world_.scheduler.end_life(lane_);
-  applying_ = false;
-  standing_still_ = false;
   life_->communicator->stop();
 }
 

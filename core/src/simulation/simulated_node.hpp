@@ -141,7 +141,6 @@ class SimulatedNode {
   [[nodiscard]] std::optional<OriginId> origin_of(std::uint64_t nonce) const {
     return life_->runner->origin_of(nonce);
   }
-  [[nodiscard]] std::string describe() const { return life_->runner->describe(); }
   // Includes rounds from snapshots, whose numbers the state machine never sees.
   [[nodiscard]] RoundNum applied() const { return view().applied; }
   [[nodiscard]] const ClockDrift& drift() const { return drift_; }

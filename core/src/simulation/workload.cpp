@@ -232,7 +232,6 @@ void Workload::appended(std::size_t index, std::uint64_t operation,
     give_up(client);
     return next_soon(index);
   }
-  ++stats_.failed;
   if (world_.tracing()) {
     world_.tell(
         Happening::kAppendFailed, client.node,

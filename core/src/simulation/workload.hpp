@@ -16,7 +16,6 @@ namespace synod::simulation {
 struct WorkloadStats {
   std::uint64_t appends = 0;  // Attempts.
   std::uint64_t acknowledged = 0;
-  std::uint64_t failed = 0;
   std::uint64_t reads = 0;     // Answered.
   std::uint64_t reserved = 0;  // Acknowledged in rounds that the client had named.
 };

@@ -34,7 +34,6 @@ class SimulatedDisk::Handle final : public FileSystem {
   void die(Prng* prng);
   void wake();
   [[nodiscard]] bool is_idle() const { return queue_.empty() && !halted_; }
-  [[nodiscard]] bool holds_lock() const { return locked_; }
 
  private:
   enum class Kind : std::uint8_t { kOther, kRead, kWrite, kOpen, kRename };

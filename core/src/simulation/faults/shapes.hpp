@@ -20,14 +20,6 @@ enum class Shape : std::uint8_t {
   kInOnly,               // The leader hears and is not heard.
   kOutOnly,              // The leader is heard and does not hear.
 };
-inline constexpr Shape kShapes[] = {Shape::kChain,
-                                    Shape::kRing,
-                                    Shape::kStar,
-                                    Shape::kQuorumLoss,
-                                    Shape::kConstrainedElection,
-                                    Shape::kOneLink,
-                                    Shape::kInOnly,
-                                    Shape::kOutOnly};
 
 [[nodiscard]] std::string_view to_string(Shape shape);
 
