@@ -31,6 +31,8 @@ std::string time_of_day() {
   return {text, std::strftime(text, sizeof(text), "%FT%TZ", gmtime_r(&now, &parts))};
 }
 
+absl::Status does_not_run() { return absl::FailedPreconditionError("the node does not run"); }
+
 // A user's factory may throw: Asio does so if a port is taken.
 template <class Factory>
 auto call_factory(Factory& factory, const HostContext& context, const std::string& what)
@@ -208,7 +210,8 @@ void HostedNode::start_on_strand(Done<absl::Status> done) {
   // While another thread loads the storage, the context has nothing else to wait for.
   auto work = asio::prefer(strand(), asio::execution::outstanding_work.tracked);
   runner_->start([this, work, done = std::move(done)](absl::Status status) mutable {
-    started(std::move(status), std::move(done));
+    if (!status.ok()) stopped(status);
+    done(std::move(status));
   });
 }
 
@@ -246,13 +249,6 @@ absl::Status HostedNode::build() {
   runner_->on_event([this](const Event& event) { show(event); });
   runner_->on_stopped([this](absl::Status status) { stopped(std::move(status)); });
   return absl::OkStatus();
-}
-
-void HostedNode::started(absl::Status status, Done<absl::Status> done) {
-  if (!status.ok()) {
-    stopped(status);
-  }
-  done(std::move(status));
 }
 
 void HostedNode::stopped(absl::Status status) {
@@ -362,23 +358,17 @@ void HostedNode::read(ReadOptions options, Done<absl::Status> done) {
 }
 
 void HostedNode::take_snapshot(Done<absl::StatusOr<SavedSnapshot>> done) {
-  if (phase_ != Phase::kRunning || shutting_down_) {
-    return done(absl::FailedPreconditionError("the node does not run"));
-  }
+  if (!runs()) return done(does_not_run());
   runner_->take_snapshot(std::move(done));
 }
 
 void HostedNode::copy_snapshot(Done<absl::StatusOr<SnapshotPtr>> done) {
-  if (phase_ != Phase::kRunning || shutting_down_) {
-    return done(absl::FailedPreconditionError("the node does not run"));
-  }
+  if (!runs()) return done(does_not_run());
   runner_->copy_snapshot(std::move(done));
 }
 
 void HostedNode::back_up(std::string directory, BackupOptions options, NodeBackups::Done done) {
-  if (phase_ != Phase::kRunning || shutting_down_) {
-    return done(absl::FailedPreconditionError("the node does not run"));
-  }
+  if (!runs()) return done(does_not_run());
   backups_->back_up(std::move(directory), options, std::move(done));
 }
 

@@ -76,13 +76,13 @@ class HostedNode final : public NodeCore,
   void deliver_later();
   void deliver();
   std::optional<AppendError> prepare(PendingAppend& append, AppendRequest& request);
+  [[nodiscard]] bool runs() const { return phase_ == Phase::kRunning && !shutting_down_; }
   [[nodiscard]] bool takes_requests() const { return runner_ != nullptr && !shutting_down_; }
   [[nodiscard]] AppendError why_not_running() const;
   [[nodiscard]] Timestamp deadline_after(Duration timeout);
 
   void start_on_strand(Done<absl::Status> done);
   [[nodiscard]] absl::Status build();
-  void started(absl::Status status, Done<absl::Status> done);
   void show(const Event& event);
   void on(const TransferEnded& ended);
   void on(const ClusterChanged& changed);
