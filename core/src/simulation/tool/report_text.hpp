@@ -1,4 +1,4 @@
-// A report as text, to be carried from one process to another of the same program.
+// A report as a string of bytes, to be carried from one process to another of the same program.
 #pragma once
 
 #include <optional>
