@@ -115,5 +115,12 @@ TEST(Describe, Events) {
   EXPECT_EQ(describe(Event(MandateLost{kCoord, {}})), "mandate c4.2 lost");
 }
 
+TEST(Describe, AChangeToNoMembers) {
+  Entry entry;
+  entry.kind = EntryKind::kMembers;
+  entry.payload = encode(MembersChange{});
+  EXPECT_EQ(describe(entry), "members()");
+}
+
 }  // namespace
 }  // namespace synod

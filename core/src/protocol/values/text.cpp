@@ -47,7 +47,8 @@ std::string members_change(const Entry& entry) {
       return to_string(each.id);
   };
   const std::string admitted = listed(change.admitted, node_of);
-  return "members(" + listed(change.cluster.members, node_of).substr(1) +
+  const std::string members = listed(change.cluster.members, node_of);
+  return "members(" + members.substr(members.empty() ? 0 : 1) +
          (admitted.empty() ? "" : " new" + admitted) + ")";
 }
 
