@@ -266,5 +266,16 @@ TEST_F(SimulatedDiskTest, ATrapSpringsBeforeWithinAndAfterAnOperation) {
   }
 }
 
+TEST_F(SimulatedDiskTest, ShrinkingLeavesNoWriteBeyondTheEnd) {
+  ASSERT_TRUE(write(8000, filled(8, 1), false).ok());
+  absl::Status shrunk = absl::CancelledError("no answer");
+  files->shrink(kFile, 100, keep(shrunk));
+  loop.run();
+  ASSERT_TRUE(shrunk.ok());
+  ASSERT_TRUE(write(0, filled(8, 2)).ok());
+  ASSERT_FALSE(disk.past_writes(kFile).empty());
+  for (const auto& past : disk.past_writes(kFile)) EXPECT_LE(past.offset, 100u);
+}
+
 }  // namespace
 }  // namespace synod::testing

@@ -299,7 +299,9 @@ absl::Status SimulatedDisk::Handle::shrink_file(const std::string& name, std::ui
   file.visible.resize(size);
   file.past.clear();
   for (Unsynced& unsynced : file.unsynced) {
-    const std::uint64_t left = size - std::min(size, unsynced.offset);
+    // A write beyond the new end becomes an empty one at the end: its offset makes iterators.
+    unsynced.offset = std::min(size, unsynced.offset);
+    const std::uint64_t left = size - unsynced.offset;
     if (unsynced.bytes.size() > left) unsynced.bytes.resize(left);
   }
   return absl::OkStatus();
