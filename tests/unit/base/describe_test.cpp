@@ -122,5 +122,11 @@ TEST(Describe, AChangeToNoMembers) {
   EXPECT_EQ(describe(entry), "members()");
 }
 
+TEST(Describe, AStorageErrorNamesBothCauses) {
+  AppendError error;
+  error.kind = AppendErrorKind::kStorage;
+  EXPECT_EQ(reason_of(error), "the node's disk is full or hangs");
+}
+
 }  // namespace
 }  // namespace synod

@@ -109,7 +109,7 @@ std::string reason_of(const AppendError& error) {
       case AppendErrorKind::kReleased:
         return "the number was released";
       case AppendErrorKind::kStorage:
-        return "the node's disk is full";
+        return "the node's disk is full or hangs";
       case AppendErrorKind::kTooLarge:
         return "it is too large";
       case AppendErrorKind::kUnacceptable:
