@@ -245,5 +245,21 @@ TEST(NodeDeathTest, DecoratingARunningNodeIsABrokenInvariant) {
       "before the node starts");
 }
 
+TEST(Node, TheLeadGoesToTheNamedMemberAndToNoStranger) {
+  Threads threads;
+  Cluster3 cluster(threads.io);
+  for (auto& node : cluster.nodes) {
+    ASSERT_TRUE(node->async_append(Deposit{10}, asio::use_future).get().ok());
+  }
+  AccountNode& asked = *cluster.nodes[0];
+  const auto leader = [&] { return asked.async_status(asio::use_future).get().leader.id(); };
+  const NodeId successor(leader() == NodeId(2) ? 3 : 2);
+  const absl::Status moved = asked.async_transfer_leadership(successor, asio::use_future).get();
+  EXPECT_TRUE(moved.ok()) << moved;
+  EXPECT_EQ(leader(), successor);
+  EXPECT_FALSE(asked.async_transfer_leadership(NodeId(9), asio::use_future).get().ok());
+  cluster.shut_down();
+}
+
 }  // namespace
 }  // namespace synod::test
