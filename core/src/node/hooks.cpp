@@ -15,7 +15,7 @@ void Hooks::add(std::unique_ptr<Decoration> decoration,
 std::unique_ptr<Voter> Hooks::wrap(std::unique_ptr<Voter> voter) {
   for (Hook& hook : hooks_) {
     voter = hook.decoration->wrap_voter(std::move(voter));
-    SYNOD_CHECK(voter != nullptr, "A decoration must give a voter back.");
+    SYNOD_CHECK(voter != nullptr, "Decoration::wrap_voter() must not return null.");
   }
   return voter;
 }

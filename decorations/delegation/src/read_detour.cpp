@@ -123,7 +123,8 @@ void ReadDetour::expire(Timestamp now) {
       read.mapped().done(to_status(
           {.kind = AppendErrorKind::kDeadline,
            .fate = Fate::kDidNotHappen,
-           .detail = "this node reaches no quorum, and the leader did not answer in its place"}));
+           .detail =
+               "this node reaches no quorum, and the leader did not answer the forwarded read"}));
     }
   }
   if (waiting_.empty()) barrier_.reset();

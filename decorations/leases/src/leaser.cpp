@@ -44,7 +44,8 @@ absl::Status leases::why_not_taken(const Leases& state, const std::string& name)
                                         " holders and waiters, the maximum: release some leases");
   }
   const Leases::Line* const line = state.find(name);
-  if (line == nullptr) return absl::AlreadyExistsError("the lease was held just now: try again");
+  if (line == nullptr)
+    return absl::AlreadyExistsError("the lease was taken, but is free now: try again");
   const NodeId node = line->claims.front().node;
   return absl::AlreadyExistsError("the lease is held" +
                                   (node == NodeId() ? "" : " at node " + to_string(node)) +

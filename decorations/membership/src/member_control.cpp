@@ -99,7 +99,7 @@ absl::Status MemberControl::check(const Roster& before, const Roster& after, boo
   const std::string risk = readiness_->why_not_ready(after.cluster);
   if (risk.empty()) return absl::OkStatus();
   return absl::FailedPreconditionError("the change is refused: " + risk +
-                                       ". Try again when that is mended. A forced change skips "
+                                       ". Try again when that is fixed. A forced change skips "
                                        "this check, and can stop the cluster");
 }
 

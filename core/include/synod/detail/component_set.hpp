@@ -26,7 +26,7 @@ class ComponentSet {
     static_assert((std::derived_from<Cs, Component> && ...),
                   "synod::State: components() contains something that is not a synod::Component");
     static_assert(((count_of<Cs...>(Cs::kTag) == 1 && Cs::kTag != 0) && ...),
-                  "synod::State: two components have one tag, or one has the tag 0");
+                  "synod::State: each component needs a unique kTag other than 0");
     std::apply([this](auto&... each) { components_ = {&each...}; }, components);
   }
 

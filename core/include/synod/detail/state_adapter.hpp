@@ -168,7 +168,7 @@ class StateAdapter final : public StateMachine {
     return nullptr;
   }
   bool load_piece([[maybe_unused]] std::span<const std::byte> bytes) override {
-    snapshot_failure_ = "it has pieces, but the state has no restore()";
+    snapshot_failure_ = "it was saved in pieces, but the state has no restore()";
     if constexpr (HasPieces<S>) {
       std::string undecoded;
       snapshot_failure_ = adapter::caught("restore()", [&] {
@@ -267,7 +267,8 @@ class StateAdapter final : public StateMachine {
   [[nodiscard]] static std::string decode_state(std::span<const std::byte> bytes, S& state) {
     ByteReader reader(bytes);
     const std::uint8_t format = reader.u8();
-    if (format != kFormat && format != kFormatWithComponents) return "it has another format";
+    if (format != kFormat && format != kFormatWithComponents)
+      return "its format version is not supported";
     std::string failure = format == kFormat ? "" : adapter::components_of(&state).load(reader);
     return failure.empty() ? decode_value(reader.raw(reader.left()), state) : failure;
   }

@@ -110,7 +110,8 @@ class TypedAppend final : public PendingAppend {
       outcome = StateAdapter<S>::decode_outcome(*receipt->kept_outcome);
     }
     return outcome.has_value() ? append_request::project<R, S>(*std::move(outcome))
-                               : Result(append_request::happened("the outcome is not known here"));
+                               : Result(append_request::happened(
+                                     "this node does not have the outcome of the entry"));
   }
 
   StateAdapter<S>* adapter_;

@@ -49,8 +49,8 @@ class EntrySource {
     constexpr bool kFits = std::is_invocable_r_v<typename S::Entry, F&, Prng&>;
     static_assert(
         kFits,
-        "synod::simulation::check: .entries is a function `Entry(synod::Prng&)` that gives "
-        "what is convertible to the state's Entry");
+        "synod::simulation::check: .entries must be callable with `synod::Prng&` and return "
+        "a value convertible to the state's Entry");
     if constexpr (kFits) source_ = std::move(source);
   }
   explicit operator bool() const { return source_ != nullptr; }
@@ -70,8 +70,8 @@ class StateRule {
   requires(!std::same_as<std::decay_t<F>, StateRule>) StateRule(F rule) {
     static_assert(
         Rule<F, const S&>,
-        "synod::simulation::check: .invariant is a function of `const State&` that gives a "
-        "bool, or what is wrong as a std::optional<std::string>");
+        "synod::simulation::check: .invariant must be callable with `const State&` and return a "
+        "bool, or a std::optional<std::string> with the error");
     if constexpr (Rule<F, const S&>) {
       rule_ = [rule = std::move(rule)](const S& state) mutable {
         return complaint_of(rule(state));
@@ -94,9 +94,9 @@ class ClusterRule {
   template <class F>
   requires(!std::same_as<std::decay_t<F>, ClusterRule>) ClusterRule(F rule) {
     static_assert(Rule<F, const States&>,
-                  "synod::simulation::check: .across_nodes is a function of "
-                  "`const std::vector<synod::simulation::NodeState<State>>&` that gives a bool, or "
-                  "what is wrong as a std::optional<std::string>");
+                  "synod::simulation::check: .across_nodes must be callable with "
+                  "`const std::vector<synod::simulation::NodeState<State>>&` and return a bool, or "
+                  "a std::optional<std::string> with the error");
     if constexpr (Rule<F, const States&>) {
       rule_ = [rule = std::move(rule)](const States& states) mutable {
         return complaint_of(rule(states));
@@ -120,7 +120,7 @@ class StateReading {
   requires(!std::same_as<std::decay_t<F>, StateReading>) StateReading(F reading) {
     constexpr bool kDraws = std::is_invocable_v<F&, const S&, Prng&>;
     static_assert(kDraws || std::is_invocable_v<F&, const S&>,
-                  "synod::simulation::check: .read is a function of `const State&`, or of "
+                  "synod::simulation::check: .read must be callable with `const State&`, or with "
                   "`(const State&, synod::Prng&)`");
     if constexpr (kDraws) {
       keep([reading](const S& state, Prng& prng) { return reading(state, prng); });
@@ -141,7 +141,7 @@ class StateReading {
     using Value = std::decay_t<std::invoke_result_t<F&, const S&, Prng&>>;
     static_assert(
         Streamable<Value> || Serializable<Value>,
-        "synod::simulation::check: what .read gives has neither operator<< nor serialize()");
+        "synod::simulation::check: the result of .read must have operator<< or serialize()");
     reading_ = [reading](const S& state, Prng& prng) { return text_of(reading(state, prng)); };
   }
 

@@ -332,7 +332,7 @@ void Rehearsal<S>::check_order() {
   counted_ = {1, places.size()};
   if (const std::optional<RoundOrderFault> fault = find_disorder(places)) {
     broken("I11", names[fault->first] + " had returned before " + names[fault->second] +
-                      " was asked for, and stands behind it");
+                      " was requested, but comes after it in the log");
   }
 }
 

@@ -192,7 +192,7 @@ class RestoredCopy {
     return {"S3", text};
   }
   [[nodiscard]] CopyDifference capricious() const {
-    std::string text = "two copies of one snapshot did not do the same with the same entries";
+    std::string text = "two copies of one snapshot behaved differently when given the same entries";
     if (!same_outcomes(copy_.outcome, twin_.outcome)) {
       text += ": the outcomes are " + shown(copy_.outcome) + " and " + shown(twin_.outcome);
     }
