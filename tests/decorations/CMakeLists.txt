@@ -13,7 +13,7 @@ endforeach()
 
 synod_add_test(decorations_test LABEL decorations
   SOURCES ${sources}
-  DEPENDS synod_test_support synod::simulation synod::state synod_simulate_tool)
+  DEPENDS synod::simulation synod::state synod_simulate_tool)
 synod_link_decorations(decorations_test)
 
 get_property(built GLOBAL PROPERTY SYNOD_DECORATIONS)

@@ -3,7 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "decorations/fake_context.hpp"
-#include "support/small_cluster.hpp"
+#include "decorations/steady_cluster.hpp"
 
 namespace synod::testing {
 namespace {
@@ -133,44 +133,38 @@ TEST_F(AutofillTest, AnotherNodeNeverAppends) {
 
 // Three nodes, of which node 1 leads.
 struct GappedCluster {
-  GappedCluster(bool has_autofill, Duration delay)
-      : cluster(3, [has_autofill](NodeId) {
-          SmallCluster::Decorations decorations;
-          if (has_autofill) decorations.push_back(std::make_unique<Autofill>());
-          return decorations;
-        }) {
-    cluster.concurrency = 1024;
-    cluster.start_all();
-    EXPECT_TRUE(cluster.run_until_active());
-    EXPECT_TRUE(cluster.settle(*cluster.append(1)));
-    cluster.network.delay = delay;
-    cluster.world.run_for(5s);
-    EXPECT_EQ(cluster.leader(), 1u);
+  GappedCluster(bool has_autofill, Duration delay) {
+    if (has_autofill) cluster.decorate<Autofill>();
+    cluster.options.concurrency = 1024;
+    EXPECT_TRUE(cluster.begin());
+    cluster.set_delay(delay);
+    cluster.run(5s);
+    EXPECT_TRUE(cluster.leads_alone(1));
   }
 
   // Appends 200 entries. Node 3 misses the proposal of every twentieth one. Returns how much later
   // than the leader it has applied them all.
   Duration lag_after_losses(std::size_t entry_bytes) {
-    const RoundNum before = cluster.view(1).applied;
-    cluster.network.lost = [before](NodeId, NodeId to, const Message& message) {
+    const RoundNum before = cluster.node(1).view().applied;
+    cluster.lose([before](NodeId, NodeId to, const Message& message) {
       const auto* const propose = std::get_if<protocol::Propose>(&message);
       return to == NodeId(3) && propose != nullptr && propose->first.above(before) % 20 == 10;
-    };
+    });
     const Payload payload = Payload::copy_of(std::string(entry_bytes, 'x'));
     for (int i = 0; i < 200; ++i) {
       AppendRequest request;
       request.entry.payload = payload;
-      cluster.append(1, std::move(request));
-      cluster.world.run_for(100us);
+      cluster.ask(1, std::move(request));
+      cluster.run(100us);
     }
-    EXPECT_TRUE(cluster.run_until([this] { return cluster.node(1).state->applied.size() == 201; }));
-    const Timestamp settled = cluster.world.now();
-    EXPECT_TRUE(cluster.run_until([this] { return cluster.node(3).state->applied.size() == 201; }));
+    EXPECT_TRUE(cluster.step_until([this] { return cluster.items(1).size() == 201; }));
+    const Timestamp settled = cluster.now();
+    EXPECT_TRUE(cluster.step_until([this] { return cluster.items(3).size() == 201; }));
     EXPECT_TRUE(cluster.agree());
-    return cluster.world.now().since(settled);
+    return cluster.now().since(settled);
   }
 
-  SmallCluster cluster;
+  simulation::SteadyCluster cluster;
 };
 
 // Prints the table that docs/decorations/autofill.md shows.
@@ -189,25 +183,25 @@ TEST(AutofillClusterTest, HelpsOnlyWithLargeEntriesOnADistantLink) {
 // The round is missing at the leader, too, but it has proposed an entry there.
 TEST(AutofillClusterTest, ASlowRoundKeepsItsEntryAndItsLeader) {
   GappedCluster gapped(true, 200us);
-  SmallCluster& cluster = gapped.cluster;
-  const CoordNum mandate = cluster.view(1).mandate;
-  const RoundNum slow = cluster.view(1).applied.next();
-  cluster.network.lost = [slow](NodeId, NodeId, const Message& message) {
+  simulation::SteadyCluster& cluster = gapped.cluster;
+  const CoordNum mandate = cluster.node(1).view().mandate;
+  const RoundNum slow = cluster.node(1).view().applied.next();
+  cluster.lose([slow](NodeId, NodeId, const Message& message) {
     const auto* const propose = std::get_if<protocol::Propose>(&message);
     return propose != nullptr && propose->first == slow;
-  };
-  const auto first = cluster.append(1);
-  cluster.world.run_for(1ms);
-  const auto second = cluster.append(1);
-  cluster.world.run_for(500ms);
+  });
+  const auto first = cluster.ask(1);
+  cluster.run(1ms);
+  const auto second = cluster.ask(1);
+  cluster.run(500ms);
   ASSERT_FALSE(first->outcome.has_value());
-  cluster.network.lost = nullptr;
+  cluster.lose(nullptr);
   ASSERT_TRUE(cluster.settle(*first));
   ASSERT_TRUE(cluster.settle(*second));
-  cluster.world.run_for(10s);
+  cluster.run(10s);
   EXPECT_EQ((*first->outcome)->round, slow);
-  EXPECT_EQ(cluster.view(3).applied, slow.next());
-  EXPECT_EQ(cluster.view(1).mandate, mandate);
+  EXPECT_EQ(cluster.node(3).view().applied, slow.next());
+  EXPECT_EQ(cluster.node(1).view().mandate, mandate);
 }
 
 }  // namespace

@@ -6,8 +6,7 @@
 #include <gtest/gtest.h>
 #include <synod/decorations/catch_up.hpp>
 
-#include "simulation/scripted_cluster.hpp"
-#include "support/small_cluster.hpp"
+#include "decorations/steady_cluster.hpp"
 
 namespace synod::simulation {
 namespace {
@@ -43,7 +42,6 @@ class LaggingCluster : public ScriptedCluster {
   ~LaggingCluster() { EXPECT_EQ(violations(), ""); }
 
   SimulatedNode& laggard() { return *nodes.back(); }
-  Timestamp now() { return world.scheduler.now(); }
 
   // The others append as fast as they can meanwhile. Returns how long they took.
   Duration miss(std::uint64_t entries) {
@@ -216,26 +214,20 @@ TEST(CatchUpScenario, TenReservesAreMadeUpByOneSnapshotAndARangeWhileAppendsKeep
 // Node 4 is not a member. It follows the cluster, and node 3 hears only its answers.
 TEST(CatchUpScenario, ANodeOutsideTheClusterIsASourceIfItIsListed) {
   for (const bool is_listed : {false, true}) {
-    testing::SmallCluster cluster(4, [](NodeId) {
-      testing::SmallCluster::Decorations decorations;
-      decorations.push_back(std::make_unique<CatchUp>());
-      return decorations;
-    });
-    cluster.options.replica.founders.members.pop_back();
-    for (const std::uint64_t id : {1, 2}) cluster.start(id);
-    if (is_listed) cluster.options.replica.peers = {NodeId(4)};
-    cluster.start(3);
-    ASSERT_TRUE(cluster.run_until_active());
-    cluster.options.replica.founders = {};
-    cluster.options.replica.peers = {NodeId(1), NodeId(2)};
-    cluster.start(4);
-    cluster.network.lost = [](NodeId from, NodeId to, const Message& message) {
+    SteadyCluster cluster(/*spares=*/1);
+    cluster.decorate<CatchUp>();
+    cluster.world.vary_options = [is_listed](ReplicaOptions& options) {
+      if (options.id == NodeId(3) && is_listed) options.peers = {NodeId(4)};
+      if (options.id == NodeId(4)) options.peers = {NodeId(1), NodeId(2)};
+    };
+    ASSERT_TRUE(cluster.found(5s));
+    cluster.node(4).start();
+    cluster.lose([](NodeId from, NodeId to, const Message& message) {
       return to == NodeId(3) &&
              (from != NodeId(4) || !std::holds_alternative<protocol::Entries>(message));
-    };
-    for (int i = 0; i < 100; ++i) ASSERT_TRUE(cluster.settle(*cluster.append(1)));
-    EXPECT_EQ(cluster.run_until([&] { return cluster.node(3).state->applied.size() == 100; }, 60s),
-              is_listed);
+    });
+    for (int i = 0; i < 100; ++i) ASSERT_TRUE(cluster.settle(*cluster.ask(1)));
+    EXPECT_EQ(cluster.step_until([&] { return cluster.items(3).size() == 100; }, 60s), is_listed);
     EXPECT_TRUE(cluster.agree());
   }
 }

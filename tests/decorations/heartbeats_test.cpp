@@ -6,8 +6,7 @@
 #include <gtest/gtest.h>
 
 #include "decorations/fake_context.hpp"
-#include "simulation/scripted_cluster.hpp"
-#include "support/small_cluster.hpp"
+#include "decorations/steady_cluster.hpp"
 
 namespace synod::testing {
 namespace {
@@ -143,27 +142,21 @@ class HeartbeatsClusterTest : public ::testing::Test {
  protected:
   // Node 1 leads.
   void start() {
-    cluster.start_all();
-    ASSERT_TRUE(cluster.run_until_active());
-    ASSERT_TRUE(cluster.settle(*cluster.append(1)));
-    ASSERT_EQ(cluster.leader(), 1u);
+    cluster.decorate<Heartbeats>(options);
+    ASSERT_TRUE(cluster.begin());
   }
 
   Heartbeats::Options options{.jitter_percent = 0};
-  SmallCluster cluster{3, [this](NodeId) {
-                         SmallCluster::Decorations decorations;
-                         decorations.push_back(std::make_unique<Heartbeats>(options));
-                         return decorations;
-                       }};
+  simulation::SteadyCluster cluster;
 };
 
 TEST_F(HeartbeatsClusterTest, AnIdleNodeFindsThatItsDiskIsBroken) {
   start();
-  cluster.world.run_for(1s);
-  cluster.node(3).storage->mode = WorldStorage::Mode::kBroken;
-  const auto has_stopped = [this] { return cluster.node(3).stopped.has_value(); };
-  EXPECT_FALSE(cluster.run_until(has_stopped, options.leader_interval - 2s));
-  EXPECT_TRUE(cluster.run_until(has_stopped, 2s));
+  cluster.run(1s);
+  cluster.node(3).disk_faults().sync_errors = kForGood;
+  const auto has_stopped = [this] { return !cluster.node(3).stopped().ok(); };
+  EXPECT_FALSE(cluster.step_until(has_stopped, options.leader_interval - 2s));
+  EXPECT_TRUE(cluster.step_until(has_stopped, 2s));
 }
 
 TEST_F(HeartbeatsClusterTest, TheUsersEntriesReachTheStateOnceForAllThatAsk) {
@@ -171,12 +164,12 @@ TEST_F(HeartbeatsClusterTest, TheUsersEntriesReachTheStateOnceForAllThatAsk) {
   options.interval = 1s;
   options.make_entry = [] { return Entry{.id = {}, .kind = EntryKind::kState, .payload = {}}; };
   start();
-  const CoordNum mandate = cluster.view(1).mandate;
-  cluster.world.run_for(500ms);
-  const std::size_t before = cluster.node(3).state->applied.size();
-  cluster.world.run_for(10s);
-  EXPECT_EQ(cluster.node(3).state->applied.size(), before + 10);
-  EXPECT_EQ(cluster.view(1).mandate, mandate);
+  const CoordNum mandate = cluster.node(1).view().mandate;
+  cluster.run(500ms);
+  const std::size_t before = cluster.items(3).size();
+  cluster.run(10s);
+  EXPECT_EQ(cluster.items(3).size(), before + 10);
+  EXPECT_EQ(cluster.node(1).view().mandate, mandate);
 }
 
 // The journal runs on simulated disks, which count their syncs.

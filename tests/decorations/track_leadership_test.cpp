@@ -3,7 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "decorations/fake_context.hpp"
-#include "support/small_cluster.hpp"
+#include "decorations/steady_cluster.hpp"
 
 namespace synod::testing {
 namespace {
@@ -71,31 +71,25 @@ TEST_F(TrackLeadershipTest, EachViewHasItsOwnRoundsAndTimes) {
 
 TEST(TrackLeadershipClusterTest, ShowsAnIdleLeaderThenItsSilenceThenItsSuccessor) {
   using std::chrono::milliseconds;
-  std::map<std::uint64_t, TrackLeadership*> at;
-  SmallCluster cluster(3, [&at](NodeId node) {
-    SmallCluster::Decorations decorations;
-    auto leadership = std::make_unique<TrackLeadership>();
-    at[node.value()] = leadership.get();
-    decorations.push_back(std::move(leadership));
-    return decorations;
-  });
-  cluster.start_all();
-  ASSERT_TRUE(cluster.run_until_active() && cluster.settle(*cluster.append(1)));
-  cluster.world.run_for(milliseconds(10'000));
-  const RoundNum last = cluster.view(1).applied;
-  const TrackLeadership::View idle = at[3]->strict().value();
-  EXPECT_EQ(idle.coord, cluster.view(1).mandate);
-  EXPECT_EQ(idle.rounds, (RoundRange{cluster.view(1).mandate_from, last}));
+  simulation::SteadyCluster cluster;
+  cluster.decorate<TrackLeadership>();
+  ASSERT_TRUE(cluster.begin());
+  const TrackLeadership& third = cluster.decoration<TrackLeadership>(3);
+  cluster.run(milliseconds(10'000));
+  const RoundNum last = cluster.node(1).view().applied;
+  const TrackLeadership::View idle = third.strict().value();
+  EXPECT_EQ(idle.coord, cluster.node(1).view().mandate);
+  EXPECT_EQ(idle.rounds, (RoundRange{cluster.node(1).view().mandate_from, last}));
   EXPECT_LE(idle.heard_ago.value(), milliseconds(250));
-  EXPECT_EQ(at[1]->strict().value().heard_ago, Duration::zero());
+  EXPECT_EQ(cluster.decoration<TrackLeadership>(1).strict().value().heard_ago, Duration::zero());
 
-  cluster.cut({1}, {2, 3});
-  const Timestamp cut_at = cluster.world.now();
-  cluster.world.run_for(milliseconds(400));
-  EXPECT_EQ(at[3]->strict().value().heard_ago, *idle.heard_ago + milliseconds(400));
-  ASSERT_TRUE(cluster.run_until([&] { return at[3]->leader() > NodeId(1); }));
-  EXPECT_GT(at[3]->strict().value().since, cut_at);
-  EXPECT_EQ(at[3]->strict().value().rounds.value().first, last.next());
+  cluster.isolate(1);
+  const Timestamp cut_at = cluster.node(3).local_now();
+  cluster.run(milliseconds(400));
+  EXPECT_EQ(third.strict().value().heard_ago, *idle.heard_ago + milliseconds(400));
+  ASSERT_TRUE(cluster.step_until([&] { return third.leader() > NodeId(1); }));
+  EXPECT_GT(third.strict().value().since, cut_at);
+  EXPECT_EQ(third.strict().value().rounds.value().first, last.next());
 }
 
 }  // namespace

@@ -3,10 +3,12 @@
 
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include <synod/simulation/cluster.hpp>
+#include <synod/status.hpp>
 
 #include "simulation/check/factory_observer.hpp"
 #include "simulation/simulated_node.hpp"
@@ -15,6 +17,14 @@ namespace synod::simulation {
 
 class ScriptedCluster {
  public:
+  static constexpr Duration kPatience = std::chrono::seconds(5);
+
+  // What has become of an append.
+  struct Asked {
+    EntryId id;                                            // Once it has ended.
+    std::optional<absl::StatusOr<AppendReceipt>> outcome;  // Empty: it still waits.
+  };
+
   // `drift_ppm` is for the clocks of the first nodes; the others are right.
   explicit ScriptedCluster(SimulationOptions given, std::uint64_t spares = 0,
                            std::vector<std::int64_t> drift_ppm = {})
@@ -35,11 +45,11 @@ class ScriptedCluster {
   }
 
   // Starts the founders; false where they do not come to vote.
-  bool found() {
+  bool found(Duration limit = std::chrono::seconds(30)) {
     for (auto& node : nodes) {
       if (node->in_service()) node->start();
     }
-    return run_until(std::chrono::seconds(30), [this] {
+    return run_until(limit, [this] {
       for (auto& node : nodes) {
         if (node->in_service() && !votes(*node)) return false;
       }
@@ -50,16 +60,42 @@ class ScriptedCluster {
     return node.ready() && node.view().participation == Participation::kActive;
   }
 
-  void run(Duration length) { world.scheduler.run_until(world.scheduler.now().after(length)); }
+  // True time, which differs from that of each node.
+  [[nodiscard]] Timestamp now() const { return world.scheduler.now(); }
+  void run(Duration length) { world.scheduler.run_until(now().after(length)); }
   bool run_until(Duration limit, const std::function<bool()>& reached) {
-    const Timestamp end = world.scheduler.now().after(limit);
+    const Timestamp end = now().after(limit);
     while (!reached()) {
-      if (world.scheduler.now() >= end) return false;
+      if (now() >= end) return false;
       run(std::chrono::milliseconds(1));
     }
     return true;
   }
+  // Like run_until(), but stops right after the piece of work that makes `reached` true.
+  bool step_until(const std::function<bool()>& reached, Duration limit = kPatience) {
+    const Timestamp end = now().after(limit);
+    while (!reached() && world.scheduler.next_due() <= end) world.scheduler.run_one();
+    if (!reached()) world.scheduler.run_until(end);
+    return reached();
+  }
 
+  // Begins to append an entry for the state at node `id`.
+  std::shared_ptr<Asked> ask(std::uint64_t id, AppendRequest request = {}) {
+    auto asked = std::make_shared<Asked>();
+    request.entry.kind = EntryKind::kState;
+    request.done = [this, asked](const absl::StatusOr<AppendReceipt>& result) {
+      if (result.ok()) world.checker.on_acknowledged(result->id, result->round);
+      asked->id =
+          result.ok() ? result->id : append_error(result.status()).value_or(AppendError{}).id;
+      asked->outcome = result;
+    };
+    node(id).append(std::move(request));
+    return asked;
+  }
+  // Lets time pass until it has ended; true if the entry took effect.
+  bool settle(const Asked& asked, Duration limit = kPatience) {
+    return step_until([&asked] { return asked.outcome.has_value(); }, limit) && asked.outcome->ok();
+  }
   // Asks `node`; `done` hears whether it succeeded.
   void append(SimulatedNode& node, std::string text, Duration timeout,
               std::function<void(bool)> done) {
@@ -82,6 +118,11 @@ class ScriptedCluster {
   }
 
   [[nodiscard]] SimulatedNode& node(std::uint64_t id) { return *nodes[id - 1]; }
+  // Requires: node `id` is up, and has a D.
+  template <class D>
+  [[nodiscard]] D& decoration(std::uint64_t id) {
+    return static_cast<D&>(*node(id).decoration(D().name()));
+  }
   // The running node with the latest mandate; 0: none.
   [[nodiscard]] std::uint64_t leader() {
     CoordNum latest;
@@ -96,6 +137,16 @@ class ScriptedCluster {
       world.network.cut(NodeId(id), other->id(), is_cut);
       world.network.cut(other->id(), NodeId(id), is_cut);
     }
+  }
+  // From now on `is_lost` decides on each message that is sent. Null: none is lost.
+  void lose(std::function<bool(NodeId from, NodeId to, const Message&)> is_lost) {
+    // The network reports a message before it looks at the link, and again when it finds the cut.
+    world.network.on_passage([this, is_lost](Happening what, std::uint64_t, NodeId from, NodeId to,
+                                             const Message* message) {
+      constexpr std::uint8_t kOwnLayer = 7;
+      const bool is_cut = what == Happening::kSent && is_lost && is_lost(from, to, *message);
+      world.network.cut(from, to, is_cut, kOwnLayer);
+    });
   }
   [[nodiscard]] std::string violations() const {
     std::string text;
