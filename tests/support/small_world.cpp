@@ -175,10 +175,9 @@ void WorldCommunicator::belong(ClusterId cluster) { network_->ports_[self_]->clu
 
 void WorldCommunicator::send(std::span<const Outgoing> turn) {
   ++sends;
-  ++network_->turns_;
   for (const Outgoing& outgoing : turn) {
     if (network_->record) {
-      network_->sent.push_back({self_, outgoing.to, outgoing.message, network_->turns_});
+      network_->sent.push_back({outgoing.to, outgoing.message});
     }
     for (const NodeId to : outgoing.to) {
       if (network_->lost && network_->lost(self_, to, outgoing.message)) {

@@ -120,10 +120,8 @@ class Network {
 
   // Every message that was sent, the lost ones too.
   struct Sent {
-    NodeId from;
     std::vector<NodeId> to;
     Message message;
-    std::size_t turn;  // Counts calls of send().
   };
   std::vector<Sent> sent;
   bool record = false;
@@ -141,7 +139,6 @@ class Network {
 
   World* world_;
   std::map<NodeId, std::shared_ptr<Port>> ports_;
-  std::size_t turns_ = 0;
 };
 
 class WorldCommunicator final : public Communicator {
