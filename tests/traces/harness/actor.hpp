@@ -1,7 +1,6 @@
 // One node of a story: a bare Replica, a disk that obeys, a voter that says what it is told to say.
 #pragma once
 
-#include <deque>
 #include <map>
 #include <memory>
 #include <optional>
@@ -12,7 +11,7 @@
 #include <synod/simulation/checker.hpp>
 #include <synod/simulation/timeline.hpp>
 
-#include "support/last_checkpoint.hpp"
+#include "support/bare_node.hpp"
 #include "traces/harness/backup.hpp"
 #include "traces/harness/scripted_state.hpp"
 
@@ -51,7 +50,7 @@ class Actor {
   // The disk as well; a node that starts again has a new memory.
   void wipe();
   // Keeps a copy of what is durable.
-  void back_up() { backup_.emplace(durable_, snapshots_.newest()); }
+  void back_up() { backup_.emplace(node_.disk, node_.snapshots.newest()); }
   // Puts it back in the place of what is there, and says what a start makes of it. Requires: there
   // is one.
   std::string put_back(Return how);
@@ -59,15 +58,15 @@ class Actor {
 
   [[nodiscard]] NodeId id() const { return id_; }
   [[nodiscard]] char letter() const { return letter_of(id_); }
-  [[nodiscard]] bool up() const { return replica_ != nullptr; }
+  [[nodiscard]] bool up() const { return node_.replica != nullptr; }
   [[nodiscard]] Incarnation incarnation() const { return incarnation_; }
   // That it says it belongs to. Requires: it is up.
   [[nodiscard]] ClusterId cluster() const;
   [[nodiscard]] const ScriptedState& state() const { return *state_; }
-  [[nodiscard]] protocol::Replica& replica() { return *replica_; }
+  [[nodiscard]] protocol::Replica& replica() { return *node_.replica; }
   ScriptedVoter& voter() { return voter_; }
 
-  void step(Timestamp now, protocol::Input input) { replica_->step(now, std::move(input)); }
+  void step(Timestamp now, protocol::Input input) { node_.replica->step(now, std::move(input)); }
   // Moves everything that may leave now into `messages` and `events`.
   void take(std::vector<Outgoing>& messages, std::vector<Event>& events);
   // With a slow disk nothing becomes durable but by write().
@@ -76,10 +75,9 @@ class Actor {
   // Makes the oldest pending batch durable and tells the replica; false where there is none. Its
   // records are described in `lines`.
   bool write(Timestamp now, std::vector<std::string>& lines);
-  [[nodiscard]] bool has_pending() const { return !pending_.empty(); }
   // Saves the part of a snapshot that waits. Requires: there is one.
   void save(Timestamp now);
-  [[nodiscard]] bool has_part() const { return part_.has_value(); }
+  [[nodiscard]] bool has_part() const { return node_.part().has_value(); }
   // The next snapshot is saved only when the story says so.
   void delay_saving() { delays_saving_ = true; }
   // Answers reads, and saves what need not wait for the story. False if there was nothing to do.
@@ -88,12 +86,6 @@ class Actor {
   [[nodiscard]] SnapshotPtr last_snapshot() const;
 
  private:
-  struct Batch {
-    std::vector<Record> records = {};
-    std::vector<Outgoing> after = {};
-    std::uint64_t sequence = 0;
-    std::optional<RoundNum> checkpoint = std::nullopt;
-  };
   [[nodiscard]] GenesisMap genesis() const;
   [[nodiscard]] Cluster own_list() const;
   void tell(const Record& record, bool durable) const;
@@ -106,19 +98,11 @@ class Actor {
   std::uint64_t lives_ = 0;
   std::unique_ptr<ScriptedState> state_;
   ScriptedVoter voter_;
-  std::unique_ptr<protocol::Replica> replica_;
-  std::vector<Record> durable_;
-  MemorySnapshots snapshots_;
-  testing::LastCheckpoint checkpoint_;
-  std::optional<SnapshotPart> part_;
-  std::vector<protocol::SnapshotRead> reads_;
+  testing::BareNode node_;
   bool delays_saving_ = false;
   std::optional<Backup> backup_;
   bool put_back_ = false;  // What is durable may be an older state.
-  std::deque<Batch> pending_;
   std::vector<Outgoing> released_;
-  std::vector<Record> lazy_;
-  std::uint64_t last_sequence_ = 0;
   bool slow_ = false;
 };
 

@@ -115,8 +115,7 @@ Nodes::Nodes(std::size_t count, const Adjust& adjust, std::uint64_t window, Dura
 
 void Nodes::wipe(std::uint64_t id) {
   crash(id);
-  at(id).disk.clear();
-  at(id).snapshots = {};
+  at(id).wipe();
   at(id).options.incarnation = Incarnation(at(id).options.incarnation.value() + 100);
   start(id);
 }
@@ -124,24 +123,18 @@ void Nodes::wipe(std::uint64_t id) {
 void Nodes::start(std::uint64_t id) {
   Node& node = at(id);
   node.state.applied.clear();
-  node.replica = std::make_unique<Replica>(
-      node.options, node.state, node.voter,
-      Recovered{node.disk, load_snapshot(node.snapshots.newest(), node.state)}, now_);
+  node.start(node.options, node.state, node.voter, now_);
 }
 
 void Nodes::crash(std::uint64_t id) {
   Node& node = at(id);
-  node.replica.reset();
-  node.lazy.clear();
-  node.lazy_by = Timestamp::max();
-  node.writes.clear();
+  node.crash();
   node.disk_held = false;
   std::erase_if(network_, [&](const Envelope& each) { return each.to == NodeId(id); });
 }
 
 ClusterId Nodes::cluster_of_node(std::uint64_t id) {
-  const ClusterId founded = view(id).cluster_id;
-  return founded != ClusterId() ? founded : at(id).options.cluster;
+  return at(id).cluster_or(at(id).options.cluster);
 }
 
 void Nodes::send(Node& node, std::vector<Outgoing>& outgoing) {
@@ -156,40 +149,9 @@ void Nodes::send(Node& node, std::vector<Outgoing>& outgoing) {
   }
 }
 
-void Nodes::finish(Node& node, Write write) {
-  if (write.checkpoint.has_value()) node.checkpoint.begin(*write.checkpoint, node.disk);
-  node.disk.insert(node.disk.end(), write.records.begin(), write.records.end());
-  send(node, write.after);
-  if (write.sequence != 0) node.replica->step(now_, Written{write.sequence});
-}
-
-void Nodes::write(Node& node) {
-  Output& out = node.output;
-  node.lazy.insert(node.lazy.end(), out.lazy_records.begin(), out.lazy_records.end());
-  node.lazy_by = std::min(node.lazy_by, out.write_lazy_by);
-  const bool lazy_due = !node.lazy.empty() && node.lazy_by <= now_;
-  if (out.records.empty() && out.after_records.empty() && !lazy_due) return;
-  Write write;
-  if (!out.records.empty() || lazy_due) {
-    ++node.syncs;
-    // What comes before a checkpoint is no part of it.
-    if (out.checkpoint && !node.lazy.empty())
-      hand_over(node, Write{std::exchange(node.lazy, {}), {}});
-    write.records = std::exchange(node.lazy, {});
-    node.lazy_by = Timestamp::max();
-    write.sequence = out.sequence;
-  }
-  write.records.insert(write.records.end(), out.records.begin(), out.records.end());
-  write.after = std::move(out.after_records);
-  if (out.checkpoint) write.checkpoint = out.checkpoint_round;
-  hand_over(node, std::move(write));
-}
-
-void Nodes::hand_over(Node& node, Write write) {
-  if (node.disk_held) {
-    node.writes.push_back(std::move(write));
-  } else {
-    finish(node, std::move(write));
+void Nodes::finish_writes(Node& node) {
+  while (!node.disk_held && node.has_writes()) {
+    node.finish_write(now_, [&](BareNode::Write& write) { send(node, write.after); });
   }
 }
 
@@ -197,21 +159,18 @@ void Nodes::turn(std::uint64_t id) {
   Node& node = at(id);
   if (node.replica == nullptr) return;
   for (int again = 0; again < 8; ++again) {
-    node.replica->take_output(node.output);
+    node.take(node.output);
     ++node.turns;
     Output& out = node.output;
     node.events.insert(node.events.end(), out.events.begin(), out.events.end());
-    node.snapshots.hold(out.held_snapshot ? std::set{*out.held_snapshot} : std::set<RoundNum>());
-    for (const SnapshotRead& read : out.snapshot_reads) step(id, answered(read, node.snapshots));
-    if (out.snapshot_part.has_value()) {
-      node.snapshots.save(*out.snapshot_part);
-      if (out.snapshot_part->is_last) node.checkpoint.save(out.snapshot_part->round, node.disk);
-      step(id, PartSaved{});
-    }
+    node.answer_reads(now_);
+    if (node.part().has_value()) node.save_part(now_);
     send(node, out.messages);
     const bool quiet = out.records.empty() && out.events.empty() && out.after_records.empty() &&
                        !out.snapshot_part.has_value() && out.snapshot_reads.empty();
-    write(node);
+    const BareNode::Write* const write = node.queue(out, node.lazy_by() <= now_);
+    if (write != nullptr && !write->records.empty()) ++node.syncs;
+    finish_writes(node);
     node.replica->check_invariants();
     if (quiet) return;
   }
@@ -220,7 +179,7 @@ void Nodes::turn(std::uint64_t id) {
 void Nodes::release_disk(std::uint64_t id) {
   Node& node = at(id);
   node.disk_held = false;
-  for (Write& write : std::exchange(node.writes, {})) finish(node, std::move(write));
+  finish_writes(node);
   turn(id);
 }
 
@@ -255,7 +214,7 @@ void Nodes::run(Duration time) {
     Timestamp next = end;
     for (const auto& node : nodes_) {
       if (node->replica == nullptr) continue;
-      next = std::min({next, node->replica->deadline(), node->lazy_by});
+      next = std::min({next, node->replica->deadline(), node->lazy_by()});
     }
     now_ = std::max(now_, next);
     for (std::uint64_t id = 1; id <= count(); ++id) {

@@ -21,7 +21,7 @@
 #include "protocol/participant.hpp"
 #include "protocol/proposer.hpp"
 #include "protocol/shared.hpp"
-#include "support/last_checkpoint.hpp"
+#include "support/bare_node.hpp"
 #include "support/snapshot_reads.hpp"
 
 namespace synod::protocol::testing {
@@ -165,24 +165,13 @@ class Nodes {
  public:
   using Adjust = std::function<void(ReplicaOptions&)>;
 
-  struct Write {
-    std::vector<Record> records;
-    std::vector<Outgoing> after;
-    std::uint64_t sequence = 0;  // 0: nothing was written.
-    std::optional<RoundNum> checkpoint = std::nullopt;
-  };
-  struct Node {
+  struct Node : BareNode {
+    ~Node() { crash(); }  // The state and the voter must outlive the replica.
+
     ReplicaOptions options;
     LogState state;
     SwitchedVoter voter;
-    std::unique_ptr<Replica> replica;  // Null while it is down.
-    std::vector<Record> disk;
-    LastCheckpoint checkpoint;
-    MemorySnapshots snapshots;
-    std::vector<Record> lazy;
-    Timestamp lazy_by = Timestamp::max();
-    std::deque<Write> writes;  // Handed out and not durable, while the disk is held.
-    bool disk_held = false;
+    bool disk_held = false;  // No write becomes durable.
     std::vector<Event> events;
     Output output;
     long syncs = 0;
@@ -235,9 +224,7 @@ class Nodes {
 
  private:
   void send(Node& node, std::vector<Outgoing>& outgoing);
-  void write(Node& node);
-  void hand_over(Node& node, Write write);
-  void finish(Node& node, Write write);
+  void finish_writes(Node& node);
 
   std::vector<std::unique_ptr<Node>> nodes_;
   std::deque<Envelope> network_;
