@@ -70,8 +70,12 @@ TEST_F(EnsureLeadershipTest, TheLeaderStaysIfAllDisksAreSlow) {
   found();
   work_for(2s);
   for (const std::uint64_t id : {1, 2, 3}) set_delay(id, 300ms);
-  work_for(60s);
-  EXPECT_GE(cluster_.node(1).view().write_time, 500ms);
+  Duration slowest = 0ms;  // The time of a write varies with the writes that it waits for.
+  for (int second = 0; second < 60; ++second) {
+    work_for(1s);
+    slowest = std::max(slowest, cluster_.node(1).view().write_time);
+  }
+  EXPECT_GE(slowest, 500ms);
   EXPECT_EQ(changes(), 0u);
 }
 

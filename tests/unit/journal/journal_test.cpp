@@ -34,14 +34,14 @@ TEST(Journal, FewBatchesWriteZerosAheadAndNoneNeedsSpaceForThem) {
   ASSERT_TRUE(node.write(batch_of(kFirst)).ok());
   node.disk.faults().copies_on_write = true;
   node.disk.faults().capacity = node.disk.used() + 2000;
-  for (std::uint64_t round = 1; round <= 200; ++round) {
+  for (std::uint64_t round = 1; round <= 800; ++round) {
     ASSERT_TRUE(node.write(batch_of({accepted(round, 1000)})).ok());
   }
-  EXPECT_EQ(node.disk.counts().refused, 4u) << "one for each 64 KiB";
+  EXPECT_EQ(node.disk.counts().refused, 4u) << "one for each 256 KiB";
   node.crash();
   const auto loaded = node.open_and_load();
   ASSERT_TRUE(loaded.ok());
-  EXPECT_EQ(loaded->records.size(), kFirst.size() + 200);
+  EXPECT_EQ(loaded->records.size(), kFirst.size() + 800);
 }
 
 TEST(Journal, ReusesItsSegmentAfterACleanEnd) {

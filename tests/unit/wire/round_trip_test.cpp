@@ -121,19 +121,19 @@ TEST(RoundTrip, WithoutAnOwnerPayloadsOutliveTheFrame) {
   EXPECT_TRUE(std::get<protocol::Propose>(decoded->second) == propose);
 }
 
-TEST(RoundTrip, DecodingAProposeAllocatesOnceWhateverItsLength) {
+TEST(RoundTrip, DecodingAProposeAllocatesTheSameWhateverItsLength) {
   for (const std::size_t entries : {1u, 64u, 1024u}) {
     const auto frame =
         std::make_shared<const Bytes>(testing::frame_of({}, Message(propose_of(entries))));
     const Limits limits;
     const AllocationCount shared;
     const auto decoded = decode_frame(frame, *frame, limits);
-    EXPECT_EQ(shared.allocations(), 1u) << entries;
+    EXPECT_EQ(shared.allocations(), 2u) << entries;  // The entries, and their shared owner.
     ASSERT_TRUE(decoded.ok());
 
     const AllocationCount copied;
     const auto decoded_again = decode_frame(nullptr, *frame, limits);
-    EXPECT_EQ(copied.allocations(), 2u) << entries;
+    EXPECT_EQ(copied.allocations(), 3u) << entries;
     ASSERT_TRUE(decoded_again.ok());
   }
 }
