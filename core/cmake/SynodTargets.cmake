@@ -14,6 +14,9 @@ function(synod_compile_options target)
   if(SYNOD_WERROR)
     target_compile_options(${target} PRIVATE -Werror)
   endif()
+  if(SYNOD_PRECOMPILED)
+    target_precompile_headers(${target} REUSE_FROM ${SYNOD_PRECOMPILED})
+  endif()
   if(CMAKE_UNITY_BUILD)
     # It names the sources by their full paths; in a __FILE__ these would keep ccache from finding
     # what another clone compiled.
@@ -21,9 +24,20 @@ function(synod_compile_options target)
   endif()
 endfunction()
 
+# All later targets share these precompiled headers, so they must have the same flags.
+function(synod_precompile name)
+  unset(SYNOD_PRECOMPILED)
+  file(CONFIGURE OUTPUT ${name}.cpp CONTENT "")
+  add_library(${name} OBJECT EXCLUDE_FROM_ALL ${CMAKE_CURRENT_BINARY_DIR}/${name}.cpp)
+  synod_compile_options(${name})
+  target_precompile_headers(${name} PRIVATE <algorithm> <chrono> <deque> <functional> <map> <memory> <optional>
+    <set> <span> <string> <variant> <vector> <absl/functional/any_invocable.h> <absl/status/statusor.h> ${ARGN})
+  set(SYNOD_PRECOMPILED ${name} PARENT_SCOPE)
+endfunction()
+
 # For a library that is compiled only to see that it compiles: one source at a time, and fast.
 function(synod_only_compile target)
-  set_target_properties(${target} PROPERTIES UNITY_BUILD OFF)
+  set_target_properties(${target} PROPERTIES UNITY_BUILD OFF DISABLE_PRECOMPILE_HEADERS ON)
   target_compile_options(${target} PRIVATE -O0 -g0)
 endfunction()
 

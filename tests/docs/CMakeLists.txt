@@ -1,4 +1,5 @@
 # The code in the documents compiles, their whole programs run, and their links lead somewhere.
+unset(SYNOD_PRECOMPILED)  # The programs must include what they use.
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 
 add_test(NAME docs.links COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/links.py ${PROJECT_SOURCE_DIR})
