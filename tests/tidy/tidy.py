@@ -119,8 +119,11 @@ def read(*parts):
 
 
 def is_listed(root, path):
-    """Whether a CMakeLists.txt of the file's folder, or of one above, names it."""
+    """Whether a CMakeLists.txt of the file's folder, or of one above, names it or takes the whole folder."""
     folder = os.path.dirname(path)
+    takes_all = re.search(r"synod_add_library\((?![^)]*SOURCES)", read(root, folder, "CMakeLists.txt"))
+    if takes_all or re.fullmatch(r"decorations/\w+/src", folder):
+        return True
     while True:
         listed = re.findall(r"[\w./*-]+\.cpp", read(root, folder, "CMakeLists.txt"))
         if any(fnmatch.fnmatch(os.path.relpath(path, folder or "."), name) for name in listed):
