@@ -13,13 +13,15 @@ import statistics
 import subprocess
 import sys
 
-ROW = re.compile(r"^((?:memory|journal)(?:, client)?) +\d+ +(\d+) +\S+ +(\S+) +(\S+) +(\S+) .* (\d+)$", re.MULTILINE)
+ROW = re.compile(r"^((?:memory|journal)(?:, pinned)?(?:, client)?) +\d+ +(\d+) +\S+ +(\S+) +(\S+) +(\S+) .* (\d+)$", re.MULTILINE)
 FIGURES = ("time per entry", "median latency", "99th percentile", "processor time")
 
 
 def measure(program, storage, outstanding):
-    """The figures of each system."""
-    options = f"--seconds 0.2 --warm 0.05 --repeats 1 --tries 1 --no-pinned --only {storage} --outstanding {outstanding}"
+    """The figures of each system. Under load, a cluster first has to fill its memory of retained entries."""
+    options = f"--seconds 0.2 --warm {0.05 if outstanding < 64 else 0.3} --repeats 1 --tries 1 --only {storage} --outstanding {outstanding}"
+    if (storage, outstanding) != ("memory", 1):
+        options += " --no-pinned"
     table = subprocess.run([program, *options.split()], capture_output=True, text=True, check=True).stdout
     figures = {}
     for system, rate, median, tail, processor, failed in ROW.findall(table):

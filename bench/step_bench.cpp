@@ -167,15 +167,20 @@ class Trio {
   std::vector<EntryId> under_way_;
 };
 
+// instructions.py counts what runs inside this function.
+[[gnu::noinline]] void settle_measured(Trio& trio, const std::vector<Payload>& payloads) {
+  trio.settle(payloads);
+}
+
 void settle_batches(benchmark::State& state) {
   Trio trio;
   const auto size = static_cast<std::size_t>(state.range(0));
-  for (int i = 0; i < 1000; ++i) trio.settle(std::vector<Payload>(size, Trio::payload()));
+  for (int i = 0; i < 200; ++i) trio.settle(std::vector<Payload>(size, Trio::payload()));
   const std::vector<Payload> payloads(size, Trio::payload());
   const std::uint64_t allocations_before = trio.allocations_in_core;
   const std::uint64_t messages_before = trio.messages;
   const std::uint64_t syncs_before = trio.syncs;
-  for (auto _ : state) trio.settle(payloads);
+  for (auto _ : state) settle_measured(trio, payloads);
   const auto batches = static_cast<double>(state.iterations());
   const double entries = batches * static_cast<double>(size);
   state.SetItemsProcessed(static_cast<std::int64_t>(entries));
@@ -186,6 +191,7 @@ void settle_batches(benchmark::State& state) {
 }
 
 BENCHMARK(settle_batches)->Arg(1)->Arg(8)->Arg(64)->Arg(512);
+BENCHMARK(settle_batches)->Name("counted_batches")->Arg(1)->Arg(64)->Arg(512)->Iterations(200);
 
 }  // namespace
 }  // namespace synod::bench

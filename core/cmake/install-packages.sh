@@ -7,7 +7,7 @@ SYNOD_BUILD_PACKAGES=(g++ cmake ninja-build ccache libasio-dev libcereal-dev lib
 # To build and run the tests besides.
 SYNOD_TEST_PACKAGES=(libgtest-dev libgmock-dev python3 spin chromium)
 # What .ci/run needs besides: the second compiler, its run-time libraries, the benchmarks, the formatter.
-SYNOD_CI_PACKAGES=(clang-16 libclang-rt-16-dev libbenchmark-dev clang-format-14)
+SYNOD_CI_PACKAGES=(clang-16 libclang-rt-16-dev libbenchmark-dev valgrind clang-format-14)
 
 # synod_install_packages PACKAGE…: installs those that are missing, and says which. Needs root or
 # sudo only where something is missing. Everything it says goes to standard error.
