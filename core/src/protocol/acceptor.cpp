@@ -179,8 +179,9 @@ Acceptor::Accepting Acceptor::accept(const CoordNum& coord, RoundNum first, cons
 void Acceptor::keep(const PlacedRun& run, RoundNum from, RoundNum to) {
   if (from == to) return;
   SYNOD_CHECK(run.coord == promised_, "an acceptance raises the promise to its number");
-  accepted_.put(run.part(from, to), shared_.outbox.sequence());
-  shared_.outbox.record(AcceptedRecord{run.part(from, to)});
+  PlacedRun part = part_to_keep(run, from, to);
+  accepted_.put(part, shared_.outbox.sequence());
+  shared_.outbox.record(AcceptedRecord{std::move(part)});
 }
 
 inline Acceptor::Judged Acceptor::judge(const CoordNum& coord, RoundNum round, const Entry& entry,

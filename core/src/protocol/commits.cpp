@@ -44,13 +44,13 @@ void Commits::commit(const PlacedRun& run, NodeId told_by) {
     const HeldRun* const held = holder_of(run, at);
     const Learner::Learned learned = learner_.admit(run, at, held != nullptr);
     if (learned == kNew && held == holder) continue;
-    if (from < at) learn(run.part(from, at), holder, told_by);
+    if (from < at) learn(part_to_keep(run, from, at), holder, told_by);
     if (learned == kContradiction) return violate_by_two_entries(at, run.at(at).id, told_by);
     if (learned == kTooFar) fetcher_.settled_elsewhere(told_by, learner_.applied().next());
     from = learned == kNew ? at : at.next();
     holder = held;
   }
-  if (from < end) learn(run.part(from, end), holder, told_by);
+  if (from < end) learn(part_to_keep(run, from, end), holder, told_by);
 }
 
 void Commits::learn(PlacedRun run, const HeldRun* holder, NodeId told_by) {

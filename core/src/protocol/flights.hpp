@@ -68,7 +68,7 @@ class Flights {
   }
 
   // The flights of exactly the rounds [first, end). Earlier references to flights become invalid.
-  [[nodiscard]] Stretch within(RoundNum first, RoundNum end) {
+  [[nodiscard]] Stretch split_out(RoundNum first, RoundNum end) {
     const std::ptrdiff_t lower = split_at(first);
     const std::ptrdiff_t upper = split_at(std::max(first, end));
     return {begin() + lower, begin() + upper};

@@ -33,7 +33,9 @@ Learner::Learned Learner::admit(const PlacedRun& run, RoundNum round, bool is_ac
 void Learner::keep(const PlacedRun& run, const std::optional<std::uint64_t>& held_by) {
   SYNOD_CHECK(run.first > applied_, "an applied round is not learned again");
   if (run.first > applied_.next()) SYNOD_MARK("learner.out-of-order");
+  const std::size_t before = log_.count();
   log_.put(run, held_by.value_or(0));
+  SYNOD_CHECK(log_.count() == before + run.end().above(run.first), "a committed entry stays");
   pending_ += run.entries.size();
   gaps_stale_ = true;
   if (held_by.has_value() || replaying_ || SYNOD_MUTANT("mark-passes-unlearned")) return;

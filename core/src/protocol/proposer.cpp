@@ -293,13 +293,13 @@ void Proposer::replace_refused(Batch& batch, const std::vector<Rejection>& rejec
     unchosen_bytes_ -= entry.payload.size();
     entry = {};
     entry.id = shared_.prng.entry_id();
-    flights_.within(rejection.round, rejection.round.next()).from->provenance.is_appended_here =
+    flights_.split_out(rejection.round, rejection.round.next()).from->provenance.is_appended_here =
         false;
   }
   batch.entries = std::move(entries);
   // All flights move to the new run. The old one would keep the refused payloads in memory.
   const PlacedRun run(batch.first, coord(), batch.entries);
-  for (Flight& flight : flights_.within(run.first, run.end())) {
+  for (Flight& flight : flights_.split_out(run.first, run.end())) {
     flight.run = run.part(flight.run.first, flight.run.end());
   }
 }
@@ -351,7 +351,7 @@ std::vector<PlacedRun> Proposer::on(NodeId from, Incarnation incarnation,
   const bool any_number = SYNOD_MUTANT("acceptance-of-another-number");
   if (!leads() || (acceptance.coord != mandate_->coord() && !any_number)) return chosen;
   for (Flight& flight :
-       flights_.within(acceptance.first, acceptance.first.plus(acceptance.count))) {
+       flights_.split_out(acceptance.first, acceptance.first.plus(acceptance.count))) {
     AcceptorSet bit = flight.electorate->bit_of(from, incarnation);
     if ((flight.accepted & bit) != 0 && SYNOD_MUTANT("count-replies")) {
       bit = (flight.accepted + 1) & ~flight.accepted;  // The next free one.
@@ -390,7 +390,7 @@ void Proposer::choose(Flight& flight) {
 
 bool Proposer::on(NodeId from, Incarnation incarnation, const Rejection& rejection) {
   if (!leads() || rejection.coord != mandate_->coord()) return false;
-  const auto [flight, end] = flights_.within(rejection.round, rejection.round.next());
+  const auto [flight, end] = flights_.split_out(rejection.round, rejection.round.next());
   if (flight == end || flight->is_chosen) return false;
   const AcceptorSet bit = flight->electorate->bit_of(from, incarnation);
   if (bit == 0 || (flight->rejected & bit) != 0) return false;
@@ -431,7 +431,7 @@ bool Proposer::is_under_way(EntryKind kind) const {
 }
 
 void Proposer::settled(const PlacedRun& run) {
-  for (Flight& flight : flights_.within(run.first, run.end())) {
+  for (Flight& flight : flights_.split_out(run.first, run.end())) {
     if (flight.is_chosen) continue;
     close(flight);
     if (unchosen_ == 0) resend_at_ = Timestamp::max();

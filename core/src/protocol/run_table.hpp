@@ -15,6 +15,15 @@ struct HeldRun : PlacedRun {
   std::uint64_t sequence = 0;  // Of the output with the record of these entries.
 };
 
+// The rounds [from, to) of `run`, for a table. A slice would keep the other entries in memory,
+// where no limit counts them.
+[[nodiscard]] inline PlacedRun part_to_keep(const PlacedRun& run, RoundNum from, RoundNum to) {
+  PlacedRun part = run.part(from, to);
+  const bool is_whole = part.entries.size() == run.entries.size();
+  if (!is_whole) part.entries = std::vector(part.entries.begin(), part.entries.end());
+  return part;
+}
+
 // Each round points to the run that brought its entry, so the table never copies an entry. A later
 // run can replace some rounds of an earlier one. The table frees a run with its last round.
 class RunTable {

@@ -219,5 +219,13 @@ TEST_F(AcceptorTest, ACheckpointHoldsThePromiseAndWhatIsLeft) {
             (std::vector<Record>{PromiseRecord{c(7)}, AcceptedRecord{placed(2, c(5), entry(2))}}));
 }
 
+TEST_F(AcceptorTest, KeepsNoRefusedEntryOfARunInMemory) {
+  voter_.proposal = false;  // It cannot refuse the no-op.
+  const auto owner = std::make_shared<Bytes>(1);
+  const Entry refused{.id = {}, .kind = EntryKind::kState, .payload = {owner, *owner}};
+  EXPECT_EQ(acceptor_.accept(c(5), r(1), {Entry(), refused}).accepted.size(), 1u);
+  EXPECT_EQ(owner.use_count(), 2) << "`owner` and `refused`";
+}
+
 }  // namespace
 }  // namespace synod::protocol::testing
