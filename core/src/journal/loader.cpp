@@ -13,7 +13,7 @@
 namespace synod::journal_format {
 namespace {
 
-// Each plan_*() function only adds steps. No file changes before the whole plan stands.
+// The plan_*() functions add steps, and tell the parts the result. No file changes while they plan.
 class Loader {
  public:
   Loader(JournalParts parts, Copies copies) : parts_(std::move(parts)), survey_(parts_, copies) {}

@@ -15,9 +15,7 @@ struct Run {
 void go_on(std::shared_ptr<Run> run, const absl::Status& status) {
   if (!status.ok() || run->next == run->steps.size()) return run->done(status);
   Step& step = run->steps[run->next++];
-  step([run = std::move(run)](const absl::Status& result) mutable {
-    go_on(std::move(run), result);
-  });
+  step([run](const absl::Status& result) mutable { go_on(std::move(run), result); });
 }
 
 }  // namespace

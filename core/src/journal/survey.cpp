@@ -47,10 +47,7 @@ void Survey::read_files(FileSystem::Done done) {
     steps.push_back(std::bind_front(&Survey::read, this, name));
   }
   steps.push_back(std::bind_front(&Survey::check_segments, this));
-  for (auto name = names.rbegin(); name != names.rend(); ++name) {
-    const std::optional<RoundNum> round = snapshot_round(*name);
-    if (round.has_value()) steps.push_back(std::bind_front(&Survey::try_snapshot, this, *round));
-  }
+  steps.push_back(std::bind_front(&Survey::find_snapshot, this, names.size()));
   run_in_turn(std::move(steps), [this, done = std::move(done)](const absl::Status& status) mutable {
     if (status.ok()) check_snapshot();
     done(status);
@@ -87,20 +84,26 @@ void Survey::check_segments(FileSystem::Done done) {
   });
 }
 
-void Survey::try_snapshot(RoundNum round, FileSystem::Done done) {
+// Tries the snapshots among the first `count` names, from the newest on.
+void Survey::find_snapshot(std::size_t count, FileSystem::Done done) {
+  while (count > 0 && !snapshot_round(names[count - 1]).has_value()) --count;
+  if (count == 0) return done({});
+  const RoundNum round = *snapshot_round(names[count - 1]);
   if (scan.empty()) found_damage("the journal has a snapshot, but no segments");
-  if (defect.has_value() || snapshot.has_value() || round < scan.checkpoint_round())
-    return done({});
-  auto verified = [this, round, done = std::move(done)](
+  if (defect.has_value() || round < scan.checkpoint_round()) return done({});
+  auto verified = [this, round, count, done = std::move(done)](
                       const absl::Status& read, absl::StatusOr<SavedSnapshot> found) mutable {
     if (!read.ok()) return done(read);
     // A person put a foreign snapshot here, unless this journal had one of that round. In that
     // case a write went to the wrong place, which is damage.
     const bool is_foreign = absl::IsFailedPrecondition(found.status());
     if (is_foreign && !scan.has_checkpoint(round)) return done(found.status());
-    if (found.ok()) snapshot = *found;
-    if (!found.ok()) SYNOD_MARK("journal.takes-an-older-snapshot");
-    done({});
+    if (found.ok()) {
+      snapshot = *found;
+      return done({});
+    }
+    SYNOD_MARK("journal.takes-an-older-snapshot");
+    find_snapshot(count - 1, std::move(done));
   };
   parts_.snapshots->verify(round, scan.incarnation(), std::move(verified));
 }

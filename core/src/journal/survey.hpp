@@ -51,7 +51,7 @@ class Survey {
   void read_files(FileSystem::Done done);
   void read(const std::string& name, FileSystem::Done done);
   void check_segments(FileSystem::Done done);
-  void try_snapshot(RoundNum round, FileSystem::Done done);
+  void find_snapshot(std::size_t count, FileSystem::Done done);
   void check_snapshot();
   void found_damage(std::string why);
 

@@ -58,7 +58,8 @@ class Filler {
   }
   void fill(Entry& entry) {
     fill(entry.id);
-    entry.kind = static_cast<EntryKind>(prng_.below(5));
+    entry.kind =
+        static_cast<EntryKind>(prng_.below(static_cast<std::uint64_t>(EntryKind::kMembers) + 1));
     if (prng_.chance(0.5)) fill(entry.tag);
     if (prng_.chance(0.5)) fill(entry.released_below);
     fill(entry.payload);
