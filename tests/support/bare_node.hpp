@@ -18,6 +18,14 @@
 
 namespace synod::testing {
 
+inline std::optional<LoadedSnapshot> load_snapshot(const SnapshotPtr& snapshot,
+                                                   StateMachine& state) {
+  if (snapshot == nullptr) return std::nullopt;
+  SnapshotLoader loader(state, {snapshot->round, snapshot->bytes.size()});
+  loader.add(snapshot->bytes);
+  return loader.loaded();
+}
+
 // Does what protocol::Output asks of a storage. Its user decides when, and carries the messages.
 // Writes become durable whole and in order.
 class BareNode {

@@ -312,9 +312,8 @@ class Node {
   auto async_status(Token&& token) {
     return post<NodeStatus>(std::forward<Token>(token), &NodeCore::status);
   }
-  // Call these two only on get_executor().
+  // Call this only on get_executor().
   [[nodiscard]] ReplicaView view() const { return core()->view(); }
-  [[nodiscard]] std::string describe() const { return core()->describe(); }
 
   // The strand on which the node runs.
   [[nodiscard]] asio::any_io_executor get_executor() const { return core()->executor(); }

@@ -224,8 +224,6 @@ class Replica {
   [[nodiscard]] bool is_process(const OriginId& origin) const;
   // Whether `id` is a member, as far as this node has applied the log, or one of its `peers`.
   [[nodiscard]] bool knows(NodeId id) const;
-  // One or more lines for a person: the whole state in short.
-  [[nodiscard]] std::string describe() const;
   // Aborts if an invariant of docs/protocol.md does not hold. For tests; costs time.
   void check_invariants() const;
 

@@ -66,8 +66,4 @@ class SnapshotLoader {
   bool decodes_ = true;
 };
 
-// Loads a snapshot that is in memory. Empty if `snapshot` is null.
-[[nodiscard]] std::optional<LoadedSnapshot> load_snapshot(const SnapshotPtr& snapshot,
-                                                          StateMachine& state);
-
 }  // namespace synod

@@ -477,8 +477,4 @@ void HostedNode::status(Done<NodeStatus> done) {
   done(std::move(status));
 }
 
-std::string HostedNode::describe() const {
-  return runner_ != nullptr ? runner_->describe() : "not started\n";
-}
-
 }  // namespace synod

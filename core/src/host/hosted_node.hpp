@@ -63,7 +63,6 @@ class HostedNode final : public NodeCore,
   [[nodiscard]] absl::StatusOr<NodeLink::Decorations> decorations() const;
   void status(Done<NodeStatus> done) override;
   [[nodiscard]] ReplicaView view() const override;
-  [[nodiscard]] std::string describe() const override;
 
  private:
   using Item = std::variant<std::unique_ptr<PendingAppend>, absl::AnyInvocable<void()>>;

@@ -102,7 +102,6 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
     return replica_ != nullptr ? replica_->peers(runtime_.now()) : std::vector<PeerStatus>();
   }
   [[nodiscard]] DiskStatus disk() const { return storage_work_.status(runtime_.now()); }
-  [[nodiscard]] std::string describe() const;
 
  private:
   using Phase = RunnerPhase;

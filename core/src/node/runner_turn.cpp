@@ -299,12 +299,4 @@ ReplicaView Runner::view() const {
   return view;
 }
 
-std::string Runner::describe() const {
-  std::string text = replica_ != nullptr ? replica_->describe() : std::string("not started\n");
-  if (!failure_.ok()) {
-    text += "\nstopped: " + std::string(failure_.message());
-  }
-  return text;
-}
-
 }  // namespace synod

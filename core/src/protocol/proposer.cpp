@@ -304,13 +304,9 @@ void Proposer::replace_refused(Batch& batch, const std::vector<Rejection>& rejec
   }
 }
 
-std::vector<NodeId> Proposer::without_self(const std::vector<NodeId>& ids) const {
-  std::vector<NodeId> others;
-  others.reserve(ids.size());
-  for (const NodeId id : ids) {
-    if (id != shared_.options.id) others.push_back(id);
-  }
-  return others;
+std::vector<NodeId> Proposer::without_self(std::vector<NodeId> ids) const {
+  std::erase(ids, shared_.options.id);
+  return ids;
 }
 
 void Proposer::send(Batch batch) {

@@ -160,7 +160,7 @@ class Proposer {
   [[nodiscard]] Timestamp worked_at() const;
   void count_echo(NodeId from, Incarnation incarnation);
   [[nodiscard]] std::vector<NodeId> listening_learners(const Electorate& electorate) const;
-  [[nodiscard]] std::vector<NodeId> without_self(const std::vector<NodeId>& ids) const;
+  [[nodiscard]] std::vector<NodeId> without_self(std::vector<NodeId> ids) const;
 
   Shared& shared_;
   const Electorates& electorates_;

@@ -56,7 +56,6 @@ bool Replica::is_process(const OriginId& origin) const {
   return implementation_->learner().origins().is_process(origin);
 }
 bool Replica::knows(NodeId id) const { return implementation_->knows(id); }
-std::string Replica::describe() const { return implementation_->describe(); }
 void Replica::check_invariants() const { implementation_->check_invariants(); }
 
 Replica::Implementation::Implementation(const ReplicaOptions& options, StateMachine& state,

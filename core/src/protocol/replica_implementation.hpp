@@ -85,7 +85,6 @@ class Replica::Implementation {
   [[nodiscard]] AppendError why_no_leader() const;
   [[nodiscard]] bool may_read_at_once(Timestamp now, Duration lease) const;
   [[nodiscard]] bool knows(NodeId id) { return sources_.knows(id); }
-  [[nodiscard]] std::string describe() const;
   void check_invariants() const;
 
  private:

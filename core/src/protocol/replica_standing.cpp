@@ -78,20 +78,6 @@ ReplicaView Replica::Implementation::view() const {
   return view;
 }
 
-std::string Replica::Implementation::describe() const {
-  const ReplicaView now = view();
-  std::string text = "node " + to_string(now.id) + " " + std::string(to_string(now.standing)) +
-                     " " + std::string(to_string(now.participation));
-  text += " applied " + to_string(now.applied) + " promised " + to_string(now.promised);
-  if (proposer_.leads()) {
-    text += " leads from " + to_string(now.mandate_from) + " at " + to_string(now.mandate);
-  }
-  text += " accepted " + std::to_string(acceptor_.accepted_count()) + " in flight " +
-          std::to_string(now.rounds_in_flight) + " queued " + std::to_string(now.queued_appends);
-  if (election_.is_running()) text += " campaigns at " + to_string(election_.coord());
-  return text;
-}
-
 void Replica::Implementation::check_invariants() const {
   SYNOD_CHECK(acceptor_.promised() >= checked_promise_, "the promise fell");
   SYNOD_CHECK(learner_.applied() >= checked_applied_, "the applied round fell");

@@ -44,11 +44,6 @@ class RoundRing {
     return cell.emplace(std::move(value));
   }
 
-  void erase(RoundNum round) {
-    if (find(round) == nullptr) return;
-    clear(cells_[index(round)]);
-  }
-
   // Drops everything below `first`, which becomes the lowest round that it may hold.
   void drop_below(RoundNum first) {
     for (; first_ < first && first_ < end_; first_ = first_.next()) clear(cells_[index(first_)]);

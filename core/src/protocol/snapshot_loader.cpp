@@ -56,11 +56,4 @@ void SnapshotLoader::add(std::span<const std::byte> bytes) {
   }
 }
 
-std::optional<LoadedSnapshot> load_snapshot(const SnapshotPtr& snapshot, StateMachine& state) {
-  if (snapshot == nullptr) return std::nullopt;
-  SnapshotLoader loader(state, {snapshot->round, snapshot->bytes.size()});
-  loader.add(snapshot->bytes);
-  return loader.loaded();
-}
-
 }  // namespace synod

@@ -60,7 +60,6 @@ bool Replica::may_read_at_once(Timestamp now, Duration /*lease*/) const {
   return now < testing::script().lease_until;
 }
 bool Replica::knows(NodeId id) const { return id != testing::script().stranger; }
-std::string Replica::describe() const { return "scripted"; }
 void Replica::check_invariants() const {}
 
 }  // namespace synod::protocol

@@ -386,13 +386,18 @@ TEST(ReplicaHazards, H16AStrangerIsNotHeard) {
     Nodes nodes(3);
     nodes.append(1, 1, "a");
     nodes.run(kMoment);
-    const std::string before = nodes.at(2).replica->describe();
+    const auto condition = [&] {
+      const ReplicaView view = nodes.view(2);
+      return std::tuple(view.standing, view.participation, view.applied, view.highest_seen,
+                        view.promised, view.mandate);
+    };
+    const auto before = condition();
     nodes.step(2, Deliver{n(3), memory_of(3), message, ClusterId(0xbad), true});
     Output output;
     nodes.at(2).replica->take_output(output);
     EXPECT_TRUE(output.messages.empty() && output.after_records.empty()) << describe(message);
     EXPECT_TRUE(output.records.empty() && output.events.empty()) << describe(message);
-    EXPECT_EQ(nodes.at(2).replica->describe(), before) << describe(message);
+    EXPECT_EQ(condition(), before) << describe(message);
   }
 }
 

@@ -68,10 +68,6 @@ TEST(RoundRing, AgreesWithAMap) {
         ring.drop_below(r(low));
         model.erase(model.begin(), model.lower_bound(low));
         break;
-      case 1:
-        ring.erase(r(round));
-        model.erase(round);
-        break;
       case 2:
         ring.drop_from(r(round));
         model.erase(model.lower_bound(round), model.end());

@@ -91,7 +91,6 @@ class NodeCore {
   // Lets an observer's exception leave the io_context's run(), but only after the node's turn.
   virtual void throw_later(std::exception_ptr thrown) = 0;
   [[nodiscard]] virtual ReplicaView view() const = 0;
-  [[nodiscard]] virtual std::string describe() const = 0;
 };
 using NodeCorePtr = std::shared_ptr<NodeCore>;
 

@@ -17,7 +17,8 @@ std::string_view to_string(Verdict verdict) {
   return "?";
 }
 
-std::vector<std::size_t> in_round_order(const std::vector<RoundPlace>& places) {
+// Within a round, reads follow the write.
+static std::vector<std::size_t> in_round_order(const std::vector<RoundPlace>& places) {
   std::vector<std::size_t> order(places.size());
   std::iota(order.begin(), order.end(), std::size_t{0});
   std::sort(order.begin(), order.end(), [&](std::size_t a, std::size_t b) {
