@@ -21,7 +21,7 @@ std::string quoted_value(std::string_view text) {
 
 std::string listed_ids(const std::vector<NodeId>& ids) {
   std::string text;
-  for (const NodeId id : ids) text += (text.empty() ? "" : ",") + to_string(id);
+  for (const NodeId id : ids) text.append(text.empty() ? "" : ",").append(to_string(id));
   return text.empty() ? "none" : text;
 }
 

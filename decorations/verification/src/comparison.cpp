@@ -66,7 +66,7 @@ std::string Comparison::describe() const {
                      std::to_string(acceptors_) + " acceptors";
   for (const auto& [digest, nodes] : nodes_by_digest_) {
     text += nodes.size() == 1 ? ", node" : ", nodes";
-    for (const NodeId node : nodes) text += " " + to_string(node);
+    for (const NodeId node : nodes) text.append(" ").append(to_string(node));
     text += (nodes.size() == 1 ? " has " : " have ") + std::to_string(digest);
   }
   return text;

@@ -9,7 +9,7 @@ using namespace synod;
 
 int main(int count, char** arguments) {
   if (count != 2) return 2;
-  testing::PostedWork work;
+  synod::testing::PostedWork work;
   PosixFileSystem files(arguments[1], work.poster());
   Journal journal(files, {.cluster = ClusterId(7), .node = NodeId(1), .segment_bytes = 4096});
   const Incarnation memory(0xbeef);

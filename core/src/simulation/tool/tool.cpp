@@ -93,7 +93,7 @@ int list_mutants() {
     std::string line;
     for (const std::string_view part :
          {mutant.name, mutant.guards, mutant.breaks, mutant.options}) {
-      line += (line.empty() ? "" : "\t") + std::string(part);
+      line.append(line.empty() ? "" : "\t").append(part);
     }
     std::puts(line.c_str());
   }
