@@ -29,7 +29,7 @@ TEST(Journal, OneWriteAndOneSyncForEachBatch) {
 // Such a disk shows which writes are longer than their batch: only they find no space.
 TEST(Journal, FewBatchesWriteZerosAheadAndNoneNeedsSpaceForThem) {
   JournalOnDisk node;
-  node.options.segment_bytes = 1 << 20;
+  node.options.segment_bytes = 4 << 20;
   ASSERT_TRUE(node.open_and_load().ok());
   ASSERT_TRUE(node.write(batch_of(kFirst)).ok());
   node.disk.faults().copies_on_write = true;
@@ -37,7 +37,7 @@ TEST(Journal, FewBatchesWriteZerosAheadAndNoneNeedsSpaceForThem) {
   for (std::uint64_t round = 1; round <= 800; ++round) {
     ASSERT_TRUE(node.write(batch_of({accepted(round, 1000)})).ok());
   }
-  EXPECT_EQ(node.disk.counts().refused, 4u) << "one for each 256 KiB";
+  EXPECT_EQ(node.disk.counts().refused, 4u) << "one for each 256 batches";
   node.crash();
   const auto loaded = node.open_and_load();
   ASSERT_TRUE(loaded.ok());
