@@ -10,7 +10,7 @@ import subprocess
 import sys
 
 # For each entry and replica, by the size of the batch. About a tenth above the measured values.
-BUDGETS = {1: 99999, 64: 99999, 512: 99999}
+BUDGETS = {1: 16000, 64: 1750, 512: 1570}
 BATCHES = 200  # As counted_batches in step_bench.cpp.
 REPLICAS = 3
 
