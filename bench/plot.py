@@ -30,5 +30,5 @@ for column, title in enumerate(("time per entry", "median latency", "99th percen
     plot.axhline(1, color="grey", linewidth=1)
     plot.set(title=title, xlabel="outstanding appends")
 plots[0].set(ylabel="new / old (lower is better)", ylim=(0, None))
-plots[0].legend(loc="lower left")
+plots[0].legend()
 picture.savefig(sys.argv[2])
