@@ -42,7 +42,8 @@ std::string line_of(const synod::Traffic& traffic) {
   std::optional<Role> last;
   for (const synod::NodeId peer : traffic.peers) {
     const Process each = Process::of(peer);
-    line += last == each.role ? "," + std::to_string(each.number) : " " + each.name();
+    line += last == each.role ? ',' : ' ';
+    line += last == each.role ? std::to_string(each.number) : each.name();
     last = each.role;
   }
   return line + ": " + text_of(traffic.message);

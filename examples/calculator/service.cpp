@@ -17,7 +17,7 @@ std::string members_line(const synod::ClusterChanged& change) {
   std::string learners;
   for (const synod::Member& member : change.cluster->members) {
     std::string& ids = member.roles.accept ? voters : learners;
-    ids += (ids.empty() ? "" : ",") + synod::to_string(member.id);
+    ids.append(ids.empty() ? "" : ",").append(synod::to_string(member.id));
   }
   return "voters=" + voters + (learners.empty() ? "" : " learners=" + learners) +
          " from_round=" + synod::to_string(change.from);
@@ -39,7 +39,7 @@ Service::Service(asio::io_context& io, ServiceOptions options, std::function<voi
 void Service::decorate(synod::DecorationList decorations) {
   std::string names;
   for (const auto& each : decorations) {
-    names += (names.empty() ? "" : ",") + std::string(each->name());
+    names.append(names.empty() ? "" : ",").append(std::string(each->name()));
     has_leases_ = has_leases_ || each->name() == "master_leases";
   }
   log_("decorations=" + (names.empty() ? "none" : names));
