@@ -16,6 +16,8 @@ function(synod_compile_options target)
   endif()
   if(SYNOD_PRECOMPILED)
     target_precompile_headers(${target} REUSE_FROM ${SYNOD_PRECOMPILED})
+    # With precompiled headers, g++ 12 reports a false overflow in `"text" + std::string`.
+    target_compile_options(${target} PRIVATE "$<$<CXX_COMPILER_ID:GNU>:-Wno-stringop-overflow>")
   endif()
   if(CMAKE_UNITY_BUILD)
     # It names the sources by their full paths; in a __FILE__ these would keep ccache from finding
