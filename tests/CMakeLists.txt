@@ -1,6 +1,11 @@
 find_package(GTest REQUIRED)
 include(GoogleTest)
 
+# Part of every test, if there is something to tell the sanitizer.
+if(CMAKE_CXX_FLAGS MATCHES "fsanitize=thread")
+  add_library(synod_thread_sanitizer OBJECT support/thread_sanitizer.cpp)
+endif()
+
 # Each folder's tests can be built by themselves: tests_unit_wire, tests_integration, …
 foreach(folder unit/base unit/protocol unit/node unit/wire unit/journal unit/state unit/host unit/client
                unit/calculator unit/common unit/console unit/chat unit/broadcast

@@ -1,7 +1,3 @@
-if(NOT TARGET synod_test_support)
-  add_subdirectory(${PROJECT_SOURCE_DIR}/tests/support ${PROJECT_BINARY_DIR}/tests/support)
-endif()
-
 # <name>_test.cpp and <name>_scenarios_test.cpp need only the decoration of that name;
 # cluster_test.cpp and components_test.cpp need all.
 file(GLOB sources CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *_test.cpp)

@@ -28,9 +28,13 @@ class ScriptedCluster {
   // `drift_ppm` is for the clocks of the first nodes; the others are right.
   explicit ScriptedCluster(SimulationOptions given, std::uint64_t spares = 0,
                            std::vector<std::int64_t> drift_ppm = {})
+      : ScriptedCluster(given, founders(given.nodes), spares, std::move(drift_ppm)) {}
+  // `members` are the nodes from 1 to `given.nodes`.
+  ScriptedCluster(SimulationOptions given, Cluster members, std::uint64_t spares,
+                  std::vector<std::int64_t> drift_ppm)
       : options(std::move(given)),
         surroundings(options.seed, options.replica.limits),
-        world(surroundings, options, founders(options.nodes)) {
+        world(surroundings, options, std::move(members)) {
     world.observer = &observer;
     observer.begin(world.checker);
     drift_ppm.resize(options.nodes + spares);

@@ -4,6 +4,6 @@ endif()
 
 synod_add_test(verification_test LABEL decorations
   SOURCES scenarios_test.cpp verdicts_test.cpp
-  DEPENDS synod_test_support synod::simulation synod::state synod::verification)
+  DEPENDS synod::simulation synod::state synod::verification)
 # A build of decorations_test makes all tests of the decorations.
 add_dependencies(decorations_test verification_test)

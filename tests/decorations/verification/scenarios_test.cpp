@@ -37,11 +37,13 @@ TEST_F(VerificationTest, AMarkerFollowsAChangeAndThenTheClusterRests) {
   EXPECT_EQ(result(2).verdict, Verdict::kAgreed);
   EXPECT_EQ(result(2).agreed, 3u);
 
-  const auto before = writes();
-  network.record = true;
+  const std::uint64_t before = syncs();
+  cluster->lose([](NodeId, NodeId, const Message& message) {
+    EXPECT_FALSE(is_note(message));
+    return false;
+  });
   run(2min);
-  EXPECT_EQ(writes(), before);
-  for (const Network::Sent& sent : network.sent) ASSERT_FALSE(is_note(sent.message));
+  EXPECT_EQ(syncs(), before);
 }
 
 TEST_F(VerificationTest, AMarkerFollowsSoManyEntries) {
@@ -56,7 +58,7 @@ TEST_F(VerificationTest, AMarkerFollowsSoManyEntries) {
 TEST_F(VerificationTest, ALowerCountHoldsFromTheNextEntryOn) {
   found(3, {.interval = 0s, .entries = 100, .digest_version = 7});
   for (int i = 0; i < 5; ++i) append(1, {1});
-  machines[1].process->verification->set_options({.interval = 0s, .entries = 2});
+  verification(1).set_options({.interval = 0s, .entries = 2});
   append(1, {1});
   run(1s);
   EXPECT_EQ(result(1).agreed, 3u) << "It keeps the version of its digests.";
@@ -64,7 +66,7 @@ TEST_F(VerificationTest, ALowerCountHoldsFromTheNextEntryOn) {
 
 TEST_F(VerificationTest, ANewLeaderVerifiesWhatTheOldOneAppended) {
   found(3, {.interval = 10s});
-  machines[1].process.reset();
+  node(1).crash();
   run(15s);
   EXPECT_EQ(result(2).verdict, Verdict::kAgreed);
   EXPECT_EQ(result(2).agreed, 2u);
@@ -72,10 +74,9 @@ TEST_F(VerificationTest, ANewLeaderVerifiesWhatTheOldOneAppended) {
 
 TEST_F(VerificationTest, AFollowerThatDoesNotReachTheLeaderGetsOneMarkerWhenItAsks) {
   found(3, {.interval = 0s});
-  network.lost = [](NodeId from, NodeId to, const Message&) {
-    return from.value() + to.value() == 4;
-  };
-  network.echoed = [](NodeId, NodeId, const Message& message) { return is_note(message); };
+  cluster->lose(
+      [](NodeId from, NodeId to, const Message&) { return from.value() + to.value() == 4; });
+  cluster->world.network.set_conditions({.duplication = 1});
   run(5s);
   verify(3);
   EXPECT_EQ(machines[1].markers.size(), 1u);
@@ -115,10 +116,10 @@ TEST_F(VerificationTest, AnOddLeaderIsRestored) {
 TEST_F(VerificationTest, TheVerdictComesAlthoughTheFirstNotesAreLost) {
   found(3, {.interval = 0s});
   corrupt(3, 7);
-  network.lost = [](NodeId, NodeId, const Message& message) { return is_note(message); };
+  cluster->lose([](NodeId, NodeId, const Message& message) { return is_note(message); });
   verify(1, 30s);
   EXPECT_EQ(result(3).verdict, Verdict::kUndecided);
-  network.lost = nullptr;
+  cluster->lose(nullptr);
   run(20s);
   EXPECT_THAT(ejections(), ElementsAre(0, 0, 1));
   EXPECT_THAT(sums(), Each(1000));
@@ -128,13 +129,13 @@ TEST_F(VerificationTest, AnOddNodeIsNotRestoredByAnotherThatHasNoVerdictYet) {
   found(5);
   corrupt(4, 7);
   corrupt(5, 7);
-  network.lost = [](NodeId, NodeId to, const Message& message) {
+  cluster->lose([](NodeId, NodeId to, const Message& message) {
     return (to == NodeId(5) && is_note(message)) || asks_right_node_for_snapshot(to, message);
-  };
+  });
   verify(1, 1min);
   EXPECT_THAT(sums(), ElementsAre(1000, 1000, 1000, 0, 1007));
   EXPECT_EQ(machines[4].installs, 0);
-  network.lost = nullptr;
+  cluster->lose(nullptr);
   run(1min);
   EXPECT_THAT(sums(), Each(1000));
   EXPECT_THAT(ejections(), ElementsAre(0, 0, 0, 1, 1));
@@ -143,14 +144,14 @@ TEST_F(VerificationTest, AnOddNodeIsNotRestoredByAnotherThatHasNoVerdictYet) {
 TEST_F(VerificationTest, AnOddNodeServesItsSnapshotToNoOtherNode) {
   found(5, {.interval = 0s});
   corrupt(4, 7);
-  network.lost = [](NodeId, NodeId, const Message& message) { return is_note(message); };
+  cluster->lose([](NodeId, NodeId, const Message& message) { return is_note(message); });
   verify(1, 1s);
   save_snapshot(4);
-  network.lost = [](NodeId, NodeId to, const Message& message) {
-    return asks_right_node_for_snapshot(to, message);
-  };
+  cluster->lose([](NodeId, NodeId to, const Message& message) {
+    return to != NodeId(4) && std::holds_alternative<protocol::SnapshotRequest>(message);
+  });
   run(10s);
-  runner(5).eject("by the operator");
+  node(5).eject();
   run(1min);
   EXPECT_THAT(sums(), ElementsAre(1000, 1000, 1000, 0, 0));
   EXPECT_EQ(machines[5].installs, 0);
@@ -160,12 +161,12 @@ TEST_F(VerificationTest, AnOddNodeThatRestartsFromItsOwnSnapshotIsFoundAgainAtRe
   found(3, {.interval = 0s});
   corrupt(3, 7);
   save_snapshot(3);
-  network.lost = [](NodeId, NodeId to, const Message& message) {
+  cluster->lose([](NodeId, NodeId to, const Message& message) {
     return asks_right_node_for_snapshot(to, message);
-  };
+  });
   verify(1);
   ASSERT_THAT(sums(), ElementsAre(1000, 1000, 0));
-  network.lost = nullptr;
+  cluster->lose(nullptr);
   start(3);
   run(10s);
   EXPECT_THAT(sums(), Each(1000));
@@ -216,16 +217,18 @@ TEST_F(VerificationTest, MembersThatHaveLeftHaveNoSay) {
 TEST_F(VerificationTest, LoadLossRestartsAndALostMemoryRaiseNoAlarm) {
   found(3, {.entries = 3, .repeat_after = 50ms});
   Prng prng(5);
-  network.lost = [&](NodeId, NodeId, const Message&) { return prng.chance(0.1); };
-  network.echoed = [&](NodeId, NodeId, const Message&) { return prng.chance(0.2); };
-  network.echo_after = 300ms;
+  cluster->world.network.set_conditions({.loss = 0.1, .replays = 0.2, .replay_delay = 600ms});
   for (int i = 1; i <= 2000; ++i) {
     append(1, {1});
     run(Duration(prng.below(4000)));
-    if (i == 1500) machines[3].disk = {};
+    if (i == 1500) {
+      node(3).crash();
+      node(3).replace_disk({}, NodeId(3));
+      node(3).expect_memory_loss();
+    }
     if (i % 500 == 0) start(2 + i / 500 % 2);
   }
-  network.lost = nullptr;
+  cluster->world.network.set_conditions({});
   run(20s);
   verify(3);
   EXPECT_GT(machines[1].markers.size(), 20u);
@@ -260,7 +263,7 @@ TEST_F(VerificationTest, IfAllDifferEachWarnsOnceWithAllDigests) {
 
 TEST_F(VerificationTest, TwoThatDifferWarnAlthoughTheThirdIsDownAndMarkersComeQuickly) {
   found(3, {.entries = 1});
-  machines[3].process.reset();
+  node(3).crash();
   corrupt(2, 7);
   for (int i = 0; i < 150; ++i) {
     append(1, {1});
@@ -272,15 +275,14 @@ TEST_F(VerificationTest, TwoThatDifferWarnAlthoughTheThirdIsDownAndMarkersComeQu
 
 TEST_F(VerificationTest, ACopyOfAWrongStateIsNoSecondWitness) {
   found(3, {.interval = 0s});
-  network.lost = [](NodeId from, NodeId to, const Message&) {
-    return from == NodeId(2) || to == NodeId(2);
-  };
+  cluster->lose(
+      [](NodeId from, NodeId to, const Message&) { return from == NodeId(2) || to == NodeId(2); });
   corrupt(1, 7);
   append(1, {1});
   run(100ms);
-  runner(1).copy_snapshot([this](const auto& copy) { runner(2).install_snapshot(copy.value()); });
+  node(1).copy_snapshot([this](const auto& copy) { node(2).install_snapshot(copy.value()); });
   run(100ms);
-  network.lost = nullptr;
+  cluster->lose(nullptr);
   verify(1);
   start(2);
   verify(1);
@@ -291,18 +293,17 @@ TEST_F(VerificationTest, ACopyOfAWrongStateIsNoSecondWitness) {
 
 TEST_F(VerificationTest, CopiesDoNotVouchForEachOther) {
   found(5, {.interval = 0s});
-  network.lost = [](NodeId from, NodeId to, const Message&) {
-    return from > NodeId(3) || to > NodeId(3);
-  };
+  cluster->lose(
+      [](NodeId from, NodeId to, const Message&) { return from > NodeId(3) || to > NodeId(3); });
   corrupt(1, 7);
   append(1, {1});
   run(100ms);
-  runner(1).copy_snapshot([this](const auto& copy) {
-    runner(3).eject("by the operator");
-    for (const std::uint64_t id : {3, 4, 5}) runner(id).install_snapshot(copy.value());
+  node(1).copy_snapshot([this](const auto& copy) {
+    node(3).eject();
+    for (const std::uint64_t id : {3, 4, 5}) node(id).install_snapshot(copy.value());
   });
   run(100ms);
-  network.lost = nullptr;
+  cluster->lose(nullptr);
   verify(1);
   verify(1);
   EXPECT_THAT(sums(), ElementsAre(1008, 1001, 1008, 1008, 1008));
@@ -312,9 +313,9 @@ TEST_F(VerificationTest, AnAgreementOfAReplacedStateDoesNotVouchForItsCopy) {
   found(3, {.interval = 0s});
   verify(1);
   corrupt(1, 7);
-  runner(1).copy_snapshot([this](const auto& copy) {
-    runner(2).eject("by the operator");
-    runner(2).install_snapshot(copy.value());
+  node(1).copy_snapshot([this](const auto& copy) {
+    node(2).eject();
+    node(2).install_snapshot(copy.value());
   });
   run(10s);
   EXPECT_THAT(sums(), ElementsAre(1007, 1007, 1000));
@@ -332,7 +333,7 @@ TEST_F(VerificationTest, ANodeThatRestartsWithoutASnapshotIsStillAWitness) {
 
 TEST_F(VerificationTest, AStateFromASnapshotBecomesAWitnessAlsoWhileANodeIsDown) {
   found(5, {.interval = 0s});
-  machines[5].process.reset();
+  node(5).crash();
   save_snapshot(2);
   start(2);
   run(10s);
@@ -354,10 +355,10 @@ TEST_F(VerificationTest, ARestoredNodeIsAWitnessAgainOnceItHasAgreed) {
 TEST_F(VerificationTest, RepeatedNotesMakeNoMajority) {
   found(3);
   corrupt(3, 7);
-  network.lost = [](NodeId from, NodeId, const Message& message) {
+  cluster->lose([](NodeId from, NodeId, const Message& message) {
     return from == NodeId(2) && is_note(message);
-  };
-  network.echoed = [](NodeId, NodeId, const Message& message) { return is_note(message); };
+  });
+  cluster->world.network.set_conditions({.duplication = 1});
   verify(1);
   EXPECT_THAT(ejections(), Each(0));
   EXPECT_THAT(result(1).differing, ElementsAre(NodeId(3)));
@@ -366,18 +367,17 @@ TEST_F(VerificationTest, RepeatedNotesMakeNoMajority) {
 TEST_F(VerificationTest, ALateVerdictSparesAStateThatASnapshotHasReplaced) {
   found(3, {.interval = 0s});
   corrupt(3, 7);
-  network.lost = [](NodeId, NodeId, const Message& message) { return is_note(message); };
+  cluster->lose([](NodeId, NodeId, const Message& message) { return is_note(message); });
   verify(1, 1s);
-  network.lost = [](NodeId from, NodeId to, const Message&) {
-    return from == NodeId(3) || to == NodeId(3);
-  };
+  cluster->lose(
+      [](NodeId from, NodeId to, const Message&) { return from == NodeId(3) || to == NodeId(3); });
   append(1, {1});
   run(100ms);
-  runner(1).copy_snapshot([this](const auto& copy) { runner(3).install_snapshot(copy.value()); });
+  node(1).copy_snapshot([this](const auto& copy) { node(3).install_snapshot(copy.value()); });
   run(100ms);
   ASSERT_EQ(machines[3].installs, 1);
   // Without a newer marker, only the old one could give a verdict.
-  network.lost = [](NodeId, NodeId, const Message& message) { return is_wish(message); };
+  cluster->lose([](NodeId, NodeId, const Message& message) { return is_wish(message); });
   run(30s);
   EXPECT_THAT(ejections(), Each(0));
   EXPECT_THAT(sums(), Each(1001));

@@ -1,4 +1,4 @@
-// Whole nodes with verification and a typed state, in a small world.
+// A simulated cluster with verification and a typed state that a test can corrupt.
 #pragma once
 
 #include <functional>
@@ -13,8 +13,7 @@
 #include <synod/decorations/verification.hpp>
 #include <synod/detail/state_adapter.hpp>
 
-#include "node/runner.hpp"
-#include "support/small_world.hpp"
+#include "simulation/scripted_cluster.hpp"
 
 namespace synod::testing {
 
@@ -60,24 +59,22 @@ struct ThrowingTally : Tally {
 template <class S>
 class VerifiedCluster : public ::testing::Test {
  protected:
-  struct Process {
-    WorldRuntime runtime;
-    WorldStorage storage;
-    WorldCommunicator communicator;
-    StateAdapter<S> state{std::make_unique<S>()};
-    Verification* verification = nullptr;
-    std::unique_ptr<Runner> runner = nullptr;
-  };
   struct Machine {
-    Disk disk;
     std::optional<Verification::Options> options;  // Empty: without the decoration.
     std::vector<std::string> ejections;
     std::vector<std::string> warnings;  // Those about digests.
     std::vector<RoundNum> markers;
     int installs = 0;
     std::function<void()> on_install;
-    std::unique_ptr<Process> process;
+    StateAdapter<S>* state = nullptr;  // While the node is up.
   };
+
+  // A corrupt state breaks I8 on purpose. All other invariants must hold.
+  ~VerifiedCluster() override {
+    for (const std::string& violation : cluster->world.checker.violations()) {
+      EXPECT_TRUE(is_corrupted_ && violation.starts_with("I8: ")) << violation;
+    }
+  }
 
   // Only sets the machines up.
   void plan(std::uint64_t size, const Verification::Options& options = {}) {
@@ -88,11 +85,15 @@ class VerifiedCluster : public ::testing::Test {
   }
   // Afterwards node 1 leads, and each sum is 1000.
   void found() {
+    cluster.emplace(simulation_options(), founders, 0, std::vector<std::int64_t>());
+    cluster->world.watcher = [this](NodeId id, const Event& event) {
+      note(machines.at(id.value()), event);
+    };
     for (auto& [id, machine] : machines) start(id);
     run(std::chrono::seconds(5));
     append(1, {1000});
     run(std::chrono::seconds(1));
-    ASSERT_EQ(runner(1).view().standing, Standing::kLeading);
+    ASSERT_EQ(node(1).view().standing, Standing::kLeading);
     ASSERT_EQ(sums(), std::vector<std::uint64_t>(machines.size(), 1000));
   }
   void found(std::uint64_t size, const Verification::Options& options = {}) {
@@ -102,59 +103,43 @@ class VerifiedCluster : public ::testing::Test {
 
   // Ends the node's process, if it has one, and starts another.
   void start(std::uint64_t id) {
-    Machine& machine = machines.at(id);
-    machine.process.reset();
-    machine.process.reset(new Process{WorldRuntime(world), WorldStorage(world, machine.disk),
-                                      WorldCommunicator(network)});
-    Process& process = *machine.process;
-    std::vector<std::unique_ptr<Decoration>> decorations;
-    if (machine.options.has_value()) {
-      decorations.emplace_back(process.verification = new Verification(*machine.options));
-    }
-    RunnerOptions options;
-    options.replica.cluster = ClusterId::of("verified");
-    options.replica.id = NodeId(id);
-    options.replica.founders = founders;
-    options.replica.seed = ++starts_;
-    process.runner =
-        std::make_unique<Runner>(options, process.runtime, process.storage, process.communicator,
-                                 process.state, nullptr, std::move(decorations));
-    process.runner->on_event([&machine](const Event& event) { note(machine, event); });
-    process.runner->start([](absl::Status) {});
+    if (node(id).up()) node(id).kill();
+    node(id).start();
   }
 
-  void run(Duration duration) { world.run_for(duration); }
+  void run(Duration duration) { cluster->run(duration); }
   void append(std::uint64_t id, const Tally::Entry& entry) {
     Bytes bytes;
     ASSERT_TRUE(encode_value(entry, bytes));
     AppendRequest request;
-    request.entry.kind = EntryKind::kState;
     request.entry.payload = Payload::of(std::move(bytes));
-    runner(id).append(std::move(request));
+    cluster->ask(id, std::move(request));
   }
   void verify(std::uint64_t id, Duration then = std::chrono::seconds(10)) {
-    machines.at(id).process->verification->verify_now();
+    verification(id).verify_now();
     run(then);
   }
   void save_snapshot(std::uint64_t id) {
-    runner(id).take_snapshot([](const auto&) {});
+    node(id).take_snapshot();
     run(std::chrono::milliseconds(100));
-    ASSERT_EQ(runner(id).view().snapshots.saved.value().round, runner(id).view().applied);
+    ASSERT_EQ(node(id).view().snapshots.saved.value().round, node(id).view().applied);
   }
   void corrupt(std::uint64_t id, std::uint64_t by) {
-    const S* const state = machines.at(id).process->state.state();
+    const S* const state = machines.at(id).state->state();
     ASSERT_NE(state, nullptr);
     state->sum += by;
+    is_corrupted_ = true;
   }
 
-  Runner& runner(std::uint64_t id) { return *machines.at(id).process->runner; }
-  Verification::Result result(std::uint64_t id) {
-    return machines.at(id).process->verification->last_result().value();
+  simulation::SimulatedNode& node(std::uint64_t id) { return cluster->node(id); }
+  Verification& verification(std::uint64_t id) {
+    return cluster->template decoration<Verification>(id);
   }
+  Verification::Result result(std::uint64_t id) { return verification(id).last_result().value(); }
   // Of each node; 0 if it has no state.
   std::vector<std::uint64_t> sums() {
     return each([](const Machine& machine) {
-      const S* const state = machine.process->state.state();
+      const S* const state = machine.state->state();
       return state == nullptr ? 0 : state->sum;
     });
   }
@@ -164,16 +149,36 @@ class VerifiedCluster : public ::testing::Test {
   std::vector<std::uint64_t> warnings() {
     return each([](const Machine& machine) { return machine.warnings.size(); });
   }
-  std::vector<std::uint64_t> writes() {
-    return each([](const Machine& machine) { return machine.disk.writes; });
+  std::uint64_t syncs() {
+    std::uint64_t sum = 0;
+    for (const auto& [id, machine] : machines) sum += node(id).syncs();
+    return sum;
   }
 
-  World world;
-  Network network{world};
   Cluster founders;
   std::map<std::uint64_t, Machine> machines;
+  std::optional<simulation::ScriptedCluster> cluster;
 
  private:
+  simulation::SimulationOptions simulation_options() {
+    simulation::SimulationOptions options;
+    options.nodes = machines.size();
+    options.snapshot_every_bytes = 0;
+    // A node asks for its state first.
+    options.state = [this] {
+      auto state = std::make_unique<StateAdapter<S>>(std::make_unique<S>());
+      newest_state_ = state.get();
+      return state;
+    };
+    options.decorations = [this](NodeId id) {
+      Machine& machine = machines.at(id.value());
+      machine.state = newest_state_;
+      std::vector<std::unique_ptr<Decoration>> list;
+      if (machine.options) list.push_back(std::make_unique<Verification>(*machine.options));
+      return list;
+    };
+    return options;
+  }
   static void note(Machine& machine, const Event& event) {
     if (const auto* ejected = std::get_if<Ejected>(&event)) {
       machine.ejections.push_back(ejected->reason);
@@ -195,7 +200,8 @@ class VerifiedCluster : public ::testing::Test {
     return values;
   }
 
-  std::uint64_t starts_ = 0;
+  StateAdapter<S>* newest_state_ = nullptr;
+  bool is_corrupted_ = false;
 };
 
 }  // namespace synod::testing

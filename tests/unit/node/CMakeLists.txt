@@ -1,7 +1,3 @@
-if(NOT TARGET synod_test_support)
-  add_subdirectory(${PROJECT_SOURCE_DIR}/tests/support ${PROJECT_BINARY_DIR}/tests/support)
-endif()
-
 synod_add_test(synod_unit_node LABEL unit
   SOURCES
     address_book_test.cpp
@@ -26,9 +22,10 @@ synod_add_test(synod_unit_runner LABEL unit
     runner_origin_test.cpp
     runner_test.cpp
     scripted_replica.cpp
+    small_world.cpp
     snapshot_reads_test.cpp
     storage_work_test.cpp
-  DEPENDS synod_test_support synod::node)
+  DEPENDS synod::node)
 # The library's replica may be linked besides, for something else in the same object: the first one,
 # which is the scripted one, is taken.
 target_link_options(synod_unit_runner PRIVATE -Wl,--allow-multiple-definition)

@@ -62,8 +62,7 @@ class HooksTest : public PartFixture {
 
   World world;
   WorldRuntime runtime{world};
-  Network network{world};
-  WorldCommunicator communicator{network};
+  WorldCommunicator communicator;
   CountingDriver driver;
   std::string calls;
   Hooks hooks;

@@ -265,26 +265,18 @@ TEST_F(DecoratedRunnerTest, NotesGoToTheDecorationOfTheirNameAndNotToTheReplica)
   const NodeId to[] = {NodeId(1), NodeId(2)};
   probes[1]->context_->send(to, bytes);
   run();
-  ASSERT_EQ(network.sent.size(), 1u);
-  EXPECT_EQ(network.sent[0].to, std::vector<NodeId>{NodeId(2)});  // Never to itself.
+  ASSERT_EQ(communicator.sent.size(), 1u);
+  EXPECT_EQ(communicator.sent[0].to, std::vector<NodeId>{NodeId(2)});  // Never to itself.
 
-  Network other_network(world);
   const std::size_t inputs = script().inputs.size();
-  WorldCommunicator peer(network);
-  class Deaf final : public Receiver {
-    void receive(std::span<Received>) override {}
-  } deaf;
-  peer.start({ClusterId(1), NodeId(2), Incarnation(5)}, deaf);
-  const Outgoing outgoing[] = {{{NodeId(1)}, protocol::Note{"second", Payload::copy_of("abc")}},
-                               {{NodeId(1)}, protocol::Note{"absent", Payload::copy_of("abc")}}};
-  peer.send(outgoing);
-  run(network.delay);
+  const std::vector<Message> notes = {protocol::Note{"second", Payload::copy_of("abc")},
+                                      protocol::Note{"absent", Payload::copy_of("abc")}};
+  communicator.deliver(notes);
   EXPECT_EQ(log, (std::vector<std::string>{"second note 3"}));
   EXPECT_EQ(script().inputs.size(), inputs);
 
   script().stranger = NodeId(2);
-  peer.send(outgoing);
-  run(network.delay);
+  communicator.deliver(notes);
   EXPECT_EQ(log.size(), 1u) << "a stranger's note reached a decoration (H29)";
 }
 

@@ -11,8 +11,8 @@
 #include <synod/status.hpp>
 
 #include "node/runner.hpp"
-#include "support/small_world.hpp"
 #include "unit/node/scripted_replica.hpp"
+#include "unit/node/small_world.hpp"
 
 namespace synod::testing {
 
@@ -31,7 +31,6 @@ class RunnerFixture : public ::testing::Test {
  protected:
   RunnerFixture() {
     reset_script();
-    network.record = true;
     options.replica.id = NodeId(1);
     options.replica.snapshot_every_bytes = 0;
   }
@@ -95,7 +94,7 @@ class RunnerFixture : public ::testing::Test {
   // Names of the notes that left.
   std::vector<std::string> left() const {
     std::vector<std::string> names;
-    for (const Network::Sent& sent : network.sent) {
+    for (const Outgoing& sent : communicator.sent) {
       names.push_back(std::get<protocol::Note>(sent.message).name);
     }
     return names;
@@ -108,8 +107,7 @@ class RunnerFixture : public ::testing::Test {
   WorldRuntime runtime{world};
   Disk disk;
   WorldStorage storage{world, disk};
-  Network network{world};
-  WorldCommunicator communicator{network};
+  WorldCommunicator communicator;
   NoState state;
   RunnerOptions options;
   std::vector<std::unique_ptr<Decoration>> decorations;

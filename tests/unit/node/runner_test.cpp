@@ -176,15 +176,8 @@ TEST_F(RunnerTest, ALimitedNumberOfSessionsWaitToBeOpened) {
 TEST_F(RunnerTest, WhatWaitsForTheDiskIsBounded) {
   options.replica.limits.unwritten_bytes_max = 10;
   start();
-  WorldCommunicator peer(network);
-  struct Deaf final : Receiver {
-    void receive(std::span<Received> /*received*/) override {}
-  } deaf;
-  peer.start({{}, NodeId(2), Incarnation(2)}, deaf);
   const auto hear = [&] {
-    const Outgoing messages[] = {{{NodeId(1)}, protocol::Propose{}},
-                                 {{NodeId(1)}, protocol::Commit{}}};
-    peer.send(messages);
+    communicator.deliver({protocol::Propose{}, protocol::Commit{}});
     run(std::chrono::milliseconds(1));
   };
   storage.mode = WorldStorage::Mode::kNever;

@@ -1,6 +1,6 @@
-// File: tests/support/small_world.hpp
+// File: tests/unit/node/small_world.hpp
 //
-// A clock, a storage and a network for tests of one runner or a few: everything happens when the
+// A clock, a storage and a communicator for tests of one runner: everything happens when the
 // test says so, in the same order every time.
 #pragma once
 
@@ -104,60 +104,26 @@ class WorldStorage final : public Storage {
   std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);
 };
 
-// Carries messages between the runners of one world, each after `delay`.
-class Network {
- public:
-  using Filter = std::function<bool(NodeId from, NodeId to, const Message& message)>;
-
-  explicit Network(World& world) : world_(&world) {}
-
-  Duration delay = Duration(200);
-  // True: the message is lost.
-  Filter lost;
-  // True: the message comes twice, the second time after `echo_after`.
-  Filter echoed;
-  Duration echo_after = std::chrono::milliseconds(20);
-
-  // Every message that was sent, the lost ones too.
-  struct Sent {
-    std::vector<NodeId> to;
-    Message message;
-  };
-  std::vector<Sent> sent;
-  bool record = false;
-
- private:
-  friend class WorldCommunicator;
-  struct Port {
-    Receiver* receiver = nullptr;
-    Incarnation incarnation;
-    ClusterId cluster;
-    std::vector<Received> inbox;  // What arrives at one moment comes in one call.
-    bool posted = false;
-  };
-  void deliver(NodeId from, NodeId to, const Message& message, Duration after);
-
-  World* world_;
-  std::map<NodeId, std::shared_ptr<Port>> ports_;
-};
-
+// Records what the node sends, and gives it messages from node 2.
 class WorldCommunicator final : public Communicator {
  public:
-  explicit WorldCommunicator(Network& network) : network_(&network) {}
-  ~WorldCommunicator() override { stop(); }
-  void start(const LocalIdentity& self, Receiver& receiver) override;
-  void belong(ClusterId cluster) override;
+  void start(const LocalIdentity& /*self*/, Receiver& receiver) override { receiver_ = &receiver; }
+  void belong(ClusterId cluster) override { cluster_ = cluster; }
   void send(std::span<const Outgoing> turn) override;
   void reach(const std::vector<Member>& members) override { reached = members; }
-  void stop() override;
+  void stop() override { stopped = true; }
 
+  // The messages arrive in one turn.
+  void deliver(const std::vector<Message>& messages);
+
+  std::vector<Outgoing> sent;
   std::vector<Member> reached;
   std::size_t sends = 0;
   bool stopped = false;
 
  private:
-  Network* network_;
-  NodeId self_;
+  Receiver* receiver_ = nullptr;
+  ClusterId cluster_;
 };
 
 }  // namespace synod::testing

@@ -1,4 +1,4 @@
-#include "support/small_world.hpp"
+#include "unit/node/small_world.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -133,71 +133,18 @@ void WorldStorage::read(const SnapshotRange& range, SnapshotReadDone done) {
   });
 }
 
-// --- Network -------------------------------------------------------------------------------------
-
-void Network::deliver(NodeId from, NodeId to, const Message& message, Duration after) {
-  const auto sender = ports_.find(from);
-  if (sender == ports_.end()) {
-    return;
-  }
-  const Incarnation incarnation = sender->second->incarnation;
-  const ClusterId cluster = sender->second->cluster;
-  world_->at(world_->now().after(after), [this, from, to, incarnation, cluster, message] {
-    const auto found = ports_.find(to);
-    if (found == ports_.end()) {
-      return;
-    }
-    const std::shared_ptr<Port> port = found->second;
-    port->inbox.push_back({from, incarnation, message, cluster, true});
-    if (std::exchange(port->posted, true)) {
-      return;
-    }
-    world_->at(world_->now(), [port] {
-      port->posted = false;
-      std::vector<Received> inbox = std::exchange(port->inbox, {});
-      if (port->receiver != nullptr) {
-        port->receiver->receive(inbox);
-      }
-    });
-  });
-}
-
-void WorldCommunicator::start(const LocalIdentity& self, Receiver& receiver) {
-  self_ = self.id;
-  auto port = std::make_shared<Network::Port>();
-  port->receiver = &receiver;
-  port->incarnation = self.incarnation;
-  port->cluster = self.cluster;
-  network_->ports_[self_] = std::move(port);
-}
-
-void WorldCommunicator::belong(ClusterId cluster) { network_->ports_[self_]->cluster = cluster; }
+// --- Communicator --------------------------------------------------------------------------------
 
 void WorldCommunicator::send(std::span<const Outgoing> turn) {
   ++sends;
-  for (const Outgoing& outgoing : turn) {
-    if (network_->record) {
-      network_->sent.push_back({outgoing.to, outgoing.message});
-    }
-    for (const NodeId to : outgoing.to) {
-      if (network_->lost && network_->lost(self_, to, outgoing.message)) {
-        continue;
-      }
-      network_->deliver(self_, to, outgoing.message, network_->delay);
-      if (network_->echoed && network_->echoed(self_, to, outgoing.message)) {
-        network_->deliver(self_, to, outgoing.message, network_->delay + network_->echo_after);
-      }
-    }
-  }
+  sent.insert(sent.end(), turn.begin(), turn.end());
 }
 
-void WorldCommunicator::stop() {
-  stopped = true;
-  const auto port = network_->ports_.find(self_);
-  if (port != network_->ports_.end()) {
-    port->second->receiver = nullptr;
-    network_->ports_.erase(port);
-  }
+void WorldCommunicator::deliver(const std::vector<Message>& messages) {
+  std::vector<Received> turn;
+  for (const Message& each : messages)
+    turn.push_back({NodeId(2), Incarnation(2), each, cluster_, true});
+  receiver_->receive(turn);
 }
 
 }  // namespace synod::testing
