@@ -96,7 +96,8 @@ void Commits::commit_by_id(const CommitRun& run, NodeId told_by) {
   RoundNum from = run.first;
   const HeldRun* holder = nullptr;
   const auto commit_below = [&](RoundNum to) {
-    if (holder != nullptr) commit({from, run.coord, holder->part(from, to).entries}, told_by);
+    if (holder != nullptr)
+      commit({from, run.coord, part_to_keep(*holder, from, to).entries}, told_by);
     from = to;
   };
   for (RoundNum at = from; at < end; at = at.next()) {

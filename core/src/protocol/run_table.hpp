@@ -16,11 +16,13 @@ struct HeldRun : PlacedRun {
 };
 
 // The rounds [from, to) of `run`, for a table. A slice would keep the other entries in memory,
-// where no limit counts them.
+// where no limit counts them. So would a payload, which shares the buffer of its frame.
 [[nodiscard]] inline PlacedRun part_to_keep(const PlacedRun& run, RoundNum from, RoundNum to) {
   PlacedRun part = run.part(from, to);
-  const bool is_whole = part.entries.size() == run.entries.size();
-  if (!is_whole) part.entries = std::vector(part.entries.begin(), part.entries.end());
+  if (part.entries.size() == run.entries.size()) return part;
+  std::vector entries(part.entries.begin(), part.entries.end());
+  for (Entry& entry : entries) entry.payload = Payload::copy_of(entry.payload.bytes());
+  part.entries = std::move(entries);
   return part;
 }
 

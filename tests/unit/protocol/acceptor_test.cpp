@@ -227,5 +227,13 @@ TEST_F(AcceptorTest, KeepsNoRefusedEntryOfARunInMemory) {
   EXPECT_EQ(owner.use_count(), 2) << "`owner` and `refused`";
 }
 
+TEST_F(AcceptorTest, APartOfARunDoesNotKeepItsFrameInMemory) {
+  voter_.proposal = false;  // It cannot refuse the first entry, which is bound.
+  const auto frame = std::make_shared<Bytes>(1);
+  const Entry shares{.id = {}, .kind = EntryKind::kState, .payload = {frame, *frame}};
+  EXPECT_EQ(acceptor_.accept(c(5), r(1), {shares, shares}, 1).accepted.size(), 1u);
+  EXPECT_EQ(frame.use_count(), 2) << "`frame` and `shares`";
+}
+
 }  // namespace
 }  // namespace synod::protocol::testing
