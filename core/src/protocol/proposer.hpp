@@ -185,6 +185,7 @@ class Proposer {
   // Commits that the leader has not sent yet.
   std::vector<CommitRun> untold_;
   std::vector<PlacedEntry> untold_whole_;  // For members that do not accept.
+  std::uint64_t untold_bytes_ = 0;         // Of untold_whole_.
   ElectoratePtr untold_to_;
   std::vector<NodeId> told_at_once_;
   Timestamp tell_by_ = Timestamp::max();

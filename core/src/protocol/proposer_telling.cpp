@@ -16,7 +16,14 @@ namespace synod::protocol {
 void Proposer::tell(const Flight& flight) {
   const PlacedRun& run = flight.run;
   const Electorate& electorate = *flight.electorate;
-  if (untold_to_ != nullptr && untold_to_ != flight.electorate) flush_commits();
+  const bool whole = !shared_.options.acceptances_to_learners &&
+                     electorate.members().size() > electorate.acceptors().size();
+  std::uint64_t bytes = 0;
+  for (std::size_t i = 0; whole && i < run.entries.size(); ++i) bytes += room_of(run.entries[i]);
+  // A commit with whole entries must fit into a frame, like a proposal.
+  const bool is_full = untold_bytes_ + bytes > shared_.options.limits.batch_bytes_max;
+  if (untold_to_ != nullptr && (untold_to_ != flight.electorate || is_full)) flush_commits();
+  untold_bytes_ += bytes;
   untold_to_ = flight.electorate;
   const bool joins = !untold_.empty() && untold_.back().coord == run.coord &&
                      untold_.back().first.plus(untold_.back().ids.size()) == run.first;
@@ -24,8 +31,6 @@ void Proposer::tell(const Flight& flight) {
     untold_.emplace_back(CommitRun{run.first, run.coord, {}}).ids.reserve(run.entries.size());
   for (const Entry& entry : run.entries) untold_.back().ids.push_back(entry.id);
 
-  const bool whole = !shared_.options.acceptances_to_learners &&
-                     electorate.members().size() > electorate.acceptors().size();
   if (whole) std::ranges::move(entries_of(run), std::back_inserter(untold_whole_));
   // Acceptors that refused the entries get them whole, at once.
   if (const AcceptorSet without = flight.rejected | flight.refused; without != 0) {
@@ -50,6 +55,7 @@ void Proposer::tell_origins() {
 void Proposer::flush_commits() {
   tell_by_ = Timestamp::max();
   told_at_once_.clear();
+  untold_bytes_ = 0;
   if (untold_to_ == nullptr) return;
   const ElectoratePtr electorate = std::exchange(untold_to_, nullptr);
   if (!untold_whole_.empty()) {

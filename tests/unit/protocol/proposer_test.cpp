@@ -9,9 +9,9 @@ namespace {
 
 class ProposerTest : public ::testing::Test {
  protected:
-  ProposerTest() {
+  explicit ProposerTest(const GenesisMap& genesis = genesis_of({1, 2, 3})) {
     parts_.state.window = 8;
-    electorates_.found(genesis_of({1, 2, 3}));
+    electorates_.found(genesis);
     extend();
   }
 
@@ -387,6 +387,32 @@ TEST_F(ProposerTest, VotesForPartsOfABatchChooseOnlyWhereTheyOverlap) {
   EXPECT_EQ(accept(2, 3, 3), std::vector{placed(3, c(9), entry(3))});
   EXPECT_EQ(accept(3, 2, 3), (std::vector{placed(2, c(9), entry(2)), placed(4, c(9), entry(4))}));
   EXPECT_EQ(proposer_.in_flight(), 5u);
+}
+
+class ProposerWithLearnerTest : public ProposerTest {
+ protected:
+  ProposerWithLearnerTest() : ProposerTest(genesis()) {}
+  static GenesisMap genesis() {
+    GenesisMap map = genesis_of({1, 2, 3});
+    map.members.back().member.roles = {.propose = false, .accept = false};
+    return map;
+  }
+};
+
+TEST_F(ProposerWithLearnerTest, ACommitCarriesNoMoreEntriesThanAProposal) {
+  parts_.shared.options.limits.batch_bytes_max = static_cast<std::uint32_t>(2 * room_of(entry(1)));
+  lead(1);
+  for (std::uint64_t id = 1; id <= 6; ++id) append(id);
+  ASSERT_EQ(propose().size(), 6u);
+  (void)accept(1, 1, 6);
+  ASSERT_EQ(accept(2, 1, 6).size(), 6u);
+  proposer_.resign({}, {});
+  std::vector<std::size_t> sizes;
+  for (const Outgoing& each : parts_.take().messages) {
+    if (each.to == std::vector{n(3)})
+      sizes.push_back(std::get<Commit>(each.message).entries.size());
+  }
+  EXPECT_EQ(sizes, (std::vector<std::size_t>{2, 2, 2}));
 }
 
 }  // namespace
