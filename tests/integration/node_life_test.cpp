@@ -6,6 +6,7 @@
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+#include <synod/node_link.hpp>
 
 #include "integration/accounts.hpp"
 
@@ -85,6 +86,25 @@ TEST(Node, AHandlerThatThrowsTakesNothingFromTheOthers) {
   }
   EXPECT_EQ(thrown, 2);
   EXPECT_EQ(heard, (std::vector<std::int64_t>{10, 20, 30}));
+}
+
+TEST(Node, WorkThatThrowsThroughALinkTakesNothingFromTheAppends) {
+  asio::io_context io;
+  const std::vector<Member> members = members_on_free_ports(1);
+  AccountNode node(io, options_of(NodeId(1), members), tcp(members[0].address), memory());
+  std::int64_t total = 0;
+  node.async_start([](absl::Status status) { ASSERT_TRUE(status.ok()) << status; });
+  const auto throws = [](const std::shared_ptr<NodeLink>& link, auto /*done*/) {
+    link->run([](const auto& /*decorations*/) { throw std::runtime_error("work"); });
+  };
+  node.async_call<absl::Status>(throws, [](absl::Status) {});
+  node.async_append(Deposit{10}, [&](absl::StatusOr<std::int64_t> result) {
+    total = result.value_or(-1);
+    node.async_shut_down([](absl::Status) {});
+  });
+  EXPECT_THROW(io.run(), std::runtime_error);
+  io.run();
+  EXPECT_EQ(total, 10);
 }
 
 // A service that watches for warnings was blind after its observer had thrown once.

@@ -16,7 +16,13 @@ class CoreLink final : public NodeLink {
   void run(absl::AnyInvocable<void(absl::StatusOr<Decorations>)> work) override {
     std::shared_ptr<HostedNode> core = core_.lock();
     if (core == nullptr) return work(absl::CancelledError("the node has stopped"));
-    core->run([core = core.get(), work = std::move(work)]() mutable { work(core->decorations()); });
+    core->run([core = core.get(), work = std::move(work)]() mutable {
+      try {
+        work(core->decorations());
+      } catch (...) {
+        core->throw_later(std::current_exception());  // The rest of the inbox must run first.
+      }
+    });
     // This may be the last reference to the core, which must be destroyed on its strand.
     const asio::any_io_executor strand = core->strand();
     post_to(strand, [core = std::move(core)] {});
