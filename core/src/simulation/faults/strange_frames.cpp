@@ -1,7 +1,6 @@
 // Well-formed messages from a non-member. Any program that reaches the port can send them.
-#include <array>
+#include <algorithm>
 #include <memory>
-#include <optional>
 #include <utility>
 #include <variant>
 
@@ -45,16 +44,17 @@ class StrangeFrames final : public FaultFamily, private Receiver {
     if (fault != Fault::kStrangeFrames) return false;
     appear();
     for (std::uint64_t left = 1 + stage_.prng.below(kFramesMax); left > 0; --left) {
-      const std::optional<Message>& overheard = overheard_[stage_.prng.below(overheard_.size())];
-      if (overheard) say(*overheard);
+      if (!overheard_.empty()) say(overheard_[stage_.prng.below(overheard_.size())]);
     }
     return true;
   }
 
   void on_delivery(NodeId /*to*/, const Received& received) override {
     if (!stage_.plan.faults.has(Fault::kStrangeFrames)) return;
-    std::optional<Message>& last = overheard_[received.message.index()];
-    if (!last || ++deliveries_ % kOneInOverheard == 0) last = received.message;
+    const auto last = std::ranges::find(overheard_, received.message.index(),
+                                        [](const Message& each) { return each.index(); });
+    if (last == overheard_.end()) return overheard_.push_back(received.message);
+    if (++deliveries_ % kOneInOverheard == 0) *last = received.message;
   }
 
  private:
@@ -98,7 +98,7 @@ class StrangeFrames final : public FaultFamily, private Receiver {
     }
   }
 
-  std::array<std::optional<Message>, Message::kKinds> overheard_;  // The last ones.
+  std::vector<Message> overheard_;  // A recent one of each kind.
   std::uint64_t deliveries_ = 0;
   Lane lane_;
   NodeId place_;
