@@ -97,6 +97,8 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   [[nodiscard]] bool is_process(const OriginId& row) const {
     return replica_ != nullptr && replica_->is_process(row);
   }
+  // For the simulator. Requires: the node has started.
+  void check_invariants() const { replica_->check_invariants(); }
   [[nodiscard]] const RunnerStats& stats() const { return stats_; }
   [[nodiscard]] std::vector<PeerStatus> peers() const {
     return replica_ != nullptr ? replica_->peers(runtime_.now()) : std::vector<PeerStatus>();

@@ -5,6 +5,8 @@
 
 #include "base/add_once.hpp"
 
+#include <synod/check.hpp>
+
 namespace synod::protocol {
 
 // A node that has left, or is not a member yet, may start with an empty directory and an old list:
@@ -38,6 +40,7 @@ void Greeter::ask_for_signs_of_life(NodeId without) {
 }
 
 void Greeter::tell_of_the_cluster(const Speaker& speaker) {
+  SYNOD_CHECK(electorates_.genesis().has_value(), "the cluster is founded");
   asked_for_cluster_at_ = shared_.now;
   GenesisNote note;
   note.answer_wanted = false;

@@ -116,6 +116,7 @@ std::optional<Payload> Learner::keep_outcome(const EntryId& id) {
 }
 
 ApplyResult Learner::apply(Applied& step) {
+  SYNOD_CHECK(step.placed.round == applied_.next(), "rounds are applied in order");
   const auto& [round, coord, entry] = step.placed;
   step.skipped = skip_reason(round, entry);
   const RoundNum told = SYNOD_MUTANT("state-is-told-another-round") ? round.next() : round;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include <synod/check.hpp>
 #include <synod/probe.hpp>
 
 #include "base/mutants.hpp"
@@ -148,6 +149,7 @@ void Mandate::ask(std::vector<NodeId> acceptors, RoundNum round, Outbox& outbox)
 }
 
 void Mandate::start_where_spoken_for() {
+  SYNOD_CHECK(electing_, "an election is won once");
   electing_ = false;
   if (spoken_for_from() > first_) SYNOD_MARK("mandate.starts-above-what-it-asked");
   first_ = spoken_for_from();

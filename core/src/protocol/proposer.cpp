@@ -253,6 +253,7 @@ std::optional<Proposer::Batch> Proposer::next_batch(RoundNum window_end) {
 
 // Makes one flight of each stretch of rounds with the same provenance.
 void Proposer::launch(const Batch& batch) {
+  SYNOD_CHECK(provenances_.size() == batch.entries.size(), "each entry has a provenance");
   for (std::size_t from = 0, to = 0; from < provenances_.size(); from = to) {
     while (to < provenances_.size() && provenances_[to] == provenances_[from]) ++to;
     flights_.add({.run = {batch.first.plus(from), coord(), batch.entries.slice(from, to - from)},
@@ -310,6 +311,7 @@ std::vector<NodeId> Proposer::without_self(std::vector<NodeId> ids) const {
 }
 
 void Proposer::send(Batch batch) {
+  SYNOD_CHECK(leads() && !batch.entries.empty(), "a proposal needs a mandate and an entry");
   shared_.pace.asked(Pace::Question::kAcceptance, mandate_->coord(), batch.first, batch.electorate,
                      shared_.now);
   if (untold_to_ != nullptr && untold_to_ != batch.electorate) flush_commits();

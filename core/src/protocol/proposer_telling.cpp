@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include <synod/check.hpp>
 #include <synod/probe.hpp>
 
 #include "base/add_once.hpp"
@@ -14,6 +15,7 @@ namespace synod::protocol {
 // Acceptors hold the entries already, so the commit only names their ids. It waits for the next
 // proposal, which carries it without a message of its own.
 void Proposer::tell(const Flight& flight) {
+  SYNOD_CHECK(flight.is_chosen, "the leader commits only chosen entries");
   const PlacedRun& run = flight.run;
   const Electorate& electorate = *flight.electorate;
   const bool whole = !shared_.options.acceptances_to_learners &&

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include <synod/check.hpp>
 #include <synod/probe.hpp>
 
 namespace synod::protocol {
@@ -142,6 +143,7 @@ void SnapshotReceiver::made_progress(RoundNum applied) {
 // The more the node would have to fetch again, the longer it waits. It also waits longer
 // after each attempt that it gave up: the link may be slow.
 bool SnapshotReceiver::has_waited_in_vain() const {
+  SYNOD_CHECK(transfer_, "a transfer is under way");
   const auto megabytes = static_cast<int>(std::min<std::uint64_t>(transfer_->received >> 20, 100));
   return shared_.now.since(progress_at_) >
          ((12 << give_ups_) + megabytes) * shared_.options.retransmit_after;

@@ -2,9 +2,12 @@
 
 #include <utility>
 
+#include <synod/check.hpp>
+
 namespace synod::protocol {
 
 void Violations::report(std::string text) {
+  SYNOD_CHECK(!text.empty(), "an empty text would not stop the node");
   if (any()) return;
   first_ = std::move(text);
   shared_.outbox.event(Violation{first_});

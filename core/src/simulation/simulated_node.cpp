@@ -399,6 +399,7 @@ void SimulatedNode::on_event(const Event& event) {
   } else if (const auto* applied = std::get_if<Applied>(&event)) {
     // Check once per turn, at the turn's last apply.
     if (applied->placed.round != life_->state->applied()) return;
+    life_->runner->check_invariants();
     const ReplicaView now = view();
     if (now.applied == applied->placed.round) {
       world_.checker.on_digest(process(), now.applied, now.log_digest);
