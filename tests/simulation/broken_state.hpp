@@ -6,7 +6,7 @@
 #include <string_view>
 #include <utility>
 
-#include <synod/check.hpp>
+#include <synod/detail/check.hpp>
 #include <synod/simulation/cluster.hpp>
 #include <synod/simulation/list_state.hpp>
 

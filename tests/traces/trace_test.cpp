@@ -10,7 +10,7 @@
 #include <fstream>
 #include <sstream>
 
-#include <synod/check.hpp>
+#include <synod/detail/check.hpp>
 
 #include "base/mutants.hpp"
 #include "traces/harness/story.hpp"

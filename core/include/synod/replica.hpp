@@ -19,6 +19,7 @@
 #include <synod/append.hpp>
 #include <synod/cluster.hpp>
 #include <synod/detail/one_of.hpp>
+#include <synod/detail/snapshot_loader.hpp>
 #include <synod/entry.hpp>
 #include <synod/event.hpp>
 #include <synod/limits.hpp>
@@ -27,7 +28,6 @@
 #include <synod/record.hpp>
 #include <synod/replica_view.hpp>
 #include <synod/snapshot.hpp>
-#include <synod/snapshot_loader.hpp>
 #include <synod/state_machine.hpp>
 #include <synod/tuning.hpp>
 #include <synod/types.hpp>

@@ -1,4 +1,4 @@
-#include <synod/check.hpp>
+#include <synod/detail/check.hpp>
 
 #include <cstdio>
 #include <cstdlib>

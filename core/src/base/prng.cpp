@@ -3,7 +3,7 @@
 #include <bit>
 #include <limits>
 
-#include <synod/check.hpp>
+#include <synod/detail/check.hpp>
 #include <synod/hash.hpp>
 
 namespace synod {

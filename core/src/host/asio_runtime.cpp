@@ -8,7 +8,7 @@
 #include <asio/basic_waitable_timer.hpp>
 #include <asio/post.hpp>
 
-#include <synod/check.hpp>
+#include <synod/detail/check.hpp>
 
 namespace synod {
 namespace {

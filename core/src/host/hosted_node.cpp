@@ -10,7 +10,7 @@
 #include <asio/post.hpp>
 #include <asio/prefer.hpp>
 
-#include <synod/check.hpp>
+#include <synod/detail/check.hpp>
 #include <synod/status.hpp>
 
 #include "host/node_options.hpp"

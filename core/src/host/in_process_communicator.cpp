@@ -1,6 +1,6 @@
 #include <synod/in_process_communicator.hpp>
 
-#include <synod/check.hpp>
+#include <synod/detail/check.hpp>
 
 #include <asio/post.hpp>
 

@@ -6,7 +6,7 @@
 #include <set>
 #include <utility>
 
-#include <synod/check.hpp>
+#include <synod/detail/check.hpp>
 #include <synod/wire.hpp>
 
 #include "base/add_once.hpp"

@@ -7,7 +7,7 @@
 #include <asio/execution/outstanding_work.hpp>
 #include <asio/prefer.hpp>
 
-#include <synod/check.hpp>
+#include <synod/detail/check.hpp>
 
 namespace synod {
 namespace {

@@ -1,6 +1,6 @@
 #include <synod/tcp_communicator.hpp>
 
-#include <synod/check.hpp>
+#include <synod/detail/check.hpp>
 #include <synod/wire.hpp>
 
 #include "host/system_seed.hpp"

@@ -1,8 +1,8 @@
 #include "host/tcp_hello.hpp"
 
 #include <synod/bytes.hpp>
-#include <synod/check.hpp>
 #include <synod/checksum.hpp>
+#include <synod/detail/check.hpp>
 #include <synod/wire.hpp>
 
 #include <algorithm>

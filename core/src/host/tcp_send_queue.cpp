@@ -1,6 +1,6 @@
 #include "host/tcp_send_queue.hpp"
 
-#include <synod/check.hpp>
+#include <synod/detail/check.hpp>
 
 #include <algorithm>
 #include <utility>

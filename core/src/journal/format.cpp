@@ -1,7 +1,7 @@
 #include "journal/format.hpp"
 
-#include <synod/check.hpp>
 #include <synod/checksum.hpp>
+#include <synod/detail/check.hpp>
 #include <synod/fields.hpp>
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #include <synod/journal.hpp>
 
-#include <synod/check.hpp>
+#include <synod/detail/check.hpp>
 #include <synod/probe.hpp>
 
 #include <algorithm>

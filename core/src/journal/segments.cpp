@@ -1,7 +1,7 @@
 #include "journal/segments.hpp"
 
-#include <synod/check.hpp>
 #include <synod/checksum.hpp>
+#include <synod/detail/check.hpp>
 #include <synod/probe.hpp>
 #include <synod/wire.hpp>
 

@@ -1,7 +1,7 @@
 #include "journal/snapshot_files.hpp"
 
-#include <synod/check.hpp>
 #include <synod/checksum.hpp>
+#include <synod/detail/check.hpp>
 
 #include <algorithm>
 #include <string>

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include <synod/check.hpp>
+#include <synod/detail/check.hpp>
 
 namespace synod {
 

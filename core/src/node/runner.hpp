@@ -18,9 +18,9 @@
 #include <absl/status/status.h>
 #include <absl/status/statusor.h>
 
-#include <synod/check.hpp>
 #include <synod/communicator.hpp>
 #include <synod/decoration.hpp>
+#include <synod/detail/check.hpp>
 #include <synod/node_status.hpp>
 #include <synod/replica.hpp>
 #include <synod/runtime.hpp>

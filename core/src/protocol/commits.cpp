@@ -4,7 +4,7 @@
 #include <optional>
 #include <utility>
 
-#include <synod/check.hpp>
+#include <synod/detail/check.hpp>
 #include <synod/probe.hpp>
 
 #include "base/mutants.hpp"

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <bit>
 
-#include <synod/check.hpp>
+#include <synod/detail/check.hpp>
 
 #include "base/mutants.hpp"
 

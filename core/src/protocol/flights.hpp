@@ -8,7 +8,7 @@
 #include <vector>
 
 #include <synod/append.hpp>
-#include <synod/check.hpp>
+#include <synod/detail/check.hpp>
 #include <synod/entry.hpp>
 
 #include "protocol/electorate.hpp"

@@ -5,7 +5,7 @@
 
 #include "base/add_once.hpp"
 
-#include <synod/check.hpp>
+#include <synod/detail/check.hpp>
 
 namespace synod::protocol {
 

@@ -1,7 +1,7 @@
 // How a leader wins a stray acceptor back without ceasing to lead.
 #include <utility>
 
-#include <synod/check.hpp>
+#include <synod/detail/check.hpp>
 #include <synod/probe.hpp>
 
 #include "base/mutants.hpp"

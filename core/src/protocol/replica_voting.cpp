@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <utility>
 
-#include <synod/check.hpp>
+#include <synod/detail/check.hpp>
 #include <synod/probe.hpp>
 
 #include "base/mutants.hpp"

@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include <synod/check.hpp>
+#include <synod/detail/check.hpp>
 #include <synod/types.hpp>
 
 namespace synod::protocol {

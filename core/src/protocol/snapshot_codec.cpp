@@ -2,9 +2,9 @@
 
 #include <utility>
 
+#include <synod/detail/snapshot_loader.hpp>
 #include <synod/fields.hpp>
 #include <synod/hash.hpp>
-#include <synod/snapshot_loader.hpp>
 
 namespace synod::protocol {
 

@@ -1,4 +1,4 @@
-#include <synod/snapshot_loader.hpp>
+#include <synod/detail/snapshot_loader.hpp>
 
 #include <algorithm>
 #include <utility>

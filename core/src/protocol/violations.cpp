@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include <synod/check.hpp>
+#include <synod/detail/check.hpp>
 
 namespace synod::protocol {
 

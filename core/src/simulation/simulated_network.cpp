@@ -5,7 +5,7 @@
 #include <optional>
 #include <utility>
 
-#include <synod/check.hpp>
+#include <synod/detail/check.hpp>
 #include <synod/wire.hpp>
 
 #include "simulation/mutation.hpp"

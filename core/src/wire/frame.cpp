@@ -7,8 +7,8 @@
 
 #include <absl/status/status.h>
 
-#include <synod/check.hpp>
 #include <synod/checksum.hpp>
+#include <synod/detail/check.hpp>
 
 #include "wire/codec.hpp"
 #include "wire/sinks.hpp"

@@ -7,7 +7,7 @@
 #include <span>
 
 #include <synod/bytes.hpp>
-#include <synod/check.hpp>
+#include <synod/detail/check.hpp>
 #include <synod/fields.hpp>
 
 namespace synod::wire {

@@ -6,7 +6,7 @@
 
 #include <absl/functional/any_invocable.h>
 
-#include <synod/check.hpp>
+#include <synod/detail/check.hpp>
 #include <synod/journal.hpp>
 
 namespace synod::traces {

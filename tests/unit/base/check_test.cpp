@@ -3,7 +3,7 @@
 #include <stdexcept>
 #include <string>
 
-#include <synod/check.hpp>
+#include <synod/detail/check.hpp>
 
 namespace synod {
 namespace {

@@ -1,6 +1,6 @@
 // Any bytes, with a right checksum, as datagrams for one joiner.
-#include <synod/check.hpp>
 #include <synod/checksum.hpp>
+#include <synod/detail/check.hpp>
 
 #include <algorithm>
 

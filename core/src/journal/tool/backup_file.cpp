@@ -8,7 +8,7 @@
 #include <utility>
 
 #include <synod/checksum.hpp>
-#include <synod/snapshot_loader.hpp>
+#include <synod/detail/snapshot_loader.hpp>
 
 #include "protocol/snapshot_codec.hpp"
 

@@ -1,6 +1,6 @@
 #include <algorithm>
 
-#include <synod/check.hpp>
+#include <synod/detail/check.hpp>
 #include <synod/fields.hpp>
 
 namespace synod {

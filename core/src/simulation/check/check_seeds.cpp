@@ -8,7 +8,7 @@
 #include <deque>
 #include <utility>
 
-#include <synod/check.hpp>
+#include <synod/detail/check.hpp>
 #include <synod/simulation/diagram.hpp>
 
 namespace synod::simulation {

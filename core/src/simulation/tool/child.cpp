@@ -14,7 +14,7 @@
 #include <limits>
 #include <utility>
 
-#include <synod/check.hpp>
+#include <synod/detail/check.hpp>
 
 #include "simulation/tool/report_text.hpp"
 
