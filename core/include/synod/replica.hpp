@@ -40,19 +40,15 @@ struct ReplicaOptions : Tuning {
   ClusterId cluster;
   NodeId id;
   Incarnation incarnation;
-  // The identity of the cluster that this node must join, if it is known. The node then joins no
-  // other cluster and founds none.
-  ClusterId founded;
   // The initial members and their policy: for the founding, and to find peers before that. Empty
   // for a node that joins.
   Cluster founders;
   // Nodes that a joining node may ask, in addition to the members.
   std::vector<NodeId> peers;
-  // Must be set for a cluster of one to start: otherwise a typing error would found one.
+  // NodeOptions describes these four.
+  ClusterId cluster_id;
   bool found_alone = false;
-  // A quorum of the acceptors founds the cluster, instead of all founders (ADR 42).
   bool found_by_quorum = false;
-  // How long a founder listens for members of an existing cluster before it votes for a new one.
   Duration founding_delay = kDefaultFoundingDelay;
   // For jitter, ids and nonces. Requires: a different seed at each node, and at each start.
   std::uint64_t seed = 1;

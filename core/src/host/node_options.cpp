@@ -89,7 +89,7 @@ RunnerOptions runner_options_of(const NodeOptions& options) {
   ReplicaOptions& replica = runner.replica;
   static_cast<Tuning&>(replica) = options.tuning;
   replica.cluster = ClusterId::of(options.cluster);
-  replica.founded = options.cluster_id;
+  replica.cluster_id = options.cluster_id;
   replica.id = options.id;
   replica.founders = {options.members, options.policy};
   runner.peers = options.peers;

@@ -17,7 +17,7 @@ bool ClusterSearch::heard(const Speaker& speaker, const GenesisNote& note) {
   if (answers_.size() >= shared_.options.limits.members_max) answers_.clear();
   const bool reaches = note.reaches == shared_.options.incarnation ||
                        (SYNOD_MUTANT("any-memory-is-reached") && note.reaches.has_value());
-  const bool counts = speaker.reached || speaker.cluster == shared_.options.founded ||
+  const bool counts = speaker.reached || speaker.cluster == shared_.options.cluster_id ||
                       SYNOD_MUTANT("believes-who-calls");
   answers_[speaker.id] = {speaker.cluster, *note.map, counts, note.lives, reaches, shared_.now};
   // If all founders are needed, one that has a cluster prevents a second founding by not voting.
@@ -38,7 +38,7 @@ bool ClusterSearch::is_listed(NodeId id) const {
 
 bool ClusterSearch::is_ours(ClusterId cluster) const {
   if (SYNOD_MUTANT("joins-any-cluster")) return true;
-  if (shared_.options.founded != ClusterId()) return cluster == shared_.options.founded;
+  if (shared_.options.cluster_id != ClusterId()) return cluster == shared_.options.cluster_id;
   bool lives = false;
   bool reaches = false;
   std::vector<NodeId> places;
@@ -83,9 +83,9 @@ std::string ClusterSearch::detail(bool has_lost_journal) const {
             (one ? " belongs" : " belong") + " to cluster " + to_string(cluster);
   }
   if (text.empty()) return text;
-  if (shared_.options.founded != ClusterId()) {
+  if (shared_.options.cluster_id != ClusterId()) {
     return text + ", but this node was started with cluster id " +
-           to_string(shared_.options.founded) +
+           to_string(shared_.options.cluster_id) +
            ": correct the addresses in its list, or the cluster id";
   }
   text += has_lost_journal ? ", and this node's journal was set aside as damaged or as a copy. "

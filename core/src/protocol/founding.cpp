@@ -43,7 +43,7 @@ Founding::Founder* Founding::find(NodeId id) {
 bool Founding::may_vote() const { return may_found() && shared_.now >= listens_until_; }
 
 bool Founding::may_found() const {
-  return !map_.has_value() && !is_replacement_ && shared_.options.founded == ClusterId() &&
+  return !map_.has_value() && !is_replacement_ && shared_.options.cluster_id == ClusterId() &&
          (!search_.forbids_to_found() || SYNOD_MUTANT("founds-beside-a-cluster")) &&
          votes_on_the_map(shared_.options.id);
 }
@@ -95,7 +95,7 @@ std::vector<NodeId> Founding::others() const {
 }
 
 std::string Founding::contradiction() const {
-  const ClusterId wanted = shared_.options.founded;
+  const ClusterId wanted = shared_.options.cluster_id;
   if (map_.has_value() && wanted != ClusterId()) {
     const ClusterId found = identity_of(shared_.options.cluster, *map_);
     if (found == wanted) return {};
@@ -294,8 +294,8 @@ std::string Founding::detail() const {
            "another directory and start it again, so that it can take part in the founding";
   }
   if (map_.has_value()) return {};
-  if (shared_.options.founded != ClusterId()) {
-    return "waiting for a member of cluster " + to_string(shared_.options.founded) +
+  if (shared_.options.cluster_id != ClusterId()) {
+    return "waiting for a member of cluster " + to_string(shared_.options.cluster_id) +
            ", because this node's directory is empty: if it should not be, check its volume";
   }
   if (others().empty() && founders_.empty()) {

@@ -128,7 +128,7 @@ std::string SnapshotSaver::refusal(RoundNum round, const std::optional<SnapshotH
   const std::string name = "the snapshot of round " + to_string(round);
   if (!head.has_value()) return name + " is damaged, or of another version of Synod";
   const ClusterId cluster = identity_of(shared_.options.cluster, head->membership.genesis);
-  const ClusterId own = cluster_ != ClusterId() ? cluster_ : shared_.options.founded;
+  const ClusterId own = cluster_ != ClusterId() ? cluster_ : shared_.options.cluster_id;
   if (own == ClusterId() || cluster == own) return {};
   return name + " belongs to cluster " + to_string(cluster) +
          ", but this node belongs to cluster " + to_string(own);

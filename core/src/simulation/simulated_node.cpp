@@ -55,7 +55,7 @@ RunnerOptions SimulatedNode::runner_options() {
   options.replica = world_.options.replica;
   options.replica.cluster = world_.name;
   options.replica.id = id_;
-  options.replica.founded = told_;
+  options.replica.cluster_id = told_;
   options.replica.limits = limits_;
   if (world_.cluster.find(id_) != nullptr) options.replica.founders = world_.cluster;
   options.replica.peers = peers_;

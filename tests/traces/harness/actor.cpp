@@ -64,7 +64,7 @@ void Actor::start(Timestamp now) {
   options.seed = id_.value() * 1000 + lives_;
   options.founders = own_list();
   // The operator of a founded cluster wrote down which it is.
-  if (casting_.founded) options.founded = identity_of(options.cluster, genesis());
+  if (casting_.founded) options.cluster_id = identity_of(options.cluster, genesis());
   if (casting_.cluster.find(id_) == nullptr) {
     for (const Member& member : casting_.cluster.members) options.peers.push_back(member.id);
     options.founders = {};

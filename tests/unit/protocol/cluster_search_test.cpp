@@ -101,7 +101,7 @@ TEST_F(ClusterSearchTest, WhatWasSaidLongAgoIsForgotten) {
 }
 
 TEST_F(ClusterSearchTest, ToldWhichItJoinsThatOneAtOnceAndNoOther) {
-  parts_.shared.options.founded = identity_of(ClusterId::of("test"), map_);
+  parts_.shared.options.cluster_id = identity_of(ClusterId::of("test"), map_);
   answer(2, another_founding(), true, true);
   answer(3, another_founding(), true, true);
   EXPECT_EQ(search_.found(), nullptr);

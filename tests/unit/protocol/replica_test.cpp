@@ -470,7 +470,7 @@ TEST(Replica, ASnapshotOfAnotherClusterIsNoneOfItsJournal) {
     if (founded) {
       recovered.records.push_back(GenesisRecord{other});
     } else {
-      options.founded = identity_of(options.cluster, other);
+      options.cluster_id = identity_of(options.cluster, other);
     }
     recovered.snapshot = load_snapshot(snapshot, state);
     const Replica replica(options, state, voter, std::move(recovered), Timestamp(1'000'000));

@@ -163,7 +163,7 @@ TEST(SalvagedCluster, AMajorityOfMemoriesLosesNothingAndTheOthersJoin) {
     }
     const Salvage::Result result = salvage.finish(n(5), Incarnation(777));
     for (std::uint64_t id = 1; id <= 5; ++id) {
-      nodes.at(id).options.founded = result.new_cluster;
+      nodes.at(id).options.cluster_id = result.new_cluster;
       nodes.at(id).state.changes_members = seed % 2 == 0;
       nodes.at(id).checkpoint = {};
       if (id < 5) nodes.wipe(id);
