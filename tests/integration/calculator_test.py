@@ -385,7 +385,7 @@ class Recovery(ClusterTest):
         first, new = self.nodes()[0], self.cluster.folder / "recovered"
         self.assertIn("snapshot of round", self.recover(first.directory).stdout)
         done = self.recover(*(node.directory for node in self.nodes()), "--into", new)
-        self.assertEqual(done.stdout.count("damaged"), 3, done)
+        self.assertEqual(done.stdout.count("(damaged"), 3, done)
         next(first.directory.glob("snapshot-*")).write_bytes(b"damaged")
         self.assertRegex(self.recover(first.directory).stderr, "the snapshot of round .* is missing")
         first.directory = new

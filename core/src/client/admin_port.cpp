@@ -172,10 +172,11 @@ absl::Status AdminPort::listen(const std::string& path) {
   const auto listener = std::make_shared<Listener>(core_);
   if (const asio::error_code error = listener->bind(path)) {
     listener->close();
-    return absl::UnavailableError("cannot open the admin port " + path + ": " +
-                                  (error == asio::error::address_in_use
-                                       ? "another process listens there, or it is no socket"
-                                       : error.message()));
+    return absl::UnavailableError(
+        "cannot open the admin port " + path + ": " +
+        (error == asio::error::address_in_use
+             ? "another process listens there, or the file is not a socket: choose another path"
+             : error.message()));
   }
   listener_ = listener;
   core_->run([listener] { listener->accept(); });

@@ -51,8 +51,8 @@ std::optional<asio::ip::tcp::endpoint> numeric_endpoint(const HostAndPort& where
 
 std::string text_of(const asio::error_code& error) {
   if (error != asio::error::address_in_use) return error.message();
-  return "the address is in use by another process, or by a node or client port of this one, which "
-         "may have been destroyed and not ended yet";
+  return "the address is in use: stop the process that uses it. If a node of this process used it, "
+         "await async_shut_down() first";
 }
 
 asio::error_code listen_at(const HostAndPort& where, TcpAcceptor& acceptor) {

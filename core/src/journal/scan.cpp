@@ -222,7 +222,7 @@ std::string Scan::begin(const SegmentHeader& segment, const BatchHeader& first,
     const auto* identity =
         records.empty() ? nullptr : std::get_if<IdentityRecord>(&records.front());
     if (identity == nullptr || identity->incarnation != segment.incarnation) {
-      return "a start without the identity of its segment";
+      return "the first batch lacks the identity that its segment names";
     }
     compare_writings(first);
     batches_.clear();

@@ -34,7 +34,7 @@ Electorate::Electorate(std::shared_ptr<const Cluster> cluster, const Incarnation
   phase2_ = sizes.phase2;
   // Only quorums of different phases must intersect (Howard, Malkhi and Spiegelman, "Flexible
   // Paxos: Quorum Intersection Revisited").
-  SYNOD_CHECK(phase1_ + phase2_ > total, "the quorums of the two phases need not intersect");
+  SYNOD_CHECK(phase1_ + phase2_ > total, "the quorums of the two phases must intersect");
   if (SYNOD_MUTANT("phase1-is-a-majority")) phase1_ = QuorumPolicy().sizes(total).phase1;
 }
 

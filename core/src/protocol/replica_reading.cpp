@@ -89,7 +89,7 @@ void Replica::Implementation::settle_reads() {
          .detail =
              leader().is_known()
                  ? "only the leader reads by a lease: ask node " + to_string(leader().id())
-                 : "only the leader reads by a lease, and this node knows none now: try again"});
+                 : "only the leader reads by a lease, and this node knows no leader: try again"});
   }
   if (reads_.waits_for_lease() && !lease_.is_wanted()) reads_.refuse_by_lease(has_no_leases());
   if (reads_.empty() || !learner_.has_state()) return;

@@ -98,7 +98,7 @@ TEST(ElectorateDeath, RefusesQuorumsThatNeedNotIntersect) {
   Cluster cluster = cluster_of({1, 2, 3, 4, 5});
   cluster.policy = {2, 3};
   EXPECT_NE(refusal(cluster, 64), "");
-  EXPECT_DEATH((void)electorate_of(cluster), "need not intersect");
+  EXPECT_DEATH((void)electorate_of(cluster), "must intersect");
 }
 
 }  // namespace

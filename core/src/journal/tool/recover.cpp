@@ -165,10 +165,10 @@ void print(const std::vector<RoundRange>& ranges, std::string_view what) {
 }
 
 void print_risks(const protocol::Salvage::Result& result, RoundNum marked) {
-  std::cout
-      << "\nTogether they hold the log of cluster " << to_string(result.old_cluster)
-      << " up to round " << result.last.value() << ".\n"
-      << "- Entries that only lost disks or bad batches held are gone, even acknowledged ones.\n";
+  std::cout << "\nTogether they hold the log of cluster " << to_string(result.old_cluster)
+            << " up to round " << result.last.value() << ".\n"
+            << "- Entries that existed only on lost disks or in damaged batches are gone, even "
+               "acknowledged ones.\n";
   print(result.unconfirmed,
         "are not known to be committed. They are kept, but other entries may have been chosen.");
   print(result.without_effect,

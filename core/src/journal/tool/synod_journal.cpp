@@ -212,8 +212,8 @@ int adopt(const std::string& directory, AdoptionMode mode) {
   }
   if (adoption->brings_back) {
     std::printf(
-        "an earlier start set the copy aside and began a new memory, which never voted;\n"
-        "adopting the copy removes that memory\n");
+        "an earlier start set the copy aside and created a new journal, which holds no vote;\n"
+        "adopting the copy deletes that journal\n");
   }
   if (mode == AdoptionMode::kAdopt) {
     std::printf(

@@ -79,7 +79,7 @@ std::string reason_of(const AppendError& error) {
   const auto meaning = [&]() -> std::string_view {
     switch (error.kind) {
       case AppendErrorKind::kRangeFull:
-        return "all positions of the log that it may take are taken";
+        return "every round in the requested range holds another entry";
       case AppendErrorKind::kDeadline:
         return "the time ran out";
       case AppendErrorKind::kDecoration:
