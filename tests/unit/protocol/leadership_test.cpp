@@ -119,6 +119,16 @@ TEST_F(LeadershipTest, NodesThatMayNotVoteMakeNoQuorum) {
   EXPECT_FALSE(campaigns_after(400ms));
 }
 
+// RT-27: other nodes that look for a leader must not postpone this node's campaign.
+TEST_F(LeadershipTest, TheCanvassOfAnotherNodeDoesNotRestartTheWait) {
+  echo(3, none(7));
+  echo(4, none(7));
+  EXPECT_FALSE(campaigns_after(100ms));
+  echo(3, none(7));
+  echo(5, none());
+  EXPECT_TRUE(campaigns_after(10ms));
+}
+
 TEST_F(LeadershipTest, NodesThatAreFurtherGoFirst) {
   echo(3, none(7));
   echo(4, none(7));
