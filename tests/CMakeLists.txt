@@ -7,6 +7,8 @@ if(CMAKE_CXX_FLAGS MATCHES "fsanitize=thread")
 endif()
 
 # Each folder's tests can be built by themselves: tests_unit_wire, tests_integration, …
+# tests_quick has what tests/run needs without arguments.
+add_custom_target(tests_quick DEPENDS $<TARGET_NAME_IF_EXISTS:checked_example_test>)
 foreach(folder unit/base unit/protocol unit/node unit/wire unit/journal unit/state unit/host unit/client
                unit/calculator unit/common unit/console unit/chat unit/broadcast
                traces models simulation decorations integration programs docs packaging tidy)
@@ -15,6 +17,9 @@ foreach(folder unit/base unit/protocol unit/node unit/wire unit/journal unit/sta
     string(REPLACE "/" "_" name tests_${folder})
     get_property(targets DIRECTORY ${folder} PROPERTY BUILDSYSTEM_TARGETS)
     add_custom_target(${name} DEPENDS ${targets})
+    if(NOT folder MATCHES "chat|broadcast|programs|docs|tidy")
+      add_dependencies(tests_quick ${name})
+    endif()
   endif()
 endforeach()
 

@@ -73,13 +73,14 @@ function(synod_add_executable name)
 endfunction()
 
 # A GoogleTest executable, each of its cases a CTest test. LABEL: unit, traces, simulation,
-# decorations, integration, packaging or tidy.
+# decorations, integration, packaging or tidy. PREFIX goes before the name of each case.
 function(synod_add_test name)
-  cmake_parse_arguments(arg "" "LABEL" "SOURCES;DEPENDS" ${ARGN})
+  cmake_parse_arguments(arg "" "LABEL;PREFIX" "SOURCES;DEPENDS" ${ARGN})
   add_executable(${name} ${arg_SOURCES})
   target_include_directories(${name} PRIVATE ${PROJECT_SOURCE_DIR}/core/src ${PROJECT_SOURCE_DIR}/tests)
   target_link_libraries(${name} PRIVATE ${arg_DEPENDS} GTest::gtest GTest::gmock GTest::gtest_main
                         $<TARGET_NAME_IF_EXISTS:synod_thread_sanitizer>)
   synod_compile_options(${name})
-  gtest_discover_tests(${name} NO_PRETTY_VALUES DISCOVERY_TIMEOUT 60 PROPERTIES LABELS "${arg_LABEL}" TIMEOUT 300)
+  gtest_discover_tests(${name} NO_PRETTY_VALUES DISCOVERY_TIMEOUT 60 TEST_PREFIX "${arg_PREFIX}"
+                       PROPERTIES LABELS "${arg_LABEL}" TIMEOUT 300)
 endfunction()
