@@ -22,7 +22,6 @@
 #pragma once
 
 #include <array>
-#include <bit>
 #include <concepts>
 #include <cstdint>
 #include <limits>
@@ -130,7 +129,9 @@ class Measure {
  public:
   void u8(std::uint8_t /*value*/) { size_ += 1; }
   void u64(std::uint64_t /*value*/) { size_ += sizeof(std::uint64_t); }
-  void varint(std::uint64_t value) { size_ += (std::bit_width(value | 1) + 6u) / 7u; }
+  void varint(std::uint64_t value) {
+    for (++size_; value >= 0x80; value >>= 7) ++size_;
+  }
   void raw(std::span<const std::byte> bytes) { size_ += bytes.size(); }
 
   [[nodiscard]] std::size_t size() const { return size_; }

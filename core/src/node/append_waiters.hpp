@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <utility>
 #include <vector>
 
 #include <synod/decoration.hpp>
@@ -23,6 +24,10 @@ struct AppendWaiter {
     kPausing,    // Between two attempts, or held by a decoration, or without a number.
     kAsking,     // All attempts failed, and the log is asked what became of the entry.
   };
+
+  AppendWaiter() = default;
+  AppendWaiter(AppendRequest&& given, std::size_t place)
+      : request(std::move(given)), below(place) {}
 
   AppendRequest request;
   std::size_t below = 0;                 // Offered to the decorations before this one.

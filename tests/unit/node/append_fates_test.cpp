@@ -11,7 +11,9 @@ class AppendFatesTest : public PartFixture {
  protected:
   WaiterSlot add(AppendRequest request, AppendWaiter::State how) {
     fates.watch(request.deadline);
-    return waiters.add({.request = std::move(request), .state = how});
+    AppendWaiter waiter(std::move(request), 0);
+    waiter.state = how;
+    return waiters.add(std::move(waiter));
   }
 
   const EntryId id{{RoundNum(7), 0}, 1};
