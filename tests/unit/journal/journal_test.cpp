@@ -44,6 +44,18 @@ TEST(Journal, FewBatchesWriteZerosAheadAndNoneNeedsSpaceForThem) {
   EXPECT_EQ(loaded->records.size(), kFirst.size() + 800);
 }
 
+TEST(Journal, NoVoteWaitsForMegabytesOfZeros) {
+  JournalOnDisk node;
+  node.options.segment_bytes = 16 << 20;
+  ASSERT_TRUE(node.open_and_load().ok());
+  ASSERT_TRUE(node.write(batch_of(kFirst)).ok());
+  // The disk refuses any larger write.
+  node.disk.faults().copies_on_write = true;
+  node.disk.faults().capacity = node.disk.used() + 600'000;
+  ASSERT_TRUE(node.write(batch_of({accepted(1, 20'000)})).ok());
+  EXPECT_EQ(node.disk.counts().refused, 0u);
+}
+
 TEST(Journal, ReusesItsSegmentAfterACleanEnd) {
   JournalOnDisk node;
   ASSERT_TRUE(node.open_and_load().ok());
