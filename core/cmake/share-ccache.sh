@@ -1,0 +1,4 @@
+# Sourced at the top of the tree: lets all presets and clones share what ccache has compiled.
+# shellcheck shell=bash
+export CCACHE_NOHASHDIR=1 CCACHE_BASEDIR=$PWD
+export CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime
