@@ -194,12 +194,10 @@ void Journal::Implementation::free_rest_of_segment(FileSystem::Done done) {
 // Returns how many it added.
 std::uint64_t Journal::Implementation::write_ahead(BatchBuffer::Sealed& sealed) {
   const journal_format::Tail& after = sealed.after;
-  // The zeros delay their batch: this many take 4 ms at 125 MB/s.
-  constexpr std::uint64_t kZerosMax = 512u << 10;
-  const std::uint64_t size = sealed.bytes.size();
-  const std::uint64_t stretch = std::min({after.segment_bytes / 4, 256 * size, kZerosMax});
+  // The zeros delay their batch. More of them would raise the rate a little, and the tail a lot.
+  const std::uint64_t stretch = std::min<std::uint64_t>(after.segment_bytes / 4, 128u << 10);
   // For a larger batch, writing each block twice would cost more than it saves.
-  if (after.offset <= touched_to_ || size > stretch / 16) return 0;
+  if (after.offset <= touched_to_ || sealed.bytes.size() > stretch / 4) return 0;
   touched_to_ = std::min(after.offset + stretch, after.segment_bytes);
   buffer_->pad(sealed, touched_to_ - after.offset);
   return touched_to_ - after.offset;

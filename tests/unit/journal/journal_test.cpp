@@ -37,7 +37,7 @@ TEST(Journal, FewBatchesWriteZerosAheadAndNoneNeedsSpaceForThem) {
   for (std::uint64_t round = 1; round <= 800; ++round) {
     ASSERT_TRUE(node.write(batch_of({accepted(round, 1000)})).ok());
   }
-  EXPECT_EQ(node.disk.counts().refused, 4u) << "one for each 256 batches";
+  EXPECT_EQ(node.disk.counts().refused, 7u) << "one for each 128 KiB";
   node.crash();
   const auto loaded = node.open_and_load();
   ASSERT_TRUE(loaded.ok());
@@ -51,7 +51,7 @@ TEST(Journal, NoVoteWaitsForMegabytesOfZeros) {
   ASSERT_TRUE(node.write(batch_of(kFirst)).ok());
   // The disk refuses any larger write.
   node.disk.faults().copies_on_write = true;
-  node.disk.faults().capacity = node.disk.used() + 600'000;
+  node.disk.faults().capacity = node.disk.used() + 160'000;
   ASSERT_TRUE(node.write(batch_of({accepted(1, 20'000)})).ok());
   EXPECT_EQ(node.disk.counts().refused, 0u);
 }
