@@ -20,16 +20,23 @@ using Timer = asio::basic_waitable_timer<std::chrono::steady_clock,
 // deadline at least this often.
 constexpr Duration kWaitMax = std::chrono::hours(1);
 
+// A busy leader moves the deadline of its commits with every append. A timer that followed it would
+// wake the node in vain each millisecond. So after such a wake-up the timer rests for this long.
+// The node still looks at its deadlines in every turn.
+constexpr Duration kTimerRest = std::chrono::milliseconds(4);
+
 }  // namespace
 
 // Shared with pending handlers, which may outlive the runtime.
 struct AsioRuntime::Shared : std::enable_shared_from_this<Shared> {
   explicit Shared(Strand on) : strand(std::move(on)), timer(strand) {}
 
+  [[nodiscard]] Timestamp due() const { return std::max(deadline, rests_until); }
+
   void arm() {
-    armed_for = deadline;
+    armed_for = due();
     const Timestamp now = boot_time();
-    const Duration wait = deadline > now ? deadline.since(now) : Duration(0);
+    const Duration wait = armed_for > now ? armed_for.since(now) : Duration(0);
     timer.expires_after(std::min(wait, kWaitMax));
     timer.async_wait([self = shared_from_this()](const asio::error_code& error) {
       if (!error && !self->closed) self->woken();
@@ -40,7 +47,10 @@ struct AsioRuntime::Shared : std::enable_shared_from_this<Shared> {
     armed_for = Timestamp::max();
     if (deadline == Timestamp::max()) return;
     // The timer was armed for an earlier deadline than the one that holds now.
-    if (boot_time() < deadline) return arm();
+    if (const Timestamp now = boot_time(); now < deadline) {
+      rests_until = now.after(kTimerRest);
+      return arm();
+    }
     deadline = Timestamp::max();
     waker();
   }
@@ -51,7 +61,8 @@ struct AsioRuntime::Shared : std::enable_shared_from_this<Shared> {
   // On the strand only.
   Timer timer;
   Timestamp deadline = Timestamp::max();
-  Timestamp armed_for = Timestamp::max();  // Never after `deadline`, unless that is max().
+  Timestamp armed_for = Timestamp::max();  // Never after due(), unless that is max().
+  Timestamp rests_until;
   bool closed = false;
 };
 
@@ -84,7 +95,7 @@ void AsioRuntime::post(absl::AnyInvocable<void()> work) {
 void AsioRuntime::wake_at(Timestamp deadline) {
   SYNOD_CHECK(shared_->waker != nullptr, "on_wake() comes before the first wake_at()");
   shared_->deadline = deadline;
-  if (deadline < shared_->armed_for) shared_->arm();
+  if (shared_->due() < shared_->armed_for) shared_->arm();
 }
 
 void AsioRuntime::rest() {

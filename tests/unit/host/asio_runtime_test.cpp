@@ -98,6 +98,18 @@ TEST_F(AsioRuntimeTest, a_later_deadline_replaces_an_earlier_one) {
   EXPECT_GE(wakings_[0], later);
 }
 
+TEST_F(AsioRuntimeTest, the_timer_rests_after_it_woke_in_vain) {
+  record_wakings();
+  const Timestamp began = runtime_->now();
+  runtime_->wake_at(began);
+  runtime_->wake_at(began.after(hours(10)));
+  io_.run_one();
+  runtime_->wake_at(began);
+  io_.run();
+  ASSERT_EQ(wakings_.size(), 1u);
+  EXPECT_GE(wakings_[0], began.after(milliseconds(4)));
+}
+
 TEST_F(AsioRuntimeTest, no_deadline_is_no_waking) {
   record_wakings();
   runtime_->wake_at(runtime_->now().after(milliseconds(1)));
