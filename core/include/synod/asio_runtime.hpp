@@ -34,7 +34,8 @@ class AsioRuntime final : public Runtime {
   [[nodiscard]] Timestamp now() override;
   void post(absl::AnyInvocable<void()> work) override;
   // Costs a system call only if the deadline is earlier than all that were set since the node last
-  // woke. The runtime looks at a later one when it wakes, and may then be up to 4 ms late.
+  // woke. The runtime looks at a later one when it wakes. After such a wake-up in vain the timer
+  // rests, so any deadline may be up to 4 ms late.
   void wake_at(Timestamp deadline) override;
   void on_wake(absl::AnyInvocable<void()> waker) override;
   // Cancels the timer, which would otherwise keep the executor at work.
