@@ -69,10 +69,13 @@ class VerifiedCluster : public ::testing::Test {
     StateAdapter<S>* state = nullptr;  // While the node is up.
   };
 
-  // A corrupt state breaks I8 on purpose. All other invariants must hold.
+  // A corrupt state raises alarms on purpose. The checker must find nothing else.
   ~VerifiedCluster() override {
+    if (!cluster.has_value()) return;
     for (const std::string& violation : cluster->world.checker.violations()) {
-      EXPECT_TRUE(is_corrupted_ && violation.starts_with("I8: ")) << violation;
+      const bool is_alarm =
+          violation.starts_with("I8: ") && violation.find(" says: ") != std::string::npos;
+      EXPECT_TRUE(is_corrupted_ && is_alarm) << violation;
     }
   }
 
@@ -136,7 +139,7 @@ class VerifiedCluster : public ::testing::Test {
     return cluster->template decoration<Verification>(id);
   }
   Verification::Result result(std::uint64_t id) { return verification(id).last_result().value(); }
-  // Of each node; 0 if it has no state.
+  // Of each node; 0 if it has no state. Requires: all nodes are up.
   std::vector<std::uint64_t> sums() {
     return each([](const Machine& machine) {
       const S* const state = machine.state->state();
