@@ -74,6 +74,7 @@ FOUND = (
     (5020829, ["--nodes", "3", "--entries", "60", "--decorations"]),  # Snapshots, although a peer had the entries.
     (6021391, ["--nodes", "3", "--entries", "60", "--decorations"]),
     (6107871, ["--nodes", "3", "--entries", "60", "--decorations"]),  # A late request for a transfer counted.
+    (298, ["--nodes", "3", "--entries", "150", "--concurrency", "1024"]),  # Each repeat settled one round.
 )
 
 

@@ -24,7 +24,7 @@ struct Limits {
   // Rounds above the applied one that this node accepts in; past it, it catches up first.
   std::uint64_t accepted_ahead_max = 131'072;
   // Bytes of entries that this node holds but cannot apply yet. The limit applies separately to
-  // accepted entries and to learned ones.
+  // accepted entries, to those that fill the first gaps below them, and to learned ones.
   std::uint64_t ahead_bytes_max = 128u << 20;
   // The maximum size of one Propose.
   std::uint32_t batch_entries_max = 1024;

@@ -197,7 +197,7 @@ inline Acceptor::Judged Acceptor::judge(const CoordNum& coord, RoundNum round, c
   const bool is_free = before != nullptr || round == learner_.applied().next() ||
                        coord.proposer == shared_.options.id;
   if (round.above(learner_.applied()) > limits.accepted_ahead_max ||
-      (!is_free && !ahead_.take(Learner::cost(entry), round, learner_.applied(), limits))) {
+      (!is_free && !take_room(round, entry))) {
     SYNOD_MARK("acceptor.proposal-too-far-ahead");
     result.too_far = true;
     return Judged::kStop;
@@ -231,6 +231,17 @@ inline Acceptor::Judged Acceptor::judge(const CoordNum& coord, RoundNum round, c
   promised_ = coord;
   add_acceptance(coord, round, std::move(vote.sections), result);
   return Judged::kNew;
+}
+
+// 1. Some proposals are lost. 2. Later ones use up the budget. 3. Without a reserve for the next
+// rounds, each repeat of the leader would settle only one of them.
+inline bool Acceptor::take_room(RoundNum round, const Entry& entry) {
+  const Limits& limits = shared_.options.limits;
+  const RoundNum applied = learner_.applied();
+  const std::uint64_t bytes = Learner::cost(entry);
+  if (ahead_.take(bytes, round, applied, limits)) return true;
+  const bool is_near = round.above(applied) <= limits.ahead_bytes_max / bytes;
+  return is_near && round < accepted_.end() && reserve_.take(bytes, round, applied, limits);
 }
 
 inline ProposalVote Acceptor::ask_voter(RoundNum round, const CoordNum& coord, const Entry& entry) {

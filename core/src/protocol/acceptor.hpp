@@ -82,6 +82,7 @@ class Acceptor {
   [[nodiscard]] bool is_outranked(const CoordNum& coord) const;
   // Whether a master lease bars `coord`. If so, the lessor lets that lease run out.
   [[nodiscard]] bool is_barred(const CoordNum& coord);
+  [[nodiscard]] bool take_room(RoundNum round, const Entry& entry);
   [[nodiscard]] ProposalVote ask_voter(RoundNum round, const CoordNum& coord, const Entry& entry);
   // kNew: the acceptor must remember the entry. kStop: it ignores the rest of the run.
   enum class Judged { kNew, kNothingToKeep, kStop };
@@ -104,6 +105,7 @@ class Acceptor {
   // Volatile.
   std::uint64_t counter_seen_ = 0;
   AheadBudget ahead_;
+  AheadBudget reserve_;  // For gaps just above the applied round.
 };
 
 }  // namespace synod::protocol

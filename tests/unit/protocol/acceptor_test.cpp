@@ -219,6 +219,18 @@ TEST_F(AcceptorTest, ACheckpointHoldsThePromiseAndWhatIsLeft) {
             (std::vector<Record>{PromiseRecord{c(7)}, AcceptedRecord{placed(2, c(5), entry(2))}}));
 }
 
+TEST_F(AcceptorTest, FillsTheNextRoundsInAnyOrderAlthoughLaterOnesUsedUpTheBudget) {
+  parts_.shared.options.limits.ahead_bytes_max = 5 * Learner::cost(entry(1)) - 1;
+  const auto accepted_from = [this](std::uint64_t first) {
+    const auto answer = acceptor_.accept(c(5, 2), r(first), std::vector(20, entry(1)));
+    return answer.accepted.empty() ? 0u : answer.accepted.front().count;
+  };
+  EXPECT_EQ(accepted_from(100), 5u);
+  EXPECT_EQ(accepted_from(50), 0u);
+  EXPECT_EQ(accepted_from(3), 2u);
+  EXPECT_EQ(accepted_from(1), 4u);
+}
+
 TEST_F(AcceptorTest, KeepsNoRefusedEntryOfARunInMemory) {
   voter_.proposal = false;  // It cannot refuse the no-op.
   const auto owner = std::make_shared<Bytes>(1);
