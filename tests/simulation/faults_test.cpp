@@ -7,7 +7,9 @@
 
 #include <synod/simulation/cluster.hpp>
 
+#include "journal/format.hpp"
 #include "simulation/exactly.hpp"
+#include "simulation/faults/disk_audit.hpp"
 #include "simulation/scripted_cluster.hpp"
 
 namespace synod::simulation {
@@ -82,8 +84,6 @@ TEST(RotEverywhereTest, TheClusterStandsStillAndSaysWhy) {
   EXPECT_GT(stood_still, 3u);
 }
 
-// A node that was readmitted has a memory as good as any: it may be lost again, and all vote in the
-// end.
 // H12: rot costs a node its memory, and nothing else: it comes back unaided.
 TEST(RotTest, WhatIsDetectedIsRepaired) {
   DamageCounts sum;
@@ -99,6 +99,22 @@ TEST(RotTest, WhatIsDetectedIsRepaired) {
   EXPECT_GT(sum.repaired, 0u);
 }
 
+// H12: the lost end takes with it all headers that could prove the loss. Only the mark is left.
+TEST(RotTest, ANodeNoticesThatItsJournalLostItsEndAfterACrash) {
+  ScriptedCluster cluster(options_of("none", 1));
+  ASSERT_TRUE(cluster.found());
+  for (int entry = 0; entry < 3; ++entry) ASSERT_TRUE(cluster.append_now(1, "entry"));
+  cluster.run(std::chrono::seconds(5));
+  cluster.node(2).crash();
+  SimulatedDisk::Image image = cluster.node(2).disk().image();
+  const DiskVerdict before = audit(image, NodeId(2));
+  ASSERT_TRUE(before.sound);
+  Bytes& segment = image.at(journal_format::segment_name(before.segment));
+  segment.resize(used_bytes(segment) - 1);
+  EXPECT_FALSE(audit(image, NodeId(2)).sound);
+}
+
+// A readmitted node may lose its memory again, and all nodes vote in the end.
 TEST(WipeTest, NodesAreWipedAgainAndAgain) {
   std::uint64_t most = 0;
   for (std::uint64_t seed = 1; seed <= 12; ++seed) {

@@ -6,10 +6,10 @@
 // Each batch takes one write and one sync, and the journal writes batch k+1 only after batch k is
 // synced. So a sound header of batch k+1 proves that batch k was durable. For the last batch, which
 // no header follows, the file `mark` proves it. The journal writes and syncs that file when it
-// opens, begins a segment or closes, never for each batch. A bad batch at or below the mark, or
+// opens, begins a segment or closes, and in mark_durable(). A bad batch at or below the mark, or
 // before the header of a later batch, is therefore damage. Any other bad batch is the torn end of a
-// write that was never acknowledged (H12). One case remains: damage in a last batch that is synced
-// but not marked looks like a torn write, until the next batch follows.
+// write that was never acknowledged (H12). One case remains: if the disk loses the batches after
+// the mark, those of the last second before a crash, they look like a torn write.
 //
 // docs/formats/journal.md shows the files byte by byte; docs/how-to/storage.md says how to use it.
 #pragma once
@@ -69,6 +69,7 @@ class Journal : public Storage {
   [[nodiscard]] std::optional<std::uint64_t> space_left() override;
   void keep_free(std::uint64_t bytes) override;
   [[nodiscard]] bool is_nearly_full() const override;
+  void mark_durable() override;
 
  private:
   class Implementation;

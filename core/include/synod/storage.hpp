@@ -45,7 +45,7 @@ struct Loaded {
   // storage has set the rest aside.
   std::vector<Record> records;
   std::optional<SavedSnapshot> snapshot;
-  std::string detail;             // For a person: what was damaged and where it was put.
+  std::string detail;             // A warning for the operator: what was damaged or dropped.
   bool wants_checkpoint = false;  // The records take much more space than they need.
 };
 
@@ -94,6 +94,10 @@ class Storage {
   virtual void keep_free(std::uint64_t /*bytes*/) {}
   // If true, the node takes a snapshot early, so that the storage can remove older records.
   [[nodiscard]] virtual bool is_nearly_full() const { return false; }
+  // The node calls this within a second after each write, at most once a second. The storage may
+  // then note in a second place how far it is durable, so that a start can tell lost records from a
+  // torn write (H12). A write may be under way. Must not block.
+  virtual void mark_durable() {}
 };
 
 }  // namespace synod

@@ -46,6 +46,9 @@ class Journal::Implementation : public std::enable_shared_from_this<Implementati
   }
   void keep_free(std::uint64_t bytes) { segments_->keep_free(bytes); }
   [[nodiscard]] bool is_nearly_full() const { return segments_->lack_space(); }
+  void mark_durable() {
+    if (failure_.ok() && (marked_ < tail_.batch || mark_again_)) write_mark();
+  }
   void close();
 
  private:
@@ -411,5 +414,6 @@ std::uint64_t Journal::size() const { return implementation_->size(); }
 
 void Journal::keep_free(std::uint64_t bytes) { implementation_->keep_free(bytes); }
 bool Journal::is_nearly_full() const { return implementation_->is_nearly_full(); }
+void Journal::mark_durable() { implementation_->mark_durable(); }
 
 }  // namespace synod

@@ -45,6 +45,7 @@ class Loader {
   void write_mark(FileSystem::Done done);
   void report_intact();
   void report_lost(std::string why);
+  [[nodiscard]] std::string explain_torn_end() const;
   [[nodiscard]] const ScannedBatch& last() const { return scan_.batches().back(); }
 
   const JournalParts parts_;
@@ -207,6 +208,7 @@ void Loader::report_intact() {
   Loaded& loaded = opened_.loaded;
   loaded.memory = MemoryKind::kIntact;
   loaded.snapshot = survey_.snapshot;
+  loaded.detail = explain_torn_end();
   loaded.records = std::move(scan_.records());
   SYNOD_CHECK(!loaded.records.empty(), "an intact journal begins with an identity");
   // Each start after a crash may begin a segment, even if no entries ever make a snapshot due.
@@ -217,6 +219,21 @@ void Loader::report_intact() {
     if (header.checkpoint == Checkpoint::kNone) continue;
     opened_.checkpoints.push_back({header.checkpoint_round, header.segment, header.number});
   }
+}
+
+// Earlier starts have reported the torn ends of earlier segments.
+std::string Loader::explain_torn_end() const {
+  std::string found = parts_.mark->exists() ? "" : "; the file `mark` is missing";
+  for (const Problem& problem : scan_.problems()) {
+    const auto sequence = segment_sequence(problem.file);
+    if (!sequence.has_value() || *sequence >= last().header.segment) {
+      found += "; " + describe(problem);
+    }
+  }
+  if (found.empty()) return {};
+  return "the journal's last write is incomplete (" + found.substr(2) +
+         "), so the node continues after batch " + std::to_string(scan_.last()) +
+         ". This is normal after a crash or a power failure. Otherwise check the disk";
 }
 
 // The node keeps the genesis map, so it still knows which cluster is its own.

@@ -48,6 +48,10 @@ bool decode(std::span<const std::byte> body, std::vector<Record>& records) {
 
 }  // namespace
 
+std::string describe(const Problem& problem) {
+  return problem.file + ", offset " + std::to_string(problem.offset) + ": " + problem.what;
+}
+
 void Scan::problem(std::uint64_t sequence, std::uint64_t offset, std::string what) {
   problems_.push_back({segment_name(sequence), offset, std::move(what)});
 }

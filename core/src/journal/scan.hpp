@@ -25,6 +25,8 @@ struct Problem {
   std::string what;
 };
 
+[[nodiscard]] std::string describe(const Problem& problem);
+
 // One batch of the chain, and where it lies.
 struct ScannedBatch {
   BatchHeader header;

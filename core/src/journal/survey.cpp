@@ -18,10 +18,7 @@ std::string explain_damage(const Scan& scan) {
       "the journal is damaged, and entries or votes are missing (it was durable up to batch " +
       std::to_string(scan.synced()) + ", and is sound up to batch " + std::to_string(scan.last()) +
       ")";
-  for (const Problem& problem : scan.problems()) {
-    text +=
-        "; " + problem.file + ", offset " + std::to_string(problem.offset) + ": " + problem.what;
-  }
+  for (const Problem& problem : scan.problems()) text += "; " + describe(problem);
   return text;
 }
 

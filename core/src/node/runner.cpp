@@ -65,11 +65,9 @@ void Runner::loaded(absl::StatusOr<Loaded> loaded) {
     start_failed(loaded.status());
     return;
   }
+  if (!loaded->detail.empty() && observer_) observer_(Warning{std::move(loaded->detail)});
   protocol::Recovered recovered;
   if (loaded->memory != MemoryKind::kIntact) {
-    if (!loaded->detail.empty() && observer_) {
-      observer_(Warning{std::move(loaded->detail)});
-    }
     // The clock keeps two starts of one configuration from minting the same incarnation (H1).
     prng_ = Prng(prng_.next() ^ mix(static_cast<std::uint64_t>(now_.microseconds())));
     do {

@@ -34,7 +34,8 @@ void StorageWork::recover(const Loaded& loaded) {
 }
 
 Timestamp StorageWork::deadline() const {
-  const Timestamp earliest = std::min({disk_watch_.deadline(), write_again_, reads_.deadline()});
+  const Timestamp earliest =
+      std::min({disk_watch_.deadline(), write_again_, mark_at_, reads_.deadline()});
   return writes_wait() ? earliest : std::min(earliest, writes_.deadline());
 }
 
@@ -42,6 +43,10 @@ void StorageWork::run_timers() {
   if (write_again_ <= shared_.now) {
     writes_.prepare_retry(schedule_.saved_round());
     write_in_flight();
+  }
+  if (mark_at_ <= shared_.now) {
+    mark_at_ = Timestamp::max();
+    storage_.mark_durable();
   }
   reads_.run_timers();
   snapshot_if_due();
@@ -86,6 +91,7 @@ void StorageWork::on_write_done(const absl::Status& status) {
     return;
   }
   const QueuedBatch& batch = *writes_.in_flight();
+  mark_at_ = std::min(mark_at_, shared_.now.after(std::chrono::seconds(1)));
   ++stats_.writes;
   stats_.records_written += batch.batch.records.size();
   // Entries that a checkpoint rewrites do not count towards the next one. A batch with one small

@@ -46,6 +46,7 @@ class WatchedStorage final : public Storage {
   [[nodiscard]] std::optional<std::uint64_t> space_left() override { return storage_.space_left(); }
   void keep_free(std::uint64_t bytes) override { storage_.keep_free(bytes); }
   [[nodiscard]] bool is_nearly_full() const override { return storage_.is_nearly_full(); }
+  void mark_durable() override { storage_.mark_durable(); }
 
  private:
   void written(const WriteBatch& batch);

@@ -72,6 +72,34 @@ TEST(JournalDamage, EveryFlippedByteWithoutTheMark) {
   }
 }
 
+TEST(JournalDamage, EveryLostEndIsSeenOnceTheBatchesAreMarked) {
+  JournalOnDisk probe;
+  write_three(probe);
+  const std::uint64_t last_body = batch_offsets(probe.disk)[2] + journal_format::kHeaderBytes;
+  for (std::uint64_t kept = 0; kept <= last_body; ++kept) {
+    JournalOnDisk node;
+    write_three(node);
+    node.journal->mark_durable();
+    node.loop.run();
+    node.crash_losing_all();
+    node.disk.overwrite(segment(1), kept, Bytes(node.options.segment_bytes - kept));
+    EXPECT_EQ(node.open_and_load()->memory, MemoryKind::kDamaged) << kept;
+  }
+}
+
+TEST(JournalDamage, AStartReportsATornEndOnce) {
+  JournalOnDisk node;
+  write_three(node);
+  const std::uint64_t third = batch_offsets(node.disk)[2];
+  node.crash_losing_all();
+  ASSERT_TRUE(node.disk.rot(segment(1), third + 8));
+  const std::string detail = node.open_and_load()->detail;
+  EXPECT_NE(detail.find(segment(1) + ", offset " + std::to_string(third)), std::string::npos)
+      << detail;
+  node.close();
+  EXPECT_EQ(node.open_and_load()->detail, "");
+}
+
 TEST(JournalDamage, ATailIsCutForGood) {
   JournalOnDisk node;
   write_three(node);

@@ -116,7 +116,8 @@ int examine(const std::string& directory, const Image& image, bool inspect) {
     std::printf("bad %s offset=%llu: %s\n", problem.file.c_str(),
                 static_cast<unsigned long long>(problem.offset), problem.what.c_str());
   }
-  const absl::Status snapshots = print_snapshots(image, scan);
+  // Without a chain, the tool cannot tell which memory a snapshot must belong to.
+  const absl::Status snapshots = scan.empty() ? absl::OkStatus() : print_snapshots(image, scan);
   const bool has_snapshot = image.has_snapshot(image.in_place, scan);
   if (!has_snapshot) {
     std::printf("bad %s: missing, although the records need it\n",
@@ -127,14 +128,15 @@ int examine(const std::string& directory, const Image& image, bool inspect) {
   std::printf("whole up to batch %llu, durable at least up to batch %llu\n",
               static_cast<unsigned long long>(scan.last()),
               static_cast<unsigned long long>(scan.synced()));
-  std::puts(absl::IsFailedPrecondition(snapshots) ? "the node does not start with these files"
-            : lost ? "damaged: entries or votes that were durable may be missing. When the node "
-                     "starts, it sets these files aside and learns from the other nodes. If those "
-                     "cannot form a quorum, as in a cluster of one, the cluster stops"
-            : torn ? "torn: the next start drops what is bad. If a crash interrupted the write, "
-                     "nothing that was acknowledged is lost. If the disk damaged it later, the "
-                     "last acknowledged entries may be lost"
-                   : "whole");
+  const bool refused = absl::IsFailedPrecondition(snapshots) && !scan.damaged();
+  std::puts(refused ? "the node does not start with these files"
+            : lost  ? "damaged: entries or votes that were durable may be missing. When the node "
+                      "starts, it sets these files aside and learns from the other nodes. If those "
+                      "cannot form a quorum, as in a cluster of one, the cluster stops"
+            : torn  ? "torn: the next start drops what is bad. If a crash interrupted the write, "
+                      "nothing that was acknowledged is lost. If the disk damaged it later, the "
+                      "votes of the last second before the crash may be lost"
+                    : "whole");
   print_copies(image, scan);
   return lost || torn ? kNotWhole : kFine;
 }

@@ -109,6 +109,10 @@ Damage draw_rot(Prng& prng, const SimulatedDisk::Image& image, std::uint64_t byt
   const Bytes& content = image.at(damage.name);
   const std::uint64_t used = used_bytes(content);
   damage.offset = prng.below(used);
+  if (prng.chance(0.2)) {  // The file loses its end, and with it the headers that prove the loss.
+    damage.bytes.resize(used - damage.offset);
+    return damage;
+  }
   const std::uint64_t size = 1 + prng.below(std::min(bytes_max, used - damage.offset));
   const auto at = content.begin() + static_cast<std::ptrdiff_t>(damage.offset);
   damage.bytes.assign(at, at + static_cast<std::ptrdiff_t>(size));
