@@ -380,7 +380,10 @@ void Journal::Implementation::fail(const absl::Status& status) {
 }
 
 void Journal::Implementation::close() {
-  const bool idle = batch_ == nullptr && !marking_ && failure_.ok() && loaded_;
+  // A mark that is under way may name an earlier batch. This one then follows it into the same
+  // slot.
+  const bool may_mark = !marking_ || mark_->is_ready();
+  const bool idle = batch_ == nullptr && may_mark && failure_.ok() && loaded_;
   if (!idle || tail_.batch == 0) return;
   mark_->write({owner_, tail_.incarnation, tail_.batch, tail_.segment, tail_.checksum},
                [](const absl::Status& /*status*/) {});

@@ -223,7 +223,12 @@ void Loader::report_intact() {
 
 // Earlier starts have reported the torn ends of earlier segments.
 std::string Loader::explain_torn_end() const {
-  std::string found = parts_.mark->exists() ? "" : "; the file `mark` is missing";
+  if (scan_.mark().number == 0) {
+    return "the journal's file `mark` is missing or damaged, so the node cannot tell whether the "
+           "journal has lost its end. It continues after batch " +
+           std::to_string(scan_.last()) + ": check the disk";
+  }
+  std::string found;
   for (const Problem& problem : scan_.problems()) {
     const auto sequence = segment_sequence(problem.file);
     if (!sequence.has_value() || *sequence >= last().header.segment) {

@@ -24,8 +24,9 @@ class MarkFile {
   }
   void forget() { *state_ = {}; }
   [[nodiscard]] bool exists() const { return state_->exists; }
-  // One write at a time. The first takes several file operations. Each later one takes a single
-  // operation, which starts at once, so the write can outlive this object.
+  [[nodiscard]] bool is_ready() const { return state_->file.has_value(); }
+  // Until is_ready(), a write takes several file operations, and must be the only one. Later it
+  // takes a single operation, which starts at once, so the write can outlive this object.
   void write(Mark mark, FileSystem::Done done);
 
  private:

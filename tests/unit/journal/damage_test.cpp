@@ -100,6 +100,28 @@ TEST(JournalDamage, AStartReportsATornEndOnce) {
   EXPECT_EQ(node.open_and_load()->detail, "");
 }
 
+TEST(JournalDamage, AStartReportsAnEmptyMark) {
+  JournalOnDisk node;
+  write_three(node);
+  node.close();
+  node.disk.overwrite("mark", 0, Bytes(journal_format::kMarkFileBytes));
+  EXPECT_NE(node.open_and_load()->detail.find("`mark` is missing or damaged"), std::string::npos);
+}
+
+TEST(JournalDamage, ACloseMarksTheLastBatchWhileAnEarlierMarkIsUnderWay) {
+  JournalOnDisk node;
+  write_three(node);
+  const std::uint64_t fourth = batch_offsets(node.disk).back();
+  const WriteBatch batch = batch_of({promise(4)});
+  bool is_written = false;
+  (void)node.journal->write(batch, [&](const absl::Status& status) { is_written = status.ok(); });
+  node.journal->mark_durable();
+  while (!is_written) ASSERT_TRUE(node.loop.step());
+  node.close();
+  ASSERT_TRUE(node.disk.rot(segment(1), fourth));
+  EXPECT_EQ(node.open_and_load()->memory, MemoryKind::kDamaged);
+}
+
 TEST(JournalDamage, ATailIsCutForGood) {
   JournalOnDisk node;
   write_three(node);
