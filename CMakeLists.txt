@@ -39,6 +39,8 @@ find_package(absl REQUIRED)
 find_package(ISAL REQUIRED)
 find_package(Asio REQUIRED)
 find_package(cereal REQUIRED)
+set(SYNOD_VERSION_OF_OpenSSL 3)
+synod_optional_part(SYNOD_TLS "Build synod::tls" OpenSSL)
 
 if(SYNOD_TESTS)
   enable_testing()

@@ -1,4 +1,7 @@
 find_package(benchmark REQUIRED)
+if(NOT TARGET synod::tls)
+  message(FATAL_ERROR "The benchmarks need SYNOD_TLS")
+endif()
 
 function(synod_add_benchmark name)
   synod_add_executable(${name} ${ARGN})
@@ -11,7 +14,7 @@ set_source_files_properties(allocation_count.cpp PROPERTIES SKIP_UNITY_BUILD_INC
 synod_add_benchmark(synod-bench-cluster
   SOURCES cluster_bench.cpp allocation_count.cpp cluster/bare.cpp cluster/client.cpp cluster/echo.cpp
           cluster/nodes.cpp cluster/process.cpp cluster/report.cpp cluster/systems.cpp
-  DEPENDS synod::host synod::state)
+  DEPENDS synod::tls synod::state)
 synod_add_benchmark(synod-bench-large-state
   SOURCES large_state_bench.cpp
   DEPENDS synod::host synod::state)

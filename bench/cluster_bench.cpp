@@ -40,7 +40,7 @@ struct Options {
                "usage: synod-bench-cluster [--outstanding 1,8,64,512] [--repeats 3] [--seconds 1]\n"
                "         [--warm 0.5] [--directory DIR] [--only NAME] [--no-pinned]\n"
                "         [--tries 4] [--stopped-follower SECONDS]\n"
-               "NAME: echo, fan-out, syncs, memory or journal\n");
+               "NAME: echo, fan-out, syncs, memory, journal, or tls (with memory)\n");
   std::exit(2);
 }
 
@@ -136,7 +136,11 @@ std::vector<Contender> make_contenders(const Options& options,
   const int any = Process::kAnyCpu;
   if (wanted("echo")) contenders.push_back({make_echo(any, ""), options.outstanding});
   if (wanted("fan-out")) contenders.push_back({make_fan_out(any, ""), options.outstanding});
-  if (wanted("memory")) contenders.push_back({make_cluster(any, "", ""), options.outstanding});
+  if (wanted("memory") || wanted("tls"))
+    contenders.push_back({make_cluster(any, "", ""), options.outstanding});
+  if (wanted("tls"))
+    contenders.push_back(
+        {make_cluster(any, "", ", TLS", directory.part("tls")), options.outstanding});
   if (wanted("syncs")) contenders.push_back({make_syncs(directory.part("syncs"), ""), {1}});
   if (wanted("journal")) {
     contenders.push_back({make_cluster(any, directory.part("free"), ""), options.outstanding});

@@ -45,7 +45,7 @@ StorageFactory storage_of(const NodePlan& plan) {
 class LoadedNode {
  public:
   LoadedNode(asio::io_context& io, Control& control, const NodePlan& plan)
-      : node_(io, options_of(plan), kept_tcp(plan.members[plan.id.value() - 1].address),
+      : node_(io, options_of(plan), kept_tcp(plan.members[plan.id.value() - 1].address, plan.tls),
               storage_of(plan)),
         control_(io, control, [this](const Command& command) { obey(command); }),
         prng_(monotonic_now() + static_cast<std::uint64_t>(getpid())) {
@@ -61,11 +61,11 @@ class LoadedNode {
 
  private:
   // As synod::tcp(), with the counters in reach.
-  CommunicatorFactory kept_tcp(std::string address) {
-    return [this, address = std::move(address)](
+  CommunicatorFactory kept_tcp(std::string address, std::shared_ptr<Tls> tls) {
+    return [this, tls, address = std::move(address)](
                const HostContext& context) -> absl::StatusOr<std::unique_ptr<Communicator>> {
-      auto made = std::make_unique<TcpCommunicator>(context.strand, address,
-                                                    TcpOptions{.limits = context.limits});
+      auto made = std::make_unique<TcpCommunicator>(
+          context.strand, address, TcpOptions{.limits = context.limits, .tls = tls});
       const absl::Status listening = made->listen();
       if (!listening.ok()) return listening;
       communicator_ = made.get();

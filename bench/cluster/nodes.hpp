@@ -6,6 +6,7 @@
 #include <vector>
 
 #include <synod/cluster.hpp>
+#include <synod/tls.hpp>
 
 #include "cluster/process.hpp"
 
@@ -16,6 +17,7 @@ struct NodePlan {
   std::vector<Member> members;
   std::string directory;          // Of the journal; empty: memory alone.
   std::uint16_t client_port = 0;  // Where to serve a separate client; 0: nowhere.
+  std::shared_ptr<Tls> tls = nullptr;
 };
 
 // Free ports on this machine.

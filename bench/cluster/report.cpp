@@ -71,6 +71,12 @@ void Report::print_aims() const {
     const std::string aim = std::string(name) + ", 512 outstanding, processor time of all";
     print_aim(aim.c_str(), "µs per entry", 5.0, median(name, 512, processor_of), true);
   }
+  for (const std::uint32_t outstanding : {1u, 8u, 64u, 512u}) {
+    if (!has("memory, TLS", outstanding)) continue;
+    std::printf(
+        "memory with TLS, %u outstanding: %.2f x the entries/s of plain TCP\n", outstanding,
+        median("memory, TLS", outstanding, rate_of) / median("memory", outstanding, rate_of));
+  }
   if (has("journal", 1) && has("echo", 1) && has("3 syncs", 1)) {
     const double floor = median("echo", 1, p50_of) + median("3 syncs", 1, p50_of);
     print_aim("journal, 1 outstanding, p50", "x (round trip + sync by three at once)", 1.2,

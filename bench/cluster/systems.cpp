@@ -11,6 +11,8 @@
 #include <thread>
 #include <utility>
 
+#include <synod/authority.hpp>
+
 #include "cluster/bare.hpp"
 #include "cluster/nodes.hpp"
 
@@ -49,6 +51,15 @@ void require_ready(const Process& process) {
 }
 void require_ready(const std::vector<Process>& processes) {
   for (const Process& process : processes) require_ready(process);
+}
+
+std::shared_ptr<Tls> certify(NodeId node, const std::string& directory) {
+  constexpr std::chrono::days kLifetime(30);
+  auto authority = Authority::open(directory);
+  if (!authority.ok()) authority = Authority::create(directory, "bench", kLifetime);
+  const std::string own = directory + "/" + to_string(node);
+  authority.value().issue({"bench", node}, kLifetime, own).IgnoreError();  // Then loading fails.
+  return load_tls(TlsFiles::in(own)).value();
 }
 
 double quotient(double value, double by) { return by > 0 ? value / by : 0; }
@@ -149,7 +160,8 @@ System make_syncs(const std::string& directory, const std::string& suffix) {
   return {std::move(processes), {{"3 syncs" + suffix, {0, 1, 2}}}, 0};
 }
 
-System make_cluster(int cpu, const std::string& directory, const std::string& suffix) {
+System make_cluster(int cpu, const std::string& directory, const std::string& suffix,
+                    const std::string& certificates) {
   const std::vector<std::uint16_t> ports = free_ports(4);
   std::vector<Member> members;
   for (std::size_t i = 0; i < 3; ++i) {
@@ -159,6 +171,7 @@ System make_cluster(int cpu, const std::string& directory, const std::string& su
   for (std::size_t i = 0; i < 3; ++i) {
     NodePlan plan{NodeId(i + 1), members, {}, i == 0 ? ports[3] : std::uint16_t{0}};
     if (!directory.empty()) plan.directory = directory + "/node-" + std::to_string(i + 1);
+    if (!certificates.empty()) plan.tls = certify(plan.id, certificates);
     processes.emplace_back(cpu, [plan](Control& c) { run_node(c, plan); });
   }
   require_ready(processes);

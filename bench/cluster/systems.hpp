@@ -67,6 +67,8 @@ class System {
 // Three processes that sync at once, in `directory`.
 [[nodiscard]] System make_syncs(const std::string& directory, const std::string& suffix);
 // Three nodes and a client; node 1 leads. With a journal where `directory` is not empty.
-[[nodiscard]] System make_cluster(int cpu, const std::string& directory, const std::string& suffix);
+// The nodes use TLS if `certificates` names a directory for them.
+[[nodiscard]] System make_cluster(int cpu, const std::string& directory, const std::string& suffix,
+                                  const std::string& certificates = {});
 
 }  // namespace synod::bench

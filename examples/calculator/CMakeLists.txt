@@ -5,10 +5,12 @@ synod_compile_options(calculator_decorations)
 
 # What does not need a node, for the tests too.
 add_library(calculator_parts STATIC addresses.cpp answers.cpp calculator.cpp client_command.cpp
-                                    command_line.cpp connection.cpp line_server.cpp lines.cpp)
+                                    command_line.cpp connection.cpp line_server.cpp lines.cpp
+                                    optional_parts.cpp)
 target_include_directories(calculator_parts PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(calculator_parts PUBLIC synod::state synod::client synod::recommended
-                                              calculator_decorations examples_common)
+                                              calculator_decorations examples_common
+                                              $<TARGET_NAME_IF_EXISTS:synod::tls>)
 synod_compile_options(calculator_parts)
 
 synod_add_executable(synod-calculator

@@ -30,6 +30,7 @@ synod::ClientOptions options_of(const ClientCommand& command) {
   options.cluster = command.cluster.name;
   options.cluster_id = command.cluster.id;
   options.timeout = command.timeout;
+  options.tls = command.tls;
   // Short, because a client that is killed leaves its session open.
   options.session_timeout = std::clamp<synod::Duration>(
       2 * command.timeout, std::chrono::seconds(30), synod::kSessionTimeoutMax);
@@ -52,6 +53,7 @@ class Client {
       : client_(io_, options_of(command)),
         lines_(command),
         timeout_(command.timeout),
+        uses_tls_(command.tls != nullptr),
         out_(out),
         log_(log) {}
 
@@ -66,8 +68,14 @@ class Client {
       misunderstood_ = true;
     } else if (calculation != nullptr && !calculation->as.has_value()) {
       report(calculate(*calculation));
+    } else if (value != nullptr && value->consistency != synod::kByLease) {
+      report(look(*value));
+    } else if (uses_tls_) {
+      report(
+          "failed with --tls the client can only calculate and read. To steer a node, use `synod` "
+          "on its admin port");
     } else if (value != nullptr) {
-      report(value->consistency == synod::kByLease ? ask_leader(line) : look(*value));
+      report(ask_leader(line));
     } else if (const auto* admin = std::get_if<Admin>(&request)) {
       administer(line, *admin);
     } else {
@@ -183,6 +191,7 @@ class Client {
   synod::Client<Calculator> client_;
   Connection lines_;
   synod::Duration timeout_;
+  bool uses_tls_;
   std::ostream& out_;
   std::ostream& log_;
   bool unsuccessful_ = false;

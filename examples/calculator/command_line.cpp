@@ -6,10 +6,12 @@
 #include <utility>
 
 #include <absl/strings/str_join.h>
+#include <absl/strings/str_split.h>
 
 #include "common/command_line.hpp"
 #include "common/exit_status.hpp"
 #include "lines.hpp"
+#include "optional_parts.hpp"
 
 namespace calculator {
 namespace {
@@ -91,6 +93,38 @@ void add_decorations(examples::CommandLine& line, NodeCommand& command, Words& w
   });
 }
 
+// An empty value, as from an unset shell variable, must not turn TLS off.
+void add_tls(examples::CommandLine& line, std::string& directory) {
+  line.add({"--tls", "DIR", "Use TLS, with ca.crt, tls.crt and tls.key from there"},
+           [&directory](const std::string& value) {
+             directory = value;
+             return value.empty() ? "a directory" : "";
+           });
+}
+
+void add_users(examples::CommandLine& line, NodeCommand& command) {
+  line.flag("--plain-clients", "With --tls: serve all clients without TLS", command.plain_clients);
+  line.add({"--users", "NAME[:read],...", "With --tls: serve only these users"},
+           [&command](const std::string& value) {
+             auto& users = command.users.emplace();
+             for (const std::string& user : Words(absl::StrSplit(value, ','))) {
+               const std::string name = user.substr(0, user.find(':'));
+               if (name.empty() || (user != name && user != name + ":read"))
+                 return "a list like ann,bob:read";
+               users[name] = user == name ? synod::Access::kReadWrite : synod::Access::kRead;
+             }
+             return "";
+           });
+}
+
+// Prints the reason if it fails.
+bool load_into(std::shared_ptr<synod::Tls>& tls, const std::string& directory) {
+  const auto loaded = load_certificates(directory);
+  if (!loaded.ok()) std::cerr << "synod-calculator: " << loaded.status().message() << '\n';
+  tls = loaded.value_or(nullptr);
+  return loaded.ok();
+}
+
 // Why the options do not fit together; empty if they do.
 std::string conflict_in(const NodeCommand& command) {
   if (synod::Cluster{command.members, {}}.find(command.id) == nullptr) {
@@ -99,6 +133,10 @@ std::string conflict_in(const NodeCommand& command) {
   if (command.joins && (command.found_alone || command.members.size() == 1)) {
     return "--join needs the present members in --cluster, and excludes --found-alone";
   }
+  if (command.switches.tls != nullptr && command.switches.transport != "tcp")
+    return "--tls needs --transport tcp";
+  if (command.users.has_value() && !command.has_tls_clients())
+    return "--users needs --tls, and excludes --plain-clients";
   return std::string(synod::choose_decorations(command.decorations).status().message());
 }
 
@@ -106,6 +144,7 @@ Command node_command(Words arguments) {
   NodeCommand command;
   std::uint64_t id = 0;
   Words with, without;
+  std::string certificates;
   examples::CommandLine line("synod-calculator node", "Runs one member of the cluster.");
   line.number({"--id", "N", "This node", "", true}, id, 1,
               std::numeric_limits<std::uint64_t>::max());
@@ -116,11 +155,14 @@ Command node_command(Words arguments) {
   line.flag("--join", "Join the other members of --cluster", command.joins);
   add_cluster_choice(line, command.cluster);
   line.text({"--admin", "SOCKET", "Open an admin port at this path"}, command.admin);
+  add_tls(line, certificates);
+  add_users(line, command);
   add_decorations(line, command, with, without);
   examples::add_transport_switches(line, command.switches, {"tcp", "multicast"});
   examples::add_testing_switches(line, command.switches);
   if (const auto status = line.parse(std::move(arguments))) return Exit{*status};
 
+  if (!load_into(command.switches.tls, certificates)) return Exit{examples::kCannotStart};
   command.id = synod::NodeId(id);
   command.decorations = {.with = absl::StrJoin(with, ","), .without = absl::StrJoin(without, ",")};
   if (const std::string why = conflict_in(command); !why.empty()) return Exit{line.refuse(why)};
@@ -130,6 +172,7 @@ Command node_command(Words arguments) {
 Command client_command(Words arguments) {
   ClientCommand command;
   Words operations;
+  std::string certificates;
   examples::CommandLine line("synod-calculator client", "Asks the cluster.", kOperationsHelp);
   line.add({"--connect", "HOST:PORT,...", "The nodes' ports for clients", "", true},
            [&command](const std::string& value) {
@@ -143,10 +186,12 @@ Command client_command(Words arguments) {
              return timeout.has_value() ? "" : "a time like 500ms or 5s";
            });
   add_cluster_choice(line, command.cluster);
+  add_tls(line, certificates);
   examples::add_verbosity(line, command.verbosity, "Log every request and answer");
   line.rest(operations);
   if (const auto status = line.parse(std::move(arguments))) return Exit{*status};
 
+  if (!load_into(command.tls, certificates)) return Exit{examples::kFailed};
   command.requests = requests_of(operations);
   for (const std::string& request : command.requests) {
     const Request parsed = parse_request(request);

@@ -3,11 +3,14 @@
 // What synod-calculator is told when it is started.
 #pragma once
 
+#include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <variant>
 #include <vector>
 
+#include <synod/client_port.hpp>
 #include <synod/cluster.hpp>
 #include <synod/decorations/recommended.hpp>
 #include <synod/types.hpp>
@@ -33,7 +36,11 @@ struct NodeCommand {
   synod::DecorationChoice decorations;  // choose_decorations() accepts it.
   std::optional<synod::Duration> lease;
   std::optional<std::uint64_t> window;
-  examples::Switches switches;  // With the directory of the journal.
+  examples::Switches switches;  // With the directory of the journal, and the certificates.
+  bool plain_clients = false;
+  std::optional<std::map<std::string, synod::Access>> users;
+
+  [[nodiscard]] bool has_tls_clients() const { return switches.tls != nullptr && !plain_clients; }
 };
 struct ClientCommand {
   std::vector<HostAndPort> nodes;
@@ -41,6 +48,7 @@ struct ClientCommand {
   synod::Duration timeout = std::chrono::seconds(5);
   std::vector<std::string> requests;  // Empty: from standard input.
   std::uint64_t verbosity = 0;
+  std::shared_ptr<synod::Tls> tls;
 };
 // The help or a complaint was printed, and the program is to end.
 struct Exit {

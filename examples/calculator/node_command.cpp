@@ -49,7 +49,10 @@ ServiceOptions service_options(const NodeCommand& command, examples::Network& ne
   options.node.found_alone = command.found_alone;
   options.storage = examples::storage_of(command.switches);
   options.admin = command.admin;
-  options.clients_max = clients_max() / 2;
+  options.clients = {.clients_max = clients_max() / 2,
+                     .tls = command.has_tls_clients() ? command.switches.tls : nullptr,
+                     .users = command.users,
+                     .allow_plain = command.plain_clients};
   options.decorations = synod::choose_decorations(command.decorations).value();
   if (command.lease.has_value()) set_lease(options.decorations, *command.lease);
   if (command.window.has_value()) set_window(options.decorations, *command.window);
@@ -71,6 +74,7 @@ class NodeProgram {
   explicit NodeProgram(const NodeCommand& command)
       : prefix_("node " + synod::to_string(command.id) + ": "),
         clients_address_(command.clients),
+        serves_lines_(!command.has_tls_clients()),
         signals_(io_, SIGINT, SIGTERM),
         network_(command.switches),
         service_(io_, service_options(command, network_),
@@ -81,7 +85,7 @@ class NodeProgram {
             io_.get_executor(),
             [this](std::string line) { return service_.answer(std::move(line)); },
             {.clients_max = clients_max() / 2, .not_lines = [this](asio::ip::tcp::socket client) {
-               service_.serve(std::move(client));
+               service_.clients().serve(std::move(client));
              }}) {}
 
   int run() {
@@ -111,19 +115,22 @@ class NodeProgram {
     slow_start.async_wait([this](const asio::error_code& cancelled) {
       if (!cancelled) log("still reading the journal: if it is small, check the disk");
     });
-    absl::Status status = clients_.listen(clients_address_);
+    absl::Status status = serves_lines_ ? clients_.listen(clients_address_) : absl::OkStatus();
     if (status.ok()) status = stats_.start();
     if (status.ok()) status = co_await service_.start();
     if (is_stopping_) co_return;
+    if (status.ok() && !serves_lines_) status = service_.clients().listen(clients_address_);
     if (!status.ok()) {
       fail("cannot start: " + text_of(status), examples::kCannotStart);
       stats_.finish();
       signals_.cancel();
       clients_.close();
+      (void)co_await service_.shut_down();
       co_return;
     }
-    clients_.start();
-    log("serving clients at " + clients_.address());
+    if (serves_lines_) clients_.start();
+    log("serving clients at " +
+        (serves_lines_ ? clients_.address() : service_.clients().address() + " with TLS"));
     asio::co_spawn(io_, watch(), asio::detached);
   }
 
@@ -172,6 +179,7 @@ class NodeProgram {
 
   std::string prefix_;
   std::string clients_address_;
+  bool serves_lines_;  // Lines of text have no encryption and no users.
   asio::io_context io_{1};
   asio::signal_set signals_;
   examples::Network network_;

@@ -29,7 +29,7 @@ Service::Service(asio::io_context& io, ServiceOptions options, std::function<voi
     : log_(std::move(log)),
       node_(io, std::move(options.node), std::move(options.communicator),
             std::move(options.storage)),
-      clients_(node_, {.clients_max = options.clients_max}),
+      clients_(node_, options.clients),
       admin_(node_),
       admin_path_(std::move(options.admin)) {
   decorate(std::move(options.decorations));
@@ -112,9 +112,7 @@ void Service::look(std::function<void(const synod::NodeStatus&, std::uint64_t)> 
 asio::awaitable<absl::Status> Service::start() {
   const absl::Status started = co_await node_.async_start(asio::use_awaitable);
   if (!started.ok() || admin_path_.empty()) co_return started;
-  const absl::Status listening = admin_.listen(admin_path_);
-  if (!listening.ok()) (void)co_await shut_down();
-  co_return listening;
+  co_return admin_.listen(admin_path_);
 }
 
 asio::awaitable<absl::Status> Service::shut_down() {

@@ -26,7 +26,7 @@ struct ServiceOptions {
   synod::CommunicatorFactory communicator;
   synod::StorageFactory storage;
   std::string admin;  // The path of the admin port; empty: none.
-  std::size_t clients_max = 4096;
+  synod::ClientPortOptions clients;
   synod::DecorationList decorations;
 };
 
@@ -46,8 +46,8 @@ class Service {
 
   // Answers a line of a client's; the answer has no end of line.
   [[nodiscard]] asio::awaitable<std::string> answer(std::string line);
-  // Serves a synod::Client.
-  void serve(asio::ip::tcp::socket client) { clients_.serve(std::move(client)); }
+  // The port for each synod::Client.
+  [[nodiscard]] synod::ClientPort& clients() { return clients_; }
 
  private:
   [[nodiscard]] asio::awaitable<std::string> answer(const Calculation& calculation);

@@ -24,8 +24,9 @@ namespace {
 using Made = absl::StatusOr<std::unique_ptr<synod::Communicator>>;
 
 Tally tally_of(const synod::TcpStats& stats) {
-  return {stats.handshakes_completed,
-          stats.strangers + stats.other_versions + stats.frames_damaged + stats.frames_too_long};
+  return {stats.handshakes_completed, stats.refusals[synod::RefusalReason::kStranger] +
+                                          stats.other_versions + stats.frames_damaged +
+                                          stats.frames_too_long};
 }
 Tally tally_of(const synod::MulticastStats& stats) { return {0, stats.damaged + stats.strangers}; }
 
@@ -81,7 +82,8 @@ struct Network::Shared : std::enable_shared_from_this<Shared> {
       const synod::MulticastOptions options{.interface = switches.interface, .limits = limits};
       return listen(std::make_unique<synod::MulticastCommunicator>(strand, address, options));
     }
-    const synod::TcpOptions options{.limits = limits, .redial_max = std::chrono::milliseconds(250)};
+    const synod::TcpOptions options{
+        .limits = limits, .redial_max = std::chrono::milliseconds(250), .tls = switches.tls};
     return listen(std::make_unique<synod::TcpCommunicator>(strand, address, options));
   }
 

@@ -23,6 +23,7 @@ struct Switches {
   std::string stats_file = {};
   std::uint64_t verbosity = 0;
   std::string (*wording)(const synod::Traffic&) = synod::describe;  // For -v.
+  std::shared_ptr<synod::Tls> tls = nullptr;                        // For TCP.
 
   [[nodiscard]] bool is_durable() const { return !data_dir.empty() && sync != "none"; }
 };

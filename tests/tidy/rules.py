@@ -15,12 +15,13 @@ BELOW = {
     "state": ["base", "protocol", "node"],
     "host": ["base", "protocol", "node", "wire", "journal", "state"],
     "client": ["base", "protocol", "node", "wire", "requests", "state", "host"],
+    "tls": ["base", "protocol", "node", "host"],
     "simulation": ["base", "protocol", "node", "wire", "requests", "journal", "state"],
     "decorations": ["base", "protocol", "node"],
     "serve": ["base", "protocol", "node", "state", "host", "client", "decorations"],
     "testing": ["base", "protocol", "node", "wire", "journal", "state"],
     "examples": ["base", "protocol", "node", "wire", "journal", "state", "host", "client",
-                 "simulation", "decorations", "serve", "testing"],
+                 "simulation", "decorations", "serve", "testing", "tls"],
 }
 # The floor of each public header, or of each folder of them, under synod/.
 PUBLIC = {
@@ -28,12 +29,13 @@ PUBLIC = {
     "protocol": "append cluster component entry event fields leader message origin record replica"
                 " replica_view snapshot snapshot_loader state_machine voter",
     "node": "communicator communicator_wrapper component_access decoration file_system memory_storage"
-            " node_link node_status request_options retry runtime status storage",
+            " network_status node_link node_status request_options retry runtime status storage",
     "wire": "checksum wire", "requests": "client_options client_service", "journal": "backup journal",
     "state": "component_set guarded_archive state state_adapter typed_voter",
     "host": "asio_runtime awaited_temporary bound_handler fault_injector in_process_communicator"
             " multicast_communicator node node_core node_options posix_file_system tcp_communicator"
-            " tracer typed_append",
+            " tls tracer typed_append",
+    "tls": "authority",
     "client": "admin_port client client_port status_line",
     "simulation": "simulation/", "testing": "testing/", "decorations": "decorations/",
     "serve": "serve",
@@ -42,13 +44,14 @@ FLOOR_OF = {name: floor for floor, names in PUBLIC.items() for name in names.spl
 # The floors that may include each third-party header; a std header has neither dot nor slash.
 THIRD_PARTY = [
     (r"absl/", "node wire requests journal state host client simulation decorations serve testing"
-               " examples"),
+               " tls examples"),
     (r"cereal/", "state examples"),
-    (r"asio|openssl/", "host client serve examples"),
+    (r"asio", "host client serve examples"),
+    (r"openssl/", "tls"),
     (r"isa-l|xxh", "wire journal"),
     (r"CLI/|nlohmann/", "examples"),
     (r"gtest/|gmock/", "testing"),
-    (r"[\w/]+\.h$", "host client examples"),
+    (r"[\w/]+\.h$", "host client tls examples"),
 ]
 SEEDED = "base protocol node wire requests journal state simulation decorations"
 QUIET = "base protocol node wire requests journal decorations"

@@ -6,12 +6,15 @@
 #include <chrono>
 #include <cstddef>
 #include <functional>
+#include <memory>
 #include <string>
 #include <vector>
 
 #include <synod/types.hpp>
 
 namespace synod {
+
+class Tls;  // synod/tls.hpp
 
 struct ClientOptions {
   // The client ports of the nodes, as "host:port"; at least one.
@@ -35,6 +38,8 @@ struct ClientOptions {
   // Gets one line in words for each request that the client sends, each answer, and each node that
   // it leaves. It runs on the client's strand, and must not throw.
   std::function<void(const std::string& line)> trace = nullptr;
+  // Not null: the client uses TLS, with this certificate of a user.
+  std::shared_ptr<Tls> tls = nullptr;
 };
 
 // Options of one request. Has a constructor because of a bug in g++ 12 (docs/how-to/state.md).

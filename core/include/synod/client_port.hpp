@@ -5,12 +5,14 @@
 //   synod::ClientPort clients(node);
 //   const absl::Status listening = clients.listen("127.0.0.1:7201");
 //
-// There is no password and no encryption: keep the port on a private network.
+// Without ClientPortOptions::tls, any program that reaches the port may use it.
 #pragma once
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <utility>
 
@@ -34,6 +36,10 @@ class NodeService final : public ClientService {
 
   const std::string& name() const override { return core_->cluster_name(); }
   ClusterId cluster() const override { return core_->view().cluster_id; }
+  bool uses_tls() const override { return core_->uses_tls(); }
+  void on_refused(RefusalReason reason, std::string text) override {
+    core_->post(&NodeCore::on_client_refused, reason, std::move(text));
+  }
   void open_session(SessionOptions options,
                     absl::AnyInvocable<void(absl::StatusOr<SessionId>)> done) override {
     core_->post(&NodeCore::open_session, options, std::move(done));
@@ -89,6 +95,8 @@ class NodeService final : public ClientService {
   NodeCorePtr core_;
 };
 
+enum class Access : std::uint8_t { kRead, kReadWrite };
+
 struct ClientPortOptions {
   // Beyond this, the port closes the connection that has been idle for longest. The port takes at
   // most half of the file descriptors that the process may open: the journal needs some too.
@@ -107,6 +115,13 @@ struct ClientPortOptions {
   // waits, the port closes a connection that has not sent its whole request within the time-out.
   std::size_t large_requests_max = 8;
   Duration large_request_timeout = std::chrono::seconds(5);
+
+  // Not null: the node's certificates. The port then serves only users of this cluster, over TLS.
+  std::shared_ptr<Tls> tls = nullptr;
+  // If set, the port serves only these users. Otherwise all users may read and write. Needs `tls`.
+  std::optional<std::map<std::string, Access>> users = std::nullopt;
+  // If the node uses TLS for its peers, a port without `tls` serves clients only if this is set.
+  bool allow_plain = false;
 };
 
 // Runs on the node's strand. Its calls may come from any thread.

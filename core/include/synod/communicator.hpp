@@ -12,6 +12,7 @@
 
 #include <synod/cluster.hpp>
 #include <synod/message.hpp>
+#include <synod/network_status.hpp>
 #include <synod/types.hpp>
 
 namespace synod {
@@ -74,6 +75,8 @@ class Communicator {
   }
   // Whether several nodes can listen at one address. If not, such a list of members is refused.
   [[nodiscard]] virtual bool shares_addresses() const { return false; }
+  // For the node's status and metrics. The node may call this at any time.
+  [[nodiscard]] virtual NetworkStatus status() const { return {}; }
   // After this call, the communicator neither sends nor delivers messages.
   virtual void stop() = 0;
 };

@@ -31,6 +31,7 @@ class CommunicatorWrapper : public Communicator, protected Receiver {
     return inner_->address_refusal(address);
   }
   [[nodiscard]] bool shares_addresses() const override { return inner_->shares_addresses(); }
+  [[nodiscard]] NetworkStatus status() const override { return inner_->status(); }
   void stop() override {
     receiver_ = nullptr;
     inner_->stop();

@@ -27,6 +27,7 @@ namespace synod {
 
 class Communicator;  // synod/communicator.hpp
 class Storage;       // synod/storage.hpp
+class Tls;           // synod/tls.hpp
 
 struct NodeOptions {
   NodeId id = {};            // Not 0.
@@ -84,6 +85,8 @@ using StorageFactory =
 
 // Uses TCP and listens at "host:port". synod/tcp_communicator.hpp has more options.
 [[nodiscard]] CommunicatorFactory tcp(std::string address);
+// The same with mutual TLS. `certificates` come from load_tls(), and must name this node.
+[[nodiscard]] CommunicatorFactory tls(std::string address, std::shared_ptr<Tls> certificates);
 // Keeps a journal in `directory`, and creates the directory if necessary. Only one process can use
 // it at a time. The node does not trust a copied journal, which may be old, unless `copies` says
 // so: docs/how-to/storage.md.

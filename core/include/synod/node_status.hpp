@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include <synod/network_status.hpp>
 #include <synod/replica_view.hpp>
 
 namespace synod {
@@ -41,6 +42,8 @@ struct NodeStatus : ReplicaStatus {
   DiskStatus disk;
   std::vector<PeerStatus> peers;  // The other members, by ascending id.
   RunnerStats stats;
+  NetworkStatus network;
+  RefusalCounts client_refusals;
   bool running = false;
   std::string stopped;  // The reason, if an error stopped the node.
 };

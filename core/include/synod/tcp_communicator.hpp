@@ -8,7 +8,7 @@
 //
 // A node closes a connection from another cluster. Both nodes then warn, with the other's address
 // and what to do. This prevents accidents, not attacks: any program that knows the cluster's id and
-// reaches the port can send messages. Keep the port on a private network.
+// reaches the port can send messages. Use TLS (synod/tls.hpp), or a private network.
 #pragma once
 
 #include <chrono>
@@ -21,6 +21,7 @@
 #include <synod/asio_runtime.hpp>
 #include <synod/communicator.hpp>
 #include <synod/limits.hpp>
+#include <synod/tls.hpp>
 
 namespace synod {
 
@@ -32,7 +33,7 @@ struct TcpOptions {
   std::uint64_t queue_bytes_max = 32u << 20;
   std::uint32_t queue_frames_max = 65'536;
   // Accepted connections whose handshake is not complete. Past this limit the node closes the
-  // oldest.
+  // oldest of the host that has most.
   std::uint32_t handshakes_max = 64;
   // Guests are connected nodes that are not among those given to reach(). Past this limit a new one
   // replaces the oldest, if that was connected for `stranger_redial`; otherwise it is refused.
@@ -57,6 +58,8 @@ struct TcpOptions {
   std::uint32_t read_bytes = 64u << 10;
   // Seeds the random pauses before dialling; 0: the system supplies a seed.
   std::uint64_t seed = 0;
+  // Not null: all connections use TLS. The certificate must name this node.
+  std::shared_ptr<Tls> tls = nullptr;
 };
 
 // Counters since the construction; they only grow.
@@ -71,8 +74,7 @@ struct TcpStats {
   std::uint64_t handshakes_dropped = 0;  // There were handshakes_max of them.
   std::uint64_t guests_refused = 0;      // There were guests_max of them.
   std::uint64_t guests_dropped = 0;      // For a new guest, or for guest_bytes_max.
-  std::uint64_t strangers = 0;           // Wrong handshake, cluster or node id.
-  std::uint64_t refused = 0;             // By the other side, as a stranger.
+  RefusalCounts refusals;
   std::uint64_t other_versions = 0;
   std::uint64_t frames_too_long = 0;
   std::uint64_t frames_damaged = 0;  // Not a frame, a wrong checksum, or not the peer's own.
@@ -117,6 +119,7 @@ class TcpCommunicator final : public Communicator {
   void send(std::span<const Outgoing> turn) override;
   void reach(const std::vector<Member>& members) override;
   [[nodiscard]] std::string address_refusal(const std::string& address) const override;
+  [[nodiscard]] NetworkStatus status() const override;
   void stop() override;
 
  private:

@@ -39,6 +39,10 @@ std::string refusal_of(const ClientOptions& options) {
       return "ClientOptions::nodes: " + node + " is not of the form HOST:PORT";
     }
   }
+  if (options.tls != nullptr && options.tls->name().user.empty()) {
+    return "a client needs the certificate of a user, but this one names " +
+           describe(options.tls->name());
+  }
   const Duration session = options.session_timeout;
   if (session < kSessionTimeoutMin || session > kSessionTimeoutMax) {
     return "ClientOptions::session_timeout must be between one second and one year";
@@ -86,6 +90,7 @@ class ClientCore final : public std::enable_shared_from_this<ClientCore>,
   void connect_to(const Endpoints& endpoints, std::uint64_t dial);
   void connected(std::uint64_t dial, const asio::error_code& error);
   void hang_up();
+  [[nodiscard]] std::string why_closed(const Stream& stream) const;
   void leave_node(const std::string& why);
   bool on_frame(ClientLink& link, std::span<const std::byte> body) override;
   void on_heard(ClientLink& /*link*/) override { requests_.heard(runtime_.now()); }
@@ -103,7 +108,7 @@ class ClientCore final : public std::enable_shared_from_this<ClientCore>,
   std::size_t node_ = 0;  // An index into options_.nodes.
   std::vector<bool> has_answered_ = std::vector<bool>(options_.nodes.size());
   std::shared_ptr<ClientLink> link_;
-  std::shared_ptr<Socket> dialling_;
+  std::shared_ptr<Stream> dialling_;  // Until the end of the TLS handshake.
   std::uint64_t dials_ = 0;
   Timestamp dial_by_;
   std::uint32_t nodes_left_ = 0;  // Since the last answer.
@@ -143,6 +148,8 @@ void ClientCore::act() {
   if (requests_.idle()) {
     if (requests_.closed()) return hang_up();
     if (link_ != nullptr) link_->rest();
+    // A node that hangs never ends the handshake, which would keep the executor busy.
+    if (dialling_ != nullptr && dialling_->tls() != nullptr) look_later();
     return;
   }
   const Timestamp now = runtime_.now();
@@ -173,7 +180,7 @@ void ClientCore::look() {
 
 void ClientCore::connect() {
   if (dialling_ != nullptr || link_ != nullptr || runtime_.now() < connect_at_) return;
-  dialling_ = std::make_shared<Socket>(strand());
+  dialling_ = std::make_shared<Stream>(Socket(strand()));
   // Give up early, since the next node may answer at once. Each lap allows more time.
   const std::size_t laps = nodes_left_ / options_.nodes.size();
   dial_by_ = runtime_.now().after(doubled(options_.patience / 4, laps));
@@ -194,17 +201,25 @@ void ClientCore::connect() {
 template <class Endpoints>
 void ClientCore::connect_to(const Endpoints& endpoints, std::uint64_t dial) {
   asio::async_connect(
-      *dialling_, endpoints,
-      [self = shared_from_this(), dial, socket = dialling_](
+      dialling_->socket(), endpoints,
+      [self = shared_from_this(), dial, stream = dialling_](
           const asio::error_code& error, const auto&) { self->connected(dial, error); });
 }
 
 void ClientCore::connected(std::uint64_t dial, const asio::error_code& error) {
   if (dial != dials_ || dialling_ == nullptr) return;
-  if (error) return leave_node(error.message());
-  link_ = std::make_shared<ClientLink>(std::move(*dialling_),
-                                       static_cast<ClientLink::Owner&>(*this), kFrameBytesMax);
-  dialling_.reset();
+  if (error && dialling_->tls() == nullptr) return leave_node(error.message());
+  if (error) return leave_node(why_closed(*dialling_));
+  if (options_.tls != nullptr && dialling_->tls() == nullptr) {
+    dial_by_ = dial_by_.after(options_.patience);
+    dialling_->secure(options_.tls->begin(TlsRole::kDialsNode), kClientTlsBufferBytes,
+                      [self = shared_from_this(), dial](const asio::error_code& failed) {
+                        self->connected(dial, failed);
+                      });
+    return act();
+  }
+  link_ = std::make_shared<ClientLink>(std::move(dialling_), static_cast<ClientLink::Owner&>(*this),
+                                       kFrameBytesMax);
   link_->greet();
   act();
 }
@@ -212,8 +227,7 @@ void ClientCore::connected(std::uint64_t dial, const asio::error_code& error) {
 void ClientCore::hang_up() {
   ++dials_;
   resolver_.cancel();  // Asio looks names up one after the other: a slow one holds up all others.
-  asio::error_code ignored;
-  if (dialling_ != nullptr) std::exchange(dialling_, nullptr)->close(ignored);
+  if (dialling_ != nullptr) std::exchange(dialling_, nullptr)->close();
   if (link_ != nullptr) std::exchange(link_, nullptr)->close();
 }
 
@@ -239,12 +253,17 @@ bool ClientCore::on_frame(ClientLink& /*link*/, std::span<const std::byte> body)
   return true;
 }
 
-void ClientCore::on_ended(ClientLink& /*link*/) {
+void ClientCore::on_ended(ClientLink& link) {
   link_.reset();
-  leave_node(has_answered_[node_] ? "it closed the connection"
-                                  : "it closed the connection: check that this is the address of a "
-                                    "client port");
+  leave_node(why_closed(link.stream()));
   act();
+}
+
+std::string ClientCore::why_closed(const Stream& stream) const {
+  if (const auto refused = stream.refusal()) return refused->text;
+  if (has_answered_[node_]) return "it closed the connection";
+  return std::string("it closed the connection: check that this is the address of a client port") +
+         (options_.tls != nullptr ? " with TLS, and read the node's log" : " without TLS");
 }
 
 // --- The calls -----------------------------------------------------------------------------------

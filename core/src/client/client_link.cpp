@@ -25,15 +25,15 @@ Bytes greeting() {
 
 }  // namespace
 
-ClientLink::ClientLink(Socket socket, Owner& owner, std::uint32_t frame_bytes_max)
-    : socket_(std::move(socket)), owner_(&owner), frame_bytes_max_(frame_bytes_max) {
+ClientLink::ClientLink(std::shared_ptr<Stream> stream, Owner& owner, std::uint32_t frame_bytes_max)
+    : stream_(std::move(stream)), owner_(&owner), frame_bytes_max_(frame_bytes_max) {
   asio::error_code ignored;
-  socket_.set_option(asio::ip::tcp::no_delay(true), ignored);
+  stream_->socket().set_option(asio::ip::tcp::no_delay(true), ignored);
 }
 
 void ClientLink::welcome() {
   greeting_.resize(kGreeting.size());
-  asio::async_read(socket_, asio::buffer(greeting_),
+  asio::async_read(*stream_, asio::buffer(greeting_),
                    [self = shared_from_this()](const asio::error_code& error, std::size_t) {
                      if (self->owner_ == nullptr) return;
                      if (error || self->greeting_ != greeting()) return self->end();
@@ -60,7 +60,7 @@ void ClientLink::read() {
     buffer_.reserve(next_buffer_size());
     buffer_.resize(next_buffer_size());
   }
-  socket_.async_read_some(
+  stream_->async_read_some(
       asio::buffer(buffer_.data() + filled_, buffer_.size() - filled_),
       [self = shared_from_this()](const asio::error_code& error, std::size_t bytes) {
         self->reading_ = false;
@@ -81,8 +81,7 @@ void ClientLink::on_read(std::size_t bytes) {
 
 void ClientLink::rest() {
   paused_ = true;
-  asio::error_code ignored;
-  if (!writing_) socket_.cancel(ignored);
+  if (!writing_) stream_->cancel_read();
 }
 
 void ClientLink::resume() {
@@ -90,7 +89,7 @@ void ClientLink::resume() {
 }
 
 void ClientLink::wake() {
-  asio::post(socket_.get_executor(), [self = shared_from_this()] { self->go_on(); });
+  asio::post(stream_->get_executor(), [self = shared_from_this()] { self->go_on(); });
 }
 
 void ClientLink::go_on() {
@@ -145,7 +144,7 @@ void ClientLink::write() {
   for (std::size_t i = 0; i < std::min(frames_.size(), kAtOnceMax); ++i) {
     parts.push_back(asio::buffer(frames_[i]));
   }
-  asio::async_write(socket_, parts,
+  asio::async_write(*stream_, parts,
                     [self = shared_from_this(), count = parts.size()](const asio::error_code& error,
                                                                       std::size_t bytes) {
                       self->writing_ = false;
@@ -170,8 +169,7 @@ void ClientLink::end() {
 
 void ClientLink::close() {
   owner_ = nullptr;
-  asio::error_code ignored;
-  socket_.close(ignored);
+  stream_->close();
 }
 
 }  // namespace synod::client_detail

@@ -9,18 +9,17 @@
 #include <span>
 #include <string>
 
-#include <asio/basic_stream_socket.hpp>
-#include <asio/basic_waitable_timer.hpp>
-#include <asio/ip/tcp.hpp>
-
-#include <synod/asio_runtime.hpp>
 #include <synod/bytes.hpp>
+
+#include "host/stream.hpp"
 
 namespace synod::client_detail {
 
-using Socket = asio::basic_stream_socket<asio::ip::tcp, Strand>;
-using Timer = asio::basic_waitable_timer<std::chrono::steady_clock,
-                                         asio::wait_traits<std::chrono::steady_clock>, Strand>;
+using tcp_detail::Socket;
+using tcp_detail::Stream;
+using tcp_detail::Timer;
+
+inline constexpr std::size_t kClientTlsBufferBytes = 16u << 10;
 
 // A client's first bytes. No text starts with a zero byte, so one port can serve both this protocol
 // and a text protocol.
@@ -48,7 +47,7 @@ class ClientLink : public std::enable_shared_from_this<ClientLink> {
     virtual void on_ended(ClientLink& link) = 0;
   };
 
-  ClientLink(Socket socket, Owner& owner, std::uint32_t frame_bytes_max);
+  ClientLink(std::shared_ptr<Stream> stream, Owner& owner, std::uint32_t frame_bytes_max);
 
   // The node's side: reads the client's greeting first.
   void welcome();
@@ -62,6 +61,7 @@ class ClientLink : public std::enable_shared_from_this<ClientLink> {
   void wake();
   void send(Bytes frame);
   [[nodiscard]] std::size_t unsent_bytes() const { return unsent_; }
+  [[nodiscard]] const Stream& stream() const { return *stream_; }
   // Closes the socket and forgets the owner.
   void close();
 
@@ -75,7 +75,7 @@ class ClientLink : public std::enable_shared_from_this<ClientLink> {
   void write();
   void end();
 
-  Socket socket_;
+  std::shared_ptr<Stream> stream_;
   Owner* owner_;  // Null once the link has ended.
   std::uint32_t frame_bytes_max_;
   Bytes greeting_;

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <atomic>
+#include <functional>
 #include <list>
 #include <mutex>
 #include <optional>
@@ -14,6 +15,7 @@
 
 #include <asio/post.hpp>
 
+#include "client/client_gate.hpp"
 #include "client/client_link.hpp"
 #include "host/tcp_address.hpp"
 #include "requests/serve.hpp"
@@ -108,6 +110,7 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
     return unsent_bytes_ <= options_.unsent_bytes_max;
   }
   void accept();
+  void add(std::shared_ptr<Stream> stream);
   void make_room();
   void drop(Connection& connection);
   [[nodiscard]] bool begin_large(Connection& connection);
@@ -116,6 +119,7 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
 
   std::unique_ptr<ClientService> service_;
   ClientPortOptions options_;
+  ClientGate gate_{options_, *service_};
   Strand strand_;
   tcp_detail::TcpAcceptor acceptor_;  // Once the strand has taken it over from listen().
   Timer pause_;                       // After an accept that failed.
@@ -139,7 +143,9 @@ bool ClientPort::Implementation::Connection::on_frame(ClientLink& from,
   port->end_large(*this);
   request.within = std::min(request.within, kWithinMax);
   ++busy;
-  if (body.size() > kSmallBytes && port->busy_bytes_ > port->options_.busy_bytes_max) {
+  if (absl::Status allowed = port->gate_.authorize(from.stream(), request); !allowed.ok()) {
+    answer(request.number, std::move(allowed));
+  } else if (body.size() > kSmallBytes && port->busy_bytes_ > port->options_.busy_bytes_max) {
     answer(request.number, refusal_when_busy(request));
   } else {
     begin(request, body.size());
@@ -233,6 +239,7 @@ absl::Status ClientPort::Implementation::listen(const std::string& address) {
     return absl::UnavailableError("cannot listen for clients at " + address + ": " + why);
   };
   if (closed_) return failed("the node has stopped");
+  if (const std::string why = gate_.mistake(); !why.empty()) return failed(why);
   const std::lock_guard lock(mutex_);
   if (!address_.empty()) return failed("this port already serves at " + address_);
   const auto where = tcp_detail::parse_address(address);
@@ -275,13 +282,17 @@ void ClientPort::Implementation::accept() {
 
 void ClientPort::Implementation::serve(Socket socket) {
   if (closed_) return;
+  gate_.admit(std::move(socket), std::bind_front(&Implementation::add, shared_from_this()));
+}
+
+void ClientPort::Implementation::add(std::shared_ptr<Stream> stream) {
   if (connections_.size() >= options_.clients_max) make_room();
   if (connections_.size() >= options_.clients_max) return;  // The client tries another node.
-  (void)::setsockopt(socket.native_handle(), IPPROTO_TCP, TCP_USER_TIMEOUT,
+  (void)::setsockopt(stream->socket().native_handle(), IPPROTO_TCP, TCP_USER_TIMEOUT,
                      &kUnacknowledgedMilliseconds, sizeof(kUnacknowledgedMilliseconds));
   const auto connection = std::make_shared<Connection>(*this);
   connection->link =
-      std::make_shared<ClientLink>(std::move(socket), *connection, options_.request_bytes_max);
+      std::make_shared<ClientLink>(std::move(stream), *connection, options_.request_bytes_max);
   connection->place = connections_.insert(connections_.end(), connection);
   connection->link->welcome();
 }
@@ -317,6 +328,7 @@ void ClientPort::Implementation::close() {
   pause_.cancel();
   patience_.cancel();
   large_.clear();
+  gate_.close();
   for (const auto& connection : std::exchange(connections_, {})) connection->link->close();
 }
 

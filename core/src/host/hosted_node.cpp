@@ -240,6 +240,7 @@ absl::Status HostedNode::build() {
   }
   storage_ = *std::move(storage);
   communicator_ = *std::move(communicator);
+  uses_tls_ = communicator_->status().tls.has_value();
   runner_ =
       std::make_unique<Runner>(runner_options_of(options_), runtime_, *storage_, *communicator_,
                                *state_, std::move(options_.voter), std::move(decorations_));
@@ -442,6 +443,14 @@ void HostedNode::tell_observers(const Event& event) {
   }
 }
 
+// Any program can cause refusals, so the node reports each kind at most once a minute.
+void HostedNode::on_client_refused(RefusalReason reason, std::string text) {
+  ++client_refusals_[reason];
+  if (runtime_.now() < quiet_until_[reason]) return;
+  quiet_until_[reason] = runtime_.now().after(std::chrono::minutes(1));
+  show(Warning{std::move(text)});
+}
+
 void HostedNode::throw_later(std::exception_ptr thrown) {
   asio::post(strand(), [thrown = std::move(thrown)] { std::rethrow_exception(thrown); });
 }
@@ -472,6 +481,8 @@ void HostedNode::status(Done<NodeStatus> done) {
   status.disk = runner_ != nullptr ? runner_->disk() : DiskStatus{};
   if (runner_ != nullptr) status.peers = runner_->peers();
   status.stats = runner_ != nullptr ? runner_->stats() : RunnerStats{};
+  if (communicator_ != nullptr) status.network = communicator_->status();
+  status.client_refusals = client_refusals_;
   status.running = phase_ == Phase::kRunning && !reported_;
   status.stopped = std::string(stop_reason_.message());
   done(std::move(status));

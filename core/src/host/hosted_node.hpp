@@ -44,6 +44,7 @@ class HostedNode final : public NodeCore,
   [[nodiscard]] const Strand& strand() const { return runtime_.strand(); }
   [[nodiscard]] const std::string& cluster_name() const override { return options_.cluster; }
   [[nodiscard]] asio::any_io_executor executor() const override { return strand(); }
+  [[nodiscard]] bool uses_tls() const override { return uses_tls_; }
 
   // --- On the strand ---
   void read(ReadOptions options, Done<absl::Status> done) override;
@@ -58,6 +59,7 @@ class HostedNode final : public NodeCore,
   void on_event(absl::AnyInvocable<void(const Event&)> observer) override;
   void shut_down(Done<absl::Status> done) override;
   void wait_stopped(Done<absl::Status> done) override;
+  void on_client_refused(RefusalReason reason, std::string text) override;
   void throw_later(std::exception_ptr thrown) override;
   // An error unless the node runs.
   [[nodiscard]] absl::StatusOr<NodeLink::Decorations> decorations() const;
@@ -100,6 +102,7 @@ class HostedNode final : public NodeCore,
   std::vector<Item> inbox_;
   bool will_drain_ = false;
   std::atomic<bool> start_begun_ = false;
+  std::atomic<bool> uses_tls_ = false;
 
   // On the strand only. Declared in dependency order.
   AsioRuntime runtime_;
@@ -117,6 +120,8 @@ class HostedNode final : public NodeCore,
   bool reported_ = false;  // stop_reason_ is set.
   bool warned_of_founding_ = false;
   absl::Status stop_reason_;
+  RefusalCounts client_refusals_;
+  std::map<RefusalReason, Timestamp> quiet_until_;
   std::vector<Item> at_hand_;
   std::vector<std::unique_ptr<PendingAppend>> completed_;  // Their handlers are to be called.
   std::size_t delivered_ = 0;                              // Of completed_.

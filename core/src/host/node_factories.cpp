@@ -22,18 +22,31 @@ class JournalInDirectory final : private OwnFiles, public Journal {
         Journal(files, {.cluster = context.cluster, .node = context.id, .copies = copies}) {}
 };
 
+absl::StatusOr<std::unique_ptr<Communicator>> listen_tcp(const HostContext& node,
+                                                         const std::string& address,
+                                                         std::shared_ptr<Tls> tls) {
+  auto communicator = std::make_unique<TcpCommunicator>(
+      node.strand, address, TcpOptions{.limits = node.limits, .tls = std::move(tls)});
+  if (const absl::Status listening = communicator->listen(); !listening.ok()) return listening;
+  return communicator;
+}
+
 }  // namespace
 
 CommunicatorFactory tcp(std::string address) {
-  return [address = std::move(address)](
-             const HostContext& context) -> absl::StatusOr<std::unique_ptr<Communicator>> {
-    auto communicator = std::make_unique<TcpCommunicator>(context.strand, address,
-                                                          TcpOptions{.limits = context.limits});
-    const absl::Status listening = communicator->listen();
-    if (!listening.ok()) {
-      return listening;
+  return [address = std::move(address)](const HostContext& node) {
+    return listen_tcp(node, address, nullptr);
+  };
+}
+
+CommunicatorFactory tls(std::string address, std::shared_ptr<Tls> certificates) {
+  return [address = std::move(address), certificates = std::move(certificates)](
+             const HostContext& node) -> absl::StatusOr<std::unique_ptr<Communicator>> {
+    if (certificates == nullptr) {
+      return absl::InvalidArgumentError(
+          "synod::tls() needs certificates from load_tls(). For plain TCP, use synod::tcp()");
     }
-    return communicator;
+    return listen_tcp(node, address, certificates);
   };
 }
 

@@ -7,6 +7,8 @@
 
 #include "host/system_seed.hpp"
 
+#include <synod/tls.hpp>
+
 namespace synod {
 
 std::string refusal_of(const NodeOptions& options) {
@@ -67,6 +69,11 @@ std::string refusal_of(const NodeOptions& options) {
 
 std::string refusal_of(const NodeOptions& options, const Communicator& communicator,
                        const StateMachine& state) {
+  const CertificateName own{options.cluster, options.id};
+  if (const auto tls = communicator.status().tls; tls.has_value() && tls->name != own) {
+    return "the certificate names " + describe(tls->name) + ", but this is " + describe(own) +
+           ": give the node its own certificate";
+  }
   if (options.found_by_quorum && state.may_change_members()) {
     return "NodeOptions::found_by_quorum needs fixed members, but this state can change them: "
            "leave the option off, found the cluster with the nodes that run, and add the others "

@@ -3,6 +3,8 @@
 #include <synod/detail/check.hpp>
 #include <synod/wire.hpp>
 
+#include "host/certificate_watch.hpp"
+#include "host/crowded_host.hpp"
 #include "host/system_seed.hpp"
 #include "host/tcp_address.hpp"
 #include "host/tcp_peer.hpp"
@@ -48,12 +50,14 @@ class TcpCommunicator::Implementation final : public std::enable_shared_from_thi
                 .retired = {}},
         address_(std::move(address)),
         acceptor_(strand),
-        accept_pause_(strand) {}
+        accept_pause_(strand),
+        certificate_timer_(strand) {}
 
   absl::Status listen();
   std::uint16_t port() const { return port_; }
   const TcpStats& stats() const { return shared_.stats; }
   bool is_connected(NodeId id) const;
+  NetworkStatus status() const;
 
   void start(const LocalIdentity& self, Receiver& receiver);
   void belong(ClusterId cluster);
@@ -62,6 +66,7 @@ class TcpCommunicator::Implementation final : public std::enable_shared_from_thi
   void stop();
 
  private:
+  void watch_certificate();
   void accept();
   void on_accepted(Socket socket);
   Frame encode(const Message& message);
@@ -78,7 +83,7 @@ class TcpCommunicator::Implementation final : public std::enable_shared_from_thi
   void report_gone_later(NodeId node);
 
   Verdict on_hello(TcpConnection& connection) override;
-  void on_other_version(TcpConnection& connection) override;
+  void on_refused(TcpConnection& connection, const std::string& why) override;
   void on_up(TcpConnection& connection) override;
   void on_received(TcpConnection& connection, std::span<Received> received) override;
   void on_long_frame(TcpConnection& connection) override;
@@ -90,6 +95,8 @@ class TcpCommunicator::Implementation final : public std::enable_shared_from_thi
   const std::string address_;
   tcp_detail::TcpAcceptor acceptor_;
   Timer accept_pause_;
+  Timer certificate_timer_;
+  CertificateWatch certificate_watch_;
   std::uint16_t port_ = 0;
   Envelope envelope_;
   Receiver* receiver_ = nullptr;  // Null before start() and after stop().
@@ -133,6 +140,32 @@ void TcpCommunicator::Implementation::start(const LocalIdentity& self, Receiver&
                   .verdict = Verdict::kWelcome};
   shared_.name = self.cluster;
   accept();
+  if (shared_.options.tls != nullptr) watch_certificate();
+}
+
+void TcpCommunicator::Implementation::watch_certificate() {
+  certificate_timer_.expires_after(std::chrono::seconds(1));
+  certificate_timer_.async_wait([self = shared_from_this()](const asio::error_code& stopped) {
+    if (stopped || self->receiver_ == nullptr) return;
+    self->watch_certificate();
+    const auto now = std::chrono::floor<std::chrono::seconds>(std::chrono::system_clock::now());
+    for (std::string& text :
+         self->certificate_watch_.look(self->shared_.options.tls->status(), now)) {
+      if (self->receiver_ != nullptr) self->receiver_->warn(std::move(text));
+    }
+  });
+}
+
+NetworkStatus TcpCommunicator::Implementation::status() const {
+  NetworkStatus status;
+  for (const auto& [id, each] : peers_) {
+    if (!each->is_guest()) status.peers.push_back(each->traffic());
+  }
+  status.refusals = shared_.stats.refusals;
+  status.refusals[RefusalReason::kStranger] += shared_.stats.other_versions;
+  status.messages_dropped = shared_.stats.frames_dropped;
+  if (shared_.options.tls != nullptr) status.tls = shared_.options.tls->status();
+  return status;
 }
 
 void TcpCommunicator::Implementation::belong(ClusterId cluster) {
@@ -156,10 +189,10 @@ void TcpCommunicator::Implementation::accept() {
 
 void TcpCommunicator::Implementation::on_accepted(Socket socket) {
   if (greeting_.size() >= shared_.options.handshakes_max) {
-    // Drop the oldest handshake: a real peer finishes almost at once.
     ++shared_.stats.handshakes_dropped;
-    greeting_.front()->close();
-    greeting_.erase(greeting_.begin());
+    const auto dropped = tcp_detail::oldest_of_crowded_host(greeting_, &TcpConnection::address);
+    (*dropped)->close();
+    greeting_.erase(dropped);
   }
   greeting_.push_back(std::make_shared<TcpConnection>(
       std::move(socket), shared_.self, shared_.options, shared_.stats, *shared_.owner));
@@ -278,6 +311,7 @@ void TcpCommunicator::Implementation::stop() {
   asio::error_code ignored;
   acceptor_.close(ignored);
   accept_pause_.cancel();
+  certificate_timer_.cancel();
   for (const auto& [id, known] : peers_) known->close();
   for (const auto& connection : greeting_) connection->close();
   for (const auto& connection : shared_.retired) connection->close();
@@ -306,7 +340,7 @@ bool TcpCommunicator::Implementation::is_stranger(ClusterId cluster) const {
 void TcpCommunicator::Implementation::refuse(TcpConnection& connection, ClusterId cluster) {
   const tcp_detail::Hello& other = connection.peer();
   const bool refused = other.verdict != Verdict::kWelcome;
-  ++(refused ? shared_.stats.refused : shared_.stats.strangers);
+  ++shared_.stats.refusals[refused ? RefusalReason::kByPeer : RefusalReason::kStranger];
   if (TcpPeer* const wanted = connection.is_dialled() ? find(connection.expected()) : nullptr) {
     wanted->found_a_stranger();
   }
@@ -373,7 +407,8 @@ void TcpCommunicator::Implementation::on_up(TcpConnection& connection) {
 // Two nodes that were in no cluster when they said hello may each have found another one since.
 void TcpCommunicator::Implementation::on_received(TcpConnection& connection,
                                                   std::span<Received> received) {
-  const TcpPeer* const found = find(connection.peer().id);
+  TcpPeer* const found = find(connection.peer().id);
+  if (found != nullptr) found->count_received(connection.take_bytes_received());
   const bool reached = found != nullptr && found->is_reached(connection.peer().session);
   for (Received& each : received) each.reached = reached;
   if (is_stranger(received.back().cluster)) {
@@ -384,10 +419,13 @@ void TcpCommunicator::Implementation::on_received(TcpConnection& connection,
   receiver_->receive(received);
 }
 
-void TcpCommunicator::Implementation::on_other_version(TcpConnection& connection) {
-  warn_later("the node at " + connection.address() +
-             " uses another version of Synod's messages, so this node refuses it: run the same "
-             "release on all nodes");
+void TcpCommunicator::Implementation::on_refused(TcpConnection& connection,
+                                                 const std::string& why) {
+  if (!connection.is_dialled())
+    return warn_later("no connection with a caller at " + connection.address() + ": " + why);
+  if (TcpPeer* const wanted = find(connection.expected())) wanted->found_a_stranger();
+  warn_later("no connection with node " + to_string(connection.expected()) + " at " +
+             connection.address() + ": " + why);
 }
 
 void TcpCommunicator::Implementation::on_long_frame(TcpConnection& connection) {
@@ -435,6 +473,7 @@ std::string TcpCommunicator::address_refusal(const std::string& address) const {
   const bool is_sound = where.has_value() && !where->host.empty() && where->port != "0";
   return is_sound ? "" : "the address \"" + address + "\" is not of the form HOST:PORT";
 }
+NetworkStatus TcpCommunicator::status() const { return implementation_->status(); }
 void TcpCommunicator::stop() { implementation_->stop(); }
 
 }  // namespace synod

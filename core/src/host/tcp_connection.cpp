@@ -18,6 +18,7 @@ namespace {
 constexpr std::size_t kGatherMax = 1024;  // IOV_MAX on Linux.
 // How long this side waits for the peer to close a retired connection.
 constexpr Duration kRetiredMax = std::chrono::seconds(1);
+constexpr std::size_t kTlsBufferBytes = 128u << 10;
 constexpr int kKeepaliveSeconds = 5;
 
 bool set_option(int socket, int level, int name, int value) {
@@ -28,8 +29,8 @@ bool set_option(int socket, int level, int name, int value) {
 
 TcpConnection::TcpConnection(Socket socket, const Hello& self, const TcpOptions& options,
                              TcpStats& stats, TcpConnectionOwner& owner)
-    : socket_(std::move(socket)),
-      timer_(socket_.get_executor()),
+    : stream_(std::make_shared<Stream>(std::move(socket))),
+      timer_(stream_->get_executor()),
       self_(self),
       options_(options),
       stats_(stats),
@@ -41,29 +42,67 @@ void TcpConnection::dial(NodeId peer, const asio::ip::tcp::endpoint& endpoint) {
   expected_ = peer;
   ++stats_.dialled;
   end_after(std::min(options_.connect_timeout, options_.handshake_timeout));
-  socket_.async_connect(endpoint, [self = shared_from_this()](const asio::error_code& error) {
-    self->on_dialled(error);
-  });
+  stream_->socket().async_connect(
+      endpoint,
+      [self = shared_from_this()](const asio::error_code& error) { self->on_dialled(error); });
 }
 
 void TcpConnection::on_dialled(const asio::error_code& error) {
   if (owner_ == nullptr) return;
   if (error || !prepare_socket()) return end();
   end_after(options_.handshake_timeout);
-  send_hello();
-  read_hello();
+  secure();
 }
 
 void TcpConnection::accept() {
   ++stats_.accepted;
   end_after(options_.handshake_timeout);
   // After an error the read fails, which ends the connection.
-  if (!prepare_socket()) socket_.close();
+  if (!prepare_socket()) stream_->close();
+  secure();
+}
+
+void TcpConnection::secure() {
+  address_ = stream_->address(dialled_);
+  if (options_.tls == nullptr) return exchange_hellos();
+  stream_->secure(options_.tls->begin(dialled_ ? TlsRole::kDialsNode : TlsRole::kAcceptsNode),
+                  kTlsBufferBytes, [self = shared_from_this()](const asio::error_code& error) {
+                    if (self->owner_ == nullptr) return;
+                    if (error) return self->fail();
+                    if (!self->dialled_ || self->check_certificate(self->expected_))
+                      self->exchange_hellos();
+                  });
+}
+
+void TcpConnection::exchange_hellos() {
+  if (dialled_) send_hello();
   read_hello();
 }
 
+bool TcpConnection::check_certificate(NodeId node) {
+  const TlsSession* const tls = stream_->tls();
+  if (tls == nullptr || tls->peer().node == node) return true;
+  const std::string found = "its certificate names " + describe(tls->peer());
+  refuse({RefusalReason::kWrongName, dialled_
+                                         ? found + ": correct the address in this node's list"
+                                         : found + ", but it calls itself node " + to_string(node) +
+                                               ": check whether that certificate was stolen"});
+  return false;
+}
+
+void TcpConnection::refuse(const RefusedConnection& why) {
+  ++stats_.refusals[why.reason];
+  owner_->on_refused(*this, why.text);
+  end();
+}
+
+void TcpConnection::fail() {
+  const std::optional<RefusedConnection> why = stream_->refusal();
+  why.has_value() ? refuse(*why) : end();
+}
+
 bool TcpConnection::prepare_socket() {
-  const int native = socket_.native_handle();
+  const int native = stream_->socket().native_handle();
   const auto unacknowledged = std::chrono::milliseconds(
       std::chrono::duration_cast<std::chrono::milliseconds>(options_.unacknowledged_max));
   return set_option(native, IPPROTO_TCP, TCP_NODELAY, 1) &&
@@ -74,32 +113,25 @@ bool TcpConnection::prepare_socket() {
          set_option(native, IPPROTO_TCP, TCP_KEEPINTVL, kKeepaliveSeconds);
 }
 
-std::string TcpConnection::address() const {
-  asio::error_code gone;
-  const asio::ip::tcp::endpoint other = socket_.remote_endpoint(gone);
-  if (gone) return "an unknown address";
-  const std::string host = other.address().to_string();
-  return dialled_ ? host + ":" + std::to_string(other.port()) : host;
-}
-
 bool TcpConnection::is_left() {
   std::byte next;
-  const ssize_t there = ::recv(socket_.native_handle(), &next, 1, MSG_PEEK | MSG_DONTWAIT);
+  const ssize_t there =
+      ::recv(stream_->socket().native_handle(), &next, 1, MSG_PEEK | MSG_DONTWAIT);
   return there == 0 || (there < 0 && errno != EAGAIN && errno != EWOULDBLOCK);
 }
 
 void TcpConnection::send_hello(Verdict verdict) {
   Hello self = self_;
   self.verdict = verdict;
-  const std::array<std::byte, kHelloBytes> hello = encode_hello(self);
-  const ssize_t sent =
-      ::send(socket_.native_handle(), hello.data(), hello.size(), MSG_NOSIGNAL | MSG_DONTWAIT);
+  std::array<std::byte, kHelloBytes> hello = encode_hello(self);
+  iovec all = {hello.data(), hello.size()};
   // A new socket's buffer has room for the hello. If the send still fails, make the read fail.
-  if (sent != static_cast<ssize_t>(hello.size())) ::shutdown(socket_.native_handle(), SHUT_RDWR);
+  if (stream_->write_now({&all, 1}) != hello.size())
+    ::shutdown(stream_->socket().native_handle(), SHUT_RDWR);
 }
 
 void TcpConnection::read_hello() {
-  asio::async_read(socket_, asio::buffer(hello_.data(), hello_.size()),
+  asio::async_read(*stream_, asio::buffer(hello_.data(), hello_.size()),
                    [self = shared_from_this()](const asio::error_code& error, std::size_t) {
                      self->on_hello(error);
                    });
@@ -107,18 +139,23 @@ void TcpConnection::read_hello() {
 
 void TcpConnection::on_hello(const asio::error_code& error) {
   if (owner_ == nullptr) return;
-  if (error) return end();
+  if (error) return fail();
   switch (decode_hello(hello_, peer_)) {
     case HelloStatus::kSound:
       break;
     case HelloStatus::kNone:
-      ++stats_.strangers;
+      if (const std::string why = describe_other_protocol(hello_); !why.empty()) {
+        return refuse({RefusalReason::kStranger, why});
+      }
+      ++stats_.refusals[RefusalReason::kStranger];
       return end();
     case HelloStatus::kOtherVersion:
       ++stats_.other_versions;
-      owner_->on_other_version(*this);
+      owner_->on_refused(
+          *this, "it uses another version of Synod's messages: run the same release on all nodes");
       return end();
   }
+  if (!check_certificate(peer_.id)) return;
   const Verdict verdict = owner_->on_hello(*this);
   if (owner_ == nullptr) return;
   if (!dialled_) send_hello(verdict);
@@ -136,7 +173,7 @@ void TcpConnection::read() {
   const std::span<std::byte> room = frames_.room();
   if (buffer_bytes() > before) owner_->on_grown();
   if (owner_ == nullptr) return;
-  socket_.async_read_some(
+  stream_->async_read_some(
       asio::buffer(room.data(), room.size()),
       [self = shared_from_this()](const asio::error_code& error, std::size_t bytes) {
         self->on_read(error, bytes);
@@ -145,9 +182,10 @@ void TcpConnection::read() {
 
 void TcpConnection::on_read(const asio::error_code& error, std::size_t bytes) {
   if (owner_ == nullptr) return;
-  if (error) return end();
+  if (error) return fail();
   ++stats_.reads;
   stats_.bytes_received += bytes;
+  bytes_received_ += bytes;
   frames_.filled(bytes);
   const TcpFrames::Taken taken = frames_.take(peer_.id, received_);
   stats_.frames_unknown += taken.unknown;
@@ -185,39 +223,28 @@ void TcpConnection::write(TcpSendQueue& queue) {
   while (!queue.empty()) {
     std::array<iovec, kGatherMax> parts;
     const TcpSendQueue::Gathered gathered = queue.gather(parts);
-    msghdr message = {};
-    message.msg_iov = parts.data();
-    message.msg_iovlen = gathered.parts;
-    const ssize_t written =
-        ::sendmsg(socket_.native_handle(), &message, MSG_NOSIGNAL | MSG_DONTWAIT);
-    if (written < 0 && errno == EINTR) continue;
-    if (written < 0 && errno != EAGAIN && errno != EWOULDBLOCK) {
-      // The read then fails, and its handler ends the connection.
-      ::shutdown(socket_.native_handle(), SHUT_RDWR);
-      return;
-    }
-    if (written < 0) return wait_writable();
-    ++stats_.writes;
-    stats_.bytes_sent += static_cast<std::uint64_t>(written);
-    stats_.frames_sent += queue.written(static_cast<std::size_t>(written));
-    if (static_cast<std::size_t>(written) < gathered.bytes) return wait_writable();
+    const auto written = stream_->write_now(std::span(parts).first(gathered.parts));
+    if (!written.has_value()) return;  // The read fails, and its handler ends the connection.
+    if (*written > 0) ++stats_.writes;
+    stats_.bytes_sent += *written;
+    stats_.frames_sent += queue.written(*written);
+    if (*written < gathered.bytes) return wait_writable();
   }
 }
 
 void TcpConnection::wait_writable() {
   writing_ = true;
-  socket_.async_wait(Socket::wait_write,
-                     [self = shared_from_this()](const asio::error_code& error) {
-                       self->writing_ = false;
-                       if (error || self->owner_ == nullptr) return;
-                       self->owner_->on_writable(*self);
-                     });
+  stream_->wait_writable([self = shared_from_this()](const asio::error_code& error) {
+    self->writing_ = false;
+    if (error || self->owner_ == nullptr) return;
+    self->owner_->on_writable(*self);
+  });
 }
 
 void TcpConnection::retire() {
   if (retired_ || owner_ == nullptr) return;
   retired_ = true;
-  ::shutdown(socket_.native_handle(), SHUT_WR);
+  stream_->finish_writing();
   end_after(kRetiredMax);
 }
 
@@ -243,8 +270,7 @@ void TcpConnection::close() {
   owner_ = nullptr;
   ++stats_.closed;
   timer_.cancel();
-  asio::error_code ignored;
-  socket_.close(ignored);
+  stream_->close();
 }
 
 }  // namespace synod::tcp_detail

@@ -5,13 +5,12 @@
 #include <synod/communicator.hpp>
 #include <synod/tcp_communicator.hpp>
 
+#include "host/stream.hpp"
 #include "host/tcp_frames.hpp"
 #include "host/tcp_hello.hpp"
 #include "host/tcp_send_queue.hpp"
 
 #include <asio/basic_socket_acceptor.hpp>
-#include <asio/basic_stream_socket.hpp>
-#include <asio/basic_waitable_timer.hpp>
 #include <asio/ip/tcp.hpp>
 
 #include <array>
@@ -23,10 +22,6 @@
 
 namespace synod::tcp_detail {
 
-using Socket = asio::basic_stream_socket<asio::ip::tcp, Strand>;
-using Timer = asio::basic_waitable_timer<std::chrono::steady_clock,
-                                         asio::wait_traits<std::chrono::steady_clock>, Strand>;
-
 class TcpConnection;
 
 // Called from handlers only: never from inside a call to a connection.
@@ -35,7 +30,8 @@ class TcpConnectionOwner {
   virtual ~TcpConnectionOwner() = default;
   // The peer has sent its hello. Returns whether this node admits the peer.
   virtual Verdict on_hello(TcpConnection& connection) = 0;
-  virtual void on_other_version(TcpConnection& connection) = 0;  // Instead of on_hello().
+  // The connection ends, because one side refuses the other's protocol or certificate.
+  virtual void on_refused(TcpConnection& connection, const std::string& why) = 0;
   // Both sides have sent their hellos and may now send frames.
   virtual void on_up(TcpConnection& connection) = 0;
   virtual void on_received(TcpConnection& connection, std::span<Received> received) = 0;
@@ -74,13 +70,21 @@ class TcpConnection : public std::enable_shared_from_this<TcpConnection> {
   [[nodiscard]] std::chrono::steady_clock::time_point up_since() const { return up_since_; }
   [[nodiscard]] std::size_t buffer_bytes() const { return frames_.capacity(); }
   // The peer's host:port, or only its host for an accepted connection.
-  [[nodiscard]] std::string address() const;
+  [[nodiscard]] const std::string& address() const { return address_; }
+  // The bytes that arrived since the last call.
+  [[nodiscard]] std::uint64_t take_bytes_received() { return std::exchange(bytes_received_, 0); }
   // Whether the peer has closed the connection, even if no read has reported that yet.
   [[nodiscard]] bool is_left();
 
  private:
   void on_dialled(const asio::error_code& error);
   bool prepare_socket();
+  void secure();
+  void exchange_hellos();
+  // Refuses the connection unless the peer may speak as `node`.
+  [[nodiscard]] bool check_certificate(NodeId node);
+  void refuse(const RefusedConnection& why);
+  void fail();
   void send_hello(Verdict verdict = Verdict::kWelcome);
   void read_hello();
   void on_hello(const asio::error_code& error);
@@ -92,7 +96,8 @@ class TcpConnection : public std::enable_shared_from_this<TcpConnection> {
   void end_after(Duration time);
   void end();
 
-  Socket socket_;
+  std::shared_ptr<Stream> stream_;
+  std::string address_;
   Timer timer_;        // For the handshake, and for a retired connection.
   const Hello& self_;  // The owner's, like the next three: valid until the owner is null.
   const TcpOptions& options_;
@@ -108,6 +113,7 @@ class TcpConnection : public std::enable_shared_from_this<TcpConnection> {
 
   TcpFrames frames_;
   std::vector<Received> received_;
+  std::uint64_t bytes_received_ = 0;
   bool writing_ = false;  // The socket is full; a handler waits for it to drain.
   bool retired_ = false;
 };

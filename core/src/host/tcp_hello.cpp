@@ -87,6 +87,15 @@ std::string describe_stranger(const Hello& self, const Hello& other, ClusterId f
          kUnlessDead;
 }
 
+std::string describe_other_protocol(std::span<const std::byte, kHelloBytes> bytes) {
+  const std::string_view text(reinterpret_cast<const char*>(bytes.data()), bytes.size());
+  if (text.starts_with("\x16\x03"))
+    return "it uses TLS, and this node does not: use TLS on all nodes or on none";
+  if (text.substr(1).starts_with("synod"))
+    return "it is a client: give it the address of the port for clients";
+  return {};
+}
+
 std::array<std::byte, kHelloBytes> encode_hello(const Hello& hello) {
   Bytes out;
   out.reserve(kHelloBytes);

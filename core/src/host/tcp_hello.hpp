@@ -45,6 +45,9 @@ enum class HelloStatus : std::uint8_t {
                                             ClusterId foreign, const std::string& address,
                                             NodeId expected);
 
+// Advice if `bytes` come from a client or begin a TLS handshake; otherwise empty.
+[[nodiscard]] std::string describe_other_protocol(std::span<const std::byte, kHelloBytes> bytes);
+
 [[nodiscard]] std::array<std::byte, kHelloBytes> encode_hello(const Hello& hello);
 [[nodiscard]] HelloStatus decode_hello(std::span<const std::byte, kHelloBytes> bytes, Hello& hello);
 

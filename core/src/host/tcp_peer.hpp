@@ -64,6 +64,10 @@ class TcpPeer : public std::enable_shared_from_this<TcpPeer> {
   [[nodiscard]] bool is_connected() const { return connection_ != nullptr; }
   [[nodiscard]] const std::shared_ptr<TcpConnection>& connection() const { return connection_; }
   [[nodiscard]] std::uint64_t queued_bytes() const { return queue_.bytes(); }
+  void count_received(std::uint64_t bytes) { bytes_received_ += bytes; }
+  [[nodiscard]] PeerTraffic traffic() const {
+    return {id_, queue_.bytes_written(), bytes_received_, queue_.bytes()};
+  }
 
  private:
   using Endpoint = asio::ip::tcp::endpoint;
@@ -88,6 +92,7 @@ class TcpPeer : public std::enable_shared_from_this<TcpPeer> {
   std::vector<std::string> addresses_;
 
   TcpSendQueue queue_;
+  std::uint64_t bytes_received_ = 0;
   std::shared_ptr<TcpConnection> connection_;  // Up.
   std::shared_ptr<TcpConnection> dialling_;    // Not up yet.
 

@@ -43,6 +43,7 @@ TcpSendQueue::Gathered TcpSendQueue::gather(std::span<iovec> parts) const {
 std::size_t TcpSendQueue::written(std::size_t bytes) {
   std::size_t completed = 0;
   first_written_ += bytes;
+  bytes_written_ += bytes;
   while (!frames_.empty() && first_written_ >= frames_.front()->size()) {
     first_written_ -= frames_.front()->size();
     bytes_ -= frames_.front()->size();

@@ -41,11 +41,13 @@ class TcpSendQueue {
   [[nodiscard]] bool empty() const { return frames_.empty(); }
   [[nodiscard]] std::size_t size() const { return frames_.size(); }
   [[nodiscard]] std::uint64_t bytes() const { return bytes_; }
+  [[nodiscard]] std::uint64_t bytes_written() const { return bytes_written_; }
 
  private:
   std::uint64_t bytes_max_;
   std::uint32_t frames_max_;
   std::deque<Frame> frames_;
+  std::uint64_t bytes_written_ = 0;
   std::uint64_t bytes_ = 0;        // Including the written part of the first frame.
   std::size_t first_written_ = 0;  // Bytes of the first frame already written.
 };

@@ -47,6 +47,11 @@ absl::Status check_complete(const ServeOptions& options) {
   if (options.clients.empty()) {
     return absl::InvalidArgumentError("ServeOptions::clients, the address for clients, is missing");
   }
+  if (options.tls != nullptr && options.communicator != nullptr) {
+    return absl::InvalidArgumentError(
+        "ServeOptions::tls cannot secure your own communicator: make that with synod::tls(), and "
+        "set ServeOptions::client_port.tls instead");
+  }
   if (options.storage == nullptr && options.directory.empty()) {
     return absl::InvalidArgumentError("ServeOptions::directory, for the journal, is missing");
   }
@@ -183,7 +188,12 @@ std::vector<Member> members_at(const std::vector<std::string>& addresses) {
 ServerLife::ServerLife(asio::io_context& io, ServeOptions& options)
     : implementation_(std::make_unique<Implementation>(io, options)) {
   std::signal(SIGPIPE, SIG_IGN);  // The reader of the log may end first.
-  if (options.communicator == nullptr) options.communicator = tcp(own_address(options.node));
+  if (options.communicator == nullptr) {
+    const std::string address = own_address(options.node);
+    options.communicator = options.tls != nullptr ? tls(address, options.tls) : tcp(address);
+  }
+  ClientPortOptions& port = options.client_port;
+  if (port.tls == nullptr && !port.allow_plain) port.tls = options.tls;
   if (options.storage == nullptr) options.storage = journal(options.directory);
 }
 

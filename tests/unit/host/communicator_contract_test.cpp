@@ -13,6 +13,7 @@
 #include <map>
 
 #include "unit/host/own_group.hpp"
+#include "unit/host/tcp_world.hpp"
 
 namespace synod {
 namespace {
@@ -39,28 +40,6 @@ class InProcessWorld final : public CommunicatorWorld {
   asio::io_context io_;
   InProcessNetwork network_;
   bool has_trouble_;
-};
-
-class TcpWorld final : public CommunicatorWorld {
- public:
-  std::unique_ptr<Communicator> make(NodeId id) override {
-    auto made = std::make_unique<TcpCommunicator>(
-        Strand(io_.get_executor()), "127.0.0.1:" + std::to_string(ports_[id]), TcpOptions());
-    const absl::Status listening = made->listen();
-    EXPECT_TRUE(listening.ok()) << listening.message();
-    ports_[id] = made->port();
-    return made;
-  }
-  std::string address(NodeId id) override { return "127.0.0.1:" + std::to_string(ports_[id]); }
-  void run() override {
-    io_.restart();
-    io_.run_one_for(std::chrono::milliseconds(10));
-    io_.poll();
-  }
-
- private:
-  asio::io_context io_;
-  std::map<NodeId, std::uint16_t> ports_;  // As the system chose them; the same after a restart.
 };
 
 // Node 1 has a group of its own, and the other nodes share one.

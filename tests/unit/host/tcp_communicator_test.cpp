@@ -292,8 +292,8 @@ TEST_F(TcpCommunicatorTest, nodes_of_two_clusters_say_so_at_both_ends) {
   TcpEnd ours(io_, 1);
   TcpEnd theirs(io_, 2, {}, 0, ClusterId(0xbad));
   theirs.reach({&ours});
-  ASSERT_TRUE(run_until(io_, [&] { return theirs.stats().refused == 1; }));
-  EXPECT_EQ(ours.stats().strangers, 1u);
+  ASSERT_TRUE(run_until(io_, [&] { return theirs.stats().refusals[RefusalReason::kByPeer] == 1; }));
+  EXPECT_EQ(ours.stats().refusals[RefusalReason::kStranger], 1u);
   ASSERT_EQ(ours.warnings().size(), 1u);
   ASSERT_EQ(theirs.warnings().size(), 1u);
   EXPECT_NE(ours.warnings()[0].find("node 2 at 127.0.0.1 belongs to cluster 0000000000000bad"),
@@ -381,11 +381,12 @@ TEST_F(TcpCommunicatorTest, a_process_whose_rival_never_calls_again_is_connected
   third.session = 9;
   std::vector<std::unique_ptr<Stranger>> calls;
   while (node.stats().handshakes_completed < 3) {
-    const std::uint64_t refused = node.stats().strangers;
+    const std::uint64_t refused = node.stats().refusals[RefusalReason::kStranger];
     calls.push_back(std::make_unique<Stranger>(io_, node));
     calls.back()->say(tcp_detail::encode_hello(calls.size() % 2 == 1 ? hello : third));
     ASSERT_TRUE(run_until(io_, [&] {
-      return node.stats().strangers > refused || node.stats().handshakes_completed == 3;
+      return node.stats().refusals[RefusalReason::kStranger] > refused ||
+             node.stats().handshakes_completed == 3;
     }));
   }
   EXPECT_GT(calls.size(), 1u);

@@ -41,7 +41,7 @@ TEST_F(TcpHostileTest, garbage_instead_of_a_hello) {
     stranger.say(garbage);
     ASSERT_TRUE(closed(i));
   }
-  EXPECT_EQ(stats().strangers, 50u);
+  EXPECT_EQ(stats().refusals[RefusalReason::kStranger], 50u);
   EXPECT_TRUE(node_serves());
 }
 
@@ -52,7 +52,7 @@ TEST_F(TcpHostileTest, another_cluster) {
   hello.cluster = ClusterId::of("another");
   stranger.say(tcp_detail::encode_hello(hello));
   ASSERT_TRUE(closed(1));
-  EXPECT_EQ(stats().strangers, 1u);
+  EXPECT_EQ(stats().refusals[RefusalReason::kStranger], 1u);
   EXPECT_EQ(stats().handshakes_completed, 0u);
   EXPECT_TRUE(node_serves());
 }
@@ -65,7 +65,7 @@ TEST_F(TcpHostileTest, one_that_says_it_is_this_node_or_node_zero) {
   Stranger id_zero(io_, *node_);
   id_zero.say_hello(0);
   ASSERT_TRUE(closed(2));
-  EXPECT_EQ(stats().strangers, 2u);
+  EXPECT_EQ(stats().refusals[RefusalReason::kStranger], 2u);
 }
 
 TEST_F(TcpHostileTest, another_version) {
@@ -78,7 +78,7 @@ TEST_F(TcpHostileTest, another_version) {
   EXPECT_EQ(stats().other_versions, 1u);
   EXPECT_TRUE(node_serves());
   ASSERT_EQ(node_->warnings().size(), 1u);
-  EXPECT_NE(node_->warnings()[0].find("127.0.0.1 uses another version"), std::string::npos);
+  EXPECT_NE(node_->warnings()[0].find("127.0.0.1: it uses another version"), std::string::npos);
 }
 
 TEST_F(TcpHostileTest, a_member_is_called_again_after_its_twins_were_refused) {
@@ -109,7 +109,7 @@ TEST_F(TcpHostileTest, a_damaged_hello) {
     stranger.say(bytes);
     ASSERT_TRUE(closed(place + 1));
   }
-  EXPECT_EQ(stats().strangers, tcp_detail::kHelloBytes);
+  EXPECT_EQ(stats().refusals[RefusalReason::kStranger], tcp_detail::kHelloBytes);
   EXPECT_EQ(stats().handshakes_completed, 0u);
 }
 
@@ -169,7 +169,7 @@ TEST_F(TcpHostileTest, a_frame_in_anothers_name_or_of_another_cluster) {
   mixed.say(Stranger::frame(7, protocol::ReadQuery{1}, ClusterId::of("another")));
   ASSERT_TRUE(closed(2));
   EXPECT_EQ(stats().frames_damaged, 1u);
-  EXPECT_EQ(stats().strangers, 1u);
+  EXPECT_EQ(stats().refusals[RefusalReason::kStranger], 1u);
   EXPECT_TRUE(node_->received().empty());
 }
 

@@ -1,4 +1,5 @@
 // The parts of the TCP communicator that need no socket.
+#include "host/crowded_host.hpp"
 #include "host/tcp_address.hpp"
 #include "host/tcp_frames.hpp"
 #include "host/tcp_hello.hpp"
@@ -29,6 +30,11 @@ std::string gathered(const TcpSendQueue& queue) {
   }
   EXPECT_EQ(text.size(), found.bytes);
   return text;
+}
+
+TEST(CrowdedHost, AFloodDisplacesOnlyItsOwnHandshakes) {
+  const std::vector<std::string> hosts = {"peer", "flood", "other", "flood"};
+  EXPECT_EQ(tcp_detail::oldest_of_crowded_host(hosts, std::identity()) - hosts.begin(), 1);
 }
 
 TEST(TcpAddress, is_taken_apart) {

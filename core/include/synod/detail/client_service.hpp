@@ -11,6 +11,7 @@
 #include <absl/status/statusor.h>
 
 #include <synod/bytes.hpp>
+#include <synod/network_status.hpp>
 #include <synod/request_options.hpp>
 #include <synod/types.hpp>
 
@@ -32,6 +33,9 @@ class ClientService {
   virtual void end_session(SessionId session, absl::AnyInvocable<void(absl::Status)> done) = 0;
   virtual void append(const Payload& entry, AppendOptions options, Done done) = 0;
   virtual void ask(const Payload& query, ReadOptions options, Done done) = 0;
+  // Whether the node uses TLS for its peers. On any thread.
+  [[nodiscard]] virtual bool uses_tls() const { return false; }
+  virtual void on_refused(RefusalReason /*reason*/, std::string /*text*/) {}
 };
 
 }  // namespace synod

@@ -58,6 +58,7 @@ class NodeCore {
   // --- On any thread ---
   [[nodiscard]] virtual asio::any_io_executor executor() const = 0;
   [[nodiscard]] virtual const std::string& cluster_name() const = 0;
+  [[nodiscard]] virtual bool uses_tls() const = 0;  // False before the start.
   // Requires: start() has not been called.
   virtual void add(std::unique_ptr<Decoration> decoration) = 0;
   // These four share one inbox, so they reach the strand in the order of their calls.
@@ -88,6 +89,7 @@ class NodeCore {
   virtual void status(Done<NodeStatus> done) = 0;
   virtual void shut_down(Done<absl::Status> done) = 0;
   virtual void wait_stopped(Done<absl::Status> done) = 0;
+  virtual void on_client_refused(RefusalReason reason, std::string text) = 0;
   // Lets an observer's exception leave the io_context's run(), but only after the node's turn.
   virtual void throw_later(std::exception_ptr thrown) = 0;
   [[nodiscard]] virtual ReplicaView view() const = 0;

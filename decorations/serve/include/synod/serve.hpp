@@ -43,8 +43,11 @@ struct ServeOptions {
   std::string directory = {};
   // Not empty: the path of an admin port (synod/admin_port.hpp).
   std::string admin = {};
+  // Not null: the default communicator and the port for clients use TLS (synod/tls.hpp). To exempt
+  // the clients, set `client_port.allow_plain`.
+  std::shared_ptr<Tls> tls = nullptr;
 
-  // Null: TCP, at this node's address in `node.members`.
+  // Null: TCP or TLS, at this node's address in `node.members`.
   CommunicatorFactory communicator = nullptr;
   // Null: a journal in `directory`.
   StorageFactory storage = nullptr;

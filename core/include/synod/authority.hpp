@@ -1,0 +1,39 @@
+// File: authority.hpp
+//
+// A small certificate authority in a directory, for `synod cert` and for tests. Link synod::tls.
+#pragma once
+
+#include <chrono>
+#include <string>
+
+#include <absl/status/status.h>
+#include <absl/status/statusor.h>
+
+#include <synod/tls.hpp>
+
+namespace synod {
+
+class Authority {
+ public:
+  // Creates the files `ca.crt`, `ca.key` and `cluster` in `directory`. It never replaces an
+  // authority.
+  [[nodiscard]] static absl::StatusOr<Authority> create(const std::string& directory,
+                                                        const std::string& cluster,
+                                                        std::chrono::seconds lifetime);
+  [[nodiscard]] static absl::StatusOr<Authority> open(const std::string& directory);
+
+  [[nodiscard]] const std::string& cluster() const { return cluster_; }
+  // Writes a new key and its certificate to TlsFiles::in(directory), and replaces earlier ones. It
+  // keeps a `ca.crt` that is there and contains this authority.
+  [[nodiscard]] absl::Status issue(const CertificateName& name, std::chrono::seconds lifetime,
+                                   const std::string& directory) const;
+
+ private:
+  Authority() = default;
+
+  std::string cluster_;
+  std::string certificate_;  // In the PEM format, like the key.
+  std::string key_;
+};
+
+}  // namespace synod

@@ -1,0 +1,70 @@
+// File: network_status.hpp
+//
+// What a communicator reports about its connections.
+#pragma once
+
+#include <array>
+#include <chrono>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include <synod/types.hpp>
+
+namespace synod {
+
+// Why a connection was refused.
+enum class RefusalReason : std::uint8_t {
+  kNoCertificate,
+  kForeignCertificate,  // No trusted authority has issued it for this use.
+  kExpiredCertificate,  // Or not valid yet.
+  kWrongName,           // The certificate names another cluster, node or kind of peer.
+  kByPeer,              // The other side refused this node.
+  kStranger,            // Another protocol, version or cluster, or an id that is in use.
+};
+inline constexpr std::array<std::string_view, 6> kRefusalNames = {
+    "no_certificate", "foreign_certificate", "expired_certificate", "wrong_name", "by_peer",
+    "stranger"};
+
+struct RefusalCounts {
+  std::array<std::uint64_t, kRefusalNames.size()> counts = {};
+  std::uint64_t& operator[](RefusalReason why) { return counts[static_cast<std::size_t>(why)]; }
+  std::uint64_t operator[](RefusalReason why) const {
+    return counts[static_cast<std::size_t>(why)];
+  }
+};
+
+// A certificate names either a node or a user of one cluster.
+struct CertificateName {
+  std::string cluster = {};  // As in NodeOptions::cluster.
+  NodeId node = {};          // 0 for a user.
+  std::string user = {};     // Empty for a node.
+  friend bool operator==(const CertificateName&, const CertificateName&) = default;
+};
+
+struct TlsStatus {
+  CertificateName name;
+  // When the certificate in use, or one of its issuers, expires.
+  std::chrono::sys_seconds expires;
+  // Why the process cannot use the present files, and keeps the earlier ones. Empty if it can.
+  std::string problem;
+};
+
+// In bytes of frames, without the overhead of TLS.
+struct PeerTraffic {
+  NodeId id;
+  std::uint64_t sent = 0;
+  std::uint64_t received = 0;
+  std::uint64_t queued = 0;
+};
+
+struct NetworkStatus {
+  std::vector<PeerTraffic> peers;
+  RefusalCounts refusals;
+  std::uint64_t messages_dropped = 0;  // The queue to their receiver was full.
+  std::optional<TlsStatus> tls;        // Empty without TLS.
+};
+
+}  // namespace synod

@@ -1,0 +1,57 @@
+// File: tls.hpp
+//
+// Mutual TLS 1.3 between nodes, and between clients and nodes. Link synod::tls.
+//
+//   auto certificates = synod::load_tls(synod::TlsFiles::in("certs/node-1"));
+//   if (!certificates.ok()) return certificates.status();
+//   synod::Node<Sum> node(io, options, synod::tls(address, *certificates), storage);
+//
+// See docs/how-to/tls.md.
+#pragma once
+
+#include <chrono>
+#include <cstdint>
+#include <memory>
+#include <string>
+
+#include <absl/status/statusor.h>
+
+#include <synod/network_status.hpp>
+#include <synod/types.hpp>
+
+namespace synod {
+
+// For example: node 1 of cluster "sums".
+[[nodiscard]] std::string describe(const CertificateName& name);
+
+// The paths of three PEM files.
+struct TlsFiles {
+  std::string authority = {};    // One or more root certificates.
+  std::string certificate = {};  // This process's certificate, then any intermediate ones.
+  std::string key = {};          // Its private key, without a password.
+  // How soon the process notices that the files have changed.
+  Duration read_every = std::chrono::seconds(1);
+
+  // The names that `synod cert` and Kubernetes use.
+  [[nodiscard]] static TlsFiles in(const std::string& directory) {
+    return {directory + "/ca.crt", directory + "/tls.crt", directory + "/tls.key"};
+  }
+};
+
+class TlsSession;
+enum class TlsRole : std::uint8_t { kDialsNode, kAcceptsNode, kAcceptsUser };
+
+// The certificates of one node or user. Any number of ports, clients and threads may share them.
+class Tls {
+ public:
+  virtual ~Tls() = default;
+  [[nodiscard]] virtual const CertificateName& name() const = 0;
+  [[nodiscard]] virtual TlsStatus status() = 0;
+  // For the library's connections.
+  [[nodiscard]] virtual std::unique_ptr<TlsSession> begin(TlsRole role) = 0;
+};
+
+// Reads the files and checks that they fit together. An error names the file, and says what to do.
+[[nodiscard]] absl::StatusOr<std::shared_ptr<Tls>> load_tls(TlsFiles files);
+
+}  // namespace synod

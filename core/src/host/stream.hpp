@@ -1,0 +1,99 @@
+// A TCP socket, with or without TLS. Nodes and clients use the same one.
+#pragma once
+
+#include <sys/uio.h>
+
+#include <chrono>
+#include <memory>
+#include <optional>
+#include <span>
+#include <string>
+#include <utility>
+
+#include <absl/functional/any_invocable.h>
+#include <asio/basic_stream_socket.hpp>
+#include <asio/basic_waitable_timer.hpp>
+#include <asio/ip/tcp.hpp>
+
+#include <synod/asio_runtime.hpp>
+
+#include "host/tls_session.hpp"
+
+namespace synod::tcp_detail {
+
+using Socket = asio::basic_stream_socket<asio::ip::tcp, Strand>;
+using Timer = asio::basic_waitable_timer<std::chrono::steady_clock,
+                                         asio::wait_traits<std::chrono::steady_clock>, Strand>;
+
+// At most one read and one write may be pending. Handlers run on the strand, never inside a call.
+// With TLS the stream buffers about `buffer_bytes` in each direction.
+class Stream : public std::enable_shared_from_this<Stream> {
+ public:
+  using executor_type = Strand;
+  using Done = absl::AnyInvocable<void(const asio::error_code&)>;
+  using Transferred = absl::AnyInvocable<void(const asio::error_code&, std::size_t)>;
+
+  explicit Stream(Socket socket) : socket_(std::move(socket)) {}
+
+  // Call this before any read or write. All later bytes are encrypted.
+  void secure(std::unique_ptr<TlsSession> session, std::size_t buffer_bytes, Done done);
+  // Null without TLS.
+  [[nodiscard]] const TlsSession* tls() const { return session_.get(); }
+  [[nodiscard]] std::optional<RefusedConnection> refusal() const {
+    return session_ != nullptr ? session_->refusal() : std::nullopt;
+  }
+
+  // These three let asio::async_read() and asio::async_write() use the stream.
+  [[nodiscard]] Strand get_executor() { return socket_.get_executor(); }
+  template <class Handler>
+  void async_read_some(asio::mutable_buffer room, Handler&& done) {
+    if (session_ == nullptr) return socket_.async_read_some(room, std::forward<Handler>(done));
+    read_tls({static_cast<std::byte*>(room.data()), room.size()}, std::forward<Handler>(done));
+  }
+  template <class Buffers, class Handler>
+  void async_write_some(const Buffers& parts, Handler&& done) {
+    if (session_ == nullptr) return socket_.async_write_some(parts, std::forward<Handler>(done));
+    for (const asio::const_buffer& part : parts) stage(part.data(), part.size());
+    write_tls(std::forward<Handler>(done));
+  }
+
+  // Returns how many bytes the stream took without blocking; nullopt if it is broken. A pending
+  // read then fails.
+  [[nodiscard]] std::optional<std::size_t> write_now(std::span<iovec> parts);
+  // Calls `done` when write_now() can take more.
+  void wait_writable(Done done);
+  // The peer reads the end of the stream after all bytes that the stream took.
+  void finish_writing();
+  // The pending read ends, with operation_aborted unless it has a result already.
+  void cancel_read();
+  void close();
+
+  [[nodiscard]] Socket& socket() { return socket_; }
+  // The peer's host, and optionally its port.
+  [[nodiscard]] std::string address(bool with_port) const;
+
+ private:
+  void shake_hands(Done done);
+  void receive(Done done);
+  void read_tls(std::span<std::byte> room, Transferred done);
+  void read_record(std::span<std::byte> room, Transferred done);
+  void write_tls(Transferred done);
+  void stage(const void* plain, std::size_t size);
+  std::size_t encrypt_staged();
+  void flush();
+  [[nodiscard]] std::optional<std::size_t> send(std::span<iovec> parts);
+  [[nodiscard]] asio::error_code tls_error() const;
+  void complete_later(Done done);
+
+  Socket socket_;
+  std::unique_ptr<TlsSession> session_;
+  Bytes input_;   // Encrypted.
+  Bytes staged_;  // Plain. Small frames are gathered here, so that they share a record.
+  Bytes output_;  // Encrypted; the socket has not taken it yet.
+  bool awaits_room_ = false;
+  bool is_finishing_ = false;
+  bool is_read_cancelled_ = false;
+  bool is_broken_ = false;  // No more bytes can leave.
+};
+
+}  // namespace synod::tcp_detail

@@ -1,0 +1,40 @@
+// One end of a TLS connection, without I/O. The library synod::tls implements it.
+#pragma once
+
+#include <cstddef>
+#include <optional>
+#include <span>
+#include <string>
+
+#include <synod/bytes.hpp>
+#include <synod/network_status.hpp>
+#include <synod/tls.hpp>
+
+namespace synod {
+
+struct RefusedConnection {
+  RefusalReason reason;
+  std::string text;  // What is wrong and what to do. "It" is the peer.
+};
+
+class TlsSession {
+ public:
+  enum class Phase : std::uint8_t { kHandshake, kOpen, kEnded };
+
+  virtual ~TlsSession() = default;
+  virtual void add_input(std::span<const std::byte> encrypted) = 0;
+  // Appends the bytes that must go to the peer. Each of the next three calls can add some.
+  virtual void take_output(Bytes& encrypted) = 0;
+  virtual void shake_hands() = 0;
+  // Returns how many bytes it decrypted: 0 if it needs more input, or has ended.
+  virtual std::size_t read(std::span<std::byte> plain) = 0;
+  virtual void write(std::span<const std::byte> plain) = 0;
+
+  [[nodiscard]] virtual Phase phase() const = 0;
+  // Valid once the session is open.
+  [[nodiscard]] virtual const CertificateName& peer() const = 0;
+  // Set if the session ended for a reason that the operator should know.
+  [[nodiscard]] virtual const std::optional<RefusedConnection>& refusal() const = 0;
+};
+
+}  // namespace synod

@@ -1,0 +1,27 @@
+// The name in a certificate, and the check of its chain (ADR 44).
+#pragma once
+
+#include <chrono>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "host/tls_session.hpp"
+#include "tls/openssl.hpp"
+
+namespace synod::tls_detail {
+
+[[nodiscard]] std::string uri_of(const CertificateName& name);
+// Accepts only the form that uri_of() writes, so each name has one spelling.
+[[nodiscard]] std::optional<CertificateName> parse_uri(std::string_view uri);
+
+struct Verified {
+  CertificateName name;
+  std::chrono::sys_seconds expires;          // The earliest end in the chain.
+  std::optional<RefusedConnection> refusal;  // If set, do not trust the fields above.
+};
+// `purpose` is X509_PURPOSE_SSL_CLIENT or X509_PURPOSE_SSL_SERVER.
+[[nodiscard]] Verified verify(X509_STORE* authorities, X509* certificate, Chain* intermediates,
+                              int purpose);
+
+}  // namespace synod::tls_detail

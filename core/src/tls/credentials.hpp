@@ -1,0 +1,46 @@
+// The contents of a process's three TLS files, which may change while it runs.
+#pragma once
+
+#include <array>
+#include <chrono>
+#include <memory>
+#include <mutex>
+#include <string>
+
+#include "tls/certificate.hpp"
+
+namespace synod::tls_detail {
+
+// One version of the files, whose parts fit together. It never changes.
+struct Credentials {
+  std::array<std::string, 3> texts;  // Authority, certificate, key.
+  Owned<SSL_CTX> context;
+  Verified own;
+};
+using CredentialsPtr = std::shared_ptr<const Credentials>;
+
+// Has no thread: the first caller after `read_every` reads the files.
+class RenewedCredentials final : public Tls,
+                                 public std::enable_shared_from_this<RenewedCredentials> {
+ public:
+  RenewedCredentials(TlsFiles files, CredentialsPtr first)
+      : files_(std::move(files)), name_(first->own.name), current_(std::move(first)) {}
+
+  [[nodiscard]] const CertificateName& name() const override { return name_; }
+  [[nodiscard]] TlsStatus status() override;
+  [[nodiscard]] std::unique_ptr<TlsSession> begin(TlsRole role) override;
+  [[nodiscard]] CredentialsPtr current();
+
+ private:
+  void renew();
+
+  const TlsFiles files_;
+  const CertificateName name_;
+  std::mutex mutex_;  // Guards the rest.
+  CredentialsPtr current_;
+  std::chrono::steady_clock::time_point read_at_ = std::chrono::steady_clock::now();
+  bool last_read_failed_ = false;
+  std::string problem_;
+};
+
+}  // namespace synod::tls_detail

@@ -1,0 +1,178 @@
+#include "tls/session.hpp"
+
+#include <utility>
+
+#include <openssl/err.h>
+
+#include <synod/detail/check.hpp>
+
+namespace synod::tls_detail {
+namespace {
+
+// AES-GCM may protect about 2^24 records with one key (RFC 8446, section 5.5). A write has a few.
+constexpr std::uint64_t kWritesPerKey = 1u << 16;
+
+// The error selects the alert that the peer gets.
+int verify_error_of(RefusalReason reason) {
+  if (reason == RefusalReason::kExpiredCertificate) return X509_V_ERR_CERT_HAS_EXPIRED;
+  if (reason == RefusalReason::kWrongName) return X509_V_ERR_CERT_REJECTED;
+  return X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT;
+}
+
+RefusedConnection take_refusal(TlsSession::Phase phase) {
+  const int reason = ERR_GET_REASON(ERR_peek_error());
+  const std::string error = take_error();
+  switch (reason) {
+    case SSL_R_PEER_DID_NOT_RETURN_A_CERTIFICATE:
+      return {RefusalReason::kNoCertificate, "it has no certificate: make one with `synod cert`"};
+    case SSL_R_SSLV3_ALERT_CERTIFICATE_EXPIRED:
+      return {RefusalReason::kByPeer,
+              "it takes this side's certificate as expired or not valid yet: renew the "
+              "certificate, or correct the clocks"};
+    case SSL_R_TLSV1_ALERT_UNKNOWN_CA:
+      return {RefusalReason::kByPeer,
+              "it does not trust this side's authority: use the same authority everywhere"};
+    case SSL_R_SSLV3_ALERT_BAD_CERTIFICATE:
+      return {RefusalReason::kByPeer,
+              "it refuses the name in this side's certificate: check the cluster and the port"};
+    default:
+      if (phase == TlsSession::Phase::kOpen)
+        return {RefusalReason::kStranger, "TLS failed (" + error + "): check the network"};
+      return {RefusalReason::kStranger, "it does not complete a TLS 1.3 handshake (" + error +
+                                            "): configure TLS on both sides"};
+  }
+}
+
+}  // namespace
+
+Owned<SSL_CTX> OpenSslSession::make_context() {
+  Owned<SSL_CTX> owned(SSL_CTX_new(TLS_method()));
+  SSL_CTX* const context = owned.get();
+  if (context == nullptr || SSL_CTX_set_min_proto_version(context, TLS1_3_VERSION) != 1)
+    return nullptr;
+  SSL_CTX_set_verify(context, SSL_VERIFY_PEER | SSL_VERIFY_FAIL_IF_NO_PEER_CERT, nullptr);
+  SSL_CTX_set_cert_verify_callback(context, on_certificate, nullptr);
+  SSL_CTX_set_max_cert_list(context, 16 << 10);
+  // A resumed session would skip the check of the certificate.
+  SSL_CTX_set_session_cache_mode(context, SSL_SESS_CACHE_OFF);
+  SSL_CTX_set_options(context, SSL_OP_NO_TICKET);
+  SSL_CTX_set_num_tickets(context, 0);
+  SSL_CTX_set_mode(context, SSL_MODE_NO_AUTO_CHAIN);
+  return owned;
+}
+
+OpenSslSession::OpenSslSession(std::shared_ptr<RenewedCredentials> source, TlsRole role)
+    : source_(std::move(source)),
+      role_(role),
+      credentials_(source_->current()),
+      ssl_(SSL_new(credentials_->context.get())) {
+  BIO* const input = BIO_new(BIO_s_mem());
+  BIO* const output = BIO_new(BIO_s_mem());
+  SYNOD_CHECK(ssl_ != nullptr && input != nullptr && output != nullptr, "out of memory");
+  SSL_set_bio(ssl_.get(), input, output);
+  SSL_set_app_data(ssl_.get(), this);
+  role == TlsRole::kDialsNode ? SSL_set_connect_state(ssl_.get())
+                              : SSL_set_accept_state(ssl_.get());
+}
+
+int OpenSslSession::on_certificate(X509_STORE_CTX* offer, void* /*unused*/) {
+  auto* const ssl =
+      static_cast<SSL*>(X509_STORE_CTX_get_ex_data(offer, SSL_get_ex_data_X509_STORE_CTX_idx()));
+  auto& self = *static_cast<OpenSslSession*>(SSL_get_app_data(ssl));
+  self.peer_ =
+      self.verify_peer(X509_STORE_CTX_get0_cert(offer), X509_STORE_CTX_get0_untrusted(offer));
+  self.refusal_ = self.peer_.refusal;
+  if (!self.refusal_.has_value()) return 1;
+  X509_STORE_CTX_set_error(offer, verify_error_of(self.refusal_->reason));
+  return 0;
+}
+
+Verified OpenSslSession::verify_peer(X509* certificate, Chain* intermediates) const {
+  Verified peer =
+      verify(SSL_CTX_get_cert_store(credentials_->context.get()), certificate, intermediates,
+             role_ == TlsRole::kDialsNode ? X509_PURPOSE_SSL_SERVER : X509_PURPOSE_SSL_CLIENT);
+  if (peer.refusal.has_value()) return peer;
+  const std::string found = "its certificate names " + describe(peer.name);
+  if (peer.name.cluster != source_->name().cluster) {
+    peer.refusal = {RefusalReason::kWrongName, found + ", but this is " +
+                                                   describe(source_->name()) +
+                                                   ": correct the address or the certificate"};
+  } else if (peer.name.user.empty() == (role_ == TlsRole::kAcceptsUser)) {
+    peer.refusal = {RefusalReason::kWrongName,
+                    found + ": users must call the port for clients, and nodes the port for nodes"};
+  }
+  return peer;
+}
+
+// The session ends without a refusal, because the peer has usually renewed its certificate by now.
+// If it has not, the next handshake reports that.
+bool OpenSslSession::stays_open() {
+  if (phase_ != Phase::kOpen) return false;
+  ERR_clear_error();
+  CredentialsPtr current = source_->current();
+  const auto now = std::chrono::floor<std::chrono::seconds>(std::chrono::system_clock::now());
+  if (current == credentials_ && now < peer_.expires) return true;
+  credentials_ = std::move(current);
+  const Verified again =
+      verify_peer(SSL_get0_peer_certificate(ssl_.get()), SSL_get_peer_cert_chain(ssl_.get()));
+  peer_.expires = again.expires;
+  if (again.refusal.has_value()) phase_ = Phase::kEnded;
+  return phase_ == Phase::kOpen;
+}
+
+void OpenSslSession::on_failure(int result) {
+  const int error = SSL_get_error(ssl_.get(), result);
+  if (error == SSL_ERROR_WANT_READ) return;
+  if (error == SSL_ERROR_SSL && !refusal_.has_value()) refusal_ = take_refusal(phase_);
+  ERR_clear_error();
+  phase_ = Phase::kEnded;
+}
+
+void OpenSslSession::add_input(std::span<const std::byte> encrypted) {
+  const int size = static_cast<int>(encrypted.size());
+  if (size > 0 && BIO_write(SSL_get_rbio(ssl_.get()), encrypted.data(), size) != size)
+    phase_ = Phase::kEnded;
+}
+
+void OpenSslSession::take_output(Bytes& encrypted) {
+  BIO* const output = SSL_get_wbio(ssl_.get());
+  const std::size_t size = BIO_ctrl_pending(output);
+  if (size == 0) return;
+  encrypted.resize(encrypted.size() + size);
+  BIO_read(output, std::span(encrypted).last(size).data(), static_cast<int>(size));
+}
+
+void OpenSslSession::shake_hands() {
+  if (phase_ != Phase::kHandshake) return;
+  ERR_clear_error();
+  if (const int result = SSL_do_handshake(ssl_.get()); result != 1) return on_failure(result);
+  phase_ = Phase::kOpen;
+}
+
+std::size_t OpenSslSession::read(std::span<std::byte> plain) {
+  const auto has_input = [this] {
+    return SSL_pending(ssl_.get()) > 0 || BIO_ctrl_pending(SSL_get_rbio(ssl_.get())) > 0;
+  };
+  if (!has_input() || !stays_open()) return 0;
+  std::size_t filled = 0;
+  while (filled < plain.size() && has_input()) {
+    std::size_t bytes = 0;
+    if (SSL_read_ex(ssl_.get(), plain.data() + filled, plain.size() - filled, &bytes) != 1) {
+      on_failure(0);
+      break;
+    }
+    filled += bytes;
+  }
+  return filled;
+}
+
+void OpenSslSession::write(std::span<const std::byte> plain) {
+  if (plain.empty() || !stays_open()) return;
+  if (++writes_ % kWritesPerKey == 0) SSL_key_update(ssl_.get(), SSL_KEY_UPDATE_NOT_REQUESTED);
+  std::size_t bytes = 0;
+  if (SSL_write_ex(ssl_.get(), plain.data(), plain.size(), &bytes) == 1) return;
+  on_failure(0);
+  phase_ = Phase::kEnded;  // Even if OpenSSL only wants to read first: these bytes are lost.
+}
+
+}  // namespace synod::tls_detail

@@ -1,0 +1,153 @@
+// Certificates, their files, and sessions without a network.
+#include <fstream>
+
+#include <gmock/gmock.h>
+
+#include "host/certificate_watch.hpp"
+#include "tls/certificate.hpp"
+#include "unit/tls/test_authority.hpp"
+
+namespace synod::test {
+namespace {
+
+using namespace std::chrono_literals;
+using ::testing::ElementsAre;
+using ::testing::HasSubstr;
+using ::testing::IsEmpty;
+
+const CertificateName kFirst = {"test", NodeId(1)};
+
+std::string content_of(const std::string& path) {
+  return tls_detail::read_small_file(path).value();
+}
+std::string error_of(const TlsFiles& files) {
+  return std::string(load_tls(files).status().message());
+}
+
+struct Sessions {
+  Sessions(Tls& dials, Tls& accepts)
+      : near(dials.begin(TlsRole::kDialsNode)), far(accepts.begin(TlsRole::kAcceptsNode)) {
+    for (int flight = 0; flight < 2; ++flight) {
+      near->shake_hands();
+      carry(*near, *far);
+      far->shake_hands();
+      carry(*far, *near);
+    }
+  }
+  static void carry(TlsSession& from, TlsSession& to) {
+    Bytes bytes;
+    from.take_output(bytes);
+    to.add_input(bytes);
+  }
+  bool passes_a_byte() {
+    Bytes byte(1);
+    near->write(byte);
+    carry(*near, *far);
+    return far->read(byte) == 1;
+  }
+
+  std::unique_ptr<TlsSession> near, far;
+};
+
+TEST(CertificateNames, EachHasOneSpelling) {
+  const CertificateName odd = {"a:node:2,%\n", {}, "zo\xc3\xab"};
+  EXPECT_EQ(tls_detail::parse_uri(tls_detail::uri_of(odd)), odd);
+  EXPECT_EQ(tls_detail::parse_uri("urn:synod:test:node:1"), kFirst);
+  for (const std::string rest :
+       {"test:node:01", "test:node:+1", "test:node:0", "%74est:node:1", ":node:1",
+        "test:user:", "test:user:%", "test:admin:1", "test:node:1:"}) {
+    EXPECT_EQ(tls_detail::parse_uri("urn:synod:" + rest), std::nullopt) << rest;
+  }
+}
+
+TEST(TlsFilesTest, AnErrorNamesTheFile) {
+  const TestAuthority authority, foreign;
+  const TlsFiles own = authority.issue(kFirst), other = foreign.issue(kFirst);
+  EXPECT_THAT(error_of(TlsFiles::in("missing")), HasSubstr("cannot read missing/ca.crt"));
+  EXPECT_THAT(error_of({"/dev/zero", own.certificate, own.key}),
+              HasSubstr("cannot read /dev/zero"));
+  EXPECT_THAT(error_of({own.key, own.certificate, own.key}),
+              HasSubstr("tls.key: the file must contain complete certificates"));
+  EXPECT_THAT(error_of({own.authority, own.certificate, other.key}),
+              HasSubstr("the key does not fit"));
+  EXPECT_THAT(error_of({other.authority, own.certificate, own.key}),
+              HasSubstr("not from a trusted"));
+  EXPECT_THAT(error_of(authority.issue(kFirst, -1min)), HasSubstr("has expired"));
+}
+
+TEST(TlsFilesTest, ABadRenewalKeepsTheEarlierFilesAndIsReportedIfItLasts) {
+  const TestAuthority authority;
+  const TlsFiles files = authority.issue(kFirst, 24h);
+  const auto tls = load_tls(files).value();
+  const auto expires = tls->status().expires;
+  const TlsFiles other = authority.issue({"test", NodeId(2)});
+  std::ofstream(files.key) << content_of(other.key);
+  EXPECT_EQ(tls->status().problem, "");
+  EXPECT_THAT(tls->status().problem, HasSubstr("does not fit"));
+  std::ofstream(files.certificate) << content_of(other.certificate);
+  EXPECT_THAT(tls->status().problem, HasSubstr("must name node 1"));
+  EXPECT_TRUE(Sessions(*tls, *authority.node(3)).passes_a_byte());
+  EXPECT_EQ(tls->status().expires, expires);
+  authority.issue(kFirst);
+  EXPECT_EQ(tls->status().problem, "");
+  EXPECT_GT(tls->status().expires, expires);
+}
+
+TEST(AuthorityTest, KeepsItsKeyPrivateAndIsNeverReplaced) {
+  using std::filesystem::perms;
+  const TestAuthority authority;
+  for (const std::string& key : {authority.path() + "/ca.key", authority.issue(kFirst).key}) {
+    EXPECT_EQ(std::filesystem::status(key).permissions(), perms::owner_read | perms::owner_write);
+  }
+  EXPECT_TRUE(absl::IsAlreadyExists(Authority::create(authority.path(), "test", 1h).status()));
+}
+
+TEST(TlsSessionTest, OutlivesARenewalButNotItsAuthority) {
+  const TestAuthority authority, next;
+  const TlsFiles files = authority.issue(kFirst);
+  const auto own = load_tls(files).value(), peer = authority.node(2);
+  Sessions reading(*peer, *own), writing(*own, *peer);
+  authority.issue(kFirst);
+  EXPECT_TRUE(reading.passes_a_byte() && writing.passes_a_byte());
+  ASSERT_TRUE(Authority::open(next.path())->issue(kFirst, 1h, authority.path() + "/1").ok());
+  EXPECT_FALSE(reading.passes_a_byte());
+  EXPECT_FALSE(writing.passes_a_byte());
+}
+
+TEST(TlsSessionTest, HidesTheBytesAndNoticesAChange) {
+  const TestAuthority authority;
+  Sessions pair(*authority.node(1), *authority.node(2));
+  Bytes plain(32, std::byte{'s'}), sent;
+  pair.near->write(plain);
+  pair.near->take_output(sent);
+  EXPECT_TRUE(std::ranges::search(sent, plain).empty());
+  sent.at(20) ^= std::byte{1};
+  pair.far->add_input(sent);
+  EXPECT_EQ(pair.far->read(plain), 0u);
+  EXPECT_TRUE(pair.far->refusal().has_value());
+}
+
+TEST(TlsSessionTest, GoesOnAfterItChangesItsKey) {
+  const TestAuthority authority;
+  TlsFiles files = authority.issue(kFirst);
+  files.read_every = 1h;
+  const auto tls = load_tls(files).value();
+  Sessions pair(*tls, *tls);
+  for (int write = 0; write < 70'000; ++write) ASSERT_TRUE(pair.passes_a_byte()) << write;
+}
+
+TEST(CertificateWatchTest, WarnsOnceADayInTheLastWeek) {
+  CertificateWatch watch;
+  const std::chrono::sys_seconds end(1000h);
+  const TlsStatus status = {kFirst, end, ""};
+  EXPECT_THAT(watch.look(status, end - 169h), IsEmpty());
+  EXPECT_THAT(watch.look(status, end - 168h), ElementsAre(HasSubstr("within 7 days")));
+  EXPECT_THAT(watch.look(status, end - 145h), IsEmpty());
+  EXPECT_THAT(watch.look(status, end), ElementsAre(HasSubstr("has expired")));
+  EXPECT_THAT(watch.look({kFirst, end, "bad"}, end), ElementsAre(HasSubstr("TLS files: bad")));
+  EXPECT_THAT(watch.look({kFirst, end + 240h, ""}, end),
+              ElementsAre(HasSubstr("new certificate"), HasSubstr("again")));
+}
+
+}  // namespace
+}  // namespace synod::test
