@@ -41,6 +41,7 @@ find_package(Asio REQUIRED)
 find_package(cereal REQUIRED)
 set(SYNOD_VERSION_OF_OpenSSL 3)
 synod_optional_part(SYNOD_TLS "Build synod::tls" OpenSSL)
+synod_optional_part(SYNOD_MONITOR "Build synod::monitor" prometheus-cpp MicroHttpd)
 
 if(SYNOD_TESTS)
   enable_testing()

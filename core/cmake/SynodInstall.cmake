@@ -14,13 +14,14 @@ foreach(decoration IN LISTS decorations ITEMS serve)
 endforeach()
 install(EXPORT synodTargets NAMESPACE synod:: DESTINATION ${destination})
 
-# Which third-party packages the libraries link, as their own files found them.
-set(SYNOD_DEPENDENCIES "")
-foreach(package ISAL Asio cereal OpenSSL)
-  if(${package}_FOUND)
-    list(APPEND SYNOD_DEPENDENCIES ${package})
-  endif()
-endforeach()
+# Which third-party packages the libraries link.
+set(SYNOD_DEPENDENCIES ISAL Asio cereal)
+if(SYNOD_TLS)
+  list(APPEND SYNOD_DEPENDENCIES OpenSSL)
+endif()
+if(SYNOD_MONITOR)
+  list(APPEND SYNOD_DEPENDENCIES prometheus-cpp MicroHttpd)
+endif()
 list(TRANSFORM libraries REPLACE "^synod_" "" OUTPUT_VARIABLE SYNOD_COMPONENTS)
 string(REPLACE ";" " " SYNOD_DEPENDENCIES "${SYNOD_DEPENDENCIES}")
 string(REPLACE ";" " " SYNOD_COMPONENTS "${SYNOD_COMPONENTS}")
@@ -31,7 +32,7 @@ write_basic_package_version_file(${CMAKE_CURRENT_BINARY_DIR}/synodConfigVersion.
                                  COMPATIBILITY SameMinorVersion)
 install(FILES ${CMAKE_CURRENT_BINARY_DIR}/synodConfig.cmake
               ${CMAKE_CURRENT_BINARY_DIR}/synodConfigVersion.cmake
-              core/cmake/FindISAL.cmake core/cmake/FindAsio.cmake
+              core/cmake/FindISAL.cmake core/cmake/FindAsio.cmake core/cmake/FindMicroHttpd.cmake
         DESTINATION ${destination})
 install(FILES LICENSE README.md CHANGELOG.md DESTINATION ${CMAKE_INSTALL_DOCDIR})
 install(DIRECTORY docs DESTINATION ${CMAKE_INSTALL_DOCDIR} FILES_MATCHING PATTERN "*.md" PATTERN "*.webp")

@@ -3,7 +3,7 @@
 
 # To build the library and the examples.
 SYNOD_BUILD_PACKAGES=(g++ cmake ninja-build ccache libasio-dev libcereal-dev libabsl-dev libisal-dev
-  libedit-dev libcli11-dev nlohmann-json3-dev libssl-dev)
+  libedit-dev libcli11-dev nlohmann-json3-dev libssl-dev prometheus-cpp-dev libmicrohttpd-dev)
 # To build and run the tests besides.
 SYNOD_TEST_PACKAGES=(libgtest-dev libgmock-dev python3 spin chromium)
 # What .ci/run needs besides: the second compiler, its run-time libraries, the benchmarks, the formatter.

@@ -10,7 +10,8 @@ add_library(calculator_parts STATIC addresses.cpp answers.cpp calculator.cpp cli
 target_include_directories(calculator_parts PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(calculator_parts PUBLIC synod::state synod::client synod::recommended
                                               calculator_decorations examples_common
-                                              $<TARGET_NAME_IF_EXISTS:synod::tls>)
+                                              $<TARGET_NAME_IF_EXISTS:synod::tls>
+                                              $<TARGET_NAME_IF_EXISTS:synod::monitor>)
 synod_compile_options(calculator_parts)
 
 synod_add_executable(synod-calculator

@@ -155,6 +155,7 @@ Command node_command(Words arguments) {
   line.flag("--join", "Join the other members of --cluster", command.joins);
   add_cluster_choice(line, command.cluster);
   line.text({"--admin", "SOCKET", "Open an admin port at this path"}, command.admin);
+  line.text({"--monitor", "HOST:PORT", "Serve metrics and a live page over HTTP"}, command.monitor);
   add_tls(line, certificates);
   add_users(line, command);
   add_decorations(line, command, with, without);

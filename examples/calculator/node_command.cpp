@@ -49,6 +49,7 @@ ServiceOptions service_options(const NodeCommand& command, examples::Network& ne
   options.node.found_alone = command.found_alone;
   options.storage = examples::storage_of(command.switches);
   options.admin = command.admin;
+  options.monitor = command.monitor;
   options.clients = {.clients_max = clients_max() / 2,
                      .tls = command.has_tls_clients() ? command.switches.tls : nullptr,
                      .users = command.users,

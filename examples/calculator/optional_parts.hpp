@@ -6,12 +6,18 @@
 #include <memory>
 #include <string>
 
+#include <synod/node.hpp>
 #include <synod/tls.hpp>
+
+#include "calculator.hpp"
 
 namespace calculator {
 
 // Null if `directory` is empty.
 [[nodiscard]] absl::StatusOr<std::shared_ptr<synod::Tls>> load_certificates(
     const std::string& directory);
+// Returns the address.
+[[nodiscard]] absl::StatusOr<std::string> start_monitor(const synod::Node<Calculator>& node,
+                                                        const std::string& address);
 
 }  // namespace calculator

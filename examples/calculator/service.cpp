@@ -7,6 +7,8 @@
 #include <synod/status.hpp>
 #include <synod/status_line.hpp>
 
+#include "optional_parts.hpp"
+
 namespace calculator {
 namespace {
 
@@ -31,7 +33,8 @@ Service::Service(asio::io_context& io, ServiceOptions options, std::function<voi
             std::move(options.storage)),
       clients_(node_, options.clients),
       admin_(node_),
-      admin_path_(std::move(options.admin)) {
+      admin_path_(std::move(options.admin)),
+      monitor_address_(std::move(options.monitor)) {
   decorate(std::move(options.decorations));
   observe();
 }
@@ -110,6 +113,11 @@ void Service::look(std::function<void(const synod::NodeStatus&, std::uint64_t)> 
 }
 
 asio::awaitable<absl::Status> Service::start() {
+  if (!monitor_address_.empty()) {
+    const absl::StatusOr<std::string> opened = start_monitor(node_, monitor_address_);
+    if (!opened.ok()) co_return opened.status();
+    log_("the live page is at http://" + *opened + "/");
+  }
   const absl::Status started = co_await node_.async_start(asio::use_awaitable);
   if (!started.ok() || admin_path_.empty()) co_return started;
   co_return admin_.listen(admin_path_);

@@ -25,7 +25,8 @@ struct ServiceOptions {
   synod::NodeOptions node;
   synod::CommunicatorFactory communicator;
   synod::StorageFactory storage;
-  std::string admin;  // The path of the admin port; empty: none.
+  std::string admin;    // The path of the admin port; empty: none.
+  std::string monitor;  // Its address; empty: none.
   synod::ClientPortOptions clients;
   synod::DecorationList decorations;
 };
@@ -66,6 +67,7 @@ class Service {
   synod::ClientPort clients_;
   synod::AdminPort admin_;
   std::string admin_path_;
+  std::string monitor_address_;
   std::chrono::steady_clock::time_point hide_lags_until_;
   std::uint64_t applied_operations_ = 0;
   bool hides_lag_ = false;

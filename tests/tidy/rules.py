@@ -15,13 +15,14 @@ BELOW = {
     "state": ["base", "protocol", "node"],
     "host": ["base", "protocol", "node", "wire", "journal", "state"],
     "client": ["base", "protocol", "node", "wire", "requests", "state", "host"],
+    "monitor": ["base", "protocol", "node", "host", "client"],
     "tls": ["base", "protocol", "node", "host"],
     "simulation": ["base", "protocol", "node", "wire", "requests", "journal", "state"],
     "decorations": ["base", "protocol", "node"],
     "serve": ["base", "protocol", "node", "state", "host", "client", "decorations"],
     "testing": ["base", "protocol", "node", "wire", "journal", "state"],
     "examples": ["base", "protocol", "node", "wire", "journal", "state", "host", "client",
-                 "simulation", "decorations", "serve", "testing", "tls"],
+                 "simulation", "decorations", "serve", "testing", "tls", "monitor"],
 }
 # The floor of each public header, or of each folder of them, under synod/.
 PUBLIC = {
@@ -35,7 +36,7 @@ PUBLIC = {
     "host": "asio_runtime awaited_temporary bound_handler fault_injector in_process_communicator"
             " multicast_communicator node node_core node_options posix_file_system tcp_communicator"
             " tls tracer typed_append",
-    "tls": "authority",
+    "tls": "authority", "monitor": "monitor",
     "client": "admin_port client client_port status_line",
     "simulation": "simulation/", "testing": "testing/", "decorations": "decorations/",
     "serve": "serve",
@@ -44,14 +45,15 @@ FLOOR_OF = {name: floor for floor, names in PUBLIC.items() for name in names.spl
 # The floors that may include each third-party header; a std header has neither dot nor slash.
 THIRD_PARTY = [
     (r"absl/", "node wire requests journal state host client simulation decorations serve testing"
-               " tls examples"),
+               " tls monitor examples"),
     (r"cereal/", "state examples"),
-    (r"asio", "host client serve examples"),
+    (r"asio", "host client monitor serve examples"),
     (r"openssl/", "tls"),
+    (r"prometheus/|microhttpd", "monitor"),
     (r"isa-l|xxh", "wire journal"),
     (r"CLI/|nlohmann/", "examples"),
     (r"gtest/|gmock/", "testing"),
-    (r"[\w/]+\.h$", "host client tls examples"),
+    (r"[\w/]+\.h$", "host client tls monitor examples"),
 ]
 SEEDED = "base protocol node wire requests journal state simulation decorations"
 QUIET = "base protocol node wire requests journal decorations"

@@ -200,6 +200,8 @@ struct EventKinds {
 };
 using Event = OneOf<EventKinds>;
 
+// Whether an operator wants to see the event in a log. Most others come with each entry.
+[[nodiscard]] bool is_notable(const Event& event);
 // One line of text, for a log or a trace.
 [[nodiscard]] std::string describe(const Event& event);
 [[nodiscard]] std::string_view to_string(Standing standing);

@@ -3,8 +3,12 @@
 // The status that a node reports.
 #pragma once
 
+#include <algorithm>
+#include <array>
+#include <bit>
 #include <chrono>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -13,6 +17,21 @@
 #include <synod/replica_view.hpp>
 
 namespace synod {
+
+// Bucket i counts the times above bound(i - 1), up to bound(i). The last bucket has no bound.
+struct TimeHistogram {
+  std::array<std::uint64_t, 22> counts = {};
+  Duration sum = Duration::zero();
+
+  [[nodiscard]] static constexpr Duration bound(std::size_t bucket) {
+    return Duration(32 << bucket);
+  }
+  void add(Duration time) {
+    const auto units = static_cast<std::uint64_t>((time - Duration(1)) / bound(0));
+    ++counts[std::min<std::size_t>(std::bit_width(units), counts.size() - 1)];
+    sum += time;
+  }
+};
 
 // Counters since the start; they only grow.
 struct RunnerStats {
@@ -23,6 +42,30 @@ struct RunnerStats {
   std::uint64_t records_written = 0;
   std::uint64_t appends = 0;
   std::uint64_t reads = 0;
+  TimeHistogram write_times;  // Of records.
+};
+
+struct PastEvent {
+  std::chrono::system_clock::time_point time;
+  std::string text;
+};
+
+// What has happened since the start.
+struct NodeActivity {
+  // Appends that callers began at this node, by their fate.
+  std::uint64_t appends_ok = 0;
+  std::uint64_t appends_failed = 0;
+  std::uint64_t appends_unknown = 0;
+  TimeHistogram append_times;  // Of those that took effect.
+  std::uint64_t leader_changes = 0;
+  std::uint64_t snapshots_taken = 0;
+  std::uint64_t snapshots_failed = 0;
+  std::uint64_t snapshots_installed = 0;
+  std::uint64_t ejections = 0;
+  std::uint64_t warnings = 0;
+  RefusalCounts client_refusals;
+  // The last hundred notable events, the oldest first. Not null in a node's status.
+  std::shared_ptr<const std::vector<PastEvent>> history;
 };
 
 // How long writes to the storage take, each with its sync. A part of a snapshot is one write.
@@ -43,7 +86,7 @@ struct NodeStatus : ReplicaStatus {
   std::vector<PeerStatus> peers;  // The other members, by ascending id.
   RunnerStats stats;
   NetworkStatus network;
-  RefusalCounts client_refusals;
+  NodeActivity activity;
   bool running = false;
   std::string stopped;  // The reason, if an error stopped the node.
 };

@@ -248,10 +248,7 @@ absl::Status ClientPort::Implementation::listen(const std::string& address) {
   if (const asio::error_code error = tcp_detail::listen_at(*where, acceptor)) {
     return failed(tcp_detail::text_of(error));
   }
-  const asio::ip::tcp::endpoint endpoint = acceptor.local_endpoint();
-  const std::string host = endpoint.address().to_string();
-  address_ = (endpoint.address().is_v6() ? '[' + host + ']' : host) + ':' +
-             std::to_string(endpoint.port());
+  address_ = tcp_detail::text_of(acceptor.local_endpoint());
   asio::post(strand_, [self = shared_from_this(), acceptor = std::move(acceptor)]() mutable {
     if (self->closed_) return;  // Then the address is free again.
     self->acceptor_ = std::move(acceptor);

@@ -88,8 +88,10 @@ void HostedNode::drain() {
   }
   if (at_hand_.empty()) return;
   std::size_t appends = 0;
+  const Timestamp now = runtime_.now();
   for (Item& item : at_hand_) {
     if (auto* append = std::get_if<std::unique_ptr<PendingAppend>>(&item)) {
+      (*append)->began = now;
       take_up(std::move(*append));
       if (++appends % kTurnAppends == 0 && phase_ == Phase::kRunning) runner_->run_turn();
     } else {
@@ -144,6 +146,9 @@ std::optional<AppendError> HostedNode::prepare(PendingAppend& append, AppendRequ
 
 void HostedNode::complete(std::unique_ptr<PendingAppend> append,
                           const absl::StatusOr<AppendReceipt>& result) {
+  // The turn's time saves a reading of the clock for each append.
+  const Timestamp now = runner_ != nullptr ? runner_->time_of_turn() : Timestamp();
+  record_.on_append_ended(result.status(), std::max(now, append->began).since(append->began));
   if (append->complete(result) == Completion::kPosted) return;
   completed_.push_back(std::move(append));
   if (completed_.size() == 1) deliver_later();
@@ -417,6 +422,7 @@ void HostedNode::on_event(absl::AnyInvocable<void(const Event&)> observer) {
 
 void HostedNode::show(const Event& event) {
   if (observers_.empty() && std::holds_alternative<Applied>(event)) return;
+  record_.on(event);
   if (const auto* const ended = std::get_if<TransferEnded>(&event)) on(*ended);
   if (const auto* const taken = std::get_if<SnapshotTaken>(&event)) backups_->on(*taken);
   if (const auto* const changed = std::get_if<ClusterChanged>(&event)) on(*changed);
@@ -443,12 +449,8 @@ void HostedNode::tell_observers(const Event& event) {
   }
 }
 
-// Any program can cause refusals, so the node reports each kind at most once a minute.
 void HostedNode::on_client_refused(RefusalReason reason, std::string text) {
-  ++client_refusals_[reason];
-  if (runtime_.now() < quiet_until_[reason]) return;
-  quiet_until_[reason] = runtime_.now().after(std::chrono::minutes(1));
-  show(Warning{std::move(text)});
+  if (record_.on_client_refused(reason, runtime_.now())) show(Warning{std::move(text)});
 }
 
 void HostedNode::throw_later(std::exception_ptr thrown) {
@@ -472,20 +474,25 @@ ReplicaView HostedNode::view() const {
 }
 
 void HostedNode::status(Done<NodeStatus> done) {
+  NodeStatus status = status_without_digest();
+  status.state_digest = state_->digest();
+  done(std::move(status));
+}
+
+NodeStatus HostedNode::status_without_digest() const {
   NodeStatus status;
   static_cast<ReplicaStatus&>(status) = view();
   status.time = std::chrono::system_clock::now();
   status.cluster_name = options_.cluster;
-  status.state_digest = state_->digest();
   status.storage_bytes = storage_ != nullptr ? storage_->size() : 0;
   status.disk = runner_ != nullptr ? runner_->disk() : DiskStatus{};
   if (runner_ != nullptr) status.peers = runner_->peers();
   status.stats = runner_ != nullptr ? runner_->stats() : RunnerStats{};
   if (communicator_ != nullptr) status.network = communicator_->status();
-  status.client_refusals = client_refusals_;
+  status.activity = record_.activity();
   status.running = phase_ == Phase::kRunning && !reported_;
   status.stopped = std::string(stop_reason_.message());
-  done(std::move(status));
+  return status;
 }
 
 }  // namespace synod

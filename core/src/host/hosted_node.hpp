@@ -18,6 +18,7 @@
 #include <synod/detail/node_core.hpp>
 #include <synod/node_link.hpp>
 
+#include "host/activity_record.hpp"
 #include "host/context_member.hpp"
 #include "host/node_backups.hpp"
 #include "node/runner.hpp"
@@ -64,6 +65,7 @@ class HostedNode final : public NodeCore,
   // An error unless the node runs.
   [[nodiscard]] absl::StatusOr<NodeLink::Decorations> decorations() const;
   void status(Done<NodeStatus> done) override;
+  [[nodiscard]] NodeStatus status_without_digest() const override;
   [[nodiscard]] ReplicaView view() const override;
 
  private:
@@ -120,8 +122,7 @@ class HostedNode final : public NodeCore,
   bool reported_ = false;  // stop_reason_ is set.
   bool warned_of_founding_ = false;
   absl::Status stop_reason_;
-  RefusalCounts client_refusals_;
-  std::map<RefusalReason, Timestamp> quiet_until_;
+  ActivityRecord record_;
   std::vector<Item> at_hand_;
   std::vector<std::unique_ptr<PendingAppend>> completed_;  // Their handlers are to be called.
   std::size_t delivered_ = 0;                              // Of completed_.

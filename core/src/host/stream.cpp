@@ -7,6 +7,8 @@
 
 #include <asio/post.hpp>
 
+#include "host/tcp_address.hpp"
+
 namespace synod::tcp_detail {
 
 void Stream::secure(std::unique_ptr<TlsSession> session, std::size_t buffer_bytes, Done done) {
@@ -166,8 +168,7 @@ std::string Stream::address(bool with_port) const {
   asio::error_code gone;
   const asio::ip::tcp::endpoint other = socket_.remote_endpoint(gone);
   if (gone) return "an unknown address";
-  const std::string host = other.address().to_string();
-  return with_port ? host + ":" + std::to_string(other.port()) : host;
+  return with_port ? text_of(other) : other.address().to_string();
 }
 
 }  // namespace synod::tcp_detail

@@ -49,6 +49,12 @@ std::optional<asio::ip::tcp::endpoint> numeric_endpoint(const HostAndPort& where
   return asio::ip::tcp::endpoint(number, static_cast<std::uint16_t>(std::stoul(where.port)));
 }
 
+std::string text_of(const asio::ip::tcp::endpoint& endpoint) {
+  const std::string host = endpoint.address().to_string();
+  return (endpoint.address().is_v6() ? '[' + host + ']' : host) + ':' +
+         std::to_string(endpoint.port());
+}
+
 std::string text_of(const asio::error_code& error) {
   if (error != asio::error::address_in_use) return error.message();
   return "the address is in use: stop the process that uses it. If a node of this process used it, "

@@ -22,6 +22,8 @@ struct HostAndPort {
 [[nodiscard]] std::optional<HostAndPort> parse_address(std::string_view address);
 // Returns nullopt if the host is a name that needs a resolver.
 [[nodiscard]] std::optional<asio::ip::tcp::endpoint> numeric_endpoint(const HostAndPort& where);
+// The form that parse_address() reads.
+[[nodiscard]] std::string text_of(const asio::ip::tcp::endpoint& endpoint);
 
 using TcpAcceptor = asio::basic_socket_acceptor<asio::ip::tcp, Strand>;
 // Opens `acceptor`, and listens at an address of this machine. After an error it is closed, and may

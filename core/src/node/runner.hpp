@@ -103,6 +103,7 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   [[nodiscard]] std::vector<PeerStatus> peers() const {
     return replica_ != nullptr ? replica_->peers(runtime_.now()) : std::vector<PeerStatus>();
   }
+  [[nodiscard]] Timestamp time_of_turn() const { return now_; }
   [[nodiscard]] DiskStatus disk() const { return storage_work_.status(runtime_.now()); }
 
  private:

@@ -93,6 +93,7 @@ void StorageWork::on_write_done(const absl::Status& status) {
   const QueuedBatch& batch = *writes_.in_flight();
   mark_at_ = std::min(mark_at_, shared_.now.after(std::chrono::seconds(1)));
   ++stats_.writes;
+  stats_.write_times.add(disk_watch_.status(shared_.now).last_write);
   stats_.records_written += batch.batch.records.size();
   // Entries that a checkpoint rewrites do not count towards the next one. A batch with one small
   // entry consists mostly of its header and its commit mark.

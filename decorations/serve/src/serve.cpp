@@ -20,17 +20,6 @@ namespace {
 constexpr std::chrono::seconds kShutdownMax(5);
 constexpr std::chrono::seconds kQuietWait(2);
 
-template <class... Kinds>
-bool is_one_of(const Event& event) {
-  return (std::holds_alternative<Kinds>(event) || ...);
-}
-
-// An operator wants to see these. The others come with each entry.
-bool is_notable(const Event& event) {
-  return is_one_of<Started, ParticipationChanged, Installed, ClusterChanged, LeaderChanged, Ejected,
-                   SnapshotTaken, RemovalComplete, SilenceChanged, Warning, Violation>(event);
-}
-
 std::function<void(const std::string&)> standard_log(NodeId id) {
   return [name = " node " + to_string(id) + ": "](const std::string& line) {
     // In one piece, so that the lines of several processes do not mix.

@@ -43,6 +43,7 @@ class PendingAppend {
 
   Entry entry;
   AppendOptions options;
+  Timestamp began;      // When the strand took it from the inbox.
   std::string refusal;  // Why the node must refuse the append; empty if it is valid.
 };
 
@@ -92,6 +93,8 @@ class NodeCore {
   virtual void on_client_refused(RefusalReason reason, std::string text) = 0;
   // Lets an observer's exception leave the io_context's run(), but only after the node's turn.
   virtual void throw_later(std::exception_ptr thrown) = 0;
+  // A digest can take long for a large state.
+  [[nodiscard]] virtual NodeStatus status_without_digest() const = 0;
   [[nodiscard]] virtual ReplicaView view() const = 0;
 };
 using NodeCorePtr = std::shared_ptr<NodeCore>;

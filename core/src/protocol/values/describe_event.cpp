@@ -44,6 +44,11 @@ std::string failure(const AppendError& error) {
   return text;
 }
 
+template <class... Kinds>
+bool is_one_of(const Event& event) {
+  return (std::holds_alternative<Kinds>(event) || ...);
+}
+
 struct LineOfEvent {
   std::string operator()(const Started& e) const {
     return "started " + std::string(to_string(e.standing)) + ", applied " + text::round(e.applied);
@@ -143,6 +148,11 @@ struct LineOfEvent {
 };
 
 }  // namespace
+
+bool is_notable(const Event& event) {
+  return is_one_of<Started, ParticipationChanged, Installed, ClusterChanged, LeaderChanged, Ejected,
+                   SnapshotTaken, RemovalComplete, SilenceChanged, Warning, Violation>(event);
+}
 
 std::string describe(const Event& event) { return std::visit(LineOfEvent{}, event); }
 

@@ -1,0 +1,55 @@
+#include "host/activity_record.hpp"
+
+#include <utility>
+
+#include <synod/status.hpp>
+
+namespace synod {
+
+void ActivityRecord::on_append_ended(const absl::Status& result, Duration time) {
+  const Fate fate =
+      result.ok() ? Fate::kHappened : append_error(result).value_or(AppendError()).fate;
+  if (fate == Fate::kDidNotHappen) ++activity_.appends_failed;
+  if (fate == Fate::kUnknown) ++activity_.appends_unknown;
+  if (fate != Fate::kHappened) return;
+  ++activity_.appends_ok;
+  activity_.append_times.add(time);
+}
+
+void ActivityRecord::on(const Event& event) {
+  if (!is_notable(event)) return;
+  remember(event);
+  if (const auto* const changed = std::get_if<LeaderChanged>(&event)) {
+    const NodeId leader = changed->leader.id();
+    if (leader != NodeId() && std::exchange(last_leader_, leader) != leader)
+      ++activity_.leader_changes;
+  }
+  if (const auto* const taken = std::get_if<SnapshotTaken>(&event)) {
+    ++(taken->snapshot.has_value() ? activity_.snapshots_taken : activity_.snapshots_failed);
+  }
+  if (std::holds_alternative<Installed>(event)) ++activity_.snapshots_installed;
+  if (std::holds_alternative<Ejected>(event)) ++activity_.ejections;
+  if (std::holds_alternative<Warning>(event)) ++activity_.warnings;
+}
+
+// Other threads may read the old list, so this makes a new one.
+void ActivityRecord::remember(const Event& event) {
+  constexpr std::size_t kEventsMax = 100;
+  constexpr std::size_t kTextBytesMax = 2000;
+  auto history = std::make_shared<std::vector<PastEvent>>(*activity_.history);
+  // Under load, snapshots would push out everything else.
+  const bool is_snapshot = std::holds_alternative<SnapshotTaken>(event);
+  if (std::exchange(last_was_snapshot_, is_snapshot) && is_snapshot) history->pop_back();
+  if (history->size() == kEventsMax) history->erase(history->begin());
+  history->push_back({std::chrono::system_clock::now(), describe(event).substr(0, kTextBytesMax)});
+  activity_.history = std::move(history);
+}
+
+bool ActivityRecord::on_client_refused(RefusalReason reason, Timestamp now) {
+  ++activity_.client_refusals[reason];
+  if (now < quiet_until_[reason]) return false;
+  quiet_until_[reason] = now.after(std::chrono::minutes(1));
+  return true;
+}
+
+}  // namespace synod

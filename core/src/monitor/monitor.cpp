@@ -1,0 +1,115 @@
+#include <synod/monitor.hpp>
+
+#include <mutex>
+#include <optional>
+#include <utility>
+
+#include <asio/steady_timer.hpp>
+
+#include <synod/status_line.hpp>
+
+#include "host/tcp_address.hpp"
+#include "monitor/http_server.hpp"
+#include "monitor/page.hpp"
+
+namespace synod::monitor_detail {
+namespace {
+
+constexpr std::chrono::milliseconds kSampleEvery(200);
+constexpr std::chrono::seconds kSampleAgeMax(5);
+
+struct Sample {
+  NodeStatus status;
+  std::chrono::steady_clock::time_point taken = std::chrono::steady_clock::now();
+};
+
+HttpResponse readiness_of(const Sample& sample) {
+  if (std::chrono::steady_clock::now() - sample.taken > kSampleAgeMax)
+    return {503, "the node's thread hangs\n"};
+  if (sample.status.standing == Standing::kNoState) return {503, "the node has no state\n"};
+  if (sample.status.participation != Participation::kActive) return {503, "the node is passive\n"};
+  if (!sample.status.leader.is_known()) return {503, "the node reaches no leader\n"};
+  return {200, "ready\n"};
+}
+
+std::string events_text(const NodeStatus& status) {
+  std::string text;
+  for (const PastEvent& event : *status.activity.history)
+    text += time_text(event.time) + ' ' + one_line(event.text) + '\n';
+  return text;
+}
+
+// The node's strand publishes samples, and the server's thread reads them. So requests cost the
+// node nothing, and get answers even while it hangs. The pending timer keeps this object alive.
+class Monitor : public std::enable_shared_from_this<Monitor> {
+ public:
+  Monitor(const NodeCorePtr& node, int socket)
+      : node_(node),
+        timer_(node->executor()),
+        server_(std::in_place, socket, std::bind_front(&Monitor::answer, this)) {}
+
+  [[nodiscard]] bool is_running() const { return server_->is_running(); }
+
+  void take_samples() {
+    const NodeCorePtr node = node_.lock();
+    if (node == nullptr || !server_.has_value()) return;
+    auto sample = std::make_shared<const Sample>(Sample{node->status_without_digest()});
+    timer_.expires_after(kSampleEvery);
+    timer_.async_wait(
+        [self = shared_from_this()](const asio::error_code&) { self->take_samples(); });
+    const std::lock_guard lock(mutex_);
+    sample_.swap(sample);
+  }
+
+  void close() {
+    server_.reset();
+    timer_.cancel();
+  }
+
+ private:
+  std::shared_ptr<const Sample> last_sample() {
+    const std::lock_guard lock(mutex_);
+    return sample_;
+  }
+
+  HttpResponse answer(std::string_view path) {
+    if (path == "/") return {200, kPageHtml, "text/html; charset=utf-8"};
+    if (path == "/page.js") return {200, kPageScript, "text/javascript; charset=utf-8"};
+    const std::shared_ptr<const Sample> sample = last_sample();
+    if (sample == nullptr) return {503, "the node's executor has not run yet\n"};
+    if (path == "/metrics")
+      return {200, metrics_text(sample->status), "text/plain; version=0.0.4; charset=utf-8"};
+    if (path == "/events") return {200, events_text(sample->status)};
+    if (path == "/ready") return readiness_of(*sample);
+    return {404, "this port serves /, /metrics, /events and /ready\n"};
+  }
+
+  std::weak_ptr<NodeCore> node_;
+  asio::steady_timer timer_;
+  std::mutex mutex_;
+  std::shared_ptr<const Sample> sample_;  // Guarded by mutex_.
+  std::optional<HttpServer> server_;      // Last: its thread uses the other members.
+};
+
+}  // namespace
+
+absl::StatusOr<std::string> open(const NodeCorePtr& node, const std::string& address) {
+  const auto failed = [&](const std::string& why) {
+    return absl::UnavailableError("cannot open the monitor at " + address + ": " + why);
+  };
+  const auto where = tcp_detail::parse_address(address);
+  if (!where.has_value()) return failed("it is not of the form HOST:PORT");
+  tcp_detail::TcpAcceptor acceptor(Strand(node->executor()));
+  if (const asio::error_code error = tcp_detail::listen_at(*where, acceptor))
+    return failed(tcp_detail::text_of(error));
+  const std::string bound = tcp_detail::text_of(acceptor.local_endpoint());
+  const auto monitor = std::make_shared<Monitor>(node, acceptor.release());
+  if (!monitor->is_running()) return failed("the process may lack threads or file descriptors");
+  node->run([monitor] { monitor->take_samples(); });
+  node->post(&NodeCore::wait_stopped, [weak = std::weak_ptr(monitor)](const absl::Status&) {
+    if (const auto running = weak.lock()) running->close();
+  });
+  return bound;
+}
+
+}  // namespace synod::monitor_detail
