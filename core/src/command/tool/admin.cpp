@@ -1,0 +1,128 @@
+// Commands that go to a node's admin port.
+#include <sys/socket.h>
+#include <sys/un.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <cstring>
+#include <filesystem>
+#include <thread>
+
+#include <absl/cleanup/cleanup.h>
+#include <absl/strings/str_join.h>
+
+#include "command/tool/command.hpp"
+
+namespace synod::command {
+namespace {
+
+constexpr std::size_t kAnswerBytesMax = 1u << 20;
+
+// Empty if the connection ends or times out first.
+std::string read_line(int port) {
+  std::string line;
+  char part[4096];
+  while (!line.ends_with('\n')) {
+    const ssize_t bytes = ::recv(port, part, sizeof(part), 0);
+    if (bytes <= 0 || line.size() > kAnswerBytesMax) return {};
+    line.append(part, bytes);
+  }
+  return line.substr(0, line.find('\n'));
+}
+
+Answer ask(const Call& call, const Words& words) {
+  sockaddr_un address = {.sun_family = AF_UNIX, .sun_path = {}};
+  if (call.admin.empty())
+    return {kError, "name the node's admin port with --admin SOCKET, or in SYNOD_ADMIN"};
+  if (call.admin.size() >= sizeof(address.sun_path))
+    return {kError, "the path of the admin port is too long: use a relative one"};
+  call.admin.copy(address.sun_path, call.admin.size());
+  const int port = ::socket(AF_UNIX, SOCK_STREAM, 0);
+  const absl::Cleanup closer = [port] { ::close(port); };
+  const timeval limit = {call.timeout.count(), 0};
+  for (const int option : {SO_RCVTIMEO, SO_SNDTIMEO})
+    ::setsockopt(port, SOL_SOCKET, option, &limit, sizeof(limit));
+  const std::string request = absl::StrJoin(words, " ") + '\n';
+  if (::connect(port, reinterpret_cast<const sockaddr*>(&address), sizeof(address)) != 0 ||
+      ::send(port, request.data(), request.size(), MSG_NOSIGNAL) != std::ssize(request)) {
+    const int error = errno;
+    return {kFailed,
+            "cannot reach " + call.admin + " (" + std::strerror(error) + "): " +
+                (error == EACCES ? "run this command as the node's user"
+                                 : "check that the node runs, and has its admin port there")};
+  }
+  const std::string line = read_line(port);
+  if (!line.empty()) return parse_answer(words.front(), line);
+  return {kUnknown,
+          "the node stopped, or did not answer within --timeout. The command may still take "
+          "effect: check before you repeat it"};
+}
+
+// Empty if the members are settled and up.
+std::string trouble_in_members(Json fields) {
+  if (fields["pending"].is_string()) return fields["pending"];
+  for (Json& member : fields["members"]) {
+    const std::string node = "node " + member["id"].dump() + " is ";
+    if (member["role"] != "voter" && member["role"] != "learner")
+      return node + member["role"].dump();
+    if (member["health"] != "self" && member["health"] != "up")
+      return node + member["health"].dump();
+  }
+  return {};
+}
+
+std::string trouble_in_status(Json fields) {
+  if (fields["participation"] != "active")
+    return "this node does not vote: " +
+           fields[fields["detail"].is_null() ? "reason" : "detail"].dump();
+  if (fields["leader"].is_null()) return "this node reaches no leader";
+  if (fields["status"] != "leading" && fields["status"] != "following")
+    return "this node is behind";
+  if (fields["members_detail"].is_string()) return fields["members_detail"];
+  for (Json& peer : fields["peers"]) {
+    if (peer["link"] != "up") return "node " + peer["id"].dump() + " does not answer";
+  }
+  return {};
+}
+
+Answer check_health(const Call& call) {
+  const Answer status = ask(call, {"status"});
+  if (status.result != kOk) return status;
+  std::string trouble = trouble_in_status(status.fields);
+  if (!trouble.empty()) return {kFailed, trouble};
+  // A state with fixed members refuses this command.
+  const Answer members = ask(call, {"members"});
+  if (members.result == kUnknown) return members;
+  if (members.result == kOk) trouble = trouble_in_members(members.fields);
+  return trouble.empty() ? Answer{kOk, "healthy"} : Answer{kFailed, trouble};
+}
+
+}  // namespace
+
+Answer ask_node(const Call& call) {
+  Words words = call.words;
+  if (words[0] == "ask") words.erase(words.begin());
+  if (words.empty()) return {kError, "`synod ask help` lists the node's commands"};
+  if (words[0] == "members" && words.size() > 1) words[0] = "member";
+  if (std::error_code ignored; words[0] == "backup" && words.size() > 1)
+    words[1] = std::filesystem::absolute(words[1], ignored);
+  for (const std::string& word : words) {
+    if (!word.empty() && word.find_first_of(" \t\r\n") == word.npos) continue;
+    return {kError, "an argument must not be empty or contain white space: \"" + word + '"'};
+  }
+  return ask(call, words);
+}
+
+Answer wait_until_healthy(const Call& call) {
+  if (call.words.size() > 1) return {kError, "`wait` takes no arguments. Did you mean --timeout?"};
+  const auto deadline = std::chrono::steady_clock::now() + call.timeout;
+  while (true) {
+    const Answer health = check_health(call);
+    if (health.result == kOk || health.result == kError) return health;
+    if (std::chrono::steady_clock::now() >= deadline)
+      return {kFailed, "not healthy within --timeout: " + health.text};
+    std::this_thread::sleep_for(std::chrono::milliseconds(200));
+  }
+}
+
+}  // namespace synod::command

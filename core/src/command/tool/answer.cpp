@@ -1,0 +1,113 @@
+// Turns the admin port's lines into text for people, and into JSON.
+#include <iostream>
+#include <set>
+
+#include <absl/strings/numbers.h>
+#include <absl/strings/str_join.h>
+#include <absl/strings/str_replace.h>
+#include <absl/strings/str_split.h>
+
+#include "command/tool/command.hpp"
+
+namespace synod::command {
+namespace {
+
+// Splits at the spaces outside quotes.
+Words words_of(const std::string& text) {
+  Words words(1);
+  bool is_quoted = false;
+  for (const char c : text) {
+    is_quoted = is_quoted != (c == '"');
+    c == ' ' && !is_quoted ? void(words.emplace_back()) : words.back().push_back(c);
+  }
+  std::erase(words, "");
+  return words;
+}
+
+std::pair<std::string, std::string> cut_at(const std::string& text, const char* mark) {
+  return absl::StrSplit(text, absl::MaxSplits(mark, 1));
+}
+
+Json value_of(const std::string& key, const std::string& text) {
+  // These may look like numbers, but many readers of JSON would round them.
+  static const std::set<std::string> kTexts = {"cluster_id",   "incarnation", "log_digest",
+                                               "state_digest", "coord",       "mandate"};
+  if (text.starts_with('"')) return text.substr(1, text.size() - 2);
+  if (key == "members" || key == "silent") {
+    Json ids = Json::array();
+    if (text == "none") return ids;
+    for (const std::string& id : Words(absl::StrSplit(text, ','))) ids.push_back(value_of("", id));
+    return ids;
+  }
+  if (text == "none") return nullptr;
+  std::uint64_t number = 0;
+  return !kTexts.contains(key) && absl::SimpleAtoi(text, &number) ? Json(number) : Json(text);
+}
+
+// `list` begins with the values of `keys`. Flags and pairs of the form KEY:VALUE follow.
+Json node_of(const std::string& id, const std::string& list, const Words& keys) {
+  Json node = {{"id", value_of("", id)}};
+  const Words parts = absl::StrSplit(list, ',');
+  for (std::size_t i = 0; i < parts.size(); ++i) {
+    const auto [key, value] =
+        i < keys.size() ? std::pair(keys[i], parts[i]) : cut_at(parts[i], ":");
+    node[key] = value.empty() && i >= keys.size() ? Json(true) : value_of(key, value);
+  }
+  return node;
+}
+
+Answer members_answer(const std::string& text) {
+  const auto [members, pending] = cut_at(text, " pending: ");
+  Answer answer{kOk, absl::StrJoin(words_of(members), "\n"), {{"members", Json::array()}}};
+  for (const std::string& word : words_of(members)) {
+    const auto [id, list] = cut_at(word, "=");
+    answer.fields["members"].push_back(node_of(
+        id, absl::StrReplaceAll(list, {{",weight-", ",weight:"}}), {"address", "role", "health"}));
+  }
+  answer.fields["pending"] = pending.empty() ? Json() : Json(pending);
+  if (!pending.empty()) answer.text += "\npending: " + pending;
+  return answer;
+}
+
+Answer pairs_answer(const std::string& text, bool is_status) {
+  Answer answer{kOk, is_status ? absl::StrJoin(words_of(text), "\n") : text};
+  if (is_status) answer.fields["peers"] = Json::array();
+  for (const std::string& word : words_of(text)) {
+    const auto [key, value] = cut_at(word, "=");
+    if (is_status && key.starts_with("peer")) {
+      answer.fields["peers"].push_back(node_of(key.substr(4), value, {"link"}));
+    } else if (!value.empty()) {
+      answer.fields[key] = value_of(key, value);
+    }
+  }
+  return answer;
+}
+
+}  // namespace
+
+Answer parse_answer(const std::string& verb, const std::string& line) {
+  const auto [first, text] = cut_at(line, " ");
+  for (const Result result : {kFailed, kError, kUnknown}) {
+    if (first == kResultNames[result]) return {result, text};
+  }
+  if (first != "ok") return {kUnknown, "the answer is not that of an admin port: check --admin"};
+  if (verb == "member" || verb == "members") return members_answer(text);
+  return pairs_answer(text, verb == "status");
+}
+
+int print(const Call& call, const Answer& answer) {
+  if (call.json) {
+    Json all = answer.fields;
+    all["result"] = kResultNames[answer.result];
+    all["text"] = answer.text;
+    std::cout << all.dump(2, ' ', false, Json::error_handler_t::replace) << std::endl;
+  } else if (answer.result == kOk) {
+    std::cout << answer.text << std::endl;
+  } else {
+    std::cerr << "synod: " << kResultNames[answer.result] << ": " << answer.text << std::endl;
+  }
+  // The command has run, so a script must not take it as failed.
+  return std::cout || answer.result != kOk ? answer.result : kUnknown;
+}
+
+}  // namespace synod::command

@@ -1,0 +1,91 @@
+// synod cert: an authority, and certificates for nodes and users.
+#include "command/tool/command.hpp"
+
+#ifdef SYNOD_HAS_TLS
+
+#include <span>
+
+#include <absl/strings/numbers.h>
+#include <absl/time/time.h>
+
+#include <synod/authority.hpp>
+
+namespace synod::command {
+namespace {
+
+constexpr std::chrono::days kYear(365);
+
+Answer failed(const absl::Status& status) { return {kFailed, std::string(status.message())}; }
+
+Answer create_authority(const Call& call) {
+  const std::string& directory = call.words[2];
+  const auto made = Authority::create(directory, call.words[3], call.days.value_or(10 * kYear));
+  if (!made.ok()) return failed(made.status());
+  return {kOk,
+          "created an authority in " + directory + ". Keep its ca.key secret, and off the nodes",
+          {{"directory", directory}, {"cluster", made->cluster()}}};
+}
+
+Answer check_certificates(std::span<const std::string> directories) {
+  Answer answer;
+  for (const std::string& directory : directories) {
+    const auto loaded = load_tls(TlsFiles::in(directory));
+    if (!loaded.ok()) return failed(loaded.status());
+    const TlsStatus status = (*loaded)->status();
+    const std::string expires = absl::FormatTime(
+        "%Y-%m-%dT%H:%M:%SZ", absl::FromUnixSeconds(status.expires.time_since_epoch().count()),
+        absl::UTCTimeZone());
+    if (!answer.text.empty()) answer.text += '\n';
+    answer.text += directory + ": " + describe(status.name) + ", valid until " + expires;
+    Json one = {{"directory", directory}, {"cluster", status.name.cluster}, {"expires", expires}};
+    status.name.user.empty() ? one["node"] = status.name.node.value()
+                             : one["user"] = status.name.user;
+    answer.fields["certificates"].push_back(std::move(one));
+  }
+  return answer;
+}
+
+Answer issue_certificates(const Call& call) {
+  const std::string& kind = call.words[1];
+  const auto authority = Authority::open(call.words[2]);
+  if (!authority.ok()) return failed(authority.status());
+  std::vector<CertificateName> names;
+  Words directories;
+  for (const std::string& word : std::span(call.words).subspan(3)) {
+    std::uint64_t id = 0;
+    if (kind == "node" && (!absl::SimpleAtoi(word, &id) || id == 0))
+      return {kError, "a node id is a number above 0, not \"" + word + '"'};
+    if (word.empty() || word.find('/') != word.npos)
+      return {kError, "a user's name must not be empty or contain a slash"};
+    names.push_back({authority->cluster(), NodeId(id), id == 0 ? word : ""});
+    directories.push_back(call.words[2] + "/" + kind + "-" + (id == 0 ? word : std::to_string(id)));
+  }
+  for (std::size_t i = 0; i < names.size(); ++i) {
+    const absl::Status issued =
+        authority->issue(names[i], call.days.value_or(kYear), directories[i]);
+    if (!issued.ok()) return failed(issued);
+  }
+  return check_certificates(directories);
+}
+
+}  // namespace
+
+Answer run_cert(const Call& call) {
+  const Words& words = call.words;
+  if (words.size() == 4 && words[1] == "init") return create_authority(call);
+  if (words.size() >= 4 && (words[1] == "node" || words[1] == "user"))
+    return issue_certificates(call);
+  if (words.size() >= 3 && words[1] == "check")
+    return check_certificates(std::span(words).subspan(2));
+  return {kError, "wrong arguments\n\n" + help_on("cert")};
+}
+
+}  // namespace synod::command
+
+#else
+
+synod::command::Answer synod::command::run_cert(const Call& /*call*/) {
+  return {kFailed, "this program lacks TLS: build it with -DSYNOD_TLS=ON"};
+}
+
+#endif

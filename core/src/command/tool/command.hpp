@@ -1,0 +1,60 @@
+// The parts of the command `synod`.
+#pragma once
+
+#include <chrono>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include <nlohmann/json.hpp>
+
+namespace synod::command {
+
+using Words = std::vector<std::string>;
+using Json = nlohmann::ordered_json;
+
+struct Call {
+  Words words;  // The command and its arguments.
+  std::string admin;
+  bool json = false;
+  std::chrono::seconds timeout{60};
+  std::optional<std::chrono::days> days;
+};
+
+// The exit status, and the admin port's word for it.
+enum Result { kOk, kFailed, kError, kUnknown };
+inline constexpr const char* kResultNames[] = {"ok", "failed", "error", "unknown"};
+
+struct Answer {
+  Result result = kOk;
+  std::string text = {};
+  Json fields = Json::object();
+};
+
+// --- answer.cpp ---
+// `line` is the admin port's answer to a command that begins with `verb`.
+[[nodiscard]] Answer parse_answer(const std::string& verb, const std::string& line);
+// Returns the exit status.
+int print(const Call& call, const Answer& answer);
+
+// --- admin.cpp ---
+[[nodiscard]] Answer ask_node(const Call& call);
+[[nodiscard]] Answer wait_until_healthy(const Call& call);
+
+// --- cert.cpp ---
+[[nodiscard]] Answer run_cert(const Call& call);
+
+// --- programs.cpp ---
+// Whether another program runs this verb, and reads its options.
+[[nodiscard]] bool has_own_program(const std::string& verb);
+// Returns that program's exit status.
+[[nodiscard]] int run_program(const Call& call);
+
+// --- help.cpp ---
+[[nodiscard]] std::string overview();
+// Empty if no command begins with `verb`.
+[[nodiscard]] std::string help_on(const std::string& verb);
+[[nodiscard]] std::string manual();
+[[nodiscard]] std::string completion();
+
+}  // namespace synod::command

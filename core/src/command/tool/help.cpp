@@ -1,0 +1,172 @@
+// The one source of the help, the manual page and the completion for bash.
+#include <map>
+#include <set>
+
+#include <absl/strings/ascii.h>
+#include <absl/strings/str_join.h>
+#include <absl/strings/str_replace.h>
+#include <absl/strings/str_split.h>
+
+#include "command/tool/command.hpp"
+
+namespace synod::command {
+namespace {
+
+struct Topic {
+  std::string form;
+  std::string summary;
+  std::string detail = {};
+};
+struct Section {
+  std::string title;
+  std::vector<Topic> topics;
+};
+
+const std::vector<Section> kSections = {
+    {"Commands for a running node",
+     {{"status", "Show what this node knows.",
+       "It needs no quorum. Look at participation, leader and further_losses first."},
+      {"wait", "Wait until the cluster is healthy.",
+       "That is: this node votes, has caught up and reaches a leader; all members answer; and no "
+       "change of members is pending. Run it at a node that you have restarted, before you stop "
+       "the next one."},
+      {"leader", "Show the leader."},
+      {"leader transfer N", "Make node N the leader."},
+      {"members", "List the members, their roles and health."},
+      {"members add N=ADDRESS", "Add a node that you have started.",
+       "It votes once it has caught up. Success means that the change is recorded; `synod wait` "
+       "waits for its effect."},
+      {"members replace OLD N=ADDRESS", "Add node N, and then remove node OLD."},
+      {"members remove N [force]", "Remove a node.",
+       "Keep it running until `synod wait` succeeds at another node."},
+      {"members learner N=ADDRESS", "Add a node that does not vote."},
+      {"members promote N [force]", "Let a learner vote."},
+      {"members address N=ADDRESS", "Change a member's address."},
+      {"snapshot", "Take a snapshot, which shortens the journal."},
+      {"backup DIR [stale]", "Write a backup into DIR.",
+       "The node writes the file, so its user needs access. The backup contains all acknowledged "
+       "entries. With `stale` it needs no quorum, but may be old."},
+      {"ask WORD...", "Run another command of the admin port.",
+       "Decorations add their own commands. `synod ask help` lists them."}}},
+    {"Commands for files",
+     {{"journal verify DIR|BACKUP", "Check a stopped node's journal, or a backup."},
+      {"journal inspect DIR|BACKUP", "Print its content."},
+      {"journal adopt DIR", "Explain how a node can use a copied journal."},
+      {"restore BACKUP [--into DIR]", "Make a new cluster from a backup.",
+       "All later entries are lost. Stop all nodes first. Without --into, the command only "
+       "reports. If a quorum still has its disks, do not restore: start the other nodes with empty "
+       "directories."},
+      {"recover DIR... [--into DIR]", "Make a new cluster after a lost quorum.",
+       "This is the last resort: entries that existed only on lost disks are gone. Stop all nodes, "
+       "and name all remaining directories. The node of the first one starts the new cluster. "
+       "Without --into, the command only reports."},
+      {"cert init DIR CLUSTER", "Create a certificate authority.",
+       "CLUSTER is the name that the nodes are started with. The authority lasts ten years."},
+      {"cert node DIR N...", "Issue or renew certificates in DIR/node-N.",
+       "They last a year. Copy each directory to its node, which uses new files within a second."},
+      {"cert user DIR NAME...", "Do the same for clients, in DIR/user-NAME."},
+      {"cert check DIR...", "Check the files of a node or a user."}}},
+    {"Other commands",
+     {{"simulate OPTION...", "Run simulated clusters.",
+       "`synod simulate --help` lists the options."},
+      {"help [COMMAND]", "Explain a command."},
+      {"manual", "Print the manual page."},
+      {"completion", "Print the completion script for bash."}}},
+    {"Options",
+     {{"--admin SOCKET", "The node's admin port (default: $SYNOD_ADMIN)."},
+      {"--json", "Print one JSON object.",
+       "It has the fields `result` and `text`, and those of the answer."},
+      {"--timeout SECONDS", "How long to wait for the node (default: 60)."},
+      {"--days N", "The lifetime of a new certificate."},
+      {"--version", "Print the version."}}}};
+
+const std::string kExitStatus =
+    "The exit status is 0 (done), 1 (failed), 2 (wrong usage) or 3 (the effect is unknown: check "
+    "before you repeat the command). For journal, restore and recover, 1 means damaged files, and "
+    "3 unusable ones.";
+
+std::string wrapped(const std::string& text, const std::string& indent) {
+  std::string lines;
+  std::string line = indent;
+  for (const std::string& word : Words(absl::StrSplit(text, ' ', absl::SkipEmpty()))) {
+    if (line.size() + word.size() >= 80) lines += std::exchange(line, indent) + '\n';
+    line += (line == indent ? "" : " ") + word;
+  }
+  return lines + line;
+}
+
+std::string roff(const std::string& text) {
+  return absl::StrReplaceAll(text, {{"-", "\\-"}, {"`", "\\(dq"}});
+}
+
+}  // namespace
+
+std::string overview() {
+  std::string text =
+      "Usage: synod [OPTION...] COMMAND\nFor example: synod --admin data/admin.sock status\n";
+  for (const Section& section : kSections) {
+    text += '\n' + section.title + ":\n";
+    for (const Topic& topic : section.topics) {
+      text += "  " + topic.form + std::string(31 - topic.form.size(), ' ') + topic.summary + '\n';
+    }
+  }
+  return text + '\n' + wrapped(kExitStatus, "");
+}
+
+std::string help_on(const std::string& verb) {
+  Words texts;
+  for (const Section& section : kSections) {
+    for (const Topic& topic : section.topics) {
+      if (!(topic.form + ' ').starts_with(verb + ' ')) continue;
+      texts.push_back("synod " + topic.form + '\n' +
+                      wrapped(topic.summary + ' ' + topic.detail, "    "));
+    }
+  }
+  return absl::StrJoin(texts, "\n");
+}
+
+std::string manual() {
+  std::string text = ".TH SYNOD 1 \"\" \"Synod " SYNOD_VERSION
+                     "\"\n"
+                     ".SH NAME\nsynod \\- operate a cluster that is built on Synod\n"
+                     ".SH SYNOPSIS\n.B synod\n[OPTION...] COMMAND\n";
+  for (const Section& section : kSections) {
+    text += ".SH " + absl::AsciiStrToUpper(section.title) + '\n';
+    for (const Topic& topic : section.topics)
+      text += roff(".TP\n.B " + topic.form + '\n' + topic.summary + ' ' + topic.detail + '\n');
+  }
+  return text + ".SH EXIT STATUS\n" + kExitStatus;
+}
+
+std::string completion() {
+  std::map<std::string, std::set<std::string>> next;  // By the words so far.
+  for (const Section& section : kSections) {
+    for (const Topic& topic : section.topics) {
+      const Words words = absl::StrSplit(topic.form, ' ');
+      next[""].insert(words[0]);
+      next["help"].insert(words[0]);
+      if (words.size() > 1 && absl::ascii_islower(words[1][0])) next[words[0]].insert(words[1]);
+    }
+  }
+  std::string cases;
+  for (const auto& [verb, words] : next)
+    cases += "    '" + verb + "') words='" + absl::StrJoin(words, " ") + "' ;;\n";
+  return R"(_synod() {
+  local i typed= words=
+  for ((i = 1; i < COMP_CWORD; i++)); do
+    case ${COMP_WORDS[i]} in
+      --admin | --timeout | --days) ((++i < COMP_CWORD)) || return 0 ;;
+      -*) ;;
+      *) typed+=${COMP_WORDS[i]} ;;
+    esac
+  done
+  [[ $2 == -* ]] && typed=
+  case $typed in
+)" + cases +
+         R"(  esac
+  mapfile -t COMPREPLY < <(compgen -W "$words" -- "$2")
+}
+complete -o default -F _synod synod)";
+}
+
+}  // namespace synod::command
