@@ -1,0 +1,115 @@
+# Alert rules for Prometheus: see ../how-to/monitoring.md.
+groups:
+  - name: synod
+    rules:
+      - alert: SynodNodeDown
+        expr: up{job="synod"} == 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: Prometheus cannot reach {{ $labels.instance }}. Check that the node runs.
+
+      - alert: SynodNodeHangs
+        expr: changes(synod_status_timestamp_seconds[3m]) == 0 and count_over_time(synod_status_timestamp_seconds[3m]) > 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: The node's thread is blocked. Look for a call of the state that does not return.
+
+      - alert: SynodNoLeader
+        expr: synod_leader_id == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: The node reaches no leader. Check that a quorum runs and can connect.
+
+      - alert: SynodTwoClusters
+        expr: count by (synod_cluster) (count by (synod_cluster, cluster_id) (synod_info{cluster_id!=""})) > 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: Two clusters have this name. Delete nothing until you know which one has your data.
+
+      - alert: SynodNoNodeToSpare
+        expr: synod_tolerated_losses == 0 and synod_voters > 2
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: One more lost node stops the cluster. `synod members` shows which are down or passive.
+
+      - alert: SynodNodePassive
+        expr: synod_is_active == 0 or synod_has_state == 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: The node does not vote, or has no state. `synod status` says why.
+
+      - alert: SynodPeerBehind
+        expr: synod_peer_caught_up == 0 and ignoring (peer) synod_is_leader == 1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: Node {{ $labels.peer }} does not keep up with the leader. Check its disk and its link.
+
+      - alert: SynodLeaderChangesOften
+        expr: increase(synod_leader_changes_total[15m]) > 8
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: The leader changes often. Check the disks and links, and that the nodes use delegation.
+
+      - alert: SynodAppendsFail
+        expr: sum without (outcome) (rate(synod_appends_total{outcome!="ok"}[5m])) > 0.01 * sum without (outcome) (rate(synod_appends_total[5m]))
+        for: 6m
+        labels: {severity: warning}
+        annotations:
+          summary: More than 1% of the appends do not succeed. Read the callers' errors.
+
+      - alert: SynodDiskSlow
+        expr: histogram_quantile(0.99, rate(synod_sync_duration_seconds_bucket[5m])) > 0.5 or synod_pending_write_seconds > 2
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: Syncs are slow, or hang. Check the disk.
+
+      - alert: SynodDiskNearlyFull
+        expr: synod_storage_free_bytes < 2 * synod_snapshot_size_bytes + 128 * 2^20
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: The next snapshots may not fit. Free some space.
+
+      - alert: SynodSnapshotsFail
+        expr: increase(synod_snapshots_total{outcome="failed"}[15m]) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: The node cannot take snapshots, so its journal grows. Read its log.
+
+      - alert: SynodStateEjected
+        expr: increase(synod_ejections_total[1h]) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: The node dropped its state. Read its log, because the state may have a bug.
+
+      - alert: SynodCertificateExpires
+        expr: synod_certificate_expiry_timestamp_seconds - time() < 14 * 86400
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: The node's certificate or its authority expires within two weeks. Renew it.
+
+      - alert: SynodRenewalFails
+        expr: synod_certificate_renewal_failing == 1
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: The node cannot use its TLS files, and would not start again. Run `synod cert check`.
+
+      - alert: SynodConnectionsRefused
+        expr: rate(synod_refused_connections_total[5m]) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: Connections keep failing ({{ $labels.reason }}). The node's log names the peer.
