@@ -1,12 +1,49 @@
 # Installs the headers, the libraries and what find_package(synod) needs. Included last, when every
 # library is known.
 include(CMakePackageConfigHelpers)
+include(SynodShared)
 
 get_property(libraries GLOBAL PROPERTY SYNOD_LIBRARIES)
 get_property(decorations GLOBAL PROPERTY SYNOD_DECORATIONS)
 set(destination ${CMAKE_INSTALL_LIBDIR}/cmake/synod)
 
-install(TARGETS ${libraries} EXPORT synodTargets ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR})
+list(APPEND libraries synod_shared)
+set(tools synod-journal synod-simulate)
+if(SYNOD_COMMAND)
+  list(APPEND tools synod-command)
+endif()
+set(installed ${libraries} ${tools})
+if(TARGET synod-calculator)
+  list(APPEND installed synod-calculator)
+endif()
+add_custom_target(synod_installed DEPENDS ${installed})
+
+# The project's scripts build only what they run, so an installation first builds the rest.
+if(PROJECT_IS_TOP_LEVEL)
+  install(CODE "execute_process(COMMAND \"${CMAKE_COMMAND}\" --build \"${PROJECT_BINARY_DIR}\" --config \"$<CONFIG>\"
+                                --target synod_installed COMMAND_ERROR_IS_FATAL ANY)" ALL_COMPONENTS)
+endif()
+
+install(TARGETS ${tools} RUNTIME COMPONENT tools)
+if(SYNOD_COMMAND AND NOT CMAKE_CROSSCOMPILING)
+  add_custom_command(OUTPUT synod.1 synod.bash DEPENDS synod-command
+    COMMAND synod-command manual > synod.1
+    COMMAND synod-command completion > synod.bash)
+  add_custom_target(synod_manual ALL DEPENDS synod.1)
+  add_dependencies(synod_installed synod_manual)
+  install(FILES ${PROJECT_BINARY_DIR}/synod.1 DESTINATION ${CMAKE_INSTALL_MANDIR}/man1 COMPONENT tools)
+  install(FILES ${PROJECT_BINARY_DIR}/synod.bash
+          DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions COMPONENT tools)
+endif()
+if(TARGET synod-calculator)
+  install(TARGETS synod-calculator RUNTIME COMPONENT calculator)
+  install(FILES examples/calculator/deploy/synod-calculator.service DESTINATION lib/systemd/system COMPONENT calculator)
+  install(FILES examples/calculator/deploy/synod-calculator.conf DESTINATION lib/sysusers.d COMPONENT calculator)
+endif()
+
+set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME development)
+install(TARGETS ${libraries} EXPORT synodTargets LIBRARY COMPONENT runtime NAMELINK_COMPONENT development)
+install(FILES ${PROJECT_BINARY_DIR}/synod.pc DESTINATION ${CMAKE_INSTALL_LIBDIR}/pkgconfig)
 install(DIRECTORY core/include/ DESTINATION ${CMAKE_INSTALL_INCLUDEDIR} FILES_MATCHING PATTERN "*.hpp")
 foreach(decoration IN LISTS decorations ITEMS serve)
   install(DIRECTORY decorations/${decoration}/include/ DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}
@@ -34,5 +71,10 @@ install(FILES ${CMAKE_CURRENT_BINARY_DIR}/synodConfig.cmake
               ${CMAKE_CURRENT_BINARY_DIR}/synodConfigVersion.cmake
               core/cmake/FindISAL.cmake core/cmake/FindAsio.cmake core/cmake/FindMicroHttpd.cmake
         DESTINATION ${destination})
-install(FILES LICENSE README.md CHANGELOG.md DESTINATION ${CMAKE_INSTALL_DOCDIR})
-install(DIRECTORY docs DESTINATION ${CMAKE_INSTALL_DOCDIR} FILES_MATCHING PATTERN "*.md" PATTERN "*.webp")
+install(FILES LICENSE README.md CHANGELOG.md DESTINATION ${CMAKE_INSTALL_DOCDIR} COMPONENT tools)
+install(DIRECTORY docs DESTINATION ${CMAKE_INSTALL_DOCDIR} COMPONENT tools
+        FILES_MATCHING REGEX "\\.(md|webp|yml|json)$")
+
+if(PROJECT_IS_TOP_LEVEL)
+  include(SynodPackages)
+endif()

@@ -5,9 +5,10 @@
 SYNOD_BUILD_PACKAGES=(g++ cmake ninja-build ccache libasio-dev libcereal-dev libabsl-dev libisal-dev
   libedit-dev libcli11-dev nlohmann-json3-dev libssl-dev prometheus-cpp-dev libmicrohttpd-dev)
 # To build and run the tests besides.
-SYNOD_TEST_PACKAGES=(libgtest-dev libgmock-dev python3 spin chromium)
-# What .ci/run needs besides: the second compiler, its run-time libraries, the benchmarks, the formatter.
-SYNOD_CI_PACKAGES=(clang-16 libclang-rt-16-dev libbenchmark-dev valgrind clang-format-14)
+SYNOD_TEST_PACKAGES=(libgtest-dev libgmock-dev python3 spin chromium openssl iproute2)
+# What .ci/run needs besides: the second compiler, its run-time libraries, the benchmarks, the formatter,
+# and the tools for packages.
+SYNOD_CI_PACKAGES=(clang-16 libclang-rt-16-dev libbenchmark-dev valgrind clang-format-14 dpkg-dev file pkgconf)
 
 # synod_install_packages PACKAGE…: installs those that are missing, and says which. Needs root or
 # sudo only where something is missing. Everything it says goes to standard error.
@@ -34,3 +35,10 @@ synod_install_packages() {
     "${as_root[@]}" env DEBIAN_FRONTEND=noninteractive apt-get -q install -y --no-install-recommends \
       "${missing[@]}" </dev/null >&2
 }
+
+# synod_unpack_package PACKAGE FOLDER: puts the package's files there, without installing it. Needs no root.
+synod_unpack_package() (
+  mkdir -p "$2/lists/partial" && cd "$2" || exit 1
+  own=(-q -o "Dir::State::Lists=$PWD/lists" -o Dir::Cache::pkgcache= -o Dir::Cache::srcpkgcache=)
+  apt-get "${own[@]}" update && apt-get "${own[@]}" download "$1" && dpkg-deb -x "$1"_*.deb .
+)

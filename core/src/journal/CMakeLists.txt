@@ -6,4 +6,3 @@ synod_add_executable(synod-journal
   SOURCES tool/backup_file.cpp tool/recover.cpp tool/synod_journal.cpp
   DEPENDS synod::journal synod::posix synod::protocol_values synod::checksum)
 target_include_directories(synod-journal PRIVATE ${PROJECT_SOURCE_DIR}/core/src)
-install(TARGETS synod-journal RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})

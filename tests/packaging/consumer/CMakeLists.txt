@@ -1,16 +1,38 @@
-# A project that uses Synod: installed, or, with SYNOD_SOURCE, as a subdirectory.
+# A project that uses Synod: installed, or, with SYNOD_SOURCE, as a subdirectory or by FetchContent.
 cmake_minimum_required(VERSION 3.25)
 project(consumer LANGUAGES CXX)
 
-if(SYNOD_SOURCE)
+if(FETCH)
+  include(FetchContent)
+  FetchContent_Declare(synod SOURCE_DIR ${SYNOD_SOURCE} BINARY_DIR ${PROJECT_BINARY_DIR}/synod)
+  FetchContent_MakeAvailable(synod)
+elseif(SYNOD_SOURCE)
   add_subdirectory(${SYNOD_SOURCE} synod)
 else()
-  find_package(synod 0.2 REQUIRED COMPONENTS client heartbeats recommended serve simulation)
+  find_package(synod 0.2 REQUIRED COMPONENTS client heartbeats monitor recommended serve shared simulation tls)
 endif()
 
-add_executable(consumer consumer.cpp)
-target_link_libraries(consumer PRIVATE synod::client synod::heartbeats synod::recommended synod::serve)
-target_precompile_headers(consumer PRIVATE <synod/node.hpp>)  # As the README recommends.
+set(libraries synod::client synod::heartbeats synod::recommended synod::serve
+              $<TARGET_NAME_IF_EXISTS:synod::tls> $<TARGET_NAME_IF_EXISTS:synod::monitor>)
+add_library(parts OBJECT consumer.cpp)
+set_target_properties(parts PROPERTIES POSITION_INDEPENDENT_CODE ON)
+target_link_libraries(parts PRIVATE ${libraries})
+target_precompile_headers(parts PRIVATE <synod/node.hpp>)  # As the README recommends.
+
+add_executable(consumer $<TARGET_OBJECTS:parts>)
+target_link_libraries(consumer PRIVATE ${libraries})
+
+# The project's own shared library, with Synod and main() inside.
+add_library(own SHARED $<TARGET_OBJECTS:parts>)
+target_link_libraries(own PRIVATE ${libraries})
+file(CONFIGURE OUTPUT empty.cpp CONTENT "")
+add_executable(consumer-own empty.cpp)
+target_link_libraries(consumer-own PRIVATE own)
+
+if(TARGET synod::shared)
+  add_executable(consumer-shared $<TARGET_OBJECTS:parts>)
+  target_link_libraries(consumer-shared PRIVATE synod::shared)
+endif()
 
 add_executable(check check.cpp)
 target_link_libraries(check PRIVATE synod::simulation)

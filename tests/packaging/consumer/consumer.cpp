@@ -6,8 +6,10 @@
 #include <synod/decorations/recommended.hpp>
 #include <synod/in_process_communicator.hpp>
 #include <synod/memory_storage.hpp>
+#include <synod/monitor.hpp>
 #include <synod/node.hpp>
 #include <synod/serve.hpp>
+#include <synod/tls.hpp>
 
 #include <asio.hpp>
 #include <asio/use_future.hpp>
@@ -73,6 +75,12 @@ int main() {
   synod::DecorationList decorations = synod::recommended_decorations();
   if (synod::set_options<synod::Heartbeats>(decorations, {}) == nullptr) std::abort();
   synod::decorate_with(node, std::move(decorations));
+#ifdef SYNOD_HAS_MONITOR
+  if (!synod::open_monitor(node, "127.0.0.1:0").ok()) std::abort();
+#endif
+#ifdef SYNOD_HAS_TLS
+  if (synod::load_tls(synod::TlsFiles::in("missing")).ok()) std::abort();
+#endif
 
   const absl::Status started = node.async_start(asio::use_future).get();
   const absl::StatusOr<long> first = node.async_append(Addition{20}, asio::use_future).get();

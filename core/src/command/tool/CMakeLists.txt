@@ -12,16 +12,3 @@ foreach(program synod-journal synod-simulate)
   add_custom_command(TARGET synod-command POST_BUILD VERBATIM
     COMMAND ${CMAKE_COMMAND} -E create_symlink $<TARGET_FILE_DIR:${program}>/${program} ${bin}/${program})
 endforeach()
-
-if(SYNOD_INSTALL)
-  install(TARGETS synod-command RUNTIME COMPONENT tools)
-endif()
-if(SYNOD_INSTALL AND NOT CMAKE_CROSSCOMPILING)
-  add_custom_command(OUTPUT synod.1 synod DEPENDS synod-command
-    COMMAND synod-command manual > synod.1
-    COMMAND synod-command completion > synod)
-  add_custom_target(synod_manual ALL DEPENDS synod.1)
-  install(FILES ${CMAKE_CURRENT_BINARY_DIR}/synod.1 DESTINATION ${CMAKE_INSTALL_MANDIR}/man1 COMPONENT tools)
-  install(FILES ${CMAKE_CURRENT_BINARY_DIR}/synod
-          DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions COMPONENT tools)
-endif()

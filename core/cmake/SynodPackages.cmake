@@ -1,0 +1,28 @@
+# Debian packages, one for each component of the installation: see docs/how-to/install.md.
+set(CPACK_GENERATOR DEB)
+set(CPACK_PACKAGE_CONTACT "The Synod authors" CACHE STRING "The maintainer that the packages name")
+set(CPACK_PACKAGE_DIRECTORY ${PROJECT_BINARY_DIR}/packages)
+set(CPACK_STRIP_FILES ON)
+set(CPACK_DEB_COMPONENT_INSTALL ON)
+set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
+set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
+set(CPACK_DEBIAN_PACKAGE_GENERATE_SHLIBS ON)
+
+set(CPACK_DEBIAN_RUNTIME_PACKAGE_NAME libsynod${SYNOD_ABI})
+set(CPACK_DEBIAN_RUNTIME_DESCRIPTION "The shared library.")
+
+set(CPACK_DEBIAN_DEVELOPMENT_PACKAGE_NAME libsynod-dev)
+set(CPACK_DEBIAN_DEVELOPMENT_DESCRIPTION "Headers, static libraries, and files for CMake and pkg-config.")
+set(needed "libsynod${SYNOD_ABI} (= ${PROJECT_VERSION})" libabsl-dev libasio-dev libcereal-dev libisal-dev)
+if(SYNOD_TLS)
+  list(APPEND needed libssl-dev)
+endif()
+if(SYNOD_MONITOR)
+  list(APPEND needed prometheus-cpp-dev libmicrohttpd-dev)
+endif()
+list(JOIN needed ", " CPACK_DEBIAN_DEVELOPMENT_PACKAGE_DEPENDS)
+
+set(CPACK_DEBIAN_TOOLS_DESCRIPTION "The command synod, and the documentation.")
+set(CPACK_DEBIAN_CALCULATOR_DESCRIPTION "A replicated calculator, as an example of a service.")
+set(CPACK_DEBIAN_CALCULATOR_PACKAGE_RECOMMENDS synod-tools)
+include(CPack)

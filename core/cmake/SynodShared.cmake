@@ -1,0 +1,31 @@
+# synod::shared: the objects of all static libraries in one shared library, and its pkg-config file.
+get_property(libraries GLOBAL PROPERTY SYNOD_LIBRARIES)
+# Before 1.0 each minor version has its own binary interface.
+set(SYNOD_ABI ${PROJECT_VERSION_MAJOR}.${PROJECT_VERSION_MINOR})
+
+add_library(synod_shared SHARED)
+add_library(synod::shared ALIAS synod_shared)
+set_target_properties(synod_shared PROPERTIES OUTPUT_NAME synod EXPORT_NAME shared LINKER_LANGUAGE CXX
+                                              VERSION ${PROJECT_VERSION} SOVERSION ${SYNOD_ABI})
+target_compile_features(synod_shared PUBLIC cxx_std_20)
+target_include_directories(synod_shared INTERFACE $<INSTALL_INTERFACE:${CMAKE_INSTALL_INCLUDEDIR}>)
+target_link_libraries(synod_shared PRIVATE ${libraries} PUBLIC Asio::asio absl::any_invocable absl::statusor cereal::cereal)
+set(SYNOD_CFLAGS "")
+foreach(library IN LISTS libraries)
+  target_sources(synod_shared PRIVATE $<TARGET_OBJECTS:${library}>)
+  target_include_directories(synod_shared INTERFACE
+    $<BUILD_INTERFACE:$<TARGET_PROPERTY:${library},INTERFACE_INCLUDE_DIRECTORIES>>)
+  get_property(definitions TARGET ${library} PROPERTY INTERFACE_COMPILE_DEFINITIONS)
+  foreach(definition IN LISTS definitions)
+    target_compile_definitions(synod_shared INTERFACE ${definition})
+    string(APPEND SYNOD_CFLAGS " -D${definition}")
+  endforeach()
+endforeach()
+
+# Nothing is hidden: the program and the library must share the static objects of Asio and cereal.
+file(CONFIGURE OUTPUT synod.map CONTENT "SYNOD_${SYNOD_ABI} { global: *5synod*; };\n")
+target_link_options(synod_shared PRIVATE LINKER:--version-script=${CMAKE_CURRENT_BINARY_DIR}/synod.map)
+
+# Relative paths, because `cmake --install --prefix` chooses the prefix later.
+file(RELATIVE_PATH SYNOD_LIB_TO_INCLUDE ${CMAKE_INSTALL_FULL_LIBDIR} ${CMAKE_INSTALL_FULL_INCLUDEDIR})
+configure_file(core/cmake/synod.pc.in synod.pc @ONLY)
