@@ -12,6 +12,10 @@ if(TARGET synod::delegation)
     target_sources(node_test PRIVATE client_tls_test.cpp)
     target_link_libraries(node_test PRIVATE synod::tls)
   endif()
+  if(TARGET synod::monitor)
+    target_sources(node_test PRIVATE monitor_test.cpp)
+    target_link_libraries(node_test PRIVATE synod::monitor)
+  endif()
   add_dependencies(node_test synod-journal)
   target_compile_definitions(node_test PRIVATE
     SYNOD_JOURNAL_COMMAND="$<TARGET_FILE:synod-journal>")
@@ -59,7 +63,8 @@ function(synod_add_integration_tests file)
     add_test(NAME integration.${file}.${case}
              COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/${file}.py ${case})
     set_tests_properties(integration.${file}.${case} PROPERTIES
-      LABELS integration TIMEOUT 300 RESOURCE_LOCK ports COST 1000 ENVIRONMENT "${arg_ENVIRONMENT}")
+      LABELS integration TIMEOUT 300 RESOURCE_LOCK ports COST 1000 SKIP_RETURN_CODE 77
+      ENVIRONMENT "${arg_ENVIRONMENT}")
   endforeach()
 endfunction()
 
@@ -85,6 +90,14 @@ if(TARGET synod-calculator)
   synod_add_integration_tests(calculator_switches_test
     CASES LongSwitches Multicast
     ENVIRONMENT SYNOD_CALCULATOR=$<TARGET_FILE:synod-calculator>)
+  if(SYNOD_TLS AND SYNOD_MONITOR AND SYNOD_COMMAND AND NOT left_out)
+    add_dependencies(integration_programs synod-command)
+    set(programs SYNOD_CALCULATOR=$<TARGET_FILE:synod-calculator> SYNOD_COMMAND=$<TARGET_FILE:synod-command>)
+    synod_add_integration_tests(command_test CASES LongCommand LongOperation ENVIRONMENT ${programs})
+    synod_add_integration_tests(live_page_test CASES LongLivePage ENVIRONMENT ${programs})
+    synod_add_integration_tests(names_test CASES LongNames ENVIRONMENT ${programs})
+    synod_add_integration_tests(tls_test CASES LongRefusals LongRenewal ENVIRONMENT ${programs})
+  endif()
   synod_add_integration_tests(run_script_test
     CASES RunScript
     ENVIRONMENT SYNOD_CALCULATOR=$<TARGET_FILE:synod-calculator>)

@@ -112,7 +112,7 @@ class Cluster:
         for _ in range(5):  # Another process may take a port between finding and binding it.
             self.make_nodes()
             for node in self.nodes:
-                node.start(*self.options)
+                node.start(*self.options_of(node))
             wait_until(lambda: self.all_active() or self.taken(), "the cluster takes part")
             if not self.taken():
                 return self
@@ -128,6 +128,9 @@ class Cluster:
 
     def __getitem__(self, number):
         return self.nodes[number - 1]
+
+    def options_of(self, _node):
+        return self.options
 
     def make_nodes(self):
         ports = free_ports(2 * self.count)

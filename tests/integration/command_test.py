@@ -1,0 +1,73 @@
+#!/usr/bin/env python3
+"""The command `synod`, and the page docs/how-to/operate.md."""
+import contextlib
+import os
+import pathlib
+import re
+import signal
+import socket
+import subprocess
+import tempfile
+import unittest
+
+from secure_cluster import ENVIRONMENT, SecureCluster, blocks_of
+
+
+class LongCommand(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        cls.cluster = cls.enterClassContext(SecureCluster())
+
+    def test_json_has_typed_fields(self):
+        self.assertEqual(self.cluster.synod(1, "wait")["exit"], 0)
+        status = self.cluster.synod(1, "status")
+        self.assertEqual([status[key] for key in ("id", "cluster", "members", "stopped")], [1, "sums", [1, 2, 3], None])
+        self.assertEqual([peer["id"] for peer in status["peers"]], [2, 3])
+        self.assertIsInstance(status["log_digest"], str)
+        own = self.cluster.synod(1, "members")["members"][0]
+        self.assertEqual((own["address"], own["role"]), (f"127.0.0.1:{self.cluster[1].peer_port}", "voter"))
+        self.assertEqual(self.cluster.synod(1, "cert", "check", "certs/user-ann")["certificates"][0]["user"], "ann")
+        self.assertIn("no such directory", self.cluster.synod(1, "journal", "verify", "missing")["text"])
+
+    def test_wrong_usage_has_status_2(self):
+        for words in ([], ["stats"], ["status", "--nonsense"], ["--timeout", "0", "status"], ["members", "add"], ["cert"],
+                      ["cert", "node", "certs", "0"], ["cert", "user", "certs", "../x"], ["leader", "\nsnapshot"]):
+            self.assertEqual(self.cluster.synod(1, *words)["exit"], 2, words)
+
+    def test_a_command_that_was_sent_but_not_answered_is_unknown(self):
+        self.assertEqual(self.cluster.synod(9, "snapshot")["exit"], 1)
+        with socket.socket(socket.AF_UNIX) as silent:
+            silent.bind(str(self.cluster.folder / "9.sock"))
+            silent.listen()
+            self.assertEqual(self.cluster.synod(9, "snapshot", "--timeout", "1")["exit"], 3)
+
+    def test_wait_fails_while_a_new_member_is_missing(self):
+        self.assertEqual(self.cluster.synod(1, "members", "add", "4=127.0.0.1:1")["exit"], 0)
+        self.assertEqual(self.cluster.synod(1, "wait", "--timeout", "1")["exit"], 1)
+        self.assertEqual(self.cluster.synod(1, "members", "remove", "4")["exit"], 0)
+
+    def test_help_manual_and_completion_know_the_commands(self):
+        for how in ("help", "help leader", "leader --help", "manual"):
+            self.assertIn("leader transfer N", self.cluster.shell(f"synod {how}"))
+        script = 'eval "$(synod completion)"; COMP_WORDS=(synod --admin x members re) COMP_CWORD=4; _synod synod re; echo ${COMPREPLY[@]}'
+        self.assertEqual(self.cluster.shell(script), "remove replace\n")
+
+
+class LongOperation(unittest.TestCase):
+    def test_the_page_works_as_printed(self):
+        script = re.sub(r"^(.*)  # prints (.*)$", r'said=$(\1); test "$said" = "\2"', "".join(blocks_of("operate.md")), flags=re.M)
+        script = "break() { exit 1; }\n" + script
+        host = "127.{}.{}.{}".format(*(os.getpid() + 2**16).to_bytes(3, "big"))  # The page has fixed ports.
+        with tempfile.TemporaryDirectory() as folder:
+            shell = subprocess.Popen(["bash", "-exo", "pipefail", "-c", script], cwd=folder,
+                                     env=ENVIRONMENT | {"host": host}, start_new_session=True)
+            try:
+                status = shell.wait(280)
+            finally:
+                with contextlib.suppress(ProcessLookupError):
+                    os.killpg(shell.pid, signal.SIGKILL)
+            self.assertEqual(status, 0, "".join(log.read_text() for log in pathlib.Path(folder).glob("*.log")))
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,84 @@
+#!/usr/bin/env python3
+"""Calculators with TLS: callers that are refused, and the renewals of docs/how-to/tls.md under load."""
+import contextlib
+import socket
+import ssl
+import subprocess
+import unittest
+
+from secure_cluster import Adder, SecureCluster, blocks_of
+from waiting import PATIENCE
+
+REFUSED = "synod_refused_connections_total"
+
+
+def call(port, directory=None, version=ssl.TLSVersion.TLSv1_3):
+    """Calls as a program that checks nothing, until the node hangs up."""
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+    context.check_hostname, context.verify_mode, context.maximum_version = False, ssl.CERT_NONE, version
+    if directory:
+        context.load_cert_chain(directory / "tls.crt", directory / "tls.key")
+    with contextlib.suppress(ssl.SSLError, ConnectionError):
+        with context.wrap_socket(socket.create_connection(("127.0.0.1", port), PATIENCE)) as connection:
+            connection.recv(1)
+
+
+class LongRefusals(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        cls.cluster = cls.enterClassContext(SecureCluster(("--users", "ann,bob:read")))
+
+    def expect_refusal(self, reason, text, *how):
+        node = self.cluster[1]
+        for name, port, caller in (("nodes", node.peer_port, "caller"), ("clients", node.port, "client")):
+            call(port, *how)
+            self.cluster.wait_for_metric(1, REFUSED, port=name, reason=reason)
+            self.assertRegex(node.says(), f"{caller} at 127.0.0.1: .*{text}")
+
+    def test_no_certificate(self):
+        self.expect_refusal("no_certificate", "has no certificate")
+
+    def test_a_foreign_certificate(self):
+        self.cluster.shell("synod cert init foreign sums; synod cert node foreign 2")
+        self.expect_refusal("foreign_certificate", "node 2 .* not from a trusted", self.cluster.folder / "foreign/node-2")
+
+    def test_an_expired_certificate(self):
+        self.cluster.shell("cp -r certs/node-2 expired; openssl req -new -subj /CN=old -key expired/tls.key | "
+                           "openssl x509 -req -days 0 -CA certs/ca.crt -CAkey certs/ca.key -out expired/tls.crt "
+                           "-extfile <(echo subjectAltName=URI:urn:synod:sums:node:2)")
+        self.expect_refusal("expired_certificate", "node 2 .* has expired", self.cluster.folder / "expired")
+
+    def test_an_older_version_of_tls(self):
+        self.expect_refusal("stranger", "TLS 1.3", self.cluster.folder / "certs/node-2", ssl.TLSVersion.TLSv1_2)
+
+    def test_a_node_is_no_user(self):
+        call(self.cluster[1].port, self.cluster.folder / "certs/node-2")
+        self.cluster.wait_for_metric(1, REFUSED, port="clients", reason="wrong_name")
+
+    def test_neither_a_line_of_text_nor_a_reader_can_write(self):
+        self.assertIsNone(self.cluster[2].ask("add 1"))
+        done = subprocess.run(self.cluster.client("bob", "add 1", "value"), capture_output=True, text=True, check=False)
+        self.assertIn("may only read", done.stderr)
+        self.assertEqual((done.returncode, done.stdout), (1, "0\n"))
+
+
+class LongRenewal(unittest.TestCase):
+    def test_no_append_fails_while_certificates_and_authority_are_replaced(self):
+        with SecureCluster() as cluster:
+            cluster.shell("cp -r certs/node-2 stolen")
+            expires = cluster.metric(1, "synod_certificate_expiry_timestamp_seconds")
+            with Adder(cluster, 1) as first, Adder(cluster, 2) as second:
+                for block in blocks_of("tls.md")[1:]:
+                    cluster.shell(block)
+                    # The page prescribes two seconds between the steps.
+                    cluster.wait_for_metric(1, "synod_status_timestamp_seconds", cluster.metric(1, "synod_status_timestamp_seconds") + 2.5)
+                    cluster.wait_for_metric(1, "synod_appends_total", first.count + 10, outcome="ok")
+            self.assertEqual(float(subprocess.check_output(cluster.client("bob", "value"))), first.count + second.count)
+            self.assertGreater(cluster.metric(1, "synod_certificate_expiry_timestamp_seconds"), expires)
+            self.assertEqual([cluster.metric(node, REFUSED) for node in (1, 2, 3)], [0, 0, 0])
+            call(cluster[1].peer_port, cluster.folder / "stolen")
+            cluster.wait_for_metric(1, REFUSED, reason="foreign_certificate")
+
+
+if __name__ == "__main__":
+    unittest.main()
