@@ -1,13 +1,16 @@
 # Installs the headers, the libraries and what find_package(synod) needs. Included last, when every
 # library is known.
 include(CMakePackageConfigHelpers)
-include(SynodShared)
 
 get_property(libraries GLOBAL PROPERTY SYNOD_LIBRARIES)
 get_property(decorations GLOBAL PROPERTY SYNOD_DECORATIONS)
 set(destination ${CMAKE_INSTALL_LIBDIR}/cmake/synod)
 
-list(APPEND libraries synod_shared)
+option(SYNOD_SHARED "Also build the shared library and its pkg-config file" ON)
+if(SYNOD_SHARED)
+  include(SynodShared)
+  list(APPEND libraries synod_shared)
+endif()
 set(tools synod-journal synod-simulate)
 if(SYNOD_COMMAND)
   list(APPEND tools synod-command)
@@ -43,7 +46,9 @@ endif()
 
 set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME development)
 install(TARGETS ${libraries} EXPORT synodTargets LIBRARY COMPONENT runtime NAMELINK_COMPONENT development)
-install(FILES ${PROJECT_BINARY_DIR}/synod.pc DESTINATION ${CMAKE_INSTALL_LIBDIR}/pkgconfig)
+if(SYNOD_SHARED)
+  install(FILES ${PROJECT_BINARY_DIR}/synod.pc DESTINATION ${CMAKE_INSTALL_LIBDIR}/pkgconfig)
+endif()
 install(DIRECTORY core/include/ DESTINATION ${CMAKE_INSTALL_INCLUDEDIR} FILES_MATCHING PATTERN "*.hpp")
 foreach(decoration IN LISTS decorations ITEMS serve)
   install(DIRECTORY decorations/${decoration}/include/ DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}
@@ -75,6 +80,6 @@ install(FILES LICENSE README.md CHANGELOG.md DESTINATION ${CMAKE_INSTALL_DOCDIR}
 install(DIRECTORY docs DESTINATION ${CMAKE_INSTALL_DOCDIR} COMPONENT tools
         FILES_MATCHING REGEX "\\.(md|webp|yml|json)$")
 
-if(PROJECT_IS_TOP_LEVEL)
+if(PROJECT_IS_TOP_LEVEL AND SYNOD_SHARED)
   include(SynodPackages)
 endif()

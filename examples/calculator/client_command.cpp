@@ -72,7 +72,8 @@ class Client {
       report(look(*value));
     } else if (uses_tls_) {
       report(
-          "failed with --tls the client can only calculate and read. To steer a node, use `synod` "
+          "failed a TLS client can only calculate, and read without a lease. To administer a node, "
+          "use `synod` "
           "on its admin port");
     } else if (value != nullptr) {
       report(ask_leader(line));

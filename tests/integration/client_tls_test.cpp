@@ -48,6 +48,13 @@ TEST_F(ClientTlsTest, EachUserHasTheListedAccess) {
 }
 
 TEST_F(ClientTlsTest, SilentCallersDisplaceOnlyEachOther) {
+  const auto was_dropped = std::make_shared<std::atomic<bool>>(false);
+  ClientOptions options = as("ann");
+  options.trace = [was_dropped](const std::string& line) {
+    if (line.find("closed the connection") != line.npos) *was_dropped = true;
+  };
+  Client<Account> ann(threads_.io, options);
+  ASSERT_TRUE(ann.async_append(Deposit{1}, asio::use_future).get().ok());
   const auto port = static_cast<std::uint16_t>(std::stoi(port_.address().substr(10)));
   std::vector<asio::ip::tcp::socket> callers;
   for (int i = 0; i < 20; ++i)
@@ -56,8 +63,8 @@ TEST_F(ClientTlsTest, SilentCallersDisplaceOnlyEachOther) {
   asio::error_code closed;
   callers.front().read_some(asio::buffer(&byte, 1), closed);
   EXPECT_EQ(closed, asio::error::eof);
-  Client<Account> ann(threads_.io, as("ann"));
-  EXPECT_EQ(ann.async_append(Deposit{1}, asio::use_future).get().value(), 1);
+  EXPECT_EQ(ann.async_append(Deposit{1}, asio::use_future).get().value(), 2);
+  EXPECT_FALSE(*was_dropped);
 }
 
 TEST_F(ClientTlsTest, AClientGivesUpAHandshakeThatHangs) {

@@ -43,8 +43,18 @@ class LongCommand(unittest.TestCase):
 
     def test_wait_fails_while_a_new_member_is_missing(self):
         self.assertEqual(self.cluster.synod(1, "members", "add", "4=127.0.0.1:1")["exit"], 0)
-        self.assertEqual(self.cluster.synod(1, "wait", "--timeout", "1")["exit"], 1)
+        self.assertRegex(self.cluster.synod(1, "wait", "--timeout", "1")["text"], "not healthy.*4")
         self.assertEqual(self.cluster.synod(1, "members", "remove", "4")["exit"], 0)
+
+    def test_quorums_are_no_member(self):
+        self.cluster.shell("export SYNOD_ADMIN=1.sock; synod wait; synod members quorums 2/2; synod wait")
+        self.assertEqual(self.cluster.synod(1, "members")["quorums"], "2/2")
+        self.cluster.shell("export SYNOD_ADMIN=1.sock; synod members quorums majority; synod wait")
+
+    def test_restore_gives_the_new_cluster_id(self):
+        with tempfile.TemporaryDirectory() as folder:
+            backup = self.cluster.synod(1, "backup", folder)["backup"]
+            self.assertRegex(self.cluster.synod(1, "restore", backup, "--into", "new")["cluster_id"], "^[0-9a-f]{16}$")
 
     def test_help_manual_and_completion_know_the_commands(self):
         for how in ("help", "help leader", "leader --help", "manual"):

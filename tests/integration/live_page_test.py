@@ -69,10 +69,10 @@ class LongLivePage(unittest.TestCase):
         with SecureCluster() as cluster, Browser(cluster.folder) as browser:
             browser.call("Page.navigate", url=cluster.url(2))
             browser.wait_for("#name", "sums, node 2")
+            cluster.shell("synod --admin 1.sock wait; synod --admin 1.sock leader transfer 1")
             with Adder(cluster, 2):
                 browser.wait_for("main", r"Append latency\s+median \d")
                 time.sleep(40 if PICTURE else 0)
-                cluster.shell("synod --admin 1.sock wait; synod --admin 1.sock leader transfer 1")
                 browser.wait_for("#leader", "Node 1 leads")
                 began = time.monotonic()
                 cluster[1].kill()

@@ -55,7 +55,7 @@ TEST_F(MonitorTest, AnswersWhileTheNodeHangs) {
   std::promise<void> release;
   asio::post(node_->get_executor(), [released = release.get_future()] { released.wait(); });
   EXPECT_THAT(fetch("GET /metrics"), HasSubstr("synod_applied_round"));
-  EXPECT_THAT(fetch("GET /ready"), HasSubstr(" 503 "));
+  EXPECT_THAT(fetch("GET /ready"), ContainsRegex(" 503 .*has no state"));
   EXPECT_THAT(fetch("GET /../etc/passwd"), HasSubstr(" 404 "));
   EXPECT_THAT(fetch("POST /metrics"), HasSubstr(" 405 "));
   release.set_value();

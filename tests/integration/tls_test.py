@@ -7,7 +7,7 @@ import subprocess
 import unittest
 
 from secure_cluster import Adder, SecureCluster, blocks_of
-from waiting import PATIENCE
+from waiting import PATIENCE, wait_until
 
 REFUSED = "synod_refused_connections_total"
 
@@ -75,6 +75,7 @@ class LongRenewal(unittest.TestCase):
                     cluster.wait_for_metric(1, "synod_appends_total", first.count + 10, outcome="ok")
             self.assertEqual(float(subprocess.check_output(cluster.client("bob", "value"))), first.count + second.count)
             self.assertGreater(cluster.metric(1, "synod_certificate_expiry_timestamp_seconds"), expires)
+            wait_until(cluster.all_active, "all nodes are ready")
             self.assertEqual([cluster.metric(node, REFUSED) for node in (1, 2, 3)], [0, 0, 0])
             call(cluster[1].peer_port, cluster.folder / "stolen")
             cluster.wait_for_metric(1, REFUSED, reason="foreign_certificate")

@@ -33,7 +33,7 @@ struct TcpOptions {
   std::uint64_t queue_bytes_max = 32u << 20;
   std::uint32_t queue_frames_max = 65'536;
   // Accepted connections whose handshake is not complete. Past this limit the node closes the
-  // oldest of the host that has most.
+  // oldest one from the host with the most unfinished handshakes.
   std::uint32_t handshakes_max = 64;
   // Guests are connected nodes that are not among those given to reach(). Past this limit a new one
   // replaces the oldest, if that was connected for `stranger_redial`; otherwise it is refused.

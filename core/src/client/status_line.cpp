@@ -38,6 +38,8 @@ std::string peer_text(const PeerStatus& peer) {
   if (peer.heard_ago) text += ",heard_ms:" + std::to_string(peer.heard_ago->count() / 1000);
   if (peer.applied) text += ",round:" + to_string(*peer.applied);
   if (peer.round_trip) text += ",round_trip_us:" + std::to_string(peer.round_trip->count());
+  if (peer.link == PeerLink::kUp && !peer.votes) text += ",passive";
+  if (peer.link == PeerLink::kUp && !peer.has_caught_up) text += ",behind";
   return text;
 }
 

@@ -38,7 +38,8 @@ void ActivityRecord::remember(const Event& event) {
   constexpr std::size_t kTextBytesMax = 2000;
   auto history = std::make_shared<std::vector<PastEvent>>(*activity_.history);
   // Under load, snapshots would push out everything else.
-  const bool is_snapshot = std::holds_alternative<SnapshotTaken>(event);
+  const auto* const taken = std::get_if<SnapshotTaken>(&event);
+  const bool is_snapshot = taken != nullptr && taken->snapshot.has_value();
   if (std::exchange(last_was_snapshot_, is_snapshot) && is_snapshot) history->pop_back();
   if (history->size() == kEventsMax) history->erase(history->begin());
   history->push_back({std::chrono::system_clock::now(), describe(event).substr(0, kTextBytesMax)});

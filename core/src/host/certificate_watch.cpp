@@ -24,9 +24,10 @@ std::vector<std::string> CertificateWatch::look(const TlsStatus& status,
     texts.push_back("this node uses its new certificate, which expires within " + left);
   }
   if (status.problem != before.problem) {
-    texts.push_back(status.problem.empty()
-                        ? "this node can use its TLS files again"
-                        : "this node keeps its earlier TLS files: " + status.problem);
+    texts.push_back(status.problem.empty() ? "this node can use its TLS files again"
+                                           : "this node keeps its previous certificate, and cannot "
+                                             "restart until you correct its TLS files: " +
+                                                 status.problem);
   }
   if (std::exchange(days_reported_, days) == days || days > std::chrono::days(7)) return texts;
   texts.push_back(days.count() > 0 ? "this node's certificate, or its authority, expires within " +

@@ -107,6 +107,7 @@ class TcpCommunicator::Implementation final : public std::enable_shared_from_thi
   std::vector<TcpPeer*> touched_;   // By the current send().
   std::set<std::string> warnings_;  // Already reported.
   std::chrono::steady_clock::time_point warned_at_;
+  std::chrono::steady_clock::time_point forget_warnings_at_;
 };
 
 absl::Status TcpCommunicator::Implementation::listen() {
@@ -368,6 +369,11 @@ void TcpCommunicator::Implementation::warn_once(std::string text) {
   // only.
   constexpr std::size_t kWarningsMax = 1000;
   const auto now = std::chrono::steady_clock::now();
+  // A problem that lasts or returns must appear in a recent part of the log.
+  if (now >= forget_warnings_at_) {
+    forget_warnings_at_ = now + std::chrono::hours(1);
+    warnings_.clear();
+  }
   if (warnings_.size() >= kWarningsMax) {
     if (now - warned_at_ < 6 * shared_.options.stranger_redial) return;
     warnings_.clear();

@@ -17,7 +17,7 @@ MHD_Result on_request(void* handler, MHD_Connection* connection, const char* pat
                       std::size_t* /*upload_size*/, void** /*state*/) {
   const bool reads = method == std::string_view("GET") || method == std::string_view("HEAD");
   HttpResponse answer = reads ? (*static_cast<HttpServer::Handler*>(handler))(path)
-                              : HttpResponse{405, "this port only serves GET\n"};
+                              : HttpResponse{405, "this port serves only GET and HEAD\n"};
   MHD_Response* const response = MHD_create_response_from_buffer(
       answer.body.size(), answer.body.data(), MHD_RESPMEM_MUST_COPY);
   if (response == nullptr) return MHD_NO;

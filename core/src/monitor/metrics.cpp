@@ -93,7 +93,7 @@ void add_standing(Families& out, const NodeStatus& status) {
     out.add("synod_voters", "Members that vote.",
             std::ranges::count_if(status.cluster->members, votes));
   }
-  out.add("synod_tolerated_losses", "How many more nodes may lose their disks.",
+  out.add("synod_tolerated_losses", "How many more disk losses the cluster can survive.",
           status.further_losses);
   out.add("synod_warnings_total", "Warnings in the node's log.", status.activity.warnings);
   out.add("synod_ejections_total", "Times that the node dropped its state.",

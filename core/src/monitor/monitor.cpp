@@ -29,6 +29,7 @@ HttpResponse readiness_of(const Sample& sample) {
   if (sample.status.standing == Standing::kNoState) return {503, "the node has no state\n"};
   if (sample.status.participation != Participation::kActive) return {503, "the node is passive\n"};
   if (!sample.status.leader.is_known()) return {503, "the node reaches no leader\n"};
+  if (sample.status.standing == Standing::kLagging) return {503, "the node is behind\n"};
   return {200, "ready\n"};
 }
 

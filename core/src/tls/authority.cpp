@@ -179,7 +179,7 @@ absl::Status Authority::issue(const CertificateName& name, std::chrono::seconds 
   X509* const issuer = sk_X509_value(chain.get(), 0);
   if (issuer == nullptr || key == nullptr || X509_check_private_key(issuer, key.get()) != 1) {
     return absl::DataLossError(
-        "the authority's ca.key does not fit the first certificate in its ca.crt: restore both");
+        "the authority's ca.key does not match the first certificate in its ca.crt: restore both");
   }
   const bool is_node = name.user.empty();
   const auto made =

@@ -35,8 +35,8 @@ absl::Status build_context(const TlsFiles& files, Credentials& made) {
     made.own = verify(store, own.get(), chain.get(), X509_PURPOSE_SSL_SERVER);
   if (made.own.refusal.has_value()) return wrong_file(files.certificate, made.own.refusal->text);
   if (SSL_CTX_use_cert_and_key(made.context.get(), own.get(), key.get(), chain.get(), 1) != 1) {
-    return wrong_file(files.key, "the key does not fit " + files.certificate + " (" + take_error() +
-                                     "): replace both files together");
+    return wrong_file(files.key, "the key does not match " + files.certificate + " (" +
+                                     take_error() + "): replace both files together");
   }
   return absl::OkStatus();
 }

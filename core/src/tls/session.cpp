@@ -27,7 +27,7 @@ RefusedConnection take_refusal(TlsSession::Phase phase) {
       return {RefusalReason::kNoCertificate, "it has no certificate: make one with `synod cert`"};
     case SSL_R_SSLV3_ALERT_CERTIFICATE_EXPIRED:
       return {RefusalReason::kByPeer,
-              "it takes this side's certificate as expired or not valid yet: renew the "
+              "it rejects this side's certificate as expired or not yet valid: renew the "
               "certificate, or correct the clocks"};
     case SSL_R_TLSV1_ALERT_UNKNOWN_CA:
       return {RefusalReason::kByPeer,

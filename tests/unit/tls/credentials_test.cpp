@@ -1,5 +1,6 @@
 // Certificates, their files, and sessions without a network.
 #include <fstream>
+#include <thread>
 
 #include <gmock/gmock.h>
 
@@ -69,7 +70,7 @@ TEST(TlsFilesTest, AnErrorNamesTheFile) {
   EXPECT_THAT(error_of({own.key, own.certificate, own.key}),
               HasSubstr("tls.key: the file must contain complete certificates"));
   EXPECT_THAT(error_of({own.authority, own.certificate, other.key}),
-              HasSubstr("the key does not fit"));
+              HasSubstr("the key does not match"));
   EXPECT_THAT(error_of({other.authority, own.certificate, own.key}),
               HasSubstr("not from a trusted"));
   EXPECT_THAT(error_of(authority.issue(kFirst, -1min)), HasSubstr("has expired"));
@@ -83,7 +84,7 @@ TEST(TlsFilesTest, ABadRenewalKeepsTheEarlierFilesAndIsReportedIfItLasts) {
   const TlsFiles other = authority.issue({"test", NodeId(2)});
   std::ofstream(files.key) << content_of(other.key);
   EXPECT_EQ(tls->status().problem, "");
-  EXPECT_THAT(tls->status().problem, HasSubstr("does not fit"));
+  EXPECT_THAT(tls->status().problem, HasSubstr("does not match"));
   std::ofstream(files.certificate) << content_of(other.certificate);
   EXPECT_THAT(tls->status().problem, HasSubstr("must name node 1"));
   EXPECT_TRUE(Sessions(*tls, *authority.node(3)).passes_a_byte());
@@ -112,6 +113,16 @@ TEST(TlsSessionTest, OutlivesARenewalButNotItsAuthority) {
   ASSERT_TRUE(Authority::open(next.path())->issue(kFirst, 1h, authority.path() + "/1").ok());
   EXPECT_FALSE(reading.passes_a_byte());
   EXPECT_FALSE(writing.passes_a_byte());
+}
+
+// OpenSSL reads the system's clock, so this test takes real time.
+TEST(TlsSessionTest, EndsWhenThePeersCertificateExpires) {
+  const TestAuthority authority;
+  const auto own = authority.node(2), brief = load_tls(authority.issue(kFirst, 5s)).value();
+  Sessions pair(*brief, *own);
+  EXPECT_TRUE(pair.passes_a_byte());
+  std::this_thread::sleep_until(brief->status().expires + 1100ms);
+  EXPECT_FALSE(pair.passes_a_byte());
 }
 
 TEST(TlsSessionTest, HidesTheBytesAndNoticesAChange) {

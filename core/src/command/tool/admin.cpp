@@ -81,6 +81,8 @@ std::string trouble_in_status(Json fields) {
   if (fields["members_detail"].is_string()) return fields["members_detail"];
   for (Json& peer : fields["peers"]) {
     if (peer["link"] != "up") return "node " + peer["id"].dump() + " does not answer";
+    if (peer.contains("passive")) return "node " + peer["id"].dump() + " is passive";
+    if (peer.contains("behind")) return "node " + peer["id"].dump() + " is behind";
   }
   return {};
 }
@@ -90,9 +92,9 @@ Answer check_health(const Call& call) {
   if (status.result != kOk) return status;
   std::string trouble = trouble_in_status(status.fields);
   if (!trouble.empty()) return {kFailed, trouble};
-  // A state with fixed members refuses this command.
+  // A node without the decoration membership answers kError.
   const Answer members = ask(call, {"members"});
-  if (members.result == kUnknown) return members;
+  if (members.result == kFailed || members.result == kUnknown) return members;
   if (members.result == kOk) trouble = trouble_in_members(members.fields);
   return trouble.empty() ? Answer{kOk, "healthy"} : Answer{kFailed, trouble};
 }

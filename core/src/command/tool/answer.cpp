@@ -61,8 +61,10 @@ Answer members_answer(const std::string& text) {
   Answer answer{kOk, absl::StrJoin(words_of(members), "\n"), {{"members", Json::array()}}};
   for (const std::string& word : words_of(members)) {
     const auto [id, list] = cut_at(word, "=");
-    answer.fields["members"].push_back(node_of(
-        id, absl::StrReplaceAll(list, {{",weight-", ",weight:"}}), {"address", "role", "health"}));
+    if (id == "quorums") answer.fields[id] = list;
+    if (!value_of("", id).is_number()) continue;
+    const std::string parts = absl::StrReplaceAll(list, {{",weight-", ",weight:"}});
+    answer.fields["members"].push_back(node_of(id, parts, {"address", "role", "health"}));
   }
   answer.fields["pending"] = pending.empty() ? Json() : Json(pending);
   if (!pending.empty()) answer.text += "\npending: " + pending;

@@ -1,4 +1,5 @@
 // The one source of the help, the manual page and the completion for bash.
+#include <algorithm>
 #include <map>
 #include <set>
 
@@ -58,7 +59,8 @@ const std::vector<Section> kSections = {
        "directories."},
       {"recover DIR... [--into DIR]", "Make a new cluster after a lost quorum.",
        "This is the last resort: entries that existed only on lost disks are gone. Stop all nodes, "
-       "and name all remaining directories. The node of the first one starts the new cluster. "
+       "and name all remaining directories. The node whose directory you list first starts the new "
+       "cluster. "
        "Without --into, the command only reports."},
       {"cert init DIR CLUSTER", "Create a certificate authority.",
        "CLUSTER is the name that the nodes are started with. The authority lasts ten years."},
@@ -107,7 +109,9 @@ std::string overview() {
   for (const Section& section : kSections) {
     text += '\n' + section.title + ":\n";
     for (const Topic& topic : section.topics) {
-      text += "  " + topic.form + std::string(31 - topic.form.size(), ' ') + topic.summary + '\n';
+      text += "  " + topic.form +
+              std::string(31 - std::min<std::size_t>(topic.form.size(), 30), ' ') + topic.summary +
+              '\n';
     }
   }
   return text + '\n' + wrapped(kExitStatus, "");

@@ -52,7 +52,12 @@ int run_program(const Call& call) {
   int ended = -1;
   ::waitpid(child, &ended, 0);
   const int status = WIFEXITED(ended) ? WEXITSTATUS(ended) : 128 + WTERMSIG(ended);
-  print(call, {status == 0 ? kOk : kFailed, text, {{"exit_status", status}}});
+  Answer answer{status == 0 ? kOk : kFailed, text, {{"exit_status", status}}};
+  constexpr std::string_view kKey = "\ncluster_id=";
+  if (const std::size_t at = text.rfind(kKey); at != text.npos) {
+    answer.fields["cluster_id"] = text.substr(at + kKey.size(), 16);
+  }
+  print(call, answer);
   return status;
 }
 

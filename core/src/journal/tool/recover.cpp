@@ -245,6 +245,6 @@ absl::Status recover_cluster(const std::vector<std::string>& sources,
       << "   all of them run. Until then, new entries are on one disk only.\n"
       << "3. Restart the clients.\n"
       << "Never start a node with an old directory again: the old cluster could come back beside\n"
-      << "the new one.\n";
+      << "the new one.\n\ncluster_id=" << to_string(result.new_cluster) << "\n";
   return absl::OkStatus();
 }
