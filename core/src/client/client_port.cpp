@@ -17,6 +17,7 @@
 
 #include "client/client_gate.hpp"
 #include "client/client_link.hpp"
+#include "client/unsent_answers.hpp"
 #include "host/tcp_address.hpp"
 #include "requests/serve.hpp"
 
@@ -93,7 +94,7 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
     [[nodiscard]] bool is_full() const {
       return busy >= port->options_.requests_max ||
              busy_bytes > port->options_.busy_bytes_max / 2 ||
-             link->unsent_bytes() > (port->has_room_for_answers() ? kUnsentBytesMax : 0);
+             link->unsent_bytes() > (port->unsent_.is_full() ? 0 : kUnsentBytesMax);
     }
 
     Implementation* port;
@@ -106,9 +107,6 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
     std::optional<Timer::time_point> read_since;  // Empty while that request waits for its turn.
   };
 
-  [[nodiscard]] bool has_room_for_answers() const {
-    return unsent_bytes_ <= options_.unsent_bytes_max;
-  }
   void accept();
   void add(std::shared_ptr<Stream> stream);
   void make_room();
@@ -127,7 +125,7 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
   std::vector<Connection*> large_;  // Those that are sending a large request, the oldest first.
   Timer patience_;                  // Closes the oldest of them if it is late and another waits.
   std::size_t busy_bytes_ = 0;      // Also of connections that have ended.
-  std::size_t unsent_bytes_ = 0;
+  UnsentAnswers unsent_{options_.unsent_bytes_max};
   std::atomic<bool> closed_ = false;  // listen() reads it on any thread.
   mutable std::mutex mutex_;
   std::string address_;  // Where the port listens. Guarded by mutex_.
@@ -168,7 +166,7 @@ void ClientPort::Implementation::Connection::begin(const Request& request, std::
     if (asked == nullptr) return;
     asked->busy_bytes -= bytes;
     const bool is_large = result.ok() && result->size() > kSmallBytes;
-    const bool has_room = open->has_room_for_answers();
+    const bool has_room = open->unsent_.has_room(asked->unsent_bytes, is_append);
     asked->answer(number, is_large && !has_room ? refusal_of_answer(is_append) : std::move(result));
   };
   client_detail::serve(*port->service_, request, std::move(done));
@@ -193,8 +191,7 @@ void ClientPort::Implementation::Connection::answer(std::uint64_t number,
 }
 
 void ClientPort::Implementation::Connection::go_on() {
-  port->unsent_bytes_ -= std::exchange(unsent_bytes, link->unsent_bytes());
-  port->unsent_bytes_ += unsent_bytes;
+  port->unsent_.change(std::exchange(unsent_bytes, link->unsent_bytes()), link->unsent_bytes());
   if (!is_full()) link->resume();
 }
 
@@ -313,7 +310,7 @@ void ClientPort::Implementation::make_room() {
 
 void ClientPort::Implementation::drop(Connection& connection) {
   connection.link->close();
-  unsent_bytes_ -= connection.unsent_bytes;
+  unsent_.change(connection.unsent_bytes, 0);
   end_large(connection);
   connections_.erase(connection.place);
 }

@@ -6,6 +6,7 @@
 #include <gtest/gtest.h>
 
 #include "client/client_link.hpp"
+#include "client/unsent_answers.hpp"
 #include "requests/client_messages.hpp"
 #include "unit/host/tcp_test_support.hpp"
 
@@ -112,21 +113,29 @@ TEST_F(ClientPortTest, RequestsOfClientsThatLeftStillCount) {
   EXPECT_EQ(sizes_.back(), 10u);
 }
 
-TEST_F(ClientPortTest, UnsentAnswersAreLimitedInSize) {
-  open({.unsent_bytes_max = 1500});
+TEST_F(ClientPortTest, UnsentAnswersAreLimitedButOneClientCannotBlockTheOthers) {
+  open({.unsent_bytes_max = 900});
   std::vector<Socket> clients;
-  for (std::size_t count = 1; count <= 4; ++count) {
+  for (std::size_t count = 1; count <= 6; ++count) {
     clients.push_back(ask(10));
     ASSERT_TRUE(serves(count));
   }
   const Payload large = Payload::copy_of(std::string(1000, 'x'));
-  for (std::size_t i = 0; i < 3; ++i) answers_[i](large);
-  EXPECT_GT(answer_size(clients[0]), large.size());
-  EXPECT_GT(answer_size(clients[1]), large.size());
-  EXPECT_LT(answer_size(clients[2]), large.size());
+  for (std::size_t i = 0; i < 5; ++i) answers_[i](large);
+  for (std::size_t i = 0; i < 4; ++i) EXPECT_GT(answer_size(clients[i]), large.size());
+  EXPECT_LT(answer_size(clients[4]), large.size());
   io_.poll();
-  answers_[3](large);
-  EXPECT_GT(answer_size(clients[3]), large.size()) << "the earlier answers have left";
+  answers_[5](large);
+  EXPECT_GT(answer_size(clients[5]), large.size()) << "the earlier answers have left";
+}
+
+TEST(UnsentAnswersTest, OutcomesGetMoreRoomThanQueries) {
+  client_detail::UnsentAnswers unsent(1000);
+  unsent.change(0, 8000);
+  EXPECT_FALSE(unsent.has_room(8000, /*is_outcome=*/false));
+  EXPECT_TRUE(unsent.has_room(8000, /*is_outcome=*/true));
+  unsent.change(8000, 9000);
+  EXPECT_FALSE(unsent.has_room(9000, /*is_outcome=*/true));
 }
 
 TEST_F(ClientPortTest, LeavesHalfOfTheDescriptorsToTheNode) {
