@@ -103,7 +103,9 @@ void add_tls(examples::CommandLine& line, std::string& directory) {
 }
 
 void add_users(examples::CommandLine& line, NodeCommand& command) {
-  line.flag("--plain-clients", "With --tls: serve all clients without TLS", command.plain_clients);
+  line.flag("--plain-clients",
+            "With --tls: let any client read, write and change members without TLS",
+            command.plain_clients);
   line.add({"--users", "NAME[:read],...", "With --tls: serve only these users"},
            [&command](const std::string& value) {
              auto& users = command.users.emplace();

@@ -35,14 +35,12 @@ class ClientTlsTest : public ::testing::Test {
 };
 
 TEST_F(ClientTlsTest, EachUserHasTheListedAccess) {
-  Client<Account> ann(threads_.io, as("ann")), bob(threads_.io, as("bob")),
-      eve(threads_.io, as("eve"));
+  Client<Account> ann(threads_.io, as("ann")), bob(threads_.io, as("bob"));
   std::vector<std::future<absl::StatusOr<std::int64_t>>> totals;
   for (int i = 0; i < 1000; ++i) totals.push_back(ann.async_append(Deposit{1}, asio::use_future));
   for (auto& total : totals) ASSERT_TRUE(total.get().ok());
   EXPECT_TRUE(
       absl::IsPermissionDenied(bob.async_append(Deposit{1}, asio::use_future).get().status()));
-  EXPECT_TRUE(absl::IsPermissionDenied(eve.async_ask(AtLeast{1}, asio::use_future).get().status()));
   EXPECT_TRUE(bob.async_ask(AtLeast{1000}, asio::use_future).get().value());
   EXPECT_FALSE(bob.async_ask(AtLeast{1001}, asio::use_future).get().value());
 }

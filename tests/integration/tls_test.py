@@ -55,6 +55,19 @@ class LongRefusals(unittest.TestCase):
         call(self.cluster[1].port, self.cluster.folder / "certs/node-2")
         self.cluster.wait_for_metric(1, REFUSED, port="clients", reason="wrong_name")
 
+    def test_a_user_who_is_not_listed_gets_no_connection(self):
+        self.cluster.shell("synod cert user certs eve")
+        call(self.cluster[3].port, self.cluster.folder / "certs/user-eve")
+        self.cluster.wait_for_metric(3, REFUSED, port="clients", reason="wrong_name")
+        self.assertRegex(self.cluster[3].says(), "eve.* is not in this node's list")
+
+    def test_a_stranger_cannot_fill_the_log(self):
+        self.cluster.shell("synod cert init many sums; synod cert node many $(seq 30)")
+        for directory in self.cluster.folder.glob("many/node-*"):
+            call(self.cluster[3].peer_port, directory)
+        self.cluster.wait_for_metric(3, REFUSED, 29, reason="foreign_certificate")
+        self.assertLess(self.cluster[3].says().count("not from a trusted"), 10)
+
     def test_neither_a_line_of_text_nor_a_reader_can_write(self):
         self.assertIsNone(self.cluster[2].ask("add 1"))
         done = subprocess.run(self.cluster.client("bob", "add 1", "value"), capture_output=True, text=True, check=False)

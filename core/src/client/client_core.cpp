@@ -263,7 +263,8 @@ std::string ClientCore::why_closed(const Stream& stream) const {
   if (const auto refused = stream.refusal()) return refused->text;
   if (has_answered_[node_]) return "it closed the connection";
   return std::string("it closed the connection: check that this is the address of a client port") +
-         (options_.tls != nullptr ? " with TLS, and read the node's log" : " without TLS");
+         (options_.tls != nullptr ? " with TLS, and read the node's log"
+                                  : ", and whether it needs TLS");
 }
 
 // --- The calls -----------------------------------------------------------------------------------

@@ -32,8 +32,12 @@ class ClientGate {
   struct Handshake {
     std::shared_ptr<Stream> stream;
     std::string host;
+    Timer::time_point began;
     friend bool operator==(const Handshake&, const Handshake&) = default;
   };
+
+  void make_room();
+  [[nodiscard]] std::optional<RefusedConnection> check_user(const Stream& stream) const;
 
   const ClientPortOptions& options_;
   ClientService& service_;

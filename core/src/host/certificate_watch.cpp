@@ -7,9 +7,7 @@
 namespace synod {
 
 std::string describe(const CertificateName& name) {
-  const auto quoted = [](const std::string& text) {
-    return '"' + absl::Utf8SafeCEscape(text) + '"';
-  };
+  const auto quoted = [](const std::string& text) { return '"' + absl::CHexEscape(text) + '"'; };
   return (name.user.empty() ? "node " + to_string(name.node) : "user " + quoted(name.user)) +
          " of cluster " + quoted(name.cluster);
 }

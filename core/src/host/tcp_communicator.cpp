@@ -79,11 +79,12 @@ class TcpCommunicator::Implementation final : public std::enable_shared_from_thi
   [[nodiscard]] bool make_room_for_guest();
   void drop(const std::shared_ptr<TcpConnection>& guest);
   void warn_later(std::string text);
+  void forget_old_warnings();
   void warn_once(std::string text);
   void report_gone_later(NodeId node);
 
   Verdict on_hello(TcpConnection& connection) override;
-  void on_refused(TcpConnection& connection, const std::string& why) override;
+  void on_refused(TcpConnection& connection, const RefusedConnection& why) override;
   void on_up(TcpConnection& connection) override;
   void on_received(TcpConnection& connection, std::span<Received> received) override;
   void on_long_frame(TcpConnection& connection) override;
@@ -108,6 +109,7 @@ class TcpCommunicator::Implementation final : public std::enable_shared_from_thi
   std::set<std::string> warnings_;  // Already reported.
   std::chrono::steady_clock::time_point warned_at_;
   std::chrono::steady_clock::time_point forget_warnings_at_;
+  RefusalCounts callers_reported_;
 };
 
 absl::Status TcpCommunicator::Implementation::listen() {
@@ -364,16 +366,21 @@ void TcpCommunicator::Implementation::report_gone_later(NodeId node) {
   });
 }
 
+// A problem that lasts or returns must appear in a recent part of the log.
+void TcpCommunicator::Implementation::forget_old_warnings() {
+  const auto now = std::chrono::steady_clock::now();
+  if (now < forget_warnings_at_) return;
+  forget_warnings_at_ = now + std::chrono::hours(1);
+  warnings_.clear();
+  callers_reported_ = {};
+}
+
 void TcpCommunicator::Implementation::warn_once(std::string text) {
   // Strangers can cause any number of different warnings. They may silence the node for a while
   // only.
   constexpr std::size_t kWarningsMax = 1000;
   const auto now = std::chrono::steady_clock::now();
-  // A problem that lasts or returns must appear in a recent part of the log.
-  if (now >= forget_warnings_at_) {
-    forget_warnings_at_ = now + std::chrono::hours(1);
-    warnings_.clear();
-  }
+  forget_old_warnings();
   if (warnings_.size() >= kWarningsMax) {
     if (now - warned_at_ < 6 * shared_.options.stranger_redial) return;
     warnings_.clear();
@@ -426,12 +433,17 @@ void TcpCommunicator::Implementation::on_received(TcpConnection& connection,
 }
 
 void TcpCommunicator::Implementation::on_refused(TcpConnection& connection,
-                                                 const std::string& why) {
-  if (!connection.is_dialled())
-    return warn_later("no connection with a caller at " + connection.address() + ": " + why);
+                                                 const RefusedConnection& why) {
+  const bool dialled = connection.is_dialled();
+  std::string text = "no connection with " +
+                     (dialled ? "node " + to_string(connection.expected()) : "a caller") + " at " +
+                     connection.address() + ": " + why.text;
   if (TcpPeer* const wanted = find(connection.expected())) wanted->found_a_stranger();
-  warn_later("no connection with node " + to_string(connection.expected()) + " at " +
-             connection.address() + ": " + why);
+  // Callers choose parts of the text. They must not use up the warnings about members.
+  constexpr unsigned kCallersAnHourMax = 8;
+  forget_old_warnings();
+  if (warnings_.contains(text)) return;
+  if (dialled || ++callers_reported_[why.reason] <= kCallersAnHourMax) warn_later(std::move(text));
 }
 
 void TcpCommunicator::Implementation::on_long_frame(TcpConnection& connection) {

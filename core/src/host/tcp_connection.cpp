@@ -92,7 +92,7 @@ bool TcpConnection::check_certificate(NodeId node) {
 
 void TcpConnection::refuse(const RefusedConnection& why) {
   ++stats_.refusals[why.reason];
-  owner_->on_refused(*this, why.text);
+  owner_->on_refused(*this, why);
   end();
 }
 
@@ -152,7 +152,9 @@ void TcpConnection::on_hello(const asio::error_code& error) {
     case HelloStatus::kOtherVersion:
       ++stats_.other_versions;
       owner_->on_refused(
-          *this, "it uses another version of Synod's messages: run the same release on all nodes");
+          *this,
+          {RefusalReason::kStranger,
+           "it uses another version of Synod's messages: run the same release on all nodes"});
       return end();
   }
   if (!check_certificate(peer_.id)) return;

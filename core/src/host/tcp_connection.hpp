@@ -31,7 +31,7 @@ class TcpConnectionOwner {
   // The peer has sent its hello. Returns whether this node admits the peer.
   virtual Verdict on_hello(TcpConnection& connection) = 0;
   // The connection ends, because one side refuses the other's protocol or certificate.
-  virtual void on_refused(TcpConnection& connection, const std::string& why) = 0;
+  virtual void on_refused(TcpConnection& connection, const RefusedConnection& why) = 0;
   // Both sides have sent their hellos and may now send frames.
   virtual void on_up(TcpConnection& connection) = 0;
   virtual void on_received(TcpConnection& connection, std::span<Received> received) = 0;

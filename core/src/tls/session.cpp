@@ -11,6 +11,8 @@ namespace {
 
 // AES-GCM may protect about 2^24 records with one key (RFC 8446, section 5.5). A write has a few.
 constexpr std::uint64_t kWritesPerKey = 1u << 16;
+// OpenSSL replies to each request for a new key, but the replies leave only with the next write.
+constexpr std::size_t kUnsentRepliesBytesMax = 4096;
 
 // The error selects the alert that the peer gets.
 int verify_error_of(RefusalReason reason) {
@@ -162,6 +164,10 @@ std::size_t OpenSslSession::read(std::span<std::byte> plain) {
       break;
     }
     filled += bytes;
+  }
+  if (BIO_ctrl_pending(SSL_get_wbio(ssl_.get())) > kUnsentRepliesBytesMax) {
+    refusal_ = {RefusalReason::kStranger, "it keeps asking for new TLS keys: stop that program"};
+    phase_ = Phase::kEnded;
   }
   return filled;
 }

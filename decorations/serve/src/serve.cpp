@@ -41,6 +41,12 @@ absl::Status check_complete(const ServeOptions& options) {
         "ServeOptions::tls cannot secure your own communicator: make that with synod::tls(), and "
         "set ServeOptions::client_port.tls instead");
   }
+  if (options.client_port.tls != nullptr && options.tls == nullptr &&
+      options.communicator == nullptr) {
+    return absl::InvalidArgumentError(
+        "the clients use TLS, but the nodes do not: set ServeOptions::tls, or set "
+        "ServeOptions::communicator to synod::tcp()");
+  }
   if (options.storage == nullptr && options.directory.empty()) {
     return absl::InvalidArgumentError("ServeOptions::directory, for the journal, is missing");
   }
@@ -77,6 +83,7 @@ class ServerLife::Implementation {
       quiet_.cancel();
       if (change->reason == PassiveReason::kGenesis) return log_later(change->detail);
     }
+    if (exit_status_ == kServerCannotStart && std::holds_alternative<Started>(event)) return;
     if (is_notable(event)) log(describe(event));
   }
 

@@ -147,6 +147,38 @@ TEST(TlsSessionTest, GoesOnAfterItChangesItsKey) {
   for (int write = 0; write < 70'000; ++write) ASSERT_TRUE(pair.passes_a_byte()) << write;
 }
 
+TEST(TlsSessionTest, RequestsForNewKeysTakeLimitedMemory) {
+  const TestAuthority authority;
+  const TlsFiles files = authority.issue(kFirst);
+  const tls_detail::Owned<SSL_CTX> context(SSL_CTX_new(TLS_client_method()));
+  SSL_CTX_use_certificate_chain_file(context.get(), files.certificate.c_str());
+  SSL_CTX_use_PrivateKey_file(context.get(), files.key.c_str(), SSL_FILETYPE_PEM);
+  const tls_detail::Owned<SSL> peer(SSL_new(context.get()));
+  SSL_set_bio(peer.get(), BIO_new(BIO_s_mem()), BIO_new(BIO_s_mem()));
+  SSL_set_connect_state(peer.get());
+  const auto session = authority.node(2)->begin(TlsRole::kAcceptsNode);
+  Bytes buffer(8192), output;
+  const auto step = [&] {
+    SSL_do_handshake(peer.get());
+    std::size_t size = 0;
+    BIO_read_ex(SSL_get_wbio(peer.get()), buffer.data(), buffer.size(), &size);
+    session->add_input(std::span(buffer).first(size));
+    session->shake_hands();
+    session->read(buffer);
+  };
+  step();
+  session->take_output(output);
+  BIO_write(SSL_get_rbio(peer.get()), output.data(), static_cast<int>(output.size()));
+  step();
+  ASSERT_EQ(session->phase(), TlsSession::Phase::kOpen);
+  for (int request = 0; request < 1000; ++request) {
+    ASSERT_EQ(SSL_key_update(peer.get(), SSL_KEY_UPDATE_REQUESTED), 1);
+    step();
+  }
+  session->take_output(output);
+  EXPECT_LT(output.size(), 8192u);
+}
+
 TEST(CertificateWatchTest, WarnsOnceADayInTheLastWeek) {
   CertificateWatch watch;
   const std::chrono::sys_seconds end(1000h);

@@ -55,8 +55,8 @@ Answer issue_certificates(const Call& call) {
     std::uint64_t id = 0;
     if (kind == "node" && (!absl::SimpleAtoi(word, &id) || id == 0))
       return {kError, "a node id is a number above 0, not \"" + word + '"'};
-    if (word.empty() || word.find('/') != word.npos)
-      return {kError, "a user's name must not be empty or contain a slash"};
+    if (word.empty() || word.find_first_of("/,") != word.npos)
+      return {kError, "a user's name must not be empty or contain a slash or a comma"};
     names.push_back({authority->cluster(), NodeId(id), id == 0 ? word : ""});
     directories.push_back(call.words[2] + "/" + kind + "-" + (id == 0 ? word : std::to_string(id)));
   }

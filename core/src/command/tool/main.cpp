@@ -25,7 +25,7 @@ std::optional<Answer> take_option(int kind, Call& call) {
   int number = 0;
   if ((kind == 'd' || kind == 't') &&
       (!absl::SimpleAtoi(optarg, &number) || number < 1 || number > 36'500)) {
-    return Answer{kError, std::string(kind == 'd' ? "--days" : "--timeout") +
+    return Answer{kError, std::string(kind == 'd' ? "--days" : "--timeout, in seconds,") +
                               " needs a number from 1 to 36500"};
   }
   if (kind == kWord) call.words.emplace_back(optarg);
