@@ -70,6 +70,7 @@ class Journal : public Storage {
   void keep_free(std::uint64_t bytes) override;
   [[nodiscard]] bool is_nearly_full() const override;
   void mark_durable() override;
+  void keep_violation(const std::string& text) override;
 
  private:
   class Implementation;

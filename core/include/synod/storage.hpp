@@ -98,6 +98,10 @@ class Storage {
   // then note in a second place how far it is durable, so that a start can tell lost records from a
   // torn write (H12). A write may be under way. Must not block.
   virtual void mark_durable() {}
+  // The node's data contradicts that of another node, and the node stops. Later loads should fail
+  // until a person has looked: a restarted node may not notice the contradiction again. The node
+  // destroys the storage soon after this call, without waiting.
+  virtual void keep_violation(const std::string& /*text*/) {}
 };
 
 }  // namespace synod

@@ -25,6 +25,7 @@ inline constexpr std::size_t kAlignment = 8;
 inline constexpr std::size_t kMarkSlotBytes = 512;
 inline constexpr std::size_t kMarkFileBytes = 2 * kMarkSlotBytes;
 inline constexpr std::string_view kMarkName = "mark";
+inline constexpr std::string_view kViolationName = "violation";
 inline constexpr std::string_view kTemporarySuffix = ".new";
 
 // The cluster and the node that a file belongs to.

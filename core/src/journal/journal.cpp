@@ -49,6 +49,7 @@ class Journal::Implementation : public std::enable_shared_from_this<Implementati
   void mark_durable() {
     if (failure_.ok() && (marked_ < tail_.batch || mark_again_)) write_mark();
   }
+  void keep_violation(const std::string& text);
   void close();
 
  private:
@@ -379,6 +380,16 @@ void Journal::Implementation::fail(const absl::Status& status) {
   if (failure_.ok()) failure_ = status;
 }
 
+// Queues both operations at once, so that they outlive the journal. On a full disk, the empty file
+// is enough.
+void Journal::Implementation::keep_violation(const std::string& text) {
+  const std::string name(journal_format::kViolationName);
+  const auto line = std::make_shared<std::string>(text + '\n');
+  files_.create(name, 0, [](const absl::Status& /*status*/) {});
+  files_.write(name, 0, std::as_bytes(std::span(*line)), true,
+               [line](const absl::Status& /*status*/) {});
+}
+
 void Journal::Implementation::close() {
   // A mark that is under way may name an earlier batch. This one then follows it into the same
   // slot.
@@ -418,5 +429,6 @@ std::uint64_t Journal::size() const { return implementation_->size(); }
 void Journal::keep_free(std::uint64_t bytes) { implementation_->keep_free(bytes); }
 bool Journal::is_nearly_full() const { return implementation_->is_nearly_full(); }
 void Journal::mark_durable() { implementation_->mark_durable(); }
+void Journal::keep_violation(const std::string& text) { implementation_->keep_violation(text); }
 
 }  // namespace synod

@@ -22,6 +22,13 @@ std::string explain_damage(const Scan& scan) {
   return text;
 }
 
+absl::Status earlier_violation() {
+  return absl::FailedPreconditionError(
+      "this node stopped earlier because its data contradicts that of another node; the file "
+      "`violation` in its directory has the details. Stop all nodes, delete nothing, and follow "
+      "docs/how-to/recover.md");
+}
+
 }  // namespace
 
 void Survey::run(FileSystem::Done done) {
@@ -31,6 +38,7 @@ void Survey::run(FileSystem::Done done) {
       if (!listed.ok()) return done(listed.status());
       names = *std::move(listed);
       std::ranges::sort(names);
+      if (std::ranges::count(names, kViolationName) > 0) return done(earlier_violation());
       read_files(std::move(done));
     });
   });

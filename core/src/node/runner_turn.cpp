@@ -207,6 +207,7 @@ void Runner::take_output() {
   stepped_ = false;
   replica_->take_output(output_);
   if (const std::string& violation = replica_->violation(); !violation.empty()) {
+    if (!shared_.has_ended()) storage_.keep_violation(violation);
     fail(absl::InternalError(violation));
   }
   const bool speaks = active() || phase_ == Phase::kStopping;

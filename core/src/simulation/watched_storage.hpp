@@ -47,6 +47,7 @@ class WatchedStorage final : public Storage {
   void keep_free(std::uint64_t bytes) override { storage_.keep_free(bytes); }
   [[nodiscard]] bool is_nearly_full() const override { return storage_.is_nearly_full(); }
   void mark_durable() override { storage_.mark_durable(); }
+  // keep_violation() is not passed on: the checker hears of each violation, and does not forget it.
 
  private:
   void written(const WriteBatch& batch);

@@ -122,6 +122,18 @@ TEST(JournalDamage, ACloseMarksTheLastBatchWhileAnEarlierMarkIsUnderWay) {
   EXPECT_EQ(node.open_and_load()->memory, MemoryKind::kDamaged);
 }
 
+TEST(JournalDamage, ARestartDoesNotForgetAViolation) {
+  JournalOnDisk node;
+  write_three(node);
+  node.journal->keep_violation("two entries");
+  node.close();
+  const SimulatedDisk::Image before = node.disk.image();
+  EXPECT_EQ(before.at("violation").size(), 12u);
+  EXPECT_TRUE(absl::IsFailedPrecondition(node.open_and_load().status()));
+  node.close();
+  EXPECT_TRUE(node.disk.image() == before);
+}
+
 TEST(JournalDamage, ATailIsCutForGood) {
   JournalOnDisk node;
   write_three(node);

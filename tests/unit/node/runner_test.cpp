@@ -299,6 +299,7 @@ TEST_F(RunnerTest, AViolationStopsTheNodeBeforeItSpeaks) {
   EXPECT_TRUE(left().empty());
   ASSERT_TRUE(stopped.has_value());
   EXPECT_EQ(stopped->message(), "two entries for one number");
+  EXPECT_EQ(storage.violation, "two entries for one number");
 }
 
 TEST_F(RunnerTest, WhatItsStorageRulesOutDoesNotStart) {

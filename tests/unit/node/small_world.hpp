@@ -82,7 +82,9 @@ class WorldStorage final : public Storage {
   Duration latency = std::chrono::milliseconds(1);
   absl::Status load_status;
   absl::Status read_status;
+  std::string violation;
 
+  void keep_violation(const std::string& text) override { violation = text; }
   void load(LoadDone done) override;
   WriteStart write(const WriteBatch& batch, WriteDone done) override;
   void save(const SnapshotPart& part, WriteDone done) override;
