@@ -105,7 +105,7 @@ groups:
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: The node cannot use its TLS files, and would not start again. Run `synod cert check`.
+          summary: The node cannot use its TLS files, and would not start again. `synod status` says why.
 
       - alert: SynodConnectionsRefused
         expr: rate(synod_refused_connections_total[5m]) > 0

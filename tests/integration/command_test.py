@@ -46,6 +46,11 @@ class LongCommand(unittest.TestCase):
         self.assertRegex(self.cluster.synod(1, "wait", "--timeout", "1")["text"], "not healthy.*4")
         self.assertEqual(self.cluster.synod(1, "members", "remove", "4")["exit"], 0)
 
+    def test_wait_fails_at_a_node_that_could_not_restart(self):
+        self.cluster.shell("cp certs/node-2/* certs/node-3")
+        self.cluster.wait_for_metric(3, "synod_certificate_renewal_failing")
+        self.assertIn("must name node 3", self.cluster.synod(3, "wait", "--timeout", "1")["text"])
+
     def test_quorums_are_no_member(self):
         self.cluster.shell("export SYNOD_ADMIN=1.sock; synod wait; synod members quorums 2/2; synod wait")
         self.assertEqual(self.cluster.synod(1, "members")["quorums"], "2/2")

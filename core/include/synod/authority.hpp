@@ -24,7 +24,7 @@ class Authority {
 
   [[nodiscard]] const std::string& cluster() const { return cluster_; }
   // Writes a new key and its certificate to TlsFiles::in(directory), and replaces earlier ones. It
-  // keeps a `ca.crt` that is there and contains this authority.
+  // never replaces a `ca.crt`, and fails if that does not contain this authority.
   [[nodiscard]] absl::Status issue(const CertificateName& name, std::chrono::seconds lifetime,
                                    const std::string& directory) const;
 

@@ -119,6 +119,16 @@ std::string status_line(const NodeStatus& status) {
   add_pair(line, "current_write_us", std::to_string(status.disk.current_write.count()));
   add_pair(line, "last_write_us", std::to_string(status.disk.last_write.count()));
   add_pair(line, "longest_write_us", std::to_string(status.disk.longest_write.count()));
+  if (const std::optional<TlsStatus>& tls = status.network.tls) {
+    const absl::Time expires = absl::FromUnixSeconds(tls->expires.time_since_epoch().count());
+    const bool has_expired = expires <= absl::FromChrono(status.time);
+    add_pair(line, "certificate_expires",
+             absl::FormatTime("%Y-%m-%dT%H:%M:%SZ", expires, absl::UTCTimeZone()));
+    add_pair(line, "tls_problem",
+             quoted_value(has_expired && tls->problem.empty()
+                              ? "this node's certificate, or its authority, has expired"
+                              : tls->problem));
+  }
   add_pair(line, "sessions", status.sessions);
   add_pair(line, "time", time_text(status.time));
   add_pair(line, "incarnation", to_string(status.incarnation));

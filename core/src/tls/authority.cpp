@@ -97,7 +97,7 @@ bool write_temporary(const NewFile& file, std::string& temporary) {
   errno = ENOSPC;  // For a short write.
   const bool is_written =
       (!exists || ::fchown(out, old.st_uid, old.st_gid) == 0) &&
-      ::fchmod(out, exists ? old.st_mode & 0666 : file.mode) == 0 &&
+      ::fchmod(out, exists ? old.st_mode & (file.mode | S_IRGRP) : file.mode) == 0 &&
       ::write(out, file.text.data(), file.text.size()) == std::ssize(file.text) &&
       ::fsync(out) == 0;
   ::close(out);
@@ -120,6 +120,14 @@ absl::Status replace_files(const std::string& directory, const std::vector<NewFi
   }
   return error ? absl::UnavailableError("cannot write to " + directory + ": " + error.message())
                : absl::OkStatus();
+}
+
+bool contains(const std::string& pem, const X509* certificate) {
+  const Owned<Chain> all = parse_certificates(pem);
+  for (int i = 0; i < sk_X509_num(all.get()); ++i) {
+    if (X509_cmp(sk_X509_value(all.get(), i), certificate) == 0) return true;
+  }
+  return false;
 }
 
 absl::Status check_name(const CertificateName& name) {
@@ -194,8 +202,13 @@ absl::Status Authority::issue(const CertificateName& name, std::chrono::seconds 
   const TlsFiles paths = TlsFiles::in(directory);
   std::vector<NewFile> files = {{paths.key, made->key, kPrivateMode},
                                 {paths.certificate, made->certificate, kPublicMode}};
-  if (read_small_file(paths.authority).value_or("").find(certificate_) == std::string::npos) {
+  if (::access(paths.authority.c_str(), F_OK) != 0) {
     files.push_back({paths.authority, certificate_, kPublicMode});
+  } else if (!contains(read_small_file(paths.authority).value_or(""), issuer)) {
+    // The operator may have removed this authority on purpose.
+    return absl::FailedPreconditionError(paths.authority +
+                                         " does not contain this authority: use the authority that "
+                                         "it contains, or add this one to it");
   }
   return replace_files(directory, files);
 }

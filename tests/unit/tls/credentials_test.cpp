@@ -110,6 +110,8 @@ TEST(TlsSessionTest, OutlivesARenewalButNotItsAuthority) {
   Sessions reading(*peer, *own), writing(*own, *peer);
   authority.issue(kFirst);
   EXPECT_TRUE(reading.passes_a_byte() && writing.passes_a_byte());
+  EXPECT_FALSE(Authority::open(next.path())->issue(kFirst, 1h, authority.path() + "/1").ok());
+  std::filesystem::remove(files.authority);
   ASSERT_TRUE(Authority::open(next.path())->issue(kFirst, 1h, authority.path() + "/1").ok());
   EXPECT_FALSE(reading.passes_a_byte());
   EXPECT_FALSE(writing.passes_a_byte());

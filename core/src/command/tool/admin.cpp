@@ -72,6 +72,7 @@ std::string trouble_in_members(Json fields) {
 }
 
 std::string trouble_in_status(Json fields) {
+  if (fields["tls_problem"].is_string()) return fields["tls_problem"];
   if (fields["participation"] != "active")
     return "this node does not vote: " +
            fields[fields["detail"].is_null() ? "reason" : "detail"].dump();
