@@ -1,17 +1,21 @@
 // libFuzzer: whatever comes in, decoding ends in a value or an error; and a value has one form.
-//
-//   cmake -B build/fuzz -DSYNOD_FUZZ=ON -DCMAKE_CXX_COMPILER=clang++-16
-//   build/fuzz/tests/unit/wire/wire_fuzz -max_total_time=60
 #include <synod/wire.hpp>
 
 #include <algorithm>
 #include <cstdlib>
 
+#include "support/allocation_bound.hpp"
 #include "wire/codec.hpp"
 
 namespace {
 
 using namespace synod;
+
+// A larger constant: a vote keeps up to 64 sections, however short they are. Their vector holds 96
+// while it grows.
+constexpr testing::Allowance kWithVote{.constant = 1024 + 96 * sizeof(VoteSection)};
+// An exception to the factor 16: each payload of a record gets an allocation of its own.
+constexpr testing::Allowance kRecordAllowance{.factor = 24};
 
 void expect(bool holds) {
   if (!holds) std::abort();
@@ -20,6 +24,7 @@ void expect(bool holds) {
 // As it came: hardly ever past the checksum, which is the point.
 void fuzz_frame(std::span<const std::byte> input) {
   const Limits limits;
+  const testing::AllocationBound bound(input.size(), kWithVote);
   std::size_t size = 0;
   const FrameStatus status = peek_frame(input, limits, size);
   expect(size <= limits.frame_bytes_max);
@@ -30,10 +35,12 @@ void fuzz_frame(std::span<const std::byte> input) {
 void fuzz_body(std::uint8_t kind, std::span<const std::byte> body) {
   const Limits limits;
   if (!wire::is_known_kind(kind)) return;
+  Bytes encoded;
+  encoded.reserve(body.size());
+  const testing::AllocationBound bound(body.size(), kWithVote);
   Message message;
   if (!wire::decode_body(kind, body, PayloadSource(nullptr, body), limits, message)) return;
 
-  Bytes encoded;
   wire::append_body(message, 0, encoded);
   // Of a vote what does not fit is dropped; anything else comes out as it went in.
   expect(encoded.size() <= body.size());
@@ -43,10 +50,12 @@ void fuzz_body(std::uint8_t kind, std::span<const std::byte> body) {
 }
 
 void fuzz_record(std::span<const std::byte> input) {
+  Bytes encoded;
+  encoded.reserve(input.size());
+  const testing::AllocationBound bound(input.size(), kRecordAllowance);
   ByteReader in(input);
   const std::optional<Record> record = decode_record(in);
   if (!record) return;
-  Bytes encoded;
   ByteWriter out(encoded);
   encode_record(*record, out);
   expect(encoded.size() == input.size() - in.left());
