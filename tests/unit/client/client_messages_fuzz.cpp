@@ -1,0 +1,50 @@
+// Any bytes as a client's request, and as a node's answer. Each request has one form.
+#include <synod/detail/check.hpp>
+
+#include <cstring>
+
+#include "requests/client_messages.hpp"
+#include "support/allocation_bound.hpp"
+
+namespace {
+
+using namespace synod;
+using namespace synod::client_detail;
+
+// An exception to the factor 16, for answers only. An error holds any number of votes. An empty
+// section of a vote grows from 2 bytes to 56, in a vector that may be half empty. The list of votes
+// reserves 16 more for each byte.
+constexpr testing::Allowance kAnswerAllowance{.factor = 72, .constant = 2048};
+
+bool decode_and_compare(std::span<const std::byte> body, Request& value) {
+  if (!client_detail::decode(body, value)) return false;
+  const Bytes frame = frame_of(value);
+  SYNOD_CHECK(decode_head(frame).bytes == body.size() &&
+                  std::memcmp(frame.data() + kFrameHeadBytes, body.data(), body.size()) == 0,
+              "a value has one form");
+  return true;
+}
+
+void fuzz_request(std::span<const std::byte> body) {
+  const testing::AllocationBound bound(body.size());
+  (void)decode_number(body);
+  Request request;
+  if (decode_and_compare(body, request)) (void)misdirected(request, "a", ClusterId(1));
+}
+
+// An answer need not come out as it went in: the reader drops the excess sections of a vote.
+void fuzz_answer(std::span<const std::byte> body) {
+  const testing::AllocationBound bound(body.size(), kAnswerAllowance);
+  Answer answer;
+  SessionId session;
+  if (client_detail::decode(body, answer)) (void)client_detail::decode(answer.value, session);
+}
+
+}  // namespace
+
+extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* input, std::size_t size) {
+  const auto body = std::as_bytes(std::span(input, size));
+  fuzz_request(body);
+  fuzz_answer(body);
+  return 0;
+}

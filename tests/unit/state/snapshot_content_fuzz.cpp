@@ -1,0 +1,87 @@
+// The content of a snapshot: its sections, the library's head, the components, and a sample state.
+#include <cereal/types/map.hpp>
+#include <cereal/types/string.hpp>
+#include <cereal/types/vector.hpp>
+
+#include <synod/decorations/leases.hpp>
+#include <synod/decorations/membership.hpp>
+#include <synod/decorations/window.hpp>
+#include <synod/detail/snapshot_loader.hpp>
+#include <synod/detail/state_adapter.hpp>
+
+#include "protocol/snapshot_codec.hpp"
+#include "support/allocation_bound.hpp"
+#include "support/fuzz_input.hpp"
+
+namespace {
+
+using namespace synod;
+using namespace synod::testing;
+
+// An exception to the factor 16. A list reserves room for as many items as the remaining bytes
+// could hold, and a list inside its first item does so again for the same bytes. Each payload
+// also gets an allocation of its own.
+constexpr Allowance kNestedLists{.factor = 52};
+
+struct Sample {
+  using Entry = std::uint8_t;
+  using Outcome = bool;
+  Outcome apply(const ApplyContext& /*context*/, const Entry& /*entry*/) { return true; }
+  auto components() { return std::tie(leases, membership, window); }
+  template <class Archive>
+  void serialize(Archive& archive) {
+    archive(names, numbers);
+  }
+
+  Leases leases;
+  Membership membership;
+  Window window;
+  std::vector<std::string> names;
+  std::map<std::string, std::vector<std::uint32_t>> numbers;
+};
+
+void fuzz_head(std::span<const std::byte> head) {
+  const AllocationBound bound(head.size(), kNestedLists);
+  (void)protocol::decode_head(RoundNum(ByteReader(head).varint()), head);
+}
+
+void fuzz_component(Component&& component, std::span<const std::byte> bytes) {
+  const Payload saved = Payload::copy_of(bytes);
+  const AllocationBound bound(bytes.size(), kNestedLists);
+  (void)component.load(saved);
+}
+
+void fuzz_sections(ByteReader& in) {
+  const std::size_t part_bytes = 7 + std::size_t{in.u8()};
+  Bytes bytes;
+  ByteWriter out(bytes);
+  out.u8(protocol::kSnapshotVersion);
+  for (int count = in.u8() % 3; count >= 0; --count) {
+    const std::span<const std::byte> section = take_chunk(in);
+    out.u64(section.size());
+    out.raw(section);
+  }
+  out.u64(0);  // The loader leaves the seal to its caller.
+  damage(bytes, in);
+
+  StateAdapter<Sample> state(nullptr);
+  const AllocationBound bound(bytes.size(), kNestedLists);
+  SnapshotLoader loader(state, {RoundNum(1), bytes.size()});
+  while (!loader.is_done()) {
+    const SnapshotRange range = loader.next(part_bytes);
+    loader.add(std::span(bytes).subspan(range.offset, range.size));
+  }
+}
+
+}  // namespace
+
+extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* input, std::size_t size) {
+  ByteReader in(std::as_bytes(std::span(input, size)));
+  const int part = in.u8() % 5;
+  if (part == 0) fuzz_head(in.raw(in.left()));
+  if (part == 1) fuzz_component(Leases(), in.raw(in.left()));
+  if (part == 2) fuzz_component(Membership(), in.raw(in.left()));
+  if (part == 3) fuzz_component(Window(), in.raw(in.left()));
+  if (part == 4) fuzz_sections(in);
+  return 0;
+}
