@@ -17,7 +17,7 @@ void Violations::report_contradiction(const std::string& what) {
   report(
       what +
       ". The nodes' directories contradict each other. Stop all nodes, and delete nothing: if some "
-      "directories were restored from earlier copies, docs/how-to/storage.md says what to do; "
+      "directories were restored from earlier copies, docs/how-to/recover.md says what to do; "
       "otherwise report this as a bug, with the logs of all nodes");
 }
 
