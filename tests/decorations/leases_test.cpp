@@ -99,6 +99,16 @@ TEST(Leases, OfASilentNodeExpireOnceAndInTime) {
   for (const std::uint64_t id : {1, 2, 3}) EXPECT_EQ(cluster.state(id).told, "+till !till +till ");
 }
 
+// The lease lasts much longer than an extension takes to fail.
+TEST(Leases, AreNotProlongedByAnExtensionThatFailed) {
+  LeaseCluster<> cluster(3);
+  cluster.begin();
+  const Lease lease = cluster.take(3, 1min).value();
+  cluster.isolate(3);
+  cluster.run(1min);
+  EXPECT_FALSE(cluster.run_until(1min, [&] { return lease.is_held(); }));
+}
+
 TEST(Leases, SurviveAnOutageOfTheWholeCluster) {
   LeaseCluster<> cluster(3);
   cluster.begin();

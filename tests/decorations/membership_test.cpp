@@ -298,8 +298,9 @@ TEST(Membership, ACallEndsIfALaterChangeUndoesIt) {
   EXPECT_TRUE(absl::IsAborted(cluster.wait(added)));
 }
 
-TEST(Membership, ALateNodeDoesNotMakeItsChangeASecondTime) {
-  StaffedCluster cluster(5);
+void play_late_node(std::uint64_t seed) {
+  SCOPED_TRACE(seed);
+  StaffedCluster cluster(5, seed);
   cluster.begin();
   cluster.isolate_at_next_entry<Membership>(2);
   const auto removed = cluster.ask(2, removing(5));
@@ -310,6 +311,11 @@ TEST(Membership, ALateNodeDoesNotMakeItsChangeASecondTime) {
   EXPECT_TRUE(absl::IsAborted(cluster.wait(removed)));
   cluster.run(3s);
   EXPECT_EQ(cluster.members_at(1), "1 2 3 4 5");
+}
+
+// The risk exists only if node 2 applies both changes in one turn, which depends on the seed.
+TEST(Membership, ALateNodeDoesNotMakeItsChangeASecondTime) {
+  for (std::uint64_t seed = 1; seed <= 12; ++seed) play_late_node(seed);
 }
 
 TEST(Membership, TheOldNodeStaysIfItsReplacementIsWithdrawnAfterItsPromotion) {
