@@ -45,6 +45,9 @@ expect 0 whole verify "$directory/j"
 : >"$directory/j/copied-1-incomplete"
 expect 1 "interrupted" verify "$directory/j"
 rm "$directory/j/copied-1-incomplete"
+: >"$directory/j/violation"
+expect 1 "contradicts that of another node" verify "$directory/j"
+rm "$directory/j/violation"
 flip 1000
 expect 1 "torn: the next start drops" verify "$directory/j"
 flip 144

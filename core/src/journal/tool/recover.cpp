@@ -11,6 +11,7 @@
 #include "journal/image.hpp"
 #include "journal/tool/backup_file.hpp"
 #include "journal/tool/disk.hpp"
+#include "journal/tool/violation.hpp"
 #include "protocol/salvage.hpp"
 
 namespace {
@@ -223,14 +224,15 @@ absl::Status recover_cluster(const std::vector<std::string>& sources,
     const bool is_backup = std::filesystem::is_regular_file(source, error);
     const absl::Status status = is_backup ? survivors.add_backup(source) : survivors.add(source);
     if (!status.ok()) return about(source, status);
+    print_violation(source);
   }
   protocol::Salvage::Result result = survivors.finish();
   if (!result.refusal.empty()) return absl::DataLossError(result.refusal);
   print_risks(result, survivors.marked());
   const std::string node = "node " + to_string(survivors.first().node);
   if (!into.has_value()) {
-    std::cout << "\nNothing was changed. If a quorum of the old cluster can still run, start that "
-                 "instead.\n"
+    std::cout << "\nNothing was changed. If a quorum of the old cluster can still run, and no node "
+                 "has\nreported a violation, start that instead.\n"
               << "Otherwise run this command on the machine of " << node
               << " with --into NEW_DIR.\n";
     return absl::OkStatus();

@@ -19,6 +19,7 @@
 #include "journal/tool/backup_file.hpp"
 #include "journal/tool/disk.hpp"
 #include "journal/tool/recover.hpp"
+#include "journal/tool/violation.hpp"
 
 namespace {
 
@@ -138,7 +139,7 @@ int examine(const std::string& directory, const Image& image, bool inspect) {
                       "votes of the last second before the crash may be lost"
                     : "whole");
   print_copies(image, scan);
-  return lost || torn ? kNotWhole : kFine;
+  return print_violation(directory) || lost || torn ? kNotWhole : kFine;
 }
 
 bool is_directory(const std::string& directory) {
