@@ -99,14 +99,30 @@ TEST(Leases, OfASilentNodeExpireOnceAndInTime) {
   for (const std::uint64_t id : {1, 2, 3}) EXPECT_EQ(cluster.state(id).told, "+till !till +till ");
 }
 
-// The lease lasts much longer than an extension takes to fail.
+// Fails each append at once, long before its deadline.
+struct AppendRefuser final : Decoration {
+  std::string_view name() const override { return "refuser"; }
+  AppendVerdict on_append(DecorationContext& context, const AppendRequest& request) override {
+    if (!refuses) return AppendVerdict::kProceed;
+    context.fail(request.entry.id,
+                 {.kind = AppendErrorKind::kDecoration, .fate = Fate::kDidNotHappen});
+    return AppendVerdict::kTaken;
+  }
+  bool refuses = false;
+};
+
 TEST(Leases, AreNotProlongedByAnExtensionThatFailed) {
   LeaseCluster<> cluster(3);
+  cluster.adjust = [](DecorationList& list) {
+    list.insert(std::ranges::find(list, Leaser::kName, &Decoration::name),
+                std::make_unique<AppendRefuser>());
+  };
   cluster.begin();
-  const Lease lease = cluster.take(3, 1min).value();
+  const Lease lease = cluster.take(3, 5s).value();
+  cluster.decoration<AppendRefuser>(3).refuses = true;
   cluster.isolate(3);
-  cluster.run(1min);
-  EXPECT_FALSE(cluster.run_until(1min, [&] { return lease.is_held(); }));
+  cluster.run(5s);
+  EXPECT_FALSE(lease.is_held());
 }
 
 TEST(Leases, SurviveAnOutageOfTheWholeCluster) {
