@@ -44,7 +44,7 @@ class Receiver {
   // Takes the messages out of `received`. On the node's thread only, and never from inside send().
   virtual void receive(std::span<Received> received) = 0;
   // A problem with another node that an operator should know: which node refuses which, the
-  // address, and what to do. Say each text once.
+  // address, and what to do. Say each text at most once an hour.
   virtual void warn(std::string /*text*/) {}
   // The process of `node` seems to have ended: it closed its connection, and a new one failed. If
   // it led, the members elect another leader without waiting for a time-out. Optional, and only a

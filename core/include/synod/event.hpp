@@ -178,8 +178,8 @@ struct SilenceChanged {
   NodeId node;
   bool is_silent = false;
 };
-// Something that an operator should know. One about another node comes once in the life of the
-// process, even if the problem returns; one about a transfer to a member comes once per transfer.
+// Something that an operator should know. One about another node comes once, or once an hour,
+// even if the problem returns; one about a transfer to a member comes once per transfer.
 struct Warning {
   std::string text;
   // By the machine's clock. Set for the observers of a Node; the protocol reads no such clock.

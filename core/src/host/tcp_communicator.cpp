@@ -8,12 +8,12 @@
 #include "host/system_seed.hpp"
 #include "host/tcp_address.hpp"
 #include "host/tcp_peer.hpp"
+#include "host/warning_filter.hpp"
 
 #include <asio/post.hpp>
 
 #include <algorithm>
 #include <map>
-#include <set>
 #include <utility>
 
 namespace synod {
@@ -79,7 +79,6 @@ class TcpCommunicator::Implementation final : public std::enable_shared_from_thi
   [[nodiscard]] bool make_room_for_guest();
   void drop(const std::shared_ptr<TcpConnection>& guest);
   void warn_later(std::string text);
-  void forget_old_warnings();
   void warn_once(std::string text);
   void report_gone_later(NodeId node);
 
@@ -105,11 +104,8 @@ class TcpCommunicator::Implementation final : public std::enable_shared_from_thi
   std::map<NodeId, std::shared_ptr<TcpPeer>> peers_;
   // Accepted, and not up yet; the oldest first.
   std::vector<std::shared_ptr<TcpConnection>> greeting_;
-  std::vector<TcpPeer*> touched_;   // By the current send().
-  std::set<std::string> warnings_;  // Already reported.
-  std::chrono::steady_clock::time_point warned_at_;
-  std::chrono::steady_clock::time_point forget_warnings_at_;
-  RefusalCounts callers_reported_;
+  std::vector<TcpPeer*> touched_;  // By the current send().
+  tcp_detail::WarningFilter warnings_{6 * shared_.options.stranger_redial};
 };
 
 absl::Status TcpCommunicator::Implementation::listen() {
@@ -366,28 +362,8 @@ void TcpCommunicator::Implementation::report_gone_later(NodeId node) {
   });
 }
 
-// A problem that lasts or returns must appear in a recent part of the log.
-void TcpCommunicator::Implementation::forget_old_warnings() {
-  const auto now = std::chrono::steady_clock::now();
-  if (now < forget_warnings_at_) return;
-  forget_warnings_at_ = now + std::chrono::hours(1);
-  warnings_.clear();
-  callers_reported_ = {};
-}
-
 void TcpCommunicator::Implementation::warn_once(std::string text) {
-  // Strangers can cause any number of different warnings. They may silence the node for a while
-  // only.
-  constexpr std::size_t kWarningsMax = 1000;
-  const auto now = std::chrono::steady_clock::now();
-  forget_old_warnings();
-  if (warnings_.size() >= kWarningsMax) {
-    if (now - warned_at_ < 6 * shared_.options.stranger_redial) return;
-    warnings_.clear();
-  }
-  if (text.empty() || !warnings_.insert(text).second) return;
-  warned_at_ = now;
-  receiver_->warn(std::move(text));
+  if (warnings_.pass(text)) receiver_->warn(std::move(text));
 }
 
 Verdict TcpCommunicator::Implementation::on_hello(TcpConnection& connection) {
@@ -439,11 +415,8 @@ void TcpCommunicator::Implementation::on_refused(TcpConnection& connection,
                      (dialled ? "node " + to_string(connection.expected()) : "a caller") + " at " +
                      connection.address() + ": " + why.text;
   if (TcpPeer* const wanted = find(connection.expected())) wanted->found_a_stranger();
-  // Callers choose parts of the text. They must not use up the warnings about members.
-  constexpr unsigned kCallersAnHourMax = 8;
-  forget_old_warnings();
-  if (warnings_.contains(text)) return;
-  if (dialled || ++callers_reported_[why.reason] <= kCallersAnHourMax) warn_later(std::move(text));
+  if (warnings_.has_passed(text)) return;
+  if (dialled || warnings_.take_turn_of_caller(why.reason)) warn_later(std::move(text));
 }
 
 void TcpCommunicator::Implementation::on_long_frame(TcpConnection& connection) {
