@@ -8,6 +8,8 @@
 #include <chrono>
 #include <ctime>
 
+#include <absl/strings/internal/cordz_functions.h>
+
 #include <synod/simulation/cluster.hpp>
 #include <synod/simulation/simulated_runtime.hpp>
 
@@ -49,6 +51,8 @@ namespace {
 using std::chrono::seconds;
 
 TEST(WallClockTest, AWallClockThatJumpsByYearsHasNoEffectSinceNoNodeReadsIt) {
+  // Abseil's profiler reads the clock for a random few payloads of errors. No node sees that time.
+  absl::cord_internal::set_cordz_mean_interval(0);
   SimulationOptions options;
   options.seed = 11;
   options.entries = 100;
