@@ -28,7 +28,7 @@ BELOW = {
 PUBLIC = {
     "base": "bytes check hash limits one_of prng probe probe_names tuning types",
     "protocol": "append cluster component entry event fields leader message origin record replica"
-                " replica_view snapshot snapshot_loader state_machine voter",
+                " replica_view snapshot snapshot_loader state_machine version voter",
     "node": "communicator communicator_wrapper component_access decoration file_system memory_storage"
             " network_status node_link node_status request_options retry runtime status storage",
     "wire": "checksum wire", "requests": "client_options client_service", "journal": "backup journal",

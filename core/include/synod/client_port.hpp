@@ -61,6 +61,8 @@ class NodeService final : public ClientService {
     // The client's own bytes: this program may write an older version, which has fewer fields.
     pending->entry.kind = EntryKind::kState;
     pending->entry.payload = Payload::copy_of(bytes.bytes());
+    pending->refusal =
+        adapter::caught("version_of()", [&] { pending->entry.tag = version_needed_by<S>(entry); });
     core_->append(std::move(pending));
   }
   void ask(const Payload& bytes, ReadOptions options, Done done) override {

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include <synod/types.hpp>
+#include <synod/version.hpp>
 
 namespace synod {
 
@@ -83,6 +84,7 @@ struct GenesisMap {
   // the only member at first, and `members` are the other cluster's founders, whose votes do not
   // count.
   std::optional<GenesisMember> survivor = {};
+  Version version = {};  // Until an entry raises it.
 
   [[nodiscard]] Cluster cluster() const;
   [[nodiscard]] Incarnation incarnation_of(NodeId id) const;  // 0 for a non-member.
@@ -93,12 +95,14 @@ struct GenesisMap {
   // map without any incarnation.
   [[nodiscard]] bool is_complete() const;
   friend bool operator==(const GenesisMap&, const GenesisMap&) = default;
-  static auto fields(auto& m) { return std::tie(m.members, m.policy, m.origins_max, m.survivor); }
+  static auto fields(auto& m) {
+    return std::tie(m.members, m.policy, m.origins_max, m.survivor, m.version);
+  }
 };
 
 // The identity of the cluster that was founded with `map` under the name whose id is `name`. It
 // depends on the founders' incarnations, which are random, so no second founding has the same
-// identity. It depends on all of the map but the addresses.
+// identity. It depends on all of the map but the addresses and the version.
 [[nodiscard]] ClusterId identity_of(ClusterId name, const GenesisMap& map);
 
 }  // namespace synod

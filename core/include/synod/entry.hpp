@@ -19,7 +19,7 @@ namespace synod {
 
 enum class EntryKind : std::uint8_t {
   kNoop = 0,       // Built in: fills rounds that have no other entry. Told to skip().
-  kState = 1,      // For the user's state machine.
+  kState = 1,      // For the user's state machine. `tag` is the StateVersion that it needs.
   kComponent = 2,  // For a replicated part of a decoration, named by `tag`.
   kReadmit = 3,    // Built in: changes which incarnation of a node counts (payload: Readmit).
   kOrigin = 4,     // Built in: changes the table of origins (payload: OriginChange, origin.hpp).
@@ -31,6 +31,8 @@ enum class EntryKind : std::uint8_t {
 using ComponentTag = std::uint16_t;
 // A no-op with this tag is a marker: each node takes its state's digest there (Applied::digest).
 inline constexpr ComponentTag kMarkerTag = 1;
+// A component's entry with this tag raises the cluster's version (payload: Version).
+inline constexpr ComponentTag kUpgradeTag = 255;
 
 struct Entry {
   EntryId id;
@@ -42,8 +44,15 @@ struct Entry {
   Payload payload;
 
   [[nodiscard]] bool is_marker() const { return kind == EntryKind::kNoop && tag == kMarkerTag; }
+  [[nodiscard]] bool is_upgrade() const {
+    return kind == EntryKind::kComponent && tag == kUpgradeTag;
+  }
   friend bool operator==(const Entry&, const Entry&) = default;
 };
+
+[[nodiscard]] Entry upgrade_to(Version version);
+// The cluster has at least this version once the entry takes effect.
+[[nodiscard]] Version version_of(const Entry& entry);
 
 // An entry together with the round and the coordination number that it was accepted or committed
 // at.

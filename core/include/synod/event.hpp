@@ -137,6 +137,15 @@ struct TransferEnded {
   std::string failure;            // For a person. Empty: `successor` leads.
   bool may_still_happen = false;  // It failed after the leader was asked.
 };
+// The cluster has this version from `round` on.
+struct Upgraded {
+  RoundNum round;
+  Version version;
+};
+// This node has asked the members which versions they support.
+struct VersionsHeard {
+  VersionReport report;
+};
 struct Ejected {
   RoundNum round;
   std::string reason;
@@ -196,7 +205,7 @@ struct EventKinds {
                    MemoryChanged, Committed, Applied, Gaps, Directive, VoteReceived, MandateWon,
                    MandateLost, LeaderChanged, Ejected, AppendFailed, ReadReady, ReadFailed,
                    SnapshotTaken, SnapshotFetched, PeerProgress, RemovalComplete, SilenceChanged,
-                   TransferEnded, Warning, Violation>;
+                   TransferEnded, Warning, Violation, Upgraded, VersionsHeard>;
 };
 using Event = OneOf<EventKinds>;
 

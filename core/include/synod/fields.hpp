@@ -46,6 +46,9 @@ namespace synod {
 inline constexpr std::uint8_t kEntryKindBits = 0x0f;
 inline constexpr std::uint8_t kEntryTagBit = 0x10;
 inline constexpr std::uint8_t kEntrySettlesBit = 0x20;
+// Which of the optional fields of a genesis map follow.
+inline constexpr std::uint8_t kMapSurvivorBit = 1;
+inline constexpr std::uint8_t kMapVersionBit = 2;
 
 template <class Struct>
 concept Listed = requires(Struct& value) {
@@ -99,6 +102,16 @@ class FieldWriter {
     if (tagged) put(entry.tag);
     if (settles) put(entry.released_below);
     put(entry.payload);
+  }
+  void put(const GenesisMap& map) {
+    const bool names_version = map.version != kUnnamedVersion;
+    put(map.members);
+    put(map.policy);
+    put(map.origins_max);
+    out_.u8(static_cast<std::uint8_t>((map.survivor ? kMapSurvivorBit : 0) |
+                                      (names_version ? kMapVersionBit : 0)));
+    if (map.survivor) put(*map.survivor);
+    if (names_version) put(map.version);
   }
   [[gnu::flatten]] void put(const EntryRun& entries) {
     out_.varint(entries.size());

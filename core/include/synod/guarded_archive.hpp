@@ -38,6 +38,7 @@
 
 #include <synod/bytes.hpp>
 #include <synod/types.hpp>
+#include <synod/version.hpp>
 
 namespace synod {
 
@@ -62,13 +63,24 @@ void to_little_endian(std::span<std::byte> bytes) {
   }
 }
 
+// For a value that is not part of a snapshot.
+inline constexpr StateVersion kEveryVersion = 0xffff;
+
 }  // namespace guarded
+
+// For serialize() of a state, its members and its pieces: the version of the snapshot that
+// `archive` writes or reads. For all other values and archives, the highest possible version.
+template <class Archive>
+[[nodiscard]] StateVersion snapshot_version(const Archive& archive) {
+  if constexpr (requires { archive.snapshot_version(); }) return archive.snapshot_version();
+  return guarded::kEveryVersion;
+}
 
 // Appends to `out`, which must outlive the archive.
 class GuardedOutputArchive
     : public cereal::OutputArchive<GuardedOutputArchive, cereal::AllowEmptyClassElision> {
  public:
-  explicit GuardedOutputArchive(Bytes& out);
+  explicit GuardedOutputArchive(Bytes& out, StateVersion version = guarded::kEveryVersion);
   ~GuardedOutputArchive();
   GuardedOutputArchive(const GuardedOutputArchive&) = delete;
   GuardedOutputArchive& operator=(const GuardedOutputArchive&) = delete;
@@ -90,6 +102,7 @@ class GuardedOutputArchive
   }
   void leave() { --depth_; }
   void finish() const;
+  [[nodiscard]] StateVersion snapshot_version() const { return version_; }
 
  private:
   [[noreturn]] static void refuse_depth();
@@ -98,6 +111,7 @@ class GuardedOutputArchive
   std::uint64_t lengths_end_;      // Where the output would end if each element took one byte.
   std::uint64_t longest_end_ = 0;  // The same for the one length that reaches furthest.
   std::size_t depth_ = 0;
+  StateVersion version_;
 };
 
 // Reads what a GuardedOutputArchive wrote. Throws cereal::Exception for anything else.
@@ -105,7 +119,8 @@ class GuardedInputArchive
     : public cereal::InputArchive<GuardedInputArchive, cereal::AllowEmptyClassElision> {
  public:
   // `bytes` must outlive the archive.
-  explicit GuardedInputArchive(std::span<const std::byte> bytes);
+  explicit GuardedInputArchive(std::span<const std::byte> bytes,
+                               StateVersion version = guarded::kEveryVersion);
   ~GuardedInputArchive();
   GuardedInputArchive(const GuardedInputArchive&) = delete;
   GuardedInputArchive& operator=(const GuardedInputArchive&) = delete;
@@ -139,6 +154,7 @@ class GuardedInputArchive
   void enter() { require(++depth_ <= guarded::kDepthMax + 16, "the input is nested too deeply"); }
   void leave() { --depth_; }
 
+  [[nodiscard]] StateVersion snapshot_version() const { return version_; }
   [[nodiscard]] std::size_t left() const { return rest_.size(); }
   static void require(bool condition, const char* otherwise) {
     if (!condition) refuse(otherwise);
@@ -151,6 +167,7 @@ class GuardedInputArchive
   std::span<const std::byte> rest_;
   std::uint64_t elements_left_;
   std::size_t depth_ = 0;
+  StateVersion version_;
 };
 
 // --- What cereal calls ---------------------------------------------------------------------------
@@ -326,8 +343,8 @@ concept Serializable = cereal::traits::is_output_serializable<T, GuardedOutputAr
 
 // Appends `value` to `out`. Throws what a function of the value throws, or cereal::Exception.
 template <class T>
-void write_value(const T& value, Bytes& out) {
-  GuardedOutputArchive archive(out);
+void write_value(const T& value, Bytes& out, StateVersion version = guarded::kEveryVersion) {
+  GuardedOutputArchive archive(out, version);
   archive(value);
   archive.finish();
 }
@@ -348,9 +365,10 @@ template <class T>
 // Decodes all of `bytes` into `value`. Returns an empty string on success. Otherwise returns the
 // reason, and the caller must discard `value`.
 template <class T>
-[[nodiscard]] std::string decode_value(std::span<const std::byte> bytes, T& value) {
+[[nodiscard]] std::string decode_value(std::span<const std::byte> bytes, T& value,
+                                       StateVersion version = guarded::kEveryVersion) {
   try {
-    GuardedInputArchive archive(bytes);
+    GuardedInputArchive archive(bytes, version);
     archive(value);
     GuardedInputArchive::require(archive.left() == 0, "there are bytes left over");
     return {};

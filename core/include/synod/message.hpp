@@ -429,6 +429,21 @@ struct GenesisConflict {
   }
 };
 
+// --- Versions ------------------------------------------------------------------------------------
+
+// Asks for the newest version that the receiver's program supports (ADR 45).
+struct VersionQuery {
+  std::uint64_t nonce = 0;
+  friend bool operator==(const VersionQuery&, const VersionQuery&) = default;
+  static auto fields(auto& m) { return std::tie("version-query", m.nonce); }
+};
+struct VersionAnswer {
+  std::uint64_t nonce = 0;
+  Version newest;
+  friend bool operator==(const VersionAnswer&, const VersionAnswer&) = default;
+  static auto fields(auto& m) { return std::tie("version-answer", m.nonce, m.newest); }
+};
+
 // --- Decorations ---------------------------------------------------------------------------------
 
 // A decoration's own datagram; `name` is the decoration's.
@@ -441,12 +456,13 @@ struct Note {
 
 // New kinds go at the end: the place in this list is the kind's number on the wire.
 struct MessageKinds {
-  using List = std::variant<Prepare, Promise, Conflict, Abstention, Propose, Acceptance, Rejection,
-                            Commit, Fetch, Entries, SnapshotRequest, SnapshotChunk, ReadQuery,
-                            ReadAnswer, SettleRequest, GenesisNote, Announcement, Challenge, Note,
-                            GenesisPrepare, GenesisPromise, GenesisPropose, GenesisAcceptance,
-                            GenesisConflict, Vouch, TimeQuery, TimeAnswer, Beat, Echo, Retain,
-                            TransferRequest, HandOver, LeaseRequest, LeaseGrant>;
+  using List =
+      std::variant<Prepare, Promise, Conflict, Abstention, Propose, Acceptance, Rejection, Commit,
+                   Fetch, Entries, SnapshotRequest, SnapshotChunk, ReadQuery, ReadAnswer,
+                   SettleRequest, GenesisNote, Announcement, Challenge, Note, GenesisPrepare,
+                   GenesisPromise, GenesisPropose, GenesisAcceptance, GenesisConflict, Vouch,
+                   TimeQuery, TimeAnswer, Beat, Echo, Retain, TransferRequest, HandOver,
+                   LeaseRequest, LeaseGrant, VersionQuery, VersionAnswer>;
 };
 
 }  // namespace synod::protocol

@@ -259,6 +259,22 @@ class Node {
                               successor);
   }
 
+  // --- Upgrades (docs/how-to/upgrade.md) ---------------------------------------------------------
+
+  // Asks each member for the newest version that its program supports:
+  // void(absl::StatusOr<VersionReport>).
+  template <class Token>
+  auto async_versions(Token&& token) {
+    return post<absl::StatusOr<VersionReport>>(std::forward<Token>(token), &NodeCore::ask_versions);
+  }
+  // The same, and then raises the cluster to that version. Older programs cannot run afterwards.
+  // FailedPrecondition: a member is silent or has an older program, and nothing has changed. Other
+  // errors are those of an append. A repeat is harmless.
+  template <class Token>
+  auto async_upgrade(Token&& token) {
+    return post<absl::StatusOr<VersionReport>>(std::forward<Token>(token), &NodeCore::upgrade);
+  }
+
   // --- For the authors of decorations ------------------------------------------------------------
 
   // Makes an operation that completes with a Result, for any completion token. It begins with

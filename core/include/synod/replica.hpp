@@ -138,11 +138,13 @@ struct StepDown {};
 // Hands the lead over, fails all pending requests, and refuses new ones.
 struct ShutDown {};
 struct Tick {};
+// Answered by VersionsHeard.
+struct AskVersions {};
 
 struct InputKinds {
   using List = std::variant<Deliver, Append, Read, FetchRange, Written, StorageTrouble,
                             TakeSnapshot, InstallSnapshot, PartSaved, SnapshotRead, Eject, ShutDown,
-                            Tick, PeerGone, Transfer, StepDown>;
+                            Tick, PeerGone, Transfer, StepDown, AskVersions>;
 };
 using Input = OneOf<InputKinds>;
 

@@ -63,7 +63,9 @@ struct ReplicaStatus {
   Participation participation = Participation::kPassive;
   PassiveReason passive_reason = PassiveReason::kGenesis;
   std::string participation_detail;
-  ClusterId cluster_id;  // The cluster's identity; 0 while the node does not know it.
+  ClusterId cluster_id;    // The cluster's identity; 0 while the node does not know it.
+  Version version;         // The cluster's, as of `applied`; meaningless without `cluster_id`.
+  VersionRange supported;  // By this program.
   RoundNum applied;
   RoundNum durably_applied;
   RoundNum highest_seen;  // The highest round that this node heard of.

@@ -26,6 +26,10 @@
 //   using Piece = …;                 // For a large state: docs/how-to/large-state.md.
 //   auto freeze() const;             // A function that returns each piece, then std::nullopt.
 //   void restore(Piece);
+//   static constexpr synod::StateVersion kVersion = …, kOldestVersion = …;
+//                                    // For later releases: docs/how-to/upgrade.md.
+//   static synod::StateVersion version_of(const Entry&);  // Required with kVersion.
+//   void upgrade(synod::StateVersion to);
 //
 // Everything must be deterministic: no clock, no random numbers, nothing of the machine. All calls
 // come on the node's thread. An exception never ends the node: while the node saves the state, it
@@ -57,12 +61,12 @@ namespace synod {
 // because nodes may learn one entry under different ones.
 struct ApplyContext {
   RoundNum round;
-  EntryId id;  // Of the process or session that appended it, and its number there.
+  EntryId id;                // Of the process or session that appended it, and its number there.
+  StateVersion version = 0;  // The cluster's, in this round.
 };
 
-// apply() may also return synod::Eject{reason} if the state has become unusable, for instance after
-// an entry from a newer version of the program. The node then runs without a state until it gets a
-// snapshot.
+// apply() may also return synod::Eject{reason} if the state has become unusable. The node then runs
+// without a state until it gets a snapshot.
 
 // The number of rounds in flight if the state has no concurrency().
 inline constexpr std::uint64_t kDefaultConcurrency = 1024;
@@ -153,6 +157,35 @@ concept HasPieces = Serializable<typename S::Piece> &&
   state.restore(std::move(piece));
 };
 
+template <class S>
+concept HasVersion = requires {
+  S::kVersion;
+};
+template <class S>
+concept HasVersionOf = requires(const typename S::Entry& entry) {
+  { S::version_of(entry) } -> std::same_as<StateVersion>;
+};
+template <class S>
+concept HasUpgrade = requires(S& state, StateVersion to) {
+  state.upgrade(to);
+};
+
+template <class S>
+consteval VersionRange versions_of() {
+  VersionRange range;
+  if constexpr (HasVersion<S>) range.newest.state = StateVersion{S::kVersion};
+  if constexpr (requires { S::kOldestVersion; })
+    range.oldest.state = StateVersion{S::kOldestVersion};
+  return range;
+}
+
+// The value for Entry::tag.
+template <class S>
+[[nodiscard]] StateVersion version_needed_by([[maybe_unused]] const typename S::Entry& entry) {
+  if constexpr (HasVersionOf<S>) return S::version_of(entry);
+  return 0;
+}
+
 // These detect a member with the right name but a wrong signature, which the node would ignore.
 template <class S>
 concept MentionsCluster = requires {
@@ -185,6 +218,10 @@ concept MentionsComponents = requires {
   &S::components;
 };
 template <class S>
+concept MentionsUpgrade = HasVersion<S> && requires {
+  &S::upgrade;
+};
+template <class S>
 concept MentionsOnLoaded = HasLocal<S> && requires {
   &S::on_loaded;
 };
@@ -215,6 +252,20 @@ template <class S>
 concept MentionsQuery = requires {
   typename S::Query;
 };
+
+template <class S>
+consteval bool check_versions() {
+  static_assert(
+      HasVersion<S> == HasVersionOf<S>,
+      "synod::State: a state with versions needs both `static constexpr synod::StateVersion "
+      "kVersion` and `static synod::StateVersion version_of(const Entry&)`");
+  static_assert(versions_of<S>().newest.includes(versions_of<S>().oldest),
+                "synod::State: kOldestVersion must not exceed kVersion");
+  static_assert(
+      !MentionsUpgrade<S> || HasUpgrade<S>,
+      "synod::State: upgrade() must have the signature `void upgrade(synod::StateVersion to)`");
+  return true;
+}
 
 // Returns true, or makes the compiler name the missing member.
 template <class S>
@@ -272,7 +323,7 @@ consteval bool check_state() {
                 "synod::State: Local needs a default constructor");
   static_assert(!MentionsOnLoaded<S> || HasOnLoaded<S>,
                 "synod::State: on_loaded() must have the signature `void on_loaded(Local&) const`");
-  return true;
+  return check_versions<S>();
 }
 
 // --- Typed commands ------------------------------------------------------------------------------

@@ -78,6 +78,13 @@ class StateMachine {
   // The shortest time-out of the components' running countdowns; max() if there is none.
   [[nodiscard]] virtual Duration shortest_timeout() const { return Duration::max(); }
 
+  // The versions that this program supports.
+  [[nodiscard]] virtual VersionRange versions() const { return {}; }
+  // The version in which the state is saved and loaded. The node sets it for the initial state, and
+  // before it loads a snapshot. apply() must raise it to version_of() its entry.
+  virtual void set_version(StateVersion /*version*/) {}
+  [[nodiscard]] virtual StateVersion version() const { return 0; }
+
   // From now on, keep the outcomes of this origin's entries: the node takes them in log order.
   virtual void keep_outcomes_of(const OriginId& /*origin*/) {}
   // Appends the outcome of the entry that was applied last. False: it cannot be saved.

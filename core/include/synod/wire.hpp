@@ -25,7 +25,6 @@
 
 namespace synod {
 
-inline constexpr std::uint16_t kFormatVersion = 6;
 // The size of a frame's header; the same in every format version.
 inline constexpr std::size_t kFrameHeaderBytes = 44;
 
@@ -34,7 +33,7 @@ struct Envelope {
   ClusterId cluster;
   NodeId from;
   Incarnation incarnation;
-  std::uint16_t version = kFormatVersion;
+  std::uint16_t version = kOldestFormat;  // The oldest format that the sender supports.
 
   friend bool operator==(const Envelope&, const Envelope&) = default;
 };

@@ -44,6 +44,15 @@ inline constexpr Mutant kMutants[] = {
      "a checkpoint leaves out a learned entry where another one was accepted"},
     {"replay-forgets-acceptances", "H7 H11", "a restart reads promises back, acceptances not"},
     {"replay-forgets-promise", "H7", "a restart reads acceptances back, promises not"},
+    // --- Versions.
+    {"new-entry-before-the-upgrade", "I23", "a node appends whatever its own program supports",
+     "--faults upgrade --exactly"},
+    {"old-program-goes-on", "I23", "a node applies a version that it does not support",
+     "--faults upgrade,partition,delay --exactly"},
+    {"snapshot-has-the-newest-version", "I23", "a snapshot names the version of its program",
+     "--faults upgrade --exactly"},
+    {"upgrade-ignores-silent-members", "I23", "an upgrade needs only the members that answer",
+     "--faults upgrade,isolate-one,crash --exactly"},
     // --- Space.
     {"start-keeps-reserved-space", "I22", "each crash leaves a segment of full size"},
     {"saved-snapshot-frees-nothing", "I22", "old segments stay when their snapshot is saved"},

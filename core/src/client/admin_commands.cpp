@@ -75,6 +75,20 @@ void save_backup(const NodeCorePtr& core, Command command) {
   core->post(&NodeCore::read, is_stale ? kStale : kLinearizable, std::move(then));
 }
 
+template <auto kMethod>
+void tell_versions(const NodeCorePtr& core, Command command) {
+  if (command.words.size() > 1) return command.done(wrong_arguments());
+  core->post(kMethod,
+             [done = std::move(command.done)](const absl::StatusOr<VersionReport>& report) mutable {
+               if (!report.ok()) return done(report.status());
+               std::string line = "version=" + to_string(report->cluster);
+               for (const auto& [node, newest] : report->programs) {
+                 line += " node" + to_string(node) + "=" + (newest ? to_string(*newest) : "silent");
+               }
+               done(std::move(line));
+             });
+}
+
 struct OwnCommand {
   std::string_view form;
   void (*run)(const NodeCorePtr&, Command);
@@ -84,6 +98,8 @@ constexpr OwnCommand kOwnCommands[] = {
     {kLeaderForm, tell_leader},
     {"snapshot", save_snapshot},
     {"backup DIRECTORY [stale]", save_backup},
+    {"versions", tell_versions<&NodeCore::ask_versions>},
+    {"upgrade", tell_versions<&NodeCore::upgrade>},
 };
 
 std::string_view first_word_of(std::string_view form) { return form.substr(0, form.find(' ')); }

@@ -129,6 +129,8 @@ std::string status_line(const NodeStatus& status) {
                               ? "this node's certificate, or its authority, has expired"
                               : tls->problem));
   }
+  add_pair(line, "version", status.cluster_id != ClusterId() ? to_string(status.version) : "none");
+  add_pair(line, "program_version", to_string(status.supported.newest));
   add_pair(line, "sessions", status.sessions);
   add_pair(line, "time", time_text(status.time));
   add_pair(line, "incarnation", to_string(status.incarnation));

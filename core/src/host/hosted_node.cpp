@@ -116,7 +116,7 @@ void HostedNode::take_up(std::unique_ptr<PendingAppend> append) {
     if (--waiting_ == 0) at_work_.reset();
   };
   runner_->promise_turn();
-  runner_->append(std::move(request));
+  upgrades_->append(std::move(request));
 }
 
 // Returns why the node refuses the append, or else fills in all of `request` except `done`.
@@ -250,6 +250,7 @@ absl::Status HostedNode::build() {
       std::make_unique<Runner>(runner_options_of(options_), runtime_, *storage_, *communicator_,
                                *state_, std::move(options_.voter), std::move(decorations_));
   sessions_.emplace(*runner_);
+  upgrades_.emplace(*runner_);
   backups_.emplace(options_, runtime_, *runner_, *storage_,
                    [this](std::string text) { show(Warning{std::move(text)}); });
   runner_->on_event([this](const Event& event) { show(event); });
@@ -262,6 +263,7 @@ void HostedNode::stopped(absl::Status status) {
     return;
   }
   stop_reason_ = std::move(status);
+  if (upgrades_.has_value()) upgrades_->stop();
   for (auto& [successor, waiter] : std::exchange(transfer_waiters_, {})) {
     waiter(absl::UnknownError("this node has stopped during the transfer"));
   }
@@ -318,6 +320,7 @@ void HostedNode::abandon(std::shared_ptr<HostedNode> core) {
 void HostedNode::drop() {
   const std::shared_ptr<HostedNode> self = shared_from_this();
   sessions_.reset();
+  upgrades_.reset();
   backups_.reset();
   runner_.reset();
   inbox_.clear();
@@ -398,6 +401,16 @@ void HostedNode::transfer_leadership(NodeId successor, Done<absl::Status> done) 
   runner_->transfer_leadership(successor);
 }
 
+void HostedNode::ask_versions(Upgrades::Done done) {
+  if (!takes_requests() || reported_) return done(to_status(why_not_running()));
+  upgrades_->ask(std::move(done));
+}
+
+void HostedNode::upgrade(Upgrades::Done done) {
+  if (!takes_requests() || reported_) return done(to_status(why_not_running()));
+  upgrades_->upgrade(std::move(done));
+}
+
 void HostedNode::on(const TransferEnded& ended) {
   while (auto waiter = transfer_waiters_.extract(ended.successor)) {
     waiter.mapped()(ended.failure.empty()    ? absl::OkStatus()
@@ -424,6 +437,7 @@ void HostedNode::show(const Event& event) {
   if (observers_.empty() && std::holds_alternative<Applied>(event)) return;
   record_.on(event);
   if (const auto* const ended = std::get_if<TransferEnded>(&event)) on(*ended);
+  if (const auto* const heard = std::get_if<VersionsHeard>(&event)) upgrades_->on(*heard);
   if (const auto* const taken = std::get_if<SnapshotTaken>(&event)) backups_->on(*taken);
   if (const auto* const changed = std::get_if<ClusterChanged>(&event)) on(*changed);
   const auto* const warning = std::get_if<Warning>(&event);

@@ -23,6 +23,7 @@
 #include "host/node_backups.hpp"
 #include "node/runner.hpp"
 #include "node/sessions.hpp"
+#include "node/upgrades.hpp"
 
 namespace synod {
 
@@ -57,6 +58,8 @@ class HostedNode final : public NodeCore,
   void install_snapshot(SnapshotPtr snapshot) override;
   void eject(std::string reason) override;
   void transfer_leadership(NodeId successor, Done<absl::Status> done) override;
+  void ask_versions(Upgrades::Done done) override;
+  void upgrade(Upgrades::Done done) override;
   void on_event(absl::AnyInvocable<void(const Event&)> observer) override;
   void shut_down(Done<absl::Status> done) override;
   void wait_stopped(Done<absl::Status> done) override;
@@ -115,6 +118,7 @@ class HostedNode final : public NodeCore,
   std::vector<Decoration*> added_;                        // The same, also afterwards.
   std::unique_ptr<Runner> runner_;
   std::optional<Sessions> sessions_;    // While there is a runner.
+  std::optional<Upgrades> upgrades_;    // Likewise.
   std::optional<NodeBackups> backups_;  // Likewise.
   Phase phase_ = Phase::kNew;
   bool shutting_down_ = false;

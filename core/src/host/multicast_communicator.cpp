@@ -218,7 +218,8 @@ class MulticastCommunicator::Implementation : public std::enable_shared_from_thi
       ++stats_.damaged;
     } else if (reading == multicast_detail::Reading::kOtherVersion) {
       ++stats_.strangers;
-      warn("a node in the group " + group_ + " has another format version: run the same release");
+      warn("a node in the group " + group_ +
+           " has another format version: upgrade one release at a time");
     } else if (datagram.name != out_.name) {
       ++stats_.strangers;
       warn("a cluster with another name also uses the group " + group_ +

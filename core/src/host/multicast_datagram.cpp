@@ -18,7 +18,7 @@ void encode(const Datagram& datagram, Bytes& out) {
   out.clear();
   ByteWriter writer(out);
   writer.u32(kDatagramMagic);
-  writer.u8(kFormatVersion);
+  writer.u8(kOldestFormat);
   writer.u64(datagram.name.value());
   FieldWriter fields(writer);
   fields.put(datagram.from);
@@ -36,7 +36,7 @@ Reading decode(std::span<const std::byte> bytes, Datagram& datagram) {
   if (in.u32() != kDatagramMagic || ByteReader(bytes.last(kChecksumBytes)).u32() != crc32c(body)) {
     return Reading::kDamaged;
   }
-  if (in.u8() != kFormatVersion) return Reading::kOtherVersion;
+  if (!is_known_format(in.u8())) return Reading::kOtherVersion;
   datagram.name = ClusterId(in.u64());
   const std::shared_ptr<const void> no_owner(std::shared_ptr<const void>(), body.data());
   FieldReader fields(in, PayloadSource(no_owner, body));

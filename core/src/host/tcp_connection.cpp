@@ -152,9 +152,8 @@ void TcpConnection::on_hello(const asio::error_code& error) {
     case HelloStatus::kOtherVersion:
       ++stats_.other_versions;
       owner_->on_refused(
-          *this,
-          {RefusalReason::kStranger,
-           "it uses another version of Synod's messages: run the same release on all nodes"});
+          *this, {RefusalReason::kStranger,
+                  "it uses another version of Synod's messages: upgrade one release at a time"});
       return end();
   }
   if (!check_certificate(peer_.id)) return;

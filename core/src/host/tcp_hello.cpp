@@ -120,7 +120,7 @@ HelloStatus decode_hello(std::span<const std::byte, kHelloBytes> bytes, Hello& h
   const auto magic = std::find(kMagic.begin(), kMagic.end(), in.u32());
   if (magic == kMagic.end()) return HelloStatus::kNone;
   const std::uint32_t version = in.u32();
-  if (version != kFormatVersion) return HelloStatus::kOtherVersion;
+  if (!is_known_format(version)) return HelloStatus::kOtherVersion;
   hello.verdict = static_cast<Verdict>(magic - kMagic.begin());
   hello.version = static_cast<std::uint16_t>(version);
   hello.cluster = ClusterId(in.u64());

@@ -80,6 +80,12 @@ void add_standing(Families& out, const NodeStatus& status) {
           {{"cluster_id", status.cluster_id != ClusterId() ? to_string(status.cluster_id) : ""}});
   out.add("synod_status_timestamp_seconds", "When the node's thread took this sample.",
           status.time.time_since_epoch());
+  out.add(
+      "synod_version_info",
+      "Always 1. The labels are the cluster's version, and the newest that the program supports.",
+      1,
+      {{"version", status.cluster_id != ClusterId() ? to_string(status.version) : ""},
+       {"program_version", to_string(status.supported.newest)}});
   out.add("synod_has_state", "1 if the node has a state.", status.standing != Standing::kNoState);
   out.add("synod_is_active", "1 if the node takes part in its roles; 0 if it is passive.",
           status.participation == Participation::kActive);

@@ -74,6 +74,8 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
 
   // Asks the leader to hand over to `successor`. The event TransferEnded follows.
   void transfer_leadership(NodeId successor) { queue(protocol::Transfer{successor}); }
+  // The event VersionsHeard follows.
+  void ask_versions() { queue(protocol::AskVersions{}); }
 
   // Sees every event after the decorations did.
   void on_event(absl::AnyInvocable<void(const Event&)> observer) {

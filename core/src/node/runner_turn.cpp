@@ -207,8 +207,11 @@ void Runner::take_output() {
   stepped_ = false;
   replica_->take_output(output_);
   if (const std::string& violation = replica_->violation(); !violation.empty()) {
-    if (!shared_.has_ended()) storage_.keep_violation(violation);
-    fail(absl::InternalError(violation));
+    // A newer program may continue where one that is too old has stopped.
+    const ReplicaView view = replica_->view();
+    const bool is_too_old = !view.supported.newest.includes(view.version);
+    if (!shared_.has_ended() && !is_too_old) storage_.keep_violation(violation);
+    fail(is_too_old ? absl::FailedPreconditionError(violation) : absl::InternalError(violation));
   }
   const bool speaks = active() || phase_ == Phase::kStopping;
   if (speaks) {

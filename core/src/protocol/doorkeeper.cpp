@@ -22,7 +22,9 @@ bool Doorkeeper::believes(NodeId stranger, const Message& message) const {
   }
   // The fetcher takes chunks only from the node that it asked.
   if (std::holds_alternative<SnapshotChunk>(message)) return strangers_.trusts(stranger);
-  if (std::holds_alternative<Announcement>(message)) return electorates_.welcomes(stranger);
+  if (std::holds_alternative<Announcement>(message) ||
+      std::holds_alternative<VersionAnswer>(message))
+    return electorates_.welcomes(stranger);
   if (std::holds_alternative<Fetch>(message) || std::holds_alternative<SnapshotRequest>(message)) {
     return electorates_.welcomes(stranger) || answers_to_strangers_.is_left(shared_.now);
   }

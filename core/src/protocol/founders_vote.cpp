@@ -11,6 +11,7 @@ namespace synod::protocol {
 namespace {
 
 GenesisMap terms_of(GenesisMap map) {
+  map.version = {};
   for (GenesisMember& each : map.members) {
     each.member.address.clear();
     each.incarnation = Incarnation(0);

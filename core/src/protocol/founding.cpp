@@ -73,6 +73,7 @@ GenesisMap Founding::gathered() const {
   GenesisMap map;
   map.policy = shared_.options.founders.policy;
   map.origins_max = shared_.options.origins_max;
+  map.version = shared_.versions.newest;
   for (const Founder& founder : founders_) {
     map.members.push_back({founder.member, founder.differs ? Incarnation(0) : founder.incarnation});
   }
@@ -209,6 +210,7 @@ void Founding::tell(std::vector<NodeId> to, bool answer_wanted) {
     note.map = map_;
   } else if (may_found()) {
     note.map = terms();
+    note.map->version = kUnnamedVersion;  // The cluster may exist, and have programs of format 6.
   }
   shared_.outbox.send_after_records(std::move(to), std::move(note));
 }
@@ -251,6 +253,8 @@ bool Founding::takes_bid(const Speaker& speaker, const CoordNum& coord, const Ge
   Founder* const founder = voter(speaker);
   if (founder == nullptr) return false;
   founder->differs = !same_terms(map, terms());
+  // So the bid of the founder with the oldest program wins.
+  if (!shared_.versions.contains(map.version)) return false;
   const bool votes = may_vote() || SYNOD_MUTANT("listening-founder-votes");
   return !founder->differs && votes;  // The founder asks again.
 }
@@ -330,7 +334,7 @@ std::string Founding::detail() const {
   if (silent.empty()) {
     return "all founders have answered this node. The founding takes a few seconds. If it takes "
            "longer, two founders cannot connect to each other: read the status of each, and "
-           "correct their addresses";
+           "correct their addresses. Or their programs have no version in common";
   }
   return "waiting to hear from " + listed(silent) +
          (shared_.options.found_by_quorum ? ": a quorum of the acceptors" : ": all founders") +

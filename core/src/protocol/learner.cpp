@@ -119,6 +119,11 @@ ApplyResult Learner::apply(Applied& step) {
   SYNOD_CHECK(step.placed.round == applied_.next(), "rounds are applied in order");
   const auto& [round, coord, entry] = step.placed;
   step.skipped = skip_reason(round, entry);
+  if (entry.tag != 0 && !step.skipped.has_value() && !version_.includes(version_of(entry))) {
+    version_ = version_.raised_to(version_of(entry));
+    upgraded_in_ = round;
+    if (!shared_.versions.contains(version_) && !SYNOD_MUTANT("old-program-goes-on")) return {};
+  }
   const RoundNum told = SYNOD_MUTANT("state-is-told-another-round") ? round.next() : round;
   ApplyResult result = step.skipped.has_value() ? ApplyResult() : state_.apply(told, entry);
   if (step.skipped.has_value()) {

@@ -67,7 +67,9 @@ class Learner {
     }
     return has_state_ && settled(round) != nullptr ? round : RoundNum(0);
   }
-  // Applies `step.placed`, and adds to `step` the outcome. Requires: its round is next().
+  // Applies `step.placed`, and adds to `step` the outcome. Requires: its round is next(). If the
+  // entry raises the version beyond this program's, the round stays unapplied, and the node must
+  // stop.
   [[nodiscard]] ApplyResult apply(Applied& step);
 
   // Records up to `sequence` are durable; may let the commit mark rise.
@@ -78,6 +80,12 @@ class Learner {
   [[nodiscard]] const std::vector<GapRange>& gaps() const { return gaps_; }
   // Keeps the entries from `needed_from` on, whatever the limits say.
   void forget_old(RoundNum needed_from);
+
+  [[nodiscard]] Version version() const { return version_; }
+  // The last round in which this process saw the version rise; 0: none.
+  [[nodiscard]] RoundNum upgraded_in() const { return upgraded_in_; }
+  // From the genesis map, or from a snapshot.
+  void set_version(Version version) { version_ = version; }
 
   void drop_state();
   // How many origins may have a row, as the genesis map says. Requires: nothing is applied.
@@ -112,6 +120,8 @@ class Learner {
   StateMachine& state_;
   RoundNum time_step_;  // The last step of time.
   Origins origins_;
+  Version version_;
+  RoundNum upgraded_in_;
   bool refuses_sessions_ = false;
   RunTable log_;
   AheadBudget ahead_;  // For entries that no acceptance holds.

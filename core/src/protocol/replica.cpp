@@ -95,6 +95,8 @@ Replica::Implementation::Implementation(const ReplicaOptions& options, StateMach
       commits_(shared_, voter, acceptor_, learner_, proposer_, fetcher_, strangers_, violations_),
       own_votes_(shared_, acceptor_, proposer_, violations_),
       intake_(shared_, electorates_, learner_, participant_, sources_, proposer_) {
+  shared_.versions = state.versions();
+  learner_.set_version(shared_.versions.newest);
   replay(std::move(recovered));
   fetcher_.heard();
   founding_.start();
@@ -134,6 +136,7 @@ void Replica::Implementation::settle() {
   if (SYNOD_MUTANT("own-vote-before-sync")) count_own_votes(shared_.outbox.sequence());
   tick();
   apply_ready();
+  if (violations_.any()) return;
   update_participation();
   if (participant_.seeks_admission()) readmission_.announce(sources_.all());
   follow_leader();
@@ -165,6 +168,7 @@ void Replica::Implementation::settle() {
   reconfiguration_.report();
   beat();
   greeter_.greet();
+  if (survey_.runs()) survey_.settle(learner_.version());
   removal_.settle(fetcher_.is_behind(learner_.applied()));
   update_standing();
   losses_.watch(leader().is_known(), greeter_.asked_for_cluster_at());
@@ -273,7 +277,7 @@ Timestamp Replica::Implementation::deadline() const {
   }
   deadline = std::min(deadline, backlog_.deadline());
   if (participant_.seeks_admission()) deadline = std::min(deadline, readmission_.announce_at());
-  deadline = std::min(deadline, greeter_.deadline());
+  deadline = std::min({deadline, greeter_.deadline(), survey_.deadline()});
   deadline = std::min(
       {deadline, reconfiguration_.deadline(), removal_.deadline(), succession_.deadline()});
   // Never return a past time: this turn has handled everything that was due.

@@ -46,6 +46,7 @@
 #include "protocol/sources.hpp"
 #include "protocol/strangers.hpp"
 #include "protocol/succession.hpp"
+#include "protocol/version_survey.hpp"
 #include "protocol/violations.hpp"
 #include "protocol/witness.hpp"
 
@@ -159,6 +160,8 @@ class Replica::Implementation {
   void apply_ready();
   [[nodiscard]] bool extend_window(std::uint64_t rounds);
   void apply(RoundNum round);
+  void stop_if_too_old();
+  void leave_old_version();
   void eject(const std::string& reason);
   [[nodiscard]] bool may_fetch() const {
     return learner_.has_state() && electorates_.genesis().has_value() &&
@@ -196,6 +199,9 @@ class Replica::Implementation {
   void on(From from, const Announcement& announcement);
   void on(From from, const Challenge& challenge);
   void on(From from, const Vouch& vouch);
+  void on(const AskVersions& /*ask*/) { survey_.begin(); }
+  void on(From from, const VersionQuery& query) { survey_.on(from.first, query); }
+  void on(From from, const VersionAnswer& answer) { survey_.on(from.first, answer); }
   void found();
   void update_participation();
   void admit_others();
@@ -246,6 +252,7 @@ class Replica::Implementation {
   OwnVotes own_votes_;
   Intake intake_;
   Witness witness_{shared_.options.limits, electorates_};
+  VersionSurvey survey_{shared_, electorates_};
 
   // Standing.
   Standing standing_ = Standing::kNoState;

@@ -32,6 +32,11 @@ inline void Replica::Implementation::apply(RoundNum round) {
   step.placed.coord = run.coord;
   step.placed.entry = run.at(round);
   const ApplyResult result = learner_.apply(step);
+  if (learner_.upgraded_in() == round) {
+    if (learner_.applied() < round) return stop_if_too_old();
+    if (!learner_.is_replaying()) shared_.outbox.event(Upgraded{round, learner_.version()});
+    snapshots_.want();  // The next program may no longer read the earlier version.
+  }
   const Entry& entry = step.placed.entry;
   if (entry.kind == EntryKind::kMembers) {
     MembersChange change;
@@ -52,13 +57,27 @@ inline void Replica::Implementation::apply(RoundNum round) {
 void Replica::Implementation::apply_ready() {
   // No electorate is known before the genesis: nothing can have been chosen.
   if (learner_.next() == RoundNum(0) || !electorates_.genesis().has_value()) return;
-  while (learner_.next() != RoundNum(0)) apply(learner_.next());
+  if (!learner_.version().includes(shared_.versions.oldest)) return leave_old_version();
+  while (learner_.next() != RoundNum(0) && !violations_.any()) apply(learner_.next());
   const RoundNum applied = learner_.applied();
   learner_.saw(applied);
   acceptor_.drop_applied(applied);
   proposer_.forget_applied();
   witness_.forget_applied(applied);
   electorates_.forget_below(applied);
+}
+
+void Replica::Implementation::stop_if_too_old() {
+  if (shared_.versions.newest.includes(learner_.version())) return;
+  violations_.stop(refusal(shared_.versions, learner_.version()));
+}
+
+// A node with applied rounds of its own does not start: all nodes may be in the same position.
+void Replica::Implementation::leave_old_version() {
+  if (journal_.replayed_mark() > RoundNum(0))
+    return violations_.stop(refusal(shared_.versions, learner_.version()));
+  eject("the log begins at version " + to_string(learner_.version()) +
+        ", which this program no longer supports, so the node needs a snapshot");
 }
 
 void Replica::Implementation::eject(const std::string& reason) {

@@ -68,6 +68,9 @@ void Replica::Implementation::found() {
   cluster_id_ = identity_of(shared_.options.cluster, *map);
   electorates_.found(*map);
   learner_.found(map->origins_max);
+  learner_.set_version(map->version);
+  state_.set_version(map->version.state);
+  stop_if_too_old();
   (void)extend_window(window_.concurrency());
 }
 

@@ -60,6 +60,9 @@ void Replica::Implementation::install(const LoadedSnapshot& loaded) {
   if (const std::string why = snapshots_.saver().refusal(round, head); !why.empty()) {
     return violations_.report("the journal cannot be used: " + why);
   }
+  learner_.set_version(head->version);
+  stop_if_too_old();
+  if (violations_.any()) return;
   if (acceptor_.accepted_end() > round.next()) SYNOD_MARK("replica.accepted-above-a-snapshot");
   snapshots_.saver().set_saved(SnapshotName{loaded.saved, loaded.checksum});
   founding_.adopt(head->membership.genesis);

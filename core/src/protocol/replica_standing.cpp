@@ -63,6 +63,8 @@ ReplicaView Replica::Implementation::view() const {
   view.write_time = shared_.pace.write_time(shared_.now);
   view.genesis = electorates_.genesis().has_value() ? &*electorates_.genesis() : nullptr;
   view.cluster_id = cluster_id_;
+  view.version = learner_.version();
+  view.supported = shared_.versions;
   const ElectoratePtr& next = electorates_.at(learner_.applied().next());
   const ElectoratePtr& electorate = next != nullptr ? next : electorates_.newest();
   if (electorate != nullptr) view.cluster = electorate->cluster();

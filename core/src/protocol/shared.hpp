@@ -160,6 +160,7 @@ struct Shared {
   }
 
   ReplicaOptions options;
+  VersionRange versions;  // That this program supports.
   Timestamp now;
   Prng prng;
   Outbox outbox;

@@ -23,10 +23,11 @@ bool add_section(Bytes& out, const std::function<bool(Bytes&)>& fill) {
 }
 
 Bytes begin_snapshot(const SnapshotHead& head) {
-  Bytes bytes = {std::byte{kSnapshotVersion}};
+  Bytes bytes = {std::byte{head.version.format}};
   (void)add_section(bytes, [&head](Bytes& out) {
     ByteWriter writer(out);
     encode(head, writer);
+    if (head.version != kUnnamedVersion) encode(head.version, writer);
     return true;
   });
   return bytes;
@@ -36,6 +37,11 @@ std::optional<SnapshotHead> decode_head(RoundNum round, std::span<const std::byt
   ByteReader reader(section);
   SnapshotHead head;
   decode(reader, head);
+  head.version = kUnnamedVersion;
+  if (reader.left() > 0) {
+    decode(reader, head.version);
+    if (head.version == kUnnamedVersion) reader.fail();
+  }
   const bool sound =
       reader.done() && head.origins.is_sound() && head.membership.is_sound(head.round);
   if (!sound || head.round != round) return std::nullopt;

@@ -17,7 +17,6 @@
 
 namespace synod::protocol {
 
-inline constexpr std::uint8_t kSnapshotVersion = 6;
 // A snapshot ends with its seal: the checksum of all bytes before it.
 inline constexpr std::uint64_t kSealBytes = 8;
 
@@ -33,6 +32,7 @@ struct SnapshotHead {
   MembershipContent membership;
   RoundNum time_step;
   Origins origins{0};
+  Version version = {};  // Follows the fields, unless it is kUnnamedVersion.
   static auto fields(auto& h) {
     return std::tie(h.round, h.digest, h.membership, h.time_step, h.origins);
   }

@@ -4,6 +4,7 @@
 
 #include <synod/probe.hpp>
 
+#include "base/mutants.hpp"
 #include "protocol/snapshot_codec.hpp"
 
 namespace synod::protocol {
@@ -40,8 +41,13 @@ void SnapshotKeeper::take() {
     checkpoint_wanted_ = round;
     return shared_.outbox.event(SnapshotTaken{*saver_.saved()});
   }
-  const SnapshotHead head{round, learner_.digest(), electorates_.content(round),
-                          learner_.time_step(), learner_.origins()};
+  const SnapshotHead head{round,
+                          learner_.digest(),
+                          electorates_.content(round),
+                          learner_.time_step(),
+                          learner_.origins(),
+                          SYNOD_MUTANT("snapshot-has-the-newest-version") ? shared_.versions.newest
+                                                                          : learner_.version()};
   if (!saver_.take(head, state_)) return;
   // Write the checkpoint now: few entries lie above the snapshot, but once it is saved there may be
   // many, or the learner may have dropped them. Failed attempts must not fill the disk with

@@ -22,7 +22,7 @@ std::optional<Bytes> SnapshotSections::next(std::span<const std::byte>& input) {
   if (!length_.has_value()) {
     if (!fill(sizeof(std::uint64_t) + (is_first_ ? 1 : 0), input)) return std::nullopt;
     ByteReader reader(buffer_);
-    const bool is_other_version = is_first_ && reader.u8() != protocol::kSnapshotVersion;
+    const bool is_other_version = is_first_ && !is_known_format(reader.u8());
     length_ = reader.u64();
     is_malformed_ = is_other_version || *length_ > left_;
     buffer_.clear();
@@ -48,6 +48,9 @@ void SnapshotLoader::add(std::span<const std::byte> bytes) {
     if (!section.has_value()) return;
     if (!std::exchange(has_head_, true)) {
       loaded_.head = *std::move(section);
+      const auto head = protocol::decode_head(loaded_.saved.round, loaded_.head);
+      decodes_ = head.has_value() && state_->versions().contains(head->version);
+      if (decodes_) state_->set_version(head->version.state);
     } else if (sections_.is_at_end()) {
       loaded_.has_state = state_->load(*section);
     } else {

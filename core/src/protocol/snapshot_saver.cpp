@@ -127,6 +127,9 @@ std::string SnapshotSaver::check(const SnapshotPart& part) {
 std::string SnapshotSaver::refusal(RoundNum round, const std::optional<SnapshotHead>& head) const {
   const std::string name = "the snapshot of round " + to_string(round);
   if (!head.has_value()) return name + " is damaged, or of another version of Synod";
+  if (!head->version.includes(shared_.versions.oldest)) {
+    return name + " is too old: " + synod::refusal(shared_.versions, head->version);
+  }
   const ClusterId cluster = identity_of(shared_.options.cluster, head->membership.genesis);
   const ClusterId own = cluster_ != ClusterId() ? cluster_ : shared_.options.cluster_id;
   if (own == ClusterId() || cluster == own) return {};

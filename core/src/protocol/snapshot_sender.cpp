@@ -42,7 +42,9 @@ bool SnapshotSender::on(NodeId from, const SnapshotRequest& request) {
 }
 
 bool SnapshotSender::suits(RoundNum snapshot, const SnapshotRequest& request) const {
-  return snapshot >= request.round && snapshot.next() >= learner_.retained_from();
+  // The receiver's program may no longer read an earlier version.
+  return snapshot >= std::max(request.round, learner_.upgraded_in()) &&
+         snapshot.next() >= learner_.retained_from();
 }
 
 bool SnapshotSender::is_fetching(const Receiver& receiver) const {

@@ -16,6 +16,10 @@ class Violations {
   void report(std::string text);
   // Two nodes, or two records, disagree about one round.
   void report_contradiction(const std::string& what);
+  // The program does not support the cluster's version. Nothing is broken, so there is no event.
+  void stop(const std::string& why) {
+    if (!any()) first_ = why;
+  }
 
   [[nodiscard]] bool any() const { return !first_.empty(); }
   [[nodiscard]] const std::string& first() const { return first_; }

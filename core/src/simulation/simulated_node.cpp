@@ -107,6 +107,7 @@ void SimulatedNode::start() {
       [this](RoundNum round, const Entry& entry, std::optional<SkipReason> skipped) {
         on_applied(round, entry, skipped);
       });
+  if (world_.program) life_->state->support(world_.program(id_, life_->state->versions()));
   life_->communicator = std::make_unique<WatchedCommunicator>(
       world_.network.connect(site_.place, site_.list), world_.checker);
   make_runner();
@@ -124,11 +125,13 @@ void SimulatedNode::make_runner() {
           options.voter ? options.voter(id_) : std::make_unique<IndiscriminateVoter>(), moods_),
       std::move(decorations));
   life_->sessions.emplace(*life_->runner);
+  life_->upgrades.emplace(*life_->runner);
   life_->runner->on_event([this](const Event& event) { on_event(event); });
   life_->runner->on_stopped([this](absl::Status status) {
     if (world_.tracing())
       world_.tell(Happening::kStops, site_.place, "stopped: " + status.ToString());
     stopped_ = std::move(status);
+    life_->upgrades->stop();
   });
   life_->runner->start([this](const absl::Status& status) {
     if (status.ok()) {
@@ -285,6 +288,7 @@ bool SimulatedNode::stopped_for_cause() const {
          (names("the checksum does not hold") &&
           (damage_ == Damage::kUnseen || now.misread > then.misread)) ||
          (names("no space for") && !ready() && now.refused > then.refused) ||
+         (names("with a newer program") && world_.program) ||
          (names("belongs to ") && disk_owner_ != id_ && !ready());
 }
 
@@ -379,6 +383,8 @@ void SimulatedNode::on_event(const Event& event) {
     on_loaded(started->applied);
   } else if (const auto* taken = std::get_if<SnapshotTaken>(&event)) {
     life_->snapshot_failed = !taken->snapshot.has_value();
+  } else if (const auto* heard = std::get_if<VersionsHeard>(&event)) {
+    life_->upgrades->on(*heard);
   } else if (const auto* installed = std::get_if<Installed>(&event)) {
     on_loaded(installed->round);
   } else if (const auto* cluster = std::get_if<ClusterChanged>(&event)) {

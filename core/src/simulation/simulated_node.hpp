@@ -11,6 +11,7 @@
 
 #include "node/runner.hpp"
 #include "node/sessions.hpp"
+#include "node/upgrades.hpp"
 #include "simulation/moody_voter.hpp"
 #include "simulation/watched_communicator.hpp"
 #include "simulation/watched_state.hpp"
@@ -100,7 +101,7 @@ class SimulatedNode {
   [[nodiscard]] Incarnation memory() const;
   [[nodiscard]] std::int64_t drift_ppm() const { return drift_.drift_ppm; }
   [[nodiscard]] Moods& moods() { return moods_; }
-  // Whether stopped() names a disk fault that really occurred in this life.
+  // Whether stopped() names a disk fault that really occurred in this life, or an old program.
   [[nodiscard]] bool stopped_for_cause() const;
   // Whether a write, open, rename or sync failed in this life. If so, the node stops, at the latest
   // at its next write.
@@ -124,7 +125,8 @@ class SimulatedNode {
   void check_space();
 
   // Requires: ready().
-  void append(AppendRequest request) { life_->runner->append(std::move(request)); }
+  void append(AppendRequest request) { life_->upgrades->append(std::move(request)); }
+  [[nodiscard]] Upgrades& upgrades() { return *life_->upgrades; }
   void read(ReadRequest request) { life_->runner->read(std::move(request)); }
   // The decoration with this name; null if the node has none.
   [[nodiscard]] Decoration* decoration(std::string_view name) const;
@@ -159,6 +161,7 @@ class SimulatedNode {
     std::unique_ptr<Runner> runner;
     std::vector<Decoration*> decorations;  // The runner's.
     std::optional<Sessions> sessions;
+    std::optional<Upgrades> upgrades;
     bool ready = false;
     bool shuts_down = false;
     bool snapshot_failed = false;  // The last one; the node waits before the next.

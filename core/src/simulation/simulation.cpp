@@ -78,6 +78,8 @@ FaultPlan plan_of(SimulationOptions& options, Prng& prng) {
     if (changes_members(fault) || fault == Fault::kTwin) faults.set(fault, false);
     if (Fault::kFlexibleQuorums <= fault && fault <= Fault::kEject) faults.set(fault, false);
   }
+  // Only a typed state, or the built-in one, is sure to understand the entry of an upgrade.
+  if (options.state) faults.set(Fault::kUpgrade, false);
   // A cluster that a quorum founds has fixed members. If its founders forget, it may be founded
   // twice. If they hear a neighbour of the same name, which is founded without them, they rightly
   // wait.

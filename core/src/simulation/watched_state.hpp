@@ -38,6 +38,9 @@ class WatchedState final : public StateMachine {
     return state_->component(tag);
   }
   [[nodiscard]] Duration shortest_timeout() const override { return state_->shortest_timeout(); }
+  [[nodiscard]] VersionRange versions() const override { return versions_; }
+  void set_version(StateVersion version) override { state_->set_version(version_ = version); }
+  [[nodiscard]] StateVersion version() const override { return version_; }
   void keep_outcomes_of(const OriginId& origin) override { state_->keep_outcomes_of(origin); }
   bool save_outcome(Bytes& out) override { return state_->save_outcome(out); }
   bool save(Bytes& out) const override { return state_->save(out); }
@@ -47,18 +50,24 @@ class WatchedState final : public StateMachine {
   std::string_view snapshot_failure() const override { return state_->snapshot_failure(); }
   void drop() override;
 
+  // Plays another release of the program. Requires: the node has not started.
+  void support(VersionRange versions) { versions_ = versions; }
   // The last round that the state includes, from an apply or a snapshot.
   [[nodiscard]] RoundNum applied() const { return applied_; }
   // Records that the loaded state includes all rounds up to `round`.
   void loaded_after(RoundNum round) { applied_ = std::max(applied_, round); }
 
  private:
+  void follow_version(RoundNum round, const Entry& entry);
+
   std::unique_ptr<StateMachine> state_;
   Checker& checker_;
   NodeId node_;
   bool has_fixed_members_;
   OnApplied on_applied_;
   RoundNum applied_;
+  VersionRange versions_ = state_->versions();
+  StateVersion version_ = 0;
 };
 
 }  // namespace synod::simulation

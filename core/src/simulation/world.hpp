@@ -87,6 +87,8 @@ struct World {
   std::function<void(NodeId, const Event&)> watcher;
   // Changes the options of each start of a node; may be null.
   std::function<void(ReplicaOptions&)> vary_options;
+  // Returns the versions that a node supports from this start on, given its state's; may be null.
+  std::function<VersionRange(NodeId, VersionRange)> program;
   Observer* observer = nullptr;  // Set before the first node starts.
 };
 

@@ -33,6 +33,7 @@ Component* ComponentSet::find(ComponentTag tag) const {
 }
 
 ApplyResult ComponentSet::apply(RoundNum round, const Entry& entry) {
+  if (entry.is_upgrade()) return {};
   Component* const component = find(entry.tag);
   if (component == nullptr) return {true, lacks_component(entry.tag)};
   if (!component->apply(round, entry.payload)) return {true, component_cannot_read(entry.tag)};

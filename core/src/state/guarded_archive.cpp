@@ -2,8 +2,8 @@
 
 namespace synod {
 
-GuardedOutputArchive::GuardedOutputArchive(Bytes& out)
-    : OutputArchive(this), out_(&out), lengths_end_(out.size()) {}
+GuardedOutputArchive::GuardedOutputArchive(Bytes& out, StateVersion version)
+    : OutputArchive(this), out_(&out), lengths_end_(out.size()), version_(version) {}
 GuardedOutputArchive::~GuardedOutputArchive() = default;
 
 void GuardedOutputArchive::length(cereal::size_type size) {
@@ -23,8 +23,11 @@ void GuardedOutputArchive::refuse_depth() {
                           " levels deep: serialise it as a flat list");
 }
 
-GuardedInputArchive::GuardedInputArchive(std::span<const std::byte> bytes)
-    : InputArchive(this), rest_(bytes), elements_left_(bytes.size() + guarded::kEmptyElementsMax) {}
+GuardedInputArchive::GuardedInputArchive(std::span<const std::byte> bytes, StateVersion version)
+    : InputArchive(this),
+      rest_(bytes),
+      elements_left_(bytes.size() + guarded::kEmptyElementsMax),
+      version_(version) {}
 GuardedInputArchive::~GuardedInputArchive() = default;
 
 void GuardedInputArchive::copy_to(void* to, std::size_t size) const {

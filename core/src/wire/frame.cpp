@@ -67,7 +67,7 @@ FrameStatus read_header(std::span<const std::byte> bytes, const Limits& limits, 
   header.body_checksum = in.u32();
   SYNOD_CHECK(in.done(), "a frame's header has a fixed size");
 
-  if (header.envelope.version != kFormatVersion) return FrameStatus::kOtherVersion;
+  if (!is_known_format(header.envelope.version)) return FrameStatus::kOtherVersion;
   if (reserved != 0) return FrameStatus::kNoFrame;
   const std::size_t room =
       limits.frame_bytes_max - std::min<std::size_t>(limits.frame_bytes_max, kFrameHeaderBytes);
@@ -78,8 +78,8 @@ absl::Status refused(FrameStatus status, const Header& header) {
   if (status == FrameStatus::kOtherVersion) {
     return absl::FailedPreconditionError(
         "A frame was refused: node " + to_string(header.envelope.from) + " speaks format version " +
-        std::to_string(header.envelope.version) + ", this node version " +
-        std::to_string(kFormatVersion) + "; run the same release of Synod on all nodes");
+        std::to_string(header.envelope.version) + ", this node " + std::to_string(kOldestFormat) +
+        " to " + std::to_string(kNewestFormat) + "; upgrade one release of Synod at a time");
   }
   return absl::InvalidArgumentError("A frame was refused: " + std::string(to_string(status)));
 }

@@ -39,6 +39,8 @@ struct IdleCore final : NodeCore {
   void install_snapshot(SnapshotPtr) override {}
   void eject(std::string) override {}
   void transfer_leadership(NodeId, Done<absl::Status>) override {}
+  void ask_versions(Done<absl::StatusOr<VersionReport>> done) override { done(VersionReport()); }
+  void upgrade(Done<absl::StatusOr<VersionReport>> done) override { done(VersionReport()); }
   void on_event(absl::AnyInvocable<void(const Event&)>) override {}
   void status(Done<NodeStatus>) override {}
   void shut_down(Done<absl::Status>) override {}

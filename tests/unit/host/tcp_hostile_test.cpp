@@ -72,7 +72,7 @@ TEST_F(TcpHostileTest, another_version) {
   build();
   Stranger stranger(io_, *node_);
   tcp_detail::Hello hello = Stranger::hello(7);
-  hello.version = kFormatVersion + 1;
+  hello.version = kNewestFormat + 1;
   stranger.say(tcp_detail::encode_hello(hello));
   ASSERT_TRUE(closed(1));
   EXPECT_EQ(stats().other_versions, 1u);

@@ -55,7 +55,7 @@ void fuzz_sections(ByteReader& in) {
   const std::size_t part_bytes = 7 + std::size_t{in.u8()};
   Bytes bytes;
   ByteWriter out(bytes);
-  out.u8(protocol::kSnapshotVersion);
+  out.u8(kNewestFormat);
   for (int count = in.u8() % 3; count >= 0; --count) {
     const std::span<const std::byte> section = take_chunk(in);
     out.u64(section.size());

@@ -31,7 +31,7 @@ FrameStatus status_of(std::span<const std::byte> bytes, const Limits& limits = {
 
 TEST(Frame, AnotherVersionIsToldFromGarbage) {
   Bytes frame;
-  for (const int version : {1, kFormatVersion + 1}) {
+  for (const int version : {1, kNewestFormat + 1}) {
     Envelope envelope = kEnvelope;
     envelope.version = static_cast<std::uint16_t>(version);
     frame = testing::frame_of(envelope, protocol::ReadQuery{5});

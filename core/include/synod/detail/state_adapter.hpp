@@ -68,7 +68,8 @@ template <class S>
 class FrozenPieces final : public FrozenState {
  public:
   // If freeze() throws, the first piece fails. `failure` gets the reason, and must outlive this.
-  FrozenPieces(S& state, std::string& failure) : failure_(&failure) {
+  FrozenPieces(S& state, StateVersion version, std::string& failure)
+      : version_(version), failure_(&failure) {
     failure = caught("freeze()", [&] { next_.emplace(state.freeze()); });
   }
 
@@ -77,13 +78,14 @@ class FrozenPieces final : public FrozenState {
     Next result = Next::kFailed;
     *failure_ = caught("saving a piece", [&] {
       const std::optional<typename S::Piece> piece = (*next_)();
-      if (piece.has_value()) write_value(*piece, out);
+      if (piece.has_value()) write_value(*piece, out, version_);
       result = piece.has_value() ? Next::kPiece : Next::kEnd;
     });
     return result;
   }
 
  private:
+  StateVersion version_;  // The state may be upgraded before the last piece is saved.
   std::string* failure_;
   std::optional<std::decay_t<decltype(std::declval<S&>().freeze())>> next_;
 };
@@ -102,7 +104,8 @@ class StateAdapter final : public StateMachine {
 
   // --- StateMachine ---
   ApplyResult apply(RoundNum round, const Entry& entry) override {
-    ApplyResult result = try_to_apply({round, entry.id}, entry);
+    if (entry.tag != 0) upgrade(version_of(entry).state);
+    ApplyResult result = try_to_apply({round, entry.id, version_}, entry);
     if (result.ejected) {
       poisoned_ = result.reason;
     }
@@ -157,13 +160,14 @@ class StateAdapter final : public StateMachine {
       ByteWriter writer(out);
       writer.u8(components.empty() ? kFormat : kFormatWithComponents);
       writer.raw(components);
-      write_value(*state_, out);
+      write_value(*state_, out, version_);
     });
     return snapshot_failure_.empty();
   }
   std::unique_ptr<FrozenState> freeze() override {
     if constexpr (HasPieces<S>) {
-      if (usable()) return std::make_unique<adapter::FrozenPieces<S>>(*state_, snapshot_failure_);
+      if (usable())
+        return std::make_unique<adapter::FrozenPieces<S>>(*state_, version_, snapshot_failure_);
     }
     return nullptr;
   }
@@ -174,7 +178,7 @@ class StateAdapter final : public StateMachine {
       snapshot_failure_ = adapter::caught("restore()", [&] {
         if (loading_ == nullptr) loading_ = std::make_unique<S>();
         typename S::Piece piece{};
-        undecoded = decode_value(bytes, piece);
+        undecoded = decode_value(bytes, piece, version_);
         if (undecoded.empty()) loading_->restore(std::move(piece));
       });
       snapshot_failure_ += undecoded;
@@ -204,6 +208,10 @@ class StateAdapter final : public StateMachine {
     loading_.reset();
     poisoned_.clear();
   }
+
+  VersionRange versions() const override { return versions_of<S>(); }
+  void set_version(StateVersion version) override { version_ = version; }
+  StateVersion version() const override { return version_; }
 
   void keep_outcomes_of(const OriginId& origin) override { own_ = origin; }
   bool save_outcome(Bytes& out) override {
@@ -264,18 +272,26 @@ class StateAdapter final : public StateMachine {
   static constexpr std::uint8_t kFormatWithComponents = 2;
 
   // Returns why the bytes do not decode; empty if they do.
-  [[nodiscard]] static std::string decode_state(std::span<const std::byte> bytes, S& state) {
+  [[nodiscard]] std::string decode_state(std::span<const std::byte> bytes, S& state) const {
     ByteReader reader(bytes);
     const std::uint8_t format = reader.u8();
     if (format != kFormat && format != kFormatWithComponents)
       return "its format version is not supported";
     std::string failure = format == kFormat ? "" : adapter::components_of(&state).load(reader);
-    return failure.empty() ? decode_value(reader.raw(reader.left()), state) : failure;
+    return failure.empty() ? decode_value(reader.raw(reader.left()), state, version_) : failure;
   }
   void adopt(std::unique_ptr<S> state) {
     components_ = adapter::components_of(state.get());
     state_ = std::move(state);
     may_change_members_ = may_change_members_ || components_.may_change_members();
+  }
+  void upgrade(StateVersion to) {
+    while (version_ < to && usable()) {
+      ++version_;
+      if constexpr (HasVersion<S> && HasUpgrade<S>) {
+        poison(adapter::caught("upgrade()", [&] { state_->upgrade(version_); }));
+      }
+    }
   }
   void tell_watchers() {
     for (const auto& watcher : watchers_) {
@@ -346,6 +362,7 @@ class StateAdapter final : public StateMachine {
   typename LocalOf<S>::Type local_{};
   std::unique_ptr<S> state_;  // Null after an ejection.
   ComponentSet components_;   // Of state_.
+  StateVersion version_ = versions_of<S>().newest.state;
   bool may_change_members_ = HasCluster<S>;
   std::unique_ptr<S> loading_;  // Has some pieces; no caller sees it.
   mutable std::string poisoned_;

@@ -49,11 +49,15 @@ template <class R, class S>
   constexpr std::size_t kKeptMax = 64u << 10;
   Bytes bytes = std::exchange(kept, {});
   bytes.clear();
+  const auto write = [&](const typename S::Entry& entry) {
+    write_value(entry, bytes);
+    out.tag = version_needed_by<S>(entry);
+  };
   std::string failure = adapter::caught("making the entry", [&] {
     if constexpr (std::same_as<R, typename S::Entry>) {
-      write_value(request, bytes);
+      write(request);
     } else {
-      write_value(request.entry(), bytes);
+      write(request.entry());
     }
   });
   out.kind = EntryKind::kState;

@@ -126,8 +126,9 @@ enum class Fault : std::uint8_t {
   kLearner,                // One more founder only learns.
   kAcceptancesToLearners,  // The same, and most leaders name it as a listener.
   kEject,                  // A node drops its state.
+  kUpgrade,                // Nodes change between an old and a new program, until an upgrade.
 };
-inline constexpr std::size_t kFaultCount = static_cast<std::size_t>(Fault::kEject) + 1;
+inline constexpr std::size_t kFaultCount = static_cast<std::size_t>(Fault::kUpgrade) + 1;
 
 [[nodiscard]] std::string_view to_string(Fault fault);
 // Whether the fault comes and goes; the others are continuous.

@@ -47,6 +47,13 @@ const std::vector<Section> kSections = {
       {"backup DIR [stale]", "Write a backup into DIR.",
        "The node writes the file, so its user needs access. The backup contains all acknowledged "
        "entries. With `stale` it needs no quorum, but may be old."},
+      {"versions", "Show which versions the members support.",
+       "A version such as 7/2 consists of Synod's format and the version of the application's "
+       "state. The command prints the cluster's version, and the newest one of each member's "
+       "program."},
+      {"upgrade", "Raise the cluster's version.",
+       "Run it when all members have the new program. Older programs cannot run afterwards, so "
+       "make a backup first. If the result is unknown, repeat the command."},
       {"ask WORD...", "Run another command of the admin port.",
        "Decorations add their own commands. `synod ask help` lists them."}}},
     {"Commands for files",

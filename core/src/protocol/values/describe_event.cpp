@@ -73,6 +73,12 @@ struct LineOfEvent {
     return "transfer to node " + to_string(e.successor) +
            (e.failure.empty() ? " done" : " failed: " + e.failure);
   }
+  std::string operator()(const Upgraded& e) const {
+    return "the cluster has version " + to_string(e.version) + " from " + text::round(e.round);
+  }
+  std::string operator()(const VersionsHeard& /*e*/) const {
+    return "has asked for the members' versions";
+  }
   std::string operator()(const SilenceChanged& e) const {
     return "node " + to_string(e.node) + (e.is_silent ? " is silent" : " is heard again");
   }
@@ -151,7 +157,8 @@ struct LineOfEvent {
 
 bool is_notable(const Event& event) {
   return is_one_of<Started, ParticipationChanged, Installed, ClusterChanged, LeaderChanged, Ejected,
-                   SnapshotTaken, RemovalComplete, SilenceChanged, Warning, Violation>(event);
+                   SnapshotTaken, RemovalComplete, SilenceChanged, Upgraded, Warning, Violation>(
+      event);
 }
 
 std::string describe(const Event& event) { return std::visit(LineOfEvent{}, event); }

@@ -52,7 +52,17 @@ void FieldReader::get(Entry& entry) {
 }
 
 void FieldReader::get(GenesisMap& map) {
-  get<GenesisMap>(map);
+  map = {.members = {}, .policy = {}, .version = kUnnamedVersion};
+  get(map.members);
+  get(map.policy);
+  get(map.origins_max);
+  const std::uint8_t bits = in_.u8();
+  const bool names_version = (bits & kMapVersionBit) != 0;
+  if ((bits & kMapSurvivorBit) != 0) get(map.survivor.emplace());
+  if (names_version) get(map.version);
+  if (bits > (kMapSurvivorBit | kMapVersionBit) ||
+      names_version == (map.version == kUnnamedVersion))
+    in_.fail();
   if (map.members.size() > limits_.founders) in_.fail();
 }
 

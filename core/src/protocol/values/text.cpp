@@ -78,6 +78,7 @@ std::string content(const Entry& entry) {
     case EntryKind::kState:
       return payload(entry);
     case EntryKind::kComponent:
+      if (entry.is_upgrade()) return "upgrade(" + to_string(version_of(entry)) + ")";
       return "@" + std::to_string(entry.tag) + ":" + payload(entry);
     case EntryKind::kReadmit:
       return readmit(entry);

@@ -170,6 +170,7 @@ class FaultFamily {
 [[nodiscard]] std::unique_ptr<FaultFamily> make_snapshot_faults(FaultStage& stage);
 [[nodiscard]] std::unique_ptr<FaultFamily> make_strange_frames(FaultStage& stage);
 [[nodiscard]] std::unique_ptr<FaultFamily> make_twin_faults(FaultStage& stage);
+[[nodiscard]] std::unique_ptr<FaultFamily> make_upgrade_faults(FaultStage& stage);
 [[nodiscard]] std::unique_ptr<FaultFamily> make_usage_faults(FaultStage& stage);
 [[nodiscard]] std::unique_ptr<FaultFamily> make_voter_faults(FaultStage& stage);
 

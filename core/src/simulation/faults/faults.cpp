@@ -36,7 +36,7 @@ constexpr std::array<std::string_view, kFaultCount> kFaultNames = {
     "false-death", "transfer", "clean-stop", "leases",
     // Usage.
     "crowded-turns", "mixed-options", "stubborn-voter", "reservations", "flexible-quorums",
-    "learner", "acceptances-to-learners", "eject"};
+    "learner", "acceptances-to-learners", "eject", "upgrade"};
 
 bool find(std::string_view name, Fault& fault) {
   for (std::size_t i = 0; i < kFaultCount; ++i) {
@@ -83,6 +83,7 @@ bool strikes_at_moments(Fault fault) {
     case Fault::kFlexibleQuorums:
     case Fault::kLearner:
     case Fault::kAcceptancesToLearners:
+    case Fault::kUpgrade:
       return false;
     default:
       return true;
@@ -250,7 +251,8 @@ FaultPlan draw_plan(Prng& prng, const Faults& allowed) {
   const std::uint64_t rarity = 3 + prng.below(10);
   for (std::size_t i = 0; i < kFaultCount; ++i) {
     const auto fault = static_cast<Fault>(i);
-    bool on = prng.below(rarity) == 0;
+    // The newest class draws from a copy, so that the seeds of known bugs keep their strengths.
+    bool on = (fault == Fault::kUpgrade ? Prng(prng).below(rarity) : prng.below(rarity)) == 0;
     if (fault == Fault::kRotEverywhere) on = prng.below(kRotEverywhereOneIn) == 0 && on;
     faults.set(fault, on && allowed.has(fault));
   }

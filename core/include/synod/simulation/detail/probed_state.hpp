@@ -76,6 +76,9 @@ class ProbedState final : public StateMachine {
     return adapter_.component(tag);
   }
   [[nodiscard]] Duration shortest_timeout() const override { return adapter_.shortest_timeout(); }
+  [[nodiscard]] VersionRange versions() const override { return adapter_.versions(); }
+  void set_version(StateVersion version) override { adapter_.set_version(version); }
+  [[nodiscard]] StateVersion version() const override { return adapter_.version(); }
   void keep_outcomes_of(const OriginId& origin) override { adapter_.keep_outcomes_of(origin); }
   bool save_outcome(Bytes& out) override { return adapter_.save_outcome(out); }
   bool save(Bytes& out) const override { return adapter_.save(out); }

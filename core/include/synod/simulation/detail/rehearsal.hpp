@@ -49,8 +49,11 @@ class Rehearsal final : public StateObserver, private ProbedState<S>::Watcher {
     entry.kind = EntryKind::kState;
     Bytes bytes;
     bool encoded = false;
-    const std::string failure = adapter::caught(
-        ".entries", [&] { encoded = encode_value(options_.entries(entries_prng_), bytes); });
+    const std::string failure = adapter::caught(".entries", [&] {
+      const typename S::Entry typed = options_.entries(entries_prng_);
+      encoded = encode_value(typed, bytes);
+      entry.tag = version_needed_by<S>(typed);
+    });
     if (!failure.empty()) broken("S4", failure);
     if (failure.empty() && !encoded) broken("S4", "an entry that .entries made does not serialise");
     entry.payload = Payload::copy_of(bytes);
@@ -58,6 +61,7 @@ class Rehearsal final : public StateObserver, private ProbedState<S>::Watcher {
   }
   [[nodiscard]] std::string describe(const Entry& entry) const override {
     typename S::Entry typed{};
+    if (entry.is_upgrade()) return synod::describe(entry);
     const bool is_own = entry.kind == EntryKind::kState;
     if (is_own && decode_value(entry.payload.bytes(), typed).empty()) return text_of(typed);
     return is_own ? hexadecimal(entry.payload.bytes()) : "an entry that is not the state's";
@@ -83,6 +87,7 @@ class Rehearsal final : public StateObserver, private ProbedState<S>::Watcher {
     if (options_.read && state != nullptr) read.text = options_.read(*state, read.seed);
   }
   void finish() override {
+    if (const auto& genesis = this->checker().genesis()) first_version_ = genesis->version.state;
     check_order();
     if (!this->is_broken()) report(replay_log());
   }
@@ -299,6 +304,7 @@ class Rehearsal final : public StateObserver, private ProbedState<S>::Watcher {
   Prng entries_prng_;
   Prng reads_;
   std::vector<LogRound> log_;  // By round.
+  StateVersion first_version_ = 0;
   StateLedger ledger_;
   StateCounts counts_;
   std::map<NodeId, Probe> probes_;
@@ -357,6 +363,7 @@ std::optional<std::string> Rehearsal<S>::replay_log() {
     if (options_.read) reads[read.applied].push_back(&read);
   }
   StateAdapter<S> replay(fresh_state());
+  replay.set_version(first_version_);
   std::optional<Outcome> outcome;
   replay.on_applied([&](const AppliedEffect<S>& effect) { outcome = effect.outcome; });
   for (std::size_t i = 1; i < log_.size(); ++i) {

@@ -19,10 +19,11 @@ class GradualSave {
   [[nodiscard]] bool finish(Bytes& out);
 
  private:
-  Bytes bytes_;  // The output of save(), the pieces, and finally the length of that output.
+  Bytes bytes_;  // The output of save(), the pieces, the length of that output, and the version.
   bool is_sound_;
   std::uint64_t pieces_at_;
   std::unique_ptr<FrozenState> pieces_;
+  StateVersion version_;
 };
 
 [[nodiscard]] inline bool save_whole(StateMachine& state, Bytes& out) {

@@ -1,0 +1,68 @@
+// File: version.hpp
+//
+// The version of a cluster, which says what its nodes may write. docs/how-to/upgrade.md shows how
+// to raise it, and ADR 45 explains the design.
+#pragma once
+
+#include <algorithm>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <tuple>
+#include <vector>
+
+#include <synod/types.hpp>
+
+namespace synod {
+
+// The formats of messages, records and snapshots that this release reads and writes.
+inline constexpr std::uint8_t kOldestFormat = 6;
+inline constexpr std::uint8_t kNewestFormat = 7;
+[[nodiscard]] constexpr bool is_known_format(std::uint64_t format) {
+  return kOldestFormat <= format && format <= kNewestFormat;
+}
+
+using StateVersion = std::uint16_t;
+
+struct Version {
+  std::uint8_t format = kNewestFormat;
+  StateVersion state = 0;  // The application's.
+
+  [[nodiscard]] constexpr bool includes(Version other) const {
+    return format >= other.format && state >= other.state;
+  }
+  [[nodiscard]] constexpr Version raised_to(Version other) const {
+    return {std::max(format, other.format), std::max(state, other.state)};
+  }
+  friend bool operator==(const Version&, const Version&) = default;
+  static auto fields(auto& m) { return std::tie(m.format, m.state); }
+};
+// Maps and snapshots of format 6 do not name their version.
+inline constexpr Version kUnnamedVersion = {6, 0};
+
+// The versions that a program supports.
+struct VersionRange {
+  Version oldest = {kOldestFormat, 0};
+  Version newest = {};
+
+  [[nodiscard]] constexpr bool contains(Version version) const {
+    return version.includes(oldest) && newest.includes(version);
+  }
+};
+
+// The cluster's version at one node, and the newest version that each member's program supports.
+struct VersionReport {
+  struct Program {
+    NodeId node;
+    std::optional<Version> newest;  // Empty: the node did not answer.
+  };
+  Version cluster;
+  std::vector<Program> programs;  // By ascending id.
+};
+
+// "7/2": the format, and the state's version.
+[[nodiscard]] std::string to_string(Version version);
+// Why a program cannot work at `version`, and what to do; empty if it can.
+[[nodiscard]] std::string refusal(const VersionRange& supported, Version version);
+
+}  // namespace synod

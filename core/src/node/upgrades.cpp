@@ -1,0 +1,116 @@
+#include "node/upgrades.hpp"
+
+#include <string>
+#include <utility>
+
+#include <synod/status.hpp>
+
+#include "base/mutants.hpp"
+#include "node/sessions.hpp"
+
+namespace synod {
+namespace {
+
+// Empty if all programs support the same newest version.
+std::string obstacles_to(Version wanted, const VersionReport& report) {
+  std::string text;
+  for (const auto& [node, newest] : report.programs) {
+    if (newest == wanted || (!newest && SYNOD_MUTANT("upgrade-ignores-silent-members"))) continue;
+    text += (text.empty() ? "node " : "; node ") + to_string(node) +
+            (newest ? " supports only " + to_string(*newest)
+                    : " does not answer (it is down or cut off, or has format 6)");
+  }
+  return text;
+}
+
+// Another node may have taken an earlier copy of the entry.
+void refuse_append(AppendRequest& request, AppendError error) {
+  error.id = request.entry.id;
+  error.fate = fate_of_all(Fate::kDidNotHappen, may_be_elsewhere(request));
+  if (request.done) request.done(to_status(error));
+}
+
+}  // namespace
+
+void Upgrades::ask(Done done) {
+  if (runner_.view().cluster_id == ClusterId()) return done(to_status(knows_no_cluster()));
+  askers_.push_back(std::move(done));
+  runner_.ask_versions();
+}
+
+void Upgrades::on(const VersionsHeard& heard) {
+  for (Done& done : std::exchange(askers_, {})) done(heard.report);
+}
+
+void Upgrades::stop() {
+  for (Done& done : std::exchange(askers_, {})) {
+    done(to_status({.kind = AppendErrorKind::kShutDown, .fate = Fate::kDidNotHappen}));
+  }
+}
+
+// After the read, this node knows every member that was added before the call.
+void Upgrades::upgrade(Done done) {
+  auto on_heard = [this, done = std::move(done)](absl::StatusOr<VersionReport> heard) mutable {
+    heard.ok() ? raise(*std::move(heard), std::move(done)) : done(std::move(heard));
+  };
+  runner_.read({.done = [this, then = std::move(on_heard)](absl::Status read) mutable {
+    read.ok() ? ask(std::move(then)) : then(std::move(read));
+  }});
+}
+
+void Upgrades::raise(VersionReport report, Done done) {
+  Version wanted = report.cluster;
+  for (const auto& program : report.programs)
+    wanted = wanted.raised_to(program.newest.value_or(wanted));
+  if (wanted == report.cluster) return done(std::move(report));
+  if (const std::string obstacles = obstacles_to(wanted, report); !obstacles.empty()) {
+    return done(absl::FailedPreconditionError(
+        "the cluster stays at version " + to_string(report.cluster) + ": " + obstacles +
+        ". Run a program that supports " + to_string(wanted) + " at every member, and try again"));
+  }
+  report.cluster = wanted;
+  AppendRequest request;
+  request.entry = upgrade_to(wanted);
+  request.done = [report,
+                  done = std::move(done)](const absl::StatusOr<AppendReceipt>& result) mutable {
+    const bool happened = result.ok() || append_error(result.status())->fate == Fate::kHappened;
+    happened ? done(std::move(report)) : done(result.status());
+  };
+  runner_.append(std::move(request));
+}
+
+void Upgrades::look_up_version() {
+  const ReplicaView view = runner_.view();
+  if (view.cluster_id != ClusterId()) seen_ = view.version.state;
+  if (SYNOD_MUTANT("new-entry-before-the-upgrade")) seen_ = view.supported.newest.state;
+}
+
+// The upgrade may have completed at another node.
+void Upgrades::catch_up_for(AppendRequest request) {
+  constexpr std::uint64_t kWaitingBytesMax = 64u << 20;
+  look_up_version();
+  if (allows(request.entry)) return runner_.append(std::move(request));
+  if (waiting_bytes_ > kWaitingBytesMax) {
+    return refuse_append(request,
+                         {.kind = AppendErrorKind::kOverloaded,
+                          .detail = "too many entries wait for a later version of the cluster"});
+  }
+  waiting_bytes_ += request.entry.payload.size();
+  const Timestamp deadline = request.deadline;
+  runner_.read({deadline, [this, request = std::move(request)](const absl::Status& read) mutable {
+                  waiting_bytes_ -= request.entry.payload.size();
+                  look_up_version();
+                  if (!read.ok())
+                    return refuse_append(request, append_error(read).value_or(AppendError()));
+                  if (allows(request.entry)) return runner_.append(std::move(request));
+                  refuse_append(
+                      request,
+                      {.kind = AppendErrorKind::kInvalid,
+                       .detail = "the entry needs version " + std::to_string(request.entry.tag) +
+                                 " of the state, but the cluster has version " +
+                                 std::to_string(seen_) +
+                                 ": run `synod upgrade` once all nodes have the new program"});
+                }});
+}
+
+}  // namespace synod

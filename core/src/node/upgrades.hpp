@@ -1,0 +1,43 @@
+// Raises the cluster's version, and keeps the entries of a later version out of the log (ADR 45).
+#pragma once
+
+#include <vector>
+
+#include "node/runner.hpp"
+
+namespace synod {
+
+// Requires of each request: the runner has been started, and stop() has not been called.
+class Upgrades {
+ public:
+  using Done = absl::AnyInvocable<void(absl::StatusOr<VersionReport>)>;
+
+  explicit Upgrades(Runner& runner) : runner_(runner) {}
+
+  // Node::async_versions() and Node::async_upgrade() describe these two.
+  void ask(Done done);
+  void upgrade(Done done);
+  // Passes the request to the runner, if the cluster has the version that its entry needs.
+  void append(AppendRequest&& request) {
+    allows(request.entry) ? runner_.append(std::move(request)) : catch_up_for(std::move(request));
+  }
+
+  void on(const VersionsHeard& heard);
+  // The runner has stopped.
+  void stop();
+
+ private:
+  [[nodiscard]] bool allows(const Entry& entry) const {
+    return entry.tag <= seen_ || entry.kind != EntryKind::kState;
+  }
+  void look_up_version();
+  void catch_up_for(AppendRequest request);
+  void raise(VersionReport report, Done done);
+
+  Runner& runner_;
+  StateVersion seen_ = 0;            // The node has applied at least this version.
+  std::uint64_t waiting_bytes_ = 0;  // Of the entries for which the node catches up.
+  std::vector<Done> askers_;
+};
+
+}  // namespace synod

@@ -1,0 +1,119 @@
+// A careless operator restarts nodes with the new program or the old one, and asks for the upgrade
+// at any moment. The old program is the present one, limited to its oldest version.
+#include <synod/status.hpp>
+
+#include "simulation/faults/fault_family.hpp"
+#include "simulation/simulation.hpp"
+
+namespace synod::simulation {
+namespace {
+
+class UpgradeFaults final : public FaultFamily {
+ public:
+  using FaultFamily::FaultFamily;
+
+  void before_founding() override {
+    if (!stage_.plan.faults.has(Fault::kUpgrade)) return;
+    if (!brings_its_own_state(stage_.world.options)) stage_.workload.use_new_entries();
+    stage_.world.program = [this](NodeId node, VersionRange own) { return program_of(node, own); };
+  }
+
+  void begin() override {
+    if (stage_.world.program) act_later();
+  }
+  bool strike(Fault /*fault*/) override { return false; }
+
+  // If no upgrade can be in the log, the cluster must work with its mix of programs.
+  void heal() override {
+    if (attempts_ == 0) return;
+    new_ = ~NodeSet{0};
+    for (const auto& node : stage_.nodes) {
+      if (stage_.heals(node->id()) && node->up() && has(runs_old_, node->id())) stage_.kill(*node);
+    }
+  }
+
+  void before_restart(SimulatedNode& node) override {
+    if (node.stopped().message().find("newer program") == std::string::npos) return;
+    if (attempts_ == 0) report(node.id(), " stopped for its version, but there was no upgrade");
+    new_ |= set_of(node.id());
+  }
+
+  void on_event(NodeId node, const Event& event) override {
+    const auto* const upgraded = std::get_if<Upgraded>(&event);
+    if (upgraded == nullptr) return;
+    if (round_ != RoundNum() && round_ != upgraded->round)
+      report(node, " upgrades in another round");
+    round_ = upgraded->round;
+    if (attempts_ == 0) report(node, " upgrades, although every attempt had failed for certain");
+    for (const Member& member : stage_.world.cluster.members) {
+      if (!stage_.world.has_fixed_members || has(ran_new_, member.id)) continue;
+      report(member.id, " had never run the new program at the upgrade");
+    }
+  }
+
+ private:
+  VersionRange program_of(NodeId node, VersionRange own) {
+    if (!brings_its_own_state(stage_.world.options)) own.newest.state = 1;
+    if (has(new_, node)) {
+      ran_new_ |= set_of(node);
+      runs_old_ &= ~set_of(node);
+      return own;
+    }
+    runs_old_ |= set_of(node);
+    return {own.oldest, own.oldest.state == 0 ? own.oldest : Version{.state = own.oldest.state}};
+  }
+
+  void act_later() {
+    const int slower = round_ == RoundNum() ? 1 : 8;
+    stage_.later(slower * stage_.prng.between(Duration(1), stage_.plan.mean_between / 2), [this] {
+      act_later();
+      SimulatedNode& node = stage_.any_node();
+      if (!node.ready() || node.paused() || node.shuts_down() || !node.stopped().ok()) return;
+      // The old program founds the cluster.
+      if (node.view().durably_applied == RoundNum()) return;
+      has(new_, node.id()) && stage_.prng.chance(0.8) ? upgrade(node) : switch_program(node);
+    });
+  }
+
+  void switch_program(SimulatedNode& node) {
+    stage_.count(Fault::kUpgrade);
+    new_ ^= set_of(node.id());
+    stage_.world.trace(node.id(),
+                       has(new_, node.id()) ? "gets the new program" : "gets the old program");
+    stage_.kill(node);
+    FaultStage::start(node);
+  }
+
+  void upgrade(SimulatedNode& node) {
+    ++attempts_;
+    stage_.world.trace(node.id(), "asked to upgrade");
+    node.upgrades().upgrade([this](const absl::StatusOr<VersionReport>& result) {
+      const std::optional<AppendError> error = append_error(result.status());
+      if (!result.ok() && (!error || error->fate == Fate::kDidNotHappen)) --attempts_;
+    });
+    if (!stage_.prng.chance(0.3)) return;
+    // A node may go back between its answer and the entry.
+    stage_.later(stage_.prng.between(Duration(1), std::chrono::milliseconds(10)), [this] {
+      SimulatedNode& other = stage_.any_node();
+      if (other.ready() && has(new_, other.id())) switch_program(other);
+    });
+  }
+
+  void report(NodeId node, const char* what) {
+    stage_.world.checker.violation("I23", "node " + to_string(node) + what);
+  }
+
+  NodeSet new_ = 0;  // These get the new program at their next start.
+  NodeSet runs_old_ = 0;
+  NodeSet ran_new_ = 0;
+  std::uint64_t attempts_ = 0;  // Of upgrades that may take effect.
+  RoundNum round_;              // Of the upgrade.
+};
+
+}  // namespace
+
+std::unique_ptr<FaultFamily> make_upgrade_faults(FaultStage& stage) {
+  return std::make_unique<UpgradeFaults>(stage);
+}
+
+}  // namespace synod::simulation
