@@ -158,6 +158,8 @@ Command node_command(Words arguments) {
   add_cluster_choice(line, command.cluster);
   line.text({"--admin", "SOCKET", "Open an admin port at this path"}, command.admin);
   line.text({"--monitor", "HOST:PORT", "Serve metrics and a live page over HTTP"}, command.monitor);
+  line.text({"--recordings", "DIR", "Record the latest inputs, for `synod replay`"},
+            command.recordings);
   add_tls(line, certificates);
   add_users(line, command);
   add_decorations(line, command, with, without);

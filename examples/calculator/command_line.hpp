@@ -30,9 +30,10 @@ struct NodeCommand {
   std::vector<synod::Member> members;  // `id` is among them.
   std::string clients;                 // "host:port"
   bool found_alone = false;
-  bool joins = false;   // The other members are those of a cluster that exists.
-  std::string admin;    // The path of the admin port; may be empty.
-  std::string monitor;  // "host:port"; may be empty.
+  bool joins = false;      // The other members are those of a cluster that exists.
+  std::string admin;       // The path of the admin port; may be empty.
+  std::string recordings;  // A directory; may be empty.
+  std::string monitor;     // "host:port"; may be empty.
   ClusterChoice cluster;
   synod::DecorationChoice decorations;  // choose_decorations() accepts it.
   std::optional<synod::Duration> lease;

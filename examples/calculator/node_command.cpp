@@ -47,6 +47,7 @@ ServiceOptions service_options(const NodeCommand& command, examples::Network& ne
   options.node.cluster = command.cluster.name;
   options.node.cluster_id = command.cluster.id;
   options.node.found_alone = command.found_alone;
+  options.node.recording_directory = command.recordings;
   options.storage = examples::storage_of(command.switches);
   options.admin = command.admin;
   options.monitor = command.monitor;

@@ -26,7 +26,7 @@ BELOW = {
 }
 # The floor of each public header, or of each folder of them, under synod/.
 PUBLIC = {
-    "base": "bytes check hash limits one_of prng probe probe_names tuning types",
+    "base": "bytes check hash limits one_of prng probe probe_names recorded tuning types",
     "protocol": "append cluster component entry event fields leader message origin record replica"
                 " replica_view snapshot snapshot_loader state_machine version voter",
     "node": "communicator communicator_wrapper component_access decoration file_system memory_storage"

@@ -80,6 +80,15 @@ def long_functions(code, longest=70):
         start = found.end()
 
 
+def unrecorded_members(code):
+    """(line, name) of each member that the SYNOD_RECORDED of its class omits."""
+    for found in re.finditer(r"(?ms)^(?:class|struct) [^;{]*\{$(.*?)^\};", code):
+        listed = re.search(r"SYNOD_RECORDED\(([^)]*)\)", found.group(1))
+        for name in re.findall(r"(?m)^  (?!using|static|enum|struct|class)\w[^&(=\n]* (\w+)(?: =|;|\{|\[)", found.group(1)):
+            if listed and name not in re.findall(r"\w+", listed.group(1)):
+                yield code.count("\n", 0, found.end()), name
+
+
 def check_code(path, source, hashed):
     floor, code = floor_of(path), without_text(source)
     if path.startswith("core/include/") and floor is None:
@@ -91,6 +100,8 @@ def check_code(path, source, hashed):
         yield 1, "no #pragma once"
     if re.fullmatch(r"(data|info|manager|utils?)\.[hc]pp", os.path.basename(path)):
         yield 1, "a file name that says nothing"
+    for line, name in unrecorded_members(code):
+        yield line, f"SYNOD_RECORDED omits {name}"
     for line, length in long_functions(code):
         yield line, f"a function of {length} lines; at most 70"
     for number, line in enumerate(code.split("\n"), 1):

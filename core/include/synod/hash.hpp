@@ -8,6 +8,7 @@
 #include <span>
 #include <vector>
 
+#include <synod/detail/recorded.hpp>
 #include <synod/types.hpp>
 
 namespace synod {
@@ -34,6 +35,8 @@ class RunningFingerprint {
  private:
   std::uint64_t blocks_ = 0;     // The value after the last whole block.
   std::vector<std::byte> rest_;  // The bytes since then.
+
+  SYNOD_RECORDED(blocks_, rest_);
 };
 
 }  // namespace synod

@@ -323,6 +323,12 @@ class Node {
   // Drops the state, like an apply() that throws. The node then fetches a snapshot from another
   // node.
   void eject(std::string reason) { core()->post(&NodeCore::eject, std::move(reason)); }
+  // Saves the node's latest inputs in NodeOptions::recording_directory, for `synod replay`:
+  // void(absl::StatusOr<std::string>), with the path of the file.
+  template <class Token>
+  auto async_save_recording(Token&& token) {
+    return post<absl::StatusOr<std::string>>(std::forward<Token>(token), &NodeCore::save_recording);
+  }
   // Completes with a copy of the node's status: void(NodeStatus).
   template <class Token>
   auto async_status(Token&& token) {

@@ -66,6 +66,11 @@ struct NodeOptions {
   // warns if that fails. See docs/how-to/backups.md.
   std::string backup_directory = {};
   BackupOptions backup = {};
+
+  // Not empty: the node keeps its latest inputs in memory, at least `recording_bytes` of them. It
+  // saves them in this directory on request, and if an error stops it. See docs/how-to/replay.md.
+  std::string recording_directory = {};
+  std::uint64_t recording_bytes = 8u << 20;
 };
 
 // The argument of the factories. Its references are valid as long as the node lives.

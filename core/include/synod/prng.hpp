@@ -6,6 +6,7 @@
 
 #include <cstdint>
 
+#include <synod/detail/recorded.hpp>
 #include <synod/types.hpp>
 
 namespace synod {
@@ -29,6 +30,8 @@ class Prng {
 
  private:
   std::uint64_t state_[4];
+
+  SYNOD_RECORDED(state_);
 };
 
 }  // namespace synod

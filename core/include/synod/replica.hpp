@@ -53,6 +53,7 @@ struct ReplicaOptions : Tuning {
   // For jitter, ids and nonces. Requires: a different seed at each node, and at each start.
   std::uint64_t seed = 1;
   Limits limits = {};
+  std::uint64_t recording_bytes = 0;  // As in NodeOptions; 0: the replica records nothing.
 };
 
 // Fetches committed entries from `peer`, and learns them. The only answer is PeerProgress.
@@ -185,8 +186,12 @@ struct Recovered {
   std::optional<LoadedSnapshot> snapshot;
 };
 
+class Recorder;
+
 class Replica {
  public:
+  class Implementation;
+
   // `state` and `voter` must outlive the replica. The state must be in its initial condition, or
   // be loaded from `recovered.snapshot`. The replica applies what is committed above it.
   Replica(const ReplicaOptions& options, StateMachine& state, Voter& voter, Recovered recovered,
@@ -222,11 +227,13 @@ class Replica {
   [[nodiscard]] bool is_process(const OriginId& origin) const;
   // Whether `id` is a member, as far as this node has applied the log, or one of its `peers`.
   [[nodiscard]] bool knows(NodeId id) const;
+  // The latest inputs, in parts that never change (ADR 46). Empty if the replica records nothing.
+  [[nodiscard]] std::vector<Payload> recording();
   // Aborts if an invariant of docs/protocol.md does not hold. For tests; costs time.
   void check_invariants() const;
 
  private:
-  class Implementation;
+  std::shared_ptr<Recorder> recorder_;  // May be null.
   std::unique_ptr<Implementation> implementation_;
 };
 

@@ -75,6 +75,13 @@ void save_backup(const NodeCorePtr& core, Command command) {
   core->post(&NodeCore::read, is_stale ? kStale : kLinearizable, std::move(then));
 }
 
+void save_recording(const NodeCorePtr& core, Command command) {
+  if (command.words.size() > 1) return command.done(wrong_arguments());
+  core->post(&NodeCore::save_recording, [done = std::move(command.done)](const auto& path) mutable {
+    path.ok() ? done("recording=\"" + *path + '"') : done(path.status());
+  });
+}
+
 template <auto kMethod>
 void tell_versions(const NodeCorePtr& core, Command command) {
   if (command.words.size() > 1) return command.done(wrong_arguments());
@@ -98,6 +105,7 @@ constexpr OwnCommand kOwnCommands[] = {
     {kLeaderForm, tell_leader},
     {"snapshot", save_snapshot},
     {"backup DIRECTORY [stale]", save_backup},
+    {"recording", save_recording},
     {"versions", tell_versions<&NodeCore::ask_versions>},
     {"upgrade", tell_versions<&NodeCore::upgrade>},
 };

@@ -4,7 +4,7 @@ add_subdirectory(posix)
 synod_add_library(host
   DEPENDS synod::node synod::wire synod::posix synod::journal synod::state
           Asio::asio absl::any_invocable absl::status absl::statusor
-  PRIVATE_DEPENDS synod::checksum absl::strings)
+  PRIVATE_DEPENDS synod::checksum absl::strings absl::time)
 # Asio finds aligned_alloc only in files that include a standard header before it. All files have to agree: one
 # frees what another one allocated.
 target_compile_definitions(synod_host PUBLIC ASIO_HAS_STD_ALIGNED_ALLOC=1)

@@ -264,6 +264,7 @@ void HostedNode::stopped(absl::Status status) {
   }
   stop_reason_ = std::move(status);
   if (upgrades_.has_value()) upgrades_->stop();
+  if (!stop_reason_.ok() && runner_ != nullptr) save_last_recording();
   for (auto& [successor, waiter] : std::exchange(transfer_waiters_, {})) {
     waiter(absl::UnknownError("this node has stopped during the transfer"));
   }
@@ -319,6 +320,7 @@ void HostedNode::abandon(std::shared_ptr<HostedNode> core) {
 
 void HostedNode::drop() {
   const std::shared_ptr<HostedNode> self = shared_from_this();
+  recordings_.wait();
   sessions_.reset();
   upgrades_.reset();
   backups_.reset();
@@ -379,6 +381,19 @@ void HostedNode::copy_snapshot(Done<absl::StatusOr<SnapshotPtr>> done) {
 void HostedNode::back_up(std::string directory, BackupOptions options, NodeBackups::Done done) {
   if (!runs()) return done(does_not_run());
   backups_->back_up(std::move(directory), options, std::move(done));
+}
+
+void HostedNode::save_recording(RecordingFiles::Done done) {
+  if (runner_ == nullptr) return done(does_not_run());
+  recordings_.save(runner_->recording(), std::move(done));
+}
+
+void HostedNode::save_last_recording() {
+  if (runner_->recording().empty()) return;
+  save_recording([self = shared_from_this()](const absl::StatusOr<std::string>& path) {
+    self->show(Warning{path.ok() ? "the node's last inputs are in " + *path
+                                 : std::string(path.status().message())});
+  });
 }
 
 void HostedNode::install_snapshot(SnapshotPtr snapshot) {

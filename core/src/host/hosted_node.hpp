@@ -21,6 +21,7 @@
 #include "host/activity_record.hpp"
 #include "host/context_member.hpp"
 #include "host/node_backups.hpp"
+#include "host/recording_files.hpp"
 #include "node/runner.hpp"
 #include "node/sessions.hpp"
 #include "node/upgrades.hpp"
@@ -60,6 +61,7 @@ class HostedNode final : public NodeCore,
   void transfer_leadership(NodeId successor, Done<absl::Status> done) override;
   void ask_versions(Upgrades::Done done) override;
   void upgrade(Upgrades::Done done) override;
+  void save_recording(RecordingFiles::Done done) override;
   void on_event(absl::AnyInvocable<void(const Event&)> observer) override;
   void shut_down(Done<absl::Status> done) override;
   void wait_stopped(Done<absl::Status> done) override;
@@ -94,6 +96,7 @@ class HostedNode final : public NodeCore,
   void on(const ClusterChanged& changed);
   void tell_observers(const Event& event);
   void stopped(absl::Status status);
+  void save_last_recording();
   void ended();
 
   // Constant after construction.
@@ -120,6 +123,7 @@ class HostedNode final : public NodeCore,
   std::optional<Sessions> sessions_;    // While there is a runner.
   std::optional<Upgrades> upgrades_;    // Likewise.
   std::optional<NodeBackups> backups_;  // Likewise.
+  RecordingFiles recordings_{options_, runtime_};
   Phase phase_ = Phase::kNew;
   bool shutting_down_ = false;
   bool ended_ = false;     // Nothing runs any more.

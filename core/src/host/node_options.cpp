@@ -108,6 +108,7 @@ RunnerOptions runner_options_of(const NodeOptions& options) {
   replica.founding_delay = options.founding_delay;
   replica.seed = system_seed();
   replica.limits = options.limits;
+  if (!options.recording_directory.empty()) replica.recording_bytes = options.recording_bytes;
   return runner;
 }
 

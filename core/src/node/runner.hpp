@@ -99,6 +99,9 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   [[nodiscard]] bool is_process(const OriginId& row) const {
     return replica_ != nullptr && replica_->is_process(row);
   }
+  [[nodiscard]] std::vector<Payload> recording() {
+    return replica_ != nullptr ? replica_->recording() : std::vector<Payload>();
+  }
   // For the simulator. Requires: the node has started.
   void check_invariants() const { replica_->check_invariants(); }
   [[nodiscard]] const RunnerStats& stats() const { return stats_; }

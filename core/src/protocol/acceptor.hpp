@@ -106,6 +106,8 @@ class Acceptor {
   std::uint64_t counter_seen_ = 0;
   AheadBudget ahead_;
   AheadBudget reserve_;  // For gaps just above the applied round.
+
+  SYNOD_RECORDED(lessor_, promised_, accepted_, counter_seen_, ahead_, reserve_);
 };
 
 }  // namespace synod::protocol

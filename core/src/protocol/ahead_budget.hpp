@@ -6,6 +6,7 @@
 #include <deque>
 #include <utility>
 
+#include <synod/detail/recorded.hpp>
 #include <synod/limits.hpp>
 #include <synod/types.hpp>
 
@@ -41,6 +42,8 @@ class AheadBudget {
   Step open_;
   std::deque<Step> full_;
   std::uint64_t bytes_ = 0;  // Of the full steps.
+
+  SYNOD_RECORDED(open_, full_, bytes_);
 };
 
 }  // namespace synod::protocol

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cstdint>
 
+#include <synod/detail/recorded.hpp>
 #include <synod/types.hpp>
 
 namespace synod::protocol {
@@ -32,6 +33,8 @@ class Allowance {
  private:
   std::uint64_t rate_;
   Timestamp paid_at_;
+
+  SYNOD_RECORDED(rate_, paid_at_);
 };
 
 }  // namespace synod::protocol

@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include <synod/detail/recorded.hpp>
 #include <synod/replica.hpp>
 
 namespace synod::protocol {
@@ -76,6 +77,8 @@ class AppendQueue {
 
   std::vector<Append> waiting_;
   std::size_t head_ = 0;  // The appends before this index have left the queue.
+
+  SYNOD_RECORDED(waiting_, head_);
 };
 
 }  // namespace synod::protocol

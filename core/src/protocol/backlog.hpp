@@ -42,6 +42,8 @@ class Backlog {
   // The applied round, and when it last changed.
   RoundNum applied_;
   Timestamp since_;
+
+  SYNOD_RECORDED(applied_, since_);
 };
 
 }  // namespace synod::protocol

@@ -34,6 +34,8 @@ class Beats {
   std::uint64_t beats_out_of_touch_ = 0;
   Timestamp last_beat_ = shared_.now;
   Timestamp beat_at_ = shared_.now.after(shared_.beat());
+
+  SYNOD_RECORDED(beats_out_of_touch_, last_beat_, beat_at_);
 };
 
 }  // namespace synod::protocol

@@ -21,6 +21,8 @@ class Brake {
  private:
   Duration used_ = Duration::zero();
   Timestamp used_at_;
+
+  SYNOD_RECORDED(used_, used_at_);
 };
 
 }  // namespace synod::protocol

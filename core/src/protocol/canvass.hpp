@@ -43,6 +43,8 @@ class Canvass {
   int places_back_ = 0;
   Timestamp vacant_since_ = Timestamp::max();
   Timestamp turn_ = Timestamp::max();
+
+  SYNOD_RECORDED(not_before_, waits_for_, goes_last_until_, places_back_, vacant_since_, turn_);
 };
 
 }  // namespace synod::protocol

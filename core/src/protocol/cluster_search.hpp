@@ -53,6 +53,8 @@ class ClusterSearch {
   std::vector<NodeId> places_;        // Of this node's list.
   std::map<NodeId, Answer> answers_;  // The last one of each node.
   bool forbids_to_found_ = false;
+
+  SYNOD_RECORDED(places_, answers_, forbids_to_found_);
 };
 
 }  // namespace synod::protocol

@@ -50,6 +50,8 @@ class Commits {
   Fetcher& fetcher_;
   Strangers& strangers_;
   Violations& violations_;
+
+  SYNOD_RECORDED();
 };
 
 }  // namespace synod::protocol

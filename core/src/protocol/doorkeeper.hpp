@@ -40,6 +40,8 @@ class Doorkeeper {
   // A node that joins asks for the log before the state wants it. A short question can cost a
   // megabyte, so all such callers share this.
   Allowance answers_to_strangers_{64'000'000};
+
+  SYNOD_RECORDED(answers_to_strangers_);
 };
 
 }  // namespace synod::protocol

@@ -78,6 +78,9 @@ class Election {
   Timestamp not_before_;
   std::uint32_t losses_ = 0;
   bool worked_ = true;  // The last mandate settled something.
+
+  SYNOD_RECORDED(running_, electorate_, round_, mandate_, refusals_, outranked_, abstentions_,
+                 attempts_, asked_at_, ask_again_at_, give_up_at_, not_before_, losses_, worked_);
 };
 
 }  // namespace synod::protocol

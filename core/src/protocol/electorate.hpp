@@ -7,6 +7,7 @@
 #include <vector>
 
 #include <synod/cluster.hpp>
+#include <synod/detail/recorded.hpp>
 #include <synod/types.hpp>
 
 #include "base/mutants.hpp"
@@ -22,6 +23,7 @@ class Electorate {
  public:
   using IncarnationOf = std::function<Incarnation(NodeId)>;
 
+  Electorate() = default;  // For a replay.
   Electorate(std::shared_ptr<const Cluster> cluster, const IncarnationOf& incarnation_of);
 
   [[nodiscard]] const std::shared_ptr<const Cluster>& cluster() const { return cluster_; }
@@ -69,6 +71,9 @@ class Electorate {
   bool equal_weights_ = true;
   std::uint64_t phase1_ = 0;
   std::uint64_t phase2_ = 0;
+
+  SYNOD_RECORDED(cluster_, members_, memories_, acceptors_, incarnations_, weights_, living_,
+                 equal_weights_, phase1_, phase2_);
 };
 
 using ElectoratePtr = std::shared_ptr<const Electorate>;

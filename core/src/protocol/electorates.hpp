@@ -10,6 +10,7 @@
 
 #include <synod/bytes.hpp>
 #include <synod/cluster.hpp>
+#include <synod/detail/recorded.hpp>
 #include <synod/entry.hpp>
 #include <synod/event.hpp>
 #include <synod/types.hpp>
@@ -170,6 +171,9 @@ class Electorates {
   bool restarted_ = false;  // The snapshot has already counted the state's next wish.
   std::vector<ClusterChanged> news_;
   std::vector<IncarnationChange> memory_news_;
+
+  SYNOD_RECORDED(genesis_, genesis_cluster_, first_cluster_, changes_, epochs_, known_to_, version_,
+                 wanted_, refusal_, wishes_, restarted_, news_, memory_news_);
 };
 
 }  // namespace synod::protocol

@@ -104,6 +104,12 @@ class Fetcher {
   Timestamp fetch_state_at_;
   std::uint32_t states_lost_ = 0;
   std::vector<NodeId> right_sources_;
+
+  SYNOD_RECORDED(known_settled_, had_elsewhere_, gap_below_, gap_since_, source_, ask_next_,
+                 retainer_tried_for_, has_peers_, outstanding_, came_empty_, news_, unanswered_,
+                 entries_max_, wait_, asked_, asked_from_, asked_at_, ask_again_at_, attempts_,
+                 ask_around_at_, asked_around_, answered_at_, fetch_state_at_, states_lost_,
+                 right_sources_);
 };
 
 }  // namespace synod::protocol

@@ -9,6 +9,7 @@
 
 #include <synod/append.hpp>
 #include <synod/detail/check.hpp>
+#include <synod/detail/recorded.hpp>
 #include <synod/entry.hpp>
 
 #include "protocol/electorate.hpp"
@@ -101,6 +102,8 @@ class Flights {
 
   std::deque<Flight> flights_;
   std::size_t rounds_ = 0;
+
+  SYNOD_RECORDED(flights_, rounds_);
 };
 
 }  // namespace synod::protocol

@@ -80,6 +80,8 @@ class FoundersVote {
   std::uint64_t counter_seen_ = 0;
   std::optional<Campaign> campaign_;
   Timestamp not_before_;
+
+  SYNOD_RECORDED(vote_, counter_seen_, campaign_, not_before_);
 };
 
 // The founders that vote on the genesis map.

@@ -95,6 +95,9 @@ class Founding {
   Timestamp ask_at_;
   std::uint32_t attempts_ = 0;
   std::string violation_;
+
+  SYNOD_RECORDED(founders_, callers_, map_, vote_, search_, is_replacement_, ready_, listens_until_,
+                 ask_at_, attempts_, violation_);
 };
 
 }  // namespace synod::protocol

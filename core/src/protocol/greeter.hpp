@@ -37,6 +37,8 @@ class Greeter {
   Timestamp greet_at_;
   Timestamp ask_for_life_at_;  // When this node may ask the members to speak.
   Timestamp asked_for_cluster_at_;
+
+  SYNOD_RECORDED(greet_at_, ask_for_life_at_, asked_for_cluster_at_);
 };
 
 }  // namespace synod::protocol

@@ -42,6 +42,8 @@ class Intake {
   const Participant& participant_;
   Sources& sources_;
   Proposer& proposer_;
+
+  SYNOD_RECORDED();
 };
 
 }  // namespace synod::protocol

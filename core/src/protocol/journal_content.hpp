@@ -58,6 +58,8 @@ class JournalContent {
   Learner& learner_;
   Violations& violations_;
   RoundNum replayed_mark_;
+
+  SYNOD_RECORDED(replayed_mark_);
 };
 
 }  // namespace synod::protocol

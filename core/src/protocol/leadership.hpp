@@ -52,6 +52,8 @@ class Leadership {
   std::optional<Timestamp> out_of_touch_since_;
   Leader view_;
   Leader last_known_;
+
+  SYNOD_RECORDED(trusted_, until_, is_heard_, out_of_touch_since_, view_, last_known_);
 };
 
 }  // namespace synod::protocol

@@ -146,6 +146,12 @@ class Learner {
   RoundNum last_mark_;
   std::uint64_t last_mark_sequence_ = 0;
   RoundNum durably_applied_;
+
+  SYNOD_RECORDED(time_step_, origins_, version_, upgraded_in_, refuses_sessions_, log_, ahead_,
+                 applied_, highest_seen_, ready_to_, retained_from_, retained_bytes_,
+                 applied_bytes_, pending_, has_state_, replaying_, digest_, gaps_, gaps_stale_,
+                 durable_sequence_, marked_, mark_sequence_, mark_in_flight_, last_mark_,
+                 last_mark_sequence_, durably_applied_);
 };
 
 }  // namespace synod::protocol

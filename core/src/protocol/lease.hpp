@@ -61,6 +61,8 @@ class MasterLease {
   Timestamp ask_at_;
   std::uint64_t spent_ = 0;
   std::map<NodeId, Grant> grants_;
+
+  SYNOD_RECORDED(mandate_, duration_, ask_at_, spent_, grants_);
 };
 
 }  // namespace synod::protocol

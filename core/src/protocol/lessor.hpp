@@ -49,6 +49,8 @@ class Lessor {
   Timestamp until_;
   bool is_granted_ = false;  // Until tick() has reported the end.
   Timestamp yields_until_;   // Until then `holder_` gets no grant.
+
+  SYNOD_RECORDED(longest_, holder_, until_, is_granted_, yields_until_);
 };
 
 }  // namespace synod::protocol

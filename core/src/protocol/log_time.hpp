@@ -51,6 +51,8 @@ class Timekeeper {
   Timestamp ask_at_;
   Duration shortest_timeout_ = Duration::max();  // From which these two pauses were computed.
   std::vector<Answer> answers_;                  // At most one a node.
+
+  SYNOD_RECORDED(step_, since_, rests_until_, ask_at_, shortest_timeout_, answers_);
 };
 
 }  // namespace synod::protocol

@@ -43,6 +43,8 @@ class LossWatch {
   const Fetcher& fetcher_;
   Memories memories_;
   bool has_stopped_ = false;
+
+  SYNOD_RECORDED(memories_, has_stopped_);
 };
 
 }  // namespace synod::protocol

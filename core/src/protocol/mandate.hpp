@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include <synod/detail/recorded.hpp>
 #include <synod/message.hpp>
 
 #include "protocol/electorate.hpp"
@@ -77,6 +78,8 @@ class Mandate {
   std::vector<Promiser> promisers_;
   RoundRing<Forced> forced_;
   RoundNum last_reported_;  // The highest round with a reported entry, forgotten or not.
+
+  SYNOD_RECORDED(coord_, first_, electing_, promisers_, forced_, last_reported_);
 };
 
 }  // namespace synod::protocol

@@ -66,6 +66,10 @@ class Memories {
 
   RoundNum stopped_at_;      // The next round, as long as it seems that it can never be settled;
   Timestamp stopped_since_;  // and since when.
+
+  SYNOD_RECORDED(silent_, silence_from_, look_at_, news_, further_losses_, losses_stood_,
+                 can_choose_, is_stale_, may_vote_, counted_version_, counted_peers_,
+                 counted_first_, stopped_at_, stopped_since_);
 };
 
 }  // namespace synod::protocol

@@ -10,6 +10,7 @@
 
 #include <synod/bytes.hpp>
 #include <synod/component.hpp>
+#include <synod/detail/recorded.hpp>
 #include <synod/entry.hpp>
 #include <synod/origin.hpp>
 #include <synod/state_machine.hpp>
@@ -119,6 +120,8 @@ class Origins {
   std::uint64_t rows_max_;
   std::vector<Row> rows_;                         // By ascending round.
   mutable std::optional<OpenSessions> sessions_;  // Until a row comes or goes.
+
+  SYNOD_RECORDED(rows_max_, rows_, sessions_);
 };
 
 }  // namespace synod::protocol

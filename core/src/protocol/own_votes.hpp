@@ -42,6 +42,8 @@ class OwnVotes {
   Proposer& proposer_;
   Violations& violations_;
   std::deque<Held> held_;
+
+  SYNOD_RECORDED(held_);
 };
 
 }  // namespace synod::protocol

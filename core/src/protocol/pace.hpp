@@ -4,6 +4,7 @@
 #include <array>
 #include <cstdint>
 
+#include <synod/detail/recorded.hpp>
 #include <synod/types.hpp>
 
 #include "protocol/electorate.hpp"
@@ -59,6 +60,9 @@ class Pace {
   // The last few questions. Even an abandoned one may still get its answer.
   std::array<Followed, 8> followed_;
   std::size_t next_ = 0;
+
+  SYNOD_RECORDED(write_, answer_, handed_sequence_, handed_at_, written_at_, lately_, followed_,
+                 next_);
 };
 
 }  // namespace synod::protocol

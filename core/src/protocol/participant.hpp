@@ -64,6 +64,8 @@ class Participant {
   std::optional<RoundNum> admitted_from_;  // Recorded: this incarnation votes from here on.
   std::uint64_t admission_sequence_ = 0;   // Until the record is durable.
   std::optional<std::string> storage_trouble_;
+
+  SYNOD_RECORDED(now_, admitted_from_, admission_sequence_, storage_trouble_);
 };
 
 }  // namespace synod::protocol

@@ -110,6 +110,8 @@ class Peers {
   std::map<NodeId, Row> rows_;
   std::uint64_t version_ = 0;
   std::optional<Timestamp> cleared_at_;
+
+  SYNOD_RECORDED(started_at_, rows_, version_, cleared_at_);
 };
 
 }  // namespace synod::protocol

@@ -41,6 +41,8 @@ class PromiseSender {
   bool pauses_ = true;      // For the current campaign.
   Timestamp busy_until_;
   std::uint32_t pages_sent_ = 0;  // Of the current promise; counted only if it is large.
+
+  SYNOD_RECORDED(series_until_, pauses_, busy_until_, pages_sent_);
 };
 
 }  // namespace synod::protocol

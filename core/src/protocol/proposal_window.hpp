@@ -41,6 +41,8 @@ class ProposalWindow {
   const StateMachine& state_;
   const Electorates& electorates_;
   const Learner& learner_;
+
+  SYNOD_RECORDED();
 };
 
 }  // namespace synod::protocol

@@ -202,6 +202,13 @@ class Proposer {
   Timestamp stray_at_;                       // The last conflict of an acceptor that promised more.
   Timestamp renew_from_ = Timestamp::max();  // When the first stray's candidate has had its time.
   std::uint32_t renewals_ = 0;               // In a row.
+
+  SYNOD_RECORDED(queue_, queue_bytes_, allowance_, mandate_, covered_, lacks_promises_,
+                 ask_promises_at_, next_, settle_to_, listened_end_, flights_, provenances_,
+                 unchosen_, unchosen_bytes_, untold_, untold_whole_, untold_bytes_, untold_to_,
+                 told_at_once_, tell_by_, quorum_at_, echoed_, waiting_since_, resend_at_,
+                 resent_at_, withheld_from_, wants_echoes_, resends_, stray_at_, renew_from_,
+                 renewals_);
 };
 
 }  // namespace synod::protocol

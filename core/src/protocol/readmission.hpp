@@ -80,6 +80,8 @@ class Readmission {
   const Learner& learner_;
   Timestamp announce_at_;
   std::vector<Candidate> candidates_;  // At most one a node, and Limits::members_max in all.
+
+  SYNOD_RECORDED(announce_at_, candidates_);
 };
 
 }  // namespace synod::protocol

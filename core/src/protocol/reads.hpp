@@ -75,6 +75,9 @@ class Reads {
   Timestamp ask_again_at_;
   Timestamp stuck_at_;
   std::uint32_t attempts_ = 0;
+
+  SYNOD_RECORDED(waiting_, asking_, only_by_lease_, nonce_, answers_, bound_, blocked_below_,
+                 ask_again_at_, stuck_at_, attempts_);
 };
 
 }  // namespace synod::protocol

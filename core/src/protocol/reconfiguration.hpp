@@ -54,6 +54,8 @@ class Reconfiguration {
   std::optional<std::uint64_t> wish_seen_;
   Timestamp warn_at_ = Timestamp::max();
   std::string last_objection_;
+
+  SYNOD_RECORDED(asked_at_, ask_at_, times_asked_, wish_seen_, warn_at_, last_objection_);
 };
 
 }  // namespace synod::protocol

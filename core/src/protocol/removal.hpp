@@ -38,6 +38,8 @@ class Removal {
   const Learner& learner_;
   std::optional<Inquiry> inquiry_;
   bool is_reported_ = false;
+
+  SYNOD_RECORDED(inquiry_, is_reported_);
 };
 
 }  // namespace synod::protocol

@@ -8,6 +8,7 @@
 #include <synod/probe.hpp>
 
 #include "base/mutants.hpp"
+#include "protocol/recording/recorder.hpp"
 #include "protocol/replica_implementation.hpp"
 
 namespace synod::protocol {
@@ -28,11 +29,23 @@ void Output::clear() {
 
 Replica::Replica(const ReplicaOptions& options, StateMachine& state, Voter& voter,
                  Recovered recovered, Timestamp now)
-    : implementation_(
-          std::make_unique<Implementation>(options, state, voter, std::move(recovered), now)) {}
+    : recorder_(options.recording_bytes > 0 ? Recorder::make(state, voter, options.recording_bytes)
+                                            : nullptr),
+      implementation_(std::make_unique<Implementation>(
+          options, recorder_ ? recorder_->state() : state, recorder_ ? recorder_->voter() : voter,
+          std::move(recovered), now)) {}
 Replica::~Replica() = default;
-void Replica::step(Timestamp now, Input input) { implementation_->step(now, std::move(input)); }
-void Replica::take_output(Output& output) { implementation_->take_output(output); }
+void Replica::step(Timestamp now, Input input) {
+  if (recorder_) return recorder_->step(*implementation_, now, std::move(input));
+  implementation_->step(now, std::move(input));
+}
+void Replica::take_output(Output& output) {
+  if (recorder_) return recorder_->take_output(*implementation_, output);
+  implementation_->take_output(output);
+}
+std::vector<Payload> Replica::recording() {
+  return recorder_ ? recorder_->parts() : std::vector<Payload>();
+}
 Timestamp Replica::deadline() const { return implementation_->deadline(); }
 ReplicaView Replica::view() const { return implementation_->view(); }
 Leader Replica::leader() const { return implementation_->leader(); }

@@ -77,6 +77,7 @@ class Replica::Implementation {
 
   void step(Timestamp now, Input&& input);
   void take_output(Output& output);
+  [[nodiscard]] Timestamp now() const { return shared_.now; }
   [[nodiscard]] Timestamp deadline() const;
   [[nodiscard]] ReplicaView view() const;
   [[nodiscard]] const std::string& violation() const { return violations_.first(); }
@@ -261,6 +262,14 @@ class Replica::Implementation {
   // For check_invariants(): these values must never fall.
   mutable CoordNum checked_promise_;
   mutable RoundNum checked_applied_;
+
+  SYNOD_RECORDED(shared_, cluster_id_, electorates_, learner_, peers_, leadership_, canvass_,
+                 succession_, acceptor_, promises_, election_, proposer_, reads_, lease_,
+                 timekeeper_, snapshots_, fetcher_, founding_, readmission_, reconfiguration_,
+                 participant_, removal_, strangers_, violations_, journal_, sources_, doorkeeper_,
+                 greeter_, beats_, settle_requests_, backlog_, losses_, window_, commits_,
+                 own_votes_, intake_, witness_, survey_, standing_, ejected_, checked_promise_,
+                 checked_applied_);
 };
 
 }  // namespace synod::protocol

@@ -61,6 +61,19 @@ class RoundRing {
     if (end < end_) end_ = end < first_ ? first_ : end;
   }
 
+  // As SYNOD_RECORDED, with `pass(cell)` for each cell in turn.
+  template <class Tape, class Pass>
+  void record_on(Tape& tape, Pass pass) {
+    std::size_t capacity = cells_.size();
+    tape(first_, end_, count_, capacity);
+    if (tape.reads()) cells_ = std::vector<Cell>(capacity);
+    for (RoundNum round = first_; round < end_; round = round.next()) pass(cells_[index(round)]);
+  }
+  template <class Tape>
+  void record_on(Tape& tape) {
+    record_on(tape, [&tape](auto& cell) { tape(cell); });
+  }
+
  private:
   using Cell = std::optional<Value>;
   static constexpr std::size_t kCellsKept = 1u << 18;

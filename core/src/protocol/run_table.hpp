@@ -65,6 +65,22 @@ class RunTable {
     }
   }
 
+  // As SYNOD_RECORDED. Adjacent rounds share their run on the tape too.
+  template <class Tape>
+  void record_on(Tape& tape) {
+    Counted* run = nullptr;
+    rounds_.record_on(tape, [&](auto& cell) {
+      if (!tape.flag(cell.has_value())) return;
+      if (tape.flag(cell.has_value() && cell->get() != run)) {
+        run = tape.reads() ? new Counted() : cell->get();
+        tape(static_cast<PlacedRun&>(*run), run->sequence);
+      }
+      if (!tape.reads() || run == nullptr) return;
+      ++run->rounds;
+      cell.emplace(run);
+    });
+  }
+
  private:
   // A shared_ptr would cost two atomic operations for each round.
   struct Counted : HeldRun {

@@ -35,6 +35,8 @@ class SettleRequests {
   RoundNum round_;
   Timestamp wanted_until_;
   Timestamp ask_at_;
+
+  SYNOD_RECORDED(round_, wanted_until_, ask_at_);
 };
 
 }  // namespace synod::protocol

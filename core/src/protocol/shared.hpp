@@ -7,6 +7,7 @@
 #include <variant>
 #include <vector>
 
+#include <synod/detail/recorded.hpp>
 #include <synod/prng.hpp>
 #include <synod/probe.hpp>
 #include <synod/replica.hpp>
@@ -113,6 +114,8 @@ class Outbox {
 
   Output output_;
   std::uint64_t taken_ = 0;
+
+  SYNOD_RECORDED(output_, taken_);
 };
 
 struct Shared {
@@ -166,6 +169,8 @@ struct Shared {
   Outbox outbox;
   Pace pace;
   bool is_shut_down = false;  // The node gets no turn after this one.
+
+  SYNOD_RECORDED(options, versions, now, prng, outbox, pace, is_shut_down);
 };
 
 }  // namespace synod::protocol

@@ -79,6 +79,9 @@ class SnapshotKeeper {
   std::optional<RoundNum> checkpoint_wanted_;
   RoundNum checkpoint_round_;  // Of the last one.
   bool checkpoint_lacks_snapshot_ = false;
+
+  SYNOD_RECORDED(saver_, sender_, receiver_, is_wanted_, saved_since_request_, given_, loader_,
+                 checkpoint_wanted_, checkpoint_round_, checkpoint_lacks_snapshot_);
 };
 
 }  // namespace synod::protocol

@@ -69,6 +69,8 @@ class SnapshotReceiver {
   int give_ups_ = 0;                  // In a row.
   Timestamp progress_at_;
   Timestamp tell_at_;
+
+  SYNOD_RECORDED(transfer_, question_, window_, wait_, give_ups_, progress_at_, tell_at_);
 };
 
 }  // namespace synod::protocol

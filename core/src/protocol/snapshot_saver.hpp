@@ -89,6 +89,9 @@ class SnapshotSaver {
   bool has_leftover_ = false;  // The storage holds the beginning of a snapshot.
   bool warned_of_refusal_ = false;
   std::optional<SnapshotName> saved_;
+
+  SYNOD_RECORDED(state_, job_, part_since_, failed_at_, lacks_space_until_, has_leftover_,
+                 warned_of_refusal_, saved_);
 };
 
 }  // namespace synod::protocol

@@ -86,6 +86,9 @@ class SnapshotSender {
   bool warned_of_guest_ = false;
   Timestamp scrubbed_at_ = shared_.now;
   std::uint64_t scrubbed_to_ = 0;
+
+  SYNOD_RECORDED(offered_, receivers_, readings_, waiting_reads_, sent_bytes_, brakes_,
+                 snapshots_for_guests_, warned_of_guest_, scrubbed_at_, scrubbed_to_);
 };
 
 }  // namespace synod::protocol

@@ -37,6 +37,8 @@ class Sources {
   const Electorates& electorates_;
   std::vector<NodeId> all_;
   std::optional<std::uint64_t> version_;
+
+  SYNOD_RECORDED(all_, version_);
 };
 
 }  // namespace synod::protocol

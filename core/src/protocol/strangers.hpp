@@ -57,6 +57,8 @@ class Strangers {
   std::vector<NodeId> asked_;  // The callers that it has asked since it last asked the voters.
   NodeId supplier_;
   Timestamp supplied_at_;
+
+  SYNOD_RECORDED(doubt_, ask_at_, asked_, supplier_, supplied_at_);
 };
 
 }  // namespace synod::protocol

@@ -71,6 +71,8 @@ class Succession {
   std::optional<Wish> wish_;
   std::optional<Request> request_;
   Timestamp designated_until_;
+
+  SYNOD_RECORDED(wish_, request_, designated_until_);
 };
 
 }  // namespace synod::protocol

@@ -33,6 +33,8 @@ class VersionSurvey {
   std::map<NodeId, Version> answers_;
   Timestamp ask_at_ = Timestamp::max();
   Timestamp give_up_at_;
+
+  SYNOD_RECORDED(nonce_, answers_, ask_at_, give_up_at_);
 };
 
 }  // namespace synod::protocol

@@ -27,6 +27,8 @@ class Violations {
  private:
   Shared& shared_;
   std::string first_;
+
+  SYNOD_RECORDED(first_);
 };
 
 }  // namespace synod::protocol

@@ -5,6 +5,7 @@
 #include <optional>
 #include <vector>
 
+#include <synod/detail/recorded.hpp>
 #include <synod/message.hpp>
 #include <synod/replica.hpp>
 
@@ -54,6 +55,8 @@ class Witness {
   const Electorates& electorates_;
   RoundRing<Tally> tallies_;
   std::uint64_t bytes_ = 0;  // Of their entries.
+
+  SYNOD_RECORDED(tallies_, bytes_);
 };
 
 }  // namespace synod::protocol

@@ -5,6 +5,8 @@
 
 #include <synod/hash.hpp>
 
+#include "protocol/recording/recorder.hpp"
+
 namespace synod::simulation {
 namespace {
 
@@ -83,6 +85,7 @@ bool SimulatedNode::lists(NodeId peer) const { return std::ranges::count(peers_,
 void SimulatedNode::start() {
   if (memory_ == Incarnation(0)) list_members();
   ++lives_;
+  replay_at_ = 0;
   stopped_ = absl::OkStatus();
   counts_at_start_ = disk_.counts();
   warned_of_losses_ = false;
@@ -305,6 +308,27 @@ void SimulatedNode::check_space() {
     waste += life_->space->check_log(world_.options.snapshot_every_bytes);
   }
   if (!waste.empty()) world_.checker.violation("I22", "node " + to_string(id_) + waste);
+}
+
+Bytes SimulatedNode::recording() {
+  const std::vector<Payload> parts = life_->runner->recording();
+  Bytes file = protocol::recording_header(parts, Duration::zero());
+  for (const Payload& part : parts) ByteWriter(file).raw(part.bytes());
+  return file;
+}
+
+// A replay cannot repeat what the buggify sites did.
+void SimulatedNode::check_recording() {
+  if (world_.options.replica.recording_bytes == 0 || world_.options.buggify || !ready()) return;
+  if (life_->runner->stats().turns < replay_at_) return;
+  replay_at_ = life_->runner->stats().turns + 50;
+  protocol::ReplayObserver none;
+  const protocol::ReplayResult result = protocol::replay(recording(), none);
+  world_.turns_replayed += result.turns;
+  if (result.refusal.empty() && result.is_same && result.last.log_digest == view().log_digest)
+    return;
+  world_.checker.violation("I24", "the replay of node " + to_string(id_) + " differs in turn " +
+                                      std::to_string(result.turns) + " " + result.refusal);
 }
 
 bool SimulatedNode::disk_failed() const {

@@ -123,8 +123,11 @@ class SimulatedNode {
 
   // Checks I22, if the disk has worked since the last check and is idle now.
   void check_space();
+  // Checks I24, if the node records its inputs.
+  void check_recording();
 
   // Requires: ready().
+  [[nodiscard]] Bytes recording();  // As a file.
   void append(AppendRequest request) { life_->upgrades->append(std::move(request)); }
   [[nodiscard]] Upgrades& upgrades() { return *life_->upgrades; }
   void read(ReadRequest request) { life_->runner->read(std::move(request)); }
@@ -201,6 +204,7 @@ class SimulatedNode {
   Incarnation memory_;        // Of the last life.
   DiskCounts counts_at_start_;
   std::uint64_t check_space_at_ = 0;  // In operations of the disk.
+  std::uint64_t replay_at_ = 0;       // In turns of the runner.
   NodeId disk_owner_;                 // Whose directory it has.
   bool has_memory_ = false;           // The disk has durable records.
   bool loss_expected_ = false;

@@ -209,7 +209,10 @@ Timestamp Simulation::next_look(Timestamp end) const {
 
 void Simulation::look_after_nodes() {
   nemesis_->look_after_nodes();
-  for (const auto& node : nodes_) node->check_space();
+  for (const auto& node : nodes_) {
+    node->check_space();
+    node->check_recording();
+  }
   if (world_.network.stats().forged > 0) {
     world_.checker.violation("F30", "a frame that was changed on the way passed for a message");
   }
@@ -332,6 +335,7 @@ Report Simulation::report() {
   report.acknowledged = workload_->stats().acknowledged;
   report.reads = workload_->stats().reads;
   report.mandates = world_.mandates_won;
+  report.turns_replayed = world_.turns_replayed;
   report.checked = world_.observer->counts();
   report.struck = nemesis_->counts();
   report.struck[static_cast<std::size_t>(Fault::kLoss)] -= lost_at_rest_;

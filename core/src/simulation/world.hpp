@@ -78,6 +78,7 @@ struct World {
   std::uint64_t mandates_won = 0;
   // The leader changes that deposed a healed node.
   std::uint64_t leads_taken = 0;
+  std::uint64_t turns_replayed = 0;
   NodeSet still_broken = 0;
   Timestamp election_until;
   bool broken_node_appends = false;  // It may do so for itself, when no request waits any more.

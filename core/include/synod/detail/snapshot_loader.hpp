@@ -8,6 +8,7 @@
 #include <optional>
 #include <span>
 
+#include <synod/detail/recorded.hpp>
 #include <synod/hash.hpp>
 #include <synod/snapshot.hpp>
 #include <synod/state_machine.hpp>
@@ -33,6 +34,8 @@ class SnapshotSections {
   std::optional<std::uint64_t> length_;  // Of the section in `buffer_`.
   bool is_first_ = true;
   bool is_malformed_ = false;
+
+  SYNOD_RECORDED(left_, buffer_, length_, is_first_, is_malformed_);
 };
 
 struct LoadedSnapshot {
@@ -64,6 +67,8 @@ class SnapshotLoader {
   std::uint64_t offset_ = 0;
   bool has_head_ = false;
   bool decodes_ = true;
+
+  SYNOD_RECORDED(state_, sections_, loaded_, checksum_, offset_, has_head_, decodes_);
 };
 
 }  // namespace synod

@@ -99,7 +99,8 @@ struct Report {
   std::uint64_t appends = 0;
   std::uint64_t acknowledged = 0;
   std::uint64_t reads = 0;
-  std::uint64_t mandates = 0;  // How often the lead went to another node.
+  std::uint64_t mandates = 0;        // How often the lead went to another node.
+  std::uint64_t turns_replayed = 0;  // With ReplicaOptions::recording_bytes, and without buggify.
   HistoryCounts checked = {};
   FaultCounts struck{};         // By class of faults.
   std::vector<Strike> strikes;  // Those that happened.

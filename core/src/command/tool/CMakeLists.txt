@@ -8,7 +8,7 @@ set_target_properties(synod-command PROPERTIES OUTPUT_NAME synod RUNTIME_OUTPUT_
 
 # The command looks for these programs in its own directory.
 add_dependencies(synod-command synod-journal)
-foreach(program synod-journal synod-simulate)
+foreach(program synod-journal synod-replay synod-simulate)
   add_custom_command(TARGET synod-command POST_BUILD VERBATIM
     COMMAND ${CMAKE_COMMAND} -E create_symlink $<TARGET_FILE_DIR:${program}>/${program} ${bin}/${program})
 endforeach()

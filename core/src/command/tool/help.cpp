@@ -47,6 +47,9 @@ const std::vector<Section> kSections = {
       {"backup DIR [stale]", "Write a backup into DIR.",
        "The node writes the file, so its user needs access. The backup contains all acknowledged "
        "entries. With `stale` it needs no quorum, but may be old."},
+      {"recording", "Save the node's latest inputs.",
+       "The node must have been started with a directory for recordings. `synod replay` reads the "
+       "file."},
       {"versions", "Show which versions the members support.",
        "A version such as 7/2 consists of Synod's format and the version of the application's "
        "state. The command prints the cluster's version, and the newest one of each member's "
@@ -69,6 +72,10 @@ const std::vector<Section> kSections = {
        "and name all remaining directories. The node whose directory you list first starts the new "
        "cluster. "
        "Without --into, the command only reports."},
+      {"replay RECORDING...", "Run the protocol again on recorded inputs.",
+       "Name one recording for each node. --trace prints what happened, and --diagram FILE draws "
+       "it as a web page. Both show the last 5 seconds, or --last SECONDS. The command fails if "
+       "the protocol behaves differently than it did in the node."},
       {"cert init DIR CLUSTER", "Create a certificate authority.",
        "CLUSTER is the name that the nodes are started with. The authority lasts ten years."},
       {"cert node DIR N...", "Issue or renew certificates in DIR/node-N.",

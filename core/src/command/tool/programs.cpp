@@ -1,4 +1,4 @@
-// Commands that synod-journal and synod-simulate run.
+// Commands that synod-journal, synod-replay and synod-simulate run.
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -31,7 +31,8 @@ namespace {
 }  // namespace
 
 bool has_own_program(const std::string& verb) {
-  return verb == "journal" || verb == "recover" || verb == "restore" || verb == "simulate";
+  return verb == "journal" || verb == "recover" || verb == "restore" || verb == "simulate" ||
+         verb == "replay";
 }
 
 int run_program(const Call& call) {

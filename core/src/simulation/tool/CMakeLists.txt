@@ -18,3 +18,8 @@ set_source_files_properties(decorate.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION O
 synod_add_executable(synod-simulate
   SOURCES main.cpp
   DEPENDS synod_simulate_tool)
+
+synod_add_executable(synod-replay
+  SOURCES replay_main.cpp
+  DEPENDS synod::simulation absl::strings absl::time)
+target_include_directories(synod-replay PRIVATE ${PROJECT_SOURCE_DIR}/core/src)

@@ -1,0 +1,178 @@
+#include "protocol/recording/recorder.hpp"
+
+#include "protocol/recording/taped_application.hpp"
+#include "protocol/replica_implementation.hpp"
+
+namespace synod::protocol {
+namespace {
+
+constexpr std::string_view kRecordingMagic = "Synod recording";
+
+// The sizes tell most builds between two releases apart.
+std::string release_name() {
+  return SYNOD_VERSION "-" + std::to_string(sizeof(Replica::Implementation)) + "." +
+         std::to_string(sizeof(Input));
+}
+
+std::uint32_t digest_of(Output& output) {
+  Tape tape;
+  tape(output.messages, output.records, output.sequence, output.after_records, output.lazy_records,
+       output.write_lazy_by, output.checkpoint, output.checkpoint_round, output.snapshot_part,
+       output.snapshot_reads, output.held_snapshot);
+  for (const Event& event : output.events) tape.number(event.index());
+  return static_cast<std::uint32_t>(mix(tape.digest()));
+}
+
+// The ring has two halves. Each is an image of the replica, and the steps that followed it.
+class RingRecorder final : public Recorder {
+ public:
+  RingRecorder(StateMachine& state, Voter& voter, std::uint64_t bytes)
+      : application_(state, voter), bytes_(bytes) {}
+
+  StateMachine& state() override { return application_; }
+  Voter& voter() override { return application_; }
+
+  void step(Replica::Implementation& replica, Timestamp now, Input&& input) override {
+    Duration passed = now.since(std::exchange(now_, now));
+    tape_.flag(true);
+    tape_(passed, input);
+    application_.use(&tape_);
+    replica.step(now, std::move(input));
+    application_.use(nullptr);
+  }
+
+  void take_output(Replica::Implementation& replica, Output& output) override {
+    tape_.flag(false);
+    application_.use(&tape_);
+    replica.take_output(output);
+    application_.use(nullptr);
+    tape_.number(digest_of(output));
+    tape_.forget_shared();
+    if (steps_.size() >= kPartBytes) close_part();
+    // An image never costs more than the steps before it.
+    if (newer_.empty() ||
+        closed_bytes_ + steps_.size() >= std::max<std::uint64_t>(bytes_, newer_.front().size()))
+      begin_half(replica);
+  }
+
+  std::vector<Payload> parts() override {
+    if (newer_.empty()) return {};
+    close_part();
+    std::vector<Payload> parts = older_;
+    parts.insert(parts.end(), newer_.begin() + (older_.empty() ? 0 : 1), newer_.end());
+    return parts;
+  }
+
+ private:
+  static constexpr std::size_t kPartBytes = 64u << 10;
+
+  void close_part() {
+    if (!newer_.empty() && !steps_.empty()) newer_.push_back(Payload::copy_of(steps_));
+    closed_bytes_ += steps_.size();
+    steps_.clear();
+    if (steps_.capacity() > 64 * kPartBytes) steps_.shrink_to_fit();
+  }
+
+  void begin_half(Replica::Implementation& replica) {
+    close_part();
+    older_ = std::exchange(newer_, {});
+    closed_bytes_ = 0;
+    now_ = replica.now();
+    Bytes image;
+    image.reserve(replica.learner().retained_bytes());
+    Tape tape(image);
+    tape(application_, replica);
+    newer_.push_back(Payload::of(std::move(image)));
+  }
+
+  TapedApplication application_;
+  std::uint64_t bytes_;
+  Timestamp now_;
+  std::vector<Payload> older_;
+  std::vector<Payload> newer_;
+  std::uint64_t closed_bytes_ = 0;  // Of the steps in newer_.
+  Bytes steps_;                     // They follow newer_.
+  Tape tape_{steps_};
+};
+
+// Returns why the file is unusable; otherwise leaves `in` at the clock's offset.
+std::string check_header(ByteReader& in) {
+  if (in.text(kRecordingMagic.size()) != kRecordingMagic) return "it is not a recording";
+  const std::uint64_t checksum = in.u64();
+  if (!in.ok() || checksum != checksum_of(ByteReader(in).raw(in.left()))) {
+    return "it is damaged or incomplete: copy it again";
+  }
+  const std::string release(in.text(64));
+  if (release == release_name()) return {};
+  return "Synod " + release + " wrote it, but this is " + release_name() +
+         ": use the tools of the node's release";
+}
+
+}  // namespace
+
+std::unique_ptr<Recorder> Recorder::make(StateMachine& state, Voter& voter, std::uint64_t bytes) {
+  return std::make_unique<RingRecorder>(state, voter, bytes);
+}
+
+Bytes recording_header(std::span<const Payload> parts, Duration clock_offset) {
+  Bytes summed;
+  ByteWriter(summed).text(release_name());
+  ByteWriter(summed).u64(static_cast<std::uint64_t>(clock_offset.count()));
+  RunningFingerprint checksum;
+  checksum.add(summed);
+  for (const Payload& part : parts) checksum.add(part.bytes());
+  Bytes header;
+  ByteWriter out(header);
+  out.text(kRecordingMagic);
+  out.u64(checksum.value());
+  out.raw(summed);
+  return header;
+}
+
+ReplayResult replay(std::span<const std::byte> file, ReplayObserver& observer) {
+  ByteReader in(file);
+  ReplayResult result{.refusal = check_header(in)};
+  if (!result.refusal.empty()) return result;
+  const Duration offset(static_cast<std::int64_t>(in.u64()));
+  TapedApplication application;
+  Replica::Implementation replica({}, application, application, {}, {});
+  Output output;
+  replica.take_output(output);
+  Tape tape(in, application);
+  tape(application, replica);
+  tape.forget_shared();
+  if (!in.ok()) return {.refusal = "it does not decode: use the tools of the node's release"};
+  result.from = result.to = replica.now().after(offset);
+  observer.on_begin(result.from, replica.view());
+  application.use(&tape);
+  while (in.left() > 0 && result.is_same) {
+    if (tape.flag(false)) {
+      Duration passed{};
+      Input input;
+      tape(passed, input);
+      result.is_same = in.ok() && passed >= Duration::zero();
+      if (!result.is_same) break;
+      result.to = result.to.after(passed);
+      observer.on_input(result.to, input);
+      replica.step(replica.now().after(passed), std::move(input));
+      continue;
+    }
+    replica.take_output(output);
+    ++result.turns;
+    result.is_same = tape.number(0) == digest_of(output) && in.ok();
+    tape.forget_shared();
+    observer.on_output(result.to, output);
+  }
+  application.use(nullptr);
+  result.last = replica.view();
+  result.violation = replica.violation();
+  return result;
+}
+
+std::uint64_t digest_of(const Message& message) {
+  Tape tape;
+  tape(const_cast<Message&>(message));
+  return tape.digest();
+}
+
+}  // namespace synod::protocol
