@@ -50,6 +50,16 @@ std::optional<AppendError> misdirected(const Request& request, const std::string
   return error;
 }
 
+Bytes frame_of(const Login& login) {
+  return framed([&](ByteWriter& out) { encode(login, out); });
+}
+
+bool decode(std::span<const std::byte> body, Login& login) {
+  ByteReader in(body);
+  FieldReader(in, PayloadSource::of_copies(), {.text_bytes = 256}).get(login);
+  return in.done();
+}
+
 Bytes frame_of(const Request& request) {
   return framed([&](ByteWriter& out) {
     FieldWriter fields(out);

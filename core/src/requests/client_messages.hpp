@@ -54,6 +54,19 @@ struct Answer {
   static auto fields(auto& m) { return std::tie(m.number, m.cluster, m.error, m.value); }
 };
 
+// The number of the answer that refuses a user. The node has read no request of that connection.
+inline constexpr std::uint64_t kDenialNumber = 0;
+
+// The first frame of a TLS client that has no certificate.
+struct Login {
+  std::string user;
+  std::string password;
+  static auto fields(auto& m) { return std::tie(m.user, m.password); }
+};
+inline constexpr std::size_t kLoginBytesMax = 1024;
+[[nodiscard]] Bytes frame_of(const Login& login);
+[[nodiscard]] bool decode(std::span<const std::byte> body, Login& login);
+
 // Why a node of the cluster `name` cannot serve the request; nullopt if it can. `founded` is the
 // cluster's identity, or 0 while the node does not know it.
 [[nodiscard]] std::optional<AppendError> misdirected(const Request& request,

@@ -16,7 +16,7 @@ using namespace synod::client_detail;
 // reserves 16 more for each byte.
 constexpr testing::Allowance kAnswerAllowance{.factor = 72, .constant = 2048};
 
-bool decode_and_compare(std::span<const std::byte> body, Request& value) {
+bool decode_and_compare(std::span<const std::byte> body, auto& value) {
   if (!client_detail::decode(body, value)) return false;
   const Bytes frame = frame_of(value);
   SYNOD_CHECK(decode_head(frame).bytes == body.size() &&
@@ -28,6 +28,8 @@ bool decode_and_compare(std::span<const std::byte> body, Request& value) {
 void fuzz_request(std::span<const std::byte> body) {
   const testing::AllocationBound bound(body.size());
   (void)decode_number(body);
+  Login login;
+  (void)decode_and_compare(body, login);
   Request request;
   if (decode_and_compare(body, request)) (void)misdirected(request, "a", ClusterId(1));
 }
