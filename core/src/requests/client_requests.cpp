@@ -94,6 +94,7 @@ absl::Status ClientRequests::refusal(std::size_t bytes) const {
 ClientRequests::Operation& ClientRequests::begin(Timestamp now, decltype(Request::what) what,
                                                  const ClientRequestOptions& options, Done done) {
   const Duration timeout = options.timeout > Duration::zero() ? options.timeout : options_.timeout;
+  if (idle()) denial_.clear();  // That node may have a new list by now.
   Operation operation;
   operation.request.number = ++last_number_;
   operation.request.what = std::move(what);
@@ -197,6 +198,8 @@ const Request* ClientRequests::next_to_send(Timestamp now) {
 }
 
 void ClientRequests::on(Timestamp now, Answer answer) {
+  if (answer.number == kDenialNumber && answer.error.has_value()) return denied(*answer.error);
+  denial_.clear();
   const auto found = operations_.find(answer.number);
   if (found == operations_.end()) return;  // The client gave it up.
   Operation& operation = found->second;
@@ -275,6 +278,31 @@ void ClientRequests::failed(Timestamp now, Operation& operation, AppendError err
   operation.last_reason = text_of(error);
 }
 
+// The nodes' lists of users differ during a change, so the client first tries all other nodes.
+void ClientRequests::denied(const AppendError& error) {
+  if (denial_.empty()) left_since_denial_ = 0;
+  complaint_ = denial_ = text_of(error);
+  for (auto& [number, operation] : operations_) {
+    const auto* const append = std::get_if<AppendMessage>(&operation.request.what);
+    if (append != nullptr && operation.stage == Stage::kSent && append->entry.is_first)
+      operation.may_have_happened = false;
+  }
+}
+
+void ClientRequests::give_up_as_denied() {
+  std::vector<std::uint64_t> hopeless;
+  for (auto& [number, operation] : operations_) {
+    operation.last_reason = denial_;
+    if (!operation.until_certain || !operation.may_have_happened) hopeless.push_back(number);
+  }
+  denial_.clear();
+  session_trouble_.clear();
+  for (const std::uint64_t number : hopeless) {
+    const auto found = operations_.find(number);
+    if (found != operations_.end()) give_up(found->second, AppendErrorKind::kUnacceptable);
+  }
+}
+
 void ClientRequests::left_node(const std::string& why) {
   complaint_.clear();
   overloaded_since_.reset();
@@ -287,6 +315,7 @@ void ClientRequests::left_node(const std::string& why) {
   for (auto& [number, operation] : operations_) {
     if (operation.stage == Stage::kSent || operation.stage == Stage::kReady) make_ready(operation);
   }
+  if (!denial_.empty() && ++left_since_denial_ >= options_.nodes.size()) give_up_as_denied();
 }
 
 void ClientRequests::tick(Timestamp now) {

@@ -84,6 +84,8 @@ class ClientRequests {
   Operation* take_next();
   [[nodiscard]] bool stays_overloaded(Timestamp now, AppendErrorKind kind);
   void failed(Timestamp now, Operation& operation, AppendError error);
+  void denied(const AppendError& error);
+  void give_up_as_denied();
   void give_up(Operation& operation, AppendErrorKind kind);
   void end(std::uint64_t number, absl::StatusOr<Payload> result);
 
@@ -109,6 +111,8 @@ class ClientRequests {
   std::vector<Closed> closers_;
   std::string complaint_;
   std::string trouble_;  // Why the client left the last node.
+  std::string denial_;   // Why a node refused the user, unless another has answered since.
+  std::size_t left_since_denial_ = 0;  // Nodes, including that one.
 
   ClusterId cluster_;            // From the options or the first answer; 0 if unknown.
   std::size_t wrong_nodes_ = 0;  // Consecutive nodes that belonged to another cluster.

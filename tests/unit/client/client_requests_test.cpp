@@ -65,6 +65,11 @@ class ClientRequestsTest : public ::testing::Test {
     (void)sent();
     requests.left_node("a:1: the connection is lost");
   }
+  void deny() {
+    (void)sent();
+    refuse({}, AppendErrorKind::kUnacceptable, Fate::kDidNotHappen, "wrong password");
+    requests.left_node(std::string(requests.complaint()));
+  }
   void open_session() { answer(sent_one<OpenRequest>(), encode(kSession)); }
   AppendError error_of(std::size_t result) const {
     return append_error(results.at(result).status()).value_or(AppendError());
@@ -92,6 +97,33 @@ TEST_F(ClientRequestsTest, LeavesANodeThatStaysOverloaded) {
   EXPECT_TRUE(complains_of_overload());
   requests.left_node("a:1: overloaded");
   EXPECT_FALSE(complains_of_overload()) << "the next node gets as much time";
+}
+
+TEST_F(ClientRequestsTest, ADeniedUserTriesEachNodeOnce) {
+  append();
+  deny();
+  open_session();  // This node admits the user, so the count begins anew.
+  deny();
+  EXPECT_TRUE(results.empty());
+  requests.left_node("a:1: it is down");
+  EXPECT_EQ(error_of(0).detail, "wrong password");
+  EXPECT_EQ(error_of(0).fate, Fate::kDidNotHappen);
+}
+
+TEST_F(ClientRequestsTest, ADenialSaysNothingAboutAnEarlierCopy) {
+  append_and_lose_the_node();
+  deny();
+  deny();
+  EXPECT_EQ(error_of(0).fate, Fate::kUnknown);
+}
+
+TEST_F(ClientRequestsTest, ADenialDoesNotEndTheWaitForCertainty) {
+  ClientRequestOptions how;
+  how.until_certain = true;
+  append_and_lose_the_node(how);
+  deny();
+  deny();
+  EXPECT_TRUE(results.empty());
 }
 
 // Otherwise it would belong to whichever cluster answers first.
