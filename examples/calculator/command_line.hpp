@@ -3,7 +3,6 @@
 // What synod-calculator is told when it is started.
 #pragma once
 
-#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -40,7 +39,7 @@ struct NodeCommand {
   std::optional<std::uint64_t> window;
   examples::Switches switches;  // With the directory of the journal, and the certificates.
   bool plain_clients = false;
-  std::optional<std::map<std::string, synod::Access>> users;
+  std::optional<synod::Users> users;
 
   [[nodiscard]] bool has_tls_clients() const { return switches.tls != nullptr && !plain_clients; }
 };

@@ -10,7 +10,6 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -23,6 +22,7 @@
 #include <synod/detail/client_service.hpp>
 #include <synod/node.hpp>
 #include <synod/status.hpp>
+#include <synod/users.hpp>
 
 namespace synod {
 
@@ -97,8 +97,6 @@ class NodeService final : public ClientService {
   NodeCorePtr core_;
 };
 
-enum class Access : std::uint8_t { kRead, kReadWrite };
-
 struct ClientPortOptions {
   // Beyond this, the port closes the connection that has been idle for longest. The port takes at
   // most half of the file descriptors that the process may open: the journal needs some too.
@@ -122,10 +120,13 @@ struct ClientPortOptions {
 
   // Not null: the node's certificates. The port then serves only users of this cluster, over TLS.
   std::shared_ptr<Tls> tls = nullptr;
-  // If set, the port serves only these users. Otherwise all users may read and write. Needs `tls`.
-  std::optional<std::map<std::string, Access>> users = std::nullopt;
+  // If set, the port serves only these users. Otherwise all users with a certificate may read and
+  // write. Needs `tls`.
+  std::optional<Users> users = std::nullopt;
   // If the node uses TLS for its peers, a port without `tls` serves clients only if this is set.
   bool allow_plain = false;
+  // With `tls`, the port closes a connection whose user has not proved their name by then.
+  Duration login_timeout = std::chrono::seconds(10);
 };
 
 // Runs on the node's strand. Its calls may come from any thread.

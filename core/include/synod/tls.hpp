@@ -18,6 +18,7 @@
 
 #include <synod/network_status.hpp>
 #include <synod/types.hpp>
+#include <synod/users.hpp>
 
 namespace synod {
 
@@ -38,6 +39,14 @@ struct TlsFiles {
   }
 };
 
+// What a client needs if it has a password instead of a certificate.
+struct TlsLogin {
+  std::string authority = {};  // A path, as in TlsFiles.
+  std::string cluster = {};    // Only a node with a certificate of this cluster gets the password.
+  std::string user = {};
+  std::string password = {};
+};
+
 class TlsSession;
 enum class TlsRole : std::uint8_t { kDialsNode, kAcceptsNode, kAcceptsUser };
 
@@ -49,9 +58,15 @@ class Tls {
   [[nodiscard]] virtual TlsStatus status() = 0;
   // For the library's connections.
   [[nodiscard]] virtual std::unique_ptr<TlsSession> begin(TlsRole role) = 0;
+  [[nodiscard]] virtual const std::string& password() const = 0;  // Empty with a certificate.
+  // Calls synod::authenticate() for a port, which does not link OpenSSL.
+  [[nodiscard]] virtual bool accepts(const Users& users, const std::string& user,
+                                     const std::string& password) const = 0;
 };
 
 // Reads the files and checks that they fit together. An error names the file, and says what to do.
 [[nodiscard]] absl::StatusOr<std::shared_ptr<Tls>> load_tls(TlsFiles files);
+// For ClientOptions::tls. The cluster, the user and the password must each have 1 to 256 bytes.
+[[nodiscard]] absl::StatusOr<std::shared_ptr<Tls>> load_login(TlsLogin login);
 
 }  // namespace synod

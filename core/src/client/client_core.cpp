@@ -220,6 +220,8 @@ void ClientCore::connected(std::uint64_t dial, const asio::error_code& error) {
   }
   link_ = std::make_shared<ClientLink>(std::move(dialling_), static_cast<ClientLink::Owner&>(*this),
                                        kFrameBytesMax);
+  if (options_.tls != nullptr && !options_.tls->password().empty())
+    link_->send(frame_of(Login{options_.tls->name().user, options_.tls->password()}));
   link_->greet();
   act();
 }

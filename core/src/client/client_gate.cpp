@@ -3,14 +3,48 @@
 #include <algorithm>
 #include <utility>
 
+#include <asio/read.hpp>
+
+#include <synod/checksum.hpp>
+
 #include "host/crowded_host.hpp"
 
 namespace synod::client_detail {
+namespace {
+
+const std::string kNoLogin = "it has no certificate, and sent no valid login";
+
+bool has_passwords(const std::optional<Users>& users) {
+  return users.has_value() && std::ranges::any_of(*users, [](const auto& user) {
+           return !user.second.password_hashes.empty();
+         });
+}
+
+// The text omits the wrong hash, which may be a password.
+std::string mistake_in(const Users& users) {
+  for (const auto& [name, user] : users) {
+    if (name.empty()) return "ClientPortOptions::users contains an empty name";
+    for (const std::string& hash : user.password_hashes) {
+      if (hash.size() == 64 && hash.find_first_not_of("0123456789abcdef") == hash.npos) continue;
+      return "a password hash of user \"" + name +
+             "\" is malformed: use the 64 digits that `synod password` prints";
+    }
+  }
+  return {};
+}
+
+}  // namespace
+
+ClientGate::ClientGate(const ClientPortOptions& options, ClientService& service)
+    : options_(options),
+      service_(service),
+      users_mistake_(options.users.has_value() ? mistake_in(*options.users) : ""),
+      has_passwords_(has_passwords(options.users)) {}
 
 std::string ClientGate::mistake() const {
   if (options_.tls != nullptr) {
     const CertificateName& name = options_.tls->name();
-    if (name.node != NodeId() && name.cluster == service_.name()) return {};
+    if (name.node != NodeId() && name.cluster == service_.name()) return users_mistake_;
     return "ClientPortOptions::tls must name a node of this cluster, but names " + describe(name);
   }
   if (options_.users.has_value())
@@ -25,21 +59,21 @@ void ClientGate::admit(Socket socket, Admitted admitted) {
   auto stream = std::make_shared<Stream>(std::move(socket));
   if (const std::string why = mistake(); !why.empty())
     return service_.on_refused(RefusalReason::kStranger, why);
-  if (options_.tls == nullptr) return admitted(std::move(stream));
+  if (options_.tls == nullptr) return admitted(std::move(stream), "");
   make_room();
-  handshakes_.push_back({stream, stream->address(false), Timer::clock_type::now()});
-  auto done = [this, handshake = handshakes_.back(),
-               admitted = std::move(admitted)](const asio::error_code& error) mutable {
-    if (std::erase(handshakes_, handshake) == 0) return;
-    const auto refused = error ? handshake.stream->refusal() : check_user(*handshake.stream);
-    if (!error && !refused.has_value()) return admitted(handshake.stream);
-    handshake.stream->close();
-    if (!refused.has_value()) return;
-    service_.on_refused(refused->reason,
-                        "no connection with a client at " + handshake.host + ": " + refused->text);
-  };
+  const auto deadline = std::make_shared<Timer>(stream->get_executor(), options_.login_timeout);
+  handshakes_.push_back({stream, stream->address(false), Timer::clock_type::now(), deadline});
+  const auto caller = std::make_shared<Caller>(Caller{handshakes_.back(), std::move(admitted)});
+  deadline->async_wait([this, caller](const asio::error_code&) {
+    if (!forget(caller->handshake)) return;
+    report(*caller, {RefusalReason::kStranger,
+                     "it did not prove its name within ClientPortOptions::login_timeout"});
+    caller->handshake.stream->close();
+  });
   stream->secure(options_.tls->begin(TlsRole::kAcceptsUser), kClientTlsBufferBytes,
-                 std::move(done));
+                 [this, caller](const asio::error_code& error) {
+                   proceed(caller, error, &ClientGate::on_secured);
+                 });
 }
 
 void ClientGate::make_room() {
@@ -48,26 +82,109 @@ void ClientGate::make_room() {
       Timer::clock_type::now() - handshakes_.front().began > std::chrono::seconds(5);
   const auto dropped = is_late ? handshakes_.begin()
                                : tcp_detail::oldest_of_crowded_host(handshakes_, &Handshake::host);
-  dropped->stream->close();
-  handshakes_.erase(dropped);
+  drop(*dropped);
 }
 
-std::optional<RefusedConnection> ClientGate::check_user(const Stream& stream) const {
-  const CertificateName& name = stream.tls()->peer();
-  if (!options_.users.has_value() || options_.users->contains(name.user)) return std::nullopt;
-  return RefusedConnection{RefusalReason::kWrongName,
-                           describe(name) + " is not in this node's list of users"};
+void ClientGate::read(const CallerPtr& caller, std::size_t bytes, Step next) {
+  const std::size_t filled = caller->input.size();
+  caller->input.resize(filled + bytes);
+  asio::async_read(*caller->handshake.stream, asio::buffer(caller->input) + filled,
+                   [this, caller, next](const asio::error_code& error, std::size_t) {
+                     proceed(caller, error, next);
+                   });
 }
 
-absl::Status ClientGate::authorize(const Stream& stream, const Request& request) const {
+void ClientGate::proceed(const CallerPtr& caller, const asio::error_code& error, Step next) {
+  if (std::ranges::count(handshakes_, caller->handshake) == 0) return;
+  if (error) {
+    if (const auto refused = caller->handshake.stream->refusal()) report(*caller, *refused);
+    drop(caller->handshake);
+  } else if (next != nullptr) {
+    (this->*next)(caller);
+  }
+}
+
+void ClientGate::on_secured(const CallerPtr& caller) {
+  const CertificateName& name = caller->handshake.stream->tls()->peer();
+  if (name.user.empty()) {
+    if (has_passwords_) return read(caller, kFrameHeadBytes, &ClientGate::on_login_head);
+    return deny(
+        caller,
+        {RefusalReason::kNoCertificate, "it has no certificate: make one with `synod cert`"},
+        "this node accepts no passwords: use a certificate");
+  }
+  if (!options_.users.has_value() || options_.users->contains(name.user))
+    return let_in(caller, name.user);
+  const std::string why = describe(name) + " is not in this node's list of users";
+  deny(caller, {RefusalReason::kWrongName, why}, why);
+}
+
+void ClientGate::on_login_head(const CallerPtr& caller) {
+  const std::size_t bytes = decode_head(caller->input).bytes;
+  if (bytes == 0 || bytes > kLoginBytesMax)
+    return deny(caller, {RefusalReason::kNoCertificate, kNoLogin}, kNoLogin);
+  read(caller, bytes, &ClientGate::on_login);
+}
+
+void ClientGate::on_login(const CallerPtr& caller) {
+  const auto body = std::span<const std::byte>(caller->input).subspan(kFrameHeadBytes);
+  Login login;
+  if (crc32c(body) != decode_head(caller->input).checksum || !decode(body, login))
+    return deny(caller, {RefusalReason::kNoCertificate, kNoLogin}, kNoLogin);
+  if (options_.tls->accepts(*options_.users, login.user, login.password))
+    return let_in(caller, login.user);
+  // An unknown name may be a password in the wrong field, so the log omits it.
+  const std::string whom = options_.users->contains(login.user)
+                               ? describe(CertificateName{service_.name(), {}, login.user})
+                               : "a user who is not listed";
+  deny(caller, {RefusalReason::kWrongName, "it sent a wrong password for " + whom},
+       "the user name or the password is wrong");
+}
+
+void ClientGate::let_in(const CallerPtr& caller, const std::string& user) {
+  forget(caller->handshake);
+  caller->admitted(caller->handshake.stream, user);
+}
+
+void ClientGate::deny(const CallerPtr& caller, const RefusedConnection& why, std::string answer) {
+  report(*caller, why);
+  caller->is_denied = true;
+  const AppendError error{.kind = AppendErrorKind::kUnacceptable,
+                          .fate = Fate::kDidNotHappen,
+                          .detail = std::move(answer)};
+  Bytes frame = frame_of(Answer{kDenialNumber, {}, error, {}});
+  iovec all = {frame.data(), frame.size()};
+  (void)caller->handshake.stream->write_now({&all, 1});
+  caller->handshake.stream->finish_writing();
+  // To close a socket with unread requests resets the connection, which can destroy the answer. So
+  // the caller hangs up first. One that sends much stays unread until its deadline.
+  read(caller, kLoginBytesMax, nullptr);
+}
+
+void ClientGate::report(const Caller& caller, const RefusedConnection& why) {
+  if (caller.is_denied) return;  // Each connection counts once.
+  service_.on_refused(why.reason,
+                      "no connection with a client at " + caller.handshake.host + ": " + why.text);
+}
+
+bool ClientGate::forget(const Handshake& handshake) {
+  handshake.deadline->cancel();
+  return std::erase(handshakes_, handshake) > 0;
+}
+
+void ClientGate::drop(Handshake handshake) {
+  forget(handshake);
+  handshake.stream->close();
+}
+
+absl::Status ClientGate::authorize(const std::string& user, const Request& request) const {
   std::string why;
-  if (stream.tls() == nullptr) {
+  if (options_.tls == nullptr) {
     why = mistake();  // The client may have connected before the node started with TLS.
   } else if (options_.users.has_value()) {
-    const CertificateName& name = stream.tls()->peer();
     const bool writes = !std::holds_alternative<AskRequest>(request.what);
-    if (writes && options_.users->at(name.user) == Access::kRead)
-      why = describe(name) + " may only read";
+    if (writes && options_.users->at(user).access == Access::kRead)
+      why = describe(CertificateName{service_.name(), {}, user}) + " may only read";
   }
   if (why.empty()) return absl::OkStatus();
   // Another node may have taken an earlier copy of an append. After kInvalid the client asks there.
@@ -79,7 +196,7 @@ absl::Status ClientGate::authorize(const Stream& stream, const Request& request)
 }
 
 void ClientGate::close() {
-  for (const Handshake& each : std::exchange(handshakes_, {})) each.stream->close();
+  while (!handshakes_.empty()) drop(handshakes_.front());
 }
 
 }  // namespace synod::client_detail

@@ -12,20 +12,21 @@
 
 namespace synod::client_detail {
 
-// Handshakes have a limit of their own, so callers without a certificate cannot displace users.
+// A handshake lasts until the caller has proved a user's name. Handshakes have limits of their own,
+// so strangers cannot displace users.
 class ClientGate {
  public:
-  using Admitted = absl::AnyInvocable<void(std::shared_ptr<Stream>)>;
+  // `user` is empty without TLS.
+  using Admitted = absl::AnyInvocable<void(std::shared_ptr<Stream>, std::string user)>;
 
-  ClientGate(const ClientPortOptions& options, ClientService& service)
-      : options_(options), service_(service) {}
+  ClientGate(const ClientPortOptions& options, ClientService& service);
 
   // Why the port must serve no client with these options; empty if it may. On any thread.
   [[nodiscard]] std::string mistake() const;
   // Calls `admitted`, perhaps at once, or drops it. It must keep the gate alive.
   void admit(Socket socket, Admitted admitted);
-  // An error if the user at `stream` may not make this request.
-  [[nodiscard]] absl::Status authorize(const Stream& stream, const Request& request) const;
+  // An error if the admitted `user` may not make this request.
+  [[nodiscard]] absl::Status authorize(const std::string& user, const Request& request) const;
   void close();
 
  private:
@@ -33,14 +34,38 @@ class ClientGate {
     std::shared_ptr<Stream> stream;
     std::string host;
     Timer::time_point began;
+    std::shared_ptr<Timer> deadline;
     friend bool operator==(const Handshake&, const Handshake&) = default;
   };
+  // Only handlers own it, because `admitted` owns the gate.
+  struct Caller {
+    Handshake handshake;
+    Admitted admitted;
+    Bytes input = {};
+    bool is_denied = false;
+  };
+  using CallerPtr = std::shared_ptr<Caller>;
+  using Step = void (ClientGate::*)(const CallerPtr&);
 
   void make_room();
-  [[nodiscard]] std::optional<RefusedConnection> check_user(const Stream& stream) const;
+  // Adds `bytes` to the caller's input, and then takes the next step, if there is one.
+  void read(const CallerPtr& caller, std::size_t bytes, Step next);
+  void proceed(const CallerPtr& caller, const asio::error_code& error, Step next);
+  void on_secured(const CallerPtr& caller);
+  void on_login_head(const CallerPtr& caller);
+  void on_login(const CallerPtr& caller);
+  void let_in(const CallerPtr& caller, const std::string& user);
+  // Reports `why` to the operator, and sends `answer` to the caller.
+  void deny(const CallerPtr& caller, const RefusedConnection& why, std::string answer);
+  void report(const Caller& caller, const RefusedConnection& why);
+  // False if the handshake had already ended.
+  bool forget(const Handshake& handshake);
+  void drop(Handshake handshake);
 
   const ClientPortOptions& options_;
   ClientService& service_;
+  const std::string users_mistake_;
+  const bool has_passwords_;
   std::deque<Handshake> handshakes_;  // The oldest first.
 };
 

@@ -99,6 +99,7 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
 
     Implementation* port;
     std::shared_ptr<ClientLink> link;
+    std::string user;      // Empty without TLS.
     std::size_t busy = 0;  // Requests without an answer.
     std::size_t busy_bytes = 0;
     std::size_t unsent_bytes = 0;  // As last counted in the port's sum.
@@ -108,7 +109,7 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
   };
 
   void accept();
-  void add(std::shared_ptr<Stream> stream);
+  void add(std::shared_ptr<Stream> stream, std::string user);
   void make_room();
   void drop(Connection& connection);
   [[nodiscard]] bool begin_large(Connection& connection);
@@ -141,7 +142,7 @@ bool ClientPort::Implementation::Connection::on_frame(ClientLink& from,
   port->end_large(*this);
   request.within = std::min(request.within, kWithinMax);
   ++busy;
-  if (absl::Status allowed = port->gate_.authorize(from.stream(), request); !allowed.ok()) {
+  if (absl::Status allowed = port->gate_.authorize(user, request); !allowed.ok()) {
     answer(request.number, std::move(allowed));
   } else if (body.size() > kSmallBytes && port->busy_bytes_ > port->options_.busy_bytes_max) {
     answer(request.number, refusal_when_busy(request));
@@ -279,12 +280,13 @@ void ClientPort::Implementation::serve(Socket socket) {
   gate_.admit(std::move(socket), std::bind_front(&Implementation::add, shared_from_this()));
 }
 
-void ClientPort::Implementation::add(std::shared_ptr<Stream> stream) {
+void ClientPort::Implementation::add(std::shared_ptr<Stream> stream, std::string user) {
   if (connections_.size() >= options_.clients_max) make_room();
   if (connections_.size() >= options_.clients_max) return;  // The client tries another node.
   (void)::setsockopt(stream->socket().native_handle(), IPPROTO_TCP, TCP_USER_TIMEOUT,
                      &kUnacknowledgedMilliseconds, sizeof(kUnacknowledgedMilliseconds));
   const auto connection = std::make_shared<Connection>(*this);
+  connection->user = std::move(user);
   connection->link =
       std::make_shared<ClientLink>(std::move(stream), *connection, options_.request_bytes_max);
   connection->place = connections_.insert(connections_.end(), connection);

@@ -31,7 +31,7 @@ class TlsSession {
   virtual void write(std::span<const std::byte> plain) = 0;
 
   [[nodiscard]] virtual Phase phase() const = 0;
-  // Valid once the session is open.
+  // Valid once the session is open. Empty if a caller of kAcceptsUser has no certificate.
   [[nodiscard]] virtual const CertificateName& peer() const = 0;
   // Set if the session ended for a reason that the operator should know.
   [[nodiscard]] virtual const std::optional<RefusedConnection>& refusal() const = 0;

@@ -23,12 +23,20 @@ using CredentialsPtr = std::shared_ptr<const Credentials>;
 class RenewedCredentials final : public Tls,
                                  public std::enable_shared_from_this<RenewedCredentials> {
  public:
-  RenewedCredentials(TlsFiles files, CredentialsPtr first)
-      : files_(std::move(files)), name_(first->own.name), current_(std::move(first)) {}
+  RenewedCredentials(TlsFiles files, CredentialsPtr first, std::string password = {})
+      : files_(std::move(files)),
+        name_(first->own.name),
+        password_(std::move(password)),
+        current_(std::move(first)) {}
 
   [[nodiscard]] const CertificateName& name() const override { return name_; }
   [[nodiscard]] TlsStatus status() override;
   [[nodiscard]] std::unique_ptr<TlsSession> begin(TlsRole role) override;
+  [[nodiscard]] const std::string& password() const override { return password_; }
+  [[nodiscard]] bool accepts(const Users& users, const std::string& user,
+                             const std::string& password) const override {
+    return authenticate(users, user, password).has_value();
+  }
   [[nodiscard]] CredentialsPtr current();
 
  private:
@@ -36,7 +44,8 @@ class RenewedCredentials final : public Tls,
 
   const TlsFiles files_;
   const CertificateName name_;
-  std::mutex mutex_;  // Guards the rest.
+  const std::string password_;  // If not empty, the authority is the only file.
+  std::mutex mutex_;            // Guards the rest.
   CredentialsPtr current_;
   std::chrono::steady_clock::time_point read_at_ = std::chrono::steady_clock::now();
   bool last_read_failed_ = false;

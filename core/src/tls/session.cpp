@@ -73,6 +73,7 @@ OpenSslSession::OpenSslSession(std::shared_ptr<RenewedCredentials> source, TlsRo
   SYNOD_CHECK(ssl_ != nullptr && input != nullptr && output != nullptr, "out of memory");
   SSL_set_bio(ssl_.get(), input, output);
   SSL_set_app_data(ssl_.get(), this);
+  if (role == TlsRole::kAcceptsUser) SSL_set_verify(ssl_.get(), SSL_VERIFY_PEER, nullptr);
   role == TlsRole::kDialsNode ? SSL_set_connect_state(ssl_.get())
                               : SSL_set_accept_state(ssl_.get());
 }
@@ -111,6 +112,8 @@ Verified OpenSslSession::verify_peer(X509* certificate, Chain* intermediates) co
 bool OpenSslSession::stays_open() {
   if (phase_ != Phase::kOpen) return false;
   ERR_clear_error();
+  if (role_ == TlsRole::kAcceptsUser && SSL_get0_peer_certificate(ssl_.get()) == nullptr)
+    return true;
   CredentialsPtr current = source_->current();
   const auto now = std::chrono::floor<std::chrono::seconds>(std::chrono::system_clock::now());
   if (current == credentials_ && now < peer_.expires) return true;

@@ -10,6 +10,7 @@
 namespace synod::tls_detail {
 
 // Invariant: bytes pass only while the peer's certificate is valid under the current authorities.
+// Only in the role kAcceptsUser may the peer have none. The owner must then demand a password.
 class OpenSslSession final : public TlsSession {
  public:
   // The settings of all sessions, without certificates. Null after an error.
