@@ -1,9 +1,14 @@
-// synod cert: an authority, and certificates for nodes and users.
+// synod cert: an authority, and certificates for nodes and users. Also synod password.
 #include "command/tool/command.hpp"
 
 #ifdef SYNOD_HAS_TLS
 
+#include <fcntl.h>
+#include <unistd.h>
+
+#include <cerrno>
 #include <span>
+#include <system_error>
 
 #include <absl/strings/numbers.h>
 #include <absl/time/time.h>
@@ -80,6 +85,24 @@ Answer run_cert(const Call& call) {
   return {kError, "wrong arguments\n\n" + help_on("cert")};
 }
 
+Answer run_password(const Call& call) {
+  if (call.words.size() != 2) return {kError, "wrong arguments\n\n" + help_on("password")};
+  const std::string& path = call.words[1];
+  const auto password = generate_password();
+  if (!password.ok()) return failed(password.status());
+  errno = ENOSPC;  // For a short write.
+  const int file = ::open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+  const bool is_written =
+      file >= 0 && ::write(file, password->data(), password->size()) == std::ssize(*password) &&
+      ::fsync(file) == 0;
+  const std::string error = std::generic_category().message(errno);
+  if (file >= 0) ::close(file);
+  if (file >= 0 && !is_written) ::unlink(path.c_str());
+  if (!is_written) return {kFailed, "cannot create " + path + ": " + error};
+  const std::string hash = hash_password(*password);
+  return {kOk, hash, {{"hash", hash}}};
+}
+
 }  // namespace synod::command
 
 #else
@@ -87,5 +110,7 @@ Answer run_cert(const Call& call) {
 synod::command::Answer synod::command::run_cert(const Call& /*call*/) {
   return {kFailed, "this program lacks TLS: build it with -DSYNOD_TLS=ON"};
 }
+
+synod::command::Answer synod::command::run_password(const Call& call) { return run_cert(call); }
 
 #endif

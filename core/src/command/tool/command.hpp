@@ -43,6 +43,7 @@ int print(const Call& call, const Answer& answer);
 
 // --- cert.cpp ---
 [[nodiscard]] Answer run_cert(const Call& call);
+[[nodiscard]] Answer run_password(const Call& call);
 
 // --- programs.cpp ---
 // Whether another program runs this verb, and reads its options.

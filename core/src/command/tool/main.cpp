@@ -51,6 +51,7 @@ Answer answer_to(const Call& call) {
   if (verb == "manual") return {kOk, manual()};
   if (verb == "completion") return {kOk, completion()};
   if (verb == "cert") return run_cert(call);
+  if (verb == "password") return run_password(call);
   return verb == "wait" ? wait_until_healthy(call) : ask_node(call);
 }
 
