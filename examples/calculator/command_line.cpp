@@ -102,26 +102,35 @@ void add_tls(examples::CommandLine& line, std::string& directory) {
            });
 }
 
+// Returns false unless `text` is a new name, then perhaps ":read", then any hashes.
+bool add_user(const std::string& text, synod::Users& users) {
+  const Words parts = absl::StrSplit(text, ':');
+  const bool only_reads = parts.size() > 1 && parts[1] == "read";
+  const Words hashes(parts.begin() + (only_reads ? 2 : 1), parts.end());
+  const auto access = only_reads ? synod::Access::kRead : synod::Access::kReadWrite;
+  for (const std::string& hash : hashes) {
+    if (hash.size() != 64) return false;
+  }
+  return !parts[0].empty() && users.try_emplace(parts[0], access, hashes).second;
+}
+
 void add_users(examples::CommandLine& line, NodeCommand& command) {
   line.flag("--plain-clients",
             "With --tls: let any client read, write and change members without TLS",
             command.plain_clients);
-  line.add({"--users", "NAME[:read],...", "With --tls: serve only these users"},
+  line.add({"--users", "NAME[:read][:HASH],...", "With --tls: serve only these users"},
            [&command](const std::string& value) {
              auto& users = command.users.emplace();
              for (const std::string& user : Words(absl::StrSplit(value, ','))) {
-               const std::string name = user.substr(0, user.find(':'));
-               if (name.empty() || (user != name && user != name + ":read"))
-                 return "a list like ann,bob:read";
-               users[name] = user == name ? synod::Access::kReadWrite : synod::Access::kRead;
+               if (!add_user(user, users)) return "a list like ann,bob:read,carl:HASH";
              }
              return "";
            });
 }
 
 // Prints the reason if it fails.
-bool load_into(std::shared_ptr<synod::Tls>& tls, const std::string& directory) {
-  const auto loaded = load_certificates(directory);
+bool load_into(std::shared_ptr<synod::Tls>& tls,
+               const absl::StatusOr<std::shared_ptr<synod::Tls>>& loaded) {
   if (!loaded.ok()) std::cerr << "synod-calculator: " << loaded.status().message() << '\n';
   tls = loaded.value_or(nullptr);
   return loaded.ok();
@@ -167,7 +176,8 @@ Command node_command(Words arguments) {
   examples::add_testing_switches(line, command.switches);
   if (const auto status = line.parse(std::move(arguments))) return Exit{*status};
 
-  if (!load_into(command.switches.tls, certificates)) return Exit{examples::kCannotStart};
+  if (!load_into(command.switches.tls, load_certificates(certificates)))
+    return Exit{examples::kCannotStart};
   command.id = synod::NodeId(id);
   command.decorations = {.with = absl::StrJoin(with, ","), .without = absl::StrJoin(without, ",")};
   if (const std::string why = conflict_in(command); !why.empty()) return Exit{line.refuse(why)};
@@ -177,6 +187,7 @@ Command node_command(Words arguments) {
 Command client_command(Words arguments) {
   ClientCommand command;
   Words operations;
+  std::string user;
   std::string certificates;
   examples::CommandLine line("synod-calculator client", "Asks the cluster.", kOperationsHelp);
   line.add({"--connect", "HOST:PORT,...", "The nodes' ports for clients", "", true},
@@ -192,11 +203,16 @@ Command client_command(Words arguments) {
            });
   add_cluster_choice(line, command.cluster);
   add_tls(line, certificates);
+  line.text({"--user", "NAME", "With --tls: log in with DIR/password, not a certificate"}, user);
   examples::add_verbosity(line, command.verbosity, "Log every request and answer");
   line.rest(operations);
   if (const auto status = line.parse(std::move(arguments))) return Exit{*status};
 
-  if (!load_into(command.tls, certificates)) return Exit{examples::kFailed};
+  if (!user.empty() && certificates.empty()) return Exit{line.refuse("--user needs --tls")};
+  const auto loaded =
+      user.empty() ? load_certificates(certificates)
+                   : load_password(certificates, {.cluster = command.cluster.name, .user = user});
+  if (!load_into(command.tls, loaded)) return Exit{examples::kFailed};
   command.requests = requests_of(operations);
   for (const std::string& request : command.requests) {
     const Request parsed = parse_request(request);

@@ -1,5 +1,7 @@
 #include "optional_parts.hpp"
 
+#include <fstream>
+
 #include <synod/monitor.hpp>
 
 namespace calculator {
@@ -8,6 +10,18 @@ absl::StatusOr<std::shared_ptr<synod::Tls>> load_certificates(const std::string&
   if (directory.empty()) return nullptr;
 #ifdef SYNOD_HAS_TLS
   return synod::load_tls(synod::TlsFiles::in(directory));
+#else
+  return absl::UnimplementedError("this program lacks TLS: build it with -DSYNOD_TLS=ON");
+#endif
+}
+
+absl::StatusOr<std::shared_ptr<synod::Tls>> load_password(const std::string& directory,
+                                                          synod::TlsLogin login) {
+  login.authority = directory + "/ca.crt";
+  if (!std::getline(std::ifstream(directory + "/password"), login.password))
+    return absl::UnavailableError("cannot read " + directory + "/password");
+#ifdef SYNOD_HAS_TLS
+  return synod::load_login(login);
 #else
   return absl::UnimplementedError("this program lacks TLS: build it with -DSYNOD_TLS=ON");
 #endif

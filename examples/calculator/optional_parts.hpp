@@ -16,6 +16,9 @@ namespace calculator {
 // Null if `directory` is empty.
 [[nodiscard]] absl::StatusOr<std::shared_ptr<synod::Tls>> load_certificates(
     const std::string& directory);
+// Reads the files `ca.crt` and `password` in `directory`.
+[[nodiscard]] absl::StatusOr<std::shared_ptr<synod::Tls>> load_password(
+    const std::string& directory, synod::TlsLogin login);
 // Returns the address.
 [[nodiscard]] absl::StatusOr<std::string> start_monitor(const synod::Node<Calculator>& node,
                                                         const std::string& address);

@@ -43,8 +43,10 @@ class SecureCluster(Cluster):
         return json.loads(done.stdout) | {"exit": done.returncode}
 
     def client(self, user, *words, at=None):
+        proof = ("--tls", self.folder / f"certs/user-{user}")
+        proof += ("--user", user) if (proof[1] / "password").exists() else ()
         return [PROGRAM, "client", "--connect", f"127.0.0.1:{self[at].port}" if at else self.addresses(), "--name", "sums",
-                "--tls", self.folder / f"certs/user-{user}", "--timeout", f"{PATIENCE}s", *words]
+                *proof, "--timeout", f"{PATIENCE}s", *words]
 
     def url(self, number):
         return "".join(re.findall(r"(http://\S+)/", self[number].says())[-1:])
@@ -71,8 +73,8 @@ class SecureCluster(Cluster):
 class Adder:
     """One client that adds 1 again and again. It stops at the first operation that does not succeed."""
 
-    def __init__(self, cluster, at):
-        self.process = subprocess.Popen(cluster.client("ann", at=at), stdin=subprocess.PIPE, stdout=subprocess.PIPE,
+    def __init__(self, cluster, at, user="ann"):
+        self.process = subprocess.Popen(cluster.client(user, at=at), stdin=subprocess.PIPE, stdout=subprocess.PIPE,
                                         stderr=subprocess.STDOUT, text=True)
         self.count, self.failure, self.stopping = 0, None, False
         self.thread = threading.Thread(target=self.run)

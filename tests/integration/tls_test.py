@@ -10,6 +10,7 @@ from secure_cluster import Adder, SecureCluster, blocks_of
 from waiting import PATIENCE, wait_until
 
 REFUSED = "synod_refused_connections_total"
+_, MAKE_PASSWORD, LOG_IN, *RENEWALS = blocks_of("tls.md")
 
 
 def call(port, directory=None, version=ssl.TLSVersion.TLSv1_3):
@@ -20,13 +21,20 @@ def call(port, directory=None, version=ssl.TLSVersion.TLSv1_3):
         context.load_cert_chain(directory / "tls.crt", directory / "tls.key")
     with contextlib.suppress(ssl.SSLError, ConnectionError):
         with context.wrap_socket(socket.create_connection(("127.0.0.1", port), PATIENCE)) as connection:
+            connection.sendall(b"\0synod\0\1")
             connection.recv(1)
+
+
+def cluster_with_users():
+    cluster = SecureCluster()
+    cluster.options = ("--users", cluster.shell(MAKE_PASSWORD + 'printf %s "$users"'))
+    return cluster
 
 
 class LongRefusals(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        cls.cluster = cls.enterClassContext(SecureCluster(("--users", "ann,bob:read")))
+        cls.cluster = cls.enterClassContext(cluster_with_users())
 
     def expect_refusal(self, reason, text, *how):
         node = self.cluster[1]
@@ -61,6 +69,18 @@ class LongRefusals(unittest.TestCase):
         self.cluster.wait_for_metric(3, REFUSED, port="clients", reason="wrong_name")
         self.assertRegex(self.cluster[3].says(), "eve.* is not in this node's list")
 
+    def test_a_password(self):
+        self.assertEqual(self.cluster.shell(f"nodes={self.cluster.addresses()}\n{LOG_IN}"), "0\n")
+        self.assertEqual((self.cluster.folder / "certs/user-carl/password").stat().st_mode & 0o777, 0o600)
+        self.assertEqual(self.cluster.synod(1, "password", "certs/user-carl/password")["exit"], 1)
+
+    def test_a_wrong_password(self):
+        self.cluster.shell("cp -r certs/user-carl certs/user-dan")
+        done = subprocess.run(self.cluster.client("dan", "add 1", at=2), capture_output=True, text=True, check=False)
+        self.assertRegex(done.stderr, "unacceptable.*the user name or the password is wrong")
+        self.assertEqual(done.returncode, 1)
+        self.cluster.wait_for_metric(2, REFUSED, port="clients", reason="wrong_name")
+
     def test_a_stranger_cannot_fill_the_log(self):
         self.cluster.shell("synod cert init many sums; synod cert node many $(seq 30)")
         for directory in self.cluster.folder.glob("many/node-*"):
@@ -77,11 +97,11 @@ class LongRefusals(unittest.TestCase):
 
 class LongRenewal(unittest.TestCase):
     def test_no_append_fails_while_certificates_and_authority_are_replaced(self):
-        with SecureCluster() as cluster:
+        with cluster_with_users() as cluster:
             cluster.shell("cp -r certs/node-2 stolen")
             expires = cluster.metric(1, "synod_certificate_expiry_timestamp_seconds")
-            with Adder(cluster, 1) as first, Adder(cluster, 2) as second:
-                for block in blocks_of("tls.md")[1:]:
+            with Adder(cluster, 1) as first, Adder(cluster, 2, "carl") as second:
+                for block in RENEWALS:
                     cluster.shell(block)
                     # The page prescribes two seconds between the steps.
                     cluster.wait_for_metric(1, "synod_status_timestamp_seconds", cluster.metric(1, "synod_status_timestamp_seconds") + 2.5)
