@@ -41,7 +41,7 @@ class CountingState final : public StateMachine {
 // Three replicas; the first leads.
 class Trio {
  public:
-  Trio() {
+  explicit Trio(std::uint64_t recording_bytes) {
     Cluster founders;
     for (std::uint64_t id = 1; id <= 3; ++id) founders.members.push_back({.id = NodeId(id)});
     for (std::uint64_t id = 1; id <= 3; ++id) {
@@ -50,6 +50,7 @@ class Trio {
       options.incarnation = Incarnation(100 + id);
       options.founders = founders;
       options.seed = id;
+      options.recording_bytes = recording_bytes;
       Node& node = nodes_[id - 1];
       node.replica = std::make_unique<protocol::Replica>(options, node.state, node.voter,
                                                          protocol::Recovered{}, now_);
@@ -172,8 +173,9 @@ class Trio {
   trio.settle(payloads);
 }
 
+template <std::uint64_t kRecordingBytes>
 void settle_batches(benchmark::State& state) {
-  Trio trio;
+  Trio trio(kRecordingBytes);
   const auto size = static_cast<std::size_t>(state.range(0));
   for (int i = 0; i < 200; ++i) trio.settle(std::vector<Payload>(size, Trio::payload()));
   const std::vector<Payload> payloads(size, Trio::payload());
@@ -190,8 +192,9 @@ void settle_batches(benchmark::State& state) {
   state.counters["syncs/batch"] = static_cast<double>(trio.syncs - syncs_before) / batches;
 }
 
-BENCHMARK(settle_batches)->Arg(1)->Arg(8)->Arg(64)->Arg(512);
-BENCHMARK(settle_batches)->Name("counted_batches")->Arg(1)->Arg(64)->Arg(512)->Iterations(200);
+BENCHMARK(settle_batches<8u << 20>)->Name("recorded_batches")->Arg(1)->Arg(64);
+BENCHMARK(settle_batches<0>)->Name("settle_batches")->Arg(1)->Arg(8)->Arg(64)->Arg(512);
+BENCHMARK(settle_batches<0>)->Name("counted_batches")->Arg(1)->Arg(64)->Arg(512)->Iterations(200);
 
 }  // namespace
 }  // namespace synod::bench

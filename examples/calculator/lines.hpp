@@ -5,7 +5,8 @@
 //   add X | sub X | mul X | div X (also + - * /)  [as=SESSION.NUMBER] [certain] [within=500ms]
 //   value [stale | lease] [within=500ms]      session      end SESSION      status      help
 //
-// The commands of the node's admin port work here too, except `backup`.
+// The commands of the node's admin port work here too, except `backup`, `recording`, `versions` and
+// `upgrade`.
 #pragma once
 
 #include <cstddef>

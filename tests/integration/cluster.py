@@ -64,7 +64,7 @@ class Node:
         limit = ["prlimit", f"--nofile={descriptors}"] if descriptors else []
         with open(self.log, "ab") as log:
             self.process = subprocess.Popen(
-                [*limit, PROGRAM, "node", "--id", str(self.number), "--cluster", self.members or self.cluster.members,
+                [*limit, self.cluster.program, "node", "--id", str(self.number), "--cluster", self.members or self.cluster.members,
                  "--data", str(self.directory), "--clients", f"127.0.0.1:{self.port}", *options],
                 stdin=subprocess.DEVNULL, stdout=log, stderr=log, env=os.environ | environment)
 
@@ -102,6 +102,7 @@ class Node:
 
 class Cluster:
     """Nodes 1..count, started and taking part; a context manager that leaves nothing behind."""
+    program = PROGRAM  # For the next start of a node.
 
     def __init__(self, count=3, options=()):
         self.count, self.options = count, options

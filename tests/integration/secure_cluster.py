@@ -20,17 +20,11 @@ def blocks_of(page):
     return re.findall(r"^```sh\n(.*?)^```", (DOCUMENTS / page).read_text(), re.S | re.M)
 
 
-class SecureCluster(Cluster):
-    def __init__(self, options=()):
-        super().__init__(options=options)
-        self.shell(blocks_of("tls.md")[0])
+class AdminCluster(Cluster):
+    """Calculators with admin ports, but without TLS."""
 
     def options_of(self, node):
-        return ("--name", "sums", "--tls", self.folder / f"certs/node-{node.number}", "--monitor", "127.0.0.1:0",
-                "--admin", self.folder / f"{node.number}.sock", *self.options)
-
-    def all_active(self):
-        return all(self.fetch(node.number, "/ready") for node in self.nodes)
+        return ("--admin", self.folder / f"{node.number}.sock", *self.options)
 
     def shell(self, script):
         return subprocess.run(["bash", "-ec", script], cwd=self.folder, env=ENVIRONMENT, check=True, text=True,
@@ -41,6 +35,19 @@ class SecureCluster(Cluster):
         done = subprocess.run([COMMAND, "--json", "--admin", f"{number}.sock", *words], cwd=self.folder,
                               capture_output=True, check=False)
         return json.loads(done.stdout) | {"exit": done.returncode}
+
+
+class SecureCluster(AdminCluster):
+    def __init__(self, options=()):
+        super().__init__(options=options)
+        self.shell(blocks_of("tls.md")[0])
+
+    def options_of(self, node):
+        return ("--name", "sums", "--tls", self.folder / f"certs/node-{node.number}", "--monitor", "127.0.0.1:0",
+                *super().options_of(node))
+
+    def all_active(self):
+        return all(self.fetch(node.number, "/ready") for node in self.nodes)
 
     def client(self, user, *words, at=None):
         proof = ("--tls", self.folder / f"certs/user-{user}")

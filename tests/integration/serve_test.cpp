@@ -6,18 +6,21 @@
 #include <csignal>
 #include <filesystem>
 #include <functional>
+#include <future>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+#include <asio/use_future.hpp>
 
 #include <synod/client.hpp>
 #include <synod/communicator.hpp>
 #include <synod/storage.hpp>
 
 #include "docs/my_state.hpp"
+#include "support/shelves.hpp"
 
 namespace synod::test {
 namespace {
@@ -115,6 +118,57 @@ TEST_F(ServeTest, ServesAClientUntilASignalComes) {
   EXPECT_EQ(serve<MyState>(std::move(options), hooks), kServerStopped);
   EXPECT_EQ(outcome.value_or(0), 7) << outcome.status();
   EXPECT_TRUE(std::filesystem::exists(directory + "/mark"));
+}
+
+TEST_F(ServeTest, RefusesNewEntriesOfCallersAndClientsUntilTheUpgrade) {
+  using namespace shelves;
+  ServeOptions next = {
+      .node = {.id = NodeId(1), .cluster = "served", .members = options.node.members},
+      .clients = options.clients,
+      .directory = directory};
+  shut_down_when(is_activation);
+  ASSERT_EQ(serve<MyState>(std::move(options), hooks), kServerStopped);  // Founds at version 0.
+  Node<Second>* node = nullptr;
+  std::future<void> caller;
+  const auto call = [&node](const std::string& address) {
+    const asio::any_io_executor executor = node->get_executor();
+    Client<Second> client(executor, {.nodes = {address}});
+    const Second::Entry lend = Lend{};
+    EXPECT_THAT(node->async_append(lend, asio::use_future).get().status().ToString(),
+                HasSubstr("needs version 1"));
+    EXPECT_THAT(client.async_append(lend, asio::use_future).get().status().ToString(),
+                HasSubstr("needs version 1"));
+    EXPECT_EQ(node->async_upgrade(asio::use_future).get().value().cluster.state, 1);
+    EXPECT_EQ(client.async_append(lend, asio::use_future).get().value(), -1);
+    EXPECT_TRUE(client.async_close(asio::use_future).get().ok());
+    node->async_shut_down([](const absl::Status&) {});
+  };
+  next.log = [&](const std::string& line) {
+    if (line.starts_with("serving clients at "))
+      caller = std::async(std::launch::async, call, line.substr(line.rfind(' ') + 1));
+  };
+  const auto keep = [&node](Node<Second>& made) {
+    node = &made;
+    return absl::OkStatus();
+  };
+  EXPECT_EQ(serve<Second>(std::move(next), {keep, [&caller] { caller.get(); }}), kServerStopped);
+}
+
+TEST_F(ServeTest, SavesItsRecordingIfAnErrorStopsIt) {
+  bool is_broken = false;
+  options.node.recording_directory = directory;
+  options.storage = [&is_broken](const HostContext& context) -> std::unique_ptr<Storage> {
+    return std::make_unique<BrokenStorage>(context.runtime, is_broken);
+  };
+  hooks.before_start = [&is_broken](Node<MyState>& node) {
+    node.on_event([&](const Event& event) {
+      if (is_activation(event) && !std::exchange(is_broken, true))
+        node.async_append(MyEntry{7}, [](const auto&) {});
+    });
+    return absl::OkStatus();
+  };
+  EXPECT_EQ(serve<MyState>(std::move(options), hooks), kServerFailed);
+  EXPECT_THAT(log, Contains(HasSubstr("last inputs are in " + directory)));
 }
 
 TEST_F(ServeTest, StopsAtASignalDuringTheStart) {

@@ -9,6 +9,7 @@ synod_add_test(simulation_test LABEL simulation
     liveness_test.cpp
     minimize_test.cpp
     network_test.cpp
+    recording_test.cpp
     register_histories_test.cpp
     rehearsal_test.cpp
     scheduler_test.cpp
@@ -19,6 +20,7 @@ synod_add_test(simulation_test LABEL simulation
     state_ledger_test.cpp
     strangers_test.cpp
     timeline_test.cpp
+    upgrade_test.cpp
   DEPENDS synod::simulation)
 
 # Puts its own functions in front of the library's that tell the time.

@@ -45,6 +45,8 @@ BAD = {
     "string_view": ("core/include/synod/status.hpp", "#pragma once\nabsl::string_view f();\n", "absl::string_view"),
     "friend": ("core/src/node/x.hpp", "#pragma once\nclass A {\n  friend class B;\n};\n", "a friend"),
     "friend function": ("core/src/node/x.hpp", "#pragma once\nclass A {\n  friend void f();\n};\n", "a friend"),
+    "unrecorded": ("core/src/protocol/x.hpp",
+                   "#pragma once\nclass A {\n  int a_;\n  std::map<int, int> b_ = {};\n  SYNOD_RECORDED(a_);\n};\n", "omits b_"),
     "unlisted": ("core/src/node/forgotten.cpp", "\n", "in no CMakeLists.txt"),
     "white space": ("docs/x.md", "word \n", "trailing white space"),
     "tab": ("docs/x.md", "a\tb\n", "a tab"),

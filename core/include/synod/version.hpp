@@ -18,9 +18,6 @@ namespace synod {
 // The formats of messages, records and snapshots that this release reads and writes.
 inline constexpr std::uint8_t kOldestFormat = 6;
 inline constexpr std::uint8_t kNewestFormat = 7;
-[[nodiscard]] constexpr bool is_known_format(std::uint64_t format) {
-  return kOldestFormat <= format && format <= kNewestFormat;
-}
 
 using StateVersion = std::uint16_t;
 
@@ -39,6 +36,11 @@ struct Version {
 };
 // Maps and snapshots of format 6 do not name their version.
 inline constexpr Version kUnnamedVersion = {6, 0};
+
+// A peer names its oldest format, which may be older than this release's.
+[[nodiscard]] constexpr bool is_known_format(std::uint64_t format) {
+  return kUnnamedVersion.format <= format && format <= kNewestFormat;
+}
 
 // The versions that a program supports.
 struct VersionRange {

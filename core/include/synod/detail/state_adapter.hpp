@@ -210,7 +210,10 @@ class StateAdapter final : public StateMachine {
   }
 
   VersionRange versions() const override { return versions_of<S>(); }
-  void set_version(StateVersion version) override { version_ = version; }
+  void set_version(StateVersion version) override {
+    upgrade(version);
+    version_ = version;
+  }
   StateVersion version() const override { return version_; }
 
   void keep_outcomes_of(const OriginId& origin) override { own_ = origin; }
@@ -362,7 +365,7 @@ class StateAdapter final : public StateMachine {
   typename LocalOf<S>::Type local_{};
   std::unique_ptr<S> state_;  // Null after an ejection.
   ComponentSet components_;   // Of state_.
-  StateVersion version_ = versions_of<S>().newest.state;
+  StateVersion version_ = versions_of<S>().oldest.state;
   bool may_change_members_ = HasCluster<S>;
   std::unique_ptr<S> loading_;  // Has some pieces; no caller sees it.
   mutable std::string poisoned_;

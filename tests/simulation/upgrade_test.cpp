@@ -1,0 +1,258 @@
+// Clusters whose nodes run different releases of an application.
+#include <gmock/gmock.h>
+
+#include <synod/simulation/check.hpp>
+
+#include "simulation/exactly.hpp"
+#include "simulation/scripted_cluster.hpp"
+#include "support/shelves.hpp"
+
+namespace synod::simulation::upgrade_test {
+namespace {
+
+using namespace shelves;
+using namespace std::chrono_literals;
+using ::testing::HasSubstr;
+
+template <class S>
+std::unique_ptr<StateAdapter<S>> adapted() {
+  return std::make_unique<StateAdapter<S>>(std::make_unique<S>());
+}
+
+Entry encoded(const Second::Entry& typed) {
+  Bytes bytes;
+  write_value(typed, bytes);
+  return {.id = {},
+          .kind = EntryKind::kState,
+          .tag = Second::version_of(typed),
+          .payload = Payload::of(bytes)};
+}
+
+class UpgradeTest : public ::testing::Test {
+ protected:
+  void TearDown() override { EXPECT_EQ(cluster.violations(), ""); }
+
+  template <class S>
+  void start(std::initializer_list<std::uint64_t> ids) {
+    for (const std::uint64_t id : ids) {
+      cluster.options.state = [this, id] {
+        auto state = adapted<S>();
+        state->watch([this, id](const S& now) { seen[id] = {now.books, available_in(now)}; });
+        return state;
+      };
+      if (cluster.node(id).up()) cluster.node(id).kill();
+      cluster.node(id).start();
+      cluster.run(10s);
+    }
+  }
+  static std::int64_t available_in(const First&) { return 0; }
+  static std::int64_t available_in(const Second& state) { return state.available; }
+  void found() {
+    start<First>({1, 2, 3});
+    ASSERT_TRUE(append(1, Buy{5}).ok());
+  }
+  void wipe(std::uint64_t id) {
+    cluster.node(id).kill();
+    cluster.node(id).expect_memory_loss();
+    cluster.node(id).replace_disk({}, NodeId(id));
+  }
+  absl::Status append(std::uint64_t id, const Second::Entry& entry, EntryId entry_id = {}) {
+    AppendRequest request;
+    request.entry = encoded(entry);
+    request.entry.id = entry_id;
+    const auto asked = cluster.ask(id, std::move(request));
+    cluster.run(15s);
+    return asked->outcome.value().status();
+  }
+  absl::Status upgrade(std::uint64_t id) {
+    std::optional<absl::Status> result;
+    cluster.node(id).upgrades().upgrade([&](const auto& report) { result = report.status(); });
+    cluster.run(15s);
+    return result.value();
+  }
+  // The node answers the question, and misses the entry.
+  void upgrade_without(std::uint64_t id) {
+    cluster.lose([id](NodeId, NodeId to, const Message& message) {
+      return to == NodeId(id) && kind_of(message) != "version-query";
+    });
+    ASSERT_TRUE(upgrade(1).ok());
+    ASSERT_EQ(cluster.node(id).view().version.state, 0);
+    cluster.lose(nullptr);
+  }
+  std::string stopped(std::uint64_t id) { return cluster.node(id).stopped().ToString(); }
+  void expect_everywhere(std::int64_t books, std::int64_t available) {
+    for (const std::uint64_t id : {1, 2, 3}) {
+      EXPECT_EQ(stopped(id), "OK");
+      EXPECT_TRUE(cluster.node(id).has_state()) << id;
+      EXPECT_EQ(seen[id], std::pair(books, available)) << id;
+    }
+  }
+
+  std::map<std::uint64_t, std::pair<std::int64_t, std::int64_t>> seen;
+  ScriptedCluster cluster{SimulationOptions()};
+};
+
+TEST_F(UpgradeTest, TheOldProgramReadsWhatTheNewOneWroteBeforeTheUpgrade) {
+  found();
+  start<Second>({1, 2, 3});
+  ASSERT_TRUE(append(1, Buy{1}).ok());
+  cluster.node(1).take_snapshot();
+  ASSERT_TRUE(append(1, Buy{1}).ok());
+  start<First>({1, 2, 3});
+  expect_everywhere(7, 0);
+}
+
+TEST_F(UpgradeTest, ANewEntryNeedsTheUpgradeWhichHappensOnce) {
+  found();
+  start<Second>({1, 2, 3});
+  const absl::Status early = append(2, Lend{});
+  EXPECT_THAT(early.ToString(), HasSubstr("needs version 1"));
+  EXPECT_EQ(append_error(early).value().fate, Fate::kDidNotHappen);
+  ASSERT_TRUE(upgrade(1).ok());
+  ASSERT_TRUE(append(2, Lend{}).ok());
+  ASSERT_TRUE(upgrade(3).ok());
+  start<Second>({1, 2, 3});
+  expect_everywhere(5, 4);
+}
+
+TEST_F(UpgradeTest, NamesTheMembersThatPreventIt) {
+  found();
+  start<Second>({1});
+  cluster.isolate(3);
+  EXPECT_THAT(upgrade(1).ToString(), HasSubstr("node 2 supports only 7/0; node 3 does not answer"));
+  EXPECT_EQ(cluster.node(1).view().version.state, 0);
+}
+
+TEST_F(UpgradeTest, ALaggingNodeCatchesUpBeforeItJudgesAnEntry) {
+  found();
+  start<Second>({1, 2, 3});
+  upgrade_without(3);
+  EXPECT_TRUE(append(3, Lend{}).ok());
+  expect_everywhere(5, 4);
+}
+
+TEST_F(UpgradeTest, ANodeThatCannotCatchUpDoesNotKnowTheFateOfARetry) {
+  found();
+  start<Second>({3});
+  cluster.isolate(3);
+  EXPECT_EQ(append_error(append(3, Lend{}, {OriginId(RoundNum(9), 1), 1})).value().fate,
+            Fate::kUnknown);
+}
+
+TEST_F(UpgradeTest, AnOldProgramStopsAtTheEntryAndANewOneContinues) {
+  found();
+  start<Second>({1, 2, 3});
+  upgrade_without(3);
+  start<First>({3});
+  EXPECT_THAT(stopped(3), HasSubstr("version 7/1, but this program supports at most 7/0"));
+  start<Second>({3});
+  expect_everywhere(5, 5);
+  start<First>({3});
+  EXPECT_FALSE(cluster.node(3).ready());
+  start<Second>({3});
+  expect_everywhere(5, 5);
+}
+
+TEST_F(UpgradeTest, AProgramWithoutTheOldVersionStartsOnlyAfterTheUpgrade) {
+  found();
+  cluster.node(2).take_snapshot();
+  for (const std::uint64_t id : {1, 2, 3}) {
+    start<Third>({id});
+    EXPECT_THAT(stopped(id), HasSubstr("previous program"));
+    start<Second>({id});
+  }
+  ASSERT_TRUE(upgrade(1).ok());
+  start<Third>({1, 2, 3});
+  expect_everywhere(5, 5);
+}
+
+TEST_F(UpgradeTest, AnEmptyNodeWithoutTheFirstVersionFetchesASnapshot) {
+  found();
+  start<Second>({1, 2, 3});
+  ASSERT_TRUE(upgrade(1).ok());
+  wipe(3);
+  start<Third>({3});
+  EXPECT_TRUE(append(3, Lend{}).ok());
+  expect_everywhere(5, 4);
+}
+
+TEST_F(UpgradeTest, ANewClusterHasTheNewestVersion) {
+  start<Second>({1, 2, 3});
+  EXPECT_TRUE(append(1, Lend{}).ok());
+  wipe(3);
+  start<First>({3});
+  EXPECT_THAT(stopped(3), HasSubstr("newer program"));
+}
+
+TEST_F(UpgradeTest, FoundersWithDifferentProgramsChooseTheOlderVersion) {
+  start<Second>({1, 2});
+  start<First>({3});
+  EXPECT_TRUE(append(1, Buy{2}).ok());
+  expect_everywhere(2, 0);
+}
+
+// A recovery may lose the entry of the upgrade, and keep later ones.
+TEST(StateVersions, AnEntryBringsTheVersionThatItNeeds) {
+  const auto state = adapted<Second>();
+  (void)state->apply(RoundNum(1), encoded(Buy{5}));
+  (void)state->apply(RoundNum(2), encoded(Lend{}));
+  (void)state->apply(RoundNum(3), upgrade_to({.state = 1}));
+  EXPECT_EQ(state->state()->available, 4);
+}
+
+struct ManySteps : Second {
+  static constexpr StateVersion kOldestVersion = 1;
+  static constexpr StateVersion kVersion = 5;
+  void upgrade(StateVersion to) { books = 10 * books + to; }
+};
+
+TEST(StateVersions, TheFoundingAndAnUpgradeTakeEveryStep) {
+  const auto state = adapted<ManySteps>();
+  state->set_version(3);
+  (void)state->apply(RoundNum(1), upgrade_to({.state = 5}));
+  EXPECT_EQ(state->state()->books, 2345);
+}
+
+struct ShelfInPieces : Second {
+  using Piece = Second;
+  auto freeze() const {
+    return [piece = std::optional<Piece>(*this)]() mutable {
+      return std::exchange(piece, std::nullopt);
+    };
+  }
+  void restore(Piece) {}
+};
+
+TEST(StateVersions, PiecesKeepTheVersionAtWhichTheyWereFrozen) {
+  const auto state = adapted<ShelfInPieces>();
+  const auto pieces = state->freeze();
+  (void)state->apply(RoundNum(1), upgrade_to({.state = 1}));
+  Bytes piece;
+  ASSERT_EQ(pieces->save_piece(piece), FrozenState::Next::kPiece);
+  First old;
+  EXPECT_EQ(decode_value(piece, old), "");
+}
+
+struct Hasty : Second {
+  static inline bool forgets_lend = false;
+  static StateVersion version_of(const Entry& entry) {
+    return forgets_lend ? 0 : Second::version_of(entry);
+  }
+};
+
+TEST(StateVersions, CheckFindsAnEntryThatNamesTooLowAVersion) {
+  for (const bool forgets : {false, true}) {
+    Hasty::forgets_lend = forgets;
+    const auto result =
+        check<Hasty>({.seeds = 5,
+                      .faults = exactly("upgrade,crash", 0, 0).faults,
+                      .exactly = true,
+                      .entries = [](Prng& prng) {
+                        return prng.chance(0.5) ? Second::Entry(Lend{}) : Second::Entry(Buy{1});
+                      }});
+    EXPECT_EQ(static_cast<bool>(result), !forgets) << result;
+  }
+}
+
+}  // namespace
+}  // namespace synod::simulation::upgrade_test
