@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """The command `synod`, and the page docs/how-to/operate.md."""
 import contextlib
+import json
 import os
 import pathlib
 import re
@@ -60,6 +61,43 @@ class LongCommand(unittest.TestCase):
         with tempfile.TemporaryDirectory() as folder:
             backup = self.cluster.synod(1, "backup", folder)["backup"]
             self.assertRegex(self.cluster.synod(1, "restore", backup, "--into", "new")["cluster_id"], "^[0-9a-f]{16}$")
+
+    def assert_fields(self, words, **expected):
+        answer = self.cluster.synod(1, *words)
+        self.assertEqual({key: answer.get(key) for key in expected}, expected, answer)
+        return answer
+
+    def test_json_describes_backups_and_journals(self):
+        backup = self.cluster.synod(1, "backup", self.enterContext(tempfile.TemporaryDirectory()))
+        file, last, cluster = backup["backup"], backup["round"], self.cluster.synod(1, "status")["cluster_id"]
+        self.assert_fields(["journal", "verify", file], node=1, cluster_id=cluster, last_round=last, condition="whole")
+        self.assert_fields(["restore", file, "--into", "made"], old_cluster_id=cluster, last_round=last)
+        made = self.assert_fields(["journal", "inspect", "made"], node=1, condition="whole", origin=None, problems=None)
+        self.assertEqual(made["last_batch"], int(re.findall(r"^batch=(\d+)", made["text"], re.M)[-1]))
+        [snapshot] = made["snapshots"]
+        self.assertEqual(snapshot["round"], last)
+
+        self.cluster.shell("cp -r made copy")
+        self.assert_fields(["journal", "verify", "copy"], origin="copy")
+        self.assert_fields(["journal", "adopt", "copy"], exit=1, origin="copy", condition="whole")
+        self.assert_fields(["journal", "adopt", "copy", "--this-is-the-latest"], exit=0, origin="adopted")
+
+        self.cluster.shell(f"rm made/{snapshot['file']}")
+        damaged = self.assert_fields(["journal", "verify", "made"], exit=1, condition="damaged")
+        self.assertEqual([problem["file"] for problem in damaged["problems"]], [snapshot["file"]])
+
+    def test_json_lists_the_risks_of_a_recovery(self):
+        # A live cluster does not leave such rounds on demand, so a script stands in for the tool.
+        self.cluster.shell("""mkdir fake; cp "$SYNOD_COMMAND" fake
+            printf '#!/bin/sh\necho "- Rounds 4 to 7 are missing. Later"' >fake/synod-journal; chmod +x fake/*""")
+        self.assertEqual(json.loads(self.cluster.shell("fake/synod --json recover x"))["risks"],
+                         [{"first": 4, "last": 7, "what": "are missing"}])
+
+    def test_json_lists_simulated_runs(self):
+        answer = self.cluster.synod(1, "simulate", "--seeds", "2", "--entries", "20")
+        self.assertCountEqual([run["seed"] for run in answer["runs"]], ["1", "2"])
+        for run in answer["runs"]:
+            self.assertRegex(answer["text"], "seed {seed} {verdict}: {rounds:d} rounds.* hash {hash}\n".format(**run))
 
     def test_help_manual_and_completion_know_the_commands(self):
         for how in ("help", "help leader", "leader --help", "manual"):
