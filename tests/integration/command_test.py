@@ -62,6 +62,13 @@ class LongCommand(unittest.TestCase):
             backup = self.cluster.synod(1, "backup", folder)["backup"]
             self.assertRegex(self.cluster.synod(1, "restore", backup, "--into", "new")["cluster_id"], "^[0-9a-f]{16}$")
 
+    def test_the_directory_of_a_backup_may_contain_spaces(self):
+        for words in (["two  spaces"], ["not stale"], ["a b", "stale"]):
+            backup = pathlib.Path(self.cluster.synod(1, "backup", *words)["backup"])
+            self.assertTrue(backup.samefile(self.cluster.folder / words[0] / backup.name))
+        for directory in ('a" "b', "a b\nsnapshot"):
+            self.assertEqual(self.cluster.synod(1, "backup", directory)["exit"], 2)
+
     def assert_fields(self, words, **expected):
         answer = self.cluster.synod(1, *words)
         self.assertEqual({key: answer.get(key) for key in expected}, expected, answer)

@@ -68,8 +68,9 @@ void save_backup(const NodeCorePtr& core, Command command) {
     node->post(&NodeCore::back_up, command.words[1], {.keep = BackupOptions::kKeepAll},
                [done = std::move(command.done)](const auto& backup) mutable {
                  if (!backup.ok()) return done(backup.status());
-                 done("backup=" + backup->path + " round=" + to_string(backup->round) +
-                      " bytes=" + std::to_string(backup->bytes));
+                 const std::string quote = backup->path.find(' ') == std::string::npos ? "" : "\"";
+                 done("backup=" + quote + backup->path + quote + " round=" +
+                      to_string(backup->round) + " bytes=" + std::to_string(backup->bytes));
                });
   };
   core->post(&NodeCore::read, is_stale ? kStale : kLinearizable, std::move(then));
@@ -158,12 +159,23 @@ void offer_command(NodeLink::Decorations decorations, std::vector<std::string> w
        joined_forms(all));
 }
 
+// Only the directory of a backup may stand in quotes. Elsewhere, a quote is part of its word.
+std::vector<std::string> words_of_command(const std::string& line) {
+  const auto split = [](const std::string& text) -> std::vector<std::string> {
+    return absl::StrSplit(text, absl::ByAnyChar(" \t\r\n"), absl::SkipEmpty());
+  };
+  const std::vector<std::string> parts = absl::StrSplit(line, '"');
+  if (parts.size() != 3 || parts[0] != "backup ") return split(line);
+  std::vector<std::string> words = split(parts[2]);
+  words.insert(words.begin(), {"backup", parts[1]});
+  return words;
+}
+
 }  // namespace
 
 void run_admin_command(const NodeCorePtr& core, const std::string& line,
                        absl::AnyInvocable<void(std::string)> done) {
-  std::vector<std::string> words =
-      absl::StrSplit(line, absl::ByAnyChar(" \t\r\n"), absl::SkipEmpty());
+  std::vector<std::string> words = words_of_command(line);
   if (words.empty()) return done("error the line is empty: try help");
   for (const OwnCommand& own : kOwnCommands) {
     if (first_word_of(own.form) != words.front()) continue;

@@ -109,8 +109,12 @@ Answer ask_node(const Call& call) {
   if (words[0] == "members" && words.size() > 1) words[0] = "member";
   if (std::error_code ignored; words[0] == "backup" && words.size() > 1)
     words[1] = std::filesystem::absolute(words[1], ignored);
-  for (const std::string& word : words) {
+  for (std::string& word : words) {
     if (!word.empty() && word.find_first_of(" \t\r\n") == word.npos) continue;
+    if (words[0] == "backup" && &word == &words[1] && word.find_first_of("\"\t\r\n") == word.npos) {
+      word = '"' + word + '"';
+      continue;
+    }
     return {kError, "an argument must not be empty or contain white space: \"" + word + '"'};
   }
   return ask(call, words);
