@@ -37,7 +37,7 @@ endif()
 find_package(Threads REQUIRED)
 find_package(absl REQUIRED)
 find_package(ISAL REQUIRED)
-find_package(Asio REQUIRED)
+find_package(Asio MODULE REQUIRED)  # Conan's asio-config.cmake gives the target another name.
 find_package(cereal REQUIRED)
 set(SYNOD_VERSION_OF_OpenSSL 3)
 synod_optional_part(SYNOD_TLS "Build synod::tls" OpenSSL)

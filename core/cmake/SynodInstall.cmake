@@ -57,7 +57,7 @@ endforeach()
 install(EXPORT synodTargets NAMESPACE synod:: DESTINATION ${destination})
 
 # Which third-party packages the libraries link.
-set(SYNOD_DEPENDENCIES ISAL Asio cereal)
+set(SYNOD_DEPENDENCIES ISAL cereal)
 if(SYNOD_TLS)
   list(APPEND SYNOD_DEPENDENCIES OpenSSL)
 endif()
