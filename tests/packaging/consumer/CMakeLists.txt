@@ -9,7 +9,10 @@ if(FETCH)
 elseif(SYNOD_SOURCE)
   add_subdirectory(${SYNOD_SOURCE} synod)
 else()
-  find_package(synod 0.2 REQUIRED COMPONENTS client heartbeats monitor recommended serve shared simulation tls)
+  if(NOT STATIC_ONLY)
+    set(shared shared)
+  endif()
+  find_package(synod 0.2 REQUIRED COMPONENTS client heartbeats monitor recommended serve ${shared} simulation tls)
 endif()
 
 set(libraries synod::client synod::heartbeats synod::recommended synod::serve
