@@ -168,6 +168,14 @@ def check_sites(root):
             yield f"{path}:1: the names of SYNOD_{macro} are not sorted"
 
 
+def check_versions(root):
+    """That the Conan recipe and the vcpkg port have the project's version."""
+    version = re.search(r"project\(synod VERSION ([\d.]+)", read(root, "CMakeLists.txt")).group(1)
+    for path in ("conanfile.py", "core/cmake/vcpkg/vcpkg.json"):
+        if re.findall(r'(?m)^ *(?:version =|"version":) "(.*)"', read(root, path)) != [version]:
+            yield f"{path}:1: the version must be {version}, as in CMakeLists.txt"
+
+
 def check(root):
     """Every complaint about the tree under `root`, as `path:line: what`."""
     for folder, folders, files in os.walk(root):
@@ -188,6 +196,6 @@ def check(root):
 
 if __name__ == "__main__":
     top = sys.argv[1] if len(sys.argv) > 1 else os.path.join(os.path.dirname(__file__), "..", "..")
-    complaints = list(check(os.path.realpath(top))) + list(check_sites(os.path.realpath(top)))
+    complaints = [line for each in (check, check_sites, check_versions) for line in each(os.path.realpath(top))]
     print("\n".join(complaints + [f"{len(complaints)} complaints"]))
     sys.exit(bool(complaints))

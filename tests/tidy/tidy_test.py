@@ -96,6 +96,12 @@ class TidyTest(unittest.TestCase):
             found = complaints({names: listing, "core/src/node/x.cpp": sites + "\n"}, tidy.check_sites)
             self.assertEqual([line.split(": ")[1] for line in found], expected)
 
+    def test_the_recipe_and_the_port_have_the_version_of_the_project(self):
+        files = {"conanfile.py": '    version = "1.2.3"\n', "core/cmake/vcpkg/vcpkg.json": '  "version": "1.2.3",\n'}
+        for version, count in [("1.2.3", 0), ("1.2.4", 2)]:
+            files["CMakeLists.txt"] = f"project(synod VERSION {version})\n"
+            self.assertEqual(len(complaints(files, tidy.check_versions)), count)
+
     def test_good_samples_pass(self):
         self.assertEqual(complaints(GOOD), [])
 
