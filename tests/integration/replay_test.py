@@ -27,6 +27,7 @@ class LongReplay(unittest.TestCase):
             files = [pathlib.Path(cluster.synod(1, "recording")["recording"]) for _ in range(12)]
             self.assertEqual(sorted((cluster.folder / "recordings").iterdir()), files[2:])
             self.assertEqual(files[2].stat().st_mode & 0o077, 0)
+            self.assertEqual(cluster.synod(1, "replay", files[2])["replays"][0]["output"], "same")
             files[2].write_bytes(files[2].read_bytes()[:-1])
             for words, reason in ((files[:1], "No such file"), (files[2:3], "damaged"), ([cluster[1].log], "not a recording"),
                                   (["--trace", *files[3:]], "second recording"), (["--diagram", *files[3:5]], "name of a page")):

@@ -67,6 +67,7 @@ class RoundRing {
     std::size_t capacity = cells_.size();
     tape(first_, end_, count_, capacity);
     if (tape.reads()) cells_ = std::vector<Cell>(capacity);
+    if (capacity == 0) return;  // A ring that was moved from keeps its bounds.
     for (RoundNum round = first_; round < end_; round = round.next()) pass(cells_[index(round)]);
   }
   template <class Tape>

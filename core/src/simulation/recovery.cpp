@@ -232,8 +232,9 @@ void Simulation::append_at(SimulatedNode& node, std::function<void(bool)> done) 
   AppendRequest request;
   const std::uint64_t number = workload_->next_number();
   request.entry = world_.observer->make_entry(number);
-  // A node would rightly refuse an entry of a later version.
-  if (!node.view().version.includes(version_of(request.entry))) request.entry = {};
+  // A node would rightly refuse an entry of a later version. Its substitute changes nothing.
+  if (!node.view().version.includes(version_of(request.entry)))
+    request.entry = upgrade_to(kUnnamedVersion);
   const ClientCall call{kLateClients + node.id().value(), node.id(), number};
   // A healed voter of the simulator refuses no new entry, whatever it thinks of earlier ones.
   const bool may_refuse = options_.voter || brings_its_own_state(options_) || core_ != ~NodeSet{0};

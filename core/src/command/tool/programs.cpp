@@ -53,6 +53,8 @@ constexpr LineForm kLineForms[] = {
     {"^Together .* cluster ([0-9a-f]+) up to round ([0-9]+)", "old_cluster_id #last_round"},
     {"^- Rounds ([0-9]+) to ([0-9]+) ([^.:]+)", "#first #last what", "risks"},
     {"^cluster_id=([0-9a-f]+)$", "cluster_id"},
+    {"^node=([0-9]+) from=(.+) to=(.+) turns=([0-9]+) round=([0-9]+) .* output=(.+)",
+     "#node from to #turns #round output", "replays"},
     {"^seed ([0-9]+) (ok|FAILED|beyond recovery): ([0-9]+) rounds.* hash ([0-9a-f]+)",
      "seed verdict #rounds hash", "runs"},
 };

@@ -81,7 +81,7 @@ class TwinFaults final : public FaultFamily {
   void end_twin() {
     if (!there_is_one()) return;
     SimulatedNode& twin = *twins_.back();
-    if (!twin.stopped().ok()) {
+    if (!twin.stopped().ok() && !twin.stopped_for_cause()) {
       stage_.world.checker.violation("I19", "a second process of node " + to_string(twin.id()) +
                                                 " stopped: " + twin.stopped().ToString());
     }

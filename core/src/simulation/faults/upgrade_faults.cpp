@@ -28,7 +28,8 @@ class UpgradeFaults final : public FaultFamily {
     if (attempts_ == 0) return;
     new_ = ~NodeSet{0};
     for (const auto& node : stage_.nodes) {
-      if (stage_.heals(node->id()) && node->up() && has(runs_old_, node->id())) stage_.kill(*node);
+      const bool is_new = node->ready() && node->view().supported.newest == newest_;
+      if (stage_.heals(node->id()) && node->up() && !is_new) stage_.kill(*node);
     }
   }
 
@@ -54,12 +55,11 @@ class UpgradeFaults final : public FaultFamily {
  private:
   VersionRange program_of(NodeId node, VersionRange own) {
     if (!brings_its_own_state(stage_.world.options)) own.newest.state = 1;
+    newest_ = own.newest;
     if (has(new_, node)) {
       ran_new_ |= set_of(node);
-      runs_old_ &= ~set_of(node);
       return own;
     }
-    runs_old_ |= set_of(node);
     return {own.oldest, own.oldest.state == 0 ? own.oldest : Version{.state = own.oldest.state}};
   }
 
@@ -103,8 +103,8 @@ class UpgradeFaults final : public FaultFamily {
     stage_.world.checker.violation("I23", "node " + to_string(node) + what);
   }
 
+  Version newest_;
   NodeSet new_ = 0;  // These get the new program at their next start.
-  NodeSet runs_old_ = 0;
   NodeSet ran_new_ = 0;
   std::uint64_t attempts_ = 0;  // Of upgrades that may take effect.
   RoundNum round_;              // Of the upgrade.
