@@ -416,6 +416,11 @@ class Large(DiagramCase):
         self.assertRegex(result["box"], r"^[\d,]+ earlier events left out: the picture begins at ")
         self.assertEqual(result["moments"], 1000)
 
+    def test_what_ended_before_the_window_is_not_drawn(self):
+        path = self.run_of("--seed", 6, "--faults", "none", "--from", "6s", "--until", "7s")
+        result = look(path, "result.ends = model.spans.filter((span) => span.kind === 'passive').map((span) => span.to);")
+        self.assertEqual(set(result["ends"]), {-1})
+
     def test_a_window_is_a_window(self):
         path = self.run_of("--seed", 6, "--from", "100ms", "--until", "300ms")
         result = look(path, """

@@ -39,7 +39,7 @@ class Model {
     this.lanes = source.nodes.map((node, place) => ({ ...node, place, shown: true }));
     this.laneOf = new Map(this.lanes.map((lane) => [lane.id, lane]));
     const read = (row, index) => readMoment(row, source.strings, index);
-    this.before = source.before.map(read);
+    this.before = source.before.map((row) => read(row, -1));
     this.moments = source.moments.map(read);
     this.joinMessages();
     this.joinWrites();
