@@ -268,7 +268,7 @@ TEST(ReplicaHazards, H18TheMarkNeverCoversAnEntryThatWasNotCommitted) {
   held.released_below = 50;
   for (const bool same_id : {false, true}) {
     Entry committed = same_id ? entry(9, "v") : entry(8, "w");
-    if (same_id) committed.tag = 7;  // The same request, told differently.
+    if (same_id) committed.released_below = 7;  // The same request, told differently.
     const std::uint64_t round = same_id ? 2 : 1;
     nodes.deliver(1, 3, Propose{c(5), r(round), {held}, {}, {}});
     nodes.deliver(1, 3, Commit{{placed(round, c(6), committed)}, {}});

@@ -38,7 +38,7 @@ TEST(Frame, AnotherVersionIsToldFromGarbage) {
     EXPECT_EQ(status_of(frame), FrameStatus::kOtherVersion);
     const absl::Status refused = decode_frame(nullptr, frame, Limits{}).status();
     EXPECT_EQ(refused.code(), absl::StatusCode::kFailedPrecondition);
-    EXPECT_NE(refused.message().find("the same release of Synod on all nodes"), std::string::npos);
+    EXPECT_NE(refused.message().find("one release of Synod at a time"), std::string::npos);
   }
 
   Bytes garbage = frame;
