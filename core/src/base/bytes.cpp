@@ -9,10 +9,25 @@ namespace {
 
 constexpr std::size_t kVarintBytesMax = 10;
 
+constexpr auto kEveryByte = [] {
+  std::array<std::byte, 256> all{};
+  for (std::size_t i = 0; i < all.size(); ++i) all[i] = static_cast<std::byte>(i);
+  return all;
+}();
+
 }  // namespace
 
 Payload Payload::copy_of(std::span<const std::byte> bytes) {
   if (bytes.empty()) return {};
+  // The bookkeeping of a shared array would take many times the size of a short payload.
+  if (bytes.size() == 1) return {nullptr, {&kEveryByte[static_cast<std::size_t>(bytes[0])], 1}};
+  using Short = std::array<std::byte, 8>;
+  if (bytes.size() <= sizeof(Short)) {
+    auto copy = std::make_shared<Short>();
+    std::memcpy(copy->data(), bytes.data(), bytes.size());
+    const std::span<const std::byte> view(copy->data(), bytes.size());
+    return Payload(std::move(copy), view);
+  }
   std::shared_ptr<std::byte[]> copy = std::make_shared_for_overwrite<std::byte[]>(bytes.size());
   std::memcpy(copy.get(), bytes.data(), bytes.size());
   const std::span<const std::byte> view(copy.get(), bytes.size());
