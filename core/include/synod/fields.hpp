@@ -21,6 +21,7 @@
 // exactly one encoding; docs/formats/wire.md shows them.
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <concepts>
 #include <cstdint>
@@ -240,8 +241,8 @@ class FieldReader {
     value = in_.ok() ? static_cast<Enum>(read) : Enum(0);
   }
   void get(Duration& age);
-  void get(Payload& payload) { payload = payloads_.take(in_.raw(in_.varint())); }
-  void get(std::string& text) { text = in_.text(limits_.text_bytes); }
+  void get(Payload& payload) { payload = payloads_.take(bytes_of_field()); }
+  void get(std::string& text) { text = in_.text(std::min(limits_.text_bytes, spare())); }
   void get(Entry& entry);
   void get(EntryRun& entries);
   void get(GenesisMap& map);
@@ -250,9 +251,15 @@ class FieldReader {
   template <class Item>
   void get(std::vector<Item>& items) {
     items.clear();
-    const std::size_t count = in_.count(in_.left(), bytes_min<Item>());
+    const std::size_t bytes_each = bytes_min<Item>();
+    const std::size_t count = in_.count(in_.left(), bytes_each);
+    if (count * bytes_each > spare()) return in_.fail();
     items.reserve(count);
-    for (std::size_t i = 0; i < count && in_.ok(); ++i) get(items.emplace_back());
+    owed_ += count * bytes_each;
+    for (std::size_t i = 0; i < count && in_.ok(); ++i) {
+      owed_ -= bytes_each;
+      get(items.emplace_back());
+    }
   }
   template <class Item>
   void get(std::optional<Item>& item) {
@@ -272,7 +279,16 @@ class FieldReader {
     return sink.size();
   }
 
+  // What the present item may take. No byte pays for memory twice, however deep the lists nest.
+  [[nodiscard]] std::size_t spare() const { return in_.left() - std::min(in_.left(), owed_); }
+  [[nodiscard]] std::span<const std::byte> bytes_of_field() {
+    const std::uint64_t size = in_.varint();
+    if (size > spare()) in_.fail();
+    return in_.raw(size);
+  }
+
   ByteReader& in_;
+  std::size_t owed_ = 0;  // The fewest bytes that the later items of all open lists need.
   PayloadSource payloads_;
   FieldLimits limits_;
 };

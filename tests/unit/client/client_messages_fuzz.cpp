@@ -12,9 +12,8 @@ using namespace synod;
 using namespace synod::client_detail;
 
 // An exception to the factor 16, for answers only. An error holds any number of votes. An empty
-// section of a vote grows from 2 bytes to 56, in a vector that may be half empty. The list of votes
-// reserves 16 more for each byte.
-constexpr testing::Allowance kAnswerAllowance{.factor = 72, .constant = 2048};
+// section of a vote has two bytes, and a node may send it.
+constexpr testing::Allowance kAnswerAllowance{.factor = sizeof(VoteSection) / 2};
 
 bool decode_and_compare(std::span<const std::byte> body, auto& value) {
   if (!client_detail::decode(body, value)) return false;

@@ -15,9 +15,8 @@ using namespace synod::testing;
 
 constexpr NodeId kSender(2);
 
-// A larger constant: a vote keeps up to 64 sections, however short they are. Their vector holds 96
-// while it grows.
-constexpr testing::Allowance kWithVote{.constant = 1024 + 96 * sizeof(VoteSection)};
+// A larger constant: a vote keeps up to 64 sections, however short they are.
+constexpr testing::Allowance kWithVote{.constant = 1024 + 64 * sizeof(VoteSection)};
 
 void fuzz_hello(ByteReader& in) {
   const Hello self{kOldestFormat, ClusterId(1), NodeId(1), Incarnation(1), 1};

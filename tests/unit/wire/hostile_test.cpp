@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include <synod/checksum.hpp>
+#include <synod/fields.hpp>
 
 #include "unit/wire/allocation_count.hpp"
 #include "unit/wire/samples.hpp"
@@ -190,6 +191,33 @@ TEST(Hostile, ManySmallThingsCostAFewTimesTheirBytes) {
     (void)decode_frame(nullptr, frame, Limits{});
     EXPECT_LE(count.bytes(), 16 * frame.size()) << kind_of(message);
   }
+}
+
+template <class Value>
+void expect_cost(std::span<const std::byte> bytes, bool is_sound, std::size_t factor = 16) {
+  Value value;
+  const AllocationCount count;
+  EXPECT_EQ(from_bytes(bytes, value), is_sound);
+  EXPECT_LE(count.bytes(), factor * bytes.size());
+}
+
+TEST(Hostile, ShortPayloadsCostAFewTimesTheirBytes) {
+  for (std::size_t size = 1; size <= 9; ++size) {
+    const std::vector<Payload> payloads(1000, Payload::copy_of(Bytes(size)));
+    expect_cost<std::vector<Payload>>(to_payload(payloads).bytes(), true);
+  }
+}
+
+TEST(Hostile, NestedListsDoNotReserveForTheSameBytes) {
+  Bytes bytes;
+  ByteWriter(bytes).varint(2000);  // Clusters of three bytes.
+  ByteWriter(bytes).varint(1000);  // Members of six bytes, in the first cluster.
+  bytes.resize(bytes.size() + 6000);
+  expect_cost<std::vector<Cluster>>(bytes, false);
+}
+
+TEST(Hostile, AVoteHasNoSpareRoom) {
+  expect_cost<VoteSections>(to_payload(VoteSections(33)).bytes(), true, sizeof(VoteSection) / 2);
 }
 
 TEST(Hostile, MoreMembersThanTheLimitAreRefused) {

@@ -11,11 +11,8 @@ namespace {
 
 using namespace synod;
 
-// A larger constant: a vote keeps up to 64 sections, however short they are. Their vector holds 96
-// while it grows.
-constexpr testing::Allowance kWithVote{.constant = 1024 + 96 * sizeof(VoteSection)};
-// An exception to the factor 16: each payload of a record gets an allocation of its own.
-constexpr testing::Allowance kRecordAllowance{.factor = 24};
+// A larger constant: a vote keeps up to 64 sections, however short they are.
+constexpr testing::Allowance kWithVote{.constant = 1024 + 64 * sizeof(VoteSection)};
 
 void expect(bool holds) {
   if (!holds) std::abort();
@@ -52,7 +49,7 @@ void fuzz_body(std::uint8_t kind, std::span<const std::byte> body) {
 void fuzz_record(std::span<const std::byte> input) {
   Bytes encoded;
   encoded.reserve(input.size());
-  const testing::AllocationBound bound(input.size(), kRecordAllowance);
+  const testing::AllocationBound bound(input.size());
   ByteReader in(input);
   const std::optional<Record> record = decode_record(in);
   if (!record) return;

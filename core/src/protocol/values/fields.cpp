@@ -70,7 +70,8 @@ void FieldReader::get(VoteSections& sections) {
   sections.clear();
   std::size_t room = limits_.vote_bytes;
   bool full = false;
-  const std::size_t count = in_.count(in_.left(), bytes_min<VoteSection>());
+  const std::size_t count = in_.count(spare() / bytes_min<VoteSection>(), bytes_min<VoteSection>());
+  sections.reserve(std::min(count, kVoteSectionsMax));
   for (std::size_t i = 0; i < count && in_.ok(); ++i) {
     const std::string_view name = in_.text(in_.left());
     const std::span<const std::byte> bytes = in_.bytes(in_.left());
