@@ -117,9 +117,12 @@ Payload Leases::save() const {
 }
 
 bool Leases::load(const Payload& saved) {
-  std::vector<SavedLine> read;
-  if (!from_bytes(saved.bytes(), read)) return false;
-  for (SavedLine& each : read) {
+  // Line by line: a list of empty lines would take more than 16 times its bytes.
+  ByteReader in(saved.bytes());
+  for (std::uint64_t left = in.varint(); left > 0; --left) {
+    SavedLine each;
+    decode(in, each);
+    if (!in.ok()) return false;
     const auto is_sound = [&each](const Claim& claim) {
       return leases::check_terms(each.name, claim.countdown.timeout).ok();
     };
@@ -127,7 +130,7 @@ bool Leases::load(const Payload& saved) {
     lines_[each.name] = std::move(each.line);
   }
   count();
-  return true;
+  return in.done();
 }
 
 }  // namespace synod

@@ -18,11 +18,6 @@ namespace {
 using namespace synod;
 using namespace synod::testing;
 
-// An exception to the factor 16. A list reserves room for as many items as the remaining bytes
-// could hold, and a list inside its first item does so again for the same bytes. Each payload
-// also gets an allocation of its own.
-constexpr Allowance kNestedLists{.factor = 52};
-
 struct Sample {
   using Entry = std::uint8_t;
   using Outcome = bool;
@@ -41,13 +36,13 @@ struct Sample {
 };
 
 void fuzz_head(std::span<const std::byte> head) {
-  const AllocationBound bound(head.size(), kNestedLists);
+  const AllocationBound bound(head.size());
   (void)protocol::decode_head(RoundNum(ByteReader(head).varint()), head);
 }
 
 void fuzz_component(Component&& component, std::span<const std::byte> bytes) {
   const Payload saved = Payload::copy_of(bytes);
-  const AllocationBound bound(bytes.size(), kNestedLists);
+  const AllocationBound bound(bytes.size());
   (void)component.load(saved);
 }
 
@@ -65,7 +60,7 @@ void fuzz_sections(ByteReader& in) {
   damage(bytes, in);
 
   StateAdapter<Sample> state(nullptr);
-  const AllocationBound bound(bytes.size(), kNestedLists);
+  const AllocationBound bound(bytes.size());
   SnapshotLoader loader(state, {RoundNum(1), bytes.size()});
   while (!loader.is_done()) {
     const SnapshotRange range = loader.next(part_bytes);
@@ -83,5 +78,14 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* input, std::size_t siz
   if (part == 2) fuzz_component(Membership(), in.raw(in.left()));
   if (part == 3) fuzz_component(Window(), in.raw(in.left()));
   if (part == 4) fuzz_sections(in);
+  return 0;
+}
+
+// The dearest leases: many empty lines.
+extern "C" int LLVMFuzzerInitialize(int* /*count*/, char*** /*arguments*/) {
+  Bytes lines;
+  ByteWriter(lines).varint(1000);
+  lines.resize(lines.size() + 3000);
+  fuzz_component(Leases(), lines);
   return 0;
 }
