@@ -159,15 +159,22 @@ void offer_command(NodeLink::Decorations decorations, std::vector<std::string> w
        joined_forms(all));
 }
 
+// Counts first: a word of one letter already takes 16 times its bytes, with no room to grow.
+std::vector<std::string> admin_words(const std::string& line) {
+  const auto split = absl::StrSplit(line, absl::ByAnyChar(" \t\r\n"), absl::SkipEmpty());
+  std::vector<std::string> words;
+  words.reserve(static_cast<std::size_t>(std::distance(split.begin(), split.end())));
+  for (const auto word : split) words.emplace_back(word.data(), word.size());
+  return words;
+}
+
 // Only the directory of a backup may stand in quotes. Elsewhere, a quote is part of its word.
 std::vector<std::string> words_of_command(const std::string& line) {
-  const auto split = [](const std::string& text) -> std::vector<std::string> {
-    return absl::StrSplit(text, absl::ByAnyChar(" \t\r\n"), absl::SkipEmpty());
-  };
+  if (!line.starts_with("backup \"") || std::ranges::count(line, '"') != 2)
+    return admin_words(line);
   const std::vector<std::string> parts = absl::StrSplit(line, '"');
-  if (parts.size() != 3 || parts[0] != "backup ") return split(line);
-  std::vector<std::string> words = split(parts[2]);
-  words.insert(words.begin(), {"backup", parts[1]});
+  std::vector<std::string> words = admin_words("backup DIRECTORY " + parts[2]);
+  words[1] = parts[1];
   return words;
 }
 

@@ -104,11 +104,12 @@ absl::Status plan_promotion(Roster& roster, Promotion wanted) {
 }
 
 // Fixed quorums may fit the roster and not the one after a promotion.
-absl::Status check_quorums(Roster roster) {
+absl::Status check_quorums(const Roster& wanted) {
   const std::size_t members_max = Limits().members_max;
-  if (const std::string why = refusal(roster.cluster, members_max); !why.empty()) {
+  if (const std::string why = refusal(wanted.cluster, members_max); !why.empty()) {
     return absl::FailedPreconditionError("the change is refused. " + why);
   }
+  Roster roster = wanted;
   while (!roster.promotions.empty()) {
     const Promotion next = roster.promotions.front();
     roster = membership::promoted(std::move(roster), next);

@@ -95,7 +95,7 @@ std::optional<MemberChange> parse_change(std::span<const std::string> all) {
   do {
     if (!parse_step(words, change)) return std::nullopt;
   } while (!words.empty());
-  return change.within(kCommandWait);
+  return std::move(change.within(kCommandWait));
 }
 
 std::string role_of(const Member& member, const Roster& roster, const Cluster& present) {
@@ -166,6 +166,7 @@ void MemberControl::on_command(Command command) {
   if (command.words.front() != "member" || !wanted.has_value()) {
     return command.done(absl::InvalidArgumentError("wrong arguments"));
   }
+  command.words = std::vector<std::string>();  // Frees them before the roster grows.
   change(*std::move(wanted), [this, done = std::move(command.done)](absl::Status status) mutable {
     if (!status.ok() && !change_goes_on(status)) return done(std::move(status));
     done(list_members(context_, readiness_.get()).value_or("recorded"));

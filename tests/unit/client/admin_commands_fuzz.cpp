@@ -17,9 +17,8 @@ namespace {
 using namespace synod;
 
 constexpr std::size_t kLineBytesMax = 4096;  // The port refuses longer lines.
-// An exception to the factor 16. A word of two bytes becomes a string of 32, and the split needs
-// as much again. The rest, and the constant, cover the work of the command and its answer.
-constexpr testing::Allowance kLineAllowance{.factor = 48, .constant = 4096};
+// A larger constant covers the work of the command and its answer.
+constexpr testing::Allowance kLineAllowance{.constant = 12 * 1024};
 
 // Drops all work.
 struct IdleCore final : NodeCore {
@@ -126,11 +125,32 @@ std::shared_ptr<NodeLink> synod::link_to(const NodeCorePtr& core) {
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* input, std::size_t size) {
   const std::string line = line_of({input, size});
-  const auto core = std::make_shared<IdleCore>();
-  core->link = std::make_shared<ScriptedLink>();
+  static const auto core = std::make_shared<IdleCore>();
+  // A new node costs more than most commands. A line that did not parse changed nothing.
+  static bool is_untouched = false;
+  if (!std::exchange(is_untouched, false)) core->link = std::make_shared<ScriptedLink>();
   const testing::AllocationBound bound(line.size(), kLineAllowance);
   run_admin_command(core, line, [](const std::string& answer) {
     SYNOD_CHECK(answer.find('\n') == std::string::npos, "an answer is one line");
+    is_untouched =
+        answer.starts_with("error this node lacks") || answer.starts_with("error wrong arguments");
   });
+  return 0;
+}
+
+// The dearest lines, which are longer than the fuzzer's.
+extern "C" int LLVMFuzzerInitialize(int* /*count*/, char*** /*arguments*/) {
+  const auto run = [](const std::string& line) {
+    LLVMFuzzerTestOneInput(reinterpret_cast<const std::uint8_t*>(line.data()), line.size());
+  };
+  std::string letters, repeated = "member", distinct = "member";
+  while (letters.size() < kLineBytesMax) letters += "a ";
+  run(letters);
+  while (repeated.size() + 8 <= kLineBytesMax) repeated += " add 4=a";
+  run(repeated);
+  for (int id = 4; id <= 257; ++id) {
+    distinct += " add " + std::to_string(id) + "=" + std::to_string(id);
+    if (id == 64 || id == 129 || id == 257) run(distinct);
+  }
   return 0;
 }

@@ -8,6 +8,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <deque>
 #include <list>
 #include <map>
 #include <memory>
@@ -125,7 +126,7 @@ class MemberChange {
   [[nodiscard]] static absl::Status take(const Step& step, Roster& roster, bool is_repeat);
   [[nodiscard]] absl::Status check_each_is_named_once() const;
 
-  std::vector<Step> steps_;
+  std::deque<Step> steps_;  // A growing vector would take too much for a long command.
   std::map<NodeId, std::uint32_t> weights_;
   std::optional<QuorumPolicy> policy_;
   bool is_forced_ = false;
