@@ -15,12 +15,18 @@ using namespace synod::testing;
 constexpr Owner kOwner{ClusterId(1), NodeId(1)};
 constexpr Incarnation kMemory(1);
 
-// An exception to the factor 16. A record of one byte becomes a whole Record. The batch's vector
-// has room for up to twice its records, and the chain's vector for three times while it grows.
-constexpr Allowance kScanAllowance{.factor = 5 * sizeof(Record)};
+// An exception to the factor 16: even a record of one byte becomes a whole Record. The batch's
+// vector has room for up to twice its records, and the chain's for three times while it grows.
+constexpr std::size_t kBytesPerRecord = 5 * sizeof(Record);
 
-// Appends the batch that follows `batch`, and updates `batch`.
-void add_batch(ByteReader& in, BatchHeader& batch, Bytes& file) {
+std::size_t count_records(std::span<const std::byte> body) {
+  std::size_t count = 0;
+  for (ByteReader in(body); in.left() > 0 && decode_record(in).has_value();) ++count;
+  return count;
+}
+
+// Appends the batch that follows `batch`, and updates `batch`. Counts its records.
+std::size_t add_batch(ByteReader& in, BatchHeader& batch, Bytes& file) {
   const std::uint8_t choice = in.u8();
   batch.checkpoint = static_cast<Checkpoint>(choice % 3);
   batch.checkpoint_round = RoundNum(choice / 64);
@@ -37,7 +43,9 @@ void add_batch(ByteReader& in, BatchHeader& batch, Bytes& file) {
   const auto header = std::span(file).subspan(batch.offset, kHeaderBytes);
   put(batch, header);
   batch.checksum = forge(header, in);
+  const std::size_t records = count_records(body);
   file.resize(aligned(file.size()));
+  return records;
 }
 
 void damage_file(Bytes& file, ByteReader& in) {
@@ -47,7 +55,7 @@ void damage_file(Bytes& file, ByteReader& in) {
   file.shrink_to_fit();  // The sanitizer then sees a read past the end.
 }
 
-Bytes next_segment(ByteReader& in, BatchHeader& batch) {
+Bytes next_segment(ByteReader& in, BatchHeader& batch, std::size_t& records) {
   const std::uint8_t choice = in.u8();
   if (choice >= 0x80 && batch.number > 0) {  // A start writes the last batch again.
     batch.number -= 1;
@@ -56,7 +64,7 @@ Bytes next_segment(ByteReader& in, BatchHeader& batch) {
   batch.segment += 1;
   Bytes file(kSegmentHeaderBytes);
   put(SegmentHeader{kOwner, kMemory, batch.segment, batch.number + 1, batch.checksum, {}}, file);
-  for (int count = choice % 3; count >= 0; --count) add_batch(in, batch, file);
+  for (int count = choice % 3; count >= 0; --count) records += add_batch(in, batch, file);
   damage_file(file, in);
   return file;
 }
@@ -65,7 +73,8 @@ void fuzz_scan(ByteReader& in, std::size_t segment_count) {
   BatchHeader batch;
   batch.incarnation = kMemory;
   Bytes segments[3];
-  for (std::size_t i = 0; i < segment_count; ++i) segments[i] = next_segment(in, batch);
+  std::size_t records = 0;
+  for (std::size_t i = 0; i < segment_count; ++i) segments[i] = next_segment(in, batch, records);
   Bytes mark;
   if (const std::size_t slots = in.u8() % 3; slots > 0) {
     mark.resize(kMarkFileBytes);
@@ -78,7 +87,7 @@ void fuzz_scan(ByteReader& in, std::size_t segment_count) {
   std::size_t bytes = mark.size();
   for (const Bytes& segment : segments) bytes += segment.size();
 
-  const AllocationBound bound(bytes, kScanAllowance);
+  const AllocationBound bound(bytes, {.constant = 1024 + records * kBytesPerRecord});
   Scan scan(kOwner);
   scan.add_mark(mark);
   for (std::size_t i = 0; i < segment_count; ++i) scan.add_segment(i + 1, segments[i]);
