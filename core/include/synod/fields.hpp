@@ -187,6 +187,7 @@ struct FieldLimits {
   std::size_t text_bytes = 256;
   std::size_t founders = 1024;
   std::size_t vote_bytes = std::numeric_limits<std::size_t>::max();
+  std::size_t vote_sections = std::numeric_limits<std::size_t>::max();  // Of all votes together.
 };
 
 // Reads a FieldWriter's output. It checks all input, and never allocates more items than the

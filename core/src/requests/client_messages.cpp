@@ -89,7 +89,8 @@ bool decode(std::span<const std::byte> body, Request& request) {
 
 bool decode(std::span<const std::byte> body, Answer& answer) {
   ByteReader in(body);
-  FieldReader(in, PayloadSource::of_copies(), {.text_bytes = body.size()}).get(answer);
+  FieldReader(in, PayloadSource::of_copies(), {.text_bytes = body.size(), .vote_sections = 128})
+      .get(answer);
   return in.done();
 }
 

@@ -113,6 +113,9 @@ void PatientClient::append(std::uint64_t lane) {
   Entry entry = world_.observer->make_entry(*number);
   // A client sends only state entries. The payload's address identifies each one here.
   if (entry.kind != EntryKind::kState || entry.payload.size() == 0) return;
+  const std::span<const std::byte> bytes = entry.payload.bytes();
+  entry.payload =
+      Payload::of(Bytes(bytes.begin(), bytes.end()));  // Equal ones may share an address.
   const std::byte* const place = entry.payload.bytes().data();
   const Payload payload = entry.payload;
   waiting_[place] = {*number, lane, std::move(entry)};

@@ -11,9 +11,8 @@ namespace {
 using namespace synod;
 using namespace synod::client_detail;
 
-// An exception to the factor 16, for answers only. An error holds any number of votes. An empty
-// section of a vote has two bytes, and a node may send it.
-constexpr testing::Allowance kAnswerAllowance{.factor = sizeof(VoteSection) / 2};
+// An error keeps 128 sections of votes, however short they are.
+constexpr testing::Allowance kAnswerAllowance{.constant = 8192};
 
 bool decode_and_compare(std::span<const std::byte> body, auto& value) {
   if (!client_detail::decode(body, value)) return false;
@@ -42,6 +41,14 @@ void fuzz_answer(std::span<const std::byte> body) {
 }
 
 }  // namespace
+
+// The worst case is longer than the fuzzer's inputs.
+extern "C" int LLVMFuzzerInitialize(int* /*count*/, char*** /*arguments*/) {
+  const AppendError error{.rejections = std::vector(64, Refusal{NodeId(1), VoteSections(64)})};
+  const Bytes frame = frame_of(Answer{1, {}, error, {}});
+  fuzz_answer(std::span(frame).subspan(kFrameHeadBytes));
+  return 0;
+}
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* input, std::size_t size) {
   const auto body = std::as_bytes(std::span(input, size));

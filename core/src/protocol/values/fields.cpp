@@ -71,11 +71,13 @@ void FieldReader::get(VoteSections& sections) {
   std::size_t room = limits_.vote_bytes;
   bool full = false;
   const std::size_t count = in_.count(spare() / bytes_min<VoteSection>(), bytes_min<VoteSection>());
-  sections.reserve(std::min(count, kVoteSectionsMax));
+  const std::size_t kept = std::min({count, kVoteSectionsMax, limits_.vote_sections});
+  limits_.vote_sections -= kept;
+  sections.reserve(kept);
   for (std::size_t i = 0; i < count && in_.ok(); ++i) {
     const std::string_view name = in_.text(in_.left());
     const std::span<const std::byte> bytes = in_.bytes(in_.left());
-    full = full || sections.size() == kVoteSectionsMax || name.size() + bytes.size() > room;
+    full = full || sections.size() == kept || name.size() + bytes.size() > room;
     if (full || !in_.ok()) continue;
     room -= name.size() + bytes.size();
     sections.push_back({std::string(name), payloads_.take(bytes)});
