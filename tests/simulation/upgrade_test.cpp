@@ -123,6 +123,20 @@ TEST_F(UpgradeTest, NamesTheMembersThatPreventIt) {
   EXPECT_EQ(cluster.node(1).view().version.state, 0);
 }
 
+TEST_F(UpgradeTest, FailsIfOnlyASilentMemberHasTheNewProgram) {
+  found();
+  start<Second>({3});
+  cluster.isolate(3);
+  EXPECT_THAT(upgrade(1).ToString(), HasSubstr("node 3 does not answer"));
+}
+
+TEST_F(UpgradeTest, AnInitialStateOfALaterVersionDecidesNoRound) {
+  start<First>({1, 2, 3});
+  start<Third>({3});
+  EXPECT_FALSE(cluster.node(3).has_state());
+  EXPECT_EQ(cluster.node(3).view().cluster, nullptr);
+}
+
 TEST_F(UpgradeTest, ALaggingNodeCatchesUpBeforeItJudgesAnEntry) {
   found();
   start<Second>({1, 2, 3});

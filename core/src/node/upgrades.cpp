@@ -62,13 +62,12 @@ void Upgrades::raise(VersionReport report, Done done) {
   Version wanted = report.cluster;
   for (const auto& program : report.programs)
     wanted = wanted.raised_to(program.newest.value_or(wanted));
-  if (wanted == report.cluster) return done(std::move(report));
   if (const std::string obstacles = obstacles_to(wanted, report); !obstacles.empty()) {
     return done(absl::FailedPreconditionError(
         "the cluster stays at version " + to_string(report.cluster) + ": " + obstacles +
         ". Run a program that supports " + to_string(wanted) + " at every member, and try again"));
   }
-  report.cluster = wanted;
+  if (std::exchange(report.cluster, wanted) == wanted) return done(std::move(report));
   AppendRequest request;
   request.entry = upgrade_to(wanted);
   request.done = [report,

@@ -57,7 +57,6 @@ inline void Replica::Implementation::apply(RoundNum round) {
 void Replica::Implementation::apply_ready() {
   // No electorate is known before the genesis: nothing can have been chosen.
   if (learner_.next() == RoundNum(0) || !electorates_.genesis().has_value()) return;
-  if (!learner_.version().includes(shared_.versions.oldest)) return leave_old_version();
   while (learner_.next() != RoundNum(0) && !violations_.any()) apply(learner_.next());
   const RoundNum applied = learner_.applied();
   learner_.saw(applied);

@@ -71,6 +71,8 @@ void Replica::Implementation::found() {
   learner_.set_version(map->version);
   state_.set_version(map->version.state);
   stop_if_too_old();
+  // The initial state of a later version may have another window, or other members (H22).
+  if (!map->version.includes(shared_.versions.oldest)) return leave_old_version();
   (void)extend_window(window_.concurrency());
 }
 

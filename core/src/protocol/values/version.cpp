@@ -16,7 +16,7 @@ std::string refusal(const VersionRange& supported, Version version) {
            ". Delete nothing, and start this node with a newer program";
   }
   return "the data has version " + to_string(version) + ", but this program needs at least " +
-         to_string(supported.oldest) +
+         to_string(supported.oldest.raised_to({7, 0})) +
          ". Delete nothing. Start this node with the previous program, and run `synod upgrade` and "
          "`synod snapshot` at it";
 }
