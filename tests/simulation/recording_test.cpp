@@ -1,7 +1,10 @@
 #include <gmock/gmock.h>
 
-#include "simulation/exactly.hpp"
+#include <cereal/types/string.hpp>
+#include <synod/detail/state_adapter.hpp>
+
 #include "simulation/scripted_cluster.hpp"
+#include "simulation/sum.hpp"
 #include "simulation/timeline/recorded_cluster.hpp"
 
 namespace synod::simulation::recording_test {
@@ -31,6 +34,31 @@ TEST(Recording, EveryReplayGivesTheSameOutputAndChangesNoHistory) {
     turns += report.turns_replayed;
   }
   EXPECT_GT(turns, 100'000u);
+}
+
+struct LargeSum : Sum {
+  void serialize(auto& archive) { archive(ballast); }
+  std::string ballast = std::string(17u << 20, 'x');
+};
+
+TEST(Recording, PausesForALargeSnapshotInsteadOfCopyingIt) {
+  SimulationOptions options;
+  options.nodes = 1;
+  options.replica.recording_bytes = 1u << 20;
+  options.state = [] {
+    return std::make_unique<StateAdapter<LargeSum>>(std::make_unique<LargeSum>());
+  };
+  ScriptedCluster cluster(options);
+  ASSERT_TRUE(cluster.found());
+  SimulatedNode& node = cluster.node(1);
+  const Timestamp asked = node.local_now();
+  node.take_snapshot();
+  EXPECT_TRUE(cluster.step_until([&] {
+    const Bytes file = node.recording();
+    EXPECT_LT(file.size(), 100'000u);
+    EXPECT_TRUE(replayed(file).is_same);
+    return replayed(file).from > asked;
+  }));
 }
 
 class RecordingTest : public ::testing::Test {

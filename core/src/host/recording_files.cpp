@@ -80,15 +80,20 @@ void RecordingFiles::save(std::vector<Payload> parts, Done done) {
         absl::UnavailableError("earlier recordings still wait for the disk: try again later"));
   const absl::Time time = absl::FromChrono(std::chrono::system_clock::now());
   const Duration offset(absl::ToUnixMicros(time) - runtime_.now().microseconds());
-  const auto write = [this, time, offset](std::vector<Payload> all, Done then, Strand strand) {
+  const auto kept = std::make_shared<Done>(std::move(done));
+  const auto write = [this, time, offset, kept](std::vector<Payload> all, Strand strand) {
     all.insert(all.begin(), Payload::of(protocol::recording_header(all, offset)));
     asio::post(strand,
                [path = save_recording_in(options_.recording_directory, options_.id, time, all),
-                then = std::move(then)]() mutable { then(std::move(path)); });
+                then = std::move(*kept)]() mutable { then(std::move(path)); });
   };
-  writes_.push_back(std::async(
-      std::launch::async, write, std::move(parts), std::move(done),
-      Strand(asio::prefer(runtime_.strand(), asio::execution::outstanding_work.tracked))));
+  try {
+    writes_.push_back(std::async(
+        std::launch::async, write, std::move(parts),
+        Strand(asio::prefer(runtime_.strand(), asio::execution::outstanding_work.tracked))));
+  } catch (const std::system_error&) {
+    (*kept)(absl::UnavailableError("the process lacks a thread to save the recording"));
+  }
 }
 
 }  // namespace synod

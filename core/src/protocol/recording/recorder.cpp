@@ -23,7 +23,8 @@ std::uint32_t digest_of(Output& output) {
   return static_cast<std::uint32_t>(mix(tape.digest()));
 }
 
-// The ring has two halves. Each is an image of the replica, and the steps that followed it.
+// The ring has two halves. Each is an image of the replica, and the steps that followed it. The
+// recorder pauses at a value that is too large for the tape, such as a whole state.
 class RingRecorder final : public Recorder {
  public:
   RingRecorder(StateMachine& state, Voter& voter, std::uint64_t bytes)
@@ -33,26 +34,36 @@ class RingRecorder final : public Recorder {
   Voter& voter() override { return application_; }
 
   void step(Replica::Implementation& replica, Timestamp now, Input&& input) override {
+    if (is_paused_) return replica.step(now, std::move(input));
+    const std::size_t before = steps_.size();
     Duration passed = now.since(std::exchange(now_, now));
     tape_.flag(true);
     tape_(passed, input);
     application_.use(&tape_);
     replica.step(now, std::move(input));
     application_.use(nullptr);
+    pause_on_overflow(before);
   }
 
   void take_output(Replica::Implementation& replica, Output& output) override {
+    if (is_paused_) {
+      replica.take_output(output);
+      if (replica.now() >= resume_at_ && replica.view().snapshots.work == SnapshotWork::kNone)
+        begin_half(replica);
+      return;
+    }
+    const std::size_t before = steps_.size();
     tape_.flag(false);
     application_.use(&tape_);
     replica.take_output(output);
     application_.use(nullptr);
     tape_.number(digest_of(output));
     tape_.forget_shared();
+    pause_on_overflow(before);
     if (steps_.size() >= kPartBytes) close_part();
     // An image never costs more than the steps before it.
-    if (newer_.empty() ||
-        closed_bytes_ + steps_.size() >= std::max<std::uint64_t>(bytes_, newer_.front().size()))
-      begin_half(replica);
+    const auto half = std::max<std::uint64_t>(bytes_, newer_.front().size());
+    if (!is_paused_ && closed_bytes_ + steps_.size() >= half) begin_half(replica);
   }
 
   std::vector<Payload> parts() override {
@@ -67,27 +78,42 @@ class RingRecorder final : public Recorder {
   static constexpr std::size_t kPartBytes = 64u << 10;
 
   void close_part() {
-    if (!newer_.empty() && !steps_.empty()) newer_.push_back(Payload::copy_of(steps_));
+    if (!steps_.empty()) newer_.push_back(Payload::copy_of(steps_));
     closed_bytes_ += steps_.size();
     steps_.clear();
     if (steps_.capacity() > 64 * kPartBytes) steps_.shrink_to_fit();
   }
 
+  void pause_on_overflow(std::size_t step_began) {
+    is_paused_ = tape_.take_overflow();
+    if (!is_paused_) return;
+    steps_.resize(step_began);
+    tape_.forget_shared();
+  }
+
   void begin_half(Replica::Implementation& replica) {
     close_part();
-    older_ = std::exchange(newer_, {});
-    closed_bytes_ = 0;
+    older_.clear();
     now_ = replica.now();
     Bytes image;
     image.reserve(replica.learner().retained_bytes());
     Tape tape(image);
     tape(application_, replica);
-    newer_.push_back(Payload::of(std::move(image)));
+    const bool has_gap = std::exchange(is_paused_, tape.take_overflow());
+    if (is_paused_) {
+      resume_at_ = now_.after(std::chrono::seconds(10));
+      return;
+    }
+    if (!has_gap) older_ = std::move(newer_);
+    newer_ = {Payload::of(std::move(image))};
+    closed_bytes_ = 0;
   }
 
   TapedApplication application_;
   std::uint64_t bytes_;
   Timestamp now_;
+  bool is_paused_ = true;
+  Timestamp resume_at_;
   std::vector<Payload> older_;
   std::vector<Payload> newer_;
   std::uint64_t closed_bytes_ = 0;  // Of the steps in newer_.

@@ -17,8 +17,15 @@ std::size_t Tape::count(std::size_t value) {
 
 std::span<const std::byte> Tape::bytes(std::span<const std::byte> value) {
   const std::size_t size = count(value.size());
-  if (out_ != nullptr) ByteWriter(*out_).raw(value);
-  return reads() ? in_->raw(size) : value;
+  if (reads()) return in_->raw(size);
+  if (out_ == nullptr) {
+    number(fingerprint(value.first(std::min<std::size_t>(size, 64))));
+  } else if (size > kValueBytesMax) {
+    has_overflowed_ = true;
+  } else {
+    ByteWriter(*out_).raw(value);
+  }
+  return value;
 }
 
 void Tape::plain(std::span<std::byte> object) {

@@ -21,7 +21,7 @@ class TapedApplication;
 // Only a tape that reads changes its arguments.
 class Tape {
  public:
-  Tape() = default;  // Takes a digest, which covers only the lengths of texts and payloads.
+  Tape() = default;  // Takes a digest, which covers only the length and the start of a payload.
   explicit Tape(Bytes& out) : out_(&out) {}
   // The values that point to a state machine will point to `application`.
   Tape(ByteReader& in, TapedApplication& application) : in_(&in), application_(&application) {}
@@ -34,6 +34,9 @@ class Tape {
   std::uint64_t number(std::uint64_t value);
   bool flag(bool value) { return number(value) != 0; }
 
+  // Whether the tape has left out a value for its size, since the last call. Its bytes are then
+  // useless.
+  [[nodiscard]] bool take_overflow() { return std::exchange(has_overflowed_, false); }
   [[nodiscard]] bool reads() const { return in_ != nullptr; }
   [[nodiscard]] std::uint64_t digest() const { return digest_; }
   // Releases the shared objects that the tape has seen. The writer and the reader must agree on
@@ -41,6 +44,8 @@ class Tape {
   void forget_shared() { shared_.clear(); }
 
  private:
+  static constexpr std::size_t kValueBytesMax = 16u << 20;
+
   std::size_t count(std::size_t value);
   std::span<const std::byte> bytes(std::span<const std::byte> value);
   void plain(std::span<std::byte> object);
@@ -141,6 +146,7 @@ class Tape {
   Bytes* out_ = nullptr;
   ByteReader* in_ = nullptr;
   TapedApplication* application_ = nullptr;
+  bool has_overflowed_ = false;
   std::uint64_t digest_ = 0;
   std::vector<std::shared_ptr<const void>> shared_;
 };
