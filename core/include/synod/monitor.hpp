@@ -8,7 +8,10 @@
 // docs/how-to/monitoring.md.
 #pragma once
 
+#include <functional>
+#include <span>
 #include <string>
+#include <vector>
 
 #include <absl/status/statusor.h>
 
@@ -16,19 +19,30 @@
 
 namespace synod {
 
+// A metric of the application. It is a counter if its name ends in _total, otherwise a gauge.
+struct Metric {
+  std::string name;
+  std::string help;
+  double value = 0;
+};
+// The monitor calls it on the node's strand, five times a second. It must be quick, and not throw.
+using MetricSource = std::function<std::vector<Metric>()>;
+
 namespace monitor_detail {
-absl::StatusOr<std::string> open(const NodeCorePtr& node, const std::string& address);
+absl::StatusOr<std::string> open(const NodeCorePtr& node, const std::string& address,
+                                 MetricSource own);
 }
 
 // Serves HTTP at "host:port" until the node stops. Call it on any thread, before or after the
 // start. Returns the address, with the port that the system chose if it was 0.
 template <class S>
 [[nodiscard]] absl::StatusOr<std::string> open_monitor(const Node<S>& node,
-                                                       const std::string& address) {
-  return monitor_detail::open(node.core(), address);
+                                                       const std::string& address,
+                                                       MetricSource own = nullptr) {
+  return monitor_detail::open(node.core(), address, std::move(own));
 }
 
 // The metrics in Prometheus' text format, for a program that has its own HTTP server.
-[[nodiscard]] std::string metrics_text(const NodeStatus& status);
+[[nodiscard]] std::string metrics_text(const NodeStatus& status, std::span<const Metric> own = {});
 
 }  // namespace synod

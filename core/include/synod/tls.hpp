@@ -56,7 +56,7 @@ class Tls {
   virtual ~Tls() = default;
   [[nodiscard]] virtual const CertificateName& name() const = 0;
   [[nodiscard]] virtual TlsStatus status() = 0;
-  // For the library's connections.
+  // See synod/tls_session.hpp.
   [[nodiscard]] virtual std::unique_ptr<TlsSession> begin(TlsRole role) = 0;
   [[nodiscard]] virtual const std::string& password() const = 0;  // Empty with a certificate.
   // Calls synod::authenticate() for a port, which does not link OpenSSL.

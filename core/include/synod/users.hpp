@@ -31,7 +31,7 @@ using Users = std::map<std::string, User>;  // By name.
 // A new password with 256 random bits.
 [[nodiscard]] absl::StatusOr<std::string> generate_password();
 // SHA-256, as 64 hexadecimal digits in lower case. It is fast, so it protects only passwords that
-// nobody can guess.
+// cannot be guessed.
 [[nodiscard]] std::string hash_password(std::string_view password);
 // The user's rights; nullopt if the user is not listed, or the password is wrong or empty. It
 // computes one hash, even for an unknown name, and compares hashes in constant time.

@@ -17,7 +17,7 @@
 
 #include <synod/asio_runtime.hpp>
 
-#include "host/tls_session.hpp"
+#include <synod/tls_session.hpp>
 
 namespace synod::tcp_detail {
 

@@ -36,6 +36,8 @@ class Families {
     add_number(name, help, number_of(value), labels);
   }
 
+  void add(const Metric& metric) { add_number(metric.name, metric.help.c_str(), metric.value, {}); }
+
   void add_times(const char* name, const char* help, const TimeHistogram& times) {
     ClientMetric::Histogram& made = sample(name, help, MetricType::Histogram, {}).histogram;
     made.sample_sum = *number_of(times.sum);
@@ -195,10 +197,11 @@ void add_network(Families& out, const NodeStatus& status) {
 
 }  // namespace
 
-std::string metrics_text(const NodeStatus& status) {
+std::string metrics_text(const NodeStatus& status, std::span<const Metric> own) {
   Families out(status);
   for (const auto add : {add_standing, add_log, add_storage, add_peers, add_network})
     add(out, status);
+  for (const Metric& metric : own) out.add(metric);
   return out.text();
 }
 

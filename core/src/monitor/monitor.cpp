@@ -20,6 +20,7 @@ constexpr std::chrono::seconds kSampleAgeMax(5);
 
 struct Sample {
   NodeStatus status;
+  std::vector<Metric> own;
   std::chrono::steady_clock::time_point taken = std::chrono::steady_clock::now();
 };
 
@@ -44,8 +45,9 @@ std::string events_text(const NodeStatus& status) {
 // node nothing, and get answers even while it hangs. The pending timer keeps this object alive.
 class Monitor : public std::enable_shared_from_this<Monitor> {
  public:
-  Monitor(const NodeCorePtr& node, int socket)
+  Monitor(const NodeCorePtr& node, int socket, MetricSource own)
       : node_(node),
+        own_(std::move(own)),
         timer_(node->executor()),
         server_(std::in_place, socket, std::bind_front(&Monitor::answer, this)) {}
 
@@ -54,7 +56,8 @@ class Monitor : public std::enable_shared_from_this<Monitor> {
   void take_samples() {
     const NodeCorePtr node = node_.lock();
     if (node == nullptr || !server_.has_value()) return;
-    auto sample = std::make_shared<const Sample>(Sample{node->status_without_digest()});
+    auto sample = std::make_shared<const Sample>(
+        Sample{node->status_without_digest(), own_ ? own_() : std::vector<Metric>()});
     timer_.expires_after(kSampleEvery);
     timer_.async_wait(
         [self = shared_from_this()](const asio::error_code&) { self->take_samples(); });
@@ -79,13 +82,15 @@ class Monitor : public std::enable_shared_from_this<Monitor> {
     const std::shared_ptr<const Sample> sample = last_sample();
     if (sample == nullptr) return {503, "the node's executor has not run yet\n"};
     if (path == "/metrics")
-      return {200, metrics_text(sample->status), "text/plain; version=0.0.4; charset=utf-8"};
+      return {200, metrics_text(sample->status, sample->own),
+              "text/plain; version=0.0.4; charset=utf-8"};
     if (path == "/events") return {200, events_text(sample->status)};
     if (path == "/ready") return readiness_of(*sample);
     return {404, "this port serves /, /metrics, /events and /ready\n"};
   }
 
   std::weak_ptr<NodeCore> node_;
+  MetricSource own_;
   asio::steady_timer timer_;
   std::mutex mutex_;
   std::shared_ptr<const Sample> sample_;  // Guarded by mutex_.
@@ -94,7 +99,8 @@ class Monitor : public std::enable_shared_from_this<Monitor> {
 
 }  // namespace
 
-absl::StatusOr<std::string> open(const NodeCorePtr& node, const std::string& address) {
+absl::StatusOr<std::string> open(const NodeCorePtr& node, const std::string& address,
+                                 MetricSource own) {
   const auto failed = [&](const std::string& why) {
     return absl::UnavailableError("cannot open the monitor at " + address + ": " + why);
   };
@@ -104,7 +110,7 @@ absl::StatusOr<std::string> open(const NodeCorePtr& node, const std::string& add
   if (const asio::error_code error = tcp_detail::listen_at(*where, acceptor))
     return failed(tcp_detail::text_of(error));
   const std::string bound = tcp_detail::text_of(acceptor.local_endpoint());
-  const auto monitor = std::make_shared<Monitor>(node, acceptor.release());
+  const auto monitor = std::make_shared<Monitor>(node, acceptor.release(), std::move(own));
   if (!monitor->is_running()) return failed("the process may lack threads or file descriptors");
   node->run([monitor] { monitor->take_samples(); });
   node->post(&NodeCore::wait_stopped, [weak = std::weak_ptr(monitor)](const absl::Status&) {

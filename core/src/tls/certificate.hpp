@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "host/tls_session.hpp"
+#include <synod/tls_session.hpp>
 #include "tls/openssl.hpp"
 
 namespace synod::tls_detail {

@@ -87,7 +87,7 @@ class ServerLife::Implementation {
     if (is_notable(event)) log(describe(event));
   }
 
-  int run(const NodeCorePtr& node, ClientPort& clients, AdminPort& admin, absl::Status prepared,
+  int run(const NodeCorePtr& node, OpenPort open_port, AdminPort& admin, absl::Status prepared,
           std::function<void()> after_stop) {
     node_ = node;
     after_stop_ = std::move(after_stop);
@@ -96,7 +96,7 @@ class ServerLife::Implementation {
     });
     prepared.Update(complete_);
     if (prepared.ok()) {
-      node_->start([&](const absl::Status& status) { open(status, clients, admin); });
+      node_->start([&](const absl::Status& status) { open(status, open_port, admin); });
     } else {
       refuse(prepared);
     }
@@ -114,12 +114,13 @@ class ServerLife::Implementation {
     });
   }
 
-  void open(absl::Status status, ClientPort& clients, AdminPort& admin) {
+  void open(absl::Status status, OpenPort open_port, AdminPort& admin) {
     if (is_stopping_) return;
     if (status.ok() && !admin_path_.empty()) status = admin.listen(admin_path_);
-    if (status.ok()) status = clients.listen(clients_address_);
     if (!status.ok()) return refuse(status);
-    log("serving clients at " + clients.address());
+    const absl::StatusOr<std::string> address = open_port(clients_address_);
+    if (!address.ok()) return refuse(address.status());
+    log("serving clients at " + *address);
     node_->post(&NodeCore::wait_stopped, [this](const absl::Status& stopped) {
       stopped.ok() ? stop() : fail(kServerFailed, "failed: ", stopped);
     });
@@ -197,9 +198,9 @@ ServerLife::~ServerLife() = default;
 
 void ServerLife::log(const Event& event) const { implementation_->log(event); }
 
-int ServerLife::run(const NodeCorePtr& node, ClientPort& clients, AdminPort& admin,
+int ServerLife::run(const NodeCorePtr& node, OpenPort open_port, AdminPort& admin,
                     const absl::Status& prepared, std::function<void()> after_stop) {
-  return implementation_->run(node, clients, admin, prepared, std::move(after_stop));
+  return implementation_->run(node, open_port, admin, prepared, std::move(after_stop));
 }
 
 }  // namespace synod

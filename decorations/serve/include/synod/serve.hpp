@@ -57,7 +57,10 @@ struct ServeOptions {
   std::function<void(const std::string& line)> log = nullptr;
 };
 
-// Hooks for the program's own code. Both run on the thread that called serve().
+// Listens at ServeOptions::clients, and returns the address for the log.
+using OpenPort = std::function<absl::StatusOr<std::string>(const std::string& address)>;
+
+// Hooks for the program's own code. They run on the thread that called serve().
 template <class S>
 struct ServeHooks {
   // Before the node starts. An error ends the server with kServerCannotStart.
@@ -65,6 +68,9 @@ struct ServeHooks {
   // After the node has stopped, even if the start failed. Cancel and destroy here what you began on
   // the node's executor: serve() waits until the executor has no work left, and then destroys it.
   std::function<void()> after_stop = nullptr;
+  // For a server with its own protocol. It replaces Synod's port for clients, and closes in
+  // `after_stop`.
+  OpenPort open_port = nullptr;
 };
 
 // Members with these addresses, and the ids 1, 2, 3, ….
@@ -78,7 +84,7 @@ class ServerLife {
   ~ServerLife();
 
   void log(const Event& event) const;
-  [[nodiscard]] int run(const NodeCorePtr& node, ClientPort& clients, AdminPort& admin,
+  [[nodiscard]] int run(const NodeCorePtr& node, OpenPort open_port, AdminPort& admin,
                         const absl::Status& prepared, std::function<void()> after_stop);
 
  private:
@@ -100,7 +106,13 @@ template <class S>
   ClientPort clients(node, options.client_port);
   AdminPort admin(node);
   const absl::Status prepared = hooks.before_start ? hooks.before_start(node) : absl::OkStatus();
-  return life.run(node.core(), clients, admin, prepared, std::move(hooks.after_stop));
+  const OpenPort open_default =
+      [&clients](const std::string& address) -> absl::StatusOr<std::string> {
+    if (absl::Status listening = clients.listen(address); !listening.ok()) return listening;
+    return clients.address();
+  };
+  return life.run(node.core(), hooks.open_port ? hooks.open_port : open_default, admin, prepared,
+                  std::move(hooks.after_stop));
 }
 
 }  // namespace synod

@@ -1,4 +1,7 @@
-// One end of a TLS connection, without I/O. The library synod::tls implements it.
+// File: tls_session.hpp
+//
+// One end of a TLS connection, without I/O. Tls::begin() makes one. A server with its own protocol
+// can use it to share the certificates of its node, and their renewal.
 #pragma once
 
 #include <cstddef>
