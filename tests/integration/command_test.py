@@ -7,8 +7,10 @@ import pathlib
 import re
 import signal
 import socket
+import socketserver
 import subprocess
 import tempfile
+import threading
 import unittest
 
 from secure_cluster import ENVIRONMENT, SecureCluster, blocks_of
@@ -51,6 +53,20 @@ class LongCommand(unittest.TestCase):
         self.cluster.shell("cp certs/node-2/* certs/node-3")
         self.cluster.wait_for_metric(3, "synod_certificate_renewal_failing")
         self.assertIn("must name node 3", self.cluster.synod(3, "wait", "--timeout", "1")["text"])
+
+    def test_wait_fails_if_a_member_could_not_read_its_data(self):
+        answers = {b"status\n": b"ok participation=active leader=1 status=leading\n", b"members\n": b"error\n",
+                   b"versions\n": b"ok version=7/0 node1=7/1 node2=7/1,state-failed\n"}
+
+        class Port(socketserver.StreamRequestHandler):
+            def handle(self):
+                self.wfile.write(answers[self.rfile.readline()])
+
+        with socketserver.UnixStreamServer(str(self.cluster.folder / "8.sock"), Port) as server:
+            threading.Thread(target=server.serve_forever).start()
+            answer = self.cluster.synod(8, "wait", "--timeout", "1")
+            server.shutdown()
+        self.assertIn("node 2 could not read", answer["text"])
 
     def test_quorums_are_no_member(self):
         self.cluster.shell("export SYNOD_ADMIN=1.sock; synod wait; synod members quorums 2/2; synod wait")

@@ -2,6 +2,7 @@
 #include <gmock/gmock.h>
 
 #include <synod/simulation/check.hpp>
+#include <synod/simulation/compatibility.hpp>
 
 #include "simulation/exactly.hpp"
 #include "simulation/scripted_cluster.hpp"
@@ -247,25 +248,55 @@ TEST(StateVersions, PiecesKeepTheVersionAtWhichTheyWereFrozen) {
   EXPECT_EQ(decode_value(piece, old), "");
 }
 
+Second::Entry any_entry(Prng& prng) {
+  return prng.chance(0.5) ? Second::Entry(Lend{}) : Second::Entry(Buy{1});
+}
+
+enum class Mistake { kNone, kEntry, kBehaviour, kSnapshot, kWindow };
 struct Hasty : Second {
-  static inline bool forgets_lend = false;
+  static inline Mistake mistake;
   static StateVersion version_of(const Entry& entry) {
-    return forgets_lend ? 0 : Second::version_of(entry);
+    return mistake == Mistake::kEntry ? 0 : Second::version_of(entry);
+  }
+  Outcome apply(const ApplyContext& context, const Entry& entry) {
+    return Second::apply(context, entry) + (mistake == Mistake::kBehaviour);
+  }
+  std::uint64_t concurrency() const { return kDefaultConcurrency + (mistake == Mistake::kWindow); }
+  void serialize(auto& archive) {
+    mistake == Mistake::kSnapshot ? void(archive(books, available)) : Second::serialize(archive);
   }
 };
 
-TEST(StateVersions, CheckFindsAnEntryThatNamesTooLowAVersion) {
-  for (const bool forgets : {false, true}) {
-    Hasty::forgets_lend = forgets;
-    const auto result =
-        check<Hasty>({.seeds = 5,
-                      .faults = exactly("upgrade,crash", 0, 0).faults,
-                      .exactly = true,
-                      .entries = [](Prng& prng) {
-                        return prng.chance(0.5) ? Second::Entry(Lend{}) : Second::Entry(Buy{1});
-                      }});
-    EXPECT_EQ(static_cast<bool>(result), !forgets) << result;
+TEST(StateVersions, CheckFindsAFieldThatChangesTooEarly) {
+  for (const Mistake mistake : {Mistake::kNone, Mistake::kEntry}) {
+    Hasty::mistake = mistake;
+    const auto result = check<Hasty>({.seeds = 5,
+                                      .faults = exactly("upgrade,crash", 0, 0).faults,
+                                      .exactly = true,
+                                      .entries = any_entry});
+    EXPECT_EQ(static_cast<bool>(result), mistake == Mistake::kNone) << result;
   }
+}
+
+TEST(StateVersions, AComparisonOfTwoReleasesNamesEachMistake) {
+  const auto found = [](Mistake mistake) {
+    Hasty::mistake = mistake;
+    return find_incompatibility<First, Hasty>(any_entry);
+  };
+  EXPECT_EQ(found(Mistake::kNone), "");
+  EXPECT_THAT(found(Mistake::kEntry), HasSubstr("the old release fails"));
+  EXPECT_THAT(found(Mistake::kBehaviour), HasSubstr("outcomes differ"));
+  EXPECT_THAT(found(Mistake::kSnapshot), HasSubstr("snapshots differ"));
+  EXPECT_THAT(found(Mistake::kWindow), HasSubstr("concurrency()"));
+}
+
+TEST_F(UpgradeTest, AProgramThatCouldNotReadItsSnapshotPreventsIt) {
+  found();
+  cluster.node(3).take_snapshot();
+  Hasty::mistake = Mistake::kSnapshot;
+  start<Hasty>({1, 2, 3});
+  ASSERT_TRUE(cluster.node(3).has_state());  // From another node.
+  EXPECT_THAT(upgrade(1).ToString(), HasSubstr("node 3 could not read"));
 }
 
 }  // namespace

@@ -440,8 +440,9 @@ struct VersionQuery {
 struct VersionAnswer {
   std::uint64_t nonce = 0;
   Version newest;
+  StateHealth health = StateHealth::kSound;
   friend bool operator==(const VersionAnswer&, const VersionAnswer&) = default;
-  static auto fields(auto& m) { return std::tie("version-answer", m.nonce, m.newest); }
+  static auto fields(auto& m) { return std::tie("version-answer", m.nonce, m.newest, m.health); }
 };
 
 // --- Decorations ---------------------------------------------------------------------------------

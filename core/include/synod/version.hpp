@@ -52,11 +52,21 @@ struct VersionRange {
   }
 };
 
+// Whether a node's program copes with the cluster's data.
+enum class StateHealth : std::uint8_t {
+  kSound,
+  kMissing,  // The node has no state now.
+  kFailed,   // Since its start, it could not apply an entry or read a snapshot.
+};
+constexpr StateHealth last_of(StateHealth) { return StateHealth::kFailed; }
+[[nodiscard]] std::string to_string(StateHealth health);
+
 // The cluster's version at one node, and the newest version that each member's program supports.
 struct VersionReport {
   struct Program {
     NodeId node;
     std::optional<Version> newest;  // Empty: the node did not answer.
+    StateHealth health = StateHealth::kSound;
   };
   Version cluster;
   std::vector<Program> programs;  // By ascending id.

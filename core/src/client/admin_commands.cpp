@@ -90,8 +90,9 @@ void tell_versions(const NodeCorePtr& core, Command command) {
              [done = std::move(command.done)](const absl::StatusOr<VersionReport>& report) mutable {
                if (!report.ok()) return done(report.status());
                std::string line = "version=" + to_string(report->cluster);
-               for (const auto& [node, newest] : report->programs) {
+               for (const auto& [node, newest, health] : report->programs) {
                  line += " node" + to_string(node) + "=" + (newest ? to_string(*newest) : "silent");
+                 if (health != StateHealth::kSound) line += "," + to_string(health);
                }
                done(std::move(line));
              });

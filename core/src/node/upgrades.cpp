@@ -11,14 +11,24 @@
 namespace synod {
 namespace {
 
-// Empty if all programs support the same newest version.
+// Empty if the member is ready for that version.
+std::string obstacle_to(Version wanted, const VersionReport::Program& program) {
+  if (!program.newest.has_value()) {
+    if (SYNOD_MUTANT("upgrade-ignores-silent-members")) return {};
+    return " does not answer (it is down or cut off, or has format 6)";
+  }
+  if (program.health == StateHealth::kMissing) return " has no state";
+  if (program.health == StateHealth::kFailed)
+    return " could not read an entry or a snapshot (see its log: the programs may be incompatible)";
+  return program.newest == wanted ? "" : " supports only " + to_string(*program.newest);
+}
+
 std::string obstacles_to(Version wanted, const VersionReport& report) {
   std::string text;
-  for (const auto& [node, newest] : report.programs) {
-    if (newest == wanted || (!newest && SYNOD_MUTANT("upgrade-ignores-silent-members"))) continue;
-    text += (text.empty() ? "node " : "; node ") + to_string(node) +
-            (newest ? " supports only " + to_string(*newest)
-                    : " does not answer (it is down or cut off, or has format 6)");
+  for (const VersionReport::Program& program : report.programs) {
+    const std::string obstacle = obstacle_to(wanted, program);
+    if (!obstacle.empty())
+      text += (text.empty() ? "node " : "; node ") + to_string(program.node) + obstacle;
   }
   return text;
 }

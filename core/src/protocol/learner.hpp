@@ -87,6 +87,12 @@ class Learner {
   // From the genesis map, or from a snapshot.
   void set_version(Version version) { version_ = version; }
 
+  [[nodiscard]] StateHealth health() const {
+    if (has_failed_) return StateHealth::kFailed;
+    return has_state_ ? StateHealth::kSound : StateHealth::kMissing;
+  }
+  // A snapshot from another node repairs the state, but not the program.
+  void note_failure() { has_failed_ = true; }
   void drop_state();
   // How many origins may have a row, as the genesis map says. Requires: nothing is applied.
   void found(std::uint64_t origins_max) {
@@ -133,6 +139,7 @@ class Learner {
   std::uint64_t applied_bytes_ = 0;
   std::uint64_t pending_ = 0;
   bool has_state_ = true;
+  bool has_failed_ = false;
   bool replaying_ = false;
   std::uint64_t digest_ = 0;
   std::vector<GapRange> gaps_;
@@ -149,9 +156,9 @@ class Learner {
 
   SYNOD_RECORDED(time_step_, origins_, version_, upgraded_in_, refuses_sessions_, log_, ahead_,
                  applied_, highest_seen_, ready_to_, retained_from_, retained_bytes_,
-                 applied_bytes_, pending_, has_state_, replaying_, digest_, gaps_, gaps_stale_,
-                 durable_sequence_, marked_, mark_sequence_, mark_in_flight_, last_mark_,
-                 last_mark_sequence_, durably_applied_);
+                 applied_bytes_, pending_, has_state_, has_failed_, replaying_, digest_, gaps_,
+                 gaps_stale_, durable_sequence_, marked_, mark_sequence_, mark_in_flight_,
+                 last_mark_, last_mark_sequence_, durably_applied_);
 };
 
 }  // namespace synod::protocol

@@ -181,7 +181,7 @@ void Replica::Implementation::settle() {
   reconfiguration_.report();
   beat();
   greeter_.greet();
-  if (survey_.runs()) survey_.settle(learner_.version());
+  if (survey_.runs()) survey_.settle(learner_.version(), learner_.health());
   removal_.settle(fetcher_.is_behind(learner_.applied()));
   update_standing();
   losses_.watch(leader().is_known(), greeter_.asked_for_cluster_at());

@@ -201,7 +201,9 @@ class Replica::Implementation {
   void on(From from, const Challenge& challenge);
   void on(From from, const Vouch& vouch);
   void on(const AskVersions& /*ask*/) { survey_.begin(); }
-  void on(From from, const VersionQuery& query) { survey_.on(from.first, query); }
+  void on(From from, const VersionQuery& query) {
+    survey_.on(from.first, query, learner_.health());
+  }
   void on(From from, const VersionAnswer& answer) { survey_.on(from.first, answer); }
   void found();
   void update_participation();

@@ -47,7 +47,10 @@ inline void Replica::Implementation::apply(RoundNum round) {
       peers_.admitted(readmit.node);
     }
   }
-  if (result.ejected) return eject("round " + to_string(round) + ": " + result.reason);
+  if (result.ejected) {
+    learner_.note_failure();
+    return eject("round " + to_string(round) + ": " + result.reason);
+  }
   const std::uint64_t window = window_.concurrency();
   step.concurrency = window;
   if (!learner_.is_replaying()) shared_.outbox.event(std::move(step));

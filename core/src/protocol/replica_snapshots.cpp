@@ -77,6 +77,7 @@ void Replica::Implementation::install(const LoadedSnapshot& loaded) {
   // Also without a state: otherwise the storage would keep the records that the snapshot replaces.
   if (!learner_.is_replaying()) snapshots_.want_checkpoint(round);
   if (!loaded.has_state) {
+    learner_.note_failure();
     return eject("this program cannot read the state in the snapshot of round " + to_string(round) +
                  in_brackets(state_.snapshot_failure()) +
                  ": delete nothing. If another release wrote it, start that release");

@@ -7,17 +7,17 @@ namespace synod::protocol {
 void VersionSurvey::begin() {
   if (runs()) return;
   nonce_ = shared_.prng.next();
-  answers_ = {{shared_.options.id, shared_.versions.newest}};
+  answers_.clear();
   ask_at_ = shared_.now;
   give_up_at_ = shared_.now.after(2 * shared_.options.quorum_timeout);
 }
 
-void VersionSurvey::on(NodeId from, const VersionQuery& query) {
-  shared_.outbox.send(from, VersionAnswer{query.nonce, shared_.versions.newest});
+void VersionSurvey::on(NodeId from, const VersionQuery& query, StateHealth own) {
+  shared_.outbox.send(from, VersionAnswer{query.nonce, shared_.versions.newest, own});
 }
 
 void VersionSurvey::on(NodeId from, const VersionAnswer& answer) {
-  if (answer.nonce == nonce_) answers_[from] = answer.newest;
+  if (answer.nonce == nonce_) answers_[from] = answer;
 }
 
 std::vector<NodeId> VersionSurvey::members() const {
@@ -30,13 +30,17 @@ std::vector<NodeId> VersionSurvey::members() const {
   return members;
 }
 
-void VersionSurvey::settle(Version cluster) {
+void VersionSurvey::settle(Version cluster, StateHealth own) {
+  answers_[shared_.options.id] = {nonce_, shared_.versions.newest, own};
   VersionReport report{cluster, {}};
   std::vector<NodeId> silent;
   for (const NodeId node : members()) {
-    const bool has_answered = answers_.contains(node);
-    report.programs.push_back({node, has_answered ? std::optional(answers_[node]) : std::nullopt});
-    if (!has_answered) silent.push_back(node);
+    if (const auto found = answers_.find(node); found != answers_.end()) {
+      report.programs.push_back({node, found->second.newest, found->second.health});
+    } else {
+      report.programs.push_back({node, std::nullopt});
+      silent.push_back(node);
+    }
   }
   if (silent.empty() || shared_.now >= give_up_at_) {
     ask_at_ = Timestamp::max();

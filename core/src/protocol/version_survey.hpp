@@ -17,10 +17,10 @@ class VersionSurvey {
 
   // Joins the survey that runs, if there is one.
   void begin();
-  void on(NodeId from, const VersionQuery& query);
+  void on(NodeId from, const VersionQuery& query, StateHealth own);
   void on(NodeId from, const VersionAnswer& answer);
   // Call it once a turn while the survey runs.
-  void settle(Version cluster);
+  void settle(Version cluster, StateHealth own);
   [[nodiscard]] bool runs() const { return ask_at_ != Timestamp::max(); }
   [[nodiscard]] Timestamp deadline() const { return ask_at_; }
 
@@ -30,7 +30,7 @@ class VersionSurvey {
   Shared& shared_;
   const Electorates& electorates_;
   std::uint64_t nonce_ = 0;
-  std::map<NodeId, Version> answers_;
+  std::map<NodeId, VersionAnswer> answers_;
   Timestamp ask_at_ = Timestamp::max();
   Timestamp give_up_at_;
 

@@ -13,7 +13,7 @@ class VersionSurveyTest : public ::testing::Test {
   std::vector<NodeId> asked() {
     (void)node_.take();
     node_.shared.now = survey_.deadline();
-    survey_.settle({});
+    survey_.settle({}, {});
     const Outgoing query = node_.take().messages.at(0);
     nonce_ = std::get<VersionQuery>(query.message).nonce;
     return query.to;

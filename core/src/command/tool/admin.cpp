@@ -76,6 +76,7 @@ std::string trouble_in_status(Json fields) {
   if (fields["participation"] != "active")
     return "this node does not vote: " +
            fields[fields["detail"].is_null() ? "reason" : "detail"].dump();
+  if (fields["status"] == "no-state") return "this node has no state: " + fields["detail"].dump();
   if (fields["leader"].is_null()) return "this node reaches no leader";
   if (fields["status"] != "leading" && fields["status"] != "following")
     return "this node is behind";
@@ -84,6 +85,17 @@ std::string trouble_in_status(Json fields) {
     if (peer["link"] != "up") return "node " + peer["id"].dump() + " does not answer";
     if (peer.contains("passive")) return "node " + peer["id"].dump() + " is passive";
     if (peer.contains("behind")) return "node " + peer["id"].dump() + " is behind";
+  }
+  return {};
+}
+
+std::string trouble_in_versions(const Json& fields) {
+  for (const auto& field : fields.items()) {
+    const std::string said = field.value().dump();
+    if (said.ends_with(",no-state\"")) return "node " + field.key().substr(4) + " has no state";
+    if (!said.ends_with(",state-failed\"")) continue;
+    return "node " + field.key().substr(4) +
+           " could not read an entry or a snapshot. Read its log, remove the cause, and restart it";
   }
   return {};
 }
@@ -97,6 +109,7 @@ Answer check_health(const Call& call) {
   const Answer members = ask(call, {"members"});
   if (members.result == kFailed || members.result == kUnknown) return members;
   if (members.result == kOk) trouble = trouble_in_members(members.fields);
+  if (trouble.empty()) trouble = trouble_in_versions(ask(call, {"versions"}).fields);
   return trouble.empty() ? Answer{kOk, "healthy"} : Answer{kFailed, trouble};
 }
 

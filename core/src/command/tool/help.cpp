@@ -28,7 +28,8 @@ const std::vector<Section> kSections = {
      {{"status", "Show what this node knows.",
        "It needs no quorum. Look at participation, leader and further_losses first."},
       {"wait", "Wait until the cluster is healthy.",
-       "That is: this node votes, has caught up and reaches a leader; all members answer; and no "
+       "That is: this node votes, has caught up and reaches a leader; all members answer and have "
+       "a working state; and no "
        "change of members is pending. Run it at a node that you have restarted, before you stop "
        "the next one."},
       {"leader", "Show the leader."},

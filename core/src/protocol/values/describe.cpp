@@ -74,6 +74,7 @@ class Line {
   static std::string of(const Payload& value) { return std::to_string(value.size()) + "b"; }
   static std::string of(RoundNum value) { return text::round(value); }
   static std::string of(Version value) { return to_string(value); }
+  static std::string of(StateHealth value) { return to_string(value); }
   static std::string of(NodeId value) { return to_string(value); }
   static std::string of(Incarnation value) { return to_string(value); }
   static std::string of(const CoordNum& value) { return text::coord(value); }

@@ -8,6 +8,11 @@ std::string to_string(Version version) {
   return std::to_string(version.format) + "/" + std::to_string(version.state);
 }
 
+std::string to_string(StateHealth health) {
+  if (health == StateHealth::kSound) return "sound";
+  return health == StateHealth::kMissing ? "no-state" : "state-failed";
+}
+
 std::string refusal(const VersionRange& supported, Version version) {
   if (supported.contains(version)) return {};
   if (!supported.newest.includes(version)) {

@@ -185,6 +185,9 @@ class RestoredCopy {
   [[nodiscard]] CopyDifference forgetful(const std::string& what) const {
     std::string text = "a copy restored from the snapshot of r" + to_string(taken_) + " " + what;
     if (same_until_ != taken_) text += "; up to r" + to_string(same_until_) + " they were alike";
+    if (copy_.adapter.version() < versions_of<S>().newest.state) {
+      text += ". This was before the upgrade, when no entry may change a new field";
+    }
     text += HasPieces<S> ? ". freeze(), restore() or " : ". ";
     text += "serialize() forgets or changes something";
     text += forgotten_.empty() ? ", or apply() depends on the order of an unordered container"
