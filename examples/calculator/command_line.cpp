@@ -111,6 +111,8 @@ bool add_user(const std::string& text, synod::Users& users) {
   for (const std::string& hash : hashes) {
     if (hash.size() != 64) return false;
   }
+  // A name with a space, or with the length of a hash, is a slip in the list.
+  if (parts[0].find(' ') != std::string::npos || parts[0].size() == 64) return false;
   return !parts[0].empty() && users.try_emplace(parts[0], access, hashes).second;
 }
 

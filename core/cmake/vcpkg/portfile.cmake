@@ -8,7 +8,7 @@ vcpkg_cmake_configure(SOURCE_PATH "${SOURCE_PATH}"
 vcpkg_cmake_install()
 vcpkg_cmake_config_fixup(CONFIG_PATH lib/cmake/synod)
 
-set(tools synod-journal synod-simulate)
+set(tools synod-journal synod-replay synod-simulate)
 if("command" IN_LIST FEATURES)
   list(APPEND tools synod)
 endif()

@@ -95,6 +95,7 @@ struct GenesisMap {
   // map without any incarnation.
   [[nodiscard]] bool is_complete() const;
   friend bool operator==(const GenesisMap&, const GenesisMap&) = default;
+  // FieldWriter and FieldReader encode this struct by hand: change them too.
   static auto fields(auto& m) {
     return std::tie(m.members, m.policy, m.origins_max, m.survivor, m.version);
   }

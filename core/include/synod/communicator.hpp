@@ -24,7 +24,7 @@ struct LocalIdentity {
   Incarnation incarnation;
 };
 
-// An incoming message of this format version. The node checks the sender's cluster. The
+// An incoming message of a supported format. The node checks the sender's cluster. The
 // communicator may also close a connection from another cluster, and drop its messages.
 struct Received {
   NodeId from;

@@ -267,9 +267,10 @@ class Node {
   auto async_versions(Token&& token) {
     return post<absl::StatusOr<VersionReport>>(std::forward<Token>(token), &NodeCore::ask_versions);
   }
-  // The same, and then raises the cluster to that version. Older programs cannot run afterwards.
-  // FailedPrecondition: a member is silent, has an older program or has trouble with its state, and
-  // nothing has changed. Other errors are those of an append. A repeat is harmless.
+  // Asks as async_versions() does, and then raises the cluster to that version. Older programs
+  // cannot run afterwards. FailedPrecondition: a member is silent, has an older program or has
+  // trouble with its state, and nothing has changed. Other errors are those of an append. A repeat
+  // is harmless.
   template <class Token>
   auto async_upgrade(Token&& token) {
     return post<absl::StatusOr<VersionReport>>(std::forward<Token>(token), &NodeCore::upgrade);

@@ -42,7 +42,7 @@ struct Envelope {
 enum class FrameStatus : std::uint8_t {
   kNeedMore,      // Valid so far, but incomplete.
   kReady,         // A whole frame; decode_frame() tells whether its body is sound.
-  kOtherVersion,  // Sound, but of another format version: its body cannot be read here.
+  kOtherVersion,  // Sound, but of an unsupported format: its body cannot be read here.
   kNoFrame,       // Does not start as a frame does.
   kDamaged,       // The checksum of the header is wrong.
   kTooLong,       // Longer than Limits::frame_bytes_max.
@@ -63,7 +63,7 @@ void encode_frame(const Envelope& envelope, const Message& message, Bytes& out);
 // Without an owner, the decoder copies a frame with payloads once; prefer that if one buffer holds
 // many frames.
 //
-// Errors: kFailedPrecondition for another format version, kUnimplemented for a kind of message that
+// Errors: kFailedPrecondition for an unsupported format, kUnimplemented for a kind of message that
 // this version does not know, kInvalidArgument for any other invalid frame.
 [[nodiscard]] absl::StatusOr<std::pair<Envelope, Message>> decode_frame(
     std::shared_ptr<const void> owner, std::span<const std::byte> frame, const Limits& limits);

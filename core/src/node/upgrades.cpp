@@ -15,7 +15,7 @@ namespace {
 std::string obstacle_to(Version wanted, const VersionReport::Program& program) {
   if (!program.newest.has_value()) {
     if (SYNOD_MUTANT("upgrade-ignores-silent-members")) return {};
-    return " does not answer (it is down or cut off, or has format 6)";
+    return " does not answer (it is down or cut off, or its program supports only format 6)";
   }
   if (program.health == StateHealth::kMissing) return " has no state";
   if (program.health == StateHealth::kFailed)

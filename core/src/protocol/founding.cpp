@@ -334,7 +334,7 @@ std::string Founding::detail() const {
   if (silent.empty()) {
     return "all founders have answered this node. The founding takes a few seconds. If it takes "
            "longer, two founders cannot connect to each other: read the status of each, and "
-           "correct their addresses. Or their programs have no version in common";
+           "correct their addresses. Also check that their programs support a common version";
   }
   return "waiting to hear from " + listed(silent) +
          (shared_.options.found_by_quorum ? ": a quorum of the acceptors" : ": all founders") +

@@ -53,8 +53,8 @@ constexpr LineForm kLineForms[] = {
     {"^Together .* cluster ([0-9a-f]+) up to round ([0-9]+)", "old_cluster_id #last_round"},
     {"^- Rounds ([0-9]+) to ([0-9]+) ([^.:]+)", "#first #last what", "risks"},
     {"^cluster_id=([0-9a-f]+)$", "cluster_id"},
-    {"^node=([0-9]+) from=(.+) to=(.+) turns=([0-9]+) round=([0-9]+) .* output=(.+)",
-     "#node from to #turns #round output", "replays"},
+    {"^node=([0-9]+) from=(.+) to=(.+) turns=([0-9]+) round=([0-9]+) log_digest=(.+) output=(.+)",
+     "#node from to #turns #round log_digest output", "replays"},
     {"^seed ([0-9]+) (ok|FAILED|beyond recovery): ([0-9]+) rounds.* hash ([0-9a-f]+)",
      "seed verdict #rounds hash", "runs"},
 };
@@ -105,7 +105,9 @@ int run_program(const Call& call) {
   int ended = -1;
   ::waitpid(child, &ended, 0);
   const int status = WIFEXITED(ended) ? WEXITSTATUS(ended) : 128 + WTERMSIG(ended);
-  Answer answer{status == 0 ? kOk : kFailed, text, {{"exit_status", status}}};
+  Answer answer{status == kOk || status == kError ? Result(status) : kFailed,
+                text,
+                {{"exit_status", status}}};
   const Words lines = absl::StrSplit(text, '\n');
   for (const LineForm& form : kLineForms) add_fields(form, lines, answer.fields);
   print(call, answer);

@@ -23,7 +23,7 @@ std::string refusal(const VersionRange& supported, Version version) {
   return "the data has version " + to_string(version) + ", but this program needs at least " +
          to_string(supported.oldest.raised_to({7, 0})) +
          ". Delete nothing. Start this node with the previous program, and run `synod upgrade` and "
-         "`synod snapshot` at it";
+         "`synod snapshot` on this node";
 }
 
 Entry upgrade_to(Version version) {
