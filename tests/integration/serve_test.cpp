@@ -171,6 +171,14 @@ TEST_F(ServeTest, SavesItsRecordingIfAnErrorStopsIt) {
   EXPECT_THAT(log, Contains(HasSubstr("last inputs are in " + directory)));
 }
 
+TEST_F(ServeTest, OpensThePortOfTheProgramInsteadOfItsOwn) {
+  options.clients = "a place";
+  hooks.open_port = [](const std::string& address) { return address + " of its own"; };
+  shut_down_when(is_activation);
+  EXPECT_EQ(serve<MyState>(std::move(options), hooks), kServerStopped);
+  EXPECT_THAT(log, Contains("serving clients at a place of its own"));
+}
+
 TEST_F(ServeTest, StopsAtASignalDuringTheStart) {
   hooks.before_start = [](Node<MyState>&) {
     std::raise(SIGINT);
