@@ -50,6 +50,14 @@ TEST_F(MonitorTest, CountsAppendsByTheirOutcome) {
   EXPECT_THAT(text, ContainsRegex("synod_leader_changes_total[^ ]* 1\n"));
 }
 
+TEST_F(MonitorTest, ShowsTheMetricsOfTheApplication) {
+  address_ = open_monitor(*node_, "127.0.0.1:0", [] {
+               return std::vector<Metric>{{"sales_total", "Sales.", 7}};
+             }).value();
+  (void)status();
+  EXPECT_THAT(fetch("GET /metrics"), ContainsRegex("sales_total counter\nsales_total[^ ]* 7\n"));
+}
+
 TEST_F(MonitorTest, AnswersWhileTheNodeHangs) {
   (void)status();  // The first sample is taken by now.
   std::promise<void> release;
