@@ -136,6 +136,9 @@ TEST_F(UpgradeTest, AnInitialStateOfALaterVersionDecidesNoRound) {
   start<Third>({3});
   EXPECT_FALSE(cluster.node(3).has_state());
   EXPECT_EQ(cluster.node(3).view().cluster, nullptr);
+  absl::Status asked;
+  cluster.node(3).upgrades().ask([&](const auto& report) { asked = report.status(); });
+  EXPECT_FALSE(asked.ok());
 }
 
 TEST_F(UpgradeTest, ALaggingNodeCatchesUpBeforeItJudgesAnEntry) {

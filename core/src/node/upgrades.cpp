@@ -43,7 +43,7 @@ void refuse_append(AppendRequest& request, AppendError error) {
 }  // namespace
 
 void Upgrades::ask(Done done) {
-  if (runner_.view().cluster_id == ClusterId()) return done(to_status(knows_no_cluster()));
+  if (runner_.view().cluster == nullptr) return done(to_status(knows_no_cluster()));
   askers_.push_back(std::move(done));
   runner_.ask_versions();
 }

@@ -109,7 +109,10 @@ Answer check_health(const Call& call) {
   const Answer members = ask(call, {"members"});
   if (members.result == kFailed || members.result == kUnknown) return members;
   if (members.result == kOk) trouble = trouble_in_members(members.fields);
-  if (trouble.empty()) trouble = trouble_in_versions(ask(call, {"versions"}).fields);
+  if (!trouble.empty()) return {kFailed, trouble};
+  const Answer versions = ask(call, {"versions"});  // A program of format 6 answers kError.
+  if (versions.result == kFailed || versions.result == kUnknown) return versions;
+  trouble = trouble_in_versions(versions.fields);
   return trouble.empty() ? Answer{kOk, "healthy"} : Answer{kFailed, trouble};
 }
 

@@ -48,7 +48,7 @@ class RingRecorder final : public Recorder {
   void take_output(Replica::Implementation& replica, Output& output) override {
     if (is_paused_) {
       replica.take_output(output);
-      if (replica.now() < resume_at_) return;
+      if (replica.now() < resume_at_ || !replica.violation().empty()) return;
       if (newer_.empty() || replica.view().snapshots.work == SnapshotWork::kNone)
         begin_half(replica);
       return;
