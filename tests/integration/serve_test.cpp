@@ -179,6 +179,21 @@ TEST_F(ServeTest, OpensThePortOfTheProgramInsteadOfItsOwn) {
   EXPECT_THAT(log, Contains("serving clients at a place of its own"));
 }
 
+TEST_F(ServeTest, CallsTheLastHookWhenNoHandlerIsLeft) {
+  std::string order;
+  Node<MyState>* served = nullptr;
+  hooks.before_start = [&](Node<MyState>& node) {
+    served = &node;
+    return absl::UnavailableError("no start");
+  };
+  hooks.after_stop = [&] {
+    served->async_status([&](const NodeStatus&) { order += "handler, "; });
+  };
+  hooks.at_end = [&] { order += "end"; };
+  EXPECT_EQ(serve<MyState>(std::move(options), hooks), kServerCannotStart);
+  EXPECT_EQ(order, "handler, end");
+}
+
 TEST_F(ServeTest, StopsAtASignalDuringTheStart) {
   hooks.before_start = [](Node<MyState>&) {
     std::raise(SIGINT);

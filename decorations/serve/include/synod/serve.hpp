@@ -71,6 +71,9 @@ struct ServeHooks {
   // For a server with its own protocol. It replaces Synod's port for clients, and closes in
   // `after_stop`.
   OpenPort open_port = nullptr;
+  // When the executor has no work left, and the node still exists. Destroy here what pending
+  // handlers still needed in `after_stop`.
+  std::function<void()> at_end = nullptr;
 };
 
 // Members with these addresses, and the ids 1, 2, 3, ….
@@ -111,8 +114,10 @@ template <class S>
     if (absl::Status listening = clients.listen(address); !listening.ok()) return listening;
     return clients.address();
   };
-  return life.run(node.core(), hooks.open_port ? hooks.open_port : open_default, admin, prepared,
-                  std::move(hooks.after_stop));
+  const int status = life.run(node.core(), hooks.open_port ? hooks.open_port : open_default, admin,
+                              prepared, std::move(hooks.after_stop));
+  if (hooks.at_end) hooks.at_end();
+  return status;
 }
 
 }  // namespace synod
