@@ -23,7 +23,7 @@ namespace {
 
 synod::ClientOptions options_of(const ClientCommand& command) {
   synod::ClientOptions options;
-  for (const HostAndPort& node : command.nodes) {
+  for (const examples::HostAndPort& node : command.nodes) {
     const bool is_v6 = node.host.find(':') != std::string::npos;
     options.nodes.push_back((is_v6 ? '[' + node.host + ']' : node.host) + ':' + node.port);
   }

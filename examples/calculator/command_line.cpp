@@ -1,12 +1,10 @@
 #include "command_line.hpp"
 
 #include <iostream>
-#include <limits>
 #include <optional>
 #include <utility>
 
 #include <absl/strings/str_join.h>
-#include <absl/strings/str_split.h>
 
 #include "common/command_line.hpp"
 #include "common/exit_status.hpp"
@@ -18,6 +16,7 @@ namespace {
 
 using Words = std::vector<std::string>;
 
+constexpr const char* kClusterName = "synod-calculator";
 constexpr const char* kUsage = R"(A calculator that several machines keep in step.
 Usage: synod-calculator node OPTIONS                     runs one member of the cluster
        synod-calculator client OPTIONS [OPERATION...]    asks the cluster
@@ -53,28 +52,6 @@ std::vector<std::string> requests_of(const std::vector<std::string>& words) {
   return requests;
 }
 
-void add_cluster_choice(examples::CommandLine& line, ClusterChoice& cluster) {
-  line.text({"--name", "NAME", "The cluster's name (default synod-calculator)"}, cluster.name);
-  line.add({"--cluster-id", "ID", "Refuse every cluster with another identity"},
-           [&cluster](const std::string& value) {
-             const bool is_id = synod::parse_cluster_id(value, cluster.id);
-             return is_id ? "" : "the 16 digits that the nodes of the cluster print";
-           });
-}
-
-void add_addresses(examples::CommandLine& line, NodeCommand& command) {
-  line.add({"--cluster", "1=HOST:PORT,...", "The members; with multicast, their groups", "", true},
-           [&command](const std::string& value) {
-             command.members = parse_members(value);
-             return command.members.empty() ? "1=HOST:PORT,2=HOST:PORT,..." : "";
-           });
-  line.add({"--clients", "HOST:PORT", "Where this node serves clients", "", true},
-           [&command](const std::string& value) {
-             command.clients = value;
-             return parse_host_and_port(value).has_value() ? "" : "HOST:PORT";
-           });
-}
-
 void add_decorations(examples::CommandLine& line, NodeCommand& command, Words& with,
                      Words& without) {
   line.texts({"--with", "DECORATION,...", "Add these to the recommended decorations"}, with);
@@ -93,43 +70,6 @@ void add_decorations(examples::CommandLine& line, NodeCommand& command, Words& w
   });
 }
 
-// An empty value, as from an unset shell variable, must not turn TLS off.
-void add_tls(examples::CommandLine& line, std::string& directory) {
-  line.add({"--tls", "DIR", "Use TLS, with ca.crt, tls.crt and tls.key from there"},
-           [&directory](const std::string& value) {
-             directory = value;
-             return value.empty() ? "a directory" : "";
-           });
-}
-
-// Returns false unless `text` is a new name, then perhaps ":read", then any hashes.
-bool add_user(const std::string& text, synod::Users& users) {
-  const Words parts = absl::StrSplit(text, ':');
-  const bool only_reads = parts.size() > 1 && parts[1] == "read";
-  const Words hashes(parts.begin() + (only_reads ? 2 : 1), parts.end());
-  const auto access = only_reads ? synod::Access::kRead : synod::Access::kReadWrite;
-  for (const std::string& hash : hashes) {
-    if (hash.size() != 64) return false;
-  }
-  // A name with a space, or with the length of a hash, is a slip in the list.
-  if (parts[0].find(' ') != std::string::npos || parts[0].size() == 64) return false;
-  return !parts[0].empty() && users.try_emplace(parts[0], access, hashes).second;
-}
-
-void add_users(examples::CommandLine& line, NodeCommand& command) {
-  line.flag("--plain-clients",
-            "With --tls: let any client read, write and change members without TLS",
-            command.plain_clients);
-  line.add({"--users", "NAME[:read][:HASH],...", "With --tls: serve only these users"},
-           [&command](const std::string& value) {
-             auto& users = command.users.emplace();
-             for (const std::string& user : Words(absl::StrSplit(value, ','))) {
-               if (!add_user(user, users)) return "a list like ann,bob:read,carl:HASH";
-             }
-             return "";
-           });
-}
-
 // Prints the reason if it fails.
 bool load_into(std::shared_ptr<synod::Tls>& tls,
                const absl::StatusOr<std::shared_ptr<synod::Tls>>& loaded) {
@@ -140,12 +80,7 @@ bool load_into(std::shared_ptr<synod::Tls>& tls,
 
 // Why the options do not fit together; empty if they do.
 std::string conflict_in(const NodeCommand& command) {
-  if (synod::Cluster{command.members, {}}.find(command.id) == nullptr) {
-    return "--cluster must contain the node that --id names";
-  }
-  if (command.joins && (command.found_alone || command.members.size() == 1)) {
-    return "--join needs the present members in --cluster, and excludes --found-alone";
-  }
+  if (std::string why = command.conflict(); !why.empty()) return why;
   if (command.switches.tls != nullptr && command.switches.transport != "tcp")
     return "--tls needs --transport tcp";
   if (command.users.has_value() && !command.has_tls_clients())
@@ -155,24 +90,16 @@ std::string conflict_in(const NodeCommand& command) {
 
 Command node_command(Words arguments) {
   NodeCommand command;
-  std::uint64_t id = 0;
   Words with, without;
   std::string certificates;
   examples::CommandLine line("synod-calculator node", "Runs one member of the cluster.");
-  line.number({"--id", "N", "This node", "", true}, id, 1,
-              std::numeric_limits<std::uint64_t>::max());
-  add_addresses(line, command);
-  line.text({"--data-dir,--data", "DIR", "Where the journal is kept", "SYNOD_DATA_DIR", true},
-            command.switches.data_dir);
-  line.flag("--found-alone", "Found a cluster of one node", command.found_alone);
-  line.flag("--join", "Join the other members of --cluster", command.joins);
-  add_cluster_choice(line, command.cluster);
-  line.text({"--admin", "SOCKET", "Open an admin port at this path"}, command.admin);
-  line.text({"--monitor", "HOST:PORT", "Serve metrics and a live page over HTTP"}, command.monitor);
-  line.text({"--recordings", "DIR", "Record the latest inputs, for `synod replay`"},
-            command.recordings);
+  command.cluster.name = kClusterName;
+  add_member_switches(line, command, command.switches.data_dir);
   add_tls(line, certificates);
-  add_users(line, command);
+  line.flag("--plain-clients",
+            "With --tls: let any client read, write and change members without TLS",
+            command.plain_clients);
+  add_users(line, command.users, "With --tls: serve only these users");
   add_decorations(line, command, with, without);
   examples::add_transport_switches(line, command.switches, {"tcp", "multicast"});
   examples::add_testing_switches(line, command.switches);
@@ -180,7 +107,6 @@ Command node_command(Words arguments) {
 
   if (!load_into(command.switches.tls, load_certificates(certificates)))
     return Exit{examples::kCannotStart};
-  command.id = synod::NodeId(id);
   command.decorations = {.with = absl::StrJoin(with, ","), .without = absl::StrJoin(without, ",")};
   if (const std::string why = conflict_in(command); !why.empty()) return Exit{line.refuse(why)};
   return command;
@@ -194,7 +120,7 @@ Command client_command(Words arguments) {
   examples::CommandLine line("synod-calculator client", "Asks the cluster.", kOperationsHelp);
   line.add({"--connect", "HOST:PORT,...", "The nodes' ports for clients", "", true},
            [&command](const std::string& value) {
-             command.nodes = parse_addresses(value);
+             command.nodes = examples::parse_addresses(value);
              return command.nodes.empty() ? "HOST:PORT[,HOST:PORT...]" : "";
            });
   line.add({"--timeout", "TIME", "How long to try each request (default 5s)"},
@@ -203,6 +129,7 @@ Command client_command(Words arguments) {
              command.timeout = timeout.value_or(command.timeout);
              return timeout.has_value() ? "" : "a time like 500ms or 5s";
            });
+  command.cluster.name = kClusterName;
   add_cluster_choice(line, command.cluster);
   add_tls(line, certificates);
   line.text({"--user", "NAME", "With --tls: log in with DIR/password, not a certificate"}, user);

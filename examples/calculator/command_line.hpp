@@ -14,26 +14,13 @@
 #include <synod/decorations/recommended.hpp>
 #include <synod/types.hpp>
 
-#include "addresses.hpp"
+#include "common/addresses.hpp"
+#include "common/member_switches.hpp"
 #include "common/switches.hpp"
 
 namespace calculator {
 
-// A node belongs to this cluster, and a client asks no other.
-struct ClusterChoice {
-  std::string name = "synod-calculator";
-  synod::ClusterId id;  // 0: not given.
-};
-struct NodeCommand {
-  synod::NodeId id;
-  std::vector<synod::Member> members;  // `id` is among them.
-  std::string clients;                 // "host:port"
-  bool found_alone = false;
-  bool joins = false;      // The other members are those of a cluster that exists.
-  std::string admin;       // The path of the admin port; may be empty.
-  std::string recordings;  // A directory; may be empty.
-  std::string monitor;     // "host:port"; may be empty.
-  ClusterChoice cluster;
+struct NodeCommand : examples::MemberSwitches {
   synod::DecorationChoice decorations;  // choose_decorations() accepts it.
   std::optional<synod::Duration> lease;
   std::optional<std::uint64_t> window;
@@ -44,8 +31,8 @@ struct NodeCommand {
   [[nodiscard]] bool has_tls_clients() const { return switches.tls != nullptr && !plain_clients; }
 };
 struct ClientCommand {
-  std::vector<HostAndPort> nodes;
-  ClusterChoice cluster;
+  std::vector<examples::HostAndPort> nodes;
+  examples::ClusterChoice cluster;
   synod::Duration timeout = std::chrono::seconds(5);
   std::vector<std::string> requests;  // Empty: from standard input.
   std::uint64_t verbosity = 0;

@@ -120,7 +120,7 @@ bool Connection::run_until(const bool& done, Deadline deadline) {
 
 void Connection::trace(const std::string& verb, const std::string& line) const {
   if (!is_verbose_) return;
-  const HostAndPort& node = nodes_[at_];
+  const examples::HostAndPort& node = nodes_[at_];
   examples::log_line("client " + verb + " " + node.host + ":" + node.port + ": " + line);
 }
 

@@ -14,8 +14,8 @@
 #include <asio/ip/tcp.hpp>
 #include <asio/streambuf.hpp>
 
-#include "addresses.hpp"
 #include "command_line.hpp"
+#include "common/addresses.hpp"
 
 namespace calculator {
 
@@ -56,8 +56,8 @@ class Connection {
   void trace(const std::string& verb, const std::string& line) const;
 
   asio::io_context io_;
-  std::vector<HostAndPort> nodes_;
-  ClusterChoice cluster_;
+  std::vector<examples::HostAndPort> nodes_;
+  examples::ClusterChoice cluster_;
   bool is_verbose_;
   bool is_member_ = false;  // The node that is connected.
   bool was_sent_ = false;

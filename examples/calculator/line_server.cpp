@@ -12,7 +12,7 @@
 #include <asio/use_awaitable.hpp>
 #include <asio/write.hpp>
 
-#include "addresses.hpp"
+#include "common/listening.hpp"
 #include "lines.hpp"
 
 namespace calculator {
@@ -71,30 +71,13 @@ LineServer::LineServer(asio::any_io_executor executor, Answer answer, LineServer
 LineServer::~LineServer() { close(); }
 
 absl::Status LineServer::listen(const std::string& address) {
-  const auto failed = [&](const std::string& why) {
-    return absl::UnavailableError("cannot listen for clients at " + address + ": " + why);
-  };
-  const std::optional<HostAndPort> where = parse_host_and_port(address);
-  if (!where.has_value()) return failed("it is not of the form HOST:PORT");
-  asio::error_code error;
-  tcp::resolver resolver(shared_->executor);
-  const auto found = resolver.resolve(where->host, where->port, tcp::resolver::passive, error);
-  if (error) return failed(error.message());
-  const tcp::endpoint endpoint = found.begin()->endpoint();
-  tcp::acceptor& acceptor = shared_->acceptor;
-  acceptor.open(endpoint.protocol(), error);
-  if (!error) acceptor.set_option(tcp::acceptor::reuse_address(true), error);
-  if (!error) acceptor.bind(endpoint, error);
-  if (!error) acceptor.listen(asio::socket_base::max_listen_connections, error);
-  return error ? failed(error.message()) : absl::OkStatus();
+  return examples::listen_at(shared_->acceptor, address);
 }
 
 std::string LineServer::address() const {
   asio::error_code error;
   const tcp::endpoint endpoint = shared_->acceptor.local_endpoint(error);
-  const std::string host = endpoint.address().to_string();
-  const bool bracketed = endpoint.address().is_v6();
-  return (bracketed ? '[' + host + ']' : host) + ':' + std::to_string(endpoint.port());
+  return examples::address_text(endpoint);
 }
 
 std::size_t LineServer::clients() const { return shared_->sessions.size(); }

@@ -1,7 +1,5 @@
 #include "node_command.hpp"
 
-#include <sys/resource.h>
-
 #include <algorithm>
 #include <chrono>
 #include <csignal>
@@ -18,6 +16,7 @@
 #include <asio/use_awaitable.hpp>
 
 #include "common/exit_status.hpp"
+#include "common/listening.hpp"
 #include "common/network.hpp"
 #include "common/stats_file.hpp"
 #include "line_server.hpp"
@@ -27,42 +26,22 @@
 namespace calculator {
 namespace {
 
-// Descriptors that the journal and the other nodes need.
-constexpr std::uint64_t kOwnDescriptors = 128;
-constexpr std::uint64_t kClientsMax = 4096;
-
-// As many clients as there are descriptors for, once their limit is as high as it may be.
-std::size_t clients_max() {
-  rlimit limit{};
-  if (getrlimit(RLIMIT_NOFILE, &limit) != 0) return 512;
-  limit.rlim_cur = limit.rlim_max;
-  if (setrlimit(RLIMIT_NOFILE, &limit) != 0) (void)getrlimit(RLIMIT_NOFILE, &limit);
-  const std::uint64_t descriptors = std::max<std::uint64_t>(limit.rlim_cur, 2 * kOwnDescriptors);
-  return static_cast<std::size_t>(std::min(descriptors - kOwnDescriptors, kClientsMax));
-}
+constexpr std::size_t kClientsMax = 4096;
 
 ServiceOptions service_options(const NodeCommand& command, examples::Network& network) {
   ServiceOptions options;
-  options.node.id = command.id;
-  options.node.cluster = command.cluster.name;
-  options.node.cluster_id = command.cluster.id;
-  options.node.found_alone = command.found_alone;
-  options.node.recording_directory = command.recordings;
+  options.node = command.node_options();
+  options.communicator = network.at(command.own_address());
   options.storage = examples::storage_of(command.switches);
   options.admin = command.admin;
   options.monitor = command.monitor;
-  options.clients = {.clients_max = clients_max() / 2,
+  options.clients = {.clients_max = examples::clients_max(kClientsMax) / 2,
                      .tls = command.has_tls_clients() ? command.switches.tls : nullptr,
                      .users = command.users,
                      .allow_plain = command.plain_clients};
   options.decorations = synod::choose_decorations(command.decorations).value();
   if (command.lease.has_value()) set_lease(options.decorations, *command.lease);
   if (command.window.has_value()) set_window(options.decorations, *command.window);
-  for (const synod::Member& member : command.members) {
-    if (member.id == command.id) options.communicator = network.at(member.address);
-    if (!command.joins) options.node.members.push_back(member);
-    if (command.joins && member.id != command.id) options.node.peers.push_back(member);
-  }
   return options;
 }
 
@@ -83,12 +62,12 @@ class NodeProgram {
                  [this](const std::string& line) { log(line); }),
         stats_(io_.get_executor(), command.switches.stats_file, network_,
                figures(command.switches)),
-        clients_(
-            io_.get_executor(),
-            [this](std::string line) { return service_.answer(std::move(line)); },
-            {.clients_max = clients_max() / 2, .not_lines = [this](asio::ip::tcp::socket client) {
-               service_.clients().serve(std::move(client));
-             }}) {}
+        clients_(io_.get_executor(),
+                 [this](std::string line) { return service_.answer(std::move(line)); },
+                 {.clients_max = examples::clients_max(kClientsMax) / 2,
+                  .not_lines = [this](asio::ip::tcp::socket client) {
+                    service_.clients().serve(std::move(client));
+                  }}) {}
 
   int run() {
     asio::co_spawn(io_, live(), asio::detached);

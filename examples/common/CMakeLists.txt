@@ -1,8 +1,8 @@
 find_package(CLI11 REQUIRED)
 find_package(nlohmann_json REQUIRED)
 
-add_library(examples_common STATIC command_line.cpp counters.cpp network.cpp prompt.cpp
-                                   stats_file.cpp switches.cpp)
+add_library(examples_common STATIC addresses.cpp command_line.cpp counters.cpp listening.cpp
+                                   member_switches.cpp network.cpp prompt.cpp stats_file.cpp switches.cpp)
 # Its headers are included as "common/name.hpp".
 target_include_directories(examples_common PUBLIC ${PROJECT_SOURCE_DIR}/examples)
 target_link_libraries(examples_common PUBLIC synod::client

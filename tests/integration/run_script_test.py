@@ -9,7 +9,8 @@ import subprocess
 import tempfile
 import unittest
 
-from cluster import PROGRAM, free_ports, wait_until
+from cluster import PROGRAM
+from waiting import free_ports_in_a_row, wait_until
 
 SCRIPT = pathlib.Path(__file__).resolve().parents[2] / "examples" / "calculator" / "run"
 
@@ -95,20 +96,6 @@ class RunScript(unittest.TestCase):
             self.assertEqual(process.wait(60), 128 + number)
             process.communicate()
             wait_until(lambda: not processes_with(f"127.0.0.1:{self.port + 1}"), "all is gone")
-
-
-def free_ports_in_a_row(count):
-    """The first of `count` neighbouring ports that were free a moment ago."""
-    while True:
-        first = free_ports(1)[0]
-        try:
-            for port in range(first, first + count):
-                with socket.socket() as probe:
-                    probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-                    probe.bind(("127.0.0.1", port))
-            return first
-        except OSError:
-            continue
 
 
 if __name__ == "__main__":

@@ -32,3 +32,17 @@ def free_ports(count):
         if port not in ports:
             ports.append(port)
     return ports
+
+
+def free_ports_in_a_row(count):
+    """The first of `count` neighbouring ports that were free a moment ago."""
+    while True:
+        first = free_ports(1)[0]
+        try:
+            for port in range(first, first + count):
+                with socket.socket() as probe:
+                    probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+                    probe.bind(("127.0.0.1", port))
+            return first
+        except OSError:
+            continue

@@ -1,5 +1,3 @@
-// File: addresses.hpp
-//
 // The addresses that users write.
 #pragma once
 
@@ -10,7 +8,7 @@
 
 #include <synod/cluster.hpp>
 
-namespace calculator {
+namespace examples {
 
 struct HostAndPort {
   std::string host;  // Empty: every interface.
@@ -24,4 +22,4 @@ struct HostAndPort {
 // "1=HOST:PORT,2=HOST:PORT"; empty where one of them is none. Ids are above 0.
 [[nodiscard]] std::vector<synod::Member> parse_members(std::string_view text);
 
-}  // namespace calculator
+}  // namespace examples

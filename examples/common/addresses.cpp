@@ -1,10 +1,10 @@
-#include "addresses.hpp"
+#include "common/addresses.hpp"
 
 #include <cstdint>
 
-#include "lines.hpp"
+#include "common/command_line.hpp"
 
-namespace calculator {
+namespace examples {
 namespace {
 
 std::vector<std::string_view> split(std::string_view text) {
@@ -24,8 +24,7 @@ std::optional<HostAndPort> parse_host_and_port(std::string_view text) {
   if (colon == std::string_view::npos) return std::nullopt;
   std::string_view host = text.substr(0, colon);
   const std::string_view port = text.substr(colon + 1);
-  const std::optional<std::uint64_t> number = parse_number(port);
-  if (!number.has_value() || *number > 65'535) return std::nullopt;
+  if (!parse_number(port, 0, 65'535).has_value()) return std::nullopt;
   if (host.starts_with('[') && host.ends_with(']')) {
     host = host.substr(1, host.size() - 2);
   } else if (host.find(':') != std::string_view::npos) {
@@ -49,9 +48,9 @@ std::vector<synod::Member> parse_members(std::string_view text) {
   for (const std::string_view part : split(text)) {
     const std::size_t equals = part.find('=');
     if (equals == std::string_view::npos) return {};
-    const std::optional<std::uint64_t> id = parse_number(part.substr(0, equals));
+    const std::optional<std::uint64_t> id = parse_number(part.substr(0, equals), 1, UINT64_MAX);
     const std::string_view address = part.substr(equals + 1);
-    if (id.value_or(0) == 0 || !parse_host_and_port(address).has_value()) return {};
+    if (!id.has_value() || !parse_host_and_port(address).has_value()) return {};
     synod::Member member;
     member.id = synod::NodeId(*id);
     member.address = std::string(address);
@@ -60,4 +59,4 @@ std::vector<synod::Member> parse_members(std::string_view text) {
   return members;
 }
 
-}  // namespace calculator
+}  // namespace examples
