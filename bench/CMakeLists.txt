@@ -33,3 +33,12 @@ if(TARGET synod::master_leases)
     SOURCES read_bench.cpp
     DEPENDS synod::host synod::state synod::master_leases)
 endif()
+
+find_library(HIREDIS_LIBRARY hiredis)
+if(HIREDIS_LIBRARY)
+  file(GLOB parser ${PROJECT_SOURCE_DIR}/examples/store/resp/*.cpp)
+  synod_add_benchmark(synod-bench-resp
+    SOURCES resp_bench.cpp ${parser}
+    DEPENDS ${HIREDIS_LIBRARY} absl::strings benchmark::benchmark)
+  target_include_directories(synod-bench-resp PRIVATE ${PROJECT_SOURCE_DIR}/examples)
+endif()

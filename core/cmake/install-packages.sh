@@ -6,9 +6,13 @@ SYNOD_BUILD_PACKAGES=(g++ cmake ninja-build ccache libasio-dev libcereal-dev lib
   libedit-dev libcli11-dev nlohmann-json3-dev libssl-dev prometheus-cpp-dev libmicrohttpd-dev)
 # To build and run the tests besides.
 SYNOD_TEST_PACKAGES=(libgtest-dev libgmock-dev python3 spin chromium openssl iproute2)
+# Redis and its clients, for the tests of the store. Debian's npm conflicts with other builds of Node.js.
+SYNOD_STORE_PACKAGES=(redis-tools python3-redis libhiredis-dev)
+command -v npm >/dev/null || SYNOD_STORE_PACKAGES+=(npm)
 # What .ci/run needs besides: the second compiler, its run-time libraries, the benchmarks, the formatter,
 # and the tools for packages.
-SYNOD_CI_PACKAGES=(clang-16 libclang-rt-16-dev libbenchmark-dev valgrind clang-format-14 dpkg-dev file pkgconf)
+SYNOD_CI_PACKAGES=(clang-16 libclang-rt-16-dev libbenchmark-dev valgrind clang-format-14 dpkg-dev file pkgconf
+  "${SYNOD_STORE_PACKAGES[@]}")
 
 # synod_install_packages PACKAGE…: installs those that are missing, and says which. Needs root or
 # sudo only where something is missing. Everything it says goes to standard error.

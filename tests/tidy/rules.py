@@ -51,7 +51,7 @@ THIRD_PARTY = [
     (r"openssl/", "tls"),
     (r"prometheus/|microhttpd", "monitor"),
     (r"isa-l|xxh", "wire journal"),
-    (r"CLI/|nlohmann/", "examples"),
+    (r"CLI/|nlohmann/|ext/pb_ds/", "examples"),
     (r"gtest/|gmock/", "testing"),
     (r"[\w/]+\.h$", "host client tls monitor examples"),
 ]

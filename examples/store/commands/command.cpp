@@ -1,0 +1,31 @@
+#include "store/commands/command.hpp"
+
+#include <unordered_map>
+
+namespace store {
+
+const Commands& all_commands() {
+  static const Commands kAll = [] {
+    Commands all;
+    for (const auto group :
+         {bit_commands, expiry_commands, hash_commands, key_commands, lcs_commands, list_commands,
+          set_algebra_commands, set_commands, sort_commands, sorted_range_commands,
+          sorted_set_commands, string_commands}) {
+      std::ranges::copy(group(), std::back_inserter(all));
+    }
+    return all;
+  }();
+  return kAll;
+}
+
+const Command* find_command(Text name) {
+  static const auto kByName = [] {
+    std::unordered_map<Text, const Command*> index;
+    for (const Command& command : all_commands()) index[command.name] = &command;
+    return index;
+  }();
+  const auto found = kByName.find(lower(name));
+  return found == kByName.end() ? nullptr : found->second;
+}
+
+}  // namespace store

@@ -1,0 +1,92 @@
+// Sets, hashes and sorted sets. Each counts the bytes of its elements.
+#pragma once
+
+#include <string>
+#include <utility>
+#include <variant>
+
+#include <absl/container/btree_set.h>
+#include <ext/pb_ds/assoc_container.hpp>
+
+#include "store/keys/name.hpp"
+
+namespace store {
+
+// Maps names to values of type V.
+template <class V>
+class Dictionary {
+ public:
+  struct Element {
+    std::uint64_t name_hash;
+    std::string text;
+    [[no_unique_address]] mutable V value;  // The order does not depend on it.
+
+    [[nodiscard]] std::uint64_t hash() const { return name_hash; }
+    [[nodiscard]] Text name() const { return text; }
+  };
+
+  [[nodiscard]] const absl::btree_set<Element, ByHash>& elements() const { return elements_; }
+  [[nodiscard]] std::size_t size() const { return elements_.size(); }
+  [[nodiscard]] std::size_t bytes() const { return bytes_; }
+  [[nodiscard]] const V* find(Text name) const {
+    const auto found = elements_.find(Name(name));
+    return found == elements_.end() ? nullptr : &found->value;
+  }
+
+  // Returns whether the name is new.
+  bool put(Text name, V value = {}) {
+    // Packed elements come in their order, so the hint saves a search.
+    const std::size_t before = size();
+    const auto at = elements_.insert(elements_.end(), {Name(name).hash(), std::string(name), {}});
+    if (size() == before) bytes_ -= bytes_of(*at);
+    std::swap(at->value, value);  // An assignment could keep the buffer of a longer value.
+    bytes_ += bytes_of(*at);
+    return size() > before;
+  }
+  bool erase(Text name) {
+    const auto found = elements_.find(Name(name));
+    if (found == elements_.end()) return false;
+    bytes_ -= bytes_of(*found);
+    elements_.erase(found);
+    return true;
+  }
+
+ private:
+  static std::size_t bytes_of(const Element& element) {
+    if constexpr (std::same_as<V, std::string>) return element.text.size() + element.value.size();
+    return element.text.size();
+  }
+
+  absl::btree_set<Element, ByHash> elements_;
+  std::size_t bytes_ = 0;
+};
+
+using Set = Dictionary<std::monostate>;
+using Hash = Dictionary<std::string>;
+
+// Holds each member twice: by name, and by score in a tree that knows the ranks.
+class SortedSet {
+ public:
+  using Ranked = std::pair<double, std::string>;
+
+  [[nodiscard]] const auto& elements() const { return scores_.elements(); }
+  [[nodiscard]] std::size_t size() const { return scores_.size(); }
+  [[nodiscard]] std::size_t bytes() const { return scores_.bytes(); }
+  [[nodiscard]] const double* find(Text member) const { return scores_.find(member); }
+  // An iterator over Ranked.
+  [[nodiscard]] auto at_rank(std::size_t rank) const { return ranks_.find_by_order(rank); }
+  [[nodiscard]] std::size_t count_below(const Ranked& at) const { return ranks_.order_of_key(at); }
+
+  // Requires: `score` is not NaN.
+  void put(Text member, double score);
+  bool erase(Text member);
+  Ranked take(std::size_t rank);
+
+ private:
+  Dictionary<double> scores_;
+  __gnu_pbds::tree<Ranked, __gnu_pbds::null_type, std::less<>, __gnu_pbds::rb_tree_tag,
+                   __gnu_pbds::tree_order_statistics_node_update>
+      ranks_;
+};
+
+}  // namespace store

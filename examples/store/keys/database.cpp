@@ -1,0 +1,62 @@
+#include "store/keys/database.hpp"
+
+namespace store {
+
+bool Database::is_live(const Record& record) const {
+  if (record.is_expired(log_time_)) return false;
+  if (record.is_expired(now_)) throw NeedsLog{};
+  return true;
+}
+
+const Record* Database::find(Text key) const {
+  const Record* record = keys_.find(Name(key));
+  return record != nullptr && is_live(*record) ? record : nullptr;
+}
+
+const Record* Database::find(Text key, Type type) const {
+  const Record* record = find(key);
+  require(record == nullptr || record->type() == type,
+          "WRONGTYPE Operation against a key holding the wrong kind of value");
+  return record;
+}
+
+std::optional<Text> Database::string(Text key) const {
+  const Record* record = find(key, Type::kString);
+  return record != nullptr ? std::optional(record->bytes()) : std::nullopt;
+}
+
+const Value& Database::value_of(const Record& record) {
+  if (record.large() != nullptr) return *record.large();
+  ValuePtr& value = unpacked_[record.written()];
+  if (value == nullptr) value = record.unpacked();
+  return *value;
+}
+
+void Database::put(Text key, ValuePtr value, Time expires) {
+  if (size_of(*value) == 0) return writable_->erase(Name(key));
+  put(Record(Name(key), std::move(value)), expires);
+}
+
+void Database::put(Record record, Time expires) {
+  if (expires != kNoExpiry && expires < now_) return writable_->erase(record.key());
+  if (record.type() == Type::kList || record.type() == Type::kSortedSet) on_filled_(record.name());
+  writable_->put(std::move(record), expires);
+}
+
+void Database::put_string(Text key, Text value, Time expires) {
+  if (value.size() <= kSmallBytesMax) return put(Record(Name(key), Type::kString, value), expires);
+  put(key, std::make_shared<Value>(std::string(value)), expires);
+}
+
+void Database::expire(const Record& record, Time expires) {
+  if (expires <= now_) return writable_->erase(record.key());
+  put(record.copy_as(record.key()), expires);
+}
+
+bool Database::erase(Text key) {
+  const bool existed = find(key) != nullptr;
+  writable_->erase(Name(key));
+  return existed;
+}
+
+}  // namespace store

@@ -1,0 +1,100 @@
+// The keys as commands see them: at one time, with types, and without those that have expired.
+// A missing key looks like an empty collection, and an empty collection is removed.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <optional>
+
+#include "store/keys/keyspace.hpp"
+
+namespace store {
+
+// A read has met a key that has expired by the node's time, but not yet by the log's. Another node
+// could still show the key afterwards, so the read must go through the log.
+struct NeedsLog {};
+
+template <class T>
+class Edit;
+
+class Database {
+ public:
+  // For reading only. Throws NeedsLog for a key that expired between the two times.
+  Database(const Keyspace& keys, Time log_time, Time now)
+      : keys_(keys), log_time_(log_time), now_(now) {}
+  // Calls `on_filled` with each key that gets a list or a sorted set.
+  Database(Keyspace& keys, Time now, std::function<void(Text)> on_filled)
+      : keys_(keys),
+        writable_(&keys),
+        log_time_(now),
+        now_(now),
+        on_filled_(std::move(on_filled)) {}
+
+  [[nodiscard]] Time now() const { return now_; }
+  [[nodiscard]] const Keyspace& keys() const { return keys_; }
+  [[nodiscard]] bool is_live(const Record& record) const;
+  // The result is valid until the next change of any key.
+  [[nodiscard]] const Record* find(Text key) const;
+  // From here on, a key of another type causes the error WRONGTYPE.
+  const Record* find(Text key, Type type) const;
+  // These two results are valid until that key changes, or release().
+  [[nodiscard]] std::optional<Text> string(Text key) const;
+  template <class T>
+  [[nodiscard]] const T& read(Text key) {
+    static const T kEmpty;
+    const Record* record = find(key, kTypeOf<T>);
+    return record != nullptr ? std::get<T>(value_of(*record)) : kEmpty;
+  }
+  void release() { unpacked_.clear(); }
+
+  template <class T>
+  [[nodiscard]] Edit<T> edit(Text key) {
+    const Record* record = find(key, kTypeOf<T>);
+    if (record == nullptr) return replace<T>(key);
+    return {*this, key, writable_->open(*record), record->expires()};
+  }
+  // These replace a value of any type.
+  template <class T>
+  [[nodiscard]] Edit<T> replace(Text key) {
+    return {*this, key, empty_value(kTypeOf<T>), kNoExpiry};
+  }
+  void put(Text key, ValuePtr value, Time expires);
+  void put(Record record, Time expires);
+  void put_string(Text key, Text value, Time expires = kNoExpiry);
+  // Removes the key if that time has come.
+  void expire(const Record& record, Time expires);
+  void persist(const Record& record) { put(record.copy_as(record.key()), kNoExpiry); }
+  bool erase(Text key);
+  void clear() { writable_->clear(); }
+
+ private:
+  [[nodiscard]] const Value& value_of(const Record& record);
+
+  const Keyspace& keys_;
+  Keyspace* writable_ = nullptr;
+  Time log_time_;
+  Time now_;
+  std::function<void(Text)> on_filled_;
+  std::map<Change, ValuePtr> unpacked_;
+};
+
+// A value that a command changes. A large one changes in place, so commit() must follow each
+// change, with no error in between. Without a change, omit it: WATCH would see a write.
+template <class T>
+class Edit {
+ public:
+  Edit(Database& database, Text key, ValuePtr value, Time expires)
+      : database_(database), key_(key), value_(std::move(value)), expires_(expires) {}
+
+  T& operator*() const { return std::get<T>(*value_); }
+  T* operator->() const { return &**this; }
+  void commit() const { database_.put(key_, value_, expires_); }
+
+ private:
+  Database& database_;
+  Text key_;
+  ValuePtr value_;
+  Time expires_;
+};
+
+}  // namespace store

@@ -1,0 +1,77 @@
+// All records, including expired ones that are not removed yet.
+#pragma once
+
+#include <deque>
+#include <future>
+#include <memory>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "store/keys/frozen_keys.hpp"
+
+namespace store {
+
+// What WATCH saw. The connection keeps it, so the state needs no list of watchers.
+struct Watch {
+  std::string key;
+  Change since = 0;
+  bool existed = false;
+
+  void serialize(auto& archive) { archive(key, since, existed); }
+};
+
+struct KeyTotals {
+  std::size_t keys = 0;
+  std::size_t expiring = 0;
+  std::size_t weight = 0;
+  Time next_expiry = kNoExpiry;
+
+  [[nodiscard]] bool has_expired(Time now) const { return expiring > 0 && next_expiry < now; }
+};
+
+class Keyspace {
+ public:
+  // Each change invalidates all pointers to records.
+  [[nodiscard]] const Record* find(Name key) const;
+  [[nodiscard]] const Records& records() const { return *records_; }
+  [[nodiscard]] KeyTotals totals() const;
+  [[nodiscard]] Change changes() const { return changes_; }
+  // For a key that was and is missing, this may also be true after very many other removals.
+  [[nodiscard]] bool has_changed(const Watch& watch, Time now) const;
+
+  void put(Record record, Time expires);
+  // The record's value, which the caller may change if it then calls put() or erase().
+  [[nodiscard]] ValuePtr open(const Record& record);
+  void erase(Name key);
+  void erase_expired(Time now, std::size_t count_max);
+  void clear();
+
+  [[nodiscard]] std::shared_ptr<FrozenKeys> freeze(std::size_t piece_bytes);
+  void restore(const SavedKey& saved);
+  void serialize(auto& archive) { archive(changes_, removals_, forgotten_); }
+
+ private:
+  void enter(const Record& record);
+  void retire(Record record);
+  void preserve(const Record& record);
+  void free_in_background(std::shared_ptr<const void> garbage);
+
+  std::shared_ptr<Records> records_ = std::make_shared<Records>();
+  Change changes_ = 0;
+  // For WATCH: the hash and the last write of the latest removed records, and the highest last
+  // write of all earlier ones.
+  std::deque<std::pair<std::uint64_t, Change>> removals_;
+  Change forgotten_ = 0;
+
+  // These follow from the records.
+  absl::btree_set<std::pair<Time, Text>> expiries_;
+  std::size_t weight_ = 0;
+
+  // These differ between nodes, and no command can observe them.
+  std::vector<std::weak_ptr<FrozenKeys>> views_;
+  ValuePtr restored_parts_;
+  std::future<void> freeing_;
+};
+
+}  // namespace store

@@ -1,0 +1,101 @@
+#include "store/keys/list.hpp"
+
+#include <algorithm>
+
+namespace store {
+namespace {
+
+constexpr std::size_t kChunkElementsMax = 256;
+constexpr std::size_t kChunkBytesMax = 8192;
+
+}  // namespace
+
+Text List::Chunk::at(std::size_t index) const {
+  return Text(bytes).substr(starts[index], starts[index + 1] - starts[index]);
+}
+
+void List::Chunk::insert(std::size_t index, Text element) {
+  bytes.insert(starts[index], element);
+  starts.insert(starts.begin() + index, starts[index]);
+  while (++index < starts.size()) starts[index] += static_cast<std::uint32_t>(element.size());
+}
+
+void List::Chunk::erase(std::size_t index) {
+  const std::uint32_t length = starts[index + 1] - starts[index];
+  bytes.erase(starts[index], length);
+  starts.erase(starts.begin() + index);
+  for (; index < starts.size(); ++index) starts[index] -= length;
+  if (bytes.capacity() > 4 * bytes.size()) bytes.shrink_to_fit();
+}
+
+Text List::operator[](std::size_t index) const {
+  const Place place = place_of(index);
+  return chunks_[place.chunk].at(place.index);
+}
+
+void List::insert(std::size_t index, Text element) {
+  if (chunks_.empty()) chunks_.emplace_back();
+  const Place place = place_of(index);
+  Chunk& chunk = chunks_[place.chunk];
+  chunk.insert(place.index, element);
+  bytes_ += element.size();
+  on_resized(place.chunk, 1);
+  const bool is_full = chunk.size() > kChunkElementsMax || chunk.bytes.size() > kChunkBytesMax;
+  if (is_full && chunk.size() > 1) split(place.chunk);
+}
+
+std::string List::take(std::size_t index) {
+  const Place place = place_of(index);
+  Chunk& chunk = chunks_[place.chunk];
+  std::string element(chunk.at(place.index));
+  chunk.erase(place.index);
+  bytes_ -= element.size();
+  on_resized(place.chunk, -1);
+  if (chunk.size() == 0) chunks_.erase(chunks_.begin() + place.chunk);
+  return element;
+}
+
+void List::remove(std::vector<std::size_t> indexes) {
+  std::ranges::sort(indexes, std::greater());
+  if (indexes.size() <= kChunkElementsMax) {
+    for (const std::size_t index : indexes) take(index);
+    return;
+  }
+  List rest;  // Each take() would renumber the chunks.
+  for (std::size_t index = 0; index < size_; ++index) {
+    const bool goes = !indexes.empty() && indexes.back() == index;
+    goes ? indexes.pop_back() : rest.insert(rest.size(), (*this)[index]);
+  }
+  *this = std::move(rest);
+}
+
+List::Place List::place_of(std::size_t index) const {
+  const std::int64_t position = chunks_.front().first + index;
+  const auto chunk = std::ranges::upper_bound(chunks_, position, {}, &Chunk::first) - 1;
+  return {static_cast<std::size_t>(chunk - chunks_.begin()),
+          static_cast<std::size_t>(position - chunk->first)};
+}
+
+void List::on_resized(std::size_t chunk, int difference) {
+  size_ += difference;
+  if (chunk < chunks_.size() / 2) {
+    for (std::size_t i = 0; i <= chunk; ++i) chunks_[i].first -= difference;
+  } else {
+    for (std::size_t i = chunk + 1; i < chunks_.size(); ++i) chunks_[i].first += difference;
+  }
+}
+
+void List::split(std::size_t chunk) {
+  const Chunk whole = std::move(chunks_[chunk]);
+  const auto part = [&whole](std::size_t begin, std::size_t end) {
+    Chunk made{whole.first + static_cast<std::int64_t>(begin)};
+    made.bytes.reserve(whole.starts[end] - whole.starts[begin]);
+    made.starts.reserve(end - begin + 1);
+    for (std::size_t i = begin; i < end; ++i) made.insert(made.size(), whole.at(i));
+    return made;
+  };
+  chunks_[chunk] = part(0, whole.size() / 2);
+  chunks_.insert(chunks_.begin() + chunk + 1, part(whole.size() / 2, whole.size()));
+}
+
+}  // namespace store

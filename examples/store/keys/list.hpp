@@ -1,0 +1,49 @@
+// A list of strings. Neighbours share a buffer, so an element costs only four extra bytes.
+#pragma once
+
+#include <deque>
+#include <string>
+#include <vector>
+
+#include "store/resp/text.hpp"
+
+namespace store {
+
+class List {
+ public:
+  [[nodiscard]] std::size_t size() const { return size_; }
+  [[nodiscard]] std::size_t bytes() const { return bytes_; }
+  // Valid until the list changes.
+  [[nodiscard]] Text operator[](std::size_t index) const;
+
+  void insert(std::size_t index, Text element);
+  std::string take(std::size_t index);
+  void remove(std::vector<std::size_t> indexes);
+
+ private:
+  struct Chunk {
+    // The position of its first element. Positions are consecutive, but begin anywhere: so a change
+    // at either end of the list touches only one chunk.
+    std::int64_t first = 0;
+    std::string bytes = {};
+    std::vector<std::uint32_t> starts = {0};  // Of each element, and then the end.
+
+    [[nodiscard]] std::size_t size() const { return starts.size() - 1; }
+    [[nodiscard]] Text at(std::size_t index) const;
+    void insert(std::size_t index, Text element);
+    void erase(std::size_t index);
+  };
+  struct Place {
+    std::size_t chunk, index;
+  };
+
+  [[nodiscard]] Place place_of(std::size_t index) const;
+  void on_resized(std::size_t chunk, int difference);
+  void split(std::size_t chunk);
+
+  std::deque<Chunk> chunks_;  // None is empty.
+  std::size_t size_ = 0;
+  std::size_t bytes_ = 0;
+};
+
+}  // namespace store

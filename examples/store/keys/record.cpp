@@ -1,0 +1,42 @@
+#include "store/keys/record.hpp"
+
+namespace store {
+
+Record::Record(Name key, Type type, Text packed) : hash_(key.hash()) {
+  const auto key_bytes = static_cast<std::uint32_t>(key.name().size());
+  void* const memory = operator new(sizeof(Head) + key_bytes + packed.size());
+  head_.reset(new (memory) Head{type, key_bytes, packed.size()});
+  std::ranges::copy(packed, std::ranges::copy(key.name(), head_->text()).out);
+}
+
+Record::Record(Name key, ValuePtr value)
+    : Record(key, type_of(*value), is_small(*value) ? packer_of(*value)(Text::npos) : "") {
+  if (is_small(*value)) return;
+  head_->value_bytes = weight_of(*value);
+  head_->large = std::move(value);
+}
+
+Record Record::copy_as(Name key) const {
+  Record copy = large() != nullptr ? Record(key, large()) : Record(key, type(), bytes());
+  copy.stamp(expires(), written());
+  return copy;
+}
+
+Text Record::bytes() const {
+  if (large() != nullptr) return std::get<std::string>(*large());
+  return {head_->text() + head_->key_bytes, head_->value_bytes};
+}
+
+ValuePtr Record::unpacked() const {
+  if (large() != nullptr) return large();
+  ValuePtr value = empty_value(type());
+  unpack(bytes(), *value);
+  return value;
+}
+
+void Record::Free::operator()(Head* head) const {
+  head->~Head();
+  operator delete(head);
+}
+
+}  // namespace store

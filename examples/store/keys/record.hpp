@@ -1,0 +1,67 @@
+// One key with its value. The key and a small value share one allocation.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+
+#include "store/keys/value.hpp"
+
+namespace store {
+
+using Time = std::int64_t;  // Milliseconds since 1970.
+inline constexpr Time kNoExpiry = -1;
+using Change = std::uint64_t;  // The keyspace numbers its writes from 1.
+
+class Record {
+ public:
+  Record(Name key, Type type, Text packed);
+  // Packs a small value, and shares a large one.
+  Record(Name key, ValuePtr value);
+  // Shares a large value with this record.
+  [[nodiscard]] Record copy_as(Name key) const;
+
+  [[nodiscard]] std::uint64_t hash() const { return hash_; }
+  // The text stays in place when the record moves.
+  [[nodiscard]] Text name() const { return {head_->text(), head_->key_bytes}; }
+  [[nodiscard]] Name key() const { return {hash(), name()}; }
+  [[nodiscard]] Type type() const { return head_->type; }
+  // Null if the value is packed.
+  [[nodiscard]] const ValuePtr& large() const { return head_->large; }
+  // Requires: the value is packed, or a string.
+  [[nodiscard]] Text bytes() const;
+  [[nodiscard]] ValuePtr unpacked() const;
+  void prefetch() const { __builtin_prefetch(head_.get()); }
+  // Its estimated memory, when it was made.
+  [[nodiscard]] std::size_t weight() const { return 96 + head_->key_bytes + head_->value_bytes; }
+
+  [[nodiscard]] Time expires() const { return head_->expires; }
+  [[nodiscard]] bool is_expired(Time now) const {
+    return expires() != kNoExpiry && expires() < now;
+  }
+  [[nodiscard]] Change written() const { return head_->written; }
+  void stamp(Time expires, Change written) {
+    head_->expires = expires;
+    head_->written = written;
+  }
+
+ private:
+  // The key and the packed value follow it.
+  struct Head {
+    Type type;
+    std::uint32_t key_bytes;
+    std::size_t value_bytes;
+    ValuePtr large = nullptr;
+    Time expires = kNoExpiry;
+    Change written = 0;
+
+    [[nodiscard]] char* text() { return reinterpret_cast<char*>(this + 1); }
+  };
+  struct Free {
+    void operator()(Head* head) const;
+  };
+
+  std::uint64_t hash_;  // Not in the head, so that a search stays within the tree's nodes.
+  std::unique_ptr<Head, Free> head_;
+};
+
+}  // namespace store

@@ -1,0 +1,79 @@
+#include "store/node/agreed_clock.hpp"
+
+#include <synod/fields.hpp>
+
+namespace store {
+namespace {
+
+constexpr Time kTolerance = 1000;
+constexpr Time kRoundTripMax = 2000;
+
+struct ClockNote {
+  std::uint64_t asked_at = 0;              // By the steady clock of the node that asks.
+  std::optional<std::uint64_t> wall = {};  // Set in the answer.
+
+  static auto fields(auto& m) { return std::tie(m.asked_at, m.wall); }
+};
+
+}  // namespace
+
+std::optional<Time> AgreedClock::now() const {
+  if (!agreed_offset_.has_value()) return std::nullopt;
+  return std::max<Time>(0, steady_() + *agreed_offset_);
+}
+
+void AgreedClock::on_deadline(synod::DecorationContext& context) {
+  std::vector<synod::NodeId> others;
+  for (const synod::PeerStatus& peer : context.peers()) others.push_back(peer.id);
+  context.send(others, synod::to_payload(ClockNote{static_cast<std::uint64_t>(steady_())}).bytes());
+  agree(context);
+  due_ = context.now().after(std::chrono::milliseconds(is_confirmed_ ? 1000 : 50));
+}
+
+void AgreedClock::on_message(synod::DecorationContext& context, synod::NodeId from,
+                             std::span<const std::byte> bytes) {
+  ClockNote note;
+  if (!synod::from_bytes(bytes, note)) return;
+  if (!note.wall.has_value()) {
+    note.wall = wall_();
+    return context.send({&from, 1}, synod::to_payload(note).bytes());
+  }
+  const Time received = steady_();
+  const std::uint64_t round_trip = received - note.asked_at;
+  if (round_trip > kRoundTripMax || *note.wall > INT64_MAX / 2) return;
+  // The member read its clock at some moment of the round trip. The estimate moves only as far as
+  // it must, so a slow answer does not spoil it.
+  const Time min = *note.wall - received;
+  Time& offset = offsets_.try_emplace(from, wall_() - received).first->second;
+  offset = std::clamp<Time>(offset, min - 1, min + round_trip + 1);
+  agree(context);
+}
+
+void AgreedClock::agree(synod::DecorationContext& context) {
+  const synod::ReplicaView replica = context.replica();
+  if (replica.cluster == nullptr) return;
+  std::erase_if(offsets_,
+                [&](const auto& each) { return replica.cluster->find(each.first) == nullptr; });
+  const Time own = offsets_[replica.id] = wall_() - steady_();
+  const auto has_quorum_within = [&](Time min, Time max) {
+    std::vector<synod::NodeId> ids;
+    for (const auto& [id, offset] : offsets_) {
+      if (min <= offset && offset <= max) ids.push_back(id);
+    }
+    return replica.cluster->has_quorums(ids);
+  };
+  std::optional<Time> reached;
+  for (const auto& [id, offset] : offsets_) {
+    if (offset > reached && has_quorum_within(offset, INT64_MAX)) reached = offset;
+  }
+  is_confirmed_ = reached && has_quorum_within(*reached - kTolerance, *reached + kTolerance);
+  if (!reached.has_value()) return;
+  agreed_offset_ = reached;
+  const bool is_off = std::abs(own - *reached) > kTolerance;
+  if (!std::exchange(has_warned_, is_off) && is_off) {
+    context.warn("this machine's clock differs from the cluster's time by " +
+                 std::to_string(own - *reached) + " ms: synchronise the clocks of all members");
+  }
+}
+
+}  // namespace store

@@ -1,0 +1,45 @@
+// A decoration that tells the time of day that the clocks of a quorum have reached. So one clock
+// that runs ahead cannot expire any key. See docs/adr/0047-the-store-asks-a-quorum-for-the-time.md.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <optional>
+
+#include <synod/decoration.hpp>
+
+#include "store/keys/record.hpp"
+
+namespace store {
+
+class AgreedClock final : public synod::Decoration {
+ public:
+  // This machine's clocks, in milliseconds. The second never jumps.
+  AgreedClock(std::function<Time()> wall, std::function<Time()> steady)
+      : wall_(std::move(wall)), steady_(std::move(steady)) {}
+
+  // Nothing until a quorum has answered once.
+  [[nodiscard]] std::optional<Time> now() const;
+  // Whether the clocks of a quorum show that time, give or take a second.
+  [[nodiscard]] bool is_confirmed() const { return is_confirmed_; }
+
+  [[nodiscard]] std::string_view name() const override { return "store_clock"; }
+  void on_start(synod::DecorationContext& context) override { due_ = context.now(); }
+  [[nodiscard]] synod::Timestamp deadline() const override { return due_; }
+  void on_deadline(synod::DecorationContext& context) override;
+  void on_message(synod::DecorationContext& context, synod::NodeId from,
+                  std::span<const std::byte> bytes) override;
+
+ private:
+  void agree(synod::DecorationContext& context);
+
+  std::function<Time()> wall_, steady_;
+  synod::Timestamp due_ = synod::Timestamp::max();
+  // How far each member's clock is ahead of steady_(). So a member counts even while it is down.
+  std::map<synod::NodeId, Time> offsets_;
+  std::optional<Time> agreed_offset_;
+  bool is_confirmed_ = false;
+  bool has_warned_ = false;
+};
+
+}  // namespace store

@@ -1,0 +1,142 @@
+#include "store/node/connection.hpp"
+
+#include <asio/post.hpp>
+
+#include "common/listening.hpp"
+
+namespace store {
+
+using TlsPhase = synod::TlsSession::Phase;
+
+Connection::Connection(Server& server, asio::ip::tcp::socket socket,
+                       std::unique_ptr<synod::TlsSession> tls)
+    : server_(server),
+      socket_(std::move(socket)),
+      timer_(socket_.get_executor()),
+      tls_(std::move(tls)) {}
+
+void Connection::start() {
+  asio::error_code ignored;
+  const std::string address = examples::address_text(socket_.remote_endpoint(ignored));
+  conversation_ = std::make_shared<Conversation>(server_, *this, address);
+  self_ = shared_from_this();
+  update();
+}
+
+void Connection::update() {
+  if (self_ == nullptr) return;
+  conversation_->advance();
+  const bool was_stopped = !conversation_->can_advance();
+  write();
+  if (was_stopped && conversation_->can_advance()) update_soon();  // The output has room again.
+  server_.clients.count_memory(client());
+  if (tls_ != nullptr && tls_->phase() == TlsPhase::kEnded) {
+    if (tls_->refusal().has_value()) server_.clients.evict(client(), tls_->refusal()->text);
+    server_.clients.drop(client());
+  }
+  if (client().phase == Client::Phase::kEnding && !is_writing_) linger();
+  if (client().phase == Client::Phase::kDropped) return close();
+  if (!is_reading_ && conversation_->wants_input()) read();
+}
+
+void Connection::update_soon() {
+  if (std::exchange(is_update_posted_, true)) return;
+  asio::post(socket_.get_executor(), [this, alive = shared_from_this()] {
+    is_update_posted_ = false;
+    update();
+  });
+}
+
+void Connection::set_alarm(std::int64_t milliseconds) {
+  constexpr std::int64_t kCentury = 3'155'760'000'000;
+  timer_.expires_after(
+      std::chrono::milliseconds(milliseconds == 0 ? kCentury : std::min(milliseconds, kCentury)));
+  if (milliseconds == 0) return;
+  timer_.async_wait([this, alive = shared_from_this()](const asio::error_code& cancelled) {
+    // An alarm can be replaced after it has gone off.
+    if (cancelled || self_ == nullptr || timer_.expiry() > std::chrono::steady_clock::now()) return;
+    is_lingering_ ? server_.clients.drop(client()) : conversation_->on_alarm();
+    update();
+  });
+}
+
+void Connection::read() {
+  is_reading_ = true;
+  const auto on_read = [this, alive = shared_from_this()](const asio::error_code& error,
+                                                          std::size_t size) {
+    is_reading_ = false;
+    if (self_ == nullptr) return;
+    if (error) {
+      conversation_->on_input_ended();
+    } else if (tls_ != nullptr) {
+      decrypt(std::as_bytes(std::span(buffer_).first(size)));
+    } else {
+      conversation_->receive({buffer_.data(), size});
+    }
+    update();
+  };
+  socket_.async_read_some(asio::buffer(buffer_), on_read);
+}
+
+void Connection::decrypt(std::span<const std::byte> encrypted) {
+  tls_->add_input(encrypted);
+  if (tls_->phase() == TlsPhase::kHandshake) {
+    tls_->shake_hands();
+    if (tls_->phase() != TlsPhase::kOpen) return;
+    client().certified_user = tls_->peer().user;
+    server_.log_in(client(), client().certified_user);
+  }
+  while (const std::size_t size = tls_->read(std::as_writable_bytes(std::span(buffer_)))) {
+    conversation_->receive({buffer_.data(), size});
+  }
+}
+
+ByteQueue& Connection::next_output() {
+  if (tls_ == nullptr) return client().output;
+  if (encrypted_.size() > 0) return encrypted_;
+  const Text plain = client().output.front().substr(0, 4 * buffer_.size());
+  tls_->write(std::as_bytes(std::span(plain)));
+  client().output.take(plain.size());
+  synod::Bytes bytes;
+  tls_->take_output(bytes);
+  encrypted_.back() += as_text(bytes);
+  return encrypted_;
+}
+
+void Connection::write() {
+  while (!is_writing_ && client().phase != Client::Phase::kDropped) {
+    ByteQueue& output = next_output();
+    if (output.size() == 0) break;
+    asio::error_code error;
+    output.take(socket_.write_some(asio::buffer(output.front()), error));
+    if (error == asio::error::would_block) {
+      is_writing_ = true;
+      socket_.async_wait(socket_.wait_write,
+                         [this, alive = shared_from_this()](const asio::error_code&) {
+                           is_writing_ = false;
+                           update();
+                         });
+    } else if (error) {
+      server_.clients.drop(client());
+    }
+  }
+}
+
+// Closing a socket with unread input resets it, and the client could miss the last error reply.
+void Connection::linger() {
+  if (!conversation_->wants_input()) return server_.clients.drop(client());
+  if (std::exchange(is_lingering_, true)) return;
+  asio::error_code ignored;
+  socket_.shutdown(socket_.shutdown_send, ignored);
+  set_alarm(5000);
+}
+
+void Connection::close() {
+  conversation_->close();
+  asio::error_code ignored;
+  socket_.close(ignored);
+  timer_.cancel();
+  self_.reset();  // The update that the drop has posted still holds this object.
+}
+
+}  // namespace store

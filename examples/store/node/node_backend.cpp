@@ -1,0 +1,157 @@
+#include "store/node/node_backend.hpp"
+
+#include <numeric>
+#include <set>
+
+namespace store {
+namespace {
+
+using namespace std::chrono_literals;
+using std::chrono::steady_clock;
+using std::chrono::system_clock;
+
+constexpr std::size_t kUndeliveredBytesMax = 16u << 20;
+constexpr Time kLogAheadMax = 5000;
+
+template <class Clock>
+Time milliseconds_of() {
+  return Clock::now().time_since_epoch() / 1ms;
+}
+
+// The fewest acceptors that can choose an entry.
+std::uint64_t copies_in(const synod::Cluster& cluster) {
+  std::multiset<std::uint64_t, std::greater<>> weights;
+  for (const synod::Member& member : cluster.members) {
+    if (member.roles.accept) weights.insert(member.weight);
+  }
+  const std::uint64_t quorum =
+      cluster.policy.sizes(std::reduce(weights.begin(), weights.end())).phase2;
+  std::uint64_t copies = 0, sum = 0;
+  for (const std::uint64_t weight : weights) copies += std::exchange(sum, sum + weight) < quorum;
+  return copies;
+}
+
+}  // namespace
+
+NodeBackend::NodeBackend(synod::Node<Store>& node, synod::Duration timeout)
+    : node_(node),
+      timeout_(timeout),
+      clock_(
+          node.decorate<AgreedClock>(milliseconds_of<system_clock>, milliseconds_of<steady_clock>)),
+      admin_(node),
+      timer_(node.get_executor()),
+      seed_(system_clock::now().time_since_epoch().count()) {
+  tick();
+}
+
+void NodeBackend::stop() {
+  is_stopped_ = true;
+  timer_.cancel();
+  release_early_jobs();
+}
+
+void NodeBackend::run(Job& job, Done<absl::StatusOr<Answer>> done) {
+  const std::optional<Time> now = clock_.now();
+  if (!now.has_value() && job.route != Route::kStaleRead && !is_stopped_) {
+    return early_jobs_.push_back({job, std::move(done), steady_clock::now() + timeout_});
+  }
+  job.batch.time = now.has_value() ? *now : milliseconds_of<system_clock>();
+  job.route == Route::kLog ? append(job, std::move(done)) : read(job, std::move(done));
+}
+
+// If the leader fails meanwhile, the node sends the entry to the next one. It takes effect once.
+void NodeBackend::append(const Job& job, Done<absl::StatusOr<Answer>> done) {
+  synod::AppendOptions options;
+  options.timeout = timeout_;
+  options.session = job.once;
+  node_.async_append(Store::Entry(job.batch), std::move(options), std::move(done));
+}
+
+void NodeBackend::read(const Job& job, Done<absl::StatusOr<Answer>> done) {
+  const bool is_stale = job.route == Route::kStaleRead;
+  synod::ReadOptions options(is_stale ? synod::kStale : synod::kLinearizable);
+  options.timeout = timeout_;
+  const auto answer_from = [this, &job, is_stale](const Store& store) {
+    // The node runs all reads that are ready before it calls any handler.
+    if (undelivered_bytes_ > kUndeliveredBytesMax) return Answer();
+    Answer answer = store.read(job.batch, is_stale, ++seed_);
+    undelivered_bytes_ += answer.replies.size();
+    return answer;
+  };
+  node_.async_read(options, answer_from,
+                   [this, done = std::move(done)](absl::StatusOr<Answer> answer) mutable {
+                     if (answer.ok()) undelivered_bytes_ -= answer->replies.size();
+                     done(std::move(answer));
+                   });
+}
+
+void NodeBackend::inspect(std::function<void(const Store&)> look) {
+  const auto reader = [look = std::move(look)](const Store& store) {
+    look(store);
+    return true;
+  };
+  node_.async_read(synod::kStale, reader, [](const absl::StatusOr<bool>&) {});
+}
+
+void NodeBackend::administer(const std::string& line, Done<std::string> done) {
+  admin_.async_ask(line, std::move(done));
+}
+
+void NodeBackend::open_session(Done<absl::StatusOr<synod::SessionId>> done) {
+  node_.async_open_session({.within = timeout_}, std::move(done));
+}
+
+void NodeBackend::end_session(synod::SessionId session, Done<absl::Status> done) {
+  node_.async_end_session(session, std::move(done));
+}
+
+Overview NodeBackend::overview() const {
+  const synod::ReplicaView view = node_.view();
+  return {.totals = node_.local().totals,
+          .node = view.id.value(),
+          .leader = view.leader.id().value(),
+          .copies = view.cluster != nullptr ? copies_in(*view.cluster) : 1};
+}
+
+void NodeBackend::tick() {
+  timer_.expires_after(100ms);
+  timer_.async_wait([this](const asio::error_code& cancelled) {
+    if (cancelled || is_stopped_) return;
+    release_early_jobs();
+    sweep();
+    tick();
+  });
+}
+
+void NodeBackend::release_early_jobs() {
+  for (EarlyJob& early : std::exchange(early_jobs_, {})) {
+    if (clock_.now().has_value() || is_stopped_) {
+      run(early.job, std::move(early.done));
+    } else if (steady_clock::now() < early.deadline) {
+      early_jobs_.push_back(std::move(early));
+    } else {
+      early.done(synod::to_status(
+          {.kind = synod::AppendErrorKind::kNoQuorum,
+           .fate = early.job.once ? synod::Fate::kUnknown : synod::Fate::kDidNotHappen,
+           .detail = "this node has not reached a quorum since its start; see SYNOD STATUS"}));
+    }
+  }
+}
+
+// The leader sweeps while keys have expired, or the log's time is wrong.
+void NodeBackend::sweep() {
+  const std::optional<Time> now = clock_.now();
+  if (!now.has_value() || is_sweeping_) return;
+  const Store::Local& local = node_.local();
+  const bool is_ahead = clock_.is_confirmed() && local.time > *now + kLogAheadMax;
+  if (!(is_ahead || local.totals.has_expired(*now)) || !node_.view().leader.is_self()) return;
+  is_sweeping_ = true;
+  node_.async_append(Store::Entry(Sweep{*now, is_ahead}),
+                     [this](const absl::StatusOr<Answer>& answer) {
+                       is_sweeping_ = false;
+                       if (answer.ok() && node_.local().totals.has_expired(node_.local().time))
+                         sweep();
+                     });
+}
+
+}  // namespace store

@@ -1,0 +1,106 @@
+#include "store/node/options.hpp"
+
+#include <unistd.h>
+
+#include <fstream>
+
+#include <absl/strings/str_split.h>
+
+#include "common/listening.hpp"
+
+namespace store {
+namespace {
+
+// The machine's memory, or the container's if that is less.
+std::uint64_t available_memory() {
+  std::uint64_t bytes = sysconf(_SC_PHYS_PAGES) * sysconf(_SC_PAGESIZE);
+  for (const char* path :
+       {"/sys/fs/cgroup/memory.max", "/sys/fs/cgroup/memory/memory.limit_in_bytes"}) {
+    if (std::uint64_t limit = 0; std::ifstream(path) >> limit) bytes = std::min(bytes, limit);
+  }
+  return bytes;
+}
+
+void add_mebibytes(examples::CommandLine& line, const examples::Option& option,
+                   std::uint64_t& bytes) {
+  line.add(option, [&bytes](const std::string& value) {
+    bytes = examples::parse_number(value, 1, 1u << 30).value_or(0) << 20;
+    return bytes == 0 ? "a number of MiB" : "";
+  });
+}
+
+void add_access(examples::CommandLine& line, Options& options) {
+  Accounts& accounts = options.settings.accounts;
+  line.heading("Access");
+  add_tls(line, options.certificates);
+  line.flag("--plain-clients", "With --tls: use it only between the nodes", options.plain_clients);
+  add_users(line, accounts.users, "Serve only these users; `synod password` makes a hash");
+  line.add({"--admins", "NAME,...", "The users who may change the members"},
+           [&](const std::string& value) {
+             accounts.admins = absl::StrSplit(value, ',');
+             return "";
+           });
+}
+
+void add_limits(examples::CommandLine& line, Options& options) {
+  Settings& settings = options.settings;
+  settings.memory_max = available_memory() / 4;
+  line.heading("Limits");
+  add_mebibytes(line,
+                {"--max-memory", "MIB", "For keys and values (default: a quarter of the memory)"},
+                settings.memory_max);
+  add_mebibytes(line, {"--client-memory", "MIB", "For the buffers of all clients (default 512)"},
+                settings.clients.bytes_max);
+  line.number({"--max-clients", "N", "Connections (default 10000)"}, settings.clients.count_max, 1,
+              1'000'000);
+  line.milliseconds({"--timeout", "MS", "How long a command waits for a quorum (default 10000)"},
+                    options.timeout);
+  line.milliseconds({"--leader-timeout", "MS", "When a silent leader is replaced (default 1000)"},
+                    options.leader_timeout);
+  line.flag("--no-lease", "Ask a quorum for reads at the leader too", options.no_lease);
+}
+
+std::string conflict_in(const Accounts& accounts, bool has_tls) {
+  for (const auto& [name, user] : accounts.users.value_or(synod::Users())) {
+    if (!has_tls && user.password_hashes.empty()) {
+      return "without TLS for clients, each of --users needs a hash from `synod password`";
+    }
+    for (const std::string& hash : user.password_hashes) {
+      if (hash.find_first_not_of("0123456789abcdef") == Text::npos) continue;
+      return "the hash of user " + name + " must be SHA-256 in lower-case hexadecimal digits";
+    }
+  }
+  for (const std::string& name : accounts.admins) {
+    if (!accounts.needs_login) return "--admins needs --users, or TLS for clients";
+    if (accounts.rights_of(name) != Rights::kAdmin)
+      return "--admins names '" + name + "', who may not write";
+  }
+  return "";
+}
+
+}  // namespace
+
+std::optional<int> parse_options(std::vector<std::string> arguments, Options& options) {
+  examples::CommandLine line("synod-store",
+                             "Runs one node of a replicated store for Redis clients.");
+  options.cluster.name = "synod-store";
+  add_member_switches(line, options, options.directory);
+  add_access(line, options);
+  add_limits(line, options);
+  if (const std::optional<int> status = line.parse(std::move(arguments))) return status;
+
+  Accounts& accounts = options.settings.accounts;
+  const bool has_tls = !options.certificates.empty() && !options.plain_clients;
+  accounts.needs_login = has_tls || accounts.users.has_value();
+  accounts.has_password = [users = accounts.users.value_or(synod::Users())](Text user,
+                                                                            Text password) {
+    return synod::authenticate(users, user, password).has_value();
+  };
+  options.settings.clients.count_max = examples::clients_max(options.settings.clients.count_max);
+  for (const std::string& why : {options.conflict(), conflict_in(accounts, has_tls)}) {
+    if (!why.empty()) return line.refuse(why);
+  }
+  return std::nullopt;
+}
+
+}  // namespace store

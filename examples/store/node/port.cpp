@@ -1,0 +1,62 @@
+#include "store/node/port.hpp"
+
+#include <netinet/tcp.h>
+
+#include "common/listening.hpp"
+#include "store/node/connection.hpp"
+
+namespace store {
+
+using asio::ip::tcp;
+
+absl::StatusOr<std::string> Port::open(const std::string& address) {
+  if (absl::Status status = examples::listen_at(acceptor_, address); !status.ok()) return status;
+  const tcp::endpoint endpoint = acceptor_.local_endpoint();
+  if (!endpoint.address().is_loopback() && tls_ == nullptr) {
+    server_.settings.log(
+        server_.settings.accounts.needs_login
+            ? "warning: passwords cross the network unencrypted: use --tls"
+            : "warning: any client may write and change the members: use --tls or --users");
+  }
+  accept();
+  return examples::address_text(endpoint);
+}
+
+void Port::close() {
+  asio::error_code ignored;
+  acceptor_.close(ignored);
+  pause_.cancel();
+  for (const auto& [id, client] : std::map(server_.clients.by_id())) server_.clients.drop(*client);
+}
+
+void Port::accept() {
+  acceptor_.async_accept([this](const asio::error_code& error, tcp::socket socket) {
+    if (!acceptor_.is_open()) return;
+    if (!error) {
+      welcome(std::move(socket));
+      return accept();
+    }
+    pause_.expires_after(std::chrono::milliseconds(100));  // The process may lack descriptors.
+    pause_.async_wait([this](const asio::error_code&) { accept(); });
+  });
+}
+
+void Port::welcome(tcp::socket socket) {
+  asio::error_code ignored;
+  socket.non_blocking(true, ignored);
+  if (!server_.clients.make_room()) {
+    ++server_.counters.rejected_connections;
+    constexpr Text kFull = "-ERR max number of clients reached\r\n";
+    if (tls_ == nullptr) socket.write_some(asio::buffer(kFull), ignored);
+    return;
+  }
+  socket.set_option(tcp::no_delay(true), ignored);
+  socket.set_option(tcp::socket::keep_alive(true), ignored);
+  const int idle_seconds = 60;
+  setsockopt(socket.native_handle(), IPPROTO_TCP, TCP_KEEPIDLE, &idle_seconds,
+             sizeof(idle_seconds));
+  auto session = tls_ != nullptr ? tls_->begin(synod::TlsRole::kAcceptsUser) : nullptr;
+  std::make_shared<Connection>(server_, std::move(socket), std::move(session))->start();
+}
+
+}  // namespace store

@@ -1,0 +1,33 @@
+// Accepts clients.
+#pragma once
+
+#include <asio/ip/tcp.hpp>
+#include <asio/steady_timer.hpp>
+#include <synod/tls.hpp>
+
+#include "store/server/server.hpp"
+
+namespace store {
+
+class Port {
+ public:
+  // `tls` may be null.
+  Port(const asio::any_io_executor& executor, Server& server, std::shared_ptr<synod::Tls> tls)
+      : server_(server), tls_(std::move(tls)), acceptor_(executor), pause_(executor) {}
+
+  // Returns the address, with the port that the system chose if it was 0.
+  [[nodiscard]] absl::StatusOr<std::string> open(const std::string& address);
+  // Also closes all connections.
+  void close();
+
+ private:
+  void accept();
+  void welcome(asio::ip::tcp::socket socket);
+
+  Server& server_;
+  std::shared_ptr<synod::Tls> tls_;
+  asio::ip::tcp::acceptor acceptor_;
+  asio::steady_timer pause_;
+};
+
+}  // namespace store

@@ -1,0 +1,207 @@
+// Who a client is: HELLO, AUTH, ACL and CLIENT.
+#include <absl/strings/ascii.h>
+#include <absl/strings/str_cat.h>
+
+#include "store/server/handler.hpp"
+
+namespace store {
+namespace {
+
+void authenticate(Request& request, Text user, Text password) {
+  const Accounts& accounts = request.server.settings.accounts;
+  const bool is_right =
+      accounts.needs_login ? accounts.has_password(user, password) : user == "default";
+  request.server.counters.failed_logins += !is_right;
+  require(is_right, "WRONGPASS invalid username-password pair or user is disabled.");
+  request.server.log_in(request.client, std::string(user));
+}
+
+void auth(Request& request) {
+  require(request.left() <= 2, kSyntaxError);
+  require(request.left() == 2 || request.server.settings.accounts.needs_login,
+          "ERR AUTH <password> called without any password configured for the default user. Are "
+          "you sure your configuration is correct?");
+  authenticate(request, request.left() == 2 ? request[1] : "default", request.words().back());
+  request.reply.ok();
+}
+
+Text to_client_name(Text word) {
+  require(word.size() <= 256, "ERR a client's name may have at most 256 bytes");
+  require(std::ranges::all_of(word, absl::ascii_isgraph),
+          "ERR Client names cannot contain spaces, newlines or special characters.");
+  return word;
+}
+
+void reply_hello(Client& client) {
+  Reply reply = client.reply();
+  reply.map(7);
+  for (const Text word :
+       std::array<Text, 5>{"server", "redis", "version", kRedisVersion, "proto"}) {
+    reply.string(word);
+  }
+  reply.integer(static_cast<int>(client.protocol));
+  reply.string("id");
+  reply.integer(client.id);
+  for (const Text word : {"mode", "standalone", "role", "master", "modules"}) reply.string(word);
+  reply.array(0);
+}
+
+void hello(Request& request) {
+  Client& client = request.client;
+  auto version = static_cast<std::int64_t>(client.protocol);
+  if (request.left() > 0)
+    version = request.integer("ERR Protocol version is not an integer or out of range");
+  require(version == 2 || version == 3, "NOPROTO unsupported protocol version");
+  std::string name = client.name;
+  Words login;
+  while (request.left() > 0) {
+    if (request.accept("auth", 2)) {
+      login = request.next(2);
+    } else if (request.accept("setname", 1)) {
+      name = to_client_name(request.next());
+    } else {
+      fail("ERR Syntax error in HELLO option '" + excerpt(request.next()) + "'");
+    }
+  }
+  if (!login.empty()) authenticate(request, login[0], login[1]);
+  require(client.rights != Rights::kNone,
+          "NOAUTH log in first, or use HELLO 3 AUTH <user> <password>");
+  client.name = name;
+  client.protocol = static_cast<Protocol>(version);
+  reply_hello(client);
+}
+
+void acl_whoami(Request& request) { request.reply.string(request.client.user); }
+
+template <bool kWithRules>
+void acl_users(Request& request) {
+  constexpr std::array kRules{"", "+@all -@write -@admin -publish -spublish", "+@all -@admin",
+                              "+@all"};
+  const Accounts& accounts = request.server.settings.accounts;
+  std::vector<std::string> lines;
+  for (const auto& [name, user] :
+       accounts.users.value_or(synod::Users{{request.client.user, {}}})) {
+    const char* rules = kRules[static_cast<std::size_t>(accounts.rights_of(name))];
+    lines.push_back(kWithRules ? absl::StrCat("user ", name, " on ~* &* ", rules) : name);
+  }
+  request.reply.strings(lines);
+}
+
+void acl_change(Request& /*request*/) {
+  fail("ERR to change the users, restart each node with other --users");
+}
+
+void client_id(Request& request) { request.reply.integer(request.client.id); }
+
+void client_getname(Request& request) {
+  request.client.name.empty() ? request.reply.null() : request.reply.string(request.client.name);
+}
+
+void client_setname(Request& request) {
+  request.client.name = to_client_name(request[2]);
+  request.reply.ok();
+}
+
+void client_setinfo(Request& request) {
+  request.next();
+  const bool is_name = request.either("lib-name", "lib-ver");
+  (is_name ? request.client.library : request.client.library_version) = to_client_name(request[3]);
+  request.reply.ok();
+}
+
+void client_tracking(Request& request) {
+  require(is(request[2], "off"),
+          "ERR synod-store has no tracking: a client's cache would be stale");
+  request.reply.ok();
+}
+
+// Libraries expect the fields that are always 0 here.
+std::string line_about(const Client& client) {
+  const std::string flags =
+      absl::StrCat(client.is_subscribed() ? "P" : "", client.transaction.is_open() ? "x" : "",
+                   client.allows_stale ? "r" : "");
+  return absl::StrCat(
+      "id=", client.id, " addr=", client.address, " fd=0 name=", client.name,
+      " age=", seconds_since(client.connected), " idle=", seconds_since(client.last_input),
+      " flags=", flags.empty() ? "N" : flags, " db=0 sub=", client.subscriptions[kChannel].size(),
+      " psub=", client.subscriptions[kPattern].size(),
+      " ssub=", client.subscriptions[kShardChannel].size(), " multi=", client.transaction.queued(),
+      " qbuf=", client.input.size(),
+      " qbuf-free=0 argv-mem=0 obl=0 oll=0 omem=", client.output.size(), " tot-mem=", client.held(),
+      " cmd=", std::string(client.last_command), " user=", client.user,
+      " resp=", static_cast<int>(client.protocol), " lib-name=", client.library,
+      " lib-ver=", client.library_version, "\n");
+}
+
+void client_info(Request& request) { request.reply.verbatim(line_about(request.client)); }
+
+// Takes filters such as "TYPE pubsub".
+std::vector<Client*> take_clients(Request& request, bool skips_caller) {
+  std::set<std::uint64_t> ids;
+  std::map<std::string, Text> filters{{"skipme", skips_caller ? "yes" : "no"}};
+  if (request.left() == 1 && skips_caller) filters = {{"addr", request.next()}, {"skipme", "no"}};
+  while (request.left() > 0) {
+    const std::string name = lower(request.next());
+    require(std::set<Text>{"id", "addr", "user", "type", "skipme"}.contains(name), kSyntaxError);
+    filters[name] = request.next();
+    if (name != "id") continue;
+    ids.insert(to_integer(filters[name], "ERR Invalid client ID"));
+    while (request.left() > 0 && parse_integer(request.rest()[0])) ids.insert(request.integer());
+  }
+  std::vector<Client*> chosen;
+  for (const auto& [id, client] : request.server.clients.by_id()) {
+    if (filters.contains("id") && !ids.contains(id)) continue;
+    if (filters.contains("addr") && filters["addr"] != client->address) continue;
+    if (filters.contains("user") && filters["user"] != client->user) continue;
+    if (filters.contains("type") &&
+        !is(filters["type"], client->is_subscribed() ? "pubsub" : "normal"))
+      continue;
+    if (client != &request.client || is(filters["skipme"], "no")) chosen.push_back(client);
+  }
+  return chosen;
+}
+
+void client_list(Request& request) {
+  request.next();
+  std::string lines;
+  for (const Client* client : take_clients(request, false)) lines += line_about(*client);
+  request.reply.verbatim(lines);
+}
+
+void client_kill(Request& request) {
+  request.next();
+  const bool has_filters = request.left() > 1;
+  const std::vector<Client*> chosen = take_clients(request, true);
+  require(has_filters || !chosen.empty(), "ERR No such client");
+  for (Client* client : chosen) {
+    client->phase = Client::Phase::kEnding;
+    if (client != &request.client) request.server.clients.drop(*client);
+  }
+  has_filters ? request.reply.integer(chosen.size()) : request.reply.ok();
+}
+
+}  // namespace
+
+NodeCommands client_commands() {
+  return {
+      {"acl", -2, list_subcommands},
+      {"acl|deluser", -3, acl_change},
+      {"acl|list", 2, acl_users<true>, Timing::kInOrder, Rights::kAdmin},
+      {"acl|setuser", -3, acl_change},
+      {"acl|users", 2, acl_users<false>, Timing::kInOrder, Rights::kAdmin},
+      {"acl|whoami", 2, acl_whoami},
+      {"auth", -2, auth, Timing::kAlone, Rights::kNone},
+      {"client", -2, list_subcommands},
+      {"client|getname", 2, client_getname},
+      {"client|id", 2, client_id},
+      {"client|info", 2, client_info},
+      {"client|kill", -3, client_kill, Timing::kInOrder, Rights::kAdmin},
+      {"client|list", -2, client_list, Timing::kInOrder, Rights::kAdmin},
+      {"client|setinfo", 4, client_setinfo},
+      {"client|setname", 3, client_setname},
+      {"client|tracking", -3, client_tracking},
+      {"hello", -1, hello, Timing::kAlone, Rights::kNone},
+  };
+}
+
+}  // namespace store

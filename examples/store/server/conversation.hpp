@@ -1,0 +1,68 @@
+// Turns one client's requests into jobs, and their answers into replies.
+//
+// Synod does not order appends that run at the same time. So a conversation has one job at a time,
+// and puts all requests that have arrived into it. They stay in the input until they have replies.
+#pragma once
+
+#include <memory>
+
+#include "store/server/server.hpp"
+
+namespace store {
+
+struct Handler;
+
+class Conversation : public std::enable_shared_from_this<Conversation> {
+ public:
+  // The link must live until close().
+  Conversation(Server& server, Link& link, std::string address);
+
+  // --- For the link ---
+  [[nodiscard]] Client& client() { return client_; }
+  [[nodiscard]] bool wants_input() const;
+  [[nodiscard]] bool can_advance() const;
+  void receive(Text bytes);
+  // The client has sent all. It still gets its replies, unless it would have to wait for a key.
+  void on_input_ended() { has_input_ended_ = true; }
+  void on_alarm() { is_overdue_ = ticket_ != 0; }
+  // Runs the requests that can run now. Afterwards, send the output and count the memory.
+  void advance();
+  void close();
+
+  // --- For the commands that the node answers ---
+  // The answer to this job is the command's reply.
+  void start(Draft draft);
+  // No further request runs until the result is called, with a function that writes the reply.
+  using Resume = std::function<void(const std::function<void(Reply)>&)>;
+  [[nodiscard]] Resume suspend();
+
+ private:
+  [[nodiscard]] bool step();
+  [[nodiscard]] std::size_t parse(Text input);
+  [[nodiscard]] const Command* batchable_command() const;
+  void start_pipeline(const Command* command, std::size_t size);
+  void run_alone(Text request);
+  void run_here(const Handler& handler, Words words);
+  void send_job();
+  void on_answer(Answer answer);
+  void on_failure(const absl::Status& status);
+  void write_replies(const Answer& answer);
+  void begin_wait(Wait wait);
+  void end_wait();
+
+  Server& server_;
+  Client client_;
+  RequestParser parser_;
+  bool has_input_ended_ = false;
+
+  bool is_busy_ = false;
+  Draft draft_;               // The job under way.
+  bool is_pipeline_ = false;  // Its requests are the start of the input.
+  bool needs_log_ = false;    // The next job must go through the log.
+
+  Waiters::Ticket ticket_ = 0;  // Not 0: the first request of the input waits for a key.
+  bool is_woken_ = false;
+  bool is_overdue_ = false;
+};
+
+}  // namespace store

@@ -1,0 +1,32 @@
+// A job that a connection puts together from its requests.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "store/commands/command.hpp"
+#include "store/server/backend.hpp"
+
+namespace store {
+
+struct Draft {
+  Job job = {};
+  // The requests that this node answers itself, one for each gap in the answer.
+  std::vector<std::string> gap_requests = {};
+  std::size_t count = 0;
+  std::size_t bytes = 0;
+  bool has_watch = false;
+
+  // `command` is null for a request that only concerns this node. That one stays out of the log.
+  void add(const Command* command, Text request) {
+    job.batch.requests += command != nullptr ? request : kGap;
+    if (command == nullptr || command->effect == kPublishes) gap_requests.emplace_back(request);
+    if (command != nullptr && command->effect != kReads) job.route = Route::kLog;
+    has_watch |= command != nullptr && command->name == "watch";
+    ++count;
+    bytes += request.size();
+  }
+  [[nodiscard]] std::size_t held() const { return bytes + 64 * gap_requests.size(); }
+};
+
+}  // namespace store

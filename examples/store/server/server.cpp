@@ -1,0 +1,61 @@
+#include "store/server/server.hpp"
+
+namespace store {
+
+Rights Accounts::rights_of(const std::string& user) const {
+  if (!needs_login) return Rights::kAdmin;
+  if (user.empty() || (users.has_value() && !users->contains(user))) return Rights::kNone;
+  if (users.has_value() && users->at(user).access == synod::Access::kRead) return Rights::kRead;
+  return admins.contains(user) ? Rights::kAdmin : Rights::kWrite;
+}
+
+void Server::log_in(Client& client, const std::string& user) const {
+  client.user = user.empty() ? "default" : user;
+  client.rights = settings.accounts.rights_of(user);
+}
+
+std::vector<Figure> Server::figures() const {
+  const KeyTotals totals = backend.overview().totals;
+  return {
+      {"clients", "connected_clients", "clients", "Connected clients.", clients.by_id().size()},
+      {"clients", "blocked_clients", "blocked_clients", "Clients in a blocking command.",
+       waiters.size()},
+      {"clients", "maxclients", "clients_max", "The limit of clients.", settings.clients.count_max},
+      {"memory", "used_memory", "memory_bytes", "The estimated memory of all keys.", totals.weight},
+      {"memory", "maxmemory", "memory_max_bytes", "The limit of that estimate.",
+       settings.memory_max},
+      {"memory", "mem_clients_normal", "client_bytes", "The buffers of all clients.",
+       clients.held()},
+      {"stats", "total_connections_received", "connections_total", "Accepted connections.",
+       clients.received()},
+      {"stats", "total_commands_processed", "commands_total", "Commands from this node's clients.",
+       counters.commands},
+      {"stats", "rejected_connections", "rejected_connections_total",
+       "Connections beyond the limit of clients.", counters.rejected_connections},
+      {"stats", "evicted_clients", "evicted_clients_total",
+       "Clients that the node closed; its log says why.", clients.evicted()},
+      {"stats", "acl_access_denied_auth", "failed_logins_total", "Wrong passwords.",
+       counters.failed_logins},
+      {"stats", "pubsub_channels", "channels", "Channels with subscribers at this node.",
+       subscriptions.of(kChannel).size()},
+      {"synod", "failed_commands", "failed_commands_total",
+       "Commands that the cluster did not answer.", counters.failed_commands},
+      {"", "", "keys", "Keys.", totals.keys},
+      {"", "", "expiring_keys", "Keys with an expiry.", totals.expiring},
+  };
+}
+
+void Server::on_published(Text channel, Text message, bool is_sharded) {
+  subscriptions.deliver(channel, message, is_sharded);
+}
+
+void Server::on_loaded() {
+  subscriptions.evict_all("this node has skipped messages, because it loaded a snapshot");
+  waiters.check_all();
+}
+
+std::uint64_t seconds_since(std::chrono::steady_clock::time_point then) {
+  return (std::chrono::steady_clock::now() - then) / std::chrono::seconds(1);
+}
+
+}  // namespace store

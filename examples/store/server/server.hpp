@@ -1,0 +1,64 @@
+// What the conversations of one node share. All of it runs on the node's thread, without I/O.
+#pragma once
+
+#include <synod/users.hpp>
+
+#include "store/server/subscriptions.hpp"
+#include "store/server/waiters.hpp"
+
+namespace store {
+
+// Who may do what.
+struct Accounts {
+  bool needs_login = false;
+  std::optional<synod::Users> users = {};  // Not set: each user with a certificate may write.
+  std::set<std::string> admins = {};
+  std::function<bool(Text user, Text password)> has_password = [](Text, Text) { return false; };
+
+  // For a user who has proved their name. The name is empty otherwise.
+  [[nodiscard]] Rights rights_of(const std::string& user) const;
+};
+
+struct Settings {
+  Accounts accounts = {};
+  ClientLimits clients = {};
+  std::uint64_t memory_max = UINT64_MAX;
+  Clients::Log log = [](const std::string&) {};
+};
+
+struct Counters {
+  std::uint64_t commands = 0;
+  std::uint64_t failed_commands = 0;  // The cluster gave no answer.
+  std::uint64_t failed_logins = 0;
+  std::uint64_t rejected_connections = 0;
+};
+
+// A number that both INFO and the metrics show.
+struct Figure {
+  Text section, field, metric, help;
+  std::uint64_t value;
+};
+
+struct Server final : Listener {
+  Server(Backend& its_backend, Settings its_settings)
+      : backend(its_backend), settings(std::move(its_settings)) {}
+
+  void log_in(Client& client, const std::string& user) const;
+  [[nodiscard]] std::vector<Figure> figures() const;
+
+  void on_published(Text channel, Text message, bool is_sharded) override;
+  void on_filled(Text key) override { waiters.check(key); }
+  void on_loaded() override;
+
+  Backend& backend;
+  const Settings settings;
+  const std::chrono::steady_clock::time_point started = std::chrono::steady_clock::now();
+  Clients clients{settings.clients, settings.log};
+  Subscriptions subscriptions{clients};
+  Waiters waiters{backend};
+  Counters counters;
+};
+
+[[nodiscard]] std::uint64_t seconds_since(std::chrono::steady_clock::time_point then);
+
+}  // namespace store

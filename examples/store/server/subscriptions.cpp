@@ -1,0 +1,77 @@
+#include "store/server/subscriptions.hpp"
+
+namespace store {
+namespace {
+
+constexpr std::size_t kUnreadMessagesMax = 32u << 20;  // In bytes.
+
+std::size_t subscription_weight(Text name) { return 2 * name.size() + 256; }
+
+}  // namespace
+
+std::size_t Subscriptions::count_receivers(Text channel, bool is_sharded) const {
+  std::size_t count = 0;
+  each_match(channel, is_sharded,
+             [&](const auto& subscribers, Words) { count += subscribers.size(); });
+  return count;
+}
+
+void Subscriptions::add(Client& client, Topic topic, const std::string& name) {
+  if (!client.subscriptions[topic].insert(name).second) return;
+  client.subscription_bytes += subscription_weight(name);
+  topics_[topic][name].insert(&client);
+}
+
+void Subscriptions::remove(Client& client, Topic topic, const std::string& name) {
+  const auto found = topics_[topic].find(name);
+  if (found == topics_[topic].end() || found->second.erase(&client) == 0) return;
+  if (found->second.empty()) topics_[topic].erase(found);
+  client.subscription_bytes -= subscription_weight(name);
+  client.subscriptions[topic].erase(name);
+}
+
+void Subscriptions::remove_all(Client& client) {
+  for (const Topic topic : {kChannel, kPattern, kShardChannel}) {
+    for (const std::string& name : std::exchange(client.subscriptions[topic], {})) {
+      remove(client, topic, name);
+    }
+  }
+}
+
+void Subscriptions::deliver(Text channel, Text message, bool is_sharded) {
+  each_match(channel, is_sharded, [&](const std::set<Client*>& subscribers, Words header) {
+    for (Client* client : subscribers) {
+      if (client->output.size() > kUnreadMessagesMax) {
+        clients_.evict(*client, "it has 32 MiB of unread messages");
+      }
+      if (client->phase != Client::Phase::kOpen) continue;
+      client->reply().push(header.size() + 1);
+      for (const Text word : header) client->reply().string(word);
+      client->reply().string(message);
+      client->link.update_soon();
+      clients_.count_memory(*client);
+    }
+  });
+}
+
+void Subscriptions::evict_all(Text reason) {
+  for (const auto& [id, client] : std::map(clients_.by_id())) {
+    if (client->is_subscribed()) clients_.evict(*client, reason);
+  }
+}
+
+void Subscriptions::each_match(
+    Text channel, bool is_sharded,
+    const std::function<void(const std::set<Client*>&, Words)>& visit) const {
+  const ByName& channels = topics_[is_sharded ? kShardChannel : kChannel];
+  if (const auto found = channels.find(channel); found != channels.end()) {
+    visit(found->second, std::array<Text, 2>{is_sharded ? "smessage" : "message", channel});
+  }
+  if (is_sharded) return;
+  for (const auto& [pattern, subscribers] : topics_[kPattern]) {
+    if (matches(pattern, channel))
+      visit(subscribers, std::array<Text, 3>{"pmessage", pattern, channel});
+  }
+}
+
+}  // namespace store

@@ -1,0 +1,30 @@
+// One connection's watched keys, and its requests between MULTI and EXEC.
+#pragma once
+
+#include "store/server/draft.hpp"
+
+namespace store {
+
+class Transaction {
+ public:
+  [[nodiscard]] bool is_open() const { return queue_.has_value(); }
+  [[nodiscard]] std::int64_t queued() const { return is_open() ? queue_->count : -1; }
+  [[nodiscard]] std::size_t held() const { return watch_bytes_ + (is_open() ? queue_->held() : 0); }
+
+  void watch(Watch watch);
+  // A WATCH failed. The client may have sent EXEC already, which must not run unguarded.
+  void lose_watch() { refusal_ = "EXECABORT Transaction discarded because a WATCH failed."; }
+  void open();
+  void add(const Command* command, Text request);
+  void on_refused_request();
+  // Ends the transaction and the watches. Throws an Error if it must not run.
+  [[nodiscard]] Draft finish();
+
+ private:
+  std::optional<Draft> queue_;
+  std::vector<Watch> watches_;
+  std::size_t watch_bytes_ = 0;
+  Text refusal_;
+};
+
+}  // namespace store

@@ -1,0 +1,55 @@
+// The replicated state. This class is all that Synod knows of the store.
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <tuple>
+
+#include <cereal/types/deque.hpp>
+#include <cereal/types/string.hpp>
+#include <cereal/types/utility.hpp>
+#include <cereal/types/variant.hpp>
+#include <cereal/types/vector.hpp>
+#include <synod/decorations/membership.hpp>
+#include <synod/state.hpp>
+
+#include "store/batch.hpp"
+
+namespace store {
+
+class Store {
+ public:
+  using Entry = std::variant<Batch, Sweep>;
+  using Outcome = Answer;
+  // Belongs to the node, and is not replicated.
+  struct Local {
+    Listener* listener = nullptr;
+    KeyTotals totals;
+    Time time = 0;
+  };
+
+  Answer apply(const synod::ApplyContext& context, const Entry& entry, Local& local);
+  // For a batch without writes. A stale read never needs the log.
+  [[nodiscard]] Answer read(const Batch& batch, bool is_stale, std::uint64_t seed) const;
+  [[nodiscard]] std::optional<Type> type_of(Text key) const;
+
+  // With this, operators can change the members.
+  auto components() { return std::tie(members_); }
+
+  // Snapshots: see docs/how-to/large-state.md.
+  using Piece = store::Piece;
+  [[nodiscard]] std::function<std::optional<Piece>()> freeze(std::size_t piece_bytes = 128u << 10);
+  void restore(const Piece& piece);
+  void serialize(auto& archive, std::uint32_t /*version*/) { archive(time_, keys_); }
+  void on_loaded(Local& local) const;
+
+ private:
+  Answer run(const Batch& batch, Listener& listener, synod::RoundNum round);
+  Answer run(const Sweep& sweep, Listener& listener, synod::RoundNum round);
+
+  Keyspace keys_;
+  Time time_ = 0;  // The highest time of any entry so far.
+  synod::Membership members_;
+};
+
+}  // namespace store

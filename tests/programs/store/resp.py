@@ -1,0 +1,71 @@
+"""A small RESP client that hides nothing: each reply keeps its type."""
+import collections
+import socket
+
+# `kind` is the reply's first character. `value` is bytes, a list of replies, or None for any null.
+# The list of a map alternates between keys and values.
+Reply = collections.namedtuple("Reply", "kind value")
+
+
+class Error(Exception):
+    """An error reply."""
+
+
+def encode(*words):
+    words = [word if isinstance(word, bytes) else str(word).encode() for word in words]
+    return b"*%d\r\n" % len(words) + b"".join(b"$%d\r\n%b\r\n" % (len(word), word) for word in words)
+
+
+def plain(reply):
+    """The reply as str, int, list, None or Error."""
+    if reply.value is None:
+        return None
+    if isinstance(reply.value, list):
+        return [plain(each) for each in reply.value]
+    return {":": int, "-": Error}.get(reply.kind, str)(reply.value.decode("latin-1"))
+
+
+class Connection:
+    def __init__(self, port, tls=None):
+        self.socket = socket.create_connection(("127.0.0.1", port), timeout=60)
+        self.socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+        if tls:
+            self.socket = tls.wrap_socket(self.socket)
+        self.input = self.socket.makefile("rb")
+
+    def __enter__(self):
+        return self
+
+    def __exit__(self, *_):
+        self.close()
+
+    def close(self):
+        self.input.close()
+        self.socket.close()
+
+    def send(self, *words):
+        self.socket.sendall(encode(*words))
+
+    def read(self):
+        line = self.input.readline()
+        if not line:
+            raise ConnectionError("the server closed the connection")
+        kind, text = chr(line[0]), line[1:-2]
+        if kind == "_" or (kind in "$*" and text == b"-1"):
+            return Reply(kind, None)
+        if kind in "$=":
+            return Reply(kind, self.input.read(int(text) + 2)[:-2])
+        if kind in "*~>%":
+            return Reply(kind, [self.read() for _ in range(int(text) * (2 if kind == "%" else 1))])
+        return Reply(kind, text)
+
+    def receive(self):
+        """The next reply as a plain value. Raises an error reply."""
+        value = plain(self.read())
+        if isinstance(value, Error):
+            raise value
+        return value
+
+    def __call__(self, *words):
+        self.send(*words)
+        return self.receive()

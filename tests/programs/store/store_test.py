@@ -1,0 +1,178 @@
+"""What the store adds to Redis, on real processes."""
+import os
+import pathlib
+import re
+import signal
+import socket
+import ssl
+import subprocess
+import unittest
+import urllib.request
+
+from resp import Connection, Error, encode
+from servers import Servers
+from waiting import free_ports_in_a_row, wait_until
+
+EXAMPLE = pathlib.Path(__file__).resolve().parents[3] / "examples/store"
+
+
+def figure(node, name):
+    return int(re.search(rf"\n{name}:(\d+)", node("INFO"))[1])
+
+
+class StoreCase(unittest.TestCase):
+    def setUp(self):
+        self.servers = self.enterContext(Servers())
+
+    def connect(self, node, tls=None):
+        return self.enterContext(Connection(node.port, tls))
+
+    def synod(self, *words):
+        return subprocess.check_output([os.environ["SYNOD_COMMAND"], *words], cwd=self.servers.folder, text=True)
+
+    def refuses(self, pattern, call, *words):
+        self.assertRaisesRegex(Error, pattern, call, *words)
+
+
+class Replication(StoreCase):
+    def test_keys_expiries_and_sessions_survive_the_crash_of_all_nodes(self):
+        nodes = self.servers.start_cluster()
+        session, value = nodes[0]("SYNOD", "SESSION"), "x" * 4_190_000
+        for node in nodes:
+            node("RPUSH", "list", value)
+            self.assertEqual(node("SYNOD", "ONCE", session, 1, "INCR", "once"), 1)
+        nodes[0]("SYNOD", "SNAPSHOT")
+        nodes[1]("SET", "later", "v", "EX", 9999)
+        expiry = nodes[2]("PEXPIRETIME", "later")
+        for step in "kill", "start":
+            for node in nodes:
+                getattr(node, step)()
+        for node in nodes:
+            self.assertTrue(node("LRANGE", "list", 0, -1) == [value] * 3)
+            self.assertEqual(node("PEXPIRETIME", "later"), expiry)
+            self.assertEqual(node("SYNOD", "ONCE", session, 1, "INCR", "once"), 1)
+            client = self.connect(node)
+            self.assertEqual([client("MULTI"), client("INCR", "once")], ["OK", "QUEUED"])
+            self.assertEqual(client("SYNOD", "ONCE", session, 2, "EXEC"), [2])
+        self.assertEqual(client("WAIT", 1, 0), 1)
+        client("SYNOD", "END", session)
+        self.refuses("^NOSESSION", client, "SYNOD", "ONCE", session, 3, "INCR", "once")
+
+        client("SET", "brief", "v", "PX", 50)
+        wait_until(lambda: all(node("DBSIZE") == 3 for node in nodes), "the leader removes an expired key")
+
+    def test_a_node_without_a_quorum_says_what_it_knows(self):
+        first, *others = self.servers.start_cluster(3, "--no-lease")
+        first("SET", "k", "old")
+        first("SYNOD", "SNAPSHOT")
+        session = first("SYNOD", "SESSION")
+        for node in first, *others:
+            node.kill()
+        first.command += ["--timeout", 200]
+        first.start()
+        client = self.connect(first)
+        self.refuses("^TRYAGAIN", client, "GET", "k")
+        self.refuses("^TRYAGAIN", client, "SET", "k", "new")
+        self.refuses("^UNKNOWN", client, "SYNOD", "ONCE", session, 1, "INCR", "n")
+        self.assertEqual([client("PING"), client("READONLY"), client("GET", "k")], ["PONG", "OK", "old"])
+
+
+class Members(StoreCase):
+    def test_are_replaced_added_and_removed_at_run_time(self):
+        first, _, third = self.servers.start_cluster(3, "--admin", self.servers.folder / "{id}.sock")
+
+        def await_voters(ids):
+            wait_until(lambda: re.fullmatch(" ".join(rf"{id}=\S+,voter,\S+" for id in ids), first("SYNOD", "MEMBERS")),
+                       f"the voters are {ids}")
+
+        first("ZADD", "z", *(word for n in range(1000) for word in (n, n)))
+        third.kill()
+        fourth = self.servers.start_node(4, "--join")
+        first("INCR", "n")
+        first("SYNOD", "MEMBER", "REPLACE", 3, f"4={self.servers.addresses[4]}")
+        await_voters("124")
+        fifth = self.servers.start_node(5, "--join")
+        self.synod("--admin", "1.sock", "member", "add", f"5={self.servers.addresses[5]}")
+        await_voters("1245")
+        first("SYNOD", "MEMBER", "REMOVE", 2)
+        await_voters("145")
+        self.assertEqual([fourth("ZPOPMAX", "z"), fifth("ZCARD", "z")], [["999", "999"], 999])
+
+
+class Security(StoreCase):
+    def tls(self, user=None):
+        context = ssl.create_default_context(cafile=self.servers.folder / "certs/node-1/ca.crt")
+        context.check_hostname = False
+        if user:
+            context.load_cert_chain(*(self.servers.folder / f"certs/user-{user}/tls.{end}" for end in ("crt", "key")))
+        return context
+
+    def test_users_prove_their_names_with_certificates_or_passwords(self):
+        folder = self.servers.folder
+        for words in "init certs synod-store", "node certs 1 2 3", "user certs ann eve":
+            self.synod("cert", *words.split())
+        users = "ann,bob:read:" + self.synod("password", "secret").split()[-1]
+        node, *_ = self.servers.start_cluster(3, "--tls", folder / "certs/node-{id}", "--users", users)
+        ann, value = self.connect(node, self.tls("ann")), "x" * 3_000_000
+        self.assertEqual([ann("ACL", "WHOAMI"), ann("SET", "k", value)], ["ann", "OK"])
+        self.refuses("^NOPERM", ann, "SYNOD", "MEMBER", "REMOVE", 2)
+        self.refuses("^NOAUTH", self.connect(node, self.tls("eve")), "GET", "k")
+        bob = self.connect(node, self.tls())
+        self.refuses("^NOAUTH", bob, "GET", "k")
+        self.refuses("^WRONGPASS", bob, "AUTH", "ann", "")
+        bob("HELLO", 3, "AUTH", "bob", (folder / "secret").read_text().strip())
+        self.assertTrue(bob("MGET", *"kkkk") == [value] * 4)
+        self.refuses("^NOPERM", bob, "DEL", "k")
+        self.assertRaises(ConnectionError, node, "PING")
+        wait_until(lambda: "configure TLS on both sides" in node.log(), "the node says why")
+
+
+class Sockets(StoreCase):
+    def test_rude_clients_metrics_and_a_shutdown(self):
+        monitor = f"127.0.0.1:{self.servers.ports.pop()}"
+        node, = self.servers.start_cluster(1, "--monitor", monitor, "--max-clients", 20)
+        with self.subTest("a client sends a long pipeline before it reads"):
+            client, value = self.connect(node), "x" * 100_000
+            client.socket.sendall(encode("GETSET", "k", value) * 400)
+            client.socket.shutdown(socket.SHUT_WR)
+            self.assertEqual([client.receive() for _ in range(400)].count(value), 399)
+        with self.subTest("the error reaches a client that is still sending"):
+            self.refuses("at most 4194304 bytes", node, "SET", "k", "x" * 20_000_000)
+        with self.subTest("a waiting client times out or leaves"):
+            self.assertIsNone(node("BLPOP", "q", 0.01))
+            with Connection(node.port) as waiter:
+                waiter.send("BLPOP", "q", 0)
+                wait_until(lambda: figure(node, "blocked_clients") == 1, "it waits")
+            wait_until(lambda: figure(node, "connected_clients") == 1, "it is gone")
+        with self.subTest("the store's metrics are beside the library's"):
+            fetch = urllib.request.build_opener(urllib.request.ProxyHandler({})).open
+            wait_until(lambda: re.search(r"(?m)^store_keys\S* 1$", fetch(f"http://{monitor}/metrics").read().decode()),
+                       "one key")
+        with self.subTest("too many clients"):
+            clients = [self.connect(node) for _ in range(25)]
+            self.refuses("max number of clients", clients[-1].receive)
+        clients[0]("SUBSCRIBE", "c")
+        clients[1].send("BLPOP", "q", 1000)
+        clients[2].socket.sendall(encode("GET", "k") * 1000)
+        clients[3].socket.sendall(b"INCR n\nPING\n" * 1000)
+        self.assertEqual(node.kill(signal.SIGTERM), 0, node.log())
+
+
+class RunScript(StoreCase):
+    def test_serves_at_three_ports_and_keeps_its_data(self):
+        port = free_ports_in_a_row(6)
+        for run in 0, 1:
+            with subprocess.Popen([EXAMPLE / "run", "--port", str(port), "--data", "kept"], cwd=self.servers.folder,
+                                  stdout=subprocess.PIPE, text=True) as script:
+                try:
+                    self.assertTrue(any("is ready" in line for line in script.stdout))
+                    for index in range(3):
+                        with Connection(port + index) as client:
+                            self.assertEqual(client("INCR", "n"), 3 * run + index + 1)
+                finally:
+                    script.terminate()
+            self.assertRaises(ConnectionError, Connection, port)
+
+
+if __name__ == "__main__":
+    unittest.main()

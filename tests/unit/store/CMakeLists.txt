@@ -1,0 +1,7 @@
+if(TARGET synod-store)
+  synod_add_test(store_unit_test
+    LABEL unit PREFIX store.
+    SOURCES agreed_clock_test.cpp conversation_test.cpp state_test.cpp
+            ${PROJECT_SOURCE_DIR}/examples/store/node/agreed_clock.cpp
+    DEPENDS store_server synod::simulation)
+endif()

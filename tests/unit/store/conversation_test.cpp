@@ -1,0 +1,293 @@
+// What the comparison with Redis cannot show: routes, time, failures, races and limits.
+#include <gmock/gmock.h>
+
+#include "local_node.hpp"
+
+namespace store {
+namespace {
+
+using ::testing::ElementsAre;
+using ::testing::EndsWith;
+using ::testing::HasSubstr;
+using ::testing::MatchesRegex;
+using ::testing::StartsWith;
+
+std::string times(int count, const std::string& text) {
+  std::string all;
+  while (count-- > 0) all += text;
+  return all;
+}
+
+class Talk : public ::testing::Test {
+ protected:
+  LocalNode node;
+  Caller ann{node}, bob{node}, carl{node};
+};
+
+TEST_F(Talk, APipelineIsOneEntryAndReadsAreNone) {
+  EXPECT_EQ(ann("SET k 1;INCR k;GET k"), "+OK :2 $1 2");
+  EXPECT_EQ(ann("GET k;READONLY;GET k;READWRITE;MULTI;GET k;EXEC"),
+            "$1 2 +OK $1 2 +OK +OK +QUEUED *1 $1 2");
+  EXPECT_THAT(node.routes, ElementsAre(Route::kLog, Route::kRead, Route::kStaleRead, Route::kRead));
+}
+
+TEST_F(Talk, RequestsMayArriveByteByByte) {
+  for (const char byte : times(3, "*2\r\n$4\r\nINCR\r\n$1\r\nk\r\nPING\r\n")) ann.send({&byte, 1});
+  EXPECT_EQ(ann(), ":1 +PONG :2 +PONG :3 +PONG");
+}
+
+TEST_F(Talk, ABatchThatStopsEarlyRunsEachCommandOnce) {
+  EXPECT_THAT(ann("SETRANGE big 600000 x;" + times(10, "GET big;INCR k;")), EndsWith(":10"));
+  EXPECT_GT(node.entries, 4u);
+}
+
+TEST_F(Talk, AClientThatHasSentAllStillGetsItsReplies) {
+  ann.send("INCR k\nPING\nINCR k\n");
+  ann.conversation->on_input_ended();
+  EXPECT_EQ(ann(), ":1 +PONG :2");
+  EXPECT_FALSE(ann.is_open());
+}
+
+TEST_F(Talk, EachCommandOfAFailedJobLearnsItsFate) {
+  using enum synod::Fate;
+  for (const auto& [fate, word] :
+       {std::pair(kDidNotHappen, "-TRYAGAIN"), {kUnknown, "-UNKNOWN"}, {kHappened, "-APPLIED"}}) {
+    node.failure = fate;
+    EXPECT_THAT(ann("INCR a;INCR b;PING"),
+                MatchesRegex(times(2, word + std::string("[^-]*")) + ".PONG"));
+  }
+}
+
+TEST_F(Talk, CommandsOfTheNodeKeepTheirPlaceInATransactionButStayOutOfTheLog) {
+  bob("SUBSCRIBE c");
+  EXPECT_THAT(ann("MULTI;INCR k;ECHO secret;PUBLISH c m;INCR k;EXEC"),
+              EndsWith("*4 :1 $6 secret :1 :2"));
+  EXPECT_EQ(node.last_logged, "INCR k\n\nPUBLISH c m\nINCR k\n");
+}
+
+TEST_F(Talk, AddsDecimalsAsPeopleDo) {
+  EXPECT_EQ(ann("INCRBYFLOAT k 0.1;INCRBYFLOAT k 0.2;INCRBYFLOAT k -0.3"), "$3 0.1 $3 0.3 $1 0");
+}
+
+TEST_F(Talk, SaysThatItRunsNoScripts) {
+  EXPECT_THAT(ann("EVAL x 0"), HasSubstr("runs no scripts"));
+}
+
+TEST_F(Talk, ClosesAnHttpRequestBeforeItsBodyRuns) {
+  ann("POST / HTTP/1.1;;SET k 1");
+  EXPECT_EQ(bob("EXISTS k"), ":0");
+}
+
+// --- Expiry ---
+
+TEST_F(Talk, AKeyThatOneReaderSawExpiredIsGoneForASlowerClock) {
+  for (const std::string read : {"EXISTS k", "MULTI;EXISTS k;EXEC"}) {
+    ann("SET k v PX 100");
+    node.now += 100;
+    EXPECT_THAT(ann(read), EndsWith(":1"));
+    ++node.now;
+    EXPECT_THAT(ann(read), EndsWith(":0"));
+    node.now -= 50;
+    EXPECT_EQ(bob("EXISTS k"), ":0");
+    node.now += 50;
+  }
+}
+
+TEST_F(Talk, AStaleReadHidesAnExpiredKeyWithoutTheLog) {
+  ann("SET k v PX 100;READONLY");
+  node.now += 101;
+  EXPECT_EQ(ann("EXISTS k"), ":0");
+  EXPECT_EQ(node.entries, 1u);
+}
+
+TEST_F(Talk, TheTimeGoesBackOnlyWhenNoExpiredKeyIsLeft) {
+  for (int i = 0; i < 5000; ++i) ann("PSETEX " + std::to_string(i) + " 10 v");
+  node.apply(Sweep{node.now + 1'000'000});
+  node.apply(Sweep{node.now, true});
+  EXPECT_EQ(ann("KEYS *"), "*0");
+  node.apply(Sweep{node.now, true});
+  EXPECT_EQ(node.local.time, node.now);
+}
+
+// --- WATCH ---
+
+TEST_F(Talk, WatchSeesAKeyThatCameAndWentHoweverLongAgo) {
+  for (const int others : {0, 5000}) {
+    ann("WATCH k");
+    bob("SET k 1;DEL k;" + times(others, "SET other 1;DEL other;"));
+    EXPECT_EQ(ann("MULTI;EXEC"), "+OK *-1");
+  }
+}
+
+TEST_F(Talk, WatchSeesAnExpiryButNotAnEarlierOne) {
+  ann("SET k v PX 100;WATCH k");
+  node.now += 101;
+  EXPECT_EQ(ann("MULTI;EXEC"), "+OK *-1");
+  EXPECT_EQ(bob("EXISTS k"), ":0");
+  EXPECT_EQ(ann("WATCH k;MULTI;INCR k;EXEC"), "+OK +OK +QUEUED *1 :1");
+}
+
+TEST_F(Talk, ATransactionDoesNotRunAfterItsWatchFailed) {
+  node.failure = synod::Fate::kDidNotHappen;
+  EXPECT_THAT(ann("WATCH k;MULTI;INCR k;EXEC;EXISTS k"), EndsWith("a WATCH failed. :0"));
+}
+
+// --- Blocking commands ---
+
+TEST_F(Talk, WaitersAreServedInOrderWithOneEntryEach) {
+  EXPECT_EQ(ann("BLPOP q 0;PING"), "");
+  bob("BLPOP other q 0");
+  carl("RPUSH q a");
+  EXPECT_EQ(node.entries, 4u);
+  EXPECT_EQ(ann("BLPOP q 0"), "*2 $1 q $1 a +PONG");
+  carl("RPUSH q b c");
+  EXPECT_EQ(bob(), "*2 $1 q $1 b");
+  EXPECT_EQ(ann(), "*2 $1 q $1 c");
+}
+
+TEST_F(Talk, APushBetweenTheAttemptAndItsAnswerWakesTheWaiter) {
+  ann.send("BLPOP q 0\n");
+  node.step();
+  node.apply(Batch{"RPUSH q a\n"});
+  EXPECT_EQ(ann(), "*2 $1 q $1 a");
+}
+
+TEST_F(Talk, ATimeOutDuringTheAttemptLosesNoElement) {
+  ann("BLPOP q 1.5");
+  EXPECT_EQ(ann.alarm, 1500);
+  node.apply(Batch{"RPUSH q a\n"});
+  while (node.entries < 3) node.step();
+  ann.ring();
+  EXPECT_EQ(ann("BLPOP q 1"), "*2 $1 q $1 a");
+  ann.ring();
+  EXPECT_EQ(ann(), "*-1");
+}
+
+TEST_F(Talk, AWaiterThatLeavesOrWantsAnotherTypeTakesNothing) {
+  ann("BLPOP q 0");
+  bob("BZPOPMIN q 0");
+  carl("BLPOP q 0");
+  node.apply(Batch{"RPUSH q a\n"});
+  ann.conversation->on_input_ended();
+  EXPECT_EQ(carl(), "*2 $1 q $1 a");
+  EXPECT_EQ(bob(), "");
+}
+
+TEST_F(Talk, ASnapshotWakesWaitersAndClosesSubscribers) {
+  ann("BLPOP q 0");
+  bob("SUBSCRIBE c");
+  Store::Local elsewhere;
+  node.state.apply({}, Batch{"RPUSH q a\n"}, elsewhere);
+  node.state.on_loaded(node.local);
+  EXPECT_EQ(ann(), "*2 $1 q $1 a");
+  EXPECT_FALSE(bob.is_open());
+}
+
+// --- Limits ---
+
+TEST_F(Talk, RefusesALargeRequestBeforeItArrives) {
+  EXPECT_THAT(ann("INCR k;*1\r\n$5000000\r"), MatchesRegex(":1 -ERR.* at most 4194304 bytes"));
+}
+
+TEST_F(Talk, RefusesATransactionThatDoesNotFitIntoAnEntry) {
+  const std::string replies =
+      ann("MULTI;" + times(80, "SET k " + std::string(60'000, 'x') + ";") + "EXEC");
+  EXPECT_THAT(replies, MatchesRegex(".*at most 4 MiB.*EXECABORT.*"));
+  EXPECT_EQ(node.entries, 0u);
+}
+
+TEST_F(Talk, RefusesToMultiplyAValue) {
+  ann("SETRANGE k 30000000 x;SADD s a");
+  EXPECT_THAT(ann("MGET" + times(1000, " k")), HasSubstr("exceed 128 MiB"));
+  EXPECT_THAT(ann("SRANDMEMBER s -99999999999"), StartsWith("-ERR count"));
+  EXPECT_THAT(ann("LCS k k"), StartsWith("-ERR Insufficient"));
+}
+
+TEST_F(Talk, StopsRunningTheRequestsOfAClientThatDoesNotRead) {
+  ann.reads = false;
+  ann("SETRANGE big 1000000 x;" + times(30, "GET big;") + "INCR k");
+  EXPECT_EQ(bob("EXISTS k"), ":0");
+  EXPECT_TRUE(ann.conversation->wants_input());
+  ann.reads = true;
+  EXPECT_TRUE(ann().ends_with(":1"));
+}
+
+TEST_F(Talk, ClosesASubscriberThatDoesNotRead) {
+  ann("SUBSCRIBE c");
+  ann.reads = false;
+  const Batch batch{
+      encode_request(std::array<Text, 3>{"PUBLISH", "c", std::string(1u << 20, 'x')})};
+  for (int i = 0; i < 34; ++i) node.apply(batch);
+  EXPECT_FALSE(ann.is_open());
+}
+
+TEST(StoreLimits, AFullStoreRefusesGrowthUntilKeysAreRemoved) {
+  LocalNode node({.memory_max = 1000});
+  Caller ann(node);
+  EXPECT_THAT(ann("SETRANGE big 2000 x;SET k v"), StartsWith(":2001 -OOM"));
+  EXPECT_THAT(ann("MULTI;DEL big;SET k v;EXEC"), HasSubstr("EXECABORT"));
+  EXPECT_EQ(ann("DEL big;SET k v"), ":1 +OK");
+}
+
+TEST(StoreLimits, TheClientWithTheLargestBuffersGoesFirst) {
+  LocalNode node({.clients = {.bytes_max = 10'000}});
+  Caller ann(node), bob(node);
+  ann.send(std::string(8000, 'x'));
+  bob.send(std::string(3000, 'x'));
+  EXPECT_FALSE(ann.is_open());
+  EXPECT_TRUE(bob.is_open());
+}
+
+// --- Users ---
+
+class StoreUsers : public ::testing::Test {
+ protected:
+  static constexpr auto kWriter = synod::Access::kReadWrite;
+  LocalNode node{
+      {.accounts = {.needs_login = true,
+                    .users = synod::Users{{"reader", {}}, {"default", kWriter}, {"boss", kWriter}},
+                    .admins = {"boss"},
+                    .has_password = [](Text, Text password) { return password == "right"; }},
+       .clients = {.count_max = 2}}};
+  Caller ann{node};
+};
+
+TEST_F(StoreUsers, AStrangerCanOnlyLogIn) {
+  EXPECT_THAT(ann("AUTH wrong"), StartsWith("-WRONGPASS"));
+  for (const char* line : {"GET k", "INFO", "HELLO 3", "MULTI", "SUBSCRIBE c", "SYNOD STATUS"}) {
+    EXPECT_THAT(ann(line), StartsWith("-NOAUTH")) << line;
+  }
+  EXPECT_THAT(ann("AUTH right;INCR k;RESET;INCR k"), StartsWith("+OK :1 +RESET -NOAUTH"));
+  EXPECT_THAT(ann("*1\r\n$20000\r"), HasSubstr("at most 16384 bytes"));
+}
+
+TEST_F(StoreUsers, AReaderCannotWrite) {
+  EXPECT_EQ(ann("AUTH reader right;GET k"), "+OK $-1");
+  for (const char* line :
+       {"GET k;INCR k", "PUBLISH c m", "MULTI;INCR k;EXEC", "SYNOD ONCE s 1 INCR k"}) {
+    EXPECT_THAT(ann(line), HasSubstr("-NOPERM")) << line;
+  }
+  EXPECT_EQ(node.entries, 0u);
+}
+
+TEST_F(StoreUsers, OnlyAnAdminChangesTheClusterAndNoUserWritesFiles) {
+  for (const std::string line :
+       {"SYNOD MEMBER REMOVE 1", "SYNOD LEADER TRANSFER 2", "SYNOD UPGRADE"}) {
+    EXPECT_THAT(ann("AUTH right;" + line), StartsWith("+OK -NOPERM"));
+    EXPECT_THAT(ann("AUTH boss right;" + line), EndsWith(lower(line.substr(6))));
+  }
+  EXPECT_THAT(ann("SYNOD BACKUP /"), HasSubstr("unknown subcommand"));
+}
+
+TEST_F(StoreUsers, StrangersCannotTakeAllConnections) {
+  Caller stranger(node);
+  ann("AUTH right");
+  EXPECT_TRUE(node.server.clients.make_room());
+  EXPECT_FALSE(stranger.is_open());
+  Caller bob(node);
+  bob("AUTH right");
+  EXPECT_FALSE(node.server.clients.make_room());
+}
+
+}  // namespace
+}  // namespace store

@@ -1,0 +1,128 @@
+#include <gmock/gmock.h>
+
+#include <synod/simulation/check.hpp>
+
+#include "local_node.hpp"
+#include "random_requests.hpp"
+
+namespace store {
+namespace {
+
+std::string request_from(synod::Prng& prng) {
+  return random_state_request([&prng](std::size_t bound) { return prng.below(bound); });
+}
+
+TEST(StoreState, StaysEqualOnAllNodesThroughFaults) {
+  const auto entries = [](synod::Prng& prng) -> Store::Entry {
+    const Time time = prng.below(100);
+    if (prng.chance(0.1)) return Sweep{time, prng.chance(0.5)};
+    Batch batch{.time = time, .memory_max = 12'000, .is_transaction = prng.chance(0.3)};
+    for (int i = 0; i < 5; ++i) batch.requests += request_from(prng);
+    if (prng.chance(0.5)) batch.watches = {{"k", prng.below(200), prng.chance(0.5)}};
+    return batch;
+  };
+  const auto read = [](const Store& state) {
+    return state
+        .read({"KEYS *\nGET k\nPTTL k\nHGETALL h\nLRANGE l 0 -1\nSMEMBERS s\nZRANGE z 0 -1\n"},
+              true, 0)
+        .replies;
+  };
+  const auto result =
+      synod::simulation::check<Store>({.seeds = 20, .entries = entries, .read = read});
+  EXPECT_TRUE(result) << result;
+}
+
+TEST(StoreState, ACommandThatFailsChangesNothing) {
+  LocalNode node;
+  synod::Prng prng(1);
+  std::vector<Piece> before;
+  for (int i = 0; i < 30'000; ++i) {
+    const std::string request = request_from(prng);
+    const bool failed = node.apply(Batch{request}).replies.starts_with('-');
+    const std::vector<Piece> after = rest_of(node.state.freeze());
+    ASSERT_TRUE(!failed || after == before) << request;
+    before = after;
+  }
+}
+
+TEST(StoreState, OverlappingSnapshotsEachShowTheirOwnMoment) {
+  struct View {
+    std::function<std::optional<Piece>()> next;
+    std::vector<Piece> expected, seen = {};
+  };
+  LocalNode node;
+  synod::Prng prng(2);
+  std::array<std::optional<View>, 3> views;
+  int finished = 0;
+  for (int i = 0; i < 30'000; ++i) {
+    node.apply(Batch{.requests = request_from(prng), .time = i});
+    std::optional<View>& view = views[prng.below(views.size())];
+    const std::size_t bytes = prng.chance(0.1) ? 20 : 1500;
+    if (!view) view = View{node.state.freeze(bytes), rest_of(node.state.freeze(bytes))};
+    if (const std::optional<Piece> piece = view->next()) {
+      view->seen.push_back(*piece);
+      continue;
+    }
+    ASSERT_EQ(view->seen, view->expected);
+    finished += view->seen.size() > 1;
+    view.reset();
+  }
+  EXPECT_GT(finished, 100);
+}
+
+TEST(StoreState, ASnapshotSurvivesFlushAllAndRestoresLargeValuesFromSmallPieces) {
+  LocalNode node, copy;
+  for (int i = 0; i < 5000; ++i) {
+    for (const char* start : {"INCR ", "RPUSH l ", "SADD s ", "ZADD z 1 ", "APPEND k "}) {
+      node.apply(Batch{start + std::to_string(i) + "\n"});
+    }
+  }
+  const Batch reads{"KEYS *\nGET k\nLRANGE l 0 -1\nSMEMBERS s\nZRANGE z 0 -1\n"};
+  const std::string expected = node.apply(reads).replies;
+  const std::size_t weight = node.local.totals.weight;
+  const auto frozen = node.state.freeze(1000);
+  node.apply(Batch{"LPOP l\nFLUSHALL\nSET 1 other\n"});
+  for (const Piece& piece : rest_of(frozen)) {
+    EXPECT_LT(piece.size(), 2100u);
+    copy.state.restore(piece);
+  }
+  EXPECT_EQ(copy.apply(reads).replies, expected);
+  EXPECT_EQ(copy.local.totals.weight, weight);
+}
+
+TEST(StoreState, RefusesACommandOfALaterReleaseRatherThanSkipIt) {
+  EXPECT_THROW(LocalNode().apply(Batch{"HEXPIRE h 1\n"}), std::runtime_error);
+}
+
+// Snapshots and SPOP depend on this order, so it must not change between releases.
+TEST(StoreState, TheHashOfANameIsFixed) {
+  EXPECT_EQ(Name("greeting").hash(), 6712707682599778u);
+  EXPECT_EQ(Name(std::string(77, 'x')).hash(), 1640845400140179u);
+}
+
+TEST(StoreList, BehavesLikeADeque) {
+  List list;
+  std::deque<std::string> model;
+  synod::Prng prng(3);
+  for (int i = 0; i < 20'000; ++i) {
+    const std::size_t size = model.size();
+    const std::size_t at = std::array<std::size_t, 3>{0, size, prng.below(size + 1)}[prng.below(3)];
+    if (at < size && prng.chance(i < 12'000 ? 0.3 : 0.95)) {
+      ASSERT_EQ(list.take(at), model[at]);
+      model.erase(model.begin() + at);
+    } else {
+      list.insert(at,
+                  *model.insert(model.begin() + at,
+                                std::to_string(i) + std::string(prng.chance(0.002) * 9000, 'x')));
+    }
+  }
+  std::vector<std::size_t> odd;
+  for (std::size_t i = 1; i < model.size(); i += 2) odd.push_back(i);
+  ASSERT_GT(odd.size(), 1000u);
+  list.remove(odd);
+  ASSERT_EQ(list.size(), model.size() - odd.size());
+  for (std::size_t i = 0; i < list.size(); ++i) ASSERT_EQ(list[i], model[2 * i]);
+}
+
+}  // namespace
+}  // namespace store
