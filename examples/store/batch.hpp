@@ -61,7 +61,8 @@ struct Answer {
   }
 };
 
-// Learns on each node what the log does. The state calls it from apply(), so it only takes notes.
+// Receives the events of applied entries, on each node. The state calls it from apply(), so it must
+// not block or change the state.
 class Listener {
  public:
   virtual ~Listener() = default;

@@ -44,7 +44,7 @@ class Front {
 synod::ServeOptions serve_options(const Options& options, const std::shared_ptr<synod::Tls>& tls) {
   synod::NodeOptions node = options.node_options();
   node.limits.entry_bytes_max =
-      kRequestBytesMax + (256u << 10);           // After a batch of small requests.
+      kRequestBytesMax + (256u << 10);           // Small requests may precede a large one.
   node.limits.snapshot_part_bytes = 512u << 10;  // Commands wait while the node makes a part.
   node.tuning.quorum_timeout = options.leader_timeout;
   if (options.no_lease) node.tuning.lease_max = {};

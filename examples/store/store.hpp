@@ -48,7 +48,7 @@ class Store {
   Answer run(const Sweep& sweep, Listener& listener, synod::RoundNum round);
 
   Keyspace keys_;
-  Time time_ = 0;  // The highest time of any entry so far.
+  Time time_ = 0;  // The highest time of any entry so far, unless a Sweep has set it back.
   synod::Membership members_;
 };
 

@@ -45,7 +45,7 @@ class BatchRun {
       if (database_.keys().has_changed(watch, database_.now())) return reply().null_array();
     }
     reply().array(count);
-    // A transaction that has begun may exceed the limit, but it must not exhaust every node.
+    // A transaction that has begun may exceed the limit, but it must not use up all memory.
     const std::uint64_t memory_max = std::max(batch_.memory_max, weight() + 8 * kStringBytesMax);
     for (Text rest = batch_.requests; !rest.empty() && !answer_.needs_log;) {
       run_command(take_command(rest), memory_max);

@@ -24,7 +24,7 @@ struct Range {
 [[nodiscard]] Range index_range(std::int64_t first, std::int64_t last, std::size_t size);
 // The same, but as in Redis' string commands, a `last` before the start means the start.
 [[nodiscard]] Range string_range(std::int64_t first, std::int64_t last, std::size_t size);
-// Takes an integer whose sign can be changed.
+// Takes an integer that can be negated without overflow.
 [[nodiscard]] std::int64_t take_symmetric(Call& call);
 // Throws unless `word` is 0.
 void check_database(Text word);

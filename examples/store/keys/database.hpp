@@ -79,7 +79,7 @@ class Database {
 };
 
 // A value that a command changes. A large one changes in place, so commit() must follow each
-// change, with no error in between. Without a change, omit it: WATCH would see a write.
+// change, with no error in between. If nothing changed, omit commit(), or WATCH sees a write.
 template <class T>
 class Edit {
  public:

@@ -128,8 +128,8 @@ void Keyspace::preserve(const Record& record) {
   }
 }
 
-// Freeing millions of elements takes longer than the others wait for a leader. The assignment waits
-// for the previous garbage, so that it cannot pile up.
+// Freeing millions of elements can take longer than the leader timeout. The assignment waits until
+// the previous garbage is freed, so garbage cannot pile up.
 void Keyspace::free_in_background(std::shared_ptr<const void> garbage) {
   freeing_ = std::async([last = std::move(garbage)]() mutable { last.reset(); });
 }

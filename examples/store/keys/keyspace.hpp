@@ -37,7 +37,7 @@ class Keyspace {
   [[nodiscard]] const Records& records() const { return *records_; }
   [[nodiscard]] KeyTotals totals() const;
   [[nodiscard]] Change changes() const { return changes_; }
-  // For a key that was and is missing, this may also be true after very many other removals.
+  // If the key was missing and still is, many removals of other keys can cause a false positive.
   [[nodiscard]] bool has_changed(const Watch& watch, Time now) const;
 
   void put(Record record, Time expires);

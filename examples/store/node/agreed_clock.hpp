@@ -18,7 +18,7 @@ class AgreedClock final : public synod::Decoration {
   AgreedClock(std::function<Time()> wall, std::function<Time()> steady)
       : wall_(std::move(wall)), steady_(std::move(steady)) {}
 
-  // Nothing until a quorum has answered once.
+  // Returns nullopt until a quorum has answered for the first time.
   [[nodiscard]] std::optional<Time> now() const;
   // Whether the clocks of a quorum show that time, give or take a second.
   [[nodiscard]] bool is_confirmed() const { return is_confirmed_; }

@@ -35,7 +35,7 @@ void add_access(examples::CommandLine& line, Options& options) {
   add_tls(line, options.certificates);
   line.flag("--plain-clients", "With --tls: use it only between the nodes", options.plain_clients);
   add_users(line, accounts.users, "Serve only these users; `synod password` makes a hash");
-  line.add({"--admins", "NAME,...", "The users who may change the members"},
+  line.add({"--admins", "NAME,...", "Users who may manage the cluster and its clients"},
            [&](const std::string& value) {
              accounts.admins = absl::StrSplit(value, ',');
              return "";
@@ -55,7 +55,7 @@ void add_limits(examples::CommandLine& line, Options& options) {
               1'000'000);
   line.milliseconds({"--timeout", "MS", "How long a command waits for a quorum (default 10000)"},
                     options.timeout);
-  line.milliseconds({"--leader-timeout", "MS", "When a silent leader is replaced (default 1000)"},
+  line.milliseconds({"--leader-timeout", "MS", "How long a leader may be silent (default 1000)"},
                     options.leader_timeout);
   line.flag("--no-lease", "Ask a quorum for reads at the leader too", options.no_lease);
 }
@@ -63,7 +63,7 @@ void add_limits(examples::CommandLine& line, Options& options) {
 std::string conflict_in(const Accounts& accounts, bool has_tls) {
   for (const auto& [name, user] : accounts.users.value_or(synod::Users())) {
     if (!has_tls && user.password_hashes.empty()) {
-      return "without TLS for clients, each of --users needs a hash from `synod password`";
+      return "without TLS for clients, each user in --users needs a hash from `synod password`";
     }
     for (const std::string& hash : user.password_hashes) {
       if (hash.find_first_not_of("0123456789abcdef") == Text::npos) continue;

@@ -50,7 +50,7 @@ inline constexpr Text kNoFloat = "ERR value is not a valid float";
 
 // Returns `word`, or throws if it is too long for a pattern.
 [[nodiscard]] Text to_pattern(Text word);
-// Knows *, ?, [a-z], [^a] and \. Its steps are at most the product of the two lengths.
+// Supports *, ?, [a-z], [^a] and \. Takes O(pattern length * text length) steps.
 [[nodiscard]] bool matches(Text pattern, Text text);
 
 }  // namespace store

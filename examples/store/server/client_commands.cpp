@@ -88,7 +88,7 @@ void acl_users(Request& request) {
 }
 
 void acl_change(Request& /*request*/) {
-  fail("ERR to change the users, restart each node with other --users");
+  fail("ERR to change the users, restart each node with a new --users list");
 }
 
 void client_id(Request& request) { request.reply.integer(request.client.id); }

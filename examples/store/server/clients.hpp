@@ -23,7 +23,7 @@ class Clients {
   [[nodiscard]] std::uint64_t received() const { return last_id_; }
   [[nodiscard]] std::uint64_t evicted() const { return evicted_; }
 
-  // Whether there is room for one more. The oldest client that has not logged in gives way.
+  // Returns whether another client fits. At the limit, evicts the oldest that has not logged in.
   [[nodiscard]] bool make_room();
   void add(Client& client);
   // Call this when the client's buffers have changed. It may drop any client.

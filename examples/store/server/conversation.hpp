@@ -32,7 +32,7 @@ class Conversation : public std::enable_shared_from_this<Conversation> {
   // --- For the commands that the node answers ---
   // The answer to this job is the command's reply.
   void start(Draft draft);
-  // No further request runs until the result is called, with a function that writes the reply.
+  // Pauses the conversation. To resume it, call the result with a function that writes the reply.
   using Resume = std::function<void(const std::function<void(Reply)>&)>;
   [[nodiscard]] Resume suspend();
 

@@ -1,4 +1,4 @@
-// Finds who answers a request, the state or this node, and whether the client may send it.
+// Decides whether the state or this node answers a request, and whether the client may send it.
 #pragma once
 
 #include "store/server/conversation.hpp"

@@ -74,7 +74,7 @@ void count_patterns(Request& request) {
 
 }  // namespace
 
-// Without kAfterRead, a subscriber at a slow node would get messages from before its time.
+// Without kAfterRead, a client of a slow node would get messages published before it subscribed.
 NodeCommands pubsub_commands() {
   return {
       {"psubscribe", -2, subscribe<kPattern>, Timing::kAfterRead},

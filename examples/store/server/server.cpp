@@ -22,7 +22,7 @@ std::vector<Figure> Server::figures() const {
        waiters.size()},
       {"clients", "maxclients", "clients_max", "The limit of clients.", settings.clients.count_max},
       {"memory", "used_memory", "memory_bytes", "The estimated memory of all keys.", totals.weight},
-      {"memory", "maxmemory", "memory_max_bytes", "The limit of that estimate.",
+      {"memory", "maxmemory", "memory_max_bytes", "The memory limit for keys and values.",
        settings.memory_max},
       {"memory", "mem_clients_normal", "client_bytes", "The buffers of all clients.",
        clients.held()},
