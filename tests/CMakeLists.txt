@@ -51,6 +51,7 @@ if(SYNOD_FUZZ)
   foreach(name store_frames store_requests store_state)
     set(${name}_fuzz_links store_server)
   endforeach()
+  set(wire_fuzz_options -runs=10000000 -max_len=512)
   set(store_frames_fuzz_options -runs=10000000 -max_len=64)
   set(store_requests_fuzz_options -runs=100000 -max_len=600 -rss_limit_mb=1024)  # Each run has 100 requests.
 
@@ -74,4 +75,7 @@ if(SYNOD_FUZZ)
     set_tests_properties(fuzz.${name} PROPERTIES LABELS fuzz TIMEOUT 900
                          ENVIRONMENT ASAN_OPTIONS=malloc_context_size=2:quarantine_size_mb=4)
   endforeach()
+  # These two take minutes. They throw often, which is slow while ASan watches for use after return.
+  set_tests_properties(fuzz.store_frames_fuzz fuzz.store_requests_fuzz PROPERTIES COST 1000 ENVIRONMENT
+                       ASAN_OPTIONS=malloc_context_size=2:quarantine_size_mb=4:detect_stack_use_after_return=0)
 endif()

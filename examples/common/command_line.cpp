@@ -41,7 +41,8 @@ struct CommandLine::Parser {
         if (wanted.empty()) continue;
         const std::string name = option.names.substr(option.names.rfind(',') + 1) +
                                  (option.variable.empty() ? "" : " (or " + option.variable + ")");
-        throw CLI::ValidationError(name + " needs " + wanted + ", not \"" + value + "\"");
+        throw CLI::ValidationError(name + " needs " + wanted +
+                                   (option.is_secret ? "" : ", not \"" + value + "\""));
       }
       return true;
     };

@@ -21,6 +21,7 @@ struct Option {
   std::string help;
   std::string variable = {};  // The environment variable that applies if the option is not given.
   bool is_required = false;
+  bool is_secret = false;  // An error does not repeat the value.
 };
 
 // The variables must outlive parse(). They keep their values unless an argument sets them.

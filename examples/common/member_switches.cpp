@@ -102,7 +102,9 @@ void add_tls(CommandLine& line, std::string& directory) {
 }
 
 void add_users(CommandLine& line, std::optional<synod::Users>& users, const std::string& help) {
-  line.add({"--users", "NAME[:read][:HASH],...", help}, [&users](const std::string& value) {
+  const Option option{
+      .names = "--users", .value = "NAME[:read][:HASH],...", .help = help, .is_secret = true};
+  line.add(option, [&users](const std::string& value) {
     users.emplace();
     for (const std::string& user : Words(absl::StrSplit(value, ','))) {
       if (!add_user(user, *users)) return "a list like ann,bob:read,carl:HASH";

@@ -6,6 +6,7 @@
 #include "store/node/node_backend.hpp"
 #include "store/node/options.hpp"
 #include "store/node/port.hpp"
+#include "store/node/upkeep.hpp"
 
 namespace store {
 namespace {
@@ -14,14 +15,22 @@ namespace {
 class Front {
  public:
   Front(synod::Node<Store>& node, const Options& options, std::shared_ptr<synod::Tls> tls)
-      : backend_(node, options.timeout),
+      : local_(node.local()),
+        clock_(node.decorate<AgreedClock>()),
+        backend_(node, clock_, options),
         server_(backend_, options.settings),
+        upkeep_(node, clock_, backend_, server_, options.timeout),
         port_(node.get_executor(), server_, options.plain_clients ? nullptr : std::move(tls)) {
-    node.local().listener = &server_;
+    local_.listener = &server_;
   }
+  ~Front() { local_.listener = nullptr; }
 
-  absl::StatusOr<std::string> open(const std::string& address) { return port_.open(address); }
+  absl::StatusOr<std::string> open(const std::string& address) {
+    upkeep_.start();
+    return port_.open(address);
+  }
   void stop() {
+    upkeep_.stop();
     backend_.stop();
     port_.close();
   }
@@ -36,8 +45,11 @@ class Front {
   }
 
  private:
+  Store::Local& local_;
+  AgreedClock& clock_;
   NodeBackend backend_;
   Server server_;
+  Upkeep upkeep_;
   Port port_;
 };
 
@@ -65,6 +77,7 @@ int run_store(const Options& options) {
     tls = synod::load_tls(synod::TlsFiles::in(options.certificates));
   std::optional<Front> front;
   const auto prepare = [&](synod::Node<Store>& node) {
+    options.settings.log("loading the snapshot and replaying the log in " + options.directory);
     front.emplace(node, options, tls.value_or(nullptr));
     if (!tls.ok() || options.monitor.empty()) return tls.status();
     return synod::open_monitor(node, options.monitor, [&] { return front->metrics(); }).status();

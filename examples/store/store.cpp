@@ -1,5 +1,7 @@
 #include "store/store.hpp"
 
+#include <synod/origin.hpp>
+
 #include "store/commands/run_batch.hpp"
 
 namespace store {
@@ -12,24 +14,39 @@ Listener& listener_of(const Store::Local& local) {
   return local.listener != nullptr ? *local.listener : none;
 }
 
+// A session keeps its small outcomes, so those must be equal on all nodes. An answer that is cut
+// stays too large for that.
+void fit_into(std::int64_t& room, Answer& answer) {
+  if (room < 0 && answer.replies.size() > synod::kOutcomeBytesMax) {
+    answer.stop = Stop::kCut;
+    answer.replies.resize(synod::kOutcomeBytesMax);
+    answer.replies.shrink_to_fit();
+  }
+  room -= std::ssize(answer.replies);
+}
+
 }  // namespace
 
 Answer Store::apply(const synod::ApplyContext& context, const Entry& entry, Local& local) {
-  Answer answer = std::visit(
-      [&](const auto& each) { return run(each, listener_of(local), context.round); }, entry);
+  Answer answer =
+      std::visit([&](const auto& each) { return run(each, local, context.round); }, entry);
   local.totals = keys_.totals();
   local.time = time_;
   return answer;
 }
 
-Answer Store::run(const Batch& batch, Listener& listener, synod::RoundNum round) {
+Answer Store::run(const Batch& batch, Local& local, synod::RoundNum round) {
+  Listener& listener = listener_of(local);
   time_ = std::max(time_, batch.time);
   keys_.erase_expired(time_, batch.requests.size() / 8);  // More keys than the batch can add.
   Database database(keys_, time_, [&listener](Text key) { listener.on_filled(key); });
-  return run_batch(batch, database, &listener, synod::mix(round.value()) ^ time_);
+  Answer answer = run_batch(batch, database, &listener, synod::mix(round.value()) ^ time_);
+  local.work += database.work().done;
+  if (batch.sender == local.node) fit_into(local.reply_room, answer);
+  return answer;
 }
 
-Answer Store::run(const Sweep& sweep, Listener& /*listener*/, synod::RoundNum /*round*/) {
+Answer Store::run(const Sweep& sweep, Local& /*local*/, synod::RoundNum /*round*/) {
   time_ = std::max(time_, sweep.time);
   keys_.erase_expired(time_, kExpiredPerSweep);
   // An expired key must not come back.

@@ -26,10 +26,14 @@ class Store {
     Listener* listener = nullptr;
     KeyTotals totals;
     Time time = 0;
+    std::uint64_t work = 0;  // Of the entries that this process has applied.
+    // The node applies many entries before it delivers their answers. This bounds its own replies.
+    std::uint64_t node = 0;
+    std::int64_t reply_room = INT64_MAX;
   };
 
   Answer apply(const synod::ApplyContext& context, const Entry& entry, Local& local);
-  // For a batch without writes. A stale read never needs the log.
+  // For a batch without writes. A stale read never needs a sweep.
   [[nodiscard]] Answer read(const Batch& batch, bool is_stale, std::uint64_t seed) const;
   [[nodiscard]] std::optional<Type> type_of(Text key) const;
 
@@ -44,8 +48,8 @@ class Store {
   void on_loaded(Local& local) const;
 
  private:
-  Answer run(const Batch& batch, Listener& listener, synod::RoundNum round);
-  Answer run(const Sweep& sweep, Listener& listener, synod::RoundNum round);
+  Answer run(const Batch& batch, Local& local, synod::RoundNum round);
+  Answer run(const Sweep& sweep, Local& local, synod::RoundNum round);
 
   Keyspace keys_;
   Time time_ = 0;  // The highest time of any entry so far, unless a Sweep has set it back.

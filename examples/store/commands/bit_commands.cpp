@@ -65,6 +65,7 @@ void bitcount(Call& call) {
     if (last < first && first < 0) return call.reply.integer(0);
     range = bit_range(*bits, first, last, call.left() > 0 && call.either("bit", "byte"));
   }
+  call.database.work().spend(range.size() / 8);
   std::size_t count = 0;
   while (range.size() > 0) {
     const std::optional<std::uint64_t> word = word_at(*bits, range);
@@ -86,6 +87,7 @@ void bitpos(Call& call) {
   const Text last = has_last ? call.next() : "-1";
   const bool counts_bits = call.left() > 0 && call.either("bit", "byte");
   Range range = bit_range(*bits, first, to_integer(last), counts_bits);
+  call.database.work().spend(range.size() / 8);
   const bool ends_in_zeros = !has_last && range.size() > 0;
   while (range.size() > 0 && bit_at(*bits, range.begin) != bit) {
     range.begin += word_at(*bits, range) == (bit == 1 ? 0 : UINT64_MAX) ? 64 : 1;
@@ -106,6 +108,10 @@ void bitop(Call& call) {
   require(name != "not" || call.left() == 1,
           "ERR BITOP NOT must be called with a single source key.");
   const auto result = call.database.replace<std::string>(target);
+  std::size_t longest = 0;
+  for (const Text key : call.rest())
+    longest = std::max(longest, call.database.string(key).value_or("").size());
+  call.database.work().spend(longest * call.left());
   *result = call.database.string(call.next()).value_or("");
   if (name == "not") std::ranges::transform(*result, result->begin(), std::bit_not<char>());
   for (const Text key : call.rest()) {

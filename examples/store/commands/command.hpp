@@ -19,7 +19,7 @@ struct Call : Arguments {
   synod::Prng& prng;
   Answer& answer;
   Listener* listener;  // Null in a read.
-  bool may_wait;       // False in a transaction.
+  const Batch& batch;
 };
 
 enum class Effect : std::uint8_t {

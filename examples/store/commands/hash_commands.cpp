@@ -6,23 +6,16 @@
 namespace store {
 namespace {
 
-std::optional<Text> field_of(const Hash& hash, Text field) {
-  const std::string* value = hash.find(field);
-  return value != nullptr ? std::optional<Text>(*value) : std::nullopt;
-}
-
-void hget(Call& call) {
-  call.reply.string_or_null(field_of(call.database.read<Hash>(call[1]), call[2]));
-}
+void hget(Call& call) { call.reply.string_or_null(call.database.field(call[1], call[2])); }
 
 void hmget(Call& call) {
-  const Hash& hash = call.database.read<Hash>(call.next());
+  const Text key = call.next();
   call.reply.array(call.left());
-  for (const Text field : call.rest()) call.reply.string_or_null(field_of(hash, field));
+  for (const Text field : call.rest()) call.reply.string_or_null(call.database.field(key, field));
 }
 
 void hstrlen(Call& call) {
-  call.reply.integer(field_of(call.database.read<Hash>(call[1]), call[2]).value_or("").size());
+  call.reply.integer(call.database.field(call[1], call[2]).value_or("").size());
 }
 
 template <bool kFields, bool kValues>
@@ -49,14 +42,14 @@ void hset(Call& call) {
 }
 
 void hsetnx(Call& call) {
-  if (call.database.read<Hash>(call[1]).find(call[2]) != nullptr) return call.reply.integer(0);
+  if (call.database.field(call[1], call[2])) return call.reply.integer(0);
   hset<true>(call);
 }
 
 void hincrby(Call& call) {
   const std::int64_t step = to_integer(call[3]);
   const auto hash = call.database.edit<Hash>(call[1]);
-  const Text old = field_of(*hash, call[2]).value_or("0");
+  const Text old = call.database.field(call[1], call[2]).value_or("0");
   const std::int64_t sum = integer_sum(to_integer(old, "ERR hash value is not an integer"), step);
   hash->put(call[2], std::to_string(sum));
   hash.commit();
@@ -67,7 +60,7 @@ void hincrbyfloat(Call& call) {
   const double step = to_float(call[3]);
   require(std::isfinite(step), "ERR value is NaN or Infinity");
   const auto hash = call.database.edit<Hash>(call[1]);
-  const Text old = field_of(*hash, call[2]).value_or("0");
+  const Text old = call.database.field(call[1], call[2]).value_or("0");
   const std::string sum = decimal_sum(to_float(old, "ERR hash value is not a float"), step);
   hash->put(call[2], sum);
   hash.commit();

@@ -46,16 +46,18 @@ void copy_key(Call& call) {
     check_database(call.next());
   }
   require(from != to, "ERR source and destination objects are the same");
+  // The next change of either key makes the real copy.
+  if (const Record* record = call.database.find(from))
+    call.database.work().spend(2 * record->weight());
   call.reply.integer(copy_record(call.database, from, to, replaces));
 }
 
-std::vector<Text> scan_keys(const Database& database, std::uint64_t& cursor,
-                            const ScanOptions& options) {
+std::vector<Text> scan_keys(Database& database, std::uint64_t& cursor, const ScanOptions& options) {
   std::vector<Text> found;
   cursor = scan(database.keys().records(), cursor, options.count, [&](const Record& record) {
+    if (!options.selects(record.name(), database.work())) return;
     if (options.type.has_value() && !is(*options.type, name_of(record.type()))) return;
-    if (!options.selects(record.name()) || !database.is_live(record)) return;
-    found.push_back(record.name());
+    if (database.is_live(record)) found.push_back(record.name());
   });
   return found;
 }
@@ -77,6 +79,7 @@ void randomkey(Call& call) {
   const auto first = random_in(records, call.prng);
   auto at = first;
   do {
+    call.database.work().spend(kStep);
     if (call.database.is_live(*at)) return call.reply.string(at->name());
     if (++at == records.end()) at = records.begin();
   } while (at != first);
@@ -118,8 +121,8 @@ Commands key_commands() {
       {"keys", 2, kReads, all_keys, kNoFixedKeys},
       {"publish", 3, kPublishes, publish<false>, kNoFixedKeys},
       {"randomkey", 1, kReads, randomkey, kNoFixedKeys},
-      {"rename", 3, kWrites, rename_key<true>, kTwoKeys},
-      {"renamenx", 3, kWrites, rename_key<false>, kTwoKeys},
+      {"rename", 3, kGrows, rename_key<true>, kTwoKeys},
+      {"renamenx", 3, kGrows, rename_key<false>, kTwoKeys},
       {"scan", -2, kReads, some_keys, kNoFixedKeys},
       {"spublish", 3, kPublishes, publish<true>},
       {"touch", -2, kReads, exists, kOnlyKeys},

@@ -9,10 +9,11 @@ struct CommonRun {
 };
 
 // The last run comes first.
-std::vector<CommonRun> common_runs(Text a, Text b) {
+std::vector<CommonRun> common_runs(Text a, Text b, Work& work) {
   const std::size_t width = b.size() + 1, cells = (a.size() + 1) * width;
   require(cells <= kStringBytesMax,
           "ERR Insufficient memory, transient memory for LCS exceeds proto-max-bulk-len");
+  work.spend(3 * cells);
   std::vector<std::uint16_t> table(cells);
   const auto length = [&](std::size_t i, std::size_t j) -> auto& { return table[i * width + j]; };
   for (std::size_t i = 0; i < a.size(); ++i) {
@@ -66,7 +67,7 @@ void lcs(Call& call) {
   }
   require(!(indexes && only_length),
           "ERR If you want both the length and indexes, please just use IDX.");
-  std::vector<CommonRun> runs = common_runs(a, b);
+  std::vector<CommonRun> runs = common_runs(a, b, call.database.work());
   std::string common;
   for (const CommonRun& run : runs) common.insert(0, a.substr(run.in_a, run.size));
   if (!indexes) return only_length ? call.reply.integer(common.size()) : call.reply.string(common);

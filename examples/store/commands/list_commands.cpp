@@ -67,7 +67,7 @@ void lmove(Call& call) {
   const bool to_left = !has_sides || call.either("left", "right");
   if (call.left() > 0) {
     const Pop pop{.keys = {&from, 1}, .timeout = to_timeout(call, call.next())};
-    if (call.may_wait && !key_to_pop(call, pop, Type::kList).has_value()) return;
+    if (!call.batch.is_transaction && !key_to_pop(call, pop, Type::kList).has_value()) return;
   }
   const auto source = call.database.edit<List>(from);
   if (source->size() == 0) return call.reply.null();
@@ -96,6 +96,8 @@ void lset(Call& call) {
   require(list->size() > 0, kNoSuchKey);
   const auto index = index_in(*list, call[2]);
   require(index.has_value(), "ERR index out of range");
+  call.database.work().spend(list->bytes() / 512 +
+                             list->size() / 16);  // For renumbering the chunks.
   list->take(*index);
   list->insert(*index, call[3]);
   list.commit();
@@ -121,11 +123,12 @@ void ltrim(Call& call) {
 }
 
 // The indexes of the first `count` copies among the first `steps` elements. 0 means all.
-std::vector<std::size_t> positions_of(const List& list, Text element, bool from_left,
+std::vector<std::size_t> positions_of(Call& call, const List& list, Text element, bool from_left,
                                       std::size_t count, std::size_t steps = 0) {
   std::vector<std::size_t> found;
   for (std::size_t i = 0; i < list.size() && (steps == 0 || i < steps); ++i) {
     const std::size_t index = from_left ? i : list.size() - 1 - i;
+    call.database.work().spend(kStep / 4 + element.size() / 8);
     if (list[index] == element) found.push_back(index);
     if (count > 0 && found.size() == count) break;
   }
@@ -136,7 +139,7 @@ void linsert(Call& call) {
   const Text key = call.next();
   const bool is_after = call.either("after", "before");
   const auto list = call.database.edit<List>(key);
-  const std::vector<std::size_t> pivot = positions_of(*list, call[3], kLeft, 1);
+  const std::vector<std::size_t> pivot = positions_of(call, *list, call[3], kLeft, 1);
   if (pivot.empty()) return call.reply.integer(list->size() == 0 ? 0 : -1);
   list->insert(pivot[0] + is_after, call[4]);
   store_result(call, list);
@@ -145,8 +148,11 @@ void linsert(Call& call) {
 void lrem(Call& call) {
   const std::int64_t count = std::max(to_integer(call[2]), -INT64_MAX);
   const auto list = call.database.edit<List>(call[1]);
-  const std::vector<std::size_t> found = positions_of(*list, call[3], count >= 0, std::abs(count));
+  const std::vector<std::size_t> found =
+      positions_of(call, *list, call[3], count >= 0, std::abs(count));
   call.reply.integer(found.size());
+  if (found.size() > List::kChunkElementsMax)
+    call.database.work().spend(list->bytes() + list->size() * kStep / 2);
   list->remove(found);
   if (!found.empty()) list.commit();
 }
@@ -170,7 +176,7 @@ void lpos(Call& call) {
   }
   const std::size_t skipped = std::abs(rank) - 1;
   std::vector<std::size_t> found =
-      positions_of(call.database.read<List>(key), element, rank > 0,
+      positions_of(call, call.database.read<List>(key), element, rank > 0,
                    count == 0u ? 0 : skipped + count.value_or(1), steps);
   found.erase(found.begin(), found.begin() + std::min(skipped, found.size()));
   if (count.has_value()) call.reply.array(found.size());

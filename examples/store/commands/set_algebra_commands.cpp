@@ -35,6 +35,7 @@ struct Operand {
 
 struct Formula {
   Operation operation;
+  Work& work;
   std::vector<Operand> operands = {};
   std::string aggregate = "sum";
 
@@ -43,8 +44,12 @@ struct Formula {
     return aggregate == "min" ? std::min(a, b) : std::max(a, b);
   }
 
-  // Calls `emit` until it returns false. In a union, a member can come several times.
-  void evaluate(const std::function<bool(Text member, double score)>& emit) {
+  // Calls `visit` until it returns false. In a union, a member can come several times.
+  void evaluate(const std::function<bool(Text member, double score)>& visit) {
+    const auto emit = [&](Text member, double score) {
+      work.spend(3 * (kStep + member.size()));
+      return visit(member, score);
+    };
     if (operation != kDifference) std::ranges::stable_sort(operands, {}, &Operand::size);
     if (operation == kUnion) {
       for (const Operand& operand : operands) operand.each(emit);
@@ -52,6 +57,7 @@ struct Formula {
     }
     operands[0].each([&](Text member, double score) {
       for (const Operand& other : std::span(operands).subspan(1)) {
+        work.spend(kStep + member.size());
         const std::optional<double> found = other.find(member);
         if (found.has_value() == (operation == kDifference)) return true;
         if (found.has_value()) score = merge(score, *found);
@@ -62,7 +68,7 @@ struct Formula {
 };
 
 Formula formula_of(Database& database, Operation operation, Words keys, bool allows_sorted) {
-  Formula formula{operation};
+  Formula formula{operation, database.work()};
   for (const Text key : keys) {
     const Record* record = database.find(key);
     const bool is_sorted = allows_sorted && record != nullptr && record->type() == Type::kSortedSet;

@@ -37,7 +37,7 @@ void spop(Call& call) {
   const std::int64_t count = has_count ? call.at_least(0, kNotPositive) : 1;
   const auto members = call.database.edit<Set>(key);
   std::vector<std::string> popped;
-  for (const auto* member : pick_elements(members->elements(), count, call.prng)) {
+  for (const auto* member : pick_elements(members->elements(), count, call)) {
     popped.push_back(member->text);
   }
   if (has_count) call.reply.set(popped.size());
@@ -58,7 +58,7 @@ Commands set_commands() {
       {"sismember", 3, kReads, has_element<Set>},
       {"smembers", 2, kReads, smembers},
       {"smismember", -3, kReads, smismember},
-      {"smove", 4, kWrites, smove, kTwoKeys},
+      {"smove", 4, kGrows, smove, kTwoKeys},
       {"spop", -2, kWrites, spop},
       {"srandmember", -2, kReads, random_elements<Set>},
       {"srem", -3, kWrites, erase_elements<Set>},

@@ -35,9 +35,10 @@ void check_database(Text word) {
 }
 
 Time expiry_of(const Call& call, std::int64_t amount, TimeUnit unit) {
+  const Time now = std::max(call.database.now(), call.batch.time_max);
   Time time = 0;
   call.check(!__builtin_mul_overflow(amount, unit.milliseconds, &time) &&
-                 !__builtin_add_overflow(time, unit.is_relative ? call.database.now() : 0, &time),
+                 !__builtin_add_overflow(time, unit.is_relative && amount > 0 ? now : 0, &time),
              "invalid expire time in");
   return time;
 }
@@ -66,14 +67,24 @@ Pop take_multi_pop(Call& call, bool blocks, Text front, Text back) {
 
 std::optional<Text> key_to_pop(Call& call, const Pop& pop, Type type) {
   for (const Text key : pop.keys) {
-    if (call.database.find(key, type) != nullptr) return key;
+    // As in Redis, a key of another type is an error only before the wait.
+    const Record* record =
+        call.batch.has_waited ? call.database.find(key) : call.database.find(key, type);
+    if (record != nullptr && record->type() == type) return key;
   }
-  if (pop.timeout.has_value() && call.may_wait) {
+  if (pop.timeout.has_value() && !call.batch.is_transaction) {
+    call.answer.stop = Stop::kWaits;
     call.answer.wait = {{pop.keys.begin(), pop.keys.end()}, type, *pop.timeout};
   } else {
     call.reply.null_array();
   }
   return std::nullopt;
+}
+
+bool ScanOptions::selects(Text name, Work& work) const {
+  const std::size_t after_star = pattern.size() - std::min(pattern.find('*'), pattern.size());
+  work.spend(kStep + pattern.size() + name.size() * after_star);
+  return pattern == "*" || matches(pattern, name);
 }
 
 std::uint64_t take_cursor(Call& call) {

@@ -62,7 +62,7 @@ struct ScanOptions {
   std::uint64_t count = 10;
   std::optional<Text> type;
 
-  [[nodiscard]] bool selects(Text name) const { return pattern == "*" || matches(pattern, name); }
+  [[nodiscard]] bool selects(Text name, Work& work) const;
 };
 [[nodiscard]] std::uint64_t take_cursor(Call& call);
 [[nodiscard]] ScanOptions take_scan_options(Call& call, bool allows_type);
@@ -102,9 +102,12 @@ void scan_elements(Call& call) {
   if (collection.size() <= kSmallElementsMax) options.count = kSmallElementsMax;
   std::vector<std::string> found;
   cursor = scan(collection.elements(), cursor, options.count, [&](const auto& element) {
-    if (!options.selects(element.text)) return;
+    if (!options.selects(element.text, call.database.work())) return;
     found.push_back(element.text);
-    if constexpr (std::same_as<T, Hash>) found.push_back(element.value);
+    if constexpr (std::same_as<T, Hash>) {
+      call.database.work().spend(element.value.size());
+      found.push_back(element.value);
+    }
     if constexpr (std::same_as<T, SortedSet>) found.push_back(score_text(element.value));
   });
   reply_scanned(call, cursor, found);
@@ -112,7 +115,7 @@ void scan_elements(Call& call) {
 
 // Up to `count` different elements. If it is negative, exactly that many, with repeats.
 template <class Tree, class Pointer = const typename Tree::value_type*>
-std::vector<Pointer> pick_elements(const Tree& tree, std::int64_t count, synod::Prng& prng) {
+std::vector<Pointer> pick_elements(const Tree& tree, std::int64_t count, Call& call) {
   std::vector<Pointer> picked;
   if (tree.empty()) return picked;
   const std::size_t size = tree.size();
@@ -121,13 +124,16 @@ std::vector<Pointer> pick_elements(const Tree& tree, std::int64_t count, synod::
   std::set<Pointer> seen;
   const std::size_t tries = count < 0 || wanted < size / 16 ? 2 * wanted + 8 : 0;
   for (std::size_t i = 0; i < tries && picked.size() < wanted; ++i) {
-    const Pointer element = &*random_in(tree, prng);
+    call.database.work().spend(2 * kStep);
+    const Pointer element = &*random_in(tree, call.prng);
     if (count < 0 || seen.insert(element).second) picked.push_back(element);
   }
   if (picked.size() == wanted) return picked;
+  call.database.work().spend(size * kStep / 8);
   picked.clear();
   for (const auto& element : tree) picked.push_back(&element);
-  for (std::size_t i = 0; i < wanted; ++i) std::swap(picked[i], picked[i + prng.below(size - i)]);
+  for (std::size_t i = 0; i < wanted; ++i)
+    std::swap(picked[i], picked[i + call.prng.below(size - i)]);
   picked.resize(wanted);
   return picked;
 }
@@ -144,7 +150,7 @@ void random_elements(Call& call) {
   const bool with_values = call.accept(std::same_as<T, Hash> ? "withvalues" : "withscores");
   call.finish();
   require(!with_values || std::abs(count) <= INT64_MAX / 2, "ERR value is out of range");
-  const auto picked = pick_elements(call.database.read<T>(key).elements(), count, call.prng);
+  const auto picked = pick_elements(call.database.read<T>(key).elements(), count, call);
   with_values ? call.reply.pairs(picked.size()) : call.reply.array(picked.size());
   for (const auto* element : picked) {
     if (with_values) call.reply.pair();

@@ -38,6 +38,7 @@ SortOptions take_sort_options(Call& call, bool may_store) {
 
 // The value that a pattern such as "#", "weight:*" or "user:*->age" names for an element.
 std::optional<Text> look_up(Database& database, Text pattern, Text element) {
+  database.work().spend(2 * kStep + pattern.size() + element.size());
   if (pattern == "#") return element;
   const std::size_t star = pattern.find('*');
   if (star == Text::npos) return std::nullopt;
@@ -46,13 +47,12 @@ std::optional<Text> look_up(Database& database, Text pattern, Text element) {
   std::string key(has_field ? pattern.substr(0, arrow) : pattern);
   const Record* record = database.find(key.replace(star, 1, element));
   if (record == nullptr || record->type() != (has_field ? Type::kHash : Type::kString)) return {};
-  if (!has_field) return record->bytes();
-  const std::string* value = database.read<Hash>(key).find(pattern.substr(arrow + 2));
-  return value != nullptr ? std::optional<Text>(*value) : std::nullopt;
+  return has_field ? database.field(key, pattern.substr(arrow + 2)) : record->bytes();
 }
 
 std::vector<Text> elements_at(Database& database, Text key) {
   const Record* record = database.find(key);
+  if (record != nullptr) database.work().spend(8 * record->weight());
   std::vector<Text> all;
   if (record != nullptr && record->type() == Type::kSortedSet) {
     const SortedSet& sorted = database.read<SortedSet>(key);
@@ -72,6 +72,7 @@ void sort_elements(Database& database, std::vector<Text>& elements, const SortOp
   std::vector<std::tuple<double, std::optional<Text>, Text>> rows;
   for (const Text element : elements) {
     const std::optional<Text> weight = look_up(database, options.by, element);
+    database.work().spend(4 * weight.value_or("").size());
     errno = 0;
     if (options.is_alphabetic) {
       rows.emplace_back(0, weight, element);
@@ -101,6 +102,7 @@ void sort_key(Call& call) {
     for (const Text pattern : options.gets) {
       const std::optional<Text> value = look_up(call.database, pattern, element);
       bytes += value.value_or("").size() + 32;
+      call.database.work().spend(value.value_or("").size());
       require(bytes <= kReplyBytesMax, kReplyTooLarge);
       options.target ? list->insert(list->size(), value.value_or(""))
                      : call.reply.string_or_null(value);

@@ -97,6 +97,7 @@ void query_range(Call& call, RangeQuery query) {
     return reply_ranks(call.reply, sorted, range, query.is_reversed, query.with_scores);
   const auto result = call.database.replace<SortedSet>(target);
   for (auto at = sorted.at_rank(range.begin); result->size() < range.size(); ++at) {
+    call.database.work().spend(3 * (kStep + at->second.size()));
     result->put(at->second, at->first);
   }
   store_result(call, result);

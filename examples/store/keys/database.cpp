@@ -1,10 +1,12 @@
 #include "store/keys/database.hpp"
 
+#include "store/limits.hpp"
+
 namespace store {
 
 bool Database::is_live(const Record& record) const {
   if (record.is_expired(log_time_)) return false;
-  if (record.is_expired(now_)) throw NeedsLog{};
+  if (record.is_expired(now_)) throw NeedsSweep{};
   return true;
 }
 
@@ -25,11 +27,30 @@ std::optional<Text> Database::string(Text key) const {
   return record != nullptr ? std::optional(record->bytes()) : std::nullopt;
 }
 
+std::optional<Text> Database::field(Text key, Text name) const {
+  const Record* record = find(key, Type::kHash);
+  if (record == nullptr) return std::nullopt;
+  if (record->large() == nullptr) return packed_field(record->bytes(), name);
+  const std::string* value = std::get<Hash>(*record->large()).find(name);
+  return value != nullptr ? std::optional<Text>(*value) : std::nullopt;
+}
+
 const Value& Database::value_of(const Record& record) {
   if (record.large() != nullptr) return *record.large();
   ValuePtr& value = unpacked_[record.written()];
-  if (value == nullptr) value = record.unpacked();
+  if (value != nullptr) return *value;
+  value = record.unpacked();
+  work_.spend(kStep * size_of(*value));
+  unpacked_weight_ += weight_of(*value);
+  require(unpacked_weight_ <= kReplyBytesMax,
+          "ERR the command reads too many keys: do less at a time");
   return *value;
+}
+
+ValuePtr Database::open(const Record& record) {
+  ValuePtr value = writable_->open(record);
+  if (record.large() == nullptr) work_.spend(kStep * size_of(*value));
+  return value;
 }
 
 void Database::put(Text key, ValuePtr value, Time expires) {

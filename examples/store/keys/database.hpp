@@ -7,19 +7,20 @@
 #include <optional>
 
 #include "store/keys/keyspace.hpp"
+#include "store/keys/work.hpp"
 
 namespace store {
 
 // A read has met a key that has expired by the node's time, but not yet by the log's. Another node
-// could still show the key afterwards, so the read must go through the log.
-struct NeedsLog {};
+// could still show the key afterwards, so a Sweep must first advance the time of the log.
+struct NeedsSweep {};
 
 template <class T>
 class Edit;
 
 class Database {
  public:
-  // For reading only. Throws NeedsLog for a key that expired between the two times.
+  // For reading only. Throws NeedsSweep for a key that expired between the two times.
   Database(const Keyspace& keys, Time log_time, Time now)
       : keys_(keys), log_time_(log_time), now_(now) {}
   // Calls `on_filled` with each key that gets a list or a sorted set.
@@ -31,27 +32,32 @@ class Database {
         on_filled_(std::move(on_filled)) {}
 
   [[nodiscard]] Time now() const { return now_; }
+  [[nodiscard]] Work& work() { return work_; }
   [[nodiscard]] const Keyspace& keys() const { return keys_; }
   [[nodiscard]] bool is_live(const Record& record) const;
   // The result is valid until the next change of any key.
   [[nodiscard]] const Record* find(Text key) const;
   // From here on, a key of another type causes the error WRONGTYPE.
   const Record* find(Text key, Type type) const;
-  // These two results are valid until that key changes, or release().
+  // These three results are valid until that key changes, or release().
   [[nodiscard]] std::optional<Text> string(Text key) const;
+  [[nodiscard]] std::optional<Text> field(Text key, Text name) const;
   template <class T>
   [[nodiscard]] const T& read(Text key) {
     static const T kEmpty;
     const Record* record = find(key, kTypeOf<T>);
     return record != nullptr ? std::get<T>(value_of(*record)) : kEmpty;
   }
-  void release() { unpacked_.clear(); }
+  void release() {
+    unpacked_.clear();
+    unpacked_weight_ = 0;
+  }
 
   template <class T>
   [[nodiscard]] Edit<T> edit(Text key) {
     const Record* record = find(key, kTypeOf<T>);
     if (record == nullptr) return replace<T>(key);
-    return {*this, key, writable_->open(*record), record->expires()};
+    return {*this, key, open(*record), record->expires()};
   }
   // These replace a value of any type.
   template <class T>
@@ -69,6 +75,7 @@ class Database {
 
  private:
   [[nodiscard]] const Value& value_of(const Record& record);
+  [[nodiscard]] ValuePtr open(const Record& record);
 
   const Keyspace& keys_;
   Keyspace* writable_ = nullptr;
@@ -76,6 +83,8 @@ class Database {
   Time now_;
   std::function<void(Text)> on_filled_;
   std::map<Change, ValuePtr> unpacked_;
+  std::size_t unpacked_weight_ = 0;
+  Work work_;
 };
 
 // A value that a command changes. A large one changes in place, so commit() must follow each

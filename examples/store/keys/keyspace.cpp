@@ -70,6 +70,7 @@ void Keyspace::erase(Name key) {
 }
 
 void Keyspace::erase_expired(Time now, std::size_t count_max) {
+  garbage_.collect();
   for (; count_max > 0 && totals().has_expired(now); --count_max) {
     erase(Name(expiries_.begin()->second));
   }
@@ -84,7 +85,7 @@ void Keyspace::clear() {
   expiries_.clear();
   weight_ = 0;
   forgotten_ = changes_;
-  free_in_background(std::exchange(records_, std::make_shared<Records>()));
+  garbage_.add(std::exchange(records_, std::make_shared<Records>()));
 }
 
 std::shared_ptr<FrozenKeys> Keyspace::freeze(std::size_t piece_bytes) {
@@ -118,7 +119,7 @@ void Keyspace::retire(Record record) {
   weight_ -= record.weight();
   if (record.expires() != kNoExpiry) expiries_.erase({record.expires(), record.name()});
   if (record.large().use_count() == 1 && size_of(*record.large()) > kElementsFreedAtOnce) {
-    free_in_background(std::make_shared<Record>(std::move(record)));
+    garbage_.add(std::make_shared<Record>(std::move(record)));
   }
 }
 
@@ -126,12 +127,6 @@ void Keyspace::preserve(const Record& record) {
   for (const std::weak_ptr<FrozenKeys>& each : views_) {
     if (const auto view = each.lock()) view->preserve(record);
   }
-}
-
-// Freeing millions of elements can take longer than the leader timeout. The assignment waits until
-// the previous garbage is freed, so garbage cannot pile up.
-void Keyspace::free_in_background(std::shared_ptr<const void> garbage) {
-  freeing_ = std::async([last = std::move(garbage)]() mutable { last.reset(); });
 }
 
 }  // namespace store

@@ -2,13 +2,13 @@
 #pragma once
 
 #include <deque>
-#include <future>
 #include <memory>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "store/keys/frozen_keys.hpp"
+#include "store/keys/garbage.hpp"
 
 namespace store {
 
@@ -55,7 +55,6 @@ class Keyspace {
   void enter(const Record& record);
   void retire(Record record);
   void preserve(const Record& record);
-  void free_in_background(std::shared_ptr<const void> garbage);
 
   std::shared_ptr<Records> records_ = std::make_shared<Records>();
   Change changes_ = 0;
@@ -71,7 +70,7 @@ class Keyspace {
   // These differ between nodes, and no command can observe them.
   std::vector<std::weak_ptr<FrozenKeys>> views_;
   ValuePtr restored_parts_;
-  std::future<void> freeing_;
+  Garbage garbage_;
 };
 
 }  // namespace store

@@ -5,7 +5,6 @@
 namespace store {
 namespace {
 
-constexpr std::size_t kChunkElementsMax = 256;
 constexpr std::size_t kChunkBytesMax = 8192;
 
 }  // namespace
@@ -35,13 +34,17 @@ Text List::operator[](std::size_t index) const {
 
 void List::insert(std::size_t index, Text element) {
   if (chunks_.empty()) chunks_.emplace_back();
-  const Place place = place_of(index);
-  Chunk& chunk = chunks_[place.chunk];
-  chunk.insert(place.index, element);
+  Place place = place_of(index);
+  if (const Chunk& found = chunks_[place.chunk]; found.bytes.size() > kChunkBytesMax) {
+    // A long element stays alone, so that its neighbours do not move it.
+    const std::int64_t first = found.first + place.index;
+    place = {place.chunk + place.index, 0};
+    chunks_.insert(chunks_.begin() + place.chunk, Chunk{first});
+  }
+  chunks_[place.chunk].insert(place.index, element);
   bytes_ += element.size();
   on_resized(place.chunk, 1);
-  const bool is_full = chunk.size() > kChunkElementsMax || chunk.bytes.size() > kChunkBytesMax;
-  if (is_full && chunk.size() > 1) split(place.chunk);
+  split_if_full(place.chunk);
 }
 
 std::string List::take(std::size_t index) {
@@ -85,7 +88,10 @@ void List::on_resized(std::size_t chunk, int difference) {
   }
 }
 
-void List::split(std::size_t chunk) {
+void List::split_if_full(std::size_t chunk) {
+  const std::size_t count = chunks_[chunk].size();
+  if (count == 1 || (count <= kChunkElementsMax && chunks_[chunk].bytes.size() <= kChunkBytesMax))
+    return;
   const Chunk whole = std::move(chunks_[chunk]);
   const auto part = [&whole](std::size_t begin, std::size_t end) {
     Chunk made{whole.first + static_cast<std::int64_t>(begin)};
@@ -96,6 +102,8 @@ void List::split(std::size_t chunk) {
   };
   chunks_[chunk] = part(0, whole.size() / 2);
   chunks_.insert(chunks_.begin() + chunk + 1, part(whole.size() / 2, whole.size()));
+  split_if_full(chunk + 1);
+  split_if_full(chunk);
 }
 
 }  // namespace store

@@ -11,6 +11,8 @@ namespace store {
 
 class List {
  public:
+  static constexpr std::size_t kChunkElementsMax = 256;
+
   [[nodiscard]] std::size_t size() const { return size_; }
   [[nodiscard]] std::size_t bytes() const { return bytes_; }
   // Valid until the list changes.
@@ -18,6 +20,7 @@ class List {
 
   void insert(std::size_t index, Text element);
   std::string take(std::size_t index);
+  // For more than kChunkElementsMax indexes, it builds the list anew.
   void remove(std::vector<std::size_t> indexes);
 
  private:
@@ -39,7 +42,7 @@ class List {
 
   [[nodiscard]] Place place_of(std::size_t index) const;
   void on_resized(std::size_t chunk, int difference);
-  void split(std::size_t chunk);
+  void split_if_full(std::size_t chunk);
 
   std::deque<Chunk> chunks_;  // None is empty.
   std::size_t size_ = 0;

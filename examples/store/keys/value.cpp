@@ -91,6 +91,14 @@ Packer packer_of(const Value& value) {
   return std::visit([](const auto& each) { return packer_for(each); }, value);
 }
 
+std::optional<Text> packed_field(Text packed_hash, Text name) {
+  for (ByteReader in(std::as_bytes(std::span(packed_hash))); in.ok() && in.left() > 0;) {
+    const Text field = read_text(in), value = read_text(in);
+    if (field == name) return value;
+  }
+  return std::nullopt;
+}
+
 ValuePtr empty_value(Type type) {
   switch (type) {
     case Type::kString:

@@ -40,6 +40,8 @@ inline constexpr std::size_t kSmallElementsMax = 128;
 using Packer = std::function<std::string(std::size_t bytes)>;
 [[nodiscard]] Packer packer_of(const Value& value);
 
+[[nodiscard]] std::optional<Text> packed_field(Text packed_hash, Text name);
+
 // These throw std::runtime_error if the type or the bytes are invalid.
 [[nodiscard]] ValuePtr empty_value(Type type);
 void unpack(Text packed, Value& into);

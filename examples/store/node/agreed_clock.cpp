@@ -6,6 +6,8 @@ namespace store {
 namespace {
 
 constexpr Time kTolerance = 1000;
+constexpr Time kRoundingMax = 5;
+constexpr Time kSilenceMax = 5000;
 constexpr Time kRoundTripMax = 2000;
 
 struct ClockNote {
@@ -27,7 +29,7 @@ void AgreedClock::on_deadline(synod::DecorationContext& context) {
   for (const synod::PeerStatus& peer : context.peers()) others.push_back(peer.id);
   context.send(others, synod::to_payload(ClockNote{static_cast<std::uint64_t>(steady_())}).bytes());
   agree(context);
-  due_ = context.now().after(std::chrono::milliseconds(is_confirmed_ ? 1000 : 50));
+  due_ = context.now().after(std::chrono::milliseconds(agreed_offset_ ? 1000 : 50));
 }
 
 void AgreedClock::on_message(synod::DecorationContext& context, synod::NodeId from,
@@ -46,15 +48,19 @@ void AgreedClock::on_message(synod::DecorationContext& context, synod::NodeId fr
   const Time min = *note.wall - received;
   Time& offset = offsets_.try_emplace(from, wall_() - received).first->second;
   offset = std::clamp<Time>(offset, min - 1, min + round_trip + 1);
+  heard_[from] = received;
   agree(context);
 }
 
 void AgreedClock::agree(synod::DecorationContext& context) {
   const synod::ReplicaView replica = context.replica();
   if (replica.cluster == nullptr) return;
-  std::erase_if(offsets_,
-                [&](const auto& each) { return replica.cluster->find(each.first) == nullptr; });
-  const Time own = offsets_[replica.id] = wall_() - steady_();
+  std::erase_if(offsets_, [&](const auto& each) {
+    const bool is_wrong = is_confirmed_ && std::abs(each.second - *agreed_offset_) > kTolerance;
+    return replica.cluster->find(each.first) == nullptr ||
+           (is_wrong && steady_() - heard_[each.first] > kSilenceMax);
+  });
+  offsets_[replica.id] = wall_() - steady_();
   const auto has_quorum_within = [&](Time min, Time max) {
     std::vector<synod::NodeId> ids;
     for (const auto& [id, offset] : offsets_) {
@@ -63,17 +69,27 @@ void AgreedClock::agree(synod::DecorationContext& context) {
     return replica.cluster->has_quorums(ids);
   };
   std::optional<Time> reached;
+  Time not_passed = INT64_MAX;
   for (const auto& [id, offset] : offsets_) {
     if (offset > reached && has_quorum_within(offset, INT64_MAX)) reached = offset;
+    if (offset < not_passed && has_quorum_within(INT64_MIN, offset)) not_passed = offset;
   }
   is_confirmed_ = reached && has_quorum_within(*reached - kTolerance, *reached + kTolerance);
   if (!reached.has_value()) return;
   agreed_offset_ = reached;
-  const bool is_off = std::abs(own - *reached) > kTolerance;
-  if (!std::exchange(has_warned_, is_off) && is_off) {
-    context.warn("this machine's clock differs from the cluster's time by " +
-                 std::to_string(own - *reached) + " ms: synchronise the clocks of all members");
+  uncertainty_ = not_passed - *reached > kRoundingMax ? not_passed - *reached : 0;
+  warn(context);
+}
+
+void AgreedClock::warn(synod::DecorationContext& context) {
+  std::string outliers;
+  for (const auto& [id, offset] : offsets_) {
+    if (std::abs(offset - *agreed_offset_) <= kTolerance) continue;
+    outliers += "; node " + to_string(id) + " differs by " +
+                std::to_string(offset - *agreed_offset_) + " ms";
   }
+  if (std::exchange(has_warned_, !outliers.empty()) || outliers.empty()) return;
+  context.warn("the members' clocks disagree, so synchronise them" + outliers);
 }
 
 }  // namespace store

@@ -12,14 +12,22 @@
 
 namespace store {
 
+template <class Clock>
+Time milliseconds_of() {
+  return Clock::now().time_since_epoch() / std::chrono::milliseconds(1);
+}
+
 class AgreedClock final : public synod::Decoration {
  public:
   // This machine's clocks, in milliseconds. The second never jumps.
-  AgreedClock(std::function<Time()> wall, std::function<Time()> steady)
+  explicit AgreedClock(std::function<Time()> wall = milliseconds_of<std::chrono::system_clock>,
+                       std::function<Time()> steady = milliseconds_of<std::chrono::steady_clock>)
       : wall_(std::move(wall)), steady_(std::move(steady)) {}
 
   // Returns nullopt until a quorum has answered for the first time.
   [[nodiscard]] std::optional<Time> now() const;
+  // How much later it may be, because the node knows too few clocks to outvote a wrong one.
+  [[nodiscard]] Time uncertainty() const { return uncertainty_; }
   // Whether the clocks of a quorum show that time, give or take a second.
   [[nodiscard]] bool is_confirmed() const { return is_confirmed_; }
 
@@ -32,12 +40,15 @@ class AgreedClock final : public synod::Decoration {
 
  private:
   void agree(synod::DecorationContext& context);
+  void warn(synod::DecorationContext& context);
 
   std::function<Time()> wall_, steady_;
   synod::Timestamp due_ = synod::Timestamp::max();
-  // How far each member's clock is ahead of steady_(). So a member counts even while it is down.
+  // How far each member's clock is ahead of steady_(). A right one counts even while it is down.
   std::map<synod::NodeId, Time> offsets_;
   std::optional<Time> agreed_offset_;
+  std::map<synod::NodeId, Time> heard_;
+  Time uncertainty_ = 0;
   bool is_confirmed_ = false;
   bool has_warned_ = false;
 };

@@ -6,17 +6,10 @@
 namespace store {
 namespace {
 
-using namespace std::chrono_literals;
 using std::chrono::steady_clock;
 using std::chrono::system_clock;
 
 constexpr std::size_t kUndeliveredBytesMax = 16u << 20;
-constexpr Time kLogAheadMax = 5000;
-
-template <class Clock>
-Time milliseconds_of() {
-  return Clock::now().time_since_epoch() / 1ms;
-}
 
 // The fewest acceptors that can choose an entry.
 std::uint64_t copies_in(const synod::Cluster& cluster) {
@@ -33,20 +26,18 @@ std::uint64_t copies_in(const synod::Cluster& cluster) {
 
 }  // namespace
 
-NodeBackend::NodeBackend(synod::Node<Store>& node, synod::Duration timeout)
+NodeBackend::NodeBackend(synod::Node<Store>& node, const AgreedClock& clock, const Options& options)
     : node_(node),
-      timeout_(timeout),
-      clock_(
-          node.decorate<AgreedClock>(milliseconds_of<system_clock>, milliseconds_of<steady_clock>)),
+      timeout_(options.timeout),
+      reply_bytes_max_(options.settings.clients.bytes_max),
+      clock_(clock),
       admin_(node),
-      timer_(node.get_executor()),
       seed_(system_clock::now().time_since_epoch().count()) {
-  tick();
+  node.local().node = options.id.value();
 }
 
 void NodeBackend::stop() {
   is_stopped_ = true;
-  timer_.cancel();
   release_early_jobs();
 }
 
@@ -56,6 +47,9 @@ void NodeBackend::run(Job& job, Done<absl::StatusOr<Answer>> done) {
     return early_jobs_.push_back({job, std::move(done), steady_clock::now() + timeout_});
   }
   job.batch.time = now.has_value() ? *now : milliseconds_of<system_clock>();
+  job.batch.time_max = job.batch.time + clock_.uncertainty();
+  job.batch.sender = node_.local().node;
+  if (job.route == Route::kSweepAndRead) return sweep_and_read(job, std::move(done));
   job.route == Route::kLog ? append(job, std::move(done)) : read(job, std::move(done));
 }
 
@@ -64,7 +58,17 @@ void NodeBackend::append(const Job& job, Done<absl::StatusOr<Answer>> done) {
   synod::AppendOptions options;
   options.timeout = timeout_;
   options.session = job.once;
+  node_.local().reply_room = reply_bytes_max_;
   node_.async_append(Store::Entry(job.batch), std::move(options), std::move(done));
+}
+
+void NodeBackend::sweep_and_read(const Job& job, Done<absl::StatusOr<Answer>> done) {
+  synod::AppendOptions options;
+  options.timeout = timeout_;
+  auto then = [this, &job, done = std::move(done)](absl::StatusOr<Answer> swept) mutable {
+    swept.ok() ? read(job, std::move(done)) : done(std::move(swept));
+  };
+  node_.async_append(Store::Entry(Sweep{job.batch.time}), std::move(options), std::move(then));
 }
 
 void NodeBackend::read(const Job& job, Done<absl::StatusOr<Answer>> done) {
@@ -73,7 +77,7 @@ void NodeBackend::read(const Job& job, Done<absl::StatusOr<Answer>> done) {
   options.timeout = timeout_;
   const auto answer_from = [this, &job, is_stale](const Store& store) {
     // The node runs all reads that are ready before it calls any handler.
-    if (undelivered_bytes_ > kUndeliveredBytesMax) return Answer();
+    if (undelivered_bytes_ > kUndeliveredBytesMax) return Answer{.stop = Stop::kPostponed};
     Answer answer = store.read(job.batch, is_stale, ++seed_);
     undelivered_bytes_ += answer.replies.size();
     return answer;
@@ -108,19 +112,10 @@ void NodeBackend::end_session(synod::SessionId session, Done<absl::Status> done)
 Overview NodeBackend::overview() const {
   const synod::ReplicaView view = node_.view();
   return {.totals = node_.local().totals,
+          .clocks_agree = clock_.is_confirmed(),
           .node = view.id.value(),
           .leader = view.leader.id().value(),
           .copies = view.cluster != nullptr ? copies_in(*view.cluster) : 1};
-}
-
-void NodeBackend::tick() {
-  timer_.expires_after(100ms);
-  timer_.async_wait([this](const asio::error_code& cancelled) {
-    if (cancelled || is_stopped_) return;
-    release_early_jobs();
-    sweep();
-    tick();
-  });
 }
 
 void NodeBackend::release_early_jobs() {
@@ -133,25 +128,10 @@ void NodeBackend::release_early_jobs() {
       early.done(synod::to_status(
           {.kind = synod::AppendErrorKind::kNoQuorum,
            .fate = early.job.once ? synod::Fate::kUnknown : synod::Fate::kDidNotHappen,
-           .detail = "this node has not reached a quorum since its start; see SYNOD STATUS"}));
+           .detail =
+               "this node is not a member yet, or has not reached a quorum since its start"}));
     }
   }
-}
-
-// The leader sweeps while keys have expired, or the log's time is wrong.
-void NodeBackend::sweep() {
-  const std::optional<Time> now = clock_.now();
-  if (!now.has_value() || is_sweeping_) return;
-  const Store::Local& local = node_.local();
-  const bool is_ahead = clock_.is_confirmed() && local.time > *now + kLogAheadMax;
-  if (!(is_ahead || local.totals.has_expired(*now)) || !node_.view().leader.is_self()) return;
-  is_sweeping_ = true;
-  node_.async_append(Store::Entry(Sweep{*now, is_ahead}),
-                     [this](const absl::StatusOr<Answer>& answer) {
-                       is_sweeping_ = false;
-                       if (answer.ok() && node_.local().totals.has_expired(node_.local().time))
-                         sweep();
-                     });
 }
 
 }  // namespace store

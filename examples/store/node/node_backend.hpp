@@ -3,19 +3,20 @@
 
 #include <deque>
 
-#include <asio/steady_timer.hpp>
 #include <synod/admin_port.hpp>
 #include <synod/node.hpp>
 
 #include "store/node/agreed_clock.hpp"
+#include "store/node/options.hpp"
 #include "store/server/backend.hpp"
 
 namespace store {
 
 class NodeBackend final : public Backend {
  public:
-  // Make it before the node starts. `timeout` applies to each job.
-  NodeBackend(synod::Node<Store>& node, synod::Duration timeout);
+  NodeBackend(synod::Node<Store>& node, const AgreedClock& clock, const Options& options);
+  // Call this regularly.
+  void release_early_jobs();
   void stop();
 
   void run(Job& job, Done<absl::StatusOr<Answer>> done) override;
@@ -35,19 +36,16 @@ class NodeBackend final : public Backend {
 
   void append(const Job& job, Done<absl::StatusOr<Answer>> done);
   void read(const Job& job, Done<absl::StatusOr<Answer>> done);
-  void tick();
-  void release_early_jobs();
-  void sweep();
+  void sweep_and_read(const Job& job, Done<absl::StatusOr<Answer>> done);
 
   synod::Node<Store>& node_;
   synod::Duration timeout_;
-  AgreedClock& clock_;
+  std::uint64_t reply_bytes_max_;
+  const AgreedClock& clock_;
   synod::AdminPort admin_;
-  asio::steady_timer timer_;
   std::deque<EarlyJob> early_jobs_;
   std::uint64_t seed_;
   std::size_t undelivered_bytes_ = 0;  // Replies to reads, on their way to the conversations.
-  bool is_sweeping_ = false;
   bool is_stopped_ = false;
 };
 

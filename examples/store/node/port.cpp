@@ -15,8 +15,9 @@ absl::StatusOr<std::string> Port::open(const std::string& address) {
   if (!endpoint.address().is_loopback() && tls_ == nullptr) {
     server_.settings.log(
         server_.settings.accounts.needs_login
-            ? "warning: passwords cross the network unencrypted: use --tls"
-            : "warning: any client may write and change the members: use --tls or --users");
+            ? "warning: passwords cross the network unencrypted: use TLS for clients"
+            : "warning: any client may write and change the members: use --users, or TLS for "
+              "clients");
   }
   accept();
   return examples::address_text(endpoint);

@@ -9,7 +9,8 @@ void Reply::score(double number) {
 }
 
 void Reply::string(Text text) {
-  require(out_.size() + text.size() <= bytes_max_, kReplyTooLarge);
+  if (out_.size() + text.size() > bytes_max_) throw Error{std::string(kReplyTooLarge), true};
+  ++string_count_;
   header('$', text.size());
   out_.reserve(out_.size() + text.size() + 2);
   out_ += text;

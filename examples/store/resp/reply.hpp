@@ -45,6 +45,7 @@ class Reply {
     array(std::size(texts));
     for (const Text text : texts) string(text);
   }
+  [[nodiscard]] std::size_t string_count() const { return string_count_; }
 
  private:
   [[nodiscard]] bool is_resp3() const { return protocol_ == Protocol::kResp3; }
@@ -54,6 +55,7 @@ class Reply {
   std::string& out_;
   Protocol protocol_;
   std::size_t bytes_max_;
+  std::size_t string_count_ = 0;
 };
 
 [[nodiscard]] std::string score_text(double score);

@@ -76,6 +76,7 @@ std::string excerpt(Text word, std::size_t bytes_max) {
 
 std::optional<std::int64_t> parse_integer(Text word) {
   if ((word.starts_with('0') && word.size() > 1) || word.starts_with("-0")) return std::nullopt;
+  if (word.size() > 20) return std::nullopt;
   std::int64_t number = 0;
   const auto [end, error] = std::from_chars(word.data(), word.data() + word.size(), number);
   if (error != std::errc() || end != word.data() + word.size()) return std::nullopt;
@@ -97,6 +98,7 @@ double to_lenient_float(Text word, Text error) {
 }
 
 double to_float(Text word, Text error) {
+  require(word.size() < 5120, error);
   require(!word.empty() && !absl::ascii_isspace(word[0]) && word.find('\0') == Text::npos, error);
   errno = 0;
   const double number = to_lenient_float(word, error);

@@ -17,6 +17,7 @@ using Text = std::string_view;  // Any bytes.
 // An error reply, such as "ERR syntax error". A command throws it before it changes anything.
 struct Error {
   std::string text;
+  bool is_limit = false;  // It depends on how much work or reply the caller allows.
 };
 [[noreturn]] void fail(Text error);
 inline void require(bool condition, Text error) {

@@ -13,7 +13,7 @@
 
 namespace store {
 
-enum class Route : std::uint8_t { kStaleRead, kRead, kLog };
+enum class Route : std::uint8_t { kStaleRead, kRead, kSweepAndRead, kLog };
 
 struct Job {
   Batch batch = {};
@@ -24,6 +24,7 @@ struct Job {
 // What this node knows, without asking another.
 struct Overview {
   KeyTotals totals = {};
+  bool clocks_agree = true;
   std::uint64_t node = 0;
   std::uint64_t leader = 0;  // 0: none.
   std::uint64_t copies = 1;  // How many nodes have each acknowledged write on disk, at least.
@@ -36,7 +37,7 @@ class Backend {
   using Done = absl::AnyInvocable<void(Result)>;
 
   virtual ~Backend() = default;
-  // Sets the batch's time. The job must live until `done`. An empty answer means: ask again.
+  // Sets the batch's time. The job must live until `done`.
   virtual void run(Job& job, Done<absl::StatusOr<Answer>> done) = 0;
   // Calls `look` soon with this node's state, unless it has none.
   virtual void inspect(std::function<void(const Store&)> look) = 0;
@@ -48,6 +49,6 @@ class Backend {
 };
 
 // The error reply for a call that failed. Its first word tells whether the call took effect.
-[[nodiscard]] std::string failure_text(const absl::Status& status);
+[[nodiscard]] std::string failure_text(const absl::Status& status, const Job* job = nullptr);
 
 }  // namespace store

@@ -57,6 +57,7 @@ struct Client {
   Protocol protocol = Protocol::kResp2;
   bool allows_stale = false;
   Transaction transaction;
+  std::uint64_t ticket = 0;                            // Not 0: its place among the Waiters.
   std::array<std::set<std::string>, 3> subscriptions;  // For each kind of Topic.
 
   ByteQueue input, output;

@@ -119,7 +119,7 @@ void client_tracking(Request& request) {
 std::string line_about(const Client& client) {
   const std::string flags =
       absl::StrCat(client.is_subscribed() ? "P" : "", client.transaction.is_open() ? "x" : "",
-                   client.allows_stale ? "r" : "");
+                   client.ticket != 0 ? "b" : "", client.allows_stale ? "r" : "");
   return absl::StrCat(
       "id=", client.id, " addr=", client.address, " fd=0 name=", client.name,
       " age=", seconds_since(client.connected), " idle=", seconds_since(client.last_input),

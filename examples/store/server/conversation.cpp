@@ -1,5 +1,7 @@
 #include "store/server/conversation.hpp"
 
+#include <synod/status.hpp>
+
 #include "store/server/handler.hpp"
 
 namespace store {
@@ -29,7 +31,8 @@ void Conversation::receive(Text bytes) {
 }
 
 void Conversation::advance() {
-  if (has_input_ended_ && ticket_ != 0 && !is_busy_ && client_.phase == Client::Phase::kOpen) {
+  if (has_input_ended_ && client_.ticket != 0 && !is_busy_ &&
+      client_.phase == Client::Phase::kOpen) {
     client_.phase = Client::Phase::kEnding;
     end_wait();
   }
@@ -52,7 +55,7 @@ void Conversation::close() {
 
 bool Conversation::can_advance() const {
   if (is_busy_ || client_.phase != Client::Phase::kOpen) return false;
-  return ticket_ != 0 ? is_woken_ || is_overdue_ : client_.output.size() < kUnsentBytesMax;
+  return client_.ticket != 0 ? is_woken_ || is_overdue_ : client_.output.size() < kUnsentBytesMax;
 }
 
 // Returns false if the next request is incomplete.
@@ -87,13 +90,15 @@ const Command* Conversation::batchable_command() const {
 }
 
 void Conversation::start_pipeline(const Command* command, std::size_t size) {
-  Draft draft;
+  Draft draft{.is_pipeline = true};
+  const bool takes_writes = last_stop_ != Stop::kNeedsRead;
   const Text input = client_.input.front();
   try {
-    while (command != nullptr) {
+    while (command != nullptr && (takes_writes || command->effect == kReads)) {
       client_.last_command = command->name;
       draft.add(command, input.substr(draft.bytes, size));
-      size = draft.bytes < kPipelineBytes && ticket_ == 0 ? parse(input.substr(draft.bytes)) : 0;
+      size = draft.bytes < kPipelineBytes && client_.ticket == 0 ? parse(input.substr(draft.bytes))
+                                                                 : 0;
       command = size > 0 ? batchable_command() : nullptr;
     }
   } catch (const Error&) {
@@ -101,7 +106,6 @@ void Conversation::start_pipeline(const Command* command, std::size_t size) {
   }
   parser_.restart();
   start(std::move(draft));
-  is_pipeline_ = true;
 }
 
 void Conversation::run_alone(Text request) {
@@ -148,7 +152,7 @@ void Conversation::start(Draft draft) {
   draft_.job.batch.memory_max = server_.settings.memory_max;
   if (!client_.allows_stale) draft_.job.route = std::max(draft_.job.route, Route::kRead);
   client_.job_bytes = draft_.held();
-  is_pipeline_ = false;
+  draft_.job.batch.has_waited = client_.ticket != 0;
   send_job();
 }
 
@@ -163,52 +167,77 @@ Conversation::Resume Conversation::suspend() {
 }
 
 void Conversation::send_job() {
-  if (std::exchange(needs_log_, false)) draft_.job.route = Route::kLog;
+  if (std::exchange(last_stop_, Stop::kDone) == Stop::kNeedsSweep) {
+    draft_.job.route = std::max(draft_.job.route, Route::kSweepAndRead);
+  }
+  if (server_.job_bytes > server_.settings.clients.bytes_max) {
+    const auto fate = draft_.job.once ? synod::Fate::kUnknown : synod::Fate::kDidNotHappen;
+    return on_done(synod::to_status(
+        {.kind = synod::AppendErrorKind::kOverloaded,
+         .fate = fate,
+         .detail = "the commands that wait for the cluster exceed --client-memory"}));
+  }
+  server_.job_bytes += draft_.held();
   is_busy_ = true;
-  server_.backend.run(draft_.job,
-                      [this, alive = shared_from_this()](absl::StatusOr<Answer> answer) {
-                        is_busy_ = is_woken_ = false;
-                        if (client_.phase == Client::Phase::kDropped) return;
-                        client_.job_bytes = 0;
-                        answer.ok() ? on_answer(*std::move(answer)) : on_failure(answer.status());
-                        if (!is_busy_)
-                          std::exchange(draft_, {});  // An assignment would keep the buffer.
-                        client_.link.update();
-                      });
+  auto done = [this, alive = shared_from_this()](absl::StatusOr<Answer> answer) {
+    server_.job_bytes -= draft_.held();
+    if (client_.phase == Client::Phase::kDropped) return;
+    on_done(std::move(answer));
+    client_.link.update();
+  };
+  server_.backend.run(draft_.job, std::move(done));
+}
+
+void Conversation::on_done(absl::StatusOr<Answer> answer) {
+  is_busy_ = is_woken_ = false;
+  client_.job_bytes = 0;
+  answer.ok() ? on_answer(*std::move(answer))
+              : on_failure(failure_text(answer.status(), &draft_.job));
+  if (!is_busy_) std::exchange(draft_, {});  // An assignment would keep the buffer.
 }
 
 void Conversation::on_answer(Answer answer) {
+  if (answer.stop == Stop::kCut)
+    return server_.clients.evict(client_, "the replies exceed --client-memory");
+  if (answer.once != draft_.job.batch.once || answer.gaps.size() > draft_.gap_requests.size()) {
+    return client_.reply().error("ERR the session has used this number for another command");
+  }
+  if (!answer.slow_command.empty()) {
+    server_.settings.log("slow command from " + client_.address + ": " +
+                         upper(answer.slow_command));
+  }
   write_replies(answer);
   for (Watch& watch : answer.watches) client_.transaction.watch(std::move(watch));
-  needs_log_ = answer.needs_log;
-  const bool waits = !answer.wait.keys.empty();
-  if (is_pipeline_) {
+  last_stop_ = answer.stop;
+  if (draft_.is_pipeline) {
     server_.counters.commands += answer.count;
     client_.input.take(answer.consumed);
-    waits ? begin_wait(std::move(answer.wait)) : end_wait();
-  } else if (waits) {
+    answer.stop == Stop::kWaits ? begin_wait(std::move(answer.wait)) : end_wait();
+  } else if (answer.stop == Stop::kWaits) {
     client_.reply().null_array();  // SYNOD ONCE has used up its number.
-  } else if (answer.replies.empty() && answer.gaps.empty()) {
+  } else if (answer.stop != Stop::kDone) {
     send_job();
   }
 }
 
-void Conversation::on_failure(const absl::Status& status) {
-  const std::string text = failure_text(status);
-  const std::size_t count = is_pipeline_ ? draft_.count : 1;
-  for (std::size_t i = 0; i < count; ++i) client_.reply().error(text);
+void Conversation::on_failure(Text error) {
+  const std::size_t count = draft_.is_pipeline ? draft_.count : 1;
+  for (std::size_t i = 0; i < count; ++i) client_.reply().error(error);
   server_.counters.failed_commands += count;
-  if (!is_pipeline_) return;
+  // If the client repeats its transaction, that must have the same guards.
+  for (Watch& watch : draft_.job.batch.watches) client_.transaction.watch(std::move(watch));
+  if (!draft_.is_pipeline) return;
+  for (Text rest = draft_.job.batch.requests; !rest.empty();) {
+    rest.remove_prefix(parser_.parse(rest));
+    if (!is(parser_.words()[0], "watch")) continue;
+    for (const Text key : parser_.words().subspan(1)) client_.transaction.lose_watch(key);
+  }
   server_.counters.commands += count;
   client_.input.take(draft_.bytes);
-  if (draft_.has_watch) client_.transaction.lose_watch();
   end_wait();
 }
 
 void Conversation::write_replies(const Answer& answer) {
-  if (answer.gaps.size() > draft_.gap_requests.size()) {
-    return client_.reply().error("ERR the session has used this number for another command");
-  }
   std::size_t written = 0;
   for (std::size_t i = 0; i < answer.gaps.size(); ++i) {
     client_.output.back().append(answer.replies, written, answer.gaps[i] - written);
@@ -222,19 +251,19 @@ void Conversation::write_replies(const Answer& answer) {
 
 void Conversation::begin_wait(Wait wait) {
   for (const std::string& key : wait.keys) client_.job_bytes += 2 * key.size() + 256;
-  if (ticket_ == 0) {
+  if (client_.ticket == 0) {
     client_.link.set_alarm(wait.milliseconds);
-    ticket_ = server_.waiters.add(std::move(wait), [this] {
+    client_.ticket = server_.waiters.add(std::move(wait), [this] {
       is_woken_ = true;
       client_.link.update_soon();
     });
   }
-  server_.waiters.check(ticket_);  // A later entry may have filled a key already.
+  server_.waiters.check(client_.ticket);  // A later entry may have filled a key already.
 }
 
 void Conversation::end_wait() {
-  if (ticket_ == 0) return;
-  server_.waiters.remove(std::exchange(ticket_, 0));
+  if (client_.ticket == 0) return;
+  server_.waiters.remove(std::exchange(client_.ticket, 0));
   client_.link.set_alarm(0);
   client_.job_bytes = 0;
   is_woken_ = is_overdue_ = false;

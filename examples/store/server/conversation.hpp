@@ -24,7 +24,7 @@ class Conversation : public std::enable_shared_from_this<Conversation> {
   void receive(Text bytes);
   // The client has sent all. It still gets its replies, unless it would have to wait for a key.
   void on_input_ended() { has_input_ended_ = true; }
-  void on_alarm() { is_overdue_ = ticket_ != 0; }
+  void on_alarm() { is_overdue_ = client_.ticket != 0; }
   // Runs the requests that can run now. Afterwards, send the output and count the memory.
   void advance();
   void close();
@@ -44,8 +44,9 @@ class Conversation : public std::enable_shared_from_this<Conversation> {
   void run_alone(Text request);
   void run_here(const Handler& handler, Words words);
   void send_job();
+  void on_done(absl::StatusOr<Answer> answer);
   void on_answer(Answer answer);
-  void on_failure(const absl::Status& status);
+  void on_failure(Text error);
   void write_replies(const Answer& answer);
   void begin_wait(Wait wait);
   void end_wait();
@@ -56,11 +57,10 @@ class Conversation : public std::enable_shared_from_this<Conversation> {
   bool has_input_ended_ = false;
 
   bool is_busy_ = false;
-  Draft draft_;               // The job under way.
-  bool is_pipeline_ = false;  // Its requests are the start of the input.
-  bool needs_log_ = false;    // The next job must go through the log.
+  Draft draft_;                   // The job under way.
+  Stop last_stop_ = Stop::kDone;  // It decides the route of the next job.
 
-  Waiters::Ticket ticket_ = 0;  // Not 0: the first request of the input waits for a key.
+  // While the first request of the input waits for a key:
   bool is_woken_ = false;
   bool is_overdue_ = false;
 };

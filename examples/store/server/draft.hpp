@@ -15,18 +15,21 @@ struct Draft {
   std::vector<std::string> gap_requests = {};
   std::size_t count = 0;
   std::size_t bytes = 0;
-  bool has_watch = false;
+  bool is_pipeline = false;  // Its requests are still the start of the client's input.
 
   // `command` is null for a request that only concerns this node. That one stays out of the log.
   void add(const Command* command, Text request) {
     job.batch.requests += command != nullptr ? request : kGap;
     if (command == nullptr || command->effect == kPublishes) gap_requests.emplace_back(request);
     if (command != nullptr && command->effect != kReads) job.route = Route::kLog;
-    has_watch |= command != nullptr && command->name == "watch";
     ++count;
     bytes += request.size();
   }
-  [[nodiscard]] std::size_t held() const { return bytes + 64 * gap_requests.size(); }
+  [[nodiscard]] std::size_t held() const {
+    std::size_t all = sizeof(Draft) + bytes + 64 * gap_requests.size();
+    for (const Watch& watch : job.batch.watches) all += sizeof(watch) + watch.key.size();
+    return all;
+  }
 };
 
 }  // namespace store

@@ -16,6 +16,7 @@ constexpr std::pair<Text, Text> kLeftOut[] = {
     {" save bgsave bgrewriteaof lastsave dump restore migrate sync psync ",
      "syncs every write, and has no RDB format: use `synod backup`"},
     {" replicaof slaveof failover ", "elects its leader itself: see SYNOD HELP"},
+    {" sentinel ", "needs no Sentinel: connect to any node, or to a load balancer"},
     {" move swapdb ", "has only database 0"},
     {" shutdown ", "stops when it gets SIGTERM"},
 };

@@ -20,7 +20,8 @@ std::vector<std::pair<Text, std::string>> info_sections(const Server& server) {
            "\r\nserver_name:synod-store\r\nredis_mode:standalone\r\narch_bits:64\r\nprocess_id:",
            getpid(), "\r\nuptime_in_seconds:", seconds_since(server.started), "\r\n")},
       {"Clients", ""},
-      {"Memory", "maxmemory_policy:noeviction\r\n"},
+      {"Memory", absl::StrCat("maxmemory_policy:noeviction\r\nused_memory_human:",
+                              node.totals.weight >> 20, "M\r\n")},
       {"Persistence", "loading:0\r\n"},
       {"Stats", ""},
       {"Replication", "role:master\r\nconnected_slaves:0\r\n"},
@@ -68,7 +69,7 @@ void config_get(Request& request) {
       {"maxmemory-clients", std::to_string(settings.clients.bytes_max)},
       {"maxmemory-policy", "noeviction"},
       {"notify-keyspace-events", ""},
-      {"proto-max-bulk-len", std::to_string(kStringBytesMax)},
+      {"proto-max-bulk-len", std::to_string(kRequestBytesMax)},
       {"save", ""},
       {"timeout", "0"},
   };

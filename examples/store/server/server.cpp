@@ -15,7 +15,8 @@ void Server::log_in(Client& client, const std::string& user) const {
 }
 
 std::vector<Figure> Server::figures() const {
-  const KeyTotals totals = backend.overview().totals;
+  const Overview node = backend.overview();
+  const KeyTotals& totals = node.totals;
   return {
       {"clients", "connected_clients", "clients", "Connected clients.", clients.by_id().size()},
       {"clients", "blocked_clients", "blocked_clients", "Clients in a blocking command.",
@@ -40,6 +41,8 @@ std::vector<Figure> Server::figures() const {
        subscriptions.of(kChannel).size()},
       {"synod", "failed_commands", "failed_commands_total",
        "Commands that the cluster did not answer.", counters.failed_commands},
+      {"synod", "clocks_agree", "clocks_agree", "1 if the clocks of a quorum agree.",
+       node.clocks_agree},
       {"", "", "keys", "Keys.", totals.keys},
       {"", "", "expiring_keys", "Keys with an expiry.", totals.expiring},
   };
@@ -50,8 +53,18 @@ void Server::on_published(Text channel, Text message, bool is_sharded) {
 }
 
 void Server::on_loaded() {
-  subscriptions.evict_all("this node has skipped messages, because it loaded a snapshot");
+  for (const auto& [id, client] : std::map(clients.by_id())) {
+    if (client->is_subscribed())
+      clients.evict(*client, "this node has skipped messages, because it loaded a snapshot");
+  }
   waiters.check_all();
+}
+
+void Server::on_cut_off() {
+  for (const auto& [id, client] : std::map(clients.by_id())) {
+    if (!client->is_subscribed() && client->ticket == 0) continue;
+    clients.evict(*client, "it waits for messages or elements, but this node reaches no leader");
+  }
 }
 
 std::uint64_t seconds_since(std::chrono::steady_clock::time_point then) {

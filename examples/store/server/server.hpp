@@ -49,6 +49,8 @@ struct Server final : Listener {
   void on_published(Text channel, Text message, bool is_sharded) override;
   void on_filled(Text key) override { waiters.check(key); }
   void on_loaded() override;
+  // The clients that wait would never notice, so they must connect to another node.
+  void on_cut_off();
 
   Backend& backend;
   const Settings settings;
@@ -57,6 +59,7 @@ struct Server final : Listener {
   Subscriptions subscriptions{clients};
   Waiters waiters{backend};
   Counters counters;
+  std::uint64_t job_bytes = 0;  // Of all jobs under way, even those whose clients have left.
 };
 
 [[nodiscard]] std::uint64_t seconds_since(std::chrono::steady_clock::time_point then);

@@ -54,12 +54,6 @@ void Subscriptions::deliver(Text channel, Text message, bool is_sharded) {
   });
 }
 
-void Subscriptions::evict_all(Text reason) {
-  for (const auto& [id, client] : std::map(clients_.by_id())) {
-    if (client->is_subscribed()) clients_.evict(*client, reason);
-  }
-}
-
 void Subscriptions::each_match(
     Text channel, bool is_sharded,
     const std::function<void(const std::set<Client*>&, Words)>& visit) const {

@@ -23,8 +23,6 @@ class Subscriptions {
   void remove(Client& client, Topic topic, const std::string& name);
   void remove_all(Client& client);
   void deliver(Text channel, Text message, bool is_sharded);
-  // A subscriber must not miss messages unnoticed.
-  void evict_all(Text reason);
 
  private:
   // Calls `visit(subscribers, the words before the message)`.

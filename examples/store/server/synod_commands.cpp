@@ -1,11 +1,10 @@
 // The store's own commands: members, the leader, and sessions.
+#include <synod/status.hpp>
+
 #include "store/server/handler.hpp"
 
 namespace store {
 namespace {
-
-// A client may repeat this many of a session's latest numbers.
-constexpr std::uint64_t kRepeatableNumbers = 128;
 
 void synod_help(Request& request) {
   request.reply.strings(std::to_array<Text>({
@@ -50,8 +49,12 @@ synod::SessionId to_session(Text word) {
 void open_session(Request& request) {
   request.server.backend.open_session([resume = request.conversation.suspend()](auto session) {
     resume([&](Reply reply) {
-      session.ok() ? reply.string(to_string(*session))
-                   : reply.error(failure_text(session.status()));
+      if (session.ok()) return reply.string(to_string(*session));
+      const auto error = synod::append_error(session.status());
+      const bool is_full = error && error->kind == synod::AppendErrorKind::kOverloaded;
+      reply.error(
+          is_full ? "TRYAGAIN too many sessions or commands: close unused sessions with SYNOD END"
+                  : failure_text(session.status()));
     });
   });
 }
@@ -83,9 +86,10 @@ void once(Request& request) {
   const synod::SessionId session = to_session(request.next());
   const std::uint64_t number = request.at_least(1, "ERR a session numbers its commands from 1");
   draft.job.route = Route::kLog;
-  draft.job.once = {.session = session,
-                    .number = number,
-                    .released_below = number - std::min(number, kRepeatableNumbers) + 1};
+  draft.job.once = {.session = session, .number = number, .released_below = number};
+  Batch& batch = draft.job.batch;
+  batch.once = Name(batch.requests).hash() + static_cast<int>(request.client.protocol) +
+               2 * batch.is_transaction;
   request.conversation.start(std::move(draft));
 }
 

@@ -3,13 +3,18 @@
 namespace store {
 
 void Transaction::watch(Watch watch) {
+  if (const auto old = watches_.find(watch.key); old != watches_.end()) {
+    const bool was_lost = old->second.existed && old->second.since == 0;
+    if (was_lost) old->second = std::move(watch);
+    return;
+  }
   const std::size_t bytes = watch_bytes_ + watch.key.size() + sizeof(watch);
   if (watches_.size() == kWatchesMax || bytes > kRequestBytesMax) {
     refusal_ = "EXECABORT Transaction discarded because it watches over 16384 keys or 4 MiB.";
     return;
   }
   watch_bytes_ = bytes;
-  watches_.push_back(std::move(watch));
+  watches_.emplace(watch.key, watch);
 }
 
 void Transaction::open() {
@@ -31,7 +36,8 @@ Draft Transaction::finish() {
   require(is_open(), "ERR EXEC without MULTI");
   Transaction ended = std::exchange(*this, {});
   require(ended.refusal_.empty(), ended.refusal_);
-  ended.queue_->job.batch.watches = std::move(ended.watches_);
+  for (auto& [key, each] : ended.watches_)
+    ended.queue_->job.batch.watches.push_back(std::move(each));
   return *std::move(ended.queue_);
 }
 

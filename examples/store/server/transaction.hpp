@@ -1,6 +1,8 @@
 // One connection's watched keys, and its requests between MULTI and EXEC.
 #pragma once
 
+#include <map>
+
 #include "store/server/draft.hpp"
 
 namespace store {
@@ -12,8 +14,9 @@ class Transaction {
   [[nodiscard]] std::size_t held() const { return watch_bytes_ + (is_open() ? queue_->held() : 0); }
 
   void watch(Watch watch);
-  // A WATCH failed. The client may have sent EXEC already, which must not run unguarded.
-  void lose_watch() { refusal_ = "EXECABORT Transaction discarded because a WATCH failed."; }
+  // A WATCH failed, and the client may have sent EXEC already. The key counts as changed until the
+  // client watches it again.
+  void lose_watch(Text key) { watch({std::string(key), 0, true}); }
   void open();
   void add(const Command* command, Text request);
   void on_refused_request();
@@ -22,7 +25,7 @@ class Transaction {
 
  private:
   std::optional<Draft> queue_;
-  std::vector<Watch> watches_;
+  std::map<std::string, Watch> watches_;
   std::size_t watch_bytes_ = 0;
   Text refusal_;
 };

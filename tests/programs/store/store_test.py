@@ -42,7 +42,7 @@ class Replication(StoreCase):
             node("RPUSH", "list", value)
             self.assertEqual(node("SYNOD", "ONCE", session, 1, "INCR", "once"), 1)
         nodes[0]("SYNOD", "SNAPSHOT")
-        nodes[1]("SET", "later", "v", "EX", 9999)
+        nodes[1]("SET", "later", "v" * 200_000, "EX", 9999)
         expiry = nodes[2]("PEXPIRETIME", "later")
         for step in "kill", "start":
             for node in nodes:
@@ -51,12 +51,17 @@ class Replication(StoreCase):
             self.assertTrue(node("LRANGE", "list", 0, -1) == [value] * 3)
             self.assertEqual(node("PEXPIRETIME", "later"), expiry)
             self.assertEqual(node("SYNOD", "ONCE", session, 1, "INCR", "once"), 1)
+        for node in nodes:
             client = self.connect(node)
             self.assertEqual([client("MULTI"), client("INCR", "once")], ["OK", "QUEUED"])
             self.assertEqual(client("SYNOD", "ONCE", session, 2, "EXEC"), [2])
         self.assertEqual(client("WAIT", 1, 0), 1)
+        self.refuses("another command", client, "SYNOD", "ONCE", session, 2, "DEL", "once")
+        self.refuses("a higher number", client, "SYNOD", "ONCE", session, 1, "INCR", "once")
+        for number in 3, 3, 4, 4:  # An earlier reply does not crowd out the last one.
+            self.assertEqual(len(client("SYNOD", "ONCE", session, number, "GETEX", "later")), 200_000)
         client("SYNOD", "END", session)
-        self.refuses("^NOSESSION", client, "SYNOD", "ONCE", session, 3, "INCR", "once")
+        self.refuses("^NOSESSION", client, "SYNOD", "ONCE", session, 5, "INCR", "once")
 
         client("SET", "brief", "v", "PX", 50)
         wait_until(lambda: all(node("DBSIZE") == 3 for node in nodes), "the leader removes an expired key")
@@ -75,6 +80,18 @@ class Replication(StoreCase):
         self.refuses("^TRYAGAIN", client, "SET", "k", "new")
         self.refuses("^UNKNOWN", client, "SYNOD", "ONCE", session, 1, "INCR", "n")
         self.assertEqual([client("PING"), client("READONLY"), client("GET", "k")], ["PONG", "OK", "old"])
+        client("SUBSCRIBE", "c")
+        self.assertRaises(ConnectionError, client.receive)
+
+    def test_short_commands_with_much_work_cause_a_snapshot(self):
+        node, = self.servers.start_cluster(1)
+        client = self.connect(node)
+        client("SETRANGE", "big", 10_000_000, "x")
+        self.assertEqual(list(self.servers.folder.glob("node-1/*snap*")), [])
+        for words in ["MULTI"], *[["COPY", "big", "copy", "REPLACE"]] * 200, ["EXEC"]:
+            client(*words)
+        self.assertRegex(node.log(), "slow command from .*: COPY")
+        wait_until(lambda: list(self.servers.folder.glob("node-1/*snap*")), "a snapshot")
 
 
 class Members(StoreCase):
@@ -113,6 +130,8 @@ class Security(StoreCase):
             self.synod("cert", *words.split())
         users = "ann,bob:read:" + self.synod("password", "secret").split()[-1]
         node, *_ = self.servers.start_cluster(3, "--tls", folder / "certs/node-{id}", "--users", users)
+        mistake = subprocess.run([*map(str, node.command), "--users", "ann:hunter2"], capture_output=True, text=True)
+        self.assertEqual((mistake.returncode, "hunter2" in mistake.stderr), (2, False))
         ann, value = self.connect(node, self.tls("ann")), "x" * 3_000_000
         self.assertEqual([ann("ACL", "WHOAMI"), ann("SET", "k", value)], ["ann", "OK"])
         self.refuses("^NOPERM", ann, "SYNOD", "MEMBER", "REMOVE", 2)

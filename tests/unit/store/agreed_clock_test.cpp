@@ -40,7 +40,7 @@ TEST_F(AgreedClockTest, IgnoresAnotherNodesWrongClock) {
     ask(3, error);
     EXPECT_EQ(clock.now(), time);
   }
-  EXPECT_TRUE(context.warnings.empty());
+  EXPECT_THAT(context.warnings, ::testing::ElementsAre(::testing::HasSubstr("node 3 differs")));
 }
 
 TEST_F(AgreedClockTest, IgnoresItsOwnWrongClockAndWarnsOnce) {
@@ -56,9 +56,19 @@ TEST_F(AgreedClockTest, IgnoresItsOwnWrongClockAndWarnsOnce) {
 TEST_F(AgreedClockTest, TakesTheEarlierOfTwoClocksButDoesNotConfirmIt) {
   ask(2, kDay);
   EXPECT_EQ(clock.now(), time);
+  EXPECT_GE(clock.uncertainty(), kDay - 1);
   EXPECT_FALSE(clock.is_confirmed());
   ask(3, 0);
   EXPECT_TRUE(clock.is_confirmed());
+  EXPECT_EQ(clock.uncertainty(), 0);
+}
+
+TEST_F(AgreedClockTest, ForgetsTheWrongClockOfAMemberThatIsDown) {
+  ask(2, 0);
+  ask(3, kDay);
+  time += 6000;
+  ask(2, kDay);
+  EXPECT_EQ(clock.now(), time);
 }
 
 TEST_F(AgreedClockTest, KeepsTimeThroughSlowAnswersAndSilence) {

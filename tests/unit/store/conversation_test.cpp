@@ -37,7 +37,7 @@ TEST_F(Talk, RequestsMayArriveByteByByte) {
 }
 
 TEST_F(Talk, ABatchThatStopsEarlyRunsEachCommandOnce) {
-  EXPECT_THAT(ann("SETRANGE big 600000 x;" + times(10, "GET big;INCR k;")), EndsWith(":10"));
+  EXPECT_THAT(ann("SETRANGE big 600000 x;" + times(10, "GETEX big;INCR k;")), EndsWith(":10"));
   EXPECT_GT(node.entries, 4u);
 }
 
@@ -51,7 +51,7 @@ TEST_F(Talk, AClientThatHasSentAllStillGetsItsReplies) {
 TEST_F(Talk, EachCommandOfAFailedJobLearnsItsFate) {
   using enum synod::Fate;
   for (const auto& [fate, word] :
-       {std::pair(kDidNotHappen, "-TRYAGAIN"), {kUnknown, "-UNKNOWN"}, {kHappened, "-APPLIED"}}) {
+       {std::pair(kDidNotHappen, "-TRYAGAIN"), {kUnknown, "-UNKNOWN"}, {kHappened, "-UNKNOWN"}}) {
     node.failure = fate;
     EXPECT_THAT(ann("INCR a;INCR b;PING"),
                 MatchesRegex(times(2, word + std::string("[^-]*")) + ".PONG"));
@@ -87,6 +87,7 @@ TEST_F(Talk, AKeyThatOneReaderSawExpiredIsGoneForASlowerClock) {
     EXPECT_THAT(ann(read), EndsWith(":1"));
     ++node.now;
     EXPECT_THAT(ann(read), EndsWith(":0"));
+    EXPECT_EQ(node.last_logged, "SET k v PX 100\n");  // A reader must not write the log.
     node.now -= 50;
     EXPECT_EQ(bob("EXISTS k"), ":0");
     node.now += 50;
@@ -109,6 +110,17 @@ TEST_F(Talk, TheTimeGoesBackOnlyWhenNoExpiredKeyIsLeft) {
   EXPECT_EQ(node.local.time, node.now);
 }
 
+TEST_F(Talk, TellsTheRemainingTimeExactly) {
+  EXPECT_EQ(ann("SET k v PX 2500;TTL k;PTTL k"), "+OK :3 :2500");
+  ++node.now;
+  EXPECT_EQ(ann("TTL k;PTTL k;EXPIRE k 7;PTTL k"), ":2 :2499 :1 :7000");
+}
+
+TEST_F(Talk, AKeyDoesNotExpireEarlyWhileTheClocksDisagree) {
+  node.apply(Batch{.requests = "SET k v EX 5\n", .time = 1, .time_max = node.now});
+  EXPECT_EQ(ann("TTL k"), ":5");
+}
+
 // --- WATCH ---
 
 TEST_F(Talk, WatchSeesAKeyThatCameAndWentHoweverLongAgo) {
@@ -123,13 +135,28 @@ TEST_F(Talk, WatchSeesAnExpiryButNotAnEarlierOne) {
   ann("SET k v PX 100;WATCH k");
   node.now += 101;
   EXPECT_EQ(ann("MULTI;EXEC"), "+OK *-1");
+  node.now -= 50;
   EXPECT_EQ(bob("EXISTS k"), ":0");
   EXPECT_EQ(ann("WATCH k;MULTI;INCR k;EXEC"), "+OK +OK +QUEUED *1 :1");
 }
 
 TEST_F(Talk, ATransactionDoesNotRunAfterItsWatchFailed) {
   node.failure = synod::Fate::kDidNotHappen;
-  EXPECT_THAT(ann("WATCH k;MULTI;INCR k;EXEC;EXISTS k"), EndsWith("a WATCH failed. :0"));
+  EXPECT_THAT(ann("WATCH k;MULTI;INCR k;EXEC;EXISTS k"), EndsWith("*-1 :0"));
+}
+
+TEST_F(Talk, AWatchThatFailedCanBeRepeated) {
+  node.failure = synod::Fate::kDidNotHappen;
+  EXPECT_THAT(ann("WATCH k"), StartsWith("-TRYAGAIN"));
+  EXPECT_THAT(ann("WATCH k;MULTI;INCR k;EXEC"), EndsWith("*1 :1"));
+}
+
+TEST_F(Talk, ATransactionThatFailedKeepsItsWatchesForTheRepeat) {
+  ann("WATCH k");
+  bob("INCR k");
+  node.failure = synod::Fate::kUnknown;
+  EXPECT_THAT(ann("MULTI;SET k 1;EXEC"), HasSubstr("-UNKNOWN"));
+  EXPECT_THAT(ann("MULTI;SET k 1;EXEC"), EndsWith("*-1"));
 }
 
 // --- Blocking commands ---
@@ -183,7 +210,57 @@ TEST_F(Talk, ASnapshotWakesWaitersAndClosesSubscribers) {
   EXPECT_FALSE(bob.is_open());
 }
 
+TEST_F(Talk, AKeyOfAnotherTypeDoesNotEndAWait) {
+  ann("BLPOP a b 0");
+  bob("SET a 1;RPUSH b 1");
+  EXPECT_EQ(ann(), "*2 $1 b $1 1");
+}
+
 // --- Limits ---
+
+TEST_F(Talk, ACostlyReadAmongWritesRunsOnlyAtItsOwnNode) {
+  ann("SETRANGE a 999 x;SETRANGE big 100000 x");
+  const std::uint64_t work = node.local.work;
+  EXPECT_EQ(ann("INCR k;LCS a a LEN;INCR k"), ":1 :1000 :2");
+  EXPECT_THAT(ann("INCR k;GET big;INCR k"), EndsWith("x :4"));
+  EXPECT_LT(node.local.work - work, 1000u);
+}
+
+TEST_F(Talk, TheWorkOfAnEntryIsBounded) {
+  ann("SETRANGE b 30000000 x");
+  EXPECT_THAT(ann("BITOP OR d" + times(20'000, " b")), HasSubstr("too much work"));
+  const std::string copies = times(200, "COPY b c REPLACE\n");
+  EXPECT_EQ(node.apply(Batch{copies}).count, 1u);
+  EXPECT_THAT(ann("MULTI;" + copies + "EXEC"), HasSubstr(":1 -ERR this command or transaction"));
+}
+
+TEST_F(Talk, APostponedReadIsSentAgain) {
+  for (const char* read : {"EXISTS k", "MULTI;EXISTS k;EXEC"}) {
+    node.postpones = true;
+    EXPECT_THAT(ann(read), EndsWith(":0"));
+  }
+}
+
+TEST_F(Talk, LargeRepliesToWritesDoNotPileUp) {
+  ann("SETRANGE big 1000000 x");
+  node.local.reply_room = 1000;
+  for (Caller* caller : {&ann, &bob}) caller->send("GETEX big\n");
+  EXPECT_EQ(carl("INCR k"), ":1");
+  EXPECT_TRUE(ann().ends_with("x"));
+  EXPECT_FALSE(bob.is_open());
+}
+
+TEST(StoreLimits, TheJobsOfClientsThatHaveLeftStillCount) {
+  LocalNode node({.clients = {.bytes_max = 10'000}});
+  std::deque<Caller> callers;
+  for (int i = 0; i < 4; ++i) {
+    callers.emplace_back(node).send("GET " + std::string(4000, 'k') + "\n");
+    callers.back().conversation->close();
+  }
+  EXPECT_THAT(callers.back().received, StartsWith("-TRYAGAIN"));
+  node.settle();
+  EXPECT_EQ(node.server.job_bytes, 0u);
+}
 
 TEST_F(Talk, RefusesALargeRequestBeforeItArrives) {
   EXPECT_THAT(ann("INCR k;*1\r\n$5000000\r"), MatchesRegex(":1 -ERR.* at most 4194304 bytes"));
@@ -226,6 +303,7 @@ TEST(StoreLimits, AFullStoreRefusesGrowthUntilKeysAreRemoved) {
   Caller ann(node);
   EXPECT_THAT(ann("SETRANGE big 2000 x;SET k v"), StartsWith(":2001 -OOM"));
   EXPECT_THAT(ann("MULTI;DEL big;SET k v;EXEC"), HasSubstr("EXECABORT"));
+  EXPECT_THAT(ann("RENAME big longer"), StartsWith("-OOM"));
   EXPECT_EQ(ann("DEL big;SET k v"), ":1 +OK");
 }
 

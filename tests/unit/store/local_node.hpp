@@ -32,6 +32,8 @@ class LocalNode final : public Backend {
     work.emplace_back([this, &job, done = std::move(done)]() mutable {
       if (failure.has_value()) return done(synod::to_status({.fate = *std::exchange(failure, {})}));
       if (job.route == Route::kLog) last_logged = job.batch.requests;
+      if (std::exchange(postpones, false)) return done(Answer{.stop = Stop::kPostponed});
+      if (job.route == Route::kSweepAndRead) apply(Sweep{job.batch.time});
       Answer answer = job.route == Route::kLog
                           ? apply(job.batch)
                           : state.read(job.batch, job.route == Route::kStaleRead, routes.size());
@@ -60,6 +62,7 @@ class LocalNode final : public Backend {
   std::deque<absl::AnyInvocable<void()>> work;
   Time now = 1'000'000;
   std::optional<synod::Fate> failure;  // Of the next job.
+  bool postpones = false;
   std::uint64_t entries = 0;
   std::vector<Route> routes;
   std::string last_logged;

@@ -94,10 +94,21 @@ TEST(StoreState, RefusesACommandOfALaterReleaseRatherThanSkipIt) {
   EXPECT_THROW(LocalNode().apply(Batch{"HEXPIRE h 1\n"}), std::runtime_error);
 }
 
-// Snapshots and SPOP depend on this order, so it must not change between releases.
-TEST(StoreState, TheHashOfANameIsFixed) {
-  EXPECT_EQ(Name("greeting").hash(), 6712707682599778u);
-  EXPECT_EQ(Name(std::string(77, 'x')).hash(), 1640845400140179u);
+// The log holds commands, so what they do is part of its format. If this test fails, the new
+// program would replay an old log differently: see the end of the store's README.
+TEST(StoreState, RepliesWorkAndSnapshotsAreThoseOfTheLastRelease) {
+  LocalNode node;
+  synod::Prng prng(4);
+  synod::RunningFingerprint print;
+  for (int i = 0; i < 20'000; ++i) {
+    const Store::Entry entry = Batch{.requests = request_from(prng), .time = i};
+    synod::Bytes bytes;
+    synod::write_value(entry, bytes);
+    synod::write_value(node.apply(entry), bytes);
+    if (i % 100 == 0) synod::write_value(rest_of(node.state.freeze()), bytes);
+    print.add(bytes);
+  }
+  EXPECT_EQ(print.value() ^ node.local.work, 16835796344345474093u);
 }
 
 TEST(StoreList, BehavesLikeADeque) {

@@ -5,19 +5,24 @@
 namespace store {
 namespace {
 
+// The size of the request, or the error. Beforehand, the parser sees a copy of the first `cut`
+// bytes.
+std::string outcome_of(RequestParser& parser, Text input, std::size_t cut) {
+  // A word of one letter takes a view, in a vector that grows.
+  const synod::testing::AllocationBound bound(input.size(), {.factor = 26});
+  try {
+    (void)parser.parse(std::string(input.substr(0, cut)));
+    return std::to_string(parser.parse(input));
+  } catch (const Error& error) {
+    return error.text;
+  }
+}
+
 void parse_frame(Text input) {
   RequestParser split, whole;
-  std::size_t size = 0;
-  try {
-    // A word of one letter takes a view, in a vector that grows.
-    const synod::testing::AllocationBound bound(input.size(), {.factor = 26});
-    size = split.parse(input.substr(0, input.size() / 2));
-    if (size == 0) size = split.parse(input);
-  } catch (const Error&) {
-    return;
-  }
-  if (size > input.size() || whole.parse(input) != size) std::abort();
-  if (size > 0 && !std::ranges::equal(split.words(), whole.words())) std::abort();
+  const std::string outcome = outcome_of(whole, input, 0);
+  if (outcome_of(split, input, input.size() / 2) != outcome) std::abort();
+  if (parse_integer(outcome) > 0 && !std::ranges::equal(split.words(), whole.words())) std::abort();
 }
 
 }  // namespace

@@ -26,7 +26,7 @@ void send_ten(const Draw& draw, LocalNode& node, std::optional<Caller>& caller) 
   const std::size_t cut = draw(bytes.size());
   caller->send(Text(bytes).substr(0, cut));
   caller->send(Text(bytes).substr(cut));
-  if (draw(32) == 1) node.failure = synod::Fate::kUnknown;
+  if (draw(32) == 1) node.failure = static_cast<synod::Fate>(draw(3));
   node.now += draw(4);
   for (node.settle(); node.server.waiters.size() > 0 && draw(8) > 0; node.settle()) caller->ring();
 }
@@ -41,7 +41,7 @@ void play(const Draw& draw) {
   if (rest_of(frozen) != expected) std::abort();
   for (auto& caller : callers) caller.reset();
   node.apply(Batch{"FLUSHALL\n"});
-  if (node.server.clients.held() + node.server.waiters.size() + node.local.totals.weight > 0)
+  if (node.server.job_bytes + node.server.waiters.size() + node.local.totals.weight > 0)
     std::abort();
 }
 

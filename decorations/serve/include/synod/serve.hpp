@@ -19,6 +19,7 @@
 #include <utility>
 #include <vector>
 
+#include <absl/cleanup/cleanup.h>
 #include <absl/status/status.h>
 #include <asio/io_context.hpp>
 
@@ -108,16 +109,17 @@ template <class S>
   node.on_event([&life](const Event& event) { life.log(event); });
   ClientPort clients(node, options.client_port);
   AdminPort admin(node);
+  const absl::Cleanup at_end = [&hooks] {
+    if (hooks.at_end) hooks.at_end();
+  };
   const absl::Status prepared = hooks.before_start ? hooks.before_start(node) : absl::OkStatus();
   const OpenPort open_default =
       [&clients](const std::string& address) -> absl::StatusOr<std::string> {
     if (absl::Status listening = clients.listen(address); !listening.ok()) return listening;
     return clients.address();
   };
-  const int status = life.run(node.core(), hooks.open_port ? hooks.open_port : open_default, admin,
-                              prepared, std::move(hooks.after_stop));
-  if (hooks.at_end) hooks.at_end();
-  return status;
+  return life.run(node.core(), hooks.open_port ? hooks.open_port : open_default, admin, prepared,
+                  std::move(hooks.after_stop));
 }
 
 }  // namespace synod

@@ -48,7 +48,7 @@ def install_ioredis():
 
 
 class NoResult(Exception):
-    """A command ended in a way that a fault excuses. `code` is TRYAGAIN, UNKNOWN or APPLIED."""
+    """A command ended in a way that a fault excuses. `code` is TRYAGAIN or UNKNOWN."""
 
     def __init__(self, code):
         super().__init__(code)
@@ -88,7 +88,7 @@ class Driver:
         if LOST.match(reply):
             self.close()
             raise NoResult("UNKNOWN")
-        if excuse := re.match(r"ERROR,(TRYAGAIN|UNKNOWN|APPLIED)\b", reply):
+        if excuse := re.match(r"ERROR,(TRYAGAIN|UNKNOWN)\b", reply):
             raise NoResult(excuse[1])
         assert re.fullmatch(r"OK|PONG|QUEUED|NULL|\d+", reply), f"{self.name}: {reply}"
         return reply

@@ -163,8 +163,7 @@ class Histories(ClusterCase):
         finally:
             leader.process.send_signal(signal.SIGCONT)
         for finish in reads:
-            with contextlib.suppress(NoResult):
-                finish()
+            finish()
 
 
 if __name__ == "__main__":

@@ -78,9 +78,7 @@ class Client:
             reply = self.driver(*words)
         except NoResult as failure:
             if failure.code != "TRYAGAIN":
-                # The lost reply of an applied EXEC may have said that it did nothing.
-                known = failure.code == "APPLIED" and command != "CAS"
-                self.history.add(self.driver.name, invoked, command, key, found, written, known)
+                self.history.add(self.driver.name, invoked, command, key, found, written, False)
             raise
         if (command, reply) == ("CAS", "NULL"):
             return False

@@ -1,0 +1,68 @@
+#include "store/node/upkeep.hpp"
+
+#include "store/keys/work.hpp"
+
+namespace store {
+namespace {
+
+constexpr std::chrono::milliseconds kTick(100);
+constexpr Time kLogAheadMax = 5000;
+
+}  // namespace
+
+void Upkeep::start() {
+  timer_.expires_after(kTick);
+  timer_.async_wait([this](const asio::error_code&) {
+    if (is_stopped_) return;
+    backend_.release_early_jobs();
+    sweep();
+    bound_replay();
+    watch_leader();
+    watch_memory();
+    start();
+  });
+}
+
+void Upkeep::stop() {
+  is_stopped_ = true;
+  timer_.cancel();
+}
+
+// The leader sweeps while keys have expired, or the log's time is wrong.
+void Upkeep::sweep() {
+  const std::optional<Time> now = clock_.now();
+  if (!now.has_value() || is_sweeping_) return;
+  const Store::Local& local = node_.local();
+  const bool is_ahead = clock_.is_confirmed() && local.time > *now + kLogAheadMax;
+  if (!(is_ahead || local.totals.has_expired(*now)) || !node_.view().leader.is_self()) return;
+  is_sweeping_ = true;
+  node_.async_append(Store::Entry(Sweep{*now, is_ahead}),
+                     [this](const absl::StatusOr<Answer>& swept) {
+                       is_sweeping_ = false;
+                       if (swept.ok() && node_.local().totals.has_expired(node_.local().time))
+                         sweep();
+                     });
+}
+
+// Synod takes snapshots by the size of the log. But short commands can take long to replay.
+void Upkeep::bound_replay() {
+  const Store::Local& local = node_.local();
+  if (local.work - work_at_snapshot_ < 3000 * kMillisecondOfWork + 5 * local.totals.weight) return;
+  work_at_snapshot_ = local.work;
+  node_.async_take_snapshot([](const auto& /*the node logs a failure*/) {});
+}
+
+void Upkeep::watch_leader() {
+  without_leader_ = node_.view().leader.is_known() ? synod::Duration() : without_leader_ + kTick;
+  if (without_leader_ > timeout_) server_.on_cut_off();
+}
+
+void Upkeep::watch_memory() {
+  const std::uint64_t weight = node_.local().totals.weight, max = server_.settings.memory_max;
+  if (weight < max - max / 10) was_full_ = false;
+  if (weight <= max || std::exchange(was_full_, true)) return;
+  server_.settings.log(
+      "warning: the store is full: remove keys, or raise --max-memory at all nodes");
+}
+
+}  // namespace store
