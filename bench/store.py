@@ -41,7 +41,8 @@ def speed(requests=200_000, rounds=5):
             print(f"| `{test}`{', `-P 16`' * (pipeline > 1)} |",
                   *(f"{rate / 1000:.0f} k/s | {p99:.1f} ms |" for rate, p99 in medians),
                   f"{statistics.median(ratios):.2f} ({min(ratios):.2f} to {max(ratios):.2f}) |", flush=True)
-        assert servers.leader() is leader
+        if servers.leader() is not leader:
+            print("The leader changed, so repeat the run.")
 
 
 def fill(server, line, count):

@@ -32,6 +32,7 @@ NodeBackend::NodeBackend(synod::Node<Store>& node, const AgreedClock& clock, con
       reply_bytes_max_(options.settings.clients.bytes_max),
       clock_(clock),
       admin_(node),
+      group_(node.get_executor(), std::chrono::microseconds(options.gather_microseconds)),
       seed_(system_clock::now().time_since_epoch().count()) {
   node.local().node = options.id.value();
 }
@@ -50,7 +51,8 @@ void NodeBackend::run(Job& job, Done<absl::StatusOr<Answer>> done) {
   job.batch.time_max = job.batch.time + clock_.uncertainty();
   job.batch.sender = node_.local().node;
   if (job.route == Route::kSweepAndRead) return sweep_and_read(job, std::move(done));
-  job.route == Route::kLog ? append(job, std::move(done)) : read(job, std::move(done));
+  if (job.route != Route::kLog) return read(job, std::move(done));
+  group_.add([this, &job, done = std::move(done)]() mutable { append(job, std::move(done)); });
 }
 
 // If the leader fails meanwhile, the node sends the entry to the next one. It takes effect once.
@@ -59,7 +61,11 @@ void NodeBackend::append(const Job& job, Done<absl::StatusOr<Answer>> done) {
   options.timeout = timeout_;
   options.session = job.once;
   node_.local().reply_room = reply_bytes_max_;
-  node_.async_append(Store::Entry(job.batch), std::move(options), std::move(done));
+  auto then = [this, done = std::move(done)](absl::StatusOr<Answer> answer) mutable {
+    group_.on_ended();
+    done(std::move(answer));
+  };
+  node_.async_append(Store::Entry(job.batch), std::move(options), std::move(then));
 }
 
 void NodeBackend::sweep_and_read(const Job& job, Done<absl::StatusOr<Answer>> done) {

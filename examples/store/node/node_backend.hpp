@@ -7,6 +7,7 @@
 #include <synod/node.hpp>
 
 #include "store/node/agreed_clock.hpp"
+#include "store/node/group_commit.hpp"
 #include "store/node/options.hpp"
 #include "store/server/backend.hpp"
 
@@ -43,6 +44,7 @@ class NodeBackend final : public Backend {
   std::uint64_t reply_bytes_max_;
   const AgreedClock& clock_;
   synod::AdminPort admin_;
+  GroupCommit group_;
   std::deque<EarlyJob> early_jobs_;
   std::uint64_t seed_;
   std::size_t undelivered_bytes_ = 0;  // Replies to reads, on their way to the conversations.

@@ -57,6 +57,8 @@ void add_limits(examples::CommandLine& line, Options& options) {
                     options.timeout);
   line.milliseconds({"--leader-timeout", "MS", "How long a leader may be silent (default 1000)"},
                     options.leader_timeout);
+  line.number({"--gather", "MICROSECONDS", "How long a write may wait for others (default 1000)"},
+              options.gather_microseconds, 0, 100'000);
   line.flag("--no-lease", "Ask a quorum for reads at the leader too", options.no_lease);
 }
 

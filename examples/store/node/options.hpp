@@ -13,6 +13,7 @@ struct Options : examples::MemberSwitches {
   bool no_lease = false;
   synod::Duration timeout = std::chrono::seconds(10);
   synod::Duration leader_timeout = synod::Tuning().quorum_timeout;
+  std::uint64_t gather_microseconds = 1000;
   Settings settings;
 };
 
