@@ -69,6 +69,8 @@ if [ -z "$folder" ]; then
   folder=$temporary
 fi
 mkdir -p "$folder" || fail "cannot create the directory $folder"
+[ -s "$folder/cluster-id" ] && [ -s "$folder/nodes" ] || echo "$nodes" >"$folder/nodes"
+[ "$(<"$folder/nodes")" = "$nodes" ] || fail "the cluster in $folder needs --nodes $(<"$folder/nodes")"
 
 # died: says what became of a node that ended, and is true where there is one.
 died() {

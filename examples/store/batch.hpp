@@ -60,6 +60,8 @@ enum class Stop : std::uint8_t {
   kCut,         // The batch ran, but the node had no room for its replies.
 };
 
+inline constexpr std::uint64_t kNoGap = UINT64_MAX;  // The state has refused a PUBLISH.
+
 // A transaction has all its replies, or none.
 struct Answer {
   Stop stop = Stop::kDone;

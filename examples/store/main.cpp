@@ -19,7 +19,7 @@ class Front {
         clock_(node.decorate<AgreedClock>()),
         backend_(node, clock_, options),
         server_(backend_, options.settings),
-        upkeep_(node, clock_, backend_, server_, options.timeout),
+        upkeep_(node, clock_, backend_, server_, options),
         port_(node.get_executor(), server_, options.plain_clients ? nullptr : std::move(tls)) {
     local_.listener = &server_;
   }

@@ -9,9 +9,9 @@ namespace {
 void hget(Call& call) { call.reply.string_or_null(call.database.field(call[1], call[2])); }
 
 void hmget(Call& call) {
-  const Text key = call.next();
+  const Record* hash = call.database.find(call.next(), Type::kHash);
   call.reply.array(call.left());
-  for (const Text field : call.rest()) call.reply.string_or_null(call.database.field(key, field));
+  for (const Text field : call.rest()) call.reply.string_or_null(call.database.field(hash, field));
 }
 
 void hstrlen(Call& call) {

@@ -96,7 +96,7 @@ void lset(Call& call) {
   require(list->size() > 0, kNoSuchKey);
   const auto index = index_in(*list, call[2]);
   require(index.has_value(), "ERR index out of range");
-  call.database.work().spend(list->bytes() / 512 +
+  call.database.work().spend(list->bytes() / 128 +
                              list->size() / 16);  // For renumbering the chunks.
   list->take(*index);
   list->insert(*index, call[3]);

@@ -95,6 +95,7 @@ class BatchRun {
     if (work.done > kSlowWork && answer_.slow_command.empty()) answer_.slow_command = command->name;
     if (!error.has_value()) return;
     answer_.replies.resize(reply_begin_);
+    if (command->effect == kPublishes) answer_.gaps.back() = kNoGap;
     if (must_be_cheap && error->is_limit) {
       answer_.stop = Stop::kNeedsRead;
     } else {
@@ -112,7 +113,7 @@ class BatchRun {
         Arguments(parser_.words()), database_, reply(bytes_max), prng_, answer_, listener_, batch_};
     std::optional<Error> error;
     try {
-      if (command.effect != kPublishes) work.spend(0);
+      work.spend(0);  // An earlier command may have used up the work.
       command.run(call);
       require(reply_begin_ <= kReplyBytesMax || answer_.replies.size() - reply_begin_ < 100,
               "APPLIED the command ran, but the transaction's replies exceed 128 MiB");

@@ -47,7 +47,7 @@ std::optional<Text> look_up(Database& database, Text pattern, Text element) {
   std::string key(has_field ? pattern.substr(0, arrow) : pattern);
   const Record* record = database.find(key.replace(star, 1, element));
   if (record == nullptr || record->type() != (has_field ? Type::kHash : Type::kString)) return {};
-  return has_field ? database.field(key, pattern.substr(arrow + 2)) : record->bytes();
+  return has_field ? database.field(record, pattern.substr(arrow + 2)) : record->bytes();
 }
 
 std::vector<Text> elements_at(Database& database, Text key) {

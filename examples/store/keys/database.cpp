@@ -27,11 +27,11 @@ std::optional<Text> Database::string(Text key) const {
   return record != nullptr ? std::optional(record->bytes()) : std::nullopt;
 }
 
-std::optional<Text> Database::field(Text key, Text name) const {
-  const Record* record = find(key, Type::kHash);
-  if (record == nullptr) return std::nullopt;
-  if (record->large() == nullptr) return packed_field(record->bytes(), name);
-  const std::string* value = std::get<Hash>(*record->large()).find(name);
+std::optional<Text> Database::field(const Record* hash, Text name) {
+  if (hash == nullptr) return std::nullopt;
+  work_.spend(2 * kStep);
+  if (hash->large() == nullptr) return packed_field(hash->bytes(), name);
+  const std::string* value = std::get<Hash>(*hash->large()).find(name);
   return value != nullptr ? std::optional<Text>(*value) : std::nullopt;
 }
 

@@ -39,9 +39,12 @@ class Database {
   [[nodiscard]] const Record* find(Text key) const;
   // From here on, a key of another type causes the error WRONGTYPE.
   const Record* find(Text key, Type type) const;
-  // These three results are valid until that key changes, or release().
+  // These results are valid until that key changes, or release().
   [[nodiscard]] std::optional<Text> string(Text key) const;
-  [[nodiscard]] std::optional<Text> field(Text key, Text name) const;
+  [[nodiscard]] std::optional<Text> field(Text key, Text name) {
+    return field(find(key, Type::kHash), name);
+  }
+  [[nodiscard]] std::optional<Text> field(const Record* hash, Text name);
   template <class T>
   [[nodiscard]] const T& read(Text key) {
     static const T kEmpty;

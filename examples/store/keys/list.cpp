@@ -44,7 +44,9 @@ void List::insert(std::size_t index, Text element) {
   chunks_[place.chunk].insert(place.index, element);
   bytes_ += element.size();
   on_resized(place.chunk, 1);
+  const std::size_t before = chunks_.size();
   split_if_full(place.chunk);
+  for (std::size_t i = chunks_.size() - before + 1; i > 0; --i) merge_if_small(place.chunk + i - 1);
 }
 
 std::string List::take(std::size_t index) {
@@ -55,6 +57,8 @@ std::string List::take(std::size_t index) {
   bytes_ -= element.size();
   on_resized(place.chunk, -1);
   if (chunk.size() == 0) chunks_.erase(chunks_.begin() + place.chunk);
+  merge_if_small(place.chunk + 1);
+  merge_if_small(place.chunk);
   return element;
 }
 
@@ -86,6 +90,17 @@ void List::on_resized(std::size_t chunk, int difference) {
   } else {
     for (std::size_t i = chunk + 1; i < chunks_.size(); ++i) chunks_[i].first += difference;
   }
+}
+
+// Moves the chunk into the one before it. Many tiny chunks would make on_resized() slow.
+void List::merge_if_small(std::size_t chunk) {
+  if (chunk == 0 || chunk >= chunks_.size()) return;
+  Chunk& before = chunks_[chunk - 1];
+  const Chunk& own = chunks_[chunk];
+  if (before.size() + own.size() > kChunkElementsMax / 2) return;
+  if (before.bytes.size() + own.bytes.size() > kChunkBytesMax / 2) return;
+  for (std::size_t i = 0; i < own.size(); ++i) before.insert(before.size(), own.at(i));
+  chunks_.erase(chunks_.begin() + chunk);
 }
 
 void List::split_if_full(std::size_t chunk) {

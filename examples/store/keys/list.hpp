@@ -15,6 +15,8 @@ class List {
 
   [[nodiscard]] std::size_t size() const { return size_; }
   [[nodiscard]] std::size_t bytes() const { return bytes_; }
+  // It differs between nodes, so no command may depend on it.
+  [[nodiscard]] std::size_t chunk_count() const { return chunks_.size(); }
   // Valid until the list changes.
   [[nodiscard]] Text operator[](std::size_t index) const;
 
@@ -42,6 +44,7 @@ class List {
 
   [[nodiscard]] Place place_of(std::size_t index) const;
   void on_resized(std::size_t chunk, int difference);
+  void merge_if_small(std::size_t chunk);
   void split_if_full(std::size_t chunk);
 
   std::deque<Chunk> chunks_;  // None is empty.

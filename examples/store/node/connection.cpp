@@ -29,6 +29,8 @@ void Connection::update() {
   const bool was_stopped = !conversation_->can_advance();
   write();
   if (was_stopped && conversation_->can_advance()) update_soon();  // The output has room again.
+  // With nine bytes, a stranger can make OpenSSL reserve this much.
+  client().link_bytes = tls_ != nullptr && client().rights == Rights::kNone ? 256u << 10 : 0;
   server_.clients.count_memory(client());
   if (tls_ != nullptr && tls_->phase() == TlsPhase::kEnded) {
     if (tls_->refusal().has_value()) server_.clients.evict(client(), tls_->refusal()->text);

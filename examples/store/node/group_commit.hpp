@@ -1,6 +1,6 @@
 // Lets the writes of many clients share one sync. Clients that get their replies together soon
 // write again, but the first of them would start a sync alone. So a write waits until as many have
-// come as were lately under way, but no longer than `patience`. A single client never waits.
+// come as were lately under way, but no longer than `patience`. A single client waits at most once.
 #pragma once
 
 #include <vector>

@@ -7,6 +7,7 @@ namespace {
 
 constexpr std::chrono::milliseconds kTick(100);
 constexpr Time kLogAheadMax = 5000;
+constexpr Time kLogBehindMax = 250;
 
 }  // namespace
 
@@ -15,6 +16,7 @@ void Upkeep::start() {
   timer_.async_wait([this](const asio::error_code&) {
     if (is_stopped_) return;
     backend_.release_early_jobs();
+    server_.subscriptions.on_break();
     sweep();
     bound_replay();
     watch_leader();
@@ -34,7 +36,11 @@ void Upkeep::sweep() {
   if (!now.has_value() || is_sweeping_) return;
   const Store::Local& local = node_.local();
   const bool is_ahead = clock_.is_confirmed() && local.time > *now + kLogAheadMax;
-  if (!(is_ahead || local.totals.has_expired(*now)) || !node_.view().leader.is_self()) return;
+  // A machine that was paused with its clocks stamps entries with an old time. This bounds the
+  // error.
+  const bool is_behind = options_.no_lease && local.time < *now - kLogBehindMax;
+  if (!(is_ahead || is_behind || local.totals.has_expired(*now)) || !node_.view().leader.is_self())
+    return;
   is_sweeping_ = true;
   node_.async_append(Store::Entry(Sweep{*now, is_ahead}),
                      [this](const absl::StatusOr<Answer>& swept) {
@@ -47,6 +53,10 @@ void Upkeep::sweep() {
 // Synod takes snapshots by the size of the log. But short commands can take long to replay.
 void Upkeep::bound_replay() {
   const Store::Local& local = node_.local();
+  if (local.work - std::exchange(work_at_tick_, local.work) > 1000 * kMillisecondOfWork) {
+    server_.settings.log(
+        "slow commands have held up this node; the log of their client's node names them");
+  }
   if (local.work - work_at_snapshot_ < 3000 * kMillisecondOfWork + 5 * local.totals.weight) return;
   work_at_snapshot_ = local.work;
   node_.async_take_snapshot([](const auto& /*the node logs a failure*/) {});
@@ -54,7 +64,7 @@ void Upkeep::bound_replay() {
 
 void Upkeep::watch_leader() {
   without_leader_ = node_.view().leader.is_known() ? synod::Duration() : without_leader_ + kTick;
-  if (without_leader_ > timeout_) server_.on_cut_off();
+  if (without_leader_ > options_.timeout) server_.on_cut_off();
 }
 
 void Upkeep::watch_memory() {

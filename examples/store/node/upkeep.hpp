@@ -9,14 +9,13 @@ namespace store {
 
 class Upkeep {
  public:
-  // After `timeout` without a leader, the node counts as cut off.
   Upkeep(synod::Node<Store>& node, const AgreedClock& clock, NodeBackend& backend, Server& server,
-         synod::Duration timeout)
+         const Options& options)
       : node_(node),
         clock_(clock),
         backend_(backend),
         server_(server),
-        timeout_(timeout),
+        options_(options),
         timer_(node.get_executor()) {}
 
   void start();
@@ -32,10 +31,11 @@ class Upkeep {
   const AgreedClock& clock_;
   NodeBackend& backend_;
   Server& server_;
-  synod::Duration timeout_;
+  const Options& options_;
   asio::steady_timer timer_;
   synod::Duration without_leader_ = {};
   std::uint64_t work_at_snapshot_ = 0;
+  std::uint64_t work_at_tick_ = 0;
   bool is_sweeping_ = false;
   bool was_full_ = false;
   bool is_stopped_ = false;

@@ -19,7 +19,7 @@ std::string failure_text(const absl::Status& status, const Job* job) {
   }
   // A pipeline may have stopped early, so the fate of its entry is not that of each command.
   if (error->fate == synod::Fate::kHappened && job != nullptr && job->once.has_value()) {
-    return "APPLIED the command ran, but its reply is lost: " + reason;
+    return "APPLIED a command with this number ran, but its reply is lost: " + reason;
   }
   return "UNKNOWN the command may have taken effect, or may still do so: " + reason;
 }

@@ -40,7 +40,8 @@ struct Client {
     return is_subscribed() && protocol == Protocol::kResp2;
   }
   [[nodiscard]] std::size_t held() const {
-    return input.held() + output.held() + transaction.held() + subscription_bytes + job_bytes;
+    return input.held() + output.held() + transaction.held() + subscription_bytes + job_bytes +
+           link_bytes;
   }
 
   Link& link;
@@ -63,6 +64,7 @@ struct Client {
   ByteQueue input, output;
   std::size_t subscription_bytes = 0;
   std::size_t job_bytes = 0;
+  std::size_t link_bytes = 0;
   std::size_t counted_bytes = 0;  // Its part of Clients::held().
 };
 

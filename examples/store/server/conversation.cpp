@@ -7,7 +7,6 @@
 namespace store {
 namespace {
 
-constexpr std::size_t kPipelineBytes = 128u << 10;  // Of one job, plus one request.
 constexpr std::size_t kUnsentBytesMax = 16u << 20;  // Beyond it, no further request runs.
 constexpr std::size_t kLoginBytesMax = 16u << 10;
 
@@ -91,14 +90,14 @@ const Command* Conversation::batchable_command() const {
 
 void Conversation::start_pipeline(const Command* command, std::size_t size) {
   Draft draft{.is_pipeline = true};
-  const bool takes_writes = last_stop_ != Stop::kNeedsRead;
+  const bool takes_writes = last_stop_ == Stop::kDone || last_stop_ == Stop::kWaits;
   const Text input = client_.input.front();
   try {
     while (command != nullptr && (takes_writes || command->effect == kReads)) {
       client_.last_command = command->name;
       draft.add(command, input.substr(draft.bytes, size));
-      size = draft.bytes < kPipelineBytes && client_.ticket == 0 ? parse(input.substr(draft.bytes))
-                                                                 : 0;
+      size = draft.bytes < pipeline_bytes_ && client_.ticket == 0 ? parse(input.substr(draft.bytes))
+                                                                  : 0;
       command = size > 0 ? batchable_command() : nullptr;
     }
   } catch (const Error&) {
@@ -200,7 +199,7 @@ void Conversation::on_answer(Answer answer) {
   if (answer.stop == Stop::kCut)
     return server_.clients.evict(client_, "the replies exceed --client-memory");
   if (answer.once != draft_.job.batch.once || answer.gaps.size() > draft_.gap_requests.size()) {
-    return client_.reply().error("ERR the session has used this number for another command");
+    return on_failure("ERR the session has used this number for another command");
   }
   if (!answer.slow_command.empty()) {
     server_.settings.log("slow command from " + client_.address + ": " +
@@ -212,6 +211,8 @@ void Conversation::on_answer(Answer answer) {
   if (draft_.is_pipeline) {
     server_.counters.commands += answer.count;
     client_.input.take(answer.consumed);
+    const std::size_t proven = answer.consumed < draft_.bytes ? answer.consumed : pipeline_bytes_;
+    pipeline_bytes_ = std::clamp<std::size_t>(2 * proven, 256, kPipelineBytes);
     answer.stop == Stop::kWaits ? begin_wait(std::move(answer.wait)) : end_wait();
   } else if (answer.stop == Stop::kWaits) {
     client_.reply().null_array();  // SYNOD ONCE has used up its number.
@@ -240,6 +241,7 @@ void Conversation::on_failure(Text error) {
 void Conversation::write_replies(const Answer& answer) {
   std::size_t written = 0;
   for (std::size_t i = 0; i < answer.gaps.size(); ++i) {
+    if (answer.gaps[i] == kNoGap) continue;
     client_.output.back().append(answer.replies, written, answer.gaps[i] - written);
     written = answer.gaps[i];
     RequestParser parser;

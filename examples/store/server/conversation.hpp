@@ -37,6 +37,8 @@ class Conversation : public std::enable_shared_from_this<Conversation> {
   [[nodiscard]] Resume suspend();
 
  private:
+  static constexpr std::size_t kPipelineBytes = 128u << 10;  // Of one job, plus one request.
+
   [[nodiscard]] bool step();
   [[nodiscard]] std::size_t parse(Text input);
   [[nodiscard]] const Command* batchable_command() const;
@@ -57,7 +59,9 @@ class Conversation : public std::enable_shared_from_this<Conversation> {
   bool has_input_ended_ = false;
 
   bool is_busy_ = false;
-  Draft draft_;                   // The job under way.
+  Draft draft_;  // The job under way.
+  // Shrinks while jobs stop early, because their other requests enter the log again.
+  std::size_t pipeline_bytes_ = kPipelineBytes;
   Stop last_stop_ = Stop::kDone;  // It decides the route of the next job.
 
   // While the first request of the input waits for a key:

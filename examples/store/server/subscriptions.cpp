@@ -9,7 +9,7 @@ std::size_t subscription_weight(Text name) { return 2 * name.size() + 256; }
 
 }  // namespace
 
-std::size_t Subscriptions::count_receivers(Text channel, bool is_sharded) const {
+std::size_t Subscriptions::count_receivers(Text channel, bool is_sharded) {
   std::size_t count = 0;
   each_match(channel, is_sharded,
              [&](const auto& subscribers, Words) { count += subscribers.size(); });
@@ -54,18 +54,30 @@ void Subscriptions::deliver(Text channel, Text message, bool is_sharded) {
   });
 }
 
-void Subscriptions::each_match(
-    Text channel, bool is_sharded,
-    const std::function<void(const std::set<Client*>&, Words)>& visit) const {
+void Subscriptions::each_match(Text channel, bool is_sharded,
+                               const std::function<void(const std::set<Client*>&, Words)>& visit) {
   const ByName& channels = topics_[is_sharded ? kShardChannel : kChannel];
   if (const auto found = channels.find(channel); found != channels.end()) {
     visit(found->second, std::array<Text, 2>{is_sharded ? "smessage" : "message", channel});
   }
-  if (is_sharded) return;
+  if (is_sharded || topics_[kPattern].empty()) return;
+  // Each node has other patterns, so the state cannot count this as work.
+  auto last = std::chrono::steady_clock::now();
   for (const auto& [pattern, subscribers] : topics_[kPattern]) {
     if (matches(pattern, channel))
       visit(subscribers, std::array<Text, 3>{"pmessage", pattern, channel});
+    const auto now = std::chrono::steady_clock::now();
+    matching_ += now - std::exchange(last, now);
+    if (matching_ >= matching_max_) return evict_pattern_subscribers();
   }
+}
+
+void Subscriptions::evict_pattern_subscribers() {
+  for (const auto& [pattern, subscribers] : std::exchange(topics_[kPattern], {})) {
+    for (Client* client : subscribers)
+      clients_.evict(*client, "this node cannot match its patterns as fast as messages come");
+  }
+  matching_ = {};
 }
 
 }  // namespace store

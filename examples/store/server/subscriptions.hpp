@@ -14,22 +14,27 @@ class Subscriptions {
  public:
   using ByName = std::map<std::string, std::set<Client*>, std::less<>>;
 
-  explicit Subscriptions(Clients& clients) : clients_(clients) {}
+  Subscriptions(Clients& clients, std::chrono::nanoseconds matching_max)
+      : clients_(clients), matching_max_(matching_max) {}
 
   [[nodiscard]] const ByName& of(Topic topic) const { return topics_[topic]; }
-  [[nodiscard]] std::size_t count_receivers(Text channel, bool is_sharded) const;
+  [[nodiscard]] std::size_t count_receivers(Text channel, bool is_sharded);
 
   void add(Client& client, Topic topic, const std::string& name);
   void remove(Client& client, Topic topic, const std::string& name);
   void remove_all(Client& client);
   void deliver(Text channel, Text message, bool is_sharded);
+  // Call this whenever the node has had time for other things.
+  void on_break() { matching_ = {}; }
 
  private:
   // Calls `visit(subscribers, the words before the message)`.
   void each_match(Text channel, bool is_sharded,
-                  const std::function<void(const std::set<Client*>&, Words)>& visit) const;
+                  const std::function<void(const std::set<Client*>&, Words)>& visit);
+  void evict_pattern_subscribers();
 
   Clients& clients_;
+  std::chrono::nanoseconds matching_max_, matching_ = {};
   std::array<ByName, 3> topics_;
 };
 

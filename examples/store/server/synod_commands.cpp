@@ -81,10 +81,10 @@ Draft draft_once(Client& client, Words words) {
 }
 
 void once(Request& request) {
-  Draft draft = draft_once(request.client, request.words().subspan(4));
   request.next();
   const synod::SessionId session = to_session(request.next());
   const std::uint64_t number = request.at_least(1, "ERR a session numbers its commands from 1");
+  Draft draft = draft_once(request.client, request.words().subspan(4));
   draft.job.route = Route::kLog;
   draft.job.once = {.session = session, .number = number, .released_below = number};
   Batch& batch = draft.job.batch;

@@ -84,7 +84,7 @@ class Servers:
     def start_node(self, id, *options):
         self.addresses.setdefault(id, f"127.0.0.1:{self.ports.pop()}")
         port = self.ports.pop()
-        command = [os.environ["SYNOD_STORE"], "--id", id, "--clients", f"127.0.0.1:{port}",
+        command = [os.environ["SYNOD_STORE"], "--id", id, "--clients", f"127.0.0.1:{port}", "--timeout", 50_000,
                    "--cluster", ",".join(f"{each}={address}" for each, address in self.addresses.items()),
                    "--data", self.folder / f"node-{id}", *(str(option).format(id=id) for option in options)]
         node = Server(command, port, self.folder / f"node-{id}.log", "serving clients")

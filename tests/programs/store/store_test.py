@@ -57,6 +57,11 @@ class Replication(StoreCase):
             self.assertEqual(client("SYNOD", "ONCE", session, 2, "EXEC"), [2])
         self.assertEqual(client("WAIT", 1, 0), 1)
         self.refuses("another command", client, "SYNOD", "ONCE", session, 2, "DEL", "once")
+        client("WATCH", "once")
+        nodes[0]("INCR", "once")
+        client("MULTI")
+        self.refuses("another command", client, "SYNOD", "ONCE", session, 2, "EXEC")
+        self.assertEqual([client("MULTI"), client("EXEC")], ["OK", None])
         self.refuses("a higher number", client, "SYNOD", "ONCE", session, 1, "INCR", "once")
         for number in 3, 3, 4, 4:  # An earlier reply does not crowd out the last one.
             self.assertEqual(len(client("SYNOD", "ONCE", session, number, "GETEX", "later")), 200_000)
@@ -69,6 +74,9 @@ class Replication(StoreCase):
     def test_a_node_without_a_quorum_says_what_it_knows(self):
         first, *others = self.servers.start_cluster(3, "--no-lease")
         first("SET", "k", "old")
+        applied = lambda: int(re.search(r" round=(\d+)", first("SYNOD", "STATUS"))[1])
+        idle_from = applied()
+        wait_until(lambda: applied() > idle_from + 3, "with --no-lease, an idle log keeps time")
         first("SYNOD", "SNAPSHOT")
         session = first("SYNOD", "SESSION")
         for node in first, *others:
@@ -129,7 +137,8 @@ class Security(StoreCase):
         for words in "init certs synod-store", "node certs 1 2 3", "user certs ann eve":
             self.synod("cert", *words.split())
         users = "ann,bob:read:" + self.synod("password", "secret").split()[-1]
-        node, *_ = self.servers.start_cluster(3, "--tls", folder / "certs/node-{id}", "--users", users)
+        node, *_ = self.servers.start_cluster(3, "--tls", folder / "certs/node-{id}", "--users", users,
+                                              "--client-memory", 32)
         mistake = subprocess.run([*map(str, node.command), "--users", "ann:hunter2"], capture_output=True, text=True)
         self.assertEqual((mistake.returncode, "hunter2" in mistake.stderr), (2, False))
         ann, value = self.connect(node, self.tls("ann")), "x" * 3_000_000
@@ -144,6 +153,9 @@ class Security(StoreCase):
         self.refuses("^NOPERM", bob, "DEL", "k")
         self.assertRaises(ConnectionError, node, "PING")
         wait_until(lambda: "configure TLS on both sides" in node.log(), "the node says why")
+        strangers = [self.connect(node) for _ in range(140)]
+        self.assertRaises(ConnectionError, strangers[0].receive)  # Their handshakes count as memory.
+        self.assertEqual(ann("PING"), "PONG")
 
 
 class Sockets(StoreCase):
@@ -156,7 +168,7 @@ class Sockets(StoreCase):
             client.socket.shutdown(socket.SHUT_WR)
             self.assertEqual([client.receive() for _ in range(400)].count(value), 399)
         with self.subTest("the error reaches a client that is still sending"):
-            self.refuses("at most 4194304 bytes", node, "SET", "k", "x" * 20_000_000)
+            self.refuses("at most 4194304 bytes", node, "SET", "k", "x" * 8_000_000)
         with self.subTest("a waiting client times out or leaves"):
             self.assertIsNone(node("BLPOP", "q", 0.01))
             with Connection(node.port) as waiter:
@@ -191,6 +203,8 @@ class RunScript(StoreCase):
                 finally:
                     script.terminate()
             self.assertRaises(ConnectionError, Connection, port)
+        other = subprocess.run([*script.args, "--nodes", "1"], cwd=self.servers.folder, capture_output=True, timeout=60)
+        self.assertIn(b"needs --nodes 3", other.stderr)
 
 
 if __name__ == "__main__":

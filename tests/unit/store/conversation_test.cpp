@@ -226,6 +226,33 @@ TEST_F(Talk, ACostlyReadAmongWritesRunsOnlyAtItsOwnNode) {
   EXPECT_LT(node.local.work - work, 1000u);
 }
 
+TEST_F(Talk, ACostlyReadEndsAlthoughKeysKeepExpiring) {
+  for (int i = 1; i <= 5000; ++i) ann("SET " + std::to_string(i) + " v PX " + std::to_string(i));
+  ann.send("KEYS *\nINCR k\n");
+  for (int i = 0; i < 50 && !node.work.empty(); ++i, ++node.now) node.step();
+  EXPECT_TRUE(ann.received.ends_with(":1\r\n"));
+}
+
+TEST_F(Talk, APipelineThatKeepsStoppingDoesNotEnterTheLogWholeEachTime) {
+  ann.send("SETRANGE big 70000 x\n" + times(200, "INCR k\nGET big\n"));
+  while (node.entries < 3) node.step();
+  EXPECT_LT(node.last_logged.size(), 600u);
+}
+
+TEST_F(Talk, ARefusedPublishGetsOneReply) {
+  EXPECT_THAT(ann("MULTI;PUBLISH " + std::string(1025, 'c') + " m;PING;EXEC"),
+              EndsWith("*2 -ERR a channel may have at most 1024 bytes +PONG"));
+}
+
+TEST(StoreLimits, PatternsThatTakeTooLongLoseTheirSubscribers) {
+  LocalNode node({.clients = {.matching_max = {}}});
+  Caller ann(node), bob(node), carl(node);
+  ann("PSUBSCRIBE a* b*");
+  bob("SUBSCRIBE c");
+  EXPECT_EQ(carl("PUBLISH c m;PUBSUB NUMPAT"), ":1 :0");
+  EXPECT_FALSE(ann.is_open());
+}
+
 TEST_F(Talk, TheWorkOfAnEntryIsBounded) {
   ann("SETRANGE b 30000000 x");
   EXPECT_THAT(ann("BITOP OR d" + times(20'000, " b")), HasSubstr("too much work"));

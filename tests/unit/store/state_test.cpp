@@ -108,7 +108,17 @@ TEST(StoreState, RepliesWorkAndSnapshotsAreThoseOfTheLastRelease) {
     if (i % 100 == 0) synod::write_value(rest_of(node.state.freeze()), bytes);
     print.add(bytes);
   }
-  EXPECT_EQ(print.value() ^ node.local.work, 16835796344345474093u);
+  EXPECT_EQ(print.value() ^ node.local.work, 1730110680659357478u);
+}
+
+TEST(StoreList, MergesTinyChunks) {
+  List list;
+  for (std::size_t i = 0; i < 1000; ++i) {
+    list.insert(i, std::string(9000, 'x'));
+    list.insert(i + 1, "short");
+    list.take(i);
+  }
+  EXPECT_LT(list.chunk_count(), 100u);
 }
 
 TEST(StoreList, BehavesLikeADeque) {
