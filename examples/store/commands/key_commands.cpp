@@ -105,7 +105,7 @@ void watch_keys(Call& call) {
 
 template <bool kIsSharded>
 void publish(Call& call) {
-  require(call[1].size() <= kPatternBytesMax, "ERR a channel may have at most 1024 bytes");
+  check_channel(call[1]);
   call.listener->on_published(call[1], call[2], kIsSharded);
 }
 

@@ -116,6 +116,7 @@ void ltrim(Call& call) {
   const std::int64_t first = to_integer(call[2]), last = to_integer(call[3]);
   const auto list = call.database.edit<List>(call[1]);
   const Range kept = index_range(first, last, list->size());
+  call.database.work().spend((list->size() - kept.size()) * kStep / 4);
   while (list->size() > kept.end) pop_from(*list, kRight);
   while (list->size() > kept.size()) pop_from(*list, kLeft);
   list.commit();

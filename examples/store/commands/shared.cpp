@@ -81,9 +81,17 @@ std::optional<Text> key_to_pop(Call& call, const Pop& pop, Type type) {
   return std::nullopt;
 }
 
-bool ScanOptions::selects(Text name, Work& work) const {
+void check_channel(Text name) {
+  require(name.size() <= kPatternBytesMax, "ERR a channel may have at most 1024 bytes");
+}
+
+std::uint64_t matching_work(Text pattern, Text name) {
   const std::size_t after_star = pattern.size() - std::min(pattern.find('*'), pattern.size());
-  work.spend(kStep + pattern.size() + name.size() * after_star);
+  return kStep + pattern.size() + name.size() * after_star;
+}
+
+bool ScanOptions::selects(Text name, Work& work) const {
+  work.spend(matching_work(pattern, name));
   return pattern == "*" || matches(pattern, name);
 }
 

@@ -28,6 +28,8 @@ struct Range {
 [[nodiscard]] std::int64_t take_symmetric(Call& call);
 // Throws unless `word` is 0.
 void check_database(Text word);
+void check_channel(Text name);
+[[nodiscard]] std::uint64_t matching_work(Text pattern, Text name);
 
 // --- Time ---
 

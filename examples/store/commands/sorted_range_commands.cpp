@@ -122,6 +122,7 @@ void zremrange(Call& call) {
   const Ranks ranks = ranks_between(kBy, call[2], call[3]);
   const auto sorted = call.database.edit<SortedSet>(call[1]);
   const Range range = ranks(*sorted);
+  call.database.work().spend(2 * kStep * range.size());
   for (std::size_t i = 0; i < range.size(); ++i) sorted->take(range.begin);
   if (range.size() > 0) sorted.commit();
   call.reply.integer(range.size());

@@ -13,6 +13,8 @@ inline constexpr std::uint64_t kMillisecondOfWork = 1'000'000;
 inline constexpr std::uint64_t kWorkMax = 10'000 * kMillisecondOfWork;
 // One search or insertion in a tree. Touching a byte counts as 1.
 inline constexpr std::uint64_t kStep = 250;
+inline constexpr Text kTooMuchWork =
+    "ERR this command or transaction needs too much work: do less at a time";
 
 struct Work {
   std::uint64_t done = 0;
@@ -21,7 +23,7 @@ struct Work {
   // Call this before the work, and before the command changes anything.
   void spend(std::uint64_t amount) {
     if (done + amount > max) {
-      throw Error{"ERR this command or transaction needs too much work: do less at a time", true};
+      throw Error{std::string(kTooMuchWork), true};
     }
     done += amount;
   }

@@ -15,7 +15,7 @@ constexpr Text kUnbalanced = "ERR Protocol error: unbalanced quotes in request";
 constexpr Text kWrongCount = "ERR Protocol error: invalid multibulk length";
 constexpr Text kWrongLength = "ERR Protocol error: invalid bulk length";
 constexpr std::int64_t kRedisBulkBytesMax = 512 << 20;
-constexpr std::size_t kWordsKept = 256;
+constexpr std::size_t kCapacityKept = 256;
 
 // A line such as "$5\r\n", without its end; nothing if it is incomplete.
 std::optional<Text> header_in(Text input, Text too_long) {
@@ -64,13 +64,18 @@ void take_inline_word(Text& line, std::string& out) {
 
 std::size_t RequestParser::parse(Text input, std::size_t bytes_max) {
   words_.clear();
-  if (words_.capacity() > kWordsKept) words_.shrink_to_fit();
   if (input.empty()) return 0;
-  if (input[0] != '*') return parse_inline(input);
+  if (input[0] != '*') return parse_inline(input, std::min(bytes_max, kInlineBytesMax));
   // The input may have moved since the last call. So first find the end, and then the words.
   if (checked_ > 0 && !parse_array(input, bytes_max, false)) return 0;
   checked_ = 0;
   return parse_array(input, bytes_max, true) ? std::exchange(checked_, 0) : 0;
+}
+
+void RequestParser::release() {
+  words_.clear();
+  if (words_.capacity() > kCapacityKept) words_.shrink_to_fit();
+  if (unquoted_.capacity() > kCapacityKept) std::string().swap(unquoted_);
 }
 
 bool RequestParser::parse_array(Text input, std::size_t bytes_max, bool keeps_words) {
@@ -101,10 +106,10 @@ bool RequestParser::parse_array(Text input, std::size_t bytes_max, bool keeps_wo
   return true;
 }
 
-std::size_t RequestParser::parse_inline(Text input) {
-  const std::size_t end = input.substr(0, kInlineBytesMax).find('\n');
+std::size_t RequestParser::parse_inline(Text input, std::size_t bytes_max) {
+  const std::size_t end = input.substr(0, bytes_max).find('\n');
   if (end == Text::npos) {
-    require(input.size() <= kInlineBytesMax, "ERR Protocol error: too big inline request");
+    require(input.size() <= bytes_max, "ERR Protocol error: too big inline request");
     return 0;
   }
   unquoted_.clear();

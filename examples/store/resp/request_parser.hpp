@@ -20,12 +20,14 @@ class RequestParser {
   // if the bytes are no request.
   [[nodiscard]] std::size_t parse(Text input, std::size_t bytes_max = kRequestBytesMax);
   void restart() { checked_ = 0; }
+  // Frees the words of a long request.
+  void release();
   // Valid until the input changes, or the next call. An empty line has no words.
   [[nodiscard]] Words words() const { return words_; }
 
  private:
   [[nodiscard]] bool parse_array(Text input, std::size_t bytes_max, bool keeps_words);
-  [[nodiscard]] std::size_t parse_inline(Text input);
+  [[nodiscard]] std::size_t parse_inline(Text input, std::size_t bytes_max);
 
   std::size_t checked_ = 0;   // The bytes of the request's header and its complete words.
   std::int64_t missing_ = 0;  // Its other words.

@@ -11,8 +11,8 @@ namespace store {
 struct ClientLimits {
   std::uint64_t count_max = 10'000;
   std::uint64_t bytes_max = 512u << 20;  // All together.
-  // How long the node may match patterns without a break.
-  std::chrono::milliseconds matching_max{500};
+  // How long the node may work for its own clients without a break.
+  std::chrono::milliseconds busy_max{500};
 };
 
 class Clients {

@@ -36,13 +36,21 @@ void Conversation::advance() {
     end_wait();
   }
   try {
-    while (can_advance() && step()) {
-    }
-    if (has_input_ended_ && can_advance()) client_.phase = Client::Phase::kEnding;
+    run_requests();
   } catch (const Error& no_request) {
     client_.reply().error(no_request.text);
     client_.phase = Client::Phase::kEnding;
   }
+  parser_.release();
+}
+
+void Conversation::run_requests() {
+  const auto turn_end = std::chrono::steady_clock::now() + server_.settings.clients.busy_max / 50;
+  while (can_advance() && step()) {
+    if (!is_busy_ && std::chrono::steady_clock::now() >= turn_end)
+      return client_.link.update_soon();
+  }
+  if (has_input_ended_ && can_advance()) client_.phase = Client::Phase::kEnding;
 }
 
 void Conversation::close() {
@@ -239,6 +247,7 @@ void Conversation::on_failure(Text error) {
 }
 
 void Conversation::write_replies(const Answer& answer) {
+  const auto deadline = std::chrono::steady_clock::now() + 2 * server_.settings.clients.busy_max;
   std::size_t written = 0;
   for (std::size_t i = 0; i < answer.gaps.size(); ++i) {
     if (answer.gaps[i] == kNoGap) continue;
@@ -246,7 +255,11 @@ void Conversation::write_replies(const Answer& answer) {
     written = answer.gaps[i];
     RequestParser parser;
     (void)parser.parse(draft_.gap_requests[i]);
-    run_here(Handler::of(parser.words()), parser.words());
+    const Handler handler = Handler::of(parser.words());
+    // The state has already run a PUBLISH, so that must get its reply.
+    const bool is_late =
+        i > 0 && handler.in_state == nullptr && std::chrono::steady_clock::now() >= deadline;
+    is_late ? client_.reply().error(kTooMuchWork) : run_here(handler, parser.words());
   }
   client_.output.back().append(answer.replies, written);
 }

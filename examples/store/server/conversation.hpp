@@ -39,6 +39,7 @@ class Conversation : public std::enable_shared_from_this<Conversation> {
  private:
   static constexpr std::size_t kPipelineBytes = 128u << 10;  // Of one job, plus one request.
 
+  void run_requests();
   [[nodiscard]] bool step();
   [[nodiscard]] std::size_t parse(Text input);
   [[nodiscard]] const Command* batchable_command() const;

@@ -1,4 +1,5 @@
 // Publish and subscribe. As in a Redis Cluster, all counts are those of this node.
+#include "store/commands/shared.hpp"
 #include "store/server/handler.hpp"
 
 namespace store {
@@ -21,6 +22,7 @@ void subscribe(Request& request) {
             "ERR a node serves at most 10000 patterns");
     for (const Text name : request.rest()) (void)to_pattern(name);
   }
+  for (const Text name : request.rest()) check_channel(name);
   for (const Text name : request.rest()) {
     request.server.subscriptions.add(request.client, kTopic, std::string(name));
     confirm(request, kTopic, name);
@@ -50,7 +52,9 @@ void list_channels(Request& request) {
                                    excerpt(request[1]) + "'. Try PUBSUB HELP.");
   const Text pattern = request.left() == 2 ? to_pattern(request[2]) : "*";
   std::vector<Text> names;
+  Work work{.max = 500 * kMillisecondOfWork};
   for (const auto& [name, subscribers] : request.server.subscriptions.of(kTopic)) {
+    work.spend(matching_work(pattern, name));
     if (request.left() == 1 || matches(pattern, name)) names.push_back(name);
   }
   request.reply.strings(names);

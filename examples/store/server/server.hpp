@@ -56,7 +56,7 @@ struct Server final : Listener {
   const Settings settings;
   const std::chrono::steady_clock::time_point started = std::chrono::steady_clock::now();
   Clients clients{settings.clients, settings.log};
-  Subscriptions subscriptions{clients, settings.clients.matching_max};
+  Subscriptions subscriptions{clients, settings.clients.busy_max};
   Waiters waiters{backend};
   Counters counters;
   std::uint64_t job_bytes = 0;  // Of all jobs under way, even those whose clients have left.

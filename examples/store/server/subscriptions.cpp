@@ -56,28 +56,32 @@ void Subscriptions::deliver(Text channel, Text message, bool is_sharded) {
 
 void Subscriptions::each_match(Text channel, bool is_sharded,
                                const std::function<void(const std::set<Client*>&, Words)>& visit) {
-  const ByName& channels = topics_[is_sharded ? kShardChannel : kChannel];
+  // Each node has other subscribers, so the state cannot count this as work.
+  auto is_overloaded = [this, last = std::chrono::steady_clock::now()]() mutable {
+    const auto now = std::chrono::steady_clock::now();
+    busy_ += now - std::exchange(last, now);
+    return busy_ >= busy_max_;
+  };
+  ByName& channels = topics_[is_sharded ? kShardChannel : kChannel];
   if (const auto found = channels.find(channel); found != channels.end()) {
     visit(found->second, std::array<Text, 2>{is_sharded ? "smessage" : "message", channel});
+    if (is_overloaded()) shed(channels, found, std::next(found));
   }
-  if (is_sharded || topics_[kPattern].empty()) return;
-  // Each node has other patterns, so the state cannot count this as work.
-  auto last = std::chrono::steady_clock::now();
-  for (const auto& [pattern, subscribers] : topics_[kPattern]) {
+  if (is_sharded) return;
+  ByName& patterns = topics_[kPattern];
+  for (const auto& [pattern, subscribers] : patterns) {
     if (matches(pattern, channel))
       visit(subscribers, std::array<Text, 3>{"pmessage", pattern, channel});
-    const auto now = std::chrono::steady_clock::now();
-    matching_ += now - std::exchange(last, now);
-    if (matching_ >= matching_max_) return evict_pattern_subscribers();
+    if (is_overloaded()) return shed(patterns, patterns.begin(), patterns.end());
   }
 }
 
-void Subscriptions::evict_pattern_subscribers() {
-  for (const auto& [pattern, subscribers] : std::exchange(topics_[kPattern], {})) {
-    for (Client* client : subscribers)
-      clients_.evict(*client, "this node cannot match its patterns as fast as messages come");
+void Subscriptions::shed(ByName& topics, ByName::iterator begin, ByName::iterator end) {
+  for (; begin != end; begin = topics.erase(begin)) {
+    for (Client* client : begin->second)
+      clients_.evict(*client, "this node cannot deliver messages as fast as they come");
   }
-  matching_ = {};
+  busy_ = busy_max_ - busy_max_ / 10;  // That may have been enough.
 }
 
 }  // namespace store

@@ -14,8 +14,8 @@ class Subscriptions {
  public:
   using ByName = std::map<std::string, std::set<Client*>, std::less<>>;
 
-  Subscriptions(Clients& clients, std::chrono::nanoseconds matching_max)
-      : clients_(clients), matching_max_(matching_max) {}
+  Subscriptions(Clients& clients, std::chrono::nanoseconds busy_max)
+      : clients_(clients), busy_max_(busy_max) {}
 
   [[nodiscard]] const ByName& of(Topic topic) const { return topics_[topic]; }
   [[nodiscard]] std::size_t count_receivers(Text channel, bool is_sharded);
@@ -25,16 +25,16 @@ class Subscriptions {
   void remove_all(Client& client);
   void deliver(Text channel, Text message, bool is_sharded);
   // Call this whenever the node has had time for other things.
-  void on_break() { matching_ = {}; }
+  void on_break() { busy_ = {}; }
 
  private:
   // Calls `visit(subscribers, the words before the message)`.
   void each_match(Text channel, bool is_sharded,
                   const std::function<void(const std::set<Client*>&, Words)>& visit);
-  void evict_pattern_subscribers();
+  void shed(ByName& topics, ByName::iterator begin, ByName::iterator end);
 
   Clients& clients_;
-  std::chrono::nanoseconds matching_max_, matching_ = {};
+  std::chrono::nanoseconds busy_max_, busy_ = {};
   std::array<ByName, 3> topics_;
 };
 

@@ -239,18 +239,29 @@ TEST_F(Talk, APipelineThatKeepsStoppingDoesNotEnterTheLogWholeEachTime) {
   EXPECT_LT(node.last_logged.size(), 600u);
 }
 
-TEST_F(Talk, ARefusedPublishGetsOneReply) {
+TEST_F(Talk, ALongChannelGetsOneError) {
+  EXPECT_THAT(ann("SUBSCRIBE " + std::string(1025, 'c')), StartsWith("-ERR a channel"));
   EXPECT_THAT(ann("MULTI;PUBLISH " + std::string(1025, 'c') + " m;PING;EXEC"),
               EndsWith("*2 -ERR a channel may have at most 1024 bytes +PONG"));
 }
 
-TEST(StoreLimits, PatternsThatTakeTooLongLoseTheirSubscribers) {
-  LocalNode node({.clients = {.matching_max = {}}});
+TEST(StoreLimits, SubscribersThatTakeTooLongAreClosed) {
+  LocalNode node({.clients = {.busy_max = {}}});
   Caller ann(node), bob(node), carl(node);
   ann("PSUBSCRIBE a* b*");
   bob("SUBSCRIBE c");
-  EXPECT_EQ(carl("PUBLISH c m;PUBSUB NUMPAT"), ":1 :0");
+  EXPECT_EQ(carl("PUBLISH c m;PUBSUB NUMPAT"), ":0 :0");
   EXPECT_FALSE(ann.is_open());
+  EXPECT_FALSE(bob.is_open());
+}
+
+TEST(StoreLimits, CommandsOfTheNodeDoNotHoldItUp) {
+  LocalNode node({.clients = {.busy_max = {}}});
+  Caller ann(node);
+  ann.send("PING\nPING\n");
+  EXPECT_EQ(ann.received, "+PONG\r\n");
+  EXPECT_THAT(ann("MULTI;PING;PING;PUBLISH c m;EXEC"),
+              MatchesRegex(".*3 .PONG -ERR.*much work.* :0"));
 }
 
 TEST_F(Talk, TheWorkOfAnEntryIsBounded) {
@@ -363,6 +374,7 @@ TEST_F(StoreUsers, AStrangerCanOnlyLogIn) {
     EXPECT_THAT(ann(line), StartsWith("-NOAUTH")) << line;
   }
   EXPECT_THAT(ann("AUTH right;INCR k;RESET;INCR k"), StartsWith("+OK :1 +RESET -NOAUTH"));
+  EXPECT_THAT(Caller(node)("QUIT" + times(10'000, " a")), HasSubstr("too big inline"));
   EXPECT_THAT(ann("*1\r\n$20000\r"), HasSubstr("at most 16384 bytes"));
 }
 

@@ -11,7 +11,9 @@ namespace store {
 
 class LocalNode final : public Backend {
  public:
-  explicit LocalNode(Settings settings = {}) : server(*this, std::move(settings)) {}
+  // The default keeps the speed of the machine out of a test.
+  explicit LocalNode(Settings settings = {.clients = {.busy_max = std::chrono::hours(1)}})
+      : server(*this, std::move(settings)) {}
 
   void step() {
     auto next = std::move(work.front());

@@ -108,7 +108,7 @@ TEST(StoreState, RepliesWorkAndSnapshotsAreThoseOfTheLastRelease) {
     if (i % 100 == 0) synod::write_value(rest_of(node.state.freeze()), bytes);
     print.add(bytes);
   }
-  EXPECT_EQ(print.value() ^ node.local.work, 1730110680659357478u);
+  EXPECT_EQ(print.value() ^ node.local.work, 1730110680659373911u);
 }
 
 TEST(StoreList, MergesTinyChunks) {

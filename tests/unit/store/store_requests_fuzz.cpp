@@ -32,7 +32,7 @@ void send_ten(const Draw& draw, LocalNode& node, std::optional<Caller>& caller) 
 }
 
 void play(const Draw& draw) {
-  LocalNode node({.memory_max = 1u << 20});
+  LocalNode node({.clients = {.busy_max = std::chrono::hours(1)}, .memory_max = 1u << 20});
   std::optional<Caller> callers[2];
   for (int i = 0; i < 5; ++i) send_ten(draw, node, callers[draw(2)]);
   const auto frozen = node.state.freeze(1000);
