@@ -12,7 +12,7 @@ struct ClientLimits {
   std::uint64_t count_max = 10'000;
   std::uint64_t bytes_max = 512u << 20;  // All together.
   // How long the node may work for its own clients without a break.
-  std::chrono::milliseconds busy_max{500};
+  std::chrono::microseconds busy_max = std::chrono::milliseconds(500);
 };
 
 class Clients {

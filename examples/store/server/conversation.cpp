@@ -1,5 +1,7 @@
 #include "store/server/conversation.hpp"
 
+#include <ctime>
+
 #include <synod/status.hpp>
 
 #include "store/server/handler.hpp"
@@ -9,6 +11,8 @@ namespace {
 
 constexpr std::size_t kUnsentBytesMax = 16u << 20;  // Beyond it, no further request runs.
 constexpr std::size_t kLoginBytesMax = 16u << 10;
+constexpr std::size_t kLoginRequestsMax = 32;
+constexpr std::size_t kPublishesPerPipeline = 128;  // Each can have thousands of subscribers.
 
 }  // namespace
 
@@ -45,7 +49,7 @@ void Conversation::advance() {
 }
 
 void Conversation::run_requests() {
-  const auto turn_end = std::chrono::steady_clock::now() + server_.settings.clients.busy_max / 50;
+  const auto turn_end = std::chrono::steady_clock::now() + server_.settings.clients.busy_max / 2500;
   while (can_advance() && step()) {
     if (!is_busy_ && std::chrono::steady_clock::now() >= turn_end)
       return client_.link.update_soon();
@@ -69,6 +73,8 @@ bool Conversation::can_advance() const {
 bool Conversation::step() {
   const std::size_t size = parse(client_.input.front());
   if (size == 0) return false;
+  login_requests_ = client_.rights == Rights::kNone ? login_requests_ + 1 : 0;
+  require(login_requests_ <= kLoginRequestsMax, "NOAUTH too many requests without a login");
   if (is_overdue_ && !is_woken_) {
     client_.reply().null_array();
     end_wait();
@@ -104,8 +110,9 @@ void Conversation::start_pipeline(const Command* command, std::size_t size) {
     while (command != nullptr && (takes_writes || command->effect == kReads)) {
       client_.last_command = command->name;
       draft.add(command, input.substr(draft.bytes, size));
-      size = draft.bytes < pipeline_bytes_ && client_.ticket == 0 ? parse(input.substr(draft.bytes))
-                                                                  : 0;
+      if (draft.bytes >= pipeline_bytes_ || client_.ticket != 0) break;
+      if (draft.gap_requests.size() == kPublishesPerPipeline) break;
+      size = parse(input.substr(draft.bytes));
       command = size > 0 ? batchable_command() : nullptr;
     }
   } catch (const Error&) {
@@ -247,7 +254,7 @@ void Conversation::on_failure(Text error) {
 }
 
 void Conversation::write_replies(const Answer& answer) {
-  const auto deadline = std::chrono::steady_clock::now() + 2 * server_.settings.clients.busy_max;
+  std::clock_t used = 0;  // Processor time, so that a pause of the process does not count.
   std::size_t written = 0;
   for (std::size_t i = 0; i < answer.gaps.size(); ++i) {
     if (answer.gaps[i] == kNoGap) continue;
@@ -257,9 +264,15 @@ void Conversation::write_replies(const Answer& answer) {
     (void)parser.parse(draft_.gap_requests[i]);
     const Handler handler = Handler::of(parser.words());
     // The state has already run a PUBLISH, so that must get its reply.
-    const bool is_late =
-        i > 0 && handler.in_state == nullptr && std::chrono::steady_clock::now() >= deadline;
-    is_late ? client_.reply().error(kTooMuchWork) : run_here(handler, parser.words());
+    if (handler.in_state != nullptr) {
+      run_here(handler, parser.words());
+    } else if (i > 0 && std::chrono::microseconds(used) >= server_.settings.clients.busy_max) {
+      client_.reply().error(kTooMuchWork);
+    } else {
+      used -= std::clock();
+      run_here(handler, parser.words());
+      used += std::clock();
+    }
   }
   client_.output.back().append(answer.replies, written);
 }

@@ -58,6 +58,7 @@ class Conversation : public std::enable_shared_from_this<Conversation> {
   Client client_;
   RequestParser parser_;
   bool has_input_ended_ = false;
+  std::size_t login_requests_ = 0;
 
   bool is_busy_ = false;
   Draft draft_;  // The job under way.

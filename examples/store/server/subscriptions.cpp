@@ -59,7 +59,8 @@ void Subscriptions::each_match(Text channel, bool is_sharded,
   // Each node has other subscribers, so the state cannot count this as work.
   auto is_overloaded = [this, last = std::chrono::steady_clock::now()]() mutable {
     const auto now = std::chrono::steady_clock::now();
-    busy_ += now - std::exchange(last, now);
+    // One long step may be a pause of the process.
+    busy_ += std::min(now - std::exchange(last, now), busy_max_ / 10);
     return busy_ >= busy_max_;
   };
   ByName& channels = topics_[is_sharded ? kShardChannel : kChannel];

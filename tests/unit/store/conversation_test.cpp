@@ -239,6 +239,11 @@ TEST_F(Talk, APipelineThatKeepsStoppingDoesNotEnterTheLogWholeEachTime) {
   EXPECT_LT(node.last_logged.size(), 600u);
 }
 
+TEST_F(Talk, ABurstOfMessagesTakesSeveralEntries) {
+  ann(times(1000, "PUBLISH c m;"));
+  EXPECT_EQ(node.entries, 8u);
+}
+
 TEST_F(Talk, ALongChannelGetsOneError) {
   EXPECT_THAT(ann("SUBSCRIBE " + std::string(1025, 'c')), StartsWith("-ERR a channel"));
   EXPECT_THAT(ann("MULTI;PUBLISH " + std::string(1025, 'c') + " m;PING;EXEC"),
@@ -376,6 +381,11 @@ TEST_F(StoreUsers, AStrangerCanOnlyLogIn) {
   EXPECT_THAT(ann("AUTH right;INCR k;RESET;INCR k"), StartsWith("+OK :1 +RESET -NOAUTH"));
   EXPECT_THAT(Caller(node)("QUIT" + times(10'000, " a")), HasSubstr("too big inline"));
   EXPECT_THAT(ann("*1\r\n$20000\r"), HasSubstr("at most 16384 bytes"));
+}
+
+TEST_F(StoreUsers, AStrangerHasFewTries) {
+  EXPECT_THAT(ann(times(33, "AUTH wrong;")), EndsWith("too many requests without a login"));
+  EXPECT_FALSE(ann.is_open());
 }
 
 TEST_F(StoreUsers, AReaderCannotWrite) {
