@@ -31,6 +31,7 @@ class TlsSession {
   virtual void shake_hands() = 0;
   // Returns how many bytes it decrypted: 0 if it needs more input, or has ended.
   virtual std::size_t read(std::span<std::byte> plain) = 0;
+  // Ends the session instead if the peer's certificate is no longer valid, even without any bytes.
   virtual void write(std::span<const std::byte> plain) = 0;
 
   [[nodiscard]] virtual Phase phase() const = 0;

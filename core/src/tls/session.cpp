@@ -176,7 +176,7 @@ std::size_t OpenSslSession::read(std::span<std::byte> plain) {
 }
 
 void OpenSslSession::write(std::span<const std::byte> plain) {
-  if (plain.empty() || !stays_open()) return;
+  if (!stays_open() || plain.empty()) return;
   if (++writes_ % kWritesPerKey == 0) SSL_key_update(ssl_.get(), SSL_KEY_UPDATE_NOT_REQUESTED);
   std::size_t bytes = 0;
   if (SSL_write_ex(ssl_.get(), plain.data(), plain.size(), &bytes) == 1) return;

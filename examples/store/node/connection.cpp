@@ -25,6 +25,7 @@ void Connection::start() {
 
 void Connection::update() {
   if (self_ == nullptr) return;
+  check_certificate();
   conversation_->advance();
   const bool was_stopped = !conversation_->can_advance();
   write();
@@ -33,12 +34,22 @@ void Connection::update() {
   client().link_bytes = tls_ != nullptr && client().rights == Rights::kNone ? 256u << 10 : 0;
   server_.clients.count_memory(client());
   if (tls_ != nullptr && tls_->phase() == TlsPhase::kEnded) {
+    // After write(), so that the client gets the alert.
     if (tls_->refusal().has_value()) server_.clients.evict(client(), tls_->refusal()->text);
-    server_.clients.drop(client());
+    if (!std::exchange(has_tls_ended_, true)) update_soon();
+    conversation_->on_input_ended();
   }
   if (client().phase == Client::Phase::kEnding && !is_writing_) linger();
   if (client().phase == Client::Phase::kDropped) return close();
   if (!is_reading_ && conversation_->wants_input()) read();
+}
+
+// A waiting client must not pop an element that TLS would then refuse to send.
+void Connection::check_certificate() {
+  if (tls_ == nullptr || tls_->phase() != TlsPhase::kOpen) return;
+  tls_->write({});
+  if (tls_->phase() == TlsPhase::kOpen) return;
+  server_.clients.evict(client(), "its certificate is no longer valid");
 }
 
 void Connection::update_soon() {
@@ -81,6 +92,7 @@ void Connection::read() {
 }
 
 void Connection::decrypt(std::span<const std::byte> encrypted) {
+  check_certificate();
   tls_->add_input(encrypted);
   if (tls_->phase() == TlsPhase::kHandshake) {
     tls_->shake_hands();
@@ -97,8 +109,8 @@ ByteQueue& Connection::next_output() {
   if (tls_ == nullptr) return client().output;
   if (encrypted_.size() > 0) return encrypted_;
   const Text plain = client().output.front().substr(0, 4 * buffer_.size());
-  tls_->write(std::as_bytes(std::span(plain)));
-  client().output.take(plain.size());
+  if (!plain.empty()) tls_->write(std::as_bytes(std::span(plain)));
+  client().output.take(tls_->phase() == TlsPhase::kEnded ? client().output.size() : plain.size());
   synod::Bytes bytes;
   tls_->take_output(bytes);
   encrypted_.back() += as_text(bytes);

@@ -25,6 +25,7 @@ class Connection final : public Link, public std::enable_shared_from_this<Connec
 
  private:
   [[nodiscard]] Client& client() { return conversation_->client(); }
+  void check_certificate();
   void read();
   void decrypt(std::span<const std::byte> encrypted);
   [[nodiscard]] ByteQueue& next_output();
@@ -43,6 +44,7 @@ class Connection final : public Link, public std::enable_shared_from_this<Connec
   bool is_writing_ = false;
   bool is_update_posted_ = false;
   bool is_lingering_ = false;
+  bool has_tls_ended_ = false;
   std::array<char, 16u << 10> buffer_;
 };
 

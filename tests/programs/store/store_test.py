@@ -1,4 +1,5 @@
 """What the store adds to Redis, on real processes."""
+import contextlib
 import os
 import pathlib
 import re
@@ -156,6 +157,29 @@ class Security(StoreCase):
         strangers = [self.connect(node) for _ in range(140)]
         self.assertRaises(ConnectionError, strangers[0].receive)  # Their handshakes count as memory.
         self.assertEqual(ann("PING"), "PONG")
+
+    def test_the_end_of_a_tls_session_loses_no_command_and_no_element(self):
+        for words in "init certs synod-store", "node certs 1", "init old synod-store", "user old bob", "user certs ann":
+            self.synod("cert", *words.split())
+        folder = self.servers.folder
+        (folder / "old/user-bob").rename(folder / "certs/user-bob")
+        trusted, own = folder / "certs/node-1/ca.crt", (folder / "certs/ca.crt").read_text()
+        trusted.write_text(own + (folder / "old/ca.crt").read_text())
+        node, = self.servers.start_cluster(1, "--tls", folder / "certs/node-1")
+        ann, hasty, waiter, probe = (self.connect(node, self.tls(user)) for user in ("ann", "ann", "bob", "bob"))
+
+        hasty.socket.sendall(b"INCR n\nPING\n" * 100)
+        with contextlib.suppress(OSError):
+            hasty.socket.unwrap()
+        wait_until(lambda: ann("GET", "n") == "100", "all commands before the end have run")
+
+        waiter.send("BLPOP", "jobs", 0)
+        wait_until(lambda: figure(ann, "blocked_clients") == 1, "it waits")
+        trusted.write_text(own)
+        self.assertRaises(ConnectionError, wait_until, lambda: not probe("PING"), "the node distrusts bob")
+        ann("RPUSH", "jobs", 1)
+        self.assertRaises(ConnectionError, waiter.receive)
+        self.assertEqual(ann("LLEN", "jobs"), 1)
 
 
 class Sockets(StoreCase):
