@@ -1,17 +1,17 @@
 #!/usr/bin/env python3
 """Compares the store with one Redis that syncs every write.
 
-  store.py PROGRAM speed [REQUESTS [ROUNDS]]   redis-benchmark at three nodes and at Redis, in turns
-  store.py PROGRAM memory [KEYS]               bytes for each key, for several kinds of value
-  store.py PROGRAM large [KEYS]                a snapshot under writes, a restart and a new member
+  store.py PROGRAM speed [REQUESTS [ROUNDS [GATHER]]]   redis-benchmark at three nodes and at Redis, in turns
+  store.py PROGRAM memory [KEYS]                        bytes for each key, for several kinds of value
+  store.py PROGRAM large [KEYS]                         a snapshot under writes, a restart and a new member
 """
+import concurrent.futures
 import csv
 import os
 import pathlib
 import statistics
 import subprocess
 import sys
-import threading
 import time
 
 sys.dont_write_bytecode = True
@@ -27,9 +27,9 @@ def benchmark(server, test, pipeline, requests):
     return float(row["rps"]), float(row["p99_latency_ms"])
 
 
-def speed(requests=200_000, rounds=5):
+def speed(requests=200_000, rounds=5, gather=1000):
     with Servers() as servers:
-        nodes, leader = servers.start_cluster(), servers.leader()
+        nodes, leader = servers.start_cluster(3, "--gather", gather), servers.leader()
         redis = servers.start_redis("--appendonly", "yes", "--appendfsync", "always")
         targets = [redis, leader, next(node for node in nodes if node is not leader)]
         print("| | Redis | p99 | leader | p99 | follower | p99 | leader / Redis |\n" + "|---" * 8 + "|")
@@ -70,13 +70,14 @@ def memory(keys=10_000_000):
 
 def under_writes(node, what, action):
     """Prints how long `action` takes, and how long one client's writes take meanwhile."""
-    thread, times, began = threading.Thread(target=action), [], time.monotonic()
-    with Connection(node.port) as client:
-        thread.start()
-        while thread.is_alive() or not times:
+    times, began = [], time.monotonic()
+    with Connection(node.port) as client, concurrent.futures.ThreadPoolExecutor() as threads:
+        running = threads.submit(action)
+        while not running.done() or not times:
             sent = time.monotonic()
             client("SET", f"key:{len(times):012}", "new")
             times.append(1000 * (time.monotonic() - sent))
+    running.result()
     print(f"{what}: {time.monotonic() - began:.1f} s; {len(times)} writes meanwhile, "
           f"median {statistics.median(times):.1f} ms, longest {max(times):.0f} ms", flush=True)
 
@@ -106,7 +107,7 @@ def large(keys=10_000_000):
                               wait_until(lambda: answers(fourth), "a read")))
         assert answers(follower) >= keys and answers(fourth) >= keys
         under_writes(leader, "FLUSHALL, and the seconds after it", lambda: (leader("FLUSHALL"), time.sleep(keys / 1e6)))
-        print("elections:", sum(node.log().count(f"node {node.id} leads") for node in servers.nodes))
+        print("leaders so far:", sum(node.log().count(f"node {node.id} leads") for node in servers.nodes))
 
 
 if __name__ == "__main__":
