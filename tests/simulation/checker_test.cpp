@@ -335,6 +335,35 @@ TEST_F(CheckerTest, APromiseThatIsToldBeforeItIsDurable) {
   expect_broken("I5");
 }
 
+TEST_F(CheckerTest, APromiseThatConcealsAnAcceptance) {
+  found();
+  for (const NodeId node : {kA, kB}) checker.on_durable(node, kMemory, PromiseRecord{coord(1, kA)});
+  choose(1, 5);
+  checker.on_durable(kA, kMemory, PromiseRecord{coord(3, kB)});
+  protocol::Promise told;
+  told.coord = coord(3, kB);
+  told.speaks_from = RoundNum(2);
+  checker.on_vote(kA, kMemory, told);
+  told.speaks_from = RoundNum(1);
+  told.accepted = {{RoundNum(1), coord(1, kA), entry(5)}};
+  checker.on_vote(kA, kMemory, told);
+  EXPECT_TRUE(checker.ok());
+  told.accepted.clear();
+  checker.on_vote(kA, kMemory, told);
+  expect_broken("I5");
+}
+
+TEST_F(CheckerTest, AnAnswerToAReadThatConcealsAnAcceptance) {
+  found();
+  for (const NodeId node : {kA, kB}) checker.on_durable(node, kMemory, PromiseRecord{coord(1, kA)});
+  choose(1, 5);
+  checker.on_vote(kA, kMemory, protocol::ReadAnswer{1, RoundNum(2), RoundNum(0)});
+  checker.on_vote(kC, kMemory, protocol::ReadAnswer{1, RoundNum(1), RoundNum(0)});
+  EXPECT_TRUE(checker.ok());
+  checker.on_vote(kA, kMemory, protocol::ReadAnswer{1, RoundNum(1), RoundNum(0)});
+  expect_broken("I11");
+}
+
 TEST_F(CheckerTest, AnAcceptanceThatIsToldBeforeItIsDurable) {
   accept(kA, 1, coord(1, kB), 5);
   checker.on_vote(kA, kMemory, protocol::Acceptance{coord(1, kB), RoundNum(1), 1, {}});

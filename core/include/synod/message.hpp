@@ -159,7 +159,7 @@ struct Entries {
   std::uint64_t nonce = 0;
   RoundNum first;
   std::vector<PlacedEntry> entries;
-  RoundNum settled_to;     // Applied here.
+  RoundNum settled_to;     // Every round up to this one is settled here.
   RoundNum retained_from;  // Below it there is only a snapshot.
   RoundNum durable_to;     // Applied here, and durably so (H20).
   friend bool operator==(const Entries&, const Entries&) = default;

@@ -77,7 +77,7 @@ Conflict Acceptor::conflict_with(CoordNum coord, RoundNum round) const {
   conflict.coord = coord;
   conflict.round = round;
   conflict.promised = promised_;
-  conflict.settled_to = learner_.applied();
+  conflict.settled_to = learner_.settled_to();
   if (const PlacedRun* settled = learner_.settled(round); settled != nullptr) {
     conflict.settled = settled->placed(round);
   }
@@ -114,26 +114,45 @@ Acceptor::PrepareAnswer Acceptor::prepare(const Prepare& prepare) {
   return Promising{std::move(vote.sections)};
 }
 
+// 1. The node accepts an entry and applies it. 2. A checkpoint keeps the entry as committed, and
+// drops the acceptance. 3. After a restart the node cannot apply the round again, because its state
+// fails or a lower round is open. The committed entry then stands for the acceptance (H17).
+//
+// Its own number may be lower than that of the acceptance. So it is reported at a number that
+// outranks all other reports, and that no proposer has. That is safe whether or not the node
+// accepted it: no other entry can be chosen in this round.
+std::optional<PlacedEntry> Acceptor::report_on(RoundNum round, const CoordNum& asked) const {
+  const bool only_accepted = round <= learner_.applied() || SYNOD_MUTANT("promise-omits-committed");
+  if (const PlacedRun* const committed = only_accepted ? nullptr : learner_.settled(round)) {
+    return PlacedEntry{round, {asked.counter + 1, NodeId(0), Incarnation(0)}, committed->at(round)};
+  }
+  const HeldRun* const accepted = accepted_.find(round);
+  return accepted != nullptr ? std::optional(accepted->placed(round)) : std::nullopt;
+}
+
 std::vector<Promise> Acceptor::pages(const Prepare& prepare, VoteSections vote) const {
   const Limits& limits = shared_.options.limits;
   std::vector<Promise> pages(1);
-  // The promise covers no applied round: the acceptor has dropped those acceptances (H17).
+  // The promise covers no round that the candidate can fetch: the acceptor may have dropped those
+  // acceptances (H17).
+  const RoundNum settled_to =
+      SYNOD_MUTANT("promise-omits-committed") ? learner_.applied() : learner_.settled_to();
   const RoundNum speaks_from = SYNOD_MUTANT("speaks-for-applied-rounds")
                                    ? prepare.round
-                                   : std::max(prepare.round, learner_.applied().next());
+                                   : std::max(prepare.round, settled_to.next());
   std::size_t bytes = 0;
-  for (RoundNum round = speaks_from; round < accepted_.end(); round = round.next()) {
-    const HeldRun* accepted = accepted_.find(round);
-    if (accepted == nullptr) continue;
+  for (RoundNum round = speaks_from, end = votes_end(); round < end; round = round.next()) {
+    std::optional<PlacedEntry> report = report_on(round, prepare.coord);
+    if (!report.has_value()) continue;
     const bool full = pages.back().accepted.size() >= limits.promise_page_entries_max ||
-                      bytes + accepted->at(round).payload.size() > limits.promise_page_bytes_max;
+                      bytes + report->entry.payload.size() > limits.promise_page_bytes_max;
     if (full && !pages.back().accepted.empty()) {
       SYNOD_MARK("acceptor.promise-in-pages");
       pages.emplace_back();
       bytes = 0;
     }
-    bytes += room_of(accepted->at(round));
-    pages.back().accepted.push_back(accepted->placed(round));
+    bytes += room_of(report->entry);
+    pages.back().accepted.push_back(*std::move(report));
   }
   const std::uint32_t telling = telling_of(pages);
   for (std::size_t i = 0; i < pages.size(); ++i) {

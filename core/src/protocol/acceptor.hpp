@@ -1,6 +1,7 @@
 // This node's acceptor: its promise and its accepted entries.
 #pragma once
 
+#include <algorithm>
 #include <optional>
 #include <string>
 #include <variant>
@@ -32,8 +33,9 @@ class Acceptor {
   // Returns no answer (monostate) if the number exceeds Limits::counter_jump_max, or if a master
   // lease bars it. The candidate then asks again.
   [[nodiscard]] PrepareAnswer prepare(const Prepare& prepare);
-  // The whole promise for a Prepare, in pages: everything accepted from its round on. A connection
-  // can hold only limited unsent data, so the candidate asks for a few pages at a time.
+  // The whole promise for a Prepare, in pages: all accepted and committed entries that it covers.
+  // A connection can hold only limited unsent data, so the candidate asks for a few pages at a
+  // time.
   [[nodiscard]] std::vector<Promise> pages(const Prepare& prepare, VoteSections vote) const;
 
   struct Accepting {
@@ -63,6 +65,9 @@ class Acceptor {
   [[nodiscard]] const HeldRun* accepted(RoundNum round) const { return accepted_.find(round); }
   // Beyond the highest round in which anything is accepted.
   [[nodiscard]] RoundNum accepted_end() const { return accepted_.end(); }
+  // Beyond the highest round in which this node may ever have accepted an entry. Committed rounds
+  // count, because a checkpoint drops their acceptances (H17).
+  [[nodiscard]] RoundNum votes_end() const { return std::max(accepted_.end(), learner_.end()); }
   [[nodiscard]] std::size_t accepted_count() const { return accepted_.count(); }
 
   // Applied rounds are settled, so they need no more votes.
@@ -78,6 +83,8 @@ class Acceptor {
   void write_anew();
 
  private:
+  // What the promise for the number `asked` says about `round`.
+  [[nodiscard]] std::optional<PlacedEntry> report_on(RoundNum round, const CoordNum& asked) const;
   [[nodiscard]] bool reasonable(const CoordNum& coord) const;
   [[nodiscard]] bool is_outranked(const CoordNum& coord) const;
   // Whether a master lease bars `coord`. If so, the lessor lets that lease run out.

@@ -9,6 +9,13 @@
 
 namespace synod::protocol {
 
+RoundNum Learner::settled_to() const {
+  if (has_state_) return applied_;  // It applies the others before the turn ends.
+  RoundNum round = applied_;
+  while (settled(round.next()) != nullptr) round = round.next();
+  return round;
+}
+
 Learner::Learned Learner::admit(const PlacedRun& run, RoundNum round, bool is_accepted) {
   if (const HeldRun* known = log_.find(round); known != nullptr) {
     return known->at(round) == run.at(round) ? Learned::kKnown : Learned::kContradiction;

@@ -27,6 +27,9 @@ class Learner {
   Learner(Shared& shared, StateMachine& state) : shared_(shared), state_(state), origins_(0) {}
 
   [[nodiscard]] RoundNum applied() const { return applied_; }
+  // The node has the committed entries of all rounds up to this one, or has applied them. Without a
+  // state it may lie far above applied().
+  [[nodiscard]] RoundNum settled_to() const;
   // Applied, and durably so.
   [[nodiscard]] RoundNum durably_applied() const { return durably_applied_; }
   [[nodiscard]] bool has_state() const { return has_state_; }

@@ -110,7 +110,7 @@ void Replica::Implementation::on(From from, const Fetch& fetch) {
   Entries answer;
   answer.nonce = fetch.nonce;
   answer.first = fetch.first;
-  answer.settled_to = learner_.applied();
+  answer.settled_to = learner_.settled_to();
   answer.retained_from = learner_.retained_from();
   answer.durable_to = learner_.durably_applied();
   std::size_t bytes = 0;

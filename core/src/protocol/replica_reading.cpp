@@ -42,12 +42,14 @@ void Replica::Implementation::on(const Read& read) {
 // Acceptances count too: an entry may be chosen and acknowledged before this node hears of that.
 RoundNum Replica::Implementation::untouched_from() const {
   if (SYNOD_MUTANT("read-touches-nothing")) return learner_.applied().next();
-  return std::max({acceptor_.accepted_end(), learner_.end(), learner_.applied().next()});
+  if (SYNOD_MUTANT("read-omits-committed"))
+    return std::max(acceptor_.accepted_end(), learner_.applied().next());
+  return acceptor_.votes_end();
 }
 
 void Replica::Implementation::on(From from, const ReadQuery& query) {
   if (!may_vote()) return;
-  shared_.outbox.send(from.first, ReadAnswer{query.nonce, untouched_from(), learner_.applied()});
+  shared_.outbox.send(from.first, ReadAnswer{query.nonce, untouched_from(), learner_.settled_to()});
 }
 
 void Replica::Implementation::on(From from, const ReadAnswer& answer) {

@@ -66,6 +66,7 @@ void Checker::vote_on_genesis(NodeId node, Incarnation incarnation, const Genesi
 }
 
 void Checker::on_rolled_back(NodeId node) {
+  for (const auto& [memory, coord] : nodes_[node].promised) nodes_[node].rolled_back.insert(memory);
   nodes_[node].promised.clear();
   nodes_[node].durable_to.clear();
 }

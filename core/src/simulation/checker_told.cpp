@@ -15,6 +15,9 @@ void Checker::on_vote(NodeId node, Incarnation incarnation, const Message& messa
     if (nodes_[node].promised[incarnation] < promise->coord) {
       violation("I5", who + "promised " + to_string(promise->coord) + " before that was durable");
     }
+    check_report(node, incarnation, *promise);
+  } else if (const auto* answer = std::get_if<protocol::ReadAnswer>(&message)) {
+    check_report(node, incarnation, *answer);
   } else if (const auto* acceptance = std::get_if<protocol::Acceptance>(&message)) {
     const RoundNum end = acceptance->first.plus(acceptance->count);
     for (RoundNum round = acceptance->first; round < end; round = round.next()) {
@@ -32,6 +35,45 @@ bool Checker::holds(NodeId node, Incarnation incarnation, RoundNum round, const 
   return std::any_of(accepted.begin(), accepted.end(), [&](const Accepted& each) {
     return each.coord == coord && std::find(each.by.begin(), each.by.end(), node) != each.by.end();
   });
+}
+
+std::optional<CoordNum> Checker::last_vote(NodeId node, Incarnation incarnation, RoundNum round,
+                                           std::optional<CoordNum> below) {
+  std::optional<CoordNum> last;
+  for (const Accepted& each : at(round).accepted) {
+    if (below.has_value() && each.coord >= *below) continue;
+    if (std::ranges::count(each.by, node) > 0) last = std::max(last, std::optional(each.coord));
+  }
+  if (!last.has_value() || nodes_[node].rolled_back.contains(incarnation)) return std::nullopt;
+  return incarnation_at(node, round) == incarnation ? last : std::nullopt;
+}
+
+// H17. A concealed acceptance costs an entry only if several more faults coincide, so this does not
+// wait for them. The node may have accepted more at the promised number since it wrote the page.
+void Checker::check_report(NodeId node, Incarnation incarnation, const protocol::Promise& page) {
+  if (page.pages > 1 && page.accepted.empty()) return;
+  const RoundNum first = page.page == 0 ? page.speaks_from : page.accepted.front().round;
+  const bool is_last = page.page + 1 >= page.pages;
+  const RoundNum end = is_last ? RoundNum(rounds_.size()) : page.accepted.back().round.next();
+  for (RoundNum round = first; round < end; round = round.next()) {
+    const std::optional<CoordNum> voted = last_vote(node, incarnation, round, page.coord);
+    if (!voted.has_value()) continue;
+    const auto told = std::ranges::find(page.accepted, round, &PlacedEntry::round);
+    if (told != page.accepted.end() && told->coord >= *voted) continue;
+    return violation("I5", "node " + to_string(node) + " promised " + to_string(page.coord) +
+                               " and concealed that it accepted " + text::round(round) + " at " +
+                               to_string(*voted));
+  }
+}
+
+void Checker::check_report(NodeId node, Incarnation incarnation,
+                           const protocol::ReadAnswer& answer) {
+  for (RoundNum round = answer.untouched_from; round.value() < rounds_.size();
+       round = round.next()) {
+    if (!last_vote(node, incarnation, round, std::nullopt).has_value()) continue;
+    return violation("I11", "node " + to_string(node) + " answered a read and concealed that it " +
+                                "accepted " + text::round(round));
+  }
 }
 
 // --- The clients ---------------------------------------------------------------------------------

@@ -110,6 +110,7 @@ void SimulatedNode::start() {
       [this](RoundNum round, const Entry& entry, std::optional<SkipReason> skipped) {
         on_applied(round, entry, skipped);
       });
+  life_->state->set_defect(defect_);
   if (world_.program) life_->state->support(world_.program(id_, life_->state->versions()));
   life_->communicator = std::make_unique<WatchedCommunicator>(
       world_.network.connect(site_.place, site_.list), world_.checker);

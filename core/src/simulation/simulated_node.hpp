@@ -20,6 +20,8 @@
 
 namespace synod::simulation {
 
+inline constexpr const char* kEjectedOnPurpose = "by the simulator";
+
 // Where a process runs and where it looks for the others.
 struct Site {
   NodeId place;
@@ -78,6 +80,8 @@ class SimulatedNode {
 
   // From the next start on.
   void set_limits(const Limits& limits) { limits_ = limits; }
+  void set_defect(Defect defect) { defect_ = defect; }
+  [[nodiscard]] const Defect& defect() const { return defect_; }
   // Tells the node to join `cluster`, from its next start on.
   void join(ClusterId cluster) { told_ = cluster; }
   [[nodiscard]] bool lists(NodeId peer) const;
@@ -134,7 +138,7 @@ class SimulatedNode {
   // The decoration with this name; null if the node has none.
   [[nodiscard]] Decoration* decoration(std::string_view name) const;
   // Makes the node drop its state.
-  void eject() { life_->runner->eject("by the simulator"); }
+  void eject() { life_->runner->eject(kEjectedOnPurpose); }
   void take_snapshot() { life_->runner->take_snapshot(nullptr); }
   void transfer_leadership(NodeId successor) { life_->runner->transfer_leadership(successor); }
   void copy_snapshot(SnapshotCopied done) { life_->runner->copy_snapshot(std::move(done)); }
@@ -193,6 +197,7 @@ class SimulatedNode {
   Moods moods_;
   Lane lane_;
   Limits limits_;
+  Defect defect_;
   SimulatedDisk disk_;
   std::unique_ptr<Life> life_;
   absl::Status stopped_;

@@ -77,6 +77,7 @@ FaultPlan plan_of(SimulationOptions& options, Prng& prng) {
     const auto fault = static_cast<Fault>(i);
     if (changes_members(fault) || fault == Fault::kTwin) faults.set(fault, false);
     if (Fault::kFlexibleQuorums <= fault && fault <= Fault::kEject) faults.set(fault, false);
+    if (fault == Fault::kFailingState) faults.set(fault, false);
   }
   // Only a typed state, or the built-in one, is sure to understand the entry of an upgrade.
   if (options.state) faults.set(Fault::kUpgrade, false);

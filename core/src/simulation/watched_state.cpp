@@ -6,6 +6,7 @@ ApplyResult WatchedState::apply(RoundNum round, const Entry& entry) {
   applied_ = round;
   follow_version(round, entry);
   on_applied_(round, entry, std::nullopt);
+  if (++applies_ == defect_.fails_at_apply) return {true, "simulated defect"};
   return state_->apply(round, entry);
 }
 
@@ -27,7 +28,7 @@ void WatchedState::skip(RoundNum round, const Entry& entry, SkipReason reason) {
 
 bool WatchedState::load(std::span<const std::byte> bytes) {
   checker_.on_state_loaded(node_);
-  return state_->load(bytes);
+  return !defect_.reads_no_snapshot && state_->load(bytes);
 }
 
 void WatchedState::drop() { state_->drop(); }

@@ -11,6 +11,14 @@
 
 namespace synod::simulation {
 
+// How a bad release of the program fails.
+struct Defect {
+  bool reads_no_snapshot = false;
+  std::uint64_t fails_at_apply = 0;  // Counted from 1 in each life; 0: never.
+
+  [[nodiscard]] bool exists() const { return reads_no_snapshot || fails_at_apply > 0; }
+};
+
 class WatchedState final : public StateMachine {
  public:
   using OnApplied = std::function<void(RoundNum, const Entry&, std::optional<SkipReason>)>;
@@ -52,6 +60,8 @@ class WatchedState final : public StateMachine {
 
   // Plays another release of the program. Requires: the node has not started.
   void support(VersionRange versions) { versions_ = versions; }
+  // Plays a bad release. Requires: the node has not started.
+  void set_defect(Defect defect) { defect_ = defect; }
   // The last round that the state includes, from an apply or a snapshot.
   [[nodiscard]] RoundNum applied() const { return applied_; }
   // Records that the loaded state includes all rounds up to `round`.
@@ -68,6 +78,8 @@ class WatchedState final : public StateMachine {
   RoundNum applied_;
   VersionRange versions_ = state_->versions();
   StateVersion version_ = 0;
+  Defect defect_;
+  std::uint64_t applies_ = 0;
 };
 
 }  // namespace synod::simulation

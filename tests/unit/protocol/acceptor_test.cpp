@@ -131,6 +131,38 @@ TEST_F(AcceptorTest, APromiseSpeaksOnlyForRoundsThatAreNotGone) {
   EXPECT_EQ(pages[0].accepted[0].round, r(3));
 }
 
+// H17: a checkpoint has kept these rounds as committed, and the state failed at the next start.
+TEST_F(AcceptorTest, WithoutAStateAPromiseBeginsAboveTheCommittedRounds) {
+  parts_.learner.drop_state();
+  for (const std::uint64_t round : {1u, 2u}) {
+    (void)parts_.learner.learn(placed(round, c(5), entry(round)), std::nullopt);
+  }
+  const std::vector<Promise> pages = acceptor_.pages({r(1), c(6)}, {});
+  ASSERT_EQ(pages.size(), 1u);
+  EXPECT_EQ(pages[0].speaks_from, r(3));
+  EXPECT_TRUE(pages[0].accepted.empty());
+  EXPECT_EQ(acceptor_.votes_end(), r(3));
+  EXPECT_EQ(acceptor_.accept(c(6), r(1), {entry(9)}).conflict.value().settled_to, r(2));
+}
+
+// H17: the entry was committed under the number c2. Another node may report a rival at c4, which
+// the dropped acceptance would have outranked.
+TEST_F(AcceptorTest, ACommittedRoundAboveAGapOutranksEveryAcceptance) {
+  (void)acceptor_.accept(c(1), r(3), {entry(7)});
+  for (const std::uint64_t round : {2u, 3u}) {
+    (void)parts_.learner.learn(placed(round, c(2), entry(round)), std::nullopt);
+  }
+  const std::vector<Promise> pages = acceptor_.pages({r(1), c(6)}, {});
+  ASSERT_EQ(pages.size(), 1u);
+  EXPECT_EQ(pages[0].speaks_from, r(1));
+  ASSERT_EQ(pages[0].accepted.size(), 2u);
+  for (const PlacedEntry& report : pages[0].accepted) {
+    EXPECT_EQ(report.entry, entry(report.round.value()));
+    EXPECT_GT(report.coord, c(6));
+    EXPECT_EQ(report.coord.proposer, NodeId(0)) << "a real number could have another entry";
+  }
+}
+
 TEST_F(AcceptorTest, SettledRoundsAreAnsweredWithTheirEntry) {
   parts_.apply_to(3);
   const auto answer = acceptor_.accept(c(5), r(2), {entry(1), entry(2), entry(3)});

@@ -82,7 +82,8 @@ class Checker {
   void on_removal_complete(NodeId node, RoundNum boundary);
 
   // --- What nodes tell each other ---------------------------------------------------------------
-  // `message` left `node`, or has arrived: whatever it votes for is durable there.
+  // `message` leaves `node`. Whatever it votes for must be durable there, and a promise or an
+  // answer to a read must conceal no acceptance that ever was.
   void on_vote(NodeId node, Incarnation incarnation, const Message& message);
 
   // --- The clients ------------------------------------------------------------------------------
@@ -161,6 +162,7 @@ class Checker {
     // By incarnation: the greatest number durably promised, and what is durably applied.
     std::map<Incarnation, CoordNum> promised;
     std::map<Incarnation, RoundNum> durable_to;
+    std::set<Incarnation> rolled_back;  // These have forgotten acceptances, and cannot know it.
     // The round up to which `memory` holds all entries; 0 if unknown.
     [[nodiscard]] RoundNum held_by(Incarnation memory) const {
       const auto it = durable_to.find(memory);
@@ -185,6 +187,11 @@ class Checker {
   Round& at(RoundNum round);
   [[nodiscard]] bool holds(NodeId node, Incarnation incarnation, RoundNum round,
                            const CoordNum& coord);
+  // The highest number below `below` at which that memory durably accepted in `round`.
+  [[nodiscard]] std::optional<CoordNum> last_vote(NodeId node, Incarnation incarnation,
+                                                  RoundNum round, std::optional<CoordNum> below);
+  void check_report(NodeId node, Incarnation incarnation, const protocol::Promise& page);
+  void check_report(NodeId node, Incarnation incarnation, const protocol::ReadAnswer& answer);
   void promise(NodeId node, Incarnation incarnation, const CoordNum& coord, bool rewritten);
   void vote_on_genesis(NodeId node, Incarnation incarnation, const GenesisVoteRecord& vote,
                        bool rewritten);

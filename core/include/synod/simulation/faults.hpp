@@ -127,8 +127,9 @@ enum class Fault : std::uint8_t {
   kAcceptancesToLearners,  // The same, and most leaders name it as a listener.
   kEject,                  // A node drops its state.
   kUpgrade,                // Nodes change between an old and a new program, until an upgrade.
+  kFailingState,           // A node starts with a program that fails on its snapshot or its log.
 };
-inline constexpr std::size_t kFaultCount = static_cast<std::size_t>(Fault::kUpgrade) + 1;
+inline constexpr std::size_t kFaultCount = static_cast<std::size_t>(Fault::kFailingState) + 1;
 
 [[nodiscard]] std::string_view to_string(Fault fault);
 // Whether the fault comes and goes; the others are continuous.

@@ -21,7 +21,8 @@ class EjectFaults final : public FaultFamily {
   }
 
   void on_event(NodeId /*node*/, const Event& event) override {
-    if (std::holds_alternative<Ejected>(event)) stage_.count(Fault::kEject);
+    const auto* const ejected = std::get_if<Ejected>(&event);
+    if (ejected != nullptr && ejected->reason == kEjectedOnPurpose) stage_.count(Fault::kEject);
   }
 
   // The operator does what the node's status says: it restarts the node if no other one is as far.

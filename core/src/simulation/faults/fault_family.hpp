@@ -168,6 +168,7 @@ class FaultFamily {
 [[nodiscard]] std::unique_ptr<FaultFamily> make_network_faults(FaultStage& stage);
 [[nodiscard]] std::unique_ptr<FaultFamily> make_node_faults(FaultStage& stage);
 [[nodiscard]] std::unique_ptr<FaultFamily> make_snapshot_faults(FaultStage& stage);
+[[nodiscard]] std::unique_ptr<FaultFamily> make_state_faults(FaultStage& stage);
 [[nodiscard]] std::unique_ptr<FaultFamily> make_strange_frames(FaultStage& stage);
 [[nodiscard]] std::unique_ptr<FaultFamily> make_twin_faults(FaultStage& stage);
 [[nodiscard]] std::unique_ptr<FaultFamily> make_upgrade_faults(FaultStage& stage);

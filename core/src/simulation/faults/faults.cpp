@@ -36,7 +36,7 @@ constexpr std::array<std::string_view, kFaultCount> kFaultNames = {
     "false-death", "transfer", "clean-stop", "leases",
     // Usage.
     "crowded-turns", "mixed-options", "stubborn-voter", "reservations", "flexible-quorums",
-    "learner", "acceptances-to-learners", "eject", "upgrade"};
+    "learner", "acceptances-to-learners", "eject", "upgrade", "failing-state"};
 
 bool find(std::string_view name, Fault& fault) {
   for (std::size_t i = 0; i < kFaultCount; ++i) {
@@ -249,10 +249,12 @@ FaultPlan draw_plan(Prng& prng, const Faults& allowed) {
   constexpr std::uint64_t kRotEverywhereOneIn = 12;
   Faults faults;
   const std::uint64_t rarity = 3 + prng.below(10);
+  Prng copy = prng;
   for (std::size_t i = 0; i < kFaultCount; ++i) {
     const auto fault = static_cast<Fault>(i);
-    // The newest class draws from a copy, so that the seeds of known bugs keep their strengths.
-    bool on = (fault == Fault::kUpgrade ? Prng(prng).below(rarity) : prng.below(rarity)) == 0;
+    // The newest classes draw from a copy, so that the seeds of known bugs keep their strengths.
+    if (fault == Fault::kUpgrade) copy = prng;
+    bool on = (fault >= Fault::kUpgrade ? copy : prng).below(rarity) == 0;
     if (fault == Fault::kRotEverywhere) on = prng.below(kRotEverywhereOneIn) == 0 && on;
     faults.set(fault, on && allowed.has(fault));
   }
