@@ -3,10 +3,15 @@
 
 Fails if the program fails or writes to its standard error.
 """
+import pathlib
 import subprocess
 import sys
 import tempfile
 
-with tempfile.TemporaryDirectory() as folder:
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1]))
+from support.processes import exclusive  # noqa: E402
+
+# A program may have fixed ports, and the tests of another build folder may run it too.
+with exclusive(pathlib.Path(sys.argv[1]).name), tempfile.TemporaryDirectory() as folder:
     done = subprocess.run(sys.argv[1:], cwd=folder, stderr=subprocess.PIPE, text=True, check=False)
 sys.exit(done.stderr or done.returncode)

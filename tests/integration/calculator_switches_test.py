@@ -5,7 +5,8 @@ import signal
 import subprocess
 import unittest
 
-from cluster import PATIENCE, PROGRAM, Cluster, free_ports, wait_until
+from cluster import PATIENCE, PROGRAM, Cluster, wait_until
+from support.processes import free_ports, multicast_group
 
 
 def run(*arguments):
@@ -105,7 +106,8 @@ class LongSwitches(unittest.TestCase):
 class MulticastCluster(Cluster):
     def make_nodes(self):
         super().make_nodes()
-        group = f"239.255.77.1:{free_ports(1)[0]}"
+        [port] = free_ports(1)
+        group = f"{multicast_group(port)}:{port}"
         self.members = ",".join(f"{node.number}={group}" for node in self.nodes)
 
 

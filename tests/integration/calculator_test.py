@@ -10,6 +10,7 @@ import threading
 import unittest
 
 from cluster import PROGRAM, Cluster, Lines, Load, wait_until
+from support.processes import Process
 
 
 class ClusterTest(unittest.TestCase):
@@ -288,8 +289,8 @@ class Members(ClusterTest):
 
     def test_the_prompt_completes_and_remembers(self):
         terminal, own = os.openpty()
-        client = subprocess.Popen([PROGRAM, "client", "--connect", self.cluster.addresses(), "--timeout", "30s"],
-                                  stdin=own, stderr=own, stdout=subprocess.PIPE, env=os.environ | {"TERM": "xterm"})
+        client = Process(PROGRAM, "client", "--connect", self.cluster.addresses(), "--timeout", "30s",
+                         stdin=own, stderr=own, stdout=subprocess.PIPE, environment={"TERM": "xterm"})
         os.close(own)
         for keys, answer in ((b"ad\t5\n", b"5\n"), (b"\x1b[A\n", b"10\n")):
             shown = b""
@@ -297,8 +298,7 @@ class Members(ClusterTest):
                 shown += os.read(terminal, 4096)
             os.write(terminal, keys)
             self.assertEqual(client.stdout.readline(), answer)
-        client.kill()
-        client.communicate()
+        client.close()
         os.close(terminal)
 
 
@@ -595,8 +595,8 @@ class Clients(ClusterTest):
         self.assertEqual(self.settled_value(), 3)
 
     def test_an_idle_client_keeps_no_node_from_stopping(self):
-        client = subprocess.Popen([PROGRAM, "client", "--connect", self.cluster.addresses()],
-                                  stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
+        client = Process(PROGRAM, "client", "--connect", self.cluster.addresses(),
+                         stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
         client.stdin.write("add 1\n")
         client.stdin.flush()
         self.assertEqual(client.stdout.readline(), "1\n")
@@ -609,8 +609,8 @@ class Clients(ClusterTest):
     def test_one_client_counts_through_the_crash_of_the_leader(self):
         self.cluster.settle(f"add 0 as={self.cluster.operation()}")
         leader = wait_until(self.cluster.leader, "a node leads")
-        client = subprocess.Popen(
-            [PROGRAM, "client", "--timeout", "60s", "--connect", self.cluster.addresses()],
+        client = Process(
+            PROGRAM, "client", "--timeout", "60s", "--connect", self.cluster.addresses(),
             stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
         feeder = threading.Thread(
             target=lambda: (client.stdin.write("add 1\n" * 400), client.stdin.close()))

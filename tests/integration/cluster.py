@@ -3,13 +3,13 @@ import os
 import pathlib
 import shlex
 import shutil
-import signal
 import socket
-import subprocess
+import sys
 import tempfile
 import threading
 
-from waiting import PATIENCE, free_ports, wait_until
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1]))
+from support.processes import PATIENCE, Process, free_ports, wait_until  # noqa: E402
 
 PROGRAM = os.environ["SYNOD_CALCULATOR"]
 
@@ -62,29 +62,25 @@ class Node:
 
     def start(self, *options, descriptors=None, **environment):
         limit = ["prlimit", f"--nofile={descriptors}"] if descriptors else []
-        with open(self.log, "ab") as log:
-            self.process = subprocess.Popen(
-                [*limit, self.cluster.program, "node", "--id", str(self.number), "--cluster", self.members or self.cluster.members,
-                 "--data", str(self.directory), "--clients", f"127.0.0.1:{self.port}", *options],
-                stdin=subprocess.DEVNULL, stdout=log, stderr=log, env=os.environ | environment)
+        self.process = Process(
+            *limit, self.cluster.program, "node", "--id", self.number, "--cluster", self.members or self.cluster.members,
+            "--data", self.directory, "--clients", f"127.0.0.1:{self.port}", *options, log=self.log, environment=environment)
 
     def says(self):
         return self.log.read_text(errors="replace") if self.log.exists() else ""
 
     def kill(self):
-        self.process.kill()
-        self.process.wait()
+        self.process.close()
 
     def stop(self):
         """The exit status after a SIGTERM."""
-        self.process.terminate()
-        return self.process.wait(PATIENCE)
+        return self.process.stop()
 
     def forget(self):
         shutil.rmtree(self.directory)
 
     def is_running(self):
-        return self.process is not None and self.process.poll() is None
+        return self.process is not None and self.process.is_running()
 
     def ask(self, line):
         """One question on a connection of its own; None where the node does not answer."""
@@ -110,15 +106,13 @@ class Cluster:
         self.nodes, self.members = [], ""
 
     def __enter__(self):
-        for _ in range(5):  # Another process may take a port between finding and binding it.
-            self.make_nodes()
-            for node in self.nodes:
-                node.start(*self.options_of(node))
-            wait_until(lambda: self.all_active() or self.taken(), "the cluster takes part")
-            if not self.taken():
-                return self
-            self.end()
-        raise AssertionError("no free ports")
+        self.make_nodes()
+        for node in self.nodes:
+            node.start(*self.options_of(node))
+        wait_until(lambda: self.all_active() or not all(map(Node.is_running, self.nodes)), "the cluster takes part")
+        for node in self.nodes:
+            assert node.is_running(), node.says()
+        return self
 
     def __exit__(self, kind, *_):
         if kind is not None:
@@ -145,16 +139,12 @@ class Cluster:
         self.nodes.append(node)
         return node
 
-    def taken(self):
-        return any("in use" in node.says() for node in self.nodes)
-
     def all_active(self):
         return all(node.status().get("participation") == "active" for node in self.nodes)
 
     def end(self):
         for node in self.nodes:
             if node.process is not None:
-                node.process.send_signal(signal.SIGCONT)
                 node.kill()
             shutil.rmtree(node.directory, ignore_errors=True)
             node.log.unlink(missing_ok=True)

@@ -1,19 +1,17 @@
 #!/usr/bin/env python3
 """The command `synod`, and the page docs/how-to/operate.md."""
-import contextlib
 import json
 import os
 import pathlib
 import re
-import signal
 import socket
 import socketserver
-import subprocess
 import tempfile
 import threading
 import unittest
 
 from secure_cluster import ENVIRONMENT, SecureCluster, blocks_of
+from support.processes import Process
 
 
 class LongCommand(unittest.TestCase):
@@ -135,13 +133,9 @@ class LongOperation(unittest.TestCase):
         script = "break() { exit 1; }\n" + script
         host = "127.{}.{}.{}".format(*(os.getpid() + 2**16).to_bytes(3, "big"))  # The page has fixed ports.
         with tempfile.TemporaryDirectory() as folder:
-            shell = subprocess.Popen(["bash", "-exo", "pipefail", "-c", script], cwd=folder,
-                                     env=ENVIRONMENT | {"host": host}, start_new_session=True)
-            try:
+            with Process("bash", "-exo", "pipefail", "-c", script, cwd=folder, env=ENVIRONMENT | {"host": host},
+                         group=True) as shell:
                 status = shell.wait(280)
-            finally:
-                with contextlib.suppress(ProcessLookupError):
-                    os.killpg(shell.pid, signal.SIGKILL)
             self.assertEqual(status, 0, "".join(log.read_text() for log in pathlib.Path(folder).glob("*.log")))
 
 

@@ -7,13 +7,12 @@ import base64
 import json
 import os
 import pathlib
-import signal
 import subprocess
 import time
 import unittest
 
 from secure_cluster import Adder, SecureCluster
-from waiting import wait_until
+from support.processes import Process, wait_until
 
 PICTURE = os.environ.get("SYNOD_PICTURE")
 
@@ -22,11 +21,11 @@ class Browser:
     """Speaks the DevTools protocol, which Chromium offers on the descriptors 3 and 4."""
 
     def __init__(self, folder):
-        self.process = subprocess.Popen(
-            ["sh", "-c", 'exec "$@" 3<&0 4>&1 >/dev/null 2>&1', "sh", os.environ.get("SYNOD_CHROMIUM", "chromium"),
-             "--headless", "--no-sandbox", "--disable-gpu", "--disable-background-networking", "--no-first-run",
-             "--no-proxy-server", "--remote-debugging-pipe", f"--user-data-dir={folder}/profile"],
-            stdin=subprocess.PIPE, stdout=subprocess.PIPE, start_new_session=True)
+        self.process = Process(
+            "sh", "-c", 'exec "$@" 3<&0 4>&1 >/dev/null 2>&1', "sh", os.environ.get("SYNOD_CHROMIUM", "chromium"),
+            "--headless", "--no-sandbox", "--disable-gpu", "--disable-background-networking", "--no-first-run",
+            "--no-proxy-server", "--remote-debugging-pipe", f"--user-data-dir={folder}/profile",
+            stdin=subprocess.PIPE, stdout=subprocess.PIPE, group=True)
         self.received, self.events, self.session = b"", [], {}
 
     def __enter__(self):
@@ -37,9 +36,8 @@ class Browser:
         self.call("Emulation.setDeviceMetricsOverride", width=1100, height=860, deviceScaleFactor=1, mobile=False)
         return self
 
-    def __exit__(self, *details):
-        os.killpg(self.process.pid, signal.SIGKILL)
-        self.process.__exit__(*details)
+    def __exit__(self, *_):
+        self.process.close()
 
     def call(self, method, **parameters):
         self.process.stdin.write(json.dumps({"id": 1, "method": method, "params": parameters} | self.session).encode() + b"\0")

@@ -10,7 +10,7 @@ import tempfile
 import unittest
 
 from cluster import PROGRAM
-from waiting import free_ports_in_a_row, wait_until
+from support.processes import Process, free_ports, wait_until
 
 SCRIPT = pathlib.Path(__file__).resolve().parents[2] / "examples" / "calculator" / "run"
 
@@ -32,18 +32,16 @@ class RunScript(unittest.TestCase):
     def setUp(self):
         self.temporary = tempfile.TemporaryDirectory(prefix="run script ")
         self.folder = pathlib.Path(self.temporary.name)
-        self.port = free_ports_in_a_row(10)
+        self.port = free_ports(10)[0]
 
     def tearDown(self):
         self.assertEqual(processes_with(f"127.0.0.1:{self.port + 1}"), [])
         self.temporary.cleanup()
 
     def start(self, *arguments):
-        return subprocess.Popen([SCRIPT, "--port", str(self.port), *arguments], cwd=self.folder,
-                                env={**os.environ, "SYNOD_CALCULATOR": PROGRAM,
-                                     "TMPDIR": str(self.folder)},
-                                stdin=subprocess.PIPE, stdout=subprocess.PIPE,
-                                stderr=subprocess.PIPE, text=True)
+        return Process(SCRIPT, "--port", self.port, *arguments, cwd=self.folder, group=True,
+                       environment={"SYNOD_CALCULATOR": PROGRAM, "TMPDIR": self.folder},
+                       stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
 
     def run_with(self, text, *arguments):
         process = self.start(*arguments)

@@ -8,7 +8,7 @@ import threading
 import urllib.request
 
 from cluster import PROGRAM, Cluster
-from waiting import PATIENCE, wait_until
+from support.processes import PATIENCE, Process, wait_until
 
 COMMAND = os.environ["SYNOD_COMMAND"]
 DOCUMENTS = pathlib.Path(__file__).resolve().parents[2] / "docs/how-to"
@@ -81,8 +81,8 @@ class Adder:
     """One client that adds 1 again and again. It stops at the first operation that does not succeed."""
 
     def __init__(self, cluster, at, user="ann"):
-        self.process = subprocess.Popen(cluster.client(user, at=at), stdin=subprocess.PIPE, stdout=subprocess.PIPE,
-                                        stderr=subprocess.STDOUT, text=True)
+        self.process = Process(*cluster.client(user, at=at), stdin=subprocess.PIPE, stdout=subprocess.PIPE,
+                               stderr=subprocess.STDOUT, text=True)
         self.count, self.failure, self.stopping = 0, None, False
         self.thread = threading.Thread(target=self.run)
 

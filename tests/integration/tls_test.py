@@ -7,7 +7,7 @@ import subprocess
 import unittest
 
 from secure_cluster import Adder, SecureCluster, blocks_of
-from waiting import PATIENCE, wait_until
+from support.processes import PATIENCE, wait_until
 
 REFUSED = "synod_refused_connections_total"
 _, MAKE_PASSWORD, LOG_IN, *RENEWALS = blocks_of("tls.md")

@@ -7,7 +7,7 @@ import unittest
 
 from cluster import PROGRAM
 from secure_cluster import AdminCluster
-from waiting import PATIENCE, wait_until
+from support.processes import PATIENCE, wait_until
 
 
 def snapshot_format(cluster, number):

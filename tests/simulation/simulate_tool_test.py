@@ -1,12 +1,16 @@
 #!/usr/bin/env python3
 """synod-simulate as a person uses it: what it prints, what it returns, how it ends."""
 import os
+import pathlib
 import re
 import signal
 import subprocess
 import sys
 import tempfile
 import unittest
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1]))
+from support.processes import Process, wait_until  # noqa: E402
 
 SIMULATE = os.environ["SYNOD_SIMULATE"]
 BROKEN = os.environ["SYNOD_BROKEN_SIMULATE"]
@@ -141,14 +145,11 @@ class ManySeeds(unittest.TestCase):
         self.assertEqual(run(SIMULATE, "--seeds", 2, "--quiet", *QUICK)[1].count("\n"), 1)
 
     def test_an_interrupt_ends_all(self):
-        process = subprocess.Popen([BROKEN, "hangs", "--seeds", "4", "--processes", "2", *QUICK[2:]],
-                                   stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
-        # Both children are there once /proc says so.
-        children = f"/proc/{process.pid}/task/{process.pid}/children"
-        pids = []
-        while len(pids) < 2:
-            with open(children, encoding="ascii") as file:
-                pids = file.read().split()
+        process = Process(BROKEN, "hangs", "--seeds", 4, "--processes", 2, *QUICK[2:],
+                          stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True, group=True)
+        children = pathlib.Path(f"/proc/{process.pid}/task/{process.pid}/children")
+        wait_until(lambda: len(children.read_text().split()) >= 2, "both children are there", pause=0)
+        pids = children.read_text().split()
         process.send_signal(signal.SIGINT)
         out, _ = process.communicate(timeout=120)
         self.assertEqual(process.returncode, 130)

@@ -4,6 +4,7 @@ Put the folder tests/ on `sys.path`, and import `support.processes`.
 """
 import atexit
 import contextlib
+import errno
 import os
 import pathlib
 import random
@@ -21,15 +22,17 @@ PATIENCE = 60  # Seconds until what must happen is taken for what does not.
 def wait_until(condition, what, patience=PATIENCE, pause=None):
     """The first true value of `condition()`; fails where there is none in time.
 
-    Without a fixed `pause`, a long wait looks less often, and leaves the processor to what it waits for.
+    Without a fixed `pause`, it looks every 10 ms, or less often if a look costs much processor time.
     """
-    began = time.monotonic()
-    while not (value := condition()):
-        waited = time.monotonic() - began
-        if waited > patience:
+    end = time.monotonic() + patience
+    while True:
+        began = time.thread_time()
+        if value := condition():
+            return value
+        if time.monotonic() > end:
             raise AssertionError(f"not in {patience} s: {what}")
-        time.sleep(min(0.01 + waited / 10, 0.1) if pause is None else pause)
-    return value
+        cost = time.thread_time() - began
+        time.sleep(min(max(0.01, 20 * cost), 0.2) if pause is None else pause)
 
 
 class Process(subprocess.Popen):
@@ -102,16 +105,34 @@ class ProcessCase(unittest.TestCase):
         return process
 
 
-class _Ports:
-    """Hands out ports from blocks that this program has claimed.
+def _claim(name):
+    """A socket that holds the name until it is closed; None if another one holds it.
 
-    A claim is an abstract Unix socket named after the block. Like a port, it belongs to the network namespace, so it
-    holds against every test of every build folder. It lasts until this program ends, however that happens: nobody takes
-    the port of a node that is down.
+    Like a port, an abstract Unix socket belongs to the network namespace. So the claim holds against the tests of every
+    build folder, and it ends with this program, however that ends.
     """
+    claim = socket.socket(socket.AF_UNIX)
+    try:
+        claim.bind(f"\0synod-test-{name}")
+        return claim
+    except OSError as error:
+        claim.close()
+        if error.errno != errno.EADDRINUSE:
+            raise
+        return None
+
+
+def exclusive(name):
+    """A context that one test at a time is in, for what cannot be had twice, such as a port in a document."""
+    return wait_until(lambda: _claim(name), f"no other test has {name}", 4 * PATIENCE)
+
+
+class _Ports:
+    """Hands out ports from blocks that stay claimed, so that nobody takes the port of a node that is down."""
     SIZE = 16
-    # Between the chat example's default ports, and below those that its harness and Linux hand out.
-    BLOCKS = range(10_240, 20_000, SIZE)
+    # Above the ports of the chat's scenarios; below the fixed ones of other tests, and those that the chat's harness
+    # and Linux hand out.
+    BLOCKS = range(10_240, 16_896, SIZE)
 
     def __init__(self):
         self.lock, self.claims, self.unused = threading.Lock(), [], range(0)
@@ -128,23 +149,26 @@ class _Ports:
         starts = self.BLOCKS[:max(0, len(self.BLOCKS) - count + 1)]
         for first in random.SystemRandom().sample(starts, len(starts)):
             ports = range(first, first + count * self.SIZE)
-            with contextlib.suppress(OSError), contextlib.ExitStack() as claims:
-                for block in ports[::self.SIZE]:
-                    claims.enter_context(socket.socket(socket.AF_UNIX)).bind(f"\0synod-test-ports-{block}")
-                for port in ports:
-                    self.probe(port)
-                self.claims.append(claims.pop_all())
+            claims = [_claim(f"ports-{block}") for block in ports[::self.SIZE]]
+            if all(claims) and all(map(self.is_free, ports)):
+                self.claims += claims
                 return ports
+            for claim in filter(None, claims):
+                claim.close()
         raise AssertionError(f"no {count * self.SIZE} neighbouring ports are free from {self.BLOCKS.start} "
                              f"to {self.BLOCKS.stop - 1}")
 
     @staticmethod
-    def probe(port):
-        """Raises OSError if a program that knows nothing of claims has the port."""
+    def is_free(port):
+        """A program that knows nothing of claims may have the port."""
         with socket.socket() as tcp, socket.socket(type=socket.SOCK_DGRAM) as udp:
             tcp.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)  # Closed connections may linger.
-            tcp.bind(("", port))
-            udp.bind(("", port))
+            try:
+                tcp.bind(("", port))
+                udp.bind(("", port))
+            except OSError:
+                return False
+            return True
 
 
 _ports = _Ports()

@@ -137,8 +137,8 @@ class Learners(BroadcastCase):
 
     def blocked_learner(self, number):
         """It has begun to write a value that its pipe cannot hold."""
-        learner = subprocess.Popen([PROGRAM, "learner", str(number), "--stop-after", "1", "--stats", "stats"],
-                                   cwd=self.folder, stdout=subprocess.PIPE, stderr=subprocess.PIPE)
+        learner = self.spawn(PROGRAM, "learner", number, "--stop-after", 1, "--stats", "stats",
+                             stdout=subprocess.PIPE, stderr=subprocess.PIPE)
         self.processes[f"learner{number}"] = learner
         wait_until(lambda: int.from_bytes(fcntl.ioctl(learner.stdout, termios.FIONREAD, bytes(4)), sys.byteorder),
                    "it writes")
@@ -179,9 +179,8 @@ class Tools(CommandCase):
         self.assertRegex(done.stderr, r"acceptor . sends to .*learner 1.*: acceptance")
 
     def test_sniff(self):
-        with open(self.folder / "seen", "wb") as out, open(self.folder / "sniff.log", "wb") as log:
-            self.processes["sniff"] = subprocess.Popen([PROGRAM, "sniff"], cwd=self.folder, stdout=out,
-                                                       stderr=log)
+        with open(self.folder / "seen", "wb") as out:
+            self.spawn(PROGRAM, "sniff", stdout=out, log=self.folder / "sniff.log")
         wait_until(lambda: self.log("sniff").count("listening") == 4, "it listens")
         self.send(1, 3)
         wait_until(lambda: b"client 1 sends to proposer 1,2,3,4: submit values 1..3" in self.lines("seen"),

@@ -2,33 +2,27 @@
 import json
 import os
 import pathlib
-import random
 import signal
 import subprocess
 import sys
-import tempfile
-import unittest
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "integration"))
-from waiting import PATIENCE, free_ports, wait_until  # noqa: E402
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[2]))
+from support.processes import PATIENCE, ProcessCase, free_ports, multicast_group, wait_until  # noqa: E402
 
 PROGRAM = os.environ["SYNOD_ABCAST"]
 KIT = pathlib.Path(__file__).resolve().parents[3] / "examples/broadcast"
 ROLES = ("acceptor", "proposer", "learner", "client")
 
 
-class BroadcastCase(unittest.TestCase):
+class BroadcastCase(ProcessCase):
     def setUp(self):
-        folder = tempfile.TemporaryDirectory()
-        self.addCleanup(folder.cleanup)
-        self.addCleanup(lambda: self.kill(*self.processes))
-        self.folder = pathlib.Path(folder.name)
+        super().setUp()
         self.processes = {}
         self.configure("multicast")
 
     def configure(self, transport):
-        self.group = "239.%d.%d.%d" % tuple(random.randrange(1, 255) for _ in range(3))
         ports = free_ports(7)
+        self.group = multicast_group(ports[0])
         self.ports = dict(zip(ROLES, ports))
         if transport == "tcp":
             roles = ["acceptor"] * 3 + ["proposer"] * 2 + ["learner"] * 2
@@ -48,9 +42,8 @@ class BroadcastCase(unittest.TestCase):
             name = f"{role}{number}"
             output = f"learn{number}" if role == "learner" else f"{name}.out"
             with open(self.folder / output, "wb") as out, open(self.folder / f"{name}.log", "wb") as log:
-                self.processes[name] = subprocess.Popen(
-                    [PROGRAM, role, str(number), "--stats", f"{name}.json", *map(str, options)],
-                    cwd=self.folder, stdin=stdin, stdout=out, stderr=log)
+                self.processes[name] = self.spawn(PROGRAM, role, number, "--stats", f"{name}.json", *options,
+                                                  stdin=stdin, stdout=out, stderr=log)
 
     def start_members(self, options=(), learners=(1, 2), durable=False):
         self.start("acceptor", 1, 2, 3, options=[*options, *(["--data-dir", "data"] if durable else [])])

@@ -7,6 +7,7 @@ import subprocess
 import unittest
 
 from room import HARNESS, PATIENCE, SERVER, Case, run, wait_until
+from support.processes import free_ports
 
 SCENARIOS = pathlib.Path(__file__).resolve().parents[3] / "examples/chat/tests"
 
@@ -177,7 +178,7 @@ class Usage(HarnessCase):
             self.assertEqual((done.returncode, done.stderr.count("\n")), (2, 1))
 
     def test_it_uses_the_scenarios_port_unless_that_is_taken(self):
-        port = self.reserve_port()
+        [port] = free_ports(1)
         words = self.words([step("Start", 0, port=port, count=1)], "-v")
         self.assertIn(f"serving clients at 127.0.0.1:{port}", run(*words).stderr)
         with socket.create_server(("127.0.0.1", port)):

@@ -7,6 +7,7 @@ import time
 import unittest
 
 from room import CLIENT, HARNESS, PATIENCE, SERVER, Case, Room, run, stored, wait_until
+from support.processes import free_ports, multicast_group
 
 
 class Client(Case):
@@ -40,7 +41,7 @@ class Client(Case):
         self.assertTrue(done.stdout.endswith("end the program\n"))
 
     def test_connect_gives_up(self):
-        done = run(CLIENT, "--timeout", 100, "--connect", self.reserve_port())
+        done = run(CLIENT, "--timeout", 100, "--connect", free_ports(1)[0])
         self.assertRegex(done.stdout, r'^\[ERROR\]: no server at "\d+" within 100 ms\n$')
         self.assertEqual(done.returncode, 1)
 
@@ -74,7 +75,7 @@ class Client(Case):
 class Server(Case):
     def alone(self, *options, port=None):
         """A server that is not to start."""
-        return run(SERVER, "-p", port or self.reserve_port(), "--peer-port", self.reserve_port(), *options,
+        return run(SERVER, "-p", port or free_ports(1)[0], "--peer-port", free_ports(1)[0], *options,
                    cwd=self.folder)
 
     def assert_refused(self, done, status, reason):
@@ -143,8 +144,9 @@ class Server(Case):
         self.assert_refused(self.alone("-i", 0, "-c", 1, "--name", "../up"), 2, "--name needs")
 
     def test_in_memory_over_multicast(self):
+        [port] = free_ports(1)
         room = Room(self, 3, "--sync", "none", "--transport", "multicast",
-                    "--peers", ",".join([f"239.255.20.1:{self.reserve_port()}"] * 3))
+                    "--peers", ",".join([f"{multicast_group(port)}:{port}"] * 3))
         room.say(0, "put a")
         self.assertEqual(room.get(2), ["a"])
         self.assertFalse((self.folder / "synod-chat-data").exists())

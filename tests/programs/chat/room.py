@@ -2,15 +2,11 @@
 import json
 import os
 import pathlib
-import random
-import socket
 import subprocess
 import sys
-import tempfile
-import unittest
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "integration"))
-from waiting import PATIENCE, wait_until  # noqa: E402
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[2]))
+from support.processes import PATIENCE, ProcessCase, free_ports, wait_until  # noqa: E402
 
 SERVER, CLIENT, HARNESS = (os.path.abspath(os.environ["SYNOD_CHAT_" + name])
                            for name in ("SERVER", "CLIENT", "HARNESS"))
@@ -25,31 +21,9 @@ def stored(*slots):
     return [f"[RESPONSE]: message stored in slot {slot}" for slot in slots]
 
 
-class Case(unittest.TestCase):
-    """Has a folder of its own, and ends the processes that it began."""
-
-    def setUp(self):
-        folder = tempfile.TemporaryDirectory()
-        self.addCleanup(folder.cleanup)
-        self.folder = pathlib.Path(folder.name)
-
+class Case(ProcessCase):
     def spawn(self, *words, **more):
-        process = subprocess.Popen([str(word) for word in words], cwd=self.folder, text=True, **more)
-        self.addCleanup(process.__exit__, None, None, None)
-        self.addCleanup(process.kill)
-        return process
-
-    def reserve_port(self):
-        """A server can listen at this port, but no other test takes it."""
-        holder = socket.socket()
-        self.addCleanup(holder.close)
-        while True:
-            try:
-                holder.bind(("127.0.0.1", random.randrange(11_000, 20_000)))
-            except OSError:
-                continue
-            holder.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-            return holder.getsockname()[1]
+        return super().spawn(*words, text=True, **more)
 
 
 class Room:
@@ -58,18 +32,17 @@ class Room:
     def __init__(self, case, count, *options, name="chat"):
         self.name = name
         self.case, self.count, self.options, self.servers = case, count, options, {}
-        self.ports = [case.reserve_port() for _ in range(count)]
-        self.peers = ",".join(f"127.0.0.1:{case.reserve_port()}" for _ in range(count))
+        self.ports = free_ports(count)
+        self.peers = ",".join(f"127.0.0.1:{port}" for port in free_ports(count))
         self.start(*range(count))
         for each in range(count):
             self.get(each)
 
     def start(self, *ids, options=()):
         for each in ids:
-            with open(self.case.folder / f"log-{each}", "a", encoding="utf-8") as log:
-                self.servers[each] = self.case.spawn(
-                    SERVER, "-i", each, "-p", self.ports[each], "-c", self.count, "--peers", self.peers,
-                    "--name", self.name, "--stats", f"stats-{each}", *self.options, *options, stderr=log)
+            self.servers[each] = self.case.spawn(
+                SERVER, "-i", each, "-p", self.ports[each], "-c", self.count, "--peers", self.peers, "--name", self.name,
+                "--stats", f"stats-{each}", *self.options, *options, log=self.case.folder / f"log-{each}")
 
     def kill(self, *ids):
         for each in ids:

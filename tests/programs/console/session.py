@@ -1,37 +1,16 @@
 """Runs synod-console as a user does."""
 import os
 import pathlib
-import random
 import re
-import socket
 import subprocess
 import sys
-import tempfile
-import unittest
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "integration"))
-from waiting import PATIENCE, wait_until  # noqa: E402
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[2]))
+from support.processes import PATIENCE, ProcessCase, free_ports, wait_until  # noqa: E402
 
 PROGRAM = os.environ["SYNOD_CONSOLE"]
 TRANSPORTS = ("tcp", "multicast", "memory")
 ENVIRONMENT = {name: value for name, value in os.environ.items() if not name.startswith("SYNOD_")}
-
-
-def is_free(port):
-    with socket.socket() as probe:
-        probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-        try:
-            probe.bind(("127.0.0.1", port))
-        except OSError:
-            return False
-        return True
-
-
-def free_base_port(servers=64):
-    while True:
-        base = random.randrange(10_000, 32_000)
-        if all(is_free(base + offset) for offset in range(servers + 1)):
-            return base
 
 
 def values_in(lines):
@@ -42,14 +21,9 @@ def values_in(lines):
     return {found[1] for line in lines for each in patterns if (found := re.fullmatch(each, line))}
 
 
-class Case(unittest.TestCase):
+class Case(ProcessCase):
     maxDiff = None
-
-    def setUp(self):
-        folder = tempfile.TemporaryDirectory()
-        self.addCleanup(folder.cleanup)
-        self.folder = pathlib.Path(folder.name)
-        self.port = free_base_port()
+    port = free_ports(1 + 64)[0]  # The base port, and one for each server.
 
     def command(self, options):
         return [PROGRAM, "--base-port", str(self.port), *options.split()]
@@ -67,10 +41,8 @@ class Case(unittest.TestCase):
         return done.stdout.decode(errors="replace").splitlines()
 
     def open_console(self, options):
-        process = subprocess.Popen(self.command(options), stdin=subprocess.PIPE, cwd=self.folder,
-                                   stdout=subprocess.PIPE, text=True, env=ENVIRONMENT)
-        self.addCleanup(kill, process)
-        return process
+        return self.spawn(*self.command(options), stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True,
+                          env=ENVIRONMENT)
 
     def assert_in_order(self, wanted, lines):
         rest = iter(lines)
@@ -91,8 +63,6 @@ def ask(process, script):
 
 def kill(process):
     """As kill -9. Returns the lines that were not read yet."""
-    if process.stdout.closed:
-        return []
     process.kill()
     with process:
         return process.stdout.read().splitlines()

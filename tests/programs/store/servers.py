@@ -4,13 +4,12 @@ import pathlib
 import re
 import shutil
 import signal
-import subprocess
 import sys
 import tempfile
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "integration"))
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[2]))
 from resp import Connection
-from waiting import free_ports, wait_until
+from support.processes import Process, free_ports, wait_until
 
 
 class Server:
@@ -21,19 +20,13 @@ class Server:
         self.executable, self.process = executable, None
 
     def start(self, **environment):
-        starts = self.log().count(self.ready)
-        with open(self.log_path, "ab") as log:
-            self.process = subprocess.Popen(
-                [str(word) for word in self.command], executable=self.executable, stdin=subprocess.DEVNULL,
-                stdout=log, stderr=log, env={**os.environ, **environment})
-        wait_until(lambda: self.log().count(self.ready) > starts or self.process.poll() is not None, "a start")
-        assert self.process.poll() is None, self.log()
+        self.process = Process(*self.command, executable=self.executable, log=self.log_path, environment=environment)
+        self.process.wait_for(self.ready)
 
     def kill(self, how=signal.SIGKILL):
         """Returns the exit status."""
         process, self.process = self.process, None
-        process.send_signal(how)
-        return process.wait(60)
+        return process.stop(how)
 
     def log(self):
         return self.log_path.read_text(errors="replace") if self.log_path.exists() else ""
@@ -53,7 +46,6 @@ class Servers:
 
     def __init__(self):
         self.folder = pathlib.Path(tempfile.mkdtemp(prefix="synod-store-"))
-        self.ports = free_ports(24)
         self.addresses, self.nodes, self.others = {}, [], []
 
     def __enter__(self):
@@ -67,7 +59,7 @@ class Servers:
     def start_redis(self, *options):
         # Debian's redis-server is a link to this program of redis-tools, which installs no service.
         program = shutil.which("redis-server") or shutil.which("redis-check-rdb")
-        port = self.ports.pop()
+        [port] = free_ports(1)
         command = ["redis-server", "--bind", "127.0.0.1", "--port", port, "--dir", self.folder, "--save", ""]
         self.others.append(Server([*command, *options], port, self.folder / f"{port}.log", "Ready to accept", program))
         self.others[-1].start()
@@ -75,15 +67,15 @@ class Servers:
 
     def start_cluster(self, count=3, *options):
         """Returns the nodes once they all follow a leader. In `options`, {id} stands for each node's id."""
-        self.addresses = {id: f"127.0.0.1:{self.ports.pop()}" for id in range(1, count + 1)}
+        self.addresses = {id: f"127.0.0.1:{port}" for id, port in enumerate(free_ports(count), 1)}
         for id in range(1, count + 1):
             self.start_node(id, *options, *(["--found-alone"] if count == 1 else []))
         wait_until(lambda: all(" leads at " in node.log() for node in self.nodes), "a leader")
         return list(self.nodes)
 
     def start_node(self, id, *options):
-        self.addresses.setdefault(id, f"127.0.0.1:{self.ports.pop()}")
-        port = self.ports.pop()
+        port, peer_port = free_ports(2)
+        self.addresses.setdefault(id, f"127.0.0.1:{peer_port}")
         command = [os.environ["SYNOD_STORE"], "--id", id, "--clients", f"127.0.0.1:{port}", "--timeout", 50_000,
                    "--cluster", ",".join(f"{each}={address}" for each, address in self.addresses.items()),
                    "--data", self.folder / f"node-{id}", *(str(option).format(id=id) for option in options)]

@@ -12,7 +12,7 @@ import urllib.request
 
 from resp import Connection, Error, encode
 from servers import Servers
-from waiting import free_ports_in_a_row, wait_until
+from support.processes import Process, free_ports, wait_until
 
 EXAMPLE = pathlib.Path(__file__).resolve().parents[3] / "examples/store"
 
@@ -184,7 +184,7 @@ class Security(StoreCase):
 
 class Sockets(StoreCase):
     def test_rude_clients_metrics_and_a_shutdown(self):
-        monitor = f"127.0.0.1:{self.servers.ports.pop()}"
+        monitor = f"127.0.0.1:{free_ports(1)[0]}"
         node, = self.servers.start_cluster(1, "--monitor", monitor, "--max-clients", 20)
         with self.subTest("a client sends a long pipeline before it reads"):
             client, value = self.connect(node), "x" * 100_000
@@ -215,18 +215,16 @@ class Sockets(StoreCase):
 
 class RunScript(StoreCase):
     def test_serves_at_three_ports_and_keeps_its_data(self):
-        port = free_ports_in_a_row(6)
+        port = free_ports(6)[0]
         for run in 0, 1:
-            with subprocess.Popen([EXAMPLE / "run", "--port", str(port), "--data", "kept"], cwd=self.servers.folder,
-                                  stdout=subprocess.PIPE, text=True) as script:
-                try:
-                    self.assertTrue(any("is ready" in line for line in script.stdout))
-                    for index in range(3):
-                        with Connection(port + index) as client:
-                            self.assertEqual(client("INCR", "n"), 3 * run + index + 1)
-                finally:
-                    script.terminate()
-            self.assertRaises(ConnectionError, Connection, port)
+            with Process(EXAMPLE / "run", "--port", port, "--data", "kept", cwd=self.servers.folder,
+                         stdout=subprocess.PIPE, text=True, group=True) as script:
+                self.assertTrue(any("is ready" in line for line in script.stdout))
+                for index in range(3):
+                    with Connection(port + index) as client:
+                        self.assertEqual(client("INCR", "n"), 3 * run + index + 1)
+                script.stop()
+                self.assertRaises(ConnectionError, Connection, port)
         other = subprocess.run([*script.args, "--nodes", "1"], cwd=self.servers.folder, capture_output=True, timeout=60)
         self.assertIn(b"needs --nodes 3", other.stderr)
 

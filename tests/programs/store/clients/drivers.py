@@ -12,7 +12,7 @@ import select
 import shutil
 import subprocess
 
-from waiting import PATIENCE
+from support.processes import PATIENCE, Process, exclusive
 
 SOURCES = pathlib.Path(__file__).resolve().parent
 COMMANDS = {
@@ -38,12 +38,13 @@ def install_ioredis():
     """Installs it below the working folder, unless the locked version is there."""
     folder = pathlib.Path("npm").resolve()
     installed = folder / "node_modules" / ".installed"
-    if not installed.exists() or not filecmp.cmp(installed, SOURCES / "package-lock.json"):
-        folder.mkdir(exist_ok=True)
-        for name in "package.json", "package-lock.json":
-            shutil.copyfile(SOURCES / name, folder / name)
-        subprocess.run(["npm", "ci", "--ignore-scripts", "--no-audit", "--no-fund"], cwd=folder, check=True)
-        shutil.copyfile(SOURCES / "package-lock.json", installed)
+    with exclusive("npm"):  # Two cases share the folder.
+        if not installed.exists() or not filecmp.cmp(installed, SOURCES / "package-lock.json"):
+            folder.mkdir(exist_ok=True)
+            for name in "package.json", "package-lock.json":
+                shutil.copyfile(SOURCES / name, folder / name)
+            subprocess.run(["npm", "ci", "--ignore-scripts", "--no-audit", "--no-fund"], cwd=folder, check=True)
+            shutil.copyfile(SOURCES / "package-lock.json", installed)
     os.environ["NODE_PATH"] = str(installed.parent)
 
 
@@ -65,13 +66,12 @@ class Driver:
     def close(self):
         process, self.process = self.process, None
         if process:
-            with process:
-                process.kill()
+            process.close()
 
     def send(self, *words):
         if not self.process:
-            self.process = subprocess.Popen(self.command, stdin=subprocess.PIPE, stdout=subprocess.PIPE,
-                                            stderr=subprocess.STDOUT, bufsize=0)
+            self.process = Process(*self.command, stdin=subprocess.PIPE, stdout=subprocess.PIPE,
+                                   stderr=subprocess.STDOUT, bufsize=0)
         try:
             self.process.stdin.write(" ".join(map(str, words)).encode() + b"\n")
         except BrokenPipeError:

@@ -10,11 +10,11 @@ import sys
 import unittest
 
 HERE = pathlib.Path(__file__).resolve().parent
-sys.path[1:1] = [str(HERE.parent), str(HERE.parents[2] / "integration")]
+sys.path += [str(HERE.parent), str(HERE.parents[2])]
 from drivers import COMMANDS, NoResult, install_ioredis, run
 from resp import encode
 from servers import Servers
-from waiting import wait_until
+from support.processes import wait_until
 from workload import Client, History, Workload, insist
 
 

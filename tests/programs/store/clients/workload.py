@@ -7,7 +7,7 @@ import threading
 import time
 
 from drivers import COMMANDS, Driver, NoResult
-from waiting import wait_until
+from support.processes import wait_until
 
 # The checker's search grows with the operations of a key, and doubles with each of unknown outcome.
 # So the clients share a window of keys, which moves on as these operations add up.
