@@ -1,4 +1,5 @@
 """Random Redis commands, right and wrong. They depend only on a seed, never on a reply or on the clock."""
+import functools
 import random
 import re
 
@@ -191,8 +192,9 @@ class RandomCommands:
         self.vocabulary = make_vocabulary(self.choose, large, odd_scores)
         self.add_keys(2 if large else self.choose([1, 2, 3, 5]))
         groups = self.random.sample([*TYPES, "zset", "bitmap", "lex", "sort"], self.choose([2, 3, 5, 9]))
+        rules = functools.cache(self.rules)
         self.reads, self.writes = (
-            [rule for group in groups * 2 + ["generic"] for rule in self.rules(GRAMMAR[group][half], group)]
+            [rule for group in groups * 2 + ["generic"] for rule in rules(GRAMMAR[group][half], group)]
             for half in (0, 1))
         self.all, self.rare = self.reads + self.writes, self.rules(RARE)
 
@@ -223,6 +225,9 @@ class RandomCommands:
                 branches[-1].append(self.repeated(self.parse_choice(tokens), token))
             else:
                 branches[-1].append(self.parse_word(token))
+
+        if len(branches) == len(branches[0]) == 1:
+            return branches[0][0]
 
         def append(words):
             for part in self.choose(branches) if len(branches) > 1 else branches[0]:

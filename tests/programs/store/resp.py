@@ -1,5 +1,6 @@
 """A small RESP client that hides nothing: each reply keeps its type."""
 import collections
+import functools
 import socket
 
 # `kind` is the reply's first character. `value` is bytes, a list of replies, or None for any null.
@@ -11,9 +12,29 @@ class Error(Exception):
     """An error reply."""
 
 
+@functools.lru_cache(4096, typed=True)
+def encode_word(word):
+    word = word if isinstance(word, bytes) else str(word).encode()
+    return b"$%d\r\n%b\r\n" % (len(word), word)
+
+
 def encode(*words):
-    words = [word if isinstance(word, bytes) else str(word).encode() for word in words]
-    return b"*%d\r\n" % len(words) + b"".join(b"$%d\r\n%b\r\n" % (len(word), word) for word in words)
+    return b"*%d\r\n%b" % (len(words), b"".join(map(encode_word, words)))
+
+
+@functools.lru_cache(4096)
+def parse_line(line):
+    """The reply, if this line is all of it. Otherwise None, its kind, and how many bytes or replies follow."""
+    if not line:
+        raise ConnectionError("the server closed the connection")
+    kind, text = chr(line[0]), line[1:-2]
+    if kind == "_" or (kind in "$*" and text == b"-1"):
+        return Reply(kind, None), kind, 0
+    if kind in "$=":
+        return None, kind, int(text) + 2
+    if kind in "*~>%":
+        return None, kind, int(text) * (2 if kind == "%" else 1)
+    return Reply(kind, text), kind, 0
 
 
 def plain(reply):
@@ -47,17 +68,11 @@ class Connection:
         self.socket.sendall(encode(*words))
 
     def read(self):
-        line = self.input.readline()
-        if not line:
-            raise ConnectionError("the server closed the connection")
-        kind, text = chr(line[0]), line[1:-2]
-        if kind == "_" or (kind in "$*" and text == b"-1"):
-            return Reply(kind, None)
-        if kind in "$=":
-            return Reply(kind, self.input.read(int(text) + 2)[:-2])
-        if kind in "*~>%":
-            return Reply(kind, [self.read() for _ in range(int(text) * (2 if kind == "%" else 1))])
-        return Reply(kind, text)
+        reply, kind, count = parse_line(self.input.readline())
+        if reply:
+            return reply
+        value = self.input.read(count)[:-2] if kind in "$=" else [self.read() for _ in range(count)]
+        return tuple.__new__(Reply, (kind, value))  # As Reply(kind, value), in half the time.
 
     def receive(self):
         """The next reply as a plain value. Raises an error reply."""

@@ -5,6 +5,7 @@ The deliberate differences are listed at the top of comparison.py.
 """
 import concurrent.futures
 import contextlib
+import gc
 import itertools
 import os
 import unittest
@@ -177,6 +178,7 @@ class Differential(unittest.TestCase):
             self.fail("\n".join([f"{len(self.reports)} kinds of mismatch", *list(self.reports.values())[:MAX_REPORTS]]))
 
     def test_random_commands(self):
+        gc.set_threshold(100_000)  # Millions of replies, and no cycle among them.
         sent, succeeded = 0, set()
         sender = self.enterContext(concurrent.futures.ThreadPoolExecutor(1))
         for number in [int(EPISODE)] if EPISODE else itertools.count():
