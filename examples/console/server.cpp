@@ -54,7 +54,11 @@ Server::Server(Stage& stage, Disk& disk, std::unique_ptr<synod::Communicator> co
   for (const synod::Record& record : recovered.records) remember(record);
   const synod::ReplicaOptions options = options_for(disk_, recovered.records, stage_);
   replica_.emplace(options, state_, static_cast<Voter&>(*this), std::move(recovered), stage_.now);
-  communicator_->start({options.cluster, id(), options.incarnation}, *this);
+  // All consoles have the same cluster name and server ids. Under that name, the servers of two
+  // consoles in one multicast group would take each other for doubles, and one would keep silent.
+  const bool shares_group = stage_.settings.switches.transport == "multicast";
+  const synod::ClusterId name = shares_group ? view().cluster_id : options.cluster;
+  communicator_->start({name, id(), options.incarnation}, *this);
   communicator_->belong(view().cluster_id);
   stage_.links.plug_in(id());
 }

@@ -177,6 +177,13 @@ class Connections(Case):
         self.assertEqual(self.errors, [])
         self.assertEqual(ask(first, "p 2 b"), "proposal value `b` success.")
 
+    def test_two_consoles_in_one_multicast_group_do_not_silence_each_other(self):
+        consoles = [self.open_console("--trace off --transport multicast") for _ in range(2)]
+        for console in consoles:
+            ask(console, "s 3; q 1")
+        for console in consoles * 10:
+            self.assertEqual(ask(console, "reset; p 1 a"), "proposal value `a` success.")
+
 
 class Diagram(Case):
     def moments(self):
