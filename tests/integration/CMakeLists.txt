@@ -54,19 +54,28 @@ synod_add_test(serve_test LABEL integration SOURCES serve_test.cpp DEPENDS synod
 
 find_package(Python3 COMPONENTS Interpreter REQUIRED)
 
-# Each case of a Python test file is a CTest test. It drives the real programs, on ports that it finds
-# free, and waits for what it can see, never for a time. The cases run one at a time. They mostly wait, so
-# they start first, beside the other tests.
+# Each case of a Python test file is a CTest test. It drives the real programs, and waits for what it can see,
+# never for a time. tests/support/processes.py gives it ports of its own, so the cases run beside each other.
+# Most of them mostly wait, so they start before the other tests. Of the CASES, the SLOW ones start earlier
+# still, and first of all the HEAVY ones, which keep a processor busy.
 function(synod_add_integration_tests file)
-  cmake_parse_arguments(arg "" "" "CASES;ENVIRONMENT" ${ARGN})
+  cmake_parse_arguments(arg "" "" "CASES;SLOW;HEAVY;ENVIRONMENT" ${ARGN})
   foreach(case IN LISTS arg_CASES)
-    add_test(NAME integration.${file}.${case}
-             COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/${file}.py ${case})
-    set_tests_properties(integration.${file}.${case} PROPERTIES
-      LABELS integration TIMEOUT 300 RESOURCE_LOCK ports COST 1000 SKIP_RETURN_CODE 77
-      ENVIRONMENT "${arg_ENVIRONMENT}")
+    set(name integration.${file}.${case})
+    add_test(NAME ${name} COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/${file}.py ${case})
+    set_tests_properties(${name} PROPERTIES
+      LABELS integration TIMEOUT 300 COST 1000 SKIP_RETURN_CODE 77 ENVIRONMENT "${arg_ENVIRONMENT}")
+    if(case IN_LIST arg_HEAVY)
+      set_tests_properties(${name} PROPERTIES COST 3000 PROCESSORS 2)
+    elseif(case IN_LIST arg_SLOW)
+      set_tests_properties(${name} PROPERTIES COST 2000)
+    endif()
   endforeach()
 endfunction()
+
+add_test(NAME integration.processes_test
+         COMMAND ${Python3_EXECUTABLE} -B ${PROJECT_SOURCE_DIR}/tests/support/processes_test.py)
+set_tests_properties(integration.processes_test PROPERTIES LABELS integration TIMEOUT 300)
 
 if(TARGET synod-calculator)
   add_library(hanging_disk MODULE hanging_disk.cpp)
@@ -84,6 +93,7 @@ if(TARGET synod-calculator)
   endif()
   synod_add_integration_tests(calculator_test
     CASES ${cases}
+    SLOW Clients Crashes Hostility
     ENVIRONMENT SYNOD_CALCULATOR=$<TARGET_FILE:synod-calculator>
                 SYNOD_JOURNAL=$<TARGET_FILE:synod-journal>
                 SYNOD_HANGING_DISK=$<TARGET_FILE:hanging_disk>)
@@ -101,6 +111,6 @@ if(TARGET synod-calculator)
     synod_add_integration_tests(tls_test CASES LongRefusals LongRenewal ENVIRONMENT ${programs})
   endif()
   synod_add_integration_tests(run_script_test
-    CASES RunScript
+    CASES RunScript SLOW RunScript
     ENVIRONMENT SYNOD_CALCULATOR=$<TARGET_FILE:synod-calculator>)
 endif()

@@ -4,10 +4,10 @@ add_custom_target(console_programs DEPENDS synod-console)
 
 set(program SYNOD_CONSOLE=$<TARGET_FILE:synod-console>)
 synod_add_integration_tests(console_paxos_test
-  CASES Sessions Trace Majorities Races Connections Diagram LongRandomSessions
+  CASES Sessions Trace Majorities Races Connections Diagram LongRandomSessions SLOW LongRandomSessions
   ENVIRONMENT ${program})
 synod_add_integration_tests(console_disk_test
-  CASES Persistence WrongDirectories LongKills
+  CASES Persistence WrongDirectories LongKills SLOW LongKills
   ENVIRONMENT ${program})
 
 set(cases BadInput Options)

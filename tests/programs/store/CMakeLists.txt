@@ -3,6 +3,10 @@ if(NOT TARGET synod-store OR NOT TARGET synod-command)
 endif()
 
 set(programs SYNOD_STORE=$<TARGET_FILE:synod-store> SYNOD_COMMAND=$<TARGET_FILE:synod-command>)
-synod_add_integration_tests(store_test CASES Replication Members Security Sockets RunScript ENVIRONMENT ${programs})
-synod_add_integration_tests(store_differential_test CASES Comparison Differential ENVIRONMENT ${programs})
+synod_add_integration_tests(store_test
+  CASES Replication Members Security Sockets RunScript SLOW Replication
+  ENVIRONMENT ${programs})
+synod_add_integration_tests(store_differential_test
+  CASES Comparison Differential HEAVY Differential
+  ENVIRONMENT ${programs})
 add_subdirectory(clients)

@@ -11,7 +11,7 @@ synod_add_executable(store_hiredis_driver SOURCES hiredis_driver.cpp DEPENDS ${H
 target_include_directories(store_hiredis_driver SYSTEM PRIVATE ${HIREDIS_INCLUDE_DIR})
 
 synod_add_integration_tests(store_clients_test
-  CASES Checker Tours Benchmark Histories
+  CASES Checker Tours Benchmark Histories HEAVY Histories
   ENVIRONMENT SYNOD_STORE=$<TARGET_FILE:synod-store>
               SYNOD_HISTORY_CHECKER=$<TARGET_FILE:store_history_checker>
               SYNOD_HIREDIS_DRIVER=$<TARGET_FILE:store_hiredis_driver>)
