@@ -1,0 +1,34 @@
+// What the lines of names.inc are written with.
+#pragma once
+
+#include <concepts>
+#include <cstdint>
+#include <cstdlib>
+#include <type_traits>
+#include <variant>
+
+#include <synod/state.hpp>
+
+// An argument. The calls are compiled and linked, but never run.
+template <class T>
+T any() {
+  std::abort();
+}
+template <class T>
+void is_type() {}
+template <class T>
+void gives(std::type_identity_t<T> /*result*/) {}
+template <class T>
+void is_field(std::type_identity_t<T>& /*field*/) {}
+
+// The argument of templates that take a state.
+struct Sample {
+  using Entry = std::int64_t;
+  using Outcome = std::int64_t;
+  using Query = std::int64_t;
+  struct Local {};
+  Outcome apply(const synod::ApplyContext&, Entry more, Local&) { return value += more; }
+  [[nodiscard]] Outcome answer(Query less) const { return value - less; }
+  void serialize(auto& archive) { archive(value); }
+  std::int64_t value = 0;
+};

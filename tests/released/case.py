@@ -1,0 +1,92 @@
+"""Where the programs under test are, and how the tests of this folder run them."""
+import json
+import os
+import pathlib
+import shutil
+import subprocess
+import sys
+import urllib.error
+import urllib.request
+
+HERE = pathlib.Path(__file__).resolve().parent
+sys.path += [str(HERE.parent), str(HERE.parent / "programs/store")]
+from resp import Connection  # noqa: E402
+from support.processes import PATIENCE, ProcessCase, free_ports, multicast_group, wait_until  # noqa: E402
+
+__all__ = ["Connection", "PATIENCE", "free_ports", "multicast_group", "wait_until"]
+
+ROOT = HERE.parents[1]
+RELEASE = HERE / "0.2"
+COMMIT = "10fef325"
+PREFIX, BUILD = (pathlib.Path(os.environ[name]) for name in ("SYNOD_PREFIX", "SYNOD_BUILD"))
+WORK = pathlib.Path(os.environ.get("SYNOD_RELEASED_WORK", BUILD / "released")).resolve()
+EXAMPLES = {"synod-calculator": "calculator", "synod-store": "store", "synod-abcast": "broadcast",
+            "synod-console": "console", "synod-chat-server": "chat", "synod-chat-client": "chat",
+            "synod-chat-harness": "chat"}
+
+
+def path_of(program):
+    """Of a program under test, by its name. Any other program keeps its name or path."""
+    if program in EXAMPLES:
+        return BUILD / "examples" / EXAMPLES[program] / program
+    return PREFIX / "bin" / program if str(program).startswith("synod") else program
+
+
+def local(port):
+    return f"127.0.0.1:{port}"
+
+
+def fetch(port, route, method="GET"):
+    """The status, the media type and the text of a monitor's answer."""
+    direct = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+    try:
+        answer = direct.open(urllib.request.Request(f"http://{local(port)}{route}", method=method), timeout=PATIENCE)
+    except urllib.error.HTTPError as refusal:
+        answer = refusal
+    with answer:
+        return answer.status, answer.headers.get_content_type(), answer.read().decode()
+
+
+class Case(ProcessCase):
+    maxDiff = None
+
+    def attempt(self, program, *words, given="", patience=2 * PATIENCE, **options):
+        """The exit status and both outputs."""
+        process = self.spawn(path_of(program), *words, stdin=subprocess.PIPE, stdout=subprocess.PIPE,
+                             stderr=subprocess.PIPE, text=True, errors="replace", **options)
+        output, errors = process.communicate(given, patience)
+        return process.close(), output, errors
+
+    def call(self, program, *words, status=0, **options):
+        """The standard output of a command that must end with this status."""
+        ended, output, errors = self.attempt(program, *words, **options)
+        command = " ".join(map(str, (program, *words)))
+        self.assertEqual(ended, status, f"{command}\n{output[-6000:]}\n{errors[-3000:]}")
+        return output
+
+    def synod(self, *words, **options):
+        return json.loads(self.call("synod", "--json", *words, **options))
+
+    def start(self, program, *words, **options):
+        return self.spawn(path_of(program), *words, log=self.folder / f"{len(list(self.folder.glob('*.log')))}.log",
+                          **options)
+
+    def wait(self, what, condition, *servers):
+        """As wait_until, but it fails at once if a server ends, and shows the servers' logs."""
+        try:
+            wait_until(lambda: condition() or not all(each.is_running() for each in servers), what)
+            self.assertEqual([each.poll() for each in servers], [None] * len(servers), f"exit before {what}")
+        except AssertionError as error:
+            raise AssertionError("\n".join([str(error), *(each.output()[-3000:] for each in servers)])) from None
+
+    def wait_until_healthy(self, admin, *servers):
+        self.wait(f"the cluster of {admin} is healthy",
+                  lambda: self.attempt("synod", "--admin", admin, "--timeout", 1, "wait")[0] == 0, *servers)
+
+    def build(self, source, folder, *options, targets=()):
+        """Configures and builds a CMake project as cheaply as possible."""
+        cache = ["-DCMAKE_CXX_COMPILER_LAUNCHER=ccache"] if shutil.which("ccache") else []
+        self.call("cmake", "-S", source, "-B", folder, "-G", "Ninja", "-Wno-dev", "-DCMAKE_CXX_FLAGS=-O0 -g0", *cache,
+                  *options)
+        self.call("cmake", "--build", folder, "--parallel", os.environ.get("SYNOD_JOBS", os.cpu_count()), "--",
+                  *targets, patience=1800, group=True)

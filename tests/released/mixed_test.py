@@ -1,0 +1,131 @@
+"""Calculators of the release and of today's tree form one cluster, and serve each other's clients."""
+import os
+import pathlib
+import re
+import shutil
+
+from case import COMMIT, ROOT, WORK, Case, fetch, free_ports, local, multicast_group, path_of
+
+NEW = path_of("synod-calculator")
+
+
+class OldCalculator(Case):
+    path = os.environ.get("SYNOD_RELEASED_CALCULATOR")
+
+    def old_calculator(self):
+        if not OldCalculator.path:
+            folder = WORK / COMMIT
+            if not (folder / "source").exists():
+                self.unpack_the_release(folder / "source")
+            self.build(folder / "source", folder / "build", "-DSYNOD_TESTS=OFF", "-DSYNOD_INSTALL=OFF",
+                       "-DSYNOD_TLS=ON", "-DSYNOD_MONITOR=ON", targets=["synod-calculator"])
+            OldCalculator.path = folder / "build/examples/calculator/synod-calculator"
+        return pathlib.Path(OldCalculator.path).resolve()
+
+    def unpack_the_release(self, source):
+        status, _, errors = self.attempt("git", "-C", ROOT, "archive", "-o", self.folder / "source.tar", COMMIT)
+        if status != 0:
+            self.fail(f"this clone lacks the commit {COMMIT}: run `git fetch --unshallow`, or name a calculator of "
+                      f"that commit in SYNOD_RELEASED_CALCULATOR\n{errors}")
+        shutil.unpack_archive(self.folder / "source.tar", source.with_suffix(".new"))
+        source.with_suffix(".new").rename(source)
+
+
+class MixedCluster(OldCalculator):
+    def setUp(self):
+        super().setUp()
+        self.old, self.nodes, self.sum = self.old_calculator(), {}, 0
+        ports = free_ports(9)
+        self.peers, self.clients, self.monitors = (dict(zip((1, 2, 3), ports[at::3])) for at in range(3))
+        self.addresses = {number: local(port) for number, port in self.peers.items()}
+        self.node_options, self.client_options = (), ()
+
+    def start_node(self, number, program):
+        members = ",".join(f"{each}={address}" for each, address in self.addresses.items())
+        self.nodes[number] = self.start(
+            program, "node", "--id", number, "--cluster", members, "--data", f"data-{number}", "--name", "mixed",
+            "--clients", local(self.clients[number]), "--monitor", local(self.monitors[number]), "--admin",
+            f"{number}.sock", "--with", "verification", *(word.format(number) for word in self.node_options))
+
+    def found(self, *programs):
+        for number, program in enumerate(programs, 1):
+            self.start_node(number, program)
+        for number in self.nodes:
+            self.wait_until_healthy(f"{number}.sock", *self.nodes.values())
+
+    def replace(self, number, program):
+        """Kills a node, and starts this program on its directory."""
+        self.nodes[number].close()
+        self.start_node(number, program)
+        self.wait_until_healthy(f"{number}.sock", *self.nodes.values())
+
+    def until_ok(self, number, *words):
+        self.wait(f"node {number} answers {words}",
+                  lambda: self.attempt("synod", "--admin", f"{number}.sock", *words)[0] == 0, *self.nodes.values())
+
+    def calculate(self, program, number, *words):
+        return self.call(program, "client", "--connect", local(self.clients[number]), "--name", "mixed",
+                         "--timeout", "60s", *self.client_options, *words)
+
+    def serve_under(self, leader):
+        """Both clients write and read at each node, and all nodes compare their states, under one mandate."""
+        def mandate():
+            status = self.synod("--admin", f"{leader}.sock", "status")
+            return status["leader"] == leader and status["coord"]
+
+        def has_served():
+            self.until_ok(leader, "leader", "transfer", leader)
+            before = mandate()
+            self.serve()
+            return before and mandate() == before
+
+        self.wait(f"node {leader} leads while all serve", has_served, *self.nodes.values())
+
+    def serve(self):
+        for number in self.nodes:
+            for program in (self.old, NEW):
+                self.sum += 1
+                self.assertEqual(self.calculate(program, number, "add", 1, "value"), f"{self.sum}\n" * 2)
+            self.until_ok(number, "ask", "verify")
+
+    def lose_disk(self, number, program):
+        """The other two nodes have one program, so the snapshot comes from that one."""
+        self.nodes[number].close()
+        shutil.rmtree(self.folder / f"data-{number}")
+        others = [each for each in self.nodes if each != number]
+        for each in others:
+            self.assertEqual(self.calculate(program, each, "value"), f"{self.sum}\n")
+            self.synod("--admin", f"{each}.sock", "snapshot")
+            self.nodes[each].close()  # Until it restarts, a node keeps the entries below its snapshot in memory.
+            self.start_node(each, self.nodes[each].args[0])
+        self.replace(number, program)
+        installed = r'(?m)^synod_snapshots_total\{.*outcome="installed".*\} [1-9]'
+        self.wait("a snapshot is installed", lambda: re.search(installed, fetch(self.monitors[number], "/metrics")[2]))
+        self.assertEqual(self.calculate(program, number, "value", "stale"), f"{self.sum}\n")
+
+    def test_an_upgrade_node_by_node(self):
+        self.found(NEW, self.old, self.old)
+        self.serve_under(1)
+        self.serve_under(2)
+        self.lose_disk(1, NEW)
+        self.replace(2, NEW)
+        self.serve_under(3)
+        self.lose_disk(3, self.old)
+        self.serve_under(2)
+        self.replace(3, NEW)
+        self.serve_under(3)
+
+    def test_over_tls(self):
+        for words in (("init", "certs", "mixed"), ("node", "certs", 1, 2, 3), ("user", "certs", "ann")):
+            self.synod("cert", *words)
+        self.node_options, self.client_options = ("--tls", "certs/node-{}"), ("--tls", "certs/user-ann")
+        self.found(self.old, NEW, self.old)
+        self.serve_under(1)
+        self.serve_under(2)
+
+    def test_over_multicast(self):
+        self.addresses = dict.fromkeys(self.peers, f"{multicast_group(self.peers[1])}:{self.peers[1]}")
+        self.node_options = ("--transport", "multicast", "--interface", "127.0.0.1")
+        self.found(self.old, NEW, NEW)
+        self.serve_under(1)
+        self.serve_under(2)

@@ -1,0 +1,60 @@
+"""The calculator, the chat and the store, each as a cluster of one node with its data in the folder `data`."""
+import socket
+
+from case import PATIENCE, Connection, free_ports, local
+
+
+class Calculator:
+    name, journal, has_backups = "calculator", "data", True
+
+    def __init__(self, case):
+        self.case, self.process = case, None
+        self.peer, self.port = free_ports(2)
+
+    def start(self, *options):
+        self.process = self.case.start(f"synod-{self.name}", *self.words(), "--id", 1, "--data", "data", "--cluster",
+                                       f"1={local(self.peer)}", "--clients", local(self.port), "--admin", "admin.sock",
+                                       *options)
+        self.case.wait_until_healthy("admin.sock", self.process)
+        self.process.wait_for("serving clients")
+
+    def words(self):
+        return ("node",)
+
+    def admin(self, *words):
+        return self.case.synod("--admin", "admin.sock", *words)
+
+    def ask(self, question):
+        """A question that begins with `status` asks for one field."""
+        if question[0] == "status":
+            return self.admin("status")[question[1]]
+        return self.ask_as_client(question)
+
+    def ask_as_client(self, question):
+        with socket.create_connection(("127.0.0.1", self.port), PATIENCE) as client, client.makefile() as answers:
+            client.sendall(" ".join(question).encode() + b"\n")
+            return answers.readline().strip().split(" round=")[0]  # Each start of a node takes some rounds.
+
+
+class Store(Calculator):
+    name = "store"
+
+    def words(self):
+        return ("--timeout", 60_000)
+
+    def ask_as_client(self, question):
+        with Connection(self.port) as ask:
+            return ask(*(word.encode("latin-1") for word in question))
+
+
+class Chat(Calculator):
+    name, journal, has_backups = "chat", "data/journal", False
+
+    def start(self, *options):
+        self.process = self.case.start("synod-chat-server", "-i", 0, "-c", 1, "-p", self.port, "--peers",
+                                       local(self.peer), "--data-dir", "data", *options)
+        self.process.wait_for("serving clients")
+
+    def ask(self, question):
+        return self.case.call("synod-chat-client", "--connect", self.port, "--timeout", 60_000, "--exec",
+                              " ".join(question)).splitlines()[-1]
