@@ -14,7 +14,7 @@ set_source_files_properties(allocation_count.cpp PROPERTIES SKIP_UNITY_BUILD_INC
 synod_add_benchmark(synod-bench-cluster
   SOURCES cluster_bench.cpp allocation_count.cpp cluster/bare.cpp cluster/client.cpp cluster/echo.cpp
           cluster/nodes.cpp cluster/process.cpp cluster/report.cpp cluster/systems.cpp
-  DEPENDS synod::tls synod::state)
+  DEPENDS synod::tls synod::state absl::strings)
 synod_add_benchmark(synod-bench-large-state
   SOURCES large_state_bench.cpp
   DEPENDS synod::host synod::state)

@@ -195,7 +195,7 @@ int run_benchmark(const Options& options) {
     std::fprintf(stderr, "repetition %d of %d is done\n", i + 1, options.repeats);
   }
   report.print_table();
-  report.print_aims();
+  report.print_ratios();
   return 0;
 }
 

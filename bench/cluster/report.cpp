@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cstdio>
 
+#include <absl/strings/str_join.h>
+
 namespace synod::bench {
 namespace {
 
@@ -16,12 +18,6 @@ std::vector<double> sorted(const std::vector<Window>& windows, double (*field)(c
   for (const Window& window : windows) values.push_back(field(window));
   std::sort(values.begin(), values.end());
   return values;
-}
-
-void print_aim(const char* aim, const char* unit, double limit, double measured, bool at_most) {
-  const bool met = at_most ? measured <= limit : measured >= limit;
-  std::printf("aim %s: %s %.2f %s, measured %.2f, %s\n", aim, at_most ? "at most" : "at least",
-              limit, unit, measured, met ? "met" : "missed");
 }
 
 }  // namespace
@@ -51,45 +47,33 @@ void Report::print_table() const {
   }
 }
 
-void Report::print_aims() const {
+void Report::print_ratio(const std::string& name, std::uint32_t outstanding, const char* figure,
+                         Field field, const std::vector<std::string>& controls) const {
+  const auto is_measured = [&](const std::string& system) { return has(system, outstanding); };
+  if (!is_measured(name) || !std::ranges::all_of(controls, is_measured)) return;
+  std::vector<double> ratios;
+  for (const Window& window : windows_.at({name, outstanding})) {
+    double bare = 0;
+    for (const std::string& control : controls) {
+      bare += field(windows_.at({control, outstanding})[ratios.size()]);
+    }
+    ratios.push_back(field(window) / bare);
+  }
+  std::ranges::sort(ratios);
+  std::printf("%s, %u outstanding, %s: %.3f (%.3f to %.3f) times that of %s\n", name.c_str(),
+              outstanding, figure, ratios[ratios.size() / 2], ratios.front(), ratios.back(),
+              absl::StrJoin(controls, " + ").c_str());
+}
+
+void Report::print_ratios() const {
   std::printf("\n");
-  const std::string pinned = ", pinned";
-  if (has("memory" + pinned, 1) && has("fan-out" + pinned, 1)) {
-    print_aim("memory, 1 outstanding, pinned, p50", "x that of the fan-out", 3.0,
-              median("memory" + pinned, 1, p50_of) / median("fan-out" + pinned, 1, p50_of), true);
+  for (const auto& [key, windows] : windows_) {
+    const auto& [name, outstanding] = key;
+    if (name == "memory") print_ratio(name, outstanding, "entries/s", rate_of, {"fan-out"});
+    if (name == "memory, TLS") print_ratio(name, outstanding, "entries/s", rate_of, {"memory"});
   }
-  for (const auto& [outstanding, part] : {std::pair{64u, 15.0}, std::pair{512u, 10.0}}) {
-    if (!has("memory", outstanding) || !has("fan-out", outstanding)) continue;
-    const std::string aim = "memory, " + std::to_string(outstanding) + " outstanding, entries/s";
-    print_aim(
-        aim.c_str(), "% of the fan-out's", part,
-        100 * median("memory", outstanding, rate_of) / median("fan-out", outstanding, rate_of),
-        false);
-  }
-  for (const char* name : {"memory", "memory, client"}) {
-    if (!has(name, 512)) continue;
-    const std::string aim = std::string(name) + ", 512 outstanding, processor time of all";
-    print_aim(aim.c_str(), "µs per entry", 5.0, median(name, 512, processor_of), true);
-  }
-  for (const std::uint32_t outstanding : {1u, 8u, 64u, 512u}) {
-    if (!has("memory, TLS", outstanding)) continue;
-    std::printf(
-        "memory with TLS, %u outstanding: %.2f x the entries/s of plain TCP\n", outstanding,
-        median("memory, TLS", outstanding, rate_of) / median("memory", outstanding, rate_of));
-  }
-  if (has("journal", 1) && has("echo", 1) && has("3 syncs", 1)) {
-    const double floor = median("echo", 1, p50_of) + median("3 syncs", 1, p50_of);
-    print_aim("journal, 1 outstanding, p50", "x (round trip + sync by three at once)", 1.2,
-              median("journal", 1, p50_of) / floor, true);
-  }
-  if (has("journal", 64)) {
-    print_aim("journal, 64 outstanding", "entries per sync", 15.0,
-              median("journal", 64, per_sync_of), false);
-  }
-  if (has("journal", 64) && has("journal", 1)) {
-    print_aim("journal, 64 outstanding, entries/s", "x the one-outstanding rate", 5.0,
-              median("journal", 64, rate_of) / median("journal", 1, rate_of), false);
-  }
+  print_ratio("memory, pinned", 1, "p50", p50_of, {"fan-out, pinned"});
+  print_ratio("journal", 1, "p50", p50_of, {"echo", "3 syncs"});
 }
 
 }  // namespace synod::bench

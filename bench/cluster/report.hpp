@@ -1,4 +1,4 @@
-// Medians over the repetitions, and the aims that they are held against.
+// Medians over the repetitions, and their ratios to the bare controls.
 #pragma once
 
 #include <cstdint>
@@ -17,8 +17,8 @@ class Report {
     windows_[{name, outstanding}].push_back(window);
   }
   void print_table() const;
-  // One line for each aim whose sides were measured.
-  void print_aims() const;
+  // One line for each comparison whose sides were measured.
+  void print_ratios() const;
 
  private:
   using Field = double (*)(const Window&);
@@ -28,6 +28,9 @@ class Report {
   }
   [[nodiscard]] double median(const std::string& name, std::uint32_t outstanding,
                               Field field) const;
+  // Divides each window by the sum of the controls' windows of the same repetition.
+  void print_ratio(const std::string& name, std::uint32_t outstanding, const char* figure,
+                   Field field, const std::vector<std::string>& controls) const;
 
   std::map<std::pair<std::string, std::uint32_t>, std::vector<Window>> windows_;
 };
