@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Plots the table of compare.py. Needs Debian's python3-matplotlib.
 
-plot.py TABLE PICTURE      for example: bench/plot.py docs/performance.md docs/diagrams/performance.webp
+plot.py TABLE PICTURE      for example: bench/plot.py table.md table.webp
 """
 import pathlib
 import re
