@@ -4,7 +4,8 @@ find_package(Python3 REQUIRED COMPONENTS Interpreter)
 
 add_test(NAME docs.links COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/links.py ${PROJECT_SOURCE_DIR})
 add_test(NAME docs.self_test COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/docs_test.py)
-set_tests_properties(docs.links docs.self_test PROPERTIES LABELS docs)
+add_test(NAME docs.reference COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/reference_test.py)
+set_tests_properties(docs.links docs.self_test docs.reference PROPERTIES LABELS docs)
 
 file(GLOB_RECURSE documents CONFIGURE_DEPENDS RELATIVE ${PROJECT_SOURCE_DIR}
      ${PROJECT_SOURCE_DIR}/docs/*.md ${PROJECT_SOURCE_DIR}/decorations/*.md ${PROJECT_SOURCE_DIR}/examples/*.md)
