@@ -58,6 +58,9 @@ class Door {
   int width = 0;  // In millimetres.
 
  private:
+  struct Lock {
+    int pins;
+  };
   int height_ = 0;
 };
 

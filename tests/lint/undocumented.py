@@ -48,6 +48,15 @@ def names_in(compound):
                 yield f"{name}::{value.findtext('name')}", value, member.find("location")
 
 
+def public_compounds(folder):
+    """The files, namespaces and classes in Doxygen's XML, but for private classes and what is nested in them."""
+    pages = (ElementTree.parse(page) for page in sorted(pathlib.Path(folder, "xml").glob("*.xml")))
+    compounds = [(each.findtext("compoundname") + "::", each)
+                 for page in pages for each in page.iterfind("compounddef")]
+    private = tuple(scope for scope, compound in compounds if compound.get("prot") == "private")
+    return [compound for scope, compound in compounds if not scope.startswith(private)]
+
+
 def check(paths):
     """For each public header among `paths`, its complaints. One comment is enough for all overloads of a name."""
     found = {path: [] for path in paths if PUBLIC_HEADER.fullmatch(path)}
@@ -59,11 +68,10 @@ def check(paths):
         done = subprocess.run(["doxygen", "-"], input=settings, capture_output=True, text=True)
         if done.returncode != 0 or "Traceback" in done.stderr:
             return {path: [f"doxygen failed: {done.stderr}"] for path in found}
-        for page in sorted(pathlib.Path(folder, "xml").glob("*.xml")):
-            for compound in ElementTree.parse(page).iterfind("compounddef"):
-                for name, element, location in names_in(compound):
-                    place = os.path.relpath(location.get("file")), name
-                    declarations[place].append((int(location.get("line", 1)), has_text(element)))
+        for compound in public_compounds(folder):
+            for name, element, location in names_in(compound):
+                place = os.path.relpath(location.get("file")), name
+                declarations[place].append((int(location.get("line", 1)), has_text(element)))
     for (path, name), overloads in sorted(declarations.items(), key=lambda item: min(item[1])):
         if path in found and not any(is_described for _, is_described in overloads):
             found[path].append(f"{path}:{min(overloads)[0]}: {name} has no comment")
