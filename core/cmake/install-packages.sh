@@ -10,8 +10,9 @@ SYNOD_TEST_PACKAGES=(libgtest-dev libgmock-dev python3 spin chromium openssl ipr
 SYNOD_STORE_PACKAGES=(redis-tools python3-redis libhiredis-dev)
 command -v npm >/dev/null || SYNOD_STORE_PACKAGES+=(npm)
 # What .ci/run needs besides: the second compiler, its run-time libraries, the benchmarks, the formatter,
-# and the tools for packages.
+# the linters, and the tools for packages.
 SYNOD_CI_PACKAGES=(clang-16 libclang-rt-16-dev libbenchmark-dev valgrind clang-format-14 dpkg-dev file pkgconf
+  git clang-tidy-16 flake8 mypy shellcheck doxygen
   "${SYNOD_STORE_PACKAGES[@]}")
 
 # synod_install_packages PACKAGE…: installs those that are missing, and says which. Needs root or
