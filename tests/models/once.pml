@@ -1,5 +1,5 @@
 /* An entry takes effect once, and what its caller is told stays true (docs/hazards.md, H13;
- * docs/protocol.md, Once).
+ * docs/protocol/deduplication.md).
  *
  * Consensus is taken for granted: there is one log, and all nodes apply it in order. One origin
  * has some entries to append. It opens a row, numbers its entries in it, and says with each entry

@@ -7,7 +7,7 @@
  * with this one.
  *
  * A record is written (`writing`), then durable, then its message is in the set: the one rule
- * (docs/protocol.md, invariant 7). One record at a time is enough, because nothing leaves a node
+ * (docs/protocol/invariants.md, I6). One record at a time is enough, because nothing leaves a node
  * that depends on a record which is not durable yet. A crash loses what is being written.
  *
  * Shortened without loss (not with STRICT): all acceptors promised the lowest number before
@@ -100,7 +100,7 @@ inline send_promise(a, k) {
   printf("acceptor %d promises campaign %d, speaks from round %d\n", a, k + 1, applied[a] + 1)
 }
 
-/* Invariant 2, as the messages show it: a node that votes at k after promising more has reported
+/* I5, as the messages show it: a node that votes at k after promising more has reported
  * that vote. */
 inline check_vote(a, k, r) {
 #ifdef GHOSTS

@@ -1,6 +1,6 @@
 // File: write_queue.hpp
 //
-// Orders the writes, and holds messages until their records are durable (invariant 7).
+// Orders the writes, and holds messages until their records are durable (I6).
 #pragma once
 
 #include <cstdint>

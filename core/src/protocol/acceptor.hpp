@@ -18,8 +18,8 @@
 
 namespace synod::protocol {
 
-// Invariants (docs/protocol.md): the promise never falls (1); nothing is accepted below it (2);
-// accepting raises it (3); one entry per round and coordination number (5). The acceptor records
+// Invariants (docs/protocol/invariants.md): the promise never falls; nothing is accepted below it;
+// accepting raises it (I5); one entry per round and coordination number (I4). The acceptor records
 // each vote, and answers once that is durable.
 class Acceptor {
  public:

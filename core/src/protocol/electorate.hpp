@@ -15,7 +15,7 @@
 namespace synod::protocol {
 
 // A set of acceptors of one electorate, one bit each. A tally is such a set, never a count of
-// replies: two answers of one node are one (docs/protocol.md, invariant 4).
+// replies: two answers of one node are one (docs/protocol/invariants.md, I13).
 using AcceptorSet = std::uint64_t;
 
 // Immutable; shared by all rounds with the same cluster and the same incarnations.

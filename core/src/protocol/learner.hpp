@@ -19,8 +19,8 @@
 
 namespace synod::protocol {
 
-// Invariants: rounds are applied in order and without a hole (8); a round never has two committed
-// entries (6); the commit mark passes a round only when the journal durably holds its committed
+// Invariants: rounds are applied in order and without a hole (I7); a round never has two committed
+// entries (I1); the commit mark passes a round only when the journal durably holds its committed
 // entry (H18).
 class Learner {
  public:

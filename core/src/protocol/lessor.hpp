@@ -10,7 +10,7 @@
 
 namespace synod::protocol {
 
-// Invariant 14: while a grant lasts, also across a restart, only the memory that holds it can raise
+// I11: while a grant lasts, also across a restart, only the memory that holds it can raise
 // the acceptor's promise (H10).
 class Lessor {
  public:

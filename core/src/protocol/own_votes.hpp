@@ -1,4 +1,4 @@
-// This node's votes for itself. They count once their records are durable (invariant 7).
+// This node's votes for itself. They count once their records are durable (I6).
 #pragma once
 
 #include <cstdint>

@@ -12,7 +12,7 @@
 
 namespace synod::protocol {
 
-// A node votes only with the memory that the log names (invariant 10). A memory that was admitted
+// A node votes only with the memory that the log names (I13). A memory that was admitted
 // after the founding votes once it durably holds all rounds before its admission, and has recorded
 // that.
 class Participant {

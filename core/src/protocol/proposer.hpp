@@ -22,9 +22,9 @@
 
 namespace synod::protocol {
 
-// Invariants: one entry per round and number, ever (5); a round that phase 1 bound is proposed with
-// that entry; a round is proposed only if the acceptors that promised are a phase-1 quorum of that
-// round's electorate (4).
+// Invariants: one entry per round and number, ever (I4); a round that phase 1 bound is proposed
+// with that entry; a round is proposed only if the acceptors that promised are a phase-1 quorum of
+// that round's electorate (I13).
 class Proposer {
  public:
   Proposer(Shared& shared, const Electorates& electorates, const Learner& learner, Peers& peers)
