@@ -102,10 +102,10 @@ inline constexpr Mutant kMutants[] = {
      "a promise speaks for rounds whose acceptances were dropped"},
     {"promise-omits-committed", "H17",
      "a promise calls rounds free that a checkpoint keeps as committed",
-     "--faults failing-state,crash,isolate-one --exactly"},
+     "--faults failing-state,snapshot-newer,slow-disk,isolate-leader,loss,delay --exactly "
+     "--entries 400"},
     {"read-omits-committed", "H17",
-     "an answer to a read calls rounds untouched that a checkpoint keeps as committed",
-     "--faults failing-state,crash,isolate-one --exactly"},
+     "an answer to a read calls rounds untouched that a checkpoint keeps as committed"},
     {"read-touches-nothing", "H23",
      "an acceptor tells readers that nothing above the applied round is open"},
     {"install-drops-accepts", "H4 RT-15",
