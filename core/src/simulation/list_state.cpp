@@ -129,7 +129,7 @@ void ListState::make_components() {
 std::string ListState::command(const Cluster& cluster) {
   std::string text(kMembers);
   for (const Member& member : cluster.members) {
-    text += " " + to_string(member.id);
+    text.append(" ").append(to_string(member.id));
     if (member.weight != 1) text += "*" + std::to_string(member.weight);
     if (member.roles != Roles{}) text += ":" + letters_of(member.roles);
   }
