@@ -16,11 +16,11 @@ TEST(Brake, SlowsInStepsAndNotForEver) {
   EXPECT_EQ(brake.rate(129u << 20, parts.shared), 32u << 20);
   EXPECT_EQ(brake.rate(161u << 20, parts.shared), 16u << 20);
   const auto seconds_at = [&](std::uint64_t rate) {
-    int seconds = 0;
-    for (; brake.rate(400u << 20, parts.shared) == rate && seconds < 1000; ++seconds) {
+    int passed = 0;
+    for (; brake.rate(400u << 20, parts.shared) == rate && passed < 1000; ++passed) {
       parts.pass(std::chrono::seconds(1));
     }
-    return seconds;
+    return passed;
   };
   EXPECT_NEAR(seconds_at(1u << 20), 512, 2);
   EXPECT_NEAR(seconds_at(0), 600, 2);
