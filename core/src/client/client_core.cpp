@@ -15,9 +15,9 @@
 
 #include "client/client_link.hpp"
 #include "client/client_trace.hpp"
-#include "host/context_member.hpp"
-#include "host/system_seed.hpp"
-#include "host/tcp_address.hpp"
+#include "host/shared/context_member.hpp"
+#include "host/shared/system_seed.hpp"
+#include "host/tcp/tcp_address.hpp"
 #include "requests/client_messages.hpp"
 #include "requests/client_requests.hpp"
 

@@ -7,7 +7,7 @@
 
 #include <synod/checksum.hpp>
 
-#include "host/crowded_host.hpp"
+#include "host/shared/crowded_host.hpp"
 
 namespace synod::client_detail {
 namespace {

@@ -11,7 +11,7 @@
 
 #include <synod/bytes.hpp>
 
-#include "host/stream.hpp"
+#include "host/tcp/stream.hpp"
 
 namespace synod::client_detail {
 

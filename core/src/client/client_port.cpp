@@ -18,7 +18,7 @@
 #include "client/client_gate.hpp"
 #include "client/client_link.hpp"
 #include "client/unsent_answers.hpp"
-#include "host/tcp_address.hpp"
+#include "host/tcp/tcp_address.hpp"
 #include "requests/serve.hpp"
 
 namespace synod {

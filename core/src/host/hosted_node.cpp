@@ -14,7 +14,7 @@
 #include <synod/status.hpp>
 
 #include "host/node_options.hpp"
-#include "host/system_seed.hpp"
+#include "host/shared/system_seed.hpp"
 
 namespace synod {
 namespace {

@@ -19,9 +19,9 @@
 #include <synod/node_link.hpp>
 
 #include "host/activity_record.hpp"
-#include "host/context_member.hpp"
 #include "host/node_backups.hpp"
 #include "host/recording_files.hpp"
+#include "host/shared/context_member.hpp"
 #include "node/runner.hpp"
 #include "node/sessions.hpp"
 #include "node/upgrades.hpp"

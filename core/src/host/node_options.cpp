@@ -5,7 +5,7 @@
 
 #include <synod/communicator.hpp>
 
-#include "host/system_seed.hpp"
+#include "host/shared/system_seed.hpp"
 
 #include <synod/tls.hpp>
 

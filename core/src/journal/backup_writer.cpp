@@ -6,7 +6,7 @@
 
 #include <synod/checksum.hpp>
 
-#include "protocol/snapshot_codec.hpp"
+#include "protocol/snapshots/snapshot_codec.hpp"
 
 namespace synod::journal_format {
 namespace {

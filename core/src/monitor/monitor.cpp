@@ -8,7 +8,7 @@
 
 #include <synod/status_line.hpp>
 
-#include "host/tcp_address.hpp"
+#include "host/tcp/tcp_address.hpp"
 #include "monitor/http_server.hpp"
 #include "monitor/page.hpp"
 

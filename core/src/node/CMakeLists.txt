@@ -1,4 +1,6 @@
+file(GLOB sources CONFIGURE_DEPENDS *.cpp shared/*.cpp appends/*.cpp storage/*.cpp)
 synod_add_library(node
+  SOURCES ${sources}
   DEPENDS
     synod::protocol
     absl::any_invocable

@@ -12,8 +12,8 @@
 #include <synod/decoration.hpp>
 #include <synod/runtime.hpp>
 
-#include "node/appends.hpp"
-#include "node/runner_shared.hpp"
+#include "node/appends/appends.hpp"
+#include "node/shared/runner_shared.hpp"
 
 namespace synod {
 

@@ -27,13 +27,13 @@
 #include <synod/storage.hpp>
 
 #include "node/address_book.hpp"
-#include "node/appends.hpp"
+#include "node/appends/appends.hpp"
 #include "node/hook_context.hpp"
-#include "node/hooks.hpp"
 #include "node/read_waiters.hpp"
-#include "node/runner_shared.hpp"
-#include "node/storage_driver.hpp"
-#include "node/storage_work.hpp"
+#include "node/shared/hooks.hpp"
+#include "node/shared/runner_shared.hpp"
+#include "node/storage/storage_driver.hpp"
+#include "node/storage/storage_work.hpp"
 
 namespace synod {
 

@@ -1,6 +1,6 @@
 add_subdirectory(disk)
 
-file(GLOB sources CONFIGURE_DEPENDS *.cpp check/*.cpp faults/*.cpp minimize/*.cpp timeline/*.cpp)
+file(GLOB sources CONFIGURE_DEPENDS *.cpp check/*.cpp checkers/*.cpp faults/*.cpp minimize/*.cpp timeline/*.cpp)
 synod_add_library(simulation
   SOURCES ${sources}
   DEPENDS

@@ -12,10 +12,10 @@
 #include "node/runner.hpp"
 #include "node/sessions.hpp"
 #include "node/upgrades.hpp"
+#include "simulation/checkers/watched_communicator.hpp"
+#include "simulation/checkers/watched_state.hpp"
+#include "simulation/checkers/watched_storage.hpp"
 #include "simulation/moody_voter.hpp"
-#include "simulation/watched_communicator.hpp"
-#include "simulation/watched_state.hpp"
-#include "simulation/watched_storage.hpp"
 #include "simulation/world.hpp"
 
 namespace synod::simulation {

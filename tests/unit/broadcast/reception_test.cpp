@@ -1,5 +1,5 @@
 // A Client and a Reception, with a log that the test plays by hand.
-#include "broadcast/reception.hpp"
+#include "broadcast/src/reception.hpp"
 
 #include <gtest/gtest.h>
 
@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "broadcast/client.hpp"
+#include "broadcast/src/client.hpp"
 
 namespace broadcast {
 namespace {

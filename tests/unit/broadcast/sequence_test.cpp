@@ -1,4 +1,4 @@
-#include "broadcast/sequence.hpp"
+#include "broadcast/src/sequence.hpp"
 
 #include <gtest/gtest.h>
 

@@ -8,7 +8,7 @@
 #include "client/client_link.hpp"
 #include "client/unsent_answers.hpp"
 #include "requests/client_messages.hpp"
-#include "unit/host/tcp_test_support.hpp"
+#include "unit/host/tcp/tcp_test_support.hpp"
 
 namespace synod::test {
 namespace {

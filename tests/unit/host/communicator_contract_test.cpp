@@ -12,8 +12,8 @@
 #include <chrono>
 #include <map>
 
-#include "unit/host/own_group.hpp"
-#include "unit/host/tcp_world.hpp"
+#include "unit/host/multicast/own_group.hpp"
+#include "unit/host/tcp/tcp_world.hpp"
 
 namespace synod {
 namespace {

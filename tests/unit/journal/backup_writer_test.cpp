@@ -4,7 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "journal/scan.hpp"
-#include "protocol/snapshot_codec.hpp"
+#include "protocol/snapshots/snapshot_codec.hpp"
 #include "unit/journal/support.hpp"
 
 namespace synod::testing {

@@ -8,8 +8,8 @@
 
 #include <gtest/gtest.h>
 
-#include "node/runner_shared.hpp"
-#include "node/storage_driver.hpp"
+#include "node/shared/runner_shared.hpp"
+#include "node/storage/storage_driver.hpp"
 #include "unit/node/runner_fixture.hpp"
 
 namespace synod::testing {

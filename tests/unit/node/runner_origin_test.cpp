@@ -2,7 +2,7 @@
 #include <synod/origin.hpp>
 #include <synod/retry.hpp>
 
-#include "node/log_questions.hpp"
+#include "node/appends/log_questions.hpp"
 
 #include "unit/node/runner_fixture.hpp"
 

@@ -14,13 +14,13 @@
 
 #include <synod/replica.hpp>
 
-#include "protocol/acceptor.hpp"
-#include "protocol/electorate.hpp"
-#include "protocol/fetcher.hpp"
-#include "protocol/learner.hpp"
-#include "protocol/participant.hpp"
-#include "protocol/proposer.hpp"
-#include "protocol/shared.hpp"
+#include "protocol/learning/fetcher.hpp"
+#include "protocol/log/learner.hpp"
+#include "protocol/members/participant.hpp"
+#include "protocol/paxos/acceptor.hpp"
+#include "protocol/paxos/proposer.hpp"
+#include "protocol/shared/electorate.hpp"
+#include "protocol/shared/shared.hpp"
 #include "support/bare_node.hpp"
 #include "support/snapshot_reads.hpp"
 

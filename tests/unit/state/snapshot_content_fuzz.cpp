@@ -9,7 +9,7 @@
 #include <synod/detail/snapshot_loader.hpp>
 #include <synod/detail/state_adapter.hpp>
 
-#include "protocol/snapshot_codec.hpp"
+#include "protocol/snapshots/snapshot_codec.hpp"
 #include "support/allocation_bound.hpp"
 #include "support/fuzz_input.hpp"
 

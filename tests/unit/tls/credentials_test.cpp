@@ -4,7 +4,7 @@
 
 #include <gmock/gmock.h>
 
-#include "host/certificate_watch.hpp"
+#include "host/tcp/certificate_watch.hpp"
 #include "tls/certificate.hpp"
 #include "unit/tls/test_authority.hpp"
 

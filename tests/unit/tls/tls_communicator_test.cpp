@@ -1,8 +1,8 @@
 // Nodes over TLS. tests/integration/tls_test.py adds peers that Synod itself cannot play.
 #include <gmock/gmock.h>
 
-#include "unit/host/tcp_test_support.hpp"
-#include "unit/host/tcp_world.hpp"
+#include "unit/host/tcp/tcp_test_support.hpp"
+#include "unit/host/tcp/tcp_world.hpp"
 #include "unit/tls/test_authority.hpp"
 
 namespace synod::test {

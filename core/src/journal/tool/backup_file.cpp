@@ -10,7 +10,7 @@
 #include <synod/checksum.hpp>
 #include <synod/detail/snapshot_loader.hpp>
 
-#include "protocol/snapshot_codec.hpp"
+#include "protocol/snapshots/snapshot_codec.hpp"
 
 namespace {
 

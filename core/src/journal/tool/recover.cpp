@@ -7,12 +7,12 @@
 
 #include <synod/journal.hpp>
 
-#include "host/system_seed.hpp"
+#include "host/shared/system_seed.hpp"
 #include "journal/image.hpp"
 #include "journal/tool/backup_file.hpp"
 #include "journal/tool/disk.hpp"
 #include "journal/tool/violation.hpp"
-#include "protocol/salvage.hpp"
+#include "protocol/members/salvage.hpp"
 
 namespace {
 

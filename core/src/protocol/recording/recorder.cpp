@@ -1,7 +1,7 @@
 #include "protocol/recording/recorder.hpp"
 
 #include "protocol/recording/taped_application.hpp"
-#include "protocol/replica_implementation.hpp"
+#include "protocol/replica/replica_implementation.hpp"
 
 namespace synod::protocol {
 namespace {

@@ -11,7 +11,7 @@
 #include <synod/replica.hpp>
 
 #include "protocol/recording/members_of.hpp"
-#include "protocol/snapshot_saver.hpp"
+#include "protocol/snapshots/snapshot_saver.hpp"
 
 namespace synod::protocol {
 

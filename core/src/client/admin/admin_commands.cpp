@@ -1,0 +1,199 @@
+#include "client/admin/admin_commands.hpp"
+
+#include <algorithm>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include <absl/strings/numbers.h>
+#include <absl/strings/str_split.h>
+
+#include <synod/node_link.hpp>
+#include <synod/status.hpp>
+#include <synod/status_line.hpp>
+
+namespace synod {
+namespace {
+
+using Forms = std::vector<std::string_view>;
+
+constexpr std::string_view kLeaderForm = "leader [transfer N]";
+
+absl::Status wrong_arguments() { return absl::InvalidArgumentError("wrong arguments"); }
+
+void tell_status(const NodeCorePtr& core, Command command) {
+  if (command.words.size() > 1) return command.done(wrong_arguments());
+  core->post(&NodeCore::status, [done = std::move(command.done)](const NodeStatus& status) mutable {
+    done(status_line(status));
+  });
+}
+
+void tell_leader(const NodeCorePtr& core, Command command) {
+  const std::vector<std::string>& words = command.words;
+  if (words.size() == 1) {
+    return core->post(&NodeCore::status,
+                      [done = std::move(command.done)](const auto& status) mutable {
+                        done(leader_line(status.leader));
+                      });
+  }
+  std::uint64_t id = 0;
+  if (words.size() != 3 || words[1] != "transfer" || !absl::SimpleAtoi(words[2], &id)) {
+    return command.done(wrong_arguments());
+  }
+  core->post(&NodeCore::transfer_leadership, NodeId(id),
+             [id, done = std::move(command.done)](absl::Status status) mutable {
+               status.ok() ? done("leader=" + std::to_string(id)) : done(std::move(status));
+             });
+}
+
+void save_snapshot(const NodeCorePtr& core, Command command) {
+  if (command.words.size() > 1) return command.done(wrong_arguments());
+  core->post(&NodeCore::take_snapshot, [done = std::move(command.done)](const auto& taken) mutable {
+    taken.ok() ? done("snapshot round=" + to_string(taken->round)) : done(taken.status());
+  });
+}
+
+// After the read, the backup contains every entry that was acknowledged before the command.
+void save_backup(const NodeCorePtr& core, Command command) {
+  const bool is_stale = command.words.size() == 3 && command.words[2] == "stale";
+  if (command.words.size() != 2 && !is_stale) return command.done(wrong_arguments());
+  if (!command.words[1].starts_with('/')) {
+    return command.done(absl::InvalidArgumentError("the directory must be an absolute path"));
+  }
+  auto then = [weak = std::weak_ptr(core),
+               command = std::move(command)](absl::Status read) mutable {
+    const NodeCorePtr node = weak.lock();
+    if (node == nullptr) return command.done(absl::CancelledError("the node has stopped"));
+    if (!read.ok()) return command.done(std::move(read));
+    node->post(&NodeCore::back_up, command.words[1], {.keep = BackupOptions::kKeepAll},
+               [done = std::move(command.done)](const auto& backup) mutable {
+                 if (!backup.ok()) return done(backup.status());
+                 const std::string quote = backup->path.find(' ') == std::string::npos ? "" : "\"";
+                 done("backup=" + quote + backup->path + quote + " round=" +
+                      to_string(backup->round) + " bytes=" + std::to_string(backup->bytes));
+               });
+  };
+  core->post(&NodeCore::read, is_stale ? kStale : kLinearizable, std::move(then));
+}
+
+void save_recording(const NodeCorePtr& core, Command command) {
+  if (command.words.size() > 1) return command.done(wrong_arguments());
+  core->post(&NodeCore::save_recording, [done = std::move(command.done)](const auto& path) mutable {
+    path.ok() ? done("recording=\"" + *path + '"') : done(path.status());
+  });
+}
+
+template <auto kMethod>
+void tell_versions(const NodeCorePtr& core, Command command) {
+  if (command.words.size() > 1) return command.done(wrong_arguments());
+  core->post(kMethod,
+             [done = std::move(command.done)](const absl::StatusOr<VersionReport>& report) mutable {
+               if (!report.ok()) return done(report.status());
+               std::string line = "version=" + to_string(report->cluster);
+               for (const auto& [node, newest, health] : report->programs) {
+                 line += " node" + to_string(node) + "=" + (newest ? to_string(*newest) : "silent");
+                 if (health != StateHealth::kSound) line += "," + to_string(health);
+               }
+               done(std::move(line));
+             });
+}
+
+struct OwnCommand {
+  std::string_view form;
+  void (*run)(const NodeCorePtr&, Command);
+};
+constexpr OwnCommand kOwnCommands[] = {
+    {"status", tell_status},
+    {kLeaderForm, tell_leader},
+    {"snapshot", save_snapshot},
+    {"backup DIRECTORY [stale]", save_backup},
+    {"recording", save_recording},
+    {"versions", tell_versions<&NodeCore::ask_versions>},
+    {"upgrade", tell_versions<&NodeCore::upgrade>},
+};
+
+std::string_view first_word_of(std::string_view form) { return form.substr(0, form.find(' ')); }
+
+Forms forms_of(std::string_view word, Forms forms) {
+  std::erase_if(forms, [word](std::string_view form) { return first_word_of(form) != word; });
+  return forms;
+}
+
+std::string joined_forms(const Forms& forms) {
+  std::string text;
+  for (const std::string_view form : forms) text += (text.empty() ? "" : "; ") + std::string(form);
+  return text;
+}
+
+std::string admin_answer(const absl::StatusOr<std::string>& result, const std::string& usage) {
+  if (result.ok()) return "ok " + one_line(*result);
+  const std::optional<AppendError> error = append_error(result.status());
+  const std::string reason = reason_line(result.status());
+  if (error.has_value())
+    return (error->fate == Fate::kDidNotHappen ? "failed " : "unknown ") + reason;
+  // For other commands, this code means a disk error.
+  if (absl::IsUnknown(result.status()) && usage == kLeaderForm) return "unknown " + reason;
+  return absl::IsInvalidArgument(result.status()) ? "error " + reason + ". Usage: " + usage
+                                                  : "failed " + reason;
+}
+
+Command command_of(std::vector<std::string> words, const Forms& forms,
+                   absl::AnyInvocable<void(std::string)> done) {
+  return {std::move(words), [usage = joined_forms(forms), done = std::move(done)](
+                                const auto& result) mutable { done(admin_answer(result, usage)); }};
+}
+
+void offer_command(NodeLink::Decorations decorations, std::vector<std::string> words,
+                   absl::AnyInvocable<void(std::string)> done) {
+  Forms all;
+  for (const OwnCommand& own : kOwnCommands) all.push_back(own.form);
+  for (Decoration* const decoration : decorations) {
+    const Forms forms = decoration->commands();
+    if (const Forms fitting = forms_of(words.front(), forms); !fitting.empty()) {
+      return decoration->on_command(command_of(std::move(words), fitting, std::move(done)));
+    }
+    all.insert(all.end(), forms.begin(), forms.end());
+  }
+  done((words.front() == "help"
+            ? "ok commands: "
+            : "error this node lacks the command, or its decoration. It has: ") +
+       joined_forms(all));
+}
+
+// Counts first: a word of one letter already takes 16 times its bytes, with no room to grow.
+std::vector<std::string> admin_words(const std::string& line) {
+  const auto split = absl::StrSplit(line, absl::ByAnyChar(" \t\r\n"), absl::SkipEmpty());
+  std::vector<std::string> words;
+  words.reserve(static_cast<std::size_t>(std::distance(split.begin(), split.end())));
+  for (const auto word : split) words.emplace_back(word.data(), word.size());
+  return words;
+}
+
+// Only the directory of a backup may stand in quotes. Elsewhere, a quote is part of its word.
+std::vector<std::string> words_of_command(const std::string& line) {
+  if (!line.starts_with("backup \"") || std::ranges::count(line, '"') != 2)
+    return admin_words(line);
+  const std::vector<std::string> parts = absl::StrSplit(line, '"');
+  std::vector<std::string> words = admin_words("backup DIRECTORY " + parts[2]);
+  words[1] = parts[1];
+  return words;
+}
+
+}  // namespace
+
+void run_admin_command(const NodeCorePtr& core, const std::string& line,
+                       absl::AnyInvocable<void(std::string)> done) {
+  std::vector<std::string> words = words_of_command(line);
+  if (words.empty()) return done("error the line is empty: try help");
+  for (const OwnCommand& own : kOwnCommands) {
+    if (first_word_of(own.form) != words.front()) continue;
+    return own.run(core, command_of(std::move(words), {own.form}, std::move(done)));
+  }
+  link_to(core)->run(
+      [words = std::move(words), done = std::move(done)](const auto& decorations) mutable {
+        if (!decorations.ok()) return done("failed " + reason_line(decorations.status()));
+        offer_command(*decorations, std::move(words), std::move(done));
+      });
+}
+
+}  // namespace synod

@@ -1,0 +1,61 @@
+#include "host/multicast/multicast_socket.hpp"
+
+#include <ifaddrs.h>
+#include <netinet/in.h>
+
+#include <memory>
+
+#include <asio/ip/multicast.hpp>
+
+#include "host/tcp/tcp_address.hpp"
+
+namespace synod::multicast_detail {
+
+std::optional<Group> parse_group(const std::string& address) {
+  const auto where = tcp_detail::parse_address(address);
+  const auto endpoint = where.has_value() ? tcp_detail::numeric_endpoint(*where) : std::nullopt;
+  if (!endpoint.has_value() || !endpoint->address().is_v4()) return std::nullopt;
+  const Group group{endpoint->address().to_v4().to_uint(), endpoint->port()};
+  return group.is_multicast() ? std::optional(group) : std::nullopt;
+}
+
+asio::ip::udp::endpoint endpoint_of(const Group& group) {
+  return {asio::ip::address_v4(group.address), group.port};
+}
+
+std::optional<asio::ip::address_v4> find_interface(const std::string& interface) {
+  asio::error_code named;
+  const asio::ip::address_v4 number = asio::ip::make_address_v4(interface, named);
+  if (!named) return number;
+  ifaddrs* first = nullptr;
+  if (getifaddrs(&first) != 0) return std::nullopt;
+  const std::unique_ptr<ifaddrs, void (*)(ifaddrs*)> list(first, freeifaddrs);
+  for (const ifaddrs* each = first; each != nullptr; each = each->ifa_next) {
+    if (each->ifa_addr == nullptr || each->ifa_addr->sa_family != AF_INET) continue;
+    if (each->ifa_name != interface) continue;
+    return asio::ip::address_v4(
+        ntohl(reinterpret_cast<sockaddr_in*>(each->ifa_addr)->sin_addr.s_addr));
+  }
+  return std::nullopt;
+}
+
+asio::error_code join(UdpSocket& socket, const Group& group,
+                      const asio::ip::address_v4& interface) {
+  namespace option = asio::ip::multicast;
+  constexpr int kBufferBytes = 8 << 20;  // The system gives less if it has a lower limit.
+  asio::error_code error;
+  const auto set = [&](const auto& value) { return !socket.set_option(value, error); };
+  // Bound to the group's address, the socket gets nothing for other groups with the same port.
+  const bool has_joined =
+      !socket.open(asio::ip::udp::v4(), error) && set(UdpSocket::reuse_address(true)) &&
+      set(UdpSocket::receive_buffer_size(kBufferBytes)) &&
+      set(UdpSocket::send_buffer_size(kBufferBytes)) && !socket.bind(endpoint_of(group), error) &&
+      set(option::join_group(asio::ip::address_v4(group.address), interface)) &&
+      set(option::outbound_interface(interface)) && set(option::enable_loopback(true)) &&
+      set(option::hops(interface.is_loopback() ? 0 : 1)) && !socket.non_blocking(true, error);
+  asio::error_code ignored;
+  if (!has_joined) socket.close(ignored);
+  return error;
+}
+
+}  // namespace synod::multicast_detail

@@ -1,0 +1,174 @@
+#include "host/tcp/stream.hpp"
+
+#include <sys/socket.h>
+
+#include <algorithm>
+#include <cerrno>
+
+#include <asio/post.hpp>
+
+#include "host/tcp/tcp_address.hpp"
+
+namespace synod::tcp_detail {
+
+void Stream::secure(std::unique_ptr<TlsSession> session, std::size_t buffer_bytes, Done done) {
+  session_ = std::move(session);
+  input_.resize(buffer_bytes);
+  asio::error_code ignored;
+  socket_.set_option(asio::ip::tcp::no_delay(true), ignored);
+  shake_hands(std::move(done));
+}
+
+void Stream::shake_hands(Done done) {
+  session_->shake_hands();
+  flush();
+  if (session_->phase() != TlsSession::Phase::kHandshake) return complete_later(std::move(done));
+  receive([this, done = std::move(done)](const asio::error_code& error) mutable {
+    error ? done(error) : shake_hands(std::move(done));
+  });
+}
+
+// --- Reading -------------------------------------------------------------------------------------
+
+void Stream::receive(Done done) {
+  socket_.async_read_some(asio::buffer(input_),
+                          [self = shared_from_this(), done = std::move(done)](
+                              const asio::error_code& error, std::size_t bytes) mutable {
+                            if (!error)
+                              self->session_->add_input(std::span(self->input_).first(bytes));
+                            done(error);
+                          });
+}
+
+// The session may still hold bytes of an earlier receive().
+void Stream::read_tls(std::span<std::byte> room, Transferred done) {
+  is_read_cancelled_ = false;
+  const std::size_t bytes = session_->read(room);
+  if (bytes == 0 && !tls_error()) return read_record(room, std::move(done));
+  complete_later([bytes, done = std::move(done)](const asio::error_code& error) mutable {
+    done(bytes > 0 ? asio::error_code() : error, bytes);
+  });
+}
+
+void Stream::read_record(std::span<std::byte> room, Transferred done) {
+  receive([this, room, done = std::move(done)](const asio::error_code& error) mutable {
+    if (error) return done(error, 0);
+    if (const std::size_t bytes = session_->read(room); bytes > 0) return done({}, bytes);
+    if (tls_error()) return done(tls_error(), 0);
+    if (is_read_cancelled_) return done(asio::error::operation_aborted, 0);
+    read_record(room, std::move(done));
+  });
+}
+
+void Stream::cancel_read() {
+  is_read_cancelled_ = true;
+  asio::error_code ignored;
+  socket_.cancel(ignored);
+}
+
+// --- Writing -------------------------------------------------------------------------------------
+
+std::optional<std::size_t> Stream::write_now(std::span<iovec> parts) {
+  if (session_ == nullptr) return send(parts);
+  if (awaits_room_) return 0;
+  for (const iovec& part : parts) stage(part.iov_base, part.iov_len);
+  const std::size_t bytes = encrypt_staged();
+  return is_broken_ ? std::nullopt : std::optional(bytes);
+}
+
+void Stream::write_tls(Transferred done) {
+  const std::size_t bytes = encrypt_staged();
+  wait_writable([this, bytes, done = std::move(done)](const asio::error_code&) mutable {
+    is_broken_ ? done(asio::error::broken_pipe, 0) : done({}, bytes);
+  });
+}
+
+void Stream::stage(const void* plain, std::size_t size) {
+  const auto* const first = static_cast<const std::byte*>(plain);
+  staged_.insert(staged_.end(), first, first + std::min(size, input_.size() - staged_.size()));
+}
+
+std::size_t Stream::encrypt_staged() {
+  const std::size_t bytes = staged_.size();
+  session_->write(staged_);
+  staged_.clear();
+  flush();
+  if (tls_error()) {
+    is_broken_ = true;
+    ::shutdown(socket_.native_handle(), SHUT_RDWR);
+  }
+  return bytes;
+}
+
+void Stream::flush() {
+  session_->take_output(output_);
+  if (awaits_room_) return;
+  if (!output_.empty()) {
+    iovec all = {output_.data(), output_.size()};
+    const std::size_t gone = send({&all, 1}).value_or(output_.size());
+    output_.erase(output_.begin(), output_.begin() + static_cast<std::ptrdiff_t>(gone));
+  }
+  if (output_.empty()) {
+    if (is_finishing_) finish_writing();
+    return;
+  }
+  awaits_room_ = true;
+  // After an error the next send fails too.
+  socket_.async_wait(Socket::wait_write, [self = shared_from_this()](const asio::error_code&) {
+    self->awaits_room_ = false;
+    self->flush();
+  });
+}
+
+std::optional<std::size_t> Stream::send(std::span<iovec> parts) {
+  msghdr message = {};
+  message.msg_iov = parts.data();
+  message.msg_iovlen = parts.size();
+  const ssize_t sent = ::sendmsg(socket_.native_handle(), &message, MSG_NOSIGNAL | MSG_DONTWAIT);
+  if (sent >= 0) return static_cast<std::size_t>(sent);
+  if (errno == EAGAIN || errno == EINTR) return 0;
+  is_broken_ = true;
+  ::shutdown(socket_.native_handle(), SHUT_RDWR);
+  return std::nullopt;
+}
+
+void Stream::wait_writable(Done done) {
+  if (session_ == nullptr) return socket_.async_wait(Socket::wait_write, std::move(done));
+  if (!awaits_room_) return complete_later(std::move(done));
+  socket_.async_wait(Socket::wait_write, [self = shared_from_this(),
+                                          done = std::move(done)](const asio::error_code&) mutable {
+    self->wait_writable(std::move(done));
+  });
+}
+
+void Stream::finish_writing() {
+  is_finishing_ = true;
+  if (output_.empty()) ::shutdown(socket_.native_handle(), SHUT_WR);
+}
+
+// --- The rest ------------------------------------------------------------------------------------
+
+void Stream::close() {
+  asio::error_code ignored;
+  socket_.close(ignored);
+}
+
+asio::error_code Stream::tls_error() const {
+  if (session_->phase() != TlsSession::Phase::kEnded) return {};
+  return asio::error::connection_aborted;
+}
+
+void Stream::complete_later(Done done) {
+  asio::post(get_executor(), [self = shared_from_this(), done = std::move(done)]() mutable {
+    done(self->tls_error());
+  });
+}
+
+std::string Stream::address(bool with_port) const {
+  asio::error_code gone;
+  const asio::ip::tcp::endpoint other = socket_.remote_endpoint(gone);
+  if (gone) return "an unknown address";
+  return with_port ? text_of(other) : other.address().to_string();
+}
+
+}  // namespace synod::tcp_detail

@@ -1,0 +1,470 @@
+#include <synod/tcp_communicator.hpp>
+
+#include <synod/detail/check.hpp>
+#include <synod/wire.hpp>
+
+#include "host/shared/crowded_host.hpp"
+#include "host/shared/system_seed.hpp"
+#include "host/shared/warning_filter.hpp"
+#include "host/tcp/certificate_watch.hpp"
+#include "host/tcp/tcp_address.hpp"
+#include "host/tcp/tcp_peer.hpp"
+
+#include <asio/post.hpp>
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+namespace synod {
+
+using tcp_detail::Frame;
+using tcp_detail::Socket;
+using tcp_detail::TcpConnection;
+using tcp_detail::TcpPeer;
+using tcp_detail::Timer;
+using tcp_detail::Verdict;
+using Tcp = asio::ip::tcp;
+
+namespace {
+
+// The pause after a failed accept, for example when file descriptors run out.
+constexpr Duration kAcceptPause = std::chrono::milliseconds(100);
+
+}  // namespace
+
+// Shared with pending handlers, which do nothing after stop().
+class TcpCommunicator::Implementation final : public std::enable_shared_from_this<Implementation>,
+                                              private tcp_detail::TcpConnectionOwner {
+ public:
+  Implementation(Strand strand, std::string address, TcpOptions options)
+      : shared_{.strand = strand,
+                .options = options,
+                .stats = {},
+                .prng = Prng(options.seed != 0 ? options.seed : system_seed()),
+                .self = {},
+                .name = {},
+                .owner = this,
+                .warn = [this](std::string text) { warn_later(std::move(text)); },
+                .gone = [this](NodeId node) { report_gone_later(node); },
+                .retired = {}},
+        address_(std::move(address)),
+        acceptor_(strand),
+        accept_pause_(strand),
+        certificate_timer_(strand) {}
+
+  absl::Status listen();
+  std::uint16_t port() const { return port_; }
+  const TcpStats& stats() const { return shared_.stats; }
+  bool is_connected(NodeId id) const;
+  NetworkStatus status() const;
+
+  void start(const LocalIdentity& self, Receiver& receiver);
+  void belong(ClusterId cluster);
+  void send(std::span<const Outgoing> turn);
+  void reach(const std::vector<Member>& members);
+  void stop();
+
+ private:
+  void watch_certificate();
+  void accept();
+  void on_accepted(Socket socket);
+  Frame encode(const Message& message);
+  TcpPeer* find(NodeId id) const;
+  TcpPeer& peer(NodeId id);
+  [[nodiscard]] bool is_stranger(ClusterId cluster) const;
+  void refuse(TcpConnection& connection, ClusterId cluster);
+  [[nodiscard]] std::shared_ptr<TcpConnection> guest_to_drop() const;
+  void limit_guests();
+  [[nodiscard]] bool make_room_for_guest();
+  void drop(const std::shared_ptr<TcpConnection>& guest);
+  void warn_later(std::string text);
+  void warn_once(std::string text);
+  void report_gone_later(NodeId node);
+
+  Verdict on_hello(TcpConnection& connection) override;
+  void on_refused(TcpConnection& connection, const RefusedConnection& why) override;
+  void on_up(TcpConnection& connection) override;
+  void on_received(TcpConnection& connection, std::span<Received> received) override;
+  void on_long_frame(TcpConnection& connection) override;
+  void on_grown() override { limit_guests(); }
+  void on_writable(TcpConnection& connection) override;
+  void on_ended(TcpConnection& connection) override;
+
+  TcpPeer::Shared shared_;
+  const std::string address_;
+  tcp_detail::TcpAcceptor acceptor_;
+  Timer accept_pause_;
+  Timer certificate_timer_;
+  CertificateWatch certificate_watch_;
+  std::uint16_t port_ = 0;
+  Envelope envelope_;
+  Receiver* receiver_ = nullptr;  // Null before start() and after stop().
+
+  std::map<NodeId, std::shared_ptr<TcpPeer>> peers_;
+  // Accepted, and not up yet; the oldest first.
+  std::vector<std::shared_ptr<TcpConnection>> greeting_;
+  std::vector<TcpPeer*> touched_;  // By the current send().
+  tcp_detail::WarningFilter warnings_{6 * shared_.options.stranger_redial};
+};
+
+absl::Status TcpCommunicator::Implementation::listen() {
+  const auto where = tcp_detail::parse_address(address_);
+  if (!where) {
+    return absl::InvalidArgumentError("\"" + address_ + "\" is not of the form HOST:PORT.");
+  }
+  if (const asio::error_code error = tcp_detail::listen_at(*where, acceptor_)) {
+    return absl::UnavailableError("Cannot listen at " + address_ + ": " +
+                                  tcp_detail::text_of(error) + ".");
+  }
+  port_ = acceptor_.local_endpoint().port();
+  return absl::OkStatus();
+}
+
+bool TcpCommunicator::Implementation::is_connected(NodeId id) const {
+  const TcpPeer* const found = find(id);
+  return found != nullptr && found->is_connected();
+}
+
+void TcpCommunicator::Implementation::start(const LocalIdentity& self, Receiver& receiver) {
+  SYNOD_CHECK(acceptor_.is_open(), "listen() succeeds before start()");
+  SYNOD_CHECK(receiver_ == nullptr, "start() is called once");
+  receiver_ = &receiver;
+  envelope_ = {.cluster = self.cluster, .from = self.id, .incarnation = self.incarnation};
+  shared_.self = {.version = kOldestFormat,
+                  .cluster = self.cluster,
+                  .id = self.id,
+                  .incarnation = self.incarnation,
+                  .session = system_seed(),
+                  .verdict = Verdict::kWelcome};
+  shared_.name = self.cluster;
+  accept();
+  if (shared_.options.tls != nullptr) watch_certificate();
+}
+
+void TcpCommunicator::Implementation::watch_certificate() {
+  certificate_timer_.expires_after(std::chrono::seconds(1));
+  certificate_timer_.async_wait([self = shared_from_this()](const asio::error_code& stopped) {
+    if (stopped || self->receiver_ == nullptr) return;
+    self->watch_certificate();
+    const auto now = std::chrono::floor<std::chrono::seconds>(std::chrono::system_clock::now());
+    for (std::string& text :
+         self->certificate_watch_.look(self->shared_.options.tls->status(), now)) {
+      if (self->receiver_ != nullptr) self->receiver_->warn(std::move(text));
+    }
+  });
+}
+
+NetworkStatus TcpCommunicator::Implementation::status() const {
+  NetworkStatus status;
+  for (const auto& [id, each] : peers_) {
+    if (!each->is_guest()) status.peers.push_back(each->traffic());
+  }
+  status.refusals = shared_.stats.refusals;
+  status.refusals[RefusalReason::kStranger] += shared_.stats.other_versions;
+  status.messages_dropped = shared_.stats.frames_dropped;
+  if (shared_.options.tls != nullptr) status.tls = shared_.options.tls->status();
+  return status;
+}
+
+void TcpCommunicator::Implementation::belong(ClusterId cluster) {
+  envelope_.cluster = cluster;
+  shared_.self.cluster = cluster;
+}
+
+void TcpCommunicator::Implementation::accept() {
+  acceptor_.async_accept([self = shared_from_this()](const asio::error_code& error, Socket socket) {
+    if (self->receiver_ == nullptr) return;
+    if (!error) {
+      self->on_accepted(std::move(socket));
+      return self->accept();
+    }
+    self->accept_pause_.expires_after(kAcceptPause);
+    self->accept_pause_.async_wait([self](const asio::error_code& stopped) {
+      if (!stopped && self->receiver_ != nullptr) self->accept();
+    });
+  });
+}
+
+void TcpCommunicator::Implementation::on_accepted(Socket socket) {
+  if (greeting_.size() >= shared_.options.handshakes_max) {
+    ++shared_.stats.handshakes_dropped;
+    const auto dropped = tcp_detail::oldest_of_crowded_host(greeting_, &TcpConnection::address);
+    (*dropped)->close();
+    greeting_.erase(dropped);
+  }
+  greeting_.push_back(std::make_shared<TcpConnection>(
+      std::move(socket), shared_.self, shared_.options, shared_.stats, *shared_.owner));
+  greeting_.back()->accept();
+}
+
+void TcpCommunicator::Implementation::send(std::span<const Outgoing> turn) {
+  if (receiver_ == nullptr) return;
+  touched_.clear();
+  for (const Outgoing& outgoing : turn) {
+    Frame frame;  // One for all receivers.
+    for (const NodeId id : outgoing.to) {
+      TcpPeer* const receiver = find(id);
+      if (receiver == nullptr) {
+        ++shared_.stats.receivers_unknown;
+        continue;
+      }
+      if (!frame) frame = encode(outgoing.message);
+      if (!frame) break;
+      receiver->push(frame);
+      if (std::find(touched_.begin(), touched_.end(), receiver) == touched_.end()) {
+        touched_.push_back(receiver);
+      }
+    }
+  }
+  for (TcpPeer* const receiver : touched_) receiver->flush();
+  if (std::ranges::any_of(touched_, &TcpPeer::is_guest)) limit_guests();
+}
+
+// The guest connection that uses the most memory; null if the total is within the limit.
+std::shared_ptr<TcpConnection> TcpCommunicator::Implementation::guest_to_drop() const {
+  std::shared_ptr<TcpConnection> largest;
+  std::uint64_t most = 0;
+  std::uint64_t total = 0;
+  const auto count = [&](const std::shared_ptr<TcpConnection>& connection, std::uint64_t queued) {
+    const std::uint64_t bytes = connection->buffer_bytes() + queued;
+    total += bytes;
+    if (bytes > most) largest = connection;
+    most = std::max(most, bytes);
+  };
+  for (const auto& [id, each] : peers_) {
+    if (each->is_guest() && each->is_connected()) count(each->connection(), each->queued_bytes());
+  }
+  // Also those of members: any program can claim a member's id, again and again.
+  for (const auto& connection : shared_.retired) count(connection, 0);
+  const std::uint64_t two_frames = std::uint64_t{2} * shared_.options.limits.frame_bytes_max;
+  return total > std::max(shared_.options.guest_bytes_max, two_frames) ? largest : nullptr;
+}
+
+void TcpCommunicator::Implementation::limit_guests() {
+  while (const std::shared_ptr<TcpConnection> connection = guest_to_drop()) {
+    warn_later("non-members hold too much of this node's memory, so it closed a connection from " +
+               connection->address() +
+               ". If many nodes are joining, raise TcpOptions::guest_bytes_max. Otherwise keep "
+               "other programs away from this port");
+    drop(connection);
+  }
+}
+
+// Guests take turns: the caller may be a new member, and the only one that can bring this node up
+// to date (H29).
+bool TcpCommunicator::Implementation::make_room_for_guest() {
+  std::vector<std::shared_ptr<TcpConnection>> guests;
+  for (const auto& [id, each] : peers_) {
+    if (each->is_guest() && each->is_connected()) guests.push_back(each->connection());
+  }
+  if (guests.size() < shared_.options.guests_max) return true;
+  const auto oldest = std::ranges::min_element(guests, {}, &TcpConnection::up_since);
+  const auto long_ago = std::chrono::steady_clock::now() - shared_.options.stranger_redial;
+  if (oldest == guests.end() || (*oldest)->up_since() > long_ago) return false;
+  drop(*oldest);
+  return true;
+}
+
+void TcpCommunicator::Implementation::drop(const std::shared_ptr<TcpConnection>& guest) {
+  ++shared_.stats.guests_dropped;
+  guest->close();
+  on_ended(*guest);
+}
+
+Frame TcpCommunicator::Implementation::encode(const Message& message) {
+  auto bytes = std::make_shared<Bytes>();
+  encode_frame(envelope_, message, *bytes);
+  if (bytes->size() <= shared_.options.limits.frame_bytes_max) return bytes;
+  ++shared_.stats.frames_refused;
+  return nullptr;
+}
+
+void TcpCommunicator::Implementation::reach(const std::vector<Member>& members) {
+  if (receiver_ == nullptr) return;
+  for (const auto& [id, known] : peers_) {
+    const bool stays = std::any_of(members.begin(), members.end(),
+                                   [id = id](const Member& member) { return member.id == id; });
+    if (!stays) known->leave();
+  }
+  std::erase_if(peers_, [](const auto& known) {
+    const bool gone = known.second->is_guest() && !known.second->is_connected();
+    if (gone) known.second->close();
+    return gone;
+  });
+  std::map<NodeId, std::vector<std::string>> addresses;
+  for (const Member& member : members) {
+    if (member.id == shared_.self.id) continue;
+    const bool usable = tcp_detail::parse_address(member.address).has_value();
+    std::vector<std::string>& known = addresses[member.id];
+    if (usable) known.push_back(member.address);
+    if (usable || member.address.empty()) continue;
+    warn_later("the address of node " + to_string(member.id) + ", \"" + member.address +
+               "\", is not of the form HOST:PORT: this node cannot call it");
+  }
+  for (auto& [id, known] : addresses) peer(id).reach(std::move(known));
+}
+
+void TcpCommunicator::Implementation::stop() {
+  receiver_ = nullptr;
+  asio::error_code ignored;
+  acceptor_.close(ignored);
+  accept_pause_.cancel();
+  certificate_timer_.cancel();
+  for (const auto& [id, known] : peers_) known->close();
+  for (const auto& connection : greeting_) connection->close();
+  for (const auto& connection : shared_.retired) connection->close();
+  peers_.clear();
+  greeting_.clear();
+  shared_.retired.clear();
+}
+
+TcpPeer* TcpCommunicator::Implementation::find(NodeId id) const {
+  const auto found = peers_.find(id);
+  return found == peers_.end() ? nullptr : found->second.get();
+}
+
+TcpPeer& TcpCommunicator::Implementation::peer(NodeId id) {
+  std::shared_ptr<TcpPeer>& known = peers_[id];
+  if (!known) known = std::make_shared<TcpPeer>(id, shared_);
+  return *known;
+}
+
+// A node without a cluster cannot tell, and leaves the decision to its peer.
+bool TcpCommunicator::Implementation::is_stranger(ClusterId cluster) const {
+  const bool knows = shared_.self.cluster != shared_.name;
+  return knows && cluster != shared_.self.cluster && cluster != shared_.name;
+}
+
+void TcpCommunicator::Implementation::refuse(TcpConnection& connection, ClusterId cluster) {
+  const tcp_detail::Hello& other = connection.peer();
+  const bool refused = other.verdict != Verdict::kWelcome;
+  ++shared_.stats.refusals[refused ? RefusalReason::kByPeer : RefusalReason::kStranger];
+  if (TcpPeer* const wanted = connection.is_dialled() ? find(connection.expected()) : nullptr) {
+    wanted->found_a_stranger();
+  }
+  std::string text = tcp_detail::describe_stranger(shared_.self, other,
+                                                   is_stranger(cluster) ? cluster : ClusterId(),
+                                                   connection.address(), connection.expected());
+  warn_once(std::move(text));
+}
+
+// Defers the warning, because the receiver may be the current caller.
+void TcpCommunicator::Implementation::warn_later(std::string text) {
+  asio::post(shared_.strand, [self = shared_from_this(), text = std::move(text)]() mutable {
+    if (self->receiver_ != nullptr) self->warn_once(std::move(text));
+  });
+}
+
+void TcpCommunicator::Implementation::report_gone_later(NodeId node) {
+  asio::post(shared_.strand, [self = shared_from_this(), node] {
+    if (self->receiver_ != nullptr && !self->is_connected(node)) self->receiver_->gone(node);
+  });
+}
+
+void TcpCommunicator::Implementation::warn_once(std::string text) {
+  if (warnings_.pass(text)) receiver_->warn(std::move(text));
+}
+
+Verdict TcpCommunicator::Implementation::on_hello(TcpConnection& connection) {
+  const tcp_detail::Hello& hello = connection.peer();
+  const bool expected = !connection.is_dialled() || connection.expected() == hello.id;
+  if (hello.verdict != Verdict::kWelcome || is_stranger(hello.cluster) || hello.id == NodeId() ||
+      hello.id == shared_.self.id || !expected) {
+    refuse(connection, hello.cluster);
+    return Verdict::kStranger;
+  }
+  TcpPeer* const known = find(hello.id);
+  using Rival = tcp_detail::TcpPeer::Rival;
+  const Rival rival = known != nullptr ? known->rival(connection) : Rival::kNone;
+  if (rival == Rival::kGone) return Verdict::kTwin;
+  const bool is_taken = known != nullptr && !connection.is_dialled() && known->is_taken_from(hello);
+  if (rival == Rival::kDoubled || is_taken) {
+    refuse(connection, hello.cluster);
+    return Verdict::kTwin;
+  }
+  if (known != nullptr || make_room_for_guest()) return Verdict::kWelcome;
+  ++shared_.stats.guests_refused;
+  return Verdict::kFull;
+}
+
+void TcpCommunicator::Implementation::on_up(TcpConnection& connection) {
+  std::erase(greeting_, connection.shared_from_this());
+  peer(connection.peer().id).adopt(connection);
+}
+
+// Two nodes that were in no cluster when they said hello may each have found another one since.
+void TcpCommunicator::Implementation::on_received(TcpConnection& connection,
+                                                  std::span<Received> received) {
+  TcpPeer* const found = find(connection.peer().id);
+  if (found != nullptr) found->count_received(connection.take_bytes_received());
+  const bool reached = found != nullptr && found->is_reached(connection.peer().session);
+  for (Received& each : received) each.reached = reached;
+  if (is_stranger(received.back().cluster)) {
+    refuse(connection, received.back().cluster);
+    connection.close();
+    return on_ended(connection);
+  }
+  receiver_->receive(received);
+}
+
+void TcpCommunicator::Implementation::on_refused(TcpConnection& connection,
+                                                 const RefusedConnection& why) {
+  const bool dialled = connection.is_dialled();
+  std::string text = "no connection with " +
+                     (dialled ? "node " + to_string(connection.expected()) : "a caller") + " at " +
+                     connection.address() + ": " + why.text;
+  if (TcpPeer* const wanted = find(connection.expected())) wanted->found_a_stranger();
+  if (warnings_.has_passed(text)) return;
+  if (dialled || warnings_.take_turn_of_caller(why.reason)) warn_later(std::move(text));
+}
+
+void TcpCommunicator::Implementation::on_long_frame(TcpConnection& connection) {
+  warn_once("node " + to_string(connection.peer().id) + " at " + connection.address() +
+            " sends messages that are longer than this node reads: set Limits::frame_bytes_max to "
+            "the same value at all nodes, here it is " +
+            std::to_string(shared_.options.limits.frame_bytes_max) + " bytes");
+}
+
+void TcpCommunicator::Implementation::on_writable(TcpConnection& connection) {
+  if (TcpPeer* const found = find(connection.peer().id)) found->flush();
+}
+
+void TcpCommunicator::Implementation::on_ended(TcpConnection& connection) {
+  const std::shared_ptr<TcpConnection> ended = connection.shared_from_this();
+  std::erase(greeting_, ended);
+  std::erase(shared_.retired, ended);
+  const NodeId id = connection.is_dialled() ? connection.expected() : connection.peer().id;
+  TcpPeer* const found = find(id);
+  if (found == nullptr) return;
+  found->lost(connection);
+  if (!found->is_guest() || found->is_connected()) return;
+  found->close();
+  peers_.erase(id);
+}
+
+TcpCommunicator::TcpCommunicator(Strand strand, std::string address, TcpOptions options)
+    : implementation_(
+          std::make_shared<Implementation>(std::move(strand), std::move(address), options)) {}
+TcpCommunicator::~TcpCommunicator() { implementation_->stop(); }
+
+absl::Status TcpCommunicator::listen() { return implementation_->listen(); }
+std::uint16_t TcpCommunicator::port() const { return implementation_->port(); }
+const TcpStats& TcpCommunicator::stats() const { return implementation_->stats(); }
+bool TcpCommunicator::is_connected(NodeId id) const { return implementation_->is_connected(id); }
+
+void TcpCommunicator::start(const LocalIdentity& self, Receiver& receiver) {
+  implementation_->start(self, receiver);
+}
+void TcpCommunicator::belong(ClusterId cluster) { implementation_->belong(cluster); }
+void TcpCommunicator::send(std::span<const Outgoing> turn) { implementation_->send(turn); }
+void TcpCommunicator::reach(const std::vector<Member>& members) { implementation_->reach(members); }
+std::string TcpCommunicator::address_refusal(const std::string& address) const {
+  const auto where = tcp_detail::parse_address(address);
+  const bool is_sound = where.has_value() && !where->host.empty() && where->port != "0";
+  return is_sound ? "" : "the address \"" + address + "\" is not of the form HOST:PORT";
+}
+NetworkStatus TcpCommunicator::status() const { return implementation_->status(); }
+void TcpCommunicator::stop() { implementation_->stop(); }
+
+}  // namespace synod

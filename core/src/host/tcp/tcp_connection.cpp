@@ -1,0 +1,277 @@
+#include "host/tcp/tcp_connection.hpp"
+
+#include <synod/wire.hpp>
+
+#include <asio/buffer.hpp>
+#include <asio/read.hpp>
+
+#include <netinet/tcp.h>
+#include <sys/socket.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <utility>
+
+namespace synod::tcp_detail {
+namespace {
+
+constexpr std::size_t kGatherMax = 1024;  // IOV_MAX on Linux.
+// How long this side waits for the peer to close a retired connection.
+constexpr Duration kRetiredMax = std::chrono::seconds(1);
+constexpr std::size_t kTlsBufferBytes = 128u << 10;
+constexpr int kKeepaliveSeconds = 5;
+
+bool set_option(int socket, int level, int name, int value) {
+  return setsockopt(socket, level, name, &value, sizeof(value)) == 0;
+}
+
+}  // namespace
+
+TcpConnection::TcpConnection(Socket socket, const Hello& self, const TcpOptions& options,
+                             TcpStats& stats, TcpConnectionOwner& owner)
+    : stream_(std::make_shared<Stream>(std::move(socket))),
+      timer_(stream_->get_executor()),
+      self_(self),
+      options_(options),
+      stats_(stats),
+      owner_(&owner),
+      frames_(options.limits, options.read_bytes) {}
+
+void TcpConnection::dial(NodeId peer, const asio::ip::tcp::endpoint& endpoint) {
+  dialled_ = true;
+  expected_ = peer;
+  ++stats_.dialled;
+  end_after(std::min(options_.connect_timeout, options_.handshake_timeout));
+  stream_->socket().async_connect(
+      endpoint,
+      [self = shared_from_this()](const asio::error_code& error) { self->on_dialled(error); });
+}
+
+void TcpConnection::on_dialled(const asio::error_code& error) {
+  if (owner_ == nullptr) return;
+  if (error || !prepare_socket()) return end();
+  end_after(options_.handshake_timeout);
+  secure();
+}
+
+void TcpConnection::accept() {
+  ++stats_.accepted;
+  end_after(options_.handshake_timeout);
+  // After an error the read fails, which ends the connection.
+  if (!prepare_socket()) stream_->close();
+  secure();
+}
+
+void TcpConnection::secure() {
+  address_ = stream_->address(dialled_);
+  if (options_.tls == nullptr) return exchange_hellos();
+  stream_->secure(options_.tls->begin(dialled_ ? TlsRole::kDialsNode : TlsRole::kAcceptsNode),
+                  kTlsBufferBytes, [self = shared_from_this()](const asio::error_code& error) {
+                    if (self->owner_ == nullptr) return;
+                    if (error) return self->fail();
+                    if (!self->dialled_ || self->check_certificate(self->expected_))
+                      self->exchange_hellos();
+                  });
+}
+
+void TcpConnection::exchange_hellos() {
+  if (dialled_) send_hello();
+  read_hello();
+}
+
+bool TcpConnection::check_certificate(NodeId node) {
+  const TlsSession* const tls = stream_->tls();
+  if (tls == nullptr || tls->peer().node == node) return true;
+  const std::string found = "its certificate names " + describe(tls->peer());
+  refuse({RefusalReason::kWrongName, dialled_
+                                         ? found + ": correct the address in this node's list"
+                                         : found + ", but it calls itself node " + to_string(node) +
+                                               ": check whether that certificate was stolen"});
+  return false;
+}
+
+void TcpConnection::refuse(const RefusedConnection& why) {
+  ++stats_.refusals[why.reason];
+  owner_->on_refused(*this, why);
+  end();
+}
+
+void TcpConnection::fail() {
+  const std::optional<RefusedConnection> why = stream_->refusal();
+  why.has_value() ? refuse(*why) : end();
+}
+
+bool TcpConnection::prepare_socket() {
+  const int native = stream_->socket().native_handle();
+  const auto unacknowledged = std::chrono::milliseconds(
+      std::chrono::duration_cast<std::chrono::milliseconds>(options_.unacknowledged_max));
+  return set_option(native, IPPROTO_TCP, TCP_NODELAY, 1) &&
+         set_option(native, IPPROTO_TCP, TCP_USER_TIMEOUT,
+                    static_cast<int>(unacknowledged.count())) &&
+         set_option(native, SOL_SOCKET, SO_KEEPALIVE, 1) &&
+         set_option(native, IPPROTO_TCP, TCP_KEEPIDLE, kKeepaliveSeconds) &&
+         set_option(native, IPPROTO_TCP, TCP_KEEPINTVL, kKeepaliveSeconds);
+}
+
+bool TcpConnection::is_left() {
+  std::byte next;
+  const ssize_t there =
+      ::recv(stream_->socket().native_handle(), &next, 1, MSG_PEEK | MSG_DONTWAIT);
+  return there == 0 || (there < 0 && errno != EAGAIN && errno != EWOULDBLOCK);
+}
+
+void TcpConnection::send_hello(Verdict verdict) {
+  Hello self = self_;
+  self.verdict = verdict;
+  std::array<std::byte, kHelloBytes> hello = encode_hello(self);
+  iovec all = {hello.data(), hello.size()};
+  // A new socket's buffer has room for the hello. If the send still fails, make the read fail.
+  if (stream_->write_now({&all, 1}) != hello.size())
+    ::shutdown(stream_->socket().native_handle(), SHUT_RDWR);
+}
+
+void TcpConnection::read_hello() {
+  asio::async_read(*stream_, asio::buffer(hello_.data(), hello_.size()),
+                   [self = shared_from_this()](const asio::error_code& error, std::size_t) {
+                     self->on_hello(error);
+                   });
+}
+
+void TcpConnection::on_hello(const asio::error_code& error) {
+  if (owner_ == nullptr) return;
+  if (error) return fail();
+  switch (decode_hello(hello_, peer_)) {
+    case HelloStatus::kSound:
+      break;
+    case HelloStatus::kNone:
+      if (const std::string why = describe_other_protocol(hello_); !why.empty()) {
+        return refuse({RefusalReason::kStranger, why});
+      }
+      ++stats_.refusals[RefusalReason::kStranger];
+      return end();
+    case HelloStatus::kOtherVersion:
+      ++stats_.other_versions;
+      owner_->on_refused(
+          *this, {RefusalReason::kStranger,
+                  "it uses another version of Synod's messages: upgrade one release at a time"});
+      return end();
+  }
+  if (!check_certificate(peer_.id)) return;
+  const Verdict verdict = owner_->on_hello(*this);
+  if (owner_ == nullptr) return;
+  if (!dialled_) send_hello(verdict);
+  if (verdict != Verdict::kWelcome) return end();
+  timer_.cancel();
+  up_ = true;
+  up_since_ = std::chrono::steady_clock::now();
+  ++stats_.handshakes_completed;
+  owner_->on_up(*this);
+  if (owner_ != nullptr) read();
+}
+
+void TcpConnection::read() {
+  const std::size_t before = buffer_bytes();
+  const std::span<std::byte> room = frames_.room();
+  if (buffer_bytes() > before) owner_->on_grown();
+  if (owner_ == nullptr) return;
+  stream_->async_read_some(
+      asio::buffer(room.data(), room.size()),
+      [self = shared_from_this()](const asio::error_code& error, std::size_t bytes) {
+        self->on_read(error, bytes);
+      });
+}
+
+void TcpConnection::on_read(const asio::error_code& error, std::size_t bytes) {
+  if (owner_ == nullptr) return;
+  if (error) return fail();
+  ++stats_.reads;
+  stats_.bytes_received += bytes;
+  bytes_received_ += bytes;
+  frames_.filled(bytes);
+  const TcpFrames::Taken taken = frames_.take(peer_.id, received_);
+  stats_.frames_unknown += taken.unknown;
+  stats_.frames_too_long += taken.too_long;
+  if (taken.too_long > 0) owner_->on_long_frame(*this);
+  if (owner_ == nullptr) return;  // The warning may have been all that a stopping node waited for.
+  count(taken.fault);
+  hand_over();
+  if (owner_ == nullptr) return;
+  if (taken.fault != StreamFault::kNone) return end();
+  read();
+}
+
+void TcpConnection::hand_over() {
+  stats_.frames_received += received_.size();
+  if (!received_.empty()) owner_->on_received(*this, received_);
+  received_.clear();
+}
+
+void TcpConnection::count(StreamFault fault) {
+  switch (fault) {
+    case StreamFault::kNone:
+      break;
+    case StreamFault::kDamaged:
+      ++stats_.frames_damaged;
+      break;
+    case StreamFault::kOtherVersion:
+      ++stats_.other_versions;
+      break;
+  }
+}
+
+void TcpConnection::write(TcpSendQueue& queue) {
+  if (!up_ || writing_ || retired_ || owner_ == nullptr) return;
+  while (!queue.empty()) {
+    std::array<iovec, kGatherMax> parts;
+    const TcpSendQueue::Gathered gathered = queue.gather(parts);
+    const auto written = stream_->write_now(std::span(parts).first(gathered.parts));
+    if (!written.has_value()) return;  // The read fails, and its handler ends the connection.
+    if (*written > 0) ++stats_.writes;
+    stats_.bytes_sent += *written;
+    stats_.frames_sent += queue.written(*written);
+    if (*written < gathered.bytes) return wait_writable();
+  }
+}
+
+void TcpConnection::wait_writable() {
+  writing_ = true;
+  stream_->wait_writable([self = shared_from_this()](const asio::error_code& error) {
+    self->writing_ = false;
+    if (error || self->owner_ == nullptr) return;
+    self->owner_->on_writable(*self);
+  });
+}
+
+void TcpConnection::retire() {
+  if (retired_ || owner_ == nullptr) return;
+  retired_ = true;
+  stream_->finish_writing();
+  end_after(kRetiredMax);
+}
+
+void TcpConnection::end_after(Duration time) {
+  timer_.expires_after(time);
+  timer_.async_wait([self = shared_from_this()](const asio::error_code& error) {
+    if (error || self->owner_ == nullptr) return;
+    if (!self->up_) ++self->stats_.handshakes_timed_out;
+    if (!self->up_ || self->retired_) self->end();
+  });
+}
+
+void TcpConnection::end() {
+  // The owner may hold the last reference.
+  const std::shared_ptr<TcpConnection> kept = shared_from_this();
+  TcpConnectionOwner* const owner = owner_;
+  close();
+  owner->on_ended(*this);
+}
+
+void TcpConnection::close() {
+  if (owner_ == nullptr) return;
+  owner_ = nullptr;
+  ++stats_.closed;
+  timer_.cancel();
+  stream_->close();
+}
+
+}  // namespace synod::tcp_detail

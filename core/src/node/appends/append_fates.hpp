@@ -1,0 +1,71 @@
+// Ends appends: when their entry takes effect, when the table of origins or the log shows their
+// fate, at their deadline, or when the node stops.
+#pragma once
+
+#include <algorithm>
+#include <optional>
+#include <vector>
+
+#include <synod/decoration.hpp>
+
+#include "node/appends/append_waiters.hpp"
+#include "node/appends/log_questions.hpp"
+#include "node/appends/own_row.hpp"
+#include "node/shared/runner_shared.hpp"
+
+namespace synod {
+
+// Calls each `done` once, and only in run_completions(). An append that ends leaves `waiters`, and
+// releases its number in the own row.
+class AppendFates {
+ public:
+  AppendFates(const RunnerShared& shared, AppendWaiters& waiters, OwnRow& row)
+      : shared_(shared),
+        waiters_(waiters),
+        row_(row),
+        questions_(shared.options.replica.limits.entry_bytes_max) {}
+
+  void on(const Applied& applied);
+  // Ends the append with the fate that the table of origins records.
+  void end_by_fate(WaiterSlot slot);
+  // Makes no more attempts. If the entry's fate is unknown, may ask the log while time remains.
+  void end(WaiterSlot slot, AppendError error);
+  // Ends the append with exactly this error.
+  void complete(WaiterSlot slot, AppendError error);
+  // For a request that never became a waiter.
+  void refuse(AppendDone done, const AppendError& error);
+  // Ends all waiting appends, because the node stops.
+  void end_all(const AppendError& refusal);
+
+  // Makes fail_overdue() check the waiters at `deadline`.
+  void watch(Timestamp deadline) { overdue_at_ = std::min(overdue_at_, deadline); }
+  [[nodiscard]] Timestamp deadline() const { return overdue_at_; }
+  void fail_overdue();
+
+  // Whether next_question() has work.
+  [[nodiscard]] bool may_go_on() const { return questions_.may_go_on(); }
+  // The append that asks the log about entries of unknown fate, if any. The caller must make it.
+  [[nodiscard]] std::optional<AppendRequest> next_question();
+
+  void run_completions();
+
+ private:
+  struct Completion {
+    AppendDone done;
+    absl::StatusOr<AppendReceipt> result;
+  };
+
+  void complete(WaiterSlot slot, AppendReceipt&& receipt);
+  void on_origin_change(const Entry& entry);
+  void on_question_failed(const LogQuestions::Failure& failure);
+
+  const RunnerShared& shared_;
+  AppendWaiters& waiters_;
+  OwnRow& row_;
+  Timestamp overdue_at_ = Timestamp::max();  // No waiter's deadline is earlier.
+  LogQuestions questions_;
+  std::vector<Completion> completions_;
+  std::vector<Completion> completions_at_hand_;
+};
+
+}  // namespace synod

@@ -1,0 +1,107 @@
+// Accepts appends, offers them to the decorations, hands them to the replica, and retries them.
+#pragma once
+
+#include <algorithm>
+#include <cstddef>
+#include <memory>
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include <synod/decoration.hpp>
+#include <synod/node_status.hpp>
+#include <synod/retry.hpp>
+
+#include "node/appends/append_fates.hpp"
+#include "node/appends/append_waiters.hpp"
+#include "node/appends/own_row.hpp"
+#include "node/shared/hooks.hpp"
+#include "node/shared/runner_shared.hpp"
+
+namespace synod {
+
+// Holds each append from its request to its end, which AppendFates decides. Requests from callers
+// and decorations only wait for hand_over(), so no decoration is called inside its own request.
+class Appends {
+ public:
+  Appends(const RunnerShared& shared, Hooks& hooks, StateMachine& state, RunnerStats& stats)
+      : shared_(shared), hooks_(hooks), stats_(stats), row_(shared, state) {}
+  Appends(const Appends&) = delete;
+  Appends& operator=(const Appends&) = delete;
+
+  // Called once, when there is a replica.
+  void start() { row_.draw(); }
+
+  // hand_over() offers the request to the decorations before the place `below`.
+  void queue(AppendRequest&& request, std::size_t below) {
+    queued_.emplace_back(std::move(request), below);
+  }
+  // As in DecorationContext, for the decoration at `place`.
+  void resume(const EntryId& id, std::size_t place);
+  void fail(const EntryId& id, std::size_t place, AppendError error);
+
+  // If either is true, hand_over() has work.
+  [[nodiscard]] bool has_queued() const { return !queued_.empty(); }
+  [[nodiscard]] bool may_go_on() const {
+    return !resumed_.empty() || !failures_.empty() || row_.may_go_on() || fates_.may_go_on();
+  }
+  void hand_over(DiskLoad disk);
+
+  void on(const Applied& applied) { fates_.on(applied); }
+  void on(const AppendFailed& failed);
+  void on_installed();
+  // Call only after an output's last event: the table of origins already reflects all of them.
+  void after_events() {
+    if (row_.take_doubt()) look_for_row(false);
+  }
+
+  [[nodiscard]] Timestamp deadline() const {
+    return std::min(fates_.deadline(), retries_.empty() ? Timestamp::max() : retries_.front().due);
+  }
+  void run_timers();
+
+  // Ends all waiting and queued appends, because the node stops.
+  void end_all(const AppendError& refusal);
+  // Tells the callers of the appends that have ended.
+  void run_completions() { fates_.run_completions(); }
+
+ private:
+  struct Retry {
+    Timestamp due;
+    WaiterHandle waiter;
+  };
+  // An attempt that a decoration took and could not complete.
+  struct Failure {
+    std::size_t place;
+    EntryId id;
+    AppendError error;
+  };
+
+  // Why the node cannot take this append now.
+  [[nodiscard]] std::optional<AppendError> overload(const AppendRequest& request, DiskLoad disk);
+  void accept(AppendWaiter&& waiter, DiskLoad disk);
+  void attempt(AppendWaiter&& waiter);
+  [[nodiscard]] bool offer(AppendWaiter& waiter);
+  void step_or_share(AppendWaiter&& added);
+  void go_on();
+  void attempt_failed(WaiterSlot slot, AppendError error);
+  void queue_awaited(std::optional<AppendRequest> request);
+  void wait_for_number(AppendWaiter&& waiter);
+  void number_those_that_wait();
+  void look_for_row(bool by_snapshot);
+
+  const RunnerShared& shared_;
+  Hooks& hooks_;
+  RunnerStats& stats_;
+  std::shared_ptr<RetryPolicy> default_retry_ = retry_until_deadline();
+  std::vector<AppendWaiter> queued_;
+  std::vector<AppendWaiter> queued_at_hand_;
+  AppendWaiters waiters_;
+  OwnRow row_;
+  AppendFates fates_{shared_, waiters_, row_};
+  std::vector<Retry> retries_;         // A heap, the earliest on top.
+  std::vector<WaiterHandle> resumed_;  // To be attempted in this turn.
+  std::vector<Failure> failures_;
+};
+
+}  // namespace synod

@@ -1,0 +1,72 @@
+#include "node/shared/hooks.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include <synod/detail/check.hpp>
+
+namespace synod {
+
+void Hooks::add(std::unique_ptr<Decoration> decoration,
+                std::unique_ptr<DecorationContext> context) {
+  hooks_.push_back({std::move(decoration), std::move(context)});
+}
+
+std::unique_ptr<Voter> Hooks::wrap(std::unique_ptr<Voter> voter) {
+  for (Hook& hook : hooks_) {
+    voter = hook.decoration->wrap_voter(std::move(voter));
+    SYNOD_CHECK(voter != nullptr, "Decoration::wrap_voter() must not return null.");
+  }
+  return voter;
+}
+
+void Hooks::start() {
+  are_running_ = true;
+  for (Hook& hook : hooks_) hook.decoration->on_start(*hook.context);
+}
+
+void Hooks::shut_down() {
+  if (!std::exchange(are_running_, false)) return;
+  for (Hook& hook : hooks_) hook.decoration->on_shut_down(*hook.context);
+}
+
+void Hooks::deliver(NodeId from, const protocol::Note& note) {
+  for (Hook& hook : hooks_) {
+    if (hook.decoration->name() == note.name) {
+      hook.decoration->on_message(*hook.context, from, note.bytes.bytes());
+      return;
+    }
+  }
+}
+
+Hooks::Taker Hooks::offer(const AppendRequest& request, std::size_t below) {
+  for (std::size_t place = below; place-- > 0;) {
+    Hook& hook = hooks_[place];
+    const AppendVerdict verdict = hook.decoration->on_append(*hook.context, request);
+    if (verdict != AppendVerdict::kProceed) return {verdict, place};
+  }
+  return {};
+}
+
+ReadVerdict Hooks::offer(ReadRequest& request) {
+  for (std::size_t place = hooks_.size(); place-- > 0;) {
+    Hook& hook = hooks_[place];
+    const ReadVerdict verdict = hook.decoration->on_read(*hook.context, request);
+    if (verdict != ReadVerdict::kProceed) return verdict;
+  }
+  return ReadVerdict::kProceed;
+}
+
+Timestamp Hooks::deadline() const {
+  Timestamp earliest = Timestamp::max();
+  for (const Hook& hook : hooks_) earliest = std::min(earliest, hook.decoration->deadline());
+  return earliest;
+}
+
+void Hooks::run_deadlines(Timestamp now) {
+  for (Hook& hook : hooks_) {
+    if (hook.decoration->deadline() <= now) hook.decoration->on_deadline(*hook.context);
+  }
+}
+
+}  // namespace synod

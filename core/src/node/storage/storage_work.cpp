@@ -1,0 +1,197 @@
+#include "node/storage/storage_work.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include <synod/probe.hpp>
+
+#include "base/mutants.hpp"
+
+namespace synod {
+
+StorageWork::StorageWork(const RunnerShared& shared, StorageDriver& driver, Runtime& runtime,
+                         Storage& storage, const StateMachine& state, RunnerStats& stats,
+                         std::vector<Outgoing>& leaving)
+    : shared_(shared),
+      driver_(driver),
+      storage_(storage),
+      state_(state),
+      stats_(stats),
+      leaving_(leaving),
+      writes_(shared.options.replica.limits.lazy_bytes_max),
+      schedule_(shared.options.replica.snapshot_every_bytes, shared.options.replica.storage_retry),
+      snapshot_callers_(runtime, storage) {}
+
+// A node that is restarted again and again would otherwise never take a snapshot, and its journal
+// would grow for ever.
+void StorageWork::recover(const Loaded& loaded) {
+  for (const Record& record : loaded.records) {
+    if (holds_entry(record)) schedule_.entries_written(size_of(record));
+  }
+  if (SYNOD_MUTANT("start-forgets-the-length-of-the-log")) schedule_.checkpoint_written({});
+  if (loaded.wants_checkpoint) schedule_.make_due();
+  if (loaded.snapshot.has_value()) schedule_.saved(*loaded.snapshot);
+}
+
+Timestamp StorageWork::deadline() const {
+  const Timestamp earliest =
+      std::min({disk_watch_.deadline(), write_again_, mark_at_, reads_.deadline()});
+  return writes_wait() ? earliest : std::min(earliest, writes_.deadline());
+}
+
+void StorageWork::run_timers() {
+  if (write_again_ <= shared_.now) {
+    writes_.prepare_retry(schedule_.saved_round());
+    write_in_flight();
+  }
+  if (mark_at_ <= shared_.now) {
+    mark_at_ = Timestamp::max();
+    storage_.mark_durable();
+  }
+  reads_.run_timers();
+  snapshot_if_due();
+}
+
+void StorageWork::start_write() {
+  if (writes_.in_flight() != nullptr || writes_wait()) return;
+  if (schedule_.is_about_to_free()) writes_.drop_replaced(schedule_.saved_round());
+  if (writes_.begin(shared_.now) != nullptr) write_in_flight();
+}
+
+// Writes the batch that was begun; also once more, after it found no space.
+void StorageWork::write_in_flight() {
+  write_again_ = Timestamp::max();
+  disk_watch_.began(shared_.now);
+  std::shared_ptr<const QueuedBatch> batch = writes_.in_flight();
+  const WriteBatch& records = batch->batch;
+  auto done = [this, alive = std::weak_ptr<bool>(alive_),
+               batch = std::move(batch)](absl::Status status) mutable {
+    if (alive.expired()) {
+      return;
+    }
+    batch.reset();  // The queue may then use its buffers again.
+    driver_.run_as_turn([this, &status] { on_write_done(status); });
+  };
+  storage_.keep_free(schedule_.space_wanted());
+  if (storage_.write(records, std::move(done)) == WriteStart::kWritten) {
+    on_write_done(absl::OkStatus());
+  }
+}
+
+// Starts no further write, so that a synchronous storage cannot make the turn recurse.
+void StorageWork::on_write_done(const absl::Status& status) {
+  disk_watch_.ended(shared_.now);
+  if (shared_.has_ended()) return;
+  if (absl::IsResourceExhausted(status)) {
+    on_trouble(std::string(status.message()));
+    return;
+  }
+  if (!status.ok()) {
+    driver_.fail(status);
+    return;
+  }
+  const QueuedBatch& batch = *writes_.in_flight();
+  mark_at_ = std::min(mark_at_, shared_.now.after(std::chrono::seconds(1)));
+  ++stats_.writes;
+  stats_.write_times.add(disk_watch_.status(shared_.now).last_write);
+  stats_.records_written += batch.batch.records.size();
+  // Entries that a checkpoint rewrites do not count towards the next one. A batch with one small
+  // entry consists mostly of its header and its commit mark.
+  constexpr std::uint64_t kBatchOverhead = 128;
+  const std::uint64_t bytes = batch.entry_bytes > 0 ? batch.entry_bytes + kBatchOverhead : 0;
+  batch.batch.checkpoint ? schedule_.checkpoint_written(batch.batch.checkpoint_round)
+                         : schedule_.entries_written(bytes);
+  const std::uint64_t sequence = batch.sequence;
+  writes_.written(leaving_);
+  // The trouble ends only when the node has written enough of its backlog.
+  if (trouble_ && writes_.bytes() <= shared_.options.replica.limits.unwritten_bytes_max / 2) {
+    trouble_ = false;
+    shared_.step(protocol::StorageTrouble{false, {}});
+  }
+  if (sequence > 0) {
+    shared_.step(protocol::Written{sequence});
+  }
+  snapshot_if_due();
+}
+
+void StorageWork::snapshot_if_due() {
+  if (!shared_.active()) return;
+  const bool early = storage_.is_nearly_full() || SYNOD_BUGGIFY("runner.snapshot-early");
+  if (schedule_.begins(shared_.now, early, disk_watch_.space_left()))
+    shared_.step(protocol::TakeSnapshot{});
+}
+
+// A leader whose disk hangs could append nothing, and would block the other nodes. Under a heavy
+// load one write may take long at all nodes: then another leader would be no better.
+void StorageWork::watch_disk() {
+  if (auto warning = disk_watch_.look(shared_.now)) driver_.show(*std::move(warning));
+  if (auto warning = disk_watch_.look_at_space(storage_, schedule_.last_size(), shared_.now))
+    driver_.show(*std::move(warning));
+  // No leader waits longer than ten time-outs for a vote (Pace).
+  const Duration patience = (is_behind() ? 5 : 10) * shared_.options.replica.quorum_timeout;
+  // Only a write of records ends the trouble, so a part of a snapshot counts only if records wait
+  // for it.
+  const Duration delay = writes_wait() && !writes_.idle()
+                             ? disk_watch_.status(shared_.now).current_write
+                             : disk_watch_.current_write_of_records(shared_.now);
+  if (delay <= patience || trouble_) return;
+  SYNOD_MARK("runner.disk-hangs");
+  trouble_ = true;
+  shared_.step(protocol::StorageTrouble{true, "a write has taken several seconds: check the disk"});
+}
+
+void StorageWork::on_trouble(std::string why) {
+  SYNOD_MARK("runner.storage-is-full");
+  write_again_ = shared_.now.after(shared_.options.replica.storage_retry);
+  if (schedule_.space_wanted() > 0) schedule_.make_due();
+  if (!std::exchange(trouble_, true)) {
+    shared_.step(protocol::StorageTrouble{true, std::move(why)});
+  }
+}
+
+void StorageWork::on(const SnapshotTaken& taken) {
+  schedule_.ended(taken.snapshot.has_value(), shared_.now);
+  if (!taken.snapshot.has_value()) {
+    const std::string why(state_.snapshot_failure());
+    return snapshot_callers_.fail(
+        absl::FailedPreconditionError(why.empty() ? "there is no state, or it cannot be saved"
+                                                  : "the state cannot be saved: " + why));
+  }
+  snapshot_callers_.saved(*taken.snapshot);
+  snapshot_if_due();
+}
+
+void StorageWork::pass_on_snapshot_work(protocol::Output& output) {
+  if (output.checkpoint) schedule_.checkpoint_begun(output.checkpoint_round);
+  holds_.set_sent(output.held_snapshot);
+  for (const protocol::SnapshotRead& read : output.snapshot_reads) reads_.start(read);
+  if (!output.snapshot_part.has_value()) return;
+  part_ = std::move(output.snapshot_part);
+  if (part_->offset == 0) schedule_.first_part();
+  disk_watch_.began(shared_.now, DiskWatch::kSnapshot);
+  storage_.save(*part_, [this, alive = std::weak_ptr<bool>(alive_)](const absl::Status& status) {
+    if (!alive.expired()) driver_.run_as_turn([&] { on_part_saved(status); });
+  });
+}
+
+void StorageWork::on_part_saved(const absl::Status& status) {
+  const SnapshotPart part = *std::exchange(part_, std::nullopt);
+  disk_watch_.ended(shared_.now, DiskWatch::kSnapshot);
+  if (shared_.has_ended()) return;
+  if (absl::IsResourceExhausted(status)) {
+    const std::uint64_t size = std::max(part.size_min, schedule_.last_size());
+    const std::string text = "the storage has no space for a snapshot of about " +
+                             std::to_string(size) + " bytes or more: free some space (" +
+                             std::string(status.message()) + ")";
+    if (schedule_.found_no_space(part.size_min) && shared_.active()) driver_.show(Warning{text});
+    snapshot_callers_.fail(absl::ResourceExhaustedError(text));
+    return shared_.step(protocol::PartSaved{false});
+  }
+  if (!status.ok()) return driver_.fail(status);
+  schedule_.part_saved(part.size_min);
+  if (part.is_last) schedule_.saved({part.round, part.size_min});
+  if (part.is_last) holds_.saved({part.round, part.size_min});
+  shared_.step(protocol::PartSaved{});
+}
+
+}  // namespace synod

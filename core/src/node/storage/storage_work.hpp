@@ -1,0 +1,98 @@
+// What a running node asks of its storage: writes, the parts of snapshots, and reads.
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include <synod/node_status.hpp>
+#include <synod/runtime.hpp>
+#include <synod/storage.hpp>
+
+#include "node/shared/runner_shared.hpp"
+#include "node/storage/disk_watch.hpp"
+#include "node/storage/snapshot_callers.hpp"
+#include "node/storage/snapshot_holds.hpp"
+#include "node/storage/snapshot_reads.hpp"
+#include "node/storage/snapshot_schedule.hpp"
+#include "node/storage/storage_driver.hpp"
+#include "node/storage/write_queue.hpp"
+
+namespace synod {
+
+// Has at most one write of records and one part of a snapshot under way. Steps the replica with
+// their results, and with the beginning and the end of trouble with the disk. Messages that waited
+// for a write go to `leaving`.
+class StorageWork {
+ public:
+  StorageWork(const RunnerShared& shared, StorageDriver& driver, Runtime& runtime, Storage& storage,
+              const StateMachine& state, RunnerStats& stats, std::vector<Outgoing>& leaving);
+
+  // The entries that the storage held at the start count towards the next snapshot.
+  void recover(const Loaded& loaded);
+
+  // Takes the records out of `output`, and the messages that wait for them.
+  void gather(protocol::Output& output) { writes_.gather(output, leaving_); }
+  // Begins the next write, if one is due and none is under way.
+  void start_write();
+  // Makes all queued batches due now.
+  void want_all() { writes_.want_all(); }
+
+  void pass_on_snapshot_work(protocol::Output& output);
+  void on(const SnapshotTaken& taken);
+  [[nodiscard]] SnapshotCallers& snapshot_callers() { return snapshot_callers_; }
+  [[nodiscard]] SnapshotHolds& holds() { return holds_; }
+
+  [[nodiscard]] Timestamp deadline() const;
+  void run_timers();
+  void watch_disk();
+
+  [[nodiscard]] DiskStatus status(Timestamp now) const { return disk_watch_.status(now); }
+  // More waits for the disk than this node may hold in memory.
+  [[nodiscard]] bool is_behind() const {
+    return writes_.bytes() > shared_.options.replica.limits.unwritten_bytes_max;
+  }
+  [[nodiscard]] DiskLoad load() const {
+    if (!is_behind()) return DiskLoad::kKeepsUp;
+    return trouble_ ? DiskLoad::kBehindInTrouble : DiskLoad::kBehind;
+  }
+  [[nodiscard]] bool lacks_space() const { return write_again_ != Timestamp::max(); }
+  // Whether a stopping node has nothing more to wait for.
+  [[nodiscard]] bool is_finished() const {
+    return (lacks_space() || writes_.idle()) && !part_.has_value();
+  }
+
+ private:
+  void write_in_flight();
+  void on_write_done(const absl::Status& status);
+  void on_trouble(std::string why);
+  void snapshot_if_due();
+  void on_part_saved(const absl::Status& status);
+  [[nodiscard]] bool writes_wait() const {
+    return part_.has_value() && schedule_.puts_first(*part_);
+  }
+
+  const RunnerShared& shared_;
+  StorageDriver& driver_;
+  Storage& storage_;
+  const StateMachine& state_;
+  RunnerStats& stats_;
+  std::vector<Outgoing>& leaving_;
+  std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);  // Completions hold it weakly.
+
+  WriteQueue writes_;
+  Timestamp write_again_ = Timestamp::max();  // After a write that found no space.
+  Timestamp mark_at_ = Timestamp::max();      // The next call of Storage::mark_durable().
+  DiskWatch disk_watch_;
+  // The disk is full, hangs, or has not yet written what piled up meanwhile.
+  bool trouble_ = false;
+
+  SnapshotSchedule schedule_;
+  SnapshotCallers snapshot_callers_;
+  std::optional<SnapshotPart> part_;  // Until it is saved.
+  SnapshotHolds holds_{storage_};
+  SnapshotReads reads_{shared_, driver_, storage_};
+};
+
+}  // namespace synod

@@ -1,0 +1,178 @@
+#include "node/storage/write_queue.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include <synod/detail/check.hpp>
+#include <synod/probe.hpp>
+
+namespace synod {
+namespace {
+
+constexpr std::uint64_t kBatchBytesMax = 4u << 20;
+
+// A small record or entry takes much more memory than space on the disk.
+std::uint64_t overhead_of(const Record& record) {
+  const auto* const accepted = std::get_if<AcceptedRecord>(&record);
+  return 256 * (accepted != nullptr ? accepted->run.entries.size() : 1);
+}
+
+std::uint64_t memory_of(const QueuedBatch& batch) {
+  std::uint64_t bytes = batch.bytes;
+  for (const Record& record : batch.batch.records) bytes += overhead_of(record);
+  return bytes;
+}
+
+bool is_learned(const Record& record) {
+  return std::holds_alternative<CommittedRecord>(record) ||
+         std::holds_alternative<CommitMarkRecord>(record);
+}
+
+}  // namespace
+
+bool holds_entry(const Record& record) {
+  return std::holds_alternative<AcceptedRecord>(record) ||
+         std::holds_alternative<CommittedRecord>(record);
+}
+
+QueuedBatch& WriteQueue::add_batch() {
+  std::shared_ptr<QueuedBatch> batch = std::move(spare_);
+  spare_ = nullptr;
+  // A storage may still hold the completion, and with it the batch: then it is not reused.
+  if (batch == nullptr || batch.use_count() > 1) {
+    batch = std::make_shared<QueuedBatch>();
+  }
+  std::vector<Record> buffer = std::move(batch->batch.records);
+  buffer.clear();
+  *batch = QueuedBatch{};
+  batch->batch.records = std::move(buffer);
+  batch->ordinal = ++last_ordinal_;
+  pending_.push_back(std::move(batch));
+  return *pending_.back();
+}
+
+QueuedBatch& WriteQueue::open_batch() {
+  return pending_.empty() || pending_.back()->batch.checkpoint ? add_batch() : *pending_.back();
+}
+
+void WriteQueue::add(QueuedBatch& batch, std::vector<Record>& records) {
+  for (Record& record : records) {
+    const std::size_t size = size_of(record);
+    batch.bytes += size;
+    bytes_ += size + overhead_of(record);
+    if (holds_entry(record)) batch.entry_bytes += size;
+    batch.batch.records.push_back(std::move(record));
+  }
+  records.clear();
+}
+
+void WriteQueue::gather(protocol::Output& output, std::vector<Outgoing>& leaving) {
+  // An output's records and lazy records share its sequence number, so keep them together.
+  const bool records = !output.records.empty() || !output.lazy_records.empty();
+  const bool joins = output.checkpoint || pending_.empty() || !records;
+  // A batch must fit in one segment, and a disk that was full may lack space for the whole backlog.
+  const bool is_full = !joins && pending_.back()->bytes >= kBatchBytesMax;
+  if (is_full || (!joins && SYNOD_BUGGIFY("write-queue.batch-not-joined"))) add_batch();
+  if (!output.lazy_records.empty()) {
+    QueuedBatch& batch = open_batch();
+    add(batch, output.lazy_records);
+    batch.write_by = std::min(batch.write_by, output.write_lazy_by);
+    // If the output has a checkpoint, that later batch reports the sequence number.
+    batch.sequence = output.checkpoint ? batch.sequence : output.sequence;
+    const bool enough = batch.bytes >= lazy_bytes_max_;
+    if (enough) SYNOD_MARK("write-queue.lazy-bytes-reach-their-bound");
+    batch.wanted = batch.wanted || enough;
+  }
+  if (!output.records.empty() || output.checkpoint) {
+    if (output.checkpoint && !idle()) SYNOD_MARK("write-queue.checkpoint-behind-a-write");
+    QueuedBatch& batch = output.checkpoint ? add_batch() : open_batch();
+    add(batch, output.records);
+    batch.sequence = output.sequence;
+    batch.batch.checkpoint = output.checkpoint;
+    batch.batch.checkpoint_round = output.checkpoint_round;
+    want_all();
+  }
+  if (output.after_records.empty()) {
+    return;
+  }
+  const bool durable = idle();
+  for (Outgoing& outgoing : output.after_records) {
+    if (durable) {
+      leaving.push_back(std::move(outgoing));
+    } else {
+      held_.push_back({last_ordinal_, std::move(outgoing)});
+    }
+  }
+  output.after_records.clear();
+  want_all();
+}
+
+std::shared_ptr<const QueuedBatch> WriteQueue::begin(Timestamp now) {
+  if (in_flight_ != nullptr || pending_.empty()) {
+    return nullptr;
+  }
+  const QueuedBatch& next = *pending_.front();
+  if (!next.wanted && next.write_by > now) {
+    return nullptr;
+  }
+  in_flight_ = std::move(pending_.front());
+  pending_.pop_front();
+  return in_flight_;
+}
+
+void WriteQueue::written(std::vector<Outgoing>& leaving) {
+  SYNOD_CHECK(in_flight_ != nullptr, "Only a write that was begun can end.");
+  while (!held_.empty() && held_.front().ordinal <= in_flight_->ordinal) {
+    leaving.push_back(std::move(held_.front().outgoing));
+    held_.pop_front();
+  }
+  bytes_ -= memory_of(*in_flight_);
+  spare_ = std::move(in_flight_);
+  in_flight_ = nullptr;
+}
+
+void WriteQueue::drop_replaced(RoundNum saved) {
+  const auto replaces = [saved](const std::shared_ptr<QueuedBatch>& queued) {
+    return queued->batch.checkpoint && queued->batch.checkpoint_round <= saved;
+  };
+  const auto last = std::find_if(pending_.rbegin(), pending_.rend(), replaces);
+  bool has_dropped = false;
+  for (auto queued = pending_.begin(); queued != last.base(); ++queued) {
+    if ((*queued)->batch.checkpoint) continue;
+    has_dropped |= drop_learned(**queued);
+    // Only the checkpoint makes the dropped rounds durable, so it must report the sequence.
+    if (has_dropped) (*queued)->sequence = 0;
+  }
+  std::erase_if(pending_, [](const std::shared_ptr<QueuedBatch>& queued) {
+    return !queued->batch.checkpoint && queued->batch.records.empty();
+  });
+}
+
+// The marks go too: without its CommittedRecord, a mark would commit an older acceptance.
+bool WriteQueue::drop_learned(QueuedBatch& queued) {
+  bytes_ -= memory_of(queued);
+  std::vector<Record> records = std::exchange(queued.batch.records, {});
+  queued.bytes = queued.entry_bytes = 0;
+  const bool has_dropped = std::erase_if(records, is_learned) > 0;
+  add(queued, records);
+  return has_dropped;
+}
+
+void WriteQueue::prepare_retry(RoundNum saved) {
+  pending_.push_front(std::move(in_flight_));
+  drop_replaced(saved);
+  in_flight_ = std::move(pending_.front());
+  pending_.pop_front();
+}
+
+void WriteQueue::want_all() {
+  for (const std::shared_ptr<QueuedBatch>& batch : pending_) {
+    batch->wanted = true;
+  }
+}
+
+Timestamp WriteQueue::deadline() const {
+  return in_flight_ != nullptr || pending_.empty() ? Timestamp::max() : pending_.front()->write_by;
+}
+
+}  // namespace synod

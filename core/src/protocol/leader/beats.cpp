@@ -1,0 +1,40 @@
+#include "protocol/leader/beats.hpp"
+
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+#include <synod/probe.hpp>
+
+namespace synod::protocol {
+
+void Beats::send(const PeerReport& report, bool leads) {
+  Beat beat{static_cast<std::uint64_t>(shared_.now.microseconds()), report, {}};
+  std::vector<NodeId> members = electorates_.members_known();
+  const bool is_member = std::erase(members, shared_.options.id) > 0;
+  if (leads) {
+    // A follower that has not yet echoed a new leader sends its own beats only so often.
+    const Timestamp since = shared_.now.after(-shared_.options.quorum_timeout);
+    for (const NodeId member : members) {
+      if (!peers_.has_heard(member, since)) beat.unheard.push_back(member);
+    }
+  }
+  const bool is_at_ease = beat.report.hops == 1 || (!is_member && !members.empty());
+  const int sooner = SYNOD_BUGGIFY("replica.beats-early") ? 8 : 1;
+  last_beat_ = shared_.now;
+  beat_at_ = shared_.now.after((is_at_ease ? shared_.slow_beat() : shared_.beat()) / sooner);
+  shared_.outbox.send(std::move(members), std::move(beat));
+}
+
+// At once if this node stops: it gets no further turn.
+void Beats::send_soon() {
+  beat_at_ = std::min(beat_at_,
+                      shared_.is_shut_down ? shared_.now : last_beat_.after(shared_.beat() / 32));
+}
+
+bool Beats::count_out_of_touch(bool is_out) {
+  beats_out_of_touch_ = is_out ? beats_out_of_touch_ + 1 : 0;
+  return beats_out_of_touch_ == 16;
+}
+
+}  // namespace synod::protocol

@@ -1,0 +1,41 @@
+// When this node sends its beats, and to whom (ADR 31).
+#pragma once
+
+#include <cstdint>
+
+#include <synod/message.hpp>
+
+#include "protocol/shared/electorates.hpp"
+#include "protocol/shared/peers.hpp"
+#include "protocol/shared/shared.hpp"
+
+namespace synod::protocol {
+
+// A follower that hears its leader, and a node that is no member, beat more slowly than the others.
+class Beats {
+ public:
+  Beats(Shared& shared, const Electorates& electorates, const Peers& peers)
+      : shared_(shared), electorates_(electorates), peers_(peers) {}
+
+  [[nodiscard]] bool is_due() const { return shared_.now >= beat_at_; }
+  [[nodiscard]] Timestamp deadline() const { return beat_at_; }
+  // To the members of all known rounds. A leader adds which of them it does not hear.
+  void send(const PeerReport& report, bool leads);
+  // There is news: the next beat is due after a short pause.
+  void send_soon();
+
+  // Call it after each beat. True once, after about four quorum_timeouts out of touch in a row.
+  [[nodiscard]] bool count_out_of_touch(bool is_out);
+
+ private:
+  Shared& shared_;
+  const Electorates& electorates_;
+  const Peers& peers_;
+  std::uint64_t beats_out_of_touch_ = 0;
+  Timestamp last_beat_ = shared_.now;
+  Timestamp beat_at_ = shared_.now.after(shared_.beat());
+
+  SYNOD_RECORDED(beats_out_of_touch_, last_beat_, beat_at_);
+};
+
+}  // namespace synod::protocol

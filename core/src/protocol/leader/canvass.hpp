@@ -1,0 +1,50 @@
+// When a node without a leader may campaign of its own accord (ADR 31).
+#pragma once
+
+#include <optional>
+
+#include "protocol/leader/leadership.hpp"
+#include "protocol/shared/peers.hpp"
+#include "protocol/shared/shared.hpp"
+
+namespace synod::protocol {
+
+// A node campaigns only if a phase-1 quorum answers its beats and trusts no leader. A leader that
+// works has the trust of a phase-2 quorum, and the two intersect (H15). Ongaro, "Consensus:
+// Bridging Theory and Practice", section 9.6, calls this a pre-vote.
+class Canvass {
+ public:
+  Canvass(Shared& shared, const Peers& peers, const Leadership& leadership)
+      : shared_(shared),
+        peers_(peers),
+        leadership_(leadership),
+        not_before_(shared.now.after(shared.beat())) {}
+
+  // `candidate` campaigns, or (0) this node has just failed to lead: the others get time to win.
+  void stand_back(NodeId candidate = {});
+  // A candidate that is gone needs no more time.
+  void gone(NodeId node);
+  // Call it in every turn. If it returns true, the node must campaign. `electorate` is that of the
+  // round after `applied`; null if this node cannot campaign now.
+  [[nodiscard]] bool take_turn(const Electorate* electorate, RoundNum applied);
+  [[nodiscard]] Timestamp deadline() const { return turn_; }
+
+ private:
+  // How many better candidates there are; nothing unless a quorum lacks a leader.
+  [[nodiscard]] std::optional<int> rank(const Electorate& electorate, RoundNum applied) const;
+
+  Shared& shared_;
+  const Peers& peers_;
+  const Leadership& leadership_;
+  Timestamp not_before_;
+  NodeId waits_for_;  // Until then.
+  // After a campaign, the node lets all others go first for a while: it may be unable to lead.
+  Timestamp goes_last_until_;
+  int places_back_ = 0;
+  Timestamp vacant_since_ = Timestamp::max();
+  Timestamp turn_ = Timestamp::max();
+
+  SYNOD_RECORDED(not_before_, waits_for_, goes_last_until_, places_back_, vacant_since_, turn_);
+};
+
+}  // namespace synod::protocol

@@ -1,0 +1,59 @@
+// Who leads, as far as this node can tell, and how to reach it: the one record of that (ADR 31).
+#pragma once
+
+#include <optional>
+
+#include <synod/leader.hpp>
+
+#include "protocol/shared/peers.hpp"
+#include "protocol/shared/shared.hpp"
+
+namespace synod::protocol {
+
+// A leader says with each beat and proposal how long it may be trusted. A node is *in touch* if it
+// leads, or trusts a leader that hears it. Otherwise it looks for a route among its peers' reports.
+class Leadership {
+ public:
+  Leadership(Shared& shared, const Peers& peers)
+      : shared_(shared), peers_(peers), out_of_touch_since_(shared.now) {}
+
+  // Another node showed that it leads. Ignores an earlier leader's delayed message while this node
+  // knows a later leader.
+  void shown(const CoordNum& coord, Duration trust);
+  void on(NodeId from, Incarnation incarnation, const PeerReport& report);
+  // `from` said in a beat whether it hears this node.
+  void heard_by(NodeId from, bool hears);
+  // The process of `node` seems to have ended. If it has not, its next beat restores the trust.
+  void gone(NodeId node);
+
+  // Brings view() up to date, and tells of a change; true if there was one. `own` is this node's
+  // mandate, or zero.
+  bool update(const CoordNum& own);
+  [[nodiscard]] const Leader& view() const { return view_; }
+  // The number of the last leader that this node knew, also if it no longer trusts it.
+  [[nodiscard]] const CoordNum& latest() const { return last_known_.coord; }
+  // How much longer this node trusts a leader that it has heard directly.
+  [[nodiscard]] Duration trust() const {
+    return shared_.now < until_ ? until_.since(shared_.now) : Duration::zero();
+  }
+  [[nodiscard]] std::optional<Timestamp> out_of_touch_since() const { return out_of_touch_since_; }
+  [[nodiscard]] Timestamp deadline() const {
+    return shared_.now < until_ ? until_ : Timestamp::max();
+  }
+
+ private:
+  [[nodiscard]] Leader route() const;
+
+  Shared& shared_;
+  const Peers& peers_;
+  CoordNum trusted_;
+  Timestamp until_;
+  bool is_heard_ = true;  // By that leader.
+  std::optional<Timestamp> out_of_touch_since_;
+  Leader view_;
+  Leader last_known_;
+
+  SYNOD_RECORDED(trusted_, until_, is_heard_, out_of_touch_since_, view_, last_known_);
+};
+
+}  // namespace synod::protocol

@@ -1,0 +1,57 @@
+// What a node does when it hears that an entry is committed.
+#pragma once
+
+#include <synod/message.hpp>
+#include <synod/voter.hpp>
+
+#include "protocol/learning/fetcher.hpp"
+#include "protocol/log/learner.hpp"
+#include "protocol/members/strangers.hpp"
+#include "protocol/paxos/acceptor.hpp"
+#include "protocol/paxos/proposer.hpp"
+#include "protocol/shared/shared.hpp"
+#include "protocol/shared/violations.hpp"
+
+namespace synod::protocol {
+
+// The only way by which a running node learns an entry. `told_by` is the node that said so.
+class Commits {
+ public:
+  Commits(Shared& shared, Voter& voter, const Acceptor& acceptor, Learner& learner,
+          Proposer& proposer, Fetcher& fetcher, Strangers& strangers, Violations& violations)
+      : shared_(shared),
+        voter_(voter),
+        acceptor_(acceptor),
+        learner_(learner),
+        proposer_(proposer),
+        fetcher_(fetcher),
+        strangers_(strangers),
+        violations_(violations) {}
+
+  void on(NodeId from, const Commit& message);
+  void commit(const PlacedRun& run, NodeId told_by);
+  // The commit refers to this node's entry only if the node accepted that id at the commit's number
+  // or a higher one (H6). Otherwise the node fetches the entry.
+  void commit_by_id(const CommitRun& run, NodeId told_by);
+
+ private:
+  // The acceptor's run, if it has the same entry in `round` as `run`. Otherwise null.
+  [[nodiscard]] const HeldRun* holder_of(const PlacedRun& run, RoundNum round) const;
+  // The acceptor's run, if `round` is new and the commit means its entry. Otherwise null.
+  [[nodiscard]] const HeldRun* resolve(const CommitRun& run, RoundNum round, NodeId told_by);
+  void learn(PlacedRun run, const HeldRun* holder, NodeId told_by);
+  void violate_by_two_entries(RoundNum round, const EntryId& id, NodeId told_by);
+
+  Shared& shared_;
+  Voter& voter_;
+  const Acceptor& acceptor_;
+  Learner& learner_;
+  Proposer& proposer_;
+  Fetcher& fetcher_;
+  Strangers& strangers_;
+  Violations& violations_;
+
+  SYNOD_RECORDED();
+};
+
+}  // namespace synod::protocol

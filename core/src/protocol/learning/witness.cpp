@@ -1,0 +1,75 @@
+#include "protocol/learning/witness.hpp"
+
+#include <algorithm>
+
+#include "base/add_once.hpp"
+#include "base/mutants.hpp"
+
+namespace synod::protocol {
+
+std::vector<NodeId> recipients_of(const Propose& propose, const ReplicaOptions& options) {
+  std::vector<NodeId> recipients;
+  // Only a hostile list is longer than the cluster can be.
+  if (propose.listeners.size() <= options.limits.members_max) {
+    for (const NodeId listener : propose.listeners) {
+      if (listener != options.id) add_once(recipients, listener);
+    }
+  }
+  add_once(recipients, propose.coord.proposer);
+  return recipients;
+}
+
+void Witness::on(const Propose& propose, std::vector<PlacedEntry>& chosen) {
+  const RoundNum stop = std::min(propose.first.plus(propose.entries.size()), end());
+  for (RoundNum at = std::max(propose.first, tallies_.first()); at < stop; at = at.next()) {
+    const Entry& entry = propose.entries[at.above(propose.first)];
+    Tally* const tally = tally_of(at, propose.coord);
+    if (tally == nullptr || tally->entry.has_value()) continue;
+    if (bytes_ + entry.payload.size() > limits_.ahead_bytes_max) continue;
+    tally->entry = entry;
+    bytes_ += tally->bytes();
+    report_if_chosen(at, *tally, chosen);
+  }
+}
+
+void Witness::on(NodeId from, Incarnation incarnation, const Acceptance& acceptance,
+                 std::vector<PlacedEntry>& chosen) {
+  const RoundNum stop = std::min(acceptance.first.plus(acceptance.count), end());
+  for (RoundNum at = std::max(acceptance.first, tallies_.first()); at < stop; at = at.next()) {
+    const ElectoratePtr& electorate = electorates_.at(at);
+    if (electorate == nullptr) return;  // The later rounds have none either.
+    const AcceptorSet vote = electorate->bit_of(from, incarnation);
+    Tally* const tally = vote == 0 ? nullptr : tally_of(at, acceptance.coord);
+    if (tally == nullptr) continue;
+    tally->accepted |= vote;
+    report_if_chosen(at, *tally, chosen);
+  }
+}
+
+// Acceptances at different numbers do not add up: only a quorum at one number chooses an entry.
+Witness::Tally* Witness::tally_of(RoundNum round, const CoordNum& coord) {
+  if (Tally* const known = tallies_.find(round)) {
+    if (known->coord == coord || SYNOD_MUTANT("learner-counts-any-number")) return known;
+    if (known->coord > coord) return nullptr;
+    bytes_ -= known->bytes();
+  }
+  return &tallies_.put(round, {coord});
+}
+
+void Witness::report_if_chosen(RoundNum round, const Tally& tally,
+                               std::vector<PlacedEntry>& chosen) const {
+  const ElectoratePtr& electorate = electorates_.at(round);
+  if (!tally.entry.has_value() || electorate == nullptr) return;
+  if (electorate->is_phase2_quorum(tally.accepted) || SYNOD_MUTANT("learner-needs-no-quorum")) {
+    chosen.push_back({round, tally.coord, *tally.entry});
+  }
+}
+
+void Witness::forget_applied(RoundNum applied) {
+  for (RoundNum at = tallies_.first(); at <= applied && at < tallies_.end(); at = at.next()) {
+    if (const Tally* const tally = tallies_.find(at)) bytes_ -= tally->bytes();
+  }
+  tallies_.drop_below(applied.next());
+}
+
+}  // namespace synod::protocol

@@ -1,0 +1,62 @@
+// A listener counts the acceptances itself: it learns an entry one message delay earlier than by
+// the leader's commit (ADR 41; Lamport, "Paxos Made Simple", section 2.3).
+#pragma once
+
+#include <optional>
+#include <vector>
+
+#include <synod/detail/recorded.hpp>
+#include <synod/message.hpp>
+#include <synod/replica.hpp>
+
+#include "protocol/shared/electorates.hpp"
+#include "protocol/shared/round_ring.hpp"
+
+namespace synod::protocol {
+
+// The nodes that get this node's acceptance of `propose`.
+[[nodiscard]] std::vector<NodeId> recipients_of(const Propose& propose,
+                                                const ReplicaOptions& options);
+
+// Counts, for each round, the acceptances at the highest number. They come from other nodes than
+// the proposal does, so they can arrive before it. An entry is chosen when the witness has both the
+// proposal and a quorum. The witness ignores what exceeds the limits; the node learns those entries
+// from the leader's commit.
+class Witness {
+ public:
+  Witness(const Limits& limits, const Electorates& electorates)
+      : limits_(limits), electorates_(electorates) {}
+
+  // Both add the entries that are now chosen to `chosen`.
+  // Requires: `propose` names this node as a listener. A leader with a lease relies on that.
+  void on(const Propose& propose, std::vector<PlacedEntry>& chosen);
+  void on(NodeId from, Incarnation incarnation, const Acceptance& acceptance,
+          std::vector<PlacedEntry>& chosen);
+
+  // Call this whenever the applied round rises.
+  void forget_applied(RoundNum applied);
+
+ private:
+  struct Tally {
+    CoordNum coord;
+    AcceptorSet accepted = 0;
+    std::optional<Entry> entry = {};  // Empty until the proposal arrives.
+
+    [[nodiscard]] std::size_t bytes() const { return entry ? entry->payload.size() : 0; }
+  };
+
+  // The first round that is too far ahead.
+  [[nodiscard]] RoundNum end() const { return tallies_.first().plus(limits_.accepted_ahead_max); }
+  // Replaces a tally at a lower number. Null if the round has one at a higher number.
+  [[nodiscard]] Tally* tally_of(RoundNum round, const CoordNum& coord);
+  void report_if_chosen(RoundNum round, const Tally& tally, std::vector<PlacedEntry>& chosen) const;
+
+  const Limits& limits_;
+  const Electorates& electorates_;
+  RoundRing<Tally> tallies_;
+  std::uint64_t bytes_ = 0;  // Of their entries.
+
+  SYNOD_RECORDED(tallies_, bytes_);
+};
+
+}  // namespace synod::protocol

@@ -1,0 +1,273 @@
+#include "protocol/log/learner.hpp"
+
+#include <algorithm>
+
+#include <synod/detail/check.hpp>
+#include <synod/hash.hpp>
+#include <synod/probe.hpp>
+#include "base/mutants.hpp"
+
+namespace synod::protocol {
+
+RoundNum Learner::settled_to() const {
+  if (has_state_) return applied_;  // It applies the others before the turn ends.
+  RoundNum round = applied_;
+  while (settled(round.next()) != nullptr) round = round.next();
+  return round;
+}
+
+Learner::Learned Learner::admit(const PlacedRun& run, RoundNum round, bool is_accepted) {
+  if (const HeldRun* known = log_.find(round); known != nullptr) {
+    return known->at(round) == run.at(round) ? Learned::kKnown : Learned::kContradiction;
+  }
+  if (round <= applied_) return Learned::kKnown;
+  // The limits do not apply during a replay: the journal's entries have passed them before.
+  const std::uint64_t ahead = round.above(applied_);
+  const Limits& limits = shared_.options.limits;
+  // An entry that can be applied in this turn always fits: it is how the node catches up.
+  const bool is_ready = has_state_ && round == std::max(applied_, ready_to_).next();
+  const bool fits = ahead <= limits.accepted_ahead_max &&
+                    (is_ready || is_accepted || run.coord.proposer == shared_.options.id ||
+                     ahead_.take(cost(run.at(round)), round, applied_, limits));
+  if (!fits && !replaying_) {
+    SYNOD_MARK("learner.too-far-ahead");
+    return Learned::kTooFar;
+  }
+  if (is_ready) ready_to_ = round;
+  return Learned::kNew;
+}
+
+void Learner::keep(const PlacedRun& run, const std::optional<std::uint64_t>& held_by) {
+  SYNOD_CHECK(run.first > applied_, "an applied round is not learned again");
+  if (run.first > applied_.next()) SYNOD_MARK("learner.out-of-order");
+  const std::size_t before = log_.count();
+  log_.put(run, held_by.value_or(0));
+  SYNOD_CHECK(log_.count() == before + run.end().above(run.first), "a committed entry stays");
+  pending_ += run.entries.size();
+  gaps_stale_ = true;
+  if (held_by.has_value() || replaying_ || SYNOD_MUTANT("mark-passes-unlearned")) return;
+  // Without these records, a replay would take an older acceptance for the committed entry (H18).
+  SYNOD_MARK("learner.committed-and-not-accepted");
+  const Timestamp by = shared_.now.after(shared_.options.lazy_after);
+  for (RoundNum at = run.first; at < run.end(); at = at.next()) {
+    shared_.outbox.lazy_record(CommittedRecord{run.placed(at)}, by);
+  }
+}
+
+Learner::Learned Learner::learn(const PlacedRun& one, const std::optional<std::uint64_t>& held_by) {
+  SYNOD_CHECK(one.entries.size() == 1, "learn() takes one round");
+  const Learned learned = admit(one, one.first, held_by.has_value());
+  if (learned == Learned::kNew) keep(one, held_by);
+  return learned;
+}
+
+// Built-in entries take effect here. The state machine sees their rounds as skipped.
+inline std::optional<SkipReason> Learner::skip_reason(RoundNum round, const Entry& entry) {
+  switch (entry.kind) {
+    case EntryKind::kState:
+    case EntryKind::kComponent:
+      return origins_.admit(round, entry);
+    case EntryKind::kOrigin:
+      if (OriginChange change; decode(entry.payload, change)) {
+        origins_.obey(round, change);
+        if (!replaying_) warn_of_sessions(change);
+      }
+      return SkipReason::kNoop;
+    case EntryKind::kTime:
+      return pass_time(round, entry) ? SkipReason::kTime : SkipReason::kNoop;
+    case EntryKind::kNoop:
+    case EntryKind::kReadmit:
+    case EntryKind::kMembers:
+      return SkipReason::kNoop;
+  }
+  return SkipReason::kNoop;
+}
+
+// Warns once, until the cluster can open a session again.
+void Learner::warn_of_sessions(const OriginChange& change) {
+  const auto* const open = std::get_if<OpenOrigin>(&change);
+  if (open == nullptr || open->timeout <= Duration::zero()) return;
+  const bool refused = !origins_.find(open->nonce).has_value();
+  if (refused && !refuses_sessions_) {
+    shared_.outbox.event(Warning{
+        "the cluster refuses new sessions, because " + std::to_string(origins_.sessions().count) +
+        " are open, the maximum (half of Tuning::origins_max). Close clients that are no longer "
+        "needed. A session that was not used for a minute makes room for a new one"});
+  }
+  refuses_sessions_ = refused;
+}
+
+bool Learner::pass_time(RoundNum round, const Entry& entry) {
+  TimeStep step;
+  if (!decode(entry.payload, step)) return false;
+  // Two leaders may have measured the same stretch.
+  if (step.after != time_step_ && !SYNOD_MUTANT("time-step-names-no-other")) return false;
+  time_step_ = round;
+  if (SYNOD_MUTANT("time-by-own-options")) {
+    step.passed = std::min(step.passed, shared_.options.quorum_timeout);
+  }
+  origins_.pass(step.after, step.passed);
+  return true;
+}
+
+Duration Learner::shortest_timeout() const {
+  return std::min(origins_.sessions().shortest_timeout, state_.shortest_timeout());
+}
+
+std::optional<Payload> Learner::keep_outcome(const EntryId& id) {
+  Bytes bytes;
+  if (!state_.save_outcome(bytes)) return std::nullopt;
+  Payload outcome = Payload::copy_of(bytes);
+  origins_.keep_outcome(id, outcome);
+  return outcome;
+}
+
+ApplyResult Learner::apply(Applied& step) {
+  SYNOD_CHECK(step.placed.round == applied_.next(), "rounds are applied in order");
+  const auto& [round, coord, entry] = step.placed;
+  step.skipped = skip_reason(round, entry);
+  if (entry.tag != 0 && !step.skipped.has_value() && !version_.includes(version_of(entry))) {
+    version_ = version_.raised_to(version_of(entry));
+    upgraded_in_ = round;
+    if (!shared_.versions.contains(version_) && !SYNOD_MUTANT("old-program-goes-on")) return {};
+  }
+  const RoundNum told = SYNOD_MUTANT("state-is-told-another-round") ? round.next() : round;
+  ApplyResult result = step.skipped.has_value() ? ApplyResult() : state_.apply(told, entry);
+  if (step.skipped.has_value()) {
+    state_.skip(round, entry, *step.skipped);
+  } else if (!result.ejected && origins_.is_session(entry.id.origin)) {
+    step.outcome = keep_outcome(entry.id);
+  }
+  if (entry.is_marker() && !replaying_) step.digest = state_.digest();
+  applied_ = round;
+  --pending_;
+  gaps_stale_ = true;
+  retained_bytes_ += cost(entry);
+  applied_bytes_ += cost(entry);
+  digest_ = mix(digest_ ^ mix(round.value() ^ hash_of(entry.id)));
+  return result;
+}
+
+void Learner::written(std::uint64_t sequence) {
+  durable_sequence_ = std::max(durable_sequence_, sequence);
+  if (mark_sequence_ <= durable_sequence_) {
+    durably_applied_ = std::max(durably_applied_, mark_in_flight_);
+  }
+  if (last_mark_sequence_ <= durable_sequence_) {
+    durably_applied_ = std::max(durably_applied_, last_mark_);
+  }
+}
+
+// The mark may pass a round once its record is durable. It need not wait for an earlier lazy
+// record, because the storage writes those in order, before the mark.
+void Learner::emit_mark() {
+  if (SYNOD_BUGGIFY("learner.mark-a-turn-later")) return;
+  RoundNum mark = marked_;
+  while (mark < applied_) {
+    const HeldRun* const run = log_.find(mark.next());
+    if (run == nullptr || run->sequence > durable_sequence_) {
+      SYNOD_MARK("learner.mark-waits-for-a-record");
+      break;
+    }
+    mark = mark.next();
+  }
+  if (mark == marked_) return;
+  marked_ = mark;
+  shared_.outbox.lazy_record(CommitMarkRecord{mark}, shared_.now.after(shared_.options.lazy_after));
+  last_mark_ = mark;
+  last_mark_sequence_ = shared_.outbox.sequence();
+  // Track one earlier mark too: under load, the latest mark is never durable yet.
+  if (mark_sequence_ <= durable_sequence_) {
+    mark_in_flight_ = mark;
+    mark_sequence_ = shared_.outbox.sequence();
+  }
+}
+
+void Learner::refresh_gaps() {
+  if (!gaps_stale_) return;
+  gaps_stale_ = false;
+  if (pending_ == 0 && gaps_.empty()) return;
+  constexpr std::size_t kGapsMax = 64;
+  std::vector<GapRange> found;
+  RoundNum missing_from;
+  bool missing = false;
+  for (RoundNum round = applied_.next(); round < log_.end() && found.size() < kGapsMax;
+       round = round.next()) {
+    const bool known = log_.find(round) != nullptr;
+    if (!known && !missing) missing_from = round;
+    if (known && missing) found.push_back({shared_.now, missing_from, round.previous()});
+    missing = !known;
+  }
+  // A gap that shrinks or splits keeps its age.
+  for (GapRange& gap : found) {
+    for (const GapRange& old : gaps_) {
+      if (old.first <= gap.first && gap.last <= old.last) gap.since = old.since;
+    }
+  }
+  if (found == gaps_) return;
+  gaps_ = std::move(found);
+  shared_.outbox.event(Gaps{gaps_});
+}
+
+void Learner::forget_old(RoundNum needed_from) {
+  const Limits& limits = shared_.options.limits;
+  const std::uint64_t entries_max =
+      SYNOD_BUGGIFY("learner.forgets-early") ? 1 : limits.retained_entries_max;
+  // emit_mark() still needs the rounds that the mark has not passed.
+  const RoundNum end = std::min(marked_.next(), needed_from);
+  RoundNum from = retained_from_;
+  std::uint64_t bytes = retained_bytes_;
+  for (; from < end && (applied_.above(from) >= entries_max || bytes > limits.retained_bytes_max);
+       from = from.next()) {
+    if (const HeldRun* const run = log_.find(from)) bytes -= cost(run->at(from));
+  }
+  if (from > retained_from_) SYNOD_MARK("learner.forgets-applied-entries");
+  retained_from_ = from;
+  retained_bytes_ = bytes;
+  log_.drop_below(from);
+}
+
+void Learner::drop_state() {
+  has_state_ = SYNOD_MUTANT("ejected-node-applies");
+  state_.drop();
+}
+
+void Learner::restart(RoundNum round, std::uint64_t digest, RoundNum time_step, Origins origins) {
+  SYNOD_CHECK(round >= applied_, "a snapshot may not take a node back");
+  applied_ = round;
+  digest_ = digest;
+  time_step_ = time_step;
+  if (!SYNOD_MUTANT("origins-not-in-snapshot")) origins_ = std::move(origins);
+  has_state_ = true;
+  log_.drop_below(round.next());
+  retained_from_ = round.next();
+  retained_bytes_ = 0;
+  pending_ = log_.count();
+  gaps_stale_ = true;
+  marked_ = std::max(marked_, round);
+  durably_applied_ = round;
+}
+
+void Learner::end_replay() {
+  replaying_ = false;
+  marked_ = applied_;
+  durably_applied_ = applied_;
+  ahead_ = {};
+  for (RoundNum round = applied_.next(); round < log_.end(); round = round.next()) {
+    const HeldRun* const run = log_.find(round);
+    if (run != nullptr) ahead_.charge(cost(run->at(round)), round, shared_.options.limits);
+  }
+}
+
+void Learner::write_anew(RoundNum round, const std::function<bool(RoundNum)>& accepted) {
+  SYNOD_CHECK(retained_from_ <= round.next(),
+              "a checkpoint without the entries above its snapshot");
+  log_.renew(round.next(), shared_.outbox.sequence(), [&](const PlacedRun& run) {
+    for (RoundNum at = run.first; at < run.end(); at = at.next()) {
+      if (!accepted(at)) shared_.outbox.record(CommittedRecord{run.placed(at)});
+    }
+  });
+  if (marked_ > round) shared_.outbox.record(CommitMarkRecord{marked_});
+}
+
+}  // namespace synod::protocol

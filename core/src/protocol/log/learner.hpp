@@ -1,0 +1,167 @@
+// The committed entries: learned in any order, applied in order, kept a while for nodes that lag.
+#pragma once
+
+#include <algorithm>
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include <synod/event.hpp>
+#include <synod/message.hpp>
+#include <synod/state_machine.hpp>
+
+#include "protocol/log/origins.hpp"
+#include "protocol/shared/ahead_budget.hpp"
+#include "protocol/shared/run_table.hpp"
+#include "protocol/shared/shared.hpp"
+
+namespace synod::protocol {
+
+// Invariants: rounds are applied in order and without a hole (I7); a round never has two committed
+// entries (I1); the commit mark passes a round only when the journal durably holds its committed
+// entry (H18).
+class Learner {
+ public:
+  Learner(Shared& shared, StateMachine& state) : shared_(shared), state_(state), origins_(0) {}
+
+  [[nodiscard]] RoundNum applied() const { return applied_; }
+  // The node has the committed entries of all rounds up to this one, or has applied them. Without a
+  // state it may lie far above applied().
+  [[nodiscard]] RoundNum settled_to() const;
+  // Applied, and durably so.
+  [[nodiscard]] RoundNum durably_applied() const { return durably_applied_; }
+  [[nodiscard]] bool has_state() const { return has_state_; }
+  [[nodiscard]] std::uint64_t digest() const { return digest_; }
+  // The run with the committed entry of `round`, applied or not. Null if it is unknown or dropped.
+  [[nodiscard]] const PlacedRun* settled(RoundNum round) const { return log_.find(round); }
+  // The lowest applied round whose entry is kept, or applied().next() if none is.
+  [[nodiscard]] RoundNum retained_from() const { return retained_from_; }
+  // Bytes of memory: for one entry, for the retained entries, and for all ever applied.
+  [[nodiscard]] static std::uint64_t cost(const Entry& entry) { return entry.payload.size() + 128; }
+  [[nodiscard]] std::uint64_t retained_bytes() const { return retained_bytes_; }
+  [[nodiscard]] std::uint64_t applied_bytes() const { return applied_bytes_; }
+  // Committed entries that wait for a round before them.
+  [[nodiscard]] bool has_pending() const { return pending_ > 0; }
+  // Beyond the highest round that is known to be committed.
+  [[nodiscard]] RoundNum end() const {
+    return log_.end() > applied_ ? log_.end() : applied_.next();
+  }
+
+  // The highest round that this node has seen in use, committed or not.
+  [[nodiscard]] RoundNum highest_seen() const { return highest_seen_; }
+  void saw(RoundNum round) { highest_seen_ = std::max(highest_seen_, round); }
+
+  enum class Learned { kNew, kKnown, kTooFar, kContradiction };
+  // Compares one round of `run` with the log. After kNew, the caller must keep() that round.
+  [[nodiscard]] Learned admit(const PlacedRun& run, RoundNum round, bool is_accepted);
+  // `held_by` is the sequence of the output whose AcceptedRecord contains the entries. If there is
+  // none, the learner writes them as lazy records.
+  void keep(const PlacedRun& run, const std::optional<std::uint64_t>& held_by);
+  // Both steps, for a run of one round.
+  [[nodiscard]] Learned learn(const PlacedRun& one, const std::optional<std::uint64_t>& held_by);
+
+  // The round to apply next. 0 if its entry is unknown, or if there is no state.
+  [[nodiscard]] RoundNum next() const {
+    RoundNum round = applied_.next();
+    while (SYNOD_MUTANT("apply-skips-hole") && round < log_.end() && settled(round) == nullptr) {
+      round = round.next();
+    }
+    return has_state_ && settled(round) != nullptr ? round : RoundNum(0);
+  }
+  // Applies `step.placed`, and adds to `step` the outcome. Requires: its round is next(). If the
+  // entry raises the version beyond this program's, the round stays unapplied, and the node must
+  // stop.
+  [[nodiscard]] ApplyResult apply(Applied& step);
+
+  // Records up to `sequence` are durable; may let the commit mark rise.
+  void written(std::uint64_t sequence);
+  // Records the commit mark, up to which a replay may apply entries. Call it once a turn.
+  void emit_mark();
+  void refresh_gaps();
+  [[nodiscard]] const std::vector<GapRange>& gaps() const { return gaps_; }
+  // Keeps the entries from `needed_from` on, whatever the limits say.
+  void forget_old(RoundNum needed_from);
+
+  [[nodiscard]] Version version() const { return version_; }
+  // The last round in which this process saw the version rise; 0: none.
+  [[nodiscard]] RoundNum upgraded_in() const { return upgraded_in_; }
+  // From the genesis map, or from a snapshot.
+  void set_version(Version version) { version_ = version; }
+
+  [[nodiscard]] StateHealth health() const {
+    if (has_failed_) return StateHealth::kFailed;
+    return has_state_ ? StateHealth::kSound : StateHealth::kMissing;
+  }
+  // A snapshot from another node repairs the state, but not the program.
+  void note_failure() { has_failed_ = true; }
+  void drop_state();
+  // How many origins may have a row, as the genesis map says. Requires: nothing is applied.
+  void found(std::uint64_t origins_max) {
+    if (applied_ == RoundNum(0)) origins_ = Origins(origins_max);
+  }
+  [[nodiscard]] const Origins& origins() const { return origins_; }
+  [[nodiscard]] RoundNum time_step() const { return time_step_; }
+  // Of the sessions and the components of the state; max() if no time-out runs.
+  [[nodiscard]] Duration shortest_timeout() const;
+  [[nodiscard]] EntryFate fate_of(const EntryId& id) const {
+    return id.origin.round > applied_ ? EntryFate::kOpen : origins_.fate_of(id);
+  }
+  // Goes on from a snapshot after `round`, which the storage holds; `digest` is its log's.
+  void restart(RoundNum round, std::uint64_t digest, RoundNum time_step, Origins origins);
+  // The learner writes nothing during the replay. Afterwards all applied rounds are durable.
+  void begin_replay() { replaying_ = true; }
+  [[nodiscard]] bool is_replaying() const { return replaying_; }
+  void end_replay();
+  // For a checkpoint with a snapshot of `round`, records the mark and every later committed entry
+  // that no acceptance holds. Requires: the learner retains these entries.
+  void write_anew(RoundNum round, const std::function<bool(RoundNum)>& accepted);
+
+ private:
+  [[nodiscard]] std::optional<SkipReason> skip_reason(RoundNum round, const Entry& entry);
+  void warn_of_sessions(const OriginChange& change);
+  // Whether the step takes effect.
+  [[nodiscard]] bool pass_time(RoundNum round, const Entry& entry);
+  [[nodiscard]] std::optional<Payload> keep_outcome(const EntryId& id);
+
+  Shared& shared_;
+  StateMachine& state_;
+  RoundNum time_step_;  // The last step of time.
+  Origins origins_;
+  Version version_;
+  RoundNum upgraded_in_;
+  bool refuses_sessions_ = false;
+  RunTable log_;
+  AheadBudget ahead_;  // For entries that no acceptance holds.
+  RoundNum applied_;
+  RoundNum highest_seen_;
+  RoundNum ready_to_;  // All rounds up to it are known.
+  RoundNum retained_from_ = RoundNum(1);
+  std::uint64_t retained_bytes_ = 0;
+  std::uint64_t applied_bytes_ = 0;
+  std::uint64_t pending_ = 0;
+  bool has_state_ = true;
+  bool has_failed_ = false;
+  bool replaying_ = false;
+  std::uint64_t digest_ = 0;
+  std::vector<GapRange> gaps_;
+  bool gaps_stale_ = false;
+
+  // Durability of what was applied.
+  std::uint64_t durable_sequence_ = 0;
+  RoundNum marked_;  // The last mark handed out.
+  std::uint64_t mark_sequence_ = 0;
+  RoundNum mark_in_flight_;  // The mark of mark_sequence_.
+  RoundNum last_mark_;
+  std::uint64_t last_mark_sequence_ = 0;
+  RoundNum durably_applied_;
+
+  SYNOD_RECORDED(time_step_, origins_, version_, upgraded_in_, refuses_sessions_, log_, ahead_,
+                 applied_, highest_seen_, ready_to_, retained_from_, retained_bytes_,
+                 applied_bytes_, pending_, has_state_, has_failed_, replaying_, digest_, gaps_,
+                 gaps_stale_, durable_sequence_, marked_, mark_sequence_, mark_in_flight_,
+                 last_mark_, last_mark_sequence_, durably_applied_);
+};
+
+}  // namespace synod::protocol

@@ -1,0 +1,58 @@
+// How time passes in the log: in steps, which are the same on every node. Replicated time-outs
+// count these steps (Countdown).
+#pragma once
+
+#include <optional>
+#include <tuple>
+#include <vector>
+
+#include <synod/entry.hpp>
+#include <synod/message.hpp>
+#include <synod/types.hpp>
+
+#include "protocol/shared/electorate.hpp"
+#include "protocol/shared/shared.hpp"
+#include "protocol/values/time_step.hpp"
+
+namespace synod::protocol {
+
+// Measures how long ago this node applied the last step. A leader asks the acceptors, and proposes
+// the longest duration that a majority has measured. So one wrong clock, even the leader's, ends no
+// session early.
+class Timekeeper {
+ public:
+  explicit Timekeeper(Shared& shared) : shared_(shared) {}
+
+  // The last step that was applied here; called once a turn.
+  void follow(RoundNum step);
+  void on(NodeId from, const TimeQuery& query);
+  void on(NodeId from, Incarnation incarnation, const TimeAnswer& answer);
+
+  // Returns the step that the leader must append now, if any. Queries the acceptors first.
+  [[nodiscard]] std::optional<TimeStep> due(const Electorate& electorate,
+                                            Duration shortest_timeout);
+  // When to call due() again.
+  [[nodiscard]] Timestamp deadline(Duration shortest_timeout) const;
+
+ private:
+  struct Answer {
+    NodeId node;
+    Incarnation incarnation;
+    Duration passed;
+  };
+  [[nodiscard]] Duration passed() const { return shared_.now.since(since_); }
+  [[nodiscard]] Duration measured(const Electorate& electorate) const;
+  [[nodiscard]] Timestamp due_at(Duration shortest_timeout) const;
+
+  Shared& shared_;
+  std::optional<RoundNum> step_;  // Nothing before the first turn.
+  Timestamp since_;
+  Timestamp rests_until_;  // After a proposal.
+  Timestamp ask_at_;
+  Duration shortest_timeout_ = Duration::max();  // From which these two pauses were computed.
+  std::vector<Answer> answers_;                  // At most one a node.
+
+  SYNOD_RECORDED(step_, since_, rests_until_, ask_at_, shortest_timeout_, answers_);
+};
+
+}  // namespace synod::protocol

@@ -1,0 +1,255 @@
+#include "protocol/log/origins.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include <synod/probe.hpp>
+
+#include "base/mutants.hpp"
+
+namespace synod::protocol {
+namespace {
+
+constexpr std::size_t kRunsOfRowMax = 65'536;
+
+}  // namespace
+
+// --- One row -------------------------------------------------------------------------------------
+
+// Numbers nearly always come in order, so both functions look at the last run first.
+const Origins::Run* Origins::Row::find(std::uint64_t number) const {
+  if (runs.empty() || runs.back().last < number) return nullptr;
+  const auto after =
+      std::upper_bound(runs.begin(), runs.end(), number,
+                       [](std::uint64_t wanted, const Run& run) { return wanted < run.first; });
+  if (after == runs.begin()) return nullptr;
+  const Run& run = *std::prev(after);
+  return number <= run.last ? &run : nullptr;
+}
+
+void Origins::Row::add(std::uint64_t number, bool happened) {
+  if (!runs.empty() && runs.back().last + 1 == number && runs.back().happened == happened) {
+    runs.back().last = number;
+    return;
+  }
+  const auto after =
+      std::upper_bound(runs.begin(), runs.end(), number,
+                       [](std::uint64_t wanted, const Run& run) { return wanted < run.first; });
+  const auto before = after == runs.begin() ? runs.end() : std::prev(after);
+  const bool grows_before =
+      before != runs.end() && before->last + 1 == number && before->happened == happened;
+  const bool grows_after =
+      after != runs.end() && number + 1 == after->first && after->happened == happened;
+  if (grows_before && grows_after) {
+    before->last = after->last;
+    runs.erase(after);
+  } else if (grows_before) {
+    before->last = number;
+  } else if (grows_after) {
+    after->first = number;
+  } else {
+    runs.insert(after, {number, number, happened});
+  }
+}
+
+void Origins::Row::release_below(std::uint64_t number) {
+  if (number <= low) return;
+  low = number;
+  auto first = runs.begin();
+  while (first != runs.end() && first->last < low) ++first;
+  runs.erase(runs.begin(), first);
+  if (!runs.empty()) runs.front().first = std::max(runs.front().first, low);
+  std::erase_if(outcomes, [this](const Outcome& outcome) { return outcome.number < low; });
+}
+
+std::size_t Origins::Row::outcome_bytes() const {
+  std::size_t bytes = 0;
+  for (const Outcome& outcome : outcomes) bytes += outcome.bytes.size() + kOutcomeOverhead;
+  return bytes;
+}
+
+// --- The table -----------------------------------------------------------------------------------
+
+const Origins::Row* Origins::row(const OriginId& name) const {
+  const auto found = std::ranges::lower_bound(rows_, name.round, {},
+                                              [](const Row& row) { return row.name.round; });
+  const bool same = found != rows_.end() && found->name.round == name.round;
+  return same && (found->name == name || SYNOD_MUTANT("rows-without-keys")) ? &*found : nullptr;
+}
+
+Origins::Row* Origins::row(const OriginId& name) {
+  return const_cast<Row*>(std::as_const(*this).row(name));
+}
+
+void Origins::erase(const OriginId& name) {
+  std::erase_if(rows_, [name](const Row& row) { return row.name == name; });
+  sessions_.reset();
+}
+
+void Origins::obey(RoundNum round, const OriginChange& change) {
+  if (const auto* opened = std::get_if<OpenOrigin>(&change)) {
+    open(round, *opened);
+  } else if (const auto* closed = std::get_if<CloseEntries>(&change)) {
+    for (const EntryId& id : closed->ids) close(id);
+  } else if (const OriginId& ended = std::get<EndOrigin>(change).origin; is_session(ended)) {
+    erase(ended);
+  }
+}
+
+void Origins::open(RoundNum round, const OpenOrigin& open) {
+  if (const std::optional<OriginId> known = find(open.nonce); known.has_value()) {
+    return row(*known)->idle.use(round);
+  }
+  const bool is_session = open.timeout > Duration::zero();
+  if (!make_room(is_session)) return;
+  Row fresh;
+  fresh.name = {round, static_cast<std::uint32_t>(open.nonce)};
+  fresh.nonce = open.nonce;
+  if (is_session) {
+    fresh.idle.timeout = std::clamp(open.timeout, kSessionTimeoutMin, kSessionTimeoutMax);
+  }
+  fresh.idle.use(round);
+  rows_.push_back(std::move(fresh));
+  sessions_.reset();
+}
+
+bool Origins::make_room(bool for_session) {
+  if (for_session && sessions().count >= sessions_max()) {
+    const auto idle =
+        std::ranges::max_element(rows_, {}, [](const Row& row) { return row.idle.silent; });
+    if (idle->idle.silent < kIdle) {
+      SYNOD_MARK("origins.too-many-sessions");
+      return false;
+    }
+    SYNOD_MARK("origins.idle-session-goes");
+    rows_.erase(idle);
+    sessions_.reset();
+  }
+  if (rows_.size() < rows_max_) return true;
+  const auto unused = std::ranges::min_element(
+      rows_, {}, [](const Row& row) { return std::pair(row.is_session(), row.idle.used); });
+  if (unused == rows_.end() || unused->is_session()) return false;
+  SYNOD_MARK("origins.unused-row-goes");
+  rows_.erase(unused);
+  return true;
+}
+
+void Origins::pass(RoundNum began, Duration passed) {
+  for (Row& row : rows_) {
+    if (row.is_session()) row.idle.pass({began, passed});
+  }
+  const std::size_t ended =
+      std::erase_if(rows_, [](const Row& row) { return row.is_session() && row.idle.has_ended(); });
+  if (ended == 0) return;
+  SYNOD_MARK("origins.silent-session-ends");
+  sessions_.reset();
+}
+
+const OpenSessions& Origins::sessions() const {
+  if (!sessions_.has_value()) {
+    sessions_.emplace();
+    for (const Row& row : rows_) {
+      if (!row.is_session()) continue;
+      ++sessions_->count;
+      sessions_->shortest_timeout = std::min(sessions_->shortest_timeout, row.idle.timeout);
+    }
+    // No more sessions fit, so take short steps of time to find an idle one soon.
+    if (sessions_->count >= sessions_max()) {
+      sessions_->shortest_timeout = std::min(sessions_->shortest_timeout, 2 * kIdle);
+    }
+  }
+  return *sessions_;
+}
+
+void Origins::close(const EntryId& id) {
+  Row* const origin = row(id.origin);
+  if (origin == nullptr || id.number < origin->low || origin->find(id.number) != nullptr) return;
+  SYNOD_MARK("origins.closes-an-entry");
+  origin->add(id.number, false);
+  if (origin->runs.size() > kRunsOfRowMax) erase(id.origin);
+}
+
+std::optional<SkipReason> Origins::admit(RoundNum round, const Entry& entry) {
+  const EntryId& id = entry.id;
+  if (id.origin.is_nil()) return std::nullopt;
+  Row* const origin = row(id.origin);
+  if (origin == nullptr) {
+    SYNOD_MARK("origins.entry-without-a-row");
+    if (SYNOD_MUTANT("unknown-origin-appends")) return std::nullopt;
+    return SkipReason::kNoOrigin;
+  }
+  origin->idle.use(round);
+  std::optional<SkipReason> reason;
+  if (id.number < origin->low && !SYNOD_MUTANT("released-appends-again")) {
+    SYNOD_MARK("origins.entry-was-released");
+    reason = SkipReason::kReleased;
+  } else if (const Run* known = origin->find(id.number); known != nullptr) {
+    reason = known->happened ? SkipReason::kRepeat : SkipReason::kClosed;
+    if (SYNOD_MUTANT("repeat-not-filtered")) reason.reset();
+  } else {
+    origin->add(id.number, true);
+  }
+  origin->release_below(entry.released_below);
+  if (origin->runs.size() > kRunsOfRowMax) erase(id.origin);
+  return reason;
+}
+
+bool Origins::is_session(const OriginId& origin) const {
+  const Row* const found = row(origin);
+  return found != nullptr && found->is_session();
+}
+
+bool Origins::is_process(const OriginId& origin) const {
+  const Row* const found = row(origin);
+  return found != nullptr && !found->is_session();
+}
+
+void Origins::keep_outcome(const EntryId& id, Payload outcome) {
+  Row* const origin = row(id.origin);
+  if (origin == nullptr || id.number < origin->low) return;
+  const std::size_t bytes = outcome.size() + kOutcomeOverhead;
+  if (origin->outcome_bytes() + bytes > kOutcomeBytesMax) return;
+  const auto after = std::ranges::upper_bound(origin->outcomes, id.number, {}, &Outcome::number);
+  origin->outcomes.insert(after, {id.number, std::move(outcome)});
+}
+
+const Payload* Origins::outcome_of(const EntryId& id) const {
+  const Row* const origin = row(id.origin);
+  if (origin == nullptr) return nullptr;
+  const auto found = std::ranges::lower_bound(origin->outcomes, id.number, {}, &Outcome::number);
+  return found != origin->outcomes.end() && found->number == id.number ? &found->bytes : nullptr;
+}
+
+std::optional<OriginId> Origins::find(std::uint64_t nonce) const {
+  const auto found = std::ranges::find(rows_, nonce, &Row::nonce);
+  return found == rows_.end() ? std::nullopt : std::optional(found->name);
+}
+
+EntryFate Origins::fate_of(const EntryId& id) const {
+  const Row* const origin = row(id.origin);
+  if (origin == nullptr) return EntryFate::kUnknown;
+  if (id.number < origin->low) return EntryFate::kReleased;
+  const Run* const known = origin->find(id.number);
+  if (known == nullptr) return EntryFate::kOpen;
+  return known->happened ? EntryFate::kHappened : EntryFate::kClosed;
+}
+
+bool Origins::is_sound() const {
+  RoundNum last_round;
+  for (const Row& row : rows_) {
+    if (row.name.round <= last_round || row.low == 0 || row.runs.size() > kRunsOfRowMax)
+      return false;
+    if (row.idle.timeout > kSessionTimeoutMax || row.idle.silent > row.idle.timeout) return false;
+    last_round = row.name.round;
+    std::uint64_t last = row.low - 1;
+    for (const Run& run : row.runs) {
+      if (run.first <= last || run.last < run.first) return false;
+      last = run.last;
+    }
+    if (row.outcome_bytes() > kOutcomeBytesMax) return false;
+    if (!std::ranges::is_sorted(row.outcomes, {}, &Outcome::number)) return false;
+  }
+  return true;
+}
+
+}  // namespace synod::protocol

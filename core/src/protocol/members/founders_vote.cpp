@@ -1,0 +1,208 @@
+#include "protocol/members/founders_vote.hpp"
+
+#include <algorithm>
+
+#include <synod/detail/check.hpp>
+
+#include "base/mutants.hpp"
+
+namespace synod::protocol {
+
+namespace {
+
+GenesisMap terms_of(GenesisMap map) {
+  map.version = {};
+  for (GenesisMember& each : map.members) {
+    each.member.address.clear();
+    each.incarnation = Incarnation(0);
+  }
+  return map;
+}
+
+}  // namespace
+
+std::vector<NodeId> voting_founders(const ReplicaOptions& options) {
+  std::vector<NodeId> ids;
+  for (const Member& member : options.founders.members) {
+    if (member.roles.accept || !options.found_by_quorum) ids.push_back(member.id);
+  }
+  return ids;
+}
+
+bool are_enough_to_found(const std::vector<NodeId>& ids, const ReplicaOptions& options) {
+  return options.found_by_quorum ? options.founders.has_quorums(ids)
+                                 : ids.size() == options.founders.members.size();
+}
+
+bool same_terms(const GenesisMap& a, const GenesisMap& b) { return terms_of(a) == terms_of(b); }
+
+bool FoundersVote::reasonable(const CoordNum& coord) const {
+  const std::uint64_t base = std::max(counter_seen_, vote_.promised.counter);
+  return coord.counter <= base || coord.counter - base <= shared_.options.limits.counter_jump_max;
+}
+
+void FoundersVote::record() { shared_.outbox.record(vote_); }
+
+void FoundersVote::write_anew() {
+  if (vote_.promised != CoordNum()) record();
+}
+
+// --- The acceptor's side.
+
+// Another founder bids. This node gives up its own bid, and gives the other time to finish.
+void FoundersVote::obey(const CoordNum& coord) {
+  counter_seen_ = std::max(counter_seen_, coord.counter);
+  campaign_.reset();
+  not_before_ =
+      shared_.now.after(turn_of_own() + shared_.pace.patience(shared_.options.campaign_timeout));
+}
+
+void FoundersVote::on(NodeId from, const GenesisPrepare& prepare) {
+  if (!reasonable(prepare.coord)) return;
+  if (prepare.coord < vote_.promised) {
+    return shared_.outbox.send(from, GenesisConflict{prepare.coord, vote_.promised});
+  }
+  obey(prepare.coord);
+  // The same bid asks again: its answer may have been lost. The promise is already recorded.
+  if (prepare.coord != vote_.promised) {
+    vote_.promised = prepare.coord;
+    record();
+  }
+  shared_.outbox.send_after_records(
+      from, GenesisPromise{prepare.coord, vote_.accepted_at, vote_.accepted});
+}
+
+std::string FoundersVote::on(NodeId from, const GenesisPropose& propose) {
+  if (!reasonable(propose.coord)) return {};
+  if (propose.coord < vote_.promised) {
+    shared_.outbox.send(from, GenesisConflict{propose.coord, vote_.promised});
+    return {};
+  }
+  obey(propose.coord);
+  if (vote_.accepted_at == propose.coord) {
+    if (*vote_.accepted != propose.map) {
+      return "two founding maps were proposed with the number " + to_string(propose.coord);
+    }
+  } else {
+    vote_ = {propose.coord, propose.coord, propose.map};
+    record();
+  }
+  if (SYNOD_MUTANT("founder-accepts-before-sync")) {
+    shared_.outbox.send(from, GenesisAcceptance{propose.coord});
+    return {};
+  }
+  shared_.outbox.send_after_records(from, GenesisAcceptance{propose.coord});
+  return {};
+}
+
+// --- The proposer's side.
+
+Duration FoundersVote::turn_of_own() const {
+  const auto before = std::ranges::count_if(voting_founders(shared_.options),
+                                            [this](NodeId id) { return id < shared_.options.id; });
+  return shared_.pace.patience(shared_.options.campaign_timeout) * before;
+}
+
+void FoundersVote::wait_for_turn() { not_before_ = shared_.now.after(turn_of_own()); }
+
+void FoundersVote::campaign(const GenesisMap& terms) {
+  SYNOD_CHECK(!campaign_.has_value(), "no second bid can begin");
+  campaign_ = Campaign{};
+  const std::uint64_t promised =
+      SYNOD_MUTANT("founder-bids-below-its-promise") ? 0 : vote_.promised.counter;
+  campaign_->coord = {std::max(promised, counter_seen_) + 1, shared_.options.id,
+                      shared_.options.incarnation};
+  campaign_->terms = terms;
+  // This node's own earlier acceptance counts as a report in phase 1.
+  campaign_->bound_at = vote_.accepted_at;
+  campaign_->map = vote_.accepted;
+  vote_.promised = campaign_->coord;
+  record();
+  campaign_->own_sequence = shared_.outbox.sequence();
+  ask();
+}
+
+// No other node hears of a number before this node has durably recorded that it used it.
+void FoundersVote::ask() {
+  std::vector<NodeId> to = voting_founders(shared_.options);
+  std::erase_if(
+      to, [this](NodeId id) { return id == shared_.options.id || campaign_->votes.contains(id); });
+  if (campaign_->proposes) {
+    shared_.outbox.send_after_records(std::move(to),
+                                      GenesisPropose{campaign_->coord, *campaign_->map});
+  } else {
+    shared_.outbox.send_after_records(std::move(to),
+                                      GenesisPrepare{campaign_->coord, campaign_->terms});
+  }
+  campaign_->ask_again_at =
+      shared_.now.after(shared_.backed_off(shared_.options.retransmit_after, campaign_->attempts));
+  ++campaign_->attempts;
+}
+
+void FoundersVote::on(NodeId from, const GenesisPromise& promise) {
+  if (!campaign_.has_value() || campaign_->proposes || promise.coord != campaign_->coord) return;
+  campaign_->votes.insert(from);
+  if (SYNOD_MUTANT("founder-ignores-what-was-accepted")) return;
+  if (promise.accepted.has_value() && promise.accepted_at > campaign_->bound_at) {
+    campaign_->bound_at = promise.accepted_at;
+    campaign_->map = promise.accepted;
+  }
+}
+
+void FoundersVote::on(NodeId from, const GenesisAcceptance& acceptance) {
+  if (!campaign_.has_value() || !campaign_->proposes) return;
+  if (acceptance.coord == campaign_->coord) campaign_->votes.insert(from);
+}
+
+// One founder that promised more ends the bid; the next one goes above it.
+void FoundersVote::on(NodeId /*from*/, const GenesisConflict& conflict) {
+  if (!reasonable(conflict.promised)) return;
+  counter_seen_ = std::max(counter_seen_, conflict.promised.counter);
+  if (!campaign_.has_value() || conflict.coord != campaign_->coord) return;
+  campaign_.reset();
+  const Duration moment = shared_.prng.between(Duration(1), shared_.options.back_off);
+  not_before_ = shared_.now.after(turn_of_own() + moment);
+}
+
+void FoundersVote::written(std::uint64_t sequence) {
+  if (!campaign_.has_value() || campaign_->own_sequence == 0) return;
+  if (sequence < campaign_->own_sequence) return;
+  campaign_->own_sequence = 0;
+  campaign_->votes.insert(shared_.options.id);
+}
+
+// The own vote is always among them, so the bidder has recorded each step before the next.
+bool FoundersVote::has_enough_votes() const {
+  const std::size_t founders = shared_.options.founders.members.size();
+  if (SYNOD_MUTANT("majority-founds")) return campaign_->votes.size() * 2 > founders;
+  return campaign_->own_sequence == 0 &&
+         are_enough_to_found({campaign_->votes.begin(), campaign_->votes.end()}, shared_.options);
+}
+
+std::optional<GenesisMap> FoundersVote::advance(const GenesisMap& own) {
+  if (!campaign_.has_value() || !has_enough_votes()) return std::nullopt;
+  if (campaign_->proposes) {
+    std::optional<GenesisMap> decided = std::move(campaign_->map);
+    campaign_.reset();
+    return decided;
+  }
+  if (!campaign_->map.has_value()) campaign_->map = own;
+  campaign_->proposes = true;
+  campaign_->votes.clear();
+  campaign_->attempts = 0;
+  vote_ = {campaign_->coord, campaign_->coord, campaign_->map};
+  record();
+  campaign_->own_sequence = shared_.outbox.sequence();
+  ask();
+  return std::nullopt;
+}
+
+void FoundersVote::tick() {
+  if (campaign_.has_value() && shared_.now >= campaign_->ask_again_at) ask();
+}
+
+Timestamp FoundersVote::deadline() const {
+  return campaign_.has_value() ? campaign_->ask_again_at : Timestamp::max();
+}
+
+}  // namespace synod::protocol

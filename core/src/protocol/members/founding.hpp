@@ -1,0 +1,103 @@
+// How a cluster begins (H21): an empty journal never votes by itself.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include <synod/message.hpp>
+
+#include "base/mutants.hpp"
+#include "protocol/members/cluster_search.hpp"
+#include "protocol/members/founders_vote.hpp"
+#include "protocol/shared/shared.hpp"
+
+namespace synod::protocol {
+
+// Runs while the node knows no cluster. Once enough founders reach each other, they vote on the
+// genesis map, which names their incarnations (FoundersVote). Or the node finds an existing cluster
+// (ClusterSearch). If the map names another incarnation of this node, the node has lost its memory,
+// and the log must admit it like a new member.
+class Founding {
+ public:
+  explicit Founding(Shared& shared);
+
+  // The map, once it is complete.
+  [[nodiscard]] const GenesisMap* complete_map() const { return map_ ? &*map_ : nullptr; }
+  void restore(const GenesisRecord& record) { map_ = record.map; }
+  void restore(const GenesisVoteRecord& record) {
+    if (!SYNOD_MUTANT("founder-forgets-its-vote")) vote_.restore(record);
+  }
+  // This memory takes the place of a damaged one: it never founds a cluster, it finds one.
+  // Otherwise founders that are all damaged would begin anew, without what they acknowledged.
+  void replaces_a_memory() { is_replacement_ = true; }
+  // After the replay: how the options contradict the journal; empty if they do not.
+  [[nodiscard]] std::string contradiction() const;
+
+  void start();
+  // A member of some cluster calls this node, and takes it for another member.
+  void called_by(const Speaker& speaker);
+  // Requires, of all of these: the map is not complete.
+  void on(const Speaker& speaker, const GenesisNote& note);
+  void on(const Speaker& speaker, const GenesisPrepare& prepare);
+  void on(const Speaker& speaker, const GenesisPromise& promise);
+  void on(const Speaker& speaker, const GenesisPropose& propose);
+  void on(const Speaker& speaker, const GenesisAcceptance& acceptance);
+  void on(const Speaker& speaker, const GenesisConflict& conflict);
+  void written(std::uint64_t sequence);
+  void tick();
+  [[nodiscard]] Timestamp deadline() const;
+  // A map that came by a snapshot.
+  void adopt(const GenesisMap& map);
+  // Records the state of the founding for a checkpoint.
+  void write_anew();
+  // Tells the operator which founders this node waits for, or which have other options.
+  [[nodiscard]] std::string detail() const;
+  // How a founder violated the protocol; empty if none did.
+  [[nodiscard]] const std::string& violation() const { return violation_; }
+
+ private:
+  struct Founder {
+    Member member;
+    Incarnation incarnation;       // The last one that was heard; 0: none.
+    bool differs = false;          // It does not vote on the same terms.
+    Timestamp objects_until = {};  // It has lately said that it founds no cluster.
+  };
+
+  [[nodiscard]] Founder* find(NodeId id);
+  [[nodiscard]] bool votes_on_the_map(NodeId id) const;
+  // Whether `map` names the memories of enough founders for this node's options.
+  [[nodiscard]] bool names_enough(const GenesisMap& map) const;
+  [[nodiscard]] bool may_found() const;
+  [[nodiscard]] bool may_vote() const;
+  [[nodiscard]] bool may_bid() const;
+  // Returns the speaker if this node may vote with it, or null. Notes the speaker's incarnation.
+  [[nodiscard]] Founder* voter(const Speaker& speaker);
+  [[nodiscard]] bool takes_bid(const Speaker& speaker, const CoordNum& coord,
+                               const GenesisMap& map);
+  void hear_of_a_cluster(const Speaker& speaker, const GenesisNote& note);
+  void complete(GenesisMap map);
+  void consider();
+  void tell(std::vector<NodeId> to, bool answer_wanted);
+  [[nodiscard]] GenesisMap gathered() const;
+  [[nodiscard]] GenesisMap terms() const;
+  [[nodiscard]] std::vector<NodeId> others() const;
+
+  Shared& shared_;
+  std::vector<Founder> founders_;  // By ascending id.
+  std::vector<NodeId> callers_;    // In no list of this node's.
+  std::optional<GenesisMap> map_;  // Complete.
+  FoundersVote vote_;
+  ClusterSearch search_;
+  bool is_replacement_ = false;
+  bool ready_ = false;  // This node has heard enough founders to bid.
+  Timestamp listens_until_;
+  Timestamp ask_at_;
+  std::uint32_t attempts_ = 0;
+  std::string violation_;
+
+  SYNOD_RECORDED(founders_, callers_, map_, vote_, search_, is_replacement_, ready_, listens_until_,
+                 ask_at_, attempts_, violation_);
+};
+
+}  // namespace synod::protocol

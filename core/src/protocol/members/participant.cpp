@@ -1,0 +1,127 @@
+#include "protocol/members/participant.hpp"
+
+#include <algorithm>
+
+#include <synod/probe.hpp>
+
+#include "base/mutants.hpp"
+
+namespace synod::protocol {
+
+bool Participant::update() {
+  Verdict next = judge();
+  const bool is_same = next.participation == now_.participation && next.reason == now_.reason &&
+                       next.detail == now_.detail;
+  if (is_same) return false;
+  const Participation before = std::exchange(now_, std::move(next)).participation;
+  shared_.outbox.event(
+      ParticipationChanged{before, now_.participation, now_.reason, now_.votes_from, now_.detail});
+  return true;
+}
+
+Participant::Verdict Participant::judge() {
+  if (storage_trouble_) return {.reason = PassiveReason::kStorage, .detail = *storage_trouble_};
+  if (!electorates_.genesis().has_value()) return {.detail = founding_.detail()};
+  const auto active_from = [](RoundNum round) {
+    return Verdict{Participation::kActive, PassiveReason::kNone, {}, round};
+  };
+  const auto from = electorates_.counts_from(shared_.options.id, shared_.options.incarnation,
+                                             learner_.applied().next());
+  // This memory may have been admitted, replaced and admitted again.
+  const bool is_admitted =
+      admitted_from_.has_value() && (!from.has_value() || *from <= *admitted_from_);
+  if (is_admitted && admission_sequence_ == 0 && !is_superseded()) {
+    return active_from(*admitted_from_);
+  }
+  if (!from.has_value()) {
+    if (electorates_.needs_no_memory(shared_.options.id)) return active_from(RoundNum(1));
+    return SYNOD_MUTANT("empty-journal-votes") ? active_from({}) : exclusion();
+  }
+  if (*from == RoundNum(1)) return active_from(*from);
+  const bool caught_up =
+      learner_.durably_applied() >= from->previous() || SYNOD_MUTANT("votes-before-caught-up");
+  if (caught_up && !is_admitted) {
+    admitted_from_ = *from;
+    SYNOD_MARK("replica.new-memory-votes");
+    shared_.outbox.record(AdmissionRecord{*from});
+    admission_sequence_ = shared_.outbox.sequence();
+  }
+  return {Participation::kPartiallyActive, PassiveReason::kNone, {}, *from};
+}
+
+// The log does not name this memory.
+Participant::Verdict Participant::exclusion() const {
+  const bool never = electorates_.last_chosen(shared_.options.id) == Incarnation(0);
+  const auto because = [never](std::string detail) {
+    return Verdict{.reason = never ? PassiveReason::kNotMember : PassiveReason::kMemoryLost,
+                   .detail = std::move(detail)};
+  };
+  if (!never && has_counted()) {
+    return because(
+        "this node has run with a later directory than this one, perhaps with an empty one while "
+        "its volume was missing. If the other nodes can form a quorum, they admit this node within "
+        "seconds, and you need not do anything. Otherwise stop the node, and start it with the "
+        "later directory. If another process runs as this node, stop one of the two");
+  }
+  if (std::string detail = founding_.detail(); !detail.empty()) return because(std::move(detail));
+  if (never && electorates_.has_member(shared_.options.id)) {
+    return because(
+        "this node is a member, but votes only after a leader has admitted it: make sure that a "
+        "proposer and a quorum of the other nodes run");
+  }
+  if (std::ranges::count(electorates_.missing(), shared_.options.id) > 0) {
+    return because(
+        "the state wants this node as a member. It can vote once all new members are running and "
+        "have caught up with the log");
+  }
+  return because(never ? "this node is not a member, so it does not vote. If it should be one and "
+                         "was not added yet, add it (docs/how-to/members.md)"
+                       : "this node has lost its journal, so it does not vote. It votes again when "
+                         "a quorum of the other nodes has admitted it: make sure that they run");
+}
+
+// A replaced memory keeps voting until the change takes effect: the earlier rounds may need it.
+bool Participant::counts_in_next_round() const {
+  const ElectoratePtr& next = electorates_.at(learner_.applied().next());
+  return next != nullptr &&
+         next->incarnation_of(shared_.options.id) == shared_.options.incarnation &&
+         !SYNOD_MUTANT("replaced-memory-stops-early");
+}
+
+// Whether this memory ever counted.
+bool Participant::has_counted() const {
+  return admitted_from_.has_value() ||
+         electorates_.genesis()->incarnation_of(shared_.options.id) == shared_.options.incarnation;
+}
+
+// Another memory of this node was chosen after this one: after a restart the log may not have been
+// applied that far yet, so only a log that is far enough can tell.
+bool Participant::is_superseded() const {
+  return learner_.applied().next() >= *admitted_from_ && !counts_in_next_round() &&
+         electorates_.last_chosen(shared_.options.id) != shared_.options.incarnation;
+}
+
+bool Participant::may_campaign() const {
+  if (shared_.is_shut_down || has_storage_trouble() || !learner_.has_state() || !may_vote())
+    return false;
+  const ElectoratePtr& electorate = electorates_.at(learner_.applied().next());
+  if (electorate == nullptr) return false;
+  const Member* self = electorate->cluster()->find(shared_.options.id);
+  return self != nullptr && self->roles.propose;
+}
+
+bool Participant::seeks_admission() const {
+  const bool is_excluded =
+      now_.reason == PassiveReason::kMemoryLost || now_.reason == PassiveReason::kNotMember;
+  return is_excluded && electorates_.welcomes(shared_.options.id);
+}
+
+void Participant::written(std::uint64_t sequence) {
+  if (sequence >= admission_sequence_) admission_sequence_ = 0;
+}
+
+void Participant::write_anew() {
+  if (admitted_from_.has_value()) shared_.outbox.record(AdmissionRecord{*admitted_from_});
+}
+
+}  // namespace synod::protocol

@@ -1,0 +1,120 @@
+// This node's acceptor: its promise and its accepted entries.
+#pragma once
+
+#include <algorithm>
+#include <optional>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include <synod/message.hpp>
+#include <synod/record.hpp>
+#include <synod/voter.hpp>
+
+#include "protocol/log/learner.hpp"
+#include "protocol/reads/lessor.hpp"
+#include "protocol/shared/run_table.hpp"
+#include "protocol/shared/shared.hpp"
+
+namespace synod::protocol {
+
+// Invariants (docs/protocol/invariants.md): the promise never falls; nothing is accepted below it;
+// accepting raises it (I5); one entry per round and coordination number (I4). The acceptor records
+// each vote, and answers once that is durable.
+class Acceptor {
+ public:
+  Acceptor(Shared& shared, const Learner& learner, Voter& voter)
+      : shared_(shared), learner_(learner), voter_(voter), lessor_(shared) {}
+
+  struct Promising {
+    VoteSections vote;
+  };
+  using PrepareAnswer = std::variant<Promising, Conflict, Abstention, std::monostate>;
+  // Returns no answer (monostate) if the number exceeds Limits::counter_jump_max, or if a master
+  // lease bars it. The candidate then asks again.
+  [[nodiscard]] PrepareAnswer prepare(const Prepare& prepare);
+  // The whole promise for a Prepare, in pages: all accepted and committed entries that it covers.
+  // A connection can hold only limited unsent data, so the candidate asks for a few pages at a
+  // time.
+  [[nodiscard]] std::vector<Promise> pages(const Prepare& prepare, VoteSections vote) const;
+
+  struct Accepting {
+    std::vector<Acceptance> accepted;  // Runs with one vote each.
+    std::vector<Rejection> rejected;
+    std::optional<Conflict> conflict;
+    bool too_far = false;   // The acceptor skipped rounds that are too far ahead.
+    std::string violation;  // Not empty: the proposer contradicts itself.
+  };
+  // Requires: `entries` are those of rounds first, first+1, … The first `bound` of them may be
+  // settled.
+  [[nodiscard]] Accepting accept(const CoordNum& coord, RoundNum first, const EntryRun& entries,
+                                 std::uint32_t bound = 0);
+
+  // Grants a master lease, unless a higher number was promised. Like accepting, it raises the
+  // promise.
+  void grant(const LeaseRequest& request);
+
+  [[nodiscard]] CoordNum promised() const { return promised_; }
+  [[nodiscard]] Lessor& lessor() { return lessor_; }
+  [[nodiscard]] const Lessor& lessor() const { return lessor_; }
+  // The highest counter seen anywhere, promised or not: the next campaign goes above it.
+  [[nodiscard]] std::uint64_t counter_seen() const { return counter_seen_; }
+  void note_counter(const CoordNum& coord);
+
+  // The run in which this node last accepted `round`, or null.
+  [[nodiscard]] const HeldRun* accepted(RoundNum round) const { return accepted_.find(round); }
+  // Beyond the highest round in which anything is accepted.
+  [[nodiscard]] RoundNum accepted_end() const { return accepted_.end(); }
+  // Beyond the highest round in which this node may ever have accepted an entry. Committed rounds
+  // count, because a checkpoint drops their acceptances (H17).
+  [[nodiscard]] RoundNum votes_end() const { return std::max(accepted_.end(), learner_.end()); }
+  [[nodiscard]] std::size_t accepted_count() const { return accepted_.count(); }
+
+  // Applied rounds are settled, so they need no more votes.
+  void drop_applied(RoundNum applied) { accepted_.drop_below(applied.next()); }
+  // After installing a snapshot of `round`, keeps the promise and all later acceptances (H4).
+  void installed(RoundNum round);
+  // Reads a record back.
+  void restore(const PromiseRecord& record);
+  void restore(const AcceptedRecord& record);
+  // Charges the unapplied entries to Limits::ahead_bytes_max, as before the restart.
+  void end_replay();
+  // Records the promise, the longest lease and all remaining acceptances for a checkpoint.
+  void write_anew();
+
+ private:
+  // What the promise for the number `asked` says about `round`.
+  [[nodiscard]] std::optional<PlacedEntry> report_on(RoundNum round, const CoordNum& asked) const;
+  [[nodiscard]] bool reasonable(const CoordNum& coord) const;
+  [[nodiscard]] bool is_outranked(const CoordNum& coord) const;
+  // Whether a master lease bars `coord`. If so, the lessor lets that lease run out.
+  [[nodiscard]] bool is_barred(const CoordNum& coord);
+  [[nodiscard]] bool take_room(RoundNum round, const Entry& entry);
+  [[nodiscard]] ProposalVote ask_voter(RoundNum round, const CoordNum& coord, const Entry& entry);
+  // kNew: the acceptor must remember the entry. kStop: it ignores the rest of the run.
+  enum class Judged { kNew, kNothingToKeep, kStop };
+  void keep(const PlacedRun& run, RoundNum from, RoundNum to);
+  [[nodiscard]] Judged judge(const CoordNum& coord, RoundNum round, const Entry& entry,
+                             bool is_bound, Accepting& result);
+  void add_acceptance(const CoordNum& coord, RoundNum round, VoteSections&& vote,
+                      Accepting& result) const;
+  [[nodiscard]] Conflict conflict_with(CoordNum coord, RoundNum round) const;
+
+  Shared& shared_;
+  const Learner& learner_;
+  Voter& voter_;
+  Lessor lessor_;
+
+  // Durable, as records.
+  CoordNum promised_;
+  RunTable accepted_;
+
+  // Volatile.
+  std::uint64_t counter_seen_ = 0;
+  AheadBudget ahead_;
+  AheadBudget reserve_;  // For gaps just above the applied round.
+
+  SYNOD_RECORDED(lessor_, promised_, accepted_, counter_seen_, ahead_, reserve_);
+};
+
+}  // namespace synod::protocol

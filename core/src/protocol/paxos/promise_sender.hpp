@@ -1,0 +1,48 @@
+// Sends this node's promise to a candidate, a few pages at a time and no faster than the link.
+#pragma once
+
+#include <cstdint>
+#include <vector>
+
+#include <synod/message.hpp>
+
+#include "protocol/shared/peers.hpp"
+#include "protocol/shared/shared.hpp"
+
+namespace synod::protocol {
+
+class PromiseSender {
+ public:
+  // A Prepare is answered by one group of so many pages, from the page that it asks for.
+  static constexpr std::uint32_t kPagesAtOnce = 4;
+
+  PromiseSender(Shared& shared, Peers& peers) : shared_(shared), peers_(peers) {}
+
+  struct Request {
+    CoordNum coord;
+    std::uint32_t page = 0;
+    bool is_repeated = false;  // The node had promised this number before.
+    bool is_needed = true;     // The node hears no quorum without the candidate.
+  };
+  // `pages` is the whole promise. Returns false if the pages must wait for the candidate's next
+  // echo (Peers::is_drained).
+  [[nodiscard]] bool send(const Request& request, std::vector<Promise> pages);
+
+  // The candidate may still be fetching the promise: a higher number would make it begin anew.
+  [[nodiscard]] bool is_busy() const { return shared_.now < busy_until_; }
+  [[nodiscard]] Timestamp deadline() const { return is_busy() ? busy_until_ : Timestamp::max(); }
+
+ private:
+  void stay_busy(const Request& request, Duration pause);
+
+  Shared& shared_;
+  Peers& peers_;
+  Timestamp series_until_;  // Until then, a campaign with a long promise continues a series.
+  bool pauses_ = true;      // For the current campaign.
+  Timestamp busy_until_;
+  std::uint32_t pages_sent_ = 0;  // Of the current promise; counted only if it is large.
+
+  SYNOD_RECORDED(series_until_, pauses_, busy_until_, pages_sent_);
+};
+
+}  // namespace synod::protocol

@@ -1,0 +1,455 @@
+#include "protocol/paxos/proposer.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include <synod/detail/check.hpp>
+#include <synod/probe.hpp>
+
+#include "base/mutants.hpp"
+
+namespace synod::protocol {
+
+bool Proposer::enqueue(Append&& append) {
+  const Limits& limits = shared_.options.limits;
+  const std::uint64_t bytes = room_of(append.entry);
+  if (queue_.size() >= limits.queue_entries_max || queue_bytes_ + bytes > limits.queue_bytes_max) {
+    SYNOD_MARK("proposer.queue-full");
+    return false;
+  }
+  queue_bytes_ += bytes;
+  // Steps of time go first, so a lease would expire while its extension waits behind the clients.
+  const bool is_early = append.entry.kind == EntryKind::kComponent;
+  is_early ? queue_.push_early(std::move(append)) : queue_.push_back(std::move(append));
+  return true;
+}
+
+void Proposer::enqueue_first(Append append) {
+  queue_bytes_ += room_of(append.entry);
+  queue_.push_front(std::move(append));
+}
+
+void Proposer::enqueue_built_in(EntryKind kind, Payload payload) {
+  Append append;
+  append.entry.id = shared_.prng.entry_id();
+  append.entry.kind = kind;
+  append.entry.payload = std::move(payload);
+  append.deadline = shared_.now.after(shared_.options.campaign_timeout * 4);
+  enqueue_first(std::move(append));
+}
+
+void Proposer::fail(const Append& append, AppendErrorKind kind, Fate fate) {
+  shared_.outbox.event(AppendFailed{append.entry.id, {.kind = kind, .fate = fate}});
+}
+
+void Proposer::fail_queue(const AppendError& error) {
+  for (const Append& append : queue_) {
+    shared_.outbox.event(AppendFailed{append.entry.id, error});
+  }
+  queue_.clear();
+  queue_bytes_ = 0;
+}
+
+void Proposer::expire_queue() {
+  if (queue_.empty()) return;
+  const auto expired = [&](const Append& append) {
+    if (append.deadline > shared_.now) return false;
+    SYNOD_MARK("proposer.deadline-in-the-queue");
+    queue_bytes_ -= room_of(append.entry);
+    fail(append, AppendErrorKind::kDeadline, Fate::kDidNotHappen);
+    return true;
+  };
+  queue_.erase_if(expired);
+}
+
+void Proposer::assume(Mandate mandate) {
+  SYNOD_CHECK(!leads(), "one mandate at a time");
+  mandate_ = std::move(mandate);
+  if (!SYNOD_MUTANT("old-mandate-covers-the-next")) covered_ = nullptr;
+  lacks_promises_ = false;
+  ask_promises_at_ = shared_.now;
+  next_ = std::max(mandate_->first(), learner_.applied().next());
+  listened_end_ = RoundNum(0);
+  flights_ = {};
+  unchosen_ = 0;
+  unchosen_bytes_ = 0;
+  quorum_at_ = shared_.now;
+  echoed_ = 0;
+  withheld_from_.clear();
+  waiting_since_ = shared_.now;
+  resend_at_ = Timestamp::max();
+  resends_ = 0;
+  postpone_renewal();
+  // One round above all that phase 1 found: an earlier leader may hold an entry there that no other
+  // node knows, and that must not be chosen much later (H28).
+  if (!SYNOD_MUTANT("lost-leader-leaves-entries")) {
+    settle_up_to(std::max({mandate_->forced_end(), learner_.end(), next_}));
+  }
+}
+
+void Proposer::resign(const CoordNum& to, const AppendError& error) {
+  if (!leads()) return;
+  flush_commits();
+  for (const Flight& flight : flights_) {
+    if (flight.is_chosen || !flight.provenance.is_appended_here) continue;
+    // An acceptor may hold the entries, and the next leader may then settle them.
+    SYNOD_MARK("proposer.resigns-over-an-open-round");
+    AppendError unknown = error;
+    unknown.fate = SYNOD_MUTANT("definite-failure") ? Fate::kDidNotHappen : Fate::kUnknown;
+    unknown.rejections = flight.rejections;
+    for (const Entry& entry : flight.run.entries)
+      shared_.outbox.event(AppendFailed{entry.id, unknown});
+  }
+  const CoordNum coord = mandate_->coord();
+  mandate_.reset();
+  flights_ = {};
+  unchosen_ = 0;
+  unchosen_bytes_ = 0;
+  resend_at_ = Timestamp::max();
+  renewals_ = 0;
+  fail_queue(error);
+  shared_.outbox.event(MandateLost{coord, to});
+}
+
+bool Proposer::on(NodeId from, Incarnation incarnation, const Promise& promise) {
+  if (!leads() || promise.coord != mandate_->coord()) return true;
+  SYNOD_MARK("proposer.late-promise");
+  const Mandate::Added added = mandate_->add(from, incarnation, promise);
+  if (added == Mandate::Added::kPart && lacks_promises_) {
+    waiting_since_ = shared_.now;
+    ask_promises_at_ = shared_.now.after(shared_.jittered(shared_.options.retransmit_after));
+  }
+  return added != Mandate::Added::kContradiction;
+}
+
+// H2: a promise given by one electorate is worth nothing in a round of another, unless the
+// acceptors that gave it are a phase-1 quorum there too.
+bool Proposer::covers(const ElectoratePtr& electorate, RoundNum round) {
+  if (covered_ == electorate || SYNOD_MUTANT("mandate-across-clusters")) return true;
+  const AcceptorSet promisers = mandate_->promisers(*electorate, round);
+  if (electorate->is_phase1_quorum(promisers)) {
+    covered_ = electorate;
+    lacks_promises_ = false;
+    return true;
+  }
+  if (!lacks_promises_ || shared_.now >= ask_promises_at_) {
+    SYNOD_MARK("proposer.new-electorate-has-not-promised");
+    if (!lacks_promises_) waiting_since_ = shared_.now;
+    mandate_->ask(without_self(electorate->ids(electorate->all() & ~promisers)), round,
+                  shared_.outbox);
+    ask_promises_at_ = shared_.now.after(shared_.jittered(shared_.options.retransmit_after));
+    lacks_promises_ = true;
+  }
+  return false;
+}
+
+bool Proposer::must_fill(RoundNum round, RoundNum window_end) const {
+  // H14: a new leader closes every hole below what it learned of, without waiting for an append.
+  // A late promise can report rounds above those that the leader has set out to settle.
+  const bool is_below_bound =
+      round < mandate_->forced_end() && !SYNOD_MUTANT("late-promise-leaves-holes");
+  const bool is_expected = round <= settle_to_ || round < learner_.end() || is_below_bound;
+  if (is_expected && !SYNOD_MUTANT("hole-not-filled")) return true;
+  return std::any_of(queue_.begin(), queue_.end(), [&](const Append& append) {
+    return append.rounds.first > round && append.rounds.first <= window_end;
+  });
+}
+
+// The first append that may take `round`. Fails those before it that can take no round any more.
+inline AppendQueue::Iterator Proposer::next_append(RoundNum round) {
+  for (auto waiting = queue_.begin(); waiting != queue_.end();) {
+    if (waiting->rounds.first > round && !SYNOD_MUTANT("reservation-starts-early")) {
+      ++waiting;
+      continue;
+    }
+    const bool is_late = waiting->deadline <= shared_.now;
+    const bool fits = waiting->rounds.last >= round || SYNOD_MUTANT("reservation-never-ends");
+    if (fits && !is_late) return waiting;
+    queue_bytes_ -= room_of(waiting->entry);
+    fail(*waiting, is_late ? AppendErrorKind::kDeadline : AppendErrorKind::kRangeFull,
+         Fate::kDidNotHappen);
+    waiting = queue_.erase(waiting);
+  }
+  return queue_.end();
+}
+
+// Phase 2a. An entry that the promises report may be chosen already, so the leader must propose it
+// again (Lamport, "Paxos Made Simple", P2c). It fills the gaps between such entries with no-ops,
+// because no node can apply a round behind a gap (section 3).
+inline std::optional<Provenance> Proposer::add_entry(std::vector<Entry>& entries,
+                                                     RoundNum window_end) {
+  const bool is_bound = next_ < mandate_->forced_end();
+  if (!is_bound || SYNOD_MUTANT("phase1-ignores-accepted")) {
+    if (!queue_.empty() && !allowance_.is_left(shared_.now)) return std::nullopt;
+    if (const auto append = next_append(next_); append != queue_.end()) {
+      const NodeId origin = append->on_behalf_of;
+      queue_bytes_ -= room_of(append->entry);
+      allowance_.spend(Learner::cost(append->entry), shared_.now);
+      entries.push_back(std::move(append->entry));
+      queue_.erase(append);
+      return Provenance{.is_appended_here = true, .is_bound = is_bound, .tell_at_once = origin};
+    }
+  } else if (const Mandate::Forced* const forced = mandate_->forced(next_)) {
+    SYNOD_MARK("proposer.proposes-what-binds");
+    entries.push_back(forced->entry);
+    return Provenance{.is_bound = true};
+  }
+  if (!must_fill(next_, window_end)) return std::nullopt;
+  SYNOD_MARK("proposer.fills-a-hole");
+  entries.emplace_back().id = shared_.prng.entry_id();
+  return Provenance{.is_appended_here = true, .is_bound = is_bound};
+}
+
+bool Proposer::waits_for_open_rounds() const {
+  if (queue_.empty() || next_ < mandate_->forced_end()) return false;
+  const EntryKind kind = queue_.begin()->entry.kind;
+  const bool says_who_votes = kind == EntryKind::kReadmit || kind == EntryKind::kMembers;
+  return says_who_votes && unchosen_ > 0 && !SYNOD_MUTANT("change-among-others");
+}
+
+std::optional<Proposer::Batch> Proposer::next_batch(RoundNum window_end) {
+  if (!leads() || wants_renewal()) return std::nullopt;
+  const Limits& limits = shared_.options.limits;
+  const std::size_t entries_max =
+      SYNOD_BUGGIFY("proposer.batch-of-one") ? 1 : limits.batch_entries_max;
+  next_ = std::max(next_, learner_.applied().next());
+  Batch batch;
+  std::vector<Entry> entries;
+  provenances_.clear();
+  std::size_t bytes = 0;
+  while (next_ <= window_end && entries.size() < entries_max && bytes < limits.batch_bytes_max &&
+         unchosen_bytes_ <= limits.window_bytes_max) {
+    if (learner_.settled(next_) != nullptr) {
+      SYNOD_MARK("proposer.round-settled-elsewhere");
+      if (!entries.empty()) break;
+      next_ = next_.next();
+      continue;
+    }
+    const ElectoratePtr& electorate = electorates_.at(next_);
+    if (electorate == nullptr) break;
+    if (batch.electorate != nullptr && batch.electorate != electorate) break;
+    if ((entries.empty() && !covers(electorate, next_)) || waits_for_open_rounds()) break;
+    const std::optional<Provenance> provenance = add_entry(entries, window_end);
+    if (!provenance.has_value()) break;
+    if (entries.size() == 1) {
+      batch.first = next_;
+      batch.electorate = electorate;
+      entries.reserve(std::min(queue_.size() + 1, entries_max));
+    }
+    provenances_.push_back(*provenance);
+    if (provenance->is_bound) ++batch.bound;
+    bytes += room_of(entries.back());
+    if (unchosen_++ == 0) waiting_since_ = shared_.now;
+    unchosen_bytes_ += entries.back().payload.size();
+    next_ = next_.next();
+  }
+  mandate_->forget_below(next_);
+  if (entries.empty()) return std::nullopt;
+  batch.entries = std::move(entries);
+  batch.listeners = listening_learners(*batch.electorate);
+  launch(batch);
+  return batch;
+}
+
+// Makes one flight of each stretch of rounds with the same provenance.
+void Proposer::launch(const Batch& batch) {
+  SYNOD_CHECK(provenances_.size() == batch.entries.size(), "each entry has a provenance");
+  for (std::size_t from = 0, to = 0; from < provenances_.size(); from = to) {
+    while (to < provenances_.size() && provenances_[to] == provenances_[from]) ++to;
+    flights_.add({.run = {batch.first.plus(from), coord(), batch.entries.slice(from, to - from)},
+                  .electorate = batch.electorate,
+                  .provenance = provenances_[from],
+                  .sent_at = shared_.now,
+                  .asked_at = shared_.now});
+  }
+}
+
+std::vector<NodeId> Proposer::listening_learners(const Electorate& electorate) const {
+  if (!shared_.options.acceptances_to_learners) return {};
+  return without_self(electorate.non_acceptors());
+}
+
+// Under load the additional messages would cost more than they save.
+void Proposer::let_origin_listen(Batch& batch) {
+  NodeId& origin = std::prev(flights_.end())->provenance.tell_at_once;
+  if (unchosen_ > 1 || origin == NodeId(0) || origin == shared_.options.id) return;
+  const Electorate& voters = *batch.electorate;
+  if (voters.bit_of(origin) == 0) return;
+  batch.listeners.push_back(origin);
+  // The listener may not hear the other acceptors. If the two are a quorum, it does not need them.
+  const AcceptorSet both = voters.bit_of(origin) | voters.bit_of(shared_.options.id);
+  if (voters.is_phase2_quorum(both)) origin = {};
+}
+
+// The batch has not left this node, so the number still proposes only one entry for each round.
+void Proposer::replace_refused(Batch& batch, const std::vector<Rejection>& rejections) {
+  if (rejections.empty()) return;
+  std::vector<Entry> entries(batch.entries.begin(), batch.entries.end());
+  for (const Rejection& rejection : rejections) {
+    Entry& entry = entries.at(rejection.round.above(batch.first));
+    shared_.outbox.event(AppendFailed{entry.id,
+                                      {.kind = AppendErrorKind::kUnacceptable,
+                                       .fate = Fate::kDidNotHappen,
+                                       .rejections = {{shared_.options.id, rejection.vote}}}});
+    unchosen_bytes_ -= entry.payload.size();
+    entry = {};
+    entry.id = shared_.prng.entry_id();
+    flights_.split_out(rejection.round, rejection.round.next()).from->provenance.is_appended_here =
+        false;
+  }
+  batch.entries = std::move(entries);
+  // All flights move to the new run. The old one would keep the refused payloads in memory.
+  const PlacedRun run(batch.first, coord(), batch.entries);
+  for (Flight& flight : flights_.split_out(run.first, run.end())) {
+    flight.run = run.part(flight.run.first, flight.run.end());
+  }
+}
+
+std::vector<NodeId> Proposer::without_self(std::vector<NodeId> ids) const {
+  std::erase(ids, shared_.options.id);
+  return ids;
+}
+
+void Proposer::send(Batch batch) {
+  SYNOD_CHECK(leads() && !batch.entries.empty(), "a proposal needs a mandate and an entry");
+  shared_.pace.asked(Pace::Question::kAcceptance, mandate_->coord(), batch.first, batch.electorate,
+                     shared_.now);
+  if (untold_to_ != nullptr && untold_to_ != batch.electorate) flush_commits();
+  const bool to_all = shared_.options.acceptances_to_learners;
+  if (!batch.listeners.empty()) listened_end_ = batch.first.plus(batch.entries.size());
+  Propose propose;
+  propose.coord = mandate_->coord();
+  propose.first = batch.first;
+  propose.listeners = std::move(batch.listeners);
+  propose.entries = std::move(batch.entries);
+  propose.trust = trust();
+  propose.bound = batch.bound;
+  std::vector<NodeId> to =
+      without_self(to_all ? batch.electorate->members() : batch.electorate->acceptors());
+  const bool rides = !SYNOD_BUGGIFY("proposer.commits-do-not-ride");
+  if (!untold_.empty() && !to.empty() && rides) {
+    std::erase_if(told_at_once_, [&](NodeId origin) {
+      return std::find(to.begin(), to.end(), origin) != to.end();
+    });
+    tell_origins();
+    propose.commits = std::exchange(untold_, {});
+    if (untold_whole_.empty()) tell_by_ = Timestamp::max();
+  }
+  shared_.outbox.send(std::move(to), std::move(propose));
+  if (resend_at_ == Timestamp::max()) {
+    resend_at_ = shared_.now.after(shared_.jittered(shared_.options.retransmit_after));
+  }
+}
+
+// The leader is the distinguished learner of "Paxos Made Simple", section 2.3. It counts acceptors,
+// not messages, because the network can duplicate an acceptance.
+std::vector<PlacedRun> Proposer::on(NodeId from, Incarnation incarnation,
+                                    const Acceptance& acceptance) {
+  std::vector<PlacedRun> chosen;
+  const bool any_number = SYNOD_MUTANT("acceptance-of-another-number");
+  if (!leads() || (acceptance.coord != mandate_->coord() && !any_number)) return chosen;
+  for (Flight& flight :
+       flights_.split_out(acceptance.first, acceptance.first.plus(acceptance.count))) {
+    AcceptorSet bit = flight.electorate->bit_of(from, incarnation);
+    if ((flight.accepted & bit) != 0 && SYNOD_MUTANT("count-replies")) {
+      bit = (flight.accepted + 1) & ~flight.accepted;  // The next free one.
+    }
+    flight.accepted |= bit;
+    if (flight.is_chosen || !flight.electorate->is_phase2_quorum(flight.accepted)) continue;
+    choose(flight);
+    chosen.push_back(flight.run);
+  }
+  return chosen;
+}
+
+void Proposer::close(Flight& flight) {
+  SYNOD_CHECK(!flight.is_chosen && unchosen_ >= flight.run.entries.size(),
+              "a round is closed once");
+  flight.is_chosen = true;
+  unchosen_ -= flight.run.entries.size();
+  for (const Entry& entry : flight.run.entries) unchosen_bytes_ -= entry.payload.size();
+}
+
+void Proposer::choose(Flight& flight) {
+  close(flight);
+  quorum_at_ = shared_.now;
+  waiting_since_ = shared_.now;
+  // Do not postpone the next resend: the proposal for a lower round may have been lost.
+  if (unchosen_ == 0) {
+    resends_ = 0;
+    resend_at_ = Timestamp::max();
+  } else if (std::exchange(resends_, 0) > 0) {
+    // The repeats get through, so resend the rest soon.
+    const Timestamp soon = resent_at_.after(shared_.options.retransmit_after / 8);
+    resend_at_ = std::min(resend_at_, std::max(soon, shared_.now));
+  }
+  tell(flight);
+}
+
+bool Proposer::on(NodeId from, Incarnation incarnation, const Rejection& rejection) {
+  if (!leads() || rejection.coord != mandate_->coord()) return false;
+  const auto [flight, end] = flights_.split_out(rejection.round, rejection.round.next());
+  if (flight == end || flight->is_chosen) return false;
+  const AcceptorSet bit = flight->electorate->bit_of(from, incarnation);
+  if (bit == 0 || (flight->rejected & bit) != 0) return false;
+  flight->rejected |= bit;
+  flight->rejections.push_back({from, rejection.vote});
+  return !flight->electorate->can_reach_phase2(flight->rejected | flight->refused);
+}
+
+// An acceptor that promised a higher number refuses every open round. One such node is no veto.
+bool Proposer::on(NodeId from, Incarnation incarnation, const Conflict& conflict) {
+  if (!leads() || conflict.coord != mandate_->coord()) return false;
+  if (conflict.promised <= conflict.coord) return false;
+  heard_a_stray(from, incarnation);
+  bool hopeless = false;
+  for (Flight& flight : flights_) {
+    if (flight.is_chosen) continue;
+    flight.refused |= flight.electorate->bit_of(from, incarnation);
+    hopeless |= !flight.electorate->can_reach_phase2(flight.rejected | flight.refused);
+  }
+  SYNOD_MARK("proposer.outranked");
+  if (hopeless) SYNOD_MARK("proposer.outranked-by-too-many");
+  return hopeless;
+}
+
+template <class Predicate>
+bool Proposer::holds(Predicate matches, RoundNum except) const {
+  for (const Flight& flight : flights_) {
+    for (RoundNum at = flight.run.first; at < flight.run.end(); at = at.next()) {
+      if (at != except && matches(flight.run.at(at))) return true;
+    }
+  }
+  return std::any_of(queue_.begin(), queue_.end(),
+                     [&](const Append& append) { return matches(append.entry); });
+}
+
+bool Proposer::is_under_way(EntryKind kind) const {
+  return holds([kind](const Entry& entry) { return entry.kind == kind; });
+}
+
+void Proposer::settled(const PlacedRun& run) {
+  for (Flight& flight : flights_.split_out(run.first, run.end())) {
+    if (flight.is_chosen) continue;
+    close(flight);
+    if (unchosen_ == 0) resend_at_ = Timestamp::max();
+    // A listener has counted faster. The other nodes still wait for the commit.
+    if (run.coord == coord()) tell(flight);
+    if (flight.provenance.is_appended_here) fail_if_replaced(flight, run);
+  }
+}
+
+void Proposer::fail_if_replaced(const Flight& flight, const PlacedRun& settled) {
+  for (RoundNum at = flight.run.first; at < flight.run.end(); at = at.next()) {
+    const EntryId& id = flight.run.at(at).id;
+    if (id == settled.at(at).id) continue;
+    SYNOD_MARK("proposer.round-lost-to-another-entry");
+    const auto is_another_attempt = [&id](const Entry& entry) { return entry.id == id; };
+    const Fate fate = holds(is_another_attempt, at) ? Fate::kUnknown : Fate::kDidNotHappen;
+    shared_.outbox.event(AppendFailed{id, {.kind = AppendErrorKind::kRoundTaken, .fate = fate}});
+  }
+}
+
+void Proposer::forget_applied() { flights_.drop_below(learner_.applied().next()); }
+
+}  // namespace synod::protocol

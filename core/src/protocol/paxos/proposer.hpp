@@ -1,0 +1,214 @@
+// Phase 2: places entries in rounds under a mandate, counts acceptances, and sends commits.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include <synod/append.hpp>
+#include <synod/message.hpp>
+#include <synod/replica.hpp>
+
+#include "protocol/log/learner.hpp"
+#include "protocol/paxos/append_queue.hpp"
+#include "protocol/paxos/flights.hpp"
+#include "protocol/paxos/mandate.hpp"
+#include "protocol/shared/allowance.hpp"
+#include "protocol/shared/electorate.hpp"
+#include "protocol/shared/electorates.hpp"
+#include "protocol/shared/peers.hpp"
+#include "protocol/shared/shared.hpp"
+
+namespace synod::protocol {
+
+// Invariants: one entry per round and number, ever (I4); a round that phase 1 bound is proposed
+// with that entry; a round is proposed only if the acceptors that promised are a phase-1 quorum of
+// that round's electorate (I13).
+class Proposer {
+ public:
+  Proposer(Shared& shared, const Electorates& electorates, const Learner& learner, Peers& peers)
+      : shared_(shared), electorates_(electorates), learner_(learner), peers_(peers) {}
+
+  // --- Appends that wait for a round. Returns false if the queue is full.
+  [[nodiscard]] bool enqueue(Append&& append);
+  // An entry of the protocol itself, which no load of clients may hold up.
+  void enqueue_first(Append append);
+  // The same for a new entry that no caller waits for. If the entry is lost, its sender retries.
+  void enqueue_built_in(EntryKind kind, Payload payload);
+  [[nodiscard]] bool wants_mandate() const { return !queue_.empty(); }
+  [[nodiscard]] std::size_t queued() const { return queue_.size(); }
+  // Whether an entry of this kind waits, or is proposed and not applied yet.
+  [[nodiscard]] bool is_under_way(EntryKind kind) const;
+  // Fails all queued appends.
+  void fail_queue(const AppendError& error);
+  // Fails the queued appends whose deadline has passed.
+  void expire_queue();
+
+  // --- The mandate.
+  [[nodiscard]] bool leads() const { return mandate_.has_value(); }
+  [[nodiscard]] CoordNum coord() const { return leads() ? mandate_->coord() : CoordNum{}; }
+  [[nodiscard]] RoundNum leads_from() const { return leads() ? mandate_->first() : RoundNum(0); }
+  // Requires: leads().
+  [[nodiscard]] const Mandate& mandate() const { return *mandate_; }
+  void assume(Mandate mandate);
+  // Ends the mandate and fails the queued appends. Proposed entries may still be chosen.
+  void resign(const CoordNum& to, const AppendError& error);
+  // A late promise, or one that was asked for because the electorate changed. False: a
+  // contradiction.
+  [[nodiscard]] bool on(NodeId from, Incarnation incarnation, const Promise& promise);
+  // The first page that is missing of a promise that a new electorate needs.
+  [[nodiscard]] std::optional<std::uint32_t> missing_page_of(NodeId id) const {
+    return leads() && lacks_promises_ ? mandate_->missing_page_of(id) : std::nullopt;
+  }
+  // An acceptor that promised a higher number refuses this leader's proposals. The leader wins it
+  // back by campaigning above that promise, if a quorum still answers after the rival has had time
+  // to win. True until assume(), resign() or postpone_renewal(); the leader proposes nothing new
+  // meanwhile.
+  [[nodiscard]] bool wants_renewal() const {
+    return leads() && stray_at_ >= renew_from_ && quorum_at_ >= renew_from_;
+  }
+  // Whether a renewal is due and all proposals are chosen, so that the new number repeats none.
+  [[nodiscard]] bool may_renew() const { return wants_renewal() && unchosen_ == 0; }
+  // Continues at the number of `mandate`, and keeps the queued appends.
+  void renew(Mandate mandate);
+  // The next conflict starts the wait for a renewal again.
+  void postpone_renewal() { renew_from_ = Timestamp::max(); }
+  // Settles every round up to `round`, with no-ops if no entries wait.
+  void settle_up_to(RoundNum round) { settle_to_ = std::max(settle_to_, round); }
+
+  // --- Proposing.
+  struct Batch {
+    RoundNum first;
+    EntryRun entries;
+    ElectoratePtr electorate;
+    std::uint32_t bound = 0;  // This and `listeners` are as in Propose.
+    std::vector<NodeId> listeners = {};
+  };
+  // The bytes a second that the leader takes from its queue at most; 0: no limit.
+  [[nodiscard]] std::uint64_t rate_max() const { return allowance_.rate(); }
+  void set_rate_max(std::uint64_t rate) {
+    if (rate != allowance_.rate()) allowance_ = Allowance(rate);
+  }
+  // The next run of rounds to propose, within the window up to `window_end`; empty if there is
+  // nothing to propose, or promises are missing. The caller lets the own acceptor vote first, then
+  // calls send().
+  [[nodiscard]] std::optional<Batch> next_batch(RoundNum window_end);
+  // If the only open round was appended for another node, that node becomes a listener of `batch`.
+  void let_origin_listen(Batch& batch);
+  // This node's voter has refused entries of `batch`. Their appends fail, and no-ops replace them.
+  void replace_refused(Batch& batch, const std::vector<Rejection>& rejections);
+  // The proposal also carries the pending commits.
+  void send(Batch batch);
+
+  // --- Counting.
+  // Returns the runs that this acceptance makes chosen.
+  [[nodiscard]] std::vector<PlacedRun> on(NodeId from, Incarnation incarnation,
+                                          const Acceptance& acceptance);
+  // Both return true if a round can no longer get a quorum: the leader must then resign.
+  [[nodiscard]] bool on(NodeId from, Incarnation incarnation, const Rejection& rejection);
+  [[nodiscard]] bool on(NodeId from, Incarnation incarnation, const Conflict& conflict);
+  // The rounds are settled, here or elsewhere. Fails the appends that lost their round.
+  void settled(const PlacedRun& run);
+  void forget_applied();
+
+  // --- Sending commits. tell_origins() serves the nodes that delegated the entries.
+  void tell_origins();
+  void flush_commits();
+  // Repeats unanswered proposals. Returns false if no quorum has answered for too long.
+  [[nodiscard]] bool tick();
+  // True once after tick() has held a copy back (Peers::is_drained): the node should send a beat.
+  [[nodiscard]] bool take_wish_for_echoes() { return std::exchange(wants_echoes_, false); }
+  [[nodiscard]] Timestamp deadline() const;
+  [[nodiscard]] std::size_t in_flight() const { return flights_.rounds(); }
+  void on(NodeId from, Incarnation incarnation, const Echo& echo);
+  // How long followers may trust this leader: no longer than until it would resign.
+  [[nodiscard]] Duration trust() const;
+  // A listener may apply a round below this one before the leader knows that it is chosen.
+  [[nodiscard]] RoundNum listened_end() const { return leads() ? listened_end_ : RoundNum(0); }
+  // When `round` was first proposed under this mandate; now if it was not.
+  [[nodiscard]] Timestamp sent_at(RoundNum round) const {
+    const Flight* const flight = flights_.from(round);
+    return flight == nullptr || flight->run.first > round ? shared_.now : flight->sent_at;
+  }
+
+ private:
+  void heard_a_stray(NodeId from, Incarnation incarnation);
+  [[nodiscard]] bool covers(const ElectoratePtr& electorate, RoundNum round);
+  [[nodiscard]] AppendQueue::Iterator next_append(RoundNum round);
+  [[nodiscard]] bool must_fill(RoundNum round, RoundNum window_end) const;
+  // Whether the next entry changes who votes while earlier rounds are open. Such an entry waits.
+  // Then, if only its leader holds it and stops, the next leader's first entry replaces it. Behind
+  // open rounds it could be chosen much later, when the nodes that it admits are gone (H28).
+  [[nodiscard]] bool waits_for_open_rounds() const;
+  // Adds the entry for round next_ to `entries`. Returns nothing if there is none yet.
+  [[nodiscard]] std::optional<Provenance> add_entry(std::vector<Entry>& entries,
+                                                    RoundNum window_end);
+  void launch(const Batch& batch);
+  void close(Flight& flight);
+  void choose(Flight& flight);
+  void fail_if_replaced(const Flight& flight, const PlacedRun& settled);
+  void tell(const Flight& flight);
+  void resend();
+  // Whether such an entry waits, or is in flight in another round than `except`.
+  template <class Predicate>
+  [[nodiscard]] bool holds(Predicate matches, RoundNum except = {}) const;
+  void fail(const Append& append, AppendErrorKind kind, Fate fate);
+  // How long a quorum may be silent.
+  [[nodiscard]] Duration patience() const;
+  // When a quorum last answered and, if proposals are open, when they last made progress.
+  [[nodiscard]] Timestamp worked_at() const;
+  void count_echo(NodeId from, Incarnation incarnation);
+  [[nodiscard]] std::vector<NodeId> listening_learners(const Electorate& electorate) const;
+  [[nodiscard]] std::vector<NodeId> without_self(std::vector<NodeId> ids) const;
+
+  Shared& shared_;
+  const Electorates& electorates_;
+  const Learner& learner_;
+  Peers& peers_;
+
+  AppendQueue queue_;
+  std::uint64_t queue_bytes_ = 0;
+  Allowance allowance_{0};
+  std::optional<Mandate> mandate_;
+  ElectoratePtr covered_;        // The last electorate that the promisers were checked against.
+  bool lacks_promises_ = false;  // The next round's electorate has not promised enough.
+  Timestamp ask_promises_at_;    // When to ask for them again.
+  RoundNum next_ = RoundNum(1);  // The lowest round that was not proposed under this mandate.
+  RoundNum settle_to_;
+  RoundNum listened_end_;
+  Flights flights_;
+  std::vector<Provenance> provenances_;  // Of each round of the batch that is being made.
+  std::size_t unchosen_ = 0;
+  std::uint64_t unchosen_bytes_ = 0;
+
+  // Commits that the leader has not sent yet.
+  std::vector<CommitRun> untold_;
+  std::vector<PlacedEntry> untold_whole_;  // For members that do not accept.
+  std::uint64_t untold_bytes_ = 0;         // Of untold_whole_.
+  ElectoratePtr untold_to_;
+  std::vector<NodeId> told_at_once_;
+  Timestamp tell_by_ = Timestamp::max();
+
+  Timestamp quorum_at_;      // When a quorum last answered; from the mandate on.
+  AcceptorSet echoed_ = 0;   // Since a quorum last echoed.
+  Timestamp waiting_since_;  // For the first round in flight, or the last choice.
+  Timestamp resend_at_ = Timestamp::max();
+  Timestamp resent_at_;
+  std::vector<NodeId> withheld_from_;  // Acceptors that resend() skipped, until they echo.
+  bool wants_echoes_ = false;
+  std::uint32_t resends_ = 0;
+
+  Timestamp stray_at_;                       // The last conflict of an acceptor that promised more.
+  Timestamp renew_from_ = Timestamp::max();  // When the first stray's candidate has had its time.
+  std::uint32_t renewals_ = 0;               // In a row.
+
+  SYNOD_RECORDED(queue_, queue_bytes_, allowance_, mandate_, covered_, lacks_promises_,
+                 ask_promises_at_, next_, settle_to_, listened_end_, flights_, provenances_,
+                 unchosen_, unchosen_bytes_, untold_, untold_whole_, untold_bytes_, untold_to_,
+                 told_at_once_, tell_by_, quorum_at_, echoed_, waiting_since_, resend_at_,
+                 resent_at_, withheld_from_, wants_echoes_, resends_, stray_at_, renew_from_,
+                 renewals_);
+};
+
+}  // namespace synod::protocol

@@ -1,0 +1,178 @@
+#include "protocol/reads/reads.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include <synod/probe.hpp>
+
+#include "base/mutants.hpp"
+
+namespace synod::protocol {
+
+bool Reads::begin(const Read& read, RoundNum lease_from) {
+  if (waiting_.size() + asking_.size() + only_by_lease_.size() >=
+      shared_.options.limits.reads_max) {
+    SYNOD_MARK("reads.too-many");
+    return false;
+  }
+  (read.only_by_lease ? only_by_lease_ : waiting_)
+      .push_back({read.ticket, read.deadline, lease_from});
+  return true;
+}
+
+void Reads::on(NodeId from, Incarnation incarnation, const ReadAnswer& answer) {
+  // An answer to an earlier query, perhaps from before a restart, may miss later writes.
+  const bool any_question = SYNOD_MUTANT("read-counts-old-answers");
+  if (asking_.empty() || (answer.nonce != nonce_ && !any_question)) {
+    SYNOD_MARK("reads.answer-too-late");
+    return;
+  }
+  for (Answer& known : answers_) {
+    if (known.id != from) continue;
+    known = {from, incarnation, answer.untouched_from};
+    return;
+  }
+  answers_.push_back({from, incarnation, answer.untouched_from});
+}
+
+std::optional<RoundNum> Reads::bound(RoundNum applied) {
+  blocked_below_.reset();
+  // An acceptor that is untouched from some round on is untouched from every later one. So the
+  // candidates for h are the answers themselves, and the first round that is not applied.
+  std::vector<RoundNum> candidates{applied.next()};
+  for (const RoundNum start : electorates_.starts_above(applied)) candidates.push_back(start);
+  for (const Answer& answer : answers_) {
+    if (answer.untouched_from > applied) candidates.push_back(answer.untouched_from);
+  }
+  std::sort(candidates.begin(), candidates.end());
+  for (const RoundNum h : candidates) {
+    const ElectoratePtr& electorate =
+        electorates_.at(SYNOD_MUTANT("read-at-the-old-cluster") ? applied.next() : h);
+    if (electorate == nullptr) {
+      // Apply the rounds below first, then look again. A leader must settle them.
+      blocked_below_ = h;
+      return std::nullopt;
+    }
+    AcceptorSet untouched = 0;
+    for (const Answer& answer : answers_) {
+      if (answer.untouched_from <= h)
+        untouched |= electorate->bit_of(answer.id, answer.incarnation);
+    }
+    if (electorate->is_phase1_quorum(untouched)) return h;
+  }
+  return std::nullopt;
+}
+
+void Reads::settle(RoundNum applied, std::optional<RoundNum> own) {
+  if (asking_.empty() && !waiting_.empty()) {
+    std::swap(asking_, waiting_);
+    nonce_ = shared_.prng.next();
+    answers_.clear();
+    bound_.reset();
+    attempts_ = 0;
+    stuck_at_ = shared_.now.after(shared_.jittered(shared_.options.retransmit_after * 2));
+    ask(applied, false);
+  }
+  if (asking_.empty()) return;
+  // The first answer of this node is the one that counts, as for all others: a leader under load
+  // would touch a higher round with every turn.
+  const bool answered = std::any_of(answers_.begin(), answers_.end(), [&](const Answer& answer) {
+    return answer.id == shared_.options.id;
+  });
+  if (own.has_value() && !answered) {
+    answers_.push_back({shared_.options.id, shared_.options.incarnation, *own});
+  }
+  if (!bound_.has_value()) bound_ = bound(applied);
+  const bool too_soon = bound_.has_value() && SYNOD_MUTANT("read-before-apply");
+  if (!bound_.has_value()) return;
+  if (applied.next() < *bound_ && !too_soon) {
+    SYNOD_MARK("reads.waits-for-the-apply");
+    return;
+  }
+  for (const Ticket& ticket : std::exchange(asking_, {})) {
+    shared_.outbox.event(ReadReady{ticket.number});
+  }
+  settle(applied, own);
+}
+
+void Reads::ask(RoundNum applied, bool again) {
+  const int sooner = SYNOD_BUGGIFY("reads.asks-again-early") ? 20 : 1;
+  ask_again_at_ =
+      shared_.now.after(shared_.backed_off(shared_.options.retransmit_after / sooner, attempts_));
+  ++attempts_;
+  std::vector<NodeId> to;
+  for (const NodeId id : electorates_.acceptors_from(applied.next())) {
+    const bool answered = std::any_of(answers_.begin(), answers_.end(),
+                                      [&](const Answer& answer) { return answer.id == id; });
+    if (id != shared_.options.id && !(again && answered)) to.push_back(id);
+  }
+  shared_.outbox.send(std::move(to), ReadQuery{nonce_});
+}
+
+std::optional<RoundNum> Reads::stuck_below() const {
+  if (asking_.empty() || shared_.now < stuck_at_) return std::nullopt;
+  const std::optional<RoundNum> open = bound_.has_value() ? bound_ : blocked_below_;
+  return open.has_value() ? std::optional(open->previous()) : std::nullopt;
+}
+
+void Reads::expire(std::vector<Ticket>& tickets, const char* detail) {
+  std::erase_if(tickets, [&](const Ticket& ticket) {
+    if (ticket.deadline > shared_.now) return false;
+    SYNOD_MARK("reads.deadline");
+    shared_.outbox.event(ReadFailed{
+        ticket.number,
+        {.kind = AppendErrorKind::kDeadline, .fate = Fate::kDidNotHappen, .detail = detail}});
+    return true;
+  });
+}
+
+void Reads::tick(RoundNum applied) {
+  expire(waiting_);
+  expire(asking_);
+  expire(only_by_lease_,
+         "too few members granted a lease: check that they run, and their Tuning::lease_max");
+  if (asking_.empty() || bound_.has_value() || shared_.now < ask_again_at_) return;
+  SYNOD_MARK("reads.asks-again");
+  // Cluster and incarnations may have changed: this node asks all acceptors again after a while.
+  if (attempts_ % 4 == 0 || SYNOD_BUGGIFY("reads.forgets-answers")) answers_.clear();
+  ask(applied, true);
+}
+
+Timestamp Reads::deadline() const {
+  Timestamp deadline = Timestamp::max();
+  for (const Ticket& ticket : only_by_lease_) deadline = std::min(deadline, ticket.deadline);
+  if (asking_.empty()) return deadline;
+  for (const Ticket& ticket : waiting_) deadline = std::min(deadline, ticket.deadline);
+  for (const Ticket& ticket : asking_) deadline = std::min(deadline, ticket.deadline);
+  if (!bound_.has_value()) deadline = std::min(deadline, ask_again_at_);
+  return shared_.now < stuck_at_ ? std::min(deadline, stuck_at_) : deadline;
+}
+
+void Reads::serve_by_lease(RoundNum applied) {
+  for (std::vector<Ticket>* tickets : {&asking_, &waiting_, &only_by_lease_}) {
+    std::erase_if(*tickets, [&](const Ticket& ticket) {
+      if (applied.next() < ticket.lease_from) return false;
+      shared_.outbox.event(ReadReady{ticket.number});
+      return true;
+    });
+  }
+}
+
+void Reads::refuse_by_lease(const AppendError& error) {
+  for (const Ticket& ticket : std::exchange(only_by_lease_, {})) {
+    shared_.outbox.event(ReadFailed{ticket.number, error});
+  }
+}
+
+void Reads::fail_all(const AppendError& error) {
+  refuse_by_lease(error);
+  for (const std::vector<Ticket>* tickets : {&waiting_, &asking_}) {
+    for (const Ticket& ticket : *tickets) {
+      shared_.outbox.event(ReadFailed{ticket.number, error});
+    }
+  }
+  waiting_.clear();
+  asking_.clear();
+}
+
+}  // namespace synod::protocol

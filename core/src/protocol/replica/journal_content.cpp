@@ -1,0 +1,65 @@
+#include "protocol/replica/journal_content.hpp"
+
+#include <algorithm>
+#include <string>
+#include <variant>
+
+#include <synod/probe.hpp>
+
+#include "base/mutants.hpp"
+
+namespace synod::protocol {
+
+void JournalContent::replay_genesis(const std::vector<Record>& records) {
+  for (const Record& record : records) {
+    if (const auto* const genesis = std::get_if<GenesisRecord>(&record))
+      founding_.restore(*genesis);
+  }
+}
+
+void JournalContent::replay(const std::vector<Record>& records) {
+  for (const Record& record : records) {
+    std::visit([this](const auto& each) { restore(each); }, record);
+  }
+  if (const std::string why = founding_.contradiction(); !why.empty()) violations_.report(why);
+}
+
+void JournalContent::restore(const CommittedRecord& committed) {
+  if (learner_.learn(committed.placed, 0) == Learner::Learned::kContradiction) {
+    violations_.report_contradiction("this node's journal contains two entries for round " +
+                                     to_string(committed.placed.round));
+  }
+}
+
+void JournalContent::restore(const CommitMarkRecord& mark) {
+  RoundNum round = std::max(learner_.applied(), replayed_mark_).next();
+  for (; round <= mark.round; round = round.next()) {
+    if (learner_.settled(round) != nullptr) continue;
+    const HeldRun* held = acceptor_.accepted(round);
+    if (held == nullptr) {
+      return violations_.report_contradiction("this node's journal lacks the entry of round " +
+                                              to_string(round) + ", which it says was committed");
+    }
+    SYNOD_MARK("replica.replay-commits-what-was-accepted");
+    (void)learner_.learn(held->part(round, round.next()), 0);
+  }
+  replayed_mark_ = std::max(replayed_mark_, mark.round);
+}
+
+void JournalContent::write_checkpoint(RoundNum round) {
+  shared_.outbox.begin_checkpoint(round);
+  shared_.outbox.record(IdentityRecord{shared_.options.incarnation});
+  founding_.write_anew();
+  participant_.write_anew();
+  acceptor_.write_anew();
+  const auto accepted = [this](RoundNum at) {
+    const HeldRun* held = acceptor_.accepted(at);
+    const PlacedRun* settled = learner_.settled(at);
+    return held != nullptr && settled != nullptr &&
+           (held->at(at) == settled->at(at) ||
+            SYNOD_MUTANT("checkpoint-takes-acceptances-for-learned"));
+  };
+  learner_.write_anew(round, accepted);
+}
+
+}  // namespace synod::protocol

@@ -1,0 +1,65 @@
+// Replays each part's records at a start, and rewrites them at a checkpoint.
+#pragma once
+
+#include <vector>
+
+#include <synod/record.hpp>
+
+#include "protocol/log/learner.hpp"
+#include "protocol/members/founding.hpp"
+#include "protocol/members/participant.hpp"
+#include "protocol/paxos/acceptor.hpp"
+#include "protocol/shared/shared.hpp"
+#include "protocol/shared/violations.hpp"
+
+namespace synod::protocol {
+
+// Hands each record to the part that wrote it. It applies nothing: the replica does that
+// afterwards.
+class JournalContent {
+ public:
+  JournalContent(Shared& shared, Founding& founding, Participant& participant, Acceptor& acceptor,
+                 Learner& learner, Violations& violations)
+      : shared_(shared),
+        founding_(founding),
+        participant_(participant),
+        acceptor_(acceptor),
+        learner_(learner),
+        violations_(violations) {}
+
+  // Call it before the snapshot is installed, which must be of the same cluster.
+  void replay_genesis(const std::vector<Record>& records);
+  // All other records. Call it after the snapshot is installed.
+  void replay(const std::vector<Record>& records);
+  // The highest commit mark among them.
+  [[nodiscard]] RoundNum replayed_mark() const { return replayed_mark_; }
+
+  // H19: everything that the node needs beside its snapshot of `round`, before older records may
+  // go.
+  void write_checkpoint(RoundNum round);
+
+ private:
+  // One overload for each kind of record, so that the replay cannot miss a kind.
+  void restore(const IdentityRecord& /*identity*/) {}  // The options say it.
+  void restore(const GenesisRecord& /*genesis*/) {}    // Before the snapshot.
+  void restore(const PromiseRecord& promise) { acceptor_.restore(promise); }
+  void restore(const AcceptedRecord& accepted) { acceptor_.restore(accepted); }
+  void restore(const CommittedRecord& committed);
+  void restore(const CommitMarkRecord& mark);
+  void restore(const AdmissionRecord& admission) { participant_.restore(admission); }
+  void restore(const GenesisVoteRecord& vote) { founding_.restore(vote); }
+  void restore(const ReplacementRecord& /*replaces*/) { founding_.replaces_a_memory(); }
+  void restore(const LeaseRecord& lease) { acceptor_.lessor().restore(lease); }
+
+  Shared& shared_;
+  Founding& founding_;
+  Participant& participant_;
+  Acceptor& acceptor_;
+  Learner& learner_;
+  Violations& violations_;
+  RoundNum replayed_mark_;
+
+  SYNOD_RECORDED(replayed_mark_);
+};
+
+}  // namespace synod::protocol

@@ -1,0 +1,37 @@
+#include "protocol/replica/loss_watch.hpp"
+
+#include <algorithm>
+
+namespace synod::protocol {
+
+std::string LossWatch::advice() {
+  return "the cluster has stopped: so many members have lost their journals that the others cannot "
+         "form a quorum. Delete nothing: only the journals may hold the last acknowledged entries. "
+         "If a member runs with a wrong, an older or an empty directory, restart it with the "
+         "directory that it used last. If the directories are copies, stop all nodes, run "
+         "`synod-journal adopt DIR` for each, and follow what it prints. If the journals are lost "
+         "for good, stop all nodes and run `synod-journal recover` with the remaining directories "
+         "(docs/how-to/recover.md)";
+}
+
+void LossWatch::watch(bool knows_leader, Timestamp asked_for_cluster_at) {
+  if (electorates_.newest() == nullptr) return;
+  memories_.look_for_silent();
+  for (const SilenceChanged& change : memories_.take_news()) shared_.outbox.event(change);
+  const RoundNum next = learner_.applied().next();
+  memories_.count(next, participant_.may_vote());
+  // A node that is behind does not know yet which memories count. One whose own memory is lost
+  // learns whether it is behind from the others.
+  const bool has_leader = memories_.can_choose() && knows_leader;
+  const bool may_be_behind =
+      fetcher_.lacks_what_another_has(learner_.applied()) ||
+      (participant_.participation() == Participation::kPassive && !peers_.heard_all());
+  const bool in_doubt = has_leader || may_be_behind;
+  // A node without a cluster answers no question about the log, and cannot have been admitted.
+  const Timestamp answered_at = std::max(fetcher_.answered_at(), asked_for_cluster_at);
+  const bool has_stopped = memories_.has_stopped(next, in_doubt, answered_at);
+  if (has_stopped && !has_stopped_) shared_.outbox.event(Warning{advice()});
+  has_stopped_ = has_stopped;
+}
+
+}  // namespace synod::protocol

@@ -1,0 +1,301 @@
+#include <synod/replica.hpp>
+
+#include <algorithm>
+#include <string>
+#include <utility>
+
+#include <synod/detail/check.hpp>
+#include <synod/probe.hpp>
+
+#include "base/mutants.hpp"
+#include "protocol/recording/recorder.hpp"
+#include "protocol/replica/replica_implementation.hpp"
+
+namespace synod::protocol {
+
+void Output::clear() {
+  messages.clear();
+  records.clear();
+  after_records.clear();
+  lazy_records.clear();
+  write_lazy_by = Timestamp::max();
+  checkpoint = false;
+  checkpoint_round = RoundNum(0);
+  snapshot_part.reset();
+  snapshot_reads.clear();
+  held_snapshot.reset();
+  events.clear();
+}
+
+Replica::Replica(const ReplicaOptions& options, StateMachine& state, Voter& voter,
+                 Recovered recovered, Timestamp now)
+    : recorder_(options.recording_bytes > 0 ? Recorder::make(state, voter, options.recording_bytes)
+                                            : nullptr),
+      implementation_(std::make_unique<Implementation>(
+          options, recorder_ ? recorder_->state() : state, recorder_ ? recorder_->voter() : voter,
+          std::move(recovered), now)) {}
+Replica::~Replica() = default;
+void Replica::step(Timestamp now, Input input) {
+  if (recorder_) return recorder_->step(*implementation_, now, std::move(input));
+  implementation_->step(now, std::move(input));
+}
+void Replica::take_output(Output& output) {
+  if (recorder_) return recorder_->take_output(*implementation_, output);
+  implementation_->take_output(output);
+}
+std::vector<Payload> Replica::recording() {
+  return recorder_ ? recorder_->parts() : std::vector<Payload>();
+}
+Timestamp Replica::deadline() const { return implementation_->deadline(); }
+ReplicaView Replica::view() const { return implementation_->view(); }
+Leader Replica::leader() const { return implementation_->leader(); }
+AppendError Replica::why_no_leader() const { return implementation_->why_no_leader(); }
+bool Replica::may_read_at_once(Timestamp now, Duration lease) const {
+  return implementation_->may_read_at_once(now, lease);
+}
+std::vector<PeerStatus> Replica::peers(Timestamp now) const { return implementation_->peers(now); }
+const std::string& Replica::violation() const { return implementation_->violation(); }
+EntryFate Replica::fate_of(const EntryId& id) const {
+  return implementation_->learner().fate_of(id);
+}
+std::optional<Payload> Replica::outcome_of(const EntryId& id) const {
+  const Payload* const outcome = implementation_->learner().origins().outcome_of(id);
+  return outcome == nullptr ? std::nullopt : std::optional(*outcome);
+}
+std::optional<OriginId> Replica::origin_of(std::uint64_t nonce) const {
+  return implementation_->learner().origins().find(nonce);
+}
+bool Replica::is_process(const OriginId& origin) const {
+  return implementation_->learner().origins().is_process(origin);
+}
+bool Replica::knows(NodeId id) const { return implementation_->knows(id); }
+void Replica::check_invariants() const { implementation_->check_invariants(); }
+
+Replica::Implementation::Implementation(const ReplicaOptions& options, StateMachine& state,
+                                        Voter& voter, Recovered recovered, Timestamp now)
+    : shared_(options, now),
+      state_(state),
+      learner_(shared_, state),
+      peers_(shared_, electorates_),
+      leadership_(shared_, peers_),
+      canvass_(shared_, peers_, leadership_),
+      succession_(shared_, electorates_, peers_),
+      acceptor_(shared_, learner_, voter),
+      promises_(shared_, peers_),
+      election_(shared_),
+      proposer_(shared_, electorates_, learner_, peers_),
+      reads_(shared_, electorates_),
+      lease_(shared_, electorates_),
+      timekeeper_(shared_),
+      snapshots_(shared_, state, cluster_id_, electorates_, learner_),
+      fetcher_(shared_, peers_, snapshots_.receiver()),
+      founding_(shared_),
+      readmission_(shared_, electorates_, learner_),
+      reconfiguration_(shared_, cluster_id_, electorates_, peers_, readmission_),
+      participant_(shared_, electorates_, learner_, founding_),
+      removal_(shared_, electorates_, learner_),
+      strangers_(shared_, electorates_, learner_),
+      violations_(shared_),
+      journal_(shared_, founding_, participant_, acceptor_, learner_, violations_),
+      sources_(shared_, state, electorates_),
+      doorkeeper_(shared_, cluster_id_, electorates_, sources_, strangers_, fetcher_),
+      greeter_(shared_, electorates_, peers_, participant_),
+      beats_(shared_, electorates_, peers_),
+      settle_requests_(shared_, acceptor_, learner_),
+      backlog_(shared_, learner_, proposer_),
+      losses_(shared_, electorates_, learner_, peers_, participant_, fetcher_),
+      window_(shared_, state, electorates_, learner_),
+      commits_(shared_, voter, acceptor_, learner_, proposer_, fetcher_, strangers_, violations_),
+      own_votes_(shared_, acceptor_, proposer_, violations_),
+      intake_(shared_, electorates_, learner_, participant_, sources_, proposer_) {
+  shared_.versions = state.versions();
+  learner_.set_version(shared_.versions.newest);
+  replay(std::move(recovered));
+  fetcher_.heard();
+  founding_.start();
+  found();
+  const GenesisMap* const map = founding_.complete_map();
+  if (map != nullptr && map->origins_max != shared_.options.origins_max) {
+    shared_.outbox.event(Warning{"origins_max is " + std::to_string(shared_.options.origins_max) +
+                                 " in this node's options, but the cluster was founded with " +
+                                 std::to_string(map->origins_max) + ", which holds for good"});
+  }
+  update_participation();
+  standing_ = standing();
+  shared_.outbox.event(Started{standing_, learner_.applied()});
+}
+
+void Replica::Implementation::step(Timestamp now, Input&& input) {
+  SYNOD_CHECK(now >= shared_.now, "time went back");
+  shared_.now = now;
+  if (violations_.any()) return;
+  std::visit([this](auto&& taken) { on(std::forward<decltype(taken)>(taken)); }, std::move(input));
+}
+
+void Replica::Implementation::take_output(Output& output) {
+  if (!violations_.any()) settle();
+  shared_.outbox.take(output);
+  output.held_snapshot = snapshots_.sender().held();
+  if (!output.records.empty()) shared_.pace.handed_over(output.sequence, shared_.now);
+  if (!violations_.any()) return;
+  // After a violation, the node sends no messages and writes no records.
+  output.messages.clear();
+  output.after_records.clear();
+  output.records.clear();
+  output.lazy_records.clear();
+}
+
+void Replica::Implementation::settle() {
+  if (SYNOD_MUTANT("own-vote-before-sync")) count_own_votes(shared_.outbox.sequence());
+  tick();
+  apply_ready();
+  if (violations_.any()) return;
+  update_participation();
+  if (participant_.seeks_admission()) readmission_.announce(sources_.all());
+  follow_leader();
+  pass_on_the_lead();
+  admit_others();
+  change_members();
+  pass_time();
+  consider_campaign();
+  settle_reads();
+  propose();
+  settle_requests_.ask(leader());
+  if (!shared_.is_shut_down) snapshots_.settle();
+  if (learner_.has_pending()) fetcher_.gap_below(learner_.end().previous());
+  // Entries are of no use before the genesis map is known, and would be fetched over and over.
+  if (may_fetch()) {
+    // A node that founded the cluster alone may know no other node, and still need a snapshot.
+    const std::vector<NodeId> callers =
+        sources_.all().empty() ? strangers_.with_trusted({}) : std::vector<NodeId>();
+    fetcher_.settle(learner_.applied(), callers.empty() ? sources_.all() : callers);
+  }
+  if (lacks_state()) {
+    const std::vector<NodeId>& right = fetcher_.right_sources();
+    fetcher_.fetch_state(learner_.applied(),
+                         strangers_.with_trusted(right.empty() ? sources_.all() : right));
+  }
+  learner_.emit_mark();
+  learner_.refresh_gaps();
+  proposer_.tell_origins();
+  reconfiguration_.report();
+  beat();
+  greeter_.greet();
+  if (survey_.runs()) survey_.settle(learner_.version(), learner_.health());
+  removal_.settle(fetcher_.is_behind(learner_.applied()));
+  update_standing();
+  losses_.watch(leader().is_known(), greeter_.asked_for_cluster_at());
+  if (const auto round = snapshots_.take_due_checkpoint()) journal_.write_checkpoint(*round);
+  // This comes last, because a checkpoint needs the entries above its snapshot.
+  learner_.forget_old(snapshots_.sender().needed_from());
+}
+
+void Replica::Implementation::on(const Deliver& deliver) {
+  if (deliver.from == shared_.options.id || deliver.from == NodeId(0)) return;
+  const bool founding = std::visit(
+      [](const auto& message) { return kConcernsFounding<std::decay_t<decltype(message)>>; },
+      deliver.message);
+  const Speaker speaker{deliver.from, deliver.incarnation, deliver.cluster, deliver.reached};
+  if (founding) return hear_of_founding(speaker, deliver.message);
+  if (cluster_id_ == ClusterId()) founding_.called_by(speaker);
+  if (!doorkeeper_.is_ours(deliver)) return;
+  if (!knows(deliver.from)) {
+    doubt(deliver.from);
+    if (!doorkeeper_.believes(deliver.from, deliver.message)) return;
+  }
+  const From from{deliver.from, deliver.incarnation};
+  hear(from, deliver.message);
+  std::visit([&](const auto& message) { on(from, message); }, deliver.message);
+}
+
+void Replica::Implementation::on(const FetchRange& range) {
+  shared_.outbox.send(range.peer, Fetch{shared_.prng.next(), range.first, range.last});
+}
+
+void Replica::Implementation::on(const Written& written) {
+  shared_.pace.written(written.sequence, shared_.now);
+  learner_.written(written.sequence);
+  founding_.written(written.sequence);
+  participant_.written(written.sequence);
+  count_own_votes(written.sequence);
+}
+
+void Replica::Implementation::on(const StorageTrouble& trouble) {
+  if (participant_.has_storage_trouble() == trouble.trouble) return;
+  SYNOD_MARK("replica.storage-trouble");
+  participant_.set_storage_trouble(trouble.trouble ? std::optional(trouble.why) : std::nullopt);
+  shared_.pace.forget_writes();
+  if (trouble.trouble) {
+    election_.stop();
+    resign({}, AppendErrorKind::kStorage);
+    proposer_.fail_queue({.kind = AppendErrorKind::kStorage, .fate = Fate::kDidNotHappen});
+    shared_.outbox.event(
+        Warning{"this node does not vote until its storage takes records again: " + trouble.why});
+  } else {
+    shared_.outbox.event(Warning{"this node's storage takes records again"});
+  }
+}
+
+void Replica::Implementation::on(const Eject& given) {
+  if (learner_.has_state()) fetcher_.restrict_sources(given.sources);
+  eject(given.reason);
+}
+
+void Replica::Implementation::on(const ShutDown& /*shut_down*/) {
+  if (shared_.is_shut_down) return;
+  shared_.is_shut_down = true;
+  snapshots_.receiver().end();
+  election_.stop();
+  hand_over(succession_.best_successor(), AppendErrorKind::kShutDown);
+  const AppendError error{.kind = AppendErrorKind::kShutDown, .fate = Fate::kDidNotHappen};
+  proposer_.fail_queue(error);
+  reads_.fail_all(error);
+}
+
+void Replica::Implementation::on(const StepDown& /*step_down*/) {
+  election_.stop();
+  resign({}, AppendErrorKind::kLost);
+  proposer_.fail_queue({.kind = AppendErrorKind::kLost, .fate = Fate::kDidNotHappen});
+}
+
+void Replica::Implementation::on(const Tick& /*tick*/) {}
+
+// Each part checks its own deadlines, so any turn serves them.
+void Replica::Implementation::tick() {
+  founding_.tick();
+  conclude(election_.tick());
+  proposer_.expire_queue();
+  if (!proposer_.tick()) resign({}, AppendErrorKind::kNoQuorum);
+  if (proposer_.take_wish_for_echoes()) beats_.send_soon();
+  // The other nodes may be waiting for this one to elect a leader.
+  if (acceptor_.lessor().tick() && leadership_.out_of_touch_since().has_value()) beats_.send_soon();
+  if (!backlog_.tick()) resign({}, AppendErrorKind::kNoQuorum);
+  if (!reads_.empty()) reads_.tick(learner_.applied());
+}
+
+Timestamp Replica::Implementation::deadline() const {
+  if (violations_.any()) return Timestamp::max();
+  Timestamp deadline = std::min({founding_.deadline(), election_.deadline(), proposer_.deadline(),
+                                 reads_.deadline(), readmission_.deadline(), leadership_.deadline(),
+                                 canvass_.deadline(), snapshots_.deadline(), beats_.deadline()});
+  if (may_fetch()) deadline = std::min(deadline, fetcher_.deadline(learner_.applied()));
+  if (lacks_state()) deadline = std::min(deadline, fetcher_.state_deadline());
+  if (reads_.waits_for_lease()) deadline = std::min(deadline, lease_.deadline());
+  deadline = std::min(deadline, settle_requests_.deadline());
+  deadline = std::min({deadline, promises_.deadline(), acceptor_.lessor().deadline()});
+  if (election_.may_start_at() > shared_.now)
+    deadline = std::min(deadline, election_.may_start_at());
+  if (proposer_.leads()) {
+    deadline = std::min(deadline, timekeeper_.deadline(learner_.shortest_timeout()));
+  }
+  deadline = std::min(deadline, backlog_.deadline());
+  if (participant_.seeks_admission()) deadline = std::min(deadline, readmission_.announce_at());
+  deadline = std::min({deadline, greeter_.deadline(), survey_.deadline()});
+  deadline = std::min(
+      {deadline, reconfiguration_.deadline(), removal_.deadline(), succession_.deadline()});
+  // Never return a past time: this turn has handled everything that was due.
+  constexpr Duration kBreath = Duration(200);
+  return std::max(deadline, shared_.now.after(kBreath));
+}
+
+}  // namespace synod::protocol

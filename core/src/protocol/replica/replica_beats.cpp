@@ -1,0 +1,170 @@
+// Beats and their echoes: they tell how far each member is, who leads, and which links work.
+#include <algorithm>
+#include <utility>
+
+#include <synod/probe.hpp>
+
+#include "base/mutants.hpp"
+#include "protocol/replica/replica_implementation.hpp"
+
+namespace synod::protocol {
+
+PeerReport Replica::Implementation::report() const {
+  const CoordNum campaign = election_.is_running() ? election_.coord() : CoordNum();
+  const Leader& leader = leadership_.view();
+  return {
+      .applied = learner_.applied(),
+      .promised = acceptor_.promised(),
+      .leader = leader.coord,
+      .trust = proposer_.leads() ? proposer_.trust()
+                                 : std::max(leadership_.trust(), acceptor_.lessor().time_left()),
+      .via = leader.via,
+      .hops = leader.hops,
+      .may_vote = may_vote(),
+      .may_campaign = participant_.may_campaign(),
+      .rate_max = snapshots_.sender().rate_max(),
+      .could_win = participant_.may_campaign() && peers_.reaches_quorums(*electorates_.newest()) &&
+                   !acceptor_.lessor().bars(leader.coord),
+      .write_time = shared_.pace.write_time(shared_.now),
+      .released = lease_.released(proposer_.leads() ? proposer_.coord() : campaign)};
+}
+
+// The leader appends no faster than every sender of a snapshot allows (ADR 33).
+void Replica::Implementation::limit_rate() {
+  std::uint64_t rate = snapshots_.sender().rate_max();
+  for (const auto& [node, row] : peers_.rows()) {
+    const bool is_fresh = row.reached_at >= shared_.lately();
+    if (is_fresh && row.report.has_value()) rate = lower_rate(rate, row.report->rate_max);
+  }
+  proposer_.set_rate_max(rate);
+}
+
+void Replica::Implementation::follow_leader() {
+  lease_.follow(proposer_.coord());
+  const bool has_led = leadership_.view().is_self();
+  if (!leadership_.update(proposer_.coord())) return;
+  if (has_led && !proposer_.leads()) canvass_.stand_back();
+  beats_.send_soon();
+}
+
+void Replica::Implementation::beat() {
+  follow_leader();
+  if (!beats_.is_due()) return;
+  beats_.send(report(), proposer_.leads());
+  limit_rate();
+  warn_if_out_of_touch();
+}
+
+void Replica::Implementation::warn_if_out_of_touch() {
+  const bool is_out = may_vote() && leadership_.out_of_touch_since().has_value();
+  if (!beats_.count_out_of_touch(is_out)) return;
+  if (!leader().is_known()) return shared_.outbox.event(Warning{why_no_leader().detail});
+  shared_.outbox.event(Warning{"this node reaches the leader, node " + to_string(leader().id()) +
+                               ", only through node " + to_string(leader().via) +
+                               ": check the network between this node and the leader"});
+}
+
+// A node that this one does not know gets its echo, too: it may have been removed without hearing
+// of it.
+void Replica::Implementation::on(From from, const Beat& beat) {
+  if (knows(from.first)) {
+    const bool seeks = leadership_.out_of_touch_since().has_value();
+    if (seeks && peers_.is_news(from.first, beat.report)) beats_.send_soon();
+    take(from, beat.report);
+    leadership_.heard_by(from.first, std::ranges::count(beat.unheard, shared_.options.id) == 0);
+  }
+  follow_leader();
+  shared_.outbox.send(from.first, Echo{beat.sent_at, report()});
+}
+
+void Replica::Implementation::on(From from, const Echo& echo) {
+  if (peers_.on(from.first, echo, learner_.applied())) proposer_.on(from.first, from.second, echo);
+  take(from, echo.report);
+  if (echo.report.applied > learner_.applied()) {
+    fetcher_.echoed_by(from.first, Timestamp(static_cast<std::int64_t>(echo.sent_at)));
+  }
+  limit_rate();
+  // No commit is on its way to a node that does not hear a leader.
+  const bool hears_commits = proposer_.leads() || leadership_.trust() > Duration::zero();
+  if (!hears_commits && !SYNOD_MUTANT("missed-commit-stays-missed")) {
+    fetcher_.settled_elsewhere(from.first, echo.report.applied);
+  }
+}
+
+void Replica::Implementation::on(const PeerGone& gone) {
+  if (SYNOD_MUTANT("dead-leader-is-trusted")) return;
+  peers_.gone(gone.node);
+  leadership_.gone(gone.node);
+  canvass_.gone(gone.node);
+}
+
+void Replica::Implementation::take(From from, const PeerReport& report) {
+  acceptor_.note_counter(report.promised);
+  acceptor_.lessor().release({report.released, from.first, from.second});
+  if (report.leader.proposer == from.first && report.leader > proposer_.coord()) {
+    resign(report.leader, AppendErrorKind::kLost);
+  }
+  leadership_.on(from.first, from.second, report);
+  if (SYNOD_MUTANT("beats-show-no-gap")) return;
+  if (report.applied > learner_.applied() && !SYNOD_MUTANT("missed-commit-stays-missed")) {
+    fetcher_.gap_below(report.applied, from.first);
+  }
+}
+
+void Replica::Implementation::on(From from, const TransferRequest& request) {
+  const bool is_own = from.first == shared_.options.id;
+  if (!is_own && succession_.is_late(request)) return;
+  if (request.coord == proposer_.coord()) {
+    succession_.on(request);
+    return beats_.send_soon();
+  }
+  if (request.coord == leader().coord && (is_own || leader().hops == 1)) {
+    shared_.outbox.send(leader().via, succession_.dated_for(leader().via, request));
+  }
+}
+
+void Replica::Implementation::pass_on_the_lead() {
+  if (shared_.is_shut_down) return succession_.end("this node is shutting down");
+  if (const auto request = succession_.pursue(leader())) {
+    on({shared_.options.id, shared_.options.incarnation}, *request);
+  }
+  const NodeId successor = succession_.due_successor(proposer_.coord());
+  if (successor != NodeId()) hand_over(successor, AppendErrorKind::kLost);
+}
+
+// The successor's phase 1 finds the rounds that are still open.
+void Replica::Implementation::hand_over(NodeId successor, AppendErrorKind kind) {
+  const CoordNum coord = proposer_.coord();
+  resign({}, kind);
+  if (coord == CoordNum() || successor == NodeId()) return;
+  SYNOD_MARK("replica.hands-over");
+  election_.stop();
+  std::vector<NodeId> members = electorates_.members_known();
+  std::erase(members, shared_.options.id);
+  shared_.outbox.send(std::move(members), HandOver{coord, successor});
+}
+
+// A late copy must not unseat a later leader.
+void Replica::Implementation::on(From from, const HandOver& message) {
+  const bool is_late = message.coord < std::max(acceptor_.promised(), leadership_.latest()) &&
+                       !SYNOD_MUTANT("late-hand-over-counts");
+  if (!is_own_number(from, message.coord) || is_late) return;
+  acceptor_.note_counter(message.coord);
+  acceptor_.lessor().release(message.coord);
+  if (message.successor == shared_.options.id) return succession_.designate();
+  canvass_.stand_back(message.successor);
+}
+
+std::vector<PeerStatus> Replica::Implementation::peers(Timestamp now) const {
+  std::vector<PeerStatus> peers = peers_.status(now);
+  for (PeerStatus& peer : peers) peer.could_lead = succession_.could_lead(peer.id);
+  return peers;
+}
+
+// The mandate may have ended since the last follow_leader().
+Leader Replica::Implementation::leader() const {
+  const Leader& leader = leadership_.view();
+  return leader.is_self() && !proposer_.leads() ? Leader() : leader;
+}
+
+}  // namespace synod::protocol

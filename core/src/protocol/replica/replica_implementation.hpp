@@ -1,0 +1,277 @@
+// The inside of a Replica: its parts, and the routes between them.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <type_traits>
+#include <variant>
+#include <vector>
+
+#include <synod/replica.hpp>
+
+#include "base/mutants.hpp"
+#include "protocol/leader/beats.hpp"
+#include "protocol/leader/canvass.hpp"
+#include "protocol/leader/leadership.hpp"
+#include "protocol/leader/succession.hpp"
+#include "protocol/learning/commits.hpp"
+#include "protocol/learning/fetcher.hpp"
+#include "protocol/learning/witness.hpp"
+#include "protocol/log/learner.hpp"
+#include "protocol/log/log_time.hpp"
+#include "protocol/members/founding.hpp"
+#include "protocol/members/greeter.hpp"
+#include "protocol/members/participant.hpp"
+#include "protocol/members/readmission.hpp"
+#include "protocol/members/reconfiguration.hpp"
+#include "protocol/members/removal.hpp"
+#include "protocol/members/sources.hpp"
+#include "protocol/members/strangers.hpp"
+#include "protocol/members/version_survey.hpp"
+#include "protocol/paxos/acceptor.hpp"
+#include "protocol/paxos/backlog.hpp"
+#include "protocol/paxos/election.hpp"
+#include "protocol/paxos/own_votes.hpp"
+#include "protocol/paxos/promise_sender.hpp"
+#include "protocol/paxos/proposal_window.hpp"
+#include "protocol/paxos/proposer.hpp"
+#include "protocol/paxos/settle_requests.hpp"
+#include "protocol/reads/lease.hpp"
+#include "protocol/reads/reads.hpp"
+#include "protocol/replica/doorkeeper.hpp"
+#include "protocol/replica/intake.hpp"
+#include "protocol/replica/journal_content.hpp"
+#include "protocol/replica/loss_watch.hpp"
+#include "protocol/shared/electorates.hpp"
+#include "protocol/shared/peers.hpp"
+#include "protocol/shared/shared.hpp"
+#include "protocol/shared/violations.hpp"
+#include "protocol/snapshots/snapshot_keeper.hpp"
+
+namespace synod::protocol {
+
+// The messages that a node may send and receive before it knows its cluster.
+template <class Kind>
+inline constexpr bool kConcernsFounding =
+    std::is_same_v<Kind, GenesisNote> || std::is_same_v<Kind, GenesisPrepare> ||
+    std::is_same_v<Kind, GenesisPromise> || std::is_same_v<Kind, GenesisPropose> ||
+    std::is_same_v<Kind, GenesisAcceptance> || std::is_same_v<Kind, GenesisConflict>;
+
+// The sender of a message: a node, and the memory with which it spoke.
+using From = std::pair<NodeId, Incarnation>;
+
+// A message at `coord` speaks for its proposer's memory only if that memory sent it.
+[[nodiscard]] inline bool is_own_number(const From& from, const CoordNum& coord) {
+  return coord.proposer == from.first && coord.incarnation == from.second;
+}
+
+// step() routes one input to the part that it concerns; settle(), once a turn, does what follows:
+// apply what is contiguous, campaign if need be, propose, read, fetch, tell. A subject with a state
+// of its own belongs in a part (docs/architecture.md).
+class Replica::Implementation {
+ public:
+  Implementation(const ReplicaOptions& options, StateMachine& state, Voter& voter,
+                 Recovered recovered, Timestamp now);
+
+  void step(Timestamp now, Input&& input);
+  void take_output(Output& output);
+  [[nodiscard]] Timestamp now() const { return shared_.now; }
+  [[nodiscard]] Timestamp deadline() const;
+  [[nodiscard]] ReplicaView view() const;
+  [[nodiscard]] const std::string& violation() const { return violations_.first(); }
+  [[nodiscard]] const Learner& learner() const { return learner_; }
+  [[nodiscard]] std::vector<PeerStatus> peers(Timestamp now) const;
+  [[nodiscard]] Leader leader() const;
+  [[nodiscard]] AppendError why_no_leader() const;
+  [[nodiscard]] bool may_read_at_once(Timestamp now, Duration lease) const;
+  [[nodiscard]] bool knows(NodeId id) { return sources_.knows(id); }
+  void check_invariants() const;
+
+ private:
+  // replica.cpp: inputs.
+  void on(const Deliver& deliver);
+  void on(Append&& append) { intake_.take(std::move(append), standing_, ejected_); }
+  void on(const FetchRange& range);
+  void on(const Written& written);
+  void on(const StorageTrouble& trouble);
+  void on(const Eject& eject);
+  void on(const ShutDown& shut_down);
+  void on(const Tick& tick);
+  void settle();
+  void tick();
+
+  // replica_voting.cpp: phases 1 and 2.
+  void on(From from, const Prepare& prepare);
+  void on(From from, const Promise& promise);
+  void on(From from, const Conflict& conflict);
+  void on(From from, const Abstention& abstention);
+  void on(From from, const Propose& propose);
+  void on(From from, const Acceptance& acceptance);
+  void on(From from, const Rejection& rejection);
+  void on(From from, const SettleRequest& request);
+  void consider_campaign();
+  void campaign();
+  // The first page that is missing of a promise that this node waits for.
+  [[nodiscard]] std::optional<std::uint32_t> missing_page(const Promise& promise,
+                                                          NodeId from) const;
+  void conclude(Election::Verdict verdict);
+  void propose();
+  void vote_on(NodeId leader, const Propose& propose, bool listens);
+  // This node has counted a quorum for each of them.
+  void commit_chosen(const std::vector<PlacedRun>& chosen);
+  void count_own_votes(std::uint64_t sequence);
+  void resign(const CoordNum& to, AppendErrorKind kind);
+  [[nodiscard]] bool is_free_to_campaign() const;
+  // Requires: the node may campaign.
+  [[nodiscard]] bool is_cut_off() const;
+
+  // replica_beats.cpp: beats and echoes, and who leads.
+  void on(From from, const Beat& beat);
+  void on(From from, const Echo& echo);
+  void on(const PeerGone& gone);
+  void on(const StepDown& step_down);
+  void on(const Transfer& transfer) { succession_.begin(transfer.successor); }
+  void on(From from, const TransferRequest& request);
+  void on(From from, const HandOver& message);
+  void pass_on_the_lead();
+  void hand_over(NodeId successor, AppendErrorKind kind);
+  void take(From from, const PeerReport& report);
+  [[nodiscard]] PeerReport report() const;
+  void follow_leader();
+  void limit_rate();
+  void beat();
+  void warn_if_out_of_touch();
+
+  // replica_reading.cpp: reads and master leases.
+  void on(const Read& read);
+  void on(From from, const ReadQuery& query);
+  void on(From from, const ReadAnswer& answer);
+  void on(From from, const LeaseRequest& request);
+  void on(From from, const LeaseGrant& grant) { lease_.on(from.first, from.second, grant); }
+  void settle_reads();
+  [[nodiscard]] RoundNum untouched_from() const;
+  [[nodiscard]] bool may_read_alone(Timestamp now) const;
+
+  // replica_learning.cpp: commits and learning.
+  void on(From from, const Commit& commit) { commits_.on(from.first, commit); }
+  void on(From from, const Fetch& fetch);
+  void on(From from, const Entries& entries);
+  void apply_ready();
+  [[nodiscard]] bool extend_window(std::uint64_t rounds);
+  void apply(RoundNum round);
+  void stop_if_too_old();
+  void leave_old_version();
+  void eject(const std::string& reason);
+  [[nodiscard]] bool may_fetch() const {
+    return learner_.has_state() && electorates_.genesis().has_value() &&
+           !snapshots_.is_installing();
+  }
+  [[nodiscard]] bool lacks_state() const {
+    if (SYNOD_MUTANT("ejected-node-waits")) return false;
+    return !learner_.has_state() && electorates_.genesis().has_value() &&
+           !snapshots_.is_installing();
+  }
+  void on(From from, const TimeQuery& query);
+  void on(From from, const TimeAnswer& answer);
+  void pass_time();
+  void replay(Recovered recovered);
+
+  // replica_snapshots.cpp: taking, sending and installing snapshots.
+  void on(const TakeSnapshot& /*take*/) { snapshots_.want(); }
+  void on(const InstallSnapshot& install);
+  void on(const PartSaved& saved) { snapshots_.on(saved); }
+  void on(const SnapshotRead& read);
+  void on(From from, const SnapshotRequest& request);
+  void on(From from, const SnapshotChunk& chunk);
+  void on(From from, const Retain& retain) { snapshots_.sender().on(from.first, retain); }
+  void load(const SnapshotRead& read);
+  void install(const LoadedSnapshot& loaded);
+
+  // replica_members.cpp: which nodes belong to the cluster.
+  void hear_of_founding(const Speaker& speaker, const Message& message);
+  void doubt(NodeId stranger);
+  void hear(From from, const Message& message);
+  // These never arrive here: on(Deliver) handles founding messages, and the runner handles notes.
+  template <class Kind>
+  requires kConcernsFounding<Kind> || std::is_same_v<Kind, Note>
+  void on(From /*from*/, const Kind& /*message*/) {}
+  void on(From from, const Announcement& announcement);
+  void on(From from, const Challenge& challenge);
+  void on(From from, const Vouch& vouch);
+  void on(const AskVersions& /*ask*/) { survey_.begin(); }
+  void on(From from, const VersionQuery& query) {
+    survey_.on(from.first, query, learner_.health());
+  }
+  void on(From from, const VersionAnswer& answer) { survey_.on(from.first, answer); }
+  void found();
+  void update_participation();
+  void admit_others();
+  void change_members();
+  [[nodiscard]] bool may_vote() const { return participant_.may_vote(); }
+
+  // replica_standing.cpp: what the replica reports about itself.
+  [[nodiscard]] Standing standing() const;
+  [[nodiscard]] bool lags() const;
+  void update_standing();
+  [[nodiscard]] std::string participation_detail() const;
+
+  Shared shared_;
+  StateMachine& state_;
+  ClusterId cluster_id_;  // The cluster's identity; 0 until the node knows it.
+  Electorates electorates_;
+  Learner learner_;
+  Peers peers_;
+  Leadership leadership_;
+  Canvass canvass_;
+  Succession succession_;
+  Acceptor acceptor_;
+  PromiseSender promises_;
+  Election election_;
+  Proposer proposer_;
+  Reads reads_;
+  MasterLease lease_;
+  Timekeeper timekeeper_;
+  SnapshotKeeper snapshots_;
+  Fetcher fetcher_;
+  Founding founding_;
+  Readmission readmission_;
+  Reconfiguration reconfiguration_;
+  Participant participant_;
+  Removal removal_;
+  Strangers strangers_;
+  Violations violations_;
+  JournalContent journal_;
+  Sources sources_;
+  Doorkeeper doorkeeper_;
+  Greeter greeter_;
+  Beats beats_;
+  SettleRequests settle_requests_;
+  Backlog backlog_;
+  LossWatch losses_;
+  ProposalWindow window_;
+  Commits commits_;
+  OwnVotes own_votes_;
+  Intake intake_;
+  Witness witness_{shared_.options.limits, electorates_};
+  VersionSurvey survey_{shared_, electorates_};
+
+  // Standing.
+  Standing standing_ = Standing::kNoState;
+  std::string ejected_;  // Why the node has no state; empty if it has one, or never had.
+
+  // For check_invariants(): these values must never fall.
+  mutable CoordNum checked_promise_;
+  mutable RoundNum checked_applied_;
+
+  SYNOD_RECORDED(shared_, cluster_id_, electorates_, learner_, peers_, leadership_, canvass_,
+                 succession_, acceptor_, promises_, election_, proposer_, reads_, lease_,
+                 timekeeper_, snapshots_, fetcher_, founding_, readmission_, reconfiguration_,
+                 participant_, removal_, strangers_, violations_, journal_, sources_, doorkeeper_,
+                 greeter_, beats_, settle_requests_, backlog_, losses_, window_, commits_,
+                 own_votes_, intake_, witness_, survey_, standing_, ejected_, checked_promise_,
+                 checked_applied_);
+};
+
+}  // namespace synod::protocol

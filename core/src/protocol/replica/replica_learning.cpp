@@ -1,0 +1,192 @@
+// Learning: applying in order, fetching, and reading a journal back.
+#include <algorithm>
+#include <utility>
+
+#include <synod/detail/check.hpp>
+#include <synod/probe.hpp>
+
+#include "base/mutants.hpp"
+#include "protocol/replica/replica_implementation.hpp"
+
+namespace synod::protocol {
+
+// --- Applying.
+
+bool Replica::Implementation::extend_window(std::uint64_t rounds) {
+  if (!learner_.has_state() || !electorates_.genesis().has_value()) return true;
+  const RoundNum known_to = learner_.applied().plus(rounds);
+  const std::shared_ptr<const Cluster> wanted = state_.cluster();
+  if (const std::string_view fault = state_.fault(); !fault.empty()) {
+    learner_.note_failure();
+    eject(std::string(fault));
+    return false;
+  }
+  electorates_.extend(known_to, wanted);
+  return true;
+}
+
+// Applies the next round, with what its entry says of the members.
+inline void Replica::Implementation::apply(RoundNum round) {
+  const PlacedRun& run = *learner_.settled(round);
+  Applied step;
+  step.placed.round = round;
+  step.placed.coord = run.coord;
+  step.placed.entry = run.at(round);
+  const ApplyResult result = learner_.apply(step);
+  if (learner_.upgraded_in() == round) {
+    if (learner_.applied() < round) return stop_if_too_old();
+    if (!learner_.is_replaying()) shared_.outbox.event(Upgraded{round, learner_.version()});
+    snapshots_.want();  // The next program may no longer read the earlier version.
+  }
+  const Entry& entry = step.placed.entry;
+  if (entry.kind == EntryKind::kMembers) {
+    MembersChange change;
+    if (decode(entry.payload, change)) reconfiguration_.apply(change, round);
+  } else if (entry.kind == EntryKind::kReadmit) {
+    Readmit readmit;
+    if (decode(entry.payload, readmit) && electorates_.readmit(readmit, round)) {
+      peers_.admitted(readmit.node);
+    }
+  }
+  if (result.ejected) {
+    learner_.note_failure();
+    return eject("round " + to_string(round) + ": " + result.reason);
+  }
+  const std::uint64_t window = window_.concurrency();
+  step.concurrency = window;
+  if (!learner_.is_replaying()) shared_.outbox.event(std::move(step));
+  (void)extend_window(window);
+}
+
+void Replica::Implementation::apply_ready() {
+  // No electorate is known before the genesis: nothing can have been chosen.
+  if (learner_.next() == RoundNum(0) || !electorates_.genesis().has_value()) return;
+  while (learner_.next() != RoundNum(0) && !violations_.any()) apply(learner_.next());
+  const RoundNum applied = learner_.applied();
+  learner_.saw(applied);
+  acceptor_.drop_applied(applied);
+  proposer_.forget_applied();
+  witness_.forget_applied(applied);
+  electorates_.forget_below(applied);
+}
+
+void Replica::Implementation::stop_if_too_old() {
+  if (shared_.versions.newest.includes(learner_.version())) return;
+  violations_.stop(refusal(shared_.versions, learner_.version()));
+}
+
+// A node with applied rounds of its own does not start: all nodes may be in the same position.
+void Replica::Implementation::leave_old_version() {
+  if (journal_.replayed_mark() > RoundNum(0))
+    return violations_.stop(refusal(shared_.versions, learner_.version()));
+  eject("the log begins at version " + to_string(learner_.version()) +
+        ", which this program no longer supports, so the node needs a snapshot");
+}
+
+void Replica::Implementation::eject(const std::string& reason) {
+  if (!learner_.has_state()) return;
+  resign({}, AppendErrorKind::kNoState);
+  const AppendError error{.kind = AppendErrorKind::kNoState, .fate = Fate::kDidNotHappen};
+  proposer_.fail_queue(error);
+  reads_.fail_all(error);
+  election_.stop();
+  snapshots_.saver().abandon();
+  learner_.drop_state();
+  fetcher_.lost_state();
+  ejected_ = "the node dropped its state: " + reason;
+  shared_.outbox.event(Ejected{learner_.applied(), reason});
+}
+
+// --- Fetching.
+
+void Replica::Implementation::on(From from, const Fetch& fetch) {
+  if (SYNOD_MUTANT("fetch-serves-accepted")) {
+    for (RoundNum at = learner_.applied().next(); at < acceptor_.accepted_end(); at = at.next()) {
+      const HeldRun* const own = acceptor_.accepted(at);
+      if (own != nullptr) commits_.commit(own->placed(at), shared_.options.id);
+    }
+  }
+  const Limits& limits = shared_.options.limits;
+  Entries answer;
+  answer.nonce = fetch.nonce;
+  answer.first = fetch.first;
+  answer.settled_to = learner_.settled_to();
+  answer.retained_from = learner_.retained_from();
+  answer.durable_to = learner_.durably_applied();
+  std::size_t bytes = 0;
+  for (RoundNum round = fetch.first; round <= fetch.last; round = round.next()) {
+    const PlacedRun* const run = learner_.settled(round);
+    if (run == nullptr || answer.entries.size() >= limits.fetch_entries_max) break;
+    bytes += room_of(run->at(round));
+    if (bytes > limits.fetch_bytes_max && !answer.entries.empty()) break;
+    if (SYNOD_BUGGIFY("replica.answers-a-fetch-in-part")) break;
+    answer.entries.push_back(run->placed(round));
+  }
+  doorkeeper_.charge(from.first, bytes);
+  shared_.outbox.send(from.first, std::move(answer));
+}
+
+void Replica::Implementation::on(From from, const Entries& entries) {
+  for (const PlacedRun& run : runs_of(entries.entries)) commits_.commit(run, from.first);
+  if (from.first == snapshots_.receiver().sender() && !entries.entries.empty()) {
+    snapshots_.receiver().made_progress(learner_.applied());
+  }
+  fetcher_.on(from.first, entries);
+  const std::uint64_t ahead = shared_.options.limits.accepted_ahead_max;
+  learner_.saw(std::min(entries.settled_to, learner_.applied().plus(ahead)));
+  shared_.outbox.event(PeerProgress{from.first, entries.settled_to, entries.retained_from});
+  if (removal_.on(from.first, from.second, entries)) {
+    const RoundNum first = entries.settled_to.next();
+    on(from, Fetch{0, first, first.plus(shared_.options.limits.fetch_entries_max)});
+  }
+}
+
+// --- Time.
+
+void Replica::Implementation::on(From from, const TimeQuery& query) {
+  if (may_vote()) timekeeper_.on(from.first, query);
+}
+
+void Replica::Implementation::on(From from, const TimeAnswer& answer) {
+  timekeeper_.on(from.first, from.second, answer);
+}
+
+void Replica::Implementation::pass_time() {
+  timekeeper_.follow(learner_.time_step());
+  if (!proposer_.leads() || !learner_.has_state()) return;
+  const Duration shortest = learner_.shortest_timeout();
+  if (shortest == Duration::max()) return;
+  const ElectoratePtr& electorate = electorates_.at(learner_.applied().next());
+  if (electorate == nullptr) return;
+  const auto step = timekeeper_.due(*electorate, shortest);
+  // Steps go before the clients' entries. If rounds are slow, repeats would fill the window.
+  if (!step.has_value() || proposer_.is_under_way(EntryKind::kTime)) return;
+  proposer_.enqueue_built_in(EntryKind::kTime, encode(*step));
+}
+
+// --- Reading a journal back.
+
+void Replica::Implementation::replay(Recovered recovered) {
+  learner_.begin_replay();
+  journal_.replay_genesis(recovered.records);
+  if (const GenesisMap* const map = founding_.complete_map()) {
+    cluster_id_ = identity_of(shared_.options.cluster, *map);
+  }
+  if (recovered.snapshot.has_value()) install(*recovered.snapshot);
+  if (violations_.any()) return;
+  journal_.replay(recovered.records);
+  // The node was stopped after it had saved another node's snapshot, and before the checkpoint:
+  // later records depend on that snapshot, and the storage has to know (H19).
+  if (recovered.snapshot.has_value() &&
+      journal_.replayed_mark() < recovered.snapshot->saved.round) {
+    snapshots_.want_checkpoint(recovered.snapshot->saved.round);
+  }
+  found();
+  if (!violations_.any()) apply_ready();
+  learner_.saw(std::max(learner_.applied(), acceptor_.accepted_end().previous()));
+  learner_.end_replay();
+  acceptor_.end_replay();
+  lease_.spend(acceptor_.promised());
+}
+
+}  // namespace synod::protocol

@@ -1,0 +1,112 @@
+// Which nodes belong to the cluster: the founding, strangers, readmission and changes of members.
+#include <algorithm>
+#include <utility>
+
+#include <synod/probe.hpp>
+
+#include "base/mutants.hpp"
+#include "protocol/replica/replica_implementation.hpp"
+
+namespace synod::protocol {
+
+// The log may have made the stranger a member, unless the founders are the members for good.
+void Replica::Implementation::doubt(NodeId stranger) {
+  if (!state_.may_change_members() && !SYNOD_MUTANT("fixed-members-ask-strangers")) return;
+  // A node without its state makes no progress, but is not stranded while it knows a leader.
+  if (snapshots_.is_installing() || (lacks_state() && leader().is_known()))
+    return strangers_.reassure();
+  strangers_.called_by(stranger);
+  if (!may_vote()) return;
+  strangers_.on(shared_.options.id, shared_.options.incarnation,
+                ReadAnswer{0, untouched_from(), learner_.applied()});
+}
+
+void Replica::Implementation::hear_of_founding(const Speaker& speaker, const Message& message) {
+  // A node that sends a founding message does not know the complete map yet.
+  if (cluster_id_ != ClusterId()) {
+    if (speaker.cluster != shared_.options.cluster) return;
+    if (speaker.reached) hear({speaker.id, speaker.incarnation}, message);
+    return greeter_.tell_of_the_cluster(speaker);
+  }
+  std::visit(
+      [&](const auto& each) {
+        if constexpr (kConcernsFounding<std::decay_t<decltype(each)>>) founding_.on(speaker, each);
+      },
+      message);
+  if (!founding_.violation().empty())
+    return violations_.report_contradiction(founding_.violation());
+  found();
+}
+
+void Replica::Implementation::hear(From from, const Message& message) {
+  readmission_.heard(from.first, from.second);
+  peers_.hear(from.first, from.second, message);
+}
+
+void Replica::Implementation::on(From from, const Announcement& announcement) {
+  if (may_vote()) readmission_.on(from.first, from.second, announcement);
+}
+
+void Replica::Implementation::on(From from, const Challenge& challenge) {
+  if (may_vote()) return;
+  readmission_.on(from.first, challenge);
+  fetcher_.settled_elsewhere(from.first, challenge.settled_to);
+}
+
+// A vouch may come late. If the memory that counts has spoken since, it must not be replaced.
+void Replica::Implementation::on(From from, const Vouch& vouch) {
+  const Timestamp since = shared_.now.after(-3 * shared_.options.idle_interval / 2);
+  const bool speaks = peers_.has_heard(vouch.memory.node, vouch.memory.expected, since);
+  if (speaks) return;
+  if (proposer_.leads()) return readmission_.on(vouch);
+  if (leader().hops == 1 && leader().id() != from.first) shared_.outbox.send(leader().id(), vouch);
+}
+
+void Replica::Implementation::found() {
+  const GenesisMap* map = founding_.complete_map();
+  if (map == nullptr || electorates_.genesis().has_value()) return;
+  cluster_id_ = identity_of(shared_.options.cluster, *map);
+  electorates_.found(*map);
+  learner_.found(map->origins_max);
+  learner_.set_version(map->version);
+  state_.set_version(map->version.state);
+  stop_if_too_old();
+  // The initial state of a later version may have another window, or other members (H22).
+  if (!map->version.includes(shared_.versions.oldest)) return leave_old_version();
+  (void)extend_window(window_.concurrency());
+}
+
+void Replica::Implementation::update_participation() {
+  found();
+  if (!participant_.update()) return;
+  if (participant_.participation() == Participation::kPassive) election_.stop();
+  // The others learn this node's incarnation at once, and their answers show what it missed.
+  if (may_vote()) greeter_.ask_for_signs_of_life();
+}
+
+// A memory is replaced only if a quorum without it lives. Otherwise the proposal would wait for the
+// memory that it replaces, as when a node runs with an old directory for a moment.
+void Replica::Implementation::admit_others() {
+  if (!may_vote()) return;
+  if (leader().is_another()) readmission_.vouch(leader().via);
+  while (const auto due = readmission_.due()) {
+    if (!proposer_.leads()) break;
+    // A leader chooses the admission without another phase 1.
+    const Timestamp since = due->proved_at.after(-shared_.options.retransmit_after);
+    const bool lives = peers_.heard_quorums(since, true, due->memory.node);
+    if (!lives && !SYNOD_MUTANT("admits-without-quorum")) {
+      greeter_.ask_for_signs_of_life();
+      break;
+    }
+    readmission_.proposed(due->memory);
+    proposer_.enqueue_built_in(EntryKind::kReadmit, encode(due->memory));
+  }
+}
+
+void Replica::Implementation::change_members() {
+  if (const auto change = reconfiguration_.due(proposer_.leads())) {
+    proposer_.enqueue_built_in(EntryKind::kMembers, encode(*change));
+  }
+}
+
+}  // namespace synod::protocol

@@ -1,0 +1,90 @@
+// What a snapshot means for the other parts: sending, loading and installing one.
+#include <algorithm>
+#include <utility>
+
+#include <synod/detail/check.hpp>
+#include <synod/probe.hpp>
+
+#include "base/mutants.hpp"
+#include "protocol/replica/replica_implementation.hpp"
+
+namespace synod::protocol {
+
+void Replica::Implementation::on(From from, const SnapshotRequest& request) {
+  // This node's state was wrong, and its saved snapshot may be, too.
+  if (!fetcher_.right_sources().empty()) return shared_.outbox.send(from.first, SnapshotChunk{});
+  snapshots_.on(from.first, request);
+}
+
+void Replica::Implementation::on(const SnapshotRead& read) {
+  if (read.receiver == NodeId(0)) return load(read);
+  doorkeeper_.charge(read.receiver, read.range.size);
+  if (snapshots_.sender().on(read)) snapshots_.want();
+}
+
+void Replica::Implementation::load(const SnapshotRead& read) {
+  if (!snapshots_.goes_on_loading(read.range.round)) return;
+  if (read.range.offset == 0) {
+    resign({}, AppendErrorKind::kLost);
+    election_.stop();
+    learner_.drop_state();
+    ejected_ = "the node is loading the snapshot of round " + to_string(read.range.round);
+  }
+  if (const std::optional<LoadedSnapshot> loaded = snapshots_.load(read.bytes)) install(*loaded);
+}
+
+void Replica::Implementation::on(From from, const SnapshotChunk& chunk) {
+  if ((chunk.size > 0 || chunk.is_coming) && knows(from.first)) strangers_.reassure();
+  if (!snapshots_.is_installing()) snapshots_.receiver().on(from.first, chunk);
+}
+
+void Replica::Implementation::on(const InstallSnapshot& install) {
+  if (install.snapshot == nullptr) return;
+  const Snapshot& snapshot = *install.snapshot;
+  const auto head = is_sealed(snapshot.bytes) ? head_of(snapshot) : std::nullopt;
+  if (const std::string why = snapshots_.saver().refusal(snapshot.round, head); !why.empty()) {
+    return shared_.outbox.event(Warning{
+        why + ": this node does not install it. Copy it again from a node of this cluster"});
+  }
+  // At once: an empty node could otherwise found another cluster while it saves the snapshot.
+  founding_.adopt(head->membership.genesis);
+  found();
+  snapshots_.give(install.snapshot);
+}
+
+// H4: advances the applied state; promises and acceptances above the snapshot's round stay.
+void Replica::Implementation::install(const LoadedSnapshot& loaded) {
+  const RoundNum round = loaded.saved.round;
+  std::optional<SnapshotHead> head = decode_head(round, loaded.head);
+  // Without the snapshot, the node would vote as if it had never seen those rounds.
+  if (const std::string why = snapshots_.saver().refusal(round, head); !why.empty()) {
+    return violations_.report("the journal cannot be used: " + why);
+  }
+  learner_.set_version(head->version);
+  stop_if_too_old();
+  if (violations_.any()) return;
+  if (acceptor_.accepted_end() > round.next()) SYNOD_MARK("replica.accepted-above-a-snapshot");
+  snapshots_.saver().set_saved(SnapshotName{loaded.saved, loaded.checksum});
+  founding_.adopt(head->membership.genesis);
+  cluster_id_ = identity_of(shared_.options.cluster, head->membership.genesis);
+  learner_.restart(round, head->digest, head->time_step, std::move(head->origins));
+  electorates_.restart(round, head->membership);
+  peers_.all_admitted();
+  acceptor_.installed(round);
+  fetcher_.installed();
+  witness_.forget_applied(round);
+  learner_.saw(round);
+  // Also without a state: otherwise the storage would keep the records that the snapshot replaces.
+  if (!learner_.is_replaying()) snapshots_.want_checkpoint(round);
+  if (!loaded.has_state) {
+    learner_.note_failure();
+    return eject("this program cannot read the state in the snapshot of round " + to_string(round) +
+                 in_brackets(state_.snapshot_failure()) +
+                 ": delete nothing. If another release wrote it, start that release");
+  }
+  ejected_.clear();
+  if (extend_window(window_.concurrency()) && !learner_.is_replaying())
+    shared_.outbox.event(Installed{round});
+}
+
+}  // namespace synod::protocol

@@ -1,0 +1,97 @@
+// What a replica reports about itself: its standing and its view.
+#include <algorithm>
+#include <utility>
+
+#include <synod/detail/check.hpp>
+
+#include "protocol/replica/replica_implementation.hpp"
+
+namespace synod::protocol {
+
+Standing Replica::Implementation::standing() const {
+  if (!learner_.has_state()) return Standing::kNoState;
+  // A leader that renews its mandate has promised the new number to itself.
+  const CoordNum own = election_.is_running() ? election_.coord() : proposer_.coord();
+  if (proposer_.leads() && acceptor_.promised() <= own) return Standing::kLeading;
+  return lags() ? Standing::kLagging : Standing::kFollowing;
+}
+
+bool Replica::Implementation::lags() const {
+  const RoundNum applied = learner_.applied();
+  if (learner_.highest_seen() == RoundNum(0) && !leader().is_known()) return true;
+  if (learner_.highest_seen().above(applied) > window_.concurrency()) return true;
+  // A node that takes a detour, or waits to join, fetches every entry. It is often a little behind.
+  const NodeId self = shared_.options.id;
+  const bool joins = !may_vote() && !electorates_.has_member(self) && electorates_.welcomes(self);
+  return fetcher_.is_behind(applied.plus(leader().hops > 1 || joins ? window_.concurrency() : 0));
+}
+
+void Replica::Implementation::update_standing() {
+  const Standing before = std::exchange(standing_, standing());
+  if (standing_ != before) shared_.outbox.event(StandingChanged{before, standing_});
+}
+
+// The most urgent problem comes first.
+std::string Replica::Implementation::participation_detail() const {
+  if (losses_.has_stopped()) return LossWatch::advice();
+  if (ejected_.empty()) return participant_.detail();
+  if (snapshots_.is_loading()) return ejected_;
+  return ejected_ +
+         ". It waits for the state of another node. If no other node is as far, restart this one: "
+         "it then reads its own journal";
+}
+
+ReplicaView Replica::Implementation::view() const {
+  ReplicaView view;
+  view.id = shared_.options.id;
+  view.incarnation = shared_.options.incarnation;
+  view.standing = standing();
+  view.participation = participant_.participation();
+  view.passive_reason = participant_.reason();
+  view.participation_detail = participation_detail();
+  view.applied = learner_.applied();
+  view.durably_applied = learner_.durably_applied();
+  view.highest_seen = std::max(learner_.highest_seen(), fetcher_.known_settled());
+  view.leader = leader();
+  view.promised = acceptor_.promised();
+  view.mandate = proposer_.coord();
+  view.has_lease = may_read_alone(shared_.now);
+  view.mandate_from = proposer_.leads_from();
+  view.concurrency = learner_.has_state() ? window_.concurrency() : 1;
+  view.queued_appends = proposer_.queued();
+  view.rounds_in_flight = proposer_.in_flight();
+  view.write_time = shared_.pace.write_time(shared_.now);
+  view.genesis = electorates_.genesis().has_value() ? &*electorates_.genesis() : nullptr;
+  view.cluster_id = cluster_id_;
+  view.version = learner_.version();
+  view.supported = shared_.versions;
+  const ElectoratePtr& next = electorates_.at(learner_.applied().next());
+  const ElectoratePtr& electorate = next != nullptr ? next : electorates_.newest();
+  if (electorate != nullptr) view.cluster = electorate->cluster();
+  view.wanted = electorates_.wanted();
+  view.members_detail = reconfiguration_.last_objection();
+  view.silent.assign(losses_.memories().silent().begin(), losses_.memories().silent().end());
+  view.further_losses =
+      static_cast<std::uint64_t>(std::max(losses_.memories().further_losses(), 0));
+  view.sessions = learner_.origins().sessions().count;
+  view.log_digest = learner_.digest();
+  view.snapshots = snapshots_.status();
+  view.snapshots.rate_max = proposer_.rate_max();
+  return view;
+}
+
+void Replica::Implementation::check_invariants() const {
+  SYNOD_CHECK(acceptor_.promised() >= checked_promise_, "the promise fell");
+  SYNOD_CHECK(learner_.applied() >= checked_applied_, "the applied round fell");
+  SYNOD_CHECK(learner_.durably_applied() <= learner_.applied(), "durable before it is applied");
+  for (RoundNum round = learner_.applied().next(); round < acceptor_.accepted_end();
+       round = round.next()) {
+    const HeldRun* accepted = acceptor_.accepted(round);
+    if (accepted == nullptr) continue;
+    SYNOD_CHECK(accepted->coord <= acceptor_.promised(), "accepted above the promise");
+  }
+  checked_promise_ = acceptor_.promised();
+  checked_applied_ = learner_.applied();
+}
+
+}  // namespace synod::protocol

@@ -1,0 +1,176 @@
+// What all parts of a replica share: options, the time of this step, random draws, and the outbox.
+#pragma once
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+#include <variant>
+#include <vector>
+
+#include <synod/detail/recorded.hpp>
+#include <synod/prng.hpp>
+#include <synod/probe.hpp>
+#include <synod/replica.hpp>
+#include "base/mutants.hpp"
+
+#include "protocol/shared/pace.hpp"
+
+namespace synod::protocol {
+
+// The approximate size of an entry in a message, without its payload.
+inline constexpr std::uint64_t kEntryOverhead = 64;
+inline std::uint64_t room_of(const Entry& entry) { return entry.payload.size() + kEntryOverhead; }
+
+// The sender of a message.
+struct Speaker {
+  NodeId id;
+  Incarnation incarnation;
+  ClusterId cluster;     // As the sender claims.
+  bool reached = false;  // This node called the address in its own list, and found `id` there.
+};
+
+// Gathers the replica's output until take_output(). Numbers the records, so that their writer can
+// report when they are durable.
+class Outbox {
+ public:
+  // Leaves at once.
+  void send(std::vector<NodeId> to, Message&& message) {
+    if (!to.empty()) output_.messages.emplace_back(std::move(to), std::move(message));
+  }
+  void send(NodeId to, Message&& message) { send(std::vector<NodeId>{to}, std::move(message)); }
+  // Asks for a sign of life: a node that votes answers any ReadQuery.
+  void call(std::vector<NodeId> nodes) { send(std::move(nodes), ReadQuery{0}); }
+  // Leaves when every record so far is durable.
+  void send_after_records(std::vector<NodeId> to, Message&& message) {
+    if (SYNOD_MUTANT("answer-before-sync")) return send(std::move(to), std::move(message));
+    if (!to.empty()) output_.after_records.emplace_back(std::move(to), std::move(message));
+  }
+  void send_after_records(NodeId to, Message&& message) {
+    send_after_records(std::vector<NodeId>{to}, std::move(message));
+  }
+  template <class Kind>
+  void record(Kind&& record) {
+    output_.records.emplace_back(std::forward<Kind>(record));
+  }
+  void lazy_record(Record record, Timestamp by) {
+    if (SYNOD_BUGGIFY("outbox.lazy-record-at-once")) by = Timestamp();
+    if (SYNOD_BUGGIFY("outbox.lazy-record-late")) by = by.after(std::chrono::seconds(1));
+    output_.lazy_records.push_back(std::move(record));
+    if (by < output_.write_lazy_by) output_.write_lazy_by = by;
+  }
+  // The remaining records of this turn, with the snapshot of `round`, replace all earlier ones. The
+  // node still writes the earlier records first, because it may never save the snapshot.
+  void begin_checkpoint(RoundNum round) {
+    std::vector<Record>& before = output_.lazy_records;
+    // A mark above the snapshot is part of the checkpoint: the journal may have nothing below it.
+    std::erase_if(before, [round](const Record& record) {
+      const auto* const mark = std::get_if<CommitMarkRecord>(&record);
+      return mark != nullptr && mark->round > round;
+    });
+    std::move(output_.records.begin(), output_.records.end(), std::back_inserter(before));
+    output_.records.clear();
+    output_.checkpoint = true;
+    output_.checkpoint_round = round;
+  }
+  void save(SnapshotPart part) { output_.snapshot_part = std::move(part); }
+  void read(SnapshotRead read) { output_.snapshot_reads.push_back(std::move(read)); }
+  void event(Event&& event) { output_.events.push_back(std::move(event)); }
+  // The one event that comes for each entry.
+  void event(Applied&& applied) {
+    output_.events.emplace_back(std::in_place_type<Applied>, std::move(applied));
+  }
+
+  // The records of this turn are durable once Written reaches this number.
+  [[nodiscard]] std::uint64_t sequence() const { return taken_ + 1; }
+  [[nodiscard]] bool has_records() const { return !output_.records.empty(); }
+
+  // Field by field: a swap of the whole costs a small turn a twentieth of its time.
+  void take(Output& output) {
+    if (!output_.records.empty() || !output_.lazy_records.empty()) ++taken_;
+    auto& [messages, records, sequence, after_records, lazy_records, write_lazy_by, checkpoint,
+           checkpoint_round, snapshot_part, snapshot_reads, held_snapshot, events] = output;
+    hand_over(output_.messages, messages);
+    hand_over(output_.records, records);
+    hand_over(output_.after_records, after_records);
+    hand_over(output_.lazy_records, lazy_records);
+    hand_over(output_.snapshot_reads, snapshot_reads);
+    hand_over(output_.events, events);
+    sequence = taken_;
+    write_lazy_by = std::exchange(output_.write_lazy_by, Timestamp::max());
+    checkpoint = std::exchange(output_.checkpoint, false);
+    checkpoint_round = std::exchange(output_.checkpoint_round, RoundNum(0));
+    snapshot_part.reset();
+    snapshot_part.swap(output_.snapshot_part);
+    held_snapshot.reset();
+  }
+
+ private:
+  // Both vectors keep their capacity.
+  template <class Item>
+  static void hand_over(std::vector<Item>& from, std::vector<Item>& to) {
+    to.clear();
+    if (!from.empty()) to.swap(from);
+  }
+
+  Output output_;
+  std::uint64_t taken_ = 0;
+
+  SYNOD_RECORDED(output_, taken_);
+};
+
+struct Shared {
+  explicit Shared(const ReplicaOptions& given, Timestamp start = Timestamp())
+      : options(given), now(start), prng(given.seed) {}
+
+  // `wait`, more or less: between three quarters and five quarters of it.
+  [[nodiscard]] Duration jittered(Duration wait) {
+    return prng.between(wait * 3 / 4, wait * 5 / 4);
+  }
+  // Doubles `wait` with every attempt, up to eight times, with jitter.
+  [[nodiscard]] Duration backed_off(Duration wait, std::uint32_t attempts) {
+    return jittered(wait * (1 << (attempts < 3 ? attempts : 3)));
+  }
+
+  // The same for a question whose answer usually takes `wait`. The pause is never longer than for
+  // any other message, so a node goes on within a second when the link works again.
+  [[nodiscard]] Duration before_repeat(Duration wait, std::uint32_t repeats) {
+    return jittered(std::min(wait * (1 << std::min(repeats, 3u)), 8 * options.retransmit_after));
+  }
+  // How long to wait for the next answer if the last one `took` so long.
+  [[nodiscard]] Duration wait_after(Duration took) const {
+    return std::clamp(took * 3 / 2, options.retransmit_after, 4 * options.retransmit_after);
+  }
+
+  // The pause between the beats of a leader, and of a node that is out of touch with its leader.
+  [[nodiscard]] Duration beat() const {
+    return std::min(options.quorum_timeout / 4, options.idle_interval);
+  }
+  // The same for a follower. Every member speaks at least once in an idle_interval.
+  [[nodiscard]] Duration slow_beat() const {
+    return std::min(options.quorum_timeout, options.idle_interval);
+  }
+  // Within four idle intervals: every node that runs speaks more often.
+  [[nodiscard]] Timestamp lately() const { return now.after(-4 * options.idle_interval); }
+
+  // Whether an operation of the disk that began then has taken too long to wait for it.
+  [[nodiscard]] bool hangs(Timestamp began) const {
+    return now.since(began) > 5 * options.quorum_timeout;
+  }
+
+  // Tells the decorations what the proposer of `coord` has asked of this node.
+  void report_directive(DirectiveKind kind, RoundNum round, CoordNum coord) {
+    outbox.event(Directive{kind, coord.proposer, round, coord, now});
+  }
+
+  ReplicaOptions options;
+  VersionRange versions;  // That this program supports.
+  Timestamp now;
+  Prng prng;
+  Outbox outbox;
+  Pace pace;
+  bool is_shut_down = false;  // The node gets no turn after this one.
+
+  SYNOD_RECORDED(options, versions, now, prng, outbox, pace, is_shut_down);
+};
+
+}  // namespace synod::protocol

@@ -1,0 +1,81 @@
+#include "protocol/snapshots/snapshot_codec.hpp"
+
+#include <utility>
+
+#include <synod/detail/snapshot_loader.hpp>
+#include <synod/fields.hpp>
+#include <synod/hash.hpp>
+
+namespace synod::protocol {
+
+bool add_section(Bytes& out, const std::function<bool(Bytes&)>& fill) {
+  const std::size_t at = out.size();
+  ByteWriter(out).u64(0);
+  if (!fill(out)) {
+    out.resize(at);
+    return false;
+  }
+  const std::uint64_t length = out.size() - at - sizeof(length);
+  for (std::size_t i = 0; i < sizeof(length); ++i) {
+    out[at + i] = static_cast<std::byte>(length >> 8 * i);
+  }
+  return true;
+}
+
+Bytes begin_snapshot(const SnapshotHead& head) {
+  Bytes bytes = {std::byte{head.version.format}};
+  (void)add_section(bytes, [&head](Bytes& out) {
+    ByteWriter writer(out);
+    encode(head, writer);
+    if (head.version != kUnnamedVersion) encode(head.version, writer);
+    return true;
+  });
+  return bytes;
+}
+
+std::optional<SnapshotHead> decode_head(RoundNum round, std::span<const std::byte> section) {
+  ByteReader reader(section);
+  SnapshotHead head;
+  decode(reader, head);
+  head.version = kUnnamedVersion;
+  if (reader.left() > 0) {
+    decode(reader, head.version);
+    if (head.version == kUnnamedVersion) reader.fail();
+  }
+  const bool sound =
+      reader.done() && head.origins.is_sound() && head.membership.is_sound(head.round);
+  if (!sound || head.round != round) return std::nullopt;
+  return head;
+}
+
+std::optional<SnapshotHead> head_of(const Snapshot& snapshot) {
+  std::span<const std::byte> bytes = snapshot.bytes;
+  return decode_head(snapshot.round, SnapshotSections(bytes.size()).next(bytes).value_or(Bytes()));
+}
+
+std::uint64_t checksum_of(std::span<const std::byte> bytes) {
+  RunningFingerprint checksum;
+  checksum.add(bytes);
+  return checksum.value();
+}
+
+Bytes sealed(Bytes sections) {
+  ByteWriter(sections).u64(checksum_of(sections));
+  return sections;
+}
+
+bool is_sealed(std::span<const std::byte> snapshot) {
+  if (snapshot.size() < kSealBytes) return false;
+  return ByteReader(snapshot.last(kSealBytes)).u64() ==
+         checksum_of(snapshot.first(snapshot.size() - kSealBytes));
+}
+
+SnapshotPtr with_head(const Snapshot& snapshot, const SnapshotHead& head) {
+  std::span<const std::byte> state = snapshot.bytes;
+  (void)SnapshotSections(state.size()).next(state);
+  Bytes changed = begin_snapshot(head);
+  ByteWriter(changed).raw(state.first(state.size() - kSealBytes));
+  return std::make_shared<Snapshot>(Snapshot{head.round, sealed(std::move(changed))});
+}
+
+}  // namespace synod::protocol

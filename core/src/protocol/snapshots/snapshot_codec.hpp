@@ -1,0 +1,56 @@
+// What a transferable snapshot holds, and its bytes (docs/formats/snapshot.md).
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include <synod/cluster.hpp>
+#include <synod/snapshot.hpp>
+
+#include "protocol/log/origins.hpp"
+#include "protocol/shared/electorates.hpp"
+
+namespace synod::protocol {
+
+// A snapshot ends with its seal: the checksum of all bytes before it.
+inline constexpr std::uint64_t kSealBytes = 8;
+
+// For a message: " (text)", or nothing if `text` is empty.
+[[nodiscard]] inline std::string in_brackets(std::string_view text) {
+  return text.empty() ? "" : " (" + std::string(text) + ")";
+}
+
+// Everything but the state.
+struct SnapshotHead {
+  RoundNum round;
+  std::uint64_t digest = 0;
+  MembershipContent membership;
+  RoundNum time_step;
+  Origins origins{0};
+  Version version = {};  // Follows the fields, unless it is kUnnamedVersion.
+  static auto fields(auto& h) {
+    return std::tie(h.round, h.digest, h.membership, h.time_step, h.origins);
+  }
+};
+
+// Appends a section with the bytes that `fill` appends. If `fill` returns false, so does this
+// function, and `out` is as it was.
+[[nodiscard]] bool add_section(Bytes& out, const std::function<bool(Bytes&)>& fill);
+// The first bytes of a snapshot: its version and its first section.
+[[nodiscard]] Bytes begin_snapshot(const SnapshotHead& head);
+// Empty unless `section` is the head of a snapshot of `round`.
+[[nodiscard]] std::optional<SnapshotHead> decode_head(RoundNum round,
+                                                      std::span<const std::byte> section);
+[[nodiscard]] std::optional<SnapshotHead> head_of(const Snapshot& snapshot);
+[[nodiscard]] std::uint64_t checksum_of(std::span<const std::byte> bytes);
+[[nodiscard]] Bytes sealed(Bytes sections);
+[[nodiscard]] bool is_sealed(std::span<const std::byte> snapshot);
+// The same state behind another head. Requires: `snapshot` has a head.
+[[nodiscard]] SnapshotPtr with_head(const Snapshot& snapshot, const SnapshotHead& head);
+
+}  // namespace synod::protocol

@@ -1,0 +1,128 @@
+#include "protocol/snapshots/snapshot_keeper.hpp"
+
+#include <utility>
+
+#include <synod/probe.hpp>
+
+#include "base/mutants.hpp"
+#include "protocol/snapshots/snapshot_codec.hpp"
+
+namespace synod::protocol {
+
+void SnapshotKeeper::settle() {
+  receiver_.settle(useful_from());
+  // The checkpoint of an installed snapshot goes first: only it says that the journal needs that
+  // one.
+  const bool may_take = saver_.is_idle() && !loader_.has_value() && !checkpoint_wanted_.has_value();
+  if (is_wanted_ && may_take) take();
+  if (given_ != nullptr && saver_.is_idle() && !loader_.has_value()) {
+    const SnapshotPart whole = as_part(std::exchange(given_, nullptr));
+    if (whole.round >= useful_from()) {
+      receiver_.end();
+      saver_.receive({{whole.round, whole.bytes.size()}, checksum_of(whole.bytes.bytes())});
+      saver_.add(whole.bytes);
+    }
+  }
+  saver_.settle();
+  sender_.settle();
+  if (saver_.is_idle() && !loader_.has_value()) sender_.scrub();
+}
+
+void SnapshotKeeper::take() {
+  is_wanted_ = false;
+  if (!learner_.has_state() || !electorates_.genesis().has_value()) {
+    return shared_.outbox.event(SnapshotTaken{});
+  }
+  const RoundNum round = learner_.applied();
+  // A snapshot that was saved before the request may have been damaged since.
+  if (std::exchange(saved_since_request_, false) && saver_.saved().has_value() &&
+      saver_.saved()->round == round) {
+    SYNOD_MARK("replica.snapshot-is-saved-already");
+    checkpoint_wanted_ = round;
+    return shared_.outbox.event(SnapshotTaken{*saver_.saved()});
+  }
+  const SnapshotHead head{round,
+                          learner_.digest(),
+                          electorates_.content(round),
+                          learner_.time_step(),
+                          learner_.origins(),
+                          SYNOD_MUTANT("snapshot-has-the-newest-version") ? shared_.versions.newest
+                                                                          : learner_.version()};
+  if (!saver_.take(head, state_)) return;
+  // Write the checkpoint now: few entries lie above the snapshot, but once it is saved there may be
+  // many, or the learner may have dropped them. Failed attempts must not fill the disk with
+  // checkpoints, so a later snapshot completes the first one.
+  if (!std::exchange(checkpoint_lacks_snapshot_, true)) checkpoint_wanted_ = round;
+}
+
+void SnapshotKeeper::on(NodeId from, const SnapshotRequest& request) {
+  if (sender_.on(from, request)) is_wanted_ = true;
+}
+
+// An earlier snapshot leaves this node where it is, or takes it back.
+RoundNum SnapshotKeeper::useful_from() const {
+  return learner_.has_state() ? learner_.applied().next() : learner_.applied();
+}
+
+// H18: a snapshot is installed once it is saved. The records above it are of no use without it.
+void SnapshotKeeper::on(const PartSaved& saved) {
+  if (!saved.had_space) return saver_.part_found_no_space();
+  if (receiver_.is_fetching() || is_installing()) receiver_.made_progress(learner_.applied());
+  const bool was_taking = saver_.taking().has_value();
+  const bool has_fetched = saver_.part_saved();
+  const bool has_taken = was_taking && saver_.is_idle();
+  // The checkpoint of an earlier attempt would keep the records since then.
+  if (has_taken && checkpoint_round_ != saver_.saved()->round &&
+      learner_.retained_from() <= saver_.saved()->round.next()) {
+    checkpoint_wanted_ = saver_.saved()->round;
+  }
+  if (has_fetched || has_taken) {
+    checkpoint_lacks_snapshot_ = false;
+    saved_since_request_ = is_wanted_;
+  }
+  if (!has_fetched) return;
+  if (receiver_.is_fetching()) receiver_.end();
+  loader_.emplace(state_, *saver_.saved());
+  shared_.outbox.read({loader_->next(shared_.options.limits.snapshot_part_bytes)});
+}
+
+bool SnapshotKeeper::goes_on_loading(RoundNum round) {
+  if (round >= useful_from()) return true;
+  SYNOD_MARK("replica.snapshot-is-too-old");
+  // Entries overtook the snapshot. Only a checkpoint lets the storage remove the records before it.
+  is_wanted_ = saved_since_request_ = true;
+  loader_.reset();
+  return false;
+}
+
+std::optional<LoadedSnapshot> SnapshotKeeper::load(const Payload& bytes) {
+  receiver_.made_progress(learner_.applied());
+  loader_->add(bytes.bytes());
+  if (loader_->is_done()) return std::exchange(loader_, std::nullopt)->loaded();
+  SYNOD_MARK("replica.loads-in-parts");
+  shared_.outbox.read({loader_->next(shared_.options.limits.snapshot_part_bytes)});
+  return std::nullopt;
+}
+
+void SnapshotKeeper::give(SnapshotPtr snapshot) {
+  if (given_ == nullptr || given_->round < snapshot->round) given_ = std::move(snapshot);
+}
+
+std::optional<RoundNum> SnapshotKeeper::take_due_checkpoint() {
+  if (checkpoint_wanted_.has_value()) checkpoint_round_ = *checkpoint_wanted_;
+  return std::exchange(checkpoint_wanted_, std::nullopt);
+}
+
+SnapshotStatus SnapshotKeeper::status() const {
+  SnapshotStatus status;
+  if (receiver_.is_fetching()) status.work = SnapshotWork::kFetching;
+  saver_.show(status);
+  sender_.show(status);
+  if (!loader_.has_value()) return status;
+  status.work = SnapshotWork::kLoading;
+  status.bytes_done = loader_->next(0).offset;
+  status.bytes_total = loader_->loaded().saved.size;
+  return status;
+}
+
+}  // namespace synod::protocol

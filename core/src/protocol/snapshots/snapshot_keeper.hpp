@@ -1,0 +1,87 @@
+// Decides which snapshot the node takes, saves or loads next, and when a checkpoint is due.
+#pragma once
+
+#include <algorithm>
+#include <optional>
+
+#include "protocol/log/learner.hpp"
+#include "protocol/shared/electorates.hpp"
+#include "protocol/shared/shared.hpp"
+#include "protocol/snapshots/snapshot_receiver.hpp"
+#include "protocol/snapshots/snapshot_saver.hpp"
+#include "protocol/snapshots/snapshot_sender.hpp"
+
+namespace synod::protocol {
+
+// The storage saves one snapshot at a time: the node's own, a fetched one, or one that the user
+// gave it. The node loads another node's snapshot only once it is saved (H18).
+class SnapshotKeeper {
+ public:
+  SnapshotKeeper(Shared& shared, StateMachine& state, const ClusterId& cluster,
+                 const Electorates& electorates, const Learner& learner)
+      : shared_(shared),
+        state_(state),
+        electorates_(electorates),
+        learner_(learner),
+        saver_(shared, cluster),
+        sender_(shared, electorates, learner, saver_),
+        receiver_(shared, saver_) {}
+
+  [[nodiscard]] SnapshotSaver& saver() { return saver_; }
+  [[nodiscard]] SnapshotSender& sender() { return sender_; }
+  [[nodiscard]] const SnapshotSender& sender() const { return sender_; }
+  [[nodiscard]] SnapshotReceiver& receiver() { return receiver_; }
+  [[nodiscard]] const SnapshotReceiver& receiver() const { return receiver_; }
+
+  // Asks for a snapshot of the node's own state. SnapshotTaken follows.
+  void want() { is_wanted_ = true; }
+  // Requires: `snapshot` is a sound snapshot of this cluster.
+  void give(SnapshotPtr snapshot);
+  // Call it in every turn.
+  void settle();
+  [[nodiscard]] Timestamp deadline() const {
+    return std::min(sender_.deadline(), receiver_.deadline());
+  }
+  void on(NodeId from, const SnapshotRequest& request);
+  void on(const PartSaved& saved);
+
+  // Call it before each load(). False if entries have overtaken the snapshot: the loading ends.
+  [[nodiscard]] bool goes_on_loading(RoundNum round);
+  // Adds the next bytes to the state. After the last ones, the caller must install the result.
+  [[nodiscard]] std::optional<LoadedSnapshot> load(const Payload& bytes);
+  [[nodiscard]] bool is_loading() const { return loader_.has_value(); }
+  // The node has all bytes of another node's snapshot.
+  [[nodiscard]] bool is_installing() const {
+    return is_loading() || (saver_.is_receiving() && !receiver_.is_fetching());
+  }
+
+  void want_checkpoint(RoundNum round) { checkpoint_wanted_ = round; }
+  // The round of the snapshot for which the caller must now write a checkpoint.
+  [[nodiscard]] std::optional<RoundNum> take_due_checkpoint();
+  [[nodiscard]] SnapshotStatus status() const;
+
+ private:
+  void take();
+  [[nodiscard]] RoundNum useful_from() const;
+
+  Shared& shared_;
+  StateMachine& state_;
+  const Electorates& electorates_;
+  const Learner& learner_;
+  SnapshotSaver saver_;
+  SnapshotSender sender_;
+  SnapshotReceiver receiver_;
+
+  bool is_wanted_ = false;
+  bool saved_since_request_ = false;
+  SnapshotPtr given_;  // By the user; it waits for the saver.
+  std::optional<SnapshotLoader> loader_;
+  std::optional<RoundNum> checkpoint_wanted_;
+  RoundNum checkpoint_round_;  // Of the last one.
+  bool checkpoint_lacks_snapshot_ = false;
+
+  SYNOD_RECORDED(saver_, sender_, receiver_, is_wanted_, saved_since_request_, given_, loader_,
+                 checkpoint_wanted_, checkpoint_round_, checkpoint_lacks_snapshot_);
+};
+
+}  // namespace synod::protocol

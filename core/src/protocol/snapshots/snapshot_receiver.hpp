@@ -1,0 +1,76 @@
+// Fetches another node's snapshot, and stays with that node until this one has caught up (ADR 33).
+#pragma once
+
+#include <cstdint>
+#include <deque>
+#include <map>
+#include <optional>
+
+#include "protocol/shared/shared.hpp"
+#include "protocol/snapshots/snapshot_saver.hpp"
+
+namespace synod::protocol {
+
+// Asks for more chunks only when the saver has taken the last ones, so it holds a few megabytes.
+class SnapshotReceiver {
+ public:
+  SnapshotReceiver(Shared& shared, SnapshotSaver& saver) : shared_(shared), saver_(saver) {}
+
+  // Asks `sender` for a snapshot of `round` or a later one.
+  void begin(NodeId sender, RoundNum round);
+  // This node needs nothing more from the sender.
+  void end();
+  void on(NodeId from, const SnapshotChunk& chunk);
+  // Feeds the saver, and asks for more. A snapshot before `useful_from` is useless.
+  void settle(RoundNum useful_from);
+  // This node has saved, loaded or learned something: the sender should go on keeping its entries.
+  void made_progress(RoundNum applied);
+
+  [[nodiscard]] bool is_fetching() const { return transfer_.has_value() && !transfer_->is_whole; }
+  // The node that keeps entries for this one; 0: none.
+  [[nodiscard]] NodeId sender() const {
+    return transfer_.has_value() ? transfer_->sender : NodeId();
+  }
+  // Requires: there is a sender.
+  [[nodiscard]] bool has_waited_in_vain() const;
+  [[nodiscard]] Timestamp deadline() const;
+
+ private:
+  struct Transfer {
+    NodeId sender;
+    SnapshotName name;                            // Of size 0 before the first chunk.
+    std::uint64_t received = 0;                   // Without a hole.
+    std::deque<Payload> ready = {};               // For the saver.
+    std::map<std::uint64_t, Payload> early = {};  // By offset.
+    bool has_saver = false;
+    bool is_whole = false;
+  };
+  struct Question {
+    Timestamp asked_at;
+    Timestamp again_at = {};
+    std::uint32_t repeats = 0;
+    std::uint64_t answer_end = 0;
+    bool is_probe = false;  // The last repeat asked for no chunk (see Fetcher).
+  };
+
+  void ask(std::uint32_t chunks);
+  void ask_anew();
+  void forget();
+  void take(const SnapshotChunk& chunk);
+  void feed_saver();
+  void release_saver();
+
+  Shared& shared_;
+  SnapshotSaver& saver_;
+  std::optional<Transfer> transfer_;
+  std::optional<Question> question_;
+  std::uint32_t window_ = 1;          // Chunks in one answer.
+  Duration wait_ = Duration::zero();  // For the next chunk, before the node asks again.
+  int give_ups_ = 0;                  // In a row.
+  Timestamp progress_at_;
+  Timestamp tell_at_;
+
+  SYNOD_RECORDED(transfer_, question_, window_, wait_, give_ups_, progress_at_, tell_at_);
+};
+
+}  // namespace synod::protocol

@@ -1,0 +1,94 @@
+// Sends a saved snapshot to other nodes, and keeps the entries that they need after it (ADR 33).
+#pragma once
+
+#include <cstdint>
+#include <deque>
+#include <map>
+#include <optional>
+
+#include "protocol/log/learner.hpp"
+#include "protocol/shared/allowance.hpp"
+#include "protocol/shared/electorates.hpp"
+#include "protocol/shared/shared.hpp"
+#include "protocol/snapshots/brake.hpp"
+#include "protocol/snapshots/snapshot_saver.hpp"
+
+namespace synod::protocol {
+
+// Sends one snapshot at a time, and has at most one read under way for each receiver. With a rate
+// limit, these reads wait for their turn.
+class SnapshotSender {
+ public:
+  SnapshotSender(Shared& shared, const Electorates& electorates, const Learner& learner,
+                 SnapshotSaver& saver)
+      : shared_(shared), electorates_(electorates), learner_(learner), saver_(saver) {}
+
+  // Both return true if this node should take a new snapshot.
+  [[nodiscard]] bool on(NodeId from, const SnapshotRequest& request);
+  [[nodiscard]] bool on(const SnapshotRead& read);
+  void on(NodeId from, const Retain& retain);
+  // Now and then reads a part of the saved snapshot as if to send it, so that the node finds damage
+  // while it still has the state. Requires: the saver is idle, and nothing is being loaded.
+  void scrub();
+  // Serves the receivers that wait, and drops those that are silent or too far behind.
+  void settle();
+
+  // The lowest round whose entry a receiver needs.
+  [[nodiscard]] RoundNum needed_from() const;
+  // The snapshot that the storage must hold.
+  [[nodiscard]] std::optional<RoundNum> held() const;
+  // The bytes a second that the leader should append at most; 0: no limit.
+  [[nodiscard]] std::uint64_t rate_max() const;
+  // When the rate limit allows the next read that waits.
+  [[nodiscard]] Timestamp deadline() const;
+  void show(SnapshotStatus& status) const;
+
+ private:
+  struct Receiver {
+    RoundNum needs_from;
+    std::uint64_t began_at_bytes = 0;  // Of Learner::applied_bytes().
+    Timestamp heard_at = {};
+    std::optional<SnapshotRequest> waiting = {};  // For a snapshot that is not saved yet.
+    std::uint64_t rate_max = 0;
+    bool was_reported = false;
+  };
+  struct Reading {
+    SnapshotName name;
+    std::optional<Timestamp> since = {};  // Empty while it waits for the rate limit.
+  };
+
+  Receiver& enter(NodeId node, RoundNum snapshot);
+  [[nodiscard]] bool suits(RoundNum snapshot, const SnapshotRequest& request) const;
+  [[nodiscard]] bool is_fetching(const Receiver& receiver) const;
+  [[nodiscard]] bool is_heard(const Receiver& receiver) const;
+  [[nodiscard]] bool is_busy_for(NodeId asker) const;
+  [[nodiscard]] bool has_room_for(NodeId asker) const;
+  [[nodiscard]] bool may_take_for(NodeId asker, const SnapshotRequest& request);
+  bool serve(NodeId node, SnapshotRequest request);
+  [[nodiscard]] std::uint64_t answer_bytes_max(const SnapshotRequest& request) const;
+  void start_reads();
+  void slow_for(NodeId node, Receiver& receiver);
+  void drop_hopeless();
+  [[nodiscard]] std::uint64_t backlog() const;
+
+  Shared& shared_;
+  const Electorates& electorates_;
+  const Learner& learner_;
+  SnapshotSaver& saver_;
+  std::optional<SnapshotName> offered_;
+  std::map<NodeId, Receiver> receivers_;
+  std::map<NodeId, Reading> readings_;
+  std::deque<SnapshotRead> waiting_reads_;
+  Allowance sent_bytes_{shared_.options.limits.snapshot_rate_max};
+  std::map<NodeId, Brake> brakes_;
+  // A node that joins may ask before the state wants it. All such guests share this.
+  Allowance snapshots_for_guests_{1u << 20};
+  bool warned_of_guest_ = false;
+  Timestamp scrubbed_at_ = shared_.now;
+  std::uint64_t scrubbed_to_ = 0;
+
+  SYNOD_RECORDED(offered_, receivers_, readings_, waiting_reads_, sent_bytes_, brakes_,
+                 snapshots_for_guests_, warned_of_guest_, scrubbed_at_, scrubbed_to_);
+};
+
+}  // namespace synod::protocol

@@ -1,0 +1,86 @@
+#include "simulation/checkers/space_watch.hpp"
+
+#include <algorithm>
+
+#include "journal/format.hpp"
+#include "node/storage/write_queue.hpp"
+#include "simulation/faults/disk_audit.hpp"
+
+namespace synod::simulation {
+namespace {
+
+// The headers of a batch and of its segment, and padding.
+constexpr std::uint64_t kBatchOverhead = 256;
+
+struct Usage {
+  std::uint64_t snapshots = 0;  // Also unfinished ones.
+  std::uint64_t segments = 0;
+  std::uint64_t empty_segments = 0;
+  std::uint64_t reserved = 0;
+  std::uint64_t written = 0;
+};
+
+// Files that a start has set aside are the operator's.
+Usage usage_of(const SimulatedDisk& disk) {
+  Usage usage;
+  for (const std::string& name : disk.names()) {
+    if (name.starts_with("snapshot")) ++usage.snapshots;
+    if (!name.starts_with("segment")) continue;
+    const std::uint64_t written = used_bytes(*disk.content(name));
+    ++usage.segments;
+    if (written == 0) ++usage.empty_segments;
+    usage.reserved += disk.content(name)->size();
+    usage.written += written;
+  }
+  return usage;
+}
+
+std::string too_many(std::uint64_t found, std::uint64_t max, const std::string& what) {
+  if (found <= max) return {};
+  return " keeps " + std::to_string(found) + " " + what + ", and may keep " + std::to_string(max) +
+         ".";
+}
+
+}  // namespace
+
+std::string SpaceWatch::check_start(const Loaded& loaded) {
+  const Usage usage = usage_of(disk_);
+  snapshot_ = loaded.snapshot.value_or(SavedSnapshot{});
+  stretches_.back().bytes = usage.written + kBatchOverhead;
+  for (const Record& record : loaded.records) {
+    if (holds_entry(record)) stretches_.back().entry_bytes += size_of(record);
+  }
+  return too_many(usage.snapshots, 1, "snapshots after a start") +
+         too_many(usage.reserved - usage.written, segment_bytes_ + usage.segments * kBatchOverhead,
+                  "unused bytes after a start");
+}
+
+void SpaceWatch::written(const WriteBatch& batch) {
+  if (batch.checkpoint) stretches_.push_back({batch.checkpoint_round});
+  Stretch& last = stretches_.back();
+  last.bytes += kBatchOverhead;
+  for (const Record& record : batch.records) {
+    const std::uint64_t size = size_of(record);
+    last.bytes += size;
+    if (holds_entry(record) && !batch.checkpoint) last.entry_bytes += size;
+  }
+}
+
+std::string SpaceWatch::check_files() {
+  while (stretches_.size() > 1 && stretches_[1].checkpoint <= snapshot_.round)
+    stretches_.pop_front();
+  std::uint64_t needed = 0;
+  for (const Stretch& stretch : stretches_) needed += stretch.bytes;
+  const Usage usage = usage_of(disk_);
+  return too_many(usage.snapshots, 3, "snapshots") +
+         too_many(usage.empty_segments, 1, "empty segments") +
+         too_many(usage.written, needed, "bytes of batches");
+}
+
+std::string SpaceWatch::check_log(std::uint64_t snapshot_every_bytes) const {
+  if (snapshot_every_bytes == 0) return {};
+  return too_many(stretches_.back().entry_bytes, std::max(snapshot_every_bytes, snapshot_.size / 2),
+                  "bytes of entries since its last snapshot");
+}
+
+}  // namespace synod::simulation

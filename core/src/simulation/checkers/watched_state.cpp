@@ -1,0 +1,36 @@
+#include "simulation/checkers/watched_state.hpp"
+
+namespace synod::simulation {
+
+ApplyResult WatchedState::apply(RoundNum round, const Entry& entry) {
+  applied_ = round;
+  follow_version(round, entry);
+  on_applied_(round, entry, std::nullopt);
+  if (++applies_ == defect_.fails_at_apply) return {true, "simulated defect"};
+  return state_->apply(round, entry);
+}
+
+void WatchedState::follow_version(RoundNum round, const Entry& entry) {
+  const auto report = [&](const char* what) {
+    checker_.violation("I23", "node " + to_string(node_) + " applies r" + to_string(round) + what);
+  };
+  const Version needed = version_of(entry);
+  if (!versions_.newest.includes(needed)) report(", which its program does not support");
+  if (needed.state > version_ && !entry.is_upgrade()) report(" before the upgrade that it needs");
+  version_ = std::max(version_, needed.state);
+}
+
+void WatchedState::skip(RoundNum round, const Entry& entry, SkipReason reason) {
+  applied_ = round;
+  on_applied_(round, entry, reason);
+  state_->skip(round, entry, reason);
+}
+
+bool WatchedState::load(std::span<const std::byte> bytes) {
+  checker_.on_state_loaded(node_);
+  return !defect_.reads_no_snapshot && state_->load(bytes);
+}
+
+void WatchedState::drop() { state_->drop(); }
+
+}  // namespace synod::simulation

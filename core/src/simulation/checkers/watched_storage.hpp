@@ -1,0 +1,71 @@
+// Passes everything on to a storage and tells the checker what is durable.
+#pragma once
+
+#include <functional>
+#include <string>
+#include <utility>
+
+#include <synod/simulation/checker.hpp>
+#include <synod/simulation/timeline.hpp>
+#include <synod/storage.hpp>
+
+#include "simulation/checkers/space_watch.hpp"
+
+namespace synod::simulation {
+
+class WatchedStorage final : public Storage {
+ public:
+  // Receives a moment for each call and each answer; may be null.
+  using Tell = std::function<void(Moment)>;
+
+  // Receives the kind of memory that a start found.
+  using OnMemory = std::function<void(MemoryKind)>;
+
+  // The references must outlive this object. Votes count for `node`, applies for `process`.
+  WatchedStorage(Storage& storage, Checker& checker, SpaceWatch& space, NodeId node, NodeId process,
+                 Tell tell, OnMemory on_memory)
+      : storage_(storage),
+        checker_(checker),
+        space_(space),
+        node_(node),
+        process_(process),
+        tell_(std::move(tell)),
+        on_memory_(std::move(on_memory)) {}
+
+  // `work` runs once the next write is durable.
+  void on_first_durable(std::function<void()> work) { on_first_durable_ = std::move(work); }
+
+  void load(LoadDone done) override;
+  [[nodiscard]] WriteStart write(const WriteBatch& batch, WriteDone done) override;
+  void save(const SnapshotPart& part, WriteDone done) override;
+  void read(const SnapshotRange& range, SnapshotReadDone done) override {
+    storage_.read(range, std::move(done));
+  }
+  void hold(const std::set<RoundNum>& rounds) override { storage_.hold(rounds); }
+  [[nodiscard]] std::uint64_t size() const override { return storage_.size(); }
+  [[nodiscard]] std::optional<std::uint64_t> space_left() override { return storage_.space_left(); }
+  void keep_free(std::uint64_t bytes) override { storage_.keep_free(bytes); }
+  [[nodiscard]] bool is_nearly_full() const override { return storage_.is_nearly_full(); }
+  void mark_durable() override { storage_.mark_durable(); }
+  // keep_violation() is not passed on: the checker hears of each violation, and does not forget it.
+
+ private:
+  void written(const WriteBatch& batch);
+  void note(const absl::Status& status);
+  void begin(const WriteBatch& batch) const;
+  void end(const absl::Status& status, std::string_view what) const;
+  void tell_saved(const absl::Status& status, RoundNum round) const;
+
+  Storage& storage_;
+  Checker& checker_;
+  SpaceWatch& space_;
+  NodeId node_;
+  NodeId process_;
+  Incarnation incarnation_;
+  Tell tell_;
+  OnMemory on_memory_;
+  std::function<void()> on_first_durable_;
+  absl::Status failure_;  // The first permanent failure.
+};
+
+}  // namespace synod::simulation

@@ -1,0 +1,335 @@
+#include "protocol/log/origins.hpp"
+
+#include <chrono>
+#include <limits>
+#include <set>
+
+#include <gtest/gtest.h>
+#include <synod/fields.hpp>
+
+#include "protocol/log/log_time.hpp"
+#include "unit/protocol/support.hpp"
+
+namespace synod::protocol::testing {
+namespace {
+
+using namespace std::chrono_literals;
+
+class OriginsTest : public ::testing::Test {
+ protected:
+  // The row is named by the next round.
+  OriginId open(std::uint64_t nonce, Duration timeout = Duration::zero()) {
+    obey(OpenOrigin{nonce, timeout});
+    return {round_, static_cast<std::uint32_t>(nonce)};
+  }
+  OriginId open_session(std::uint64_t nonce) { return open(nonce, 8s); }
+  void obey(const OriginChange& change) { table_.obey(next(), change); }
+  std::optional<SkipReason> append(const OriginId& row, std::uint64_t number,
+                                   std::uint64_t released_below = 0) {
+    Entry one = entry(0);
+    one.id = {row, number};
+    one.released_below = released_below;
+    return table_.admit(next(), one);
+  }
+  RoundNum next() { return round_ = round_.next(); }
+  void pass(Duration passed) { table_.pass(std::exchange(last_step_, next()), passed); }
+  static Bytes bytes_of(const Origins& table) {
+    Bytes bytes;
+    ByteWriter writer(bytes);
+    encode(table, writer);
+    return bytes;
+  }
+
+  Origins table_{3};
+  RoundNum round_;
+  RoundNum last_step_;
+};
+
+TEST_F(OriginsTest, AnEntryTakesEffectOnceHoweverLateARepeatComes) {
+  const OriginId row = open(7);
+  EXPECT_EQ(append(row, 1), std::nullopt);
+  for (std::uint64_t number = 2; number < 100'000; ++number) {
+    ASSERT_EQ(append(row, number, number), std::nullopt);
+  }
+  EXPECT_EQ(append(row, 1), SkipReason::kReleased);
+  EXPECT_EQ(append(row, 99'999), SkipReason::kRepeat);
+}
+
+TEST_F(OriginsTest, NumbersMayComeInAnyOrder) {
+  const OriginId row = open(7);
+  for (const std::uint64_t number : {5, 1, 3, 2, 4}) EXPECT_EQ(append(row, number), std::nullopt);
+  for (const std::uint64_t number : {1, 2, 3, 4, 5}) {
+    EXPECT_EQ(append(row, number), SkipReason::kRepeat);
+    EXPECT_EQ(table_.fate_of({row, number}), EntryFate::kHappened);
+  }
+  EXPECT_EQ(table_.fate_of({row, 6}), EntryFate::kOpen);
+}
+
+TEST_F(OriginsTest, WhatIsClosedNeverTakesEffectAndWhatHappenedIsNotClosed) {
+  const OriginId row = open(7);
+  (void)append(row, 1);
+  obey(CloseEntries{{{row, 1}, {row, 2}}});
+  EXPECT_EQ(table_.fate_of({row, 1}), EntryFate::kHappened);
+  EXPECT_EQ(table_.fate_of({row, 2}), EntryFate::kClosed);
+  EXPECT_EQ(append(row, 2), SkipReason::kClosed);
+  EXPECT_EQ(append(row, 3), std::nullopt);
+}
+
+TEST_F(OriginsTest, AQuestionAboutOneEntryEndsNoOther) {
+  const OriginId row = open(7);
+  obey(CloseEntries{{{row, 5}}});
+  EXPECT_EQ(append(row, 4), std::nullopt);
+  EXPECT_EQ(append(row, 6), std::nullopt);
+}
+
+TEST_F(OriginsTest, ARepeatedRequestOpensNoSecondRow) {
+  const OriginId row = open(7);
+  open(7);
+  EXPECT_EQ(table_.size(), 1u);
+  EXPECT_EQ(table_.find(7), row);
+  EXPECT_EQ(table_.find(8), std::nullopt);
+}
+
+// A client may say any number; what it leaves behind must be readable by all.
+TEST_F(OriginsTest, CanBeReadBackWhateverAClientSays) {
+  constexpr std::uint64_t kGreatest = std::numeric_limits<std::uint64_t>::max();
+  const OriginId row = open_session(7);
+  EXPECT_EQ(append(row, 0), SkipReason::kReleased);
+  for (const std::uint64_t number : {kGreatest, kGreatest - 1, kGreatest - 3, std::uint64_t{1}}) {
+    EXPECT_EQ(append(row, number), std::nullopt);
+    EXPECT_EQ(append(row, number), SkipReason::kRepeat);
+    EXPECT_TRUE(table_.is_sound());
+  }
+  obey(CloseEntries{{{row, kGreatest - 2}, {row, 0}, {row, kGreatest}}});
+  EXPECT_TRUE(table_.is_sound());
+  (void)append(row, 5, kGreatest);
+  EXPECT_TRUE(table_.is_sound());
+  EXPECT_EQ(append(row, kGreatest), SkipReason::kRepeat);
+}
+
+// No client can end what belongs to a node.
+TEST_F(OriginsTest, OnlySessionsAreEnded) {
+  const OriginId process = open(7);
+  obey(EndOrigin{process});
+  EXPECT_EQ(table_.find(7), process);
+}
+
+TEST_F(OriginsTest, NothingOfAnOriginThatEndedTakesEffect) {
+  const OriginId row = open_session(7);
+  obey(EndOrigin{row});
+  EXPECT_EQ(append(row, 1), SkipReason::kNoOrigin);
+  EXPECT_EQ(table_.fate_of({row, 1}), EntryFate::kUnknown);
+  // A late copy of the request makes a row of another name.
+  EXPECT_GT(open(7), row);
+}
+
+// Clients that were killed leave their sessions: without this, they keep new ones out for as long
+// as their time-out says.
+TEST_F(OriginsTest, AnIdleSessionMakesRoomForAnother) {
+  const OriginId idle = open(7, 24h);
+  EXPECT_LE(step_max(table_.sessions().shortest_timeout), 1min)
+      << "time must pass while it is full";
+  pass(1min);
+  pass(59s);
+  obey(OpenOrigin{8, 24h});
+  EXPECT_EQ(table_.find(8), std::nullopt);
+  pass(1s);
+  const OriginId next = open(9, 24h);
+  EXPECT_EQ(table_.find(9), next);
+  EXPECT_EQ(table_.find(7), std::nullopt);
+  EXPECT_EQ(append(idle, 1), SkipReason::kNoOrigin);
+  EXPECT_EQ(append(next, 1), std::nullopt);
+}
+
+// The step may have begun long before the session was used.
+TEST_F(OriginsTest, ASessionThatWasUsedDuringAStepMakesNoRoom) {
+  const OriginId used = open(7, 10min);
+  for (int i = 0; i < 3; ++i) {
+    (void)append(used, 1);
+    pass(150s);
+    obey(OpenOrigin{8, 10min});
+    EXPECT_EQ(table_.find(8), std::nullopt);
+  }
+  EXPECT_TRUE(table_.is_session(used));
+}
+
+TEST_F(OriginsTest, WhereThereAreTooManyThatGoesWhichWasNotUsedForLongest) {
+  const OriginId first = open(1);
+  const OriginId second = open(2);
+  const OriginId third = open(3);
+  (void)append(first, 1);
+  open(4);
+  EXPECT_EQ(table_.size(), 3u);
+  EXPECT_EQ(append(second, 1), SkipReason::kNoOrigin);
+  EXPECT_EQ(append(first, 2), std::nullopt);
+  EXPECT_EQ(append(third, 1), std::nullopt);
+}
+
+// One slow entry costs a run and not a bit for each that passed it.
+TEST_F(OriginsTest, ASlowEntryCostsLittle) {
+  const OriginId row = open(7);
+  for (std::uint64_t number = 2; number < 10'000; ++number) (void)append(row, number, 1);
+  EXPECT_LT(bytes_of(table_).size(), 64u);
+}
+
+TEST_F(OriginsTest, ARowThatWouldHoldTooMuchGoes) {
+  const OriginId row = open(7);
+  std::uint64_t number = 2;
+  for (; table_.size() == 1; number += 2) {
+    ASSERT_LT(number, 1'000'000u);
+    (void)append(row, number);
+  }
+  EXPECT_EQ(append(row, number), SkipReason::kNoOrigin);
+}
+
+TEST_F(OriginsTest, ASessionEndsOnceItWasSilentForItsTimeout) {
+  const OriginId silent = open_session(7);
+  const auto pass_steps = [&](int steps) {
+    for (int i = 0; i < steps; ++i) pass(2s);
+  };
+  pass_steps(4);
+  EXPECT_EQ(append(silent, 1), std::nullopt) << "the first 2 s may have been before the opening";
+  pass_steps(4);
+  EXPECT_EQ(append(silent, 1), SkipReason::kRepeat) << "which is a use, too";
+  pass_steps(5);
+  EXPECT_EQ(append(silent, 2), SkipReason::kNoOrigin);
+}
+
+// Each counts a quarter of its own time-out, whatever the time-outs of the others are.
+TEST_F(OriginsTest, AnOutageCostsASessionOneStep) {
+  table_ = Origins(8);
+  const OriginId patient = open(7, 40s);
+  const OriginId brief = open(8, 4s);
+  for (int i = 0; i < 4; ++i) pass(24h);
+  EXPECT_TRUE(table_.is_session(patient));
+  EXPECT_TRUE(table_.is_session(brief));
+  pass(5s);
+  EXPECT_TRUE(table_.is_session(patient));
+  EXPECT_FALSE(table_.is_session(brief));
+  pass(-24h);
+  EXPECT_TRUE(table_.is_session(patient));
+  pass(5s);
+  EXPECT_FALSE(table_.is_session(patient));
+}
+
+TEST_F(OriginsTest, ToOpenASessionAgainRenewsIt) {
+  const OriginId session = open_session(7);
+  for (int i = 0; i < 4; ++i) pass(2s);
+  open_session(7);
+  pass(2s);
+  EXPECT_EQ(table_.find(7), session);
+}
+
+// A cluster that is restored from old copies uses its rounds again.
+TEST_F(OriginsTest, AnotherOriginOfTheSameRoundIsNoOrigin) {
+  const OriginId row = open_session(7);
+  const OriginId lost = {row.round, 8};
+  EXPECT_EQ(append(row, 1), std::nullopt);
+  EXPECT_EQ(append(lost, 2), SkipReason::kNoOrigin);
+  EXPECT_EQ(table_.fate_of({lost, 1}), EntryFate::kUnknown);
+  obey(EndOrigin{lost});
+  EXPECT_EQ(append(row, 2), std::nullopt);
+}
+
+TEST_F(OriginsTest, TheRowOfAProcessHasNoTimeout) {
+  const OriginId process = open(7);
+  EXPECT_EQ(table_.sessions().shortest_timeout, Duration::max());
+  pass(24h * 365);
+  EXPECT_EQ(append(process, 1), std::nullopt);
+}
+
+TEST_F(OriginsTest, KnowsTheShortestTimeout) {
+  const OriginId session = open(7, 5s);
+  EXPECT_EQ(table_.sessions().shortest_timeout, 5s);
+  obey(EndOrigin{session});
+  EXPECT_EQ(table_.sessions().shortest_timeout, Duration::max());
+  open(8, 1us);
+  EXPECT_EQ(table_.sessions().shortest_timeout, kSessionTimeoutMin);
+}
+
+// What is in use is not given up for one that is new, and a node always finds a row.
+TEST_F(OriginsTest, SessionsAreRefusedWhereHalfOfTheRowsAre) {
+  const OriginId session = open_session(7);
+  open_session(8);
+  EXPECT_EQ(table_.find(8), std::nullopt);
+  for (std::uint64_t process = 10; process < 20; ++process) {
+    open(process);
+    EXPECT_TRUE(table_.find(process).has_value());
+  }
+  EXPECT_EQ(append(session, 1), std::nullopt);
+}
+
+TEST_F(OriginsTest, OutcomesAreKeptForSessionsUntilTheyReleaseThem) {
+  const OriginId session = open_session(7);
+  const OriginId process = open(8);
+  EXPECT_TRUE(table_.is_session(session));
+  EXPECT_FALSE(table_.is_session(process));
+  (void)append(session, 1);
+  table_.keep_outcome({session, 1}, Payload::copy_of("one"));
+  ASSERT_NE(table_.outcome_of({session, 1}), nullptr);
+  EXPECT_EQ(table_.outcome_of({session, 1})->text(), "one");
+  (void)append(session, 2, 2);
+  EXPECT_EQ(table_.outcome_of({session, 1}), nullptr);
+}
+
+TEST_F(OriginsTest, OutcomesAreBounded) {
+  const OriginId session = open_session(7);
+  const std::string large(100'000, 'x');
+  for (std::uint64_t number = 1; number <= 10; ++number) {
+    (void)append(session, number);
+    table_.keep_outcome({session, number}, Payload::copy_of(large));
+  }
+  EXPECT_NE(table_.outcome_of({session, 1}), nullptr);
+  EXPECT_EQ(table_.outcome_of({session, 10}), nullptr);
+  EXPECT_EQ(table_.fate_of({session, 10}), EntryFate::kHappened);
+}
+
+TEST_F(OriginsTest, IsTheSameAfterItsBytesAndRefusesEveryPrefix) {
+  const OriginId row = open_session(7);
+  open(8);
+  for (const std::uint64_t number : {2, 3, 7}) (void)append(row, number);
+  obey(CloseEntries{{{row, 5}}});
+  table_.keep_outcome({row, 3}, Payload::copy_of("three"));
+  const Bytes bytes = bytes_of(table_);
+  ByteReader reader(bytes);
+  Origins read(0);
+  decode(reader, read);
+  EXPECT_TRUE(reader.done());
+  EXPECT_TRUE(read.is_sound());
+  EXPECT_EQ(read, table_);
+  for (std::size_t size = 0; size < bytes.size(); ++size) {
+    ByteReader cut(std::span<const std::byte>(bytes).first(size));
+    decode(cut, read);
+    EXPECT_FALSE(cut.done()) << size;
+  }
+}
+
+// Against the plainest table that there can be.
+TEST_F(OriginsTest, AgreesWithASetUnderChurn) {
+  const OriginId row = open(7);
+  std::set<std::uint64_t> happened;
+  std::set<std::uint64_t> closed;
+  std::uint64_t low = 1;
+  Prng prng(5);
+  for (int step = 0; step < 20'000; ++step) {
+    const std::uint64_t number = low + prng.below(40);
+    if (prng.chance(0.1)) {
+      obey(CloseEntries{{{row, number}}});
+      if (!happened.contains(number)) closed.insert(number);
+    } else {
+      const std::uint64_t released = prng.chance(0.1) ? low + prng.below(10) : low;
+      const bool expected = !happened.contains(number) && !closed.contains(number);
+      ASSERT_EQ(append(row, number, released) == std::nullopt, expected);
+      if (expected) happened.insert(number);
+      low = released;
+    }
+    const std::uint64_t probe = low + prng.below(60);
+    const EntryFate fate = happened.contains(probe) ? EntryFate::kHappened
+                           : closed.contains(probe) ? EntryFate::kClosed
+                                                    : EntryFate::kOpen;
+    ASSERT_EQ(table_.fate_of({row, probe}), fate);
+  }
+}
+
+}  // namespace
+}  // namespace synod::protocol::testing

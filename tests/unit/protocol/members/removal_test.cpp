@@ -1,0 +1,58 @@
+#include "protocol/members/removal.hpp"
+
+#include <gtest/gtest.h>
+
+#include "unit/protocol/support.hpp"
+
+namespace synod::protocol::testing {
+namespace {
+
+// Node 1 has left; from round 3 on the members are 2, 3 and 4.
+class RemovalTest : public ::testing::Test {
+ protected:
+  RemovalTest() {
+    const auto successors = std::make_shared<Cluster>(cluster_of({2, 3, 4}));
+    electorates_.found(genesis_of({1, 2, 3, 4}));
+    electorates_.extend(r(2), successors);
+    MembersChange change = change_to(*successors, {});
+    change.wish = electorates_.wishes();
+    EXPECT_TRUE(electorates_.change(change, r(2)));
+    electorates_.extend(r(3), successors);
+    parts_.apply_to(2);
+    removal_.settle(false);
+  }
+  bool answer(std::uint64_t from, std::uint64_t applied, std::uint64_t durable) {
+    return removal_.on(n(from), memory_of(from), {0, r(1), {}, r(applied), r(1), r(durable)});
+  }
+  bool is_reported(bool is_behind = false) {
+    removal_.settle(is_behind);
+    return !all_of<RemovalComplete>(parts_.take().events).empty();
+  }
+
+  Parts parts_{{1, 2, 3, 4}};
+  Electorates electorates_;
+  Removal removal_{parts_.shared, electorates_, parts_.learner};
+};
+
+TEST_F(RemovalTest, IsReportedOnceWhenAQuorumHoldsEverythingDurably) {
+  EXPECT_FALSE(answer(2, 2, 2));
+  EXPECT_FALSE(answer(3, 2, 1));
+  EXPECT_FALSE(is_reported());
+  EXPECT_FALSE(answer(3, 2, 2));
+  EXPECT_FALSE(is_reported(/*is_behind=*/true));
+  EXPECT_TRUE(is_reported());
+  EXPECT_FALSE(is_reported());
+  EXPECT_EQ(removal_.deadline(), Timestamp::max());
+}
+
+TEST_F(RemovalTest, AsksAgainOnlyThoseThatLackSomething) {
+  EXPECT_FALSE(answer(2, 2, 2));
+  EXPECT_TRUE(answer(3, 1, 1));
+  parts_.take();
+  parts_.shared.now = removal_.deadline();
+  removal_.settle(false);
+  EXPECT_EQ(parts_.take().messages.at(0).to, (std::vector{n(3), n(4)}));
+}
+
+}  // namespace
+}  // namespace synod::protocol::testing

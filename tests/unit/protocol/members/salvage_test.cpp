@@ -1,0 +1,189 @@
+#include "protocol/members/salvage.hpp"
+
+#include <gtest/gtest.h>
+
+#include <set>
+
+#include "unit/protocol/support.hpp"
+
+namespace synod::protocol::testing {
+namespace {
+
+using namespace std::chrono_literals;
+
+class SalvageTest : public ::testing::Test {
+ protected:
+  std::string add(std::vector<Record> records, RoundNum needed = {}) {
+    records.insert(records.begin(), GenesisRecord{genesis_of({1, 2, 3})});
+    return salvage_.add({std::move(records), nullptr}, needed).refusal;
+  }
+  static Record accepted(std::uint64_t round, std::uint64_t counter, char text) {
+    return AcceptedRecord{placed(round, c(counter), entry(text, std::string(1, text)))};
+  }
+  Salvage::Result result() { return salvage_.finish(n(3), Incarnation(777)); }
+  // One letter for each round, a dot for a no-op.
+  std::string log() {
+    std::string letters;
+    for (const auto& [each] : all_of<CommittedRecord>(result().memory.records)) {
+      letters += each.entry.kind == EntryKind::kNoop ? "." : each.entry.payload.text();
+    }
+    return letters;
+  }
+
+  Salvage salvage_{ClusterId::of("test")};
+};
+
+TEST_F(SalvageTest, ACommittedEntryWinsAndOtherwiseTheHighestNumber) {
+  add({accepted(1, 1, 'a'), CommitMarkRecord{r(1)}, accepted(2, 1, 'b'), accepted(3, 3, 'c')});
+  add({accepted(1, 2, 'x'), accepted(2, 2, 'y'), accepted(3, 2, 'z')});
+  EXPECT_EQ(log(), "ayc");
+  EXPECT_EQ(result().unconfirmed, (std::vector<RoundRange>{{r(2), r(3)}}));
+  EXPECT_NE(result().new_cluster, result().old_cluster);
+}
+
+TEST_F(SalvageTest, NamesTheRoundsThatNoMemoryHolds) {
+  add({accepted(1, 1, 'a'), accepted(4, 1, 'd')});
+  EXPECT_EQ(log(), "a..d");
+  EXPECT_EQ(result().holes, (std::vector<RoundRange>{{r(2), r(3)}}));
+}
+
+TEST_F(SalvageTest, NoOldMemoryIsAdmittedToTheNewCluster) {
+  Entry change = entry(1);
+  change.kind = EntryKind::kMembers;
+  add({CommittedRecord{placed(1, c(1), change)}});
+  EXPECT_EQ(log(), ".");
+}
+
+TEST_F(SalvageTest, RefusesTwoHistoriesAndTwoClusters) {
+  EXPECT_EQ(add({accepted(1, 1, 'a'), CommitMarkRecord{r(1)}}), "");
+  EXPECT_NE(add({accepted(1, 2, 'b'), CommitMarkRecord{r(1)}}), "");
+  EXPECT_NE(salvage_.add({{GenesisRecord{genesis_of({1, 2})}}, nullptr}).refusal, "");
+}
+
+TEST_F(SalvageTest, ADamagedMemoryMustStillShowItsCluster) {
+  const auto with = [&](std::optional<GenesisMap> map) {
+    const GenesisVoteRecord vote{c(1), c(1), std::move(map)};
+    return salvage_.add({{vote, accepted(1, 1, 'a')}, nullptr}).refusal;
+  };
+  EXPECT_EQ(with(genesis_of({1, 2, 3})), "");
+  EXPECT_EQ(log(), "a");
+  EXPECT_NE(with(genesis_of({1, 2})), "");
+  EXPECT_NE(with(std::nullopt), "");
+}
+
+TEST_F(SalvageTest, EntriesWithoutTheirSnapshotNeedTheEarlierOnesFromAnotherMemory) {
+  add({accepted(2, 1, 'b')}, r(1));
+  EXPECT_NE(result().refusal, "");
+  add({accepted(1, 1, 'x')});
+  EXPECT_NE(result().refusal, "") << "it may not have been chosen";
+  add({accepted(1, 2, 'a'), CommitMarkRecord{r(1)}});
+  EXPECT_EQ(log(), "ab");
+}
+
+TEST_F(SalvageTest, RefusesToFillMillionsOfRounds) {
+  add({accepted(1'000'000'000, 1, 'a')});
+  EXPECT_NE(result().refusal, "");
+}
+
+TEST_F(SalvageTest, AnEntryTakesEffectAlthoughTheRoundThatOpenedItsOriginIsMissing) {
+  Entry later = entry(1, "later");
+  later.id.origin = {r(2), 77};
+  add({CommittedRecord{placed(3, c(1), later)}});
+  LogState state;
+  SwitchedVoter voter;
+  const Replica replica(options_of(3, {}), state, voter, {result().memory.records, {}},
+                        Timestamp());
+  EXPECT_EQ(state.applied.size(), 1u);
+}
+
+TEST_F(SalvageTest, AStaleAcceptanceDoesNotHideThatAnOpeningIsMissing) {
+  Entry later = entry(1, "later");
+  later.id.origin = {r(1), 77};
+  add({AcceptedRecord{placed(2, c(2), later)}});
+  add({accepted(1, 1, 'x')});
+  EXPECT_EQ(result().holes, (std::vector<RoundRange>{{r(1), r(1)}}));
+  LogState state;
+  SwitchedVoter voter;
+  const Replica replica(options_of(3, {}), state, voter, {result().memory.records, {}},
+                        Timestamp());
+  ASSERT_EQ(state.applied.size(), 1u);
+  EXPECT_EQ(state.applied.begin()->second, "later");
+}
+
+TEST_F(SalvageTest, AnAttemptToOpenAnOriginThatWasNotChosenIsDropped) {
+  Entry opening = entry_of(OpenOrigin{77});
+  opening.id = entry(9).id;
+  Entry later = entry(1, "later");
+  later.id.origin = {r(2), 77};
+  add({AcceptedRecord{placed(1, c(1), opening)}, AcceptedRecord{placed(2, c(2), opening)},
+       AcceptedRecord{placed(3, c(2), later)}});
+  EXPECT_EQ(result().without_effect.size(), 0u);
+  add({CommittedRecord{placed(1, c(1), opening)}});
+  EXPECT_EQ(result().without_effect.size(), 1u)
+      << "a committed entry stays, and the loss is reported";
+}
+
+TEST_F(SalvageTest, NamesAnEntryThatAnUnconfirmedCloseCancels) {
+  Entry retried = entry(1, "retried");
+  retried.id.origin = {r(1), 77};
+  add({AcceptedRecord{placed(2, c(1), entry_of(CloseEntries{{retried.id}}))},
+       AcceptedRecord{placed(3, c(2), retried)}});
+  EXPECT_EQ(result().without_effect, (std::vector<RoundRange>{{r(3), r(3)}}));
+}
+
+// Leaders change, messages get lost, and nodes take and install snapshots. Then all nodes stop.
+// Returns what any of them had applied.
+std::set<std::string> run_and_crash(Nodes& nodes, Prng& prng) {
+  nodes.lost = [&prng](const Envelope&) { return prng.chance(0.2); };
+  for (std::uint64_t number = 1 + prng.below(60); number > 0; --number) {
+    const std::uint64_t id = 1 + prng.below(nodes.count());
+    nodes.run(1ms * prng.below(100));
+    if (prng.chance(0.1)) nodes.step(id, TakeSnapshot{});
+    nodes.append(id, number, std::to_string(number));
+    nodes.drain();
+  }
+  std::set<std::string> applied;
+  for (std::uint64_t id = 1; id <= nodes.count(); ++id) {
+    for (const auto& [round, text] : nodes.at(id).state.applied) applied.insert(text);
+    nodes.crash(id);
+  }
+  nodes.reconnect();
+  return applied;
+}
+
+TEST(SalvagedCluster, AMajorityOfMemoriesLosesNothingAndTheOthersJoin) {
+  for (std::uint64_t seed = 1; seed <= 100; ++seed) {
+    SCOPED_TRACE(seed);
+    Prng prng(seed);
+    Nodes nodes(5, [](ReplicaOptions& options) { options.limits.retained_entries_max = 4; });
+    const std::set<std::string> applied = run_and_crash(nodes, prng);
+    Salvage salvage(nodes.at(1).options.cluster);
+    for (const std::uint64_t id : {3, 4, 5}) {
+      ASSERT_EQ(salvage.add({nodes.at(id).disk, nodes.at(id).snapshots.newest()}).refusal, "");
+    }
+    const Salvage::Result result = salvage.finish(n(5), Incarnation(777));
+    for (std::uint64_t id = 1; id <= 5; ++id) {
+      nodes.at(id).options.cluster_id = result.new_cluster;
+      nodes.at(id).state.changes_members = seed % 2 == 0;
+      nodes.at(id).checkpoint = {};
+      if (id < 5) nodes.wipe(id);
+    }
+    nodes.at(5).disk = result.memory.records;
+    nodes.at(5).snapshots = {};
+    if (result.memory.snapshot) nodes.at(5).snapshots.save(as_part(result.memory.snapshot));
+    nodes.at(5).options.incarnation = Incarnation(777);
+    nodes.start(5);
+    nodes.run(5s);
+
+    nodes.crash(5);
+    nodes.wipe(4);  // It must find its way without the survivor.
+    nodes.run(8s);
+    nodes.append(4, 1000, "later");
+    ASSERT_TRUE(nodes.run_until([&] { return nodes.has(1, "later"); }));
+    for (const std::string& text : applied) EXPECT_TRUE(nodes.has(4, text)) << text;
+    EXPECT_TRUE(nodes.agree());
+  }
+}
+
+}  // namespace
+}  // namespace synod::protocol::testing
