@@ -52,10 +52,7 @@ if(SYNOD_PRECOMPILE)
 endif()
 add_subdirectory(core)
 add_subdirectory(decorations)
-add_subdirectory(core/src/simulation/tool)  # It has the decorations too.
-if(SYNOD_COMMAND)
-  add_subdirectory(core/src/command/tool)
-endif()
+add_subdirectory(core/tools)  # The simulator has the decorations too.
 if(SYNOD_BENCH)
   add_subdirectory(bench)
 endif()

@@ -11,7 +11,7 @@
 #include <synod/simulation/check.hpp>
 
 #include "decorations/component_cluster.hpp"
-#include "simulation/tool/decorate.hpp"
+#include "tools/simulate/decorate.hpp"
 
 namespace synod::simulation {
 namespace {

@@ -4,7 +4,7 @@
 #include <cstring>
 
 #include "simulation/broken_state.hpp"
-#include "simulation/tool/tool.hpp"
+#include "tools/simulate/tool.hpp"
 
 int main(int count, char** words) {
   using synod::simulation::Wrong;

@@ -80,7 +80,7 @@ def kill(build, mutant, seconds):
     assert status != 2, text
     if status != 0:
         return f"story {text.splitlines()[0] if text else status}", 0, time.monotonic() - began
-    simulate = os.path.join(build, "core/src/simulation/tool/synod-simulate")
+    simulate = os.path.join(build, "bin/synod-simulate")
     killer, played = kill_by_seeds(simulate, name, options, began + seconds)
     return killer, played, time.monotonic() - began
 
@@ -92,7 +92,7 @@ def main():
     parser.add_argument("--jobs", type=int, default=os.cpu_count())
     parser.add_argument("--seconds", type=float, default=60, help="for each mutant")
     arguments = parser.parse_args()
-    simulate = os.path.join(arguments.build, "core/src/simulation/tool/synod-simulate")
+    simulate = os.path.join(arguments.build, "bin/synod-simulate")
     mutants = [each for each in mutants_of(simulate) if not arguments.names or each[0] in arguments.names]
     survivors, seeds = [], []
     with concurrent.futures.ThreadPoolExecutor(arguments.jobs) as pool:

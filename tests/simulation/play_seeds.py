@@ -135,7 +135,7 @@ def main():
     parser.add_argument("--first", type=int, default=1)
     parser.add_argument("--fresh", action="store_true")
     arguments = parser.parse_args()
-    simulate = os.path.join(arguments.build, "core/src/simulation/tool/synod-simulate")
+    simulate = os.path.join(arguments.build, "bin/synod-simulate")
     first = time.time_ns() >> 10 if arguments.fresh else arguments.first
     sums, status, began = Sums(), 0, time.monotonic()
     if arguments.fresh:

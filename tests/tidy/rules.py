@@ -22,7 +22,7 @@ BELOW = {
     "serve": ["base", "protocol", "node", "state", "host", "client", "decorations"],
     "testing": ["base", "protocol", "node", "wire", "journal", "state"],
     "examples": ["base", "protocol", "node", "wire", "journal", "state", "host", "client",
-                 "simulation", "decorations", "serve", "testing", "tls", "monitor", "command"],
+                 "simulation", "decorations", "serve", "testing", "tls", "monitor", "tools"],
 }
 # The floor of each public header, or of each folder of them, under synod/.
 PUBLIC = {

@@ -20,7 +20,9 @@ def floor_of(path):
     if path.startswith("core/include/synod/"):
         return floor_of_header(path[len("core/include/synod/"):])
     if path.startswith("core/src/"):
-        return "examples" if "/tool/" in path else path.split("/")[2]
+        return path.split("/")[2]
+    if path.startswith("core/tools/"):
+        return "examples"
     if path.startswith("decorations/serve/"):
         return "serve"
     return next((top for top in ("decorations", "examples") if path.startswith(top + "/")), None)

@@ -1,4 +1,4 @@
-#include "simulation/tool/fleet.hpp"
+#include "tools/simulate/fleet.hpp"
 
 #include <poll.h>
 #include <signal.h>
@@ -13,8 +13,8 @@
 #include <string>
 #include <vector>
 
-#include "simulation/tool/child.hpp"
-#include "simulation/tool/totals.hpp"
+#include "tools/simulate/child.hpp"
+#include "tools/simulate/totals.hpp"
 
 namespace synod::simulation::tool {
 namespace {

@@ -11,7 +11,7 @@
 #include <absl/cleanup/cleanup.h>
 #include <absl/strings/str_join.h>
 
-#include "command/tool/command.hpp"
+#include "tools/command/command.hpp"
 
 namespace synod::command {
 namespace {

@@ -1,4 +1,4 @@
-#include "simulation/tool/totals.hpp"
+#include "tools/simulate/totals.hpp"
 
 #include <cinttypes>
 #include <cstdio>

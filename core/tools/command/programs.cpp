@@ -11,7 +11,7 @@
 
 #include <absl/strings/str_split.h>
 
-#include "command/tool/command.hpp"
+#include "tools/command/command.hpp"
 
 namespace synod::command {
 namespace {

@@ -8,7 +8,7 @@ add_library(synod_simulate_tool STATIC
   report_text.cpp
   tool.cpp
   totals.cpp)
-target_include_directories(synod_simulate_tool PUBLIC ${PROJECT_SOURCE_DIR}/core/src)
+target_include_directories(synod_simulate_tool PUBLIC ${PROJECT_SOURCE_DIR}/core ${PROJECT_SOURCE_DIR}/core/src)
 target_link_libraries(synod_simulate_tool PUBLIC synod::simulation)
 synod_link_decorations(synod_simulate_tool)
 synod_compile_options(synod_simulate_tool)
@@ -18,8 +18,3 @@ set_source_files_properties(decorate.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION O
 synod_add_executable(synod-simulate
   SOURCES main.cpp
   DEPENDS synod_simulate_tool)
-
-synod_add_executable(synod-replay
-  SOURCES replay_main.cpp
-  DEPENDS synod::simulation absl::strings absl::time)
-target_include_directories(synod-replay PRIVATE ${PROJECT_SOURCE_DIR}/core/src)

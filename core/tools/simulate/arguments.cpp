@@ -1,11 +1,11 @@
-#include "simulation/tool/arguments.hpp"
+#include "tools/simulate/arguments.hpp"
 
 #include <charconv>
 #include <map>
 #include <utility>
 
 #include "base/mutants.hpp"
-#include "simulation/tool/decorate.hpp"
+#include "tools/simulate/decorate.hpp"
 
 namespace synod::simulation::tool {
 

@@ -1,4 +1,4 @@
-#include "journal/tool/backup_file.hpp"
+#include "tools/journal/backup_file.hpp"
 
 #include <algorithm>
 #include <filesystem>

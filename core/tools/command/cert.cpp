@@ -1,5 +1,5 @@
 // synod cert: an authority, and certificates for nodes and users. Also synod password.
-#include "command/tool/command.hpp"
+#include "tools/command/command.hpp"
 
 #ifdef SYNOD_HAS_TLS
 

@@ -1,8 +1,8 @@
 // Plays many seeds in child processes, so that one crash does not end the other runs.
 #pragma once
 
-#include "simulation/tool/arguments.hpp"
-#include "simulation/tool/totals.hpp"
+#include "tools/simulate/arguments.hpp"
+#include "tools/simulate/totals.hpp"
 
 namespace synod::simulation::tool {
 

@@ -6,7 +6,7 @@
 
 #include <absl/strings/numbers.h>
 
-#include "command/tool/command.hpp"
+#include "tools/command/command.hpp"
 
 namespace synod::command {
 namespace {

@@ -7,7 +7,7 @@
 #include <absl/strings/str_replace.h>
 #include <absl/strings/str_split.h>
 
-#include "command/tool/command.hpp"
+#include "tools/command/command.hpp"
 
 namespace synod::command {
 namespace {

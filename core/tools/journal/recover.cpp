@@ -1,4 +1,4 @@
-#include "journal/tool/recover.hpp"
+#include "tools/journal/recover.hpp"
 
 #include <algorithm>
 #include <filesystem>
@@ -9,10 +9,10 @@
 
 #include "host/shared/system_seed.hpp"
 #include "journal/image.hpp"
-#include "journal/tool/backup_file.hpp"
-#include "journal/tool/disk.hpp"
-#include "journal/tool/violation.hpp"
 #include "protocol/members/salvage.hpp"
+#include "tools/journal/backup_file.hpp"
+#include "tools/journal/disk.hpp"
+#include "tools/journal/violation.hpp"
 
 namespace {
 

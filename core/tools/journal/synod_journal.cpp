@@ -16,10 +16,10 @@
 #include "journal/adoption.hpp"
 #include "journal/image.hpp"
 #include "journal/set_aside.hpp"
-#include "journal/tool/backup_file.hpp"
-#include "journal/tool/disk.hpp"
-#include "journal/tool/recover.hpp"
-#include "journal/tool/violation.hpp"
+#include "tools/journal/backup_file.hpp"
+#include "tools/journal/disk.hpp"
+#include "tools/journal/recover.hpp"
+#include "tools/journal/violation.hpp"
 
 namespace {
 

@@ -1,4 +1,4 @@
-#include "simulation/tool/decorate.hpp"
+#include "tools/simulate/decorate.hpp"
 
 #include <synod/decorations/recommended.hpp>
 #ifdef SYNOD_HAS_CATCH_UP
@@ -23,7 +23,7 @@
 #if defined(SYNOD_HAS_DELEGATION) && defined(SYNOD_HAS_ENSURE_LEADERSHIP) && \
     defined(SYNOD_HAS_LEASES) && defined(SYNOD_HAS_WINDOW)
 #define SYNOD_HAS_CLERK
-#include "simulation/tool/clerk.hpp"
+#include "tools/simulate/clerk.hpp"
 #endif
 
 namespace synod::simulation::tool {

@@ -1,4 +1,4 @@
-#include "simulation/tool/tool.hpp"
+#include "tools/simulate/tool.hpp"
 
 #include <cstdio>
 #include <string>
@@ -7,9 +7,9 @@
 #include <synod/simulation/minimize.hpp>
 
 #include "base/mutants.hpp"
-#include "simulation/tool/arguments.hpp"
-#include "simulation/tool/child.hpp"
-#include "simulation/tool/fleet.hpp"
+#include "tools/simulate/arguments.hpp"
+#include "tools/simulate/child.hpp"
+#include "tools/simulate/fleet.hpp"
 
 namespace synod::simulation::tool {
 namespace {

@@ -1,4 +1,4 @@
-#include "simulation/tool/child.hpp"
+#include "tools/simulate/child.hpp"
 
 #include <fcntl.h>
 #include <malloc.h>
@@ -16,7 +16,7 @@
 
 #include <synod/detail/check.hpp>
 
-#include "simulation/tool/report_text.hpp"
+#include "tools/simulate/report_text.hpp"
 
 namespace synod::simulation::tool {
 namespace {

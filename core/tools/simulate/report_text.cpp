@@ -1,4 +1,4 @@
-#include "simulation/tool/report_text.hpp"
+#include "tools/simulate/report_text.hpp"
 
 #include <synod/fields.hpp>
 
