@@ -24,6 +24,14 @@ BELOW = {
     "examples": ["base", "protocol", "node", "wire", "journal", "state", "host", "client",
                  "simulation", "decorations", "serve", "testing", "tls", "monitor", "tools"],
 }
+# Within these floors, a folder may include only itself and the folders before it. "" is the floor's own folder.
+FOLDER_ORDER = {
+    "protocol": ["values", "shared", "log", "leader", "reads", "paxos", "snapshots", "members", "learning",
+                 "replica recording"],
+    "node": ["shared", "appends", "storage", ""],
+    "host": ["posix", "shared", "tcp", "multicast", ""],
+}
+SOURCES_PER_FOLDER_MAX = 32  # The public headers are one folder, whatever their number.
 # The floor of each public header, or of each folder of them, under synod/.
 PUBLIC = {
     "base": "bytes check hash limits one_of prng probe probe_names recorded tuning types",

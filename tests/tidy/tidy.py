@@ -9,8 +9,8 @@ import pathlib
 import re
 import sys
 
-from rules import (BANNED, BELOW, EVERYWHERE, FLOOR_OF, HASHED, SEEDED, SHIPPED, SKIPPED_FOLDERS,
-                   TEXT_ENDINGS, THIRD_PARTY)
+from rules import (BANNED, BELOW, EVERYWHERE, FLOOR_OF, FOLDER_ORDER, HASHED, SEEDED, SHIPPED, SKIPPED_FOLDERS,
+                   SOURCES_PER_FOLDER_MAX, TEXT_ENDINGS, THIRD_PARTY)
 
 
 def floor_of(path):
@@ -33,6 +33,18 @@ def floor_of_header(name):
     return FLOOR_OF.get(name.split("/")[0] + "/" if "/" in name else name.removesuffix(".hpp"))
 
 
+def rank_of(name):
+    """The place of a private file, as "floor/folder/file", in its floor's order; None in an unknown folder."""
+    floor, _, folder = os.path.dirname(name).partition("/")
+    return next((rank for rank, folders in enumerate(FOLDER_ORDER[floor]) if folder in folders.split(" ")), None)
+
+
+def wrong_order(name, target):
+    """Why the private file `name` may not include `target` of its own floor, or None."""
+    own, other = rank_of(name), rank_of(target)
+    return f'"{target}" is in a later folder: see FOLDER_ORDER' if None not in (own, other) and other > own else None
+
+
 def wrong_include(path, floor, quote, target):
     """Why a file of `floor` may not include `target`, or None."""
     allowed = [floor] + BELOW.get(floor, [])
@@ -46,6 +58,8 @@ def wrong_include(path, floor, quote, target):
         found = target.split("/")[0]
         if path.startswith("core/include/"):
             return f'a public header includes the private "{target}"'
+        if found == floor and floor in FOLDER_ORDER:
+            return wrong_order(path.removeprefix("core/src/"), target)
         if path.startswith(("decorations/", "examples/")):
             return f'"{target}" is private to the core' if found in BELOW and found != floor else None
     elif "." not in target and "/" not in target:
@@ -95,6 +109,8 @@ def check_code(path, source, hashed):
     floor, code = floor_of(path), without_text(source)
     if path.startswith("core/include/") and floor is None:
         yield 1, "of no known floor: add it to PUBLIC in tests/tidy/rules.py"
+    if path.startswith("core/src/") and floor in FOLDER_ORDER and rank_of(path.removeprefix("core/src/")) is None:
+        yield 1, "in no known folder: see FOLDER_ORDER in tests/tidy/rules.py"
     longest = 600 if path.startswith(SHIPPED) else 800
     if source.count("\n") > longest:
         yield 1, f"{source.count(chr(10))} lines; at most {longest}"
@@ -182,6 +198,9 @@ def check(root):
     """Every complaint about the tree under `root`, as `path:line: what`."""
     for folder, folders, files in os.walk(root):
         folders[:] = sorted(name for name in folders if name not in SKIPPED_FOLDERS)
+        place, count = os.path.relpath(folder, root), sum(name.endswith((".hpp", ".cpp")) for name in files)
+        if place.startswith(SHIPPED) and place != "core/include/synod" and count > SOURCES_PER_FOLDER_MAX:
+            yield f"{place}:1: {count} sources in one folder; at most {SOURCES_PER_FOLDER_MAX}"
         for path in (os.path.relpath(os.path.join(folder, name), root) for name in sorted(files)):
             if not path.endswith(TEXT_ENDINGS):
                 continue

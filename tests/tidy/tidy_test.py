@@ -11,6 +11,10 @@ LISTED = "add_library(x a.cpp x.cpp)\n"
 BAD = {
     "floor": ("core/include/synod/types.hpp", "#include <synod/replica.hpp>\n", "of floor protocol"),
     "floor across": ("core/src/wire/x.cpp", '#include "journal/segment.hpp"\n', "of floor journal"),
+    "folder order": ("core/src/protocol/log/x.cpp", '#include "protocol/paxos/acceptor.hpp"\n', "in a later folder"),
+    "part knows the runner": ("core/src/node/appends/x.cpp", '#include "node/runner.hpp"\n', "in a later folder"),
+    "unknown folder": ("core/src/host/novel/x.cpp", "\n", "in no known folder"),
+    "beside the folders": ("core/src/protocol/x.cpp", "\n", "in no known folder"),
     "unknown header": ("core/include/synod/novel.hpp", "", "of no known floor"),
     "private header": ("core/include/synod/wire.hpp", '#include "wire/x.hpp"\n', "the private"),
     "absl in the protocol": ("core/src/protocol/x.cpp", "#include <absl/status/status.h>\n", "may not include"),
@@ -59,6 +63,8 @@ GOOD = {
                            'const char* words = "std::thread throw assert(";\n'
                            'std::unordered_map<int, int> m_;\nvoid f() {\n  m_.find(1);\n}\n',
     "core/src/node/x.hpp": "#pragma once\nclass A {\n  friend bool operator==(A, A);\n  class B;\n  friend class B;\n};\n",
+    "core/src/protocol/paxos/x.cpp": '#include "protocol/log/x.hpp"\n#include "protocol/paxos/x.hpp"\n',
+    "core/src/protocol/replica/x.cpp": '#include "protocol/recording/x.hpp"\n',
     "core/src/host/x.cpp": "#include <asio.hpp>\n#include <unistd.h>\nstd::mutex m;\n",
     "core/include/synod/types.hpp": "#pragma once\n#include <cstdint>\n",
     "tests/unit/x.cpp": "namespace n {\n" + "void f() {\n  g();\n}\n" * 100 + "}\n#include <thread>\n",
@@ -101,6 +107,10 @@ class TidyTest(unittest.TestCase):
         for version, count in [("1.2.3", 0), ("1.2.4", 2)]:
             files["CMakeLists.txt"] = f"project(synod VERSION {version})\n"
             self.assertEqual(len(complaints(files, tidy.check_versions)), count)
+
+    def test_a_folder_has_a_bounded_number_of_sources(self):
+        for count, expected in [(32, []), (33, ["core/src/wire:1: 33 sources in one folder; at most 32"])]:
+            self.assertEqual(complaints({f"core/src/wire/x{n}.hpp": "#pragma once\n" for n in range(count)}), expected)
 
     def test_good_samples_pass(self):
         self.assertEqual(complaints(GOOD), [])
