@@ -167,7 +167,7 @@ struct GappedCluster {
   simulation::SteadyCluster cluster;
 };
 
-// Prints the table that docs/decorations/autofill.md shows.
+// Prints the results as a table.
 TEST(AutofillClusterTest, HelpsOnlyWithLargeEntriesOnADistantLink) {
   for (const Duration delay : {200us, 40'000us}) {
     for (const std::size_t bytes : {100u, 64u << 10}) {

@@ -130,7 +130,7 @@ class LaggingCluster : public ScriptedCluster {
   std::set<RoundNum> arrived_;
 };
 
-// Prints the table that docs/decorations/catch_up.md shows.
+// Prints the results as a table.
 TEST(CatchUpScenario, UsesTheLinksOfAllPeersAndFetchesLittleTwice) {
   for (const std::uint64_t nodes : {3u, 5u}) {
     for (const std::size_t bytes : {100u, 1000u, 50'000u}) {

@@ -1,5 +1,5 @@
 // H15: networks in which some reach some. Wherever one node reaches a quorum, appends go on, and
-// the lead does not go back and forth. Prints the table that docs/testing.md shows.
+// the lead does not go back and forth. Prints the results as a table.
 #include <gtest/gtest.h>
 
 #include <cstdio>
