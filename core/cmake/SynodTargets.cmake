@@ -32,7 +32,15 @@ function(synod_compile_options target)
   if(SYNOD_WERROR)
     target_compile_options(${target} PRIVATE -Werror)
   endif()
-  if(SYNOD_PRECOMPILED)
+  if(SYNOD_PRECOMPILE)
+    # g++ spends a tenth of its time on collecting garbage, to save a sixth of its memory.
+    target_compile_options(${target} PRIVATE "$<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=1000000>")
+    # Lets ccache recognise the same precompiled headers.
+    target_compile_options(${target} PRIVATE "$<$<CXX_COMPILER_ID:Clang>:SHELL:-Xclang -fno-pch-timestamp>")
+  endif()
+  if(target IN_LIST SYNOD_UNOPTIMISED)
+    target_compile_options(${target} PRIVATE -O0)
+  elseif(SYNOD_PRECOMPILED)
     target_precompile_headers(${target} REUSE_FROM ${SYNOD_PRECOMPILED})
     # With precompiled headers, g++ 12 reports a false overflow in `"text" + std::string`.
     target_compile_options(${target} PRIVATE "$<$<CXX_COMPILER_ID:GNU>:-Wno-stringop-overflow>")
@@ -52,6 +60,10 @@ function(synod_precompile name)
   synod_compile_options(${name})
   target_precompile_headers(${name} PRIVATE <algorithm> <chrono> <deque> <functional> <map> <memory> <optional>
     <set> <span> <string> <variant> <vector> <absl/functional/any_invocable.h> <absl/status/statusor.h> ${ARGN})
+  if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+    # What clang precompiles names its folder, so it must not come from another clone's cache entry.
+    set_target_properties(${name} PROPERTIES CXX_COMPILER_LAUNCHER "")
+  endif()
   set(SYNOD_PRECOMPILED ${name} PARENT_SCOPE)
 endfunction()
 

@@ -2,3 +2,5 @@
 # shellcheck shell=bash
 export CCACHE_NOHASHDIR=1 CCACHE_BASEDIR=$PWD
 export CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime
+# The scripts of the examples build without -Werror. It changes no object, and the cache repeats any warning.
+export CCACHE_IGNOREOPTIONS=-Werror

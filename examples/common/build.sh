@@ -18,14 +18,17 @@ synod_build() {
 
 synod_build_in() {
   flock 9 || return 1
-  . "$synod_root/core/cmake/install-packages.sh"
+  cd "$synod_root" || return 1
+  . core/cmake/install-packages.sh
   synod_install_packages "${SYNOD_BUILD_PACKAGES[@]}" || return 1
-  local options=(-S "$synod_root" -B "$1" -G Ninja -Wno-dev -DCMAKE_BUILD_TYPE=Release)
+  # The flags of the presets, so that tests/run finds the library in ccache.
+  local options=(-S . -B "$1" -G Ninja -Wno-dev -DCMAKE_BUILD_TYPE=Release -DSYNOD_PRECOMPILE=ON
+    '-DCMAKE_CXX_FLAGS_RELEASE=-O3 -g1 -DNDEBUG')
   # A folder that the preset configured already keeps what it has.
   [ -e "$1/build.ninja" ] || options+=(-DSYNOD_TESTS=OFF -DSYNOD_BENCH=OFF)
   if command -v ccache >/dev/null; then
     options+=(-DCMAKE_CXX_COMPILER_LAUNCHER=ccache)
-    export CCACHE_NOHASHDIR=1
+    . core/cmake/share-ccache.sh
   fi
   cmake "${options[@]}" && cmake --build "$1" --target "$2"
 }

@@ -82,7 +82,7 @@ if(TARGET synod-calculator)
   synod_compile_options(hanging_disk)
   set_target_properties(hanging_disk PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
   # The programs must be there before the tests of this folder run.
-  add_custom_target(integration_programs DEPENDS synod-calculator synod-journal hanging_disk)
+  add_custom_target(integration_programs ALL DEPENDS synod-calculator synod-journal hanging_disk)
   set(cases Answers Decorations Repeats Crashes Memory Recovery Disk Hostility Clients)
   if(TARGET synod::delegation)
     list(APPEND cases Leadership)

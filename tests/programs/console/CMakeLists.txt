@@ -1,6 +1,6 @@
 
 # The program must be there before the tests of this folder run.
-add_custom_target(console_programs DEPENDS synod-console)
+add_custom_target(console_programs ALL DEPENDS synod-console)
 
 set(program SYNOD_CONSOLE=$<TARGET_FILE:synod-console>)
 synod_add_integration_tests(console_paxos_test

@@ -1,0 +1,211 @@
+# Sourced by .ci/run at the top of the tree: what CI builds, and what it checks.
+# shellcheck shell=bash
+# shellcheck disable=SC2034  # .ci/run reads the two lists.
+
+jobs=${SYNOD_JOBS:-$(nproc)}
+# Most steps leave these to `slow`: they repeat one kind of run many times, or do not depend on the preset.
+repeats='^integration\.(.*\.Long|refused|run_script_test)'
+
+# Steps that often wait come early, while there is still something to compile beside them.
+all_steps=(format lint tests slow released subsets guards asan tsan programs release bench packaging headers
+  fuzz mutants seeds)
+# The builds that each step needs.
+declare -A needs=([tests]=dev [slow]=dev [released]=dev [subsets]=dev [guards]=dev [asan]=asan [tsan]=tsan
+  [programs]=programs [release]=release [bench]=release [packaging]=release [headers]=headers [fuzz]=asan
+  [mutants]=asan [seeds]='dev asan' [neighbour]=dev [long]='dev fuzz')
+
+# --- The builds: each has a folder of its own ------------------------------------------------------
+
+build_dev() { build dev all docs_snippets; }
+build_asan() { build asan; }
+build_tsan() { build tsan tests_unit_host tests_integration; }
+build_programs() { build asan-programs tests_integration checked_example_test docs_programs; }
+build_release() { build release bench/all tests_integration synod-calculator synod-abcast synod-store; }
+build_headers() { folder=build/headers build dev synod_headers; }
+build_fuzz() { build fuzz wire_fuzz store_frames_fuzz store_requests_fuzz; }
+
+# --- The steps -------------------------------------------------------------------------------------
+
+step_tests() { ./tests/run; }
+step_slow() { ./tests/run --slow; }
+
+# Other versions of clang-format break some lines differently.
+step_format() {
+  find core decorations examples tests bench -name build -prune -o -name '*.[ch]pp' -print0 |
+    xargs -0 -P "$jobs" -n 100 clang-format-14 --dry-run --Werror
+}
+
+# The linters and the type checker, on the files that the release 0.2 did not have. First, that they find planted faults.
+step_lint() { tests/lint/lint_test.py && tests/lint/run; }
+
+# Programs, scripts and data of the release 0.2 work with the installed package.
+step_released() {
+  rm -rf build/released-prefix
+  cmake --install build/dev --prefix "$PWD/build/released-prefix" >/dev/null &&
+    tests/released/run build/released-prefix build/dev
+}
+
+# Each public header compiles by itself. The build is the whole check.
+step_headers() { echo 'each header compiles by itself'; }
+
+# The whole library under clang's AddressSanitizer and UndefinedBehaviorSanitizer. It leaves out the longest
+# simulations too; `ctest --preset asan` runs everything.
+step_asan() {
+  # The simulator runs a third faster with these options. Run a test without them to get a longer report.
+  export ASAN_OPTIONS=detect_stack_use_after_return=0:malloc_context_size=2:quarantine_size_mb=16
+  local store='StaysEqualOnAllNodes|store_test.RunScript|store_clients_test.(Tours|Benchmark)'
+  export SYNOD_COMMANDS=30000  # For the store's comparison with Redis; `slow` sends a million.
+  run_ctest build/asan -LE 'models|tidy|fuzz' \
+    -E "$repeats|LinkGraphs.FiveNodes|MinimizeTest.KeepsOnly|tool_test.Minimize|VolumeRollbackTest|FaultPair|diagram_test|$store" &&
+    run_ctest build/asan -R 'LongStrangers|LongCrashes'
+}
+
+# g++ 12 miscompiles some coroutines. So the programs run under its AddressSanitizer too, with the ordinary
+# library.
+step_programs() {
+  run_ctest build/asan-programs/tests/integration -E '^integration' &&
+    run_ctest build/asan-programs -R 'calculator_test.Answers|^Shop|^docs.program'
+}
+
+# Threads are the host's alone: its unit tests and the tests on real sockets and files.
+step_tsan() {
+  run_ctest build/tsan/tests/unit/host && run_ctest build/tsan/tests/integration -E "$repeats"
+}
+
+# What users optimise: the templates of nodes and clients, the benchmarks, and the calculator from end to end.
+# The library is the one that tests/run tested.
+step_release() {
+  run_ctest build/release/tests/integration -E '^integration' || return 1
+  bench/instructions.py build/release/bench/synod-bench-step || return 1
+  # As the README of the broadcast says. The script builds its program.
+  (mkdir -p build/broadcast && cd build/broadcast && ../../examples/broadcast/run.sh ../../examples/broadcast 10000 &&
+    ../../examples/broadcast/check_all.sh) || return 1
+  [ -x examples/calculator/run ] || return 0
+  local answer
+  answer=$(printf 'add 5\nmul 3\nsub 1\ndiv 2\n' | timeout 300 ./examples/calculator/run --port 17100) || return 1
+  printf 'the calculator answers:\n%s\n' "$answer"
+  [ "$answer" = $'5\n15\n14\n7' ]
+}
+
+# Every benchmark runs, however slowly.
+step_bench() (
+  set -e
+  programs=build/release/bench/synod-bench
+  for name in step codec journal resp; do "$programs-$name" --benchmark_min_time=0.01; done
+  "$programs-cluster" --seconds 0.05 --warm 0.05 --repeats 1 --tries 1
+  "$programs-reads"
+  rm -rf build/large-state
+  "$programs-large-state" 8 20 build/large-state
+  bench/failover.py build/release/examples/calculator/synod-calculator kill 1
+  bench/delegation.py build/release/examples/calculator/synod-calculator 100
+  bench/broadcast.py build/release/examples/broadcast/synod-abcast "$programs-multicast" 1
+  store=build/release/examples/store/synod-store
+  bench/store.py "$store" speed 2000 1
+  bench/store.py "$store" memory 1000
+  bench/store.py "$store" large 100000
+)
+
+# Each parser gets its corpus, and 200,000 new inputs.
+step_fuzz() { run_ctest build/asan -L fuzz; }
+
+# That the traces and the simulator find every seeded bug.
+step_mutants() {
+  build mutants trace_test synod-simulate || return 1
+  ./tests/simulation/kill_mutants.py build/mutants --jobs "$jobs" --seconds 150
+}
+
+# That the tests of each decoration notice a missing guard.
+step_guards() {
+  ./tests/decorations/kill_mutants.py build/dev --jobs "$jobs"
+}
+
+# No decoration, and each one alone. All share one folder, so only what knows the subset is compiled again.
+# Without decorations, the tests of the programs run as well.
+step_subsets() {
+  local subset status=0
+  for subset in none $(basename -a decorations/*/ | grep -vxE 'recommended|serve'); do
+    printf '\n--- decorations: %s ---\n' "$subset"
+    cmake --preset dev -B build/subsets -Wno-dev -DCMAKE_CXX_COMPILER_LAUNCHER=ccache \
+      -DSYNOD_DECORATIONS="$subset" &&
+      cmake --build build/subsets --parallel "$jobs" -- decorations_test synod-calculator synod-simulate &&
+      run_ctest build/subsets/tests/decorations &&
+      run_ctest build/subsets/tests/integration -R calculator_test.Decorations &&
+      build/subsets/bin/synod-simulate --decorations --seeds 20 --entries 200 \
+        --processes "$jobs" --quiet || status=1
+    [ "$subset" = none ] || continue
+    cmake --build build/subsets --parallel "$jobs" &&
+      run_ctest build/subsets -L 'integration|docs' -E "$repeats|calculator_test.(Clients|Disk|Hostility)" || status=1
+  done
+  return "$status"
+}
+
+step_packaging() { ./tests/packaging/run; }
+
+# The Conan recipe and the vcpkg port. Only on request: it needs both tools in PATH, and VCPKG_ROOT.
+step_ports() { ./tests/packaging/ports; }
+
+# Each source of the library includes what it needs. Only on request: it takes ten minutes.
+step_sources() {
+  cmake -S . -B build/sources -G Ninja -DCMAKE_UNITY_BUILD=OFF -DSYNOD_WERROR=ON -DSYNOD_TESTS=OFF &&
+    cmake --build build/sources --parallel "$jobs"
+}
+
+# This tree's calculator and one of the previous format, in one cluster. Only on request: it needs the
+# history, and compiles the library again.
+step_neighbour() {
+  local old=build/neighbour format_7
+  format_7=$(git log --format=%H --diff-filter=A -- core/include/synod/version.hpp)
+  mkdir -p "$old" && git archive "$format_7^" | tar -x -C "$old" &&
+    (cd "$old" && CCACHE_BASEDIR=$PWD build dev synod-calculator) || return 1
+  local calculator=build/dev/examples/calculator/synod-calculator
+  SYNOD_OLD_CALCULATOR=$PWD/$old/$calculator SYNOD_CALCULATOR=$PWD/$calculator SYNOD_COMMAND=$PWD/build/dev/bin/synod \
+    python3 -B tests/integration/upgrade_test.py OldProgram
+}
+
+# Simulated clusters: a fixed set of seeds. Each failure prints how to replay it.
+step_seeds() { same_histories && ./tests/simulation/play_seeds.py build/dev --jobs "$jobs"; }
+
+# What a release must pass besides: ten million inputs for the parsers that face the network, and new seeds.
+step_long() {
+  local name status=0
+  for name in wire store_frames store_requests; do
+    tests/fuzz/run --long --seed 0 "build/fuzz/tests/fuzz/${name}_fuzz" || status=1
+  done
+  ./tests/simulation/play_seeds.py build/dev --jobs "$jobs" --fresh && return "$status"
+}
+
+# One seed is one history, whatever the compiler, the optimisation and the sanitizers.
+same_histories() {
+  local preset hashes=()
+  for preset in dev asan; do
+    hashes+=("$("build/$preset/bin/synod-simulate" --seeds 40 --entries 200 |
+      grep -o 'hash [0-9a-f]*')") || return 1
+  done
+  [ "${hashes[0]}" = "${hashes[1]}" ] || { echo 'the two builds play different histories' && return 1; }
+  echo 'two builds play 40 seeds alike'
+}
+
+# --- What they use ---------------------------------------------------------------------------------
+
+# build PRESET [TARGET…]: in build/PRESET, or in $folder. Presets that compile the library with the same flags
+# share it through ccache.
+build() (
+  folder=${folder:-build/$1}
+  mkdir -p "$folder" && exec 9>"$folder/build.lock" && flock 9 || exit 1  # The examples' scripts build too.
+  cmake --preset "$1" -B "$folder" -Wno-dev -DCMAKE_CXX_COMPILER_LAUNCHER=ccache &&
+    without_aslr cmake --build "$folder" --parallel "$jobs" -- "${@:2}"
+)
+
+# run_ctest FOLDER [ARGUMENT…]
+run_ctest() {
+  without_aslr ctest --test-dir "$1" --parallel "$jobs" --output-on-failure --no-tests=error "${@:2}"
+}
+
+# ThreadSanitizer of this age cannot start where the kernel spreads addresses widely.
+without_aslr() {
+  if setarch "$(uname -m)" -R true 2>/dev/null; then
+    setarch "$(uname -m)" -R "$@"
+  else
+    "$@"
+  fi
+}

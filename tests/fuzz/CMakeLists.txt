@@ -1,0 +1,63 @@
+# Each <name>_fuzz.cpp under tests/unit is a libFuzzer target of that name. Its test replays the corpus, and
+# then tries a fixed number of new inputs.
+find_package(Python3 REQUIRED COMPONENTS Interpreter)
+unset(SYNOD_PRECOMPILED)  # The targets do not use GoogleTest, whose namespace `testing` would hide ours.
+set_property(DIRECTORY PROPERTY LINK_OPTIONS ${SYNOD_PROGRAM_FLAGS})  # Not all versions of mold know start-stop-gc.
+if(NOT TARGET store_server)
+  add_subdirectory(${PROJECT_SOURCE_DIR}/examples/store store)
+endif()
+
+# Only the parsers report their coverage to the fuzzer: a target's own sources, and these libraries.
+# Tracing comparisons would slow them down; the targets supply headers and words instead.
+set(coverage -fsanitize-coverage=inline-8bit-counters,pc-table -ffunction-sections -fdata-sections)
+foreach(library synod_base synod_protocol_values synod_wire synod_state synod_leases synod_membership
+                synod_window synod_verification store_state store_server)
+  if(TARGET ${library})
+    target_compile_options(${library} PRIVATE ${coverage})
+    target_link_options(${library} INTERFACE "$<BUILD_INTERFACE:-fsanitize-coverage=inline-8bit-counters>")
+  endif()
+endforeach()
+
+# A target links synod::host unless it lists its libraries here.
+set(core ${PROJECT_SOURCE_DIR}/core/src)
+set(components synod::state synod::leases synod::membership synod::window)
+set(admin_commands_fuzz_links ${components} synod::verification Asio::asio absl::strings absl::time)
+set(admin_commands_fuzz_sources ${core}/client/admin/admin_commands.cpp ${core}/client/admin/status_line.cpp)
+set(certificate_uri_fuzz_links synod::node OpenSSL::SSL absl::strings)
+set(certificate_uri_fuzz_sources ${core}/tls/certificate.cpp ${core}/tls/openssl.cpp
+                                 ${core}/host/tcp/certificate_watch.cpp)
+set(client_messages_fuzz_links synod::node)
+set(client_messages_fuzz_sources ${core}/requests/client_messages.cpp)
+set(journal_files_fuzz_links synod::wire)
+set(journal_files_fuzz_sources ${core}/journal/format.cpp ${core}/journal/scan.cpp)
+set(multicast_datagram_fuzz_links synod::wire)
+set(multicast_datagram_fuzz_sources ${core}/host/multicast/multicast_datagram.cpp
+                                    ${core}/host/multicast/multicast_parts.cpp)
+set(snapshot_content_fuzz_links ${components})
+set(tcp_stream_fuzz_links synod::wire)
+set(tcp_stream_fuzz_sources ${core}/host/tcp/tcp_frames.cpp ${core}/host/tcp/tcp_hello.cpp)
+set(wire_fuzz_links synod::wire)
+foreach(name store_frames store_requests store_state)
+  set(${name}_fuzz_links store_server)
+endforeach()
+
+file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tests/unit/*_fuzz.cpp)
+foreach(source IN LISTS sources)
+  get_filename_component(name ${source} NAME_WE)
+  if(NOT DEFINED ${name}_links)
+    set(${name}_links synod::host)
+  endif()
+  add_executable(${name} ${source} ${${name}_sources})
+  set_target_properties(${name} PROPERTIES UNITY_BUILD OFF)
+  target_include_directories(${name} PRIVATE ${core} ${PROJECT_SOURCE_DIR}/tests)
+  target_link_libraries(${name} PRIVATE ${${name}_links} synod::checksum)
+  target_compile_options(${name} PRIVATE ${coverage})
+  # The fuzzer clears and reads all counters for each input, so those of unused functions must go.
+  target_link_options(${name} PRIVATE -fsanitize=fuzzer LINKER:--gc-sections,-z,start-stop-gc)
+  synod_compile_options(${name})
+  add_test(NAME fuzz.${name} COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/run $<TARGET_FILE:${name}>)
+  set_tests_properties(fuzz.${name} PROPERTIES LABELS fuzz TIMEOUT 900)
+endforeach()
+# These two gain more time from optimisation than it costs.
+target_compile_options(journal_files_fuzz PRIVATE -O1)
+target_compile_options(multicast_datagram_fuzz PRIVATE -O1)
