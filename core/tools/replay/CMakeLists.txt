@@ -1,3 +1,3 @@
 synod_add_executable(synod-replay
-  SOURCES replay_main.cpp
+  SOURCES replay.cpp
   DEPENDS synod::simulation absl::strings absl::time)
