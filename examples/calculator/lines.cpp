@@ -7,12 +7,14 @@
 #include <utility>
 #include <vector>
 
+#include <synod/duration.hpp>
+
 namespace calculator {
 namespace {
 
 // More words than any request has.
 constexpr std::size_t kWordsMax = 8;
-constexpr std::uint64_t kDurationMax = 86'400'000'000;  // A day, in microseconds.
+constexpr std::chrono::hours kDurationMax(24);
 
 struct Verb {
   std::string_view word;
@@ -197,21 +199,8 @@ std::optional<std::uint64_t> parse_number(std::string_view text) {
 }
 
 std::optional<synod::Duration> parse_duration(std::string_view text) {
-  struct Unit {
-    std::string_view name;
-    std::uint64_t microseconds;
-  };
-  constexpr std::array<Unit, 4> kUnits{
-      {{"us", 1}, {"ms", 1'000}, {"s", 1'000'000}, {"m", 60'000'000}}};
-  const std::size_t digits = text.find_first_not_of("0123456789");
-  if (digits == std::string_view::npos) return std::nullopt;
-  const std::optional<std::uint64_t> count = parse_number(text.substr(0, digits));
-  for (const Unit& unit : kUnits) {
-    if (text.substr(digits) != unit.name) continue;
-    if (!count.has_value() || *count == 0 || *count > kDurationMax / unit.microseconds) break;
-    return synod::Duration(static_cast<std::int64_t>(*count * unit.microseconds));
-  }
-  return std::nullopt;
+  const std::optional<synod::Duration> time = synod::parse_duration(text);
+  return time > synod::Duration::zero() && time <= kDurationMax ? time : std::nullopt;
 }
 
 void LineBuffer::add(std::string_view bytes) {

@@ -62,7 +62,7 @@ using Request = std::variant<Calculation, Value, Session, End, Admin, Status, He
 [[nodiscard]] bool is_verb(std::string_view word);
 // The words that the last one of `line`, which may be empty, could become.
 [[nodiscard]] std::vector<std::string_view> completions(std::string_view line);
-// "500ms", "5s", "20us", "2m": positive, and a day at the most.
+// What synod::parse_duration() reads, such as "500ms": positive, and a day at the most.
 [[nodiscard]] std::optional<synod::Duration> parse_duration(std::string_view text);
 // Decimal digits alone.
 [[nodiscard]] std::optional<std::uint64_t> parse_number(std::string_view text);

@@ -38,7 +38,7 @@ PUBLIC = {
     "protocol": "append cluster component entry event fields leader message origin record replica"
                 " replica_view snapshot snapshot_loader state_machine version voter",
     "node": "communicator communicator_wrapper component_access decoration file_system memory_storage"
-            " network_status node_link node_status request_options retry runtime status storage",
+            " duration network_status node_link node_status request_options retry runtime status storage",
     "wire": "checksum wire", "requests": "client_options client_service", "journal": "backup journal",
     "state": "component_set guarded_archive state state_adapter typed_voter",
     "host": "asio_runtime awaited_temporary bound_handler fault_injector in_process_communicator"

@@ -8,4 +8,5 @@ synod_add_library(node
     absl::statusor
   PRIVATE_DEPENDS
     absl::cord
-    absl::function_ref)
+    absl::function_ref
+    absl::time)

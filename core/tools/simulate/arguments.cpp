@@ -4,6 +4,8 @@
 #include <map>
 #include <utility>
 
+#include <synod/duration.hpp>
+
 #include "base/mutants.hpp"
 #include "tools/simulate/decorate.hpp"
 
@@ -55,14 +57,11 @@ bool parse_number(std::string_view text, std::uint64_t& number) {
 }
 
 bool parse_time(std::string_view text, Duration& time) {
-  const std::size_t digits = text.find_first_not_of("0123456789");
-  if (digits == std::string_view::npos) return false;
-  const std::string_view unit = text.substr(digits);
-  const std::int64_t factor = unit == "us" ? 1 : unit == "ms" ? 1000 : unit == "s" ? 1'000'000 : 0;
-  std::uint64_t number = 0;
-  if (factor == 0 || !parse_number(text.substr(0, digits), number)) return false;
-  if (number > 1'000'000'000'000) return false;
-  time = Duration(static_cast<std::int64_t>(number) * factor);
+  // Far from the end of a Timestamp's range, so that adding a time-out does not overflow.
+  constexpr std::chrono::seconds kTimeMax(1'000'000'000'000);
+  const std::optional<Duration> read = parse_duration(text);
+  if (!read.has_value() || *read > kTimeMax) return false;
+  time = *read;
   return true;
 }
 

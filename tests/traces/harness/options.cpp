@@ -3,6 +3,9 @@
 #include <algorithm>
 #include <sstream>
 
+#include <synod/detail/check.hpp>
+#include <synod/duration.hpp>
+
 #include "traces/harness/stage.hpp"
 
 namespace synod::traces {
@@ -47,10 +50,10 @@ void set_roles(const std::string& text, Cluster& cluster) {
 
 Duration duration_of(std::string text) {
   if (text.starts_with('+')) text = text.substr(1);
-  const std::int64_t number = std::stoll(text);
-  if (text.ends_with("us")) return Duration(number);
-  if (text.ends_with("ms") || !text.ends_with("s")) return Duration(number * 1000);
-  return Duration(number * 1'000'000);
+  const bool is_bare = text.find_first_not_of("0123456789") == std::string::npos;
+  const std::optional<Duration> duration = parse_duration(is_bare ? text + "ms" : text);
+  SYNOD_CHECK(duration.has_value(), "a trace needs a time like 100ms, not `" + text + "`");
+  return *duration;
 }
 
 std::vector<std::string> words_of(const std::string& line) {

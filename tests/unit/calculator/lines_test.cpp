@@ -131,7 +131,8 @@ TEST(ParseDuration, NeedsANumberAndAUnit) {
   EXPECT_EQ(parse_duration("20us"), Duration(20));
   EXPECT_EQ(parse_duration("5s"), std::chrono::seconds(5));
   EXPECT_EQ(parse_duration("2m"), std::chrono::minutes(2));
-  for (const char* text : {"", "5", "s", "-5s", "5h", "5 s", "0s", "99999999999999s", "2000m"}) {
+  EXPECT_EQ(parse_duration("24h"), std::chrono::hours(24));
+  for (const char* text : {"", "5", "s", "-5s", "25h", "5 s", "0s", "99999999999999s", "2000m"}) {
     EXPECT_EQ(parse_duration(text), std::nullopt) << text;
   }
 }

@@ -3,6 +3,7 @@ synod_add_test(synod_unit_node LABEL unit
     address_book_test.cpp
     appends/append_waiters_test.cpp
     storage/disk_watch_test.cpp
+    duration_test.cpp
     read_waiters_test.cpp
     appends/retry_test.cpp
     storage/snapshot_holds_test.cpp
