@@ -46,9 +46,9 @@ int print(const Call& call, const Answer& answer);
 [[nodiscard]] Answer run_password(const Call& call);
 
 // --- programs.cpp ---
-// Whether another program runs this verb, and reads its options.
+// Whether this verb is also a program of its own. Such a verb reads its own flags.
 [[nodiscard]] bool has_own_program(const std::string& verb);
-// Returns that program's exit status.
+// Calls the function behind that program, and prints its answer. Returns the exit status.
 [[nodiscard]] int run_program(const Call& call);
 
 // --- help.cpp ---

@@ -1,41 +1,47 @@
 // synod: one command for the people who run a cluster. help.cpp describes it.
-#include <getopt.h>
-
 #include <algorithm>
 #include <cstdlib>
 
 #include <absl/strings/numbers.h>
 
 #include "tools/command/command.hpp"
+#include "tools/shared/flags.hpp"
 
 namespace synod::command {
 namespace {
 
-constexpr option kOptions[] = {{"admin", required_argument, nullptr, 'a'},
-                               {"days", required_argument, nullptr, 'd'},
-                               {"help", no_argument, nullptr, 'h'},
-                               {"json", no_argument, nullptr, 'j'},
-                               {"timeout", required_argument, nullptr, 't'},
-                               {"version", no_argument, nullptr, 'v'},
-                               {}};
-constexpr int kWord = 1;  // What getopt_long() returns for an argument that is not an option.
+// `time` is a Unit, or an optional one.
+template <class Unit, class Time>
+tools::Flag time_flag(const char* name, const std::string& units, Time& time) {
+  return {name, "a number of " + units + " from 1 to 36500", [&time](std::string_view text) {
+            int number = 0;
+            if (!absl::SimpleAtoi(std::string(text), &number)) return false;
+            time = Unit(number);
+            return number >= 1 && number <= 36'500;
+          }};
+}
 
-// Returns an answer if the command ends here.
-std::optional<Answer> take_option(int kind, Call& call) {
-  int number = 0;
-  if ((kind == 'd' || kind == 't') &&
-      (!absl::SimpleAtoi(optarg, &number) || number < 1 || number > 36'500)) {
-    return Answer{kError, std::string(kind == 'd' ? "--days" : "--timeout, in seconds,") +
-                              " needs a number from 1 to 36500"};
-  }
-  if (kind == kWord) call.words.emplace_back(optarg);
-  if (kind == 'a') call.admin = optarg;
-  if (kind == 'd') call.days = std::chrono::days(number);
-  if (kind == 'h') call.words.insert(call.words.begin(), "help");
-  if (kind == 'j') call.json = true;
-  if (kind == 't') call.timeout = std::chrono::seconds(number);
-  if (kind == 'v') return Answer{kOk, "synod " SYNOD_VERSION};
-  if (kind == '?') return Answer{kError, "`synod help` lists the options"};
+// Fills `call`. Returns an answer if the command ends here.
+std::optional<Answer> read_call(const Words& words, Call& call) {
+  bool wants_help = false;
+  bool wants_version = false;
+  const tools::CommandLine line = tools::parse_flags(
+      words,
+      {.flags = {tools::text_flag("--admin", "the path of an admin port", call.admin),
+                 time_flag<std::chrono::days>("--days", "days", call.days),
+                 tools::switch_flag("--help", wants_help), tools::switch_flag("-h", wants_help),
+                 tools::switch_flag("--json", call.json),
+                 time_flag<std::chrono::seconds>("--timeout", "seconds", call.timeout),
+                 tools::switch_flag("--version", wants_version)},
+       .has_abbreviations = true,
+       .ends_flags = [&](const Words& read) { return !wants_help && has_own_program(read[0]); }});
+  call.words = line.operands;
+  if (wants_help) call.words.insert(call.words.begin(), "help");
+  if (!call.words.empty() && has_own_program(call.words[0]) && std::erase(call.words, "--json") > 0)
+    call.json = true;
+  if (!line.mistake.empty())
+    return Answer{kError, line.mistake + ": `synod help` lists the options"};
+  if (wants_version) return Answer{kOk, "synod " SYNOD_VERSION};
   return std::nullopt;
 }
 
@@ -58,16 +64,9 @@ Answer answer_to(const Call& call) {
 int run(int count, char** arguments) {
   Call call;
   if (const char* const admin = std::getenv("SYNOD_ADMIN")) call.admin = admin;
-  const auto is_passed_on = [&] { return !call.words.empty() && has_own_program(call.words[0]); };
-  std::optional<Answer> early;
-  for (int kind = 0;
-       !is_passed_on() && (kind = getopt_long(count, arguments, "-h", kOptions, nullptr)) != -1;) {
-    if (auto answer = take_option(kind, call)) early = std::move(answer);
-  }
+  const std::optional<Answer> early = read_call(tools::arguments_of(count, arguments), call);
   if (early.has_value()) return print(call, *early);
-  call.words.insert(call.words.end(), arguments + optind, arguments + count);
-  if (!is_passed_on()) return print(call, answer_to(call));
-  if (std::erase(call.words, "--json") > 0) call.json = true;
+  if (call.words.empty() || !has_own_program(call.words[0])) return print(call, answer_to(call));
   const bool wants_help =
       call.words[0] != "simulate" && std::ranges::count(call.words, "--help") > 0;
   return wants_help ? print(call, {kOk, help_on(call.words[0])}) : run_program(call);

@@ -1,3 +1,9 @@
+add_library(synod_journal_tool STATIC backup_file.cpp recover.cpp synod_journal.cpp)
+target_link_libraries(synod_journal_tool
+  PUBLIC synod_tools_shared
+  PRIVATE synod::journal synod::posix synod::protocol_values synod::checksum)
+synod_compile_options(synod_journal_tool)
+
 synod_add_executable(synod-journal
-  SOURCES backup_file.cpp recover.cpp synod_journal.cpp
-  DEPENDS synod::journal synod::posix synod::protocol_values synod::checksum)
+  SOURCES main.cpp
+  DEPENDS synod_journal_tool)

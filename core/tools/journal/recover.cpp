@@ -1,8 +1,8 @@
 #include "tools/journal/recover.hpp"
 
 #include <algorithm>
+#include <cinttypes>
 #include <filesystem>
-#include <iostream>
 #include <utility>
 
 #include <synod/journal.hpp>
@@ -18,6 +18,7 @@ namespace {
 
 using namespace synod;
 using namespace synod::journal_format;
+using synod::tools::Output;
 
 absl::Status about(const std::string& directory, const absl::Status& status) {
   return {status.code(), directory + ": " + std::string(status.message())};
@@ -35,7 +36,7 @@ absl::StatusOr<Image> read_stopped(const std::string& directory) {
 }
 
 // Accepts any incarnation, which damaged segments may not show. Salvage checks the cluster.
-SnapshotPtr newest_snapshot(const Image& image, const Image::Places& places) {
+SnapshotPtr newest_snapshot(const Image& image, const Image::Places& places, Output& output) {
   for (auto place = places.rbegin(); place != places.rend(); ++place) {
     const std::optional<RoundNum> round = snapshot_round(place->first);
     if (!round.has_value()) continue;
@@ -44,7 +45,7 @@ SnapshotPtr newest_snapshot(const Image& image, const Image::Places& places) {
     (void)get(content, header);
     const auto snapshot = read_snapshot(image.owner(), header.memory, *round, content);
     if (snapshot.ok()) return *snapshot;
-    std::cout << "  skipped " << snapshot.status().message() << '\n';
+    output.print_line("  skipped " + std::string(snapshot.status().message()));
   }
   return nullptr;
 }
@@ -78,6 +79,8 @@ std::vector<Record> sound_records(const Image& image, const Image::Places& place
 // Reads the journals and backups one at a time, and says what each holds.
 class Survivors {
  public:
+  explicit Survivors(Output& output) : output_(output) {}
+
   absl::Status add(const std::string& directory);
   absl::Status add_backup(const std::string& path);
   [[nodiscard]] const Owner& first() const { return first_; }
@@ -90,6 +93,7 @@ class Survivors {
   absl::Status add_owner(const Owner& owner);
   absl::Status add(const Image& image, const Image::Places& places, const std::string& label);
 
+  Output& output_;
   Owner first_;
   RoundNum marked_;  // The highest commit mark of a damaged journal.
   std::optional<protocol::Salvage> salvage_;
@@ -109,7 +113,7 @@ absl::Status Survivors::add_backup(const std::string& path) {
   const absl::StatusOr<BackupFile> backup = read_backup(path, BackupUse::kLoad);
   if (!backup.ok()) return backup.status();
   if (absl::Status status = add_owner(backup->owner); !status.ok()) return status;
-  std::cout << path << ": " << describe(*backup) << '\n';
+  output_.print_line(path + ": " + describe(*backup));
   const std::string refusal =
       salvage_->add(protocol::Salvage::Memory{{}, backup->snapshot}).refusal;
   return refusal.empty() ? absl::OkStatus() : absl::DataLossError(refusal);
@@ -126,7 +130,7 @@ absl::Status Survivors::add(const std::string& directory) {
   }
   if (absl::Status status = add_owner(owner); !status.ok()) return status;
   if (image->incomplete.has_value()) image->copies[*image->incomplete].merge(image->in_place);
-  std::cout << directory << ": node " << to_string(owner.node) << '\n';
+  output_.print_line(directory + ": node " + to_string(owner.node));
   absl::Status status = add(*image, image->in_place, "journal");
   for (const auto& [set, places] : image->copies) {
     if (status.ok()) status = add(*image, places, set + "-*");
@@ -140,7 +144,8 @@ absl::Status Survivors::add(const Image& image, const Image::Places& places,
   Scan scan = image.scan(places);
   if (!scan.status().ok()) return scan.status();
   const bool is_damaged = scan.damaged() || !scan.problems().empty();
-  const protocol::Salvage::Memory memory{std::move(scan.records()), newest_snapshot(image, places)};
+  const protocol::Salvage::Memory memory{std::move(scan.records()),
+                                         newest_snapshot(image, places, output_)};
   const RoundNum needed = needed_snapshot(scan, places);
   protocol::Salvage::Holding holding = salvage_->add(memory, needed);
   if (is_damaged && holding.refusal.empty()) {
@@ -150,34 +155,43 @@ absl::Status Survivors::add(const Image& image, const Image::Places& places,
     holding.last = std::max(holding.last, rest.last);
   }
   if (!holding.refusal.empty()) return absl::DataLossError(label + ": " + holding.refusal);
-  std::cout << "  " << label << (is_damaged ? " (damaged or torn; bad batches skipped): " : ": ");
-  if (holding.snapshot < needed) std::cout << "lacks its snapshot, ";
+  std::string line =
+      "  " + label + (is_damaged ? " (damaged or torn; bad batches skipped): " : ": ");
+  if (holding.snapshot < needed) line += "lacks its snapshot, ";
   if (memory.snapshot != nullptr)
-    std::cout << "snapshot of round " << holding.snapshot.value() << ", ";
-  std::cout << "committed up to round " << holding.committed.value() << ", entries up to round "
-            << holding.last.value() << '\n';
+    line += "snapshot of round " + std::to_string(holding.snapshot.value()) + ", ";
+  output_.print_line(line + "committed up to round " + std::to_string(holding.committed.value()) +
+                     ", entries up to round " + std::to_string(holding.last.value()));
   return absl::OkStatus();
 }
 
-void print(const std::vector<RoundRange>& ranges, std::string_view what) {
+// `what` is also a field, and `more` ends its sentence.
+void print(const std::vector<RoundRange>& ranges, const char* what, const char* more,
+           Output& output) {
   for (const auto& [first, last] : ranges) {
-    std::cout << "- Rounds " << first.value() << " to " << last.value() << ' ' << what << '\n';
+    output.print("- Rounds %" PRIu64 " to %" PRIu64 " %s%s\n", first.value(), last.value(), what,
+                 more);
+    output.add("risks", {{"first", first.value()}, {"last", last.value()}, {"what", what}});
   }
 }
 
-void print_risks(const protocol::Salvage::Result& result, RoundNum marked) {
-  std::cout << "\nTogether they hold the log of cluster " << to_string(result.old_cluster)
-            << " up to round " << result.last.value() << ".\n"
-            << "- Entries that existed only on lost disks or in damaged batches are gone, even "
-               "acknowledged ones.\n";
-  print(result.unconfirmed,
-        "are not known to be committed. They are kept, but other entries may have been chosen.");
-  print(result.without_effect,
-        "have no effect: their entries were given up, or their session had ended. If an earlier "
-        "round is missing or not known to be committed, they may have been acknowledged.");
-  print(result.holes, "are missing. Later entries take effect without them.");
+void print_risks(const protocol::Salvage::Result& result, RoundNum marked, Output& output) {
+  const std::string cluster = to_string(result.old_cluster);
+  output.print("\nTogether they hold the log of cluster %s up to round %" PRIu64
+               ".\n"
+               "- Entries that existed only on lost disks or in damaged batches are gone, even "
+               "acknowledged ones.\n",
+               cluster.c_str(), result.last.value());
+  output.set({{"old_cluster_id", cluster}, {"last_round", result.last.value()}});
+  print(result.unconfirmed, "are not known to be committed",
+        ". They are kept, but other entries may have been chosen.", output);
+  print(result.without_effect, "have no effect",
+        ": their entries were given up, or their session had ended. If an earlier "
+        "round is missing or not known to be committed, they may have been acknowledged.",
+        output);
+  print(result.holes, "are missing", ". Later entries take effect without them.", output);
   if (marked > result.last)
-    print({{result.last.next(), marked}}, "were committed, and are missing.");
+    print({{result.last.next(), marked}}, "were committed, and are missing", ".", output);
 }
 
 // The records come first: without their snapshot no node votes with them, but a snapshot without
@@ -216,37 +230,41 @@ absl::Status write_journal(const std::string& directory, const Owner& owner,
 }  // namespace
 
 absl::Status recover_cluster(const std::vector<std::string>& sources,
-                             const std::optional<std::string>& into) {
-  std::cout << std::unitbuf;
-  Survivors survivors;
+                             const std::optional<std::string>& into, Output& output) {
+  Survivors survivors(output);
   for (const std::string& source : sources) {
     std::error_code error;
     const bool is_backup = std::filesystem::is_regular_file(source, error);
     const absl::Status status = is_backup ? survivors.add_backup(source) : survivors.add(source);
     if (!status.ok()) return about(source, status);
-    print_violation(source);
+    print_violation(source, output);
+    output.flush();
   }
   protocol::Salvage::Result result = survivors.finish();
   if (!result.refusal.empty()) return absl::DataLossError(result.refusal);
-  print_risks(result, survivors.marked());
+  print_risks(result, survivors.marked(), output);
+  output.flush();
   const std::string node = "node " + to_string(survivors.first().node);
   if (!into.has_value()) {
-    std::cout << "\nNothing was changed. If a quorum of the old cluster can still run, and no node "
-                 "has\nreported a violation, start that instead.\n"
-              << "Otherwise run this command on the machine of " << node
-              << " with --into NEW_DIR.\n";
+    output.print(
+        "\nNothing was changed. If a quorum of the old cluster can still run, and no node "
+        "has\nreported a violation, start that instead.\n"
+        "Otherwise run this command on the machine of %s with --into NEW_DIR.\n",
+        node.c_str());
     return absl::OkStatus();
   }
   const absl::Status status = write_journal(*into, survivors.first(), std::move(result.memory));
   if (!status.ok()) return about(*into, status);
-  std::cout
-      << "\nThe new cluster id is " << to_string(result.new_cluster) << ".\n"
-      << "1. Start " << node << " with " << *into
-      << " and this cluster id. It serves alone at first.\n"
-      << "2. Start every other member with an empty directory and this cluster id. They join once\n"
-      << "   all of them run. Until then, new entries are on one disk only.\n"
-      << "3. Restart the clients.\n"
-      << "Never start a node with an old directory again: the old cluster could come back beside\n"
-      << "the new one.\n\ncluster_id=" << to_string(result.new_cluster) << "\n";
+  const std::string cluster = to_string(result.new_cluster);
+  output.print(
+      "\nThe new cluster id is %s.\n"
+      "1. Start %s with %s and this cluster id. It serves alone at first.\n"
+      "2. Start every other member with an empty directory and this cluster id. They join once\n"
+      "   all of them run. Until then, new entries are on one disk only.\n"
+      "3. Restart the clients.\n"
+      "Never start a node with an old directory again: the old cluster could come back beside\n"
+      "the new one.\n\ncluster_id=%s\n",
+      cluster.c_str(), node.c_str(), into->c_str(), cluster.c_str());
+  output.set({{"cluster_id", cluster}});
   return absl::OkStatus();
 }

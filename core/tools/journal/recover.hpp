@@ -8,8 +8,11 @@
 
 #include <absl/status/status.h>
 
+#include "tools/shared/output.hpp"
+
 // A source is the directory of a journal, or the file of a backup. Prints what the sources hold,
 // and changes none of them. With `into`, writes there the journal with which the node of the first
 // source begins the new cluster.
 [[nodiscard]] absl::Status recover_cluster(const std::vector<std::string>& sources,
-                                           const std::optional<std::string>& into);
+                                           const std::optional<std::string>& into,
+                                           synod::tools::Output& output);

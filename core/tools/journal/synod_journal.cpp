@@ -2,8 +2,9 @@
 // synod-journal inspect|verify BACKUP: says what a backup holds, and whether it is whole.
 // synod-journal adopt DIR: detects a copy, and adopts it if the operator vouches for it.
 // synod-journal recover DIR|BACKUP…: see recover.hpp.
+#include "tools/journal/synod_journal.hpp"
+
 #include <algorithm>
-#include <cstdio>
 #include <filesystem>
 #include <optional>
 #include <string>
@@ -25,127 +26,144 @@ namespace {
 
 using synod::Bytes;
 using namespace synod::journal_format;
+using synod::tools::Output;
+using synod::tools::Words;
 
 constexpr int kFine = 0;
 constexpr int kNotWhole = 1;
 constexpr int kUsage = 2;
 constexpr int kCannotOpen = 3;
 
-void print(Scan& scan) {
+void print(Scan& scan, Output& output) {
   for (const ScannedBatch& batch : scan.batches()) {
     const BatchHeader& header = batch.header;
-    std::printf("batch=%llu file=%s offset=%llu bytes=%u%s\n",
-                static_cast<unsigned long long>(header.number),
-                segment_name(header.segment).c_str(),
-                static_cast<unsigned long long>(header.offset), header.body_bytes,
-                header.checkpoint != Checkpoint::kNone ? " checkpoint" : "");
+    output.print("batch=%llu file=%s offset=%llu bytes=%u%s\n",
+                 static_cast<unsigned long long>(header.number),
+                 segment_name(header.segment).c_str(),
+                 static_cast<unsigned long long>(header.offset), header.body_bytes,
+                 header.checkpoint != Checkpoint::kNone ? " checkpoint" : "");
     for (std::size_t i = batch.records_begin; i < batch.records_end; ++i) {
-      std::printf("  %s\n", synod::describe(scan.records()[i]).c_str());
+      output.print("  %s\n", synod::describe(scan.records()[i]).c_str());
     }
   }
 }
 
+void print_problem(const std::string& file, const char* gap, const std::string& what,
+                   Output& output) {
+  output.print_line("bad " + file + gap + what);
+  output.add("problems", {{"file", file}, {"what", what}});
+}
+
 // Says what is wrong with the snapshots, and returns the worst.
-absl::Status print_snapshots(const Image& image, const Scan& scan) {
+absl::Status print_snapshots(const Image& image, const Scan& scan, Output& output) {
   absl::Status worst;
   for (const auto& [name, stored] : image.in_place) {
     const auto round = snapshot_round(name);
     if (!round.has_value()) continue;
     const auto snapshot = image.snapshot(scan, name, stored);
     if (snapshot.ok()) {
-      std::printf("snapshot=%s round=%s bytes=%zu\n", name.c_str(), to_string(*round).c_str(),
-                  (*snapshot)->bytes.size());
+      output.print("snapshot=%s round=%s bytes=%zu\n", name.c_str(), to_string(*round).c_str(),
+                   (*snapshot)->bytes.size());
+      output.add("snapshots",
+                 {{"file", name}, {"round", round->value()}, {"bytes", (*snapshot)->bytes.size()}});
     } else {
       if (!absl::IsFailedPrecondition(worst)) worst = snapshot.status();
-      std::printf("bad %s: %s\n", name.c_str(), std::string(snapshot.status().message()).c_str());
+      print_problem(name, ": ", std::string(snapshot.status().message()), output);
     }
   }
   return worst;
 }
 
 // Reports copies, which a start sets aside even if their content is sound.
-void print_copies(const Image& image, const Scan& scan) {
+void print_copies(const Image& image, const Scan& scan, Output& output) {
   if (!image.copied(image.in_place, scan).empty()) {
-    std::printf(
+    output.print(
         "this is a copy: a node that starts with it sets it aside. To make it the node's "
         "journal, see `synod-journal adopt`\n");
+    output.set({{"origin", "copy"}});
   }
   for (const auto& [set, places] : image.copies) {
-    std::printf(
+    output.print(
         "the directory also contains %s-*, a copy that a start has set aside: see "
         "`synod-journal adopt`\n",
         set.c_str());
   }
 }
 
-int explain_interruption(const std::string& set) {
-  std::printf(
+int explain_interruption(const std::string& set, Output& output) {
+  output.print(
       "a start, or `adopt`, was interrupted while it renamed this journal's files to or from "
       "%s-*\n",
       set.c_str());
-  std::puts(set.starts_with(kCopied)
-                ? "to continue from the copy, run `synod-journal adopt DIR`; otherwise start the "
-                  "node: it begins an empty journal"
-                : "start the node: it finishes this, and begins an empty journal");
+  output.print_line(
+      set.starts_with(kCopied)
+          ? "to continue from the copy, run `synod-journal adopt DIR`; otherwise start the "
+            "node: it begins an empty journal"
+          : "start the node: it finishes this, and begins an empty journal");
   return kNotWhole;
 }
 
-int examine(const std::string& directory, const Image& image, bool inspect) {
-  if (image.incomplete.has_value()) return explain_interruption(*image.incomplete);
+int examine(const std::string& directory, const Image& image, bool inspect, Output& output) {
+  if (image.incomplete.has_value()) return explain_interruption(*image.incomplete, output);
   Scan scan = image.scan(image.in_place);
   const bool has_segments = std::ranges::any_of(
       image.in_place, [](const auto& place) { return segment_sequence(place.first).has_value(); });
   if (!has_segments) {
-    std::fprintf(
-        stderr,
+    output.remark(
         image.in_place.empty()
             ? "%s: contains no journal\n"
             : "%s: contains files of a journal, but its segments are missing: it is damaged\n",
         directory.c_str());
-    print_copies(image, scan);
+    print_copies(image, scan, output);
     return kCannotOpen;
   }
   if (!scan.status().ok()) {
-    std::fprintf(stderr, "%s\n", std::string(scan.status().message()).c_str());
+    output.remark("%s\n", std::string(scan.status().message()).c_str());
     return kCannotOpen;
   }
-  std::printf("journal of %s, incarnation %s\n",
-              synod::journal_format::describe(image.owner()).c_str(),
-              to_string(scan.incarnation()).c_str());
-  if (inspect) print(scan);
+  output.print("journal of %s, incarnation %s\n",
+               synod::journal_format::describe(image.owner()).c_str(),
+               to_string(scan.incarnation()).c_str());
+  output.set(
+      {{"node", image.owner().node.value()}, {"incarnation", to_string(scan.incarnation())}});
+  if (inspect) print(scan, output);
   for (const Problem& problem : scan.problems()) {
-    std::printf("bad %s offset=%llu: %s\n", problem.file.c_str(),
-                static_cast<unsigned long long>(problem.offset), problem.what.c_str());
+    print_problem(problem.file, " ",
+                  "offset=" + std::to_string(problem.offset) + ": " + problem.what, output);
   }
   // Without a chain, the tool cannot tell which memory a snapshot must belong to.
-  const absl::Status snapshots = scan.empty() ? absl::OkStatus() : print_snapshots(image, scan);
+  const absl::Status snapshots =
+      scan.empty() ? absl::OkStatus() : print_snapshots(image, scan, output);
   const bool has_snapshot = image.has_snapshot(image.in_place, scan);
   if (!has_snapshot) {
-    std::printf("bad %s: missing, although the records need it\n",
-                snapshot_name(scan.checkpoint_round()).c_str());
+    print_problem(snapshot_name(scan.checkpoint_round()), ": ",
+                  "missing, although the records need it", output);
   }
   const bool lost = !has_snapshot || scan.damaged();
   const bool torn = !snapshots.ok() || !scan.problems().empty();
-  std::printf("whole up to batch %llu, durable at least up to batch %llu\n",
-              static_cast<unsigned long long>(scan.last()),
-              static_cast<unsigned long long>(scan.synced()));
+  output.print("whole up to batch %llu, durable at least up to batch %llu\n",
+               static_cast<unsigned long long>(scan.last()),
+               static_cast<unsigned long long>(scan.synced()));
+  output.set({{"last_batch", scan.last()}, {"durable_batch", scan.synced()}});
   const bool refused = absl::IsFailedPrecondition(snapshots) && !scan.damaged();
-  std::puts(refused ? "the node does not start with these files"
-            : lost  ? "damaged: entries or votes that were durable may be missing. When the node "
-                      "starts, it sets these files aside and learns from the other nodes. If those "
-                      "cannot form a quorum, as in a cluster of one, the cluster stops"
-            : torn  ? "torn: the next start drops what is bad. If a crash interrupted the write, "
-                      "nothing that was acknowledged is lost. If the disk damaged it later, the "
-                      "votes of the last second before the crash may be lost"
-                    : "whole");
-  print_copies(image, scan);
-  return print_violation(directory) || lost || torn ? kNotWhole : kFine;
+  output.print_line(
+      refused ? "the node does not start with these files"
+      : lost  ? "damaged: entries or votes that were durable may be missing. When the node "
+                "starts, it sets these files aside and learns from the other nodes. If those "
+                "cannot form a quorum, as in a cluster of one, the cluster stops"
+      : torn  ? "torn: the next start drops what is bad. If a crash interrupted the write, "
+                "nothing that was acknowledged is lost. If the disk damaged it later, the "
+                "votes of the last second before the crash may be lost"
+              : "whole");
+  if (!refused) output.set({{"condition", lost ? "damaged" : torn ? "torn" : "whole"}});
+  print_copies(image, scan, output);
+  return print_violation(directory, output) || lost || torn ? kNotWhole : kFine;
 }
 
-bool is_directory(const std::string& directory) {
+bool is_directory(const std::string& directory, Output& output) {
   std::error_code error;
   if (std::filesystem::is_directory(directory, error)) return true;
-  std::fprintf(stderr, "%s: no such directory\n", directory.c_str());
+  output.remark("%s: no such directory\n", directory.c_str());
   return false;
 }
 
@@ -154,31 +172,34 @@ bool is_file(const std::string& path) {
   return std::filesystem::is_regular_file(path, error);
 }
 
-int examine_backup(const std::string& path) {
+int examine_backup(const std::string& path, Output& output) {
   const absl::StatusOr<BackupFile> backup = read_backup(path, BackupUse::kCheck);
   if (backup.ok()) {
-    std::printf("%s: whole\n", describe(*backup).c_str());
+    output.print("%s: whole\n", describe(*backup).c_str());
+    output.set({{"node", backup->owner.node.value()},
+                {"cluster_id", to_string(backup->identity)},
+                {"last_round", backup->round.value()},
+                {"condition", "whole"}});
     return kFine;
   }
-  std::fprintf(stderr, "%s: %s\n", path.c_str(), std::string(backup.status().message()).c_str());
+  output.remark("%s: %s\n", path.c_str(), std::string(backup.status().message()).c_str());
   return absl::IsDataLoss(backup.status()) ? kNotWhole : kCannotOpen;
 }
 
-int examine(const std::string& directory, bool inspect) {
-  if (!is_directory(directory)) return kCannotOpen;
+int examine(const std::string& directory, bool inspect, Output& output) {
+  if (!is_directory(directory, output)) return kCannotOpen;
   Disk disk(directory);
   const auto image =
       disk.wait<absl::StatusOr<Image>>([&](auto done) { read_image(disk.files(), done); });
-  if (image.ok()) return examine(directory, *image, inspect);
-  std::fprintf(stderr, "%s: %s\n", directory.c_str(),
-               std::string(image.status().message()).c_str());
+  if (image.ok()) return examine(directory, *image, inspect, output);
+  output.remark("%s: %s\n", directory.c_str(), std::string(image.status().message()).c_str());
   return kCannotOpen;
 }
 
 constexpr std::string_view kVouched = "--this-is-the-latest";
 
-void print_what_is_vouched_for() {
-  std::printf(
+void print_what_is_vouched_for(Output& output) {
+  output.print(
       "This journal is a copy. To make it the node's journal, run the command again with\n"
       "%s. Do this only if the node has not run since the copying began,\n"
       "neither with the original nor with an empty directory. If you restore a whole cluster from\n"
@@ -192,79 +213,105 @@ void print_what_is_vouched_for() {
       std::string(kVouched).c_str());
 }
 
-int adopt(const std::string& directory, AdoptionMode mode) {
-  if (!is_directory(directory)) return kCannotOpen;
+int adopt(const std::string& directory, AdoptionMode mode, Output& output) {
+  if (!is_directory(directory, output)) return kCannotOpen;
   Disk disk(directory);
   const auto adoption = disk.wait<absl::StatusOr<Adoption>>(
       [&](auto done) { synod::journal_format::adopt(disk.files(), mode, done); });
   if (!adoption.ok()) {
-    std::fprintf(stderr, "%s\n", std::string(adoption.status().message()).c_str());
+    output.remark("%s\n", std::string(adoption.status().message()).c_str());
     return absl::IsDataLoss(adoption.status()) ? kNotWhole : kCannotOpen;
   }
-  std::printf("journal of %s, incarnation %s, rounds up to %s: checked, whole\n",
-              synod::journal_format::describe(adoption->owner).c_str(),
-              to_string(adoption->incarnation).c_str(), to_string(adoption->last_round).c_str());
+  output.print("journal of %s, incarnation %s, rounds up to %s: checked, whole\n",
+               synod::journal_format::describe(adoption->owner).c_str(),
+               to_string(adoption->incarnation).c_str(), to_string(adoption->last_round).c_str());
+  output.set({{"node", adoption->owner.node.value()},
+              {"incarnation", to_string(adoption->incarnation)},
+              {"last_round", adoption->last_round.value()},
+              {"condition", "whole"}});
   for (const CopiedFile& file : adoption->copied) {
-    std::printf("copied: %s was written as %s, and is now %s\n", file.name.c_str(),
-                synod::journal_format::describe(file.written).c_str(),
-                synod::journal_format::describe(file.found).c_str());
+    output.print("copied: %s was written as %s, and is now %s\n", file.name.c_str(),
+                 synod::journal_format::describe(file.written).c_str(),
+                 synod::journal_format::describe(file.found).c_str());
   }
   if (!adoption->is_a_copy) {
-    std::printf("this journal is not a copy: there is nothing to adopt\n");
+    output.print("this journal is not a copy: there is nothing to adopt\n");
     return kFine;
   }
   if (adoption->brings_back) {
-    std::printf(
+    output.print(
         "an earlier start set the copy aside and created a new journal, which holds no vote;\n"
         "adopting the copy deletes that journal\n");
   }
   if (mode == AdoptionMode::kAdopt) {
-    std::printf(
+    output.print(
         "adopted: the node continues from this copy at its next start.\n"
         "Delete the original now. If the node ever starts with it again, which it cannot detect,\n"
         "the cluster may lose acknowledged entries.\n");
+    output.set({{"origin", "adopted"}});
     return kFine;
   }
-  print_what_is_vouched_for();
+  print_what_is_vouched_for(output);
+  output.set({{"origin", "copy"}});
   return kNotWhole;
 }
 
-int usage() {
-  std::fprintf(stderr,
-               "usage: synod-journal inspect|verify DIR|BACKUP\n"
-               "       synod-journal adopt DIR [%s]\n"
-               "       synod-journal recover DIR|BACKUP... [--into NEW_DIR]\n",
-               std::string(kVouched).c_str());
+int usage(const std::string& mistake, Output& output) {
+  output.remark(
+      "synod-journal: %s\n"
+      "usage: synod-journal inspect|verify DIR|BACKUP\n"
+      "       synod-journal adopt DIR [%s]\n"
+      "       synod-journal recover DIR|BACKUP... [--into NEW_DIR]\n",
+      mistake.c_str(), std::string(kVouched).c_str());
   return kUsage;
 }
 
-int recover(std::vector<std::string> words) {
+int recover(const Words& words, Output& output) {
   std::optional<std::string> into;
-  if (words.size() >= 2 && words[words.size() - 2] == "--into") {
-    into = words.back();
-    words.resize(words.size() - 2);
+  const auto read_into = [&into](std::string_view text) {
+    return !std::exchange(into, std::string(text)).has_value();
+  };
+  const auto [sources, mistake] =
+      synod::tools::parse_flags(words, {.flags = {{"--into", "one new directory", read_into}}});
+  if (!mistake.empty()) return usage(mistake, output);
+  if (sources.empty()) return usage("recover needs a directory or a backup", output);
+  for (const std::string& source : sources) {
+    if (!is_file(source) && !is_directory(source, output)) return kCannotOpen;
   }
-  const auto is_option = [](const std::string& word) { return word.starts_with('-'); };
-  if (words.empty() || std::ranges::any_of(words, is_option)) return usage();
-  for (const std::string& source : words) {
-    if (!is_file(source) && !is_directory(source)) return kCannotOpen;
-  }
-  const absl::Status status = recover_cluster(words, into);
+  const absl::Status status = recover_cluster(sources, into, output);
   if (status.ok()) return kFine;
-  std::fprintf(stderr, "%s\n", std::string(status.message()).c_str());
+  output.remark("%s\n", std::string(status.message()).c_str());
   return absl::IsDataLoss(status) ? kNotWhole : kCannotOpen;
+}
+
+// `verb` is inspect, verify or adopt.
+int run_on_one_path(const std::string& verb, std::span<const std::string> words, Output& output) {
+  // The name of a file may begin with a dash here, without "--" before it.
+  std::error_code error;
+  const bool begins_with_path = !words.empty() && std::filesystem::exists(words[0], error);
+  bool is_vouched = false;
+  synod::tools::Syntax syntax;
+  if (verb == "adopt")
+    syntax.flags = {synod::tools::switch_flag(std::string(kVouched), is_vouched)};
+  auto [paths, mistake] = parse_flags(words.subspan(begins_with_path ? 1 : 0), syntax);
+  if (begins_with_path) paths.insert(paths.begin(), words[0]);
+  if (!mistake.empty()) return usage(mistake, output);
+  if (paths.size() != 1)
+    return usage(verb + " needs one path, not " + std::to_string(paths.size()), output);
+  const std::string& path = paths[0];
+  if (verb == "adopt")
+    return adopt(path, is_vouched ? AdoptionMode::kAdopt : AdoptionMode::kLook, output);
+  return is_file(path) ? examine_backup(path, output) : examine(path, verb == "inspect", output);
 }
 
 }  // namespace
 
-int main(int count, char** arguments) {
-  const std::vector<std::string> words(arguments + 1, arguments + count);
-  if (!words.empty() && words[0] == "recover") return recover({words.begin() + 1, words.end()});
-  const bool adopts = !words.empty() && words[0] == "adopt";
-  if (adopts && words.size() == 2) return adopt(words[1], AdoptionMode::kLook);
-  if (adopts && words.size() == 3 && words[2] == kVouched) {
-    return adopt(words[1], AdoptionMode::kAdopt);
-  }
-  if (words.size() != 2 || (words[0] != "inspect" && words[0] != "verify")) return usage();
-  return is_file(words[1]) ? examine_backup(words[1]) : examine(words[1], words[0] == "inspect");
+int synod::tools::run_journal(const Words& words, Output& output) {
+  if (words.empty()) return usage("a command is missing", output);
+  const std::string& verb = words[0];
+  const Words rest(words.begin() + 1, words.end());
+  if (verb == "recover") return recover(rest, output);
+  if (verb == "inspect" || verb == "verify" || verb == "adopt")
+    return run_on_one_path(verb, rest, output);
+  return usage("there is no command `" + verb + "`", output);
 }

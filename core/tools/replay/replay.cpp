@@ -1,9 +1,7 @@
-// synod-replay: runs the protocol on the recordings of real nodes (docs/how-to/replay.md).
-#include <getopt.h>
+#include "tools/replay/replay.hpp"
 
 #include <filesystem>
 #include <fstream>
-#include <iostream>
 #include <set>
 
 #include <absl/strings/numbers.h>
@@ -31,22 +29,18 @@ struct Replayed {
   protocol::ReplayResult result;
 };
 
-std::optional<Request> parse(int count, char** arguments) {
-  constexpr option kOptions[] = {{"trace", no_argument, nullptr, 't'},
-                                 {"diagram", required_argument, nullptr, 'd'},
-                                 {"last", required_argument, nullptr, 'l'},
-                                 {}};
-  Request request;
-  for (int kind = 0; (kind = getopt_long(count, arguments, "", kOptions, nullptr)) != -1;) {
-    if (kind == 't') request.traces = true;
-    if (kind == 'd') request.diagram = optarg;
-    if (kind == '?' || (kind == 'l' && !absl::SimpleAtod(optarg, &request.last_seconds)))
-      return std::nullopt;
-  }
-  request.paths.assign(arguments + optind, arguments + count);
-  const bool is_sound =
-      !request.paths.empty() && request.last_seconds > 0 && request.last_seconds < 1e9;
-  return is_sound ? std::optional(request) : std::nullopt;
+// Returns the mistake, or an empty text.
+std::string parse(const tools::Words& words, Request& request) {
+  const auto read_last = [&last = request.last_seconds](std::string_view text) {
+    return absl::SimpleAtod(std::string(text), &last) && last > 0 && last < 1e9;
+  };
+  const tools::CommandLine line = tools::parse_flags(
+      words, {.flags = {tools::switch_flag("--trace", request.traces),
+                        tools::text_flag("--diagram", "the name of a file", request.diagram),
+                        {"--last", "a number of seconds above 0 and below 1e9", read_last}},
+              .has_abbreviations = true});
+  request.paths = line.operands;
+  return line.mistake.empty() && request.paths.empty() ? "a recording is missing" : line.mistake;
 }
 
 std::string date_of(Timestamp time) {
@@ -82,7 +76,7 @@ std::string misfit(const ReplicaStatus& next, const std::vector<Replayed>& other
 }
 
 // False if the diagram cannot be written.
-bool show(const Request& request, const std::vector<Replayed>& all) {
+bool show(const Request& request, const std::vector<Replayed>& all, tools::Output& output) {
   Timestamp from = Timestamp::max();
   Timestamp to;
   for (const Replayed& each : all) {
@@ -94,11 +88,11 @@ bool show(const Request& request, const std::vector<Replayed>& all) {
   for (const Replayed& each : all) (void)protocol::replay(each.file, cluster);
   const std::vector<Moment> moments = cluster.finish();
   const std::string origin = "time 0 is " + date_of(from);
-  if (request.traces) std::cout << origin << '\n';
+  if (request.traces) output.print_line(origin);
   std::set<NodeId> nodes;
   for (const Moment& moment : moments) {
     nodes.insert({moment.node, moment.peer});
-    if (request.traces && moment.at >= Timestamp()) std::cout << line_of(moment) << '\n';
+    if (request.traces && moment.at >= Timestamp()) output.print_line(line_of(moment));
   }
   if (request.diagram.empty()) return true;
   nodes.erase(NodeId());
@@ -115,44 +109,59 @@ bool show(const Request& request, const std::vector<Replayed>& all) {
   return diagram.save(request.diagram);
 }
 
-int complain(const std::string& text, int status = 1) {
-  std::cerr << "synod: " << text << '\n';
+int complain(tools::Output& output, const std::string& text, int status = 1) {
+  output.remark("synod: %s\n", text.c_str());
   return status;
 }
 
-int run(const Request& request) {
+void print_result(const protocol::ReplayResult& result, tools::Output& output) {
+  const ReplicaStatus& last = result.last;
+  const std::string digest = std::to_string(last.log_digest);
+  const char* const verdict = result.is_same ? "same" : "different";
+  output.print_line("node=" + to_string(last.id) + " from=" + date_of(result.from) +
+                    " to=" + date_of(result.to) + " turns=" + std::to_string(result.turns) +
+                    " round=" + to_string(last.applied) + " log_digest=" + digest +
+                    " output=" + verdict);
+  if (!result.violation.empty()) output.print_line("  stopped: " + result.violation);
+  output.add("replays", {{"node", last.id.value()},
+                         {"from", date_of(result.from)},
+                         {"to", date_of(result.to)},
+                         {"turns", result.turns},
+                         {"round", last.applied.value()},
+                         {"log_digest", digest},
+                         {"output", verdict}});
+}
+
+int run(const Request& request, tools::Output& output) {
   const bool shows = request.traces || !request.diagram.empty();
   if (request.diagram.ends_with(".recording"))
-    return complain("--diagram needs the name of a page to write, such as cluster.html", 2);
+    return complain(output, "--diagram needs the name of a page to write, such as cluster.html", 2);
   std::vector<Replayed> all;
   for (const std::string& path : request.paths) {
     Replayed next = replay_file(path);
     if (next.result.refusal.empty() && shows) next.result.refusal = misfit(next.result.last, all);
-    if (!next.result.refusal.empty()) return complain(path + ": " + next.result.refusal);
+    if (!next.result.refusal.empty()) return complain(output, path + ": " + next.result.refusal);
     all.push_back(std::move(next));
   }
-  if (shows && !show(request, all)) return complain("cannot write " + request.diagram);
+  if (shows && !show(request, all, output))
+    return complain(output, "cannot write " + request.diagram);
   bool is_same = true;
   for (const auto& [file, result] : all) {
-    std::cout << "node=" << to_string(result.last.id) << " from=" << date_of(result.from)
-              << " to=" << date_of(result.to) << " turns=" << result.turns
-              << " round=" << to_string(result.last.applied)
-              << " log_digest=" << result.last.log_digest
-              << " output=" << (result.is_same ? "same" : "different") << '\n';
-    if (!result.violation.empty()) std::cout << "  stopped: " << result.violation << '\n';
+    print_result(result, output);
     is_same = is_same && result.is_same;
   }
   return is_same ? 0
-                 : complain(
-                       "a replay ended at a turn with different output. If the node runs this "
-                       "release, report this as a bug");
+                 : complain(output,
+                            "a replay ended at a turn with different output. If the node runs this "
+                            "release, report this as a bug");
 }
 
 }  // namespace
 }  // namespace synod::simulation
 
-int main(int count, char** arguments) {
+int synod::tools::run_replay(const Words& words, Output& output) {
   using namespace synod::simulation;
-  const std::optional<Request> request = parse(count, arguments);
-  return request.has_value() ? run(*request) : complain(kUsage, 2);
+  Request request;
+  const std::string mistake = parse(words, request);
+  return mistake.empty() ? run(request, output) : complain(output, mistake + '\n' + kUsage, 2);
 }

@@ -1,7 +1,6 @@
 #include "tools/simulate/arguments.hpp"
 
 #include <charconv>
-#include <map>
 #include <utility>
 
 #include <synod/duration.hpp>
@@ -96,73 +95,66 @@ bool parse_strikes(std::string_view text, SimulationOptions& options) {
   return true;
 }
 
-// What a flag needs, for the error message, and the function that reads it.
-struct Flag {
-  std::string wants;
-  std::function<bool(std::string_view)> read;
-};
-
-Flag number_flag(std::uint64_t& number, std::uint64_t least) {
-  return {least == 0 ? "a number" : "a number from 1 on", [&number, least](std::string_view text) {
+tools::Flag number_flag(const char* name, std::uint64_t& number, std::uint64_t least) {
+  return {name, least == 0 ? "a number" : "a number from 1 on",
+          [&number, least](std::string_view text) {
             return parse_number(text, number) && number >= least;
           }};
 }
 
-std::map<std::string, Flag> flags_with_values(Arguments& arguments) {
+std::vector<tools::Flag> flags_with_values(Arguments& arguments) {
   SimulationOptions& options = arguments.options;
   const auto cluster = [&](std::string_view text) { return parse_cluster(text, options); };
   const auto nodes = [&](std::string_view text) {
     return text.find(':') == std::string_view::npos && parse_cluster(text, options);
   };
   return {
-      {"--seed", number_flag(options.seed, 0)},
-      {"--seeds", number_flag(arguments.seeds, 1)},
-      {"--entries", number_flag(options.entries, 0)},
-      {"--concurrency", number_flag(options.concurrency, 1)},
-      {"--processes", number_flag(arguments.processes, 1)},
-      {"--limit", number_flag(arguments.limit, 0)},
-      {"--events", number_flag(arguments.events, 1)},
-      {"--cluster", {"1 to 60 nodes, and quorums that meet: 5 or 5:4/2", cluster}},
-      {"--nodes", {"a number from 1 to 60", nodes}},
+      number_flag("--seed", options.seed, 0),
+      number_flag("--seeds", arguments.seeds, 1),
+      number_flag("--entries", options.entries, 0),
+      number_flag("--concurrency", options.concurrency, 1),
+      number_flag("--processes", arguments.processes, 1),
+      number_flag("--limit", arguments.limit, 0),
+      number_flag("--events", arguments.events, 1),
+      {"--cluster", "1 to 60 nodes, and quorums that meet: 5 or 5:4/2", cluster},
+      {"--nodes", "a number from 1 to 60", nodes},
       {"--faults",
-       {"fault classes separated by commas, all or none (the classes: " +
-            Faults::everything().text() + ")",
-        [&](std::string_view text) { return options.faults.parse(text); }}},
-      {"--strikes",
-       {"numbers separated by commas, or none",
-        [&](std::string_view text) { return parse_strikes(text, options); }}},
-      {"--mutant", {"a mutant that this build has (--mutants lists them)", choose_mutant}},
-      {"--until",
-       {"a time like 2s, 1500ms or 90us",
-        [&](std::string_view text) { return parse_time(text, options.until); }}},
-      {"--from",
-       {"a time like 2s, 1500ms or 90us",
-        [&](std::string_view text) {
-          Duration from{};
-          if (!parse_time(text, from)) return false;
-          arguments.from = Timestamp().after(from);
-          return true;
-        }}},
-      {"--html",
-       {"the name of a file",
-        [&](std::string_view text) {
-          arguments.html = text;
-          return !text.empty();
-        }}},
+       "fault classes separated by commas, all or none (the classes: " +
+           Faults::everything().text() + ")",
+       [&](std::string_view text) { return options.faults.parse(text); }},
+      {"--strikes", "numbers separated by commas, or none",
+       [&](std::string_view text) { return parse_strikes(text, options); }},
+      {"--mutant", "a mutant that this build has (--mutants lists them)", choose_mutant},
+      {"--until", "a time like 2s, 1500ms or 90us",
+       [&](std::string_view text) { return parse_time(text, options.until); }},
+      {"--from", "a time like 2s, 1500ms or 90us",
+       [&](std::string_view text) {
+         Duration from{};
+         if (!parse_time(text, from)) return false;
+         arguments.from = Timestamp().after(from);
+         return true;
+       }},
+      {"--html", "the name of a file",
+       [&](std::string_view text) {
+         arguments.html = text;
+         return !text.empty();
+       }},
   };
 }
 
-bool* switch_called(const std::string& name, Arguments& arguments) {
-  return name == "--exactly"    ? &arguments.options.exactly
-         : name == "--trace"    ? &arguments.trace
-         : name == "--quiet"    ? &arguments.quiet
-         : name == "--stop"     ? &arguments.stop
-         : name == "--probes"   ? &arguments.probes
-         : name == "--totals"   ? &arguments.totals
-         : name == "--mutants"  ? &arguments.mutants
-         : name == "--minimize" ? &arguments.minimize
-         : name == "--help"     ? &arguments.help
-                                : nullptr;
+std::vector<tools::Flag> flags_of(Arguments& arguments, bool& no_buggify, bool& is_decorated) {
+  using tools::switch_flag;
+  std::vector<tools::Flag> flags = flags_with_values(arguments);
+  flags.insert(
+      flags.end(),
+      {switch_flag("--exactly", arguments.options.exactly),
+       switch_flag("--roles", arguments.options.replica.found_by_quorum),
+       switch_flag("--no-buggify", no_buggify), switch_flag("--decorations", is_decorated),
+       switch_flag("--trace", arguments.trace), switch_flag("--quiet", arguments.quiet),
+       switch_flag("--stop", arguments.stop), switch_flag("--probes", arguments.probes),
+       switch_flag("--totals", arguments.totals), switch_flag("--mutants", arguments.mutants),
+       switch_flag("--minimize", arguments.minimize), switch_flag("--help", arguments.help)});
+  return flags;
 }
 
 std::optional<std::string> contradiction(const Arguments& arguments) {
@@ -180,38 +172,17 @@ std::optional<std::string> contradiction(const Arguments& arguments) {
 
 }  // namespace
 
-std::optional<std::string> parse(int count, const char* const* words, Arguments& arguments) {
-  const std::map<std::string, Flag> flags = flags_with_values(arguments);
-  for (int i = 1; i < count; ++i) {
-    std::string name = words[i];
-    if (bool* const found = switch_called(name, arguments)) {
-      *found = true;
-      continue;
-    }
-    if (name == "--roles") {
-      arguments.options.replica.found_by_quorum = true;
-      continue;
-    }
-    if (name == "--no-buggify") {
-      arguments.options.buggify = false;
-      continue;
-    }
-    if (name == "--decorations") {
-      arguments.options.decorations = decorate;
-      arguments.options.components = make_components;
-      continue;
-    }
-    // --seed 7 and --seed=7 are the same.
-    const std::size_t equals = name.find('=');
-    const std::string attached = equals == std::string::npos ? "" : name.substr(equals + 1);
-    name = name.substr(0, equals);
-    const auto flag = flags.find(name);
-    if (flag == flags.end()) return "unknown flag " + name;
-    if (equals == std::string::npos && ++i == count) return name + " needs " + flag->second.wants;
-    const std::string value = equals == std::string::npos ? words[i] : attached;
-    if (!flag->second.read(value)) {
-      return name + " needs " + flag->second.wants + ", not `" + value + "`";
-    }
+std::optional<std::string> parse(const tools::Words& words, Arguments& arguments) {
+  bool no_buggify = false;
+  bool is_decorated = false;
+  const tools::CommandLine line =
+      tools::parse_flags(words, {.flags = flags_of(arguments, no_buggify, is_decorated)});
+  if (!line.mistake.empty()) return line.mistake;
+  if (!line.operands.empty()) return "unknown flag " + line.operands.front();
+  if (no_buggify) arguments.options.buggify = false;
+  if (is_decorated) {
+    arguments.options.decorations = decorate;
+    arguments.options.components = make_components;
   }
   return contradiction(arguments);
 }

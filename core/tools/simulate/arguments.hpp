@@ -7,6 +7,8 @@
 
 #include <synod/simulation/cluster.hpp>
 
+#include "tools/shared/flags.hpp"
+
 namespace synod::simulation::tool {
 
 struct Arguments {
@@ -30,7 +32,6 @@ struct Arguments {
 extern const char* const kUsage;
 
 // Parses the command line into `arguments`. Returns an error message, or nullopt.
-[[nodiscard]] std::optional<std::string> parse(int count, const char* const* words,
-                                               Arguments& arguments);
+[[nodiscard]] std::optional<std::string> parse(const tools::Words& words, Arguments& arguments);
 
 }  // namespace synod::simulation::tool

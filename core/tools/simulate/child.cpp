@@ -9,7 +9,6 @@
 #include <unistd.h>
 
 #include <cerrno>
-#include <cstdio>
 #include <cstring>
 #include <limits>
 #include <utility>
@@ -29,6 +28,7 @@ constexpr auto kForever = Child::Clock::time_point::max();
 int g_descriptor = -1;
 const SimulationOptions* g_options = nullptr;
 std::function<void(std::string_view)> g_before_the_end;
+CheckFailureHandler g_handler_before = nullptr;
 
 void write_all(int descriptor, std::string_view text) {
   while (!text.empty()) {
@@ -98,11 +98,12 @@ std::string death_of(int status) {
 
 }  // namespace
 
-Child::Child(const SimulationOptions& options, std::uint64_t seeds, std::uint64_t limit)
-    : next_(options), left_(seeds), limit_(limit), end_(end_of(limit)) {
+Child::Child(const SimulationOptions& options, std::uint64_t seeds, std::uint64_t limit,
+             tools::Output& output)
+    : output_(output), next_(options), left_(seeds), limit_(limit), end_(end_of(limit)) {
   int ends[2] = {-1, -1};
   SYNOD_CHECK(pipe2(ends, O_CLOEXEC) == 0, "a pipe to a child");
-  std::fflush(stdout);
+  output_.flush();
   process_ = fork();
   SYNOD_CHECK(process_ >= 0, "a process for runs");
   if (process_ == 0) {
@@ -166,7 +167,7 @@ void Child::finish(std::vector<Report>& reports) {
   int status = 0;
   waitpid(std::exchange(process_, -1), &status, 0);
   if (WIFSIGNALED(status) && !timed_out_) {
-    std::fprintf(stderr, "a process died of signal %d\n", WTERMSIG(status));
+    output_.remark("a process died of signal %d\n", WTERMSIG(status));
   }
   const bool told = WIFEXITED(status) && WEXITSTATUS(status) == kToldWhy;
   if (timed_out_) {
@@ -176,8 +177,9 @@ void Child::finish(std::vector<Report>& reports) {
   }
 }
 
-std::optional<Report> play_in_child(const SimulationOptions& options, std::uint64_t limit) {
-  Child child(options, 1, limit);
+std::optional<Report> play_in_child(const SimulationOptions& options, std::uint64_t limit,
+                                    tools::Output& output) {
+  Child child(options, 1, limit, output);
   while (true) {
     pollfd waiting{child.descriptor(), POLLIN, 0};
     poll(&waiting, 1, 200);
@@ -187,15 +189,20 @@ std::optional<Report> play_in_child(const SimulationOptions& options, std::uint6
   }
 }
 
-void report_check_failures(const SimulationOptions& options,
-                           std::function<void(std::string_view)> before_the_end) {
+CheckFailureReporter::CheckFailureReporter(const SimulationOptions& options,
+                                           std::function<void(std::string_view)> before_the_end) {
   g_options = &options;
   g_before_the_end = std::move(before_the_end);
-  set_check_failure_handler([](std::string_view failure) {
+  g_handler_before = set_check_failure_handler([](std::string_view failure) {
     if (g_before_the_end) std::exchange(g_before_the_end, nullptr)(failure);
-    std::fprintf(stderr, "%.*s\n  replay: %s\n", static_cast<int>(failure.size()), failure.data(),
-                 replay_line(*g_options).c_str());
+    g_handler_before(std::string(failure) + "\n  replay: " + replay_line(*g_options));
   });
+}
+
+CheckFailureReporter::~CheckFailureReporter() {
+  set_check_failure_handler(g_handler_before);
+  g_before_the_end = nullptr;
+  g_options = nullptr;
 }
 
 }  // namespace synod::simulation::tool

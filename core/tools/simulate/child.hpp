@@ -11,6 +11,8 @@
 
 #include <synod/simulation/cluster.hpp>
 
+#include "tools/shared/output.hpp"
+
 namespace synod::simulation::tool {
 
 class Child {
@@ -19,7 +21,8 @@ class Child {
 
   // Starts a process that plays `seeds` seeds in sequence, from options.seed on. A process per seed
   // would add up to a tenth to a short run. `limit` is in real seconds per seed; 0 means none.
-  Child(const SimulationOptions& options, std::uint64_t seeds, std::uint64_t limit);
+  Child(const SimulationOptions& options, std::uint64_t seeds, std::uint64_t limit,
+        tools::Output& output);
   // Kills the process if it still runs.
   ~Child();
   Child(const Child&) = delete;
@@ -43,6 +46,7 @@ class Child {
   void count(std::vector<Report>& reports, Report report);
   void finish(std::vector<Report>& reports);
 
+  tools::Output& output_;
   SimulationOptions next_;
   std::uint64_t left_;
   std::uint64_t limit_;
@@ -55,10 +59,17 @@ class Child {
 
 // Plays one seed in a child and waits for it. Returns nullopt after a time-out.
 [[nodiscard]] std::optional<Report> play_in_child(const SimulationOptions& options,
-                                                  std::uint64_t limit);
+                                                  std::uint64_t limit, tools::Output& output);
 
-// If a check fails in this process, prints the replay command to standard error.
-void report_check_failures(const SimulationOptions& options,
-                           std::function<void(std::string_view)> before_the_end);
+// While it exists, a check that fails in this process calls `before_the_end`, and its report gets
+// the replay command. One at a time.
+class CheckFailureReporter {
+ public:
+  CheckFailureReporter(const SimulationOptions& options,
+                       std::function<void(std::string_view)> before_the_end);
+  ~CheckFailureReporter();
+  CheckFailureReporter(const CheckFailureReporter&) = delete;
+  CheckFailureReporter& operator=(const CheckFailureReporter&) = delete;
+};
 
 }  // namespace synod::simulation::tool

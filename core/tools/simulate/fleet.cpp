@@ -2,7 +2,6 @@
 
 #include <poll.h>
 #include <signal.h>
-#include <unistd.h>
 
 #include <algorithm>
 #include <cinttypes>
@@ -30,13 +29,14 @@ void interrupt(int) { g_interrupted = 1; }
 
 class Fleet {
  public:
-  explicit Fleet(const Arguments& arguments)
+  Fleet(const Arguments& arguments, tools::Output& output)
       : arguments_(arguments),
+        output_(output),
         next_(arguments.options.seed),
         end_(arguments.options.seed + arguments.seeds),
         begun_(Clock::now()),
         told_(begun_),
-        terminal_(isatty(STDERR_FILENO) != 0) {}
+        terminal_(output.is_terminal()) {}
 
   int run() {
     struct sigaction action = {};
@@ -68,14 +68,15 @@ class Fleet {
     const std::uint64_t share = (end_ - next_) / (2 * arguments_.processes);
     const std::uint64_t seeds = std::clamp<std::uint64_t>(share, 1, kSeedsMax);
     next_ += seeds;
-    children_.push_back(std::make_unique<Child>(options, seeds, arguments_.limit));
+    children_.push_back(std::make_unique<Child>(options, seeds, arguments_.limit, output_));
   }
 
   // A new child plays the seeds that a dead child has left.
   Children::iterator replace(Children::iterator child) {
     const std::unique_ptr<Child> ended = std::move(*child);
     if (ended->left() > 0) {
-      children_.push_back(std::make_unique<Child>(ended->next(), ended->left(), arguments_.limit));
+      children_.push_back(
+          std::make_unique<Child>(ended->next(), ended->left(), arguments_.limit, output_));
     }
     return children_.erase(child);
   }
@@ -93,8 +94,8 @@ class Fleet {
     if (!report.ok()) failures_.push_back(report);
     if (report.ok() && arguments_.quiet) return;
     clear_line();
-    std::printf("%s\n", report.text().c_str());
-    std::fflush(stdout);
+    print_run(report, output_);
+    output_.flush();
   }
 
   [[nodiscard]] bool has_enough() const { return arguments_.stop && !failures_.empty(); }
@@ -108,14 +109,14 @@ class Fleet {
     const auto every = terminal_ ? std::chrono::milliseconds(500) : std::chrono::seconds(10);
     if (Clock::now() - told_ < every) return;
     told_ = Clock::now();
-    std::fprintf(stderr, "%s%llu of %llu seeds, %s, %zu failed%s", terminal_ ? "\r\x1b[K" : "",
-                 static_cast<unsigned long long>(sum_.seeds),
-                 static_cast<unsigned long long>(arguments_.seeds), rate().c_str(),
-                 failures_.size(), terminal_ ? "" : "\n");
+    output_.remark("%s%llu of %llu seeds, %s, %zu failed%s", terminal_ ? "\r\x1b[K" : "",
+                   static_cast<unsigned long long>(sum_.seeds),
+                   static_cast<unsigned long long>(arguments_.seeds), rate().c_str(),
+                   failures_.size(), terminal_ ? "" : "\n");
   }
 
   void clear_line() const {
-    if (terminal_) std::fputs("\r\x1b[K", stderr);
+    if (terminal_) output_.remark("\r\x1b[K");
   }
 
   [[nodiscard]] std::string rate() const {
@@ -129,18 +130,19 @@ class Fleet {
 
   void summarise() const {
     clear_line();
-    std::printf(
+    output_.print(
         "%s%" PRIu64 " seeds %s; reached %s; %.1f s, %s, %" PRIu64 " messages; %zu failed\n",
         g_interrupted != 0 ? "interrupted: " : "", sum_.seeds, failures_.empty() ? "ok" : "FAILED",
         sum_.reached.text().c_str(), seconds(), rate().c_str(), sum_.messages, failures_.size());
     for (const Report& each : failures_) {
-      std::printf("  %s: %s\n", each.violations.front().c_str(), each.replay.c_str());
+      output_.print("  %s: %s\n", each.violations.front().c_str(), each.replay.c_str());
     }
-    print_sums(arguments_, sum_);
-    std::fflush(stdout);
+    print_sums(arguments_, sum_, output_);
+    output_.flush();
   }
 
   const Arguments& arguments_;
+  tools::Output& output_;
   std::uint64_t next_;
   std::uint64_t end_;
   Children children_;
@@ -153,12 +155,28 @@ class Fleet {
 
 }  // namespace
 
-void print_sums(const Arguments& arguments, const Totals& totals) {
-  if (arguments.totals) totals.print();
-  if (arguments.probes) std::printf("not reached:\n%s", totals.reached.unreached().c_str());
-  std::fflush(stdout);
+void print_run(const Report& report, tools::Output& output) {
+  output.print_line(report.text());
+  char hash[17];
+  std::snprintf(hash, sizeof(hash), "%016" PRIx64, report.trace_hash);
+  const char* const verdict = !report.ok()                   ? "FAILED"
+                              : report.unrecoverable.empty() ? "ok"
+                                                             : "beyond recovery";
+  // The seed is a text, because many readers of JSON would round a large one.
+  output.add("runs", {{"seed", std::to_string(report.seed)},
+                      {"verdict", verdict},
+                      {"rounds", report.rounds},
+                      {"hash", hash}});
 }
 
-int play_fleet(const Arguments& arguments) { return Fleet(arguments).run(); }
+void print_sums(const Arguments& arguments, const Totals& totals, tools::Output& output) {
+  if (arguments.totals) totals.print(output);
+  if (arguments.probes) output.print("not reached:\n%s", totals.reached.unreached().c_str());
+  output.flush();
+}
+
+int play_fleet(const Arguments& arguments, tools::Output& output) {
+  return Fleet(arguments, output).run();
+}
 
 }  // namespace synod::simulation::tool

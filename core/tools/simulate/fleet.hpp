@@ -6,11 +6,14 @@
 
 namespace synod::simulation::tool {
 
+// Prints one run, and adds it to the list "runs".
+void print_run(const Report& report, tools::Output& output);
+
 // Prints the totals that --totals or --probes ask for.
-void print_sums(const Arguments& arguments, const Totals& totals);
+void print_sums(const Arguments& arguments, const Totals& totals, tools::Output& output);
 
 // Plays all seeds, and prints failures, progress and a summary. Returns the exit status: 0, 1 if a
 // seed failed, or 130 after an interrupt.
-[[nodiscard]] int play_fleet(const Arguments& arguments);
+[[nodiscard]] int play_fleet(const Arguments& arguments, tools::Output& output);
 
 }  // namespace synod::simulation::tool

@@ -1,7 +1,6 @@
 #include "tools/simulate/totals.hpp"
 
 #include <cinttypes>
-#include <cstdio>
 #include <string>
 
 namespace synod::simulation::tool {
@@ -21,17 +20,17 @@ void Totals::add(const Report& report) {
   reached.add(report.probes);
 }
 
-void Totals::print() const {
-  std::printf("%" PRIu64 " seeds, %" PRIu64 " beyond recovery, %" PRIu64
-              " simulated hours, %" PRIu64 " messages, %" PRIu64 " operations in %" PRIu64
-              " histories\n",
-              seeds, unrecoverable, seconds / 3600, messages, operations, histories);
-  std::printf("%" PRIu64 " bytes damaged on disks, %" PRIu64 " memories given up for it, %" PRIu64
-              " of these nodes voted again\n",
-              damage.bytes, damage.detected, damage.repaired);
+void Totals::print(tools::Output& output) const {
+  output.print("%" PRIu64 " seeds, %" PRIu64 " beyond recovery, %" PRIu64
+               " simulated hours, %" PRIu64 " messages, %" PRIu64 " operations in %" PRIu64
+               " histories\n",
+               seeds, unrecoverable, seconds / 3600, messages, operations, histories);
+  output.print("%" PRIu64 " bytes damaged on disks, %" PRIu64 " memories given up for it, %" PRIu64
+               " of these nodes voted again\n",
+               damage.bytes, damage.detected, damage.repaired);
   for (std::size_t i = 0; i < struck.size(); ++i) {
     const std::string name(to_string(static_cast<Fault>(i)));
-    std::printf("  %-24s %" PRIu64 "\n", name.c_str(), struck[i]);
+    output.print("  %-24s %" PRIu64 "\n", name.c_str(), struck[i]);
   }
 }
 

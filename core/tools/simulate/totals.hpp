@@ -5,6 +5,8 @@
 
 #include <synod/simulation/cluster.hpp>
 
+#include "tools/shared/output.hpp"
+
 namespace synod::simulation::tool {
 
 struct Totals {
@@ -21,7 +23,7 @@ struct Totals {
 
   void add(const Report& report);
   // Prints the sums and how often each fault class struck, one per line, including zeros.
-  void print() const;
+  void print(tools::Output& output) const;
 };
 
 }  // namespace synod::simulation::tool

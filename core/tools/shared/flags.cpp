@@ -1,0 +1,87 @@
+#include "tools/shared/flags.hpp"
+
+#include <utility>
+
+namespace synod::tools {
+namespace {
+
+// The flags that `name` may stand for. A whole name is never an abbreviation.
+std::vector<const Flag*> flags_called(const std::string& name, const Syntax& syntax) {
+  const bool may_be_short = syntax.has_abbreviations && name.size() > 2 && name.starts_with("--");
+  std::vector<const Flag*> found;
+  for (const Flag& flag : syntax.flags) {
+    if (flag.name == name) return {&flag};
+    if (may_be_short && flag.name.starts_with(name)) found.push_back(&flag);
+  }
+  return found;
+}
+
+std::string ambiguity(const std::string& name, const std::vector<const Flag*>& flags) {
+  std::string text = name + " may mean ";
+  for (const Flag* flag : flags) text.append(flag == flags[0] ? "" : " or ").append(flag->name);
+  return text;
+}
+
+std::string take(std::span<const std::string>& words) {
+  std::string first = words.front();
+  words = words.subspan(1);
+  return first;
+}
+
+// Takes the value from `rest`, unless `word` has it. Returns the mistake, or an empty text.
+std::string read_flag(const std::string& word, std::span<const std::string>& rest,
+                      const Syntax& syntax) {
+  const std::size_t equals = word.find('=');
+  const bool has_value = equals != std::string::npos;
+  const std::string name = word.substr(0, equals);
+  const std::vector<const Flag*> found = flags_called(name, syntax);
+  if (found.empty()) return "unknown flag " + name;
+  if (found.size() > 1) return ambiguity(name, found);
+  const Flag& flag = *found.front();
+  if (flag.wants.empty()) {
+    if (has_value) return flag.name + " takes no value";
+    return flag.read({}) ? "" : flag.name + " cannot be used here";
+  }
+  if (!has_value && rest.empty()) return flag.name + " needs " + flag.wants;
+  const std::string value = has_value ? word.substr(equals + 1) : take(rest);
+  return flag.read(value) ? "" : flag.name + " needs " + flag.wants + ", not `" + value + "`";
+}
+
+}  // namespace
+
+Flag switch_flag(std::string name, bool& is_given) {
+  return {std::move(name), "", [&is_given](std::string_view) {
+            is_given = true;
+            return true;
+          }};
+}
+
+Flag text_flag(std::string name, std::string wants, std::string& text) {
+  return {std::move(name), std::move(wants), [&text](std::string_view value) {
+            text = value;
+            return true;
+          }};
+}
+
+CommandLine parse_flags(std::span<const std::string> words, const Syntax& syntax) {
+  CommandLine line;
+  while (!words.empty()) {
+    std::string word = take(words);
+    if (word == "--") break;
+    if (word.size() > 1 && word.front() == '-') {
+      std::string mistake = read_flag(word, words, syntax);
+      if (line.mistake.empty()) line.mistake = std::move(mistake);
+      continue;
+    }
+    line.operands.push_back(std::move(word));
+    if (syntax.ends_flags && syntax.ends_flags(line.operands)) break;
+  }
+  line.operands.insert(line.operands.end(), words.begin(), words.end());
+  return line;
+}
+
+Words arguments_of(int count, const char* const* arguments) {
+  return count > 1 ? Words(arguments + 1, arguments + count) : Words();
+}
+
+}  // namespace synod::tools

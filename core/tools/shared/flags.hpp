@@ -1,0 +1,48 @@
+// The one parser for the command lines of the programs in core/tools.
+#pragma once
+
+#include <functional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace synod::tools {
+
+using Words = std::vector<std::string>;
+
+struct Flag {
+  std::string name;  // With its dashes.
+  // What its value must be, as in "--seed needs a number". Empty if it takes no value.
+  std::string wants;
+  // Called at each use of the flag, in order. Returns false to refuse the value.
+  std::function<bool(std::string_view value)> read;
+};
+
+// A flag without a value, which sets `is_given`.
+[[nodiscard]] Flag switch_flag(std::string name, bool& is_given);
+// A flag whose value is any text.
+[[nodiscard]] Flag text_flag(std::string name, std::string wants, std::string& text);
+
+struct Syntax {
+  std::vector<Flag> flags;
+  // Whether a beginning that only one flag has, such as --diag, stands for that flag.
+  bool has_abbreviations = false;
+  // Asked after each operand. If it says yes, all later words are operands too.
+  std::function<bool(const Words& operands)> ends_flags = nullptr;
+};
+
+struct CommandLine {
+  Words operands;
+  std::string mistake;  // The first one, for a person. Empty if there is none.
+};
+
+// Flags and operands may alternate. A value follows its flag after "=" or as the next word, even if
+// it begins with a dash. "-" is an operand, and so is every word after "--". The flags after a
+// mistake are still read, because they may say how to report it.
+[[nodiscard]] CommandLine parse_flags(std::span<const std::string> words, const Syntax& syntax);
+
+// The arguments of main(), without the program's name.
+[[nodiscard]] Words arguments_of(int count, const char* const* arguments);
+
+}  // namespace synod::tools
