@@ -1,0 +1,20 @@
+synod_add_test(flags_test LABEL unit
+  SOURCES flags_test.cpp
+  DEPENDS synod_tools_shared)
+
+if(NOT TARGET synod-command)
+  return()
+endif()
+find_package(Python3 REQUIRED COMPONENTS Interpreter)
+add_custom_target(tools_programs DEPENDS synod-command synod-journal synod-replay synod-simulate)
+set(cases Spellings Journals Simulations)
+# This case uses up the file descriptors, and a sanitizer needs some itself.
+if(NOT CMAKE_CXX_FLAGS MATCHES "fsanitize")
+  list(APPEND cases FailedCheck)
+endif()
+foreach(case IN LISTS cases)
+  add_test(NAME tools.programs_test.${case}
+           COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/programs_test.py ${case})
+  set_tests_properties(tools.programs_test.${case} PROPERTIES
+    LABELS unit TIMEOUT 300 ENVIRONMENT SYNOD_COMMAND=$<TARGET_FILE:synod-command>)
+endforeach()
