@@ -37,7 +37,7 @@ def flags_for(path, known):
         for flag in known[source]:
             if not flag.startswith("-include"):
                 flags.setdefault(flag.partition("=")[0], flag)
-    return ["-xc++-header" if is_header(path) else "-xc++", *flags.values()]
+    return ["-xc++", *flags.values()]  # With -xc++-header, clang-tidy 16 drops all flags.
 
 
 def is_header(path):
