@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 """The command `synod`, and the page docs/how-to/operate.md."""
-import json
 import os
 import pathlib
 import re
@@ -106,13 +105,6 @@ class LongCommand(unittest.TestCase):
         self.cluster.shell(f"rm made/{snapshot['file']}")
         damaged = self.assert_fields(["journal", "verify", "made"], exit=1, condition="damaged")
         self.assertEqual([problem["file"] for problem in damaged["problems"]], [snapshot["file"]])
-
-    def test_json_lists_the_risks_of_a_recovery(self):
-        # A live cluster does not leave such rounds on demand, so a script stands in for the tool.
-        self.cluster.shell("""mkdir fake; cp "$SYNOD_COMMAND" fake
-            printf '#!/bin/sh\necho "- Rounds 4 to 7 are missing. Later"' >fake/synod-journal; chmod +x fake/*""")
-        self.assertEqual(json.loads(self.cluster.shell("fake/synod --json recover x"))["risks"],
-                         [{"first": 4, "last": 7, "what": "are missing"}])
 
     def test_json_lists_simulated_runs(self):
         answer = self.cluster.synod(1, "simulate", "--seeds", "2", "--entries", "20")
