@@ -11,8 +11,8 @@
 #include <asio/redirect_error.hpp>
 #include <asio/use_awaitable.hpp>
 #include <asio/write.hpp>
+#include <synod/listener.hpp>
 
-#include "common/listening.hpp"
 #include "lines.hpp"
 
 namespace calculator {
@@ -44,8 +44,7 @@ struct LineServer::Shared {
       : executor(std::move(where)),
         answer(std::move(how)),
         options(std::move(what)),
-        acceptor(executor),
-        pause(executor) {}
+        listener(executor) {}
 
   // Ends the connection that has been idle for longest. False if all are busy.
   bool make_room() {
@@ -58,8 +57,7 @@ struct LineServer::Shared {
   asio::any_io_executor executor;
   Answer answer;
   LineServerOptions options;
-  tcp::acceptor acceptor;
-  asio::steady_timer pause;                      // After an accept that failed.
+  synod::TcpListener listener;
   std::list<std::shared_ptr<Session>> sessions;  // The one that was active last is at the end.
   bool stopping = false;
 };
@@ -71,24 +69,26 @@ LineServer::LineServer(asio::any_io_executor executor, Answer answer, LineServer
 LineServer::~LineServer() { close(); }
 
 absl::Status LineServer::listen(const std::string& address) {
-  return examples::listen_at(shared_->acceptor, address);
+  const absl::Status status = shared_->listener.listen(address);
+  if (status.ok()) return absl::OkStatus();
+  return absl::UnavailableError("cannot listen for clients at " + address + ": " +
+                                std::string(status.message()));
 }
 
 std::string LineServer::address() const {
-  asio::error_code error;
-  const tcp::endpoint endpoint = shared_->acceptor.local_endpoint(error);
-  return examples::address_text(endpoint);
+  return synod::address_text(shared_->listener.endpoint());
 }
 
 std::size_t LineServer::clients() const { return shared_->sessions.size(); }
 
-void LineServer::start() { asio::co_spawn(shared_->executor, accept(shared_), asio::detached); }
+void LineServer::start() {
+  shared_->listener.start(std::bind_front(&LineServer::admit, shared_),
+                          [shared = shared_] { shared->make_room(); });
+}
 
 void LineServer::stop() {
-  asio::error_code ignored;
   shared_->stopping = true;
-  shared_->acceptor.close(ignored);
-  shared_->pause.cancel();
+  shared_->listener.close();
   for (const auto& session : shared_->sessions) {
     if (!session->busy) session->end();
   }
@@ -99,26 +99,14 @@ void LineServer::close() {
   for (const auto& session : shared_->sessions) session->end();
 }
 
-asio::awaitable<void> LineServer::accept(std::shared_ptr<Shared> shared) {
-  while (!shared->stopping) {
-    asio::error_code error;
-    tcp::socket socket =
-        co_await shared->acceptor.async_accept(asio::redirect_error(asio::use_awaitable, error));
-    if (shared->stopping) co_return;
-    if (error) {  // No descriptors left, for instance: closes an idle connection.
-      shared->make_room();
-      shared->pause.expires_after(std::chrono::milliseconds(50));
-      co_await shared->pause.async_wait(asio::redirect_error(asio::use_awaitable, error));
-      continue;
-    }
-    const bool is_full = shared->sessions.size() >= shared->options.clients_max;
-    if (is_full && !shared->make_room()) continue;  // The client tries another node.
-    asio::error_code ignored;
-    socket.set_option(tcp::no_delay(true), ignored);
-    auto session = std::make_shared<Session>(std::move(socket), shared->options.line_bytes_max);
-    session->place = shared->sessions.insert(shared->sessions.end(), session);
-    meet(shared, session);
-  }
+void LineServer::admit(const std::shared_ptr<Shared>& shared, tcp::socket socket) {
+  const bool is_full = shared->sessions.size() >= shared->options.clients_max;
+  if (is_full && !shared->make_room()) return;  // The client tries another node.
+  asio::error_code ignored;
+  socket.set_option(tcp::no_delay(true), ignored);
+  auto session = std::make_shared<Session>(std::move(socket), shared->options.line_bytes_max);
+  session->place = shared->sessions.insert(shared->sessions.end(), session);
+  meet(shared, session);
 }
 
 // Looks at the first byte, and leaves it there.

@@ -59,7 +59,7 @@ class LineServer {
   struct Session;
   struct Shared;
 
-  static asio::awaitable<void> accept(std::shared_ptr<Shared> shared);
+  static void admit(const std::shared_ptr<Shared>& shared, asio::ip::tcp::socket socket);
   static asio::awaitable<void> serve(std::shared_ptr<Shared> shared,
                                      std::shared_ptr<Session> session);
   static void meet(const std::shared_ptr<Shared>& shared, const std::shared_ptr<Session>& session);

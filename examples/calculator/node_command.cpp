@@ -16,7 +16,6 @@
 #include <asio/use_awaitable.hpp>
 
 #include "common/exit_status.hpp"
-#include "common/listening.hpp"
 #include "common/network.hpp"
 #include "common/stats_file.hpp"
 #include "line_server.hpp"

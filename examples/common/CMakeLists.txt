@@ -1,7 +1,7 @@
 find_package(CLI11 REQUIRED)
 find_package(nlohmann_json REQUIRED)
 
-add_library(examples_common STATIC addresses.cpp command_line.cpp counters.cpp listening.cpp
+add_library(examples_common STATIC addresses.cpp command_line.cpp counters.cpp
                                    member_switches.cpp network.cpp prompt.cpp stats_file.cpp switches.cpp)
 # Its headers are included as "common/name.hpp".
 target_include_directories(examples_common PUBLIC ${PROJECT_SOURCE_DIR}/examples)

@@ -1,5 +1,9 @@
 #include "common/member_switches.hpp"
 
+#include <sys/resource.h>
+
+#include <algorithm>
+
 #include <absl/strings/str_split.h>
 
 #include "common/addresses.hpp"
@@ -111,6 +115,16 @@ void add_users(CommandLine& line, std::optional<synod::Users>& users, const std:
     }
     return "";
   });
+}
+
+std::size_t clients_max(std::size_t wanted) {
+  constexpr std::size_t kOwnDescriptors = 128;  // For the journal and the other nodes.
+  rlimit limit{};
+  if (getrlimit(RLIMIT_NOFILE, &limit) != 0) return 512;
+  limit.rlim_cur = limit.rlim_max;
+  if (setrlimit(RLIMIT_NOFILE, &limit) != 0) (void)getrlimit(RLIMIT_NOFILE, &limit);
+  const std::size_t descriptors = std::max<std::size_t>(limit.rlim_cur, 2 * kOwnDescriptors);
+  return std::min(descriptors - kOwnDescriptors, wanted);
 }
 
 }  // namespace examples

@@ -1,6 +1,7 @@
 // The switches that make a process a member of a cluster. The calculator and the store share them.
 #pragma once
 
+#include <cstddef>
 #include <optional>
 #include <string>
 #include <vector>
@@ -40,5 +41,9 @@ void add_member_switches(CommandLine& line, MemberSwitches& member, std::string&
 void add_cluster_choice(CommandLine& line, ClusterChoice& cluster);
 void add_tls(CommandLine& line, std::string& directory);
 void add_users(CommandLine& line, std::optional<synod::Users>& users, const std::string& help);
+
+// Raises the process's limit of descriptors, and returns for how many of `wanted` clients it
+// suffices.
+[[nodiscard]] std::size_t clients_max(std::size_t wanted);
 
 }  // namespace examples

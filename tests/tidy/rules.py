@@ -42,8 +42,8 @@ PUBLIC = {
     "wire": "checksum wire", "requests": "client_options client_service", "journal": "backup journal",
     "state": "component_set guarded_archive state state_adapter typed_voter",
     "host": "asio_runtime awaited_temporary bound_handler fault_injector in_process_communicator"
-            " multicast_communicator node node_core node_options posix_file_system tcp_communicator"
-            " tls tls_session tracer typed_append users",
+            " listener multicast_communicator node node_core node_options posix_file_system"
+            " tcp_communicator tls tls_session tracer typed_append users",
     "tls": "authority", "monitor": "monitor",
     "client": "admin_port client client_port status_line",
     "simulation": "simulation/", "testing": "testing/", "decorations": "decorations/",

@@ -15,10 +15,11 @@
 
 #include <asio/post.hpp>
 
+#include <synod/listener.hpp>
+
 #include "client/client_gate.hpp"
 #include "client/client_link.hpp"
 #include "client/unsent_answers.hpp"
-#include "host/tcp/tcp_address.hpp"
 #include "requests/serve.hpp"
 
 namespace synod {
@@ -67,8 +68,6 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
       : service_(std::move(service)),
         options_(within_descriptor_limit(options)),
         strand_(executor),
-        acceptor_(strand_),
-        pause_(strand_),
         patience_(strand_) {}
 
   absl::Status listen(const std::string& address);
@@ -108,7 +107,6 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
     std::optional<Timer::time_point> read_since;  // Empty while that request waits for its turn.
   };
 
-  void accept();
   void add(std::shared_ptr<Stream> stream, std::string user);
   void make_room();
   void drop(Connection& connection);
@@ -120,8 +118,7 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
   ClientPortOptions options_;
   ClientGate gate_{options_, *service_};
   Strand strand_;
-  tcp_detail::TcpAcceptor acceptor_;  // Once the strand has taken it over from listen().
-  Timer pause_;                       // After an accept that failed.
+  std::unique_ptr<BasicListener<Socket>> listener_;     // Once the strand has it from listen().
   std::list<std::shared_ptr<Connection>> connections_;  // Least recently heard first.
   std::vector<Connection*> large_;  // Those that are sending a large request, the oldest first.
   Timer patience_;                  // Closes the oldest of them if it is late and another waits.
@@ -240,17 +237,16 @@ absl::Status ClientPort::Implementation::listen(const std::string& address) {
   if (const std::string why = gate_.mistake(); !why.empty()) return failed(why);
   const std::lock_guard lock(mutex_);
   if (!address_.empty()) return failed("this port already serves at " + address_);
-  const auto where = tcp_detail::parse_address(address);
-  if (!where.has_value()) return failed("it is not of the form HOST:PORT");
-  tcp_detail::TcpAcceptor acceptor(strand_);
-  if (const asio::error_code error = tcp_detail::listen_at(*where, acceptor)) {
-    return failed(tcp_detail::text_of(error));
+  auto listener = std::make_unique<BasicListener<Socket>>(strand_);
+  if (const absl::Status status = listener->listen(address); !status.ok()) {
+    return failed(std::string(status.message()));
   }
-  address_ = tcp_detail::text_of(acceptor.local_endpoint());
-  asio::post(strand_, [self = shared_from_this(), acceptor = std::move(acceptor)]() mutable {
+  address_ = address_text(listener->endpoint());
+  asio::post(strand_, [self = shared_from_this(), listener = std::move(listener)]() mutable {
     if (self->closed_) return;  // Then the address is free again.
-    self->acceptor_ = std::move(acceptor);
-    self->accept();
+    self->listener_ = std::move(listener);
+    self->listener_->start(std::bind_front(&Implementation::serve, self),
+                           std::bind_front(&Implementation::make_room, self));
   });
   return absl::OkStatus();
 }
@@ -258,21 +254,6 @@ absl::Status ClientPort::Implementation::listen(const std::string& address) {
 std::string ClientPort::Implementation::address() const {
   const std::lock_guard lock(mutex_);
   return address_;
-}
-
-void ClientPort::Implementation::accept() {
-  if (closed_) return;
-  acceptor_.async_accept([self = shared_from_this()](const asio::error_code& error, Socket socket) {
-    if (self->closed_) return;
-    if (!error) {
-      self->serve(std::move(socket));
-      return self->accept();
-    }
-    // No descriptors left, for instance.
-    self->make_room();
-    self->pause_.expires_after(std::chrono::milliseconds(50));
-    self->pause_.async_wait([self](const asio::error_code&) { self->accept(); });
-  });
 }
 
 void ClientPort::Implementation::serve(Socket socket) {
@@ -319,9 +300,7 @@ void ClientPort::Implementation::drop(Connection& connection) {
 
 void ClientPort::Implementation::close() {
   closed_ = true;
-  asio::error_code ignored;
-  acceptor_.close(ignored);
-  pause_.cancel();
+  listener_.reset();
   patience_.cancel();
   large_.clear();
   gate_.close();

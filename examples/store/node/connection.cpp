@@ -1,8 +1,7 @@
 #include "store/node/connection.hpp"
 
 #include <asio/post.hpp>
-
-#include "common/listening.hpp"
+#include <synod/listener.hpp>
 
 namespace store {
 
@@ -17,7 +16,7 @@ Connection::Connection(Server& server, asio::ip::tcp::socket socket,
 
 void Connection::start() {
   asio::error_code ignored;
-  const std::string address = examples::address_text(socket_.remote_endpoint(ignored));
+  const std::string address = synod::address_text(socket_.remote_endpoint(ignored));
   conversation_ = std::make_shared<Conversation>(server_, *this, address);
   self_ = shared_from_this();
   update();

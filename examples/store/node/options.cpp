@@ -6,7 +6,7 @@
 
 #include <absl/strings/str_split.h>
 
-#include "common/listening.hpp"
+#include "common/member_switches.hpp"
 
 namespace store {
 namespace {

@@ -2,7 +2,6 @@
 
 #include <netinet/tcp.h>
 
-#include "common/listening.hpp"
 #include "store/node/connection.hpp"
 
 namespace store {
@@ -10,8 +9,11 @@ namespace store {
 using asio::ip::tcp;
 
 absl::StatusOr<std::string> Port::open(const std::string& address) {
-  if (absl::Status status = examples::listen_at(acceptor_, address); !status.ok()) return status;
-  const tcp::endpoint endpoint = acceptor_.local_endpoint();
+  if (const absl::Status status = listener_.listen(address); !status.ok()) {
+    return absl::UnavailableError("cannot listen for clients at " + address + ": " +
+                                  std::string(status.message()));
+  }
+  const tcp::endpoint& endpoint = listener_.endpoint();
   if (!endpoint.address().is_loopback() && tls_ == nullptr) {
     server_.settings.log(
         server_.settings.accounts.needs_login
@@ -19,27 +21,13 @@ absl::StatusOr<std::string> Port::open(const std::string& address) {
             : "warning: any client may write and change the members: use --users, or TLS for "
               "clients");
   }
-  accept();
-  return examples::address_text(endpoint);
+  listener_.start([this](tcp::socket socket) { welcome(std::move(socket)); });
+  return synod::address_text(endpoint);
 }
 
 void Port::close() {
-  asio::error_code ignored;
-  acceptor_.close(ignored);
-  pause_.cancel();
+  listener_.close();
   for (const auto& [id, client] : std::map(server_.clients.by_id())) server_.clients.drop(*client);
-}
-
-void Port::accept() {
-  acceptor_.async_accept([this](const asio::error_code& error, tcp::socket socket) {
-    if (!acceptor_.is_open()) return;
-    if (!error) {
-      welcome(std::move(socket));
-      return accept();
-    }
-    pause_.expires_after(std::chrono::milliseconds(100));  // The process may lack descriptors.
-    pause_.async_wait([this](const asio::error_code&) { accept(); });
-  });
 }
 
 void Port::welcome(tcp::socket socket) {

@@ -2,7 +2,7 @@
 #pragma once
 
 #include <asio/ip/tcp.hpp>
-#include <asio/steady_timer.hpp>
+#include <synod/listener.hpp>
 #include <synod/tls.hpp>
 
 #include "store/server/server.hpp"
@@ -13,7 +13,7 @@ class Port {
  public:
   // `tls` may be null.
   Port(const asio::any_io_executor& executor, Server& server, std::shared_ptr<synod::Tls> tls)
-      : server_(server), tls_(std::move(tls)), acceptor_(executor), pause_(executor) {}
+      : server_(server), tls_(std::move(tls)), listener_(executor) {}
 
   // Returns the address, with the port that the system chose if it was 0.
   [[nodiscard]] absl::StatusOr<std::string> open(const std::string& address);
@@ -21,13 +21,11 @@ class Port {
   void close();
 
  private:
-  void accept();
   void welcome(asio::ip::tcp::socket socket);
 
   Server& server_;
   std::shared_ptr<synod::Tls> tls_;
-  asio::ip::tcp::acceptor acceptor_;
-  asio::steady_timer pause_;
+  synod::TcpListener listener_;
 };
 
 }  // namespace store

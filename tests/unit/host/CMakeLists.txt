@@ -1,7 +1,7 @@
 synod_add_test(host_test LABEL unit
   SOURCES asio_runtime_test.cpp communicator_contract_test.cpp in_process_communicator_test.cpp
           multicast/multicast_communicator_test.cpp multicast/multicast_parts_test.cpp wrappers_test.cpp
-          tcp/tcp_communicator_test.cpp tcp/tcp_hostile_test.cpp tcp/tcp_parts_test.cpp
+          tcp/listener_test.cpp tcp/tcp_communicator_test.cpp tcp/tcp_hostile_test.cpp tcp/tcp_parts_test.cpp
   DEPENDS synod::host)
 # By itself, because a program has the contract test in one source file.
 synod_add_test(own_communicator_test LABEL unit SOURCES own_communicator_test.cpp DEPENDS synod::host)

@@ -1,18 +1,14 @@
 #include <synod/admin_port.hpp>
 
-#include <sys/stat.h>
-#include <sys/un.h>
-#include <unistd.h>
-
-#include <cerrno>
-#include <chrono>
+#include <functional>
 #include <utility>
 #include <vector>
 
 #include <asio/local/stream_protocol.hpp>
 #include <asio/read_until.hpp>
-#include <asio/steady_timer.hpp>
 #include <asio/write.hpp>
+
+#include <synod/listener.hpp>
 
 #include "client/admin/admin_commands.hpp"
 
@@ -23,16 +19,6 @@ using Unix = asio::local::stream_protocol;
 
 constexpr std::size_t kCommandBytesMax = 4096;
 constexpr std::size_t kOperatorsMax = 16;
-
-// Whether `path` is a socket at which no process listens.
-bool is_abandoned_socket(const std::string& path, const asio::any_io_executor& executor) {
-  struct stat file = {};
-  if (lstat(path.c_str(), &file) != 0 || !S_ISSOCK(file.st_mode)) return false;
-  Unix::socket probe(executor);
-  asio::error_code error;
-  probe.connect(Unix::endpoint(path), error);
-  return error == asio::error::connection_refused;
-}
 
 }  // namespace
 
@@ -96,37 +82,15 @@ class AdminTalk : public std::enable_shared_from_this<AdminTalk> {
 
 class AdminPort::Listener : public std::enable_shared_from_this<Listener> {
  public:
-  explicit Listener(const NodeCorePtr& core)
-      : core_(core), acceptor_(core->executor()), pause_(acceptor_.get_executor()) {}
+  explicit Listener(const NodeCorePtr& core) : core_(core), socket_(core->executor()) {}
 
-  // Call this first. No client can connect until the permissions are set.
-  asio::error_code bind(const std::string& path) {
-    if (is_abandoned_socket(path, acceptor_.get_executor())) unlink(path.c_str());
-    asio::error_code error;
-    acceptor_.open(Unix(), error);
-    if (!error) acceptor_.bind(Unix::endpoint(path), error);
-    if (error) return error;
-    path_ = path;
-    if (chmod(path.c_str(), S_IRUSR | S_IWUSR) != 0) error.assign(errno, asio::system_category());
-    if (!error) acceptor_.listen(asio::socket_base::max_listen_connections, error);
-    return error;
-  }
+  // Call this first.
+  absl::Status listen(const std::string& path) { return socket_.listen(path); }
 
   // These run on the strand.
-  void accept() {
-    if (!acceptor_.is_open()) return;
-    acceptor_.async_accept([self = shared_from_this()](const auto& error, Unix::socket socket) {
-      if (!error) self->admit(std::move(socket));
-      if (!error || !self->acceptor_.is_open()) return self->accept();
-      // The process has no file descriptor left, for instance.
-      self->pause_.expires_after(std::chrono::milliseconds(100));
-      self->pause_.async_wait([self](const auto&) { self->accept(); });
-    });
-  }
+  void start() { socket_.start(std::bind_front(&Listener::admit, shared_from_this())); }
   void close() {
-    if (!path_.empty()) unlink(std::exchange(path_, {}).c_str());
-    asio::error_code ignored;
-    acceptor_.close(ignored);
+    socket_.close();
     for (const std::weak_ptr<AdminTalk>& each : std::exchange(talks_, {})) {
       if (const auto talk = each.lock()) talk->close();
     }
@@ -135,7 +99,7 @@ class AdminPort::Listener : public std::enable_shared_from_this<Listener> {
  private:
   void admit(Unix::socket socket) {
     const NodeCorePtr core = core_.lock();
-    if (core == nullptr || !acceptor_.is_open()) return;
+    if (core == nullptr) return;
     std::erase_if(talks_, [](const auto& talk) { return talk.expired(); });
     const auto talk = std::make_shared<AdminTalk>(std::move(socket), core);
     // Connections that are idle, or whose commands hang, must not lock an operator out.
@@ -150,9 +114,7 @@ class AdminPort::Listener : public std::enable_shared_from_this<Listener> {
   }
 
   std::weak_ptr<NodeCore> core_;
-  Unix::acceptor acceptor_;
-  asio::steady_timer pause_;
-  std::string path_;  // Empty unless this object created the file.
+  UnixListener socket_;
   std::vector<std::weak_ptr<AdminTalk>> talks_;
 };
 
@@ -166,20 +128,13 @@ AdminPort::~AdminPort() {
 
 absl::Status AdminPort::listen(const std::string& path) {
   if (listener_ != nullptr) return absl::FailedPreconditionError("the admin port listens already");
-  if (path.empty() || path.size() >= sizeof(sockaddr_un::sun_path) - 1) {
-    return absl::InvalidArgumentError("the path of the admin port needs 1 to 106 bytes: " + path);
-  }
   const auto listener = std::make_shared<Listener>(core_);
-  if (const asio::error_code error = listener->bind(path)) {
-    listener->close();
-    return absl::UnavailableError(
-        "cannot open the admin port " + path + ": " +
-        (error == asio::error::address_in_use
-             ? "another process listens there, or the file is not a socket: choose another path"
-             : error.message()));
+  if (const absl::Status status = listener->listen(path); !status.ok()) {
+    return {status.code(),
+            "cannot open the admin port " + path + ": " + std::string(status.message())};
   }
   listener_ = listener;
-  core_->run([listener] { listener->accept(); });
+  core_->run([listener] { listener->start(); });
   core_->post(&NodeCore::wait_stopped, [weak = std::weak_ptr(listener)](const absl::Status&) {
     if (const auto stopped = weak.lock()) stopped->close();
   });

@@ -17,13 +17,14 @@ bool is_port(std::string_view text) {
 }
 
 // The first address of this machine that `where` names.
-asio::ip::tcp::endpoint own_endpoint(const HostAndPort& where, const Strand& strand,
+asio::ip::tcp::endpoint own_endpoint(const HostAndPort& where,
+                                     const asio::any_io_executor& executor,
                                      asio::error_code& error) {
   if (const auto number = numeric_endpoint(where); number.has_value()) return *number;
   if (where.host.empty()) {
     return {asio::ip::tcp::v4(), static_cast<std::uint16_t>(std::stoul(where.port))};
   }
-  asio::ip::basic_resolver<asio::ip::tcp, Strand> resolver(strand);
+  asio::ip::tcp::resolver resolver(executor);
   const auto found =
       resolver.resolve(where.host, where.port, asio::ip::tcp::resolver::passive, error);
   return error ? asio::ip::tcp::endpoint() : found.begin()->endpoint();
@@ -61,17 +62,21 @@ std::string text_of(const asio::error_code& error) {
          "await async_shut_down() first";
 }
 
-asio::error_code listen_at(const HostAndPort& where, TcpAcceptor& acceptor) {
+template <class Acceptor>
+asio::error_code listen_at(const HostAndPort& where, Acceptor& acceptor) {
   asio::error_code error;
   const asio::ip::tcp::endpoint endpoint = own_endpoint(where, acceptor.get_executor(), error);
   // Without reuse_address, the previous process's connections would block the port for a minute.
   const bool listens = !error && !acceptor.open(endpoint.protocol(), error) &&
-                       !acceptor.set_option(TcpAcceptor::reuse_address(true), error) &&
+                       !acceptor.set_option(asio::socket_base::reuse_address(true), error) &&
                        !acceptor.bind(endpoint, error) &&
                        !acceptor.listen(asio::socket_base::max_listen_connections, error);
   asio::error_code ignored;
   if (!listens) acceptor.close(ignored);
   return error;
 }
+
+template asio::error_code listen_at(const HostAndPort&, TcpAcceptor&);
+template asio::error_code listen_at(const HostAndPort&, asio::ip::tcp::acceptor&);
 
 }  // namespace synod::tcp_detail

@@ -27,8 +27,9 @@ struct HostAndPort {
 
 using TcpAcceptor = asio::basic_socket_acceptor<asio::ip::tcp, Strand>;
 // Opens `acceptor`, and listens at an address of this machine. After an error it is closed, and may
-// be opened again.
-[[nodiscard]] asio::error_code listen_at(const HostAndPort& where, TcpAcceptor& acceptor);
+// be opened again. For a TcpAcceptor or an asio::ip::tcp::acceptor.
+template <class Acceptor>
+[[nodiscard]] asio::error_code listen_at(const HostAndPort& where, Acceptor& acceptor);
 // Explains an error from listen_at() to the operator.
 [[nodiscard]] std::string text_of(const asio::error_code& error);
 

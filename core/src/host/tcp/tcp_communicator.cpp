@@ -1,6 +1,7 @@
 #include <synod/tcp_communicator.hpp>
 
 #include <synod/detail/check.hpp>
+#include <synod/listener.hpp>
 #include <synod/wire.hpp>
 
 #include "host/shared/crowded_host.hpp"
@@ -13,6 +14,7 @@
 #include <asio/post.hpp>
 
 #include <algorithm>
+#include <functional>
 #include <map>
 #include <utility>
 
@@ -25,13 +27,6 @@ using tcp_detail::TcpPeer;
 using tcp_detail::Timer;
 using tcp_detail::Verdict;
 using Tcp = asio::ip::tcp;
-
-namespace {
-
-// The pause after a failed accept, for example when file descriptors run out.
-constexpr Duration kAcceptPause = std::chrono::milliseconds(100);
-
-}  // namespace
 
 // Shared with pending handlers, which do nothing after stop().
 class TcpCommunicator::Implementation final : public std::enable_shared_from_this<Implementation>,
@@ -49,12 +44,11 @@ class TcpCommunicator::Implementation final : public std::enable_shared_from_thi
                 .gone = [this](NodeId node) { report_gone_later(node); },
                 .retired = {}},
         address_(std::move(address)),
-        acceptor_(strand),
-        accept_pause_(strand),
+        listener_(strand),
         certificate_timer_(strand) {}
 
   absl::Status listen();
-  std::uint16_t port() const { return port_; }
+  std::uint16_t port() const { return listener_.endpoint().port(); }
   const TcpStats& stats() const { return shared_.stats; }
   bool is_connected(NodeId id) const;
   NetworkStatus status() const;
@@ -67,7 +61,6 @@ class TcpCommunicator::Implementation final : public std::enable_shared_from_thi
 
  private:
   void watch_certificate();
-  void accept();
   void on_accepted(Socket socket);
   Frame encode(const Message& message);
   TcpPeer* find(NodeId id) const;
@@ -93,11 +86,9 @@ class TcpCommunicator::Implementation final : public std::enable_shared_from_thi
 
   TcpPeer::Shared shared_;
   const std::string address_;
-  tcp_detail::TcpAcceptor acceptor_;
-  Timer accept_pause_;
+  BasicListener<Socket> listener_;
   Timer certificate_timer_;
   CertificateWatch certificate_watch_;
-  std::uint16_t port_ = 0;
   Envelope envelope_;
   Receiver* receiver_ = nullptr;  // Null before start() and after stop().
 
@@ -109,16 +100,10 @@ class TcpCommunicator::Implementation final : public std::enable_shared_from_thi
 };
 
 absl::Status TcpCommunicator::Implementation::listen() {
-  const auto where = tcp_detail::parse_address(address_);
-  if (!where) {
-    return absl::InvalidArgumentError("\"" + address_ + "\" is not of the form HOST:PORT.");
-  }
-  if (const asio::error_code error = tcp_detail::listen_at(*where, acceptor_)) {
-    return absl::UnavailableError("Cannot listen at " + address_ + ": " +
-                                  tcp_detail::text_of(error) + ".");
-  }
-  port_ = acceptor_.local_endpoint().port();
-  return absl::OkStatus();
+  absl::Status status = listener_.listen(address_);
+  if (status.ok()) return status;
+  return {status.code(),
+          "Cannot listen at " + address_ + ": " + std::string(status.message()) + "."};
 }
 
 bool TcpCommunicator::Implementation::is_connected(NodeId id) const {
@@ -127,7 +112,7 @@ bool TcpCommunicator::Implementation::is_connected(NodeId id) const {
 }
 
 void TcpCommunicator::Implementation::start(const LocalIdentity& self, Receiver& receiver) {
-  SYNOD_CHECK(acceptor_.is_open(), "listen() succeeds before start()");
+  SYNOD_CHECK(listener_.is_open(), "listen() succeeds before start()");
   SYNOD_CHECK(receiver_ == nullptr, "start() is called once");
   receiver_ = &receiver;
   envelope_ = {.cluster = self.cluster, .from = self.id, .incarnation = self.incarnation};
@@ -138,7 +123,7 @@ void TcpCommunicator::Implementation::start(const LocalIdentity& self, Receiver&
                   .session = system_seed(),
                   .verdict = Verdict::kWelcome};
   shared_.name = self.cluster;
-  accept();
+  listener_.start(std::bind_front(&Implementation::on_accepted, shared_from_this()));
   if (shared_.options.tls != nullptr) watch_certificate();
 }
 
@@ -170,20 +155,6 @@ NetworkStatus TcpCommunicator::Implementation::status() const {
 void TcpCommunicator::Implementation::belong(ClusterId cluster) {
   envelope_.cluster = cluster;
   shared_.self.cluster = cluster;
-}
-
-void TcpCommunicator::Implementation::accept() {
-  acceptor_.async_accept([self = shared_from_this()](const asio::error_code& error, Socket socket) {
-    if (self->receiver_ == nullptr) return;
-    if (!error) {
-      self->on_accepted(std::move(socket));
-      return self->accept();
-    }
-    self->accept_pause_.expires_after(kAcceptPause);
-    self->accept_pause_.async_wait([self](const asio::error_code& stopped) {
-      if (!stopped && self->receiver_ != nullptr) self->accept();
-    });
-  });
 }
 
 void TcpCommunicator::Implementation::on_accepted(Socket socket) {
@@ -307,9 +278,7 @@ void TcpCommunicator::Implementation::reach(const std::vector<Member>& members) 
 
 void TcpCommunicator::Implementation::stop() {
   receiver_ = nullptr;
-  asio::error_code ignored;
-  acceptor_.close(ignored);
-  accept_pause_.cancel();
+  listener_.close();
   certificate_timer_.cancel();
   for (const auto& [id, known] : peers_) known->close();
   for (const auto& connection : greeting_) connection->close();

@@ -1,0 +1,85 @@
+// File: listener.hpp
+//
+// Accepts connections, for a server with its own protocol. Synod's own ports use it too.
+//
+//   synod::TcpListener listener(node.get_executor());
+//   const absl::Status listening = listener.listen("10.0.0.1:6379");
+//   if (listening.ok()) listener.start([](asio::ip::tcp::socket client) { serve(client); });
+#pragma once
+
+#include <memory>
+#include <string>
+#include <utility>
+
+#include <absl/functional/any_invocable.h>
+#include <absl/status/status.h>
+#include <asio/ip/tcp.hpp>
+#include <asio/local/stream_protocol.hpp>
+
+namespace synod {
+
+// One listening socket and the loop that accepts from it. Use it as TcpListener or UnixListener.
+//
+// The executor must be a strand or have one thread. Before start(), any one thread may use the
+// listener. Afterwards, use and destroy it on the executor, or while nothing runs there.
+template <class Socket>
+class BasicListener {
+ public:
+  // Runs the listener's handlers, and those of the sockets that it accepts.
+  using Executor = typename Socket::executor_type;
+  // An IP address with a port, or a path.
+  using Endpoint = typename Socket::endpoint_type;
+
+  explicit BasicListener(Executor executor) : executor_(std::move(executor)) {}
+  ~BasicListener() { close(); }
+  BasicListener(const BasicListener&) = delete;
+  BasicListener& operator=(const BasicListener&) = delete;
+
+  // Takes the address. Callers can connect from now on, and wait until start().
+  //
+  // For TCP, `address` is "host:port", "[address]:port", or ":port" for all IPv4 interfaces.
+  // Resolving a name blocks. For a Unix socket it is the path of a new file, which only this
+  // process's user may open. It replaces a socket that a killed process has left, and no other
+  // file.
+  //
+  // Fails with kInvalidArgument if `address` is malformed, with kFailedPrecondition if the listener
+  // is open, and otherwise with kUnavailable. The message is the reason alone: put the address and
+  // the port's purpose before it. After a failure or close(), it may be called again.
+  [[nodiscard]] absl::Status listen(const std::string& address);
+
+  // Gives each connection to `on_connection`, until close(). If accepting fails, usually because
+  // the process has no file descriptor left, it calls `on_shortage`, which may close an idle
+  // connection, and tries again after 50 ms. Both run on the executor, never inside this call, and
+  // may close or destroy the listener. The executor owns them, so they may own the listener.
+  //
+  // Call it once after each successful listen(). It does nothing unless the listener is open.
+  void start(absl::AnyInvocable<void(Socket)> on_connection,
+             absl::AnyInvocable<void()> on_shortage = nullptr);
+
+  // Frees the address at once, and removes the file of a Unix socket. No function of start() is
+  // called afterwards, and the executor runs out of the listener's work. Accepted connections stay.
+  void close();
+
+  // True between a successful listen() and close().
+  [[nodiscard]] bool is_open() const { return opening_ != nullptr; }
+  // Where it listens or last listened, with the port that the system chose if it was 0.
+  [[nodiscard]] const Endpoint& endpoint() const { return endpoint_; }
+
+ private:
+  struct Opening;
+  class Loop;
+
+  Executor executor_;
+  Endpoint endpoint_;
+  std::shared_ptr<Opening> opening_;  // Shared with the pending handler.
+};
+
+// Listens at a TCP port.
+using TcpListener = BasicListener<asio::ip::tcp::socket>;
+// Listens at a Unix socket.
+using UnixListener = BasicListener<asio::local::stream_protocol::socket>;
+
+// "host:port" or "[address]:port", as TcpListener::listen() reads it.
+[[nodiscard]] std::string address_text(const asio::ip::tcp::endpoint& endpoint);
+
+}  // namespace synod

@@ -1,0 +1,157 @@
+#include <synod/listener.hpp>
+
+#include <sys/stat.h>
+#include <sys/un.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <chrono>
+#include <type_traits>
+
+#include <asio/basic_socket_acceptor.hpp>
+#include <asio/basic_waitable_timer.hpp>
+
+#include "host/tcp/stream.hpp"
+#include "host/tcp/tcp_address.hpp"
+
+namespace synod {
+namespace {
+
+using UnixProtocol = asio::local::stream_protocol;
+
+// A failed accept fails again at once, so without a pause the loop would use a whole processor.
+constexpr std::chrono::milliseconds kAcceptPause(50);
+
+template <class Executor>
+absl::Status take_address(const std::string& address,
+                          asio::basic_socket_acceptor<asio::ip::tcp, Executor>& acceptor) {
+  const auto where = tcp_detail::parse_address(address);
+  if (!where.has_value()) return absl::InvalidArgumentError("it is not of the form HOST:PORT");
+  const asio::error_code error = tcp_detail::listen_at(*where, acceptor);
+  return error ? absl::UnavailableError(tcp_detail::text_of(error)) : absl::OkStatus();
+}
+
+// Whether `path` is a socket at which no process listens.
+bool is_abandoned_socket(const std::string& path, const asio::any_io_executor& executor) {
+  struct stat file = {};
+  if (lstat(path.c_str(), &file) != 0 || !S_ISSOCK(file.st_mode)) return false;
+  UnixProtocol::socket probe(executor);
+  asio::error_code error;
+  probe.connect(UnixProtocol::endpoint(path), error);
+  return error == asio::error::connection_refused;
+}
+
+// The permissions are set between bind and listen, when nobody can connect yet.
+asio::error_code listen_privately(const std::string& path, UnixProtocol::acceptor& acceptor) {
+  asio::error_code error;
+  acceptor.open(UnixProtocol(), error);
+  if (!error) acceptor.bind(UnixProtocol::endpoint(path), error);
+  if (error) return error;
+  if (chmod(path.c_str(), S_IRUSR | S_IWUSR) != 0) error.assign(errno, asio::system_category());
+  if (!error) acceptor.listen(asio::socket_base::max_listen_connections, error);
+  if (error) unlink(path.c_str());
+  return error;
+}
+
+absl::Status take_address(const std::string& path, UnixProtocol::acceptor& acceptor) {
+  if (path.empty() || path.size() >= sizeof(sockaddr_un::sun_path) - 1) {
+    return absl::InvalidArgumentError("the path needs 1 to 106 bytes");
+  }
+  if (is_abandoned_socket(path, acceptor.get_executor())) unlink(path.c_str());
+  const asio::error_code error = listen_privately(path, acceptor);
+  if (error == asio::error::address_in_use) {
+    return absl::UnavailableError(
+        "another process listens there, or the file is not a socket: choose another path");
+  }
+  return error ? absl::UnavailableError(error.message()) : absl::OkStatus();
+}
+
+}  // namespace
+
+// Each listen() makes a new one, so a handler from before a close() never sees an open acceptor.
+template <class Socket>
+struct BasicListener<Socket>::Opening {
+  using Clock = std::chrono::steady_clock;
+
+  explicit Opening(const Executor& executor) : acceptor(executor), pause(executor) {}
+
+  asio::basic_socket_acceptor<typename Socket::protocol_type, Executor> acceptor;
+  asio::basic_waitable_timer<Clock, asio::wait_traits<Clock>, Executor> pause;
+};
+
+// Only its one pending handler owns it. If the listener did, functions that own the listener would
+// form a cycle, which would outlive an io_context that ends before close().
+template <class Socket>
+class BasicListener<Socket>::Loop : public std::enable_shared_from_this<Loop> {
+ public:
+  Loop(std::shared_ptr<Opening> opening, absl::AnyInvocable<void(Socket)> on_connection,
+       absl::AnyInvocable<void()> on_shortage)
+      : opening_(std::move(opening)),
+        on_connection_(std::move(on_connection)),
+        on_shortage_(std::move(on_shortage)) {}
+
+  void accept() {
+    if (!goes_on()) return;
+    opening_->acceptor.async_accept(
+        [self = this->shared_from_this()](const asio::error_code& error, Socket socket) {
+          if (!self->goes_on()) return;
+          if (error) return self->pause();
+          self->on_connection_(std::move(socket));
+          self->accept();
+        });
+  }
+
+ private:
+  [[nodiscard]] bool goes_on() const { return opening_->acceptor.is_open(); }
+
+  void pause() {
+    if (on_shortage_ != nullptr) on_shortage_();
+    if (!goes_on()) return;
+    opening_->pause.expires_after(kAcceptPause);
+    opening_->pause.async_wait(
+        [self = this->shared_from_this()](const asio::error_code&) { self->accept(); });
+  }
+
+  std::shared_ptr<Opening> opening_;
+  absl::AnyInvocable<void(Socket)> on_connection_;
+  absl::AnyInvocable<void()> on_shortage_;
+};
+
+template <class Socket>
+absl::Status BasicListener<Socket>::listen(const std::string& address) {
+  if (is_open()) return absl::FailedPreconditionError("the port listens already");
+  auto opening = std::make_shared<Opening>(executor_);
+  if (absl::Status taken = take_address(address, opening->acceptor); !taken.ok()) return taken;
+  asio::error_code ignored;
+  endpoint_ = opening->acceptor.local_endpoint(ignored);
+  opening_ = std::move(opening);
+  return absl::OkStatus();
+}
+
+template <class Socket>
+void BasicListener<Socket>::start(absl::AnyInvocable<void(Socket)> on_connection,
+                                  absl::AnyInvocable<void()> on_shortage) {
+  if (!is_open()) return;
+  std::make_shared<Loop>(opening_, std::move(on_connection), std::move(on_shortage))->accept();
+}
+
+template <class Socket>
+void BasicListener<Socket>::close() {
+  const std::shared_ptr<Opening> opening = std::exchange(opening_, nullptr);
+  if (opening == nullptr) return;
+  // First, because another process may replace the file as soon as nothing listens at it.
+  if constexpr (std::is_same_v<Endpoint, UnixProtocol::endpoint>) unlink(endpoint_.path().c_str());
+  asio::error_code ignored;
+  opening->acceptor.close(ignored);
+  opening->pause.cancel();
+}
+
+template class BasicListener<asio::ip::tcp::socket>;
+template class BasicListener<UnixProtocol::socket>;
+template class BasicListener<tcp_detail::Socket>;
+
+std::string address_text(const asio::ip::tcp::endpoint& endpoint) {
+  return tcp_detail::text_of(endpoint);
+}
+
+}  // namespace synod
