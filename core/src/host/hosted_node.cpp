@@ -1,10 +1,10 @@
 #include "host/hosted_node.hpp"
 
-#include <cstdio>
-#include <ctime>
 #include <exception>
+#include <functional>
 #include <set>
 #include <utility>
+#include <variant>
 
 #include <asio/execution/outstanding_work.hpp>
 #include <asio/post.hpp>
@@ -23,13 +23,6 @@ namespace {
 // leader prepares the next. With one long turn they would wait for each other. Shorter turns cost
 // more syncs.
 constexpr std::size_t kTurnAppends = 256;
-
-std::string time_of_day() {
-  const std::time_t now = std::time(nullptr);
-  std::tm parts = {};
-  char text[32];
-  return {text, std::strftime(text, sizeof(text), "%FT%TZ", gmtime_r(&now, &parts))};
-}
 
 absl::Status does_not_run() { return absl::FailedPreconditionError("the node does not run"); }
 
@@ -55,7 +48,8 @@ HostedNode::HostedNode(const asio::any_io_executor& executor, NodeOptions option
       make_communicator_(std::move(communicator)),
       make_storage_(std::move(storage)),
       runtime_(executor),
-      state_(std::move(state)) {}
+      state_(std::move(state)),
+      reporter_(options_.id, std::bind_front(&HostedNode::throw_later, this)) {}
 
 void HostedNode::add(std::unique_ptr<Decoration> decoration) {
   SYNOD_CHECK(!start_begun_, "Decorations are added before the node starts.");
@@ -63,44 +57,32 @@ void HostedNode::add(std::unique_ptr<Decoration> decoration) {
   decorations_.push_back(std::move(decoration));
 }
 
-// --- The inbox -----------------------------------------------------------------------------------
+// --- Arrivals ------------------------------------------------------------------------------------
 
 void HostedNode::append(std::unique_ptr<PendingAppend> append) { put(std::move(append)); }
 void HostedNode::run(absl::AnyInvocable<void()> work) { put(std::move(work)); }
 
-void HostedNode::put(Item item) {
-  bool first = false;
-  {
-    const std::lock_guard lock(mutex_);
-    first = !std::exchange(will_drain_, true);
-    inbox_.push_back(std::move(item));
-  }
-  if (first) {
-    asio::post(strand(), [self = shared_from_this()] { self->drain(); });
-  }
+void HostedNode::put(Inbox::Item item) {
+  if (!inbox_.put(std::move(item))) return;
+  asio::post(strand(), [self = shared_from_this()] { self->drain(); });
 }
 
 void HostedNode::drain() {
-  {
-    const std::lock_guard lock(mutex_);
-    std::swap(inbox_, at_hand_);
-    will_drain_ = false;
-  }
-  if (at_hand_.empty()) return;
+  const bool took = inbox_.drain(std::bind_front(&HostedNode::take_all, this));
+  if (took && phase_ == Phase::kRunning) runner_->run_turn();
+}
+
+void HostedNode::take_all(std::vector<Inbox::Item>& items) {
   std::size_t appends = 0;
   const Timestamp now = runtime_.now();
-  for (Item& item : at_hand_) {
-    if (auto* append = std::get_if<std::unique_ptr<PendingAppend>>(&item)) {
+  for (Inbox::Item& item : items) {
+    if (auto* append = std::get_if<Inbox::Append>(&item)) {
       (*append)->began = now;
       take_up(std::move(*append));
       if (++appends % kTurnAppends == 0 && phase_ == Phase::kRunning) runner_->run_turn();
     } else {
-      std::get<absl::AnyInvocable<void()>>(item)();
+      std::get<Inbox::Work>(item)();
     }
-  }
-  at_hand_.clear();
-  if (phase_ == Phase::kRunning) {
-    runner_->run_turn();
   }
 }
 
@@ -162,10 +144,7 @@ void HostedNode::deliver_later() {
 // io_context's run(), and the next call runs the remaining handlers.
 void HostedNode::deliver() {
   // Handlers often append. Their appends need no post of their own, which would cost a system call.
-  {
-    const std::lock_guard lock(mutex_);
-    will_drain_ = true;
-  }
+  inbox_.promise_drain();
   while (delivered_ < completed_.size()) {
     const std::unique_ptr<PendingAppend> append = std::move(completed_[delivered_++]);
     try {
@@ -326,9 +305,8 @@ void HostedNode::drop() {
   backups_.reset();
   runner_.reset();
   inbox_.clear();
-  at_hand_.clear();
   completed_.clear();
-  observers_.clear();
+  reporter_.clear();
   shut_down_waiters_.clear();
   stop_waiters_.clear();
   transfer_waiters_.clear();
@@ -445,37 +423,17 @@ void HostedNode::on(const ClusterChanged& changed) {
 }
 
 void HostedNode::on_event(absl::AnyInvocable<void(const Event&)> observer) {
-  if (observer) observers_.push_back(std::move(observer));
+  reporter_.add(std::move(observer));
 }
 
 void HostedNode::show(const Event& event) {
-  if (observers_.empty() && std::holds_alternative<Applied>(event)) return;
+  if (!reporter_.has_observers() && std::holds_alternative<Applied>(event)) return;
   record_.on(event);
   if (const auto* const ended = std::get_if<TransferEnded>(&event)) on(*ended);
   if (const auto* const heard = std::get_if<VersionsHeard>(&event)) upgrades_->on(*heard);
   if (const auto* const taken = std::get_if<SnapshotTaken>(&event)) backups_->on(*taken);
   if (const auto* const changed = std::get_if<ClusterChanged>(&event)) on(*changed);
-  const auto* const warning = std::get_if<Warning>(&event);
-  if (warning == nullptr) return tell_observers(event);
-  tell_observers(Warning{warning->text, std::chrono::system_clock::now()});
-}
-
-void HostedNode::tell_observers(const Event& event) {
-  const bool is_for_a_person = std::holds_alternative<Warning>(event) ||
-                               std::holds_alternative<Violation>(event) ||
-                               std::holds_alternative<Ejected>(event);
-  if (observers_.empty() && is_for_a_person) {
-    const std::string line = time_of_day() + " synod: node " + to_string(options_.id) + ": " +
-                             synod::describe(event) + "\n";
-    std::fputs(line.c_str(), stderr);
-  }
-  for (auto& observer : observers_) {
-    try {
-      observer(event);
-    } catch (...) {
-      throw_later(std::current_exception());
-    }
-  }
+  reporter_.report(event);
 }
 
 void HostedNode::on_client_refused(RefusalReason reason, std::string text) {

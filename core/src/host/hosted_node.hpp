@@ -8,10 +8,8 @@
 #include <exception>
 #include <map>
 #include <memory>
-#include <mutex>
 #include <optional>
 #include <string>
-#include <variant>
 #include <vector>
 
 #include <synod/asio_runtime.hpp>
@@ -19,6 +17,8 @@
 #include <synod/node_link.hpp>
 
 #include "host/activity_record.hpp"
+#include "host/event_reporter.hpp"
+#include "host/inbox.hpp"
 #include "host/node_backups.hpp"
 #include "host/recording_files.hpp"
 #include "host/shared/context_member.hpp"
@@ -74,11 +74,11 @@ class HostedNode final : public NodeCore,
   [[nodiscard]] ReplicaView view() const override;
 
  private:
-  using Item = std::variant<std::unique_ptr<PendingAppend>, absl::AnyInvocable<void()>>;
   enum class Phase : std::uint8_t { kNew, kRunning, kStopped };
 
-  void put(Item item);
+  void put(Inbox::Item item);
   void drain();
+  void take_all(std::vector<Inbox::Item>& items);
   void take_up(std::unique_ptr<PendingAppend> append);
   void complete(std::unique_ptr<PendingAppend> append, const absl::StatusOr<AppendReceipt>& result);
   void deliver_later();
@@ -94,7 +94,6 @@ class HostedNode final : public NodeCore,
   void show(const Event& event);
   void on(const TransferEnded& ended);
   void on(const ClusterChanged& changed);
-  void tell_observers(const Event& event);
   void stopped(absl::Status status);
   void save_last_recording();
   void ended();
@@ -106,9 +105,7 @@ class HostedNode final : public NodeCore,
   StorageFactory make_storage_;
 
   // Any thread.
-  std::mutex mutex_;  // Guards the next two.
-  std::vector<Item> inbox_;
-  bool will_drain_ = false;
+  Inbox inbox_;
   std::atomic<bool> start_begun_ = false;
   std::atomic<bool> uses_tls_ = false;
 
@@ -131,12 +128,11 @@ class HostedNode final : public NodeCore,
   bool warned_of_founding_ = false;
   absl::Status stop_reason_;
   ActivityRecord record_;
-  std::vector<Item> at_hand_;
   std::vector<std::unique_ptr<PendingAppend>> completed_;  // Their handlers are to be called.
   std::size_t delivered_ = 0;                              // Of completed_.
   std::size_t waiting_ = 0;                                // Appends that the runner has.
   std::optional<Strand> at_work_;  // Keeps the io_context running while appends are pending.
-  std::vector<absl::AnyInvocable<void(const Event&)>> observers_;
+  EventReporter reporter_;
   std::vector<Done<absl::Status>> shut_down_waiters_;
   std::vector<Done<absl::Status>> stop_waiters_;
   std::multimap<NodeId, Done<absl::Status>> transfer_waiters_;  // By successor.
