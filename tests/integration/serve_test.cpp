@@ -179,6 +179,55 @@ TEST_F(ServeTest, OpensThePortOfTheProgramInsteadOfItsOwn) {
   EXPECT_THAT(log, Contains("serving clients at a place of its own"));
 }
 
+TEST_F(ServeTest, AnnouncesAStopOnceWhileTheNodeStillRuns) {
+  Node<MyState>* served = nullptr;
+  std::string order;
+  hooks.before_start = [&](Node<MyState>& node) {
+    served = &node;
+    return absl::OkStatus();
+  };
+  hooks.open_port = [](const std::string& address) {
+    std::raise(SIGTERM);
+    return address;
+  };
+  hooks.before_stop = [&](const absl::Status& why) {
+    order += why.ToString() + ", ";
+    served->async_status([](const NodeStatus& status) { EXPECT_TRUE(status.running); });
+  };
+  hooks.after_stop = [&] { order += "stopped"; };
+  EXPECT_EQ(serve<MyState>(std::move(options), hooks), kServerStopped);
+  EXPECT_EQ(order, "OK, stopped");
+}
+
+TEST_F(ServeTest, SaysWhyItCannotStartEvenIfTheProgramLogsForTheNode) {
+  absl::Status reason;
+  options.logs_node = false;
+  hooks.before_start = [](Node<MyState>&) { return absl::UnavailableError("no start"); };
+  hooks.before_stop = [&](const absl::Status& why) { reason = why; };
+  expect_refusal("cannot start: no start");
+  EXPECT_EQ(reason, absl::UnavailableError("no start"));
+}
+
+TEST_F(ServeTest, LeavesEventsAndTheFailureToAProgramThatLogsForTheNode) {
+  bool is_broken = false;
+  absl::Status reason;
+  options.logs_node = false;
+  options.storage = [&is_broken](const HostContext& context) -> std::unique_ptr<Storage> {
+    return std::make_unique<BrokenStorage>(context.runtime, is_broken);
+  };
+  hooks.before_start = [&is_broken](Node<MyState>& node) {
+    node.on_event([&](const Event& event) {
+      if (is_activation(event) && !std::exchange(is_broken, true))
+        node.async_append(MyEntry{7}, [](const auto&) {});
+    });
+    return absl::OkStatus();
+  };
+  hooks.before_stop = [&](const absl::Status& why) { reason = why; };
+  EXPECT_EQ(serve<MyState>(std::move(options), hooks), kServerFailed);
+  EXPECT_THAT(reason.ToString(), HasSubstr("a bad disk"));
+  EXPECT_THAT(log, ::testing::ElementsAre(HasSubstr("serving clients at ")));
+}
+
 TEST_F(ServeTest, CallsTheLastHookWhenNoHandlerIsLeft) {
   std::string order;
   Node<MyState>* served = nullptr;

@@ -17,8 +17,8 @@
 namespace synod {
 namespace {
 
-constexpr std::chrono::seconds kShutdownMax(5);
 constexpr std::chrono::seconds kQuietWait(2);
+constexpr std::chrono::years kLongestShutdown(100);  // Longer times would overflow the timer.
 
 std::function<void(const std::string&)> standard_log(NodeId id) {
   return [name = " node " + to_string(id) + ": "](const std::string& line) {
@@ -68,6 +68,8 @@ class ServerLife::Implementation {
         clients_address_(options.clients),
         admin_path_(options.admin),
         log_(options.log ? options.log : standard_log(options.node.id)),
+        logs_node_(options.logs_node),
+        shutdown_max_(std::min<std::chrono::seconds>(options.shutdown_max, kLongestShutdown)),
         founding_at_(std::chrono::steady_clock::now() +
                      std::min<Duration>(options.node.founding_delay, std::chrono::minutes(1))),
         signals_(io, SIGINT, SIGTERM),
@@ -79,12 +81,17 @@ class ServerLife::Implementation {
   // Every first start waits for the founding. The reason is of interest only if it outlasts the
   // founding delay.
   void log(const Event& event) {
+    if (!logs_node_) return;
     if (const auto* const change = std::get_if<ParticipationChanged>(&event)) {
       quiet_.cancel();
       if (change->reason == PassiveReason::kGenesis) return log_later(change->detail);
     }
     if (exit_status_ == kServerCannotStart && std::holds_alternative<Started>(event)) return;
     if (is_notable(event)) log(describe(event));
+  }
+
+  void set_before_stop(std::function<void(const absl::Status&)> hook) {
+    before_stop_ = std::move(hook);
   }
 
   int run(const NodeCorePtr& node, OpenPort open_port, AdminPort& admin, absl::Status prepared,
@@ -129,17 +136,20 @@ class ServerLife::Implementation {
   void refuse(const absl::Status& why) { fail(kServerCannotStart, "cannot start: ", why); }
 
   void fail(int exit_status, const std::string& what, const absl::Status& why) {
-    log(what + std::string(why.message()));
+    // The hook cannot report an error that comes during the shutdown.
+    const bool is_told = !logs_node_ && exit_status == kServerFailed && !is_stopping_;
+    if (!is_told) log(what + std::string(why.message()));
     exit_status_ = exit_status;
-    stop();
+    stop(why);
   }
 
-  void stop() {
+  void stop(const absl::Status& why = absl::OkStatus()) {
     if (std::exchange(is_stopping_, true)) return;
+    if (before_stop_) before_stop_(why);
     quiet_.cancel();
     signals_.cancel();
     signals_.clear();  // The next signal ends the process.
-    patience_.expires_after(kShutdownMax);
+    patience_.expires_after(shutdown_max_);
     patience_.async_wait([this](const asio::error_code& cancelled) {
       if (!cancelled) give_up();
     });
@@ -154,7 +164,8 @@ class ServerLife::Implementation {
 
   // Killing a node is always safe, so the process need not wait for a hung disk.
   [[noreturn]] void give_up() const {
-    log("the shutdown did not finish within 5 seconds, so the process ends: check the disk");
+    log("the shutdown did not finish within " + std::to_string(shutdown_max_.count()) +
+        " seconds, so the process ends: check the disk");
     std::_Exit(kServerFailed);
   }
 
@@ -163,6 +174,9 @@ class ServerLife::Implementation {
   std::string clients_address_;
   std::string admin_path_;
   std::function<void(const std::string&)> log_;
+  bool logs_node_;
+  std::chrono::seconds shutdown_max_;
+  std::function<void(const absl::Status&)> before_stop_;
   std::function<void()> after_stop_;
   std::chrono::steady_clock::time_point
       founding_at_;  // When the founding delay ends; within a minute.
@@ -197,6 +211,10 @@ ServerLife::ServerLife(asio::io_context& io, ServeOptions& options)
 ServerLife::~ServerLife() = default;
 
 void ServerLife::log(const Event& event) const { implementation_->log(event); }
+
+void ServerLife::set_before_stop(std::function<void(const absl::Status&)> hook) {
+  implementation_->set_before_stop(std::move(hook));
+}
 
 int ServerLife::run(const NodeCorePtr& node, OpenPort open_port, AdminPort& admin,
                     const absl::Status& prepared, std::function<void()> after_stop) {

@@ -13,6 +13,7 @@
 // See docs/how-to/serve.md.
 #pragma once
 
+#include <chrono>
 #include <functional>
 #include <memory>
 #include <string>
@@ -56,6 +57,11 @@ struct ServeOptions {
   ClientPortOptions client_port = {};
   // Gets each line of the log. Null: standard error gets it, after the time and the node's id.
   std::function<void(const std::string& line)> log = nullptr;
+  // False: the log has neither the node's events nor the error that stopped it. For a program that
+  // words these itself, with Node::on_event() and ServeHooks::before_stop.
+  bool logs_node = true;
+  // A shutdown that takes longer ends the process, with kServerFailed.
+  std::chrono::seconds shutdown_max = std::chrono::seconds(5);
 };
 
 // Listens at ServeOptions::clients, and returns the address for the log.
@@ -75,6 +81,9 @@ struct ServeHooks {
   // When the executor has no work left, and the node still exists. Destroy here what pending
   // handlers still needed in `after_stop`.
   std::function<void()> at_end = nullptr;
+  // Once, before the node is shut down: stop taking requests here. `why` is OK after a signal or
+  // Node::async_shut_down(), and otherwise the error that failed the start or stopped the node.
+  std::function<void(const absl::Status& why)> before_stop = nullptr;
 };
 
 // Members with these addresses, and the ids 1, 2, 3, ….
@@ -88,6 +97,7 @@ class ServerLife {
   ~ServerLife();
 
   void log(const Event& event) const;
+  void set_before_stop(std::function<void(const absl::Status&)> hook);
   [[nodiscard]] int run(const NodeCorePtr& node, OpenPort open_port, AdminPort& admin,
                         const absl::Status& prepared, std::function<void()> after_stop);
 
@@ -98,7 +108,7 @@ class ServerLife {
 
 // Runs the server on this thread, and returns the exit status. It handles SIGINT and SIGTERM, and
 // ignores SIGPIPE. A second signal ends the process at once. So does a shutdown that takes more
-// than five seconds, with kServerFailed.
+// than ServeOptions::shutdown_max, with kServerFailed.
 template <class S>
 [[nodiscard]] int serve(ServeOptions options, ServeHooks<S> hooks = {}) {
   asio::io_context io(1);
@@ -118,6 +128,7 @@ template <class S>
     if (absl::Status listening = clients.listen(address); !listening.ok()) return listening;
     return clients.address();
   };
+  life.set_before_stop(std::move(hooks.before_stop));
   return life.run(node.core(), hooks.open_port ? hooks.open_port : open_default, admin, prepared,
                   std::move(hooks.after_stop));
 }
