@@ -44,7 +44,17 @@ struct LineServer::Shared {
       : executor(std::move(where)),
         answer(std::move(how)),
         options(std::move(what)),
-        listener(executor) {}
+        listener(executor),
+        grace(executor) {}
+
+  void forget(const Session& session) {
+    sessions.erase(session.place);
+    if (sessions.empty()) grace.cancel();
+  }
+
+  void end_sessions() {
+    for (const auto& session : sessions) session->end();
+  }
 
   // Ends the connection that has been idle for longest. False if all are busy.
   bool make_room() {
@@ -58,6 +68,7 @@ struct LineServer::Shared {
   Answer answer;
   LineServerOptions options;
   synod::TcpListener listener;
+  asio::steady_timer grace;                      // Of close_within().
   std::list<std::shared_ptr<Session>> sessions;  // The one that was active last is at the end.
   bool stopping = false;
 };
@@ -79,8 +90,6 @@ std::string LineServer::address() const {
   return synod::address_text(shared_->listener.endpoint());
 }
 
-std::size_t LineServer::clients() const { return shared_->sessions.size(); }
-
 void LineServer::start() {
   shared_->listener.start(std::bind_front(&LineServer::admit, shared_),
                           [shared = shared_] { shared->make_room(); });
@@ -96,7 +105,15 @@ void LineServer::stop() {
 
 void LineServer::close() {
   stop();
-  for (const auto& session : shared_->sessions) session->end();
+  shared_->end_sessions();
+}
+
+void LineServer::close_within(synod::Duration time) {
+  stop();
+  if (shared_->sessions.empty()) return;
+  shared_->grace.expires_after(time);
+  shared_->grace.async_wait(
+      [shared = shared_](const asio::error_code&) { shared->end_sessions(); });
 }
 
 void LineServer::admit(const std::shared_ptr<Shared>& shared, tcp::socket socket) {
@@ -118,7 +135,7 @@ void LineServer::meet(const std::shared_ptr<Shared>& shared,
         if (error || session->first != '\0' || !shared->options.not_lines) {
           return asio::co_spawn(shared->executor, serve(shared, session), asio::detached);
         }
-        shared->sessions.erase(session->place);
+        shared->forget(*session);
         shared->options.not_lines(std::move(session->socket));
       });
 }
@@ -127,7 +144,7 @@ asio::awaitable<void> LineServer::serve(std::shared_ptr<Shared> shared,
                                         std::shared_ptr<Session> session) {
   co_await answer_lines(*shared, *session);
   session->end();
-  shared->sessions.erase(session->place);
+  shared->forget(*session);
 }
 
 // Reads no further before everything that it read is answered: the client's own buffers fill up

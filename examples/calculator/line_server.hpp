@@ -52,8 +52,8 @@ class LineServer {
   void stop();
   // Ends every connection at once.
   void close();
-
-  [[nodiscard]] std::size_t clients() const;
+  // Like stop(), but ends the connections whose answers have not left within this time.
+  void close_within(synod::Duration time);
 
  private:
   struct Session;

@@ -1,13 +1,13 @@
 #include "service.hpp"
 
+#include <algorithm>
 #include <utility>
 #include <variant>
 
+#include <absl/strings/str_join.h>
 #include <asio/use_awaitable.hpp>
 #include <synod/status.hpp>
 #include <synod/status_line.hpp>
-
-#include "optional_parts.hpp"
 
 namespace calculator {
 namespace {
@@ -27,29 +27,11 @@ std::string members_line(const synod::ClusterChanged& change) {
 
 }  // namespace
 
-Service::Service(asio::io_context& io, ServiceOptions options, std::function<void(std::string)> log)
-    : log_(std::move(log)),
-      node_(io, std::move(options.node), std::move(options.communicator),
-            std::move(options.storage)),
-      clients_(node_, options.clients),
-      admin_(node_),
-      admin_path_(std::move(options.admin)),
-      monitor_address_(std::move(options.monitor)) {
-  decorate(std::move(options.decorations));
-  observe();
-}
-
-void Service::decorate(synod::DecorationList decorations) {
-  std::string names;
-  for (const auto& each : decorations) {
-    names.append(names.empty() ? "" : ",").append(std::string(each->name()));
-    has_leases_ = has_leases_ || each->name() == "master_leases";
-  }
-  log_("decorations=" + (names.empty() ? "none" : names));
-  synod::decorate_with(node_, std::move(decorations));
-}
-
-void Service::observe() {
+Service::Service(synod::Node<Calculator>& node, const ServiceOptions& options)
+    : log_(options.log), node_(node), clients_(node, options.clients), admin_(node) {
+  const std::vector<std::string>& names = options.decorations;
+  has_leases_ = std::ranges::find(names, "master_leases") != names.end();
+  log_("decorations=" + (names.empty() ? "none" : absl::StrJoin(names, ",")));
   node_.on_event([this](const synod::Event& event) { on(event); });
 }
 
@@ -110,25 +92,6 @@ void Service::look(std::function<void(const synod::NodeStatus&, std::uint64_t)> 
   node_.async_status([this, done = std::move(done)](const synod::NodeStatus& status) {
     done(status, applied_operations_);
   });
-}
-
-asio::awaitable<absl::Status> Service::start() {
-  if (!monitor_address_.empty()) {
-    const absl::StatusOr<std::string> opened = start_monitor(node_, monitor_address_);
-    if (!opened.ok()) co_return opened.status();
-    log_("the live page is at http://" + *opened + "/");
-  }
-  const absl::Status started = co_await node_.async_start(asio::use_awaitable);
-  if (!started.ok() || admin_path_.empty()) co_return started;
-  co_return admin_.listen(admin_path_);
-}
-
-asio::awaitable<absl::Status> Service::shut_down() {
-  co_return co_await node_.async_shut_down(asio::use_awaitable);
-}
-
-asio::awaitable<absl::Status> Service::wait_stopped() {
-  co_return co_await node_.async_wait_stopped(asio::use_awaitable);
 }
 
 asio::awaitable<std::string> Service::answer(std::string line) {
