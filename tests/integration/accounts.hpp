@@ -4,6 +4,7 @@
 #pragma once
 
 #include <chrono>
+#include <cstdint>
 #include <filesystem>
 #include <future>
 #include <memory>
@@ -12,6 +13,7 @@
 #include <thread>
 #include <vector>
 
+#include <fcntl.h>
 #include <gtest/gtest.h>
 #include <stdlib.h>
 #include <asio/executor_work_guard.hpp>
@@ -75,16 +77,24 @@ inline std::optional<AppendErrorKind> kind_of_error(const absl::Status& status) 
   return error.has_value() ? std::optional(error->kind) : std::nullopt;
 }
 
-// Ports that were free a moment ago.
-inline std::vector<Member> members_on_free_ports(std::size_t count) {
+// Reserves a port until the process ends, with a socket that is bound but does not listen. The
+// system then gives the port to nobody who asks for any port, and refuses callers. A node can still
+// listen there, again and again, because both sockets have SO_REUSEADDR.
+inline std::uint16_t reserve_port() {
   asio::io_context io;
-  std::vector<asio::ip::tcp::acceptor> held;
+  asio::ip::tcp::acceptor holder(io, asio::ip::tcp::v4());
+  holder.set_option(asio::socket_base::reuse_address(true));
+  holder.bind({asio::ip::address_v4::loopback(), 0});
+  const std::uint16_t port = holder.local_endpoint().port();
+  EXPECT_EQ(fcntl(holder.release(), F_SETFD, FD_CLOEXEC), 0);
+  return port;
+}
+
+inline std::vector<Member> members_on_free_ports(std::size_t count) {
   std::vector<Member> members;
   for (std::size_t i = 0; i < count; ++i) {
-    held.emplace_back(io, asio::ip::tcp::endpoint(asio::ip::address_v4::loopback(), 0));
     members.push_back(
-        {.id = NodeId(i + 1),
-         .address = "127.0.0.1:" + std::to_string(held.back().local_endpoint().port())});
+        {.id = NodeId(i + 1), .address = "127.0.0.1:" + std::to_string(reserve_port())});
   }
   return members;
 }
