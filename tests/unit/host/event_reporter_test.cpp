@@ -16,7 +16,7 @@ namespace {
 
 class EventReporterTest : public ::testing::Test {
  protected:
-  ~EventReporterTest() override { std::fclose(output_); }
+  void TearDown() override { std::fclose(output_); }
 
   std::string printed() {
     std::string text(1024, '\0');

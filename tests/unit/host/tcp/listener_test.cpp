@@ -185,7 +185,7 @@ class UnixListenerTest : public ::testing::Test {
     EXPECT_NE(mkdtemp(directory_.data()), nullptr);
     path_ = directory_ + "/socket";
   }
-  ~UnixListenerTest() override { std::filesystem::remove_all(directory_); }
+  void TearDown() override { std::filesystem::remove_all(directory_); }
 
   std::string directory_ = ::testing::TempDir() + "synod-listener-XXXXXX";
   std::string path_;
