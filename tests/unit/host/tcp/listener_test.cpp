@@ -1,7 +1,7 @@
 #include <synod/listener.hpp>
 
 #include <stdlib.h>
-#include <sys/resource.h>
+#include <sys/socket.h>
 
 #include <chrono>
 #include <filesystem>
@@ -23,21 +23,20 @@ using asio::ip::tcp;
 using Unix = asio::local::stream_protocol;
 using ::testing::HasSubstr;
 
-// While it exists, the process can open no file descriptor.
-class NoDescriptors {
- public:
-  NoDescriptors() {
-    EXPECT_EQ(getrlimit(RLIMIT_NOFILE, &before_), 0);
-    const rlimit none = {.rlim_cur = 0, .rlim_max = before_.rlim_max};
-    EXPECT_EQ(setrlimit(RLIMIT_NOFILE, &none), 0);
-  }
-  ~NoDescriptors() { setrlimit(RLIMIT_NOFILE, &before_); }
-  NoDescriptors(const NoDescriptors&) = delete;
-  NoDescriptors& operator=(const NoDescriptors&) = delete;
+tcp::endpoint endpoint_of(int descriptor) {
+  tcp::endpoint endpoint;
+  auto size = static_cast<socklen_t>(endpoint.capacity());
+  return getsockname(descriptor, endpoint.data(), &size) == 0 ? endpoint : tcp::endpoint();
+}
 
- private:
-  rlimit before_ = {};
-};
+// Makes each accept fail until ::listen() is called for the returned descriptor. A real lack of
+// descriptors would break UndefinedBehaviorSanitizer, which needs a pipe to check a type.
+int make_accepts_fail(const TcpListener& listener) {
+  int descriptor = 0;
+  while (descriptor < 65'536 && endpoint_of(descriptor) != listener.endpoint()) ++descriptor;
+  EXPECT_EQ(shutdown(descriptor, SHUT_RD), 0);
+  return descriptor;
+}
 
 class TcpListenerTest : public ::testing::Test {
  protected:
@@ -127,9 +126,9 @@ TEST_F(TcpListenerTest, MayBeDestroyedByItsOwnFunction) {
   EXPECT_EQ(own, nullptr);
 }
 
-TEST_F(TcpListenerTest, PausesWhileDescriptorsAreLackingAndThenAccepts) {
-  const tcp::socket caller = call();
-  std::optional<NoDescriptors> shortage(std::in_place);
+TEST_F(TcpListenerTest, PausesAfterEachFailureAndThenAccepts) {
+  const int descriptor = make_accepts_fail(listener_);
+  tcp::socket caller(io_);
   int shortages = 0;
   int accepted = 0;
   const auto began = std::chrono::steady_clock::now();
@@ -139,7 +138,9 @@ TEST_F(TcpListenerTest, PausesWhileDescriptorsAreLackingAndThenAccepts) {
         listener_.close();
       },
       [&] {
-        if (++shortages == 2) shortage.reset();
+        if (++shortages != 2) return;
+        ASSERT_EQ(::listen(descriptor, 1), 0);
+        caller.connect(endpoint_of(descriptor));
       });
   io_.run();
   EXPECT_EQ(shortages, 2);
@@ -148,14 +149,10 @@ TEST_F(TcpListenerTest, PausesWhileDescriptorsAreLackingAndThenAccepts) {
 }
 
 TEST_F(TcpListenerTest, ClosesDuringAPause) {
-  const tcp::socket caller = call();
-  std::optional<NoDescriptors> shortage(std::in_place);
+  make_accepts_fail(listener_);
   int accepted = 0;
   listener_.start([&](tcp::socket) { ++accepted; },
-                  [&] {
-                    shortage.reset();
-                    asio::post(io_, [this] { listener_.close(); });
-                  });
+                  [this] { asio::post(io_, [this] { listener_.close(); }); });
   while (listener_.is_open()) io_.run_one();
   io_.poll();
   EXPECT_TRUE(io_.stopped()) << "no work is left";
