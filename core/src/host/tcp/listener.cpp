@@ -22,10 +22,19 @@ using UnixProtocol = asio::local::stream_protocol;
 // A failed accept fails again at once, so without a pause the loop would use a whole processor.
 constexpr std::chrono::milliseconds kAcceptPause(50);
 
+// A script may put any host in brackets. A member's address has them only around IPv6.
+std::string without_needless_brackets(std::string address) {
+  const std::size_t colon = address.find(':');
+  if (!address.starts_with('[') || colon == std::string::npos || address[colon - 1] != ']') {
+    return address;
+  }
+  return address.erase(colon - 1, 1).erase(0, 1);
+}
+
 template <class Executor>
 absl::Status take_address(const std::string& address,
                           asio::basic_socket_acceptor<asio::ip::tcp, Executor>& acceptor) {
-  const auto where = tcp_detail::parse_address(address);
+  const auto where = tcp_detail::parse_address(without_needless_brackets(address));
   if (!where.has_value()) return absl::InvalidArgumentError("it is not of the form HOST:PORT");
   const asio::error_code error = tcp_detail::listen_at(*where, acceptor);
   return error ? absl::UnavailableError(tcp_detail::text_of(error)) : absl::OkStatus();

@@ -84,6 +84,12 @@ TEST_F(TcpListenerTest, RefusesAMalformedAddress) {
   }
 }
 
+TEST_F(TcpListenerTest, TakesAnyHostInBrackets) {
+  listener_.close();
+  EXPECT_EQ(listener_.listen("[127.0.0.1]:0"), absl::OkStatus());
+  EXPECT_EQ(listener_.endpoint().address().to_string(), "127.0.0.1");
+}
+
 TEST_F(TcpListenerTest, KeepsItsAddressIfItIsToldToListenAgain) {
   const tcp::endpoint first = listener_.endpoint();
   EXPECT_EQ(listener_.listen("127.0.0.1:0").code(), absl::StatusCode::kFailedPrecondition);
