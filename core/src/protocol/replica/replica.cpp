@@ -107,7 +107,17 @@ Replica::Implementation::Implementation(const ReplicaOptions& options, StateMach
       window_(shared_, state, electorates_, learner_),
       commits_(shared_, voter, acceptor_, learner_, proposer_, fetcher_, strangers_, violations_),
       own_votes_(shared_, acceptor_, proposer_, violations_),
-      intake_(shared_, electorates_, learner_, participant_, sources_, proposer_) {
+      intake_(shared_, electorates_, learner_, participant_, sources_, proposer_),
+      fetch_server_(shared_, learner_),
+      candidate_(shared_, electorates_, learner_, acceptor_, election_, proposer_, own_votes_,
+                 fetcher_, violations_),
+      campaign_planner_(shared_, cluster_id_, electorates_, learner_, peers_, leadership_, canvass_,
+                        succession_, acceptor_, promises_, election_, proposer_, participant_,
+                        backlog_, snapshots_.receiver()),
+      vote_server_(shared_, electorates_, learner_, peers_, canvass_, beats_, acceptor_, promises_,
+                   proposer_, own_votes_, participant_, fetcher_, candidate_, violations_),
+      read_server_(shared_, electorates_, learner_, acceptor_, proposer_, participant_, reads_,
+                   lease_, settle_requests_) {
   shared_.versions = state.versions();
   learner_.set_version(shared_.versions.newest);
   replay(std::move(recovered));
@@ -157,8 +167,8 @@ void Replica::Implementation::settle() {
   admit_others();
   change_members();
   pass_time();
-  consider_campaign();
-  settle_reads();
+  if (campaign_planner_.decide(leader())) candidate_.campaign();
+  read_server_.settle(leader());
   propose();
   settle_requests_.ask(leader());
   if (!shared_.is_shut_down) snapshots_.settle();
@@ -227,7 +237,7 @@ void Replica::Implementation::on(const StorageTrouble& trouble) {
   shared_.pace.forget_writes();
   if (trouble.trouble) {
     election_.stop();
-    resign({}, AppendErrorKind::kStorage);
+    candidate_.resign({}, AppendErrorKind::kStorage);
     proposer_.fail_queue({.kind = AppendErrorKind::kStorage, .fate = Fate::kDidNotHappen});
     shared_.outbox.event(
         Warning{"this node does not vote until its storage takes records again: " + trouble.why});
@@ -254,7 +264,7 @@ void Replica::Implementation::on(const ShutDown& /*shut_down*/) {
 
 void Replica::Implementation::on(const StepDown& /*step_down*/) {
   election_.stop();
-  resign({}, AppendErrorKind::kLost);
+  candidate_.resign({}, AppendErrorKind::kLost);
   proposer_.fail_queue({.kind = AppendErrorKind::kLost, .fate = Fate::kDidNotHappen});
 }
 
@@ -263,13 +273,13 @@ void Replica::Implementation::on(const Tick& /*tick*/) {}
 // Each part checks its own deadlines, so any turn serves them.
 void Replica::Implementation::tick() {
   founding_.tick();
-  conclude(election_.tick());
+  candidate_.conclude(election_.tick());
   proposer_.expire_queue();
-  if (!proposer_.tick()) resign({}, AppendErrorKind::kNoQuorum);
+  if (!proposer_.tick()) candidate_.resign({}, AppendErrorKind::kNoQuorum);
   if (proposer_.take_wish_for_echoes()) beats_.send_soon();
   // The other nodes may be waiting for this one to elect a leader.
   if (acceptor_.lessor().tick() && leadership_.out_of_touch_since().has_value()) beats_.send_soon();
-  if (!backlog_.tick()) resign({}, AppendErrorKind::kNoQuorum);
+  if (!backlog_.tick()) candidate_.resign({}, AppendErrorKind::kNoQuorum);
   if (!reads_.empty()) reads_.tick(learner_.applied());
 }
 

@@ -102,7 +102,7 @@ void Replica::Implementation::take(From from, const PeerReport& report) {
   acceptor_.note_counter(report.promised);
   acceptor_.lessor().release({report.released, from.first, from.second});
   if (report.leader.proposer == from.first && report.leader > proposer_.coord()) {
-    resign(report.leader, AppendErrorKind::kLost);
+    candidate_.resign(report.leader, AppendErrorKind::kLost);
   }
   leadership_.on(from.first, from.second, report);
   if (SYNOD_MUTANT("beats-show-no-gap")) return;
@@ -135,7 +135,7 @@ void Replica::Implementation::pass_on_the_lead() {
 // The successor's phase 1 finds the rounds that are still open.
 void Replica::Implementation::hand_over(NodeId successor, AppendErrorKind kind) {
   const CoordNum coord = proposer_.coord();
-  resign({}, kind);
+  candidate_.resign({}, kind);
   if (coord == CoordNum() || successor == NodeId()) return;
   SYNOD_MARK("replica.hands-over");
   election_.stop();

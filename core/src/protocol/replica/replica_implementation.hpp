@@ -17,6 +17,7 @@
 #include "protocol/leader/leadership.hpp"
 #include "protocol/leader/succession.hpp"
 #include "protocol/learning/commits.hpp"
+#include "protocol/learning/fetch_server.hpp"
 #include "protocol/learning/fetcher.hpp"
 #include "protocol/learning/witness.hpp"
 #include "protocol/log/learner.hpp"
@@ -40,10 +41,14 @@
 #include "protocol/paxos/settle_requests.hpp"
 #include "protocol/reads/lease.hpp"
 #include "protocol/reads/reads.hpp"
+#include "protocol/replica/campaign_planner.hpp"
+#include "protocol/replica/candidate.hpp"
 #include "protocol/replica/doorkeeper.hpp"
 #include "protocol/replica/intake.hpp"
 #include "protocol/replica/journal_content.hpp"
 #include "protocol/replica/loss_watch.hpp"
+#include "protocol/replica/read_server.hpp"
+#include "protocol/replica/vote_server.hpp"
 #include "protocol/shared/electorates.hpp"
 #include "protocol/shared/peers.hpp"
 #include "protocol/shared/shared.hpp"
@@ -84,7 +89,7 @@ class Replica::Implementation {
   [[nodiscard]] const Learner& learner() const { return learner_; }
   [[nodiscard]] std::vector<PeerStatus> peers(Timestamp now) const;
   [[nodiscard]] Leader leader() const;
-  [[nodiscard]] AppendError why_no_leader() const;
+  [[nodiscard]] AppendError why_no_leader() const { return campaign_planner_.why_no_leader(); }
   [[nodiscard]] bool may_read_at_once(Timestamp now, Duration lease) const;
   [[nodiscard]] bool knows(NodeId id) { return sources_.knows(id); }
   void check_invariants() const;
@@ -104,28 +109,17 @@ class Replica::Implementation {
 
   // replica_voting.cpp: phases 1 and 2.
   void on(From from, const Prepare& prepare);
-  void on(From from, const Promise& promise);
+  void on(From from, const Promise& promise) { candidate_.on(from.first, from.second, promise); }
   void on(From from, const Conflict& conflict);
   void on(From from, const Abstention& abstention);
   void on(From from, const Propose& propose);
   void on(From from, const Acceptance& acceptance);
   void on(From from, const Rejection& rejection);
   void on(From from, const SettleRequest& request);
-  void consider_campaign();
-  void campaign();
-  // The first page that is missing of a promise that this node waits for.
-  [[nodiscard]] std::optional<std::uint32_t> missing_page(const Promise& promise,
-                                                          NodeId from) const;
-  void conclude(Election::Verdict verdict);
   void propose();
-  void vote_on(NodeId leader, const Propose& propose, bool listens);
   // This node has counted a quorum for each of them.
   void commit_chosen(const std::vector<PlacedRun>& chosen);
   void count_own_votes(std::uint64_t sequence);
-  void resign(const CoordNum& to, AppendErrorKind kind);
-  [[nodiscard]] bool is_free_to_campaign() const;
-  // Requires: the node may campaign.
-  [[nodiscard]] bool is_cut_off() const;
 
   // replica_beats.cpp: beats and echoes, and who leads.
   void on(From from, const Beat& beat);
@@ -146,13 +140,10 @@ class Replica::Implementation {
 
   // replica_reading.cpp: reads and master leases.
   void on(const Read& read);
-  void on(From from, const ReadQuery& query);
+  void on(From from, const ReadQuery& query) { read_server_.serve(from.first, query); }
   void on(From from, const ReadAnswer& answer);
   void on(From from, const LeaseRequest& request);
   void on(From from, const LeaseGrant& grant) { lease_.on(from.first, from.second, grant); }
-  void settle_reads();
-  [[nodiscard]] RoundNum untouched_from() const;
-  [[nodiscard]] bool may_read_alone(Timestamp now) const;
 
   // replica_learning.cpp: commits and learning.
   void on(From from, const Commit& commit) { commits_.on(from.first, commit); }
@@ -254,6 +245,11 @@ class Replica::Implementation {
   Commits commits_;
   OwnVotes own_votes_;
   Intake intake_;
+  FetchServer fetch_server_;
+  Candidate candidate_;
+  CampaignPlanner campaign_planner_;
+  VoteServer vote_server_;
+  ReadServer read_server_;
   Witness witness_{shared_.options.limits, electorates_};
   VersionSurvey survey_{shared_, electorates_};
 
@@ -270,7 +266,8 @@ class Replica::Implementation {
                  timekeeper_, snapshots_, fetcher_, founding_, readmission_, reconfiguration_,
                  participant_, removal_, strangers_, violations_, journal_, sources_, doorkeeper_,
                  greeter_, beats_, settle_requests_, backlog_, losses_, window_, commits_,
-                 own_votes_, intake_, witness_, survey_, standing_, ejected_, checked_promise_,
+                 own_votes_, intake_, fetch_server_, candidate_, campaign_planner_, vote_server_,
+                 read_server_, witness_, survey_, standing_, ejected_, checked_promise_,
                  checked_applied_);
 };
 

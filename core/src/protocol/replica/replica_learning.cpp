@@ -85,7 +85,7 @@ void Replica::Implementation::leave_old_version() {
 
 void Replica::Implementation::eject(const std::string& reason) {
   if (!learner_.has_state()) return;
-  resign({}, AppendErrorKind::kNoState);
+  candidate_.resign({}, AppendErrorKind::kNoState);
   const AppendError error{.kind = AppendErrorKind::kNoState, .fate = Fate::kDidNotHappen};
   proposer_.fail_queue(error);
   reads_.fail_all(error);
@@ -106,24 +106,7 @@ void Replica::Implementation::on(From from, const Fetch& fetch) {
       if (own != nullptr) commits_.commit(own->placed(at), shared_.options.id);
     }
   }
-  const Limits& limits = shared_.options.limits;
-  Entries answer;
-  answer.nonce = fetch.nonce;
-  answer.first = fetch.first;
-  answer.settled_to = learner_.settled_to();
-  answer.retained_from = learner_.retained_from();
-  answer.durable_to = learner_.durably_applied();
-  std::size_t bytes = 0;
-  for (RoundNum round = fetch.first; round <= fetch.last; round = round.next()) {
-    const PlacedRun* const run = learner_.settled(round);
-    if (run == nullptr || answer.entries.size() >= limits.fetch_entries_max) break;
-    bytes += room_of(run->at(round));
-    if (bytes > limits.fetch_bytes_max && !answer.entries.empty()) break;
-    if (SYNOD_BUGGIFY("replica.answers-a-fetch-in-part")) break;
-    answer.entries.push_back(run->placed(round));
-  }
-  doorkeeper_.charge(from.first, bytes);
-  shared_.outbox.send(from.first, std::move(answer));
+  doorkeeper_.charge(from.first, fetch_server_.serve(from.first, fetch));
 }
 
 void Replica::Implementation::on(From from, const Entries& entries) {

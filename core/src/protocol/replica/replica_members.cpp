@@ -18,7 +18,7 @@ void Replica::Implementation::doubt(NodeId stranger) {
   strangers_.called_by(stranger);
   if (!may_vote()) return;
   strangers_.on(shared_.options.id, shared_.options.incarnation,
-                ReadAnswer{0, untouched_from(), learner_.applied()});
+                ReadAnswer{0, read_server_.untouched_from(), learner_.applied()});
 }
 
 void Replica::Implementation::hear_of_founding(const Speaker& speaker, const Message& message) {

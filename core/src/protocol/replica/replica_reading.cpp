@@ -1,55 +1,10 @@
 // Linearizable reads: by a quorum at any node, or by a master lease at the leader.
-#include <algorithm>
-#include <utility>
-
-#include <synod/probe.hpp>
-
-#include "base/mutants.hpp"
 #include "protocol/replica/replica_implementation.hpp"
 
 namespace synod::protocol {
-namespace {
-
-AppendError has_no_leases() {
-  return {.kind = AppendErrorKind::kInvalid,
-          .fate = Fate::kDidNotHappen,
-          .detail =
-              "this node has no master leases: add the decoration MasterLeases, with a "
-              "duration above zero"};
-}
-
-}  // namespace
 
 void Replica::Implementation::on(const Read& read) {
-  const RoundNum lease_from =
-      SYNOD_MUTANT("lease-read-ignores-learners") ? RoundNum() : proposer_.listened_end();
-  AppendError error{.fate = Fate::kDidNotHappen};
-  if (shared_.is_shut_down) {
-    error.kind = AppendErrorKind::kShutDown;
-  } else if (!learner_.has_state() && !snapshots_.is_loading()) {
-    error.kind = AppendErrorKind::kNoState;
-    error.detail = ejected_;
-  } else if (read.only_by_lease && read.lease <= Duration::zero()) {
-    error = has_no_leases();
-  } else if (reads_.begin(read, lease_from)) {
-    return lease_.want(read.lease);
-  } else {
-    error.kind = AppendErrorKind::kOverloaded;
-  }
-  shared_.outbox.event(ReadFailed{read.ticket, std::move(error)});
-}
-
-// Acceptances count too: an entry may be chosen and acknowledged before this node hears of that.
-RoundNum Replica::Implementation::untouched_from() const {
-  if (SYNOD_MUTANT("read-touches-nothing")) return learner_.applied().next();
-  if (SYNOD_MUTANT("read-omits-committed"))
-    return std::max(acceptor_.accepted_end(), learner_.applied().next());
-  return acceptor_.votes_end();
-}
-
-void Replica::Implementation::on(From from, const ReadQuery& query) {
-  if (!may_vote()) return;
-  shared_.outbox.send(from.first, ReadAnswer{query.nonce, untouched_from(), learner_.settled_to()});
+  read_server_.begin(read, snapshots_.is_loading(), ejected_);
 }
 
 void Replica::Implementation::on(From from, const ReadAnswer& answer) {
@@ -60,48 +15,12 @@ void Replica::Implementation::on(From from, const ReadAnswer& answer) {
 
 void Replica::Implementation::on(From from, const LeaseRequest& request) {
   if (!may_vote() || !is_own_number(from, request.coord)) return;
-  if (request.coord > proposer_.coord()) resign(request.coord, AppendErrorKind::kLost);
+  if (request.coord > proposer_.coord()) candidate_.resign(request.coord, AppendErrorKind::kLost);
   acceptor_.grant(request);
 }
 
-// Any write that this node has missed implies that the next round is chosen. The promises rule that
-// out at a lower number, and the grants at a higher one. At its own number the leader learns of the
-// choice first, except for listeners (see Proposer::listened_end()).
-bool Replica::Implementation::may_read_alone(Timestamp now) const {
-  const RoundNum next = learner_.applied().next();
-  const ElectoratePtr& electorate = electorates_.at(next);
-  if (!lease_.is_wanted() || !proposer_.leads()) return false;
-  if (electorate == nullptr || learner_.settled(next) != nullptr) return false;
-  return acceptor_.promised() == proposer_.coord() &&
-         lease_.excludes_rivals(proposer_.coord(), *electorate, now) &&
-         proposer_.mandate().finds_free(*electorate, next);
-}
-
-// Only a stepped Read renews the lease, or waits for rounds that listeners may have applied.
 bool Replica::Implementation::may_read_at_once(Timestamp now, Duration lease) const {
-  return lease_.needs_no_request(lease, now) && !violations_.any() && learner_.has_state() &&
-         learner_.applied().next() >= proposer_.listened_end() && may_read_alone(now);
-}
-
-void Replica::Implementation::settle_reads() {
-  if (reads_.waits_for_lease() && !proposer_.leads()) {
-    reads_.refuse_by_lease(
-        {.kind = AppendErrorKind::kLost,
-         .fate = Fate::kDidNotHappen,
-         .detail =
-             leader().is_known()
-                 ? "only the leader reads by a lease: ask node " + to_string(leader().id())
-                 : "only the leader reads by a lease, and this node knows no leader: try again"});
-  }
-  if (reads_.waits_for_lease() && !lease_.is_wanted()) reads_.refuse_by_lease(has_no_leases());
-  if (reads_.empty() || !learner_.has_state()) return;
-  lease_.renew(learner_.applied().next());
-  if (may_read_alone(shared_.now) || (SYNOD_MUTANT("leader-reads-at-once") && proposer_.leads())) {
-    SYNOD_MARK("replica.reads-by-its-lease");
-    reads_.serve_by_lease(learner_.applied());
-  }
-  reads_.settle(learner_.applied(), may_vote() ? std::optional(untouched_from()) : std::nullopt);
-  if (const std::optional<RoundNum> open = reads_.stuck_below()) settle_requests_.want(*open);
+  return !violations_.any() && read_server_.may_read_at_once(now, lease);
 }
 
 }  // namespace synod::protocol

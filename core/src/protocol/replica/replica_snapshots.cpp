@@ -25,7 +25,7 @@ void Replica::Implementation::on(const SnapshotRead& read) {
 void Replica::Implementation::load(const SnapshotRead& read) {
   if (!snapshots_.goes_on_loading(read.range.round)) return;
   if (read.range.offset == 0) {
-    resign({}, AppendErrorKind::kLost);
+    candidate_.resign({}, AppendErrorKind::kLost);
     election_.stop();
     learner_.drop_state();
     ejected_ = "the node is loading the snapshot of round " + to_string(read.range.round);

@@ -55,7 +55,7 @@ ReplicaView Replica::Implementation::view() const {
   view.leader = leader();
   view.promised = acceptor_.promised();
   view.mandate = proposer_.coord();
-  view.has_lease = may_read_alone(shared_.now);
+  view.has_lease = read_server_.may_read_alone(shared_.now);
   view.mandate_from = proposer_.leads_from();
   view.concurrency = learner_.has_state() ? window_.concurrency() : 1;
   view.queued_appends = proposer_.queued();

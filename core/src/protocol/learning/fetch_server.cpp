@@ -1,0 +1,30 @@
+#include "protocol/learning/fetch_server.hpp"
+
+#include <utility>
+
+#include <synod/probe.hpp>
+
+namespace synod::protocol {
+
+std::uint64_t FetchServer::serve(NodeId asker, const Fetch& fetch) {
+  const Limits& limits = shared_.options.limits;
+  Entries answer;
+  answer.nonce = fetch.nonce;
+  answer.first = fetch.first;
+  answer.settled_to = learner_.settled_to();
+  answer.retained_from = learner_.retained_from();
+  answer.durable_to = learner_.durably_applied();
+  std::size_t bytes = 0;
+  for (RoundNum round = fetch.first; round <= fetch.last; round = round.next()) {
+    const PlacedRun* const run = learner_.settled(round);
+    if (run == nullptr || answer.entries.size() >= limits.fetch_entries_max) break;
+    bytes += room_of(run->at(round));
+    if (bytes > limits.fetch_bytes_max && !answer.entries.empty()) break;
+    if (SYNOD_BUGGIFY("replica.answers-a-fetch-in-part")) break;
+    answer.entries.push_back(run->placed(round));
+  }
+  shared_.outbox.send(asker, std::move(answer));
+  return bytes;
+}
+
+}  // namespace synod::protocol
