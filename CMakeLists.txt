@@ -33,6 +33,7 @@ if(SYNOD_MUTANTS)
   if(SYNOD_INSTALL OR NOT PROJECT_IS_TOP_LEVEL)
     message(FATAL_ERROR "SYNOD_MUTANTS is never installed nor built into another project: set SYNOD_INSTALL=OFF")
   endif()
+  include(tests/mutants/Mutate.cmake)
 endif()
 
 # The third-party packages are found here, once, so that their targets are known in every folder;

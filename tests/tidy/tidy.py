@@ -164,8 +164,7 @@ def is_listed(root, path):
 
 # A list of names, the macro of their sites, and whether a name may have several.
 NAMED_SITES = [("core/include/synod/detail/probe_names.hpp", r"kMarkNames\[\].*?;", "MARK", False),
-               ("core/include/synod/detail/probe_names.hpp", r"kBuggifyNames\[\].*?;", "BUGGIFY", False),
-               ("core/src/base/mutants.hpp", r"kMutants\[\].*?\n\};", "MUTANT", True)]
+               ("core/include/synod/detail/probe_names.hpp", r"kBuggifyNames\[\].*?;", "BUGGIFY", False)]
 
 
 def check_sites(root):
@@ -175,8 +174,7 @@ def check_sites(root):
                       for name in names if name.endswith((".hpp", ".cpp")))
     for path, pattern, macro, several in NAMED_SITES:
         listed = re.search(pattern, read(root, path), re.S)
-        first = r'^ *\{"([^"]+)"' if macro == "MUTANT" else r'^ *"([^"]+)"'
-        names = re.findall(first, listed.group(), re.M) if listed else []
+        names = re.findall(r'^ *"([^"]+)"', listed.group(), re.M) if listed else []
         sites = re.findall(rf'SYNOD_{macro}\("([^"]+)"\)', sources)
         for name in names:
             count = sites.count(name)

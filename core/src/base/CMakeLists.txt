@@ -1,4 +1,4 @@
 synod_add_library(base)
 if(SYNOD_MUTANTS)
-  target_compile_definitions(synod_base PUBLIC SYNOD_MUTANTS)
+  target_compile_definitions(synod_base PRIVATE SYNOD_MUTANTS)
 endif()

@@ -7,7 +7,6 @@
 #include <utility>
 #include <vector>
 
-#include "base/mutants.hpp"
 #include "journal/loader.hpp"
 #include "journal/mark_file.hpp"
 #include "journal/segments.hpp"
@@ -54,8 +53,6 @@ class Journal::Implementation : public std::enable_shared_from_this<Implementati
 
  private:
   void check_batch(const WriteBatch& batch);
-  // False only for mutants.
-  [[nodiscard]] bool is_synced() const;
   void begin_segment();
   [[nodiscard]] bool segment_has_rest() const {
     return tail_.offset + journal_format::kHeaderBytes < tail_.segment_bytes;
@@ -155,21 +152,7 @@ void Journal::Implementation::write(const WriteBatch& batch, WriteDone done) {
   start_write(journal_format::segment_name(tail_.segment), buffer_->seal(tail_, {}));
 }
 
-bool Journal::Implementation::is_synced() const {
-  return std::ranges::none_of(batch_->records, [this](const Record& record) {
-    const auto* promise = std::get_if<PromiseRecord>(&record);
-    const bool accepts = std::holds_alternative<AcceptedRecord>(record);
-    return (promise != nullptr && SYNOD_MUTANT("skip-sync-promise")) ||
-           (promise != nullptr && promise->coord.proposer == owner_.node &&
-            SYNOD_MUTANT("skip-sync-own-number")) ||
-           (accepts && SYNOD_MUTANT("skip-sync-accept"));
-  });
-}
-
 void Journal::Implementation::begin_segment() {
-  if (batch_->checkpoint && SYNOD_MUTANT("removed-before-checkpoint")) {
-    remove_before({batch_->checkpoint_round, tail_.segment + 1, 0});
-  }
   segments_->reserve(
       tail_.segment, journal_format::kSegmentHeaderBytes + buffer_->size(),
       guarded([this](const absl::StatusOr<FreshSegment>& fresh) {
@@ -211,7 +194,7 @@ void Journal::Implementation::start_write(const std::string& name, BatchBuffer::
                                           const FreshSegment& fresh) {
   const std::uint64_t zeros = fresh.sequence == 0 ? write_ahead(sealed) : 0;
   auto done = guarded([this, sealed, zeros, fresh](const absl::Status& status) {
-    if (status.ok() || SYNOD_MUTANT("sync-failure-ignored")) return on_durable(sealed.after);
+    if (status.ok()) return on_durable(sealed.after);
     if (absl::IsResourceExhausted(status) && zeros > 0) {
       // The batch alone may fit.
       return start_write(
@@ -231,7 +214,7 @@ void Journal::Implementation::start_write(const std::string& name, BatchBuffer::
     }
     end_write(status);
   });
-  files_.write(name, sealed.offset, sealed.bytes, is_synced(),
+  files_.write(name, sealed.offset, sealed.bytes, /*sync=*/true,
                [buffer = buffer_, done = std::move(done)](const absl::Status& status) mutable {
                  buffer.reset();  // Free for the next batch, which `done` may start.
                  done(status);
@@ -307,8 +290,7 @@ void Journal::Implementation::write_mark() {
 void Journal::Implementation::remove_what_is_replaced() {
   const RoundNum saved = snapshots_->newest();
   const auto replaces = [&](const WrittenCheckpoint& checkpoint) {
-    return checkpoint.batch <= marked_ &&
-           (checkpoint.round <= saved || SYNOD_MUTANT("removed-before-snapshot"));
+    return checkpoint.batch <= marked_ && checkpoint.round <= saved;
   };
   const auto last = std::find_if(checkpoints_.rbegin(), checkpoints_.rend(), replaces);
   if (last == checkpoints_.rend()) return;
@@ -352,7 +334,7 @@ void Journal::Implementation::save(const SnapshotPart& part, WriteDone done) {
                           journal_format::kHeaderBytes + part.offset + part.bytes.size());
       // Remove them now: the checkpoint may be queued behind records that need their space.
       remove_old_snapshots();
-      if (!SYNOD_MUTANT("saved-snapshot-frees-nothing")) remove_what_is_replaced();
+      remove_what_is_replaced();
     }
     (void)files_.space_left();  // Measures anew: the next segment must not count on this space.
     done(status);

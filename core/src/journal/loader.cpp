@@ -7,7 +7,6 @@
 #include <synod/detail/check.hpp>
 #include <synod/probe.hpp>
 
-#include "base/mutants.hpp"
 #include "journal/set_aside.hpp"
 
 namespace synod::journal_format {
@@ -103,7 +102,7 @@ absl::Status Loader::plan_continuation() {
   const bool is_marked =
       scan_.mark().number == tail.batch && scan_.mark().checksum == tail.checksum;
   const bool is_clean = scan_.clean_end() && !SYNOD_BUGGIFY("journal.start-rewrites-anyway");
-  const bool keeps_last_segment = is_clean && (is_marked || SYNOD_MUTANT("no-rewrite-at-start"));
+  const bool keeps_last_segment = is_clean && is_marked;
 
   plan_freeing_space(keeps_last_segment);
   if (keeps_last_segment) {
@@ -127,7 +126,6 @@ void Loader::plan_freeing_space(bool keeps_last_segment) {
     SYNOD_MARK("journal.removes-a-segment-behind-the-chain");
     plan_removal(name);
   }
-  if (SYNOD_MUTANT("start-keeps-reserved-space")) return;
   for (const std::uint64_t segment : scan_.segments()) {
     if (keeps_last_segment && segment == last().header.segment) continue;
     const std::string name = segment_name(segment);

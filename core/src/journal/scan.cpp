@@ -3,7 +3,6 @@
 #include <synod/checksum.hpp>
 #include <synod/probe.hpp>
 #include <synod/wire.hpp>
-#include "base/mutants.hpp"
 
 #include <algorithm>
 #include <iterator>
@@ -117,7 +116,6 @@ bool Scan::last_is_proven() const {
 }
 
 bool Scan::damaged() const {
-  if (SYNOD_MUTANT("torn-tail-in-the-middle") && !empty()) return false;
   if (last() < synced_) return true;
   if (mark_.number > 0 && mark_.incarnation != incarnation_) return true;
   return !std::ranges::all_of(proofs_, [this](const Proof& proof) { return holds(proof); });

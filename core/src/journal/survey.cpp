@@ -6,7 +6,6 @@
 
 #include <synod/probe.hpp>
 
-#include "base/mutants.hpp"
 #include "journal/copies.hpp"
 #include "journal/set_aside.hpp"
 
@@ -81,7 +80,7 @@ void Survey::check_segments(FileSystem::Done done) {
   if (defect.has_value() || scan.empty() || copies_ == Copies::kTrusted) return done({});
   // A copy may lack the votes that the node gave after it was made (H25).
   find_copies(parts_.files, scan.files(), [this, done = std::move(done)](auto copied) mutable {
-    if (copied.ok() && !copied->empty() && !SYNOD_MUTANT("copy-is-the-original")) {
+    if (copied.ok() && !copied->empty()) {
       SYNOD_MARK("journal.sets-a-copy-aside");
       defect = Defect{next_set(kCopied, names), explain_copy(parts_.owner, *copied)};
     }

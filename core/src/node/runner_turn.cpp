@@ -3,7 +3,6 @@
 
 #include <synod/probe.hpp>
 
-#include "base/mutants.hpp"
 #include "node/runner.hpp"
 
 namespace synod {
@@ -67,10 +66,6 @@ void Runner::receive(std::span<Received> received) {
   turn([this, received] {
     for (Received& one : received) {
       ++stats_.messages_received;
-      if (SYNOD_MUTANT("turn-has-one-sender")) {
-        one.from = received.front().from;
-        one.incarnation = received.front().incarnation;
-      }
       if (const auto* note = std::get_if<protocol::Note>(&one.message)) {
         const bool ours = founded_ != ClusterId() && one.cluster == founded_;
         if (ours && replica_->knows(one.from)) hooks_.deliver(one.from, *note);

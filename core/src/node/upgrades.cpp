@@ -5,7 +5,6 @@
 
 #include <synod/status.hpp>
 
-#include "base/mutants.hpp"
 #include "node/sessions.hpp"
 
 namespace synod {
@@ -14,7 +13,6 @@ namespace {
 // Empty if the member is ready for that version.
 std::string obstacle_to(Version wanted, const VersionReport::Program& program) {
   if (!program.newest.has_value()) {
-    if (SYNOD_MUTANT("upgrade-ignores-silent-members")) return {};
     return " does not answer (it is down or cut off, or its program supports only format 6)";
   }
   if (program.health == StateHealth::kMissing) return " has no state";
@@ -91,7 +89,6 @@ void Upgrades::raise(VersionReport report, Done done) {
 void Upgrades::look_up_version() {
   const ReplicaView view = runner_.view();
   if (view.cluster_id != ClusterId()) seen_ = view.version.state;
-  if (SYNOD_MUTANT("new-entry-before-the-upgrade")) seen_ = view.supported.newest.state;
 }
 
 // The upgrade may have completed at another node.

@@ -6,8 +6,6 @@
 
 #include <synod/status.hpp>
 
-#include "base/mutants.hpp"
-
 namespace synod::client_detail {
 namespace {
 
@@ -180,7 +178,7 @@ const Request* ClientRequests::next_to_send(Timestamp now) {
   const bool is_late = now >= next->deadline;
   if (auto* const append = std::get_if<AppendMessage>(&next->request.what)) {
     if (append->entry.session.is_nil()) name(*append);
-    append->entry.is_first = !next->may_have_happened || SYNOD_MUTANT("client-repeats-as-first");
+    append->entry.is_first = !next->may_have_happened;
     append->certain = next->until_certain && is_late;
   }
   const Duration patience = doubled(options_.patience, next->attempts);

@@ -107,8 +107,6 @@ TEST(ProbeTest, NamesAreSortedAndDifferent) {
 TEST(MutantsTest, OnlyABuildThatHasThemHasThem) {
   EXPECT_FALSE(choose_mutant("no such mutant"));
   EXPECT_EQ(choose_mutant("quorum-minus-one"), has_mutants());
-  EXPECT_EQ(SYNOD_MUTANT("quorum-minus-one"), has_mutants());
-  EXPECT_FALSE(SYNOD_MUTANT("count-replies"));
 }
 
 }  // namespace

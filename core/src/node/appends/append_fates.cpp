@@ -7,8 +7,6 @@
 #include <synod/probe.hpp>
 #include <synod/status.hpp>
 
-#include "base/mutants.hpp"
-
 namespace synod {
 namespace {
 
@@ -73,10 +71,7 @@ void AppendFates::on_origin_change(const Entry& entry) {
 void AppendFates::end_by_fate(WaiterSlot slot) {
   AppendWaiter& waiter = waiters_[slot];
   const EntryId id = waiter.request.entry.id;
-  EntryFate fate = shared_.replica->fate_of(id);
-  if (fate == EntryFate::kHappened && SYNOD_MUTANT("install-hides-effects")) {
-    fate = EntryFate::kClosed;
-  }
+  const EntryFate fate = shared_.replica->fate_of(id);
   switch (fate) {
     case EntryFate::kHappened: {
       AppendReceipt receipt{id, {}, {}, true};

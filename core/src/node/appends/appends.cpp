@@ -5,8 +5,6 @@
 
 #include <synod/probe.hpp>
 
-#include "base/mutants.hpp"
-
 namespace synod {
 namespace {
 
@@ -230,7 +228,6 @@ void Appends::attempt_failed(WaiterSlot slot, AppendError error) {
   waiter.state = AppendWaiter::State::kPausing;
   waiter.taken_by = AppendWaiter::kNoDecoration;
   waiter.possible = waiter.possible || error.fate == Fate::kUnknown;
-  if (SYNOD_MUTANT("unknown-attempt-forgotten")) waiter.possible = false;
   const bool time_is_left = shared_.now < waiter.request.deadline;
   // A shared attempt may have ended at the deadline of the other append.
   const bool curable =

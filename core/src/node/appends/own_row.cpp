@@ -5,16 +5,13 @@
 #include <synod/retry.hpp>
 #include <synod/status.hpp>
 
-#include "base/mutants.hpp"
-
 namespace synod {
 
 // The clock keeps two starts of one configuration from drawing the same nonce: the second would
 // take its entries for repeats of the first one's.
 void OwnRow::draw() {
-  std::uint64_t nonce =
+  const std::uint64_t nonce =
       shared_.prng.next() ^ mix(static_cast<std::uint64_t>(shared_.now.microseconds()));
-  if (SYNOD_MUTANT("restart-keeps-its-row")) nonce = shared_.options.replica.id.value();
   origin_ = Origin(nonce);
 }
 

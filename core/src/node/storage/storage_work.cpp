@@ -5,8 +5,6 @@
 
 #include <synod/probe.hpp>
 
-#include "base/mutants.hpp"
-
 namespace synod {
 
 StorageWork::StorageWork(const RunnerShared& shared, StorageDriver& driver, Runtime& runtime,
@@ -28,7 +26,6 @@ void StorageWork::recover(const Loaded& loaded) {
   for (const Record& record : loaded.records) {
     if (holds_entry(record)) schedule_.entries_written(size_of(record));
   }
-  if (SYNOD_MUTANT("start-forgets-the-length-of-the-log")) schedule_.checkpoint_written({});
   if (loaded.wants_checkpoint) schedule_.make_due();
   if (loaded.snapshot.has_value()) schedule_.saved(*loaded.snapshot);
 }

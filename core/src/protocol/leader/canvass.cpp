@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "base/mutants.hpp"
-
 namespace synod::protocol {
 
 void Canvass::stand_back(NodeId candidate) {
@@ -19,15 +17,14 @@ void Canvass::gone(NodeId node) {
 bool Canvass::take_turn(const Electorate* electorate, RoundNum applied) {
   const std::optional<int> better =
       electorate != nullptr ? rank(*electorate, applied) : std::nullopt;
-  if (!better.has_value() || SYNOD_MUTANT("lost-leader-leaves-entries")) {
+  if (!better.has_value()) {
     vacant_since_ = turn_ = Timestamp::max();
     return false;
   }
   vacant_since_ = std::min(vacant_since_, shared_.now);
   // Even the first candidate waits a little: the echoes of better ones may be on their way.
   const Duration step = shared_.pace.patience(shared_.options.back_off);
-  const bool goes_last =
-      shared_.now < goes_last_until_ && !SYNOD_MUTANT("failed-leader-goes-first");
+  const bool goes_last = shared_.now < goes_last_until_;
   const int place = goes_last ? places_back_ : *better;
   turn_ = std::max(vacant_since_, not_before_).after(place * step + step / 8);
   if (shared_.now < turn_) return false;
@@ -66,8 +63,7 @@ std::optional<int> Canvass::rank(const Electorate& electorate, RoundNum applied)
   }
   if (lacks_much) better += static_cast<int>(electorate.members().size());
   const bool is_quorum =
-      (electorate.is_phase1_quorum(vacant) && electorate.is_phase2_quorum(reached)) ||
-      SYNOD_MUTANT("campaigns-unasked");
+      electorate.is_phase1_quorum(vacant) && electorate.is_phase2_quorum(reached);
   return is_quorum ? std::optional(better) : std::nullopt;
 }
 

@@ -4,8 +4,6 @@
 
 #include <synod/probe.hpp>
 
-#include "base/mutants.hpp"
-
 namespace synod::protocol {
 
 void Leadership::shown(const CoordNum& coord, Duration trust) {
@@ -28,13 +26,13 @@ void Leadership::on(NodeId from, Incarnation incarnation, const PeerReport& repo
   // A report with a lower promise predates the leader's campaign.
   const bool is_later = report.promised >= trusted_ || incarnation != trusted_.incarnation;
   const bool has_resigned = from == trusted_.proposer && is_later && shared_.now < until_;
-  if (!has_resigned || SYNOD_MUTANT("resigned-leader-is-trusted")) return;
+  if (!has_resigned) return;
   SYNOD_MARK("leadership.leader-says-that-it-resigned");
   until_ = Timestamp();
 }
 
 void Leadership::heard_by(NodeId from, bool hears) {
-  if (from == trusted_.proposer) is_heard_ = hears || SYNOD_MUTANT("unheard-node-takes-no-detour");
+  if (from == trusted_.proposer) is_heard_ = hears;
 }
 
 void Leadership::gone(NodeId node) {

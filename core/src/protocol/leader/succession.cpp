@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "base/mutants.hpp"
-
 namespace synod::protocol {
 
 void Succession::begin(NodeId successor) {
@@ -38,7 +36,7 @@ std::optional<TransferRequest> Succession::pursue(const Leader& leader) {
   if (wish_->asked == CoordNum()) wish_->asked = leader.coord;
   if (leader.id() == wish_->successor) {
     end({});
-  } else if (leader.coord > wish_->asked && !SYNOD_MUTANT("transfer-unseats-every-leader")) {
+  } else if (leader.coord > wish_->asked) {
     end("node " + to_string(leader.id()) + " won an election meanwhile: check the status of node " +
         to_string(wish_->successor));
   } else if (shared_.now >= wish_->give_up_at) {
@@ -81,8 +79,7 @@ TransferRequest Succession::dated_for(NodeId receiver, TransferRequest request) 
 bool Succession::is_late(const TransferRequest& request) const {
   const Timestamp left_after(static_cast<std::int64_t>(request.last_beat));
   // An earlier process of this node, with another clock, may have sent the beat.
-  return (left_after < shared_.now.after(-time_limit()) || left_after > shared_.now) &&
-         !SYNOD_MUTANT("late-transfer-request-counts");
+  return left_after < shared_.now.after(-time_limit()) || left_after > shared_.now;
 }
 
 // A node that still wants the transfer repeats its request.
@@ -103,8 +100,7 @@ NodeId Succession::due_successor(const CoordNum& coord) const {
   if (!request_.has_value() || request_->message.coord != coord || !is_current(*request_))
     return {};
   const NodeId successor = request_->message.successor;
-  const Timestamp since = SYNOD_MUTANT("hands-over-to-the-dead") ? Timestamp() : request_->first_at;
-  return obstacle(successor, since) == nullptr ? successor : NodeId();
+  return obstacle(successor, request_->first_at) == nullptr ? successor : NodeId();
 }
 
 NodeId Succession::best_successor() const {

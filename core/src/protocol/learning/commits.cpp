@@ -7,8 +7,6 @@
 #include <synod/detail/check.hpp>
 #include <synod/probe.hpp>
 
-#include "base/mutants.hpp"
-
 namespace synod::protocol {
 
 void Commits::on(NodeId from, const Commit& message) {
@@ -79,7 +77,6 @@ inline const HeldRun* Commits::resolve(const CommitRun& run, RoundNum round, Nod
   if (known != nullptr && known->at(round).id != id) violate_by_two_entries(round, id, told_by);
   if (known != nullptr || round <= learner_.applied()) return nullptr;
   const HeldRun* const accepted = acceptor_.accepted(round);
-  if (accepted != nullptr && SYNOD_MUTANT("commit-by-id-without-number")) return accepted;
   const bool held = accepted != nullptr && accepted->coord >= run.coord;
   if (held && accepted->at(round).id == id) return accepted;
   if (held && accepted->coord == run.coord) {

@@ -4,8 +4,6 @@
 
 #include <synod/probe.hpp>
 
-#include "base/mutants.hpp"
-
 namespace synod::protocol {
 
 void Fetcher::settled_elsewhere(NodeId peer, RoundNum round) {
@@ -33,7 +31,6 @@ void Fetcher::gap_below(RoundNum round, NodeId peer) {
 // overtaken the last question, so that one is probably lost, and this peer would answer.
 void Fetcher::echoed_by(NodeId peer, Timestamp sent_at) {
   if (attempts_ < 3 || sent_at < asked_at_ || came_empty_ || receiver_.is_fetching()) return;
-  if (SYNOD_MUTANT("echo-ends-no-wait")) return;
   unanswered_.erase(peer);
   turn_to(peer);
 }
@@ -140,7 +137,6 @@ void Fetcher::ask_around(RoundNum applied, const std::vector<NodeId>& peers) {
   if (shared_.now < due || asking) return;
   SYNOD_MARK("fetcher.asks-around");
   heard();
-  if (SYNOD_MUTANT("missed-commit-stays-missed")) return;
   source_ = NodeId(0);
   ask(applied, peers);
   asked_around_ = true;

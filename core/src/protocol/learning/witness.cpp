@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "base/add_once.hpp"
-#include "base/mutants.hpp"
 
 namespace synod::protocol {
 
@@ -49,7 +48,7 @@ void Witness::on(NodeId from, Incarnation incarnation, const Acceptance& accepta
 // Acceptances at different numbers do not add up: only a quorum at one number chooses an entry.
 Witness::Tally* Witness::tally_of(RoundNum round, const CoordNum& coord) {
   if (Tally* const known = tallies_.find(round)) {
-    if (known->coord == coord || SYNOD_MUTANT("learner-counts-any-number")) return known;
+    if (known->coord == coord) return known;
     if (known->coord > coord) return nullptr;
     bytes_ -= known->bytes();
   }
@@ -60,7 +59,7 @@ void Witness::report_if_chosen(RoundNum round, const Tally& tally,
                                std::vector<PlacedEntry>& chosen) const {
   const ElectoratePtr& electorate = electorates_.at(round);
   if (!tally.entry.has_value() || electorate == nullptr) return;
-  if (electorate->is_phase2_quorum(tally.accepted) || SYNOD_MUTANT("learner-needs-no-quorum")) {
+  if (electorate->is_phase2_quorum(tally.accepted)) {
     chosen.push_back({round, tally.coord, *tally.entry});
   }
 }

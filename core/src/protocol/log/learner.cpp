@@ -5,7 +5,6 @@
 #include <synod/detail/check.hpp>
 #include <synod/hash.hpp>
 #include <synod/probe.hpp>
-#include "base/mutants.hpp"
 
 namespace synod::protocol {
 
@@ -45,7 +44,7 @@ void Learner::keep(const PlacedRun& run, const std::optional<std::uint64_t>& hel
   SYNOD_CHECK(log_.count() == before + run.end().above(run.first), "a committed entry stays");
   pending_ += run.entries.size();
   gaps_stale_ = true;
-  if (held_by.has_value() || replaying_ || SYNOD_MUTANT("mark-passes-unlearned")) return;
+  if (held_by.has_value() || replaying_) return;
   // Without these records, a replay would take an older acceptance for the committed entry (H18).
   SYNOD_MARK("learner.committed-and-not-accepted");
   const Timestamp by = shared_.now.after(shared_.options.lazy_after);
@@ -101,11 +100,8 @@ bool Learner::pass_time(RoundNum round, const Entry& entry) {
   TimeStep step;
   if (!decode(entry.payload, step)) return false;
   // Two leaders may have measured the same stretch.
-  if (step.after != time_step_ && !SYNOD_MUTANT("time-step-names-no-other")) return false;
+  if (step.after != time_step_) return false;
   time_step_ = round;
-  if (SYNOD_MUTANT("time-by-own-options")) {
-    step.passed = std::min(step.passed, shared_.options.quorum_timeout);
-  }
   origins_.pass(step.after, step.passed);
   return true;
 }
@@ -129,10 +125,9 @@ ApplyResult Learner::apply(Applied& step) {
   if (entry.tag != 0 && !step.skipped.has_value() && !version_.includes(version_of(entry))) {
     version_ = version_.raised_to(version_of(entry));
     upgraded_in_ = round;
-    if (!shared_.versions.contains(version_) && !SYNOD_MUTANT("old-program-goes-on")) return {};
+    if (!shared_.versions.contains(version_)) return {};
   }
-  const RoundNum told = SYNOD_MUTANT("state-is-told-another-round") ? round.next() : round;
-  ApplyResult result = step.skipped.has_value() ? ApplyResult() : state_.apply(told, entry);
+  ApplyResult result = step.skipped.has_value() ? ApplyResult() : state_.apply(round, entry);
   if (step.skipped.has_value()) {
     state_.skip(round, entry, *step.skipped);
   } else if (!result.ejected && origins_.is_session(entry.id.origin)) {
@@ -228,7 +223,7 @@ void Learner::forget_old(RoundNum needed_from) {
 }
 
 void Learner::drop_state() {
-  has_state_ = SYNOD_MUTANT("ejected-node-applies");
+  has_state_ = false;
   state_.drop();
 }
 
@@ -237,7 +232,7 @@ void Learner::restart(RoundNum round, std::uint64_t digest, RoundNum time_step, 
   applied_ = round;
   digest_ = digest;
   time_step_ = time_step;
-  if (!SYNOD_MUTANT("origins-not-in-snapshot")) origins_ = std::move(origins);
+  origins_ = std::move(origins);
   has_state_ = true;
   log_.drop_below(round.next());
   retained_from_ = round.next();

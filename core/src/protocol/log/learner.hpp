@@ -64,10 +64,7 @@ class Learner {
 
   // The round to apply next. 0 if its entry is unknown, or if there is no state.
   [[nodiscard]] RoundNum next() const {
-    RoundNum round = applied_.next();
-    while (SYNOD_MUTANT("apply-skips-hole") && round < log_.end() && settled(round) == nullptr) {
-      round = round.next();
-    }
+    const RoundNum round = applied_.next();
     return has_state_ && settled(round) != nullptr ? round : RoundNum(0);
   }
   // Applies `step.placed`, and adds to `step` the outcome. Requires: its round is next(). If the

@@ -7,8 +7,6 @@
 
 #include <synod/probe.hpp>
 
-#include "base/mutants.hpp"
-
 namespace synod::protocol {
 
 void Timekeeper::follow(RoundNum step) {
@@ -33,7 +31,6 @@ void Timekeeper::on(NodeId from, Incarnation incarnation, const TimeAnswer& answ
 // The longest duration that a majority of the acceptors has measured. Quorums may be smaller, or
 // larger than what is alive.
 Duration Timekeeper::measured(const Electorate& electorate) const {
-  if (SYNOD_MUTANT("time-by-the-leader")) return passed();
   std::vector<Answer> answers = answers_;
   answers.push_back({shared_.options.id, shared_.options.incarnation, passed()});
   std::ranges::sort(answers, std::greater(), &Answer::passed);
@@ -41,10 +38,7 @@ Duration Timekeeper::measured(const Electorate& electorate) const {
   for (const Answer& answer : answers) {
     reached |= electorate.bit_of(answer.node, answer.incarnation);
     const auto clocks = static_cast<std::size_t>(std::popcount(reached));
-    if (2 * clocks > electorate.acceptors().size() ||
-        (SYNOD_MUTANT("time-by-a-small-quorum") && electorate.is_phase2_quorum(reached))) {
-      return answer.passed;
-    }
+    if (2 * clocks > electorate.acceptors().size()) return answer.passed;
   }
   return Duration::zero();
 }

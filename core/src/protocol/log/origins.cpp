@@ -5,8 +5,6 @@
 
 #include <synod/probe.hpp>
 
-#include "base/mutants.hpp"
-
 namespace synod::protocol {
 namespace {
 
@@ -74,7 +72,7 @@ const Origins::Row* Origins::row(const OriginId& name) const {
   const auto found = std::ranges::lower_bound(rows_, name.round, {},
                                               [](const Row& row) { return row.name.round; });
   const bool same = found != rows_.end() && found->name.round == name.round;
-  return same && (found->name == name || SYNOD_MUTANT("rows-without-keys")) ? &*found : nullptr;
+  return same && found->name == name ? &*found : nullptr;
 }
 
 Origins::Row* Origins::row(const OriginId& name) {
@@ -175,17 +173,15 @@ std::optional<SkipReason> Origins::admit(RoundNum round, const Entry& entry) {
   Row* const origin = row(id.origin);
   if (origin == nullptr) {
     SYNOD_MARK("origins.entry-without-a-row");
-    if (SYNOD_MUTANT("unknown-origin-appends")) return std::nullopt;
     return SkipReason::kNoOrigin;
   }
   origin->idle.use(round);
   std::optional<SkipReason> reason;
-  if (id.number < origin->low && !SYNOD_MUTANT("released-appends-again")) {
+  if (id.number < origin->low) {
     SYNOD_MARK("origins.entry-was-released");
     reason = SkipReason::kReleased;
   } else if (const Run* known = origin->find(id.number); known != nullptr) {
     reason = known->happened ? SkipReason::kRepeat : SkipReason::kClosed;
-    if (SYNOD_MUTANT("repeat-not-filtered")) reason.reset();
   } else {
     origin->add(id.number, true);
   }

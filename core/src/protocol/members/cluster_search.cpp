@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "base/add_once.hpp"
-#include "base/mutants.hpp"
 #include "protocol/members/founders_vote.hpp"
 
 namespace synod::protocol {
@@ -15,10 +14,8 @@ ClusterSearch::ClusterSearch(Shared& shared)
 
 bool ClusterSearch::heard(const Speaker& speaker, const GenesisNote& note) {
   if (answers_.size() >= shared_.options.limits.members_max) answers_.clear();
-  const bool reaches = note.reaches == shared_.options.incarnation ||
-                       (SYNOD_MUTANT("any-memory-is-reached") && note.reaches.has_value());
-  const bool counts = speaker.reached || speaker.cluster == shared_.options.cluster_id ||
-                      SYNOD_MUTANT("believes-who-calls");
+  const bool reaches = note.reaches == shared_.options.incarnation;
+  const bool counts = speaker.reached || speaker.cluster == shared_.options.cluster_id;
   answers_[speaker.id] = {speaker.cluster, *note.map, counts, note.lives, reaches, shared_.now};
   // If all founders are needed, one that has a cluster prevents a second founding by not voting.
   const bool is_needed = speaker.reached && !shared_.options.found_by_quorum &&
@@ -37,7 +34,6 @@ bool ClusterSearch::is_listed(NodeId id) const {
 }
 
 bool ClusterSearch::is_ours(ClusterId cluster) const {
-  if (SYNOD_MUTANT("joins-any-cluster")) return true;
   if (shared_.options.cluster_id != ClusterId()) return cluster == shared_.options.cluster_id;
   bool lives = false;
   bool reaches = false;

@@ -4,8 +4,6 @@
 
 #include <synod/detail/check.hpp>
 
-#include "base/mutants.hpp"
-
 namespace synod::protocol {
 
 namespace {
@@ -87,10 +85,6 @@ std::string FoundersVote::on(NodeId from, const GenesisPropose& propose) {
     vote_ = {propose.coord, propose.coord, propose.map};
     record();
   }
-  if (SYNOD_MUTANT("founder-accepts-before-sync")) {
-    shared_.outbox.send(from, GenesisAcceptance{propose.coord});
-    return {};
-  }
   shared_.outbox.send_after_records(from, GenesisAcceptance{propose.coord});
   return {};
 }
@@ -108,9 +102,7 @@ void FoundersVote::wait_for_turn() { not_before_ = shared_.now.after(turn_of_own
 void FoundersVote::campaign(const GenesisMap& terms) {
   SYNOD_CHECK(!campaign_.has_value(), "no second bid can begin");
   campaign_ = Campaign{};
-  const std::uint64_t promised =
-      SYNOD_MUTANT("founder-bids-below-its-promise") ? 0 : vote_.promised.counter;
-  campaign_->coord = {std::max(promised, counter_seen_) + 1, shared_.options.id,
+  campaign_->coord = {std::max(vote_.promised.counter, counter_seen_) + 1, shared_.options.id,
                       shared_.options.incarnation};
   campaign_->terms = terms;
   // This node's own earlier acceptance counts as a report in phase 1.
@@ -142,7 +134,6 @@ void FoundersVote::ask() {
 void FoundersVote::on(NodeId from, const GenesisPromise& promise) {
   if (!campaign_.has_value() || campaign_->proposes || promise.coord != campaign_->coord) return;
   campaign_->votes.insert(from);
-  if (SYNOD_MUTANT("founder-ignores-what-was-accepted")) return;
   if (promise.accepted.has_value() && promise.accepted_at > campaign_->bound_at) {
     campaign_->bound_at = promise.accepted_at;
     campaign_->map = promise.accepted;
@@ -173,8 +164,6 @@ void FoundersVote::written(std::uint64_t sequence) {
 
 // The own vote is always among them, so the bidder has recorded each step before the next.
 bool FoundersVote::has_enough_votes() const {
-  const std::size_t founders = shared_.options.founders.members.size();
-  if (SYNOD_MUTANT("majority-founds")) return campaign_->votes.size() * 2 > founders;
   return campaign_->own_sequence == 0 &&
          are_enough_to_found({campaign_->votes.begin(), campaign_->votes.end()}, shared_.options);
 }

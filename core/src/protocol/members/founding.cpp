@@ -5,7 +5,6 @@
 #include <synod/probe.hpp>
 
 #include "base/add_once.hpp"
-#include "base/mutants.hpp"
 
 namespace synod::protocol {
 
@@ -44,8 +43,7 @@ bool Founding::may_vote() const { return may_found() && shared_.now >= listens_u
 
 bool Founding::may_found() const {
   return !map_.has_value() && !is_replacement_ && shared_.options.cluster_id == ClusterId() &&
-         (!search_.forbids_to_found() || SYNOD_MUTANT("founds-beside-a-cluster")) &&
-         votes_on_the_map(shared_.options.id);
+         !search_.forbids_to_found() && votes_on_the_map(shared_.options.id);
 }
 
 bool Founding::votes_on_the_map(NodeId id) const {
@@ -239,9 +237,8 @@ Timestamp Founding::deadline() const {
 
 // Two lists with one address in common would otherwise found one cluster of both.
 Founding::Founder* Founding::voter(const Speaker& speaker) {
-  const bool counts = speaker.reached || SYNOD_MUTANT("believes-who-calls");
   Founder* const founder =
-      may_found() && counts && votes_on_the_map(speaker.id) ? find(speaker.id) : nullptr;
+      may_found() && speaker.reached && votes_on_the_map(speaker.id) ? find(speaker.id) : nullptr;
   if (founder == nullptr) return nullptr;
   founder->incarnation = speaker.incarnation;
   founder->differs = speaker.cluster != shared_.options.cluster;
@@ -255,8 +252,7 @@ bool Founding::takes_bid(const Speaker& speaker, const CoordNum& coord, const Ge
   founder->differs = !same_terms(map, terms());
   // So the bid of the founder with the oldest program wins.
   if (!shared_.versions.contains(map.version)) return false;
-  const bool votes = may_vote() || SYNOD_MUTANT("listening-founder-votes");
-  return !founder->differs && votes;  // The founder asks again.
+  return !founder->differs && may_vote();  // The founder asks again.
 }
 
 void Founding::on(const Speaker& speaker, const GenesisPrepare& prepare) {

@@ -7,7 +7,6 @@
 
 #include <synod/message.hpp>
 
-#include "base/mutants.hpp"
 #include "protocol/members/cluster_search.hpp"
 #include "protocol/members/founders_vote.hpp"
 #include "protocol/shared/shared.hpp"
@@ -25,9 +24,7 @@ class Founding {
   // The map, once it is complete.
   [[nodiscard]] const GenesisMap* complete_map() const { return map_ ? &*map_ : nullptr; }
   void restore(const GenesisRecord& record) { map_ = record.map; }
-  void restore(const GenesisVoteRecord& record) {
-    if (!SYNOD_MUTANT("founder-forgets-its-vote")) vote_.restore(record);
-  }
+  void restore(const GenesisVoteRecord& record) { vote_.restore(record); }
   // This memory takes the place of a damaged one: it never founds a cluster, it finds one.
   // Otherwise founders that are all damaged would begin anew, without what they acknowledged.
   void replaces_a_memory() { is_replacement_ = true; }

@@ -4,8 +4,6 @@
 
 #include <synod/probe.hpp>
 
-#include "base/mutants.hpp"
-
 namespace synod::protocol {
 
 bool Participant::update() {
@@ -35,11 +33,10 @@ Participant::Verdict Participant::judge() {
   }
   if (!from.has_value()) {
     if (electorates_.needs_no_memory(shared_.options.id)) return active_from(RoundNum(1));
-    return SYNOD_MUTANT("empty-journal-votes") ? active_from({}) : exclusion();
+    return exclusion();
   }
   if (*from == RoundNum(1)) return active_from(*from);
-  const bool caught_up =
-      learner_.durably_applied() >= from->previous() || SYNOD_MUTANT("votes-before-caught-up");
+  const bool caught_up = learner_.durably_applied() >= from->previous();
   if (caught_up && !is_admitted) {
     admitted_from_ = *from;
     SYNOD_MARK("replica.new-memory-votes");
@@ -83,9 +80,7 @@ Participant::Verdict Participant::exclusion() const {
 // A replaced memory keeps voting until the change takes effect: the earlier rounds may need it.
 bool Participant::counts_in_next_round() const {
   const ElectoratePtr& next = electorates_.at(learner_.applied().next());
-  return next != nullptr &&
-         next->incarnation_of(shared_.options.id) == shared_.options.incarnation &&
-         !SYNOD_MUTANT("replaced-memory-stops-early");
+  return next != nullptr && next->incarnation_of(shared_.options.id) == shared_.options.incarnation;
 }
 
 // Whether this memory ever counted.

@@ -4,8 +4,6 @@
 
 #include <synod/probe.hpp>
 
-#include "base/mutants.hpp"
-
 namespace synod::protocol {
 
 void Readmission::announce(const std::vector<NodeId>& members) {
@@ -60,7 +58,6 @@ Readmission::Candidate& Readmission::candidate_of(NodeId node) {
 }
 
 void Readmission::vouch(NodeId leader) {
-  if (SYNOD_MUTANT("no-member-vouches")) return;
   std::erase_if(candidates_, [&](const Candidate& candidate) {
     if (!candidate.answered || shared_.now < candidate.vouch_at) return false;
     if (!electorates_.has_member(candidate.node)) return false;
@@ -143,14 +140,12 @@ std::optional<Readmission::Due> Readmission::due() {
   if (settled > 0) SYNOD_MARK("readmission.other-leader-was-first");
   for (const Candidate& candidate : candidates_) {
     // The node may have stopped since, and start with the memory that counts.
-    const bool is_stale =
-        shared_.now > candidate.vouch_at && !SYNOD_MUTANT("admits-on-an-old-proof");
+    const bool is_stale = shared_.now > candidate.vouch_at;
     if (!candidate.answered || is_stale) continue;
     // After a recovery, such a node has asked before it became a member. A proposer that waited for
     // its admission to bind could leave the cluster without a leader to settle those rounds.
     if (electorates_.needs_no_memory(candidate.node)) continue;
-    if (!electorates_.has_member(candidate.node) && !SYNOD_MUTANT("admits-before-it-is-wanted"))
-      continue;
+    if (!electorates_.has_member(candidate.node)) continue;
     return Due{{candidate.node, candidate.expected, candidate.incarnation}, candidate.answered_at};
   }
   return std::nullopt;

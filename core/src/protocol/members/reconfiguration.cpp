@@ -5,8 +5,6 @@
 
 #include <synod/probe.hpp>
 
-#include "base/mutants.hpp"
-
 namespace synod::protocol {
 
 // Why the members that the state wants do not take part yet, for a person.
@@ -90,7 +88,7 @@ std::optional<MembersChange> Reconfiguration::due(bool leads) {
   const std::vector<NodeId> missing = electorates_.missing();
   const bool has_task = wanted != nullptr && leads;
   if (!has_task) times_asked_ = 0;
-  if (!has_task || !readmission_.silent(missing).empty() || SYNOD_MUTANT("members-never-change")) {
+  if (!has_task || !readmission_.silent(missing).empty()) {
     ask_at_ = Timestamp::max();
     return std::nullopt;
   }
@@ -123,7 +121,7 @@ std::optional<MembersChange> Reconfiguration::due(bool leads) {
            (is_new || can_start_empty || peers_.has_heard(member.id, counts, asked_at_));
   });
   const bool lives = next.is_phase1_quorum(heard) && next.is_phase2_quorum(heard) && has_proposer;
-  if (!lives && !SYNOD_MUTANT("changes-to-silent-members")) return std::nullopt;
+  if (!lives) return std::nullopt;
   asked_at_ = Timestamp::max();
   ask_at_ = shared_.now.after(shared_.jittered(shared_.options.campaign_timeout * 4));
   return change;

@@ -3,14 +3,13 @@
 #include <algorithm>
 
 #include "base/add_once.hpp"
-#include "base/mutants.hpp"
 
 namespace synod::protocol {
 
 bool Sources::knows(NodeId id) {
   const std::vector<NodeId>& others = all();
   return std::find(others.begin(), others.end(), id) != others.end() ||
-         electorates_.last_chosen(id) != Incarnation(0) || SYNOD_MUTANT("anybody-leads");
+         electorates_.last_chosen(id) != Incarnation(0);
 }
 
 std::vector<NodeId> Sources::find() const {

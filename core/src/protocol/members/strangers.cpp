@@ -7,8 +7,6 @@
 #include <synod/hash.hpp>
 #include <synod/probe.hpp>
 
-#include "base/mutants.hpp"
-
 namespace synod::protocol {
 
 void Strangers::called_by(NodeId caller) {
@@ -58,9 +56,7 @@ bool Strangers::trusts(NodeId caller) const {
 }
 
 std::vector<NodeId> Strangers::with_trusted(std::vector<NodeId> known) const {
-  if (is_stranded() && !SYNOD_MUTANT("ejected-node-asks-no-stranger")) {
-    known.insert(known.end(), asked_.begin(), asked_.end());
-  }
+  if (is_stranded()) known.insert(known.end(), asked_.begin(), asked_.end());
   return known;
 }
 
@@ -76,10 +72,7 @@ bool Strangers::is_in_doubt() const {
   return shared_.now < ask_at_.after(4 * std::max(shared_.options.idle_interval, patience()));
 }
 
-bool Strangers::is_stranded() const {
-  if (SYNOD_MUTANT("asks-no-stranger")) return false;
-  return is_in_doubt() && doubt_->waited >= patience();
-}
+bool Strangers::is_stranded() const { return is_in_doubt() && doubt_->waited >= patience(); }
 
 Duration Strangers::patience() const {
   return shared_.pace.patience(shared_.options.quorum_timeout);

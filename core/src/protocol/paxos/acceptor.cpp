@@ -6,7 +6,6 @@
 #include <synod/detail/check.hpp>
 #include <synod/hash.hpp>
 #include <synod/probe.hpp>
-#include "base/mutants.hpp"
 
 namespace synod::protocol {
 
@@ -49,10 +48,7 @@ bool Acceptor::reasonable(const CoordNum& coord) const {
   return coord.counter <= base || coord.counter - base <= shared_.options.limits.counter_jump_max;
 }
 
-bool Acceptor::is_outranked(const CoordNum& coord) const {
-  if (SYNOD_MUTANT("number-without-proposer")) return coord.counter < promised_.counter;
-  return coord < promised_;
-}
+bool Acceptor::is_outranked(const CoordNum& coord) const { return coord < promised_; }
 
 bool Acceptor::is_barred(const CoordNum& coord) {
   if (!lessor_.bars(coord)) return false;
@@ -62,8 +58,7 @@ bool Acceptor::is_barred(const CoordNum& coord) {
 
 // A node that missed the election, and fetched all entries since, has not promised to this leader.
 void Acceptor::grant(const LeaseRequest& request) {
-  const bool is_late = is_outranked(request.coord) && !SYNOD_MUTANT("grant-at-any-promise");
-  if (!reasonable(request.coord) || is_late || is_barred(request.coord)) return;
+  if (!reasonable(request.coord) || is_outranked(request.coord) || is_barred(request.coord)) return;
   if (request.coord > promised_) {
     note_counter(request.coord);
     promised_ = request.coord;
@@ -88,7 +83,7 @@ Conflict Acceptor::conflict_with(CoordNum coord, RoundNum round) const {
 Acceptor::PrepareAnswer Acceptor::prepare(const Prepare& prepare) {
   if (!reasonable(prepare.coord)) return std::monostate();
   note_counter(prepare.coord);
-  if (is_outranked(prepare.coord) && !SYNOD_MUTANT("prepare-without-promise-check")) {
+  if (is_outranked(prepare.coord)) {
     SYNOD_MARK("acceptor.prepare-outranked");
     return conflict_with(prepare.coord, prepare.round);
   }
@@ -97,8 +92,7 @@ Acceptor::PrepareAnswer Acceptor::prepare(const Prepare& prepare) {
     SYNOD_MARK("acceptor.prepare-repeated");
     return Promising{};
   }
-  if (!SYNOD_MUTANT("grant-lets-a-prepare-pass") && is_barred(prepare.coord))
-    return std::monostate();
+  if (is_barred(prepare.coord)) return std::monostate();
 
   CandidateVote vote;
   try {
@@ -122,8 +116,8 @@ Acceptor::PrepareAnswer Acceptor::prepare(const Prepare& prepare) {
 // outranks all other reports, and that no proposer has. That is safe whether or not the node
 // accepted it: no other entry can be chosen in this round.
 std::optional<PlacedEntry> Acceptor::report_on(RoundNum round, const CoordNum& asked) const {
-  const bool only_accepted = round <= learner_.applied() || SYNOD_MUTANT("promise-omits-committed");
-  if (const PlacedRun* const committed = only_accepted ? nullptr : learner_.settled(round)) {
+  const bool is_applied = round <= learner_.applied();
+  if (const PlacedRun* const committed = is_applied ? nullptr : learner_.settled(round)) {
     return PlacedEntry{round, {asked.counter + 1, NodeId(0), Incarnation(0)}, committed->at(round)};
   }
   const HeldRun* const accepted = accepted_.find(round);
@@ -135,11 +129,7 @@ std::vector<Promise> Acceptor::pages(const Prepare& prepare, VoteSections vote) 
   std::vector<Promise> pages(1);
   // The promise covers no round that the candidate can fetch: the acceptor may have dropped those
   // acceptances (H17).
-  const RoundNum settled_to =
-      SYNOD_MUTANT("promise-omits-committed") ? learner_.applied() : learner_.settled_to();
-  const RoundNum speaks_from = SYNOD_MUTANT("speaks-for-applied-rounds")
-                                   ? prepare.round
-                                   : std::max(prepare.round, settled_to.next());
+  const RoundNum speaks_from = std::max(prepare.round, learner_.settled_to().next());
   std::size_t bytes = 0;
   for (RoundNum round = speaks_from, end = votes_end(); round < end; round = round.next()) {
     std::optional<PlacedEntry> report = report_on(round, prepare.coord);
@@ -174,13 +164,13 @@ Acceptor::Accepting Acceptor::accept(const CoordNum& coord, RoundNum first, cons
   Accepting result;
   if (!reasonable(coord)) return result;
   note_counter(coord);
-  if (is_outranked(coord) && !SYNOD_MUTANT("accept-without-promise-check")) {
+  if (is_outranked(coord)) {
     SYNOD_MARK("acceptor.proposal-outranked");
     result.conflict = conflict_with(coord, first);
     return result;
   }
   // Accepting would raise the promise.
-  if (!SYNOD_MUTANT("grant-lets-a-proposal-pass") && is_barred(coord)) return result;
+  if (is_barred(coord)) return result;
   const PlacedRun run(first, coord, entries);
   RoundNum new_from = first;
   RoundNum round = first;
@@ -236,9 +226,7 @@ inline Acceptor::Judged Acceptor::judge(const CoordNum& coord, RoundNum round, c
   // The voter may refuse neither a built-in entry nor one that may be chosen already. No node can
   // apply later rounds before this one, so a refusal would stall the cluster.
   const bool is_refusable = entry.kind == EntryKind::kState || entry.kind == EntryKind::kComponent;
-  const bool is_of_another = coord.proposer != shared_.options.id;
-  const bool may_refuse =
-      (is_refusable && !is_bound) || (is_of_another && SYNOD_MUTANT("voter-refuses-what-binds"));
+  const bool may_refuse = is_refusable && !is_bound;
   if (!vote.yea && may_refuse) {
     result.rejected.push_back({coord, round, std::move(vote.sections)});
     return Judged::kNothingToKeep;
@@ -285,16 +273,10 @@ inline void Acceptor::add_acceptance(const CoordNum& coord, RoundNum round, Vote
   result.accepted.emplace_back(coord, round, 1u, std::move(vote));
 }
 
-void Acceptor::installed(RoundNum round) {
-  drop_applied(round);
-  if (SYNOD_MUTANT("install-drops-accepts")) accepted_.drop_from(round.next());
-  if (SYNOD_MUTANT("install-lowers-promise")) promised_ = CoordNum{};
-}
+void Acceptor::installed(RoundNum round) { drop_applied(round); }
 
 void Acceptor::restore(const PromiseRecord& record) {
-  if (SYNOD_MUTANT("replay-forgets-promise")) return;
   promised_ = std::max(promised_, record.coord);
-  if (SYNOD_MUTANT("reuse-number-after-restart")) return;
   counter_seen_ = std::max(counter_seen_, promised_.counter);
 }
 
@@ -302,7 +284,6 @@ void Acceptor::restore(const AcceptedRecord& record) {
   const PlacedRun& run = record.run;
   // Accepting raises the promise without a PromiseRecord, so the replay must raise it too.
   restore(PromiseRecord{run.coord});
-  if (SYNOD_MUTANT("replay-forgets-acceptances")) return;
   for (RoundNum at = std::max(run.first, accepted_.first()); at < run.end(); at = at.next()) {
     const HeldRun* const before = accepted_.find(at);
     if (before == nullptr || before->coord <= run.coord) accepted_.put(run.part(at, at.next()), 0);
@@ -319,10 +300,8 @@ void Acceptor::end_replay() {
 }
 
 void Acceptor::write_anew() {
-  const bool whole = !SYNOD_MUTANT("checkpoint-without-promise");
-  if (whole) shared_.outbox.record(PromiseRecord{promised_});
+  shared_.outbox.record(PromiseRecord{promised_});
   lessor_.write_anew();
-  if (SYNOD_MUTANT("checkpoint-without-acceptances")) return;
   accepted_.renew(accepted_.first(), shared_.outbox.sequence(),
                   [this](const PlacedRun& run) { shared_.outbox.record(AcceptedRecord{run}); });
 }

@@ -6,7 +6,6 @@
 #include <synod/detail/check.hpp>
 #include <synod/probe.hpp>
 
-#include "base/mutants.hpp"
 #include "protocol/shared/shared.hpp"
 
 namespace synod::protocol {
@@ -30,9 +29,7 @@ bool reasonable(const Promise& page) {
 Mandate::Added Mandate::add(NodeId from, Incarnation incarnation, const Promise& page) {
   if (!reasonable(page)) return Added::kNothing;
   // The lower rounds are settled, whichever nodes promise later, so drop their reported entries.
-  if (electing_ || SYNOD_MUTANT("late-promise-settles-rounds")) {
-    forced_.drop_below(std::max(first_, page.speaks_from));
-  }
+  if (electing_) forced_.drop_below(std::max(first_, page.speaks_from));
   // A promise that reports such distant rounds does not count, because the report could not be
   // kept.
   const bool far = std::any_of(page.accepted.begin(), page.accepted.end(), [&](const auto& placed) {
@@ -57,15 +54,10 @@ Mandate::Added Mandate::add(NodeId from, Incarnation incarnation, const Promise&
     *promiser = {
         from,      incarnation, page.speaks_from, page.telling, std::vector<bool>(page.pages),
         page.pages};
-    if (SYNOD_MUTANT("page-is-the-whole-promise")) promiser->pages_missing = 1;
   }
   const bool is_new = !promiser->pages_seen[page.page];
   if (is_new && promiser->pages_missing > 0) --promiser->pages_missing;
   promiser->pages_seen[page.page] = true;
-  if (!electing_ && SYNOD_MUTANT("late-promise-not-honoured")) return Added::kComplete;
-  if (page.accepted.empty() && SYNOD_MUTANT("empty-promise-beats-entry")) {
-    forced_.drop_from(forced_.first());
-  }
   for (const PlacedEntry& placed : page.accepted) {
     if (placed.round >= forced_.first() && !merge(placed)) return Added::kContradiction;
   }
@@ -83,11 +75,8 @@ bool Mandate::merge(const PlacedEntry& placed) {
     return true;
   }
   if (placed.coord == forced->coord) return placed.entry.id == forced->entry.id;
-  const bool lowest = SYNOD_MUTANT("phase1-ignores-highest");
   SYNOD_MARK("mandate.two-numbers-in-one-round");
-  if (lowest ? placed.coord < forced->coord : placed.coord > forced->coord) {
-    *forced = {placed.coord, placed.entry};
-  }
+  if (placed.coord > forced->coord) *forced = {placed.coord, placed.entry};
   return true;
 }
 
@@ -95,7 +84,7 @@ bool Mandate::merge(const PlacedEntry& placed) {
 AcceptorSet Mandate::promisers(const Electorate& electorate, RoundNum round) const {
   AcceptorSet set = 0;
   for (const Promiser& promiser : promisers_) {
-    const bool covers = promiser.speaks_from <= round || SYNOD_MUTANT("promise-covers-everything");
+    const bool covers = promiser.speaks_from <= round;
     if (!promiser.complete() || !covers) continue;
     set |= electorate.bit_of(promiser.id, promiser.incarnation);
   }
@@ -103,15 +92,13 @@ AcceptorSet Mandate::promisers(const Electorate& electorate, RoundNum round) con
 }
 
 bool Mandate::finds_free(const Electorate& electorate, RoundNum round) const {
-  const bool is_unreported =
-      round > last_reported_ || SYNOD_MUTANT("lease-read-before-catching-up");
+  const bool is_unreported = round > last_reported_;
   return round >= first_ && is_unreported &&
          electorate.is_phase1_quorum(promisers(electorate, round));
 }
 
 RoundNum Mandate::spoken_for_from() const {
   RoundNum from = first_;
-  if (SYNOD_MUTANT("promise-covers-everything")) return from;
   for (const Promiser& promiser : promisers_) {
     if (promiser.complete()) from = std::max(from, promiser.speaks_from);
   }
@@ -154,8 +141,7 @@ void Mandate::start_where_spoken_for() {
   if (spoken_for_from() > first_) SYNOD_MARK("mandate.starts-above-what-it-asked");
   first_ = spoken_for_from();
   // Even a partial promise makes add() drop reports. The leader must not take those rounds as free.
-  if (!SYNOD_MUTANT("mandate-starts-below-what-it-dropped"))
-    first_ = std::max(first_, forced_.first());
+  first_ = std::max(first_, forced_.first());
   forced_.drop_below(first_);
 }
 

@@ -4,8 +4,6 @@
 
 #include <synod/hash.hpp>
 
-#include "base/mutants.hpp"
-
 namespace synod::protocol {
 namespace {
 
@@ -56,10 +54,6 @@ bool PromiseSender::send(const Request& request, std::vector<Promise> pages) {
     pages_sent_ = end;
   }
   for (Promise& page : pages) {
-    if (request.is_repeated && SYNOD_MUTANT("repeat-answered-at-once")) {
-      shared_.outbox.send(candidate, std::move(page));
-      continue;
-    }
     shared_.outbox.send_after_records(candidate, std::move(page));
   }
   return true;

@@ -6,8 +6,6 @@
 #include <synod/detail/check.hpp>
 #include <synod/probe.hpp>
 
-#include "base/mutants.hpp"
-
 namespace synod::protocol {
 
 bool Proposer::enqueue(Append&& append) {
@@ -65,7 +63,7 @@ void Proposer::expire_queue() {
 void Proposer::assume(Mandate mandate) {
   SYNOD_CHECK(!leads(), "one mandate at a time");
   mandate_ = std::move(mandate);
-  if (!SYNOD_MUTANT("old-mandate-covers-the-next")) covered_ = nullptr;
+  covered_ = nullptr;
   lacks_promises_ = false;
   ask_promises_at_ = shared_.now;
   next_ = std::max(mandate_->first(), learner_.applied().next());
@@ -82,9 +80,7 @@ void Proposer::assume(Mandate mandate) {
   postpone_renewal();
   // One round above all that phase 1 found: an earlier leader may hold an entry there that no other
   // node knows, and that must not be chosen much later (H28).
-  if (!SYNOD_MUTANT("lost-leader-leaves-entries")) {
-    settle_up_to(std::max({mandate_->forced_end(), learner_.end(), next_}));
-  }
+  settle_up_to(std::max({mandate_->forced_end(), learner_.end(), next_}));
 }
 
 void Proposer::resign(const CoordNum& to, const AppendError& error) {
@@ -95,7 +91,7 @@ void Proposer::resign(const CoordNum& to, const AppendError& error) {
     // An acceptor may hold the entries, and the next leader may then settle them.
     SYNOD_MARK("proposer.resigns-over-an-open-round");
     AppendError unknown = error;
-    unknown.fate = SYNOD_MUTANT("definite-failure") ? Fate::kDidNotHappen : Fate::kUnknown;
+    unknown.fate = Fate::kUnknown;
     unknown.rejections = flight.rejections;
     for (const Entry& entry : flight.run.entries)
       shared_.outbox.event(AppendFailed{entry.id, unknown});
@@ -125,7 +121,7 @@ bool Proposer::on(NodeId from, Incarnation incarnation, const Promise& promise) 
 // H2: a promise given by one electorate is worth nothing in a round of another, unless the
 // acceptors that gave it are a phase-1 quorum there too.
 bool Proposer::covers(const ElectoratePtr& electorate, RoundNum round) {
-  if (covered_ == electorate || SYNOD_MUTANT("mandate-across-clusters")) return true;
+  if (covered_ == electorate) return true;
   const AcceptorSet promisers = mandate_->promisers(*electorate, round);
   if (electorate->is_phase1_quorum(promisers)) {
     covered_ = electorate;
@@ -146,10 +142,9 @@ bool Proposer::covers(const ElectoratePtr& electorate, RoundNum round) {
 bool Proposer::must_fill(RoundNum round, RoundNum window_end) const {
   // H14: a new leader closes every hole below what it learned of, without waiting for an append.
   // A late promise can report rounds above those that the leader has set out to settle.
-  const bool is_below_bound =
-      round < mandate_->forced_end() && !SYNOD_MUTANT("late-promise-leaves-holes");
+  const bool is_below_bound = round < mandate_->forced_end();
   const bool is_expected = round <= settle_to_ || round < learner_.end() || is_below_bound;
-  if (is_expected && !SYNOD_MUTANT("hole-not-filled")) return true;
+  if (is_expected) return true;
   return std::any_of(queue_.begin(), queue_.end(), [&](const Append& append) {
     return append.rounds.first > round && append.rounds.first <= window_end;
   });
@@ -158,12 +153,12 @@ bool Proposer::must_fill(RoundNum round, RoundNum window_end) const {
 // The first append that may take `round`. Fails those before it that can take no round any more.
 inline AppendQueue::Iterator Proposer::next_append(RoundNum round) {
   for (auto waiting = queue_.begin(); waiting != queue_.end();) {
-    if (waiting->rounds.first > round && !SYNOD_MUTANT("reservation-starts-early")) {
+    if (waiting->rounds.first > round) {
       ++waiting;
       continue;
     }
     const bool is_late = waiting->deadline <= shared_.now;
-    const bool fits = waiting->rounds.last >= round || SYNOD_MUTANT("reservation-never-ends");
+    const bool fits = waiting->rounds.last >= round;
     if (fits && !is_late) return waiting;
     queue_bytes_ -= room_of(waiting->entry);
     fail(*waiting, is_late ? AppendErrorKind::kDeadline : AppendErrorKind::kRangeFull,
@@ -179,7 +174,7 @@ inline AppendQueue::Iterator Proposer::next_append(RoundNum round) {
 inline std::optional<Provenance> Proposer::add_entry(std::vector<Entry>& entries,
                                                      RoundNum window_end) {
   const bool is_bound = next_ < mandate_->forced_end();
-  if (!is_bound || SYNOD_MUTANT("phase1-ignores-accepted")) {
+  if (!is_bound) {
     if (!queue_.empty() && !allowance_.is_left(shared_.now)) return std::nullopt;
     if (const auto append = next_append(next_); append != queue_.end()) {
       const NodeId origin = append->on_behalf_of;
@@ -204,7 +199,7 @@ bool Proposer::waits_for_open_rounds() const {
   if (queue_.empty() || next_ < mandate_->forced_end()) return false;
   const EntryKind kind = queue_.begin()->entry.kind;
   const bool says_who_votes = kind == EntryKind::kReadmit || kind == EntryKind::kMembers;
-  return says_who_votes && unchosen_ > 0 && !SYNOD_MUTANT("change-among-others");
+  return says_who_votes && unchosen_ > 0;
 }
 
 std::optional<Proposer::Batch> Proposer::next_batch(RoundNum window_end) {
@@ -346,15 +341,10 @@ void Proposer::send(Batch batch) {
 std::vector<PlacedRun> Proposer::on(NodeId from, Incarnation incarnation,
                                     const Acceptance& acceptance) {
   std::vector<PlacedRun> chosen;
-  const bool any_number = SYNOD_MUTANT("acceptance-of-another-number");
-  if (!leads() || (acceptance.coord != mandate_->coord() && !any_number)) return chosen;
+  if (!leads() || acceptance.coord != mandate_->coord()) return chosen;
   for (Flight& flight :
        flights_.split_out(acceptance.first, acceptance.first.plus(acceptance.count))) {
-    AcceptorSet bit = flight.electorate->bit_of(from, incarnation);
-    if ((flight.accepted & bit) != 0 && SYNOD_MUTANT("count-replies")) {
-      bit = (flight.accepted + 1) & ~flight.accepted;  // The next free one.
-    }
-    flight.accepted |= bit;
+    flight.accepted |= flight.electorate->bit_of(from, incarnation);
     if (flight.is_chosen || !flight.electorate->is_phase2_quorum(flight.accepted)) continue;
     choose(flight);
     chosen.push_back(flight.run);

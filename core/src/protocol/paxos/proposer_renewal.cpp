@@ -4,8 +4,6 @@
 #include <synod/detail/check.hpp>
 #include <synod/probe.hpp>
 
-#include "base/mutants.hpp"
-
 #include "protocol/paxos/proposer.hpp"
 
 namespace synod::protocol {
@@ -15,7 +13,6 @@ namespace synod::protocol {
 void Proposer::heard_a_stray(NodeId from, Incarnation incarnation) {
   const ElectoratePtr& electorate = electorates_.newest();
   if (electorate == nullptr || electorate->bit_of(from, incarnation) == 0) return;
-  if (SYNOD_MUTANT("stray-is-left-alone")) return;
   stray_at_ = shared_.now;
   if (renew_from_ != Timestamp::max()) return;
   const Duration wait = shared_.pace.patience(shared_.options.campaign_timeout);

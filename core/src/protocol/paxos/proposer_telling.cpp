@@ -6,7 +6,6 @@
 #include <synod/probe.hpp>
 
 #include "base/add_once.hpp"
-#include "base/mutants.hpp"
 
 #include "protocol/paxos/proposer.hpp"
 
@@ -110,7 +109,6 @@ void Proposer::resend() {
       // For large proposals, Peers records the time for each acceptor.
       if (!is_large) flight->asked_at = shared_.now;
     }
-    if (SYNOD_MUTANT("another-entry-on-resend")) entries.front().id = shared_.prng.entry_id();
     propose.entries = std::move(entries);
     propose.listeners = listening_learners(*electorate);
     std::vector<NodeId> to = without_self(electorate->ids(electorate->all() & ~everywhere));
@@ -151,13 +149,12 @@ void Proposer::count_echo(NodeId from, Incarnation incarnation) {
 }
 
 Timestamp Proposer::worked_at() const {
-  const bool waits = (unchosen_ > 0 || lacks_promises_) && !SYNOD_MUTANT("open-rounds-do-not-age");
+  const bool waits = unchosen_ > 0 || lacks_promises_;
   return waits ? std::min(quorum_at_, waiting_since_) : quorum_at_;
 }
 
 Duration Proposer::patience() const {
-  const Duration usual = shared_.options.quorum_timeout;
-  return SYNOD_MUTANT("patience-is-not-measured") ? usual : shared_.pace.patience(usual);
+  return shared_.pace.patience(shared_.options.quorum_timeout);
 }
 
 // Beats wait for no sync, so trust is at most one quorum_timeout, even on slow disks.
@@ -183,7 +180,7 @@ bool Proposer::tick() {
   }
   // H15: a leader must resign if no quorum answers it, even if its followers still hear it.
   const bool silent = trust() == Duration::zero();
-  if (!silent || SYNOD_MUTANT("deaf-leader-stays")) return true;
+  if (!silent) return true;
   SYNOD_MARK("proposer.quorum-is-silent");
   return false;
 }

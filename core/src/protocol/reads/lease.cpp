@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "base/mutants.hpp"
-
 namespace synod::protocol {
 
 void MasterLease::follow(const CoordNum& mandate) {
@@ -31,9 +29,8 @@ Timestamp MasterLease::deadline() const {
 // 10% slow, 0.8 of the duration lasts 0.889 of it.
 void MasterLease::on(NodeId from, Incarnation incarnation, const LeaseGrant& grant) {
   // Count from the request: the grant began after it, but the answer may have been delayed.
-  Timestamp since(static_cast<std::int64_t>(grant.sent_at));
+  const Timestamp since(static_cast<std::int64_t>(grant.sent_at));
   if (grant.coord != mandate_ || since > shared_.now) return;
-  if (SYNOD_MUTANT("lease-counts-from-the-answer")) since = shared_.now;
   const Timestamp until = since.after(std::min(grant.duration, duration_) / 5 * 4);
   Grant& known = grants_[from];
   if (known.memory != incarnation || known.trusted_until < until) known = {incarnation, until};

@@ -5,8 +5,6 @@
 
 #include <synod/probe.hpp>
 
-#include "base/mutants.hpp"
-
 namespace synod::protocol {
 namespace {
 
@@ -38,7 +36,7 @@ void Lessor::on(const LeaseRequest& request) {
 }
 
 void Lessor::release(const CoordNum& coord) {
-  const bool is_current = coord >= holder_ || SYNOD_MUTANT("old-release-ends-a-grant");
+  const bool is_current = coord >= holder_;
   if (!is_current || !is_same_memory(coord, holder_)) return;
   until_ = std::min(until_, shared_.now);
   yields_until_ = Timestamp();
@@ -49,7 +47,7 @@ bool Lessor::bars(const CoordNum& coord) const {
 }
 
 void Lessor::yield() {
-  if (shared_.now >= until_ || SYNOD_MUTANT("lease-is-renewed-for-ever")) return;
+  if (shared_.now >= until_) return;
   SYNOD_MARK("lessor.yields");
   yields_until_ = until_.after(shared_.pace.patience(shared_.options.campaign_timeout));
 }
@@ -75,11 +73,11 @@ void Lessor::end_replay(const CoordNum& promised) {
   const bool may_have_granted =
       longest_ > Duration::zero() &&
       !is_same_memory(promised, {0, shared_.options.id, shared_.options.incarnation});
-  if (may_have_granted && !SYNOD_MUTANT("restart-forgets-the-grant")) hold(promised, longest_);
+  if (may_have_granted) hold(promised, longest_);
 }
 
 void Lessor::write_anew() {
-  if (longest_ == Duration::zero() || SYNOD_MUTANT("checkpoint-without-lease")) return;
+  if (longest_ == Duration::zero()) return;
   shared_.outbox.record(LeaseRecord{longest_});
 }
 

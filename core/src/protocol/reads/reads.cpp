@@ -5,8 +5,6 @@
 
 #include <synod/probe.hpp>
 
-#include "base/mutants.hpp"
-
 namespace synod::protocol {
 
 bool Reads::begin(const Read& read, RoundNum lease_from) {
@@ -22,8 +20,7 @@ bool Reads::begin(const Read& read, RoundNum lease_from) {
 
 void Reads::on(NodeId from, Incarnation incarnation, const ReadAnswer& answer) {
   // An answer to an earlier query, perhaps from before a restart, may miss later writes.
-  const bool any_question = SYNOD_MUTANT("read-counts-old-answers");
-  if (asking_.empty() || (answer.nonce != nonce_ && !any_question)) {
+  if (asking_.empty() || answer.nonce != nonce_) {
     SYNOD_MARK("reads.answer-too-late");
     return;
   }
@@ -46,8 +43,7 @@ std::optional<RoundNum> Reads::bound(RoundNum applied) {
   }
   std::sort(candidates.begin(), candidates.end());
   for (const RoundNum h : candidates) {
-    const ElectoratePtr& electorate =
-        electorates_.at(SYNOD_MUTANT("read-at-the-old-cluster") ? applied.next() : h);
+    const ElectoratePtr& electorate = electorates_.at(h);
     if (electorate == nullptr) {
       // Apply the rounds below first, then look again. A leader must settle them.
       blocked_below_ = h;
@@ -83,9 +79,8 @@ void Reads::settle(RoundNum applied, std::optional<RoundNum> own) {
     answers_.push_back({shared_.options.id, shared_.options.incarnation, *own});
   }
   if (!bound_.has_value()) bound_ = bound(applied);
-  const bool too_soon = bound_.has_value() && SYNOD_MUTANT("read-before-apply");
   if (!bound_.has_value()) return;
-  if (applied.next() < *bound_ && !too_soon) {
+  if (applied.next() < *bound_) {
     SYNOD_MARK("reads.waits-for-the-apply");
     return;
   }

@@ -2,8 +2,6 @@
 
 #include <string>
 
-#include "base/mutants.hpp"
-
 namespace synod::protocol {
 
 bool CampaignPlanner::decide(const Leader& leader) {
@@ -49,8 +47,7 @@ bool CampaignPlanner::is_free_to_campaign() const {
 // unseat their leader (H15).
 bool CampaignPlanner::is_cut_off(const Leader& leader) const {
   const ElectoratePtr& electorate = electorates_.at(learner_.applied().next());
-  return !leader.is_known() && peers_.is_cut_off(shared_.lately(), *electorate) &&
-         !SYNOD_MUTANT("deaf-node-campaigns");
+  return !leader.is_known() && peers_.is_cut_off(shared_.lately(), *electorate);
 }
 
 AppendError CampaignPlanner::why_no_leader() const {

@@ -6,7 +6,6 @@
 
 #include <synod/probe.hpp>
 
-#include "base/mutants.hpp"
 #include "protocol/paxos/promise_sender.hpp"
 
 namespace synod::protocol {
@@ -14,8 +13,7 @@ namespace synod::protocol {
 // Phase 1a, for all rounds above the applied one (Lamport, "Paxos Made Simple", section 3).
 void Candidate::campaign() {
   CoordNum coord;
-  const bool above = !SYNOD_MUTANT("reuse-number-after-restart");
-  coord.counter = std::max(acceptor_.counter_seen(), above ? acceptor_.promised().counter : 0) + 1;
+  coord.counter = std::max(acceptor_.counter_seen(), acceptor_.promised().counter) + 1;
   coord.proposer = shared_.options.id;
   coord.incarnation = shared_.options.incarnation;
   const RoundNum round = learner_.applied().next();

@@ -4,14 +4,12 @@
 
 #include <synod/probe.hpp>
 
-#include "base/mutants.hpp"
-
 namespace synod::protocol {
 
 bool Doorkeeper::is_ours(const Deliver& deliver) const {
   const bool ours = cluster_id_ != ClusterId() && deliver.cluster == cluster_id_;
   if (!ours) SYNOD_MARK("replica.hears-a-stranger");
-  return ours || SYNOD_MUTANT("strangers-are-heard");
+  return ours;
 }
 
 bool Doorkeeper::believes(NodeId stranger, const Message& message) const {

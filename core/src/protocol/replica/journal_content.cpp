@@ -6,8 +6,6 @@
 
 #include <synod/probe.hpp>
 
-#include "base/mutants.hpp"
-
 namespace synod::protocol {
 
 void JournalContent::replay_genesis(const std::vector<Record>& records) {
@@ -55,9 +53,7 @@ void JournalContent::write_checkpoint(RoundNum round) {
   const auto accepted = [this](RoundNum at) {
     const HeldRun* held = acceptor_.accepted(at);
     const PlacedRun* settled = learner_.settled(at);
-    return held != nullptr && settled != nullptr &&
-           (held->at(at) == settled->at(at) ||
-            SYNOD_MUTANT("checkpoint-takes-acceptances-for-learned"));
+    return held != nullptr && settled != nullptr && held->at(at) == settled->at(at);
   };
   learner_.write_anew(round, accepted);
 }

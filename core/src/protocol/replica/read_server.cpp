@@ -6,8 +6,6 @@
 
 #include <synod/probe.hpp>
 
-#include "base/mutants.hpp"
-
 namespace synod::protocol {
 namespace {
 
@@ -22,8 +20,6 @@ AppendError has_no_leases() {
 }  // namespace
 
 void ReadServer::begin(const Read& read, bool is_loading, const std::string& ejected) {
-  const RoundNum lease_from =
-      SYNOD_MUTANT("lease-read-ignores-learners") ? RoundNum() : proposer_.listened_end();
   AppendError error{.fate = Fate::kDidNotHappen};
   if (shared_.is_shut_down) {
     error.kind = AppendErrorKind::kShutDown;
@@ -32,7 +28,7 @@ void ReadServer::begin(const Read& read, bool is_loading, const std::string& eje
     error.detail = ejected;
   } else if (read.only_by_lease && read.lease <= Duration::zero()) {
     error = has_no_leases();
-  } else if (reads_.begin(read, lease_from)) {
+  } else if (reads_.begin(read, proposer_.listened_end())) {
     return lease_.want(read.lease);
   } else {
     error.kind = AppendErrorKind::kOverloaded;
@@ -41,12 +37,7 @@ void ReadServer::begin(const Read& read, bool is_loading, const std::string& eje
 }
 
 // Acceptances count too: an entry may be chosen and acknowledged before this node hears of that.
-RoundNum ReadServer::untouched_from() const {
-  if (SYNOD_MUTANT("read-touches-nothing")) return learner_.applied().next();
-  if (SYNOD_MUTANT("read-omits-committed"))
-    return std::max(acceptor_.accepted_end(), learner_.applied().next());
-  return acceptor_.votes_end();
-}
+RoundNum ReadServer::untouched_from() const { return acceptor_.votes_end(); }
 
 void ReadServer::serve(NodeId from, const ReadQuery& query) {
   if (!participant_.may_vote()) return;
@@ -85,7 +76,7 @@ void ReadServer::settle(const Leader& leader) {
   if (reads_.waits_for_lease() && !lease_.is_wanted()) reads_.refuse_by_lease(has_no_leases());
   if (reads_.empty() || !learner_.has_state()) return;
   lease_.renew(learner_.applied().next());
-  if (may_read_alone(shared_.now) || (SYNOD_MUTANT("leader-reads-at-once") && proposer_.leads())) {
+  if (may_read_alone(shared_.now)) {
     SYNOD_MARK("replica.reads-by-its-lease");
     reads_.serve_by_lease(learner_.applied());
   }

@@ -7,7 +7,6 @@
 #include <synod/detail/check.hpp>
 #include <synod/probe.hpp>
 
-#include "base/mutants.hpp"
 #include "protocol/recording/recorder.hpp"
 #include "protocol/replica/replica_implementation.hpp"
 
@@ -156,7 +155,6 @@ void Replica::Implementation::take_output(Output& output) {
 }
 
 void Replica::Implementation::settle() {
-  if (SYNOD_MUTANT("own-vote-before-sync")) count_own_votes(shared_.outbox.sequence());
   tick();
   apply_ready();
   if (violations_.any()) return;

@@ -4,7 +4,6 @@
 
 #include <synod/probe.hpp>
 
-#include "base/mutants.hpp"
 #include "protocol/replica/replica_implementation.hpp"
 
 namespace synod::protocol {
@@ -86,13 +85,10 @@ void Replica::Implementation::on(From from, const Echo& echo) {
   limit_rate();
   // No commit is on its way to a node that does not hear a leader.
   const bool hears_commits = proposer_.leads() || leadership_.trust() > Duration::zero();
-  if (!hears_commits && !SYNOD_MUTANT("missed-commit-stays-missed")) {
-    fetcher_.settled_elsewhere(from.first, echo.report.applied);
-  }
+  if (!hears_commits) fetcher_.settled_elsewhere(from.first, echo.report.applied);
 }
 
 void Replica::Implementation::on(const PeerGone& gone) {
-  if (SYNOD_MUTANT("dead-leader-is-trusted")) return;
   peers_.gone(gone.node);
   leadership_.gone(gone.node);
   canvass_.gone(gone.node);
@@ -105,10 +101,7 @@ void Replica::Implementation::take(From from, const PeerReport& report) {
     candidate_.resign(report.leader, AppendErrorKind::kLost);
   }
   leadership_.on(from.first, from.second, report);
-  if (SYNOD_MUTANT("beats-show-no-gap")) return;
-  if (report.applied > learner_.applied() && !SYNOD_MUTANT("missed-commit-stays-missed")) {
-    fetcher_.gap_below(report.applied, from.first);
-  }
+  if (report.applied > learner_.applied()) fetcher_.gap_below(report.applied, from.first);
 }
 
 void Replica::Implementation::on(From from, const TransferRequest& request) {
@@ -146,8 +139,7 @@ void Replica::Implementation::hand_over(NodeId successor, AppendErrorKind kind) 
 
 // A late copy must not unseat a later leader.
 void Replica::Implementation::on(From from, const HandOver& message) {
-  const bool is_late = message.coord < std::max(acceptor_.promised(), leadership_.latest()) &&
-                       !SYNOD_MUTANT("late-hand-over-counts");
+  const bool is_late = message.coord < std::max(acceptor_.promised(), leadership_.latest());
   if (!is_own_number(from, message.coord) || is_late) return;
   acceptor_.note_counter(message.coord);
   acceptor_.lessor().release(message.coord);

@@ -11,7 +11,6 @@
 
 #include <synod/replica.hpp>
 
-#include "base/mutants.hpp"
 #include "protocol/leader/beats.hpp"
 #include "protocol/leader/canvass.hpp"
 #include "protocol/leader/leadership.hpp"
@@ -160,7 +159,6 @@ class Replica::Implementation {
            !snapshots_.is_installing();
   }
   [[nodiscard]] bool lacks_state() const {
-    if (SYNOD_MUTANT("ejected-node-waits")) return false;
     return !learner_.has_state() && electorates_.genesis().has_value() &&
            !snapshots_.is_installing();
   }

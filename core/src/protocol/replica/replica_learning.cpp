@@ -5,7 +5,6 @@
 #include <synod/detail/check.hpp>
 #include <synod/probe.hpp>
 
-#include "base/mutants.hpp"
 #include "protocol/replica/replica_implementation.hpp"
 
 namespace synod::protocol {
@@ -100,12 +99,6 @@ void Replica::Implementation::eject(const std::string& reason) {
 // --- Fetching.
 
 void Replica::Implementation::on(From from, const Fetch& fetch) {
-  if (SYNOD_MUTANT("fetch-serves-accepted")) {
-    for (RoundNum at = learner_.applied().next(); at < acceptor_.accepted_end(); at = at.next()) {
-      const HeldRun* const own = acceptor_.accepted(at);
-      if (own != nullptr) commits_.commit(own->placed(at), shared_.options.id);
-    }
-  }
   doorkeeper_.charge(from.first, fetch_server_.serve(from.first, fetch));
 }
 

@@ -4,14 +4,13 @@
 
 #include <synod/probe.hpp>
 
-#include "base/mutants.hpp"
 #include "protocol/replica/replica_implementation.hpp"
 
 namespace synod::protocol {
 
 // The log may have made the stranger a member, unless the founders are the members for good.
 void Replica::Implementation::doubt(NodeId stranger) {
-  if (!state_.may_change_members() && !SYNOD_MUTANT("fixed-members-ask-strangers")) return;
+  if (!state_.may_change_members()) return;
   // A node without its state makes no progress, but is not stranded while it knows a leader.
   if (snapshots_.is_installing() || (lacks_state() && leader().is_known()))
     return strangers_.reassure();
@@ -94,7 +93,7 @@ void Replica::Implementation::admit_others() {
     // A leader chooses the admission without another phase 1.
     const Timestamp since = due->proved_at.after(-shared_.options.retransmit_after);
     const bool lives = peers_.heard_quorums(since, true, due->memory.node);
-    if (!lives && !SYNOD_MUTANT("admits-without-quorum")) {
+    if (!lives) {
       greeter_.ask_for_signs_of_life();
       break;
     }

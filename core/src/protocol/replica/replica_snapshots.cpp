@@ -5,7 +5,6 @@
 #include <synod/detail/check.hpp>
 #include <synod/probe.hpp>
 
-#include "base/mutants.hpp"
 #include "protocol/replica/replica_implementation.hpp"
 
 namespace synod::protocol {

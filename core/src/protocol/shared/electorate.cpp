@@ -5,8 +5,6 @@
 
 #include <synod/detail/check.hpp>
 
-#include "base/mutants.hpp"
-
 namespace synod::protocol {
 
 Electorate::Electorate(std::shared_ptr<const Cluster> cluster, const IncarnationOf& incarnation_of)
@@ -19,7 +17,7 @@ Electorate::Electorate(std::shared_ptr<const Cluster> cluster, const Incarnation
   for (const Member* member : sorted) {
     members_.push_back(member->id);
     memories_.push_back(incarnation_of(member->id));
-    if (!member->roles.accept && !SYNOD_MUTANT("learner-votes")) continue;
+    if (!member->roles.accept) continue;
     acceptors_.push_back(member->id);
     incarnations_.push_back(memories_.back());
     weights_.push_back(member->weight);
@@ -35,15 +33,13 @@ Electorate::Electorate(std::shared_ptr<const Cluster> cluster, const Incarnation
   // Only quorums of different phases must intersect (Howard, Malkhi and Spiegelman, "Flexible
   // Paxos: Quorum Intersection Revisited").
   SYNOD_CHECK(phase1_ + phase2_ > total, "the quorums of the two phases must intersect");
-  if (SYNOD_MUTANT("phase1-is-a-majority")) phase1_ = QuorumPolicy().sizes(total).phase1;
 }
 
 // Another incarnation of the node does not know its votes, and could contradict them.
 AcceptorSet Electorate::bit_of(NodeId id, Incarnation incarnation) const {
   for (std::size_t i = 0; i < acceptors_.size(); ++i) {
     if (acceptors_[i] != id) continue;
-    bool counts = incarnation != Incarnation(0) && incarnations_[i] == incarnation;
-    counts = counts || SYNOD_MUTANT("memory-not-checked");
+    const bool counts = incarnation != Incarnation(0) && incarnations_[i] == incarnation;
     return counts ? AcceptorSet{1} << i : 0;
   }
   return 0;

@@ -10,8 +10,6 @@
 #include <synod/detail/recorded.hpp>
 #include <synod/types.hpp>
 
-#include "base/mutants.hpp"
-
 namespace synod::protocol {
 
 // A set of acceptors of one electorate, one bit each. A tally is such a set, never a count of
@@ -32,12 +30,8 @@ class Electorate {
   [[nodiscard]] AcceptorSet bit_of(NodeId id, Incarnation incarnation) const;
   // The same with the memory that counts.
   [[nodiscard]] AcceptorSet bit_of(NodeId id) const { return bit_of(id, incarnation_of(id)); }
-  [[nodiscard]] bool is_phase1_quorum(AcceptorSet set) const {
-    return weight(set) + (SYNOD_MUTANT("quorum-minus-one-phase1") ? 1 : 0) >= phase1_;
-  }
-  [[nodiscard]] bool is_phase2_quorum(AcceptorSet set) const {
-    return weight(set) + (SYNOD_MUTANT("quorum-minus-one") ? 1 : 0) >= phase2_;
-  }
+  [[nodiscard]] bool is_phase1_quorum(AcceptorSet set) const { return weight(set) >= phase1_; }
+  [[nodiscard]] bool is_phase2_quorum(AcceptorSet set) const { return weight(set) >= phase2_; }
   // Whether a quorum can still come together without the acceptors in `without`.
   [[nodiscard]] bool can_reach_phase1(AcceptorSet without) const {
     return weight(living_ & ~without) >= phase1_;

@@ -6,7 +6,6 @@
 #include <synod/probe.hpp>
 
 #include "base/add_once.hpp"
-#include "base/mutants.hpp"
 
 namespace synod::protocol {
 
@@ -72,9 +71,6 @@ void Electorates::restart(RoundNum round, const MembershipContent& content) {
 
 MembershipContent Electorates::content(RoundNum round) const {
   MembershipContent content{*genesis_, changes_, known_to_, {}, wishes_};
-  if (SYNOD_MUTANT("snapshot-forgets-a-new-memory")) {
-    std::erase_if(content.changes, [&](const auto& change) { return change.from > round.next(); });
-  }
   for (const Epoch& epoch : epochs_) {
     const Cluster& cluster = *epoch.electorate->cluster();
     const RoundNum from = std::max(epoch.from, round.next());
@@ -115,7 +111,7 @@ const Cluster* Electorates::wanted() const {
 // the cluster could choose no entry, not even their admission.
 std::vector<NodeId> Electorates::missing() const {
   std::vector<NodeId> missing;
-  if (wanted() == nullptr || SYNOD_MUTANT("follows-any-cluster")) return missing;
+  if (wanted() == nullptr) return missing;
   for (const Member& member : wanted_->members) {
     const bool votes = (member.roles.accept || member.roles.propose) && !needs_no_memory(member);
     if (votes && last_chosen(member.id) == Incarnation(0)) missing.push_back(member.id);
@@ -143,7 +139,7 @@ Electorate Electorates::electorate_after(const MembersChange& change) const {
 // first.
 bool Electorates::change(const MembersChange& change, RoundNum chosen_in) {
   if (wanted() == nullptr || change.cluster != *wanted_) return false;
-  if (change.wish != wishes_ && !SYNOD_MUTANT("old-wish-changes-members")) return false;
+  if (change.wish != wishes_) return false;
   const std::vector<NodeId> missing = this->missing();
   const auto is_left_out = [&](NodeId node) { return admitted_by(change, node) == Incarnation(0); };
   if (std::ranges::any_of(missing, is_left_out)) return false;
@@ -154,9 +150,7 @@ bool Electorates::change(const MembersChange& change, RoundNum chosen_in) {
   // again.
   const auto leave = [&](NodeId node) {
     const bool leaves = change.cluster.find(node) == nullptr;
-    if (leaves && !SYNOD_MUTANT("removed-memory-still-counts")) {
-      set_memory({node, from, Incarnation(0)}, chosen_in);
-    }
+    if (leaves) set_memory({node, from, Incarnation(0)}, chosen_in);
   };
   const std::shared_ptr<const Cluster> before = newest_cluster();
   for (const Member& member : before->members) leave(member.id);
@@ -202,17 +196,10 @@ void Electorates::add(RoundNum round, const std::shared_ptr<const Cluster>& clus
   const bool is_same = cluster == before || *cluster == *before;
   known_to_ = round;
   if (is_same && !epochs_.empty() && !changes_at(round)) return;
-  const bool early = !is_same && !epochs_.empty() && SYNOD_MUTANT("cluster-one-round-early");
-  std::shared_ptr<const Cluster> own = is_same ? before : cluster;
-  if (SYNOD_MUTANT("quorum-from-own-options")) {
-    Cluster changed = *own;
-    changed.policy = genesis_cluster_->policy;
-    own = std::make_shared<const Cluster>(std::move(changed));
-  }
+  const std::shared_ptr<const Cluster> own = is_same ? before : cluster;
   const auto incarnation_of = [&](NodeId id) { return incarnation_at(id, round); };
   ++version_;
-  epochs_.push_back(
-      {early ? round.previous() : round, std::make_shared<const Electorate>(own, incarnation_of)});
+  epochs_.push_back({round, std::make_shared<const Electorate>(own, incarnation_of)});
 }
 
 std::vector<NodeId> Electorates::acceptors_from(RoundNum round) const {
@@ -287,13 +274,11 @@ bool Electorates::changes_at(RoundNum round) const {
 bool Electorates::readmit(const Readmit& readmit, RoundNum chosen_in) {
   if (readmit.incarnation == Incarnation(0)) return false;
   // The node may have left since this was proposed.
-  if (!has_member(readmit.node) && !SYNOD_MUTANT("admits-before-it-is-wanted")) return false;
+  if (!has_member(readmit.node)) return false;
   const bool is_expected = last_chosen(readmit.node) == readmit.expected;
-  if (!is_expected && !SYNOD_MUTANT("readmission-replaces-any-memory")) return false;
+  if (!is_expected) return false;
   SYNOD_MARK("membership.another-memory-counts");
-  const bool early = SYNOD_MUTANT("admitted-inside-window");
-  set_memory({readmit.node, early ? chosen_in.next() : known_to_.next(), readmit.incarnation},
-             chosen_in);
+  set_memory({readmit.node, known_to_.next(), readmit.incarnation}, chosen_in);
   return true;
 }
 

@@ -11,7 +11,6 @@
 #include <synod/prng.hpp>
 #include <synod/probe.hpp>
 #include <synod/replica.hpp>
-#include "base/mutants.hpp"
 
 #include "protocol/shared/pace.hpp"
 
@@ -42,7 +41,6 @@ class Outbox {
   void call(std::vector<NodeId> nodes) { send(std::move(nodes), ReadQuery{0}); }
   // Leaves when every record so far is durable.
   void send_after_records(std::vector<NodeId> to, Message&& message) {
-    if (SYNOD_MUTANT("answer-before-sync")) return send(std::move(to), std::move(message));
     if (!to.empty()) output_.after_records.emplace_back(std::move(to), std::move(message));
   }
   void send_after_records(NodeId to, Message&& message) {

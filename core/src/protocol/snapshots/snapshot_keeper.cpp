@@ -4,7 +4,6 @@
 
 #include <synod/probe.hpp>
 
-#include "base/mutants.hpp"
 #include "protocol/snapshots/snapshot_codec.hpp"
 
 namespace synod::protocol {
@@ -46,8 +45,7 @@ void SnapshotKeeper::take() {
                           electorates_.content(round),
                           learner_.time_step(),
                           learner_.origins(),
-                          SYNOD_MUTANT("snapshot-has-the-newest-version") ? shared_.versions.newest
-                                                                          : learner_.version()};
+                          learner_.version()};
   if (!saver_.take(head, state_)) return;
   // Write the checkpoint now: few entries lie above the snapshot, but once it is saved there may be
   // many, or the learner may have dropped them. Failed attempts must not fill the disk with

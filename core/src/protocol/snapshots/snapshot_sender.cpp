@@ -6,8 +6,6 @@
 
 #include <synod/probe.hpp>
 
-#include "base/mutants.hpp"
-
 namespace synod::protocol {
 namespace {
 
@@ -242,7 +240,6 @@ std::uint64_t SnapshotSender::backlog() const {
 
 RoundNum SnapshotSender::needed_from() const {
   RoundNum lowest = learner_.applied().next();
-  if (SYNOD_MUTANT("sender-keeps-no-entries")) return lowest;
   for (const auto& [node, receiver] : receivers_) lowest = std::min(lowest, receiver.needs_from);
   return lowest;
 }
