@@ -111,7 +111,7 @@ step_fuzz() { run_ctest build/asan -L fuzz; }
 # That the traces and the simulator find every seeded bug.
 step_mutants() {
   build mutants trace_test synod-simulate || return 1
-  ./tests/simulation/kill_mutants.py build/mutants --jobs "$jobs" --seconds 150
+  ./tests/mutants/kill_mutants.py build/mutants --jobs "$jobs" --seconds 150
 }
 
 # That the tests of each decoration notice a missing guard.
