@@ -10,7 +10,7 @@ namespace synod::protocol {
 
 RoundNum Learner::settled_to() const {
   if (has_state_) return applied_;  // It applies the others before the turn ends.
-  RoundNum round = applied_;
+  RoundNum round = std::max(applied_, ready_to_);
   while (settled(round.next()) != nullptr) round = round.next();
   return round;
 }
@@ -43,6 +43,7 @@ void Learner::keep(const PlacedRun& run, const std::optional<std::uint64_t>& hel
   log_.put(run, held_by.value_or(0));
   SYNOD_CHECK(log_.count() == before + run.end().above(run.first), "a committed entry stays");
   pending_ += run.entries.size();
+  if (!has_state_) ready_to_ = settled_to();
   gaps_stale_ = true;
   if (held_by.has_value() || replaying_) return;
   // Without these records, a replay would take an older acceptance for the committed entry (H18).
@@ -224,6 +225,7 @@ void Learner::forget_old(RoundNum needed_from) {
 
 void Learner::drop_state() {
   has_state_ = false;
+  ready_to_ = settled_to();
   state_.drop();
 }
 

@@ -133,7 +133,8 @@ class Learner {
   AheadBudget ahead_;  // For entries that no acceptance holds.
   RoundNum applied_;
   RoundNum highest_seen_;
-  RoundNum ready_to_;  // All rounds up to it are known.
+  // All rounds up to it are known. Without a state it keeps up, so settled_to() walks no log.
+  RoundNum ready_to_;
   RoundNum retained_from_ = RoundNum(1);
   std::uint64_t retained_bytes_ = 0;
   std::uint64_t applied_bytes_ = 0;

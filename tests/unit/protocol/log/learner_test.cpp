@@ -241,5 +241,18 @@ TEST(Outbox, AMarkAboveTheSnapshotDoesNotGoBeforeItsCheckpoint) {
   EXPECT_EQ(output.records, std::vector<Record>{PromiseRecord{c(3)}});
 }
 
+TEST_F(LearnerTest, WithoutAStateItIsSettledUpToTheFirstGap) {
+  for (const std::uint64_t round : {2, 1, 5}) ASSERT_EQ(learn(round, entry(round)), Learned::kNew);
+  learner_.drop_state();
+  EXPECT_EQ(learner_.settled_to(), r(2));
+  ASSERT_EQ(learn(4, entry(4)), Learned::kNew);
+  EXPECT_EQ(learner_.settled_to(), r(2));
+  ASSERT_EQ(learn(3, entry(3)), Learned::kNew);
+  EXPECT_EQ(learner_.settled_to(), r(5));
+  learner_.restart(r(9), 0, r(0), Origins(1));
+  learner_.drop_state();
+  EXPECT_EQ(learner_.settled_to(), r(9));
+}
+
 }  // namespace
 }  // namespace synod::protocol::testing
