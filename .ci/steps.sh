@@ -7,10 +7,10 @@ jobs=${SYNOD_JOBS:-$(nproc)}
 repeats='^integration\.(.*\.Long|refused|run_script_test)'
 
 # Steps that often wait come early, while there is still something to compile beside them.
-all_steps=(format lint tests slow released subsets guards asan tsan programs release bench packaging headers
+all_steps=(format lint tests slow released subsets asan tsan programs release bench packaging headers
   fuzz mutants seeds)
 # The builds that each step needs.
-declare -A needs=([tests]=dev [slow]=dev [released]=dev [subsets]=dev [guards]=dev [asan]=asan [tsan]=tsan
+declare -A needs=([tests]=dev [slow]=dev [released]=dev [subsets]=dev [asan]=asan [tsan]=tsan
   [programs]=programs [release]=release [bench]=release [packaging]=release [headers]=headers [fuzz]=asan
   [mutants]=asan [seeds]='dev asan' [neighbour]=dev [long]='dev fuzz')
 
@@ -110,13 +110,8 @@ step_fuzz() { run_ctest build/asan -L fuzz; }
 
 # That the traces and the simulator find every seeded bug.
 step_mutants() {
-  build mutants trace_test synod-simulate || return 1
+  build mutants trace_test synod-simulate decorations_test || return 1
   ./tests/mutants/kill_mutants.py build/mutants --jobs "$jobs" --seconds 150
-}
-
-# That the tests of each decoration notice a missing guard.
-step_guards() {
-  ./tests/decorations/kill_mutants.py build/dev --jobs "$jobs"
 }
 
 # No decoration, and each one alone. All share one folder, so only what knows the subset is compiled again.

@@ -1,118 +1,201 @@
 #!/usr/bin/env python3
-"""Proves that the tests bite: each seeded bug of a build with SYNOD_MUTANTS has to be found.
+"""Proves that the tests notice each mutant of a build with SYNOD_MUTANTS.
 
-kill_mutants.py BUILD [--jobs N] [--seconds S] [NAME…]
-
-Plays the stories of tests/traces against each mutant, then seeds, until the first thing that goes wrong;
-prints what that was, how many seeds it took, and how long. A story kills by an invariant or an
-expectation of its own, never by lines that merely differ. Fails where a mutant survives.
+Tries the killer that killers.toml records. Only if that misses, it searches the traces and then seeds, or the tests
+of a decoration. A killer fails with the mutant, and passes without it. A trace fails by an invariant or by one of
+its expectations, never by lines that merely differ. A crash or a sanitizer's report counts; a run that does not
+end does not. Fails if a mutant survives.
 """
 import argparse
 import concurrent.futures
+import functools
+import itertools
 import os
+import pathlib
 import re
 import subprocess
 import sys
 import time
+import tomllib
+import typing
 
-# What is played against a mutant whose own options say nothing else, in turn.
-SWARMS = (["--nodes", "3", "--entries", "300"], ["--nodes", "5", "--entries", "300"])
-SEEDS_A_RUN = 20
-
-
-def run(command, seconds):
-    """(exit status, what it said); None for the status of one that does not end."""
-    try:
-        done = subprocess.run(command, capture_output=True, text=True, timeout=seconds, check=False)
-        return done.returncode, done.stdout + done.stderr
-    except subprocess.TimeoutExpired:
-        return None, "does not end"
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+KILLERS = ROOT / "tests/mutants/killers.toml"
+HEADING = "# The trace, seed or test that kills each mutant. `kill_mutants.py BUILD --record` writes this file.\n"
+# The simulator's flags for a mutant that has none of its own, in turn.
+SWARMS = ("--nodes 3 --entries 300", "--nodes 5 --entries 300")
+SHORT_SEEDS = 20  # The first seeds are also tried with few entries, because such a killer is cheap.
+SHORT_ENTRIES = "--entries 50"
 
 
-def mutants_of(simulate):
-    """(name, what it stands for, what it breaks, options) of each."""
-    status, text = run([simulate, "--mutants"], 60)
-    assert status == 0, text
-    return [line.split("\t") for line in text.splitlines()]
+class Mutant(typing.NamedTuple):
+    name: str
+    guards: str
+    breaks: str
+    flags: str
 
 
-def reason_in(text):
-    """The first line that says what is wrong, without what only says where."""
-    lines = [line.strip() for line in text.splitlines() if line.strip()]
-    for line in lines:
-        if re.match(r"(I\d+|F\d+|CHECK|DEATH): ", line) or "check failed" in line.lower():
-            return line
-    return lines[0] if lines else "ends without a word"
+class Run(typing.NamedTuple):
+    status: int | None  # None: it did not end.
+    text: str
+
+    def has_failed(self):
+        return self.status not in (None, 0, 2)  # 2: the program refused its arguments.
+
+    def reason(self):
+        lines = [line.strip() for line in self.text.splitlines() if line.strip()]
+        telling = r"\b(I\d+|F\d+|CHECK|DEATH): |[Cc]heck failed|Sanitizer|runtime error|: Failure"
+        return next((line for line in lines if re.search(telling, line)), lines[0] if lines else "no output")[:200]
 
 
-def kill_by_seeds(simulate, name, options, until):
-    """What killed it, or None, and how many seeds were played."""
-    swarms = [options.split()] if options else SWARMS
-    played = 0
-    for first in range(1, 1_000_000, SEEDS_A_RUN):
-        for swarm in swarms:
-            left = until - time.monotonic()
-            if left <= 0:
-                return None, played
-            command = [simulate, "--mutant", name, "--seed", str(first), "--seeds", str(SEEDS_A_RUN),
-                       "--stop", *swarm]
-            status, text = run(command, left)
-            if status is None:
-                return None, played
-            seeds = re.findall(r"^seed (\d+) (ok|FAILED)", text, re.M)
-            played += len(seeds)
-            if status == 0:
-                continue
-            assert status != 2, text
-            failed = next((seed for seed, word in seeds if word == "FAILED"), None)
-            if failed is None:  # It died in the middle of the next one.
-                played += 1
-                failed = str(first + len(seeds))
-                text = "\n".join(line for line in text.splitlines() if not line.startswith("seed "))
-            return f"seed {failed} of {' '.join(swarm)}: {reason_in(text)}", played
-    return None, played
+class Fate(typing.NamedTuple):
+    killer: str | None
+    reason: str = ""
 
 
-def kill(build, mutant, seconds):
-    name, _, _, options = mutant
-    began = time.monotonic()
-    status, text = run([os.path.join(build, "tests/traces/trace_test"), "--mutant", name], seconds)
-    assert status != 2, text
-    if status != 0:
-        return f"story {text.splitlines()[0] if text else status}", 0, time.monotonic() - began
-    simulate = os.path.join(build, "bin/synod-simulate")
-    killer, played = kill_by_seeds(simulate, name, options, began + seconds)
-    return killer, played, time.monotonic() - began
+class Build:
+    """Runs killers: `trace NAME`, `seed NUMBER FLAGS…` or `test SUITE.NAME`."""
+
+    def __init__(self, folder, seconds):
+        self.simulate = folder / "bin/synod-simulate"
+        self.traces = folder / "tests/traces/trace_test"
+        self.decorations = folder / "tests/decorations"
+        self.seconds = seconds
+
+    def run(self, *command, mutant=None):
+        environment = {name: value for name, value in os.environ.items() if name != "SYNOD_MUTANT"}
+        environment |= {"SYNOD_MUTANT": mutant} if mutant else {}
+        try:
+            done = subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
+                                  errors="replace", timeout=self.seconds, env=environment, check=False)
+        except subprocess.TimeoutExpired:
+            return Run(None, "does not end")
+        return Run(done.returncode, done.stdout)
+
+    def mutants(self):
+        return [Mutant(*line.split("\t")) for line in self.run(self.simulate, "--mutants").text.splitlines()]
+
+    def has_mutant(self, name):
+        return self.run(self.simulate, "--mutant", name, "--mutants").status == 0
+
+    @functools.cached_property
+    def tests(self):
+        """The program of each test of the decorations."""
+        tests = {}
+        for program in sorted(self.decorations.rglob("*_test")):
+            listing = self.run(program, "--gtest_list_tests").text if program.is_file() else ""
+            for suite, names in re.findall(r"(?m)^(\S+\.).*\n((?:  .*\n)*)", listing):
+                tests |= {suite + name: program for name in re.findall(r"(?m)^  (\S+)", names)}
+        return tests
+
+    def play(self, killer, mutant=None):
+        kind, name, *flags = killer.split()
+        chosen = ["--mutant", mutant] if mutant else []
+        if kind == "seed":
+            return self.run(self.simulate, *chosen, "--seed", name, *flags)
+        if kind == "trace" and mutant:
+            return self.run(self.traces, *chosen, name)
+        if kind == "trace":
+            return self.run(self.traces, f"--gtest_filter=*/{name}")
+        if name not in self.tests:
+            return Run(2, f"no test {name}")
+        return self.run(self.tests[name], f"--gtest_filter={name}", mutant=mutant)
+
+    @functools.cache
+    def passes(self, killer):
+        return self.play(killer).status == 0
+
+
+def trace_candidates(build, mutant):
+    """One run of all traces says whether any of them fails, and which one unless it crashes."""
+    names = sorted(path.stem for path in (ROOT / "tests/traces").glob("*.trace"))
+    run = build.run(build.traces, "--mutant", mutant.name)
+    if run.status != 0:
+        first = run.text.partition(":")[0]
+        yield from (f"trace {name}" for name in names[names.index(first) if first in names else 0:])
+
+
+def seed_candidates(mutant):
+    swarms = [mutant.flags] if mutant.flags else SWARMS
+    short = [f"{re.sub(r' ?--entries [0-9]+', '', swarm)} {SHORT_ENTRIES}" for swarm in swarms]
+    yield from (f"seed {seed} {swarm}" for seed in range(1, SHORT_SEEDS + 1) for swarm in short)
+    yield from (f"seed {seed} {swarm}" for seed in itertools.count(1) for swarm in swarms)
+
+
+def candidates(build, mutant):
+    """What may kill the mutant, cheap ones first."""
+    if (ROOT / "decorations" / mutant.guards).is_dir():
+        own = mutant.guards.replace("_", "")[:6]
+        yield from (f"test {name}" for name in sorted(build.tests, key=lambda name: not name.lower().startswith(own)))
+    else:
+        yield from trace_candidates(build, mutant)
+        yield from seed_candidates(mutant)
+
+
+def kill(build, mutant, recorded):
+    until = time.monotonic() + build.seconds
+    for killer in itertools.chain([recorded] if recorded else [], candidates(build, mutant)):
+        run = build.play(killer, mutant.name)
+        if run.has_failed() and build.passes(killer):
+            return Fate(killer, run.reason())
+        if run.has_failed():
+            return Fate(None, f"{killer} fails without the mutant too: {build.play(killer).reason()}")
+        if time.monotonic() > until:
+            break
+    return Fate(None, "nothing that was tried fails")
+
+
+def read_killers():
+    return tomllib.loads(KILLERS.read_text(encoding="utf-8"))
+
+
+def write_killers(killers):
+    rows = "".join(f'{name} = "{killer}"\n' for name, killer in sorted(killers.items()))
+    KILLERS.write_text(HEADING + rows, encoding="utf-8")
+
+
+def parse_arguments():
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("build", metavar="BUILD", type=pathlib.Path)
+    parser.add_argument("names", metavar="NAME", nargs="*", help="only these mutants")
+    parser.add_argument("--jobs", type=int, default=os.cpu_count())
+    parser.add_argument("--seconds", type=float, default=60, help="the limit for one run, and for one search")
+    parser.add_argument("--record", action="store_true", help=f"write the killers that it finds to {KILLERS.name}")
+    arguments = parser.parse_intermixed_args()
+    build = Build(arguments.build.resolve(), arguments.seconds)
+    for program in (build.simulate, build.traces):
+        if not program.exists():
+            parser.error(f"build {program.name} first")
+    mutants = {mutant.name: mutant for mutant in build.mutants()}
+    if not mutants or not build.has_mutant(next(iter(mutants))):
+        parser.error(f"{arguments.build} was not built with SYNOD_MUTANTS")
+    for name in arguments.names:
+        if name not in mutants:
+            parser.error(f"there is no mutant {name}")
+    return arguments, build, mutants
 
 
 def main():
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawTextHelpFormatter)
-    parser.add_argument("build")
-    parser.add_argument("names", nargs="*")
-    parser.add_argument("--jobs", type=int, default=os.cpu_count())
-    parser.add_argument("--seconds", type=float, default=60, help="for each mutant")
-    arguments = parser.parse_args()
-    simulate = os.path.join(arguments.build, "bin/synod-simulate")
-    mutants = [each for each in mutants_of(simulate) if not arguments.names or each[0] in arguments.names]
-    survivors, seeds = [], []
+    arguments, build, mutants = parse_arguments()
+    names = arguments.names or list(mutants)
+    killers = {name: killer for name, killer in read_killers().items() if name in mutants}
+    survivors, searched = [], []
     with concurrent.futures.ThreadPoolExecutor(arguments.jobs) as pool:
-        fates = pool.map(lambda each: kill(arguments.build, each, arguments.seconds), mutants)
-        for (name, guards, breaks, _), (killer, played, took) in zip(mutants, fates):
-            if killer is not None:
-                seeds.append(played)
-            else:
+        fates = pool.map(lambda name: kill(build, mutants[name], killers.get(name)), names)
+        for name, fate in zip(names, fates):
+            if fate.killer is None:
                 survivors.append(name)
-            word = "killed  " if killer is not None else "SURVIVES"
-            print(f"{word} {name} ({guards}: {breaks})\n"
-                  f"           {killer or 'by nothing'}; {played} seeds, {took:.1f} s", flush=True)
-    by_stories = seeds.count(0)
-    needed = sorted(count for count in seeds if count > 0)
-    if needed:
-        print(f"by stories {by_stories}, by seeds {len(needed)}: median {needed[len(needed) // 2]}, "
-              f"most {needed[-1]}")
-    if survivors:
-        print("survivors: " + " ".join(survivors))
-    print(f"{len(seeds)} passed, {len(survivors)} failed, 0 skipped")
+                print(f"SURVIVES {name} ({mutants[name].guards}: {mutants[name].breaks}): {fate.reason}", flush=True)
+                continue
+            print(f"killed   {name} by {fate.killer}\n           {fate.reason}", flush=True)
+            if fate.killer != killers.get(name):
+                searched.append(name)
+            killers[name] = fate.killer
+            if arguments.record:
+                write_killers(killers)
+    if searched and not arguments.record:
+        print("These needed a search; --record saves it: " + " ".join(searched))
+    print(f"{len(names) - len(survivors)} passed, {len(survivors)} failed, 0 skipped")
     return 1 if survivors else 0
 
 

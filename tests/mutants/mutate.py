@@ -102,8 +102,12 @@ def substitute(text, start, end, sites):
     return result + text[start:end]
 
 
+def listed_names(root):
+    return set(re.findall(r'(?m)^ *\{"([^"]+)"', (root / NAMES).read_text(encoding="utf-8")))
+
+
 def unmatched_names(root, substitutions):
-    listed = set(re.findall(r'(?m)^ *\{"([^"]+)"', (root / NAMES).read_text(encoding="utf-8")))
+    listed = listed_names(root)
     for name in sorted(listed - {each.mutant for each in substitutions}):
         yield f"{NAMES}: {name} has no substitution in {SUBSTITUTIONS}"
     for each in substitutions:
