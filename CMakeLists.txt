@@ -64,8 +64,9 @@ add_compile_options(${SYNOD_PROGRAM_FLAGS})
 add_link_options(${SYNOD_PROGRAM_FLAGS})
 set(program_headers <filesystem> <fstream> <asio.hpp> <cereal/cereal.hpp>)
 if(SYNOD_PRECOMPILE)
-  # A compiler uses the headers only in sources that define this in the same way.
+  # The headers and the sources that use them must define these in the same way.
   add_compile_options(-DASIO_HAS_STD_ALIGNED_ALLOC=1)
+  add_compile_definitions($<TARGET_PROPERTY:Asio::asio,INTERFACE_COMPILE_DEFINITIONS>)
   synod_precompile(synod_program_headers ${program_headers})
 endif()
 if(SYNOD_EXAMPLES)

@@ -109,10 +109,7 @@ step_bench() (
 step_fuzz() { run_ctest build/asan -L fuzz; }
 
 # That the traces and the simulator find every seeded bug.
-step_mutants() {
-  build mutants trace_test synod-simulate decorations_test || return 1
-  ./tests/mutants/kill_mutants.py build/mutants --jobs "$jobs" --seconds 150
-}
+step_mutants() { ./tests/mutants/kill_mutants.py build/asan --jobs "$jobs" --seconds 150; }
 
 # No decoration, and each one alone. All share one folder, so only what knows the subset is compiled again.
 # Without decorations, the tests of the programs run as well.
