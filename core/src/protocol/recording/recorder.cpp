@@ -8,9 +8,12 @@ namespace {
 
 constexpr std::string_view kRecordingMagic = "Synod recording";
 
-// The sizes tell most builds between two releases apart.
+// The sizes tell most builds between two releases apart. Parts without a state are not recorded.
 std::string release_name() {
-  return SYNOD_VERSION "-" + std::to_string(sizeof(Replica::Implementation)) + "." +
+  constexpr std::size_t kStateless = sizeof(FetchServer) + sizeof(Candidate) +
+                                     sizeof(CampaignPlanner) + sizeof(VoteServer) +
+                                     sizeof(ReadServer);
+  return SYNOD_VERSION "-" + std::to_string(sizeof(Replica::Implementation) - kStateless) + "." +
          std::to_string(sizeof(Input));
 }
 
