@@ -51,6 +51,7 @@ class BasicListener {
   // the process has no file descriptor left, it calls `on_shortage`, which may close an idle
   // connection, and tries again after 50 ms. Both run on the executor, never inside this call, and
   // may close or destroy the listener. The executor owns them, so they may own the listener.
+  // An exception from one of them leaves the executor's run(), and the listener goes on.
   //
   // Call it once after each successful listen(). It does nothing unless the listener is open.
   void start(absl::AnyInvocable<void(Socket)> on_connection,

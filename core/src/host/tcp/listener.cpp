@@ -8,6 +8,7 @@
 #include <chrono>
 #include <type_traits>
 
+#include <absl/cleanup/cleanup.h>
 #include <asio/basic_socket_acceptor.hpp>
 #include <asio/basic_waitable_timer.hpp>
 
@@ -105,8 +106,8 @@ class BasicListener<Socket>::Loop : public std::enable_shared_from_this<Loop> {
         [self = this->shared_from_this()](const asio::error_code& error, Socket socket) {
           if (!self->goes_on()) return;
           if (error) return self->pause();
+          const absl::Cleanup go_on = [&self] { self->accept(); };
           self->on_connection_(std::move(socket));
-          self->accept();
         });
   }
 
@@ -114,7 +115,11 @@ class BasicListener<Socket>::Loop : public std::enable_shared_from_this<Loop> {
   [[nodiscard]] bool goes_on() const { return opening_->acceptor.is_open(); }
 
   void pause() {
+    const absl::Cleanup go_on = [this] { wait(); };
     if (on_shortage_ != nullptr) on_shortage_();
+  }
+
+  void wait() {
     if (!goes_on()) return;
     opening_->pause.expires_after(kAcceptPause);
     opening_->pause.async_wait(

@@ -100,7 +100,10 @@ class TcpCommunicator::Implementation final : public std::enable_shared_from_thi
 };
 
 absl::Status TcpCommunicator::Implementation::listen() {
-  absl::Status status = listener_.listen(address_);
+  // The listener takes more forms than the peers can call.
+  absl::Status status = tcp_detail::parse_address(address_).has_value()
+                            ? listener_.listen(address_)
+                            : absl::InvalidArgumentError("it is not of the form HOST:PORT");
   if (status.ok()) return status;
   return {status.code(),
           "Cannot listen at " + address_ + ": " + std::string(status.message()) + "."};

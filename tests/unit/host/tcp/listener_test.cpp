@@ -8,6 +8,7 @@
 #include <fstream>
 #include <memory>
 #include <optional>
+#include <stdexcept>
 #include <string>
 #include <vector>
 
@@ -66,6 +67,19 @@ TEST_F(TcpListenerTest, AcceptsCallersThatCameBeforeAndAfterTheStart) {
   ASSERT_EQ(accepted.size(), 2u);
   EXPECT_EQ(accepted[0].remote_endpoint(), callers[0].local_endpoint());
   EXPECT_EQ(accepted[1].remote_endpoint(), callers[1].local_endpoint());
+}
+
+TEST_F(TcpListenerTest, GoesOnAfterAnException) {
+  const tcp::socket first = call();
+  const tcp::socket second = call();
+  int accepted = 0;
+  listener_.start([&](tcp::socket /*socket*/) {
+    if (++accepted == 1) throw std::runtime_error("the program's own");
+    listener_.close();
+  });
+  EXPECT_THROW(io_.run(), std::runtime_error);
+  io_.run();
+  EXPECT_EQ(accepted, 2);
 }
 
 TEST_F(TcpListenerTest, SaysThatAnAddressIsInUseAndCanTryAnother) {

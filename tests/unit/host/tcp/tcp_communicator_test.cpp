@@ -29,7 +29,7 @@ TEST_F(TcpCommunicatorTest, a_taken_port_is_a_clear_error_before_the_start) {
 
 TEST_F(TcpCommunicatorTest, an_address_that_is_none_is_an_error) {
   for (const char* address :
-       {"", "localhost", "localhost:", "localhost:70000", "host:1x", "::1:80"}) {
+       {"", "localhost", "localhost:", "localhost:70000", "host:1x", "::1:80", "[127.0.0.1]:0"}) {
     TcpCommunicator communicator(Strand(io_.get_executor()), address);
     EXPECT_EQ(communicator.listen().code(), absl::StatusCode::kInvalidArgument) << address;
   }
