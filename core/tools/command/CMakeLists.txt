@@ -4,3 +4,4 @@ synod_add_executable(synod-command
           absl::strings absl::time nlohmann_json::nlohmann_json $<TARGET_NAME_IF_EXISTS:synod::tls>)
 target_compile_definitions(synod-command PRIVATE SYNOD_VERSION="${PROJECT_VERSION}")
 set_target_properties(synod-command PROPERTIES OUTPUT_NAME synod)
+add_dependencies(synod-command synod-journal)  # Its messages name that program.

@@ -1,6 +1,13 @@
 // The commands that also exist as synod-journal, synod-replay and synod-simulate.
+#include <sys/prctl.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <cerrno>
 #include <csignal>
 #include <cstdlib>
+#include <cstring>
+#include <string>
 
 #include <synod/detail/check.hpp>
 
@@ -60,6 +67,28 @@ int run_verb(const Words& words, tools::Output& output) {
   return tools::run_journal(rest, output);
 }
 
+int run_for_json(const Call& call) {
+  JsonOutput output(call);
+  g_json_output = &output;
+  const CheckFailureHandler before = set_check_failure_handler(answer_failed_check);
+  const int status = run_verb(call.words, output);
+  set_check_failure_handler(before);
+  g_json_output = nullptr;
+  return output.finish(status);
+}
+
+// A child that a signal ends has printed nothing, so this prints the object.
+int await_child(pid_t child, const Call& call) {
+  int status = 0;
+  while (::waitpid(child, &status, 0) < 0) {
+    if (errno != EINTR) return kUnknown;
+  }
+  if (WIFEXITED(status)) return WEXITSTATUS(status);
+  JsonOutput output(call);
+  output.print("ended by a signal: %s\n", ::strsignal(WTERMSIG(status)));
+  return output.finish(128 + WTERMSIG(status));
+}
+
 }  // namespace
 
 bool has_own_program(const std::string& verb) {
@@ -69,13 +98,12 @@ bool has_own_program(const std::string& verb) {
 
 int run_program(const Call& call) {
   if (tools::StandardOutput output; !call.json) return run_verb(call.words, output);
-  JsonOutput output(call);
-  g_json_output = &output;
-  const CheckFailureHandler before = set_check_failure_handler(answer_failed_check);
-  const int status = run_verb(call.words, output);
-  set_check_failure_handler(before);
-  g_json_output = nullptr;
-  return output.finish(status);
+  // In a child, so that a script gets its object also after a crash.
+  std::signal(SIGCHLD, SIG_DFL);  // If the caller ignores it, the child's status is lost.
+  const pid_t child = ::fork();
+  if (child > 0) return await_child(child, call);
+  if (child == 0) ::prctl(PR_SET_PDEATHSIG, SIGKILL);
+  return run_for_json(call);
 }
 
 }  // namespace synod::command

@@ -5,6 +5,7 @@ import pathlib
 import re
 import resource
 import shutil
+import signal
 import subprocess
 import tempfile
 import unittest
@@ -129,6 +130,23 @@ class Simulations(Case):
         _, out, err = self.call("synod", *words)
         self.assertEqual(err, "wrote the diagram to run.html\n")
         self.assertEqual(self.fields(*words)["text"], out + err)
+
+
+class Crash(Case):
+    def test_json_still_answers(self):
+        def limit():
+            resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
+            resource.setrlimit(resource.RLIMIT_CPU, (1, 60))
+
+        fields = self.fields("simulate", "--seed=1", "--entries=10000000", "--faults=none", preexec_fn=limit)
+        self.assertEqual((fields["result"], fields["exit_status"]), ("failed", 128 + signal.SIGXCPU))
+
+
+class Paths(Case):
+    def test_a_build_has_the_programs_where_the_release_0_2_has_them(self):
+        for path in ("journal/synod-journal", "simulation/tool/synod-replay", "simulation/tool/synod-simulate"):
+            program = PROGRAMS.parent / "core/src" / path
+            self.assertTrue(program.samefile(PROGRAMS / program.name), path)
 
 
 class FailedCheck(Case):
