@@ -16,12 +16,12 @@ declare -A needs=([tests]=dev [slow]=dev [released]=dev [subsets]=dev [asan]=asa
 
 # --- The builds: each has a folder of its own ------------------------------------------------------
 
-build_dev() { build dev all docs_snippets; }
+build_dev() { build dev tests_quick; }  # No more than tests/run builds. Later steps add what they need.
 build_asan() { build asan; }
 build_tsan() { build tsan tests_unit_host tests_integration; }
 build_programs() { build asan-programs tests_integration checked_example_test docs_programs; }
 build_release() { build release bench/all tests_integration synod-calculator synod-abcast synod-store; }
-build_headers() { folder=build/headers build dev synod_headers; }
+build_headers() { build_in build/headers dev synod_headers; }
 build_fuzz() { build fuzz wire_fuzz store_frames_fuzz store_requests_fuzz; }
 
 # --- The steps -------------------------------------------------------------------------------------
@@ -40,6 +40,7 @@ step_lint() { tests/lint/lint_test.py && tests/lint/run; }
 
 # Programs, scripts and data of the release 0.2 work with the installed package.
 step_released() {
+  build dev synod_installed synod-store synod-console synod-abcast synod-chat-{server,client,harness} || return 1
   rm -rf build/released-prefix
   cmake --install build/dev --prefix "$PWD/build/released-prefix" >/dev/null &&
     tests/released/run build/released-prefix build/dev
@@ -179,13 +180,17 @@ same_histories() {
 
 # --- What they use ---------------------------------------------------------------------------------
 
-# build PRESET [TARGET…]: in build/PRESET, or in $folder. Presets that compile the library with the same flags
-# share it through ccache.
-build() (
-  folder=${folder:-build/$1}
-  mkdir -p "$folder" && exec 9>"$folder/build.lock" && flock 9 || exit 1  # The examples' scripts build too.
-  cmake --preset "$1" -B "$folder" -Wno-dev -DCMAKE_CXX_COMPILER_LAUNCHER=ccache &&
-    without_aslr cmake --build "$folder" --parallel "$jobs" -- "${@:2}"
+# build PRESET [TARGET…]: presets that compile the library with the same flags share it through ccache.
+build() { build_in "build/$1" "$@"; }
+
+# build_in FOLDER PRESET [TARGET…]
+build_in() (
+  mkdir -p "$1" && exec 9>"$1/build.lock" && flock 9 || exit 1  # The examples' scripts build too.
+  configure=(cmake --preset "$2" -B "$1" -Wno-dev -DCMAKE_CXX_COMPILER_LAUNCHER=ccache)
+  "${configure[@]}" || exit 1
+  # If the folder had another compiler, CMake has dropped the rest of the preset, sanitizers and all.
+  grep -q '^SYNOD_WERROR:BOOL=ON' "$1/CMakeCache.txt" || "${configure[@]}" || exit 1
+  without_aslr cmake --build "$1" --parallel "$jobs" -- "${@:3}"
 )
 
 # run_ctest FOLDER [ARGUMENT…]

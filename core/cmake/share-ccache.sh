@@ -3,4 +3,4 @@
 export CCACHE_NOHASHDIR=1 CCACHE_BASEDIR=$PWD
 export CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime
 # The scripts of the examples build without -Werror. It changes no object, and the cache repeats any warning.
-export CCACHE_IGNOREOPTIONS=-Werror
+export CCACHE_IGNOREOPTIONS=${CCACHE_IGNOREOPTIONS--Werror}

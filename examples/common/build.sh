@@ -30,5 +30,5 @@ synod_build_in() {
     options+=(-DCMAKE_CXX_COMPILER_LAUNCHER=ccache)
     . core/cmake/share-ccache.sh
   fi
-  cmake "${options[@]}" && cmake --build "$1" --target "$2"
+  cmake "${options[@]}" && cmake --build "$1" --parallel "${SYNOD_JOBS:-$(nproc)}" --target "$2"
 }

@@ -34,6 +34,7 @@ set(multicast_datagram_fuzz_links synod::wire)
 set(multicast_datagram_fuzz_sources ${core}/host/multicast/multicast_datagram.cpp
                                     ${core}/host/multicast/multicast_parts.cpp)
 set(snapshot_content_fuzz_links ${components})
+set(snapshot_content_fuzz_sources ${core}/protocol/snapshots/snapshot_codec.cpp)
 set(tcp_stream_fuzz_links synod::wire)
 set(tcp_stream_fuzz_sources ${core}/host/tcp/tcp_frames.cpp ${core}/host/tcp/tcp_hello.cpp)
 set(wire_fuzz_links synod::wire)

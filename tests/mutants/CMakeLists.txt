@@ -1,9 +1,10 @@
 # These tests need no build. kill_mutants.py runs the mutants themselves.
-find_package(Python3 3.11 REQUIRED COMPONENTS Interpreter)
-
-add_test(NAME mutants.substitutions_apply COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/mutate.py)
-add_test(NAME mutants.self_test COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/mutants_test.py)
-set_tests_properties(mutants.substitutions_apply mutants.self_test PROPERTIES LABELS tidy)
+find_package(Python3 REQUIRED COMPONENTS Interpreter)
+if(Python3_VERSION VERSION_GREATER_EQUAL 3.11)
+  add_test(NAME mutants.substitutions_apply COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/mutate.py)
+  add_test(NAME mutants.self_test COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/mutants_test.py)
+  set_tests_properties(mutants.substitutions_apply mutants.self_test PROPERTIES LABELS tidy)
+endif()
 
 # Lets each test program in `folder`, and below it, take its mutant from the environment.
 function(synod_choose_mutants_in folder)

@@ -40,7 +40,8 @@ class Run(typing.NamedTuple):
     text: str
 
     def has_failed(self):
-        return self.status not in (None, 0, 2)  # 2: the program refused its arguments.
+        # 2: the program refused its arguments. -9: the system killed it, for instance for lack of memory.
+        return self.status not in (None, 0, 2, -9)
 
     def reason(self):
         lines = [line.strip() for line in self.text.splitlines() if line.strip()]
