@@ -190,6 +190,13 @@ std::optional<RoundNum> snapshot_round(std::string_view name) {
   return RoundNum(*number);
 }
 
+bool is_temporary(std::string_view name) {
+  if (name == kUnfinishedSnapshotName) return true;
+  if (!name.ends_with(kTemporarySuffix)) return false;
+  name.remove_suffix(kTemporarySuffix.size());
+  return segment_sequence(name).has_value() || snapshot_round(name).has_value();
+}
+
 bool all_zero(std::span<const std::byte> bytes) {
   // Comparing the bytes with themselves, shifted by one, runs at the speed of memory.
   return bytes.empty() || (bytes.front() == std::byte{0} &&

@@ -27,6 +27,7 @@ inline constexpr std::size_t kMarkFileBytes = 2 * kMarkSlotBytes;
 inline constexpr std::string_view kMarkName = "mark";
 inline constexpr std::string_view kViolationName = "violation";
 inline constexpr std::string_view kTemporarySuffix = ".new";
+inline constexpr std::string_view kUnfinishedSnapshotName = "snapshot.new";
 
 // The cluster and the node that a file belongs to.
 struct Owner {
@@ -133,6 +134,8 @@ inline constexpr std::uint32_t kBatchMagic = 0x424e5953;  // "SYNB"
 // The number in such a name; nothing for any other name.
 [[nodiscard]] std::optional<std::uint64_t> segment_sequence(std::string_view name);
 [[nodiscard]] std::optional<RoundNum> snapshot_round(std::string_view name);
+// Whether the journal gives this name to a file that it is writing or removing.
+[[nodiscard]] bool is_temporary(std::string_view name);
 
 [[nodiscard]] constexpr std::uint64_t aligned(std::uint64_t size) {
   return (size + kAlignment - 1) / kAlignment * kAlignment;

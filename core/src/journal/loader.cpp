@@ -172,7 +172,7 @@ void Loader::plan_removing_old_files() {
 
 void Loader::plan_removing_temporary_files() {
   for (const std::string& name : names_) {
-    if (name.ends_with(kTemporarySuffix)) plan_removal(name);
+    if (is_temporary(name)) plan_removal(name);
   }
 }
 

@@ -13,7 +13,7 @@
 namespace synod::journal_format {
 namespace {
 
-std::string unfinished_name() { return "snapshot" + std::string(kTemporarySuffix); }
+std::string unfinished_name() { return std::string(kUnfinishedSnapshotName); }
 
 Step remove_unfinished(FileSystem& files) {
   return [&files](FileSystem::Done next) {

@@ -422,6 +422,25 @@ TEST(JournalDamage, WhatIsLeftOfASnapshotIsNotInTheWay) {
   EXPECT_TRUE(node.save(snapshot(9, 300)).ok());
 }
 
+TEST(JournalDamage, AStartRemovesOnlyItsOwnTemporaryFiles) {
+  const std::vector<std::string> own = {"snapshot.new", "snapshot-0000000000000009.new",
+                                        "segment-0000000000000007.new"};
+  const std::vector<std::string> foreign = {"settings.new", ".new", "mark.new", "segment-7.new",
+                                            "snapshot.new.new"};
+  for (const bool has_journal : {false, true}) {
+    JournalOnDisk node;
+    if (has_journal) {
+      write_three(node);
+      node.close();
+    }
+    for (const std::string& name : own) node.disk.put(name, Bytes(100));
+    for (const std::string& name : foreign) node.disk.put(name, Bytes(100));
+    ASSERT_TRUE(node.open_and_load().ok());
+    for (const std::string& name : own) EXPECT_EQ(node.disk.content(name), nullptr) << name;
+    for (const std::string& name : foreign) EXPECT_NE(node.disk.content(name), nullptr) << name;
+  }
+}
+
 TEST(JournalDamage, ASnapshotThatIsNeededAndRots) {
   JournalOnDisk node;
   write_three(node);
