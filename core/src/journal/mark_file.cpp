@@ -21,6 +21,16 @@ void MarkFile::write(Mark mark, FileSystem::Done done) {
                     });
     });
   }
+  if (state_->missing_bytes > 0) {
+    steps.push_back([files = files_, name, state = state_](FileSystem::Done next) {
+      const auto zeros = std::make_shared<Bytes>(state->missing_bytes);
+      files->write(name, kMarkFileBytes - zeros->size(), *zeros, false,
+                   [zeros, state, next = std::move(next)](absl::Status written) mutable {
+                     if (written.ok()) state->missing_bytes = 0;
+                     next(std::move(written));
+                   });
+    });
+  }
   if (!state_->file.has_value()) {
     steps.push_back([files = files_, name, state = state_](FileSystem::Done next) {
       files->identify(

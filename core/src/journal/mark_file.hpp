@@ -1,6 +1,7 @@
 // The file that says how far the syncs got, for a batch that no other follows.
 #pragma once
 
+#include <algorithm>
 #include <memory>
 #include <optional>
 
@@ -17,9 +18,10 @@ class MarkFile {
   // `files` must outlive this object.
   explicit MarkFile(FileSystem& files) : files_(&files) {}
 
-  // The file is there, and the newest mark is in `slot`.
-  void found(std::size_t slot) {
+  // The file is there with this size, and the newest mark is in `slot`.
+  void found(std::size_t bytes, std::size_t slot) {
     state_->exists = true;
+    state_->missing_bytes = kMarkFileBytes - std::min(bytes, kMarkFileBytes);
     state_->slot = slot;
   }
   void forget() { *state_ = {}; }
@@ -32,6 +34,7 @@ class MarkFile {
  private:
   struct State {
     bool exists = false;
+    std::size_t missing_bytes = 0;  // If the file was cut short.
     std::optional<FileIdentity> file;
     std::size_t slot = 1;  // Of the last mark that was written.
   };

@@ -58,11 +58,13 @@ void Scan::problem(std::uint64_t sequence, std::uint64_t offset, std::string wha
 void Scan::add_mark(std::span<const std::byte> content) {
   for (std::size_t slot = 0; slot < 2; ++slot) {
     const std::size_t at = slot * kMarkSlotBytes;
-    if (content.size() < at + kMarkSlotBytes) return;
+    if (content.size() <= at) break;
+    // In a file that was cut short, a slot counts if its headers are whole.
+    const auto bytes = content.subspan(at, std::min(kMarkSlotBytes, content.size() - at));
     Mark mark;
-    const HeaderKind kind = get(content.subspan(at), mark);
+    const HeaderKind kind = get(bytes, mark);
     if (kind == HeaderKind::kBad) {
-      if (!all_zero(content.subspan(at, kMarkSlotBytes))) {
+      if (!all_zero(bytes)) {
         problems_.push_back({std::string(kMarkName), at, "a bad slot"});
       }
       continue;

@@ -66,7 +66,7 @@ void Survey::read(const std::string& name, FileSystem::Done done) {
       scan.add_segment(*sequence, *content);
     } else {
       scan.add_mark(*content);
-      parts_.mark->found(scan.mark_slot());
+      parts_.mark->found(content->size(), scan.mark_slot());
     }
     done(scan.status());
   });

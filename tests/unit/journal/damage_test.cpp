@@ -108,6 +108,43 @@ TEST(JournalDamage, AStartReportsAnEmptyMark) {
   EXPECT_NE(node.open_and_load()->detail.find("`mark` is missing or damaged"), std::string::npos);
 }
 
+// Leaves the mark of batch 3 in the first slot, and only `size` bytes of the file.
+void cut_the_mark(JournalOnDisk& node, std::size_t size) {
+  write_three(node);
+  node.close();
+  Bytes content = *node.disk.content("mark");
+  journal_format::Mark first;
+  if (journal_format::get(content, first) != journal_format::HeaderKind::kSound ||
+      first.number != 3) {
+    std::ranges::rotate(content, content.begin() + journal_format::kMarkSlotBytes);
+  }
+  content.resize(size);
+  node.disk.put("mark", content);
+}
+
+TEST(JournalDamage, AMarkThatIsCutShortStillProvesItsBatch) {
+  for (const std::size_t size : {128, 511, 512, 600, 1023}) {
+    JournalOnDisk node;
+    cut_the_mark(node, size);
+    ASSERT_TRUE(node.disk.rot(segment(1), batch_offsets(node.disk)[2]));
+    EXPECT_EQ(node.open_and_load()->memory, MemoryKind::kDamaged) << size;
+  }
+}
+
+TEST(JournalDamage, AStartRestoresAMarkThatIsCutShort) {
+  for (const std::size_t size : {0, 100, 128, 511, 512, 600, 1023}) {
+    JournalOnDisk node;
+    cut_the_mark(node, size);
+    const auto loaded = node.open_and_load();
+    ASSERT_TRUE(loaded.ok()) << size << ": " << loaded.status();
+    EXPECT_TRUE(loaded->records == kThree) << size;
+    ASSERT_TRUE(node.write(batch_of({promise(4)})).ok());
+    node.close();
+    EXPECT_EQ(node.disk.content("mark")->size(), journal_format::kMarkFileBytes) << size;
+    EXPECT_EQ(node.open_and_load()->detail, "") << size;
+  }
+}
+
 TEST(JournalDamage, ACloseMarksTheLastBatchWhileAnEarlierMarkIsUnderWay) {
   JournalOnDisk node;
   write_three(node);
