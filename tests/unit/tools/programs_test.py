@@ -1,4 +1,5 @@
 """The command synod and the three programs that share its functions: their spellings, text and fields."""
+import ctypes
 import json
 import os
 import pathlib
@@ -102,6 +103,20 @@ class Journals(Case):
         fields = self.fields("journal", "verify", path)
         self.assertEqual((fields["result"], fields["condition"]), ("failed", "damaged"))
         self.assertEqual([each["what"] for each in fields["problems"]], ["missing, although the records need it"])
+
+    def test_a_journal_that_cannot_be_written_can_be_read_and_recovered(self):
+        def obey_permissions():
+            drop_from_bounding_set, override_permissions = 24, 1  # PR_CAPBSET_DROP, CAP_DAC_OVERRIDE: for root.
+            ctypes.CDLL(None).prctl(drop_from_bounding_set, override_permissions, 0, 0, 0)
+
+        path = self.unpack("calculator-snapshot-stopped")
+        subprocess.run(["chmod", "-R", "a-w", self.folder / path], check=True)
+        control = subprocess.run(["tee", "-a", self.folder / path / "mark"], input=b"", capture_output=True,
+                                 preexec_fn=obey_permissions)
+        self.assertNotEqual(control.returncode, 0, "the journal can still be written")
+        for words in (("journal", "verify"), ("journal", "inspect"), ("recover", "--into=new")):
+            fields = self.fields(*words, path, preexec_fn=obey_permissions)
+            self.assertEqual(fields["result"], "ok", fields["text"])
 
     def test_recover_lists_its_risks(self):
         fields = self.fields("recover", "--into=new", self.unpack("store-log-killed"))

@@ -172,21 +172,26 @@ absl::StatusOr<std::vector<std::string>> Directory::list() {
   return names;
 }
 
-absl::StatusOr<int> Directory::open_file(const std::string& name) {
+// A node holds the lock, and should fail at its start if it cannot write a file that it reads. A
+// program without the lock may only inspect, also on a read-only disk.
+absl::StatusOr<int> Directory::open_file(const std::string& name, Access access) {
   if (absl::Status status = open(); !status.ok()) return status;
+  if (lock_.is_open()) access = Access::kWrite;
   const auto found = files_.find(name);
-  if (found != files_.end()) return found->second.number();
-  const int number =
-      retried([&] { return ::openat(directory_.number(), name.c_str(), O_RDWR | O_CLOEXEC); });
+  if (found != files_.end() && (access == Access::kRead || found->second.access == access)) {
+    return found->second.descriptor.number();
+  }
+  const int flags = (access == Access::kRead ? O_RDONLY : O_RDWR) | O_CLOEXEC;
+  const int number = retried([&] { return ::openat(directory_.number(), name.c_str(), flags); });
   if (number < 0) return failure("open " + name, errno);
   if (files_.size() >= kOpenMax) files_.clear();
-  files_[name] = Descriptor(number);
+  files_[name] = {Descriptor(number), access};
   return number;
 }
 
 absl::StatusOr<Bytes> Directory::read(const std::string& name, std::uint64_t offset,
                                       std::uint64_t size) {
-  absl::StatusOr<int> file = open_file(name);
+  absl::StatusOr<int> file = open_file(name, Access::kRead);
   if (!file.ok()) return file.status();
   struct stat status = {};
   if (::fstat(*file, &status) != 0) return failure("read " + name, errno);
@@ -222,13 +227,13 @@ absl::Status Directory::create(const std::string& name, std::uint64_t size) {
     ::unlinkat(directory_.number(), name.c_str(), 0);
     return status;
   }
-  files_[name] = std::move(file);
+  files_[name] = {std::move(file), Access::kWrite};
   return sync_names();
 }
 
 absl::Status Directory::write(const std::string& name, std::uint64_t offset,
                               std::span<const std::byte> bytes, bool sync) {
-  absl::StatusOr<int> file = open_file(name);
+  absl::StatusOr<int> file = open_file(name, Access::kWrite);
   if (!file.ok()) return file.status();
   if (absl::Status status = write_all(*file, name, offset, bytes); !status.ok()) return status;
   if (!sync) return absl::OkStatus();
@@ -241,7 +246,7 @@ absl::Status Directory::write(const std::string& name, std::uint64_t offset,
 }
 
 absl::Status Directory::shrink(const std::string& name, std::uint64_t size) {
-  absl::StatusOr<int> file = open_file(name);
+  absl::StatusOr<int> file = open_file(name, Access::kWrite);
   if (!file.ok()) return file.status();
   if (retried([&] { return ::ftruncate(*file, static_cast<off_t>(size)); }) == 0) {
     return absl::OkStatus();
@@ -268,7 +273,7 @@ absl::Status Directory::remove(const std::string& name) {
 }
 
 absl::StatusOr<FileIdentity> Directory::identify(const std::string& name) {
-  absl::StatusOr<int> file = open_file(name);
+  absl::StatusOr<int> file = open_file(name, Access::kRead);
   if (!file.ok()) return file.status();
   struct statx status = {};
   constexpr unsigned kWanted = STATX_INO | STATX_BTIME;

@@ -49,14 +49,20 @@ class Directory {
   std::optional<std::uint64_t> space_left();
 
  private:
+  enum class Access { kRead, kWrite };
+  struct OpenFile {
+    Descriptor descriptor;
+    Access access = Access::kWrite;
+  };
+
   absl::Status sync_names();
   absl::Status open();
-  absl::StatusOr<int> open_file(const std::string& name);
+  absl::StatusOr<int> open_file(const std::string& name, Access access);
 
   std::string path_;
   Descriptor directory_;
   Descriptor lock_;
-  std::map<std::string, Descriptor> files_;
+  std::map<std::string, OpenFile> files_;
 };
 
 }  // namespace synod::posix
