@@ -108,7 +108,7 @@ absl::StatusOr<std::string> open(const NodeCorePtr& node, const std::string& add
   if (!where.has_value()) return failed("it is not of the form HOST:PORT");
   tcp_detail::TcpAcceptor acceptor(Strand(node->executor()));
   if (const asio::error_code error = tcp_detail::listen_at(*where, acceptor))
-    return failed(tcp_detail::text_of(error));
+    return failed(tcp_detail::with_advice(error.message()));
   const std::string bound = tcp_detail::text_of(acceptor.local_endpoint());
   const auto monitor = std::make_shared<Monitor>(node, acceptor.release(), std::move(own));
   if (!monitor->is_running()) return failed("the process may lack threads or file descriptors");

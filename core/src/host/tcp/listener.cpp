@@ -38,7 +38,7 @@ absl::Status take_address(const std::string& address,
   const auto where = tcp_detail::parse_address(without_needless_brackets(address));
   if (!where.has_value()) return absl::InvalidArgumentError("it is not of the form HOST:PORT");
   const asio::error_code error = tcp_detail::listen_at(*where, acceptor);
-  return error ? absl::UnavailableError(tcp_detail::text_of(error)) : absl::OkStatus();
+  return error ? absl::UnavailableError(error.message()) : absl::OkStatus();
 }
 
 // Whether `path` is a socket at which no process listens.

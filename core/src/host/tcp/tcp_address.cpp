@@ -56,8 +56,8 @@ std::string text_of(const asio::ip::tcp::endpoint& endpoint) {
          std::to_string(endpoint.port());
 }
 
-std::string text_of(const asio::error_code& error) {
-  if (error != asio::error::address_in_use) return error.message();
+std::string with_advice(const std::string& reason) {
+  if (reason != asio::error_code(asio::error::address_in_use).message()) return reason;
   return "the address is in use: stop the process that uses it. If a node of this process used it, "
          "await async_shut_down() first";
 }

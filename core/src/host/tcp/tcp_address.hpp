@@ -30,7 +30,7 @@ using TcpAcceptor = asio::basic_socket_acceptor<asio::ip::tcp, Strand>;
 // be opened again. For a TcpAcceptor or an asio::ip::tcp::acceptor.
 template <class Acceptor>
 [[nodiscard]] asio::error_code listen_at(const HostAndPort& where, Acceptor& acceptor);
-// Explains an error from listen_at() to the operator.
-[[nodiscard]] std::string text_of(const asio::error_code& error);
+// Adds advice to the system's reason why a port of a node cannot listen.
+[[nodiscard]] std::string with_advice(const std::string& reason);
 
 }  // namespace synod::tcp_detail

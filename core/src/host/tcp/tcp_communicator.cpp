@@ -105,8 +105,8 @@ absl::Status TcpCommunicator::Implementation::listen() {
                             ? listener_.listen(address_)
                             : absl::InvalidArgumentError("it is not of the form HOST:PORT");
   if (status.ok()) return status;
-  return {status.code(),
-          "Cannot listen at " + address_ + ": " + std::string(status.message()) + "."};
+  return {status.code(), "Cannot listen at " + address_ + ": " +
+                             tcp_detail::with_advice(std::string(status.message())) + "."};
 }
 
 bool TcpCommunicator::Implementation::is_connected(NodeId id) const {

@@ -86,7 +86,7 @@ TEST_F(TcpListenerTest, SaysThatAnAddressIsInUseAndCanTryAnother) {
   TcpListener second(io_.get_executor());
   const absl::Status status = second.listen(address_text(listener_.endpoint()));
   EXPECT_EQ(status.code(), absl::StatusCode::kUnavailable);
-  EXPECT_THAT(status.ToString(), HasSubstr("in use: stop the process"));
+  EXPECT_EQ(status.message(), "Address already in use");
   EXPECT_FALSE(second.is_open());
   EXPECT_EQ(second.listen("127.0.0.1:0"), absl::OkStatus());
 }

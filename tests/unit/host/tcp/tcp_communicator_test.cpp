@@ -24,7 +24,8 @@ TEST_F(TcpCommunicatorTest, a_taken_port_is_a_clear_error_before_the_start) {
   const absl::Status status = second.listen();
   EXPECT_EQ(status.code(), absl::StatusCode::kUnavailable);
   EXPECT_NE(std::string(status.message()).find(one.address()), std::string::npos);
-  EXPECT_NE(std::string(status.message()).find("in use"), std::string::npos) << status.message();
+  EXPECT_NE(std::string(status.message()).find("in use: stop"), std::string::npos)
+      << status.message();
 }
 
 TEST_F(TcpCommunicatorTest, an_address_that_is_none_is_an_error) {
