@@ -5,6 +5,7 @@
 
 #include <cerrno>
 #include <csignal>
+#include <cstdio>
 #include <cstdlib>
 #include <cstring>
 #include <string>
@@ -30,12 +31,12 @@ class JsonOutput final : public tools::Output {
     put(fields, answer_.fields[list].emplace_back());
   }
 
-  // Prints the object, and returns `status`.
+  // Prints the object, and returns the exit status.
   int finish(int status) {
     answer_.result = status == kOk || status == kError ? Result(status) : kFailed;
     answer_.fields["exit_status"] = status;
-    command::print(call_, answer_);
-    return status;
+    const int printed = command::print(call_, answer_);
+    return status == kOk ? printed : status;
   }
 
  private:
@@ -65,6 +66,14 @@ int run_verb(const Words& words, tools::Output& output) {
   if (words[0] == "replay") return tools::run_replay(rest, output);
   if (words[0] != "journal") rest.insert(rest.begin(), "recover");
   return tools::run_journal(rest, output);
+}
+
+int run_for_text(const Call& call) {
+  tools::StandardOutput output;
+  const int status = run_verb(call.words, output);
+  output.flush();
+  // As for the other commands: it has run, but its report is lost.
+  return status == kOk && std::ferror(stdout) != 0 ? kUnknown : status;
 }
 
 int run_for_json(const Call& call) {
@@ -97,7 +106,7 @@ bool has_own_program(const std::string& verb) {
 }
 
 int run_program(const Call& call) {
-  if (tools::StandardOutput output; !call.json) return run_verb(call.words, output);
+  if (!call.json) return run_for_text(call);
   // In a child, so that a script gets its object also after a crash.
   std::signal(SIGCHLD, SIG_DFL);  // If the caller ignores it, the child's status is lost.
   const pid_t child = ::fork();
