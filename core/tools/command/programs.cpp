@@ -31,12 +31,12 @@ class JsonOutput final : public tools::Output {
     put(fields, answer_.fields[list].emplace_back());
   }
 
-  // Prints the object, and returns the exit status.
+  // Prints the object, and returns `status`.
   int finish(int status) {
     answer_.result = status == kOk || status == kError ? Result(status) : kFailed;
     answer_.fields["exit_status"] = status;
-    const int printed = command::print(call_, answer_);
-    return status == kOk ? printed : status;
+    command::print(call_, answer_);
+    return status;
   }
 
  private:
@@ -68,12 +68,12 @@ int run_verb(const Words& words, tools::Output& output) {
   return tools::run_journal(rest, output);
 }
 
-int run_for_text(const Call& call) {
-  tools::StandardOutput output;
-  const int status = run_verb(call.words, output);
-  output.flush();
-  // As for the other commands: it has run, but its report is lost.
-  return status == kOk && std::ferror(stdout) != 0 ? kUnknown : status;
+// Each of these commands gives its own meaning to every status, so a lost report keeps the status.
+int after_the_report(int status) {
+  if (std::fflush(stdout) != 0 || std::ferror(stdout) != 0) {
+    std::fputs("synod: the command has run, but its report could not be written\n", stderr);
+  }
+  return status;
 }
 
 int run_for_json(const Call& call) {
@@ -106,13 +106,14 @@ bool has_own_program(const std::string& verb) {
 }
 
 int run_program(const Call& call) {
-  if (!call.json) return run_for_text(call);
+  if (tools::StandardOutput output; !call.json)
+    return after_the_report(run_verb(call.words, output));
   // In a child, so that a script gets its object also after a crash.
   std::signal(SIGCHLD, SIG_DFL);  // If the caller ignores it, the child's status is lost.
   const pid_t child = ::fork();
   if (child > 0) return await_child(child, call);
   if (child == 0) ::prctl(PR_SET_PDEATHSIG, SIGKILL);
-  return run_for_json(call);
+  return after_the_report(run_for_json(call));
 }
 
 }  // namespace synod::command

@@ -118,13 +118,14 @@ class Journals(Case):
             fields = self.fields(*words, path, preexec_fn=obey_permissions)
             self.assertEqual(fields["result"], "ok", fields["text"])
 
-    def test_a_lost_report_is_no_success(self):
+    def test_a_lost_report_is_named_and_keeps_the_status(self):
         path = self.unpack("calculator-snapshot-stopped")
         for flags in ((), ("--json",)):
             with open("/dev/full", "w") as full:
                 done = subprocess.run([PROGRAMS / "synod", *flags, "journal", "verify", path], cwd=self.folder,
-                                      stdout=full)
-            self.assertEqual(done.returncode, 3, flags)
+                                      stdout=full, stderr=subprocess.PIPE, text=True)
+            self.assertEqual(done.returncode, 0, flags)
+            self.assertIn("its report could not be written", done.stderr)
 
     def test_recover_lists_its_risks(self):
         fields = self.fields("recover", "--into=new", self.unpack("store-log-killed"))
