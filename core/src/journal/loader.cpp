@@ -221,7 +221,7 @@ void Loader::report_intact() {
 
 // Earlier starts have reported the torn ends of earlier segments.
 std::string Loader::explain_torn_end() const {
-  if (scan_.mark().number == 0) {
+  if (scan_.mark().number == 0 || scan_.mark_lacks_a_slot()) {
     return "the journal's file `mark` is missing or damaged, so the node cannot tell whether the "
            "journal has lost its end. It continues after batch " +
            std::to_string(scan_.last()) + ": check the disk";

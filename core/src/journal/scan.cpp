@@ -56,6 +56,7 @@ void Scan::problem(std::uint64_t sequence, std::uint64_t offset, std::string wha
 }
 
 void Scan::add_mark(std::span<const std::byte> content) {
+  mark_lacks_a_slot_ = content.size() < kMarkSlotBytes + 2 * kHeaderBytes;
   for (std::size_t slot = 0; slot < 2; ++slot) {
     const std::size_t at = slot * kMarkSlotBytes;
     if (content.size() <= at) break;

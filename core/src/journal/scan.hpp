@@ -62,6 +62,8 @@ class Scan {
   [[nodiscard]] bool last_is_proven() const;
   [[nodiscard]] const Mark& mark() const { return mark_; }
   [[nodiscard]] std::size_t mark_slot() const { return mark_slot_; }
+  // The file ends before the headers of its second slot, which may have had the newer mark.
+  [[nodiscard]] bool mark_lacks_a_slot() const { return mark_lacks_a_slot_; }
   [[nodiscard]] Incarnation incarnation() const { return incarnation_; }
   // The oldest snapshot with which the chain is usable; 0 if it needs none.
   [[nodiscard]] RoundNum checkpoint_round() const;
@@ -119,6 +121,7 @@ class Scan {
   std::vector<Proof> written_again_;  // Earlier copies of batches that a start rewrote.
   Mark mark_;
   std::size_t mark_slot_ = 0;
+  bool mark_lacks_a_slot_ = false;
   bool clean_end_ = false;
   struct Found {
     FileIdentity file;

@@ -138,6 +138,8 @@ TEST(JournalDamage, AStartRestoresAMarkThatIsCutShort) {
     const auto loaded = node.open_and_load();
     ASSERT_TRUE(loaded.ok()) << size << ": " << loaded.status();
     EXPECT_TRUE(loaded->records == kThree) << size;
+    // A start cannot know whether a slot that is gone had the newer mark.
+    EXPECT_EQ(loaded->detail.find("cannot tell") != std::string::npos, size < 640) << size;
     ASSERT_TRUE(node.write(batch_of({promise(4)})).ok());
     node.close();
     EXPECT_EQ(node.disk.content("mark")->size(), journal_format::kMarkFileBytes) << size;
