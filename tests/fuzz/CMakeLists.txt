@@ -62,3 +62,5 @@ endforeach()
 # These two gain more time from optimisation than it costs.
 target_compile_options(journal_files_fuzz PRIVATE -O1)
 target_compile_options(multicast_datagram_fuzz PRIVATE -O1)
+# The protocol is one object, which has this parser too. The linker takes the first, with coverage.
+target_link_options(snapshot_content_fuzz PRIVATE LINKER:--allow-multiple-definition)
