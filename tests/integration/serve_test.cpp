@@ -65,6 +65,20 @@ class ServeTest : public ::testing::Test {
   }
   ~ServeTest() override { std::filesystem::remove_all(directory); }
 
+  // The disk breaks once the node is active, and the node then appends.
+  void fail_the_first_append(bool& is_broken) {
+    options.storage = [&is_broken](const HostContext& context) -> std::unique_ptr<Storage> {
+      return std::make_unique<BrokenStorage>(context.runtime, is_broken);
+    };
+    hooks.before_start = [&is_broken](Node<MyState>& node) {
+      node.on_event([&](const Event& event) {
+        if (is_activation(event) && !std::exchange(is_broken, true))
+          node.async_append(MyEntry{7}, [](const auto&) {});
+      });
+      return absl::OkStatus();
+    };
+  }
+
   void expect_refusal(const std::string& reason) {
     int stops = 0;
     hooks.after_stop = [&stops] { ++stops; };
@@ -157,16 +171,7 @@ TEST_F(ServeTest, RefusesNewEntriesOfCallersAndClientsUntilTheUpgrade) {
 TEST_F(ServeTest, SavesItsRecordingIfAnErrorStopsIt) {
   bool is_broken = false;
   options.node.recording_directory = directory;
-  options.storage = [&is_broken](const HostContext& context) -> std::unique_ptr<Storage> {
-    return std::make_unique<BrokenStorage>(context.runtime, is_broken);
-  };
-  hooks.before_start = [&is_broken](Node<MyState>& node) {
-    node.on_event([&](const Event& event) {
-      if (is_activation(event) && !std::exchange(is_broken, true))
-        node.async_append(MyEntry{7}, [](const auto&) {});
-    });
-    return absl::OkStatus();
-  };
+  fail_the_first_append(is_broken);
   EXPECT_EQ(serve<MyState>(std::move(options), hooks), kServerFailed);
   EXPECT_THAT(log, Contains(HasSubstr("last inputs are in " + directory)));
 }
@@ -212,16 +217,7 @@ TEST_F(ServeTest, LeavesEventsAndTheFailureToAProgramThatLogsForTheNode) {
   bool is_broken = false;
   absl::Status reason;
   options.logs_node = false;
-  options.storage = [&is_broken](const HostContext& context) -> std::unique_ptr<Storage> {
-    return std::make_unique<BrokenStorage>(context.runtime, is_broken);
-  };
-  hooks.before_start = [&is_broken](Node<MyState>& node) {
-    node.on_event([&](const Event& event) {
-      if (is_activation(event) && !std::exchange(is_broken, true))
-        node.async_append(MyEntry{7}, [](const auto&) {});
-    });
-    return absl::OkStatus();
-  };
+  fail_the_first_append(is_broken);
   hooks.before_stop = [&](const absl::Status& why) { reason = why; };
   EXPECT_EQ(serve<MyState>(std::move(options), hooks), kServerFailed);
   EXPECT_THAT(reason.ToString(), HasSubstr("a bad disk"));
