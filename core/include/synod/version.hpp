@@ -17,7 +17,7 @@ namespace synod {
 
 // The formats of messages, records and snapshots that this release reads and writes.
 inline constexpr std::uint8_t kOldestFormat = 6;
-inline constexpr std::uint8_t kNewestFormat = 7;
+inline constexpr std::uint8_t kNewestFormat = 8;
 
 using StateVersion = std::uint16_t;
 
