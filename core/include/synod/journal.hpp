@@ -9,7 +9,8 @@
 // opens, begins a segment or closes, and in mark_durable(). A bad batch at or below the mark, or
 // before the header of a later batch, is therefore damage. Any other bad batch is the torn end of a
 // write that was never acknowledged (H12). One case remains: if the disk loses the batches after
-// the mark, those of the last second before a crash, they look like a torn write.
+// the mark, those of the last second before a crash, they look like a torn write. load()
+// then reports Loaded::is_doubtful, unless the loss has left only zeros.
 //
 // docs/formats/journal.md shows the files byte by byte; docs/how-to/storage.md says how to use it.
 #pragma once

@@ -47,6 +47,11 @@ struct Loaded {
   std::optional<SavedSnapshot> snapshot;
   std::string detail;             // A warning for the operator: what was damaged or dropped.
   bool wants_checkpoint = false;  // The records take much more space than they need.
+  // kIntact: there are signs that the last writes are lost, although they may have been
+  // acknowledged. Every load says so again, until a later write() is durable.
+  bool is_doubtful = false;
+  // kIntact: the last process closed the storage after its last write, so no write is missing.
+  bool was_closed = false;
 };
 
 enum class WriteStart : std::uint8_t {

@@ -20,6 +20,15 @@ struct FileHeader {
   static auto fields(auto& h) { return std::tie("SYNODFIL", h.file); }
 };
 
+// It repeats the mark's batch, because a torn write may leave it behind another mark.
+struct EndingHeader {
+  std::uint64_t number = 0;
+  std::uint32_t checksum = 0;
+  Ending ending;
+  static auto fields(auto& h) { return std::tie("SYNODEND", h.number, h.checksum, h.ending); }
+};
+constexpr std::size_t kEndingAt = 2 * kHeaderBytes;
+
 // The format's version follows a file's magic, but not a batch's, which is shorter.
 template <std::size_t kSize>
 constexpr bool kBeginsFile = kSize > sizeof(kBatchMagic) + 1;
@@ -45,6 +54,7 @@ class HeaderWriter {
   void put(Number<Tag> number) {
     put(number.value());
   }
+  void put(bool flag) { put(std::uint32_t{flag}); }
   void put(Checkpoint kind) { put(static_cast<std::uint32_t>(kind)); }
 
  private:
@@ -69,6 +79,7 @@ class HeaderReader {
   }
   void get(std::uint64_t& value) { value = in_.u64(); }
   void get(std::uint32_t& value) { value = in_.u32(); }
+  void get(bool& flag) { flag = in_.u32() != 0; }
   void get(Checkpoint& kind) {
     const std::uint32_t value = in_.u32();
     kind = static_cast<Checkpoint>(value);
@@ -151,13 +162,23 @@ std::uint32_t put(const BatchHeader& header, std::span<std::byte> out) {
 void put(const Mark& mark, std::span<std::byte> out) {
   put_header(mark, out);
   put(mark.file, out.subspan(kHeaderBytes));
+  if (!mark.ending.has_value()) return;
+  put_header(EndingHeader{mark.number, mark.checksum, *mark.ending}, out.subspan(kEndingAt));
 }
 void put(const SnapshotHeader& header, std::span<std::byte> out) { put_header(header, out); }
 
 HeaderKind get(std::span<const std::byte> in, SegmentHeader& header) {
   return get_with_file(in, header);
 }
-HeaderKind get(std::span<const std::byte> in, Mark& mark) { return get_with_file(in, mark); }
+HeaderKind get(std::span<const std::byte> in, Mark& mark) {
+  const HeaderKind kind = get_with_file(in, mark);
+  EndingHeader header;
+  const bool has_ending = kind == HeaderKind::kSound &&
+                          get_header(in.subspan(kEndingAt), header) == HeaderKind::kSound &&
+                          header.number == mark.number && header.checksum == mark.checksum;
+  mark.ending = has_ending ? std::optional(header.ending) : std::nullopt;
+  return kind;
+}
 HeaderKind get(std::span<const std::byte> in, SnapshotHeader& header) {
   return get_header(in, header);
 }

@@ -25,6 +25,7 @@ inline constexpr std::size_t kAlignment = 8;
 inline constexpr std::size_t kMarkSlotBytes = 512;
 inline constexpr std::size_t kMarkFileBytes = 2 * kMarkSlotBytes;
 inline constexpr std::string_view kMarkName = "mark";
+inline constexpr std::string_view kDoubtName = "doubt";
 inline constexpr std::string_view kViolationName = "violation";
 inline constexpr std::string_view kTemporarySuffix = ".new";
 inline constexpr std::string_view kUnfinishedSnapshotName = "snapshot.new";
@@ -76,6 +77,13 @@ struct BatchHeader {
   }
 };
 
+// How the journal ended when a mark was written.
+struct Ending {
+  std::uint64_t segment_bytes = 0;  // The size of the last segment.
+  bool is_closed = false;           // No batch follows until a start has replaced the mark.
+  static auto fields(auto& e) { return std::tie(e.segment_bytes, e.is_closed); }
+};
+
 // Batch `number` and everything before it is durable.
 struct Mark {
   Owner owner;
@@ -84,6 +92,8 @@ struct Mark {
   std::uint64_t segment = 0;
   std::uint32_t checksum = 0;  // The batch's.
   FileIdentity file = {};      // Has a header of its own, as in a segment.
+  // Has a header of its own, too. Release 0.2 neither writes nor reads it.
+  std::optional<Ending> ending = std::nullopt;
   static auto fields(auto& m) {
     return std::tie("SYNODMRK", m.owner, m.incarnation, m.number, m.segment, m.checksum);
   }
@@ -103,7 +113,8 @@ struct SnapshotHeader {
 // The result of checking the first 64 bytes of a file or slot.
 enum class HeaderKind : std::uint8_t { kSound, kBad, kOtherVersion };
 
-// Each writes 64 bytes to the start of `out`, which must hold them; for a segment or a mark 128.
+// Each writes 64 bytes to the start of `out`, which must hold them; for a segment 128, and for a
+// mark a slot.
 void put(const SegmentHeader& header, std::span<std::byte> out);
 // The second half alone.
 void put(const FileIdentity& file, std::span<std::byte> out);

@@ -62,9 +62,11 @@ class Journal::Implementation : public std::enable_shared_from_this<Implementati
   void start_write(const std::string& name, BatchBuffer::Sealed sealed,
                    const FreshSegment& fresh = {});
   std::uint64_t write_ahead(BatchBuffer::Sealed& sealed);
+  void erase_refused(const std::string& name, const BatchBuffer::Sealed& sealed);
   void on_durable(const journal_format::Tail& after);
   void end_write(const absl::Status& status);
-  void write_mark();
+  void write_mark(absl::AnyInvocable<void()> then = nullptr);
+  void on_marked(std::uint64_t batch, const absl::Status& status);
   [[nodiscard]] journal_format::BatchKind kind_of(const WriteBatch& batch) const;
   void remove_what_is_replaced();
   void remove_before(const WrittenCheckpoint& checkpoint);
@@ -98,6 +100,9 @@ class Journal::Implementation : public std::enable_shared_from_this<Implementati
   std::shared_ptr<BatchBuffer> buffer_ = std::make_shared<BatchBuffer>();
   std::uint64_t touched_to_ = 0;  // In the segment: where the zeros of write_ahead() end.
   bool began_next_ = false;       // The next segment may hold a batch that found no space.
+  bool has_doubt_file_ = false;
+  // If the start found the journal open, the node must have had its chance to record that.
+  bool may_say_closed_ = false;
   bool marking_ = false;
   bool mark_again_ = false;                     // A newer mark is due.
   std::uint64_t marked_ = 0;                    // The last batch that a durable mark names.
@@ -115,6 +120,8 @@ void Journal::Implementation::load(LoadDone done) {
         loaded_ = true;
         tail_ = opened->tail;
         marked_ = tail_.batch;
+        has_doubt_file_ = opened->has_doubt_file;
+        may_say_closed_ = opened->loaded.was_closed;
         checkpoints_ = std::move(opened->checkpoints);
         done(std::move(opened->loaded));
       }));
@@ -205,6 +212,7 @@ void Journal::Implementation::start_write(const std::string& name, BatchBuffer::
       // Some file systems need free space even to overwrite. A start could find the partial write,
       // so the next batch must replace it. Only then does a sync prove anything (H11).
       SYNOD_MARK("journal.no-space-to-write-over-a-segment");
+      erase_refused(journal_format::segment_name(sealed.after.segment), sealed);
       if (fresh.sequence != 0) {
         segments_->give_back(fresh);
         began_next_ = true;
@@ -221,6 +229,13 @@ void Journal::Implementation::start_write(const std::string& name, BatchBuffer::
                });
 }
 
+// A start would take the part that was written for a damaged batch. If this fails too, it does.
+void Journal::Implementation::erase_refused(const std::string& name,
+                                            const BatchBuffer::Sealed& sealed) {
+  const auto zeros = std::make_shared<Bytes>(sealed.bytes.size());
+  files_.write(name, sealed.offset, *zeros, false, [zeros](const absl::Status& /*status*/) {});
+}
+
 void Journal::Implementation::on_durable(const journal_format::Tail& after) {
   const bool new_segment = after.segment != tail_.segment;
   if (new_segment) {
@@ -233,6 +248,12 @@ void Journal::Implementation::on_durable(const journal_format::Tail& after) {
     if (segment_has_rest()) free_rest_of_segment([](const absl::Status& /*status*/) {});
   }
   tail_ = after;
+  may_say_closed_ = true;
+  if (std::exchange(has_doubt_file_, false)) {
+    files_.remove(std::string(journal_format::kDoubtName), [](const absl::Status& /*status*/) {});
+  }
+  // A start that finds later batches without a mark doubts the journal.
+  if (after.batch == 1) return write_mark([this] { end_write(absl::OkStatus()); });
   end_write(absl::OkStatus());
   // After the answer, so that a write which it starts goes first.
   if (!failure_.ok()) return;
@@ -259,7 +280,7 @@ journal_format::BatchKind Journal::Implementation::kind_of(const WriteBatch& bat
 }
 
 // The mark names the last durable batch. Older files may go only after it is durable.
-void Journal::Implementation::write_mark() {
+void Journal::Implementation::write_mark(absl::AnyInvocable<void()> then) {
   if (marking_) {
     SYNOD_MARK("journal.mark-waits-for-a-mark");
     mark_again_ = true;
@@ -267,23 +288,27 @@ void Journal::Implementation::write_mark() {
   }
   marking_ = true;
   mark_again_ = false;
-  mark_->write({owner_, tail_.incarnation, tail_.batch, tail_.segment, tail_.checksum},
-               guarded([this, batch = tail_.batch](const absl::Status& status) {
-                 marking_ = false;
-                 // Without space, the previous mark stays valid, and the next batch tries again.
-                 // Remove the replaced files anyway: they may hold all the space.
-                 const bool lacks_space = absl::IsResourceExhausted(status);
-                 if (lacks_space) SYNOD_MARK("journal.no-space-to-write-a-mark");
-                 if (!status.ok() && !lacks_space) return fail(status);
-                 if (mark_->exists()) {
-                   segments_->add_file(std::string(journal_format::kMarkName),
-                                       journal_format::kMarkFileBytes);
-                 }
-                 marked_ = batch;
-                 remove_what_is_replaced();
-                 if (mark_again_) write_mark();
-                 mark_again_ = mark_again_ || lacks_space;
+  mark_->write(mark_of(owner_, tail_), guarded([this, batch = tail_.batch, then = std::move(then)](
+                                                   const absl::Status& status) mutable {
+                 on_marked(batch, status);
+                 if (then) then();
                }));
+}
+
+void Journal::Implementation::on_marked(std::uint64_t batch, const absl::Status& status) {
+  marking_ = false;
+  // Without space, the previous mark stays valid, and the next batch tries again.
+  // Remove the replaced files anyway: they may hold all the space.
+  const bool lacks_space = absl::IsResourceExhausted(status);
+  if (lacks_space) SYNOD_MARK("journal.no-space-to-write-a-mark");
+  if (!status.ok() && !lacks_space) return fail(status);
+  if (mark_->exists()) {
+    segments_->add_file(std::string(journal_format::kMarkName), journal_format::kMarkFileBytes);
+  }
+  marked_ = batch;
+  remove_what_is_replaced();
+  if (mark_again_) write_mark();
+  mark_again_ = mark_again_ || lacks_space;
 }
 
 // Removes the segments before the last marked checkpoint whose snapshot, or a newer one, is saved.
@@ -378,8 +403,9 @@ void Journal::Implementation::close() {
   const bool may_mark = !marking_ || mark_->is_ready();
   const bool idle = batch_ == nullptr && may_mark && failure_.ok() && loaded_;
   if (!idle || tail_.batch == 0) return;
-  mark_->write({owner_, tail_.incarnation, tail_.batch, tail_.segment, tail_.checksum},
-               [](const absl::Status& /*status*/) {});
+  journal_format::Mark mark = mark_of(owner_, tail_);
+  mark.ending->is_closed = may_say_closed_;
+  mark_->write(mark, [](const absl::Status& /*status*/) {});
 }
 
 Journal::Journal(FileSystem& files, JournalOptions options)

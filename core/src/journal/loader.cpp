@@ -28,6 +28,7 @@ class Loader {
 
  private:
   absl::Status plan() {
+    opened_.has_doubt_file = std::ranges::binary_search(names_, kDoubtName);
     if (survey_.defect.has_value()) return plan_setting_aside(*survey_.defect);
     return scan_.empty() ? plan_new_journal() : plan_continuation();
   }
@@ -35,6 +36,7 @@ class Loader {
   absl::Status plan_new_journal();
   absl::Status plan_continuation();
   void plan_freeing_space(bool keeps_last_segment);
+  void plan_freeing_segment(std::uint64_t segment, bool keeps_last_segment);
   absl::Status plan_new_segment();
   void plan_removing_old_files();
   void plan_removing_temporary_files();
@@ -44,13 +46,14 @@ class Loader {
   void write_mark(FileSystem::Done done);
   void report_intact();
   void report_lost(std::string why);
-  [[nodiscard]] std::string explain_torn_end() const;
+  [[nodiscard]] std::string explain_doubt() const;
   [[nodiscard]] const ScannedBatch& last() const { return scan_.batches().back(); }
 
   const JournalParts parts_;
   Survey survey_;
   Scan& scan_ = survey_.scan;
   const std::vector<std::string>& names_ = survey_.names;
+  std::vector<Problem> doubts_;
   std::vector<Step> steps_;
   BatchBuffer buffer_;
   Opened opened_;
@@ -101,7 +104,9 @@ absl::Status Loader::plan_continuation() {
   // The checksum matters too: the mark may name an earlier copy of the same batch.
   const bool is_marked =
       scan_.mark().number == tail.batch && scan_.mark().checksum == tail.checksum;
-  const bool is_clean = scan_.clean_end() && !SYNOD_BUGGIFY("journal.start-rewrites-anyway");
+  doubts_ = scan_.doubts();
+  const bool is_clean =
+      scan_.clean_end() && doubts_.empty() && !SYNOD_BUGGIFY("journal.start-rewrites-anyway");
   const bool keeps_last_segment = is_clean && is_marked;
 
   plan_freeing_space(keeps_last_segment);
@@ -113,27 +118,46 @@ absl::Status Loader::plan_continuation() {
   // Even a mark that looks right may exist only in the page cache (H11b). Old files may go only
   // after it is durable (H19).
   steps_.push_back(std::bind_front(&Loader::write_mark, this));
+  // The other slot must not call the journal closed either, when the node writes again.
+  if (scan_.has_closed_slot()) steps_.push_back(std::bind_front(&Loader::write_mark, this));
   plan_removing_old_files();
   report_intact();
   return absl::OkStatus();
 }
 
-// This comes first, because the disk may be full.
+// This comes first, because the disk may be full. The signs of a lost end may go only after the
+// file `doubt` has taken their place: the node has not heard of them yet.
 void Loader::plan_freeing_space(bool keeps_last_segment) {
   plan_removing_temporary_files();
+  std::vector<std::uint64_t> doubtful;
   for (const std::string& name : names_) {
-    if (segment_sequence(name).value_or(0) <= last().header.segment) continue;
+    const auto segment = segment_sequence(name);
+    if (!segment.has_value()) continue;
+    if (std::ranges::count(doubts_, name, &Problem::file) > 0) {
+      doubtful.push_back(*segment);
+    } else {
+      plan_freeing_segment(*segment, keeps_last_segment);
+    }
+  }
+  if (!doubts_.empty() && !std::exchange(opened_.has_doubt_file, true)) {
+    steps_.push_back(
+        std::bind_front(&FileSystem::create, &parts_.files, std::string(kDoubtName), 0));
+  }
+  for (const std::uint64_t segment : doubtful) plan_freeing_segment(segment, keeps_last_segment);
+}
+
+void Loader::plan_freeing_segment(std::uint64_t segment, bool keeps_last_segment) {
+  const std::string name = segment_name(segment);
+  if (segment > last().header.segment) {
     SYNOD_MARK("journal.removes-a-segment-behind-the-chain");
-    plan_removal(name);
+    return plan_removal(name);
   }
-  for (const std::uint64_t segment : scan_.segments()) {
-    if (keeps_last_segment && segment == last().header.segment) continue;
-    const std::string name = segment_name(segment);
-    const std::uint64_t used = scan_.used_bytes(segment);
-    if (parts_.segments->files().at(name) <= used) continue;
-    parts_.segments->add_file(name, used);
-    steps_.push_back(std::bind_front(&FileSystem::shrink, &parts_.files, name, used));
-  }
+  if (keeps_last_segment && segment == last().header.segment) return;
+  if (std::ranges::count(scan_.segments(), segment) == 0) return;
+  const std::uint64_t used = scan_.used_bytes(segment);
+  if (parts_.segments->files().at(name) <= used) return;
+  parts_.segments->add_file(name, used);
+  steps_.push_back(std::bind_front(&FileSystem::shrink, &parts_.files, name, used));
 }
 
 // If the last batch may exist only in the page cache (H11b), the new segment repeats it. Otherwise
@@ -193,8 +217,7 @@ void Loader::write_segment(BatchKind kind, FileSystem::Done done) {
 }
 
 void Loader::write_mark(FileSystem::Done done) {
-  const Tail& tail = opened_.tail;
-  parts_.mark->write({parts_.owner, tail.incarnation, tail.batch, tail.segment, tail.checksum},
+  parts_.mark->write(mark_of(parts_.owner, opened_.tail),
                      [this, done = std::move(done)](const absl::Status& status) mutable {
                        if (parts_.mark->exists())
                          parts_.segments->add_file(std::string(kMarkName), kMarkFileBytes);
@@ -206,7 +229,9 @@ void Loader::report_intact() {
   Loaded& loaded = opened_.loaded;
   loaded.memory = MemoryKind::kIntact;
   loaded.snapshot = survey_.snapshot;
-  loaded.detail = explain_torn_end();
+  loaded.is_doubtful = opened_.has_doubt_file;
+  loaded.was_closed = scan_.was_closed();
+  if (loaded.is_doubtful) loaded.detail = explain_doubt();
   loaded.records = std::move(scan_.records());
   SYNOD_CHECK(!loaded.records.empty(), "an intact journal begins with an identity");
   // Each start after a crash may begin a segment, even if no entries ever make a snapshot due.
@@ -219,24 +244,24 @@ void Loader::report_intact() {
   }
 }
 
-// Earlier starts have reported the torn ends of earlier segments.
-std::string Loader::explain_torn_end() const {
+std::string Loader::explain_doubt() const {
+  const std::string last_batch = "batch " + std::to_string(scan_.last());
+  if (doubts_.empty()) {
+    return "an earlier start found that the journal may have lost its end, and the node wrote "
+           "nothing since. It continues after " +
+           last_batch;
+  }
   if (scan_.mark().number == 0 || scan_.mark_lacks_a_slot()) {
     return "the journal's file `mark` is missing or damaged, so the node cannot tell whether the "
-           "journal has lost its end. It continues after batch " +
-           std::to_string(scan_.last()) + ": check the disk";
+           "journal has lost its end. It continues after " +
+           last_batch + ": check the disk";
   }
   std::string found;
-  for (const Problem& problem : scan_.problems()) {
-    const auto sequence = segment_sequence(problem.file);
-    if (!sequence.has_value() || *sequence >= last().header.segment) {
-      found += "; " + describe(problem);
-    }
-  }
-  if (found.empty()) return {};
-  return "the journal's last write is incomplete (" + found.substr(2) +
-         "), so the node continues after batch " + std::to_string(scan_.last()) +
-         ". This is normal after a crash or a power failure. Otherwise check the disk";
+  for (const Problem& problem : doubts_) found += "; " + describe(problem);
+  return "the journal's last write is incomplete or damaged (" + found.substr(2) +
+         "), so the node continues after " + last_batch + ", and may have forgotten votes. " +
+         "A power failure can tear a write that nobody relied on, but a damaged one looks the " +
+         "same: check the disk unless the power failed";
 }
 
 // The node keeps the genesis map, so it still knows which cluster is its own.

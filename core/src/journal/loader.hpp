@@ -23,6 +23,7 @@ struct Opened {
   Loaded loaded;
   Tail tail;
   std::vector<WrittenCheckpoint> checkpoints;  // Of the chain, in order.
+  bool has_doubt_file = false;                 // It must go once a write is durable.
 };
 
 using OpenDone = absl::AnyInvocable<void(absl::StatusOr<Opened>)>;

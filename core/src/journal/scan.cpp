@@ -35,6 +35,8 @@ absl::Status check_owner(std::string_view file, HeaderKind kind, const Owner& fo
       "only if the node never took part in a cluster: otherwise it contains the cluster's data");
 }
 
+bool says_closed(const Mark& mark) { return mark.ending.has_value() && mark.ending->is_closed; }
+
 bool decode(std::span<const std::byte> body, std::vector<Record>& records) {
   ByteReader reader(body);
   while (reader.left() > 0) {
@@ -72,6 +74,7 @@ void Scan::add_mark(std::span<const std::byte> content) {
     }
     status_.Update(check_owner(kMarkName, kind, mark.owner, owner_));
     if (!status_.ok()) continue;
+    slots_.push_back(mark);
     // If two marks name one batch, the later mark is from the start that rewrote the batch.
     const bool is_newer =
         mark.number > mark_.number || (mark.number == mark_.number && mark.segment > mark_.segment);
@@ -122,6 +125,39 @@ bool Scan::damaged() const {
   if (last() < synced_) return true;
   if (mark_.number > 0 && mark_.incarnation != incarnation_) return true;
   return !std::ranges::all_of(proofs_, [this](const Proof& proof) { return holds(proof); });
+}
+
+bool Scan::has_closed_slot() const { return std::ranges::any_of(slots_, says_closed); }
+
+// A start replaces every closed slot. One of release 0.2 does not, but writes a slot beside it.
+bool Scan::was_closed() const {
+  bool is_closed = false;
+  for (const Mark& slot : slots_) {
+    if (slot.number != last() || slot.checksum != batches_.back().header.checksum) continue;
+    if (!slot.ending.has_value()) return false;
+    is_closed = is_closed || slot.ending->is_closed;
+  }
+  return is_closed;
+}
+
+std::vector<Problem> Scan::doubts() const {
+  if (was_closed()) return {};
+  std::vector<Problem> doubts;
+  const std::uint64_t segment = batches_.back().header.segment;
+  for (const Problem& problem : problems_) {
+    if (segment_sequence(problem.file).value_or(segment) >= segment) doubts.push_back(problem);
+  }
+  // The journal writes the first mark before it acknowledges batch 1.
+  if (mark_.number == 0 ? last() > 1 : mark_lacks_a_slot_) {
+    doubts.push_back({std::string(kMarkName), 0, "a missing slot"});
+  }
+  // When the journal itself cuts a segment, it leaves room for one more header.
+  const std::uint64_t bytes = found_.at(segment).file_bytes;
+  const bool knows_size = mark_.segment == segment && mark_.ending.has_value();
+  if (knows_size && bytes < std::min(mark_.ending->segment_bytes, used_bytes(segment))) {
+    doubts.push_back({segment_name(segment), bytes, "a file that is cut short"});
+  }
+  return doubts;
 }
 
 std::vector<std::uint64_t> Scan::segments() const {
@@ -301,7 +337,7 @@ void Scan::add_segment(std::uint64_t sequence, std::span<const std::byte> conten
   }
   take(first, records);
   const std::uint64_t end = take_following(segment, content);
-  found_[sequence] = {segment.file, batches_.back().end};
+  found_[sequence] = {segment.file, batches_.back().end, content.size()};
   search(sequence, content, end);
 }
 

@@ -64,6 +64,12 @@ class Scan {
   [[nodiscard]] std::size_t mark_slot() const { return mark_slot_; }
   // The file ends before the headers of its second slot, which may have had the newer mark.
   [[nodiscard]] bool mark_lacks_a_slot() const { return mark_lacks_a_slot_; }
+  // A slot of the mark says that the journal was closed, at any batch.
+  [[nodiscard]] bool has_closed_slot() const;
+  // The journal was closed after the chain's last batch. Requires, as does the next: !empty().
+  [[nodiscard]] bool was_closed() const;
+  // What suggests that batches after the chain are lost, and no earlier start has cleaned up.
+  [[nodiscard]] std::vector<Problem> doubts() const;
   [[nodiscard]] Incarnation incarnation() const { return incarnation_; }
   // The oldest snapshot with which the chain is usable; 0 if it needs none.
   [[nodiscard]] RoundNum checkpoint_round() const;
@@ -119,6 +125,7 @@ class Scan {
   std::uint64_t synced_ = 0;
   std::vector<Proof> proofs_;
   std::vector<Proof> written_again_;  // Earlier copies of batches that a start rewrote.
+  std::vector<Mark> slots_;           // The sound ones.
   Mark mark_;
   std::size_t mark_slot_ = 0;
   bool mark_lacks_a_slot_ = false;
@@ -126,6 +133,7 @@ class Scan {
   struct Found {
     FileIdentity file;
     std::uint64_t sound_end = 0;
+    std::uint64_t file_bytes = 0;
   };
   std::map<std::uint64_t, Found> found_;  // By sequence; also of segments not in the chain.
   std::vector<ScannedBatch> batches_;

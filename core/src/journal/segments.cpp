@@ -11,6 +11,12 @@
 
 namespace synod::journal_format {
 
+Mark mark_of(const Owner& owner, const Tail& tail) {
+  Mark mark{owner, tail.incarnation, tail.batch, tail.segment, tail.checksum};
+  mark.ending = Ending{.segment_bytes = tail.segment_bytes};
+  return mark;
+}
+
 absl::Status BatchBuffer::encode(std::span<const Record> records) {
   constexpr std::size_t kBodyAt = kSegmentHeaderBytes + kHeaderBytes;
   bytes_.assign(kBodyAt, std::byte{0});

@@ -28,6 +28,9 @@ struct Tail {
   std::uint64_t offset = 0;  // In the segment, of the next batch.
 };
 
+// The mark that names the last batch.
+[[nodiscard]] Mark mark_of(const Owner& owner, const Tail& tail);
+
 struct BatchKind {
   Checkpoint checkpoint = Checkpoint::kNone;
   RoundNum checkpoint_round;

@@ -5,29 +5,10 @@
 
 #include "journal/format.hpp"
 #include "unit/journal/support.hpp"
+#include "unit/journal/three_batches.hpp"
 
 namespace synod::testing {
 namespace {
-
-// Three batches in one segment.
-void write_three(JournalOnDisk& node) {
-  ASSERT_TRUE(node.open_and_load().ok());
-  ASSERT_TRUE(node.write(batch_of({IdentityRecord{kMemory}, promise(1)})).ok());
-  ASSERT_TRUE(node.write(batch_of({promise(2)})).ok());
-  ASSERT_TRUE(node.write(batch_of({promise(3)})).ok());
-}
-const std::vector<Record> kThree = {IdentityRecord{kMemory}, promise(1), promise(2), promise(3)};
-
-// Where each batch of the first segment starts, and the end of the last.
-std::vector<std::uint64_t> batch_offsets(const SimulatedDisk& disk) {
-  const Bytes& content = *disk.content(segment(1));
-  std::vector<std::uint64_t> offsets = {journal_format::kSegmentHeaderBytes};
-  journal_format::BatchHeader header;
-  while (journal_format::get(std::span(content).subspan(offsets.back()), header)) {
-    offsets.push_back(offsets.back() + journal_format::aligned(64 + header.body_bytes));
-  }
-  return offsets;
-}
 
 TEST(JournalDamage, EveryFlippedByteUpToTheMark) {
   JournalOnDisk probe;
@@ -96,6 +77,7 @@ TEST(JournalDamage, AStartReportsATornEndOnce) {
   const std::string detail = node.open_and_load()->detail;
   EXPECT_NE(detail.find(segment(1) + ", offset " + std::to_string(third)), std::string::npos)
       << detail;
+  ASSERT_TRUE(node.write(batch_of({promise(4)})).ok());
   node.close();
   EXPECT_EQ(node.open_and_load()->detail, "");
 }
@@ -111,7 +93,9 @@ TEST(JournalDamage, AStartReportsAnEmptyMark) {
 // Leaves the mark of batch 3 in the first slot, and only `size` bytes of the file.
 void cut_the_mark(JournalOnDisk& node, std::size_t size) {
   write_three(node);
-  node.close();
+  node.journal->mark_durable();
+  node.loop.run();
+  node.kill();
   Bytes content = *node.disk.content("mark");
   journal_format::Mark first;
   if (journal_format::get(content, first) != journal_format::HeaderKind::kSound ||
