@@ -57,7 +57,7 @@ step_asan() {
   local store='StaysEqualOnAllNodes|store_test.RunScript|store_clients_test.(Tours|Benchmark)'
   export SYNOD_COMMANDS=30000  # For the store's comparison with Redis; `slow` sends a million.
   run_ctest build/asan -LE 'models|tidy|fuzz' \
-    -E "$repeats|LinkGraphs.FiveNodes|MinimizeTest.KeepsOnly|tool_test.Minimize|VolumeRollbackTest|FaultPair|diagram_test|$store" &&
+    -E "$repeats|LinkGraphs.FiveNodes|MinimizeTest.KeepsOnly|tool_test.Minimize|FaultPair|diagram_test|$store" &&
     run_ctest build/asan -R 'LongStrangers|LongCrashes'
 }
 

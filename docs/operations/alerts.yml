@@ -37,6 +37,13 @@ groups:
         annotations:
           summary: One more lost node stops the cluster. `synod members` shows which are down or passive.
 
+      - alert: SynodNodeUnsure
+        expr: synod_is_unsure == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: A node may have lost votes, and the cluster has not admitted it again. `synod status` says for whom it waits.
+
       - alert: SynodNodePassive
         expr: synod_is_active == 0 or synod_has_state == 0
         for: 10m

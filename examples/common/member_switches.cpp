@@ -62,7 +62,8 @@ synod::NodeOptions MemberSwitches::node_options() const {
                           .cluster = cluster.name,
                           .cluster_id = cluster.id,
                           .found_alone = found_alone,
-                          .recording_directory = recordings};
+                          .recording_directory = recordings,
+                          .doubt = doubt};
   for (const synod::Member& member : members) {
     if (!joins) node.members.push_back(member);
     if (joins && member.id != id) node.peers.push_back(member);
@@ -80,6 +81,14 @@ void add_member_switches(CommandLine& line, MemberSwitches& member, std::string&
             data_dir);
   line.flag("--found-alone", "Found a cluster of one node", member.found_alone);
   line.flag("--join", "Join the other members of --cluster", member.joins);
+  line.add({"--doubt", "WHEN",
+            "When a start assumes that the disk may have lost votes: never, bad-tail (default), "
+            "any-crash or every-start"},
+           [&member](const std::string& value) {
+             const std::optional<synod::Doubt> doubt = synod::parse_doubt(value);
+             member.doubt = doubt.value_or(member.doubt);
+             return doubt.has_value() ? "" : "never, bad-tail, any-crash or every-start";
+           });
   add_cluster_choice(line, member.cluster);
   line.text({"--admin", "SOCKET", "Open an admin port at this path"}, member.admin);
   line.text({"--monitor", "HOST:PORT", "Serve metrics and a live page over HTTP"}, member.monitor);

@@ -29,6 +29,7 @@ struct MemberSwitches {
   std::string recordings;  // A directory; may be empty.
   std::string monitor;     // "host:port"; may be empty.
   ClusterChoice cluster;
+  synod::Doubt doubt = synod::NodeOptions().doubt;
 
   // Why the switches do not fit together; empty if they do. The other two require that.
   [[nodiscard]] std::string conflict() const;

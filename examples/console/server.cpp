@@ -58,7 +58,7 @@ Server::Server(Stage& stage, Disk& disk, std::unique_ptr<synod::Communicator> co
   // consoles in one multicast group would take each other for doubles, and one would keep silent.
   const bool shares_group = stage_.settings.switches.transport == "multicast";
   const synod::ClusterId name = shares_group ? view().cluster_id : options.cluster;
-  communicator_->start({name, id(), options.incarnation}, *this);
+  communicator_->start({name, id(), view().incarnation}, *this);
   communicator_->belong(view().cluster_id);
   stage_.links.plug_in(id());
 }

@@ -15,7 +15,8 @@ SECONDS_MAX = 240     # Of one program, on however slow a machine.
 
 # What the models assert, and what it means that one of them does not hold.
 VIOLATIONS = {"agreement": BROKEN, "once": BROKEN, "truth": BROKEN, "kept": BROKEN,
-              "over": BROKEN, "apart": BROKEN, "!(met)": REACHED, "ghosts": "broken inside"}
+              "over": BROKEN, "apart": BROKEN, "live": BROKEN,
+              "!(met)": REACHED, "ghosts": "broken inside"}
 # Whatever of this a search says, it did not see everything.
 CUT_SHORT = ("max search depth too small", "Search not completed", "out of memory", "MEMLIM bound",
              "hash-table full")
@@ -87,7 +88,8 @@ def search(path, settings, expected, depth_max=DEPTH_MAX, states=None):
         try:
             _make(["spin", "-a"] + ["-D" + setting for setting in settings] + [path], folder)
             # A search of minutes is worth compiling well, one of a moment is not.
-            how = ["-O2" if (states or 0) > 300_000 else "-O0"] + ([] if expected == SAFE else ["-DBFS"])
+            is_wide = expected == SAFE or "DEPTH_FIRST" in settings
+            how = ["-O2" if (states or 0) > 300_000 else "-O0"] + ([] if is_wide else ["-DBFS"])
             _make(["gcc", "-w", "-DSAFETY", "-DNOREDUCE", f"-DMEMLIM={MEMORY_MAX}", *how,
                    "-o", "pan", "pan.c"], folder)
             _, said = _call(["./pan", f"-m{depth_max}", "-w22"], folder)

@@ -25,6 +25,7 @@ def _run(model, variant, expected, settings, states=None):
 
 _LAMPORT = "ROUNDS=1 VALUES=2 PREPARES STRICT ATOMIC NO_LEARNING"
 _SMALL = "NUMBERS=2 ROUNDS=1 ATOMIC NO_LEARNING"
+_FEW = "NUMBERS=2 NO_TEARS"
 
 RUNS = (
     # The first two are Lamport's own specification; TLC finds these numbers of states as well.
@@ -66,6 +67,36 @@ RUNS = (
     _run("passivity", "promises unchecked", BROKEN, "SIDES PROMISES_UNCHECKED"),
     _run("passivity", "two, acceptances unchecked", BROKEN, "SIDES TWO_MEMORIES VOTES_UNCHECKED"),
     _run("passivity", "binds too early", BROKEN, "SIDES BINDS_TOO_EARLY"),
+
+    _run("doubt", "three acceptors", SAFE, "NUMBERS=2", 98720),
+    _run("doubt", "three numbers", SAFE, "NO_TEARS", 750794),
+    _run("doubt", "two acceptors", SAFE, "N=2", 131723),
+    _run("doubt", "flexible quorums", SAFE, "N=4 Q1=3 Q2=2 " + _FEW, 67721),
+    _run("doubt", "weights", SAFE, "N=4 HEAVY=0 Q1=3 Q2=3 " + _FEW, 89441),
+    _run("doubt", "reads", SAFE, "READS NUMBERS=2", 216281),
+    _run("doubt", "leases", SAFE, "LEASES NUMBERS=2", 85049),
+    _run("doubt", "a readmission before", SAFE, "READMITTED NUMBERS=2", 105579),
+    _run("doubt", "holes", SAFE, "HOLES NUMBERS=2", 8856),
+    _run("doubt", "sure promises", BROKEN, "SURE_PROMISES " + _FEW),
+    _run("doubt", "sure acceptances", BROKEN, "SURE_ACCEPTANCES " + _FEW),
+    _run("doubt", "sure reads", BROKEN, "READS SURE_READS " + _FEW),
+    _run("doubt", "leases, sure promises", BROKEN, "LEASES SURE_PROMISES " + _FEW),
+    _run("doubt", "the lightest is spared", BROKEN, "N=4 HEAVY=0 Q1=3 Q2=3 LIGHTEST " + _FEW),
+    _run("doubt", "an earlier incarnation counts", BROKEN, "READMITTED EARLIER_COUNTS " + _FEW),
+    _run("doubt", "a stale loss", BROKEN, "STALE_LOSS " + _FEW),
+    _run("doubt", "forgets in silence", BROKEN, "SILENT " + _FEW),
+    _run("doubt", "two forget", BROKEN, "FAULTS=2 " + _FEW),
+    _run("doubt", "a quorum of one", BROKEN, "Q1=3 Q2=1 " + _FEW),
+    _run("doubt", "unsure votes never count", BROKEN, "NEVER_COUNTS NUMBERS=2"),
+    _run("doubt", "one is down", BROKEN, "ONE_DOWN NUMBERS=2"),
+    _run("doubt", "votes below its floor", BROKEN, "HOLES HOLE_VOTES NUMBERS=2"),
+    _run("doubt", "a hole takes the promise", BROKEN, "HOLES HOLE_NO_PROMISE NUMBERS=2"),
+
+    _run("remember", "peers remember every vote", SAFE, "", 2521618),
+    _run("remember", "one peer is asked", BROKEN, "ASKS_ONE DEPTH_FIRST"),
+    _run("remember", "a peer forgets", BROKEN, "PEER_FORGETS DEPTH_FIRST"),
+    _run("remember", "no fence", BROKEN, "NO_FENCE DEPTH_FIRST"),
+    _run("remember", "the leader's own vote", BROKEN, "OWN_UNSEEN DEPTH_FIRST"),
 
     _run("founding", "two of three are wiped", SAFE, "", 796007),
     _run("founding", "new memories vote", REACHED, "REACH_VOTE_OF_A_NEW_MEMORY"),

@@ -59,16 +59,8 @@ std::string name_of(const testing::TestParamInfo<std::size_t>& info) {
   return name;
 }
 
-// All but a rollback, of which nothing is promised: see VolumeRollbackTest.
-std::vector<std::size_t> promised() {
-  std::vector<std::size_t> faults;
-  for (std::size_t i = 0; i < kFaultCount; ++i) {
-    if (Faults::everything().has(static_cast<Fault>(i))) faults.push_back(i);
-  }
-  return faults;
-}
-
-INSTANTIATE_TEST_SUITE_P(Each, FaultClassTest, testing::ValuesIn(promised()), name_of);
+INSTANTIATE_TEST_SUITE_P(Each, FaultClassTest, testing::Range<std::size_t>(0, kFaultCount),
+                         name_of);
 
 TEST(FaultsTest, EveryNameIsReadBack) {
   for (std::size_t i = 0; i < kFaultCount; ++i) {
@@ -83,9 +75,7 @@ TEST(FaultsTest, EveryNameIsReadBack) {
 TEST(FaultsTest, AllMayHaveOthersBesideThem) {
   Faults faults;
   ASSERT_TRUE(faults.parse("volume-rollback,all"));
-  Faults expected = Faults::everything();
-  expected.set(Fault::kVolumeRollback);
-  EXPECT_EQ(faults.text(), expected.text());
+  EXPECT_EQ(faults.text(), Faults::everything().text());
   EXPECT_FALSE(faults.parse("all,rain"));
 }
 

@@ -144,21 +144,19 @@ TEST(SlowDiskTest, ClustersGetThingsDone) {
   EXPECT_GT(acknowledged, entries / 4);
 }
 
-// Nothing on a volume that was rolled back shows that it is old. The documentation forbids it, and
-// this is why: if this ever stays green without the checks being blind, rollbacks are found out,
-// and the documentation changes. Copies of files are found out, as every other class here. It is
-// rare: a node that starts asks the others what it missed, and learns most of it before it votes.
-TEST(VolumeRollbackTest, ForgottenVotesMayCostWhatWasAcknowledged) {
-  bool lost = false;
-  for (std::uint64_t seed = 1; seed <= 4000 && !lost; ++seed) {
-    SimulationOptions options = options_of("volume-rollback", seed);
-    options.nodes = 3;
-    options.entries = 150;
+TEST(ForgettingTest, NothingIsLostThoughNodesForgetVotes) {
+  std::uint64_t rollbacks = 0;
+  std::uint64_t bad_tails = 0;
+  for (std::uint64_t seed = 1; seed <= 12; ++seed) {
+    SimulationOptions options = options_of("volume-rollback,bad-tail,doubt,leases", seed);
+    options.nodes = seed % 3 == 0 ? 5 : 3;
     const Report report = simulate(options);
-    lost = !report.ok();
+    EXPECT_TRUE(report.ok()) << report.text();
+    rollbacks += report.struck[static_cast<std::size_t>(Fault::kVolumeRollback)];
+    bad_tails += report.struck[static_cast<std::size_t>(Fault::kBadTail)];
   }
-  EXPECT_TRUE(lost);
-  EXPECT_FALSE(Faults::everything().has(Fault::kVolumeRollback));
+  EXPECT_GT(rollbacks, 0u);
+  EXPECT_GT(bad_tails, 0u);
 }
 
 }  // namespace

@@ -79,6 +79,11 @@ class Communicator {
   [[nodiscard]] virtual NetworkStatus status() const { return {}; }
   // After this call, the communicator neither sends nor delivers messages.
   virtual void stop() = 0;
+  // Optional. A node that learns that its disk has lost votes takes a new incarnation, which every
+  // later message must carry. Without become(), it stops voting until it is started again. The node
+  // calls can_become() before start().
+  [[nodiscard]] virtual bool can_become() const { return false; }
+  virtual void become(Incarnation /*incarnation*/) {}
 };
 
 }  // namespace synod

@@ -25,6 +25,8 @@ class CommunicatorWrapper : public Communicator, protected Receiver {
     inner_->start(self, *this);
   }
   void belong(ClusterId cluster) override { inner_->belong(cluster); }
+  [[nodiscard]] bool can_become() const override { return inner_->can_become(); }
+  void become(Incarnation incarnation) override { inner_->become(incarnation); }
   void send(std::span<const Outgoing> turn) override { inner_->send(turn); }
   void reach(const std::vector<Member>& members) override { inner_->reach(members); }
   [[nodiscard]] std::string address_refusal(const std::string& address) const override {

@@ -445,6 +445,32 @@ struct VersionAnswer {
   static auto fields(auto& m) { return std::tie("version-answer", m.nonce, m.newest, m.health); }
 };
 
+// --- Forgotten votes (ADR 48) --------------------------------------------------------------------
+
+// From a node that has started: asks for the last of its votes that the receiver knows of.
+struct VoteQuery {
+  std::uint64_t start = 0;  // Drawn at each start.
+  friend bool operator==(const VoteQuery&, const VoteQuery&) = default;
+  static auto fields(auto& m) { return std::tie("vote-query", m.start); }
+};
+struct VoteReminder {
+  std::uint64_t start = 0;
+  VoteMark last;  // As of the first query of that start.
+  friend bool operator==(const VoteReminder&, const VoteReminder&) = default;
+  static auto fields(auto& m) { return std::tie("vote-reminder", m.start, m.last); }
+};
+// The sender's last durable vote, for the receiver to remember.
+struct VoteReport {
+  VoteMark last;
+  friend bool operator==(const VoteReport&, const VoteReport&) = default;
+  static auto fields(auto& m) { return std::tie("vote-report", m.last); }
+};
+// From an unsure node that waits no longer: the votes of this incarnation count in full.
+struct Waiver {
+  friend bool operator==(const Waiver&, const Waiver&) = default;
+  static auto fields(auto& /*m*/) { return std::tie("waiver"); }
+};
+
 // --- Decorations ---------------------------------------------------------------------------------
 
 // A decoration's own datagram; `name` is the decoration's.
@@ -457,13 +483,13 @@ struct Note {
 
 // New kinds go at the end: the place in this list is the kind's number on the wire.
 struct MessageKinds {
-  using List =
-      std::variant<Prepare, Promise, Conflict, Abstention, Propose, Acceptance, Rejection, Commit,
-                   Fetch, Entries, SnapshotRequest, SnapshotChunk, ReadQuery, ReadAnswer,
-                   SettleRequest, GenesisNote, Announcement, Challenge, Note, GenesisPrepare,
-                   GenesisPromise, GenesisPropose, GenesisAcceptance, GenesisConflict, Vouch,
-                   TimeQuery, TimeAnswer, Beat, Echo, Retain, TransferRequest, HandOver,
-                   LeaseRequest, LeaseGrant, VersionQuery, VersionAnswer>;
+  using List = std::variant<Prepare, Promise, Conflict, Abstention, Propose, Acceptance, Rejection,
+                            Commit, Fetch, Entries, SnapshotRequest, SnapshotChunk, ReadQuery,
+                            ReadAnswer, SettleRequest, GenesisNote, Announcement, Challenge, Note,
+                            GenesisPrepare, GenesisPromise, GenesisPropose, GenesisAcceptance,
+                            GenesisConflict, Vouch, TimeQuery, TimeAnswer, Beat, Echo, Retain,
+                            TransferRequest, HandOver, LeaseRequest, LeaseGrant, VersionQuery,
+                            VersionAnswer, VoteQuery, VoteReminder, VoteReport, Waiver>;
 };
 
 }  // namespace synod::protocol

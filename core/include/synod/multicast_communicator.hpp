@@ -66,6 +66,8 @@ class MulticastCommunicator final : public Communicator {
   // Requires: listen() succeeded.
   void start(const LocalIdentity& self, Receiver& receiver) override;
   void belong(ClusterId cluster) override;
+  [[nodiscard]] bool can_become() const override { return true; }
+  void become(Incarnation incarnation) override;
   void send(std::span<const Outgoing> turn) override;
   void reach(const std::vector<Member>& members) override;
   [[nodiscard]] std::string address_refusal(const std::string& address) const override;

@@ -15,6 +15,7 @@
 #include <synod/asio_runtime.hpp>
 #include <synod/backup.hpp>
 #include <synod/cluster.hpp>
+#include <synod/doubt.hpp>
 #include <synod/journal.hpp>
 #include <synod/limits.hpp>
 #include <synod/node_status.hpp>
@@ -71,6 +72,9 @@ struct NodeOptions {
   // saves them in this directory on request, and if an error stops it. See docs/how-to/replay.md.
   std::string recording_directory = {};
   std::uint64_t recording_bytes = 8u << 20;
+
+  // When the node assumes at its start that its disk may have lost votes.
+  Doubt doubt = Doubt::kBadTail;
 };
 
 // The argument of the factories. Its references are valid as long as the node lives.

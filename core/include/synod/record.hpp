@@ -99,10 +99,29 @@ struct LeaseRecord {
   static auto fields(auto& r) { return std::tie("lease", " of {}", r.longest); }
 };
 
+// The node may have lost votes, and goes on with this incarnation (ADR 48). The last record counts.
+// The IdentityRecord of a checkpoint still names the journal's first one.
+struct SuccessorRecord {
+  Incarnation incarnation;
+  friend bool operator==(const SuccessorRecord&, const SuccessorRecord&) = default;
+  static auto fields(auto& r) { return std::tie("successor", r.incarnation); }
+};
+
+// The last vote of another node that this one knows of. The last record for a node counts.
+struct PeerVoteRecord {
+  NodeId node;
+  Incarnation incarnation;
+  VoteMark last;
+  friend bool operator==(const PeerVoteRecord&, const PeerVoteRecord&) = default;
+  static auto fields(auto& r) {
+    return std::tie("peer vote", " of {}", r.node, r.incarnation, r.last);
+  }
+};
+
 struct RecordKinds {
   using List = std::variant<IdentityRecord, GenesisRecord, PromiseRecord, AcceptedRecord,
                             CommittedRecord, CommitMarkRecord, AdmissionRecord, GenesisVoteRecord,
-                            ReplacementRecord, LeaseRecord>;
+                            ReplacementRecord, LeaseRecord, SuccessorRecord, PeerVoteRecord>;
 };
 using Record = OneOf<RecordKinds>;
 

@@ -20,6 +20,7 @@
 #include <synod/cluster.hpp>
 #include <synod/detail/one_of.hpp>
 #include <synod/detail/snapshot_loader.hpp>
+#include <synod/doubt.hpp>
 #include <synod/entry.hpp>
 #include <synod/event.hpp>
 #include <synod/limits.hpp>
@@ -54,6 +55,12 @@ struct ReplicaOptions : Tuning {
   std::uint64_t seed = 1;
   Limits limits = {};
   std::uint64_t recording_bytes = 0;  // As in NodeOptions; 0: the replica records nothing.
+  Doubt doubt = Doubt::kBadTail;
+  // By `doubt`, and by what the storage found. The replica then starts with a new incarnation.
+  bool may_have_forgotten = false;
+  // Whether the host follows Replica::incarnation() if it changes later. If not, a replica that
+  // needs a new one stops voting until its next start.
+  bool may_change_incarnation = false;
 };
 
 // Fetches committed entries from `peer`, and learns them. The only answer is PeerProgress.
@@ -207,6 +214,8 @@ class Replica {
   // The latest time at which the replica needs its next Tick.
   [[nodiscard]] Timestamp deadline() const;
   [[nodiscard]] ReplicaView view() const;
+  // The one that its messages must carry.
+  [[nodiscard]] Incarnation incarnation() const;
   // The same as view().leader, but cheap.
   [[nodiscard]] Leader leader() const;
   // The error for an append that has waited for a leader in vain.

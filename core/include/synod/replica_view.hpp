@@ -40,6 +40,7 @@ struct PeerStatus {
   // It answers, may propose, reaches a quorum and has caught up: it could take over now.
   bool could_lead = false;
   Duration write_time = Duration::zero();  // As it last reported it; see ReplicaStatus.
+  bool is_unsure = false;  // The cluster has yet to admit the incarnation with which it speaks.
 };
 
 enum class SnapshotWork : std::uint8_t { kNone, kSaving, kFetching, kLoading };
@@ -82,11 +83,13 @@ struct ReplicaStatus {
   // Why the members that the state wants do not take part yet; empty if they do.
   std::string members_detail;
   std::vector<NodeId> silent;  // Voters that were not heard for several seconds.
-  // How many more nodes may lose their disks. Voters that are silent or passive count as lost.
+  // How many more nodes may lose their disks. Silent, passive and unsure voters count as lost.
   std::uint64_t further_losses = 0;
   std::uint64_t sessions = 0;    // Open client sessions.
   std::uint64_t log_digest = 0;  // A chained digest of the log; equal for equal rounds.
   SnapshotStatus snapshots;
+  // The node may have lost votes, and the cluster has not admitted it again yet (synod/doubt.hpp).
+  bool is_unsure = false;
 };
 
 // Valid until the next step() of the replica.

@@ -53,6 +53,9 @@ struct Tuning {
   Duration lease_max = std::chrono::seconds(10);
   // While this node leads, acceptances also go to the members that learn but do not accept.
   bool acceptances_to_learners = false;
+  // How long an unsure node (synod/doubt.hpp) lets a quorum wait for one more node. Then its votes
+  // count in full, and entries that it has really lost may be lost for good.
+  Duration doubt_patience = Duration::max();
 };
 
 }  // namespace synod

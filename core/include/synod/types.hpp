@@ -148,4 +148,13 @@ class Timestamp {
 // The same for to_string(SessionId).
 [[nodiscard]] bool parse_session_id(std::string_view text, SessionId& session);
 
+// How far an acceptor's votes go: the highest number, and the last round accepted at that number.
+struct VoteMark {
+  CoordNum coord;
+  RoundNum round;  // 0: only a promise.
+
+  friend auto operator<=>(const VoteMark&, const VoteMark&) = default;
+  static auto fields(auto& m) { return std::tie(m.coord, m.round); }
+};
+
 }  // namespace synod

@@ -77,6 +77,8 @@ class InProcessNetwork::Connection final : public Communicator {
     network_->add(endpoint_);
   }
   void belong(ClusterId cluster) override { endpoint_->self.cluster = cluster; }
+  [[nodiscard]] bool can_become() const override { return true; }
+  void become(Incarnation incarnation) override { endpoint_->self.incarnation = incarnation; }
   void send(std::span<const Outgoing> turn) override {
     if (endpoint_->receiver != nullptr) network_->send(*endpoint_, turn);
   }

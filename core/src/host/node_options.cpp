@@ -106,6 +106,7 @@ RunnerOptions runner_options_of(const NodeOptions& options) {
   replica.found_alone = options.found_alone;
   replica.found_by_quorum = options.found_by_quorum;
   replica.founding_delay = options.founding_delay;
+  replica.doubt = options.doubt;
   replica.seed = system_seed();
   replica.limits = options.limits;
   if (!options.recording_directory.empty()) replica.recording_bytes = options.recording_bytes;

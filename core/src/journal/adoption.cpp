@@ -27,6 +27,8 @@ struct IsVote {
   bool operator()(const GenesisVoteRecord&) const { return true; }
   bool operator()(const ReplacementRecord&) const { return false; }
   bool operator()(const LeaseRecord&) const { return true; }
+  bool operator()(const SuccessorRecord&) const { return false; }
+  bool operator()(const PeerVoteRecord&) const { return false; }
 };
 
 bool replaces(const Record& record) { return std::holds_alternative<ReplacementRecord>(record); }

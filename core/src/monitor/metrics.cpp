@@ -91,6 +91,8 @@ void add_standing(Families& out, const NodeStatus& status) {
   out.add("synod_has_state", "1 if the node has a state.", status.standing != Standing::kNoState);
   out.add("synod_is_active", "1 if the node takes part in its roles; 0 if it is passive.",
           status.participation == Participation::kActive);
+  out.add("synod_is_unsure", "1 if the node may have lost votes, and waits to be admitted again.",
+          status.is_unsure);
   out.add("synod_is_leader", "1 if the node leads.", status.leader.is_self());
   out.add("synod_leader_id", "The leader that the node reaches; 0 if there is none.",
           status.leader.id().value());

@@ -17,6 +17,13 @@ const IdentityRecord* identity_of(const std::vector<Record>& records) {
   return records.empty() ? nullptr : std::get_if<IdentityRecord>(&records.front());
 }
 
+bool calls_for_doubt(const Loaded& loaded, Doubt doubt) {
+  const Doubt needed = loaded.is_doubtful   ? Doubt::kBadTail
+                       : !loaded.was_closed ? Doubt::kAnyCrash
+                                            : Doubt::kEveryStart;
+  return doubt >= needed;
+}
+
 }  // namespace
 
 Runner::Runner(RunnerOptions options, Runtime& runtime, Storage& storage,
@@ -86,6 +93,7 @@ void Runner::loaded(absl::StatusOr<Loaded> loaded) {
     return;
   }
   options_.replica.incarnation = identity->incarnation;
+  options_.replica.may_have_forgotten = calls_for_doubt(*loaded, options_.replica.doubt);
   storage_work_.recover(*loaded);
   recovered.records = std::move(loaded->records);
   if (!loaded->snapshot.has_value()) return begin(std::move(recovered));
@@ -146,8 +154,10 @@ void Runner::start_failed(absl::Status status) {
 void Runner::begin(protocol::Recovered recovered) {
   now_ = std::max(now_, runtime_.now());
   voter_ = hooks_.wrap(std::move(voter_));
+  options_.replica.may_change_incarnation = communicator_.can_become();
   replica_ = std::make_unique<protocol::Replica>(options_.replica, state_, *voter_,
                                                  std::move(recovered), now_);
+  options_.replica.incarnation = replica_->incarnation();
   if (!replica_->violation().empty()) {
     return start_failed(absl::FailedPreconditionError(replica_->violation()));
   }

@@ -201,6 +201,10 @@ void Runner::hand_over_requests() {
 void Runner::take_output() {
   stepped_ = false;
   replica_->take_output(output_);
+  if (replica_->incarnation() != options_.replica.incarnation) {
+    options_.replica.incarnation = replica_->incarnation();
+    communicator_.become(options_.replica.incarnation);
+  }
   if (const std::string& violation = replica_->violation(); !violation.empty()) {
     // A newer program may continue where one that is too old has stopped.
     const ReplicaView view = replica_->view();

@@ -44,6 +44,8 @@ class SimulatedNetwork::Endpoint final : public Communicator {
   }
 
   void belong(ClusterId cluster) override { self_.cluster = cluster; }
+  [[nodiscard]] bool can_become() const override { return true; }
+  void become(Incarnation incarnation) override { self_.incarnation = incarnation; }
 
   void send(std::span<const Outgoing> turn) override {
     if (receiver_ == nullptr) return;

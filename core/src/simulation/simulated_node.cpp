@@ -66,6 +66,11 @@ RunnerOptions SimulatedNode::runner_options() {
   options.replica.found_alone = world_.cluster.members.size() == 1 && founds_alone_;
   options.replica.seed = prng_.next();
   if (world_.vary_options) world_.vary_options(options.replica);
+  // A node that has lost nothing waives, as its operator would have it do: the liveness checks
+  // leave it without a vote to spare.
+  options.replica.doubt = needed_doubt_.value_or(options.replica.doubt);
+  options.replica.doubt_patience =
+      needs_doubt() ? Duration::max() : options.replica.campaign_timeout;
   options.replica.snapshot_every_bytes = world_.options.snapshot_every_bytes;
   return options;
 }
@@ -140,6 +145,7 @@ void SimulatedNode::make_runner() {
   life_->runner->start([this](const absl::Status& status) {
     if (status.ok()) {
       life_->ready = true;
+      check_doubt();
     } else {
       if (world_.tracing()) {
         world_.tell(Happening::kStops, site_.place, "does not start: " + status.ToString());
@@ -277,6 +283,11 @@ void SimulatedNode::on_memory(MemoryKind kind) {
     has_memory_ = true;
     loss_expected_ = false;
   });
+}
+
+void SimulatedNode::check_doubt() {
+  if (!needs_doubt() || view().incarnation != forgetful_) return;
+  world_.checker.violation("I5", "node " + to_string(id_) + " has lost votes, and is sure of them");
 }
 
 bool SimulatedNode::stopped_for_cause() const {
@@ -425,6 +436,9 @@ void SimulatedNode::on_event(const Event& event) {
   } else if (const auto* warning = std::get_if<Warning>(&event)) {
     if (warning->text.find("the cluster has stopped") != std::string::npos)
       warned_of_losses_ = true;
+    if (warning->text.starts_with("this node's disk has lost votes") && !forgetful_.has_value()) {
+      world_.checker.violation("I19", "node " + to_string(id_) + " wrongly says: " + warning->text);
+    }
   } else if (const auto* broken = std::get_if<Violation>(&event)) {
     world_.checker.violation("I19", "node " + to_string(id_) + " says: " + broken->text);
   } else if (const auto* applied = std::get_if<Applied>(&event)) {

@@ -59,6 +59,12 @@ class SimulatedNode {
     loss_expected_ = true;
     founds_alone_ = false;
   }
+  // The node has lost votes, which this setting covers. Empty: it has made up for them.
+  void need_doubt(std::optional<Doubt> needed) {
+    needed_doubt_ = needed;
+    if (needed.has_value()) forgetful_ = memory();
+  }
+  [[nodiscard]] bool needs_doubt() const { return needed_doubt_.has_value(); }
   // Records that a fault changed this many durable bytes.
   void note_damage(std::uint64_t bytes) {
     world_.damage.bytes += bytes;
@@ -176,6 +182,7 @@ class SimulatedNode {
 
   void make_runner();
   void list_members();
+  void check_doubt();
   void tell(Moment moment) const;
   void on_memory(MemoryKind kind);
   void take_time_to_apply();
@@ -213,6 +220,8 @@ class SimulatedNode {
   NodeId disk_owner_;                 // Whose directory it has.
   bool has_memory_ = false;           // The disk has durable records.
   bool loss_expected_ = false;
+  std::optional<Doubt> needed_doubt_;
+  std::optional<Incarnation> forgetful_;  // The last incarnation that lost votes.
   enum class Damage : std::uint8_t { kNone, kUnseen, kDetected } damage_ = Damage::kNone;
   bool warned_of_losses_ = false;
   Duration apply_max_ = Duration::zero();

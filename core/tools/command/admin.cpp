@@ -77,6 +77,9 @@ std::string trouble_in_status(Json fields) {
     return "this node does not vote: " +
            fields[fields["detail"].is_null() ? "reason" : "detail"].dump();
   if (fields["status"] == "no-state") return "this node has no state: " + fields["detail"].dump();
+  if (fields["votes"] == "unsure") {
+    return fields["detail"] != "" ? fields["detail"] : "this node waits to be admitted again";
+  }
   if (fields["leader"].is_null()) return "this node reaches no leader";
   if (fields["status"] != "leading" && fields["status"] != "following")
     return "this node is behind";
@@ -84,6 +87,7 @@ std::string trouble_in_status(Json fields) {
   for (Json& peer : fields["peers"]) {
     if (peer["link"] != "up") return "node " + peer["id"].dump() + " does not answer";
     if (peer.contains("passive")) return "node " + peer["id"].dump() + " is passive";
+    if (peer.contains("unsure")) return "node " + peer["id"].dump() + " is unsure of its votes";
     if (peer.contains("behind")) return "node " + peer["id"].dump() + " is behind";
   }
   return {};

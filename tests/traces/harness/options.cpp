@@ -98,6 +98,11 @@ Casting casting_of(const std::vector<std::string>& words, std::string& letters) 
   options.found_alone = value_of(words, "found_alone") == "yes";
   options.found_by_quorum = value_of(words, "found_by") == "quorum";
   options.founding_delay = duration_of(value_of(words, "founding_delay", "0ms"));
+  const std::string doubt = value_of(words, "doubt");
+  casting.has_successors = !doubt.empty();
+  casting.changes_incarnations = doubt != "at-starts-only";
+  const std::string patience = value_of(words, "patience");
+  if (!patience.empty()) options.doubt_patience = duration_of(patience);
   return casting;
 }
 

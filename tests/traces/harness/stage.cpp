@@ -23,7 +23,10 @@ bool is_chatter(const Event& event) {
 
 bool is_beat(const Message& message) {
   return std::holds_alternative<protocol::Beat>(message) ||
-         std::holds_alternative<protocol::Echo>(message);
+         std::holds_alternative<protocol::Echo>(message) ||
+         std::holds_alternative<protocol::VoteQuery>(message) ||
+         std::holds_alternative<protocol::VoteReminder>(message) ||
+         std::holds_alternative<protocol::VoteReport>(message);
 }
 
 // A sign of life, and a call for one.

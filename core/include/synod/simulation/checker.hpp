@@ -56,7 +56,7 @@ class Checker {
   void on_loaded(NodeId node, Incarnation incarnation, const std::vector<Record>& records);
   // The node's snapshot of `round` is durable, and so are the records that it needs beyond it.
   void on_checkpoint(NodeId node, Incarnation incarnation, RoundNum round);
-  // An earlier copy of the node's memory was put in the place of the present one.
+  // The node's journal has lost its end, or was rolled back, and may not notice.
   void on_rolled_back(NodeId node);
   // Which memory of a member counts at first; kReadmit entries change it.
   void on_genesis(const GenesisMap& map);
@@ -145,6 +145,7 @@ class Checker {
     CoordNum coord;
     std::uint64_t entry = 0;  // Its fingerprint.
     std::vector<NodeId> by;
+    std::vector<NodeId> forgetful = {};  // Those of them that were unsure, and had lost votes.
   };
   struct Round {
     std::vector<Accepted> accepted;
@@ -159,10 +160,11 @@ class Checker {
     bool knows_applied = true;  // Otherwise: above what it was before the state was loaded.
     // The node's next round, and the cluster that it reported for that round.
     std::pair<RoundNum, std::shared_ptr<const Cluster>> next_cluster;
-    // By incarnation: the greatest number durably promised, and what is durably applied.
+    Incarnation successor;  // That of the last SuccessorRecord.
+    // By journal (lineage_of()): the greatest number durably promised, and what is durably applied.
     std::map<Incarnation, CoordNum> promised;
     std::map<Incarnation, RoundNum> durable_to;
-    std::set<Incarnation> rolled_back;  // These have forgotten acceptances, and cannot know it.
+    std::set<Incarnation> rolled_back;  // These have forgotten votes.
     // The round up to which `memory` holds all entries; 0 if unknown.
     [[nodiscard]] RoundNum held_by(Incarnation memory) const {
       const auto it = durable_to.find(memory);
@@ -206,6 +208,9 @@ class Checker {
   [[nodiscard]] bool can_settle(const Cluster& cluster, Has has) const;
   // max() if not known yet.
   [[nodiscard]] Incarnation incarnation_at(NodeId node, RoundNum round) const;
+  // The same for all incarnations of one journal.
+  [[nodiscard]] Incarnation journal_at(NodeId node, RoundNum round) const;
+  [[nodiscard]] bool is_held_by_a_quorum(RoundNum round, std::uint64_t entry);
   [[nodiscard]] bool is_chosen(const Cluster& cluster, const Accepted& accepted) const;
 
   // The nodes that durably promised or accepted at one number.

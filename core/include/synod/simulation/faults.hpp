@@ -100,7 +100,7 @@ enum class Fault : std::uint8_t {
   kOldBackup,         // An earlier copy of a directory is put in its place.
   kSlowApply,         // A state machine takes long.
   kForeignDirectory,  // A node finds another node's directory in the place of its own.
-  kVolumeRollback,    // A whole volume is rolled back, which no node can detect.
+  kVolumeRollback,    // A whole volume is rolled back; the node doubts at every start.
 
   // Strangers, and nodes that look like strangers.
   kNeighbour,         // A newer cluster of the same name gets a machine, and its address.
@@ -128,8 +128,10 @@ enum class Fault : std::uint8_t {
   kEject,                  // A node drops its state.
   kUpgrade,                // Nodes change between an old and a new program, until an upgrade.
   kFailingState,           // A node starts with a program that fails on its snapshot or its log.
+  kBadTail,  // After a power failure, synced batches that no mark names yet are damaged or gone.
+  kDoubt,    // Each start of a node has a setting of Doubt of its own.
 };
-inline constexpr std::size_t kFaultCount = static_cast<std::size_t>(Fault::kFailingState) + 1;
+inline constexpr std::size_t kFaultCount = static_cast<std::size_t>(Fault::kDoubt) + 1;
 
 [[nodiscard]] std::string_view to_string(Fault fault);
 // Whether the fault comes and goes; the others are continuous.
@@ -150,8 +152,6 @@ class Faults {
   // Any of the classes from `first` to `last`, in the order of Fault.
   [[nodiscard]] bool has_any(Fault first, Fault last) const;
   void set(Fault fault, bool on = true) { on_[static_cast<std::size_t>(fault)] = on; }
-  // All classes except kVolumeRollback, which must be named. A cluster need not survive it: a node
-  // that does not know that it forgot something can lose acknowledged entries (docs/testing.md).
   [[nodiscard]] static Faults everything();
   [[nodiscard]] static Faults none() { return {}; }
   // The names, with commas; "none" for none of them.

@@ -40,6 +40,7 @@ std::string peer_text(const PeerStatus& peer) {
   if (peer.round_trip) text += ",round_trip_us:" + std::to_string(peer.round_trip->count());
   if (peer.link == PeerLink::kUp && !peer.votes) text += ",passive";
   if (peer.link == PeerLink::kUp && !peer.has_caught_up) text += ",behind";
+  if (peer.is_unsure) text += ",unsure";
   return text;
 }
 
@@ -101,6 +102,7 @@ std::string status_line(const NodeStatus& status) {
   add_pair(line, "round", to_string(status.applied));
   add_pair(line, "coord", to_string(status.promised));
   add_pair(line, "mandate", to_string(status.mandate));
+  if (status.is_unsure) add_pair(line, "votes", "unsure");
   if (status.has_lease) add_pair(line, "lease", "held");
   add_pair(line, "members", members_of(status));
   if (!status.members_detail.empty())

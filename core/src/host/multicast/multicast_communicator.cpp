@@ -110,6 +110,7 @@ class MulticastCommunicator::Implementation : public std::enable_shared_from_thi
   }
 
   void belong(ClusterId cluster) { envelope_.cluster = cluster; }
+  void become(Incarnation incarnation) { envelope_.incarnation = incarnation; }
   void overhear(Watcher watcher) { watcher_ = std::move(watcher); }
   const MulticastStats& stats() const { return stats_; }
 
@@ -352,6 +353,9 @@ void MulticastCommunicator::overhear(Watcher watcher) {
 }
 void MulticastCommunicator::start(const LocalIdentity& self, Receiver& receiver) {
   implementation_->start(self, receiver);
+}
+void MulticastCommunicator::become(Incarnation incarnation) {
+  implementation_->become(incarnation);
 }
 void MulticastCommunicator::belong(ClusterId cluster) { implementation_->belong(cluster); }
 void MulticastCommunicator::send(std::span<const Outgoing> turn) { implementation_->send(turn); }

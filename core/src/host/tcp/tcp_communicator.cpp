@@ -55,6 +55,8 @@ class TcpCommunicator::Implementation final : public std::enable_shared_from_thi
 
   void start(const LocalIdentity& self, Receiver& receiver);
   void belong(ClusterId cluster);
+  // Hellos keep the first one: the peers compare them to tell processes apart.
+  void become(Incarnation incarnation) { envelope_.incarnation = incarnation; }
   void send(std::span<const Outgoing> turn);
   void reach(const std::vector<Member>& members);
   void stop();
@@ -429,6 +431,7 @@ void TcpCommunicator::start(const LocalIdentity& self, Receiver& receiver) {
   implementation_->start(self, receiver);
 }
 void TcpCommunicator::belong(ClusterId cluster) { implementation_->belong(cluster); }
+void TcpCommunicator::become(Incarnation incarnation) { implementation_->become(incarnation); }
 void TcpCommunicator::send(std::span<const Outgoing> turn) { implementation_->send(turn); }
 void TcpCommunicator::reach(const std::vector<Member>& members) { implementation_->reach(members); }
 std::string TcpCommunicator::address_refusal(const std::string& address) const {

@@ -37,8 +37,8 @@ void Witness::on(NodeId from, Incarnation incarnation, const Acceptance& accepta
   for (RoundNum at = std::max(acceptance.first, tallies_.first()); at < stop; at = at.next()) {
     const ElectoratePtr& electorate = electorates_.at(at);
     if (electorate == nullptr) return;  // The later rounds have none either.
-    const AcceptorSet vote = electorate->bit_of(from, incarnation);
-    Tally* const tally = vote == 0 ? nullptr : tally_of(at, acceptance.coord);
+    const Votes vote = electorate->vote_of(from, incarnation);
+    Tally* const tally = vote.all == 0 ? nullptr : tally_of(at, acceptance.coord);
     if (tally == nullptr) continue;
     tally->accepted |= vote;
     report_if_chosen(at, *tally, chosen);
@@ -59,7 +59,7 @@ void Witness::report_if_chosen(RoundNum round, const Tally& tally,
                                std::vector<PlacedEntry>& chosen) const {
   const ElectoratePtr& electorate = electorates_.at(round);
   if (!tally.entry.has_value() || electorate == nullptr) return;
-  if (electorate->is_phase2_quorum(tally.accepted)) {
+  if (electorate->chooses(tally.accepted, assurances_)) {
     chosen.push_back({round, tally.coord, *tally.entry});
   }
 }

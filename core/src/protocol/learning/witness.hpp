@@ -24,8 +24,8 @@ namespace synod::protocol {
 // from the leader's commit.
 class Witness {
  public:
-  Witness(const Limits& limits, const Electorates& electorates)
-      : limits_(limits), electorates_(electorates) {}
+  Witness(const Limits& limits, const Electorates& electorates, const Assurances& assurances)
+      : limits_(limits), electorates_(electorates), assurances_(assurances) {}
 
   // Both add the entries that are now chosen to `chosen`.
   // Requires: `propose` names this node as a listener. A leader with a lease relies on that.
@@ -39,7 +39,7 @@ class Witness {
  private:
   struct Tally {
     CoordNum coord;
-    AcceptorSet accepted = 0;
+    Votes accepted = {};
     std::optional<Entry> entry = {};  // Empty until the proposal arrives.
 
     [[nodiscard]] std::size_t bytes() const { return entry ? entry->payload.size() : 0; }
@@ -53,6 +53,7 @@ class Witness {
 
   const Limits& limits_;
   const Electorates& electorates_;
+  const Assurances& assurances_;
   RoundRing<Tally> tallies_;
   std::uint64_t bytes_ = 0;  // Of their entries.
 

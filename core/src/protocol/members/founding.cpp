@@ -6,6 +6,8 @@
 
 #include "base/add_once.hpp"
 
+#include "protocol/values/lineage.hpp"
+
 namespace synod::protocol {
 
 namespace {
@@ -112,6 +114,8 @@ std::string Founding::contradiction() const {
 }
 
 void Founding::start() {
+  if (Founder* const self = find(shared_.options.id))
+    self->incarnation = shared_.options.incarnation;
   ask_at_ = shared_.now;
   listens_until_ = shared_.now.after(shared_.options.founding_delay);
   consider();
@@ -190,7 +194,7 @@ void Founding::hear_of_a_cluster(const Speaker& speaker, const GenesisNote& note
   if (!search_.heard(speaker, note)) return;
   const std::optional<GenesisMap>& accepted = vote_.vote().accepted;
   const bool took_part =
-      note.map->incarnation_of(shared_.options.id) == shared_.options.incarnation ||
+      is_same_journal(note.map->incarnation_of(shared_.options.id), shared_.options.incarnation) ||
       (accepted.has_value() && identity_of(shared_.options.cluster, *accepted) == speaker.cluster);
   if (took_part) {
     SYNOD_MARK("founding.hears-that-it-is-complete");

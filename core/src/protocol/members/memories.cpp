@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <limits>
 
+#include "protocol/values/lineage.hpp"
+
 namespace synod::protocol {
 
 void Memories::look_for_silent() {
@@ -34,10 +36,17 @@ bool Memories::is_absent(NodeId voter) const {
   return row == peers_.rows().end() || silent_.contains(voter) || row->second.is_passive();
 }
 
+// Requires: the voter is not absent.
+bool Memories::is_unsure(NodeId voter, const Electorate& electorate) const {
+  const bool is_self = voter == shared_.options.id;
+  const Incarnation memory = is_self ? shared_.options.incarnation : peers_.rows().at(voter).memory;
+  return is_relative(memory, electorate.incarnation_of(voter));
+}
+
 AcceptorSet Memories::absent_in(const Electorate& electorate) const {
   AcceptorSet absent = 0;
   for (const NodeId voter : electorate.acceptors()) {
-    if (is_absent(voter)) absent |= electorate.bit_of(voter);
+    if (is_absent(voter) || is_unsure(voter, electorate)) absent |= electorate.bit_of(voter);
   }
   return absent;
 }
@@ -46,7 +55,7 @@ AcceptorSet Memories::lost_in(const Electorate& electorate) const {
   AcceptorSet lost = 0;
   const auto look_at = [&](NodeId node, Incarnation memory) {
     const Incarnation counts = electorate.incarnation_of(node);
-    if (memory != counts) lost |= electorate.bit_of(node, counts);
+    if (!is_same_journal(memory, counts)) lost |= electorate.bit_of(node, counts);
   };
   for (const auto& [node, last] : peers_.rows()) look_at(node, last.memory);
   look_at(shared_.options.id, shared_.options.incarnation);

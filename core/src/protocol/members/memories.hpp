@@ -29,7 +29,7 @@ class Memories {
   // members or memories binds need the earlier electorate.
   void count(RoundNum next, bool may_vote);
   // How many more memories may be lost, so that every open round can still be settled. Voters that
-  // are silent or passive count as lost: the cluster cannot rely on them.
+  // are silent, passive or unsure count as lost: the cluster cannot rely on them.
   [[nodiscard]] int further_losses() const { return further_losses_; }
   // Whether a leader that has its mandate can still settle the open rounds.
   [[nodiscard]] bool can_choose() const { return can_choose_; }
@@ -43,6 +43,7 @@ class Memories {
  private:
   [[nodiscard]] AcceptorSet lost_in(const Electorate& electorate) const;
   [[nodiscard]] bool is_absent(NodeId voter) const;
+  [[nodiscard]] bool is_unsure(NodeId voter, const Electorate& electorate) const;
   [[nodiscard]] AcceptorSet absent_in(const Electorate& electorate) const;
 
   const Shared& shared_;

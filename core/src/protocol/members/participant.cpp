@@ -4,6 +4,8 @@
 
 #include <synod/probe.hpp>
 
+#include "protocol/values/lineage.hpp"
+
 namespace synod::protocol {
 
 bool Participant::update() {
@@ -23,6 +25,17 @@ Participant::Verdict Participant::judge() {
   const auto active_from = [](RoundNum round) {
     return Verdict{Participation::kActive, PassiveReason::kNone, {}, round};
   };
+  if (waits_for_restart_) {
+    return {.reason = PassiveReason::kMemoryLost,
+            .detail = "this node's disk has lost votes. Restart the node: it then votes again"};
+  }
+  const Incarnation counts =
+      electorates_.incarnation_at(shared_.options.id, learner_.applied().next());
+  if (is_relative(counts, shared_.options.incarnation)) {
+    is_unsure_ = true;
+    return active_from(RoundNum(1));
+  }
+  const bool was_unsure = std::exchange(is_unsure_, false);
   const auto from = electorates_.counts_from(shared_.options.id, shared_.options.incarnation,
                                              learner_.applied().next());
   // This memory may have been admitted, replaced and admitted again.
@@ -43,6 +56,9 @@ Participant::Verdict Participant::judge() {
     shared_.outbox.record(AdmissionRecord{*from});
     admission_sequence_ = shared_.outbox.sequence();
   }
+  // An unsure node has voted all along, and the cluster may need it for the next round.
+  is_unsure_ = was_unsure;
+  if (is_unsure_) return active_from(*from);
   return {Participation::kPartiallyActive, PassiveReason::kNone, {}, *from};
 }
 
@@ -106,9 +122,19 @@ bool Participant::may_campaign() const {
 }
 
 bool Participant::seeks_admission() const {
+  if (waits_for_restart_) return false;
+  if (is_unsure_ && may_vote()) {
+    const NodeId self = shared_.options.id;
+    return is_relative(electorates_.last_chosen(self), shared_.options.incarnation);
+  }
   const bool is_excluded =
       now_.reason == PassiveReason::kMemoryLost || now_.reason == PassiveReason::kNotMember;
   return is_excluded && electorates_.welcomes(shared_.options.id);
+}
+
+void Participant::forget_admission() {
+  admitted_from_.reset();
+  admission_sequence_ = 0;
 }
 
 void Participant::written(std::uint64_t sequence) {

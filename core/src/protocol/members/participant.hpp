@@ -33,6 +33,19 @@ class Participant {
   // Whether the node has to ask the members to admit its memory.
   [[nodiscard]] bool seeks_admission() const;
 
+  // The node votes, but may have forgotten earlier votes. It is sure again once it is admitted, and
+  // durably holds all rounds before that.
+  [[nodiscard]] bool is_unsure() const { return is_unsure_; }
+  [[nodiscard]] bool was_admitted() const { return admitted_from_.has_value(); }
+  // A node without its state cannot apply its log that far.
+  [[nodiscard]] bool is_behind_its_admission() const {
+    return learner_.applied().next() < admitted_from_;
+  }
+  // The node has a new incarnation.
+  void forget_admission();
+  // It needs one, but cannot take it in this process.
+  void wait_for_restart() { waits_for_restart_ = true; }
+
   // Why the storage takes no records; nothing if it does.
   void set_storage_trouble(std::optional<std::string> why) { storage_trouble_ = std::move(why); }
   [[nodiscard]] bool has_storage_trouble() const { return storage_trouble_.has_value(); }
@@ -64,8 +77,11 @@ class Participant {
   std::optional<RoundNum> admitted_from_;  // Recorded: this incarnation votes from here on.
   std::uint64_t admission_sequence_ = 0;   // Until the record is durable.
   std::optional<std::string> storage_trouble_;
+  bool is_unsure_ = false;
+  bool waits_for_restart_ = false;
 
-  SYNOD_RECORDED(now_, admitted_from_, admission_sequence_, storage_trouble_);
+  SYNOD_RECORDED(now_, admitted_from_, admission_sequence_, storage_trouble_, is_unsure_,
+                 waits_for_restart_);
 };
 
 }  // namespace synod::protocol

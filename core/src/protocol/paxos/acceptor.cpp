@@ -90,6 +90,7 @@ Acceptor::PrepareAnswer Acceptor::prepare(const Prepare& prepare) {
   // The same campaign asks again: its answer may have been lost. The promise is already recorded.
   if (prepare.coord == promised_) {
     SYNOD_MARK("acceptor.prepare-repeated");
+    note_votes({promised_, {}}, {promised_, {}});
     return Promising{};
   }
   if (is_barred(prepare.coord)) return std::monostate();
@@ -105,7 +106,14 @@ Acceptor::PrepareAnswer Acceptor::prepare(const Prepare& prepare) {
 
   promised_ = prepare.coord;
   shared_.outbox.record(PromiseRecord{promised_});
+  note_votes({promised_, {}}, {promised_, {}});
   return Promising{std::move(vote.sections)};
+}
+
+void Acceptor::note_votes(const VoteMark& first, const VoteMark& last) {
+  if (last <= at_start_) return;
+  const bool is_first = cast_.highest == VoteMark();
+  cast_ = {is_first ? first : std::min(cast_.lowest, first), std::max(cast_.highest, last)};
 }
 
 // 1. The node accepts an entry and applies it. 2. A checkpoint keeps the entry as committed, and
@@ -189,6 +197,7 @@ void Acceptor::keep(const PlacedRun& run, RoundNum from, RoundNum to) {
   if (from == to) return;
   SYNOD_CHECK(run.coord == promised_, "an acceptance raises the promise to its number");
   PlacedRun part = part_to_keep(run, from, to);
+  note_votes({run.coord, from}, {run.coord, to.previous()});
   accepted_.put(part, shared_.outbox.sequence());
   shared_.outbox.record(AcceptedRecord{std::move(part)});
 }
@@ -292,6 +301,7 @@ void Acceptor::restore(const AcceptedRecord& record) {
 
 void Acceptor::end_replay() {
   lessor_.end_replay(promised_);
+  at_start_ = {promised_, votes_end().previous()};
   for (RoundNum round = accepted_.first(); round < accepted_.end(); round = round.next()) {
     const HeldRun* const held = accepted_.find(round);
     if (held != nullptr)

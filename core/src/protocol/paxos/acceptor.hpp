@@ -18,6 +18,16 @@
 
 namespace synod::protocol {
 
+// The votes of one process lie between these two.
+struct VoteSpan {
+  VoteMark lowest;
+  VoteMark highest;
+
+  [[nodiscard]] bool contains(const VoteMark& vote) const {
+    return lowest <= vote && vote <= highest;
+  }
+};
+
 // Invariants (docs/protocol/invariants.md): the promise never falls; nothing is accepted below it;
 // accepting raises it (I5); one entry per round and coordination number (I4). The acceptor records
 // each vote, and answers once that is durable.
@@ -55,6 +65,10 @@ class Acceptor {
   void grant(const LeaseRequest& request);
 
   [[nodiscard]] CoordNum promised() const { return promised_; }
+  // Those above at_start(), since the start.
+  [[nodiscard]] const VoteSpan& votes_cast() const { return cast_; }
+  // Covers all votes that the replay found.
+  [[nodiscard]] const VoteMark& at_start() const { return at_start_; }
   [[nodiscard]] Lessor& lessor() { return lessor_; }
   [[nodiscard]] const Lessor& lessor() const { return lessor_; }
   // The highest counter seen anywhere, promised or not: the next campaign goes above it.
@@ -93,6 +107,7 @@ class Acceptor {
   [[nodiscard]] ProposalVote ask_voter(RoundNum round, const CoordNum& coord, const Entry& entry);
   // kNew: the acceptor must remember the entry. kStop: it ignores the rest of the run.
   enum class Judged { kNew, kNothingToKeep, kStop };
+  void note_votes(const VoteMark& first, const VoteMark& last);
   void keep(const PlacedRun& run, RoundNum from, RoundNum to);
   [[nodiscard]] Judged judge(const CoordNum& coord, RoundNum round, const Entry& entry,
                              bool is_bound, Accepting& result);
@@ -113,8 +128,10 @@ class Acceptor {
   std::uint64_t counter_seen_ = 0;
   AheadBudget ahead_;
   AheadBudget reserve_;  // For gaps just above the applied round.
+  VoteMark at_start_;
+  VoteSpan cast_;
 
-  SYNOD_RECORDED(lessor_, promised_, accepted_, counter_seen_, ahead_, reserve_);
+  SYNOD_RECORDED(lessor_, promised_, accepted_, counter_seen_, ahead_, reserve_, at_start_, cast_);
 };
 
 }  // namespace synod::protocol

@@ -38,7 +38,8 @@ void Election::ask(bool again) {
 
 Election::Verdict Election::verdict() const {
   const RoundNum round = mandate_.spoken_for_from();
-  if (electorate_->is_phase1_quorum(mandate_.promisers(*electorate_, round))) return Verdict::kWon;
+  const Votes promises = mandate_.promises(*electorate_, round);
+  if (electorate_->elects(promises, shared_.assurances)) return Verdict::kWon;
   if (electorate_->can_reach_phase1(refusals_)) return Verdict::kOpen;
   SYNOD_MARK("election.lost-to-refusals");
   return Verdict::kLost;

@@ -32,7 +32,7 @@ struct Flight {
   Provenance provenance;
   Timestamp sent_at;   // For the first time.
   Timestamp asked_at;  // For the last time.
-  AcceptorSet accepted = 0;
+  Votes accepted = {};
   AcceptorSet refused = 0;   // They promised a higher number.
   AcceptorSet rejected = 0;  // Their voters said no.
   std::vector<Refusal> rejections = {};

@@ -43,6 +43,8 @@ Mandate::Added Mandate::add(NodeId from, Incarnation incarnation, const Promise&
     promiser = std::prev(promisers_.end());
     promiser->id = from;
   }
+  if (promiser->incarnation == incarnation)
+    promiser->asked_for = std::max(promiser->asked_for, page.round);
   if (promiser->complete() && promiser->incarnation == incarnation) return Added::kNothing;
   // Pages of different answers do not form one promise, so start again. The acceptor may have
   // applied more rounds, or lost its memory, between the answers.
@@ -52,8 +54,8 @@ Mandate::Added Mandate::add(NodeId from, Incarnation incarnation, const Promise&
   if (!same_answer) {
     if (!promiser->pages_seen.empty()) SYNOD_MARK("mandate.promise-starts-anew");
     *promiser = {
-        from,      incarnation, page.speaks_from, page.telling, std::vector<bool>(page.pages),
-        page.pages};
+        from,       incarnation, page.speaks_from, page.telling, std::vector<bool>(page.pages),
+        page.pages, page.round};
   }
   const bool is_new = !promiser->pages_seen[page.page];
   if (is_new && promiser->pages_missing > 0) --promiser->pages_missing;
@@ -81,20 +83,27 @@ bool Mandate::merge(const PlacedEntry& placed) {
 }
 
 // A partial promise does not count: a missing page may report a chosen entry.
-AcceptorSet Mandate::promisers(const Electorate& electorate, RoundNum round) const {
-  AcceptorSet set = 0;
+Votes Mandate::promises(const Electorate& electorate, RoundNum round) const {
+  Votes votes;
   for (const Promiser& promiser : promisers_) {
     const bool covers = promiser.speaks_from <= round;
     if (!promiser.complete() || !covers) continue;
-    set |= electorate.bit_of(promiser.id, promiser.incarnation);
+    const Votes vote = electorate.vote_of(promiser.id, promiser.incarnation);
+    // The promise of an earlier incarnation may be forgotten by the one that counts (H1). An answer
+    // is from a later one if the question was asked when the electorate was known.
+    const bool is_own =
+        promiser.id == coord_.proposer && promiser.incarnation == coord_.incarnation;
+    const bool is_later = is_own || promiser.asked_for >= electorate.from();
+    if (vote.sure != 0 || is_later) votes |= vote;
   }
-  return set;
+  return votes;
 }
 
-bool Mandate::finds_free(const Electorate& electorate, RoundNum round) const {
+bool Mandate::finds_free(const Electorate& electorate, RoundNum round,
+                         const Assurances& assurances) const {
   const bool is_unreported = round > last_reported_;
   return round >= first_ && is_unreported &&
-         electorate.is_phase1_quorum(promisers(electorate, round));
+         electorate.elects(promises(electorate, round), assurances);
 }
 
 RoundNum Mandate::spoken_for_from() const {

@@ -34,9 +34,13 @@ class Mandate {
   // page.
   Added add(NodeId from, Incarnation incarnation, const Promise& page);
   // The acceptors that promised for `round` and count in it.
-  [[nodiscard]] AcceptorSet promisers(const Electorate& electorate, RoundNum round) const;
+  [[nodiscard]] Votes promises(const Electorate& electorate, RoundNum round) const;
+  [[nodiscard]] AcceptorSet promisers(const Electorate& electorate, RoundNum round) const {
+    return promises(electorate, round).all;
+  }
   // Whether the promises show that nothing was chosen in `round` at a lower number.
-  [[nodiscard]] bool finds_free(const Electorate& electorate, RoundNum round) const;
+  [[nodiscard]] bool finds_free(const Electorate& electorate, RoundNum round,
+                                const Assurances& assurances) const;
   // The first round that all promises so far cover. All lower rounds are settled.
   [[nodiscard]] RoundNum spoken_for_from() const;
   // A node that knows the rounds below spoken_for_from(); none: 0.
@@ -67,6 +71,7 @@ class Mandate {
     std::uint32_t telling = 0;
     std::vector<bool> pages_seen;
     std::size_t pages_missing = 1;
+    RoundNum asked_for = {};  // The highest round of a Prepare that this incarnation answered.
     [[nodiscard]] bool complete() const { return pages_missing == 0; }
   };
 

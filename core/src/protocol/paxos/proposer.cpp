@@ -122,8 +122,8 @@ bool Proposer::on(NodeId from, Incarnation incarnation, const Promise& promise) 
 // acceptors that gave it are a phase-1 quorum there too.
 bool Proposer::covers(const ElectoratePtr& electorate, RoundNum round) {
   if (covered_ == electorate) return true;
-  const AcceptorSet promisers = mandate_->promisers(*electorate, round);
-  if (electorate->is_phase1_quorum(promisers)) {
+  const Votes promises = mandate_->promises(*electorate, round);
+  if (electorate->elects(promises, shared_.assurances)) {
     covered_ = electorate;
     lacks_promises_ = false;
     return true;
@@ -131,7 +131,7 @@ bool Proposer::covers(const ElectoratePtr& electorate, RoundNum round) {
   if (!lacks_promises_ || shared_.now >= ask_promises_at_) {
     SYNOD_MARK("proposer.new-electorate-has-not-promised");
     if (!lacks_promises_) waiting_since_ = shared_.now;
-    mandate_->ask(without_self(electorate->ids(electorate->all() & ~promisers)), round,
+    mandate_->ask(without_self(electorate->ids(electorate->all() & ~promises.all)), round,
                   shared_.outbox);
     ask_promises_at_ = shared_.now.after(shared_.jittered(shared_.options.retransmit_after));
     lacks_promises_ = true;
@@ -344,8 +344,9 @@ std::vector<PlacedRun> Proposer::on(NodeId from, Incarnation incarnation,
   if (!leads() || acceptance.coord != mandate_->coord()) return chosen;
   for (Flight& flight :
        flights_.split_out(acceptance.first, acceptance.first.plus(acceptance.count))) {
-    flight.accepted |= flight.electorate->bit_of(from, incarnation);
-    if (flight.is_chosen || !flight.electorate->is_phase2_quorum(flight.accepted)) continue;
+    flight.accepted |= flight.electorate->vote_of(from, incarnation);
+    if (flight.is_chosen || !flight.electorate->chooses(flight.accepted, shared_.assurances))
+      continue;
     choose(flight);
     chosen.push_back(flight.run);
   }

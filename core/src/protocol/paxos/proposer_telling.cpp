@@ -103,7 +103,7 @@ void Proposer::resend() {
                          entries.size() + more.size() <= limits.batch_entries_max;
       if (!joins && !entries.empty()) break;
       entries.insert(entries.end(), more.begin(), more.end());
-      everywhere &= flight->accepted;
+      everywhere &= flight->accepted.all;
       if (flight->provenance.is_bound) propose.bound += static_cast<std::uint32_t>(more.size());
       sent_at = std::max(sent_at, flight->sent_at);
       // For large proposals, Peers records the time for each acceptor.

@@ -41,7 +41,8 @@ bool MasterLease::excludes_rivals(const CoordNum& mandate, const Electorate& ele
   if (mandate != mandate_) return false;
   AcceptorSet bound = electorate.bit_of(shared_.options.id, shared_.options.incarnation);
   for (const auto& [node, grant] : grants_) {
-    if (now < grant.trusted_until) bound |= electorate.bit_of(node, grant.memory);
+    // The incarnation that counts may have forgotten the grant of an earlier one.
+    if (now < grant.trusted_until) bound |= electorate.vote_of(node, grant.memory).sure;
   }
   const AcceptorSet free = electorate.all() & ~bound;
   return !electorate.is_phase1_quorum(free) || !electorate.is_phase2_quorum(free);

@@ -49,12 +49,12 @@ std::optional<RoundNum> Reads::bound(RoundNum applied) {
       blocked_below_ = h;
       return std::nullopt;
     }
-    AcceptorSet untouched = 0;
+    Votes untouched;
     for (const Answer& answer : answers_) {
       if (answer.untouched_from <= h)
-        untouched |= electorate->bit_of(answer.id, answer.incarnation);
+        untouched |= electorate->vote_of(answer.id, answer.incarnation);
     }
-    if (electorate->is_phase1_quorum(untouched)) return h;
+    if (electorate->elects(untouched, shared_.assurances)) return h;
   }
   return std::nullopt;
 }

@@ -8,12 +8,9 @@ namespace {
 
 constexpr std::string_view kRecordingMagic = "Synod recording";
 
-// The sizes tell most builds between two releases apart. Parts without a state are not recorded.
+// The sizes tell most builds between two releases apart.
 std::string release_name() {
-  constexpr std::size_t kStateless = sizeof(FetchServer) + sizeof(Candidate) +
-                                     sizeof(CampaignPlanner) + sizeof(VoteServer) +
-                                     sizeof(ReadServer);
-  return SYNOD_VERSION "-" + std::to_string(sizeof(Replica::Implementation) - kStateless) + "." +
+  return SYNOD_VERSION "-" + std::to_string(sizeof(Replica::Implementation)) + "." +
          std::to_string(sizeof(Input));
 }
 

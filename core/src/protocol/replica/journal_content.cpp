@@ -46,9 +46,10 @@ void JournalContent::restore(const CommitMarkRecord& mark) {
 
 void JournalContent::write_checkpoint(RoundNum round) {
   shared_.outbox.begin_checkpoint(round);
-  shared_.outbox.record(IdentityRecord{shared_.options.incarnation});
+  doubts_.write_anew();
   founding_.write_anew();
   participant_.write_anew();
+  alarm_.write_anew();
   acceptor_.write_anew();
   const auto accepted = [this](RoundNum at) {
     const HeldRun* held = acceptor_.accepted(at);

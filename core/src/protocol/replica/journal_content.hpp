@@ -6,8 +6,10 @@
 #include <synod/record.hpp>
 
 #include "protocol/log/learner.hpp"
+#include "protocol/members/doubts.hpp"
 #include "protocol/members/founding.hpp"
 #include "protocol/members/participant.hpp"
+#include "protocol/members/rollback_alarm.hpp"
 #include "protocol/paxos/acceptor.hpp"
 #include "protocol/shared/shared.hpp"
 #include "protocol/shared/violations.hpp"
@@ -18,10 +20,13 @@ namespace synod::protocol {
 // afterwards.
 class JournalContent {
  public:
-  JournalContent(Shared& shared, Founding& founding, Participant& participant, Acceptor& acceptor,
-                 Learner& learner, Violations& violations)
+  JournalContent(Shared& shared, Founding& founding, Doubts& doubts, RollbackAlarm& alarm,
+                 Participant& participant, Acceptor& acceptor, Learner& learner,
+                 Violations& violations)
       : shared_(shared),
         founding_(founding),
+        doubts_(doubts),
+        alarm_(alarm),
         participant_(participant),
         acceptor_(acceptor),
         learner_(learner),
@@ -50,9 +55,13 @@ class JournalContent {
   void restore(const GenesisVoteRecord& vote) { founding_.restore(vote); }
   void restore(const ReplacementRecord& /*replaces*/) { founding_.replaces_a_memory(); }
   void restore(const LeaseRecord& lease) { acceptor_.lessor().restore(lease); }
+  void restore(const SuccessorRecord& successor) { doubts_.restore(successor); }
+  void restore(const PeerVoteRecord& vote) { alarm_.restore(vote); }
 
   Shared& shared_;
   Founding& founding_;
+  Doubts& doubts_;
+  RollbackAlarm& alarm_;
   Participant& participant_;
   Acceptor& acceptor_;
   Learner& learner_;

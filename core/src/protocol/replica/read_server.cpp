@@ -54,7 +54,7 @@ bool ReadServer::may_read_alone(Timestamp now) const {
   if (electorate == nullptr || learner_.settled(next) != nullptr) return false;
   return acceptor_.promised() == proposer_.coord() &&
          lease_.excludes_rivals(proposer_.coord(), *electorate, now) &&
-         proposer_.mandate().finds_free(*electorate, next);
+         proposer_.mandate().finds_free(*electorate, next, shared_.assurances);
 }
 
 // Only a stepped Read renews the lease, or waits for rounds that listeners may have applied.

@@ -47,6 +47,7 @@ std::vector<Payload> Replica::recording() {
 }
 Timestamp Replica::deadline() const { return implementation_->deadline(); }
 ReplicaView Replica::view() const { return implementation_->view(); }
+Incarnation Replica::incarnation() const { return implementation_->incarnation(); }
 Leader Replica::leader() const { return implementation_->leader(); }
 AppendError Replica::why_no_leader() const { return implementation_->why_no_leader(); }
 bool Replica::may_read_at_once(Timestamp now, Duration lease) const {
@@ -95,7 +96,7 @@ Replica::Implementation::Implementation(const ReplicaOptions& options, StateMach
       removal_(shared_, electorates_, learner_),
       strangers_(shared_, electorates_, learner_),
       violations_(shared_),
-      journal_(shared_, founding_, participant_, acceptor_, learner_, violations_),
+      journal_(shared_, founding_, doubts_, alarm_, participant_, acceptor_, learner_, violations_),
       sources_(shared_, state, electorates_),
       doorkeeper_(shared_, cluster_id_, electorates_, sources_, strangers_, fetcher_),
       greeter_(shared_, electorates_, peers_, participant_),
@@ -120,6 +121,7 @@ Replica::Implementation::Implementation(const ReplicaOptions& options, StateMach
   shared_.versions = state.versions();
   learner_.set_version(shared_.versions.newest);
   replay(std::move(recovered));
+  begin_doubts();
   fetcher_.heard();
   founding_.start();
   found();
@@ -158,7 +160,9 @@ void Replica::Implementation::settle() {
   tick();
   apply_ready();
   if (violations_.any()) return;
+  look_for_a_forgotten_start();
   update_participation();
+  doubts_.settle();
   if (participant_.seeks_admission()) readmission_.announce(sources_.all());
   follow_leader();
   pass_on_the_lead();
@@ -189,6 +193,7 @@ void Replica::Implementation::settle() {
   reconfiguration_.report();
   beat();
   greeter_.greet();
+  alarm_.settle();
   if (survey_.runs()) survey_.settle(learner_.version(), learner_.health());
   removal_.settle(fetcher_.is_behind(learner_.applied()));
   update_standing();
@@ -213,6 +218,7 @@ void Replica::Implementation::on(const Deliver& deliver) {
   }
   const From from{deliver.from, deliver.incarnation};
   hear(from, deliver.message);
+  alarm_.ask(from.first);
   std::visit([&](const auto& message) { on(from, message); }, deliver.message);
 }
 

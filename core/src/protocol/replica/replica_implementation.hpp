@@ -21,12 +21,14 @@
 #include "protocol/learning/witness.hpp"
 #include "protocol/log/learner.hpp"
 #include "protocol/log/log_time.hpp"
+#include "protocol/members/doubts.hpp"
 #include "protocol/members/founding.hpp"
 #include "protocol/members/greeter.hpp"
 #include "protocol/members/participant.hpp"
 #include "protocol/members/readmission.hpp"
 #include "protocol/members/reconfiguration.hpp"
 #include "protocol/members/removal.hpp"
+#include "protocol/members/rollback_alarm.hpp"
 #include "protocol/members/sources.hpp"
 #include "protocol/members/strangers.hpp"
 #include "protocol/members/version_survey.hpp"
@@ -82,13 +84,14 @@ class Replica::Implementation {
   void step(Timestamp now, Input&& input);
   void take_output(Output& output);
   [[nodiscard]] Timestamp now() const { return shared_.now; }
+  [[nodiscard]] Incarnation incarnation() const { return shared_.options.incarnation; }
   [[nodiscard]] Timestamp deadline() const;
   [[nodiscard]] ReplicaView view() const;
   [[nodiscard]] const std::string& violation() const { return violations_.first(); }
   [[nodiscard]] const Learner& learner() const { return learner_; }
   [[nodiscard]] std::vector<PeerStatus> peers(Timestamp now) const;
   [[nodiscard]] Leader leader() const;
-  [[nodiscard]] AppendError why_no_leader() const { return campaign_planner_.why_no_leader(); }
+  [[nodiscard]] AppendError why_no_leader() const;
   [[nodiscard]] bool may_read_at_once(Timestamp now, Duration lease) const;
   [[nodiscard]] bool knows(NodeId id) { return sources_.knows(id); }
   void check_invariants() const;
@@ -108,7 +111,7 @@ class Replica::Implementation {
 
   // replica_voting.cpp: phases 1 and 2.
   void on(From from, const Prepare& prepare);
-  void on(From from, const Promise& promise) { candidate_.on(from.first, from.second, promise); }
+  void on(From from, const Promise& promise);
   void on(From from, const Conflict& conflict);
   void on(From from, const Abstention& abstention);
   void on(From from, const Propose& propose);
@@ -200,6 +203,16 @@ class Replica::Implementation {
   void change_members();
   [[nodiscard]] bool may_vote() const { return participant_.may_vote(); }
 
+  // replica_doubts.cpp: votes that a node may have forgotten.
+  void on(From from, const VoteQuery& query) { alarm_.on(from.first, from.second, query); }
+  void on(From from, const VoteReminder& reminder);
+  void on(From from, const VoteReport& report) { note_vote(from, report.last); }
+  void on(From from, const Waiver& waiver) { doubts_.on(from.first, from.second, waiver); }
+  void note_vote(From from, const VoteMark& vote);
+  void begin_doubts();
+  void look_for_a_forgotten_start();
+  void take_proof_of_rollback(const std::string& proof);
+
   // replica_standing.cpp: what the replica reports about itself.
   [[nodiscard]] Standing standing() const;
   [[nodiscard]] bool lags() const;
@@ -228,6 +241,8 @@ class Replica::Implementation {
   Readmission readmission_;
   Reconfiguration reconfiguration_;
   Participant participant_;
+  Doubts doubts_{shared_, electorates_, learner_, peers_, participant_};
+  RollbackAlarm alarm_{shared_, electorates_, learner_, acceptor_};
   Removal removal_;
   Strangers strangers_;
   Violations violations_;
@@ -248,7 +263,7 @@ class Replica::Implementation {
   CampaignPlanner campaign_planner_;
   VoteServer vote_server_;
   ReadServer read_server_;
-  Witness witness_{shared_.options.limits, electorates_};
+  Witness witness_{shared_.options.limits, electorates_, shared_.assurances};
   VersionSurvey survey_{shared_, electorates_};
 
   // Standing.
@@ -262,11 +277,11 @@ class Replica::Implementation {
   SYNOD_RECORDED(shared_, cluster_id_, electorates_, learner_, peers_, leadership_, canvass_,
                  succession_, acceptor_, promises_, election_, proposer_, reads_, lease_,
                  timekeeper_, snapshots_, fetcher_, founding_, readmission_, reconfiguration_,
-                 participant_, removal_, strangers_, violations_, journal_, sources_, doorkeeper_,
-                 greeter_, beats_, settle_requests_, backlog_, losses_, window_, commits_,
-                 own_votes_, intake_, fetch_server_, candidate_, campaign_planner_, vote_server_,
-                 read_server_, witness_, survey_, standing_, ejected_, checked_promise_,
-                 checked_applied_);
+                 participant_, doubts_, alarm_, removal_, strangers_, violations_, journal_,
+                 sources_, doorkeeper_, greeter_, beats_, settle_requests_, backlog_, losses_,
+                 window_, commits_, own_votes_, intake_, fetch_server_, candidate_,
+                 campaign_planner_, vote_server_, read_server_, witness_, survey_, standing_,
+                 ejected_, checked_promise_, checked_applied_);
 };
 
 }  // namespace synod::protocol

@@ -5,6 +5,7 @@
 #include <synod/probe.hpp>
 
 #include "protocol/replica/replica_implementation.hpp"
+#include "protocol/values/lineage.hpp"
 
 namespace synod::protocol {
 
@@ -39,6 +40,7 @@ void Replica::Implementation::hear_of_founding(const Speaker& speaker, const Mes
 
 void Replica::Implementation::hear(From from, const Message& message) {
   readmission_.heard(from.first, from.second);
+  doubts_.heard(from.first, from.second);
   peers_.hear(from.first, from.second, message);
 }
 
@@ -47,7 +49,7 @@ void Replica::Implementation::on(From from, const Announcement& announcement) {
 }
 
 void Replica::Implementation::on(From from, const Challenge& challenge) {
-  if (may_vote()) return;
+  if (may_vote() && !participant_.seeks_admission()) return;
   readmission_.on(from.first, challenge);
   fetcher_.settled_elsewhere(from.first, challenge.settled_to);
 }
@@ -92,13 +94,21 @@ void Replica::Implementation::admit_others() {
     if (!proposer_.leads()) break;
     // A leader chooses the admission without another phase 1.
     const Timestamp since = due->proved_at.after(-shared_.options.retransmit_after);
-    const bool lives = peers_.heard_quorums(since, true, due->memory.node);
+    const bool votes_itself = is_relative(due->memory.expected, due->memory.incarnation);
+    const bool lives = votes_itself || peers_.heard_quorums(since, true, due->memory.node);
     if (!lives) {
       greeter_.ask_for_signs_of_life();
       break;
     }
     readmission_.proposed(due->memory);
     proposer_.enqueue_built_in(EntryKind::kReadmit, encode(due->memory));
+  }
+  if (proposer_.leads() && participant_.seeks_admission() &&
+      !proposer_.is_under_way(EntryKind::kReadmit)) {
+    SYNOD_MARK("replica.admits-itself");
+    const NodeId self = shared_.options.id;
+    const Readmit own{self, electorates_.last_chosen(self), shared_.options.incarnation};
+    proposer_.enqueue_built_in(EntryKind::kReadmit, encode(own));
   }
 }
 

@@ -34,6 +34,7 @@ void Replica::Implementation::update_standing() {
 // The most urgent problem comes first.
 std::string Replica::Implementation::participation_detail() const {
   if (losses_.has_stopped()) return LossWatch::advice();
+  if (!doubts_.detail().empty()) return doubts_.detail();
   if (ejected_.empty()) return participant_.detail();
   if (snapshots_.is_loading()) return ejected_;
   return ejected_ +
@@ -49,6 +50,7 @@ ReplicaView Replica::Implementation::view() const {
   view.participation = participant_.participation();
   view.passive_reason = participant_.reason();
   view.participation_detail = participation_detail();
+  view.is_unsure = participant_.is_unsure();
   view.applied = learner_.applied();
   view.durably_applied = learner_.durably_applied();
   view.highest_seen = std::max(learner_.highest_seen(), fetcher_.known_settled());

@@ -10,6 +10,11 @@ void Replica::Implementation::on(From from, const Prepare& prepare) {
   if (is_own_number(from, prepare.coord)) vote_server_.serve(from.first, prepare);
 }
 
+void Replica::Implementation::on(From from, const Promise& promise) {
+  note_vote(from, {promise.coord, {}});
+  candidate_.on(from.first, from.second, promise);
+}
+
 void Replica::Implementation::on(From from, const Conflict& conflict) {
   acceptor_.note_counter(conflict.promised);
   fetcher_.settled_elsewhere(from.first, conflict.settled_to);
@@ -90,6 +95,7 @@ void Replica::Implementation::count_own_votes(std::uint64_t sequence) {
 }
 
 void Replica::Implementation::on(From from, const Acceptance& acceptance) {
+  note_vote(from, {acceptance.coord, acceptance.first.plus(acceptance.count).previous()});
   if (acceptance.coord.proposer == shared_.options.id) {
     shared_.pace.answered(Pace::Question::kAcceptance, acceptance.coord, acceptance.first,
                           acceptance.count, from.first, from.second, shared_.now);

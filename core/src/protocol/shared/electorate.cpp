@@ -5,10 +5,13 @@
 
 #include <synod/detail/check.hpp>
 
+#include "protocol/values/lineage.hpp"
+
 namespace synod::protocol {
 
-Electorate::Electorate(std::shared_ptr<const Cluster> cluster, const IncarnationOf& incarnation_of)
-    : cluster_(std::move(cluster)) {
+Electorate::Electorate(std::shared_ptr<const Cluster> cluster, const IncarnationOf& incarnation_of,
+                       RoundNum from)
+    : cluster_(std::move(cluster)), from_(from) {
   std::vector<const Member*> sorted;
   for (const Member& member : cluster_->members) sorted.push_back(&member);
   std::sort(sorted.begin(), sorted.end(),
@@ -35,14 +38,44 @@ Electorate::Electorate(std::shared_ptr<const Cluster> cluster, const Incarnation
   SYNOD_CHECK(phase1_ + phase2_ > total, "the quorums of the two phases must intersect");
 }
 
-// Another incarnation of the node does not know its votes, and could contradict them.
-AcceptorSet Electorate::bit_of(NodeId id, Incarnation incarnation) const {
+// Another journal of the node does not know its votes, and could contradict them.
+Votes Electorate::vote_of(NodeId id, Incarnation incarnation) const {
   for (std::size_t i = 0; i < acceptors_.size(); ++i) {
     if (acceptors_[i] != id) continue;
+    const AcceptorSet bit = AcceptorSet{1} << i;
     const bool counts = incarnation != Incarnation(0) && incarnations_[i] == incarnation;
-    return counts ? AcceptorSet{1} << i : 0;
+    if (counts) return {bit, bit};
+    return {is_relative(incarnations_[i], incarnation) ? bit : 0, 0};
   }
-  return 0;
+  return {};
+}
+
+AcceptorSet Electorate::unsure_among(const Votes& votes, const Assurances& assurances) const {
+  AcceptorSet unsure = votes.all & ~votes.sure;
+  for (const auto& [node, incarnation] : assurances.waived) unsure &= ~bit_of(node, incarnation);
+  return unsure;
+}
+
+AcceptorSet Electorate::silent_beside(const Votes& votes, const Assurances& assurances) const {
+  AcceptorSet silent = living_ & ~votes.all;
+  for (const auto& [node, incarnation] : assurances.lost) {
+    if (bit_of(node, incarnation) == 0) silent &= ~bit_of(node);
+  }
+  return silent;
+}
+
+// At most one acceptor has really forgotten votes. If a quorum remains without any one unsure vote,
+// then two such quorums share an acceptor that forgot nothing. If no acceptor is silent, either one
+// has lost its journal and is the one, or the votes include all of any other quorum.
+bool Electorate::has_spare(const Votes& votes, const Assurances& assurances,
+                           std::uint64_t needed) const {
+  if (votes.all == votes.sure) return true;
+  const AcceptorSet unsure = unsure_among(votes, assurances);
+  std::uint64_t heaviest = 0;
+  for (std::size_t i = 0; i < weights_.size(); ++i) {
+    if ((unsure >> i & 1) != 0) heaviest = std::max<std::uint64_t>(heaviest, weights_[i]);
+  }
+  return weight(votes.all) - heaviest >= needed || silent_beside(votes, assurances) == 0;
 }
 
 std::vector<NodeId> Electorate::non_acceptors() const {

@@ -16,18 +16,60 @@ namespace synod::protocol {
 // replies: two answers of one node are one (docs/protocol/invariants.md, I13).
 using AcceptorSet = std::uint64_t;
 
+// A vote is *unsure* if it comes from another incarnation of the journal that counts (ADR 48).
+struct Votes {
+  AcceptorSet all = 0;
+  AcceptorSet sure = 0;
+
+  void operator|=(const Votes& other) {
+    all |= other.all;
+    sure |= other.sure;
+  }
+};
+
+struct NodeMemory {
+  NodeId node;
+  Incarnation incarnation;
+};
+
+// What lets unsure votes count without a vote to spare.
+struct Assurances {
+  std::vector<NodeMemory> lost;    // These run, but do not vote, and know no more than this node.
+  std::vector<NodeMemory> waived;  // These have sent a Waiver.
+};
+
 // Immutable; shared by all rounds with the same cluster and the same incarnations.
 class Electorate {
  public:
   using IncarnationOf = std::function<Incarnation(NodeId)>;
 
   Electorate() = default;  // For a replay.
-  Electorate(std::shared_ptr<const Cluster> cluster, const IncarnationOf& incarnation_of);
+  Electorate(std::shared_ptr<const Cluster> cluster, const IncarnationOf& incarnation_of,
+             RoundNum from = {});
 
+  // The first of its rounds that this node knows.
+  [[nodiscard]] RoundNum from() const { return from_; }
   [[nodiscard]] const std::shared_ptr<const Cluster>& cluster() const { return cluster_; }
-  // The bit of the acceptor `id` with the memory `incarnation`; empty if that memory does not
+  // The vote of the acceptor `id` with the memory `incarnation`; empty if that memory does not
   // count, or `id` is no acceptor.
-  [[nodiscard]] AcceptorSet bit_of(NodeId id, Incarnation incarnation) const;
+  [[nodiscard]] Votes vote_of(NodeId id, Incarnation incarnation) const;
+  // Whether the votes suffice for phase 1, or for phase 2. Safety rests on these two; the other
+  // questions about quorums only tell who is there.
+  [[nodiscard]] bool elects(const Votes& votes, const Assurances& assurances) const {
+    return is_phase1_quorum(votes.all) && has_spare(votes, assurances, phase1_);
+  }
+  [[nodiscard]] bool chooses(const Votes& votes, const Assurances& assurances) const {
+    return is_phase2_quorum(votes.all) && has_spare(votes, assurances, phase2_);
+  }
+  // Those of the votes that need one to spare.
+  [[nodiscard]] AcceptorSet unsure_among(const Votes& votes, const Assurances& assurances) const;
+  // The acceptors that have not voted, and may still have their journals.
+  [[nodiscard]] AcceptorSet silent_beside(const Votes& votes, const Assurances& assurances) const;
+
+  // The acceptor's bit, whether its vote is sure or not.
+  [[nodiscard]] AcceptorSet bit_of(NodeId id, Incarnation incarnation) const {
+    return vote_of(id, incarnation).all;
+  }
   // The same with the memory that counts.
   [[nodiscard]] AcceptorSet bit_of(NodeId id) const { return bit_of(id, incarnation_of(id)); }
   [[nodiscard]] bool is_phase1_quorum(AcceptorSet set) const { return weight(set) >= phase1_; }
@@ -54,6 +96,8 @@ class Electorate {
 
  private:
   [[nodiscard]] std::uint64_t weight(AcceptorSet set) const;
+  [[nodiscard]] bool has_spare(const Votes& votes, const Assurances& assurances,
+                               std::uint64_t needed) const;
 
   std::shared_ptr<const Cluster> cluster_;
   std::vector<NodeId> members_;        // By ascending id.
@@ -65,9 +109,10 @@ class Electorate {
   bool equal_weights_ = true;
   std::uint64_t phase1_ = 0;
   std::uint64_t phase2_ = 0;
+  RoundNum from_;
 
   SYNOD_RECORDED(cluster_, members_, memories_, acceptors_, incarnations_, weights_, living_,
-                 equal_weights_, phase1_, phase2_);
+                 equal_weights_, phase1_, phase2_, from_);
 };
 
 using ElectoratePtr = std::shared_ptr<const Electorate>;

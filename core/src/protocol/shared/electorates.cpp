@@ -199,7 +199,7 @@ void Electorates::add(RoundNum round, const std::shared_ptr<const Cluster>& clus
   const std::shared_ptr<const Cluster> own = is_same ? before : cluster;
   const auto incarnation_of = [&](NodeId id) { return incarnation_at(id, round); };
   ++version_;
-  epochs_.push_back({round, std::make_shared<const Electorate>(own, incarnation_of)});
+  epochs_.push_back({round, std::make_shared<const Electorate>(own, incarnation_of, round)});
 }
 
 std::vector<NodeId> Electorates::acceptors_from(RoundNum round) const {

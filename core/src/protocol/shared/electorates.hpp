@@ -128,6 +128,8 @@ class Electorates {
   [[nodiscard]] RoundNum last_change() const;
   // The last incarnation chosen for `node`, in force or pending; 0: never admitted.
   [[nodiscard]] Incarnation last_chosen(NodeId node) const;
+  // The incarnation of `node` that counts in `round`. Requires: the genesis map is known.
+  [[nodiscard]] Incarnation incarnation_at(NodeId node, RoundNum round) const;
   // The first round in which `incarnation` of `node` counts. Empty unless it counts in round
   // `next`, or is the last one chosen.
   [[nodiscard]] std::optional<RoundNum> counts_from(NodeId node, Incarnation incarnation,
@@ -152,7 +154,6 @@ class Electorates {
 
   // Null if the genesis map says which memory counts.
   [[nodiscard]] const IncarnationChange* change_in_force(NodeId node, RoundNum round) const;
-  [[nodiscard]] Incarnation incarnation_at(NodeId node, RoundNum round) const;
   [[nodiscard]] bool changes_at(RoundNum round) const;
   [[nodiscard]] const std::shared_ptr<const Cluster>& newest_cluster() const;
   void set_memory(const IncarnationChange& change, RoundNum chosen_in);

@@ -5,6 +5,8 @@
 
 #include <synod/probe.hpp>
 
+#include "protocol/values/lineage.hpp"
+
 namespace synod::protocol {
 
 void Peers::hear(NodeId node, Incarnation memory, const Message& message) {
@@ -180,6 +182,7 @@ std::vector<PeerStatus> Peers::status(Timestamp now) const {
     if (row.reached_at.has_value()) peer.reached_ago = now.since(*row.reached_at);
     peer.applied = row.applied;
     peer.retained_from = row.retained_from;
+    peer.is_unsure = is_relative(row.memory, electorates_.last_chosen(node));
     // A follower sends a beat in each quorum_timeout.
     const Timestamp lately = now.after(-2 * shared_.options.quorum_timeout);
     if (row.gone_at >= row.heard_at) continue;

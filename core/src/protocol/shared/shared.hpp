@@ -12,6 +12,7 @@
 #include <synod/probe.hpp>
 #include <synod/replica.hpp>
 
+#include "protocol/shared/electorate.hpp"
 #include "protocol/shared/pace.hpp"
 
 namespace synod::protocol {
@@ -166,9 +167,10 @@ struct Shared {
   Prng prng;
   Outbox outbox;
   Pace pace;
+  Assurances assurances;
   bool is_shut_down = false;  // The node gets no turn after this one.
 
-  SYNOD_RECORDED(options, versions, now, prng, outbox, pace, is_shut_down);
+  SYNOD_RECORDED(options, versions, now, prng, outbox, pace, assurances, is_shut_down);
 };
 
 }  // namespace synod::protocol

@@ -7,6 +7,7 @@
 #include <synod/hash.hpp>
 #include <synod/replica.hpp>
 
+#include "protocol/values/lineage.hpp"
 #include "protocol/values/text.hpp"
 
 namespace synod::simulation {
@@ -85,7 +86,7 @@ void Checker::on_applied(NodeId node, RoundNum round, const Entry& entry,
     }
     return;
   }
-  if (known.chosen != print) {
+  if (!is_held_by_a_quorum(round, print)) {
     violation("I6", "node " + to_string(node) + " applied " + describe(entry) + " in " +
                         text::round(round) + " before a quorum held it durably");
   }
@@ -135,7 +136,7 @@ void Checker::on_digest(NodeId node, RoundNum applied, std::uint64_t digest) {
 // H20: the cluster must no longer need a node that reports its removal as complete.
 void Checker::on_removal_complete(NodeId node, RoundNum boundary) {
   const Cluster& cluster = cluster_at(boundary);
-  const auto held = [&](NodeId id) { return nodes_[id].held_by(incarnation_at(id, boundary)); };
+  const auto held = [&](NodeId id) { return nodes_[id].held_by(journal_at(id, boundary)); };
   const auto holds = [&](NodeId id) { return held(id).next() >= boundary; };
   if (cluster.find(node) == nullptr && is_quorum(cluster, cluster.policy.phase1, holds) &&
       is_quorum(cluster, cluster.policy.phase2, holds)) {
@@ -169,7 +170,7 @@ bool Checker::is_needed(NodeId node) const {
 bool Checker::form_quorums(const Cluster& cluster, const Memories& memories) const {
   const auto counts = [&](NodeId id) {
     const auto memory = memories.find(id);
-    return memory != memories.end() && memory->second == last_chosen(id);
+    return memory != memories.end() && protocol::is_same_journal(memory->second, last_chosen(id));
   };
   return can_settle(cluster, counts);
 }
@@ -179,7 +180,7 @@ std::string Checker::what_stops(const Memories& memories) const {
   for (const auto& [node, memory] : memories) {
     const auto known = nodes_.find(node);
     if (known == nodes_.end() || memory == Incarnation(0)) continue;
-    held = std::max(held, known->second.held_by(memory));
+    held = std::max(held, known->second.held_by(protocol::lineage_of(memory)));
   }
   const RoundNum changed = clusters_.empty() ? RoundNum() : clusters_.rbegin()->first;
   const RoundNum last = std::max({window_end_, changed, settled_to().next()});
@@ -188,8 +189,8 @@ std::string Checker::what_stops(const Memories& memories) const {
       const auto memory = memories.find(id);
       if (memory != memories.end() && needs_no_memory(id)) return true;
       if (memory == memories.end() || memory->second == Incarnation(0)) return false;
-      const Incarnation counting = incarnation_at(id, round);
-      return counting == memory->second || counting == Incarnation::max();
+      const Incarnation counting = journal_at(id, round);
+      return counting == protocol::lineage_of(memory->second) || counting == Incarnation::max();
     };
     const Cluster& cluster = cluster_at(round);
     if (can_settle(cluster, counts)) continue;

@@ -5,6 +5,7 @@
 #include <synod/replica.hpp>
 #include <synod/simulation/checker.hpp>
 
+#include "protocol/values/lineage.hpp"
 #include "protocol/values/text.hpp"
 
 namespace synod::simulation {
@@ -24,7 +25,10 @@ void Checker::on_genesis(const GenesisMap& map) {
 
 void Checker::on_durable(NodeId node, Incarnation incarnation, const Record& record,
                          bool rewritten) {
-  if (const auto* promised = std::get_if<PromiseRecord>(&record)) {
+  incarnation = protocol::lineage_of(incarnation);
+  if (const auto* successor = std::get_if<SuccessorRecord>(&record)) {
+    nodes_[node].successor = successor->incarnation;
+  } else if (const auto* promised = std::get_if<PromiseRecord>(&record)) {
     promise(node, incarnation, promised->coord, rewritten);
   } else if (const auto* accepted = std::get_if<AcceptedRecord>(&record)) {
     for (const PlacedEntry& placed : entries_of(accepted->run)) {
@@ -67,12 +71,13 @@ void Checker::vote_on_genesis(NodeId node, Incarnation incarnation, const Genesi
 
 void Checker::on_rolled_back(NodeId node) {
   for (const auto& [memory, coord] : nodes_[node].promised) nodes_[node].rolled_back.insert(memory);
+  std::erase_if(genesis_promised_, [node](const auto& each) { return each.first.first == node; });
   nodes_[node].promised.clear();
   nodes_[node].durable_to.clear();
 }
 
 void Checker::on_checkpoint(NodeId node, Incarnation incarnation, RoundNum round) {
-  RoundNum& durable_to = nodes_[node].durable_to[incarnation];
+  RoundNum& durable_to = nodes_[node].durable_to[protocol::lineage_of(incarnation)];
   durable_to = std::max(durable_to, round);
 }
 
@@ -91,6 +96,7 @@ void Checker::promise(NodeId node, Incarnation incarnation, const CoordNum& coor
 }
 
 void Checker::on_loaded(NodeId node, Incarnation incarnation, const std::vector<Record>& records) {
+  incarnation = protocol::lineage_of(incarnation);
   CoordNum found;
   for (const Record& record : records) {
     if (const auto* promised = std::get_if<PromiseRecord>(&record)) {
@@ -115,19 +121,25 @@ Incarnation Checker::incarnation_at(NodeId node, RoundNum round) const {
   return genesis_ ? genesis_->incarnation_of(node) : Incarnation::max();
 }
 
+Incarnation Checker::journal_at(NodeId node, RoundNum round) const {
+  const Incarnation counting = incarnation_at(node, round);
+  return counting == Incarnation::max() ? counting : protocol::lineage_of(counting);
+}
+
 bool Checker::needs_no_memory(NodeId node) const {
   return genesis_.has_value() && genesis_->needs_no_memory(node);
 }
 
 void Checker::accept(NodeId node, Incarnation incarnation, const PlacedEntry& placed) {
   if (needs_no_memory(node)) return;  // It only keeps the entry.
-  const Incarnation counting = incarnation_at(node, placed.round);
+  const Incarnation counting = journal_at(node, placed.round);
   if (counting != incarnation && counting != Incarnation::max()) {
     // A replaced memory may keep running, and vote before it learns of its replacement.
     const bool was_replaced =
-        (genesis_ && genesis_->incarnation_of(node) == incarnation) ||
+        (genesis_ && protocol::is_same_journal(genesis_->incarnation_of(node), incarnation)) ||
         std::any_of(changes_.begin(), changes_.end(), [&](const Change& change) {
-          return change.node == node && change.incarnation == incarnation &&
+          return change.node == node &&
+                 protocol::is_same_journal(change.incarnation, incarnation) &&
                  change.from <= placed.round;
         });
     if (was_replaced) return;
@@ -149,6 +161,9 @@ void Checker::accept(NodeId node, Incarnation incarnation, const PlacedEntry& pl
   }
   if (std::find(it->by.begin(), it->by.end(), node) != it->by.end()) return;
   it->by.push_back(node);
+  const Node& voter = nodes_[node];
+  const bool is_unsure = protocol::is_relative(voter.successor, incarnation_at(node, placed.round));
+  if (is_unsure && voter.rolled_back.contains(incarnation)) it->forgetful.push_back(node);
   if (!is_chosen(cluster_at(placed.round), *it)) return;
   if (round.chosen != print && listener_.chosen) listener_.chosen(placed, it->by);
   if (round.chosen == 0) {
@@ -181,8 +196,21 @@ bool Checker::can_settle(const Cluster& cluster, Has has) const {
 
 bool Checker::is_chosen(const Cluster& cluster, const Accepted& accepted) const {
   return is_quorum(cluster, cluster.policy.phase2, [&](NodeId id) {
-    return std::find(accepted.by.begin(), accepted.by.end(), id) != accepted.by.end();
+    return std::ranges::count(accepted.by, id) > 0 &&
+           std::ranges::count(accepted.forgetful, id) == 0;
   });
+}
+
+// With the vote of a node that has forgotten others, a quorum may be enough or not (ADR 48). If a
+// node counts it wrongly, two nodes apply different entries.
+bool Checker::is_held_by_a_quorum(RoundNum round, std::uint64_t entry) {
+  const Cluster& cluster = cluster_at(round);
+  return at(round).chosen == entry ||
+         std::ranges::any_of(at(round).accepted, [&](const Accepted& each) {
+           const auto has = [&](NodeId id) { return std::ranges::count(each.by, id) > 0; };
+           return each.entry == entry && !each.forgetful.empty() &&
+                  is_quorum(cluster, cluster.policy.phase2, has);
+         });
 }
 
 // H2: a proposal needs promises from a quorum of its round's cluster, made by the memories that
@@ -197,7 +225,7 @@ void Checker::check_mandate(const PlacedEntry& placed) {
   const Cluster& cluster = cluster_at(placed.round);
   const bool promised = is_quorum(cluster, cluster.policy.phase1, [&](NodeId id) {
     return std::any_of(promisers.begin(), promisers.end(), [&](const auto& promiser) {
-      return promiser.first == id && promiser.second == incarnation_at(id, placed.round);
+      return promiser.first == id && promiser.second == journal_at(id, placed.round);
     });
   });
   if (promised) return;

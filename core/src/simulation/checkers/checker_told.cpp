@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "protocol/values/lineage.hpp"
 #include "protocol/values/text.hpp"
 
 namespace synod::simulation {
@@ -10,6 +11,7 @@ namespace synod::simulation {
 // --- What nodes tell each other ------------------------------------------------------------------
 
 void Checker::on_vote(NodeId node, Incarnation incarnation, const Message& message) {
+  incarnation = protocol::lineage_of(incarnation);
   const std::string who = "node " + to_string(node) + " said that it ";
   if (const auto* promise = std::get_if<protocol::Promise>(&message)) {
     if (nodes_[node].promised[incarnation] < promise->coord) {
@@ -29,7 +31,7 @@ void Checker::on_vote(NodeId node, Incarnation incarnation, const Message& messa
 }
 
 bool Checker::holds(NodeId node, Incarnation incarnation, RoundNum round, const CoordNum& coord) {
-  const Incarnation counting = incarnation_at(node, round);
+  const Incarnation counting = journal_at(node, round);
   if (counting != incarnation && counting != Incarnation::max()) return true;  // See I13.
   const std::vector<Accepted>& accepted = at(round).accepted;
   return std::any_of(accepted.begin(), accepted.end(), [&](const Accepted& each) {
@@ -45,7 +47,7 @@ std::optional<CoordNum> Checker::last_vote(NodeId node, Incarnation incarnation,
     if (std::ranges::count(each.by, node) > 0) last = std::max(last, std::optional(each.coord));
   }
   if (!last.has_value() || nodes_[node].rolled_back.contains(incarnation)) return std::nullopt;
-  return incarnation_at(node, round) == incarnation ? last : std::nullopt;
+  return journal_at(node, round) == incarnation ? last : std::nullopt;
 }
 
 // H17. A concealed acceptance costs an entry only if several more faults coincide, so this does not

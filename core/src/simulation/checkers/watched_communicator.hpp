@@ -19,6 +19,10 @@ class WatchedCommunicator final : public CommunicatorWrapper {
     self_ = self;
     CommunicatorWrapper::start(self, receiver);
   }
+  void become(Incarnation incarnation) override {
+    self_.incarnation = incarnation;
+    CommunicatorWrapper::become(incarnation);
+  }
   void send(std::span<const Outgoing> turn) override {
     if (!is_running()) return;
     for (const Outgoing& outgoing : turn) {

@@ -27,8 +27,7 @@ struct DiskVerdict {
                                         const SimulatedDisk::Image& image, NodeId node);
 
 // Whether a journal either notices the change from `before` to `after` or loses nothing by it.
-// Synod's guarantees exclude undetectable damage: rot in last batches that no mark names yet, or a
-// second change that hides the first.
+// It may miss rot in last batches that no mark names yet, or a second change that hides the first.
 [[nodiscard]] bool is_noticed(const DiskVerdict& before, const DiskVerdict& after);
 
 // A change to an image. The draw functions return an empty name if they find nothing to damage.

@@ -212,8 +212,8 @@ class DiskFaultFamily final : public FaultFamily {
   }
 
   // `before` is the node's whole disk, and `was` is the verdict on it.
-  // Returns false and leaves the disk alone if the damage changes nothing, if no journal could
-  // notice it, or if the cluster cannot afford it.
+  // Returns false and leaves the disk alone if the damage changes nothing, or if the cluster cannot
+  // afford it.
   bool damage(SimulatedNode& node, const SimulatedDisk::Image& before, const DiskVerdict& was,
               const std::vector<Damage>& damages) {
     if (damages.empty() || damages.front().name.empty()) return false;
@@ -221,12 +221,18 @@ class DiskFaultFamily final : public FaultFamily {
     // unchanged.
     const bool loading = node.up() && !node.ready();
     if (loading || node.disk().will_misread()) return false;
+    // It could erase the reason to doubt.
+    if (stage_.atlas.has_forgotten(node)) return false;
     SimulatedDisk::Image after = before;
     for (const Damage& each : damages) apply(each, after);
     const std::uint64_t changed = changed_bytes(before, after);
     if (changed == 0) return false;
     const DiskVerdict found = audit_damaged(was, after, node.id());
-    if (!is_noticed(was, found)) return false;
+    if (!is_noticed(was, found)) {
+      // A running node's next mark would reveal the damage.
+      if (node.up() || !was.sound || !stage_.atlas.may_forget(node)) return false;
+      stage_.atlas.forget(node, Doubt::kEveryStart);
+    }
     // A running node keeps writing to its segment, even if a restart would resume in another.
     const bool loses_the_rest = node.up() && was.sound && found.segment != was.segment;
     const bool loses = (was.whole && !found.whole) || (was.sound && !found.sound) || loses_the_rest;
@@ -296,7 +302,7 @@ class DiskFaultFamily final : public FaultFamily {
   }
 
   void misread(SimulatedNode& node) {
-    if (++damages_ > kDamagesMax) return;
+    if (++damages_ > kDamagesMax || stage_.atlas.has_forgotten(node)) return;
     if (node.up()) stage_.crash(node);
     stage_.settle_disk(node);
     const SimulatedDisk::Image image = node.disk().image();

@@ -11,6 +11,23 @@ void FaultAtlas::lose(SimulatedNode& node) {
   node.expect_memory_loss();
 }
 
+bool FaultAtlas::may_forget(const SimulatedNode& node) {
+  const std::optional<GenesisMap>& genesis = world_.checker.genesis();
+  return genesis.has_value() && genesis->version.format >= kDoubtFormat && none_at_risk() &&
+         may_lose(node);
+}
+
+void FaultAtlas::forget(SimulatedNode& node, Doubt needed) {
+  lose(node);
+  node.need_doubt(needed);
+  world_.checker.on_rolled_back(node.id());
+}
+
+bool FaultAtlas::has_forgotten(const SimulatedNode& node) {
+  look_again();
+  return node.needs_doubt();
+}
+
 void FaultAtlas::doubt(const SimulatedNode& node) {
   at_risk_[node.id()] = node.memory();
   in_doubt_.insert(node.id());
@@ -23,10 +40,12 @@ void FaultAtlas::look_again() {
     const auto lost = at_risk_.find(node->id());
     if (lost == at_risk_.end() || in_doubt_.contains(node->id()) || !node->ready()) continue;
     const ReplicaView view = node->view();
-    const bool votes = view.participation == Participation::kActive;
+    const bool votes = view.participation == Participation::kActive && !view.is_unsure;
     if (!votes) continue;
     const bool is_another = view.incarnation != lost->second;
-    if (is_another || audit(node->disk().image(), node->id()).whole) at_risk_.erase(lost);
+    if (!is_another && !audit(node->disk().image(), node->id()).whole) continue;
+    at_risk_.erase(lost);
+    node->need_doubt(std::nullopt);
   }
 }
 
@@ -56,6 +75,7 @@ bool FaultAtlas::can_run(const Cluster& cluster) {
 bool FaultAtlas::may_lose(const SimulatedNode& node) {
   if (!changes_.empty()) return false;
   Checker::Memories memories = intact();
+  if (std::ranges::any_of(nodes_, &SimulatedNode::needs_doubt)) return false;
   if (memories.erase(node.id()) == 0 || !world_.checker.can_carry_on(memories)) return false;
   return wanted_.empty() || world_.checker.form_quorums(wanted_.rbegin()->second, memories);
 }

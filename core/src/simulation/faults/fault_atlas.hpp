@@ -29,6 +29,12 @@ class FaultAtlas {
   void state_wants(RoundNum round, const Cluster& cluster) { wanted_[round] = cluster; }
   // The node's memory is lost, or the node will find it lost at its next start.
   void lose(SimulatedNode& node);
+  // Whether the node may lose votes without noticing. Synod survives that at one node at a time,
+  // and only while no other memory is lost.
+  [[nodiscard]] bool may_forget(const SimulatedNode& node);
+  // It has lost votes. Until it is sure again, it starts with `needed`, and does not waive.
+  void forget(SimulatedNode& node, Doubt needed);
+  [[nodiscard]] bool has_forgotten(const SimulatedNode& node);
   // Another memory may replace the node's until trust() is called.
   void doubt(const SimulatedNode& node);
   void trust(NodeId node) { in_doubt_.erase(node); }

@@ -160,6 +160,7 @@ class FaultFamily {
 [[nodiscard]] std::unique_ptr<FaultFamily> make_clock_faults(FaultStage& stage);
 [[nodiscard]] std::unique_ptr<FaultFamily> make_disk_faults(FaultStage& stage);
 [[nodiscard]] std::unique_ptr<FaultFamily> make_eject_faults(FaultStage& stage);
+[[nodiscard]] std::unique_ptr<FaultFamily> make_forgetting_faults(FaultStage& stage);
 [[nodiscard]] std::unique_ptr<FaultFamily> make_founding_faults(FaultStage& stage);
 [[nodiscard]] std::unique_ptr<FaultFamily> make_leadership_faults(FaultStage& stage);
 [[nodiscard]] std::unique_ptr<FaultFamily> make_link_faults(FaultStage& stage);

@@ -36,7 +36,7 @@ constexpr std::array<std::string_view, kFaultCount> kFaultNames = {
     "false-death", "transfer", "clean-stop", "leases",
     // Usage.
     "crowded-turns", "mixed-options", "stubborn-voter", "reservations", "flexible-quorums",
-    "learner", "acceptances-to-learners", "eject", "upgrade", "failing-state"};
+    "learner", "acceptances-to-learners", "eject", "upgrade", "failing-state", "bad-tail", "doubt"};
 
 bool find(std::string_view name, Fault& fault) {
   for (std::size_t i = 0; i < kFaultCount; ++i) {
@@ -84,6 +84,7 @@ bool strikes_at_moments(Fault fault) {
     case Fault::kLearner:
     case Fault::kAcceptancesToLearners:
     case Fault::kUpgrade:
+    case Fault::kDoubt:
       return false;
     default:
       return true;
@@ -104,6 +105,7 @@ bool may_cost_a_memory(Fault fault) {
     case Fault::kOldBackup:
     case Fault::kForeignDirectory:
     case Fault::kVolumeRollback:
+    case Fault::kBadTail:
     case Fault::kNeighbour:
     case Fault::kStrangeDirectory:
     case Fault::kTwin:
@@ -124,10 +126,7 @@ bool Faults::has_any(Fault first, Fault last) const {
 
 Faults Faults::everything() {
   Faults faults;
-  for (std::size_t i = 0; i < kFaultCount; ++i) {
-    const auto fault = static_cast<Fault>(i);
-    faults.set(fault, fault != Fault::kVolumeRollback);
-  }
+  faults.on_.fill(true);
   return faults;
 }
 

@@ -30,8 +30,7 @@ class NodeFaults final : public FaultFamily {
         wipe(node);
         return true;
       case Fault::kOldBackup:
-      case Fault::kVolumeRollback:
-        put_back_a_backup(node, fault);
+        put_back_a_backup(node);
         return true;
       case Fault::kForeignDirectory:
         mix_up_directories(node);
@@ -162,9 +161,9 @@ class NodeFaults final : public FaultFamily {
     stage_.start_later(node);
   }
 
-  // The first strike at a node takes a backup. The second restores it, either file by file, which
-  // the journal notices, or as a whole volume.
-  void put_back_a_backup(SimulatedNode& node, Fault fault) {
+  // The first strike at a node takes a backup. The second restores it file by file, which the
+  // journal notices.
+  void put_back_a_backup(SimulatedNode& node) {
     if (put_aside_.contains(node.id())) return;
     const auto backup = backups_.find(node.id());
     if (backup == backups_.end()) {
@@ -173,16 +172,11 @@ class NodeFaults final : public FaultFamily {
     }
     if (!stage_.atlas.may_lose(node)) return;
     stage_.atlas.lose(node);
-    stage_.count(fault);
+    stage_.count(Fault::kOldBackup);
     if (node.up()) stage_.crash(node);
-    if (fault == Fault::kVolumeRollback) {
-      stage_.world.checker.on_rolled_back(node.id());
-      node.roll_back(backup->second);
-    } else {
-      SimulatedDisk::Image copies;
-      for (const auto& [name, file] : backup->second) copies[name] = file.content;
-      node.replace_disk(copies, node.id());
-    }
+    SimulatedDisk::Image copies;
+    for (const auto& [name, file] : backup->second) copies[name] = file.content;
+    node.replace_disk(copies, node.id());
     backups_.erase(backup);
     stage_.start_later(node);
   }

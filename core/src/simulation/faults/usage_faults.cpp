@@ -45,6 +45,10 @@ class UsageFaults final : public FaultFamily {
     if (prng.chance(0.8) && is_on(Fault::kAcceptancesToLearners)) {
       options.acceptances_to_learners = true;
     }
+    if (is_on(Fault::kDoubt)) {
+      stage_.count(Fault::kDoubt);
+      options.doubt = static_cast<Doubt>(mix(options.seed + 1) % 4);
+    }
     if (!is_on(Fault::kMixedOptions)) return;
     stage_.count(Fault::kMixedOptions);
     for (Duration* time : {&options.retransmit_after, &options.campaign_timeout, &options.back_off,

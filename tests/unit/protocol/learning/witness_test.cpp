@@ -34,7 +34,8 @@ class WitnessTest : public ::testing::Test {
 
   Limits limits_;
   Electorates electorates_;
-  Witness witness_{limits_, electorates_};
+  Assurances assurances_;
+  Witness witness_{limits_, electorates_, assurances_};
 };
 
 TEST_F(WitnessTest, CountsAcceptancesThatComeBeforeTheProposal) {

@@ -21,7 +21,11 @@ struct StartedParts : Parts {
   Participant participant{shared, electorates, learner, founding};
   Acceptor acceptor{shared, learner, voter};
   Violations violations{shared};
-  JournalContent journal{shared, founding, participant, acceptor, learner, violations};
+  Peers peers{shared, electorates};
+  Doubts doubts{shared, electorates, learner, peers, participant};
+  RollbackAlarm alarm{shared, electorates, learner, acceptor};
+  JournalContent journal{shared,      founding, doubts,  alarm,
+                         participant, acceptor, learner, violations};
 };
 
 TEST(JournalContent, TheMarkCommitsWhatWasAcceptedUnlessAnotherEntryWasLearned) {

@@ -1,0 +1,28 @@
+// File: doubt.hpp
+//
+// When a starting node assumes that its disk may have lost votes. docs/how-to/storage.md compares
+// the settings, and ADR 48 explains the design.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string_view>
+
+namespace synod {
+
+// A node in doubt is *unsure*: it keeps its data and votes, but a quorum that includes it needs a
+// vote to spare, until the cluster has admitted the node again. Each setting includes the earlier.
+enum class Doubt : std::uint8_t {
+  kNever,       // The node trusts its disk. An unsure node lets its votes count in full.
+  kBadTail,     // If the end of the journal is damaged, as after a power failure.
+  kAnyCrash,    // Unless the node shut down cleanly. Covers a lost end that leaves no trace.
+  kEveryStart,  // Always. Covers a volume that was rolled back.
+};
+constexpr Doubt last_of(Doubt /*any*/) { return Doubt::kEveryStart; }
+
+// "never", "bad-tail", "any-crash" or "every-start".
+[[nodiscard]] std::string_view to_string(Doubt doubt);
+// Empty if `name` is none of these.
+[[nodiscard]] std::optional<Doubt> parse_doubt(std::string_view name);
+
+}  // namespace synod

@@ -1,0 +1,194 @@
+#include "protocol/members/doubts.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include <synod/hash.hpp>
+#include <synod/probe.hpp>
+
+#include "protocol/values/lineage.hpp"
+
+namespace synod::protocol {
+namespace {
+
+std::string list_of_nodes(const std::vector<NodeId>& nodes, const char* between) {
+  std::string text;
+  for (const NodeId node : nodes) {
+    if (!text.empty()) text += between;
+    text += "node ";
+    text += to_string(node);
+  }
+  return text;
+}
+
+}  // namespace
+
+void Doubts::restore(const SuccessorRecord& record) {
+  recorded_ = shared_.options.incarnation = record.incarnation;
+  participant_.forget_admission();
+}
+
+void Doubts::start() {
+  const ReplicaOptions& options = shared_.options;
+  const std::optional<GenesisMap>& genesis = electorates_.genesis();
+  // Only the process that drew an incarnation asks for its admission. A later one cannot know
+  // whether that incarnation has counted meanwhile.
+  const bool has_founded = genesis.has_value() && genesis->incarnation_of(options.id) == recorded_;
+  if (recorded_ != first_ && !participant_.was_admitted() && !has_founded) return draw_successor();
+  if (!options.may_have_forgotten) return;
+  if (!genesis.has_value()) {
+    // The journal may have been rolled back to before the founding.
+    if (options.doubt > Doubt::kBadTail) draw_successor();
+    return;
+  }
+  if (learner_.version().format >= kDoubtFormat) return draw_successor();
+  shared_.outbox.event(Warning{
+      "this node may have lost votes, but the cluster can allow for that only from format 8 on: "
+      "run `synod upgrade` when all members have this release"});
+}
+
+// The record need not be durable before the first message. Votes wait for it anyway, and until it
+// is written, the next start has the same reason to doubt.
+void Doubts::draw_successor() {
+  SYNOD_MARK("doubts.draws-a-successor");
+  const Incarnation last = recorded_;
+  while (recorded_ == last || recorded_ == first_) {
+    const std::uint64_t drawn =
+        mix(shared_.prng.next() ^ static_cast<std::uint64_t>(shared_.now.microseconds()));
+    recorded_ = Incarnation((first_.value() & kLineageBits) | (drawn & ~kLineageBits) | 1);
+  }
+  has_drawn_ = true;
+  shared_.options.incarnation = recorded_;
+  participant_.forget_admission();
+  shared_.outbox.record(SuccessorRecord{recorded_});
+}
+
+void Doubts::write_anew() {
+  shared_.outbox.record(IdentityRecord{first_});
+  if (recorded_ != first_) shared_.outbox.record(SuccessorRecord{recorded_});
+}
+
+bool Doubts::has_forgotten_a_start() const {
+  if (has_drawn_ || participant_.is_behind_its_admission()) return false;
+  return is_relative(electorates_.last_chosen(shared_.options.id), recorded_);
+}
+
+bool Doubts::take_proof(const std::string& proof) {
+  const bool is_news = !has_drawn_;
+  shared_.outbox.event(Warning{
+      "this node's disk has lost votes, probably because its volume was rolled back: " + proof +
+      (is_news ? ". The node asks to be admitted again. If it has formed a quorum with nodes that "
+                 "lacked these entries, they are lost: compare the nodes' states. With `--doubt "
+                 "every-start` a rollback is safe"
+               : ". The node allowed for that when it started")});
+  if (!is_news) return false;
+  const Incarnation before = shared_.options.incarnation;
+  draw_successor();
+  if (!shared_.options.may_change_incarnation) {
+    shared_.options.incarnation = before;
+    participant_.wait_for_restart();
+  }
+  return true;
+}
+
+// Tallies do not say which incarnation voted, so a waiver ends when another one speaks.
+void Doubts::heard(NodeId node, Incarnation incarnation) {
+  std::erase_if(shared_.assurances.waived, [&](const NodeMemory& each) {
+    return each.node == node && each.incarnation != incarnation;
+  });
+}
+
+void Doubts::on(NodeId from, Incarnation incarnation, const Waiver& /*waiver*/) {
+  std::vector<NodeMemory>& waived = shared_.assurances.waived;
+  if (std::ranges::count(waived, from, &NodeMemory::node) == 0)
+    waived.push_back({from, incarnation});
+}
+
+void Doubts::settle() {
+  const ElectoratePtr& next = electorates_.at(learner_.applied().next());
+  const ElectoratePtr& electorate = next != nullptr ? next : electorates_.newest();
+  shared_.assurances.lost.clear();
+  if (electorate == nullptr || !knows_an_unsure_voter(*electorate)) return follow(std::nullopt);
+  find_lost_memories();
+  follow(find_wait(*electorate));
+  waive_if_due();
+}
+
+bool Doubts::knows_an_unsure_voter(const Electorate& electorate) const {
+  return participant_.is_unsure() || std::ranges::any_of(peers_.rows(), [&](const auto& each) {
+           return is_relative(electorate.incarnation_of(each.first), each.second.memory);
+         });
+}
+
+bool Doubts::answers(const Peers::Row& row) const {
+  return row.has_echoed(shared_.now.after(-2 * shared_.slow_beat())) &&
+         row.reached_at >= row.gone_at;
+}
+
+// The loss must be present: a node that was admitted again, or is further than this one, has
+// something to say about the open rounds. A late message proves nothing, but an echo does.
+void Doubts::find_lost_memories() {
+  std::vector<NodeMemory>& lost = shared_.assurances.lost;
+  for (const auto& [node, row] : peers_.rows()) {
+    const bool knows_nothing = row.is_passive() && row.report->applied <= learner_.applied();
+    if (answers(row) && knows_nothing) lost.push_back({node, row.memory});
+  }
+  if (!participant_.may_vote()) lost.push_back({shared_.options.id, shared_.options.incarnation});
+}
+
+std::optional<Doubts::Wait> Doubts::find_wait(const Electorate& electorate) const {
+  Votes present;
+  if (participant_.may_vote()) {
+    present = electorate.vote_of(shared_.options.id, shared_.options.incarnation);
+  }
+  for (const auto& [node, row] : peers_.rows()) {
+    if (answers(row) && !row.is_passive()) present |= electorate.vote_of(node, row.memory);
+  }
+  const Assurances& assurances = shared_.assurances;
+  const bool is_quorum =
+      electorate.is_phase1_quorum(present.all) && electorate.is_phase2_quorum(present.all);
+  const bool is_enough =
+      electorate.elects(present, assurances) && electorate.chooses(present, assurances);
+  if (!is_quorum || is_enough) return std::nullopt;
+  return Wait{electorate.ids(electorate.unsure_among(present, assurances)),
+              electorate.ids(electorate.silent_beside(present, assurances))};
+}
+
+void Doubts::follow(const std::optional<Wait>& wait) {
+  if (!wait.has_value()) {
+    waits_since_.reset();
+    detail_.clear();
+    has_warned_ = false;
+    return;
+  }
+  if (!waits_since_.has_value()) waits_since_ = shared_.now;
+  const std::string unsure = list_of_nodes(wait->unsure, " and ");
+  detail_ = "the cluster waits for " + list_of_nodes(wait->absent, " or ") + ", because " + unsure +
+            " may have lost votes before starting. Start the missing node, if need be with an "
+            "empty directory. If you cannot, restart " +
+            unsure + " with `--doubt never`: acknowledged entries may then be lost";
+  const bool lasts = shared_.now.since(*waits_since_) >= 2 * shared_.options.quorum_timeout;
+  if (lasts && !std::exchange(has_warned_, true)) shared_.outbox.event(Warning{detail_});
+}
+
+void Doubts::waive_if_due() {
+  if (!participant_.is_unsure()) return;
+  const ReplicaOptions& options = shared_.options;
+  const Duration patience =
+      options.doubt == Doubt::kNever ? Duration::zero() : options.doubt_patience;
+  if (!waives_ && waits_since_.has_value() && shared_.now.since(*waits_since_) >= patience) {
+    SYNOD_MARK("doubts.waives");
+    waives_ = true;
+    shared_.assurances.waived.push_back({options.id, options.incarnation});
+    shared_.outbox.event(
+        Warning{"this node may have lost votes, but stops waiting for more nodes, as its options "
+                "say. Acknowledged entries that only the missing nodes hold can now be lost"});
+  }
+  if (!waives_ || shared_.now < waive_at_) return;
+  waive_at_ = shared_.now.after(shared_.beat());
+  std::vector<NodeId> members = electorates_.members_known();
+  std::erase(members, options.id);
+  shared_.outbox.send(std::move(members), Waiver{});
+}
+
+}  // namespace synod::protocol

@@ -1,0 +1,85 @@
+// Nodes that may have forgotten votes: when this node becomes one, and when the cluster waits for
+// more votes because of them (ADR 48).
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "protocol/log/learner.hpp"
+#include "protocol/members/participant.hpp"
+#include "protocol/shared/electorates.hpp"
+#include "protocol/shared/peers.hpp"
+#include "protocol/shared/shared.hpp"
+
+namespace synod::protocol {
+
+// An unsure node has a new incarnation of its old journal. This part owns the node's incarnation,
+// and Shared::assurances.
+class Doubts {
+ public:
+  Doubts(Shared& shared, const Electorates& electorates, const Learner& learner, const Peers& peers,
+         Participant& participant)
+      : shared_(shared),
+        electorates_(electorates),
+        learner_(learner),
+        peers_(peers),
+        participant_(participant),
+        first_(shared.options.incarnation),
+        recorded_(first_) {}
+
+  void restore(const SuccessorRecord& record);
+  // Call it after the replay, before anything is sent.
+  void start();
+  // The first records of a checkpoint.
+  void write_anew();
+
+  // Whether the log names an incarnation that this journal drew, and has forgotten.
+  [[nodiscard]] bool has_forgotten_a_start() const;
+  // There is proof that this journal has lost votes. False if the node has allowed for that
+  // already; otherwise it must give up its coordination number.
+  bool take_proof(const std::string& proof);
+
+  // Call it for each message, before the message counts.
+  void heard(NodeId node, Incarnation incarnation);
+  void on(NodeId from, Incarnation incarnation, const Waiver& waiver);
+  // Once a turn, before votes are counted.
+  void settle();
+  // For whom the cluster waits, and what to do; empty unless it waits because of unsure nodes.
+  [[nodiscard]] const std::string& detail() const { return detail_; }
+
+ private:
+  struct Wait {
+    std::vector<NodeId> unsure;
+    std::vector<NodeId> absent;
+  };
+
+  void draw_successor();
+  [[nodiscard]] bool knows_an_unsure_voter(const Electorate& electorate) const;
+  [[nodiscard]] bool answers(const Peers::Row& row) const;
+  void find_lost_memories();
+  // Set if a quorum answers, but has no vote to spare.
+  [[nodiscard]] std::optional<Wait> find_wait(const Electorate& electorate) const;
+  void follow(const std::optional<Wait>& wait);
+  void waive_if_due();
+
+  Shared& shared_;
+  const Electorates& electorates_;
+  const Learner& learner_;
+  const Peers& peers_;
+  Participant& participant_;
+
+  Incarnation first_;       // That of the journal's IdentityRecord.
+  Incarnation recorded_;    // The journal's last one.
+  bool has_drawn_ = false;  // In this process.
+  std::optional<Timestamp> waits_since_;
+  std::string detail_;
+  bool has_warned_ = false;  // Of this wait.
+  bool waives_ = false;
+  Timestamp waive_at_;
+
+  SYNOD_RECORDED(first_, recorded_, has_drawn_, waits_since_, detail_, has_warned_, waives_,
+                 waive_at_);
+};
+
+}  // namespace synod::protocol

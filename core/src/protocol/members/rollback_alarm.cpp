@@ -1,0 +1,90 @@
+#include "protocol/members/rollback_alarm.hpp"
+
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+#include <synod/hash.hpp>
+#include <synod/probe.hpp>
+
+#include "protocol/values/lineage.hpp"
+
+namespace synod::protocol {
+
+bool RollbackAlarm::is_in_use() const {
+  return electorates_.genesis().has_value() && learner_.version().format >= kDoubtFormat;
+}
+
+std::uint64_t RollbackAlarm::own_start() const { return mix(shared_.options.seed) | 1; }
+
+void RollbackAlarm::ask(NodeId node) {
+  if (!at_start_.has_value() || answered_.contains(node) || !is_in_use()) return;
+  if (!electorates_.has_member(node)) return;
+  const auto [asked, is_first] = asked_at_.try_emplace(node, shared_.now);
+  if (!is_first && shared_.now.since(asked->second) < shared_.options.retransmit_after) return;
+  asked->second = shared_.now;
+  shared_.outbox.send(node, VoteQuery{own_start()});
+}
+
+std::optional<std::string> RollbackAlarm::on(NodeId from, const VoteReminder& reminder) {
+  if (!at_start_.has_value() || reminder.start != own_start()) return std::nullopt;
+  answered_.insert(from);
+  const VoteMark& seen = reminder.last;
+  // A vote of this process may have overtaken its question.
+  if (seen <= *at_start_ || acceptor_.votes_cast().contains(seen)) return std::nullopt;
+  SYNOD_MARK("rollback-alarm.goes-off");
+  const VoteMark found = *std::exchange(at_start_, std::nullopt);
+  const auto text_of = [](const VoteMark& vote) {
+    return "round " + to_string(vote.round) + " at number " + to_string(vote.coord);
+  };
+  return "node " + to_string(from) + " saw its votes up to " + text_of(seen) +
+         ", but its journal ended with " + text_of(found);
+}
+
+void RollbackAlarm::note(NodeId node, Incarnation incarnation, const VoteMark& vote) {
+  Remembered& known = peers_[node];
+  if (known.incarnation != incarnation || known.last < vote) known.last = vote;
+  known.incarnation = incarnation;
+}
+
+void RollbackAlarm::on(NodeId from, Incarnation incarnation, const VoteQuery& query) {
+  Remembered& known = peers_[from];
+  if (std::exchange(known.start, query.start) != query.start) {
+    known.before = is_same_journal(known.incarnation, incarnation) ? known.last : VoteMark();
+    note(from, incarnation, {});
+  }
+  shared_.outbox.send(from, VoteReminder{query.start, known.before});
+}
+
+void RollbackAlarm::restore(const PeerVoteRecord& record) {
+  peers_[record.node] = {record.incarnation, record.last, record.last};
+}
+
+void RollbackAlarm::write_anew() {
+  std::erase_if(peers_, [this](const auto& each) { return !electorates_.has_member(each.first); });
+  if (!is_in_use()) return;
+  for (auto& [node, known] : peers_) {
+    known.recorded = known.last;
+    if (known.last == VoteMark()) continue;
+    shared_.outbox.record(PeerVoteRecord{node, known.incarnation, known.last});
+  }
+}
+
+void RollbackAlarm::settle() {
+  if (shared_.now < report_at_ && !shared_.is_shut_down) return;
+  report_at_ = shared_.now.after(shared_.options.idle_interval);
+  if (!is_in_use()) return;
+  for (auto& [node, known] : peers_) {
+    if (std::exchange(known.recorded, known.last) == known.last) continue;
+    shared_.outbox.lazy_record(PeerVoteRecord{node, known.incarnation, known.last},
+                               shared_.now.after(shared_.options.lazy_after));
+  }
+  // Only the leader sees acceptances, and no node sees those of the leader.
+  const VoteMark& last = acceptor_.votes_cast().highest;
+  if (std::exchange(reported_, last) == last) return;
+  std::vector<NodeId> others = electorates_.acceptors_from(learner_.applied().next());
+  std::erase(others, shared_.options.id);
+  shared_.outbox.send_after_records(std::move(others), VoteReport{last});
+}
+
+}  // namespace synod::protocol

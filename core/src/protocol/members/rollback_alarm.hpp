@@ -1,0 +1,74 @@
+// The members remember each other's last votes, and remind a node that starts (ADR 48).
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+
+#include <synod/message.hpp>
+#include <synod/record.hpp>
+
+#include "protocol/log/learner.hpp"
+#include "protocol/paxos/acceptor.hpp"
+#include "protocol/shared/electorates.hpp"
+#include "protocol/shared/shared.hpp"
+
+namespace synod::protocol {
+
+// A vote leaves a node only when it is durable. So a peer that knows of a vote which this node
+// neither found at its start nor cast since has proof of a rollback. There are no false alarms, but
+// the proof may be missing or late: only Doubt::kEveryStart makes a rollback safe.
+class RollbackAlarm {
+ public:
+  RollbackAlarm(Shared& shared, const Electorates& electorates, const Learner& learner,
+                const Acceptor& acceptor)
+      : shared_(shared), electorates_(electorates), learner_(learner), acceptor_(acceptor) {}
+
+  // --- This node's votes.
+  // Call it after the replay. `found` covers every vote that the journal accounts for.
+  void start(const VoteMark& found) { at_start_ = found; }
+  // Asks `node` unless it has answered. Call it before the answer to any of its messages, so that
+  // the question is ahead of this process's votes.
+  void ask(NodeId node);
+  // The proof, for a person; empty if there is none.
+  [[nodiscard]] std::optional<std::string> on(NodeId from, const VoteReminder& reminder);
+
+  // --- The votes of the others.
+  void note(NodeId node, Incarnation incarnation, const VoteMark& vote);
+  void on(NodeId from, Incarnation incarnation, const VoteQuery& query);
+  void restore(const PeerVoteRecord& record);
+  void write_anew();
+
+  // Reports this node's last vote, and records those of the others, once in an idle_interval.
+  void settle();
+
+ private:
+  struct Remembered {
+    Incarnation incarnation;
+    VoteMark last;
+    VoteMark recorded = {};
+    std::uint64_t start = 0;  // Of the peer's last question.
+    VoteMark before = {};     // `last` when that question first came.
+  };
+
+  [[nodiscard]] bool is_in_use() const;
+  [[nodiscard]] std::uint64_t own_start() const;
+
+  Shared& shared_;
+  const Electorates& electorates_;
+  const Learner& learner_;
+  const Acceptor& acceptor_;
+
+  std::optional<VoteMark> at_start_;  // Empty before the start, and after an alarm.
+  std::set<NodeId> answered_;
+  std::map<NodeId, Timestamp> asked_at_;
+  VoteMark reported_;
+  Timestamp report_at_;
+  std::map<NodeId, Remembered> peers_;
+
+  SYNOD_RECORDED(at_start_, answered_, asked_at_, reported_, report_at_, peers_);
+};
+
+}  // namespace synod::protocol

@@ -1,0 +1,27 @@
+// The incarnations of one journal share their upper half (ADR 48).
+#pragma once
+
+#include <cstdint>
+
+#include <synod/types.hpp>
+
+namespace synod::protocol {
+
+inline constexpr std::uint64_t kLineageBits = ~std::uint64_t{0} << 32;
+
+// The same for all incarnations of one journal. One without an upper half has no relatives.
+[[nodiscard]] inline Incarnation lineage_of(Incarnation incarnation) {
+  const std::uint64_t upper = incarnation.value() & kLineageBits;
+  return upper != 0 ? Incarnation(upper) : incarnation;
+}
+
+[[nodiscard]] inline bool is_same_journal(Incarnation one, Incarnation other) {
+  return lineage_of(one) == lineage_of(other);
+}
+
+// Another incarnation of the same journal.
+[[nodiscard]] inline bool is_relative(Incarnation one, Incarnation other) {
+  return one != other && is_same_journal(one, other);
+}
+
+}  // namespace synod::protocol

@@ -1,0 +1,84 @@
+// Faults that take votes from a node, although its journal stays intact (ADR 48).
+#include <algorithm>
+#include <map>
+
+#include "journal/format.hpp"
+#include "simulation/faults/disk_audit.hpp"
+#include "simulation/faults/fault_family.hpp"
+
+namespace synod::simulation {
+namespace {
+
+class ForgettingFaults final : public FaultFamily {
+ public:
+  using FaultFamily::FaultFamily;
+
+  bool strike(Fault fault) override {
+    if (fault == Fault::kVolumeRollback) {
+      roll_back(stage_.any_node());
+    } else if (fault == Fault::kBadTail) {
+      spoil_the_tail(stage_.any_node());
+    }
+    return fault == Fault::kVolumeRollback || fault == Fault::kBadTail;
+  }
+
+ private:
+  // The first strike at a node takes a snapshot of its volume. Later ones restore it.
+  void roll_back(SimulatedNode& node) {
+    if (!node.has_its_own_disk()) return;
+    const auto volume = volumes_.find(node.id());
+    if (volume == volumes_.end()) {
+      volumes_[node.id()] = node.disk().volume();
+      return;
+    }
+    if (!stage_.atlas.may_forget(node)) return;
+    cut_power(node);
+    stage_.atlas.forget(node, Doubt::kEveryStart);
+    stage_.count(Fault::kVolumeRollback);
+    node.roll_back(volume->second);
+    if (stage_.prng.chance(0.5)) volumes_.erase(volume);
+  }
+
+  // Flips a bit near the end of the journal, or replaces its last bytes with zeros.
+  void spoil_the_tail(SimulatedNode& node) {
+    if (!node.has_its_own_disk() || node.disk().will_misread()) return;
+    if (!stage_.atlas.may_forget(node)) return;
+    cut_power(node);
+    SimulatedDisk::Image image = node.disk().image();
+    const DiskVerdict was = audit(image, node.id());
+    if (!was.whole) return;
+    Damage damage{journal_format::segment_name(was.segment), 0, {}};
+    const Bytes& content = image.at(damage.name);
+    const std::uint64_t used = used_bytes(content);
+    const bool flips = stage_.prng.chance(0.5);
+    damage.offset = used - 1 - stage_.prng.below(std::min<std::uint64_t>(used, flips ? 64 : 1024));
+    damage.bytes =
+        flips ? Bytes{content[damage.offset] ^ std::byte{1}} : Bytes(used - damage.offset);
+    simulation::apply(damage, image);
+    if (is_noticed(was, audit_damaged(was, image, node.id()))) return;
+    stage_.atlas.forget(node, flips ? Doubt::kBadTail : Doubt::kAnyCrash);
+    stage_.count(Fault::kBadTail);
+    stage_.world.tell(Happening::kDiskFault, node.id(), "loses the end of " + damage.name);
+    node.disk().overwrite(damage.name, damage.offset, damage.bytes);
+  }
+
+  // A lost vote matters most if the other voters fail too, and come back later than this one.
+  void cut_power(SimulatedNode& victim) {
+    const bool everywhere = stage_.prng.chance(0.5);
+    for (const auto& node : stage_.nodes) {
+      if (node.get() != &victim && !(everywhere && node->up())) continue;
+      node->up() ? stage_.crash(*node) : node->lose_power();
+      stage_.start_later(*node);
+    }
+  }
+
+  std::map<NodeId, SimulatedDisk::Volume> volumes_;
+};
+
+}  // namespace
+
+std::unique_ptr<FaultFamily> make_forgetting_faults(FaultStage& stage) {
+  return std::make_unique<ForgettingFaults>(stage);
+}
+
+}  // namespace synod::simulation

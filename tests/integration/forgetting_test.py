@@ -1,0 +1,189 @@
+#!/usr/bin/env python3
+"""Real nodes whose disks lose votes.
+
+SYNOD_POWER_CUTS sets how often LongPowerCuts strikes, and SYNOD_SEED where. With SYNOD_VOLUMES=ext4 it needs root, and
+gives each node a file system that really loses what was not synced.
+"""
+import collections
+import os
+import random
+import signal
+import unittest
+
+from cluster import Cluster, Load, wait_until
+from volumes import Directory, Ext4, flip_bit, last_batches, overwrite
+
+STRICT = ("--doubt", "every-start")
+
+
+def add(cluster, amount):
+    return cluster.settle(f"add {amount} as={cluster.operation()}").split()[1]
+
+
+def take_snapshot(volume):
+    node = volume.node
+    node.process.send_signal(signal.SIGSTOP)
+    os.waitid(os.P_PID, node.process.pid, os.WSTOPPED)
+    volume.take_snapshot()
+    node.process.send_signal(signal.SIGCONT)
+    return volume
+
+
+def wait_until_sure(cluster):
+    def is_sure(status):
+        return status.get("participation") == "active" and "votes" not in status and status["leader"] != "none"
+    wait_until(lambda: all(is_sure(node.status()) for node in cluster.nodes), "all nodes are sure of their votes")
+
+
+class ForgettingTest(unittest.TestCase):
+    def check_waits(self, cluster, unsure, absent):
+        """Node 3 says for whom the cluster waits, and serves nothing."""
+        told = f"the cluster waits for node {absent.number}, because node {unsure.number} may have lost votes"
+        wait_until(lambda: told in cluster[3].says(), told)
+        self.assertIn(told, cluster[3].status()["detail"])
+        self.assertEqual(unsure.status()["votes"], "unsure")
+        self.assertRegex(cluster[3].ask("value within=300ms"), "^failed ")
+
+
+class LongBadTail(ForgettingTest):
+    def spoil_the_follower(self, cluster):
+        """Only nodes 1 and 2 hold the last entry, and one of them has it in a bad last batch."""
+        cluster[3].stop()
+        self.assertEqual(add(cluster, 1), "1")
+        leader = wait_until(cluster.leader, "a leader")
+        follower = cluster[3 - leader.number]
+        operation = cluster.operation()
+        mark = follower.directory / "mark"
+        path, _ = last_batches(follower.directory)
+        # The node may write a mark or a further batch before it is killed. Undo that.
+        old_mark = mark.read_bytes()
+        self.assertRegex(leader.ask(f"add 100 as={operation}"), "^ok 101 ")
+        leader.kill()
+        follower.kill()
+        overwrite(mark, 0, lambda _: old_mark)
+        flip_bit(path, last_batches(follower.directory)[1][-1][1] - 1)
+        return follower, leader
+
+    def test_waits_for_the_node_that_has_the_entry(self):
+        with Cluster() as cluster:
+            follower, leader = self.spoil_the_follower(cluster)
+            follower.start()
+            cluster[3].start()
+            self.check_waits(cluster, follower, leader)
+            leader.start()
+            wait_until_sure(cluster)
+            self.assertRegex(cluster.settle("value"), "^ok 101 ")
+
+    def test_goes_on_if_the_operator_says_so(self):
+        with Cluster() as cluster:
+            follower, leader = self.spoil_the_follower(cluster)
+            follower.start()
+            cluster[3].start()
+            self.check_waits(cluster, follower, leader)
+            follower.stop()
+            follower.start("--doubt", "never")
+            wait_until(lambda: (cluster[3].ask("value within=1s") or "").startswith("ok "), "two nodes serve")
+            self.assertIn("stops waiting for more nodes", follower.says())
+
+
+class LongRollback(ForgettingTest):
+    def test_the_strictest_setting_loses_nothing(self):
+        with Cluster(options=STRICT) as cluster:
+            add(cluster, 1)
+            volume = take_snapshot(Directory(cluster[2]))
+            cluster[3].stop()
+            self.assertEqual(add(cluster, 100), "101")
+            cluster[1].stop()
+            cluster[2].stop()
+            volume.roll_back()
+            cluster[2].start(*STRICT)
+            cluster[3].start()
+            self.check_waits(cluster, cluster[2], cluster[1])
+            cluster[1].start(*STRICT)
+            wait_until_sure(cluster)
+            self.assertRegex(cluster.settle("value"), "^ok 101 ")
+
+    def test_the_leader_notices_it_with_any_setting(self):
+        with Cluster() as cluster:
+            add(cluster, 1)
+            leader = wait_until(cluster.leader, "a leader")
+            victim, other = (node for node in cluster.nodes if node is not leader)
+            volume, before = take_snapshot(Directory(victim)), victim.status()["incarnation"]
+            other.stop()  # Now the leader must see the victim's votes.
+            add(cluster, 100)
+            other.start()
+            victim.kill()
+            volume.roll_back()
+            victim.start()
+            wait_until(lambda: "this node's disk has lost votes" in victim.says(), "the alarm")
+            wait_until_sure(cluster)
+            self.assertNotEqual(victim.status()["incarnation"], before)
+            other.stop()
+            self.assertEqual(add(cluster, 1000), "1101")
+
+
+class ClusterOnVolumes(Cluster):
+    def make_nodes(self):
+        super().make_nodes()
+        kind = Ext4 if os.environ.get("SYNOD_VOLUMES") == "ext4" else Directory
+        self.volumes = {node: kind(node) for node in self.nodes}
+
+    def end(self):
+        super().end()
+        for volume in self.volumes.values():
+            volume.close()
+
+    def cut_power(self):
+        for node in self.nodes:
+            node.process.send_signal(signal.SIGSTOP)
+        for node, volume in self.volumes.items():
+            volume.cut_power()
+            node.kill()
+        for volume in self.volumes.values():
+            volume.restore_power()
+
+
+class LongPowerCuts(unittest.TestCase):
+    def strike(self, cluster, load, fault, draw):
+        """Only the victim and one other node hold the last entries. That one comes back last."""
+        victim, witness, ignorant = draw.sample(cluster.nodes, 3)
+        if fault == "rollback":
+            take_snapshot(cluster.volumes[victim])
+        ignorant.kill()
+        load.wait_for(draw.randint(5, 20))
+        cluster.cut_power()
+        path, batches = last_batches(victim.directory)
+        start, end = draw.choice(batches[-3:])
+        if fault == "flipped bit":
+            flip_bit(path, draw.randrange(start, end))
+        elif fault == "lost tail":
+            overwrite(path, start, lambda _: bytes(batches[-1][1] - start))
+        else:
+            cluster.volumes[victim].roll_back()
+        victim.start(*STRICT)
+        ignorant.start(*STRICT)
+        wait_until(lambda: ",round_trip_us" in ignorant.status().get(f"peer{victim.number}", ""), "the two meet")
+        self.assertRegex(ignorant.ask("value within=400ms"), "^failed ")
+        witness.start(*STRICT)
+        wait_until_sure(cluster)
+
+    def test_the_ledger_is_exact_and_no_person_is_needed(self):
+        draw = random.Random(int(os.environ.get("SYNOD_SEED", "1")))
+        faults, struck = ("flipped bit", "lost tail", "rollback"), collections.Counter()
+        with ClusterOnVolumes(options=STRICT) as cluster:
+            with Load(cluster, 3) as load:
+                for cut in range(int(os.environ.get("SYNOD_POWER_CUTS", "3"))):
+                    fault = faults[cut % len(faults)]
+                    self.strike(cluster, load, fault, draw)
+                    struck[fault] += 1
+            load.settle_the_rest()
+            values = sorted(int(float(answer.split()[1])) for answer in load.acknowledged.values())
+            self.assertEqual(values, list(range(1, len(values) + 1)))
+            self.assertEqual(float(cluster.settle("value").split()[1]), len(values))
+            for node in cluster.nodes:
+                self.assertNotRegex(node.says(), "violation:|Sanitizer|broken invariant|ejected")
+            print(f"{len(values)} operations; faults: {dict(struck)}")
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,115 @@
+"""The volume under a node's directory: it can lose power, be rolled back, and be damaged."""
+import fcntl
+import os
+import pathlib
+import shutil
+import struct
+import subprocess
+import tempfile
+
+
+class Directory:
+    """A plain directory. A power cut takes nothing that the process has written."""
+
+    def __init__(self, node):
+        self.node = node
+        self.kept = None
+        self.contents = {}
+
+    def cut_power(self):
+        pass
+
+    def restore_power(self):
+        pass
+
+    def take_snapshot(self):
+        """Requires: the node is not running, or is suspended."""
+        if self.kept is not None:
+            shutil.rmtree(self.kept)
+        self.kept = pathlib.Path(tempfile.mkdtemp(dir=self.node.cluster.folder))
+        self.contents = {}
+        for path in self.node.directory.iterdir():
+            os.link(path, self.kept / path.name)  # The file keeps its identity even if the node removes it.
+            self.contents[path.name] = (path.stat().st_size, path.read_bytes().rstrip(b"\0"))
+
+    def roll_back(self):
+        for path in self.node.directory.iterdir():
+            path.unlink()
+        for name, (size, content) in self.contents.items():
+            os.link(self.kept / name, self.node.directory / name)
+            with open(self.node.directory / name, "wb") as file:
+                file.write(content)
+                file.truncate(size)
+
+    def close(self):
+        pass
+
+
+class Ext4:
+    """A file system of its own on a loop device, which needs root. A power cut takes what was not synced."""
+    SHUTDOWN = 0x8004587D  # EXT4_IOC_SHUTDOWN
+    NO_FLUSH = struct.pack("I", 2)
+
+    def __init__(self, node):
+        self.node = node
+        self.image = node.cluster.folder / f"{node.number}.ext4"
+        self.mounted = node.cluster.folder / f"volume-{node.number}"
+        self.mounted.mkdir()
+        node.directory = self.mounted / "data"
+        subprocess.run(["mkfs.ext4", "-q", "-b", "4096", "-I", "256", self.image, "512M"], check=True)
+        self.restore_power()
+
+    def cut_power(self):
+        descriptor = os.open(self.mounted, os.O_RDONLY)
+        fcntl.ioctl(descriptor, self.SHUTDOWN, self.NO_FLUSH)
+        os.close(descriptor)
+
+    def restore_power(self):
+        self.close()
+        subprocess.run(["mount", "-o", "loop,discard", self.image, self.mounted], check=True)
+
+    def take_snapshot(self):
+        subprocess.run(["fsfreeze", "--freeze", self.mounted], check=True)
+        try:
+            self.copy(self.image, self.image.with_suffix(".old"))
+        finally:
+            subprocess.run(["fsfreeze", "--unfreeze", self.mounted], check=True)
+
+    def roll_back(self):
+        self.close()
+        self.copy(self.image.with_suffix(".old"), self.image)
+        self.restore_power()
+
+    def close(self):
+        if os.path.ismount(self.mounted):
+            subprocess.run(["umount", self.mounted], check=True)
+
+    @staticmethod
+    def copy(source, target):
+        subprocess.run(["cp", "--sparse=always", "--remove-destination", source, target], check=True)
+
+
+def last_batches(directory):
+    """The last segment in use, and where its batches begin and end (docs/formats/journal.md)."""
+    for path in sorted(directory.glob("segment-" + "?" * 16), reverse=True):
+        batches, at = [], 128
+        with open(path, "rb") as file:
+            while (header := os.pread(file.fileno(), 64, at))[:4] == b"SYNB" and len(header) == 64:
+                size = struct.unpack_from("<I", header, 48)[0]
+                batches.append((at, at + 64 + size))
+                at += 64 + (size + 7) // 8 * 8
+        if batches:
+            return path, batches
+    raise AssertionError(f"{directory} holds no batch")
+
+
+def overwrite(path, offset, change):
+    """Replaces the bytes from `offset` on with `change(old_byte)`."""
+    with open(path, "r+b") as file:
+        new = change((os.pread(file.fileno(), 1, offset) or b"\0")[0])
+        os.pwrite(file.fileno(), new, offset)
+        os.fsync(file.fileno())
+
+
+def flip_bit(path, offset):
+    overwrite(path, offset, lambda old: bytes([old ^ 1]))
