@@ -74,7 +74,7 @@ RUNS = (
     _run("doubt", "flexible quorums", SAFE, "N=4 Q1=3 Q2=2 " + _FEW, 67721),
     _run("doubt", "weights", SAFE, "N=4 HEAVY=0 Q1=3 Q2=3 " + _FEW, 89441),
     _run("doubt", "reads", SAFE, "READS NUMBERS=2", 216281),
-    _run("doubt", "leases", SAFE, "LEASES NUMBERS=2", 85049),
+    _run("doubt", "leases", SAFE, "LEASES NUMBERS=2", 95306),
     _run("doubt", "a readmission before", SAFE, "READMITTED NUMBERS=2", 105579),
     _run("doubt", "holes", SAFE, "HOLES NUMBERS=2", 8856),
     _run("doubt", "sure promises", BROKEN, "SURE_PROMISES " + _FEW),

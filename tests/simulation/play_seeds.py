@@ -19,8 +19,6 @@ import sys
 import time
 
 STRIKES_MIN = 100
-# Loses acknowledged entries, since no node can detect it: only played by name.
-NEVER = {"volume-rollback"}
 
 # Seeds that fail, and what is known of it: reported, until the cause is found. Remove one that
 # passes. As: "701 of --nodes 3 --entries 500": "what is known of it".
@@ -113,7 +111,7 @@ class Sums:
 
     def too_few(self):
         return sorted(name for name, count in self.struck.items()
-                      if count < STRIKES_MIN and name not in NEVER)
+                      if count < STRIKES_MIN)
 
     def print(self, seconds):
         print(", ".join(f"{self.counts[name]:,} {name}" for name in self.counts))

@@ -43,6 +43,7 @@ constexpr Mutant kMutantList[] = {
     {"listener-counts-unsure", "H30", "a listener counts an unsure acceptance in full"},
     {"unsure-answer-is-enough", "H30", "an unsure answer to a read counts in full"},
     {"earlier-promise-is-unsure", "H30", "the promise of an earlier incarnation counts as unsure"},
+    {"unsure-leader-binds-itself", "H30", "an unsure leader counts itself for its lease"},
     {"earlier-grant-counts", "H30", "the grant of an earlier incarnation counts"},
     {"loss-that-is-over-counts", "H30", "a node that knows more counts as lost"},
     {"loss-does-not-help", "H30", "unsure nodes wait for a node that has lost its disk"},

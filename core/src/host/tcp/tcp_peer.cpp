@@ -5,7 +5,11 @@
 #include <algorithm>
 #include <utility>
 
+#include "protocol/values/lineage.hpp"
+
 namespace synod::tcp_detail {
+
+using protocol::is_same_journal;
 
 TcpPeer::TcpPeer(NodeId id, Shared& shared)
     : id_(id),
@@ -56,8 +60,9 @@ void TcpPeer::adopt(TcpConnection& connection) {
   }
   if (dialling_.get() == &connection) dialling_ = nullptr;
   if (connection_ && keeps_old(connection)) return retire(connection);
-  const bool restarted = connection_ && connection_->peer().session != connection.peer().session &&
-                         connection_->peer().incarnation == connection.peer().incarnation;
+  const bool restarted =
+      connection_ && connection_->peer().session != connection.peer().session &&
+      is_same_journal(connection_->peer().incarnation, connection.peer().incarnation);
   if (restarted) {
     constexpr std::size_t kLeftMax = 16;
     if (left_.size() == kLeftMax) left_.erase(left_.begin());
@@ -71,7 +76,8 @@ void TcpPeer::adopt(TcpConnection& connection) {
 }
 
 bool TcpPeer::is_taken_from(const Hello& hello) {
-  if (!connection_ || connection_->peer().incarnation == hello.incarnation) return false;
+  if (!connection_ || is_same_journal(connection_->peer().incarnation, hello.incarnation))
+    return false;
   if (connection_->is_left()) return false;
   doubted_ = reached_;
   if (reached_ && !dialling_ && !dial_pending_) dial();
@@ -88,7 +94,8 @@ TcpPeer::Rival TcpPeer::rival(TcpConnection& connection) {
   const auto place = std::find(left_.begin(), left_.end(), session);
   const bool is_doubled = now < doubled_until_;
   // Refuse a process with a different memory too, but do not extend the ban.
-  if (is_doubled && connection.peer().incarnation != doubled_) return Rival::kDoubled;
+  if (is_doubled && !is_same_journal(connection.peer().incarnation, doubled_))
+    return Rival::kDoubled;
   if (!is_doubled && place == left_.end()) return Rival::kNone;
   if (!is_doubled && !is_connected) {
     left_.erase(place);

@@ -25,7 +25,7 @@ std::string list_of_nodes(const std::vector<NodeId>& nodes, const char* between)
 
 void Doubts::restore(const SuccessorRecord& record) {
   recorded_ = shared_.options.incarnation = record.incarnation;
-  participant_.forget_admission();
+  participant_.begin_as_successor();
 }
 
 void Doubts::start() {
@@ -36,12 +36,10 @@ void Doubts::start() {
   const bool has_founded = genesis.has_value() && genesis->incarnation_of(options.id) == recorded_;
   if (recorded_ != first_ && !participant_.was_admitted() && !has_founded) return draw_successor();
   if (!options.may_have_forgotten) return;
-  if (!genesis.has_value()) {
-    // The journal may have been rolled back to before the founding.
-    if (options.doubt > Doubt::kBadTail) draw_successor();
-    return;
-  }
-  if (learner_.version().format >= kDoubtFormat) return draw_successor();
+  // The journal may have lost the founding, or have been rolled back to before an upgrade. Only
+  // the default setting leaves it readable for a program of an older format.
+  const bool is_old = genesis.has_value() && learner_.version().format < kDoubtFormat;
+  if (!is_old || options.doubt > Doubt::kBadTail) return draw_successor();
   shared_.outbox.event(Warning{
       "this node may have lost votes, but the cluster can allow for that only from format 8 on: "
       "run `synod upgrade` when all members have this release"});
@@ -59,13 +57,15 @@ void Doubts::draw_successor() {
   }
   has_drawn_ = true;
   shared_.options.incarnation = recorded_;
-  participant_.forget_admission();
+  participant_.begin_as_successor();
   shared_.outbox.record(SuccessorRecord{recorded_});
 }
 
 void Doubts::write_anew() {
   shared_.outbox.record(IdentityRecord{first_});
-  if (recorded_ != first_) shared_.outbox.record(SuccessorRecord{recorded_});
+  if (recorded_ == first_) return;
+  participant_.write_earlier_admission();
+  shared_.outbox.record(SuccessorRecord{recorded_});
 }
 
 bool Doubts::has_forgotten_a_start() const {
@@ -163,10 +163,11 @@ void Doubts::follow(const std::optional<Wait>& wait) {
   }
   if (!waits_since_.has_value()) waits_since_ = shared_.now;
   const std::string unsure = list_of_nodes(wait->unsure, " and ");
-  detail_ = "the cluster waits for " + list_of_nodes(wait->absent, " or ") + ", because " + unsure +
-            " may have lost votes before starting. Start the missing node, if need be with an "
-            "empty directory. If you cannot, restart " +
-            unsure + " with `--doubt never`: acknowledged entries may then be lost";
+  detail_ =
+      "the cluster waits for " + list_of_nodes(wait->absent, " or ") + ", because " + unsure +
+      " may have lost votes before starting. Start the missing node. Only if its disk is gone "
+      "for good, start it with an empty directory, or restart " +
+      unsure + " with `--doubt never`: either can lose acknowledged entries";
   const bool lasts = shared_.now.since(*waits_since_) >= 2 * shared_.options.quorum_timeout;
   if (lasts && !std::exchange(has_warned_, true)) shared_.outbox.event(Warning{detail_});
 }

@@ -29,9 +29,11 @@ Participant::Verdict Participant::judge() {
     return {.reason = PassiveReason::kMemoryLost,
             .detail = "this node's disk has lost votes. Restart the node: it then votes again"};
   }
-  const Incarnation counts =
-      electorates_.incarnation_at(shared_.options.id, learner_.applied().next());
-  if (is_relative(counts, shared_.options.incarnation)) {
+  const RoundNum next = learner_.applied().next();
+  const Incarnation counts = electorates_.incarnation_at(shared_.options.id, next);
+  // A node without its state cannot apply the log up to its journal's admission.
+  const bool counted_later = !was_admitted() && next < earlier_admission_;
+  if (is_relative(counts, shared_.options.incarnation) || counted_later) {
     is_unsure_ = true;
     return active_from(RoundNum(1));
   }
@@ -132,8 +134,12 @@ bool Participant::seeks_admission() const {
   return is_excluded && electorates_.welcomes(shared_.options.id);
 }
 
-void Participant::forget_admission() {
-  admitted_from_.reset();
+void Participant::write_earlier_admission() {
+  if (earlier_admission_.has_value()) shared_.outbox.record(AdmissionRecord{*earlier_admission_});
+}
+
+void Participant::begin_as_successor() {
+  earlier_admission_ = std::max(earlier_admission_, std::exchange(admitted_from_, std::nullopt));
   admission_sequence_ = 0;
 }
 

@@ -41,8 +41,8 @@ class Participant {
   [[nodiscard]] bool is_behind_its_admission() const {
     return learner_.applied().next() < admitted_from_;
   }
-  // The node has a new incarnation.
-  void forget_admission();
+  // The node has a new incarnation of its journal, which has yet to be admitted.
+  void begin_as_successor();
   // It needs one, but cannot take it in this process.
   void wait_for_restart() { waits_for_restart_ = true; }
 
@@ -52,7 +52,8 @@ class Participant {
 
   void written(std::uint64_t sequence);
   void restore(const AdmissionRecord& record) { admitted_from_ = record.votes_from; }
-  // For a checkpoint.
+  // For a checkpoint: the first before the SuccessorRecord, the second after it.
+  void write_earlier_admission();
   void write_anew();
 
  private:
@@ -77,11 +78,12 @@ class Participant {
   std::optional<RoundNum> admitted_from_;  // Recorded: this incarnation votes from here on.
   std::uint64_t admission_sequence_ = 0;   // Until the record is durable.
   std::optional<std::string> storage_trouble_;
+  std::optional<RoundNum> earlier_admission_;  // Of an earlier incarnation of this journal.
   bool is_unsure_ = false;
   bool waits_for_restart_ = false;
 
-  SYNOD_RECORDED(now_, admitted_from_, admission_sequence_, storage_trouble_, is_unsure_,
-                 waits_for_restart_);
+  SYNOD_RECORDED(now_, admitted_from_, admission_sequence_, storage_trouble_, earlier_admission_,
+                 is_unsure_, waits_for_restart_);
 };
 
 }  // namespace synod::protocol

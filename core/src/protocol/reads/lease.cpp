@@ -39,7 +39,8 @@ void MasterLease::on(NodeId from, Incarnation incarnation, const LeaseGrant& gra
 bool MasterLease::excludes_rivals(const CoordNum& mandate, const Electorate& electorate,
                                   Timestamp now) const {
   if (mandate != mandate_) return false;
-  AcceptorSet bound = electorate.bit_of(shared_.options.id, shared_.options.incarnation);
+  // An unsure leader may have forgotten a promise to a rival.
+  AcceptorSet bound = electorate.vote_of(shared_.options.id, shared_.options.incarnation).sure;
   for (const auto& [node, grant] : grants_) {
     // The incarnation that counts may have forgotten the grant of an earlier one.
     if (now < grant.trusted_until) bound |= electorate.vote_of(node, grant.memory).sure;

@@ -12,7 +12,8 @@ PeerReport Replica::Implementation::report() const {
   const CoordNum campaign = election_.is_running() ? election_.coord() : CoordNum();
   const Leader& leader = leadership_.view();
   return {
-      .applied = learner_.applied(),
+      // A passive node without its state must not seem to know nothing (Assurances::lost).
+      .applied = may_vote() ? learner_.applied() : learner_.settled_to(),
       .promised = acceptor_.promised(),
       .leader = leader.coord,
       .trust = proposer_.leads() ? proposer_.trust()

@@ -12,14 +12,14 @@ void FaultAtlas::lose(SimulatedNode& node) {
 }
 
 bool FaultAtlas::may_forget(const SimulatedNode& node) {
-  const std::optional<GenesisMap>& genesis = world_.checker.genesis();
-  return genesis.has_value() && genesis->version.format >= kDoubtFormat && none_at_risk() &&
-         may_lose(node);
+  return world_.checker.genesis().has_value() && none_at_risk() && may_lose(node);
 }
 
 void FaultAtlas::forget(SimulatedNode& node, Doubt needed) {
   lose(node);
-  node.need_doubt(needed);
+  // The default setting has no effect before format 8, and the node may not know of an upgrade.
+  const bool is_old = world_.checker.genesis()->version.format < kDoubtFormat;
+  node.need_doubt(is_old ? std::max(needed, Doubt::kAnyCrash) : needed);
   world_.checker.on_rolled_back(node.id());
 }
 
