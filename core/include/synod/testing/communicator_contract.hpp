@@ -59,6 +59,12 @@ class CommunicatorEnd final : public Receiver {
     reach(members);
   }
   void belong(ClusterId cluster) { communicator_->belong(cluster); }
+  // False if the communicator cannot.
+  bool become(Incarnation incarnation) {
+    if (!communicator_->can_become()) return false;
+    communicator_->become(incarnation_ = incarnation);
+    return true;
+  }
   void reach(const std::vector<Member>& members) { communicator_->reach(members); }
   void send(std::vector<NodeId> to, std::vector<Message> messages) {
     std::vector<Outgoing> turn;
@@ -262,6 +268,14 @@ TEST_P(CommunicatorContract, a_node_that_starts_again_is_heard_with_its_new_inca
     EXPECT_TRUE(arrives(end(other), end(number), protocol::ReadQuery{3})) << "to node " << number;
     EXPECT_FALSE(end(other).has(id, Incarnation(number), protocol::ReadQuery{2}));
   }
+}
+
+TEST_P(CommunicatorContract, a_node_that_becomes_another_incarnation_is_heard_with_it) {
+  ASSERT_TRUE(arrives(end(1), end(2), protocol::ReadQuery{1}));
+  const bool has_changed = end(1).become(Incarnation(101));
+  EXPECT_TRUE(arrives(end(1), end(2), protocol::ReadQuery{2}));
+  EXPECT_TRUE(arrives(end(2), end(1), protocol::ReadQuery{3}));
+  EXPECT_NE(end(2).has(NodeId(1), Incarnation(1), protocol::ReadQuery{2}), has_changed);
 }
 
 TEST_P(CommunicatorContract, members_may_be_told_again) {

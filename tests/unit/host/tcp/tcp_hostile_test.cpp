@@ -89,6 +89,7 @@ TEST_F(TcpHostileTest, a_member_is_called_again_after_its_twins_were_refused) {
   std::vector<Stranger> twins;
   const auto call = [&](std::uint64_t session) {
     hello.session = session;
+    hello.incarnation = Incarnation(std::uint64_t{7} << 32 | session);  // Of one journal.
     twins.emplace_back(io_, *node_).say(tcp_detail::encode_hello(hello));
     return run_until(io_, [&] { return twins.back().socket().available() > 0; });
   };

@@ -44,6 +44,41 @@ TEST(Electorate, AMemberThatWasNeverAdmittedIsDead) {
   EXPECT_EQ(electorate.losses_stood(1), -1);
 }
 
+Incarnation first_of(std::uint64_t id) { return Incarnation(id << 32); }
+Incarnation successor_of(std::uint64_t id) { return Incarnation(id << 32 | 1); }
+
+Electorate with_successors(const Cluster& cluster) {
+  return {std::make_shared<const Cluster>(cluster), [](NodeId id) { return first_of(id.value()); }};
+}
+
+TEST(Electorate, AnotherIncarnationOfTheJournalIsUnsure) {
+  const Electorate electorate = with_successors(cluster_of({1, 2, 3}));
+  EXPECT_EQ(electorate.vote_of(n(2), first_of(2)).sure, 0b010u);
+  EXPECT_EQ(electorate.vote_of(n(2), successor_of(2)).all, 0b010u);
+  EXPECT_EQ(electorate.vote_of(n(2), successor_of(2)).sure, 0u);
+  EXPECT_EQ(electorate.vote_of(n(2), successor_of(3)).all, 0u);
+}
+
+TEST(Electorate, UnsureVotesNeedOneToSpareOrAnAssurance) {
+  const Electorate electorate = with_successors(cluster_of({1, 2, 3}));
+  const Votes one_unsure{0b011, 0b001};
+  EXPECT_FALSE(electorate.chooses(one_unsure, {}));
+  EXPECT_TRUE(electorate.chooses({0b111, 0}, {}));
+  EXPECT_TRUE(electorate.chooses(one_unsure, {.lost = {}, .waived = {{n(2), successor_of(2)}}}));
+  EXPECT_FALSE(electorate.chooses({0b011, 0}, {.lost = {}, .waived = {{n(2), successor_of(2)}}}));
+  EXPECT_TRUE(electorate.chooses(one_unsure, {.lost = {{n(3), first_of(9)}}, .waived = {}}));
+  // It is passive, but has its journal.
+  EXPECT_FALSE(electorate.chooses(one_unsure, {.lost = {{n(3), successor_of(3)}}, .waived = {}}));
+}
+
+TEST(Electorate, TheHeaviestUnsureVoteIsTheOneToSpare) {
+  Cluster cluster = cluster_of({1, 2, 3, 4});
+  cluster.members[0].weight = 2;
+  const Electorate electorate = with_successors(cluster);
+  EXPECT_FALSE(electorate.elects({0b0111, 0b0100}, {}));
+  EXPECT_TRUE(electorate.elects({0b0111, 0b0001}, {}));
+}
+
 TEST(Electorate, OnlyAcceptorsCount) {
   Cluster cluster = cluster_of({1, 2, 3, 4});
   cluster.members[3].roles = {.propose = true, .accept = false, .learn = true};
