@@ -72,6 +72,14 @@ class Journal : public Storage {
   [[nodiscard]] bool is_nearly_full() const override;
   void mark_durable() override;
   void keep_violation(const std::string& text) override;
+  // For a class that derives from Journal this calls load(), which that class may have overridden.
+  void load_in_parts(LoadDone done) override;
+  void read_records(RecordPartDone done) override;
+
+ protected:
+  // What load_in_parts() does for a plain Journal. Unlike load(), it keeps a damaged journal if it
+  // can tell what is lost (Loaded::loss).
+  void open_for_parts(LoadDone done);
 
  private:
   class Implementation;

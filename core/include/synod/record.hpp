@@ -125,6 +125,20 @@ struct RecordKinds {
 };
 using Record = OneOf<RecordKinds>;
 
+// The next records of a start, in the order in which they were written.
+struct RecordPart {
+  std::vector<Record> records;
+  bool follows_hole = false;  // Records before these are lost. Requires: there is a KnownLoss.
+  bool is_last = false;
+};
+
+// What a damaged memory has lost: only entries, which the node can fetch again (ADR 49). The
+// records that remain must restore the genesis, the promise and all else that holds no entry.
+struct KnownLoss {
+  RoundNum snapshot;    // The records need a snapshot of this round, and it is gone. 0: it is not.
+  RoundNum last_round;  // No record in a hole concerns a higher round.
+};
+
 // How many bytes the record takes in a journal.
 [[nodiscard]] std::size_t size_of(const Record& record);
 

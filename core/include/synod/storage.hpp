@@ -9,6 +9,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include <absl/functional/any_invocable.h>
@@ -52,6 +53,12 @@ struct Loaded {
   bool is_doubtful = false;
   // kIntact: the last process closed the storage after its last write, so no write is missing.
   bool was_closed = false;
+  // kIntact, and only from load_in_parts(): `records` holds just the identity and the genesis, and
+  // read_records() returns all records.
+  bool has_more_records = false;
+  // With `has_more_records`: the storage has lost entries, and knows which. Every load says so
+  // again, until a checkpoint or a snapshot has replaced them.
+  std::optional<KnownLoss> loss = std::nullopt;
 };
 
 enum class WriteStart : std::uint8_t {
@@ -64,6 +71,7 @@ using LoadDone = absl::AnyInvocable<void(absl::StatusOr<Loaded>)>;
 // with another batch. Anything else: unknown; the node stops for good, because a second sync that
 // succeeds proves nothing (H11).
 using WriteDone = absl::AnyInvocable<void(absl::Status)>;
+using RecordPartDone = absl::AnyInvocable<void(absl::StatusOr<RecordPart>)>;
 using SnapshotReadDone = absl::AnyInvocable<void(absl::StatusOr<Payload>)>;
 
 // Called on the node's thread; completions come on it too (through Runtime::post), never inside the
@@ -107,6 +115,13 @@ class Storage {
   // until a person has looked: a restarted node may not notice the contradiction again. The node
   // destroys the storage soon after this call, without waiting.
   virtual void keep_violation(const std::string& /*text*/) {}
+  // The node loads through this call. A storage that overrides it can keep the records out of
+  // memory: see Loaded::has_more_records.
+  virtual void load_in_parts(LoadDone done) { load(std::move(done)); }
+  // Returns the next part. The node reads one at a time, and all of them before it writes.
+  virtual void read_records(RecordPartDone done) {
+    done(absl::UnimplementedError("a storage that sets has_more_records needs read_records()"));
+  }
 };
 
 }  // namespace synod

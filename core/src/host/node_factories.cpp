@@ -20,6 +20,8 @@ class JournalInDirectory final : private OwnFiles, public Journal {
   JournalInDirectory(std::string directory, Copies copies, const HostContext& context)
       : OwnFiles{PosixFileSystem(std::move(directory), context.runtime)},
         Journal(files, {.cluster = context.cluster, .node = context.id, .copies = copies}) {}
+
+  void load_in_parts(LoadDone done) override { open_for_parts(std::move(done)); }
 };
 
 absl::StatusOr<std::unique_ptr<Communicator>> listen_tcp(const HostContext& node,

@@ -1,3 +1,5 @@
+file(GLOB sources CONFIGURE_DEPENDS *.cpp reading/*.cpp)
 synod_add_library(journal
+  SOURCES ${sources}
   DEPENDS synod::node
   PRIVATE_DEPENDS synod::wire synod::checksum absl::status absl::statusor)

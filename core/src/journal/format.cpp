@@ -25,9 +25,15 @@ struct EndingHeader {
   std::uint64_t number = 0;
   std::uint32_t checksum = 0;
   Ending ending;
-  static auto fields(auto& h) { return std::tie("SYNODEND", h.number, h.checksum, h.ending); }
+  std::uint32_t summary_bytes = 0;
+  std::uint32_t summary_checksum = 0;
+  static auto fields(auto& h) {
+    return std::tie("SYNODEND", h.number, h.checksum, h.ending, h.summary_bytes,
+                    h.summary_checksum);
+  }
 };
 constexpr std::size_t kEndingAt = 2 * kHeaderBytes;
+constexpr std::size_t kSummaryAt = kEndingAt + kHeaderBytes;
 
 // The format's version follows a file's magic, but not a batch's, which is shorter.
 template <std::size_t kSize>
@@ -163,7 +169,12 @@ void put(const Mark& mark, std::span<std::byte> out) {
   put_header(mark, out);
   put(mark.file, out.subspan(kHeaderBytes));
   if (!mark.ending.has_value()) return;
-  put_header(EndingHeader{mark.number, mark.checksum, *mark.ending}, out.subspan(kEndingAt));
+  std::span<const std::byte> summary = mark.summary;
+  if (summary.size() > kMarkSlotBytes - kSummaryAt) summary = {};
+  std::ranges::copy(summary, out.subspan(kSummaryAt).begin());
+  put_header(EndingHeader{mark.number, mark.checksum, *mark.ending,
+                          static_cast<std::uint32_t>(summary.size()), crc32c(summary)},
+             out.subspan(kEndingAt));
 }
 void put(const SnapshotHeader& header, std::span<std::byte> out) { put_header(header, out); }
 
@@ -177,6 +188,12 @@ HeaderKind get(std::span<const std::byte> in, Mark& mark) {
                           get_header(in.subspan(kEndingAt), header) == HeaderKind::kSound &&
                           header.number == mark.number && header.checksum == mark.checksum;
   mark.ending = has_ending ? std::optional(header.ending) : std::nullopt;
+  mark.summary.clear();
+  if (has_ending && header.summary_bytes <= in.size() - kSummaryAt) {
+    const auto summary = in.subspan(kSummaryAt, header.summary_bytes);
+    if (crc32c(summary) == header.summary_checksum)
+      mark.summary.assign(summary.begin(), summary.end());
+  }
   return kind;
 }
 HeaderKind get(std::span<const std::byte> in, SnapshotHeader& header) {

@@ -94,6 +94,9 @@ struct Mark {
   FileIdentity file = {};      // Has a header of its own, as in a segment.
   // Has a header of its own, too. Release 0.2 neither writes nor reads it.
   std::optional<Ending> ending = std::nullopt;
+  // An encoded Summary of the batches up to `number`. Empty without an ending, or if it did not
+  // fit.
+  Bytes summary = {};
   static auto fields(auto& m) {
     return std::tie("SYNODMRK", m.owner, m.incarnation, m.number, m.segment, m.checksum);
   }

@@ -83,14 +83,15 @@ Owner Image::owner() const {
   return {};
 }
 
-Scan Image::scan(const Places& places) const {
-  Scan scan(owner());
+Scan Image::scan(const Places& places, ScanOptions options) const {
+  Scan scan(owner(), options);
   const auto mark = places.find(std::string(kMarkName));
   if (mark != places.end()) scan.add_mark(content.at(mark->second));
   for (const auto& [name, stored] : places) {
     const auto sequence = segment_sequence(name);
     if (sequence.has_value()) scan.add_segment(*sequence, content.at(stored));
   }
+  scan.finish();
   return scan;
 }
 

@@ -28,7 +28,7 @@ struct Image {
 
   // The owner that the first sound header names.
   [[nodiscard]] Owner owner() const;
-  [[nodiscard]] Scan scan(const Places& places) const;
+  [[nodiscard]] Scan scan(const Places& places, ScanOptions options = {}) const;
   // The segments of the chain, and the mark, that are not the files that they were written to.
   [[nodiscard]] std::vector<CopiedFile> copied(const Places& places, const Scan& scan) const;
   [[nodiscard]] absl::StatusOr<SnapshotPtr> snapshot(const Scan& scan, const std::string& name,

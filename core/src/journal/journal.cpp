@@ -4,6 +4,7 @@
 #include <synod/probe.hpp>
 
 #include <algorithm>
+#include <typeinfo>
 #include <utility>
 #include <vector>
 
@@ -34,7 +35,8 @@ class Journal::Implementation : public std::enable_shared_from_this<Implementati
     SYNOD_CHECK(options.segment_bytes >= 4096, "segment_bytes is at least 4096");
   }
 
-  void load(LoadDone done);
+  void load(journal_format::Loading loading, LoadDone done);
+  void read_records(RecordPartDone done);
   void write(const WriteBatch& batch, WriteDone done);
   void save(const SnapshotPart& part, WriteDone done);
   void read(const SnapshotRange& range, SnapshotReadDone done);
@@ -93,6 +95,9 @@ class Journal::Implementation : public std::enable_shared_from_this<Implementati
   bool loaded_ = false;
   absl::Status failure_;  // The first failure, which is permanent.
   journal_format::Tail tail_;
+  journal_format::Summary summary_;                       // Of the batches up to the tail.
+  std::shared_ptr<journal_format::RecordReader> reader_;  // Until the last part is read.
+  std::vector<RoundNum> unusable_snapshots_;
   // The write under way.
   const WriteBatch* batch_ = nullptr;
   WriteDone done_;
@@ -109,9 +114,9 @@ class Journal::Implementation : public std::enable_shared_from_this<Implementati
   std::vector<WrittenCheckpoint> checkpoints_;  // In the order of the chain.
 };
 
-void Journal::Implementation::load(LoadDone done) {
+void Journal::Implementation::load(journal_format::Loading loading, LoadDone done) {
   journal_format::open_journal(
-      {files_, owner_, segments_, mark_, snapshots_}, copies_,
+      {files_, owner_, segments_, mark_, snapshots_}, copies_, loading,
       guarded([this, done = std::move(done)](absl::StatusOr<Opened> opened) mutable {
         if (!opened.ok()) {
           failure_ = opened.status();
@@ -123,8 +128,20 @@ void Journal::Implementation::load(LoadDone done) {
         has_doubt_file_ = opened->has_doubt_file;
         may_say_closed_ = opened->loaded.was_closed;
         checkpoints_ = std::move(opened->checkpoints);
+        summary_ = std::move(opened->summary);
+        reader_ = std::move(opened->reader);
+        unusable_snapshots_ = std::move(opened->unusable_snapshots);
         done(std::move(opened->loaded));
       }));
+}
+
+void Journal::Implementation::read_records(RecordPartDone done) {
+  SYNOD_CHECK(reader_ != nullptr, "a load has announced more records");
+  reader_->read(guarded([this, done = std::move(done)](absl::StatusOr<RecordPart> part) mutable {
+    if (!part.ok()) fail(part.status());
+    if (!part.ok() || part->is_last) reader_.reset();
+    done(std::move(part));
+  }));
 }
 
 // --- Writing -------------------------------------------------------------------------------------
@@ -247,6 +264,9 @@ void Journal::Implementation::on_durable(const journal_format::Tail& after) {
     // The closed segment stays until the snapshot is saved, and the snapshot may need its space.
     if (segment_has_rest()) free_rest_of_segment([](const absl::Status& /*status*/) {});
   }
+  summary_.add(after.batch,
+               batch_->checkpoint ? std::optional(batch_->checkpoint_round) : std::nullopt,
+               batch_->records);
   tail_ = after;
   may_say_closed_ = true;
   if (std::exchange(has_doubt_file_, false)) {
@@ -288,8 +308,9 @@ void Journal::Implementation::write_mark(absl::AnyInvocable<void()> then) {
   }
   marking_ = true;
   mark_again_ = false;
-  mark_->write(mark_of(owner_, tail_), guarded([this, batch = tail_.batch, then = std::move(then)](
-                                                   const absl::Status& status) mutable {
+  mark_->write(mark_of(owner_, tail_, summary_),
+               guarded([this, batch = tail_.batch,
+                        then = std::move(then)](const absl::Status& status) mutable {
                  on_marked(batch, status);
                  if (then) then();
                }));
@@ -357,6 +378,9 @@ void Journal::Implementation::save(const SnapshotPart& part, WriteDone done) {
     if (status.ok() && part.is_last) {
       segments_->add_file(journal_format::snapshot_name(part.round),
                           journal_format::kHeaderBytes + part.offset + part.bytes.size());
+      for (const RoundNum round : std::exchange(unusable_snapshots_, {})) {
+        if (round != part.round) sweeper_->remove(journal_format::snapshot_name(round), 0);
+      }
       // Remove them now: the checkpoint may be queued behind records that need their space.
       remove_old_snapshots();
       remove_what_is_replaced();
@@ -403,7 +427,7 @@ void Journal::Implementation::close() {
   const bool may_mark = !marking_ || mark_->is_ready();
   const bool idle = batch_ == nullptr && may_mark && failure_.ok() && loaded_;
   if (!idle || tail_.batch == 0) return;
-  journal_format::Mark mark = mark_of(owner_, tail_);
+  journal_format::Mark mark = mark_of(owner_, tail_, summary_);
   mark.ending->is_closed = may_say_closed_;
   mark_->write(mark, [](const absl::Status& /*status*/) {});
 }
@@ -413,7 +437,19 @@ Journal::Journal(FileSystem& files, JournalOptions options)
 
 Journal::~Journal() { implementation_->close(); }
 
-void Journal::load(LoadDone done) { implementation_->load(std::move(done)); }
+void Journal::load(LoadDone done) {
+  implementation_->load(journal_format::Loading::kWhole, std::move(done));
+}
+
+void Journal::load_in_parts(LoadDone done) {
+  typeid(*this) == typeid(Journal) ? open_for_parts(std::move(done)) : load(std::move(done));
+}
+
+void Journal::open_for_parts(LoadDone done) {
+  implementation_->load(journal_format::Loading::kInParts, std::move(done));
+}
+
+void Journal::read_records(RecordPartDone done) { implementation_->read_records(std::move(done)); }
 
 WriteStart Journal::write(const WriteBatch& batch, WriteDone done) {
   implementation_->write(batch, std::move(done));

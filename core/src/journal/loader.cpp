@@ -15,7 +15,10 @@ namespace {
 // The plan_*() functions add steps, and tell the parts the result. No file changes while they plan.
 class Loader {
  public:
-  Loader(JournalParts parts, Copies copies) : parts_(std::move(parts)), survey_(parts_, copies) {}
+  Loader(JournalParts parts, Copies copies, bool is_in_parts)
+      : parts_(std::move(parts)),
+        is_in_parts_(is_in_parts),
+        survey_(parts_, copies, {.keeps_records = !is_in_parts, .allows_holes = is_in_parts}) {}
 
   // `done` must keep the loader alive.
   void run(FileSystem::Done done) {
@@ -45,11 +48,14 @@ class Loader {
   void write_segment(BatchKind kind, FileSystem::Done done);
   void write_mark(FileSystem::Done done);
   void report_intact();
+  void offer_parts();
   void report_lost(std::string why);
   [[nodiscard]] std::string explain_doubt() const;
-  [[nodiscard]] const ScannedBatch& last() const { return scan_.batches().back(); }
+  [[nodiscard]] const ScannedBatch& last() const { return scan_.last_batch(); }
+  [[nodiscard]] bool is_kept_for_recovery(std::uint64_t segment) const;
 
   const JournalParts parts_;
+  const bool is_in_parts_;
   Survey survey_;
   Scan& scan_ = survey_.scan;
   const std::vector<std::string>& names_ = survey_.names;
@@ -99,7 +105,6 @@ absl::Status Loader::plan_continuation() {
   tail.batch = header.number;
   tail.checksum = header.checksum;
   tail.segment = header.segment;
-  tail.segment_bytes = parts_.segments->files().at(segment_name(header.segment));
   tail.offset = last().end;
   // The checksum matters too: the mark may name an earlier copy of the same batch.
   const bool is_marked =
@@ -112,6 +117,7 @@ absl::Status Loader::plan_continuation() {
   plan_freeing_space(keeps_last_segment);
   if (keeps_last_segment) {
     SYNOD_MARK("journal.goes-on-in-its-last-segment");
+    tail.segment_bytes = parts_.segments->files().at(segment_name(header.segment));
   } else if (const absl::Status planned = plan_new_segment(); !planned.ok()) {
     return planned;
   }
@@ -153,11 +159,17 @@ void Loader::plan_freeing_segment(std::uint64_t segment, bool keeps_last_segment
     return plan_removal(name);
   }
   if (keeps_last_segment && segment == last().header.segment) return;
-  if (std::ranges::count(scan_.segments(), segment) == 0) return;
+  if (std::ranges::count(scan_.segments(), segment) == 0 || is_kept_for_recovery(segment)) return;
   const std::uint64_t used = scan_.used_bytes(segment);
   if (parts_.segments->files().at(name) <= used) return;
   parts_.segments->add_file(name, used);
   steps_.push_back(std::bind_front(&FileSystem::shrink, &parts_.files, name, used));
+}
+
+// If no other node has the lost entries, a person needs whatever is left of them.
+bool Loader::is_kept_for_recovery(std::uint64_t segment) const {
+  return !scan_.chain().holes().empty() && segment >= scan_.chain().stretches().front().segment &&
+         std::ranges::count(scan_.problems(), segment_name(segment), &Problem::file) > 0;
 }
 
 // If the last batch may exist only in the page cache (H11b), the new segment repeats it. Otherwise
@@ -168,7 +180,7 @@ absl::Status Loader::plan_new_segment() {
   BatchKind kind;
   if (!scan_.last_is_proven()) {
     SYNOD_MARK("journal.writes-the-last-batch-again");
-    records = std::span(scan_.records()).first(last().records_end).subspan(last().records_begin);
+    records = scan_.last_records();
     kind = {last().header.checkpoint, last().header.checkpoint_round};
     opened_.tail.batch = last().header.number - 1;
     opened_.tail.checksum = last().header.chain;
@@ -190,7 +202,11 @@ void Loader::plan_removing_old_files() {
     const auto sequence = segment_sequence(name);
     const bool is_old_segment = sequence.has_value() && *sequence <= last().header.segment &&
                                 std::ranges::count(chain, *sequence) == 0;
-    if (is_old_segment || (snapshot_round(name).has_value() && name != kept)) plan_removal(name);
+    if (is_old_segment && !is_kept_for_recovery(*sequence)) plan_removal(name);
+    const std::optional<RoundNum> round = snapshot_round(name);
+    if (!round.has_value() || name == kept) continue;
+    const bool lacks_snapshot = survey_.loss.has_value() && !snapshot.has_value();
+    lacks_snapshot ? opened_.unusable_snapshots.push_back(*round) : plan_removal(name);
   }
 }
 
@@ -217,7 +233,7 @@ void Loader::write_segment(BatchKind kind, FileSystem::Done done) {
 }
 
 void Loader::write_mark(FileSystem::Done done) {
-  parts_.mark->write(mark_of(parts_.owner, opened_.tail),
+  parts_.mark->write(mark_of(parts_.owner, opened_.tail, scan_.summary()),
                      [this, done = std::move(done)](const absl::Status& status) mutable {
                        if (parts_.mark->exists())
                          parts_.segments->add_file(std::string(kMarkName), kMarkFileBytes);
@@ -231,17 +247,31 @@ void Loader::report_intact() {
   loaded.snapshot = survey_.snapshot;
   loaded.is_doubtful = opened_.has_doubt_file;
   loaded.was_closed = scan_.was_closed();
-  if (loaded.is_doubtful) loaded.detail = explain_doubt();
+  loaded.loss = survey_.loss;
+  if (loaded.loss.has_value()) loaded.detail = survey_.explain_loss();
+  if (loaded.is_doubtful)
+    loaded.detail += (loaded.detail.empty() ? "" : ". Besides, ") + explain_doubt();
   loaded.records = std::move(scan_.records());
+  if (is_in_parts_) offer_parts();
+  opened_.summary = scan_.summary();
   SYNOD_CHECK(!loaded.records.empty(), "an intact journal begins with an identity");
   // Each start after a crash may begin a segment, even if no entries ever make a snapshot due.
   const auto is_tiny = [this](std::uint64_t segment) { return scan_.used_bytes(segment) < 4096; };
   loaded.wants_checkpoint = std::ranges::count_if(scan_.segments(), is_tiny) >= 16;
-  for (const ScannedBatch& batch : scan_.batches()) {
-    const BatchHeader& header = batch.header;
+  for (const BatchHeader& header : scan_.chain().beginnings()) {
     if (header.checkpoint == Checkpoint::kNone) continue;
     opened_.checkpoints.push_back({header.checkpoint_round, header.segment, header.number});
   }
+}
+
+void Loader::offer_parts() {
+  Loaded& loaded = opened_.loaded;
+  loaded.has_more_records = true;
+  loaded.records = {IdentityRecord{scan_.incarnation()}};
+  if (scan_.genesis().has_value()) loaded.records.emplace_back(*scan_.genesis());
+  std::vector<Record> closing;
+  if (!scan_.chain().holes().empty()) closing = scan_.summary().records();
+  opened_.reader = std::make_shared<RecordReader>(parts_.files, scan_.chain(), std::move(closing));
 }
 
 std::string Loader::explain_doubt() const {
@@ -268,15 +298,14 @@ std::string Loader::explain_doubt() const {
 void Loader::report_lost(std::string why) {
   opened_.loaded.memory = MemoryKind::kDamaged;
   opened_.loaded.detail = std::move(why);
-  for (const Record& record : scan_.records()) {
-    if (std::holds_alternative<GenesisRecord>(record)) opened_.loaded.records = {record};
-  }
+  if (scan_.genesis().has_value()) opened_.loaded.records = {*scan_.genesis()};
 }
 
 }  // namespace
 
-void open_journal(JournalParts parts, Copies copies, OpenDone done) {
-  const auto loader = std::make_shared<Loader>(std::move(parts), copies);
+void open_journal(JournalParts parts, Copies copies, Loading loading, OpenDone done) {
+  const auto loader =
+      std::make_shared<Loader>(std::move(parts), copies, loading == Loading::kInParts);
   loader->run([loader, done = std::move(done)](const absl::Status& status) mutable {
     status.ok() ? done(loader->take_result()) : done(status);
   });

@@ -1,6 +1,7 @@
 // Opens a journal, and makes sure that the records it returns are durable.
 #pragma once
 
+#include <memory>
 #include <vector>
 
 #include <absl/functional/any_invocable.h>
@@ -8,6 +9,7 @@
 
 #include <synod/storage.hpp>
 
+#include "journal/reading/record_reader.hpp"
 #include "journal/survey.hpp"
 
 namespace synod::journal_format {
@@ -24,12 +26,17 @@ struct Opened {
   Tail tail;
   std::vector<WrittenCheckpoint> checkpoints;  // Of the chain, in order.
   bool has_doubt_file = false;                 // It must go once a write is durable.
+  Summary summary;
+  std::shared_ptr<RecordReader> reader;      // With Loaded::has_more_records.
+  std::vector<RoundNum> unusable_snapshots;  // They must go once another one is saved.
 };
+
+enum class Loading : std::uint8_t { kWhole, kInParts };
 
 using OpenDone = absl::AnyInvocable<void(absl::StatusOr<Opened>)>;
 
 // Surveys the directory, plans the file operations that it needs, and runs them in order. The node
 // may crash between any two of them. Afterwards `parts` know the files that remain.
-void open_journal(JournalParts parts, Copies copies, OpenDone done);
+void open_journal(JournalParts parts, Copies copies, Loading loading, OpenDone done);
 
 }  // namespace synod::journal_format

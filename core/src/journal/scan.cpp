@@ -2,10 +2,8 @@
 
 #include <synod/checksum.hpp>
 #include <synod/probe.hpp>
-#include <synod/wire.hpp>
 
 #include <algorithm>
-#include <iterator>
 #include <memory>
 #include <utility>
 
@@ -36,16 +34,6 @@ absl::Status check_owner(std::string_view file, HeaderKind kind, const Owner& fo
 }
 
 bool says_closed(const Mark& mark) { return mark.ending.has_value() && mark.ending->is_closed; }
-
-bool decode(std::span<const std::byte> body, std::vector<Record>& records) {
-  ByteReader reader(body);
-  while (reader.left() > 0) {
-    std::optional<Record> record = decode_record(reader);
-    if (!record.has_value()) return false;
-    records.push_back(std::move(*record));
-  }
-  return true;
-}
 
 }  // namespace
 
@@ -85,6 +73,8 @@ void Scan::add_mark(std::span<const std::byte> content) {
   // The file is made only once the first batch is synced.
   synced_ = std::max<std::uint64_t>(synced_, 1);
   prove(mark_.number, mark_.checksum);
+  summary_ = Summary::decode(mark_.summary);
+  if (summary_.is_known()) summed_up_ = mark_.number;
 }
 
 void Scan::prove(std::uint64_t number, std::uint32_t checksum) {
@@ -93,32 +83,36 @@ void Scan::prove(std::uint64_t number, std::uint32_t checksum) {
   proofs_.push_back({number, checksum});
 }
 
-// The chain's checkpoint has replaced all batches before it.
+// The chain's checkpoint has replaced all batches before it. Before a hole, a batch of another past
+// does no harm: the replay forgets its acceptances there, and what it calls committed is.
 bool Scan::holds(const Proof& proof) const {
-  const std::uint64_t base = batches_.empty() ? 1 : batches_.front().header.number;
-  if (proof.number < base) return true;
+  if (proof.number < chain_.known_from()) return true;
   if (proof.number > last()) return false;
-  return batches_[proof.number - base].header.checksum == proof.checksum ||
+  return chain_.checksum_of(proof.number) == proof.checksum ||
          std::ranges::find(written_again_, proof) != written_again_.end();
 }
 
 // A start rewrites the last batch unless that is proven durable. Proofs for the first copy also
 // hold for the second, if both have the same content.
 void Scan::compare_writings(const BatchHeader& again) {
-  if (batches_.empty() || again.number < batches_.front().header.number) return;
-  if (again.number > last()) return;
-  const BatchHeader& before = batches_[again.number - batches_.front().header.number].header;
-  const bool same = before.checkpoint == again.checkpoint && before.chain == again.chain &&
-                    before.body_bytes == again.body_bytes &&
-                    before.body_checksum == again.body_checksum;
+  const std::optional<std::uint32_t> before = chain_.checksum_of(again.number);
+  if (!before.has_value()) return;
+  const bool same = chain_.is_repeated_by(again);
   const std::uint64_t gone_from = same ? again.number + 1 : again.number;
   std::erase_if(written_again_, [&](const Proof& proof) { return proof.number >= gone_from; });
-  if (same) written_again_.push_back({before.number, before.checksum});
+  if (same) written_again_.push_back({again.number, *before});
+  // The summary cannot take a batch back.
+  if (last() >= std::max(gone_from, summed_up_ + 1)) summary_ = {};
 }
 
 bool Scan::last_is_proven() const {
-  const Proof wanted{last(), batches_.back().header.checksum};
+  const Proof wanted{last(), last_.header.checksum};
   return std::ranges::find(proofs_, wanted) != proofs_.end();
+}
+
+bool Scan::knows_its_loss() const {
+  return options_.allows_holes && genesis_.has_value() &&
+         (chain_.holes().empty() || summary_.is_known());
 }
 
 bool Scan::damaged() const {
@@ -130,22 +124,27 @@ bool Scan::damaged() const {
 bool Scan::has_closed_slot() const { return std::ranges::any_of(slots_, says_closed); }
 
 // A start replaces every closed slot. One of release 0.2 does not, but writes a slot beside it.
-bool Scan::was_closed() const {
+bool Scan::is_closed_at(const Proof& batch) const {
   bool is_closed = false;
   for (const Mark& slot : slots_) {
-    if (slot.number != last() || slot.checksum != batches_.back().header.checksum) continue;
+    if (Proof{slot.number, slot.checksum} != batch) continue;
     if (!slot.ending.has_value()) return false;
     is_closed = is_closed || slot.ending->is_closed;
   }
   return is_closed;
 }
 
+bool Scan::was_closed() const { return is_closed_at({last(), last_.header.checksum}); }
+
 std::vector<Problem> Scan::doubts() const {
   if (was_closed()) return {};
   std::vector<Problem> doubts;
-  const std::uint64_t segment = batches_.back().header.segment;
+  const std::uint64_t segment = last_.header.segment;
   for (const Problem& problem : problems_) {
-    if (segment_sequence(problem.file).value_or(segment) >= segment) doubts.push_back(problem);
+    const auto sequence = segment_sequence(problem.file);
+    const bool is_earlier = sequence.has_value() &&
+                            std::pair(*sequence, problem.offset) < std::pair(segment, last_.end);
+    if (!is_earlier) doubts.push_back(problem);
   }
   // The journal writes the first mark before it acknowledges batch 1.
   if (mark_.number == 0 ? last() > 1 : mark_lacks_a_slot_) {
@@ -162,8 +161,8 @@ std::vector<Problem> Scan::doubts() const {
 
 std::vector<std::uint64_t> Scan::segments() const {
   std::vector<std::uint64_t> segments;
-  for (const ScannedBatch& batch : batches_) {
-    const std::uint64_t segment = batch.header.segment;
+  for (const Stretch& stretch : chain_.stretches()) {
+    const std::uint64_t segment = stretch.segment;
     if (segments.empty() || segments.back() != segment) segments.push_back(segment);
   }
   return segments;
@@ -179,180 +178,212 @@ std::map<std::string, FileIdentity> Scan::files() const {
 
 // A later checkpoint has a lower round if the node restarted before it had saved a snapshot.
 RoundNum Scan::checkpoint_round() const {
-  if (batches_.empty()) return RoundNum(0);
-  RoundNum lowest = batches_.front().header.checkpoint_round;
-  for (const ScannedBatch& batch : batches_) {
-    if (batch.header.checkpoint == Checkpoint::kNone) continue;
-    lowest = std::min(lowest, batch.header.checkpoint_round);
-  }
-  return lowest;
+  if (empty()) return RoundNum(0);
+  return std::ranges::min(chain_.beginnings(), {}, &BatchHeader::checkpoint_round).checkpoint_round;
 }
 
 bool Scan::has_checkpoint(RoundNum round) const {
-  return std::ranges::any_of(batches_, [round](const ScannedBatch& batch) {
-    return batch.header.checkpoint != Checkpoint::kNone && batch.header.checkpoint_round == round;
+  return std::ranges::any_of(chain_.beginnings(), [round](const BatchHeader& header) {
+    return header.checkpoint != Checkpoint::kNone && header.checkpoint_round == round;
   });
 }
 
 void Scan::begin_after(RoundNum round) {
-  const auto serves = [round](const ScannedBatch& batch) {
-    return batch.header.checkpoint != Checkpoint::kNone && batch.header.checkpoint_round <= round;
+  const auto serves = [round](const BatchHeader& header) {
+    return header.checkpoint != Checkpoint::kNone && header.checkpoint_round <= round;
   };
-  const auto last = std::find_if(batches_.rbegin(), batches_.rend(), serves);
-  if (last == batches_.rend()) return;
-  const auto first = std::prev(last.base());
-  if (first == batches_.begin()) return;
+  const std::vector<BatchHeader>& beginnings = chain_.beginnings();
+  const auto last = std::find_if(beginnings.rbegin(), beginnings.rend(), serves);
+  if (last == beginnings.rend() || last->number == beginnings.front().number) return;
   SYNOD_MARK("journal.snapshot-was-saved-after-its-checkpoint");
-  const std::size_t gone = first->records_begin;
+  const std::uint64_t first = last->number;
+  chain_.begin_at(*last);
+  std::erase_if(batches_, [first](const ScannedBatch& each) { return each.header.number < first; });
+  if (batches_.empty()) return;
+  const std::size_t gone = batches_.front().records_begin;
   records_.erase(records_.begin(), records_.begin() + static_cast<std::ptrdiff_t>(gone));
-  batches_.erase(batches_.begin(), first);
   for (ScannedBatch& batch : batches_) {
     batch.records_begin -= gone;
     batch.records_end -= gone;
   }
 }
 
-// Reads and verifies one batch of any chain. Returns the problem, or an empty string.
-std::string Scan::read_batch(std::span<const std::byte> content, std::uint64_t offset,
-                             const SegmentHeader& segment, BatchHeader& header,
-                             std::vector<Record>& records) {
-  if (!get(content.subspan(offset), header)) return "no sound batch header";
-  if (header.segment != segment.sequence || header.offset != offset ||
-      header.incarnation != segment.incarnation) {
-    return "a batch that belongs elsewhere";
+void Scan::drop_what_is_cut() {
+  for (; !batches_.empty() && batches_.back().header.number > last(); batches_.pop_back()) {
+    records_.resize(batches_.back().records_begin);
   }
-  const std::span<const std::byte> rest = content.subspan(offset + kHeaderBytes);
-  if (header.body_bytes > rest.size()) return "a batch longer than its segment";
-  const std::span<const std::byte> body = rest.first(header.body_bytes);
-  if (crc32c(body) != header.body_checksum) return "a batch body whose checksum does not hold";
-  const std::size_t padding = aligned(body.size()) - body.size();
-  if (!all_zero(rest.subspan(body.size(), std::min(padding, rest.size() - body.size())))) {
-    return "something in the padding of a batch";
-  }
-  if (!decode(body, records)) {
-    status_.Update(absl::FailedPreconditionError(
-        segment_name(segment.sequence) + ", offset " + std::to_string(offset) +
-        ": a sound batch holds a record that this version cannot read"));
-    return "a record that this version cannot read";
-  }
-  return {};
+  if (genesis_batch_ > last()) genesis_.reset();
 }
 
-std::size_t Scan::batches_before(const BatchHeader& first) const {
-  if (batches_.empty()) return 0;
-  const std::uint64_t base = batches_.front().header.number;
-  if (first.number <= base || first.number > last() + 1) return 0;
-  const std::size_t before = first.number - base;
-  return batches_[before - 1].header.checksum == first.chain ? before : 0;
-}
-
-// Places a segment, whose first batch is sound, in the chain. Empty, or why it has no place there.
-std::string Scan::begin(const SegmentHeader& segment, const BatchHeader& first,
-                        const std::vector<Record>& records) {
+std::string Scan::begin(const BatchHeader& first) {
+  const SegmentHeader& segment = *cursor_.header;
   if (first.number != segment.first_batch || first.chain != segment.chain) {
     return "a first batch that its segment does not name";
   }
-  if (!batches_.empty() && segment.incarnation != incarnation_)
-    return "a segment of another memory";
+  if (!empty() && segment.incarnation != incarnation_) return "a segment of another memory";
   const bool founding = first.number == 1 && first.chain == 0;
-  const std::size_t keep = batches_before(first);
+  const bool follows = chain_.is_followed_by(first);
   const bool begins = first.checkpoint == Checkpoint::kComplete ||
-                      (first.checkpoint == Checkpoint::kAhead && keep == 0);
+                      (first.checkpoint == Checkpoint::kAhead && !follows);
   if (begins || founding) {
-    if (!batches_.empty()) SYNOD_MARK("journal.checkpoint-overrules-what-is-before");
+    if (!empty()) SYNOD_MARK("journal.checkpoint-overrules-what-is-before");
     const auto* identity =
-        records.empty() ? nullptr : std::get_if<IdentityRecord>(&records.front());
+        decoded_.empty() ? nullptr : std::get_if<IdentityRecord>(&decoded_.front());
     if (identity == nullptr || identity->incarnation != segment.incarnation) {
       return "the first batch lacks the identity that its segment names";
     }
     compare_writings(first);
-    batches_.clear();
-    records_.clear();
+    chain_ = {};
+    drop_what_is_cut();
     incarnation_ = segment.incarnation;
     return {};
   }
-  if (batches_.empty()) return "a segment that goes on from nothing";
-  if (keep == 0) return "a segment that does not follow from the one before";
-  if (keep < batches_.size()) SYNOD_MARK("journal.start-overrules-a-batch");
+  if (empty()) return "a segment that goes on from nothing";
+  if (!follows) {
+    const bool has_place = follow(first).empty();
+    return has_place ? "" : "a segment that does not follow from the one before";
+  }
+  if (first.number <= last()) SYNOD_MARK("journal.start-overrules-a-batch");
   compare_writings(first);
-  batches_.resize(keep);
-  records_.resize(batches_.back().records_end);
+  chain_.cut_after(first.number - 1);
+  drop_what_is_cut();
   return {};
 }
 
-void Scan::take(const BatchHeader& header, std::span<Record> records) {
-  ScannedBatch batch;
-  batch.header = header;
-  batch.end = header.offset + aligned(kHeaderBytes + header.body_bytes);
-  batch.records_begin = records_.size();
-  std::move(records.begin(), records.end(), std::back_inserter(records_));
-  batch.records_end = records_.size();
-  batches_.push_back(batch);
+std::string Scan::follow(const BatchHeader& header) {
+  const bool is_next = header.offset == cursor_.expected && header.number == last() + 1;
+  if (is_next && chain_.is_followed_by(header)) return {};
+  std::string flaw = "a batch that does not follow the one before";
+  if (header.incarnation != incarnation_ || !may_skip_to(header.number - 1)) return flaw;
+  SYNOD_MARK("journal.goes-on-behind-a-hole");
+  on_flaw(header.offset, std::move(flaw));
+  chain_.skip_to(header.number - 1, header.chain);
+  return {};
 }
 
-// Takes every batch that continues the chain, and returns the offset at which it stopped. Reports a
-// problem there unless only zeros remain.
-std::uint64_t Scan::take_following(const SegmentHeader& segment,
-                                   std::span<const std::byte> content) {
-  std::vector<Record> records;  // Reused for each batch.
-  while (true) {
-    const std::uint64_t offset = std::min<std::uint64_t>(batches_.back().end, content.size());
-    clean_end_ = all_zero(content.subspan(offset));
-    if (clean_end_) return content.size();
-    BatchHeader header;
-    records.clear();
-    std::string wrong = read_batch(content, offset, segment, header, records);
-    const BatchHeader& before = batches_.back().header;
-    if (wrong.empty() && (header.number != before.number + 1 || header.chain != before.checksum)) {
-      wrong = "a batch that does not follow the one before";
-    }
-    if (!wrong.empty()) {
-      problem(segment.sequence, offset, std::move(wrong));
-      return offset;
-    }
-    take(header, records);
+// Only the mark's summary says what the batches of a hole may have held.
+bool Scan::may_skip_to(std::uint64_t number) const {
+  return options_.allows_holes && !empty() && last() <= number && number <= summed_up_;
+}
+
+// Behind a mark that is not final, any number of batches may have gone with the last ones.
+void Scan::finish() {
+  const Proof marked{mark_.number, mark_.checksum};
+  if (holds(marked) || !is_closed_at(marked) || !may_skip_to(marked.number)) return;
+  if (last_.header.segment > mark_.segment) return;
+  SYNOD_MARK("journal.ends-in-a-hole");
+  chain_.skip_to(marked.number, marked.checksum);
+  last_ = {};
+  last_.header.number = marked.number;
+  last_.header.segment = mark_.segment;
+  last_.header.checksum = marked.checksum;
+  last_records_.clear();
+  clean_end_ = false;
+}
+
+void Scan::take(const BatchHeader& header) {
+  chain_.append(header);
+  last_ = {header, header.offset + aligned(kHeaderBytes + header.body_bytes)};
+  found_[header.segment] = {cursor_.header->file, last_.end};
+  cursor_.expected = last_.end;
+  cursor_.is_broken = false;
+  clean_end_ = true;
+  if (header.number > summed_up_) {
+    const bool is_checkpoint = header.checkpoint != Checkpoint::kNone;
+    summary_.add(header.number,
+                 is_checkpoint ? std::optional(header.checkpoint_round) : std::nullopt, decoded_);
   }
+  for (const Record& record : decoded_) {
+    if (genesis_.has_value() || !std::holds_alternative<GenesisRecord>(record)) continue;
+    genesis_ = std::get<GenesisRecord>(record);
+    genesis_batch_ = header.number;
+  }
+  if (options_.keeps_records) {
+    batches_.push_back({header, last_.end, records_.size(), records_.size() + decoded_.size()});
+    records_.insert(records_.end(), decoded_.begin(), decoded_.end());
+  }
+  std::swap(last_records_, decoded_);
+}
+
+void Scan::on_batch(const Sighting& found) {
+  const BatchHeader& header = found.header;
+  const bool may_have_place =
+      cursor_.header.has_value() && (!cursor_.is_broken || options_.allows_holes);
+  std::string flaw;
+  decoded_.clear();
+  if (!may_have_place || header.incarnation != cursor_.header->incarnation) {
+    flaw = "a batch that belongs elsewhere";
+  } else if (!decode_body(found.body, decoded_)) {
+    status_.Update(absl::FailedPreconditionError(
+        segment_name(header.segment) + ", offset " + std::to_string(header.offset) +
+        ": a sound batch holds a record that this version cannot read"));
+    flaw = "a record that this version cannot read";
+  } else {
+    flaw = header.offset == kSegmentHeaderBytes ? begin(header) : follow(header);
+  }
+  if (flaw.empty()) return take(header);
+  on_flaw(header.offset, std::move(flaw));
+  prove_predecessor(header);
+}
+
+// Reports one problem for all that lies between two batches of the chain, at its start.
+void Scan::on_flaw(std::uint64_t offset, std::string what) {
+  if (std::exchange(cursor_.is_broken, true)) return;
+  if (offset != cursor_.expected) {
+    what = cursor_.header.has_value() ? "no sound batch header" : "no sound segment header";
+  }
+  problem(cursor_.sequence, cursor_.expected, std::move(what));
+  if (found_.contains(cursor_.sequence)) clean_end_ = false;
+}
+
+void Scan::prove_predecessor(const BatchHeader& header) {
+  if (empty() || header.incarnation == incarnation_) prove(header.number - 1, header.chain);
+}
+
+void Scan::begin_segment(SegmentWindow& window) {
+  cursor_ = {.sequence = window.segment};
+  const auto bytes = window.bytes.first(std::min(kSegmentHeaderBytes, window.bytes.size()));
+  window.skip(bytes.size());
+  if (all_zero(bytes)) return;  // Prepared and never used, unless something follows.
+  SegmentHeader segment;
+  const HeaderKind kind = get(bytes, segment);
+  if (kind == HeaderKind::kBad) return on_flaw(0, "no sound segment header");
+  if (kind == HeaderKind::kSound && segment.sequence != window.segment) {
+    return on_flaw(0, "a misnamed segment");
+  }
+  status_.Update(check_owner(segment_name(window.segment), kind, segment.owner, owner_));
+  if (!status_.ok()) return;
+  if (segment.first_batch > 0) prove(segment.first_batch - 1, segment.chain);
+  cursor_.header = segment;
+  cursor_.expected = kSegmentHeaderBytes;
+}
+
+void Scan::end_segment(std::uint64_t file_bytes) {
+  if (const auto found = found_.find(cursor_.sequence); found != found_.end()) {
+    found->second.file_bytes = file_bytes;
+  } else if (cursor_.header.has_value()) {
+    on_flaw(kSegmentHeaderBytes, "no sound batch header");
+  }
+}
+
+std::uint64_t Scan::add_window(SegmentWindow& window) {
+  using enum Sighting::Kind;
+  if (window.offset == 0) begin_segment(window);
+  while (status_.ok() && !window.is_exhausted()) {
+    const std::uint64_t offset = window.offset;
+    const Sighting found = window.next();
+    if (found.kind == kIncomplete) return found.size;
+    if (found.kind == kBatch) on_batch(found);
+    if (found.kind == kJunk || found.kind == kBadBatch) on_flaw(offset, std::string(found.flaw));
+    if (found.kind == kBadBatch) prove_predecessor(found.header);
+  }
+  end_segment(window.offset);
+  return 0;
 }
 
 void Scan::add_segment(std::uint64_t sequence, std::span<const std::byte> content) {
-  if (all_zero(content)) return;  // Prepared, and never used.
-  SegmentHeader segment;
-  const HeaderKind kind = get(content, segment);
-  if (kind == HeaderKind::kBad || (kind == HeaderKind::kSound && segment.sequence != sequence)) {
-    problem(sequence, 0,
-            kind == HeaderKind::kBad ? "no sound segment header" : "a misnamed segment");
-    return search(sequence, content, kSegmentHeaderBytes);
-  }
-  status_.Update(check_owner(segment_name(sequence), kind, segment.owner, owner_));
-  if (!status_.ok()) return;
-  if (segment.first_batch > 0) prove(segment.first_batch - 1, segment.chain);
-
-  BatchHeader first;
-  std::vector<Record> records;
-  std::string wrong = read_batch(content, kSegmentHeaderBytes, segment, first, records);
-  if (wrong.empty()) wrong = begin(segment, first, records);
-  if (!wrong.empty()) {
-    problem(sequence, kSegmentHeaderBytes, std::move(wrong));
-    return search(sequence, content, kSegmentHeaderBytes);
-  }
-  take(first, records);
-  const std::uint64_t end = take_following(segment, content);
-  found_[sequence] = {segment.file, batches_.back().end, content.size()};
-  search(sequence, content, end);
-}
-
-// Looks for headers of batches after damage: each proves that the one before was synced. A payload
-// that holds a copy of journal bytes does not count, since it lies at another offset.
-void Scan::search(std::uint64_t sequence, std::span<const std::byte> content, std::uint64_t from) {
-  for (std::uint64_t at = aligned(from); at + kHeaderBytes <= content.size(); at += kAlignment) {
-    const std::span<const std::byte> here = content.subspan(at);
-    if (!may_be_batch(here)) continue;
-    BatchHeader header;
-    if (!get(here, header)) continue;
-    if (header.segment != sequence || header.offset != at || header.number == 0) continue;
-    if (!batches_.empty() && header.incarnation != incarnation_) continue;
-    prove(header.number - 1, header.chain);
-  }
+  SegmentWindow window{sequence, 0, content, true};
+  add_window(window);
 }
 
 void read_sound_batches(std::uint64_t sequence, std::span<const std::byte> content,
@@ -365,7 +396,7 @@ void read_sound_batches(std::uint64_t sequence, std::span<const std::byte> conte
     if (!is_in_place || header.body_bytes > rest.size() - kHeaderBytes) continue;
     const std::span<const std::byte> body = rest.subspan(kHeaderBytes, header.body_bytes);
     std::vector<Record> batch;
-    if (crc32c(body) == header.body_checksum && decode(body, batch)) {
+    if (crc32c(body) == header.body_checksum && decode_body(body, batch)) {
       records.insert(records.end(), batch.begin(), batch.end());
     }
     offset += aligned(body.size());

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <span>
 #include <string>
 #include <vector>
@@ -15,6 +16,9 @@
 #include <synod/snapshot.hpp>
 
 #include "journal/format.hpp"
+#include "journal/reading/chain.hpp"
+#include "journal/reading/segment_window.hpp"
+#include "journal/reading/summary.hpp"
 
 namespace synod::journal_format {
 
@@ -35,7 +39,13 @@ struct ScannedBatch {
   std::size_t records_end = 0;
 };
 
-// The caller adds the mark, then the segments by ascending sequence. These rules define the chain:
+struct ScanOptions {
+  bool keeps_records = true;  // For batches() and records().
+  bool allows_holes = false;
+};
+
+// The caller adds the mark, then the segments by ascending sequence, and calls finish(). These
+// rules define the chain:
 // - A segment whose first batch is a sound checkpoint can begin the chain. It does so if its
 //   snapshot was saved before it, or if the batches before it are gone or bad.
 // - Any other segment continues after the batch that its header names. The start that made the
@@ -43,18 +53,32 @@ struct ScannedBatch {
 // - Every sound header of a batch or segment proves that the previous batch was synced, and gives
 //   its checksum. If the chain lacks such a batch, acknowledged records may be lost. Otherwise the
 //   scan treats damage after the chain as a torn write that the node never acknowledged.
+// - With holes, the chain goes on behind damage that the mark's summary covers (ADR 49).
 class Scan {
  public:
-  explicit Scan(Owner owner) : owner_(owner) {}
+  explicit Scan(Owner owner, ScanOptions options = {}) : owner_(owner), options_(options) {}
 
   void add_mark(std::span<const std::byte> content);
   void add_segment(std::uint64_t sequence, std::span<const std::byte> content);
+  // The same in pieces. Takes what it can of `window`, and returns the size that the next window
+  // needs, which begins where this one now does. 0: the segment has ended.
+  std::uint64_t add_window(SegmentWindow& window);
+  // Only a scan that allows holes needs this call.
+  void finish();
 
   // FailedPrecondition: the directory has another owner or format version.
   [[nodiscard]] const absl::Status& status() const { return status_; }
-  [[nodiscard]] bool empty() const { return batches_.empty(); }
+  [[nodiscard]] bool empty() const { return chain_.empty(); }
   [[nodiscard]] bool damaged() const;
-  [[nodiscard]] std::uint64_t last() const { return empty() ? 0 : batches_.back().header.number; }
+  [[nodiscard]] std::uint64_t last() const { return chain_.last(); }
+  // If a hole ends the chain, only the number, the segment and the checksum are known.
+  [[nodiscard]] const ScannedBatch& last_batch() const { return last_; }
+  [[nodiscard]] const std::vector<Record>& last_records() const { return last_records_; }
+  [[nodiscard]] const Chain& chain() const { return chain_; }
+  [[nodiscard]] const std::optional<GenesisRecord>& genesis() const { return genesis_; }
+  [[nodiscard]] const Summary& summary() const { return summary_; }
+  // Whether the node can keep this memory although it has holes, or lacks its snapshot.
+  [[nodiscard]] bool knows_its_loss() const;
   // The highest batch that is proven to have been durable.
   [[nodiscard]] std::uint64_t synced() const { return synced_; }
   // Whether the chain's copy of the last batch is proven durable. A proof for an earlier copy shows
@@ -77,7 +101,7 @@ class Scan {
   [[nodiscard]] bool has_checkpoint(RoundNum round) const;
   // Drops the batches before the last checkpoint that a snapshot of `round` completes.
   void begin_after(RoundNum round);
-  // The chain, in order. Empty exactly if nothing usable was found.
+  // The chain, in order.
   [[nodiscard]] const std::vector<ScannedBatch>& batches() const { return batches_; }
   [[nodiscard]] std::vector<Record>& records() { return records_; }
   [[nodiscard]] const std::vector<Record>& records() const { return records_; }
@@ -102,24 +126,37 @@ class Scan {
     friend bool operator==(const Proof&, const Proof&) = default;
   };
 
-  std::string read_batch(std::span<const std::byte> content, std::uint64_t offset,
-                         const SegmentHeader& segment, BatchHeader& header,
-                         std::vector<Record>& records);
-  // How many batches of the chain come before `first`, if it follows from them; otherwise 0.
-  [[nodiscard]] std::size_t batches_before(const BatchHeader& first) const;
-  std::string begin(const SegmentHeader& segment, const BatchHeader& first,
-                    const std::vector<Record>& records);
-  // Moves the records away.
-  void take(const BatchHeader& header, std::span<Record> records);
+  // The segment that is being added.
+  struct Cursor {
+    std::uint64_t sequence = 0;
+    std::optional<SegmentHeader> header = std::nullopt;  // If it is sound.
+    std::uint64_t expected = 0;                          // The offset at which the chain can go on.
+    bool is_broken = false;                              // A problem was reported there.
+  };
+
+  void begin_segment(SegmentWindow& window);
+  void end_segment(std::uint64_t file_bytes);
+  void on_batch(const Sighting& found);
+  void on_flaw(std::uint64_t offset, std::string what);
+  // Both place a sound batch in the chain. They return why it has no place there, or nothing.
+  std::string begin(const BatchHeader& first);
+  std::string follow(const BatchHeader& header);
+  [[nodiscard]] bool may_skip_to(std::uint64_t number) const;
+  // Takes the records from decoded_.
+  void take(const BatchHeader& header);
+  // Forgets the records of the batches that the chain no longer has.
+  void drop_what_is_cut();
   // A segment begins with `again`. Notes whether this repeats a batch of the chain.
   void compare_writings(const BatchHeader& again);
-  std::uint64_t take_following(const SegmentHeader& segment, std::span<const std::byte> content);
-  void search(std::uint64_t sequence, std::span<const std::byte> content, std::uint64_t from);
+  void prove_predecessor(const BatchHeader& header);
+  [[nodiscard]] bool is_closed_at(const Proof& batch) const;
   void prove(std::uint64_t number, std::uint32_t checksum);
   [[nodiscard]] bool holds(const Proof& proof) const;
   void problem(std::uint64_t sequence, std::uint64_t offset, std::string what);
 
   Owner owner_;
+  ScanOptions options_;
+  Cursor cursor_;
   absl::Status status_;
   Incarnation incarnation_;
   std::uint64_t synced_ = 0;
@@ -136,6 +173,14 @@ class Scan {
     std::uint64_t file_bytes = 0;
   };
   std::map<std::uint64_t, Found> found_;  // By sequence; also of segments not in the chain.
+  Chain chain_;
+  ScannedBatch last_;
+  std::vector<Record> last_records_;
+  std::vector<Record> decoded_;  // Of the batch that is being placed.
+  std::optional<GenesisRecord> genesis_;
+  std::uint64_t genesis_batch_ = 0;  // The first that holds it.
+  Summary summary_;
+  std::uint64_t summed_up_ = 0;  // The last batch that the mark's summary covers; 0 without one.
   std::vector<ScannedBatch> batches_;
   std::vector<Record> records_;
   std::vector<Problem> problems_;

@@ -11,9 +11,10 @@
 
 namespace synod::journal_format {
 
-Mark mark_of(const Owner& owner, const Tail& tail) {
+Mark mark_of(const Owner& owner, const Tail& tail, const Summary& summary) {
   Mark mark{owner, tail.incarnation, tail.batch, tail.segment, tail.checksum};
   mark.ending = Ending{.segment_bytes = tail.segment_bytes};
+  mark.summary = summary.encode();
   return mark;
 }
 

@@ -15,6 +15,7 @@
 #include <synod/record.hpp>
 
 #include "journal/format.hpp"
+#include "journal/reading/summary.hpp"
 
 namespace synod::journal_format {
 
@@ -29,7 +30,7 @@ struct Tail {
 };
 
 // The mark that names the last batch.
-[[nodiscard]] Mark mark_of(const Owner& owner, const Tail& tail);
+[[nodiscard]] Mark mark_of(const Owner& owner, const Tail& tail, const Summary& summary);
 
 struct BatchKind {
   Checkpoint checkpoint = Checkpoint::kNone;

@@ -12,13 +12,20 @@
 namespace synod::journal_format {
 namespace {
 
-std::string explain_damage(const Scan& scan) {
-  std::string text =
-      "the journal is damaged, and entries or votes are missing (it was durable up to batch " +
-      std::to_string(scan.synced()) + ", and is sound up to batch " + std::to_string(scan.last()) +
-      ")";
+std::string list_problems(const Scan& scan) {
+  std::string text;
   for (const Problem& problem : scan.problems()) text += "; " + describe(problem);
   return text;
+}
+
+std::string explain_damage(const Scan& scan) {
+  return "the journal is damaged, and entries or votes are missing (it was durable up to batch " +
+         std::to_string(scan.synced()) + ", and is sound up to batch " +
+         std::to_string(scan.last()) + ")" + list_problems(scan);
+}
+
+std::string explain_lost_snapshot(RoundNum round) {
+  return snapshot_name(round) + ", which the records need, is missing or damaged";
 }
 
 absl::Status earlier_violation() {
@@ -47,8 +54,10 @@ void Survey::read_files(FileSystem::Done done) {
   static_assert(kMarkName < "segment-", "the scan needs the mark before the segments");
   std::vector<Step> steps;
   for (const std::string& name : names) {
-    if (name != kMarkName && !segment_sequence(name).has_value()) continue;
-    steps.push_back(std::bind_front(&Survey::read, this, name));
+    if (name == kMarkName) steps.push_back(std::bind_front(&Survey::read_mark, this));
+    if (const auto sequence = segment_sequence(name)) {
+      steps.push_back(std::bind_front(&Survey::read_segment, this, *sequence, 0, 0));
+    }
   }
   steps.push_back(std::bind_front(&Survey::check_segments, this));
   steps.push_back(std::bind_front(&Survey::find_snapshot, this, names.size()));
@@ -58,21 +67,32 @@ void Survey::read_files(FileSystem::Done done) {
   });
 }
 
-void Survey::read(const std::string& name, FileSystem::Done done) {
+void Survey::read_mark(FileSystem::Done done) {
+  const std::string name(kMarkName);
   parts_.files.read(name, [this, name, done = std::move(done)](const auto& content) mutable {
     if (!content.ok()) return done(content.status());
     parts_.segments->add_file(name, content->size());
-    if (const auto sequence = segment_sequence(name)) {
-      scan.add_segment(*sequence, *content);
-    } else {
-      scan.add_mark(*content);
-      parts_.mark->found(content->size(), scan.mark_slot());
-    }
+    scan.add_mark(*content);
+    parts_.mark->found(content->size(), scan.mark_slot());
     done(scan.status());
   });
 }
 
+void Survey::read_segment(std::uint64_t sequence, std::uint64_t offset, std::uint64_t size_min,
+                          FileSystem::Done done) {
+  auto on_window = [this, done = std::move(done)](absl::StatusOr<SegmentWindow> window) mutable {
+    if (!window.ok()) return done(window.status());
+    if (const std::uint64_t needed = scan.add_window(*window); needed > 0) {
+      return read_segment(window->segment, window->offset, needed, std::move(done));
+    }
+    parts_.segments->add_file(segment_name(window->segment), window->offset);
+    done(scan.status());
+  };
+  read_window(parts_.files, sequence, offset, size_min, std::move(on_window));
+}
+
 void Survey::check_segments(FileSystem::Done done) {
+  scan.finish();
   if (const auto set = incomplete_set(names)) {
     defect = Defect{*set, "an earlier start, or `synod-journal adopt`, was interrupted"};
   }
@@ -114,10 +134,26 @@ void Survey::find_snapshot(std::size_t count, FileSystem::Done done) {
 
 void Survey::check_snapshot() {
   if (defect.has_value() || scan.empty()) return;
-  if (snapshot.has_value()) return scan.begin_after(snapshot->round);
-  if (const RoundNum needed = scan.checkpoint_round(); needed > RoundNum(0)) {
-    found_damage(snapshot_name(needed) + ", which the records need, is missing or damaged");
+  if (snapshot.has_value()) scan.begin_after(snapshot->round);
+  const RoundNum lacking = snapshot.has_value() ? RoundNum(0) : scan.checkpoint_round();
+  const bool has_holes = !scan.chain().holes().empty();
+  if (lacking == RoundNum(0) && !has_holes) return;
+  if (scan.knows_its_loss()) {
+    loss = KnownLoss{lacking, has_holes ? scan.summary().last_round() : RoundNum(0)};
+  } else {
+    found_damage(has_holes ? "the journal is damaged, and cannot tell what it has lost" +
+                                 list_problems(scan)
+                           : explain_lost_snapshot(lacking));
   }
+}
+
+std::string Survey::explain_loss() const {
+  std::string text = "the journal is damaged";
+  if (!scan.chain().holes().empty()) text += list_problems(scan);
+  if (loss->snapshot > RoundNum(0)) text += "; " + explain_lost_snapshot(loss->snapshot);
+  return text +
+         ". The node keeps the rest, and fetches what it has lost from the other nodes: check the "
+         "disk";
 }
 
 // The first defect counts.

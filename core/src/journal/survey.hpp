@@ -34,22 +34,28 @@ class Survey {
     std::string why;
   };
 
-  Survey(const JournalParts& parts, Copies copies)
-      : scan(parts.owner), parts_(parts), copies_(copies) {}
+  Survey(const JournalParts& parts, Copies copies, ScanOptions options)
+      : scan(parts.owner, options), parts_(parts), copies_(copies) {}
 
   // Fails if the directory belongs to another process, node or release, or cannot be read. A defect
   // is no failure. `done` must keep the survey alive.
   void run(FileSystem::Done done);
+
+  // Requires: there is a loss.
+  [[nodiscard]] std::string explain_loss() const;
 
   // The results.
   std::vector<std::string> names;  // Sorted. Their numbers have a fixed width, so they ascend.
   Scan scan;
   std::optional<SavedSnapshot> snapshot;  // The newest sound one that the records can follow.
   std::optional<Defect> defect;
+  std::optional<KnownLoss> loss;  // Never with a defect.
 
  private:
   void read_files(FileSystem::Done done);
-  void read(const std::string& name, FileSystem::Done done);
+  void read_mark(FileSystem::Done done);
+  void read_segment(std::uint64_t sequence, std::uint64_t offset, std::uint64_t size_min,
+                    FileSystem::Done done);
   void check_segments(FileSystem::Done done);
   void find_snapshot(std::size_t count, FileSystem::Done done);
   void check_snapshot();

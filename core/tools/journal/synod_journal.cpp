@@ -103,6 +103,17 @@ int explain_interruption(const std::string& set, Output& output) {
   return kNotWhole;
 }
 
+const char* explain_damage(const Image& image) {
+  const Scan scan = image.scan(image.in_place, {.keeps_records = false, .allows_holes = true});
+  if (!scan.damaged() && scan.knows_its_loss() && image.copied(image.in_place, scan).empty()) {
+    return "damaged: entries that were durable may be missing. When the node starts, it keeps the "
+           "rest, and does not vote until it has fetched them from the other nodes";
+  }
+  return "damaged: entries or votes that were durable may be missing. When the node "
+         "starts, it sets these files aside and learns from the other nodes. If those "
+         "cannot form a quorum, as in a cluster of one, the cluster stops";
+}
+
 int examine(const std::string& directory, const Image& image, bool inspect, Output& output) {
   if (image.incomplete.has_value()) return explain_interruption(*image.incomplete, output);
   Scan scan = image.scan(image.in_place);
@@ -148,9 +159,7 @@ int examine(const std::string& directory, const Image& image, bool inspect, Outp
   const bool refused = absl::IsFailedPrecondition(snapshots) && !scan.damaged();
   output.print_line(
       refused ? "the node does not start with these files"
-      : lost  ? "damaged: entries or votes that were durable may be missing. When the node "
-                "starts, it sets these files aside and learns from the other nodes. If those "
-                "cannot form a quorum, as in a cluster of one, the cluster stops"
+      : lost  ? explain_damage(image)
       : torn  ? "torn: the next start drops what is bad. If a crash interrupted the write, "
                 "nothing that was acknowledged is lost. If the disk damaged it later, the "
                 "votes of the last second before the crash may be lost"

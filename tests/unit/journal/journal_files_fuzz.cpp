@@ -79,7 +79,16 @@ void fuzz_scan(ByteReader& in, std::size_t segment_count) {
   if (const std::size_t slots = in.u8() % 3; slots > 0) {
     mark.resize(kMarkFileBytes);
     for (std::size_t i = 0; i < slots; ++i) {
-      put(Mark{kOwner, kMemory, batch.number, batch.segment, batch.checksum},
+      Summary summary;
+      if (slots == 2) summary.add(1, std::nullopt, {});
+      put(Mark{kOwner,
+               kMemory,
+               batch.number,
+               batch.segment,
+               batch.checksum,
+               {},
+               Ending{.is_closed = i == 1},
+               summary.encode()},
           std::span(mark).subspan(i * kMarkSlotBytes));
     }
     damage_file(mark, in);
@@ -88,9 +97,10 @@ void fuzz_scan(ByteReader& in, std::size_t segment_count) {
   for (const Bytes& segment : segments) bytes += segment.size();
 
   const AllocationBound bound(bytes, {.constant = 1024 + records * kBytesPerRecord});
-  Scan scan(kOwner);
+  Scan scan(kOwner, {.allows_holes = true});
   scan.add_mark(mark);
   for (std::size_t i = 0; i < segment_count; ++i) scan.add_segment(i + 1, segments[i]);
+  scan.finish();
   if (scan.damaged()) {
     std::vector<Record> rescued;
     scan = Scan(kOwner);
@@ -100,6 +110,7 @@ void fuzz_scan(ByteReader& in, std::size_t segment_count) {
   (void)scan.last_is_proven();
   scan.begin_after(scan.checkpoint_round());
   (void)scan.files();
+  (void)scan.doubts();
 }
 
 void fuzz_snapshot_file(ByteReader& in) {
