@@ -97,6 +97,9 @@ if(TARGET synod-calculator)
     ENVIRONMENT SYNOD_CALCULATOR=$<TARGET_FILE:synod-calculator>
                 SYNOD_JOURNAL=$<TARGET_FILE:synod-journal>
                 SYNOD_HANGING_DISK=$<TARGET_FILE:hanging_disk>)
+  synod_add_integration_tests(start_test
+    CASES Floors LongJournal
+    ENVIRONMENT SYNOD_CALCULATOR=$<TARGET_FILE:synod-calculator>)
   synod_add_integration_tests(calculator_switches_test
     CASES LongSwitches Multicast
     ENVIRONMENT SYNOD_CALCULATOR=$<TARGET_FILE:synod-calculator>)

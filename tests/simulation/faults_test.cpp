@@ -70,18 +70,20 @@ TEST(PeersTest, ANodeListsOnlyTheMembersThatItWasSetUpWith) {
   EXPECT_FALSE(cluster.node(5).lists(NodeId(3)));
 }
 
-// A restart finds that no quorum of memories is left. What was acknowledged may be lost, so nothing
-// goes on, nothing begins anew, and every node says so.
-TEST(RotEverywhereTest, TheClusterStandsStillAndSaysWhy) {
+// A restart finds that no quorum of sound memories is left. The nodes fetch what they have lost
+// from each other. If they cannot, nothing goes on, nothing begins anew, and every node says so.
+TEST(RotEverywhereTest, TheClusterRepairsItselfOrStandsStillAndSaysWhy) {
   std::uint64_t stood_still = 0;
+  std::uint64_t went_on = 0;
   for (std::uint64_t seed = 1; seed <= 10; ++seed) {
     const Report report = simulate(options_of("rot-everywhere", seed));
     EXPECT_TRUE(report.ok()) << report.text();
-    EXPECT_EQ(report.unrecoverable.empty(), struck(report, Fault::kRotEverywhere) == 0)
-        << report.text();
-    if (!report.unrecoverable.empty()) ++stood_still;
+    const bool was_struck = struck(report, Fault::kRotEverywhere) > 0;
+    EXPECT_TRUE(was_struck || report.unrecoverable.empty()) << report.text();
+    if (was_struck) ++(report.unrecoverable.empty() ? went_on : stood_still);
   }
-  EXPECT_GT(stood_still, 3u);
+  EXPECT_GT(stood_still, 0u);
+  EXPECT_GT(went_on, 0u);
 }
 
 // H12: rot costs a node its memory, and nothing else: it comes back unaided.

@@ -4,6 +4,7 @@ synod_add_test(trace_test LABEL traces
     harness/actor.cpp
     harness/backup.cpp
     harness/commands.cpp
+    harness/disk_damage.cpp
     harness/drawn_story.cpp
     harness/options.cpp
     harness/scripted_state.cpp

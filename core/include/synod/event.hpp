@@ -41,6 +41,7 @@ enum class PassiveReason : std::uint8_t {
   kMemoryLost,  // Another incarnation of this id is in force.
   kNotMember,   // The node was never admitted, or has left.
   kStorage,     // The disk is full: it votes again when there is space.
+  kRepairing,   // Its journal has lost entries: it votes again when it has fetched them.
 };
 
 struct Started {

@@ -191,6 +191,9 @@ struct Output {
 struct Recovered {
   std::vector<Record> records;  // In the order in which they were written.
   std::optional<LoadedSnapshot> snapshot;
+  // Replica::replay() gets the rest. `records` must hold the GenesisRecord, if there is one.
+  bool has_more_records = false;
+  std::optional<KnownLoss> loss = std::nullopt;
 };
 
 class Recorder;
@@ -207,6 +210,9 @@ class Replica {
   Replica(const Replica&) = delete;
   Replica& operator=(const Replica&) = delete;
 
+  // Restores and applies the next records, if Recovered::has_more_records. Until the last part,
+  // only violation() may be called besides.
+  void replay(Timestamp now, RecordPart part);
   // Requires: `now` never decreases.
   void step(Timestamp now, Input input);
   // Moves everything since the last call into `output`, whose buffers are reused.

@@ -90,6 +90,8 @@ struct ReplicaStatus {
   SnapshotStatus snapshots;
   // The node may have lost votes, and the cluster has not admitted it again yet (synod/doubt.hpp).
   bool is_unsure = false;
+  // Its journal has lost entries up to this round, and it has not fetched them all yet. 0: none.
+  RoundNum floor = RoundNum(0);
 };
 
 // Valid until the next step() of the replica.

@@ -93,6 +93,8 @@ void add_standing(Families& out, const NodeStatus& status) {
           status.participation == Participation::kActive);
   out.add("synod_is_unsure", "1 if the node may have lost votes, and waits to be admitted again.",
           status.is_unsure);
+  out.add("synod_is_repairing", "1 while the node fetches entries that its journal has lost.",
+          status.floor > RoundNum(0));
   out.add("synod_is_leader", "1 if the node leads.", status.leader.is_self());
   out.add("synod_leader_id", "The leader that the node reaches; 0 if there is none.",
           status.leader.id().value());

@@ -59,11 +59,12 @@ void Runner::start(absl::AnyInvocable<void(absl::Status)> done) {
       run_turn();
     }
   });
-  storage_.load([this, alive = std::weak_ptr<bool>(alive_)](absl::StatusOr<Loaded> result) {
-    if (!alive.expired()) {
-      loaded(std::move(result));
-    }
-  });
+  storage_.load_in_parts(
+      [this, alive = std::weak_ptr<bool>(alive_)](absl::StatusOr<Loaded> result) {
+        if (!alive.expired()) {
+          loaded(std::move(result));
+        }
+      });
 }
 
 void Runner::loaded(absl::StatusOr<Loaded> loaded) {
@@ -96,6 +97,8 @@ void Runner::loaded(absl::StatusOr<Loaded> loaded) {
   options_.replica.may_have_forgotten = calls_for_doubt(*loaded, options_.replica.doubt);
   storage_work_.recover(*loaded);
   recovered.records = std::move(loaded->records);
+  recovered.has_more_records = loaded->has_more_records;
+  recovered.loss = loaded->loss;
   if (!loaded->snapshot.has_value()) return begin(std::move(recovered));
   load_state(SnapshotLoader(state_, *loaded->snapshot), std::move(recovered));
 }
@@ -155,8 +158,31 @@ void Runner::begin(protocol::Recovered recovered) {
   now_ = std::max(now_, runtime_.now());
   voter_ = hooks_.wrap(std::move(voter_));
   options_.replica.may_change_incarnation = communicator_.can_become();
-  replica_ = std::make_unique<protocol::Replica>(options_.replica, state_, *voter_,
-                                                 std::move(recovered), now_);
+  const bool has_more_records = recovered.has_more_records;
+  replaying_ = std::make_unique<protocol::Replica>(options_.replica, state_, *voter_,
+                                                   std::move(recovered), now_);
+  has_more_records ? replay() : run();
+}
+
+void Runner::replay() {
+  storage_.read_records(
+      [this, alive = std::weak_ptr<bool>(alive_)](absl::StatusOr<RecordPart> part) {
+        if (alive.expired()) return;
+        if (!part.ok()) return start_failed(part.status());
+        now_ = std::max(now_, runtime_.now());
+        storage_work_.recover(part->records);
+        const bool is_last = part->is_last;
+        replaying_->replay(now_, *std::move(part));
+        if (is_last) return run();
+        if (!replaying_->violation().empty()) {
+          return start_failed(absl::FailedPreconditionError(replaying_->violation()));
+        }
+        replay();
+      });
+}
+
+void Runner::run() {
+  replica_ = std::move(replaying_);
   options_.replica.incarnation = replica_->incarnation();
   if (!replica_->violation().empty()) {
     return start_failed(absl::FailedPreconditionError(replica_->violation()));

@@ -126,6 +126,8 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   void remember_identity(protocol::Recovered recovered);
   void load_state(SnapshotLoader loader, protocol::Recovered recovered);
   void begin(protocol::Recovered recovered);
+  void replay();
+  void run();
   void start_failed(absl::Status status);
   void fail(absl::Status status) override;
   void begin_stopping();
@@ -193,6 +195,7 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   Phase phase_ = Phase::kNew;
   std::unique_ptr<Voter> voter_;
   std::unique_ptr<protocol::Replica> replica_;
+  std::unique_ptr<protocol::Replica> replaying_;  // The replica, until it has all records.
   Prng prng_;
   absl::AnyInvocable<void(absl::Status)> start_done_;
   std::vector<absl::AnyInvocable<void()>> stop_done_;

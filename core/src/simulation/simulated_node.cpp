@@ -107,9 +107,9 @@ void SimulatedNode::start() {
   life_->space.emplace(disk_, kSegmentBytes);
   WatchedStorage::Tell tell;
   if (world_.tracing()) tell = [this](Moment moment) { this->tell(std::move(moment)); };
-  life_->storage = std::make_unique<WatchedStorage>(*life_->journal, world_.checker, *life_->space,
-                                                    id_, process(), std::move(tell),
-                                                    [this](MemoryKind kind) { on_memory(kind); });
+  life_->storage = std::make_unique<WatchedStorage>(
+      *life_->journal, world_.checker, *life_->space, id_, process(), std::move(tell),
+      std::bind_front(&SimulatedNode::on_memory, this));
   life_->state = std::make_unique<WatchedState>(
       world_.observer->make_state(process()), world_.checker, process(), world_.has_fixed_members,
       [this](RoundNum round, const Entry& entry, std::optional<SkipReason> skipped) {
@@ -225,6 +225,13 @@ void SimulatedNode::kill() {
   life_.reset();
 }
 
+void SimulatedNode::end_process() {
+  world_.tell(Happening::kCrashes, site_.place, "ends, and closes its journal");
+  end_life();
+  world_.network.close_connections(site_.place, id_);
+  life_.reset();
+}
+
 // The trap springs inside of a turn: from then on the node writes nothing and says nothing, and its
 // life ends as soon as the turn is over.
 void SimulatedNode::crash_midway(std::uint64_t operations, TrapMoment moment,
@@ -263,14 +270,18 @@ void SimulatedNode::roll_back(const SimulatedDisk::Volume& volume) {
 
 // A node may discard its memory only if a fault damaged it. A node that mistook a torn tail for rot
 // would lose its memory in every power failure.
-void SimulatedNode::on_memory(MemoryKind kind) {
-  const bool damaged = kind == MemoryKind::kDamaged;
+void SimulatedNode::on_memory(MemoryKind kind, bool has_loss) {
+  const bool damaged = kind == MemoryKind::kDamaged || has_loss;
   world_.tell(damaged ? Happening::kDiskFault : Happening::kNote, site_.place,
-              kind == MemoryKind::kIntact ? "remembers"
-              : damaged                   ? "has a damaged memory"
-                                          : "has no memory");
+              has_loss                      ? "has a damaged memory, and knows its loss"
+              : kind == MemoryKind::kIntact ? "remembers"
+              : damaged                     ? "has a damaged memory"
+                                            : "has no memory");
   if (kind != MemoryKind::kIntact && has_memory_ && !loss_expected_) {
     world_.checker.violation("I9", "node " + to_string(id_) + " gave its memory up without need");
+  }
+  if (has_loss && !loss_expected_) {
+    world_.checker.violation("I9", "node " + to_string(id_) + " lost entries without damage");
   }
   if (damaged && damage_ == Damage::kUnseen) {
     ++world_.damage.detected;
@@ -316,7 +327,8 @@ void SimulatedNode::check_space() {
   if (now.passive_reason == PassiveReason::kStorage) return;
   std::string waste = life_->space->check_files();
   if (now.snapshots.work == SnapshotWork::kNone && now.standing != Standing::kNoState &&
-      !paused() && !life_->shuts_down && !life_->snapshot_failed && stopped_.ok()) {
+      now.floor == RoundNum(0) && !paused() && !life_->shuts_down && !life_->snapshot_failed &&
+      stopped_.ok()) {
     waste += life_->space->check_log(world_.options.snapshot_every_bytes);
   }
   if (!waste.empty()) world_.checker.violation("I22", "node " + to_string(id_) + waste);

@@ -81,6 +81,8 @@ class SimulatedNode {
   void slow_apply(Duration max);
   // Shuts the node down cleanly, and then calls `done`.
   void shut_down(absl::AnyInvocable<void()> done);
+  // Requires: it has shut down.
+  void end_process();
   // Shuts down and goes out of service: it was removed from the cluster.
   void retire();
 
@@ -184,7 +186,7 @@ class SimulatedNode {
   void list_members();
   void check_doubt();
   void tell(Moment moment) const;
-  void on_memory(MemoryKind kind);
+  void on_memory(MemoryKind kind, bool has_loss);
   void take_time_to_apply();
   void go_on_after_apply();
   void on_event(const Event& event);

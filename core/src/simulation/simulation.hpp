@@ -75,6 +75,9 @@ class Simulation {
   // All nodes are healed, but cannot form quorums: then nothing may be settled, and each must say
   // why.
   void demand_standstill();
+  // Lets the nodes fetch what their journals have lost. Returns why the cluster cannot go on if too
+  // many of them lack entries that no node has; otherwise nothing.
+  [[nodiscard]] std::string await_repairs();
   // Adds the nodes that the core turns out to need. Returns false if it needs none, or none help.
   [[nodiscard]] bool grow_core(bool waits_for_members = false);
   // Whether the `intact` memories of `nodes` can carry on.

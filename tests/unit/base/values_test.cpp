@@ -55,7 +55,7 @@ TEST(Values, EnumeratorsHaveNamesOfTheirOwn) {
   expect_own_names(Fate::kHappened);
   expect_own_names(Standing::kLeading);
   expect_own_names(Participation::kActive);
-  expect_own_names(PassiveReason::kStorage);
+  expect_own_names(PassiveReason::kRepairing);
 }
 
 TEST(Values, EveryKindOfMessageHasItsName) {

@@ -25,6 +25,11 @@ Replica::Replica(const ReplicaOptions& options, StateMachine&, Voter&, Recovered
 }
 Replica::~Replica() = default;
 
+void Replica::replay(Timestamp, RecordPart part) {
+  std::vector<Record>& records = testing::script().recovered.records;
+  records.insert(records.end(), part.records.begin(), part.records.end());
+}
+
 void Replica::step(Timestamp now, Input input) {
   testing::script().stepped_at = now;
   testing::script().inputs.push_back(input);

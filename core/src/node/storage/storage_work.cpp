@@ -23,11 +23,16 @@ StorageWork::StorageWork(const RunnerShared& shared, StorageDriver& driver, Runt
 // A node that is restarted again and again would otherwise never take a snapshot, and its journal
 // would grow for ever.
 void StorageWork::recover(const Loaded& loaded) {
-  for (const Record& record : loaded.records) {
-    if (holds_entry(record)) schedule_.entries_written(size_of(record));
-  }
+  recover(loaded.records);
+  has_loss_ = loaded.loss.has_value();
   if (loaded.wants_checkpoint) schedule_.make_due();
   if (loaded.snapshot.has_value()) schedule_.saved(*loaded.snapshot);
+}
+
+void StorageWork::recover(const std::vector<Record>& records) {
+  for (const Record& record : records) {
+    if (holds_entry(record)) schedule_.entries_written(size_of(record));
+  }
 }
 
 Timestamp StorageWork::deadline() const {
@@ -154,12 +159,15 @@ void StorageWork::on(const SnapshotTaken& taken) {
         absl::FailedPreconditionError(why.empty() ? "there is no state, or it cannot be saved"
                                                   : "the state cannot be saved: " + why));
   }
+  // A snapshot below the floor gets no checkpoint, so the next one would be due at once.
+  if (has_loss_) schedule_.checkpoint_written(taken.snapshot->round);
   snapshot_callers_.saved(*taken.snapshot);
   snapshot_if_due();
 }
 
 void StorageWork::pass_on_snapshot_work(protocol::Output& output) {
   if (output.checkpoint) schedule_.checkpoint_begun(output.checkpoint_round);
+  has_loss_ = has_loss_ && !output.checkpoint;
   holds_.set_sent(output.held_snapshot);
   for (const protocol::SnapshotRead& read : output.snapshot_reads) reads_.start(read);
   if (!output.snapshot_part.has_value()) return;

@@ -31,6 +31,7 @@ class StorageWork {
 
   // The entries that the storage held at the start count towards the next snapshot.
   void recover(const Loaded& loaded);
+  void recover(const std::vector<Record>& records);
 
   // Takes the records out of `output`, and the messages that wait for them.
   void gather(protocol::Output& output) { writes_.gather(output, leaving_); }
@@ -88,6 +89,7 @@ class StorageWork {
   // The disk is full, hangs, or has not yet written what piled up meanwhile.
   bool trouble_ = false;
 
+  bool has_loss_ = false;  // From the start until the next checkpoint.
   SnapshotSchedule schedule_;
   SnapshotCallers snapshot_callers_;
   std::optional<SnapshotPart> part_;  // Until it is saved.

@@ -19,7 +19,7 @@ Learner::Learned Learner::admit(const PlacedRun& run, RoundNum round, bool is_ac
   if (const HeldRun* known = log_.find(round); known != nullptr) {
     return known->at(round) == run.at(round) ? Learned::kKnown : Learned::kContradiction;
   }
-  if (round <= applied_) return Learned::kKnown;
+  if (round < open_from()) return Learned::kKnown;
   // The limits do not apply during a replay: the journal's entries have passed them before.
   const std::uint64_t ahead = round.above(applied_);
   const Limits& limits = shared_.options.limits;
@@ -187,7 +187,7 @@ void Learner::refresh_gaps() {
   std::vector<GapRange> found;
   RoundNum missing_from;
   bool missing = false;
-  for (RoundNum round = applied_.next(); round < log_.end() && found.size() < kGapsMax;
+  for (RoundNum round = open_from(); round < log_.end() && found.size() < kGapsMax;
        round = round.next()) {
     const bool known = log_.find(round) != nullptr;
     if (!known && !missing) missing_from = round;
@@ -245,12 +245,22 @@ void Learner::restart(RoundNum round, std::uint64_t digest, RoundNum time_step, 
   durably_applied_ = round;
 }
 
+void Learner::forget_replayed(RoundNum mark) {
+  marked_ = std::max(marked_, std::min(mark, applied_));
+  forget_old(RoundNum::max());
+}
+
+void Learner::lose_snapshot(RoundNum round) {
+  if (has_state_) drop_state();
+  log_.drop_below(round.next());
+}
+
 void Learner::end_replay() {
   replaying_ = false;
   marked_ = applied_;
   durably_applied_ = applied_;
   ahead_ = {};
-  for (RoundNum round = applied_.next(); round < log_.end(); round = round.next()) {
+  for (RoundNum round = open_from(); round < log_.end(); round = round.next()) {
     const HeldRun* const run = log_.find(round);
     if (run != nullptr) ahead_.charge(cost(run->at(round)), round, shared_.options.limits);
   }

@@ -33,6 +33,7 @@ class Learner {
   // Applied, and durably so.
   [[nodiscard]] RoundNum durably_applied() const { return durably_applied_; }
   [[nodiscard]] bool has_state() const { return has_state_; }
+  [[nodiscard]] bool is_below_floor() const { return applied_ < shared_.floor; }
   [[nodiscard]] std::uint64_t digest() const { return digest_; }
   // The run with the committed entry of `round`, applied or not. Null if it is unknown or dropped.
   [[nodiscard]] const PlacedRun* settled(RoundNum round) const { return log_.find(round); }
@@ -110,6 +111,10 @@ class Learner {
   // The learner writes nothing during the replay. Afterwards all applied rounds are durable.
   void begin_replay() { replaying_ = true; }
   [[nodiscard]] bool is_replaying() const { return replaying_; }
+  // Drops old entries, as forget_old() does. The journal's commit mark has reached `mark`.
+  void forget_replayed(RoundNum mark);
+  // The snapshot of `round` is lost. The learner takes no entry up to it, and needs a later state.
+  void lose_snapshot(RoundNum round);
   void end_replay();
   // For a checkpoint with a snapshot of `round`, records the mark and every later committed entry
   // that no acceptance holds. Requires: the learner retains these entries.
@@ -117,6 +122,8 @@ class Learner {
 
  private:
   [[nodiscard]] std::optional<SkipReason> skip_reason(RoundNum round, const Entry& entry);
+  // The first round above applied() that the log can hold.
+  [[nodiscard]] RoundNum open_from() const { return std::max(applied_.next(), log_.first()); }
   void warn_of_sessions(const OriginChange& change);
   // Whether the step takes effect.
   [[nodiscard]] bool pass_time(RoundNum round, const Entry& entry);

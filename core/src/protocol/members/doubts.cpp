@@ -133,7 +133,8 @@ void Doubts::find_lost_memories() {
     const bool knows_nothing = row.is_passive() && row.report->applied <= learner_.applied();
     if (answers(row) && knows_nothing) lost.push_back({node, row.memory});
   }
-  if (!participant_.may_vote()) lost.push_back({shared_.options.id, shared_.options.incarnation});
+  if (!participant_.may_vote() && participant_.held_before_the_damage() <= learner_.applied())
+    lost.push_back({shared_.options.id, shared_.options.incarnation});
 }
 
 std::optional<Doubts::Wait> Doubts::find_wait(const Electorate& electorate) const {

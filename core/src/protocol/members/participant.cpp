@@ -22,6 +22,14 @@ bool Participant::update() {
 Participant::Verdict Participant::judge() {
   if (storage_trouble_) return {.reason = PassiveReason::kStorage, .detail = *storage_trouble_};
   if (!electorates_.genesis().has_value()) return {.detail = founding_.detail()};
+  if (learner_.is_below_floor()) {
+    return {
+        .reason = PassiveReason::kRepairing,
+        .detail = "this node's journal has lost entries up to round " + to_string(shared_.floor) +
+                  ", so it does not vote until it has fetched them: make sure that the other "
+                  "nodes run. If none of them has these entries, and they cannot form a quorum, "
+                  "delete nothing and follow docs/how-to/recover.md"};
+  }
   const auto active_from = [](RoundNum round) {
     return Verdict{Participation::kActive, PassiveReason::kNone, {}, round};
   };
@@ -132,6 +140,11 @@ bool Participant::seeks_admission() const {
   const bool is_excluded =
       now_.reason == PassiveReason::kMemoryLost || now_.reason == PassiveReason::kNotMember;
   return is_excluded && electorates_.welcomes(shared_.options.id);
+}
+
+RoundNum Participant::held_before_the_damage() const {
+  const std::optional<RoundNum> admission = std::max(admitted_from_, earlier_admission_);
+  return learner_.is_below_floor() && admission.has_value() ? admission->previous() : RoundNum(0);
 }
 
 void Participant::write_earlier_admission() {

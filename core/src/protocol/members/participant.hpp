@@ -41,6 +41,8 @@ class Participant {
   [[nodiscard]] bool is_behind_its_admission() const {
     return learner_.applied().next() < admitted_from_;
   }
+  // While it is below its floor: the rounds before its admission, which it once held. Otherwise 0.
+  [[nodiscard]] RoundNum held_before_the_damage() const;
   // The node has a new incarnation of its journal, which has yet to be admitted.
   void begin_as_successor();
   // It needs one, but cannot take it in this process.

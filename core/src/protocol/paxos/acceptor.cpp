@@ -301,7 +301,7 @@ void Acceptor::restore(const AcceptedRecord& record) {
 
 void Acceptor::end_replay() {
   lessor_.end_replay(promised_);
-  at_start_ = {promised_, votes_end().previous()};
+  at_start_ = {promised_, std::max(votes_end().previous(), shared_.floor)};
   for (RoundNum round = accepted_.first(); round < accepted_.end(); round = round.next()) {
     const HeldRun* const held = accepted_.find(round);
     if (held != nullptr)

@@ -67,7 +67,7 @@ class Acceptor {
   [[nodiscard]] CoordNum promised() const { return promised_; }
   // Those above at_start(), since the start.
   [[nodiscard]] const VoteSpan& votes_cast() const { return cast_; }
-  // Covers all votes that the replay found.
+  // Covers all votes that the replay found, or knows to be lost.
   [[nodiscard]] const VoteMark& at_start() const { return at_start_; }
   [[nodiscard]] Lessor& lessor() { return lessor_; }
   [[nodiscard]] const Lessor& lessor() const { return lessor_; }
@@ -91,6 +91,8 @@ class Acceptor {
   // Reads a record back.
   void restore(const PromiseRecord& record);
   void restore(const AcceptedRecord& record);
+  // Records are lost that may have replaced the acceptances so far.
+  void forget_acceptances() { accepted_.drop_from(accepted_.first()); }
   // Charges the unapplied entries to Limits::ahead_bytes_max, as before the restart.
   void end_replay();
   // Records the promise, the longest lease and all remaining acceptances for a checkpoint.

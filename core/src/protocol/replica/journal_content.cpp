@@ -19,7 +19,35 @@ void JournalContent::replay(const std::vector<Record>& records) {
   for (const Record& record : records) {
     std::visit([this](const auto& each) { restore(each); }, record);
   }
+  if (founding_.complete_map() != nullptr) check_founding();
+}
+
+void JournalContent::check_founding() {
+  if (violations_.any()) return;
   if (const std::string why = founding_.contradiction(); !why.empty()) violations_.report(why);
+}
+
+void JournalContent::expect(const KnownLoss& loss) {
+  loss_ = loss;
+  if (loss.snapshot == RoundNum(0)) return;
+  learner_.lose_snapshot(loss.snapshot);
+  acceptor_.installed(loss.snapshot);
+  replayed_mark_ = loss.snapshot;
+}
+
+void JournalContent::end_replay() {
+  check_founding();
+  if (loss_.has_value()) shared_.floor = find_floor();
+}
+
+// An acceptance that is still here comes after the last hole, so it is the round's last one.
+RoundNum JournalContent::find_floor() const {
+  const RoundNum bottom = std::max(learner_.applied(), loss_->snapshot);
+  RoundNum round = std::max(loss_->last_round, replayed_mark_);
+  for (; round > bottom; round = round.previous()) {
+    if (learner_.settled(round) == nullptr && acceptor_.accepted(round) == nullptr) return round;
+  }
+  return loss_->snapshot;
 }
 
 void JournalContent::restore(const CommittedRecord& committed) {
@@ -34,6 +62,7 @@ void JournalContent::restore(const CommitMarkRecord& mark) {
   for (; round <= mark.round; round = round.next()) {
     if (learner_.settled(round) != nullptr) continue;
     const HeldRun* held = acceptor_.accepted(round);
+    if (held == nullptr && loss_.has_value()) continue;
     if (held == nullptr) {
       return violations_.report_contradiction("this node's journal lacks the entry of round " +
                                               to_string(round) + ", which it says was committed");

@@ -1,6 +1,7 @@
 // Replays each part's records at a start, and rewrites them at a checkpoint.
 #pragma once
 
+#include <optional>
 #include <vector>
 
 #include <synod/record.hpp>
@@ -34,8 +35,14 @@ class JournalContent {
 
   // Call it before the snapshot is installed, which must be of the same cluster.
   void replay_genesis(const std::vector<Record>& records);
-  // All other records. Call it after the snapshot is installed.
+  // Call it before replay(), if the storage reports a loss.
+  void expect(const KnownLoss& loss);
+  // The next records. Call it after the snapshot is installed.
   void replay(const std::vector<Record>& records);
+  // Records before the next ones are lost.
+  void skip_hole() { acceptor_.forget_acceptances(); }
+  // After the last records. Sets the floor.
+  void end_replay();
   // The highest commit mark among them.
   [[nodiscard]] RoundNum replayed_mark() const { return replayed_mark_; }
 
@@ -58,6 +65,9 @@ class JournalContent {
   void restore(const SuccessorRecord& successor) { doubts_.restore(successor); }
   void restore(const PeerVoteRecord& vote) { alarm_.restore(vote); }
 
+  void check_founding();
+  [[nodiscard]] RoundNum find_floor() const;
+
   Shared& shared_;
   Founding& founding_;
   Doubts& doubts_;
@@ -67,8 +77,9 @@ class JournalContent {
   Learner& learner_;
   Violations& violations_;
   RoundNum replayed_mark_;
+  std::optional<KnownLoss> loss_;
 
-  SYNOD_RECORDED(replayed_mark_);
+  SYNOD_RECORDED(replayed_mark_, loss_);
 };
 
 }  // namespace synod::protocol

@@ -34,6 +34,7 @@ Replica::Replica(const ReplicaOptions& options, StateMachine& state, Voter& vote
           options, recorder_ ? recorder_->state() : state, recorder_ ? recorder_->voter() : voter,
           std::move(recovered), now)) {}
 Replica::~Replica() = default;
+void Replica::replay(Timestamp now, RecordPart part) { implementation_->replay(now, part); }
 void Replica::step(Timestamp now, Input input) {
   if (recorder_) return recorder_->step(*implementation_, now, std::move(input));
   implementation_->step(now, std::move(input));
@@ -120,7 +121,12 @@ Replica::Implementation::Implementation(const ReplicaOptions& options, StateMach
                    lease_, settle_requests_) {
   shared_.versions = state.versions();
   learner_.set_version(shared_.versions.newest);
-  replay(std::move(recovered));
+  begin_replay(recovered);
+  replay(now, {.records = std::move(recovered.records), .is_last = !recovered.has_more_records});
+}
+
+// The replay has ended, and the node has sent nothing yet.
+void Replica::Implementation::start() {
   begin_doubts();
   fetcher_.heard();
   founding_.start();
@@ -171,6 +177,7 @@ void Replica::Implementation::settle() {
   pass_time();
   if (campaign_planner_.decide(leader())) candidate_.campaign();
   read_server_.settle(leader());
+  repair_.settle();
   propose();
   settle_requests_.ask(leader());
   if (!shared_.is_shut_down) snapshots_.settle();

@@ -12,8 +12,11 @@ PeerReport Replica::Implementation::report() const {
   const CoordNum campaign = election_.is_running() ? election_.coord() : CoordNum();
   const Leader& leader = leadership_.view();
   return {
-      // A passive node without its state must not seem to know nothing (Assurances::lost).
-      .applied = may_vote() ? learner_.applied() : learner_.settled_to(),
+      // A passive node without its state, or with a floor, must not seem to know nothing
+      // (Assurances::lost).
+      .applied = may_vote()
+                     ? learner_.applied()
+                     : std::max(learner_.settled_to(), participant_.held_before_the_damage()),
       .promised = acceptor_.promised(),
       .leader = leader.coord,
       .trust = proposer_.leads() ? proposer_.trust()

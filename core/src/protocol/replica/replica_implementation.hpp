@@ -49,6 +49,7 @@
 #include "protocol/replica/journal_content.hpp"
 #include "protocol/replica/loss_watch.hpp"
 #include "protocol/replica/read_server.hpp"
+#include "protocol/replica/repair.hpp"
 #include "protocol/replica/vote_server.hpp"
 #include "protocol/shared/electorates.hpp"
 #include "protocol/shared/peers.hpp"
@@ -81,6 +82,7 @@ class Replica::Implementation {
   Implementation(const ReplicaOptions& options, StateMachine& state, Voter& voter,
                  Recovered recovered, Timestamp now);
 
+  void replay(Timestamp now, const RecordPart& part);
   void step(Timestamp now, Input&& input);
   void take_output(Output& output);
   [[nodiscard]] Timestamp now() const { return shared_.now; }
@@ -98,6 +100,7 @@ class Replica::Implementation {
 
  private:
   // replica.cpp: inputs.
+  void start();
   void on(const Deliver& deliver);
   void on(Append&& append) { intake_.take(std::move(append), standing_, ejected_); }
   void on(const FetchRange& range);
@@ -168,7 +171,8 @@ class Replica::Implementation {
   void on(From from, const TimeQuery& query);
   void on(From from, const TimeAnswer& answer);
   void pass_time();
-  void replay(Recovered recovered);
+  void begin_replay(const Recovered& recovered);
+  void end_replay();
 
   // replica_snapshots.cpp: taking, sending and installing snapshots.
   void on(const TakeSnapshot& /*take*/) { snapshots_.want(); }
@@ -263,6 +267,7 @@ class Replica::Implementation {
   CampaignPlanner campaign_planner_;
   VoteServer vote_server_;
   ReadServer read_server_;
+  Repair repair_{shared_, learner_, fetcher_, settle_requests_, snapshots_};
   Witness witness_{shared_.options.limits, electorates_, shared_.assurances};
   VersionSurvey survey_{shared_, electorates_};
 
@@ -281,7 +286,7 @@ class Replica::Implementation {
                  sources_, doorkeeper_, greeter_, beats_, settle_requests_, backlog_, losses_,
                  window_, commits_, own_votes_, intake_, fetch_server_, candidate_,
                  campaign_planner_, vote_server_, read_server_, witness_, survey_, standing_,
-                 ejected_, checked_promise_, checked_applied_);
+                 ejected_, checked_promise_, checked_applied_, repair_);
 };
 
 }  // namespace synod::protocol

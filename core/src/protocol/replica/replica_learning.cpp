@@ -142,24 +142,48 @@ void Replica::Implementation::pass_time() {
 
 // --- Reading a journal back.
 
-void Replica::Implementation::replay(Recovered recovered) {
+void Replica::Implementation::begin_replay(const Recovered& recovered) {
   learner_.begin_replay();
   journal_.replay_genesis(recovered.records);
   if (const GenesisMap* const map = founding_.complete_map()) {
     cluster_id_ = identity_of(shared_.options.cluster, *map);
   }
   if (recovered.snapshot.has_value()) install(*recovered.snapshot);
-  if (violations_.any()) return;
-  journal_.replay(recovered.records);
+  if (!recovered.loss.has_value()) return;
+  if (recovered.loss->snapshot > RoundNum(0)) {
+    found();  // The initial state names the members that the node can ask.
+    ejected_ = "the node has lost its snapshot";
+  }
+  journal_.expect(*recovered.loss);
+  repair_.begin();
+}
+
+void Replica::Implementation::replay(Timestamp now, const RecordPart& part) {
+  shared_.now = now;
+  if (part.follows_hole) journal_.skip_hole();
+  if (!violations_.any()) journal_.replay(part.records);
+  if (part.is_last) {
+    if (!violations_.any()) end_replay();
+    return start();
+  }
+  // found() must know whether the node has applied rounds of its own.
+  if (violations_.any() || journal_.replayed_mark() == RoundNum(0)) return;
+  found();
+  if (!violations_.any()) apply_ready();
+  learner_.forget_replayed(journal_.replayed_mark());
+}
+
+void Replica::Implementation::end_replay() {
+  journal_.end_replay();
   // The node was stopped after it had saved another node's snapshot, and before the checkpoint:
   // later records depend on that snapshot, and the storage has to know (H19).
-  if (recovered.snapshot.has_value() &&
-      journal_.replayed_mark() < recovered.snapshot->saved.round) {
-    snapshots_.want_checkpoint(recovered.snapshot->saved.round);
+  const std::optional<SnapshotName>& saved = snapshots_.saver().saved();
+  if (saved.has_value() && journal_.replayed_mark() < saved->round) {
+    snapshots_.want_checkpoint(saved->round);
   }
   found();
   if (!violations_.any()) apply_ready();
-  learner_.saw(std::max(learner_.applied(), acceptor_.accepted_end().previous()));
+  learner_.saw(std::max({learner_.applied(), acceptor_.accepted_end().previous(), shared_.floor}));
   learner_.end_replay();
   acceptor_.end_replay();
   lease_.spend(acceptor_.promised());

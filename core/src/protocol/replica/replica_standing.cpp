@@ -37,6 +37,7 @@ std::string Replica::Implementation::participation_detail() const {
   if (!doubts_.detail().empty()) return doubts_.detail();
   if (ejected_.empty()) return participant_.detail();
   if (snapshots_.is_loading()) return ejected_;
+  if (learner_.is_below_floor()) return ejected_ + "; " + participant_.detail();
   return ejected_ +
          ". It waits for the state of another node. If no other node is as far, restart this one: "
          "it then reads its own journal";
@@ -77,6 +78,7 @@ ReplicaView Replica::Implementation::view() const {
       static_cast<std::uint64_t>(std::max(losses_.memories().further_losses(), 0));
   view.sessions = learner_.origins().sessions().count;
   view.log_digest = learner_.digest();
+  if (learner_.is_below_floor()) view.floor = shared_.floor;
   view.snapshots = snapshots_.status();
   view.snapshots.rate_max = proposer_.rate_max();
   return view;

@@ -169,8 +169,10 @@ struct Shared {
   Pace pace;
   Assurances assurances;
   bool is_shut_down = false;  // The node gets no turn after this one.
+  // The journal may have lost this node's votes up to this round (ADR 49). Only the replay sets it.
+  RoundNum floor;
 
-  SYNOD_RECORDED(options, versions, now, prng, outbox, pace, assurances, is_shut_down);
+  SYNOD_RECORDED(options, versions, now, prng, outbox, pace, assurances, is_shut_down, floor);
 };
 
 }  // namespace synod::protocol

@@ -57,9 +57,11 @@ void SnapshotKeeper::on(NodeId from, const SnapshotRequest& request) {
   if (sender_.on(from, request)) is_wanted_ = true;
 }
 
-// An earlier snapshot leaves this node where it is, or takes it back.
+// An earlier snapshot leaves this node where it is, or takes it back. One below the floor could get
+// no checkpoint, which another node's snapshot needs at once (H19).
 RoundNum SnapshotKeeper::useful_from() const {
-  return learner_.has_state() ? learner_.applied().next() : learner_.applied();
+  return std::max(learner_.has_state() ? learner_.applied().next() : learner_.applied(),
+                  shared_.floor);
 }
 
 // H18: a snapshot is installed once it is saved. The records above it are of no use without it.
@@ -107,6 +109,8 @@ void SnapshotKeeper::give(SnapshotPtr snapshot) {
 }
 
 std::optional<RoundNum> SnapshotKeeper::take_due_checkpoint() {
+  // It would lack the lost votes, and the next start would no longer find the hole.
+  if (checkpoint_wanted_ < shared_.floor) checkpoint_wanted_.reset();
   if (checkpoint_wanted_.has_value()) checkpoint_round_ = *checkpoint_wanted_;
   return std::exchange(checkpoint_wanted_, std::nullopt);
 }

@@ -11,7 +11,7 @@ namespace synod::protocol {
 void SnapshotReceiver::begin(NodeId sender, RoundNum round) {
   if (saver_.lacks_space()) return end();
   sender == this->sender() ? release_saver() : end();
-  transfer_ = Transfer{sender, {{round}}};
+  transfer_ = Transfer{sender, {{std::max(round, shared_.floor)}}};
   window_ = 1;
   wait_ = shared_.options.retransmit_after;
   tell_at_ = shared_.now.after(shared_.beat());

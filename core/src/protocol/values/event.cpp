@@ -41,6 +41,8 @@ std::string_view to_string(PassiveReason reason) {
       return "not-member";
     case PassiveReason::kStorage:
       return "storage";
+    case PassiveReason::kRepairing:
+      return "repairing";
   }
   return "unknown";
 }

@@ -163,7 +163,11 @@ void Simulation::demand_standstill() {
   core_ = ~NodeSet{0};
   heal();
   unrecoverable_ = nemesis_->unrecoverable();
-  if (unrecoverable_.empty()) return demand_liveness();
+  if (unrecoverable_.empty()) {
+    unrecoverable_ = await_repairs();
+    if (unrecoverable_.empty()) demand_liveness();
+    return;
+  }
   // If membership changes were under way, only some of the nodes may be beyond recovery.
   stands_still_ = !plan_.faults.has_any(Fault::kJoin, Fault::kWindow);
   // With flexible quorums, a leader that still has its mandate needs no phase-1 quorum.

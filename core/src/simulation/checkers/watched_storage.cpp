@@ -6,8 +6,8 @@
 
 namespace synod::simulation {
 
-void WatchedStorage::load(LoadDone done) {
-  storage_.load([this, done = std::move(done)](absl::StatusOr<Loaded> loaded) mutable {
+LoadDone WatchedStorage::watched(LoadDone done) {
+  return [this, done = std::move(done)](absl::StatusOr<Loaded> loaded) mutable {
     if (loaded.ok() && loaded->memory == MemoryKind::kIntact && !loaded->records.empty()) {
       const auto* identity = std::get_if<IdentityRecord>(&loaded->records.front());
       if (identity != nullptr) incarnation_ = identity->incarnation;
@@ -16,14 +16,34 @@ void WatchedStorage::load(LoadDone done) {
         checker_.on_state_loaded(process_);
         checker_.on_installed(process_, loaded->snapshot->round);
       }
-      checker_.on_loaded(node_, incarnation_, loaded->records);
-      const std::string waste = space_.check_start(*loaded);
-      if (!waste.empty()) checker_.violation("I22", "node " + to_string(node_) + waste);
+      loaded->has_more_records ? void(loading_ = *loaded) : check_start(*loaded);
     }
-    if (loaded.ok()) on_memory_(loaded->memory);
+    if (loaded.ok()) on_memory_(loaded->memory, loaded->loss.has_value());
     if (tell_) end(loaded.status(), "loading");
     done(std::move(loaded));
+  };
+}
+
+void WatchedStorage::read_records(RecordPartDone done) {
+  storage_.read_records([this, done = std::move(done)](absl::StatusOr<RecordPart> part) mutable {
+    if (tell_) end(part.status(), "loading");
+    if (!part.ok()) return done(std::move(part));
+    // The node applies each part at once, and its write may never have been reported.
+    for (const Record& record : part->records) {
+      checker_.on_durable(node_, incarnation_, record, /*rewritten=*/true);
+      loading_.records.push_back(record);
+    }
+    if (part->is_last) check_start(std::exchange(loading_, {}));
+    done(std::move(part));
   });
+}
+
+void WatchedStorage::check_start(const Loaded& loaded) {
+  checker_.on_loaded(node_, incarnation_, loaded.records);
+  const std::string waste = space_.check_start(loaded);
+  // A start keeps damaged files as they are.
+  if (waste.empty() || loaded.loss.has_value()) return;
+  checker_.violation("I22", "node " + to_string(node_) + waste);
 }
 
 // Shows each vote twice: while no node counts it, and once it is durable.

@@ -18,8 +18,8 @@ class WatchedStorage final : public Storage {
   // Receives a moment for each call and each answer; may be null.
   using Tell = std::function<void(Moment)>;
 
-  // Receives the kind of memory that a start found.
-  using OnMemory = std::function<void(MemoryKind)>;
+  // Receives the kind of memory that a start found, and whether it has lost entries.
+  using OnMemory = std::function<void(MemoryKind, bool)>;
 
   // The references must outlive this object. Votes count for `node`, applies for `process`.
   WatchedStorage(Storage& storage, Checker& checker, SpaceWatch& space, NodeId node, NodeId process,
@@ -35,7 +35,9 @@ class WatchedStorage final : public Storage {
   // `work` runs once the next write is durable.
   void on_first_durable(std::function<void()> work) { on_first_durable_ = std::move(work); }
 
-  void load(LoadDone done) override;
+  void load(LoadDone done) override { storage_.load(watched(std::move(done))); }
+  void load_in_parts(LoadDone done) override { storage_.load_in_parts(watched(std::move(done))); }
+  void read_records(RecordPartDone done) override;
   [[nodiscard]] WriteStart write(const WriteBatch& batch, WriteDone done) override;
   void save(const SnapshotPart& part, WriteDone done) override;
   void read(const SnapshotRange& range, SnapshotReadDone done) override {
@@ -50,6 +52,9 @@ class WatchedStorage final : public Storage {
   // keep_violation() is not passed on: the checker hears of each violation, and does not forget it.
 
  private:
+  [[nodiscard]] LoadDone watched(LoadDone done);
+  // Requires: `loaded` has all records.
+  void check_start(const Loaded& loaded);
   void written(const WriteBatch& batch);
   void note(const absl::Status& status);
   void begin(const WriteBatch& batch) const;
@@ -62,6 +67,7 @@ class WatchedStorage final : public Storage {
   NodeId node_;
   NodeId process_;
   Incarnation incarnation_;
+  Loaded loading_;  // With the parts so far.
   Tell tell_;
   OnMemory on_memory_;
   std::function<void()> on_first_durable_;

@@ -6,6 +6,7 @@
 #include <functional>
 #include <iterator>
 #include <numeric>
+#include <optional>
 #include <vector>
 
 #include "journal/format.hpp"
@@ -16,15 +17,17 @@ namespace {
 
 using journal_format::Owner;
 
-bool snapshot_is_there(const SimulatedDisk::Image& image, const Owner& owner,
-                       const journal_format::Scan& scan) {
-  const RoundNum needed = scan.checkpoint_round();
-  if (needed == RoundNum(0)) return true;
-  return std::ranges::any_of(image, [&](const auto& file) {
-    const auto round = journal_format::snapshot_round(file.first);
-    return round.has_value() && *round >= needed &&
-           journal_format::read_snapshot(owner, scan.incarnation(), *round, file.second).ok();
-  });
+// The one that a start would load.
+std::optional<RoundNum> usable_snapshot(const SimulatedDisk::Image& image, const Owner& owner,
+                                        const journal_format::Scan& scan) {
+  for (auto file = image.rbegin(); file != image.rend(); ++file) {
+    const auto round = journal_format::snapshot_round(file->first);
+    if (round.has_value() && *round >= scan.checkpoint_round() &&
+        journal_format::read_snapshot(owner, scan.incarnation(), *round, file->second).ok()) {
+      return round;
+    }
+  }
+  return std::nullopt;
 }
 
 // The next checkpoint depends on the newest snapshot, even if no start reads it.
@@ -67,7 +70,7 @@ std::uint64_t used_bytes(const Bytes& content) {
 
 DiskVerdict audit(const SimulatedDisk::Image& image, NodeId node) {
   const Owner owner{ClusterId::of("simulated"), node};
-  journal_format::Scan scan(owner);
+  journal_format::Scan scan(owner, {.keeps_records = false, .allows_holes = true});
   const auto mark = image.find(std::string(journal_format::kMarkName));
   if (mark != image.end()) scan.add_mark(mark->second);
   std::uint64_t newest = 0;  // The newest segment in use, where the next batches go.
@@ -77,15 +80,20 @@ DiskVerdict audit(const SimulatedDisk::Image& image, NodeId node) {
     scan.add_segment(*sequence, content);
     if (used_bytes(content) > 0) newest = std::max(newest, *sequence);
   }
+  scan.finish();
   DiskVerdict verdict;
   verdict.last = scan.last();
-  verdict.sound = scan.status().ok() && !scan.empty() && !scan.damaged() &&
-                  snapshot_is_there(image, owner, scan);
+  if (!scan.status().ok() || scan.empty() || scan.damaged()) return verdict;
+  const std::optional<RoundNum> snapshot = usable_snapshot(image, owner, scan);
+  if (snapshot.has_value()) scan.begin_after(*snapshot);
+  verdict.sound = scan.chain().holes().empty() &&
+                  (snapshot.has_value() || scan.checkpoint_round() == RoundNum(0));
+  verdict.repairs = !verdict.sound && scan.knows_its_loss();
   verdict.whole = verdict.sound && newest_snapshot_is_sound(image, owner, scan.incarnation()) &&
-                  scan.batches().back().header.segment == newest;
-  if (verdict.sound) {
+                  scan.last_batch().header.segment == newest;
+  if (verdict.is_kept()) {
     verdict.incarnation = scan.incarnation();
-    verdict.segment = scan.batches().back().header.segment;
+    verdict.segment = scan.last_batch().header.segment;
   }
   return verdict;
 }
@@ -93,12 +101,12 @@ DiskVerdict audit(const SimulatedDisk::Image& image, NodeId node) {
 DiskVerdict audit_damaged(const DiskVerdict& before, const SimulatedDisk::Image& image,
                           NodeId node) {
   const DiskVerdict found = audit(image, node);
-  return before.sound && found.incarnation != before.incarnation ? DiskVerdict{} : found;
+  return before.is_kept() && found.incarnation != before.incarnation ? DiskVerdict{} : found;
 }
 
 bool is_noticed(const DiskVerdict& before, const DiskVerdict& after) {
-  if (!before.sound) return !after.sound;
-  return !after.sound || after.last == before.last;
+  if (!after.is_kept()) return true;
+  return before.is_kept() && after.last == before.last && (before.sound || !after.sound);
 }
 
 Damage draw_rot(Prng& prng, const SimulatedDisk::Image& image, std::uint64_t bytes_max) {

@@ -14,9 +14,11 @@ namespace synod::simulation {
 struct DiskVerdict {
   bool sound = false;         // The memory is intact; otherwise it is damaged, or there is none.
   bool whole = false;         // The newest snapshot and segment are intact too.
+  bool repairs = false;       // It is not sound, but the node keeps it and fetches what it lost.
   std::uint64_t last = 0;     // The last batch that it holds,
   std::uint64_t segment = 0;  // and in which segment.
-  Incarnation incarnation;    // The memory's incarnation, if it is sound.
+  Incarnation incarnation;    // The memory's incarnation, if it is kept.
+  [[nodiscard]] bool is_kept() const { return sound || repairs; }
   friend bool operator==(const DiskVerdict&, const DiskVerdict&) = default;
 };
 

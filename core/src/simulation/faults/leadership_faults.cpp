@@ -53,16 +53,19 @@ class LeadershipFaults final : public FaultFamily {
     if (asked.ready() && !asked.paused()) asked.transfer_leadership(successor);
   }
 
-  // The operator waits a moment for the process to end, and then kills it.
+  // The operator waits a moment for the process to end, and otherwise kills it.
   void stop_cleanly(SimulatedNode& node) {
     if (!node.ready() || node.paused() || node.shuts_down()) return;
     stage_.count(Fault::kCleanStop);
-    node.shut_down([] {});
-    stage_.certainly_later(std::chrono::milliseconds(100), [this, &node, life = node.lives()] {
-      if (!node.up() || node.lives() != life) return;
-      stage_.kill(node);
-      stage_.on ? stage_.start_later(node) : FaultStage::start(node);
-    });
+    const auto has_stopped = std::make_shared<bool>(false);
+    node.shut_down([has_stopped] { *has_stopped = true; });
+    stage_.certainly_later(std::chrono::milliseconds(100),
+                           [this, &node, has_stopped, life = node.lives()] {
+                             if (!node.up() || node.lives() != life) return;
+                             *has_stopped ? node.end_process() : node.kill();
+                             stage_.workload.node_died(node.id());
+                             stage_.on ? stage_.start_later(node) : FaultStage::start(node);
+                           });
   }
 };
 

@@ -1,0 +1,45 @@
+// Judges a cluster in which too many journals have lost entries for the others to form a quorum.
+#include <algorithm>
+#include <utility>
+
+#include "simulation/simulation.hpp"
+
+namespace synod::simulation {
+namespace {
+
+// As long as it may take to get a snapshot.
+constexpr std::int64_t kRepairTimeouts = 200;
+
+}  // namespace
+
+std::string Simulation::await_repairs() {
+  const auto is_whole = [](const auto& node) {
+    return node->in_service() && node->ready() && node->view().floor == RoundNum(0);
+  };
+  const auto are_whole = [&] {
+    return std::ranges::all_of(
+        nodes_, [&](const auto& node) { return !node->in_service() || is_whole(node); });
+  };
+  for (std::uint64_t least = ~std::uint64_t{0}; behind() < least;) {
+    least = behind();
+    if (run_until(patience(kRepairTimeouts), are_whole)) return {};
+  }
+  Checker::Memories memories;
+  RoundNum furthest;
+  for (const auto& node : nodes_) {
+    if (is_whole(node)) memories[node->id()] = node->memory();
+    if (!node->in_service()) continue;
+    if (!node->ready()) return {};
+    if (node->has_state()) furthest = std::max(furthest, node->applied());
+  }
+  const auto has_source = [&](const auto& node) {
+    return node->in_service() && !is_whole(node) && node->view().floor <= furthest;
+  };
+  if (world_.checker.can_carry_on(memories)) return {};
+  if (std::ranges::any_of(nodes_, has_source)) {
+    world_.checker.violation("I16", "a node does not fetch what it has lost: " + standings());
+  }
+  return "too many nodes lack entries that no node has applied";
+}
+
+}  // namespace synod::simulation
