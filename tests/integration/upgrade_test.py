@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""From format 6 to format 7, with real processes."""
+"""From format 6 to the newest one, with real processes. tests/released begins at format 7."""
 import os
 import pathlib
 import shutil
@@ -28,14 +28,14 @@ class LongOldFiles(unittest.TestCase):
         self.assertEqual(cluster.synod(1, "recover", "old", "--into", node.directory)["exit"], 0)
         node.start(*cluster.options_of(node))
         cluster.shell("synod --admin 1.sock wait")
-        self.assertEqual(cluster.synod(1, "versions")["text"], "version=6/0 node1=7/0")
+        self.assertEqual(cluster.synod(1, "versions")["text"], "version=6/0 node1=8/0")
         self.assertEqual(snapshot_format(cluster, 1), 6)
-        self.assertEqual(cluster.synod(1, "upgrade")["version"], "7/0")
-        self.assertEqual(snapshot_format(cluster, 1), 7)
+        self.assertEqual(cluster.synod(1, "upgrade")["version"], "8/0")
+        self.assertEqual(snapshot_format(cluster, 1), 8)
         node.kill()
         node.start(*cluster.options_of(node))
         self.assertRegex(cluster.settle("value"), r"^ok \D*15\b")
-        self.assertEqual(node.status()["version"], "7/0")
+        self.assertEqual(node.status()["version"], "8/0")
 
 
 class OldProgram(unittest.TestCase):
@@ -67,7 +67,7 @@ class OldProgram(unittest.TestCase):
         self.restart(self.old, 3, wipe=True)
         self.restart(self.old, 2, 1)
         self.restart(PROGRAM, 1, 2, 3)
-        self.assertEqual(self.cluster.synod(2, "upgrade")["version"], "7/0")
+        self.assertEqual(self.cluster.synod(2, "upgrade")["version"], "8/0")
         self.restart(PROGRAM, 3)
         self.cluster[3].stop()
         self.cluster.program = self.old

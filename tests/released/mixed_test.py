@@ -4,7 +4,7 @@ import pathlib
 import re
 import shutil
 
-from case import COMMIT, ROOT, WORK, Case, fetch, free_ports, local, multicast_group, path_of
+from case import COMMIT, PATIENCE, ROOT, WORK, Case, fetch, free_ports, local, multicast_group, path_of
 
 NEW = path_of("synod-calculator")
 
@@ -88,6 +88,15 @@ class MixedCluster(OldCalculator):
                 self.assertEqual(self.calculate(program, number, "add", 1, "value"), f"{self.sum}\n" * 2)
             self.until_ok(number, "ask", "verify")
 
+    def expect_version(self, version):
+        for number in self.nodes:
+            self.calculate(NEW, number, "value")  # The node catches up for this read.
+            self.assertEqual(self.synod("--admin", f"{number}.sock", "status")["version"], version)
+
+    def has_installed_a_snapshot(self, number):
+        installed = r'(?m)^synod_snapshots_total\{.*outcome="installed".*\} [1-9]'
+        return re.search(installed, fetch(self.monitors[number], "/metrics")[2])
+
     def lose_disk(self, number, program):
         """The other two nodes have one program, so the snapshot comes from that one."""
         self.nodes[number].close()
@@ -99,21 +108,54 @@ class MixedCluster(OldCalculator):
             self.nodes[each].close()  # Until it restarts, a node keeps the entries below its snapshot in memory.
             self.start_node(each, self.nodes[each].args[0])
         self.replace(number, program)
-        installed = r'(?m)^synod_snapshots_total\{.*outcome="installed".*\} [1-9]'
-        self.wait("a snapshot is installed", lambda: re.search(installed, fetch(self.monitors[number], "/metrics")[2]))
+        self.wait("a snapshot is installed", lambda: self.has_installed_a_snapshot(number))
         self.assertEqual(self.calculate(program, number, "value", "stale"), f"{self.sum}\n")
 
     def test_an_upgrade_node_by_node(self):
         self.found(NEW, self.old, self.old)
+        self.expect_version("7/0")
         self.serve_under(1)
         self.serve_under(2)
         self.lose_disk(1, NEW)
         self.replace(2, NEW)
+        for number in (1, 3):
+            refusal = self.synod("--admin", f"{number}.sock", "upgrade", status=1)["text"]
+            self.assertIn("the cluster stays at version 7/0: node 3 supports only 7/0.", refusal)
         self.serve_under(3)
         self.lose_disk(3, self.old)
         self.serve_under(2)
         self.replace(3, NEW)
         self.serve_under(3)
+        self.go_back(1)
+        self.replace(1, NEW)
+        self.upgrade()
+        self.serve_under(1)
+
+    def go_back(self, number):
+        """The old program continues with a snapshot and a log that the new one wrote, and keeps its memory."""
+        def memory():
+            return self.synod("--admin", f"{number}.sock", "status")["incarnation"]
+
+        before = memory()
+        self.synod("--admin", f"{number}.sock", "snapshot")
+        self.serve()
+        self.replace(number, self.old)
+        self.assertEqual(memory(), before)
+        self.assertEqual(self.calculate(self.old, number, "value"), f"{self.sum}\n")
+        self.assertFalse(self.has_installed_a_snapshot(number))
+        self.expect_version("7/0")
+
+    def upgrade(self):
+        """After it the old program stops at a node's directory, and the new one continues there."""
+        self.assertEqual(self.synod("--admin", "2.sock", "upgrade")["version"], "8/0")
+        self.expect_version("8/0")
+        self.synod("--admin", "3.sock", "snapshot")
+        self.nodes[3].close()
+        self.start_node(3, self.old)
+        self.assertNotEqual(self.nodes[3].wait(PATIENCE), 0, self.nodes[3].output())
+        print(self.nodes[3].output())
+        self.replace(3, NEW)
+        self.expect_version("8/0")
 
     def test_over_tls(self):
         for words in (("init", "certs", "mixed"), ("node", "certs", 1, 2, 3), ("user", "certs", "ann")):
@@ -127,5 +169,6 @@ class MixedCluster(OldCalculator):
         self.addresses = dict.fromkeys(self.peers, f"{multicast_group(self.peers[1])}:{self.peers[1]}")
         self.node_options = ("--transport", "multicast", "--interface", "127.0.0.1")
         self.found(self.old, NEW, NEW)
+        self.expect_version("7/0")
         self.serve_under(1)
         self.serve_under(2)

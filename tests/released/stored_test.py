@@ -23,12 +23,15 @@ class Opening:
         self.serve(self.expected["contents"] + self.expected["identity"])
 
     def serve(self, answers):
-        """The old contents are there, and so is a new write after kill -9."""
+        """The old contents are there, and so is a new write after an upgrade and kill -9."""
         service = self.kind(self)
         service.start()
         self.compare(service, answers)
         write, *later = self.expected["then"]
         self.compare(service, [write])
+        if service.has_backups:  # The chat has no admin port.
+            self.assertEqual(service.admin("versions")["text"], "version=7/0 node1=8/0")
+            self.assertEqual(service.admin("upgrade")["version"], "8/0")
         service.process.close()
         service.start()
         self.compare(service, later)

@@ -1,5 +1,5 @@
 // A careless operator restarts nodes with the new program or the old one, and asks for the upgrade
-// at any moment. The old program is the present one, limited to its oldest version.
+// at any moment. The old program is the present one, limited to an earlier version.
 #include <synod/status.hpp>
 
 #include "simulation/faults/fault_family.hpp"
@@ -8,6 +8,8 @@
 namespace synod::simulation {
 namespace {
 
+constexpr std::uint8_t kFormatBefore = kNewestFormat - 1;
+
 class UpgradeFaults final : public FaultFamily {
  public:
   using FaultFamily::FaultFamily;
@@ -15,6 +17,7 @@ class UpgradeFaults final : public FaultFamily {
   void before_founding() override {
     if (!stage_.plan.faults.has(Fault::kUpgrade)) return;
     if (!brings_its_own_state(stage_.world.options)) stage_.workload.use_new_entries();
+    old_format_ = stage_.prng.chance(0.75) ? kFormatBefore : kOldestFormat;
     stage_.world.program = [this](NodeId node, VersionRange own) { return program_of(node, own); };
   }
 
@@ -60,7 +63,8 @@ class UpgradeFaults final : public FaultFamily {
       ran_new_ |= set_of(node);
       return own;
     }
-    return {own.oldest, own.oldest.state == 0 ? own.oldest : Version{.state = own.oldest.state}};
+    // Format 6 has no version for the state.
+    return {own.oldest, {own.oldest.state == 0 ? old_format_ : kFormatBefore, own.oldest.state}};
   }
 
   void act_later() {
@@ -103,6 +107,7 @@ class UpgradeFaults final : public FaultFamily {
     stage_.world.checker.violation("I23", "node " + to_string(node) + what);
   }
 
+  std::uint8_t old_format_ = kOldestFormat;
   Version newest_;
   NodeSet new_ = 0;  // These get the new program at their next start.
   NodeSet ran_new_ = 0;
