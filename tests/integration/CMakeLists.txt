@@ -113,7 +113,7 @@ if(TARGET synod-calculator)
     synod_add_integration_tests(live_page_test CASES LongLivePage ENVIRONMENT ${programs})
     synod_add_integration_tests(names_test CASES LongNames ENVIRONMENT ${programs})
     synod_add_integration_tests(replay_test CASES LongReplay ENVIRONMENT ${programs})
-    synod_add_integration_tests(upgrade_test CASES LongOldFiles ENVIRONMENT ${programs})
+    synod_add_integration_tests(upgrade_test CASES LongOldFiles LongRemoval ENVIRONMENT ${programs})
     synod_add_integration_tests(tls_test CASES LongRefusals LongRenewal ENVIRONMENT ${programs})
   endif()
   synod_add_integration_tests(run_script_test

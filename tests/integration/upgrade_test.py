@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""From format 6 to the newest one, with real processes. tests/released begins at format 7."""
+"""Upgrades of real processes. Those from format 7 are in tests/released."""
 import os
 import pathlib
 import shutil
@@ -36,6 +36,16 @@ class LongOldFiles(unittest.TestCase):
         node.start(*cluster.options_of(node))
         self.assertRegex(cluster.settle("value"), r"^ok \D*15\b")
         self.assertEqual(node.status()["version"], "8/0")
+
+
+class LongRemoval(unittest.TestCase):
+    def test_a_quiet_cluster_does_not_ask_a_removed_node(self):
+        cluster = self.enterContext(AdminCluster())
+        cluster[3].kill()
+        cluster.settle("add 1")
+        cluster.shell("export SYNOD_ADMIN=1.sock; synod members remove 3; synod wait")
+        for command in ("versions", "upgrade"):
+            self.assertEqual(cluster.synod(1, command)["text"], "version=8/0 node1=8/0 node2=8/0")
 
 
 class OldProgram(unittest.TestCase):

@@ -10,7 +10,7 @@ namespace synod::protocol {
 
 void Beats::send(const PeerReport& report, bool leads) {
   Beat beat{static_cast<std::uint64_t>(shared_.now.microseconds()), report, {}};
-  std::vector<NodeId> members = electorates_.members_known();
+  std::vector<NodeId> members = electorates_.members_left();
   const bool is_member = std::erase(members, shared_.options.id) > 0;
   if (leads) {
     // A follower that has not yet echoed a new leader sends its own beats only so often.

@@ -12,7 +12,8 @@
 
 namespace synod::protocol {
 
-// The members of all known rounds, or the founders until there are any, and the listed peers.
+// The members of all known rounds that are not applied, or the founders until there are any, and
+// the listed peers.
 class Sources {
  public:
   Sources(const Shared& shared, const StateMachine& state, const Electorates& electorates)
@@ -26,7 +27,7 @@ class Sources {
     }
     return all_;
   }
-  // Whether `id` is in all(), or has an admitted incarnation.
+  // Whether `id` is in all(), has an admitted incarnation, or is a member in a known round.
   [[nodiscard]] bool knows(NodeId id);
 
  private:

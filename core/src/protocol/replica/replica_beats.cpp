@@ -136,7 +136,7 @@ void Replica::Implementation::hand_over(NodeId successor, AppendErrorKind kind) 
   if (coord == CoordNum() || successor == NodeId()) return;
   SYNOD_MARK("replica.hands-over");
   election_.stop();
-  std::vector<NodeId> members = electorates_.members_known();
+  std::vector<NodeId> members = electorates_.members_left();
   std::erase(members, shared_.options.id);
   shared_.outbox.send(std::move(members), HandOver{coord, successor});
 }

@@ -48,6 +48,7 @@ void Electorates::restart(RoundNum round, const MembershipContent& content) {
   }
   changes_ = content.changes;
   epochs_.clear();
+  is_first_epoch_applied_ = false;
   wanted_.reset();
   refusal_.clear();
   wishes_ = content.wishes;
@@ -214,9 +215,15 @@ std::vector<NodeId> Electorates::acceptors_from(RoundNum round) const {
   return acceptors;
 }
 
-std::vector<NodeId> Electorates::members_known() const {
+std::vector<NodeId> Electorates::members_known() const { return members_of(epochs_); }
+
+std::vector<NodeId> Electorates::members_left() const {
+  return members_of(std::span(epochs_).subspan(is_first_epoch_applied_ ? 1 : 0));
+}
+
+std::vector<NodeId> Electorates::members_of(std::span<const Epoch> epochs) {
   std::vector<NodeId> members;
-  for (const Epoch& epoch : epochs_) {
+  for (const Epoch& epoch : epochs) {
     for (const NodeId id : epoch.electorate->members()) {
       add_once(members, id);
     }
@@ -287,6 +294,8 @@ void Electorates::forget_below(RoundNum applied) {
     epochs_.erase(epochs_.begin());
     ++version_;
   }
+  const bool is_applied = epochs_.size() > 1 && epochs_[1].from == applied.next();
+  if (std::exchange(is_first_epoch_applied_, is_applied) != is_applied) ++version_;
 }
 
 }  // namespace synod::protocol

@@ -4,6 +4,7 @@
 
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <utility>
 #include <vector>
@@ -121,6 +122,9 @@ class Electorates {
   [[nodiscard]] std::uint64_t version() const { return version_; }
   // Every member of any known round.
   [[nodiscard]] std::vector<NodeId> members_known() const;
+  // The same without those that have no round above the last applied one. A quiet cluster rests
+  // right before a change, so it must not call or wait for all of members_known().
+  [[nodiscard]] std::vector<NodeId> members_left() const;
   // The rounds above `round` at which the electorate changes, as far as is known.
   [[nodiscard]] std::vector<RoundNum> starts_above(RoundNum round) const;
 
@@ -154,6 +158,7 @@ class Electorates {
 
   // Null if the genesis map says which memory counts.
   [[nodiscard]] const IncarnationChange* change_in_force(NodeId node, RoundNum round) const;
+  [[nodiscard]] static std::vector<NodeId> members_of(std::span<const Epoch> epochs);
   [[nodiscard]] bool changes_at(RoundNum round) const;
   [[nodiscard]] const std::shared_ptr<const Cluster>& newest_cluster() const;
   void set_memory(const IncarnationChange& change, RoundNum chosen_in);
@@ -172,9 +177,11 @@ class Electorates {
   bool restarted_ = false;  // The snapshot has already counted the state's next wish.
   std::vector<ClusterChanged> news_;
   std::vector<IncarnationChange> memory_news_;
+  bool is_first_epoch_applied_ = false;  // All its rounds are, and none of the next one.
 
   SYNOD_RECORDED(genesis_, genesis_cluster_, first_cluster_, changes_, epochs_, known_to_, version_,
-                 wanted_, refusal_, wishes_, restarted_, news_, memory_news_);
+                 wanted_, refusal_, wishes_, restarted_, news_, memory_news_,
+                 is_first_epoch_applied_);
 };
 
 }  // namespace synod::protocol
