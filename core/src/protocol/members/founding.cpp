@@ -73,7 +73,7 @@ GenesisMap Founding::gathered() const {
   GenesisMap map;
   map.policy = shared_.options.founders.policy;
   map.origins_max = shared_.options.origins_max;
-  map.version = shared_.versions.newest;
+  map.version = lowered_to_.value_or(shared_.versions.newest);
   for (const Founder& founder : founders_) {
     map.members.push_back({founder.member, founder.differs ? Incarnation(0) : founder.incarnation});
   }
@@ -256,7 +256,17 @@ bool Founding::takes_bid(const Speaker& speaker, const CoordNum& coord, const Ge
   founder->differs = !same_terms(map, terms());
   // So the bid of the founder with the oldest program wins.
   if (!shared_.versions.contains(map.version)) return false;
+  if (!founder->differs) lower_own_bid(map.version);
   return !founder->differs && may_vote();  // The founder asks again.
+}
+
+// An older program ignores the bids of newer ones. If two of these went on outbidding each other,
+// its own number would always be too low.
+void Founding::lower_own_bid(Version heard) {
+  const Version own = lowered_to_.value_or(shared_.versions.newest);
+  if (heard.includes(own)) return;
+  lowered_to_ = {std::min(own.format, heard.format), std::min(own.state, heard.state)};
+  vote_.stop();
 }
 
 void Founding::on(const Speaker& speaker, const GenesisPrepare& prepare) {

@@ -72,6 +72,7 @@ class Founding {
   [[nodiscard]] Founder* voter(const Speaker& speaker);
   [[nodiscard]] bool takes_bid(const Speaker& speaker, const CoordNum& coord,
                                const GenesisMap& map);
+  void lower_own_bid(Version heard);
   void hear_of_a_cluster(const Speaker& speaker, const GenesisNote& note);
   void complete(GenesisMap map);
   void consider();
@@ -92,9 +93,11 @@ class Founding {
   Timestamp ask_at_;
   std::uint32_t attempts_ = 0;
   std::string violation_;
+  std::optional<Version>
+      lowered_to_;  // The oldest version in a bid, if it is below this program's.
 
   SYNOD_RECORDED(founders_, callers_, map_, vote_, search_, is_replacement_, ready_, listens_until_,
-                 ask_at_, attempts_, violation_);
+                 ask_at_, attempts_, violation_, lowered_to_);
 };
 
 }  // namespace synod::protocol
