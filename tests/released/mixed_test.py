@@ -3,10 +3,21 @@ import os
 import pathlib
 import re
 import shutil
+import socket
+import struct
 
 from case import COMMIT, PATIENCE, ROOT, WORK, Case, fetch, free_ports, local, multicast_group, path_of
 
 NEW = path_of("synod-calculator")
+
+
+def crc32c(body):
+    crc = 0xFFFFFFFF
+    for byte in body:
+        crc ^= byte
+        for _ in range(8):
+            crc = crc >> 1 ^ 0x82F63B78 * (crc & 1)
+    return crc ^ 0xFFFFFFFF
 
 
 class OldCalculator(Case):
@@ -115,6 +126,8 @@ class MixedCluster(OldCalculator):
         self.found(NEW, self.old, self.old)
         self.expect_version("7/0")
         self.serve_under(1)
+        self.assertIn(b"needs version 1", self.answer_to_a_query_of_version_1(1))
+        self.assertNotIn(b"needs version", self.answer_to_a_query_of_version_1(2))
         self.serve_under(2)
         self.lose_disk(1, NEW)
         self.replace(2, NEW)
@@ -156,6 +169,16 @@ class MixedCluster(OldCalculator):
         print(self.nodes[3].output())
         self.replace(3, NEW)
         self.expect_version("8/0")
+
+    def answer_to_a_query_of_version_1(self, number):
+        """The calculator has no such query, so these are the bytes of docs/formats/client.md."""
+        request_number = b"\x81" + b"\x80" * 5 + b"\x40"  # 1 + (1 << 48)
+        body = request_number + bytes([0, 0, 1, 2, 0, 0])  # Any cluster, the usual time-out, an empty query.
+        with socket.create_connection(("127.0.0.1", self.clients[number]), PATIENCE) as link, link.makefile("rb") as got:
+            link.sendall(b"\0synod\0\1" + struct.pack("<II", len(body), crc32c(body)) + body)
+            answer = got.read(struct.unpack("<II", got.read(8))[0])
+        self.assertEqual(answer[:len(request_number)], request_number)
+        return answer
 
     def test_over_tls(self):
         for words in (("init", "certs", "mixed"), ("node", "certs", 1, 2, 3), ("user", "certs", "ann")):

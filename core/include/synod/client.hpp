@@ -53,9 +53,11 @@ using Done = absl::AnyInvocable<void(absl::StatusOr<Payload>)>;
 
 [[nodiscard]] ClientCorePtr make(const asio::any_io_executor& executor, ClientOptions options);
 [[nodiscard]] asio::any_io_executor executor_of(const ClientCorePtr& core);
+// `needs` is the version of the state that the entry or the query needs.
 void append(const ClientCorePtr& core, Payload entry, const ClientRequestOptions& options,
-            Done done);
-void ask(const ClientCorePtr& core, Payload query, const ClientRequestOptions& options, Done done);
+            Done done, StateVersion needs = 0);
+void ask(const ClientCorePtr& core, Payload query, const ClientRequestOptions& options, Done done,
+         StateVersion needs = 0);
 void close(const ClientCorePtr& core, absl::AnyInvocable<void(absl::Status)> done);
 
 template <class Value>
@@ -109,16 +111,18 @@ class Client {
     const std::string wrong = append_request::encode<What, S>(request, entry);
     return initiate<Result>(
         token,
-        [](auto handler, const ClientCorePtr& core, Payload bytes, std::string failure,
-           const ClientRequestOptions& how) {
+        [](auto handler, const ClientCorePtr& core, Payload bytes, StateVersion needs,
+           std::string failure, const ClientRequestOptions& how) {
           auto done = bind_handler<Result>(std::move(handler), client_calls::executor_of(core));
           if (!failure.empty()) return done(Result(append_request::invalid(std::move(failure))));
-          client_calls::append(core, std::move(bytes), how,
-                               [done = std::move(done)](absl::StatusOr<Payload> outcome) mutable {
-                                 done(project<What>(std::move(outcome)));
-                               });
+          client_calls::append(
+              core, std::move(bytes), how,
+              [done = std::move(done)](absl::StatusOr<Payload> outcome) mutable {
+                done(project<What>(std::move(outcome)));
+              },
+              needs);
         },
-        core_, std::move(entry.payload), wrong, options);
+        core_, std::move(entry.payload), entry.tag, wrong, options);
   }
   template <class Request, class Token>
   requires ConvertsToEntry<Request, S>
@@ -143,20 +147,26 @@ class Client {
     using Result = absl::StatusOr<Value>;
     refuse_freed_twice<Query, Token, Result>();
     Bytes bytes;
-    const bool encoded = encode_value(query, bytes);
+    StateVersion version = 0;
+    const std::string wrong =
+        encode_value(query, bytes)
+            ? adapter::caught("version_of_query()",
+                              [&] { version = version_needed_by_query<State>(query); })
+            : "the query cannot be serialised";
     return initiate<Result>(
         token,
-        [](auto handler, const ClientCorePtr& core, Payload asked, bool sound,
-           const ClientRequestOptions& how) {
+        [](auto handler, const ClientCorePtr& core, Payload asked, StateVersion needs,
+           std::string failure, const ClientRequestOptions& how) {
           auto done = bind_handler<Result>(std::move(handler), client_calls::executor_of(core));
-          if (!sound)
-            return done(Result(append_request::invalid("the query cannot be serialised")));
-          client_calls::ask(core, std::move(asked), how,
-                            [done = std::move(done)](absl::StatusOr<Payload> answer) mutable {
-                              done(client_calls::decoded<Value>(std::move(answer)));
-                            });
+          if (!failure.empty()) return done(Result(append_request::invalid(std::move(failure))));
+          client_calls::ask(
+              core, std::move(asked), how,
+              [done = std::move(done)](absl::StatusOr<Payload> answer) mutable {
+                done(client_calls::decoded<Value>(std::move(answer)));
+              },
+              needs);
         },
-        core_, Payload::copy_of(bytes), encoded, options);
+        core_, Payload::copy_of(bytes), version, wrong, options);
   }
   template <class State = S, class Query = typename State::Query, class Token>
   requires AnswersQueries<State> && std::same_as < std::remove_cvref_t<Query>,

@@ -8,6 +8,7 @@
 // Without ClientPortOptions::tls, any program that reaches the port may use it.
 #pragma once
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <memory>
@@ -49,7 +50,7 @@ class NodeService final : public ClientService {
   }
   void append(const Payload& bytes, AppendOptions options, Done done) override {
     typename S::Entry entry{};
-    if (std::string wrong = decode_value(bytes.bytes(), entry); !wrong.empty()) {
+    if (std::string wrong = read(bytes, options.needs_version, entry); !wrong.empty()) {
       // Another node may understand it: during an upgrade, for instance.
       return done(append_request::invalid("the entry: " + wrong, options.fate_if_refused()));
     }
@@ -68,9 +69,14 @@ class NodeService final : public ClientService {
   void ask(const Payload& bytes, ReadOptions options, Done done) override {
     if constexpr (AnswersQueries<S>) {
       typename S::Query query{};
-      if (std::string wrong = decode_value(bytes.bytes(), query); !wrong.empty()) {
-        return done(append_request::invalid("the query: " + wrong));
+      std::string wrong = read(bytes, options.needs_version, query);
+      if (wrong.empty()) {
+        wrong = adapter::caught("version_of_query()", [&] {
+          options.needs_version =
+              std::max(options.needs_version, version_needed_by_query<S>(query));
+        });
       }
+      if (!wrong.empty()) return done(append_request::invalid("the query: " + wrong));
       // The port gets each answer at once, so the answers of one turn do not pile up in memory.
       auto on_ready = [adapter = adapter_, query = std::move(query),
                        done = std::move(done)](absl::Status ready) mutable {
@@ -86,6 +92,12 @@ class NodeService final : public ClientService {
   }
 
  private:
+  // Returns what is wrong. Bytes of a later version than this program's stay unread: the node
+  // refuses them, and names the versions.
+  template <class Value>
+  static std::string read(const Payload& bytes, StateVersion needs, Value& value) {
+    return needs > versions_of<S>().newest.state ? "" : decode_value(bytes.bytes(), value);
+  }
   template <class Value>
   static absl::StatusOr<Payload> encoded(const Value& value) {
     Bytes bytes;

@@ -12,6 +12,7 @@
 #include <synod/append.hpp>
 #include <synod/retry.hpp>
 #include <synod/types.hpp>
+#include <synod/version.hpp>
 
 namespace synod {
 
@@ -70,6 +71,9 @@ struct AppendOptions {
   bool until_certain = false;
   // With until_certain: how long after the time-out the node asks the log. Zero: without limit.
   Duration certain_within = Duration::zero();
+  // The entry needs at least this version of the state, whatever this program's version_of() says.
+  // For an entry that another program made: docs/how-to/upgrade.md.
+  StateVersion needs_version = 0;
 
   [[nodiscard]] Fate fate_if_refused() const {
     return session.has_value() ? session->fate_if_refused() : Fate::kDidNotHappen;
@@ -90,6 +94,9 @@ struct ReadOptions {
 
   Consistency consistency;
   Duration timeout = Duration::zero();  // Zero: Tuning::append_timeout.
+  // The read fails with kInvalid unless the cluster has this version of the state. While this node
+  // has an earlier one, the read is linearizable, whatever `consistency` says.
+  StateVersion needs_version = 0;
 };
 
 }  // namespace synod

@@ -29,6 +29,7 @@
 //   static constexpr synod::StateVersion kVersion = …, kOldestVersion = …;
 //                                    // For later releases: docs/how-to/upgrade.md.
 //   static synod::StateVersion version_of(const Entry&);  // Required with kVersion.
+//   static synod::StateVersion version_of_query(const Query&);
 //   void upgrade(synod::StateVersion to);
 //
 // Everything must be deterministic: no clock, no random numbers, nothing of the machine. All calls
@@ -186,6 +187,17 @@ template <class S>
   return 0;
 }
 
+template <class S>
+concept HasVersionOfQuery = requires(const typename S::Query& query) {
+  { S::version_of_query(query) } -> std::same_as<StateVersion>;
+};
+template <class S>
+[[nodiscard]] StateVersion version_needed_by_query(
+    [[maybe_unused]] const typename S::Query& query) {
+  if constexpr (HasVersionOfQuery<S>) return S::version_of_query(query);
+  return 0;
+}
+
 // These detect a member with the right name but a wrong signature, which the node would ignore.
 template <class S>
 concept MentionsCluster = requires {
@@ -220,6 +232,10 @@ concept MentionsComponents = requires {
 template <class S>
 concept MentionsUpgrade = HasVersion<S> && requires {
   &S::upgrade;
+};
+template <class S>
+concept MentionsVersionOfQuery = requires {
+  &S::version_of_query;
 };
 template <class S>
 concept MentionsOnLoaded = HasLocal<S> && requires {
@@ -264,6 +280,9 @@ consteval bool check_versions() {
   static_assert(
       !MentionsUpgrade<S> || HasUpgrade<S>,
       "synod::State: upgrade() must have the signature `void upgrade(synod::StateVersion to)`");
+  static_assert(!MentionsVersionOfQuery<S> || HasVersionOfQuery<S>,
+                "synod::State: version_of_query() must have the signature `static "
+                "synod::StateVersion version_of_query(const Query&)`");
   return true;
 }
 

@@ -69,8 +69,8 @@ class ClientCore final : public std::enable_shared_from_this<ClientCore>,
         refusal_(refusal_of(options_)),
         requests_(options_, system_seed()) {}
   ~ClientCore() override { hang_up(); }
-  void append(Payload entry, const ClientRequestOptions& options, Done done);
-  void ask(Payload query, const ClientRequestOptions& options, Done done);
+  void append(Payload entry, const ClientRequestOptions& options, Done done, StateVersion needs);
+  void ask(Payload query, const ClientRequestOptions& options, Done done, StateVersion needs);
   void close(ClientRequests::Closed done);
   void drop() override {
     const ClientCorePtr self = shared_from_this();
@@ -124,15 +124,17 @@ std::string ClientCore::refusal() const {
                      : refusal_;
 }
 
-void ClientCore::append(Payload entry, const ClientRequestOptions& options, Done done) {
+void ClientCore::append(Payload entry, const ClientRequestOptions& options, Done done,
+                        StateVersion needs) {
   if (const std::string why = refusal(); !why.empty()) return done(append_request::invalid(why));
-  requests_.append(runtime_.now(), std::move(entry), options, std::move(done));
+  requests_.append(runtime_.now(), std::move(entry), options, std::move(done), needs);
   act();
 }
 
-void ClientCore::ask(Payload query, const ClientRequestOptions& options, Done done) {
+void ClientCore::ask(Payload query, const ClientRequestOptions& options, Done done,
+                     StateVersion needs) {
   if (const std::string why = refusal(); !why.empty()) return done(append_request::invalid(why));
-  requests_.ask(runtime_.now(), std::move(query), options, std::move(done));
+  requests_.ask(runtime_.now(), std::move(query), options, std::move(done), needs);
   act();
 }
 
@@ -280,17 +282,18 @@ ClientCorePtr make(const asio::any_io_executor& executor, ClientOptions options)
 asio::any_io_executor executor_of(const ClientCorePtr& core) { return core->strand(); }
 
 void append(const ClientCorePtr& core, Payload entry, const ClientRequestOptions& options,
-            Done done) {
+            Done done, StateVersion needs) {
   asio::post(core->strand(),
-             [core, entry = std::move(entry), options, done = std::move(done)]() mutable {
-               core->append(std::move(entry), options, std::move(done));
+             [core, entry = std::move(entry), options, done = std::move(done), needs]() mutable {
+               core->append(std::move(entry), options, std::move(done), needs);
              });
 }
 
-void ask(const ClientCorePtr& core, Payload query, const ClientRequestOptions& options, Done done) {
+void ask(const ClientCorePtr& core, Payload query, const ClientRequestOptions& options, Done done,
+         StateVersion needs) {
   asio::post(core->strand(),
-             [core, query = std::move(query), options, done = std::move(done)]() mutable {
-               core->ask(std::move(query), options, std::move(done));
+             [core, query = std::move(query), options, done = std::move(done), needs]() mutable {
+               core->ask(std::move(query), options, std::move(done), needs);
              });
 }
 

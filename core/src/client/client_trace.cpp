@@ -24,12 +24,14 @@ std::string in_words(const AskRequest& ask) {
 }  // namespace
 
 std::string trace_line(const std::string& node, const Request& request) {
-  return absl::StrCat("request ", request.number, " to ", node, ": ",
-                      std::visit([](const auto& what) { return in_words(what); }, request.what));
+  const StateVersion needs = version_in(request.number);
+  return absl::StrCat("request ", count_in(request.number), " to ", node, ": ",
+                      std::visit([](const auto& what) { return in_words(what); }, request.what),
+                      needs > 0 ? absl::StrCat(", of version ", needs) : "");
 }
 
 std::string trace_line(const std::string& node, const Answer& answer) {
-  return absl::StrCat("answer ", answer.number, " from ", node, ": ",
+  return absl::StrCat("answer ", count_in(answer.number), " from ", node, ": ",
                       answer.error.has_value()
                           ? "failed, " + reason_line(to_status(*answer.error))
                           : absl::StrCat("done, ", answer.value.size(), " bytes"));

@@ -115,6 +115,8 @@ std::optional<AppendError> HostedNode::prepare(PendingAppend& append, AppendRequ
     return refusal;
   }
   request.entry = std::move(append.entry);
+  if (request.entry.kind == EntryKind::kState)
+    request.entry.tag = std::max(request.entry.tag, options.needs_version);
   request.importance = options.importance;
   request.rounds = options.rounds;
   request.deadline = deadline_after(options.timeout);
@@ -327,6 +329,9 @@ void HostedNode::end_session(SessionId session, Done<absl::Status> done) {
 
 void HostedNode::read(ReadOptions options, Done<absl::Status> done) {
   if (!takes_requests()) return done(to_status(why_not_running()));
+  if (!upgrades_->has(options.needs_version))
+    return upgrades_->catch_up_to(options.needs_version, deadline_after(options.timeout),
+                                  std::move(done));
   if (options.consistency == Consistency::kStale) {
     const ReplicaView view = runner_->view();
     if (view.cluster_id == ClusterId()) return done(to_status(knows_no_cluster()));

@@ -1,5 +1,6 @@
 #include "node/upgrades.hpp"
 
+#include <algorithm>
 #include <string>
 #include <utility>
 
@@ -86,37 +87,50 @@ void Upgrades::raise(VersionReport report, Done done) {
   runner_.append(std::move(request));
 }
 
-void Upgrades::look_up_version() {
+// The view also shows a version at which the node stops, because its program lacks it.
+StateVersion Upgrades::look_up_version() {
   const ReplicaView view = runner_.view();
-  if (view.cluster_id != ClusterId()) seen_ = view.version.state;
+  if (view.cluster_id != ClusterId())
+    seen_ = std::min(view.version.state, view.supported.newest.state);
+  return seen_;
+}
+
+AppendError Upgrades::too_early_for(StateVersion version) const {
+  const StateVersion supported = runner_.view().supported.newest.state;
+  std::string why = "the request needs version " + std::to_string(version) +
+                    " of the state, but the cluster has version " + std::to_string(seen_);
+  if (supported < version)
+    why += ", and this node's program supports at most " + std::to_string(supported);
+  return {.kind = AppendErrorKind::kInvalid,
+          .fate = Fate::kDidNotHappen,
+          .detail = why + ": run `synod upgrade` once all nodes have the new program"};
 }
 
 // The upgrade may have completed at another node.
+void Upgrades::catch_up_to(StateVersion version, Timestamp deadline,
+                           absl::AnyInvocable<void(absl::Status)> done) {
+  runner_.read(
+      {deadline, [this, version, done = std::move(done)](const absl::Status& read) mutable {
+         done(!read.ok() || has(version) ? read : to_status(too_early_for(version)));
+       }});
+}
+
 void Upgrades::catch_up_for(AppendRequest request) {
   constexpr std::uint64_t kWaitingBytesMax = 64u << 20;
-  look_up_version();
-  if (allows(request.entry)) return runner_.append(std::move(request));
   if (waiting_bytes_ > kWaitingBytesMax) {
     return refuse_append(request,
                          {.kind = AppendErrorKind::kOverloaded,
                           .detail = "too many entries wait for a later version of the cluster"});
   }
   waiting_bytes_ += request.entry.payload.size();
+  const StateVersion version = request.entry.tag;
   const Timestamp deadline = request.deadline;
-  runner_.read({deadline, [this, request = std::move(request)](const absl::Status& read) mutable {
-                  waiting_bytes_ -= request.entry.payload.size();
-                  look_up_version();
-                  if (!read.ok())
-                    return refuse_append(request, append_error(read).value_or(AppendError()));
-                  if (allows(request.entry)) return runner_.append(std::move(request));
-                  refuse_append(
-                      request,
-                      {.kind = AppendErrorKind::kInvalid,
-                       .detail = "the entry needs version " + std::to_string(request.entry.tag) +
-                                 " of the state, but the cluster has version " +
-                                 std::to_string(seen_) +
-                                 ": run `synod upgrade` once all nodes have the new program"});
-                }});
+  catch_up_to(version, deadline,
+              [this, request = std::move(request)](const absl::Status& read) mutable {
+                waiting_bytes_ -= request.entry.payload.size();
+                if (read.ok()) return runner_.append(std::move(request));
+                refuse_append(request, append_error(read).value_or(AppendError()));
+              });
 }
 
 }  // namespace synod

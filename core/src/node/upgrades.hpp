@@ -21,16 +21,24 @@ class Upgrades {
   void append(AppendRequest&& request) {
     allows(request.entry) ? runner_.append(std::move(request)) : catch_up_for(std::move(request));
   }
+  // Whether this node has applied that version of the state, and its program supports it.
+  [[nodiscard]] bool has(StateVersion version) {
+    return version <= seen_ || version <= look_up_version();
+  }
+  // A linearizable read, which fails with kInvalid unless has(version) holds after it.
+  void catch_up_to(StateVersion version, Timestamp deadline,
+                   absl::AnyInvocable<void(absl::Status)> done);
 
   void on(const VersionsHeard& heard);
   // The runner has stopped.
   void stop();
 
  private:
-  [[nodiscard]] bool allows(const Entry& entry) const {
-    return entry.tag <= seen_ || entry.kind != EntryKind::kState;
+  [[nodiscard]] bool allows(const Entry& entry) {
+    return entry.kind != EntryKind::kState || has(entry.tag);
   }
-  void look_up_version();
+  StateVersion look_up_version();
+  [[nodiscard]] AppendError too_early_for(StateVersion version) const;
   void catch_up_for(AppendRequest request);
   void raise(VersionReport report, Done done);
 

@@ -37,6 +37,19 @@ struct EndRequest {
   static auto fields(auto& m) { return std::tie(m.session); }
 };
 
+// The upper 16 bits of a request's number are the version of the state that its entry or query
+// needs. A node of Synod 0.2 only repeats them, but would close the connection at a new field.
+inline constexpr int kCountBits = 48;
+constexpr std::uint64_t request_number(std::uint64_t count, StateVersion needs) {
+  return count | std::uint64_t{needs} << kCountBits;
+}
+constexpr StateVersion version_in(std::uint64_t number) {
+  return static_cast<StateVersion>(number >> kCountBits);
+}
+constexpr std::uint64_t count_in(std::uint64_t number) {
+  return number & ((std::uint64_t{1} << kCountBits) - 1);
+}
+
 struct Request {
   std::uint64_t number = 0;            // The answer repeats it.
   std::string name;                    // Of the cluster that the client wants; empty: any.

@@ -57,10 +57,10 @@ ClientRequests::ClientRequests(const ClientOptions& options, std::uint64_t nonce
 // --- What the application asks for ---------------------------------------------------------------
 
 void ClientRequests::append(Timestamp now, Payload entry, const ClientRequestOptions& options,
-                            Done done) {
+                            Done done, StateVersion needs) {
   if (absl::Status refused = refusal(entry.size()); !refused.ok()) return done(std::move(refused));
   Operation& operation =
-      begin(now, AppendMessage{{}, false, std::move(entry)}, options, std::move(done));
+      begin(now, AppendMessage{{}, false, std::move(entry)}, options, std::move(done), needs);
   operation.until_certain = options.until_certain;
   if (session_is_fresh(now)) return make_ready(operation);
   operation.stage = Stage::kNeedsSession;
@@ -68,9 +68,10 @@ void ClientRequests::append(Timestamp now, Payload entry, const ClientRequestOpt
 }
 
 void ClientRequests::ask(Timestamp now, Payload query, const ClientRequestOptions& options,
-                         Done done) {
+                         Done done, StateVersion needs) {
   if (absl::Status refused = refusal(query.size()); !refused.ok()) return done(std::move(refused));
-  make_ready(begin(now, AskRequest{options.stale, std::move(query)}, options, std::move(done)));
+  make_ready(
+      begin(now, AskRequest{options.stale, std::move(query)}, options, std::move(done), needs));
 }
 
 absl::Status ClientRequests::refusal(std::size_t bytes) const {
@@ -90,16 +91,18 @@ absl::Status ClientRequests::refusal(std::size_t bytes) const {
 }
 
 ClientRequests::Operation& ClientRequests::begin(Timestamp now, decltype(Request::what) what,
-                                                 const ClientRequestOptions& options, Done done) {
+                                                 const ClientRequestOptions& options, Done done,
+                                                 StateVersion needs) {
   const Duration timeout = options.timeout > Duration::zero() ? options.timeout : options_.timeout;
   if (idle()) denial_.clear();  // That node may have a new list by now.
+  const std::uint64_t number = request_number(++last_count_, needs);
   Operation operation;
-  operation.request.number = ++last_number_;
+  operation.request.number = number;
   operation.request.what = std::move(what);
   operation.began = now;
   operation.deadline = now.after(timeout);
   operation.done = std::move(done);
-  return operations_.emplace(last_number_, std::move(operation)).first->second;
+  return operations_.emplace(number, std::move(operation)).first->second;
 }
 
 void ClientRequests::close(Timestamp now, Closed done) {

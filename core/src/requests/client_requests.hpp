@@ -29,8 +29,11 @@ class ClientRequests {
   // `nonce` identifies the client's session: each client draws a new one.
   ClientRequests(const ClientOptions& options, std::uint64_t nonce);
 
-  void append(Timestamp now, Payload entry, const ClientRequestOptions& options, Done done);
-  void ask(Timestamp now, Payload query, const ClientRequestOptions& options, Done done);
+  // `needs` is the version of the state that the entry or the query needs.
+  void append(Timestamp now, Payload entry, const ClientRequestOptions& options, Done done,
+              StateVersion needs = 0);
+  void ask(Timestamp now, Payload query, const ClientRequestOptions& options, Done done,
+           StateVersion needs = 0);
   // Ends all requests, and then the session. `done` may be null.
   void close(Timestamp now, Closed done);
   // Destroys all pending handlers without calling them.
@@ -78,7 +81,7 @@ class ClientRequests {
 
   [[nodiscard]] absl::Status refusal(std::size_t bytes) const;
   Operation& begin(Timestamp now, decltype(Request::what) what, const ClientRequestOptions& options,
-                   Done done);
+                   Done done, StateVersion needs = 0);
   void make_ready(Operation& operation);
   [[nodiscard]] bool has_room_for_outcome() const;
   Operation* take_next();
@@ -105,7 +108,7 @@ class ClientRequests {
   std::size_t sent_ = 0;                           // Requests in flight.
   Timestamp heard_at_;
   std::optional<Timestamp> overloaded_since_;  // The node has served nothing since it said so.
-  std::uint64_t last_number_ = 0;
+  std::uint64_t last_count_ = 0;
   bool closed_ = false;
   Timestamp close_by_;  // The deadline for ending the session after close().
   std::vector<Closed> closers_;

@@ -15,6 +15,7 @@ AppendOptions options_of(const Request& request, const AppendMessage& append) {
   options.session = append.entry;
   options.until_certain = append.certain;
   options.certain_within = request.within;  // The client asks again, if it is still there.
+  options.needs_version = version_in(request.number);
   return options;
 }
 
@@ -35,6 +36,7 @@ void serve(ClientService& service, const Request& request, ClientService::Done d
   } else if (const auto* const ask = std::get_if<AskRequest>(&request.what)) {
     ReadOptions options(ask->stale ? kStale : kLinearizable);
     options.timeout = request.within;
+    options.needs_version = version_in(request.number);
     service.ask(ask->query, options, std::move(done));
   } else {
     service.end_session(std::get<EndRequest>(request.what).session,

@@ -14,4 +14,10 @@ std::string thrown_by(const char* where) {
   }
 }
 
+std::string came_too_early(StateVersion needs, StateVersion has) {
+  return "the entry needs version " + std::to_string(needs) +
+         " of the state, but a node with an older program appended it at version " +
+         std::to_string(has) + ": see docs/how-to/upgrade.md";
+}
+
 }  // namespace synod::adapter

@@ -69,8 +69,9 @@ class LoginTest : public ::testing::Test {
                                                                 .patience = std::chrono::minutes(1),
                                                                 .trace = trace,
                                                                 .tls = tls});
-    request(client, Payload::copy_of(Bytes(100'000)), {},
-            [=](absl::StatusOr<Payload> answer) { *result = answer.status().ToString(); });
+    request(
+        client, Payload::copy_of(Bytes(100'000)), {},
+        [=](absl::StatusOr<Payload> answer) { *result = answer.status().ToString(); }, 0);
     while (result->empty()) io_.run_one();
     bool is_closed = false;
     const std::string text = *result;

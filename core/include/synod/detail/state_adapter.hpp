@@ -33,6 +33,8 @@ namespace adapter {
 
 // The exception that is being handled, as a sentence.
 [[nodiscard]] std::string thrown_by(const char* where);
+// Why a state of version `has` does not apply an entry that needs a later one.
+[[nodiscard]] std::string came_too_early(StateVersion needs, StateVersion has);
 
 // Calls `function`, and describes any exception that it throws; empty if there is none.
 template <class Function>
@@ -334,6 +336,9 @@ class StateAdapter final : public StateMachine {
     typename S::Entry typed{};
     std::string failure = decode_value(entry.payload.bytes(), typed);
     if (!failure.empty()) return {true, std::move(failure)};
+    // An older program took it without knowing its version, and gives it another meaning.
+    if (version_ < versions_of<S>().newest.state && version_needed_by<S>(typed) > version_)
+      return {true, adapter::came_too_early(version_needed_by<S>(typed), version_)};
     return settle(context, typed, call_apply(*state_, context, typed, local_));
   }
   template <class Returned>
