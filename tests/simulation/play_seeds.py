@@ -45,6 +45,7 @@ FIXED = (
     (300, ["--nodes", "3", "--entries", "150", "--concurrency", "1024"]),
     # Rolling upgrades and downgrades, beside the faults that they depend on most.
     (60, ["--nodes", "3", "--entries", "200", "--faults", "upgrade,partition,crash,wipe,join,snapshot-cut", "--exactly"]),
+    (30, ["--nodes", "3", "--entries", "200", "--faults", "upgrade,failing-state,grow,leave", "--exactly"]),
     # After it a run has nothing more to show, so the others hardly ever draw it.
     (60, ["--nodes", "5", "--entries", "300", "--faults", "loss,crash,rot,rot-everywhere", "--exactly"]),
 )

@@ -1,8 +1,11 @@
 // Clusters whose nodes run different releases of an application.
+#include <set>
+
 #include <gmock/gmock.h>
 
 #include <synod/simulation/check.hpp>
 #include <synod/simulation/compatibility.hpp>
+#include <synod/simulation/list_state.hpp>
 
 #include "simulation/exactly.hpp"
 #include "simulation/scripted_cluster.hpp"
@@ -207,6 +210,63 @@ TEST_F(UpgradeTest, FoundersWithDifferentProgramsChooseTheOlderVersion) {
   start<First>({3});
   EXPECT_TRUE(append(1, Buy{2}).ok());
   expect_everywhere(2, 0);
+}
+
+// The old founder has the last turn to bid, and hears nothing of the others' numbers.
+TEST(MixedFounders, NewOnesDoNotOutbidTheOldOneForEver) {
+  SimulationOptions options;
+  options.nodes = 5;
+  ScriptedCluster cluster(options);
+  const Version old = {kNewestFormat - 1, 0};
+  cluster.world.program = [old](NodeId node, VersionRange own) {
+    return node == NodeId(5) ? VersionRange{own.oldest, old} : own;
+  };
+  ASSERT_TRUE(cluster.found());
+  EXPECT_EQ(cluster.node(1).view().version, old);
+}
+
+// Reads the new kind without an error, like an unknown enumerator, and does nothing.
+struct Unaware : First {
+  using Entry = Second::Entry;
+  Outcome apply(const ApplyContext& /*context*/, const Entry& entry) {
+    return std::holds_alternative<Buy>(entry) ? books += std::get<Buy>(entry).books : books;
+  }
+};
+
+// The client or the port was built with Synod 0.2, so the entry lacks its version.
+TEST_F(UpgradeTest, ANewProgramDoesNotApplyANewKindThatAnOldOneTook) {
+  start<Unaware>({1});
+  start<Second>({2, 3});
+  AppendRequest request;
+  request.entry = encoded(Lend{});
+  request.entry.tag = 0;
+  ASSERT_TRUE(cluster.settle(*cluster.ask(1, std::move(request))));
+  cluster.run(15s);
+  ASSERT_TRUE(append(2, Buy{5}).ok());
+  expect_everywhere(5, 0);
+  EXPECT_THAT(upgrade(1).ToString(), HasSubstr("node 2 could not read"));
+}
+
+// A quiet cluster applies no round of its new members.
+TEST(RemovedMember, IsOnlyGreetedInAQuietCluster) {
+  ScriptedCluster cluster{SimulationOptions()};
+  ASSERT_TRUE(cluster.found());
+  cluster.node(3).kill();
+  ASSERT_TRUE(cluster.append_now(1, ListState::command(ScriptedCluster::founders(2))));
+  cluster.run(15s);
+  ASSERT_EQ(cluster.node(1).view().cluster->members.size(), 2U);
+  std::set<std::string> sent;
+  cluster.lose([&sent](NodeId, NodeId to, const Message& message) {
+    if (to == NodeId(3)) sent.emplace(kind_of(message));
+    return false;
+  });
+  absl::StatusOr<VersionReport> report;
+  cluster.node(2).upgrades().upgrade([&report](const auto& result) { report = result; });
+  cluster.run(15s);
+  ASSERT_TRUE(report.ok()) << report.status();
+  EXPECT_EQ(report->programs.size(), 2U);
+  // A node greets whatever its own options list, in case that founds another cluster.
+  EXPECT_THAT(sent, ::testing::ElementsAre("read-query"));
 }
 
 // A recovery may lose the entry of the upgrade, and keep later ones.

@@ -14,6 +14,8 @@ class Neighbour {
   // `home`, which must outlive it.
   Neighbour(World& home, std::uint64_t seed, Places list = {});
 
+  // No quorum may found it. Requires: none of its nodes has started.
+  void need_all_founders() { options_.replica.found_by_quorum = false; }
   // Starts all of its nodes but `absent`, and its clients.
   void begin(NodeId absent = {});
   // The power fails at one of its nodes, if it is up.

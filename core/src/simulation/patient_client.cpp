@@ -1,5 +1,6 @@
 #include "simulation/patient_client.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include <synod/detail/client_service.hpp>
@@ -66,15 +67,22 @@ class ReachedNode final : public ClientService {
 void ReachedNode::append(const Payload& /*entry*/, AppendOptions options, Done done) {
   AppendRequest request;
   request.entry = entry_;
+  // To an old program, a new kind looks like an enumerator of its own version.
+  const bool knows_kind = entry_.tag <= node_.view().supported.newest.state;
+  request.entry.tag = std::max(knows_kind ? entry_.tag : StateVersion{0}, options.needs_version);
   request.deadline = deadline(options.timeout);
   request.until_certain = options.until_certain;
   request.certain_within = options.certain_within;
   if (const auto refusal = node_.sessions().name(*options.session, request)) {
     return done(to_status(*refusal));
   }
+  if (entry_.tag > 0) world_.versions_needed[request.entry.id] = entry_.tag;
   world_.observer->on_append(call_, request.entry);
   request.done = [&world = world_, call = call_, entry = request.entry,
+                  is_allowed = entry_.tag <= world_.upgraded_to,
                   done = std::move(done)](const absl::StatusOr<AppendReceipt>& result) mutable {
+    if (is_allowed && result.status().message().find("needs version") != std::string::npos)
+      world.checker.violation("I23", "a node refuses a new kind of entry after the upgrade");
     world.observer->on_append_answer(call, entry, result);
     done(result.ok() ? absl::StatusOr<Payload>(Payload()) : result.status());
   };
@@ -113,6 +121,8 @@ void PatientClient::append(std::uint64_t lane) {
   Entry entry = world_.observer->make_entry(*number);
   // A client sends only state entries. The payload's address identifies each one here.
   if (entry.kind != EntryKind::kState || entry.payload.size() == 0) return;
+  if (world_.has_new_entries && *number % 2 == 0) entry.tag = 1;
+  const StateVersion needs = entry.tag;
   const std::span<const std::byte> bytes = entry.payload.bytes();
   entry.payload =
       Payload::of(Bytes(bytes.begin(), bytes.end()));  // Equal ones may share an address.
@@ -121,8 +131,9 @@ void PatientClient::append(std::uint64_t lane) {
   waiting_[place] = {*number, lane, std::move(entry)};
   ClientRequestOptions how;
   how.until_certain = prng_.chance(kCertain);
-  requests_.append(world_.scheduler.now(), payload, how,
-                   [this, place](const absl::StatusOr<Payload>& result) { ended(place, result); });
+  requests_.append(
+      world_.scheduler.now(), payload, how,
+      [this, place](const absl::StatusOr<Payload>& result) { ended(place, result); }, needs);
   act();
 }
 

@@ -116,7 +116,8 @@ void SimulatedNode::start() {
         on_applied(round, entry, skipped);
       });
   life_->state->set_defect(defect_);
-  if (world_.program) life_->state->support(world_.program(id_, life_->state->versions()));
+  if (world_.program)
+    life_->state->support(world_.program(id_, life_->state->versions()), world_.versions_needed);
   life_->communicator = std::make_unique<WatchedCommunicator>(
       world_.network.connect(site_.place, site_.list), world_.checker);
   make_runner();

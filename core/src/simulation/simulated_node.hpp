@@ -90,6 +90,7 @@ class SimulatedNode {
   void set_limits(const Limits& limits) { limits_ = limits; }
   void set_defect(Defect defect) { defect_ = defect; }
   [[nodiscard]] const Defect& defect() const { return defect_; }
+  [[nodiscard]] bool has_shown_defect() const { return up() && life_->state->has_shown_defect(); }
   // Tells the node to join `cluster`, from its next start on.
   void join(ClusterId cluster) { told_ = cluster; }
   [[nodiscard]] bool lists(NodeId peer) const;

@@ -81,13 +81,10 @@ FaultPlan plan_of(SimulationOptions& options, Prng& prng) {
   }
   // Only a typed state, or the built-in one, is sure to understand the entry of an upgrade.
   if (options.state) faults.set(Fault::kUpgrade, false);
-  // A cluster that a quorum founds has fixed members. If its founders forget, it may be founded
-  // twice. If they hear a neighbour of the same name, which is founded without them, they rightly
-  // wait.
+  // A cluster that a quorum founds has fixed members.
   for (std::size_t i = 0; options.replica.found_by_quorum && i < kFaultCount; ++i) {
     const auto fault = static_cast<Fault>(i);
-    const bool hits_the_founding = fault == Fault::kFounderWiped || fault == Fault::kSharedAddress;
-    if (changes_members(fault) || hits_the_founding) faults.set(fault, false);
+    if (changes_members(fault)) faults.set(fault, false);
   }
   const FaultPlan plan = options.exactly ? draw_strengths(prng, faults) : draw_plan(prng, faults);
   // Enough rows for all nodes to append after the healing, but sessions then force evictions.

@@ -89,7 +89,7 @@ void Workload::next(std::size_t index) {
   if (client.in_session && client.session.row().is_nil()) return open_session(index, *node);
   client.number = ++begun_;
   client.entry = world_.observer->make_entry(client.number);
-  if (has_new_entries_ && client.number % 8 == 0) client.entry.tag = 1;
+  if (world_.has_new_entries && client.number % 8 == 0) client.entry.tag = 1;
   client.rounds = draw_rounds(*node);
   if (client.in_session) client.session.name(client.entry);
   append(index, *node);

@@ -32,8 +32,6 @@ class Workload {
   void reserve_rounds() { reserves_ = true; }
   // From now on reads ask for master leases, of changing lengths.
   void use_leases() { uses_leases_ = true; }
-  // Some entries need version 1 of the state.
-  void use_new_entries() { has_new_entries_ = true; }
   // Lets the clients begin.
   void begin();
   // No client begins anything new.
@@ -108,7 +106,6 @@ class Workload {
   Duration session_timeout_;
   bool reserves_ = false;
   bool uses_leases_ = false;
-  bool has_new_entries_ = false;
   bool ended_ = false;
   std::vector<Client> clients_;
   PatientClient patient_;  // The well-behaved client.

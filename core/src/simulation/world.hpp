@@ -2,6 +2,7 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <string_view>
 #include <vector>
 
@@ -90,6 +91,10 @@ struct World {
   std::function<void(ReplicaOptions&)> vary_options;
   // Returns the versions that a node supports from this start on, given its state's; may be null.
   std::function<VersionRange(NodeId, VersionRange)> program;
+  bool has_new_entries = false;  // Some entries of the built-in state need its version 1.
+  StateVersion upgraded_to = 0;  // Some node has applied the upgrade to this version.
+  // The versions that clients' entries need, if above 0. A node may tag them otherwise.
+  std::map<EntryId, StateVersion> versions_needed;
   Observer* observer = nullptr;  // Set before the first node starts.
 };
 

@@ -6,15 +6,17 @@ ApplyResult WatchedState::apply(RoundNum round, const Entry& entry) {
   applied_ = round;
   follow_version(round, entry);
   on_applied_(round, entry, std::nullopt);
-  if (++applies_ == defect_.fails_at_apply) return {true, "simulated defect"};
-  return state_->apply(round, entry);
+  if (++applies_ != defect_.fails_at_apply) return state_->apply(round, entry);
+  has_shown_defect_ = true;
+  return {true, "simulated defect"};
 }
 
 void WatchedState::follow_version(RoundNum round, const Entry& entry) {
   const auto report = [&](const char* what) {
     checker_.violation("I23", "node " + to_string(node_) + " applies r" + to_string(round) + what);
   };
-  const Version needed = version_of(entry);
+  Version needed = version_of(entry);
+  if (needed_ != nullptr && needed_->contains(entry.id)) needed.state = needed_->at(entry.id);
   if (!versions_.newest.includes(needed)) report(", which its program does not support");
   if (needed.state > version_ && !entry.is_upgrade()) report(" before the upgrade that it needs");
   version_ = std::max(version_, needed.state);
@@ -28,6 +30,10 @@ void WatchedState::skip(RoundNum round, const Entry& entry, SkipReason reason) {
 
 bool WatchedState::load(std::span<const std::byte> bytes) {
   checker_.on_state_loaded(node_);
+  if (version_ > versions_.newest.state)
+    checker_.violation(
+        "I23", "node " + to_string(node_) + " loads a snapshot that its program cannot read");
+  has_shown_defect_ = has_shown_defect_ || defect_.reads_no_snapshot;
   return !defect_.reads_no_snapshot && state_->load(bytes);
 }
 

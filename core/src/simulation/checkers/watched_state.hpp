@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <map>
 #include <memory>
 #include <utility>
 
@@ -58,10 +59,15 @@ class WatchedState final : public StateMachine {
   std::string_view snapshot_failure() const override { return state_->snapshot_failure(); }
   void drop() override;
 
-  // Plays another release of the program. Requires: the node has not started.
-  void support(VersionRange versions) { versions_ = versions; }
+  // Plays another release of the program. `needed` has the true versions of entries, whatever their
+  // tags say, and must outlive this state. Requires: the node has not started.
+  void support(VersionRange versions, const std::map<EntryId, StateVersion>& needed) {
+    versions_ = versions;
+    needed_ = &needed;
+  }
   // Plays a bad release. Requires: the node has not started.
   void set_defect(Defect defect) { defect_ = defect; }
+  [[nodiscard]] bool has_shown_defect() const { return has_shown_defect_; }
   // The last round that the state includes, from an apply or a snapshot.
   [[nodiscard]] RoundNum applied() const { return applied_; }
   // Records that the loaded state includes all rounds up to `round`.
@@ -77,8 +83,10 @@ class WatchedState final : public StateMachine {
   OnApplied on_applied_;
   RoundNum applied_;
   VersionRange versions_ = state_->versions();
+  const std::map<EntryId, StateVersion>* needed_ = nullptr;
   StateVersion version_ = 0;
   Defect defect_;
+  bool has_shown_defect_ = false;
   std::uint64_t applies_ = 0;
 };
 

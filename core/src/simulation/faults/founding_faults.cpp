@@ -27,7 +27,7 @@ class FoundingFaults final : public FaultFamily {
     }
     SimulatedNode& node = stage_.any_node();
     stage_.certainly_later(stage_.prng.between(Duration::zero(), kFoundingMax), [this, &node] {
-      if (!stage_.atlas.may_lose(node)) return;
+      if (!stage_.atlas.may_lose(node) || may_found_twice_without(node)) return;
       stage_.count(Fault::kFounderWiped);
       stage_.wipe(node);
       FaultStage::start(node);
@@ -50,6 +50,12 @@ class FoundingFaults final : public FaultFamily {
   }
 
  private:
+  // A founding by quorum is plain Paxos, in which no acceptor may forget (ADR 42).
+  [[nodiscard]] bool may_found_twice_without(const SimulatedNode& node) const {
+    return stage_.world.options.replica.found_by_quorum &&
+           stage_.world.cluster.find(node.id())->roles.accept;
+  }
+
   void crash_founder(SimulatedNode& node) {
     for (std::uint64_t crashes = stage_.prng.below(4); crashes > 0; --crashes) {
       const Duration when = stage_.prng.between(Duration::zero(), kFoundingMax);

@@ -33,7 +33,10 @@ class NeighbourFaults final : public FaultFamily {
     const std::uint64_t shared = stage_.prng.below(founders);
     const std::uint64_t late = (shared + 1 + stage_.prng.below(founders - 1)) % founders;
     const NodeId id = stage_.nodes[shared]->id();
-    found({{id, id}}).begin(id);
+    Neighbour& neighbour = found({{id, id}});
+    // An acceptor that hears of a founded cluster of its name rightly waits for ever (ADR 42).
+    if (stage_.world.cluster.find(id)->roles.accept) neighbour.need_all_founders();
+    neighbour.begin(id);
     SimulatedNode& node = *stage_.nodes[late];
     node.evict();
     stage_.certainly_later(stage_.prng.between(Duration::zero(), kLateMax), [&node] {

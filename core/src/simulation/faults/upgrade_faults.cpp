@@ -16,7 +16,10 @@ class UpgradeFaults final : public FaultFamily {
 
   void before_founding() override {
     if (!stage_.plan.faults.has(Fault::kUpgrade)) return;
-    if (!brings_its_own_state(stage_.world.options)) stage_.workload.use_new_entries();
+    stage_.world.has_new_entries = !brings_its_own_state(stage_.world.options);
+    // One old founder keeps the cluster at its version, unless a quorum may found it.
+    if (!stage_.world.options.replica.found_by_quorum && stage_.prng.chance(0.3))
+      new_ = stage_.prng.next() & ~set_of(stage_.any_node().id());
     old_format_ = stage_.prng.chance(0.75) ? kFormatBefore : kOldestFormat;
     stage_.world.program = [this](NodeId node, VersionRange own) { return program_of(node, own); };
   }
@@ -43,16 +46,18 @@ class UpgradeFaults final : public FaultFamily {
   }
 
   void on_event(NodeId node, const Event& event) override {
+    if (const auto* const change = std::get_if<ClusterChanged>(&event)) {
+      if (change->from > settled_at_attempt_) obstacles_ &= members_of(*change->cluster);
+    }
     const auto* const upgraded = std::get_if<Upgraded>(&event);
     if (upgraded == nullptr) return;
     if (round_ != RoundNum() && round_ != upgraded->round)
       report(node, " upgrades in another round");
     round_ = upgraded->round;
     if (attempts_ == 0) report(node, " upgrades, although every attempt had failed for certain");
-    for (const Member& member : stage_.world.cluster.members) {
-      if (!stage_.world.has_fixed_members || has(ran_new_, member.id)) continue;
-      report(member.id, " had never run the new program at the upgrade");
-    }
+    stage_.world.upgraded_to = upgraded->version.state;
+    for (const NodeId member : stage_.ids_in(obstacles_))
+      report(member, " has not run a sound new program since the upgrade was asked for");
   }
 
  private:
@@ -61,6 +66,7 @@ class UpgradeFaults final : public FaultFamily {
     newest_ = own.newest;
     if (has(new_, node)) {
       ran_new_ |= set_of(node);
+      obstacles_ &= ~set_of(node);
       return own;
     }
     // Format 6 has no version for the state.
@@ -73,7 +79,7 @@ class UpgradeFaults final : public FaultFamily {
       act_later();
       SimulatedNode& node = stage_.any_node();
       if (!node.ready() || node.paused() || node.shuts_down() || !node.stopped().ok()) return;
-      // The old program founds the cluster.
+      // An old program takes part in the founding.
       if (node.view().durably_applied == RoundNum()) return;
       has(new_, node.id()) && stage_.prng.chance(0.8) ? upgrade(node) : switch_program(node);
     });
@@ -88,8 +94,25 @@ class UpgradeFaults final : public FaultFamily {
     FaultStage::start(node);
   }
 
+  static NodeSet members_of(const Cluster& cluster) {
+    NodeSet members = 0;
+    for (const Member& member : cluster.members) members |= set_of(member.id);
+    return members;
+  }
+
+  void find_obstacles() {
+    settled_at_attempt_ = stage_.world.checker.settled_to();
+    obstacles_ = members_of(stage_.world.checker.newest_cluster());
+    // A twin may answer in a member's place.
+    if (stage_.plan.faults.has(Fault::kTwin)) obstacles_ &= ~ran_new_;
+    for (const auto& node : stage_.nodes) {
+      const bool is_old = node->ready() && node->view().supported.newest != newest_;
+      if (node->up() && !is_old && !node->has_shown_defect()) obstacles_ &= ~set_of(node->id());
+    }
+  }
+
   void upgrade(SimulatedNode& node) {
-    ++attempts_;
+    if (attempts_++ == 0) find_obstacles();
     stage_.world.trace(node.id(), "asked to upgrade");
     node.upgrades().upgrade([this](const absl::StatusOr<VersionReport>& result) {
       const std::optional<AppendError> error = append_error(result.status());
@@ -112,7 +135,11 @@ class UpgradeFaults final : public FaultFamily {
   NodeSet new_ = 0;  // These get the new program at their next start.
   NodeSet ran_new_ = 0;
   std::uint64_t attempts_ = 0;  // Of upgrades that may take effect.
-  RoundNum round_;              // Of the upgrade.
+  // Since the first of these attempts, these nodes have been members without a break, and none has
+  // run the new program with a state that had not failed.
+  NodeSet obstacles_ = 0;
+  RoundNum settled_at_attempt_;
+  RoundNum round_;  // Of the upgrade.
 };
 
 }  // namespace
