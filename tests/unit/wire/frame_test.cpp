@@ -42,7 +42,7 @@ TEST(Frame, AnotherVersionIsToldFromGarbage) {
   }
 
   Bytes garbage = frame;
-  garbage[4] = std::byte{9};
+  garbage[4] ^= std::byte{1};
   EXPECT_EQ(status_of(garbage), FrameStatus::kDamaged);
   garbage[0] = std::byte{'X'};
   EXPECT_EQ(status_of(garbage), FrameStatus::kNoFrame);
