@@ -24,6 +24,9 @@ namespace synod {
 struct FileIdentity {
   std::uint64_t number = 0;  // The inode number; 0 if a remount may change it.
   std::uint64_t born = 0;    // When the file was made, in nanoseconds since 1970.
+  // The file system has lost the birth time in a power failure, so `born` means nothing. The
+  // journal does not store this.
+  bool has_lost_birth = false;
   friend bool operator==(const FileIdentity&, const FileIdentity&) = default;
   static auto fields(auto& f) { return std::tie(f.number, f.born); }
 };

@@ -21,7 +21,8 @@ namespace synod {
 //
 // A file's identity is its inode number and birth time (statx). Without a birth time the identity
 // is unknown, because file systems reuse inode numbers. FUSE and overlays may renumber inodes at
-// every mount, so there the identity is the birth time alone.
+// every mount, so there the identity is the birth time alone. On btrfs, an impossible birth time
+// counts as lost.
 class PosixFileSystem final : public FileSystem {
  public:
   using Post = absl::AnyInvocable<void(absl::AnyInvocable<void()>)>;

@@ -7,6 +7,11 @@
 
 namespace synod::journal_format {
 
+bool is_original(const FileIdentity& written, const FileIdentity& found) {
+  if (found.number != written.number) return false;
+  return found.born == written.born || (found.has_lost_birth && found.number != 0);
+}
+
 void find_copies(FileSystem& files, const std::map<std::string, FileIdentity>& written,
                  absl::AnyInvocable<void(absl::StatusOr<std::vector<CopiedFile>>)> done) {
   auto copied = std::make_shared<std::vector<CopiedFile>>();
@@ -16,7 +21,7 @@ void find_copies(FileSystem& files, const std::map<std::string, FileIdentity>& w
       files.identify(name, [name, identity, copied, next = std::move(next)](
                                const absl::StatusOr<FileIdentity>& found) mutable {
         if (!found.ok()) return next(found.status());
-        if (*found != identity) copied->push_back({name, identity, *found});
+        if (!is_original(identity, *found)) copied->push_back({name, identity, *found});
         next(absl::OkStatus());
       });
     });

@@ -25,6 +25,9 @@ struct CopiedFile {
   FileIdentity found;
 };
 
+// Whether `found` is the file that a header names as `written`.
+[[nodiscard]] bool is_original(const FileIdentity& written, const FileIdentity& found);
+
 // Finds the files in `written` whose identity has changed. May call `done` before it returns if
 // `written` is empty. `files` must outlive the operation.
 void find_copies(FileSystem& files, const std::map<std::string, FileIdentity>& written,

@@ -99,7 +99,7 @@ std::vector<CopiedFile> Image::copied(const Places& places, const Scan& scan) co
   std::vector<CopiedFile> copied;
   for (const auto& [name, written] : scan.files()) {
     const FileIdentity& found = identity.at(places.at(name));
-    if (found != written) copied.push_back({name, written, found});
+    if (!is_original(written, found)) copied.push_back({name, written, found});
   }
   return copied;
 }

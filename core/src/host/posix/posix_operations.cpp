@@ -88,7 +88,20 @@ bool numbers_may_change(int file) {
   return status.f_type == FUSE_SUPER_MAGIC || status.f_type == OVERLAYFS_SUPER_MAGIC;
 }
 
+// Before Linux 6.1.149, a sync on btrfs logs the inode without setting its birth time. After a
+// power failure, the replay of that log overwrites the birth time with whatever was in its place.
+bool may_lose_births(int file) {
+  struct statfs status = {};
+  return retried([&] { return ::fstatfs(file, &status); }) == 0 &&
+         static_cast<std::uint32_t>(status.f_type) == BTRFS_SUPER_MAGIC;
+}
+
 }  // namespace
+
+bool is_impossible_birth(std::int64_t seconds, std::uint32_t nanoseconds, std::int64_t changed) {
+  constexpr std::int64_t kYear2020 = 1'577'836'800;  // No journal is older.
+  return nanoseconds >= 1'000'000'000 || seconds < kYear2020 || seconds > changed;
+}
 
 Descriptor::~Descriptor() {
   if (number_ >= 0) ::close(number_);
@@ -276,7 +289,7 @@ absl::StatusOr<FileIdentity> Directory::identify(const std::string& name) {
   absl::StatusOr<int> file = open_file(name, Access::kRead);
   if (!file.ok()) return file.status();
   struct statx status = {};
-  constexpr unsigned kWanted = STATX_INO | STATX_BTIME;
+  constexpr unsigned kWanted = STATX_INO | STATX_BTIME | STATX_CTIME;
   if (retried([&] { return ::statx(*file, "", AT_EMPTY_PATH, kWanted, &status); }) != 0) {
     // Sandboxes that do not know the call forbid it.
     if (errno == ENOSYS || errno == EPERM) return FileIdentity{};
@@ -288,6 +301,9 @@ absl::StatusOr<FileIdentity> Directory::identify(const std::string& name) {
   identity.number = numbers_may_change(*file) ? 0 : status.stx_ino;
   identity.born =
       static_cast<std::uint64_t>(status.stx_btime.tv_sec) * kNanoseconds + status.stx_btime.tv_nsec;
+  identity.has_lost_birth = is_impossible_birth(status.stx_btime.tv_sec, status.stx_btime.tv_nsec,
+                                                status.stx_ctime.tv_sec) &&
+                            may_lose_births(*file);
   return identity;
 }
 

@@ -31,6 +31,10 @@ class Descriptor {
   int number_ = -1;
 };
 
+// Whether a file whose inode last changed in the second `changed` cannot have this birth time.
+[[nodiscard]] bool is_impossible_birth(std::int64_t seconds, std::uint32_t nanoseconds,
+                                       std::int64_t changed);
+
 // Not thread-safe. Caches open files, and holds the lock until it is destroyed.
 class Directory {
  public:
