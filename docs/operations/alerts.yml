@@ -86,6 +86,20 @@ groups:
         annotations:
           summary: The next snapshots may not fit. Free some space.
 
+      - alert: SynodDiskHadDamage
+        expr: increase(synod_damage_found_total[1h]) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: The node found damage in its files. Its log names the file. Check the disk, and replace it if this repeats.
+
+      - alert: SynodDamageRemains
+        expr: synod_damage_found_total > synod_damage_repaired_total
+        for: 10m
+        labels: {severity: critical}
+        annotations:
+          summary: The node cannot repair its files, and a restart may lose them. Read its log, and check the free space.
+
       - alert: SynodSnapshotsFail
         expr: increase(synod_snapshots_total{outcome="failed"}[15m]) > 0
         for: 1m

@@ -13,6 +13,7 @@ synod_add_test(simulation_test LABEL simulation
     register_histories_test.cpp
     rehearsal_test.cpp
     scheduler_test.cpp
+    scrub_test.cpp
     seeds_test.cpp
     snapshot_interruption_test.cpp
     snapshot_rate_test.cpp

@@ -72,6 +72,12 @@ class FileSystem {
   virtual void identify(const std::string& name, IdentifyDone done) = 0;
   // Returns the free bytes as last measured (empty if unknown), and starts a new measurement.
   [[nodiscard]] virtual std::optional<std::uint64_t> space_left() { return std::nullopt; }
+  // As read_part(), but from the disk and not from a cache, if that is possible. The read may take
+  // place after operations that were asked for later, so that they need not wait for it.
+  virtual void read_uncached(const std::string& name, std::uint64_t offset, std::uint64_t size,
+                             ReadDone done) {
+    read_part(name, offset, size, std::move(done));
+  }
 };
 
 }  // namespace synod

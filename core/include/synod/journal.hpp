@@ -72,6 +72,8 @@ class Journal : public Storage {
   [[nodiscard]] bool is_nearly_full() const override;
   void mark_durable() override;
   void keep_violation(const std::string& text) override;
+  // Checks the mark, the segments and the newest snapshot. Writes a damaged mark anew.
+  [[nodiscard]] bool scrub(std::uint64_t bytes_max, ScrubDone done) override;
   // For a class that derives from Journal this calls load(), which that class may have overridden.
   void load_in_parts(LoadDone done) override;
   void read_records(RecordPartDone done) override;

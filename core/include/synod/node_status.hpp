@@ -68,12 +68,23 @@ struct NodeActivity {
   std::shared_ptr<const std::vector<PastEvent>> history;
 };
 
+// The running node's check of its storage, since the start (Tuning::scrub_bytes_per_second).
+struct ScrubStatus {
+  std::uint64_t bytes = 0;
+  std::uint64_t passes = 0;  // Through everything, without finding damage.
+  std::uint64_t damage_found = 0;
+  std::uint64_t damage_repaired = 0;
+
+  [[nodiscard]] bool has_damage() const { return damage_found > damage_repaired; }
+};
+
 // How long writes to the storage take, each with its sync. A part of a snapshot is one write.
 struct DiskStatus {
   Duration current_write = Duration::zero();  // So far; zero if none is under way.
   Duration last_write = Duration::zero();
   Duration longest_write = Duration::zero();     // Of those that ended since the node started.
   std::optional<std::uint64_t> space_left = {};  // In bytes, about a second ago; empty if unknown.
+  ScrubStatus scrub = {};
 };
 
 // The state of a node at one moment.

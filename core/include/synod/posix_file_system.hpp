@@ -1,6 +1,7 @@
 // File: posix_file_system.hpp
 //
 // The real disk: a FileSystem over one directory, with one thread that does everything that blocks.
+// Only uncached reads have a second thread, so that no write waits for a bad sector.
 #pragma once
 
 #include <memory>
@@ -48,6 +49,10 @@ class PosixFileSystem final : public FileSystem {
   void remove(const std::string& name, Done done) override;
   void identify(const std::string& name, IdentifyDone done) override;
   [[nodiscard]] std::optional<std::uint64_t> space_left() override;
+  // Uses O_DIRECT. If the file system refuses that, it asks the kernel to drop the cached pages.
+  // The destructor does not wait for such a read.
+  void read_uncached(const std::string& name, std::uint64_t offset, std::uint64_t size,
+                     ReadDone done) override;
 
  private:
   class Implementation;

@@ -74,6 +74,14 @@ using WriteDone = absl::AnyInvocable<void(absl::Status)>;
 using RecordPartDone = absl::AnyInvocable<void(absl::StatusOr<RecordPart>)>;
 using SnapshotReadDone = absl::AnyInvocable<void(absl::StatusOr<Payload>)>;
 
+// The result of one Storage::scrub().
+struct Scrubbed {
+  std::uint64_t bytes = 0;  // That it read.
+  bool is_last = false;     // It has been through everything; the next call begins again.
+  std::string damage = {};  // For the operator. Empty if the storage knows of none.
+};
+using ScrubDone = absl::AnyInvocable<void(Scrubbed)>;
+
 // Called on the node's thread; completions come on it too (through Runtime::post), never inside the
 // call that they belong to.
 class Storage {
@@ -121,6 +129,14 @@ class Storage {
   // Returns the next part. The node reads one at a time, and all of them before it writes.
   virtual void read_records(RecordPartDone done) {
     done(absl::UnimplementedError("a storage that sets has_more_records needs read_records()"));
+  }
+  // Reads about `bytes_max` more of what a start would need, and checks them. The node makes one
+  // such call at a time; writes and saves may be under way. After damage, the node saves a snapshot
+  // and writes a checkpoint. Every call reports the damage until these have replaced it.
+  // False: the storage has no such check, and never calls `done`. The node then checks only the
+  // snapshot, with read().
+  [[nodiscard]] virtual bool scrub(std::uint64_t /*bytes_max*/, ScrubDone /*done*/) {
+    return false;
   }
 };
 

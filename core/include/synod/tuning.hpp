@@ -56,6 +56,9 @@ struct Tuning {
   // How long an unsure node (synod/doubt.hpp) lets a quorum wait for one more node. Then its votes
   // count in full, and entries that it has really lost may be lost for good.
   Duration doubt_patience = Duration::max();
+  // How fast a running node reads its storage, to find and repair damage. After each pass it pauses
+  // for five idle_intervals. 0: it does not check.
+  std::uint64_t scrub_bytes_per_second = 256u << 10;
 };
 
 }  // namespace synod

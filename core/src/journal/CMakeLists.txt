@@ -1,4 +1,4 @@
-file(GLOB sources CONFIGURE_DEPENDS *.cpp reading/*.cpp)
+file(GLOB sources CONFIGURE_DEPENDS *.cpp reading/*.cpp scrub/*.cpp)
 synod_add_library(journal
   SOURCES ${sources}
   DEPENDS synod::node

@@ -10,6 +10,7 @@
 
 #include "journal/loader.hpp"
 #include "journal/mark_file.hpp"
+#include "journal/scrub/scrub.hpp"
 #include "journal/segments.hpp"
 #include "journal/snapshot_files.hpp"
 #include "journal/sweeper.hpp"
@@ -51,6 +52,7 @@ class Journal::Implementation : public std::enable_shared_from_this<Implementati
     if (failure_.ok() && (marked_ < tail_.batch || mark_again_)) write_mark();
   }
   void keep_violation(const std::string& text);
+  void scrub(std::uint64_t bytes_max, ScrubDone done);
   void close();
 
  private:
@@ -69,6 +71,8 @@ class Journal::Implementation : public std::enable_shared_from_this<Implementati
   void end_write(const absl::Status& status);
   void write_mark(absl::AnyInvocable<void()> then = nullptr);
   void on_marked(std::uint64_t batch, const absl::Status& status);
+  void repair_mark(bool needs_file);
+  void on_mark_written(std::uint64_t batch, bool is_durable);
   [[nodiscard]] journal_format::BatchKind kind_of(const WriteBatch& batch) const;
   void remove_what_is_replaced();
   void remove_before(const WrittenCheckpoint& checkpoint);
@@ -112,6 +116,10 @@ class Journal::Implementation : public std::enable_shared_from_this<Implementati
   bool mark_again_ = false;                     // A newer mark is due.
   std::uint64_t marked_ = 0;                    // The last batch that a durable mark names.
   std::vector<WrittenCheckpoint> checkpoints_;  // In the order of the chain.
+  int damaged_slots_ = 0;                       // Of the mark: the writes that its repair lacks.
+  std::shared_ptr<journal_format::Scrub> scrub_ =
+      std::make_shared<journal_format::Scrub>(files_, owner_, tail_, *segments_, *snapshots_,
+                                              [this](bool needs_file) { repair_mark(needs_file); });
 };
 
 void Journal::Implementation::load(journal_format::Loading loading, LoadDone done) {
@@ -127,6 +135,7 @@ void Journal::Implementation::load(journal_format::Loading loading, LoadDone don
         marked_ = tail_.batch;
         has_doubt_file_ = opened->has_doubt_file;
         may_say_closed_ = opened->loaded.was_closed;
+        scrub_->marked(marked_);
         checkpoints_ = std::move(opened->checkpoints);
         summary_ = std::move(opened->summary);
         reader_ = std::move(opened->reader);
@@ -308,6 +317,7 @@ void Journal::Implementation::write_mark(absl::AnyInvocable<void()> then) {
   }
   marking_ = true;
   mark_again_ = false;
+  scrub_->begin_change(std::string(journal_format::kMarkName));
   mark_->write(mark_of(owner_, tail_, summary_),
                guarded([this, batch = tail_.batch,
                         then = std::move(then)](const absl::Status& status) mutable {
@@ -326,10 +336,32 @@ void Journal::Implementation::on_marked(std::uint64_t batch, const absl::Status&
   if (mark_->exists()) {
     segments_->add_file(std::string(journal_format::kMarkName), journal_format::kMarkFileBytes);
   }
+  on_mark_written(batch, status.ok() && mark_->exists());
   marked_ = batch;
   remove_what_is_replaced();
   if (mark_again_) write_mark();
   mark_again_ = mark_again_ || lacks_space;
+}
+
+void Journal::Implementation::on_mark_written(std::uint64_t batch, bool is_durable) {
+  // A write that found no space may have left half a slot, so the change goes on.
+  if (!is_durable) return;
+  if (damaged_slots_ > 0 && --damaged_slots_ > 0) mark_again_ = true;
+  scrub_->marked(batch);
+  scrub_->end_change(std::string(journal_format::kMarkName), damaged_slots_ == 0);
+}
+
+// In place if possible, so that a crash leaves the slot that is still sound.
+void Journal::Implementation::repair_mark(bool needs_file) {
+  if (!failure_.ok()) return;
+  damaged_slots_ = 2;
+  if (needs_file) {
+    const std::string name(journal_format::kMarkName);
+    files_.remove(name, [](const absl::Status& /*status*/) {});
+    segments_->remove_file(name);
+    mark_->forget();
+  }
+  write_mark();
 }
 
 // Removes the segments before the last marked checkpoint whose snapshot, or a newer one, is saved.
@@ -375,6 +407,7 @@ void Journal::Implementation::save(const SnapshotPart& part, WriteDone done) {
   SYNOD_CHECK(tail_.incarnation != Incarnation(), "the identity is written before any snapshot");
   auto saved = [this, part, done = std::move(done)](const absl::Status& status) mutable {
     if (!status.ok() && !absl::IsResourceExhausted(status)) fail(status);
+    if (part.is_last) scrub_->end_change(journal_format::snapshot_name(part.round), status.ok());
     if (status.ok() && part.is_last) {
       segments_->add_file(journal_format::snapshot_name(part.round),
                           journal_format::kHeaderBytes + part.offset + part.bytes.size());
@@ -388,6 +421,7 @@ void Journal::Implementation::save(const SnapshotPart& part, WriteDone done) {
     (void)files_.space_left();  // Measures anew: the next segment must not count on this space.
     done(status);
   };
+  if (part.is_last) scrub_->begin_change(journal_format::snapshot_name(part.round));
   snapshots_->save(part, tail_.incarnation, guarded(std::move(saved)));
 }
 
@@ -398,6 +432,14 @@ void Journal::Implementation::read(const SnapshotRange& range, SnapshotReadDone 
 void Journal::Implementation::hold(const std::set<RoundNum>& rounds) {
   snapshots_->hold(rounds);
   remove_old_snapshots();
+}
+
+void Journal::Implementation::scrub(std::uint64_t bytes_max, ScrubDone done) {
+  SYNOD_CHECK(loaded_, "load() comes first");
+  // An idle node writes no mark by itself, and the last attempt may have found no space.
+  if (damaged_slots_ > 0 && !marking_ && failure_.ok()) write_mark();
+  scrub_->step(std::max<std::uint64_t>(bytes_max, journal_format::kMarkFileBytes),
+               guarded(std::move(done)));
 }
 
 // Answers on a later turn, with the help of an operation that changes nothing.
@@ -474,5 +516,10 @@ void Journal::keep_free(std::uint64_t bytes) { implementation_->keep_free(bytes)
 bool Journal::is_nearly_full() const { return implementation_->is_nearly_full(); }
 void Journal::mark_durable() { implementation_->mark_durable(); }
 void Journal::keep_violation(const std::string& text) { implementation_->keep_violation(text); }
+
+bool Journal::scrub(std::uint64_t bytes_max, ScrubDone done) {
+  implementation_->scrub(bytes_max, std::move(done));
+  return true;
+}
 
 }  // namespace synod

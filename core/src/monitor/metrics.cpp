@@ -141,6 +141,15 @@ void add_storage(Families& out, const NodeStatus& status) {
           status.storage_bytes);
   out.add("synod_storage_free_bytes", "The free space on the journal's disk.",
           status.disk.space_left);
+  const ScrubStatus& scrub = status.disk.scrub;
+  out.add("synod_scrubbed_bytes_total", "Bytes that the node read to check its storage.",
+          scrub.bytes);
+  out.add("synod_scrub_passes_total", "Checks of the whole storage that found no damage.",
+          scrub.passes);
+  out.add("synod_damage_found_total", "Times that the running node found its storage damaged.",
+          scrub.damage_found);
+  out.add("synod_damage_repaired_total", "Times that the running node repaired its storage.",
+          scrub.damage_repaired);
   const NodeActivity& activity = status.activity;
   for (const auto& [outcome, count] : {std::pair("taken", activity.snapshots_taken),
                                        std::pair("failed", activity.snapshots_failed),

@@ -188,6 +188,7 @@ void Runner::run() {
     return start_failed(absl::FailedPreconditionError(replica_->violation()));
   }
   appends_.start();
+  storage_work_.start_scrubbing();
   phase_ = Phase::kRunning;
   communicator_started_ = true;
   communicator_.start({options_.replica.cluster, options_.replica.id, options_.replica.incarnation},

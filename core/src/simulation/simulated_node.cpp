@@ -414,6 +414,13 @@ void SimulatedNode::on_loaded(RoundNum round) {
   world_.checker.on_installed(process(), round);
 }
 
+// A running node may report damage only if a fault has struck its disk.
+void SimulatedNode::check_alarm() {
+  const DiskCounts& counts = disk_.counts();
+  if (counts.changes + counts.read_errors + counts.sync_errors > 0 || !scrub().has_damage()) return;
+  world_.checker.violation("I9", "node " + to_string(id_) + " finds damage where there is none");
+}
+
 void SimulatedNode::on_event(const Event& event) {
   if (world_.tracing()) {
     Moment moment = moment_of(event);
@@ -447,6 +454,7 @@ void SimulatedNode::on_event(const Event& event) {
     ++world_.damage.repaired;
     damage_ = Damage::kNone;
   } else if (const auto* warning = std::get_if<Warning>(&event)) {
+    check_alarm();
     if (warning->text.find("the cluster has stopped") != std::string::npos)
       warned_of_losses_ = true;
     if (warning->text.starts_with("this node's disk has lost votes") && !forgetful_.has_value()) {

@@ -155,6 +155,7 @@ class SimulatedNode {
     life_->runner->install_snapshot(std::move(snapshot));
   }
   [[nodiscard]] ReplicaView view() const { return life_->runner->view(); }
+  [[nodiscard]] ScrubStatus scrub() const { return life_->runner->disk().scrub; }
   [[nodiscard]] Sessions& sessions() { return *life_->sessions; }
   [[nodiscard]] std::optional<OriginId> origin_of(std::uint64_t nonce) const {
     return life_->runner->origin_of(nonce);
@@ -191,6 +192,7 @@ class SimulatedNode {
   void take_time_to_apply();
   void go_on_after_apply();
   void on_event(const Event& event);
+  void check_alarm();
   void on_loaded(RoundNum round);
   void on_applied(RoundNum round, const Entry& entry, std::optional<SkipReason> skipped);
   void end_life();

@@ -24,6 +24,7 @@ synod_add_test(synod_unit_runner LABEL unit
     runner_test.cpp
     scripted_replica.cpp
     small_world.cpp
+    storage/scrubber_test.cpp
     storage/snapshot_reads_test.cpp
     storage/storage_work_test.cpp
   DEPENDS synod::node)

@@ -150,6 +150,8 @@ inline constexpr std::string_view kMarkNames[] = {
     "runner.two-appends-share-an-attempt",
     "saver.abandons-a-snapshot",
     "saver.finds-no-space",
+    "scrubber.finds-damage",
+    "scrubber.sees-the-repair",
     "sender.backlog-is-too-large",
     "sender.cannot-read-its-snapshot",
     "sender.receiver-waits-for-a-snapshot",
@@ -191,6 +193,7 @@ inline constexpr std::string_view kBuggifyNames[] = {
     "replica.beats-early",
     "runner.snapshot-early",
     "runner.turn-ends-early",
+    "scrubber.hardly-pauses",
     "write-queue.batch-not-joined",
 };
 

@@ -60,6 +60,7 @@ struct DiskCounts {
   std::uint64_t misread = 0;      // Reads that returned wrong data.
   std::uint64_t lost_writes = 0;  // Unsynced writes that a power failure lost.
   std::uint64_t torn_writes = 0;  // Writes that survived in part.
+  std::uint64_t changes = 0;      // Of existing files, by rot(), overwrite() and put().
 };
 
 // Where a trap springs: before the operation, in the middle of it, or after it but before its

@@ -114,6 +114,9 @@ std::string status_line(const NodeStatus& status) {
   add_pair(line, "further_losses", status.further_losses);
   add_pair(line, "journal", status.storage_bytes);
   if (status.disk.space_left.has_value()) add_pair(line, "space_left", *status.disk.space_left);
+  add_pair(line, "scrubbed", status.disk.scrub.bytes);
+  add_pair(line, "damage_found", status.disk.scrub.damage_found);
+  add_pair(line, "damage_repaired", status.disk.scrub.damage_repaired);
   if (status.snapshots.work != SnapshotWork::kNone) {
     add_pair(line, "snapshot", std::string(to_string(status.snapshots.work)));
   }

@@ -1,12 +1,14 @@
 #include <synod/posix_file_system.hpp>
 
 #include <condition_variable>
+#include <deque>
 #include <mutex>
 #include <thread>
 #include <utility>
 #include <vector>
 
 #include "host/posix/posix_operations.hpp"
+#include "host/posix/side_thread.hpp"
 
 namespace synod {
 
@@ -21,6 +23,7 @@ class PosixFileSystem::Implementation {
       : directory_(std::move(directory)), post_(std::move(post)), thread_([this] { run(); }) {}
 
   ~Implementation() {
+    side_.reset();
     alive_.reset();
     {
       const std::lock_guard guard(mutex_);
@@ -53,6 +56,26 @@ class PosixFileSystem::Implementation {
     });
   }
 
+  // The disk thread opens the file and posts the result. Only the read takes place beside it, and
+  // `done` stays on the node's thread, because the read may outlive all else.
+  void read_uncached(const std::string& name, std::uint64_t offset, std::uint64_t size,
+                     ReadDone done) {
+    auto read = [this, name, offset, size,
+                 done = std::move(done)](absl::StatusOr<posix::Descriptor> file) mutable {
+      if (!file.ok()) return done(file.status());
+      auto job = [this, name, offset, size,
+                  file = *std::move(file)]() -> posix::SideThread::Report {
+        return [this, bytes = posix::read_uncached(file, name, offset, size)]() mutable {
+          report_read(std::move(bytes));
+        };
+      };
+      if (side_->add(std::move(job))) return readers_.push_back(std::move(done));
+      done(absl::ResourceExhaustedError("read " + name + ": no thread can be started"));
+    };
+    run_on_disk(std::move(read),
+                [name](posix::Directory& directory) { return directory.open_apart(name); });
+  }
+
   std::optional<std::uint64_t> space_left() {
     if (looks_ == 0) measure_space();
     return space_left_;
@@ -68,6 +91,17 @@ class PosixFileSystem::Implementation {
   }
 
  private:
+  // On the side thread.
+  void report_read(absl::StatusOr<Bytes> bytes) {
+    const auto answer = [this](absl::StatusOr<Bytes> read) {
+      ReadDone done = std::move(readers_.front());
+      readers_.pop_front();
+      done(std::move(read));
+    };
+    run_on_disk(answer,
+                [bytes = std::move(bytes)](posix::Directory&) mutable { return std::move(bytes); });
+  }
+
   void run() {
     std::vector<Operation> taken;
     while (take(taken)) {
@@ -93,6 +127,8 @@ class PosixFileSystem::Implementation {
   std::vector<Operation> queue_;  // Guarded by mutex_.
   bool stopping_ = false;         // Guarded by mutex_.
   std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);
+  std::deque<ReadDone> readers_;  // On the node's thread: of the reads that `side_` has.
+  std::optional<posix::SideThread> side_{std::in_place};
   std::thread thread_;  // Last, so that it starts after the other members exist.
 };
 
@@ -121,6 +157,11 @@ void PosixFileSystem::read_part(const std::string& name, std::uint64_t offset, s
   implementation_->run_on_disk(std::move(done), [name, offset, size](posix::Directory& directory) {
     return directory.read(name, offset, size);
   });
+}
+
+void PosixFileSystem::read_uncached(const std::string& name, std::uint64_t offset,
+                                    std::uint64_t size, ReadDone done) {
+  implementation_->read_uncached(name, offset, size, std::move(done));
 }
 
 void PosixFileSystem::create(const std::string& name, std::uint64_t size, Done done) {

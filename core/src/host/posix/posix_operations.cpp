@@ -10,6 +10,7 @@
 #include <algorithm>
 #include <cerrno>
 #include <filesystem>
+#include <memory>
 #include <system_error>
 #include <utility>
 
@@ -222,6 +223,52 @@ absl::StatusOr<Bytes> Directory::read(const std::string& name, std::uint64_t off
     at += static_cast<std::size_t>(got);
   }
   return content;
+}
+
+absl::StatusOr<Descriptor> Directory::open_apart(const std::string& name) {
+  if (absl::Status status = open(); !status.ok()) return status;
+  const int number =
+      retried([&] { return ::openat(directory_.number(), name.c_str(), O_RDONLY | O_CLOEXEC); });
+  if (number < 0) return failure("open " + name, errno);
+  return Descriptor(number);
+}
+
+absl::StatusOr<Bytes> read_uncached(const Descriptor& file, const std::string& name,
+                                    std::uint64_t offset, std::uint64_t size) {
+  constexpr std::uint64_t kBlock = 4096;  // O_DIRECT reads whole blocks into aligned memory.
+  const int number = file.number();
+  const off_t length = ::lseek(number, 0, SEEK_END);
+  if (length < 0) return failure("read " + name, errno);
+  const auto end = static_cast<std::uint64_t>(length);
+  size = std::min(size, end - std::min(offset, end));
+  if (size == 0) return Bytes();
+  const std::uint64_t skipped = offset % kBlock;
+  const std::size_t blocks_bytes = (skipped + size + kBlock - 1) / kBlock * kBlock;
+  const auto first = static_cast<off_t>(offset - skipped);
+  Bytes memory(blocks_bytes + kBlock);
+  void* start = memory.data();
+  std::size_t room = memory.size();
+  auto* const blocks = static_cast<std::byte*>(std::align(kBlock, blocks_bytes, start, room));
+
+  bool is_direct = ::fcntl(number, F_SETFL, O_DIRECT) == 0;
+  std::size_t got = 0;
+  while (got < skipped + size) {
+    const off_t at = first + static_cast<off_t>(got);
+    if (!is_direct)
+      (void)::posix_fadvise(number, at, static_cast<off_t>(blocks_bytes - got),
+                            POSIX_FADV_DONTNEED);
+    const ssize_t more =
+        retried([&] { return ::pread(number, blocks + got, blocks_bytes - got, at); });
+    if (more == 0) break;  // The file has been shrunk.
+    if (more > 0) {
+      got += static_cast<std::size_t>(more);
+    } else if (errno != EINVAL || !std::exchange(is_direct, false) ||
+               ::fcntl(number, F_SETFL, 0) != 0) {
+      return failure("read " + name, errno);
+    }
+  }
+  return Bytes(blocks + std::min<std::uint64_t>(skipped, got),
+               blocks + std::min<std::uint64_t>(skipped + size, got));
 }
 
 absl::Status Directory::create(const std::string& name, std::uint64_t size) {

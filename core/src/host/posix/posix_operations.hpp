@@ -31,6 +31,10 @@ class Descriptor {
   int number_ = -1;
 };
 
+// Reads from the disk, past the page cache if the file system allows it. Safe on any thread.
+absl::StatusOr<Bytes> read_uncached(const Descriptor& file, const std::string& name,
+                                    std::uint64_t offset, std::uint64_t size);
+
 // Whether a file whose inode last changed in the second `changed` cannot have this birth time.
 [[nodiscard]] bool is_impossible_birth(std::int64_t seconds, std::uint32_t nanoseconds,
                                        std::int64_t changed);
@@ -43,6 +47,8 @@ class Directory {
   absl::Status lock();
   absl::StatusOr<std::vector<std::string>> list();
   absl::StatusOr<Bytes> read(const std::string& name, std::uint64_t offset, std::uint64_t size);
+  // A descriptor for read_uncached() alone.
+  absl::StatusOr<Descriptor> open_apart(const std::string& name);
   absl::Status create(const std::string& name, std::uint64_t size);
   absl::Status write(const std::string& name, std::uint64_t offset,
                      std::span<const std::byte> bytes, bool sync);

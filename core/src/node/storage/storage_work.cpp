@@ -36,9 +36,15 @@ void StorageWork::recover(const std::vector<Record>& records) {
 }
 
 Timestamp StorageWork::deadline() const {
-  const Timestamp earliest =
-      std::min({disk_watch_.deadline(), write_again_, mark_at_, reads_.deadline()});
+  const Timestamp earliest = std::min(
+      {disk_watch_.deadline(), write_again_, mark_at_, reads_.deadline(), scrubber_.deadline()});
   return writes_wait() ? earliest : std::min(earliest, writes_.deadline());
+}
+
+DiskStatus StorageWork::status(Timestamp now) const {
+  DiskStatus status = disk_watch_.status(now);
+  status.scrub = scrubber_.status();
+  return status;
 }
 
 void StorageWork::run_timers() {
@@ -51,6 +57,7 @@ void StorageWork::run_timers() {
     storage_.mark_durable();
   }
   reads_.run_timers();
+  scrubber_.run_timers();
   snapshot_if_due();
 }
 

@@ -12,6 +12,7 @@
 
 #include "node/shared/runner_shared.hpp"
 #include "node/storage/disk_watch.hpp"
+#include "node/storage/scrubber.hpp"
 #include "node/storage/snapshot_callers.hpp"
 #include "node/storage/snapshot_holds.hpp"
 #include "node/storage/snapshot_reads.hpp"
@@ -48,8 +49,9 @@ class StorageWork {
   [[nodiscard]] Timestamp deadline() const;
   void run_timers();
   void watch_disk();
+  void start_scrubbing() { scrubber_.start(); }
 
-  [[nodiscard]] DiskStatus status(Timestamp now) const { return disk_watch_.status(now); }
+  [[nodiscard]] DiskStatus status(Timestamp now) const;
   // More waits for the disk than this node may hold in memory.
   [[nodiscard]] bool is_behind() const {
     return writes_.bytes() > shared_.options.replica.limits.unwritten_bytes_max;
@@ -95,6 +97,7 @@ class StorageWork {
   std::optional<SnapshotPart> part_;  // Until it is saved.
   SnapshotHolds holds_{storage_};
   SnapshotReads reads_{shared_, driver_, storage_};
+  Scrubber scrubber_{shared_, driver_, storage_, schedule_};
 };
 
 }  // namespace synod

@@ -24,7 +24,6 @@ void SnapshotKeeper::settle() {
   }
   saver_.settle();
   sender_.settle();
-  if (saver_.is_idle() && !loader_.has_value()) sender_.scrub();
 }
 
 void SnapshotKeeper::take() {

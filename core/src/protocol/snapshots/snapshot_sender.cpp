@@ -13,7 +13,6 @@ namespace {
 // its entries. It is silent while it loads a large state that has no pieces.
 constexpr int kSilenceWhileSlowing = 5;
 constexpr int kSilenceMax = 60;
-constexpr int kScrubPause = 5;
 
 }  // namespace
 
@@ -138,24 +137,12 @@ Timestamp SnapshotSender::deadline() const {
   return waiting_reads_.empty() ? Timestamp::max() : sent_bytes_.left_at();
 }
 
-void SnapshotSender::scrub() {
-  if (shared_.now.since(scrubbed_at_) < kScrubPause * shared_.options.idle_interval) return;
-  const std::optional<SnapshotName>& saved = saver_.saved();
-  if (!saved.has_value() || readings_.contains(shared_.options.id)) return;
-  const std::uint64_t offset = scrubbed_to_ < saved->size ? scrubbed_to_ : 0;
-  scrubbed_to_ = std::min(offset + shared_.options.limits.snapshot_part_bytes, saved->size);
-  scrubbed_at_ = shared_.now;
-  readings_[shared_.options.id] = {*saved, shared_.now};
-  shared_.outbox.read({{saved->round, offset, scrubbed_to_ - offset}, shared_.options.id});
-}
-
 bool SnapshotSender::on(const SnapshotRead& read) {
   const SnapshotName name = readings_.extract(read.receiver).mapped().name;
   const auto& [round, offset, size] = read.range;
-  const bool is_sent = read.receiver != shared_.options.id;
   if (read.error.empty()) {
     const std::uint64_t step = shared_.options.limits.snapshot_chunk_bytes;
-    for (std::uint64_t at = 0; is_sent && at < size; at += step) {
+    for (std::uint64_t at = 0; at < size; at += step) {
       shared_.outbox.send(
           read.receiver,
           SnapshotChunk{round, offset + at, name.size, name.checksum,
@@ -164,7 +151,7 @@ bool SnapshotSender::on(const SnapshotRead& read) {
     return false;
   }
   SYNOD_MARK("sender.cannot-read-its-snapshot");
-  if (is_sent) shared_.outbox.send(read.receiver, SnapshotChunk{});
+  shared_.outbox.send(read.receiver, SnapshotChunk{});
   if (offered_ == name) offered_.reset();
   if (saver_.saved() != name) return false;
   saver_.set_saved(std::nullopt);

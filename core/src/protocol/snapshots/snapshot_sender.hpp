@@ -27,9 +27,6 @@ class SnapshotSender {
   [[nodiscard]] bool on(NodeId from, const SnapshotRequest& request);
   [[nodiscard]] bool on(const SnapshotRead& read);
   void on(NodeId from, const Retain& retain);
-  // Now and then reads a part of the saved snapshot as if to send it, so that the node finds damage
-  // while it still has the state. Requires: the saver is idle, and nothing is being loaded.
-  void scrub();
   // Serves the receivers that wait, and drops those that are silent or too far behind.
   void settle();
 
@@ -84,11 +81,9 @@ class SnapshotSender {
   // A node that joins may ask before the state wants it. All such guests share this.
   Allowance snapshots_for_guests_{1u << 20};
   bool warned_of_guest_ = false;
-  Timestamp scrubbed_at_ = shared_.now;
-  std::uint64_t scrubbed_to_ = 0;
 
   SYNOD_RECORDED(offered_, receivers_, readings_, waiting_reads_, sent_bytes_, brakes_,
-                 snapshots_for_guests_, warned_of_guest_, scrubbed_at_, scrubbed_to_);
+                 snapshots_for_guests_, warned_of_guest_);
 };
 
 }  // namespace synod::protocol

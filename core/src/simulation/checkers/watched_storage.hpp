@@ -49,6 +49,9 @@ class WatchedStorage final : public Storage {
   void keep_free(std::uint64_t bytes) override { storage_.keep_free(bytes); }
   [[nodiscard]] bool is_nearly_full() const override { return storage_.is_nearly_full(); }
   void mark_durable() override { storage_.mark_durable(); }
+  [[nodiscard]] bool scrub(std::uint64_t bytes_max, ScrubDone done) override {
+    return storage_.scrub(bytes_max, std::move(done));
+  }
   // keep_violation() is not passed on: the checker hears of each violation, and does not forget it.
 
  private:

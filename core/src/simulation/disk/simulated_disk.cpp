@@ -142,6 +142,7 @@ bool SimulatedDisk::rot(const std::string& name, std::uint64_t offset) {
   if (found == files_.end() || offset >= found->second.visible.size()) return false;
   const auto flip = static_cast<std::byte>(1 + prng_.below(255));
   File& file = found->second;
+  ++counts_.changes;
   file.durable[offset] ^= flip;
   file.visible[offset] ^= flip;
   return true;
@@ -150,6 +151,7 @@ bool SimulatedDisk::rot(const std::string& name, std::uint64_t offset) {
 void SimulatedDisk::overwrite(const std::string& name, std::uint64_t offset,
                               std::span<const std::byte> bytes) {
   File& file = files_.at(name);
+  ++counts_.changes;
   const auto at = static_cast<std::ptrdiff_t>(offset);
   std::ranges::copy(bytes, file.durable.begin() + at);
   std::ranges::copy(bytes, file.visible.begin() + at);
@@ -201,6 +203,7 @@ void SimulatedDisk::put(const std::string& name, Bytes content) {
     make(name, std::move(content));
     return;
   }
+  ++counts_.changes;
   File& file = files_[name];
   file.durable = std::move(content);
   file.visible = file.durable;

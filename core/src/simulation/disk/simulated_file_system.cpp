@@ -220,6 +220,38 @@ void SimulatedDisk::Handle::read_part(const std::string& name, std::uint64_t off
   add(std::move(operation));
 }
 
+// As with O_DIRECT, the writes that wait in the cache show.
+absl::StatusOr<Bytes> SimulatedDisk::Handle::read_disk(const std::string& name,
+                                                       std::uint64_t offset, std::uint64_t size) {
+  if (absl::Status error = next_error(Kind::kRead); !error.ok()) return error;
+  const auto found = disk_->files_.find(name);
+  if (found == disk_->files_.end()) return absl::NotFoundError(name);
+  const File& file = found->second;
+  const auto rest = std::span(file.durable).subspan(std::min(offset, file.durable.size()));
+  Unsynced part{offset, Bytes(rest.data(), rest.data() + std::min(size, rest.size()))};
+  for (const Unsynced& unsynced : file.unsynced) {
+    if (!unsynced.given_up) overlay(unsynced, part);
+  }
+  return std::move(part.bytes);
+}
+
+void SimulatedDisk::Handle::read_uncached(const std::string& name, std::uint64_t offset,
+                                          std::uint64_t size, ReadDone done) {
+  if (disk_ == nullptr) return;
+  Operation operation;
+  operation.complete = [this, name, offset, size,
+                        done = std::move(done)](const absl::Status& /*started*/) mutable {
+    tell(done, read_disk(name, offset, size));
+  };
+  // Long enough for several other operations to overtake it.
+  const Duration delay = 4 * disk_->faults_.delay_max;
+  schedule_(delay, [this, alive = std::weak_ptr<bool>(alive_),
+                    operation = std::move(operation)]() mutable {
+    if (alive.expired() || halted_) return;
+    disk_->faults_.hung ? add(std::move(operation)) : operation.complete(absl::OkStatus());
+  });
+}
+
 absl::Status SimulatedDisk::Handle::create_file(const std::string& name, std::uint64_t size) {
   const DiskFaults& faults = disk_->faults_;
   if (faults.capacity.has_value() && disk_->used() + size > *faults.capacity) {

@@ -29,6 +29,9 @@ class SimulatedDisk::Handle final : public FileSystem {
   void remove(const std::string& name, Done done) override;
   void identify(const std::string& name, IdentifyDone done) override;
   std::optional<std::uint64_t> space_left() override;
+  // Runs beside the other operations, and does not see what a failed sync has left in the cache.
+  void read_uncached(const std::string& name, std::uint64_t offset, std::uint64_t size,
+                     ReadDone done) override;
 
   // Ends this life. With `prng`, the running operation may still take effect.
   void die(Prng* prng);
@@ -72,6 +75,8 @@ class SimulatedDisk::Handle final : public FileSystem {
   absl::Status shrink_file(const std::string& name, std::uint64_t size);
   absl::Status rename_file(const std::string& from, const std::string& to);
   absl::Status take_lock();
+  absl::StatusOr<Bytes> read_disk(const std::string& name, std::uint64_t offset,
+                                  std::uint64_t size);
 
   SimulatedDisk* disk_;
   Schedule schedule_;
