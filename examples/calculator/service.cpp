@@ -69,6 +69,8 @@ void Service::on(const synod::Event& event) {
          (silence->is_silent ? " is silent" : " is heard again"));
   } else if (const auto* warning = std::get_if<synod::Warning>(&event)) {
     log_("warning: " + warning->text);
+  } else if (std::holds_alternative<synod::FoundingEnded>(event)) {
+    log_(synod::describe(event));
   } else if (const auto* violation = std::get_if<synod::Violation>(&event)) {
     log_("violation: " + violation->text);
   } else if (const auto* ejected = std::get_if<synod::Ejected>(&event)) {

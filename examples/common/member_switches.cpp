@@ -64,6 +64,7 @@ synod::NodeOptions MemberSwitches::node_options() const {
                           .found_alone = found_alone,
                           .recording_directory = recordings,
                           .doubt = doubt};
+  if (found == "on-command") node.found = synod::Found::kOnCommand;
   for (const synod::Member& member : members) {
     if (!joins) node.members.push_back(member);
     if (joins && member.id != id) node.peers.push_back(member);
@@ -79,6 +80,8 @@ void add_member_switches(CommandLine& line, MemberSwitches& member, std::string&
   add_addresses(line, member);
   line.text({"--data-dir,--data", "DIR", "Where the journal is kept", "SYNOD_DATA_DIR", true},
             data_dir);
+  line.choice({"--found", "", "When to found a new cluster. The command is `synod found`"},
+              member.found, {"automatically", "on-command"});
   line.flag("--found-alone", "Found a cluster of one node", member.found_alone);
   line.flag("--join", "Join the other members of --cluster", member.joins);
   line.add({"--doubt", "WHEN",

@@ -24,6 +24,7 @@ struct MemberSwitches {
   std::vector<synod::Member> members;
   std::string clients;  // "host:port"
   bool found_alone = false;
+  std::string found = "automatically";
   bool joins = false;      // The other members are those of a cluster that exists.
   std::string admin;       // The path of the admin port; may be empty.
   std::string recordings;  // A directory; may be empty.

@@ -167,6 +167,7 @@ TEST(NodeMembers, AWarningAndAStatusHaveTheirTime) {
   NodeOptions options = first(members);
   options.tuning.idle_interval = std::chrono::milliseconds(10);
   options.founding_delay = Duration::zero();
+  options.found = Found::kOnCommand;  // Otherwise the founding is the first warning.
   std::promise<Clock::time_point> warned;
   Node<Registry> node(threads.io, std::move(options), tcp(members[0].address), memory());
   node.on_event([&warned, is_first = true](const Event& event) mutable {
@@ -175,6 +176,7 @@ TEST(NodeMembers, AWarningAndAStatusHaveTheirTime) {
   });
   const Clock::time_point started = Clock::now();
   EXPECT_TRUE(node.async_start(asio::use_future).get().ok());
+  EXPECT_TRUE(node.async_found(asio::use_future).get().ok());
   const NewMembers both{{1, 2}, {members[0].address, members[1].address}};
   EXPECT_TRUE(node.async_append(both, asio::use_future).get().ok());
   const Clock::time_point warned_at = warned.get_future().get();
@@ -191,10 +193,12 @@ TEST(NodeMembers, AWarningThatNoObserverHearsIsPrinted) {
   NodeOptions options = first(members);
   options.tuning.idle_interval = std::chrono::milliseconds(10);
   options.founding_delay = Duration::zero();
+  options.found = Found::kOnCommand;  // Otherwise the founding is the first warning.
   Node<Registry> node(threads.io, std::move(options), tcp(members[0].address), memory());
   HearsWarnings& hears = node.decorate<HearsWarnings>();
   ::testing::internal::CaptureStderr();
   EXPECT_TRUE(node.async_start(asio::use_future).get().ok());
+  EXPECT_TRUE(node.async_found(asio::use_future).get().ok());
   const NewMembers both{{1, 2}, {members[0].address, members[1].address}};
   EXPECT_TRUE(node.async_append(both, asio::use_future).get().ok());
   hears.warned.get_future().wait();

@@ -6,12 +6,14 @@
  * of the founder that gave it, whichever of its lives that was, and a bidder that asks again may hear
  * one of them, or all.
  *
- * Settings: WIPES, how many disks are lost in all (2).
+ * Settings: WIPES, how many disks are lost in all (2). ON_COMMAND: a bid needs a command, and there is
+ * one command. Safe with WIPES=3.
  *
  * Ways to break it:
  *   MAJORITY          two founders are enough for both phases (found_by_quorum). Safe with WIPES=0.
  *   ACCEPTED_IGNORED  a bidder proposes its own map whatever it hears.
  *   WIPES=3           no founder needs to have its memory.
+ *   COMMAND_LINGERS   with ON_COMMAND, a founder that has voted may bid as if it had the command.
  *
  * Shortened without loss: what promises report is kept only until the bidder proposes; no founder is
  * told of a map that is complete. A founder that knows it promises nothing more, so this leaves out
@@ -24,6 +26,15 @@
 #define QUORUM 2
 #else
 #define QUORUM 3
+#endif
+
+#define UNUSED_COMMAND (began[0] + began[1] + began[2] == 0)
+#if defined(COMMAND_LINGERS)
+#define MAY_BID(f) (UNUSED_COMMAND || promised[f] != 0)
+#elif defined(ON_COMMAND)
+#define MAY_BID(f) UNUSED_COMMAND
+#else
+#define MAY_BID(f) true
 #endif
 
 #define BIT(a) (1 << (a))
@@ -116,7 +127,7 @@ end:
        printf("founder %d loses its disk\n", f)
      }
   :: d_step {
-       began[f] == 0 && promised[f] < f + 1 -> began[f] = life[f] + 1;
+       MAY_BID(f) && began[f] == 0 && promised[f] < f + 1 -> began[f] = life[f] + 1;
        printf("founder %d bids\n", f)
      }
   PROMISES(0)

@@ -104,6 +104,8 @@ RUNS = (
     _run("founding", "a majority founds, no disk is lost", SAFE, "MAJORITY WIPES=0", 12485),
     _run("founding", "what was accepted is ignored", BROKEN, "ACCEPTED_IGNORED WIPES=0"),
     _run("founding", "all are wiped", BROKEN, "WIPES=3"),
+    _run("founding", "all are wiped, one command", SAFE, "ON_COMMAND WIPES=3", 1693),
+    _run("founding", "a vote counts as a command", BROKEN, "ON_COMMAND COMMAND_LINGERS WIPES=3"),
 
     _run("strangers", "one place in common", SAFE, "", 3958),
     _run("strangers", "a node finds its cluster", REACHED, "REACH_JOIN"),

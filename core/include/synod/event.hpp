@@ -147,6 +147,13 @@ struct Upgraded {
 struct VersionsHeard {
   VersionReport report;
 };
+// A command to found the cluster has ended. Every founder that took part reports a success; only
+// the node that got the command reports a failure. A founding without a command is a Warning.
+struct FoundingEnded {
+  ClusterId cluster;           // The new one; 0 after a failure.
+  std::string failure = {};    // For a person.
+  bool has_timed_out = false;  // Otherwise the node has refused.
+};
 struct Ejected {
   RoundNum round;
   std::string reason;
@@ -206,7 +213,7 @@ struct EventKinds {
                    MemoryChanged, Committed, Applied, Gaps, Directive, VoteReceived, MandateWon,
                    MandateLost, LeaderChanged, Ejected, AppendFailed, ReadReady, ReadFailed,
                    SnapshotTaken, SnapshotFetched, PeerProgress, RemovalComplete, SilenceChanged,
-                   TransferEnded, Warning, Violation, Upgraded, VersionsHeard>;
+                   TransferEnded, Warning, Violation, Upgraded, VersionsHeard, FoundingEnded>;
 };
 using Event = OneOf<EventKinds>;
 

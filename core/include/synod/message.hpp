@@ -392,6 +392,7 @@ struct Vouch {
 // instead.
 
 // Asks for a promise; `terms` is the map without any incarnation, which must be the receiver's own.
+// A bid on command also names the incarnations that its sender has heard.
 struct GenesisPrepare {
   CoordNum coord;
   GenesisMap terms;

@@ -259,6 +259,16 @@ class Node {
                               successor);
   }
 
+  // Founds the cluster, with the other founders: void(absl::StatusOr<ClusterId>). Call it once, at
+  // any founder, if NodeOptions::found is kOnCommand. FailedPrecondition: the node has a cluster,
+  // is no founder, or hears of a cluster. DeadlineExceeded: the founders that the error names did
+  // not take part within Tuning::append_timeout, counted from the end of the founding delay. After
+  // both errors the command has no later effect. Unknown: the node stopped meanwhile.
+  template <class Token>
+  auto async_found(Token&& token) {
+    return post<absl::StatusOr<ClusterId>>(std::forward<Token>(token), &NodeCore::found);
+  }
+
   // --- Upgrades (docs/how-to/upgrade.md) ---------------------------------------------------------
 
   // Asks each member for the newest version that its program supports:

@@ -35,7 +35,7 @@ struct NodeOptions {
   std::string cluster = {};  // The cluster's name: not empty, the same on every node.
   // The identity that the cluster got at its founding (NodeStatus::cluster_id). Set it for every
   // later start: the node then joins this cluster or none, even with an empty directory. Without
-  // it, nodes whose volumes are all missing after a restart found a second cluster.
+  // it or `found`, nodes whose volumes are all missing after a restart found a second cluster.
   ClusterId cluster_id = {};
   // The founders with their addresses: the same list on each founder. After the founding the
   // replicated state determines the members. The list then gives addresses, and tells a node with
@@ -75,6 +75,9 @@ struct NodeOptions {
 
   // When the node assumes at its start that its disk may have lost votes.
   Doubt doubt = Doubt::kBadTail;
+  // Use kOnCommand for every start of a cluster that matters: nodes whose volumes are missing then
+  // wait, and do not found a second cluster. Nothing needs to change after the founding.
+  Found found = Found::kAutomatically;
 };
 
 // The argument of the factories. Its references are valid as long as the node lives.

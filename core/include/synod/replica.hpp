@@ -61,6 +61,7 @@ struct ReplicaOptions : Tuning {
   // Whether the host follows Replica::incarnation() if it changes later. If not, a replica that
   // needs a new one stops voting until its next start.
   bool may_change_incarnation = false;
+  Found found = Found::kAutomatically;  // As in NodeOptions.
 };
 
 // Fetches committed entries from `peer`, and learns them. The only answer is PeerProgress.
@@ -148,11 +149,14 @@ struct ShutDown {};
 struct Tick {};
 // Answered by VersionsHeard.
 struct AskVersions {};
+// Founds the cluster, if that is possible within `append_timeout` after the `founding_delay`.
+// Answered by FoundingEnded.
+struct FoundCluster {};
 
 struct InputKinds {
   using List = std::variant<Deliver, Append, Read, FetchRange, Written, StorageTrouble,
                             TakeSnapshot, InstallSnapshot, PartSaved, SnapshotRead, Eject, ShutDown,
-                            Tick, PeerGone, Transfer, StepDown, AskVersions>;
+                            Tick, PeerGone, Transfer, StepDown, AskVersions, FoundCluster>;
 };
 using Input = OneOf<InputKinds>;
 

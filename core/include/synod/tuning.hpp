@@ -14,6 +14,12 @@ namespace synod {
 
 inline constexpr Duration kDefaultFoundingDelay = std::chrono::seconds(3);
 
+// When founders with empty directories found a cluster.
+enum class Found : std::uint8_t {
+  kAutomatically,  // As soon as they reach each other.
+  kOnCommand,      // Only during `synod found` or Node::async_found(), at any one of them.
+};
+
 // Nodes may have different values, except that all founders need the same `origins_max`.
 struct Tuning {
   // The time-out of an append or a read whose own options have none.

@@ -249,6 +249,9 @@ void HostedNode::stopped(absl::Status status) {
   for (auto& [successor, waiter] : std::exchange(transfer_waiters_, {})) {
     waiter(absl::UnknownError("this node has stopped during the transfer"));
   }
+  for (auto& waiter : std::exchange(founding_waiters_, {})) {
+    waiter(absl::UnknownError("this node has stopped during the founding"));
+  }
   for (auto& waiter : std::exchange(stop_waiters_, {})) {
     waiter(stop_reason_);
   }
@@ -312,6 +315,7 @@ void HostedNode::drop() {
   shut_down_waiters_.clear();
   stop_waiters_.clear();
   transfer_waiters_.clear();
+  founding_waiters_.clear();
 }
 
 // --- Requests ------------------------------------------------------------------------------------
@@ -409,6 +413,21 @@ void HostedNode::upgrade(Upgrades::Done done) {
   upgrades_->upgrade(std::move(done));
 }
 
+void HostedNode::found(Done<absl::StatusOr<ClusterId>> done) {
+  if (!takes_requests() || reported_) return done(to_status(why_not_running()));
+  founding_waiters_.push_back(std::move(done));
+  runner_->found();
+}
+
+void HostedNode::on(const FoundingEnded& ended) {
+  absl::StatusOr<ClusterId> result = ended.cluster;
+  if (!ended.failure.empty()) {
+    result = ended.has_timed_out ? absl::DeadlineExceededError(ended.failure)
+                                 : absl::FailedPreconditionError(ended.failure);
+  }
+  for (auto& waiter : std::exchange(founding_waiters_, {})) waiter(result);
+}
+
 void HostedNode::on(const TransferEnded& ended) {
   while (auto waiter = transfer_waiters_.extract(ended.successor)) {
     waiter.mapped()(ended.failure.empty()    ? absl::OkStatus()
@@ -418,7 +437,8 @@ void HostedNode::on(const TransferEnded& ended) {
 }
 
 void HostedNode::on(const ClusterChanged& changed) {
-  const bool could_found_again = options_.found_alone && options_.cluster_id == ClusterId();
+  const bool could_found_again = options_.found_alone && options_.cluster_id == ClusterId() &&
+                                 options_.found != Found::kOnCommand;
   if (!could_found_again || changed.cluster->members.size() == 1) return;
   if (std::exchange(warned_of_founding_, true)) return;
   show(
@@ -435,6 +455,7 @@ void HostedNode::show(const Event& event) {
   if (!reporter_.has_observers() && std::holds_alternative<Applied>(event)) return;
   record_.on(event);
   if (const auto* const ended = std::get_if<TransferEnded>(&event)) on(*ended);
+  if (const auto* const ended = std::get_if<FoundingEnded>(&event)) on(*ended);
   if (const auto* const heard = std::get_if<VersionsHeard>(&event)) upgrades_->on(*heard);
   if (const auto* const taken = std::get_if<SnapshotTaken>(&event)) backups_->on(*taken);
   if (const auto* const changed = std::get_if<ClusterChanged>(&event)) on(*changed);

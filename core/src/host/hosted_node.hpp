@@ -61,6 +61,7 @@ class HostedNode final : public NodeCore,
   void transfer_leadership(NodeId successor, Done<absl::Status> done) override;
   void ask_versions(Upgrades::Done done) override;
   void upgrade(Upgrades::Done done) override;
+  void found(Done<absl::StatusOr<ClusterId>> done) override;
   void save_recording(RecordingFiles::Done done) override;
   void on_event(absl::AnyInvocable<void(const Event&)> observer) override;
   void shut_down(Done<absl::Status> done) override;
@@ -93,6 +94,7 @@ class HostedNode final : public NodeCore,
   [[nodiscard]] absl::Status build();
   void show(const Event& event);
   void on(const TransferEnded& ended);
+  void on(const FoundingEnded& ended);
   void on(const ClusterChanged& changed);
   void stopped(absl::Status status);
   void save_last_recording();
@@ -136,6 +138,7 @@ class HostedNode final : public NodeCore,
   std::vector<Done<absl::Status>> shut_down_waiters_;
   std::vector<Done<absl::Status>> stop_waiters_;
   std::multimap<NodeId, Done<absl::Status>> transfer_waiters_;  // By successor.
+  std::vector<Done<absl::StatusOr<ClusterId>>> founding_waiters_;
 };
 
 }  // namespace synod

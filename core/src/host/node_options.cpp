@@ -104,6 +104,7 @@ RunnerOptions runner_options_of(const NodeOptions& options) {
     replica.peers.push_back(peer.id);
   }
   replica.found_alone = options.found_alone;
+  replica.found = options.found;
   replica.found_by_quorum = options.found_by_quorum;
   replica.founding_delay = options.founding_delay;
   replica.doubt = options.doubt;

@@ -76,6 +76,8 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   void transfer_leadership(NodeId successor) { queue(protocol::Transfer{successor}); }
   // The event VersionsHeard follows.
   void ask_versions() { queue(protocol::AskVersions{}); }
+  // The event FoundingEnded follows.
+  void found() { queue(protocol::FoundCluster{}); }
 
   // Sees every event after the decorations did.
   void on_event(absl::AnyInvocable<void(const Event&)> observer) {

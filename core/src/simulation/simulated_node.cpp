@@ -64,6 +64,7 @@ RunnerOptions SimulatedNode::runner_options() {
   // A cluster of one sets this only for its first start, never for a directory that became empty
   // (H21).
   options.replica.found_alone = world_.cluster.members.size() == 1 && founds_alone_;
+  if (world_.founds_on_command) options.replica.found = Found::kOnCommand;
   options.replica.seed = prng_.next();
   if (world_.vary_options) world_.vary_options(options.replica);
   // A node that has lost nothing waives, as its operator would have it do: the liveness checks

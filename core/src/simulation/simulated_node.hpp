@@ -148,6 +148,7 @@ class SimulatedNode {
   [[nodiscard]] Decoration* decoration(std::string_view name) const;
   // Makes the node drop its state.
   void eject() { life_->runner->eject(kEjectedOnPurpose); }
+  void found() { life_->runner->found(); }
   void take_snapshot() { life_->runner->take_snapshot(nullptr); }
   void transfer_leadership(NodeId successor) { life_->runner->transfer_leadership(successor); }
   void copy_snapshot(SnapshotCopied done) { life_->runner->copy_snapshot(std::move(done)); }

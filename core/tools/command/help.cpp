@@ -27,6 +27,10 @@ const std::vector<Section> kSections = {
     {"Commands for a running node",
      {{"status", "Show what this node knows.",
        "It needs no quorum. Look at participation, leader and further_losses first."},
+      {"found", "Found a new cluster.",
+       "Start all founders with `--found on-command`, and run this once, at one of them. It waits "
+       "for the others for about ten seconds, and prints the cluster's identity. If it fails, it "
+       "says why, and has no later effect. Never put it into a script that starts a node."},
       {"wait", "Wait until the cluster is healthy.",
        "That is: this node votes, has caught up and reaches a leader; all members answer and have "
        "a working state; and no "

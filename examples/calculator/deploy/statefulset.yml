@@ -40,7 +40,8 @@ spec:
             - {name: SYNOD_ADMIN, value: /tmp/admin.sock}
             - name: ID
               valueFrom: {fieldRef: {fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']"}}
-          # After the first start, add --cluster-id with the id that `synod status` prints.
+          # Found the cluster once, by hand: kubectl exec sums-1 -- synod found
+          # Then add --cluster-id with the id that `synod status` prints.
           command:
             - synod-calculator
             - node
@@ -50,6 +51,7 @@ spec:
             - --clients=0.0.0.0:7201
             - --monitor=0.0.0.0:7301
             - --admin=$(SYNOD_ADMIN)
+            - --found=on-command
           readinessProbe: {httpGet: {path: /ready, port: 7301}}
           volumeMounts: [{name: journal, mountPath: /volume}]
   volumeClaimTemplates:

@@ -96,6 +96,7 @@ Casting casting_of(const std::vector<std::string>& words, std::string& letters) 
       static_cast<std::uint32_t>(std::stoul(value_of(words, "page", "4096")));
   options.acceptances_to_learners = value_of(words, "acceptances") == "learners";
   options.found_alone = value_of(words, "found_alone") == "yes";
+  casting.found_on_command = value_of(words, "on_command");
   options.found_by_quorum = value_of(words, "found_by") == "quorum";
   options.founding_delay = duration_of(value_of(words, "founding_delay", "0ms"));
   const std::string doubt = value_of(words, "doubt");

@@ -88,6 +88,7 @@ class NodeCore {
   virtual void transfer_leadership(NodeId successor, Done<absl::Status> done) = 0;
   virtual void ask_versions(Done<absl::StatusOr<VersionReport>> done) = 0;
   virtual void upgrade(Done<absl::StatusOr<VersionReport>> done) = 0;
+  virtual void found(Done<absl::StatusOr<ClusterId>> done) = 0;
   virtual void save_recording(Done<absl::StatusOr<std::string>> done) = 0;
   virtual void on_event(absl::AnyInvocable<void(const Event&)> observer) = 0;
   virtual void status(Done<NodeStatus> done) = 0;

@@ -18,6 +18,7 @@ namespace {
 using Forms = std::vector<std::string_view>;
 
 constexpr std::string_view kLeaderForm = "leader [transfer N]";
+constexpr std::string_view kFoundForm = "found";
 
 absl::Status wrong_arguments() { return absl::InvalidArgumentError("wrong arguments"); }
 
@@ -44,6 +45,13 @@ void tell_leader(const NodeCorePtr& core, Command command) {
              [id, done = std::move(command.done)](absl::Status status) mutable {
                status.ok() ? done("leader=" + std::to_string(id)) : done(std::move(status));
              });
+}
+
+void found_cluster(const NodeCorePtr& core, Command command) {
+  if (command.words.size() > 1) return command.done(wrong_arguments());
+  core->post(&NodeCore::found, [done = std::move(command.done)](const auto& cluster) mutable {
+    cluster.ok() ? done("cluster_id=" + to_string(*cluster)) : done(cluster.status());
+  });
 }
 
 void save_snapshot(const NodeCorePtr& core, Command command) {
@@ -110,6 +118,7 @@ constexpr OwnCommand kOwnCommands[] = {
     {"recording", save_recording},
     {"versions", tell_versions<&NodeCore::ask_versions>},
     {"upgrade", tell_versions<&NodeCore::upgrade>},
+    {kFoundForm, found_cluster},
 };
 
 std::string_view first_word_of(std::string_view form) { return form.substr(0, form.find(' ')); }
@@ -132,7 +141,8 @@ std::string admin_answer(const absl::StatusOr<std::string>& result, const std::s
   if (error.has_value())
     return (error->fate == Fate::kDidNotHappen ? "failed " : "unknown ") + reason;
   // For other commands, this code means a disk error.
-  if (absl::IsUnknown(result.status()) && usage == kLeaderForm) return "unknown " + reason;
+  if (absl::IsUnknown(result.status()) && (usage == kLeaderForm || usage == kFoundForm))
+    return "unknown " + reason;
   return absl::IsInvalidArgument(result.status()) ? "error " + reason + ". Usage: " + usage
                                                   : "failed " + reason;
 }

@@ -186,6 +186,18 @@ std::optional<GenesisMap> FoundersVote::advance(const GenesisMap& own) {
   return std::nullopt;
 }
 
+std::string FoundersVote::detail() const {
+  if (!campaign_.has_value()) return "another founder bids too: read the status of each founder";
+  std::string nodes;
+  for (const NodeId id : voting_founders(shared_.options)) {
+    if (!campaign_->votes.contains(id))
+      nodes += (nodes.empty() ? "node " : ", node ") + to_string(id);
+  }
+  return "waiting for the vote of " + nodes +
+         ". Check that they run, that their disks work, and that their programs support a common "
+         "version";
+}
+
 void FoundersVote::tick() {
   if (campaign_.has_value() && shared_.now >= campaign_->ask_again_at) ask();
 }

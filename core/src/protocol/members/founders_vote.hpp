@@ -38,6 +38,11 @@ class FoundersVote {
 
   // --- The proposer's side. The caller passes only founders' answers.
   [[nodiscard]] bool campaigns() const { return campaign_.has_value(); }
+  [[nodiscard]] bool campaigns_with(const GenesisMap& terms) const {
+    return campaigns() && campaign_->terms == terms;
+  }
+  // Tells the operator whose votes the bid lacks.
+  [[nodiscard]] std::string detail() const;
   // Founders bid one after the other, the lowest id first, so that two do not outbid each other.
   void wait_for_turn();
   [[nodiscard]] Timestamp may_campaign_at() const { return not_before_; }

@@ -24,7 +24,8 @@ std::string listed(const std::vector<Member>& members) {
 
 }  // namespace
 
-Founding::Founding(Shared& shared) : shared_(shared), vote_(shared), search_(shared) {
+Founding::Founding(Shared& shared)
+    : shared_(shared), vote_(shared), search_(shared), command_(shared) {
   for (const Member& member : shared_.options.founders.members) {
     const bool self = member.id == shared_.options.id;
     founders_.push_back({member, self ? shared_.options.incarnation : Incarnation(0)});
@@ -65,6 +66,7 @@ bool Founding::may_bid() const {
   const auto objects = [this](const Founder& founder) {
     return shared_.options.found_by_quorum ? shared_.now < founder.objects_until : founder.differs;
   };
+  if (needs_command() && !command_.is_in_force()) return false;
   return may_vote() && (founders_.size() > 1 || shared_.options.found_alone) &&
          std::ranges::none_of(founders_, objects) && names_enough(gathered());
 }
@@ -126,11 +128,51 @@ void Founding::start() {
 void Founding::consider() {
   if (!may_bid()) return;
   if (std::optional<GenesisMap> decided = vote_.advance(gathered())) {
-    complete(*std::move(decided));
+    complete_founding(*std::move(decided));
     return tell(others(), false);
   }
-  if (!std::exchange(ready_, true)) vote_.wait_for_turn();
-  if (!vote_.campaigns() && shared_.now >= vote_.may_campaign_at()) vote_.campaign(terms());
+  const bool is_commanded = command_.is_in_force();
+  if (!std::exchange(ready_, true) && !is_commanded) vote_.wait_for_turn();
+  const GenesisMap offer = is_commanded ? gathered() : terms();
+  // A memory that the bid does not name would not answer.
+  if (!vote_.campaigns_with(offer)) vote_.stop();
+  if (vote_.campaigns() || shared_.now < vote_.may_campaign_at()) return;
+  was_commanded_ = is_commanded;
+  vote_.campaign(offer);
+}
+
+void Founding::complete_founding(GenesisMap map) {
+  const ClusterId cluster = identity_of(shared_.options.cluster, map);
+  // A node that needs a command has voted only on one, perhaps before a restart.
+  const bool has_voted = vote_.vote().promised != CoordNum();
+  const bool is_commanded = command_.is_open() || was_commanded_ || (needs_command() && has_voted);
+  complete(std::move(map));
+  if (is_commanded) return command_.succeed(cluster);
+  shared_.outbox.event(Warning{
+      "the new cluster " + to_string(cluster) +
+      " was founded, and this node knows of no command to do so. If the nodes had a cluster "
+      "before, stop them and check their volumes. `--found on-command` prevents such a founding"});
+}
+
+void Founding::on(const FoundCluster& /*command*/) {
+  if (command_.is_about_to_succeed()) return;
+  if (std::string why = refusal(); !why.empty()) return command_.fail(std::move(why));
+  command_.begin(std::max(shared_.now, listens_until_).after(shared_.options.append_timeout));
+  ask_at_ = shared_.now;
+  attempts_ = 0;
+}
+
+// A bid ends with its command.
+void Founding::watch_command() {
+  if (!command_.is_open()) return;
+  std::string why = refusal();
+  if (why.empty() && command_.is_in_force()) return;
+  const std::string unfinished = vote_.detail();
+  vote_.stop();
+  if (!why.empty()) return command_.fail(std::move(why));
+  why = obstacle();
+  if (why.empty()) why = unfinished;
+  command_.fail("the command has expired, so repeat it when this is resolved: " + why, true);
 }
 
 // The map is replicated state, and the same on every node, with the addresses that the founders
@@ -156,6 +198,7 @@ void Founding::write_anew() {
 
 void Founding::written(std::uint64_t sequence) {
   vote_.written(sequence);
+  command_.written(sequence);
   consider();
 }
 
@@ -198,7 +241,7 @@ void Founding::hear_of_a_cluster(const Speaker& speaker, const GenesisNote& note
       (accepted.has_value() && identity_of(shared_.options.cluster, *accepted) == speaker.cluster);
   if (took_part) {
     SYNOD_MARK("founding.hears-that-it-is-complete");
-    complete(*note.map);
+    complete_founding(*note.map);
   } else if (const GenesisMap* found = search_.found()) {
     SYNOD_MARK("founding.finds-its-cluster");
     complete(*found);
@@ -218,6 +261,7 @@ void Founding::tell(std::vector<NodeId> to, bool answer_wanted) {
 }
 
 void Founding::tick() {
+  watch_command();
   if (map_.has_value()) return;
   vote_.tick();
   consider();
@@ -233,7 +277,8 @@ void Founding::tick() {
 Timestamp Founding::deadline() const {
   if (map_.has_value()) return Timestamp::max();
   const bool waits = may_bid() && !vote_.campaigns();
-  return std::min({ask_at_, vote_.deadline(), waits ? vote_.may_campaign_at() : Timestamp::max(),
+  return std::min({ask_at_, vote_.deadline(), command_.deadline(),
+                   waits ? vote_.may_campaign_at() : Timestamp::max(),
                    listens_until_ > shared_.now ? listens_until_ : Timestamp::max()});
 }
 
@@ -270,11 +315,20 @@ void Founding::lower_own_bid(Version heard) {
 }
 
 void Founding::on(const Speaker& speaker, const GenesisPrepare& prepare) {
-  if (takes_bid(speaker, prepare.coord, prepare.terms)) vote_.on(speaker.id, prepare);
+  if (!takes_bid(speaker, prepare.coord, prepare.terms)) return;
+  const bool is_commanded = prepare.terms.incarnation_of(speaker.id) != Incarnation(0);
+  if (needs_command()) {
+    if (!is_commanded) bids_by_itself_ = speaker.id;
+    if (prepare.terms.incarnation_of(shared_.options.id) != shared_.options.incarnation) return;
+  }
+  if (prepare.coord >= vote_.vote().promised) was_commanded_ = is_commanded;
+  vote_.on(speaker.id, prepare);
 }
 
 void Founding::on(const Speaker& speaker, const GenesisPropose& propose) {
   if (!names_enough(propose.map)) return;
+  // Only its GenesisPrepare shows that a bid is on command.
+  if (needs_command() && propose.coord > vote_.vote().promised) return;
   if (takes_bid(speaker, propose.coord, propose.map)) violation_ = vote_.on(speaker.id, propose);
 }
 
@@ -294,6 +348,35 @@ void Founding::on(const Speaker& speaker, const GenesisConflict& conflict) {
 }
 
 // --- For a person.
+
+std::string Founding::refusal() const {
+  if (map_.has_value()) {
+    return "this node already belongs to cluster " +
+           to_string(identity_of(shared_.options.cluster, *map_));
+  }
+  if (std::string clusters = search_.detail(is_replacement_); !clusters.empty()) return clusters;
+  if (!votes_on_the_map(shared_.options.id)) {
+    return "this node is no founder, or does not vote on the founding: give the command to another "
+           "node";
+  }
+  const bool is_alone_by_mistake = founders_.size() == 1 && !shared_.options.found_alone;
+  return !may_found() || is_alone_by_mistake ? detail() : "";
+}
+
+std::string Founding::wait_for_command() const {
+  std::string text =
+      "this node has no cluster, and founds one only on command. If its cluster exists, check its "
+      "volume and the other nodes. To found a new cluster, run `synod found` at one founder";
+  if (vote_.vote().promised != CoordNum()) {
+    text += ". A founding has begun: if it does not finish, repeat the command";
+  }
+  if (bids_by_itself_ != NodeId()) {
+    text += ". Node " + to_string(bids_by_itself_) +
+            " has tried to found one by itself: start it with `--found on-command` too";
+  }
+  const std::string missing = obstacle();
+  return missing.empty() ? text : text + ". Besides, " + missing;
+}
 
 std::string Founding::detail() const {
   if (std::string clusters = search_.detail(is_replacement_);
@@ -319,6 +402,8 @@ std::string Founding::detail() const {
   if (!votes_on_the_map(shared_.options.id)) {
     return "waiting for a quorum of the acceptors: start them, or correct their addresses";
   }
+  const bool could_found = founders_.size() > 1 || shared_.options.found_alone;
+  if (could_found && needs_command() && !command_.is_open()) return wait_for_command();
   if (founders_.size() == 1) {
     return shared_.options.found_alone
                ? "founding a cluster of one node, unless another node answers that it belongs to "
@@ -327,6 +412,13 @@ std::string Founding::detail() const {
                  "with all members of that cluster. Only to found a new cluster of one node, set "
                  "`found_alone`";
   }
+  if (std::string missing = obstacle(); !missing.empty()) return missing;
+  return "all founders have answered this node. The founding takes a few seconds. If it takes "
+         "longer, two founders cannot connect to each other: read the status of each, and "
+         "correct their addresses. Also check that their programs support a common version";
+}
+
+std::string Founding::obstacle() const {
   std::vector<Member> silent;
   std::vector<Member> differing;
   for (const Founder& founder : founders_) {
@@ -341,11 +433,7 @@ std::string Founding::detail() const {
            "origins_max. If these are the same, the status of the nodes named here gives the "
            "reason";
   }
-  if (silent.empty()) {
-    return "all founders have answered this node. The founding takes a few seconds. If it takes "
-           "longer, two founders cannot connect to each other: read the status of each, and "
-           "correct their addresses. Also check that their programs support a common version";
-  }
+  if (silent.empty()) return {};
   return "waiting to hear from " + listed(silent) +
          (shared_.options.found_by_quorum ? ": a quorum of the acceptors" : ": all founders") +
          " must take part in the founding. Start them, or correct their addresses. If this cluster "

@@ -9,6 +9,7 @@
 
 #include "protocol/members/cluster_search.hpp"
 #include "protocol/members/founders_vote.hpp"
+#include "protocol/members/founding_command.hpp"
 #include "protocol/shared/shared.hpp"
 
 namespace synod::protocol {
@@ -17,6 +18,10 @@ namespace synod::protocol {
 // genesis map, which names their incarnations (FoundersVote). Or the node finds an existing cluster
 // (ClusterSearch). If the map names another incarnation of this node, the node has lost its memory,
 // and the log must admit it like a new member.
+//
+// With Found::kOnCommand a node bids only while a command is in force, and votes only for such a
+// bid. That bid names the incarnations in its GenesisPrepare, so a late copy of it means nothing to
+// an empty directory.
 class Founding {
  public:
   explicit Founding(Shared& shared);
@@ -32,6 +37,7 @@ class Founding {
   [[nodiscard]] std::string contradiction() const;
 
   void start();
+  void on(const FoundCluster& command);
   // A member of some cluster calls this node, and takes it for another member.
   void called_by(const Speaker& speaker);
   // Requires, of all of these: the map is not complete.
@@ -75,6 +81,15 @@ class Founding {
   void lower_own_bid(Version heard);
   void hear_of_a_cluster(const Speaker& speaker, const GenesisNote& note);
   void complete(GenesisMap map);
+  // As complete(), for a map that this node has helped to decide.
+  void complete_founding(GenesisMap map);
+  [[nodiscard]] bool needs_command() const { return shared_.options.found == Found::kOnCommand; }
+  // Why no command can succeed; empty if one can.
+  [[nodiscard]] std::string refusal() const;
+  void watch_command();
+  // The founders that are silent or have other options; empty if there are none.
+  [[nodiscard]] std::string obstacle() const;
+  [[nodiscard]] std::string wait_for_command() const;
   void consider();
   void tell(std::vector<NodeId> to, bool answer_wanted);
   [[nodiscard]] GenesisMap gathered() const;
@@ -87,6 +102,9 @@ class Founding {
   std::optional<GenesisMap> map_;  // Complete.
   FoundersVote vote_;
   ClusterSearch search_;
+  FoundingCommand command_;
+  bool was_commanded_ = false;  // The last bid that this node made or answered.
+  NodeId bids_by_itself_;       // A founder whose bid this node has ignored; 0: none.
   bool is_replacement_ = false;
   bool ready_ = false;  // This node has heard enough founders to bid.
   Timestamp listens_until_;
@@ -97,7 +115,8 @@ class Founding {
       lowered_to_;  // The oldest version in a bid, if it is below this program's.
 
   SYNOD_RECORDED(founders_, callers_, map_, vote_, search_, is_replacement_, ready_, listens_until_,
-                 ask_at_, attempts_, violation_, lowered_to_);
+                 ask_at_, attempts_, violation_, lowered_to_, command_, was_commanded_,
+                 bids_by_itself_);
 };
 
 }  // namespace synod::protocol

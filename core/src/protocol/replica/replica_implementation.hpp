@@ -188,6 +188,7 @@ class Replica::Implementation {
   // replica_members.cpp: which nodes belong to the cluster.
   void hear_of_founding(const Speaker& speaker, const Message& message);
   void doubt(NodeId stranger);
+  void on(const FoundCluster& command) { founding_.on(command); }
   void hear(From from, const Message& message);
   // These never arrive here: on(Deliver) handles founding messages, and the runner handles notes.
   template <class Kind>

@@ -79,6 +79,10 @@ struct LineOfEvent {
   std::string operator()(const VersionsHeard& /*e*/) const {
     return "has asked for the members' versions";
   }
+  std::string operator()(const FoundingEnded& e) const {
+    return e.failure.empty() ? "founded cluster " + to_string(e.cluster) + " on command"
+                             : "did not found a cluster: " + e.failure;
+  }
   std::string operator()(const SilenceChanged& e) const {
     return "node " + to_string(e.node) + (e.is_silent ? " is silent" : " is heard again");
   }
@@ -157,8 +161,8 @@ struct LineOfEvent {
 
 bool is_notable(const Event& event) {
   return is_one_of<Started, ParticipationChanged, Installed, ClusterChanged, LeaderChanged, Ejected,
-                   SnapshotTaken, RemovalComplete, SilenceChanged, Upgraded, Warning, Violation>(
-      event);
+                   SnapshotTaken, RemovalComplete, SilenceChanged, Upgraded, Warning, Violation,
+                   FoundingEnded>(event);
 }
 
 std::string describe(const Event& event) { return std::visit(LineOfEvent{}, event); }

@@ -13,6 +13,7 @@ using std::chrono::seconds;
 // About the duration of an undisturbed founding.
 constexpr Duration kFoundingMax = milliseconds(30);
 constexpr Duration kMissingMin = seconds(1);
+constexpr Duration kCommandPause = milliseconds(300);
 
 class FoundingFaults final : public FaultFamily {
  public:
@@ -21,6 +22,10 @@ class FoundingFaults final : public FaultFamily {
   // Founders crash during the founding and keep their disks. One may lose its disk and continue
   // with an empty one.
   void before_founding() override {
+    if (stage_.plan.faults.has(Fault::kMissingVolumes) && stage_.prng.chance(0.5)) {
+      stage_.world.founds_on_command = true;
+      command_later();
+    }
     if (!stage_.plan.faults.has(Fault::kFounderWiped)) return;
     for (auto& node : stage_.nodes) {
       if (node->in_service()) crash_founder(*node);
@@ -56,6 +61,18 @@ class FoundingFaults final : public FaultFamily {
            stage_.world.cluster.find(node.id())->roles.accept;
   }
 
+  // An impatient operator gives the command at any founder, until all of them have the cluster.
+  void command_later() {
+    stage_.certainly_later(stage_.prng.between(milliseconds(1), kCommandPause), [this] {
+      const bool is_done = std::ranges::all_of(stage_.nodes, [](const auto& node) {
+        return !node->in_service() || (node->ready() && node->view().cluster_id != ClusterId());
+      });
+      if (is_done) return;
+      if (SimulatedNode& node = stage_.any_node(); node.ready() && volumes_.empty()) node.found();
+      command_later();
+    });
+  }
+
   void crash_founder(SimulatedNode& node) {
     for (std::uint64_t crashes = stage_.prng.below(4); crashes > 0; --crashes) {
       const Duration when = stage_.prng.between(Duration::zero(), kFoundingMax);
@@ -68,14 +85,14 @@ class FoundingFaults final : public FaultFamily {
   }
 
   // All machines restart, and no volume is mounted: each node finds an empty directory. Its service
-  // file names the cluster that it belongs to.
+  // file names the cluster that it belongs to, or lets it found only on command.
   void unmount_all() {
     stage_.count(Fault::kMissingVolumes);
     for (auto& node : stage_.nodes) {
       if (!node->in_service()) continue;
       const bool at_risk = stage_.atlas.is_at_risk(*node) || !node->has_memory();
       stage_.atlas.doubt(*node);
-      node->join(stage_.founded());
+      if (!stage_.world.founds_on_command) node->join(stage_.founded());
       if (node->up()) stage_.crash(*node);
       volumes_[node->id()] = {node->disk().volume(), at_risk};
       node->expect_memory_loss();

@@ -1,0 +1,112 @@
+#!/usr/bin/env python3
+"""Real nodes whose volumes go missing, or whose files rot while they run."""
+import os
+import struct
+import subprocess
+import unittest
+
+from cluster import Cluster
+from support.processes import PATIENCE, wait_until
+
+
+class CommandedCluster(Cluster):
+    """Its nodes have admin ports, and found only on command. Entering it does not found it."""
+
+    def __enter__(self):
+        self.make_nodes()
+        return self
+
+    def options_of(self, node):
+        return ["--found", "on-command", "--admin", self.folder / f"{node.number}.sock"]
+
+    def start(self, *numbers):
+        for number in numbers:
+            self[number].start(*self.options_of(self[number]))
+        for number in numbers:
+            wait_until(self[number].status, "the node answers")
+
+    def found(self, number):
+        return subprocess.run([os.environ["SYNOD_COMMAND"], "--admin", self.folder / f"{number}.sock", "found"],
+                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, timeout=PATIENCE, check=False)
+
+    def move_volumes(self, old, new):
+        for node in self.nodes:
+            node.stop()
+            node.directory.with_suffix(old).rename(node.directory.with_suffix(new))
+
+
+class Founding(unittest.TestCase):
+    def test_nodes_without_their_volumes_wait_and_a_failed_command_names_the_missing_founder(self):
+        with CommandedCluster() as cluster:
+            cluster.start(1, 2, 3)
+            founded = cluster.found(2)
+            self.assertEqual(founded.returncode, 0, founded.stdout)
+            self.assertEqual(cluster.settle(f"add 7 as={cluster.operation()}").split()[:2], ["ok", "7"])
+            wait_until(cluster.all_active, "all nodes vote")
+            identity = cluster[1].status()["cluster_id"]
+            self.assertIn(identity, founded.stdout)
+            for node in cluster.nodes:
+                wait_until(lambda node=node: f"founded cluster {identity} on command" in node.says(), "the log says so")
+                self.assertNotIn("no command", node.says())
+            again = cluster.found(1)
+            self.assertEqual(again.returncode, 1)
+            self.assertIn(f"already belongs to cluster {identity}", again.stdout)
+
+            cluster.move_volumes("", ".unmounted")
+            cluster.start(1, 2)
+            expired = cluster.found(1)
+            self.assertEqual(expired.returncode, 1)
+            self.assertIn("waiting to hear from node 3", expired.stdout)
+            cluster.start(3)
+            wait_until(lambda: "node 3" not in cluster[1].status()["detail"], "node 1 hears node 3")
+            # Longer than the founding delay of node 3.
+            self.assertFalse(cluster[1].ask("value within=4s").startswith("ok"))
+            for node in cluster.nodes:
+                self.assertEqual(node.status()["cluster_id"], "none")
+                self.assertIn("`synod found`", node.status()["detail"])
+            self.assertIn("`synod found`", cluster[3].says())
+
+            cluster.move_volumes("", ".empty")
+            for node in cluster.nodes[:2]:
+                node.directory.with_suffix(".unmounted").rename(node.directory)
+            cluster.start(1, 2, 3)
+            wait_until(cluster.all_active, "the empty node joins")
+            self.assertEqual(cluster[3].status()["cluster_id"], identity)
+            self.assertEqual(cluster.settle("value").split()[:2], ["ok", "7"])
+
+
+def flip_bit_in_batch(node, number):
+    """See docs/formats/journal.md."""
+    with open(min(node.directory.glob("segment-*")), "r+b") as file:
+        content, offset = file.read(1 << 20), 128
+        for _ in range(number - 1):
+            offset += 64 + (struct.unpack_from("<I", content, offset + 48)[0] + 7) // 8 * 8
+        assert content[offset:offset + 4] == b"SYNB"
+        file.seek(offset + 65)
+        file.write(bytes([content[offset + 65] ^ 1]))
+
+
+class Scrubbing(unittest.TestCase):
+    def test_damage_at_every_node_of_an_idle_cluster_is_repaired(self):
+        with Cluster() as cluster:
+            for _ in range(40):
+                self.assertTrue(cluster.settle(f"add 1 as={cluster.operation()}").startswith("ok"))
+            identities = [node.status()["incarnation"] for node in cluster.nodes]
+            for node in cluster.nodes:
+                self.assertRegex(node.says(), "warning: the new cluster .* was founded")
+                flip_bit_in_batch(node, 5 * node.number)
+            for node in cluster.nodes:
+                wait_until(lambda node=node: node.status()["damage_repaired"] == "1", "the repair")
+                self.assertRegex(node.says(), "storage is damaged .segment-0+1, offset")
+                self.assertGreater(int(node.status()["scrubbed"]), 0)
+            for node in cluster.nodes:
+                self.assertEqual(node.stop(), 0)
+            for node in cluster.nodes:
+                node.start()
+            self.assertEqual(cluster.settle("value").split()[:2], ["ok", "40"])
+            wait_until(cluster.all_active, "all nodes vote")
+            self.assertEqual([node.status()["incarnation"] for node in cluster.nodes], identities)
+
+
+if __name__ == "__main__":
+    unittest.main()
