@@ -8,10 +8,28 @@ void Canvass::stand_back(NodeId candidate) {
   const Duration pause = shared_.pace.patience(shared_.options.campaign_timeout / 2);
   not_before_ = std::max(not_before_, shared_.now.after(pause));
   waits_for_ = candidate;
+  // One of this node's beats leaves between then and the end of the pause.
+  if (candidate != NodeId())
+    asked_from_ = std::max(shared_.now, not_before_.after(-shared_.beat()));
+}
+
+// 1. A candidate's Prepare reaches a peer, but not this node. 2. The peer reports that it has no
+// leader. 3. The candidate wins, and this node would unseat it.
+void Canvass::on(NodeId from, const PeerReport& report, const CoordNum& own_promise) {
+  const CoordNum& promised = report.promised;
+  const bool is_news =
+      promised > std::max({rival_, own_promise, leadership_.latest(), report.leader});
+  if (!is_news || promised.proposer == from || promised.proposer == shared_.options.id) return;
+  rival_ = promised;
+  const auto row = peers_.rows().find(promised.proposer);
+  const bool is_gone = row != peers_.rows().end() && row->second.gone_at >= row->second.heard_at;
+  if (!is_gone) stand_back(promised.proposer);
 }
 
 void Canvass::gone(NodeId node) {
-  if (node == waits_for_) not_before_ = std::min(not_before_, shared_.now);
+  if (node != waits_for_) return;
+  not_before_ = std::min(not_before_, shared_.now);
+  asked_from_ = Timestamp();
 }
 
 bool Canvass::take_turn(const Electorate* electorate, RoundNum applied) {
@@ -57,6 +75,7 @@ std::optional<int> Canvass::rank(const Electorate& electorate, RoundNum applied)
     // 3. This node hears of that leader from a third node, and would unseat it.
     const Leader& known = leadership_.view();
     if (known.is_known() && row.reached_at < known.since) continue;
+    if (row.reached_at < asked_from_) continue;
     vacant |= electorate.bit_of(node, row.memory);
     const bool is_ahead = report.applied > applied || (report.applied == applied && node < self);
     if (report.may_campaign && is_ahead) ++better;

@@ -22,11 +22,17 @@ class Canvass {
 
   // `candidate` campaigns, or (0) this node has just failed to lead: the others get time to win.
   void stand_back(NodeId candidate = {});
+  // Stands back if `from` has promised to a candidate of which this node knows nothing.
+  void on(NodeId from, const PeerReport& report, const CoordNum& own_promise);
   // A candidate that is gone needs no more time.
   void gone(NodeId node);
   // Call it in every turn. If it returns true, the node must campaign. `electorate` is that of the
   // round after `applied`; null if this node cannot campaign now.
   [[nodiscard]] bool take_turn(const Electorate* electorate, RoundNum applied);
+  // Whether this node knows a leader, and no quorum lacks one.
+  [[nodiscard]] bool is_refuted(const Electorate& electorate, RoundNum applied) const {
+    return leadership_.view().is_known() && !rank(electorate, applied).has_value();
+  }
   [[nodiscard]] Timestamp deadline() const { return turn_; }
 
  private:
@@ -38,13 +44,17 @@ class Canvass {
   const Leadership& leadership_;
   Timestamp not_before_;
   NodeId waits_for_;  // Until then.
+  // The echo of an earlier beat may predate that candidate's victory.
+  Timestamp asked_from_;
+  CoordNum rival_;  // The last campaign of which this node heard through a peer.
   // After a campaign, the node lets all others go first for a while: it may be unable to lead.
   Timestamp goes_last_until_;
   int places_back_ = 0;
   Timestamp vacant_since_ = Timestamp::max();
   Timestamp turn_ = Timestamp::max();
 
-  SYNOD_RECORDED(not_before_, waits_for_, goes_last_until_, places_back_, vacant_since_, turn_);
+  SYNOD_RECORDED(not_before_, waits_for_, asked_from_, rival_, goes_last_until_, places_back_,
+                 vacant_since_, turn_);
 };
 
 }  // namespace synod::protocol

@@ -1,6 +1,7 @@
 #include "protocol/paxos/election.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include <synod/detail/check.hpp>
 #include <synod/probe.hpp>
@@ -20,16 +21,34 @@ void Election::start(CoordNum coord, RoundNum round, ElectoratePtr electorate) {
   asked_at_ = shared_.now;
   give_up_at_ = shared_.now.after(shared_.pace.patience(shared_.options.campaign_timeout));
   shared_.pace.asked(Pace::Question::kPromise, coord, round, electorate_, shared_.now);
-  ask(false);
+  has_own_promise_ = false;
+  is_held_ = std::exchange(holds_next_, false);
+  ask_again_at_ = Timestamp::max();
+  if (!is_held_) ask(false);
+}
+
+// The Prepare need not wait for later records.
+void Election::release() {
+  SYNOD_CHECK(awaits_release(), "a Prepare leaves only after the own promise is durable");
+  is_held_ = false;
+  shared_.outbox.send(others(), Prepare{round_, coord()});
+  plan_repeat();
+}
+
+std::vector<NodeId> Election::others() const {
+  std::vector<NodeId> others = electorate_->acceptors();
+  std::erase(others, shared_.options.id);
+  return others;
 }
 
 void Election::ask(bool again) {
-  std::vector<NodeId> to;
-  for (const NodeId id : electorate_->acceptors()) {
-    if (id == shared_.options.id) continue;
-    if (!again || !mandate_.has_promise_of(id)) to.push_back(id);
-  }
+  std::vector<NodeId> to = others();
+  std::erase_if(to, [&](NodeId id) { return again && mandate_.has_promise_of(id); });
   mandate_.ask(std::move(to), round_, shared_.outbox);
+  plan_repeat();
+}
+
+void Election::plan_repeat() {
   const int sooner = SYNOD_BUGGIFY("election.asks-again-early") ? 20 : 1;
   ask_again_at_ =
       shared_.now.after(shared_.backed_off(shared_.options.retransmit_after / sooner, attempts_));
@@ -47,6 +66,7 @@ Election::Verdict Election::verdict() const {
 
 Election::Verdict Election::on(NodeId from, Incarnation incarnation, const Promise& promise) {
   if (!running_ || promise.coord != mandate_.coord()) return Verdict::kOpen;
+  if (from == shared_.options.id) has_own_promise_ = true;
   const Mandate::Added added = mandate_.add(from, incarnation, promise);
   if (added == Mandate::Added::kContradiction) return Verdict::kContradiction;
   // A node that refused before may have changed its mind since: only its last word counts.

@@ -29,6 +29,12 @@ class Election {
   [[nodiscard]] Timestamp asked_at() const { return asked_at_; }
   // Begins a bid for `round` and everything after it; the Prepare leaves after the records so far.
   void start(CoordNum coord, RoundNum round, ElectoratePtr electorate);
+  // With `holds`, the next bid sends no Prepare until release().
+  void hold_next(bool holds) { holds_next_ = holds; }
+  // Whether the Prepare is held back, although this node's own promise is durable.
+  [[nodiscard]] bool awaits_release() const { return running_ && is_held_ && has_own_promise_; }
+  // Requires: awaits_release().
+  void release();
   Verdict on(NodeId from, Incarnation incarnation, const Promise& promise);
   Verdict on(NodeId from, Incarnation incarnation, const Conflict& conflict);
   Verdict on(NodeId from, Incarnation incarnation, const Abstention& abstention);
@@ -61,10 +67,15 @@ class Election {
   [[nodiscard]] Verdict verdict() const;
   Verdict refused(AcceptorSet by, NodeId from, const Abstention* abstention);
   void ask(bool again);
+  [[nodiscard]] std::vector<NodeId> others() const;
+  void plan_repeat();
   void pause();
 
   Shared& shared_;
   bool running_ = false;
+  bool holds_next_ = false;
+  bool is_held_ = false;
+  bool has_own_promise_ = false;
   ElectoratePtr electorate_;
   RoundNum round_;
   Mandate mandate_;
@@ -79,8 +90,9 @@ class Election {
   std::uint32_t losses_ = 0;
   bool worked_ = true;  // The last mandate settled something.
 
-  SYNOD_RECORDED(running_, electorate_, round_, mandate_, refusals_, outranked_, abstentions_,
-                 attempts_, asked_at_, ask_again_at_, give_up_at_, not_before_, losses_, worked_);
+  SYNOD_RECORDED(running_, holds_next_, is_held_, has_own_promise_, electorate_, round_, mandate_,
+                 refusals_, outranked_, abstentions_, attempts_, asked_at_, ask_again_at_,
+                 give_up_at_, not_before_, losses_, worked_);
 };
 
 }  // namespace synod::protocol

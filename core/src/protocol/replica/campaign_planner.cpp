@@ -26,6 +26,7 @@ bool CampaignPlanner::decide(const Leader& leader) {
       proposer_.wants_mandate() && !proposer_.leads() && (!leader.is_known() || may_take_over());
   if (insists) acceptor_.lessor().yield();
   if (!insists && !proposer_.leads() && acceptor_.promised() > election_.coord()) election_.stop();
+  if (election_.awaits_release()) confirm_pre_vote(insists);
   const bool is_free =
       (insists || leadership_.out_of_touch_since().has_value()) && is_free_to_campaign();
   const RoundNum applied = learner_.applied();
@@ -33,9 +34,21 @@ bool CampaignPlanner::decide(const Leader& leader) {
       canvass_.take_turn(is_free ? electorates_.at(applied.next()).get() : nullptr, applied);
   const bool renews_now = proposer_.may_renew() && !election_.is_running();
   const bool succeeds = succession_.is_designated() && is_free_to_campaign();
-  const bool campaigns = is_due || (is_free && insists) || renews_now || succeeds;
-  if (campaigns) succession_.campaigns();
-  return campaigns;
+  const bool needs_no_pre_vote = (is_free && insists) || renews_now || succeeds;
+  if (!is_due && !needs_no_pre_vote) return false;
+  succession_.campaigns();
+  election_.hold_next(!needs_no_pre_vote);
+  return true;
+}
+
+// 1. A quorum lacks a leader for a moment. 2. This node's promise waits for a slow disk, and the
+// quorum finds a leader. 3. The Prepare would unseat it.
+void CampaignPlanner::confirm_pre_vote(bool insists) {
+  const RoundNum applied = learner_.applied();
+  const ElectoratePtr& electorate = electorates_.at(applied.next());
+  const bool is_needless = !insists && !succession_.is_designated() && electorate != nullptr &&
+                           canvass_.is_refuted(*electorate, applied);
+  is_needless ? election_.stop() : election_.release();
 }
 
 bool CampaignPlanner::is_free_to_campaign() const {

@@ -54,6 +54,7 @@ class CampaignPlanner {
   [[nodiscard]] AppendError why_no_leader() const;
 
  private:
+  void confirm_pre_vote(bool insists);
   [[nodiscard]] bool is_free_to_campaign() const;
   // Requires: the node may campaign.
   [[nodiscard]] bool is_cut_off(const Leader& leader) const;

@@ -74,7 +74,13 @@ void Replica::Implementation::on(From from, const Beat& beat) {
     const bool seeks = leadership_.out_of_touch_since().has_value();
     if (seeks && peers_.is_news(from.first, beat.report)) beats_.send_soon();
     take(from, beat.report);
-    leadership_.heard_by(from.first, std::ranges::count(beat.unheard, shared_.options.id) == 0);
+    if (recency_.admit({from.first, from.second, cluster_id_}, beat)) {
+      leadership_.on(from.first, from.second, beat.report);
+      leadership_.heard_by(from.first, std::ranges::count(beat.unheard, shared_.options.id) == 0);
+    } else if (from.first == leader().id() && beat.report.leader.proposer != from.first) {
+      // The leader may have restarted with another clock or memory. Its echo will tell.
+      beats_.send_soon();
+    }
   }
   follow_leader();
   shared_.outbox.send(from.first, Echo{beat.sent_at, report()});
@@ -83,6 +89,7 @@ void Replica::Implementation::on(From from, const Beat& beat) {
 void Replica::Implementation::on(From from, const Echo& echo) {
   if (peers_.on(from.first, echo, learner_.applied())) proposer_.on(from.first, from.second, echo);
   take(from, echo.report);
+  if (recency_.admit(from.first, echo)) leadership_.on(from.first, from.second, echo.report);
   if (echo.report.applied > learner_.applied()) {
     fetcher_.echoed_by(from.first, Timestamp(static_cast<std::int64_t>(echo.sent_at)));
   }
@@ -104,7 +111,7 @@ void Replica::Implementation::take(From from, const PeerReport& report) {
   if (report.leader.proposer == from.first && report.leader > proposer_.coord()) {
     candidate_.resign(report.leader, AppendErrorKind::kLost);
   }
-  leadership_.on(from.first, from.second, report);
+  canvass_.on(from.first, report, acceptor_.promised());
   if (report.applied > learner_.applied()) fetcher_.gap_below(report.applied, from.first);
 }
 

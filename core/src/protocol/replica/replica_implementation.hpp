@@ -14,6 +14,7 @@
 #include "protocol/leader/beats.hpp"
 #include "protocol/leader/canvass.hpp"
 #include "protocol/leader/leadership.hpp"
+#include "protocol/leader/recency.hpp"
 #include "protocol/leader/succession.hpp"
 #include "protocol/learning/commits.hpp"
 #include "protocol/learning/fetch_server.hpp"
@@ -231,6 +232,7 @@ class Replica::Implementation {
   Learner learner_;
   Peers peers_;
   Leadership leadership_;
+  Recency recency_{shared_, leadership_};
   Canvass canvass_;
   Succession succession_;
   Acceptor acceptor_;
@@ -287,7 +289,7 @@ class Replica::Implementation {
                  sources_, doorkeeper_, greeter_, beats_, settle_requests_, backlog_, losses_,
                  window_, commits_, own_votes_, intake_, fetch_server_, candidate_,
                  campaign_planner_, vote_server_, read_server_, witness_, survey_, standing_,
-                 ejected_, checked_promise_, checked_applied_, repair_);
+                 ejected_, checked_promise_, checked_applied_, repair_, recency_);
 };
 
 }  // namespace synod::protocol

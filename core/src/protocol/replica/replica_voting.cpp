@@ -53,7 +53,7 @@ void Replica::Implementation::on(From from, const Propose& propose) {
   if (!propose.commits.empty() || propose.first <= learner_.applied().next()) fetcher_.heard();
   acceptor_.note_counter(propose.coord);
   // Even if this node promised more: a leader that a quorum follows works without its vote (H15).
-  leadership_.shown(propose.coord, propose.trust);
+  if (recency_.admit(propose)) leadership_.shown(propose.coord, propose.trust);
   for (const CommitRun& run : propose.commits) commits_.commit_by_id(run, from.first);
   if (propose.entries.empty()) return;
   const bool listens = std::ranges::count(propose.listeners, shared_.options.id) > 0;
