@@ -32,10 +32,24 @@ bool SnapshotSender::on(NodeId from, const SnapshotRequest& request) {
   const bool is_coming = has_room_for(from) && !is_busy_for(from) && !saver_.has_trouble() &&
                          (is_under_way || may_take_for(from, request));
   tell(is_coming);
-  if (!is_coming) return false;
+  if (!is_coming) {
+    keep_for_return(from);
+    return false;
+  }
   SYNOD_MARK("sender.receiver-waits-for-a-snapshot");
   enter(from, is_under_way ? *taking : learner_.applied()).waiting = request;
   return !is_under_way;
+}
+
+// 1. A part takes so long that the receiver is sent to other nodes, which cannot help it. 2. This
+// node drops the entries above the snapshot. 3. The snapshot is saved and of no use, and so is the
+// next one.
+void SnapshotSender::keep_for_return(NodeId node) {
+  const std::optional<RoundNum> taking = saver_.taking();
+  if (!taking.has_value() || !saver_.has_trouble() || !electorates_.welcomes(node)) return;
+  if (taking->next() < learner_.retained_from()) return;
+  kept_ =
+      Kept{taking->next(), shared_.now.after(kSilenceWhileSlowing * shared_.options.idle_interval)};
 }
 
 bool SnapshotSender::suits(RoundNum snapshot, const SnapshotRequest& request) const {
@@ -173,10 +187,17 @@ void SnapshotSender::on(NodeId from, const Retain& retain) {
 
 void SnapshotSender::settle() {
   start_reads();
+  if (kept_.has_value() &&
+      (shared_.now > kept_->until || backlog() > shared_.options.limits.backlog_bytes_max)) {
+    kept_.reset();
+  }
   if (receivers_.empty()) return offered_.reset();
   std::erase_if(receivers_, [this](const auto& row) {
     const bool waits_in_vain = row.second.waiting.has_value() && saver_.has_trouble();
-    if (waits_in_vain) shared_.outbox.send(row.first, SnapshotChunk{});
+    if (waits_in_vain) {
+      shared_.outbox.send(row.first, SnapshotChunk{});
+      keep_for_return(row.first);
+    }
     return waits_in_vain ||
            shared_.now.since(row.second.heard_at) > kSilenceMax * shared_.options.idle_interval;
   });
@@ -227,6 +248,7 @@ std::uint64_t SnapshotSender::backlog() const {
 
 RoundNum SnapshotSender::needed_from() const {
   RoundNum lowest = learner_.applied().next();
+  if (kept_.has_value()) lowest = std::min(lowest, kept_->from);
   for (const auto& [node, receiver] : receivers_) lowest = std::min(lowest, receiver.needs_from);
   return lowest;
 }

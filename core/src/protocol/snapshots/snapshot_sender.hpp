@@ -53,8 +53,14 @@ class SnapshotSender {
     SnapshotName name;
     std::optional<Timestamp> since = {};  // Empty while it waits for the rate limit.
   };
+  // The entries above a snapshot that is slow to save, for receivers that may ask again.
+  struct Kept {
+    RoundNum from;
+    Timestamp until;
+  };
 
   Receiver& enter(NodeId node, RoundNum snapshot);
+  void keep_for_return(NodeId node);
   [[nodiscard]] bool suits(RoundNum snapshot, const SnapshotRequest& request) const;
   [[nodiscard]] bool is_fetching(const Receiver& receiver) const;
   [[nodiscard]] bool is_heard(const Receiver& receiver) const;
@@ -74,6 +80,7 @@ class SnapshotSender {
   SnapshotSaver& saver_;
   std::optional<SnapshotName> offered_;
   std::map<NodeId, Receiver> receivers_;
+  std::optional<Kept> kept_;
   std::map<NodeId, Reading> readings_;
   std::deque<SnapshotRead> waiting_reads_;
   Allowance sent_bytes_{shared_.options.limits.snapshot_rate_max};
@@ -82,7 +89,7 @@ class SnapshotSender {
   Allowance snapshots_for_guests_{1u << 20};
   bool warned_of_guest_ = false;
 
-  SYNOD_RECORDED(offered_, receivers_, readings_, waiting_reads_, sent_bytes_, brakes_,
+  SYNOD_RECORDED(offered_, receivers_, kept_, readings_, waiting_reads_, sent_bytes_, brakes_,
                  snapshots_for_guests_, warned_of_guest_);
 };
 
