@@ -90,6 +90,7 @@ Casting casting_of(const std::vector<std::string>& words, std::string& letters) 
   options.limits.retained_entries_max = std::stoull(value_of(words, "retained", "65536"));
   options.limits.window_max = std::stoull(value_of(words, "window_max", "65536"));
   options.limits.accepted_ahead_max = std::stoull(value_of(words, "ahead_max", "131072"));
+  options.limits.ahead_bytes_max = std::stoull(value_of(words, "ahead_bytes", "134217728"));
   options.limits.snapshot_chunk_bytes =
       static_cast<std::uint32_t>(std::stoul(value_of(words, "chunk", "262144")));
   options.limits.promise_page_entries_max =
