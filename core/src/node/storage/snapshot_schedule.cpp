@@ -41,11 +41,13 @@ void SnapshotSchedule::saved(const SavedSnapshot& snapshot) {
   unsaved_bytes_ = std::min(unsaved_bytes_, bytes_while_saving_);
   part_end_ = 0;
   space_needed_ = 0;
+  lacked_space_ = false;
 }
 
-bool SnapshotSchedule::found_no_space(std::uint64_t size_min) {
+bool SnapshotSchedule::found_no_space(std::uint64_t size_min, bool is_foreign) {
   part_end_ = 0;
-  return std::exchange(space_needed_, size_min) == 0;
+  if (!is_foreign) space_needed_ = size_min;
+  return !std::exchange(lacked_space_, true);
 }
 
 void SnapshotSchedule::checkpoint_begun(RoundNum round) {

@@ -31,9 +31,10 @@ class SnapshotSchedule {
   [[nodiscard]] bool begins(Timestamp now, bool early, std::optional<std::uint64_t> space_left);
   void ended(bool was_saved, Timestamp now);
   // Both apply to any snapshot, including another node's. found_no_space() returns true only for
-  // the first failure in a row.
+  // the first failure in a row. Another node's snapshot says nothing about the size of an own one,
+  // which may fit and free the journal.
   void saved(const SavedSnapshot& snapshot);
-  [[nodiscard]] bool found_no_space(std::uint64_t size_min);
+  [[nodiscard]] bool found_no_space(std::uint64_t size_min, bool is_foreign);
 
   // The space that records must leave to the next snapshot, if that can free enough to matter.
   // Entries usually add little more to a state than their own size.
@@ -59,7 +60,8 @@ class SnapshotSchedule {
   std::uint64_t unsaved_bytes_ = 0;  // Of entries that no saved snapshot contains.
   std::uint64_t part_end_ = 0;
   std::uint64_t last_size_ = 0;
-  std::uint64_t space_needed_ = 0;
+  std::uint64_t space_needed_ = 0;  // By an own snapshot that found no space.
+  bool lacked_space_ = false;
   bool is_under_way_ = false;
   bool is_owed_ = false;
   RoundNum saved_round_;

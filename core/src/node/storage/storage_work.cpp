@@ -195,7 +195,9 @@ void StorageWork::on_part_saved(const absl::Status& status) {
     const std::string text = "the storage has no space for a snapshot of about " +
                              std::to_string(size) + " bytes or more: free some space (" +
                              std::string(status.message()) + ")";
-    if (schedule_.found_no_space(part.size_min) && shared_.active()) driver_.show(Warning{text});
+    const bool is_foreign = part.round > shared_.replica->view().applied;
+    const bool is_first = schedule_.found_no_space(part.size_min, is_foreign);
+    if (is_first && shared_.active()) driver_.show(Warning{text});
     snapshot_callers_.fail(absl::ResourceExhaustedError(text));
     return shared_.step(protocol::PartSaved{false});
   }

@@ -35,7 +35,11 @@ class StorageWork {
   void recover(const std::vector<Record>& records);
 
   // Takes the records out of `output`, and the messages that wait for them.
-  void gather(protocol::Output& output) { writes_.gather(output, leaving_); }
+  void gather(protocol::Output& output) {
+    writes_.gather(output, leaving_);
+    // Otherwise lazy records would make the node refuse appends while its disk is idle.
+    if (writes_.bytes() > shared_.options.replica.limits.unwritten_bytes_max / 2) want_all();
+  }
   // Begins the next write, if one is due and none is under way.
   void start_write();
   // Makes all queued batches due now.

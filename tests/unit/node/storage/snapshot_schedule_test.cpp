@@ -38,6 +38,16 @@ TEST(SnapshotSchedule, RecordsLeaveSpaceForASnapshotUntilItIsSaved) {
   EXPECT_EQ(schedule.space_wanted(), 1'350'000u);
 }
 
+TEST(SnapshotSchedule, OnlyAnOwnSnapshotThatFoundNoSpacePutsTheNextOneOff) {
+  for (const bool is_foreign : {false, true}) {
+    SnapshotSchedule schedule(4096, std::chrono::seconds(1));
+    EXPECT_TRUE(schedule.found_no_space(50'000, is_foreign));
+    EXPECT_FALSE(schedule.found_no_space(50'000, is_foreign)) << "one warning is enough";
+    schedule.entries_written(5000);
+    EXPECT_EQ(schedule.begins({}, false, 20'000), is_foreign);
+  }
+}
+
 TEST(SnapshotSchedule, ALargeDiskChangesNothing) {
   EXPECT_EQ(written_before_a_snapshot(200, 1u << 30) >> 20, 64u);
 }

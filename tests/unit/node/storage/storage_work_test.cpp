@@ -68,6 +68,20 @@ TEST_F(StorageWorkTest, IsInTroubleUntilAWriteFindsSpaceAgain) {
   EXPECT_FALSE(script().last<protocol::StorageTrouble>()->trouble);
 }
 
+TEST_F(StorageWorkTest, WritesLazyRecordsBeforeTheyMakeItRefuseAppends) {
+  options.replica.limits.unwritten_bytes_max = 4096;
+  for (std::uint64_t round = 1; round <= 100; ++round) {
+    protocol::Output output;
+    output.lazy_records.emplace_back(CommitMarkRecord{RoundNum(round)});
+    output.sequence = round;
+    work->gather(output);
+    ASSERT_EQ(work->load(), DiskLoad::kKeepsUp) << round;
+    work->start_write();
+    (void)storage.complete();
+  }
+  EXPECT_LT(stats.writes, 20u) << "the records still share their writes";
+}
+
 TEST_F(StorageWorkTest, HoldsNoSnapshotThatIsSavedAfterTheNodeHasFailed) {
   protocol::Output output;
   output.snapshot_part.emplace().is_last = true;
