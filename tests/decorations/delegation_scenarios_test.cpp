@@ -152,13 +152,38 @@ TEST_F(DelegationScenarioTest, ErrorsArriveAsAtTheLeaderAlsoThroughARoute) {
   ASSERT_EQ(cluster_->node(5).view().leader.hops, 3u);
   for (const std::uint64_t id : {1, 2, 5}) {
     SCOPED_TRACE(id);
-    const AppendError refused = error_of(id, "1");
+    const AppendError refused = error_of(id, "125");
     EXPECT_EQ(refused.kind, AppendErrorKind::kUnacceptable);
     EXPECT_EQ(refused.fate, Fate::kDidNotHappen);
     EXPECT_EQ(reasons(refused), "1: not at 1; ");
     const AppendError late = error_of(id, "x", {RoundNum(1), RoundNum(2)});
     EXPECT_EQ(late.kind, AppendErrorKind::kRangeFull);
     EXPECT_EQ(late.fate, Fate::kDidNotHappen);
+  }
+}
+
+TEST_F(DelegationScenarioTest, AFollowerWhoseVoterDissentsTakesTheLead) {
+  found(3);
+  EXPECT_EQ(error_of(2, "1").kind, AppendErrorKind::kUnacceptable);
+  cluster_->run(100ms);
+  EXPECT_EQ(cluster_->leader(), 2u);
+  EXPECT_TRUE(cluster_->append_now(2, "1"));
+}
+
+TEST_F(DelegationScenarioTest, VotersThatAgreeOnARefusalKeepTheLeader) {
+  found(3);
+  EXPECT_EQ(error_of(2, "12").kind, AppendErrorKind::kUnacceptable);
+  cluster_->run(100ms);
+  EXPECT_EQ(cluster_->leader(), 1u);
+}
+
+TEST_F(DelegationScenarioTest, AFollowerTakesTheLeadOnlyOnceInTenSeconds) {
+  found(3);
+  for (const auto& [origin, text, leader] :
+       {std::tuple(2u, "1", 2u), {1u, "2", 1u}, {2u, "1", 1u}}) {
+    EXPECT_EQ(error_of(origin, text).kind, AppendErrorKind::kUnacceptable);
+    cluster_->run(100ms);
+    EXPECT_EQ(cluster_->leader(), leader);
   }
 }
 

@@ -151,6 +151,9 @@ AppendVerdict Delegation::on_append(DecorationContext& /*context*/, const Append
 ReadVerdict Delegation::on_read(DecorationContext& /*context*/, ReadRequest& request) {
   return implementation_->on_read(request);
 }
+std::unique_ptr<Voter> Delegation::wrap_voter(std::unique_ptr<Voter> voter) {
+  return implementation_->dissent.share(std::move(voter));
+}
 void Delegation::on_shut_down(DecorationContext& /*context*/) { implementation_->shut_down(); }
 
 }  // namespace synod

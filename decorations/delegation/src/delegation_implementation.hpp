@@ -12,6 +12,7 @@
 #include <synod/decorations/delegation.hpp>
 
 #include "delegation_note.hpp"
+#include "dissent.hpp"
 #include "read_detour.hpp"
 
 namespace synod {
@@ -36,6 +37,7 @@ class Delegation::Implementation {
 
   [[nodiscard]] std::size_t waiting() const { return forwarded_.size() + backlog_.size(); }
   Stats stats;
+  delegation::Dissent dissent;
 
  private:
   // A forwarded append, until this node applies it, or it fails or expires.

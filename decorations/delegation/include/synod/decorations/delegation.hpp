@@ -14,7 +14,8 @@ namespace synod {
 // follower applies the entry, so the caller reads its own write. The leader reports refusals with
 // the voters' reasons. The follower resends the entry under the same id until it applies it, so
 // copies have no second effect. Forwards follow the node's route to the leader (synod/leader.hpp),
-// and wait while there is none.
+// and wait while there is none. If the leader's voter refuses an entry that the follower's voter
+// would accept, the append fails, and the follower takes the lead.
 class Delegation final : public Decoration {
  public:
   struct Options {
@@ -51,6 +52,7 @@ class Delegation final : public Decoration {
   void on_deadline(DecorationContext& context) override;
   AppendVerdict on_append(DecorationContext& context, const AppendRequest& request) override;
   ReadVerdict on_read(DecorationContext& context, ReadRequest& request) override;
+  std::unique_ptr<Voter> wrap_voter(std::unique_ptr<Voter> voter) override;
   void on_shut_down(DecorationContext& context) override;
 
  private:
