@@ -9,6 +9,7 @@ synod_add_test(simulation_test LABEL simulation
     liveness_test.cpp
     minimize_test.cpp
     network_test.cpp
+    no_excuse_test.cpp
     recording_test.cpp
     register_histories_test.cpp
     rehearsal_test.cpp

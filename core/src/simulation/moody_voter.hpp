@@ -14,6 +14,7 @@ namespace synod::simulation {
 struct Moods {
   explicit Moods(Prng mood_prng) : prng(mood_prng) {}
   void calm() { nay = abstain = throws = stubborn = 0; }
+  [[nodiscard]] bool is_calm() const { return nay + abstain + throws + stubborn == 0; }
 
   Prng prng;
   double nay = 0;

@@ -166,6 +166,15 @@ bool SimulatedNetwork::is_cut(NodeId from, NodeId to) const {
   return ports_[from.value()].to[to.value()].cut_by != 0;
 }
 
+bool SimulatedNetwork::is_sound(NodeId from, NodeId to) const {
+  const Link& way = ports_[from.value()].to[to.value()];
+  const NetworkConditions& now = way.conditions ? *way.conditions : conditions_;
+  const bool loses = now.loss > 0 || now.bursts > 0 || now.mutations > 0;
+  const bool delays = now.stragglers > 0 || now.bytes_per_second > 0 ||
+                      now.delay_min + now.delay_mean > std::chrono::milliseconds(5);
+  return way.cut_by == 0 && !way.clogged && !loses && !delays;
+}
+
 void SimulatedNetwork::mend_all(std::uint8_t layer) {
   for (std::size_t from = 0; from < ports_.size(); ++from) {
     for (std::size_t to = 0; to < ports_.size(); ++to) cut(NodeId(from), NodeId(to), false, layer);

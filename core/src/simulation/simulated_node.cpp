@@ -324,16 +324,17 @@ void SimulatedNode::check_space() {
   if (disk_.counts().operations < check_space_at_ || !ready() || !disk_.is_idle()) return;
   check_space_at_ = disk_.counts().operations + 16;
   if (disk_failed() || damage_ == Damage::kUnseen) return;
-  const ReplicaView now = view();
-  // A write that found no space may have left some of its bytes.
-  if (now.passive_reason == PassiveReason::kStorage) return;
   std::string waste = life_->space->check_files();
-  if (now.snapshots.work == SnapshotWork::kNone && now.standing != Standing::kNoState &&
-      now.floor == RoundNum(0) && !paused() && !life_->shuts_down && !life_->snapshot_failed &&
-      stopped_.ok()) {
+  if (!awaits_snapshot() && !paused() && !life_->shuts_down && stopped_.ok()) {
     waste += life_->space->check_log(world_.options.snapshot_every_bytes);
   }
   if (!waste.empty()) world_.checker.violation("I22", "node " + to_string(id_) + waste);
+}
+
+bool SimulatedNode::awaits_snapshot() const {
+  const ReplicaView now = view();
+  return now.snapshots.work != SnapshotWork::kNone || life_->snapshot_failed ||
+         now.standing == Standing::kNoState || now.passive_reason == PassiveReason::kStorage;
 }
 
 Bytes SimulatedNode::recording() {

@@ -104,6 +104,7 @@ class SimulatedNode {
   // Whether the node is down but should run.
   [[nodiscard]] bool may_start() const { return !up() && in_service_ && !evicted_; }
   [[nodiscard]] bool paused() const { return lane_.paused(); }
+  [[nodiscard]] bool applies_slowly() const { return apply_max_ > Duration::zero(); }
   // Up, and loaded.
   [[nodiscard]] bool ready() const;
   [[nodiscard]] bool shuts_down() const { return life_ != nullptr && life_->shuts_down; }
@@ -136,6 +137,9 @@ class SimulatedNode {
 
   // Checks I22, if the disk has worked since the last check and is idle now.
   void check_space();
+  // Whether the journal may exceed its bound for now: only a snapshot shortens it, and the node is
+  // busy with one, has failed to save one, or has no state or no space. Requires: ready().
+  [[nodiscard]] bool awaits_snapshot() const;
   // Checks I24, if the node records its inputs.
   void check_recording();
 

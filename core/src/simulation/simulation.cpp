@@ -61,7 +61,8 @@ enum class Stream : std::uint64_t {
   kNode,
   kObserver,
   kBuggify,
-  kLimits
+  kLimits,
+  kSiege
 };
 
 std::uint64_t stream(std::uint64_t seed, Stream kind, std::uint64_t index = 0) {
@@ -128,6 +129,7 @@ Simulation::Simulation(const SimulationOptions& options)
                                          plan_.faults.has_any(Fault::kJoin, Fault::kWindow));
   nemesis_ = std::make_unique<Nemesis>(world_, nodes_, *workload_, plan_,
                                        stream(options.seed, Stream::kFaults));
+  make_progress_watch();
   watch();
 }
 
@@ -207,6 +209,7 @@ Timestamp Simulation::next_look(Timestamp end) const {
 
 void Simulation::look_after_nodes() {
   nemesis_->look_after_nodes();
+  watch_progress();
   for (const auto& node : nodes_) {
     node->check_space();
     node->check_recording();
@@ -282,9 +285,13 @@ void Simulation::warm_up() {
 void Simulation::suffer() {
   workload_->begin();
   nemesis_->begin();
+  trouble_ = Trouble::kEverywhere;
   // Under a harsh plan, time may run out with entries left.
   (void)run_until(kFaultsMax,
                   [this] { return workload_->done() && workload_->outstanding() == 0; });
+  if (world_.checker.ok()) besiege(Prng(stream(options_.seed, Stream::kSiege)));
+  trouble_ = Trouble::kNone;
+  acknowledged_under_faults_ = acknowledged_so_far();
 }
 
 void Simulation::end_all() {
@@ -331,6 +338,8 @@ Report Simulation::report() {
   report.chosen = world_.checker.rounds_chosen();
   report.appends = workload_->stats().appends;
   report.acknowledged = workload_->stats().acknowledged;
+  report.acknowledged_under_faults =
+      trouble_ == Trouble::kNone ? acknowledged_under_faults_ : acknowledged_so_far();
   report.reads = workload_->stats().reads;
   report.mandates = world_.mandates_won;
   report.turns_replayed = world_.turns_replayed;
@@ -369,6 +378,7 @@ std::string Report::text() const {
                      std::to_string(checked.histories) + " histories, " + std::to_string(messages) +
                      " messages, " + std::to_string(simulated.count() / 1'000'000) + " s, " +
                      probes.text();
+  text += ", " + std::to_string(acknowledged_under_faults) + " acknowledged under faults";
   for (std::size_t i = 0; i < kFaultCount; ++i) {
     if (struck[i] == 0) continue;
     text += ", " + std::string(to_string(static_cast<Fault>(i))) + " " + std::to_string(struck[i]);

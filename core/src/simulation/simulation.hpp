@@ -8,6 +8,7 @@
 
 #include <synod/simulation/cluster.hpp>
 
+#include "simulation/checkers/progress_watch.hpp"
 #include "simulation/faults/nemesis.hpp"
 #include "simulation/simulated_node.hpp"
 #include "simulation/workload.hpp"
@@ -51,7 +52,13 @@ class Simulation {
   [[nodiscard]] std::string standings() const;
   [[nodiscard]] Report report();
 
+  // siege.cpp: what must work while faults strike.
+  void watch_progress();
+  void besiege(Prng prng);
+  [[nodiscard]] std::uint64_t acknowledged_so_far() const;
+
   // recovery.cpp: what must work again, and how soon.
+  void make_progress_watch();
   void recover();
   void heal();
   void demand_liveness();
@@ -59,7 +66,9 @@ class Simulation {
   [[nodiscard]] bool is_forgotten(const SimulatedNode& node) const;
   void demand_equal_rounds();
   [[nodiscard]] std::uint64_t aftermath() const;
-  void demand_calm(bool may_repeat = true);
+  void demand_calm(int repeats_left);
+  void judge_calm(std::uint64_t leads_taken);
+  void demand_snapshots();
   void demand_convergence();
   // Appends an entry at `leader` while `follower` loses most messages or all, then heals the links.
   void leave_behind(const SimulatedNode& follower, SimulatedNode& leader);
@@ -69,7 +78,6 @@ class Simulation {
   template <class Predicate>
   bool demand(Duration limit, const std::string& what, Predicate reached,
               bool waits_for_members = false);
-  [[nodiscard]] std::uint64_t behind() const;
   // A random set of nodes whose memories can carry on; empty if there is no such set.
   [[nodiscard]] NodeSet choose_core();
   // All nodes are healed, but cannot form quorums: then nothing may be settled, and each must say
@@ -88,7 +96,11 @@ class Simulation {
   void append_until_done(SimulatedNode& node);
   [[nodiscard]] SimulatedNode* any_voter();
   void append_now_and_then(SimulatedNode* node, Timestamp until, std::uint64_t client);
-  void append_at(SimulatedNode& node, std::function<void(bool)> done);
+  // `done` hears OK if the append succeeded, or failed in a way that only a user can judge.
+  void append_at(SimulatedNode& node, std::function<void(const absl::Status&)> done);
+  // Whether a healed node may fail an append in this way while the cluster recovers.
+  [[nodiscard]] bool may_fail_with(const absl::Status& status) const;
+  [[nodiscard]] bool is_refusal_by_broken_leader(const absl::Status& status) const;
   // The true time that this many election time-outs take on the slowest clock.
   [[nodiscard]] Duration patience(std::int64_t election_timeouts) const;
 
@@ -103,6 +115,14 @@ class Simulation {
   Workload::Nodes nodes_;
   std::unique_ptr<Workload> workload_;
   std::unique_ptr<Nemesis> nemesis_;
+  std::unique_ptr<ProgressWatch> progress_;
+  // Where faults strike, after the founding.
+  enum class Trouble : std::uint8_t {
+    kNone,
+    kEverywhere,
+    kOutsideTheCore
+  } trouble_ = Trouble::kNone;
+  std::uint64_t acknowledged_under_faults_ = 0;
   NodeSet core_ = 0;
   std::uint64_t first_core_ = 0;       // The size of the first core.
   std::string unrecoverable_;          // Why no core can carry on.
@@ -110,6 +130,7 @@ class Simulation {
   NodeSet appended_ = 0;               // Nodes at which an append completed.
   std::uint64_t cluster_changes_ = 0;  // ClusterChanged events at all nodes.
   std::uint64_t late_failures_ = 0;    // Of appends after the healing.
+  std::uint64_t late_refusals_ = 0;    // Those of them that a broken leader refused.
   bool late_client_waits_ = false;     // Its append has not succeeded yet.
   std::uint64_t late_client_ = 0;      // Numbers the late clients.
   std::uint64_t refusals_in_core_ = 0;

@@ -45,6 +45,11 @@ void Workload::begin() {
   patient_.begin();
 }
 
+void Workload::go_on(std::uint64_t entries) {
+  entries_ = std::max(entries_, begun_ + entries);
+  for (std::size_t i = 0; i < clients_.size(); ++i) next_after(i, Duration::zero());
+}
+
 void Workload::end() {
   if (!std::exchange(ended_, true)) patient_.end();
 }

@@ -34,6 +34,8 @@ class Workload {
   void use_leases() { uses_leases_ = true; }
   // Lets the clients begin.
   void begin();
+  // The clients try at least this many more entries.
+  void go_on(std::uint64_t entries);
   // No client begins anything new.
   void end();
   // The clients that wait at this node will get no answer.
@@ -48,6 +50,11 @@ class Workload {
   [[nodiscard]] const WorkloadStats& stats() const { return stats_; }
   // Allocates a number for an entry that the workload does not append itself.
   [[nodiscard]] std::uint64_t next_number() { return ++begun_; }
+  // The same, but the clients still try as many entries.
+  [[nodiscard]] std::uint64_t extra_number() {
+    ++entries_;
+    return next_number();
+  }
 
  private:
   enum class Doing : std::uint8_t { kNothing, kOpening, kAppending, kReading };

@@ -28,6 +28,7 @@ void visit(Archive&& each, SomeReport& report) {
   each(report.simulated);
   each(report.core);
   each(report.unrecoverable);
+  each(report.acknowledged_under_faults);
   for (auto& count : report.struck) each(count);
   for (auto& count : report.probes.marks) each(count);
   for (auto& count : report.probes.fired) each(count);

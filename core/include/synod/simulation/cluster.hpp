@@ -113,6 +113,8 @@ struct Report {
   // could. This is no violation: the faults destroyed so many memories that the rest cannot form a
   // quorum.
   std::string unrecoverable;
+  // Appends that were acknowledged before the faults ended, the simulator's own among them.
+  std::uint64_t acknowledged_under_faults = 0;
 
   [[nodiscard]] bool ok() const { return violations.empty(); }
   // One line for a person, and one for each violation.
@@ -122,9 +124,10 @@ struct Report {
 // The command that repeats such a run, without what only code can set, such as a state or a voter.
 [[nodiscard]] std::string replay_line(const SimulationOptions& options);
 
-// Runs one seed. The cluster starts and works while faults strike. Then the simulator heals a
-// random core of nodes that can form quorums, and this core must be live although the other nodes
-// stay broken. In some runs it heals these too, and then all must be live.
+// Runs one seed. The cluster starts and works while faults strike, and must be live whenever a
+// majority is healthy. Then the simulator heals a random core of nodes that can form quorums, and
+// this core must be live although the other nodes stay broken. In some runs it heals these too, and
+// then all must be live.
 [[nodiscard]] Report simulate(const SimulationOptions& options);
 
 }  // namespace synod::simulation

@@ -104,6 +104,8 @@ class SimulatedNetwork {
   // Good conditions, no cut in any layer, no clog.
   void heal(NodeId from, NodeId to);
   [[nodiscard]] bool is_cut(NodeId from, NodeId to) const;
+  // Whether the link delivers every message, and soon. It may also deliver copies.
+  [[nodiscard]] bool is_sound(NodeId from, NodeId to) const;
   // The process at `place` has died, and its machine closes its connections: the nodes that it
   // reaches are told that `node` is gone.
   void close_connections(NodeId place, NodeId node);

@@ -5,11 +5,12 @@
 // (Tuning::campaign_timeout) on the slowest clock, since a lost campaign can cost that long.
 #include <algorithm>
 #include <bit>
-#include <limits>
 #include <utility>
 
 #include <synod/status.hpp>
 
+#include "simulation/checkers/health.hpp"
+#include "simulation/checkers/time_limit.hpp"
 #include "simulation/simulation.hpp"
 
 namespace synod::simulation {
@@ -21,14 +22,16 @@ using std::chrono::seconds;
 // Restarts, reading a journal back on a healthy disk, and the longest deadline of a client's
 // append.
 constexpr std::int64_t kStartTimeouts = 50;
-// One append: a leader that is gone has to be noticed, and a few campaigns may collide.
-constexpr std::int64_t kAppendTimeouts = 20;
+// One append: a leader that is gone has to be noticed, its master lease has to end, and a few
+// campaigns may collide. An attempt that fails may take its whole deadline.
+constexpr std::int64_t kAppendTimeouts = 40;
 // The same round everywhere: a snapshot may have to be fetched, after questions that went to nodes
 // that stay broken, each of which costs a time-out.
 constexpr std::int64_t kEqualTimeouts = 200;
 // A node that wants to lead when the calm begins may still do so in this time; later, none may.
 constexpr std::int64_t kUnrestTimeouts = 20;
 constexpr std::int64_t kCalmTimeouts = 50;
+constexpr int kCalmRepeats = 2;
 // For a follower that lost messages in a healthy, idle cluster. It sends a beat each second, and
 // fetches from a node that echoes it.
 constexpr std::int64_t kConvergeTimeouts = 2;
@@ -40,8 +43,7 @@ constexpr Duration kStandstill = seconds(120);
 // Clients that append after the healing get numbers above all others.
 constexpr std::uint64_t kLateClients = 1000;
 
-// Whether the append took effect or was refused for good. Healing does not change a voter's opinion
-// of an entry.
+// Whether the append took effect, or a voter that `may_refuse` has refused it.
 bool is_settled(const absl::Status& status, bool may_refuse) {
   const std::optional<AppendError> error = append_error(status);
   if (!error.has_value()) return status.ok();
@@ -102,47 +104,30 @@ bool Simulation::grow_core(bool waits_for_members) {
   return true;
 }
 
-// Rounds that nodes of the core have heard of and not applied, and those that are not even chosen.
-std::uint64_t Simulation::behind() const {
-  std::uint64_t rounds = 0;
-  // The leader fills the rounds before a change.
-  RoundNum highest = std::max(world_.checker.settled_to(), world_.checker.last_change().previous());
-  for (const auto& node : nodes_) {
-    if (in_core(*node) && node->ready()) highest = std::max(highest, node->view().highest_seen);
-  }
-  for (const auto& node : nodes_) {
-    if (in_core(*node)) rounds += highest.above(node->ready() ? node->applied() : RoundNum());
-  }
-  const std::uint64_t chosen = world_.checker.rounds_chosen();
-  return rounds + (highest.value() > chosen ? highest.value() - chosen : 0);
-}
-
 template <class Predicate>
 bool Simulation::demand(Duration limit, const std::string& what, Predicate reached,
                         bool waits_for_members) {
-  std::uint64_t least_behind = std::numeric_limits<std::uint64_t>::max();
-  const RoundNum last_change = world_.checker.last_change();
-  bool goal_has_moved = false;
+  TimeLimit time(limit, world_.checker.last_change());
   while (world_.checker.ok() && unrecoverable_.empty()) {
-    if (run_until(limit, reached)) return true;
-    // Keep waiting while the core makes progress. Filling a wide window with no-ops, or fetching a
-    // log under tiny limits, takes time in proportion to its length.
-    const std::uint64_t behind_now = behind();
-    if (behind_now < least_behind) {
-      least_behind = behind_now;
+    if (run_until(time.step(), reached)) return true;
+    if (!time.is_missed(rounds_behind(core_, world_, nodes_), world_.checker.last_change()))
       continue;
-    }
+    if (!world_.checker.ok()) break;
     // Entries that were under way when the core was chosen may have changed which nodes are needed.
-    if (!world_.checker.ok() || grow_core(waits_for_members) || !unrecoverable_.empty()) continue;
-    // An admission that was chosen meanwhile has added a window of rounds. Progress counts from
-    // there, once.
-    if (world_.checker.last_change() != last_change && !std::exchange(goal_has_moved, true)) {
-      least_behind = behind_now;
-      continue;
+    if (grow_core(waits_for_members)) {
+      time = TimeLimit(limit, world_.checker.last_change());
+    } else if (unrecoverable_.empty()) {
+      world_.checker.violation(what.substr(0, 3), what.substr(5) + ": " + standings());
     }
-    world_.checker.violation(what.substr(0, 3), what.substr(5) + ": " + standings());
   }
   return false;
+}
+
+void Simulation::make_progress_watch() {
+  const auto append = [this](SimulatedNode& node, std::function<void(bool)> done) {
+    append_at(node, [done = std::move(done)](const absl::Status& status) { done(status.ok()); });
+  };
+  progress_ = std::make_unique<ProgressWatch>(world_, nodes_, patience(kAppendTimeouts), append);
 }
 
 void Simulation::recover() {
@@ -221,7 +206,8 @@ void Simulation::demand_liveness() {
   const auto answered = [this] { return workload_->outstanding_at(core_) == 0; };
   if (!demand(patience(kStartTimeouts), "I17: an operation has no answer", answered)) return;
   demand_equal_rounds();
-  if (world_.checker.ok() && unrecoverable_.empty()) demand_calm();
+  if (world_.checker.ok() && unrecoverable_.empty()) demand_calm(kCalmRepeats);
+  if (world_.checker.ok() && unrecoverable_.empty()) demand_snapshots();
 }
 
 bool Simulation::is_voter(const SimulatedNode& node) const {
@@ -232,28 +218,50 @@ bool Simulation::is_voter(const SimulatedNode& node) const {
          (member->roles.accept && world_.checker.next_incarnation(node.id()) == node.memory());
 }
 
-void Simulation::append_at(SimulatedNode& node, std::function<void(bool)> done) {
+void Simulation::append_at(SimulatedNode& node, std::function<void(const absl::Status&)> done) {
   AppendRequest request;
-  const std::uint64_t number = workload_->next_number();
+  const std::uint64_t number = workload_->extra_number();
   request.entry = world_.observer->make_entry(number);
   // A node would rightly refuse an entry of a later version. Its substitute changes nothing.
   if (!node.view().version.includes(version_of(request.entry)))
     request.entry = upgrade_to(kUnnamedVersion);
   const ClientCall call{kLateClients + node.id().value(), node.id(), number};
-  // A healed voter of the simulator refuses no new entry, whatever it thinks of earlier ones.
-  const bool may_refuse = options_.voter || brings_its_own_state(options_) || core_ != ~NodeSet{0};
+  // Only its author can tell whether a user's voter is right.
+  const bool may_refuse = options_.voter || brings_its_own_state(options_);
   request.done = [this, call, may_refuse, entry = request.entry,
                   done = std::move(done)](const absl::StatusOr<AppendReceipt>& result) {
     world_.observer->on_append_answer(call, entry, result);
     if (result.ok()) {
       world_.checker.on_acknowledged(result->id, result->round);
     } else {
-      world_.trace(NodeId(0), "an append after the healing failed: " + result.status().ToString());
+      world_.trace(NodeId(0), "an append of the simulator failed: " + result.status().ToString());
     }
-    done(is_settled(result.status(), may_refuse));
+    done(is_settled(result.status(), may_refuse) ? absl::OkStatus() : result.status());
   };
   world_.observer->on_append(call, request.entry);
   node.append(std::move(request));
+}
+
+bool Simulation::is_refusal_by_broken_leader(const absl::Status& status) const {
+  const std::optional<AppendError> error = append_error(status);
+  return error.has_value() && error->kind == AppendErrorKind::kUnacceptable &&
+         !error->rejections.empty() && !has(core_, error->rejections.front().node);
+}
+
+bool Simulation::may_fail_with(const absl::Status& status) const {
+  const std::optional<AppendError> error = append_error(status);
+  // A user's entry may be one that no node takes.
+  if (!error.has_value() || options_.payload || brings_its_own_state(options_)) return true;
+  switch (error->kind) {
+    case AppendErrorKind::kDeadline:
+    case AppendErrorKind::kClosed:
+    case AppendErrorKind::kSessionEnded:  // A snapshot has skipped the end of the node's row.
+    case AppendErrorKind::kShutDown:
+    case AppendErrorKind::kWrongNode:  // The node has yet to learn that it may propose.
+      return true;
+    default:
+      return error->curable() || is_refusal_by_broken_leader(status);
+  }
 }
 
 // Even a ready node may be about to stop and restart, if its removal was waiting for its disk.
@@ -263,9 +271,16 @@ void Simulation::append_until_done(SimulatedNode& node) {
                         [this, &node] { append_until_done(node); });
   };
   if (!node.ready() || !is_voter(node)) return again();
-  append_at(node, [this, &node, again](bool ok) {
-    if (!ok) return again();
-    appended_ |= set_of(node.id());
+  append_at(node, [this, &node, again, core = core_](const absl::Status& status) {
+    if (status.ok()) {
+      appended_ |= set_of(node.id());
+    } else if (core != core_ || may_fail_with(status)) {
+      again();
+    } else {
+      world_.checker.violation("I16",
+                               "the healed node " + to_string(node.id()) +
+                                   " fails an append for good: " + std::string(status.message()));
+    }
   });
 }
 
@@ -338,10 +353,11 @@ void Simulation::append_now_and_then(SimulatedNode* node, Timestamp until, std::
   if (node == nullptr || !is_voter(*node)) node = any_voter();
   late_client_waits_ = world_.scheduler.now() < until && node != nullptr && node->ready();
   if (!late_client_waits_) return;
-  append_at(*node, [this, node, until, client](bool ok) {
+  append_at(*node, [this, node, until, client](const absl::Status& status) {
     if (client != late_client_) return;
-    late_failures_ += ok ? 0 : 1;
-    late_client_waits_ = late_client_waits_ && !ok;
+    late_failures_ += status.ok() ? 0 : 1;
+    late_refusals_ += is_refusal_by_broken_leader(status) ? 1 : 0;
+    late_client_waits_ = late_client_waits_ && !status.ok();
     world_.scheduler.at(world_.scheduler.now().after(kNowAndThen),
                         [this, node, until, client] { append_now_and_then(node, until, client); });
   });
@@ -370,21 +386,20 @@ std::uint64_t Simulation::aftermath() const {
   return world_.network.stats().late_prepares + refusals_in_core_;
 }
 
-// If one client appends at one node and nothing else happens, the leader must not change, unless it
-// is a node that stays broken.
-void Simulation::demand_calm(bool may_repeat) {
-  if (may_be_disturbed()) return;
+// If one client appends at one node and nothing else happens, no append may fail, and the leader
+// must not change, unless it is a node that stays broken.
+void Simulation::demand_calm(int repeats_left) {
   world_.still_broken = 0;
   for (const auto& node : nodes_) {
     if (!in_core(*node)) world_.still_broken |= set_of(node->id());
   }
   const std::uint64_t changes = cluster_changes_;
   const std::uint64_t aftermath_before = aftermath();
-  world_.broken_node_appends = false;
+  world_.broken_node_appends = may_be_disturbed();
   const Duration unrest = patience(kUnrestTimeouts);
   const Duration calm = patience(kCalmTimeouts);
   const Duration append = patience(kAppendTimeouts);
-  append_now_and_then(nullptr, world_.scheduler.now().after(unrest + append + calm),
+  append_now_and_then(nullptr, world_.scheduler.now().after(unrest + append / 2 + calm),
                       ++late_client_);
   (void)run_until(unrest, [] { return false; });
   // The node may have to take the lead for its client.
@@ -394,24 +409,31 @@ void Simulation::demand_calm(bool may_repeat) {
   }
   // A change that was under way may have left the core without a proposer.
   if (!can_carry_on(core_, nemesis_->intact_memories()) && grow_core()) return demand_liveness();
-  const std::uint64_t taken = world_.leads_taken;
+  const std::uint64_t taken_before = world_.leads_taken;
   const bool change_is_under_way = world_.checker.last_change() > world_.checker.settled_to();
-  late_failures_ = 0;
+  late_failures_ = late_refusals_ = 0;
   (void)run_until(calm, [] { return false; });
   if (!world_.checker.ok()) return;
-  // An entry may have changed the members meanwhile, and removed the leader.
-  if (cluster_changes_ != changes) return;
-  if (world_.broken_node_appends && !is_shielded_by_delegation()) return;
-  const bool all_is_well = world_.leads_taken == taken && late_failures_ == 0;
-  // Repeat the check once; a second failure counts.
-  const bool has_cause = change_is_under_way || aftermath() != aftermath_before;
-  const bool is_excused = may_repeat && late_failures_ == 0 && has_cause;
-  if (!all_is_well && is_excused) return demand_calm(/*may_repeat=*/false);
-  if (!all_is_well && grow_core()) return demand_liveness();
+  const std::uint64_t taken = world_.leads_taken - taken_before;
+  if (taken == 0 && late_failures_ == 0) return judge_calm(0);
+  if (grow_core()) return demand_liveness();
   if (!unrecoverable_.empty()) return;
-  if (world_.leads_taken != taken) {
-    world_.checker.violation("I16", "the lead changes " +
-                                        std::to_string(world_.leads_taken - taken) +
+  // A change of members may remove the leader or the client's node. Any entry of a user's state
+  // may be one.
+  const bool members_changed = cluster_changes_ != changes;
+  if (members_changed && brings_its_own_state(options_)) return;
+  const bool is_disturbed = world_.broken_node_appends && !is_shielded_by_delegation();
+  const bool explains_leads =
+      taken == 0 || is_disturbed || change_is_under_way || aftermath() != aftermath_before;
+  // Only a refusal shows a follower that it has to replace the leader.
+  const bool has_cause = members_changed || (explains_leads && late_failures_ == late_refusals_);
+  if (has_cause && repeats_left > 0) return demand_calm(repeats_left - 1);
+  judge_calm(is_disturbed ? 0 : taken);
+}
+
+void Simulation::judge_calm(std::uint64_t leads_taken) {
+  if (leads_taken > 0) {
+    world_.checker.violation("I16", "the lead changes " + std::to_string(leads_taken) +
                                         " times although all is calm: " + standings());
   }
   for (const auto& node : nodes_) {
@@ -427,6 +449,18 @@ void Simulation::demand_calm(bool may_repeat) {
   }
 }
 
+// What excused a long journal must end. A user's state may be unable to save itself.
+void Simulation::demand_snapshots() {
+  if (options_.snapshot_every_bytes == 0 || brings_its_own_state(options_)) return;
+  const auto are_saved = [this] {
+    return std::ranges::none_of(nodes_, [this](const auto& node) {
+      return in_core(*node) && node->ready() && node->awaits_snapshot() && !is_forgotten(*node);
+    });
+  };
+  if (!are_saved())
+    (void)demand(patience(kEqualTimeouts), "I22: a healed node saves no snapshot", are_saved);
+}
+
 void Simulation::leave_behind(const SimulatedNode& follower, SimulatedNode& leader) {
   const auto set_loss = [&](double loss) {
     for (const auto& other : nodes_) {
@@ -436,7 +470,7 @@ void Simulation::leave_behind(const SimulatedNode& follower, SimulatedNode& lead
   world_.trace(follower.id(), "loses messages while the last entry is appended");
   const std::uint64_t lost = world_.network.stats().lost;
   set_loss(prng_.chance(0.5) ? 1 : 0.7);
-  append_at(leader, [](bool) {});
+  append_at(leader, [](const absl::Status&) {});
   (void)run_until(prng_.between(milliseconds(10), seconds(3)), [] { return false; });
   set_loss(0);
   lost_at_rest_ = world_.network.stats().lost - lost;

@@ -57,6 +57,7 @@ std::string SpaceWatch::check_start(const Loaded& loaded) {
 
 void SpaceWatch::written(const WriteBatch& batch) {
   if (batch.checkpoint) stretches_.push_back({batch.checkpoint_round});
+  refused_bytes_ = 0;
   Stretch& last = stretches_.back();
   last.bytes += kBatchOverhead;
   for (const Record& record : batch.records) {
@@ -66,10 +67,16 @@ void SpaceWatch::written(const WriteBatch& batch) {
   }
 }
 
+void SpaceWatch::refused(const WriteBatch& batch) {
+  std::uint64_t bytes = kBatchOverhead;
+  for (const Record& record : batch.records) bytes += size_of(record);
+  refused_bytes_ = std::max(refused_bytes_, bytes);
+}
+
 std::string SpaceWatch::check_files() {
   while (stretches_.size() > 1 && stretches_[1].checkpoint <= snapshot_.round)
     stretches_.pop_front();
-  std::uint64_t needed = 0;
+  std::uint64_t needed = refused_bytes_;
   for (const Stretch& stretch : stretches_) needed += stretch.bytes;
   const Usage usage = usage_of(disk_);
   return too_many(usage.snapshots, 3, "snapshots") +

@@ -19,6 +19,8 @@ class SpaceWatch {
 
   [[nodiscard]] std::string check_start(const Loaded& loaded);
   void written(const WriteBatch& batch);
+  // The write found no space, and may have left some of its bytes.
+  void refused(const WriteBatch& batch);
   void saved(const SavedSnapshot& snapshot) { snapshot_ = snapshot; }
   // Both require an idle disk that works.
   [[nodiscard]] std::string check_files();
@@ -35,6 +37,7 @@ class SpaceWatch {
   const SimulatedDisk& disk_;
   std::uint64_t segment_bytes_;
   SavedSnapshot snapshot_;
+  std::uint64_t refused_bytes_ = 0;  // Of the largest attempt since the last write.
   std::deque<Stretch> stretches_ = {{}};
 };
 

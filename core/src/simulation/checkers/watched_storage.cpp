@@ -76,6 +76,7 @@ WriteStart WatchedStorage::write(const WriteBatch& batch, WriteDone done) {
         if (tell_) end(status, "a write");
         note(status);
         if (status.ok()) written(batch);
+        if (absl::IsResourceExhausted(status)) space_.refused(batch);
         done(std::move(status));
       });
   if (start == WriteStart::kWritten) written(batch);

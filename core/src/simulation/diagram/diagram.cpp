@@ -39,7 +39,7 @@ void append_round(std::string& json, RoundNum round) {
 }
 
 std::string coord_text(const CoordNum& coord) {
-  return coord == CoordNum() ? std::string() : "c" + to_string(coord);
+  return coord == CoordNum() ? std::string() : std::string("c").append(to_string(coord));
 }
 
 // Writes [time, happening, node, peer, number, word, text, first, last, coord, nodes…] for the

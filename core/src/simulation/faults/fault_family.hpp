@@ -1,6 +1,7 @@
 // The base class of the fault families, and their shared context.
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <cstdint>
 #include <memory>
@@ -44,11 +45,18 @@ class FaultStage {
   [[nodiscard]] Duration length() {
     return prng.between(std::chrono::milliseconds(1), 2 * plan.mean_length);
   }
-  // A random node that is in service.
-  [[nodiscard]] SimulatedNode& any_node() {
+  // A random node that is in service, and that is not spared if there is such a node.
+  [[nodiscard]] SimulatedNode& any_node() { return any_node_but(has_target() ? spared : 0); }
+  [[nodiscard]] SimulatedNode& any_node_but(NodeSet others) {
     SimulatedNode* node = nullptr;
-    while (node == nullptr || !node->in_service()) node = nodes[prng.below(nodes.size())].get();
+    while (node == nullptr || !node->in_service() || has(others, node->id())) {
+      node = nodes[prng.below(nodes.size())].get();
+    }
     return *node;
+  }
+  [[nodiscard]] bool has_target() const {
+    return std::ranges::any_of(
+        nodes, [this](const auto& node) { return node->in_service() && !has(spared, node->id()); });
   }
   // Whether the current healing includes `node`. The other nodes keep their faults.
   [[nodiscard]] bool heals(NodeId node) const { return has(healing, node); }
@@ -122,6 +130,7 @@ class FaultStage {
   bool on = false;           // Faults strike.
   std::uint64_t period = 0;  // Counts the periods of faults.
   NodeSet healing = 0;       // While heal() runs.
+  NodeSet spared = 0;        // In a siege, no fault harms these nodes or the links between them.
   FaultCounts struck{};      // How often each class did something.
 };
 

@@ -56,6 +56,7 @@ class LeadershipFaults final : public FaultFamily {
   // The operator waits a moment for the process to end, and otherwise kills it.
   void stop_cleanly(SimulatedNode& node) {
     if (!node.ready() || node.paused() || node.shuts_down()) return;
+    if (has(stage_.spared, node.id())) return;
     stage_.count(Fault::kCleanStop);
     const auto has_stopped = std::make_shared<bool>(false);
     node.shut_down([has_stopped] { *has_stopped = true; });

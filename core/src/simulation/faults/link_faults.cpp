@@ -42,7 +42,12 @@ class LinkFaults final : public FaultFamily {
  private:
   using Way = std::pair<NodeId, NodeId>;
 
-  [[nodiscard]] Way any_way() { return {stage_.any_node().id(), stage_.any_node().id()}; }
+  // One end may be a node that is spared.
+  [[nodiscard]] Way any_way() {
+    const Way way{stage_.any_node().id(), stage_.any_node_but(0).id()};
+    const bool turns = has(stage_.spared, way.second) && stage_.prng.chance(0.5);
+    return turns ? Way{way.second, way.first} : way;
+  }
 
   void flap(Way way, Timestamp until, bool down) {
     const bool over = stage_.world.scheduler.now() >= until;
@@ -66,7 +71,7 @@ class LinkFaults final : public FaultFamily {
   // Clogs some nodes' links one after the other; each opens after a time of its own, so in another
   // order.
   void swizzle() {
-    const std::uint64_t some = stage_.prng.next();
+    const std::uint64_t some = stage_.prng.next() & ~stage_.spared;
     for (const auto& node : stage_.nodes) {
       if (!has(some, node->id())) continue;
       const Duration after = stage_.length();

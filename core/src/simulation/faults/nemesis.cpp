@@ -54,10 +54,22 @@ void Nemesis::begin(bool founded) {
 
 void Nemesis::heal(NodeSet nodes) {
   stage_.on = false;
+  stage_.spared = 0;
   stage_.healing = nodes;
   for (auto& family : families_) family->heal();
   stage_.healing = 0;
   tell_healed(nodes);
+}
+
+void Nemesis::besiege(NodeSet core) {
+  heal(core);
+  stage_.spared = core;
+  stage_.on = true;
+  ++stage_.period;
+  for (auto& node : stage_.nodes) {
+    if (node->may_start()) stage_.start_later(*node);
+  }
+  if (!striking_.empty()) strike_later();
 }
 
 void Nemesis::tell_healed(NodeSet nodes) const {
@@ -155,10 +167,9 @@ void Nemesis::strike_next() {
                                         [&](Fault a, Fault b) { return draw(a) < draw(b); });
   stage_.prng = Prng(seed);
   strike_later();
-  const bool may = founded_ || (!may_cost_a_memory(fault) && !changes_members(fault));
   const auto& kept = stage_.world.options.strikes;
   const bool left_out = kept && std::find(kept->begin(), kept->end(), moments_) == kept->end();
-  if (!may || left_out) return;
+  if (!may_strike(fault) || left_out) return;
   strikes_.push_back({moments_, fault, stage_.world.scheduler.now()});
   if (stage_.world.tracing()) {
     stage_.world.tell(
@@ -168,6 +179,23 @@ void Nemesis::strike_next() {
          .word = to_string(fault)});
   }
   strike(fault);
+  mend_spared_links();
+}
+
+bool Nemesis::may_strike(Fault fault) const {
+  const bool changes_quorums = may_cost_a_memory(fault) || changes_members(fault);
+  if (stage_.spared == 0) return founded_ || !changes_quorums;
+  const bool hits_any_node = fault == Fault::kCrashAll || fault == Fault::kFailingState ||
+                             (Fault::kSnapshotCut <= fault && fault <= Fault::kSnapshotReceiver);
+  return !changes_quorums && !hits_any_node && stage_.has_target();
+}
+
+// A partition cuts links whatever their ends.
+void Nemesis::mend_spared_links() {
+  const std::vector<NodeId> spared = stage_.ids_in(stage_.spared);
+  for (const NodeId from : spared) {
+    for (const NodeId to : spared) stage_.world.network.cut(from, to, false);
+  }
 }
 
 void Nemesis::strike(Fault fault) {

@@ -24,6 +24,8 @@ class Nemesis {
   // Stops all strikes and heals `nodes`: they run, with fast disks and good links between them. The
   // other nodes keep their faults.
   void heal(NodeSet nodes);
+  // Heals `core`. Until the next heal(), the faults go on at the other nodes and on their links.
+  void besiege(NodeSet core);
   void on_delivery(NodeId to, const Received& received);
   void on_event(NodeId node, const Event& event);
   // The node starts again with an empty disk. Requires: the others are enough without its memory.
@@ -46,7 +48,9 @@ class Nemesis {
   void strike_later();
   void strike_next();
   void tell_healed(NodeSet nodes) const;
+  [[nodiscard]] bool may_strike(Fault fault) const;
   void strike(Fault fault);
+  void mend_spared_links();
   void restart(SimulatedNode& node);
   void run_again_where_needed(SimulatedNode& node);
   void join_as_told(NodeId id);

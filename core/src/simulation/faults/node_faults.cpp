@@ -121,7 +121,7 @@ class NodeFaults final : public FaultFamily {
     const std::size_t first = stage_.prng.below(stage_.nodes.size());
     for (std::size_t i = 0; i < many; ++i) {
       SimulatedNode& node = *stage_.nodes[(first + i) % stage_.nodes.size()];
-      crash_again(node, 2 + stage_.prng.below(6));
+      if (!has(stage_.spared, node.id())) crash_again(node, 2 + stage_.prng.below(6));
     }
   }
 

@@ -51,6 +51,7 @@ class SnapshotFaults final : public FaultFamily {
 
   void on_delivery(NodeId to, const Received& received) override {
     if (!stage_.on || !std::holds_alternative<protocol::SnapshotChunk>(received.message)) return;
+    if (stage_.spared != 0) return;
     for (const Fault fault : {Fault::kSnapshotCut, Fault::kSnapshotSource, Fault::kSnapshotNewer,
                               Fault::kSnapshotReceiver}) {
       const bool strikes = stage_.plan.faults.has(fault) && stage_.prng.chance(kPerChunk);
@@ -59,9 +60,9 @@ class SnapshotFaults final : public FaultFamily {
   }
 
   void on_event(NodeId id, const Event& event) override {
-    const bool strikes = stage_.on && std::holds_alternative<Installed>(event) &&
-                         stage_.plan.faults.has(Fault::kSnapshotReceiver) &&
-                         stage_.prng.chance(kPerInstallation);
+    const bool strikes =
+        stage_.on && stage_.spared == 0 && std::holds_alternative<Installed>(event) &&
+        stage_.plan.faults.has(Fault::kSnapshotReceiver) && stage_.prng.chance(kPerInstallation);
     if (!strikes) return;
     stage_.later(stage_.prng.between(Duration::zero(), kInstallationMax),
                  [this, id] { crash_soon(Fault::kSnapshotReceiver, id); });
