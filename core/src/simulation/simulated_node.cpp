@@ -67,11 +67,11 @@ RunnerOptions SimulatedNode::runner_options() {
   if (world_.founds_on_command) options.replica.found = Found::kOnCommand;
   options.replica.seed = prng_.next();
   if (world_.vary_options) world_.vary_options(options.replica);
-  // A node that has lost nothing waives, as its operator would have it do: the liveness checks
-  // leave it without a vote to spare.
   options.replica.doubt = needed_doubt_.value_or(options.replica.doubt);
+  // In most runs a node that has lost nothing waives, as its operator would have it do: the
+  // liveness checks leave it without a vote to spare.
   options.replica.doubt_patience =
-      needs_doubt() ? Duration::max() : options.replica.campaign_timeout;
+      needs_doubt() || world_.is_patient ? Duration::max() : options.replica.campaign_timeout;
   options.replica.snapshot_every_bytes = world_.options.snapshot_every_bytes;
   return options;
 }
@@ -334,7 +334,8 @@ void SimulatedNode::check_space() {
 bool SimulatedNode::awaits_snapshot() const {
   const ReplicaView now = view();
   return now.snapshots.work != SnapshotWork::kNone || life_->snapshot_failed ||
-         now.standing == Standing::kNoState || now.passive_reason == PassiveReason::kStorage;
+         now.standing == Standing::kNoState || now.passive_reason == PassiveReason::kStorage ||
+         now.floor != RoundNum(0);
 }
 
 Bytes SimulatedNode::recording() {

@@ -74,6 +74,8 @@ struct World {
   bool has_fixed_members = false;  // No entry of this run changes them.
   bool has_delegation = false;     // A node was started with that decoration.
   bool founds_on_command = false;  // Whatever the options say.
+  // No unsure node ever waives, as by default. The cluster may then need every node.
+  bool is_patient = false;
   // The name distinguishes clusters.
   ClusterId name = ClusterId::of("simulated");
   // How often the lead went to another node; one that renews its mandate goes on leading.

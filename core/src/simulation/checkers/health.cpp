@@ -43,7 +43,19 @@ bool is_healthy_majority(NodeSet some, const World& world, const Workload::Nodes
     if (!is_healthy(*node) || !is_linked_to(some, node->id(), world, nodes)) return false;
     memories[node->id()] = node->memory();
   }
-  return world.checker.can_carry_on(memories);
+  if (!world.checker.can_carry_on(memories)) return false;
+  // An unsure node that does not waive must be one to spare, unless no node is missing.
+  const auto is_missing = [some](const auto& node) {
+    return node->in_service() && !has(some, node->id());
+  };
+  if (std::ranges::none_of(nodes, is_missing)) return true;
+  return std::ranges::all_of(nodes, [&](const auto& node) {
+    const bool waives = !world.is_patient && !node->needs_doubt();
+    if (!has(some, node->id()) || waives || !node->view().is_unsure) return true;
+    Checker::Memories others = memories;
+    others.erase(node->id());
+    return world.checker.can_carry_on(others);
+  });
 }
 
 NodeSet find_healthy_majority(NodeSet among, const World& world, const Workload::Nodes& nodes) {

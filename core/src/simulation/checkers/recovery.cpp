@@ -64,6 +64,10 @@ bool Simulation::in_core(const SimulatedNode& node) const {
 }
 
 bool Simulation::can_carry_on(NodeSet nodes, const Checker::Memories& intact) const {
+  const auto is_left_out = [nodes](const auto& node) {
+    return node->in_service() && !has(nodes, node->id());
+  };
+  if (world_.is_patient && std::ranges::any_of(nodes_, is_left_out)) return false;
   Checker::Memories memories;
   for (const auto& [id, memory] : intact) {
     if (has(nodes, id)) memories[id] = memory;

@@ -25,7 +25,7 @@ class ForgettingFaults final : public FaultFamily {
  private:
   // The first strike at a node takes a snapshot of its volume. Later ones restore it.
   void roll_back(SimulatedNode& node) {
-    if (!node.has_its_own_disk()) return;
+    if (!node.has_its_own_disk() || has(stage_.spared, node.id())) return;
     const auto volume = volumes_.find(node.id());
     if (volume == volumes_.end()) {
       volumes_[node.id()] = node.disk().volume();
@@ -41,7 +41,8 @@ class ForgettingFaults final : public FaultFamily {
 
   // Flips a bit near the end of the journal, or replaces its last bytes with zeros.
   void spoil_the_tail(SimulatedNode& node) {
-    if (!node.has_its_own_disk() || node.disk().will_misread()) return;
+    if (!node.has_its_own_disk() || has(stage_.spared, node.id())) return;
+    if (node.disk().will_misread()) return;
     if (!stage_.atlas.may_forget(node)) return;
     cut_power(node);
     SimulatedDisk::Image image = node.disk().image();
@@ -67,6 +68,7 @@ class ForgettingFaults final : public FaultFamily {
     const bool everywhere = stage_.prng.chance(0.5);
     for (const auto& node : stage_.nodes) {
       if (node.get() != &victim && !(everywhere && node->up())) continue;
+      if (has(stage_.spared, node->id())) continue;
       node->up() ? stage_.crash(*node) : node->lose_power();
       stage_.start_later(*node);
     }

@@ -14,6 +14,8 @@ class UsageFaults final : public FaultFamily {
 
   void before_founding() override {
     stage_.world.vary_options = [this](ReplicaOptions& options) { vary(options); };
+    const bool makes_unsure = is_on(Fault::kDoubt) || is_on(Fault::kTorn) || is_on(Fault::kBadTail);
+    stage_.world.is_patient = makes_unsure && mix(stage_.world.options.seed) % 3 == 0;
     if (is_on(Fault::kCrowdedTurns)) stage_.world.network.gather_for(std::chrono::milliseconds(5));
     if (is_on(Fault::kReservations)) stage_.workload.reserve_rounds();
   }
