@@ -27,7 +27,8 @@ class CommandedCluster(Cluster):
 
     def found(self, number):
         return subprocess.run([os.environ["SYNOD_COMMAND"], "--admin", self.folder / f"{number}.sock", "found"],
-                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, timeout=PATIENCE, check=False)
+                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, timeout=PATIENCE,
+                              check=False)
 
     def move_volumes(self, old, new):
         for node in self.nodes:
