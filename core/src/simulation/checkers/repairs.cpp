@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "simulation/checkers/health.hpp"
 #include "simulation/simulation.hpp"
 
 namespace synod::simulation {
@@ -20,6 +21,7 @@ std::string Simulation::await_repairs() {
     return std::ranges::all_of(
         nodes_, [&](const auto& node) { return !node->in_service() || is_whole(node); });
   };
+  const auto behind = [this] { return rounds_behind(core_, world_, nodes_); };
   for (std::uint64_t least = ~std::uint64_t{0}; behind() < least;) {
     least = behind();
     if (run_until(patience(kRepairTimeouts), are_whole)) return {};

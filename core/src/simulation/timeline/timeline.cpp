@@ -215,7 +215,7 @@ Moment moment_of(const Record& record) {
 Moment chosen(const PlacedEntry& placed, std::vector<NodeId> by) {
   Moment moment;
   moment.happening = Happening::kChosen;
-  moment.text = "r" + to_string(placed.round) + " is chosen at c" + to_string(placed.coord) + ": " +
+  moment.text = std::string("r").append(to_string(placed.round)) + " is chosen at c" + to_string(placed.coord) + ": " +
                 describe(placed.entry);
   put(moment, at(placed.round, placed.coord));
   moment.nodes = std::move(by);
