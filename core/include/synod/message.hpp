@@ -472,6 +472,14 @@ struct Waiver {
   static auto fields(auto& /*m*/) { return std::tie("waiver"); }
 };
 
+// From a node that lacks votes up to `floor` (ADR 49), and sees unsure ones. It is the node that has
+// forgotten, so these need not wait for it.
+struct FloorReport {
+  RoundNum floor;
+  friend bool operator==(const FloorReport&, const FloorReport&) = default;
+  static auto fields(auto& m) { return std::tie("floor-report", m.floor); }
+};
+
 // --- Decorations ---------------------------------------------------------------------------------
 
 // A decoration's own datagram; `name` is the decoration's.
@@ -490,7 +498,7 @@ struct MessageKinds {
                             GenesisPrepare, GenesisPromise, GenesisPropose, GenesisAcceptance,
                             GenesisConflict, Vouch, TimeQuery, TimeAnswer, Beat, Echo, Retain,
                             TransferRequest, HandOver, LeaseRequest, LeaseGrant, VersionQuery,
-                            VersionAnswer, VoteQuery, VoteReminder, VoteReport, Waiver>;
+                            VersionAnswer, VoteQuery, VoteReminder, VoteReport, Waiver, FloorReport>;
 };
 
 }  // namespace synod::protocol

@@ -61,6 +61,7 @@ constexpr Mutant kMutantList[] = {
     {"earlier-grant-counts", "H30", "the grant of an earlier incarnation counts"},
     {"loss-that-is-over-counts", "H30", "a node that knows more counts as lost"},
     {"loss-does-not-help", "H30", "unsure nodes wait for a node that has lost its disk"},
+    {"floor-does-not-help", "H30", "unsure nodes wait for a node that waits for them"},
     {"waiver-outlives-its-node", "H30", "a waiver holds for later incarnations"},
     {"rollback-goes-unnoticed", "H30", "a reminder of a later vote has no effect"},
     {"alarm-for-own-votes", "H30", "a node takes its own new votes for forgotten ones"},

@@ -36,9 +36,10 @@ void Doubts::start() {
   const bool has_founded = genesis.has_value() && genesis->incarnation_of(options.id) == recorded_;
   if (recorded_ != first_ && !participant_.was_admitted() && !has_founded) return draw_successor();
   if (!options.may_have_forgotten) return;
-  // The journal may have lost the founding, or have been rolled back to before an upgrade. Only
-  // the default setting leaves it readable for a program of an older format.
-  const bool is_old = genesis.has_value() && learner_.version().format < kDoubtFormat;
+  // A program of an older format cannot read the record. The default setting does without it if the
+  // journal shows that format. The others assume that it may have been rolled back past an upgrade.
+  const bool knows_format = genesis.has_value() && !learner_.is_below_floor();
+  const bool is_old = knows_format && learner_.version().format < kDoubtFormat;
   if (!is_old || options.doubt > Doubt::kBadTail) return draw_successor();
   shared_.outbox.event(Warning{
       "this node may have lost votes, but the cluster can allow for that only from format 8 on: "
@@ -112,6 +113,7 @@ void Doubts::settle() {
   find_lost_memories();
   follow(find_wait(*electorate));
   waive_if_due();
+  tell_members();
 }
 
 bool Doubts::knows_an_unsure_voter(const Electorate& electorate) const {
@@ -131,10 +133,14 @@ void Doubts::find_lost_memories() {
   std::vector<NodeMemory>& lost = shared_.assurances.lost;
   for (const auto& [node, row] : peers_.rows()) {
     const bool knows_nothing = row.is_passive() && row.report->applied <= learner_.applied();
-    if (answers(row) && knows_nothing) lost.push_back({node, row.memory});
+    if (!answers(row) || !knows_nothing) continue;
+    const auto floor = floors_.find(node);
+    const bool has_floor = floor != floors_.end() && floor->second > learner_.applied();
+    lost.push_back({node, has_floor ? Incarnation() : row.memory});
   }
-  if (!participant_.may_vote() && participant_.held_before_the_damage() <= learner_.applied())
-    lost.push_back({shared_.options.id, shared_.options.incarnation});
+  if (participant_.may_vote()) return;
+  lost.push_back(
+      {shared_.options.id, learner_.is_below_floor() ? Incarnation() : shared_.options.incarnation});
 }
 
 std::optional<Doubts::Wait> Doubts::find_wait(const Electorate& electorate) const {
@@ -186,11 +192,16 @@ void Doubts::waive_if_due() {
         Warning{"this node may have lost votes, but stops waiting for more nodes, as its options "
                 "say. Acknowledged entries that only the missing nodes hold can now be lost"});
   }
-  if (!waives_ || shared_.now < waive_at_) return;
-  waive_at_ = shared_.now.after(shared_.beat());
+}
+
+void Doubts::tell_members() {
+  const bool has_floor = learner_.is_below_floor();
+  const bool has_news = has_floor || (waives_ && participant_.is_unsure());
+  if (!has_news || shared_.now < tell_at_) return;
+  tell_at_ = shared_.now.after(shared_.beat());
   std::vector<NodeId> members = electorates_.members_known();
-  std::erase(members, options.id);
-  shared_.outbox.send(std::move(members), Waiver{});
+  std::erase(members, shared_.options.id);
+  shared_.outbox.send(std::move(members), has_floor ? Message(FloorReport{shared_.floor}) : Waiver{});
 }
 
 }  // namespace synod::protocol

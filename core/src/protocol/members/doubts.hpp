@@ -2,6 +2,7 @@
 // more votes because of them (ADR 48).
 #pragma once
 
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -43,6 +44,7 @@ class Doubts {
   // Call it for each message, before the message counts.
   void heard(NodeId node, Incarnation incarnation);
   void on(NodeId from, Incarnation incarnation, const Waiver& waiver);
+  void on(NodeId from, const FloorReport& report) { floors_[from] = report.floor; }
   // Once a turn, before votes are counted.
   void settle();
   // For whom the cluster waits, and what to do; empty unless it waits because of unsure nodes.
@@ -62,6 +64,8 @@ class Doubts {
   [[nodiscard]] std::optional<Wait> find_wait(const Electorate& electorate) const;
   void follow(const std::optional<Wait>& wait);
   void waive_if_due();
+  // Repeats its Waiver or FloorReport with each beat.
+  void tell_members();
 
   Shared& shared_;
   const Electorates& electorates_;
@@ -76,10 +80,11 @@ class Doubts {
   std::string detail_;
   bool has_warned_ = false;  // Of this wait.
   bool waives_ = false;
-  Timestamp waive_at_;
+  Timestamp tell_at_;
+  std::map<NodeId, RoundNum> floors_;  // As the members have last reported them.
 
   SYNOD_RECORDED(first_, recorded_, has_drawn_, waits_since_, detail_, has_warned_, waives_,
-                 waive_at_);
+                 tell_at_, floors_);
 };
 
 }  // namespace synod::protocol

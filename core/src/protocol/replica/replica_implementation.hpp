@@ -214,6 +214,7 @@ class Replica::Implementation {
   void on(From from, const VoteReminder& reminder);
   void on(From from, const VoteReport& report) { note_vote(from, report.last); }
   void on(From from, const Waiver& waiver) { doubts_.on(from.first, from.second, waiver); }
+  void on(From from, const FloorReport& report) { doubts_.on(from.first, report); }
   void note_vote(From from, const VoteMark& vote);
   void begin_doubts();
   void look_for_a_forgotten_start();

@@ -34,7 +34,8 @@ struct NodeMemory {
 
 // What lets unsure votes count without a vote to spare.
 struct Assurances {
-  std::vector<NodeMemory> lost;    // These run, but do not vote, and know no more than this node.
+  // These run, but do not vote, and know no more than this node. Incarnation 0: it has a floor.
+  std::vector<NodeMemory> lost;
   std::vector<NodeMemory> waived;  // These have sent a Waiver.
 };
 
