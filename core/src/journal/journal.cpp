@@ -351,7 +351,7 @@ void Journal::Implementation::on_mark_written(std::uint64_t batch, bool is_durab
   scrub_->end_change(std::string(journal_format::kMarkName), damaged_slots_ == 0);
 }
 
-// In place if possible, so that a crash leaves the slot that is still sound.
+// In place if possible, so that a crash leaves a mark.
 void Journal::Implementation::repair_mark(bool needs_file) {
   if (!failure_.ok()) return;
   damaged_slots_ = 2;

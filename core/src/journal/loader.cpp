@@ -168,6 +168,8 @@ void Loader::plan_freeing_segment(std::uint64_t segment, bool keeps_last_segment
 
 // If no other node has the lost entries, a person needs whatever is left of them.
 bool Loader::is_kept_for_recovery(std::uint64_t segment) const {
+  const bool lacks_snapshot = survey_.loss.has_value() && survey_.loss->snapshot > RoundNum(0);
+  if (lacks_snapshot && segment < scan_.chain().stretches().front().segment) return true;
   return !scan_.chain().holes().empty() && segment >= scan_.chain().stretches().front().segment &&
          std::ranges::count(scan_.problems(), segment_name(segment), &Problem::file) > 0;
 }

@@ -98,6 +98,12 @@ std::string MarkCheck::add(std::span<const std::byte> bytes, bool /*is_end*/) {
         mark.incarnation != memory_) {
       return describe(Problem{name, offset, "the slot is bad"});
     }
+    // Release 0.2 leaves zeros behind the first two headers.
+    const bool has_summary = !all_zero(slot.subspan(3 * kHeaderBytes));
+    const bool is_cut = !mark.ending.has_value() && !all_zero(slot.subspan(2 * kHeaderBytes));
+    if (is_cut || (has_summary && mark.summary.empty())) {
+      return describe(Problem{name, offset, "the slot's summary is bad"});
+    }
     newest = std::max(newest, mark.number);
   }
   is_done_ = newest >= batch_;

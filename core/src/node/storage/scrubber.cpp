@@ -23,6 +23,8 @@ void Scrubber::start() {
 
 void Scrubber::run_timers() {
   if (shared_.now < check_at_) return;
+  // The start has reported this damage, and no checkpoint can replace it yet.
+  if (shared_.replica->view().floor != RoundNum(0)) return start();
   check_at_ = Timestamp::max();
   const auto done = [this, alive = std::weak_ptr<bool>(alive_)](const Scrubbed& scrubbed) {
     if (!alive.expired() && shared_.active()) driver_.run_as_turn([&] { on(scrubbed); });
