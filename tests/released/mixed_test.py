@@ -172,7 +172,7 @@ class MixedCluster(OldCalculator):
 
     def answer_to_a_query_of_version_1(self, number):
         """The calculator has no such query, so these are the bytes of docs/formats/client.md."""
-        request_number = b"\x81" + b"\x80" * 5 + b"\x40"  # 1 + (1 << 48)
+        request_number = bytes.fromhex("818080809080c0d4f501")  # 0xf5a9_0001_00000001
         body = request_number + bytes([0, 0, 1, 2, 0, 0])  # Any cluster, the usual time-out, an empty query.
         with socket.create_connection(("127.0.0.1", self.clients[number]), PATIENCE) as link, link.makefile("rb") as got:
             link.sendall(b"\0synod\0\1" + struct.pack("<II", len(body), crc32c(body)) + body)

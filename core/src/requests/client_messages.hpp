@@ -37,18 +37,26 @@ struct EndRequest {
   static auto fields(auto& m) { return std::tie(m.session); }
 };
 
-// The upper 16 bits of a request's number are the version of the state that its entry or query
-// needs. A node of Synod 0.2 only repeats them, but would close the connection at a new field.
-inline constexpr int kCountBits = 48;
+// The number of a request can carry the version of the state that its entry or query needs: a
+// marker, the version, and 32 bits of the count. A node of Synod 0.2 only repeats the number, but
+// would close the connection at a new field.
+inline constexpr std::uint64_t kVersionMarker = 0xf5a9;
 constexpr std::uint64_t request_number(std::uint64_t count, StateVersion needs) {
-  return count | std::uint64_t{needs} << kCountBits;
+  if (needs == 0) return count;
+  return kVersionMarker << 48 | std::uint64_t{needs} << 32 | static_cast<std::uint32_t>(count);
 }
 constexpr StateVersion version_in(std::uint64_t number) {
-  return static_cast<StateVersion>(number >> kCountBits);
+  return number >> 48 == kVersionMarker ? static_cast<StateVersion>(number >> 32) : 0;
 }
 constexpr std::uint64_t count_in(std::uint64_t number) {
-  return number & ((std::uint64_t{1} << kCountBits) - 1);
+  return version_in(number) > 0 ? static_cast<std::uint32_t>(number) : number;
 }
+// Orders the numbers of requests as they were made.
+struct ByCount {
+  constexpr bool operator()(std::uint64_t one, std::uint64_t other) const {
+    return count_in(one) != count_in(other) ? count_in(one) < count_in(other) : one < other;
+  }
+};
 
 struct Request {
   std::uint64_t number = 0;            // The answer repeats it.

@@ -102,7 +102,7 @@ class ClientRequests {
   void name(AppendMessage& append);
 
   const ClientOptions options_;
-  std::map<std::uint64_t, Operation> operations_;  // By the number of the request.
+  std::map<std::uint64_t, Operation, ByCount> operations_;  // By the number of the request.
   std::deque<std::uint64_t> ready_;                // Those to be sent, in order.
   std::deque<std::uint64_t> unnamed_;              // Appends that were never sent.
   std::size_t sent_ = 0;                           // Requests in flight.
