@@ -32,14 +32,14 @@ class DelegationScenarioTest : public ::testing::Test {
   static constexpr Duration kHop = 1ms;
   using Links = std::vector<std::pair<std::uint64_t, std::uint64_t>>;
 
-  void found(std::uint64_t nodes) {
+  void found(std::uint64_t nodes, Delegation::Options delegation = {}) {
     SimulationOptions options;
     options.nodes = nodes;
     options.replica.limits.reads_max = 200;
     options.voter = [](NodeId node) { return std::make_unique<PickyVoter>(node); };
-    options.decorations = [](NodeId) {
+    options.decorations = [delegation](NodeId) {
       std::vector<std::unique_ptr<Decoration>> decorations;
-      decorations.push_back(std::make_unique<Delegation>());
+      decorations.push_back(std::make_unique<Delegation>(delegation));
       return decorations;
     };
     cluster_.emplace(options);
@@ -152,7 +152,7 @@ TEST_F(DelegationScenarioTest, ErrorsArriveAsAtTheLeaderAlsoThroughARoute) {
   ASSERT_EQ(cluster_->node(5).view().leader.hops, 3u);
   for (const std::uint64_t id : {1, 2, 5}) {
     SCOPED_TRACE(id);
-    const AppendError refused = error_of(id, "125");
+    const AppendError refused = error_of(id, "1");
     EXPECT_EQ(refused.kind, AppendErrorKind::kUnacceptable);
     EXPECT_EQ(refused.fate, Fate::kDidNotHappen);
     EXPECT_EQ(reasons(refused), "1: not at 1; ");
@@ -163,7 +163,7 @@ TEST_F(DelegationScenarioTest, ErrorsArriveAsAtTheLeaderAlsoThroughARoute) {
 }
 
 TEST_F(DelegationScenarioTest, AFollowerWhoseVoterDissentsTakesTheLead) {
-  found(3);
+  found(3, {.dissents = true});
   EXPECT_EQ(error_of(2, "1").kind, AppendErrorKind::kUnacceptable);
   cluster_->run(100ms);
   EXPECT_EQ(cluster_->leader(), 2u);
@@ -171,14 +171,14 @@ TEST_F(DelegationScenarioTest, AFollowerWhoseVoterDissentsTakesTheLead) {
 }
 
 TEST_F(DelegationScenarioTest, VotersThatAgreeOnARefusalKeepTheLeader) {
-  found(3);
+  found(3, {.dissents = true});
   EXPECT_EQ(error_of(2, "12").kind, AppendErrorKind::kUnacceptable);
   cluster_->run(100ms);
   EXPECT_EQ(cluster_->leader(), 1u);
 }
 
 TEST_F(DelegationScenarioTest, AFollowerTakesTheLeadOnlyOnceInTenSeconds) {
-  found(3);
+  found(3, {.dissents = true});
   for (const auto& [origin, text, leader] :
        {std::tuple(2u, "1", 2u), {1u, "2", 1u}, {2u, "1", 1u}}) {
     EXPECT_EQ(error_of(origin, text).kind, AppendErrorKind::kUnacceptable);

@@ -37,7 +37,8 @@ std::vector<std::unique_ptr<Decoration>> decorate(NodeId node) {
   set_options<CatchUp>(decorations, {.range_rounds = is_even ? 2u : 8u});
 #endif
 #ifdef SYNOD_HAS_DELEGATION
-  if (is_even) set_options<Delegation>(decorations, {.window_bytes_max = 16});
+  set_options<Delegation>(decorations,
+ {.window_bytes_max = is_even ? 16u : 4u << 20, .dissents = true});
 #endif
 #ifdef SYNOD_HAS_HEARTBEATS
   set_options<Heartbeats>(decorations,

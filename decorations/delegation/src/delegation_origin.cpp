@@ -153,7 +153,7 @@ void Delegation::Implementation::on_answer(const delegation::Answer& answer) {
   }
   place->second.unanswered = 0;
   if (answer.kind == delegation::AnswerKind::kFailed) {
-    dissent.on_failure(*context_, place->second.entry, answer.error);
+    if (options_.dissents) dissent.on_failure(*context_, place->second.entry, answer.error);
     forget(place);
     context_->fail(answer.id, seen_from_here(answer.error));
   } else {

@@ -14,8 +14,7 @@ namespace synod {
 // follower applies the entry, so the caller reads its own write. The leader reports refusals with
 // the voters' reasons. The follower resends the entry under the same id until it applies it, so
 // copies have no second effect. Forwards follow the node's route to the leader (synod/leader.hpp),
-// and wait while there is none. If the leader's voter refuses an entry that the follower's voter
-// would accept, the append fails, and the follower takes the lead.
+// and wait while there is none.
 class Delegation final : public Decoration {
  public:
   struct Options {
@@ -26,6 +25,9 @@ class Delegation final : public Decoration {
     std::size_t message_bytes = 256u << 10;
     // Entries that are forwarded and not applied yet. Past it, further ones wait at this node.
     std::size_t window_bytes_max = 4u << 20;
+    // If the leader's voter refuses an entry that this node's voter would accept, this node takes
+    // the lead. A retry may then commit the entry, although most voters refuse it.
+    bool dissents = false;
   };
   struct Stats {
     std::uint64_t forwarded = 0;  // Entries sent to another node, each sending counts.
