@@ -472,8 +472,8 @@ struct Waiver {
   static auto fields(auto& /*m*/) { return std::tie("waiver"); }
 };
 
-// From a node that lacks votes up to `floor` (ADR 49), and sees unsure ones. It is the node that has
-// forgotten, so these need not wait for it.
+// From a node that lacks votes up to `floor` (ADR 49), and sees unsure ones. It is the node that
+// has forgotten, so these need not wait for it.
 struct FloorReport {
   RoundNum floor;
   friend bool operator==(const FloorReport&, const FloorReport&) = default;
@@ -492,13 +492,14 @@ struct Note {
 
 // New kinds go at the end: the place in this list is the kind's number on the wire.
 struct MessageKinds {
-  using List = std::variant<Prepare, Promise, Conflict, Abstention, Propose, Acceptance, Rejection,
-                            Commit, Fetch, Entries, SnapshotRequest, SnapshotChunk, ReadQuery,
-                            ReadAnswer, SettleRequest, GenesisNote, Announcement, Challenge, Note,
-                            GenesisPrepare, GenesisPromise, GenesisPropose, GenesisAcceptance,
-                            GenesisConflict, Vouch, TimeQuery, TimeAnswer, Beat, Echo, Retain,
-                            TransferRequest, HandOver, LeaseRequest, LeaseGrant, VersionQuery,
-                            VersionAnswer, VoteQuery, VoteReminder, VoteReport, Waiver, FloorReport>;
+  using List =
+      std::variant<Prepare, Promise, Conflict, Abstention, Propose, Acceptance, Rejection, Commit,
+                   Fetch, Entries, SnapshotRequest, SnapshotChunk, ReadQuery, ReadAnswer,
+                   SettleRequest, GenesisNote, Announcement, Challenge, Note, GenesisPrepare,
+                   GenesisPromise, GenesisPropose, GenesisAcceptance, GenesisConflict, Vouch,
+                   TimeQuery, TimeAnswer, Beat, Echo, Retain, TransferRequest, HandOver,
+                   LeaseRequest, LeaseGrant, VersionQuery, VersionAnswer, VoteQuery, VoteReminder,
+                   VoteReport, Waiver, FloorReport>;
 };
 
 }  // namespace synod::protocol

@@ -103,9 +103,9 @@ class ClientRequests {
 
   const ClientOptions options_;
   std::map<std::uint64_t, Operation, ByCount> operations_;  // By the number of the request.
-  std::deque<std::uint64_t> ready_;                // Those to be sent, in order.
-  std::deque<std::uint64_t> unnamed_;              // Appends that were never sent.
-  std::size_t sent_ = 0;                           // Requests in flight.
+  std::deque<std::uint64_t> ready_;                         // Those to be sent, in order.
+  std::deque<std::uint64_t> unnamed_;                       // Appends that were never sent.
+  std::size_t sent_ = 0;                                    // Requests in flight.
   Timestamp heard_at_;
   std::optional<Timestamp> overloaded_since_;  // The node has served nothing since it said so.
   std::uint64_t last_count_ = 0;

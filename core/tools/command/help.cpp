@@ -30,7 +30,8 @@ const std::vector<Section> kSections = {
       {"found", "Found a new cluster.",
        "Start all founders with `--found on-command`, and run this once, at one of them. It waits "
        "for the others for about ten seconds, and prints the cluster's identity. If the node "
-       "answers with a failure, the command has no later effect. Never put it into a script that starts a node."},
+       "answers with a failure, the command has no later effect. Never put it into a script that "
+       "starts a node."},
       {"wait", "Wait until the cluster is healthy.",
        "That is: this node votes, has caught up and reaches a leader; all members answer and have "
        "a working state; and no "

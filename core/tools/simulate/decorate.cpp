@@ -38,7 +38,7 @@ std::vector<std::unique_ptr<Decoration>> decorate(NodeId node) {
 #endif
 #ifdef SYNOD_HAS_DELEGATION
   set_options<Delegation>(decorations,
- {.window_bytes_max = is_even ? 16u : 4u << 20, .dissents = true});
+                          {.window_bytes_max = is_even ? 16u : 4u << 20, .dissents = true});
 #endif
 #ifdef SYNOD_HAS_HEARTBEATS
   set_options<Heartbeats>(decorations,

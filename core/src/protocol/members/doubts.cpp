@@ -139,8 +139,8 @@ void Doubts::find_lost_memories() {
     lost.push_back({node, has_floor ? Incarnation() : row.memory});
   }
   if (participant_.may_vote()) return;
-  lost.push_back(
-      {shared_.options.id, learner_.is_below_floor() ? Incarnation() : shared_.options.incarnation});
+  lost.push_back({shared_.options.id,
+                  learner_.is_below_floor() ? Incarnation() : shared_.options.incarnation});
 }
 
 std::optional<Doubts::Wait> Doubts::find_wait(const Electorate& electorate) const {
@@ -201,7 +201,8 @@ void Doubts::tell_members() {
   tell_at_ = shared_.now.after(shared_.beat());
   std::vector<NodeId> members = electorates_.members_known();
   std::erase(members, shared_.options.id);
-  shared_.outbox.send(std::move(members), has_floor ? Message(FloorReport{shared_.floor}) : Waiver{});
+  shared_.outbox.send(std::move(members),
+                      has_floor ? Message(FloorReport{shared_.floor}) : Waiver{});
 }
 
 }  // namespace synod::protocol

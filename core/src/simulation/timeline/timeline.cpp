@@ -215,8 +215,8 @@ Moment moment_of(const Record& record) {
 Moment chosen(const PlacedEntry& placed, std::vector<NodeId> by) {
   Moment moment;
   moment.happening = Happening::kChosen;
-  moment.text = std::string("r").append(to_string(placed.round)) + " is chosen at c" + to_string(placed.coord) + ": " +
-                describe(placed.entry);
+  moment.text = std::string("r").append(to_string(placed.round)) + " is chosen at c" +
+                to_string(placed.coord) + ": " + describe(placed.entry);
   put(moment, at(placed.round, placed.coord));
   moment.nodes = std::move(by);
   return moment;
