@@ -46,6 +46,7 @@ void Replica::take_output(Output& output) {
   ++testing::script().outputs_taken;
 }
 
+Incarnation Replica::incarnation() const { return testing::script().options.incarnation; }
 Timestamp Replica::deadline() const { return testing::script().deadline; }
 ReplicaView Replica::view() const { return testing::script().view; }
 const std::string& Replica::violation() const { return testing::script().violation; }
