@@ -26,6 +26,20 @@ const std::vector<std::function<void(SimulatedDisk&)>> kSignsOfLoss = {
     [](SimulatedDisk& disk) { cut_file(disk, "mark", 512); },
 };
 
+void expect_doubt_until_a_write(JournalOnDisk& node) {
+  for (int start = 0; start < 2; ++start) {
+    const auto loaded = node.open_and_load();
+    ASSERT_EQ(loaded->memory, MemoryKind::kIntact) << loaded->detail;
+    EXPECT_TRUE(loaded->is_doubtful);
+    EXPECT_NE(loaded->detail, "");
+    node.close();
+  }
+  ASSERT_TRUE(node.open_and_load().ok());
+  ASSERT_TRUE(node.write(batch_of({promise(4)})).ok());
+  node.kill();
+  EXPECT_FALSE(node.open_and_load()->is_doubtful);
+}
+
 TEST(JournalDoubt, EveryStartReportsItUntilTheNodeHasWritten) {
   for (std::size_t sign = 0; sign < kSignsOfLoss.size(); ++sign) {
     for (std::size_t steps = 0; steps < 30; ++steps) {
@@ -34,21 +48,8 @@ TEST(JournalDoubt, EveryStartReportsItUntilTheNodeHasWritten) {
       write_three(node);
       node.crash_losing_all();
       kSignsOfLoss[sign](node.disk);
-      node.open();
-      node.journal->load([](const absl::StatusOr<Loaded>&) {});
-      for (std::size_t i = 0; i < steps; ++i) node.loop.step();
-      node.crash();
-      for (int start = 0; start < 2; ++start) {
-        const auto loaded = node.open_and_load();
-        ASSERT_EQ(loaded->memory, MemoryKind::kIntact) << loaded->detail;
-        EXPECT_TRUE(loaded->is_doubtful);
-        EXPECT_NE(loaded->detail, "");
-        node.close();
-      }
-      ASSERT_TRUE(node.open_and_load().ok());
-      ASSERT_TRUE(node.write(batch_of({promise(4)})).ok());
-      node.kill();
-      EXPECT_FALSE(node.open_and_load()->is_doubtful);
+      crash_while_starting(node, steps);
+      expect_doubt_until_a_write(node);
     }
   }
 }

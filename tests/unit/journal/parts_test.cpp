@@ -164,10 +164,7 @@ TEST(JournalHoles, SurviveACrashAtEveryStepOfAStart) {
       const std::vector<std::uint64_t> offsets = write_five(node);
       node.close();
       ASSERT_TRUE(node.disk.rot(segment(1), offsets[lost] + 64));
-      node.open();
-      node.journal->load_in_parts([](const absl::StatusOr<Loaded>&) {});
-      for (std::size_t i = 0; i < steps; ++i) node.loop.step();
-      node.crash();
+      crash_while_starting(node, steps);
       EXPECT_TRUE(stream(node).records() == five_without(lost)) << lost << " " << steps;
     }
   }

@@ -20,6 +20,14 @@ inline void write_three(JournalOnDisk& node) {
 inline const std::vector<Record> kThree = {IdentityRecord{kMemory}, promise(1), promise(2),
                                            promise(3)};
 
+// The power fails after so many steps of a start.
+inline void crash_while_starting(JournalOnDisk& node, std::size_t steps) {
+  node.open();
+  node.journal->load_in_parts([](const absl::StatusOr<Loaded>&) {});
+  for (std::size_t i = 0; i < steps; ++i) node.loop.step();
+  node.crash();
+}
+
 // Where each batch of the first segment starts, and the end of the last.
 inline std::vector<std::uint64_t> batch_offsets(const SimulatedDisk& disk) {
   const Bytes& content = *disk.content(segment(1));
