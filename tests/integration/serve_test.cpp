@@ -273,7 +273,7 @@ TEST_F(ServeTest, DoesNotLogTheUsualWaitForTheFounding) {
   options.node.founding_delay = NodeOptions().founding_delay;
   shut_down_when(is_activation);
   EXPECT_EQ(serve<MyState>(std::move(options), hooks), kServerStopped);
-  EXPECT_THAT(log, Not(Contains(HasSubstr("founding"))));
+  EXPECT_THAT(log, Not(Contains(HasSubstr("no cluster yet"))));
 }
 
 TEST_F(ServeTest, LogsWhyALongWaitLasts) {

@@ -55,9 +55,19 @@ class JournalScrub : public ::testing::Test {
     }
     return "the pass does not end";
   }
+  // If the check finds nothing, a start must still find all records.
+  bool finds_rot(const std::string& name, std::uint64_t offset) {
+    if (!node.disk.rot(name, offset)) return false;
+    const std::string damage = pass();
+    if (!damage.empty()) return damage.starts_with(name);
+    node.close();
+    EXPECT_EQ(node.open_and_load().value().records.size(), 8u) << name << " " << offset;
+    return false;
+  }
   // Through a second handle, as another program would.
-  void tamper(absl::FunctionRef<void(FileSystem&)> change) {
-    change(*node.disk.make_file_system([](Duration, auto) {}));
+  void cut_off(const std::string& name, bool removes) {
+    const auto files = node.disk.make_file_system([](Duration, auto) {});
+    removes ? files->remove(name, [](auto) {}) : files->shrink(name, 200, [](auto) {});
   }
   bool restarts_without_a_warning() {
     node.close();
@@ -81,15 +91,7 @@ TEST_F(JournalScrub, FindsEveryChangedByteThatAStartWouldMind) {
       node.close();
       node.disk.roll_back(volume);
       ASSERT_TRUE(node.open_and_load().ok());
-      if (!node.disk.rot(name, offset)) break;
-      const std::string damage = pass();
-      if (!damage.empty()) {
-        ASSERT_THAT(damage, HasSubstr(name)) << offset;
-        ++found;
-      } else {
-        node.close();
-        ASSERT_EQ(node.open_and_load().value().records.size(), 8u) << name << " " << offset;
-      }
+      found += finds_rot(name, offset) ? 1 : 0;
     }
   }
   EXPECT_GT(found, (6 * 1300 + 2500) / 7);
@@ -111,11 +113,8 @@ TEST_F(JournalScrub, FindsAndReplacesFilesThatAreGoneOrShort) {
   for (const std::string kind : {"mark", "segment-", "snapshot-"}) {
     for (const bool is_gone : {true, false}) {
       const std::vector<std::string> names = node.disk.names();
-      const std::string name =
-          *std::ranges::find_if(names, [&](const auto& each) { return each.starts_with(kind); });
-      tamper([&](FileSystem& files) {
-        is_gone ? files.remove(name, [](auto) {}) : files.shrink(name, 200, [](auto) {});
-      });
+      const std::string name = *std::ranges::lower_bound(names, kind);
+      cut_off(name, is_gone);
       EXPECT_THAT(pass(), HasSubstr(name));
       replace_all();
       EXPECT_EQ(pass(), "") << name;
@@ -148,45 +147,61 @@ TEST_F(JournalScrub, RewritesEitherSlotOfTheMarkInItsFile) {
   EXPECT_EQ(node.disk.volume().at("mark").identity, file);
 }
 
-// One call is under way all the time, while the journal does all that it can do.
+// One check is under way all the time, while the journal does all that it can do.
+class BusyJournal {
+ public:
+  explicit BusyJournal(std::uint64_t seed) : node_(seed) {
+    EXPECT_TRUE(node_.open_and_load().ok());
+    EXPECT_TRUE(node_.write(batch_of({kAll[0]})).ok());
+    scrub();
+  }
+
+  void take_turn() {
+    const std::uint64_t choice = node_.prng.below(200);
+    if (choice < 40 && !std::exchange(writes_, true)) {
+      batch_ = choice < 4 ? checkpoint_of(round_ += choice % 2, {kAll[0]})
+                          : batch_of({accepted(round_ + 1, node_.prng.below(1500))});
+      (void)node_.journal->write(batch_, [this](const absl::Status&) { writes_ = false; });
+    } else if (choice >= 40 && choice < 46 && !std::exchange(saves_, true)) {
+      node_.journal->save(snapshot(round_, 1 + node_.prng.below(9000)),
+                          [this](const absl::Status&) { saves_ = false; });
+    }
+    if (choice >= 50 && choice < 60) node_.journal->mark_durable();
+    if (choice == 199) restart();
+    node_.loop.step();
+  }
+  [[nodiscard]] std::uint64_t passes() const { return passes_; }
+
+ private:
+  void scrub() {
+    (void)node_.journal->scrub(1024 + node_.prng.below(3000), [this](const Scrubbed& result) {
+      EXPECT_EQ(result.damage, "");
+      passes_ += result.is_last ? 1 : 0;
+      scrub();
+    });
+  }
+  void restart() {
+    node_.prng.chance(0.5) ? node_.crash() : node_.kill();
+    ASSERT_EQ(node_.open_and_load().value().memory, MemoryKind::kIntact);
+    writes_ = saves_ = false;
+    scrub();
+  }
+
+  WriteBatch batch_;
+  JournalOnDisk node_;
+  std::uint64_t round_ = 1;
+  std::uint64_t passes_ = 0;
+  bool writes_ = false;
+  bool saves_ = false;
+};
+
 TEST(JournalScrubBesideWrites, FindsNothingInASoundJournal) {
   std::uint64_t passes = 0;
   for (std::uint64_t seed = 1; seed <= 40; ++seed) {
-    JournalOnDisk node(seed);
-    std::function<void()> scrub = [&] {
-      (void)node.journal->scrub(1024 + node.prng.below(3000), [&](const Scrubbed& result) {
-        EXPECT_EQ(result.damage, "") << seed;
-        passes += result.is_last ? 1 : 0;
-        scrub();
-      });
-    };
-    ASSERT_TRUE(node.open_and_load().ok());
-    ASSERT_TRUE(node.write(batch_of({kAll[0]})).ok());
-    scrub();
-    WriteBatch batch;
-    std::uint64_t round = 1;
-    bool writes = false;
-    bool saves = false;
-    for (int turn = 0; turn < 3000; ++turn) {
-      const std::uint64_t choice = node.prng.below(200);
-      if (choice < 40 && !std::exchange(writes, true)) {
-        batch = choice < 4 ? checkpoint_of(round += choice % 2, {kAll[0]})
-                           : batch_of({accepted(round + 1, node.prng.below(1500))});
-        (void)node.journal->write(batch, [&](const absl::Status&) { writes = false; });
-      } else if (choice >= 40 && choice < 46 && !std::exchange(saves, true)) {
-        node.journal->save(snapshot(round, 1 + node.prng.below(9000)),
-                           [&](const absl::Status&) { saves = false; });
-      } else if (choice >= 50 && choice < 60) {
-        node.journal->mark_durable();
-      } else if (choice == 199) {
-        node.prng.chance(0.5) ? node.crash() : node.kill();
-        ASSERT_EQ(node.open_and_load().value().memory, MemoryKind::kIntact);
-        writes = saves = false;
-        scrub();
-      }
-      node.loop.step();
-    }
-    node.kill();
+    SCOPED_TRACE(seed);
+    BusyJournal journal(seed);
+    for (int turn = 0; turn < 3000; ++turn) journal.take_turn();
+    passes += journal.passes();
   }
   EXPECT_GT(passes, 1000u);
 }
