@@ -111,8 +111,9 @@ void Doubts::settle() {
   shared_.assurances.lost.clear();
   if (electorate == nullptr || !knows_an_unsure_voter(*electorate)) return follow(std::nullopt);
   find_lost_memories();
-  follow(find_wait(*electorate));
-  waive_if_due();
+  const std::optional<Votes> quorum = find_quorum(*electorate);
+  follow(quorum.has_value() ? find_wait(*electorate, *quorum) : std::nullopt);
+  waive_if_due(quorum.has_value());
   tell_members();
 }
 
@@ -143,7 +144,7 @@ void Doubts::find_lost_memories() {
                   learner_.is_below_floor() ? Incarnation() : shared_.options.incarnation});
 }
 
-std::optional<Doubts::Wait> Doubts::find_wait(const Electorate& electorate) const {
+std::optional<Votes> Doubts::find_quorum(const Electorate& electorate) const {
   Votes present;
   if (participant_.may_vote()) {
     present = electorate.vote_of(shared_.options.id, shared_.options.incarnation);
@@ -151,14 +152,18 @@ std::optional<Doubts::Wait> Doubts::find_wait(const Electorate& electorate) cons
   for (const auto& [node, row] : peers_.rows()) {
     if (answers(row) && !row.is_passive()) present |= electorate.vote_of(node, row.memory);
   }
-  const Assurances& assurances = shared_.assurances;
   const bool is_quorum =
       electorate.is_phase1_quorum(present.all) && electorate.is_phase2_quorum(present.all);
-  const bool is_enough =
-      electorate.elects(present, assurances) && electorate.chooses(present, assurances);
-  if (!is_quorum || is_enough) return std::nullopt;
-  return Wait{electorate.ids(electorate.unsure_among(present, assurances)),
-              electorate.ids(electorate.silent_beside(present, assurances))};
+  return is_quorum ? std::optional(present) : std::nullopt;
+}
+
+std::optional<Doubts::Wait> Doubts::find_wait(const Electorate& electorate,
+                                              const Votes& quorum) const {
+  const Assurances& assurances = shared_.assurances;
+  if (electorate.elects(quorum, assurances) && electorate.chooses(quorum, assurances))
+    return std::nullopt;
+  return Wait{electorate.ids(electorate.unsure_among(quorum, assurances)),
+              electorate.ids(electorate.silent_beside(quorum, assurances))};
 }
 
 void Doubts::follow(const std::optional<Wait>& wait) {
@@ -179,12 +184,14 @@ void Doubts::follow(const std::optional<Wait>& wait) {
   if (lasts && !std::exchange(has_warned_, true)) shared_.outbox.event(Warning{detail_});
 }
 
-void Doubts::waive_if_due() {
-  if (!participant_.is_unsure()) return;
+// The wait counts even if this node sees a vote to spare: the leader may not get that vote.
+void Doubts::waive_if_due(bool has_quorum) {
+  if (!participant_.is_unsure() || !has_quorum) return quorum_since_.reset();
+  if (!quorum_since_.has_value()) quorum_since_ = shared_.now;
   const ReplicaOptions& options = shared_.options;
   const Duration patience =
       options.doubt == Doubt::kNever ? Duration::zero() : options.doubt_patience;
-  if (!waives_ && waits_since_.has_value() && shared_.now.since(*waits_since_) >= patience) {
+  if (!waives_ && shared_.now.since(*quorum_since_) >= patience) {
     SYNOD_MARK("doubts.waives");
     waives_ = true;
     shared_.assurances.waived.push_back({options.id, options.incarnation});

@@ -60,10 +60,13 @@ class Doubts {
   [[nodiscard]] bool knows_an_unsure_voter(const Electorate& electorate) const;
   [[nodiscard]] bool answers(const Peers::Row& row) const;
   void find_lost_memories();
-  // Set if a quorum answers, but has no vote to spare.
-  [[nodiscard]] std::optional<Wait> find_wait(const Electorate& electorate) const;
+  // The votes of the nodes that answer; empty unless they are a quorum in both phases.
+  [[nodiscard]] std::optional<Votes> find_quorum(const Electorate& electorate) const;
+  // Set if the quorum has no vote to spare.
+  [[nodiscard]] std::optional<Wait> find_wait(const Electorate& electorate,
+                                              const Votes& quorum) const;
   void follow(const std::optional<Wait>& wait);
-  void waive_if_due();
+  void waive_if_due(bool has_quorum);
   // Repeats its Waiver or FloorReport with each beat.
   void tell_members();
 
@@ -77,14 +80,15 @@ class Doubts {
   Incarnation recorded_;    // The journal's last one.
   bool has_drawn_ = false;  // In this process.
   std::optional<Timestamp> waits_since_;
+  std::optional<Timestamp> quorum_since_;  // While this node is unsure.
   std::string detail_;
   bool has_warned_ = false;  // Of this wait.
   bool waives_ = false;
   Timestamp tell_at_;
   std::map<NodeId, RoundNum> floors_;  // As the members have last reported them.
 
-  SYNOD_RECORDED(first_, recorded_, has_drawn_, waits_since_, detail_, has_warned_, waives_,
-                 tell_at_, floors_);
+  SYNOD_RECORDED(first_, recorded_, has_drawn_, waits_since_, quorum_since_, detail_, has_warned_,
+                 waives_, tell_at_, floors_);
 };
 
 }  // namespace synod::protocol
