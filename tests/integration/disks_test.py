@@ -36,6 +36,30 @@ class CommandedCluster(Cluster):
             node.directory.with_suffix(old).rename(node.directory.with_suffix(new))
 
 
+class LongUnsure(unittest.TestCase):
+    def test_wait_says_for_whom_the_cluster_waits_and_ends_when_the_node_is_sure(self):
+        with CommandedCluster() as cluster:
+            def wait(number, seconds):
+                command = [os.environ["SYNOD_COMMAND"], "--admin", cluster.folder / f"{number}.sock"]
+                return subprocess.run([*command, "--timeout", str(seconds), "wait"], stdout=subprocess.PIPE,
+                                      stderr=subprocess.STDOUT, text=True, timeout=2 * PATIENCE, check=False)
+
+            cluster.start(1, 2, 3)
+            self.assertEqual(cluster.found(1).returncode, 0)
+            wait_until(cluster.all_active, "all nodes vote")
+            for node in cluster.nodes:
+                node.stop()
+            cluster[2].start(*cluster.options_of(cluster[2]), "--doubt", "every-start")
+            wait_until(cluster[2].status, "the node answers")
+            self.assertIn("this node waits to be admitted again", wait(2, 1).stdout)
+            cluster.start(1)
+            wait_until(lambda: cluster[1].status()["detail"], "node 1 hears node 2")
+            self.assertIn("the cluster waits for node 3", wait(1, 1).stdout)
+            cluster.start(3)
+            self.assertEqual(wait(2, int(PATIENCE)).returncode, 0)
+            self.assertNotIn("votes", cluster[2].status())
+
+
 class Founding(unittest.TestCase):
     def test_nodes_without_their_volumes_wait_and_a_failed_command_names_the_missing_founder(self):
         with CommandedCluster() as cluster:

@@ -118,6 +118,7 @@ class LongRollback(ForgettingTest):
             wait_until(lambda: "this node's disk has lost votes" in victim.says(), "the alarm")
             wait_until_sure(cluster)
             self.assertNotEqual(victim.status()["incarnation"], before)
+            self.assertEqual(victim.status()["damage_found"], "1")
             other.stop()
             self.assertEqual(add(cluster, 1000), "1101")
 

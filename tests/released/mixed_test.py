@@ -174,7 +174,8 @@ class MixedCluster(OldCalculator):
         """The calculator has no such query, so these are the bytes of docs/formats/client.md."""
         request_number = bytes.fromhex("818080809080c0d4f501")  # 0xf5a9_0001_00000001
         body = request_number + bytes([0, 0, 1, 2, 0, 0])  # Any cluster, the usual time-out, an empty query.
-        with socket.create_connection(("127.0.0.1", self.clients[number]), PATIENCE) as link, link.makefile("rb") as got:
+        address = ("127.0.0.1", self.clients[number])
+        with socket.create_connection(address, PATIENCE) as link, link.makefile("rb") as got:
             link.sendall(b"\0synod\0\1" + struct.pack("<II", len(body), crc32c(body)) + body)
             answer = got.read(struct.unpack("<II", got.read(8))[0])
         self.assertEqual(answer[:len(request_number)], request_number)

@@ -180,7 +180,7 @@ class Minimize(unittest.TestCase):
         self.assertEqual((status, out), (0, "seed 1 does not fail: there is nothing to make smaller\n"))
 
     def test_it_minimizes_what_aborts(self):
-        status, out, _ = run(BROKEN, "aborts", "--seed", 2, "--minimize", "--entries", 100)
+        status, out, _ = run(BROKEN, "aborts", "--seed", 3, "--minimize", "--entries", 100)
         self.assertEqual(status, 1)
         # What is appended after the healing has numbers, too: the fortieth comes by itself.
         self.assertIn("entries 100 -> 0,", out)

@@ -28,6 +28,11 @@ class SnapshotRateTest : public testing::Test {
     ASSERT_TRUE(cluster_->found());
     for (const std::uint64_t id : behind_) cluster_->isolate(id);
     for (int i = 0; i < 300; ++i) ASSERT_TRUE(cluster_->append_now(1, std::string(1000, 'x')));
+    // A follower that has fallen behind by chance would share its older snapshot.
+    const auto serves_nobody = [this] {
+      return cluster_->node(1).view().snapshots.receivers.empty();
+    };
+    ASSERT_TRUE(cluster_->run_until(seconds(3600), serves_nobody));
     cluster_->node(1).take_snapshot();
     cluster_->run(seconds(1));
     size_ = cluster_->node(1).view().snapshots.saved.value().size;

@@ -36,7 +36,7 @@ SOURCES_PER_FOLDER_MAX = 32  # The public headers are one folder, whatever their
 PUBLIC = {
     "base": "bytes check hash limits one_of prng probe probe_names recorded tuning types",
     "protocol": "append cluster component entry event fields leader message origin record replica"
-                " replica_view snapshot snapshot_loader state_machine version voter",
+                " replica_view snapshot snapshot_loader state_machine version voter doubt",
     "node": "communicator communicator_wrapper component_access decoration file_system memory_storage"
             " duration network_status node_link node_status request_options retry runtime status storage",
     "wire": "checksum wire", "requests": "client_options client_service", "journal": "backup journal",

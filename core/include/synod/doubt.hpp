@@ -18,6 +18,7 @@ enum class Doubt : std::uint8_t {
   kAnyCrash,    // Unless the node shut down cleanly. Covers a lost end that leaves no trace.
   kEveryStart,  // Always. Covers a volume that was rolled back.
 };
+// For synod/fields.hpp, which checks the range.
 constexpr Doubt last_of(Doubt /*any*/) { return Doubt::kEveryStart; }
 
 // "never", "bad-tail", "any-crash" or "every-start".

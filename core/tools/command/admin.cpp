@@ -77,9 +77,8 @@ std::string trouble_in_status(Json fields) {
     return "this node does not vote: " +
            fields[fields["detail"].is_null() ? "reason" : "detail"].dump();
   if (fields["status"] == "no-state") return "this node has no state: " + fields["detail"].dump();
-  if (fields["votes"] == "unsure") {
-    return fields["detail"] != "" ? fields["detail"] : "this node waits to be admitted again";
-  }
+  if (fields["detail"].is_string()) return fields["detail"];
+  if (fields["votes"] == "unsure") return "this node waits to be admitted again";
   if (fields["leader"].is_null()) return "this node reaches no leader";
   if (fields["status"] != "leading" && fields["status"] != "following")
     return "this node is behind";

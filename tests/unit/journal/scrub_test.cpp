@@ -147,6 +147,14 @@ TEST_F(JournalScrub, RewritesEitherSlotOfTheMarkInItsFile) {
   EXPECT_EQ(node.disk.volume().at("mark").identity, file);
 }
 
+TEST_F(JournalScrub, FindsDamageInTheSummaryOfTheMark) {
+  for (const std::uint64_t offset : {130, 193}) {
+    ASSERT_TRUE(node.disk.rot("mark", offset) && node.disk.rot("mark", 512 + offset));
+    EXPECT_THAT(pass(), HasSubstr("its summary is bad"));
+    EXPECT_EQ(pass(), "");
+  }
+}
+
 // One check is under way all the time, while the journal does all that it can do.
 class BusyJournal {
  public:

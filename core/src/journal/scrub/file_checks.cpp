@@ -98,16 +98,14 @@ std::string MarkCheck::add(std::span<const std::byte> bytes, bool /*is_end*/) {
         mark.incarnation != memory_) {
       return describe(Problem{name, offset, "the slot is bad"});
     }
-    // Release 0.2 leaves zeros behind the first two headers.
-    const bool has_summary = !all_zero(slot.subspan(3 * kHeaderBytes));
-    const bool is_cut = !mark.ending.has_value() && !all_zero(slot.subspan(2 * kHeaderBytes));
-    if (is_cut || (has_summary && mark.summary.empty())) {
-      return describe(Problem{name, offset, "the slot's summary is bad"});
-    }
     newest = std::max(newest, mark.number);
+    // A crash may have cut off the summary of an older slot.
+    const bool lacks_summary = mark.summary.empty() && !all_zero(slot.subspan(3 * kHeaderBytes));
+    is_done_ = is_done_ || (mark.number >= batch_ && mark.ending.has_value() && !lacks_summary);
   }
-  is_done_ = newest >= batch_;
-  return is_done_ ? "" : name + ": its last write is lost";
+  is_done_ = is_done_ || batch_ == 0;
+  if (is_done_) return {};
+  return name + (newest < batch_ ? ": its last write is lost" : ": its summary is bad");
 }
 
 }  // namespace synod::journal_format

@@ -79,8 +79,8 @@ class SnapshotCheck final : public FileCheck {
   bool is_done_ = false;
 };
 
-// Demands that no slot of the mark is bad, and that one of them names `batch` or a later one. It
-// needs the file in one part.
+// Demands that no slot of the mark is bad, and that one of them names `batch` or a later one, with
+// its summary. It needs the file in one part.
 class MarkCheck final : public FileCheck {
  public:
   MarkCheck(Owner owner, Incarnation memory, std::uint64_t batch)

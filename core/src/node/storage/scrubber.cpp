@@ -21,6 +21,12 @@ void Scrubber::start() {
   if (shared_.options.replica.scrub_bytes_per_second > 0) check_at_ = shared_.now.after(pause());
 }
 
+void Scrubber::note_damage() {
+  if (status_.has_damage()) return;
+  ++status_.damage_found;
+  if (shared_.options.replica.scrub_bytes_per_second == 0) ++status_.damage_repaired;
+}
+
 void Scrubber::run_timers() {
   if (shared_.now < check_at_) return;
   // The start has reported this damage, and no checkpoint can replace it yet.

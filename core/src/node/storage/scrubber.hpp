@@ -26,6 +26,8 @@ class Scrubber {
 
   // The first pass follows after a pause, because a start has just read everything.
   void start();
+  // Counts damage that the start or a peer has found. The next sound check counts its repair.
+  void note_damage();
   [[nodiscard]] Timestamp deadline() const { return check_at_; }
   void run_timers();
   [[nodiscard]] const ScrubStatus& status() const { return status_; }

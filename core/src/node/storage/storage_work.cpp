@@ -25,6 +25,7 @@ StorageWork::StorageWork(const RunnerShared& shared, StorageDriver& driver, Runt
 void StorageWork::recover(const Loaded& loaded) {
   recover(loaded.records);
   has_loss_ = loaded.loss.has_value();
+  if (has_loss_) note_damage();
   if (loaded.wants_checkpoint) schedule_.make_due();
   if (loaded.snapshot.has_value()) schedule_.saved(*loaded.snapshot);
 }

@@ -54,6 +54,7 @@ class StorageWork {
   void run_timers();
   void watch_disk();
   void start_scrubbing() { scrubber_.start(); }
+  void note_damage() { scrubber_.note_damage(); }
 
   [[nodiscard]] DiskStatus status(Timestamp now) const;
   // More waits for the disk than this node may hold in memory.

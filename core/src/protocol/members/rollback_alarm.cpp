@@ -76,8 +76,9 @@ void RollbackAlarm::settle() {
   if (!is_in_use()) return;
   for (auto& [node, known] : peers_) {
     if (std::exchange(known.recorded, known.last) == known.last) continue;
+    // It waits for the next write: a cluster at rest must not sync for this.
     shared_.outbox.lazy_record(PeerVoteRecord{node, known.incarnation, known.last},
-                               shared_.now.after(shared_.options.lazy_after));
+                               Timestamp::max());
   }
   // Only the leader sees acceptances, and no node sees those of the leader.
   const VoteMark& last = acceptor_.votes_cast().highest;
