@@ -77,6 +77,7 @@ RUNS = (
     _run("doubt", "leases", SAFE, "LEASES NUMBERS=2", 95306),
     _run("doubt", "a readmission before", SAFE, "READMITTED NUMBERS=2", 105579),
     _run("doubt", "holes", SAFE, "HOLES NUMBERS=2", 8856),
+    _run("doubt", "a forgetful vote counts", REACHED, "REACH_CHOICE " + _FEW),
     _run("doubt", "sure promises", BROKEN, "SURE_PROMISES " + _FEW),
     _run("doubt", "sure acceptances", BROKEN, "SURE_ACCEPTANCES " + _FEW),
     _run("doubt", "sure reads", BROKEN, "READS SURE_READS " + _FEW),
@@ -93,6 +94,7 @@ RUNS = (
     _run("doubt", "a hole takes the promise", BROKEN, "HOLES HOLE_NO_PROMISE NUMBERS=2"),
 
     _run("remember", "peers remember every vote", SAFE, "", 2521618),
+    _run("remember", "a rolled-back node votes", REACHED, "REACH_VOTE"),
     _run("remember", "one peer is asked", BROKEN, "ASKS_ONE DEPTH_FIRST"),
     _run("remember", "a peer forgets", BROKEN, "PEER_FORGETS DEPTH_FIRST"),
     _run("remember", "no fence", BROKEN, "NO_FENCE DEPTH_FIRST"),
