@@ -42,10 +42,15 @@ Backup::Backup(const std::vector<Record>& records, SnapshotPtr snapshot) : snaps
   JournalAlone alone;
   (void)alone.load();
   const bool rests_on_one = snapshot != nullptr;
-  const WriteBatch batch{records, rests_on_one, rests_on_one ? snapshot->round : RoundNum(0)};
-  (void)alone.journal.write(batch, [](const absl::Status& status) {
-    SYNOD_CHECK(status.ok(), "a story's journal can be written");
-  });
+  const RoundNum round = rests_on_one ? snapshot->round : RoundNum(0);
+  for (const WriteBatch& batch : {WriteBatch{{records.front()}, rests_on_one, round},
+                                  WriteBatch{{records.begin() + 1, records.end()}, false, {}}}) {
+    (void)alone.journal.write(batch, [](const absl::Status& status) {
+      SYNOD_CHECK(status.ok(), "a story's journal can be written");
+    });
+    alone.run();
+  }
+  alone.journal.mark_durable();
   alone.run();
   if (rests_on_one) alone.journal.save(as_part(snapshot), [](const absl::Status&) {});
   alone.run();
@@ -56,6 +61,9 @@ Loaded Backup::load(Return how) const {
   JournalAlone alone;
   alone.disk.roll_back(volume_);
   if (how == Return::kCopy) alone.disk.become(alone.disk.image());
+  constexpr std::uint64_t kInSecondBatch = 128 + 64 + 16 + 64;
+  SYNOD_CHECK(how != Return::kRotten || alone.disk.rot("segment-0000000000000001", kInSecondBatch),
+              "a story's journal has a second batch");
   return alone.load();
 }
 

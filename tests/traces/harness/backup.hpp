@@ -12,8 +12,8 @@
 namespace synod::traces {
 
 // How it comes back: as new files with the old content, or, with the whole volume, as the old
-// files.
-enum class Return { kCopy, kVolume };
+// files. kRotten: the old files, with a flipped bit in the marked batch that follows the identity.
+enum class Return { kCopy, kVolume, kRotten };
 
 class Backup {
  public:

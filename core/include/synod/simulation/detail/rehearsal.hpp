@@ -106,7 +106,8 @@ class Rehearsal final : public StateObserver, private ProbedState<S>::Watcher {
     ProbedState<S>* state = nullptr;  // Null: the node is down.
     std::unique_ptr<RestoredCopy<S>> copy = nullptr;
     RoundNum applied = RoundNum();
-    bool loaded = false;  // The node has loaded a snapshot since its start.
+    bool loaded = false;        // The node has loaded a snapshot since its start.
+    bool knows_applied = true;  // False from a snapshot to the next round.
   };
   struct LogRound {
     bool known = false;
@@ -143,6 +144,7 @@ class Rehearsal final : public StateObserver, private ProbedState<S>::Watcher {
     if (this->is_broken()) return;
     Probe& probe = probes_.at(state.node());
     probe.applied = round;
+    probe.knows_applied = true;
     LogRound& settled = at(round);
     const bool is_first = !settled.known;
     if (is_first) settled = {true, state.node(), entry, skipped, outcome};
@@ -172,6 +174,7 @@ class Rehearsal final : public StateObserver, private ProbedState<S>::Watcher {
     Probe& probe = probes_.at(state.node());
     probe.copy.reset();
     probe.loaded = true;
+    probe.knows_applied = false;
     ++counts_.snapshots;
     if (!loaded) broken("S3", name(state.node()) + " cannot load a snapshot that a node saved");
   }
@@ -290,7 +293,7 @@ class Rehearsal final : public StateObserver, private ProbedState<S>::Watcher {
     std::vector<NodeState<S>> states;
     for (const auto& [node, each] : probes_) {
       const S* const there = each.state != nullptr ? each.state->adapter().state() : nullptr;
-      if (there != nullptr) states.push_back({node, each.applied, *there});
+      if (there != nullptr && each.knows_applied) states.push_back({node, each.applied, *there});
     }
     follow("the rule across nodes", [&] { return options_.across_nodes(states); });
   }
