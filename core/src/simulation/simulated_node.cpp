@@ -417,10 +417,12 @@ void SimulatedNode::on_loaded(RoundNum round) {
   world_.checker.on_installed(process(), round);
 }
 
-// A running node may report damage only if a fault has struck its disk.
+// A node may report damage only if a fault has struck its disk.
 void SimulatedNode::check_alarm() {
   const DiskCounts& counts = disk_.counts();
-  if (counts.changes + counts.read_errors + counts.sync_errors > 0 || !scrub().has_damage()) return;
+  const std::uint64_t faults =
+      counts.changes + counts.misread + counts.read_errors + counts.sync_errors;
+  if (faults > 0 || !scrub().has_damage()) return;
   world_.checker.violation("I9", "node " + to_string(id_) + " finds damage where there is none");
 }
 
