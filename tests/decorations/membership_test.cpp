@@ -315,7 +315,7 @@ void play_late_node(std::uint64_t seed) {
 
 // The risk exists only if node 2 applies both changes in one turn, which depends on the seed.
 TEST(Membership, ALateNodeDoesNotMakeItsChangeASecondTime) {
-  for (std::uint64_t seed = 1; seed <= 12; ++seed) play_late_node(seed);
+  for (std::uint64_t seed = 1; seed <= 36; ++seed) play_late_node(seed);
 }
 
 TEST(Membership, TheOldNodeStaysIfItsReplacementIsWithdrawnAfterItsPromotion) {
