@@ -87,7 +87,7 @@ groups:
           summary: The next snapshots may not fit. Free some space.
 
       - alert: SynodDiskHadDamage
-        expr: increase(synod_damage_found_total[1h]) > 0 or (synod_damage_found_total > 0 unless synod_damage_found_total offset 1h > 0)
+        expr: increase(synod_damage_found_total[1h]) > 0 or (synod_damage_found_total > 0 unless synod_damage_found_total offset 10m > 0)
         for: 1m
         labels: {severity: warning}
         annotations:

@@ -39,7 +39,7 @@ CASES = {
     "SynodDiskSlow": {'synod_pending_write_seconds': (0, 9)},
     "SynodDiskNearlyFull": {'synod_storage_free_bytes': (1000000000, 200000000),
                             'synod_snapshot_size_bytes': (100000000, 100000000)},
-    "SynodDiskHadDamage": {'synod_damage_found_total': (0, 1)},
+    "SynodDiskHadDamage": {'synod_damage_found_total': (2, '_x15 1')},
     "SynodDamageRemains": {'synod_damage_found_total': (1, 1),
                            'synod_damage_repaired_total': (1, 0)},
     "SynodSnapshotsFail": {'synod_snapshots_total{outcome="failed"}': (0, '0+1')},
