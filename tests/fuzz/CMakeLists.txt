@@ -29,7 +29,8 @@ set(certificate_uri_fuzz_sources ${core}/tls/certificate.cpp ${core}/tls/openssl
 set(client_messages_fuzz_links synod::node)
 set(client_messages_fuzz_sources ${core}/requests/client_messages.cpp)
 set(journal_files_fuzz_links synod::wire)
-set(journal_files_fuzz_sources ${core}/journal/format.cpp ${core}/journal/scan.cpp)
+set(journal_files_fuzz_sources ${core}/journal/format.cpp ${core}/journal/scan.cpp
+                               ${core}/journal/reading/summary.cpp)
 set(multicast_datagram_fuzz_links synod::wire)
 set(multicast_datagram_fuzz_sources ${core}/host/multicast/multicast_datagram.cpp
                                     ${core}/host/multicast/multicast_parts.cpp)

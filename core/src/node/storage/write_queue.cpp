@@ -76,7 +76,10 @@ void WriteQueue::gather(protocol::Output& output, std::vector<Outgoing>& leaving
   if (!output.lazy_records.empty()) {
     QueuedBatch& batch = open_batch();
     add(batch, output.lazy_records);
-    batch.write_by = std::min(batch.write_by, output.write_lazy_by);
+    // Batches are written in order, so one without a deadline must not hold up this one.
+    for (const std::shared_ptr<QueuedBatch>& queued : pending_) {
+      queued->write_by = std::min(queued->write_by, output.write_lazy_by);
+    }
     // If the output has a checkpoint, that later batch reports the sequence number.
     batch.sequence = output.checkpoint ? batch.sequence : output.sequence;
     const bool enough = batch.bytes >= lazy_bytes_max_;

@@ -2,6 +2,7 @@
 // for its own.
 #include <map>
 #include <memory>
+#include <set>
 #include <utility>
 #include <vector>
 
@@ -87,6 +88,9 @@ class NeighbourFaults final : public FaultFamily {
     }
     SimulatedNode& host = stage_.any_node();
     if (former_->acknowledged() < kEntriesMin || !may_lose_its_machine(host)) return;
+    // With a directory that knows no cluster, the node would rightly join ours.
+    note_directories();
+    if (!with_directory_.contains(host.id())) return;
     stage_.count(Fault::kStrangeDirectory);
     stage_.prng.chance(0.5) ? former_->end() : former_->crash(host.id());
     make_room(host, *former_);
@@ -96,6 +100,14 @@ class NeighbourFaults final : public FaultFamily {
       give_back(host);
       FaultStage::start(host);
     });
+  }
+
+  void note_directories() {
+    for (const Member& member : stage_.world.cluster.members) {
+      const SimulatedNode& node = former_->node(member.id);
+      if (node.ready() && node.view().durably_applied > RoundNum(0))
+        with_directory_.insert(member.id);
+    }
   }
 
   // Strangers never have half of the machines in a node's list: it would rightly join them.
@@ -122,8 +134,9 @@ class NeighbourFaults final : public FaultFamily {
   }
 
   std::vector<std::unique_ptr<Neighbour>> all_;
-  Neighbour* newer_ = nullptr;   // One of its nodes has a machine that was ours.
-  Neighbour* former_ = nullptr;  // Its directories come back.
+  Neighbour* newer_ = nullptr;       // One of its nodes has a machine that was ours.
+  Neighbour* former_ = nullptr;      // Its directories come back.
+  std::set<NodeId> with_directory_;  // The nodes of `former_` that have durably joined it.
   // For each evicted node, the cluster whose node with the same id runs on its machine.
   std::map<NodeId, Neighbour*> guests_;
   Timestamp answers_are_old_at_;  // After the last guest left.

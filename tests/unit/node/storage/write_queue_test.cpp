@@ -89,6 +89,25 @@ TEST_F(WriteQueueTest, AVoteStaysButOnlyTheCheckpointSaysThatAllIsDurable) {
   EXPECT_EQ(queue_.begin(now_)->sequence, 3u);
 }
 
+TEST_F(WriteQueueTest, ABatchWithoutADeadlineHoldsUpNoLaterOne) {
+  WriteQueue queue(std::uint64_t{1} << 30);
+  protocol::Output patient = learned(1);
+  // It fills its batch, so the next output begins another.
+  patient.lazy_records.push_back(CommittedRecord{
+      {RoundNum(2),
+       {},
+       {{}, EntryKind::kState, 0, 0, Payload::copy_of(std::string(5 << 20, 'x'))}}});
+  patient.write_lazy_by = Timestamp::max();
+  queue.gather(patient, leaving_);
+  EXPECT_EQ(queue.begin(now_), nullptr);
+  protocol::Output due = learned(3);
+  queue.gather(due, leaving_);
+  ASSERT_NE(queue.begin(now_), nullptr);
+  queue.written(leaving_);
+  ASSERT_NE(queue.begin(now_), nullptr);
+  EXPECT_EQ(queue.in_flight()->sequence, 3u);
+}
+
 TEST_F(WriteQueueTest, ASmallRecordCountsWithItsSizeInMemory) {
   gather(learned(1));
   EXPECT_GE(queue_.bytes(), 2 * sizeof(Record));
