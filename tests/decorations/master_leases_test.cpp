@@ -130,7 +130,9 @@ TEST(MasterLeases, ClocksBeyondTheBoundGiveAStaleRead) {
 
 TEST(MasterLeases, AReadSendsNothingAndSyncsNothing) {
   LeasedCluster cluster(3);
-  cluster.read_for(1s);
+  // The append causes three more syncs, a second apart: the nodes report their last votes, record
+  // those of the others, and write the journal's mark.
+  cluster.read_for(4s);
   const auto syncs = [&] { return cluster.node(1).syncs() + cluster.node(2).syncs(); };
   const std::uint64_t syncs_before = syncs();
   std::uint64_t asked = 0;
