@@ -34,7 +34,7 @@ FOLDER_ORDER = {
 SOURCES_PER_FOLDER_MAX = 32  # The public headers are one folder, whatever their number.
 # The floor of each public header, or of each folder of them, under synod/.
 PUBLIC = {
-    "base": "bytes check hash limits one_of prng probe probe_names recorded tuning types",
+    "base": "bytes check hash limits one_of prng probe probe_names recorded text tuning types",
     "protocol": "append cluster component entry event fields leader message origin record replica"
                 " replica_view snapshot snapshot_loader state_machine version voter doubt",
     "node": "communicator communicator_wrapper component_access decoration file_system memory_storage"
@@ -43,7 +43,7 @@ PUBLIC = {
     "state": "component_set guarded_archive state state_adapter typed_voter",
     "host": "asio_runtime awaited_temporary bound_handler fault_injector in_process_communicator"
             " listener multicast_communicator node node_core node_options posix_file_system"
-            " tcp_communicator tls tls_session tracer typed_append users",
+            " tcp_communicator text_file tls tls_session tracer typed_append users",
     "tls": "authority", "monitor": "monitor",
     "client": "admin_port client client_port status_line",
     "simulation": "simulation/", "testing": "testing/", "decorations": "decorations/",

@@ -1,0 +1,20 @@
+// File: text_file.hpp
+//
+// Reads a small file that a person may have edited. See docs/formats/text.md.
+#pragma once
+
+#include <cstddef>
+#include <string>
+
+#include <absl/status/statusor.h>
+
+namespace synod {
+
+// The content after decode_text() (synod/text.hpp). It blocks, on a pipe until that is closed.
+//
+// Fails with kUnavailable if the system refuses, or if the file has more than `bytes_max` bytes,
+// and with kInvalidArgument if it is not text. The message names the file and the cause.
+[[nodiscard]] absl::StatusOr<std::string> read_text_file(const std::string& path,
+                                                         std::size_t bytes_max = 1u << 20);
+
+}  // namespace synod
