@@ -58,6 +58,14 @@ TEST_F(MonitorTest, ShowsTheMetricsOfTheApplication) {
   EXPECT_THAT(fetch("GET /metrics"), ContainsRegex("sales_total counter\nsales_total[^ ]* 7\n"));
 }
 
+TEST(MetricsText, NoNameSpoilsThePage) {
+  NodeStatus status;
+  status.cluster_name = "東京\"\xe9\r";
+  const std::string text = metrics_text(status, std::vector<Metric>{{"2 a-b", "a\\\nb\xff", 7}});
+  EXPECT_THAT(text, HasSubstr(R"(_2_a_b{synod_cluster="東京\"\\xe9\\x0d",)"));
+  EXPECT_THAT(text, HasSubstr("# HELP _2_a_b a\\\\ b\\\\xff\n"));
+}
+
 TEST_F(MonitorTest, AnswersWhileTheNodeHangs) {
   (void)status();  // The first sample is taken by now.
   std::promise<void> release;

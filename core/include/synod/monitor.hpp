@@ -20,6 +20,7 @@
 namespace synod {
 
 // A metric of the application. It is a counter if its name ends in _total, otherwise a gauge.
+// Each byte that Prometheus forbids in a name becomes _.
 struct Metric {
   std::string name;
   std::string help;

@@ -1,7 +1,7 @@
 // File: status_line.hpp
 //
 // Formats a node's status as lines of key=value for people and scripts. None contains a newline.
-// docs/how-to/admin-port.md lists the keys.
+// docs/how-to/admin-port.md lists the keys. quote_text() (synod/text.hpp) writes the quoted values.
 #pragma once
 
 #include <chrono>
@@ -26,7 +26,7 @@ namespace synod {
 [[nodiscard]] std::string reason_line(const absl::Status& status);
 // In UTC, such as 2026-01-31T12:00:00.000Z.
 [[nodiscard]] std::string time_text(std::chrono::system_clock::time_point time);
-// Replaces each control character with a space.
+// Replaces each control character with a space, and writes bytes that are not UTF-8 as \xNN.
 [[nodiscard]] std::string one_line(std::string_view text);
 
 }  // namespace synod

@@ -11,5 +11,5 @@ configure_file(page.cpp.in page.cpp @ONLY)
 synod_add_library(monitor
   SOURCES http_server.cpp metrics.cpp monitor.cpp ${CMAKE_CURRENT_BINARY_DIR}/page.cpp
   DEPENDS synod::client
-  PRIVATE_DEPENDS prometheus-cpp::core MicroHttpd::microhttpd)
+  PRIVATE_DEPENDS absl::strings prometheus-cpp::core MicroHttpd::microhttpd)
 target_compile_definitions(synod_monitor INTERFACE SYNOD_HAS_MONITOR)

@@ -1,11 +1,13 @@
 // Each metric's name, type and meaning is written here, once.
 #include <synod/monitor.hpp>
+#include <synod/text.hpp>
 
 #include <algorithm>
 #include <limits>
 #include <optional>
 #include <vector>
 
+#include <absl/strings/ascii.h>
 #include <prometheus/metric_family.h>
 #include <prometheus/text_serializer.h>
 
@@ -25,18 +27,32 @@ std::optional<double> number_of(const std::optional<Value>& value) {
   return value.has_value() ? number_of(*value) : std::nullopt;
 }
 
+// Prometheus refuses the whole page for one malformed line, and the serializer checks nothing.
+std::string metric_name(std::string name) {
+  for (char& byte : name) {
+    if (!absl::ascii_isalnum(static_cast<unsigned char>(byte)) && byte != ':') byte = '_';
+  }
+  return name.empty() || absl::ascii_isdigit(name[0]) ? '_' + name : name;
+}
+std::string help_text(const std::string& help) {
+  return escape_text(printable_text(help, ' '), "");
+}
+
 class Families {
  public:
   // Not "cluster" and "node", which Kubernetes users have given other meanings.
   explicit Families(const NodeStatus& status)
-      : own_{{"synod_cluster", status.cluster_name}, {"synod_node", to_string(status.id)}} {}
+      : own_{{"synod_cluster", printable_text(status.cluster_name)},
+             {"synod_node", to_string(status.id)}} {}
 
   // A name that ends in _total is a counter; any other is a gauge.
   void add(const char* name, const char* help, const auto& value, const Labels& labels = {}) {
     add_number(name, help, number_of(value), labels);
   }
 
-  void add(const Metric& metric) { add_number(metric.name, metric.help.c_str(), metric.value, {}); }
+  void add(const Metric& metric) {
+    add_number(metric_name(metric.name), help_text(metric.help).c_str(), metric.value, {});
+  }
 
   void add_times(const char* name, const char* help, const TimeHistogram& times) {
     ClientMetric::Histogram& made = sample(name, help, MetricType::Histogram, {}).histogram;

@@ -1,4 +1,5 @@
 // Turns the admin port's lines into text for people, and into JSON.
+#include <algorithm>
 #include <iostream>
 #include <set>
 
@@ -6,6 +7,8 @@
 #include <absl/strings/str_join.h>
 #include <absl/strings/str_replace.h>
 #include <absl/strings/str_split.h>
+
+#include <synod/text.hpp>
 
 #include "tools/command/command.hpp"
 
@@ -28,11 +31,17 @@ std::pair<std::string, std::string> cut_at(const std::string& text, const char* 
   return absl::StrSplit(text, absl::MaxSplits(mark, 1));
 }
 
+// JSON cannot carry other bytes than UTF-8, so such a text keeps its escapes.
+std::string text_of(const std::string& escaped) {
+  const std::string text = unescape_text(escaped);
+  return is_utf8(text) ? text : escaped;
+}
+
 Json value_of(const std::string& key, const std::string& text) {
   // These may look like numbers, but many readers of JSON would round them.
   static const std::set<std::string> kTexts = {"cluster_id",   "incarnation", "log_digest",
                                                "state_digest", "coord",       "mandate"};
-  if (text.starts_with('"')) return text.substr(1, text.size() - 2);
+  if (text.starts_with('"')) return text_of(text.substr(1, text.size() - 2));
   if (key == "members" || key == "silent") {
     Json ids = Json::array();
     if (text == "none") return ids;
@@ -51,7 +60,9 @@ Json node_of(const std::string& id, const std::string& list, const Words& keys) 
   for (std::size_t i = 0; i < parts.size(); ++i) {
     const auto [key, value] =
         i < keys.size() ? std::pair(keys[i], parts[i]) : cut_at(parts[i], ":");
-    node[key] = value.empty() && i >= keys.size() ? Json(true) : value_of(key, value);
+    node[key] = key == "address"                    ? Json(text_of(value))
+                : value.empty() && i >= keys.size() ? Json(true)
+                                                    : value_of(key, value);
   }
   return node;
 }
@@ -71,8 +82,38 @@ Answer members_answer(const std::string& text) {
   return answer;
 }
 
+// Each lease is also a field of its own, unless the answer needs that name.
+Answer leases_answer(const std::string& text) {
+  Answer answer{kOk, text, {{"leases", 0}, {"held", Json::array()}}};
+  for (const std::string& word : words_of(text)) {
+    const auto [name, list] = cut_at(word, "=");
+    if (!list.starts_with("token-")) {
+      if (name == "leases") answer.fields[name] = value_of(name, list);
+      continue;
+    }
+    Json lease = {{"name", text_of(name)}};
+    for (const std::string& part : split_list(list)) {
+      const auto [key, value] = cut_at(part, "-");
+      lease[key] = value_of(key, value);
+    }
+    answer.fields["held"].push_back(std::move(lease));
+    answer.fields.emplace(text_of(name), list);
+  }
+  return answer;
+}
+
+// One pair a line. Of two names of the cluster, the first is only for old clients.
+std::string status_text(const std::string& text) {
+  Words words = words_of(text);
+  const auto blurred = std::ranges::adjacent_find(words, [](const auto& one, const auto& next) {
+    return one.starts_with("cluster=") && next.starts_with("cluster=");
+  });
+  if (blurred != words.end()) words.erase(blurred);
+  return absl::StrJoin(words, "\n");
+}
+
 Answer pairs_answer(const std::string& text, bool is_status) {
-  Answer answer{kOk, is_status ? absl::StrJoin(words_of(text), "\n") : text};
+  Answer answer{kOk, is_status ? status_text(text) : text};
   if (is_status) answer.fields["peers"] = Json::array();
   for (const std::string& word : words_of(text)) {
     const auto [key, value] = cut_at(word, "=");
@@ -94,6 +135,7 @@ Answer parse_answer(const std::string& verb, const std::string& line) {
   }
   if (first != "ok") return {kUnknown, "the answer is not that of an admin port: check --admin"};
   if (verb == "member" || verb == "members") return members_answer(text);
+  if (verb == "leases") return leases_answer(text);
   return pairs_answer(text, verb == "status");
 }
 

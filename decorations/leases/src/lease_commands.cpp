@@ -1,10 +1,10 @@
 // Leases for operators and scripts. No node extends them, and they do not wait in line.
-#include <absl/strings/escaping.h>
 #include <absl/strings/numbers.h>
 #include <absl/time/time.h>
 
 #include <synod/component_access.hpp>
 #include <synod/decorations/leases.hpp>
+#include <synod/text.hpp>
 
 #include "lease_parts.hpp"
 
@@ -21,7 +21,7 @@ std::string list_leases(const Leases& state) {
   for (const auto& [name, line] : state.lines()) {
     if (++listed > kListedMax) return text + " ...";
     const NodeId node = line.claims.front().node;
-    text += " " + absl::CHexEscape(name) + "=token-" + std::to_string(line.token);
+    text += " " + escape_text(name, " \"=") + "=token-" + std::to_string(line.token);
     text += ",for-" + absl::FormatDuration(absl::FromChrono(line.claims.front().countdown.timeout));
     if (node != NodeId()) text += ",node-" + to_string(node);
     if (line.claims.size() > 1) text += ",waiting-" + std::to_string(line.claims.size() - 1);

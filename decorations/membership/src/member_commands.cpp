@@ -5,6 +5,7 @@
 #include <absl/strings/numbers.h>
 
 #include <synod/decorations/membership.hpp>
+#include <synod/text.hpp>
 
 #include "readiness.hpp"
 #include "roster.hpp"
@@ -132,8 +133,9 @@ absl::StatusOr<std::string> list_members(const DecorationContext* context,
   for (const Member& member : roster.cluster.members) members[member.id] = member;
   std::string line;
   for (const auto& [id, member] : members) {
-    line += (line.empty() ? "" : " ") + to_string(id) + "=" + member.address + "," +
-            role_of(member, roster, *view.cluster) + "," + health_of(id, view, peers, *readiness);
+    line += (line.empty() ? "" : " ") + to_string(id) + "=" + escape_text(member.address, " \",") +
+            "," + role_of(member, roster, *view.cluster) + "," +
+            health_of(id, view, peers, *readiness);
     if (id == view.leader.id()) line += ",leader";
     if (member.weight != 1) line += ",weight-" + std::to_string(member.weight);
   }

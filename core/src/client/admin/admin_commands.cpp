@@ -11,6 +11,7 @@
 #include <synod/node_link.hpp>
 #include <synod/status.hpp>
 #include <synod/status_line.hpp>
+#include <synod/text.hpp>
 
 namespace synod {
 namespace {
@@ -61,6 +62,10 @@ void save_snapshot(const NodeCorePtr& core, Command command) {
   });
 }
 
+std::string path_value(const std::string& path) {
+  return escape_text(path, " \"") == path ? path : quote_text(path);
+}
+
 // After the read, the backup contains every entry that was acknowledged before the command.
 void save_backup(const NodeCorePtr& core, Command command) {
   const bool is_stale = command.words.size() == 3 && command.words[2] == "stale";
@@ -76,9 +81,8 @@ void save_backup(const NodeCorePtr& core, Command command) {
     node->post(&NodeCore::back_up, command.words[1], {.keep = BackupOptions::kKeepAll},
                [done = std::move(command.done)](const auto& backup) mutable {
                  if (!backup.ok()) return done(backup.status());
-                 const std::string quote = backup->path.find(' ') == std::string::npos ? "" : "\"";
-                 done("backup=" + quote + backup->path + quote + " round=" +
-                      to_string(backup->round) + " bytes=" + std::to_string(backup->bytes));
+                 done("backup=" + path_value(backup->path) + " round=" + to_string(backup->round) +
+                      " bytes=" + std::to_string(backup->bytes));
                });
   };
   core->post(&NodeCore::read, is_stale ? kStale : kLinearizable, std::move(then));
@@ -87,7 +91,7 @@ void save_backup(const NodeCorePtr& core, Command command) {
 void save_recording(const NodeCorePtr& core, Command command) {
   if (command.words.size() > 1) return command.done(wrong_arguments());
   core->post(&NodeCore::save_recording, [done = std::move(command.done)](const auto& path) mutable {
-    path.ok() ? done("recording=\"" + *path + '"') : done(path.status());
+    path.ok() ? done("recording=" + quote_text(*path)) : done(path.status());
   });
 }
 
@@ -180,7 +184,9 @@ std::vector<std::string> admin_words(const std::string& line) {
 }
 
 // Only the directory of a backup may stand in quotes. Elsewhere, a quote is part of its word.
-std::vector<std::string> words_of_command(const std::string& line) {
+std::vector<std::string> words_of_command(const std::string& typed) {
+  // A file that `nc` sends may begin with a byte order mark.
+  const std::string line = typed.substr(typed.starts_with("\xef\xbb\xbf") ? 3 : 0);
   if (!line.starts_with("backup \"") || std::ranges::count(line, '"') != 2)
     return admin_words(line);
   const std::vector<std::string> parts = absl::StrSplit(line, '"');
@@ -190,6 +196,11 @@ std::vector<std::string> words_of_command(const std::string& line) {
 }
 
 }  // namespace
+
+bool writes_where_it_is_told(const std::string& line) {
+  const std::vector<std::string> words = words_of_command(line);
+  return !words.empty() && words.front() == "backup";
+}
 
 void run_admin_command(const NodeCorePtr& core, const std::string& line,
                        absl::AnyInvocable<void(std::string)> done) {

@@ -13,4 +13,7 @@ namespace synod {
 void run_admin_command(const NodeCorePtr& core, const std::string& line,
                        absl::AnyInvocable<void(std::string)> done);
 
+// Whether the command writes to a path that the line names.
+[[nodiscard]] bool writes_where_it_is_told(const std::string& line);
+
 }  // namespace synod

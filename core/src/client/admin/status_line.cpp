@@ -7,16 +7,19 @@
 #include <absl/time/time.h>
 
 #include <synod/status.hpp>
+#include <synod/text.hpp>
 
 namespace synod {
 namespace {
 
 // Formats `text` as the value of a key=value pair.
-std::string quoted_value(std::string_view text) {
-  if (text.empty()) return "none";
-  std::string line = one_line(text);
-  std::ranges::replace(line, '"', '\'');
-  return '"' + line + '"';
+std::string quoted_value(std::string_view text) { return text.empty() ? "none" : quote_text(text); }
+
+// A cluster's name as Synod 0.2 writes it, and as its clients look for it. Where `char` is
+// unsigned, that release keeps the bytes beyond ASCII.
+std::string blurred_name(std::string name) {
+  for (char& byte : name) byte = byte == '"' ? '\'' : byte >= ' ' && byte != '\x7f' ? byte : ' ';
+  return name.empty() ? "none" : '"' + printable_text(name) + '"';
 }
 
 std::string listed_ids(const std::vector<NodeId>& ids) {
@@ -57,11 +60,7 @@ void add_pair(std::string& line, std::string_view key, std::uint64_t number) {
 
 }  // namespace
 
-std::string one_line(std::string_view text) {
-  std::string line;
-  for (const char c : text) line += c >= ' ' && c != '\x7f' ? c : ' ';
-  return line;
-}
+std::string one_line(std::string_view text) { return printable_text(text, ' '); }
 
 std::string reason_line(const absl::Status& status) {
   const std::optional<AppendError> error = append_error(status);
@@ -95,7 +94,12 @@ std::string leader_line(const Leader& leader) {
 std::string status_line(const NodeStatus& status) {
   std::string line;
   add_pair(line, "id", to_string(status.id));
-  add_pair(line, "cluster", quoted_value(status.cluster_name));
+  const std::string name = quoted_value(status.cluster_name);
+  // First, because a reader that puts the pairs into a map keeps the last one.
+  if (const std::string blurred = blurred_name(status.cluster_name); blurred != name) {
+    add_pair(line, "cluster", blurred);
+  }
+  add_pair(line, "cluster", name);
   add_pair(line, "status", to_string(status.standing));
   line += ' ' + participation_line(status);
   line += ' ' + leader_line(status.leader);
@@ -156,7 +160,11 @@ std::string status_line(const NodeStatus& status) {
 
 bool is_status_of(std::string_view line, const std::string& cluster, ClusterId id) {
   const auto says = [&](const std::string& text) { return line.find(text) != line.npos; };
-  if (!says(" cluster=" + quoted_value(cluster) + ' ')) return false;
+  // The name of a node of Synod 0.2 may stand for several names, so it needs the identity too.
+  const bool is_named =
+      says(" cluster=" + quoted_value(cluster) + " status=") ||
+      (id != ClusterId() && says(" cluster=" + blurred_name(cluster) + " status="));
+  if (!is_named) return false;
   return id == ClusterId() ? !says(" cluster_id=none ")
                            : says(" cluster_id=" + to_string(id) + ' ');
 }
