@@ -2,14 +2,13 @@
 
 #include <utility>
 
-#include <absl/strings/escaping.h>
+#include <synod/text.hpp>
 
 namespace synod {
 
 std::string describe(const CertificateName& name) {
-  const auto quoted = [](const std::string& text) { return '"' + absl::CHexEscape(text) + '"'; };
-  return (name.user.empty() ? "node " + to_string(name.node) : "user " + quoted(name.user)) +
-         " of cluster " + quoted(name.cluster);
+  return (name.user.empty() ? "node " + to_string(name.node) : "user " + quote_text(name.user)) +
+         " of cluster " + quote_text(name.cluster);
 }
 
 std::vector<std::string> CertificateWatch::look(const TlsStatus& status,
