@@ -24,7 +24,7 @@ set(components synod::state synod::leases synod::membership synod::window)
 set(admin_commands_fuzz_links ${components} synod::verification Asio::asio absl::strings absl::time)
 set(admin_commands_fuzz_sources ${core}/client/admin/admin_commands.cpp ${core}/client/admin/status_line.cpp)
 set(certificate_uri_fuzz_links synod::node OpenSSL::SSL absl::strings)
-set(certificate_uri_fuzz_sources ${core}/tls/certificate.cpp ${core}/tls/openssl.cpp
+set(certificate_uri_fuzz_sources ${core}/tls/certificate.cpp ${core}/tls/openssl.cpp ${core}/tls/verify_errors.cpp
                                  ${core}/host/tcp/certificate_watch.cpp)
 set(client_messages_fuzz_links synod::node)
 set(client_messages_fuzz_sources ${core}/requests/client_messages.cpp)

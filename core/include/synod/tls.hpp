@@ -27,7 +27,7 @@ namespace synod {
 
 // The paths of three PEM files.
 struct TlsFiles {
-  std::string authority = {};    // One or more root certificates.
+  std::string authority = {};    // The trusted authorities: roots, or intermediates.
   std::string certificate = {};  // This process's certificate, then any intermediate ones.
   std::string key = {};          // Its private key, without a password.
   // How soon the process notices that the files have changed.
@@ -48,7 +48,7 @@ struct TlsLogin {
 };
 
 class TlsSession;
-enum class TlsRole : std::uint8_t { kDialsNode, kAcceptsNode, kAcceptsUser };
+enum class TlsRole : std::uint8_t { kDialsNode, kAcceptsNode, kAcceptsUser, kDialsAdmin };
 
 // The certificates of one node or user. Any number of ports, clients and threads may share them.
 class Tls {

@@ -39,6 +39,9 @@ class TlsSession {
   [[nodiscard]] virtual const CertificateName& peer() const = 0;
   // Set if the session ended for a reason that the operator should know.
   [[nodiscard]] virtual const std::optional<RefusedConnection>& refusal() const = 0;
+  // Valid once the session is open: whether a caller of kDialsAdmin has reached a port for users.
+  // Such a caller speaks to AdminPort::serve(), not the port's own protocol.
+  [[nodiscard]] virtual bool is_for_admin() const { return false; }
 };
 
 }  // namespace synod

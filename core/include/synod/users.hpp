@@ -16,7 +16,8 @@
 
 namespace synod {
 
-enum class Access : std::uint8_t { kRead, kReadWrite };
+// kAdmin may read and write, and with a certificate also use `synod --connect`.
+enum class Access : std::uint8_t { kRead, kReadWrite, kAdmin };
 
 // A user proves their name with a certificate, or with any one of their passwords.
 struct User {
@@ -30,6 +31,9 @@ using Users = std::map<std::string, User>;  // By name.
 
 // A new password with 256 random bits.
 [[nodiscard]] absl::StatusOr<std::string> generate_password();
+// The first line of the file that is not blank, without the blanks around it. An error names the
+// file.
+[[nodiscard]] absl::StatusOr<std::string> read_password(const std::string& path);
 // SHA-256, as 64 hexadecimal digits in lower case. It is fast, so it protects only passwords that
 // cannot be guessed.
 [[nodiscard]] std::string hash_password(std::string_view password);

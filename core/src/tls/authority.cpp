@@ -5,6 +5,7 @@
 #include <unistd.h>
 
 #include <cerrno>
+#include <cstdio>
 #include <cstdlib>
 #include <filesystem>
 #include <utility>
@@ -12,7 +13,10 @@
 
 #include <openssl/rand.h>
 
+#include <synod/text.hpp>
+
 #include "tls/certificate.hpp"
+#include "tls/pem.hpp"
 
 namespace synod {
 namespace tls_detail {
@@ -88,46 +92,68 @@ struct NewFile {
   mode_t mode;
 };
 
+absl::Status system_failure(const std::string& what, const std::string& path, int error) {
+  return absl::UnavailableError("cannot " + what + " " + printable_text(path) + ": " +
+                                std::generic_category().message(error));
+}
+
 // A file keeps its owner and mode, because the node often runs as another user than this process.
-bool write_temporary(const NewFile& file, std::string& temporary) {
-  const int out = ::mkostemp(temporary.data(), O_CLOEXEC);
-  if (out < 0) return false;
+absl::Status fill_temporary(const NewFile& file, int out) {
   struct stat old = {};
   const bool exists = ::lstat(file.path.c_str(), &old) == 0 && S_ISREG(old.st_mode);
+  if (exists && ::fchown(out, old.st_uid, old.st_gid) != 0) {
+    return system_failure("keep the owner of", file.path, errno);
+  }
+  if (::fchmod(out, exists ? old.st_mode & (file.mode | S_IRGRP) : file.mode) != 0) {
+    return system_failure("set the mode of", file.path, errno);
+  }
   errno = ENOSPC;  // For a short write.
   const bool is_written =
-      (!exists || ::fchown(out, old.st_uid, old.st_gid) == 0) &&
-      ::fchmod(out, exists ? old.st_mode & (file.mode | S_IRGRP) : file.mode) == 0 &&
       ::write(out, file.text.data(), file.text.size()) == std::ssize(file.text) &&
       ::fsync(out) == 0;
+  return is_written ? absl::OkStatus() : system_failure("write", file.path, errno);
+}
+
+absl::Status write_temporary(const NewFile& file, std::string& temporary) {
+  const int out = ::mkostemp(temporary.data(), O_CLOEXEC);
+  if (out < 0) return system_failure("write", file.path, errno);
+  absl::Status status = fill_temporary(file, out);
   ::close(out);
-  return is_written;
+  return status;
 }
 
 // Writes all files before it renames any, so a full disk leaves the old set complete.
 absl::Status replace_files(const std::string& directory, const std::vector<NewFile>& files) {
   std::error_code error;
   std::filesystem::create_directories(directory, error);
+  if (error) return system_failure("create", directory, error.value());
+  absl::Status status;
   std::vector<std::string> temporaries;
   for (const NewFile& file : files) {
-    if (!error && !write_temporary(file, temporaries.emplace_back(file.path + ".XXXXXX"))) {
-      error.assign(errno, std::generic_category());
-    }
+    if (status.ok())
+      status = write_temporary(file, temporaries.emplace_back(file.path + ".XXXXXX"));
   }
   for (std::size_t i = 0; i < temporaries.size(); ++i) {
-    if (!error) std::filesystem::rename(temporaries[i], files[i].path, error);
-    if (error) ::unlink(temporaries[i].c_str());
+    if (status.ok() && ::rename(temporaries[i].c_str(), files[i].path.c_str()) != 0) {
+      status = system_failure("replace", files[i].path, errno);
+    }
+    if (!status.ok()) ::unlink(temporaries[i].c_str());
   }
-  return error ? absl::UnavailableError("cannot write to " + directory + ": " + error.message())
-               : absl::OkStatus();
+  return status;
 }
 
-bool contains(const std::string& pem, const X509* certificate) {
-  const Owned<Chain> all = parse_certificates(pem);
-  for (int i = 0; i < sk_X509_num(all.get()); ++i) {
-    if (X509_cmp(sk_X509_value(all.get(), i), certificate) == 0) return true;
+// The operator may have removed this authority on purpose.
+absl::Status check_trusts(const std::string& path, const X509* authority) {
+  const absl::StatusOr<std::string> text = read_small_file(path);
+  if (!text.ok()) return text.status();
+  const auto all = parse_certificates(*text, path);
+  if (!all.ok()) return all.status();
+  for (int i = 0; i < sk_X509_num(all->get()); ++i) {
+    if (X509_cmp(sk_X509_value(all->get(), i), authority) == 0) return absl::OkStatus();
   }
-  return false;
+  return absl::FailedPreconditionError(path +
+                                       " does not contain this authority: use the authority that "
+                                       "it contains, or add this one to it");
 }
 
 absl::Status check_name(const CertificateName& name) {
@@ -146,6 +172,10 @@ absl::StatusOr<Authority> Authority::create(const std::string& directory,
                                             const std::string& cluster,
                                             std::chrono::seconds lifetime) {
   if (const absl::Status named = check_name({cluster, NodeId(1)}); !named.ok()) return named;
+  if (trim_blanks(cluster) != cluster) {
+    return absl::InvalidArgumentError("the cluster's name " + quote_text(cluster) +
+                                      " begins or ends with a blank");
+  }
   for (const char* const name : {"/ca.key", "/ca.crt", "/cluster"}) {
     if (::access((directory + name).c_str(), F_OK) != 0) continue;
     return absl::AlreadyExistsError(directory + name +
@@ -175,19 +205,22 @@ absl::StatusOr<Authority> Authority::open(const std::string& directory) {
                                     ". Name the directory that `synod cert init` created");
     *text = *read;
   }
-  if (found.cluster_.ends_with('\n')) found.cluster_.pop_back();
+  found.cluster_ = std::string(trim_blanks(found.cluster_));
   return found;
 }
 
 absl::Status Authority::issue(const CertificateName& name, std::chrono::seconds lifetime,
                               const std::string& directory) const {
   if (const absl::Status named = check_name(name); !named.ok()) return named;
-  const Owned<Chain> chain = parse_certificates(certificate_);
-  const Owned<EVP_PKEY> key = parse_key(key_);
-  X509* const issuer = sk_X509_value(chain.get(), 0);
-  if (issuer == nullptr || key == nullptr || X509_check_private_key(issuer, key.get()) != 1) {
+  const auto chain = parse_certificates(certificate_, "the authority's ca.crt");
+  const auto key = parse_key(key_, "the authority's ca.key");
+  if (!chain.ok()) return absl::DataLossError(chain.status().message());
+  if (!key.ok()) return absl::DataLossError(key.status().message());
+  X509* const issuer = sk_X509_value(chain->get(), 0);
+  if (X509_check_private_key(issuer, key->get()) != 1) {
     return absl::DataLossError(
-        "the authority's ca.key does not match the first certificate in its ca.crt: restore both");
+        "the authority's ca.key does not match the first certificate in its ca.crt (" +
+        take_error() + "): restore both");
   }
   const bool is_node = name.user.empty();
   const auto made =
@@ -197,18 +230,15 @@ absl::Status Authority::issue(const CertificateName& name, std::chrono::seconds 
                         {NID_ext_key_usage, is_node ? "serverAuth,clientAuth" : "clientAuth"},
                         {NID_authority_key_identifier, "keyid"},
                         {NID_subject_alt_name, "URI:" + uri_of(name)}},
-                       issuer, key.get());
+                       issuer, key->get());
   if (!made.ok()) return made.status();
   const TlsFiles paths = TlsFiles::in(directory);
   std::vector<NewFile> files = {{paths.key, made->key, kPrivateMode},
                                 {paths.certificate, made->certificate, kPublicMode}};
   if (::access(paths.authority.c_str(), F_OK) != 0) {
     files.push_back({paths.authority, certificate_, kPublicMode});
-  } else if (!contains(read_small_file(paths.authority).value_or(""), issuer)) {
-    // The operator may have removed this authority on purpose.
-    return absl::FailedPreconditionError(paths.authority +
-                                         " does not contain this authority: use the authority that "
-                                         "it contains, or add this one to it");
+  } else if (absl::Status trusts = check_trusts(paths.authority, issuer); !trusts.ok()) {
+    return trusts;
   }
   return replace_files(directory, files);
 }

@@ -10,6 +10,10 @@
 #include <absl/strings/str_split.h>
 #include <openssl/err.h>
 
+#include <synod/text.hpp>
+
+#include "tls/verify_errors.hpp"
+
 namespace synod::tls_detail {
 namespace {
 
@@ -41,18 +45,28 @@ std::string percent_decoded(std::string_view text) {
   return decoded;
 }
 
-std::optional<CertificateName> name_in(const X509* certificate) {
+std::vector<std::string> own_uris_in(const X509* certificate) {
   const Owned<GENERAL_NAMES> names(static_cast<GENERAL_NAMES*>(
       X509_get_ext_d2i(certificate, NID_subject_alt_name, nullptr, nullptr)));
-  std::vector<std::string_view> uris;
+  std::vector<std::string> uris;
   for (int i = 0; i < sk_GENERAL_NAME_num(names.get()); ++i) {
     const GENERAL_NAME* const name = sk_GENERAL_NAME_value(names.get(), i);
     if (name->type != GEN_URI) continue;
     const std::string_view uri(reinterpret_cast<const char*>(ASN1_STRING_get0_data(name->d.ia5)),
                                ASN1_STRING_length(name->d.ia5));
-    if (uri.starts_with(kUriPrefix)) uris.push_back(uri);
+    if (uri.starts_with(kUriPrefix)) uris.emplace_back(uri);
   }
-  return uris.size() == 1 ? parse_uri(uris.front()) : std::nullopt;
+  return uris;
+}
+
+RefusedConnection explain_names(const std::vector<std::string>& uris) {
+  const std::string found = uris.size() == 1 ? "the malformed " + quote_text(uris[0].substr(0, 120))
+                            : uris.empty()   ? "none"
+                                             : std::to_string(uris.size());
+  return {RefusalReason::kWrongName,
+          "the certificate needs exactly one URI of the form urn:synod:CLUSTER:node:ID or "
+          "urn:synod:CLUSTER:user:NAME among its alternative names, but has " +
+              found};
 }
 
 std::chrono::sys_seconds earliest_end(const Chain* chain) {
@@ -63,30 +77,6 @@ std::chrono::sys_seconds earliest_end(const Chain* chain) {
     earliest = std::min(earliest, std::chrono::sys_seconds(std::chrono::seconds(timegm(&end))));
   }
   return earliest;
-}
-
-RefusedConnection explain(const X509_STORE_CTX* check, const std::optional<CertificateName>& name) {
-  const std::string certificate =
-      "the certificate" + (name.has_value() ? " of " + describe(*name) : "");
-  const std::string subject =
-      (X509_STORE_CTX_get_error_depth(check) > 0 ? "the authority of " : "") + certificate;
-  switch (const int error = X509_STORE_CTX_get_error(check)) {
-    case X509_V_ERR_CERT_HAS_EXPIRED:
-      return {RefusalReason::kExpiredCertificate,
-              subject + " has expired: renew it, or correct this machine's clock"};
-    case X509_V_ERR_CERT_NOT_YET_VALID:
-      return {RefusalReason::kExpiredCertificate,
-              subject + " is not valid yet: check the machines' clocks"};
-    case X509_V_ERR_INVALID_PURPOSE:
-      return {
-          RefusalReason::kForeignCertificate,
-          subject +
-              " is for another use: a node needs serverAuth and clientAuth, and a user clientAuth"};
-    default:
-      return {RefusalReason::kForeignCertificate,
-              certificate + " is not from a trusted authority (" +
-                  X509_verify_cert_error_string(error) + "): use the same authority everywhere"};
-  }
 }
 
 }  // namespace
@@ -119,15 +109,20 @@ Verified verify(X509_STORE* authorities, X509* certificate, Chain* intermediates
   }
   // Level 2 excludes SHA-1, and RSA keys below 2048 bits.
   X509_VERIFY_PARAM_set_auth_level(X509_STORE_CTX_get0_param(check.get()), 2);
-  const std::optional<CertificateName> name = name_in(certificate);
+  // Each certificate in the file is trusted, also one that a root has signed. To trust that root
+  // instead would admit every other authority below it.
+  X509_STORE_CTX_set_flags(check.get(), X509_V_FLAG_PARTIAL_CHAIN);
+  const std::vector<std::string> uris = own_uris_in(certificate);
+  const std::optional<CertificateName> name = uris.size() == 1 ? parse_uri(uris[0]) : std::nullopt;
   const bool is_trusted = X509_verify_cert(check.get()) == 1;
   ERR_clear_error();
-  if (!is_trusted) return refused(explain(check.get(), name));
-  if (!name.has_value()) {
-    return refused({RefusalReason::kWrongName,
-                    "the certificate needs exactly one URI of the form urn:synod:CLUSTER:node:ID "
-                    "or urn:synod:CLUSTER:user:NAME among its alternative names"});
+  if (!is_trusted) {
+    const std::string whose = name.has_value() ? " of " + describe(*name) : "";
+    Verified failed = refused(explain_failure(check.get(), "the certificate" + whose, purpose));
+    failed.lacks_trust = lacks_trust(X509_STORE_CTX_get_error(check.get()));
+    return failed;
   }
+  if (!name.has_value()) return refused(explain_names(uris));
   return {*name, earliest_end(X509_STORE_CTX_get0_chain(check.get())), std::nullopt};
 }
 

@@ -19,6 +19,7 @@ struct Verified {
   CertificateName name;
   std::chrono::sys_seconds expires;          // The earliest end in the chain.
   std::optional<RefusedConnection> refusal;  // If set, do not trust the fields above.
+  bool lacks_trust = false;                  // The refusal is about the choice of the authority.
 };
 // `purpose` is X509_PURPOSE_SSL_CLIENT or X509_PURPOSE_SSL_SERVER.
 [[nodiscard]] Verified verify(X509_STORE* authorities, X509* certificate, Chain* intermediates,

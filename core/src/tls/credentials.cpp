@@ -2,46 +2,78 @@
 
 #include <utility>
 
+#include <openssl/err.h>
+
+#include <synod/text.hpp>
+
+#include "tls/pem.hpp"
 #include "tls/session.hpp"
 
 namespace synod {
 namespace tls_detail {
 namespace {
 
-absl::Status wrong_file(const std::string& path, const std::string& why) {
-  return absl::InvalidArgumentError(path + ": " + why);
-}
-
-constexpr const char* kNoCertificates =
-    "the file must contain complete certificates in the PEM format";
-
 absl::Status build_context(const TlsFiles& files, Credentials& made) {
-  const Owned<Chain> roots = parse_certificates(made.texts[0]);
-  if (roots == nullptr) return wrong_file(files.authority, kNoCertificates);
+  const auto roots = parse_certificates(made.texts[0], files.authority);
+  if (!roots.ok()) return roots.status();
   made.context = OpenSslSession::make_context();
-  if (made.context == nullptr) return absl::InternalError("OpenSSL failed: " + take_error());
+  if (made.context == nullptr) return absl::InternalError("cannot set up TLS 1.3: " + take_error());
   X509_STORE* const store = SSL_CTX_get_cert_store(made.context.get());
-  for (int i = 0; i < sk_X509_num(roots.get()); ++i)
-    X509_STORE_add_cert(store, sk_X509_value(roots.get(), i));
+  for (int i = 0; i < sk_X509_num(roots->get()); ++i) {
+    if (X509_STORE_add_cert(store, sk_X509_value(roots->get(), i)) == 1) continue;
+    return wrong_file(files.authority, "OpenSSL refuses a certificate (" + take_error() + ")");
+  }
   return absl::OkStatus();
 }
 
+// Before the check of the chain, which would blame the names or uses of the wrong certificate.
+absl::Status check_key(const TlsFiles& files, const Chain* chain, const EVP_PKEY* key) {
+  if (X509_check_private_key(sk_X509_value(chain, 0), key) == 1) return absl::OkStatus();
+  const std::string error = take_error();
+  for (int i = 1; i < sk_X509_num(chain); ++i) {
+    const bool matches = X509_check_private_key(sk_X509_value(chain, i), key) == 1;
+    ERR_clear_error();
+    if (!matches) continue;
+    return wrong_file(files.certificate, "the key belongs to certificate " + std::to_string(i + 1) +
+                                             " of the file: put that one first");
+  }
+  return wrong_file(files.key, "the key does not match " + printable_text(files.certificate) +
+                                   " (" + error + "): replace both files together");
+}
+
+// OpenSSL loads such a key, and every handshake then fails as if the peer were at fault.
+absl::Status check_key_type(const TlsFiles& files, const EVP_PKEY* key) {
+  char curve[80] = {};
+  if (EVP_PKEY_is_a(key, "EC") == 1) EVP_PKEY_get_group_name(key, curve, sizeof(curve), nullptr);
+  const std::string kind = EVP_PKEY_is_a(key, "DSA") == 1 ? "DSA" : curve;
+  if (kind.empty() || kind == "prime256v1" || kind == "secp384r1" || kind == "secp521r1" ||
+      kind.starts_with("brainpool")) {
+    return absl::OkStatus();
+  }
+  return wrong_file(files.key, "TLS 1.3 cannot use a key of the kind " + kind +
+                                   ": use P-256, P-384, Ed25519 or RSA");
+}
+
 absl::Status add_certificate(const TlsFiles& files, Credentials& made) {
-  const Owned<Chain> chain = parse_certificates(made.texts[1]);
-  const Owned<EVP_PKEY> key = parse_key(made.texts[2]);
-  if (chain == nullptr) return wrong_file(files.certificate, kNoCertificates);
-  if (key == nullptr)
-    return wrong_file(files.key,
-                      "the file must contain a private key in the PEM format, without a password");
+  const auto chain = parse_certificates(made.texts[1], files.certificate);
+  if (!chain.ok()) return chain.status();
+  const auto key = parse_key(made.texts[2], files.key);
+  if (!key.ok()) return key.status();
+  if (absl::Status fits = check_key(files, chain->get(), key->get()); !fits.ok()) return fits;
+  if (absl::Status fits = check_key_type(files, key->get()); !fits.ok()) return fits;
   X509_STORE* const store = SSL_CTX_get_cert_store(made.context.get());
-  const Owned<X509> own(sk_X509_shift(chain.get()));
-  made.own = verify(store, own.get(), chain.get(), X509_PURPOSE_SSL_CLIENT);
+  const Owned<X509> own(sk_X509_shift(chain->get()));
+  made.own = verify(store, own.get(), chain->get(), X509_PURPOSE_SSL_CLIENT);
   if (made.own.name.node != NodeId())
-    made.own = verify(store, own.get(), chain.get(), X509_PURPOSE_SSL_SERVER);
-  if (made.own.refusal.has_value()) return wrong_file(files.certificate, made.own.refusal->text);
-  if (SSL_CTX_use_cert_and_key(made.context.get(), own.get(), key.get(), chain.get(), 1) != 1) {
-    return wrong_file(files.key, "the key does not match " + files.certificate + " (" +
-                                     take_error() + "): replace both files together");
+    made.own = verify(store, own.get(), chain->get(), X509_PURPOSE_SSL_SERVER);
+  if (made.own.refusal.has_value()) {
+    const std::string trusted = ". The trusted ones are in " + printable_text(files.authority);
+    return wrong_file(files.certificate,
+                      made.own.refusal->text + (made.own.lacks_trust ? trusted : ""));
+  }
+  if (SSL_CTX_use_cert_and_key(made.context.get(), own.get(), key->get(), chain->get(), 1) != 1) {
+    return wrong_file(files.certificate,
+                      "OpenSSL refuses a certificate of the file (" + take_error() + ")");
   }
   return absl::OkStatus();
 }
@@ -118,10 +150,13 @@ absl::StatusOr<std::shared_ptr<Tls>> load_tls(TlsFiles files) {
 }
 
 absl::StatusOr<std::shared_ptr<Tls>> load_login(TlsLogin login) {
-  for (const std::size_t bytes : {login.cluster.size(), login.user.size(), login.password.size()}) {
+  for (const auto& [part, bytes] :
+       {std::pair("cluster", login.cluster.size()), std::pair("user", login.user.size()),
+        std::pair("password", login.password.size())}) {
     if (bytes > 0 && bytes <= 256) continue;
-    return absl::InvalidArgumentError(
-        "a login needs a cluster, a user and a password, each of 1 to 256 bytes");
+    return absl::InvalidArgumentError(std::string("the ") + part +
+                                      " of a login needs 1 to 256 bytes, but has " +
+                                      std::to_string(bytes));
   }
   const TlsFiles files{.authority = login.authority};
   auto first = tls_detail::read_authority(files, {login.cluster, {}, login.user}, nullptr);

@@ -1,11 +1,9 @@
-// Owners of OpenSSL's objects, and the PEM format.
+// Owners of OpenSSL's objects, and its errors.
 #pragma once
 
 #include <memory>
 #include <string>
-#include <string_view>
 
-#include <absl/status/statusor.h>
 #include <openssl/ssl.h>
 #include <openssl/x509v3.h>
 
@@ -27,13 +25,7 @@ struct Free {
 template <class Object>
 using Owned = std::unique_ptr<Object, Free>;
 
-// Reads a regular file of at most 1 MiB.
-[[nodiscard]] absl::StatusOr<std::string> read_small_file(const std::string& path);
-// Null if the text has no certificate, or a malformed one.
-[[nodiscard]] Owned<Chain> parse_certificates(std::string_view pem);
-// Null if the text has no key, or one with a password.
-[[nodiscard]] Owned<EVP_PKEY> parse_key(std::string_view pem);
-// Empties this thread's queue of errors, and describes the first.
+// Empties this thread's queue of errors, and lists their reasons.
 [[nodiscard]] std::string take_error();
 
 }  // namespace synod::tls_detail

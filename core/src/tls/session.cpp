@@ -1,5 +1,6 @@
 #include "tls/session.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include <openssl/err.h>
@@ -15,34 +16,71 @@ constexpr std::uint64_t kWritesPerKey = 1u << 16;
 constexpr std::size_t kUnsentRepliesBytesMax = 4096;
 
 // The error selects the alert that the peer gets.
-int verify_error_of(RefusalReason reason) {
+int verify_error_of(const Verified& peer) {
+  const RefusalReason reason = peer.refusal->reason;
   if (reason == RefusalReason::kExpiredCertificate) return X509_V_ERR_CERT_HAS_EXPIRED;
   if (reason == RefusalReason::kWrongName) return X509_V_ERR_CERT_REJECTED;
-  return X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT;
+  return peer.lacks_trust ? X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT : X509_V_ERR_INVALID_PURPOSE;
 }
 
+struct KnownFailure {
+  int code;
+  RefusalReason reason;
+  const char* what;
+  const char* remedy;
+};
+constexpr KnownFailure kKnownFailures[] = {
+    {SSL_R_PEER_DID_NOT_RETURN_A_CERTIFICATE, RefusalReason::kNoCertificate,
+     "it has no certificate", "make one with `synod cert`"},
+    {SSL_R_SSLV3_ALERT_CERTIFICATE_EXPIRED, RefusalReason::kByPeer,
+     "it rejects this side's certificate as expired or not yet valid",
+     "renew the certificate or its authority, or correct the clocks"},
+    {SSL_R_TLSV1_ALERT_UNKNOWN_CA, RefusalReason::kByPeer,
+     "it does not trust this side's authority",
+     "use the same authority everywhere, and put intermediates after the certificate in its file"},
+    {SSL_R_SSLV3_ALERT_BAD_CERTIFICATE, RefusalReason::kByPeer,
+     "it refuses the name in this side's certificate",
+     "check the cluster and the port. A client that is not Synod's must not check the host name"},
+    {SSL_R_SSLV3_ALERT_UNSUPPORTED_CERTIFICATE, RefusalReason::kByPeer,
+     "it finds this side's certificate unfit, for instance by its key or its uses",
+     "its log has the reason"},
+    {SSL_R_TLSV13_ALERT_CERTIFICATE_REQUIRED, RefusalReason::kByPeer, "it demands a certificate",
+     "a password works only at the port for clients"},
+    {SSL_R_TLSV1_ALERT_PROTOCOL_VERSION, RefusalReason::kStranger, "it refuses TLS 1.3",
+     "check the address, and any proxy before it"},
+    {SSL_R_UNSUPPORTED_PROTOCOL, RefusalReason::kStranger, "it offers only versions before TLS 1.3",
+     "allow TLS 1.3 there"},
+    {SSL_R_HTTP_REQUEST, RefusalReason::kStranger, "it sends HTTP, not TLS 1.3",
+     "point probes and browsers at the monitor"},
+    {SSL_R_WRONG_VERSION_NUMBER, RefusalReason::kStranger,
+     "it does not complete a TLS 1.3 handshake", "configure TLS on both sides"},
+    {SSL_R_EXCESSIVE_MESSAGE_SIZE, RefusalReason::kStranger, "its handshake is too long",
+     "keep its file of certificates below 16 KiB"},
+};
+
 RefusedConnection take_refusal(TlsSession::Phase phase) {
-  const int reason = ERR_GET_REASON(ERR_peek_error());
-  const std::string error = take_error();
-  switch (reason) {
-    case SSL_R_PEER_DID_NOT_RETURN_A_CERTIFICATE:
-      return {RefusalReason::kNoCertificate, "it has no certificate: make one with `synod cert`"};
-    case SSL_R_SSLV3_ALERT_CERTIFICATE_EXPIRED:
-      return {RefusalReason::kByPeer,
-              "it rejects this side's certificate as expired or not yet valid: renew the "
-              "certificate, or correct the clocks"};
-    case SSL_R_TLSV1_ALERT_UNKNOWN_CA:
-      return {RefusalReason::kByPeer,
-              "it does not trust this side's authority: use the same authority everywhere"};
-    case SSL_R_SSLV3_ALERT_BAD_CERTIFICATE:
-      return {RefusalReason::kByPeer,
-              "it refuses the name in this side's certificate: check the cluster and the port"};
-    default:
-      if (phase == TlsSession::Phase::kOpen)
-        return {RefusalReason::kStranger, "TLS failed (" + error + "): check the network"};
-      return {RefusalReason::kStranger, "it does not complete a TLS 1.3 handshake (" + error +
-                                            "): configure TLS on both sides"};
-  }
+  const int code = ERR_GET_REASON(ERR_peek_error());
+  const bool is_of_tls = ERR_GET_LIB(ERR_peek_error()) == ERR_LIB_SSL;
+  const std::string said = " (" + take_error() + ")";
+  const bool is_open = phase == TlsSession::Phase::kOpen;
+  const bool is_alert =
+      is_of_tls && code >= SSL_AD_REASON_OFFSET && code < SSL_AD_REASON_OFFSET + 256;
+  // A caller's handshake is over before the other side has checked its certificate.
+  const auto* const known = std::ranges::find(kKnownFailures, code, &KnownFailure::code);
+  if (is_of_tls && known != std::end(kKnownFailures) && (is_alert || !is_open))
+    return {known->reason, known->what + said + ": " + known->remedy};
+  if (is_alert) return {RefusalReason::kByPeer, "it has ended TLS" + said + ": read its log"};
+  if (is_open) return {RefusalReason::kStranger, "TLS failed" + said + ": check the network"};
+  return {RefusalReason::kStranger, "it does not complete a TLS 1.3 handshake" + said +
+                                        ": check that it uses TLS, and its settings"};
+}
+
+// A caller asks for administration with this protocol name (ALPN), which follows its length.
+constexpr unsigned char kAdminProtocol[] = "\x0bsynod-admin";
+constexpr unsigned kAdminProtocolBytes = sizeof(kAdminProtocol) - 1;
+
+bool is_dialler(TlsRole role) {
+  return role == TlsRole::kDialsNode || role == TlsRole::kDialsAdmin;
 }
 
 }  // namespace
@@ -54,6 +92,7 @@ Owned<SSL_CTX> OpenSslSession::make_context() {
     return nullptr;
   SSL_CTX_set_verify(context, SSL_VERIFY_PEER | SSL_VERIFY_FAIL_IF_NO_PEER_CERT, nullptr);
   SSL_CTX_set_cert_verify_callback(context, on_certificate, nullptr);
+  SSL_CTX_set_alpn_select_cb(context, on_protocols, nullptr);
   SSL_CTX_set_max_cert_list(context, 16 << 10);
   // A resumed session would skip the check of the certificate.
   SSL_CTX_set_session_cache_mode(context, SSL_SESS_CACHE_OFF);
@@ -74,8 +113,28 @@ OpenSslSession::OpenSslSession(std::shared_ptr<RenewedCredentials> source, TlsRo
   SSL_set_bio(ssl_.get(), input, output);
   SSL_set_app_data(ssl_.get(), this);
   if (role == TlsRole::kAcceptsUser) SSL_set_verify(ssl_.get(), SSL_VERIFY_PEER, nullptr);
-  role == TlsRole::kDialsNode ? SSL_set_connect_state(ssl_.get())
-                              : SSL_set_accept_state(ssl_.get());
+  if (role == TlsRole::kDialsAdmin)
+    SSL_set_alpn_protos(ssl_.get(), kAdminProtocol, kAdminProtocolBytes);
+  is_dialler(role) ? SSL_set_connect_state(ssl_.get()) : SSL_set_accept_state(ssl_.get());
+}
+
+int OpenSslSession::on_protocols(SSL* ssl, const unsigned char** chosen,
+                                 unsigned char* chosen_bytes, const unsigned char* offer,
+                                 unsigned offer_bytes, void* /*unused*/) {
+  const auto& self = *static_cast<OpenSslSession*>(SSL_get_app_data(ssl));
+  const bool asks = std::ranges::equal(std::span(offer, offer_bytes),
+                                       std::span(kAdminProtocol, kAdminProtocolBytes));
+  if (!asks || self.role_ != TlsRole::kAcceptsUser) return SSL_TLSEXT_ERR_NOACK;
+  *chosen = kAdminProtocol + 1;
+  *chosen_bytes = kAdminProtocol[0];
+  return SSL_TLSEXT_ERR_OK;
+}
+
+bool OpenSslSession::is_for_admin() const {
+  const unsigned char* protocol = nullptr;
+  unsigned bytes = 0;
+  SSL_get0_alpn_selected(ssl_.get(), &protocol, &bytes);
+  return bytes > 0;
 }
 
 int OpenSslSession::on_certificate(X509_STORE_CTX* offer, void* /*unused*/) {
@@ -86,14 +145,14 @@ int OpenSslSession::on_certificate(X509_STORE_CTX* offer, void* /*unused*/) {
       self.verify_peer(X509_STORE_CTX_get0_cert(offer), X509_STORE_CTX_get0_untrusted(offer));
   self.refusal_ = self.peer_.refusal;
   if (!self.refusal_.has_value()) return 1;
-  X509_STORE_CTX_set_error(offer, verify_error_of(self.refusal_->reason));
+  X509_STORE_CTX_set_error(offer, verify_error_of(self.peer_));
   return 0;
 }
 
 Verified OpenSslSession::verify_peer(X509* certificate, Chain* intermediates) const {
   Verified peer =
       verify(SSL_CTX_get_cert_store(credentials_->context.get()), certificate, intermediates,
-             role_ == TlsRole::kDialsNode ? X509_PURPOSE_SSL_SERVER : X509_PURPOSE_SSL_CLIENT);
+             is_dialler(role_) ? X509_PURPOSE_SSL_SERVER : X509_PURPOSE_SSL_CLIENT);
   if (peer.refusal.has_value()) return peer;
   const std::string found = "its certificate names " + describe(peer.name);
   if (peer.name.cluster != source_->name().cluster) {

@@ -29,8 +29,11 @@ class OpenSslSession final : public TlsSession {
   [[nodiscard]] const std::optional<RefusedConnection>& refusal() const override {
     return refusal_;
   }
+  [[nodiscard]] bool is_for_admin() const override;
 
  private:
+  static int on_protocols(SSL* ssl, const unsigned char** chosen, unsigned char* chosen_bytes,
+                          const unsigned char* offer, unsigned offer_bytes, void* unused);
   static int on_certificate(X509_STORE_CTX* offer, void* unused);
   [[nodiscard]] Verified verify_peer(X509* certificate, Chain* intermediates) const;
   [[nodiscard]] bool stays_open();

@@ -6,6 +6,8 @@
 #include <openssl/rand.h>
 
 #include <synod/detail/check.hpp>
+#include <synod/text.hpp>
+#include <synod/text_file.hpp>
 
 #include "tls/openssl.hpp"
 
@@ -25,6 +27,14 @@ absl::StatusOr<std::string> generate_password() {
   Bits256 bits;
   if (RAND_priv_bytes(bits.data(), sizeof(bits)) == 1) return "synod-" + digits_of(bits);
   return absl::InternalError("cannot make a password: " + tls_detail::take_error());
+}
+
+absl::StatusOr<std::string> read_password(const std::string& path) {
+  const absl::StatusOr<std::string> text = read_text_file(path);
+  if (!text.ok()) return text.status();
+  const std::string_view lines = trim_blanks(*text);
+  if (lines.empty()) return absl::InvalidArgumentError(printable_text(path) + " has no password");
+  return std::string(trim_blanks(lines.substr(0, lines.find('\n'))));
 }
 
 std::string hash_password(std::string_view password) {

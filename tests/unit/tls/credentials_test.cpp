@@ -6,6 +6,7 @@
 
 #include "host/tcp/certificate_watch.hpp"
 #include "tls/certificate.hpp"
+#include "tls/pem.hpp"
 #include "unit/tls/test_authority.hpp"
 
 namespace synod::test {
