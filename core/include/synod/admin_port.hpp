@@ -8,6 +8,7 @@
 //   $ echo 'member add 4=10.0.0.4:7101' | nc -NU data/admin.sock
 //
 // It works for any state. Decorations bring commands of their own: docs/how-to/admin-port.md.
+// A ClientPort with TLS offers the same commands to users with Access::kAdmin.
 #pragma once
 
 #include <memory>
@@ -15,8 +16,10 @@
 
 #include <absl/functional/any_invocable.h>
 #include <absl/status/status.h>
+#include <asio/ip/tcp.hpp>
 
 #include <synod/node.hpp>
+#include <synod/tls_session.hpp>
 
 namespace synod {
 
@@ -45,14 +48,24 @@ class AdminPort {
     return initiate<std::string>(token, start, core_, line);
   }
 
+  // Serves `synod --connect` for a program with a TLS port of its own; listen() is not needed for
+  // it. Unlike the other calls, it must come from the node's strand. Requires: the session is open,
+  // all its output is sent, it is_for_admin(), and its peer() is a user who may administer. Refuse
+  // any other user with a line that begins with "failed ".
+  void serve(asio::ip::tcp::socket socket, std::unique_ptr<TlsSession> session);
+
  private:
+  template <class S>
+  friend class NodeService;
   class Listener;
+  struct RemoteCallers;
   explicit AdminPort(NodeCorePtr core) : core_(std::move(core)) {}
   static void ask(const NodeCorePtr& core, std::string line,
                   absl::AnyInvocable<void(std::string)> done);
 
   NodeCorePtr core_;
   std::shared_ptr<Listener> listener_;
+  std::shared_ptr<RemoteCallers> remote_;
 };
 
 }  // namespace synod

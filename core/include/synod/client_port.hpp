@@ -20,6 +20,7 @@
 #include <absl/status/statusor.h>
 #include <asio/ip/tcp.hpp>
 
+#include <synod/admin_port.hpp>
 #include <synod/detail/client_service.hpp>
 #include <synod/node.hpp>
 #include <synod/status.hpp>
@@ -40,6 +41,9 @@ class NodeService final : public ClientService {
   bool uses_tls() const override { return core_->uses_tls(); }
   void on_refused(RefusalReason reason, std::string text) override {
     core_->post(&NodeCore::on_client_refused, reason, std::move(text));
+  }
+  void administer(const std::string& line, absl::AnyInvocable<void(std::string)> done) override {
+    AdminPort::ask(core_, line, std::move(done));
   }
   void open_session(SessionOptions options,
                     absl::AnyInvocable<void(absl::StatusOr<SessionId>)> done) override {
@@ -133,7 +137,7 @@ struct ClientPortOptions {
   // Not null: the node's certificates. The port then serves only users of this cluster, over TLS.
   std::shared_ptr<Tls> tls = nullptr;
   // If set, the port serves only these users. Otherwise all users with a certificate may read and
-  // write. Needs `tls`.
+  // write, and none may administer. Needs `tls`.
   std::optional<Users> users = std::nullopt;
   // If the node uses TLS for its peers, a port without `tls` serves clients only if this is set.
   bool allow_plain = false;

@@ -105,6 +105,7 @@ void ClientGate::proceed(const CallerPtr& caller, const asio::error_code& error,
 }
 
 void ClientGate::on_secured(const CallerPtr& caller) {
+  if (caller->handshake.stream->tls()->is_for_admin()) return on_administrator(caller);
   const CertificateName& name = caller->handshake.stream->tls()->peer();
   if (name.user.empty()) {
     if (has_passwords_) return read(caller, kFrameHeadBytes, &ClientGate::on_login_head);
@@ -117,6 +118,32 @@ void ClientGate::on_secured(const CallerPtr& caller) {
     return let_in(caller, name.user);
   const std::string why = describe(name) + " is not in this node's list of users";
   deny(caller, {RefusalReason::kWrongName, why}, why);
+}
+
+void ClientGate::on_administrator(const CallerPtr& caller) {
+  const std::string user = caller->handshake.stream->tls()->peer().user;
+  if (const std::string why = why_no_administrator(user); !why.empty()) {
+    report(*caller,
+           {user.empty() ? RefusalReason::kNoCertificate : RefusalReason::kWrongName, why});
+    const std::string line = "failed " + why + '\n';
+    const auto bytes = std::as_bytes(std::span(line));
+    return hang_up(caller, {bytes.begin(), bytes.end()});
+  }
+  forget(caller->handshake);
+  // The user may lose the right while the connection is open.
+  administrators_.admit(caller->handshake.stream, [this, user](const std::string& line, auto done) {
+    const std::string why = why_no_administrator(user);
+    why.empty() ? service_.administer(line, std::move(done)) : done("failed " + why);
+  });
+}
+
+std::string ClientGate::why_no_administrator(const std::string& user) const {
+  if (user.empty()) return "administration needs a certificate: make one with `synod cert`";
+  const std::optional<Users>& users = options_.users;
+  if (users.has_value() && users->contains(user) && users->at(user).access == Access::kAdmin)
+    return {};
+  return describe(CertificateName{service_.name(), {}, user}) +
+         " may not administer: give them the right `admin` in this node's list of users";
 }
 
 void ClientGate::on_login_head(const CallerPtr& caller) {
@@ -148,12 +175,15 @@ void ClientGate::let_in(const CallerPtr& caller, const std::string& user) {
 
 void ClientGate::deny(const CallerPtr& caller, const RefusedConnection& why, std::string answer) {
   report(*caller, why);
-  caller->is_denied = true;
   const AppendError error{.kind = AppendErrorKind::kUnacceptable,
                           .fate = Fate::kDidNotHappen,
                           .detail = std::move(answer)};
-  Bytes frame = frame_of(Answer{kDenialNumber, {}, error, {}});
-  iovec all = {frame.data(), frame.size()};
+  hang_up(caller, frame_of(Answer{kDenialNumber, {}, error, {}}));
+}
+
+void ClientGate::hang_up(const CallerPtr& caller, Bytes last_words) {
+  caller->is_denied = true;
+  iovec all = {last_words.data(), last_words.size()};
   (void)caller->handshake.stream->write_now({&all, 1});
   caller->handshake.stream->finish_writing();
   // To close a socket with unread requests resets the connection, which can destroy the answer. So
@@ -196,6 +226,7 @@ absl::Status ClientGate::authorize(const std::string& user, const Request& reque
 }
 
 void ClientGate::close() {
+  administrators_.close();
   while (!handshakes_.empty()) drop(handshakes_.front());
 }
 

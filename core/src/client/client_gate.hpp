@@ -7,6 +7,7 @@
 
 #include <synod/client_port.hpp>
 
+#include "client/admin/admin_talks.hpp"
 #include "client/client_link.hpp"
 #include "requests/client_messages.hpp"
 
@@ -52,11 +53,15 @@ class ClientGate {
   void read(const CallerPtr& caller, std::size_t bytes, Step next);
   void proceed(const CallerPtr& caller, const asio::error_code& error, Step next);
   void on_secured(const CallerPtr& caller);
+  void on_administrator(const CallerPtr& caller);
+  // Empty if `user` may administer.
+  [[nodiscard]] std::string why_no_administrator(const std::string& user) const;
   void on_login_head(const CallerPtr& caller);
   void on_login(const CallerPtr& caller);
   void let_in(const CallerPtr& caller, const std::string& user);
   // Reports `why` to the operator, and sends `answer` to the caller.
   void deny(const CallerPtr& caller, const RefusedConnection& why, std::string answer);
+  void hang_up(const CallerPtr& caller, Bytes last_words);
   void report(const Caller& caller, const RefusedConnection& why);
   // False if the handshake had already ended.
   bool forget(const Handshake& handshake);
@@ -67,6 +72,7 @@ class ClientGate {
   const std::string users_mistake_;
   const bool has_passwords_;
   std::deque<Handshake> handshakes_;  // The oldest first.
+  AdminTalks administrators_;
 };
 
 }  // namespace synod::client_detail

@@ -16,33 +16,37 @@
 namespace synod::command {
 namespace {
 
-constexpr std::size_t kAnswerBytesMax = 1u << 20;
-
-// Empty if the connection ends or times out first.
-std::string read_line(int port) {
+Answer read_answer(int port, const std::string& verb) {
   std::string line;
   char part[4096];
   while (!line.ends_with('\n')) {
     const ssize_t bytes = ::recv(port, part, sizeof(part), 0);
-    if (bytes <= 0 || line.size() > kAnswerBytesMax) return {};
+    if (bytes == 0) return without_answer("the node closed the connection");
+    if (bytes < 0)
+      return without_answer(errno == EAGAIN ? "no answer within --timeout" : std::strerror(errno));
+    if (line.size() > kAnswerBytesMax) return without_answer("the answer exceeds 1 MiB");
     line.append(part, bytes);
   }
-  return line.substr(0, line.find('\n'));
+  return parse_answer(verb, line.substr(0, line.find('\n')));
 }
 
 Answer ask(const Call& call, const Words& words) {
+  const std::string request = absl::StrJoin(words, " ") + '\n';
+  if (!call.connect.empty()) return ask_over_tls(call, words.front(), request);
   sockaddr_un address = {.sun_family = AF_UNIX, .sun_path = {}};
-  if (call.admin.empty())
-    return {kError, "name the node's admin port with --admin SOCKET, or in SYNOD_ADMIN"};
+  if (call.admin.empty()) {
+    return {kError,
+            "name the node's admin port with --admin SOCKET, or in SYNOD_ADMIN. For a node on "
+            "another machine, use --connect and --tls"};
+  }
   if (call.admin.size() >= sizeof(address.sun_path))
     return {kError, "the path of the admin port is too long: use a relative one"};
   call.admin.copy(address.sun_path, call.admin.size());
-  const int port = ::socket(AF_UNIX, SOCK_STREAM, 0);
+  const int port = ::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
   const absl::Cleanup closer = [port] { ::close(port); };
   const timeval limit = {call.timeout.count(), 0};
   for (const int option : {SO_RCVTIMEO, SO_SNDTIMEO})
     ::setsockopt(port, SOL_SOCKET, option, &limit, sizeof(limit));
-  const std::string request = absl::StrJoin(words, " ") + '\n';
   if (::connect(port, reinterpret_cast<const sockaddr*>(&address), sizeof(address)) != 0 ||
       ::send(port, request.data(), request.size(), MSG_NOSIGNAL) != std::ssize(request)) {
     const int error = errno;
@@ -51,11 +55,7 @@ Answer ask(const Call& call, const Words& words) {
                 (error == EACCES ? "run this command as the node's user"
                                  : "check that the node runs, and has its admin port there")};
   }
-  const std::string line = read_line(port);
-  if (!line.empty()) return parse_answer(words.front(), line);
-  return {kUnknown,
-          "the node stopped, or did not answer within --timeout. The command may still take "
-          "effect: check before you repeat it"};
+  return read_answer(port, words.front());
 }
 
 // Empty if the members are settled and up.
@@ -121,6 +121,10 @@ Answer check_health(const Call& call) {
 
 }  // namespace
 
+Answer without_answer(const std::string& cause) {
+  return {kUnknown, cause + ". The command may still take effect: check before you repeat it"};
+}
+
 Answer ask_node(const Call& call) {
   Words words = call.words;
   if (words[0] == "ask") words.erase(words.begin());
@@ -134,6 +138,8 @@ Answer ask_node(const Call& call) {
       word = '"' + word + '"';
       continue;
     }
+    if (words[0] == "backup" && word.find('"') != word.npos)
+      return {kError, "the path of a backup must not contain both a space and a quote: " + word};
     return {kError, "an argument must not be empty or contain white space: \"" + word + '"'};
   }
   return ask(call, words);

@@ -14,6 +14,7 @@
 #include <absl/time/time.h>
 
 #include <synod/authority.hpp>
+#include <synod/text.hpp>
 
 namespace synod::command {
 namespace {
@@ -62,6 +63,8 @@ Answer issue_certificates(const Call& call) {
       return {kError, "a node id is a number above 0, not \"" + word + '"'};
     if (word.empty() || word.find_first_of("/,") != word.npos)
       return {kError, "a user's name must not be empty or contain a slash or a comma"};
+    if (kind == "user" && trim_blanks(word) != word)
+      return {kError, "the name " + quote_text(word) + " begins or ends with a blank"};
     names.push_back({authority->cluster(), NodeId(id), id == 0 ? word : ""});
     directories.push_back(call.words[2] + "/" + kind + "-" + (id == 0 ? word : std::to_string(id)));
   }

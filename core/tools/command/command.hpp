@@ -19,6 +19,8 @@ struct Call {
   bool json = false;
   std::chrono::seconds timeout{60};
   std::optional<std::chrono::days> days;
+  std::string connect = {};  // If not empty, it replaces `admin`.
+  std::string tls = {};
 };
 
 // The exit status, and the admin port's word for it.
@@ -38,8 +40,16 @@ struct Answer {
 int print(const Call& call, const Answer& answer);
 
 // --- admin.cpp ---
+inline constexpr std::size_t kAnswerBytesMax = 1u << 20;
+// For a command that was sent. `cause` is why no answer came.
+[[nodiscard]] Answer without_answer(const std::string& cause);
 [[nodiscard]] Answer ask_node(const Call& call);
 [[nodiscard]] Answer wait_until_healthy(const Call& call);
+
+// --- remote.cpp ---
+// `request` is a line that begins with `verb`, with its newline.
+[[nodiscard]] Answer ask_over_tls(const Call& call, const std::string& verb,
+                                  const std::string& request);
 
 // --- cert.cpp ---
 [[nodiscard]] Answer run_cert(const Call& call);

@@ -98,6 +98,11 @@ const std::vector<Section> kSections = {
       {"completion", "Print the completion script for bash."}}},
     {"Options",
      {{"--admin SOCKET", "The node's admin port (default: $SYNOD_ADMIN)."},
+      {"--connect HOST:PORT", "A remote node (default: $SYNOD_CONNECT).",
+       "Name its port for clients, which must use TLS. The node must list you as a user with the "
+       "right `admin`. All commands for a running node work, except `backup`."},
+      {"--tls DIR", "Your certificate (default: $SYNOD_TLS_DIR).",
+       "For --connect. `synod cert user` makes the directory."},
       {"--json", "Print one JSON object.",
        "It has the fields `result` and `text`, and those of the answer."},
       {"--timeout SECONDS", "How long to wait for the node (default: 60)."},
@@ -181,7 +186,7 @@ std::string completion() {
   local i typed= words=
   for ((i = 1; i < COMP_CWORD; i++)); do
     case ${COMP_WORDS[i]} in
-      --admin | --timeout | --days) ((++i < COMP_CWORD)) || return 0 ;;
+      --admin | --connect | --tls | --timeout | --days) ((++i < COMP_CWORD)) || return 0 ;;
       -*) ;;
       *) typed+=${COMP_WORDS[i]} ;;
     esac

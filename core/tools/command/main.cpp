@@ -4,6 +4,8 @@
 
 #include <absl/strings/numbers.h>
 
+#include <synod/text.hpp>
+
 #include "tools/command/command.hpp"
 #include "tools/shared/flags.hpp"
 
@@ -21,17 +23,43 @@ tools::Flag time_flag(const char* name, const std::string& units, Time& time) {
           }};
 }
 
+// An empty value, as from an unset shell variable, must not leave the choice to the environment.
+tools::Flag named_flag(const char* name, const char* wants, std::string& value) {
+  return {name, wants, [&value](std::string_view text) { return !(value = text).empty(); }};
+}
+
+// Takes from the environment what no flag has named. Returns the mistake, or an empty text.
+std::string choose_node(Call& call) {
+  std::string mistake;
+  const auto take = [&mistake](const char* name, std::string& value) {
+    if (const char* const found = std::getenv(name)) value = found;
+    if (const std::string flaw = flaw_in_argument(value); !flaw.empty())
+      mistake = name + (' ' + flaw);
+  };
+  if (call.admin.empty() && call.connect.empty()) {
+    take("SYNOD_ADMIN", call.admin);
+    take("SYNOD_CONNECT", call.connect);
+  }
+  if (call.tls.empty() && !call.connect.empty()) take("SYNOD_TLS_DIR", call.tls);
+  if (call.admin.empty() || call.connect.empty()) return mistake;
+  return "name the node once: with --admin or SYNOD_ADMIN, or with --connect or SYNOD_CONNECT";
+}
+
 // Fills `call`. Returns an answer if the command ends here.
 std::optional<Answer> read_call(const Words& words, Call& call) {
   bool wants_help = false;
   bool wants_version = false;
   const tools::CommandLine line = tools::parse_flags(
       words,
-      {.flags = {tools::text_flag("--admin", "the path of an admin port", call.admin),
+      {.flags = {named_flag("--admin", "the path of an admin port", call.admin),
+                 named_flag("--connect", "a node's HOST:PORT for clients", call.connect),
+                 named_flag("--tls", "the directory of a user's certificate", call.tls),
                  time_flag<std::chrono::days>("--days", "days", call.days),
                  tools::switch_flag("--help", wants_help), tools::switch_flag("-h", wants_help),
                  tools::switch_flag("--json", call.json),
                  time_flag<std::chrono::seconds>("--timeout", "seconds", call.timeout),
+                 // Scripts may have this abbreviation from before there was --tls.
+                 time_flag<std::chrono::seconds>("--t", "seconds", call.timeout),
                  tools::switch_flag("--version", wants_version)},
        .has_abbreviations = true,
        .ends_flags = [&](const Words& read) { return !wants_help && has_own_program(read[0]); }});
@@ -45,25 +73,26 @@ std::optional<Answer> read_call(const Words& words, Call& call) {
   return std::nullopt;
 }
 
-Answer answer_to(const Call& call) {
+Answer answer_to(Call call) {
   if (call.words.empty()) return {kError, "a command is missing\n\n" + overview()};
   if (call.words == Words{"help"}) return {kOk, overview()};
   const bool wants_help = call.words[0] == "help";
   std::string verb = call.words[wants_help ? 1 : 0];
   if (verb == "member") verb = "members";  // The admin port's spelling.
   if (help_on(verb).empty())
-    return {kError, "there is no command \"" + verb + "\": `synod help` lists the commands"};
+    return {kError,
+            "there is no command " + quote_text(verb) + ": `synod help` lists the commands"};
   if (wants_help) return {kOk, help_on(verb)};
   if (verb == "manual") return {kOk, manual()};
   if (verb == "completion") return {kOk, completion()};
   if (verb == "cert") return run_cert(call);
   if (verb == "password") return run_password(call);
+  if (const std::string mistake = choose_node(call); !mistake.empty()) return {kError, mistake};
   return verb == "wait" ? wait_until_healthy(call) : ask_node(call);
 }
 
 int run(int count, char** arguments) {
   Call call;
-  if (const char* const admin = std::getenv("SYNOD_ADMIN")) call.admin = admin;
   const std::optional<Answer> early = read_call(tools::arguments_of(count, arguments), call);
   if (early.has_value()) return print(call, *early);
   if (call.words.empty() || !has_own_program(call.words[0])) return print(call, answer_to(call));

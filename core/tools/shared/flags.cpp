@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include <synod/text.hpp>
+
 namespace synod::tools {
 namespace {
 
@@ -65,6 +67,10 @@ Flag text_flag(std::string name, std::string wants, std::string& text) {
 
 CommandLine parse_flags(std::span<const std::string> words, const Syntax& syntax) {
   CommandLine line;
+  for (const std::string& word : words) {
+    const std::string flaw = flaw_in_argument(word);
+    if (line.mistake.empty() && !flaw.empty()) line.mistake = quote_text(word) + ' ' + flaw;
+  }
   while (!words.empty()) {
     std::string word = take(words);
     if (word == "--") break;

@@ -8,7 +8,7 @@ add_library(synod_simulate_tool STATIC
   report_text.cpp
   tool.cpp
   totals.cpp)
-target_link_libraries(synod_simulate_tool PUBLIC synod::simulation synod_tools_shared)
+target_link_libraries(synod_simulate_tool PUBLIC synod::simulation synod_tools_shared PRIVATE absl::strings)
 synod_link_decorations(synod_simulate_tool)
 synod_compile_options(synod_simulate_tool)
 # Only this source differs between subsets of the decorations.

@@ -3,7 +3,10 @@
 #include <charconv>
 #include <utility>
 
+#include <absl/strings/str_join.h>
+
 #include <synod/duration.hpp>
+#include <synod/text.hpp>
 
 #include "base/mutants.hpp"
 #include "tools/simulate/decorate.hpp"
@@ -86,10 +89,8 @@ bool parse_cluster(std::string_view text, SimulationOptions& options) {
 
 bool parse_strikes(std::string_view text, SimulationOptions& options) {
   std::vector<std::uint64_t> strikes;
-  while (!text.empty() && text != "none") {
-    const std::size_t comma = text.find(',');
-    if (!parse_number(text.substr(0, comma), strikes.emplace_back())) return false;
-    text = comma == std::string_view::npos ? std::string_view() : text.substr(comma + 1);
+  for (const std::string& item : split_list(text == "none" ? "" : text)) {
+    if (!item.empty() && !parse_number(item, strikes.emplace_back())) return false;
   }
   options.strikes = std::move(strikes);
   return true;
@@ -121,7 +122,9 @@ std::vector<tools::Flag> flags_with_values(Arguments& arguments) {
       {"--faults",
        "fault classes separated by commas, all or none (the classes: " +
            Faults::everything().text() + ")",
-       [&](std::string_view text) { return options.faults.parse(text); }},
+       [&](std::string_view text) {
+         return options.faults.parse(absl::StrJoin(split_list(text), ","));
+       }},
       {"--strikes", "numbers separated by commas, or none",
        [&](std::string_view text) { return parse_strikes(text, options); }},
       {"--mutant", "a mutant that this build has (--mutants lists them)", choose_mutant},

@@ -36,6 +36,10 @@ class ClientService {
   // Whether the node uses TLS for its peers. On any thread.
   [[nodiscard]] virtual bool uses_tls() const { return false; }
   virtual void on_refused(RefusalReason /*reason*/, std::string /*text*/) {}
+  // Runs a command of the admin port. `done` gets the answer, one line without a newline.
+  virtual void administer(const std::string& /*line*/, absl::AnyInvocable<void(std::string)> done) {
+    done("error this port has no node to administer");
+  }
 };
 
 }  // namespace synod

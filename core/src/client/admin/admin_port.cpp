@@ -2,87 +2,28 @@
 
 #include <functional>
 #include <utility>
-#include <vector>
-
-#include <asio/local/stream_protocol.hpp>
-#include <asio/read_until.hpp>
-#include <asio/write.hpp>
 
 #include <synod/listener.hpp>
 
 #include "client/admin/admin_commands.hpp"
+#include "client/admin/admin_talks.hpp"
+#include "client/client_link.hpp"
 
 namespace synod {
 namespace {
 
-using Unix = asio::local::stream_protocol;
-
-constexpr std::size_t kCommandBytesMax = 4096;
-constexpr std::size_t kOperatorsMax = 16;
+AdminTalks::Run admin_commands_of(const NodeCorePtr& core) {
+  return [weak = std::weak_ptr(core)](const std::string& line, AdminTalks::Done done) {
+    if (const NodeCorePtr node = weak.lock()) run_admin_command(node, line, std::move(done));
+  };
+}
 
 }  // namespace
 
-// One connection. It works on one line at a time, so it holds one line and one answer at most.
-class AdminTalk : public std::enable_shared_from_this<AdminTalk> {
- public:
-  AdminTalk(Unix::socket socket, const NodeCorePtr& core)
-      : socket_(std::move(socket)), core_(core) {}
-
-  // A last line without a newline is not run: the rest of it may be lost.
-  void read_line() {
-    asio::async_read_until(socket_, asio::dynamic_buffer(received_, kCommandBytesMax), '\n',
-                           [self = shared_from_this()](const auto& error, std::size_t length) {
-                             if (!error) return self->run_line(length);
-                             if (error != asio::error::not_found) return;
-                             self->say_last("error a line has at most 4096 bytes");
-                           });
-  }
-  // A command that is under way still gets its answer.
-  void close() {
-    is_closing_ = true;
-    asio::error_code ignored;
-    if (!is_working_) socket_.close(ignored);
-  }
-  void say_last(std::string line) {
-    asio::error_code ignored;
-    socket_.non_blocking(true, ignored);
-    line += '\n';
-    socket_.write_some(asio::buffer(line), ignored);
-    socket_.close(ignored);
-  }
-
- private:
-  void run_line(std::size_t length) {
-    const NodeCorePtr core = core_.lock();
-    if (core == nullptr || is_closing_) return;
-    const std::string line = received_.substr(0, length);
-    received_.erase(0, length);
-    is_working_ = true;
-    run_admin_command(core, line, [self = shared_from_this()](std::string answer) {
-      self->say(std::move(answer));
-    });
-  }
-  void say(std::string line) {
-    is_working_ = false;
-    if (is_closing_) return say_last(std::move(line));
-    answer_ = std::move(line) + '\n';
-    asio::async_write(socket_, asio::buffer(answer_),
-                      [self = shared_from_this()](const auto& error, std::size_t) {
-                        if (!error) self->read_line();
-                      });
-  }
-
-  Unix::socket socket_;
-  std::weak_ptr<NodeCore> core_;
-  std::string received_;
-  std::string answer_;
-  bool is_working_ = false;
-  bool is_closing_ = false;
-};
-
 class AdminPort::Listener : public std::enable_shared_from_this<Listener> {
  public:
-  explicit Listener(const NodeCorePtr& core) : core_(core), socket_(core->executor()) {}
+  explicit Listener(const NodeCorePtr& core)
+      : run_(admin_commands_of(core)), socket_(core->executor()) {}
 
   // Call this first.
   absl::Status listen(const std::string& path) { return socket_.listen(path); }
@@ -91,39 +32,36 @@ class AdminPort::Listener : public std::enable_shared_from_this<Listener> {
   void start() { socket_.start(std::bind_front(&Listener::admit, shared_from_this())); }
   void close() {
     socket_.close();
-    for (const std::weak_ptr<AdminTalk>& each : std::exchange(talks_, {})) {
-      if (const auto talk = each.lock()) talk->close();
-    }
+    talks_.close();
   }
 
  private:
-  void admit(Unix::socket socket) {
-    const NodeCorePtr core = core_.lock();
-    if (core == nullptr) return;
-    std::erase_if(talks_, [](const auto& talk) { return talk.expired(); });
-    const auto talk = std::make_shared<AdminTalk>(std::move(socket), core);
-    // Connections that are idle, or whose commands hang, must not lock an operator out.
-    if (talks_.size() >= kOperatorsMax) {
-      if (const auto oldest = talks_.front().lock()) {
-        oldest->say_last("unknown the port has 16 connections, and has closed the oldest");
-      }
-      talks_.erase(talks_.begin());
-    }
-    talks_.push_back(talk);
-    talk->read_line();
+  void admit(asio::local::stream_protocol::socket socket) { talks_.admit(std::move(socket), run_); }
+
+  AdminTalks::Run run_;
+  UnixListener socket_;
+  AdminTalks talks_;
+};
+
+// They have a limit of their own, so they cannot displace an operator on the node's machine.
+struct AdminPort::RemoteCallers {
+  void close() {
+    is_closed = true;
+    talks.close();
   }
 
-  std::weak_ptr<NodeCore> core_;
-  UnixListener socket_;
-  std::vector<std::weak_ptr<AdminTalk>> talks_;
+  AdminTalks talks;
+  bool is_closed = false;
 };
 
 // This may be the last reference to the core, which must be destroyed on its strand.
 AdminPort::~AdminPort() {
   const asio::any_io_executor strand = core_->executor();
-  post_to(strand, [core = std::move(core_), listener = std::move(listener_)] {
-    if (listener != nullptr) listener->close();
-  });
+  post_to(strand,
+          [core = std::move(core_), listener = std::move(listener_), remote = std::move(remote_)] {
+            if (listener != nullptr) listener->close();
+            if (remote != nullptr) remote->close();
+          });
 }
 
 absl::Status AdminPort::listen(const std::string& path) {
@@ -139,6 +77,25 @@ absl::Status AdminPort::listen(const std::string& path) {
     if (const auto stopped = weak.lock()) stopped->close();
   });
   return absl::OkStatus();
+}
+
+void AdminPort::serve(asio::ip::tcp::socket socket, std::unique_ptr<TlsSession> session) {
+  if (remote_ == nullptr) {
+    remote_ = std::make_shared<RemoteCallers>();
+    core_->post(&NodeCore::wait_stopped, [weak = std::weak_ptr(remote_)](const absl::Status&) {
+      if (const auto remote = weak.lock()) remote->close();
+    });
+  }
+  asio::error_code error;
+  const asio::ip::tcp::endpoint local = socket.local_endpoint(error);
+  tcp_detail::Socket own(Strand(core_->executor()));
+  if (!error) own.assign(local.protocol(), socket.release(), error);
+  if (error) return;
+  const auto stream = std::make_shared<tcp_detail::Stream>(std::move(own));
+  stream->secure(std::move(session), client_detail::kClientTlsBufferBytes,
+                 [stream, remote = remote_, run = admin_commands_of(core_)](const auto& ended) {
+                   if (!ended && !remote->is_closed) remote->talks.admit(stream, run);
+                 });
 }
 
 void AdminPort::ask(const NodeCorePtr& core, std::string line,
