@@ -8,6 +8,7 @@
 
 #include <absl/strings/str_join.h>
 #include <CLI/CLI.hpp>
+#include <synod/text.hpp>
 
 #include "common/exit_status.hpp"
 
@@ -37,12 +38,14 @@ struct CommandLine::Parser {
   CLI::Option* add(const Option& option, Reader reader) {
     const auto read = [option, reader = std::move(reader)](const CLI::results_t& values) {
       for (const std::string& value : values) {
-        const std::string wanted = reader(value);
+        const std::string flaw = synod::flaw_in_argument(value);
+        const std::string wanted = flaw.empty() ? reader(value) : flaw;
         if (wanted.empty()) continue;
         const std::string name = option.names.substr(option.names.rfind(',') + 1) +
                                  (option.variable.empty() ? "" : " (or " + option.variable + ")");
+        if (!flaw.empty()) throw CLI::ValidationError("the value of " + name + " " + flaw);
         throw CLI::ValidationError(name + " needs " + wanted +
-                                   (option.is_secret ? "" : ", not \"" + value + "\""));
+                                   (option.is_secret ? "" : ", not " + synod::quote_text(value)));
       }
       return true;
     };
@@ -138,6 +141,10 @@ void CommandLine::rest(std::vector<std::string>& target) {
 void CommandLine::heading(std::string text) { parser_->heading = std::move(text); }
 
 std::optional<int> CommandLine::parse(std::vector<std::string> arguments) {
+  if (const std::string flaw = arguments.empty() ? "" : synod::flaw_in_argument(arguments.back());
+      !flaw.empty()) {
+    return refuse("the last argument " + flaw);
+  }
   std::ranges::reverse(arguments);  // As CLI11 wants them.
   try {
     parser_->app.parse(std::move(arguments));

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include <absl/strings/str_split.h>
+#include <synod/text.hpp>
 
 #include "common/addresses.hpp"
 
@@ -27,12 +27,16 @@ void add_addresses(CommandLine& line, MemberSwitches& member) {
            });
 }
 
-// Returns false unless `text` is a new name, then perhaps ":read", then any hashes.
+// Returns false unless `text` is a new name, then perhaps ":read" or ":admin", then any hashes.
 bool add_user(const std::string& text, synod::Users& users) {
-  const Words parts = absl::StrSplit(text, ':');
+  const Words parts = synod::split_list(text, ':');
+  if (parts.empty()) return false;
+  const bool is_admin = parts.size() > 1 && parts[1] == "admin";
   const bool only_reads = parts.size() > 1 && parts[1] == "read";
-  const Words hashes(parts.begin() + (only_reads ? 2 : 1), parts.end());
-  const auto access = only_reads ? synod::Access::kRead : synod::Access::kReadWrite;
+  const Words hashes(parts.begin() + (only_reads || is_admin ? 2 : 1), parts.end());
+  const auto access = only_reads ? synod::Access::kRead
+                      : is_admin ? synod::Access::kAdmin
+                                 : synod::Access::kReadWrite;
   for (const std::string& hash : hashes) {
     if (hash.size() != 64) return false;
   }
@@ -118,14 +122,17 @@ void add_tls(CommandLine& line, std::string& directory) {
 }
 
 void add_users(CommandLine& line, std::optional<synod::Users>& users, const std::string& help) {
-  const Option option{
-      .names = "--users", .value = "NAME[:read][:HASH],...", .help = help, .is_secret = true};
+  const Option option{.names = "--users",
+                      .value = "NAME[:read|:admin][:HASH],...",
+                      .help = help,
+                      .is_secret = true};
   line.add(option, [&users](const std::string& value) {
+    constexpr const char* kWanted = "a list like ann,bob:read,carl:HASH";
     users.emplace();
-    for (const std::string& user : Words(absl::StrSplit(value, ','))) {
-      if (!add_user(user, *users)) return "a list like ann,bob:read,carl:HASH";
+    for (const std::string& user : synod::split_list(value)) {
+      if (!add_user(user, *users)) return kWanted;
     }
-    return "";
+    return users->empty() ? kWanted : "";
   });
 }
 

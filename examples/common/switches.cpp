@@ -15,6 +15,7 @@
 #include <absl/strings/str_split.h>
 #include <synod/message.hpp>
 #include <synod/status_line.hpp>
+#include <synod/text.hpp>
 
 namespace examples {
 namespace {
@@ -65,7 +66,7 @@ std::optional<std::string> type_named(const std::string& given) {
 
 // TYPE=P[:firstN],…
 std::string read_type_losses(const std::string& value, synod::FaultOptions& faults) {
-  for (const auto rule : absl::StrSplit(value, ',')) {
+  for (const std::string& rule : value.empty() ? std::vector{value} : synod::split_list(value)) {
     const Halves sides = absl::StrSplit(rule, absl::MaxSplits('=', 1));
     const Halves amount = absl::StrSplit(sides.second, absl::MaxSplits(":first", 1));
     const std::optional<std::string> type = type_named(sides.first);

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <string_view>
 
+#include <synod/text.hpp>
+
 #include "built_decorations.hpp"
 
 namespace synod {
@@ -48,9 +50,9 @@ using Names = std::vector<std::string_view>;
 
 Names split_names(std::string_view text) {
   Names names;
-  while (!text.empty()) {
+  while (!(text = trim_blanks(text)).empty()) {
     const std::size_t comma = text.find(',');
-    names.push_back(text.substr(0, comma));
+    names.push_back(trim_blanks(text.substr(0, comma)));
     text = comma == std::string_view::npos ? std::string_view() : text.substr(comma + 1);
   }
   return names;

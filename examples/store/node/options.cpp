@@ -4,7 +4,7 @@
 
 #include <fstream>
 
-#include <absl/strings/str_split.h>
+#include <synod/text.hpp>
 
 #include "common/member_switches.hpp"
 
@@ -37,8 +37,9 @@ void add_access(examples::CommandLine& line, Options& options) {
   add_users(line, accounts.users, "Serve only these users; `synod password` makes a hash");
   line.add({"--admins", "NAME,...", "Users who may manage the cluster and its clients"},
            [&](const std::string& value) {
-             accounts.admins = absl::StrSplit(value, ',');
-             return "";
+             const std::vector<std::string> names = synod::split_list(value);
+             accounts.admins = {names.begin(), names.end()};
+             return names.empty() ? "a list like ann,bob" : "";
            });
 }
 
