@@ -1,6 +1,6 @@
 #include "common/network.hpp"
 
-#include <fstream>
+#include <algorithm>
 #include <functional>
 #include <utility>
 #include <variant>
@@ -11,6 +11,8 @@
 #include <synod/multicast_communicator.hpp>
 #include <synod/status_line.hpp>
 #include <synod/tcp_communicator.hpp>
+#include <synod/text.hpp>
+#include <synod/text_file.hpp>
 
 namespace examples {
 
@@ -47,11 +49,11 @@ class Metered final : public synod::CommunicatorWrapper {
 
 // The file is read for each message, so a change applies at once.
 bool lists(const std::string& file, synod::NodeId node) {
-  std::ifstream ids(file);
-  for (std::uint64_t id = 0; ids >> id;) {
-    if (id == node.value()) return true;
-  }
-  return false;
+  std::string ids = synod::read_text_file(file).value_or("");
+  std::ranges::replace(ids, ',', ' ');
+  return std::ranges::any_of(synod::split_words(ids), [node](std::string_view id) {
+    return parse_number(id, 0, UINT64_MAX) == node.value();
+  });
 }
 
 }  // namespace
