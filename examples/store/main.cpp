@@ -20,7 +20,8 @@ class Front {
         backend_(node, clock_, options),
         server_(backend_, options.settings),
         upkeep_(node, clock_, backend_, server_, options),
-        port_(node.get_executor(), server_, options.plain_clients ? nullptr : std::move(tls)) {
+        port_(node.get_executor(), server_, options.plain_clients ? nullptr : std::move(tls),
+              backend_.admin()) {
     local_.listener = &server_;
   }
   ~Front() { local_.listener = nullptr; }

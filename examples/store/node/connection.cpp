@@ -2,14 +2,16 @@
 
 #include <asio/post.hpp>
 #include <synod/listener.hpp>
+#include <synod/text.hpp>
 
 namespace store {
 
 using TlsPhase = synod::TlsSession::Phase;
 
 Connection::Connection(Server& server, asio::ip::tcp::socket socket,
-                       std::unique_ptr<synod::TlsSession> tls)
+                       std::unique_ptr<synod::TlsSession> tls, synod::AdminPort& admin)
     : server_(server),
+      admin_(admin),
       socket_(std::move(socket)),
       timer_(socket_.get_executor()),
       tls_(std::move(tls)) {}
@@ -98,10 +100,23 @@ void Connection::decrypt(std::span<const std::byte> encrypted) {
     if (tls_->phase() != TlsPhase::kOpen) return;
     client().certified_user = tls_->peer().user;
     server_.log_in(client(), client().certified_user);
+    if (tls_->is_for_admin()) return hand_over();
   }
   while (const std::size_t size = tls_->read(std::as_writable_bytes(std::span(buffer_)))) {
     conversation_->receive({buffer_.data(), size});
   }
+}
+
+// The caller is `synod --connect`, which speaks the admin port's lines.
+void Connection::hand_over() {
+  if (client().rights == Rights::kAdmin && !is_writing_) {
+    admin_.serve(std::move(socket_), std::move(tls_));
+    return server_.clients.drop(client());
+  }
+  client().output.back() +=
+      "failed user " + synod::quote_text(client().user) +
+      " may not administer: give them the right `admin` in this node's list of users\n";
+  client().phase = Client::Phase::kEnding;
 }
 
 ByteQueue& Connection::next_output() {

@@ -6,6 +6,7 @@
 
 #include <asio/ip/tcp.hpp>
 #include <asio/steady_timer.hpp>
+#include <synod/admin_port.hpp>
 #include <synod/tls_session.hpp>
 
 #include "store/server/conversation.hpp"
@@ -15,7 +16,8 @@ namespace store {
 class Connection final : public Link, public std::enable_shared_from_this<Connection> {
  public:
   // `tls` may be null.
-  Connection(Server& server, asio::ip::tcp::socket socket, std::unique_ptr<synod::TlsSession> tls);
+  Connection(Server& server, asio::ip::tcp::socket socket, std::unique_ptr<synod::TlsSession> tls,
+             synod::AdminPort& admin);
   // From now on, the connection owns itself until its client is dropped.
   void start();
 
@@ -28,12 +30,14 @@ class Connection final : public Link, public std::enable_shared_from_this<Connec
   void check_certificate();
   void read();
   void decrypt(std::span<const std::byte> encrypted);
+  void hand_over();
   [[nodiscard]] ByteQueue& next_output();
   void write();
   void linger();
   void close();
 
   Server& server_;
+  synod::AdminPort& admin_;
   asio::ip::tcp::socket socket_;
   asio::steady_timer timer_;
   std::unique_ptr<synod::TlsSession> tls_;

@@ -19,6 +19,7 @@ class NodeBackend final : public Backend {
   // Call this regularly.
   void release_early_jobs();
   void stop();
+  [[nodiscard]] synod::AdminPort& admin() { return admin_; }
 
   void run(Job& job, Done<absl::StatusOr<Answer>> done) override;
   void inspect(std::function<void(const Store&)> look) override;

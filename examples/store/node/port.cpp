@@ -45,7 +45,7 @@ void Port::welcome(tcp::socket socket) {
   setsockopt(socket.native_handle(), IPPROTO_TCP, TCP_KEEPIDLE, &idle_seconds,
              sizeof(idle_seconds));
   auto session = tls_ != nullptr ? tls_->begin(synod::TlsRole::kAcceptsUser) : nullptr;
-  std::make_shared<Connection>(server_, std::move(socket), std::move(session))->start();
+  std::make_shared<Connection>(server_, std::move(socket), std::move(session), admin_)->start();
 }
 
 }  // namespace store

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <asio/ip/tcp.hpp>
+#include <synod/admin_port.hpp>
 #include <synod/listener.hpp>
 #include <synod/tls.hpp>
 
@@ -12,8 +13,9 @@ namespace store {
 class Port {
  public:
   // `tls` may be null.
-  Port(const asio::any_io_executor& executor, Server& server, std::shared_ptr<synod::Tls> tls)
-      : server_(server), tls_(std::move(tls)), listener_(executor) {}
+  Port(const asio::any_io_executor& executor, Server& server, std::shared_ptr<synod::Tls> tls,
+       synod::AdminPort& admin)
+      : server_(server), admin_(admin), tls_(std::move(tls)), listener_(executor) {}
 
   // Returns the address, with the port that the system chose if it was 0.
   [[nodiscard]] absl::StatusOr<std::string> open(const std::string& address);
@@ -24,6 +26,7 @@ class Port {
   void welcome(asio::ip::tcp::socket socket);
 
   Server& server_;
+  synod::AdminPort& admin_;
   std::shared_ptr<synod::Tls> tls_;
   synod::TcpListener listener_;
 };

@@ -2,6 +2,8 @@
 #include <absl/strings/ascii.h>
 #include <absl/strings/str_cat.h>
 
+#include <synod/text.hpp>
+
 #include "store/server/handler.hpp"
 
 namespace store {
@@ -82,7 +84,9 @@ void acl_users(Request& request) {
   for (const auto& [name, user] :
        accounts.users.value_or(synod::Users{{request.client.user, {}}})) {
     const char* rules = kRules[static_cast<std::size_t>(accounts.rights_of(name))];
-    lines.push_back(kWithRules ? absl::StrCat("user ", name, " on ~* &* ", rules) : name);
+    lines.push_back(kWithRules
+                        ? absl::StrCat("user ", synod::escape_text(name, " "), " on ~* &* ", rules)
+                        : name);
   }
   request.reply.strings(lines);
 }
@@ -128,7 +132,7 @@ std::string line_about(const Client& client) {
       " ssub=", client.subscriptions[kShardChannel].size(), " multi=", client.transaction.queued(),
       " qbuf=", client.input.size(),
       " qbuf-free=0 argv-mem=0 obl=0 oll=0 omem=", client.output.size(), " tot-mem=", client.held(),
-      " cmd=", std::string(client.last_command), " user=", client.user,
+      " cmd=", std::string(client.last_command), " user=", synod::escape_text(client.user, " "),
       " resp=", static_cast<int>(client.protocol), " lib-name=", client.library,
       " lib-ver=", client.library_version, "\n");
 }

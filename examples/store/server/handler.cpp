@@ -1,5 +1,7 @@
 #include "store/server/handler.hpp"
 
+#include <synod/text.hpp>
+
 namespace store {
 namespace {
 
@@ -23,6 +25,11 @@ constexpr std::pair<Text, Text> kLeftOut[] = {
 
 std::string unknown_command(Words words) {
   const std::string name = excerpt(words[0]);
+  if (name.starts_with("\xef\xbb\xbf") || name.starts_with("\xff\xfe") ||
+      name.starts_with("\xfe\xff")) {
+    return "ERR unknown command '" + synod::printable_text(name) +
+           "': it begins with a byte order mark. Save the file as UTF-8 without one";
+  }
   for (const auto& [names, reason] : kLeftOut) {
     if (names.find(' ' + lower(name) + ' ') == Text::npos) continue;
     return "ERR unknown command '" + name + "': synod-store " + std::string(reason);

@@ -6,6 +6,7 @@ Rights Accounts::rights_of(const std::string& user) const {
   if (!needs_login) return Rights::kAdmin;
   if (user.empty() || (users.has_value() && !users->contains(user))) return Rights::kNone;
   if (users.has_value() && users->at(user).access == synod::Access::kRead) return Rights::kRead;
+  if (users.has_value() && users->at(user).access == synod::Access::kAdmin) return Rights::kAdmin;
   return admins.contains(user) ? Rights::kAdmin : Rights::kWrite;
 }
 

@@ -31,7 +31,10 @@ void administer(Request& request) {
   require(request.left() == 1 || request.client.rights == Rights::kAdmin,
           "NOPERM only the users in --admins may change the cluster");
   std::string line = lower(request.next());
-  for (const Text word : request.rest()) line += ' ' + lower(word);
+  for (const Text word : request.rest()) {
+    const bool has_address = word.find('=') != Text::npos;
+    line += ' ' + (has_address ? std::string(word) : lower(word));
+  }
   require(line.size() <= 4096, "ERR the command may have at most 4096 bytes");
   request.server.backend.administer(line,
                                     [resume = request.conversation.suspend()](std::string answer) {

@@ -158,6 +158,19 @@ class Security(StoreCase):
         self.assertRaises(ConnectionError, strangers[0].receive)  # Their handshakes count as memory.
         self.assertEqual(ann("PING"), "PONG")
 
+    def test_only_administrators_reach_the_node_with_the_command(self):
+        for words in "init certs synod-store", "node certs 1", "user certs ann bob carl":
+            self.synod("cert", *words.split())
+        node, = self.servers.start_cluster(1, "--tls", self.servers.folder / "certs/node-1", "--users", "ann, bob, carl:admin",
+                                           "--admins", " ann")
+        remote = ("--json", "--connect", f"127.0.0.1:{node.port}", "--tls")
+        for user in "ann", "carl":
+            self.assertIn('"leader": 1', self.synod(*remote, f"certs/user-{user}", "leader"))
+        with self.assertRaises(subprocess.CalledProcessError) as refused:
+            self.synod(*remote, "certs/user-bob", "snapshot")
+        self.assertIn("may not administer", refused.exception.output)
+        self.refuses("byte order mark", self.connect(node, self.tls("ann")), "\ufeffSET", "k", 1)
+
     def test_the_end_of_a_tls_session_loses_no_command_and_no_element(self):
         for words in "init certs synod-store", "node certs 1", "init old synod-store", "user old bob", "user certs ann":
             self.synod("cert", *words.split())
