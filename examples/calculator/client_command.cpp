@@ -11,6 +11,7 @@
 #include <asio/io_context.hpp>
 #include <synod/client.hpp>
 #include <synod/origin.hpp>
+#include <synod/text.hpp>
 
 #include "answers.hpp"
 #include "common/prompt.hpp"
@@ -200,10 +201,6 @@ class Client {
   bool unknown_ = false;
 };
 
-bool is_blank(std::string_view line) {
-  return line.find_first_not_of(" \t\r") == std::string_view::npos;
-}
-
 }  // namespace
 
 int run_client(const ClientCommand& command, std::ostream& out, std::ostream& log) {
@@ -212,10 +209,9 @@ int run_client(const ClientCommand& command, std::ostream& out, std::ostream& lo
   if (command.requests.empty() && examples::reads_from_a_terminal())
     log << help_line() << std::endl;
   while (command.requests.empty()) {
-    std::optional<std::string> line = examples::read_line("> ", completions);
+    const std::optional<std::string> line = examples::read_line("> ", completions);
     if (!line.has_value()) break;
-    if (line->ends_with('\r')) line->pop_back();
-    if (!is_blank(*line)) client.take(*line);
+    if (!synod::trim_blanks(*line).empty()) client.take(*line);
   }
   client.finish();
   return client.exit_status();

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include <synod/duration.hpp>
+#include <synod/text.hpp>
 
 namespace calculator {
 namespace {
@@ -43,20 +44,8 @@ constexpr SecondWords kSecondWords[] = {
     {"member", "add remove replace learner promote address weight quorums"},
     {"lease", "take extend release"}};
 
-std::vector<std::string_view> words_of(std::string_view line, std::size_t most = SIZE_MAX) {
-  std::vector<std::string_view> words;
-  constexpr std::string_view kBlanks = " \t";
-  std::size_t begin = line.find_first_not_of(kBlanks);
-  while (begin != std::string_view::npos && words.size() < most) {
-    const std::size_t end = line.find_first_of(kBlanks, begin);
-    words.push_back(line.substr(begin, end - begin));
-    begin = end == std::string_view::npos ? end : line.find_first_not_of(kBlanks, end);
-  }
-  return words;
-}
-
 bool is_among(std::string_view words, std::string_view word) {
-  return std::ranges::count(words_of(words), word) > 0;
+  return std::ranges::count(synod::split_words(words), word) > 0;
 }
 
 std::optional<OperationKind> operation_of(std::string_view word) {
@@ -152,11 +141,11 @@ bool is_verb(std::string_view word) {
 }
 
 std::vector<std::string_view> completions(std::string_view line) {
-  std::vector<std::string_view> typed = words_of(line);
+  std::vector<std::string_view> typed = synod::split_words(line);
   if (typed.empty() || line.ends_with(' ')) typed.emplace_back();
   std::vector<std::string_view> found;
   const auto offer = [&](std::string_view words) {
-    for (const std::string_view word : words_of(words)) {
+    for (const std::string_view word : synod::split_words(words)) {
       if (word.starts_with(typed.back())) found.push_back(word);
     }
   };
@@ -172,7 +161,7 @@ std::vector<std::string_view> completions(std::string_view line) {
 }
 
 Request parse_request(std::string_view line) {
-  const std::vector<std::string_view> words = words_of(line, kWordsMax + 1);
+  const std::vector<std::string_view> words = synod::split_words(line, kWordsMax + 1);
   if (words.empty()) return NotUnderstood{"the line is empty"};
   const std::optional<OperationKind> kind = operation_of(words[0]);
   if (!kind && is_among(kAdminVerbs, words[0])) return Admin{.changes = words.size() > 1};

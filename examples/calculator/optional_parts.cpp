@@ -1,7 +1,5 @@
 #include "optional_parts.hpp"
 
-#include <fstream>
-
 #include <synod/monitor.hpp>
 
 namespace calculator {
@@ -18,9 +16,10 @@ absl::StatusOr<std::shared_ptr<synod::Tls>> load_certificates(const std::string&
 absl::StatusOr<std::shared_ptr<synod::Tls>> load_password(const std::string& directory,
                                                           synod::TlsLogin login) {
   login.authority = directory + "/ca.crt";
-  if (!std::getline(std::ifstream(directory + "/password"), login.password))
-    return absl::UnavailableError("cannot read " + directory + "/password");
 #ifdef SYNOD_HAS_TLS
+  const absl::StatusOr<std::string> password = synod::read_password(directory + "/password");
+  if (!password.ok()) return password.status();
+  login.password = *password;
   return synod::load_login(login);
 #else
   return absl::UnimplementedError("this program lacks TLS: build it with -DSYNOD_TLS=ON");

@@ -1,23 +1,21 @@
 #include "common/addresses.hpp"
 
+#include <algorithm>
 #include <cstdint>
+
+#include <absl/strings/ascii.h>
+#include <synod/text.hpp>
 
 #include "common/command_line.hpp"
 
 namespace examples {
-namespace {
 
-std::vector<std::string_view> split(std::string_view text) {
-  std::vector<std::string_view> parts;
-  while (true) {
-    const std::size_t comma = text.find(',');
-    parts.push_back(text.substr(0, comma));
-    if (comma == std::string_view::npos) return parts;
-    text.remove_prefix(comma + 1);
-  }
+bool is_host(std::string_view text) {
+  return std::ranges::all_of(text, [](char each) {
+    return absl::ascii_isalnum(static_cast<unsigned char>(each)) ||
+           std::string_view("-._:%").find(each) != std::string_view::npos;
+  });
 }
-
-}  // namespace
 
 std::optional<HostAndPort> parse_host_and_port(std::string_view text) {
   const std::size_t colon = text.rfind(':');
@@ -30,12 +28,13 @@ std::optional<HostAndPort> parse_host_and_port(std::string_view text) {
   } else if (host.find(':') != std::string_view::npos) {
     return std::nullopt;
   }
+  if (!is_host(host)) return std::nullopt;
   return HostAndPort{std::string(host), std::string(port)};
 }
 
 std::vector<HostAndPort> parse_addresses(std::string_view text) {
   std::vector<HostAndPort> addresses;
-  for (const std::string_view part : split(text)) {
+  for (const std::string& part : synod::split_list(text)) {
     std::optional<HostAndPort> address = parse_host_and_port(part);
     if (!address.has_value() || address->host.empty()) return {};
     addresses.push_back(*std::move(address));
@@ -45,11 +44,12 @@ std::vector<HostAndPort> parse_addresses(std::string_view text) {
 
 std::vector<synod::Member> parse_members(std::string_view text) {
   std::vector<synod::Member> members;
-  for (const std::string_view part : split(text)) {
+  for (const std::string_view part : synod::split_list(text)) {
     const std::size_t equals = part.find('=');
     if (equals == std::string_view::npos) return {};
-    const std::optional<std::uint64_t> id = parse_number(part.substr(0, equals), 1, UINT64_MAX);
-    const std::string_view address = part.substr(equals + 1);
+    const std::optional<std::uint64_t> id =
+        parse_number(synod::trim_blanks(part.substr(0, equals)), 1, UINT64_MAX);
+    const std::string_view address = synod::trim_blanks(part.substr(equals + 1));
     if (!id.has_value() || !parse_host_and_port(address).has_value()) return {};
     synod::Member member;
     member.id = synod::NodeId(*id);

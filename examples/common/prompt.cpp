@@ -2,11 +2,14 @@
 
 #include <unistd.h>
 
+#include <algorithm>
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
 #include <iostream>
 #include <utility>
+
+#include <synod/text.hpp>
 
 #ifdef EXAMPLES_HAVE_EDITLINE
 #include <editline/readline.h>
@@ -16,12 +19,20 @@ namespace examples {
 namespace {
 
 std::optional<std::string> read_plain_line() {
+  static synod::TextDecoder decoder;
+  static std::string unread;  // At the start, the decoder can give more than one line at once.
   std::string line;
-  int byte = 0;
-  while ((byte = std::getchar()) != EOF && byte != '\n') {
-    if (line.size() <= kLineBytesMax) line.push_back(static_cast<char>(byte));
+  for (bool has_ended = false;;) {
+    const std::size_t end = unread.find('\n');
+    line.append(unread, 0, std::min(end, kLineBytesMax + 1 - line.size()));
+    unread.erase(0, end == unread.npos ? end : end + 1);
+    if (end != unread.npos) return line;
+    if (has_ended) return line.empty() ? std::nullopt : std::optional(line);
+    const int next = std::getchar();
+    const char byte = static_cast<char>(next);
+    has_ended = next == EOF;
+    has_ended ? decoder.finish(unread) : decoder.add({&byte, 1}, unread);
   }
-  return byte == EOF && line.empty() ? std::nullopt : std::optional(line);
 }
 
 #ifdef EXAMPLES_HAVE_EDITLINE

@@ -73,7 +73,8 @@ class Feed {
                   std::to_string(options_.value_bytes) + " bytes: raise --value-bytes");
       } else if (end == unread_.size()) {
         read_more();
-      } else if (end == taken_ && options_.stops_at_blank) {
+      } else if (options_.stops_at_blank &&
+                 (end == taken_ || unread_.compare(taken_, 2, "\r\n") == 0)) {
         end_input({});
       } else if (keeps_the_rate()) {
         client_.submit(std::string_view(unread_).substr(taken_, end - taken_));

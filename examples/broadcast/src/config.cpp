@@ -3,10 +3,12 @@
 #include <algorithm>
 #include <set>
 
-#include <absl/strings/str_split.h>
+#include <absl/strings/str_replace.h>
 #include <asio/ip/address_v4.hpp>
 #include <synod/status_line.hpp>
+#include <synod/text.hpp>
 
+#include "common/addresses.hpp"
 #include "common/command_line.hpp"
 
 namespace broadcast {
@@ -30,6 +32,8 @@ std::string read_role(Role role, const std::vector<std::string>& words, Config& 
   const auto port = examples::parse_number(words[2], 1, 65'535);
   const std::uint64_t count_max = role == Role::kClient ? kClientsMax : kMembersMax;
   const auto count = words.size() == 3 ? 0 : examples::parse_number(words[3], 1, count_max);
+  if (!examples::is_host(absl::StrReplaceAll(words[1], {{"[", ""}, {"]", ""}})))
+    return synod::quote_text(words[1]) + " is no address";
   if (!port.has_value()) return "the port must be a number from 1 to 65535";
   if (!count.has_value())
     return "the count must be a number from 1 to " + std::to_string(count_max);
@@ -96,22 +100,19 @@ Config Config::usual() {
   return {.lines = {{{{group, 7000}}, {{group, 6000}}, {{group, 8000}}, {{group, 5000}}}}};
 }
 
-absl::StatusOr<Config> Config::parse(std::istream& text) {
+absl::StatusOr<Config> Config::parse(std::string_view text) {
   Config config;
-  std::array<char, 1024> line{};
-  int number = 1;
-  for (; text.getline(line.data(), line.size()); ++number) {
-    const std::string whole = line.data();
-    const std::string content = whole.substr(0, whole.find('#'));
-    const std::vector<std::string> words =
-        absl::StrSplit(content, absl::ByAnyChar(" \t\r"), absl::SkipEmpty());
-    const std::string wrong = words.empty() ? "" : read_setting(words, config);
+  for (int number = 1; !text.empty(); ++number) {
+    const std::string_view line = text.substr(0, text.find('\n'));
+    text.remove_prefix(std::min(line.size() + 1, text.size()));
+    const std::vector<std::string_view> words = synod::split_words(line.substr(0, line.find('#')));
+    const std::string wrong = line.size() > 1023 ? "it is longer than 1023 bytes"
+                              : words.empty()    ? ""
+                                              : read_setting({words.begin(), words.end()}, config);
     if (wrong.empty()) continue;
     return absl::InvalidArgumentError("line " + std::to_string(number) + ": " + wrong);
   }
-  if (text.eof()) return config;
-  return absl::InvalidArgumentError("line " + std::to_string(number) +
-                                    " cannot be read, or is longer than 1023 bytes");
+  return config;
 }
 
 std::vector<Config::Line>& Config::lines_of(Role role) { return lines[index_of(role)]; }

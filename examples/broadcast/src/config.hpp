@@ -3,7 +3,6 @@
 
 #include <array>
 #include <cstdint>
-#include <istream>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -49,7 +48,7 @@ struct Config {
   // The groups 239.0.0.1:5000 to 239.0.0.1:8000.
   [[nodiscard]] static Config usual();
   // An error names the line.
-  [[nodiscard]] static absl::StatusOr<Config> parse(std::istream& text);
+  [[nodiscard]] static absl::StatusOr<Config> parse(std::string_view text);
 
   [[nodiscard]] std::vector<Line>& lines_of(Role role);
   // The highest number that a process of this role can have.

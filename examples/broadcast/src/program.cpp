@@ -7,11 +7,11 @@
 #include <cerrno>
 #include <chrono>
 #include <csignal>
-#include <cstring>
-#include <fstream>
 #include <utility>
 
 #include <asio/post.hpp>
+
+#include <synod/text_file.hpp>
 
 #include "broadcast/src/wording.hpp"
 #include "common/exit_status.hpp"
@@ -38,8 +38,7 @@ std::optional<int> Setup::read(const Arguments& arguments) {
   if (has_role_) add_testing_switches(line, switches);
   if (const std::optional<int> status = line.parse(arguments)) return status;
   if (has_role_ && process.number == 0) return line.refuse("ID is required");
-  if (const std::string wrong = load_config(); !wrong.empty())
-    return line.refuse(path_ + ": " + wrong);
+  if (const std::string wrong = load_config(); !wrong.empty()) return line.refuse(wrong);
   const std::uint64_t count = config.count(process.role);
   if (process.number <= count) return std::nullopt;
   return line.refuse(path_ + " allows " + to_string(process.role) + "s 1 to " +
@@ -48,17 +47,19 @@ std::optional<int> Setup::read(const Arguments& arguments) {
 }
 
 std::string Setup::load_config() {
-  std::ifstream file(path_);
-  if (!file) return std::string(std::strerror(errno)) + ": give the path of a configuration file";
-  absl::StatusOr<Config> parsed = Config::parse(file);
-  if (!parsed.ok()) return std::string(parsed.status().message());
+  const absl::StatusOr<std::string> text = synod::read_text_file(path_);
+  if (!text.ok())
+    return std::string(text.status().message()) + ": give the path of a configuration file";
+  absl::StatusOr<Config> parsed = Config::parse(*text);
+  if (!parsed.ok()) return path_ + ": " + std::string(parsed.status().message());
   config = *std::move(parsed);
   config.acceptors = acceptors_;
   if (!switches.transport.empty()) config.transport = switches.transport;
   if (!switches.interface.empty()) config.interface = switches.interface;
   switches.transport = config.transport;
   switches.interface = config.interface;
-  return config.refusal();
+  const std::string refusal = config.refusal();
+  return refusal.empty() ? "" : path_ + ": " + refusal;
 }
 
 int Life::run(const examples::Switches& switches, const examples::Network& network,

@@ -9,6 +9,8 @@
 #include <absl/strings/str_join.h>
 #include <nlohmann/json.hpp>
 
+#include <synod/text.hpp>
+
 namespace chat {
 namespace {
 
@@ -158,7 +160,7 @@ Json read_array(const std::string& path) {
   require(file.eof(), "cannot read this file");
   content.resize(file.gcount());
   try {
-    Json steps = Json::parse(content);
+    Json steps = Json::parse(synod::decode_text(content));
     require(steps.is_array(), "it must contain an array of steps");
     return steps;
   } catch (const Json::parse_error& error) {

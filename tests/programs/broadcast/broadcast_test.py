@@ -59,6 +59,13 @@ class Usage(CommandCase):
             (self.folder / "wrong.conf").write_text(text)
             self.expect_refusal("check-config wrong.conf", words)
 
+    def test_the_configuration_means_the_same_however_it_is_saved(self):
+        sound, expected = (self.folder / "paxos.conf").read_text(), self.command("check-config").stdout
+        self.assertIn("majority", expected)
+        for encoding in "utf-8-sig", "utf-16":
+            (self.folder / "paxos.conf").write_text("# Groups\n" + sound, encoding=encoding, newline="\r\n")
+            self.assertEqual(self.command("check-config").stdout, expected)
+
     def test_lines_count_the_acceptors(self):
         sound = (self.folder / "paxos.conf").read_text()
         line = sound.splitlines()[0]
