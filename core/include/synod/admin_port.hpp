@@ -54,14 +54,14 @@ class AdminPort {
   // any other user with a line that begins with "failed ".
   void serve(asio::ip::tcp::socket socket, std::unique_ptr<TlsSession> session);
 
+  // Not for applications.
+  static void ask(const NodeCorePtr& core, std::string line,
+                  absl::AnyInvocable<void(std::string)> done);
+
  private:
-  template <class S>
-  friend class NodeService;
   class Listener;
   struct RemoteCallers;
   explicit AdminPort(NodeCorePtr core) : core_(std::move(core)) {}
-  static void ask(const NodeCorePtr& core, std::string line,
-                  absl::AnyInvocable<void(std::string)> done);
 
   NodeCorePtr core_;
   std::shared_ptr<Listener> listener_;

@@ -40,7 +40,7 @@ class Usage(CommandCase):
         self.expect_refusal("acceptor 0", "a number from 1")
         self.expect_refusal("acceptors 4 paxos.conf", "allows acceptors 1 to 3")
         self.expect_refusal("learner --id 1 --config missing", "missing: No such file")
-        self.expect_refusal("learner 1 .", "cannot be read")
+        self.expect_refusal("learner 1 .", "Is a directory")
         self.expect_refusal("client 1 --loss 2", "probability")
         self.expect_refusal("demo --learners 62 --submit x", "at most 64")
         self.expect_refusal("learner 1 --interface nonsense0", "no IPv4 interface", 3)
