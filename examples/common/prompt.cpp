@@ -21,12 +21,19 @@ namespace {
 std::optional<std::string> read_plain_line() {
   static synod::TextDecoder decoder;
   static std::string unread;  // At the start, the decoder can give more than one line at once.
+  static bool has_newline = false;
   std::string line;
   for (bool has_ended = false;;) {
     const std::size_t end = unread.find('\n');
     line.append(unread, 0, std::min(end, kLineBytesMax + 1 - line.size()));
     unread.erase(0, end == unread.npos ? end : end + 1);
+    has_newline = has_newline || end != unread.npos;
     if (end != unread.npos) return line;
+    if (has_ended && !has_newline && !line.empty() && line.size() <= kLineBytesMax) {
+      std::ranges::replace(line, '\r', '\n');  // As synod::decode_text() does.
+      unread = std::exchange(line, {}) + '\n';
+      continue;
+    }
     if (has_ended) return line.empty() ? std::nullopt : std::optional(line);
     const int next = std::getchar();
     const char byte = static_cast<char>(next);

@@ -23,7 +23,7 @@ def saved_forms(text):
     """The text as editors save it."""
     windows = text.replace("\n", "\r\n")
     return [text.encode(), windows.encode("utf-8-sig"), windows.encode("utf-16"), ("\ufeff" + text).encode("utf-16-be"),
-            ("\n  " + text.replace("\n", " \n  ")).encode()]
+            text.replace("\n", "\r").encode(), ("\n  " + text.replace("\n", " \n  ")).encode()]
 
 
 class LongText(unittest.TestCase):
