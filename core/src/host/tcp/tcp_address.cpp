@@ -1,5 +1,6 @@
 #include "host/tcp/tcp_address.hpp"
 
+#include <algorithm>
 #include <charconv>
 #include <cstdint>
 
@@ -40,6 +41,10 @@ std::optional<HostAndPort> parse_address(std::string_view address) {
   if (bracketed) host = host.substr(1, host.size() - 2);
   const bool has_colon = host.find(':') != std::string_view::npos;
   if (has_colon != bracketed) return std::nullopt;
+  // A slip in a list, such as " b:1", would otherwise show only when this address is needed.
+  const auto is_stray = [](unsigned char byte) { return byte <= ' ' || byte > '~'; };
+  if (std::ranges::any_of(host, is_stray) || host.find_first_of("\"',/") != host.npos)
+    return std::nullopt;
   return HostAndPort{std::string(host), std::string(address.substr(colon + 1))};
 }
 
