@@ -40,7 +40,7 @@ class Usage(CommandCase):
         self.expect_refusal("acceptor 0", "a number from 1")
         self.expect_refusal("acceptors 4 paxos.conf", "allows acceptors 1 to 3")
         self.expect_refusal("learner --id 1 --config missing", "missing: No such file")
-        self.expect_refusal("learner 1 .", "cannot be read")
+        self.expect_refusal("learner 1 .", "Is a directory")
         self.expect_refusal("client 1 --loss 2", "probability")
         self.expect_refusal("demo --learners 62 --submit x", "at most 64")
         self.expect_refusal("learner 1 --interface nonsense0", "no IPv4 interface", 3)
@@ -58,6 +58,13 @@ class Usage(CommandCase):
                             ("transport tcp\nacceptor a 1 2\nproposer a 2\nlearner a 3", "proposer 1 cannot")):
             (self.folder / "wrong.conf").write_text(text)
             self.expect_refusal("check-config wrong.conf", words)
+
+    def test_the_configuration_means_the_same_however_it_is_saved(self):
+        sound, expected = (self.folder / "paxos.conf").read_text(), self.command("check-config").stdout
+        self.assertIn("majority", expected)
+        for encoding in "utf-8-sig", "utf-16":
+            (self.folder / "paxos.conf").write_text("# Groups\n" + sound, encoding=encoding, newline="\r\n")
+            self.assertEqual(self.command("check-config").stdout, expected)
 
     def test_lines_count_the_acceptors(self):
         sound = (self.folder / "paxos.conf").read_text()
