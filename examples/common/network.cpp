@@ -76,19 +76,22 @@ struct Network::Shared : std::enable_shared_from_this<Shared> {
   }
 
   Made transport(const synod::Strand& strand, const std::string& address,
-                 const synod::Limits& limits) {
+                 const std::string& listen_at, const synod::Limits& limits) {
     if (switches.transport == "memory") return in_process.connect(strand);
     if (switches.transport == "multicast") {
       const synod::MulticastOptions options{.interface = switches.interface, .limits = limits};
       return listen(std::make_unique<synod::MulticastCommunicator>(strand, address, options));
     }
-    const synod::TcpOptions options{
-        .limits = limits, .redial_max = std::chrono::milliseconds(250), .tls = switches.tls};
+    const synod::TcpOptions options{.limits = limits,
+                                    .redial_max = std::chrono::milliseconds(250),
+                                    .tls = switches.tls,
+                                    .listen = listen_at};
     return listen(std::make_unique<synod::TcpCommunicator>(strand, address, options));
   }
 
-  Made make(const synod::Strand& strand, const std::string& address, const synod::Limits& limits) {
-    Made made = transport(strand, address, limits);
+  Made make(const synod::Strand& strand, const std::string& address, const std::string& listen_at,
+            const synod::Limits& limits) {
+    Made made = transport(strand, address, listen_at, limits);
     if (!made.ok()) return made;
     synod::FaultOptions faults = switches.faults;
     if (!switches.cut_file.empty()) faults.is_cut = std::bind_front(lists, switches.cut_file);
@@ -123,14 +126,15 @@ Network::Network(Switches switches) : shared_(std::make_shared<Shared>()) {
   shared_->switches = std::move(switches);
 }
 
-synod::CommunicatorFactory Network::at(std::string address) {
-  return [shared = shared_, address = std::move(address)](const synod::HostContext& context) {
-    return shared->make(context.strand, address, context.limits);
+synod::CommunicatorFactory Network::at(std::string address, std::string listen) {
+  return [shared = shared_, address = std::move(address),
+          listen = std::move(listen)](const synod::HostContext& context) {
+    return shared->make(context.strand, address, listen, context.limits);
   };
 }
 
 Made Network::connect(const synod::Strand& strand, const std::string& address) {
-  return shared_->make(strand, address, {});
+  return shared_->make(strand, address, {}, {});
 }
 
 Counters& Network::counters() { return shared_->counters; }

@@ -24,8 +24,9 @@ class Network {
  public:
   explicit Network(Switches switches);
 
-  // For a node that listens at `address`, which is a group for multicast.
-  [[nodiscard]] synod::CommunicatorFactory at(std::string address);
+  // For a node that listens at `address`, which is a group for multicast. `listen` is as in
+  // synod::TcpOptions.
+  [[nodiscard]] synod::CommunicatorFactory at(std::string address, std::string listen = {});
   // For a program that uses a communicator without a node.
   [[nodiscard]] absl::StatusOr<std::unique_ptr<synod::Communicator>> connect(
       const synod::Strand& strand, const std::string& address);

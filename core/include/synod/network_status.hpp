@@ -65,6 +65,7 @@ struct NetworkStatus {
   RefusalCounts refusals;
   std::uint64_t messages_dropped = 0;  // The queue to their receiver was full.
   std::optional<TlsStatus> tls;        // Empty without TLS.
+  std::string listens_at = {};         // The address that is bound; empty if there is none.
 };
 
 }  // namespace synod

@@ -60,6 +60,9 @@ struct TcpOptions {
   std::uint64_t seed = 0;
   // Not null: all connections use TLS. The certificate must name this node.
   std::shared_ptr<Tls> tls = nullptr;
+  // Where the node listens, if that is not the address at which the others dial it: "host:port",
+  // or ":port" for all interfaces.
+  std::string listen = {};
 };
 
 // Counters since the construction; they only grow.

@@ -43,7 +43,7 @@ class TcpCommunicator::Implementation final : public std::enable_shared_from_thi
                 .warn = [this](std::string text) { warn_later(std::move(text)); },
                 .gone = [this](NodeId node) { report_gone_later(node); },
                 .retired = {}},
-        address_(std::move(address)),
+        address_(options.listen.empty() ? std::move(address) : options.listen),
         listener_(strand),
         certificate_timer_(strand) {}
 
@@ -150,6 +150,7 @@ NetworkStatus TcpCommunicator::Implementation::status() const {
   for (const auto& [id, each] : peers_) {
     if (!each->is_guest()) status.peers.push_back(each->traffic());
   }
+  if (listener_.is_open()) status.listens_at = address_text(listener_.endpoint());
   status.refusals = shared_.stats.refusals;
   status.refusals[RefusalReason::kStranger] += shared_.stats.other_versions;
   status.messages_dropped = shared_.stats.frames_dropped;
