@@ -5,7 +5,6 @@
 #include <utility>
 
 #include <asio/buffer.hpp>
-#include <asio/connect.hpp>
 #include <asio/read_until.hpp>
 #include <asio/write.hpp>
 #include <synod/status_line.hpp>
@@ -21,19 +20,45 @@ constexpr std::chrono::milliseconds kPatience(1000);
 // After all nodes were tried.
 constexpr std::chrono::milliseconds kPause(50);
 
+namespace {
+
+std::vector<std::string> addresses_of(const std::vector<examples::HostAndPort>& nodes) {
+  std::vector<std::string> addresses;
+  for (const auto& [host, port] : nodes) {
+    const bool needs_brackets = host.find(':') != std::string::npos && !host.starts_with('[');
+    addresses.push_back((needs_brackets ? '[' + host + ']' : host) + ':' + port);
+  }
+  return addresses;
+}
+
+}  // namespace
+
+Connection::Connection(const ClientCommand& command)
+    : nodes_(addresses_of(command.nodes)),
+      cluster_(command.cluster),
+      is_verbose_(command.verbosity > 0),
+      socket_(io_) {}
+
 std::optional<std::string> Connection::ask(const std::string& line, Whom whom, Deadline deadline) {
   was_sent_ = false;
   for (std::size_t tried = 0; std::chrono::steady_clock::now() < deadline; ++tried) {
     if (tried > 0 && tried % nodes_.size() == 0) std::this_thread::sleep_for(kPause);
     const Deadline until =
         std::min<Deadline>(deadline, std::chrono::steady_clock::now() + kPatience);
+    const std::string earlier = trouble_;
     if (whom == Whom::kAnyNode || reaches_member(until)) {
       was_sent_ = true;
       std::optional<std::string> answer = ask_node(line, until);
-      if (answer.has_value()) return answer;
+      if (answer.has_value()) {
+        trouble_.clear();
+        return answer;
+      }
     }
-    at_ = (at_ + 1) % nodes_.size();
+    // An attempt that the deadline has cut short says little.
+    if (std::chrono::steady_clock::now() >= deadline && !earlier.empty()) trouble_ = earlier;
+    nodes_.pass();
   }
+  if (!trouble_.empty()) examples::log_line(std::exchange(trouble_, {}));
   return std::nullopt;
 }
 
@@ -45,7 +70,7 @@ std::optional<std::string> Connection::ask_once(const std::string& line, Deadlin
 
 void Connection::turn_to_next() {
   close();
-  at_ = (at_ + 1) % nodes_.size();
+  nodes_.pass();
 }
 
 bool Connection::reaches_member(Deadline deadline) {
@@ -77,8 +102,11 @@ std::optional<std::string> Connection::ask_node(const std::string& line, Deadlin
                                  done = true;
                                });
       });
-  if (!run_until(done, deadline) || error) {
-    close();
+  const bool is_in_time = run_until(done, deadline);
+  if (!is_in_time || error) {
+    give_up(!is_in_time                 ? "no answer"
+            : error == asio::error::eof ? "it closed the connection"
+                                        : error.message());
     return std::nullopt;
   }
   std::string answer = received_.substr(0, length - 1);
@@ -88,17 +116,22 @@ std::optional<std::string> Connection::ask_node(const std::string& line, Deadlin
 }
 
 bool Connection::connect(Deadline deadline) {
-  asio::error_code error;
-  tcp::resolver resolver(io_);
-  const auto found = resolver.resolve(nodes_[at_].host, nodes_[at_].port, error);
-  if (error) return false;
-  bool done = false;
-  asio::async_connect(socket_, found, [&](const asio::error_code& ended, const tcp::endpoint&) {
-    error = ended;
-    done = true;
-  });
-  if (!run_until(done, deadline) || error) {
-    close();
+  const absl::StatusOr<tcp::endpoint> next = nodes_.wait_for_current();
+  if (!next.ok()) {
+    give_up(std::string(next.status().message()));
+    return false;
+  }
+  asio::error_code error = synod::open_socket(socket_, next->protocol());
+  bool done = static_cast<bool>(error);
+  if (!done) {
+    socket_.async_connect(*next, [&](const asio::error_code& ended) {
+      error = ended;
+      done = true;
+    });
+  }
+  const bool is_in_time = run_until(done, deadline);
+  if (!is_in_time || error) {
+    give_up(is_in_time ? error.message() : "no answer");
     return false;
   }
   asio::error_code ignored;
@@ -120,8 +153,12 @@ bool Connection::run_until(const bool& done, Deadline deadline) {
 
 void Connection::trace(const std::string& verb, const std::string& line) const {
   if (!is_verbose_) return;
-  const examples::HostAndPort& node = nodes_[at_];
-  examples::log_line("client " + verb + " " + node.host + ":" + node.port + ": " + line);
+  examples::log_line("client " + verb + " " + nodes_.text() + ": " + line);
+}
+
+void Connection::give_up(const std::string& why) {
+  trouble_ = nodes_.text() + ": " + why;
+  close();
 }
 
 void Connection::close() {

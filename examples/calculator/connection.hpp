@@ -13,6 +13,7 @@
 #include <asio/io_context.hpp>
 #include <asio/ip/tcp.hpp>
 #include <asio/streambuf.hpp>
+#include <synod/destinations.hpp>
 
 #include "command_line.hpp"
 #include "common/addresses.hpp"
@@ -29,11 +30,7 @@ enum class Whom : std::uint8_t {
 // Blocks, for one thread.
 class Connection {
  public:
-  explicit Connection(const ClientCommand& command)
-      : nodes_(command.nodes),
-        cluster_(command.cluster),
-        is_verbose_(command.verbosity > 0),
-        socket_(io_) {}
+  explicit Connection(const ClientCommand& command);
 
   // Sends `line` to one node after the other until one answers, with a line; nothing if none does
   // in time.
@@ -53,15 +50,16 @@ class Connection {
   [[nodiscard]] bool connect(Deadline deadline);
   [[nodiscard]] bool run_until(const bool& done, Deadline deadline);
   void close();
+  void give_up(const std::string& why);
   void trace(const std::string& verb, const std::string& line) const;
 
   asio::io_context io_;
-  std::vector<examples::HostAndPort> nodes_;
+  synod::Destinations nodes_;
   examples::ClusterChoice cluster_;
   bool is_verbose_;
   bool is_member_ = false;  // The node that is connected.
   bool was_sent_ = false;
-  std::size_t at_ = 0;
+  std::string trouble_;  // Why the last node that was left gave no answer.
   asio::ip::tcp::socket socket_;
   std::string received_;
 };

@@ -129,15 +129,17 @@ void LineServer::admit(const std::shared_ptr<Shared>& shared, tcp::socket socket
 // Looks at the first byte, and leaves it there.
 void LineServer::meet(const std::shared_ptr<Shared>& shared,
                       const std::shared_ptr<Session>& session) {
-  session->socket.async_receive(
-      asio::buffer(&session->first, 1), tcp::socket::message_peek,
-      [shared, session](const asio::error_code& error, std::size_t) {
-        if (error || session->first != '\0' || !shared->options.not_lines) {
-          return asio::co_spawn(shared->executor, serve(shared, session), asio::detached);
-        }
-        shared->forget(*session);
-        shared->options.not_lines(std::move(session->socket));
-      });
+  session->socket.async_receive(asio::buffer(&session->first, 1), tcp::socket::message_peek,
+                                [shared, session](const asio::error_code& error, std::size_t) {
+                                  // Asio would never complete another read after the end.
+                                  if (error) return shared->forget(*session);
+                                  if (session->first != '\0' || !shared->options.not_lines) {
+                                    return asio::co_spawn(shared->executor, serve(shared, session),
+                                                          asio::detached);
+                                  }
+                                  shared->forget(*session);
+                                  shared->options.not_lines(std::move(session->socket));
+                                });
 }
 
 asio::awaitable<void> LineServer::serve(std::shared_ptr<Shared> shared,

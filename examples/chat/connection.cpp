@@ -1,12 +1,12 @@
 #include "chat/connection.hpp"
 
 #include <algorithm>
+#include <list>
 #include <utility>
 
-#include <absl/strings/str_replace.h>
-#include <asio/connect.hpp>
 #include <asio/ip/tcp.hpp>
 #include <synod/client.hpp>
+#include <synod/destinations.hpp>
 
 #include "chat/chat.hpp"
 #include "common/switches.hpp"
@@ -53,13 +53,17 @@ void Connection::get(synod::Duration timeout, std::function<void(absl::StatusOr<
 
 bool is_listening(const Address& address, synod::Duration patience) {
   asio::io_context io(1);
-  asio::error_code error;
-  const std::string host = absl::StrReplaceAll(address.host, {{"[", ""}, {"]", ""}});
-  const auto found = asio::ip::tcp::resolver(io).resolve(host, std::to_string(address.port), error);
-  asio::ip::tcp::socket socket(io);
+  synod::Destinations destinations({address.text()});
+  std::list<asio::ip::tcp::socket> sockets;
   bool is_connected = false;
-  asio::async_connect(socket, found,
-                      [&](const asio::error_code& failed, const auto&) { is_connected = !failed; });
+  do {
+    const auto next = destinations.wait_for_current();
+    if (!next.ok() || synod::open_socket(sockets.emplace_back(io), next->protocol())) continue;
+    sockets.back().async_connect(*next, [&](const asio::error_code& failed) {
+      is_connected = is_connected || !failed;
+      if (is_connected) io.stop();
+    });
+  } while (!destinations.pass());
   io.run_for(patience);
   return is_connected;
 }

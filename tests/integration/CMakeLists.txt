@@ -117,6 +117,17 @@ if(TARGET synod-calculator)
     synod_add_integration_tests(upgrade_test CASES LongOldFiles LongRemoval ENVIRONMENT ${programs})
     synod_add_integration_tests(tls_test CASES LongRefusals LongRenewal ENVIRONMENT ${programs})
   endif()
+  if(NOT left_out)
+    synod_add_integration_tests(machines_test
+      CASES Descriptors Listening LongCauses LongNames SLOW LongCauses LongNames
+      ENVIRONMENT SYNOD_CALCULATOR=$<TARGET_FILE:synod-calculator>)
+  endif()
+  if(TARGET synod-store)
+    add_dependencies(integration_programs synod-store)
+    synod_add_integration_tests(machines_test
+      CASES LongLargeEntries SLOW LongLargeEntries
+      ENVIRONMENT SYNOD_CALCULATOR=$<TARGET_FILE:synod-calculator> SYNOD_STORE=$<TARGET_FILE:synod-store>)
+  endif()
   synod_add_integration_tests(run_script_test
     CASES RunScript SLOW RunScript
     ENVIRONMENT SYNOD_CALCULATOR=$<TARGET_FILE:synod-calculator>)

@@ -36,13 +36,13 @@ SOURCES_PER_FOLDER_MAX = 32  # The public headers are one folder, whatever their
 PUBLIC = {
     "base": "bytes check hash limits one_of prng probe probe_names recorded tuning types",
     "protocol": "append cluster component entry event fields leader message origin record replica"
-                " replica_view snapshot snapshot_loader state_machine version voter doubt",
+                " replica_view snapshot snapshot_loader state_machine transit version voter doubt",
     "node": "communicator communicator_wrapper component_access decoration file_system memory_storage"
             " duration network_status node_link node_status request_options retry runtime status storage",
     "wire": "checksum wire", "requests": "client_options client_service", "journal": "backup journal",
     "state": "component_set guarded_archive state state_adapter typed_voter",
     "host": "asio_runtime awaited_temporary bound_handler fault_injector in_process_communicator"
-            " listener multicast_communicator node node_core node_options posix_file_system"
+            " destinations listener multicast_communicator node node_core node_options posix_file_system"
             " tcp_communicator tls tls_session tracer typed_append users",
     "tls": "authority", "monitor": "monitor",
     "client": "admin_port client client_port status_line",

@@ -13,6 +13,7 @@
 #include <synod/cluster.hpp>
 #include <synod/message.hpp>
 #include <synod/network_status.hpp>
+#include <synod/transit.hpp>
 #include <synod/types.hpp>
 
 namespace synod {
@@ -50,6 +51,12 @@ class Receiver {
   // it led, the members elect another leader without waiting for a time-out. Optional, and only a
   // hint: a false report costs a few messages, or a change of leader if a quorum gets it at once.
   virtual void gone(NodeId /*node*/) {}
+  // Optional. A node takes the echo of a beat as a sign that its earlier messages have arrived or
+  // are lost. A communicator that lets beats overtake large messages should call in_transit() every
+  // few tens of milliseconds while those move, or the node sends them again. As for receive(),
+  // never call it from inside send().
+  [[nodiscard]] virtual bool follows_transit() const { return false; }
+  virtual void in_transit(const Transit& /*transit*/) {}
 };
 
 // The node calls all methods on its own thread.

@@ -49,6 +49,12 @@ class CommunicatorWrapper : public Communicator, protected Receiver {
   void gone(NodeId node) override {
     if (is_running()) receiver_->gone(node);
   }
+  [[nodiscard]] bool follows_transit() const override {
+    return is_running() && receiver_->follows_transit();
+  }
+  void in_transit(const Transit& transit) override {
+    if (is_running()) receiver_->in_transit(transit);
+  }
 
   // Between start() and stop().
   [[nodiscard]] bool is_running() const { return receiver_ != nullptr; }

@@ -19,6 +19,7 @@
 namespace synod {
 
 // One listening socket and the loop that accepts from it. Use it as TcpListener or UnixListener.
+// All its sockets are closed on exec.
 //
 // The executor must be a strand or have one thread. Before start(), any one thread may use the
 // listener. Afterwards, use and destroy it on the executor, or while nothing runs there.
@@ -38,9 +39,9 @@ class BasicListener {
   // Takes the address. Callers can connect from now on, and wait until start().
   //
   // For TCP, `address` is "host:port", "[address]:port", or ":port" for all IPv4 interfaces.
-  // Resolving a name blocks. For a Unix socket it is the path of a new file, which only this
-  // process's user may open. It replaces a socket that a killed process has left, and no other
-  // file.
+  // Resolving a name blocks; the listener takes the first of its addresses that this machine has.
+  // For a Unix socket it is the path of a new file, which only this process's user may open. It
+  // replaces a socket that a killed process has left, and no other file.
   //
   // Fails with kInvalidArgument if `address` is malformed, with kFailedPrecondition if the listener
   // is open, and otherwise with kUnavailable. The message is the reason alone: put the address and
@@ -63,6 +64,8 @@ class BasicListener {
 
   // True between a successful listen() and close().
   [[nodiscard]] bool is_open() const { return opening_ != nullptr; }
+  // Why accepting last failed; for `on_shortage`.
+  [[nodiscard]] asio::error_code accept_error() const;
   // Where it listens or last listened, with the port that the system chose if it was 0.
   [[nodiscard]] const Endpoint& endpoint() const { return endpoint_; }
 

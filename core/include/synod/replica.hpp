@@ -30,6 +30,7 @@
 #include <synod/replica_view.hpp>
 #include <synod/snapshot.hpp>
 #include <synod/state_machine.hpp>
+#include <synod/transit.hpp>
 #include <synod/tuning.hpp>
 #include <synod/types.hpp>
 #include <synod/voter.hpp>
@@ -156,7 +157,7 @@ struct FoundCluster {};
 struct InputKinds {
   using List = std::variant<Deliver, Append, Read, FetchRange, Written, StorageTrouble,
                             TakeSnapshot, InstallSnapshot, PartSaved, SnapshotRead, Eject, ShutDown,
-                            Tick, PeerGone, Transfer, StepDown, AskVersions, FoundCluster>;
+                            Tick, PeerGone, Transfer, StepDown, AskVersions, FoundCluster, Transit>;
 };
 using Input = OneOf<InputKinds>;
 

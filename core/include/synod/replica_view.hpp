@@ -41,6 +41,9 @@ struct PeerStatus {
   bool could_lead = false;
   Duration write_time = Duration::zero();  // As it last reported it; see ReplicaStatus.
   bool is_unsure = false;  // The cluster has yet to admit the incarnation with which it speaks.
+  // Time since a large note moved to the peer, or a large proposal from it (synod/transit.hpp).
+  // Beats overtake these, so `reached_ago` does not cover them.
+  std::optional<Duration> transit_ago = std::nullopt;
 };
 
 enum class SnapshotWork : std::uint8_t { kNone, kSaving, kFetching, kLoading };

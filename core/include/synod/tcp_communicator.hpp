@@ -100,15 +100,17 @@ struct TcpStats {
 // does. Destroy the object on the strand, or while nothing runs; the destructor never blocks.
 class TcpCommunicator final : public Communicator {
  public:
-  // Will listen at `address`: "host:port", "[::1]:port", or ":port" for all interfaces.
+  // `address` is "host:port", "[::1]:port", or ":port" for all interfaces. The node listens there,
+  // unless TcpOptions::listen is set. If the host is a name that leads to no address at which other
+  // machines can reach this one, it listens at that port on all interfaces.
   TcpCommunicator(Strand strand, std::string address, TcpOptions options = {});
   ~TcpCommunicator() override;
   TcpCommunicator(const TcpCommunicator&) = delete;
   TcpCommunicator& operator=(const TcpCommunicator&) = delete;
 
-  // Binds the port; incoming connections then wait. Call it before start(). It blocks if it
-  // resolves a name. Errors name the address: kInvalidArgument if it is malformed, kUnavailable if
-  // it is in use or belongs to another machine.
+  // Binds the port; incoming connections then wait. Call it before start(). It waits for the lookup
+  // of its own name, up to `connect_timeout`. Errors name the address: kInvalidArgument if it is
+  // malformed, kUnavailable if it is in use or is a number that this machine does not have.
   [[nodiscard]] absl::Status listen();
   // The port that was bound, which for port 0 the system chose; 0 before listen().
   [[nodiscard]] std::uint16_t port() const;

@@ -6,11 +6,11 @@
 #include <algorithm>
 #include <utility>
 
-#include <asio/connect.hpp>
 #include <asio/ip/tcp.hpp>
 #include <asio/post.hpp>
 
 #include <synod/asio_runtime.hpp>
+#include <synod/destinations.hpp>
 #include <synod/status_line.hpp>
 
 #include "client/client_link.hpp"
@@ -64,7 +64,6 @@ class ClientCore final : public std::enable_shared_from_this<ClientCore>,
       : ContextMember(executor),
         options_(std::move(options)),
         runtime_(executor),
-        resolver_(runtime_.strand()),
         timer_(runtime_.strand()),
         refusal_(refusal_of(options_)),
         requests_(options_, system_seed()) {}
@@ -86,8 +85,6 @@ class ClientCore final : public std::enable_shared_from_this<ClientCore>,
   void look_later();
   void look();
   void connect();
-  template <class Endpoints>
-  void connect_to(const Endpoints& endpoints, std::uint64_t dial);
   void connected(std::uint64_t dial, const asio::error_code& error);
   void hang_up();
   [[nodiscard]] std::string why_closed(const Stream& stream) const;
@@ -98,14 +95,13 @@ class ClientCore final : public std::enable_shared_from_this<ClientCore>,
 
   ClientOptions options_;
   AsioRuntime runtime_;
-  asio::ip::basic_resolver<asio::ip::tcp, Strand> resolver_;
   Timer timer_;
   pid_t process_ = ::getpid();
   std::string refusal_;  // Why the options are invalid; empty if they are valid.
   ClientRequests requests_;
   bool will_look_ = false;
 
-  std::size_t node_ = 0;  // An index into options_.nodes.
+  Destinations nodes_{options_.nodes};
   std::vector<bool> has_answered_ = std::vector<bool>(options_.nodes.size());
   std::shared_ptr<ClientLink> link_;
   std::shared_ptr<Stream> dialling_;  // Until the end of the TLS handshake.
@@ -159,7 +155,7 @@ void ClientCore::act() {
   if (link_ == nullptr) return connect();
   link_->resume();
   while (const Request* request = requests_.next_to_send(now)) {
-    if (options_.trace) options_.trace(trace_line(options_.nodes[node_], *request));
+    if (options_.trace) options_.trace(trace_line(options_.nodes[nodes_.index()], *request));
     link_->send(frame_of(*request));
   }
 }
@@ -182,35 +178,25 @@ void ClientCore::look() {
 
 void ClientCore::connect() {
   if (dialling_ != nullptr || link_ != nullptr || runtime_.now() < connect_at_) return;
+  const auto next = nodes_.current();
+  if (!next.has_value()) return;
+  if (!next->ok()) return leave_node(std::string(next->status().message()));
   dialling_ = std::make_shared<Stream>(Socket(strand()));
   // Give up early, since the next node may answer at once. Each lap allows more time.
-  const std::size_t laps = nodes_left_ / options_.nodes.size();
+  const std::size_t laps = nodes_left_ / nodes_.size();
   dial_by_ = runtime_.now().after(doubled(options_.patience / 4, laps));
-  const auto where = tcp_detail::parse_address(options_.nodes[node_]);
-  const std::uint64_t dial = ++dials_;
-  if (const auto number = tcp_detail::numeric_endpoint(*where)) {
-    return connect_to(std::vector{*number}, dial);
+  if (const asio::error_code error = open_socket(dialling_->socket(), (*next)->protocol())) {
+    return leave_node(error.message());
   }
-  resolver_.async_resolve(
-      where->host, where->port,
-      [self = shared_from_this(), dial](const asio::error_code& error, const auto& endpoints) {
-        if (dial != self->dials_) return;
-        if (error) return self->connected(dial, error);
-        self->connect_to(endpoints, dial);
-      });
-}
-
-template <class Endpoints>
-void ClientCore::connect_to(const Endpoints& endpoints, std::uint64_t dial) {
-  asio::async_connect(
-      dialling_->socket(), endpoints,
-      [self = shared_from_this(), dial, stream = dialling_](
-          const asio::error_code& error, const auto&) { self->connected(dial, error); });
+  dialling_->socket().async_connect(
+      **next, [self = shared_from_this(), dial = ++dials_, stream = dialling_](
+                  const asio::error_code& error) { self->connected(dial, error); });
 }
 
 void ClientCore::connected(std::uint64_t dial, const asio::error_code& error) {
   if (dial != dials_ || dialling_ == nullptr) return;
   if (error && dialling_->tls() == nullptr) return leave_node(error.message());
+  dialling_->note_error(error);
   if (error) return leave_node(why_closed(*dialling_));
   if (options_.tls != nullptr && dialling_->tls() == nullptr) {
     dial_by_ = dial_by_.after(options_.patience);
@@ -230,28 +216,27 @@ void ClientCore::connected(std::uint64_t dial, const asio::error_code& error) {
 
 void ClientCore::hang_up() {
   ++dials_;
-  resolver_.cancel();  // Asio looks names up one after the other: a slow one holds up all others.
   if (dialling_ != nullptr) std::exchange(dialling_, nullptr)->close();
   if (link_ != nullptr) std::exchange(link_, nullptr)->close();
 }
 
 void ClientCore::leave_node(const std::string& why) {
-  const std::string trouble = options_.nodes[node_] + ": " + why;
+  const std::string trouble = nodes_.text() + ": " + why;
   if (options_.trace) options_.trace("leaving " + one_line(trouble));
   hang_up();
   requests_.left_node(trouble);
-  node_ = (node_ + 1) % options_.nodes.size();
+  nodes_.pass();
   // Once all nodes have failed, the client backs off exponentially.
-  const std::size_t laps = ++nodes_left_ / options_.nodes.size();
+  const std::size_t laps = ++nodes_left_ / nodes_.size();
   connect_at_ = laps == 0 ? Timestamp() : runtime_.now().after(doubled(kPause, laps));
 }
 
 bool ClientCore::on_frame(ClientLink& /*link*/, std::span<const std::byte> body) {
   Answer answer;
   if (!decode(body, answer)) return false;
-  if (options_.trace) options_.trace(trace_line(options_.nodes[node_], answer));
+  if (options_.trace) options_.trace(trace_line(options_.nodes[nodes_.index()], answer));
   if (!answer.error.has_value()) nodes_left_ = 0;
-  has_answered_[node_] = true;
+  has_answered_[nodes_.index()] = true;
   requests_.on(runtime_.now(), std::move(answer));
   act();
   return true;
@@ -265,7 +250,10 @@ void ClientCore::on_ended(ClientLink& link) {
 
 std::string ClientCore::why_closed(const Stream& stream) const {
   if (const auto refused = stream.refusal()) return refused->text;
-  if (has_answered_[node_]) return "it closed the connection";
+  if (stream.error() && stream.error() != asio::error::connection_reset) {
+    return stream.error().message();
+  }
+  if (has_answered_[nodes_.index()]) return "it closed the connection";
   return std::string("it closed the connection: check that this is the address of a client port") +
          (options_.tls != nullptr ? " with TLS, and read the node's log"
                                   : ", and whether it needs TLS");

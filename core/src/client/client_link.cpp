@@ -66,7 +66,7 @@ void ClientLink::read() {
         self->reading_ = false;
         if (self->owner_ == nullptr) return;
         const bool rested = error == asio::error::operation_aborted;
-        if (error && !rested) return self->end();
+        if (error && !rested) return self->fail(error);
         self->on_read(bytes);
       });
 }
@@ -149,7 +149,7 @@ void ClientLink::write() {
                                                                       std::size_t bytes) {
                       self->writing_ = false;
                       if (self->owner_ == nullptr) return;
-                      if (error) return self->end();
+                      if (error) return self->fail(error);
                       self->unsent_ -= bytes;
                       self->frames_.erase(
                           self->frames_.begin(),
@@ -157,6 +157,11 @@ void ClientLink::write() {
                       self->write();
                       if (self->frames_.empty()) self->owner_->on_drained(*self);
                     });
+}
+
+void ClientLink::fail(const asio::error_code& error) {
+  stream_->note_error(error);
+  end();
 }
 
 void ClientLink::end() {

@@ -73,6 +73,7 @@ class ClientLink : public std::enable_shared_from_this<ClientLink> {
   // Delivers all complete frames. Returns false if the link must end.
   [[nodiscard]] bool hand_over();
   void write();
+  void fail(const asio::error_code& error);
   void end();
 
   std::shared_ptr<Stream> stream_;

@@ -36,6 +36,10 @@ Runner::Runner(RunnerOptions options, Runtime& runtime, Storage& storage,
       state_(state),
       voter_(voter != nullptr ? std::move(voter) : std::make_unique<IndiscriminateVoter>()),
       prng_(options_.replica.seed ^ kRunnerStream) {
+  // The founding records these. The address book keeps the list as it was given.
+  for (Member& founder : options_.replica.founders.members) {
+    if (!communicator_.address_refusal(founder.address).empty()) founder.address.clear();
+  }
   const HookContext::Surroundings node{shared_, *this,    runtime_, communicator_,
                                        state_,  appends_, leaving_};
   for (std::unique_ptr<Decoration>& decoration : decorations) {

@@ -119,6 +119,8 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   void receive(std::span<Received> received) override;
   void warn(std::string text) override;
   void gone(NodeId node) override { queue(protocol::PeerGone{node}); }
+  [[nodiscard]] bool follows_transit() const override { return true; }
+  void in_transit(const Transit& transit) override { queue(transit); }
   // Stepped in the next turn.
   void queue(protocol::Input input) override;
   void ask_for_snapshot(SnapshotCallers::Done done);

@@ -122,7 +122,12 @@ Timestamp Delegation::Implementation::link_drained_to(NodeId via) const {
   const std::vector<PeerStatus> peers = context_->peers();
   const auto peer = std::ranges::find(peers, via, &PeerStatus::id);
   if (peer == peers.end() || !peer->reached_ago.has_value()) return Timestamp::max();
-  return context_->now().after(-*peer->reached_ago);
+  // The entries may still be leaving, or returning as proposals. Under load something always is.
+  constexpr Duration kLately = std::chrono::milliseconds(500);
+  constexpr Duration kTransitMax = std::chrono::seconds(5);
+  const bool are_moving = peer->transit_ago.has_value() && *peer->transit_ago < kLately;
+  return context_->now().after(
+      -std::max(*peer->reached_ago, are_moving ? kTransitMax : Duration()));
 }
 
 // The node itself ends the appends that are overdue.

@@ -3,6 +3,8 @@
 #include <random>
 #include <utility>
 
+#include <synod/destinations.hpp>
+
 #include "chat/harness/failure.hpp"
 
 namespace chat {
@@ -14,8 +16,7 @@ constexpr std::uint64_t kPortSpan = 11'000;
 
 // The bind fails if any socket has the port. The option, set afterwards, lets a server share it.
 bool reserve(asio::ip::tcp::socket& socket, std::uint64_t port) {
-  asio::error_code error;
-  socket.open(asio::ip::tcp::v4(), error);
+  asio::error_code error = synod::open_socket(socket, asio::ip::tcp::v4());
   if (!error)
     socket.bind({asio::ip::address_v4::loopback(), static_cast<std::uint16_t>(port)}, error);
   if (!error) socket.set_option(asio::socket_base::reuse_address(true), error);

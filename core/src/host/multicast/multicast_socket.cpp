@@ -7,6 +7,8 @@
 
 #include <asio/ip/multicast.hpp>
 
+#include <synod/destinations.hpp>
+
 #include "host/tcp/tcp_address.hpp"
 
 namespace synod::multicast_detail {
@@ -43,11 +45,11 @@ asio::error_code join(UdpSocket& socket, const Group& group,
                       const asio::ip::address_v4& interface) {
   namespace option = asio::ip::multicast;
   constexpr int kBufferBytes = 8 << 20;  // The system gives less if it has a lower limit.
-  asio::error_code error;
+  asio::error_code error = open_socket(socket, asio::ip::udp::v4());
   const auto set = [&](const auto& value) { return !socket.set_option(value, error); };
   // Bound to the group's address, the socket gets nothing for other groups with the same port.
   const bool has_joined =
-      !socket.open(asio::ip::udp::v4(), error) && set(UdpSocket::reuse_address(true)) &&
+      !error && set(UdpSocket::reuse_address(true)) &&
       set(UdpSocket::receive_buffer_size(kBufferBytes)) &&
       set(UdpSocket::send_buffer_size(kBufferBytes)) && !socket.bind(endpoint_of(group), error) &&
       set(option::join_group(asio::ip::address_v4(group.address), interface)) &&

@@ -1,5 +1,6 @@
 #include <synod/listener.hpp>
 
+#include <sys/socket.h>
 #include <sys/stat.h>
 #include <sys/un.h>
 #include <unistd.h>
@@ -11,6 +12,8 @@
 #include <absl/cleanup/cleanup.h>
 #include <asio/basic_socket_acceptor.hpp>
 #include <asio/basic_waitable_timer.hpp>
+
+#include <synod/destinations.hpp>
 
 #include "host/tcp/stream.hpp"
 #include "host/tcp/tcp_address.hpp"
@@ -46,15 +49,14 @@ bool is_abandoned_socket(const std::string& path, const asio::any_io_executor& e
   struct stat file = {};
   if (lstat(path.c_str(), &file) != 0 || !S_ISSOCK(file.st_mode)) return false;
   UnixProtocol::socket probe(executor);
-  asio::error_code error;
-  probe.connect(UnixProtocol::endpoint(path), error);
+  asio::error_code error = open_socket(probe, UnixProtocol());
+  if (!error) probe.connect(UnixProtocol::endpoint(path), error);
   return error == asio::error::connection_refused;
 }
 
 // The permissions are set between bind and listen, when nobody can connect yet.
 asio::error_code listen_privately(const std::string& path, UnixProtocol::acceptor& acceptor) {
-  asio::error_code error;
-  acceptor.open(UnixProtocol(), error);
+  asio::error_code error = open_socket(acceptor, UnixProtocol());
   if (!error) acceptor.bind(UnixProtocol::endpoint(path), error);
   if (error) return error;
   if (chmod(path.c_str(), S_IRUSR | S_IWUSR) != 0) error.assign(errno, asio::system_category());
@@ -85,8 +87,21 @@ struct BasicListener<Socket>::Opening {
 
   explicit Opening(const Executor& executor) : acceptor(executor), pause(executor) {}
 
+  // Asio's accept cannot set close-on-exec, and another thread may start a program at any moment.
+  asio::error_code take(Socket& socket) {
+    Endpoint caller;
+    auto size = static_cast<socklen_t>(caller.capacity());
+    const int taken = ::accept4(acceptor.native_handle(), caller.data(), &size, SOCK_CLOEXEC);
+    if (taken < 0) return {errno, asio::error::get_system_category()};
+    asio::error_code failure;
+    socket.assign(caller.protocol(), taken, failure);
+    if (failure) ::close(taken);
+    return failure;
+  }
+
   asio::basic_socket_acceptor<typename Socket::protocol_type, Executor> acceptor;
   asio::basic_waitable_timer<Clock, asio::wait_traits<Clock>, Executor> pause;
+  asio::error_code error;  // Of the last accept that failed.
 };
 
 // Only its one pending handler owns it. If the listener did, functions that own the listener would
@@ -102,17 +117,28 @@ class BasicListener<Socket>::Loop : public std::enable_shared_from_this<Loop> {
 
   void accept() {
     if (!goes_on()) return;
-    opening_->acceptor.async_accept(
-        [self = this->shared_from_this()](const asio::error_code& error, Socket socket) {
-          if (!self->goes_on()) return;
-          if (error) return self->pause();
-          const absl::Cleanup go_on = [&self] { self->accept(); };
-          self->on_connection_(std::move(socket));
-        });
+    opening_->acceptor.async_wait(
+        asio::socket_base::wait_read,
+        [self = this->shared_from_this()](const asio::error_code& error) { self->take(error); });
   }
 
  private:
   [[nodiscard]] bool goes_on() const { return opening_->acceptor.is_open(); }
+
+  void take(asio::error_code error) {
+    if (!goes_on()) return;
+    Socket socket(opening_->acceptor.get_executor());
+    if (!error) error = opening_->take(socket);
+    const bool has_left =
+        error == asio::error::would_block || error == asio::error::connection_aborted;
+    if (has_left) return accept();
+    if (error) {
+      opening_->error = error;
+      return pause();
+    }
+    const absl::Cleanup go_on = [this] { accept(); };
+    on_connection_(std::move(socket));
+  }
 
   void pause() {
     const absl::Cleanup go_on = [this] { wait(); };
@@ -137,6 +163,7 @@ absl::Status BasicListener<Socket>::listen(const std::string& address) {
   auto opening = std::make_shared<Opening>(executor_);
   if (absl::Status taken = take_address(address, opening->acceptor); !taken.ok()) return taken;
   asio::error_code ignored;
+  opening->acceptor.non_blocking(true, ignored);
   endpoint_ = opening->acceptor.local_endpoint(ignored);
   opening_ = std::move(opening);
   return absl::OkStatus();
@@ -147,6 +174,11 @@ void BasicListener<Socket>::start(absl::AnyInvocable<void(Socket)> on_connection
                                   absl::AnyInvocable<void()> on_shortage) {
   if (!is_open()) return;
   std::make_shared<Loop>(opening_, std::move(on_connection), std::move(on_shortage))->accept();
+}
+
+template <class Socket>
+asio::error_code BasicListener<Socket>::accept_error() const {
+  return is_open() ? opening_->error : asio::error_code();
 }
 
 template <class Socket>

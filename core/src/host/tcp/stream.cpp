@@ -127,6 +127,7 @@ std::optional<std::size_t> Stream::send(std::span<iovec> parts) {
   const ssize_t sent = ::sendmsg(socket_.native_handle(), &message, MSG_NOSIGNAL | MSG_DONTWAIT);
   if (sent >= 0) return static_cast<std::size_t>(sent);
   if (errno == EAGAIN || errno == EINTR) return 0;
+  note_error({errno, asio::error::get_system_category()});
   is_broken_ = true;
   ::shutdown(socket_.native_handle(), SHUT_RDWR);
   return std::nullopt;
@@ -153,6 +154,13 @@ void Stream::close() {
   socket_.close(ignored);
 }
 
+// The system reports an error once, to the read or the write. The other then sees a plain end.
+void Stream::note_error(const asio::error_code& error) {
+  const bool is_plain_end = error == asio::error::eof || error == asio::error::broken_pipe ||
+                            error == asio::error::connection_aborted;
+  if (!error_ && !is_plain_end) error_ = error;
+}
+
 asio::error_code Stream::tls_error() const {
   if (session_->phase() != TlsSession::Phase::kEnded) return {};
   return asio::error::connection_aborted;
@@ -166,8 +174,11 @@ void Stream::complete_later(Done done) {
 
 std::string Stream::address(bool with_port) const {
   asio::error_code gone;
-  const asio::ip::tcp::endpoint other = socket_.remote_endpoint(gone);
+  asio::ip::tcp::endpoint other = socket_.remote_endpoint(gone);
   if (gone) return "an unknown address";
+  if (other.address().is_v6() && other.address().to_v6().is_v4_mapped()) {
+    other.address(asio::ip::make_address_v4(asio::ip::v4_mapped, other.address().to_v6()));
+  }
   return with_port ? text_of(other) : other.address().to_string();
 }
 

@@ -67,6 +67,9 @@ class Stream : public std::enable_shared_from_this<Stream> {
   // The pending read ends, with operation_aborted unless it has a result already.
   void cancel_read();
   void close();
+  // Keeps the first error that says more than that the stream has ended.
+  void note_error(const asio::error_code& error);
+  [[nodiscard]] const asio::error_code& error() const { return error_; }
 
   [[nodiscard]] Socket& socket() { return socket_; }
   // The peer's host, and optionally its port.
@@ -90,6 +93,7 @@ class Stream : public std::enable_shared_from_this<Stream> {
   Bytes input_;   // Encrypted.
   Bytes staged_;  // Plain. Small frames are gathered here, so that they share a record.
   Bytes output_;  // Encrypted; the socket has not taken it yet.
+  asio::error_code error_;
   bool awaits_room_ = false;
   bool is_finishing_ = false;
   bool is_read_cancelled_ = false;

@@ -1,11 +1,17 @@
 #include "host/tcp/tcp_address.hpp"
 
+#include <cerrno>
 #include <charconv>
 #include <cstdint>
+#include <system_error>
 
 #include <asio/error.hpp>
 #include <asio/ip/address.hpp>
-#include <asio/ip/basic_resolver.hpp>
+#include <asio/ip/v6_only.hpp>
+
+#include <synod/destinations.hpp>
+
+#include "host/tcp/name_lookup.hpp"
 
 namespace synod::tcp_detail {
 namespace {
@@ -16,18 +22,17 @@ bool is_port(std::string_view text) {
   return error == std::errc() && end == text.data() + text.size();
 }
 
-// The first address of this machine that `where` names.
-asio::ip::tcp::endpoint own_endpoint(const HostAndPort& where,
-                                     const asio::any_io_executor& executor,
-                                     asio::error_code& error) {
-  if (const auto number = numeric_endpoint(where); number.has_value()) return *number;
-  if (where.host.empty()) {
-    return {asio::ip::tcp::v4(), static_cast<std::uint16_t>(std::stoul(where.port))};
-  }
-  asio::ip::tcp::resolver resolver(executor);
-  const auto found =
-      resolver.resolve(where.host, where.port, asio::ip::tcp::resolver::passive, error);
-  return error ? asio::ip::tcp::endpoint() : found.begin()->endpoint();
+template <class Acceptor>
+asio::error_code listen_at_endpoint(const asio::ip::tcp::endpoint& endpoint, Acceptor& acceptor) {
+  asio::error_code error = open_socket(acceptor, endpoint.protocol());
+  asio::error_code ignored;
+  if (endpoint.address().is_v6()) acceptor.set_option(asio::ip::v6_only(false), ignored);
+  // Without reuse_address, the previous process's connections would block the port for a minute.
+  if (!error) acceptor.set_option(asio::socket_base::reuse_address(true), error);
+  if (!error) acceptor.bind(endpoint, error);
+  if (!error) acceptor.listen(asio::socket_base::max_listen_connections, error);
+  if (error) acceptor.close(ignored);
+  return error;
 }
 
 }  // namespace
@@ -56,6 +61,11 @@ std::string text_of(const asio::ip::tcp::endpoint& endpoint) {
          std::to_string(endpoint.port());
 }
 
+bool is_foreign_address(std::string_view reason) {
+  return reason == std::generic_category().message(EADDRNOTAVAIL) ||
+         reason == std::generic_category().message(EAFNOSUPPORT);
+}
+
 std::string with_advice(const std::string& reason) {
   if (reason != asio::error_code(asio::error::address_in_use).message()) return reason;
   return "the address is in use: stop the process that uses it. If a node of this process used it, "
@@ -64,15 +74,13 @@ std::string with_advice(const std::string& reason) {
 
 template <class Acceptor>
 asio::error_code listen_at(const HostAndPort& where, Acceptor& acceptor) {
+  const auto number = numeric_endpoint({where.host.empty() ? "0.0.0.0" : where.host, where.port});
+  if (number.has_value()) return listen_at_endpoint(*number, acceptor);
   asio::error_code error;
-  const asio::ip::tcp::endpoint endpoint = own_endpoint(where, acceptor.get_executor(), error);
-  // Without reuse_address, the previous process's connections would block the port for a minute.
-  const bool listens = !error && !acceptor.open(endpoint.protocol(), error) &&
-                       !acceptor.set_option(asio::socket_base::reuse_address(true), error) &&
-                       !acceptor.bind(endpoint, error) &&
-                       !acceptor.listen(asio::socket_base::max_listen_connections, error);
-  asio::error_code ignored;
-  if (!listens) acceptor.close(ignored);
+  for (const asio::ip::tcp::endpoint& endpoint : look_up(where, error)) {
+    error = listen_at_endpoint(endpoint, acceptor);
+    if (!is_foreign_address(error.message())) break;
+  }
   return error;
 }
 

@@ -30,6 +30,8 @@ using TcpAcceptor = asio::basic_socket_acceptor<asio::ip::tcp, Strand>;
 // be opened again. For a TcpAcceptor or an asio::ip::tcp::acceptor.
 template <class Acceptor>
 [[nodiscard]] asio::error_code listen_at(const HostAndPort& where, Acceptor& acceptor);
+// Whether the system's reason why a port cannot listen is that this machine lacks the address.
+[[nodiscard]] bool is_foreign_address(std::string_view reason);
 // Adds advice to the system's reason why a port of a node cannot listen.
 [[nodiscard]] std::string with_advice(const std::string& reason);
 

@@ -8,6 +8,7 @@
 #include "host/shared/system_seed.hpp"
 #include "host/shared/warning_filter.hpp"
 #include "host/tcp/certificate_watch.hpp"
+#include "host/tcp/node_port.hpp"
 #include "host/tcp/tcp_address.hpp"
 #include "host/tcp/tcp_peer.hpp"
 
@@ -42,13 +43,15 @@ class TcpCommunicator::Implementation final : public std::enable_shared_from_thi
                 .owner = this,
                 .warn = [this](std::string text) { warn_later(std::move(text)); },
                 .gone = [this](NodeId node) { report_gone_later(node); },
+                .in_transit = std::bind_front(&Implementation::report_transit_later, this),
+                .dials = std::bind_front(&Implementation::on_dial, this),
                 .retired = {}},
-        address_(options.listen.empty() ? std::move(address) : options.listen),
-        listener_(strand),
+        address_(std::move(address)),
+        port_(strand),
         certificate_timer_(strand) {}
 
   absl::Status listen();
-  std::uint16_t port() const { return listener_.endpoint().port(); }
+  std::uint16_t port() const { return port_.listener().endpoint().port(); }
   const TcpStats& stats() const { return shared_.stats; }
   bool is_connected(NodeId id) const;
   NetworkStatus status() const;
@@ -62,6 +65,10 @@ class TcpCommunicator::Implementation final : public std::enable_shared_from_thi
   void stop();
 
  private:
+  void start_accepting();
+  void warn_of_wide_port();
+  void widen_port();
+  void on_dial(NodeId node, const Tcp::endpoint& endpoint);
   void watch_certificate();
   void on_accepted(Socket socket);
   Frame encode(const Message& message);
@@ -76,11 +83,13 @@ class TcpCommunicator::Implementation final : public std::enable_shared_from_thi
   void warn_later(std::string text);
   void warn_once(std::string text);
   void report_gone_later(NodeId node);
+  void report_transit_later(const Transit& transit);
 
   Verdict on_hello(TcpConnection& connection) override;
   void on_refused(TcpConnection& connection, const RefusedConnection& why) override;
   void on_up(TcpConnection& connection) override;
   void on_received(TcpConnection& connection, std::span<Received> received) override;
+  void on_arriving(TcpConnection& connection, Cargo cargo) override;
   void on_long_frame(TcpConnection& connection) override;
   void on_grown() override { limit_guests(); }
   void on_writable(TcpConnection& connection) override;
@@ -88,7 +97,7 @@ class TcpCommunicator::Implementation final : public std::enable_shared_from_thi
 
   TcpPeer::Shared shared_;
   const std::string address_;
-  BasicListener<Socket> listener_;
+  tcp_detail::NodePort port_;
   Timer certificate_timer_;
   CertificateWatch certificate_watch_;
   Envelope envelope_;
@@ -102,13 +111,42 @@ class TcpCommunicator::Implementation final : public std::enable_shared_from_thi
 };
 
 absl::Status TcpCommunicator::Implementation::listen() {
-  // The listener takes more forms than the peers can call.
-  absl::Status status = tcp_detail::parse_address(address_).has_value()
-                            ? listener_.listen(address_)
-                            : absl::InvalidArgumentError("it is not of the form HOST:PORT");
-  if (status.ok()) return status;
-  return {status.code(), "Cannot listen at " + address_ + ": " +
-                             tcp_detail::with_advice(std::string(status.message())) + "."};
+  const TcpOptions& options = shared_.options;
+  return options.listen.empty() ? port_.listen_for_calls_to(address_, options.connect_timeout)
+                                : port_.listen_exactly_at(options.listen);
+}
+
+void TcpCommunicator::Implementation::start_accepting() {
+  port_.listener().start(std::bind_front(&Implementation::on_accepted, shared_from_this()), [this] {
+    warn_later("cannot accept calls from other nodes: " +
+               port_.listener().accept_error().message());
+  });
+}
+
+void TcpCommunicator::Implementation::warn_of_wide_port() {
+  warn_later("this node listens on all interfaces, at " +
+             address_text(port_.listener().endpoint()) +
+             (shared_.options.tls == nullptr ? " and without TLS" : "") + ", because " +
+             port_.why_wide() + ". To choose the address, set --listen (TcpOptions::listen)");
+}
+
+void TcpCommunicator::Implementation::widen_port() {
+  const absl::Status widened = port_.widen();
+  start_accepting();
+  if (widened.ok()) return warn_of_wide_port();
+  warn_later("other machines cannot call this node, whose name leads to a loopback address. " +
+             std::string(widened.message()));
+}
+
+void TcpCommunicator::Implementation::on_dial(NodeId node, const Tcp::endpoint& endpoint) {
+  const Tcp::endpoint& own = port_.listener().endpoint();
+  const bool is_far = !endpoint.address().is_loopback() && !endpoint.address().is_unspecified();
+  if (!is_far || !own.address().is_loopback() || !shared_.options.listen.empty()) return;
+  if (port_.may_widen()) return widen_port();
+  warn_later("this node listens only at the loopback address " + address_text(own) + ", so node " +
+             to_string(node) +
+             " cannot call it from another machine: list this node with the address "
+             "at which the others reach it");
 }
 
 bool TcpCommunicator::Implementation::is_connected(NodeId id) const {
@@ -117,7 +155,7 @@ bool TcpCommunicator::Implementation::is_connected(NodeId id) const {
 }
 
 void TcpCommunicator::Implementation::start(const LocalIdentity& self, Receiver& receiver) {
-  SYNOD_CHECK(listener_.is_open(), "listen() succeeds before start()");
+  SYNOD_CHECK(port_.listener().is_open(), "listen() succeeds before start()");
   SYNOD_CHECK(receiver_ == nullptr, "start() is called once");
   receiver_ = &receiver;
   envelope_ = {.cluster = self.cluster, .from = self.id, .incarnation = self.incarnation};
@@ -125,10 +163,11 @@ void TcpCommunicator::Implementation::start(const LocalIdentity& self, Receiver&
                   .cluster = self.cluster,
                   .id = self.id,
                   .incarnation = self.incarnation,
-                  .session = system_seed(),
+                  .session = tcp_detail::make_session(system_seed(), receiver.follows_transit()),
                   .verdict = Verdict::kWelcome};
   shared_.name = self.cluster;
-  listener_.start(std::bind_front(&Implementation::on_accepted, shared_from_this()));
+  start_accepting();
+  if (!port_.why_wide().empty() && shared_.options.tls == nullptr) warn_of_wide_port();
   if (shared_.options.tls != nullptr) watch_certificate();
 }
 
@@ -150,7 +189,7 @@ NetworkStatus TcpCommunicator::Implementation::status() const {
   for (const auto& [id, each] : peers_) {
     if (!each->is_guest()) status.peers.push_back(each->traffic());
   }
-  if (listener_.is_open()) status.listens_at = address_text(listener_.endpoint());
+  if (port_.listener().is_open()) status.listens_at = address_text(port_.listener().endpoint());
   status.refusals = shared_.stats.refusals;
   status.refusals[RefusalReason::kStranger] += shared_.stats.other_versions;
   status.messages_dropped = shared_.stats.frames_dropped;
@@ -180,6 +219,10 @@ void TcpCommunicator::Implementation::send(std::span<const Outgoing> turn) {
   touched_.clear();
   for (const Outgoing& outgoing : turn) {
     Frame frame;  // One for all receivers.
+    const auto* const proposal = std::get_if<protocol::Propose>(&outgoing.message);
+    const tcp_detail::FrameLabel label{tcp_detail::is_urgent(outgoing.message),
+                                       tcp_detail::cargo_of(outgoing.message),
+                                       proposal != nullptr ? proposal->first : RoundNum()};
     for (const NodeId id : outgoing.to) {
       TcpPeer* const receiver = find(id);
       if (receiver == nullptr) {
@@ -188,7 +231,7 @@ void TcpCommunicator::Implementation::send(std::span<const Outgoing> turn) {
       }
       if (!frame) frame = encode(outgoing.message);
       if (!frame) break;
-      receiver->push(frame);
+      receiver->push(frame, label);
       if (std::find(touched_.begin(), touched_.end(), receiver) == touched_.end()) {
         touched_.push_back(receiver);
       }
@@ -279,12 +322,14 @@ void TcpCommunicator::Implementation::reach(const std::vector<Member>& members) 
     warn_later("the address of node " + to_string(member.id) + ", \"" + member.address +
                "\", is not of the form HOST:PORT: this node cannot call it");
   }
+  // A node that knows no other waits to be called, from any machine.
+  if (addresses.empty() && port_.may_widen()) widen_port();
   for (auto& [id, known] : addresses) peer(id).reach(std::move(known));
 }
 
 void TcpCommunicator::Implementation::stop() {
   receiver_ = nullptr;
-  listener_.close();
+  port_.listener().close();
   certificate_timer_.cancel();
   for (const auto& [id, known] : peers_) known->close();
   for (const auto& connection : greeting_) connection->close();
@@ -334,6 +379,12 @@ void TcpCommunicator::Implementation::warn_later(std::string text) {
 void TcpCommunicator::Implementation::report_gone_later(NodeId node) {
   asio::post(shared_.strand, [self = shared_from_this(), node] {
     if (self->receiver_ != nullptr && !self->is_connected(node)) self->receiver_->gone(node);
+  });
+}
+
+void TcpCommunicator::Implementation::report_transit_later(const Transit& transit) {
+  asio::post(shared_.strand, [self = shared_from_this(), transit] {
+    if (self->receiver_ != nullptr) self->receiver_->in_transit(transit);
   });
 }
 
@@ -394,6 +445,10 @@ void TcpCommunicator::Implementation::on_refused(TcpConnection& connection,
   if (dialled || warnings_.take_turn_of_caller(why.reason)) warn_later(std::move(text));
 }
 
+void TcpCommunicator::Implementation::on_arriving(TcpConnection& connection, Cargo cargo) {
+  if (TcpPeer* const found = find(connection.peer().id)) found->report_arrival(cargo);
+}
+
 void TcpCommunicator::Implementation::on_long_frame(TcpConnection& connection) {
   warn_once("node " + to_string(connection.peer().id) + " at " + connection.address() +
             " sends messages that are longer than this node reads: set Limits::frame_bytes_max to "
@@ -438,7 +493,12 @@ void TcpCommunicator::reach(const std::vector<Member>& members) { implementation
 std::string TcpCommunicator::address_refusal(const std::string& address) const {
   const auto where = tcp_detail::parse_address(address);
   const bool is_sound = where.has_value() && !where->host.empty() && where->port != "0";
-  return is_sound ? "" : "the address \"" + address + "\" is not of the form HOST:PORT";
+  if (!is_sound) return "the address \"" + address + "\" is not of the form HOST:PORT";
+  const auto number = tcp_detail::numeric_endpoint(*where);
+  if (!number.has_value() || !number->address().is_unspecified()) return {};
+  return "the address \"" + address +
+         "\" is one to listen at, but no other node can dial it: give the name or the address of "
+         "the machine";
 }
 NetworkStatus TcpCommunicator::status() const { return implementation_->status(); }
 void TcpCommunicator::stop() { implementation_->stop(); }

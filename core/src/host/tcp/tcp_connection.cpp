@@ -1,8 +1,10 @@
 #include "host/tcp/tcp_connection.hpp"
 
+#include <synod/destinations.hpp>
 #include <synod/wire.hpp>
 
 #include <asio/buffer.hpp>
+#include <asio/post.hpp>
 #include <asio/read.hpp>
 
 #include <netinet/tcp.h>
@@ -42,14 +44,20 @@ void TcpConnection::dial(NodeId peer, const asio::ip::tcp::endpoint& endpoint) {
   expected_ = peer;
   ++stats_.dialled;
   end_after(std::min(options_.connect_timeout, options_.handshake_timeout));
-  stream_->socket().async_connect(
-      endpoint,
-      [self = shared_from_this()](const asio::error_code& error) { self->on_dialled(error); });
+  endpoint_ = endpoint;
+  const auto done = [self = shared_from_this()](const asio::error_code& error) {
+    self->on_dialled(error);
+  };
+  if (const asio::error_code error = open_socket(stream_->socket(), endpoint.protocol())) {
+    return asio::post(stream_->get_executor(), [done, error] { done(error); });
+  }
+  stream_->socket().async_connect(endpoint, done);
 }
 
-void TcpConnection::on_dialled(const asio::error_code& error) {
+void TcpConnection::on_dialled(asio::error_code error) {
   if (owner_ == nullptr) return;
-  if (error || !prepare_socket()) return end();
+  if (!error) error = prepare_socket();
+  if (error) return end_because(error.message());
   end_after(options_.handshake_timeout);
   secure();
 }
@@ -58,7 +66,7 @@ void TcpConnection::accept() {
   ++stats_.accepted;
   end_after(options_.handshake_timeout);
   // After an error the read fails, which ends the connection.
-  if (!prepare_socket()) stream_->close();
+  if (prepare_socket()) stream_->close();
   secure();
 }
 
@@ -68,7 +76,7 @@ void TcpConnection::secure() {
   stream_->secure(options_.tls->begin(dialled_ ? TlsRole::kDialsNode : TlsRole::kAcceptsNode),
                   kTlsBufferBytes, [self = shared_from_this()](const asio::error_code& error) {
                     if (self->owner_ == nullptr) return;
-                    if (error) return self->fail();
+                    if (error) return self->fail(error);
                     if (!self->dialled_ || self->check_certificate(self->expected_))
                       self->exchange_hellos();
                   });
@@ -93,24 +101,34 @@ bool TcpConnection::check_certificate(NodeId node) {
 void TcpConnection::refuse(const RefusedConnection& why) {
   ++stats_.refusals[why.reason];
   owner_->on_refused(*this, why);
+  end_because(why.text);
+}
+
+void TcpConnection::fail(const asio::error_code& error) {
+  if (const std::optional<RefusedConnection> why = stream_->refusal()) return refuse(*why);
+  stream_->note_error(error);
+  // A process that ends with unread bytes resets its connections.
+  const bool is_closed =
+      !stream_->error() || (up_ && stream_->error() == asio::error::connection_reset);
+  end_because(is_closed ? "" : stream_->error().message());
+}
+
+void TcpConnection::end_because(std::string failure) {
+  failure_ = std::move(failure);
   end();
 }
 
-void TcpConnection::fail() {
-  const std::optional<RefusedConnection> why = stream_->refusal();
-  why.has_value() ? refuse(*why) : end();
-}
-
-bool TcpConnection::prepare_socket() {
+asio::error_code TcpConnection::prepare_socket() {
   const int native = stream_->socket().native_handle();
   const auto unacknowledged = std::chrono::milliseconds(
       std::chrono::duration_cast<std::chrono::milliseconds>(options_.unacknowledged_max));
-  return set_option(native, IPPROTO_TCP, TCP_NODELAY, 1) &&
-         set_option(native, IPPROTO_TCP, TCP_USER_TIMEOUT,
-                    static_cast<int>(unacknowledged.count())) &&
-         set_option(native, SOL_SOCKET, SO_KEEPALIVE, 1) &&
-         set_option(native, IPPROTO_TCP, TCP_KEEPIDLE, kKeepaliveSeconds) &&
-         set_option(native, IPPROTO_TCP, TCP_KEEPINTVL, kKeepaliveSeconds);
+  const bool is_set =
+      set_option(native, IPPROTO_TCP, TCP_NODELAY, 1) &&
+      set_option(native, IPPROTO_TCP, TCP_USER_TIMEOUT, static_cast<int>(unacknowledged.count())) &&
+      set_option(native, SOL_SOCKET, SO_KEEPALIVE, 1) &&
+      set_option(native, IPPROTO_TCP, TCP_KEEPIDLE, kKeepaliveSeconds) &&
+      set_option(native, IPPROTO_TCP, TCP_KEEPINTVL, kKeepaliveSeconds);
+  return {is_set ? 0 : errno, asio::error::get_system_category()};
 }
 
 bool TcpConnection::is_left() {
@@ -139,7 +157,7 @@ void TcpConnection::read_hello() {
 
 void TcpConnection::on_hello(const asio::error_code& error) {
   if (owner_ == nullptr) return;
-  if (error) return fail();
+  if (error) return fail(error);
   switch (decode_hello(hello_, peer_)) {
     case HelloStatus::kSound:
       break;
@@ -148,7 +166,7 @@ void TcpConnection::on_hello(const asio::error_code& error) {
         return refuse({RefusalReason::kStranger, why});
       }
       ++stats_.refusals[RefusalReason::kStranger];
-      return end();
+      return end_because("it is not the port of a node");
     case HelloStatus::kOtherVersion:
       ++stats_.other_versions;
       owner_->on_refused(
@@ -163,6 +181,11 @@ void TcpConnection::on_hello(const asio::error_code& error) {
   if (verdict != Verdict::kWelcome) return end();
   timer_.cancel();
   up_ = true;
+  has_parts_ = wants_parts(self_.session) && wants_parts(peer_.session);
+  // A beat cannot overtake what the system has taken, which would otherwise be megabytes.
+  if (has_parts_) {
+    set_option(stream_->socket().native_handle(), IPPROTO_TCP, TCP_NOTSENT_LOWAT, kPartBytes);
+  }
   up_since_ = std::chrono::steady_clock::now();
   ++stats_.handshakes_completed;
   owner_->on_up(*this);
@@ -170,9 +193,8 @@ void TcpConnection::on_hello(const asio::error_code& error) {
 }
 
 void TcpConnection::read() {
-  const std::size_t before = buffer_bytes();
   const std::span<std::byte> room = frames_.room();
-  if (buffer_bytes() > before) owner_->on_grown();
+  if (buffer_bytes() > std::exchange(counted_buffer_bytes_, buffer_bytes())) owner_->on_grown();
   if (owner_ == nullptr) return;
   stream_->async_read_some(
       asio::buffer(room.data(), room.size()),
@@ -183,7 +205,7 @@ void TcpConnection::read() {
 
 void TcpConnection::on_read(const asio::error_code& error, std::size_t bytes) {
   if (owner_ == nullptr) return;
-  if (error) return fail();
+  if (error) return fail(error);
   ++stats_.reads;
   stats_.bytes_received += bytes;
   bytes_received_ += bytes;
@@ -193,10 +215,12 @@ void TcpConnection::on_read(const asio::error_code& error, std::size_t bytes) {
   stats_.frames_too_long += taken.too_long;
   if (taken.too_long > 0) owner_->on_long_frame(*this);
   if (owner_ == nullptr) return;  // The warning may have been all that a stopping node waited for.
+  if (taken.arriving.has_value()) owner_->on_arriving(*this, *taken.arriving);
   count(taken.fault);
   hand_over();
   if (owner_ == nullptr) return;
-  if (taken.fault != StreamFault::kNone) return end();
+  if (taken.fault == StreamFault::kDamaged) return end_because("a message was damaged");
+  if (taken.fault != StreamFault::kNone) return end_because("a message has an unknown format");
   read();
 }
 
@@ -221,9 +245,11 @@ void TcpConnection::count(StreamFault fault) {
 
 void TcpConnection::write(TcpSendQueue& queue) {
   if (!up_ || writing_ || retired_ || owner_ == nullptr) return;
+  // TLS takes all that it gets into a buffer, where nothing can overtake it.
+  const std::size_t bytes_wanted = has_parts_ && stream_->tls() != nullptr ? kPartBytes : SIZE_MAX;
   while (!queue.empty()) {
     std::array<iovec, kGatherMax> parts;
-    const TcpSendQueue::Gathered gathered = queue.gather(parts);
+    const TcpSendQueue::Gathered gathered = queue.gather(parts, bytes_wanted);
     const auto written = stream_->write_now(std::span(parts).first(gathered.parts));
     if (!written.has_value()) return;  // The read fails, and its handler ends the connection.
     if (*written > 0) ++stats_.writes;
@@ -253,8 +279,12 @@ void TcpConnection::end_after(Duration time) {
   timer_.expires_after(time);
   timer_.async_wait([self = shared_from_this()](const asio::error_code& error) {
     if (error || self->owner_ == nullptr) return;
-    if (!self->up_) ++self->stats_.handshakes_timed_out;
-    if (!self->up_ || self->retired_) self->end();
+    if (self->retired_) return self->end();
+    if (self->up_) return;
+    ++self->stats_.handshakes_timed_out;
+    self->end_because(self->address_.empty()
+                          ? "no answer: the machine is off, or a firewall drops the call"
+                          : "it takes the call, but does not answer");
   });
 }
 

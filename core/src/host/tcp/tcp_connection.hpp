@@ -35,6 +35,8 @@ class TcpConnectionOwner {
   // Both sides have sent their hellos and may now send frames.
   virtual void on_up(TcpConnection& connection) = 0;
   virtual void on_received(TcpConnection& connection, std::span<Received> received) = 0;
+  // A part of a large message has come.
+  virtual void on_arriving(TcpConnection& connection, Cargo cargo) = 0;
   // The peer sent a message longer than Limits::frame_bytes_max, which this side skips.
   virtual void on_long_frame(TcpConnection& connection) = 0;
   // A connection's read buffer has grown.
@@ -71,20 +73,27 @@ class TcpConnection : public std::enable_shared_from_this<TcpConnection> {
   [[nodiscard]] std::size_t buffer_bytes() const { return frames_.capacity(); }
   // The peer's host:port, or only its host for an accepted connection.
   [[nodiscard]] const std::string& address() const { return address_; }
+  // Valid if it is dialled.
+  [[nodiscard]] const asio::ip::tcp::endpoint& endpoint() const { return endpoint_; }
+  // Whether both sides want large frames in parts. Valid from on_hello() on.
+  [[nodiscard]] bool has_parts() const { return has_parts_; }
+  // Why it ended, in the system's words if possible. Empty if a side simply closed it.
+  [[nodiscard]] const std::string& failure() const { return failure_; }
   // The bytes that arrived since the last call.
   [[nodiscard]] std::uint64_t take_bytes_received() { return std::exchange(bytes_received_, 0); }
   // Whether the peer has closed the connection, even if no read has reported that yet.
   [[nodiscard]] bool is_left();
 
  private:
-  void on_dialled(const asio::error_code& error);
-  bool prepare_socket();
+  void on_dialled(asio::error_code error);
+  [[nodiscard]] asio::error_code prepare_socket();
   void secure();
   void exchange_hellos();
   // Refuses the connection unless the peer may speak as `node`.
   [[nodiscard]] bool check_certificate(NodeId node);
   void refuse(const RefusedConnection& why);
-  void fail();
+  void fail(const asio::error_code& error);
+  void end_because(std::string failure);
   void send_hello(Verdict verdict = Verdict::kWelcome);
   void read_hello();
   void on_hello(const asio::error_code& error);
@@ -105,13 +114,17 @@ class TcpConnection : public std::enable_shared_from_this<TcpConnection> {
   TcpConnectionOwner* owner_;  // Null once the connection has ended.
   bool dialled_ = false;
   NodeId expected_;
+  asio::ip::tcp::endpoint endpoint_;
+  std::string failure_;
 
   Hello peer_;
   std::array<std::byte, kHelloBytes> hello_ = {};
   bool up_ = false;
+  bool has_parts_ = false;
   std::chrono::steady_clock::time_point up_since_;
 
   TcpFrames frames_;
+  std::size_t counted_buffer_bytes_ = 0;  // Before the last read.
   std::vector<Received> received_;
   std::uint64_t bytes_received_ = 0;
   bool writing_ = false;  // The socket is full; a handler waits for it to drain.

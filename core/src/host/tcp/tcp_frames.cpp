@@ -2,6 +2,8 @@
 
 #include <synod/wire.hpp>
 
+#include "host/tcp/tcp_parts.hpp"
+
 #include <algorithm>
 #include <cstring>
 #include <utility>
@@ -60,26 +62,57 @@ void TcpFrames::move_into(std::size_t capacity) {
 TcpFrames::Taken TcpFrames::take(NodeId from, std::vector<Received>& received) {
   Taken taken;
   while (start_ < end_ && taken.fault == StreamFault::kNone) {
-    if (skip_ > 0) {
-      const std::size_t skipped = std::min<std::uint64_t>(skip_, end_ - start_);
-      start_ += skipped;
-      skip_ -= skipped;
+    if (part_left_ > 0) {
+      join_part(from, received, taken);
       continue;
     }
-    const std::span<const std::byte> left(buffer_.get() + start_, end_ - start_);
-    std::size_t size = 0;
-    const FrameStatus status = peek_frame(left, limits_, size);
-    taken.fault = fault_of(status);
-    if (status == FrameStatus::kTooLong) {
-      ++taken.too_long;
-      skip_ = size;
-      continue;
-    }
-    if (status != FrameStatus::kReady) break;
-    taken.fault = take_one(left.first(size), from, received, taken.unknown);
-    start_ += size;
+    const bool is_part = skip_ == 0 && starts_as_part(unread());
+    if (!(is_part ? begin_part(taken) : take_frame(from, received, taken))) break;
   }
   return taken;
+}
+
+bool TcpFrames::take_frame(NodeId from, std::vector<Received>& received, Taken& taken) {
+  if (skip_ > 0) {
+    const std::size_t skipped = std::min<std::uint64_t>(skip_, end_ - start_);
+    start_ += skipped;
+    skip_ -= skipped;
+    return true;
+  }
+  std::size_t size = 0;
+  const FrameStatus status = peek_frame(unread(), limits_, size);
+  taken.fault = fault_of(status);
+  if (status == FrameStatus::kTooLong) {
+    ++taken.too_long;
+    skip_ = size;
+    return true;
+  }
+  if (status != FrameStatus::kReady) return false;
+  taken.fault = take_one(unread().first(size), from, received, taken.unknown);
+  start_ += size;
+  return taken.fault == StreamFault::kNone;
+}
+
+bool TcpFrames::begin_part(Taken& taken) {
+  if (unread().size() < kPartHeadBytes) return false;
+  part_left_ = decode_part_head(unread());
+  start_ += kPartHeadBytes;
+  if (part_left_ == 0 || part_left_ > kPartBytes) taken.fault = StreamFault::kDamaged;
+  if (!joined_) joined_ = std::make_unique<TcpFrames>(limits_, read_bytes_);
+  return true;
+}
+
+void TcpFrames::join_part(NodeId from, std::vector<Received>& received, Taken& taken) {
+  const std::span<std::byte> room = joined_->room();
+  const std::size_t bytes = std::min({room.size(), unread().size(), part_left_});
+  std::memcpy(room.data(), unread().data(), bytes);
+  joined_->filled(bytes);
+  start_ += bytes;
+  part_left_ -= bytes;
+  if (joined_->skip_ == 0) taken.arriving = cargo_of_frame(joined_->unread());
+  while (!joined_->unread().empty() && joined_->take_frame(from, received, taken)) {
+  }
+  if (joined_->unread().empty()) (void)joined_->room();  // Frees a buffer that has grown large.
 }
 
 StreamFault TcpFrames::take_one(std::span<const std::byte> frame, NodeId from,

@@ -8,6 +8,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <span>
 #include <vector>
 
@@ -31,13 +32,23 @@ class TcpFrames {
     std::uint64_t unknown = 0;  // Sound frames of a kind that this version does not know.
     std::uint64_t too_long =
         0;  // Skipped: otherwise the other side would send them again for ever.
+    std::optional<Cargo> arriving = std::nullopt;  // Of a frame of which a part has come.
   };
   // Appends the messages of all complete frames to `received`. All must be from `from`.
   [[nodiscard]] Taken take(NodeId from, std::vector<Received>& received);
 
-  [[nodiscard]] std::size_t capacity() const { return capacity_; }
+  [[nodiscard]] std::size_t capacity() const {
+    return capacity_ + (joined_ ? joined_->capacity_ : 0);
+  }
 
  private:
+  // Each handles the start of the unread bytes. False if that needs more of them.
+  bool take_frame(NodeId from, std::vector<Received>& received, Taken& taken);
+  bool begin_part(Taken& taken);
+  void join_part(NodeId from, std::vector<Received>& received, Taken& taken);
+  [[nodiscard]] std::span<const std::byte> unread() const {
+    return {buffer_.get() + start_, end_ - start_};
+  }
   StreamFault take_one(std::span<const std::byte> frame, NodeId from,
                        std::vector<Received>& received, std::uint64_t& unknown) const;
   // Moves the unread bytes to the front, and reallocates if the capacity changes.
@@ -50,6 +61,9 @@ class TcpFrames {
   std::uint64_t skip_ = 0;  // Bytes of an oversized frame still to discard.
   std::size_t start_ = 0;   // The start of the unread bytes.
   std::size_t end_ = 0;     // Their end.
+  // The bytes of all parts form a second stream of frames.
+  std::unique_ptr<TcpFrames> joined_;
+  std::size_t part_left_ = 0;
 };
 
 }  // namespace synod::tcp_detail

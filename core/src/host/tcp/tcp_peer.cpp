@@ -1,9 +1,9 @@
 #include "host/tcp/tcp_peer.hpp"
 
-#include "host/tcp/tcp_address.hpp"
-
 #include <algorithm>
 #include <utility>
+
+#include <absl/strings/str_join.h>
 
 #include "protocol/values/lineage.hpp"
 
@@ -11,19 +11,22 @@ namespace synod::tcp_detail {
 
 using protocol::is_same_journal;
 
+// Between two reports of large messages that move in one direction.
+constexpr std::chrono::milliseconds kTransitInterval(20);
+
 TcpPeer::TcpPeer(NodeId id, Shared& shared)
     : id_(id),
       shared_(&shared),
       queue_(shared.options.queue_bytes_max, shared.options.queue_frames_max),
-      redial_(shared.strand),
-      resolver_(shared.strand) {}
+      redial_(shared.strand) {}
 
 void TcpPeer::reach(std::vector<std::string> addresses) {
   const bool moved = addresses != addresses_;
   reached_ = true;
   addresses_ = std::move(addresses);
   if (moved) {
-    failures_ = 0;
+    destinations_ = Destinations(addresses_);
+    forget_failures();
     stranger_ = false;
     session_found_ = 0;
   }
@@ -33,12 +36,11 @@ void TcpPeer::reach(std::vector<std::string> addresses) {
 void TcpPeer::leave() {
   reached_ = false;
   redial_.cancel();
-  resolver_.cancel();
   dial_pending_ = false;
 }
 
-void TcpPeer::push(const Frame& frame) {
-  shared_->stats.frames_dropped += queue_.push(frame);
+void TcpPeer::push(const Frame& frame, const FrameLabel& label) {
+  shared_->stats.frames_dropped += queue_.push(frame, label);
   // When a peer returns, new beats and proposals must not wait behind megabytes of old ones.
   constexpr std::uint64_t kBytesForAbsentPeer = 64u << 10;
   const bool is_absent = !connection_ && failures_ > 0;
@@ -46,11 +48,27 @@ void TcpPeer::push(const Frame& frame) {
 }
 
 void TcpPeer::flush() {
-  if (connection_) connection_->write(queue_);
+  if (!connection_) return;
+  if (!queue_.has_transits()) return connection_->write(queue_);
+  const Instant now = std::chrono::steady_clock::now();
+  if (now < sending_reported_at_ + kTransitInterval) return connection_->write(queue_);
+  const std::vector<Transit> transits = queue_.transits(id_);
+  const std::uint64_t before = queue_.bytes_written();
+  connection_->write(queue_);
+  if (queue_.bytes_written() == before) return;
+  sending_reported_at_ = now;
+  for (const Transit& transit : transits) shared_->in_transit(transit);
+}
+
+void TcpPeer::report_arrival(Cargo cargo) {
+  const Instant now = std::chrono::steady_clock::now();
+  if (now < arrival_reported_at_ + kTransitInterval) return;
+  arrival_reported_at_ = now;
+  shared_->in_transit({.node = id_, .is_incoming = true, .cargo = cargo});
 }
 
 void TcpPeer::adopt(TcpConnection& connection) {
-  failures_ = 0;
+  forget_failures(connection.is_dialled() ? std::optional(connection.endpoint()) : std::nullopt);
   stranger_ = false;
   complained_ = false;
   may_be_gone_ = false;
@@ -70,7 +88,7 @@ void TcpPeer::adopt(TcpConnection& connection) {
   }
   if (connection_) retire(*connection_);
   connection_ = connection.shared_from_this();
-  queue_.start_anew();
+  queue_.start_anew(connection.has_parts());
   flush();
   if (reached_ && wants_to_dial() && !dialling_ && !dial_pending_) dial();
 }
@@ -143,11 +161,15 @@ void TcpPeer::lost(TcpConnection& connection) {
   if (dialling_.get() == &connection) {
     dialling_ = nullptr;
     doubted_ = false;
-    count_failure();
+    count_failure(connection.failure().empty() ? "it closed the connection" : connection.failure());
   } else if (connection_.get() == &connection) {
     connection_ = nullptr;
     may_be_gone_ = true;
-    failures_ = 0;
+    forget_failures();
+    if (reached_ && !connection.failure().empty()) {
+      shared_->warn("the connection with node " + to_string(id_) + " at " + connection.address() +
+                    " broke: " + connection.failure());
+    }
     // A peer that closes each new connection must not keep this node busy.
     at_once =
         std::chrono::steady_clock::now() - connection.up_since() > shared_->options.redial_min;
@@ -157,22 +179,34 @@ void TcpPeer::lost(TcpConnection& connection) {
   if (reached_ && wants_to_dial() && !dialling_ && !dial_pending_) at_once ? dial() : dial_later();
 }
 
-void TcpPeer::count_failure() {
+void TcpPeer::count_failure(const std::string& cause) {
   ++failures_;
-  const bool all_failed = !connection_ && failures_ >= addresses_.size();
-  if (all_failed && std::exchange(may_be_gone_, false)) shared_->gone(id_);
+  if (is_lap_over_) causes_.clear();
+  const bool is_plain = addresses_.size() == 1 && destinations_.text() == addresses_.front();
+  causes_.push_back(is_plain ? cause : destinations_.text() + ": " + cause);
+  is_lap_over_ = destinations_.pass();
+  if (!is_lap_over_) return;
+  ++laps_;
+  if (!connection_ && std::exchange(may_be_gone_, false)) shared_->gone(id_);
+}
+
+void TcpPeer::forget_failures(const std::optional<Endpoint>& worked) {
+  failures_ = 0;
+  laps_ = 0;
+  is_lap_over_ = true;
+  destinations_.rewind(worked);
 }
 
 void TcpPeer::complain() {
   constexpr unsigned kPatience = 15;  // Some ten seconds, if connections are refused at once.
   // A refusal has a warning of its own, which this one would contradict.
   if (connection_ || complained_ || stranger_ || addresses_.empty()) return;
-  if (failures_ < kPatience * addresses_.size()) return;
+  if (laps_ < kPatience) return;
   complained_ = true;
   std::string text = "cannot connect to node " + to_string(id_) + " at " + addresses_.front();
   for (std::size_t i = 1; i < addresses_.size(); ++i) text += " or " + addresses_[i];
-  shared_->warn(text +
-                ": start it, or correct its address in the replicated state, or in this node's "
+  shared_->warn(text + ": " + absl::StrJoin(causes_, "; ") +
+                ". Start it, or correct its address in the replicated state, or in this node's "
                 "options if the state does not name the members. If the node was removed, do not "
                 "start it, but take it out of this node's options");
 }
@@ -193,12 +227,15 @@ void TcpPeer::dial_later() {
   const TcpOptions& options = shared_->options;
   const Duration bound =
       std::min(options.redial_max, options.redial_min * (1 << std::min(failures_, 16u)));
-  dial_pending_ = true;
   // There is no pause before the next address. An empty node founds no second cluster if its
   // members call it in time (NodeOptions::founding_delay).
-  const bool all_tried = addresses_.empty() || failures_ % addresses_.size() == 0;
   const Duration pause = stranger_ ? options.redial_max : shared_->prng.between(Duration(0), bound);
-  redial_.expires_after(all_tried ? pause : Duration(0));
+  dial_after(is_lap_over_ ? pause : Duration(0));
+}
+
+void TcpPeer::dial_after(Duration pause) {
+  dial_pending_ = true;
+  redial_.expires_after(pause);
   redial_.async_wait([self = weak_from_this()](const asio::error_code& error) {
     const std::shared_ptr<TcpPeer> peer = self.lock();
     if (error || !peer || !peer->dial_pending_) return;
@@ -209,33 +246,16 @@ void TcpPeer::dial_later() {
 
 void TcpPeer::dial() {
   if (addresses_.empty()) return;
-  const std::optional<HostAndPort> where = parse_address(addresses_[failures_ % addresses_.size()]);
-  if (!where) return;
-  if (const std::optional<Endpoint> number = numeric_endpoint(*where)) return dial_at({*number});
-  dial_pending_ = true;
-  resolver_.async_resolve(where->host, where->port,
-                          [self = weak_from_this()](const asio::error_code& error,
-                                                    const Resolver::results_type& found) {
-                            const std::shared_ptr<TcpPeer> peer = self.lock();
-                            if (!peer || !peer->dial_pending_) return;
-                            peer->dial_pending_ = false;
-                            if (!peer->wants_to_dial() || peer->dialling_) return;
-                            peer->dial_at(error
-                                              ? std::vector<Endpoint>()
-                                              : std::vector<Endpoint>(found.begin(), found.end()));
-                          });
-}
-
-// Successive attempts cycle through the endpoints.
-void TcpPeer::dial_at(const std::vector<Endpoint>& endpoints) {
-  if (endpoints.empty()) {
-    count_failure();
+  const std::optional<absl::StatusOr<Endpoint>> next = destinations_.current();
+  if (!next.has_value()) return dial_after(Destinations::kPause);
+  if (!next->ok()) {
+    count_failure(std::string(next->status().message()));
     return dial_later();
   }
+  shared_->dials(id_, **next);
   dialling_ = std::make_shared<TcpConnection>(Socket(shared_->strand), shared_->self,
                                               shared_->options, shared_->stats, *shared_->owner);
-  const std::size_t round = failures_ / std::max<std::size_t>(addresses_.size(), 1);
-  dialling_->dial(id_, endpoints[round % endpoints.size()]);
+  dialling_->dial(id_, **next);
 }
 
 }  // namespace synod::tcp_detail

@@ -1,6 +1,7 @@
 // One peer: its send queue, its connection, and the attempts to dial it.
 #pragma once
 
+#include <synod/destinations.hpp>
 #include <synod/prng.hpp>
 
 #include "host/tcp/tcp_connection.hpp"
@@ -24,6 +25,8 @@ class TcpPeer : public std::enable_shared_from_this<TcpPeer> {
     TcpConnectionOwner* owner = nullptr;
     std::function<void(std::string)> warn;
     std::function<void(NodeId)> gone;
+    std::function<void(const Transit&)> in_transit;
+    std::function<void(NodeId, const asio::ip::tcp::endpoint&)> dials;
     std::vector<std::shared_ptr<TcpConnection>> retired;
   };
 
@@ -34,8 +37,10 @@ class TcpPeer : public std::enable_shared_from_this<TcpPeer> {
   void reach(std::vector<std::string> addresses);
   // From here on the peer is only a guest, which stays as long as its connection.
   void leave();
-  void push(const Frame& frame);
+  void push(const Frame& frame, const FrameLabel& label);
   void flush();
+  // A part of a large message from the peer has come.
+  void report_arrival(Cargo cargo);
 
   // `connection` came up. If there are now two, keeps one and retires the other.
   void adopt(TcpConnection& connection);
@@ -71,7 +76,7 @@ class TcpPeer : public std::enable_shared_from_this<TcpPeer> {
 
  private:
   using Endpoint = asio::ip::tcp::endpoint;
-  using Resolver = asio::ip::basic_resolver<asio::ip::tcp, Strand>;
+  using Instant = std::chrono::steady_clock::time_point;
 
   [[nodiscard]] bool keeps_old(const TcpConnection& fresh) const;
   void retire(TcpConnection& connection);
@@ -81,25 +86,31 @@ class TcpPeer : public std::enable_shared_from_this<TcpPeer> {
   // Warns the operator once if the peer stays unreachable.
   void complain();
   // Reports the peer as gone, once, if its connection had ended and each address has failed since.
-  void count_failure();
+  void count_failure(const std::string& cause);
+  void forget_failures(const std::optional<Endpoint>& worked = std::nullopt);
   void dial_later();
+  void dial_after(Duration pause);
   void dial();
-  void dial_at(const std::vector<Endpoint>& endpoints);
 
   const NodeId id_;
   Shared* shared_;  // Null once closed.
   bool reached_ = false;
   std::vector<std::string> addresses_;
+  Destinations destinations_;
 
   TcpSendQueue queue_;
   std::uint64_t bytes_received_ = 0;
+  Instant sending_reported_at_;
+  Instant arrival_reported_at_;
   std::shared_ptr<TcpConnection> connection_;  // Up.
   std::shared_ptr<TcpConnection> dialling_;    // Not up yet.
 
   Timer redial_;
-  Resolver resolver_;
   bool dial_pending_ = false;  // Waiting to dial, or for a name.
   unsigned failures_ = 0;      // Since the last completed handshake.
+  unsigned laps_ = 0;          // In which all addresses failed; since then too.
+  bool is_lap_over_ = true;
+  std::vector<std::string> causes_;  // Of the failures in the last lap.
   bool complained_ = false;
   bool may_be_gone_ = false;         // The connection ended, and that is not reported yet.
   bool stranger_ = false;            // The last dial reached the wrong node.

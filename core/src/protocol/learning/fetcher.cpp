@@ -35,6 +35,26 @@ void Fetcher::echoed_by(NodeId peer, Timestamp sent_at) {
   turn_to(peer);
 }
 
+void Fetcher::entries_arrive(RoundNum applied) {
+  if (gap_below_ > applied.plus(shared_.options.limits.fetch_entries_max)) return;
+  arriving_until_ = shared_.now.after(shared_.beat());
+  // The node will ask when the gap is old.
+  if (gap_since_ != Timestamp::max() && shared_.now < gap_is_old_at()) heard();
+}
+
+bool Fetcher::answer_arrives(NodeId peer) {
+  if (!unanswered_.contains(peer)) return false;
+  ask_again_at_ = std::max(ask_again_at_, shared_.now.after(shared_.beat()));
+  return true;
+}
+
+// Under load something is always arriving, so the wait has an end.
+Timestamp Fetcher::gap_is_old_at() const {
+  const Timestamp latest = gap_since_.after(10 * shared_.options.quorum_timeout);
+  return std::max(gap_since_.after(shared_.options.retransmit_after / 4),
+                  std::min(arriving_until_, latest));
+}
+
 void Fetcher::turn_to(NodeId peer) {
   source_ = peer;
   attempts_ += attempts_ % 2;  // It is the source's turn.
@@ -114,8 +134,7 @@ void Fetcher::settle(RoundNum applied, const std::vector<NodeId>& peers) {
   if (gap_since_ != Timestamp::max()) {
     if (gap_below_ <= applied) {
       gap_since_ = Timestamp::max();
-    } else if (shared_.now >= gap_since_.after(shared_.options.retransmit_after / 4) ||
-               SYNOD_BUGGIFY("fetcher.gap-is-old-at-once")) {
+    } else if (shared_.now >= gap_is_old_at() || SYNOD_BUGGIFY("fetcher.gap-is-old-at-once")) {
       SYNOD_MARK("fetcher.gap-lasts");
       expect(source_, gap_below_);
     }
@@ -224,7 +243,7 @@ Timestamp Fetcher::deadline(RoundNum applied) const {
   if (is_behind(applied) || receiver_.sender() != NodeId(0)) return answer_due;
   Timestamp deadline = std::max(asked_around_ ? ask_again_at_ : ask_around_at_, answer_due);
   if (gap_since_ != Timestamp::max()) {
-    deadline = std::min(deadline, gap_since_.after(shared_.options.retransmit_after / 4));
+    deadline = std::min(deadline, gap_is_old_at());
   }
   return deadline;
 }

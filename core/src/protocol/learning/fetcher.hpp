@@ -31,6 +31,10 @@ class Fetcher {
   void gap_below(RoundNum round, NodeId peer = NodeId(0));
   // `peer` has rounds that this node lacks, and has echoed a beat that left at `sent_at`.
   void echoed_by(NodeId peer, Timestamp sent_at);
+  // A large proposal or commit is arriving, which may close the gap.
+  void entries_arrive(RoundNum applied);
+  // A large answer is arriving from `peer`. Returns whether this node waits for one.
+  bool answer_arrives(NodeId peer);
   // The node has heard news, so it need not poll its peers for a while.
   void heard();
 
@@ -67,6 +71,8 @@ class Fetcher {
     Timestamp asked_at;
   };
 
+  // Requires: there is a gap.
+  [[nodiscard]] Timestamp gap_is_old_at() const;
   void turn_to(NodeId peer);
   [[nodiscard]] bool tries_a_retainer(RoundNum round);
   void adapt(NodeId peer, Duration took, const std::vector<PlacedEntry>& entries);
@@ -83,6 +89,7 @@ class Fetcher {
   RoundNum had_elsewhere_;  // With all rounds below.
   RoundNum gap_below_;
   Timestamp gap_since_ = Timestamp::max();
+  Timestamp arriving_until_;
   NodeId source_;    // The peer that last reported such rounds.
   NodeId ask_next_;  // Gets the next question, once.
   RoundNum retainer_tried_for_;
@@ -109,7 +116,7 @@ class Fetcher {
                  retainer_tried_for_, has_peers_, outstanding_, came_empty_, news_, unanswered_,
                  entries_max_, wait_, asked_, asked_from_, asked_at_, ask_again_at_, attempts_,
                  ask_around_at_, asked_around_, answered_at_, fetch_state_at_, states_lost_,
-                 right_sources_);
+                 right_sources_, arriving_until_);
 };
 
 }  // namespace synod::protocol

@@ -31,6 +31,8 @@ class Backlog {
     SYNOD_MARK("replica.leader-lacks-rounds-for-too-long");
     return false;
   }
+  // The missing entries are arriving.
+  void shrinks() { since_ = shared_.now; }
   [[nodiscard]] Timestamp deadline() const {
     return exists() ? since_.after(shared_.options.quorum_timeout) : Timestamp::max();
   }

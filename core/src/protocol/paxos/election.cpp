@@ -107,6 +107,14 @@ Election::Verdict Election::refused(AcceptorSet by, NodeId from, const Abstentio
   return verdict();
 }
 
+// The promise may be one for an earlier number, and the acceptor must then be asked again.
+void Election::promise_arrives(NodeId node) {
+  if (!running_ || mandate_.has_promise_of(node)) return;
+  const Duration patience =
+      shared_.pace.patience(shared_.options.campaign_timeout) + shared_.options.quorum_timeout;
+  give_up_at_ = std::max(give_up_at_, shared_.now.after(patience));
+}
+
 Election::Verdict Election::tick() {
   if (!running_) return Verdict::kOpen;
   const bool due = shared_.now >= ask_again_at_;

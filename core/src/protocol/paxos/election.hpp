@@ -38,6 +38,8 @@ class Election {
   Verdict on(NodeId from, Incarnation incarnation, const Promise& promise);
   Verdict on(NodeId from, Incarnation incarnation, const Conflict& conflict);
   Verdict on(NodeId from, Incarnation incarnation, const Abstention& abstention);
+  // A part of a large promise has come from `node`.
+  void promise_arrives(NodeId node);
   // Asks again, or gives up when the time is over.
   Verdict tick();
   [[nodiscard]] Timestamp deadline() const;

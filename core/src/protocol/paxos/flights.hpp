@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <deque>
+#include <optional>
 #include <utility>
 #include <vector>
 
@@ -37,6 +38,8 @@ struct Flight {
   AcceptorSet rejected = 0;  // Their voters said no.
   std::vector<Refusal> rejections = {};
   bool is_chosen = false;
+  AcceptorSet repeated = 0;                // They were sent a copy.
+  std::optional<Timestamp> moved_at = {};  // When it was last reported on its way.
 };
 
 // Acceptors nearly always answer for a whole batch, so the leader counts once for each batch. An

@@ -29,6 +29,12 @@ void PromiseSender::stay_busy(const Request& request, Duration pause) {
   if (request.is_needed || pauses_) busy_until_ = shared_.now.after(pause);
 }
 
+void PromiseSender::is_leaving() {
+  const Duration pause =
+      shared_.pace.patience(shared_.options.campaign_timeout) + shared_.options.quorum_timeout;
+  if (pauses_ || is_busy()) leaving_until_ = shared_.now.after(pause);
+}
+
 bool PromiseSender::send(const Request& request, std::vector<Promise> pages) {
   const NodeId candidate = request.coord.proposer;
   const std::uint32_t first = request.page < pages.size() ? request.page : 0;

@@ -1,6 +1,7 @@
 // Sends this node's promise to a candidate, a few pages at a time and no faster than the link.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <vector>
 
@@ -28,11 +29,15 @@ class PromiseSender {
   // echo (Peers::is_drained).
   [[nodiscard]] bool send(const Request& request, std::vector<Promise> pages);
 
+  // A large promise is on its way.
+  void is_leaving();
+
   // The candidate may still be fetching the promise: a higher number would make it begin anew.
-  [[nodiscard]] bool is_busy() const { return shared_.now < busy_until_; }
-  [[nodiscard]] Timestamp deadline() const { return is_busy() ? busy_until_ : Timestamp::max(); }
+  [[nodiscard]] bool is_busy() const { return shared_.now < free_at(); }
+  [[nodiscard]] Timestamp deadline() const { return is_busy() ? free_at() : Timestamp::max(); }
 
  private:
+  [[nodiscard]] Timestamp free_at() const { return std::max(busy_until_, leaving_until_); }
   void stay_busy(const Request& request, Duration pause);
 
   Shared& shared_;
@@ -40,9 +45,10 @@ class PromiseSender {
   Timestamp series_until_;  // Until then, a campaign with a long promise continues a series.
   bool pauses_ = true;      // For the current campaign.
   Timestamp busy_until_;
+  Timestamp leaving_until_;       // The same, by the reports of the communicator.
   std::uint32_t pages_sent_ = 0;  // Of the current promise; counted only if it is large.
 
-  SYNOD_RECORDED(series_until_, pauses_, busy_until_, pages_sent_);
+  SYNOD_RECORDED(series_until_, pauses_, busy_until_, leaving_until_, pages_sent_);
 };
 
 }  // namespace synod::protocol

@@ -122,6 +122,7 @@ class Proposer {
   [[nodiscard]] Timestamp deadline() const;
   [[nodiscard]] std::size_t in_flight() const { return flights_.rounds(); }
   void on(NodeId from, Incarnation incarnation, const Echo& echo);
+  void on(const Transit& transit);
   // How long followers may trust this leader: no longer than until it would resign.
   [[nodiscard]] Duration trust() const;
   // A listener may apply a round below this one before the leader knows that it is chosen.

@@ -92,6 +92,8 @@ void Proposer::resend() {
     const ElectoratePtr electorate = flight->electorate;
     AcceptorSet everywhere = ~AcceptorSet{0};
     Timestamp sent_at;
+    std::optional<Timestamp> moved_at;
+    const auto joined = flight;
     std::vector<Entry> entries;
     // Joins neighbouring flights within the limits of a batch. The first one was sent before, so it
     // fits.
@@ -106,6 +108,7 @@ void Proposer::resend() {
       everywhere &= flight->accepted.all;
       if (flight->provenance.is_bound) propose.bound += static_cast<std::uint32_t>(more.size());
       sent_at = std::max(sent_at, flight->sent_at);
+      moved_at = std::max(moved_at, flight->moved_at);
       // For large proposals, Peers records the time for each acceptor.
       if (!is_large) flight->asked_at = shared_.now;
     }
@@ -113,10 +116,16 @@ void Proposer::resend() {
     propose.listeners = listening_learners(*electorate);
     std::vector<NodeId> to = without_self(electorate->ids(electorate->all() & ~everywhere));
     std::erase_if(to, [&](NodeId acceptor) {
-      const bool waits = is_large && !peers_.is_drained(acceptor, sent_at);
+      const Timestamp left_at = moved_at ? peers_.written_by(acceptor, *moved_at) : sent_at;
+      const bool waits =
+          (is_large || moved_at.has_value()) && !peers_.is_drained(acceptor, left_at);
       add_once(waits ? withheld_from_ : served, acceptor);
       return waits;
     });
+    for (const NodeId acceptor : to) {
+      for (auto each = joined; each != flight; ++each)
+        each->repeated |= electorate->bit_of(acceptor);
+    }
     shared_.outbox.send(std::move(to), std::move(propose));
   }
   wants_echoes_ = !withheld_from_.empty();
@@ -136,6 +145,26 @@ void Proposer::on(NodeId from, Incarnation incarnation, const Echo& echo) {
     return heard_a_stray(from, incarnation);
   }
   count_echo(from, incarnation);
+}
+
+// The wait for a quorum begins when the oldest open proposal has left. Copies and later proposals
+// do not prolong it: a leader whose acceptors receive but never answer must resign (H15).
+void Proposer::on(const Transit& transit) {
+  if (!leads()) return;
+  if (transit.is_incoming) {
+    if (transit.cargo == Cargo::kPromise && lacks_promises_) waiting_since_ = shared_.now;
+    return;
+  }
+  if (transit.cargo != Cargo::kProposal) return;
+  bool is_oldest = true;
+  for (Flight& flight : flights_) {
+    if (flight.is_chosen) continue;
+    const AcceptorSet receiver = flight.electorate->bit_of(transit.node);
+    const bool moves = receiver != 0 && flight.run.end() > transit.round;
+    if (moves) flight.moved_at = shared_.now;
+    const bool is_copy = (flight.repeated & receiver) != 0;
+    if (std::exchange(is_oldest, false) && moves && !is_copy) waiting_since_ = shared_.now;
+  }
 }
 
 void Proposer::count_echo(NodeId from, Incarnation incarnation) {

@@ -90,7 +90,7 @@ void Replica::Implementation::on(From from, const Echo& echo) {
   if (peers_.on(from.first, echo, learner_.applied())) proposer_.on(from.first, from.second, echo);
   take(from, echo.report);
   if (recency_.admit(from.first, echo)) leadership_.on(from.first, from.second, echo.report);
-  if (echo.report.applied > learner_.applied()) {
+  if (echo.report.applied > learner_.applied() && !peers_.has_transit(from.first)) {
     fetcher_.echoed_by(from.first, Timestamp(static_cast<std::int64_t>(echo.sent_at)));
   }
   limit_rate();

@@ -131,6 +131,7 @@ class Replica::Implementation {
   void on(From from, const Beat& beat);
   void on(From from, const Echo& echo);
   void on(const PeerGone& gone);
+  void on(const Transit& transit);
   void on(const StepDown& step_down);
   void on(const Transfer& transfer) { succession_.begin(transfer.successor); }
   void on(From from, const TransferRequest& request);

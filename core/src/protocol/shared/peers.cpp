@@ -159,6 +159,36 @@ void Peers::note_large_send(NodeId node) {
   if (const auto row = rows_.find(node); row != rows_.end()) row->second.loaded_at = shared_.now;
 }
 
+void Peers::on(const Transit& transit) {
+  const auto known = rows_.find(transit.node);
+  if (known == rows_.end()) return;
+  std::erase_if(transits_, [&](const auto& each) { return !rows_.contains(each.first); });
+  Transits& last = transits_[transit.node];
+  last.any_at = shared_.now;
+  if (transit.cargo == (transit.is_incoming ? Cargo::kProposal : Cargo::kNote)) {
+    last.delegating_at = shared_.now;
+  }
+  // A beat may overtake the promise, and be echoed, before the next report.
+  if (!transit.is_incoming && transit.cargo == Cargo::kPromise) {
+    known->second.loaded_at = shared_.now.after(shared_.options.retransmit_after);
+  }
+}
+
+bool Peers::has_transit(NodeId node) const {
+  const auto last = transits_.find(node);
+  return last != transits_.end() && shared_.now.since(last->second.any_at) <= shared_.beat();
+}
+
+// The peer's write time grows while its disk works, so a copy waits for the end of that write.
+Timestamp Peers::written_by(NodeId node, Timestamp moved_at) const {
+  const auto known = rows_.find(node);
+  if (known == rows_.end() || !known->second.report.has_value()) return moved_at;
+  const Row& row = known->second;
+  const Duration write =
+      std::clamp(row.report->write_time, Duration::zero(), shared_.options.quorum_timeout);
+  return moved_at.after(2 * (shared_.options.retransmit_after + write) + row.round_trip);
+}
+
 bool Peers::is_large(std::uint64_t bytes) {
   return bytes > (16u << 10) || SYNOD_BUGGIFY("peers.small-counts-as-large");
 }
@@ -180,6 +210,10 @@ std::vector<PeerStatus> Peers::status(Timestamp now) const {
     const Row& row = known->second;
     peer.heard_ago = now.since(row.heard_at);
     if (row.reached_at.has_value()) peer.reached_ago = now.since(*row.reached_at);
+    if (const auto last = transits_.find(node);
+        last != transits_.end() && last->second.delegating_at) {
+      peer.transit_ago = now.since(*last->second.delegating_at);
+    }
     peer.applied = row.applied;
     peer.retained_from = row.retained_from;
     peer.is_unsure = is_relative(row.memory, electorates_.last_chosen(node));

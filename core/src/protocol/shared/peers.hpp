@@ -93,6 +93,11 @@ class Peers {
   // note_large_send(): all earlier messages have then arrived, or are lost.
   [[nodiscard]] bool is_drained(NodeId node, Timestamp sent_at = {}) const;
   void note_large_send(NodeId node);
+  void on(const Transit& transit);
+  // Whether beats and echoes may be overtaking other messages on that link.
+  [[nodiscard]] bool has_transit(NodeId node) const;
+  // When the peer has had time to receive and write a proposal that last moved at `moved_at`.
+  [[nodiscard]] Timestamp written_by(NodeId node, Timestamp moved_at) const;
   // Whether messages of so many bytes are subject to that rule.
   [[nodiscard]] static bool is_large(std::uint64_t bytes);
   // The round trip when the link is idle; zero if unknown.
@@ -100,6 +105,12 @@ class Peers {
   [[nodiscard]] std::vector<PeerStatus> status(Timestamp now) const;
 
  private:
+  // The last reports of large messages on the link with a peer.
+  struct Transits {
+    Timestamp any_at;
+    std::optional<Timestamp> delegating_at = {};  // As PeerStatus::transit_ago.
+  };
+
   // The voters among this node and the peers whose row `counts`.
   template <class Predicate>
   [[nodiscard]] AcceptorSet self_and(const Electorate& electorate, Predicate counts) const;
@@ -110,8 +121,9 @@ class Peers {
   std::map<NodeId, Row> rows_;
   std::uint64_t version_ = 0;
   std::optional<Timestamp> cleared_at_;
+  std::map<NodeId, Transits> transits_;
 
-  SYNOD_RECORDED(started_at_, rows_, version_, cleared_at_);
+  SYNOD_RECORDED(started_at_, rows_, version_, cleared_at_, transits_);
 };
 
 }  // namespace synod::protocol

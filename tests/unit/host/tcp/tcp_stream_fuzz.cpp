@@ -4,6 +4,7 @@
 
 #include "host/tcp/tcp_frames.hpp"
 #include "host/tcp/tcp_hello.hpp"
+#include "host/tcp/tcp_parts.hpp"
 #include "support/allocation_bound.hpp"
 #include "support/fuzz_input.hpp"
 
@@ -50,6 +51,17 @@ void add_frame(ByteReader& in, Bytes& stream) {
   ByteWriter(stream).raw(body);
 }
 
+// Sends the first `size` bytes of the stream as two parts.
+void cut_into_parts(std::size_t size, Bytes& stream) {
+  size = std::min(size, stream.size());
+  if (size < 2) return;
+  const std::size_t half = size / 2;
+  const PartHead first = encode_part_head(half);
+  const PartHead second = encode_part_head(size - half);
+  stream.insert(stream.begin() + static_cast<std::ptrdiff_t>(half), second.begin(), second.end());
+  stream.insert(stream.begin(), first.begin(), first.end());
+}
+
 void read_stream(std::span<const std::byte> rest, std::size_t read_max, const Limits& limits) {
   const AllocationBound bound(rest.size(), kWithVote);
   TcpFrames frames(limits, 64);
@@ -75,6 +87,9 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* input, std::size_t siz
   fuzz_hello(in);
   Bytes stream;
   for (int count = in.u8() % 4; count >= 0; --count) add_frame(in, stream);
+  damage(stream, in);
+  read_stream(stream, read_max, limits);
+  cut_into_parts(stream.size() - std::min<std::size_t>(in.u8(), stream.size()), stream);
   damage(stream, in);
   read_stream(stream, read_max, limits);
   return 0;

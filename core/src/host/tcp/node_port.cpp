@@ -1,0 +1,110 @@
+#include "host/tcp/node_port.hpp"
+
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include <absl/strings/ascii.h>
+
+#include "host/tcp/name_lookup.hpp"
+
+namespace synod::tcp_detail {
+namespace {
+
+std::string first_label(const std::string& name) {
+  return absl::AsciiStrToLower(name.substr(0, name.find('.')));
+}
+
+bool is_localhost(const std::string& name) {
+  const std::string lower = absl::AsciiStrToLower(name);
+  return first_label(name) == "localhost" || lower == "ip6-localhost" ||
+         lower.ends_with(".localhost");
+}
+
+bool is_name_of_this_machine(const std::string& name) {
+  std::array<char, 256> own = {};
+  return ::gethostname(own.data(), own.size() - 1) == 0 &&
+         first_label(own.data()) == first_label(name);
+}
+
+std::string leads_to_loopback(const std::string& name, const asio::ip::tcp::endpoint& endpoint) {
+  return '"' + name + "\" leads to the loopback address " + endpoint.address().to_string();
+}
+
+absl::Status naming_the_port(const std::string& address, const absl::Status& status) {
+  if (status.ok()) return status;
+  std::string why = with_advice(std::string(status.message()));
+  if (is_foreign_address(why)) {
+    why +=
+        ". No interface of this machine has that address. If the others reach the node through NAT "
+        "or a published port, set --listen (TcpOptions::listen), for example to 0.0.0.0" +
+        address.substr(address.rfind(':'));
+  }
+  return {status.code(), "Cannot listen at " + address + ": " + why + "."};
+}
+
+}  // namespace
+
+absl::Status NodePort::listen_exactly_at(const std::string& address) {
+  // The listener takes more forms than the peers can call.
+  return naming_the_port(address,
+                         parse_address(address).has_value()
+                             ? listener_.listen(address)
+                             : absl::InvalidArgumentError("it is not of the form HOST:PORT"));
+}
+
+absl::Status NodePort::listen_for_calls_to(const std::string& address, Duration patience) {
+  const std::optional<HostAndPort> where = parse_address(address);
+  const bool is_name = where.has_value() && !where->host.empty() &&
+                       !numeric_endpoint(*where).has_value() && !is_localhost(where->host);
+  if (!is_name) return listen_exactly_at(address);
+  return naming_the_port(address, listen_by_name(*where, patience));
+}
+
+absl::Status NodePort::listen_by_name(const HostAndPort& where, Duration patience) {
+  Endpoints found = NameLookup(where).take(patience).value_or(unanswered_lookup(where));
+  if (!found.ok()) return listen_everywhere(where.port, std::string(found.status().message()));
+  const auto is_loopback = [](const auto& endpoint) { return endpoint.address().is_loopback(); };
+  const bool is_local = std::ranges::all_of(*found, is_loopback);
+  if (is_local && is_name_of_this_machine(where.host)) {
+    return listen_everywhere(where.port, leads_to_loopback(where.host, found->front()));
+  }
+  if (!is_local) std::erase_if(*found, is_loopback);
+  absl::Status status = listen_at_one_of(*found);
+  if (status.ok() && is_local) loopback_name_ = where.host;
+  if (!is_foreign_address(std::string(status.message()))) return status;
+  return listen_everywhere(where.port, '"' + where.host + "\" leads to " +
+                                           found->front().address().to_string() +
+                                           ", which no interface of this machine has");
+}
+
+absl::Status NodePort::listen_at_one_of(const std::vector<asio::ip::tcp::endpoint>& endpoints) {
+  absl::Status status;
+  for (const asio::ip::tcp::endpoint& endpoint : endpoints) {
+    status = listener_.listen(text_of(endpoint));
+    if (!is_foreign_address(std::string(status.message()))) break;
+  }
+  return status;
+}
+
+// The socket for IPv6 takes calls over IPv4 too.
+absl::Status NodePort::listen_everywhere(const std::string& port, std::string why) {
+  absl::Status status = listener_.listen("[::]:" + port);
+  if (is_foreign_address(std::string(status.message()))) status = listener_.listen(":" + port);
+  if (status.ok()) why_wide_ = std::move(why);
+  return status;
+}
+
+absl::Status NodePort::widen() {
+  const asio::ip::tcp::endpoint narrow = listener_.endpoint();
+  const std::string port = std::to_string(narrow.port());
+  listener_.close();
+  const absl::Status status =
+      listen_everywhere(port, leads_to_loopback(std::exchange(loopback_name_, {}), narrow));
+  if (!status.ok()) listener_.listen(text_of(narrow)).IgnoreError();
+  return naming_the_port(":" + port, status);
+}
+
+}  // namespace synod::tcp_detail
