@@ -34,10 +34,13 @@ bool set_subject(X509* certificate, const std::string& title) {
   std::uint64_t serial = 0;
   if (RAND_bytes(reinterpret_cast<unsigned char*>(&serial), sizeof(serial)) != 1) return false;
   const std::string name = title + " " + std::to_string(serial);
-  return ASN1_INTEGER_set_uint64(X509_get_serialNumber(certificate), serial) == 1 &&
-         X509_NAME_add_entry_by_NID(
-             X509_get_subject_name(certificate), NID_commonName, MBSTRING_ASC,
-             reinterpret_cast<const unsigned char*>(name.c_str()), -1, -1, 0) == 1;
+  const std::unique_ptr<X509_NAME, decltype(&X509_NAME_free)> subject(X509_NAME_new(),
+                                                                      X509_NAME_free);
+  return subject && ASN1_INTEGER_set_uint64(X509_get_serialNumber(certificate), serial) == 1 &&
+         X509_NAME_add_entry_by_NID(subject.get(), NID_commonName, MBSTRING_ASC,
+                                    reinterpret_cast<const unsigned char*>(name.c_str()), -1, -1,
+                                    0) == 1 &&
+         X509_set_subject_name(certificate, subject.get()) == 1;
 }
 
 bool add_extensions(X509* certificate, X509* issuer, const Extensions& extensions) {
