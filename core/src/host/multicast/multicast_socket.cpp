@@ -44,17 +44,22 @@ asio::error_code join(UdpSocket& socket, const Group& group,
   namespace option = asio::ip::multicast;
   constexpr int kBufferBytes = 8 << 20;  // The system gives less if it has a lower limit.
   asio::error_code error;
-  const auto set = [&](const auto& value) { return !socket.set_option(value, error); };
+  const auto set = [&](const auto& value) {
+    if (!error) socket.set_option(value, error);
+  };
+  socket.open(asio::ip::udp::v4(), error);
+  set(UdpSocket::reuse_address(true));
+  set(UdpSocket::receive_buffer_size(kBufferBytes));
+  set(UdpSocket::send_buffer_size(kBufferBytes));
   // Bound to the group's address, the socket gets nothing for other groups with the same port.
-  const bool has_joined =
-      !socket.open(asio::ip::udp::v4(), error) && set(UdpSocket::reuse_address(true)) &&
-      set(UdpSocket::receive_buffer_size(kBufferBytes)) &&
-      set(UdpSocket::send_buffer_size(kBufferBytes)) && !socket.bind(endpoint_of(group), error) &&
-      set(option::join_group(asio::ip::address_v4(group.address), interface)) &&
-      set(option::outbound_interface(interface)) && set(option::enable_loopback(true)) &&
-      set(option::hops(interface.is_loopback() ? 0 : 1)) && !socket.non_blocking(true, error);
+  if (!error) socket.bind(endpoint_of(group), error);
+  set(option::join_group(asio::ip::address_v4(group.address), interface));
+  set(option::outbound_interface(interface));
+  set(option::enable_loopback(true));
+  set(option::hops(interface.is_loopback() ? 0 : 1));
+  if (!error) socket.non_blocking(true, error);
   asio::error_code ignored;
-  if (!has_joined) socket.close(ignored);
+  if (error) socket.close(ignored);
   return error;
 }
 

@@ -67,12 +67,12 @@ asio::error_code listen_at(const HostAndPort& where, Acceptor& acceptor) {
   asio::error_code error;
   const asio::ip::tcp::endpoint endpoint = own_endpoint(where, acceptor.get_executor(), error);
   // Without reuse_address, the previous process's connections would block the port for a minute.
-  const bool listens = !error && !acceptor.open(endpoint.protocol(), error) &&
-                       !acceptor.set_option(asio::socket_base::reuse_address(true), error) &&
-                       !acceptor.bind(endpoint, error) &&
-                       !acceptor.listen(asio::socket_base::max_listen_connections, error);
+  if (!error) acceptor.open(endpoint.protocol(), error);
+  if (!error) acceptor.set_option(asio::socket_base::reuse_address(true), error);
+  if (!error) acceptor.bind(endpoint, error);
+  if (!error) acceptor.listen(asio::socket_base::max_listen_connections, error);
   asio::error_code ignored;
-  if (!listens) acceptor.close(ignored);
+  if (error) acceptor.close(ignored);
   return error;
 }
 
