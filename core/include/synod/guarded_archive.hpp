@@ -31,6 +31,7 @@
 #include <span>
 #include <string>
 #include <type_traits>
+#include <typeindex>
 #include <utility>
 #include <vector>
 
@@ -113,6 +114,31 @@ class GuardedOutputArchive
   std::size_t depth_ = 0;
   StateVersion version_;
 };
+
+}  // namespace synod
+
+// cereal's own function adds each type to a table of the whole process, which it locks only if
+// every source of the program defines CEREAL_THREAD_SAFE. This one writes the same bytes. It only
+// reads the table, once for each type, because CEREAL_CLASS_VERSION may be in another source.
+template <>
+template <class T>
+inline std::uint32_t cereal::OutputArchive<synod::GuardedOutputArchive,
+                                           cereal::AllowEmptyClassElision>::registerClassVersion() {
+  static const std::size_t hash = std::type_index(typeid(T)).hash_code();
+  static const std::uint32_t version = [] {
+    using Table = cereal::detail::StaticObject<cereal::detail::Versions>;
+    [[maybe_unused]] const auto lock = Table::lock();
+    const auto& versions = Table::getInstance().mapping;
+    const auto found = versions.find(hash);
+    return found != versions.end() ? found->second : cereal::detail::Version<T>::version;
+  }();
+  if (itsVersionedTypes.insert(hash).second) {
+    process(cereal::make_nvp<synod::GuardedOutputArchive>("cereal_class_version", version));
+  }
+  return version;
+}
+
+namespace synod {
 
 // Reads what a GuardedOutputArchive wrote. Throws cereal::Exception for anything else.
 class GuardedInputArchive
