@@ -1,25 +1,12 @@
 #include "store/node/options.hpp"
 
-#include <unistd.h>
-
-#include <fstream>
-
 #include <absl/strings/str_split.h>
 
 #include "common/member_switches.hpp"
+#include "store/node/memory_limit.hpp"
 
 namespace store {
 namespace {
-
-// The machine's memory, or the container's if that is less.
-std::uint64_t available_memory() {
-  std::uint64_t bytes = sysconf(_SC_PHYS_PAGES) * sysconf(_SC_PAGESIZE);
-  for (const char* path :
-       {"/sys/fs/cgroup/memory.max", "/sys/fs/cgroup/memory/memory.limit_in_bytes"}) {
-    if (std::uint64_t limit = 0; std::ifstream(path) >> limit) bytes = std::min(bytes, limit);
-  }
-  return bytes;
-}
 
 void add_mebibytes(examples::CommandLine& line, const examples::Option& option,
                    std::uint64_t& bytes) {
