@@ -18,7 +18,8 @@ namespace synod {
 // the node's thread, as Runtime::post does. It takes queued operations in batches.
 //
 // Errors: ResourceExhausted for no space or no quota, NotFound, AlreadyExists, FailedPrecondition
-// if another process holds the directory, otherwise Unknown with errno's text.
+// if another process holds the directory, otherwise Unknown. The message has the file's path and
+// errno's text.
 //
 // A file's identity is its inode number and birth time (statx). Without a birth time the identity
 // is unknown, because file systems reuse inode numbers. FUSE and overlays may renumber inodes at

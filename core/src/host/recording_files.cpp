@@ -12,6 +12,7 @@
 #include <asio/post.hpp>
 #include <asio/prefer.hpp>
 
+#include "host/posix/blocked_signals.hpp"
 #include "protocol/recording/recorder.hpp"
 
 namespace synod {
@@ -88,11 +89,13 @@ void RecordingFiles::save(std::vector<Payload> parts, Done done) {
                 then = std::move(*kept)]() mutable { then(std::move(path)); });
   };
   try {
+    const posix::BlockedSignals blocked;
     writes_.push_back(std::async(
         std::launch::async, write, std::move(parts),
         Strand(asio::prefer(runtime_.strand(), asio::execution::outstanding_work.tracked))));
-  } catch (const std::system_error&) {
-    (*kept)(absl::UnavailableError("the process lacks a thread to save the recording"));
+  } catch (const std::system_error& thrown) {
+    (*kept)(absl::UnavailableError("the process lacks a thread to save the recording: " +
+                                   thrown.code().message()));
   }
 }
 

@@ -1,12 +1,15 @@
+#include <fcntl.h>
 #include <sched.h>
 #include <sys/mount.h>
 #include <sys/resource.h>
+#include <unistd.h>
 
 #include <synod/posix_file_system.hpp>
 
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <csignal>
 #include <functional>
 #include <optional>
 
@@ -78,6 +81,78 @@ TEST_F(PosixFileSystemTest, ALackOfDescriptorsMayPass) {
   ASSERT_EQ(setrlimit(RLIMIT_NOFILE, &usual), 0);
   EXPECT_EQ(refusal, absl::StatusCode::kResourceExhausted);
   EXPECT_TRUE(create("file", 10).ok());
+}
+
+TEST_F(PosixFileSystemTest, AnErrorNamesTheFileAndItsCause) {
+  ASSERT_TRUE(lock(*files_).ok());
+  ASSERT_TRUE(create("one", 1).ok());
+  EXPECT_EQ(create("one", 1).message(), "create " + path_ + "/one: File exists");
+  EXPECT_EQ(read("two").status().message(), "open " + path_ + "/two: No such file or directory");
+  EXPECT_EQ(wait([&](auto done) { files_->rename("two", "three", std::move(done)); }).message(),
+            "rename " + path_ + "/two to three: No such file or directory");
+  EXPECT_EQ(write("one", std::uint64_t{1} << 63, bytes_of("a")).message(),
+            "write " + path_ + "/one: Invalid argument");
+}
+
+TEST_F(PosixFileSystemTest, StaysInItsDirectoryIfTheProgramLeaves) {
+  const std::filesystem::path before = std::filesystem::current_path();
+  std::filesystem::current_path(directory_.path());
+  files_ = std::make_unique<PosixFileSystem>("relative", work_.poster());
+  EXPECT_TRUE(lock(*files_).ok());
+  std::filesystem::current_path(before);
+  ASSERT_TRUE(create("one", 1).ok());
+  EXPECT_EQ(list(), std::vector<std::string>{"one"});
+}
+
+// The descriptors of this process whose files are in `directory`.
+std::vector<int> descriptors_in(const std::string& directory) {
+  std::vector<int> numbers;
+  for (const auto& entry : std::filesystem::directory_iterator("/proc/self/fd")) {
+    std::error_code gone;
+    if (std::filesystem::read_symlink(entry, gone).string().starts_with(directory))
+      numbers.push_back(std::stoi(entry.path().filename()));
+  }
+  return numbers;
+}
+
+TEST_F(PosixFileSystemTest, FilesAreNoStandardStreamsAndCloseOnExec) {
+  const int input = ::dup(STDIN_FILENO);
+  ::close(STDIN_FILENO);
+  EXPECT_TRUE(lock(*files_).ok());
+  EXPECT_TRUE(create("one", 1).ok());
+  const std::vector<int> numbers = descriptors_in(std::filesystem::canonical(path_));
+  ::dup2(input, STDIN_FILENO);
+  ::close(input);
+  EXPECT_EQ(numbers.size(), 3u);
+  for (const int number : numbers) {
+    EXPECT_GT(number, STDERR_FILENO);
+    EXPECT_EQ(::fcntl(number, F_GETFD), FD_CLOEXEC);
+  }
+}
+
+TEST_F(PosixFileSystemTest, AChildDoesNotKeepTheLock) {
+  ASSERT_TRUE(lock(*files_).ok());
+  std::vector<int> copies;  // As fork() makes them.
+  for (const int number : descriptors_in(std::filesystem::canonical(path_)))
+    copies.push_back(::dup(number));
+  files_ = std::make_unique<PosixFileSystem>(path_, work_.poster());
+  EXPECT_EQ(lock(*files_), absl::OkStatus());
+  EXPECT_EQ(copies.size(), 2u);
+  for (const int copy : copies) ::close(copy);
+}
+
+TEST_F(PosixFileSystemTest, ItsThreadLeavesSignalsToTheProgram) {
+  sigset_t of_thread = {};
+  PosixFileSystem files(path_, [&](absl::AnyInvocable<void()> work) {
+    ::pthread_sigmask(SIG_BLOCK, nullptr, &of_thread);
+    work_.post(std::move(work));
+  });
+  ASSERT_TRUE(lock(files).ok());
+  sigset_t own = {};
+  ::pthread_sigmask(SIG_BLOCK, nullptr, &own);
+  EXPECT_EQ(::sigismember(&of_thread, SIGTERM), 1);
+  EXPECT_EQ(::sigismember(&of_thread, SIGSEGV), 0);
+  EXPECT_EQ(::sigismember(&own, SIGTERM), 0);
 }
 
 TEST_F(PosixFileSystemTest, CreatesWritesReadsRenamesRemoves) {

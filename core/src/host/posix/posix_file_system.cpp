@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "host/posix/blocked_signals.hpp"
 #include "host/posix/posix_operations.hpp"
 #include "host/posix/side_thread.hpp"
 
@@ -20,7 +21,10 @@ class PosixFileSystem::Implementation {
   using Operation = absl::AnyInvocable<Completion(posix::Directory&)>;
 
   Implementation(std::string directory, Post post)
-      : directory_(std::move(directory)), post_(std::move(post)), thread_([this] { run(); }) {}
+      : directory_(std::move(directory)), post_(std::move(post)) {
+    const posix::BlockedSignals blocked;
+    thread_ = std::thread([this] { run(); });
+  }
 
   ~Implementation() {
     side_.reset();
@@ -60,17 +64,17 @@ class PosixFileSystem::Implementation {
   // `done` stays on the node's thread, because the read may outlive all else.
   void read_uncached(const std::string& name, std::uint64_t offset, std::uint64_t size,
                      ReadDone done) {
-    auto read = [this, name, offset, size,
+    auto read = [this, path = directory_.path_of(name), offset, size,
                  done = std::move(done)](absl::StatusOr<posix::Descriptor> file) mutable {
       if (!file.ok()) return done(file.status());
-      auto job = [this, name, offset, size,
+      auto job = [this, path, offset, size,
                   file = *std::move(file)]() -> posix::SideThread::Report {
-        return [this, bytes = posix::read_uncached(file, name, offset, size)]() mutable {
+        return [this, bytes = posix::read_uncached(file, path, offset, size)]() mutable {
           report_read(std::move(bytes));
         };
       };
       if (side_->add(std::move(job))) return readers_.push_back(std::move(done));
-      done(absl::ResourceExhaustedError("read " + name + ": no thread can be started"));
+      done(absl::ResourceExhaustedError("read " + path + ": no thread can be started"));
     };
     run_on_disk(std::move(read),
                 [name](posix::Directory& directory) { return directory.open_apart(name); });
@@ -118,8 +122,8 @@ class PosixFileSystem::Implementation {
     return !taken.empty();
   }
 
-  posix::Directory directory_;               // Used by the thread alone.
-  Post post_;                                // Likewise.
+  posix::Directory directory_;               // Used by the thread alone, except path_of().
+  Post post_;                                // Used by the thread alone.
   std::optional<std::uint64_t> space_left_;  // On the node's thread, like the next one.
   int looks_ = 0;                            // Measurements under way.
   std::mutex mutex_;
@@ -129,7 +133,7 @@ class PosixFileSystem::Implementation {
   std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);
   std::deque<ReadDone> readers_;  // On the node's thread: of the reads that `side_` has.
   std::optional<posix::SideThread> side_{std::in_place};
-  std::thread thread_;  // Last, so that it starts after the other members exist.
+  std::thread thread_;
 };
 
 PosixFileSystem::PosixFileSystem(std::string directory, Post post)

@@ -1,5 +1,6 @@
 #include "host/posix/posix_operations.hpp"
 
+#include <dirent.h>
 #include <fcntl.h>
 #include <linux/magic.h>
 #include <sys/file.h>
@@ -50,43 +51,54 @@ bool is_deleted(int file) {
   return ::fstat(file, &old_status) == 0 && old_status.st_nlink == 0;
 }
 
-absl::Status write_all(int file, const std::string& name, std::uint64_t offset,
-                       std::span<const std::byte> bytes) {
+// Opens a file that no other program inherits. It avoids the numbers of the standard streams: if
+// the program has closed one of these, what it prints would otherwise end up in the journal.
+int open_at(int directory, const char* name, int flags) {
+  const int number = retried([&] { return ::openat(directory, name, flags | O_CLOEXEC, 0644); });
+  if (number < 0 || number > STDERR_FILENO) return number;
+  const int higher = ::fcntl(number, F_DUPFD_CLOEXEC, STDERR_FILENO + 1);
+  const int code = errno;
+  ::close(number);
+  errno = code;
+  return higher;
+}
+
+// Sets errno if it fails.
+bool write_all(int file, std::uint64_t offset, std::span<const std::byte> bytes) {
   // Linux caches a large write in large pages, which slows every later sync of a part of them.
   constexpr std::size_t kWriteBytesMax = 128u << 10;
   while (!bytes.empty()) {
     const std::size_t size = std::min(bytes.size(), kWriteBytesMax);
     const ssize_t written =
         retried([&] { return ::pwrite(file, bytes.data(), size, static_cast<off_t>(offset)); });
-    if (written < 0) return failure("write " + name, errno);
-    if (written == 0) return absl::UnknownError("write " + name + ": nothing was written");
+    if (written == 0) errno = EIO;
+    if (written <= 0) return false;
     offset += static_cast<std::uint64_t>(written);
     bytes = bytes.subspan(static_cast<std::size_t>(written));
   }
-  return absl::OkStatus();
+  return true;
 }
 
-// Allocates zeroed space. Writes zeros if the file system lacks fallocate().
-absl::Status reserve(int file, const std::string& name, std::uint64_t size) {
-  if (size == 0) return absl::OkStatus();
-  if (retried([&] { return ::fallocate(file, 0, 0, static_cast<off_t>(size)); }) == 0) {
-    return absl::OkStatus();
-  }
-  if (errno != EOPNOTSUPP) return failure("reserve " + name, errno);
+// Allocates zeroed space. Writes zeros if the file system lacks fallocate(). Sets errno if it
+// fails.
+bool reserve(int file, std::uint64_t size) {
+  if (size == 0) return true;
+  if (retried([&] { return ::fallocate(file, 0, 0, static_cast<off_t>(size)); }) == 0) return true;
+  if (errno != EOPNOTSUPP) return false;
   const Bytes zeros(std::min<std::uint64_t>(size, 1u << 20));
   for (std::uint64_t at = 0; at < size; at += zeros.size()) {
     const std::size_t part = std::min<std::uint64_t>(zeros.size(), size - at);
-    const auto status = write_all(file, name, at, std::span(zeros).first(part));
-    if (!status.ok()) return status;
+    if (!write_all(file, at, std::span(zeros).first(part))) return false;
   }
-  return absl::OkStatus();
+  return true;
 }
 
 // File systems whose inode numbers belong to a mount, and not always to the file.
 bool numbers_may_change(int file) {
   struct statfs status = {};
   if (retried([&] { return ::fstatfs(file, &status); }) != 0) return true;
-  return status.f_type == FUSE_SUPER_MAGIC || status.f_type == OVERLAYFS_SUPER_MAGIC;
+  constexpr int kFuseMagic = 0x65735546;  // The headers of Linux have it only since 5.17.
+  return status.f_type == kFuseMagic || status.f_type == OVERLAYFS_SUPER_MAGIC;
 }
 
 // Before Linux 6.1.149, a sync on btrfs logs the inode without setting its birth time. After a
@@ -133,10 +145,26 @@ static absl::Status create_durably(const std::filesystem::path& path) {
   return absl::OkStatus();
 }
 
+// A lock lasts while any copy of its descriptor is open, and a child has copies until it calls
+// exec. So the next node could not start.
+Directory::~Directory() {
+  if (locker_ != ::getpid()) return;
+  ::flock(directory_.number(), LOCK_UN);
+  if (lock_.is_open()) ::flock(lock_.number(), LOCK_UN);
+}
+
+std::string Directory::path_of(const std::string& name) const {
+  return path_ + (path_.ends_with('/') ? "" : "/") + name;
+}
+
+absl::Status Directory::failure_at(const char* action, const std::string& name) const {
+  const int code = errno;
+  return failure(action + (" " + path_of(name)), code);
+}
+
 absl::Status Directory::open() {
   if (directory_.is_open()) return absl::OkStatus();
-  const int number =
-      retried([&] { return ::open(path_.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC); });
+  const int number = open_at(AT_FDCWD, path_.c_str(), O_RDONLY | O_DIRECTORY);
   if (number < 0) return failure("open " + path_, errno);
   directory_ = Descriptor(number);
   return absl::OkStatus();
@@ -161,9 +189,9 @@ absl::Status Directory::lock() {
   if (retried([&] { return ::flock(directory, LOCK_EX | LOCK_NB); }) != 0 && errno == EWOULDBLOCK) {
     return in_use();
   }
-  const int number = retried(
-      [&] { return ::openat(directory_.number(), kLockName, O_RDWR | O_CREAT | O_CLOEXEC, 0644); });
-  if (number < 0) return failure("open " + path_ + "/" + kLockName, errno);
+  locker_ = ::getpid();
+  const int number = open_at(directory, kLockName, O_RDWR | O_CREAT);
+  if (number < 0) return failure_at("open", kLockName);
   Descriptor file(number);
   if (retried([&] { return ::flock(number, LOCK_EX | LOCK_NB); }) != 0) {
     return errno == EWOULDBLOCK ? in_use() : failure("lock " + path_, errno);
@@ -172,16 +200,30 @@ absl::Status Directory::lock() {
   return sync_names();
 }
 
+// Goes by the descriptor, not by the path: the program may have changed its working directory.
 absl::StatusOr<std::vector<std::string>> Directory::list() {
   if (absl::Status status = open(); !status.ok()) return status;
-  std::vector<std::string> names;
-  std::error_code error;
-  for (std::filesystem::directory_iterator entry(path_, error), end; !error && entry != end;
-       entry.increment(error)) {
-    const std::string name = entry->path().filename().string();
-    if (name != kLockName && entry->is_regular_file(error)) names.push_back(name);
+  if (is_deleted(directory_.number())) return failure("list " + path_, ENOENT);
+  const int number = open_at(directory_.number(), ".", O_RDONLY | O_DIRECTORY);
+  if (number < 0) return failure("list " + path_, errno);
+  const auto close = [](DIR* opened) { ::closedir(opened); };
+  const std::unique_ptr<DIR, decltype(close)> entries(::fdopendir(number), close);
+  if (entries == nullptr) {
+    const Descriptor unused(number);
+    return failure("list " + path_, errno);
   }
-  if (error) return failure("list " + path_, error.value());
+  std::vector<std::string> names;
+  for (errno = 0; const dirent* const entry = ::readdir(entries.get()); errno = 0) {
+    const std::string name = entry->d_name;
+    struct stat status = {};
+    const bool is_unclear = entry->d_type == DT_LNK || entry->d_type == DT_UNKNOWN;
+    // A file that the disk cannot describe must not count as missing.
+    if (is_unclear && ::fstatat(number, name.c_str(), &status, 0) != 0 && errno == EIO)
+      return failure_at("examine", name);
+    if (name != kLockName && (entry->d_type == DT_REG || S_ISREG(status.st_mode)))
+      names.push_back(name);
+  }
+  if (errno != 0) return failure("list " + path_, errno);
   std::ranges::sort(names);
   return names;
 }
@@ -195,9 +237,9 @@ absl::StatusOr<int> Directory::open_file(const std::string& name, Access access)
   if (found != files_.end() && (access == Access::kRead || found->second.access == access)) {
     return found->second.descriptor.number();
   }
-  const int flags = (access == Access::kRead ? O_RDONLY : O_RDWR) | O_CLOEXEC;
-  const int number = retried([&] { return ::openat(directory_.number(), name.c_str(), flags); });
-  if (number < 0) return failure("open " + name, errno);
+  const int flags = access == Access::kRead ? O_RDONLY : O_RDWR;
+  const int number = open_at(directory_.number(), name.c_str(), flags);
+  if (number < 0) return failure_at("open", name);
   if (files_.size() >= kOpenMax) files_.clear();
   files_[name] = {Descriptor(number), access};
   return number;
@@ -208,8 +250,9 @@ absl::StatusOr<Bytes> Directory::read(const std::string& name, std::uint64_t off
   absl::StatusOr<int> file = open_file(name, Access::kRead);
   if (!file.ok()) return file.status();
   struct stat status = {};
-  if (::fstat(*file, &status) != 0) return failure("read " + name, errno);
-  if (status.st_nlink == 0) return absl::DataLossError(name + " was deleted while the node ran");
+  if (::fstat(*file, &status) != 0) return failure_at("read", name);
+  if (status.st_nlink == 0)
+    return absl::DataLossError(path_of(name) + " was deleted while the node ran");
   const auto end = static_cast<std::uint64_t>(status.st_size);
   Bytes content(std::min(size, end - std::min(offset, end)));
   std::size_t at = 0;
@@ -218,8 +261,8 @@ absl::StatusOr<Bytes> Directory::read(const std::string& name, std::uint64_t off
       return ::pread(*file, content.data() + at, content.size() - at,
                      static_cast<off_t>(offset + at));
     });
-    if (got < 0) return failure("read " + name, errno);
-    if (got == 0) return absl::UnknownError("read " + name + ": it became shorter");
+    if (got < 0) return failure_at("read", name);
+    if (got == 0) return absl::UnknownError("read " + path_of(name) + ": it became shorter");
     at += static_cast<std::size_t>(got);
   }
   return content;
@@ -227,18 +270,17 @@ absl::StatusOr<Bytes> Directory::read(const std::string& name, std::uint64_t off
 
 absl::StatusOr<Descriptor> Directory::open_apart(const std::string& name) {
   if (absl::Status status = open(); !status.ok()) return status;
-  const int number =
-      retried([&] { return ::openat(directory_.number(), name.c_str(), O_RDONLY | O_CLOEXEC); });
-  if (number < 0) return failure("open " + name, errno);
+  const int number = open_at(directory_.number(), name.c_str(), O_RDONLY);
+  if (number < 0) return failure_at("open", name);
   return Descriptor(number);
 }
 
-absl::StatusOr<Bytes> read_uncached(const Descriptor& file, const std::string& name,
+absl::StatusOr<Bytes> read_uncached(const Descriptor& file, const std::string& path,
                                     std::uint64_t offset, std::uint64_t size) {
   constexpr std::uint64_t kBlock = 4096;  // O_DIRECT reads whole blocks into aligned memory.
   const int number = file.number();
   const off_t length = ::lseek(number, 0, SEEK_END);
-  if (length < 0) return failure("read " + name, errno);
+  if (length < 0) return failure("read " + path, errno);
   const auto end = static_cast<std::uint64_t>(length);
   size = std::min(size, end - std::min(offset, end));
   if (size == 0) return Bytes();
@@ -264,7 +306,7 @@ absl::StatusOr<Bytes> read_uncached(const Descriptor& file, const std::string& n
       got += static_cast<std::size_t>(more);
     } else if (errno != EINVAL || !std::exchange(is_direct, false) ||
                ::fcntl(number, F_SETFL, 0) != 0) {
-      return failure("read " + name, errno);
+      return failure("read " + path, errno);
     }
   }
   return Bytes(blocks + std::min<std::uint64_t>(skipped, got),
@@ -273,15 +315,13 @@ absl::StatusOr<Bytes> read_uncached(const Descriptor& file, const std::string& n
 
 absl::Status Directory::create(const std::string& name, std::uint64_t size) {
   if (absl::Status status = open(); !status.ok()) return status;
-  const int number = retried([&] {
-    return ::openat(directory_.number(), name.c_str(), O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0644);
-  });
-  if (number < 0) return failure("create " + name, errno);
+  const int number = open_at(directory_.number(), name.c_str(), O_RDWR | O_CREAT | O_EXCL);
+  if (number < 0) return failure_at("create", name);
   Descriptor file(number);
-  absl::Status status = reserve(number, name, size);
+  absl::Status status = reserve(number, size) ? absl::OkStatus() : failure_at("reserve", name);
   // Sync the size and the allocation now, so that a later fdatasync writes only data.
   if (status.ok() && retried([&] { return ::fsync(number); }) != 0) {
-    status = failure("sync " + name, errno);
+    status = failure_at("sync", name);
   }
   if (!status.ok()) {
     ::unlinkat(directory_.number(), name.c_str(), 0);
@@ -295,14 +335,14 @@ absl::Status Directory::write(const std::string& name, std::uint64_t offset,
                               std::span<const std::byte> bytes, bool sync) {
   absl::StatusOr<int> file = open_file(name, Access::kWrite);
   if (!file.ok()) return file.status();
-  if (absl::Status status = write_all(*file, name, offset, bytes); !status.ok()) return status;
+  if (!write_all(*file, offset, bytes)) return failure_at("write", name);
   if (!sync) return absl::OkStatus();
   // Never retry a failed sync: the kernel marks the pages clean, so a later success proves nothing
   // (H11). An interrupted sync has not failed.
-  if (retried([&] { return ::fdatasync(*file); }) != 0) return failure("sync " + name, errno);
+  if (retried([&] { return ::fdatasync(*file); }) != 0) return failure_at("sync", name);
   // Data in a deleted file disappears when the process exits.
   if (!is_deleted(*file)) return absl::OkStatus();
-  return absl::DataLossError(name + " was deleted while the node ran");
+  return absl::DataLossError(path_of(name) + " was deleted while the node ran");
 }
 
 absl::Status Directory::shrink(const std::string& name, std::uint64_t size) {
@@ -311,7 +351,7 @@ absl::Status Directory::shrink(const std::string& name, std::uint64_t size) {
   if (retried([&] { return ::ftruncate(*file, static_cast<off_t>(size)); }) == 0) {
     return absl::OkStatus();
   }
-  return failure("shrink " + name, errno);
+  return failure_at("shrink", name);
 }
 
 absl::Status Directory::rename(const std::string& from, const std::string& to) {
@@ -320,15 +360,14 @@ absl::Status Directory::rename(const std::string& from, const std::string& to) {
   files_.erase(to);
   const int here = directory_.number();
   if (::renameat(here, from.c_str(), here, to.c_str()) != 0)
-    return failure("rename " + from, errno);
+    return failure_at("rename", from + " to " + to);
   return sync_names();
 }
 
 absl::Status Directory::remove(const std::string& name) {
   if (absl::Status status = open(); !status.ok()) return status;
   files_.erase(name);
-  if (::unlinkat(directory_.number(), name.c_str(), 0) != 0)
-    return failure("remove " + name, errno);
+  if (::unlinkat(directory_.number(), name.c_str(), 0) != 0) return failure_at("remove", name);
   return sync_names();
 }
 
@@ -340,7 +379,7 @@ absl::StatusOr<FileIdentity> Directory::identify(const std::string& name) {
   if (retried([&] { return ::statx(*file, "", AT_EMPTY_PATH, kWanted, &status); }) != 0) {
     // Sandboxes that do not know the call forbid it.
     if (errno == ENOSYS || errno == EPERM) return FileIdentity{};
-    return failure("identify " + name, errno);
+    return failure_at("identify", name);
   }
   if ((status.stx_mask & STATX_BTIME) == 0) return FileIdentity{};
   constexpr std::uint64_t kNanoseconds = 1'000'000'000;

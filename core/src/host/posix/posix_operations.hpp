@@ -1,6 +1,8 @@
 // Blocking disk operations on one directory.
 #pragma once
 
+#include <sys/types.h>
+
 #include <cstdint>
 #include <map>
 #include <span>
@@ -32,7 +34,7 @@ class Descriptor {
 };
 
 // Reads from the disk, past the page cache if the file system allows it. Safe on any thread.
-absl::StatusOr<Bytes> read_uncached(const Descriptor& file, const std::string& name,
+absl::StatusOr<Bytes> read_uncached(const Descriptor& file, const std::string& path,
                                     std::uint64_t offset, std::uint64_t size);
 
 // Whether a file whose inode last changed in the second `changed` cannot have this birth time.
@@ -43,6 +45,10 @@ absl::StatusOr<Bytes> read_uncached(const Descriptor& file, const std::string& n
 class Directory {
  public:
   explicit Directory(std::string path) : path_(std::move(path)) {}
+  ~Directory();
+
+  // For messages. Safe on any thread.
+  [[nodiscard]] std::string path_of(const std::string& name) const;
 
   absl::Status lock();
   absl::StatusOr<std::vector<std::string>> list();
@@ -65,13 +71,16 @@ class Directory {
     Access access = Access::kWrite;
   };
 
+  // Reads errno.
+  [[nodiscard]] absl::Status failure_at(const char* action, const std::string& name) const;
   absl::Status sync_names();
   absl::Status open();
   absl::StatusOr<int> open_file(const std::string& name, Access access);
 
-  std::string path_;
+  const std::string path_;
   Descriptor directory_;
   Descriptor lock_;
+  pid_t locker_ = 0;  // The process that took the lock.
   std::map<std::string, OpenFile> files_;
 };
 

@@ -6,6 +6,8 @@
 #include <system_error>
 #include <utility>
 
+#include "host/posix/blocked_signals.hpp"
+
 namespace synod::posix {
 
 struct SideThread::Shared {
@@ -30,7 +32,10 @@ SideThread::~SideThread() {
 
 bool SideThread::add(Job job) {
   try {
-    if (!thread_.joinable()) thread_ = std::thread(run, shared_);
+    if (!thread_.joinable()) {
+      const BlockedSignals blocked;
+      thread_ = std::thread(run, shared_);
+    }
   } catch (const std::system_error&) {
     return false;
   }
