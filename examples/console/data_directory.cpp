@@ -4,6 +4,8 @@
 #include <sys/file.h>
 #include <unistd.h>
 
+#include <cerrno>
+#include <cstring>
 #include <fstream>
 #include <random>
 #include <string>
@@ -21,8 +23,10 @@ namespace fs = std::filesystem;
 void make_durable(const fs::path& path) {
   const int file = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
   const bool is_synced = file >= 0 && ::fsync(file) == 0;
+  const std::string why = std::strerror(errno);
   if (file >= 0) ::close(file);
-  if (!is_synced) throw CannotRun("cannot sync " + path.string() + ": check its disk");
+  if (!is_synced)
+    throw CannotRun("cannot sync " + path.string() + " (" + why + "): check its disk");
 }
 
 void put_in_place(const fs::path& draft, const fs::path& path) {
@@ -78,11 +82,14 @@ void DataDirectory::begin_next_instance() {
 }
 
 void DataDirectory::lock() {
-  std::error_code ignored;  // Then it cannot be opened either.
-  fs::create_directories(path_, ignored);
+  std::error_code error;  // Then it cannot be opened either.
+  fs::create_directories(path_, error);
   lock_ = ::open(path_.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-  if (lock_ < 0) throw CannotRun("cannot open " + path_.string() + ". Use another --data-dir");
-  if (::flock(lock_, LOCK_EX | LOCK_NB) == 0) return;
+  if (lock_ >= 0 && ::flock(lock_, LOCK_EX | LOCK_NB) == 0) return;
+  if (lock_ < 0 || errno != EWOULDBLOCK) {
+    const std::string why = error ? error.message() : std::strerror(errno);
+    throw CannotRun("cannot open " + path_.string() + " (" + why + "). Use another --data-dir");
+  }
   throw CannotRun("another console uses " + path_.string() + ". End it, or use another --data-dir");
 }
 
@@ -102,7 +109,10 @@ void DataDirectory::read_summary() {
   std::string label;
   std::uint64_t servers = 0;
   std::uint32_t checksum = 0;
-  if (!(std::ifstream(file) >> label >> servers >> label >> instance_ >> label >> checksum) ||
+  std::ifstream summary(file);
+  if (!summary && errno != ENOENT)
+    throw CannotRun("cannot read " + file.string() + ": " + std::strerror(errno));
+  if (!(summary >> label >> servers >> label >> instance_ >> label >> checksum) ||
       checksum != checksum_of(servers, instance_)) {
     throw CannotRun(file.string() + " is missing or damaged. Use another --data-dir");
   }
@@ -115,7 +125,8 @@ void DataDirectory::write_summary(const fs::path& folder) const {
   const fs::path draft = folder / "cluster.new";
   if (!(std::ofstream(draft) << "servers " << servers_ << " instance " << instance_ << " checksum "
                              << checksum_of(servers_, instance_) << std::endl)) {
-    throw CannotRun("cannot write " + draft.string() + ": check its disk");
+    throw CannotRun("cannot write " + draft.string() + " (" + std::strerror(errno) +
+                    "): check its disk");
   }
   put_in_place(draft, folder / "cluster");
 }

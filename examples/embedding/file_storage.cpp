@@ -40,7 +40,9 @@ bool sync_directory(const std::string& path) {
 
 absl::StatusOr<std::unique_ptr<synod::Storage>> FileStorage::open(synod::Runtime& runtime,
                                                                   const std::string& directory) {
-  mkdir(directory.c_str(), 0700);  // It may be there from an earlier start.
+  // It may be there from an earlier start.
+  if (mkdir(directory.c_str(), 0700) != 0 && errno != EEXIST)
+    return system_failure("create " + directory);
   const int opened = ::open(directory.c_str(), O_DIRECTORY | O_CLOEXEC);
   if (opened < 0) return system_failure("open " + directory);
   std::unique_ptr<synod::Storage> storage(new FileStorage(runtime, directory + "/memory", opened));

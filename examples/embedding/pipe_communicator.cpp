@@ -5,6 +5,8 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <cerrno>
+#include <cstring>
 
 #include <synod/wire.hpp>
 
@@ -14,6 +16,7 @@ namespace {
 // With O_RDWR a pipe never blocks, ends, or raises SIGPIPE because its other end is closed.
 int open_pipe(const std::string& path) {
   struct stat file;
+  errno = EEXIST;  // If it is another kind of file.
   if (stat(path.c_str(), &file) != 0 || !S_ISFIFO(file.st_mode)) return -1;
   return ::open(path.c_str(), O_RDWR | O_NONBLOCK | O_CLOEXEC);
 }
@@ -30,9 +33,11 @@ void write_to(const std::string& path, const synod::Bytes& packet) {
 
 absl::StatusOr<std::unique_ptr<synod::Communicator>> PipeCommunicator::open(
     const synod::Strand& strand, const std::string& path) {
-  mkfifo(path.c_str(), 0600);  // It may be there from an earlier start.
-  const int pipe = open_pipe(path);
-  if (pipe < 0) return absl::UnavailableError("cannot open " + path + " as a named pipe");
+  // It may be there from an earlier start.
+  const int pipe = mkfifo(path.c_str(), 0600) == 0 || errno == EEXIST ? open_pipe(path) : -1;
+  if (pipe < 0)
+    return absl::UnavailableError("cannot open " + path +
+                                  " as a named pipe: " + std::strerror(errno));
   fcntl(pipe, F_SETPIPE_SZ, static_cast<int>(sizeof(buffer_)));
   return std::unique_ptr<synod::Communicator>(new PipeCommunicator(strand, path, pipe));
 }

@@ -41,7 +41,9 @@ class Feed {
 
   int run() {
     if (!options_.acks_file.empty()) acks_.open(options_.acks_file, std::ios::binary);
-    if (acks_.fail()) life_.finish(examples::kCannotStart, "cannot write " + options_.acks_file);
+    if (acks_.fail())
+      life_.finish(examples::kCannotStart,
+                   "cannot write " + options_.acks_file + ": " + std::strerror(errno));
     if (const absl::Status started = client_.start(); !started.ok()) {
       life_.finish(examples::kCannotStart, std::string(started.message()));
     }
@@ -122,7 +124,8 @@ class Feed {
   void record(std::string_view lines) {
     progress_at_ = Clock::now();
     if (acks_.is_open() && !(acks_ << lines << std::flush)) {
-      life_.finish(examples::kFailed, "cannot write " + options_.acks_file);
+      life_.finish(examples::kFailed,
+                   "cannot write " + options_.acks_file + ": " + std::strerror(errno));
     }
     feed();
   }

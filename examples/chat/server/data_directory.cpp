@@ -29,6 +29,7 @@ absl::Status lock_directory(const fs::path& directory) {
   const int file = ::open((directory / "owner").c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0644);
   if (file < 0) return cannot_use(directory, std::strerror(errno));
   if (::flock(file, LOCK_EX | LOCK_NB) == 0) return absl::OkStatus();
+  if (errno != EWOULDBLOCK) return cannot_use(directory, std::strerror(errno));
   return cannot_use(directory, "a server is running on it, so give this one another --data-dir");
 }
 
@@ -41,7 +42,8 @@ std::string owner_of(const fs::path& directory) {
 
 absl::Status set_owner(const fs::path& directory, const std::string& owner) {
   std::ofstream file(directory / "owner");
-  return file << owner << std::endl ? absl::OkStatus() : cannot_use(directory, "a write failed");
+  return file << owner << std::endl ? absl::OkStatus()
+                                    : cannot_use(directory, std::strerror(errno));
 }
 
 }  // namespace
