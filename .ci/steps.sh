@@ -7,12 +7,12 @@ jobs=${SYNOD_JOBS:-$(nproc)}
 repeats='^integration\.(.*\.Long|refused|run_script_test)'
 
 # Steps that often wait come early, while there is still something to compile beside them.
-all_steps=(format lint tests slow released subsets asan tsan programs release bench packaging headers
+all_steps=(format lint syntax tests slow released boost subsets asan tsan programs release bench packaging headers
   fuzz mutants seeds)
 # The builds that each step needs.
 declare -A needs=([tests]=dev [slow]=dev [released]=dev [subsets]=dev [asan]=asan [tsan]=tsan
   [programs]=programs [release]=release [bench]=release [packaging]=release [headers]=headers [fuzz]=asan
-  [mutants]=asan [seeds]='dev asan' [neighbour]=dev [long]='dev fuzz')
+  [mutants]=asan [seeds]='dev asan' [boost]=dev [aarch64]=dev [neighbour]=dev [long]='dev fuzz')
 
 # --- The builds: each has a folder of its own ------------------------------------------------------
 
@@ -133,6 +133,21 @@ step_subsets() {
 }
 
 step_packaging() { ./tests/packaging/run; }
+
+# The newest g++, Asio, Abseil and OpenSSL accept the sources of a node and a client. Skipped without micromamba.
+step_syntax() { tests/toolchains/run syntax; }
+
+# They build it through FetchContent, and the quick tests pass. Only on request.
+step_newest() { tests/toolchains/run newest; }
+
+# The unit tests and some seeds on another processor, under qemu-user. Only on request.
+step_aarch64() { build dev synod-simulate && tests/toolchains/run aarch64 build/dev/bin/synod-simulate; }
+
+# A program on Boost.Asio embeds a node.
+step_boost() {
+  build dev synod-boost-counter &&
+    python3 -B tests/toolchains/boost_test.py build/dev/examples/boost_asio/synod-boost-counter
+}
 
 # The Conan recipe and the vcpkg port. Only on request: it needs both tools in PATH, and VCPKG_ROOT.
 step_ports() { ./tests/packaging/ports; }

@@ -10,9 +10,9 @@ SYNOD_TEST_PACKAGES=(libgtest-dev libgmock-dev python3 mold spin chromium openss
 SYNOD_STORE_PACKAGES=(redis-tools python3-redis libhiredis-dev)
 command -v npm >/dev/null || SYNOD_STORE_PACKAGES+=(npm)
 # What .ci/run needs besides: the second compiler, its run-time libraries, the benchmarks, the formatter,
-# the linters, and the tools for packages. The sanitizers get the names of functions from llvm-16.
+# the linters, Boost, and the tools for packages. The sanitizers get the names of functions from llvm-16.
 SYNOD_CI_PACKAGES=(clang-16 libclang-rt-16-dev llvm-16 libbenchmark-dev valgrind clang-format-14 dpkg-dev file pkgconf
-  git clang-tidy-16 flake8 mypy shellcheck doxygen
+  git clang-tidy-16 flake8 mypy shellcheck doxygen libboost-dev
   "${SYNOD_STORE_PACKAGES[@]}")
 
 # synod_install_packages PACKAGE…: installs those that are missing, and says which. Needs root or

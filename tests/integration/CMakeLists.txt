@@ -2,7 +2,7 @@
 if(TARGET synod::delegation)
   synod_add_test(node_test LABEL integration
                  SOURCES admin_port_test.cpp client_test.cpp node_test.cpp node_copies_test.cpp
-                         node_coroutine_test.cpp node_life_test.cpp node_members_test.cpp
+                         node_cancel_test.cpp node_coroutine_test.cpp node_life_test.cpp node_members_test.cpp
                  DEPENDS synod::client synod::delegation synod::recommended)
   if(TARGET synod::leases AND TARGET synod::membership AND TARGET synod::window)
     target_sources(node_test PRIVATE node_components_test.cpp)

@@ -6,6 +6,7 @@
 #include <synod/decorations/window.hpp>
 
 #include "integration/accounts.hpp"
+#include "integration/watched_call.hpp"
 
 namespace synod::test {
 namespace {
@@ -55,6 +56,41 @@ asio::awaitable<void> run_the_shop(Node<Shop>& node, Member second) {
   const absl::Status weighed = co_await async_change_members(
       node, MemberChange().set_weight(second.id, 2).within(1min), token);
   EXPECT_TRUE(narrowed.ok() && added.ok() && weighed.ok()) << narrowed << added << weighed;
+}
+
+TEST(NodeComponents, CanBeCancelled) {
+  using namespace std::chrono_literals;
+  asio::io_context io;
+  const auto work = asio::make_work_guard(io);
+  const std::vector<Member> members = members_on_free_ports(2);
+  Node<Shop> node(io, options_of(NodeId(1), {members[0]}), tcp(members[0].address), memory());
+  decorate_recommended(node);
+  WatchedCall<absl::Status> started;
+  node.async_start(started.token());
+  ASSERT_TRUE(started.await(io).ok());
+  WatchedCall<absl::StatusOr<Lease>> holder;
+  async_take_lease(node, "till", 24h, holder.token());
+  ASSERT_TRUE(holder.await(io).ok());
+  const auto claims = [&] {
+    WatchedCall<absl::StatusOr<std::size_t>> read;
+    node.async_read([](const Shop& shop) { return shop.leases.find("till")->claims.size(); },
+                    read.token());
+    return read.await(io).value();
+  };
+
+  WatchedCall<absl::StatusOr<Lease>> waiter;
+  async_take_lease(node, "till", LeaseOptions(24h, Duration::max()), waiter.token());
+  while (claims() < 2) io.poll();
+  waiter.signal.emit(asio::cancellation_type::terminal);
+  EXPECT_TRUE(absl::IsCancelled(waiter.await_status(io)));
+  while (claims() > 1) io.poll();  // It leaves the line.
+  EXPECT_TRUE(holder.await(io)->is_held());
+
+  WatchedCall<absl::Status> added;  // The new member never runs.
+  async_add_member(node, members[1].id, members[1].address, added.token());
+  io.poll();
+  added.signal.emit(asio::cancellation_type::terminal);
+  EXPECT_EQ(append_error(added.await(io)).value().fate, Fate::kUnknown);
 }
 
 TEST(NodeComponents, WorkFromACoroutine) {

@@ -10,12 +10,20 @@
 #include <asio/bind_executor.hpp>
 #include <asio/co_spawn.hpp>
 #include <asio/detached.hpp>
-#include <asio/experimental/as_tuple.hpp>
-#include <asio/experimental/deferred.hpp>
 #include <asio/io_context.hpp>
 #include <asio/redirect_error.hpp>
 #include <asio/use_awaitable.hpp>
 #include <asio/use_future.hpp>
+#include <asio/version.hpp>
+#if ASIO_VERSION >= 102400
+#include <asio/as_tuple.hpp>
+#include <asio/deferred.hpp>
+namespace newer_tokens = asio;
+#else
+#include <asio/experimental/as_tuple.hpp>
+#include <asio/experimental/deferred.hpp>
+namespace newer_tokens = asio::experimental;
+#endif
 
 #include <synod/in_process_communicator.hpp>
 
@@ -64,8 +72,7 @@ asio::awaitable<void> make_every_call(Node<Items>& node) {
   EXPECT_EQ(first.value_or("?"), "");
   const auto second = co_await node.async_append(put, AppendOptions(), asio::use_awaitable);
   EXPECT_EQ(second.value_or("?"), kLong);
-  const auto later =
-      co_await node.async_append(put, asio::experimental::deferred)(asio::use_awaitable);
+  const auto later = co_await node.async_append(put, newer_tokens::deferred)(asio::use_awaitable);
   EXPECT_EQ(later.value_or("?"), kLong);
 
   const auto find = [key = std::string("k")](const Items& all) { return all.items.at(key); };
@@ -159,11 +166,11 @@ TEST(AwaitedTemporary, IsRefusedWithEachTokenThatMakesSomethingToAwait) {
   constexpr bool kExpected = awaited_temporary::kCompilerFreesTwice;
   asio::error_code error;
   EXPECT_EQ(refuses<Put>(asio::use_awaitable), kExpected);
-  EXPECT_EQ(refuses<Put>(asio::experimental::as_tuple(asio::use_awaitable)), kExpected);
+  EXPECT_EQ(refuses<Put>(newer_tokens::as_tuple(asio::use_awaitable)), kExpected);
   EXPECT_EQ(refuses<Put>(asio::redirect_error(asio::use_awaitable, error)), kExpected);
   EXPECT_EQ(refuses<Put>(asio::bind_executor(asio::system_executor(), asio::use_awaitable)),
             kExpected);
-  EXPECT_EQ(refuses<Put>(asio::experimental::deferred), kExpected);
+  EXPECT_EQ(refuses<Put>(newer_tokens::deferred), kExpected);
 }
 
 TEST(AwaitedTemporary, IsFineWithCallbacksAndFutures) {

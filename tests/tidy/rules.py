@@ -37,11 +37,11 @@ PUBLIC = {
     "base": "bytes check hash limits one_of prng probe probe_names recorded tuning types",
     "protocol": "append cluster component entry event fields leader message origin record replica"
                 " replica_view snapshot snapshot_loader state_machine version voter doubt",
-    "node": "communicator communicator_wrapper component_access decoration file_system memory_storage"
+    "node": "cancellation communicator communicator_wrapper component_access decoration file_system memory_storage"
             " duration network_status node_link node_status request_options retry runtime status storage",
     "wire": "checksum wire", "requests": "client_options client_service", "journal": "backup journal",
     "state": "component_set guarded_archive state state_adapter typed_voter",
-    "host": "asio_runtime awaited_temporary bound_handler fault_injector in_process_communicator"
+    "host": "asio_runtime awaited_temporary bound_handler cancellable fault_injector in_process_communicator"
             " listener multicast_communicator node node_core node_options posix_file_system"
             " tcp_communicator tls tls_session tracer typed_append users",
     "tls": "authority", "monitor": "monitor",
@@ -59,7 +59,7 @@ THIRD_PARTY = [
     (r"openssl/", "tls"),
     (r"prometheus/|microhttpd", "monitor"),
     (r"isa-l|xxh", "wire journal"),
-    (r"CLI/|nlohmann/|ext/pb_ds/", "examples"),
+    (r"CLI/|boost/asio/|nlohmann/|ext/pb_ds/", "examples"),
     (r"gtest/|gmock/", "testing"),
     (r"[\w/]+\.h$", "host client tls monitor examples"),
 ]

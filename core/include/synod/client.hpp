@@ -16,7 +16,7 @@
 // it when necessary. The nodes serve clients through synod::ClientPort (synod/client_port.hpp).
 //
 // As with a Node, every async_* call takes an Asio completion token and completes once. All calls
-// may come from any thread.
+// may come from any thread, and can be cancelled: docs/how-to/cancel.md.
 #pragma once
 
 #include <chrono>
@@ -37,6 +37,7 @@
 #include <synod/client_options.hpp>
 #include <synod/detail/awaited_temporary.hpp>
 #include <synod/detail/bound_handler.hpp>
+#include <synod/detail/cancellable.hpp>
 #include <synod/detail/typed_append.hpp>
 #include <synod/state.hpp>
 #include <synod/status.hpp>
@@ -55,9 +56,9 @@ using Done = absl::AnyInvocable<void(absl::StatusOr<Payload>)>;
 [[nodiscard]] asio::any_io_executor executor_of(const ClientCorePtr& core);
 // `needs` is the version of the state that the entry or the query needs.
 void append(const ClientCorePtr& core, Payload entry, const ClientRequestOptions& options,
-            Done done, StateVersion needs = 0);
+            Done done, StateVersion needs = 0, CancellationPtr cancellation = nullptr);
 void ask(const ClientCorePtr& core, Payload query, const ClientRequestOptions& options, Done done,
-         StateVersion needs = 0);
+         StateVersion needs = 0, CancellationPtr cancellation = nullptr);
 void close(const ClientCorePtr& core, absl::AnyInvocable<void(absl::Status)> done);
 
 template <class Value>
@@ -100,7 +101,8 @@ class Client {
   // Appends an entry, void(absl::StatusOr<Outcome>), or a typed command, void(absl::StatusOr<its
   // Result>), like Node::async_append. If it fails, append_error(status)->fate is the entry's fate.
   // Entries that are appended at the same time may take effect in any order: if order matters, wait
-  // for one before the next. The call ignores cancellation slots: use the options' time-out.
+  // for one before the next. A cancellation stops the retries, but cannot recall an entry
+  // that has left.
   template <class Request, class Token>
   requires Appendable<std::remove_cvref_t<Request>, S>
   auto async_append(Request&& request, const ClientRequestOptions& options, Token&& token) {
@@ -109,10 +111,11 @@ class Client {
     refuse_freed_twice<Request, Token, Result>();
     Entry entry;
     const std::string wrong = append_request::encode<What, S>(request, entry);
-    return initiate<Result>(
+    return initiate<Result, Token>(
         token,
-        [](auto handler, const ClientCorePtr& core, Payload bytes, StateVersion needs,
-           std::string failure, const ClientRequestOptions& how) {
+        at_core([](auto handler, const ClientCorePtr& core, Payload bytes, StateVersion needs,
+                   std::string failure, const ClientRequestOptions& how) {
+          CancellationPtr cancellation = cancellation_at(core, handler);
           auto done = bind_handler<Result>(std::move(handler), client_calls::executor_of(core));
           if (!failure.empty()) return done(Result(append_request::invalid(std::move(failure))));
           client_calls::append(
@@ -120,9 +123,9 @@ class Client {
               [done = std::move(done)](absl::StatusOr<Payload> outcome) mutable {
                 done(project<What>(std::move(outcome)));
               },
-              needs);
-        },
-        core_, std::move(entry.payload), entry.tag, wrong, options);
+              needs, std::move(cancellation));
+        }),
+        std::move(entry.payload), entry.tag, wrong, options);
   }
   template <class Request, class Token>
   requires ConvertsToEntry<Request, S>
@@ -153,10 +156,11 @@ class Client {
             ? adapter::caught("version_of_query()",
                               [&] { version = version_needed_by_query<State>(query); })
             : "the query cannot be serialised";
-    return initiate<Result>(
+    return initiate<Result, Token>(
         token,
-        [](auto handler, const ClientCorePtr& core, Payload asked, StateVersion needs,
-           std::string failure, const ClientRequestOptions& how) {
+        at_core([](auto handler, const ClientCorePtr& core, Payload asked, StateVersion needs,
+                   std::string failure, const ClientRequestOptions& how) {
+          CancellationPtr cancellation = cancellation_at(core, handler);
           auto done = bind_handler<Result>(std::move(handler), client_calls::executor_of(core));
           if (!failure.empty()) return done(Result(append_request::invalid(std::move(failure))));
           client_calls::ask(
@@ -164,9 +168,9 @@ class Client {
               [done = std::move(done)](absl::StatusOr<Payload> answer) mutable {
                 done(client_calls::decoded<Value>(std::move(answer)));
               },
-              needs);
-        },
-        core_, Payload::copy_of(bytes), version, wrong, options);
+              needs, std::move(cancellation));
+        }),
+        Payload::copy_of(bytes), version, wrong, options);
   }
   template <class State = S, class Query = typename State::Query, class Token>
   requires AnswersQueries<State> && std::same_as < std::remove_cvref_t<Query>,
@@ -179,16 +183,25 @@ class Client {
   // void(absl::Status).
   template <class Token>
   auto async_close(Token&& token) {
-    return initiate<absl::Status>(
-        token,
-        [](auto handler, const ClientCorePtr& core) {
-          client_calls::close(core, bind_handler<absl::Status>(std::move(handler),
-                                                               client_calls::executor_of(core)));
-        },
-        core_);
+    const auto close = [](auto handler, const ClientCorePtr& core) {
+      const CancellationPtr cancellation = cancellation_at(core, handler);
+      client_calls::close(core, bind_until_cancelled<absl::Status>(std::move(handler),
+                                                                   client_calls::executor_of(core),
+                                                                   cancellation, Fate::kUnknown));
+    };
+    return initiate<absl::Status, Token>(token, at_core(close));
   }
 
  private:
+  template <class Start>
+  auto at_core(Start start) const {
+    return InitiationAt<ClientCorePtr, client_calls::executor_of, Start>(core_, std::move(start));
+  }
+  template <class Handler>
+  static CancellationPtr cancellation_at(const ClientCorePtr& core, const Handler& handler) {
+    return cancellation_of(handler, [&] { return client_calls::executor_of(core); });
+  }
+
   template <class What>
   static absl::StatusOr<AppendResult<What, S>> project(absl::StatusOr<Payload> bytes) {
     auto outcome = client_calls::decoded<typename S::Outcome>(std::move(bytes));

@@ -12,7 +12,8 @@
 //
 // Every async_* call takes an Asio completion token (callback, future, coroutine). It completes
 // once, on the executor of its handler, never inside the call, and counts as work of that executor
-// until then. All calls may come from any thread, unless their comments say otherwise.
+// until then. All calls may come from any thread, unless their comments say otherwise. A call that
+// is cancelled through its handler's slot ends with the code kCancelled: docs/how-to/cancel.md.
 #pragma once
 
 #include <concepts>
@@ -30,6 +31,7 @@
 
 #include <synod/detail/awaited_temporary.hpp>
 #include <synod/detail/bound_handler.hpp>
+#include <synod/detail/cancellable.hpp>
 #include <synod/detail/node_core.hpp>
 #include <synod/detail/state_adapter.hpp>
 #include <synod/detail/typed_append.hpp>
@@ -151,9 +153,10 @@ class Node {
   // Binds the port, locks the storage and loads it: void(absl::Status), with an error if one fails.
   template <class Token>
   auto async_start(Token&& token) {
-    return begin<absl::Status>(std::forward<Token>(token), [](const NodeCorePtr& core, auto done) {
-      core->start(std::move(done));
-    });
+    return begin<absl::Status>(std::forward<Token>(token), Fate::kUnknown,
+                               [](const NodeCorePtr& core, auto done, const CancellationPtr&) {
+                                 core->start(std::move(done));
+                               });
   }
   // Hands the lead over, ends pending calls, finishes the current write and closes the port:
   // void(absl::Status), Ok when the node has stopped.
@@ -165,7 +168,11 @@ class Node {
   // error that stopped it.
   template <class Token>
   auto async_wait_stopped(Token&& token) {
-    return post<absl::Status>(std::forward<Token>(token), &NodeCore::wait_stopped);
+    return begin<absl::Status>(
+        std::forward<Token>(token), Fate::kDidNotHappen,
+        [](const NodeCorePtr& core, auto done, const CancellationPtr& cancellation) {
+          core->post(&NodeCore::wait_stopped_until, cancellation, std::move(done));
+        });
   }
 
   // --- Appending and reading ---------------------------------------------------------------------
@@ -173,19 +180,20 @@ class Node {
   // Appends an entry, void(absl::StatusOr<Outcome>), or a typed command, void(absl::StatusOr<its
   // Result>). If it fails, append_error(status)->fate is the entry's fate. Appends that run at the
   // same time may take effect in any order. If the order matters, wait for each append before you
-  // start the next. The call ignores cancellation slots: use AppendOptions::timeout.
+  // start the next. A cancellation stops the retries, but cannot recall an entry that has left.
   template <class Request, class Token>
   requires Appendable<std::remove_cvref_t<Request>, S>
   auto async_append(Request&& request, AppendOptions options, Token&& token) {
     using What = std::remove_cvref_t<Request>;
     using Result = absl::StatusOr<AppendResult<What, S>>;
     refuse_freed_twice<Request, Token, Result>();
-    return initiate<Result>(
+    return initiate<Result, Token>(
         token,
-        [](auto handler, NodeCorePtr core, StateAdapter<S>* adapter, What what, AppendOptions how) {
+        at_core([](auto handler, const NodeCorePtr& core, StateAdapter<S>* adapter, What what,
+                   AppendOptions how) {
           begin_append(core, *adapter, std::move(what), std::move(how), std::move(handler));
-        },
-        owner_.core(), adapter_, What(std::forward<Request>(request)), std::move(options));
+        }),
+        adapter_, What(std::forward<Request>(request)), std::move(options));
   }
   template <class Request, class Token>
   requires ConvertsToEntry<Request, S>
@@ -233,12 +241,13 @@ class Node {
     using What = std::decay_t<Function>;
     using Result = absl::StatusOr<std::decay_t<std::invoke_result_t<What&, const S&>>>;
     refuse_freed_twice<Function, Token, Result>();
-    return initiate<Result>(
+    return initiate<Result, Token>(
         token,
-        [](auto handler, NodeCorePtr core, StateAdapter<S>* adapter, ReadOptions how, What what) {
+        at_core([](auto handler, const NodeCorePtr& core, StateAdapter<S>* adapter, ReadOptions how,
+                   What what) {
           begin_read(core, *adapter, how, std::move(what), std::move(handler));
-        },
-        owner_.core(), adapter_, options, What(std::forward<Function>(function)));
+        }),
+        adapter_, options, What(std::forward<Function>(function)));
   }
   template <class Function, class Token>
   requires ReaderFor<Function, S>
@@ -289,12 +298,24 @@ class Node {
   // --- For the authors of decorations ------------------------------------------------------------
 
   // Makes an operation that completes with a Result, for any completion token. It begins with
-  // `start(std::shared_ptr<NodeLink>, absl::AnyInvocable<void(Result)> done)`.
+  // `start(std::shared_ptr<NodeLink>, absl::AnyInvocable<void(Result)> done)`. If `start` takes a
+  // CancellationPtr as a third argument, a terminal cancellation completes the call at once, and
+  // `done` then drops its result. Result must be an absl::Status or an absl::StatusOr for that.
   template <class Result, class Start, class Token>
   auto async_call(Start start, Token&& token) {
-    return begin<Result>(std::forward<Token>(token), [start](const NodeCorePtr& core, auto done) {
-      start(link_to(core), absl::AnyInvocable<void(Result)>(std::move(done)));
-    });
+    using Done = absl::AnyInvocable<void(Result)>;
+    if constexpr (std::invocable<const Start&, std::shared_ptr<NodeLink>, Done>) {
+      return begin_to_the_end<Result>(std::forward<Token>(token),
+                                      [start](const NodeCorePtr& core, auto done) {
+                                        start(link_to(core), Done(std::move(done)));
+                                      });
+    } else {
+      return begin<Result>(
+          std::forward<Token>(token), Fate::kUnknown,
+          [start](const NodeCorePtr& core, auto done, const CancellationPtr& cancellation) {
+            start(link_to(core), Done(std::move(done)), cancellation);
+          });
+    }
   }
 
   // --- Snapshots and looking inside --------------------------------------------------------------
@@ -340,10 +361,13 @@ class Node {
   auto async_save_recording(Token&& token) {
     return post<absl::StatusOr<std::string>>(std::forward<Token>(token), &NodeCore::save_recording);
   }
-  // Completes with a copy of the node's status: void(NodeStatus).
+  // Completes with a copy of the node's status: void(NodeStatus). It waits for nothing, so a
+  // cancellation does not shorten it.
   template <class Token>
   auto async_status(Token&& token) {
-    return post<NodeStatus>(std::forward<Token>(token), &NodeCore::status);
+    return begin_to_the_end<NodeStatus>(
+        std::forward<Token>(token),
+        [](const NodeCorePtr& core, auto done) { core->post(&NodeCore::status, std::move(done)); });
   }
   // Call this only on get_executor().
   [[nodiscard]] ReplicaView view() const { return core()->view(); }
@@ -377,22 +401,40 @@ class Node {
     };
   }
 
+  template <class Start>
+  auto at_core(Start start) const {
+    return InitiationAt<NodeCorePtr, strand_of, Start>(owner_.core(), std::move(start));
+  }
+
+  // For a call that ignores cancellations.
   template <class Result, class Token, class Begin>
-  auto begin(Token&& token, Begin start) {
-    return initiate<Result>(
-        token,
-        [start](auto handler, const NodeCorePtr& core) {
+  auto begin_to_the_end(Token&& token, Begin start) {
+    return initiate<Result, Token>(
+        token, at_core([start](auto handler, const NodeCorePtr& core) {
           start(core, bind_handler<Result>(std::move(handler), core->executor()));
-        },
-        owner_.core());
+        }));
+  }
+
+  // For a call that a cancellation ends with `fate`.
+  template <class Result, class Token, class Begin>
+  auto begin(Token&& token, Fate fate, Begin start) {
+    const auto with_handler = [start, fate](auto handler, const NodeCorePtr& core) {
+      const CancellationPtr cancellation =
+          cancellation_of(handler, [&] { return core->executor(); });
+      start(core,
+            bind_until_cancelled<Result>(std::move(handler), core->executor(), cancellation, fate),
+            cancellation);
+    };
+    return initiate<Result, Token>(token, at_core(with_handler));
   }
 
   // Calls a method of the core on its strand.
   template <class Result, class Token, class Method, class... Arguments>
   auto post(Token&& token, Method method, Arguments... arguments) {
-    return begin<Result>(std::forward<Token>(token), [=](const NodeCorePtr& core, auto done) {
-      core->post(method, arguments..., std::move(done));
-    });
+    return begin<Result>(std::forward<Token>(token), Fate::kUnknown,
+                         [=](const NodeCorePtr& core, auto done, const CancellationPtr&) {
+                           core->post(method, arguments..., std::move(done));
+                         });
   }
 
   StateAdapter<S>* adapter_;  // Owned by the core.

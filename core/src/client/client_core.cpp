@@ -69,8 +69,9 @@ class ClientCore final : public std::enable_shared_from_this<ClientCore>,
         refusal_(refusal_of(options_)),
         requests_(options_, system_seed()) {}
   ~ClientCore() override { hang_up(); }
-  void append(Payload entry, const ClientRequestOptions& options, Done done, StateVersion needs);
-  void ask(Payload query, const ClientRequestOptions& options, Done done, StateVersion needs);
+  using Begin = decltype(&ClientRequests::append);  // Or ask().
+  void begin(Begin method, Payload bytes, const ClientRequestOptions& options, Done done,
+             StateVersion needs, const CancellationPtr& cancellation);
   void close(ClientRequests::Closed done);
   void drop() override {
     const ClientCorePtr self = shared_from_this();
@@ -124,22 +125,35 @@ std::string ClientCore::refusal() const {
                      : refusal_;
 }
 
-void ClientCore::append(Payload entry, const ClientRequestOptions& options, Done done,
-                        StateVersion needs) {
+void ClientCore::begin(Begin method, Payload bytes, const ClientRequestOptions& options, Done done,
+                       StateVersion needs, const CancellationPtr& cancellation) {
   if (const std::string why = refusal(); !why.empty()) return done(append_request::invalid(why));
-  requests_.append(runtime_.now(), std::move(entry), options, std::move(done), needs);
-  act();
-}
-
-void ClientCore::ask(Payload query, const ClientRequestOptions& options, Done done,
-                     StateVersion needs) {
-  if (const std::string why = refusal(); !why.empty()) return done(append_request::invalid(why));
-  requests_.ask(runtime_.now(), std::move(query), options, std::move(done), needs);
+  if (is_cancelled(cancellation.get(), Fate::kDidNotHappen))
+    return done(cancelled_status(Fate::kDidNotHappen));
+  if (cancellation != nullptr) {
+    // The request keeps its cancellation alive.
+    done = [cancellation, then = std::move(done)](absl::StatusOr<Payload> result) mutable {
+      then(std::move(result));
+    };
+  }
+  const std::uint64_t number =
+      (requests_.*method)(runtime_.now(), std::move(bytes), options, std::move(done), needs);
+  if (cancellation != nullptr) {
+    cancellation->listen([weak = weak_from_this(), number, own = cancellation.get()] {
+      const ClientCorePtr self = weak.lock();
+      if (self == nullptr) return;
+      self->requests_.cancel(number, *own);
+      self->act();
+    });
+  }
   act();
 }
 
 void ClientCore::close(ClientRequests::Closed done) {
-  if (is_forked()) return done(absl::FailedPreconditionError(refusal()));
+  if (is_forked()) {
+    if (done) done(absl::FailedPreconditionError(refusal()));  // The destructor passes none.
+    return;
+  }
   requests_.close(runtime_.now(), std::move(done));
   act();
 }
@@ -282,19 +296,21 @@ ClientCorePtr make(const asio::any_io_executor& executor, ClientOptions options)
 asio::any_io_executor executor_of(const ClientCorePtr& core) { return core->strand(); }
 
 void append(const ClientCorePtr& core, Payload entry, const ClientRequestOptions& options,
-            Done done, StateVersion needs) {
-  asio::post(core->strand(),
-             [core, entry = std::move(entry), options, done = std::move(done), needs]() mutable {
-               core->append(std::move(entry), options, std::move(done), needs);
-             });
+            Done done, StateVersion needs, CancellationPtr cancellation) {
+  asio::post(core->strand(), [core, entry = std::move(entry), options, done = std::move(done),
+                              needs, cancellation = std::move(cancellation)]() mutable {
+    core->begin(&ClientRequests::append, std::move(entry), options, std::move(done), needs,
+                cancellation);
+  });
 }
 
 void ask(const ClientCorePtr& core, Payload query, const ClientRequestOptions& options, Done done,
-         StateVersion needs) {
-  asio::post(core->strand(),
-             [core, query = std::move(query), options, done = std::move(done), needs]() mutable {
-               core->ask(std::move(query), options, std::move(done), needs);
-             });
+         StateVersion needs, CancellationPtr cancellation) {
+  asio::post(core->strand(), [core, query = std::move(query), options, done = std::move(done),
+                              needs, cancellation = std::move(cancellation)]() mutable {
+    core->begin(&ClientRequests::ask, std::move(query), options, std::move(done), needs,
+                cancellation);
+  });
 }
 
 void close(const ClientCorePtr& core, absl::AnyInvocable<void(absl::Status)> done) {

@@ -92,13 +92,14 @@ void HostedNode::take_up(std::unique_ptr<PendingAppend> append) {
     return complete(std::move(append), to_status(*refusal));
   }
   if (++waiting_ == 1) at_work_ = asio::prefer(strand(), asio::execution::outstanding_work.tracked);
+  Cancellation* const cancellation = append->cancellation.get();
   request.done = [this,
                   append = std::move(append)](const absl::StatusOr<AppendReceipt>& result) mutable {
     complete(std::move(append), result);
     if (--waiting_ == 0) at_work_.reset();
   };
   runner_->promise_turn();
-  upgrades_->append(std::move(request));
+  upgrades_->append(std::move(request), cancellation);
 }
 
 // Returns why the node refuses the append, or else fills in all of `request` except `done`.
@@ -252,16 +253,24 @@ void HostedNode::stopped(absl::Status status) {
   for (auto& waiter : std::exchange(founding_waiters_, {})) {
     waiter(absl::UnknownError("this node has stopped during the founding"));
   }
-  for (auto& waiter : std::exchange(stop_waiters_, {})) {
+  for (auto& [cancellation, waiter] : std::exchange(stop_waiters_, {})) {
     waiter(stop_reason_);
   }
 }
 
 void HostedNode::wait_stopped(Done<absl::Status> done) {
+  wait_stopped_until(nullptr, std::move(done));
+}
+
+void HostedNode::wait_stopped_until(CancellationPtr cancellation, Done<absl::Status> done) {
   if (reported_) {
     return done(stop_reason_);
   }
-  stop_waiters_.push_back(std::move(done));
+  // A program may wait and cancel in a loop, for as long as the node runs.
+  std::erase_if(stop_waiters_, [](const auto& waiter) {
+    return is_cancelled(waiter.first.get(), Fate::kDidNotHappen);
+  });
+  stop_waiters_.emplace_back(std::move(cancellation), std::move(done));
 }
 
 void HostedNode::shut_down(Done<absl::Status> done) {

@@ -66,6 +66,7 @@ class HostedNode final : public NodeCore,
   void on_event(absl::AnyInvocable<void(const Event&)> observer) override;
   void shut_down(Done<absl::Status> done) override;
   void wait_stopped(Done<absl::Status> done) override;
+  void wait_stopped_until(CancellationPtr cancellation, Done<absl::Status> done) override;
   void on_client_refused(RefusalReason reason, std::string text) override;
   void throw_later(std::exception_ptr thrown) override;
   // An error unless the node runs.
@@ -136,7 +137,7 @@ class HostedNode final : public NodeCore,
   std::optional<Strand> at_work_;  // Keeps the io_context running while appends are pending.
   EventReporter reporter_;
   std::vector<Done<absl::Status>> shut_down_waiters_;
-  std::vector<Done<absl::Status>> stop_waiters_;
+  std::vector<std::pair<CancellationPtr, Done<absl::Status>>> stop_waiters_;
   std::multimap<NodeId, Done<absl::Status>> transfer_waiters_;  // By successor.
   std::vector<Done<absl::StatusOr<ClusterId>>> founding_waiters_;
 };

@@ -50,6 +50,8 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
 
   // `request.done` is called exactly once, on this thread, at the end of a turn.
   void append(AppendRequest request);
+  // The same, until its caller cancels it. `request.done` must keep `cancellation` alive.
+  void append_until(Cancellation& cancellation, AppendRequest request);
   void read(ReadRequest request) override;
   // Handles the waiting requests now. Otherwise the runner posts a turn for them by itself.
   void run_turn();

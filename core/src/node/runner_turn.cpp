@@ -44,6 +44,19 @@ void Runner::append(AppendRequest request) {
   schedule_turn();
 }
 
+void Runner::append_until(Cancellation& cancellation, AppendRequest request) {
+  const auto look = [this, alive = std::weak_ptr<bool>(alive_)] {
+    if (alive.expired()) return;
+    if (phase_ == Phase::kLoading) return appends_.end_cancelled_before_start();
+    appends_.note_cancellation();
+    schedule_turn();
+  };
+  cancellation.listen(look);
+  if (cancellation.ends_with(Fate::kDidNotHappen)) runtime_.post(look);
+  appends_.queue(std::move(request), hooks_.size(), &cancellation);
+  schedule_turn();
+}
+
 void Runner::read(ReadRequest request) {
   reads_.push_back(std::move(request));
   schedule_turn();

@@ -5,6 +5,7 @@
 #include <string>
 #include <utility>
 
+#include <synod/cancellation.hpp>
 #include <synod/fields.hpp>
 
 namespace synod {
@@ -70,6 +71,16 @@ std::string encoded(const AppendError& error) {
 absl::Status to_status(const AppendError& error) {
   absl::Status status(code_of(error.kind),
                       std::string(effect_of(error.fate)) + ": " + reason_of(error));
+  status.SetPayload(kPayloadName, absl::Cord(encoded(error)));
+  return status;
+}
+
+absl::Status cancelled_status(Fate fate, const EntryId& id) {
+  const AppendError error{.id = id,
+                          .kind = AppendErrorKind::kDeadline,
+                          .fate = fate,
+                          .detail = "the caller cancelled it"};
+  absl::Status status = absl::CancelledError(std::string(effect_of(fate)) + ": " + error.detail);
   status.SetPayload(kPayloadName, absl::Cord(encoded(error)));
   return status;
 }

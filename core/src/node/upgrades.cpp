@@ -1,6 +1,7 @@
 #include "node/upgrades.hpp"
 
 #include <algorithm>
+#include <memory>
 #include <string>
 #include <utility>
 
@@ -115,7 +116,7 @@ void Upgrades::catch_up_to(StateVersion version, Timestamp deadline,
        }});
 }
 
-void Upgrades::catch_up_for(AppendRequest request) {
+void Upgrades::catch_up_for(AppendRequest request, Cancellation* cancellation) {
   constexpr std::uint64_t kWaitingBytesMax = 64u << 20;
   if (waiting_bytes_ > kWaitingBytesMax) {
     return refuse_append(request,
@@ -123,13 +124,25 @@ void Upgrades::catch_up_for(AppendRequest request) {
                           .detail = "too many entries wait for a later version of the cluster"});
   }
   waiting_bytes_ += request.entry.payload.size();
-  const StateVersion version = request.entry.tag;
-  const Timestamp deadline = request.deadline;
-  catch_up_to(version, deadline,
-              [this, request = std::move(request)](const absl::Status& read) mutable {
-                waiting_bytes_ -= request.entry.payload.size();
-                if (read.ok()) return runner_.append(std::move(request));
-                refuse_append(request, append_error(read).value_or(AppendError()));
+  const auto waiting = std::make_shared<AppendRequest>(std::move(request));
+  if (cancellation != nullptr) {
+    const auto look = [weak = std::weak_ptr(waiting), cancellation] {
+      const std::shared_ptr<AppendRequest> own = weak.lock();
+      if (own == nullptr || !own->done) return;
+      const Fate fate = fate_of_all(Fate::kDidNotHappen, may_be_elsewhere(*own));
+      if (cancellation->ends_with(fate))
+        std::exchange(own->done, nullptr)(cancelled_status(fate, own->entry.id));
+    };
+    cancellation->listen(look);
+    look();
+  }
+  catch_up_to(waiting->entry.tag, waiting->deadline,
+              [this, waiting, cancellation](const absl::Status& read) {
+                waiting_bytes_ -= waiting->entry.payload.size();
+                if (cancellation != nullptr && !waiting->done) return;  // It was cancelled.
+                if (read.ok()) return pass_on(std::exchange(*waiting, {}), cancellation);
+                AppendRequest refused = std::exchange(*waiting, {});
+                refuse_append(refused, append_error(read).value_or(AppendError()));
               });
 }
 

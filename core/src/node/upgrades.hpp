@@ -18,8 +18,10 @@ class Upgrades {
   void ask(Done done);
   void upgrade(Done done);
   // Passes the request to the runner, if the cluster has the version that its entry needs.
-  void append(AppendRequest&& request) {
-    allows(request.entry) ? runner_.append(std::move(request)) : catch_up_for(std::move(request));
+  // `request.done` must keep `cancellation` alive.
+  void append(AppendRequest&& request, Cancellation* cancellation = nullptr) {
+    allows(request.entry) ? pass_on(std::move(request), cancellation)
+                          : catch_up_for(std::move(request), cancellation);
   }
   // Whether this node has applied that version of the state, and its program supports it.
   [[nodiscard]] bool has(StateVersion version) {
@@ -39,7 +41,11 @@ class Upgrades {
   }
   StateVersion look_up_version();
   [[nodiscard]] AppendError too_early_for(StateVersion version) const;
-  void catch_up_for(AppendRequest request);
+  void pass_on(AppendRequest&& request, Cancellation* cancellation) {
+    cancellation == nullptr ? runner_.append(std::move(request))
+                            : runner_.append_until(*cancellation, std::move(request));
+  }
+  void catch_up_for(AppendRequest request, Cancellation* cancellation);
   void raise(VersionReport report, Done done);
 
   Runner& runner_;

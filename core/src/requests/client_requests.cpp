@@ -56,22 +56,42 @@ ClientRequests::ClientRequests(const ClientOptions& options, std::uint64_t nonce
 
 // --- What the application asks for ---------------------------------------------------------------
 
-void ClientRequests::append(Timestamp now, Payload entry, const ClientRequestOptions& options,
-                            Done done, StateVersion needs) {
-  if (absl::Status refused = refusal(entry.size()); !refused.ok()) return done(std::move(refused));
+std::uint64_t ClientRequests::append(Timestamp now, Payload entry,
+                                     const ClientRequestOptions& options, Done done,
+                                     StateVersion needs) {
+  if (absl::Status refused = refusal(entry.size()); !refused.ok()) {
+    done(std::move(refused));
+    return 0;
+  }
   Operation& operation =
       begin(now, AppendMessage{{}, false, std::move(entry)}, options, std::move(done), needs);
   operation.until_certain = options.until_certain;
-  if (session_is_fresh(now)) return make_ready(operation);
-  operation.stage = Stage::kNeedsSession;
-  open_session(now);
+  if (session_is_fresh(now)) {
+    make_ready(operation);
+  } else {
+    operation.stage = Stage::kNeedsSession;
+    open_session(now);
+  }
+  return operation.request.number;
 }
 
-void ClientRequests::ask(Timestamp now, Payload query, const ClientRequestOptions& options,
-                         Done done, StateVersion needs) {
-  if (absl::Status refused = refusal(query.size()); !refused.ok()) return done(std::move(refused));
-  make_ready(
-      begin(now, AskRequest{options.stale, std::move(query)}, options, std::move(done), needs));
+std::uint64_t ClientRequests::ask(Timestamp now, Payload query, const ClientRequestOptions& options,
+                                  Done done, StateVersion needs) {
+  if (absl::Status refused = refusal(query.size()); !refused.ok()) {
+    done(std::move(refused));
+    return 0;
+  }
+  Operation& operation =
+      begin(now, AskRequest{options.stale, std::move(query)}, options, std::move(done), needs);
+  make_ready(operation);
+  return operation.request.number;
+}
+
+void ClientRequests::cancel(std::uint64_t number, const Cancellation& cancellation) {
+  const auto found = operations_.find(number);
+  if (found == operations_.end()) return;
+  const Fate fate = fate_so_far(found->second);
+  if (cancellation.ends_with(fate)) end(number, cancelled_status(fate));
 }
 
 absl::Status ClientRequests::refusal(std::size_t bytes) const {
@@ -342,9 +362,13 @@ void ClientRequests::tick(Timestamp now) {
   if (needs_session) open_session(now);
 }
 
-void ClientRequests::give_up(Operation& operation, AppendErrorKind kind) {
+Fate ClientRequests::fate_so_far(const Operation& operation) {
   const bool is_query = std::holds_alternative<AskRequest>(operation.request.what);
-  const Fate fate = !is_query && operation.may_have_happened ? Fate::kUnknown : Fate::kDidNotHappen;
+  return !is_query && operation.may_have_happened ? Fate::kUnknown : Fate::kDidNotHappen;
+}
+
+void ClientRequests::give_up(Operation& operation, AppendErrorKind kind) {
+  const Fate fate = fate_so_far(operation);
   std::string why = operation.last_reason.empty() ? trouble_ : std::move(operation.last_reason);
   if (operation.stage == Stage::kNeedsSession && !session_trouble_.empty()) {
     why = kNoSession + session_trouble_;

@@ -11,6 +11,7 @@
 #include <absl/functional/any_invocable.h>
 #include <absl/status/status.h>
 #include <absl/status/statusor.h>
+#include <synod/cancellation.hpp>
 #include <synod/client_options.hpp>
 #include <synod/origin.hpp>
 
@@ -29,11 +30,14 @@ class ClientRequests {
   // `nonce` identifies the client's session: each client draws a new one.
   ClientRequests(const ClientOptions& options, std::uint64_t nonce);
 
-  // `needs` is the version of the state that the entry or the query needs.
-  void append(Timestamp now, Payload entry, const ClientRequestOptions& options, Done done,
-              StateVersion needs = 0);
-  void ask(Timestamp now, Payload query, const ClientRequestOptions& options, Done done,
-           StateVersion needs = 0);
+  // `needs` is the version of the state that the entry or the query needs. Both return the number
+  // of the request, or 0 if it has ended already.
+  std::uint64_t append(Timestamp now, Payload entry, const ClientRequestOptions& options, Done done,
+                       StateVersion needs = 0);
+  std::uint64_t ask(Timestamp now, Payload query, const ClientRequestOptions& options, Done done,
+                    StateVersion needs = 0);
+  // Ends the request, if it still waits and the cancellation accepts its fate.
+  void cancel(std::uint64_t number, const Cancellation& cancellation);
   // Ends all requests, and then the session. `done` may be null.
   void close(Timestamp now, Closed done);
   // Destroys all pending handlers without calling them.
@@ -89,6 +93,7 @@ class ClientRequests {
   void failed(Timestamp now, Operation& operation, AppendError error);
   void denied(const AppendError& error);
   void give_up_as_denied();
+  [[nodiscard]] static Fate fate_so_far(const Operation& operation);
   void give_up(Operation& operation, AppendErrorKind kind);
   void end(std::uint64_t number, absl::StatusOr<Payload> result);
 

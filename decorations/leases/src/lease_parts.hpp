@@ -57,6 +57,7 @@ struct Claimant {
   LeaseOptions options;
   std::shared_ptr<NodeLink> link;
   Leaser::Taken taken;  // Until the caller has its answer.
+  CancellationPtr cancellation = nullptr;
 
   std::uint64_t claim = 0;
   std::optional<Timestamp> asked_at = {};  // Just before it sent its last successful entry.

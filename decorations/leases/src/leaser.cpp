@@ -62,11 +62,23 @@ Leaser::~Leaser() {
 
 void Leaser::take(std::string name, LeaseOptions options, std::shared_ptr<NodeLink> link,
                   Taken done) {
+  take_until(nullptr, std::move(name), options, std::move(link), std::move(done));
+}
+
+void Leaser::take_until(CancellationPtr cancellation, std::string name, LeaseOptions options,
+                        std::shared_ptr<NodeLink> link, Taken done) {
   if (absl::Status terms = leases::check_terms(name, options.duration); !terms.ok()) {
     return done(std::move(terms));
   }
-  auto claimant = std::make_unique<Claimant>(
-      Claimant{std::move(name), options, std::move(link), std::move(done)});
+  if (cancellation != nullptr) {
+    cancellation->listen([this, link] {
+      link->run([this](const absl::StatusOr<NodeLink::Decorations>& running) {
+        if (running.ok() && context_ != nullptr) look_at_ = context_->now();
+      });
+    });
+  }
+  auto claimant = std::make_unique<Claimant>(Claimant{std::move(name), options, std::move(link),
+                                                      std::move(done), std::move(cancellation)});
   read_component<Leases>(context_, [this, own = std::move(claimant)](const auto& found) mutable {
     if (found.ok() && context_ != nullptr) return claim(std::move(own));
     own->taken(found.ok() ? absl::CancelledError("the node has stopped") : found.status());
@@ -171,6 +183,8 @@ void Leaser::look_at(Claimant& claimant, bool after_own_entry) {
   if (claimant.releases && now >= claimant.append_at) append_release(claimant);
   if (claimant.releases) return void(look_at_ = std::min(look_at_, claimant.append_at));
   if (!claimant.asked_at.has_value()) return;
+  if (claimant.taken && is_cancelled(claimant.cancellation.get(), Fate::kUnknown))
+    return give_up(claimant, cancelled_status(Fate::kUnknown));
   const Duration duration = claimant.options.duration;
   if (!claimant.give_up_at.has_value()) claimant.give_up_at = now.after(claimant.options.wait);
   const Leases* const state = context_->component<Leases>();

@@ -146,8 +146,12 @@ class Probe final : public Decoration {
   void on_message(DecorationContext&, NodeId, std::span<const std::byte> bytes) override {
     log_->push_back(name_ + " note " + std::to_string(bytes.size()));
   }
-  AppendVerdict on_append(DecorationContext&, const AppendRequest& request) override {
+  AppendVerdict on_append(DecorationContext& context, const AppendRequest& request) override {
     log_->push_back(name_ + " append");
+    if (std::exchange(holds_and_resumes, false)) {
+      context.resume(request.entry.id);
+      return AppendVerdict::kHeld;
+    }
     offered = request.entry.id;
     return verdict;
   }
@@ -155,6 +159,7 @@ class Probe final : public Decoration {
   void on_shut_down(DecorationContext&) override { log_->push_back(name_ + " shut down"); }
 
   DecorationContext* context_ = nullptr;
+  bool holds_and_resumes = false;  // The next append.
   AppendVerdict verdict = AppendVerdict::kProceed;
   EntryId offered;
   ReadVerdict read_verdict = ReadVerdict::kProceed;
@@ -239,6 +244,33 @@ TEST_F(DecoratedRunnerTest, AHeldAppendIsOfferedAgainWhenItIsResumed) {
   EXPECT_EQ(log, (std::vector<std::string>{"second append"}));
   probes[1]->verdict = AppendVerdict::kProceed;
   probes[1]->context_->resume(probes[1]->offered);
+  run();
+  EXPECT_EQ(log, (std::vector<std::string>{"second append", "second append", "first append"}));
+  EXPECT_EQ(script().count<protocol::Append>(), 1u);
+}
+
+TEST_F(DecoratedRunnerTest, AnAppendMayBeCancelledWhileTheNodeLoads) {
+  runner.emplace(options, runtime, storage, communicator, state, nullptr, std::move(decorations));
+  runner->start([this](absl::Status status) { started = status; });
+  Cancellation cancellation;
+  AppendRequest request;
+  request.done = [this](auto outcome) { results.emplace_back(1, std::move(outcome)); };
+  runner->append_until(cancellation, std::move(request));
+  append(2);
+  cancellation.request(/*is_terminal=*/false);
+  cancellation.notify();
+  EXPECT_FALSE(started.has_value());
+  ASSERT_EQ(results.size(), 1u);
+  EXPECT_TRUE(absl::IsCancelled(results[0].second.status()));
+  EXPECT_EQ(error_of(0).fate, Fate::kDidNotHappen);
+  run();
+  EXPECT_EQ(script().count<protocol::Append>(), 1u);
+}
+
+TEST_F(DecoratedRunnerTest, AnAppendMayBeResumedInsideTheHookThatHoldsIt) {
+  start();
+  probes[1]->holds_and_resumes = true;
+  append(1);
   run();
   EXPECT_EQ(log, (std::vector<std::string>{"second append", "second append", "first append"}));
   EXPECT_EQ(script().count<protocol::Append>(), 1u);

@@ -71,7 +71,7 @@ class LoginTest : public ::testing::Test {
                                                                 .tls = tls});
     request(
         client, Payload::copy_of(Bytes(100'000)), {},
-        [=](absl::StatusOr<Payload> answer) { *result = answer.status().ToString(); }, 0);
+        [=](absl::StatusOr<Payload> answer) { *result = answer.status().ToString(); }, 0, nullptr);
     while (result->empty()) io_.run_one();
     bool is_closed = false;
     const std::string text = *result;

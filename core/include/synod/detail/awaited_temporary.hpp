@@ -28,14 +28,16 @@ inline constexpr bool kCompilerFreesTwice = false;
 #endif
 
 struct Nothing {
+  using executor_type = asio::any_io_executor;
+  [[nodiscard]] executor_type get_executor() const noexcept { return {}; }
   template <class... Arguments>
   void operator()(Arguments&&...) const {}
 };
 
 // The return type of a call that takes a Token and completes with a Result.
 template <class Token, class Result>
-using Begun =
-    decltype(asio::async_initiate<Token, void(Result)>(Nothing(), std::declval<Token&>()));
+using Begun = decltype(asio::async_initiate<std::remove_reference_t<Token>, void(Result)>(
+    Nothing(), std::declval<Token&>()));
 
 // Waits for its value by blocking, as a std::future does.
 template <class T>
@@ -90,7 +92,28 @@ consteval void refuse_freed_twice() {
   }
 }
 
-// Begins an operation that completes with a Result, for any completion token.
+// Calls `start(handler, core, arguments...)`. It names the core's executor, on which tokens such as
+// asio::cancel_after make their timer.
+template <class Core, asio::any_io_executor (*kExecutorOf)(const Core&), class Start>
+class InitiationAt {
+ public:
+  using executor_type = asio::any_io_executor;
+
+  InitiationAt(Core core, Start start) : core_(std::move(core)), start_(std::move(start)) {}
+
+  [[nodiscard]] executor_type get_executor() const noexcept { return kExecutorOf(core_); }
+  template <class Handler, class... Arguments>
+  void operator()(Handler&& handler, Arguments&&... arguments) const {
+    start_(std::forward<Handler>(handler), core_, std::forward<Arguments>(arguments)...);
+  }
+
+ private:
+  Core core_;
+  Start start_;
+};
+
+// Begins an operation that completes with a Result, for any completion token. If Token is a
+// reference, the caller keeps its token, unless that cannot be copied.
 template <class Result, class Token, class Initiation, class... Arguments>
 auto initiate(Token& token, Initiation&& initiation, Arguments&&... arguments) {
   if constexpr (TakesSomethingElse<Token, Result>) {
@@ -98,7 +121,9 @@ auto initiate(Token& token, Initiation&& initiation, Arguments&&... arguments) {
                   "synod: this callback has the wrong parameter type: the comment of the function "
                   "that you called names the right one, usually absl::Status or absl::StatusOr<…>");
   } else {
-    return asio::async_initiate<Token, void(Result)>(std::forward<Initiation>(initiation), token,
+    using Taken = std::conditional_t<std::is_copy_constructible_v<std::remove_cvref_t<Token>>,
+                                     Token, std::remove_reference_t<Token>>;
+    return asio::async_initiate<Taken, void(Result)>(std::forward<Initiation>(initiation), token,
                                                      std::forward<Arguments>(arguments)...);
   }
 }

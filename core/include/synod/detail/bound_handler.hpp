@@ -11,10 +11,14 @@
 #include <absl/functional/any_invocable.h>
 #include <asio/any_io_executor.hpp>
 #include <asio/associated_executor.hpp>
+#include <asio/dispatch.hpp>
+#include <asio/execution/blocking.hpp>
+#include <asio/execution/executor.hpp>
 #include <asio/execution/outstanding_work.hpp>
 #include <asio/io_context.hpp>
 #include <asio/post.hpp>
 #include <asio/prefer.hpp>
+#include <asio/require.hpp>
 
 namespace synod {
 
@@ -80,6 +84,24 @@ namespace bound_handler_detail {
 
 struct NoExecutor {};
 
+// The executor of an asio::any_completion_handler cannot promise to run a function later.
+template <class Executor>
+inline constexpr bool may_only_dispatch =
+    asio::execution::is_executor<Executor>::value &&
+    !asio::can_require<const Executor&, asio::execution::blocking_t::never_t>::value;
+
+// A handler without an executor, which passes its result on to `handler` on that one's executor.
+template <class Result, class Handler>
+auto dispatching(Handler handler, const asio::any_io_executor& fallback) {
+  auto executor = asio::prefer(asio::get_associated_executor(handler, fallback),
+                               asio::execution::outstanding_work.tracked);
+  return [executor = std::move(executor), handler = std::move(handler)](Result result) mutable {
+    asio::dispatch(executor, [own = std::move(handler), value = std::move(result)]() mutable {
+      std::move(own)(std::move(value));
+    });
+  };
+}
+
 }  // namespace bound_handler_detail
 
 template <class Handler>
@@ -90,7 +112,10 @@ inline constexpr bool has_own_executor =
 // `fallback` serves a handler without an executor of its own.
 template <class Result, class Handler>
 [[nodiscard]] auto bind_handler(Handler handler, const asio::any_io_executor& fallback) {
-  if constexpr (has_own_executor<Handler>) {
+  if constexpr (bound_handler_detail::may_only_dispatch<asio::associated_executor_t<Handler>>) {
+    return bind_handler<Result>(
+        bound_handler_detail::dispatching<Result>(std::move(handler), fallback), fallback);
+  } else if constexpr (has_own_executor<Handler>) {
     auto executor = asio::prefer(asio::get_associated_executor(handler),
                                  asio::execution::outstanding_work.tracked);
     return BoundHandler<Handler, decltype(executor), Result>(std::move(handler),

@@ -17,6 +17,7 @@
 #include <asio/any_io_executor.hpp>
 
 #include <synod/backup.hpp>
+#include <synod/cancellation.hpp>
 #include <synod/detail/bound_handler.hpp>
 #include <synod/entry.hpp>
 #include <synod/event.hpp>
@@ -45,6 +46,7 @@ class PendingAppend {
   AppendOptions options;
   Timestamp began;      // When the strand took it from the inbox.
   std::string refusal;  // Why the node must refuse the append; empty if it is valid.
+  CancellationPtr cancellation;
 };
 
 // The inside of a Node. It calls every `done` exactly once, on the node's strand. It outlives the
@@ -94,6 +96,8 @@ class NodeCore {
   virtual void status(Done<NodeStatus> done) = 0;
   virtual void shut_down(Done<absl::Status> done) = 0;
   virtual void wait_stopped(Done<absl::Status> done) = 0;
+  // The same, but the node may destroy `done` without a call once it is cancelled.
+  virtual void wait_stopped_until(CancellationPtr cancellation, Done<absl::Status> done) = 0;
   virtual void on_client_refused(RefusalReason reason, std::string text) = 0;
   // Lets an observer's exception leave the io_context's run(), but only after the node's turn.
   virtual void throw_later(std::exception_ptr thrown) = 0;
@@ -103,6 +107,9 @@ class NodeCore {
 };
 using NodeCorePtr = std::shared_ptr<NodeCore>;
 
+[[nodiscard]] inline asio::any_io_executor strand_of(const NodeCorePtr& core) {
+  return core->executor();
+}
 [[nodiscard]] std::shared_ptr<NodeLink> link_to(const NodeCorePtr& core);
 
 // Makes a core. The destructor begins its shutdown, and returns at once.

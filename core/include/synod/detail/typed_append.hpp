@@ -13,6 +13,7 @@
 #include <absl/status/statusor.h>
 
 #include <synod/detail/bound_handler.hpp>
+#include <synod/detail/cancellable.hpp>
 #include <synod/detail/node_core.hpp>
 #include <synod/detail/state_adapter.hpp>
 #include <synod/state.hpp>
@@ -127,6 +128,7 @@ template <class S, class R, class Handler>
 std::unique_ptr<PendingAppend> prepare_append(const NodeCorePtr& core, StateAdapter<S>& adapter,
                                               AppendOptions options, Handler handler) {
   using Result = absl::StatusOr<AppendResult<R, S>>;
+  CancellationPtr cancellation = cancellation_of(handler, [&] { return core->executor(); });
   auto done = [&] {
     if constexpr (has_own_executor<Handler>) {
       return bind_handler<Result>(std::move(handler), core->executor());
@@ -136,6 +138,7 @@ std::unique_ptr<PendingAppend> prepare_append(const NodeCorePtr& core, StateAdap
   }();
   auto pending = std::make_unique<TypedAppend<S, R, decltype(done)>>(adapter, std::move(done));
   pending->options = std::move(options);
+  pending->cancellation = std::move(cancellation);
   return pending;
 }
 
@@ -165,18 +168,26 @@ absl::StatusOr<ReadValue<Function, S>> read_state(const StateAdapter<S>& adapter
   const std::string failure =
       adapter::caught("the reading function", [&] { value.emplace(function(*adapter.state())); });
   if (!value.has_value()) return Result(absl::InternalError(failure));
-  return Result(absl::in_place, *std::move(value));
+  Result result;  // The tag for making a value in place differs between the versions of Abseil.
+  result.emplace(*std::move(value));
+  return result;
 }
 
 template <class S, class Function, class Handler>
 void begin_read(const NodeCorePtr& core, StateAdapter<S>& adapter, ReadOptions options,
                 Function function, Handler handler) {
   using Result = absl::StatusOr<ReadValue<Function, S>>;
-  auto done = bind_handler<Result>(std::move(handler), core->executor());
-  core->post(
-      &NodeCore::read, options,
-      [&adapter, function = std::move(function), done = std::move(done)](
-          absl::Status ready) mutable { done(read_state(adapter, std::move(ready), function)); });
+  const CancellationPtr cancellation = cancellation_of(handler, [&] { return core->executor(); });
+  auto done = bind_until_cancelled<Result>(std::move(handler), core->executor(), cancellation,
+                                           Fate::kDidNotHappen);
+  core->post(&NodeCore::read, options,
+             [&adapter, function = std::move(function), done = std::move(done),
+              own = cancellation.get()](absl::Status ready) mutable {
+               // The caller may have destroyed what the function refers to.
+               if (is_cancelled(own, Fate::kDidNotHappen))
+                 ready = cancelled_status(Fate::kDidNotHappen);
+               done(read_state(adapter, std::move(ready), function));
+             });
 }
 
 }  // namespace synod

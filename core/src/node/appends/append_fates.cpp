@@ -188,6 +188,37 @@ void AppendFates::end_all(const AppendError& refusal) {
   }
 }
 
+// --- Cancellations -------------------------------------------------------------------------------
+
+// Another append of the same entry goes on, so its entry may still take effect.
+void AppendFates::end_cancelled() {
+  for (WaiterSlot slot = 0; slot < waiters_.slots(); ++slot) {
+    const AppendWaiter& waiter = waiters_[slot];
+    if (waiter.state == AppendWaiter::State::kFree || waiter.cancellation == nullptr) continue;
+    const bool has_copy =
+        waiter.next != kNoWaiter || waiters_.first(waiter.request.entry.id) != slot;
+    const Fate fate =
+        fate_of_all(Fate::kDidNotHappen, waiter.possible || is_out(waiter) || has_copy);
+    if (!waiter.cancellation->ends_with(fate)) continue;
+    AppendWaiter removed = waiters_.remove(slot);
+    cancel(removed, fate);
+  }
+}
+
+bool AppendFates::end_if_cancelled(AppendWaiter& waiter) {
+  const bool has_copy = waiters_.first(waiter.request.entry.id) != kNoWaiter;
+  const Fate fate = fate_of_all(Fate::kDidNotHappen, waiter.possible || has_copy);
+  if (!waiter.cancellation->ends_with(fate)) return false;
+  cancel(waiter, fate);
+  return true;
+}
+
+void AppendFates::cancel(AppendWaiter& waiter, Fate fate) {
+  const EntryId id = waiter.request.entry.id;
+  if (waiter.own) row_.release(id);
+  completions_.push_back({std::move(waiter.request.done), cancelled_status(fate, id)});
+}
+
 // --- Questions -----------------------------------------------------------------------------------
 
 std::optional<AppendRequest> AppendFates::next_question() {

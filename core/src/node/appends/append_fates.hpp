@@ -34,6 +34,10 @@ class AppendFates {
   void complete(WaiterSlot slot, AppendError error);
   // For a request that never became a waiter.
   void refuse(AppendDone done, const AppendError& error);
+  // Ends the waiting appends that their callers have cancelled.
+  void end_cancelled();
+  // The same for one that is about to make an attempt. Returns whether it has ended.
+  [[nodiscard]] bool end_if_cancelled(AppendWaiter& waiter);
   // Ends all waiting appends, because the node stops.
   void end_all(const AppendError& refusal);
 
@@ -56,6 +60,7 @@ class AppendFates {
   };
 
   void complete(WaiterSlot slot, AppendReceipt&& receipt);
+  void cancel(AppendWaiter& waiter, Fate fate);
   void on_origin_change(const Entry& entry);
   void on_question_failed(const LogQuestions::Failure& failure);
 

@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include <synod/cancellation.hpp>
 #include <synod/decoration.hpp>
 
 namespace synod {
@@ -38,6 +39,7 @@ struct AppendWaiter {
   bool own = false;         // Its entry gets its number here.
   bool possible = false;    // An attempt may have taken effect, or may still do so.
   std::unique_ptr<AppendError> last_error = nullptr;
+  const Cancellation* cancellation = nullptr;  // `request.done` keeps it alive.
 
   WaiterSlot next = kNoWaiter;   // Another one with the same id, or the next free one.
   std::uint32_t generation = 0;  // Changes when the slot is freed.

@@ -36,6 +36,7 @@ AppendError reused_number() {
 // --- Calls that wait for hand_over() -------------------------------------------------------------
 
 void Appends::resume(const EntryId& id, std::size_t place) {
+  if (offered_ != nullptr && *offered_ == id) offer_resumed_by_ = place;
   for (WaiterSlot slot = waiters_.first(id); slot != kNoWaiter; slot = waiters_[slot].next) {
     if (waiters_[slot].taken_by == place) resumed_.push_back(waiters_.handle(slot));
   }
@@ -114,6 +115,7 @@ void Appends::attempt(AppendWaiter&& waiter) {
                {.kind = AppendErrorKind::kDeadline, .fate = Fate::kDidNotHappen});
     return;
   }
+  if (waiter.cancellation != nullptr && fates_.end_if_cancelled(waiter)) return;
   if (waiter.own && !row_.number(waiter.request.entry)) {
     wait_for_number(std::move(waiter));
     return;
@@ -141,7 +143,10 @@ void Appends::attempt(AppendWaiter&& waiter) {
 
 // Returns true, and keeps `waiter`, if a decoration takes or holds the append.
 bool Appends::offer(AppendWaiter& waiter) {
+  offered_ = &waiter.request.entry.id;
+  offer_resumed_by_ = AppendWaiter::kNoDecoration;
   const Hooks::Taker taker = hooks_.offer(waiter.request, waiter.below);
+  offered_ = nullptr;
   if (taker.verdict == AppendVerdict::kProceed) {
     return false;
   }
@@ -152,7 +157,8 @@ bool Appends::offer(AppendWaiter& waiter) {
     ++waiter.attempts;
   }
   fates_.watch(waiter.request.deadline);
-  waiters_.add(std::move(waiter));
+  const WaiterSlot slot = waiters_.add(std::move(waiter));
+  if (offer_resumed_by_ == taker.place) resumed_.push_back(waiters_.handle(slot));
   return true;
 }
 
@@ -177,6 +183,7 @@ void Appends::step_or_share(AppendWaiter&& added) {
 
 // Handles the attempts that decorations failed or resumed, and the appends that await a number.
 void Appends::go_on() {
+  if (std::exchange(has_cancellations_, false)) fates_.end_cancelled();
   for (const Failure& failure : std::exchange(failures_, {})) {
     WaiterSlot slot = waiters_.first(failure.id);
     while (slot != kNoWaiter) {
@@ -287,6 +294,25 @@ void Appends::end_all(const AppendError& refusal) {
     error.fate = fate_of_all(error.fate, may_be_elsewhere(queued.request));
     fates_.refuse(std::move(queued.request.done), error);
   }
+}
+
+void Appends::end_cancelled_before_start() {
+  // Another append that waits here may have the same entry.
+  const auto has_copy = [this](const AppendWaiter& one) {
+    return std::ranges::any_of(queued_, [&](const AppendWaiter& other) {
+      return &other != &one && other.request.entry.id == one.request.entry.id;
+    });
+  };
+  for (AppendWaiter& queued : queued_) {
+    if (!is_cancelled(queued.cancellation, Fate::kDidNotHappen)) continue;
+    queued.possible =
+        may_be_elsewhere(queued.request) || (!queued.request.entry.id.is_nil() && has_copy(queued));
+    if (fates_.end_if_cancelled(queued)) queued.request.done = nullptr;
+  }
+  std::erase_if(queued_, [](const AppendWaiter& queued) {
+    return queued.cancellation != nullptr && !queued.request.done;
+  });
+  fates_.run_completions();
 }
 
 // --- Appends that need the own row ---------------------------------------------------------------

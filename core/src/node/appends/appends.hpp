@@ -33,9 +33,14 @@ class Appends {
   void start() { row_.draw(); }
 
   // hand_over() offers the request to the decorations before the place `below`.
-  void queue(AppendRequest&& request, std::size_t below) {
-    queued_.emplace_back(std::move(request), below);
+  void queue(AppendRequest&& request, std::size_t below,
+             const Cancellation* cancellation = nullptr) {
+    queued_.emplace_back(std::move(request), below).cancellation = cancellation;
   }
+  // A caller has cancelled its append.
+  void note_cancellation() { has_cancellations_ = true; }
+  // Ends such appends, and tells their callers. There is no turn while the node loads.
+  void end_cancelled_before_start();
   // As in DecorationContext, for the decoration at `place`.
   void resume(const EntryId& id, std::size_t place);
   void fail(const EntryId& id, std::size_t place, AppendError error);
@@ -43,7 +48,8 @@ class Appends {
   // If either is true, hand_over() has work.
   [[nodiscard]] bool has_queued() const { return !queued_.empty(); }
   [[nodiscard]] bool may_go_on() const {
-    return !resumed_.empty() || !failures_.empty() || row_.may_go_on() || fates_.may_go_on();
+    return has_cancellations_ || !resumed_.empty() || !failures_.empty() || row_.may_go_on() ||
+           fates_.may_go_on();
   }
   void hand_over(DiskLoad disk);
 
@@ -102,6 +108,10 @@ class Appends {
   std::vector<Retry> retries_;         // A heap, the earliest on top.
   std::vector<WaiterHandle> resumed_;  // To be attempted in this turn.
   std::vector<Failure> failures_;
+  bool has_cancellations_ = false;
+  // While the decorations see an append, it is no waiter yet, so resume() cannot find it.
+  const EntryId* offered_ = nullptr;
+  std::size_t offer_resumed_by_ = AppendWaiter::kNoDecoration;
 };
 
 }  // namespace synod

@@ -18,6 +18,7 @@
 #include <utility>
 #include <vector>
 
+#include <synod/cancellation.hpp>
 #include <synod/component.hpp>
 #include <synod/decoration.hpp>
 #include <synod/node_link.hpp>
@@ -161,6 +162,9 @@ class Leaser final : public Decoration {
 
   // On the node's executor only; other callers use async_take_lease(). `link` leads to this node.
   void take(std::string name, LeaseOptions options, std::shared_ptr<NodeLink> link, Taken done);
+  // The same, but gives the claim up after a terminal cancellation.
+  void take_until(CancellationPtr cancellation, std::string name, LeaseOptions options,
+                  std::shared_ptr<NodeLink> link, Taken done);
   // From any thread, for async_release_lease(). `done` may run inside a turn, so it must not throw.
   static void release(Lease& lease, absl::AnyInvocable<void(absl::Status)> done);
 
@@ -194,10 +198,12 @@ class Leaser final : public Decoration {
 
 // Takes the lease `name`: void(absl::StatusOr<Lease>). The error is AlreadyExists if another holder
 // has it, or still has it after LeaseOptions::wait. Waiters get it in the order in which they came.
+// A cancelled call leaves the line, and releases the lease if it got it meanwhile.
 template <class AnyNode, class Token>
 auto async_take_lease(AnyNode& node, const std::string& name, LeaseOptions options, Token&& token) {
-  const auto start = [name, options](const std::shared_ptr<NodeLink>& link, auto done) {
-    link->call(&Leaser::take, std::move(done), name, options, link);
+  const auto start = [name, options](const std::shared_ptr<NodeLink>& link, auto done,
+                                     const CancellationPtr& cancellation) {
+    link->call(&Leaser::take_until, std::move(done), cancellation, name, options, link);
   };
   return node.template async_call<absl::StatusOr<Lease>>(start, std::forward<Token>(token));
 }
@@ -207,7 +213,7 @@ auto async_take_lease(AnyNode& node, const std::string& name, LeaseOptions optio
 // has begun.
 template <class AnyNode, class Token>
 auto async_release_lease(AnyNode& node, Lease& lease, Token&& token) {
-  const auto start = [&lease](const auto& /*link*/, auto done) {
+  const auto start = [&lease](const auto& /*link*/, auto done, const auto& /*cancellation*/) {
     Leaser::release(lease, std::move(done));
   };
   return node.template async_call<absl::Status>(start, std::forward<Token>(token));

@@ -191,7 +191,8 @@ class MemberControl final : public Decoration {
 // may be made at any member. docs/decorations/membership.md lists the errors.
 template <class AnyNode, class Token>
 auto async_change_members(AnyNode& node, const MemberChange& change, Token&& token) {
-  const auto start = [change](const std::shared_ptr<NodeLink>& link, auto done) {
+  const auto start = [change](const std::shared_ptr<NodeLink>& link, auto done,
+                              const auto& /*cancellation*/) {
     link->call(&MemberControl::change, std::move(done), change);
   };
   return node.template async_call<absl::Status>(start, std::forward<Token>(token));

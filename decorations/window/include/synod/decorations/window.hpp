@@ -106,7 +106,8 @@ class WindowControl final : public Decoration {
 // Sets the window of the whole cluster: void(absl::Status).
 template <class AnyNode, class Token>
 auto async_set_window(AnyNode& node, WindowBounds bounds, Token&& token) {
-  const auto start = [bounds](const std::shared_ptr<NodeLink>& link, auto done) {
+  const auto start = [bounds](const std::shared_ptr<NodeLink>& link, auto done,
+                              const auto& /*cancellation*/) {
     link->call(&WindowControl::set, std::move(done), bounds);
   };
   return node.template async_call<absl::Status>(start, std::forward<Token>(token));
