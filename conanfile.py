@@ -17,8 +17,8 @@ class Synod(ConanFile):
     license = "MIT"
     package_type = "static-library"
     settings = "os", "arch", "compiler", "build_type"
-    options = {"tls": [True, False], "monitor": [True, False], "command": [True, False]}
-    default_options = {"tls": False, "monitor": False, "command": False}
+    options = {"tls": [True, False], "monitor": [True, False], "command": [True, False], "config": [True, False]}
+    default_options = {"tls": False, "monitor": False, "command": False, "config": False}
     exports_sources = "CMakeLists.txt", "LICENSE", "README.md", "CHANGELOG.md", "core/*", "decorations/*", "docs/*"
 
     def requirements(self):
@@ -27,6 +27,9 @@ class Synod(ConanFile):
             linked += ["openssl/[>=3 <4]"]
         if self.options.monitor:
             linked += ["prometheus-cpp/[>=1.0.1 <2]", "libmicrohttpd/[>=0.9.75 <2]"]
+        if self.options.config:
+            linked += ["spdlog/[>=1.10.0 <2]", "tomlplusplus/[>=3.3.0 <4]"]
+            self.requires("cli11/[>=2.1.2 <3]")
         for reference in linked:
             # find_package(synod) looks for all of them, and for their headers.
             self.requires(reference, transitive_headers=True, transitive_libs=True)
@@ -45,7 +48,8 @@ class Synod(ConanFile):
         toolchain = CMakeToolchain(self)
         toolchain.cache_variables.update(
             SYNOD_TESTS=False, SYNOD_EXAMPLES=False, SYNOD_SHARED=False, SYNOD_TLS=bool(self.options.tls),
-            SYNOD_MONITOR=bool(self.options.monitor), SYNOD_COMMAND=bool(self.options.command))
+            SYNOD_MONITOR=bool(self.options.monitor), SYNOD_COMMAND=bool(self.options.command),
+            SYNOD_CONFIG=bool(self.options.config))
         toolchain.generate()
         CMakeDeps(self).generate()
 

@@ -20,9 +20,21 @@ endif()
 if(SYNOD_MONITOR)
   list(APPEND needed prometheus-cpp-dev libmicrohttpd-dev)
 endif()
+if(SYNOD_CONFIG)
+  list(APPEND needed libspdlog-dev libtomlplusplus-dev)
+endif()
 list(JOIN needed ", " CPACK_DEBIAN_DEVELOPMENT_PACKAGE_DEPENDS)
 
 set(CPACK_DEBIAN_TOOLS_DESCRIPTION "The command synod, and the documentation.")
 set(CPACK_DEBIAN_CALCULATOR_DESCRIPTION "A replicated calculator, as an example of a service.")
 set(CPACK_DEBIAN_CALCULATOR_PACKAGE_RECOMMENDS synod-tools)
+# An upgrade keeps the user's changes to these files.
+file(CONFIGURE OUTPUT calculator/conffiles CONTENT "/etc/synod-calculator/config.toml\n")
+set(CPACK_DEBIAN_CALCULATOR_PACKAGE_CONTROL_EXTRA ${PROJECT_BINARY_DIR}/calculator/conffiles)
+
+# CMake also knows a component "Unspecified", which has no files.
+set(CPACK_COMPONENTS_ALL runtime development tools)
+if(TARGET synod-calculator)
+  list(APPEND CPACK_COMPONENTS_ALL calculator)
+endif()
 include(CPack)

@@ -3,7 +3,8 @@
 
 # To build the library and the examples.
 SYNOD_BUILD_PACKAGES=(g++ cmake ninja-build ccache libasio-dev libcereal-dev libabsl-dev libisal-dev
-  libedit-dev libcli11-dev nlohmann-json3-dev libssl-dev prometheus-cpp-dev libmicrohttpd-dev)
+  libedit-dev libcli11-dev nlohmann-json3-dev libssl-dev prometheus-cpp-dev libmicrohttpd-dev
+  libspdlog-dev libtomlplusplus-dev)
 # To build and run the tests besides.
 SYNOD_TEST_PACKAGES=(libgtest-dev libgmock-dev python3 mold spin chromium openssl iproute2)
 # Redis and its clients, for the tests of the store. Debian's npm conflicts with other builds of Node.js.

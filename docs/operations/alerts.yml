@@ -107,6 +107,27 @@ groups:
         annotations:
           summary: The node cannot take snapshots, so its journal grows. Read its log.
 
+      - alert: SynodBackupIsOld
+        expr: time() - synod_backup_timestamp_seconds > 2 * (synod_backup_interval_seconds > 0)
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: The node's newest backup is older than two intervals. Read its log, and check the disk of its backups.
+
+      - alert: SynodBackupsFail
+        expr: increase(synod_backups_total{outcome="failed"}[15m]) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: A backup has failed. The node's log says why.
+
+      - alert: SynodLogDropsLines
+        expr: increase(synod_dropped_log_lines_total[15m]) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: The node cannot write its log. Check the program that reads it, or its disk.
+
       - alert: SynodStateEjected
         expr: increase(synod_ejections_total[1h]) > 0
         for: 1m

@@ -1,5 +1,6 @@
 # Only this source differs between subsets of the decorations.
 add_library(calculator_decorations STATIC optional_decorations.cpp)
+target_link_libraries(calculator_decorations PRIVATE synod::node)
 synod_link_decorations(calculator_decorations)
 synod_compile_options(calculator_decorations)
 
@@ -8,7 +9,7 @@ add_library(calculator_parts STATIC answers.cpp calculator.cpp client_command.cp
                                     command_line.cpp connection.cpp line_server.cpp lines.cpp
                                     optional_parts.cpp)
 target_include_directories(calculator_parts PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
-target_link_libraries(calculator_parts PUBLIC synod::state synod::client synod::recommended
+target_link_libraries(calculator_parts PUBLIC synod::state synod::config
                                               calculator_decorations examples_common
                                               $<TARGET_NAME_IF_EXISTS:synod::tls>
                                               $<TARGET_NAME_IF_EXISTS:synod::monitor>)
@@ -16,7 +17,7 @@ synod_compile_options(calculator_parts)
 
 synod_add_executable(synod-calculator
   SOURCES main.cpp node_command.cpp service.cpp
-  DEPENDS calculator_parts synod::serve)
+  DEPENDS calculator_parts)
 
 # g++ 12 takes Asio's own memory for coroutines, which it inlines on one side only, for a mismatch.
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")

@@ -4,8 +4,6 @@
 #include <optional>
 #include <utility>
 
-#include <absl/strings/str_join.h>
-
 #include "common/command_line.hpp"
 #include "common/exit_status.hpp"
 #include "lines.hpp"
@@ -52,22 +50,31 @@ std::vector<std::string> requests_of(const std::vector<std::string>& words) {
   return requests;
 }
 
-void add_decorations(examples::CommandLine& line, NodeCommand& command, Words& with,
-                     Words& without) {
-  line.texts({"--with", "DECORATION,...", "Add these to the recommended decorations"}, with);
-  line.texts({"--without", "DECORATION,...", "Leave these out"}, without);
-  line.add({"--lease", "TIME", "Add master leases of this length"}, [&](const std::string& value) {
-    with.emplace_back("master_leases");
-    command.lease = parse_duration(value);
-    const bool fits =
-        command.lease >= std::chrono::milliseconds(10) && command.lease <= std::chrono::seconds(10);
-    return fits ? "" : "a time from 10ms to 10s";
-  });
-  line.add({"--window", "N", "Set the window, if it was never set"}, [&](const std::string& value) {
-    with.emplace_back("window");
-    command.window = examples::parse_number(value, 1, 65'536);
-    return command.window.has_value() ? "" : "1 to 65536 rounds";
-  });
+// These flags add a decoration, and set one of its options.
+void add_decoration_flags(NodeCommand& command) {
+  examples::CommandLine& line = command.line;
+  const auto choose = [&line](const std::string& name, const char* option,
+                              const std::string& value) {
+    const std::string with = line.get("decorations.with");
+    (void)line.set("decorations.with", with.empty() ? name : with + "," + name);
+    // If the build lacks the decoration, the choice of decorations says so.
+    (void)line.set("decorations." + name + "." + option, value);
+  };
+  line.heading("Decorations");
+  line.add({"--lease", "TIME", "Add master leases of this length"},
+           [choose](const std::string& value) {
+             choose("master_leases", "duration", value);
+             const std::optional<synod::Duration> lease = parse_duration(value);
+             const bool fits =
+                 lease >= std::chrono::milliseconds(10) && lease <= std::chrono::seconds(10);
+             return fits ? "" : "a time from 10ms to 10s";
+           });
+  line.add({"--window", "N", "Set the window, if it was never set"},
+           [choose](const std::string& value) {
+             choose("window", "initial", value);
+             return examples::parse_number(value, 1, 65'536).has_value() ? "" : "1 to 65536 rounds";
+           });
+  line.heading("Options");
 }
 
 // Prints the reason if it fails.
@@ -78,37 +85,17 @@ bool load_into(std::shared_ptr<synod::Tls>& tls,
   return loaded.ok();
 }
 
-// Why the options do not fit together; empty if they do.
-std::string conflict_in(const NodeCommand& command) {
-  if (std::string why = command.conflict(); !why.empty()) return why;
-  if (command.switches.tls != nullptr && command.switches.transport != "tcp")
-    return "--tls needs --transport tcp";
-  if (command.users.has_value() && !command.has_tls_clients())
-    return "--users needs --tls, and excludes --plain-clients";
-  return std::string(synod::choose_decorations(command.decorations).status().message());
+synod::ServeOptions default_options() {
+  // The other half is for the clients that speak lines.
+  return {.node = {.cluster = kClusterName},
+          .client_port = {.clients_max = examples::clients_max(4096) / 2},
+          .logs_node = false,
+          .shutdown_max = std::chrono::seconds(4)};
 }
 
 Command node_command(Words arguments) {
-  NodeCommand command;
-  Words with, without;
-  std::string certificates;
-  examples::CommandLine line("synod-calculator node", "Runs one member of the cluster.");
-  command.cluster.name = kClusterName;
-  add_member_switches(line, command, command.switches.data_dir);
-  add_tls(line, certificates);
-  line.flag("--plain-clients",
-            "With --tls: let any client read, write and change members without TLS",
-            command.plain_clients);
-  add_users(line, command.users, "With --tls: serve only these users");
-  add_decorations(line, command, with, without);
-  examples::add_transport_switches(line, command.switches, {"tcp", "multicast"});
-  examples::add_testing_switches(line, command.switches);
-  if (const auto status = line.parse(std::move(arguments))) return Exit{*status};
-
-  if (!load_into(command.switches.tls, load_certificates(certificates)))
-    return Exit{examples::kCannotStart};
-  command.decorations = {.with = absl::StrJoin(with, ","), .without = absl::StrJoin(without, ",")};
-  if (const std::string why = conflict_in(command); !why.empty()) return Exit{line.refuse(why)};
+  auto command = std::make_unique<NodeCommand>();
+  if (const auto status = command->config.read(std::move(arguments))) return Exit{*status};
   return command;
 }
 
@@ -153,6 +140,19 @@ Command client_command(Words arguments) {
 }
 
 }  // namespace
+
+NodeCommand::NodeCommand() : config(line, default_options()) {
+  add_decoration_flags(*this);
+  examples::add_transport_switches(line, switches, {"tcp", "multicast"});
+  examples::add_testing_switches(line, switches);
+  line.add_check([this] {
+    if (switches.transport == "tcp") return "";
+    if (config.has_tls()) return "--tls needs --transport tcp";
+    return line.is_given("listen")
+               ? "--listen needs --transport tcp: for multicast, use --interface"
+               : "";
+  });
+}
 
 Command parse_command(const std::vector<std::string>& arguments) {
   const std::string verb = arguments.empty() ? "" : arguments[0];

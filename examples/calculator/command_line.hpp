@@ -4,14 +4,11 @@
 #pragma once
 
 #include <memory>
-#include <optional>
 #include <string>
 #include <variant>
 #include <vector>
 
-#include <synod/client_port.hpp>
-#include <synod/cluster.hpp>
-#include <synod/decorations/recommended.hpp>
+#include <synod/config.hpp>
 #include <synod/types.hpp>
 
 #include "common/addresses.hpp"
@@ -20,15 +17,13 @@
 
 namespace calculator {
 
-struct NodeCommand : examples::MemberSwitches {
-  synod::DecorationChoice decorations;  // choose_decorations() accepts it.
-  std::optional<synod::Duration> lease;
-  std::optional<std::uint64_t> window;
-  examples::Switches switches;  // With the directory of the journal, and the certificates.
-  bool plain_clients = false;
-  std::optional<synod::Users> users;
+// It cannot move, because its settings refer to its members.
+struct NodeCommand {
+  NodeCommand();
 
-  [[nodiscard]] bool has_tls_clients() const { return switches.tls != nullptr && !plain_clients; }
+  examples::Switches switches;
+  examples::CommandLine line{"synod-calculator node", "Runs one member of the cluster."};
+  synod::ServerConfig config;
 };
 struct ClientCommand {
   std::vector<examples::HostAndPort> nodes;
@@ -43,7 +38,7 @@ struct Exit {
   int status = 0;
 };
 
-using Command = std::variant<NodeCommand, ClientCommand, Exit>;
+using Command = std::variant<std::unique_ptr<NodeCommand>, ClientCommand, Exit>;
 
 // `arguments` without the program's own name.
 [[nodiscard]] Command parse_command(const std::vector<std::string>& arguments);

@@ -2,6 +2,7 @@
 //
 // synod-calculator: a calculator that several machines keep in step.
 #include <iostream>
+#include <memory>
 #include <string>
 #include <variant>
 #include <vector>
@@ -13,8 +14,8 @@
 int main(int count, char** words) {
   const std::vector<std::string> arguments(words + 1, words + count);
   const calculator::Command command = calculator::parse_command(arguments);
-  if (const auto* node = std::get_if<calculator::NodeCommand>(&command)) {
-    return calculator::run_node(*node);
+  if (const auto* node = std::get_if<std::unique_ptr<calculator::NodeCommand>>(&command)) {
+    return calculator::run_node(**node);
   }
   if (const auto* client = std::get_if<calculator::ClientCommand>(&command)) {
     return calculator::run_client(*client, std::cout, std::cerr);

@@ -8,6 +8,6 @@
 namespace calculator {
 
 // The exit status: 0 after a signal, 1 if the node stopped by itself, 3 if it could not start.
-[[nodiscard]] int run_node(const NodeCommand& command);
+[[nodiscard]] int run_node(NodeCommand& command);
 
 }  // namespace calculator

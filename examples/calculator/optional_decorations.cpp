@@ -1,10 +1,11 @@
-#include "optional_decorations.hpp"
+// The components of the calculator's state. A build may lack any of them.
+#include <memory>
+#include <vector>
+
+#include <synod/component.hpp>
 
 #ifdef SYNOD_HAS_LEASES
 #include <synod/decorations/leases.hpp>
-#endif
-#ifdef SYNOD_HAS_MASTER_LEASES
-#include <synod/decorations/master_leases.hpp>
 #endif
 #ifdef SYNOD_HAS_MEMBERSHIP
 #include <synod/decorations/membership.hpp>
@@ -28,21 +29,5 @@ std::vector<std::unique_ptr<synod::Component>> make_components() {
 #endif
   return components;
 }
-
-#ifdef SYNOD_HAS_MASTER_LEASES
-void set_lease(synod::DecorationList& decorations, synod::Duration duration) {
-  synod::set_options<synod::MasterLeases>(decorations, {.duration = duration});
-}
-#else
-void set_lease(synod::DecorationList&, synod::Duration) {}
-#endif
-
-#ifdef SYNOD_HAS_WINDOW
-void set_window(synod::DecorationList& decorations, std::uint64_t rounds) {
-  synod::set_options<synod::WindowControl>(decorations, {.initial = rounds});
-}
-#else
-void set_window(synod::DecorationList&, std::uint64_t) {}
-#endif
 
 }  // namespace calculator

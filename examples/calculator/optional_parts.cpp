@@ -1,7 +1,5 @@
 #include "optional_parts.hpp"
 
-#include <synod/monitor.hpp>
-
 namespace calculator {
 
 absl::StatusOr<std::shared_ptr<synod::Tls>> load_certificates(const std::string& directory) {
@@ -23,16 +21,6 @@ absl::StatusOr<std::shared_ptr<synod::Tls>> load_password(const std::string& dir
   return synod::load_login(login);
 #else
   return absl::UnimplementedError("this program lacks TLS: build it with -DSYNOD_TLS=ON");
-#endif
-}
-
-absl::StatusOr<std::string> start_monitor([[maybe_unused]] const synod::Node<Calculator>& node,
-                                          [[maybe_unused]] const std::string& address) {
-#ifdef SYNOD_HAS_MONITOR
-  return synod::open_monitor(node, address);
-#else
-  return absl::UnimplementedError(
-      "this program lacks the monitor: build it with -DSYNOD_MONITOR=ON");
 #endif
 }
 

@@ -6,10 +6,7 @@
 #include <memory>
 #include <string>
 
-#include <synod/node.hpp>
 #include <synod/tls.hpp>
-
-#include "calculator.hpp"
 
 namespace calculator {
 
@@ -19,8 +16,5 @@ namespace calculator {
 // Reads the files `ca.crt` and `password` in `directory`.
 [[nodiscard]] absl::StatusOr<std::shared_ptr<synod::Tls>> load_password(
     const std::string& directory, synod::TlsLogin login);
-// Returns the address.
-[[nodiscard]] absl::StatusOr<std::string> start_monitor(const synod::Node<Calculator>& node,
-                                                        const std::string& address);
 
 }  // namespace calculator

@@ -9,6 +9,8 @@
 #include <synod/status.hpp>
 #include <synod/status_line.hpp>
 
+#include "common/switches.hpp"
+
 namespace calculator {
 namespace {
 
@@ -28,11 +30,19 @@ std::string members_line(const synod::ClusterChanged& change) {
 }  // namespace
 
 Service::Service(synod::Node<Calculator>& node, const ServiceOptions& options)
-    : log_(options.log), node_(node), clients_(node, options.clients), admin_(node) {
+    : id_(options.id), node_(node), clients_(node, options.clients), admin_(node) {
   const std::vector<std::string>& names = options.decorations;
   has_leases_ = std::ranges::find(names, "master_leases") != names.end();
-  log_("decorations=" + (names.empty() ? "none" : absl::StrJoin(names, ",")));
+  examples::log_of_node(id_, synod::LogLevel::kInfo,
+                        "decorations=" + (names.empty() ? "none" : absl::StrJoin(names, ",")));
   node_.on_event([this](const synod::Event& event) { on(event); });
+}
+
+void Service::log(const synod::Event& event, std::string text) const {
+  synod::LogRecord record = synod::log_record(id_, event);
+  record.level = std::max(record.level, synod::LogLevel::kInfo);
+  record.text = std::move(text);
+  synod::write_log(std::move(record));
 }
 
 // A node that catches up may begin and cease to lag many times a second. A lag that begins soon
@@ -47,7 +57,7 @@ void Service::report(const synod::StandingChanged& change) {
   } else if (std::exchange(hides_lag_, false) && change.after == Standing::kFollowing) {
     return;
   }
-  log_("status=" + std::string(synod::to_string(change.after)));
+  log(change, "status=" + std::string(synod::to_string(change.after)));
 }
 
 void Service::on(const synod::Event& event) {
@@ -59,34 +69,37 @@ void Service::on(const synod::Event& event) {
     if (is_operation && !applied->skipped.has_value()) ++applied_operations_;
   } else if (const auto* changed = std::get_if<synod::ParticipationChanged>(&event)) {
     is_outsider_ = changed->reason == synod::PassiveReason::kNotMember;
-    report_participation();
+    report_participation(event);
   } else if (const auto* standing = std::get_if<synod::StandingChanged>(&event)) {
     report(*standing);
   } else if (const auto* changed_leader = std::get_if<synod::LeaderChanged>(&event)) {
-    if (!is_outsider_) log_(synod::leader_line(changed_leader->leader));
+    if (!is_outsider_) log(event, synod::leader_line(changed_leader->leader));
   } else if (const auto* silence = std::get_if<synod::SilenceChanged>(&event)) {
-    log_("node " + synod::to_string(silence->node) +
-         (silence->is_silent ? " is silent" : " is heard again"));
+    log(event, "node " + synod::to_string(silence->node) +
+                   (silence->is_silent ? " is silent" : " is heard again"));
   } else if (const auto* warning = std::get_if<synod::Warning>(&event)) {
-    log_("warning: " + warning->text);
+    log(event, warning->text);
   } else if (std::holds_alternative<synod::FoundingEnded>(event)) {
-    log_(synod::describe(event));
+    log(event, synod::describe(event));
   } else if (const auto* violation = std::get_if<synod::Violation>(&event)) {
-    log_("violation: " + violation->text);
+    log(event, "violation: " + violation->text);
   } else if (const auto* ejected = std::get_if<synod::Ejected>(&event)) {
-    log_("ejected round=" + synod::to_string(ejected->round) + ": " + ejected->reason);
+    log(event, "ejected round=" + synod::to_string(ejected->round) + ": " + ejected->reason);
   } else if (const auto* installed = std::get_if<synod::Installed>(&event)) {
-    log_("installed a snapshot of round=" + synod::to_string(installed->round));
+    log(event, "installed a snapshot of round=" + synod::to_string(installed->round));
   } else if (const auto* members = std::get_if<synod::ClusterChanged>(&event)) {
-    log_(members_line(*members));
+    log(event, members_line(*members));
   } else if (std::holds_alternative<synod::RemovalComplete>(event)) {
-    log_("this node was removed, and is no longer needed: stop it, and delete its directory");
+    log(event, "this node was removed, and is no longer needed: stop it, and delete its directory");
+  } else if (std::holds_alternative<synod::MandateWon>(event) ||
+             std::holds_alternative<synod::MandateLost>(event)) {
+    synod::write_log(synod::log_record(id_, event));
   }
 }
 
-void Service::report_participation() {
-  look([this](const synod::NodeStatus& status, std::uint64_t) {
-    log_(synod::participation_line(status));
+void Service::report_participation(const synod::Event& event) {
+  look([this, event](const synod::NodeStatus& status, std::uint64_t) {
+    log(event, synod::participation_line(status));
   });
 }
 

@@ -23,8 +23,7 @@ namespace calculator {
 struct ServiceOptions {
   synod::ClientPortOptions clients = {};
   std::vector<std::string> decorations = {};  // The names of those that the node has.
-  // Is given lines for a person, without their ends.
-  std::function<void(const std::string&)> log = nullptr;
+  synod::NodeId id = {};
 };
 
 // Everything is called on the one thread that runs the node.
@@ -49,9 +48,11 @@ class Service {
   [[nodiscard]] asio::awaitable<std::string> answer(const Status& status);
   void on(const synod::Event& event);
   void report(const synod::StandingChanged& change);
-  void report_participation();
+  void report_participation(const synod::Event& event);
+  // Logs the record of `event` in the calculator's own words.
+  void log(const synod::Event& event, std::string text) const;
 
-  std::function<void(const std::string&)> log_;
+  synod::NodeId id_;
   synod::Node<Calculator>& node_;
   synod::ClientPort clients_;
   synod::AdminPort admin_;  // Answers lines. serve() has the one that listens.

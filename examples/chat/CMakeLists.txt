@@ -5,7 +5,7 @@ find_package(nlohmann_json REQUIRED)
 
 synod_add_executable(synod-chat-server
   SOURCES server/arguments.cpp server/data_directory.cpp server/main.cpp
-  DEPENDS examples_common synod::serve synod::snapshots)
+  DEPENDS examples_common synod::config)
 
 # What the client and the harness share.
 add_library(chat_parts STATIC connection.cpp list_text.cpp)

@@ -1,12 +1,11 @@
-find_package(CLI11 REQUIRED)
 find_package(nlohmann_json REQUIRED)
 
 add_library(examples_common STATIC addresses.cpp command_line.cpp counters.cpp
                                    member_switches.cpp network.cpp prompt.cpp stats_file.cpp switches.cpp)
 # Its headers are included as "common/name.hpp".
 target_include_directories(examples_common PUBLIC ${PROJECT_SOURCE_DIR}/examples)
-target_link_libraries(examples_common PUBLIC synod::client
-                                      PRIVATE CLI11::CLI11 nlohmann_json::nlohmann_json)
+target_link_libraries(examples_common PUBLIC synod::client synod::settings
+                                      PRIVATE nlohmann_json::nlohmann_json)
 synod_compile_options(examples_common)
 
 find_library(EDITLINE_LIBRARY edit)

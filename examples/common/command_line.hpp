@@ -1,15 +1,14 @@
-// Reads a program's arguments into its variables. CLI11 does the work. This class keeps its large
-// header out of the programs, and gives all of them the same help and the same exit statuses.
+// Reads a program's arguments into its variables: short forms of the rows of synod::Settings.
 #pragma once
 
 #include <cstdint>
 #include <functional>
-#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include <synod/settings.hpp>
 #include <synod/types.hpp>
 
 namespace examples {
@@ -25,15 +24,15 @@ struct Option {
 };
 
 // The variables must outlive parse(). They keep their values unless an argument sets them.
-class CommandLine {
+class CommandLine : public synod::Settings {
  public:
-  // `description` begins the help, and `footer` ends it.
+  // `description` begins the help, and `footer` ends it. It also starts the log.
   CommandLine(std::string program, std::string description, std::string footer = {});
-  ~CommandLine();
 
   // Takes the value, and returns what it should have been, such as "a port"; empty if it is fine.
   using Reader = std::function<std::string(const std::string& value)>;
   void add(const Option& option, Reader reader);
+  using Settings::add;
 
   void text(const Option& option, std::string& target);
   // The option can be repeated.
@@ -46,21 +45,10 @@ class CommandLine {
   void flag(const std::string& names, const std::string& help, bool& target);
   // Counts a flag: -vv gives 2.
   void count(const std::string& names, const std::string& help, std::uint64_t& target);
-  // Takes the first word that is no option and all words after it, even those like "-5" or "-inf".
-  void rest(std::vector<std::string>& target);
-  // The help lists the following options under this heading.
-  void heading(std::string text);
-
-  // Returns the exit status if the program is to end now. It has then printed the help, or what is
-  // wrong. `arguments` do not include the program's name.
-  [[nodiscard]] std::optional<int> parse(std::vector<std::string> arguments);
-  // Prints what is wrong with the arguments, and returns the exit status.
-  [[nodiscard]] int refuse(const std::string& why) const;
-
- private:
-  struct Parser;
-  std::unique_ptr<Parser> parser_;
 };
+
+// A whole number of milliseconds, from one to a day.
+[[nodiscard]] synod::SettingValue milliseconds_setting(synod::Duration& target);
 
 // Nothing unless all of `text` is a number in the range.
 [[nodiscard]] std::optional<std::uint64_t> parse_number(std::string_view text, std::uint64_t min,

@@ -96,7 +96,8 @@ class StatsFile::Writer : public std::enable_shared_from_this<Writer> {
     }
     const bool is_written =
         replace(stats.dump(2, ' ', false, nlohmann::json::error_handler_t::replace));
-    if (std::exchange(was_written_, is_written) && !is_written) log_line("cannot write " + path_);
+    if (std::exchange(was_written_, is_written) && !is_written)
+      log_line("warning: cannot write " + path_);
   }
 
   // A reader sees the old file or the new one, never half of it.

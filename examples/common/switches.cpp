@@ -3,7 +3,6 @@
 #include <chrono>
 #include <cstdlib>
 #include <filesystem>
-#include <iostream>
 #include <limits>
 #include <map>
 #include <optional>
@@ -14,7 +13,6 @@
 #include <absl/strings/ascii.h>
 #include <absl/strings/str_split.h>
 #include <synod/message.hpp>
-#include <synod/status_line.hpp>
 #include <synod/text.hpp>
 
 namespace examples {
@@ -107,8 +105,8 @@ void add_transport_switches(CommandLine& line, Switches& switches,
 }
 
 void add_storage_switches(CommandLine& line, Switches& switches) {
-  line.text({"--data-dir", "DIR", "Where the journal is kept", "SYNOD_DATA_DIR"},
-            switches.data_dir);
+  line.add({"data_dir", "--data-dir", "DIR", "Where the journal is kept", "SYNOD_DATA_DIR"},
+           synod::text_setting(switches.data_dir));
   line.choice({"--sync", "",
                "always, group: sync each vote to disk before sending it. none: write no files, and "
                "forget everything at exit"},
@@ -153,7 +151,17 @@ synod::StorageFactory storage_of(const Switches& switches, const std::string& na
 }
 
 void log_line(const std::string& text) {
-  std::cerr << synod::time_text(std::chrono::system_clock::now()) + " " + text + "\n" << std::flush;
+  constexpr std::string_view kMark = "warning: ";
+  const std::size_t mark = text.find(kMark);
+  const bool follows_source = mark != text.npos && mark == text.find(": ") + 2;
+  if (mark != 0 && !follows_source) return synod::write_log({.text = text});
+  synod::write_log({.level = synod::LogLevel::kWarning,
+                    .source = text.substr(0, mark == 0 ? 0 : mark - 2),
+                    .text = text.substr(mark + kMark.size())});
+}
+
+void log_of_node(synod::NodeId node, synod::LogLevel level, std::string text) {
+  synod::write_log({level, "node " + to_string(node), std::move(text), {{"node", node.value()}}});
 }
 
 }  // namespace examples

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include <synod/fault_injector.hpp>
+#include <synod/log.hpp>
 #include <synod/node_options.hpp>
 #include <synod/tracer.hpp>
 
@@ -47,7 +48,8 @@ void add_testing_switches(
 [[nodiscard]] synod::StorageFactory storage_of(const Switches& switches,
                                                const std::string& name = {});
 
-// Writes "time text" to standard error in one piece, so the lines of several processes do not mix.
+// Writes a record to the log of the process. Text of the form "[SOURCE: ]warning: …" is a warning.
 void log_line(const std::string& text);
+void log_of_node(synod::NodeId node, synod::LogLevel level, std::string text);
 
 }  // namespace examples

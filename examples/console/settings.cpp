@@ -55,6 +55,7 @@ std::optional<int> read_settings(std::vector<std::string> arguments, Settings& s
       "Exit status: 0 fine; 1 no majority in time, or a wrong command under --strict; 2 wrong "
       "usage; 3 a port or a file cannot be used.");
   add_own_options(line, settings);
+  synod::add_log_settings(line);
   add_testing_switches(line, settings.switches, "Log every message");
   std::uint64_t& loss_seed = settings.switches.faults.seed;
   const std::uint64_t drawn = settings.seed = loss_seed;

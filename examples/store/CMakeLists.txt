@@ -26,4 +26,4 @@ endif()
 file(GLOB sources CONFIGURE_DEPENDS node/*.cpp)
 synod_add_executable(synod-store
   SOURCES main.cpp ${sources}
-  DEPENDS store_server examples_common synod::serve synod::tls synod::monitor)
+  DEPENDS store_server examples_common synod::config)

@@ -1,8 +1,6 @@
 // synod-store: gives the state to synod::serve(), and puts a port for Redis clients in front of it.
-#include <synod/monitor.hpp>
-#include <synod/serve.hpp>
+#include <synod/config.hpp>
 
-#include "common/switches.hpp"
 #include "store/node/node_backend.hpp"
 #include "store/node/options.hpp"
 #include "store/node/port.hpp"
@@ -20,8 +18,7 @@ class Front {
         backend_(node, clock_, options),
         server_(backend_, options.settings),
         upkeep_(node, clock_, backend_, server_, options),
-        port_(node.get_executor(), server_, options.plain_clients ? nullptr : std::move(tls),
-              backend_.admin()) {
+        port_(node.get_executor(), server_, std::move(tls), backend_.admin()) {
     local_.listener = &server_;
   }
   ~Front() { local_.listener = nullptr; }
@@ -30,6 +27,7 @@ class Front {
     upkeep_.start();
     return port_.open(address);
   }
+  void set_accounts(Accounts accounts) { server_.set_accounts(std::move(accounts)); }
   void stop() {
     upkeep_.stop();
     backend_.stop();
@@ -54,51 +52,32 @@ class Front {
   Port port_;
 };
 
-synod::ServeOptions serve_options(const Options& options, const std::shared_ptr<synod::Tls>& tls) {
-  synod::NodeOptions node = options.node_options();
-  node.limits.entry_bytes_max =
-      kRequestBytesMax + (256u << 10);           // Small requests may precede a large one.
-  node.limits.snapshot_part_bytes = 512u << 10;  // Commands wait while the node makes a part.
-  node.tuning.quorum_timeout = options.leader_timeout;
-  if (options.no_lease) node.tuning.lease_max = {};
-  const std::string address = options.own_address();
-  return {
-      .node = std::move(node),
-      .clients = options.clients,
-      .directory = options.directory,
-      .admin = options.admin,
-      .communicator = tls != nullptr ? synod::tls(address, tls) : synod::tcp(address),
-      .decorations = *synod::choose_decorations({.with = options.no_lease ? "" : "master_leases"}),
-      .log = options.settings.log};
-}
-
-int run_store(const Options& options) {
-  absl::StatusOr<std::shared_ptr<synod::Tls>> tls = nullptr;
-  if (!options.certificates.empty())
-    tls = synod::load_tls(synod::TlsFiles::in(options.certificates));
+int run_store(Setup& setup) {
+  synod::ServerConfig& config = setup.config();
+  const synod::ServeOptions& served = config.options();
+  const Options& options = setup.options();
   std::optional<Front> front;
-  const auto prepare = [&](synod::Node<Store>& node) {
-    options.settings.log("loading the snapshot and replaying the log in " + options.directory);
-    front.emplace(node, options, tls.value_or(nullptr));
-    if (!tls.ok() || options.monitor.empty()) return tls.status();
-    return synod::open_monitor(node, options.monitor, [&] { return front->metrics(); }).status();
-  };
+  const auto prepare =
+      [&, directory = served.directory,
+       tls = served.client_port.allow_plain ? nullptr : served.tls](synod::Node<Store>& node) {
+        options.settings.log("loading the snapshot and replaying the log in " + directory);
+        front.emplace(node, options, tls);
+        return absl::OkStatus();
+      };
+  config.set_metrics([&] { return front->metrics(); });
+  config.on_reloaded([&] { front->set_accounts(setup.accounts()); });
   return synod::serve<Store>(
-      serve_options(options, tls.value_or(nullptr)),
-      {.before_start = prepare,
-       .after_stop = [&] { front->stop(); },
-       .open_port = [&](const std::string& address) { return front->open(address); },
-       .at_end = [&] { front.reset(); }});
+      config, {.before_start = prepare,
+               .after_stop = [&] { front->stop(); },
+               .open_port = [&](const std::string& address) { return front->open(address); },
+               .at_end = [&] { front.reset(); }});
 }
 
 }  // namespace
 }  // namespace store
 
 int main(int count, char** words) {
-  store::Options options;
-  if (const auto status = store::parse_options({words + 1, words + count}, options)) return *status;
-  options.settings.log = [name = "node " + to_string(options.id) + ": "](const std::string& line) {
-    examples::log_line(name + line);
-  };
-  return store::run_store(options);
+  store::Setup setup;
+  const std::optional<int> status = setup.read({words + 1, words + count});
+  return status.has_value() ? *status : store::run_store(setup);
 }

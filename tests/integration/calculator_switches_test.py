@@ -63,9 +63,11 @@ class LongSwitches(unittest.TestCase):
             self.restart("--stats", str(self.stats), *options, **environment)
             wait_until(lambda: "beat" in stats_in(self.stats).get("messages", {}), "there are beats")
             self.wait_for_agreement()
+            self.assertEqual(self.node.stop(), 0)  # The log is then complete.
             log = self.node.says()
             self.assertEqual("node 3 sends to" in log and "node 3 receives from" in log, logs_beats is not None)
             self.assertEqual(": beat" in log, bool(logs_beats))
+        self.node.start()
 
     def test_the_client_logs_its_lines(self):
         port = self.cluster[1].port

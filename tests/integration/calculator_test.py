@@ -106,7 +106,7 @@ class Answers(ClusterTest):
             self.assertGreater(int(status["round"]), 0)
             self.assertGreater(int(status["journal"]), 0)
             self.assertRegex(status["time"], r"^2\d{3}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$")
-            self.assertIn("participation=active", node.says())
+            node.wait_to_say("participation=active")
             self.assertRegex(node.ask("snapshot"), r"^ok snapshot round=\d+$")
             self.assertTrue(node.ask("help").startswith("help add X"))
         self.check_agreement()
@@ -134,7 +134,7 @@ class Decorations(ClusterTest):
             self.assertEqual(node.stop(), 0)
             node.start(option)
         wait_until(self.cluster.all_active, "the cluster takes part")
-        self.assertEqual(re.findall(r"decorations=(\S+)", self.nodes()[0].says())[1], "none")
+        self.nodes()[0].wait_to_say(r"decorations=none\n")
         self.assertRegex(self.cluster.settle(f"add 3 as={self.cluster.operation()}"), "^ok 3 ")
         self.check_agreement()
 

@@ -1,6 +1,7 @@
 """A cluster of real calculator processes, and clients that speak lines to it."""
 import os
 import pathlib
+import re
 import shlex
 import shutil
 import socket
@@ -68,6 +69,10 @@ class Node:
 
     def says(self):
         return self.log.read_text(errors="replace") if self.log.exists() else ""
+
+    def wait_to_say(self, pattern):
+        """A thread of its own writes the log, so a line may come after the answer that it explains."""
+        wait_until(lambda: re.search(pattern, self.says()), f"node {self.number} says {pattern}")
 
     def kill(self):
         self.process.close()

@@ -89,7 +89,7 @@ class Founding(unittest.TestCase):
             for node in cluster.nodes:
                 self.assertEqual(node.status()["cluster_id"], "none")
                 self.assertIn("`synod found`", node.status()["detail"])
-            self.assertIn("`synod found`", cluster[3].says())
+            cluster[3].wait_to_say("`synod found`")
 
             cluster.move_volumes("", ".empty")
             for node in cluster.nodes[:2]:
@@ -118,11 +118,11 @@ class Scrubbing(unittest.TestCase):
                 self.assertTrue(cluster.settle(f"add 1 as={cluster.operation()}").startswith("ok"))
             identities = [node.status()["incarnation"] for node in cluster.nodes]
             for node in cluster.nodes:
-                self.assertRegex(node.says(), "warning: the new cluster .* was founded")
+                node.wait_to_say("warning: the new cluster .* was founded")
                 flip_bit_in_batch(node, 5 * node.number)
             for node in cluster.nodes:
                 wait_until(lambda node=node: node.status()["damage_repaired"] == "1", "the repair")
-                self.assertRegex(node.says(), "storage is damaged .segment-0+1, offset")
+                node.wait_to_say("storage is damaged .segment-0+1, offset")
                 self.assertGreater(int(node.status()["scrubbed"]), 0)
             for node in cluster.nodes:
                 self.assertEqual(node.stop(), 0)

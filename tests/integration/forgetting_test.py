@@ -83,7 +83,7 @@ class LongBadTail(ForgettingTest):
             follower.stop()
             follower.start("--doubt", "never")
             wait_until(lambda: (cluster[3].ask("value within=1s") or "").startswith("ok "), "two nodes serve")
-            self.assertIn("stops waiting for more nodes", follower.says())
+            follower.wait_to_say("stops waiting for more nodes")
 
 
 class LongRollback(ForgettingTest):

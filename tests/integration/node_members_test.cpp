@@ -6,6 +6,8 @@
 
 #include <cereal/types/vector.hpp>
 
+#include <synod/log.hpp>
+
 #include "integration/accounts.hpp"
 
 namespace synod::test {
@@ -203,6 +205,7 @@ TEST(NodeMembers, AWarningThatNoObserverHearsIsPrinted) {
   EXPECT_TRUE(node.async_append(both, asio::use_future).get().ok());
   hears.warned.get_future().wait();
   EXPECT_TRUE(node.async_shut_down(asio::use_future).get().ok());
+  EXPECT_TRUE(flush_log(std::chrono::minutes(1)));
   const std::string printed = ::testing::internal::GetCapturedStderr();
   EXPECT_NE(printed.find("synod: node 1: warning: the state wants other members"),
             std::string::npos)

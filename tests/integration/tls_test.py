@@ -41,7 +41,7 @@ class LongRefusals(unittest.TestCase):
         for name, port, caller in (("nodes", node.peer_port, "caller"), ("clients", node.port, "client")):
             call(port, *how)
             self.cluster.wait_for_metric(1, REFUSED, port=name, reason=reason)
-            self.assertRegex(node.says(), f"{caller} at 127.0.0.1: .*{text}")
+            node.wait_to_say(f"{caller} at 127.0.0.1: .*{text}")
 
     def test_no_certificate(self):
         self.expect_refusal("no_certificate", "has no certificate")
@@ -67,7 +67,7 @@ class LongRefusals(unittest.TestCase):
         self.cluster.shell("synod cert user certs eve")
         call(self.cluster[3].port, self.cluster.folder / "certs/user-eve")
         self.cluster.wait_for_metric(3, REFUSED, port="clients", reason="wrong_name")
-        self.assertRegex(self.cluster[3].says(), "eve.* is not in this node's list")
+        self.cluster[3].wait_to_say("eve.* is not in this node's list")
 
     def test_a_password(self):
         self.assertEqual(self.cluster.shell(f"nodes={self.cluster.addresses()}\n{LOG_IN}"), "0\n")

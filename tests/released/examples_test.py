@@ -53,7 +53,7 @@ class Examples(SurfaceCase):
         node = self.start_member(*node_of, environment={"SYNOD_DATA_DIR": "data", "SYNOD_LOG": 1})
         self.join(*node_of)
         self.assertEqual(self.call(*client, "value"), "7\n")
-        self.assertIn("receives from 2", node.output())
+        node.wait_for("receives from 2")
         for verb in ((), ("node",), ("client",)):
             self.ask_for_help("synod-calculator", *verb)
         self.compare()

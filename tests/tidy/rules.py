@@ -20,16 +20,17 @@ BELOW = {
     "simulation": ["base", "protocol", "node", "wire", "requests", "journal", "state"],
     "decorations": ["base", "protocol", "node"],
     "serve": ["base", "protocol", "node", "state", "host", "client", "decorations"],
+    "config": ["base", "protocol", "node", "state", "host", "client", "decorations", "serve", "monitor"],
     "testing": ["base", "protocol", "node", "wire", "journal", "state"],
     "examples": ["base", "protocol", "node", "wire", "journal", "state", "host", "client",
-                 "simulation", "decorations", "serve", "testing", "tls", "monitor", "tools"],
+                 "simulation", "decorations", "serve", "config", "testing", "tls", "monitor", "tools"],
 }
 # Within these floors, a folder may include only itself and the folders before it. "" is the floor's own folder.
 FOLDER_ORDER = {
     "protocol": ["values", "shared", "log", "leader", "reads", "paxos", "snapshots", "members", "learning",
                  "replica recording"],
     "node": ["shared", "appends", "storage", ""],
-    "host": ["posix", "shared", "tcp", "multicast", ""],
+    "host": ["log", "posix", "shared", "tcp", "multicast", ""],
 }
 SOURCES_PER_FOLDER_MAX = 32  # The public headers are one folder, whatever their number.
 # The floor of each public header, or of each folder of them, under synod/.
@@ -42,26 +43,27 @@ PUBLIC = {
     "wire": "checksum wire", "requests": "client_options client_service", "journal": "backup journal",
     "state": "component_set guarded_archive state state_adapter typed_voter",
     "host": "asio_runtime awaited_temporary bound_handler cancellable fault_injector in_process_communicator"
-            " destinations listener multicast_communicator node node_core node_options posix_file_system"
+            " destinations listener log multicast_communicator node node_core node_options posix_file_system"
             " tcp_communicator text_file tls tls_session tracer typed_append users",
     "tls": "authority", "monitor": "monitor",
     "client": "admin_port client client_port status_line",
     "simulation": "simulation/", "testing": "testing/", "decorations": "decorations/",
-    "serve": "serve",
+    "serve": "serve", "config": "config settings",
 }
 FLOOR_OF = {name: floor for floor, names in PUBLIC.items() for name in names.split()}
 # The floors that may include each third-party header; a std header has neither dot nor slash.
 THIRD_PARTY = [
     (r"absl/", "node wire requests journal state host client simulation decorations serve testing"
-               " tls monitor examples"),
+               " tls monitor config examples"),
     (r"cereal/", "state examples"),
-    (r"asio", "host client monitor serve examples"),
+    (r"asio", "host client monitor serve config examples"),
     (r"openssl/", "tls"),
     (r"prometheus/|microhttpd", "monitor"),
     (r"isa-l|xxh", "wire journal"),
-    (r"CLI/|boost/asio/|nlohmann/|ext/pb_ds/", "examples"),
+    (r"CLI/|spdlog/|toml\+\+/", "config"),
+    (r"boost/asio/|nlohmann/|ext/pb_ds/", "examples"),
     (r"gtest/|gmock/", "testing"),
-    (r"[\w/]+\.h$", "host client tls monitor examples"),
+    (r"[\w/]+\.h$", "host client tls monitor serve examples"),
 ]
 SEEDED = "base protocol node wire requests journal state simulation decorations"
 QUIET = "base protocol node wire requests journal decorations"

@@ -23,6 +23,8 @@ def floor_of(path):
         return path.split("/")[2]
     if path.startswith("core/tools/"):
         return "examples"
+    if re.match(r"decorations/serve/(config/|include/synod/(config|settings)\.hpp)", path):
+        return "config"
     if path.startswith("decorations/serve/"):
         return "serve"
     return next((top for top in ("decorations", "examples") if path.startswith(top + "/")), None)
@@ -184,6 +186,17 @@ def check_sites(root):
             yield f"{path}:1: the names of SYNOD_{macro} are not sorted"
 
 
+def check_good_news(root):
+    """That each text which the log takes for good news still begins a message."""
+    path = "core/src/host/log/log_record.cpp"
+    listed = re.search(r"kGoodNews = \{.*?\};", read(root, path), re.S)
+    sources = "".join(read(folder, name) for folder, _, names in os.walk(os.path.join(root, "core/src"))
+                      for name in names if name.endswith(".cpp"))
+    for text in re.findall(r'"([^"]+)"', listed.group()) if listed else []:
+        if sources.count(f'"{text}') < 2:
+            yield f'{path}:1: no message begins with "{text}"'
+
+
 def check_versions(root):
     """That the Conan recipe and the vcpkg port have the project's version."""
     version = re.search(r"project\(synod VERSION ([\d.]+)", read(root, "CMakeLists.txt")).group(1)
@@ -215,6 +228,7 @@ def check(root):
 
 if __name__ == "__main__":
     top = sys.argv[1] if len(sys.argv) > 1 else os.path.join(os.path.dirname(__file__), "..", "..")
-    complaints = [line for each in (check, check_sites, check_versions) for line in each(os.path.realpath(top))]
+    complaints = [line for each in (check, check_sites, check_good_news, check_versions)
+                  for line in each(os.path.realpath(top))]
     print("\n".join(complaints + [f"{len(complaints)} complaints"]))
     sys.exit(bool(complaints))

@@ -11,6 +11,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -143,6 +144,9 @@ struct ClientPortOptions {
   bool allow_plain = false;
   // With `tls`, the port closes a connection whose user has not proved their name by then.
   Duration login_timeout = std::chrono::seconds(10);
+  // For users that change while the port runs: it replaces the content of `users`, which must be
+  // set. The port calls it on the node's strand, for each login and request. It never returns null.
+  std::function<std::shared_ptr<const Users>()> current_users = nullptr;
 };
 
 // Runs on the node's strand. Its calls may come from any thread.

@@ -78,7 +78,14 @@ struct NodeOptions {
   // Use kOnCommand for every start of a cluster that matters: nodes whose volumes are missing then
   // wait, and do not found a second cluster. Nothing needs to change after the founding.
   Found found = Found::kAutomatically;
+
+  // Not 0: the node makes a backup in `backup_directory` this often, and does not copy its other
+  // snapshots. It counts from the newest backup there. At least a second.
+  Duration backup_interval = Duration::zero();
 };
+
+// Why a node cannot start with these options, as a sentence; empty if nothing is wrong with them.
+[[nodiscard]] std::string refusal_of(const NodeOptions& options);
 
 // The argument of the factories. Its references are valid as long as the node lives.
 struct HostContext {

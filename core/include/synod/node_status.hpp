@@ -87,6 +87,15 @@ struct DiskStatus {
   ScrubStatus scrub = {};
 };
 
+// The node's backups, on request and automatic ones.
+struct BackupStatus {
+  std::uint64_t made = 0;    // Since the start.
+  std::uint64_t failed = 0;  // Since the start.
+  // When the newest backup was complete. With an `interval`, those of earlier starts count too.
+  std::optional<std::chrono::system_clock::time_point> newest = {};
+  Duration interval = Duration::zero();  // NodeOptions::backup_interval.
+};
+
 // The state of a node at one moment.
 struct NodeStatus : ReplicaStatus {
   std::chrono::system_clock::time_point time;  // Of that moment, by the machine's clock.
@@ -100,6 +109,7 @@ struct NodeStatus : ReplicaStatus {
   NodeActivity activity;
   bool running = false;
   std::string stopped;  // The reason, if an error stopped the node.
+  BackupStatus backups;
 };
 
 }  // namespace synod

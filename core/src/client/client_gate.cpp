@@ -14,10 +14,9 @@ namespace {
 
 const std::string kNoLogin = "it has no certificate, and sent no valid login";
 
-bool has_passwords(const std::optional<Users>& users) {
-  return users.has_value() && std::ranges::any_of(*users, [](const auto& user) {
-           return !user.second.password_hashes.empty();
-         });
+bool has_passwords(const Users& users) {
+  return std::ranges::any_of(users,
+                             [](const auto& user) { return !user.second.password_hashes.empty(); });
 }
 
 // The text omits the wrong hash, which may be a password.
@@ -39,7 +38,12 @@ ClientGate::ClientGate(const ClientPortOptions& options, ClientService& service)
     : options_(options),
       service_(service),
       users_mistake_(options.users.has_value() ? mistake_in(*options.users) : ""),
-      has_passwords_(has_passwords(options.users)) {}
+      first_users_(std::make_shared<const Users>(options.users.value_or(Users()))) {}
+
+std::shared_ptr<const Users> ClientGate::users() const {
+  return options_.users.has_value() && options_.current_users ? options_.current_users()
+                                                              : first_users_;
+}
 
 std::string ClientGate::mistake() const {
   if (options_.tls != nullptr) {
@@ -108,14 +112,13 @@ void ClientGate::on_secured(const CallerPtr& caller) {
   if (caller->handshake.stream->tls()->is_for_admin()) return on_administrator(caller);
   const CertificateName& name = caller->handshake.stream->tls()->peer();
   if (name.user.empty()) {
-    if (has_passwords_) return read(caller, kFrameHeadBytes, &ClientGate::on_login_head);
+    if (has_passwords(*users())) return read(caller, kFrameHeadBytes, &ClientGate::on_login_head);
     return deny(
         caller,
         {RefusalReason::kNoCertificate, "it has no certificate: make one with `synod cert`"},
         "this node accepts no passwords: use a certificate");
   }
-  if (!options_.users.has_value() || options_.users->contains(name.user))
-    return let_in(caller, name.user);
+  if (!options_.users.has_value() || users()->contains(name.user)) return let_in(caller, name.user);
   const std::string why = describe(name) + " is not in this node's list of users";
   deny(caller, {RefusalReason::kWrongName, why}, why);
 }
@@ -139,9 +142,8 @@ void ClientGate::on_administrator(const CallerPtr& caller) {
 
 std::string ClientGate::why_no_administrator(const std::string& user) const {
   if (user.empty()) return "administration needs a certificate: make one with `synod cert`";
-  const std::optional<Users>& users = options_.users;
-  if (users.has_value() && users->contains(user) && users->at(user).access == Access::kAdmin)
-    return {};
+  const std::shared_ptr<const Users> listed = users();
+  if (listed->contains(user) && listed->at(user).access == Access::kAdmin) return {};
   return describe(CertificateName{service_.name(), {}, user}) +
          " may not administer: give them the right `admin` in this node's list of users";
 }
@@ -158,10 +160,10 @@ void ClientGate::on_login(const CallerPtr& caller) {
   Login login;
   if (crc32c(body) != decode_head(caller->input).checksum || !decode(body, login))
     return deny(caller, {RefusalReason::kNoCertificate, kNoLogin}, kNoLogin);
-  if (options_.tls->accepts(*options_.users, login.user, login.password))
+  if (options_.tls->accepts(*users(), login.user, login.password))
     return let_in(caller, login.user);
   // An unknown name may be a password in the wrong field, so the log omits it.
-  const std::string whom = options_.users->contains(login.user)
+  const std::string whom = users()->contains(login.user)
                                ? describe(CertificateName{service_.name(), {}, login.user})
                                : "a user who is not listed";
   deny(caller, {RefusalReason::kWrongName, "it sent a wrong password for " + whom},
@@ -213,8 +215,13 @@ absl::Status ClientGate::authorize(const std::string& user, const Request& reque
     why = mistake();  // The client may have connected before the node started with TLS.
   } else if (options_.users.has_value()) {
     const bool writes = !std::holds_alternative<AskRequest>(request.what);
-    if (writes && options_.users->at(user).access == Access::kRead)
-      why = describe(CertificateName{service_.name(), {}, user}) + " may only read";
+    const std::shared_ptr<const Users> listed = users();
+    const auto found = listed->find(user);
+    const bool is_gone = found == listed->end();
+    if (is_gone || (writes && found->second.access == Access::kRead)) {
+      why = describe(CertificateName{service_.name(), {}, user}) +
+            (is_gone ? " is no longer in this node's list of users" : " may only read");
+    }
   }
   if (why.empty()) return absl::OkStatus();
   // Another node may have taken an earlier copy of an append. After kInvalid the client asks there.

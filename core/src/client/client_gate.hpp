@@ -48,6 +48,8 @@ class ClientGate {
   using CallerPtr = std::shared_ptr<Caller>;
   using Step = void (ClientGate::*)(const CallerPtr&);
 
+  // Empty if the options name none.
+  [[nodiscard]] std::shared_ptr<const Users> users() const;
   void make_room();
   // Adds `bytes` to the caller's input, and then takes the next step, if there is one.
   void read(const CallerPtr& caller, std::size_t bytes, Step next);
@@ -70,7 +72,7 @@ class ClientGate {
   const ClientPortOptions& options_;
   ClientService& service_;
   const std::string users_mistake_;
-  const bool has_passwords_;
+  const std::shared_ptr<const Users> first_users_;
   std::deque<Handshake> handshakes_;  // The oldest first.
   AdminTalks administrators_;
 };

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include <synod/log.hpp>
 #include <synod/status.hpp>
 
 namespace synod {
@@ -29,7 +30,8 @@ void ActivityRecord::on(const Event& event) {
   }
   if (std::holds_alternative<Installed>(event)) ++activity_.snapshots_installed;
   if (std::holds_alternative<Ejected>(event)) ++activity_.ejections;
-  if (std::holds_alternative<Warning>(event)) ++activity_.warnings;
+  if (std::holds_alternative<Warning>(event) && level_of(event) == LogLevel::kWarning)
+    ++activity_.warnings;
 }
 
 // Other threads may read the old list, so this makes a new one.
@@ -42,7 +44,10 @@ void ActivityRecord::remember(const Event& event) {
   const bool is_snapshot = taken != nullptr && taken->snapshot.has_value();
   if (std::exchange(last_was_snapshot_, is_snapshot) && is_snapshot) history->pop_back();
   if (history->size() == kEventsMax) history->erase(history->begin());
-  history->push_back({std::chrono::system_clock::now(), describe(event).substr(0, kTextBytesMax)});
+  const auto* const warning = std::get_if<Warning>(&event);
+  const bool is_good_news = warning != nullptr && level_of(event) < LogLevel::kWarning;
+  const std::string text = is_good_news ? warning->text : describe(event);
+  history->push_back({std::chrono::system_clock::now(), text.substr(0, kTextBytesMax)});
   activity_.history = std::move(history);
 }
 

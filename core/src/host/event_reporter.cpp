@@ -1,19 +1,11 @@
 #include "host/event_reporter.hpp"
 
 #include <chrono>
-#include <ctime>
 #include <string>
 #include <variant>
 
 namespace synod {
 namespace {
-
-std::string time_of_day() {
-  const std::time_t now = std::time(nullptr);
-  std::tm parts = {};
-  char text[32];
-  return {text, std::strftime(text, sizeof(text), "%FT%TZ", gmtime_r(&now, &parts))};
-}
 
 bool is_for_a_person(const Event& event) {
   return std::holds_alternative<Warning>(event) || std::holds_alternative<Violation>(event) ||
@@ -35,9 +27,9 @@ void EventReporter::report(const Event& event) {
 
 void EventReporter::print(const Event& event) const {
   if (!is_for_a_person(event)) return;
-  const std::string line =
-      time_of_day() + " synod: node " + to_string(node_) + ": " + describe(event) + "\n";
-  std::fputs(line.c_str(), output_);
+  LogRecord record = log_record(node_, event);
+  record.source.insert(0, "synod: ");
+  output_(std::move(record));
 }
 
 void EventReporter::tell_observers(const Event& event) {

@@ -3,7 +3,6 @@
 // Tells the program about a node's events.
 #pragma once
 
-#include <cstdio>
 #include <exception>
 #include <utility>
 #include <vector>
@@ -11,20 +10,22 @@
 #include <absl/functional/any_invocable.h>
 
 #include <synod/event.hpp>
+#include <synod/log.hpp>
 #include <synod/types.hpp>
 
 namespace synod {
 
-// Gives each event to all observers. While there is none, it prints the events that a person must
+// Gives each event to all observers. While there is none, it logs the events that a person must
 // not miss: warnings, violations and ejections. It runs on the node's strand.
 class EventReporter {
  public:
   using Observer = absl::AnyInvocable<void(const Event&)>;
   using OnThrown = absl::AnyInvocable<void(std::exception_ptr)>;
+  using Output = absl::AnyInvocable<void(LogRecord) const>;
 
   // `on_thrown` gets what an observer throws. The other observers still get the event.
-  EventReporter(NodeId node, OnThrown on_thrown, std::FILE* output = stderr)
-      : node_(node), on_thrown_(std::move(on_thrown)), output_(output) {}
+  EventReporter(NodeId node, OnThrown on_thrown, Output output = write_log)
+      : node_(node), on_thrown_(std::move(on_thrown)), output_(std::move(output)) {}
 
   // Ignores a null observer.
   void add(Observer observer);
@@ -40,7 +41,7 @@ class EventReporter {
 
   NodeId node_;
   OnThrown on_thrown_;
-  std::FILE* output_;
+  Output output_;
   std::vector<Observer> observers_;
 };
 

@@ -246,6 +246,7 @@ void HostedNode::stopped(absl::Status status) {
   }
   stop_reason_ = std::move(status);
   if (upgrades_.has_value()) upgrades_->stop();
+  if (backups_.has_value()) backups_->end_schedule();
   if (!stop_reason_.ok() && runner_ != nullptr) save_last_recording();
   for (auto& [successor, waiter] : std::exchange(transfer_waiters_, {})) {
     waiter(absl::UnknownError("this node has stopped during the transfer"));
@@ -512,6 +513,7 @@ NodeStatus HostedNode::status_without_digest() const {
   status.stats = runner_ != nullptr ? runner_->stats() : RunnerStats{};
   if (communicator_ != nullptr) status.network = communicator_->status();
   status.activity = record_.activity();
+  if (backups_.has_value()) status.backups = backups_->status();
   status.running = phase_ == Phase::kRunning && !reported_;
   status.stopped = std::string(stop_reason_.message());
   return status;

@@ -8,17 +8,59 @@
 #include <asio/prefer.hpp>
 
 #include <synod/detail/check.hpp>
+#include <synod/log.hpp>
 
 namespace synod {
 namespace {
 
 constexpr std::size_t kWaitingBackupsMax = 16;
+constexpr std::chrono::milliseconds kScheduleTick(250);
 
 absl::Status stopped_before_backup() {
   return absl::CancelledError("the node was shut down before the backup was whole");
 }
 
 }  // namespace
+
+NodeBackups::NodeBackups(const NodeOptions& options, AsioRuntime& runtime, Runner& runner,
+                         Storage& storage, Warn warn)
+    : options_(options),
+      runtime_(runtime),
+      runner_(runner),
+      storage_(storage),
+      warn_(std::move(warn)),
+      status_{.interval = options.backup_interval},
+      schedule_(options.backup_interval) {
+  if (options.backup_interval == Duration::zero()) return;
+  timer_ = std::make_shared<asio::steady_timer>(runtime.strand());
+  wait_for_turn();
+}
+
+void NodeBackups::wait_for_turn() {
+  timer_->expires_after(kScheduleTick);
+  timer_->async_wait([this, timer = std::weak_ptr(timer_)](const asio::error_code&) {
+    if (timer.expired()) return;
+    wait_for_turn();
+    follow_schedule();
+  });
+}
+
+void NodeBackups::follow_schedule() {
+  const ReplicaView view = runner_.view();
+  if (view.cluster_id == ClusterId()) return;
+  if (!schedule_.has_begun()) begin_schedule(view.cluster_id);
+  if (schedule_.take_turn(view, runtime_.now()))
+    snapshot_and_add({options_.backup_directory, options_.backup, nullptr});
+}
+
+void NodeBackups::begin_schedule(ClusterId cluster) {
+  if (!newest_.valid()) newest_ = find_newest_backup(options_.backup_directory, cluster);
+  if (!newest_.valid() || newest_.wait_for(Duration::zero()) != std::future_status::ready) return;
+  const std::optional<BackupSchedule::Time> newest = newest_.get();
+  const BackupSchedule::Time now = std::chrono::system_clock::now();
+  if (newest <= now) status_.newest = std::max(status_.newest, newest);
+  schedule_.begin(newest, now, runtime_.now());
+}
 
 void NodeBackups::back_up(std::string directory, BackupOptions options, Done done) {
   if (directory.empty()) return done(absl::InvalidArgumentError("name a directory for the backup"));
@@ -31,17 +73,22 @@ void NodeBackups::back_up(std::string directory, BackupOptions options, Done don
                                    running_->request.directory + ": check that disk"
                              : "too many backups wait for a snapshot: wait for their answers"));
   }
+  snapshot_and_add({std::move(directory), options, std::move(done)});
+}
+
+void NodeBackups::snapshot_and_add(Request request) {
   ++without_snapshot_;
-  runner_.take_snapshot([this, request = Request{std::move(directory), options, std::move(done)}](
-                            const absl::StatusOr<SavedSnapshot>& saved) mutable {
-    --without_snapshot_;
-    saved.ok() ? add(std::move(request)) : request.done(saved.status());
-  });
+  runner_.take_snapshot(
+      [this, request = std::move(request)](const absl::StatusOr<SavedSnapshot>& saved) mutable {
+        --without_snapshot_;
+        saved.ok() ? add(std::move(request)) : answer(std::move(request), saved.status());
+      });
 }
 
 // If an automatic backup is already waiting, it will use the newest snapshot.
 void NodeBackups::on(const SnapshotTaken& taken) {
   if (options_.backup_directory.empty() || !taken.snapshot.has_value()) return;
+  if (options_.backup_interval != Duration::zero()) return;
   if (std::ranges::any_of(waiting_, [](const Request& each) { return !each.done; })) return;
   add({options_.backup_directory, options_.backup, nullptr});
 }
@@ -88,14 +135,39 @@ void NodeBackups::answer(Request request, absl::StatusOr<Backup> result) {
                           "the backup into " + request.directory +
                               " failed: " + std::string(result.status().message()));
   }
+  record(request, result);
   if (request.done) return request.done(std::move(result));
+  schedule_.on_ended(result.ok(), runtime_.now());
   const bool had_warned = std::exchange(has_warned_, !result.ok());
   if (result.ok() || had_warned || is_stopping_) return;
-  warn_(std::string(result.status().message()) + ". The node tries again with its next snapshot");
+  warn_(std::string(result.status().message()) + ". The node tries again " +
+        (timer_ != nullptr ? "within a minute" : "with its next snapshot"));
+}
+
+// The failure of an automatic backup is an event instead, because no caller hears of it.
+void NodeBackups::record(const Request& request, const absl::StatusOr<Backup>& result) {
+  if (is_stopping_ && !result.ok()) return;
+  LogRecord line{.source = "node " + to_string(options_.id),
+                 .fields = {{"node", options_.id.value()},
+                            {"event", result.ok() ? "backup" : "backup_failed"}}};
+  if (result.ok()) {
+    ++status_.made;
+    status_.newest = line.time;
+    line.text = "backed up round " + to_string(result->round) + " as " + result->path;
+    line.fields.insert(
+        line.fields.end(),
+        {{"round", result->round.value()}, {"bytes", result->bytes}, {"path", result->path}});
+  } else {
+    ++status_.failed;
+    line.level = LogLevel::kWarning;
+    line.text = std::string(result.status().message());
+  }
+  if (result.ok() || request.done) write_log(std::move(line));
 }
 
 void NodeBackups::stop(absl::AnyInvocable<void()> done) {
   is_stopping_ = true;
+  end_schedule();
   for (Request& request : std::exchange(waiting_, {})) {
     answer(std::move(request), stopped_before_backup());
   }

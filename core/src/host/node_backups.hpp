@@ -6,10 +6,13 @@
 #include <optional>
 #include <string>
 
+#include <asio/steady_timer.hpp>
+
 #include <synod/backup.hpp>
 #include <synod/node_options.hpp>
 #include <synod/posix_file_system.hpp>
 
+#include "host/backup_schedule.hpp"
 #include "journal/backup_writer.hpp"
 #include "node/runner.hpp"
 
@@ -23,17 +26,15 @@ class NodeBackups {
 
   // The storage must live until stop() is done; the other arguments outlive this object.
   NodeBackups(const NodeOptions& options, AsioRuntime& runtime, Runner& runner, Storage& storage,
-              Warn warn)
-      : options_(options),
-        runtime_(runtime),
-        runner_(runner),
-        storage_(storage),
-        warn_(std::move(warn)) {}
+              Warn warn);
 
   // Takes a snapshot, and backs it up.
   void back_up(std::string directory, BackupOptions options, Done done);
-  // Backs the snapshot up, if NodeOptions::backup_directory is set.
+  // Backs the snapshot up, if NodeOptions::backup_directory is set without an interval.
   void on(const SnapshotTaken& taken);
+  // Makes no more scheduled backups. Until then, the schedule keeps the executor at work.
+  void end_schedule() { timer_.reset(); }
+  [[nodiscard]] const BackupStatus& status() const { return status_; }
   // Ends all backups, and calls `done` when the last write has ended. Call it once, after the
   // runner has shut down.
   void stop(absl::AnyInvocable<void()> done);
@@ -51,10 +52,15 @@ class NodeBackups {
     std::shared_ptr<journal_format::BackupWriter> writer;
   };
 
+  void wait_for_turn();
+  void follow_schedule();
+  void begin_schedule(ClusterId cluster);
+  void snapshot_and_add(Request request);
   void add(Request request);
   void start_next();
   void on_written(absl::StatusOr<Backup> result);
   void answer(Request request, absl::StatusOr<Backup> result);
+  void record(const Request& request, const absl::StatusOr<Backup>& result);
 
   const NodeOptions& options_;
   AsioRuntime& runtime_;
@@ -67,6 +73,10 @@ class NodeBackups {
   bool has_warned_ = false;  // Since the last automatic backup that succeeded.
   bool is_stopping_ = false;
   absl::AnyInvocable<void()> stopped_;
+  BackupStatus status_;
+  BackupSchedule schedule_;
+  std::future<std::optional<BackupSchedule::Time>> newest_;  // Until the schedule has begun.
+  std::shared_ptr<asio::steady_timer> timer_;                // Null without a schedule.
 };
 
 }  // namespace synod

@@ -48,6 +48,10 @@ std::string refusal_of(const NodeOptions& options) {
     if (size == 0) return "Limits::" + std::string(name) + " must be greater than zero";
   }
   if (options.backup.keep == 0) return "NodeOptions::backup.keep must be at least 1";
+  if (options.backup_interval != Duration::zero() &&
+      (options.backup_directory.empty() || options.backup_interval < std::chrono::seconds(1))) {
+    return "NodeOptions::backup_interval needs a backup_directory, and must be at least a second";
+  }
   // Two rows for each node that may be a member, and as many for sessions.
   const std::uint64_t origins_min = 4ull * options.limits.members_max;
   if (options.tuning.origins_max < origins_min) {

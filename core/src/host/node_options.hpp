@@ -9,9 +9,6 @@
 
 namespace synod {
 
-// Why a node cannot run with these options; empty if it can.
-[[nodiscard]] std::string refusal_of(const NodeOptions& options);
-
 // Why these options do not fit this communicator or this state; empty if they do.
 [[nodiscard]] std::string refusal_of(const NodeOptions& options, const Communicator& communicator,
                                      const StateMachine& state);

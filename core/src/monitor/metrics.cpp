@@ -11,6 +11,8 @@
 #include <prometheus/metric_family.h>
 #include <prometheus/text_serializer.h>
 
+#include <synod/log.hpp>
+
 namespace synod {
 namespace {
 
@@ -124,6 +126,8 @@ void add_standing(Families& out, const NodeStatus& status) {
   out.add("synod_tolerated_losses", "How many more disk losses the cluster can survive.",
           status.further_losses);
   out.add("synod_warnings_total", "Warnings in the node's log.", status.activity.warnings);
+  out.add("synod_dropped_log_lines_total", "Lines that the process could not write to its log.",
+          dropped_log_records());
   out.add("synod_ejections_total", "Times that the node dropped its state.",
           status.activity.ejections);
 }
@@ -178,6 +182,18 @@ void add_storage(Families& out, const NodeStatus& status) {
   out.add("synod_snapshot_size_bytes", "The size of the newest snapshot.", saved.size);
 }
 
+void add_backups(Families& out, const NodeStatus& status) {
+  const BackupStatus& backups = status.backups;
+  for (const auto& [outcome, count] :
+       {std::pair("ok", backups.made), std::pair("failed", backups.failed)}) {
+    out.add("synod_backups_total", "Backups that have ended.", count, {{"outcome", outcome}});
+  }
+  out.add("synod_backup_timestamp_seconds", "When the newest backup was complete; 0: unknown.",
+          backups.newest.value_or(std::chrono::system_clock::time_point()).time_since_epoch());
+  out.add("synod_backup_interval_seconds", "How often a backup is due; 0 without a schedule.",
+          backups.interval);
+}
+
 void add_peers(Families& out, const NodeStatus& status) {
   for (const PeerStatus& peer : status.peers) {
     const Labels labels = {{"peer", to_string(peer.id)}};
@@ -228,7 +244,7 @@ void add_network(Families& out, const NodeStatus& status) {
 
 std::string metrics_text(const NodeStatus& status, std::span<const Metric> own) {
   Families out(status);
-  for (const auto add : {add_standing, add_log, add_storage, add_peers, add_network})
+  for (const auto add : {add_standing, add_log, add_storage, add_backups, add_peers, add_network})
     add(out, status);
   for (const Metric& metric : own) out.add(metric);
   return out.text();

@@ -133,6 +133,7 @@ Delegation::Delegation(Options options)
 Delegation::~Delegation() = default;
 
 void Delegation::set_options(Options options) { implementation_->set_options(options); }
+const Delegation::Options& Delegation::options() const { return implementation_->options(); }
 const Delegation::Stats& Delegation::stats() const { return implementation_->stats; }
 std::size_t Delegation::waiting() const { return implementation_->waiting(); }
 void Delegation::on_start(DecorationContext& context) { implementation_->start(context); }

@@ -20,6 +20,7 @@ namespace synod {
 class Delegation::Implementation {
  public:
   explicit Implementation(Options options) { set_options(options); }
+  [[nodiscard]] const Options& options() const { return options_; }
   void set_options(Options options) {
     options_ = options;
     options_.resend_after = std::max<Duration>(options.resend_after, std::chrono::milliseconds(1));

@@ -4,32 +4,40 @@
 #include <chrono>
 #include <csignal>
 #include <cstdlib>
-#include <iostream>
 #include <variant>
 
 #include <asio/signal_set.hpp>
 #include <asio/steady_timer.hpp>
 
 #include <synod/communicator.hpp>
-#include <synod/status_line.hpp>
 #include <synod/storage.hpp>
+#include <synod/tcp_communicator.hpp>
+
+#include "service_manager.hpp"
 
 namespace synod {
 namespace {
 
 constexpr std::chrono::seconds kQuietWait(2);
+constexpr std::chrono::milliseconds kLastLinesWait(500);
 constexpr std::chrono::years kLongestShutdown(100);  // Longer times would overflow the timer.
 
-std::function<void(const std::string&)> standard_log(NodeId id) {
-  return [name = " node " + to_string(id) + ": "](const std::string& line) {
-    // In one piece, so that the lines of several processes do not mix.
-    std::cerr << time_text(std::chrono::system_clock::now()) + name + line + "\n" << std::flush;
-  };
+// A program that handles SIGHUP itself keeps it, unless it also wants the server to reload.
+bool takes_hangups(const ServeOptions& options) {
+  struct sigaction present = {};
+  sigaction(SIGHUP, nullptr, &present);
+  return options.reload || present.sa_handler == SIG_DFL || present.sa_handler == SIG_IGN;
 }
 
-std::string own_address(const NodeOptions& node) {
-  const auto own = std::ranges::find(node.members, node.id, &Member::id);
-  return own == node.members.end() ? std::string() : own->address;
+CommunicatorFactory default_communicator(const ServeOptions& options) {
+  return [address = own_address(options),
+          tcp = TcpOptions{.tls = options.tls, .listen = options.listen}](
+             const HostContext& node) mutable -> absl::StatusOr<std::unique_ptr<Communicator>> {
+    tcp.limits = node.limits;
+    auto communicator = std::make_unique<TcpCommunicator>(node.strand, address, tcp);
+    if (const absl::Status listening = communicator->listen(); !listening.ok()) return listening;
+    return communicator;
+  };
 }
 
 absl::Status check_complete(const ServeOptions& options) {
@@ -47,13 +55,17 @@ absl::Status check_complete(const ServeOptions& options) {
         "the clients use TLS, but the nodes do not: set ServeOptions::tls, or set "
         "ServeOptions::communicator to synod::tcp()");
   }
+  if (!options.listen.empty() && options.communicator != nullptr) {
+    return absl::InvalidArgumentError(
+        "ServeOptions::listen cannot change your own communicator: set its TcpOptions::listen");
+  }
   if (options.storage == nullptr && options.directory.empty()) {
     return absl::InvalidArgumentError("ServeOptions::directory, for the journal, is missing");
   }
-  if (options.communicator == nullptr && own_address(options.node).empty()) {
+  if (options.communicator == nullptr && own_address(options).empty()) {
     return absl::InvalidArgumentError(
         "NodeOptions::members has no address for this node: add it, or set "
-        "ServeOptions::communicator");
+        "ServeOptions::address or ServeOptions::communicator");
   }
   return absl::OkStatus();
 }
@@ -67,16 +79,32 @@ class ServerLife::Implementation {
         complete_(check_complete(options)),
         clients_address_(options.clients),
         admin_path_(options.admin),
-        log_(options.log ? options.log : standard_log(options.node.id)),
+        id_(options.node.id),
+        log_(options.log),
+        log_source_(options.log_source.empty() ? "node " + to_string(id_) : options.log_source),
+        reload_(options.reload),
         logs_node_(options.logs_node),
         shutdown_max_(std::min<std::chrono::seconds>(options.shutdown_max, kLongestShutdown)),
         founding_at_(std::chrono::steady_clock::now() +
                      std::min<Duration>(options.node.founding_delay, std::chrono::minutes(1))),
         signals_(io, SIGINT, SIGTERM),
+        hangups_(io),
         patience_(io),
-        quiet_(io) {}
+        quiet_(io) {
+    if (takes_hangups(options)) hangups_.add(SIGHUP);
+    if (!log_) set_log_level(options.log_level);
+  }
 
-  void log(const std::string& line) const { log_(one_line(line)); }
+  void log(LogRecord record) const {
+    record.source = log_ ? "" : log_source_;
+    log_ ? log_(describe(record)) : write_log(std::move(record));
+  }
+
+  void log(LogLevel level, const char* kind, std::string text) const {
+    log({.level = level,
+         .text = std::move(text),
+         .fields = {{"node", id_.value()}, {"event", kind}}});
+  }
 
   // Every first start waits for the founding. The reason is of interest only if it outlasts the
   // founding delay.
@@ -87,7 +115,12 @@ class ServerLife::Implementation {
       if (change->reason == PassiveReason::kGenesis) return log_later(change->detail);
     }
     if (exit_status_ == kServerCannotStart && std::holds_alternative<Started>(event)) return;
-    if (is_notable(event)) log(describe(event));
+    // Gaps and the events of single entries would flood even a log for debugging.
+    const bool is_detail = std::holds_alternative<StandingChanged>(event) ||
+                           std::holds_alternative<MandateWon>(event) ||
+                           std::holds_alternative<MandateLost>(event) ||
+                           std::holds_alternative<TransferEnded>(event);
+    if (is_notable(event) || (is_detail && !log_)) log(log_record(id_, event));
   }
 
   void set_before_stop(std::function<void(const absl::Status&)> hook) {
@@ -101,6 +134,7 @@ class ServerLife::Implementation {
     signals_.async_wait([this](const asio::error_code& cancelled, int) {
       if (!cancelled) stop();
     });
+    wait_for_hangup();
     prepared.Update(complete_);
     if (prepared.ok()) {
       node_->start([&](const absl::Status& status) { open(status, open_port, admin); });
@@ -109,15 +143,37 @@ class ServerLife::Implementation {
     }
     io_.run();
     node_.reset();
+    if (!log_) flush_log(kLastLinesWait);
     return exit_status_;
   }
 
  private:
+  void wait_for_hangup() {
+    hangups_.async_wait([this](const asio::error_code& cancelled, int) {
+      if (cancelled || is_stopping_) return;
+      wait_for_hangup();
+      reload();
+    });
+  }
+
+  void reload() {
+    if (is_ready_) service_manager::report_reloading();
+    const absl::StatusOr<std::string> reloaded = reload_ ? reload_() : std::string();
+    if (reloaded.ok()) {
+      log(LogLevel::kInfo, "reloaded",
+          reloaded->empty() ? "got SIGHUP, and has nothing to reload" : "reloaded " + *reloaded);
+    } else {
+      log(LogLevel::kError, "reload_failed",
+          "cannot reload, and goes on as before: " + std::string(reloaded.status().message()));
+    }
+    if (is_ready_) service_manager::report_ready();
+  }
+
   void log_later(const std::string& reason) {
     if (is_stopping_) return;
     quiet_.expires_at(std::max(std::chrono::steady_clock::now(), founding_at_) + kQuietWait);
     quiet_.async_wait([this, reason](const asio::error_code& cancelled) {
-      if (!cancelled) log("no cluster yet: " + reason);
+      if (!cancelled) log(LogLevel::kInfo, "no_cluster", "no cluster yet: " + reason);
     });
   }
 
@@ -127,7 +183,9 @@ class ServerLife::Implementation {
     if (!status.ok()) return refuse(status);
     const absl::StatusOr<std::string> address = open_port(clients_address_);
     if (!address.ok()) return refuse(address.status());
-    log("serving clients at " + *address);
+    log(LogLevel::kInfo, "serving", "serving clients at " + *address);
+    is_ready_ = true;
+    service_manager::report_ready();
     node_->post(&NodeCore::wait_stopped, [this](const absl::Status& stopped) {
       stopped.ok() ? stop() : fail(kServerFailed, "failed: ", stopped);
     });
@@ -138,14 +196,16 @@ class ServerLife::Implementation {
   void fail(int exit_status, const std::string& what, const absl::Status& why) {
     // The hook cannot report an error that comes during the shutdown.
     const bool is_told = !logs_node_ && exit_status == kServerFailed && !is_stopping_;
-    if (!is_told) log(what + std::string(why.message()));
+    if (!is_told) log(LogLevel::kError, "failed", what + std::string(why.message()));
     exit_status_ = exit_status;
     stop(why);
   }
 
   void stop(const absl::Status& why = absl::OkStatus()) {
     if (std::exchange(is_stopping_, true)) return;
+    service_manager::report_stopping();
     if (before_stop_) before_stop_(why);
+    hangups_.cancel();
     quiet_.cancel();
     signals_.cancel();
     signals_.clear();  // The next signal ends the process.
@@ -158,14 +218,16 @@ class ServerLife::Implementation {
 
   void finish() {
     patience_.cancel();
-    if (exit_status_ == kServerStopped) log("stopped");
+    if (exit_status_ == kServerStopped) log(LogLevel::kInfo, "stopped", "stopped");
     if (after_stop_) after_stop_();
   }
 
   // Killing a node is always safe, so the process need not wait for a hung disk.
   [[noreturn]] void give_up() const {
-    log("the shutdown did not finish within " + std::to_string(shutdown_max_.count()) +
-        " seconds, so the process ends: check the disk");
+    log(LogLevel::kError, "failed",
+        "the shutdown did not finish within " + std::to_string(shutdown_max_.count()) +
+            " seconds, so the process ends: check the disk");
+    flush_log(kLastLinesWait);
     std::_Exit(kServerFailed);
   }
 
@@ -173,7 +235,10 @@ class ServerLife::Implementation {
   absl::Status complete_;
   std::string clients_address_;
   std::string admin_path_;
+  NodeId id_;
   std::function<void(const std::string&)> log_;
+  std::string log_source_;
+  std::function<absl::StatusOr<std::string>()> reload_;
   bool logs_node_;
   std::chrono::seconds shutdown_max_;
   std::function<void(const absl::Status&)> before_stop_;
@@ -181,12 +246,20 @@ class ServerLife::Implementation {
   std::chrono::steady_clock::time_point
       founding_at_;  // When the founding delay ends; within a minute.
   asio::signal_set signals_;
+  asio::signal_set hangups_;
   asio::steady_timer patience_;
   asio::steady_timer quiet_;
   NodeCorePtr node_;
+  bool is_ready_ = false;
   bool is_stopping_ = false;
   int exit_status_ = kServerStopped;
 };
+
+std::string own_address(const ServeOptions& options) {
+  if (!options.address.empty()) return options.address;
+  const auto own = std::ranges::find(options.node.members, options.node.id, &Member::id);
+  return own == options.node.members.end() ? std::string() : own->address;
+}
 
 std::vector<Member> members_at(const std::vector<std::string>& addresses) {
   std::vector<Member> members;
@@ -200,8 +273,7 @@ ServerLife::ServerLife(asio::io_context& io, ServeOptions& options)
     : implementation_(std::make_unique<Implementation>(io, options)) {
   std::signal(SIGPIPE, SIG_IGN);  // The reader of the log may end first.
   if (options.communicator == nullptr) {
-    const std::string address = own_address(options.node);
-    options.communicator = options.tls != nullptr ? tls(address, options.tls) : tcp(address);
+    options.communicator = default_communicator(options);
   }
   ClientPortOptions& port = options.client_port;
   if (port.tls == nullptr && !port.allow_plain) port.tls = options.tls;

@@ -35,6 +35,7 @@ Setup::Setup(const std::string& command, const std::string& description, std::op
 
 std::optional<int> Setup::read(const Arguments& arguments) {
   if (process.role == Role::kAcceptor) add_storage_switches(line, switches);
+  synod::add_log_settings(line);
   if (has_role_) add_testing_switches(line, switches);
   if (const std::optional<int> status = line.parse(arguments)) return status;
   if (has_role_ && process.number == 0) return line.refuse("ID is required");
@@ -81,7 +82,9 @@ void Life::finish(int exit_status, const std::string& why) {
   if (is_over()) return;
   exit_status_ = exit_status;
   alarm(5);  // A process may be killed at any moment, so it need not wait for a disk that hangs.
-  if (!why.empty()) examples::log_line(name + ": " + why);
+  const auto level =
+      exit_status == examples::kFine ? synod::LogLevel::kInfo : synod::LogLevel::kError;
+  if (!why.empty()) synod::write_log({.level = level, .source = name, .text = why});
   asio::post(io, [this] {
     reader_check_.cancel();
     signals_.cancel();

@@ -37,7 +37,7 @@ class Sniffer final : private synod::Receiver {
 
  private:
   void receive(std::span<synod::Received> /*received*/) override {}
-  void warn(std::string text) override { examples::log_line(text); }
+  void warn(std::string text) override { examples::log_line("warning: " + text); }
 
   void show(const synod::Received& received, std::span<const synod::NodeId> to) {
     if (examples::is_heartbeat(received.message) && !shows_heartbeats_) return;
@@ -122,6 +122,7 @@ int run_demo(const Arguments& arguments) {
   line.number({"--clients", "N", "The number of clients (default 1)"}, options.clients, 1, 64);
   line.number({"--timeout", "S", "Give up after so many seconds (default 30)"}, timeout, 1, 86'400);
   add_transport_switches(line, options.switches, {"memory", "multicast", "tcp"});
+  synod::add_log_settings(line);
   add_testing_switches(line, options.switches);
   options.switches.wording = line_of;
   if (const std::optional<int> status = line.parse(arguments)) return *status;

@@ -1,4 +1,4 @@
-# NOT RUN: we have not tried this file on Kubernetes. It needs version 1.28, and your own image with the
+# docs/how-to/install.md says how far this file is tested. It needs Kubernetes 1.28, and your own image with the
 # packages synod-calculator and synod-tools. It uses no TLS, so restrict the ports with a NetworkPolicy.
 apiVersion: v1
 kind: Service
@@ -23,7 +23,10 @@ spec:
   serviceName: sums
   replicas: 3  # This alone does not change the members: use `synod members`.
   ordinals: {start: 1}
-  podManagementPolicy: Parallel  # The founding needs all three.
+  podManagementPolicy: Parallel  # No node is ready without a quorum, so they must start together.
+  # With Parallel, Kubernetes' own rolling update deletes a pod even while another is not ready. After
+  # a change of this file, run rolling-update, whose evictions obey the PodDisruptionBudget.
+  updateStrategy: {type: OnDelete}
   selector: {matchLabels: {app: sums}}
   template:
     metadata: {labels: {app: sums}}
@@ -47,12 +50,14 @@ spec:
             - node
             - --id=$(ID)
             - --cluster=1=sums-1.sums:7101,2=sums-2.sums:7101,3=sums-3.sums:7101
+            - --listen=:7101
             - --data=/volume/journal
             - --clients=0.0.0.0:7201
             - --monitor=0.0.0.0:7301
             - --admin=$(SYNOD_ADMIN)
             - --found=on-command
-          readinessProbe: {httpGet: {path: /ready, port: 7301}}
+            - --log-format=json
+          readinessProbe: {httpGet: {path: /ready, port: 7301}, periodSeconds: 2, failureThreshold: 1}
           volumeMounts: [{name: journal, mountPath: /volume}]
   volumeClaimTemplates:
     - metadata: {name: journal}

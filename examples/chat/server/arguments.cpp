@@ -1,45 +1,28 @@
 #include "chat/server/arguments.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include <absl/strings/str_cat.h>
+#include <absl/strings/str_join.h>
 
 namespace chat {
 namespace {
 
 constexpr std::uint64_t kPortMax = 65'535;
 
-void add_identity(examples::CommandLine& line, ServerArguments& arguments) {
-  line.number({"-i,--id", "ID", "This server, from 0 to COUNT - 1", "", true}, arguments.id, 0, 63);
-  line.number({"-p,--port", "PORT", "The port for clients", "", true}, arguments.clients.port, 1,
-              kPortMax);
-  line.number({"-c,--count", "COUNT", "The number of servers", "", true}, arguments.count, 1, 64);
-  add_name(line, arguments.name);
-  line.milliseconds({"-t,--timeout", "MS", "Replace a leader after this silence (default 1000)"},
-                    arguments.timeout);
+// A number without a default, whose variable is above `max` until it is given.
+synod::SettingValue required_number(std::uint64_t& target, std::uint64_t min, std::uint64_t max) {
+  target = max + 1;
+  synod::SettingValue value = synod::number_setting(target, min, max);
+  value.show = [&target, max] { return target > max ? "" : std::to_string(target); };
+  return value;
 }
 
-void add_addresses(examples::CommandLine& line, ServerArguments& arguments,
-                   std::uint64_t& peer_port) {
-  line.add({"--peers", "HOST:PORT,...", "Where all servers listen for each other, by id"},
-           [&arguments](const std::string& value) {
-             arguments.peers = parse_addresses(value);
-             return arguments.peers.empty() ? "addresses such as a:20000,b:20000" : "";
-           });
-  line.number({"--peer-port", "PORT", "Without --peers: server ID uses PORT + ID (default 20000)",
-               "SYNOD_PEER_PORT"},
-              peer_port, 1, kPortMax - 63);
-  line.text({"--listen", "ADDRESS",
-             "Listen here for clients (default 127.0.0.1), and with --peers for servers too"},
-            arguments.clients.host);
-  examples::add_transport_switches(line, arguments.switches, {"tcp", "multicast"});
-}
-
-void add_storage(examples::CommandLine& line, ServerArguments& arguments) {
-  examples::add_storage_switches(line, arguments.switches);
-  line.number({"--snapshot-every", "N", "Take a snapshot after N entries (default 10000)"},
-              arguments.snapshot_every, 1, 1'000'000'000);
-  line.flag("--fresh", "Discard this server's data first", arguments.is_fresh);
+synod::ServeOptions default_options() {
+  // README.md says why this delay is enough here.
+  return {.node = {.founding_delay = std::chrono::milliseconds(100)},
+          .decorations = synod::choose_decorations({.with = "snapshots"}).value()};
 }
 
 void fill_defaults(ServerArguments& arguments, std::uint64_t peer_port) {
@@ -59,23 +42,102 @@ void fill_defaults(ServerArguments& arguments, std::uint64_t peer_port) {
 
 }  // namespace
 
-std::optional<int> parse_arguments(std::vector<std::string> words, ServerArguments& arguments) {
-  std::uint64_t peer_port = 20'000;
-  examples::CommandLine line("synod-chat-server", "One server of a replicated chat room.",
-                             "The default data directory is synod-NAME-data/ID. In logs, --stats "
-                             "and --cut-file, server 0 is node 1.");
-  add_identity(line, arguments);
-  add_addresses(line, arguments, peer_port);
-  add_storage(line, arguments);
-  examples::add_testing_switches(line, arguments.switches);
-  if (const std::optional<int> status = line.parse(std::move(words))) return status;
-  if (arguments.id >= arguments.count) return line.refuse("--id must be less than --count");
-  if (!arguments.peers.empty() && arguments.peers.size() != arguments.count) {
-    return line.refuse(
-        absl::StrCat("--peers needs ", arguments.count, " addresses, as --count says"));
+ServerSetup::ServerSetup()
+    : line_("synod-chat-server", "One server of a replicated chat room.",
+            "The default data directory is synod-NAME-data/ID. In logs, --stats and --cut-file, "
+            "server 0 is node 1."),
+      config_(line_, default_options(), {.membership = false}) {
+  add_identity();
+  add_addresses();
+  add_storage();
+  examples::add_testing_switches(line_, arguments_.switches);
+  line_.add_check([this] { return std::exchange(is_finished_, true) ? "" : finish(); });
+}
+
+void ServerSetup::add_identity() {
+  line_.add({"id", "-i,--id", "ID", "This server, from 0 to COUNT - 1", "", true},
+            required_number(arguments_.id, 0, 63));
+  line_.add({"port", "-p,--port", "PORT", "The port for clients", "", true},
+            required_number(arguments_.clients.port, 1, kPortMax));
+  line_.add({"count", "-c,--count", "COUNT", "The number of servers", "", true},
+            required_number(arguments_.count, 1, 64));
+  add_name(line_, arguments_.name);
+  line_.add(
+      {"timeout_ms", "-t,--timeout", "MS", "Replace a leader after this silence (default 1000)"},
+      examples::milliseconds_setting(arguments_.timeout));
+}
+
+void ServerSetup::add_addresses() {
+  std::vector<Address>& peers = arguments_.peers;
+  const auto read = [&peers](const std::string& value) {
+    peers = parse_addresses(value);
+    return peers.empty() ? "addresses such as a:20000,b:20000" : "";
+  };
+  const auto show = [&peers] {
+    return absl::StrJoin(peers, ",",
+                         [](std::string* text, const Address& peer) { *text += peer.text(); });
+  };
+  line_.add({"peers", "--peers", "HOST:PORT,...", "Where all servers listen for each other, by id"},
+            {synod::SettingType::kList, read, show});
+  line_.add({"peer_port", "--peer-port", "PORT",
+             "Without --peers: server ID uses PORT + ID (default 20000)", "SYNOD_PEER_PORT"},
+            synod::number_setting(peer_port_, 1, kPortMax - 63));
+  line_.add({"listen", "--listen", "ADDRESS",
+             "Listen here for clients (default 127.0.0.1), and with --peers for servers too"},
+            synod::text_setting(listen_));
+  examples::add_transport_switches(line_, arguments_.switches, {"tcp", "multicast"});
+}
+
+void ServerSetup::add_storage() {
+  examples::add_storage_switches(line_, arguments_.switches);
+  line_.add({"snapshot_every", "--snapshot-every", "N",
+             "Take a snapshot after N entries (default 10000)"},
+            synod::number_setting(arguments_.snapshot_every, 1, 1'000'000'000));
+  line_.flag("--fresh", "Discard this server's data first", arguments_.is_fresh);
+}
+
+// These settings follow --timeout and --snapshot-every, unless they are given themselves.
+void ServerSetup::derive_settings() {
+  const auto time = [this](int tenths) {
+    const synod::Duration part = arguments_.timeout * tenths / 10;
+    return absl::StrCat(std::max<synod::Duration>(part, std::chrono::milliseconds(1)).count(),
+                        "us");
+  };
+  const std::string entries = std::to_string(arguments_.snapshot_every);
+  for (const auto& [key, value] :
+       {std::pair("tuning.quorum_timeout", time(10)), std::pair("tuning.idle_interval", time(10)),
+        std::pair("tuning.campaign_timeout", time(6)),
+        std::pair("tuning.retransmit_after", time(1)),
+        std::pair("decorations.snapshots.notice", time(1)),
+        std::pair("decorations.snapshots.entries", entries),
+        // A server that is further behind gets a snapshot.
+        std::pair("limits.retained_entries_max", entries),
+        std::pair("found_alone", std::string(arguments_.count == 1 ? "true" : "false"))}) {
+    if (!line_.is_given(key)) (void)line_.set(key, value);
   }
-  fill_defaults(arguments, peer_port);
-  return std::nullopt;
+}
+
+// Returns why the settings do not fit together.
+std::string ServerSetup::finish() {
+  if (arguments_.id >= arguments_.count) return "--id must be less than --count";
+  if (!arguments_.peers.empty() && arguments_.peers.size() != arguments_.count)
+    return absl::StrCat("--peers needs ", arguments_.count, " addresses, as --count says");
+  if (config_.has_tls() && arguments_.switches.transport != "tcp")
+    return "--tls needs --transport tcp";
+  arguments_.clients.host = listen_;
+  fill_defaults(arguments_, peer_port_);
+  derive_settings();
+  std::vector<std::string> addresses;
+  for (const Address& peer : arguments_.peers) addresses.push_back(peer.text());
+  synod::ServeOptions& options = config_.options();
+  options.node.id = synod::NodeId(arguments_.id + 1);
+  options.node.cluster = arguments_.name;
+  options.node.members = synod::members_at(addresses);
+  options.clients = arguments_.clients.text();
+  if (arguments_.own_peer.text() != addresses[arguments_.id])
+    options.listen = arguments_.own_peer.text();
+  options.log_source = absl::StrCat("server ", arguments_.id, " (node ", arguments_.id + 1, ")");
+  return {};
 }
 
 }  // namespace chat

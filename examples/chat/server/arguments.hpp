@@ -5,9 +5,10 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
-#include <synod/types.hpp>
+#include <synod/config.hpp>
 
 #include "chat/address.hpp"
 #include "chat/name.hpp"
@@ -28,8 +29,31 @@ struct ServerArguments {
   examples::Switches switches;
 };
 
-// Returns the exit status if the program is to end now.
-[[nodiscard]] std::optional<int> parse_arguments(std::vector<std::string> words,
-                                                 ServerArguments& arguments);
+// Reads the flags and the file. It cannot move, because its settings refer to its members.
+class ServerSetup {
+ public:
+  ServerSetup();
+
+  // Returns the exit status if the program is to end now.
+  [[nodiscard]] std::optional<int> read(std::vector<std::string> words) {
+    return config_.read(std::move(words));
+  }
+  [[nodiscard]] const ServerArguments& arguments() const { return arguments_; }
+  [[nodiscard]] synod::ServerConfig& config() { return config_; }
+
+ private:
+  void add_identity();
+  void add_addresses();
+  void add_storage();
+  [[nodiscard]] std::string finish();
+  void derive_settings();
+
+  ServerArguments arguments_;
+  std::uint64_t peer_port_ = 20'000;
+  std::string listen_;
+  bool is_finished_ = false;  // A reload runs the checks again.
+  examples::CommandLine line_;
+  synod::ServerConfig config_;
+};
 
 }  // namespace chat

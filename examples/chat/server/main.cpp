@@ -1,48 +1,21 @@
 // synod-chat-server: turns its arguments into options for synod::serve().
-#include <chrono>
 #include <optional>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include <absl/strings/str_cat.h>
-#include <synod/decorations/snapshots.hpp>
-#include <synod/serve.hpp>
+#include <synod/config.hpp>
 
 #include "chat/chat.hpp"
 #include "chat/server/arguments.hpp"
 #include "chat/server/data_directory.hpp"
 #include "common/exit_status.hpp"
-#include "common/network.hpp"
+#include "common/server_network.hpp"
 #include "common/stats_file.hpp"
 
 namespace chat {
 namespace {
-
-using namespace std::chrono_literals;
-
-synod::NodeOptions node_options(const ServerArguments& arguments) {
-  std::vector<std::string> addresses;
-  for (const Address& peer : arguments.peers) addresses.push_back(peer.text());
-  synod::NodeOptions node{.id = synod::NodeId(arguments.id + 1),
-                          .cluster = arguments.name,
-                          .members = synod::members_at(addresses)};
-  node.found_alone = arguments.count == 1;
-  node.founding_delay = 100ms;  // README.md says why this is enough here.
-  node.tuning.quorum_timeout = node.tuning.idle_interval = arguments.timeout;
-  node.tuning.campaign_timeout = arguments.timeout * 6 / 10;
-  node.tuning.retransmit_after = arguments.timeout / 10;
-  // A server that is further behind gets a snapshot.
-  node.limits.retained_entries_max = arguments.snapshot_every;
-  return node;
-}
-
-synod::DecorationList decorations(const ServerArguments& arguments) {
-  synod::DecorationList list = synod::choose_decorations({.with = "snapshots"}).value();
-  synod::set_options<synod::Snapshots>(
-      list, {.entries = arguments.snapshot_every, .notice = arguments.timeout / 10});
-  return list;
-}
 
 // Keeps the file of --stats while the node runs.
 class Statistics {
@@ -77,25 +50,20 @@ class Statistics {
   std::size_t messages_ = 0;
 };
 
-int run_server(const ServerArguments& arguments) {
-  const auto log = [id = arguments.id](const std::string& line) {
-    examples::log_line(absl::StrCat("server ", id, " (node ", id + 1, "): ", line));
-  };
+int run_server(ServerSetup& setup) {
+  const ServerArguments& arguments = setup.arguments();
+  synod::ServeOptions& options = setup.config().options();
   if (arguments.switches.is_durable()) {
     if (const absl::Status claimed = claim_data_directory(arguments); !claimed.ok()) {
-      log(absl::StrCat("cannot start: ", claimed.message()));
+      synod::write_log({synod::LogLevel::kError, options.log_source,
+                        absl::StrCat("cannot start: ", claimed.message())});
       return examples::kCannotStart;
     }
   }
-  examples::Network network(arguments.switches);
-  Statistics statistics(arguments.switches, network);
+  options.storage = examples::storage_of(arguments.switches, kJournalFolder);
+  Statistics statistics(arguments.switches, examples::use_network(arguments.switches, options));
   return synod::serve<Chat>(
-      {.node = node_options(arguments),
-       .clients = arguments.clients.text(),
-       .communicator = network.at(arguments.own_peer.text()),
-       .storage = examples::storage_of(arguments.switches, kJournalFolder),
-       .decorations = decorations(arguments),
-       .log = log},
+      setup.config(),
       {.before_start = [&](synod::Node<Chat>& node) { return statistics.start(node); },
        .after_stop = [&] { statistics.finish(); }});
 }
@@ -104,7 +72,7 @@ int run_server(const ServerArguments& arguments) {
 }  // namespace chat
 
 int main(int count, char** words) {
-  chat::ServerArguments arguments;
-  const std::optional<int> status = chat::parse_arguments({words + 1, words + count}, arguments);
-  return status.has_value() ? *status : chat::run_server(arguments);
+  chat::ServerSetup setup;
+  const std::optional<int> status = setup.read({words + 1, words + count});
+  return status.has_value() ? *status : chat::run_server(setup);
 }

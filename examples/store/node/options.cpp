@@ -1,63 +1,37 @@
 #include "store/node/options.hpp"
 
+#include <absl/strings/str_join.h>
 #include <synod/text.hpp>
 
-#include "common/member_switches.hpp"
+#include "common/switches.hpp"
+#include "store/limits.hpp"
 #include "store/node/memory_limit.hpp"
 
 namespace store {
 namespace {
 
-void add_mebibytes(examples::CommandLine& line, const examples::Option& option,
-                   std::uint64_t& bytes) {
-  line.add(option, [&bytes](const std::string& value) {
+synod::SettingValue mebibytes_setting(std::uint64_t& bytes) {
+  const auto read = [&bytes](const std::string& value) {
     bytes = examples::parse_number(value, 1, 1u << 30).value_or(0) << 20;
     return bytes == 0 ? "a number of MiB" : "";
-  });
+  };
+  return {synod::SettingType::kNumber, read, [&bytes] { return std::to_string(bytes >> 20); }};
 }
 
-void add_access(examples::CommandLine& line, Options& options) {
-  Accounts& accounts = options.settings.accounts;
-  line.heading("Access");
-  add_tls(line, options.certificates);
-  line.flag("--plain-clients", "With --tls: use it only between the nodes", options.plain_clients);
-  add_users(line, accounts.users, "Serve only these users; `synod password` makes a hash");
-  line.add({"--admins", "NAME,...", "Users who may manage the cluster and its clients"},
-           [&](const std::string& value) {
-             const std::vector<std::string> names = synod::split_list(value);
-             accounts.admins = {names.begin(), names.end()};
-             return names.empty() ? "a list like ann,bob" : "";
-           });
-}
-
-void add_limits(examples::CommandLine& line, Options& options) {
-  Settings& settings = options.settings;
-  settings.memory_max = available_memory() / 4;
-  line.heading("Limits");
-  add_mebibytes(line,
-                {"--max-memory", "MIB", "For keys and values (default: a quarter of the memory)"},
-                settings.memory_max);
-  add_mebibytes(line, {"--client-memory", "MIB", "For the buffers of all clients (default 512)"},
-                settings.clients.bytes_max);
-  line.number({"--max-clients", "N", "Connections (default 10000)"}, settings.clients.count_max, 1,
-              1'000'000);
-  line.milliseconds({"--timeout", "MS", "How long a command waits for a quorum (default 10000)"},
-                    options.timeout);
-  line.milliseconds({"--leader-timeout", "MS", "How long a leader may be silent (default 1000)"},
-                    options.leader_timeout);
-  line.number({"--gather", "MICROSECONDS", "How long a write may wait for others (default 1000)"},
-              options.gather_microseconds, 0, 100'000);
-  line.flag("--no-lease", "Ask a quorum for reads at the leader too", options.no_lease);
+synod::ServeOptions default_options() {
+  synod::ServeOptions options{.node = {.cluster = "synod-store"},
+                              .decorations = *synod::choose_decorations({.with = "master_leases"})};
+  synod::Limits& limits = options.node.limits;
+  limits.entry_bytes_max =
+      kRequestBytesMax + (256u << 10);      // Small requests may precede a large one.
+  limits.snapshot_part_bytes = 512u << 10;  // Commands wait while the node makes a part.
+  return options;
 }
 
 std::string conflict_in(const Accounts& accounts, bool has_tls) {
   for (const auto& [name, user] : accounts.users.value_or(synod::Users())) {
     if (!has_tls && user.password_hashes.empty()) {
       return "without TLS for clients, each user in --users needs a hash from `synod password`";
-    }
-    for (const std::string& hash : user.password_hashes) {
-      if (hash.find_first_not_of("0123456789abcdef") == Text::npos) continue;
-      return "the hash of user " + name + " must be SHA-256 in lower-case hexadecimal digits";
     }
   }
   for (const std::string& name : accounts.admins) {
@@ -68,28 +42,90 @@ std::string conflict_in(const Accounts& accounts, bool has_tls) {
   return "";
 }
 
+bool has_tls_clients(const synod::Settings& line, const synod::ServerConfig& config) {
+  return config.has_tls() && line.get("tls.plain_clients") != "true";
+}
+
 }  // namespace
 
-std::optional<int> parse_options(std::vector<std::string> arguments, Options& options) {
-  examples::CommandLine line("synod-store",
-                             "Runs one node of a replicated store for Redis clients.");
-  options.cluster.name = "synod-store";
-  add_member_switches(line, options, options.directory);
-  add_access(line, options);
-  add_limits(line, options);
-  if (const std::optional<int> status = line.parse(std::move(arguments))) return status;
+Setup::Setup() : config_(line_, default_options(), {.client_port = false}) {
+  add_admins();
+  add_limits();
+  line_.add_check([this] { return conflict_in(accounts(), has_tls_clients(line_, config_)); });
+}
 
-  Accounts& accounts = options.settings.accounts;
-  const bool has_tls = !options.certificates.empty() && !options.plain_clients;
-  accounts.needs_login = has_tls || accounts.users.has_value();
-  accounts.has_password = [users = accounts.users.value_or(synod::Users())](Text user,
-                                                                            Text password) {
-    return synod::authenticate(users, user, password).has_value();
+void Setup::add_admins() {
+  const auto read = [this](const std::string& list) {
+    const std::vector<std::string> names = synod::split_list(list);
+    admins_ = {names.begin(), names.end()};
+    return "";
   };
-  options.settings.clients.count_max = examples::clients_max(options.settings.clients.count_max);
-  for (const std::string& why : {options.conflict(), conflict_in(accounts, has_tls)}) {
-    if (!why.empty()) return line.refuse(why);
-  }
+  line_.heading("Access");
+  line_.add({.key = "admins",
+             .flags = "--admins",
+             .value_name = "NAME,...",
+             .help = "Users who may manage the cluster and its clients",
+             .reload = synod::Reload::kAlways},
+            {synod::SettingType::kList, read, [this] { return absl::StrJoin(admins_, ","); }});
+}
+
+void Setup::add_limits() {
+  Settings& settings = options_.settings;
+  settings.memory_max = available_memory() / 4;
+  line_.heading("Limits");
+  line_.add({"store.max_memory_mib", "--max-memory", "MIB",
+             "For keys and values (default: a quarter of the memory)"},
+            mebibytes_setting(settings.memory_max));
+  line_.add({"store.client_memory_mib", "--client-memory", "MIB",
+             "For the buffers of all clients (default 512)"},
+            mebibytes_setting(settings.clients.bytes_max));
+  line_.add({"store.max_clients", "--max-clients", "N", "Connections (default 10000)"},
+            synod::number_setting(settings.clients.count_max, 1, 1'000'000));
+  line_.add({"store.timeout_ms", "--timeout", "MS",
+             "How long a command waits for a quorum (default 10000)"},
+            examples::milliseconds_setting(options_.timeout));
+  line_.milliseconds({"--leader-timeout", "MS", "How long a leader may be silent (default 1000)"},
+                     config_.options().node.tuning.quorum_timeout);
+  line_.add({"store.gather_us", "--gather", "MICROSECONDS",
+             "How long a write may wait for others (default 1000)"},
+            synod::number_setting(options_.gather_microseconds, 0, 100'000));
+  line_.add({"store.no_lease", "--no-lease", "", "Ask a quorum for reads at the leader too"},
+            synod::switch_setting(options_.no_lease));
+  line_.add_check([this] {
+    if (options_.no_lease) leave_out_leases();
+    return "";
+  });
+}
+
+void Setup::leave_out_leases() {
+  const std::string without = line_.get("decorations.without");
+  if (without.find("master_leases") != without.npos && line_.get("tuning.lease_max") == "0s")
+    return;
+  (void)line_.set("decorations.without", without + (without.empty() ? "" : ",") + "master_leases");
+  (void)line_.set("tuning.lease_max", "0s");
+}
+
+Accounts Setup::accounts() const {
+  const std::shared_ptr<const synod::Users> users = config_.users();
+  Accounts accounts{.needs_login = has_tls_clients(line_, config_) || users != nullptr,
+                    .admins = admins_};
+  if (users == nullptr) return accounts;
+  accounts.users = *users;
+  accounts.has_password = [users](Text user, Text password) {
+    return synod::authenticate(*users, user, password).has_value();
+  };
+  return accounts;
+}
+
+std::optional<int> Setup::read(std::vector<std::string> arguments) {
+  if (const std::optional<int> status = config_.read(std::move(arguments))) return status;
+  options_.id = config_.options().node.id;
+  Settings& settings = options_.settings;
+  settings.accounts = accounts();
+  settings.clients.count_max = examples::clients_max(settings.clients.count_max);
+  settings.log = [name = "node " + to_string(options_.id) + ": "](const std::string& line) {
+    examples::log_line(name + line);
+  };
   return std::nullopt;
 }
 

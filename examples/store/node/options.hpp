@@ -1,24 +1,43 @@
-// The command line of synod-store.
+// The settings of synod-store.
 #pragma once
+
+#include <synod/config.hpp>
 
 #include "common/member_switches.hpp"
 #include "store/server/server.hpp"
 
 namespace store {
 
-struct Options : examples::MemberSwitches {
-  std::string directory;
-  std::string certificates;  // A directory; empty without TLS.
-  bool plain_clients = false;
+struct Options {
+  synod::NodeId id;
   bool no_lease = false;
   synod::Duration timeout = std::chrono::seconds(10);
-  synod::Duration leader_timeout = synod::Tuning().quorum_timeout;
   std::uint64_t gather_microseconds = 1000;
   Settings settings;
 };
 
-// Returns the exit status if the program is to end now.
-[[nodiscard]] std::optional<int> parse_options(std::vector<std::string> arguments,
-                                               Options& options);
+// Reads the flags and the file. It cannot move, because its settings refer to its members.
+class Setup {
+ public:
+  Setup();
+
+  // Returns the exit status if the program is to end now.
+  [[nodiscard]] std::optional<int> read(std::vector<std::string> arguments);
+  [[nodiscard]] synod::ServerConfig& config() { return config_; }
+  [[nodiscard]] const Options& options() const { return options_; }
+  // As of the last reload.
+  [[nodiscard]] Accounts accounts() const;
+
+ private:
+  void add_admins();
+  void add_limits();
+  void leave_out_leases();
+
+  Options options_;
+  std::set<std::string> admins_;
+  examples::CommandLine line_{"synod-store",
+                              "Runs one node of a replicated store for Redis clients."};
+  synod::ServerConfig config_;
+};
 
 }  // namespace store

@@ -15,6 +15,17 @@ void Server::log_in(Client& client, const std::string& user) const {
   client.rights = settings.accounts.rights_of(user);
 }
 
+void Server::set_accounts(Accounts accounts) {
+  settings.accounts = std::move(accounts);
+  for (const auto& [id, client] : std::map(clients.by_id())) {
+    if (client->rights == Rights::kNone) continue;
+    const Rights rights = settings.accounts.rights_of(client->user);
+    // A client with fewer rights may have queued commands that need the old ones.
+    if (rights < client->rights) clients.evict(*client, "its user has lost rights");
+    client->rights = rights;
+  }
+}
+
 std::vector<Figure> Server::figures() const {
   const Overview node = backend.overview();
   const KeyTotals& totals = node.totals;

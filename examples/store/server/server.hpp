@@ -44,6 +44,8 @@ struct Server final : Listener {
       : backend(its_backend), settings(std::move(its_settings)) {}
 
   void log_in(Client& client, const std::string& user) const;
+  // Clients that have logged in get their new rights, or are closed.
+  void set_accounts(Accounts accounts);
   [[nodiscard]] std::vector<Figure> figures() const;
 
   void on_published(Text channel, Text message, bool is_sharded) override;
@@ -53,7 +55,7 @@ struct Server final : Listener {
   void on_cut_off();
 
   Backend& backend;
-  const Settings settings;
+  Settings settings;  // Only the accounts change.
   const std::chrono::steady_clock::time_point started = std::chrono::steady_clock::now();
   Clients clients{settings.clients, settings.log};
   Subscriptions subscriptions{clients, settings.clients.busy_max};

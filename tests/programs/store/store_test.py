@@ -99,7 +99,7 @@ class Replication(StoreCase):
         self.assertEqual(list(self.servers.folder.glob("node-1/*snap*")), [])
         for words in ["MULTI"], *[["COPY", "big", "copy", "REPLACE"]] * 200, ["EXEC"]:
             client(*words)
-        self.assertRegex(node.log(), "slow command from .*: COPY")
+        wait_until(lambda: re.search("slow command from .*: COPY", node.log()), "the node names the command")
         wait_until(lambda: list(self.servers.folder.glob("node-1/*snap*")), "a snapshot")
 
 

@@ -21,48 +21,51 @@ std::string complaint_about(const std::vector<std::string>& arguments) {
   return exit != nullptr && exit->status == 2 ? said : "";
 }
 
+std::unique_ptr<NodeCommand> node_of(const std::vector<std::string>& arguments) {
+  return std::get<std::unique_ptr<NodeCommand>>(parse_command(arguments));
+}
+
 TEST(ParseCommand, ReadsANode) {
-  const Command command = parse_command(
-      {"node", "--id", "2", "--cluster", kThree, "--data=some where", "--clients", ":0"});
-  const auto* node = std::get_if<NodeCommand>(&command);
-  ASSERT_NE(node, nullptr);
-  EXPECT_EQ(node->id, synod::NodeId(2));
-  ASSERT_EQ(node->members.size(), 3u);
-  EXPECT_EQ(node->members[1].address, "[::1]:1002");
-  EXPECT_EQ(node->switches.data_dir, "some where");
-  EXPECT_EQ(node->clients, ":0");
-  EXPECT_FALSE(node->found_alone);
-  EXPECT_EQ(node->cluster.id, synod::ClusterId());
+  const auto node =
+      node_of({"node", "--id", "2", "--cluster", kThree, "--data=some where", "--clients", ":0"});
+  const synod::ServeOptions& options = node->config.options();
+  EXPECT_EQ(options.node.id, synod::NodeId(2));
+  ASSERT_EQ(options.node.members.size(), 3u);
+  EXPECT_EQ(options.node.members[1].address, "[::1]:1002");
+  EXPECT_EQ(options.directory, "some where");
+  EXPECT_EQ(options.clients, ":0");
+  EXPECT_FALSE(options.node.found_alone);
+  EXPECT_EQ(options.node.cluster_id, synod::ClusterId());
 }
 
 TEST(ParseCommand, ReadsTheDecorationsAndRefusesUnknownOnes) {
   std::vector<std::string> words{"node",      "--id=2", "--cluster",  kThree,     "--data=d",
                                  "--clients", ":0",     "--with=all", "--without"};
   words.emplace_back("heartbeats,catch_up");
-  const NodeCommand node = std::get<NodeCommand>(parse_command(words));
-  EXPECT_EQ(node.decorations.with, "all");
-  EXPECT_EQ(node.decorations.without, "heartbeats,catch_up");
+  const auto node = node_of(words);
+  EXPECT_EQ(node->line.get("decorations.with"), "all");
+  EXPECT_EQ(node->line.get("decorations.without"), "heartbeats,catch_up");
   words.back() = "nonsense";
   EXPECT_THAT(complaint_about(words), ::testing::HasSubstr("no decoration is called 'nonsense'"));
 }
 
 TEST(ParseCommand, JoinsRepeatedListsOfDecorations) {
-  const Command command =
-      parse_command({"node", "--id=2", "--cluster", kThree, "--data=d", "--clients", ":0",
-                     "--without=heartbeats", "--without", "catch_up,window"});
-  EXPECT_EQ(std::get<NodeCommand>(command).decorations.without, "heartbeats,catch_up,window");
+  const auto node = node_of({"node", "--id=2", "--cluster", kThree, "--data=d", "--clients", ":0",
+                             "--without=heartbeats", "--without", "catch_up,window"});
+  EXPECT_EQ(node->line.get("decorations.without"), "heartbeats,catch_up,window");
 }
 
-template <class Kind>
+examples::ClusterChoice cluster_of(const std::vector<std::string>& words) {
+  if (words[0] == "client") return std::get<ClientCommand>(parse_command(words)).cluster;
+  const auto node = node_of(words);
+  return {node->config.options().node.cluster, node->config.options().node.cluster_id};
+}
+
 void expect_to_read_the_cluster(std::vector<std::string> words) {
-  const Command usual = parse_command(words);
-  ASSERT_TRUE(std::holds_alternative<Kind>(usual));
-  EXPECT_EQ(std::get<Kind>(usual).cluster.name, "synod-calculator");
+  EXPECT_EQ(cluster_of(words).name, "synod-calculator");
   words.insert(words.end(), {"--name", "mine", "--cluster-id=91113f853340618d"});
-  const Command command = parse_command(words);
-  ASSERT_TRUE(std::holds_alternative<Kind>(command));
-  EXPECT_EQ(std::get<Kind>(command).cluster.name, "mine");
-  EXPECT_EQ(std::get<Kind>(command).cluster.id, synod::ClusterId(0x91113f853340618d));
+  EXPECT_EQ(cluster_of(words).name, "mine");
+  EXPECT_EQ(cluster_of(words).id, synod::ClusterId(0x91113f853340618d));
   for (const char* wrong : {"--cluster-id=91113f", "--cluster-id=0000000000000000", "--name="}) {
     words.back() = wrong;
     EXPECT_NE(complaint_about(words), "") << wrong;
@@ -70,9 +73,9 @@ void expect_to_read_the_cluster(std::vector<std::string> words) {
 }
 
 TEST(ParseCommand, ReadsWhichClusterIsMeant) {
-  expect_to_read_the_cluster<NodeCommand>(
+  expect_to_read_the_cluster(
       {"node", "--id", "2", "--cluster", kThree, "--data=d", "--clients", ":0"});
-  expect_to_read_the_cluster<ClientCommand>({"client", "--connect", "a:1"});
+  expect_to_read_the_cluster({"client", "--connect", "a:1"});
 }
 
 TEST(ParseCommand, ReadsAClient) {

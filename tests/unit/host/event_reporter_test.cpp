@@ -1,7 +1,6 @@
 #include "host/event_reporter.hpp"
 
 #include <chrono>
-#include <cstdio>
 #include <exception>
 #include <stdexcept>
 #include <string>
@@ -16,31 +15,23 @@ namespace {
 
 class EventReporterTest : public ::testing::Test {
  protected:
-  void TearDown() override { std::fclose(output_); }
-
-  std::string printed() {
-    std::string text(1024, '\0');
-    std::rewind(output_);
-    text.resize(std::fread(text.data(), 1, text.size(), output_));
-    return text;
-  }
   void observe() {
     reporter_.add([this](const Event& event) { seen_.push_back(event); });
   }
 
-  std::FILE* output_ = std::tmpfile();
+  std::string printed_;
   std::vector<Event> seen_;
   std::vector<std::exception_ptr> thrown_;
-  EventReporter reporter_{
-      NodeId(7), [this](const std::exception_ptr& thrown) { thrown_.push_back(thrown); }, output_};
+  EventReporter reporter_{NodeId(7),
+                          [this](const std::exception_ptr& thrown) { thrown_.push_back(thrown); },
+                          [this](const LogRecord& record) { printed_ += describe(record) + "\n"; }};
 };
 
 TEST_F(EventReporterTest, WithoutAnObserverItPrintsOnlyWhatAPersonMustSee) {
   reporter_.add(nullptr);
   reporter_.report(Started{});
   reporter_.report(Warning{"the disk is slow"});
-  EXPECT_THAT(printed(),
-              ::testing::MatchesRegex("[-0-9]+T[:0-9]+Z synod: node 7: [^\n]*the disk is slow\n"));
+  EXPECT_EQ(printed_, "synod: node 7: warning: the disk is slow\n");
 }
 
 TEST_F(EventReporterTest, AnObserverGetsAWarningWithItsTimeAndNothingIsPrinted) {
@@ -49,7 +40,7 @@ TEST_F(EventReporterTest, AnObserverGetsAWarningWithItsTimeAndNothingIsPrinted) 
   ASSERT_EQ(seen_.size(), 1u);
   EXPECT_EQ(std::get<Warning>(seen_[0]).text, "the disk is slow");
   EXPECT_NE(std::get<Warning>(seen_[0]).time, Warning{}.time);
-  EXPECT_EQ(printed(), "");
+  EXPECT_EQ(printed_, "");
 }
 
 TEST_F(EventReporterTest, AnObserverThatThrowsKeepsNoEventFromTheOthers) {

@@ -10,7 +10,7 @@
 //                                .directory = "data"});
 //   }
 //
-// See docs/how-to/serve.md.
+// synod/config.hpp adds flags and a configuration file. See docs/how-to/serve.md.
 #pragma once
 
 #include <chrono>
@@ -27,6 +27,7 @@
 #include <synod/admin_port.hpp>
 #include <synod/client_port.hpp>
 #include <synod/decorations/recommended.hpp>
+#include <synod/log.hpp>
 #include <synod/node.hpp>
 
 namespace synod {
@@ -55,13 +56,27 @@ struct ServeOptions {
   StorageFactory storage = nullptr;
   DecorationList decorations = recommended_decorations();
   ClientPortOptions client_port = {};
-  // Gets each line of the log. Null: standard error gets it, after the time and the node's id.
+  // Gets each line of the log, on the node's thread, so it must not block. Null: the lines go to
+  // the log of the process (synod/log.hpp).
   std::function<void(const std::string& line)> log = nullptr;
   // False: the log has neither the node's events nor the error that stopped it. For a program that
   // words these itself, with Node::on_event() and ServeHooks::before_stop.
   bool logs_node = true;
   // A shutdown that takes longer ends the process, with kServerFailed.
   std::chrono::seconds shutdown_max = std::chrono::seconds(5);
+
+  // The "host:port" at which the default communicator listens, if not at the node's address. Use it
+  // behind NAT or a published port.
+  std::string listen = {};
+  // Where the other nodes reach this one. Empty: its address in `node.members`. A node that joins
+  // needs it.
+  std::string address = {};
+  // The lowest level in the log of the process. Without effect if `log` is set.
+  LogLevel log_level = LogLevel::kInfo;
+  // What the log calls this server. Empty: "node" and its id.
+  std::string log_source = {};
+  // Runs on the node's thread after SIGHUP, and returns what it has reloaded, for the log.
+  std::function<absl::StatusOr<std::string>()> reload = nullptr;
 };
 
 // Listens at ServeOptions::clients, and returns the address for the log.
@@ -86,6 +101,9 @@ struct ServeHooks {
   std::function<void(const absl::Status& why)> before_stop = nullptr;
 };
 
+// ServeOptions::address, or else this node's address among the members; empty if there is none.
+[[nodiscard]] std::string own_address(const ServeOptions& options);
+
 // Members with these addresses, and the ids 1, 2, 3, ….
 [[nodiscard]] std::vector<Member> members_at(const std::vector<std::string>& addresses);
 
@@ -106,9 +124,10 @@ class ServerLife {
   std::unique_ptr<Implementation> implementation_;
 };
 
-// Runs the server on this thread, and returns the exit status. It handles SIGINT and SIGTERM, and
-// ignores SIGPIPE. A second signal ends the process at once. So does a shutdown that takes more
-// than ServeOptions::shutdown_max, with kServerFailed.
+// Runs the server on this thread, and returns the exit status. SIGINT or SIGTERM stops it, and a
+// second one ends the process at once. So does a shutdown that takes more than
+// ServeOptions::shutdown_max, with kServerFailed. SIGHUP runs ServeOptions::reload, and SIGPIPE is
+// ignored. Under systemd, the server reports when it is ready, reloads and stops.
 template <class S>
 [[nodiscard]] int serve(ServeOptions options, ServeHooks<S> hooks = {}) {
   asio::io_context io(1);

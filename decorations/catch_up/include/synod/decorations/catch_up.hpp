@@ -30,6 +30,7 @@ class CatchUp final : public Decoration {
 
   // Call it on the node's executor, at any time; see Node::follow_setting().
   void set_options(Options options) { options_ = options; }
+  [[nodiscard]] const Options& options() const { return options_; }
 
   [[nodiscard]] std::string_view name() const override { return "catch_up"; }
   void on_event(DecorationContext& context, const Event& event) override;

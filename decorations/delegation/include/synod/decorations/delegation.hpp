@@ -44,6 +44,7 @@ class Delegation final : public Decoration {
 
   // Call it on the node's executor, at any time; see Node::follow_setting().
   void set_options(Options options);
+  [[nodiscard]] const Options& options() const;
 
   [[nodiscard]] std::string_view name() const override { return "delegation"; }
   void on_start(DecorationContext& context) override;

@@ -31,6 +31,7 @@ class EnsureLeadership final : public Decoration {
 
   // Call it on the node's executor, at any time; see Node::follow_setting().
   void set_options(Options options) { options_ = std::move(options); }
+  [[nodiscard]] const Options& options() const { return options_; }
 
   [[nodiscard]] std::string_view name() const override { return "ensure_leadership"; }
   void on_event(DecorationContext& context, const Event& event) override;

@@ -37,6 +37,7 @@ class Heartbeats final : public Decoration {
 
   // Call it on the node's executor, at any time; see Node::follow_setting().
   void set_options(Options options) { options_ = std::move(options); }
+  [[nodiscard]] const Options& options() const { return options_; }
 
   [[nodiscard]] std::string_view name() const override { return "heartbeats"; }
   void on_start(DecorationContext& context) override;

@@ -24,6 +24,7 @@ class MasterLeases final : public Decoration {
   // Call it on the node's executor, at any time; see Node::follow_setting().
   // Nodes may have different durations.
   void set_options(Options options) { options_ = options; }
+  [[nodiscard]] const Options& options() const { return options_; }
 
   [[nodiscard]] std::string_view name() const override { return "master_leases"; }
   ReadVerdict on_read(DecorationContext& context, ReadRequest& request) override;

@@ -61,6 +61,7 @@ class Verification final : public Decoration {
   // Call these three only on the node's executor.
   // Keeps digest_version, which belongs to the program. See Node::follow_setting().
   void set_options(Options options);
+  [[nodiscard]] const Options& options() const { return options_; }
   // Asks the leader for a marker, until this node applies one.
   void verify_now();
   // The newest marker result; later answers update it. Empty until this process has one.

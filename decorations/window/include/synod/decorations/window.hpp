@@ -74,6 +74,7 @@ class WindowControl final : public Decoration {
 
   WindowControl() = default;
   explicit WindowControl(Options options) : options_(options) {}
+  [[nodiscard]] const Options& options() const { return options_; }
 
   // On the node's executor only; other callers use async_set_window().
   void set(WindowBounds bounds, absl::AnyInvocable<void(absl::Status)> done);

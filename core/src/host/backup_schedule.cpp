@@ -1,0 +1,77 @@
+#include "host/backup_schedule.hpp"
+
+#include <algorithm>
+#include <filesystem>
+#include <system_error>
+#include <thread>
+#include <utility>
+
+namespace synod {
+namespace {
+
+constexpr Duration kBackupRetryMax = std::chrono::minutes(1);
+
+std::optional<BackupSchedule::Time> time_of_newest_file(const std::string& directory,
+                                                        const std::string& prefix) {
+  namespace fs = std::filesystem;
+  std::optional<fs::file_time_type> newest;
+  std::error_code error;
+  for (fs::directory_iterator file(directory, error); !error && file != fs::directory_iterator();
+       file.increment(error)) {
+    if (!file->path().filename().string().starts_with(prefix)) continue;
+    std::error_code gone;
+    const fs::file_time_type written = file->last_write_time(gone);
+    if (!gone) newest = std::max(newest.value_or(written), written);
+  }
+  if (!newest.has_value()) return std::nullopt;
+  return std::chrono::file_clock::to_sys(*newest);
+}
+
+}  // namespace
+
+BackupSchedule::BackupSchedule(Duration interval)
+    : interval_(std::min<Duration>(interval, std::chrono::years(100))) {}
+
+// A file from the future shows that a clock was wrong, and says nothing about its age.
+void BackupSchedule::begin(std::optional<Time> newest, Time now, Timestamp steady_now) {
+  has_begun_ = true;
+  const bool has_age = newest.has_value() && *newest <= now;
+  const Duration age = has_age ? std::chrono::floor<Duration>(now - *newest) : interval_;
+  due_at_ = steady_now.after(interval_ - std::min(age, interval_));
+}
+
+bool BackupSchedule::take_turn(const ReplicaStatus& node, Timestamp now) {
+  if (now < due_at_) return false;
+  if (!node.leader.is_known() || node.standing == Standing::kNoState) {
+    goal_.reset();
+    return false;
+  }
+  goal_ = std::min(goal_.value_or(node.highest_seen), node.highest_seen);
+  if (node.standing == Standing::kLagging && node.applied < *goal_) return false;
+  goal_.reset();
+  began_at_ = now;
+  due_at_ = Timestamp::max();
+  return true;
+}
+
+void BackupSchedule::on_ended(bool has_succeeded, Timestamp now) {
+  due_at_ =
+      has_succeeded ? began_at_.after(interval_) : now.after(std::min(interval_, kBackupRetryMax));
+}
+
+std::future<std::optional<BackupSchedule::Time>> find_newest_backup(const std::string& directory,
+                                                                    ClusterId cluster) {
+  std::packaged_task<std::optional<BackupSchedule::Time>()> task(
+      [directory, prefix = "backup-" + to_string(cluster) + "-"] {
+        return time_of_newest_file(directory, prefix);
+      });
+  auto result = task.get_future();
+  try {
+    std::thread(std::move(task)).detach();
+  } catch (const std::system_error&) {
+    return {};  // The caller asks again.
+  }
+  return result;
+}
+
+}  // namespace synod

@@ -1,0 +1,48 @@
+// Stands between those who log and a writer that may block or fail.
+#pragma once
+
+#include <condition_variable>
+#include <cstddef>
+#include <cstdint>
+#include <deque>
+#include <memory>
+#include <mutex>
+
+#include <synod/log.hpp>
+
+namespace synod {
+
+// Hands records to the writer in order, on a thread that exists only while records wait. That
+// thread shares the ownership, so nobody ever has to wait for it. After a loss, the writer gets a
+// record that says how many are missing. Any thread may call the functions.
+class LogQueue : public std::enable_shared_from_this<LogQueue> {
+ public:
+  LogQueue(LogWriter writer, std::size_t bytes_max);
+
+  void set_writer(LogWriter writer);
+  void put(LogRecord record);
+  // Whether the queue became empty within `patience`.
+  [[nodiscard]] bool flush(Duration patience);
+  [[nodiscard]] std::uint64_t dropped() const;
+
+ private:
+  using Lock = std::unique_lock<std::mutex>;
+
+  void start_thread();
+  void write_all();
+  // Both release the lock while the writer runs.
+  [[nodiscard]] bool write(const LogRecord& record, Lock& lock);
+  void report_drops(Lock& lock);
+
+  const std::size_t bytes_max_;
+  mutable std::mutex mutex_;  // Guards the rest.
+  std::condition_variable emptied_;
+  std::shared_ptr<const LogWriter> writer_;
+  std::deque<LogRecord> records_;
+  std::size_t bytes_ = 0;
+  std::uint64_t dropped_ = 0;
+  std::uint64_t reported_ = 0;  // Of the dropped ones.
+  bool has_thread_ = false;
+};
+
+}  // namespace synod

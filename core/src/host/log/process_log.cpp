@@ -1,0 +1,81 @@
+// The one log of the process.
+#include <poll.h>
+#include <unistd.h>
+
+#include <atomic>
+#include <cerrno>
+#include <cstdlib>
+#include <ctime>
+#include <utility>
+
+#include <synod/log.hpp>
+
+#include "host/log/log_queue.hpp"
+
+namespace synod {
+namespace {
+
+std::atomic<LogLevel> lowest_log_level = LogLevel::kWarning;
+
+bool write_plain_record(const LogRecord& record) {
+  using namespace std::chrono;
+  const auto whole = floor<seconds>(record.time);
+  const std::time_t time = system_clock::to_time_t(whole);
+  std::tm parts = {};
+  char text[32];
+  std::string line(text, std::strftime(text, sizeof(text), "%FT%T.", gmtime_r(&time, &parts)));
+  line += std::to_string(1000 + (record.time - whole) / milliseconds(1)).substr(1);
+  return write_to_standard_error(line + "Z " + describe(record) + "\n");
+}
+
+// Never destroyed, because other threads and the destructors of static objects may still log.
+LogQueue& process_log() {
+  static const auto* const kQueue = [] {
+    std::atexit([] { flush_log(std::chrono::seconds(1)); });
+    return new std::shared_ptr(std::make_shared<LogQueue>(write_plain_record, 4u << 20));
+  }();
+  return **kQueue;
+}
+
+// Removes what it has written from `rest`.
+void write_until_failure(std::string_view& rest) {
+  while (!rest.empty()) {
+    const ssize_t written = ::write(STDERR_FILENO, rest.data(), rest.size());
+    if (written > 0) {
+      rest.remove_prefix(static_cast<std::size_t>(written));
+    } else if (written < 0 && errno == EAGAIN) {
+      pollfd output = {STDERR_FILENO, POLLOUT, 0};
+      (void)::poll(&output, 1, -1);
+    } else if (written == 0 || errno != EINTR) {
+      return;
+    }
+  }
+}
+
+}  // namespace
+
+void write_log(LogRecord record) {
+  if (record.level >= lowest_log_level) process_log().put(std::move(record));
+}
+
+void set_log_level(LogLevel level) { lowest_log_level = level; }
+LogLevel log_level() { return lowest_log_level; }
+bool flush_log(Duration patience) { return process_log().flush(patience); }
+std::uint64_t dropped_log_records() { return process_log().dropped(); }
+
+void set_log_writer(LogWriter writer) {
+  process_log().set_writer(writer ? std::move(writer) : write_plain_record);
+}
+
+// One write for each line, so that the lines of several processes do not mix.
+bool write_to_standard_error(std::string_view line) {
+  static std::atomic<bool> is_within_line = false;
+  const std::string whole = (is_within_line ? "\n" : "") + std::string(line);
+  std::string_view rest = whole;
+  write_until_failure(rest);
+  const std::size_t written = whole.size() - rest.size();
+  if (written > 0) is_within_line = whole[written - 1] != '\n';
+  return rest.empty();
+}
+
+}  // namespace synod

@@ -1,0 +1,132 @@
+#include "node_settings.hpp"
+
+#include <chrono>
+#include <string>
+#include <utility>
+
+namespace synod::config_detail {
+namespace {
+
+constexpr Duration kShortestTime = std::chrono::milliseconds(1);
+
+// Adds keys without flags to one section.
+struct SectionOf {
+  void operator()(const char* name, SettingValue value) const {
+    settings.add({.key = section + "." + name}, std::move(value));
+  }
+
+  Settings& settings;
+  std::string section;
+};
+
+SettingValue cluster_id_setting(ClusterId& id) {
+  const auto read = [&id](const std::string& value) {
+    return parse_cluster_id(value, id) ? "" : "the 16 digits that the nodes of the cluster print";
+  };
+  return {.read = read, .show = [&id] { return id == ClusterId() ? "" : to_string(id); }};
+}
+
+void add_founding(Settings& settings, NodeOptions& node) {
+  settings.add({"cluster_id", "--cluster-id", "ID", "Refuse every cluster with another identity"},
+               cluster_id_setting(node.cluster_id));
+  settings.add({"found", "--found", "automatically|on-command",
+                "When to found a new cluster. The command is `synod found`"},
+               choice_setting(node.found, {"automatically", "on-command"}));
+  settings.add({"found_alone", "--found-alone", "", "Found a cluster of one node"},
+               switch_setting(node.found_alone));
+  settings.add({"found_by_quorum"}, switch_setting(node.found_by_quorum));
+  settings.add({"founding_delay"}, time_setting(node.founding_delay));
+  settings.add({"doubt", "--doubt", "WHEN",
+                "When a start assumes that the disk may have lost votes: never, bad-tail "
+                "(default), any-crash or every-start"},
+               choice_setting(node.doubt, {"never", "bad-tail", "any-crash", "every-start"}));
+  settings.add({"quorum.phase1"}, number_setting(node.policy.phase1));
+  settings.add({"quorum.phase2"}, number_setting(node.policy.phase2));
+}
+
+void add_files(Settings& settings, NodeOptions& node) {
+  settings.add({"backup.directory", "--backups", "DIR", "Make automatic backups there"},
+               text_setting(node.backup_directory));
+  settings.add({"backup.interval", "--backup-interval", "TIME",
+                "Make a backup this often, such as 1h (default: with each snapshot)"},
+               time_setting(node.backup_interval));
+  settings.add({"backup.keep", "--backup-keep", "N", "Keep this many backups (default 3)"},
+               number_setting(node.backup.keep, 1));
+  settings.add({"recordings.directory", "--recordings", "DIR",
+                "Record the latest inputs, for `synod replay`"},
+               text_setting(node.recording_directory));
+  settings.add({"recordings.bytes"}, bytes_setting(node.recording_bytes, 1));
+}
+
+void add_tuning(const SectionOf& add, Tuning& tuning) {
+  add("append_timeout", time_setting(tuning.append_timeout, kShortestTime));
+  add("snapshot_every_bytes", bytes_setting(tuning.snapshot_every_bytes));
+  add("storage_retry", time_setting(tuning.storage_retry, kShortestTime));
+  add("origins_max", number_setting(tuning.origins_max, 1));
+  add("retransmit_after", time_setting(tuning.retransmit_after, kShortestTime));
+  add("campaign_timeout", time_setting(tuning.campaign_timeout, kShortestTime));
+  add("back_off", time_setting(tuning.back_off, kShortestTime));
+  add("commit_delay", time_setting(tuning.commit_delay));
+  add("idle_interval", time_setting(tuning.idle_interval, kShortestTime));
+  add("quorum_timeout", time_setting(tuning.quorum_timeout, kShortestTime));
+  add("lazy_after", time_setting(tuning.lazy_after));
+  add("lease_max", time_setting(tuning.lease_max));
+  add("acceptances_to_learners", switch_setting(tuning.acceptances_to_learners));
+  add("doubt_patience", time_setting(tuning.doubt_patience));
+  add("scrub_bytes_per_second", bytes_setting(tuning.scrub_bytes_per_second));
+}
+
+void add_limits(const SectionOf& add, Limits& limits) {
+  add("entry_bytes_max", bytes_setting(limits.entry_bytes_max, 1));
+  add("frame_bytes_max", bytes_setting(limits.frame_bytes_max, 1));
+  add("window_max", number_setting(limits.window_max, 1));
+  add("window_bytes_max", bytes_setting(limits.window_bytes_max, 1));
+  add("accepted_ahead_max", number_setting(limits.accepted_ahead_max, 1));
+  add("ahead_bytes_max", bytes_setting(limits.ahead_bytes_max, 1));
+  add("batch_entries_max", number_setting(limits.batch_entries_max, 1));
+  add("batch_bytes_max", bytes_setting(limits.batch_bytes_max, 1));
+  add("appends_max", number_setting(limits.appends_max, 1));
+  add("appends_bytes_max", bytes_setting(limits.appends_bytes_max, 1));
+  add("queue_entries_max", number_setting(limits.queue_entries_max, 1));
+  add("queue_bytes_max", bytes_setting(limits.queue_bytes_max, 1));
+  add("reads_max", number_setting(limits.reads_max, 1));
+  add("counter_jump_max", number_setting(limits.counter_jump_max, 1));
+  add("retained_entries_max", number_setting(limits.retained_entries_max));
+  add("retained_bytes_max", bytes_setting(limits.retained_bytes_max));
+  add("fetch_entries_max", number_setting(limits.fetch_entries_max, 1));
+  add("fetch_bytes_max", bytes_setting(limits.fetch_bytes_max, 1));
+  add("promise_page_entries_max", number_setting(limits.promise_page_entries_max, 1));
+  add("promise_page_bytes_max", bytes_setting(limits.promise_page_bytes_max, 1));
+  add("snapshot_chunk_bytes", bytes_setting(limits.snapshot_chunk_bytes, 1));
+  add("snapshot_part_bytes", bytes_setting(limits.snapshot_part_bytes, 1));
+  add("snapshot_rate_max", bytes_setting(limits.snapshot_rate_max));
+  add("backlog_bytes_max", bytes_setting(limits.backlog_bytes_max));
+  add("slowed_bytes_min", bytes_setting(limits.slowed_bytes_min, 1));
+  add("lazy_bytes_max", bytes_setting(limits.lazy_bytes_max));
+  add("unwritten_bytes_max", bytes_setting(limits.unwritten_bytes_max, 1));
+  add("vote_bytes_max", bytes_setting(limits.vote_bytes_max));
+  add("members_max", number_setting(limits.members_max, 1));
+}
+
+}  // namespace
+
+void add_node_settings(Settings& settings, NodeOptions& node) {
+  add_founding(settings, node);
+  add_files(settings, node);
+  add_tuning({settings, "tuning"}, node.tuning);
+  add_limits({settings, "limits"}, node.limits);
+}
+
+void add_client_port_settings(Settings& settings, ClientPortOptions& port) {
+  const SectionOf add{settings, "client_port"};
+  add("clients_max", number_setting(port.clients_max, 1));
+  add("request_bytes_max", bytes_setting(port.request_bytes_max, 1));
+  add("requests_max", number_setting(port.requests_max, 1));
+  add("busy_bytes_max", bytes_setting(port.busy_bytes_max, 1));
+  add("unsent_bytes_max", bytes_setting(port.unsent_bytes_max, 1));
+  add("large_requests_max", number_setting(port.large_requests_max, 1));
+  add("large_request_timeout", time_setting(port.large_request_timeout, kShortestTime));
+  add("login_timeout", time_setting(port.login_timeout, kShortestTime));
+}
+
+}  // namespace synod::config_detail

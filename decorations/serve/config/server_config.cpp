@@ -1,0 +1,242 @@
+#include <iostream>
+#include <utility>
+
+#include <absl/strings/str_join.h>
+
+#include <synod/config.hpp>
+#include <synod/tls.hpp>
+
+#include "decoration_settings.hpp"
+#include "member_settings.hpp"
+#include "node_settings.hpp"
+#include "user_settings.hpp"
+
+namespace synod {
+namespace {
+
+absl::StatusOr<std::shared_ptr<Tls>> load_tls_if_built([[maybe_unused]] const TlsFiles& files) {
+#ifdef SYNOD_HAS_TLS
+  return load_tls(files);
+#else
+  return absl::UnimplementedError("this program lacks TLS: build it with -DSYNOD_TLS=ON");
+#endif
+}
+
+absl::StatusOr<std::string> open_monitor_if_built([[maybe_unused]] const NodeCorePtr& node,
+                                                  [[maybe_unused]] const std::string& address,
+                                                  [[maybe_unused]] const MetricSource& metrics) {
+#ifdef SYNOD_HAS_MONITOR
+  return monitor_detail::open(node, address, metrics);
+#else
+  return absl::UnimplementedError(
+      "this program lacks the monitor: build it with -DSYNOD_MONITOR=ON");
+#endif
+}
+
+SettingValue seconds_setting(std::chrono::seconds& target) {
+  const auto read = [&target](const std::string& value) {
+    Duration time{};
+    std::string wanted = time_setting(time, std::chrono::seconds(1)).read(value);
+    target = std::chrono::ceil<std::chrono::seconds>(time);
+    return wanted;
+  };
+  return {.read = read, .show = [&target] { return std::to_string(target.count()) + "s"; }};
+}
+
+}  // namespace
+
+class ServerConfig::Implementation {
+ public:
+  Implementation(Settings& settings, ServeOptions defaults, ServerParts parts)
+      : options(std::move(defaults)), settings_(settings), parts_(parts) {
+    start_log();
+    set_log_level(options.log_level);
+    if (options.client_port.users.has_value())
+      users = std::make_shared<const Users>(*options.client_port.users);
+    settings.allow_file();
+    if (parts.membership) members_.emplace(settings, options);
+    config_detail::add_node_settings(settings, options.node);
+    add_watching();
+    add_access();
+    if (parts.client_port) config_detail::add_client_port_settings(settings, options.client_port);
+    settings.heading("Decorations");
+    decorations_.emplace(settings, options.decorations);
+    settings.heading("Options");
+  }
+
+  std::optional<int> read(std::vector<std::string> arguments) {
+    if (const std::optional<int> status = settings_.parse(std::move(arguments))) return status;
+    if (const std::string why = finish(); !why.empty()) return settings_.refuse(why);
+    options.log_level = log_level();
+    own_log_ = options.log;
+    id_ = options.node.id;
+    source_ = options.log_source.empty() ? "node " + to_string(id_) : options.log_source;
+    if (names_files()) {
+      absl::StatusOr<std::shared_ptr<Tls>> loaded = load_own_certificate();
+      if (!loaded.ok()) return cannot_start(loaded.status());
+      options.tls = *std::move(loaded);
+    }
+    if (settings_.only_checks()) return print();
+    if (users != nullptr) options.client_port.users = *users;
+    if (!options.client_port.current_users)
+      options.client_port.current_users = [this] { return users; };
+    options.reload = [this, own = std::move(options.reload)] { return reload(own); };
+    return std::nullopt;
+  }
+
+  [[nodiscard]] bool has_tls() const { return names_files() || had_tls_; }
+
+  absl::Status open_monitor(const NodeCorePtr& node) {
+    if (monitor_.empty()) return absl::OkStatus();
+    const absl::StatusOr<std::string> address = open_monitor_if_built(node, monitor_, metrics);
+    if (address.ok())
+      log(LogLevel::kInfo, "monitor", "the live page is at http://" + *address + "/");
+    return address.status();
+  }
+
+  ServeOptions options;  // serve() takes them, so a reload must not read them.
+  std::shared_ptr<const Users> users;
+  std::function<void()> on_reloaded;
+  MetricSource metrics;
+
+ private:
+  void add_watching() {
+    settings_.heading("Operation");
+    settings_.add({"admin", "--admin", "SOCKET", "Open an admin port at this path"},
+                  text_setting(options.admin));
+    settings_.add({"monitor", "--monitor", "HOST:PORT", "Serve metrics and a live page over HTTP"},
+                  address_setting(monitor_));
+    settings_.add({"shutdown_max"}, seconds_setting(options.shutdown_max));
+    add_log_settings(settings_);
+  }
+
+  void add_access() {
+    settings_.heading("Access");
+    settings_.add(
+        {"tls.directory", "--tls", "DIR", "Use TLS, with ca.crt, tls.crt and tls.key from there"},
+        text_setting(tls_directory_));
+    settings_.add({"tls.authority"}, text_setting(tls_files_.authority));
+    settings_.add({"tls.certificate"}, text_setting(tls_files_.certificate));
+    settings_.add({"tls.key"}, text_setting(tls_files_.key));
+    settings_.add({"tls.plain_clients", "--plain-clients", "",
+                   "With --tls: use it only between the nodes, and let clients in without it"},
+                  switch_setting(options.client_port.allow_plain));
+    settings_.add({.key = "users",
+                   .flags = "--users",
+                   .value_name = "NAME[:read|:admin][:HASH],...",
+                   .help = "Serve only these users; `synod password` makes a hash",
+                   .is_secret = true,
+                   .reload = Reload::kWhileSet},
+                  config_detail::users_setting(users));
+  }
+
+  [[nodiscard]] bool names_files() const {
+    return !(tls_directory_ + tls_files_.authority + tls_files_.certificate + tls_files_.key)
+                .empty();
+  }
+
+  // Returns why the settings do not fit together.
+  std::string finish() {
+    if (std::string why = members_.has_value() ? members_->finish() : ""; !why.empty()) return why;
+    if (std::string why = decorations_->finish(); !why.empty()) return why;
+    const TlsFiles usual = TlsFiles::in(tls_directory_);
+    for (const auto file : {&TlsFiles::authority, &TlsFiles::certificate, &TlsFiles::key}) {
+      if (!names_files() || !(tls_files_.*file).empty()) continue;
+      if (tls_directory_.empty())
+        return "TLS needs tls.directory, or all of tls.authority, tls.certificate and tls.key";
+      tls_files_.*file = usual.*file;
+    }
+    if (parts_.client_port && users != nullptr && (!has_tls() || options.client_port.allow_plain))
+      return "--users needs --tls, and excludes --plain-clients";
+    own_name_ = {options.node.cluster, options.node.id};
+    return refusal_of(options.node);
+  }
+
+  [[nodiscard]] absl::StatusOr<std::shared_ptr<Tls>> load_own_certificate() const {
+    absl::StatusOr<std::shared_ptr<Tls>> loaded = load_tls_if_built(tls_files_);
+    if (!loaded.ok() || (*loaded)->name() == own_name_) return loaded;
+    return absl::InvalidArgumentError(tls_files_.certificate + ": the certificate names " +
+                                      describe((*loaded)->name()) + ", but this is " +
+                                      describe(own_name_) + ": give the node its own certificate");
+  }
+
+  [[nodiscard]] int cannot_start(const absl::Status& why) const {
+    log(LogLevel::kError, "failed", "cannot start: " + std::string(why.message()));
+    flush_log(std::chrono::seconds(1));
+    return kServerCannotStart;
+  }
+
+  [[nodiscard]] int print() const {
+    std::cout << settings_.text() << std::flush;
+    return std::cout.good() ? 0 : kServerFailed;
+  }
+
+  // The node follows its TLS files by itself. A reload checks them, so that its line in the log
+  // tells whether the node can use them.
+  absl::StatusOr<std::string> reload(const std::function<absl::StatusOr<std::string>()>& own) {
+    const absl::StatusOr<Reloaded> reloaded = settings_.reload();
+    if (!reloaded.ok()) return reloaded.status();
+    if (on_reloaded) on_reloaded();
+    if (!reloaded->need_restart.empty()) {
+      log(LogLevel::kWarning, "needs_restart",
+          "these settings have changed, but need a restart: " +
+              absl::StrJoin(reloaded->need_restart, ", "));
+    }
+    std::vector<std::string> done = reloaded->changed;
+    const auto note = [&](const std::string& what, const absl::Status& status) {
+      if (status.ok() && !what.empty()) done.push_back(what);
+      if (status.ok()) return;
+      log(LogLevel::kError, "reload_failed", "cannot reload: " + std::string(status.message()));
+    };
+    if (names_files()) note("the certificates", load_own_certificate().status());
+    const absl::StatusOr<std::string> more = own ? own() : std::string();
+    note(more.value_or(""), more.status());
+    return done.empty() ? "the settings: nothing new applies" : absl::StrJoin(done, ", ");
+  }
+
+  void log(LogLevel level, const char* kind, std::string text) const {
+    LogRecord record{
+        level, own_log_ ? "" : source_, std::move(text), {{"node", id_.value()}, {"event", kind}}};
+    own_log_ ? own_log_(describe(record)) : write_log(std::move(record));
+  }
+
+  Settings& settings_;
+  ServerParts parts_;
+  const bool had_tls_ = options.tls != nullptr;  // From the program.
+  std::optional<config_detail::MemberSettings> members_;
+  std::optional<config_detail::DecorationSettings> decorations_;
+  std::string monitor_;
+  std::string tls_directory_;
+  TlsFiles tls_files_;
+  CertificateName own_name_;
+  NodeId id_;
+  std::string source_;
+  std::function<void(const std::string&)> own_log_;
+};
+
+ServerConfig::ServerConfig(Settings& settings, ServeOptions defaults, ServerParts parts)
+    : implementation_(std::make_unique<Implementation>(settings, std::move(defaults), parts)) {}
+
+ServerConfig::~ServerConfig() = default;
+
+std::optional<int> ServerConfig::read(std::vector<std::string> arguments) {
+  return implementation_->read(std::move(arguments));
+}
+
+ServeOptions& ServerConfig::options() { return implementation_->options; }
+bool ServerConfig::has_tls() const { return implementation_->has_tls(); }
+std::shared_ptr<const Users> ServerConfig::users() const { return implementation_->users; }
+
+void ServerConfig::on_reloaded(std::function<void()> hook) {
+  implementation_->on_reloaded = std::move(hook);
+}
+
+void ServerConfig::set_metrics(MetricSource metrics) {
+  implementation_->metrics = std::move(metrics);
+}
+
+absl::Status ServerConfig::open_monitor(const NodeCorePtr& node) {
+  return implementation_->open_monitor(node);
+}
+
+}  // namespace synod

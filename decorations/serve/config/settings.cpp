@@ -1,0 +1,304 @@
+#include <synod/settings.hpp>
+
+#include <deque>
+#include <filesystem>
+#include <iostream>
+#include <map>
+#include <utility>
+
+#include <absl/strings/str_cat.h>
+#include <absl/strings/str_join.h>
+
+#include <synod/detail/check.hpp>
+#include <synod/text.hpp>
+
+#include "flag_parser.hpp"
+#include "settings_file.hpp"
+
+namespace synod {
+namespace settings_detail {
+
+struct SettingRow {
+  Setting setting;
+  SettingValue value;
+  std::string initial = {};                  // The value before anything was read.
+  std::vector<std::string> flags = {};       // The values of its flags, or of its variable.
+  std::optional<std::string> assigned = {};  // By --set.
+  std::optional<std::string> in_file = {};   // As far as it has been read.
+
+  [[nodiscard]] bool is_overridden() const { return !flags.empty() || assigned.has_value(); }
+  [[nodiscard]] std::string flag() const {
+    return setting.flags.substr(setting.flags.rfind(',') + 1);
+  }
+
+  // Returns the complaint, which begins with `name`; empty if the value is fine.
+  [[nodiscard]] std::string read(const std::string& name, const std::string& text) const {
+    const std::string wanted =
+        value.read(value.type == SettingType::kList ? absl::StrJoin(split_list(text), ",") : text);
+    if (wanted.empty()) return {};
+    return name + " needs " + wanted + (setting.is_secret ? "" : ", not " + quote_text(text));
+  }
+
+  [[nodiscard]] std::string read_flags() const {
+    const std::string name =
+        flag() + (setting.variable.empty() ? "" : " (or " + setting.variable + ")");
+    const bool joins = value.type == SettingType::kList && !flags.empty();
+    for (const std::string& text : joins ? std::vector{absl::StrJoin(flags, ",")} : flags) {
+      if (const std::string flaw = flaw_in_argument(text); !flaw.empty())
+        return absl::StrCat("the value of ", name, " ", flaw);
+      if (std::string why = read(name, text); !why.empty()) return why;
+    }
+    return {};
+  }
+
+  [[nodiscard]] std::string line() const {
+    const std::string name = setting.key.substr(setting.key.rfind('.') + 1);
+    const std::string shown = value.show();
+    if (shown.empty()) return "# " + name + " is not set\n";
+    return name + " = " + toml_text(value.type, setting.is_secret ? "not shown" : shown) + "\n";
+  }
+};
+
+}  // namespace settings_detail
+
+namespace {
+
+using settings_detail::FileValue;
+using settings_detail::FileValues;
+using settings_detail::SettingRow;
+
+std::optional<std::string> text_in(const FileValues& values, const std::string& key) {
+  const auto found = values.find(key);
+  return found == values.end() ? std::nullopt : std::optional(found->second.text);
+}
+
+}  // namespace
+
+class Settings::Implementation {
+ public:
+  Implementation(std::string program, std::string description, std::string footer)
+      : parser(std::move(program), std::move(description), std::move(footer)) {}
+
+  void add(Setting setting, SettingValue value) {
+    SYNOD_CHECK(value.read && (setting.key.empty() || value.show),
+                "A setting needs its functions.");
+    SYNOD_CHECK(setting.key.empty() || types_.emplace(setting.key, value.type).second,
+                "Two settings have the same key.");
+    SettingRow& row = rows_.emplace_back(SettingRow{std::move(setting), std::move(value)});
+    if (!row.setting.flags.empty()) parser.add(row.setting, row.value.type, row.flags);
+  }
+
+  void allow_file() {
+    parser.add(
+        {.flags = "--config", .value_name = "FILE", .help = "Read settings from this TOML file"},
+        SettingType::kText, path_);
+    parser.add({.flags = "--set",
+                .value_name = "KEY=VALUE",
+                .help = "Override a setting of the file, such as tuning.quorum_timeout=2s",
+                .repeats = true},
+               SettingType::kText, assignments_);
+    parser.add({.flags = "--check-config", .help = "Print all settings that apply, and exit"},
+               SettingType::kSwitch, only_checks_);
+  }
+
+  [[nodiscard]] bool only_checks() const {
+    return !only_checks_.empty() && only_checks_[0] == "true";
+  }
+
+  [[nodiscard]] SettingRow* find(const std::string& key) {
+    const auto has_key = [&key](const SettingRow& row) { return row.setting.key == key; };
+    const auto found = std::ranges::find_if(rows_, has_key);
+    return key.empty() || found == rows_.end() ? nullptr : &*found;
+  }
+
+  // Returns what is wrong.
+  [[nodiscard]] std::string read_all() {
+    for (SettingRow& row : rows_) row.initial = row.value.show ? row.value.show() : "";
+    for (const auto step : {&Implementation::read_file, &Implementation::read_assignments,
+                            &Implementation::read_flags, &Implementation::find_missing,
+                            &Implementation::run_checks}) {
+      if (std::string why = (this->*step)(); !why.empty()) return why;
+    }
+    return {};
+  }
+
+  [[nodiscard]] std::string text() const {
+    std::vector<std::string> order = {""};
+    std::map<std::string, std::string> sections;
+    for (const SettingRow& row : rows_) {
+      const std::string& key = row.setting.key;
+      if (key.empty() || (row.setting.applies && !row.setting.applies())) continue;
+      const std::size_t dot = key.rfind('.');
+      const std::string section = dot == std::string::npos ? "" : key.substr(0, dot);
+      if (std::ranges::count(order, section) == 0) order.push_back(section);
+      sections[section] += row.line();
+    }
+    std::string all;
+    for (const std::string& name : order)
+      all += (name.empty() ? "" : "\n[" + name + "]\n") + sections[name];
+    return all;
+  }
+
+  [[nodiscard]] absl::StatusOr<Reloaded> reload() {
+    if (path_.empty()) return Reloaded();
+    std::error_code error;
+    // A pipe would block the caller, or be empty.
+    if (const auto file = std::filesystem::status(path_[0], error);
+        !error && !std::filesystem::is_regular_file(file))
+      return absl::FailedPreconditionError(path_[0] + " is not a regular file");
+    const absl::StatusOr<FileValues> values = settings_detail::read_settings_file(path_[0], types_);
+    if (!values.ok()) return values.status();
+    Reloaded found;
+    for (const SettingRow& row : rows_) {
+      const std::optional<std::string> text = text_in(*values, row.setting.key);
+      if (text == row.in_file || row.is_overridden()) continue;
+      const bool stays_set = row.setting.reload == Reload::kWhileSet && !row.value.show().empty() &&
+                             !text.value_or(row.initial).empty();
+      const bool reloads = row.setting.reload == Reload::kAlways || stays_set;
+      (reloads ? found.changed : found.need_restart).push_back(row.setting.key);
+    }
+    const std::string why = change(found.changed, *values);
+    if (!why.empty()) return absl::InvalidArgumentError(why);
+    return found;
+  }
+
+  settings_detail::FlagParser parser;
+  std::vector<Check> checks;
+
+ private:
+  // A value that a flag overrides is read too, so that a mistake in it shows now.
+  std::string read_file() {
+    if (path_.empty()) return {};
+    if (path_[0].empty()) return "--config needs a file";
+    const absl::StatusOr<FileValues> values = settings_detail::read_settings_file(path_[0], types_);
+    if (!values.ok()) return std::string(values.status().message());
+    for (SettingRow& row : rows_) {
+      row.in_file = text_in(*values, row.setting.key);
+      if (!row.in_file.has_value()) continue;
+      const std::string name = values->at(row.setting.key).place + ": " + row.setting.key;
+      if (std::string why = row.read(name, *row.in_file); !why.empty()) return why;
+    }
+    return {};
+  }
+
+  std::string read_assignments() {
+    for (const std::string& assignment : assignments_) {
+      const std::size_t equals = assignment.find('=');
+      if (equals == std::string::npos) return "--set needs KEY=VALUE";
+      if (const std::string flaw = flaw_in_argument(assignment); !flaw.empty())
+        return "--set " + flaw;
+      const std::string key(trim_blanks(std::string_view(assignment).substr(0, equals)));
+      SettingRow* const row = find(key);
+      if (row == nullptr) return "--set: " + settings_detail::unknown_key(key, types_);
+      row->assigned = trim_blanks(std::string_view(assignment).substr(equals + 1));
+    }
+    for (const SettingRow& row : rows_) {
+      if (!row.assigned.has_value()) continue;
+      if (std::string why = row.read("--set " + row.setting.key, *row.assigned); !why.empty())
+        return why;
+    }
+    return {};
+  }
+
+  std::string read_flags() {
+    for (const SettingRow& row : rows_) {
+      if (std::string why = row.read_flags(); !why.empty()) return why;
+    }
+    return {};
+  }
+
+  std::string find_missing() {
+    for (const SettingRow& row : rows_) {
+      const Setting& setting = row.setting;
+      if (!setting.is_required || setting.key.empty() || !row.value.show().empty()) continue;
+      const std::string in_file = setting.key + " in the configuration file";
+      return setting.flags.empty() ? in_file + " is required"
+                                   : row.flag() + " is required, or " + in_file;
+    }
+    return {};
+  }
+
+  std::string run_checks() {
+    for (const Check& check : checks) {
+      if (std::string why = check(); !why.empty()) return why;
+    }
+    return {};
+  }
+
+  // Changes all of `keys`, or none. Returns what is wrong.
+  std::string change(const std::vector<std::string>& keys, const FileValues& values) {
+    std::vector<std::pair<SettingRow*, std::string>> before;
+    std::string why;
+    for (const std::string& key : keys) {
+      SettingRow* const row = find(key);
+      before.emplace_back(row, row->value.show());
+      const auto found = values.find(key);
+      const FileValue next =
+          found != values.end() ? found->second : FileValue{row->initial, path_[0]};
+      if (why.empty()) why = row->read(next.place + ": " + key, next.text);
+    }
+    if (why.empty()) why = run_checks();
+    for (const auto& [row, text] : before) {
+      if (why.empty()) row->in_file = text_in(values, row->setting.key);
+      if (!why.empty()) (void)row->value.read(text);
+    }
+    return why;
+  }
+
+  std::deque<SettingRow> rows_;  // The parser refers to them.
+  settings_detail::KeyTypes types_;
+  std::vector<std::string> path_;  // At most one.
+  std::vector<std::string> assignments_;
+  std::vector<std::string> only_checks_;
+};
+
+Settings::Settings(std::string program, std::string description, std::string footer)
+    : implementation_(std::make_unique<Implementation>(std::move(program), std::move(description),
+                                                       std::move(footer))) {}
+
+Settings::~Settings() = default;
+
+void Settings::add(Setting setting, SettingValue value) {
+  implementation_->add(std::move(setting), std::move(value));
+}
+void Settings::add_check(Check check) { implementation_->checks.push_back(std::move(check)); }
+void Settings::heading(std::string text) { implementation_->parser.heading(std::move(text)); }
+void Settings::rest(std::vector<std::string>& target) { implementation_->parser.rest(target); }
+void Settings::allow_file() { implementation_->allow_file(); }
+
+std::optional<int> Settings::parse(std::vector<std::string> arguments) {
+  const std::string flaw = arguments.empty() ? "" : flaw_in_argument(arguments.back());
+  if (!flaw.empty()) return refuse("the last argument " + flaw);
+  if (const auto wrong = implementation_->parser.parse(std::move(arguments)))
+    return wrong->empty() ? 0 : refuse(*wrong);
+  const std::string why = implementation_->read_all();
+  return why.empty() ? std::nullopt : std::optional(refuse(why));
+}
+
+int Settings::refuse(const std::string& why) const {
+  const std::string& program = implementation_->parser.program();
+  std::cerr << program + ": " + printable_text(why) + "\nRun `" + program +
+                   " --help` for the options.\n";
+  return kWrongSettings;
+}
+
+std::string Settings::set(const std::string& key, const std::string& value) {
+  const SettingRow* const row = implementation_->find(key);
+  return row != nullptr ? row->value.read(value) : "a program that has the setting " + key;
+}
+
+std::string Settings::get(const std::string& key) const {
+  const SettingRow* const row = implementation_->find(key);
+  return row != nullptr ? row->value.show() : "";
+}
+
+bool Settings::is_given(const std::string& key) const {
+  const SettingRow* const row = implementation_->find(key);
+  return row != nullptr && (row->is_overridden() || row->in_file.has_value());
+}
+
+bool Settings::only_checks() const { return implementation_->only_checks(); }
+std::string Settings::text() const { return implementation_->text(); }
+absl::StatusOr<Reloaded> Settings::reload() { return implementation_->reload(); }
+
+}  // namespace synod

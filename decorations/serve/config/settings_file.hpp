@@ -1,0 +1,32 @@
+// The syntax of a configuration file. toml++ reads it.
+#pragma once
+
+#include <map>
+#include <string>
+#include <string_view>
+
+#include <absl/status/statusor.h>
+
+#include <synod/settings.hpp>
+
+namespace synod::settings_detail {
+
+struct FileValue {
+  std::string text;   // As SettingValue::read takes it.
+  std::string place;  // Such as "node.toml, line 3".
+};
+using FileValues = std::map<std::string, FileValue>;  // By key.
+using KeyTypes = std::map<std::string, SettingType>;
+
+// An error names the line. Each key of the result is one of `keys`.
+[[nodiscard]] absl::StatusOr<FileValues> read_settings_file(const std::string& path,
+                                                            const KeyTypes& keys);
+// The complaint about a key that is not among `keys`, with the one that may be meant.
+[[nodiscard]] std::string unknown_key(const std::string& key, const KeyTypes& keys);
+
+// A value from SettingValue::show, as the file has it.
+[[nodiscard]] std::string toml_text(SettingType type, const std::string& value);
+// A string for both TOML and JSON. Bytes that are not UTF-8 become \xNN.
+[[nodiscard]] std::string string_literal(std::string_view text);
+
+}  // namespace synod::settings_detail
