@@ -90,14 +90,18 @@ class NodeCore {
   virtual void transfer_leadership(NodeId successor, Done<absl::Status> done) = 0;
   virtual void ask_versions(Done<absl::StatusOr<VersionReport>> done) = 0;
   virtual void upgrade(Done<absl::StatusOr<VersionReport>> done) = 0;
-  virtual void found(Done<absl::StatusOr<ClusterId>> done) = 0;
+  virtual void found(Done<absl::StatusOr<ClusterId>> done) {
+    done(absl::UnimplementedError("this node cannot found a cluster"));
+  }
   virtual void save_recording(Done<absl::StatusOr<std::string>> done) = 0;
   virtual void on_event(absl::AnyInvocable<void(const Event&)> observer) = 0;
   virtual void status(Done<NodeStatus> done) = 0;
   virtual void shut_down(Done<absl::Status> done) = 0;
   virtual void wait_stopped(Done<absl::Status> done) = 0;
   // The same, but the node may destroy `done` without a call once it is cancelled.
-  virtual void wait_stopped_until(CancellationPtr cancellation, Done<absl::Status> done) = 0;
+  virtual void wait_stopped_until(CancellationPtr /*cancellation*/, Done<absl::Status> done) {
+    wait_stopped(std::move(done));
+  }
   virtual void on_client_refused(RefusalReason reason, std::string text) = 0;
   // Lets an observer's exception leave the io_context's run(), but only after the node's turn.
   virtual void throw_later(std::exception_ptr thrown) = 0;

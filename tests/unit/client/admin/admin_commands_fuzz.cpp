@@ -40,7 +40,6 @@ struct IdleCore final : NodeCore {
   void transfer_leadership(NodeId, Done<absl::Status>) override {}
   void ask_versions(Done<absl::StatusOr<VersionReport>> done) override { done(VersionReport()); }
   void upgrade(Done<absl::StatusOr<VersionReport>> done) override { done(VersionReport()); }
-  void found(Done<absl::StatusOr<ClusterId>>) override {}
   void save_recording(Done<absl::StatusOr<std::string>> done) override { done("file"); }
   void on_event(absl::AnyInvocable<void(const Event&)>) override {}
   void status(Done<NodeStatus>) override {}
