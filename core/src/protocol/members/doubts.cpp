@@ -109,10 +109,14 @@ void Doubts::settle() {
   const ElectoratePtr& next = electorates_.at(learner_.applied().next());
   const ElectoratePtr& electorate = next != nullptr ? next : electorates_.newest();
   shared_.assurances.lost.clear();
-  if (electorate == nullptr || !knows_an_unsure_voter(*electorate)) return follow(std::nullopt);
+  if (electorate != nullptr && knows_an_unsure_voter(*electorate)) return weigh(*electorate);
+  if (waits_since_.has_value()) follow(std::nullopt);
+}
+
+void Doubts::weigh(const Electorate& electorate) {
   find_lost_memories();
-  const std::optional<Votes> quorum = find_quorum(*electorate);
-  follow(quorum.has_value() ? find_wait(*electorate, *quorum) : std::nullopt);
+  const std::optional<Votes> quorum = find_quorum(electorate);
+  follow(quorum.has_value() ? find_wait(electorate, *quorum) : std::nullopt);
   waive_if_due(quorum.has_value());
   tell_members();
 }

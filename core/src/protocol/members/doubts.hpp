@@ -58,6 +58,8 @@ class Doubts {
 
   void draw_successor();
   [[nodiscard]] bool knows_an_unsure_voter(const Electorate& electorate) const;
+  // The rest of settle(), for the rare turn in which a voter is unsure.
+  [[gnu::cold]] void weigh(const Electorate& electorate);
   [[nodiscard]] bool answers(const Peers::Row& row) const;
   void find_lost_memories();
   // The votes of the nodes that answer; empty unless they are a quorum in both phases.

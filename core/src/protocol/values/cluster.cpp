@@ -96,9 +96,11 @@ Cluster GenesisMap::cluster() const {
 Incarnation GenesisMap::incarnation_of(NodeId id) const {
   if (survivor.has_value())
     return survivor->member.id == id ? survivor->incarnation : Incarnation();
-  const auto found = std::find_if(members.begin(), members.end(),
-                                  [id](const GenesisMember& each) { return each.member.id == id; });
-  return found != members.end() ? found->incarnation : Incarnation();
+  // Every turn asks, and for so few members std::find_if costs more.
+  for (const GenesisMember& each : members) {
+    if (each.member.id == id) return each.incarnation;
+  }
+  return {};
 }
 
 bool GenesisMap::needs_no_memory(NodeId id) const {
