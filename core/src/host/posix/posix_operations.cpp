@@ -159,7 +159,7 @@ std::string Directory::path_of(const std::string& name) const {
 
 absl::Status Directory::failure_at(const char* action, const std::string& name) const {
   const int code = errno;
-  return failure(action + (" " + path_of(name)), code);
+  return failure(std::string(action) + ' ' + path_of(name), code);
 }
 
 absl::Status Directory::open() {
