@@ -1,8 +1,10 @@
 #include "common/stats_file.hpp"
 
+#include <cerrno>
 #include <chrono>
 #include <csignal>
 #include <cstdio>
+#include <cstring>
 #include <filesystem>
 #include <fstream>
 #include <utility>
@@ -97,7 +99,7 @@ class StatsFile::Writer : public std::enable_shared_from_this<Writer> {
     const bool is_written =
         replace(stats.dump(2, ' ', false, nlohmann::json::error_handler_t::replace));
     if (std::exchange(was_written_, is_written) && !is_written)
-      log_line("warning: cannot write " + path_);
+      log_line("warning: cannot write " + path_ + ": " + std::strerror(errno));
   }
 
   // A reader sees the old file or the new one, never half of it.

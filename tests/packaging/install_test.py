@@ -77,6 +77,7 @@ class Install(machines.MachinesCase):
             server.set_up(number)
         a.shell(block_with("install.md", "admin.sock found"))
         for server in servers:
+            self.assertRegex(server.node.output(), r"listening for nodes at (\[::\]|0\.0\.0\.0):7101")
             self.assertRegex(server.shell("ss -Hltn sport = 7101"), r" (\*|0\.0\.0\.0):7101 ")
         ledger = machines.Ledger(desk, "synod-calculator", "client", "--connect", "a:7201,b:7201,c:7201",
                                  "--name", "sums", "--tls", "certs/user-ann")

@@ -30,7 +30,7 @@ FOLDER_ORDER = {
     "protocol": ["values", "shared", "log", "leader", "reads", "paxos", "snapshots", "members", "learning",
                  "replica recording"],
     "node": ["shared", "appends", "storage", ""],
-    "host": ["log", "posix", "shared", "tcp", "multicast", ""],
+    "host": ["posix", "log", "shared", "tcp", "multicast", ""],
 }
 SOURCES_PER_FOLDER_MAX = 32  # The public headers are one folder, whatever their number.
 # The floor of each public header, or of each folder of them, under synod/.

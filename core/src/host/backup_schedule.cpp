@@ -6,6 +6,8 @@
 #include <thread>
 #include <utility>
 
+#include "host/posix/blocked_signals.hpp"
+
 namespace synod {
 namespace {
 
@@ -67,6 +69,7 @@ std::future<std::optional<BackupSchedule::Time>> find_newest_backup(const std::s
       });
   auto result = task.get_future();
   try {
+    const posix::BlockedSignals blocked;
     std::thread(std::move(task)).detach();
   } catch (const std::system_error&) {
     return {};  // The caller asks again.

@@ -50,7 +50,8 @@ std::string refusal_of(const NodeOptions& options) {
   if (options.backup.keep == 0) return "NodeOptions::backup.keep must be at least 1";
   if (options.backup_interval != Duration::zero() &&
       (options.backup_directory.empty() || options.backup_interval < std::chrono::seconds(1))) {
-    return "NodeOptions::backup_interval needs a backup_directory, and must be at least a second";
+    return "NodeOptions::backup_interval (backup.interval) needs a backup_directory "
+           "(backup.directory), and must be at least a second";
   }
   // Two rows for each node that may be a member, and as many for sessions.
   const std::uint64_t origins_min = 4ull * options.limits.members_max;

@@ -4,6 +4,8 @@
 
 #include <microhttpd.h>
 
+#include "host/posix/blocked_signals.hpp"
+
 namespace synod::monitor_detail {
 namespace {
 
@@ -35,13 +37,14 @@ MHD_Result on_request(void* handler, MHD_Connection* connection, const char* pat
 
 }  // namespace
 
-HttpServer::HttpServer(int socket, Handler handler)
-    : handler_(std::move(handler)),
-      daemon_(MHD_start_daemon(MHD_USE_POLL_INTERNAL_THREAD | MHD_USE_ITC, 0, nullptr, nullptr,
-                               on_request, &handler_, MHD_OPTION_LISTEN_SOCKET, socket,
-                               MHD_OPTION_CONNECTION_LIMIT, kConnectionsMax,
-                               MHD_OPTION_PER_IP_CONNECTION_LIMIT, kConnectionsOfOneHostMax,
-                               MHD_OPTION_CONNECTION_TIMEOUT, kIdleSecondsMax, MHD_OPTION_END)) {}
+HttpServer::HttpServer(int socket, Handler handler) : handler_(std::move(handler)) {
+  const posix::BlockedSignals blocked;
+  daemon_ = MHD_start_daemon(MHD_USE_POLL_INTERNAL_THREAD | MHD_USE_ITC, 0, nullptr, nullptr,
+                             on_request, &handler_, MHD_OPTION_LISTEN_SOCKET, socket,
+                             MHD_OPTION_CONNECTION_LIMIT, kConnectionsMax,
+                             MHD_OPTION_PER_IP_CONNECTION_LIMIT, kConnectionsOfOneHostMax,
+                             MHD_OPTION_CONNECTION_TIMEOUT, kIdleSecondsMax, MHD_OPTION_END);
+}
 
 HttpServer::~HttpServer() {
   if (daemon_ != nullptr) MHD_stop_daemon(daemon_);

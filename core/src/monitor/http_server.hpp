@@ -30,7 +30,7 @@ class HttpServer {
 
  private:
   Handler handler_;
-  MHD_Daemon* daemon_;
+  MHD_Daemon* daemon_ = nullptr;
 };
 
 }  // namespace synod::monitor_detail

@@ -95,7 +95,8 @@ void MemberSettings::add_places(Settings& settings) {
 
 std::string MemberSettings::finish() {
   NodeOptions& node = options_.node;
-  if (!members_.contains(node.id)) return "--cluster must contain the node that --id names";
+  if (!members_.contains(node.id))
+    return "--cluster must contain the node that --id names (`members` and `id` in a file)";
   if (joins_ && (node.found_alone || members_.size() == 1))
     return "--join needs the present members in --cluster, and excludes --found-alone";
   for (const auto& [key, values] : {std::pair("roles", &roles_), std::pair("weights", &weights_)}) {

@@ -164,7 +164,7 @@ class ServerLife::Implementation {
           reloaded->empty() ? "got SIGHUP, and has nothing to reload" : "reloaded " + *reloaded);
     } else {
       log(LogLevel::kError, "reload_failed",
-          "cannot reload, and goes on as before: " + std::string(reloaded.status().message()));
+          "cannot reload, so the old settings stay: " + std::string(reloaded.status().message()));
     }
     if (is_ready_) service_manager::report_ready();
   }
@@ -183,6 +183,8 @@ class ServerLife::Implementation {
     if (!status.ok()) return refuse(status);
     const absl::StatusOr<std::string> address = open_port(clients_address_);
     if (!address.ok()) return refuse(address.status());
+    if (const std::string bound = node_->status_without_digest().network.listens_at; !bound.empty())
+      log(LogLevel::kInfo, "listening", "listening for nodes at " + bound);
     log(LogLevel::kInfo, "serving", "serving clients at " + *address);
     is_ready_ = true;
     service_manager::report_ready();

@@ -84,7 +84,7 @@ Command Servers::command(const Step& start) const {
                   .environment = {{"SYNOD_DATA_DIR", path("data", id)},
                                   {"SYNOD_PEER_PORT", to_string(ports_.first())}},
                   .log = options_.verbosity > 0 ? "" : path("log", id)};
-  if (options_.verbosity > 0) command.words.push_back("-" + std::string(options_.verbosity, 'v'));
+  if (options_.verbosity > 0) command.words.emplace_back("-").append(options_.verbosity, 'v');
   command.words.insert(command.words.end(), start.arguments.begin(), start.arguments.end());
   // A server reads this file for each message, which takes time.
   if (has_partitions_) command.environment["SYNOD_CUT_FILE"] = path("cut", id);

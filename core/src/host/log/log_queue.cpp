@@ -1,12 +1,11 @@
 #include "host/log/log_queue.hpp"
 
-#include <pthread.h>
-
-#include <csignal>
 #include <string>
 #include <system_error>
 #include <thread>
 #include <utility>
+
+#include "host/posix/blocked_signals.hpp"
 
 namespace synod {
 namespace {
@@ -47,17 +46,13 @@ void LogQueue::put(LogRecord record) {
 // The thread takes no signals: those of the program are not its business, and SIGPIPE or SIGXFSZ
 // from its own write would end the process.
 void LogQueue::start_thread() {
-  sigset_t all;
-  sigset_t before;
-  sigfillset(&all);
-  pthread_sigmask(SIG_SETMASK, &all, &before);
+  const posix::BlockedSignals blocked;
   try {
     std::thread(&LogQueue::write_all, shared_from_this()).detach();
     has_thread_ = true;
   } catch (const std::system_error&) {
     has_thread_ = false;  // The records wait for the next call.
   }
-  pthread_sigmask(SIG_SETMASK, &before, nullptr);
 }
 
 void LogQueue::write_all() {

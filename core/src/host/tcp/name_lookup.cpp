@@ -1,10 +1,8 @@
 #include "host/tcp/name_lookup.hpp"
 
 #include <netdb.h>
-#include <pthread.h>
 
 #include <cerrno>
-#include <csignal>
 #include <cstring>
 #include <memory>
 #include <string>
@@ -12,6 +10,7 @@
 #include <thread>
 
 #include "base/add_once.hpp"
+#include "host/posix/blocked_signals.hpp"
 
 namespace synod::tcp_detail {
 namespace {
@@ -57,11 +56,7 @@ absl::Status unanswered_lookup(const HostAndPort& where) {
 NameLookup::NameLookup(const HostAndPort& where) {
   const auto promise = std::make_shared<std::promise<Endpoints>>();
   answer_ = promise->get_future();
-  // The thread inherits the mask, and must not take the program's signals.
-  sigset_t all;
-  sigset_t before;
-  ::sigfillset(&all);
-  ::pthread_sigmask(SIG_SETMASK, &all, &before);
+  const posix::BlockedSignals blocked;
   try {
     std::thread([promise, where] {
       asio::error_code error;
@@ -71,7 +66,6 @@ NameLookup::NameLookup(const HostAndPort& where) {
   } catch (const std::system_error& error) {
     promise->set_value(failed_lookup(where, "cannot start a thread: " + error.code().message()));
   }
-  ::pthread_sigmask(SIG_SETMASK, &before, nullptr);
 }
 
 std::optional<Endpoints> NameLookup::take(Duration patience) {

@@ -206,7 +206,8 @@ void TcpPeer::complain() {
   std::string text = "cannot connect to node " + to_string(id_) + " at " + addresses_.front();
   for (std::size_t i = 1; i < addresses_.size(); ++i) text += " or " + addresses_[i];
   shared_->warn(text + ": " + absl::StrJoin(causes_, "; ") +
-                ". Start it, or correct its address in the replicated state, or in this node's "
+                ". Start it if it is down. Otherwise check the network, or correct its address in "
+                "the replicated state, or in this node's "
                 "options if the state does not name the members. If the node was removed, do not "
                 "start it, but take it out of this node's options");
 }
