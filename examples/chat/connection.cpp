@@ -1,7 +1,9 @@
 #include "chat/connection.hpp"
 
 #include <algorithm>
+#include <chrono>
 #include <list>
+#include <thread>
 #include <utility>
 
 #include <asio/ip/tcp.hpp>
@@ -54,6 +56,12 @@ void Connection::get(synod::Duration timeout, std::function<void(absl::StatusOr<
 bool is_listening(const Address& address, synod::Duration patience) {
   asio::io_context io(1);
   synod::Destinations destinations({address.text()});
+  // Each attempt waits only briefly for a lookup, and the next one takes its late answer.
+  const auto end = std::chrono::steady_clock::now() + patience;
+  while (!destinations.wait_for_current().ok() && std::chrono::steady_clock::now() < end) {
+    std::this_thread::sleep_for(10 * synod::Destinations::kPause);
+    destinations.rewind();
+  }
   std::list<asio::ip::tcp::socket> sockets;
   bool is_connected = false;
   do {

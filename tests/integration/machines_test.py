@@ -66,6 +66,19 @@ class Listening(Case):
         self.start(a, 1).wait_for("serving clients")
         self.assertRegex(a.shell("ss -Hltn sport = 7101"), r"^LISTEN +\d+ +\d+ +192\.0\.2\.1:7101 ")
 
+    def test_without_tls_a_name_that_does_not_resolve_opens_no_interface(self):
+        a, = self.machines("a")
+        node = self.start(a, 1, "1=private:7101,2=b:7101")
+        self.assertNotEqual(node.wait(PATIENCE), 0)
+        self.assertRegex(node.output(), 'cannot look up "private": Name or service not known.*--listen')
+
+    def test_a_lone_node_at_a_loopback_name_leaves_its_port_to_the_other_addresses(self):
+        a, = self.machines("a")
+        a.replace("/etc/hosts", "127.0.0.2 one\n")
+        self.start(a, 1, "1=one:7101", "--found-alone")
+        wait_until(lambda: self.serves(a), "the node serves")
+        self.assertRegex(a.shell("ss -Hltn sport = 7101"), r"^LISTEN +\d+ +\d+ +127\.0\.0\.2:7101 ")
+
     def test_a_number_that_no_interface_has_is_refused_with_advice(self):
         a, = self.machines("a")
         node = self.start(a, 1, "1=198.51.100.1:7101,2=b:7101")

@@ -221,7 +221,8 @@ TEST_F(ServeTest, LeavesEventsAndTheFailureToAProgramThatLogsForTheNode) {
   hooks.before_stop = [&](const absl::Status& why) { reason = why; };
   EXPECT_EQ(serve<MyState>(std::move(options), hooks), kServerFailed);
   EXPECT_THAT(reason.ToString(), HasSubstr("a bad disk"));
-  EXPECT_THAT(log, ::testing::ElementsAre(HasSubstr("serving clients at ")));
+  EXPECT_THAT(log, ::testing::ElementsAre(HasSubstr("listening for nodes at "),
+                                          HasSubstr("serving clients at ")));
 }
 
 TEST_F(ServeTest, CallsTheLastHookWhenNoHandlerIsLeft) {

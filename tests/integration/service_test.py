@@ -79,7 +79,7 @@ class Logs(Case):
             self.addCleanup(os.close, end)
         os.write(entrance, bytes(fcntl.fcntl(entrance, fcntl.F_GETPIPE_SZ)))
         self.start(stderr=entrance)
-        self.assertEqual(self.ask("add 2"), "ok 2")
+        self.assertRegex(self.ask("add 2"), r"^ok 2 ")
         self.assertEqual(self.node.stop(), 0)
 
     def test_the_log_goes_on_after_a_write_that_failed_within_a_line(self):
@@ -101,7 +101,8 @@ class Logs(Case):
         self.start("--log-format", "json", "--backups", folder, "--backup-interval", "1h")
         self.node.wait_for("backed up")
         self.assertEqual(self.node.stop(), 0)
-        records = {record.get("event"): record for record in map(json.loads, self.node.output().splitlines())}
+        lines = [json.loads(line) for line in self.node.output().splitlines()]
+        records = {record.get("event"): record for record in lines if record.get("leader") != 0}
         self.assertEqual([records["leader"][name] for name in ("level", "source", "node", "leader")],
                          ["info", "node 1", 1, 1])
         self.assertEqual(records["warning"]["level"], "warning")

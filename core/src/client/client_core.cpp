@@ -238,8 +238,9 @@ void ClientCore::leave_node(const std::string& why) {
   const std::string trouble = nodes_.text() + ": " + why;
   if (options_.trace) options_.trace("leaving " + one_line(trouble));
   hang_up();
-  requests_.left_node(trouble);
-  nodes_.pass();
+  const std::size_t name = nodes_.index();
+  const bool ends_name = nodes_.pass() || nodes_.index() != name;
+  requests_.left_node(trouble, ends_name);
   // Once all nodes have failed, the client backs off exponentially.
   const std::size_t laps = ++nodes_left_ / nodes_.size();
   connect_at_ = laps == 0 ? Timestamp() : runtime_.now().after(doubled(kPause, laps));

@@ -324,19 +324,21 @@ void ClientRequests::give_up_as_denied() {
   }
 }
 
-void ClientRequests::left_node(const std::string& why) {
+void ClientRequests::left_node(const std::string& why, bool ends_name) {
   complaint_.clear();
   overloaded_since_.reset();
   trouble_ = why;
   // A silent node may still belong to the client's cluster. The next request tries all nodes.
-  if (!std::exchange(is_wrong_node_, false) || idle()) wrong_nodes_ = 0;
+  if (idle()) is_wrong_node_ = false;
+  if ((ends_name && !std::exchange(is_wrong_node_, false)) || idle()) wrong_nodes_ = 0;
   ready_.clear();
   unnamed_.clear();
   sent_ = 0;
   for (auto& [number, operation] : operations_) {
     if (operation.stage == Stage::kSent || operation.stage == Stage::kReady) make_ready(operation);
   }
-  if (!denial_.empty() && ++left_since_denial_ >= options_.nodes.size()) give_up_as_denied();
+  if (ends_name && !denial_.empty() && ++left_since_denial_ >= options_.nodes.size())
+    give_up_as_denied();
 }
 
 void ClientRequests::tick(Timestamp now) {

@@ -53,7 +53,8 @@ class ClientRequests {
   // Why the client should switch nodes; empty if the current node works.
   [[nodiscard]] const std::string& complaint() const { return complaint_; }
   // The client has switched nodes. The new node gets all unanswered requests.
-  void left_node(const std::string& why);
+  // `ends_name` is false if the node's name has another IP address to try.
+  void left_node(const std::string& why, bool ends_name = true);
   [[nodiscard]] bool closed() const { return closed_; }
   // Nothing waits for an answer.
   [[nodiscard]] bool idle() const { return operations_.empty(); }

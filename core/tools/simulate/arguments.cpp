@@ -89,8 +89,10 @@ bool parse_cluster(std::string_view text, SimulationOptions& options) {
 
 bool parse_strikes(std::string_view text, SimulationOptions& options) {
   std::vector<std::uint64_t> strikes;
-  for (const std::string& item : split_list(text == "none" ? "" : text)) {
-    if (!item.empty() && !parse_number(item, strikes.emplace_back())) return false;
+  std::vector<std::string> items = split_list(text == "none" ? "" : text);
+  if (!items.empty() && items.back().empty()) items.pop_back();  // After a last comma.
+  for (const std::string& item : items) {
+    if (!parse_number(item, strikes.emplace_back())) return false;
   }
   options.strikes = std::move(strikes);
   return true;

@@ -110,6 +110,24 @@ TEST_F(ClientRequestsTest, ADeniedUserTriesEachNodeOnce) {
   EXPECT_EQ(error_of(0).fate, Fate::kDidNotHappen);
 }
 
+TEST_F(ClientRequestsTest, ADeniedUserCountsNamesAndNotTheirAddresses) {
+  append();
+  deny();
+  requests.left_node("b:1 ([::1]:1): Connection refused", false);
+  EXPECT_TRUE(results.empty());
+  deny();
+  EXPECT_EQ(error_of(0).detail, "wrong password");
+}
+
+TEST_F(ClientRequestsTest, AnAddressThatFailsDoesNotHideThatAllNodesAreOfAnotherCluster) {
+  append_and_lose_the_node();
+  for (const char* name : {"a:1", "b:1"}) {
+    requests.left_node("[::1]:1: Connection refused", false);
+    answer_as_wrong_node(name);
+  }
+  EXPECT_EQ(error_of(0).kind, AppendErrorKind::kWrongNode);
+}
+
 TEST_F(ClientRequestsTest, ADenialSaysNothingAboutAnEarlierCopy) {
   append_and_lose_the_node();
   deny();

@@ -55,17 +55,28 @@ absl::Status NodePort::listen_exactly_at(const std::string& address) {
                              : absl::InvalidArgumentError("it is not of the form HOST:PORT"));
 }
 
-absl::Status NodePort::listen_for_calls_to(const std::string& address, Duration patience) {
+absl::Status NodePort::listen_for_calls_to(const std::string& address, Duration patience,
+                                           bool has_tls) {
   const std::optional<HostAndPort> where = parse_address(address);
   const bool is_name = where.has_value() && !where->host.empty() &&
                        !numeric_endpoint(*where).has_value() && !is_localhost(where->host);
   if (!is_name) return listen_exactly_at(address);
-  return naming_the_port(address, listen_by_name(*where, patience));
+  return naming_the_port(address, listen_by_name(*where, patience, has_tls));
 }
 
-absl::Status NodePort::listen_by_name(const HostAndPort& where, Duration patience) {
-  Endpoints found = NameLookup(where).take(patience).value_or(unanswered_lookup(where));
-  if (!found.ok()) return listen_everywhere(where.port, std::string(found.status().message()));
+absl::Status NodePort::listen_by_name(const HostAndPort& where, Duration patience, bool has_tls) {
+  // Another name may stand for a private interface, and a failed lookup must not open the rest.
+  const bool needs_answer = !has_tls && !is_name_of_this_machine(where.host);
+  constexpr Duration kLongestLookup = std::chrono::minutes(5);
+  Endpoints found = NameLookup(where)
+                        .take(needs_answer ? kLongestLookup : patience)
+                        .value_or(unanswered_lookup(where));
+  if (!found.ok()) {
+    std::string why(found.status().message());
+    if (!needs_answer) return listen_everywhere(where.port, std::move(why));
+    return absl::UnavailableError(
+        why + ". To start before the name resolves, set --listen (TcpOptions::listen)");
+  }
   const auto is_loopback = [](const auto& endpoint) { return endpoint.address().is_loopback(); };
   const bool is_local = std::ranges::all_of(*found, is_loopback);
   if (is_local && is_name_of_this_machine(where.host)) {

@@ -15,15 +15,17 @@ namespace synod::tcp_detail {
 
 // The name by which others dial a node says little about its interfaces. Debian maps a machine's
 // own name to 127.0.1.1, behind NAT no interface has the address, and a name may not resolve yet.
-// In these cases the port listens on all interfaces. An address that is given as a number, or as
-// TcpOptions::listen, is taken as it is.
+// In these cases the port listens on all interfaces; in the last one only with TLS, or if the name
+// is the machine's own. An address that is given as a number, or as TcpOptions::listen, is taken as
+// it is.
 class NodePort {
  public:
   explicit NodePort(const Strand& strand) : listener_(strand) {}
 
   // The messages of both name the address.
   [[nodiscard]] absl::Status listen_exactly_at(const std::string& address);
-  [[nodiscard]] absl::Status listen_for_calls_to(const std::string& address, Duration patience);
+  [[nodiscard]] absl::Status listen_for_calls_to(const std::string& address, Duration patience,
+                                                 bool has_tls);
 
   // Several nodes of one machine may have names for different loopback addresses, and one port
   // number. So a port stays at such an address until it is clear that other machines must reach it.
@@ -37,7 +39,7 @@ class NodePort {
   [[nodiscard]] const BasicListener<Socket>& listener() const { return listener_; }
 
  private:
-  absl::Status listen_by_name(const HostAndPort& where, Duration patience);
+  absl::Status listen_by_name(const HostAndPort& where, Duration patience, bool has_tls);
   absl::Status listen_at_one_of(const std::vector<asio::ip::tcp::endpoint>& endpoints);
   absl::Status listen_everywhere(const std::string& port, std::string why);
 

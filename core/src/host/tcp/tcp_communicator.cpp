@@ -112,8 +112,9 @@ class TcpCommunicator::Implementation final : public std::enable_shared_from_thi
 
 absl::Status TcpCommunicator::Implementation::listen() {
   const TcpOptions& options = shared_.options;
-  return options.listen.empty() ? port_.listen_for_calls_to(address_, options.connect_timeout)
-                                : port_.listen_exactly_at(options.listen);
+  return options.listen.empty()
+             ? port_.listen_for_calls_to(address_, options.connect_timeout, options.tls != nullptr)
+             : port_.listen_exactly_at(options.listen);
 }
 
 void TcpCommunicator::Implementation::start_accepting() {
@@ -322,8 +323,6 @@ void TcpCommunicator::Implementation::reach(const std::vector<Member>& members) 
     warn_later("the address of node " + to_string(member.id) + ", \"" + member.address +
                "\", is not of the form HOST:PORT: this node cannot call it");
   }
-  // A node that knows no other waits to be called, from any machine.
-  if (addresses.empty() && port_.may_widen()) widen_port();
   for (auto& [id, known] : addresses) peer(id).reach(std::move(known));
 }
 

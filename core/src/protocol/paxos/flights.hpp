@@ -26,6 +26,12 @@ struct Provenance {
   friend bool operator==(const Provenance&, const Provenance&) = default;
 };
 
+// When a flight was last reported on its way to an acceptor.
+struct Move {
+  NodeId to;
+  Timestamp at;
+};
+
 // A run whose rounds all have the same votes.
 struct Flight {
   PlacedRun run;
@@ -38,8 +44,8 @@ struct Flight {
   AcceptorSet rejected = 0;  // Their voters said no.
   std::vector<Refusal> rejections = {};
   bool is_chosen = false;
-  AcceptorSet repeated = 0;                // They were sent a copy.
-  std::optional<Timestamp> moved_at = {};  // When it was last reported on its way.
+  AcceptorSet repeated = 0;      // They were sent a copy.
+  std::vector<Move> moves = {};  // At most one for each acceptor.
 };
 
 // Acceptors nearly always answer for a whole batch, so the leader counts once for each batch. An

@@ -72,6 +72,16 @@ void Proposer::flush_commits() {
                       std::move(commit));
 }
 
+// A slow link to one acceptor must not delay the copy for another.
+static std::optional<Timestamp> last_move(const Flights::Stretch& flights, NodeId to) {
+  std::optional<Timestamp> last;
+  for (const Flight& flight : flights) {
+    const auto move = std::ranges::find(flight.moves, to, &Move::to);
+    if (move != flight.moves.end()) last = std::max(last, std::optional(move->at));
+  }
+  return last;
+}
+
 void Proposer::resend() {
   constexpr int kRunsMax = 16;
   // Do not repeat proposals that have only just left.
@@ -92,7 +102,6 @@ void Proposer::resend() {
     const ElectoratePtr electorate = flight->electorate;
     AcceptorSet everywhere = ~AcceptorSet{0};
     Timestamp sent_at;
-    std::optional<Timestamp> moved_at;
     const auto joined = flight;
     std::vector<Entry> entries;
     // Joins neighbouring flights within the limits of a batch. The first one was sent before, so it
@@ -108,7 +117,6 @@ void Proposer::resend() {
       everywhere &= flight->accepted.all;
       if (flight->provenance.is_bound) propose.bound += static_cast<std::uint32_t>(more.size());
       sent_at = std::max(sent_at, flight->sent_at);
-      moved_at = std::max(moved_at, flight->moved_at);
       // For large proposals, Peers records the time for each acceptor.
       if (!is_large) flight->asked_at = shared_.now;
     }
@@ -116,6 +124,7 @@ void Proposer::resend() {
     propose.listeners = listening_learners(*electorate);
     std::vector<NodeId> to = without_self(electorate->ids(electorate->all() & ~everywhere));
     std::erase_if(to, [&](NodeId acceptor) {
+      const std::optional<Timestamp> moved_at = last_move({joined, flight}, acceptor);
       const Timestamp left_at = moved_at ? peers_.written_by(acceptor, *moved_at) : sent_at;
       const bool waits =
           (is_large || moved_at.has_value()) && !peers_.is_drained(acceptor, left_at);
@@ -161,7 +170,10 @@ void Proposer::on(const Transit& transit) {
     if (flight.is_chosen) continue;
     const AcceptorSet receiver = flight.electorate->bit_of(transit.node);
     const bool moves = receiver != 0 && flight.run.end() > transit.round;
-    if (moves) flight.moved_at = shared_.now;
+    if (moves) {
+      std::erase_if(flight.moves, [&](const Move& each) { return each.to == transit.node; });
+      flight.moves.push_back({transit.node, shared_.now});
+    }
     const bool is_copy = (flight.repeated & receiver) != 0;
     if (std::exchange(is_oldest, false) && moves && !is_copy) waiting_since_ = shared_.now;
   }
