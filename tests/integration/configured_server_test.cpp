@@ -47,6 +47,18 @@ TEST_F(ConfiguredServerTest, OneCallReadsTheFileAndReloadsIt) {
   EXPECT_TRUE(std::filesystem::exists(data));
 }
 
+TEST_F(ConfiguredServerTest, OneCallRefusesUsersThatTheProgramsOwnPortCannotSee) {
+  write("id = 1\nmembers = ['1=127.0.0.1:0']\nclients = '127.0.0.1:0'\nusers = ['ann']\n");
+  ServeHooks<MyState> hooks;
+  hooks.open_port = [](auto&&...) {
+    return absl::StatusOr<std::string>(absl::InternalError("opened"));
+  };
+  const char* const words[] = {"shop", "--config", file.c_str()};
+  ::testing::internal::CaptureStderr();
+  EXPECT_EQ(serve<MyState>(3, words, {.directory = folder + "/data"}, std::move(hooks)), 2);
+  EXPECT_THAT(::testing::internal::GetCapturedStderr(), ::testing::HasSubstr("no list of users"));
+}
+
 TEST_F(ConfiguredServerTest, TheProgramsDefaultsApplyUnlessTheFileReplacesThem) {
   write("roles = ['3=learn']\nweights = ['1=2']\n[tuning]\nback_off = '1s'\n");
   ServeOptions defaults{

@@ -223,8 +223,9 @@ class LongStore(Life):
         self.start("--tls", "certs/node-1")
         stack = self.enterContext(contextlib.ExitStack())
 
-        def connect(user):
+        def connect(user, *protocols):
             context = ssl.create_default_context(cafile=self.folder / "certs/node-1/ca.crt")
+            context.set_alpn_protocols(protocols)
             context.check_hostname = False
             context.load_cert_chain(*(self.folder / f"certs/user-{user}/tls.{end}" for end in ("crt", "key")))
             plain = socket.create_connection(("127.0.0.1", self.port), PATIENCE)
@@ -243,6 +244,11 @@ class LongStore(Life):
         self.reload("users = ['bob']\nadmins = ['bob']", "reloaded users, admins")
         self.assertEqual(ann.readline(), b"")
         self.assertEqual(ask(bob, b"CLIENT KILL ID 99"), b":0\r\n")
+        admin = connect("bob", "synod-admin")
+        self.assertEqual(admin.readline(), b"ok\n")
+        self.assertRegex(ask(admin, b"members"), b"^ok")
+        self.reload("users = ['bob']", "reloaded admins")
+        self.assertRegex(ask(admin, b"members"), b"^failed .* no longer administer")
 
 
 if __name__ == "__main__":

@@ -11,6 +11,7 @@
 // A ClientPort with TLS offers the same commands to users with Access::kAdmin.
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <string>
 
@@ -51,8 +52,10 @@ class AdminPort {
   // Serves `synod --connect` for a program with a TLS port of its own; listen() is not needed for
   // it. Unlike the other calls, it must come from the node's strand. Requires: the session is open,
   // all its output is sent, it is_for_admin(), and its peer() is a user who may administer. Refuse
-  // any other user with a line that begins with "failed ".
-  void serve(asio::ip::tcp::socket socket, std::unique_ptr<TlsSession> session);
+  // any other user with a line that begins with "failed ". Before each command, `may_administer`
+  // says whether the user still has that right.
+  void serve(asio::ip::tcp::socket socket, std::unique_ptr<TlsSession> session,
+             std::function<bool()> may_administer);
 
   // Not for applications.
   static void ask(const NodeCorePtr& core, std::string line,

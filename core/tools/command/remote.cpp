@@ -3,13 +3,16 @@
 
 #ifdef SYNOD_HAS_TLS
 
-#include <asio/connect.hpp>
+#include <algorithm>
+
 #include <asio/io_context.hpp>
 #include <asio/read_until.hpp>
 #include <asio/write.hpp>
 
+#include <synod/destinations.hpp>
 #include <synod/text.hpp>
 
+#include "host/tcp/name_lookup.hpp"
 #include "host/tcp/stream.hpp"
 #include "host/tcp/tcp_address.hpp"
 
@@ -17,6 +20,7 @@ namespace synod::command {
 namespace {
 
 constexpr std::size_t kTlsBufferBytes = 16u << 10;
+constexpr std::chrono::seconds kAddressPatience(2);  // If the name has another address to try.
 
 // One connection, for one command. Each step returns what went wrong, or an empty text.
 class RemoteNode {
@@ -25,12 +29,19 @@ class RemoteNode {
       : deadline_(std::chrono::steady_clock::now() + timeout) {}
 
   std::string connect(const tcp_detail::HostAndPort& where) {
-    asio::error_code error;
-    const auto found = asio::ip::tcp::resolver(io_).resolve(where.host, where.port, error);
-    if (error) return error.message();
-    stream_ = std::make_shared<tcp_detail::Stream>(tcp_detail::Socket(strand_));
-    asio::async_connect(stream_->socket(), found, on_done());
-    return wait();
+    const auto left = std::chrono::ceil<Duration>(deadline_ - std::chrono::steady_clock::now());
+    const tcp_detail::Endpoints found =
+        tcp_detail::NameLookup(where).take(left).value_or(tcp_detail::unanswered_lookup(where));
+    if (!found.ok()) return std::string(found.status().message());
+    std::string causes;
+    for (const asio::ip::tcp::endpoint& endpoint : *found) {
+      const auto soon = std::chrono::steady_clock::now() + kAddressPatience;
+      const std::string cause =
+          dial(endpoint, endpoint == found->back() ? deadline_ : std::min(soon, deadline_));
+      if (cause.empty() || found->size() == 1) return cause;
+      causes += (causes.empty() ? "" : "; ") + tcp_detail::text_of(endpoint) + ": " + cause;
+    }
+    return causes;
   }
 
   std::string secure(Tls& tls) {
@@ -65,6 +76,22 @@ class RemoteNode {
     std::optional<asio::error_code>* result;
   };
   Completion on_done() { return {&result_}; }
+
+  std::string dial(const asio::ip::tcp::endpoint& endpoint,
+                   std::chrono::steady_clock::time_point until) {
+    stream_ = std::make_shared<tcp_detail::Stream>(tcp_detail::Socket(strand_));
+    if (const asio::error_code error = open_socket(stream_->socket(), endpoint.protocol()))
+      return error.message();
+    stream_->socket().async_connect(endpoint, on_done());
+    io_.restart();
+    io_.run_until(until);
+    if (result_.has_value()) return wait();
+    stream_->close();
+    io_.restart();
+    io_.run();
+    result_.reset();
+    return "no answer";
+  }
 
   std::string wait() {
     io_.restart();

@@ -49,6 +49,7 @@ class ServerConfig::Implementation {
  public:
   Implementation(Settings& settings, ServeOptions defaults, ServerParts parts)
       : options(std::move(defaults)), settings_(settings), parts_(parts) {
+    options.notifies_systemd = true;
     start_log();
     set_log_level(options.log_level);
     if (options.client_port.users.has_value())
@@ -180,7 +181,7 @@ class ServerConfig::Implementation {
     if (!reloaded->need_restart.empty()) {
       log(LogLevel::kWarning, "needs_restart",
           "these settings have changed, but need a restart: " +
-              absl::StrJoin(reloaded->need_restart, ", "));
+              absl::StrJoin(reloaded->need_restart, ", ") + ". Run --check-config first");
     }
     std::vector<std::string> done = reloaded->changed;
     const auto note = [&](const std::string& what, const absl::Status& status) {

@@ -153,7 +153,7 @@ class Settings::Implementation {
       const std::optional<std::string> text = text_in(*values, row.setting.key);
       if (text == row.in_file || row.is_overridden()) continue;
       const bool stays_set = row.setting.reload == Reload::kWhileSet && !row.value.show().empty() &&
-                             !text.value_or(row.initial).empty();
+                             (text.has_value() || !row.initial.empty());
       const bool reloads = row.setting.reload == Reload::kAlways || stays_set;
       (reloads ? found.changed : found.need_restart).push_back(row.setting.key);
     }

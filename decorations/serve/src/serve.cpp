@@ -84,6 +84,7 @@ class ServerLife::Implementation {
         log_source_(options.log_source.empty() ? "node " + to_string(id_) : options.log_source),
         reload_(options.reload),
         logs_node_(options.logs_node),
+        notifies_(options.notifies_systemd),
         shutdown_max_(std::min<std::chrono::seconds>(options.shutdown_max, kLongestShutdown)),
         founding_at_(std::chrono::steady_clock::now() +
                      std::min<Duration>(options.node.founding_delay, std::chrono::minutes(1))),
@@ -157,7 +158,7 @@ class ServerLife::Implementation {
   }
 
   void reload() {
-    if (is_ready_) service_manager::report_reloading();
+    if (is_ready_ && notifies_) service_manager::report_reloading();
     const absl::StatusOr<std::string> reloaded = reload_ ? reload_() : std::string();
     if (reloaded.ok()) {
       log(LogLevel::kInfo, "reloaded",
@@ -166,7 +167,7 @@ class ServerLife::Implementation {
       log(LogLevel::kError, "reload_failed",
           "cannot reload, so the old settings stay: " + std::string(reloaded.status().message()));
     }
-    if (is_ready_) service_manager::report_ready();
+    if (is_ready_ && notifies_) service_manager::report_ready();
   }
 
   void log_later(const std::string& reason) {
@@ -187,7 +188,7 @@ class ServerLife::Implementation {
       log(LogLevel::kInfo, "listening", "listening for nodes at " + bound);
     log(LogLevel::kInfo, "serving", "serving clients at " + *address);
     is_ready_ = true;
-    service_manager::report_ready();
+    if (notifies_) service_manager::report_ready();
     node_->post(&NodeCore::wait_stopped, [this](const absl::Status& stopped) {
       stopped.ok() ? stop() : fail(kServerFailed, "failed: ", stopped);
     });
@@ -205,7 +206,7 @@ class ServerLife::Implementation {
 
   void stop(const absl::Status& why = absl::OkStatus()) {
     if (std::exchange(is_stopping_, true)) return;
-    service_manager::report_stopping();
+    if (notifies_) service_manager::report_stopping();
     if (before_stop_) before_stop_(why);
     hangups_.cancel();
     quiet_.cancel();
@@ -242,6 +243,7 @@ class ServerLife::Implementation {
   std::string log_source_;
   std::function<absl::StatusOr<std::string>()> reload_;
   bool logs_node_;
+  bool notifies_;
   std::chrono::seconds shutdown_max_;
   std::function<void(const absl::Status&)> before_stop_;
   std::function<void()> after_stop_;

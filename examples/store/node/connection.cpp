@@ -110,7 +110,9 @@ void Connection::decrypt(std::span<const std::byte> encrypted) {
 // The caller is `synod --connect`, which speaks the admin port's lines.
 void Connection::hand_over() {
   if (client().rights == Rights::kAdmin && !is_writing_) {
-    admin_.serve(std::move(socket_), std::move(tls_));
+    admin_.serve(std::move(socket_), std::move(tls_), [&server = server_, user = client().user] {
+      return server.settings.accounts.rights_of(user) == Rights::kAdmin;
+    });
     return server_.clients.drop(client());
   }
   client().output.back() +=

@@ -37,5 +37,11 @@ if(TARGET synod::shared)
   target_link_libraries(consumer-shared PRIVATE synod::shared)
 endif()
 
+if(NOT SYNOD_SOURCE AND NOT STATIC_ONLY)
+  find_package(synod 0.2 REQUIRED COMPONENTS config)
+  add_executable(consumer-config $<TARGET_OBJECTS:parts>)
+  target_link_libraries(consumer-config PRIVATE ${libraries} "$<LINK_LIBRARY:WHOLE_ARCHIVE,synod::config>")
+endif()
+
 add_executable(check check.cpp)
 target_link_libraries(check PRIVATE synod::simulation)

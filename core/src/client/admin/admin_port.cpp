@@ -79,7 +79,8 @@ absl::Status AdminPort::listen(const std::string& path) {
   return absl::OkStatus();
 }
 
-void AdminPort::serve(asio::ip::tcp::socket socket, std::unique_ptr<TlsSession> session) {
+void AdminPort::serve(asio::ip::tcp::socket socket, std::unique_ptr<TlsSession> session,
+                      std::function<bool()> may_administer) {
   if (remote_ == nullptr) {
     remote_ = std::make_shared<RemoteCallers>();
     core_->post(&NodeCore::wait_stopped, [weak = std::weak_ptr(remote_)](const absl::Status&) {
@@ -92,8 +93,13 @@ void AdminPort::serve(asio::ip::tcp::socket socket, std::unique_ptr<TlsSession> 
   if (!error) own.assign(local.protocol(), socket.release(), error);
   if (error) return;
   const auto stream = std::make_shared<tcp_detail::Stream>(std::move(own));
+  const auto run = [may = std::move(may_administer), command = admin_commands_of(core_)](
+                       const std::string& line, AdminTalks::Done done) {
+    if (!may()) return done("failed this user may no longer administer");
+    command(line, std::move(done));
+  };
   stream->secure(std::move(session), client_detail::kClientTlsBufferBytes,
-                 [stream, remote = remote_, run = admin_commands_of(core_)](const auto& ended) {
+                 [stream, remote = remote_, run](const auto& ended) {
                    if (!ended && !remote->is_closed) remote->talks.admit(stream, run);
                  });
 }

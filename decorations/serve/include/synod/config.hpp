@@ -80,6 +80,10 @@ template <class S>
   const std::string path = count > 0 ? words[0] : "server";
   Settings settings(path.substr(path.rfind('/') + 1), "Runs one node of a cluster.");
   ServerConfig config(settings, std::move(defaults), {.client_port = !hooks.open_port});
+  settings.add_check([&]() -> std::string {
+    const bool is_unchecked = hooks.open_port && settings.is_given("users");
+    return is_unchecked ? "this program's port for clients has no list of users" : "";
+  });
   const std::optional<int> status = config.read({words + (count > 0 ? 1 : 0), words + count});
   return status.has_value() ? *status : serve<S>(config, std::move(hooks));
 }

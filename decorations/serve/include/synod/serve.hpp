@@ -77,6 +77,9 @@ struct ServeOptions {
   std::string log_source = {};
   // Runs on the node's thread after SIGHUP, and returns what it has reloaded, for the log.
   std::function<absl::StatusOr<std::string>()> reload = nullptr;
+  // True: under systemd, the server reports when it is ready, reloads and stops. ServerConfig sets
+  // it.
+  bool notifies_systemd = false;
 };
 
 // Listens at ServeOptions::clients, and returns the address for the log.
@@ -127,7 +130,7 @@ class ServerLife {
 // Runs the server on this thread, and returns the exit status. SIGINT or SIGTERM stops it, and a
 // second one ends the process at once. So does a shutdown that takes more than
 // ServeOptions::shutdown_max, with kServerFailed. SIGHUP runs ServeOptions::reload, and SIGPIPE is
-// ignored. Under systemd, the server reports when it is ready, reloads and stops.
+// ignored.
 template <class S>
 [[nodiscard]] int serve(ServeOptions options, ServeHooks<S> hooks = {}) {
   asio::io_context io(1);
