@@ -1,4 +1,5 @@
 // A program on Boost.Asio that embeds a node. It adds 1, 2 and 3, and prints each total.
+#include <functional>
 #include <iostream>
 #include <memory>
 #include <utility>
@@ -26,9 +27,7 @@ auto async_add(net::io_context& io, counter::Counter& counter, std::int64_t summ
     // A std::function must be copyable, and a handler is not.
     auto kept = std::make_shared<decltype(handler)>(std::move(handler));
     counter.add(summand, [executor, kept](Total total) {
-      net::post(executor, [own = std::move(*kept), result = std::move(total)]() mutable {
-        own(std::move(result));
-      });
+      net::post(executor, std::bind_front(std::move(*kept), std::move(total)));
     });
   };
   return net::async_initiate<Token, void(Total)>(begin, token);

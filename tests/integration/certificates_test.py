@@ -46,7 +46,8 @@ class LongCertificates(unittest.TestCase):
 
     def check(self, *contents):
         self.shop.save("own", *contents)
-        done = subprocess.run([COMMAND, "--json", "cert", "check", "own"], cwd=self.shop.folder, capture_output=True, check=False)
+        done = subprocess.run([COMMAND, "--json", "cert", "check", "own"], cwd=self.shop.folder,
+                              capture_output=True, check=False)
         return json.loads(done.stdout)["text"]
 
     def assert_valid(self, *contents):
@@ -99,7 +100,8 @@ class LongCertificates(unittest.TestCase):
                 self.assertNotIn("trusted", text)
 
     def test_an_unfit_authority_is_named(self):
-        for extensions, how, said in ((AUTHORITY, "-days 0", "has expired"), ("basicConstraints=CA:FALSE", "", "CA:TRUE"),
+        for extensions, how, said in ((AUTHORITY, "-days 0", "has expired"),
+                                      ("basicConstraints=CA:FALSE", "", "CA:TRUE"),
                                       (AUTHORITY + "extendedKeyUsage=serverAuth", "", "lacks clientAuth")):
             with self.subTest(said):
                 middle, _ = self.shop.issue("middle", "company", extensions, how=how)
@@ -109,14 +111,16 @@ class LongCertificates(unittest.TestCase):
     def test_a_cluster_trusts_its_intermediate_but_not_a_sibling(self):
         cluster = SecureCluster()
         sibling, _ = self.shop.issue("sibling", "company", AUTHORITY)
-        for name, issuer in (("node:1", "team"), ("node:2", "team"), ("node:3", "team"), ("user:ann", "team"), ("user:bob", "sibling")):
+        for name, issuer in (("node:1", "team"), ("node:2", "team"), ("node:3", "team"),
+                             ("user:ann", "team"), ("user:bob", "sibling")):
             own, key = self.shop.issue("each", issuer, f"subjectAltName=URI:urn:synod:sums:{name}")
             middle = self.team if issuer == "team" else sibling
             trusted = self.team if issuer == "team" else self.root + self.team
             self.shop.save(cluster.folder / "certs" / name.replace(":", "-"), trusted, own + middle + self.root, key)
         with cluster:
             self.assertEqual(subprocess.check_output(cluster.client("ann", "add 5")), b"5\n")
-            refused = subprocess.run([COMMAND, "--connect", f"127.0.0.1:{cluster[1].port}", "--tls", "certs/user-bob", "status"],
+            refused = subprocess.run([COMMAND, "--connect", f"127.0.0.1:{cluster[1].port}",
+                                      "--tls", "certs/user-bob", "status"],
                                      cwd=cluster.folder, capture_output=True, text=True, check=False)
             self.assertIn("does not trust this side's authority (tlsv1 alert unknown ca)", refused.stderr)
 

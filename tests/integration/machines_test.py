@@ -113,6 +113,18 @@ class LongNames(Case):
             self.assertEqual(asking.wait(PATIENCE), 0, asking.output())
             self.assertRegex(asking.output(), answer)
 
+    def test_running_nodes_follow_their_names_to_new_addresses(self):
+        hosts = self.machines("abc")
+        for host in hosts:
+            host.replace("/etc/hosts", "")
+        first, *others = self.found(hosts)
+        for host in hosts[1:]:
+            host.move_to(host.address + "0")
+        for node, host in zip(others, hosts[1:]):
+            node.wait_for(f"now listens at {host.address}:7101")
+        first.close()
+        wait_until(lambda: self.serves(hosts[1]), "the two that moved are a quorum")
+
     def test_nodes_try_every_address_and_keep_them_without_a_name_server(self):
         hosts = a, b, c = self.machines("abc")
         for host in hosts:
@@ -127,6 +139,17 @@ class LongNames(Case):
 
 
 class LongCauses(Case):
+    def test_a_call_that_reaches_itself_counts_as_refused_and_frees_the_port(self):
+        a, = self.machines("a")
+        a.shell("echo 40002 40002 >/proc/sys/net/ipv4/ip_local_port_range")
+        node = self.start(a, 1, "1=127.0.0.1:7101,2=127.0.0.1:40002")
+        node.wait_for("cannot connect to node 2 at 127.0.0.1:40002: Connection refused")
+        self.assertEqual(node.stop(), 0)
+        client = a.spawn(CALCULATOR, "client", "--connect", "127.0.0.1:40002", "--timeout", "1s", "add", 1,
+                         log=self.folder / "client.log")
+        self.assertNotEqual(client.wait(PATIENCE), 0)
+        self.assertEqual(a.shell("ss -Hatn sport = 40002"), "")
+
     def test_a_node_and_a_client_say_why_they_cannot_connect(self):
         a, _ = self.machines("ab")
         causes = {"b:7101": r"b:7101 \(192\.0\.2\.2:7101\): Connection refused",

@@ -205,6 +205,9 @@ class Backups(Case):
         self.assertNotEqual(self.synod("backup", f"{file}/below").returncode, 0)
         wait_until(lambda: self.metric("synod_backups_total", '"failed"') == 1, "a failure")
         self.assertEqual(self.metric("synod_backups_total", '"ok"'), 0)
+        self.assertEqual(self.synod("backup", self.folder / "elsewhere").returncode, 0)
+        wait_until(lambda: self.metric("synod_backups_total", '"ok"') == 1, "a backup on request")
+        self.assertEqual(self.metric("synod_backup_timestamp_seconds"), written)
 
     def test_a_failure_is_logged(self):
         (self.folder / "file").touch()

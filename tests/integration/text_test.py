@@ -73,12 +73,14 @@ class LongText(unittest.TestCase):
     def test_each_address_of_a_list_with_spaces_is_used(self):
         with socket.socket() as closed:
             closed.bind(("127.0.0.1", 0))
-            self.assertEqual(self.client("value", address=f" 127.0.0.1:{closed.getsockname()[1]} , {self.address} ").returncode, 0)
+            addresses = f" 127.0.0.1:{closed.getsockname()[1]} , {self.address} "
+            self.assertEqual(self.client("value", address=addresses).returncode, 0)
         for address in (f"a:1 {self.address}", f"a {self.address}", f"http://{self.address}", f'"{self.address}'):
             self.assertEqual(self.client("value", address=address).returncode, 2, address)
 
     def test_a_carriage_return_in_an_argument_is_named(self):
-        for done in (self.client("value", name=NAME + "\r"), run(COMMAND, "cert", "init", "unused", "sums\r", cwd=self.cluster.folder),
+        for done in (self.client("value", name=NAME + "\r"),
+                     run(COMMAND, "cert", "init", "unused", "sums\r", cwd=self.cluster.folder),
                      run(COMMAND, "status", env=os.environ | {"SYNOD_ADMIN": "1.sock\r"})):
             self.assertEqual(done.returncode, 2)
             self.assertIn(b"carriage return", done.stderr)
@@ -108,12 +110,14 @@ class LongRemoteAdmin(unittest.TestCase):
         self.assertEqual(self.synod("ask", "window", "7")["exit"], 0)
         wait_until(lambda: self.cluster.synod(1, "ask", "window").get("window") == 7, "node 1 has the new window")
         self.assertEqual(run(*self.cluster.client("ann", "mul 0")).stdout, b"0\n")
-        said = self.cluster.shell(f"SYNOD_CONNECT=127.0.0.1:{self.cluster[3].port} SYNOD_TLS_DIR=certs/user-ann synod status")
+        said = self.cluster.shell(f"SYNOD_CONNECT=127.0.0.1:{self.cluster[3].port} "
+                                  "SYNOD_TLS_DIR=certs/user-ann synod status")
         self.assertTrue(said.startswith("id=3\n"), said)
 
     def test_other_users_change_nothing(self):
         for user in ("bob", "eve"):
-            self.assert_refused(self.synod("ask", "lease", "take", "door", "1h", files=f"certs/user-{user}"), f"{user}.* may not administer")
+            self.assert_refused(self.synod("ask", "lease", "take", "door", "1h", files=f"certs/user-{user}"),
+                                f"{user}.* may not administer")
         self.assertEqual(self.synod("ask", "leases")["leases"], 0)
         self.cluster.wait_for_metric(2, "synod_refused_connections_total", 1, port="clients", reason="wrong_name")
 

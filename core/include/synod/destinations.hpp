@@ -30,7 +30,7 @@ namespace synod {
 // answer while lookups fail or hang. Use it from one thread at a time; the destructor never blocks.
 class Destinations {
  public:
-  using Endpoint = asio::ip::tcp::endpoint;
+  using Endpoint = asio::ip::tcp::endpoint;  // An IP address and a port.
   // A good pause between two calls of current().
   static constexpr std::chrono::milliseconds kPause{2};
 

@@ -126,9 +126,9 @@ inline std::uint32_t cereal::OutputArchive<synod::GuardedOutputArchive,
                                            cereal::AllowEmptyClassElision>::registerClassVersion() {
   static const std::size_t hash = std::type_index(typeid(T)).hash_code();
   static const std::uint32_t version = [] {
-    using Table = cereal::detail::StaticObject<cereal::detail::Versions>;
-    [[maybe_unused]] const auto lock = Table::lock();
-    const auto& versions = Table::getInstance().mapping;
+    using cereal::detail::StaticObject, cereal::detail::Versions;
+    [[maybe_unused]] const auto lock = StaticObject<Versions>::lock();
+    const auto& versions = StaticObject<Versions>::getInstance().mapping;
     const auto found = versions.find(hash);
     return found != versions.end() ? found->second : cereal::detail::Version<T>::version;
   }();

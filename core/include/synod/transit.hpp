@@ -12,19 +12,19 @@ namespace synod {
 
 // The kinds of messages that can be large, and that a node repeats or waits for.
 enum class Cargo : std::uint8_t {
-  kProposal,
-  kCommit,
-  kPromise,
-  kFetched,  // protocol::Entries.
-  kNote,
+  kProposal,  // protocol::Propose.
+  kCommit,    // A commit that carries its entries.
+  kPromise,   // protocol::Promise.
+  kFetched,   // protocol::Entries.
+  kNote,      // A decoration's message.
 };
-constexpr Cargo last_of(Cargo /*any*/) { return Cargo::kNote; }
+constexpr Cargo last_of(Cargo /*any*/) { return Cargo::kNote; }  // For the codecs.
 
 // Bytes have just moved on the link with `node`, and a message is among them or waits behind them.
 struct Transit {
-  NodeId node;
-  bool is_incoming = false;
-  Cargo cargo = Cargo::kProposal;
+  NodeId node;                     // The other end.
+  bool is_incoming = false;        // The message comes from `node`.
+  Cargo cargo = Cargo::kProposal;  // Its kind.
   // For outgoing proposals: the first round of the one that leaves next.
   RoundNum round = {};
 

@@ -202,9 +202,10 @@ void ClientCore::connect() {
   if (const asio::error_code error = open_socket(dialling_->socket(), (*next)->protocol())) {
     return leave_node(error.message());
   }
-  dialling_->socket().async_connect(
-      **next, [self = shared_from_this(), dial = ++dials_, stream = dialling_](
-                  const asio::error_code& error) { self->connected(dial, error); });
+  dialling_->socket().async_connect(**next, [self = shared_from_this(), dial = ++dials_,
+                                             stream = dialling_](const asio::error_code& error) {
+    self->connected(dial, error ? error : stream->refuse_itself());
+  });
 }
 
 void ClientCore::connected(std::uint64_t dial, const asio::error_code& error) {

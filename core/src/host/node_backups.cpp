@@ -152,7 +152,9 @@ void NodeBackups::record(const Request& request, const absl::StatusOr<Backup>& r
                             {"event", result.ok() ? "backup" : "backup_failed"}}};
   if (result.ok()) {
     ++status_.made;
-    status_.newest = line.time;
+    // A copy elsewhere must not hide that the regular backups are old.
+    if (options_.backup_directory.empty() || request.directory == options_.backup_directory)
+      status_.newest = line.time;
     line.text = "backed up round " + to_string(result->round) + " as " + result->path;
     line.fields.insert(
         line.fields.end(),

@@ -1,5 +1,6 @@
 // Turns the admin port's lines into text for people, and into JSON.
 #include <algorithm>
+#include <cstdio>
 #include <iostream>
 #include <set>
 
@@ -150,6 +151,7 @@ int print(const Call& call, const Answer& answer) {
   } else {
     std::cerr << "synod: " << kResultNames[answer.result] << ": " << answer.text << std::endl;
   }
+  if (!std::cout) std::perror("synod: the command has run, but its answer cannot be written");
   // The command has run, so a script must not take it as failed.
   return std::cout || answer.result != kOk ? answer.result : kUnknown;
 }

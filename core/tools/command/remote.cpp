@@ -36,7 +36,7 @@ class RemoteNode {
     std::string causes;
     for (const asio::ip::tcp::endpoint& endpoint : *found) {
       const auto soon = std::chrono::steady_clock::now() + kAddressPatience;
-      const std::string cause =
+      std::string cause =
           dial(endpoint, endpoint == found->back() ? deadline_ : std::min(soon, deadline_));
       if (cause.empty() || found->size() == 1) return cause;
       causes += (causes.empty() ? "" : "; ") + tcp_detail::text_of(endpoint) + ": " + cause;
@@ -46,7 +46,7 @@ class RemoteNode {
 
   std::string secure(Tls& tls) {
     stream_->secure(tls.begin(TlsRole::kDialsAdmin), kTlsBufferBytes, on_done());
-    if (const std::string trouble = wait(); !trouble.empty()) {
+    if (std::string trouble = wait(); !trouble.empty()) {
       if (stream_->refusal().has_value()) return trouble;
       return "the TLS handshake failed (" + trouble + "): name a port for clients that uses TLS";
     }

@@ -1,3 +1,6 @@
+#include <cerrno>
+#include <csignal>
+#include <cstring>
 #include <iostream>
 #include <utility>
 
@@ -33,6 +36,13 @@ absl::StatusOr<std::string> open_monitor_if_built([[maybe_unused]] const NodeCor
 #endif
 }
 
+// SIGHUP would end the process until serve() takes it.
+void ignore_early_hangups() {
+  struct sigaction present = {};
+  sigaction(SIGHUP, nullptr, &present);
+  if (present.sa_handler == SIG_DFL) std::signal(SIGHUP, SIG_IGN);
+}
+
 SettingValue seconds_setting(std::chrono::seconds& target) {
   const auto read = [&target](const std::string& value) {
     Duration time{};
@@ -50,6 +60,7 @@ class ServerConfig::Implementation {
   Implementation(Settings& settings, ServeOptions defaults, ServerParts parts)
       : options(std::move(defaults)), settings_(settings), parts_(parts) {
     options.notifies_systemd = true;
+    ignore_early_hangups();
     start_log();
     set_log_level(options.log_level);
     if (options.client_port.users.has_value())
@@ -169,7 +180,9 @@ class ServerConfig::Implementation {
 
   [[nodiscard]] int print() const {
     std::cout << settings_.text() << std::flush;
-    return std::cout.good() ? 0 : kServerFailed;
+    if (std::cout.good()) return 0;
+    std::cerr << "cannot write to standard output: " << std::strerror(errno) << '\n';
+    return kServerFailed;
   }
 
   // The node follows its TLS files by itself. A reload checks them, so that its line in the log

@@ -129,10 +129,10 @@ absl::StatusOr<FileValues> read_settings_file(const std::string& path, const Key
     if (!status.ok()) return status;
     return std::move(reader.values);
   } catch (const toml::parse_error& error) {
-    return absl::InvalidArgumentError(absl::StrCat(
-        place_in(path, error.source()), ", column ", error.source().begin.column,
-        ": this is not TOML, in which text, times and sizes with a unit need straight quotes (",
-        std::string(error.description()), ")"));
+    return absl::InvalidArgumentError(
+        absl::StrCat(place_in(path, error.source()), ", column ", error.source().begin.column,
+                     ": this is not TOML (", std::string(error.description()),
+                     "). Text, times and sizes with a unit need straight quotes"));
   }
 }
 

@@ -49,7 +49,8 @@ SettingValue users_setting(std::shared_ptr<const Users>& users) {
     Users listed;
     const auto add = [&listed](const std::string& item) { return add_user(item, listed); };
     if (!std::ranges::all_of(split_list(list), add) || listed.empty()) {
-      return "a list like ann:admin,bob:read,carl:HASH, with the 64 lower-case digits that "
+      return "a list like ann:admin,bob:read,carl:HASH, with each name once, and the 64 lower-case "
+             "digits that "
              "`synod password` prints";
     }
     users = std::make_shared<const Users>(std::move(listed));

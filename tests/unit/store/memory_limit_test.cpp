@@ -14,7 +14,7 @@ namespace {
 class MemoryLimitTest : public ::testing::Test {
  protected:
   MemoryLimitTest() { EXPECT_NE(::mkdtemp(root_.data()), nullptr); }
-  ~MemoryLimitTest() override { std::filesystem::remove_all(root_); }
+  void TearDown() override { std::filesystem::remove_all(root_); }
 
   void put(const std::string& path, const std::string& text) const {
     std::filesystem::create_directories(std::filesystem::path(root_ + path).parent_path());

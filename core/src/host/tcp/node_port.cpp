@@ -1,14 +1,14 @@
 #include "host/tcp/node_port.hpp"
 
+#include <sys/socket.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <array>
+#include <cerrno>
 #include <utility>
 
 #include <absl/strings/ascii.h>
-
-#include "host/tcp/name_lookup.hpp"
 
 namespace synod::tcp_detail {
 namespace {
@@ -27,6 +27,18 @@ bool is_name_of_this_machine(const std::string& name) {
   std::array<char, 256> own = {};
   return ::gethostname(own.data(), own.size() - 1) == 0 &&
          first_label(own.data()) == first_label(name);
+}
+
+// True also if the system cannot tell.
+bool is_on_an_interface(asio::ip::tcp::endpoint endpoint) {
+  endpoint.port(0);
+  const int probe = ::socket(endpoint.protocol().family(), SOCK_DGRAM | SOCK_CLOEXEC, 0);
+  if (probe < 0) return errno != EAFNOSUPPORT;
+  const bool is_foreign =
+      ::bind(probe, endpoint.data(), static_cast<socklen_t>(endpoint.size())) != 0 &&
+      errno == EADDRNOTAVAIL;
+  ::close(probe);
+  return !is_foreign;
 }
 
 std::string leads_to_loopback(const std::string& name, const asio::ip::tcp::endpoint& endpoint) {
@@ -85,6 +97,7 @@ absl::Status NodePort::listen_by_name(const HostAndPort& where, Duration patienc
   if (!is_local) std::erase_if(*found, is_loopback);
   absl::Status status = listen_at_one_of(*found);
   if (status.ok() && is_local) loopback_name_ = where.host;
+  if (status.ok() && !is_local) name_ = where;
   if (!is_foreign_address(std::string(status.message()))) return status;
   return listen_everywhere(where.port, '"' + where.host + "\" leads to " +
                                            found->front().address().to_string() +
@@ -106,6 +119,31 @@ absl::Status NodePort::listen_everywhere(const std::string& port, std::string wh
   if (is_foreign_address(std::string(status.message()))) status = listener_.listen(":" + port);
   if (status.ok()) why_wide_ = std::move(why);
   return status;
+}
+
+NodePort::News NodePort::follow_the_name() {
+  const asio::ip::tcp::endpoint old = listener_.endpoint();
+  if (listener_.is_open() && is_on_an_interface(old)) {
+    lookup_.reset();
+    has_warned_ = false;
+    return {};
+  }
+  if (!lookup_.has_value()) lookup_.emplace(*name_);
+  const std::optional<Endpoints> found = lookup_->take();
+  if (found.has_value()) lookup_.reset();
+  const std::string loss = "this machine has lost the address " + old.address().to_string();
+  std::vector<asio::ip::tcp::endpoint> endpoints;
+  if (found.has_value() && found->ok()) endpoints = **found;
+  for (asio::ip::tcp::endpoint endpoint : endpoints) {
+    if (endpoint.address().is_loopback() || !is_on_an_interface(endpoint)) continue;
+    endpoint.port(old.port());
+    listener_.close();
+    if (listener_.listen(text_of(endpoint)).ok())
+      return {loss + ", so this node now listens at " + text_of(endpoint), true};
+  }
+  if (std::exchange(has_warned_, true)) return {};
+  return {loss + ". The other nodes cannot call this one until \"" + name_->host +
+          "\" leads to a present address"};
 }
 
 absl::Status NodePort::widen() {

@@ -1,6 +1,7 @@
 // The port at which a node listens for the others.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -8,6 +9,7 @@
 
 #include <synod/listener.hpp>
 
+#include "host/tcp/name_lookup.hpp"
 #include "host/tcp/stream.hpp"
 #include "host/tcp/tcp_address.hpp"
 
@@ -33,6 +35,15 @@ class NodePort {
   // Listens on all interfaces instead, if it can. The listener must then be started again.
   [[nodiscard]] absl::Status widen();
 
+  // A port that is bound to the address of a name moves if the machine loses that address.
+  [[nodiscard]] bool follows_a_name() const { return name_.has_value(); }
+  struct News {
+    std::string text = {};      // For a warning; empty if there is none.
+    bool has_reopened = false;  // The listener must be started again.
+  };
+  // Call it about once a second. It never blocks.
+  [[nodiscard]] News follow_the_name();
+
   // Why it listens on all interfaces without having been told to; otherwise empty.
   [[nodiscard]] const std::string& why_wide() const { return why_wide_; }
   [[nodiscard]] BasicListener<Socket>& listener() { return listener_; }
@@ -46,6 +57,9 @@ class NodePort {
   BasicListener<Socket> listener_;
   std::string loopback_name_;
   std::string why_wide_;
+  std::optional<HostAndPort> name_;
+  std::optional<NameLookup> lookup_;
+  bool has_warned_ = false;  // That the present address is gone.
 };
 
 }  // namespace synod::tcp_detail

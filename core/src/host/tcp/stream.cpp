@@ -154,6 +154,14 @@ void Stream::close() {
   socket_.close(ignored);
 }
 
+asio::error_code Stream::refuse_itself() {
+  asio::error_code error;
+  if (socket_.local_endpoint(error) != socket_.remote_endpoint(error) || error) return {};
+  socket_.set_option(asio::socket_base::linger(true, 0), error);
+  close();
+  return asio::error::connection_refused;
+}
+
 // The system reports an error once, to the read or the write. The other then sees a plain end.
 void Stream::note_error(const asio::error_code& error) {
   const bool is_plain_end = error == asio::error::eof || error == asio::error::broken_pipe ||

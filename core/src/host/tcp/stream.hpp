@@ -67,6 +67,9 @@ class Stream : public std::enable_shared_from_this<Stream> {
   // The pending read ends, with operation_aborted unless it has a result already.
   void cancel_read();
   void close();
+  // Call it after dialling. A call to a closed port of this machine reaches itself if the system
+  // gives it that very port. This frees the port at once, and returns connection_refused.
+  [[nodiscard]] asio::error_code refuse_itself();
   // Keeps the first error that says more than that the stream has ended.
   void note_error(const asio::error_code& error);
   [[nodiscard]] const asio::error_code& error() const { return error_; }

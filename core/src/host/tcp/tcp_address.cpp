@@ -11,6 +11,7 @@
 #include <asio/ip/v6_only.hpp>
 
 #include <synod/destinations.hpp>
+#include <synod/text.hpp>
 
 #include "host/tcp/name_lookup.hpp"
 
@@ -21,6 +22,15 @@ bool is_port(std::string_view text) {
   std::uint16_t port = 0;
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), port);
   return error == std::errc() && end == text.data() + text.size();
+}
+
+// The system takes 10.0.0.010 for 10.0.0.8.
+bool is_misread_as_octal(std::string_view host) {
+  if (host.find_first_not_of("0123456789.") != host.npos) return false;
+  return std::ranges::any_of(split_list(host, '.'), [](const std::string& part) {
+    const std::size_t first = part.find_first_not_of('0');
+    return first != 0 && first != part.npos && (part.size() - first > 1 || part[first] > '7');
+  });
 }
 
 template <class Acceptor>
@@ -50,6 +60,7 @@ std::optional<HostAndPort> parse_address(std::string_view address) {
   const auto is_stray = [](unsigned char byte) { return byte <= ' ' || byte > '~'; };
   if (std::ranges::any_of(host, is_stray) || host.find_first_of("\"',/") != host.npos)
     return std::nullopt;
+  if (is_misread_as_octal(host)) return std::nullopt;
   return HostAndPort{std::string(host), std::string(address.substr(colon + 1))};
 }
 

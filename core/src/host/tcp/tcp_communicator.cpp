@@ -48,7 +48,8 @@ class TcpCommunicator::Implementation final : public std::enable_shared_from_thi
                 .retired = {}},
         address_(std::move(address)),
         port_(strand),
-        certificate_timer_(strand) {}
+        certificate_timer_(strand),
+        address_timer_(strand) {}
 
   absl::Status listen();
   std::uint16_t port() const { return port_.listener().endpoint().port(); }
@@ -70,6 +71,7 @@ class TcpCommunicator::Implementation final : public std::enable_shared_from_thi
   void widen_port();
   void on_dial(NodeId node, const Tcp::endpoint& endpoint);
   void watch_certificate();
+  void watch_address();
   void on_accepted(Socket socket);
   Frame encode(const Message& message);
   TcpPeer* find(NodeId id) const;
@@ -99,6 +101,7 @@ class TcpCommunicator::Implementation final : public std::enable_shared_from_thi
   const std::string address_;
   tcp_detail::NodePort port_;
   Timer certificate_timer_;
+  Timer address_timer_;
   CertificateWatch certificate_watch_;
   Envelope envelope_;
   Receiver* receiver_ = nullptr;  // Null before start() and after stop().
@@ -170,6 +173,18 @@ void TcpCommunicator::Implementation::start(const LocalIdentity& self, Receiver&
   start_accepting();
   if (!port_.why_wide().empty() && shared_.options.tls == nullptr) warn_of_wide_port();
   if (shared_.options.tls != nullptr) watch_certificate();
+  if (port_.follows_a_name()) watch_address();
+}
+
+void TcpCommunicator::Implementation::watch_address() {
+  address_timer_.expires_after(std::chrono::seconds(1));
+  address_timer_.async_wait([self = shared_from_this()](const asio::error_code& stopped) {
+    if (stopped || self->receiver_ == nullptr) return;
+    self->watch_address();
+    tcp_detail::NodePort::News news = self->port_.follow_the_name();
+    if (news.has_reopened) self->start_accepting();
+    if (!news.text.empty()) self->receiver_->warn(std::move(news.text));
+  });
 }
 
 void TcpCommunicator::Implementation::watch_certificate() {
@@ -330,6 +345,7 @@ void TcpCommunicator::Implementation::stop() {
   receiver_ = nullptr;
   port_.listener().close();
   certificate_timer_.cancel();
+  address_timer_.cancel();
   for (const auto& [id, known] : peers_) known->close();
   for (const auto& connection : greeting_) connection->close();
   for (const auto& connection : shared_.retired) connection->close();

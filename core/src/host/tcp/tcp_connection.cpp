@@ -56,6 +56,7 @@ void TcpConnection::dial(NodeId peer, const asio::ip::tcp::endpoint& endpoint) {
 
 void TcpConnection::on_dialled(asio::error_code error) {
   if (owner_ == nullptr) return;
+  if (!error) error = stream_->refuse_itself();
   if (!error) error = prepare_socket();
   if (error) return end_because(error.message());
   end_after(options_.handshake_timeout);

@@ -32,7 +32,8 @@ std::string describe_stranger(const Hello& self, const Hello& other, ClusterId f
   }
   if (expected != NodeId() && expected != other.id) {
     return "the address " + address + " of node " + to_string(expected) + " leads to node " +
-           to_string(other.id) + ": correct the address in this node's list";
+           to_string(other.id) +
+           ": correct the address in this node's list, or the name server's record";
   }
   const std::string who = "node " + to_string(other.id) + " at " + address;
   if (other.id == self.id) {

@@ -43,7 +43,7 @@ TEST(TcpAddress, is_taken_apart) {
   EXPECT_EQ(parse_address("[::1]:80"), (HostAndPort{"::1", "80"}));
   EXPECT_EQ(parse_address(":80"), (HostAndPort{"", "80"}));
   for (const char* none : {"", "node", "node:", "node:x", "node:65536", "node:-1", "::1", "[::1]",
-                           " b:1", "a,b:1", "\"b:1"}) {
+                           " b:1", "a,b:1", "10.0.0.010:1", "\"b:1"}) {
     EXPECT_EQ(parse_address(none), std::nullopt) << none;
   }
 }
