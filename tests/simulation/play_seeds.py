@@ -52,6 +52,7 @@ FIXED = (
 # Others that found something once, which has a test of its own by now: their histories change with the
 # code.
 FOUND = (
+    (60009219, ["--nodes", "5", "--entries", "60"]),  # A damaged volume returned after an empty one.
     (6188, ["--nodes", "3", "--entries", "500"]),  # A node that ended without space span.
     (4173, ["--nodes", "3", "--entries", "500"]),
     (146, ["--nodes", "4", "--entries", "500", "--decorations"]),  # A definite failure of what happened.

@@ -262,10 +262,11 @@ void SimulatedNode::replace_disk(const SimulatedDisk::Image& image, NodeId owner
   disk_.become(image);
 }
 
-void SimulatedNode::roll_back(const SimulatedDisk::Volume& volume) {
+void SimulatedNode::roll_back(const OwnVolume& volume) {
   world_.trace(site_.place, "gets a volume of its own");
   disk_owner_ = id_;
-  disk_.roll_back(volume);
+  loss_expected_ = loss_expected_ || volume.may_be_damaged;
+  disk_.roll_back(volume.files);
 }
 
 // --- Memory --------------------------------------------------------------------------------------

@@ -52,8 +52,14 @@ class SimulatedNode {
   // Replaces the disk with copies of the files in `image`, which `owner` wrote. Requires: the node
   // is down.
   void replace_disk(const SimulatedDisk::Image& image, NodeId owner);
+  // Damage stays with a volume, whatever the node does on another one meanwhile.
+  struct OwnVolume {
+    SimulatedDisk::Volume files;
+    bool may_be_damaged = false;
+  };
+  [[nodiscard]] OwnVolume volume() const { return {disk_.volume(), loss_expected_}; }
   // Restores one of the node's own volumes. The files keep their identities.
-  void roll_back(const SimulatedDisk::Volume& volume);
+  void roll_back(const OwnVolume& volume);
   // From the next start on the memory may be found damaged, or be an earlier one.
   void expect_memory_loss() {
     loss_expected_ = true;

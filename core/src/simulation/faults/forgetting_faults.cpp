@@ -28,7 +28,7 @@ class ForgettingFaults final : public FaultFamily {
     if (!node.has_its_own_disk() || has(stage_.spared, node.id())) return;
     const auto volume = volumes_.find(node.id());
     if (volume == volumes_.end()) {
-      volumes_[node.id()] = node.disk().volume();
+      volumes_[node.id()] = node.volume();
       return;
     }
     if (!stage_.atlas.may_forget(node)) return;
@@ -74,7 +74,7 @@ class ForgettingFaults final : public FaultFamily {
     }
   }
 
-  std::map<NodeId, SimulatedDisk::Volume> volumes_;
+  std::map<NodeId, SimulatedNode::OwnVolume> volumes_;
 };
 
 }  // namespace

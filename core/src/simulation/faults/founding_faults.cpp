@@ -94,7 +94,7 @@ class FoundingFaults final : public FaultFamily {
       stage_.atlas.doubt(*node);
       if (!stage_.world.founds_on_command) node->join(stage_.founded());
       if (node->up()) stage_.crash(*node);
-      volumes_[node->id()] = {node->disk().volume(), at_risk};
+      volumes_[node->id()] = {node->volume(), at_risk};
       node->expect_memory_loss();
       node->replace_disk({}, NodeId());
       stage_.start_later(*node);
@@ -118,7 +118,7 @@ class FoundingFaults final : public FaultFamily {
   }
 
   struct Missing {
-    SimulatedDisk::Volume volume;
+    SimulatedNode::OwnVolume volume;
     bool at_risk = false;  // It may be damaged, or hold nothing yet.
   };
   std::map<NodeId, Missing> volumes_;

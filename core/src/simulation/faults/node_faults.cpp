@@ -189,14 +189,14 @@ class NodeFaults final : public FaultFamily {
     if (!audit(foreign, other.id()).sound) return;
     if (node.up()) stage_.crash(node);
     stage_.count(Fault::kForeignDirectory);
-    put_aside_[node.id()] = node.disk().volume();
+    put_aside_[node.id()] = node.volume();
     node.replace_disk(foreign, other.id());
     stage_.start_later(node);
   }
 
   std::map<NodeId, SimulatedDisk::Volume> backups_;
   // The original volumes of nodes that now have another node's directory.
-  std::map<NodeId, SimulatedDisk::Volume> put_aside_;
+  std::map<NodeId, SimulatedNode::OwnVolume> put_aside_;
 };
 
 }  // namespace
