@@ -208,6 +208,8 @@ class LongLargeEntries(Case):
         self.hosts = self.machines("abc")
         for host in self.hosts:
             host.shell("echo 4096 33554432 33554432 >/proc/sys/net/ipv4/tcp_rmem")
+            # With BBR, one connection can starve another, and a node rightly fetches what does not arrive.
+            host.shell("echo reno >/proc/sys/net/ipv4/tcp_congestion_control")
         self.nodes = self.found(self.hosts)
 
     @staticmethod

@@ -8,6 +8,7 @@ namespace synod::protocol {
 
 void Fetcher::settled_elsewhere(NodeId peer, RoundNum round) {
   had_elsewhere_ = std::max(had_elsewhere_, round);
+  if (shared_.now < arriving_until_) return gap_below(round, peer);
   expect(peer, round);
 }
 
@@ -37,7 +38,7 @@ void Fetcher::echoed_by(NodeId peer, Timestamp sent_at) {
 
 void Fetcher::entries_arrive(RoundNum applied) {
   if (gap_below_ > applied.plus(shared_.options.limits.fetch_entries_max)) return;
-  arriving_until_ = shared_.now.after(shared_.beat());
+  arriving_until_ = shared_.now.after(2 * shared_.beat());
   // The node will ask when the gap is old.
   if (gap_since_ != Timestamp::max() && shared_.now < gap_is_old_at()) heard();
 }
@@ -53,6 +54,13 @@ Timestamp Fetcher::gap_is_old_at() const {
   const Timestamp latest = gap_since_.after(10 * shared_.options.quorum_timeout);
   return std::max(gap_since_.after(shared_.options.retransmit_after / 4),
                   std::min(arriving_until_, latest));
+}
+
+// A poll would queue behind the large message, or race with it, and its answer would be a copy.
+Timestamp Fetcher::poll_at() const {
+  const Timestamp due = asked_around_ ? ask_again_at_ : ask_around_at_;
+  if (busy_until_ <= due) return due;
+  return std::min(busy_until_, due.after(10 * shared_.options.quorum_timeout));
 }
 
 void Fetcher::turn_to(NodeId peer) {
@@ -151,9 +159,8 @@ void Fetcher::settle(RoundNum applied, const std::vector<NodeId>& peers) {
 // the one that last had news. So without an answer it soon asks another random peer.
 void Fetcher::ask_around(RoundNum applied, const std::vector<NodeId>& peers) {
   if (!asked_around_) attempts_ = 0;
-  const Timestamp due = asked_around_ ? ask_again_at_ : ask_around_at_;
   const bool asking = outstanding_ && shared_.now < ask_again_at_;
-  if (shared_.now < due || asking) return;
+  if (shared_.now < poll_at() || asking) return;
   SYNOD_MARK("fetcher.asks-around");
   heard();
   source_ = NodeId(0);
@@ -241,7 +248,7 @@ Timestamp Fetcher::deadline(RoundNum applied) const {
   if (!has_peers_ || receiver_.is_fetching()) return Timestamp::max();
   const Timestamp answer_due = outstanding_ ? ask_again_at_ : shared_.now;
   if (is_behind(applied) || receiver_.sender() != NodeId(0)) return answer_due;
-  Timestamp deadline = std::max(asked_around_ ? ask_again_at_ : ask_around_at_, answer_due);
+  Timestamp deadline = std::max(poll_at(), answer_due);
   if (gap_since_ != Timestamp::max()) {
     deadline = std::min(deadline, gap_is_old_at());
   }

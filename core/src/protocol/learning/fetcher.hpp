@@ -33,6 +33,8 @@ class Fetcher {
   void echoed_by(NodeId peer, Timestamp sent_at);
   // A large proposal or commit is arriving, which may close the gap.
   void entries_arrive(RoundNum applied);
+  // A large entry moves to or from this node, as a proposal or in a note.
+  void link_is_busy() { busy_until_ = shared_.now.after(shared_.options.quorum_timeout); }
   // A large answer is arriving from `peer`. Returns whether this node waits for one.
   bool answer_arrives(NodeId peer);
   // The node has heard news, so it need not poll its peers for a while.
@@ -73,6 +75,7 @@ class Fetcher {
 
   // Requires: there is a gap.
   [[nodiscard]] Timestamp gap_is_old_at() const;
+  [[nodiscard]] Timestamp poll_at() const;
   void turn_to(NodeId peer);
   [[nodiscard]] bool tries_a_retainer(RoundNum round);
   void adapt(NodeId peer, Duration took, const std::vector<PlacedEntry>& entries);
@@ -90,6 +93,7 @@ class Fetcher {
   RoundNum gap_below_;
   Timestamp gap_since_ = Timestamp::max();
   Timestamp arriving_until_;
+  Timestamp busy_until_;
   NodeId source_;    // The peer that last reported such rounds.
   NodeId ask_next_;  // Gets the next question, once.
   RoundNum retainer_tried_for_;
@@ -116,7 +120,7 @@ class Fetcher {
                  retainer_tried_for_, has_peers_, outstanding_, came_empty_, news_, unanswered_,
                  entries_max_, wait_, asked_, asked_from_, asked_at_, ask_again_at_, attempts_,
                  ask_around_at_, asked_around_, answered_at_, fetch_state_at_, states_lost_,
-                 right_sources_, arriving_until_);
+                 right_sources_, arriving_until_, busy_until_);
 };
 
 }  // namespace synod::protocol

@@ -6,6 +6,7 @@ namespace synod::protocol {
 void Replica::Implementation::on(const Transit& transit) {
   peers_.on(transit);
   proposer_.on(transit);
+  if (transit.cargo == Cargo::kProposal || transit.cargo == Cargo::kNote) fetcher_.link_is_busy();
   if (!transit.is_incoming) {
     if (transit.cargo == Cargo::kPromise) promises_.is_leaving();
     return;

@@ -243,6 +243,14 @@ TEST_F(FetcherTest, AGapGetsAMomentToCloseByItself) {
   EXPECT_TRUE(settle(4).has_value());
 }
 
+TEST_F(FetcherTest, APeersNewsWaitsForEntriesThatArrive) {
+  fetcher_.entries_arrive(r(4));
+  fetcher_.settled_elsewhere(n(2), r(5));
+  EXPECT_FALSE(settle(4).has_value());
+  parts_.pass(2 * parts_.shared.beat());
+  EXPECT_TRUE(settle(4).has_value());
+}
+
 TEST_F(FetcherTest, AGapThatClosedIsNotFetched) {
   fetcher_.gap_below(r(9));
   EXPECT_FALSE(settle(9).has_value());
@@ -255,6 +263,18 @@ TEST_F(FetcherTest, AfterSilenceItAsksAround) {
   EXPECT_FALSE(settle(4).has_value());
   parts_.shared.now = fetcher_.deadline(r(4));
   EXPECT_LE(parts_.shared.now, Timestamp().after(parts_.shared.options.idle_interval * 3));
+  EXPECT_TRUE(settle(4).has_value());
+}
+
+TEST_F(FetcherTest, WhileALargeEntryMovesItAsksAroundLaterButNotNever) {
+  EXPECT_FALSE(settle(4).has_value());
+  const Duration timeout = parts_.shared.options.quorum_timeout;
+  const Timestamp latest = fetcher_.deadline(r(4)).after(10 * timeout);
+  for (; parts_.shared.now < latest; parts_.pass(timeout / 2)) {
+    fetcher_.link_is_busy();
+    ASSERT_FALSE(settle(4).has_value());
+  }
+  fetcher_.link_is_busy();
   EXPECT_TRUE(settle(4).has_value());
 }
 
