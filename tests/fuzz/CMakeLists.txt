@@ -30,14 +30,16 @@ set(client_messages_fuzz_links synod::node)
 set(client_messages_fuzz_sources ${core}/requests/client_messages.cpp)
 set(journal_files_fuzz_links synod::wire)
 set(journal_files_fuzz_sources ${core}/journal/format.cpp ${core}/journal/scan.cpp
-                               ${core}/journal/reading/summary.cpp)
+                               ${core}/journal/reading/chain.cpp ${core}/journal/reading/record_reader.cpp
+                               ${core}/journal/reading/segment_window.cpp ${core}/journal/reading/summary.cpp)
 set(multicast_datagram_fuzz_links synod::wire)
 set(multicast_datagram_fuzz_sources ${core}/host/multicast/multicast_datagram.cpp
                                     ${core}/host/multicast/multicast_parts.cpp)
 set(snapshot_content_fuzz_links ${components})
 set(snapshot_content_fuzz_sources ${core}/protocol/snapshots/snapshot_codec.cpp)
 set(tcp_stream_fuzz_links synod::wire)
-set(tcp_stream_fuzz_sources ${core}/host/tcp/tcp_frames.cpp ${core}/host/tcp/tcp_hello.cpp)
+set(tcp_stream_fuzz_sources ${core}/host/tcp/tcp_frames.cpp ${core}/host/tcp/tcp_hello.cpp
+                            ${core}/host/tcp/tcp_parts.cpp)
 set(wire_fuzz_links synod::wire)
 foreach(name store_frames store_requests store_state)
   set(${name}_fuzz_links store_server)

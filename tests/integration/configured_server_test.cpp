@@ -55,7 +55,9 @@ TEST_F(ConfiguredServerTest, OneCallRefusesUsersThatTheProgramsOwnPortCannotSee)
   };
   const char* const words[] = {"shop", "--config", file.c_str()};
   ::testing::internal::CaptureStderr();
-  EXPECT_EQ(serve<MyState>(3, words, {.directory = folder + "/data"}, std::move(hooks)), 2);
+  EXPECT_EQ(serve<MyState>(3, words, {.node = {.cluster = "shop"}, .directory = folder + "/data"},
+                           std::move(hooks)),
+            2);
   EXPECT_THAT(::testing::internal::GetCapturedStderr(), ::testing::HasSubstr("no list of users"));
 }
 
