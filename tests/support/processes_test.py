@@ -71,7 +71,11 @@ class Claims(ProcessCase):
         for kind, port in zip((socket.SOCK_STREAM, socket.SOCK_DGRAM), free_ports(2)):
             self.assertTrue(processes._Ports.is_free(port))
             with socket.socket(type=kind) as user:
+                is_tcp = kind == socket.SOCK_STREAM
+                user.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, is_tcp)  # Closed connections may linger.
                 user.bind(("127.0.0.1", port))
+                if is_tcp:
+                    user.listen()
                 self.assertFalse(processes._Ports.is_free(port))
 
     def test_a_claim_ends_with_a_program_that_is_killed(self):
