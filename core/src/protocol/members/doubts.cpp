@@ -46,8 +46,8 @@ void Doubts::start() {
       "run `synod upgrade` when all members have this release"});
 }
 
-// The record need not be durable before the first message. Votes wait for it anyway, and until it
-// is written, the next start has the same reason to doubt.
+// The record need not be durable before the first message. Votes and the admission wait for it,
+// and until it is written, the next start has the same reason to doubt.
 void Doubts::draw_successor() {
   SYNOD_MARK("doubts.draws-a-successor");
   const Incarnation last = recorded_;

@@ -35,6 +35,7 @@ class Doubts {
   // The first records of a checkpoint.
   void write_anew();
 
+  [[nodiscard]] bool has_drawn() const { return has_drawn_; }
   // Whether the log names an incarnation that this journal drew, and has forgotten.
   [[nodiscard]] bool has_forgotten_a_start() const;
   // There is proof that this journal has lost votes. False if the node has allowed for that

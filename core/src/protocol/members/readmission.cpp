@@ -13,11 +13,13 @@ void Readmission::announce(const std::vector<NodeId>& members) {
   shared_.outbox.send(members, Announcement{expected, 0, learner_.applied()});
 }
 
-void Readmission::on(NodeId from, const Challenge& challenge) {
+void Readmission::on(NodeId from, const Challenge& challenge, bool is_drawn) {
   const Incarnation expected = electorates_.last_chosen(shared_.options.id);
   if (expected == shared_.options.incarnation || challenge.challenge == 0) return;
   SYNOD_MARK("readmission.answers-a-challenge");
-  shared_.outbox.send(from, Announcement{expected, challenge.challenge, learner_.applied()});
+  const Announcement answer{expected, challenge.challenge, learner_.applied()};
+  if (is_drawn) return shared_.outbox.send_after_records(from, answer);
+  shared_.outbox.send(from, answer);
 }
 
 void Readmission::on(NodeId from, Incarnation incarnation, const Announcement& announcement) {

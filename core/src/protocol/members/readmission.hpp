@@ -26,7 +26,9 @@ class Readmission {
 
   // --- The passive node's side: announces its memory to `members` periodically.
   void announce(const std::vector<NodeId>& members);
-  void on(NodeId from, const Challenge& challenge);
+  // An incarnation that `is_drawn` in this process answers only when its record is durable.
+  // Otherwise the log could name one that the journal lacks after a crash.
+  void on(NodeId from, const Challenge& challenge, bool is_drawn = false);
   [[nodiscard]] Timestamp announce_at() const { return announce_at_; }
 
   // --- A voting member's side.

@@ -50,7 +50,7 @@ void Replica::Implementation::on(From from, const Announcement& announcement) {
 
 void Replica::Implementation::on(From from, const Challenge& challenge) {
   if (may_vote() && !participant_.seeks_admission()) return;
-  readmission_.on(from.first, challenge);
+  readmission_.on(from.first, challenge, doubts_.has_drawn());
   fetcher_.settled_elsewhere(from.first, challenge.settled_to);
 }
 
