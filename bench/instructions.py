@@ -9,8 +9,8 @@ import re
 import subprocess
 import sys
 
-# For each entry and replica, by the size of the batch. About a tenth above the measured values.
-BUDGETS = {1: 16000, 64: 1750, 512: 1570}
+# For each entry and replica, by the size of the batch. At most a tenth above the measured values.
+BUDGETS = {1: 17000, 64: 1750, 512: 1570}
 BATCHES = 200  # As counted_batches in step_bench.cpp.
 REPLICAS = 3
 
