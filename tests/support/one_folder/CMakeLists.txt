@@ -2,4 +2,4 @@
 list(FILTER sources INCLUDE REGEX "/${folder}/[^/]+$")
 synod_add_test(synod_unit_protocol_${folder} LABEL unit
   SOURCES ${sources} ${PROJECT_SOURCE_DIR}/tests/unit/protocol/support.cpp
-  DEPENDS synod::protocol)
+  DEPENDS synod::protocol absl::function_ref)

@@ -135,8 +135,9 @@ TEST(ParseCommand, HelpsWhereAsked) {
   for (const auto& arguments : asking) {
     ::testing::internal::CaptureStdout();
     const Command command = parse_command(arguments);
-    EXPECT_THAT(::testing::internal::GetCapturedStdout(),
-                ::testing::HasSubstr("Usage: synod-calculator"));
+    EXPECT_THAT(
+        ::testing::internal::GetCapturedStdout(),
+        ::testing::ContainsRegex("(Usage: |\n)synod-calculator"));  // Newer CLI11 has no label.
     EXPECT_EQ(std::get<Exit>(command).status, 0);
   }
 }

@@ -9,11 +9,11 @@ if(SYNOD_BY_FOLDER)
 else()
   synod_add_test(synod_unit_protocol LABEL unit
     SOURCES ${sources} support.cpp
-    DEPENDS synod::protocol)
+    DEPENDS synod::protocol absl::function_ref)
 endif()
 
 # By itself, because it counts every allocation of the program.
 synod_add_test(synod_unit_protocol_cost LABEL unit
   SOURCES replica/cost_test.cpp support.cpp ../wire/allocation_count.cpp
-  DEPENDS synod::protocol)
+  DEPENDS synod::protocol absl::function_ref)
 set_source_files_properties(../wire/allocation_count.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
