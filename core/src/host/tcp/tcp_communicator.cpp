@@ -48,8 +48,7 @@ class TcpCommunicator::Implementation final : public std::enable_shared_from_thi
                 .retired = {}},
         address_(std::move(address)),
         port_(strand),
-        certificate_timer_(strand),
-        address_timer_(strand) {}
+        watch_timer_(strand) {}
 
   absl::Status listen();
   std::uint16_t port() const { return port_.listener().endpoint().port(); }
@@ -70,8 +69,9 @@ class TcpCommunicator::Implementation final : public std::enable_shared_from_thi
   void warn_of_wide_port();
   void widen_port();
   void on_dial(NodeId node, const Tcp::endpoint& endpoint);
-  void watch_certificate();
-  void watch_address();
+  void watch_later();
+  void look_at_address();
+  void look_at_certificate();
   void on_accepted(Socket socket);
   Frame encode(const Message& message);
   TcpPeer* find(NodeId id) const;
@@ -100,8 +100,7 @@ class TcpCommunicator::Implementation final : public std::enable_shared_from_thi
   TcpPeer::Shared shared_;
   const std::string address_;
   tcp_detail::NodePort port_;
-  Timer certificate_timer_;
-  Timer address_timer_;
+  Timer watch_timer_;
   CertificateWatch certificate_watch_;
   Envelope envelope_;
   Receiver* receiver_ = nullptr;  // Null before start() and after stop().
@@ -172,32 +171,30 @@ void TcpCommunicator::Implementation::start(const LocalIdentity& self, Receiver&
   shared_.name = self.cluster;
   start_accepting();
   if (!port_.why_wide().empty() && shared_.options.tls == nullptr) warn_of_wide_port();
-  if (shared_.options.tls != nullptr) watch_certificate();
-  if (port_.follows_a_name()) watch_address();
+  if (shared_.options.tls != nullptr || port_.follows_a_name()) watch_later();
 }
 
-void TcpCommunicator::Implementation::watch_address() {
-  address_timer_.expires_after(std::chrono::seconds(1));
-  address_timer_.async_wait([self = shared_from_this()](const asio::error_code& stopped) {
+void TcpCommunicator::Implementation::watch_later() {
+  watch_timer_.expires_after(std::chrono::seconds(1));
+  watch_timer_.async_wait([self = shared_from_this()](const asio::error_code& stopped) {
     if (stopped || self->receiver_ == nullptr) return;
-    self->watch_address();
-    tcp_detail::NodePort::News news = self->port_.follow_the_name();
-    if (news.has_reopened) self->start_accepting();
-    if (!news.text.empty()) self->receiver_->warn(std::move(news.text));
+    self->watch_later();
+    if (self->port_.follows_a_name()) self->look_at_address();
+    if (self->shared_.options.tls != nullptr) self->look_at_certificate();
   });
 }
 
-void TcpCommunicator::Implementation::watch_certificate() {
-  certificate_timer_.expires_after(std::chrono::seconds(1));
-  certificate_timer_.async_wait([self = shared_from_this()](const asio::error_code& stopped) {
-    if (stopped || self->receiver_ == nullptr) return;
-    self->watch_certificate();
-    const auto now = std::chrono::floor<std::chrono::seconds>(std::chrono::system_clock::now());
-    for (std::string& text :
-         self->certificate_watch_.look(self->shared_.options.tls->status(), now)) {
-      if (self->receiver_ != nullptr) self->receiver_->warn(std::move(text));
-    }
-  });
+void TcpCommunicator::Implementation::look_at_address() {
+  tcp_detail::NodePort::News news = port_.follow_the_name();
+  if (news.has_reopened) start_accepting();
+  if (!news.text.empty()) receiver_->warn(std::move(news.text));
+}
+
+void TcpCommunicator::Implementation::look_at_certificate() {
+  const auto now = std::chrono::floor<std::chrono::seconds>(std::chrono::system_clock::now());
+  for (std::string& text : certificate_watch_.look(shared_.options.tls->status(), now)) {
+    if (receiver_ != nullptr) receiver_->warn(std::move(text));
+  }
 }
 
 NetworkStatus TcpCommunicator::Implementation::status() const {
@@ -344,8 +341,7 @@ void TcpCommunicator::Implementation::reach(const std::vector<Member>& members) 
 void TcpCommunicator::Implementation::stop() {
   receiver_ = nullptr;
   port_.listener().close();
-  certificate_timer_.cancel();
-  address_timer_.cancel();
+  watch_timer_.cancel();
   for (const auto& [id, known] : peers_) known->close();
   for (const auto& connection : greeting_) connection->close();
   for (const auto& connection : shared_.retired) connection->close();
