@@ -100,7 +100,7 @@ class RemoteNode {
     }
     const asio::error_code error = *std::exchange(result_, std::nullopt);
     if (!error) return {};
-    return stream_ != nullptr && stream_->refusal() ? stream_->refusal()->text : error.message();
+    return stream_->refusal() ? stream_->refusal()->text : error.message();
   }
 
   std::chrono::steady_clock::time_point deadline_;
@@ -115,7 +115,7 @@ class RemoteNode {
 
 Answer ask_over_tls(const Call& call, const std::string& verb, const std::string& request) {
   const auto where = tcp_detail::parse_address(trim_blanks(call.connect));
-  if (!where.has_value() || where->host.empty() || call.connect.find(',') != std::string::npos)
+  if (!where.has_value() || where->host.empty())
     return {kError, "--connect needs the HOST:PORT of one node, not " + quote_text(call.connect)};
   if (call.tls.empty()) return {kError, "--connect needs a user's certificate: add --tls DIR"};
   const auto tls = load_tls(TlsFiles::in(call.tls));
