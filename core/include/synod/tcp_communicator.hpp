@@ -109,8 +109,9 @@ class TcpCommunicator final : public Communicator {
   TcpCommunicator& operator=(const TcpCommunicator&) = delete;
 
   // Binds the port; incoming connections then wait. Call it before start(). It waits for the lookup
-  // of its own name, up to `connect_timeout`. Errors name the address: kInvalidArgument if it is
-  // malformed, kUnavailable if it is in use or is a number that this machine does not have.
+  // of its own name: up to `connect_timeout` with TLS or for the machine's host name, and otherwise
+  // until it ends. Errors name the address: kInvalidArgument if it is malformed, kUnavailable if it
+  // is in use, is a number that this machine does not have, or needs a lookup that fails.
   [[nodiscard]] absl::Status listen();
   // The port that was bound, which for port 0 the system chose; 0 before listen().
   [[nodiscard]] std::uint16_t port() const;
