@@ -6,6 +6,7 @@
 
 #include <synod/checksum.hpp>
 
+#include "node/shared/descriptors.hpp"
 #include "protocol/snapshots/snapshot_codec.hpp"
 
 namespace synod::journal_format {
@@ -31,7 +32,7 @@ bool is_backup_name(const std::string& name, const std::string& prefix) {
 }
 
 absl::Status with_remedy(const absl::Status& status) {
-  if (!absl::IsResourceExhausted(status)) return status;
+  if (!absl::IsResourceExhausted(status) || lacks_descriptors(status)) return status;
   return absl::ResourceExhaustedError(
       std::string(status.message()) +
       ". The directory needs space for one more backup than it keeps: free some, or keep fewer");

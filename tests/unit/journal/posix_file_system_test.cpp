@@ -6,6 +6,8 @@
 
 #include <synod/posix_file_system.hpp>
 
+#include "node/shared/descriptors.hpp"
+
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -77,9 +79,10 @@ TEST_F(PosixFileSystemTest, ALackOfDescriptorsMayPass) {
   ASSERT_EQ(getrlimit(RLIMIT_NOFILE, &usual), 0);
   const rlimit none{0, usual.rlim_max};
   ASSERT_EQ(setrlimit(RLIMIT_NOFILE, &none), 0);
-  const absl::StatusCode refusal = create("file", 10).code();
+  const absl::Status refusal = create("file", 10);
   ASSERT_EQ(setrlimit(RLIMIT_NOFILE, &usual), 0);
-  EXPECT_EQ(refusal, absl::StatusCode::kResourceExhausted);
+  EXPECT_TRUE(absl::IsResourceExhausted(refusal));
+  EXPECT_TRUE(lacks_descriptors(refusal));
   EXPECT_TRUE(create("file", 10).ok());
 }
 

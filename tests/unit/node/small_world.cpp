@@ -118,7 +118,7 @@ void WorldStorage::save(const SnapshotPart& part, WriteDone done) {
   world_->at(world_->now().after(latency),
              [this, alive = alive_, part, done = std::move(done)]() mutable {
                if (!*alive) return;
-               if (mode == Mode::kFull) return done(absl::ResourceExhaustedError("full"));
+               if (mode == Mode::kFull) return done(full_save);
                if (part.is_last) disk_->checkpoint.save(part.round, disk_->records);
                disk_->snapshots.save(part);
                done(absl::OkStatus());

@@ -82,6 +82,7 @@ class WorldStorage final : public Storage {
   Duration latency = std::chrono::milliseconds(1);
   absl::Status load_status;
   absl::Status read_status;
+  absl::Status full_save = absl::ResourceExhaustedError("full");  // What save() gives in kFull.
   std::string violation;
 
   void keep_violation(const std::string& text) override { violation = text; }

@@ -15,6 +15,8 @@
 #include <system_error>
 #include <utility>
 
+#include "node/shared/descriptors.hpp"
+
 namespace synod::posix {
 namespace {
 
@@ -26,9 +28,7 @@ absl::Status failure(const std::string& what, int code) {
   const std::string text = what + ": " + std::generic_category().message(code);
   // Nothing was written, and a later attempt may succeed.
   if (code == ENOSPC || code == EDQUOT) return absl::ResourceExhaustedError(text);
-  if (code == EMFILE || code == ENFILE) {
-    return absl::ResourceExhaustedError(text + ". Raise the limit on open files (ulimit -n)");
-  }
+  if (code == EMFILE || code == ENFILE) return lack_of_descriptors(text);
   if (code == ENOENT) return absl::NotFoundError(text);
   if (code == EEXIST) return absl::AlreadyExistsError(text);
   return absl::UnknownError(text);

@@ -5,6 +5,8 @@
 
 #include <synod/probe.hpp>
 
+#include "node/shared/descriptors.hpp"
+
 namespace synod {
 
 StorageWork::StorageWork(const RunnerShared& shared, StorageDriver& driver, Runtime& runtime,
@@ -193,9 +195,12 @@ void StorageWork::on_part_saved(const absl::Status& status) {
   if (shared_.has_ended()) return;
   if (absl::IsResourceExhausted(status)) {
     const std::uint64_t size = std::max(part.size_min, schedule_.last_size());
-    const std::string text = "the storage has no space for a snapshot of about " +
-                             std::to_string(size) + " bytes or more: free some space (" +
-                             std::string(status.message()) + ")";
+    const std::string cause(status.message());
+    const std::string text = lacks_descriptors(status)
+                                 ? "the storage cannot save a snapshot: " + cause
+                                 : "the storage has no space for a snapshot of about " +
+                                       std::to_string(size) + " bytes or more: free some space (" +
+                                       cause + ")";
     const bool is_foreign = part.round > shared_.replica->view().applied;
     const bool is_first = schedule_.found_no_space(part.size_min, is_foreign);
     if (is_first && shared_.active()) driver_.show(Warning{text});

@@ -2,6 +2,7 @@
 
 #include <optional>
 
+#include "node/shared/descriptors.hpp"
 #include "unit/node/part_fixture.hpp"
 
 namespace synod::testing {
@@ -90,6 +91,18 @@ TEST_F(StorageWorkTest, HoldsNoSnapshotThatIsSavedAfterTheNodeHasFailed) {
   world.run_for(std::chrono::seconds(1));
   ASSERT_EQ(driver.turns, 1);
   EXPECT_FALSE(work->holds().lend().has_value());
+}
+
+TEST_F(StorageWorkTest, DoesNotBlameSpaceForALackOfDescriptors) {
+  storage.mode = WorldStorage::Mode::kFull;
+  storage.full_save = lack_of_descriptors("open x");
+  protocol::Output output;
+  output.snapshot_part.emplace().is_last = true;
+  work->pass_on_snapshot_work(output);
+  world.run_for(std::chrono::seconds(1));
+  EXPECT_EQ(driver.warnings,
+            std::vector<std::string>{"the storage cannot save a snapshot: open x. Raise the limit "
+                                     "on open files (ulimit -n)"});
 }
 
 TEST_F(StorageWorkTest, IgnoresAWriteThatEndsAfterIt) {
