@@ -85,6 +85,7 @@ class RemoteNode {
     stream_->socket().async_connect(endpoint, on_done());
     io_.restart();
     io_.run_until(until);
+    if (result_ == asio::error_code()) result_ = stream_->refuse_itself();
     if (result_.has_value()) return wait();
     stream_->close();
     io_.restart();
