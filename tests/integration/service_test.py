@@ -136,6 +136,15 @@ class Life(Case):
             self.assertEqual(self.node.stop(), 0)
             self.assertEqual(manager.recv(100), b"STOPPING=1")
 
+    def test_sighup_does_not_end_a_server_that_still_reads_its_settings(self):
+        os.mkfifo(self.folder / "slow.toml")
+        self.node = self.spawn(*self.program, "--config", "slow.toml", log=self.folder / "log")
+        with open(self.folder / "slow.toml", "w") as slow:  # Waits until the server opens it.
+            self.node.send_signal(signal.SIGHUP)
+            slow.write((self.folder / "node.toml").read_text())
+        self.node.wait_for("serving clients at")
+        self.assertEqual(self.node.stop(), 0)
+
     def test_it_listens_at_another_address_than_its_own(self):
         self.start("--cluster", "1=127.0.0.2:1", "--listen", f"127.0.0.1:{self.peer_port}")
         socket.create_connection(("127.0.0.1", self.peer_port), PATIENCE).close()
