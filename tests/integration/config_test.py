@@ -86,9 +86,13 @@ class Calculator(Case):
                 ("users = ['ann']", "--users needs --tls"),
                 ("tls.key = 'key'", "TLS needs tls.directory"),
                 ("backup.interval = '1h'", "needs a backup_directory"),
+                ("backup.directory = './data/'", "backup.directory is the journal's directory"),
+                (f"admin = '{'s' * 107}'", "at most 106 bytes"),
                 ("decorations.snapshots.entries = 5", "add snapshots to decorations.with"),
                 ("a" + ".a" * 100_000 + " = 1", "too many dots")):
             self.expect_refusal(NODE + content, text)
+        self.expect_refusal(NODE, "two members have the address a:1", "--cluster", "1=a:1,2=a:1")
+        self.printed(NODE, "--cluster", "1=239.1.1.1:1,2=239.1.1.1:1", "--admin", "s" * 106, "--backups", "data2")
         self.expect_refusal("", "--id is required, or id in the configuration file")
         self.expect_refusal(NODE, "--set: there is no setting idd", "--set", "idd=1")
         self.assertNotIn("hunter2", self.expect_refusal(NODE + "users = ['ann:hunter2']", "users needs"))
@@ -101,7 +105,7 @@ class Calculator(Case):
                     "BackupOptions": "backup", "ClientPortOptions": "client_port",
                     "WindowControl::Options": "decorations.window"}
         # These are code, or have other names.
-        others = {"node": "cluster policy limits tuning voter backup backup_directory backup_interval "
+        others = {"node": "cluster policy limits tuning voter log backup backup_directory backup_interval "
                           "recording_directory recording_bytes",
                   "client_port": "tls users allow_plain current_users", "decorations.heartbeats": "make_entry"}
         for header, code in reference.public_headers(ROOT):

@@ -7,6 +7,7 @@
 //   if (listening.ok()) listener.start([](asio::ip::tcp::socket client) { serve(client); });
 #pragma once
 
+#include <cstddef>
 #include <memory>
 #include <string>
 #include <utility>
@@ -17,6 +18,9 @@
 #include <asio/local/stream_protocol.hpp>
 
 namespace synod {
+
+// The longest path that a UnixListener takes.
+inline constexpr std::size_t kSocketPathBytesMax = 106;
 
 // One listening socket and the loop that accepts from it. Use it as TcpListener or UnixListener.
 // All its sockets are closed on exec.

@@ -23,6 +23,6 @@ target_include_directories(synod_decoration_settings PRIVATE $<TARGET_PROPERTY:s
 
 synod_add_library(config
   INCLUDE ${headers}
-  SOURCES member_settings.cpp node_settings.cpp server_config.cpp user_settings.cpp
+  SOURCES member_settings.cpp node_settings.cpp server_config.cpp start_check.cpp user_settings.cpp
   DEPENDS synod::serve synod::settings $<TARGET_NAME_IF_EXISTS:synod::tls> $<TARGET_NAME_IF_EXISTS:synod::monitor>
   PRIVATE_DEPENDS synod::decoration_settings absl::strings)

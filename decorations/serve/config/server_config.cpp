@@ -12,6 +12,7 @@
 #include "decoration_settings.hpp"
 #include "member_settings.hpp"
 #include "node_settings.hpp"
+#include "start_check.hpp"
 #include "user_settings.hpp"
 
 namespace synod {
@@ -161,7 +162,8 @@ class ServerConfig::Implementation {
     if (parts_.client_port && users != nullptr && (!has_tls() || options.client_port.allow_plain))
       return "--users needs --tls, and excludes --plain-clients";
     own_name_ = {options.node.cluster, options.node.id};
-    return refusal_of(options.node);
+    const std::string why = refusal_of(options.node);
+    return why.empty() && settings_.only_checks() ? config_detail::foreseen_trouble(options) : why;
   }
 
   [[nodiscard]] absl::StatusOr<std::shared_ptr<Tls>> load_own_certificate() const {

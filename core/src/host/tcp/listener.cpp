@@ -66,8 +66,10 @@ asio::error_code listen_privately(const std::string& path, UnixProtocol::accepto
 }
 
 absl::Status take_address(const std::string& path, UnixProtocol::acceptor& acceptor) {
-  if (path.empty() || path.size() >= sizeof(sockaddr_un::sun_path) - 1) {
-    return absl::InvalidArgumentError("the path needs 1 to 106 bytes");
+  static_assert(kSocketPathBytesMax < sizeof(sockaddr_un::sun_path) - 1);
+  if (path.empty() || path.size() > kSocketPathBytesMax) {
+    return absl::InvalidArgumentError("the path needs 1 to " + std::to_string(kSocketPathBytesMax) +
+                                      " bytes");
   }
   if (is_abandoned_socket(path, acceptor.get_executor())) unlink(path.c_str());
   const asio::error_code error = listen_privately(path, acceptor);

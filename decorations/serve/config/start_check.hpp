@@ -1,0 +1,15 @@
+// File: config/start_check.hpp
+//
+// What --check-config can foresee of a start, without opening a port or a directory.
+#pragma once
+
+#include <string>
+
+#include <synod/serve.hpp>
+
+namespace synod::config_detail {
+
+// Why a server would not start or not make its backups, as a sentence; empty if nothing shows.
+[[nodiscard]] std::string foreseen_trouble(const ServeOptions& options);
+
+}  // namespace synod::config_detail
