@@ -168,6 +168,21 @@ TEST_F(ServeTest, RefusesNewEntriesOfCallersAndClientsUntilTheUpgrade) {
   EXPECT_EQ(serve<Second>(std::move(next), {keep, [&caller] { caller.get(); }}), kServerStopped);
 }
 
+TEST_F(ServeTest, GivesTheLinesAboutBackupsToTheLogOfTheProgram) {
+  hooks.before_start = [this](Node<MyState>& node) {
+    node.on_event([&node, this](const Event& event) {
+      if (!is_activation(event)) return;
+      node.async_back_up(directory + "/saved", [&node](const absl::StatusOr<Backup>& backup) {
+        EXPECT_TRUE(backup.ok()) << backup.status();
+        node.async_shut_down([](const absl::Status&) {});
+      });
+    });
+    return absl::OkStatus();
+  };
+  EXPECT_EQ(serve<MyState>(std::move(options), hooks), kServerStopped);
+  EXPECT_THAT(log, Contains(HasSubstr("backed up round")));
+}
+
 TEST_F(ServeTest, SavesItsRecordingIfAnErrorStopsIt) {
   bool is_broken = false;
   options.node.recording_directory = directory;

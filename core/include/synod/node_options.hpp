@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -27,6 +28,7 @@
 namespace synod {
 
 class Communicator;  // synod/communicator.hpp
+struct LogRecord;    // synod/log.hpp
 class Storage;       // synod/storage.hpp
 class Tls;           // synod/tls.hpp
 
@@ -79,6 +81,9 @@ struct NodeOptions {
   // wait, and do not found a second cluster. Nothing needs to change after the founding.
   Found found = Found::kAutomatically;
 
+  // Gets the records that the node writes by itself: of backups, and of warnings while it has no
+  // observer. It runs on the node's strand, and must not block. Null: the log of the process.
+  std::function<void(const LogRecord&)> log = nullptr;
   // Not 0: the node makes a backup in `backup_directory` this often, and does not copy its other
   // snapshots. It counts from the newest backup there. At least a second.
   Duration backup_interval = Duration::zero();

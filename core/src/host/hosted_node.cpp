@@ -49,7 +49,8 @@ HostedNode::HostedNode(const asio::any_io_executor& executor, NodeOptions option
       make_storage_(std::move(storage)),
       runtime_(executor),
       state_(std::move(state)),
-      reporter_(options_.id, std::bind_front(&HostedNode::throw_later, this)) {}
+      reporter_(options_.id, std::bind_front(&HostedNode::throw_later, this),
+                [this](LogRecord record) { log_for(options_, std::move(record)); }) {}
 
 void HostedNode::add(std::unique_ptr<Decoration> decoration) {
   SYNOD_CHECK(!start_begun_, "Decorations are added before the node starts.");

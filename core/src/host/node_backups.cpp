@@ -10,6 +10,8 @@
 #include <synod/detail/check.hpp>
 #include <synod/log.hpp>
 
+#include "host/node_options.hpp"
+
 namespace synod {
 namespace {
 
@@ -164,7 +166,7 @@ void NodeBackups::record(const Request& request, const absl::StatusOr<Backup>& r
     line.level = LogLevel::kWarning;
     line.text = std::string(result.status().message());
   }
-  if (result.ok() || request.done) write_log(std::move(line));
+  if (result.ok() || request.done) log_for(options_, std::move(line));
 }
 
 void NodeBackups::stop(absl::AnyInvocable<void()> done) {

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include <synod/communicator.hpp>
+#include <synod/log.hpp>
 
 #include "host/shared/system_seed.hpp"
 
@@ -94,6 +95,10 @@ std::string refusal_of(const NodeOptions& options, const Communicator& communica
     addresses.push_back(member.address);
   }
   return {};
+}
+
+void log_for(const NodeOptions& options, LogRecord record) {
+  options.log ? options.log(record) : write_log(std::move(record));
 }
 
 RunnerOptions runner_options_of(const NodeOptions& options) {

@@ -15,4 +15,7 @@ namespace synod {
 
 [[nodiscard]] RunnerOptions runner_options_of(const NodeOptions& options);
 
+// Writes to NodeOptions::log, or to the log of the process.
+void log_for(const NodeOptions& options, LogRecord record);
+
 }  // namespace synod

@@ -279,6 +279,12 @@ ServerLife::ServerLife(asio::io_context& io, ServeOptions& options)
   if (options.communicator == nullptr) {
     options.communicator = default_communicator(options);
   }
+  if (options.log && !options.node.log) {
+    options.node.log = [log = options.log](LogRecord record) {
+      record.source.clear();
+      log(describe(record));
+    };
+  }
   ClientPortOptions& port = options.client_port;
   if (port.tls == nullptr && !port.allow_plain) port.tls = options.tls;
   if (options.storage == nullptr) options.storage = journal(options.directory);
