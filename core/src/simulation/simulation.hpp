@@ -124,15 +124,15 @@ class Simulation {
   } trouble_ = Trouble::kNone;
   std::uint64_t acknowledged_under_faults_ = 0;
   NodeSet core_ = 0;
-  std::uint64_t first_core_ = 0;       // The size of the first core.
-  std::string unrecoverable_;          // Why no core can carry on.
-  bool stands_still_ = false;          // The run demanded a standstill.
-  NodeSet appended_ = 0;               // Nodes at which an append completed.
-  std::uint64_t cluster_changes_ = 0;  // ClusterChanged events at all nodes.
-  std::uint64_t late_failures_ = 0;    // Of appends after the healing.
-  std::uint64_t late_refusals_ = 0;    // Those of them that a broken leader refused.
-  bool late_client_waits_ = false;     // Its append has not succeeded yet.
-  std::uint64_t late_client_ = 0;      // Numbers the late clients.
+  std::uint64_t first_core_ = 0;            // The size of the first core.
+  std::string unrecoverable_;               // Why no core can carry on.
+  bool stands_still_ = false;               // The run demanded a standstill.
+  NodeSet appended_ = 0;                    // Nodes at which an append completed.
+  std::uint64_t cluster_changes_ = 0;       // ClusterChanged events at all nodes.
+  std::uint64_t late_failures_ = 0;         // Of appends after the healing.
+  std::uint64_t late_leader_failures_ = 0;  // Those of them that a broken leader caused.
+  bool late_client_waits_ = false;          // Its append has not succeeded yet.
+  std::uint64_t late_client_ = 0;           // Numbers the late clients.
   std::uint64_t refusals_in_core_ = 0;
   std::uint64_t chunks_ = 0;        // Snapshot chunks delivered.
   std::uint64_t lost_at_rest_ = 0;  // Messages lost by leave_behind(), not by faults.

@@ -357,10 +357,14 @@ void Simulation::append_now_and_then(SimulatedNode* node, Timestamp until, std::
   if (node == nullptr || !is_voter(*node)) node = any_voter();
   late_client_waits_ = world_.scheduler.now() < until && node != nullptr && node->ready();
   if (!late_client_waits_) return;
-  append_at(*node, [this, node, until, client](const absl::Status& status) {
+  const NodeId leader = world_.last_leader;
+  append_at(*node, [this, node, until, client, leader](const absl::Status& status) {
     if (client != late_client_) return;
     late_failures_ += status.ok() ? 0 : 1;
-    late_refusals_ += is_refusal_by_broken_leader(status) ? 1 : 0;
+    // A leader on bad links keeps the lead as long as a quorum answers now and then.
+    const bool was_kept_waiting = absl::IsDeadlineExceeded(status) &&
+                                  has(world_.still_broken, leader) && world_.last_leader == leader;
+    late_leader_failures_ += was_kept_waiting || is_refusal_by_broken_leader(status) ? 1 : 0;
     late_client_waits_ = late_client_waits_ && !status.ok();
     world_.scheduler.at(world_.scheduler.now().after(kNowAndThen),
                         [this, node, until, client] { append_now_and_then(node, until, client); });
@@ -415,7 +419,7 @@ void Simulation::demand_calm(int repeats_left) {
   if (!can_carry_on(core_, nemesis_->intact_memories()) && grow_core()) return demand_liveness();
   const std::uint64_t taken_before = world_.leads_taken;
   const bool change_is_under_way = world_.checker.last_change() > world_.checker.settled_to();
-  late_failures_ = late_refusals_ = 0;
+  late_failures_ = late_leader_failures_ = 0;
   (void)run_until(calm, [] { return false; });
   if (!world_.checker.ok()) return;
   const std::uint64_t taken = world_.leads_taken - taken_before;
@@ -430,7 +434,8 @@ void Simulation::demand_calm(int repeats_left) {
   const bool explains_leads =
       taken == 0 || is_disturbed || change_is_under_way || aftermath() != aftermath_before;
   // Only a refusal shows a follower that it has to replace the leader.
-  const bool has_cause = members_changed || (explains_leads && late_failures_ == late_refusals_);
+  const bool has_cause =
+      members_changed || (explains_leads && late_failures_ == late_leader_failures_);
   if (has_cause && repeats_left > 0) return demand_calm(repeats_left - 1);
   judge_calm(is_disturbed ? 0 : taken);
 }
