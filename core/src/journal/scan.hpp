@@ -164,7 +164,8 @@ class Scan {
   std::vector<Proof> written_again_;  // Earlier copies of batches that a start rewrote.
   std::vector<Mark> slots_;           // The sound ones.
   Mark mark_;
-  std::size_t mark_slot_ = 0;
+  // Without a sound slot, the next mark goes into the first one, which a crash may have torn.
+  std::size_t mark_slot_ = 1;
   bool mark_lacks_a_slot_ = false;
   bool clean_end_ = false;
   struct Found {

@@ -147,6 +147,15 @@ TEST_F(JournalScrub, RewritesEitherSlotOfTheMarkInItsFile) {
   EXPECT_EQ(node.disk.volume().at("mark").identity, file);
 }
 
+TEST_F(JournalScrub, AStartReplacesAFirstMarkThatACrashHasTorn) {
+  node.close();
+  Bytes torn(journal_format::kMarkFileBytes);
+  torn[0] = std::byte{'S'};
+  node.disk.overwrite("mark", 0, torn);
+  ASSERT_EQ(node.open_and_load().value().memory, MemoryKind::kIntact);
+  EXPECT_EQ(pass(), "");
+}
+
 TEST_F(JournalScrub, FindsDamageInTheSummaryOfTheMark) {
   for (const std::uint64_t offset : {130, 193}) {
     ASSERT_TRUE(node.disk.rot("mark", offset) && node.disk.rot("mark", 512 + offset));
