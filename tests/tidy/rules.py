@@ -41,7 +41,7 @@ PUBLIC = {
     "node": "cancellation communicator communicator_wrapper component_access decoration file_system memory_storage"
             " duration network_status node_link node_status request_options retry runtime status storage",
     "wire": "checksum wire", "requests": "client_options client_service", "journal": "backup journal",
-    "state": "component_set guarded_archive state state_adapter typed_voter",
+    "state": "component_set guarded_archive state state_adapter stored typed_voter",
     "host": "asio_runtime awaited_temporary bound_handler cancellable fault_injector in_process_communicator"
             " destinations listener log multicast_communicator node node_core node_options posix_file_system"
             " tcp_communicator text_file tls tls_session tracer typed_append users",

@@ -19,6 +19,8 @@ def floor_of(path):
         return None
     if path.startswith("core/include/synod/"):
         return floor_of_header(path[len("core/include/synod/"):])
+    if path.startswith("core/src/compat/api/"):  # Each folder is a part of the floor of its name.
+        return path.split("/")[4]
     if path.startswith("core/src/"):
         return path.split("/")[2]
     if path.startswith("core/tools/"):
@@ -31,7 +33,7 @@ def floor_of(path):
 
 
 def floor_of_header(name):
-    name = name.removeprefix("detail/")
+    name = name.removeprefix("detail/").removeprefix("compat/")
     return FLOOR_OF.get(name.split("/")[0] + "/" if "/" in name else name.removesuffix(".hpp"))
 
 
@@ -57,10 +59,10 @@ def wrong_include(path, floor, quote, target):
         if found is None:
             return f"<{target}> is of no known floor: add it to PUBLIC in tests/tidy/rules.py"
     elif quote == '"':
-        found = target.split("/")[0]
+        found = target.removeprefix("compat/api/").split("/")[0]
         if path.startswith("core/include/"):
             return f'a public header includes the private "{target}"'
-        if found == floor and floor in FOLDER_ORDER:
+        if found == floor and floor in FOLDER_ORDER and "compat/api/" not in path + target:
             return wrong_order(path.removeprefix("core/src/"), target)
         if path.startswith(("decorations/", "examples/")):
             return f'"{target}" is private to the core' if found in BELOW and found != floor else None
@@ -111,7 +113,7 @@ def check_code(path, source, hashed):
     floor, code = floor_of(path), without_text(source)
     if path.startswith("core/include/") and floor is None:
         yield 1, "of no known floor: add it to PUBLIC in tests/tidy/rules.py"
-    if path.startswith("core/src/") and floor in FOLDER_ORDER and rank_of(path.removeprefix("core/src/")) is None:
+    if path.startswith(f"core/src/{floor}/") and floor in FOLDER_ORDER and rank_of(path.removeprefix("core/src/")) is None:
         yield 1, "in no known folder: see FOLDER_ORDER in tests/tidy/rules.py"
     longest = 600 if path.startswith(SHIPPED) else 800
     if source.count("\n") > longest:
