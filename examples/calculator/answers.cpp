@@ -23,6 +23,21 @@ std::string failed_operation(const absl::Status& status) {
                   : "unknown " + synod::reason_line(status);
 }
 
+// The clients of Synod 0.1 compare these words.
+std::string to_line(const Operation& operation, const absl::StatusOr<Result>& result) {
+  // An earlier request with this id may have taken effect.
+  const bool has_id = !operation.own_id().is_nil();
+  if (!result.ok()) {
+    const std::string line = failed_operation(result.status());
+    return has_id && line.starts_with("done:") ? "unknown happened: its result is not remembered"
+                                               : line;
+  }
+  if (result->refusal == Refusal::kExpired) return has_id ? "unknown expired" : "failed expired";
+  if (result->refusal != Refusal::kTooFarAhead) return to_line(*result);
+  return "failed unacceptable: its last round lies further ahead than ids are remembered (" +
+         std::to_string(kRememberedRounds) + " rounds)";
+}
+
 std::string failed_request(const absl::Status& status) {
   return "failed " + synod::reason_line(status);
 }

@@ -9,6 +9,7 @@
 #include <string>
 
 #include <absl/status/status.h>
+#include <absl/status/statusor.h>
 #include <synod/node_status.hpp>
 #include <synod/types.hpp>
 
@@ -18,6 +19,7 @@ namespace calculator {
 
 [[nodiscard]] std::string to_line(const Result& result);
 [[nodiscard]] std::string to_line(const Reading& reading);
+[[nodiscard]] std::string to_line(const Operation& operation, const absl::StatusOr<Result>& result);
 // Of an operation that failed: `failed` where it did not happen, `unknown` where it may have, or
 // may yet happen.
 [[nodiscard]] std::string failed_operation(const absl::Status& status);

@@ -17,6 +17,10 @@ std::string_view to_string(Refusal refusal) {
       return "operand-not-finite";
     case Refusal::kResultNotFinite:
       return "result-not-finite";
+    case Refusal::kExpired:
+      return "expired";
+    case Refusal::kTooFarAhead:
+      return "too-far-ahead";
   }
   return "unknown";
 }
@@ -28,7 +32,12 @@ std::string to_text(double value) {
 }
 
 Result Calculator::apply(const synod::ApplyContext& context, const Operation& operation) {
-  round_ = context.round;
+  skip(context.round);
+  if (const synod::RoundNum last = operation.last_round(); last != synod::RoundNum::max()) {
+    if (last < round_) return {value_, round_, Refusal::kExpired};
+    if (last.above(round_) > kRememberedRounds) return {value_, round_, Refusal::kTooFarAhead};
+  }
+  if (const Result* const first = remembered_.find(operation.own_id())) return *first;
   double value = value_;
   const Refusal refusal = calculate(operation, value);
   if (refusal == Refusal::kNone) {
@@ -39,7 +48,13 @@ Result Calculator::apply(const synod::ApplyContext& context, const Operation& op
   const std::uint64_t what = std::bit_cast<std::uint64_t>(result.value) ^
                              synod::mix(result.round.value() ^ synod::hash_of(context.id));
   history_ = synod::mix(history_ ^ what ^ static_cast<std::uint64_t>(result.refusal));
+  if (!operation.own_id().is_nil()) remembered_.add(operation.own_id(), result);
   return result;
+}
+
+void Calculator::skip(synod::RoundNum round) {
+  round_ = round;
+  remembered_.forget_old(round);
 }
 
 Refusal Calculator::calculate(const Operation& operation, double& value) const {

@@ -16,6 +16,8 @@
 #include <synod/state.hpp>
 #include <synod/types.hpp>
 
+#include "remembered.hpp"
+
 namespace calculator {
 
 enum class OperationKind : std::uint8_t { kAdd = 0, kSub = 1, kMul = 2, kDiv = 3 };
@@ -24,23 +26,47 @@ enum class OperationKind : std::uint8_t { kAdd = 0, kSub = 1, kMul = 2, kDiv = 3
 class Operation {
  public:
   Operation() = default;
-  Operation(OperationKind kind, double operand) : kind_(kind), operand_(operand) {}
+  Operation(OperationKind kind, double operand, OperationId id = {},
+            synod::RoundNum last_round = synod::RoundNum::max())
+      : kind_(kind), operand_(operand), id_(id), last_round_(last_round) {}
 
   [[nodiscard]] OperationKind kind() const { return kind_; }
   [[nodiscard]] double operand() const { return operand_; }
+  // What `id=` and `before=` said.
+  [[nodiscard]] const OperationId& own_id() const { return id_; }
+  [[nodiscard]] synod::RoundNum last_round() const { return last_round_; }
+  // The calculator of Synod 0.2 can read only such operations.
+  [[nodiscard]] bool is_plain() const {
+    return id_.is_nil() && last_round_ == synod::RoundNum::max();
+  }
 
   template <class Archive>
-  void serialize(Archive& archive) {
+  void save(Archive& archive) const {
+    check_kind();
     archive(kind_, operand_);
-    // So a node refuses a client that sends it, and no such entry gets into the log.
+    if (!is_plain()) archive(id_);
+    if (last_round_ != synod::RoundNum::max()) archive(last_round_);
+  }
+  template <class Archive>
+  void load(Archive& archive) {
+    archive(kind_, operand_);
+    check_kind();
+    if (archive.left() > 0) archive(id_);
+    if (archive.left() > 0) archive(last_round_);
+  }
+
+ private:
+  // So a node refuses a client that sends it, and no such entry gets into the log.
+  void check_kind() const {
     if (kind_ > OperationKind::kDiv) {
       throw std::invalid_argument("an operation of an unknown kind: this program is too old");
     }
   }
 
- private:
   OperationKind kind_ = OperationKind::kAdd;
   double operand_ = 0.0;
+  OperationId id_;
+  synod::RoundNum last_round_ = synod::RoundNum::max();
 };
 
 // Why an operation was refused; the value is then as it was.
@@ -49,6 +75,8 @@ enum class Refusal : std::uint8_t {
   kDivisionByZero = 1,
   kOperandNotFinite = 2,
   kResultNotFinite = 3,
+  kExpired = 4,      // Its last round has passed.
+  kTooFarAhead = 5,  // Its id would be forgotten before its last round.
 };
 [[nodiscard]] std::string_view to_string(Refusal refusal);
 
@@ -94,7 +122,7 @@ class Calculator {
 
   // --- synod::State ---
   Result apply(const synod::ApplyContext& context, const Operation& operation);
-  void skip(synod::RoundNum round) { round_ = round; }
+  void skip(synod::RoundNum round);
   [[nodiscard]] std::uint64_t digest() const;
   [[nodiscard]] std::vector<synod::Component*> components();
 
@@ -105,20 +133,25 @@ class Calculator {
 
   template <class Archive>
   void save(Archive& archive) const {
-    archive(kFormat, value_, round_, operations_, history_);
+    archive(remembered_.empty() ? kFormat : kFormatWithIds, value_, round_, operations_, history_);
+    if (!remembered_.empty()) archive(remembered_);
   }
   template <class Archive>
   void load(Archive& archive) {
     std::uint8_t format = 0;
     archive(format);
-    if (format != kFormat) {
+    if (format < kFormatOf01 || format > kFormatWithIds) {
       throw cereal::Exception("the snapshot is of another version of the calculator");
     }
+    if (std::uint64_t remembered_rounds = 0; format == kFormatOf01) archive(remembered_rounds);
     archive(value_, round_, operations_, history_);
+    if (format != kFormat) archive(remembered_);
   }
 
  private:
+  static constexpr std::uint8_t kFormatOf01 = 1;
   static constexpr std::uint8_t kFormat = 2;
+  static constexpr std::uint8_t kFormatWithIds = 3;
 
   [[nodiscard]] Refusal calculate(const Operation& operation, double& value) const;
 
@@ -126,6 +159,7 @@ class Calculator {
   synod::RoundNum round_;
   std::uint64_t operations_ = 0;
   std::uint64_t history_ = 0;  // A fingerprint of all results so far.
+  Remembered<Result> remembered_;
   std::vector<std::unique_ptr<synod::Component>> components_ = make_components();
 };
 

@@ -5,6 +5,7 @@
 #include <optional>
 #include <ostream>
 #include <string_view>
+#include <thread>
 #include <utility>
 #include <variant>
 
@@ -41,10 +42,11 @@ synod::ClientOptions options_of(const ClientCommand& command) {
 
 // How much longer than the node tries the client waits for its answer.
 constexpr std::chrono::milliseconds kGrace(500);
+constexpr std::chrono::milliseconds kPauseAfterFailure(50);
 const std::string kNoAnswer = "failed no node of the cluster answered in time";
 const std::string kNoFate =
     "unknown no node answered in time: the operation may have an effect. Repeat it with the same "
-    "number to find out";
+    "number or id to find out";
 const std::string kNoConfirmation =
     "unknown the node did not answer in time: check whether the command took effect";
 
@@ -67,7 +69,8 @@ class Client {
     if (const auto* wrong = std::get_if<NotUnderstood>(&request)) {
       log_ << "not understood: " << wrong->reason << std::endl;
       misunderstood_ = true;
-    } else if (calculation != nullptr && !calculation->as.has_value()) {
+    } else if (calculation != nullptr && !calculation->as.has_value() &&
+               calculation->operation().is_plain()) {
       report(calculate(*calculation));
     } else if (value != nullptr && value->consistency != synod::kByLease) {
       report(look(*value));
@@ -85,7 +88,10 @@ class Client {
       const bool has_time = calculation != nullptr && calculation->within > synod::Duration::zero();
       const synod::Duration timeout = has_time ? calculation->within + kGrace : timeout_;
       const Whom whom = std::holds_alternative<Status>(request) ? Whom::kAnyNode : Whom::kMember;
-      const auto answer = lines_.ask(line, whom, std::chrono::steady_clock::now() + timeout);
+      const Deadline deadline = std::chrono::steady_clock::now() + timeout;
+      const auto answer = calculation != nullptr && !calculation->as.has_value()
+                              ? ask_with_id(line, *calculation, deadline)
+                              : lines_.ask(line, whom, deadline);
       report(answer.value_or(calculation != nullptr && lines_.was_sent() ? kNoFate : kNoAnswer));
     }
   }
@@ -112,6 +118,32 @@ class Client {
                          [&](absl::StatusOr<Result> told) { result = std::move(told); });
     run_until(result);
     return result->ok() ? to_line(**result) : failed_operation(result->status());
+  }
+
+  // Asks the nodes in turn until one is certain. With an id, a repeat has no second effect.
+  std::optional<std::string> ask_with_id(std::string line, const Calculation& calculation,
+                                         Deadline deadline) {
+    if (calculation.id.is_nil()) line += " id=" + random_operation_id();
+    std::optional<std::string> best;
+    do {
+      std::optional<std::string> answer = lines_.ask(line, Whom::kMember, deadline);
+      if (!answer.has_value()) return lines_.was_sent() ? std::nullopt : best;
+      // Connection::ask() may have sent the line to other nodes before.
+      if (answer->starts_with("failed ") && lines_.was_unanswered() && !is_final(*answer))
+        answer = kNoFate;
+      if (is_final(*answer)) return answer;
+      if (!best.value_or("").starts_with("unknown ")) best = std::move(answer);
+      lines_.turn_to_next();
+      std::this_thread::sleep_for(kPauseAfterFailure);
+    } while (std::chrono::steady_clock::now() < deadline);
+    return best;
+  }
+
+  static bool is_final(std::string_view answer) {
+    if (answer == "unknown expired" || answer.starts_with("unknown happened")) return true;
+    if (answer.starts_with("failed invalid") || answer.starts_with("failed unacceptable"))
+      return true;
+    return !answer.starts_with("failed ") && !answer.starts_with("unknown ");
   }
 
   std::string look(const Value& value) {

@@ -4,6 +4,7 @@
 #include <optional>
 #include <utility>
 
+#include "abbreviations.hpp"
 #include "common/command_line.hpp"
 #include "common/exit_status.hpp"
 #include "lines.hpp"
@@ -156,8 +157,11 @@ NodeCommand::NodeCommand() : config(line, default_options()) {
 
 Command parse_command(const std::vector<std::string>& arguments) {
   const std::string verb = arguments.empty() ? "" : arguments[0];
-  if (verb == "node") return node_command({arguments.begin() + 1, arguments.end()});
-  if (verb == "client") return client_command({arguments.begin() + 1, arguments.end()});
+  if (verb == "node" || verb == "client") {
+    Words words = without_abbreviations(arguments);
+    words.erase(words.begin());
+    return verb == "node" ? node_command(std::move(words)) : client_command(std::move(words));
+  }
   if (verb == "--help" || verb == "help" || verb == "-h") {
     std::cout << kUsage;
     return Exit{examples::kFine};

@@ -40,7 +40,7 @@ Connection::Connection(const ClientCommand& command)
       socket_(io_) {}
 
 std::optional<std::string> Connection::ask(const std::string& line, Whom whom, Deadline deadline) {
-  was_sent_ = false;
+  was_sent_ = was_unanswered_ = false;
   for (std::size_t tried = 0; std::chrono::steady_clock::now() < deadline; ++tried) {
     if (tried > 0 && tried % nodes_.size() == 0) std::this_thread::sleep_for(kPause);
     const Deadline until =
@@ -53,6 +53,7 @@ std::optional<std::string> Connection::ask(const std::string& line, Whom whom, D
         trouble_.clear();
         return answer;
       }
+      was_unanswered_ = true;
     }
     // An attempt that the deadline has cut short says little.
     if (std::chrono::steady_clock::now() >= deadline && !earlier.empty()) trouble_ = earlier;

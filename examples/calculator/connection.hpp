@@ -40,6 +40,8 @@ class Connection {
   [[nodiscard]] std::optional<std::string> ask_once(const std::string& line, Deadline deadline);
   // Whether the last line may have reached a node.
   [[nodiscard]] bool was_sent() const { return was_sent_; }
+  // Whether a node may have got the last line, and has not answered it.
+  [[nodiscard]] bool was_unanswered() const { return was_unanswered_; }
   [[nodiscard]] std::size_t nodes() const { return nodes_.size(); }
   // The next question goes to the next node first.
   void turn_to_next();
@@ -59,6 +61,7 @@ class Connection {
   bool is_verbose_;
   bool is_member_ = false;  // The node that is connected.
   bool was_sent_ = false;
+  bool was_unanswered_ = false;
   std::string trouble_;  // Why the last node that was left gave no answer.
   asio::ip::tcp::socket socket_;
   std::string received_;

@@ -81,6 +81,15 @@ std::string read_option(std::string_view word, Calculation& calculation) {
     calculation.as = {session, *number, *number};
     return {};
   }
+  if (name == "id") {
+    calculation.id = parse_operation_id(text).value_or(OperationId());
+    return calculation.id.is_nil() ? "id= needs a UUID" : "";
+  }
+  if (name == "before") {
+    const std::optional<std::uint64_t> round = parse_number(text);
+    calculation.before = synod::RoundNum(round.value_or(0));
+    return round.has_value() ? "" : "before= needs the number of a round";
+  }
   if (word == "certain") {
     calculation.certain = true;
     return {};
@@ -91,7 +100,7 @@ std::string read_option(std::string_view word, Calculation& calculation) {
     calculation.within = *within;
     return {};
   }
-  return "unknown option: the options are as=, certain and within=";
+  return "unknown option: the options are as=, certain, within=, id= and before=";
 }
 
 Request parse_calculation(OperationKind kind, const std::vector<std::string_view>& words) {
@@ -111,8 +120,9 @@ Request parse_value(const std::vector<std::string_view>& words) {
   for (std::size_t at = 1; at < words.size(); ++at) {
     Calculation options;
     const bool is_kind = words[at] == "stale" || words[at] == "lease";
-    if (is_kind && value.consistency == synod::kLinearizable) {
-      value.consistency = words[at] == "stale" ? synod::kStale : synod::kByLease;
+    const synod::Consistency kind = words[at] == "stale" ? synod::kStale : synod::kByLease;
+    if (is_kind && (value.consistency == synod::kLinearizable || value.consistency == kind)) {
+      value.consistency = kind;
     } else if (words[at].starts_with("within=") && read_option(words[at], options).empty()) {
       value.within = options.within;
     } else {

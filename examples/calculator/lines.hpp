@@ -3,6 +3,7 @@
 // The language of the clients' port, which `nc` speaks too: one line asks, one line answers.
 //
 //   add X | sub X | mul X | div X (also + - * /)  [as=SESSION.NUMBER] [certain] [within=500ms]
+//                                                 [id=UUID] [before=ROUND]
 //   value [stale | lease] [within=500ms]      session      end SESSION      status      help
 //
 // The commands of the node's admin port work here too, except `backup`, `recording`, `versions` and
@@ -31,6 +32,10 @@ struct Calculation {
   std::optional<synod::SessionEntry> as;
   bool certain = false;                              // No answer before it is certain.
   synod::Duration within = synod::Duration::zero();  // Zero: as long as the node likes.
+  OperationId id = {};                               // Nil: none.
+  synod::RoundNum before = synod::RoundNum::max();   // The last round in which it may take effect.
+
+  [[nodiscard]] Operation operation() const { return {kind, operand, id, before}; }
 };
 struct Value {
   synod::Consistency consistency = synod::kLinearizable;

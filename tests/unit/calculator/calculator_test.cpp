@@ -39,6 +39,22 @@ TEST(Calculator, CalculatesAndSaysTheRound) {
   EXPECT_EQ(state.answer({}).round, RoundNum(5));
 }
 
+TEST(Calculator, RemembersAnIdForItsRoundsAndOnlyThenNeedsAnotherFormat) {
+  const Operation operation(OperationKind::kAdd, 5, {.high = 1, .low = 2});
+  Calculator first;
+  const Result result = first.apply({RoundNum(1), id_of(1)}, operation);
+  synod::Bytes bytes;
+  ASSERT_TRUE(synod::encode_value(first, bytes));
+  Calculator state;
+  ASSERT_EQ(synod::decode_value(bytes, state), "");
+  EXPECT_EQ(state.apply({RoundNum(1 + kRememberedRounds), id_of(2)}, operation), result);
+  state.skip(RoundNum(2 + kRememberedRounds));
+  bytes.clear();
+  ASSERT_TRUE(synod::encode_value(state, bytes));
+  EXPECT_EQ(bytes.front(), std::byte{2});
+  EXPECT_EQ(state.apply({RoundNum(3 + kRememberedRounds), id_of(3)}, operation).value, 10);
+}
+
 struct Refused {
   OperationKind kind;
   double operand;

@@ -31,6 +31,19 @@ TEST(ParseRequest, ReadsEachOperationByNameAndBySign) {
   }
 }
 
+TEST(ParseRequest, ReadsAnIdAndALastRound) {
+  const OperationId id{.high = 0x0123456789abcdef, .low = 0xa};
+  EXPECT_EQ(calculation("add 1 id=01234567-89ab-cdef-0000-00000000000A").id, id);
+  EXPECT_EQ(calculation("add 1 id=0123456789abcdef000000000000000a").id, id);
+  EXPECT_EQ(calculation("add 1 before=7").before, RoundNum(7));
+  for (const std::string wrong :
+       {"id=", "id=00000000000000000000000000000000", "id=0123456789abcdef000000000000000g",
+        "id=0123456-789ab-cdef-0000-00000000000a", "id=-123456789abcdef000000000000000a",
+        "before=x"}) {
+    EXPECT_TRUE(std::holds_alternative<NotUnderstood>(parse_request("add 1 " + wrong))) << wrong;
+  }
+}
+
 TEST(ParseRequest, ReadsOperands) {
   EXPECT_EQ(calculation("add -5").operand, -5);
   EXPECT_EQ(calculation("add +5").operand, 5);
