@@ -6,6 +6,7 @@ add_subdirectory(journal)
 add_subdirectory(replay)
 add_subdirectory(simulate)
 if(SYNOD_COMMAND)
+  add_subdirectory(migrate)
   add_subdirectory(command)
 endif()
 

@@ -134,6 +134,16 @@ if(TARGET synod-calculator)
     synod_add_integration_tests(upgrade_test CASES LongOldFiles LongRemoval ENVIRONMENT ${programs})
     synod_add_integration_tests(tls_test CASES LongRefusals LongRenewal ENVIRONMENT ${programs})
   endif()
+  if(SYNOD_COMMAND AND NOT left_out)
+    add_library(interrupted_disk MODULE interrupted_disk.cpp)
+    synod_compile_options(interrupted_disk)
+    set_target_properties(interrupted_disk PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
+    add_dependencies(integration_programs synod-command interrupted_disk)
+    synod_add_integration_tests(migrate_test
+      CASES Files OldClients LongInterruptions LongServing SLOW LongServing
+      ENVIRONMENT SYNOD_CALCULATOR=$<TARGET_FILE:synod-calculator> SYNOD_COMMAND=$<TARGET_FILE:synod-command>
+                  SYNOD_INTERRUPTED_DISK=$<TARGET_FILE:interrupted_disk>)
+  endif()
   if(NOT left_out)
     synod_add_integration_tests(machines_test
       CASES Descriptors Listening LongCauses LongNames SLOW LongCauses LongNames

@@ -18,12 +18,14 @@ BELOW = {
     "monitor": ["base", "protocol", "node", "host", "client"],
     "tls": ["base", "protocol", "node", "host"],
     "simulation": ["base", "protocol", "node", "wire", "requests", "journal", "state"],
+    "compat": ["base", "protocol", "node", "wire", "journal", "state"],  # Its folder migrate/.
     "decorations": ["base", "protocol", "node"],
     "serve": ["base", "protocol", "node", "state", "host", "client", "decorations"],
     "config": ["base", "protocol", "node", "state", "host", "client", "decorations", "serve", "monitor"],
     "testing": ["base", "protocol", "node", "wire", "journal", "state"],
     "examples": ["base", "protocol", "node", "wire", "journal", "state", "host", "client",
-                 "simulation", "decorations", "serve", "config", "testing", "tls", "monitor", "tools"],
+                 "simulation", "decorations", "serve", "config", "testing", "tls", "monitor", "tools",
+                 "compat"],
 }
 # Within these floors, a folder may include only itself and the folders before it. "" is the floor's own folder.
 FOLDER_ORDER = {
@@ -54,7 +56,7 @@ FLOOR_OF = {name: floor for floor, names in PUBLIC.items() for name in names.spl
 # The floors that may include each third-party header; a std header has neither dot nor slash.
 THIRD_PARTY = [
     (r"absl/", "node wire requests journal state host client simulation decorations serve testing"
-               " tls monitor config examples"),
+               " tls monitor config compat examples"),
     (r"cereal/", "state examples"),
     (r"asio", "host client monitor serve config examples"),
     (r"openssl/", "tls"),

@@ -6,6 +6,8 @@
 #include <synod/posix_file_system.hpp>
 #include <synod/tcp_communicator.hpp>
 
+#include "journal/migration_advice.hpp"
+
 namespace synod {
 namespace {
 
@@ -18,10 +20,22 @@ struct OwnFiles {
 class JournalInDirectory final : private OwnFiles, public Journal {
  public:
   JournalInDirectory(std::string directory, Copies copies, const HostContext& context)
-      : OwnFiles{PosixFileSystem(std::move(directory), context.runtime)},
-        Journal(files, {.cluster = context.cluster, .node = context.id, .copies = copies}) {}
+      : OwnFiles{PosixFileSystem(directory, context.runtime)},
+        Journal(files, {.cluster = context.cluster, .node = context.id, .copies = copies}),
+        directory_(std::move(directory)) {}
 
-  void load_in_parts(LoadDone done) override { open_for_parts(std::move(done)); }
+  void load(LoadDone done) override { Journal::load(naming_directory(std::move(done))); }
+  void load_in_parts(LoadDone done) override { open_for_parts(naming_directory(std::move(done))); }
+
+ private:
+  [[nodiscard]] LoadDone naming_directory(LoadDone done) const {
+    return [directory = directory_, done = std::move(done)](absl::StatusOr<Loaded> loaded) mutable {
+      if (loaded.ok()) return done(std::move(loaded));
+      done(journal_format::with_directory(loaded.status(), directory));
+    };
+  }
+
+  std::string directory_;
 };
 
 absl::StatusOr<std::unique_ptr<Communicator>> listen_tcp(const HostContext& node,

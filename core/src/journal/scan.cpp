@@ -7,13 +7,16 @@
 #include <memory>
 #include <utility>
 
+#include "journal/migration_advice.hpp"
+
 namespace synod::journal_format {
 namespace {
 
 // Fails, with advice for the operator, if a sound header has another owner or format version.
-absl::Status check_owner(std::string_view file, HeaderKind kind, const Owner& found,
-                         const Owner& owner) {
+absl::Status check_owner(std::string_view file, std::span<const std::byte> header, HeaderKind kind,
+                         const Owner& found, const Owner& owner) {
   if (kind == HeaderKind::kOtherVersion) {
+    if (is_of_0_1(header)) return needs_migration();
     return absl::FailedPreconditionError(
         std::string(file) + " has another format than this release reads (" +
         std::to_string(kVersion) +
@@ -60,7 +63,7 @@ void Scan::add_mark(std::span<const std::byte> content) {
       }
       continue;
     }
-    status_.Update(check_owner(kMarkName, kind, mark.owner, owner_));
+    status_.Update(check_owner(kMarkName, bytes, kind, mark.owner, owner_));
     if (!status_.ok()) continue;
     slots_.push_back(mark);
     // If two marks name one batch, the later mark is from the start that rewrote the batch.
@@ -351,7 +354,7 @@ void Scan::begin_segment(SegmentWindow& window) {
   if (kind == HeaderKind::kSound && segment.sequence != window.segment) {
     return on_flaw(0, "a misnamed segment");
   }
-  status_.Update(check_owner(segment_name(window.segment), kind, segment.owner, owner_));
+  status_.Update(check_owner(segment_name(window.segment), bytes, kind, segment.owner, owner_));
   if (!status_.ok()) return;
   if (segment.first_batch > 0) prove(segment.first_batch - 1, segment.chain);
   cursor_.header = segment;
@@ -409,7 +412,7 @@ absl::Status check_snapshot(std::span<const std::byte> content, const SnapshotHe
   SnapshotHeader header;
   const HeaderKind kind = get(content, header);
   if (kind == HeaderKind::kBad) return absl::DataLossError(name + ": no sound header");
-  if (absl::Status status = check_owner(name, kind, header.owner, owner); !status.ok()) {
+  if (absl::Status status = check_owner(name, content, kind, header.owner, owner); !status.ok()) {
     return status;
   }
   if (header.round != round || body_bytes != header.body_bytes) {

@@ -78,6 +78,12 @@ const std::vector<Section> kSections = {
        "and name all remaining directories. The node whose directory you list first starts the new "
        "cluster. "
        "Without --into, the command only reports."},
+      {"migrate DIR... [--into DIR]", "Make a new cluster from one of Synod 0.1.",
+       "Stop all nodes, and name their directories, which stay unchanged. The node whose directory "
+       "you list first starts the new cluster. Without --into, the command only reports. It needs "
+       "a quorum of intact directories; --force accepts the loss of entries instead. If your "
+       "program has changed the members, --members 2,3,4 names the last acceptors, with weights as "
+       "in 2:1,3:1,4:2, and --quorum N the weight that an election needed."},
       {"replay RECORDING...", "Run the protocol again on recorded inputs.",
        "Name one recording for each node. --trace prints what happened, and --diagram FILE draws "
        "it as a web page. Both show the last 5 seconds, or --last SECONDS. The command fails if "
@@ -111,8 +117,8 @@ const std::vector<Section> kSections = {
 
 const std::string kExitStatus =
     "The exit status is 0 (done), 1 (failed), 2 (wrong usage) or 3 (the effect is unknown: check "
-    "before you repeat the command). For journal, restore and recover, 1 means damaged files, and "
-    "3 unusable ones.";
+    "before you repeat the command). For journal, restore, recover and migrate, 1 means damaged or "
+    "missing files, and 3 unusable ones.";
 
 std::string wrapped(const std::string& text, const std::string& indent) {
   std::string lines;

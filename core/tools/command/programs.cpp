@@ -1,4 +1,4 @@
-// The commands that also exist as synod-journal, synod-replay and synod-simulate.
+// The commands that also exist as synod-journal, synod-replay and synod-simulate, and `migrate`.
 #include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -14,6 +14,7 @@
 
 #include "tools/command/command.hpp"
 #include "tools/journal/synod_journal.hpp"
+#include "tools/migrate/migrate.hpp"
 #include "tools/replay/replay.hpp"
 #include "tools/simulate/simulate.hpp"
 
@@ -64,6 +65,7 @@ int run_verb(const Words& words, tools::Output& output) {
   Words rest(words.begin() + 1, words.end());
   if (words[0] == "simulate") return tools::run_simulate(rest, output);
   if (words[0] == "replay") return tools::run_replay(rest, output);
+  if (words[0] == "migrate") return tools::run_migrate(rest, output);
   if (words[0] != "journal") rest.insert(rest.begin(), "recover");
   return tools::run_journal(rest, output);
 }
@@ -102,7 +104,7 @@ int await_child(pid_t child, const Call& call) {
 
 bool has_own_program(const std::string& verb) {
   return verb == "journal" || verb == "recover" || verb == "restore" || verb == "simulate" ||
-         verb == "replay";
+         verb == "replay" || verb == "migrate";
 }
 
 int run_program(const Call& call) {

@@ -1,4 +1,4 @@
-add_library(synod_journal_tool STATIC backup_file.cpp recover.cpp synod_journal.cpp)
+add_library(synod_journal_tool STATIC backup_file.cpp new_journal.cpp recover.cpp synod_journal.cpp)
 target_link_libraries(synod_journal_tool
   PUBLIC synod_tools_shared
   PRIVATE synod::journal synod::posix synod::protocol_values synod::checksum)

@@ -9,9 +9,11 @@
 
 #include "host/shared/system_seed.hpp"
 #include "journal/image.hpp"
+#include "journal/migration_advice.hpp"
 #include "protocol/members/salvage.hpp"
 #include "tools/journal/backup_file.hpp"
 #include "tools/journal/disk.hpp"
+#include "tools/journal/new_journal.hpp"
 #include "tools/journal/violation.hpp"
 
 namespace {
@@ -59,8 +61,6 @@ RoundNum needed_snapshot(const Scan& scan, const Image::Places& places) {
   return {};
 }
 
-// Leaves out commit marks, which may refer to an acceptance in a damaged batch. Raises `marked` to
-// the highest of them.
 std::vector<Record> sound_records(const Image& image, const Image::Places& places,
                                   RoundNum& marked) {
   std::vector<Record> records;
@@ -68,11 +68,7 @@ std::vector<Record> sound_records(const Image& image, const Image::Places& place
     const std::optional<std::uint64_t> sequence = segment_sequence(name);
     if (sequence.has_value()) read_sound_batches(*sequence, image.content.at(stored), records);
   }
-  std::erase_if(records, [&](const Record& record) {
-    const auto* const mark = std::get_if<CommitMarkRecord>(&record);
-    if (mark != nullptr) marked = std::max(marked, mark->round);
-    return mark != nullptr;
-  });
+  protocol::drop_commit_marks(records, marked);
   return records;
 }
 
@@ -124,6 +120,8 @@ absl::Status Survivors::add(const std::string& directory) {
   if (!image.ok()) return image.status();
   const Owner owner = image->owner();
   if (owner == Owner()) {
+    absl::Status status = image->scan(image->in_place).status();
+    if (status == needs_migration()) return with_directory(std::move(status), directory);
     return absl::NotFoundError(
         "contains no journal that this release can read: leave it out. If it contains backups, "
         "name one of its files");
@@ -194,8 +192,6 @@ void print_risks(const protocol::Salvage::Result& result, RoundNum marked, Outpu
     print({{result.last.next(), marked}}, "were committed, and are missing", ".", output);
 }
 
-// The records come first: without their snapshot no node votes with them, but a snapshot without
-// the records would look like a whole journal.
 absl::Status write_journal(const std::string& directory, const Owner& owner,
                            protocol::Salvage::Memory memory) {
   Disk disk(directory);
@@ -205,22 +201,8 @@ absl::Status write_journal(const std::string& directory, const Owner& owner,
   if (names.ok() && !names->empty()) {
     return absl::FailedPreconditionError("is not empty: name a new directory");
   }
-  Journal journal(disk.files(), {.cluster = owner.cluster, .node = owner.node});
   absl::Status status =
-      disk.wait<absl::StatusOr<Loaded>>([&](auto done) { journal.load(done); }).status();
-  const bool has_snapshot = memory.snapshot != nullptr;
-  const WriteBatch batch{std::move(memory.records), has_snapshot,
-                         has_snapshot ? memory.snapshot->round : RoundNum()};
-  // The empty batch proves that the first one was durable: damage in it is then no torn write.
-  const WriteBatch empty;
-  for (const WriteBatch* each : {&batch, &empty}) {
-    if (!status.ok()) break;
-    status = disk.wait<absl::Status>([&](auto done) { (void)journal.write(*each, done); });
-  }
-  if (status.ok() && has_snapshot) {
-    status =
-        disk.wait<absl::Status>([&](auto done) { journal.save(as_part(memory.snapshot), done); });
-  }
+      write_new_journal(disk, {.cluster = owner.cluster, .node = owner.node}, std::move(memory));
   if (status.ok()) return status;
   return {status.code(),
           std::string(status.message()) +

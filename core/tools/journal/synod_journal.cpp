@@ -16,6 +16,7 @@
 
 #include "journal/adoption.hpp"
 #include "journal/image.hpp"
+#include "journal/migration_advice.hpp"
 #include "journal/set_aside.hpp"
 #include "tools/journal/backup_file.hpp"
 #include "tools/journal/disk.hpp"
@@ -129,7 +130,7 @@ int examine(const std::string& directory, const Image& image, bool inspect, Outp
     return kCannotOpen;
   }
   if (!scan.status().ok()) {
-    output.remark("%s\n", std::string(scan.status().message()).c_str());
+    output.remark("%s\n", std::string(with_directory(scan.status(), directory).message()).c_str());
     return kCannotOpen;
   }
   output.print("journal of %s, incarnation %s\n",
@@ -228,7 +229,8 @@ int adopt(const std::string& directory, AdoptionMode mode, Output& output) {
   const auto adoption = disk.wait<absl::StatusOr<Adoption>>(
       [&](auto done) { synod::journal_format::adopt(disk.files(), mode, done); });
   if (!adoption.ok()) {
-    output.remark("%s\n", std::string(adoption.status().message()).c_str());
+    output.remark("%s\n",
+                  std::string(with_directory(adoption.status(), directory).message()).c_str());
     return absl::IsDataLoss(adoption.status()) ? kNotWhole : kCannotOpen;
   }
   output.print("journal of %s, incarnation %s, rounds up to %s: checked, whole\n",

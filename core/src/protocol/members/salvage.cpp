@@ -228,4 +228,12 @@ Salvage::Result Salvage::finish(NodeId survivor, Incarnation incarnation) const 
   return result;
 }
 
+void drop_commit_marks(std::vector<Record>& records, RoundNum& marked) {
+  std::erase_if(records, [&](const Record& record) {
+    const auto* const mark = std::get_if<CommitMarkRecord>(&record);
+    if (mark != nullptr) marked = std::max(marked, mark->round);
+    return mark != nullptr;
+  });
+}
+
 }  // namespace synod::protocol

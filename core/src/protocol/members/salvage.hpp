@@ -69,4 +69,8 @@ class Salvage {
   RoundNum needed_;  // The highest snapshot round that any memory's records depend on.
 };
 
+// For records with gaps between them: a commit mark may refer to an acceptance in a gap. Raises
+// `marked` to the highest mark.
+void drop_commit_marks(std::vector<Record>& records, RoundNum& marked);
+
 }  // namespace synod::protocol
