@@ -48,3 +48,10 @@ set_property(GLOBAL APPEND PROPERTY SYNOD_DECORATIONS recommended)
 
 # Not a decoration either: it builds a server from a node and the recommended set.
 add_subdirectory(serve)
+
+# Programs for release 0.1 get track_leadership through these two.
+foreach(decoration delegation heartbeats)
+  if(TARGET synod_${decoration} AND TARGET synod_track_leadership)
+    target_link_libraries(synod_${decoration} INTERFACE synod::track_leadership)
+  endif()
+endforeach()

@@ -56,7 +56,8 @@ install(TARGETS ${libraries} EXPORT synodTargets LIBRARY COMPONENT runtime NAMEL
 if(SYNOD_SHARED)
   install(FILES ${PROJECT_BINARY_DIR}/synod.pc DESTINATION ${CMAKE_INSTALL_LIBDIR}/pkgconfig)
 endif()
-install(DIRECTORY core/include/ DESTINATION ${CMAKE_INSTALL_INCLUDEDIR} FILES_MATCHING PATTERN "*.hpp")
+install(DIRECTORY core/include/ core/src/compat/api/include/ DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}
+        FILES_MATCHING PATTERN "*.hpp")
 foreach(decoration IN LISTS decorations ITEMS serve)
   install(DIRECTORY decorations/${decoration}/include/ DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}
           FILES_MATCHING PATTERN "*.hpp")
@@ -76,9 +77,9 @@ string(REPLACE ";" " " SYNOD_DEPENDENCIES "${SYNOD_DEPENDENCIES}")
 string(REPLACE ";" " " SYNOD_COMPONENTS "${SYNOD_COMPONENTS}")
 configure_package_config_file(core/cmake/synodConfig.cmake.in ${CMAKE_CURRENT_BINARY_DIR}/synodConfig.cmake
                               INSTALL_DESTINATION ${destination})
-# Before 1.0 a minor version may change the interface.
+# Programs for every earlier release compile with this one.
 write_basic_package_version_file(${CMAKE_CURRENT_BINARY_DIR}/synodConfigVersion.cmake
-                                 COMPATIBILITY SameMinorVersion)
+                                 COMPATIBILITY AnyNewerVersion)
 install(FILES ${CMAKE_CURRENT_BINARY_DIR}/synodConfig.cmake
               ${CMAKE_CURRENT_BINARY_DIR}/synodConfigVersion.cmake
               core/cmake/FindISAL.cmake core/cmake/FindAsio.cmake core/cmake/FindMicroHttpd.cmake

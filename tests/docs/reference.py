@@ -3,6 +3,9 @@ import re
 
 OPTIONS = re.compile(r"(?ms)^( *)struct (\w*(?:Options|Limits|Hooks)|Tuning|QuorumPolicy)\b[^;{]*\{$(.*?)^\1\};")
 FIELD = r"(?m)^{}  (?!static |using |friend |return )\w(?:[^=;{{}}(]|\([^=;{{}})]*\))*? (\w+)(?: =\s([^;]*))?;"
+# The enumerators and members that only programs for release 0.1 use. Their page is the one about upgrading.
+DEPRECATED = (r'(?m)^ *(?:k\w+ (?:\[\[\w+\]\] )?SYNOD_OLD\("[^"]*"\)[^,]*,'
+              r'|SYNOD_OLD\(\s*"[^"]*"\)[^;{}]*(?:\{\})?;|compat::Ignored.*)')
 # The largest unit in which a value is whole is the one that the page uses.
 TIMES = {"min": 60_000, "s": 1000, "ms": 1}
 SIZES = {"MiB": 1 << 20, "KiB": 1 << 10}
@@ -13,8 +16,8 @@ def public_headers(root):
     """(name to include, code without comments) of each."""
     for path in sorted([*root.glob("core/include/**/*.hpp"), *root.glob("decorations/*/include/**/*.hpp")]):
         name = path.as_posix().rpartition("/include/synod/")[2]
-        if "detail/" not in name:
-            yield name, re.sub(r" *//.*", "", path.read_text(encoding="utf-8"))
+        if "detail/" not in name and "compat/" not in name:
+            yield name, re.sub(DEPRECATED, "", re.sub(r" *//.*", "", path.read_text(encoding="utf-8")))
 
 
 def in_units(value, units):

@@ -2,6 +2,7 @@
 import re
 
 SHIPPED = ("core/", "decorations/", "examples/")
+FROZEN = "tests/released/0.1/programs/"  # As users wrote them.
 SKIPPED_FOLDERS = {".git", ".cache", "build", "__pycache__", "third_party"}
 TEXT_ENDINGS = (".hpp", ".cpp", ".py", ".md", ".txt", ".cmake", ".in", ".sh", ".json", ".pml",
                 "run")
@@ -35,16 +36,17 @@ FOLDER_ORDER = {
 SOURCES_PER_FOLDER_MAX = 32  # The public headers are one folder, whatever their number.
 # The floor of each public header, or of each folder of them, under synod/.
 PUBLIC = {
-    "base": "bytes check hash limits one_of prng probe probe_names recorded text tuning types",
+    "base": "bytes check deprecated hash ignored_options limits one_of prng probe probe_names recorded stored text tuning types",
     "protocol": "append cluster component entry event fields leader message origin record replica"
                 " replica_view snapshot snapshot_loader state_machine transit version voter doubt",
     "node": "cancellation communicator communicator_wrapper component_access decoration file_system memory_storage"
-            " duration network_status node_link node_status request_options retry runtime status storage",
-    "wire": "checksum wire", "requests": "client_options client_service", "journal": "backup journal",
-    "state": "component_set guarded_archive state state_adapter stored typed_voter",
+            " duration network_status node_link node_status request_options retry runtime status storage storage_adapter",
+    "wire": "checksum communicator_adapter wire", "requests": "client_options client_service", "journal": "backup journal",
+    "state": "component_set guarded_archive state state_adapter typed_voter"
+             " id_memory old_component own_ids",
     "host": "asio_runtime awaited_temporary bound_handler cancellable fault_injector in_process_communicator"
             " destinations listener log multicast_communicator node node_core node_options posix_file_system"
-            " tcp_communicator text_file tls tls_session tracer typed_append users",
+            " tcp_communicator text_file tls tls_session tracer typed_append users old_append old_calls",
     "tls": "authority", "monitor": "monitor",
     "client": "admin_port client client_port status_line",
     "simulation": "simulation/", "testing": "testing/", "decorations": "decorations/",

@@ -9,8 +9,8 @@ import pathlib
 import re
 import sys
 
-from rules import (BANNED, BELOW, EVERYWHERE, FLOOR_OF, FOLDER_ORDER, HASHED, SEEDED, SHIPPED, SKIPPED_FOLDERS,
-                   SOURCES_PER_FOLDER_MAX, TEXT_ENDINGS, THIRD_PARTY)
+from rules import (BANNED, BELOW, EVERYWHERE, FLOOR_OF, FOLDER_ORDER, FROZEN, HASHED, SEEDED, SHIPPED,
+                   SKIPPED_FOLDERS, SOURCES_PER_FOLDER_MAX, TEXT_ENDINGS, THIRD_PARTY)
 
 
 def floor_of(path):
@@ -19,6 +19,8 @@ def floor_of(path):
         return None
     if path.startswith("core/include/synod/"):
         return floor_of_header(path[len("core/include/synod/"):])
+    if path.startswith("core/src/compat/api/include/"):  # These only include their replacements.
+        return None
     if path.startswith("core/src/compat/api/"):  # Each folder is a part of the floor of its name.
         return path.split("/")[4]
     if path.startswith("core/src/"):
@@ -153,7 +155,7 @@ def read(*parts):
 
 def is_listed(root, path):
     """Whether a CMakeLists.txt of the file's folder, or of one above, names it or takes the whole folder."""
-    folder = os.path.dirname(path)
+    folder = os.path.dirname(path).replace("compat/api/", "")  # These sources belong to their floors.
     takes_all = re.search(r"synod_add_library\((?![^)]*SOURCES)", read(root, folder, "CMakeLists.txt"))
     if takes_all or re.fullmatch(r"decorations/\w+/src", folder):
         return True
@@ -215,7 +217,7 @@ def check(root):
         if place.startswith(SHIPPED) and place != "core/include/synod" and count > SOURCES_PER_FOLDER_MAX:
             yield f"{place}:1: {count} sources in one folder; at most {SOURCES_PER_FOLDER_MAX}"
         for path in (os.path.relpath(os.path.join(folder, name), root) for name in sorted(files)):
-            if not path.endswith(TEXT_ENDINGS):
+            if not path.endswith(TEXT_ENDINGS) or path.startswith(FROZEN):
                 continue
             source = read(root, path)
             found = [(number, what) for number, line in enumerate(source.split("\n"), 1)

@@ -67,6 +67,9 @@ struct Cluster {
 // Why `cluster` is invalid, as a sentence; empty if it is valid.
 [[nodiscard]] std::string refusal(const Cluster& cluster, std::size_t members_max);
 
+// For NodeOptions::founding.
+enum class FoundingRule : std::uint8_t { kAll, kQuorum };
+
 // What the founders decide durably before any node votes on entries: docs/protocol.md, "Founding".
 struct GenesisMember {
   Member member;
@@ -99,6 +102,8 @@ struct GenesisMap {
   static auto fields(auto& m) {
     return std::tie(m.members, m.policy, m.origins_max, m.survivor, m.version);
   }
+  SYNOD_GONE("use origins_max") static const int remembered_rounds;
+  SYNOD_GONE("use NodeOptions::found_by_quorum") static const int founding;
 };
 
 // The identity of the cluster that was founded with `map` under the name whose id is `name`. It

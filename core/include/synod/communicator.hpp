@@ -31,7 +31,7 @@ struct Received {
   NodeId from;
   Incarnation incarnation;
   Message message;
-  ClusterId cluster;  // As the sender says.
+  ClusterId cluster = {};  // As the sender says.
   // Whether this node itself connected to `from` at the address that reach() gave. An incoming
   // connection does not prove which cluster the caller belongs to.
   bool reached = false;
@@ -66,8 +66,9 @@ class Communicator {
   // Called once, before anything else. `receiver` outlives stop().
   virtual void start(const LocalIdentity& self, Receiver& receiver) = 0;
   // The node knows the identity of its cluster: every later message carries `cluster`. Called once,
-  // after start().
-  virtual void belong(ClusterId cluster) = 0;
+  // after start(). Override it: the default is for communicators of release 0.1, for which the
+  // node wraps each message in a note.
+  virtual void belong(ClusterId /*cluster*/) { has_ignored_belong_ = true; }
   // Sends each message to its receivers, and skips unknown ones. The node passes all messages of a
   // turn together, so one system call per peer can be enough. Encode each message only once. Must
   // not call the Receiver.
@@ -91,6 +92,12 @@ class Communicator {
   // calls can_become() before start().
   [[nodiscard]] virtual bool can_become() const { return false; }
   virtual void become(Incarnation /*incarnation*/) {}
+
+  // Not for applications.
+  [[nodiscard]] virtual bool has_ignored_belong() const { return has_ignored_belong_; }
+
+ private:
+  bool has_ignored_belong_ = false;
 };
 
 }  // namespace synod

@@ -5,6 +5,7 @@
 // writes one.
 #pragma once
 
+#include <concepts>
 #include <cstdint>
 #include <memory>
 #include <optional>
@@ -33,6 +34,7 @@ namespace synod {
 
 using AppendDone = absl::AnyInvocable<void(absl::StatusOr<AppendReceipt>)>;
 
+SYNOD_OLD_NAMES_BEGIN
 struct AppendRequest {
   Entry entry;  // With a nil id it becomes the next entry of this node's own row.
   Importance importance = Importance::kGainLeadership;
@@ -48,7 +50,12 @@ struct AppendRequest {
   Duration certain_within = Duration::zero();
   std::shared_ptr<RetryPolicy> retry;  // Null: until the deadline, with back-off.
   AppendDone done;                     // May be empty.
+
+  SYNOD_OLD("leave the id nil, or use `is_first`") bool id_minted_here = true;
+  SYNOD_BINDS(entry, importance, rounds, deadline, on_behalf_of, is_first, until_certain,
+              certain_within, retry, done);
 };
+SYNOD_OLD_NAMES_END
 
 struct ReadRequest {
   Timestamp deadline = Timestamp::max();
@@ -109,6 +116,11 @@ class DecorationContext {
   // A datagram to this decoration on other nodes.
   virtual void send(std::span<const NodeId> to, std::span<const std::byte> bytes) = 0;
   virtual void eject(Eject eject) = 0;
+  template <std::convertible_to<std::string> Text>
+  SYNOD_OLD("use eject(synod::Eject{reason})")
+  void eject(Text&& reason) {
+    eject(Eject{std::forward<Text>(reason)});
+  }
   // Asks the leader to hand over to `successor`. The event TransferEnded follows.
   virtual void transfer_leadership(NodeId successor) = 0;
   // Takes a snapshot, and saves it in the storage. The event SnapshotTaken follows.
@@ -122,10 +134,35 @@ class DecorationContext {
   return context.prng().next() ^ mix(static_cast<std::uint64_t>(context.now().microseconds()));
 }
 
-// All hooks run on the node's thread, one at a time.
-class Decoration {
+SYNOD_OLD_NAMES_BEGIN
+namespace compat {
+
+// The on_append() of release 0.1, which may change the request or take its `done`. Not for
+// applications. Decoration hides the name, so the default runs only if nothing overrides it.
+class OldAppendHook {
  public:
-  virtual ~Decoration() = default;
+  virtual ~OldAppendHook() = default;
+
+  [[nodiscard]] bool may_have_old_hook() const { return may_have_old_hook_; }
+  AppendVerdict offer_as_in_0_1(DecorationContext& context, AppendRequest& request) {
+    return on_append(context, request);
+  }
+
+ private:
+  virtual AppendVerdict on_append(DecorationContext& /*context*/, AppendRequest& /*request*/) {
+    may_have_old_hook_ = false;
+    return AppendVerdict::kProceed;
+  }
+
+  bool may_have_old_hook_ = true;
+};
+
+}  // namespace compat
+
+// All hooks run on the node's thread, one at a time.
+class Decoration : public compat::OldAppendHook {
+ public:
+  ~Decoration() override = default;
   // The name of its messages; the same on all nodes, different from every other decoration's.
   [[nodiscard]] virtual std::string_view name() const = 0;
   virtual void on_start(DecorationContext& /*context*/) {}
@@ -155,5 +192,8 @@ class Decoration {
   // The node stops, and ends its appends itself.
   virtual void on_shut_down(DecorationContext& /*context*/) {}
 };
+SYNOD_OLD_NAMES_END
 
 }  // namespace synod
+
+SYNOD_BINDABLE(synod::AppendRequest);

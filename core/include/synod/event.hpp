@@ -27,6 +27,7 @@ enum class Standing : std::uint8_t {
   kLagging,  // Knows of settled rounds that it has not applied, or of none yet.
   kFollowing,
   kLeading,  // Holds a mandate, and knows of no higher one.
+  kDisoriented SYNOD_OLD("use kNoState") = kNoState,
 };
 
 // Whether the node votes.
@@ -42,6 +43,7 @@ enum class PassiveReason : std::uint8_t {
   kNotMember,   // The node was never admitted, or has left.
   kStorage,     // The disk is full: it votes again when there is space.
   kRepairing,   // Its journal has lost entries: it votes again when it has fetched them.
+  kOtherGenesis [[maybe_unused]] SYNOD_OLD("no node has this reason: use kGenesis"),
 };
 
 struct Started {
@@ -77,6 +79,8 @@ struct MemoryChanged {
 // The node has learned these entries. It may still lack earlier rounds.
 struct Committed {
   PlacedRun run;
+  SYNOD_GONE("use `run`, which may have several rounds, or entries_of(run)")
+  static const int placed;
 };
 // A round was applied, or skipped: then `skipped` says why and the state did not see the entry.
 struct Applied {
@@ -87,6 +91,7 @@ struct Applied {
   std::optional<Payload> outcome = {};
   // The state's digest after this round, if the entry is a marker and the state gives one.
   std::optional<std::uint64_t> digest = {};
+  SYNOD_OLD("always 0: use `skipped`") static constexpr RoundNum repeat_of = RoundNum(0);
 };
 // Rounds first..last are missing below a committed one, since `since`.
 struct GapRange {
@@ -108,6 +113,8 @@ struct Directive {
   RoundNum round;  // The highest one that it names.
   CoordNum coord;
   Timestamp at;
+  SYNOD_OLD("always unknown: use the event LeaderChanged")
+  static constexpr Duration quorum_age = Duration::max();
 };
 // A promise or an acceptance arrived, with its voter's sections. `asked_at` is a time before the
 // node sent the request, so a lease can count from it.

@@ -4,6 +4,7 @@
 // simulated one injects torn writes, corruption, full disks and stalls.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <memory>
 #include <optional>
@@ -48,11 +49,23 @@ class FileSystem {
   // FailedPrecondition if another process holds the lock.
   virtual void lock(Done done) = 0;
   virtual void list(ListDone done) = 0;
-  // Fewer than `size` bytes only at the end of the file.
+  // Fewer than `size` bytes only at the end of the file. Override it: the default is for file
+  // systems of release 0.1, and reads the whole file each time.
   virtual void read_part(const std::string& name, std::uint64_t offset, std::uint64_t size,
-                         ReadDone done) = 0;
+                         ReadDone done) {
+    if (std::exchange(reads_whole_, true)) {
+      return done(absl::UnimplementedError("a file system needs read_part()"));
+    }
+    read(name, [offset, size, done = std::move(done)](absl::StatusOr<Bytes> whole) mutable {
+      if (!whole.ok()) return done(std::move(whole));
+      const auto rest = std::span(*whole).subspan(std::min<std::uint64_t>(offset, whole->size()));
+      const auto part = rest.first(std::min<std::uint64_t>(size, rest.size()));
+      done(Bytes(part.begin(), part.end()));
+    });
+    reads_whole_ = false;
+  }
   // The whole file.
-  void read(const std::string& name, ReadDone done) {
+  virtual void read(const std::string& name, ReadDone done) {
     read_part(name, 0, ~std::uint64_t{0}, std::move(done));
   }
   // Creates `name` with `size` zero bytes of reserved space, and makes its name durable.
@@ -63,8 +76,12 @@ class FileSystem {
   // alive until `done`.
   virtual void write(const std::string& name, std::uint64_t offset,
                      std::span<const std::byte> bytes, bool sync, Done done) = 0;
-  // Truncates a file to `size` bytes. A crash may undo this.
-  virtual void shrink(const std::string& name, std::uint64_t size, Done done) = 0;
+  // Truncates a file to `size` bytes. A crash may undo this. The default leaves the file as it is.
+  virtual void shrink(const std::string& name, std::uint64_t /*size*/, Done done) {
+    identify(name, [done = std::move(done)](const absl::StatusOr<FileIdentity>& file) mutable {
+      done(file.status());
+    });
+  }
   // Renames `from` to `to` durably, and atomically replaces any existing `to`.
   virtual void rename(const std::string& from, const std::string& to, Done done) = 0;
   virtual void remove(const std::string& name, Done done) = 0;
@@ -78,6 +95,9 @@ class FileSystem {
                              ReadDone done) {
     read_part(name, offset, size, std::move(done));
   }
+
+ private:
+  bool reads_whole_ = false;  // read_part() is calling read().
 };
 
 }  // namespace synod

@@ -6,8 +6,11 @@
 
 #include <cstdint>
 
+#include <synod/compat/deprecated.hpp>
+
 namespace synod {
 
+SYNOD_OLD_NAMES_BEGIN
 struct Limits {
   // One entry's payload. Larger: the append fails with kTooLarge. Use the same value at all nodes:
   // otherwise a leader refuses what others accept.
@@ -71,6 +74,19 @@ struct Limits {
   // One vote's sections, all together.
   std::uint32_t vote_bytes_max = 4096;
   std::uint32_t members_max = 64;
+
+  SYNOD_OLD("ignored, as snapshots have no limit: remove it")
+  std::uint64_t snapshot_bytes_max = 1ull << 30;
+  SYNOD_BINDS(entry_bytes_max, frame_bytes_max, window_max, window_bytes_max, accepted_ahead_max,
+              ahead_bytes_max, batch_entries_max, batch_bytes_max, appends_max, appends_bytes_max,
+              queue_entries_max, queue_bytes_max, reads_max, counter_jump_max, retained_entries_max,
+              retained_bytes_max, fetch_entries_max, fetch_bytes_max, promise_page_entries_max,
+              promise_page_bytes_max, snapshot_chunk_bytes, snapshot_part_bytes, snapshot_rate_max,
+              backlog_bytes_max, slowed_bytes_min, lazy_bytes_max, unwritten_bytes_max,
+              vote_bytes_max, members_max);
 };
+SYNOD_OLD_NAMES_END
 
 }  // namespace synod
+
+SYNOD_BINDABLE(synod::Limits);

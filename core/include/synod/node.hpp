@@ -29,6 +29,8 @@
 #include <asio/execution_context.hpp>
 #include <asio/io_context.hpp>
 
+#include <synod/compat/old_append.hpp>
+#include <synod/compat/old_calls.hpp>
 #include <synod/detail/awaited_temporary.hpp>
 #include <synod/detail/bound_handler.hpp>
 #include <synod/detail/cancellable.hpp>
@@ -41,7 +43,7 @@ namespace synod {
 
 // A decoration with a type T::Options.
 template <class T>
-concept HasOptions = requires {
+concept HasOptions = !compat::IgnoresOptions<T> && requires {
   typename T::Options;
 };
 
@@ -89,6 +91,22 @@ class Node {
        StorageFactory storage)
       : Node(context.get_executor(), std::move(options), std::move(communicator),
              std::move(storage)) {}
+  template <compat::ExecutorOrContext Where>
+  SYNOD_OLD("the first state is S(): append an entry to set another one")
+  Node(Where&& where, NodeOptions options, CommunicatorFactory communicator, StorageFactory storage,
+       std::unique_ptr<S> state)
+      : Node(Made{}, std::make_unique<StateAdapter<S>>(std::move(state)),
+             compat::executor_from(where), std::move(options), std::move(communicator),
+             std::move(storage)) {}
+  template <AwaitedExecutor Executor>
+  requires compat::MayBeOld<S> SYNOD_OLD(
+      "g++ 12 may destroy the options twice if the expression contains a co_await: get the "
+      "executor in a statement of its own")
+  Node(Executor&& executor, NodeOptions&& options, CommunicatorFactory communicator,
+       StorageFactory storage)
+      : Node(std::as_const(executor), std::move(options), std::move(communicator),
+             std::move(storage)) {}
+
   Node(Node&&) noexcept = default;
   Node& operator=(Node&&) noexcept = default;
 
@@ -104,6 +122,11 @@ class Node {
   template <class T, class... Args>
   requires(!HasOptions<T>) T& decorate(Args&&... args) {
     return decorate(std::make_unique<T>(std::forward<Args>(args)...));
+  }
+  template <compat::IgnoresOptions T>
+  SYNOD_OLD("these options are ignored: use NodeOptions::tuning.quorum_timeout")
+  T& decorate(typename T::Options /*options*/) {
+    return decorate<T>();
   }
   // The same for a decoration that is already made.
   template <std::derived_from<Decoration> T>
@@ -153,11 +176,12 @@ class Node {
   // Binds the port, locks the storage and loads it: void(absl::Status), with an error if one fails.
   template <class Token>
   auto async_start(Token&& token) {
-    return begin<absl::Status>(std::forward<Token>(token), Fate::kUnknown,
-                               [](const NodeCorePtr& core, auto done, const CancellationPtr&) {
-                                 core->start(std::move(done));
-                               });
+    return begin_start(std::forward<Token>(token));
   }
+  template <class Token>
+  requires MentionsClusterAt<S> SYNOD_OLD(
+      "instead of cluster_at(round), return the members that the state wants from cluster()")
+  auto async_start(Token&& token) { return begin_start(std::forward<Token>(token)); }
   // Hands the lead over, ends pending calls, finishes the current write and closes the port:
   // void(absl::Status), Ok when the node has stopped.
   template <class Token>
@@ -184,16 +208,9 @@ class Node {
   template <class Request, class Token>
   requires Appendable<std::remove_cvref_t<Request>, S>
   auto async_append(Request&& request, AppendOptions options, Token&& token) {
-    using What = std::remove_cvref_t<Request>;
-    using Result = absl::StatusOr<AppendResult<What, S>>;
+    using Result = absl::StatusOr<AppendResult<std::remove_cvref_t<Request>, S>>;
     refuse_freed_twice<Request, Token, Result>();
-    return initiate<Result, Token>(
-        token,
-        at_core([](auto handler, const NodeCorePtr& core, StateAdapter<S>* adapter, What what,
-                   AppendOptions how) {
-          begin_append(core, *adapter, std::move(what), std::move(how), std::move(handler));
-        }),
-        adapter_, What(std::forward<Request>(request)), std::move(options));
+    return append<Token>(std::forward<Request>(request), std::move(options), token);
   }
   template <class Request, class Token>
   requires ConvertsToEntry<Request, S>
@@ -238,21 +255,36 @@ class Node {
   template <class Function, class Token>
   requires ReaderFor<Function, S>
   auto async_read(ReadOptions options, Function&& function, Token&& token) {
-    using What = std::decay_t<Function>;
-    using Result = absl::StatusOr<std::decay_t<std::invoke_result_t<What&, const S&>>>;
-    refuse_freed_twice<Function, Token, Result>();
-    return initiate<Result, Token>(
-        token,
-        at_core([](auto handler, const NodeCorePtr& core, StateAdapter<S>* adapter, ReadOptions how,
-                   What what) {
-          begin_read(core, *adapter, how, std::move(what), std::move(handler));
-        }),
-        adapter_, options, What(std::forward<Function>(function)));
+    refuse_freed_twice<Function, Token, absl::StatusOr<ReadValue<std::decay_t<Function>, S>>>();
+    return read<Token>(options, std::forward<Function>(function), token);
   }
   template <class Function, class Token>
   requires ReaderFor<Function, S>
   auto async_read(Function&& function, Token&& token) {
     return async_read(ReadOptions(), std::forward<Function>(function), std::forward<Token>(token));
+  }
+
+  // Programs for release 0.1 pass `std::move(variable)`, which is safe but looks like a temporary.
+  // So they get a warning where others get an error.
+  template <class Request, class Token>
+  requires Appendable<std::remove_cvref_t<Request>, S> &&
+      compat::AppendsTemporary<S, Request, Token>
+      SYNOD_OLD(SYNOD_OLD_TEMPORARY)
+  auto async_append(Request&& request, AppendOptions options, Token&& token) {
+    return append<Token>(std::forward<Request>(request), std::move(options), token);
+  }
+  template <class Request, class Token>
+  requires Appendable<std::remove_cvref_t<Request>, S> &&
+      compat::AppendsTemporary<S, Request, Token>
+      SYNOD_OLD(SYNOD_OLD_TEMPORARY)
+  auto async_append(Request&& request, Token&& token) {
+    return append<Token>(std::forward<Request>(request), AppendOptions(), token);
+  }
+  template <class Function, class Token>
+  requires ReaderFor<Function, S> && compat::ReadsByTemporary<S, Function, Token> SYNOD_OLD(
+      SYNOD_OLD_TEMPORARY)
+  auto async_read(ReadOptions options, Function&& function, Token&& token) {
+    return read<Token>(options, std::forward<Function>(function), token);
   }
 
   // --- Leadership --------------------------------------------------------------------------------
@@ -324,8 +356,16 @@ class Node {
   // void(absl::StatusOr<SavedSnapshot>).
   template <class Token>
   auto async_take_snapshot(Token&& token) {
-    return post<absl::StatusOr<SavedSnapshot>>(std::forward<Token>(token),
-                                               &NodeCore::take_snapshot);
+    if constexpr (compat::MayBeOld<S> && !HasPieces<S>) {
+      return begin<absl::StatusOr<SavedSnapshot>>(
+          std::forward<Token>(token), Fate::kUnknown,
+          [](const NodeCorePtr& core, auto done, const CancellationPtr&) {
+            compat::take_whole_snapshot(*core, std::move(done));
+          });
+    } else {
+      return post<absl::StatusOr<SavedSnapshot>>(std::forward<Token>(token),
+                                                 &NodeCore::take_snapshot);
+    }
   }
   // The same, and then reads the whole snapshot into memory, for install_snapshot():
   // void(absl::StatusOr<SnapshotPtr>).
@@ -372,6 +412,9 @@ class Node {
   // Call this only on get_executor().
   [[nodiscard]] ReplicaView view() const { return core()->view(); }
 
+  SYNOD_OLD("use async_status()") [[nodiscard]] std::string describe() const {
+    return compat::describe_view(view());
+  }
   // The strand on which the node runs.
   [[nodiscard]] asio::any_io_executor get_executor() const { return core()->executor(); }
   // For the ports of the library; applications do not need it.
@@ -385,8 +428,43 @@ class Node {
   Node(Made, std::unique_ptr<StateAdapter<S>> adapter, const asio::any_io_executor& executor,
        NodeOptions options, CommunicatorFactory communicator, StorageFactory storage)
       : adapter_(adapter.get()),
-        owner_(executor, std::move(options), std::move(communicator), std::move(storage),
-               std::move(adapter)) {}
+        owner_(executor, compat::for_state(std::move(options), *adapter_), std::move(communicator),
+               std::move(storage), std::move(adapter)) {}
+
+  template <class Token>
+  auto begin_start(Token&& token) {
+    return begin<absl::Status>(std::forward<Token>(token), Fate::kUnknown,
+                               [](const NodeCorePtr& core, auto done, const CancellationPtr&) {
+                                 core->start(std::move(done));
+                               });
+  }
+  template <class Token, class Request>
+  auto append(Request&& request, AppendOptions options, Token& token) {
+    using What = std::remove_cvref_t<Request>;
+    return initiate<absl::StatusOr<AppendResult<What, S>>, Token>(
+        token,
+        at_core([](auto handler, const NodeCorePtr& core, StateAdapter<S>* adapter, What what,
+                   AppendOptions how) {
+          if constexpr (compat::MayBeOld<S>) {
+            compat::begin_old_append(core, *adapter, std::move(what), std::move(how),
+                                     std::move(handler));
+          } else {
+            begin_append(core, *adapter, std::move(what), std::move(how), std::move(handler));
+          }
+        }),
+        adapter_, What(std::forward<Request>(request)), std::move(options));
+  }
+  template <class Token, class Function>
+  auto read(ReadOptions options, Function&& function, Token& token) {
+    using What = std::decay_t<Function>;
+    return initiate<absl::StatusOr<ReadValue<What, S>>, Token>(
+        token,
+        at_core([](auto handler, const NodeCorePtr& core, StateAdapter<S>* adapter, ReadOptions how,
+                   What what) {
+          begin_read(core, *adapter, how, std::move(what), std::move(handler));
+        }),
+        adapter_, options, What(std::forward<Function>(function)));
+  }
 
   // An exception from `function` leaves the io_context's run(), but only after the node's turn.
   template <class Function>

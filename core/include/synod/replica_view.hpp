@@ -102,6 +102,7 @@ struct ReplicaView : ReplicaStatus {
   RoundNum mandate_from;
   const GenesisMap* genesis = nullptr;  // Null before the founding.
   const Cluster* wanted = nullptr;      // The members that the state wants, until they apply.
+  SYNOD_GONE("use PeerStatus::retained_from at another node") static const int retained_from;
 };
 
 }  // namespace synod

@@ -52,6 +52,7 @@ struct SessionOptions {
   Duration within = Duration::zero();
 };
 
+SYNOD_OLD_NAMES_BEGIN
 // Has a constructor, so g++ 12 compiles it correctly inside a co_await expression.
 struct AppendOptions {
   AppendOptions() {}
@@ -78,7 +79,15 @@ struct AppendOptions {
   [[nodiscard]] Fate fate_if_refused() const {
     return session.has_value() ? session->fate_if_refused() : Fate::kDidNotHappen;
   }
+
+  // For an entry with its own id(): docs/how-to/upgrade-from-0.1.md.
+  SYNOD_OLD("use `rounds`, or `session` for a client that retries")
+  RoundNum last_round = RoundNum::max();
+  SYNOD_OLD("use `session` for a client that retries") bool id_minted_here = true;
+  SYNOD_BINDS(rounds, importance, timeout, retry, session, until_certain, certain_within,
+              needs_version);
 };
+SYNOD_OLD_NAMES_END
 
 enum class Consistency : std::uint8_t {
   kStale,         // What this node has applied, at once.
@@ -100,3 +109,5 @@ struct ReadOptions {
 };
 
 }  // namespace synod
+
+SYNOD_BINDABLE(synod::AppendOptions);

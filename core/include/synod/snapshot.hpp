@@ -13,15 +13,45 @@
 #include <set>
 
 #include <synod/bytes.hpp>
+#include <synod/detail/check.hpp>
 #include <synod/types.hpp>
 
 namespace synod {
+
+// A whole snapshot in memory.
+struct Snapshot {
+  RoundNum round;
+  Bytes bytes;
+};
+
+using SnapshotPtr = std::shared_ptr<const Snapshot>;
 
 // A snapshot that a storage holds: the round after which it was taken, and its size in bytes.
 struct SavedSnapshot {
   RoundNum round;
   std::uint64_t size = 0;
-  friend bool operator==(const SavedSnapshot&, const SavedSnapshot&) = default;
+  // Only for programs of release 0.1: from their storages, and from Node::async_take_snapshot() if
+  // the entries have an id().
+  SnapshotPtr whole = nullptr;
+
+  friend bool operator==(const SavedSnapshot& a, const SavedSnapshot& b) {
+    return a.round == b.round && a.size == b.size;
+  }
+  SYNOD_OLD("use `.round`, or async_copy_snapshot() for the bytes")
+  const Snapshot* operator->() const { return bytes_or_abort().get(); }
+  SYNOD_OLD("use async_copy_snapshot() for the bytes") const Snapshot& operator*() const {
+    return *bytes_or_abort();
+  }
+  SYNOD_OLD("use async_copy_snapshot() for the bytes") operator SnapshotPtr() const {  // NOLINT
+    return bytes_or_abort();
+  }
+  SYNOD_BINDS(round, size);
+
+ private:
+  [[nodiscard]] const SnapshotPtr& bytes_or_abort() const {
+    SYNOD_CHECK(whole != nullptr, "This snapshot has no bytes: use Node::async_copy_snapshot().");
+    return whole;
+  }
 };
 
 // The next bytes of a snapshot that is being saved. Only a replica understands them.
@@ -39,13 +69,6 @@ struct SnapshotRange {
   std::uint64_t offset = 0;
   std::uint64_t size = 0;
 };
-
-// A whole snapshot in memory.
-struct Snapshot {
-  RoundNum round;
-  Bytes bytes;
-};
-using SnapshotPtr = std::shared_ptr<const Snapshot>;
 
 // All of `snapshot` as one part.
 [[nodiscard]] SnapshotPart as_part(const SnapshotPtr& snapshot);
@@ -72,3 +95,5 @@ class MemorySnapshots {
 };
 
 }  // namespace synod
+
+SYNOD_BINDABLE(synod::SavedSnapshot);

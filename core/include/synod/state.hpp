@@ -198,12 +198,29 @@ template <class S>
   return 0;
 }
 
+// What states for release 0.1 have: docs/how-to/upgrade-from-0.1.md.
+template <class E>
+concept HasEntryId = requires(const E& entry) {
+  { entry.id() } -> std::convertible_to<EntryId>;
+};
+template <class S>
+concept HasClusterAt = requires(const S& state, RoundNum round) {
+  { state.cluster_at(round) } -> std::convertible_to<std::shared_ptr<const Cluster>>;
+};
+template <class S>
+concept HasRepeat = requires(const S& state, const EntryId& id) {
+  { state.repeat(id) } -> std::convertible_to<std::optional<typename S::Outcome>>;
+};
+template <class S>
+concept MentionsRepeat = requires {
+  &S::repeat;
+};
+
 // These detect a member with the right name but a wrong signature, which the node would ignore.
 template <class S>
 concept MentionsCluster = requires {
   &S::cluster;
 };
-// Version 0.1 required cluster_at() instead of cluster().
 template <class S>
 concept MentionsClusterAt = requires {
   &S::cluster_at;
@@ -317,7 +334,7 @@ consteval bool check_state() {
   static_assert(
       Serializable<S>,
       "synod::State: the state needs cereal's serialize(), or save() and load(), for snapshots");
-  static_assert(!MentionsClusterAt<S>,
+  static_assert(!MentionsClusterAt<S> || HasClusterAt<S>,
                 "synod::State: instead of cluster_at(round), return the members that the state "
                 "wants from `std::shared_ptr<const synod::Cluster> cluster() const`");
   static_assert(!MentionsCluster<S> || HasCluster<S>,

@@ -40,6 +40,7 @@ enum class SkipReason : std::uint8_t {
   kReleased,  // Its origin had released it: it took effect before, or never does.
   kNoOrigin,  // The row of its origin is gone.
   kTime,      // A step of replicated time that took effect; the payload is its TimeStep.
+  kExpired SYNOD_OLD("use kClosed") = kClosed,
 };
 
 // The pieces of a state as they were when it was frozen, whatever it has applied since.
@@ -64,6 +65,7 @@ class StateMachine {
   // The members that the state wants; null: the founders. They take over at the first round whose
   // members are not settled yet.
   [[nodiscard]] virtual std::shared_ptr<const Cluster> cluster() const = 0;
+  SYNOD_GONE("use cluster()") std::shared_ptr<const Cluster> cluster_at(RoundNum) const;
   // Return false if cluster() always returns null. The node then never learns from a node
   // that is neither a founder nor one of its `peers` (H29).
   [[nodiscard]] virtual bool may_change_members() const { return true; }

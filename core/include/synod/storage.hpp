@@ -5,6 +5,7 @@
 // synod/testing/storage_contract.hpp.
 #pragma once
 
+#include <concepts>
 #include <cstdint>
 #include <optional>
 #include <set>
@@ -39,15 +40,47 @@ enum class MemoryKind : std::uint8_t {
   kDamaged,  // Something that may have been acknowledged is lost: the memory is a new one.
 };
 
+class Storage;
+
+namespace compat {
+
+// An optional that also takes a whole snapshot, from a storage for release 0.1.
+struct LoadedSnapshot : std::optional<SavedSnapshot> {
+  using Base = std::optional<SavedSnapshot>;
+  using Base::Base;
+  LoadedSnapshot() = default;
+  LoadedSnapshot(Base saved) : Base(std::move(saved)) {}  // NOLINT: converts.
+  template <std::convertible_to<SnapshotPtr> Pointer>
+  requires(!std::derived_from<Pointer, SavedSnapshot>)
+      SYNOD_OLD("set a SavedSnapshot, and override Storage::read() and hold()")
+  LoadedSnapshot(Pointer pointer) {  // NOLINT: converts.
+    const SnapshotPtr whole = std::move(pointer);
+    if (whole != nullptr) emplace(SavedSnapshot{whole->round, whole->bytes.size(), whole});
+  }
+
+  // The templates of std::optional would take this class for a value.
+  bool operator==(const Base& other) const { return static_cast<const Base&>(*this) == other; }
+  bool operator==(const LoadedSnapshot& other) const {
+    return operator==(static_cast<const Base&>(other));
+  }
+  bool operator==(const SavedSnapshot& other) const { return operator==(Base(other)); }
+  bool operator==(std::nullopt_t /*none*/) const { return !has_value(); }
+  bool operator==(std::nullptr_t /*none*/) const { return !has_value(); }
+
+  Storage* holder = nullptr;  // If set, it can read() the snapshot.
+};
+
+}  // namespace compat
+
 struct Loaded {
   MemoryKind memory = MemoryKind::kAbsent;
   // kIntact: the records in order, starting with an IdentityRecord, and the snapshot. kDamaged:
   // only the GenesisRecord, if it is readable, so that the new memory joins the same cluster. The
   // storage has set the rest aside.
   std::vector<Record> records;
-  std::optional<SavedSnapshot> snapshot;
-  std::string detail;             // A warning for the operator: what was damaged or dropped.
-  bool wants_checkpoint = false;  // The records take much more space than they need.
+  compat::LoadedSnapshot snapshot;  // A std::optional<SavedSnapshot>.
+  std::string detail;               // A warning for the operator: what was damaged or dropped.
+  bool wants_checkpoint = false;    // The records take much more space than they need.
   // kIntact: there are signs that the last writes are lost, although they may have been
   // acknowledged. Every load says so again, until a later write() is durable.
   bool is_doubtful = false;
@@ -82,6 +115,7 @@ struct Scrubbed {
 };
 using ScrubDone = absl::AnyInvocable<void(Scrubbed)>;
 
+SYNOD_OLD_NAMES_BEGIN
 // Called on the node's thread; completions come on it too (through Runtime::post), never inside the
 // call that they belong to.
 class Storage {
@@ -97,13 +131,18 @@ class Storage {
   // The storage may then remove older snapshots, except those that are held. It discards an
   // unfinished snapshot when it reports ResourceExhausted, and when it receives a part at offset 0.
   // To cancel a snapshot, the node saves an empty part at offset 0.
-  virtual void save(const SnapshotPart& part, WriteDone done) = 0;
+  // Override save(), read() and hold(): only a storage for release 0.1 lacks them.
+  virtual void save(const SnapshotPart& /*part*/, WriteDone done) {
+    done(absl::UnimplementedError("a storage needs save(const SnapshotPart&, WriteDone)"));
+  }
   // Returns exactly the bytes that were saved, or an error if they are gone or damaged. Several
   // reads may be under way; they complete in order. A running node retries its own reads
   // after ResourceExhausted.
-  virtual void read(const SnapshotRange& range, SnapshotReadDone done) = 0;
+  virtual void read(const SnapshotRange& /*range*/, SnapshotReadDone done) {
+    done(absl::UnimplementedError("a storage needs read()"));
+  }
   // Keeps these snapshots until the next call, even if newer ones replace them.
-  virtual void hold(const std::set<RoundNum>& rounds) = 0;
+  virtual void hold(const std::set<RoundNum>& /*rounds*/) { lacks_hold_ = true; }
   // The approximate size of the storage in bytes.
   [[nodiscard]] virtual std::uint64_t size() const = 0;
   // The free bytes as last measured; empty if unknown. The node calls this up to twice a second,
@@ -138,6 +177,22 @@ class Storage {
   [[nodiscard]] virtual bool scrub(std::uint64_t /*bytes_max*/, ScrubDone /*done*/) {
     return false;
   }
+
+  // A new function of this class must be passed on by compat::StorageAdapter, which calls these
+  // two.
+  SYNOD_OLD("use save(as_part(snapshot), done); a storage overrides that, read() and hold()")
+  virtual void save(SnapshotPtr snapshot, WriteDone done) {
+    save(as_part(snapshot), std::move(done));
+  }
+  // Not for applications. Requires: the storage is loaded, and holds no snapshot yet.
+  [[nodiscard]] bool lacks_hold() {
+    hold({});
+    return lacks_hold_;
+  }
+
+ private:
+  bool lacks_hold_ = false;
 };
+SYNOD_OLD_NAMES_END
 
 }  // namespace synod

@@ -94,6 +94,8 @@ struct TcpStats {
   std::uint64_t frames_refused = 0;  // Longer than frame_bytes_max.
   std::uint64_t frames_unknown = 0;  // Of a kind that this version does not know.
   std::uint64_t receivers_unknown = 0;
+  SYNOD_GONE("use refusals[RefusalReason::kStranger]") static const int strangers;
+  SYNOD_GONE("use refusals[RefusalReason::kByPeer]") static const int refused;
 };
 
 // Call all functions on the strand. The constructor and listen() may also run before the strand

@@ -12,6 +12,9 @@
 #include <string>
 #include <string_view>
 #include <tuple>
+#include <utility>
+
+#include <synod/compat/deprecated.hpp>
 
 namespace synod {
 
@@ -75,25 +78,64 @@ struct CoordNum {
 struct OriginId {
   constexpr OriginId() = default;
   constexpr OriginId(RoundNum opened_in, std::uint32_t drawn) : round(opened_in), key(drawn) {}
+  // For `EntryId{high, low}`, which then moves both numbers to their members.
+  SYNOD_OLD("entries need no id: for a client that retries, use AppendOptions::session")
+  constexpr OriginId(std::uint64_t high) : round(high), is_high_(true) {}  // NOLINT: converts.
+  SYNOD_GONE("name the fields instead, as in AppendReceipt{.round = …, .coord = …}")
+  OriginId(RoundNum round_of_a_receipt);  // NOLINT: converts.
 
   RoundNum round;  // The one that opened the origin's row in the replicated table; 0: no origin.
   // A part of the origin's nonce, because a cluster restored from old copies reuses round numbers.
   std::uint32_t key = 0;
 
   [[nodiscard]] constexpr bool is_nil() const { return round == RoundNum(); }
-  friend constexpr auto operator<=>(const OriginId&, const OriginId&) = default;
+  friend constexpr bool operator==(const OriginId& a, const OriginId& b) {
+    return a.round == b.round && a.key == b.key;
+  }
+  friend constexpr std::strong_ordering operator<=>(const OriginId& a, const OriginId& b) {
+    return a.round != b.round ? a.round <=> b.round : a.key <=> b.key;
+  }
   static auto fields(auto& id) { return std::tie(id.round, id.key); }
+  SYNOD_BINDS(round, key);
+
+ private:
+  friend struct EntryId;
+  bool is_high_ = false;
 };
 
+SYNOD_OLD_NAMES_BEGIN
 // The same id is the same request, and takes effect once.
 struct EntryId {
-  OriginId origin;           // Nil: such an entry takes effect each time it is chosen.
+  OriginId origin = {};      // Nil: such an entry takes effect each time it is chosen.
   std::uint64_t number = 0;  // The origin counts its entries from 1.
 
-  [[nodiscard]] constexpr bool is_nil() const { return origin.is_nil() && number == 0; }
-  friend constexpr auto operator<=>(const EntryId&, const EntryId&) = default;
+  // An id that a program for release 0.1 chose. It never travels in these members (ADR 56).
+  SYNOD_OLD("entries need no id: for a client that retries, use AppendOptions::session")
+  std::uint64_t high = origin.is_high_ ? std::exchange(origin.round, {}).value() : 0;
+  SYNOD_OLD("entries need no id: for a client that retries, use AppendOptions::session")
+  std::uint64_t low = std::exchange(origin.is_high_, false) ? std::exchange(number, 0) : 0;
+
+  [[nodiscard]] constexpr bool is_nil() const {
+    return origin.is_nil() && (number | high | low) == 0;
+  }
+  // What comparisons and hashes use: `high` and `low` stand in for the round and the number.
+  [[nodiscard]] constexpr std::uint64_t major_part() const {
+    return high != 0 ? high : origin.round.value();
+  }
+  [[nodiscard]] constexpr std::uint64_t minor_part() const { return low != 0 ? low : number; }
+  friend constexpr bool operator==(const EntryId& a, const EntryId& b) {
+    return a.minor_part() == b.minor_part() && a.major_part() == b.major_part() &&
+           a.origin.key == b.origin.key;
+  }
+  friend constexpr std::strong_ordering operator<=>(const EntryId& a, const EntryId& b) {
+    if (a.major_part() != b.major_part()) return a.major_part() <=> b.major_part();
+    if (a.origin.key != b.origin.key) return a.origin.key <=> b.origin.key;
+    return a.minor_part() <=> b.minor_part();
+  }
   static auto fields(auto& id) { return std::tie(id.origin, id.number); }
+  SYNOD_BINDS(origin, number);
 };
+SYNOD_OLD_NAMES_END
 
 // Names a client's session: a row of the table that one cluster has.
 struct SessionId {
@@ -141,6 +183,9 @@ class Timestamp {
 [[nodiscard]] std::string to_string(const CoordNum& coord);    // counter.proposer: 7.2
 [[nodiscard]] std::string to_string(const EntryId& id);        // origin.number
 
+// Reads a UUID, with or without dashes. Otherwise returns false and changes nothing.
+SYNOD_OLD("entries need no id: for a client that retries, use parse_session_id()")
+[[nodiscard]] bool parse_entry_id(std::string_view text, EntryId& id);
 // Parses the output of to_string(ClusterId). Otherwise returns false and changes nothing.
 [[nodiscard]] bool parse_cluster_id(std::string_view text, ClusterId& cluster);
 
@@ -158,3 +203,6 @@ struct VoteMark {
 };
 
 }  // namespace synod
+
+SYNOD_BINDABLE(synod::OriginId);
+SYNOD_BINDABLE(synod::EntryId);

@@ -3,6 +3,7 @@
 #include <bit>
 #include <limits>
 
+#include <synod/compat/stored.hpp>
 #include <synod/detail/check.hpp>
 #include <synod/hash.hpp>
 
@@ -55,7 +56,7 @@ bool Prng::chance(double probability) {
 EntryId Prng::entry_id() {
   EntryId id;
   while (id.is_nil()) id.number = next();
-  return id;
+  return compat::with_halves(id);
 }
 
 Prng Prng::fork() { return Prng(next()); }

@@ -10,9 +10,11 @@
 #include <asio/post.hpp>
 #include <asio/prefer.hpp>
 
+#include <synod/compat/communicator_adapter.hpp>
 #include <synod/detail/check.hpp>
 #include <synod/status.hpp>
 
+#include "compat/api/host/old_options.hpp"
 #include "host/node_options.hpp"
 #include "host/shared/system_seed.hpp"
 
@@ -43,7 +45,7 @@ HostedNode::HostedNode(const asio::any_io_executor& executor, NodeOptions option
                        CommunicatorFactory communicator, StorageFactory storage,
                        std::unique_ptr<StateMachine> state)
     : ContextMember(executor),
-      options_(std::move(options)),
+      options_(compat::with_old_options(std::move(options), *state)),
       cluster_(ClusterId::of(options_.cluster)),
       make_communicator_(std::move(communicator)),
       make_storage_(std::move(storage)),
@@ -225,8 +227,8 @@ absl::Status HostedNode::build() {
   if (!storage.ok()) {
     return storage.status();
   }
-  storage_ = *std::move(storage);
-  communicator_ = *std::move(communicator);
+  storage_ = compat::adapted(*std::move(storage), runtime_);
+  communicator_ = compat::adapted(*std::move(communicator), options_.limits);
   uses_tls_ = communicator_->status().tls.has_value();
   runner_ =
       std::make_unique<Runner>(runner_options_of(options_), runtime_, *storage_, *communicator_,

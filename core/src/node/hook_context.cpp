@@ -3,9 +3,12 @@
 #include <algorithm>
 #include <iterator>
 
+#include "compat/api/node/old_decorations.hpp"
+
 namespace synod {
 
 void HookContext::append(AppendRequest request) {
+  compat::label_own_id(request);
   node_.appends.queue(std::move(request), place_);
   want_turn();
 }

@@ -27,6 +27,13 @@ std::string component_cannot_read(ComponentTag tag) {
 
 }  // namespace
 
+ComponentSet ComponentSet::owning(std::vector<std::shared_ptr<Component>> components) {
+  ComponentSet set;
+  for (const auto& each : components) set.components_.push_back(each.get());
+  set.owned_ = std::move(components);
+  return set;
+}
+
 Component* ComponentSet::find(ComponentTag tag) const {
   const auto found = std::ranges::find(components_, tag, &Component::tag);
   return found != components_.end() ? *found : nullptr;

@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <optional>
 #include <span>
+#include <string>
 
 #include <synod/bytes.hpp>
 #include <synod/types.hpp>
@@ -21,6 +22,24 @@ struct OldId {
 
   friend auto operator<=>(const OldId&, const OldId&) = default;
 };
+
+SYNOD_OLD_NAMES_BEGIN
+[[nodiscard]] constexpr EntryId entry_id_of(const OldId& id) {
+  return {.high = id.high, .low = id.low};
+}
+// Only a program for 0.1 can make such an id.
+[[nodiscard]] constexpr bool has_only_halves(const EntryId& id) {
+  return id.origin.is_nil() && (id.high != 0 || id.low != id.number) && (id.high | id.low) != 0;
+}
+// The id that a node gave, with `high` and `low` filled in. It equals `id`.
+[[nodiscard]] constexpr EntryId with_halves(const EntryId& id) {
+  return {id.origin, id.number, id.origin.round.value(), id.number};
+}
+SYNOD_OLD_NAMES_END
+[[nodiscard]] OldId halves_of(const EntryId& id);
+[[nodiscard]] std::string uuid_of(const OldId& id);
+
+inline constexpr std::uint64_t kRememberedRounds = 262'144;
 
 // What follows the serialised entry in the payload of an entry that brings its own id.
 struct Label {

@@ -30,6 +30,9 @@ class ComponentSet {
     std::apply([this](auto&... each) { components_ = {&each...}; }, components);
   }
 
+  // For the adapters of components of release 0.1, which no state owns.
+  [[nodiscard]] static ComponentSet owning(std::vector<std::shared_ptr<Component>> components);
+
   [[nodiscard]] Component* find(ComponentTag tag) const;
   [[nodiscard]] ApplyResult apply(RoundNum round, const Entry& entry);
   // The entry is a step of time that took effect.
@@ -46,13 +49,14 @@ class ComponentSet {
   // Returns why the bytes do not fit these components; empty if they do.
   [[nodiscard]] std::string load(ByteReader& in);
 
- private:
   template <class... Cs>
   static consteval int count_of(ComponentTag tag) {
     return (int{Cs::kTag == tag} + ... + 0);
   }
 
+ private:
   std::vector<Component*> components_;
+  std::vector<std::shared_ptr<Component>> owned_;
 };
 
 }  // namespace synod

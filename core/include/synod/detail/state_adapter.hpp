@@ -13,6 +13,9 @@
 #include <utility>
 #include <vector>
 
+#include <synod/compat/id_memory.hpp>
+#include <synod/compat/old_component.hpp>
+#include <synod/compat/own_ids.hpp>
 #include <synod/detail/component_set.hpp>
 #include <synod/hash.hpp>
 #include <synod/state.hpp>
@@ -49,7 +52,9 @@ template <class Function>
 
 template <class S>
 [[nodiscard]] ComponentSet components_of([[maybe_unused]] S* state) {
-  if constexpr (HasComponents<S>) {
+  if constexpr (compat::HasOldComponents<S>) {
+    if (state != nullptr) return compat::adapted(state->components());
+  } else if constexpr (HasComponents<S>) {
     if (state != nullptr) return ComponentSet(state->components());
   }
   return {};
@@ -106,6 +111,7 @@ class StateAdapter final : public StateMachine {
 
   // --- StateMachine ---
   ApplyResult apply(RoundNum round, const Entry& entry) override {
+    if constexpr (kHasOnlyClusterAt) applied_ = round;
     if (entry.tag != 0) upgrade(version_of(entry).state);
     ApplyResult result = try_to_apply({round, entry.id, version_}, entry);
     if (result.ejected) {
@@ -115,6 +121,8 @@ class StateAdapter final : public StateMachine {
     return result;
   }
   void skip(RoundNum round, const Entry& entry, SkipReason reason) override {
+    if constexpr (kHasOnlyClusterAt) applied_ = round;
+    if (ids_.is_used()) ids_.forget_before(round);
     if (reason == SkipReason::kTime && usable()) {
       poison(adapter::caught("a component", [&] {
         components_.pass(round, entry);
@@ -130,6 +138,13 @@ class StateAdapter final : public StateMachine {
     if constexpr (HasCluster<S>) {
       if (usable() && cluster == nullptr) {
         poison(adapter::caught("cluster()", [&] { cluster = state_->cluster(); }));
+      }
+    }
+    if constexpr (kHasOnlyClusterAt) {
+      // The last round whose members the state knows. The node cannot change an earlier one.
+      if (usable() && cluster == nullptr && follows_cluster_at()) {
+        const RoundNum last = applied_.plus(concurrency());
+        poison(adapter::caught("cluster_at()", [&] { cluster = state_->cluster_at(last); }));
       }
     }
     return cluster;
@@ -160,6 +175,11 @@ class StateAdapter final : public StateMachine {
     snapshot_failure_ = adapter::caught("serialising the state", [&] {
       const Bytes components = components_.save();
       ByteWriter writer(out);
+      if (ids_.is_used() || follows_cluster_at()) {
+        writer.u8(compat::kFormatWithIds);
+        writer.varint(follows_cluster_at() ? applied_.value() : 0);
+        ids_.save(writer);
+      }
       writer.u8(components.empty() ? kFormat : kFormatWithComponents);
       writer.raw(components);
       write_value(*state_, out, version_);
@@ -208,6 +228,7 @@ class StateAdapter final : public StateMachine {
   void drop() override {
     adopt(nullptr);
     loading_.reset();
+    ids_.clear();
     poisoned_.clear();
   }
 
@@ -272,14 +293,42 @@ class StateAdapter final : public StateMachine {
   }
   [[nodiscard]] typename LocalOf<S>::Type& local() { return local_; }
 
+  // --- For programs of release 0.1 (ADR 56) ---
+  [[nodiscard]] const compat::IdMemory& ids() const { return ids_; }
+  // What this node's labels propose. Set it before the start; any thread may read it afterwards.
+  [[nodiscard]] std::uint64_t remembered_rounds() const { return remembered_rounds_; }
+  void set_remembered_rounds(std::uint64_t rounds) { remembered_rounds_ = rounds; }
+  // What the state remembers of an entry that took effect before.
+  [[nodiscard]] std::optional<Outcome> repeat([[maybe_unused]] const EntryId& id) const {
+    std::optional<Outcome> outcome;
+    if constexpr (HasRepeat<S>) {
+      if (usable()) poison(adapter::caught("repeat()", [&] { outcome = state_->repeat(id); }));
+    }
+    return outcome;
+  }
+
  private:
   static constexpr std::uint8_t kFormat = 1;
   static constexpr std::uint8_t kFormatWithComponents = 2;
+  static constexpr bool kHasOnlyClusterAt = HasClusterAt<S> && !HasCluster<S>;
+
+  [[nodiscard]] static bool follows_cluster_at() {
+    if constexpr (kHasOnlyClusterAt) return compat::is_old<S>();
+    return false;
+  }
 
   // Returns why the bytes do not decode; empty if they do.
-  [[nodiscard]] std::string decode_state(std::span<const std::byte> bytes, S& state) const {
+  [[nodiscard]] std::string decode_state(std::span<const std::byte> bytes, S& state) {
     ByteReader reader(bytes);
-    const std::uint8_t format = reader.u8();
+    std::uint8_t format = reader.u8();
+    if (format == compat::kFormatWithIds || format == compat::kFormatMigrated) {
+      // Release 0.1 began with the byte 1 even if a list of components followed.
+      const bool has_list = format == compat::kFormatMigrated && compat::HasOldComponents<S>;
+      applied_ = RoundNum(reader.varint());
+      if (!ids_.load(reader)) return "its table of remembered ids is damaged";
+      format = reader.u8();
+      if (has_list && format == kFormat) format = kFormatWithComponents;
+    }
     if (format != kFormat && format != kFormatWithComponents)
       return "its format version is not supported";
     std::string failure = format == kFormat ? "" : adapter::components_of(&state).load(reader);
@@ -335,32 +384,59 @@ class StateAdapter final : public StateMachine {
   ApplyResult apply_to_state(const ApplyContext& context, const Entry& entry) {
     typename S::Entry typed{};
     std::string failure = decode_value(entry.payload.bytes(), typed);
-    if (!failure.empty()) return {true, std::move(failure)};
+    if (!failure.empty()) return apply_labelled(context, entry, std::move(failure));
     // An older program took it without knowing its version, and gives it another meaning.
     if (version_ < versions_of<S>().newest.state && version_needed_by<S>(typed) > version_)
       return {true, adapter::came_too_early(version_needed_by<S>(typed), version_)};
-    return settle(context, typed, call_apply(*state_, context, typed, local_));
+    return run(context, typed, {});
+  }
+  // An entry that brings its own id ends with a label, so it does not decode as a whole. Every
+  // state obeys labels: the log may be older than the program.
+  [[gnu::cold]] ApplyResult apply_labelled(const ApplyContext& context, const Entry& entry,
+                                           std::string failure) {
+    const std::optional<compat::Labelled> split = compat::split_label(entry.payload.bytes());
+    if (!split.has_value()) return {true, std::move(failure)};
+    typename S::Entry typed{};
+    failure = decode_value(split->payload, typed);
+    if (!failure.empty()) return {true, std::move(failure)};
+    if (ids_.admit(context.round, split->label)) return run(context, typed, split->label.id);
+    skip_in_state(context.round);
+    last_.reset();
+    return {};
+  }
+  // `own_id` is nil unless the entry has brought one.
+  ApplyResult run(const ApplyContext& context, const typename S::Entry& entry,
+                  const compat::OldId& own_id) {
+    ApplyContext shown = context;
+    if constexpr (compat::MayBeOld<S>) {
+      shown.id = compat::is_old<S>() ? compat::entry_id_of(compat::halves_of(context.id))
+                                     : compat::with_halves(context.id);
+    }
+    if (own_id != compat::OldId()) shown.id = compat::entry_id_of(own_id);
+    const bool is_own = context.id.origin == own_ && !own_.is_nil();
+    return settle(shown, is_own, entry, call_apply(*state_, shown, entry, local_));
   }
   template <class Returned>
-  ApplyResult settle(const ApplyContext& context, const typename S::Entry& entry,
+  ApplyResult settle(const ApplyContext& context, bool is_own, const typename S::Entry& entry,
                      Returned&& returned) {
     if constexpr (ApplyCanEject<S>) {
       if (auto* eject = std::get_if<Eject>(&returned)) {
         return {true,
                 eject->reason.empty() ? "apply() returned synod::Eject" : std::move(eject->reason)};
       }
-      keep(context, entry, std::get<0>(std::forward<Returned>(returned)));
+      keep(context, is_own, entry, std::get<0>(std::forward<Returned>(returned)));
     } else {
-      keep(context, entry, std::forward<Returned>(returned));
+      keep(context, is_own, entry, std::forward<Returned>(returned));
     }
     return {};
   }
-  void keep(const ApplyContext& context, const typename S::Entry& entry, Outcome outcome) {
+  void keep(const ApplyContext& context, bool is_own, const typename S::Entry& entry,
+            Outcome outcome) {
     for (const Observer& observer : observers_) {
       // An exception from an observer does not invalidate the state.
       (void)adapter::caught("an observer", [&] { observer({context, entry, outcome, *state_}); });
     }
-    if (context.id.origin == own_ && !own_.is_nil()) {
+    if (is_own) {
       outcomes_.emplace_back(context.round, std::move(outcome));
     } else {
       last_.emplace(std::move(outcome));
@@ -371,7 +447,7 @@ class StateAdapter final : public StateMachine {
   std::unique_ptr<S> state_;  // Null after an ejection.
   ComponentSet components_;   // Of state_.
   StateVersion version_ = versions_of<S>().oldest.state;
-  bool may_change_members_ = HasCluster<S>;
+  bool may_change_members_ = HasCluster<S> || follows_cluster_at();
   std::unique_ptr<S> loading_;  // Has some pieces; no caller sees it.
   mutable std::string poisoned_;
   mutable std::string snapshot_failure_;
@@ -381,6 +457,9 @@ class StateAdapter final : public StateMachine {
   std::optional<Outcome> last_;                        // Of the last entry of another origin.
   std::vector<Observer> observers_;
   std::vector<std::function<void(const S&)>> watchers_;
+  compat::IdMemory ids_;
+  std::uint64_t remembered_rounds_ = compat::kRememberedRounds;
+  RoundNum applied_;  // Only kept for cluster_at().
 };
 
 }  // namespace synod

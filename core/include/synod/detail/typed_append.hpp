@@ -43,8 +43,10 @@ struct ResultOf<R, S> {
   return to_status({.kind = AppendErrorKind::kInvalid, .fate = fate, .detail = std::move(detail)});
 }
 
+// `own_id` gets the id() of an entry that has one.
 template <class R, class S>
-[[nodiscard]] std::string encode(const R& request, Entry& out) {
+[[nodiscard]] std::string encode(const R& request, Entry& out,
+                                 [[maybe_unused]] EntryId* own_id = nullptr) {
   // Appends reuse this buffer. Take it out during use, because the entry's functions may append.
   thread_local Bytes kept;
   constexpr std::size_t kKeptMax = 64u << 10;
@@ -53,6 +55,9 @@ template <class R, class S>
   const auto write = [&](const typename S::Entry& entry) {
     write_value(entry, bytes);
     out.tag = version_needed_by<S>(entry);
+    if constexpr (HasEntryId<typename S::Entry>) {
+      if (own_id != nullptr) *own_id = entry.id();
+    }
   };
   std::string failure = adapter::caught("making the entry", [&] {
     if constexpr (std::same_as<R, typename S::Entry>) {
@@ -124,9 +129,11 @@ class TypedAppend final : public PendingAppend {
 };
 
 // An append of an R that still lacks its entry.
-template <class S, class R, class Handler>
+template <class S, class R, template <class, class, class> class Pending = TypedAppend,
+          class Handler, class... More>
 std::unique_ptr<PendingAppend> prepare_append(const NodeCorePtr& core, StateAdapter<S>& adapter,
-                                              AppendOptions options, Handler handler) {
+                                              AppendOptions options, Handler handler,
+                                              More... more) {
   using Result = absl::StatusOr<AppendResult<R, S>>;
   CancellationPtr cancellation = cancellation_of(handler, [&] { return core->executor(); });
   auto done = [&] {
@@ -136,7 +143,7 @@ std::unique_ptr<PendingAppend> prepare_append(const NodeCorePtr& core, StateAdap
       return HeldHandler<Handler, Result>(std::move(handler));
     }
   }();
-  auto pending = std::make_unique<TypedAppend<S, R, decltype(done)>>(adapter, std::move(done));
+  auto pending = std::make_unique<Pending<S, R, decltype(done)>>(adapter, std::move(done), more...);
   pending->options = std::move(options);
   pending->cancellation = std::move(cancellation);
   return pending;

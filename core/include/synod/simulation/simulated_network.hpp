@@ -61,6 +61,7 @@ struct NetworkStats {
   std::uint64_t mutated = 0;
   std::uint64_t mended = 0;  // Mutated frames with valid checksums, to test the decoder.
   std::uint64_t forged = 0;  // Changed frames that would have been taken for messages: a bug.
+  SYNOD_GONE("use receiver_down") static const int nobody_there;
 };
 
 // The places of nodes whose place differs from their id.

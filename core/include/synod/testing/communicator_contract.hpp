@@ -21,6 +21,7 @@
 #include <gtest/gtest.h>
 
 #include <synod/communicator.hpp>
+#include <synod/compat/communicator_adapter.hpp>
 #include <synod/testing/filler.hpp>
 
 namespace synod::testing {
@@ -52,7 +53,9 @@ inline std::vector<Message> one_of_each_kind() {
 class CommunicatorEnd final : public Receiver {
  public:
   CommunicatorEnd(CommunicatorWorld& world, NodeId id, Incarnation incarnation)
-      : id_(id), incarnation_(incarnation), communicator_(world.make(id)) {}
+      : id_(id),
+        incarnation_(incarnation),
+        communicator_(compat::adapted(world.make(id), Limits())) {}
 
   void start(const std::vector<Member>& members) {
     communicator_->start({ClusterId::of("contract"), id_, incarnation_}, *this);

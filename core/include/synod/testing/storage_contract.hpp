@@ -10,14 +10,17 @@
 
 #include <functional>
 #include <memory>
+#include <optional>
 #include <ostream>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include <gtest/gtest.h>
 
 #include <absl/functional/function_ref.h>
 
+#include <synod/compat/storage_adapter.hpp>
 #include <synod/snapshot.hpp>
 #include <synod/storage.hpp>
 
@@ -56,15 +59,33 @@ class StorageContract : public ::testing::TestWithParam<StorageFactory> {
     return AcceptedRecord{{RoundNum(round), CoordNum{1, NodeId(1), kMemory}, entry}};
   }
 
+  // The storage as a node uses it, so that one for release 0.1 has its adapter.
+  compat::StorageAdapter& storage() {
+    if (!adapter_.has_value()) {
+      adapter_.emplace(
+          std::shared_ptr<Storage>(&under_test_->storage(), [](Storage*) {}),
+          [this](absl::AnyInvocable<void()> work) { posted_.push_back(std::move(work)); });
+    }
+    return *adapter_;
+  }
+  void run_until(absl::FunctionRef<bool()> done) {
+    for (auto& work : std::exchange(posted_, {})) work();
+    under_test_->run_until(done);
+  }
+  void reopen() {
+    adapter_.reset();
+    under_test_->reopen();
+  }
+
   Loaded load() {
     absl::StatusOr<Loaded> result = absl::UnknownError("no answer");
     bool answered = false;
-    under_test_->storage().load([&](absl::StatusOr<Loaded> loaded) {
+    storage().load([&](absl::StatusOr<Loaded> loaded) {
       result = std::move(loaded);
       answered = true;
     });
     EXPECT_FALSE(answered) << "load() answered inside the call";
-    under_test_->run_until([&] { return answered; });
+    run_until([&] { return answered; });
     EXPECT_TRUE(result.ok()) << result.status();
     return result.ok() ? *std::move(result) : Loaded{};
   }
@@ -72,12 +93,12 @@ class StorageContract : public ::testing::TestWithParam<StorageFactory> {
   absl::Status write(const WriteBatch& batch) {
     absl::Status result;
     bool answered = false;
-    const WriteStart start = under_test_->storage().write(batch, [&](absl::Status status) {
+    const WriteStart start = storage().write(batch, [&](absl::Status status) {
       result = std::move(status);
       answered = true;
     });
     EXPECT_FALSE(answered) << "write() answered inside the call";
-    if (start == WriteStart::kPending) under_test_->run_until([&] { return answered; });
+    if (start == WriteStart::kPending) run_until([&] { return answered; });
     return result;
   }
   absl::Status write(std::vector<Record> records) {
@@ -88,12 +109,12 @@ class StorageContract : public ::testing::TestWithParam<StorageFactory> {
                     bool is_last = true) {
     absl::Status result;
     bool answered = false;
-    under_test_->storage().save(part(round, text, offset, is_last), [&](absl::Status status) {
+    storage().save(part(round, text, offset, is_last), [&](absl::Status status) {
       result = std::move(status);
       answered = true;
     });
     EXPECT_FALSE(answered) << "save() answered inside the call";
-    under_test_->run_until([&] { return answered; });
+    run_until([&] { return answered; });
     return result;
   }
   static SnapshotPart part(std::uint64_t round, std::string_view text, std::uint64_t offset,
@@ -102,17 +123,17 @@ class StorageContract : public ::testing::TestWithParam<StorageFactory> {
   }
   std::string read(std::uint64_t round, std::uint64_t offset, std::uint64_t size) {
     std::optional<std::string> text;
-    under_test_->storage().read(
-        {RoundNum(round), offset, size},
-        [&](absl::StatusOr<Payload> bytes) { text = bytes.ok() ? bytes->text() : "failed"; });
+    storage().read({RoundNum(round), offset, size}, [&](absl::StatusOr<Payload> bytes) {
+      text = bytes.ok() ? bytes->text() : "failed";
+    });
     EXPECT_FALSE(text.has_value()) << "read() answered inside the call";
-    under_test_->run_until([&] { return text.has_value(); });
+    run_until([&] { return text.has_value(); });
     return text.value_or("no answer");
   }
 
   // Reopens the storage, and expects `records`, or nothing if the storage is not durable.
   Loaded expect_after_reopening(const std::vector<Record>& records) {
-    under_test_->reopen();
+    reopen();
     Loaded loaded = load();
     if (GetParam().durable) {
       EXPECT_EQ(loaded.memory, MemoryKind::kIntact) << loaded.detail;
@@ -125,6 +146,8 @@ class StorageContract : public ::testing::TestWithParam<StorageFactory> {
   }
 
   std::unique_ptr<StorageUnderTest> under_test_ = GetParam().make();
+  std::optional<compat::StorageAdapter> adapter_;
+  std::vector<absl::AnyInvocable<void()>> posted_;
 };
 
 TEST_P(StorageContract, BeginsWithAbsentMemory) {
@@ -185,7 +208,8 @@ TEST_P(StorageContract, ACheckpointReplacesNothingUntilItsSnapshotIsSaved) {
   std::vector<Record> all = before;
   all.insert(all.end(), needed.begin(), needed.end());
   expect_after_reopening(all);
-  if (!GetParam().durable) return;
+  // A storage for release 0.1 has got an ordinary batch, and keeps all until the next checkpoint.
+  if (!GetParam().durable || storage().adapts()) return;
   ASSERT_TRUE(save(5, "the state after round 5").ok());
   expect_after_reopening(needed);
 }
@@ -194,17 +218,16 @@ TEST_P(StorageContract, SavesWhileItWrites) {
   load();
   ASSERT_TRUE(write({IdentityRecord{kMemory}}).ok());
   bool saved = false;
-  under_test_->storage().save(part(1, std::string(100'000, 's'), 0, true),
-                              [&](absl::Status status) {
-                                EXPECT_TRUE(status.ok()) << status;
-                                saved = true;
-                              });
+  storage().save(part(1, std::string(100'000, 's'), 0, true), [&](absl::Status status) {
+    EXPECT_TRUE(status.ok()) << status;
+    saved = true;
+  });
   std::vector<Record> all = {IdentityRecord{kMemory}};
   for (std::uint64_t counter = 1; counter <= 10; ++counter) {
     all.push_back(promise(counter));
     ASSERT_TRUE(write({promise(counter)}).ok());
   }
-  under_test_->run_until([&] { return saved; });
+  run_until([&] { return saved; });
   expect_after_reopening(all);
 }
 
@@ -236,9 +259,9 @@ TEST_P(StorageContract, HeldSnapshotsOutliveNewerOnes) {
   load();
   ASSERT_TRUE(write({IdentityRecord{kMemory}}).ok());
   ASSERT_TRUE(save(4, "sent").ok());
-  under_test_->storage().hold({RoundNum(4)});
+  storage().hold({RoundNum(4)});
   ASSERT_TRUE(save(5, "held").ok());
-  under_test_->storage().hold({RoundNum(4), RoundNum(5)});
+  storage().hold({RoundNum(4), RoundNum(5)});
   for (std::uint64_t round = 6; round < 9; ++round) {
     ASSERT_TRUE(write(WriteBatch{{IdentityRecord{kMemory}}, true, RoundNum(round)}).ok());
     ASSERT_TRUE(save(round, "newer").ok());

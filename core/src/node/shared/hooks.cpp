@@ -5,6 +5,8 @@
 
 #include <synod/detail/check.hpp>
 
+#include "compat/api/node/old_decorations.hpp"
+
 namespace synod {
 
 void Hooks::add(std::unique_ptr<Decoration> decoration,
@@ -39,10 +41,13 @@ void Hooks::deliver(NodeId from, const protocol::Note& note) {
   }
 }
 
-Hooks::Taker Hooks::offer(const AppendRequest& request, std::size_t below) {
+Hooks::Taker Hooks::offer(AppendRequest& request, std::size_t below) {
   for (std::size_t place = below; place-- > 0;) {
     Hook& hook = hooks_[place];
-    const AppendVerdict verdict = hook.decoration->on_append(*hook.context, request);
+    AppendVerdict verdict = hook.decoration->on_append(*hook.context, request);
+    if (verdict == AppendVerdict::kProceed && hook.decoration->may_have_old_hook()) {
+      verdict = compat::offer_to_old_hook(*hook.decoration, *hook.context, request);
+    }
     if (verdict != AppendVerdict::kProceed) return {verdict, place};
   }
   return {};

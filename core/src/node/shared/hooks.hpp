@@ -32,7 +32,7 @@ class Hooks {
   // Delivers to the decoration with the note's name, if there is one.
   void deliver(NodeId from, const protocol::Note& note);
   // Offers the append to the decorations before the place `below`, until one holds or takes it.
-  [[nodiscard]] Taker offer(const AppendRequest& request, std::size_t below);
+  [[nodiscard]] Taker offer(AppendRequest& request, std::size_t below);
   // Offers the read to the decorations, until one serves or takes it.
   [[nodiscard]] ReadVerdict offer(ReadRequest& request);
 

@@ -80,6 +80,8 @@ class Tape {
   void pass(Timestamp& value) { as_number(value, value.microseconds()); }
   void pass(Duration& value) { as_number(value, value.count()); }
   void pass(OriginId& value) { (*this)(value.round, value.key); }
+  void pass(EntryId& id) { (*this)(id.origin, id.number); }
+  void pass(SavedSnapshot& saved) { (*this)(saved.round, saved.size); }
   void pass(PlacedRun& run) { (*this)(run.first, run.coord, run.entries); }
   void pass(SnapshotName& name) { (*this)(name.round, name.size, name.checksum); }
   void pass(std::vector<bool>::reference& bit) { bit = flag(bit); }

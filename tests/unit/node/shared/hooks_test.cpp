@@ -83,7 +83,8 @@ TEST_F(HooksTest, ShowEventsFromFirstToLastAndNotesOnlyByName) {
 
 TEST_F(HooksTest, OfferAnAppendFromLastToFirstUntilOneKeepsIt) {
   decorations[1]->verdict = AppendVerdict::kHeld;
-  const Hooks::Taker taker = hooks.offer(AppendRequest{}, hooks.size());
+  AppendRequest request;
+  const Hooks::Taker taker = hooks.offer(request, hooks.size());
   EXPECT_EQ(calls, "cb");
   EXPECT_EQ(taker.verdict, AppendVerdict::kHeld);
   EXPECT_EQ(taker.place, 1u);

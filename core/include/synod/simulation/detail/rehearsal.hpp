@@ -49,21 +49,28 @@ class Rehearsal final : public StateObserver, private ProbedState<S>::Watcher {
     entry.kind = EntryKind::kState;
     Bytes bytes;
     bool encoded = false;
+    EntryId own_id;
     const std::string failure = adapter::caught(".entries", [&] {
       const typename S::Entry typed = options_.entries(entries_prng_);
       encoded = encode_value(typed, bytes);
       entry.tag = version_needed_by<S>(typed);
+      if constexpr (compat::MayBeOld<S>) own_id = typed.id();
     });
     if (!failure.empty()) broken("S4", failure);
     if (failure.empty() && !encoded) broken("S4", "an entry that .entries made does not serialise");
-    entry.payload = Payload::copy_of(bytes);
+    const compat::Label label{compat::halves_of(own_id), RoundNum::max(),
+                              compat::kRememberedRounds};
+    entry.payload =
+        compat::needs_label<S>(own_id) ? compat::with_label(bytes, label) : Payload::copy_of(bytes);
     return entry;
   }
   [[nodiscard]] std::string describe(const Entry& entry) const override {
     typename S::Entry typed{};
     if (entry.is_upgrade()) return synod::describe(entry);
     const bool is_own = entry.kind == EntryKind::kState;
-    if (is_own && decode_value(entry.payload.bytes(), typed).empty()) return text_of(typed);
+    const auto split = compat::labelled<typename S::Entry>(entry.payload.bytes());
+    const auto bytes = split.has_value() ? split->payload : entry.payload.bytes();
+    if (is_own && decode_value(bytes, typed).empty()) return text_of(typed);
     return is_own ? hexadecimal(entry.payload.bytes()) : "an entry that is not the state's";
   }
   void on_append(const ClientCall& call, const Entry& entry) override {

@@ -6,6 +6,7 @@
 #include <optional>
 #include <vector>
 
+#include <synod/compat/ignored_options.hpp>
 #include <synod/decoration.hpp>
 
 namespace synod {
@@ -15,6 +16,7 @@ namespace synod {
 // two seldom ask for the same round, and a fetch that fails here never holds the node up.
 class CatchUp final : public Decoration {
  public:
+  SYNOD_OLD_NAMES_BEGIN
   struct Options {
     // The maximum size of one fetch. Keep both at about half of Limits::fetch_entries_max and
     // fetch_bytes_max: the decoration leaves the lowest two ranges to the node.
@@ -23,14 +25,23 @@ class CatchUp final : public Decoration {
     std::uint32_t in_flight_max = 4;         // Fetches without an answer; one for each peer.
     // After this time without an answer, the decoration asks another peer.
     Duration timeout = std::chrono::milliseconds(500);
+
+    compat::IgnoredDuration ask_interval = {};
+    compat::IgnoredDuration patience = {};
+    compat::IgnoredPeers additional_peers = {};
+    SYNOD_BINDS(range_rounds, range_bytes, in_flight_max, timeout);
   };
+  SYNOD_OLD_NAMES_END
 
   CatchUp() : CatchUp(Options{}) {}
-  explicit CatchUp(Options options) : options_(options) {}
+  explicit CatchUp(Options options) : options_(std::move(options)) {}
 
   // Call it on the node's executor, at any time; see Node::follow_setting().
-  void set_options(Options options) { options_ = options; }
+  void set_options(Options options) { options_ = std::move(options); }
   [[nodiscard]] const Options& options() const { return options_; }
+  SYNOD_OLD("count the event PeerProgress instead") [[nodiscard]] std::uint64_t fetches() const {
+    return fetches_;
+  }
 
   [[nodiscard]] std::string_view name() const override { return "catch_up"; }
   void on_event(DecorationContext& context, const Event& event) override;
@@ -63,6 +74,9 @@ class CatchUp final : public Decoration {
   std::uint64_t sample_entries_ = 0;  // Of the latest commits.
   std::uint64_t sample_bytes_ = 0;
   Timestamp due_ = Timestamp::max();
+  std::uint64_t fetches_ = 0;
 };
 
 }  // namespace synod
+
+SYNOD_BINDABLE(synod::CatchUp::Options);

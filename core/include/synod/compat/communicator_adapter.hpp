@@ -1,0 +1,20 @@
+// File: communicator_adapter.hpp
+//
+// Lets a node use a communicator for release 0.1, which has no belong() and knows only the name of
+// the cluster (ADR 56). Not for applications.
+#pragma once
+
+#include <memory>
+
+#include <synod/communicator.hpp>
+#include <synod/limits.hpp>
+
+namespace synod::compat {
+
+// If `inner` turns out to have no belong(), each message travels inside a note that names the
+// cluster's identity. A sender counts as reached if it is among the listed members. A communicator
+// of a later release works as without this.
+[[nodiscard]] std::unique_ptr<Communicator> adapted(std::unique_ptr<Communicator> inner,
+                                                    const Limits& limits);
+
+}  // namespace synod::compat

@@ -1,0 +1,74 @@
+// File: old_calls.hpp
+//
+// What the deprecated calls of Node need. Not for applications.
+#pragma once
+
+#include <concepts>
+#include <memory>
+#include <string>
+#include <type_traits>
+#include <utility>
+
+#include <asio/any_io_executor.hpp>
+#include <asio/execution_context.hpp>
+
+#include <synod/compat/old_append.hpp>
+#include <synod/detail/awaited_temporary.hpp>
+#include <synod/detail/node_core.hpp>
+
+#define SYNOD_OLD_TEMPORARY                                                                  \
+  "g++ 12 destroys a temporary argument of a co_await expression twice: make it a variable " \
+  "first, also if it is a lambda, and pass that without std::move"
+
+namespace synod::compat {
+
+template <class T>
+concept IgnoresOptions = requires {
+  typename T::Options::AreIgnored;
+};
+
+template <class T>
+concept ExecutorOrContext = std::convertible_to<T, asio::any_io_executor> ||
+    std::derived_from<std::remove_cvref_t<T>, asio::execution_context>;
+
+template <class T>
+[[nodiscard]] asio::any_io_executor executor_from(T& where) {
+  if constexpr (std::derived_from<T, asio::execution_context>) {
+    return where.get_executor();
+  } else {
+    return where;
+  }
+}
+
+template <class Argument, class Token, class Result>
+concept MayBeFreedTwice =
+    !TakesSomethingElse<Token, Result> && may_be_freed_twice<Argument, Token, Result>;
+template <class S, class Request, class Token>
+concept AppendsTemporary = MayBeOld<S> &&
+    MayBeFreedTwice<Request, Token, absl::StatusOr<AppendResult<std::remove_cvref_t<Request>, S>>>;
+template <class S, class Function, class Token>
+concept ReadsByTemporary = MayBeOld<S> &&
+    MayBeFreedTwice<Function, Token, absl::StatusOr<ReadValue<std::decay_t<Function>, S>>>;
+
+SYNOD_OLD_NAMES_BEGIN
+// Gives the adapter its option, and hides labels from the voter.
+template <class S>
+[[nodiscard]] NodeOptions&& for_state(NodeOptions&& options,
+                                      [[maybe_unused]] StateAdapter<S>& adapter) {
+  if constexpr (MayBeOld<S>) {
+    adapter.set_remembered_rounds(options.remembered_rounds);
+    if (options.voter != nullptr) {
+      options.voter =
+          std::make_unique<UnlabelledVoter<typename S::Entry>>(std::move(options.voter));
+    }
+  }
+  return std::move(options);
+}
+SYNOD_OLD_NAMES_END
+
+// As NodeCore::take_snapshot(), but on any thread, and with SavedSnapshot::whole.
+void take_whole_snapshot(NodeCore& core, NodeCore::Done<absl::StatusOr<SavedSnapshot>> done);
+
+[[nodiscard]] std::string describe_view(const ReplicaView& view);
+
+}  // namespace synod::compat

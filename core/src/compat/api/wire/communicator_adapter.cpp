@@ -1,0 +1,89 @@
+#include <synod/compat/communicator_adapter.hpp>
+
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include <synod/communicator_wrapper.hpp>
+#include <synod/wire.hpp>
+
+namespace synod::compat {
+namespace {
+
+constexpr std::string_view kCarrierName = "synod.frame";
+
+class CommunicatorAdapter final : public CommunicatorWrapper {
+ public:
+  CommunicatorAdapter(std::unique_ptr<Communicator> inner, const Limits& limits)
+      : CommunicatorWrapper(std::move(inner)), limits_(limits) {}
+
+  void start(const LocalIdentity& self, Receiver& receiver) override {
+    name_ = self.cluster;
+    self_ = {self.cluster, self.id, self.incarnation};
+    CommunicatorWrapper::start(self, receiver);
+  }
+  void belong(ClusterId cluster) override {
+    CommunicatorWrapper::belong(cluster);
+    self_.cluster = cluster;
+    uses_notes_ = has_ignored_belong();
+  }
+  void reach(const std::vector<Member>& members) override {
+    listed_.clear();
+    for (const Member& member : members) listed_.insert(member.id);
+    CommunicatorWrapper::reach(members);
+  }
+  void send(std::span<const Outgoing> turn) override {
+    if (!uses_notes_) return CommunicatorWrapper::send(turn);
+    std::vector<Outgoing> notes;
+    for (const Outgoing& outgoing : turn) {
+      Bytes frame;
+      encode_frame(self_, outgoing.message, frame);
+      notes.push_back(
+          {outgoing.to, protocol::Note{std::string(kCarrierName), Payload::of(std::move(frame))}});
+    }
+    CommunicatorWrapper::send(notes);
+  }
+
+ private:
+  void receive(std::span<Received> received) override {
+    std::size_t kept = 0;
+    for (Received& each : received) {
+      if (!complete(each)) continue;
+      if (&each != &received[kept]) received[kept] = std::move(each);
+      ++kept;
+    }
+    CommunicatorWrapper::receive(received.first(kept));
+  }
+  // False for a note whose frame is damaged.
+  [[nodiscard]] bool complete(Received& received) const {
+    if (received.cluster == ClusterId()) {
+      received.cluster = name_;
+      received.reached = listed_.contains(received.from);
+    }
+    const auto* const note = std::get_if<protocol::Note>(&received.message);
+    if (note == nullptr || note->name != kCarrierName) return true;
+    auto frame = decode_frame(nullptr, note->bytes.bytes(), limits_);
+    if (!frame.ok() || frame->first.from != received.from) return false;
+    received.cluster = frame->first.cluster;
+    received.message = std::move(frame->second);
+    return true;
+  }
+
+  Limits limits_;
+  ClusterId name_;
+  Envelope self_;
+  std::set<NodeId> listed_;
+  bool uses_notes_ = false;
+};
+
+}  // namespace
+
+// Release 0.1 had no become(), and all communicators of the library have it.
+std::unique_ptr<Communicator> adapted(std::unique_ptr<Communicator> inner, const Limits& limits) {
+  if (inner->can_become()) return inner;
+  return std::make_unique<CommunicatorAdapter>(std::move(inner), limits);
+}
+
+}  // namespace synod::compat
