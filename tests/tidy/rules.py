@@ -2,6 +2,7 @@
 import re
 
 SHIPPED = ("core/", "decorations/", "examples/")
+FROZEN = "tests/released/0.1/programs/"  # As users wrote them.
 SKIPPED_FOLDERS = {".git", ".cache", "build", "__pycache__", "third_party"}
 TEXT_ENDINGS = (".hpp", ".cpp", ".py", ".md", ".txt", ".cmake", ".in", ".sh", ".json", ".pml",
                 "run")
@@ -18,12 +19,14 @@ BELOW = {
     "monitor": ["base", "protocol", "node", "host", "client"],
     "tls": ["base", "protocol", "node", "host"],
     "simulation": ["base", "protocol", "node", "wire", "requests", "journal", "state"],
+    "compat": ["base", "protocol", "node", "wire", "journal", "state"],  # Its folder migrate/.
     "decorations": ["base", "protocol", "node"],
     "serve": ["base", "protocol", "node", "state", "host", "client", "decorations"],
     "config": ["base", "protocol", "node", "state", "host", "client", "decorations", "serve", "monitor"],
     "testing": ["base", "protocol", "node", "wire", "journal", "state"],
     "examples": ["base", "protocol", "node", "wire", "journal", "state", "host", "client",
-                 "simulation", "decorations", "serve", "config", "testing", "tls", "monitor", "tools"],
+                 "simulation", "decorations", "serve", "config", "testing", "tls", "monitor", "tools",
+                 "compat"],
 }
 # Within these floors, a folder may include only itself and the folders before it. "" is the floor's own folder.
 FOLDER_ORDER = {
@@ -35,16 +38,17 @@ FOLDER_ORDER = {
 SOURCES_PER_FOLDER_MAX = 32  # The public headers are one folder, whatever their number.
 # The floor of each public header, or of each folder of them, under synod/.
 PUBLIC = {
-    "base": "bytes check hash limits one_of prng probe probe_names recorded text tuning types",
+    "base": "bytes check deprecated hash ignored_options limits one_of prng probe probe_names recorded stored text tuning types",
     "protocol": "append cluster component entry event fields leader message origin record replica"
                 " replica_view snapshot snapshot_loader state_machine transit version voter doubt",
     "node": "cancellation communicator communicator_wrapper component_access decoration file_system memory_storage"
-            " duration network_status node_link node_status request_options retry runtime status storage",
-    "wire": "checksum wire", "requests": "client_options client_service", "journal": "backup journal",
-    "state": "component_set guarded_archive state state_adapter typed_voter",
+            " duration network_status node_link node_status request_options retry runtime status storage storage_adapter",
+    "wire": "checksum communicator_adapter wire", "requests": "client_options client_service", "journal": "backup journal",
+    "state": "component_set guarded_archive state state_adapter typed_voter"
+             " id_memory old_component own_ids",
     "host": "asio_runtime awaited_temporary bound_handler cancellable fault_injector in_process_communicator"
             " destinations listener log multicast_communicator node node_core node_options posix_file_system"
-            " tcp_communicator text_file tls tls_session tracer typed_append users",
+            " tcp_communicator text_file tls tls_session tracer typed_append users old_append old_calls",
     "tls": "authority", "monitor": "monitor",
     "client": "admin_port client client_port status_line",
     "simulation": "simulation/", "testing": "testing/", "decorations": "decorations/",
@@ -54,7 +58,7 @@ FLOOR_OF = {name: floor for floor, names in PUBLIC.items() for name in names.spl
 # The floors that may include each third-party header; a std header has neither dot nor slash.
 THIRD_PARTY = [
     (r"absl/", "node wire requests journal state host client simulation decorations serve testing"
-               " tls monitor config examples"),
+               " tls monitor config compat examples"),
     (r"cereal/", "state examples"),
     (r"asio", "host client monitor serve config examples"),
     (r"openssl/", "tls"),

@@ -9,8 +9,8 @@ import pathlib
 import re
 import sys
 
-from rules import (BANNED, BELOW, EVERYWHERE, FLOOR_OF, FOLDER_ORDER, HASHED, SEEDED, SHIPPED, SKIPPED_FOLDERS,
-                   SOURCES_PER_FOLDER_MAX, TEXT_ENDINGS, THIRD_PARTY)
+from rules import (BANNED, BELOW, EVERYWHERE, FLOOR_OF, FOLDER_ORDER, FROZEN, HASHED, SEEDED, SHIPPED,
+                   SKIPPED_FOLDERS, SOURCES_PER_FOLDER_MAX, TEXT_ENDINGS, THIRD_PARTY)
 
 
 def floor_of(path):
@@ -19,6 +19,10 @@ def floor_of(path):
         return None
     if path.startswith("core/include/synod/"):
         return floor_of_header(path[len("core/include/synod/"):])
+    if path.startswith("core/src/compat/api/include/"):  # These only include their replacements.
+        return None
+    if path.startswith("core/src/compat/api/"):  # Each folder is a part of the floor of its name.
+        return path.split("/")[4]
     if path.startswith("core/src/"):
         return path.split("/")[2]
     if path.startswith("core/tools/"):
@@ -31,7 +35,7 @@ def floor_of(path):
 
 
 def floor_of_header(name):
-    name = name.removeprefix("detail/")
+    name = name.removeprefix("detail/").removeprefix("compat/")
     return FLOOR_OF.get(name.split("/")[0] + "/" if "/" in name else name.removesuffix(".hpp"))
 
 
@@ -57,10 +61,10 @@ def wrong_include(path, floor, quote, target):
         if found is None:
             return f"<{target}> is of no known floor: add it to PUBLIC in tests/tidy/rules.py"
     elif quote == '"':
-        found = target.split("/")[0]
+        found = target.removeprefix("compat/api/").split("/")[0]
         if path.startswith("core/include/"):
             return f'a public header includes the private "{target}"'
-        if found == floor and floor in FOLDER_ORDER:
+        if found == floor and floor in FOLDER_ORDER and "compat/api/" not in path + target:
             return wrong_order(path.removeprefix("core/src/"), target)
         if path.startswith(("decorations/", "examples/")):
             return f'"{target}" is private to the core' if found in BELOW and found != floor else None
@@ -111,7 +115,7 @@ def check_code(path, source, hashed):
     floor, code = floor_of(path), without_text(source)
     if path.startswith("core/include/") and floor is None:
         yield 1, "of no known floor: add it to PUBLIC in tests/tidy/rules.py"
-    if path.startswith("core/src/") and floor in FOLDER_ORDER and rank_of(path.removeprefix("core/src/")) is None:
+    if path.startswith(f"core/src/{floor}/") and floor in FOLDER_ORDER and rank_of(path.removeprefix("core/src/")) is None:
         yield 1, "in no known folder: see FOLDER_ORDER in tests/tidy/rules.py"
     longest = 600 if path.startswith(SHIPPED) else 800
     if source.count("\n") > longest:
@@ -151,7 +155,7 @@ def read(*parts):
 
 def is_listed(root, path):
     """Whether a CMakeLists.txt of the file's folder, or of one above, names it or takes the whole folder."""
-    folder = os.path.dirname(path)
+    folder = os.path.dirname(path).replace("compat/api/", "")  # These sources belong to their floors.
     takes_all = re.search(r"synod_add_library\((?![^)]*SOURCES)", read(root, folder, "CMakeLists.txt"))
     if takes_all or re.fullmatch(r"decorations/\w+/src", folder):
         return True
@@ -213,7 +217,7 @@ def check(root):
         if place.startswith(SHIPPED) and place != "core/include/synod" and count > SOURCES_PER_FOLDER_MAX:
             yield f"{place}:1: {count} sources in one folder; at most {SOURCES_PER_FOLDER_MAX}"
         for path in (os.path.relpath(os.path.join(folder, name), root) for name in sorted(files)):
-            if not path.endswith(TEXT_ENDINGS):
+            if not path.endswith(TEXT_ENDINGS) or path.startswith(FROZEN):
                 continue
             source = read(root, path)
             found = [(number, what) for number, line in enumerate(source.split("\n"), 1)
