@@ -67,6 +67,15 @@ TEST(Migration, SkipsTheEntriesOfComponentsAsTheOldReleaseDid) {
               ElementsAre(kComponent, kNoop, kNoop, kComponent, kNoop, kComponent));
 }
 
+TEST(Migration, SkipsAnEntryOfTheStateThatRepeatsTheIdOfAComponentsEntry) {
+  OldEntry repeat = of_component(1);
+  repeat.kind = kState;
+  repeat.tag = 0;
+  OldWriter writer = old_founder(1, 2);
+  writer.append(OldBody().accepted(1, of_component(1)).accepted(2, repeat));
+  EXPECT_THAT(kinds_in(*migrated({writer})), ElementsAre(kComponent, kNoop));
+}
+
 TEST(Migration, KnowsTheIdsOfTheSnapshot) {
   OldWriter writer = old_founder(1);
   writer.write_snapshot(RoundNum(3), testing::old_snapshot(3).bytes);

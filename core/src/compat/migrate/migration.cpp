@@ -29,8 +29,8 @@ SnapshotPtr as_todays(const OldSnapshot& old) {
       Snapshot{.round = old.round, .bytes = protocol::sealed(std::move(bytes))});
 }
 
-// Which entries Synod 0.1 skipped. Only those of components need this: the others carry a label,
-// by which the node decides.
+// Which entries Synod 0.1 skipped. The node cannot decide this from the labels, because the
+// entries of components have none.
 class OldSkips {
  public:
   OldSkips(std::uint64_t remembered_rounds, const std::vector<compat::RememberedId>& ids)
@@ -127,14 +127,14 @@ absl::Status Migration::translate(Result& result) {
     Entry& entry = committed->placed.entry;
     entry.id = carrier.id;
     if (old.kind != EntryKind::kState && old.kind != EntryKind::kComponent) continue;
-    const bool is_skipped = skips.skips(round, old);
+    if (skips.skips(round, old)) continue;
     if (old.kind == EntryKind::kState) {
       entry.kind = old.kind;
       entry.payload =
           compat::with_label(old.payload, {.id = old.id,
                                            .last_round = old.last_round,
                                            .remembered_rounds = genesis_.remembered_rounds});
-    } else if (!is_skipped) {
+    } else {
       entry = {.id = carrier.id,
                .kind = old.kind,
                .tag = old.tag,
