@@ -26,6 +26,7 @@ enum class OperationKind : std::uint8_t { kAdd = 0, kSub = 1, kMul = 2, kDiv = 3
 class Operation {
  public:
   Operation() = default;
+  // Give an id or a last round only to a cluster of format 8: a node of Synod 0.2 cannot read them.
   Operation(OperationKind kind, double operand, OperationId id = {},
             synod::RoundNum last_round = synod::RoundNum::max())
       : kind_(kind), operand_(operand), id_(id), last_round_(last_round) {}

@@ -160,6 +160,18 @@ class Files(Case):
         self.assertIn("is in the way", self.migrate(*ALL, "--into", "other", status=3)["text"])
         self.assertEqual(state_of(self.folder), before)
 
+    def test_the_printed_steps_work(self):
+        self.unpack("calculator-log-stopped")
+        inside = self.migrate(*ALL[:2], "--into", "old/node-1/new")["text"]
+        self.assertRegex(inside, "(?s)Start it with old/node-1/new/node-1.*each run makes another.*must run too")
+        shutil.rmtree(self.old / "node-1/new")
+        text = self.migrate(*ALL, "--into", "new")["text"]
+        self.assertNotIn("must run too", text)
+        self.assertEqual(self.attempt("sh", "-c", re.search("mv .*", text)[0]), (0, ""))
+        self.assertEqual(self.attempt(SYNOD, "journal", "verify", ALL[0])[0], 0)
+        again = self.migrate("old/node-1-0.1", *ALL[1:], "--into", "new")["text"]
+        self.assertIn("new/node-1 was moved already", again)
+
     def test_a_node_prints_the_command_and_changes_nothing(self):
         self.unpack("calculator-snapshot-killed")
         (self.old / "node-1").rename(self.old / "ann's node")

@@ -9,8 +9,10 @@ namespace {
 
 absl::Status advise_migration(const std::string& directory) {
   return absl::FailedPreconditionError(
-      "Synod 0.1 wrote this directory, and nothing in it was changed. Do not delete it. Stop all "
-      "nodes, copy the other nodes' directories to this machine, and run `synod migrate " +
+      "Synod 0.1 wrote this directory, and nothing in it was changed. Do not delete it. Migrate "
+      "once for the whole cluster. If that was done on another machine, give this node its "
+      "directory from that result. Otherwise stop all nodes, copy the other nodes' directories to "
+      "this machine, and run `synod migrate " +
       shell_word(directory) + " --into " + shell_word(directory + "-migrated") +
       "` with those copies as further arguments");
 }

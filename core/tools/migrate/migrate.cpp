@@ -125,30 +125,50 @@ bool report(const Migration::Result& result, Output& output) {
   return has_quorum && result.lost.empty();
 }
 
+std::string typed(const std::string& path) {
+  return printable_text(journal_format::shell_word(path));
+}
+
+// How the first node gets the directory `made` in the place of `old`.
+std::string how_to_replace(std::string old, const std::string& made) {
+  namespace fs = std::filesystem;
+  std::error_code error;
+  if (!fs::exists(made, error)) return "Its directory " + typed(made) + " was moved already.";
+  while (old.size() > 1 && old.ends_with('/')) old.pop_back();
+  const fs::path name = fs::path(old).filename();
+  const bool is_inside =
+      fs::canonical(made, error).string().starts_with(fs::canonical(old, error).string() + '/');
+  if (is_inside || name == "." || name == "..") return "Start it with " + typed(made) + '.';
+  return "Give it its new directory, for instance with\n     mv -T " + typed(old) + ' ' +
+         typed(old + "-0.1") + " && mv -T " + typed(made) + ' ' + typed(old);
+}
+
 // `nodes` begins with the one that has the log.
-void print_steps(const MigrateCall& call, const std::vector<NodeId>& nodes, Output& output) {
+void print_steps(const MigrateCall& call, const std::vector<NodeId>& nodes, bool lacks_nodes,
+                 Output& output) {
   const auto path_of = [&call](NodeId node) {
     return (std::filesystem::path(call.into) / directory_name(node)).string();
   };
   for (const NodeId node : nodes) {
     output.add("directories", {{"node", node.value()}, {"path", path_of(node)}});
   }
-  std::string old = call.sources.front();
-  while (old.size() > 1 && old.ends_with('/')) old.pop_back();
-  const auto word = [](const std::string& path) {
-    return printable_text(journal_format::shell_word(path));
-  };
+  const std::string first = to_string(nodes.front());
   output.print(
-      "\n1. Node %s has the log. Give it its new directory, for instance with\n"
-      "     mv %s %s && mv %s %s\n"
-      "   If this directory goes to another file system, run `synod journal adopt` on it there.\n"
-      "2. Give every other member its directory from %s. You may copy these.\n"
-      "3. Start all members with the new program. Until all run, node %s serves alone, and new\n"
-      "   entries are on one disk only.\n"
-      "Never start the old program again: the old cluster could come back beside the new one.\n",
-      to_string(nodes.front()).c_str(), word(old).c_str(), word(old + "-0.1").c_str(),
-      word(path_of(nodes.front())).c_str(), word(old).c_str(), word(call.into).c_str(),
-      to_string(nodes.front()).c_str());
+      "\n1. Node %s has the log. %s\n"
+      "   On another file system it needs `synod journal adopt DIR --this-is-the-latest`.\n"
+      "2. Copy every other member's directory from %s to its machine.\n"
+      "   Do not run this command there: each run makes another cluster.\n"
+      "3. Start all members with the new program. Until all run, only node %s takes writes, and\n"
+      "   new entries are on one disk. Do not change the members meanwhile.\n",
+      first.c_str(), how_to_replace(call.sources.front(), path_of(nodes.front())).c_str(),
+      typed(call.into).c_str(), first.c_str());
+  if (lacks_nodes) {
+    output.print_line(
+        "   A member that does not count must run too. If its machine is gone, start it on\n"
+        "   another one, with its new directory.");
+  }
+  output.print_line(
+      "Never start the old program again: the old cluster could come back beside the new one.");
 }
 
 absl::Status migrate_cluster(const MigrateCall& call, Output& output) {
@@ -169,10 +189,11 @@ absl::Status migrate_cluster(const MigrateCall& call, Output& output) {
   }
   std::vector<NodeId> nodes = {result->first.node};
   for (const NodeId node : result->attendance.nodes) add_once(nodes, node);
+  const bool lacks_nodes = !result->attendance.absences.empty();
   const absl::StatusOr<ClusterId> cluster =
       write_target(call.into, call.sources, *std::move(result));
   if (!cluster.ok()) return cluster.status();
-  print_steps(call, nodes, output);
+  print_steps(call, nodes, lacks_nodes, output);
   output.print_line("\ncluster_id=" + to_string(*cluster));
   output.set({{"cluster_id", to_string(*cluster)}});
   return absl::OkStatus();

@@ -172,7 +172,8 @@ void TcpConnection::on_hello(const asio::error_code& error) {
       ++stats_.other_versions;
       owner_->on_refused(
           *this, {RefusalReason::kStranger,
-                  "it uses another version of Synod's messages: upgrade one release at a time"});
+                  "it uses another version of Synod's messages: upgrade one release at a time. If "
+                  "it runs Synod 0.1 after a migration, stop it: its cluster may still serve"});
       return end();
   }
   if (!check_certificate(peer_.id)) return;
