@@ -29,6 +29,9 @@ class Simulation {
   Report run();
 
  private:
+  // What a demand waits for, if that may need more nodes than a quorum.
+  enum class Awaits : std::uint8_t { kNothing, kMembers, kAnswers };
+
   void make_nodes();
   [[nodiscard]] ClockDrift draw_clock(Prng& clocks) const;
   void watch();
@@ -64,6 +67,7 @@ class Simulation {
   void demand_liveness();
   void demand_appends();
   [[nodiscard]] bool is_forgotten(const SimulatedNode& node) const;
+  [[nodiscard]] NodeSet awaited_by_clients() const;
   void demand_equal_rounds();
   [[nodiscard]] std::uint64_t aftermath() const;
   void demand_calm(int repeats_left);
@@ -77,7 +81,7 @@ class Simulation {
   // Like run_until(), but reports a violation if a sufficient core misses the goal.
   template <class Predicate>
   bool demand(Duration limit, const std::string& what, Predicate reached,
-              bool waits_for_members = false);
+              Awaits awaits = Awaits::kNothing);
   // A random set of nodes whose memories can carry on; empty if there is no such set.
   [[nodiscard]] NodeSet choose_core();
   // All nodes are healed, but cannot form quorums: then nothing may be settled, and each must say
@@ -87,7 +91,7 @@ class Simulation {
   // many of them lack entries that no node has; otherwise nothing.
   [[nodiscard]] std::string await_repairs();
   // Adds the nodes that the core turns out to need. Returns false if it needs none, or none help.
-  [[nodiscard]] bool grow_core(bool waits_for_members = false);
+  [[nodiscard]] bool grow_core(Awaits awaits = Awaits::kNothing);
   // Whether the `intact` memories of `nodes` can carry on.
   [[nodiscard]] bool can_carry_on(NodeSet nodes, const Checker::Memories& intact) const;
   [[nodiscard]] bool in_core(const SimulatedNode& node) const;

@@ -91,14 +91,31 @@ NodeSet Simulation::choose_core() {
   return core;
 }
 
-bool Simulation::grow_core(bool waits_for_members) {
+// An append `until_certain` at a node that waits to be admitted again ends only after that change
+// of members, which needs all new members and the leader.
+NodeSet Simulation::awaited_by_clients() const {
+  NodeSet awaited = 0;
+  for (const auto& node : nodes_) {
+    if (!in_core(*node) || !node->ready() || workload_->outstanding_at(set_of(node->id())) == 0)
+      continue;
+    const ReplicaView view = node->view();
+    if (view.wanted == nullptr || world_.checker.next_cluster().find(node->id()) != nullptr)
+      continue;
+    for (const Member& member : view.wanted->members) awaited |= set_of(member.id);
+    if (view.leader.is_known()) awaited |= set_of(view.leader.id());
+  }
+  return awaited;
+}
+
+bool Simulation::grow_core(Awaits awaits) {
   NodeSet core = choose_core();
   // A limitation that docs/limitations.md names: the leader must reach the wanted members directly.
   for (const auto& node : nodes_) {
-    if (!waits_for_members || core != core_ || !in_core(*node) || !node->ready()) continue;
+    if (awaits != Awaits::kMembers || core != core_ || !in_core(*node) || !node->ready()) continue;
     const ReplicaView view = node->view();
     if (view.wanted != nullptr && view.leader.is_known()) core |= set_of(view.leader.id());
   }
+  if (awaits == Awaits::kAnswers && core == core_) core |= awaited_by_clients();
   if (core == core_) return false;
   if (core == 0) unrecoverable_ = "what was under way left no core that can carry on";
   if (core == 0) return false;
@@ -109,8 +126,7 @@ bool Simulation::grow_core(bool waits_for_members) {
 }
 
 template <class Predicate>
-bool Simulation::demand(Duration limit, const std::string& what, Predicate reached,
-                        bool waits_for_members) {
+bool Simulation::demand(Duration limit, const std::string& what, Predicate reached, Awaits awaits) {
   TimeLimit time(limit, world_.checker.last_change());
   while (world_.checker.ok() && unrecoverable_.empty()) {
     if (run_until(time.step(), reached)) return true;
@@ -118,7 +134,7 @@ bool Simulation::demand(Duration limit, const std::string& what, Predicate reach
       continue;
     if (!world_.checker.ok()) break;
     // Entries that were under way when the core was chosen may have changed which nodes are needed.
-    if (grow_core(waits_for_members)) {
+    if (grow_core(awaits)) {
       time = TimeLimit(limit, world_.checker.last_change());
     } else if (unrecoverable_.empty()) {
       world_.checker.violation(what.substr(0, 3), what.substr(5) + ": " + standings());
@@ -208,7 +224,9 @@ void Simulation::demand_liveness() {
   demand_appends();
   if (!world_.checker.ok() || !unrecoverable_.empty()) return;
   const auto answered = [this] { return workload_->outstanding_at(core_) == 0; };
-  if (!demand(patience(kStartTimeouts), "I17: an operation has no answer", answered)) return;
+  if (!demand(patience(kStartTimeouts), "I17: an operation has no answer", answered,
+              Awaits::kAnswers))
+    return;
   demand_equal_rounds();
   if (world_.checker.ok() && unrecoverable_.empty()) demand_calm(kCalmRepeats);
   if (world_.checker.ok() && unrecoverable_.empty()) demand_snapshots();
@@ -340,7 +358,7 @@ void Simulation::demand_equal_rounds() {
     });
   };
   (void)demand(patience(kEqualTimeouts), "I16: the nodes do not reach the same round and vote",
-               equal, /*waits_for_members=*/true);
+               equal, Awaits::kMembers);
 }
 
 SimulatedNode* Simulation::any_voter() {
