@@ -99,7 +99,7 @@ FaultPlan plan_of(SimulationOptions& options, Prng& prng) {
     options.snapshot_every_bytes = std::min<std::uint64_t>(options.snapshot_every_bytes, 4u << 10);
   }
   if (plan.faults.has_any(Fault::kDiskFull, Fault::kHungDisk)) {
-    options.replica.limits.unwritten_bytes_max = 4096;
+    options.replica.limits.unwritten_bytes_max = kTinyUnwrittenBytes;
   }
   // Such clocks break the assumption of master leases, so the operator allows none.
   if (plan.faults.has_any(Fault::kClockRates, Fault::kSuspend))

@@ -15,6 +15,9 @@
 
 namespace synod::simulation {
 
+// Limits::unwritten_bytes_max in a run whose disks fill up or hang.
+inline constexpr std::uint64_t kTinyUnwrittenBytes = 4096;
+
 [[nodiscard]] inline bool brings_its_own_state(const SimulationOptions& options) {
   return options.state != nullptr || options.observer != nullptr;
 }
@@ -104,6 +107,7 @@ class Simulation {
   void append_at(SimulatedNode& node, std::function<void(const absl::Status&)> done);
   // Whether a healed node may fail an append in this way while the cluster recovers.
   [[nodiscard]] bool may_fail_with(const absl::Status& status) const;
+  [[nodiscard]] bool may_fail_now_and_then(const absl::Status& status, NodeId leader) const;
   [[nodiscard]] bool is_refusal_by_broken_leader(const absl::Status& status) const;
   // The true time that this many election time-outs take on the slowest clock.
   [[nodiscard]] Duration patience(std::int64_t election_timeouts) const;
@@ -128,15 +132,15 @@ class Simulation {
   } trouble_ = Trouble::kNone;
   std::uint64_t acknowledged_under_faults_ = 0;
   NodeSet core_ = 0;
-  std::uint64_t first_core_ = 0;            // The size of the first core.
-  std::string unrecoverable_;               // Why no core can carry on.
-  bool stands_still_ = false;               // The run demanded a standstill.
-  NodeSet appended_ = 0;                    // Nodes at which an append completed.
-  std::uint64_t cluster_changes_ = 0;       // ClusterChanged events at all nodes.
-  std::uint64_t late_failures_ = 0;         // Of appends after the healing.
-  std::uint64_t late_leader_failures_ = 0;  // Those of them that a broken leader caused.
-  bool late_client_waits_ = false;          // Its append has not succeeded yet.
-  std::uint64_t late_client_ = 0;           // Numbers the late clients.
+  std::uint64_t first_core_ = 0;       // The size of the first core.
+  std::string unrecoverable_;          // Why no core can carry on.
+  bool stands_still_ = false;          // The run demanded a standstill.
+  NodeSet appended_ = 0;               // Nodes at which an append completed.
+  std::uint64_t cluster_changes_ = 0;  // ClusterChanged events at all nodes.
+  std::uint64_t late_failures_ = 0;    // Of appends after the healing.
+  std::uint64_t late_explained_ = 0;   // Those of them that may happen now and then.
+  bool late_client_waits_ = false;     // Its append has not succeeded yet.
+  std::uint64_t late_client_ = 0;      // Numbers the late clients.
   std::uint64_t refusals_in_core_ = 0;
   std::uint64_t chunks_ = 0;        // Snapshot chunks delivered.
   std::uint64_t lost_at_rest_ = 0;  // Messages lost by leave_behind(), not by faults.

@@ -270,6 +270,19 @@ bool Simulation::is_refusal_by_broken_leader(const absl::Status& status) const {
          !error->rejections.empty() && !has(core_, error->rejections.front().node);
 }
 
+// The failures for which the check for calm is repeated. `leader` led when the append began.
+bool Simulation::may_fail_now_and_then(const absl::Status& status, NodeId leader) const {
+  const std::optional<AppendError> error = append_error(status);
+  if (!error.has_value()) return false;
+  // A leader on bad links keeps the lead as long as a quorum answers now and then.
+  if (error->kind == AppendErrorKind::kDeadline)
+    return has(world_.still_broken, leader) && world_.last_leader == leader;
+  // One checkpoint can fill the tiny queue that runs with failing disks have.
+  if (error->kind == AppendErrorKind::kOverloaded)
+    return options_.replica.limits.unwritten_bytes_max == kTinyUnwrittenBytes;
+  return is_refusal_by_broken_leader(status);
+}
+
 bool Simulation::may_fail_with(const absl::Status& status) const {
   const std::optional<AppendError> error = append_error(status);
   // A user's entry may be one that no node takes.
@@ -379,10 +392,7 @@ void Simulation::append_now_and_then(SimulatedNode* node, Timestamp until, std::
   append_at(*node, [this, node, until, client, leader](const absl::Status& status) {
     if (client != late_client_) return;
     late_failures_ += status.ok() ? 0 : 1;
-    // A leader on bad links keeps the lead as long as a quorum answers now and then.
-    const bool was_kept_waiting = absl::IsDeadlineExceeded(status) &&
-                                  has(world_.still_broken, leader) && world_.last_leader == leader;
-    late_leader_failures_ += was_kept_waiting || is_refusal_by_broken_leader(status) ? 1 : 0;
+    late_explained_ += may_fail_now_and_then(status, leader) ? 1 : 0;
     late_client_waits_ = late_client_waits_ && !status.ok();
     world_.scheduler.at(world_.scheduler.now().after(kNowAndThen),
                         [this, node, until, client] { append_now_and_then(node, until, client); });
@@ -437,7 +447,7 @@ void Simulation::demand_calm(int repeats_left) {
   if (!can_carry_on(core_, nemesis_->intact_memories()) && grow_core()) return demand_liveness();
   const std::uint64_t taken_before = world_.leads_taken;
   const bool change_is_under_way = world_.checker.last_change() > world_.checker.settled_to();
-  late_failures_ = late_leader_failures_ = 0;
+  late_failures_ = late_explained_ = 0;
   (void)run_until(calm, [] { return false; });
   if (!world_.checker.ok()) return;
   const std::uint64_t taken = world_.leads_taken - taken_before;
@@ -452,8 +462,7 @@ void Simulation::demand_calm(int repeats_left) {
   const bool explains_leads =
       taken == 0 || is_disturbed || change_is_under_way || aftermath() != aftermath_before;
   // Only a refusal shows a follower that it has to replace the leader.
-  const bool has_cause =
-      members_changed || (explains_leads && late_failures_ == late_leader_failures_);
+  const bool has_cause = members_changed || (explains_leads && late_failures_ == late_explained_);
   if (has_cause && repeats_left > 0) return demand_calm(repeats_left - 1);
   judge_calm(is_disturbed ? 0 : taken);
 }
