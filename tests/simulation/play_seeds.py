@@ -56,6 +56,8 @@ FOUND = (
     (70023495, ["--roles", "--decorations", "--entries", "60"]),  # A leader on bad links let an append time out.
     (70046931, ["--entries", "60"]),  # A client waited at a node that was removed, and wanted again.
     (70050750, ["--nodes", "5", "--decorations", "--entries", "60"]),  # A checkpoint filled a tiny queue.
+    (70057098, ["--roles", "--decorations", "--entries", "60"]),  # An old message suspended a waiver.
+    (70027368, ["--nodes", "5", "--entries", "60"]),  # A torn first mark was later taken for damage.
     (6188, ["--nodes", "3", "--entries", "500"]),  # A node that ended without space span.
     (4173, ["--nodes", "3", "--entries", "500"]),
     (146, ["--nodes", "4", "--entries", "500", "--decorations"]),  # A definite failure of what happened.

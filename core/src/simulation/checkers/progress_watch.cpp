@@ -1,5 +1,6 @@
 #include "simulation/checkers/progress_watch.hpp"
 
+#include <algorithm>
 #include <utility>
 #include <vector>
 
@@ -29,7 +30,20 @@ NodeSet ProgressWatch::look(std::uint64_t by_others) {
   if (now < judge_at_) return 0;
   judge_at_ = now.after(limit_->step());
   const std::uint64_t behind = rounds_behind(majority_, world_, nodes_);
-  return limit_->is_missed(behind, world_.checker.last_change()) ? majority_ : 0;
+  if (!limit_->is_missed(behind, world_.checker.last_change())) return 0;
+  if (!may_have_missed_a_waiver() || std::exchange(is_extended_, true)) return majority_;
+  limit_.emplace(length_, world_.checker.last_change());
+  return 0;
+}
+
+// An old message of a node's earlier incarnation suspends its waiver until its next beat. A
+// campaign that counts its promises meanwhile runs into its time-out.
+bool ProgressWatch::may_have_missed_a_waiver() const {
+  const auto waives = [this](const auto& node) {
+    return has(majority_, node->id()) && !node->needs_doubt() && node->view().is_unsure;
+  };
+  return !world_.is_patient && world_.network.stats().replayed > replayed_before_ &&
+         std::ranges::any_of(nodes_, waives);
 }
 
 void ProgressWatch::follow_majority() {
@@ -43,6 +57,8 @@ void ProgressWatch::follow_majority() {
   majority_ = find_healthy_majority(~NodeSet{0}, world_, nodes_);
   limit_.emplace(length_, world_.checker.last_change());
   judge_at_ = world_.scheduler.now().after(limit_->step());
+  is_extended_ = false;
+  replayed_before_ = world_.network.stats().replayed;
   append_from_ = world_.scheduler.now().after(kBeforeOwnAppend);
 }
 

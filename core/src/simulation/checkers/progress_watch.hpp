@@ -34,6 +34,7 @@ class ProgressWatch {
  private:
   void follow_majority();
   void append_at_majority();
+  [[nodiscard]] bool may_have_missed_a_waiver() const;
 
   const World& world_;
   const Workload::Nodes& nodes_;
@@ -48,6 +49,8 @@ class ProgressWatch {
   std::map<NodeId, std::uint64_t> lives_;  // Of the nodes at the last search.
   Timestamp append_from_;
   std::optional<TimeLimit> limit_;
+  bool is_extended_ = false;
+  std::uint64_t replayed_before_ = 0;  // Messages, when the limit began.
   Timestamp judge_at_;
   std::uint64_t attempts_ = 0;
   NodeSet waits_at_ = 0;  // The node at which the last attempt waits.
