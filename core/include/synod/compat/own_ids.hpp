@@ -19,6 +19,17 @@ namespace synod::compat {
 template <class S>
 concept MayBeOld = HasEntryId<typename S::Entry>;
 
+// Whether the bytes are an entry whose id was made from `high` and `low`.
+template <HasEntryId E>
+[[nodiscard]] bool decodes_to_halves(std::span<const std::byte> bytes) {
+  try {
+    E entry{};
+    return decode_value(bytes, entry).empty() && has_only_halves(entry.id());
+  } catch (...) {
+    return false;  // id() may refuse such an entry.
+  }
+}
+
 // Whether the type's serialize() keeps the `high` or `low` of its id(). Only 0.1 had these, and
 // only a trial can tell: does one of the entry's bytes come back as a part of them?
 template <HasEntryId E>
@@ -29,11 +40,7 @@ template <HasEntryId E>
     if (!encode_value(E{}, bytes)) return false;
     for (std::byte& byte : std::span(bytes).first(std::min(bytes.size(), kTrialsMax))) {
       byte ^= std::byte{1};
-      try {
-        E entry{};
-        if (decode_value(bytes, entry).empty() && has_only_halves(entry.id())) return true;
-      } catch (...) {  // id() may refuse such an entry.
-      }
+      if (decodes_to_halves<E>(bytes)) return true;
       byte ^= std::byte{1};
     }
     return false;

@@ -55,7 +55,7 @@ class StorageAdapter final : public Storage {
   [[nodiscard]] LoadDone after_load(LoadDone done);
   void keep_snapshot_of(Loaded loaded, LoadDone done);
   void on_written(const WriteBatch& batch, bool is_durable);
-  void save_whole(SnapshotPtr snapshot, WriteDone done);
+  void save_whole(const SnapshotPtr& snapshot, WriteDone done);
   [[nodiscard]] bool may_checkpoint(RoundNum round) const;
 
   std::shared_ptr<Storage> inner_;

@@ -89,14 +89,14 @@ void StorageAdapter::save(const SnapshotPart& part, WriteDone done) {
   }
   auto snapshot = std::make_shared<Snapshot>(Snapshot{part.round, std::exchange(unfinished_, {})});
   is_saving_ = true;
-  if (!is_checkpointing_) return save_whole(std::move(snapshot), std::move(done));
+  if (!is_checkpointing_) return save_whole(snapshot, std::move(done));
   after_checkpoint_ = [this, snapshot = std::move(snapshot), done = std::move(done)]() mutable {
-    save_whole(std::move(snapshot), std::move(done));
+    save_whole(snapshot, std::move(done));
   };
 }
 
 SYNOD_OLD_NAMES_BEGIN
-void StorageAdapter::save_whole(SnapshotPtr snapshot, WriteDone done) {
+void StorageAdapter::save_whole(const SnapshotPtr& snapshot, WriteDone done) {
   inner_->save(snapshot, [this, alive = std::weak_ptr(alive_), snapshot,
                           done = std::move(done)](absl::Status status) mutable {
     if (!alive.expired()) {
