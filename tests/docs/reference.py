@@ -4,7 +4,7 @@ import re
 OPTIONS = re.compile(r"(?ms)^( *)struct (\w*(?:Options|Limits|Hooks)|Tuning|QuorumPolicy)\b[^;{]*\{$(.*?)^\1\};")
 FIELD = r"(?m)^{}  (?!static |using |friend |return )\w(?:[^=;{{}}(]|\([^=;{{}})]*\))*? (\w+)(?: =\s([^;]*))?;"
 # The enumerators and members that only programs for release 0.1 use. Their page is the one about upgrading.
-DEPRECATED = (r'(?m)^ *(?:k\w+ (?:\[\[\w+\]\] )?SYNOD_OLD\("[^"]*"\)[^,]*,'
+DEPRECATED = (r'(?m)^ *(?:k\w+ SYNOD_OLD\("[^"]*"\)[^,]*,'
               r'|SYNOD_OLD\(\s*"[^"]*"\)[^;{}]*(?:\{\})?;|compat::Ignored.*)')
 # The largest unit in which a value is whole is the one that the page uses.
 TIMES = {"min": 60_000, "s": 1000, "ms": 1}

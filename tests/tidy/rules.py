@@ -38,9 +38,10 @@ FOLDER_ORDER = {
 SOURCES_PER_FOLDER_MAX = 32  # The public headers are one folder, whatever their number.
 # The floor of each public header, or of each folder of them, under synod/.
 PUBLIC = {
-    "base": "bytes check deprecated hash ignored_options limits one_of prng probe probe_names recorded stored text tuning types",
+    "base": "bytes check deprecated hash ignored_options limits old_program one_of prng probe probe_names recorded"
+            " stored text tuning types",
     "protocol": "append cluster component entry event fields leader message origin record replica"
-                " replica_view snapshot snapshot_loader state_machine transit version voter doubt",
+                " replica_view snapshot snapshot_loader state_machine transit version voter doubt labeller",
     "node": "cancellation communicator communicator_wrapper component_access decoration file_system memory_storage"
             " duration network_status node_link node_status request_options retry runtime status storage storage_adapter",
     "wire": "checksum communicator_adapter wire", "requests": "client_options client_service", "journal": "backup journal",

@@ -19,6 +19,7 @@
 #include <absl/status/statusor.h>
 
 #include <synod/append.hpp>
+#include <synod/compat/old_program.hpp>
 #include <synod/entry.hpp>
 #include <synod/event.hpp>
 #include <synod/hash.hpp>
@@ -51,7 +52,7 @@ struct AppendRequest {
   std::shared_ptr<RetryPolicy> retry;  // Null: until the deadline, with back-off.
   AppendDone done;                     // May be empty.
 
-  SYNOD_OLD("leave the id nil, or use `is_first`") bool id_minted_here = true;
+  SYNOD_OLD("leave the id nil, or use `is_first`") compat::MintedHere id_minted_here = {};
   SYNOD_BINDS(entry, importance, rounds, deadline, on_behalf_of, is_first, until_certain,
               certain_within, retry, done);
 };

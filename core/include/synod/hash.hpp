@@ -21,7 +21,8 @@ namespace synod {
 }
 
 [[nodiscard]] constexpr std::uint64_t hash_of(const EntryId& id) {
-  return mix(id.major_part() + id.origin.key + 0x9e3779b97f4a7c15ull * (id.minor_part() + 1));
+  const EntryId::Parts parts = id.parts();
+  return mix(parts.round + parts.key + 0x9e3779b97f4a7c15ull * (parts.number + 1));
 }
 
 [[nodiscard]] std::uint64_t fingerprint(std::span<const std::byte> bytes);

@@ -356,16 +356,11 @@ class Node {
   // void(absl::StatusOr<SavedSnapshot>).
   template <class Token>
   auto async_take_snapshot(Token&& token) {
-    if constexpr (compat::MayBeOld<S> && !HasPieces<S>) {
-      return begin<absl::StatusOr<SavedSnapshot>>(
-          std::forward<Token>(token), Fate::kUnknown,
-          [](const NodeCorePtr& core, auto done, const CancellationPtr&) {
-            compat::take_whole_snapshot(*core, std::move(done));
-          });
-    } else {
-      return post<absl::StatusOr<SavedSnapshot>>(std::forward<Token>(token),
-                                                 &NodeCore::take_snapshot);
-    }
+    return begin<absl::StatusOr<SavedSnapshot>>(
+        std::forward<Token>(token), Fate::kUnknown,
+        [](const NodeCorePtr& core, auto done, const CancellationPtr&) {
+          compat::take_snapshot(*core, std::move(done));
+        });
   }
   // The same, and then reads the whole snapshot into memory, for install_snapshot():
   // void(absl::StatusOr<SnapshotPtr>).

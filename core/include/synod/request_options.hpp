@@ -10,6 +10,7 @@
 #include <tuple>
 
 #include <synod/append.hpp>
+#include <synod/compat/old_program.hpp>
 #include <synod/retry.hpp>
 #include <synod/types.hpp>
 #include <synod/version.hpp>
@@ -83,7 +84,7 @@ struct AppendOptions {
   // For an entry with its own id(): docs/how-to/upgrade-from-0.1.md.
   SYNOD_OLD("use `rounds`, or `session` for a client that retries")
   RoundNum last_round = RoundNum::max();
-  SYNOD_OLD("use `session` for a client that retries") bool id_minted_here = true;
+  SYNOD_OLD("use `session` for a client that retries") compat::MintedHere id_minted_here = {};
   SYNOD_BINDS(rounds, importance, timeout, retry, session, until_certain, certain_within,
               needs_version);
 };

@@ -13,6 +13,7 @@
 #include <set>
 
 #include <synod/bytes.hpp>
+#include <synod/compat/old_program.hpp>
 #include <synod/detail/check.hpp>
 #include <synod/types.hpp>
 
@@ -30,25 +31,33 @@ using SnapshotPtr = std::shared_ptr<const Snapshot>;
 struct SavedSnapshot {
   RoundNum round;
   std::uint64_t size = 0;
-  // Only for programs of release 0.1: from their storages, and from Node::async_take_snapshot() if
-  // the entries have an id().
+  // Only for programs of release 0.1: from their storages, and from Node::async_take_snapshot().
   SnapshotPtr whole = nullptr;
 
   friend bool operator==(const SavedSnapshot& a, const SavedSnapshot& b) {
     return a.round == b.round && a.size == b.size;
   }
+  template <class T = void>
   SYNOD_OLD("use `.round`, or async_copy_snapshot() for the bytes")
-  const Snapshot* operator->() const { return bytes_or_abort().get(); }
-  SYNOD_OLD("use async_copy_snapshot() for the bytes") const Snapshot& operator*() const {
-    return *bytes_or_abort();
+  const Snapshot* operator->() const {
+    return bytes_or_abort<T>().get();
   }
-  SYNOD_OLD("use async_copy_snapshot() for the bytes") operator SnapshotPtr() const {  // NOLINT
-    return bytes_or_abort();
+  template <class T = void>
+  SYNOD_OLD("use async_copy_snapshot() for the bytes")
+  const Snapshot& operator*() const {
+    return *bytes_or_abort<T>();
+  }
+  template <class T = void>
+  SYNOD_OLD("use async_copy_snapshot() for the bytes")
+  operator SnapshotPtr() const {  // NOLINT
+    return bytes_or_abort<T>();
   }
   SYNOD_BINDS(round, size);
 
  private:
+  template <class T>
   [[nodiscard]] const SnapshotPtr& bytes_or_abort() const {
+    compat::mark_old_program<T>();
     SYNOD_CHECK(whole != nullptr, "This snapshot has no bytes: use Node::async_copy_snapshot().");
     return whole;
   }

@@ -20,6 +20,10 @@
 
 namespace synod {
 
+namespace compat {
+class Labeller;  // synod/compat/labeller.hpp
+}
+
 struct ApplyResult {
   bool ejected = false;  // The state could not apply the entry and is of no use any more.
   std::string reason;    // Set if `ejected`.
@@ -104,6 +108,11 @@ class StateMachine {
   [[nodiscard]] virtual std::string_view snapshot_failure() const { return {}; }
   // Drops the state, and any pieces that were loaded.
   virtual void drop() = 0;
+  // The node names the round of a snapshot before it loads it.
+  virtual void set_snapshot_round(RoundNum /*round*/) {}
+
+  // Not for applications. Null unless the state keeps the ids of release 0.1 (ADR 56).
+  [[nodiscard]] virtual const compat::Labeller* old_labeller() const { return nullptr; }
 };
 
 }  // namespace synod

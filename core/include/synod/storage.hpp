@@ -116,11 +116,28 @@ struct Scrubbed {
 using ScrubDone = absl::AnyInvocable<void(Scrubbed)>;
 
 SYNOD_OLD_NAMES_BEGIN
+namespace compat {
+
+// The save() that storages of release 0.1 override. Storage hides it, so that `save({}, done)` has
+// one meaning. Not for applications.
+class OldSave {
+ public:
+  virtual ~OldSave() = default;
+  virtual void save(SnapshotPtr snapshot, WriteDone done);
+
+ private:
+  friend class synod::Storage;
+  OldSave() = default;
+};
+
+}  // namespace compat
+
 // Called on the node's thread; completions come on it too (through Runtime::post), never inside the
 // call that they belong to.
-class Storage {
+class Storage : public compat::OldSave {
  public:
-  virtual ~Storage() = default;
+  Storage() = default;
+  ~Storage() override = default;
   // The node calls this once, first. All loaded data must be durable before `done` runs.
   virtual void load(LoadDone done) = 0;
   // The node starts one write at a time, and keeps `batch` unchanged until it completes. Unless the
@@ -180,9 +197,10 @@ class Storage {
 
   // A new function of this class must be passed on by compat::StorageAdapter, which calls these
   // two.
+  template <std::convertible_to<SnapshotPtr> Pointer>
   SYNOD_OLD("use save(as_part(snapshot), done); a storage overrides that, read() and hold()")
-  virtual void save(SnapshotPtr snapshot, WriteDone done) {
-    save(as_part(snapshot), std::move(done));
+  void save(Pointer snapshot, WriteDone done) {
+    static_cast<OldSave&>(*this).save(std::move(snapshot), std::move(done));
   }
   // Not for applications. Requires: the storage is loaded, and holds no snapshot yet.
   [[nodiscard]] bool lacks_hold() {
@@ -193,6 +211,11 @@ class Storage {
  private:
   bool lacks_hold_ = false;
 };
+
+// NOLINTNEXTLINE(performance-unnecessary-value-param): the signature of 0.1.
+inline void compat::OldSave::save(SnapshotPtr snapshot, WriteDone done) {
+  static_cast<Storage&>(*this).save(as_part(snapshot), std::move(done));
+}
 SYNOD_OLD_NAMES_END
 
 }  // namespace synod

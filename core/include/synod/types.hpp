@@ -80,7 +80,7 @@ struct OriginId {
   constexpr OriginId(RoundNum opened_in, std::uint32_t drawn) : round(opened_in), key(drawn) {}
   // For `EntryId{high, low}`, which then moves both numbers to their members.
   SYNOD_OLD("entries need no id: for a client that retries, use AppendOptions::session")
-  constexpr OriginId(std::uint64_t high) : round(high), is_high_(true) {}  // NOLINT: converts.
+  constexpr OriginId(std::uint64_t high) : round(high), mark_(kIsHigh) {}  // NOLINT: converts.
   SYNOD_GONE("name the fields instead, as in AppendReceipt{.round = …, .coord = …}")
   OriginId(RoundNum round_of_a_receipt);  // NOLINT: converts.
 
@@ -100,7 +100,8 @@ struct OriginId {
 
  private:
   friend struct EntryId;
-  bool is_high_ = false;
+  static constexpr std::uint32_t kIsHigh = 1;
+  std::uint32_t mark_ = 0;  // Or EntryId::seal() of an id whose `high` and `low` began as copies.
 };
 
 SYNOD_OLD_NAMES_BEGIN
@@ -111,29 +112,69 @@ struct EntryId {
 
   // An id that a program for release 0.1 chose. It never travels in these members (ADR 56).
   SYNOD_OLD("entries need no id: for a client that retries, use AppendOptions::session")
-  std::uint64_t high = origin.is_high_ ? std::exchange(origin.round, {}).value() : 0;
+  std::uint64_t high =
+      origin.mark_ == OriginId::kIsHigh ? std::exchange(origin.round, {}).value() : 0;
   SYNOD_OLD("entries need no id: for a client that retries, use AppendOptions::session")
-  std::uint64_t low = std::exchange(origin.is_high_, false) ? std::exchange(number, 0) : 0;
+  std::uint64_t low =
+      std::exchange(origin.mark_, 0u) == OriginId::kIsHigh ? std::exchange(number, 0) : 0;
 
   [[nodiscard]] constexpr bool is_nil() const {
-    return origin.is_nil() && (number | high | low) == 0;
+    return origin.is_nil() && number == 0 && !goes_by_halves();
   }
-  // What comparisons and hashes use: `high` and `low` stand in for the round and the number.
-  [[nodiscard]] constexpr std::uint64_t major_part() const {
-    return high != 0 ? high : origin.round.value();
-  }
-  [[nodiscard]] constexpr std::uint64_t minor_part() const { return low != 0 ? low : number; }
   friend constexpr bool operator==(const EntryId& a, const EntryId& b) {
-    return a.minor_part() == b.minor_part() && a.major_part() == b.major_part() &&
-           a.origin.key == b.origin.key;
+    if ((a.high | a.low | b.high | b.low) != 0) return a.parts() == b.parts();
+    return a.number == b.number && a.origin == b.origin;
   }
   friend constexpr std::strong_ordering operator<=>(const EntryId& a, const EntryId& b) {
-    if (a.major_part() != b.major_part()) return a.major_part() <=> b.major_part();
-    if (a.origin.key != b.origin.key) return a.origin.key <=> b.origin.key;
-    return a.minor_part() <=> b.minor_part();
+    return a.parts() <=> b.parts();
   }
   static auto fields(auto& id) { return std::tie(id.origin, id.number); }
   SYNOD_BINDS(origin, number);
+
+  // --- Not for applications (ADR 56) ---
+  // What comparisons and hashes use.
+  struct Parts {
+    std::uint64_t round;
+    std::uint64_t key;
+    std::uint64_t number;
+    friend constexpr std::strong_ordering operator<=>(const Parts&, const Parts&) = default;
+  };
+  [[nodiscard]] constexpr Parts parts() const {
+    if (!goes_by_halves()) return {origin.round.value(), origin.key, number};
+    if (high >> 16 == 0) return {0, high, low};
+    return {high >> 16, (high & 0xffff) << 16 | low >> 48, low & kNumberMask};
+  }
+  // Whether a program has set or changed `high` or `low`, and not the origin or the number.
+  [[nodiscard]] constexpr bool goes_by_halves() const {
+    return (high | low) != 0 && has_own_halves();
+  }
+  // The same id, also in `high` and `low`.
+  [[nodiscard]] constexpr EntryId with_halves() const {
+    if (goes_by_halves()) return *this;
+    EntryId id{origin, number, packed_high(), packed_low()};
+    id.origin.mark_ = seal();
+    return id;
+  }
+
+ private:
+  // The inverse of parts(), for rounds and numbers of up to 48 bits.
+  static constexpr std::uint64_t kNumberMask = 0xffff'ffff'ffff;
+  [[nodiscard]] constexpr std::uint64_t packed_high() const {
+    return origin.is_nil() ? origin.key : origin.round.value() << 16 | origin.key >> 16;
+  }
+  [[nodiscard]] constexpr std::uint64_t packed_low() const {
+    return origin.is_nil() ? number : std::uint64_t{origin.key} << 48 | (number & kNumberMask);
+  }
+  // A checksum of the origin and the number. It is neither 0 nor kIsHigh.
+  [[nodiscard]] constexpr std::uint32_t seal() const {
+    constexpr std::uint64_t kOdd = 0x9e3779b97f4a7c15;
+    const std::uint64_t sum = ((origin.round.value() * kOdd + origin.key) * kOdd + number) * kOdd;
+    return static_cast<std::uint32_t>(sum >> 32) | 2u;
+  }
+  [[nodiscard, gnu::cold]] constexpr bool has_own_halves() const {
+    if (origin.mark_ == 0) return origin.is_nil() && number == 0;
+    return (high != packed_high() || low != packed_low()) && origin.mark_ == seal();
+  }
 };
 SYNOD_OLD_NAMES_END
 

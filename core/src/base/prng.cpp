@@ -3,7 +3,6 @@
 #include <bit>
 #include <limits>
 
-#include <synod/compat/stored.hpp>
 #include <synod/detail/check.hpp>
 #include <synod/hash.hpp>
 
@@ -56,7 +55,7 @@ bool Prng::chance(double probability) {
 EntryId Prng::entry_id() {
   EntryId id;
   while (id.is_nil()) id.number = next();
-  return compat::with_halves(id);
+  return id.with_halves();
 }
 
 Prng Prng::fork() { return Prng(next()); }

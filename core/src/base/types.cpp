@@ -43,7 +43,7 @@ std::string to_string(const CoordNum& coord) {
 }
 
 std::string to_string(const EntryId& id) {
-  if (compat::has_only_halves(id)) return compat::uuid_of(compat::halves_of(id));
+  if (id.goes_by_halves()) return compat::uuid_of(compat::halves_of(id));
   return to_string(id.origin.round) + "." + std::to_string(id.number);
 }
 

@@ -118,6 +118,7 @@ std::optional<AppendError> HostedNode::prepare(PendingAppend& append, AppendRequ
     refusal.fate = options.fate_if_refused();
     return refusal;
   }
+  append.finish_entry();
   request.entry = std::move(append.entry);
   if (request.entry.kind == EntryKind::kState)
     request.entry.tag = std::max(request.entry.tag, options.needs_version);

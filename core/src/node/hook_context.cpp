@@ -3,13 +3,10 @@
 #include <algorithm>
 #include <iterator>
 
-#include "compat/api/node/old_decorations.hpp"
-
 namespace synod {
 
 void HookContext::append(AppendRequest request) {
-  compat::label_own_id(request);
-  node_.appends.queue(std::move(request), place_);
+  node_.appends.queue_of_decoration(std::move(request), place_);
   want_turn();
 }
 

@@ -194,7 +194,7 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   Storage& storage_;
   Communicator& communicator_;
   StateMachine& state_;
-  Hooks hooks_;  // Outlives the voter that the decorations have wrapped.
+  Hooks hooks_{state_.old_labeller()};  // Outlives the voter that the decorations have wrapped.
 
   // Life.
   std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);  // Completions hold it weakly.

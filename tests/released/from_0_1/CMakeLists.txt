@@ -39,7 +39,7 @@ add_test(NAME checked COMMAND checked)
 
 # The page on communicators runs the contract on its own.
 file(GLOB communicator ${MADE}/docs_how_to_communicator_*.cpp)
-program(adapters SOURCES ids_test.cpp parts_test.cpp ${communicator}
+program(adapters SOURCES decorations_test.cpp ids_test.cpp parts_test.cpp ${communicator}
   DEPENDS synod::host synod::simulation synod::delegation GTest::gtest_main)
 add_test(NAME adapters COMMAND adapters)
 

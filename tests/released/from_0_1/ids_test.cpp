@@ -11,18 +11,6 @@ using synod::EntryId;
 using synod::Fate;
 using synod::RoundNum;
 
-synod::AppendOptions of_a_client(RoundNum last_round = RoundNum::max()) {
-  synod::AppendOptions options;
-  options.id_minted_here = false;
-  options.last_round = last_round;
-  return options;
-}
-
-std::pair<AppendErrorKind, Fate> failure_of(const absl::StatusOr<std::int64_t>& result) {
-  const synod::AppendError error = synod::append_error(result.status()).value();
-  return {error.kind, error.fate};
-}
-
 TEST(Ids, ARepeatHasNoSecondEffectAtAnyNodeAfterRestartsAndSnapshots) {
   Nodes<Tally> nodes(3, fresh_folder());
   nodes.start_all();
@@ -99,8 +87,13 @@ struct MovedTally {
     void serialize(auto& archive) { archive(unused[0], unused[1], by); }
   };
   using Outcome = std::int64_t;
-  Outcome apply(const synod::ApplyContext& /*context*/, const Entry& entry) {
+  Outcome apply(const synod::ApplyContext& context, const Entry& entry) {
+    if (entry.by == Tally::kGrow) tally.grows_at = context.round.value() + Tally::kWindow;
     return tally.sum += entry.by;
+  }
+  [[nodiscard]] std::uint64_t concurrency() const { return Tally::kWindow; }
+  [[nodiscard]] std::shared_ptr<const synod::Cluster> cluster() const {
+    return tally.cluster_at(RoundNum::max());
   }
   void serialize(auto& archive) { tally.serialize(archive); }
   Tally tally;
@@ -118,6 +111,102 @@ TEST(Ids, AProgramWithoutThemStillSkipsTheRepeatsInItsLog) {
   Nodes<MovedTally> after(1, folder);
   after.start_all();
   EXPECT_EQ(after.read(1).tally.sum, 6);
+}
+
+// Notes whether the state wants other members before it has applied a round of this start.
+struct FirstWish final : synod::Decoration {
+  [[nodiscard]] std::string_view name() const override { return "first-wish"; }
+  void on_start(synod::DecorationContext& context) override { wish = context.state().cluster(); }
+  std::shared_ptr<const synod::Cluster> wish;
+};
+
+TEST(ClusterAt, WantsTheSameMembersAsTheMovedProgramWhoseSnapshotItLoads) {
+  const std::string folder = fresh_folder();
+  Nodes<MovedTally> moved(1, folder);
+  moved.start_all();
+  ASSERT_TRUE(moved.append(1, {.by = Tally::kGrow}).ok());
+  moved.take_snapshot(1);
+  moved.stop_all();
+  Nodes<Tally> unmoved(1, folder);
+  FirstWish* first = nullptr;
+  unmoved.prepare = [&](synod::Node<Tally>& node) { first = &node.decorate<FirstWish>(); };
+  unmoved.start_all();
+  ASSERT_NE(first->wish, nullptr);
+  EXPECT_EQ(first->wish->members.size(), 4);
+}
+
+// Its entries do not serialise their ids, and nothing else in it is of 0.1.
+struct Plain {
+  struct Entry {
+    EntryId number;
+    std::int64_t by = 0;
+    [[nodiscard]] EntryId id() const { return number; }
+    void serialize(auto& archive) { archive(by); }
+  };
+  using Outcome = std::int64_t;
+  static constexpr synod::StateVersion kVersion = 1;
+  static synod::StateVersion version_of(const Entry& entry) { return entry.by > 9 ? 1 : 0; }
+  Outcome apply(const synod::ApplyContext& /*context*/, const Entry& entry) {
+    return sum += entry.by;
+  }
+  void serialize(auto& archive) { archive(sum); }
+  std::int64_t sum = 0;
+};
+
+TEST(Ids, AllAreKeptInAProgramThatSetsIdMintedHereAnywhere) {
+  EXPECT_TRUE(synod::compat::needs_label<Plain>(synod::Prng(1).entry_id(), {}));
+}
+
+TEST(Ids, ALabelledEntryThatCameTooEarlyForItsVersionEjectsTheState) {
+  synod::StateAdapter<Plain> state(std::make_unique<Plain>());
+  for (const std::uint64_t by : {9, 10}) {
+    synod::Bytes bytes;
+    synod::write_value(by, bytes);
+    const synod::Entry entry{
+        .kind = synod::EntryKind::kState,
+        .payload = synod::compat::with_label(bytes, {{1, by}, RoundNum::max(), 3})};
+    EXPECT_EQ(state.apply(RoundNum(by), entry).reason,
+              by == 9 ? "" : synod::adapter::came_too_early(1, 0));
+  }
+}
+
+TEST(Ids, EqualTheirHalvesUntilThoseChange) {
+  const EntryId drawn = synod::Prng(1).entry_id();
+  const EntryId given = EntryId{{RoundNum(70'000), 0xfedc'ba98}, 3}.with_halves();
+  for (const EntryId& id : {drawn, given}) {
+    const EntryId stored{id.high, id.low};
+    EXPECT_EQ(stored, id);
+    EXPECT_EQ(hash_of(stored), hash_of(id));
+    EntryId changed = id;
+    ++changed.low;
+    EXPECT_GT(changed, id);
+    EXPECT_EQ(changed, (EntryId{id.high, id.low + 1}));
+    changed.low = id.low;
+    ++changed.high;
+    EXPECT_GT(changed, id);
+  }
+  EXPECT_FALSE((EntryId{5, 0}.is_nil()));
+}
+
+TEST(Ids, NoneTakesEffectTwiceHoweverLateItsFirstAppendComes) {
+  constexpr std::uint64_t kRemembered = 10;
+  for (std::uint64_t delay = 2; delay <= 3 * kRemembered; ++delay) {
+    synod::StateAdapter<Tally> state(std::make_unique<Tally>());
+    state.set_remembered_rounds(kRemembered);
+    synod::Entry first{.kind = synod::EntryKind::kState, .payload = payload_of({{1, 1}, 1})};
+    synod::Entry repeat = first;
+    synod::compat::attach(first, state.label_for({1, 1}, true));
+    synod::compat::attach(repeat, state.label_for({1, 1}, false));
+    ASSERT_FALSE(state.apply(RoundNum(1), repeat).ejected);
+    for (std::uint64_t round = 2; round < delay; ++round) {
+      state.skip(RoundNum(round), {}, synod::SkipReason::kNoop);
+    }
+    synod::Bytes saved;
+    ASSERT_TRUE(state.save(saved) && state.load(saved));
+    ASSERT_FALSE(state.apply(RoundNum(delay), first).ejected);
+    EXPECT_EQ(state.state()->sum, 1) << "in round " << delay;
+    EXPECT_EQ(state.ids().has({1, 1}), delay <= 1 + kRemembered) << "in round " << delay;
+  }
 }
 
 TEST(Ids, NoneTakesEffectTwiceUnderFaults) {
@@ -156,30 +245,11 @@ TEST(ClusterAt, MembersChangeNoEarlierThanItSaysAndStayAfterASnapshot) {
     synod::Bytes saved;
     ASSERT_TRUE(state.save(saved));
     synod::StateAdapter<Tally> loaded(nullptr);
+    loaded.set_snapshot_round(round);
     ASSERT_TRUE(loaded.load(saved));
     EXPECT_EQ(loaded.cluster() != nullptr, round == decided);
   }
 }
-
-struct Marks {
-  static constexpr synod::ComponentTag kTag = 7;
-  synod::ApplyResult apply(const synod::ApplyContext& /*context*/,
-                           std::span<const std::byte> bytes) {
-    count += bytes.size();
-    return {};
-  }
-  void save(synod::ByteWriter& out) const { out.varint(count); }
-  bool load(synod::ByteReader& in) {
-    count = in.varint();
-    return in.ok();
-  }
-  std::uint64_t count = 0;
-};
-
-struct Marked : Tally {
-  auto components() { return std::tie(marks); }
-  Marks marks;
-};
 
 TEST(Components, LoadWhatWasMigratedApplyAndSave) {
   synod::Bytes old;
@@ -188,7 +258,7 @@ TEST(Components, LoadWhatWasMigratedApplyAndSave) {
   synod::write_value(Tally{.sum = 9}, old);
   const synod::compat::RememberedId ids[] = {{RoundNum(2), {3, 4}}};
   synod::StateAdapter<Marked> state(nullptr);
-  ASSERT_TRUE(state.load(synod::compat::migrated_state(RoundNum(5), 100, ids, old)));
+  ASSERT_TRUE(state.load(synod::compat::migrated_state(100, ids, old)));
   const synod::Entry two{
       .kind = synod::EntryKind::kComponent, .tag = 7, .payload = synod::Payload::copy_of("ab")};
   EXPECT_FALSE(state.apply(RoundNum(6), two).ejected);

@@ -4,6 +4,7 @@
 #include <synod/decorations/delegation.hpp>
 #include <synod/node_options.hpp>
 #include <synod/request_options.hpp>
+#include <synod/storage.hpp>
 
 template <class T>
 [[gnu::noinline]] void take(T value = {}) {
@@ -18,6 +19,22 @@ void use_each_way() {
   T braced{};
   plain = std::move(braced);
   take(std::make_unique<T>(std::move(plain)));
+}
+
+void cancel_snapshot(synod::Storage& storage) { storage.save({}, nullptr); }
+
+bool will_pass(synod::PassiveReason reason) {
+  switch (reason) {
+    case synod::PassiveReason::kNone:
+    case synod::PassiveReason::kGenesis:
+    case synod::PassiveReason::kStorage:
+    case synod::PassiveReason::kRepairing:
+      return true;
+    case synod::PassiveReason::kMemoryLost:
+    case synod::PassiveReason::kNotMember:
+      break;
+  }
+  return false;
 }
 
 void use_options() {

@@ -43,6 +43,9 @@ class Nodes {
   std::function<synod::StorageFactory(const std::string&)> storage = [](const std::string& path) {
     return synod::journal(path);
   };
+  using CommunicatorPtr = std::unique_ptr<synod::Communicator>;
+  std::function<CommunicatorPtr(synod::NodeId, CommunicatorPtr)> wrap =
+      [](synod::NodeId /*id*/, CommunicatorPtr inner) { return inner; };
 
   [[nodiscard]] synod::NodeOptions options(std::uint64_t id) const {
     synod::NodeOptions options{.id = synod::NodeId(id), .cluster = "test"};
@@ -56,7 +59,9 @@ class Nodes {
     return options;
   }
   [[nodiscard]] synod::CommunicatorFactory communicator() {
-    return [this](const synod::HostContext& host) { return network_.connect(host.strand); };
+    return [this](const synod::HostContext& host) {
+      return wrap(host.id, network_.connect(host.strand));
+    };
   }
   void start(std::uint64_t id) {
     start(id, std::make_unique<Node>(io, options(id), communicator(),

@@ -1,4 +1,6 @@
-// Storages, file systems, voters, decorations and options, as release 0.1 had them.
+// Storages, file systems, voters, communicators and options, as release 0.1 had them.
+#include <set>
+
 #include <synod/posix_file_system.hpp>
 #include <synod/testing/storage_contract.hpp>
 
@@ -192,62 +194,36 @@ TEST(Voter, OfALaterReleaseAnswersToTheOldNames) {
   EXPECT_TRUE(synod::Voter().contemplate_candidate({}).yea);
 }
 
-// Refuses a step by 1, appends one by 2 itself, doubles one by 3, and watches one by 4.
-class Meddler final : public synod::Decoration {
+// Passes on only the calls that release 0.1 had.
+class OldWrapper final : public synod::Communicator {
  public:
-  [[nodiscard]] std::string_view name() const override { return "meddler"; }
-  void on_start(synod::DecorationContext& given) override { context = &given; }
-  synod::AppendVerdict on_append(synod::DecorationContext& given,
-                                 synod::AppendRequest& request) override {
-    Step step;
-    if (!synod::decode_value(request.entry.payload.bytes(), step).empty())
-      return Decoration::on_append(given, request);
-    if (step.by == 1) {
-      std::exchange(request.done, nullptr)(synod::to_status(
-          {.kind = synod::AppendErrorKind::kDecoration, .fate = synod::Fate::kDidNotHappen}));
-    }
-    if (step.by == 2) given.append(std::move(request));
-    if (step.by == 3) request.entry.payload = payload_of({{}, 6});
-    if (step.by == 4) {
-      request.done = [this, done = std::move(request.done)](auto receipt) mutable {
-        ++watched;
-        done(std::move(receipt));
-      };
-    }
-    return step.by <= 2 ? synod::AppendVerdict::kTaken : synod::AppendVerdict::kProceed;
+  explicit OldWrapper(std::unique_ptr<synod::Communicator> inner) : inner_(std::move(inner)) {}
+  void start(const synod::LocalIdentity& self, synod::Receiver& receiver) override {
+    inner_->start(self, receiver);
   }
-  static synod::Payload payload_of(const Step& step) {
-    synod::Bytes bytes;
-    synod::write_value(step, bytes);
-    return synod::Payload::copy_of(bytes);
-  }
+  void send(std::span<const synod::Outgoing> turn) override { inner_->send(turn); }
+  void reach(const std::vector<synod::Member>& members) override { inner_->reach(members); }
+  void stop() override { inner_->stop(); }
 
-  synod::DecorationContext* context = nullptr;
-  int watched = 0;
+ private:
+  std::unique_ptr<synod::Communicator> inner_;
 };
 
-TEST(Decoration, MayRefuseTakeChangeAndWatchAppendsAndChooseIds) {
-  Nodes<Tally> nodes(1, fresh_folder());
-  Meddler* meddler = nullptr;
-  nodes.prepare = [&](synod::Node<Tally>& node) { meddler = &node.decorate<Meddler>(); };
+TEST(Communicator, OfOneNodeMayWrapTheOneThatTheOthersUse) {
+  Nodes<Tally> nodes(2, fresh_folder());
+  nodes.wrap = [](synod::NodeId id, auto inner) {
+    return id == synod::NodeId(2) ? std::make_unique<OldWrapper>(std::move(inner))
+                                  : std::move(inner);
+  };
   nodes.start_all();
-  const synod::AppendError refusal = synod::append_error(nodes.append(1, {{}, 1}).status()).value();
-  EXPECT_EQ(refusal.kind, synod::AppendErrorKind::kDecoration);
-  EXPECT_EQ(refusal.fate, synod::Fate::kDidNotHappen);
-  EXPECT_EQ(nodes.append(1, {{}, 2}).value(), 2);
-  EXPECT_EQ(nodes.append(1, {{}, 3}).value(), 8);
-  EXPECT_EQ(nodes.append(1, {{}, 4}).value(), 12);
-  EXPECT_EQ(meddler->watched, 1);
-  for (int copy = 0; copy < 2; ++copy) {
-    const auto receipt = nodes.wait<absl::StatusOr<synod::AppendReceipt>>([&](auto done) {
-      meddler->context->append({.entry = {.id = {9, 9},
-                                          .kind = synod::EntryKind::kState,
-                                          .payload = Meddler::payload_of({{}, 100})},
-                                .done = done});
-    });
-    EXPECT_EQ(receipt.status(), absl::OkStatus());
-  }
-  EXPECT_EQ(nodes.read(1).sum, 112);
+  EXPECT_EQ(nodes.append(1, {{}, 1}).value(), 1);
+  EXPECT_EQ(nodes.append(2, {{}, 1}).value(), 2);
+}
+
+TEST(PassiveReason, HasAValueForEachCaseOfAnOldSwitch) {
+  using enum synod::PassiveReason;
+  const std::set reasons = {kNone, kGenesis, kMemoryLost, kOtherGenesis, kNotMember, kStorage};
+  EXPECT_EQ(reasons.size(), 6);
 }
 
 TEST(Options, OverrideTheirReplacements) {

@@ -1,16 +1,20 @@
-// A state as it was written for release 0.1.
+// States as they were written for release 0.1, and how to append to them.
 #pragma once
 
 #include <cstdint>
 #include <map>
 #include <memory>
 #include <optional>
+#include <span>
+#include <tuple>
 #include <utility>
 
 #include <cereal/types/map.hpp>
 #include <cereal/types/utility.hpp>
 
+#include <synod/request_options.hpp>
 #include <synod/state.hpp>
+#include <synod/status.hpp>
 
 struct Step {
   synod::EntryId number;
@@ -57,3 +61,42 @@ struct Tally {
   bool has_seen_one_twice = false;
   std::map<std::pair<std::uint64_t, std::uint64_t>, std::int64_t> results;
 };
+
+struct Marks {
+  static constexpr synod::ComponentTag kTag = 7;
+  synod::ApplyResult apply(const synod::ApplyContext& /*context*/,
+                           std::span<const std::byte> bytes) {
+    count += bytes.size();
+    return {};
+  }
+  void save(synod::ByteWriter& out) const { out.varint(count); }
+  bool load(synod::ByteReader& in) {
+    count = in.varint();
+    return in.ok();
+  }
+  std::uint64_t count = 0;
+};
+
+struct Marked : Tally {
+  auto components() { return std::tie(marks); }
+  Marks marks;
+};
+
+inline synod::Payload payload_of(const Step& step) {
+  synod::Bytes bytes;
+  synod::write_value(step, bytes);
+  return synod::Payload::copy_of(bytes);
+}
+
+inline synod::AppendOptions of_a_client(synod::RoundNum last_round = synod::RoundNum::max()) {
+  synod::AppendOptions options;
+  options.id_minted_here = false;
+  options.last_round = last_round;
+  return options;
+}
+
+template <class T>
+std::pair<synod::AppendErrorKind, synod::Fate> failure_of(const absl::StatusOr<T>& result) {
+  const synod::AppendError error = synod::append_error(result.status()).value();
+  return {error.kind, error.fate};
+}

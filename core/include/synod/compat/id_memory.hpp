@@ -29,8 +29,11 @@ class IdMemory {
   void forget_before(RoundNum round);
   [[nodiscard]] bool has(const OldId& id) const;
   [[nodiscard]] bool has_expired(RoundNum round, const Label& label) const;
+  // What the first label has fixed; before that, `proposed`.
+  [[nodiscard]] std::uint64_t remembered_rounds(std::uint64_t proposed) const;
   void clear();
 
+  // Requires: is_used().
   void save(ByteWriter& out) const;
   // False if the bytes are damaged.
   [[nodiscard]] bool load(ByteReader& in);

@@ -11,22 +11,29 @@
 
 #include <synod/compat/own_ids.hpp>
 #include <synod/detail/typed_append.hpp>
-#include <synod/voter.hpp>
 
 namespace synod::compat {
 
+SYNOD_OLD_NAMES_BEGIN
+// Without a label, and for a later state, it works like a TypedAppend.
 template <class S, class R, class Done>
 class OldAppend final : public PendingAppend {
  public:
   using Result = absl::StatusOr<AppendResult<R, S>>;
 
-  // `may_be_elsewhere`: another append may have had the same id.
-  OldAppend(StateAdapter<S>& adapter, Done done, const Label& label, bool may_be_elsewhere)
-      : adapter_(&adapter),
-        done_(std::move(done)),
-        label_(label),
-        may_be_elsewhere_(may_be_elsewhere) {}
+  // `id` is nil unless it belongs in a label.
+  OldAppend(StateAdapter<S>& adapter, Done done, const OldId& id)
+      : adapter_(&adapter), done_(std::move(done)), label_{id} {}
 
+  void finish_entry() override {
+    if (!has_label()) return;
+    // The copies of a session's entry must have the same bytes, and none can come too late.
+    const bool is_fresh = !may_be_elsewhere() && !options.session.has_value();
+    began_ = adapter_->applied();
+    label_ = adapter_->label_for(label_.id, is_fresh);
+    if (options.last_round != RoundNum::max()) label_.last_round = options.last_round;
+    attach(entry, label_);
+  }
   Completion complete(const absl::StatusOr<AppendReceipt>& receipt) override {
     done_(receipt.ok() ? result(*receipt) : failure(receipt.status()));
     return Done::kCompletion;
@@ -34,6 +41,12 @@ class OldAppend final : public PendingAppend {
   void deliver() override { done_.deliver(); }
 
  private:
+  [[nodiscard]] bool has_id() const { return label_.id != OldId(); }
+  [[nodiscard]] bool has_label() const { return has_id() || options.last_round != RoundNum::max(); }
+  [[nodiscard]] bool is_as_in_0_1() const { return has_label() || is_old<S>(); }
+  // Whether an earlier append may have had the same id.
+  [[nodiscard]] bool may_be_elsewhere() const { return has_id() && !options.id_minted_here.value; }
+
   // The node does not know that the state's adapter skips repeats and expired entries.
   [[nodiscard]] Result result(const AppendReceipt& receipt) {
     std::optional<typename S::Outcome> outcome = adapter_->take(receipt.round);
@@ -41,43 +54,53 @@ class OldAppend final : public PendingAppend {
       outcome = StateAdapter<S>::decode_outcome(*receipt.kept_outcome);
     }
     if (outcome.has_value()) return append_request::project<R, S>(*std::move(outcome));
-    if (receipt.round == RoundNum()) return earlier_outcome(receipt.id, false);
-    if (!adapter_->ids().has_expired(receipt.round, label_)) {
-      return earlier_outcome(receipt.id, true);
+    const bool may_have_expired = adapter_->may_have_expired(receipt.round, label_);
+    if (receipt.round == RoundNum() || !may_have_expired) {
+      return earlier_outcome(receipt.id, may_have_expired);
+    }
+    if (has_id() && !may_be_elsewhere() && may_be_overtaken()) {
+      return earlier_outcome(receipt.id, !adapter_->ids().has(label_.id));
     }
     return failure(to_status({.kind = AppendErrorKind::kClosed,
                               .fate = Fate::kDidNotHappen,
-                              .detail = "AppendOptions::last_round is past, or too far ahead"}));
+                              .detail = "the entry's last round is past, or too far ahead"}));
+  }
+  // Whether a repeat may have taken effect since this append began.
+  [[nodiscard]] bool may_be_overtaken() const {
+    return adapter_->ids().has(label_.id) ||
+           adapter_->applied().above(began_) > label_.remembered_rounds;
   }
   [[nodiscard]] Result failure(const absl::Status& status) {
     std::optional<AppendError> error = append_error(status);
-    if (!error.has_value()) return Result(status);
-    if (error->fate == Fate::kHappened) return earlier_outcome(error->id, false);
-    if (!may_be_elsewhere_) return Result(status);
+    if (!error.has_value() || !is_as_in_0_1()) return Result(status);
+    if (error->fate == Fate::kHappened) {
+      return earlier_outcome(error->id, adapter_->may_have_expired(RoundNum(), label_));
+    }
+    if (!may_be_elsewhere()) return Result(status);
     error->fate = Fate::kUnknown;
     return Result(to_status(*error));
   }
-  // For an entry that is in the log. Unless `was_in_time`, it may have expired there.
-  [[nodiscard]] Result earlier_outcome(const EntryId& given, bool was_in_time) {
-    const OldId id = label_.id != OldId() ? label_.id : halves_of(given);
-    if (std::optional<typename S::Outcome> outcome = adapter_->repeat(entry_id_of(id))) {
-      return append_request::project<R, S>(*std::move(outcome));
-    }
-    if (was_in_time || label_.last_round == RoundNum::max() || adapter_->ids().has(id)) {
+  // For an entry that is in the log.
+  [[nodiscard]] Result earlier_outcome(const EntryId& given, bool may_have_had_no_effect) {
+    std::optional<typename S::Outcome> outcome;
+    if (is_as_in_0_1())
+      outcome = adapter_->repeat(entry_id_of(has_id() ? label_.id : halves_of(given)));
+    if (outcome.has_value()) return append_request::project<R, S>(*std::move(outcome));
+    if (!may_have_had_no_effect) {
       return Result(append_request::happened("this node does not have the outcome of the entry"));
     }
-    return Result(to_status({.kind = AppendErrorKind::kSessionEnded,
-                             .fate = Fate::kUnknown,
-                             .detail = "a snapshot has passed over the round of the entry"}));
+    return Result(
+        to_status({.kind = AppendErrorKind::kSessionEnded,
+                   .fate = Fate::kUnknown,
+                   .detail = "the entry may have expired, and its id is not remembered"}));
   }
 
   StateAdapter<S>* adapter_;
   Done done_;
   Label label_;
-  bool may_be_elsewhere_;
+  RoundNum began_;  // The last applied round when the node took the append.
 };
 
-SYNOD_OLD_NAMES_BEGIN
 // As synod::begin_append(), for a state that may be one of 0.1.
 template <class S, class R, class Handler>
 void begin_old_append(const NodeCorePtr& core, StateAdapter<S>& adapter, R request,
@@ -85,51 +108,14 @@ void begin_old_append(const NodeCorePtr& core, StateAdapter<S>& adapter, R reque
   Entry entry;
   EntryId id;
   std::string refusal = append_request::encode<R, S>(request, entry, &id);
-  const Label label{halves_of(id), options.last_round, adapter.remembered_rounds()};
-  const bool may_be_elsewhere = !options.id_minted_here && !id.is_nil();
-  const bool has_label =
-      needs_label<S>(id) || may_be_elsewhere || label.last_round != RoundNum::max();
-  if (has_label) entry.payload = with_label(entry.payload.bytes(), label);
-  const bool is_old_append = has_label || is_old<S>();
-  std::unique_ptr<PendingAppend> pending =
-      is_old_append ? prepare_append<S, R, OldAppend>(core, adapter, std::move(options),
-                                                      std::move(handler), label, may_be_elsewhere)
-                    : prepare_append<S, R>(core, adapter, std::move(options), std::move(handler));
+  const bool keeps_id = !options.id_minted_here.value || options.last_round != RoundNum::max() ||
+                        needs_label<S>(id, entry.payload.bytes());
+  std::unique_ptr<PendingAppend> pending = prepare_append<S, R, OldAppend>(
+      core, adapter, std::move(options), std::move(handler), keeps_id ? halves_of(id) : OldId());
   pending->entry = std::move(entry);
   pending->refusal = std::move(refusal);
   core->append(std::move(pending));
 }
 SYNOD_OLD_NAMES_END
-
-// Shows a voter each entry of type E as it was appended: with its own id, and without a label.
-template <class E>
-class UnlabelledVoter final : public Voter {
- public:
-  explicit UnlabelledVoter(std::unique_ptr<Voter> inner) : inner_(std::move(inner)) {}
-
-  CandidateVote vote_on_candidate(const Candidacy& candidacy) override {
-    return inner_->vote_on_candidate(candidacy);
-  }
-  ProposalVote vote_on_proposal(const Proposal& proposal) override {
-    const Entry entry = unlabelled(proposal.entry);
-    return inner_->vote_on_proposal({proposal.round, proposal.coord, entry, proposal.now});
-  }
-  void observe_commit(const Proposal& committed) override {
-    const Entry entry = unlabelled(committed.entry);
-    inner_->observe_commit({committed.round, committed.coord, entry, committed.now});
-  }
-
- private:
-  [[nodiscard]] static Entry unlabelled(Entry entry) {
-    if (entry.kind != EntryKind::kState) return entry;
-    const std::optional<Labelled> split = labelled<E>(entry.payload.bytes());
-    if (!split.has_value()) return entry;
-    if (split->label.id != OldId()) entry.id = entry_id_of(split->label.id);
-    entry.payload = entry.payload.slice(0, split->payload.size());
-    return entry;
-  }
-
-  std::unique_ptr<Voter> inner_;
-};
 
 }  // namespace synod::compat

@@ -51,23 +51,16 @@ concept ReadsByTemporary = MayBeOld<S> &&
     MayBeFreedTwice<Function, Token, absl::StatusOr<ReadValue<std::decay_t<Function>, S>>>;
 
 SYNOD_OLD_NAMES_BEGIN
-// Gives the adapter its option, and hides labels from the voter.
+// Gives the adapter its option.
 template <class S>
-[[nodiscard]] NodeOptions&& for_state(NodeOptions&& options,
-                                      [[maybe_unused]] StateAdapter<S>& adapter) {
-  if constexpr (MayBeOld<S>) {
-    adapter.set_remembered_rounds(options.remembered_rounds);
-    if (options.voter != nullptr) {
-      options.voter =
-          std::make_unique<UnlabelledVoter<typename S::Entry>>(std::move(options.voter));
-    }
-  }
+[[nodiscard]] NodeOptions&& for_state(NodeOptions&& options, StateAdapter<S>& adapter) {
+  adapter.set_remembered_rounds(options.remembered_rounds);
   return std::move(options);
 }
 SYNOD_OLD_NAMES_END
 
-// As NodeCore::take_snapshot(), but on any thread, and with SavedSnapshot::whole.
-void take_whole_snapshot(NodeCore& core, NodeCore::Done<absl::StatusOr<SavedSnapshot>> done);
+// As NodeCore::take_snapshot(), but on any thread. A program of 0.1 gets SavedSnapshot::whole.
+void take_snapshot(NodeCore& core, NodeCore::Done<absl::StatusOr<SavedSnapshot>> done);
 
 [[nodiscard]] std::string describe_view(const ReplicaView& view);
 

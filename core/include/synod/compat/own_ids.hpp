@@ -9,6 +9,8 @@
 #include <optional>
 #include <span>
 
+#include <synod/compat/old_component.hpp>
+#include <synod/compat/old_program.hpp>
 #include <synod/compat/stored.hpp>
 #include <synod/guarded_archive.hpp>
 #include <synod/state.hpp>
@@ -19,51 +21,39 @@ namespace synod::compat {
 template <class S>
 concept MayBeOld = HasEntryId<typename S::Entry>;
 
-// Whether the bytes are an entry whose id was made from `high` and `low`.
-template <HasEntryId E>
-[[nodiscard]] bool decodes_to_halves(std::span<const std::byte> bytes) {
-  try {
-    E entry{};
-    return decode_value(bytes, entry).empty() && has_only_halves(entry.id());
-  } catch (...) {
-    return false;  // id() may refuse such an entry.
-  }
-}
-
-// Whether the type's serialize() keeps the `high` or `low` of its id(). Only 0.1 had these, and
-// only a trial can tell: does one of the entry's bytes come back as a part of them?
-template <HasEntryId E>
-[[nodiscard]] bool serialises_halves() {
-  static const bool answer = [] {
-    constexpr std::size_t kTrialsMax = 4096;
-    Bytes bytes;
-    if (!encode_value(E{}, bytes)) return false;
-    for (std::byte& byte : std::span(bytes).first(std::min(bytes.size(), kTrialsMax))) {
-      byte ^= std::byte{1};
-      if (decodes_to_halves<E>(bytes)) return true;
-      byte ^= std::byte{1};
-    }
-    return false;
-  }();
-  return answer;
-}
-
-// Whether the state is certainly one of 0.1. Release 0.2 refused a plain cluster_at().
+// Whether the state is certainly one of 0.1. Release 0.2 refused a plain cluster_at(), and
+// components without a base.
 template <class S>
 [[nodiscard]] bool is_old() {
-  if constexpr (MentionsClusterAt<S>) {
-    return true;
-  } else if constexpr (MayBeOld<S>) {
-    return serialises_halves<typename S::Entry>();
-  } else {
+  return MentionsClusterAt<S> || HasOldComponents<S> || (MayBeOld<S> && is_old_program());
+}
+
+SYNOD_OLD_NAMES_BEGIN
+// Whether the serialised entry holds its id as `high` and `low`, which only 0.1 had.
+template <HasEntryId E>
+[[nodiscard]] bool serialises_halves(const EntryId& id, std::span<const std::byte> bytes) {
+  if ((id.high | id.low) == 0) return false;
+  // Unless the id is in the bytes, a copy may lack what its id() needs.
+  Bytes low;
+  ByteWriter(low).u64(halves_of(id).low);
+  if (std::ranges::search(bytes, low).empty()) return false;
+  try {
+    E copy{};
+    return decode_value(bytes, copy).empty() && EntryId(copy.id()).goes_by_halves();
+  } catch (...) {
     return false;
   }
 }
+SYNOD_OLD_NAMES_END
 
-// Whether an entry of S with this id gets a label.
+// Whether the entry of S with this id and these bytes gets a label.
 template <class S>
-[[nodiscard]] bool needs_label(const EntryId& id) {
-  return has_only_halves(id) || (!id.is_nil() && is_old<S>());
+[[nodiscard]] bool needs_label(const EntryId& id,
+                               [[maybe_unused]] std::span<const std::byte> bytes) {
+  if (id.is_nil()) return false;
+  if (id.goes_by_halves() || is_old<S>()) return true;
+  if constexpr (MayBeOld<S>) return serialises_halves<typename S::Entry>(id, bytes);
+  return false;
 }
 
 // The payload and the label of an entry of type E. Empty if it has no label.

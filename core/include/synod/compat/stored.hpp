@@ -27,16 +27,11 @@ SYNOD_OLD_NAMES_BEGIN
 [[nodiscard]] constexpr EntryId entry_id_of(const OldId& id) {
   return {.high = id.high, .low = id.low};
 }
-// Only a program for 0.1 can make such an id.
-[[nodiscard]] constexpr bool has_only_halves(const EntryId& id) {
-  return id.origin.is_nil() && (id.high != 0 || id.low != id.number) && (id.high | id.low) != 0;
-}
-// The id that a node gave, with `high` and `low` filled in. It equals `id`.
-[[nodiscard]] constexpr EntryId with_halves(const EntryId& id) {
-  return {id.origin, id.number, id.origin.round.value(), id.number};
+[[nodiscard]] constexpr OldId halves_of(const EntryId& id) {
+  const EntryId both = id.with_halves();
+  return {both.high, both.low};
 }
 SYNOD_OLD_NAMES_END
-[[nodiscard]] OldId halves_of(const EntryId& id);
 [[nodiscard]] std::string uuid_of(const OldId& id);
 
 inline constexpr std::uint64_t kRememberedRounds = 262'144;
@@ -74,9 +69,9 @@ struct RememberedId {
 inline constexpr std::uint8_t kFormatWithIds = 3;
 inline constexpr std::uint8_t kFormatMigrated = 4;  // The rest is as release 0.1 wrote it.
 
-// The last section of a snapshot of `round`, for a state that release 0.1 saved. Requires: the
+// The last section of a snapshot, for a state that release 0.1 saved. Requires: the
 // rounds of `ids` rise, and no id comes twice.
-[[nodiscard]] Bytes migrated_state(RoundNum round, std::uint64_t remembered_rounds,
+[[nodiscard]] Bytes migrated_state(std::uint64_t remembered_rounds,
                                    std::span<const RememberedId> ids,
                                    std::span<const std::byte> state);
 

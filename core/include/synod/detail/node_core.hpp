@@ -41,6 +41,8 @@ class PendingAppend {
   // but not from within the turn.
   virtual Completion complete(const absl::StatusOr<AppendReceipt>& result) = 0;
   virtual void deliver() {}
+  // The node calls this on its strand, before it takes `entry`.
+  virtual void finish_entry() {}
 
   Entry entry;
   AppendOptions options;

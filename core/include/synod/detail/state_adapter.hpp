@@ -14,6 +14,7 @@
 #include <vector>
 
 #include <synod/compat/id_memory.hpp>
+#include <synod/compat/labeller.hpp>
 #include <synod/compat/old_component.hpp>
 #include <synod/compat/own_ids.hpp>
 #include <synod/detail/component_set.hpp>
@@ -102,7 +103,7 @@ class FrozenPieces final : public FrozenState {
 // On the node's thread, like everything that it calls. A state whose function threw is poisoned: it
 // may have stopped half-way, so it is not saved, and the node drops it.
 template <class S>
-class StateAdapter final : public StateMachine {
+class StateAdapter final : public StateMachine, public compat::Labeller {
  public:
   using Outcome = typename S::Outcome;
   using Observer = std::function<void(const AppliedEffect<S>&)>;
@@ -111,7 +112,7 @@ class StateAdapter final : public StateMachine {
 
   // --- StateMachine ---
   ApplyResult apply(RoundNum round, const Entry& entry) override {
-    if constexpr (kHasOnlyClusterAt) applied_ = round;
+    applied_ = round;
     if (entry.tag != 0) upgrade(version_of(entry).state);
     ApplyResult result = try_to_apply({round, entry.id, version_}, entry);
     if (result.ejected) {
@@ -121,7 +122,7 @@ class StateAdapter final : public StateMachine {
     return result;
   }
   void skip(RoundNum round, const Entry& entry, SkipReason reason) override {
-    if constexpr (kHasOnlyClusterAt) applied_ = round;
+    applied_ = round;
     if (ids_.is_used()) ids_.forget_before(round);
     if (reason == SkipReason::kTime && usable()) {
       poison(adapter::caught("a component", [&] {
@@ -175,9 +176,8 @@ class StateAdapter final : public StateMachine {
     snapshot_failure_ = adapter::caught("serialising the state", [&] {
       const Bytes components = components_.save();
       ByteWriter writer(out);
-      if (ids_.is_used() || follows_cluster_at()) {
+      if (ids_.is_used()) {
         writer.u8(compat::kFormatWithIds);
-        writer.varint(follows_cluster_at() ? applied_.value() : 0);
         ids_.save(writer);
       }
       writer.u8(components.empty() ? kFormat : kFormatWithComponents);
@@ -231,6 +231,7 @@ class StateAdapter final : public StateMachine {
     ids_.clear();
     poisoned_.clear();
   }
+  void set_snapshot_round(RoundNum round) override { applied_ = round; }
 
   VersionRange versions() const override { return versions_of<S>(); }
   void set_version(StateVersion version) override {
@@ -294,9 +295,32 @@ class StateAdapter final : public StateMachine {
   [[nodiscard]] typename LocalOf<S>::Type& local() { return local_; }
 
   // --- For programs of release 0.1 (ADR 56) ---
+  const compat::Labeller* old_labeller() const override { return this; }
+  bool may_be_old() const override { return compat::MayBeOld<S>; }
+  bool needs_label(const Entry& entry) const override {
+    return entry.kind == EntryKind::kState ? compat::needs_label<S>(entry.id, entry.payload.bytes())
+                                           : compat::is_old<S>();
+  }
+  compat::Label label_for(const compat::OldId& id, bool is_fresh) const override {
+    const std::uint64_t rounds = ids_.remembered_rounds(remembered_rounds_);
+    const RoundNum last = applied_.plus(std::max<std::uint64_t>(rounds / 2, 1));
+    return {id, is_fresh && id != compat::OldId() ? last : RoundNum::max(), rounds};
+  }
+  bool may_have_expired(RoundNum round, const compat::Label& label) const override {
+    if (round != RoundNum()) return ids_.has_expired(round, label);
+    return label.last_round != RoundNum::max() && !ids_.has(label.id);
+  }
+  std::optional<compat::Unlabelled> unlabelled(const Entry& entry) const override {
+    if (entry.kind != EntryKind::kState) return compat::unlabelled_for_component(entry);
+    const auto split = compat::labelled<typename S::Entry>(entry.payload.bytes());
+    if (!split.has_value()) return std::nullopt;
+    compat::Unlabelled plain{entry, split->label};
+    plain.entry.payload = entry.payload.slice(0, split->payload.size());
+    return plain;
+  }
   [[nodiscard]] const compat::IdMemory& ids() const { return ids_; }
-  // What this node's labels propose. Set it before the start; any thread may read it afterwards.
-  [[nodiscard]] std::uint64_t remembered_rounds() const { return remembered_rounds_; }
+  [[nodiscard]] RoundNum applied() const { return applied_; }
+  // What this node proposes in the first label. Set it before the start.
   void set_remembered_rounds(std::uint64_t rounds) { remembered_rounds_ = rounds; }
   // What the state remembers of an entry that took effect before.
   [[nodiscard]] std::optional<Outcome> repeat([[maybe_unused]] const EntryId& id) const {
@@ -324,7 +348,6 @@ class StateAdapter final : public StateMachine {
     if (format == compat::kFormatWithIds || format == compat::kFormatMigrated) {
       // Release 0.1 began with the byte 1 even if a list of components followed.
       const bool has_list = format == compat::kFormatMigrated && compat::HasOldComponents<S>;
-      applied_ = RoundNum(reader.varint());
       if (!ids_.load(reader)) return "its table of remembered ids is damaged";
       format = reader.u8();
       if (has_list && format == kFormat) format = kFormatWithComponents;
@@ -374,7 +397,10 @@ class StateAdapter final : public StateMachine {
     }
   }
   ApplyResult apply_to_component(const ApplyContext& context, const Entry& entry) {
-    ApplyResult result = components_.apply(context.round, entry);
+    const std::optional<compat::Unlabelled> plain = compat::unlabelled_for_component(entry);
+    if (plain.has_value() && !ids_.admit(context.round, plain->label))
+      return pass_over(context.round);
+    ApplyResult result = components_.apply(context.round, plain.has_value() ? plain->entry : entry);
     if (result.ejected) return result;
     adapter::let_components_tell(*state_);
     skip_in_state(context.round);
@@ -385,9 +411,6 @@ class StateAdapter final : public StateMachine {
     typename S::Entry typed{};
     std::string failure = decode_value(entry.payload.bytes(), typed);
     if (!failure.empty()) return apply_labelled(context, entry, std::move(failure));
-    // An older program took it without knowing its version, and gives it another meaning.
-    if (version_ < versions_of<S>().newest.state && version_needed_by<S>(typed) > version_)
-      return {true, adapter::came_too_early(version_needed_by<S>(typed), version_)};
     return run(context, typed, {});
   }
   // An entry that brings its own id ends with a label, so it does not decode as a whole. Every
@@ -400,17 +423,24 @@ class StateAdapter final : public StateMachine {
     failure = decode_value(split->payload, typed);
     if (!failure.empty()) return {true, std::move(failure)};
     if (ids_.admit(context.round, split->label)) return run(context, typed, split->label.id);
-    skip_in_state(context.round);
+    return pass_over(context.round);
+  }
+  // For a labelled entry that is a repeat, or has expired.
+  ApplyResult pass_over(RoundNum round) {
+    skip_in_state(round);
     last_.reset();
     return {};
   }
   // `own_id` is nil unless the entry has brought one.
   ApplyResult run(const ApplyContext& context, const typename S::Entry& entry,
                   const compat::OldId& own_id) {
+    // An older program took it without knowing its version, and gives it another meaning.
+    if (version_ < versions_of<S>().newest.state && version_needed_by<S>(entry) > version_)
+      return {true, adapter::came_too_early(version_needed_by<S>(entry), version_)};
     ApplyContext shown = context;
     if constexpr (compat::MayBeOld<S>) {
       shown.id = compat::is_old<S>() ? compat::entry_id_of(compat::halves_of(context.id))
-                                     : compat::with_halves(context.id);
+                                     : context.id.with_halves();
     }
     if (own_id != compat::OldId()) shown.id = compat::entry_id_of(own_id);
     const bool is_own = context.id.origin == own_ && !own_.is_nil();
@@ -459,7 +489,7 @@ class StateAdapter final : public StateMachine {
   std::vector<std::function<void(const S&)>> watchers_;
   compat::IdMemory ids_;
   std::uint64_t remembered_rounds_ = compat::kRememberedRounds;
-  RoundNum applied_;  // Only kept for cluster_at().
+  RoundNum applied_;
 };
 
 }  // namespace synod

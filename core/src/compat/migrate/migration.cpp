@@ -21,8 +21,7 @@ SnapshotPtr as_todays(const OldSnapshot& old) {
   head.origins = protocol::Origins(old.genesis.map.origins_max);
   Bytes bytes = protocol::begin_snapshot(head);
   ByteWriter out(bytes);
-  const Bytes state =
-      compat::migrated_state(old.round, old.remembered_rounds, old.ids, old.state.bytes());
+  const Bytes state = compat::migrated_state(old.remembered_rounds, old.ids, old.state.bytes());
   out.u64(state.size());
   out.raw(state);
   return std::make_shared<Snapshot>(

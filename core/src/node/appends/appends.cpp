@@ -35,6 +35,11 @@ AppendError reused_number() {
 
 // --- Calls that wait for hand_over() -------------------------------------------------------------
 
+void Appends::queue_of_decoration(AppendRequest request, std::size_t place) {
+  hooks_.adopt(request);
+  queue(std::move(request), place);
+}
+
 void Appends::resume(const EntryId& id, std::size_t place) {
   if (offered_ != nullptr && *offered_ == id) offer_resumed_by_ = place;
   for (WaiterSlot slot = waiters_.first(id); slot != kNoWaiter; slot = waiters_[slot].next) {
@@ -145,7 +150,7 @@ void Appends::attempt(AppendWaiter&& waiter) {
 bool Appends::offer(AppendWaiter& waiter) {
   offered_ = &waiter.request.entry.id;
   offer_resumed_by_ = AppendWaiter::kNoDecoration;
-  const Hooks::Taker taker = hooks_.offer(waiter.request, waiter.below);
+  const Hooks::Taker taker = hooks_.offer(waiter.request, waiter.below, waiter.possible);
   offered_ = nullptr;
   if (taker.verdict == AppendVerdict::kProceed) {
     return false;

@@ -5,8 +5,6 @@
 
 #include <synod/detail/check.hpp>
 
-#include "compat/api/node/old_decorations.hpp"
-
 namespace synod {
 
 void Hooks::add(std::unique_ptr<Decoration> decoration,
@@ -16,10 +14,10 @@ void Hooks::add(std::unique_ptr<Decoration> decoration,
 
 std::unique_ptr<Voter> Hooks::wrap(std::unique_ptr<Voter> voter) {
   for (Hook& hook : hooks_) {
-    voter = hook.decoration->wrap_voter(std::move(voter));
+    voter = hook.decoration->wrap_voter(old_.hide_labels_from(std::move(voter)));
     SYNOD_CHECK(voter != nullptr, "Decoration::wrap_voter() must not return null.");
   }
-  return voter;
+  return old_.hide_labels_from(std::move(voter));
 }
 
 void Hooks::start() {
@@ -32,6 +30,11 @@ void Hooks::shut_down() {
   for (Hook& hook : hooks_) hook.decoration->on_shut_down(*hook.context);
 }
 
+void Hooks::show_without_label(const Event& event) {
+  const std::optional<Event> plain = old_.without_label(event);
+  show_as_it_is(plain.has_value() ? *plain : event);
+}
+
 void Hooks::deliver(NodeId from, const protocol::Note& note) {
   for (Hook& hook : hooks_) {
     if (hook.decoration->name() == note.name) {
@@ -41,12 +44,12 @@ void Hooks::deliver(NodeId from, const protocol::Note& note) {
   }
 }
 
-Hooks::Taker Hooks::offer(AppendRequest& request, std::size_t below) {
+Hooks::Taker Hooks::offer(AppendRequest& request, std::size_t below, bool may_have_happened) {
   for (std::size_t place = below; place-- > 0;) {
     Hook& hook = hooks_[place];
     AppendVerdict verdict = hook.decoration->on_append(*hook.context, request);
     if (verdict == AppendVerdict::kProceed && hook.decoration->may_have_old_hook()) {
-      verdict = compat::offer_to_old_hook(*hook.decoration, *hook.context, request);
+      verdict = old_.offer(*hook.decoration, *hook.context, request, may_have_happened);
     }
     if (verdict != AppendVerdict::kProceed) return {verdict, place};
   }

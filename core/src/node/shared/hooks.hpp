@@ -7,6 +7,8 @@
 
 #include <synod/decoration.hpp>
 
+#include "compat/api/node/old_decorations.hpp"
+
 namespace synod {
 
 // Offers requests from the last decoration to the first; calls all other hooks from first to last.
@@ -18,6 +20,9 @@ class Hooks {
     std::size_t place = 0;  // Of the decoration that holds or took the append.
   };
 
+  Hooks() : Hooks(nullptr) {}
+  explicit Hooks(const compat::Labeller* labeller) : old_(labeller) {}
+
   void add(std::unique_ptr<Decoration> decoration, std::unique_ptr<DecorationContext> context);
   [[nodiscard]] std::size_t size() const { return hooks_.size(); }
 
@@ -27,12 +32,16 @@ class Hooks {
   void shut_down();
 
   void show(const Event& event) {
-    for (Hook& hook : hooks_) hook.decoration->on_event(*hook.context, event);
+    old_.hides_labels() ? show_without_label(event) : show_as_it_is(event);
   }
   // Delivers to the decoration with the note's name, if there is one.
   void deliver(NodeId from, const protocol::Note& note);
   // Offers the append to the decorations before the place `below`, until one holds or takes it.
-  [[nodiscard]] Taker offer(AppendRequest& request, std::size_t below);
+  // `may_have_happened`: an earlier attempt may take effect.
+  [[nodiscard]] Taker offer(AppendRequest& request, std::size_t below,
+                            bool may_have_happened = false);
+  // Prepares an append that a decoration makes.
+  void adopt(AppendRequest& request) { old_.adopt(request); }
   // Offers the read to the decorations, until one serves or takes it.
   [[nodiscard]] ReadVerdict offer(ReadRequest& request);
 
@@ -45,6 +54,12 @@ class Hooks {
     std::unique_ptr<DecorationContext> context;
   };
 
+  void show_as_it_is(const Event& event) {
+    for (Hook& hook : hooks_) hook.decoration->on_event(*hook.context, event);
+  }
+  void show_without_label(const Event& event);
+
+  compat::OldDecorations old_;
   std::vector<Hook> hooks_;
   bool are_running_ = false;
 };

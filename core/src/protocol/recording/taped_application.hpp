@@ -36,6 +36,9 @@ class TapedApplication final : public StateMachine, public Voter {
   void set_version(StateVersion version) override {
     if (state_ != nullptr) state_->set_version(version);
   }
+  void set_snapshot_round(RoundNum round) override {
+    if (state_ != nullptr) state_->set_snapshot_round(round);
+  }
   bool save_outcome(Bytes& out) override {
     return fill(out, [&] { return state_->save_outcome(out); });
   }

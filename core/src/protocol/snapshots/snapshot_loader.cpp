@@ -51,6 +51,7 @@ void SnapshotLoader::add(std::span<const std::byte> bytes) {
       const auto head = protocol::decode_head(loaded_.saved.round, loaded_.head);
       decodes_ = head.has_value() && state_->versions().contains(head->version);
       if (decodes_) state_->set_version(head->version.state);
+      state_->set_snapshot_round(loaded_.saved.round);
     } else if (sections_.is_at_end()) {
       loaded_.has_state = state_->load(*section);
     } else {

@@ -58,6 +58,10 @@ class WatchedState final : public StateMachine {
   bool load(std::span<const std::byte> bytes) override;
   std::string_view snapshot_failure() const override { return state_->snapshot_failure(); }
   void drop() override;
+  void set_snapshot_round(RoundNum round) override { state_->set_snapshot_round(round); }
+  [[nodiscard]] const compat::Labeller* old_labeller() const override {
+    return state_->old_labeller();
+  }
 
   // Plays another release of the program. `needed` has the true versions of entries, whatever their
   // tags say, and must outlive this state. Requires: the node has not started.

@@ -60,8 +60,8 @@ class Rehearsal final : public StateObserver, private ProbedState<S>::Watcher {
     if (failure.empty() && !encoded) broken("S4", "an entry that .entries made does not serialise");
     const compat::Label label{compat::halves_of(own_id), RoundNum::max(),
                               compat::kRememberedRounds};
-    entry.payload =
-        compat::needs_label<S>(own_id) ? compat::with_label(bytes, label) : Payload::copy_of(bytes);
+    entry.payload = compat::needs_label<S>(own_id, bytes) ? compat::with_label(bytes, label)
+                                                          : Payload::copy_of(bytes);
     return entry;
   }
   [[nodiscard]] std::string describe(const Entry& entry) const override {

@@ -48,6 +48,7 @@ class RestoredCopy {
     for (One* one : {&copy_, &twin_}) {
       one->adapter.on_applied(
           [one](const AppliedEffect<S>& effect) { one->outcome = effect.outcome; });
+      one->adapter.set_snapshot_round(round);
       (void)load_whole(one->adapter, snapshot);
     }
     look_into_memory(original);

@@ -3,7 +3,6 @@
 #include <string_view>
 
 #include <synod/compat/stored.hpp>
-#include <synod/hash.hpp>
 
 SYNOD_OLD_NAMES_BEGIN
 namespace synod {
@@ -46,12 +45,6 @@ std::string compat::uuid_of(const OldId& id) {
   std::string text = to_string(Incarnation(id.high)) + to_string(Incarnation(id.low));
   for (const std::size_t place : kUuidDashes) text.insert(place, 1, '-');
   return text;
-}
-
-compat::OldId compat::halves_of(const EntryId& id) {
-  if (id.origin.is_nil()) return {id.high, id.low != 0 ? id.low : id.number};
-  // Applications choose small numbers too, so the rounds of origins must not look like them.
-  return {mix(id.origin.round.value() ^ (std::uint64_t{id.origin.key} << 32)), id.number};
 }
 
 }  // namespace synod

@@ -32,12 +32,11 @@ std::optional<Labelled> split_label(std::span<const std::byte> bytes) {
   return Labelled{bytes.first(bytes.size() - kLabelBytes), label};
 }
 
-Bytes migrated_state(RoundNum round, std::uint64_t remembered_rounds,
-                     std::span<const RememberedId> ids, std::span<const std::byte> state) {
+Bytes migrated_state(std::uint64_t remembered_rounds, std::span<const RememberedId> ids,
+                     std::span<const std::byte> state) {
   Bytes bytes;
   ByteWriter out(bytes);
   out.u8(kFormatMigrated);
-  out.varint(round.value());
   out.varint(remembered_rounds);
   out.varint(ids.size());
   for (const RememberedId& each : ids) {

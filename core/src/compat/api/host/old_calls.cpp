@@ -2,7 +2,8 @@
 
 namespace synod::compat {
 
-void take_whole_snapshot(NodeCore& core, NodeCore::Done<absl::StatusOr<SavedSnapshot>> done) {
+void take_snapshot(NodeCore& core, NodeCore::Done<absl::StatusOr<SavedSnapshot>> done) {
+  if (!is_old_program()) return core.post(&NodeCore::take_snapshot, std::move(done));
   core.post(&NodeCore::copy_snapshot,
             [done = std::move(done)](const absl::StatusOr<SnapshotPtr>& copy) mutable {
               if (!copy.ok()) return done(copy.status());

@@ -41,14 +41,16 @@ void IdMemory::forget_before(RoundNum round) {
 bool IdMemory::has(const OldId& id) const { return is_used() && table_->ids.contains(id); }
 
 bool IdMemory::has_expired(RoundNum round, const Label& label) const {
-  return label.has_expired(round, is_used() ? table_->remembered_rounds : label.remembered_rounds);
+  return label.has_expired(round, remembered_rounds(label.remembered_rounds));
 }
 
-// An unused memory is one of no rounds and no ids.
+std::uint64_t IdMemory::remembered_rounds(std::uint64_t proposed) const {
+  return is_used() ? table_->remembered_rounds : proposed;
+}
+
 void IdMemory::save(ByteWriter& out) const {
-  out.varint(is_used() ? table_->remembered_rounds : 0);
-  out.varint(is_used() ? table_->by_round.size() : 0);
-  if (!is_used()) return;
+  out.varint(table_->remembered_rounds);
+  out.varint(table_->by_round.size());
   for (const RememberedId& each : table_->by_round) {
     out.varint(each.round.value());
     out.u64(each.id.high);
@@ -68,7 +70,7 @@ bool IdMemory::load(ByteReader& in) {
     table->by_round.push_back(each);
     last = each.round;
   }
-  if (table->remembered_rounds != 0) table_ = std::move(table);
+  table_ = std::move(table);
   return in.ok();
 }
 

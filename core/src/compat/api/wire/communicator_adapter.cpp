@@ -17,7 +17,9 @@ constexpr std::string_view kCarrierName = "synod.frame";
 class CommunicatorAdapter final : public CommunicatorWrapper {
  public:
   CommunicatorAdapter(std::unique_ptr<Communicator> inner, const Limits& limits)
-      : CommunicatorWrapper(std::move(inner)), limits_(limits) {}
+      : CommunicatorWrapper(std::move(inner)),
+        limits_(limits),
+        may_be_old_(!CommunicatorWrapper::can_become()) {}
 
   void start(const LocalIdentity& self, Receiver& receiver) override {
     name_ = self.cluster;
@@ -58,7 +60,7 @@ class CommunicatorAdapter final : public CommunicatorWrapper {
   }
   // False for a note whose frame is damaged.
   [[nodiscard]] bool complete(Received& received) const {
-    if (received.cluster == ClusterId()) {
+    if (may_be_old_ && received.cluster == ClusterId()) {
       received.cluster = name_;
       received.reached = listed_.contains(received.from);
     }
@@ -72,6 +74,7 @@ class CommunicatorAdapter final : public CommunicatorWrapper {
   }
 
   Limits limits_;
+  bool may_be_old_;  // Release 0.1 had no become(), and all communicators of the library have it.
   ClusterId name_;
   Envelope self_;
   std::set<NodeId> listed_;
@@ -80,9 +83,7 @@ class CommunicatorAdapter final : public CommunicatorWrapper {
 
 }  // namespace
 
-// Release 0.1 had no become(), and all communicators of the library have it.
 std::unique_ptr<Communicator> adapted(std::unique_ptr<Communicator> inner, const Limits& limits) {
-  if (inner->can_become()) return inner;
   return std::make_unique<CommunicatorAdapter>(std::move(inner), limits);
 }
 
