@@ -125,8 +125,7 @@ class OldSave {
   virtual ~OldSave() = default;
   virtual void save(SnapshotPtr snapshot, WriteDone done);
 
- private:
-  friend class synod::Storage;
+ protected:
   OldSave() = default;
 };
 
@@ -136,7 +135,6 @@ class OldSave {
 // call that they belong to.
 class Storage : public compat::OldSave {
  public:
-  Storage() = default;
   ~Storage() override = default;
   // The node calls this once, first. All loaded data must be durable before `done` runs.
   virtual void load(LoadDone done) = 0;
