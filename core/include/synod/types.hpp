@@ -12,6 +12,7 @@
 #include <string>
 #include <string_view>
 #include <tuple>
+#include <type_traits>
 #include <utility>
 
 #include <synod/compat/deprecated.hpp>
@@ -80,7 +81,8 @@ struct OriginId {
   constexpr OriginId(RoundNum opened_in, std::uint32_t drawn) : round(opened_in), key(drawn) {}
   // For `EntryId{high, low}`, which then moves both numbers to their members.
   SYNOD_OLD("entries need no id: for a client that retries, use AppendOptions::session")
-  constexpr OriginId(std::uint64_t high) : round(high), mark_(kIsHigh) {}  // NOLINT: converts.
+  constexpr OriginId(std::uint64_t high)
+      : round(high), mark_(unfolded(kIsHigh)) {}  // NOLINT: converts.
   SYNOD_GONE("name the fields instead, as in AppendReceipt{.round = …, .coord = …}")
   OriginId(RoundNum round_of_a_receipt);  // NOLINT: converts.
 
@@ -101,6 +103,11 @@ struct OriginId {
  private:
   friend struct EntryId;
   static constexpr std::uint32_t kIsHigh = 1;
+  // Keeps g++ 12 from folding `EntryId{5, 1}.high`, for which it would get 0.
+  static constexpr std::uint32_t unfolded(std::uint32_t value) {
+    if (std::is_constant_evaluated()) return value;
+    return value;
+  }
   std::uint32_t mark_ = 0;  // Or EntryId::seal() of an id whose `high` and `low` began as copies.
 };
 

@@ -186,6 +186,7 @@ TEST(Ids, EqualTheirHalvesUntilThoseChange) {
     EXPECT_GT(changed, id);
   }
   EXPECT_FALSE((EntryId{5, 0}.is_nil()));
+  EXPECT_EQ((EntryId{5, 1}.high), 5);
 }
 
 TEST(Ids, NoneTakesEffectTwiceHoweverLateItsFirstAppendComes) {
