@@ -149,15 +149,20 @@ TEST_F(OldDecoration, MayWatchAnAppendAndItsVoterSeesTheId) {
 }
 
 TEST_F(OldDecoration, MayChangeAnAppendOrTakeItAndAppendItAgainOrBoth) {
-  for (const auto& [changes, takes] : {std::pair(true, false), {false, true}, {true, true}}) {
-    for (const bool is_fresh : {true, false}) {
-      meddler->hook = [&, changes = changes, takes = takes](AppendRequest& request) {
-        if (changes) request.entry.payload = payload_of({{}, 6});
-        if (!takes) return AppendVerdict::kProceed;
-        request.id_minted_here = is_fresh;
-        meddler->context->append(std::move(request));
-        return AppendVerdict::kTaken;
-      };
+  bool changes = false;
+  bool takes = false;
+  bool is_fresh = false;
+  meddler->hook = [&](AppendRequest& request) {
+    if (changes) request.entry.payload = payload_of({{}, 6});
+    if (!takes) return AppendVerdict::kProceed;
+    request.id_minted_here = is_fresh;
+    meddler->context->append(std::move(request));
+    return AppendVerdict::kTaken;
+  };
+  for (const auto& way : {std::pair(true, false), {false, true}, {true, true}}) {
+    std::tie(changes, takes) = way;
+    for (const bool each : {true, false}) {
+      is_fresh = each;
       expect_each_once(changes ? 6 : 1);
     }
   }

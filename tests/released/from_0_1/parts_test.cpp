@@ -92,12 +92,11 @@ void expect_to_survive_restarts(Nodes<Tally>& nodes) {
 TEST(Storage, GetsEachCheckpointAfterItsSnapshot) {
   EagerStorage::Content content;
   Nodes<Tally> nodes(1, fresh_folder());
-  nodes.storage = [&content](const std::string& /*path*/) {
-    return [&content](const synod::HostContext& host) {
-      return std::make_unique<EagerStorage>(
-          [&runtime = host.runtime](auto work) { runtime.post(std::move(work)); }, content);
-    };
+  const auto make = [&content](const synod::HostContext& host) {
+    return std::make_unique<EagerStorage>(
+        [&runtime = host.runtime](auto work) { runtime.post(std::move(work)); }, content);
   };
+  nodes.storage = [make](const std::string& /*path*/) { return make; };
   expect_to_survive_restarts(nodes);
   EXPECT_GE(content.checkpoints, 3);
   EXPECT_LT(content.records.size(), 20);
