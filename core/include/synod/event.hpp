@@ -43,7 +43,7 @@ enum class PassiveReason : std::uint8_t {
   kNotMember,   // The node was never admitted, or has left.
   kStorage,     // The disk is full: it votes again when there is space.
   kRepairing,   // Its journal has lost entries: it votes again when it has fetched them.
-  kOtherGenesis SYNOD_OLD("no node has this reason: the value now means kRepairing") = kRepairing,
+  kOtherGenesis [[maybe_unused]] SYNOD_OLD("no node has this reason: use kGenesis"),
 };
 
 struct Started {
