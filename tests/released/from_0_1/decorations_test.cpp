@@ -134,6 +134,19 @@ class OldDecoration : public ::testing::Test {
   std::uint64_t ids = 0;
 };
 
+TEST_F(OldDecoration, MayForwardAnEntryThatHasNoIdOfItsOwn) {
+  synod::Entry copy;
+  meddler->hook = [&](AppendRequest& request) {
+    copy = request.entry;
+    copy.id = {request.entry.id.high, request.entry.id.low};  // As another node would read it.
+    return AppendVerdict::kProceed;
+  };
+  ASSERT_EQ(nodes.append(1, {{}, 1}).value(), 1);
+  meddler->hook = nullptr;
+  (void)append_its_own(copy, false);
+  EXPECT_EQ(nodes.read(1).sum, 1);
+}
+
 TEST_F(OldDecoration, MayWatchAnAppendAndItsVoterSeesTheId) {
   int watched = 0;
   meddler->hook = [&](AppendRequest& request) {

@@ -336,9 +336,9 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
   static constexpr std::uint8_t kFormatWithComponents = 2;
   static constexpr bool kHasOnlyClusterAt = HasClusterAt<S> && !HasCluster<S>;
 
-  [[nodiscard]] static bool follows_cluster_at() {
-    if constexpr (kHasOnlyClusterAt) return compat::is_old<S>();
-    return false;
+  // The type alone decides, so that all programs with this state want the same members.
+  [[nodiscard]] static constexpr bool follows_cluster_at() {
+    return kHasOnlyClusterAt && (MentionsClusterAt<S> || compat::HasOldComponents<S>);
   }
 
   // Returns why the bytes do not decode; empty if they do.
@@ -438,10 +438,7 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
     if (version_ < versions_of<S>().newest.state && version_needed_by<S>(entry) > version_)
       return {true, adapter::came_too_early(version_needed_by<S>(entry), version_)};
     ApplyContext shown = context;
-    if constexpr (compat::MayBeOld<S>) {
-      shown.id = compat::is_old<S>() ? compat::entry_id_of(compat::halves_of(context.id))
-                                     : context.id.with_halves();
-    }
+    if constexpr (compat::MayBeOld<S>) shown.id = context.id.with_halves();
     if (own_id != compat::OldId()) shown.id = compat::entry_id_of(own_id);
     const bool is_own = context.id.origin == own_ && !own_.is_nil();
     return settle(shown, is_own, entry, call_apply(*state_, shown, entry, local_));

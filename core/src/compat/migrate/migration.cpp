@@ -4,6 +4,7 @@
 #include <map>
 #include <memory>
 
+#include <synod/compat/labeller.hpp>
 #include <synod/hash.hpp>
 
 #include "protocol/snapshots/snapshot_codec.hpp"
@@ -28,8 +29,7 @@ SnapshotPtr as_todays(const OldSnapshot& old) {
       Snapshot{.round = old.round, .bytes = protocol::sealed(std::move(bytes))});
 }
 
-// Which entries Synod 0.1 skipped. The node cannot decide this from the labels, because the
-// entries of components have none.
+// Which entries Synod 0.1 skipped. They become no-ops.
 class OldSkips {
  public:
   OldSkips(std::uint64_t remembered_rounds, const std::vector<compat::RememberedId>& ids)
@@ -127,23 +127,17 @@ absl::Status Migration::translate(Result& result) {
     entry.id = carrier.id;
     if (old.kind != EntryKind::kState && old.kind != EntryKind::kComponent) continue;
     if (skips.skips(round, old)) continue;
-    if (old.kind == EntryKind::kState) {
-      entry.kind = old.kind;
-      entry.payload =
-          compat::with_label(old.payload, {.id = old.id,
-                                           .last_round = old.last_round,
-                                           .remembered_rounds = genesis_.remembered_rounds});
-    } else {
-      entry = {.id = carrier.id,
-               .kind = old.kind,
-               .tag = old.tag,
-               .payload = Payload::copy_of(old.payload)};
-    }
+    entry.kind = old.kind;
+    entry.tag = old.kind == EntryKind::kComponent ? old.tag : 0;
+    entry.payload = Payload::copy_of(old.payload);
     if (entry.is_upgrade()) {
       return absl::FailedPreconditionError(
           "round " + to_string(round) + " has an entry for the component " +
           std::to_string(kUpgradeTag) + ", a tag that this release reserves");
     }
+    compat::attach(entry, {.id = old.id,
+                           .last_round = old.last_round,
+                           .remembered_rounds = genesis_.remembered_rounds});
   }
   return absl::OkStatus();
 }

@@ -120,8 +120,13 @@ AppendVerdict OldDecorations::offer(Decoration& decoration, DecorationContext& c
   const auto relay = std::make_shared<Relay>();
   AppendRequest lent = copy_of(request, shown, done_for_hook(relay, context, request.entry.id));
   lent.id_minted_here.value = !plain.has_value() || plain->label.last_round != RoundNum::max();
+  // The hook may send a copy to another node, which labels it. So the original needs that label.
+  const bool lacks_label = !plain.has_value() && labeller_ != nullptr && !shown.id.is_nil() &&
+                           request.entry.kind == EntryKind::kState;
   const auto loan = loans_.emplace(shown.id, Loan{request.entry, shown});
+  if (lacks_label) attach(loan->second.original, labeller_->label_for(halves_of(shown.id), false));
   if (decoration.offer_as_in_0_1(context, lent) != AppendVerdict::kProceed) {
+    request.entry = loan->second.original;
     request.retry = do_not_retry();  // The decoration's answer is final.
     relay->caller = std::exchange(request.done, done_if_taken(relay, loan, may_have_happened));
     return AppendVerdict::kTaken;
@@ -131,9 +136,9 @@ AppendVerdict OldDecorations::offer(Decoration& decoration, DecorationContext& c
   relay->is_taken = false;
   relay->caller = std::exchange(request.done, nullptr);
   const bool has_new_id = lent.entry.id != shown.id && labeller_ != nullptr;
-  if (plain.has_value() || has_new_id) {
+  if (plain.has_value() || has_new_id || lacks_label) {
     Label label = plain.has_value() ? plain->label : labeller_->label_for({}, false);
-    if (has_new_id) label.id = halves_of(lent.entry.id);
+    if (has_new_id || lacks_label) label.id = halves_of(lent.entry.id);
     set_label(lent.entry, label);
   }
   lent.entry.id = request.entry.id;
