@@ -99,7 +99,8 @@ NodeSet Simulation::awaited_by_clients() const {
     if (!in_core(*node) || !node->ready() || workload_->outstanding_at(set_of(node->id())) == 0)
       continue;
     const ReplicaView view = node->view();
-    if (view.wanted == nullptr || world_.checker.next_cluster().find(node->id()) != nullptr)
+    if (view.wanted == nullptr || view.wanted->find(node->id()) == nullptr ||
+        world_.checker.next_cluster().find(node->id()) != nullptr)
       continue;
     for (const Member& member : view.wanted->members) awaited |= set_of(member.id);
     if (view.leader.is_known()) awaited |= set_of(view.leader.id());
@@ -279,7 +280,8 @@ bool Simulation::may_fail_now_and_then(const absl::Status& status, NodeId leader
     return has(world_.still_broken, leader) && world_.last_leader == leader;
   // One checkpoint can fill the tiny queue that runs with failing disks have.
   if (error->kind == AppendErrorKind::kOverloaded)
-    return options_.replica.limits.unwritten_bytes_max == kTinyUnwrittenBytes;
+    return options_.replica.limits.unwritten_bytes_max == kTinyUnwrittenBytes &&
+           error->detail == "the disk does not keep up";
   return is_refusal_by_broken_leader(status);
 }
 
