@@ -101,7 +101,12 @@ std::string refusal_of(const NodeOptions& options, const Communicator& communica
 }
 
 void log_for(const NodeOptions& options, LogRecord record) {
-  options.log ? options.log(record) : write_log(std::move(record));
+  if (!options.log) return write_log(std::move(record));
+  try {
+    options.log(record);
+  } catch (...) {
+    write_log(std::move(record));  // The node's work must go on.
+  }
 }
 
 RunnerOptions runner_options_of(const NodeOptions& options) {
