@@ -111,6 +111,7 @@ class Calculator(Case):
         for header, code in reference.public_headers(ROOT):
             for struct, fields in reference.options_in(code):
                 is_decoration = header.startswith("decorations/") and struct.endswith("::Options")
+                is_decoration = is_decoration and "using AreIgnored" not in code  # Options of release 0.1.
                 if section := sections.get(struct, is_decoration and header.removesuffix(".hpp").replace("/", ".")):
                     self.assertEqual(set(fields) - keys[section], set(others.get(section, "").split()), struct)
 
