@@ -136,7 +136,8 @@ class Tools(SurfaceCase):
     def examine_damage(self):
         for path in (self.folder / "data").glob("s*"):
             if not path.name.startswith("segment"):
-                path.write_bytes(path.read_bytes()[:-1] + b"?")
+                content = path.read_bytes()
+                path.write_bytes(content[:-1] + bytes([content[-1] ^ 1]))
         self.assertEqual(self.answer("journal verify", "data", status=1)["exit_status"], 1)
         self.answer("journal verify", "absent", status=3)
 
