@@ -23,20 +23,6 @@ void use_each_way() {
 
 void cancel_snapshot(synod::Storage& storage) { storage.save({}, nullptr); }
 
-bool will_pass(synod::PassiveReason reason) {
-  switch (reason) {
-    case synod::PassiveReason::kNone:
-    case synod::PassiveReason::kGenesis:
-    case synod::PassiveReason::kStorage:
-    case synod::PassiveReason::kRepairing:
-      return true;
-    case synod::PassiveReason::kMemoryLost:
-    case synod::PassiveReason::kNotMember:
-      break;
-  }
-  return false;
-}
-
 void use_options() {
   use_each_way<synod::EntryId>();
   use_each_way<synod::Limits>();
