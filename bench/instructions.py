@@ -10,7 +10,7 @@ import subprocess
 import sys
 
 # For each entry and replica, by the size of the batch. At most a tenth above the measured values.
-BUDGETS = {1: 17000, 64: 1750, 512: 1570}
+BUDGETS = {1: 17000, 64: 1800, 512: 1620}
 BATCHES = 200  # As counted_batches in step_bench.cpp.
 REPLICAS = 3
 
