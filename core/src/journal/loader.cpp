@@ -82,6 +82,7 @@ absl::Status Loader::plan_setting_aside(const Survey::Defect& defect) {
   plan_removing_temporary_files();
   steps_.push_back(mark_complete(parts_.files, defect.set));
   parts_.mark->forget();
+  (void)parts_.snapshots->forget_before(RoundNum::max());  // The survey may have verified one.
   report_lost(defect.why + "; the files were renamed to " + defect.set + "-*");
   return absl::OkStatus();
 }

@@ -1,4 +1,5 @@
 // Hazard H12: rot is told apart from a torn tail.
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -475,6 +476,28 @@ TEST(JournalDamage, ASnapshotThatIsNeededAndRots) {
   ASSERT_TRUE(loaded.ok());
   EXPECT_EQ(loaded->memory, MemoryKind::kDamaged);
   EXPECT_NE(loaded->detail.find("snapshot-0000000000000009"), std::string::npos);
+}
+
+// Without the genesis, the start learns only after it has verified the snapshot that the hole
+// costs the whole journal.
+TEST(JournalDamage, ASnapshotThatWasSetAsideDoesNotCountAsSaved) {
+  JournalOnDisk node;
+  write_three(node);
+  ASSERT_TRUE(node.save(snapshot(9, 300)).ok());
+  node.close();
+  ASSERT_TRUE(node.disk.rot(segment(1), batch_offsets(node.disk)[1] + 8));
+  std::string detail;
+  node.open();
+  node.journal->load_in_parts(
+      [&](const absl::StatusOr<Loaded>& loaded) { detail = loaded.value().detail; });
+  node.loop.run();
+  ASSERT_THAT(detail, ::testing::HasSubstr("cannot tell what"));
+  ASSERT_TRUE(node.write(batch_of({IdentityRecord{Incarnation(77)}})).ok());
+  ASSERT_TRUE(node.write(checkpoint_of(5, {IdentityRecord{Incarnation(77)}})).ok());
+  node.journal->mark_durable();
+  node.loop.run();
+  EXPECT_NE(node.disk.content(segment(1)), nullptr);  // The checkpoint lacks its snapshot.
+  EXPECT_TRUE(node.save(snapshot(12, 300)).ok());
 }
 
 TEST(JournalDamage, ASnapshotThatIsNotNeededAndRots) {
