@@ -1,9 +1,9 @@
 #include "compat/migrate/migration.hpp"
 
 #include <algorithm>
-#include <map>
 #include <memory>
 
+#include <synod/compat/id_memory.hpp>
 #include <synod/compat/labeller.hpp>
 #include <synod/hash.hpp>
 
@@ -28,29 +28,6 @@ SnapshotPtr as_todays(const OldSnapshot& old) {
   return std::make_shared<Snapshot>(
       Snapshot{.round = old.round, .bytes = protocol::sealed(std::move(bytes))});
 }
-
-// Which entries Synod 0.1 skipped. They become no-ops.
-class OldSkips {
- public:
-  OldSkips(std::uint64_t remembered_rounds, const std::vector<compat::RememberedId>& ids)
-      : remembered_rounds_(remembered_rounds) {
-    for (const auto& [round, id] : ids) applied_[id] = round;
-  }
-
-  // Requires: a call for each entry of the state or a component, in the order of the log.
-  bool skips(RoundNum round, const OldEntry& entry) {
-    const compat::Label label{.id = entry.id, .last_round = entry.last_round};
-    if (label.has_expired(round, remembered_rounds_)) return true;
-    const auto [known, is_new] = applied_.try_emplace(entry.id, round);
-    if (!is_new && known->second.plus(remembered_rounds_) >= round) return true;
-    known->second = round;
-    return false;
-  }
-
- private:
-  std::uint64_t remembered_rounds_;
-  std::map<compat::OldId, RoundNum> applied_;
-};
 
 std::vector<RoundRange> committed_holes(const Salvage::Result& salvaged, RoundNum marked) {
   std::vector<RoundRange> lost;
@@ -114,7 +91,10 @@ absl::StatusOr<Salvage::Holding> Migration::merge(OldJournal journal) {
 
 // Replaces each carrier with today's form of its entry.
 absl::Status Migration::translate(Result& result) {
-  OldSkips skips(genesis_.remembered_rounds, newest_.ids);
+  compat::IdMemory ids;
+  for (const auto& [round, id] : newest_.ids) {
+    (void)ids.admit(round, {.id = id, .remembered_rounds = genesis_.remembered_rounds});
+  }
   for (Record& record : result.salvaged.memory.records) {
     auto* const committed = std::get_if<CommittedRecord>(&record);
     if (committed == nullptr) continue;
@@ -126,7 +106,10 @@ absl::Status Migration::translate(Result& result) {
     Entry& entry = committed->placed.entry;
     entry.id = carrier.id;
     if (old.kind != EntryKind::kState && old.kind != EntryKind::kComponent) continue;
-    if (skips.skips(round, old)) continue;
+    const compat::Label label{.id = old.id,
+                              .last_round = old.last_round,
+                              .remembered_rounds = genesis_.remembered_rounds};
+    if (!ids.admit(round, label)) continue;  // Synod 0.1 skipped it, so it stays a no-op.
     entry.kind = old.kind;
     entry.tag = old.kind == EntryKind::kComponent ? old.tag : 0;
     entry.payload = Payload::copy_of(old.payload);
@@ -135,9 +118,7 @@ absl::Status Migration::translate(Result& result) {
           "round " + to_string(round) + " has an entry for the component " +
           std::to_string(kUpgradeTag) + ", a tag that this release reserves");
     }
-    compat::attach(entry, {.id = old.id,
-                           .last_round = old.last_round,
-                           .remembered_rounds = genesis_.remembered_rounds});
+    compat::attach(entry, label);
   }
   return absl::OkStatus();
 }
