@@ -80,6 +80,9 @@ class LongSwitches(unittest.TestCase):
         self.assertIn("append entry 1 of the session", done.stderr)
 
     def test_the_stats_agree_with_the_status(self):
+        # A cluster of its own, because the stats leave out the operations that a start replays.
+        self.cluster = self.enterContext(Cluster())
+        self.node = self.cluster[3]
         self.restart("--stats", str(self.stats))
         self.wait_for_agreement()
         status = self.node.status()
