@@ -27,9 +27,12 @@ absl::Status about(const std::string& directory, const absl::Status& status) {
 }
 
 absl::StatusOr<Image> read_stopped(const std::string& directory) {
+  // A Disk that holds the lock opens files for writing, which fails if they are write-protected.
+  // So a second Disk reads them.
+  Disk holder(directory);
   Disk disk(directory);
   // Any other failure of the lock does not matter: the medium may be read-only.
-  const auto locked = disk.wait<absl::Status>([&](auto done) { disk.files().lock(done); });
+  const auto locked = holder.wait<absl::Status>([&](auto done) { holder.files().lock(done); });
   if (absl::IsFailedPrecondition(locked)) {
     return absl::FailedPreconditionError("a process uses this directory: stop all nodes first");
   }

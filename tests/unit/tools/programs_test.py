@@ -118,6 +118,10 @@ class Journals(Case):
         for words in (("journal", "verify"), ("journal", "inspect"), ("recover", "--into=new")):
             fields = self.fields(*words, path, preexec_fn=obey_permissions)
             self.assertEqual(fields["result"], "ok", fields["text"])
+        (self.folder / path).chmod(0o700)  # Now `recover` gets the lock, but the files stay protected.
+        (self.folder / path / "lock").unlink(missing_ok=True)
+        fields = self.fields("recover", "--into=newer", path, preexec_fn=obey_permissions)
+        self.assertEqual(fields["result"], "ok", fields["text"])
 
     def test_a_lost_report_is_named_and_keeps_the_status(self):
         path = self.unpack("calculator-snapshot-stopped")
