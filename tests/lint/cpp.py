@@ -1,14 +1,22 @@
-"""Runs clang-tidy on new C++ files, with the compile commands of the preset `clang`."""
+"""Runs clang-tidy on new C++ files, with the compile commands of the preset `clang`.
+
+Most of the time goes into third-party headers, so sources that the build compiles as one are checked as one.
+A missing include can then pass; `.ci/run sources` finds it.
+"""
 import json
 import os
+import pathlib
 import re
 import shlex
 import subprocess
+import tempfile
 
 BUILD = "build/lint"
-CONFIGURE = ["cmake", "--preset", "clang", "-B", BUILD, "-Wno-dev", "-DCMAKE_UNITY_BUILD=OFF", "-DSYNOD_BENCH=ON"]
+CONFIGURE = ["cmake", "--preset", "clang", "-B", BUILD, "-Wno-dev", "-DCMAKE_UNITY_BUILD=ON", "-DSYNOD_BENCH=ON"]
 DIAGNOSTIC = re.compile(r"(?m)^(?=\S[^\n]*:\d+:\d+: (?:warning|error): )")
 INCLUDED = re.compile(r"(?m)^\.+ (.*)$")  # What the compiler's -H prints.
+# The checks for unused aliases and for redundant conditions look only at the file that clang-tidy is given.
+NEEDS_OWN_RUN = re.compile(rb"(?m)^\s*(namespace \w+ =|#\s*if)")
 
 
 def flags_in(entry):
@@ -17,21 +25,28 @@ def flags_in(entry):
     return [word for word in words if word.startswith(("-I", "-isystem", "-include", "-D", "-U", "-std="))]
 
 
-def compile_flags():
-    """For each source that a target of the preset has, its flags. Raises CalledProcessError."""
+def sources_in(entry):
+    """The source of a compile command, or those that CMake has joined in it."""
+    path = pathlib.Path(entry["file"])
+    if path.parent.name != "Unity":
+        return [relative(path)]
+    return [relative(name) for name in re.findall(r'(?m)^#include "(.*)"$', path.read_text(encoding="utf-8"))]
+
+
+def compile_commands():
+    """The sources and the flags of each command of the preset. Raises CalledProcessError."""
     subprocess.run(CONFIGURE, check=True, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
     with open(f"{BUILD}/compile_commands.json", encoding="utf-8") as commands:
-        return {relative(entry["file"]): flags_in(entry) for entry in json.load(commands)}
+        return [(sources_in(entry), flags_in(entry)) for entry in json.load(commands)]
 
 
 def relative(path):
     return os.path.relpath(os.path.realpath(path))
 
 
-def flags_for(path, known):
+def flags_for(path, commands):
     """A header, or a source of no target, gets the flags of all targets. Where they differ, the nearest wins."""
-    if path in known:
-        return known[path]
+    known = {source: flags for sources, flags in commands for source in sources}
     flags = {}
     for source in sorted(known, key=lambda source: -len(os.path.commonpath([source, path]))):
         for flag in known[source]:
@@ -44,35 +59,56 @@ def is_header(path):
     return path.endswith((".hpp", ".h"))
 
 
-def tidy(path, flags, headers):
-    """Checks `path`, and those of `headers` that it includes. Returns the diagnostics of each of these files."""
-    names = "|".join(re.escape(os.path.basename(header)) for header in headers)
-    command = ["clang-tidy-16", "--quiet", "--config-file=.clang-tidy", f"--header-filter=(^|/)({names or '/'})$",
-               path, "--", *flags, "-H"]
-    done = subprocess.run(command, capture_output=True, text=True, errors="replace")
+def run_tidy(paths, flags, headers):
+    names = "|".join(re.escape(os.path.basename(path)) for path in [*paths, *headers])
+    with tempfile.NamedTemporaryFile("w", encoding="utf-8", dir=BUILD, suffix=".cpp") as joined:
+        joined.writelines(f'#include "{os.path.abspath(path)}"\n' for path in paths)
+        joined.flush()
+        command = ["clang-tidy-16", "--quiet", "--config-file=.clang-tidy", f"--header-filter=(^|/)({names})$",
+                   joined.name if len(paths) > 1 else paths[0], "--", *flags, "-H"]
+        return subprocess.run(command, capture_output=True, text=True, errors="replace")
+
+
+def tidy(paths, flags, headers):
+    """Checks `paths`, and those of `headers` that they include. Returns the diagnostics of each of these files."""
+    done = run_tidy(paths, flags, headers)
     included = {relative(header) for header in INCLUDED.findall(done.stderr)}
-    found = {checked: [] for checked in [path, *included.intersection(headers)]}
+    found = {checked: [] for checked in [*paths, *included.intersection(headers)]}
     for diagnostic in DIAGNOSTIC.split(done.stdout):
         place = relative(diagnostic.partition(":")[0] or ".")
         if place in found:
             found[place].append(diagnostic.rstrip())
-    # It could not compile the file, or could not read its configuration.
-    if done.returncode != 0 and not found[path] or ".clang-tidy:" in done.stderr:
-        found[path].append(f"{done.stdout}{INCLUDED.sub('', done.stderr).strip()}\n{path}: clang-tidy failed")
+    # It could not compile the files, or could not read its configuration.
+    if done.returncode != 0 and not any(map(found.get, paths)) or ".clang-tidy:" in done.stderr:
+        found[paths[0]].append(f"{done.stdout}{INCLUDED.sub('', done.stderr).strip()}\n{paths[0]}: clang-tidy failed")
     return found
+
+
+def runs_for(paths, commands):
+    """The files and the flags of each run, so that each of `paths` is in one."""
+    left = set(paths)
+    for sources, flags in commands:
+        chosen = [source for source in sources if source in left]
+        left.difference_update(chosen)
+        alone = [source for source in chosen if NEEDS_OWN_RUN.search(pathlib.Path(source).read_bytes())]
+        yield from (([source], flags) for source in alone)
+        if together := [source for source in chosen if source not in alone]:
+            yield together, flags
+    for path in sorted(left):
+        yield [path], flags_for(path, commands)
 
 
 def check(paths, pool):
     """For each of `paths`, its diagnostics. A header gets a run of its own only if no other run has covered it."""
     try:
-        known = compile_flags() if paths else {}
+        commands = compile_commands() if paths else []
     except subprocess.CalledProcessError as error:
         return {"configuring": [error.stdout]}
     headers = [path for path in paths if is_header(path)]
     found = {}
     for group in ([path for path in paths if not is_header(path)], headers):
-        left = [path for path in group if path not in found]
-        for result in pool.map(lambda path: tidy(path, flags_for(path, known), headers), left):
+        runs = list(runs_for([path for path in group if path not in found], commands))
+        for result in pool.map(lambda run: tidy(*run, headers), runs):
             for path, diagnostics in result.items():
                 found[path] = list(dict.fromkeys(found.get(path, []) + diagnostics))
     return found

@@ -84,6 +84,8 @@ int fresh() {
 """
 NEW = {
     "core/src/fresh.cpp": STYLE,
+    "core/src/joined.cpp": "int joined() { return 1; }\n",  # It is checked in one run with fresh.cpp.
+    "core/src/aliased.cpp": "namespace first {}\n",
     "core/src/shared.hpp": "inline int shared() { return 1; }\n",
     "core/src/lonely.hpp": "inline int lonely() { return 1; }\n",  # Only an old source includes it.
     "tests/of_no_target.cpp": "#include <synod/door.hpp>\nint loose() { return 1; }\n",
@@ -98,6 +100,8 @@ NEW = {
 # The check that must fail, the text that the fault replaces, the fault, and a part of the complaint.
 FAULTS = [
     ("clang-tidy core/src/fresh.cpp", "fresh()", "Fresh()", "function 'Fresh'"),
+    ("clang-tidy core/src/joined.cpp", "joined()", "joined(int unused)", "'unused' is unused"),
+    ("clang-tidy core/src/aliased.cpp", "{}", "{}\nnamespace second = first;", "'second' is unused"),
     ("clang-tidy core/src/shared.hpp", "return 1", "int* none = 0; return !none", "use nullptr"),
     ("clang-tidy core/src/lonely.hpp", "return 1", "int One = 1; return One", "variable 'One'"),
     ("clang-tidy tests/of_no_target.cpp", "return 1", "return missing", "undeclared identifier"),
@@ -162,7 +166,7 @@ class Lint(unittest.TestCase):
         write({**NEW, "build/ignored.py": "import os\n"})
         git("add", "core")  # The others stay untracked.
         self.assertEqual(self.lint(), {})
-        self.assertEqual(self.output, "14 passed, 0 failed\n")
+        self.assertEqual(self.output, "16 passed, 0 failed\n")
         for check, old, fault, _ in FAULTS:
             replace(check.split()[1], old, fault)
         failed = self.lint()
