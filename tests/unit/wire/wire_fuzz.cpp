@@ -11,8 +11,8 @@ namespace {
 
 using namespace synod;
 
-// A larger constant: a vote keeps up to 64 sections, however short they are.
-constexpr testing::Allowance kWithVote{.constant = 1024 + 64 * sizeof(VoteSection)};
+// The payloads share a copy of the body, and a vote keeps up to 64 sections, however short.
+constexpr testing::Allowance kWithVote{.factor = 17, .constant = 1024 + 64 * sizeof(VoteSection)};
 
 void expect(bool holds) {
   if (!holds) std::abort();

@@ -48,7 +48,8 @@ void FieldReader::get(Entry& entry) {
 [[gnu::flatten]] void FieldReader::get(EntryRun& entries) {
   std::vector<Entry> read;
   get(read);
-  entries = std::move(read);
+  // A run gives back spare room, which takes a second vector. After a failure, there may be much.
+  if (in_.ok()) entries = std::move(read);
 }
 
 void FieldReader::get(GenesisMap& map) {

@@ -16,8 +16,8 @@ using namespace synod::testing;
 
 constexpr NodeId kSender(2);
 
-// A larger constant: a vote keeps up to 64 sections, however short they are.
-constexpr testing::Allowance kWithVote{.constant = 1024 + 64 * sizeof(VoteSection)};
+// The payloads share a copy of the body, and a vote keeps up to 64 sections, however short.
+constexpr testing::Allowance kWithVote{.factor = 17, .constant = 1024 + 64 * sizeof(VoteSection)};
 
 void fuzz_hello(ByteReader& in) {
   const Hello self{kOldestFormat, ClusterId(1), NodeId(1), Incarnation(1), 1};
