@@ -66,7 +66,8 @@ foreach(source IN LISTS sources)
   add_test(NAME fuzz.${name} COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/run $<TARGET_FILE:${name}>)
   set_tests_properties(fuzz.${name} PROPERTIES LABELS fuzz TIMEOUT 900)
 endforeach()
-# These two gain more time from optimisation than it costs.
+# These gain more time from optimisation than it costs.
+target_compile_options(old_journal_fuzz PRIVATE -O1)
 target_compile_options(journal_files_fuzz PRIVATE -O1)
 target_compile_options(multicast_datagram_fuzz PRIVATE -O1)
 # The protocol is one object, which has this parser too. The linker takes the first, with coverage.
