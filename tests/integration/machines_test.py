@@ -195,7 +195,7 @@ class Descriptors(Case):
                 self.assertEqual(check.recv(1), b"")
         for _ in range(50):
             with socket.create_connection((a.address, 7201), PATIENCE):
-                self.assertTrue(self.serves(a))  # The node is now waiting for the first byte.
+                self.assertTrue(ask(a, "help"))  # The node is now waiting for the first byte.
         wait_until(lambda: len(self.sockets(nodes[0])) <= before, "the node closes what its callers have closed")
 
 
@@ -211,6 +211,7 @@ class LongLargeEntries(Case):
             # With BBR, one connection can starve another, and a node rightly fetches what does not arrive.
             host.shell("echo reno >/proc/sys/net/ipv4/tcp_congestion_control")
         self.nodes = self.found(self.hosts)
+        self.nodes[0].wait_for(" leads at ")  # A thread of its own writes the log.
 
     @staticmethod
     def serves(host):

@@ -105,8 +105,8 @@ class Logs(Case):
         records = {record.get("event"): record for record in lines if record.get("leader") != 0}
         self.assertEqual([records["leader"][name] for name in ("level", "source", "node", "leader")],
                          ["info", "node 1", 1, 1])
-        self.assertEqual(records["warning"]["level"], "warning")
-        self.assertRegex(records["warning"]["message"], "^the new cluster")
+        [founding] = (record for record in lines if record["message"].startswith("the new cluster"))
+        self.assertEqual((founding["event"], founding["level"]), ("warning", "warning"))
         self.assertRegex(records["stopped"]["time"], r"^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$")
         self.assertEqual(os.path.dirname(records["backup"]["path"]), folder)
 
