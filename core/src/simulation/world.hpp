@@ -82,6 +82,8 @@ struct World {
   std::uint64_t mandates_won = 0;
   // The leader changes that deposed a healed node.
   std::uint64_t leads_taken = 0;
+  // Mandates that a successor won while a transfer of unknown fate could still happen.
+  std::uint64_t late_transfers = 0;
   std::uint64_t turns_replayed = 0;
   NodeSet still_broken = 0;
   Timestamp election_until;

@@ -419,9 +419,9 @@ bool Simulation::may_be_disturbed() const {
 }
 
 // Counts what the faults left behind, and what may rightly change the lead long after them: an old
-// Prepare, or an old entry that a healed voter still refuses.
+// Prepare, an old entry that a healed voter still refuses, or a transfer of unknown fate.
 std::uint64_t Simulation::aftermath() const {
-  return world_.network.stats().late_prepares + refusals_in_core_;
+  return world_.network.stats().late_prepares + refusals_in_core_ + world_.late_transfers;
 }
 
 // If one client appends at one node and nothing else happens, no append may fail, and the leader

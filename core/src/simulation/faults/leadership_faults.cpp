@@ -1,4 +1,8 @@
 // Events that move or pin the leadership although nothing is broken.
+#include <algorithm>
+#include <map>
+#include <utility>
+
 #include "simulation/faults/fault_family.hpp"
 
 namespace synod::simulation {
@@ -28,9 +32,11 @@ class LeadershipFaults final : public FaultFamily {
     }
   }
 
-  void on_event(NodeId /*node*/, const Event& event) override {
-    const auto* const ended = std::get_if<TransferEnded>(&event);
-    if (ended != nullptr && ended->failure.empty()) stage_.count(Fault::kTransfer);
+  void on_event(NodeId node, const Event& event) override {
+    if (const auto* const ended = std::get_if<TransferEnded>(&event)) on(node, *ended);
+    if (std::holds_alternative<MandateWon>(event) && now() < may_succeed_until_[node]) {
+      ++stage_.world.late_transfers;
+    }
   }
 
   void on_delivery(NodeId /*to*/, const Received& received) override {
@@ -39,6 +45,22 @@ class LeadershipFaults final : public FaultFamily {
   }
 
  private:
+  struct Call {
+    std::uint64_t life;  // Of the node that was asked.
+    Timestamp began;
+  };
+
+  [[nodiscard]] Timestamp now() const { return stage_.world.scheduler.now(); }
+
+  // A transfer whose fate is unknown may still happen for as long again as the call took.
+  void on(NodeId asked, const TransferEnded& ended) {
+    if (ended.failure.empty()) stage_.count(Fault::kTransfer);
+    const auto call = calls_.extract({asked, ended.successor});
+    if (call.empty() || !ended.may_still_happen) return;
+    Timestamp& until = may_succeed_until_[ended.successor];
+    until = std::max(until, now().after(now().since(call.mapped().began)));
+  }
+
   void report_death() {
     stage_.count(Fault::kFalseDeath);
     const NodeId leader = stage_.leader().id();
@@ -50,7 +72,11 @@ class LeadershipFaults final : public FaultFamily {
   void transfer() {
     SimulatedNode& asked = stage_.any_node();
     const NodeId successor = stage_.any_node().id();
-    if (asked.ready() && !asked.paused()) asked.transfer_leadership(successor);
+    if (!asked.ready() || asked.paused()) return;
+    const Call call{asked.lives(), now()};
+    Call& first = calls_.try_emplace({asked.id(), successor}, call).first->second;
+    if (first.life != call.life) first = call;
+    asked.transfer_leadership(successor);
   }
 
   // The operator waits a moment for the process to end, and otherwise kills it.
@@ -68,6 +94,9 @@ class LeadershipFaults final : public FaultFamily {
                              stage_.on ? stage_.start_later(node) : FaultStage::start(node);
                            });
   }
+
+  std::map<std::pair<NodeId, NodeId>, Call> calls_;  // By the node that was asked, and successor.
+  std::map<NodeId, Timestamp> may_succeed_until_;
 };
 
 }  // namespace
