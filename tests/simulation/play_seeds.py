@@ -60,6 +60,7 @@ FOUND = (
     (70027368, ["--nodes", "5", "--entries", "60"]),  # A torn first mark was later taken for damage.
     (70112399, ["--decorations", "--entries", "60"]),  # A snapshot that was set aside still counted as saved.
     (80059980, ["--nodes", "5", "--decorations", "--entries", "60"]),  # A transfer of unknown fate came late.
+    (80095560, ["--roles", "--decorations", "--entries", "60"]),  # Strangers had the machines of a quorum.
     (6188, ["--nodes", "3", "--entries", "500"]),  # A node that ended without space span.
     (4173, ["--nodes", "3", "--entries", "500"]),
     (146, ["--nodes", "4", "--entries", "500", "--decorations"]),  # A definite failure of what happened.

@@ -110,10 +110,16 @@ class NeighbourFaults final : public FaultFamily {
     }
   }
 
-  // Strangers never have half of the machines in a node's list: it would rightly join them.
+  // Strangers never have half of the machines in a node's list, nor those of a quorum that may
+  // found a cluster: an empty node would rightly join them.
   [[nodiscard]] bool may_lose_its_machine(const SimulatedNode& host) const {
     const std::size_t founders = stage_.world.cluster.members.size();
     if (stage_.world.scheduler.now() < answers_are_old_at_) return false;
+    if (stage_.world.options.replica.found_by_quorum) {
+      std::vector<NodeId> lost = {host.id()};
+      for (const auto& [place, guest] : guests_) lost.push_back(place);
+      if (stage_.world.cluster.has_quorums(lost)) return false;
+    }
     return !host.evicted() && stage_.is_founder(host) && (guests_.size() + 1) * 2 < founders;
   }
 
