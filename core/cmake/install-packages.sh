@@ -4,9 +4,10 @@
 # To build the library and the examples.
 SYNOD_BUILD_PACKAGES=(g++ cmake ninja-build ccache libasio-dev libcereal-dev libabsl-dev libisal-dev
   libedit-dev libcli11-dev nlohmann-json3-dev libssl-dev prometheus-cpp-dev libmicrohttpd-dev
-  libspdlog-dev libtomlplusplus-dev)
+  libspdlog-dev libtomlplusplus-dev libsqlite3-dev)
 # To build and run the tests besides.
-SYNOD_TEST_PACKAGES=(libgtest-dev libgmock-dev python3 mold spin chromium openssl iproute2)
+SYNOD_TEST_PACKAGES=(libgtest-dev libgmock-dev python3 mold spin chromium openssl iproute2
+  sqlite3 librocksdb-dev libprotobuf-dev protobuf-compiler)
 # Redis and its clients, for the tests of the store. Debian's npm conflicts with other builds of Node.js.
 SYNOD_STORE_PACKAGES=(redis-tools python3-redis libhiredis-dev)
 command -v npm >/dev/null || SYNOD_STORE_PACKAGES+=(npm)

@@ -43,7 +43,7 @@ PUBLIC = {
     "protocol": "append cluster component entry event fields leader message origin record replica"
                 " replica_view snapshot snapshot_loader state_machine transit version voter doubt labeller",
     "node": "cancellation communicator communicator_wrapper component_access decoration file_system memory_storage"
-            " duration network_status node_link node_status request_options retry runtime status storage storage_adapter",
+            " database duration network_status node_link node_status request_options retry runtime status storage storage_adapter",
     "wire": "checksum communicator_adapter wire", "requests": "client_options client_service", "journal": "backup journal",
     "state": "component_set guarded_archive state state_adapter typed_voter"
              " id_memory old_component own_ids",

@@ -1,0 +1,94 @@
+// File: database.hpp
+//
+// The database of a state on disk: docs/how-to/state-on-disk.md. synod/sqlite.hpp and
+// synod/rocksdb.hpp implement it. For another database, run synod/testing/database_contract.hpp.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <span>
+#include <vector>
+
+#include <absl/status/status.h>
+#include <absl/status/statusor.h>
+
+#include <synod/bytes.hpp>
+
+namespace synod {
+
+// Synod keeps its own replicated data in such rows, in the same transactions as the state's data.
+struct HeadRow {
+  std::uint64_t key = 0;  // Below 2^63.
+  Payload value;          // In a commit, an empty value erases the row.
+
+  friend bool operator==(const HeadRow&, const HeadRow&) = default;
+};
+
+// One whole commit, whatever is committed while the view lives. One thread uses it at a time, but
+// not always the same one. The node destroys its views before their database.
+class DatabaseView {
+ public:
+  virtual ~DatabaseView() = default;
+
+  // Empty if there is no such row.
+  [[nodiscard]] virtual absl::StatusOr<Payload> row(std::uint64_t key) = 0;
+  // Appends the next piece of the data to `out`, about a megabyte at most; false after the last.
+  // Database::restore() of all pieces gives the same data. They may contain the rows, too.
+  [[nodiscard]] virtual absl::StatusOr<bool> next_piece(Bytes& out) = 0;
+  // Of all data, without the rows: equal data has equal digests, however the files are laid out.
+  // Compute it without next_piece(), because tests use it to check the pieces.
+  [[nodiscard]] virtual absl::StatusOr<std::uint64_t> digest() = 0;
+  // Like Database::trouble(), for the state's own queries.
+  [[nodiscard]] virtual absl::Status trouble() const = 0;
+};
+
+// The one promise: after any crash, open() finds a whole commit, no older than the last one that
+// ended before a successful sync() began. So a commit need not sync.
+//
+// The node makes one call at a time, on a thread of its own. Only sync() and view() come from other
+// threads, at any time after open(). All calls may block.
+//
+// Unavailable and ResourceExhausted mean that the error will pass, like a lock or a full disk. The
+// node then calls roll_back(), waits, and repeats the whole transaction. After another error it
+// continues without a state. The destructor discards what is not committed.
+//
+// A state names a derived class as its `Database`. That class names its derived view as `View`.
+class Database {
+ public:
+  virtual ~Database() = default;
+
+  // Opens or creates the database, and returns all rows by ascending key. It fails, and changes
+  // nothing, if there is data but no row, or if another node has the database open.
+  [[nodiscard]] virtual absl::StatusOr<std::vector<HeadRow>> open() = 0;
+
+  // A transaction sees its own writes. Views see them after the commit.
+  [[nodiscard]] virtual absl::Status begin() = 0;
+  // Writes the rows as part of the transaction, and commits it.
+  [[nodiscard]] virtual absl::Status commit(std::span<const HeadRow> rows) = 0;
+  // Does nothing if there is no transaction.
+  virtual void roll_back() = 0;
+  // The first error since begin() that another machine might not have had, such as a failed read.
+  // The node asks after each entry, so it does not matter what apply() made of the error.
+  [[nodiscard]] virtual absl::Status trouble() const = 0;
+
+  // To load a snapshot, the node calls clear(), restore() for each piece, and end_restore(), all
+  // in transactions. It commits between them: the first commit has rows that say "loading", and
+  // the one after end_restore() has the final rows. Views of earlier commits may still live.
+  //
+  // Erases all data and all rows, and ends any restore that was under way.
+  [[nodiscard]] virtual absl::Status clear() = 0;
+  // The bytes come from another machine: refuse what is malformed.
+  [[nodiscard]] virtual absl::Status restore(std::span<const std::byte> piece) = 0;
+  // If the pieces contain the sender's rows, the result may become the database at once: it is a
+  // whole commit. The transaction must be open afterwards.
+  [[nodiscard]] virtual absl::Status end_restore() { return absl::OkStatus(); }
+
+  // Makes all commits durable that ended before the call. Commits go on meanwhile. After any error
+  // but Unavailable the node stops, because it no longer knows what is durable.
+  [[nodiscard]] virtual absl::Status sync() = 0;
+  // The last commit.
+  [[nodiscard]] virtual absl::StatusOr<std::unique_ptr<DatabaseView>> view() = 0;
+};
+
+}  // namespace synod
