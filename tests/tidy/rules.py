@@ -14,6 +14,7 @@ BELOW = {
     "requests": ["base", "protocol", "node", "wire"],
     "journal": ["base", "protocol", "node", "wire"],  # For the bytes of a record.
     "state": ["base", "protocol", "node"],
+    "disk": ["base", "protocol", "node", "state"],
     "host": ["base", "protocol", "node", "wire", "journal", "state"],
     "client": ["base", "protocol", "node", "wire", "requests", "state", "host"],
     "monitor": ["base", "protocol", "node", "host", "client"],
@@ -39,13 +40,13 @@ SOURCES_PER_FOLDER_MAX = 32  # The public headers are one folder, whatever their
 # The floor of each public header, or of each folder of them, under synod/.
 PUBLIC = {
     "base": "bytes check deprecated hash ignored_options limits old_program one_of prng probe probe_names recorded"
-            " stored text tuning types",
+            " head_row stored text tuning types",
     "protocol": "append cluster component entry event fields leader message origin record replica"
-                " replica_view snapshot snapshot_loader state_machine transit version voter doubt labeller",
+                " replica_view snapshot snapshot_loader state_machine state_store transit version voter doubt labeller",
     "node": "cancellation communicator communicator_wrapper component_access decoration file_system memory_storage"
             " database duration network_status node_link node_status request_options retry runtime status storage storage_adapter",
     "wire": "checksum communicator_adapter wire", "requests": "client_options client_service", "journal": "backup journal",
-    "state": "component_set guarded_archive state state_adapter typed_voter"
+    "state": "component_set guarded_archive state state_adapter state_arguments typed_voter disk_machine disk_state"
              " id_memory old_component own_ids",
     "host": "asio_runtime awaited_temporary bound_handler cancellable fault_injector in_process_communicator"
             " destinations listener log multicast_communicator node node_core node_options posix_file_system"
@@ -58,7 +59,7 @@ PUBLIC = {
 FLOOR_OF = {name: floor for floor, names in PUBLIC.items() for name in names.split()}
 # The floors that may include each third-party header; a std header has neither dot nor slash.
 THIRD_PARTY = [
-    (r"absl/", "node wire requests journal state host client simulation decorations serve testing"
+    (r"absl/", "disk node wire requests journal state host client simulation decorations serve testing"
                " tls monitor config compat examples"),
     (r"cereal/", "state examples"),
     (r"asio", "host client monitor serve config examples"),
@@ -70,7 +71,7 @@ THIRD_PARTY = [
     (r"gtest/|gmock/", "testing"),
     (r"[\w/]+\.h$", "host client tls monitor serve examples"),
 ]
-SEEDED = "base protocol node wire requests journal state simulation decorations"
+SEEDED = "base protocol node wire requests journal state disk simulation decorations"
 QUIET = "base protocol node wire requests journal decorations"
 BANNED = [  # pattern, floors that may not hold it, what is wrong
     (r"_clock::now|clock_gettime|gettimeofday|std::time\(|absl::Now|#include <ctime>", SEEDED,

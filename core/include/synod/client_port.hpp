@@ -83,11 +83,13 @@ class NodeService final : public ClientService {
       }
       if (!wrong.empty()) return done(append_request::invalid("the query: " + wrong));
       // The port gets each answer at once, so the answers of one turn do not pile up in memory.
-      auto on_ready = [adapter = adapter_, query = std::move(query),
+      auto on_ready = [adapter = adapter_, answer = answerer(std::move(query)),
+                       timeout = options.timeout,
                        done = std::move(done)](absl::Status ready) mutable {
-        auto answer = [&query](const S& state) { return encoded(state.answer(query)); };
-        auto result = read_state(*adapter, std::move(ready), answer);
-        done(result.ok() ? *std::move(result) : std::move(result).status());
+        auto flatten = [own = std::move(done)](auto result) mutable {
+          own(result.ok() ? *std::move(result) : std::move(result).status());
+        };
+        finish_read(*adapter, std::move(ready), timeout, answer, flatten);
       };
       core_->post(&NodeCore::read, options, std::move(on_ready));
     } else {
@@ -97,6 +99,16 @@ class NodeService final : public ClientService {
   }
 
  private:
+  template <class Query>
+  static auto answerer(Query query) {
+    if constexpr (AnswersFromDatabase<S>) {
+      return [own = std::move(query)](const S& state, typename S::Database::View& view) {
+        return encoded(state.answer(own, view));
+      };
+    } else {
+      return [own = std::move(query)](const S& state) { return encoded(state.answer(own)); };
+    }
+  }
   // Returns what is wrong. Bytes of a later version than this program's stay unread: the node
   // refuses them, and names the versions.
   template <class Value>

@@ -14,16 +14,9 @@
 #include <absl/status/statusor.h>
 
 #include <synod/bytes.hpp>
+#include <synod/head_row.hpp>
 
 namespace synod {
-
-// Synod keeps its own replicated data in such rows, in the same transactions as the state's data.
-struct HeadRow {
-  std::uint64_t key = 0;  // Below 2^63.
-  Payload value;          // In a commit, an empty value erases the row.
-
-  friend bool operator==(const HeadRow&, const HeadRow&) = default;
-};
 
 // One whole commit, whatever is committed while the view lives. One thread uses it at a time, but
 // not always the same one. The node destroys its views before their database.

@@ -34,10 +34,12 @@
 #include <synod/detail/awaited_temporary.hpp>
 #include <synod/detail/bound_handler.hpp>
 #include <synod/detail/cancellable.hpp>
+#include <synod/detail/disk_state.hpp>
 #include <synod/detail/node_core.hpp>
 #include <synod/detail/state_adapter.hpp>
 #include <synod/detail/typed_append.hpp>
 #include <synod/state.hpp>
+#include <synod/state_arguments.hpp>
 
 namespace synod {
 
@@ -49,7 +51,8 @@ concept HasOptions = !compat::IgnoresOptions<T> && requires {
 
 // A function that async_read accepts.
 template <class F, class S>
-concept ReaderFor = requires(std::decay_t<F>& function, const S& state) {
+concept ReaderFor = ReadsDatabase<std::decay_t<F>, S> ||
+    requires(std::decay_t<F>& function, const S& state) {
   std::invoke(function, state);
 };
 
@@ -72,8 +75,8 @@ class Node {
   requires std::convertible_to<Executor, asio::any_io_executor> Node(
       const Executor& executor, NodeOptions options, CommunicatorFactory communicator,
       StorageFactory storage)
-      : Node(Made{}, std::make_unique<StateAdapter<S>>(std::make_unique<S>()), executor,
-             std::move(options), std::move(communicator), std::move(storage)) {}
+      : Node(Made{}, in_memory(arguments()), executor, std::move(options), std::move(communicator),
+             std::move(storage)) {}
   template <AwaitedExecutor Executor>
   Node(Executor&& executor, NodeOptions&& options, CommunicatorFactory communicator,
        StorageFactory storage)
@@ -84,18 +87,36 @@ class Node {
   // The same, on the executor of an io_context, a thread_pool or another context.
   Node(asio::io_context& context, NodeOptions options, CommunicatorFactory communicator,
        StorageFactory storage)
-      : Node(Made{}, std::make_unique<StateAdapter<S>>(std::make_unique<S>()), executor_of(context),
-             std::move(options), std::move(communicator), std::move(storage)) {}
+      : Node(Made{}, in_memory(arguments()), executor_of(context), std::move(options),
+             std::move(communicator), std::move(storage)) {}
   template <std::derived_from<asio::execution_context> Context>
   Node(Context& context, NodeOptions options, CommunicatorFactory communicator,
        StorageFactory storage)
       : Node(context.get_executor(), std::move(options), std::move(communicator),
              std::move(storage)) {}
+  // The same for a state whose constructor takes arguments: pass synod::arguments(…).
+  template <compat::ExecutorOrContext Where, class... Values>
+  Node(Where&& where, NodeOptions options, CommunicatorFactory communicator, StorageFactory storage,
+       StateArguments<Values...> values)
+      : Node(Made{}, in_memory(std::move(values)), compat::executor_from(where), std::move(options),
+             std::move(communicator), std::move(storage)) {}
+  // The same for a state on disk (docs/how-to/state-on-disk.md). The node opens the database at its
+  // start, and has closed it when async_shut_down() completes.
+  template <compat::ExecutorOrContext Where, std::derived_from<Database> D, class... Values>
+  Node(Where&& where, NodeOptions options, CommunicatorFactory communicator, StorageFactory storage,
+       std::unique_ptr<D> database, StateArguments<Values...> values = {})
+      : Node(Made{},
+             MadeState<S>::on_disk(std::move(values).template maker<S>(), std::move(database)),
+             compat::executor_from(where), std::move(options), std::move(communicator),
+             std::move(storage)) {
+    static_assert(std::derived_from<D, typename S::Database>,
+                  "synod::State: this is not the state's Database");
+  }
   template <compat::ExecutorOrContext Where>
   SYNOD_OLD("the first state is S(): append an entry to set another one")
   Node(Where&& where, NodeOptions options, CommunicatorFactory communicator, StorageFactory storage,
        std::unique_ptr<S> state)
-      : Node(Made{}, std::make_unique<StateAdapter<S>>(std::move(state)),
+      : Node(Made{}, MadeState<S>::in_memory(std::make_unique<StateAdapter<S>>(std::move(state))),
              compat::executor_from(where), std::move(options), std::move(communicator),
              std::move(storage)) {}
   template <AwaitedExecutor Executor>
@@ -251,7 +272,8 @@ class Node {
 
   // Calls `function(const S&)` on the node's strand when the state is as recent as `options`
   // demand, and completes with its result: void(absl::StatusOr<that>). The function returns a copy
-  // of what it reads.
+  // of what it reads. For a state on disk, `function(const S&, View&)` reads the database. It runs
+  // on another thread, perhaps after a cancellation, so it must own what it uses.
   template <class Function, class Token>
   requires ReaderFor<Function, S>
   auto async_read(ReadOptions options, Function&& function, Token&& token) {
@@ -420,11 +442,16 @@ class Node {
   friend class NodeService;  // synod/client_port.hpp
   struct Made {};
 
-  Node(Made, std::unique_ptr<StateAdapter<S>> adapter, const asio::any_io_executor& executor,
-       NodeOptions options, CommunicatorFactory communicator, StorageFactory storage)
-      : adapter_(adapter.get()),
+  template <class... Values>
+  static MadeState<S> in_memory(StateArguments<Values...> values) {
+    return MadeState<S>::in_memory(
+        std::make_unique<StateAdapter<S>>(std::move(values).template maker<S>()));
+  }
+  Node(Made, MadeState<S> state, const asio::any_io_executor& executor, NodeOptions&& options,
+       CommunicatorFactory communicator, StorageFactory storage)
+      : adapter_(state.adapter),
         owner_(executor, compat::for_state(std::move(options), *adapter_), std::move(communicator),
-               std::move(storage), std::move(adapter)) {}
+               std::move(storage), std::move(state.machine)) {}
 
   template <class Token>
   auto begin_start(Token&& token) {

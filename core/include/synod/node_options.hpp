@@ -118,6 +118,9 @@ struct NodeOptions {
   Duration lazy_after = Tuning().lazy_after;
   SYNOD_OLD("use tuning.acceptances_to_learners")
   bool acceptances_to_learners = Tuning().acceptances_to_learners;
+
+  // The threads that read the database of a state on disk; from 1 to 32.
+  std::uint32_t database_readers = 2;
 };
 SYNOD_OLD_NAMES_END
 

@@ -123,7 +123,9 @@ struct StorageTrouble {
   std::string why;
 };
 // Answered by SnapshotTaken.
-struct TakeSnapshot {};
+struct TakeSnapshot {
+  bool needs_state = false;  // Otherwise a state on disk saves a stub.
+};
 struct InstallSnapshot {
   SnapshotPtr snapshot;
 };
@@ -199,6 +201,8 @@ struct Recovered {
   // Replica::replay() gets the rest. `records` must hold the GenesisRecord, if there is one.
   bool has_more_records = false;
   std::optional<KnownLoss> loss = std::nullopt;
+  // The head in the database of a state on disk, if the node goes on from there.
+  std::optional<LoadedSnapshot> stored = std::nullopt;
 };
 
 class Recorder;

@@ -31,10 +31,13 @@
 //   static synod::StateVersion version_of(const Entry&);  // Required with kVersion.
 //   static synod::StateVersion version_of_query(const Query&);
 //   void upgrade(synod::StateVersion to);
+//   using Database = …;              // For a state on disk: docs/how-to/state-on-disk.md.
+//
+// Its constructor may take arguments: synod/state_arguments.hpp.
 //
 // Everything must be deterministic: no clock, no random numbers, nothing of the machine. All calls
-// come on the node's thread. An exception never ends the node: while the node saves the state, it
-// makes that snapshot fail; otherwise it ejects the state.
+// come on the node's thread, unless the state is on disk. An exception never ends the node: while
+// the node saves the state, it makes that snapshot fail; otherwise it ejects the state.
 #pragma once
 
 #include <concepts>
@@ -95,6 +98,46 @@ struct LocalOf<S> {
   using Type = typename S::Local;
 };
 
+// A state on disk: docs/how-to/state-on-disk.md.
+template <class S>
+concept OnDisk = requires {
+  typename S::Database::View;
+};
+// The database takes the place of the Local. Only the object that applies the entries has one.
+template <OnDisk S>
+requires(!HasLocal<S>) struct LocalOf<S> {
+  using Type = typename S::Database*;
+};
+template <class S>
+concept HasCreate = requires(const S& state, typename S::Database& database) {
+  state.create(database);
+};
+template <class S>
+concept HasPrevious = requires(S& state, const typename S::Previous& previous,
+                               typename S::Database& database) {
+  state.import(previous, database);
+};
+template <class S>
+concept UpgradesDatabase = requires(const S& state, StateVersion to,
+                                    typename S::Database& database) {
+  state.upgrade(to, database);
+};
+template <class S>
+concept DigestsDatabase = requires(const S& state, typename S::Database& database) {
+  { state.digest(database) } -> std::convertible_to<std::uint64_t>;
+};
+template <class S>
+concept AnswersFromDatabase = requires(const S& state, const typename S::Query& query,
+                                       typename S::Database::View& view) {
+  state.answer(query, view);
+};
+
+template <OnDisk S>
+auto call_apply(S& state, const ApplyContext& context, const typename S::Entry& entry,
+                typename S::Database* database)
+    -> decltype(state.apply(context, entry, *database)) {
+  return state.apply(context, entry, *database);
+}
 template <HasLocal S>
 auto call_apply(S& state, const ApplyContext& context, const typename S::Entry& entry,
                 typename S::Local& local) -> decltype(state.apply(context, entry, local)) {
@@ -262,7 +305,7 @@ concept MentionsOnLoaded = HasLocal<S> && requires {
 template <class S>
 concept State = NamesEntryType<S> && NamesOutcomeType<S> && Serializable<typename S::Entry> &&
     std::default_initializable<typename S::Entry> && std::copyable<typename S::Outcome> &&
-    AppliesToOutcome<S> && std::default_initializable<S> && Serializable<S>;
+    AppliesToOutcome<S> &&(Serializable<S> || OnDisk<S>);
 
 // Sessions need it: the cluster keeps outcomes for retries, and sends them to other processes.
 template <class S>
@@ -278,7 +321,8 @@ consteval bool check_kept_outcomes() {
 
 // Whether clients in other processes can ask the state (synod/client.hpp).
 template <class S>
-concept AnswersQueries = requires(const S& state, const typename S::Query& query) {
+concept AnswersQueries = AnswersFromDatabase<S> ||
+    requires(const S& state, const typename S::Query& query) {
   state.answer(query);
 };
 template <class S>
@@ -295,11 +339,35 @@ consteval bool check_versions() {
   static_assert(versions_of<S>().newest.includes(versions_of<S>().oldest),
                 "synod::State: kOldestVersion must not exceed kVersion");
   static_assert(
-      !MentionsUpgrade<S> || HasUpgrade<S>,
+      !MentionsUpgrade<S> || HasUpgrade<S> || OnDisk<S>,
       "synod::State: upgrade() must have the signature `void upgrade(synod::StateVersion to)`");
   static_assert(!MentionsVersionOfQuery<S> || HasVersionOfQuery<S>,
                 "synod::State: version_of_query() must have the signature `static "
                 "synod::StateVersion version_of_query(const Query&)`");
+  return true;
+}
+
+template <class S>
+consteval bool check_disk_state() {
+  if constexpr (OnDisk<S>) {
+    static_assert(AppliesEntries<S> && !HasLocal<S>,
+                  "synod::State: a state on disk has no Local, and needs "
+                  "`Outcome apply(const synod::ApplyContext&, const Entry&, Database&)`");
+    static_assert(KeepsOutcomes<S>,
+                  "synod::State: a state on disk needs an Outcome that is serialisable and has a "
+                  "default constructor");
+    static_assert(!MentionsPieces<S>,
+                  "synod::State: the database gives the pieces of a state on disk");
+    static_assert(
+        !requires { &S::create; } || HasCreate<S>,
+        "synod::State: create() must have the signature `void create(Database&) const`");
+    static_assert(
+        !requires { typename S::Previous; } || HasPrevious<S>,
+        "synod::State: a state with a Previous needs `void import(const Previous&, Database&)`");
+    static_assert(!MentionsUpgrade<S> || HasUpgrade<S> || UpgradesDatabase<S>,
+                  "synod::State: upgrade() must have the signature "
+                  "`void upgrade(synod::StateVersion to, Database&) const`");
+  }
   return true;
 }
 
@@ -320,7 +388,7 @@ consteval bool check_state() {
         "and long double are not supported");
     static_assert(std::copyable<typename S::Outcome>, "synod::State: Outcome must be copyable");
     static_assert(
-        HasLocal<S> || AppliesEntries<S>,
+        HasLocal<S> || OnDisk<S> || AppliesEntries<S>,
         "synod::State: `Outcome apply(const synod::ApplyContext&, const Entry&)` is missing");
     static_assert(!HasLocal<S> || AppliesEntries<S>,
                   "synod::State: a state with a Local needs "
@@ -329,10 +397,8 @@ consteval bool check_state() {
         !AppliesEntries<S> || AppliesToOutcome<S>,
         "synod::State: apply() must return Outcome or std::variant<Outcome, synod::Eject>");
   }
-  static_assert(std::default_initializable<S>,
-                "synod::State: the state needs a default constructor");
   static_assert(
-      Serializable<S>,
+      Serializable<S> || OnDisk<S>,
       "synod::State: the state needs cereal's serialize(), or save() and load(), for snapshots");
   static_assert(!MentionsClusterAt<S> || HasClusterAt<S>,
                 "synod::State: instead of cluster_at(round), return the members that the state "
@@ -351,7 +417,7 @@ consteval bool check_state() {
       !MentionsPieces<S> || HasPieces<S>,
       "synod::State: a state in pieces needs a serialisable `Piece`, `void restore(Piece)`, and a "
       "`freeze()` that returns a function like `std::optional<Piece>()`");
-  static_assert(!MentionsDigest<S> || HasDigest<S>,
+  static_assert(!MentionsDigest<S> || HasDigest<S> || DigestsDatabase<S>,
                 "synod::State: digest() must have the signature `std::uint64_t digest() const`");
   static_assert(!MentionsComponents<S> || HasComponents<S>,
                 "synod::State: `auto components()` must return a std::tie of components");
@@ -359,7 +425,7 @@ consteval bool check_state() {
                 "synod::State: Local needs a default constructor");
   static_assert(!MentionsOnLoaded<S> || HasOnLoaded<S>,
                 "synod::State: on_loaded() must have the signature `void on_loaded(Local&) const`");
-  return check_versions<S>();
+  return check_versions<S>() && check_disk_state<S>();
 }
 
 // --- Typed commands ------------------------------------------------------------------------------

@@ -24,6 +24,8 @@ namespace compat {
 class Labeller;  // synod/compat/labeller.hpp
 }
 
+class StateStore;  // synod/detail/state_store.hpp
+
 struct ApplyResult {
   bool ejected = false;  // The state could not apply the entry and is of no use any more.
   std::string reason;    // Set if `ejected`.
@@ -50,7 +52,8 @@ enum class SkipReason : std::uint8_t {
 // The pieces of a state as they were when it was frozen, whatever it has applied since.
 class FrozenState {
  public:
-  enum class Next : std::uint8_t { kPiece, kEnd, kFailed };
+  // Only a state on disk says kLater: the node asks again in its next turn.
+  enum class Next : std::uint8_t { kPiece, kEnd, kFailed, kLater };
 
   virtual ~FrozenState() = default;
   // Appends the next piece to `out`, if there is one.
@@ -113,6 +116,8 @@ class StateMachine {
 
   // Not for applications. Null unless the state keeps the ids of release 0.1 (ADR 56).
   [[nodiscard]] virtual const compat::Labeller* old_labeller() const { return nullptr; }
+  // Not for applications. Null unless the state is on disk; the answer never changes.
+  [[nodiscard]] virtual StateStore* store() { return nullptr; }
 };
 
 }  // namespace synod

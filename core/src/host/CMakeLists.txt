@@ -4,7 +4,7 @@ add_subdirectory(posix)
 file(GLOB sources CONFIGURE_DEPENDS *.cpp log/*.cpp shared/*.cpp tcp/*.cpp multicast/*.cpp ../compat/api/host/*.cpp)
 synod_add_library(host
   SOURCES ${sources}
-  DEPENDS synod::node synod::wire synod::posix synod::journal synod::state
+  DEPENDS synod::node synod::wire synod::posix synod::journal synod::state synod::disk
           Asio::asio absl::any_invocable absl::status absl::statusor
   PRIVATE_DEPENDS synod::checksum absl::strings absl::time)
 # Asio finds aligned_alloc only in files that include a standard header before it. All files have to agree: one

@@ -15,6 +15,7 @@
 #include <synod/status.hpp>
 
 #include "compat/api/host/old_options.hpp"
+#include "host/database_threads.hpp"
 #include "host/node_options.hpp"
 #include "host/shared/system_seed.hpp"
 
@@ -52,7 +53,11 @@ HostedNode::HostedNode(const asio::any_io_executor& executor, NodeOptions option
       runtime_(executor),
       state_(std::move(state)),
       reporter_(options_.id, std::bind_front(&HostedNode::throw_later, this),
-                [this](LogRecord record) { log_for(options_, std::move(record)); }) {}
+                [this](LogRecord record) { log_for(options_, std::move(record)); }) {
+  if (auto* const disk = dynamic_cast<DiskMachine*>(state_.get())) {
+    disk->set_lanes(std::make_unique<DatabaseThreads>(strand(), options_.database_readers));
+  }
+}
 
 void HostedNode::add(std::unique_ptr<Decoration> decoration) {
   SYNOD_CHECK(!start_begun_, "Decorations are added before the node starts.");
@@ -225,6 +230,13 @@ absl::Status HostedNode::build() {
   if (const std::string wrong = refusal_of(options_, **communicator, *state_); !wrong.empty()) {
     return absl::InvalidArgumentError(wrong);
   }
+  const bool backs_up_each =
+      !options_.backup_directory.empty() && options_.backup_interval == Duration::zero();
+  if (backs_up_each && state_->store() != nullptr) {
+    return absl::InvalidArgumentError(
+        "a state on disk takes no snapshots by itself, so NodeOptions::backup_directory needs a "
+        "backup_interval");
+  }
   auto storage = call_factory(make_storage_, context, "storage");
   if (!storage.ok()) {
     return storage.status();
@@ -290,7 +302,13 @@ void HostedNode::shut_down(Done<absl::Status> done) {
     return ended();
   }
   runner_->shut_down(
-      [self = shared_from_this()] { self->backups_->stop([self] { self->ended(); }); });
+      [self = shared_from_this()] { self->backups_->stop([self] { self->close_state(); }); });
+}
+
+void HostedNode::close_state() {
+  StateStore* const store = state_->store();
+  if (store == nullptr) return ended();
+  store->life()->close([self = shared_from_this()] { self->ended(); });
 }
 
 void HostedNode::ended() {
@@ -319,6 +337,7 @@ void HostedNode::abandon(std::shared_ptr<HostedNode> core) {
 void HostedNode::drop() {
   const std::shared_ptr<HostedNode> self = shared_from_this();
   recordings_.wait();
+  if (StateStore* const store = state_->store()) store->life()->halt();
   sessions_.reset();
   upgrades_.reset();
   backups_.reset();

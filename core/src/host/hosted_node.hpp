@@ -99,6 +99,7 @@ class HostedNode final : public NodeCore,
   void on(const ClusterChanged& changed);
   void stopped(absl::Status status);
   void save_last_recording();
+  void close_state();
   void ended();
 
   // Constant after construction.

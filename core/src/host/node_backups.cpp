@@ -7,7 +7,6 @@
 #include <asio/execution/outstanding_work.hpp>
 #include <asio/prefer.hpp>
 
-#include <synod/detail/check.hpp>
 #include <synod/log.hpp>
 
 #include "host/node_options.hpp"
@@ -84,13 +83,14 @@ void NodeBackups::snapshot_and_add(Request request) {
       [this, request = std::move(request)](const absl::StatusOr<SavedSnapshot>& saved) mutable {
         --without_snapshot_;
         saved.ok() ? add(std::move(request)) : answer(std::move(request), saved.status());
-      });
+      },
+      /*needs_state=*/true);
 }
 
 // If an automatic backup is already waiting, it will use the newest snapshot.
 void NodeBackups::on(const SnapshotTaken& taken) {
   if (options_.backup_directory.empty() || !taken.snapshot.has_value()) return;
-  if (options_.backup_interval != Duration::zero()) return;
+  if (options_.backup_interval != Duration::zero() || taken.snapshot->is_stub) return;
   if (std::ranges::any_of(waiting_, [](const Request& each) { return !each.done; })) return;
   add({options_.backup_directory, options_.backup, nullptr});
 }
@@ -104,7 +104,10 @@ void NodeBackups::add(Request request) {
 void NodeBackups::start_next() {
   if (running_.has_value() || waiting_.empty()) return;
   const std::optional<SavedSnapshot> snapshot = runner_.hold_snapshot();
-  SYNOD_CHECK(snapshot.has_value(), "A backup waits only after a snapshot was saved.");
+  if (!snapshot.has_value()) {  // A stub has replaced it while these waited.
+    for (Request& request : std::exchange(waiting_, {})) snapshot_and_add(std::move(request));
+    return;
+  }
   const journal_format::BackupPlan plan{.owner = {ClusterId::of(options_.cluster), options_.id},
                                         .identity = runner_.view().cluster_id,
                                         .snapshot = *snapshot,

@@ -57,6 +57,9 @@ std::string refusal_of(const NodeOptions& options) {
     return "NodeOptions::backup_interval (backup.interval) needs a backup_directory "
            "(backup.directory), and must be at least a second";
   }
+  if (options.database_readers == 0 || options.database_readers > 32) {
+    return "NodeOptions::database_readers must be from 1 to 32";
+  }
   // Two rows for each node that may be a member, and as many for sessions.
   const std::uint64_t origins_min = 4ull * options.limits.members_max;
   if (options.tuning.origins_max < origins_min) {

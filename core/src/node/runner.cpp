@@ -78,33 +78,37 @@ void Runner::loaded(absl::StatusOr<Loaded> loaded) {
     return;
   }
   if (!loaded->detail.empty() && observer_) observer_(Warning{std::move(loaded->detail)});
-  protocol::Recovered recovered;
-  if (loaded->memory != MemoryKind::kIntact) {
+  store_ != nullptr ? open_store(*std::move(loaded)) : recover(*std::move(loaded), {});
+}
+
+// `recovered` has what a state on disk starts from, unless it loads the snapshot.
+void Runner::recover(Loaded loaded, protocol::Recovered recovered) {
+  if (loaded.memory != MemoryKind::kIntact) {
     // The clock keeps two starts of one configuration from minting the same incarnation (H1).
     prng_ = Prng(prng_.next() ^ mix(static_cast<std::uint64_t>(now_.microseconds())));
     do {
       options_.replica.incarnation = Incarnation(prng_.next());
     } while (options_.replica.incarnation == Incarnation());
-    if (loaded->memory == MemoryKind::kDamaged) {
-      recovered.records = std::move(loaded->records);
+    if (loaded.memory == MemoryKind::kDamaged) {
+      recovered.records = std::move(loaded.records);
       recovered.records.insert(recovered.records.begin(), ReplacementRecord{});
     }
     remember_identity(std::move(recovered));
     return;
   }
-  const IdentityRecord* identity = identity_of(loaded->records);
+  const IdentityRecord* identity = identity_of(loaded.records);
   if (identity == nullptr || identity->incarnation == Incarnation()) {
     start_failed(absl::DataLossError("the storage is intact, but contains no identity of a node"));
     return;
   }
   options_.replica.incarnation = identity->incarnation;
-  options_.replica.may_have_forgotten = calls_for_doubt(*loaded, options_.replica.doubt);
-  storage_work_.recover(*loaded);
-  recovered.records = std::move(loaded->records);
-  recovered.has_more_records = loaded->has_more_records;
-  recovered.loss = loaded->loss;
-  if (!loaded->snapshot.has_value()) return begin(std::move(recovered));
-  load_state(SnapshotLoader(state_, *loaded->snapshot), std::move(recovered));
+  options_.replica.may_have_forgotten = calls_for_doubt(loaded, options_.replica.doubt);
+  storage_work_.recover(loaded);
+  recovered.records = std::move(loaded.records);
+  recovered.has_more_records = loaded.has_more_records;
+  recovered.loss = loaded.loss;
+  if (!loaded.snapshot || recovered.snapshot) return begin(std::move(recovered));
+  load_state(SnapshotLoader(state_, *loaded.snapshot), std::move(recovered));
 }
 
 void Runner::load_state(SnapshotLoader loader, protocol::Recovered recovered) {
@@ -121,7 +125,9 @@ void Runner::load_state(SnapshotLoader loader, protocol::Recovered recovered) {
     if (alive.expired()) return;
     if (!read.ok()) return start_failed(read.status());
     loader.add(read->bytes());
-    load_state(std::move(loader), std::move(recovered));
+    after_store([this, loader = std::move(loader), recovered = std::move(recovered)]() mutable {
+      load_state(std::move(loader), std::move(recovered));
+    });
   });
 }
 
@@ -163,9 +169,11 @@ void Runner::begin(protocol::Recovered recovered) {
   voter_ = hooks_.wrap(std::move(voter_));
   options_.replica.may_change_incarnation = communicator_.can_become();
   const bool has_more_records = recovered.has_more_records;
+  recovered.has_more_records = has_more_records || store_ != nullptr;
   replaying_ = std::make_unique<protocol::Replica>(options_.replica, state_, *voter_,
                                                    std::move(recovered), now_);
-  has_more_records ? replay() : run();
+  if (has_more_records) return replay();
+  store_ != nullptr ? end_replay() : run();
 }
 
 void Runner::replay() {
@@ -176,13 +184,19 @@ void Runner::replay() {
         now_ = std::max(now_, runtime_.now());
         storage_work_.recover(part->records);
         const bool is_last = part->is_last;
+        part->is_last = is_last && store_ == nullptr;
         replaying_->replay(now_, *std::move(part));
-        if (is_last) return run();
-        if (!replaying_->violation().empty()) {
-          return start_failed(absl::FailedPreconditionError(replaying_->violation()));
-        }
-        replay();
+        if (!is_last) return catch_up_with_journal([this] { replay(); });
+        store_ != nullptr ? end_replay() : run();
       });
+}
+
+// A state on disk has yet to apply the last records.
+void Runner::end_replay() {
+  catch_up_with_journal([this] {
+    replaying_->replay(now_, {.records = {}, .is_last = true});
+    run();
+  });
 }
 
 void Runner::run() {
@@ -192,6 +206,7 @@ void Runner::run() {
     return start_failed(absl::FailedPreconditionError(replica_->violation()));
   }
   appends_.start();
+  if (store_ != nullptr) storage_work_.expect_stubs();
   storage_work_.start_scrubbing();
   phase_ = Phase::kRunning;
   communicator_started_ = true;

@@ -6,7 +6,7 @@
 //
 // It routes requests and events to its parts: Appends, StorageWork and Hooks. runner.cpp holds its
 // life, runner_turn.cpp its turns, runner_events.cpp the routes of events, runner_reads.cpp the
-// reads.
+// reads, runner_store.cpp what a state on disk needs.
 #pragma once
 
 #include <memory>
@@ -21,6 +21,7 @@
 #include <synod/communicator.hpp>
 #include <synod/decoration.hpp>
 #include <synod/detail/check.hpp>
+#include <synod/detail/state_store.hpp>
 #include <synod/node_status.hpp>
 #include <synod/replica.hpp>
 #include <synod/runtime.hpp>
@@ -36,6 +37,10 @@
 #include "node/storage/storage_work.hpp"
 
 namespace synod {
+
+namespace protocol {
+class SnapshotPeek;
+}
 
 // Call all methods on the runtime's thread. Arguments passed by reference must outlive the runner.
 class Runner final : private Receiver, private StorageDriver, private HookContext::Driver {
@@ -60,11 +65,15 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
 
   // Takes a snapshot and saves it in the storage. FailedPrecondition: there is no state,
   // or it cannot be saved. ResourceExhausted: the storage has no space.
-  void take_snapshot(SnapshotDone done) { ask_for_snapshot(std::move(done)); }
+  // Unless it `needs_state`, a state on disk saves a stub.
+  void take_snapshot(SnapshotDone done, bool needs_state = false) {
+    ask_for_snapshot(std::move(done), needs_state);
+  }
   // The same, and then reads the whole snapshot into memory.
-  void copy_snapshot(SnapshotCopied done) { ask_for_snapshot(std::move(done)); }
-  // The newest snapshot that the storage has saved since the start, if there is one. The caller may
-  // read it from the storage until it calls release_snapshot(). There is one such caller at a time.
+  void copy_snapshot(SnapshotCopied done) { ask_for_snapshot(std::move(done), true); }
+  // The newest snapshot that the storage has saved since the start, unless that is a stub. The
+  // caller may read it from the storage until it calls release_snapshot(). There is one such caller
+  // at a time.
   [[nodiscard]] std::optional<SavedSnapshot> hold_snapshot() {
     return storage_work_.holds().lend();
   }
@@ -125,14 +134,16 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   void in_transit(const Transit& transit) override { queue(transit); }
   // Stepped in the next turn.
   void queue(protocol::Input input) override;
-  void ask_for_snapshot(SnapshotCallers::Done done);
+  void ask_for_snapshot(SnapshotCallers::Done done, bool needs_state);
 
   // --- Life (runner.cpp) ---
   void loaded(absl::StatusOr<Loaded> loaded);
+  void recover(Loaded loaded, protocol::Recovered recovered);
   void remember_identity(protocol::Recovered recovered);
   void load_state(SnapshotLoader loader, protocol::Recovered recovered);
   void begin(protocol::Recovered recovered);
   void replay();
+  void end_replay();
   void run();
   void start_failed(absl::Status status);
   void fail(absl::Status status) override;
@@ -146,6 +157,16 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   [[nodiscard]] AppendError refusal() const;
   void stop_communicator();
   void report_stopped(absl::Status status);
+
+  // --- A state on disk (runner_store.cpp) ---
+  void open_store(Loaded loaded);
+  void read_head(protocol::SnapshotPeek peek, Loaded loaded);
+  void choose_start(Loaded loaded, std::optional<LoadedSnapshot> snapshot);
+  // During the start, these call `next` when the store has done its work, and when the replica has
+  // applied all that it can. For a state in memory that is at once.
+  void after_store(absl::AnyInvocable<void()> next);
+  void catch_up_with_journal(absl::AnyInvocable<void()> next);
+  void on_store_progress();
 
   // --- Turns (runner_turn.cpp) ---
   void schedule_turn() override;
@@ -194,6 +215,7 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   Storage& storage_;
   Communicator& communicator_;
   StateMachine& state_;
+  StateStore* const store_ = state_.store();  // Null for a state in memory.
   Hooks hooks_{state_.old_labeller()};  // Outlives the voter that the decorations have wrapped.
 
   // Life.
@@ -204,6 +226,7 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   std::unique_ptr<protocol::Replica> replaying_;  // The replica, until it has all records.
   Prng prng_;
   absl::AnyInvocable<void(absl::Status)> start_done_;
+  absl::AnyInvocable<void()> after_store_;
   std::vector<absl::AnyInvocable<void()>> stop_done_;
   bool stop_wanted_ = false;
   bool communicator_started_ = false;

@@ -67,9 +67,9 @@ void Runner::queue(protocol::Input input) {
   schedule_turn();
 }
 
-void Runner::ask_for_snapshot(SnapshotCallers::Done done) {
-  storage_work_.snapshot_callers().add(view().applied, std::move(done));
-  queue(protocol::TakeSnapshot{});
+void Runner::ask_for_snapshot(SnapshotCallers::Done done, bool needs_state) {
+  storage_work_.snapshot_callers().add(view().applied, std::move(done), needs_state);
+  queue(protocol::TakeSnapshot{needs_state});
 }
 
 void Runner::receive(std::span<Received> received) {

@@ -11,6 +11,7 @@
 #include "journal/image.hpp"
 #include "journal/migration_advice.hpp"
 #include "protocol/members/salvage.hpp"
+#include "protocol/snapshots/snapshot_codec.hpp"
 #include "tools/journal/backup_file.hpp"
 #include "tools/journal/disk.hpp"
 #include "tools/journal/new_journal.hpp"
@@ -49,7 +50,13 @@ SnapshotPtr newest_snapshot(const Image& image, const Image::Places& places, Out
     SnapshotHeader header;
     (void)get(content, header);
     const auto snapshot = read_snapshot(image.owner(), header.memory, *round, content);
-    if (snapshot.ok()) return *snapshot;
+    if (snapshot.ok() && !protocol::is_stub(**snapshot)) return *snapshot;
+    if (snapshot.ok()) {
+      output.print_line(
+          "  its state is in a database, so add a backup: start the node, which needs no quorum, "
+          "run `synod backup`, and stop it");
+      continue;
+    }
     output.print_line("  skipped " + std::string(snapshot.status().message()));
   }
   return nullptr;

@@ -40,6 +40,7 @@ void add_founding(Settings& settings, NodeOptions& node) {
                 "When a start assumes that the disk may have lost votes: never, bad-tail "
                 "(default), any-crash or every-start"},
                choice_setting(node.doubt, {"never", "bad-tail", "any-crash", "every-start"}));
+  settings.add({"database_readers"}, number_setting(node.database_readers, 1));
   settings.add({"quorum.phase1"}, number_setting(node.policy.phase1));
   settings.add({"quorum.phase2"}, number_setting(node.policy.phase2));
 }

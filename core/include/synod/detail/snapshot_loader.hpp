@@ -56,10 +56,12 @@ class SnapshotLoader {
   [[nodiscard]] SnapshotRange next(std::uint64_t size_max) const;
   void add(std::span<const std::byte> bytes);
   [[nodiscard]] bool is_done() const { return offset_ >= loaded_.saved.size; }
-  // Complete once is_done().
+  // Complete once is_done(). A state on disk may fail later, until its store is no longer busy.
   [[nodiscard]] const LoadedSnapshot& loaded() const { return loaded_; }
 
  private:
+  void add_to_state(const Bytes& section);
+
   StateMachine* state_;
   SnapshotSections sections_;
   LoadedSnapshot loaded_;
@@ -67,8 +69,10 @@ class SnapshotLoader {
   std::uint64_t offset_ = 0;
   bool has_head_ = false;
   bool decodes_ = true;
+  bool has_begun_state_ = false;
 
-  SYNOD_RECORDED(state_, sections_, loaded_, checksum_, offset_, has_head_, decodes_);
+  SYNOD_RECORDED(state_, sections_, loaded_, checksum_, offset_, has_head_, decodes_,
+                 has_begun_state_);
 };
 
 }  // namespace synod

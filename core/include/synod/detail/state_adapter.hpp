@@ -20,9 +20,12 @@
 #include <synod/detail/component_set.hpp>
 #include <synod/hash.hpp>
 #include <synod/state.hpp>
+#include <synod/state_arguments.hpp>
 #include <synod/state_machine.hpp>
 
 namespace synod {
+
+class DiskMachine;  // synod/detail/disk_machine.hpp
 
 // The argument of on_applied() observers.
 template <class S>
@@ -108,7 +111,14 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
   using Outcome = typename S::Outcome;
   using Observer = std::function<void(const AppliedEffect<S>&)>;
 
-  explicit StateAdapter(std::unique_ptr<S> state) { adopt(std::move(state)); }
+  explicit StateAdapter(std::unique_ptr<S> state) : make_(arguments().template maker<S>()) {
+    adopt(std::move(state));
+  }
+  // A template, so that `nullptr` and `{}` still mean a pointer.
+  template <std::same_as<StateMaker<S>> Maker>
+  explicit StateAdapter(Maker make) : make_(std::move(make)) {
+    adopt(make_());
+  }
 
   // --- StateMachine ---
   ApplyResult apply(RoundNum round, const Entry& entry) override {
@@ -182,7 +192,7 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
       }
       writer.u8(components.empty() ? kFormat : kFormatWithComponents);
       writer.raw(components);
-      write_value(*state_, out, version_);
+      if constexpr (Serializable<S>) write_value(*state_, out, version_);
     });
     return snapshot_failure_.empty();
   }
@@ -198,7 +208,7 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
     if constexpr (HasPieces<S>) {
       std::string undecoded;
       snapshot_failure_ = adapter::caught("restore()", [&] {
-        if (loading_ == nullptr) loading_ = std::make_unique<S>();
+        if (loading_ == nullptr) loading_ = make_();
         typename S::Piece piece{};
         undecoded = decode_value(bytes, piece, version_);
         if (undecoded.empty()) loading_->restore(std::move(piece));
@@ -213,7 +223,7 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
     drop();
     std::string undecoded;
     snapshot_failure_ = adapter::caught("loading the state", [&] {
-      if (fresh == nullptr) fresh = std::make_unique<S>();
+      if (fresh == nullptr) fresh = make_();
       undecoded = decode_state(bytes, *fresh);
       if constexpr (HasOnLoaded<S>) {
         if (undecoded.empty()) std::as_const(*fresh).on_loaded(local_);
@@ -252,12 +262,12 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
   }
   std::optional<std::uint64_t> digest() const override {
     std::optional<std::uint64_t> digest;
-    if constexpr (HasDigest<S>) {
+    if constexpr (HasDigest<S> || DigestsDatabase<S>) {
       // Do not poison the state: all nodes take a digest in the same round, so all would fail.
       if (!usable()) return digest;
       (void)adapter::caught("digest()", [&] {
         const Bytes components = components_.save();
-        digest = state_->digest() ^ (components.empty() ? 0 : fingerprint(components));
+        digest = digest_of_state() ^ (components.empty() ? 0 : fingerprint(components));
       });
     }
     return digest;
@@ -293,6 +303,35 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
     tell_watchers();
   }
   [[nodiscard]] typename LocalOf<S>::Type& local() { return local_; }
+
+  // --- For a state on disk (synod/detail/disk_state.hpp) ---
+  // Null unless this is the mirror.
+  [[nodiscard]] DiskMachine* disk() const { return disk_; }
+  void set_disk(DiskMachine* disk) { disk_ = disk; }
+  // Does what apply() does with the outcome of an entry.
+  void echo(RoundNum round, const Entry& entry, const Payload& bytes) {
+    const bool is_own = entry.id.origin == own_ && !own_.is_nil();
+    if (!is_own && observers_.empty()) return;
+    std::optional<Outcome> outcome = decode_outcome(bytes);
+    typename S::Entry typed{};
+    if (!outcome.has_value() || !usable()) return;
+    if (!observers_.empty() && !decode_value(entry.payload.bytes(), typed).empty()) return;
+    keep({round, entry.id, version_}, is_own, typed, *std::move(outcome));
+  }
+  // Imports a state in memory, with its components. Returns why it failed.
+  template <class Previous>
+  [[nodiscard]] std::string take_over(StateAdapter<Previous>& previous) {
+    std::string failure;
+    const std::string thrown = adapter::caught("import()", [&] {
+      const Bytes components = previous.components_.save();
+      ByteReader reader(components);
+      if (!components.empty()) failure = components_.load(reader);
+      if (failure.empty()) state_->import(*previous.state(), *local_);
+    });
+    if (previous.ids_.is_used())
+      failure += "the log has entries of release 0.1, with ids of their own";
+    return failure + thrown;
+  }
 
   // --- For programs of release 0.1 (ADR 56) ---
   const compat::Labeller* old_labeller() const override { return this; }
@@ -332,6 +371,9 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
   }
 
  private:
+  template <class>
+  friend class StateAdapter;
+
   static constexpr std::uint8_t kFormat = 1;
   static constexpr std::uint8_t kFormatWithComponents = 2;
   static constexpr bool kHasOnlyClusterAt = HasClusterAt<S> && !HasCluster<S>;
@@ -355,7 +397,16 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
     if (format != kFormat && format != kFormatWithComponents)
       return "its format version is not supported";
     std::string failure = format == kFormat ? "" : adapter::components_of(&state).load(reader);
-    return failure.empty() ? decode_value(reader.raw(reader.left()), state, version_) : failure;
+    if (!failure.empty()) return failure;
+    if constexpr (Serializable<S>) return decode_value(reader.raw(reader.left()), state, version_);
+    return reader.left() == 0 ? "" : "it has fields, but the state has no serialize()";
+  }
+  [[nodiscard]] std::uint64_t digest_of_state() const {
+    if constexpr (DigestsDatabase<S>) {
+      return std::as_const(*state_).digest(*local_);
+    } else {
+      return state_->digest();
+    }
   }
   void adopt(std::unique_ptr<S> state) {
     components_ = adapter::components_of(state.get());
@@ -367,6 +418,11 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
       ++version_;
       if constexpr (HasVersion<S> && HasUpgrade<S>) {
         poison(adapter::caught("upgrade()", [&] { state_->upgrade(version_); }));
+      }
+      if constexpr (HasVersion<S> && UpgradesDatabase<S>) {
+        if (local_ == nullptr) continue;
+        poison(adapter::caught("upgrade()",
+                               [&] { std::as_const(*state_).upgrade(version_, *local_); }));
       }
     }
   }
@@ -470,6 +526,8 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
     }
   }
 
+  StateMaker<S> make_;
+  DiskMachine* disk_ = nullptr;
   typename LocalOf<S>::Type local_{};
   std::unique_ptr<S> state_;  // Null after an ejection.
   ComponentSet components_;   // Of state_.

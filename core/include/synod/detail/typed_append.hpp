@@ -14,6 +14,7 @@
 
 #include <synod/detail/bound_handler.hpp>
 #include <synod/detail/cancellable.hpp>
+#include <synod/detail/disk_machine.hpp>
 #include <synod/detail/node_core.hpp>
 #include <synod/detail/state_adapter.hpp>
 #include <synod/state.hpp>
@@ -157,27 +158,87 @@ void begin_append(const NodeCorePtr& core, StateAdapter<S>& adapter, R request,
   core->append(std::move(pending));
 }
 
+// A function that reads the database of a state on disk.
 template <class Function, class S>
-using ReadValue = std::decay_t<std::invoke_result_t<Function&, const S&>>;
+concept ReadsDatabase =
+    OnDisk<S> && std::invocable<Function&, const S&, typename S::Database::View&>;
+
+template <class Function, class S>
+struct ReadResultOf : std::invoke_result<Function&, const S&> {};
+template <class Function, class S>
+requires ReadsDatabase<Function, S>
+struct ReadResultOf<Function, S>
+    : std::invoke_result<Function&, const S&, typename S::Database::View&> {
+};
+template <class Function, class S>
+using ReadValue = std::decay_t<typename ReadResultOf<Function, S>::type>;
+
+template <class Value, class Call>
+absl::StatusOr<Value> result_of_reading(Call call) {
+  std::optional<Value> value;
+  const std::string failure =
+      adapter::caught("the reading function", [&] { value.emplace(call()); });
+  if (!value.has_value()) return absl::StatusOr<Value>(absl::InternalError(failure));
+  absl::StatusOr<Value>
+      result;  // The tag for making a value in place differs between the versions of Abseil.
+  result.emplace(*std::move(value));
+  return result;
+}
+
+template <class S>
+[[nodiscard]] absl::Status with_state(const StateAdapter<S>& adapter, absl::Status ready) {
+  if (!ready.ok() || adapter.state() != nullptr) return ready;
+  return to_status({.kind = AppendErrorKind::kNoState,
+                    .fate = Fate::kDidNotHappen,
+                    .detail = "the node has no state"});
+}
 
 // On the node's strand, when a read has ended with `ready`.
 template <class S, class Function>
 absl::StatusOr<ReadValue<Function, S>> read_state(const StateAdapter<S>& adapter,
                                                   absl::Status ready, Function& function) {
-  using Result = absl::StatusOr<ReadValue<Function, S>>;
-  if (ready.ok() && adapter.state() == nullptr) {
-    ready = to_status({.kind = AppendErrorKind::kNoState,
-                       .fate = Fate::kDidNotHappen,
-                       .detail = "the node has no state"});
+  ready = with_state(adapter, std::move(ready));
+  if (!ready.ok()) return absl::StatusOr<ReadValue<Function, S>>(std::move(ready));
+  return result_of_reading<ReadValue<Function, S>>(
+      [&]() -> decltype(auto) { return function(*adapter.state()); });
+}
+
+// The same for `function(const S&, View&, RoundNum)`, which runs on a reader's thread. Calls `done`
+// with the result, on the node's strand.
+template <class Value, class S, class Function, class Done>
+void read_database(const StateAdapter<S>& adapter, absl::Status ready, Duration timeout,
+                   Function function, Done done) {
+  using Result = absl::StatusOr<Value>;
+  ready = with_state(adapter, std::move(ready));
+  if (!ready.ok()) return done(Result(std::move(ready)));
+  auto result = std::make_unique<Result>();
+  auto call = [function = std::move(function), &into = *result](const DiskReading& at) mutable {
+    const S& state = *static_cast<const StateAdapter<S>&>(at.state).state();
+    auto& view = static_cast<typename S::Database::View&>(at.view);
+    into = result_of_reading<Value>(
+        [&]() -> decltype(auto) { return function(state, view, at.round); });
+  };
+  adapter.disk()->read(
+      timeout, std::move(call),
+      [result = std::move(result), done = std::move(done)](absl::Status status) mutable {
+        done(status.ok() ? std::move(*result) : Result(std::move(status)));
+      });
+}
+
+// Either of these, as the function needs.
+template <class S, class Function, class Done>
+void finish_read(const StateAdapter<S>& adapter, absl::Status ready, Duration timeout,
+                 Function& function, Done& done) {
+  if constexpr (ReadsDatabase<Function, S>) {
+    auto call = [own = std::move(function)](const S& state, auto& view,
+                                            RoundNum) mutable -> decltype(auto) {
+      return own(state, view);
+    };
+    read_database<ReadValue<Function, S>>(adapter, std::move(ready), timeout, std::move(call),
+                                          std::move(done));
+  } else {
+    done(read_state(adapter, std::move(ready), function));
   }
-  if (!ready.ok()) return Result(std::move(ready));
-  std::optional<ReadValue<Function, S>> value;
-  const std::string failure =
-      adapter::caught("the reading function", [&] { value.emplace(function(*adapter.state())); });
-  if (!value.has_value()) return Result(absl::InternalError(failure));
-  Result result;  // The tag for making a value in place differs between the versions of Abseil.
-  result.emplace(*std::move(value));
-  return result;
 }
 
 template <class S, class Function, class Handler>
@@ -189,11 +250,11 @@ void begin_read(const NodeCorePtr& core, StateAdapter<S>& adapter, ReadOptions o
                                            Fate::kDidNotHappen);
   core->post(&NodeCore::read, options,
              [&adapter, function = std::move(function), done = std::move(done),
-              own = cancellation.get()](absl::Status ready) mutable {
+              timeout = options.timeout, own = cancellation.get()](absl::Status ready) mutable {
                // The caller may have destroyed what the function refers to.
                if (is_cancelled(own, Fate::kDidNotHappen))
                  ready = cancelled_status(Fate::kDidNotHappen);
-               done(read_state(adapter, std::move(ready), function));
+               finish_read(adapter, std::move(ready), timeout, function, done);
              });
 }
 

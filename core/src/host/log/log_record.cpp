@@ -11,9 +11,10 @@ namespace {
 
 // An observer gets the end of a problem as a Warning too. These are the beginnings of those texts.
 // tests/tidy checks that the sources still have each of them.
-constexpr std::array<std::string_view, 6> kGoodNews = {
+constexpr std::array<std::string_view, 7> kGoodNews = {
     "this node's storage completes writes in time again",
     "this node's storage takes records again",
+    "this node's database takes commits again",
     "this node has repaired its storage",
     "this node has all entries again",
     "this node uses its new certificate",

@@ -15,9 +15,11 @@ void answer_later(Runtime& runtime, Done& done, Result result) {
 }  // namespace
 
 void SnapshotCallers::saved(const SavedSnapshot& snapshot) {
-  for (; !waiting_.empty() && waiting_.front().round <= snapshot.round; waiting_.pop_front()) {
-    Done& done = waiting_.front().done;
-    if (auto* const copied = std::get_if<SnapshotCopied>(&done)) {
+  for (Waiting& waiting : std::exchange(waiting_, {})) {
+    Done& done = waiting.done;
+    if (waiting.round > snapshot.round || (waiting.needs_state && snapshot.is_stub)) {
+      waiting_.push_back(std::move(waiting));
+    } else if (auto* const copied = std::get_if<SnapshotCopied>(&done)) {
       copy(snapshot, std::move(*copied));
     } else {
       answer_later(runtime_, std::get<SnapshotDone>(done), snapshot);

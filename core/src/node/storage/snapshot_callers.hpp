@@ -23,8 +23,10 @@ class SnapshotCallers {
 
   SnapshotCallers(Runtime& runtime, Storage& storage) : runtime_(runtime), storage_(storage) {}
 
-  // The caller needs a snapshot of `round` or a later one.
-  void add(RoundNum round, Done done) { waiting_.push_back({round, std::move(done)}); }
+  // The caller needs a snapshot of `round` or a later one; with `needs_state`, not a stub.
+  void add(RoundNum round, Done done, bool needs_state = false) {
+    waiting_.push_back({round, std::move(done), needs_state});
+  }
   void saved(const SavedSnapshot& snapshot);
   // Ends the calls that wait for a snapshot to be saved.
   void fail(const absl::Status& why);
@@ -35,6 +37,7 @@ class SnapshotCallers {
   struct Waiting {
     RoundNum round;
     Done done;
+    bool needs_state;
   };
   void copy(const SavedSnapshot& snapshot, SnapshotCopied done);
 

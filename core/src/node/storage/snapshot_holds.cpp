@@ -10,6 +10,11 @@ void SnapshotHolds::saved(const SavedSnapshot& snapshot) {
   tell_storage();
 }
 
+void SnapshotHolds::forget_newest() {
+  newest_.reset();
+  tell_storage();
+}
+
 void SnapshotHolds::set_sent(std::optional<RoundNum> round) {
   if (std::exchange(sent_, round) != round) tell_storage();
 }

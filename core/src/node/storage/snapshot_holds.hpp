@@ -15,6 +15,8 @@ class SnapshotHolds {
   explicit SnapshotHolds(Storage& storage) : storage_(storage) {}
 
   void saved(const SavedSnapshot& snapshot);
+  // The newest one is a stub, which no backup needs.
+  void forget_newest();
   // The snapshot that the node sends to other nodes.
   void set_sent(std::optional<RoundNum> round);
   // As Runner::hold_snapshot() and Runner::release_snapshot().

@@ -17,15 +17,15 @@ bool SnapshotSchedule::begins(Timestamp now, bool early, std::optional<std::uint
 std::uint64_t SnapshotSchedule::due_after(bool early,
                                           std::optional<std::uint64_t> space_left) const {
   // A large state would otherwise be saved all the time.
-  const std::uint64_t usual = std::max(every_bytes_, last_size_ / 2) / (early ? 32 : 1);
+  const std::uint64_t usual = std::max(every_bytes_, next_size() / 2) / (early ? 32 : 1);
   if (!space_left.has_value()) return usual;
   // Only a snapshot frees the journal, so the journal must not take the space that it needs.
-  const std::uint64_t spare = *space_left - std::min(*space_left, last_size_);
+  const std::uint64_t spare = *space_left - std::min(*space_left, next_size());
   return std::min(usual, std::max(spare / 4, least_worth_saving()));
 }
 
 std::uint64_t SnapshotSchedule::least_worth_saving() const {
-  return std::max<std::uint64_t>(last_size_ / 16, 4096);
+  return std::max<std::uint64_t>(next_size() / 16, 4096);
 }
 
 void SnapshotSchedule::ended(bool was_saved, Timestamp now) {
@@ -46,7 +46,7 @@ void SnapshotSchedule::saved(const SavedSnapshot& snapshot) {
 
 bool SnapshotSchedule::found_no_space(std::uint64_t size_min, bool is_foreign) {
   part_end_ = 0;
-  if (!is_foreign) space_needed_ = size_min;
+  if (!is_foreign && !takes_stubs_) space_needed_ = size_min;
   return !std::exchange(lacked_space_, true);
 }
 
@@ -64,11 +64,15 @@ std::uint64_t SnapshotSchedule::space_wanted() const {
   // The records before the checkpoint must get through: only then can the storage free anything.
   if (is_about_to_free()) return 0;
   if (every_bytes_ == 0 || unsaved_bytes_ <= least_worth_saving()) return 0;
+  constexpr std::uint64_t kStubBytes = 1u << 20;
+  if (takes_stubs_) return std::min(kStubBytes, unsaved_bytes_);
   const std::uint64_t whole = last_size_ + unsaved_bytes_ + unsaved_bytes_ / 4;
   return whole - std::min(whole, part_end_);
 }
 
 bool SnapshotSchedule::puts_first(const SnapshotPart& part) const {
+  // A database may be slow to give its pieces, or to sync, and votes must not wait for it.
+  if (takes_stubs_) return false;
   return every_bytes_ > 0 && bytes_while_saving_ > every_bytes_ + part.offset / 2;
 }
 

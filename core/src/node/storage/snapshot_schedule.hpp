@@ -26,6 +26,8 @@ class SnapshotSchedule {
   // The entries before a checkpoint no longer count.
   void checkpoint_begun(RoundNum round);
   void checkpoint_written(RoundNum round);
+  // The state is on disk, so the snapshots that free the journal are small.
+  void expect_stubs() { takes_stubs_ = true; }
   void make_due() { is_owed_ = true; }
   // True once for each snapshot; ended() follows. `early`: the storage is nearly full.
   [[nodiscard]] bool begins(Timestamp now, bool early, std::optional<std::uint64_t> space_left);
@@ -49,6 +51,7 @@ class SnapshotSchedule {
   }
 
  private:
+  [[nodiscard]] std::uint64_t next_size() const { return takes_stubs_ ? 0 : last_size_; }
   // Both in bytes of entries.
   [[nodiscard]] std::uint64_t least_worth_saving() const;
   [[nodiscard]] std::uint64_t due_after(bool early, std::optional<std::uint64_t> space_left) const;
@@ -61,6 +64,7 @@ class SnapshotSchedule {
   std::uint64_t part_end_ = 0;
   std::uint64_t last_size_ = 0;
   std::uint64_t space_needed_ = 0;  // By an own snapshot that found no space.
+  bool takes_stubs_ = false;
   bool lacked_space_ = false;
   bool is_under_way_ = false;
   bool is_owed_ = false;

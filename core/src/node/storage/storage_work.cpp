@@ -171,6 +171,7 @@ void StorageWork::on(const SnapshotTaken& taken) {
   }
   // A snapshot below the floor gets no checkpoint, so the next one would be due at once.
   if (has_loss_) schedule_.checkpoint_written(taken.snapshot->round);
+  if (taken.snapshot->is_stub) holds_.forget_newest();
   snapshot_callers_.saved(*taken.snapshot);
   snapshot_if_due();
 }

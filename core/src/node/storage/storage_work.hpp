@@ -53,6 +53,7 @@ class StorageWork {
   [[nodiscard]] Timestamp deadline() const;
   void run_timers();
   void watch_disk();
+  void expect_stubs() { schedule_.expect_stubs(); }
   void start_scrubbing() { scrubber_.start(); }
   void note_damage() { scrubber_.note_damage(); }
 

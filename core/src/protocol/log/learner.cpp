@@ -9,7 +9,7 @@
 namespace synod::protocol {
 
 RoundNum Learner::settled_to() const {
-  if (has_state_) return applied_;  // It applies the others before the turn ends.
+  if (applies_at_once()) return applied_;
   RoundNum round = std::max(applied_, ready_to_);
   while (settled(round.next()) != nullptr) round = round.next();
   return round;
@@ -24,7 +24,8 @@ Learner::Learned Learner::admit(const PlacedRun& run, RoundNum round, bool is_ac
   const std::uint64_t ahead = round.above(applied_);
   const Limits& limits = shared_.options.limits;
   // An entry that can be applied in this turn always fits: it is how the node catches up.
-  const bool is_ready = has_state_ && round == std::max(applied_, ready_to_).next();
+  const bool is_ready =
+      applies_at_once() ? round == std::max(applied_, ready_to_).next() : has_state_ && ahead == 1;
   const bool fits = ahead <= limits.accepted_ahead_max &&
                     (is_ready || is_accepted || run.coord.proposer == shared_.options.id ||
                      ahead_.take(cost(run.at(round)), round, applied_, limits));
@@ -32,7 +33,7 @@ Learner::Learned Learner::admit(const PlacedRun& run, RoundNum round, bool is_ac
     SYNOD_MARK("learner.too-far-ahead");
     return Learned::kTooFar;
   }
-  if (is_ready) ready_to_ = round;
+  if (is_ready && applies_at_once()) ready_to_ = round;
   return Learned::kNew;
 }
 
@@ -40,17 +41,20 @@ void Learner::keep(const PlacedRun& run, const std::optional<std::uint64_t>& hel
   SYNOD_CHECK(run.first > applied_, "an applied round is not learned again");
   if (run.first > applied_.next()) SYNOD_MARK("learner.out-of-order");
   const std::size_t before = log_.count();
-  log_.put(run, held_by.value_or(0));
+  // A state on disk waits for these records, so they are not lazy.
+  const bool is_urgent = shared_.is_on_disk && !held_by.has_value() && !replaying_;
+  log_.put(run, is_urgent ? shared_.outbox.sequence() : held_by.value_or(0));
   SYNOD_CHECK(log_.count() == before + run.end().above(run.first), "a committed entry stays");
   pending_ += run.entries.size();
-  if (!has_state_) ready_to_ = settled_to();
+  if (!applies_at_once()) ready_to_ = settled_to();
   gaps_stale_ = true;
   if (held_by.has_value() || replaying_) return;
   // Without these records, a replay would take an older acceptance for the committed entry (H18).
   SYNOD_MARK("learner.committed-and-not-accepted");
   const Timestamp by = shared_.now.after(shared_.options.lazy_after);
   for (RoundNum at = run.first; at < run.end(); at = at.next()) {
-    shared_.outbox.lazy_record(CommittedRecord{run.placed(at)}, by);
+    is_urgent ? shared_.outbox.record(CommittedRecord{run.placed(at)})
+              : shared_.outbox.lazy_record(CommittedRecord{run.placed(at)}, by);
   }
 }
 
@@ -61,30 +65,29 @@ Learner::Learned Learner::learn(const PlacedRun& one, const std::optional<std::u
   return learned;
 }
 
-// Built-in entries take effect here. The state machine sees their rounds as skipped.
-inline std::optional<SkipReason> Learner::skip_reason(RoundNum round, const Entry& entry) {
-  switch (entry.kind) {
-    case EntryKind::kState:
-    case EntryKind::kComponent:
-      return origins_.admit(round, entry);
-    case EntryKind::kOrigin:
-      if (OriginChange change; decode(entry.payload, change)) {
-        origins_.obey(round, change);
-        if (!replaying_) warn_of_sessions(change);
-      }
-      return SkipReason::kNoop;
-    case EntryKind::kTime:
-      return pass_time(round, entry) ? SkipReason::kTime : SkipReason::kNoop;
-    case EntryKind::kNoop:
-    case EntryKind::kReadmit:
-    case EntryKind::kMembers:
-      return SkipReason::kNoop;
+std::optional<SkipReason> skip_reason(Origins& origins, RoundNum& time_step, RoundNum round,
+                                      const Entry& entry) {
+  if (entry.kind == EntryKind::kState || entry.kind == EntryKind::kComponent) {
+    return origins.admit(round, entry);
+  }
+  if (entry.kind == EntryKind::kOrigin) {
+    if (OriginChange change; decode(entry.payload, change)) origins.obey(round, change);
+  } else if (entry.kind == EntryKind::kTime) {
+    TimeStep step;
+    if (!decode(entry.payload, step)) return SkipReason::kNoop;
+    // Two leaders may have measured the same stretch.
+    if (step.after != time_step) return SkipReason::kNoop;
+    time_step = round;
+    origins.pass(step.after, step.passed);
+    return SkipReason::kTime;
   }
   return SkipReason::kNoop;
 }
 
 // Warns once, until the cluster can open a session again.
-void Learner::warn_of_sessions(const OriginChange& change) {
+void Learner::warn_of_sessions(const Entry& entry) {
+  OriginChange change;
+  if (!decode(entry.payload, change)) return;
   const auto* const open = std::get_if<OpenOrigin>(&change);
   if (open == nullptr || open->timeout <= Duration::zero()) return;
   const bool refused = !origins_.find(open->nonce).has_value();
@@ -95,16 +98,6 @@ void Learner::warn_of_sessions(const OriginChange& change) {
         "needed. A session that was not used for a minute makes room for a new one"});
   }
   refuses_sessions_ = refused;
-}
-
-bool Learner::pass_time(RoundNum round, const Entry& entry) {
-  TimeStep step;
-  if (!decode(entry.payload, step)) return false;
-  // Two leaders may have measured the same stretch.
-  if (step.after != time_step_) return false;
-  time_step_ = round;
-  origins_.pass(step.after, step.passed);
-  return true;
 }
 
 Duration Learner::shortest_timeout() const {
@@ -122,7 +115,7 @@ std::optional<Payload> Learner::keep_outcome(const EntryId& id) {
 ApplyResult Learner::apply(Applied& step) {
   SYNOD_CHECK(step.placed.round == applied_.next(), "rounds are applied in order");
   const auto& [round, coord, entry] = step.placed;
-  step.skipped = skip_reason(round, entry);
+  step.skipped = skip_reason(origins_, time_step_, round, entry);
   if (entry.tag != 0 && !step.skipped.has_value() && !version_.includes(version_of(entry))) {
     version_ = version_.raised_to(version_of(entry));
     upgraded_in_ = round;
@@ -130,6 +123,7 @@ ApplyResult Learner::apply(Applied& step) {
   }
   ApplyResult result = step.skipped.has_value() ? ApplyResult() : state_.apply(round, entry);
   if (step.skipped.has_value()) {
+    if (entry.kind == EntryKind::kOrigin && !replaying_) warn_of_sessions(entry);
     state_.skip(round, entry, *step.skipped);
   } else if (!result.ejected && origins_.is_session(entry.id.origin)) {
     step.outcome = keep_outcome(entry.id);
@@ -140,7 +134,7 @@ ApplyResult Learner::apply(Applied& step) {
   gaps_stale_ = true;
   retained_bytes_ += cost(entry);
   applied_bytes_ += cost(entry);
-  digest_ = mix(digest_ ^ mix(round.value() ^ hash_of(entry.id)));
+  digest_ = digest_after(digest_, round, entry);
   return result;
 }
 
@@ -157,7 +151,7 @@ void Learner::written(std::uint64_t sequence) {
 // The mark may pass a round once its record is durable. It need not wait for an earlier lazy
 // record, because the storage writes those in order, before the mark.
 void Learner::emit_mark() {
-  if (SYNOD_BUGGIFY("learner.mark-a-turn-later")) return;
+  if (SYNOD_BUGGIFY("learner.mark-a-turn-later") || marks_wait_for_ != RoundNum(0)) return;
   RoundNum mark = marked_;
   while (mark < applied_) {
     const HeldRun* const run = log_.find(mark.next());
@@ -243,6 +237,7 @@ void Learner::restart(RoundNum round, std::uint64_t digest, RoundNum time_step, 
   gaps_stale_ = true;
   marked_ = std::max(marked_, round);
   durably_applied_ = round;
+  snapshot_saved(round);
 }
 
 void Learner::forget_replayed(RoundNum mark) {
@@ -253,6 +248,16 @@ void Learner::forget_replayed(RoundNum mark) {
 void Learner::lose_snapshot(RoundNum round) {
   if (has_state_) drop_state();
   log_.drop_below(round.next());
+}
+
+void Learner::retain(RunTable entries, RoundNum last) {
+  if (retained_from_ != last.next() || log_.first() != retained_from_) return;
+  retained_from_ = entries.first();
+  for (RoundNum round = retained_from_; round <= last; round = round.next()) {
+    retained_bytes_ += cost(entries.find(round)->at(round));
+  }
+  log_.renew(log_.first(), 0, [&entries](const PlacedRun& run) { entries.put(run, 0); });
+  log_ = std::move(entries);
 }
 
 void Learner::end_replay() {

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include <synod/event.hpp>
+#include <synod/hash.hpp>
 #include <synod/message.hpp>
 #include <synod/state_machine.hpp>
 
@@ -19,6 +20,11 @@
 
 namespace synod::protocol {
 
+// Lets the entry of `round` act on the table of origins, and on the last step of time. Returns why
+// the state does not apply it, if so: built-in entries take effect here.
+[[nodiscard]] std::optional<SkipReason> skip_reason(Origins& origins, RoundNum& time_step,
+                                                    RoundNum round, const Entry& entry);
+
 // Invariants: rounds are applied in order and without a hole (I7); a round never has two committed
 // entries (I1); the commit mark passes a round only when the journal durably holds its committed
 // entry (H18).
@@ -28,13 +34,22 @@ class Learner {
 
   [[nodiscard]] RoundNum applied() const { return applied_; }
   // The node has the committed entries of all rounds up to this one, or has applied them. Without a
-  // state it may lie far above applied().
+  // state, or with one on disk, it may lie far above applied().
   [[nodiscard]] RoundNum settled_to() const;
   // Applied, and durably so.
   [[nodiscard]] RoundNum durably_applied() const { return durably_applied_; }
   [[nodiscard]] bool has_state() const { return has_state_; }
   [[nodiscard]] bool is_below_floor() const { return applied_ < shared_.floor; }
   [[nodiscard]] std::uint64_t digest() const { return digest_; }
+  [[nodiscard]] static std::uint64_t digest_after(std::uint64_t digest, RoundNum round,
+                                                  const Entry& entry) {
+    return mix(digest ^ mix(round.value() ^ hash_of(entry.id)));
+  }
+  // Whether the journal durably holds the committed entry of `round`. Requires: a state on disk.
+  [[nodiscard]] bool is_durable(RoundNum round) const {
+    const HeldRun* const run = log_.find(round);
+    return run != nullptr && run->sequence <= durable_sequence_;
+  }
   // The run with the committed entry of `round`, applied or not. Null if it is unknown or dropped.
   [[nodiscard]] const PlacedRun* settled(RoundNum round) const { return log_.find(round); }
   // The lowest applied round whose entry is kept, or applied().next() if none is.
@@ -77,6 +92,11 @@ class Learner {
   void written(std::uint64_t sequence);
   // Records the commit mark, up to which a replay may apply entries. Call it once a turn.
   void emit_mark();
+  // The journal lacks applied rounds, so it gets no mark until a snapshot replaces them.
+  void hold_marks() { marks_wait_for_ = applied_; }
+  void snapshot_saved(RoundNum round) {
+    if (round >= marks_wait_for_) marks_wait_for_ = RoundNum(0);
+  }
   void refresh_gaps();
   [[nodiscard]] const std::vector<GapRange>& gaps() const { return gaps_; }
   // Keeps the entries from `needed_from` on, whatever the limits say.
@@ -115,18 +135,19 @@ class Learner {
   void forget_replayed(RoundNum mark);
   // The snapshot of `round` is lost. The learner takes no entry up to it, and needs a later state.
   void lose_snapshot(RoundNum round);
+  // Keeps these applied entries, which end at the round of the last restart().
+  void retain(RunTable entries, RoundNum last);
   void end_replay();
   // For a checkpoint with a snapshot of `round`, records the mark and every later committed entry
   // that no acceptance holds. Requires: the learner retains these entries.
   void write_anew(RoundNum round, const std::function<bool(RoundNum)>& accepted);
 
  private:
-  [[nodiscard]] std::optional<SkipReason> skip_reason(RoundNum round, const Entry& entry);
+  // Whether the node applies the next entries before the turn ends.
+  [[nodiscard]] bool applies_at_once() const { return has_state_ && !shared_.is_on_disk; }
   // The first round above applied() that the log can hold.
   [[nodiscard]] RoundNum open_from() const { return std::max(applied_.next(), log_.first()); }
-  void warn_of_sessions(const OriginChange& change);
-  // Whether the step takes effect.
-  [[nodiscard]] bool pass_time(RoundNum round, const Entry& entry);
+  void warn_of_sessions(const Entry& entry);
   [[nodiscard]] std::optional<Payload> keep_outcome(const EntryId& id);
 
   Shared& shared_;
@@ -140,7 +161,8 @@ class Learner {
   AheadBudget ahead_;  // For entries that no acceptance holds.
   RoundNum applied_;
   RoundNum highest_seen_;
-  // All rounds up to it are known. Without a state it keeps up, so settled_to() walks no log.
+  // All rounds up to it are known. Unless they are applied at once, it keeps up, so settled_to()
+  // walks no log.
   RoundNum ready_to_;
   RoundNum retained_from_ = RoundNum(1);
   std::uint64_t retained_bytes_ = 0;
@@ -161,12 +183,13 @@ class Learner {
   RoundNum last_mark_;
   std::uint64_t last_mark_sequence_ = 0;
   RoundNum durably_applied_;
+  RoundNum marks_wait_for_;  // A snapshot of this round; 0: none.
 
   SYNOD_RECORDED(time_step_, origins_, version_, upgraded_in_, refuses_sessions_, log_, ahead_,
                  applied_, highest_seen_, ready_to_, retained_from_, retained_bytes_,
                  applied_bytes_, pending_, has_state_, has_failed_, replaying_, digest_, gaps_,
                  gaps_stale_, durable_sequence_, marked_, mark_sequence_, mark_in_flight_,
-                 last_mark_, last_mark_sequence_, durably_applied_);
+                 last_mark_, last_mark_sequence_, durably_applied_, marks_wait_for_);
 };
 
 }  // namespace synod::protocol

@@ -62,6 +62,13 @@ class Origins {
   // Checks the invariants of a decoded table.
   [[nodiscard]] bool is_sound() const;
 
+  // For a database: the rounds that name the rows, ascending, and the bytes of one; none if there
+  // is no such row. add_row() takes them in that order, and is false if they do not decode.
+  [[nodiscard]] std::uint64_t rows_max() const { return rows_max_; }
+  [[nodiscard]] std::vector<RoundNum> rounds() const;
+  [[nodiscard]] Payload bytes_of_row(RoundNum round) const;
+  [[nodiscard]] bool add_row(const Payload& bytes);
+
   static auto fields(auto& table) { return std::tie(table.rows_max_, table.rows_); }
   friend bool operator==(const Origins& a, const Origins& b) {
     return a.rows_max_ == b.rows_max_ && a.rows_ == b.rows_;

@@ -17,13 +17,13 @@ class Backlog {
       : shared_(shared), learner_(learner), proposer_(proposer) {}
 
   [[nodiscard]] bool exists() const {
-    return proposer_.leads() && learner_.applied().next() < proposer_.leads_from();
+    return proposer_.leads() && learner_.settled_to().next() < proposer_.leads_from();
   }
   // Call it in every turn. False if the backlog has not shrunk for too long: the leader must
   // resign.
   [[nodiscard]] bool tick() {
-    if (!exists() || applied_ != learner_.applied()) {
-      applied_ = learner_.applied();
+    if (!exists() || applied_ != learner_.settled_to()) {
+      applied_ = learner_.settled_to();
       since_ = shared_.now;
       return true;
     }
@@ -41,7 +41,7 @@ class Backlog {
   const Shared& shared_;
   const Learner& learner_;
   const Proposer& proposer_;
-  // The applied round, and when it last changed.
+  // Learner::settled_to(), and when it last changed.
   RoundNum applied_;
   Timestamp since_;
 

@@ -81,9 +81,9 @@ class Tape {
   void pass(Duration& value) { as_number(value, value.count()); }
   void pass(OriginId& value) { (*this)(value.round, value.key); }
   void pass(EntryId& id) { (*this)(id.origin, id.number); }
-  void pass(SavedSnapshot& saved) { (*this)(saved.round, saved.size); }
+  void pass(SavedSnapshot& saved) { (*this)(saved.round, saved.size, saved.is_stub); }
   void pass(PlacedRun& run) { (*this)(run.first, run.coord, run.entries); }
-  void pass(SnapshotName& name) { (*this)(name.round, name.size, name.checksum); }
+  void pass(SnapshotName& name) { (*this)(name.round, name.size, name.is_stub, name.checksum); }
   void pass(std::vector<bool>::reference& bit) { bit = flag(bit); }
   void pass(std::string& text);
   void pass(Bytes& value);

@@ -4,20 +4,25 @@
 
 #include <functional>
 
+#include <synod/detail/state_store.hpp>
+
 #include "protocol/recording/tape.hpp"
 
 namespace synod::protocol {
 
-class TapedApplication final : public StateMachine, public Voter {
+class TapedApplication final : public StateMachine, public Voter, private StateStore {
  public:
   TapedApplication() = default;  // For a replay: it answers from the tape.
   TapedApplication(StateMachine& state, Voter& voter)
-      : state_(&state), voter_(&voter), may_change_members_(state.may_change_members()) {}
+      : state_(&state),
+        voter_(&voter),
+        may_change_members_(state.may_change_members()),
+        is_on_disk_(state.store() != nullptr) {}
 
   // Null outside of the replica's steps: a replay does not repeat its other calls, such as view().
   void use(Tape* tape) { tape_ = tape; }
   [[nodiscard]] std::unique_ptr<FrozenState> taped(std::unique_ptr<FrozenState> pieces);
-  void record_on(Tape& tape) { tape(may_change_members_, cluster_); }
+  void record_on(Tape& tape) { tape(may_change_members_, is_on_disk_, cluster_); }
 
   // --- StateMachine, as far as the replica calls it ---
   ApplyResult apply(RoundNum round, const Entry& entry) override {
@@ -57,6 +62,8 @@ class TapedApplication final : public StateMachine, public Voter {
     if (state_ != nullptr) state_->drop();
   }
 
+  StateStore* store() override { return is_on_disk_ ? this : nullptr; }
+
   // --- Voter ---
   CandidateVote vote_on_candidate(const Candidacy& candidacy) override;
   ProposalVote vote_on_proposal(const Proposal& proposal) override;
@@ -64,6 +71,29 @@ class TapedApplication final : public StateMachine, public Voter {
 
  private:
   class Pieces;
+
+  // --- StateStore ---
+  StoreProgress progress() const override {
+    return answer([this] { return state_->store()->progress(); });
+  }
+  void prepare(std::vector<StoreStep> steps) override {
+    if (state_ != nullptr) state_->store()->prepare(std::move(steps));
+  }
+  void commit(RoundNum round, std::vector<HeadRow> rows) override {
+    if (state_ != nullptr) state_->store()->commit(round, std::move(rows));
+  }
+  void begin_load(HeadRow head) override {
+    if (state_ != nullptr) state_->store()->begin_load(std::move(head));
+  }
+  void distrust() override {
+    if (state_ != nullptr) state_->store()->distrust();
+  }
+  std::unique_ptr<FrozenState> sync() override {
+    return taped(state_ != nullptr ? state_->store()->sync() : nullptr);
+  }
+  void flush(Timestamp now) override {
+    if (state_ != nullptr) state_->store()->flush(now);
+  }
 
   template <class Call>
   std::invoke_result_t<Call> answer(Call call) const {
@@ -94,6 +124,7 @@ class TapedApplication final : public StateMachine, public Voter {
   Voter* voter_ = nullptr;
   Tape* tape_ = nullptr;
   bool may_change_members_ = false;
+  bool is_on_disk_ = false;
   mutable std::shared_ptr<const Cluster> cluster_;  // A copy of the last answer.
   mutable std::string text_;
 };

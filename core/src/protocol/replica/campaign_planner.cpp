@@ -52,8 +52,9 @@ void CampaignPlanner::confirm_pre_vote(bool insists) {
 }
 
 bool CampaignPlanner::is_free_to_campaign() const {
-  return !proposer_.leads() && election_.may_start() && !promises_.is_busy() &&
-         participant_.may_campaign() && acceptor_.lessor().time_left() == Duration::zero();
+  return !proposer_.leads() && !shared_.state_hangs && election_.may_start() &&
+         !promises_.is_busy() && participant_.may_campaign() &&
+         acceptor_.lessor().time_left() == Duration::zero();
 }
 
 // A node that is cut off cannot win a campaign. But the others may hear it, and each Prepare would

@@ -88,7 +88,7 @@ Replica::Implementation::Implementation(const ReplicaOptions& options, StateMach
       reads_(shared_, electorates_),
       lease_(shared_, electorates_),
       timekeeper_(shared_),
-      snapshots_(shared_, state, cluster_id_, electorates_, learner_),
+      snapshots_(shared_, state, cluster_id_, electorates_, learner_, feeder_),
       fetcher_(shared_, peers_, snapshots_.receiver()),
       founding_(shared_),
       readmission_(shared_, electorates_, learner_),
@@ -120,6 +120,7 @@ Replica::Implementation::Implementation(const ReplicaOptions& options, StateMach
       read_server_(shared_, electorates_, learner_, acceptor_, proposer_, participant_, reads_,
                    lease_, settle_requests_) {
   shared_.versions = state.versions();
+  shared_.is_on_disk = state.store() != nullptr;
   learner_.set_version(shared_.versions.newest);
   begin_replay(recovered);
   replay(now, {.records = std::move(recovered.records), .is_last = !recovered.has_more_records});
@@ -164,6 +165,10 @@ void Replica::Implementation::take_output(Output& output) {
 
 void Replica::Implementation::settle() {
   tick();
+  if (shared_.is_on_disk) {
+    if (const std::optional<LoadedSnapshot> loaded = snapshots_.go_on_loading()) install(*loaded);
+    if (shared_.state_hangs) leave_lead_to_a_quicker_state();
+  }
   apply_ready();
   if (violations_.any()) return;
   look_for_a_forgotten_start();
@@ -187,7 +192,7 @@ void Replica::Implementation::settle() {
     // A node that founded the cluster alone may know no other node, and still need a snapshot.
     const std::vector<NodeId> callers =
         sources_.all().empty() ? strangers_.with_trusted({}) : std::vector<NodeId>();
-    fetcher_.settle(learner_.applied(), callers.empty() ? sources_.all() : callers);
+    fetcher_.settle(learner_.settled_to(), callers.empty() ? sources_.all() : callers);
   }
   if (lacks_state()) {
     const std::vector<NodeId>& right = fetcher_.right_sources();
@@ -206,6 +211,7 @@ void Replica::Implementation::settle() {
   update_standing();
   losses_.watch(leader().is_known(), greeter_.asked_for_cluster_at());
   if (const auto round = snapshots_.take_due_checkpoint()) journal_.write_checkpoint(*round);
+  if (shared_.is_on_disk) feeder_.feed();
   // This comes last, because a checkpoint needs the entries above its snapshot.
   learner_.forget_old(snapshots_.sender().needed_from());
 }
@@ -258,8 +264,10 @@ void Replica::Implementation::on(const StorageTrouble& trouble) {
 }
 
 void Replica::Implementation::on(const Eject& given) {
-  if (learner_.has_state()) fetcher_.restrict_sources(given.sources);
+  const bool had_state = learner_.has_state();
+  if (had_state) fetcher_.restrict_sources(given.sources);
   eject(given.reason);
+  if (had_state && shared_.is_on_disk && !given.sources.empty()) state_.store()->distrust();
 }
 
 void Replica::Implementation::on(const ShutDown& /*shut_down*/) {
@@ -299,7 +307,7 @@ Timestamp Replica::Implementation::deadline() const {
   Timestamp deadline = std::min({founding_.deadline(), election_.deadline(), proposer_.deadline(),
                                  reads_.deadline(), readmission_.deadline(), leadership_.deadline(),
                                  canvass_.deadline(), snapshots_.deadline(), beats_.deadline()});
-  if (may_fetch()) deadline = std::min(deadline, fetcher_.deadline(learner_.applied()));
+  if (may_fetch()) deadline = std::min(deadline, fetcher_.deadline(learner_.settled_to()));
   if (lacks_state()) deadline = std::min(deadline, fetcher_.state_deadline());
   if (reads_.waits_for_lease()) deadline = std::min(deadline, lease_.deadline());
   deadline = std::min(deadline, settle_requests_.deadline());

@@ -24,7 +24,7 @@ PeerReport Replica::Implementation::report() const {
       .via = leader.via,
       .hops = leader.hops,
       .may_vote = may_vote(),
-      .may_campaign = participant_.may_campaign(),
+      .may_campaign = participant_.may_campaign() && !shared_.state_hangs,
       .rate_max = snapshots_.sender().rate_max(),
       .could_win = participant_.may_campaign() && peers_.reaches_quorums(*electorates_.newest()) &&
                    !acceptor_.lessor().bars(leader.coord),

@@ -48,6 +48,7 @@
 #include "protocol/replica/doorkeeper.hpp"
 #include "protocol/replica/intake.hpp"
 #include "protocol/replica/journal_content.hpp"
+#include "protocol/replica/log_below_store.hpp"
 #include "protocol/replica/loss_watch.hpp"
 #include "protocol/replica/read_server.hpp"
 #include "protocol/replica/repair.hpp"
@@ -156,19 +157,23 @@ class Replica::Implementation {
   void on(From from, const Commit& commit) { commits_.on(from.first, commit); }
   void on(From from, const Fetch& fetch);
   void on(From from, const Entries& entries);
-  void apply_ready();
+  void apply_ready() { shared_.is_on_disk ? apply_prepared() : apply_up_to(RoundNum::max()); }
+  void apply_up_to(RoundNum last);
   [[nodiscard]] bool extend_window(std::uint64_t rounds);
   void apply(RoundNum round);
   void stop_if_too_old();
   void leave_old_version();
   void eject(const std::string& reason);
+  // A state on disk first works off the entries that the node has.
   [[nodiscard]] bool may_fetch() const {
     return learner_.has_state() && electorates_.genesis().has_value() &&
-           !snapshots_.is_installing();
+           !snapshots_.is_installing() &&
+           (!shared_.is_on_disk || learner_.settled_to() <= feeder_.handed_to());
   }
+  // A wrong database must be marked before a snapshot of its round can be saved (plan_start()).
   [[nodiscard]] bool lacks_state() const {
     return !learner_.has_state() && electorates_.genesis().has_value() &&
-           !snapshots_.is_installing();
+           !snapshots_.is_installing() && (!shared_.is_on_disk || !feeder_.progress().is_busy);
   }
   void on(From from, const TimeQuery& query);
   void on(From from, const TimeAnswer& answer);
@@ -177,15 +182,23 @@ class Replica::Implementation {
   void end_replay();
 
   // replica_snapshots.cpp: taking, sending and installing snapshots.
-  void on(const TakeSnapshot& /*take*/) { snapshots_.want(); }
+  void on(const TakeSnapshot& take) { snapshots_.want(take.needs_state); }
   void on(const InstallSnapshot& install);
-  void on(const PartSaved& saved) { snapshots_.on(saved); }
+  void on(const PartSaved& saved);
   void on(const SnapshotRead& read);
   void on(From from, const SnapshotRequest& request);
   void on(From from, const SnapshotChunk& chunk);
   void on(From from, const Retain& retain) { snapshots_.sender().on(from.first, retain); }
   void load(const SnapshotRead& read);
   void install(const LoadedSnapshot& loaded);
+  [[nodiscard]] bool go_on_from(const LoadedSnapshot& loaded);
+  void drop_unusable_state(const LoadedSnapshot& loaded);
+
+  // replica_store.cpp: a state on disk.
+  void start_from_store(const Recovered& recovered);
+  void join_journal_to_store();
+  void apply_prepared();
+  void leave_lead_to_a_quicker_state();
 
   // replica_members.cpp: which nodes belong to the cluster.
   void hear_of_founding(const Speaker& speaker, const Message& message);
@@ -244,6 +257,7 @@ class Replica::Implementation {
   Reads reads_;
   MasterLease lease_;
   Timekeeper timekeeper_;
+  StoreFeeder feeder_{shared_, state_, electorates_, learner_};
   SnapshotKeeper snapshots_;
   Fetcher fetcher_;
   Founding founding_;
@@ -276,6 +290,10 @@ class Replica::Implementation {
   Witness witness_{shared_.options.limits, electorates_, shared_.assurances};
   VersionSurvey survey_{shared_, electorates_};
 
+  // During a replay that began at the round of a database.
+  std::optional<LogBelowStore> below_store_;
+  std::optional<SavedSnapshot> journal_snapshot_;
+
   // Standing.
   Standing standing_ = Standing::kNoState;
   std::string ejected_;  // Why the node has no state; empty if it has one, or never had.
@@ -291,7 +309,7 @@ class Replica::Implementation {
                  sources_, doorkeeper_, greeter_, beats_, settle_requests_, backlog_, losses_,
                  window_, commits_, own_votes_, intake_, fetch_server_, candidate_,
                  campaign_planner_, vote_server_, read_server_, witness_, survey_, standing_,
-                 ejected_, checked_promise_, checked_applied_, repair_, recency_);
+                 ejected_, checked_promise_, checked_applied_, repair_, recency_, feeder_);
 };
 
 }  // namespace synod::protocol

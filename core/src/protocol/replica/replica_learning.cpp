@@ -57,10 +57,12 @@ inline void Replica::Implementation::apply(RoundNum round) {
   (void)extend_window(window);
 }
 
-void Replica::Implementation::apply_ready() {
+void Replica::Implementation::apply_up_to(RoundNum last) {
   // No electorate is known before the genesis: nothing can have been chosen.
   if (learner_.next() == RoundNum(0) || !electorates_.genesis().has_value()) return;
-  while (learner_.next() != RoundNum(0) && !violations_.any()) apply(learner_.next());
+  while (learner_.next() != RoundNum(0) && learner_.applied() < last && !violations_.any()) {
+    apply(learner_.next());
+  }
   const RoundNum applied = learner_.applied();
   learner_.saw(applied);
   acceptor_.drop_applied(applied);
@@ -148,13 +150,20 @@ void Replica::Implementation::begin_replay(const Recovered& recovered) {
   if (const GenesisMap* const map = founding_.complete_map()) {
     cluster_id_ = identity_of(shared_.options.cluster, *map);
   }
-  if (recovered.snapshot.has_value()) install(*recovered.snapshot);
+  if (recovered.stored.has_value()) {
+    start_from_store(recovered);
+  } else if (recovered.snapshot.has_value()) {
+    install(*recovered.snapshot);
+  }
   if (!recovered.loss.has_value()) return;
-  if (recovered.loss->snapshot > RoundNum(0)) {
+  KnownLoss loss = *recovered.loss;
+  // A database that is as far makes up for a lost snapshot.
+  if (recovered.stored.has_value() && loss.snapshot <= learner_.applied()) loss.snapshot = {};
+  if (loss.snapshot > RoundNum(0)) {
     found();  // The initial state names the members that the node can ask.
     ejected_ = "the node has lost its snapshot";
   }
-  journal_.expect(*recovered.loss);
+  journal_.expect(loss);
   repair_.begin();
 }
 
@@ -162,6 +171,10 @@ void Replica::Implementation::replay(Timestamp now, const RecordPart& part) {
   shared_.now = now;
   if (part.follows_hole) journal_.skip_hole();
   if (!violations_.any()) journal_.replay(part.records);
+  if (below_store_.has_value()) {
+    if (part.follows_hole) below_store_->skip_hole();
+    for (const Record& record : part.records) below_store_->add(record);
+  }
   if (part.is_last) {
     if (!violations_.any()) end_replay();
     return start();
@@ -170,6 +183,7 @@ void Replica::Implementation::replay(Timestamp now, const RecordPart& part) {
   if (violations_.any() || journal_.replayed_mark() == RoundNum(0)) return;
   found();
   if (!violations_.any()) apply_ready();
+  if (shared_.is_on_disk && !violations_.any()) feeder_.feed();
   learner_.forget_replayed(journal_.replayed_mark());
 }
 
@@ -181,6 +195,7 @@ void Replica::Implementation::end_replay() {
   if (saved.has_value() && journal_.replayed_mark() < saved->round) {
     snapshots_.want_checkpoint(saved->round);
   }
+  if (below_store_.has_value()) join_journal_to_store();
   found();
   if (!violations_.any()) apply_ready();
   learner_.saw(std::max({learner_.applied(), acceptor_.accepted_end().previous(), shared_.floor}));

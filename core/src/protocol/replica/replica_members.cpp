@@ -69,6 +69,7 @@ void Replica::Implementation::found() {
   cluster_id_ = identity_of(shared_.options.cluster, *map);
   electorates_.found(*map);
   learner_.found(map->origins_max);
+  if (shared_.is_on_disk) feeder_.restart(false);
   learner_.set_version(map->version);
   state_.set_version(map->version.state);
   stop_if_too_old();

@@ -21,6 +21,11 @@ void Replica::Implementation::on(const SnapshotRead& read) {
   if (snapshots_.sender().on(read)) snapshots_.want();
 }
 
+void Replica::Implementation::on(const PartSaved& saved) {
+  snapshots_.on(saved);
+  if (const auto& name = snapshots_.saver().saved()) learner_.snapshot_saved(name->round);
+}
+
 void Replica::Implementation::load(const SnapshotRead& read) {
   if (!snapshots_.goes_on_loading(read.range.round)) return;
   if (read.range.offset == 0) {
@@ -40,7 +45,8 @@ void Replica::Implementation::on(From from, const SnapshotChunk& chunk) {
 void Replica::Implementation::on(const InstallSnapshot& install) {
   if (install.snapshot == nullptr) return;
   const Snapshot& snapshot = *install.snapshot;
-  const auto head = is_sealed(snapshot.bytes) ? head_of(snapshot) : std::nullopt;
+  const auto head =
+      is_sealed(snapshot.bytes) && !is_stub(snapshot) ? head_of(snapshot) : std::nullopt;
   if (const std::string why = snapshots_.saver().refusal(snapshot.round, head); !why.empty()) {
     return shared_.outbox.event(Warning{
         why + ": this node does not install it. Copy it again from a node of this cluster"});
@@ -54,16 +60,32 @@ void Replica::Implementation::on(const InstallSnapshot& install) {
 // H4: advances the applied state; promises and acceptances above the snapshot's round stay.
 void Replica::Implementation::install(const LoadedSnapshot& loaded) {
   const RoundNum round = loaded.saved.round;
+  if (!go_on_from(loaded)) return;
+  snapshots_.saver().set_saved(SnapshotName{loaded.saved, loaded.checksum});
+  // Also without a state: otherwise the storage would keep the records that the snapshot replaces.
+  if (!learner_.is_replaying()) snapshots_.want_checkpoint(round);
+  if (shared_.is_on_disk) feeder_.restart(false);
+  if (!loaded.has_state || (shared_.is_on_disk && !state_.fault().empty())) {
+    return drop_unusable_state(loaded);
+  }
+  ejected_.clear();
+  if (extend_window(window_.concurrency()) && !learner_.is_replaying())
+    shared_.outbox.event(Installed{round});
+}
+
+// Takes over the head. False if the node must stop.
+bool Replica::Implementation::go_on_from(const LoadedSnapshot& loaded) {
+  const RoundNum round = loaded.saved.round;
   std::optional<SnapshotHead> head = decode_head(round, loaded.head);
   // Without the snapshot, the node would vote as if it had never seen those rounds.
   if (const std::string why = snapshots_.saver().refusal(round, head); !why.empty()) {
-    return violations_.report("the journal cannot be used: " + why);
+    violations_.report("the journal cannot be used: " + why);
+    return false;
   }
   learner_.set_version(head->version);
   stop_if_too_old();
-  if (violations_.any()) return;
+  if (violations_.any()) return false;
   if (acceptor_.accepted_end() > round.next()) SYNOD_MARK("replica.accepted-above-a-snapshot");
-  snapshots_.saver().set_saved(SnapshotName{loaded.saved, loaded.checksum});
   founding_.adopt(head->membership.genesis);
   cluster_id_ = identity_of(shared_.options.cluster, head->membership.genesis);
   learner_.restart(round, head->digest, head->time_step, std::move(head->origins));
@@ -73,17 +95,21 @@ void Replica::Implementation::install(const LoadedSnapshot& loaded) {
   fetcher_.installed();
   witness_.forget_applied(round);
   learner_.saw(round);
-  // Also without a state: otherwise the storage would keep the records that the snapshot replaces.
-  if (!learner_.is_replaying()) snapshots_.want_checkpoint(round);
-  if (!loaded.has_state) {
-    learner_.note_failure();
-    return eject("this program cannot read the state in the snapshot of round " + to_string(round) +
-                 in_brackets(state_.snapshot_failure()) +
-                 ": delete nothing. If another release wrote it, start that release");
+  return true;
+}
+
+void Replica::Implementation::drop_unusable_state(const LoadedSnapshot& loaded) {
+  const std::string round = to_string(loaded.saved.round);
+  if (loaded.saved.is_stub) {
+    SYNOD_MARK("replica.stub-without-its-database");
+    return eject("its journal needs a database of round " + round + " or later, but " +
+                 (shared_.is_on_disk ? "the database is empty or older"
+                                     : "this program keeps its state in memory"));
   }
-  ejected_.clear();
-  if (extend_window(window_.concurrency()) && !learner_.is_replaying())
-    shared_.outbox.event(Installed{round});
+  learner_.note_failure();
+  eject("this program cannot read the state in the snapshot of round " + round +
+        in_brackets(state_.snapshot_failure()) +
+        ": delete nothing. If another release wrote it, start that release");
 }
 
 }  // namespace synod::protocol

@@ -23,7 +23,8 @@ bool Replica::Implementation::lags() const {
   // A node that takes a detour, or waits to join, fetches every entry. It is often a little behind.
   const NodeId self = shared_.options.id;
   const bool joins = !may_vote() && !electorates_.has_member(self) && electorates_.welcomes(self);
-  return fetcher_.is_behind(applied.plus(leader().hops > 1 || joins ? window_.concurrency() : 0));
+  return fetcher_.is_behind(
+      learner_.settled_to().plus(leader().hops > 1 || joins ? window_.concurrency() : 0));
 }
 
 void Replica::Implementation::update_standing() {

@@ -171,8 +171,11 @@ struct Shared {
   bool is_shut_down = false;  // The node gets no turn after this one.
   // The journal may have lost this node's votes up to this round (ADR 49). Only the replay sets it.
   RoundNum floor;
+  bool is_on_disk = false;   // The state has a StateStore.
+  bool state_hangs = false;  // It has worked on one batch for too long.
 
-  SYNOD_RECORDED(options, versions, now, prng, outbox, pace, assurances, is_shut_down, floor);
+  SYNOD_RECORDED(options, versions, now, prng, outbox, pace, assurances, is_shut_down, floor,
+                 is_on_disk, state_hangs);
 };
 
 }  // namespace synod::protocol

@@ -1,5 +1,6 @@
 #include "protocol/snapshots/snapshot_codec.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include <synod/detail/snapshot_loader.hpp>
@@ -22,12 +23,18 @@ bool add_section(Bytes& out, const std::function<bool(Bytes&)>& fill) {
   return true;
 }
 
+Bytes encode_head(const SnapshotHead& head) {
+  Bytes section;
+  ByteWriter writer(section);
+  encode(head, writer);
+  if (head.version != kUnnamedVersion) encode(head.version, writer);
+  return section;
+}
+
 Bytes begin_snapshot(const SnapshotHead& head) {
   Bytes bytes = {std::byte{head.version.format}};
   (void)add_section(bytes, [&head](Bytes& out) {
-    ByteWriter writer(out);
-    encode(head, writer);
-    if (head.version != kUnnamedVersion) encode(head.version, writer);
+    ByteWriter(out).raw(encode_head(head));
     return true;
   });
   return bytes;
@@ -51,6 +58,18 @@ std::optional<SnapshotHead> decode_head(RoundNum round, std::span<const std::byt
 std::optional<SnapshotHead> head_of(const Snapshot& snapshot) {
   std::span<const std::byte> bytes = snapshot.bytes;
   return decode_head(snapshot.round, SnapshotSections(bytes.size()).next(bytes).value_or(Bytes()));
+}
+
+bool is_end_of_stub(std::span<const std::byte> section) {
+  return std::ranges::equal(section, kEndOfStub);
+}
+
+bool is_stub(const Snapshot& snapshot) {
+  std::span<const std::byte> bytes = snapshot.bytes;
+  SnapshotSections sections(bytes.size());
+  const std::optional<Bytes> head = sections.next(bytes);
+  return head.has_value() && snapshot.bytes.size() == size_of_stub(head->size()) &&
+         is_end_of_stub(sections.next(bytes).value_or(Bytes()));
 }
 
 std::uint64_t checksum_of(std::span<const std::byte> bytes) {

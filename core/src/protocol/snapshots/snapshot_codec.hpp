@@ -1,6 +1,7 @@
 // What a transferable snapshot holds, and its bytes (docs/formats/snapshot.md).
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <functional>
 #include <optional>
@@ -19,6 +20,15 @@ namespace synod::protocol {
 
 // A snapshot ends with its seal: the checksum of all bytes before it.
 inline constexpr std::uint64_t kSealBytes = 8;
+
+// A stub has a head and this section. No typed state begins with its first byte.
+inline constexpr std::array kEndOfStub = {std::byte{0x80}, std::byte{'s'}, std::byte{'t'},
+                                          std::byte{'u'}, std::byte{'b'}};
+[[nodiscard]] constexpr std::uint64_t size_of_stub(std::uint64_t head_bytes) {
+  return 1 + 2 * sizeof(std::uint64_t) + head_bytes + kEndOfStub.size() + kSealBytes;
+}
+[[nodiscard]] bool is_end_of_stub(std::span<const std::byte> section);
+[[nodiscard]] bool is_stub(const Snapshot& snapshot);
 
 // For a message: " (text)", or nothing if `text` is empty.
 [[nodiscard]] inline std::string in_brackets(std::string_view text) {
@@ -41,6 +51,8 @@ struct SnapshotHead {
 // Appends a section with the bytes that `fill` appends. If `fill` returns false, so does this
 // function, and `out` is as it was.
 [[nodiscard]] bool add_section(Bytes& out, const std::function<bool(Bytes&)>& fill);
+// The content of the first section.
+[[nodiscard]] Bytes encode_head(const SnapshotHead& head);
 // The first bytes of a snapshot: its version and its first section.
 [[nodiscard]] Bytes begin_snapshot(const SnapshotHead& head);
 // Empty unless `section` is the head of a snapshot of `round`.

@@ -10,10 +10,8 @@ namespace synod::protocol {
 
 void SnapshotKeeper::settle() {
   receiver_.settle(useful_from());
-  // The checkpoint of an installed snapshot goes first: only it says that the journal needs that
-  // one.
-  const bool may_take = saver_.is_idle() && !loader_.has_value() && !checkpoint_wanted_.has_value();
-  if (is_wanted_ && may_take) take();
+  if (shared_.is_on_disk) replace_whole_by_stub();
+  if (is_wanted_ && may_take()) take();
   if (given_ != nullptr && saver_.is_idle() && !loader_.has_value()) {
     const SnapshotPart whole = as_part(std::exchange(given_, nullptr));
     if (whole.round >= useful_from()) {
@@ -26,15 +24,32 @@ void SnapshotKeeper::settle() {
   sender_.settle();
 }
 
+// The checkpoint of an installed snapshot goes first: only it says that the journal needs that one.
+bool SnapshotKeeper::may_take() const {
+  const bool is_on_disk = shared_.is_on_disk && learner_.has_state() && electorates_.genesis();
+  return saver_.is_idle() && !loader_.has_value() && !checkpoint_wanted_.has_value() &&
+         (!is_on_disk || feeder_.is_between_batches());
+}
+
+// A whole snapshot has served its peer or its backup, and takes as much space as the database.
+void SnapshotKeeper::replace_whole_by_stub() {
+  const std::optional<SnapshotName>& saved = saver_.saved();
+  if (!saved.has_value() || saved->is_stub || saved->round >= learner_.applied()) return;
+  if (learner_.has_state() && saver_.is_idle() && !saver_.has_trouble() && !sender_.has_receivers())
+    want();
+}
+
 void SnapshotKeeper::take() {
   is_wanted_ = false;
+  const bool needs_state = std::exchange(needs_state_, false);
   if (!learner_.has_state() || !electorates_.genesis().has_value()) {
     return shared_.outbox.event(SnapshotTaken{});
   }
   const RoundNum round = learner_.applied();
   // A snapshot that was saved before the request may have been damaged since.
-  if (std::exchange(saved_since_request_, false) && saver_.saved().has_value() &&
-      saver_.saved()->round == round) {
+  const bool has_round = saver_.saved().has_value() && saver_.saved()->round == round;
+  const bool has_whole = has_round && !saver_.saved()->is_stub;
+  if (std::exchange(saved_since_request_, false) && (needs_state ? has_whole : has_round)) {
     SYNOD_MARK("replica.snapshot-is-saved-already");
     checkpoint_wanted_ = round;
     return shared_.outbox.event(SnapshotTaken{*saver_.saved()});
@@ -45,7 +60,13 @@ void SnapshotKeeper::take() {
                           learner_.time_step(),
                           learner_.origins(),
                           learner_.version()};
-  if (!saver_.take(head, state_)) return;
+  // A stub would replace a whole snapshot of its round, even while a peer or a backup reads that.
+  if (shared_.is_on_disk && !needs_state && !has_whole) {
+    SYNOD_MARK("keeper.takes-a-stub");
+    saver_.take_stub(head, state_);
+  } else if (!saver_.take(head, state_)) {
+    return;
+  }
   // Write the checkpoint now: few entries lie above the snapshot, but once it is saved there may be
   // many, or the learner may have dropped them. Failed attempts must not fill the disk with
   // checkpoints, so a later snapshot completes the first one.
@@ -53,7 +74,7 @@ void SnapshotKeeper::take() {
 }
 
 void SnapshotKeeper::on(NodeId from, const SnapshotRequest& request) {
-  if (sender_.on(from, request)) is_wanted_ = true;
+  if (sender_.on(from, request)) want(true);
 }
 
 // An earlier snapshot leaves this node where it is, or takes it back. One below the floor could get
@@ -97,6 +118,19 @@ bool SnapshotKeeper::goes_on_loading(RoundNum round) {
 std::optional<LoadedSnapshot> SnapshotKeeper::load(const Payload& bytes) {
   receiver_.made_progress(learner_.applied());
   loader_->add(bytes.bytes());
+  waits_for_store_ = true;
+  return go_on_loading();
+}
+
+std::optional<LoadedSnapshot> SnapshotKeeper::go_on_loading() {
+  if (!waits_for_store_) return std::nullopt;
+  if (shared_.is_on_disk) {
+    state_.store()->flush(shared_.now);
+    receiver_.made_progress(learner_.applied());
+    const StoreProgress progress = feeder_.progress();
+    if (loader_->is_done() ? progress.is_busy : !progress.has_room) return std::nullopt;
+  }
+  waits_for_store_ = false;
   if (loader_->is_done()) return std::exchange(loader_, std::nullopt)->loaded();
   SYNOD_MARK("replica.loads-in-parts");
   shared_.outbox.read({loader_->next(shared_.options.limits.snapshot_part_bytes)});

@@ -10,6 +10,7 @@
 #include "protocol/snapshots/snapshot_receiver.hpp"
 #include "protocol/snapshots/snapshot_saver.hpp"
 #include "protocol/snapshots/snapshot_sender.hpp"
+#include "protocol/snapshots/store_feeder.hpp"
 
 namespace synod::protocol {
 
@@ -18,11 +19,12 @@ namespace synod::protocol {
 class SnapshotKeeper {
  public:
   SnapshotKeeper(Shared& shared, StateMachine& state, const ClusterId& cluster,
-                 const Electorates& electorates, const Learner& learner)
+                 const Electorates& electorates, const Learner& learner, const StoreFeeder& feeder)
       : shared_(shared),
         state_(state),
         electorates_(electorates),
         learner_(learner),
+        feeder_(feeder),
         saver_(shared, cluster),
         sender_(shared, electorates, learner, saver_),
         receiver_(shared, saver_) {}
@@ -33,8 +35,12 @@ class SnapshotKeeper {
   [[nodiscard]] SnapshotReceiver& receiver() { return receiver_; }
   [[nodiscard]] const SnapshotReceiver& receiver() const { return receiver_; }
 
-  // Asks for a snapshot of the node's own state. SnapshotTaken follows.
-  void want() { is_wanted_ = true; }
+  // Asks for a snapshot of the node's own state. SnapshotTaken follows. Unless it
+  // `needs_state`, a state on disk saves a stub.
+  void want(bool needs_state = false) {
+    is_wanted_ = true;
+    needs_state_ = needs_state_ || needs_state;
+  }
   // Requires: `snapshot` is a sound snapshot of this cluster.
   void give(SnapshotPtr snapshot);
   // Call it in every turn.
@@ -49,6 +55,8 @@ class SnapshotKeeper {
   [[nodiscard]] bool goes_on_loading(RoundNum round);
   // Adds the next bytes to the state. After the last ones, the caller must install the result.
   [[nodiscard]] std::optional<LoadedSnapshot> load(const Payload& bytes);
+  // A state on disk takes its time: call this in each turn while it loads. The result is as above.
+  [[nodiscard]] std::optional<LoadedSnapshot> go_on_loading();
   [[nodiscard]] bool is_loading() const { return loader_.has_value(); }
   // The node has all bytes of another node's snapshot.
   [[nodiscard]] bool is_installing() const {
@@ -62,26 +70,32 @@ class SnapshotKeeper {
 
  private:
   void take();
+  [[nodiscard]] bool may_take() const;
+  void replace_whole_by_stub();
   [[nodiscard]] RoundNum useful_from() const;
 
   Shared& shared_;
   StateMachine& state_;
   const Electorates& electorates_;
   const Learner& learner_;
+  const StoreFeeder& feeder_;
   SnapshotSaver saver_;
   SnapshotSender sender_;
   SnapshotReceiver receiver_;
 
   bool is_wanted_ = false;
+  bool needs_state_ = false;
   bool saved_since_request_ = false;
   SnapshotPtr given_;  // By the user; it waits for the saver.
   std::optional<SnapshotLoader> loader_;
+  bool waits_for_store_ = false;  // The loader does; no read is under way.
   std::optional<RoundNum> checkpoint_wanted_;
   RoundNum checkpoint_round_;  // Of the last one.
   bool checkpoint_lacks_snapshot_ = false;
 
   SYNOD_RECORDED(saver_, sender_, receiver_, is_wanted_, saved_since_request_, given_, loader_,
-                 checkpoint_wanted_, checkpoint_round_, checkpoint_lacks_snapshot_);
+                 checkpoint_wanted_, checkpoint_round_, checkpoint_lacks_snapshot_, needs_state_,
+                 waits_for_store_);
 };
 
 }  // namespace synod::protocol

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "protocol/snapshots/head_rows.hpp"
 #include "protocol/snapshots/snapshot_codec.hpp"
 
 namespace synod {
@@ -52,11 +53,23 @@ void SnapshotLoader::add(std::span<const std::byte> bytes) {
       decodes_ = head.has_value() && state_->versions().contains(head->version);
       if (decodes_) state_->set_version(head->version.state);
       state_->set_snapshot_round(loaded_.saved.round);
-    } else if (sections_.is_at_end()) {
-      loaded_.has_state = state_->load(*section);
     } else {
-      decodes_ = state_->load_piece(*section);
+      add_to_state(*section);
     }
+  }
+}
+
+void SnapshotLoader::add_to_state(const Bytes& section) {
+  if (!std::exchange(has_begun_state_, true)) {
+    loaded_.saved.is_stub = sections_.is_at_end() && protocol::is_end_of_stub(section);
+    if (loaded_.saved.is_stub) return;
+    StateStore* const store = state_->store();
+    if (store != nullptr) store->begin_load(protocol::head_row(loaded_.saved.round, loaded_.head));
+  }
+  if (sections_.is_at_end()) {
+    loaded_.has_state = state_->load(section);
+  } else {
+    decodes_ = state_->load_piece(section);
   }
 }
 

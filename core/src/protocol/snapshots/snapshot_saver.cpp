@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include <synod/detail/state_store.hpp>
 #include <synod/probe.hpp>
 
 namespace synod::protocol {
@@ -18,6 +19,18 @@ bool SnapshotSaver::take(const SnapshotHead& head, StateMachine& state) {
   add(Payload::of(begin_snapshot(head)));
   if (job_->pieces == nullptr) add_end();
   return true;
+}
+
+void SnapshotSaver::take_stub(const SnapshotHead& head, StateMachine& state) {
+  state_ = &state;
+  Bytes rest;
+  ByteWriter(rest).u64(kEndOfStub.size());
+  ByteWriter(rest).raw(kEndOfStub);
+  job_ = Job{.round = head.round,
+             .pieces = state.store()->sync(),
+             .rest = Payload::of(std::move(rest)),
+             .is_stub = true};
+  add(Payload::of(begin_snapshot(head)));
 }
 
 void SnapshotSaver::receive(const SnapshotName& name) {
@@ -76,8 +89,8 @@ bool SnapshotSaver::add_pieces() {
   };
   while (bytes.size() < shared_.options.limits.snapshot_part_bytes && add_section(bytes, save)) {
   }
-  add(Payload::of(std::move(bytes)));
-  if (next != Next::kEnd) return next == Next::kPiece;
+  if (!bytes.empty()) add(Payload::of(std::move(bytes)));
+  if (next != Next::kEnd) return next != Next::kFailed;
   job_->pieces.reset();
   add_end();
   return true;
@@ -161,6 +174,7 @@ bool SnapshotSaver::part_saved() {
   part_since_.reset();
   if (!job_.has_value() || !job_->has_all() || job_->handed_out < job_->added) return false;
   saved_ = SnapshotName{{job_->round, job_->added}, job_->checksum.value()};
+  saved_->is_stub = job_->is_stub;
   const bool is_foreign = is_receiving();
   job_.reset();
   warned_of_refusal_ = false;
@@ -173,8 +187,12 @@ std::optional<RoundNum> SnapshotSaver::taking() const {
   return job_.has_value() && !is_receiving() ? std::optional(job_->round) : std::nullopt;
 }
 
+std::optional<RoundNum> SnapshotSaver::taking_whole() const {
+  return job_.has_value() && job_->is_stub ? std::nullopt : taking();
+}
+
 bool SnapshotSaver::has_trouble() const {
-  if (lacks_space()) return true;
+  if (lacks_space() || shared_.state_hangs) return true;
   if (part_since_.has_value()) return shared_.hangs(*part_since_);
   return failed_at_.has_value() &&
          shared_.now.since(*failed_at_) < 30 * shared_.options.idle_interval;

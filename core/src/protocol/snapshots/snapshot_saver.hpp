@@ -24,8 +24,10 @@ class SnapshotSaver {
   // `cluster` is the identity of the node's cluster, and 0 until that is known.
   SnapshotSaver(Shared& shared, const ClusterId& cluster) : shared_(shared), cluster_(cluster) {}
 
-  // Both require is_idle(). take() returns false if the state cannot be saved.
+  // These three require is_idle(). take() returns false if the state cannot be saved.
   bool take(const SnapshotHead& head, StateMachine& state);
+  // The same for a stub, which is complete only when the database has synced.
+  void take_stub(const SnapshotHead& head, StateMachine& state);
   void receive(const SnapshotName& name);
   // The next bytes of the snapshot that it receives.
   void add(Payload bytes);
@@ -43,7 +45,9 @@ class SnapshotSaver {
   [[nodiscard]] bool has_room() const;
   // The round of this node's own snapshot, while it is being saved.
   [[nodiscard]] std::optional<RoundNum> taking() const;
-  // The disk hangs or is full, or the state failed to save a short time ago.
+  // The same, unless it is a stub.
+  [[nodiscard]] std::optional<RoundNum> taking_whole() const;
+  // The disk or the state hangs, the disk is full, or the state failed to save a short time ago.
   [[nodiscard]] bool has_trouble() const;
   // A snapshot found no space a short time ago.
   [[nodiscard]] bool lacks_space() const { return shared_.now < lacks_space_until_; }
@@ -65,6 +69,7 @@ class SnapshotSaver {
     // This node's own snapshot: the bytes that remain to be added.
     std::unique_ptr<FrozenState> pieces = {};
     Payload rest = {};
+    bool is_stub = false;
     // Another node's snapshot.
     std::optional<SnapshotName> foreign = {};
     std::optional<SnapshotSections> unchecked_head = {};

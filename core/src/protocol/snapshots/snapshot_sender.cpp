@@ -27,7 +27,7 @@ bool SnapshotSender::on(NodeId from, const SnapshotRequest& request) {
     return false;
   }
   if (has_room_for(from) && serve(from, request)) return false;
-  const std::optional<RoundNum> taking = saver_.taking();
+  const std::optional<RoundNum> taking = saver_.taking_whole();
   const bool is_under_way = taking.has_value() && suits(*taking, request);
   const bool is_coming = has_room_for(from) && !is_busy_for(from) && !saver_.has_trouble() &&
                          (is_under_way || may_take_for(from, request));
@@ -45,7 +45,7 @@ bool SnapshotSender::on(NodeId from, const SnapshotRequest& request) {
 // node drops the entries above the snapshot. 3. The snapshot is saved and of no use, and so is the
 // next one.
 void SnapshotSender::keep_for_return(NodeId node) {
-  const std::optional<RoundNum> taking = saver_.taking();
+  const std::optional<RoundNum> taking = saver_.taking_whole();
   if (!taking.has_value() || !saver_.has_trouble() || !electorates_.welcomes(node)) return;
   if (taking->next() < learner_.retained_from()) return;
   kept_ =
@@ -110,7 +110,9 @@ bool SnapshotSender::serve(NodeId node, SnapshotRequest request) {
     offered_ = saver_.saved();
   }
   const auto goes_on = [&] { return request.offset > 0 && request.round == offered_->round; };
-  const auto will_do = [&](const auto& name) { return name && suits(name->round, request); };
+  const auto will_do = [&](const auto& name) {
+    return name && !name->is_stub && suits(name->round, request);
+  };
   if (!(will_do(offered_) && goes_on()) && !is_busy_for(node) && will_do(saver_.saved())) {
     offered_ = saver_.saved();
   }

@@ -30,6 +30,7 @@ class SnapshotSender {
   // Serves the receivers that wait, and drops those that are silent or too far behind.
   void settle();
 
+  [[nodiscard]] bool has_receivers() const { return !receivers_.empty(); }
   // The lowest round whose entry a receiver needs.
   [[nodiscard]] RoundNum needed_from() const;
   // The snapshot that the storage must hold.

@@ -141,7 +141,8 @@ struct LineOfEvent {
     return "read " + std::to_string(e.ticket) + " failed: " + failure(e.error);
   }
   std::string operator()(const SnapshotTaken& e) const {
-    return e.snapshot ? "snapshot of " + text::round(e.snapshot->round) : "no snapshot";
+    if (!e.snapshot.has_value()) return "no snapshot";
+    return (e.snapshot->is_stub ? "stub of " : "snapshot of ") + text::round(e.snapshot->round);
   }
   std::string operator()(const SnapshotFetched& e) const {
     return "fetched the snapshot of " + text::round(e.snapshot.round);

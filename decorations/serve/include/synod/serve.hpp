@@ -130,13 +130,13 @@ class ServerLife {
 // Runs the server on this thread, and returns the exit status. SIGINT or SIGTERM stops it, and a
 // second one ends the process at once. So does a shutdown that takes more than
 // ServeOptions::shutdown_max, with kServerFailed. SIGHUP runs ServeOptions::reload, and SIGPIPE is
-// ignored.
-template <class S>
-[[nodiscard]] int serve(ServeOptions options, ServeHooks<S> hooks = {}) {
+// ignored. `for_state` goes to the node's constructor: a database, synod::arguments(…), or both.
+template <class S, class... ForState>
+[[nodiscard]] int serve(ServeOptions options, ServeHooks<S> hooks = {}, ForState... for_state) {
   asio::io_context io(1);
   ServerLife life(io, options);
   Node<S> node(io, std::move(options.node), std::move(options.communicator),
-               std::move(options.storage));
+               std::move(options.storage), std::move(for_state)...);
   decorate_with(node, std::move(options.decorations));
   node.on_event([&life](const Event& event) { life.log(event); });
   ClientPort clients(node, options.client_port);

@@ -23,7 +23,9 @@ class SnapshotKeeperTest : public ::testing::Test {
   Parts parts_;
   Electorates electorates_;
   ClusterId cluster_ = identity_of(parts_.shared.options.cluster, genesis_of({1, 2, 3}));
-  SnapshotKeeper keeper_{parts_.shared, parts_.state, cluster_, electorates_, parts_.learner};
+  StoreFeeder feeder_{parts_.shared, parts_.state, electorates_, parts_.learner};
+  SnapshotKeeper keeper_{parts_.shared, parts_.state,   cluster_,
+                         electorates_,  parts_.learner, feeder_};
 };
 
 TEST_F(SnapshotKeeperTest, SavesOneAtATime) {

@@ -1,0 +1,87 @@
+// File: state_store.hpp
+//
+// A state on disk as the core sees it (ADR 57). Not for applications: they write a state with a
+// `Database`, and DiskMachine implements these interfaces.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include <synod/head_row.hpp>
+#include <synod/state_machine.hpp>
+
+namespace synod {
+
+// The keys of the rows.
+inline constexpr std::uint64_t kHeadRow = 0;      // Begins with the round, as a u64.
+inline constexpr std::uint64_t kFieldsRow = 1;    // Absent while a snapshot is loaded.
+inline constexpr std::uint64_t kDistrustRow = 2;  // Present if verification found the data wrong.
+inline constexpr std::uint64_t kNameRow = 3;
+inline constexpr std::uint64_t kOriginRows = 16;  // Plus the round that names the origin.
+
+// One round, and what StateMachine::apply() or skip() will be called with.
+struct StoreStep {
+  RoundNum round;
+  Entry entry;
+  std::optional<SkipReason> skipped;
+  bool wants_digest = false;
+};
+
+struct StoreProgress {
+  RoundNum prepared_to;  // The state machine can apply the rounds up to this one.
+  bool is_busy = false;  // Some work is not done yet, apart from freeze() and sync().
+  bool has_room = true;  // For more pieces.
+};
+
+// What the runner needs of a store. All calls and callbacks are on the node's thread.
+class StoreLife {
+ public:
+  virtual ~StoreLife() = default;
+
+  // Opens and syncs the database. From now on, `on_progress` is called after each piece of work,
+  // never inside a call.
+  virtual void open(std::function<void()> on_progress) = 0;
+  // What open() has found. Requires: the store is not busy.
+  [[nodiscard]] virtual std::vector<HeadRow> take_rows() = 0;
+  // Continues with the database as it is. False: see StateMachine::snapshot_failure().
+  [[nodiscard]] virtual bool resume(RoundNum round, Payload fields) = 0;
+  // Why the node must stop: the database did not open, or did not sync. Empty if it works.
+  [[nodiscard]] virtual const std::string& failure() const = 0;
+  // For the operator. Empty if there is no news.
+  [[nodiscard]] virtual std::string take_warning() = 0;
+  // Finishes the work that is under way, closes the database, and calls `done`.
+  virtual void close(std::function<void()> done) = 0;
+  // Blocks until no thread works any more, and calls nothing afterwards.
+  virtual void halt() = 0;
+};
+
+// The database works ahead of the replica, on another thread. Its StateMachine then only repeats
+// what the state has answered there, so no call blocks. Work is done in the order of the calls;
+// StateMachine::drop() discards all that is not committed. A failure shows in fault().
+class StateStore {
+ public:
+  virtual ~StateStore() = default;
+
+  [[nodiscard]] virtual StoreProgress progress() const = 0;
+  // Applies the next rounds in a transaction. Requires: the earlier ones have got their commit().
+  virtual void prepare(std::vector<StoreStep> steps) = 0;
+  // Commits all rounds up to `round`, or the snapshot that was loaded, with the rows that changed.
+  virtual void commit(RoundNum round, std::vector<HeadRow> rows) = 0;
+  // Empties the database for a snapshot, and leaves only this row.
+  virtual void begin_load(HeadRow head) = 0;
+  // Marks the database as wrong, durably. Requires: the state was dropped.
+  virtual void distrust() = 0;
+  // Has no piece, and ends when the last commit() is durable.
+  [[nodiscard]] virtual std::unique_ptr<FrozenState> sync() = 0;
+  // Begins the work that the calls above, and those of the state machine, have asked for.
+  virtual void flush(Timestamp now) = 0;
+
+  // Null in the replay of a recording.
+  [[nodiscard]] virtual StoreLife* life() { return nullptr; }
+};
+
+}  // namespace synod

@@ -1,0 +1,266 @@
+#include "disk/machine.hpp"
+
+#include <iterator>
+#include <utility>
+
+#include <synod/detail/check.hpp>
+#include <synod/detail/state_adapter.hpp>
+#include <synod/probe.hpp>
+#include <synod/status.hpp>
+#include <synod/tuning.hpp>
+
+namespace synod {
+
+std::unique_ptr<DiskMachine> make_disk_machine(std::unique_ptr<DiskStateType> type,
+                                               std::unique_ptr<Database> database) {
+  SYNOD_CHECK(database != nullptr, "A state on disk needs its database.");
+  return std::make_unique<disk::Machine>(std::move(type), std::move(database));
+}
+
+}  // namespace synod
+
+namespace synod::disk {
+namespace {
+
+// The pauses before so many attempts add up to a quarter of a second.
+constexpr int kFailuresWorthAWarning = 7;
+
+}  // namespace
+
+Machine::Machine(std::unique_ptr<DiskStateType> type, std::unique_ptr<Database> database)
+    : type_(std::move(type)),
+      mirror_(type_->mirror()),
+      database_(std::move(database)),
+      writer_(std::in_place, *type_, *database_),
+      work_([this] { after_each_job(); }),
+      readers_(work_, *type_, *database_),
+      exports_(work_, *database_) {}
+
+// --- Life.
+
+// After a kill, the last commits may be only in the page cache (H11).
+void Machine::open(std::function<void()> on_progress) {
+  on_progress_ = std::move(on_progress);
+  const auto rows = std::make_shared<absl::StatusOr<std::vector<HeadRow>>>();
+  const auto job = [rows, database = database_.get()] {
+    const std::string thrown = adapter::caught("the database", [&] {
+      *rows = database->open();
+      if (!rows->ok()) return;
+      if (absl::Status synced = database->sync(); !synced.ok()) *rows = std::move(synced);
+    });
+    if (!thrown.empty()) *rows = absl::InternalError(thrown);
+  };
+  is_writing_ = true;
+  work_.run(Lane::kWrite, Duration::zero(), job, [this, rows] {
+    is_writing_ = false;
+    if (rows->ok()) rows_ = std::move(**rows);
+    if (!rows->ok())
+      open_failure_ = "the database does not open: " + std::string(rows->status().message());
+  });
+}
+
+bool Machine::resume(RoundNum round, Payload fields) {
+  if (!load_fields(mirror_, fields)) return false;
+  is_initial_ = false;
+  applied_ = round;
+  fields_ = fields;
+  tasks_.emplace_back(Resume{std::move(fields)});
+  readers_.set_committed(round);
+  return true;
+}
+
+void Machine::close(std::function<void()> done) {
+  is_closing_ = true;
+  on_closed_ = std::move(done);
+  on_progress_ = nullptr;
+  exports_.stop();
+  readers_.fail_all(to_status({.kind = AppendErrorKind::kShutDown, .fate = Fate::kDidNotHappen}));
+  work_.answer([] {});
+}
+
+void Machine::halt() {
+  work_.halt();
+  readers_.clear();
+  on_progress_ = on_closed_ = nullptr;
+}
+
+void Machine::after_each_job() {
+  if (on_progress_) return on_progress_();
+  if (!is_closing_) return;
+  if (failures_ == 0) start_job();  // The last commit saves the next start some work.
+  if (!work_.is_idle()) return;
+  is_closing_ = false;
+  work_.run_last(
+      [this] {
+        writer_.reset();
+        database_.reset();
+      },
+      std::exchange(on_closed_, nullptr));
+}
+
+// --- The writer's jobs.
+
+StoreProgress Machine::progress() const {
+  const bool is_distrusting = is_distrusting_ && exports_.is_syncing();
+  return {.prepared_to = prepared_to_,
+          .is_busy = is_writing_ || !tasks_.empty() || is_distrusting,
+          .has_room = tasks_.empty()};
+}
+
+void Machine::flush(Timestamp now) {
+  now_ = now;
+  readers_.expire(now);
+  if (on_progress_) start_job();
+}
+
+void Machine::start_job() {
+  if (is_writing_ || tasks_.empty()) return;
+  is_writing_ = true;
+  const auto job = std::make_shared<Job>();
+  job->tasks = std::exchange(tasks_, {});
+  work_.run(
+      Lane::kWrite, pause_after(failures_), [this, job] { writer_->run(*job); },
+      [this, job, drops = drops_] {
+        is_writing_ = false;
+        note_trouble(job->trouble);
+        if (drops == drops_) take_results(*job);
+      });
+}
+
+void Machine::note_trouble(const absl::Status& trouble) {
+  const int failures = std::exchange(failures_, will_pass(trouble) ? failures_ + 1 : 0);
+  if (failures_ == kFailuresWorthAWarning) {
+    warning_ = "this node's database takes no commit, so the node tries again until it does: " +
+               std::string(trouble.message());
+  } else if (failures >= kFailuresWorthAWarning && trouble.ok()) {
+    warning_ = "this node's database takes commits again";
+  }
+}
+
+void Machine::take_results(Job& job) {
+  if (job.fields.size() > 0) next_fields_ = std::move(job.fields);
+  if (!job.answers.empty()) {
+    prepared_to_ = job.first.plus(job.answers.size() - 1);
+    answers_.assign(std::move_iterator(job.answers.begin()), std::move_iterator(job.answers.end()));
+  } else {
+    show_fields();
+  }
+  if (job.committed.has_value()) readers_.set_committed(job.committed);
+  for (Reached& reached : job.reached) exports_.on(std::move(reached));
+  if (will_pass(job.trouble)) {
+    SYNOD_MARK("machine.error-will-pass");
+    tasks_.insert(tasks_.begin(), std::move_iterator(job.tasks.begin()),
+                  std::move_iterator(job.tasks.end()));
+  } else if (!job.trouble.ok()) {
+    fault_ = "its database or its state has failed: " + std::string(job.trouble.message());
+  }
+}
+
+void Machine::show_fields() {
+  const Payload fields = std::exchange(next_fields_, {});
+  if (fields.size() == 0 || fields == fields_) return;
+  fields_ = fields;
+  if (!load_fields(mirror_, fields)) {
+    fault_ = "the state cannot read what it has saved: " + std::string(mirror_.snapshot_failure());
+  }
+}
+
+// --- Entries.
+
+const Answers& Machine::take_answers(RoundNum round) {
+  SYNOD_CHECK(!answers_.empty() && round.plus(answers_.size() - 1) == prepared_to_,
+              "the replica applies what the store has prepared");
+  show_fields();
+  applied_ = round;
+  last_ = std::move(answers_.front());
+  answers_.pop_front();
+  return *last_;
+}
+
+ApplyResult Machine::apply(RoundNum round, const Entry& entry) {
+  const Answers& answers = take_answers(round);
+  if (answers.outcome.has_value()) type_->echo(round, entry, *answers.outcome);
+  return answers.result;
+}
+
+void Machine::skip(RoundNum round, const Entry& /*entry*/, SkipReason /*reason*/) {
+  const Answers& answers = take_answers(round);
+  if (answers.result.ejected) fault_ = answers.result.reason;
+}
+
+bool Machine::save_outcome(Bytes& out) {
+  if (!last_.has_value() || !last_->outcome.has_value()) return false;
+  ByteWriter(out).raw(last_->outcome->bytes());
+  return true;
+}
+
+void Machine::commit(RoundNum round, std::vector<HeadRow> rows) {
+  if (std::exchange(is_initial_, false)) tasks_.emplace_back(Begin{mirror_.version()});
+  tasks_.emplace_back(Commit{round, std::move(rows)});
+}
+
+void Machine::read(Duration timeout, absl::AnyInvocable<void(const DiskReading&)> function,
+                   absl::AnyInvocable<void(absl::Status)> done) {
+  if (!on_progress_) {
+    return done(to_status({.kind = AppendErrorKind::kShutDown, .fate = Fate::kDidNotHappen}));
+  }
+  const Duration patience = timeout > Duration::zero() ? timeout : Tuning().append_timeout;
+  readers_.add({applied_, now_.after(patience), std::move(function), std::move(done)});
+}
+
+// --- Snapshots.
+
+void Machine::drop() {
+  ++drops_;
+  tasks_.clear();
+  tasks_.emplace_back(Discard{});
+  mirror_.drop();
+  is_initial_ = is_distrusting_ = false;
+  prepared_to_ = RoundNum(0);
+  answers_.clear();
+  last_.reset();
+  fields_ = next_fields_ = {};
+  fault_.clear();
+  readers_.set_committed(std::nullopt);
+  readers_.fail_all(to_status({.kind = AppendErrorKind::kNoState,
+                               .fate = Fate::kDidNotHappen,
+                               .detail = "the node has no state"}));
+}
+
+void Machine::distrust() {
+  is_distrusting_ = true;
+  tasks_.emplace_back(Distrust{});
+  tasks_.emplace_back(Mark{});
+}
+
+std::unique_ptr<FrozenState> Machine::add_export(bool needs_view) {
+  Mark mark{needs_view};
+  std::unique_ptr<FrozenState> frozen = exports_.add(mark);
+  tasks_.emplace_back(mark);
+  return frozen;
+}
+
+void Machine::begin_load(HeadRow head) {
+  tasks_.emplace_back(Clear{std::move(head), mirror_.version()});
+}
+
+bool Machine::load_piece(std::span<const std::byte> bytes) {
+  if (!fault_.empty()) return false;
+  if (tasks_.empty() || !std::holds_alternative<Restore>(tasks_.back())) {
+    tasks_.emplace_back(Restore{});
+  }
+  std::get<Restore>(tasks_.back()).pieces.push_back(Payload::copy_of(bytes));
+  return true;
+}
+
+bool Machine::load(std::span<const std::byte> bytes) {
+  if (fault_.empty()) tasks_.emplace_back(Load{Payload::copy_of(bytes)});
+  return fault_.empty();
+}
+
+std::string_view Machine::snapshot_failure() const {
+  if (!fault_.empty()) return fault_;
+  return mirror_.snapshot_failure().empty() ? exports_.last_trouble() : mirror_.snapshot_failure();
+}
+
+}  // namespace synod::disk

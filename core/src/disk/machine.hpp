@@ -1,0 +1,136 @@
+// A state on disk, as the node's thread sees it (ADR 57).
+#pragma once
+
+#include <deque>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include <synod/detail/disk_machine.hpp>
+#include <synod/detail/state_store.hpp>
+
+#include "disk/exports.hpp"
+#include "disk/readers.hpp"
+#include "disk/tasks.hpp"
+#include "disk/work.hpp"
+#include "disk/writer.hpp"
+
+namespace synod::disk {
+
+// Queues tasks for the writer, which has one job at a time. As a StateMachine it repeats the
+// writer's answers, and asks the mirror for the rest. The mirror has the fields of the last batch.
+class Machine final : public DiskMachine, private StateStore, private StoreLife {
+ public:
+  Machine(std::unique_ptr<DiskStateType> type, std::unique_ptr<Database> database);
+  ~Machine() override { halt(); }
+  Machine(const Machine&) = delete;
+  Machine& operator=(const Machine&) = delete;
+
+  void set_lanes(std::unique_ptr<DatabaseLanes> lanes) override {
+    work_.set_lanes(std::move(lanes));
+  }
+  void read(Duration timeout, absl::AnyInvocable<void(const DiskReading&)> function,
+            absl::AnyInvocable<void(absl::Status)> done) override;
+
+  // --- StateMachine ---
+  ApplyResult apply(RoundNum round, const Entry& entry) override;
+  void skip(RoundNum round, const Entry& entry, SkipReason reason) override;
+  [[nodiscard]] std::shared_ptr<const Cluster> cluster() const override {
+    return last_.has_value() ? last_->cluster : mirror_.cluster();
+  }
+  [[nodiscard]] bool may_change_members() const override { return mirror_.may_change_members(); }
+  [[nodiscard]] std::uint64_t concurrency() const override {
+    return last_.has_value() ? last_->concurrency : mirror_.concurrency();
+  }
+  [[nodiscard]] std::string_view fault() const override {
+    return fault_.empty() ? mirror_.fault() : fault_;
+  }
+  [[nodiscard]] std::optional<std::uint64_t> digest() const override {
+    return last_.has_value() ? last_->digest : std::nullopt;
+  }
+  [[nodiscard]] const Component* component(ComponentTag tag) const override {
+    return mirror_.component(tag);
+  }
+  [[nodiscard]] Duration shortest_timeout() const override { return mirror_.shortest_timeout(); }
+  [[nodiscard]] VersionRange versions() const override { return mirror_.versions(); }
+  void set_version(StateVersion version) override { mirror_.set_version(version); }
+  [[nodiscard]] StateVersion version() const override { return mirror_.version(); }
+  void keep_outcomes_of(const OriginId& origin) override { mirror_.keep_outcomes_of(origin); }
+  bool save_outcome(Bytes& out) override;
+  bool save(Bytes& out) const override { return mirror_.save(out); }
+  std::unique_ptr<FrozenState> freeze() override { return add_export(true); }
+  bool load_piece(std::span<const std::byte> bytes) override;
+  bool load(std::span<const std::byte> bytes) override;
+  [[nodiscard]] std::string_view snapshot_failure() const override;
+  void drop() override;
+  void set_snapshot_round(RoundNum round) override { applied_ = round; }
+  StateStore* store() override { return this; }
+
+ private:
+  // --- StateStore ---
+  [[nodiscard]] StoreProgress progress() const override;
+  void prepare(std::vector<StoreStep> steps) override {
+    tasks_.emplace_back(Apply{std::move(steps)});
+  }
+  void commit(RoundNum round, std::vector<HeadRow> rows) override;
+  void begin_load(HeadRow head) override;
+  void distrust() override;
+  std::unique_ptr<FrozenState> sync() override { return add_export(false); }
+  void flush(Timestamp now) override;
+  StoreLife* life() override { return this; }
+
+  // --- StoreLife ---
+  void open(std::function<void()> on_progress) override;
+  std::vector<HeadRow> take_rows() override { return std::move(rows_); }
+  bool resume(RoundNum round, Payload fields) override;
+  [[nodiscard]] const std::string& failure() const override {
+    return open_failure_.empty() ? exports_.failure() : open_failure_;
+  }
+  std::string take_warning() override { return std::exchange(warning_, {}); }
+  void close(std::function<void()> done) override;
+  void halt() override;
+
+  [[nodiscard]] std::unique_ptr<FrozenState> add_export(bool needs_view);
+  [[nodiscard]] const Answers& take_answers(RoundNum round);
+  void show_fields();
+  void start_job();
+  void take_results(Job& job);
+  void note_trouble(const absl::Status& trouble);
+  void after_each_job();
+
+  // Declared in dependency order.
+  std::unique_ptr<DiskStateType> type_;
+  StateMachine& mirror_;
+  std::unique_ptr<Database> database_;  // Null once it is closed.
+  std::optional<Writer> writer_;
+  Work work_;
+  Readers readers_;
+  Exports exports_;
+
+  std::deque<Task> tasks_;
+  bool is_writing_ = false;
+  std::uint64_t drops_ = 0;  // A job from before a drop has no results.
+  int failures_ = 0;         // Of jobs in a row, by errors that will pass.
+  Timestamp now_;
+
+  RoundNum applied_;
+  RoundNum prepared_to_;
+  std::deque<Answers> answers_;  // Of the rounds up to `prepared_to_`.
+  std::optional<Answers> last_;  // Of `applied_`, unless the mirror is at that round anyway.
+  Payload fields_;               // The mirror's.
+  Payload next_fields_;
+  bool is_initial_ = true;  // The database has never had a state.
+  bool is_distrusting_ = false;
+
+  std::function<void()> on_progress_;
+  std::function<void()> on_closed_;
+  bool is_closing_ = false;
+  std::vector<HeadRow> rows_;
+  std::string open_failure_;
+  std::string fault_;
+  std::string warning_;
+};
+
+}  // namespace synod::disk

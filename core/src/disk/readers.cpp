@@ -1,0 +1,105 @@
+#include "disk/readers.hpp"
+
+#include <algorithm>
+#include <memory>
+#include <string>
+#include <utility>
+
+#include <synod/detail/state_adapter.hpp>
+#include <synod/limits.hpp>
+#include <synod/status.hpp>
+
+#include "disk/tasks.hpp"
+
+namespace synod::disk {
+namespace {
+
+// The others wait at the node, where they can still fail at their deadline.
+constexpr std::size_t kReadsRunningMax = 32;
+
+absl::Status read_error(AppendErrorKind kind, std::string detail) {
+  return to_status({.kind = kind, .fate = Fate::kDidNotHappen, .detail = std::move(detail)});
+}
+
+absl::Status error_of_database(const absl::Status& status) {
+  return read_error(AppendErrorKind::kStorage, "the database: " + std::string(status.message()));
+}
+
+}  // namespace
+
+void Readers::add(Read read) {
+  expire_at_ = std::min(expire_at_, read.deadline);
+  waiting_.push_back(std::move(read));
+  if (waiting_.size() <= Limits().reads_max) return begin_due();
+  std::deque<Read> refused;
+  refused.push_back(std::move(waiting_.back()));
+  waiting_.pop_back();
+  fail(std::move(refused),
+       read_error(AppendErrorKind::kOverloaded, "too many reads wait for the database"));
+}
+
+void Readers::set_committed(std::optional<RoundNum> round) {
+  committed_ = round;
+  begin_due();
+}
+
+void Readers::expire(Timestamp now) {
+  if (now < expire_at_) return;
+  expire_at_ = Timestamp::max();
+  std::deque<Read> late;
+  for (Read& read : std::exchange(waiting_, {})) {
+    if (read.deadline > now) expire_at_ = std::min(expire_at_, read.deadline);
+    (read.deadline > now ? waiting_ : late).push_back(std::move(read));
+  }
+  fail(std::move(late),
+       read_error(AppendErrorKind::kDeadline, "the database is busy with entries or other reads"));
+}
+
+void Readers::fail_all(const absl::Status& why) { fail(std::exchange(waiting_, {}), why); }
+
+// Later, because the caller may be inside a step of the replica.
+void Readers::fail(std::deque<Read> reads, const absl::Status& why) {
+  if (reads.empty()) return;
+  work_.answer([reads = std::move(reads), why]() mutable {
+    for (Read& read : reads) read.done(why);
+  });
+}
+
+void Readers::begin_due() {
+  while (!waiting_.empty() && committed_ >= waiting_.front().round && running_ < kReadsRunningMax) {
+    auto read = std::make_shared<std::pair<Read, absl::Status>>(std::move(waiting_.front()),
+                                                                absl::OkStatus());
+    waiting_.pop_front();
+    ++running_;
+    work_.run(
+        Lane::kRead, Duration::zero(), [this, read] { read->second = perform(read->first); },
+        [this, read] {
+          --running_;
+          begin_due();
+          read->first.done(read->second);
+        });
+  }
+}
+
+// On a reader's lane.
+absl::Status Readers::perform(Read& read) const {
+  absl::StatusOr<std::unique_ptr<DatabaseView>> made = database_.view();
+  if (!made.ok()) return error_of_database(made.status());
+  DatabaseView& view = **made;
+  const absl::StatusOr<Payload> head = view.row(kHeadRow);
+  const absl::StatusOr<Payload> fields = head.ok() ? view.row(kFieldsRow) : head.status();
+  if (!fields.ok()) return error_of_database(fields.status());
+  const RoundNum round(ByteReader(head->bytes()).u64());
+  if (fields->size() == 0 || round < read.round) {
+    return read_error(AppendErrorKind::kNoState, "the node is loading a snapshot");
+  }
+  std::unique_ptr<StateMachine> state;
+  std::string failure =
+      adapter::caught("the state's constructor", [&] { state = type_.make(nullptr); });
+  if (failure.empty() && !load_fields(*state, *fields)) failure = state->snapshot_failure();
+  if (!failure.empty()) return absl::InternalError(failure);
+  read.function({round, *state, view});
+  return view.trouble().ok() ? absl::OkStatus() : error_of_database(view.trouble());
+}
+
+}  // namespace synod::disk

@@ -1,0 +1,94 @@
+// What the node asks of the writer of its database, and what the writer answers.
+#pragma once
+
+#include <deque>
+#include <memory>
+#include <optional>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include <synod/database.hpp>
+#include <synod/detail/state_store.hpp>
+
+namespace synod::disk {
+
+// The first piece in each snapshot of a state on disk.
+inline constexpr std::string_view kFirstPiece = "Synod state on disk";
+
+// Whether the error may pass by itself.
+[[nodiscard]] inline bool will_pass(const absl::Status& status) {
+  return absl::IsUnavailable(status) || absl::IsResourceExhausted(status);
+}
+
+// The content of kFieldsRow. Empty if the state cannot be saved.
+[[nodiscard]] Payload fields_of(const StateMachine& state);
+// False: see StateMachine::snapshot_failure().
+[[nodiscard]] bool load_fields(StateMachine& state, const Payload& fields);
+
+// The database is empty, and the state begins at this version.
+struct Begin {
+  StateVersion version = 0;
+};
+// The state continues with the database as it is.
+struct Resume {
+  Payload fields;
+};
+struct Apply {
+  std::vector<StoreStep> steps;
+};
+struct Commit {
+  RoundNum round;
+  std::vector<HeadRow> rows;
+};
+// Rolls back, and drops the state.
+struct Discard {};
+struct Distrust {};
+// The three steps of loading a snapshot.
+struct Clear {
+  HeadRow head;
+  StateVersion version = 0;
+};
+struct Restore {
+  std::vector<Payload> pieces;
+};
+struct Load {
+  Payload rest;
+};
+// Reports that all earlier tasks are done, and with `needs_view` also a view of their last commit.
+struct Mark {
+  bool needs_view = false;
+  std::uint64_t number = 0;
+};
+using Task =
+    std::variant<Begin, Resume, Apply, Commit, Discard, Distrust, Clear, Restore, Load, Mark>;
+
+// What the state has answered in one round.
+struct Answers {
+  ApplyResult result;
+  std::optional<Payload> outcome = {};
+  std::shared_ptr<const Cluster> cluster = {};
+  std::uint64_t concurrency = 0;
+  std::optional<std::uint64_t> digest = {};
+};
+
+struct Reached {
+  std::uint64_t number = 0;
+  std::unique_ptr<DatabaseView> view;
+  std::string failure;  // Why there is no view.
+};
+
+// Travels to the writer and back.
+struct Job {
+  std::deque<Task> tasks;  // The writer leaves those that it has not done.
+
+  RoundNum first;  // Of `answers`.
+  std::vector<Answers> answers;
+  Payload fields;  // After an Apply or a Load; otherwise empty.
+  std::optional<RoundNum> committed;
+  std::vector<Reached> reached;
+  // Not OK: if it will pass, the tasks may be tried again. Otherwise the state is lost.
+  absl::Status trouble;
+};
+
+}  // namespace synod::disk

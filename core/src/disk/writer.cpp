@@ -1,0 +1,275 @@
+#include "disk/writer.hpp"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+
+#include <synod/detail/state_adapter.hpp>
+#include <synod/probe.hpp>
+
+namespace synod::disk {
+namespace {
+
+absl::Status cannot_read_memory_state() {
+  return absl::FailedPreconditionError(
+      "a state in memory has written it, and this state names none as its `Previous`");
+}
+
+}  // namespace
+
+void Writer::run(Job& job) {
+  while (!job.tasks.empty() && job.trouble.ok()) {
+    Task& task = job.tasks.front();
+    if (std::holds_alternative<Discard>(task)) must_redo_ = false;
+    if (must_redo_) job.trouble = redo();
+    if (job.trouble.ok()) job.trouble = perform(task, job);
+    if (!job.trouble.ok()) return give_up(job.trouble);
+    if (is_in_transaction_ && !std::holds_alternative<Mark>(task)) {
+      uncommitted_.push_back(std::move(task));
+    }
+    job.tasks.pop_front();
+  }
+}
+
+absl::Status Writer::perform(const Task& task, Job& job) {
+  const bool needs_no_state = std::holds_alternative<Clear>(task) ||
+                              std::holds_alternative<Distrust>(task) ||
+                              std::holds_alternative<Mark>(task);
+  if (is_lost_ && !needs_no_state) return absl::OkStatus();
+  absl::Status status;
+  const std::string thrown = adapter::caught("the state's constructor, or its database", [&] {
+    status = std::visit([&](const auto& each) { return on(each, job); }, task);
+  });
+  return thrown.empty() ? status : absl::InternalError(thrown);
+}
+
+absl::Status Writer::redo() {
+  SYNOD_MARK("writer.repeats-a-transaction");
+  for (const Task& task : uncommitted_) {
+    Job unheard;
+    if (absl::Status status = perform(task, unheard); !status.ok()) return status;
+    if (is_lost_) return absl::InternalError("an entry failed when it was applied again");
+  }
+  must_redo_ = false;
+  return absl::OkStatus();
+}
+
+void Writer::give_up(const absl::Status& status) {
+  roll_back();
+  must_redo_ = will_pass(status);
+  if (must_redo_) return;
+  uncommitted_.clear();
+  previous_.reset();
+  is_lost_ = true;
+}
+
+// --- Transactions.
+
+absl::Status Writer::begin_transaction() {
+  if (is_in_transaction_) return absl::OkStatus();
+  absl::Status status = database_.begin();
+  is_in_transaction_ = status.ok();
+  return status;
+}
+
+absl::Status Writer::commit_transaction(std::span<const HeadRow> rows) {
+  absl::Status status = begin_transaction();
+  if (status.ok()) status = database_.commit(rows);
+  if (!status.ok()) return status;
+  is_in_transaction_ = false;
+  uncommitted_.clear();
+  return status;
+}
+
+void Writer::roll_back() {
+  database_.roll_back();
+  is_in_transaction_ = false;
+  state_.reset();
+}
+
+absl::Status Writer::verdict(std::string_view failure) const {
+  if (absl::Status trouble = database_.trouble(); !trouble.ok()) return trouble;
+  return failure.empty() ? absl::OkStatus() : absl::InternalError(std::string(failure));
+}
+
+absl::Status Writer::report_fields(Job& job) {
+  job.fields = fields_of(*state_);
+  if (job.fields.size() > 0) return absl::OkStatus();
+  return absl::InternalError("the state cannot be saved: " +
+                             std::string(state_->snapshot_failure()));
+}
+
+// --- Entries.
+
+absl::Status Writer::make_initial_state(StateVersion version) {
+  if (absl::Status status = begin_transaction(); !status.ok()) return status;
+  state_ = type_.make(&database_);
+  if (absl::Status status = verdict(type_.create(*state_)); !status.ok()) return status;
+  state_->set_version(version);
+  return verdict(state_->fault());
+}
+
+absl::Status Writer::on(const Begin& begin, Job& /*job*/) {
+  return make_initial_state(begin.version);
+}
+
+absl::Status Writer::on(const Resume& resume, Job& /*job*/) {
+  committed_fields_ = resume.fields;
+  return absl::OkStatus();
+}
+
+absl::Status Writer::on(const Apply& apply, Job& job) {
+  if (absl::Status status = begin_transaction(); !status.ok()) return status;
+  if (state_ == nullptr) {
+    state_ = type_.make(&database_);
+    if (!load_fields(*state_, committed_fields_)) return verdict(state_->snapshot_failure());
+  }
+  std::vector<Answers> answers;
+  answers.reserve(apply.steps.size());
+  for (const StoreStep& step : apply.steps) {
+    answers.push_back(answer(step));
+    if (absl::Status trouble = database_.trouble(); !trouble.ok()) return trouble;
+    if (answers.back().result.ejected) break;
+  }
+  job.first = apply.steps.front().round;
+  if (answers.back().result.ejected) {
+    give_up(absl::AbortedError("ejected"));
+  } else if (absl::Status status = report_fields(job); !status.ok()) {
+    return status;
+  }
+  job.answers = std::move(answers);
+  return absl::OkStatus();
+}
+
+Answers Writer::answer(const StoreStep& step) {
+  Answers answers;
+  if (step.skipped.has_value()) {
+    state_->skip(step.round, step.entry, *step.skipped);
+  } else {
+    answers.result = state_->apply(step.round, step.entry);
+    Bytes outcome;
+    if (!answers.result.ejected && state_->save_outcome(outcome)) {
+      answers.outcome = Payload::of(std::move(outcome));
+    }
+  }
+  if (step.wants_digest) answers.digest = state_->digest();
+  answers.concurrency = state_->concurrency();
+  // The state may change its cluster in place.
+  const std::shared_ptr<const Cluster> wanted = state_->cluster();
+  if (wanted && cluster_ ? *wanted != *cluster_ : wanted != cluster_) {
+    cluster_ = wanted != nullptr ? std::make_shared<const Cluster>(*wanted) : nullptr;
+  }
+  answers.cluster = cluster_;
+  if (!answers.result.ejected && !state_->fault().empty()) {
+    answers.result = {true, std::string(state_->fault())};
+  }
+  return answers;
+}
+
+absl::Status Writer::on(const Commit& commit, Job& job) {
+  std::vector<HeadRow> rows = commit.rows;
+  Job saved;
+  if (absl::Status status = report_fields(saved); !status.ok()) return status;
+  if (saved.fields != committed_fields_) rows.push_back({kFieldsRow, saved.fields});
+  if (absl::Status status = commit_transaction(rows); !status.ok()) return status;
+  committed_fields_ = std::move(saved.fields);
+  previous_.reset();
+  job.committed = commit.round;
+  return absl::OkStatus();
+}
+
+absl::Status Writer::on(const Discard& /*discard*/, Job& /*job*/) {
+  give_up(absl::AbortedError("dropped"));
+  return absl::OkStatus();
+}
+
+// A database that takes no commit at all is marked well enough by that.
+absl::Status Writer::on(const Distrust& /*distrust*/, Job& /*job*/) {
+  if (committed_fields_.size() == 0) return absl::OkStatus();
+  const HeadRow row{kDistrustRow, Payload::of({std::byte{1}})};
+  absl::Status status = commit_transaction({&row, 1});
+  if (status.ok() || will_pass(status)) return status;
+  roll_back();
+  return absl::OkStatus();
+}
+
+absl::Status Writer::on(const Mark& mark, Job& job) {
+  Reached reached{mark.number, nullptr, is_lost_ ? "the node has no state" : ""};
+  if (mark.needs_view && !is_lost_) {
+    absl::StatusOr<std::unique_ptr<DatabaseView>> view = database_.view();
+    if (will_pass(view.status())) return view.status();
+    reached.failure = std::string(view.status().message());
+    if (view.ok()) reached.view = *std::move(view);
+  }
+  job.reached.push_back(std::move(reached));
+  return absl::OkStatus();
+}
+
+// --- Snapshots.
+
+absl::Status Writer::on(const Clear& clear, Job& /*job*/) {
+  version_ = clear.version;
+  is_lost_ = is_from_disk_ = has_loaded_previous_ = false;
+  committed_fields_ = {};
+  absl::Status status = begin_transaction();
+  if (status.ok()) status = database_.clear();
+  return status.ok() ? commit_transaction({&clear.head, 1}) : status;
+}
+
+absl::Status Writer::on(const Restore& restore, Job& /*job*/) {
+  std::span<const Payload> pieces = restore.pieces;
+  const auto first_piece = std::as_bytes(std::span(kFirstPiece));
+  const bool is_first =
+      previous_ == nullptr && std::ranges::equal(pieces.front().bytes(), first_piece);
+  if (is_first) pieces = pieces.subspan(1);
+  is_from_disk_ = is_from_disk_ || is_first;
+  if (!is_from_disk_) {
+    if (absl::Status status = make_previous(); !status.ok()) return status;
+    const auto loads = [this](const Payload& piece) {
+      return previous_->load_piece(piece.bytes());
+    };
+    if (std::ranges::all_of(pieces, loads)) return absl::OkStatus();
+    return absl::DataLossError(std::string(previous_->snapshot_failure()));
+  }
+  absl::Status status = begin_transaction();
+  for (const Payload& piece : pieces) {
+    if (status.ok()) status = database_.restore(piece.bytes());
+  }
+  return status.ok() ? commit_transaction({}) : status;
+}
+
+absl::Status Writer::on(const Load& load, Job& job) {
+  if (!is_from_disk_) {
+    const absl::Status status = import(load);
+    return status.ok() ? report_fields(job) : status;
+  }
+  absl::Status status = begin_transaction();
+  if (status.ok()) status = database_.end_restore();
+  if (!status.ok()) return status;
+  state_ = type_.make(&database_);
+  state_->drop();
+  state_->set_version(version_);
+  if (state_->load(load.rest.bytes())) return report_fields(job);
+  return absl::DataLossError(std::string(state_->snapshot_failure()));
+}
+
+absl::Status Writer::make_previous() {
+  if (previous_ != nullptr) return absl::OkStatus();
+  previous_ = type_.make_previous();
+  if (previous_ == nullptr) return cannot_read_memory_state();
+  previous_->drop();
+  previous_->set_version(version_);
+  return absl::OkStatus();
+}
+
+absl::Status Writer::import(const Load& load) {
+  SYNOD_MARK("writer.imports-a-state-from-memory");
+  if (absl::Status status = make_previous(); !status.ok()) return status;
+  if (!std::exchange(has_loaded_previous_, true) && !previous_->load(load.rest.bytes())) {
+    return absl::DataLossError(std::string(previous_->snapshot_failure()));
+  }
+  if (absl::Status status = make_initial_state(version_); !status.ok()) return status;
+  return verdict(type_.import(*state_, *previous_));
+}
+
+}  // namespace synod::disk

@@ -1,0 +1,67 @@
+// The writer of a database: it applies entries and loads snapshots, in transactions.
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <vector>
+
+#include <synod/detail/disk_machine.hpp>
+
+#include "disk/tasks.hpp"
+
+namespace synod::disk {
+
+// Lives on the lane kWrite. It keeps the tasks of the open transaction. After an error that will
+// pass, it rolls back and does them again: the node may have seen their results, and the state is
+// deterministic.
+class Writer {
+ public:
+  Writer(const DiskStateType& type, Database& database) : type_(type), database_(database) {}
+
+  void run(Job& job);
+
+ private:
+  absl::Status perform(const Task& task, Job& job);
+  absl::Status redo();
+  void give_up(const absl::Status& status);
+
+  absl::Status on(const Begin& begin, Job& job);
+  absl::Status on(const Resume& resume, Job& job);
+  absl::Status on(const Apply& apply, Job& job);
+  absl::Status on(const Commit& commit, Job& job);
+  absl::Status on(const Discard& discard, Job& job);
+  absl::Status on(const Distrust& distrust, Job& job);
+  absl::Status on(const Clear& clear, Job& job);
+  absl::Status on(const Restore& restore, Job& job);
+  absl::Status on(const Load& load, Job& job);
+  absl::Status on(const Mark& mark, Job& job);
+
+  absl::Status begin_transaction();
+  absl::Status commit_transaction(std::span<const HeadRow> rows);
+  void roll_back();
+  absl::Status make_initial_state(StateVersion version);
+  absl::Status make_previous();
+  absl::Status import(const Load& load);
+  [[nodiscard]] Answers answer(const StoreStep& step);
+  // The database's own error comes first: it may be why the state has failed.
+  [[nodiscard]] absl::Status verdict(std::string_view failure) const;
+  absl::Status report_fields(Job& job);
+
+  const DiskStateType& type_;
+  Database& database_;
+  std::unique_ptr<StateMachine> state_;  // Null: it is that of the last commit, if there is one.
+  Payload committed_fields_;
+  std::shared_ptr<const Cluster> cluster_;  // A copy of the state's last answer.
+  std::vector<Task> uncommitted_;
+  bool is_in_transaction_ = false;
+  bool must_redo_ = false;
+  bool is_lost_ = false;  // Until the next snapshot; all other tasks are void.
+
+  // The snapshot that is being loaded.
+  StateVersion version_ = 0;
+  bool is_from_disk_ = false;               // It began with kFirstPiece.
+  std::unique_ptr<StateMachine> previous_;  // Otherwise this has its pieces.
+  bool has_loaded_previous_ = false;
+};
+
+}  // namespace synod::disk

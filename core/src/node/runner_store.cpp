@@ -1,0 +1,89 @@
+// The start of a node whose state is on disk, and the news of its store (ADR 57).
+#include <utility>
+
+#include "node/runner.hpp"
+#include "protocol/snapshots/store_start.hpp"
+
+namespace synod {
+
+void Runner::open_store(Loaded loaded) {
+  store_->life()->open([this, alive = std::weak_ptr<bool>(alive_)] {
+    if (!alive.expired()) on_store_progress();
+  });
+  after_store([this, loaded = std::move(loaded)]() mutable {
+    const bool has_snapshot = loaded.memory == MemoryKind::kIntact && loaded.snapshot.has_value();
+    if (!has_snapshot) return choose_start(std::move(loaded), std::nullopt);
+    const protocol::SnapshotPeek peek(*loaded.snapshot);
+    read_head(peek, std::move(loaded));
+  });
+}
+
+void Runner::read_head(protocol::SnapshotPeek peek, Loaded loaded) {
+  if (peek.is_done()) return choose_start(std::move(loaded), peek.found());
+  const SnapshotRange range = peek.next();
+  storage_.read(range, [this, alive = std::weak_ptr<bool>(alive_), peek = std::move(peek),
+                        loaded = std::move(loaded)](absl::StatusOr<Payload> read) mutable {
+    if (alive.expired()) return;
+    if (!read.ok()) return start_failed(read.status());
+    peek.add(read->bytes());
+    read_head(std::move(peek), std::move(loaded));
+  });
+}
+
+void Runner::choose_start(Loaded loaded, std::optional<LoadedSnapshot> snapshot) {
+  StoreLife& life = *store_->life();
+  protocol::StoreStart start = protocol::plan_start(options_.replica, state_.versions(),
+                                                    loaded.records, snapshot, life.take_rows());
+  if (!start.refusal.empty()) return start_failed(absl::FailedPreconditionError(start.refusal));
+  const bool resumes = start.stored.has_value() && start.stored->has_state;
+  if (resumes && !life.resume(start.stored->saved.round, std::move(start.fields))) {
+    return start_failed(absl::FailedPreconditionError(
+        "this program cannot read the fields of the state in the database (" +
+        std::string(state_.snapshot_failure()) +
+        "): delete nothing. If another release wrote them, start that release"));
+  }
+  protocol::Recovered recovered;
+  recovered.stored = std::move(start.stored);
+  if (!start.loads_snapshot) recovered.snapshot = std::move(snapshot);
+  recover(std::move(loaded), std::move(recovered));
+}
+
+void Runner::after_store(absl::AnyInvocable<void()> next) {
+  if (store_ == nullptr) return next();
+  store_->flush(runtime_.now());
+  if (!store_->progress().is_busy) return next();
+  after_store_ = std::move(next);
+}
+
+void Runner::catch_up_with_journal(absl::AnyInvocable<void()> next) {
+  if (!replaying_->violation().empty()) {
+    return start_failed(absl::FailedPreconditionError(replaying_->violation()));
+  }
+  if (store_ == nullptr || !store_->progress().is_busy) return next();
+  after_store([this, next = std::move(next)]() mutable {
+    now_ = std::max(now_, runtime_.now());
+    replaying_->replay(now_, {});
+    catch_up_with_journal(std::move(next));
+  });
+}
+
+void Runner::on_store_progress() {
+  const std::string& failure = store_->life()->failure();
+  std::string warning = store_->life()->take_warning();
+  if (active()) {
+    return turn([&] {
+      if (!warning.empty()) show(Warning{std::move(warning)});
+      failure.empty() ? step(protocol::Tick{}) : fail(absl::DataLossError(failure));
+    });
+  }
+  if (!after_store_) return;
+  if (!warning.empty() && observer_) observer_(Warning{std::move(warning)});
+  absl::AnyInvocable<void()> next = std::exchange(after_store_, nullptr);
+  if (!failure.empty()) return start_failed(absl::FailedPreconditionError(failure));
+  if (stop_wanted_ && store_->progress().is_busy) {
+    return start_failed(absl::CancelledError("the node was shut down while it loaded its state"));
+  }
+  after_store(std::move(next));
+}
+
+}  // namespace synod

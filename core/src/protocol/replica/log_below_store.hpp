@@ -1,0 +1,53 @@
+// The entries in a journal that the database of a state on disk has applied already (ADR 57).
+#pragma once
+
+#include <cstdint>
+#include <optional>
+
+#include <synod/limits.hpp>
+#include <synod/record.hpp>
+
+#include "protocol/shared/run_table.hpp"
+
+namespace synod::protocol {
+
+// The node keeps the last of them for nodes that lag, which would otherwise need a snapshot. The
+// digest of the log tells whether the journal leads to the database, even beyond its commit mark.
+class LogBelowStore {
+ public:
+  struct Point {
+    RoundNum round;
+    std::uint64_t digest = 0;
+  };
+  enum class Verdict : std::uint8_t {
+    kLeadsThere,
+    kHasGap,       // The database is a copy, or the journal has lost entries.
+    kContradicts,  // The journal has committed other entries.
+  };
+
+  // The journal begins after `snapshot`, and the database is at `store`.
+  LogBelowStore(Point snapshot, Point store, const Limits& limits);
+
+  // Takes the journal's records in order.
+  void add(const Record& record);
+  // Records before the next ones are lost.
+  void skip_hole() { has_gap_ = has_gap_ || reached_.round < store_.round; }
+  [[nodiscard]] RoundNum store_round() const { return store_.round; }
+  [[nodiscard]] Verdict finish();
+  // After kLeadsThere: the last entries up to the database's round.
+  [[nodiscard]] RunTable take_entries() { return std::move(committed_); }
+
+ private:
+  void walk_to(RoundNum round);
+
+  Point reached_;
+  Point store_;
+  std::uint64_t entries_max_;
+  std::uint64_t bytes_max_;
+  RunTable accepted_;
+  RunTable committed_;
+  std::uint64_t bytes_ = 0;  // Of the committed entries up to `reached_`.
+  bool has_gap_ = false;
+};
+
+}  // namespace synod::protocol

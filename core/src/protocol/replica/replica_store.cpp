@@ -1,0 +1,77 @@
+// What a state on disk means for the other parts: a start from its database, and a state that hangs
+// (ADR 57).
+#include <utility>
+
+#include <synod/probe.hpp>
+
+#include "protocol/replica/replica_implementation.hpp"
+
+namespace synod::protocol {
+
+void Replica::Implementation::start_from_store(const Recovered& recovered) {
+  const LoadedSnapshot& stored = *recovered.stored;
+  LogBelowStore::Point begin;
+  if (const std::optional<LoadedSnapshot>& snapshot = recovered.snapshot) {
+    const auto head = decode_head(snapshot->saved.round, snapshot->head);
+    begin = {snapshot->saved.round, head.has_value() ? head->digest : 0};
+    journal_snapshot_ = snapshot->saved;
+  }
+  if (!go_on_from(stored)) return;
+  SYNOD_MARK("replica.starts-from-its-database");
+  below_store_.emplace(begin, LogBelowStore::Point{learner_.applied(), learner_.digest()},
+                       shared_.options.limits);
+  if (recovered.loss.has_value() && recovered.loss->snapshot > begin.round) {
+    below_store_->skip_hole();
+  }
+  feeder_.restart(true);
+  if (stored.has_state) return (void)extend_window(window_.concurrency());
+  eject("its database is not whole, or verification has found it wrong");
+}
+
+// H18: a commit mark speaks of all rounds above the journal's snapshot. Otherwise: 1. The node gets
+// a copy of another node's database. 2. It marks a later round. 3. The database is lost. 4. The
+// replay takes old acceptances for the entries that the copy had.
+void Replica::Implementation::join_journal_to_store() {
+  using enum LogBelowStore::Verdict;
+  const RoundNum stored = below_store_->store_round();
+  const LogBelowStore::Verdict verdict = below_store_->finish();
+  if (verdict == kLeadsThere) learner_.retain(below_store_->take_entries(), stored);
+  below_store_.reset();
+  if (verdict == kContradicts) {
+    return violations_.report_contradiction("this node's database has other entries up to round " +
+                                            to_string(stored) + " than its journal");
+  }
+  const RoundNum snapshot = journal_snapshot_.has_value() ? journal_snapshot_->round : RoundNum(0);
+  // As in end_replay(), the snapshot may lack its checkpoint.
+  const bool may_lack_checkpoint = journal_.replayed_mark() < snapshot;
+  if (verdict == kHasGap || (may_lack_checkpoint && learner_.retained_from() > snapshot.next())) {
+    SYNOD_MARK("replica.database-is-ahead-of-the-journal");
+    learner_.hold_marks();
+    return snapshots_.want();
+  }
+  if (may_lack_checkpoint) snapshots_.want_checkpoint(snapshot);
+  if (journal_.replayed_mark() < stored && snapshot < stored) {
+    SYNOD_MARK("replica.database-proves-the-acceptances");
+    shared_.outbox.lazy_record(CommitMarkRecord{stored}, shared_.now);
+  }
+  if (journal_snapshot_.has_value() && !journal_snapshot_->is_stub) snapshots_.want();
+}
+
+void Replica::Implementation::apply_prepared() {
+  if (const std::string_view fault = state_.fault(); learner_.has_state() && !fault.empty()) {
+    learner_.note_failure();
+    return eject(std::string(fault));
+  }
+  apply_up_to(feeder_.progress().prepared_to);
+  if (!violations_.any()) feeder_.commit();
+}
+
+// If no node is further, the entries are slow everywhere, and another leader would be no better.
+void Replica::Implementation::leave_lead_to_a_quicker_state() {
+  const NodeId successor = proposer_.leads() ? succession_.best_successor() : NodeId();
+  if (successor == NodeId() || peers_.rows().at(successor).applied <= learner_.applied()) return;
+  SYNOD_MARK("replica.leader-with-a-hung-state-hands-over");
+  hand_over(successor, AppendErrorKind::kLost);
+}
+
+}  // namespace synod::protocol

@@ -1,0 +1,30 @@
+// The head of a snapshot as rows of a database (docs/formats/database.md).
+#pragma once
+
+#include <optional>
+#include <span>
+
+#include <synod/detail/state_store.hpp>
+
+#include "protocol/snapshots/snapshot_codec.hpp"
+
+namespace synod::protocol {
+
+// `section` is as in a snapshot.
+[[nodiscard]] HeadRow head_row(RoundNum round, std::span<const std::byte> section);
+[[nodiscard]] HeadRow name_row(ClusterId name);
+[[nodiscard]] inline std::uint64_t key_of_origin(RoundNum round) {
+  return kOriginRows + round.value();
+}
+
+struct StoredHead {
+  SnapshotHead head;
+  std::optional<ClusterId> name = {};  // Absent while a snapshot is loaded, like `fields`.
+  Payload fields = {};
+  bool is_distrusted = false;
+};
+
+// Empty if the rows are damaged, or of a later release. Requires: they ascend.
+[[nodiscard]] std::optional<StoredHead> decode_rows(std::span<const HeadRow> rows);
+
+}  // namespace synod::protocol

@@ -1,0 +1,103 @@
+#include "protocol/snapshots/store_feeder.hpp"
+
+#include <string>
+#include <utility>
+
+#include <synod/hash.hpp>
+#include <synod/probe.hpp>
+
+#include "protocol/snapshots/head_rows.hpp"
+
+namespace synod::protocol {
+
+void StoreFeeder::restart(bool has_rows) {
+  scout_ = learner_.origins();
+  scout_time_step_ = learner_.time_step();
+  handed_to_ = learner_.applied();
+  committed_ = has_rows ? std::optional(learner_.applied()) : std::nullopt;
+  fingerprints_.clear();
+  touched_.clear();
+  may_have_changed_all_ = !has_rows;
+  if (!has_rows) return;
+  for (const RoundNum origin : scout_.rounds()) {
+    fingerprints_[origin] = fingerprint(scout_.bytes_of_row(origin).bytes());
+  }
+}
+
+void StoreFeeder::commit() {
+  const RoundNum round = learner_.applied();
+  const bool is_due = learner_.has_state() && electorates_.genesis().has_value();
+  if (!is_due || round < handed_to_ || committed_ == round) return;
+  const SnapshotHead head{round,
+                          learner_.digest(),
+                          electorates_.content(round),
+                          learner_.time_step(),
+                          Origins(learner_.origins().rows_max()),
+                          learner_.version()};
+  std::vector<HeadRow> rows = {head_row(round, encode_head(head))};
+  if (!committed_.has_value()) rows.push_back(name_row(shared_.options.cluster));
+  add_origins(rows);
+  committed_ = round;
+  state_.store()->commit(round, std::move(rows));
+}
+
+void StoreFeeder::add_origins(std::vector<HeadRow>& rows) {
+  if (std::exchange(may_have_changed_all_, false)) {
+    for (const RoundNum origin : learner_.origins().rounds()) touched_.insert(origin);
+    for (const auto& [origin, print] : fingerprints_) touched_.insert(origin);
+  }
+  for (const RoundNum origin : std::exchange(touched_, {})) {
+    Payload bytes = learner_.origins().bytes_of_row(origin);
+    const std::uint64_t print = fingerprint(bytes.bytes());
+    const bool has_changed = bytes.size() == 0
+                                 ? fingerprints_.erase(origin) > 0
+                                 : std::exchange(fingerprints_[origin], print) != print;
+    if (has_changed) rows.push_back({key_of_origin(origin), std::move(bytes)});
+  }
+}
+
+void StoreFeeder::feed() {
+  commit();
+  if (learner_.has_state() && is_between_batches() && !shared_.is_shut_down) hand_out();
+  watch();
+  state_.store()->flush(shared_.now);
+}
+
+// An entry waits for this node's journal. Otherwise: 1. The database commits it. 2. All nodes are
+// killed. 3. This node is the furthest, and cannot send the entry. 4. The others need a snapshot.
+void StoreFeeder::hand_out() {
+  constexpr std::uint64_t kBatchBytesMax = 4u << 20;
+  const std::size_t steps_max = std::max(shared_.options.limits.batch_entries_max, 1u);
+  std::vector<StoreStep> steps;
+  std::uint64_t bytes = 0;
+  for (RoundNum round = learner_.applied().next();
+       steps.size() < steps_max && bytes < kBatchBytesMax && learner_.is_durable(round);
+       round = round.next()) {
+    const Entry& entry = learner_.settled(round)->at(round);
+    steps.push_back({round, entry, skip_reason(scout_, scout_time_step_, round, entry),
+                     entry.is_marker() && !learner_.is_replaying()});
+    bytes += Learner::cost(entry);
+    touched_.insert(entry.id.origin.round);
+    may_have_changed_all_ =
+        may_have_changed_all_ || entry.kind == EntryKind::kOrigin || entry.kind == EntryKind::kTime;
+  }
+  if (steps.empty()) return;
+  handed_to_ = steps.back().round;
+  handed_at_ = shared_.now;
+  state_.store()->prepare(std::move(steps));
+}
+
+// The same patience as with a write of the journal.
+void StoreFeeder::watch() {
+  const bool hangs = learner_.has_state() && handed_to_ > learner_.applied() &&
+                     shared_.now.since(handed_at_) > 10 * shared_.options.quorum_timeout;
+  if (std::exchange(shared_.state_hangs, hangs) || !hangs || learner_.is_replaying()) return;
+  SYNOD_MARK("feeder.state-hangs");
+  shared_.outbox.event(Warning{"this node's state has worked on the rounds " +
+                               to_string(learner_.applied().next()) + " to " +
+                               to_string(handed_to_) +
+                               " for several seconds. The node still votes, but leaves the lead to "
+                               "a node that is further: check its database and its disk"});
+}
+
+}  // namespace synod::protocol

@@ -1,0 +1,68 @@
+// Hands committed entries to a state on disk, and commits them with Synod's rows (ADR 57).
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <vector>
+
+#include <synod/detail/state_store.hpp>
+
+#include "protocol/log/learner.hpp"
+#include "protocol/shared/electorates.hpp"
+#include "protocol/shared/shared.hpp"
+
+namespace synod::protocol {
+
+// The store works on one batch at a time. Then the replica applies that batch, the feeder commits
+// it, and the next one follows. Invariants: the rows of a commit belong to the round of its data;
+// the journal durably holds every entry that the store gets.
+//
+// Requires, for all functions: the state is on disk.
+class StoreFeeder {
+ public:
+  StoreFeeder(Shared& shared, StateMachine& state, const Electorates& electorates,
+              const Learner& learner)
+      : shared_(shared), state_(state), electorates_(electorates), learner_(learner) {}
+
+  // The learner goes on from a snapshot, or else from the rows that the database has.
+  void restart(bool has_rows);
+  [[nodiscard]] StoreProgress progress() const { return state_.store()->progress(); }
+  // The last round that the store has got.
+  [[nodiscard]] RoundNum handed_to() const { return std::max(handed_to_, learner_.applied()); }
+  // The database holds exactly the applied rounds, or will after the work that it has.
+  [[nodiscard]] bool is_between_batches() const {
+    return committed_ == learner_.applied() && handed_to_ <= learner_.applied();
+  }
+
+  // Call it after applying.
+  void commit();
+  // Call it at the end of each turn.
+  void feed();
+
+ private:
+  void hand_out();
+  void add_origins(std::vector<HeadRow>& rows);
+  void watch();
+
+  Shared& shared_;
+  StateMachine& state_;
+  const Electorates& electorates_;
+  const Learner& learner_;
+
+  // The table of origins runs ahead, without outcomes, to say which entries the state must skip.
+  Origins scout_{0};
+  RoundNum scout_time_step_;
+  RoundNum handed_to_;
+  Timestamp handed_at_;
+  std::optional<RoundNum> committed_;               // Empty: the database has no rows.
+  std::map<RoundNum, std::uint64_t> fingerprints_;  // Of the origins' rows in the database.
+  std::set<RoundNum> touched_;                      // The origins of the batch.
+  bool may_have_changed_all_ = true;
+
+  SYNOD_RECORDED(scout_, scout_time_step_, handed_to_, handed_at_, committed_, fingerprints_,
+                 touched_, may_have_changed_all_);
+};
+
+}  // namespace synod::protocol
