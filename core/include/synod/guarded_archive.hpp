@@ -12,6 +12,9 @@
 //   - shared, weak and raw pointers, polymorphic types and long double do not compile.
 // The output archive refuses a value that the input archive would refuse for these limits.
 // A load function of the user's own must likewise not make room for a number that it read.
+//
+// A type with a ValueFormat is written in that format: as a whole value just its bytes, and within
+// another value their length first.
 #pragma once
 
 #include <algorithm>
@@ -39,6 +42,7 @@
 
 #include <synod/bytes.hpp>
 #include <synod/types.hpp>
+#include <synod/value_format.hpp>
 #include <synod/version.hpp>
 
 namespace synod {
@@ -69,6 +73,29 @@ inline constexpr StateVersion kEveryVersion = 0xffff;
 
 }  // namespace guarded
 
+class GuardedInputArchive;
+class GuardedOutputArchive;
+
+// Whether a T is written by its ValueFormat. cereal's functions come first, so that a format never
+// changes the bytes of a type that has them.
+template <class T>
+concept UsesValueFormat =
+    HasValueFormat<T> && !cereal::traits::is_output_serializable<T, GuardedOutputArchive>::value &&
+    !cereal::traits::is_input_serializable<T, GuardedInputArchive>::value;
+
+namespace guarded {
+
+// Reads the bytes back, because no node could apply an entry that only its writer accepts.
+template <class T>
+void write_formatted(const T& value, Bytes& out) {
+  const std::size_t before = out.size();
+  ValueFormat<T>::write(value, out);
+  T copy{};
+  ValueFormat<T>::read(std::span<const std::byte>(out).subspan(before), copy);
+}
+
+}  // namespace guarded
+
 // For serialize() of a state, its members and its pieces: the version of the snapshot that
 // `archive` writes or reads. For all other values and archives, the highest possible version.
 template <class Archive>
@@ -96,6 +123,8 @@ class GuardedOutputArchive
   void number(T value) {
     numbers(&value, 1);
   }
+  // Writes a length, and then the bytes.
+  void bytes(std::span<const std::byte> bytes);
   // These throw cereal::Exception for a value that could not be read back.
   void length(cereal::size_type size);
   void enter() {
@@ -116,6 +145,23 @@ class GuardedOutputArchive
 };
 
 }  // namespace synod
+
+// This and its twin for input are cereal's own functions, with a branch for formats. A save() and a
+// load() for such types would instead collide with those that a program has written for them.
+template <>
+template <class T>
+inline void cereal::OutputArchive<synod::GuardedOutputArchive,
+                                  cereal::AllowEmptyClassElision>::process(T&& head) {
+  prologue(*self, head);
+  if constexpr (synod::UsesValueFormat<std::remove_cvref_t<T>>) {
+    synod::Bytes bytes;
+    synod::guarded::write_formatted(head, bytes);
+    self->bytes(bytes);
+  } else {
+    self->processImpl(head);
+  }
+  epilogue(*self, head);
+}
 
 // cereal's own function adds each type to a table of the whole process, which it locks only if
 // every source of the program defines CEREAL_THREAD_SAFE. This one writes the same bytes. It only
@@ -180,6 +226,8 @@ class GuardedInputArchive
             "a length is more than the input could hold");
     elements_left_ -= size;
   }
+  // Reads a length, and returns that many bytes as a view into the input.
+  [[nodiscard]] std::span<const std::byte> bytes();
   // Reading may take a few levels more than writing did.
   void enter() { require(++depth_ <= guarded::kDepthMax + 16, "the input is nested too deeply"); }
   void leave() { --depth_; }
@@ -199,6 +247,23 @@ class GuardedInputArchive
   std::size_t depth_ = 0;
   StateVersion version_;
 };
+
+}  // namespace synod
+
+template <>
+template <class T>
+inline void cereal::InputArchive<synod::GuardedInputArchive,
+                                 cereal::AllowEmptyClassElision>::process(T&& head) {
+  prologue(*self, head);
+  if constexpr (synod::UsesValueFormat<std::remove_cvref_t<T>>) {
+    synod::ValueFormat<std::remove_cvref_t<T>>::read(self->bytes(), head);
+  } else {
+    self->processImpl(head);
+  }
+  epilogue(*self, head);
+}
+
+namespace synod {
 
 // --- What cereal calls ---------------------------------------------------------------------------
 
@@ -366,17 +431,22 @@ void CEREAL_LOAD_FUNCTION_NAME(GuardedInputArchive&, std::unique_ptr<T, D>&) = d
 
 // Whether these archives can write and read a T.
 template <class T>
-concept Serializable = cereal::traits::is_output_serializable<T, GuardedOutputArchive>::value &&
-    cereal::traits::is_input_serializable<T, GuardedInputArchive>::value;
+concept Serializable = UsesValueFormat<T> ||
+    (cereal::traits::is_output_serializable<T, GuardedOutputArchive>::value&&
+         cereal::traits::is_input_serializable<T, GuardedInputArchive>::value);
 
 // --- Whole values --------------------------------------------------------------------------------
 
 // Appends `value` to `out`. Throws what a function of the value throws, or cereal::Exception.
 template <class T>
 void write_value(const T& value, Bytes& out, StateVersion version = guarded::kEveryVersion) {
-  GuardedOutputArchive archive(out, version);
-  archive(value);
-  archive.finish();
+  if constexpr (UsesValueFormat<T>) {
+    guarded::write_formatted(value, out);
+  } else {
+    GuardedOutputArchive archive(out, version);
+    archive(value);
+    archive.finish();
+  }
 }
 
 // The same, but returns false instead, and leaves `out` as it was.
@@ -398,9 +468,13 @@ template <class T>
 [[nodiscard]] std::string decode_value(std::span<const std::byte> bytes, T& value,
                                        StateVersion version = guarded::kEveryVersion) {
   try {
-    GuardedInputArchive archive(bytes, version);
-    archive(value);
-    GuardedInputArchive::require(archive.left() == 0, "there are bytes left over");
+    if constexpr (UsesValueFormat<T>) {
+      ValueFormat<T>::read(bytes, value);
+    } else {
+      GuardedInputArchive archive(bytes, version);
+      archive(value);
+      GuardedInputArchive::require(archive.left() == 0, "there are bytes left over");
+    }
     return {};
   } catch (const std::exception& failure) {
     return std::string("it does not decode: ") + failure.what();

@@ -12,6 +12,11 @@ void GuardedOutputArchive::length(cereal::size_type size) {
   longest_end_ = std::max<std::uint64_t>(longest_end_, out_->size() + size);
 }
 
+void GuardedOutputArchive::bytes(std::span<const std::byte> bytes) {
+  length(bytes.size());
+  ByteWriter(*out_).raw(bytes);
+}
+
 void GuardedOutputArchive::finish() const {
   if (std::max(lengths_end_, longest_end_) <= out_->size() + guarded::kEmptyElementsMax) return;
   throw cereal::Exception("more than " + std::to_string(guarded::kEmptyElementsMax) +
@@ -29,6 +34,15 @@ GuardedInputArchive::GuardedInputArchive(std::span<const std::byte> bytes, State
       elements_left_(bytes.size() + guarded::kEmptyElementsMax),
       version_(version) {}
 GuardedInputArchive::~GuardedInputArchive() = default;
+
+std::span<const std::byte> GuardedInputArchive::bytes() {
+  cereal::size_type size = 0;
+  length(size);
+  require(size <= rest_.size(), "the input ends too early");
+  const std::span<const std::byte> taken = rest_.first(static_cast<std::size_t>(size));
+  rest_ = rest_.subspan(taken.size());
+  return taken;
+}
 
 void GuardedInputArchive::copy_to(void* to, std::size_t size) const {
   std::memcpy(to, rest_.data(), size);

@@ -17,9 +17,14 @@
 
 namespace synod::compat {
 
+// A label is told from its entry by the bytes that cereal leaves over. Another format may take them
+// for a part of the entry, so its entries never get a label, and none is looked for.
+template <class E>
+concept TakesLabels = !UsesValueFormat<E>;
+
 // Every state of 0.1 is one, but so may be a later one.
 template <class S>
-concept MayBeOld = HasEntryId<typename S::Entry>;
+concept MayBeOld = HasEntryId<typename S::Entry> && TakesLabels<typename S::Entry>;
 
 // Whether the state is certainly one of 0.1. Release 0.2 refused a plain cluster_at(), and
 // components without a base.
@@ -50,7 +55,7 @@ SYNOD_OLD_NAMES_END
 template <class S>
 [[nodiscard]] bool needs_label(const EntryId& id,
                                [[maybe_unused]] std::span<const std::byte> bytes) {
-  if (id.is_nil()) return false;
+  if (id.is_nil() || !TakesLabels<typename S::Entry>) return false;
   if (id.goes_by_halves() || is_old<S>()) return true;
   if constexpr (MayBeOld<S>) return serialises_halves<typename S::Entry>(id, bytes);
   return false;
@@ -60,7 +65,7 @@ template <class S>
 template <class E>
 [[nodiscard]] std::optional<Labelled> labelled(std::span<const std::byte> bytes) {
   const std::optional<Labelled> split = split_label(bytes);
-  if (!split.has_value()) return std::nullopt;
+  if (!split.has_value() || !TakesLabels<E>) return std::nullopt;
   E whole{};
   return decode_value(bytes, whole).empty() ? std::nullopt : split;
 }
