@@ -47,7 +47,7 @@ PUBLIC = {
             " database duration network_status node_link node_status request_options retry runtime status storage storage_adapter",
     "wire": "checksum communicator_adapter wire", "requests": "client_options client_service", "journal": "backup journal",
     "state": "component_set guarded_archive state state_adapter state_arguments typed_voter disk_machine disk_state"
-             " id_memory old_component own_ids",
+             " protobuf_message value_format id_memory old_component own_ids",
     "host": "asio_runtime awaited_temporary bound_handler cancellable fault_injector in_process_communicator"
             " destinations listener log multicast_communicator node node_core node_options posix_file_system"
             " tcp_communicator text_file tls tls_session tracer typed_append users old_append old_calls",

@@ -4,7 +4,7 @@
 // writes one.
 //
 //   struct Calculator {              // No base class.
-//     using Entry = Operation;       // Serialisable with cereal.
+//     using Entry = Operation;       // For cereal, a Protobuf message, or a Payload of bytes.
 //     using Outcome = Result;        // For the caller; a refusal is an outcome, too.
 //     Outcome apply(const synod::ApplyContext&, const Operation&);
 //                                    // Or std::variant<Outcome, synod::Eject>.
@@ -383,7 +383,8 @@ consteval bool check_state() {
                   "synod::State: Entry needs a default constructor");
     static_assert(
         Serializable<typename S::Entry>,
-        "synod::State: Entry needs cereal's serialize(), or save() and load(). Include "
+        "synod::State: Entry needs cereal's serialize(), or save() and load(), unless it is a "
+        "Protobuf message, a synod::Payload or has a synod::ValueFormat. For cereal, include "
         "<cereal/types/…> for its members. Shared, weak and raw pointers, polymorphic types "
         "and long double are not supported");
     static_assert(std::copyable<typename S::Outcome>, "synod::State: Outcome must be copyable");

@@ -334,7 +334,9 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
   }
 
   // --- For programs of release 0.1 (ADR 56) ---
-  const compat::Labeller* old_labeller() const override { return this; }
+  const compat::Labeller* old_labeller() const override {
+    return compat::TakesLabels<typename S::Entry> ? this : nullptr;
+  }
   bool may_be_old() const override { return compat::MayBeOld<S>; }
   bool needs_label(const Entry& entry) const override {
     return entry.kind == EntryKind::kState ? compat::needs_label<S>(entry.id, entry.payload.bytes())
@@ -470,11 +472,13 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
     return run(context, typed, {});
   }
   // An entry that brings its own id ends with a label, so it does not decode as a whole. Every
-  // state obeys labels: the log may be older than the program.
+  // state with entries for cereal obeys labels: the log may be older than the program.
   [[gnu::cold]] ApplyResult apply_labelled(const ApplyContext& context, const Entry& entry,
                                            std::string failure) {
     const std::optional<compat::Labelled> split = compat::split_label(entry.payload.bytes());
-    if (!split.has_value()) return {true, std::move(failure)};
+    if (!split.has_value() || !compat::TakesLabels<typename S::Entry>) {
+      return {true, std::move(failure)};
+    }
     typename S::Entry typed{};
     failure = decode_value(split->payload, typed);
     if (!failure.empty()) return {true, std::move(failure)};
