@@ -8,5 +8,6 @@ foreach(model IN LISTS models)
 endforeach()
 add_test(NAME models.self_test
          COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/run_test.py)
+add_test(NAME models.state_on_disk COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/state_on_disk.py)
 list(TRANSFORM models PREPEND models.)
-set_tests_properties(${models} models.self_test PROPERTIES LABELS models TIMEOUT 600)
+set_tests_properties(${models} models.self_test models.state_on_disk PROPERTIES LABELS models TIMEOUT 600)
