@@ -2,17 +2,24 @@
 
 Most of the time goes into third-party headers, so sources that the build compiles as one are checked as one.
 A missing include can then pass; `.ci/run sources` finds it.
+The plugin own_code.cpp keeps the checks out of those headers. A clean run is not repeated while nothing that it
+depends on changes.
 """
 import json
 import os
 import pathlib
 import re
 import shlex
+import shutil
 import subprocess
 import tempfile
 
+import cache
+
 BUILD = "build/lint"
 CONFIGURE = ["cmake", "--preset", "clang", "-B", BUILD, "-Wno-dev", "-DCMAKE_UNITY_BUILD=ON", "-DSYNOD_BENCH=ON"]
+PLUGIN = "tests/lint/own_code.cpp"
+PLUGIN_FLAGS = ["-std=c++20", "-isystem/usr/lib/llvm-16/include"]
 DIAGNOSTIC = re.compile(r"(?m)^(?=\S[^\n]*:\d+:\d+: (?:warning|error): )")
 INCLUDED = re.compile(r"(?m)^\.+ (.*)$")  # What the compiler's -H prints.
 # The checks for unused aliases and for redundant conditions look only at the file that clang-tidy is given.
@@ -46,6 +53,8 @@ def relative(path):
 
 def flags_for(path, commands):
     """A header, or a source of no target, gets the flags of all targets. Where they differ, the nearest wins."""
+    if path == PLUGIN:
+        return PLUGIN_FLAGS
     known = {source: flags for sources, flags in commands for source in sources}
     flags = {}
     for source in sorted(known, key=lambda source: -len(os.path.commonpath([source, path]))):
@@ -59,13 +68,34 @@ def is_header(path):
     return path.endswith((".hpp", ".h"))
 
 
+def tool_version():
+    """Its file tells apart the revisions of a package, which print the same version."""
+    program = os.stat(shutil.which("clang-tidy-16"))
+    return program.st_size, program.st_mtime
+
+
+def plugin():
+    """The path of the compiled plugin. Raises CalledProcessError."""
+    path = cache.entry(tool_version(), PLUGIN_FLAGS, cache.digest_of(PLUGIN))
+    if not path.exists():
+        with tempfile.TemporaryDirectory() as folder:
+            subprocess.run(["clang++-16", *PLUGIN_FLAGS, "-shared", "-fPIC", PLUGIN, "-o", f"{folder}/plugin"],
+                           check=True, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
+            cache.store(path, pathlib.Path(folder, "plugin").read_bytes())
+    return path
+
+
+def joining(paths):
+    return "".join(f'#include "{os.path.abspath(path)}"\n' for path in paths)
+
+
 def run_tidy(paths, flags, headers):
     names = "|".join(re.escape(os.path.basename(path)) for path in [*paths, *headers])
     with tempfile.NamedTemporaryFile("w", encoding="utf-8", dir=BUILD, suffix=".cpp") as joined:
-        joined.writelines(f'#include "{os.path.abspath(path)}"\n' for path in paths)
+        joined.write(joining(paths))
         joined.flush()
         command = ["clang-tidy-16", "--quiet", "--config-file=.clang-tidy", f"--header-filter=(^|/)({names})$",
-                   joined.name if len(paths) > 1 else paths[0], "--", *flags, "-H"]
+                   f"--load={plugin()}", joined.name if len(paths) > 1 else paths[0], "--", *flags, "-H"]
         return subprocess.run(command, capture_output=True, text=True, errors="replace")
 
 
@@ -81,6 +111,39 @@ def tidy(paths, flags, headers):
     # It could not compile the files, or could not read its configuration.
     if done.returncode != 0 and not any(map(found.get, paths)) or ".clang-tidy:" in done.stderr:
         found[paths[0]].append(f"{done.stdout}{INCLUDED.sub('', done.stderr).strip()}\n{paths[0]}: clang-tidy failed")
+    return found
+
+
+def files_read(paths, flags):
+    """Each file that clang-tidy would read now, or find with __has_include. None if the preprocessor fails."""
+    command = ["clang++-16", "-xc++", *flags, "-D__clang_analyzer__", "-M", "-MT", "unit", "-"]
+    done = subprocess.run(command, input=joining(paths), capture_output=True, text=True)
+    files = [name.replace("\\ ", " ") for name in re.findall(r"(?:\\ |[^\s\\])+", done.stdout)[1:]]
+    return files if done.returncode == 0 and all(map(os.path.isfile, files)) else None
+
+
+def cache_entry(paths, flags, headers, files):
+    """It depends on whole files, because comments, layout and skipped lines can change a result too."""
+    def in_any_clone(word):
+        return f"{word}/".replace(f"{os.getcwd()}/", "./")
+
+    contents = [(in_any_clone(name), cache.digest_of(name)) for name in [".clang-tidy", __file__, PLUGIN, *files]]
+    checked = sorted(set(map(relative, files)).intersection(headers))
+    return cache.entry(tool_version(), paths, checked, list(map(in_any_clone, flags)), contents)
+
+
+def cached_tidy(paths, flags, headers):
+    """As tidy(). The cache has the names of the files that each clean run has covered."""
+    files = files_read(paths, flags)
+    if not files:
+        return tidy(paths, flags, headers)
+    entry = cache_entry(paths, flags, headers, files)
+    if entry.exists():
+        return {path: [] for path in json.loads(entry.read_bytes())}
+    found = tidy(paths, flags, headers)
+    # A file may have been edited during the run.
+    if not any(found.values()) and entry == cache_entry(paths, flags, headers, files):
+        cache.store(entry, json.dumps(list(found)).encode())
     return found
 
 
@@ -100,15 +163,19 @@ def runs_for(paths, commands):
 
 def check(paths, pool):
     """For each of `paths`, its diagnostics. A header gets a run of its own only if no other run has covered it."""
+    if not paths:
+        return {}
+    cache.prepare()
     try:
-        commands = compile_commands() if paths else []
+        commands = compile_commands()
+        plugin()
     except subprocess.CalledProcessError as error:
         return {"configuring": [error.stdout]}
     headers = [path for path in paths if is_header(path)]
     found = {}
     for group in ([path for path in paths if not is_header(path)], headers):
         runs = list(runs_for([path for path in group if path not in found], commands))
-        for result in pool.map(lambda run: tidy(*run, headers), runs):
+        for result in pool.map(lambda run: cached_tidy(*run, headers), runs):
             for path, diagnostics in result.items():
                 found[path] = list(dict.fromkeys(found.get(path, []) + diagnostics))
     return found

@@ -8,6 +8,7 @@ import subprocess
 import sys
 import tempfile
 import unittest
+import unittest.mock
 
 sys.dont_write_bytecode = True
 import exempt  # noqa: E402
@@ -86,6 +87,7 @@ NEW = {
     "core/src/fresh.cpp": STYLE,
     "core/src/joined.cpp": "int joined() { return 1; }\n",  # It is checked in one run with fresh.cpp.
     "core/src/aliased.cpp": "namespace first {}\n",
+    "core/src/declared.cpp": "#include <exception>\nnamespace own {}\n",
     "core/src/shared.hpp": "inline int shared() { return 1; }\n",
     "core/src/lonely.hpp": "inline int lonely() { return 1; }\n",  # Only an old source includes it.
     "tests/of_no_target.cpp": "#include <synod/door.hpp>\nint loose() { return 1; }\n",
@@ -102,6 +104,7 @@ FAULTS = [
     ("clang-tidy core/src/fresh.cpp", "fresh()", "Fresh()", "function 'Fresh'"),
     ("clang-tidy core/src/joined.cpp", "joined()", "joined(int unused)", "'unused' is unused"),
     ("clang-tidy core/src/aliased.cpp", "{}", "{}\nnamespace second = first;", "'second' is unused"),
+    ("clang-tidy core/src/declared.cpp", "{}", "{\nclass exception;\n}", "in another namespace 'std'"),
     ("clang-tidy core/src/shared.hpp", "return 1", "int* none = 0; return !none", "use nullptr"),
     ("clang-tidy core/src/lonely.hpp", "return 1", "int One = 1; return One", "variable 'One'"),
     ("clang-tidy tests/of_no_target.cpp", "return 1", "return missing", "undeclared identifier"),
@@ -139,6 +142,11 @@ def replace(name, old, new):
 
 
 class Lint(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        cls.cache = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
+        cls.enterClassContext(unittest.mock.patch.dict(os.environ, XDG_CACHE_HOME=str(cls.cache)))
+
     def setUp(self):
         folder = self.enterContext(tempfile.TemporaryDirectory())
         os.chdir(folder)
@@ -166,7 +174,7 @@ class Lint(unittest.TestCase):
         write({**NEW, "build/ignored.py": "import os\n"})
         git("add", "core")  # The others stay untracked.
         self.assertEqual(self.lint(), {})
-        self.assertEqual(self.output, "16 passed, 0 failed\n")
+        self.assertEqual(self.output, "17 passed, 0 failed\n")
         for check, old, fault, _ in FAULTS:
             replace(check.split()[1], old, fault)
         failed = self.lint()
@@ -174,6 +182,45 @@ class Lint(unittest.TestCase):
         for check, _, _, complaint in FAULTS:
             self.assertIn(complaint, failed[check])
         self.assertEqual(set(self.lint("new.sh", "old.sh")), {"shellcheck new.sh"})
+
+    def cache_entries(self):
+        """An entry that is written again gets another inode."""
+        return {(path.name, path.stat().st_ino) for path in self.cache.glob("*/*")}
+
+    def test_another_clone_repeats_only_the_runs_that_a_change_affects(self):
+        write({"core/src/user.cpp": '#include "used.hpp"\n', "core/src/used.hpp": "", "tests/other.cpp": ""})
+        self.assertEqual(self.lint(), {})
+        entries, output = self.cache_entries(), self.output
+        clone = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()), "clone")
+        os.chdir(shutil.copytree(".", clone, ignore=shutil.ignore_patterns("build")))
+        self.assertEqual(self.lint(), {})
+        self.assertEqual((self.cache_entries(), self.output), (entries, output))
+        write({"core/src/used.hpp": "// Changed.\n"})
+        self.assertEqual(self.lint(), {})
+        self.assertEqual(len(self.cache_entries() - entries), 1)
+
+    def test_a_fault_fails_after_a_cached_pass(self):
+        header = "core/include/detail/used.hpp"
+        clean = {
+            "core/src/user.cpp": '#include "detail/used.hpp"\n#include "old.hpp"\n'
+                                 "int size(Old old) { return old.size; }\n",
+            header: "int Excused();  // NOLINT\n#ifdef SYNOD_FAULT\nint Hidden();\n#endif\n",
+            "core/src/old.hpp": "struct Old { int size; };\n",
+            **{name: pathlib.Path(name).read_text(encoding="utf-8") for name in (".clang-tidy", "CMakeLists.txt")}}
+        faults = [
+            (header, "#endif", "#endif\nint Planted();", "function 'Planted'"),
+            (header, "NOLINT", "", "function 'Excused'"),
+            ("core/src/old.hpp", "int size;", "int size; Old(const Old&);", "copied for each invocation"),
+            ("CMakeLists.txt", "-std=c++20", "-std=c++20 -DSYNOD_FAULT", "function 'Hidden'"),
+            (".clang-tidy", "FunctionCase: lower_case", "FunctionCase: CamelCase", "function 'size'")]
+        for name, old, fault, complaint in faults:
+            write(clean)
+            self.assertEqual(self.lint(), {})
+            replace(name, old, fault)
+            self.assertIn(complaint, "".join(self.lint().values()))
+        write({**clean, "core/src/detail/used.hpp": "int Nearer();\n"})  # It hides the other one.
+        for _ in range(2):
+            self.assertIn("function 'Nearer'", self.lint("core/src")["clang-tidy core/src/detail/used.hpp"])
 
     def test_a_file_stays_exempt_after_a_move_and_a_rewrite(self):
         git("mv", "moving.py", "tests/moved.py")
