@@ -65,7 +65,10 @@ function(synod_precompile name)
     <set> <span> <string> <variant> <vector> <absl/functional/any_invocable.h> <absl/status/statusor.h> ${ARGN})
   if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
     # What clang precompiles names its folder, so it must not come from another clone's cache entry.
-    set_target_properties(${name} PROPERTIES CXX_COMPILER_LAUNCHER "")
+    set_target_properties(${name} PROPERTIES
+      CXX_COMPILER_LAUNCHER ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/precompile.sh)
+    # CMake would also name the header itself, in a form whose path ccache 4.7 does not make relative.
+    set(CMAKE_CXX_COMPILE_OPTIONS_USE_PCH -Xclang -include-pch -Xclang <PCH_FILE> PARENT_SCOPE)
   endif()
   set(SYNOD_PRECOMPILED ${name} PARENT_SCOPE)
 endfunction()

@@ -2,5 +2,6 @@
 # shellcheck shell=bash
 export CCACHE_NOHASHDIR=1 CCACHE_BASEDIR=$PWD
 export CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime
+export CCACHE_PCH_EXTSUM=1  # See precompile.sh.
 # The scripts of the examples build without -Werror. It changes no object, and the cache repeats any warning.
 export CCACHE_IGNOREOPTIONS=${CCACHE_IGNOREOPTIONS--Werror}
