@@ -38,7 +38,7 @@ class DocsTest(unittest.TestCase):
         together = made["docs_x.cpp"]
         self.assertTrue(together.startswith("#include <synod/types.hpp>\n"))
         self.assertIn('void run() {\n#line 3 "docs/x.md"\nint a = 1;\n#line 6 "docs/x.md"\nint b = a;\n}', together)
-        self.assertIn('namespace block_at_9 {\n#line 9 "docs/x.md"\nstruct G {};\n}', together)
+        self.assertIn('namespace docs_x_9 {\n#line 9 "docs/x.md"\nstruct G {};\n}', together)
         self.assertIn("asio::awaitable<void> run()", together)
         self.assertNotIn("nonsense", together)
 

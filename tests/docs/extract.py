@@ -36,12 +36,12 @@ def blocks(document, text):
     return found
 
 
-def wrapped(kind, line, code):
+def wrapped(kind, name, code):
     if kind == "statements":
         coroutine = "co_await" in code or "co_return" in code
         head = "asio::awaitable<void>" if coroutine else "void"
         code = f"[[maybe_unused]] {head} run() {{\n{code}}}\n"
-    return f"namespace block_at_{line} {{\n{code}}}  // namespace\n"
+    return f"namespace {name} {{\n{code}}}  // namespace\n"
 
 
 def units(document, text, includes):
@@ -56,7 +56,7 @@ def units(document, text, includes):
             # The tests run whole programs, so the system chooses their ports.
             made[f"{stem}_{line}.cpp"] = re.sub(r'(?<=tcp\("127.0.0.1:)\d+', "0", code) + used
         else:
-            together += wrapped(kind, line, code)
+            together += wrapped(kind, f"{stem}_{line}", code)
     if together:
         prelude = "".join(f"#include <{name}>\n" for name in includes)
         made[f"{stem}.cpp"] = f"{prelude}using namespace std::chrono_literals;\n{together}"
