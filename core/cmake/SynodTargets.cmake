@@ -115,7 +115,7 @@ function(synod_add_test name)
   add_executable(${name} ${arg_SOURCES})
   target_include_directories(${name} PRIVATE ${PROJECT_SOURCE_DIR}/core/src ${PROJECT_SOURCE_DIR}/tests)
   target_link_libraries(${name} PRIVATE ${arg_DEPENDS} GTest::gtest GTest::gmock GTest::gtest_main
-                        $<TARGET_NAME_IF_EXISTS:synod_thread_sanitizer>)
+                        $<TARGET_NAME_IF_EXISTS:synod_test_paths> $<TARGET_NAME_IF_EXISTS:synod_thread_sanitizer>)
   synod_compile_options(${name})
   gtest_discover_tests(${name} NO_PRETTY_VALUES DISCOVERY_TIMEOUT 60 TEST_PREFIX "${arg_PREFIX}"
                        PROPERTIES LABELS "${arg_LABEL}" TIMEOUT 300)
