@@ -6,6 +6,12 @@ if(CMAKE_CXX_FLAGS MATCHES "fsanitize=thread")
   add_library(synod_thread_sanitizer OBJECT support/thread_sanitizer.cpp)
 endif()
 
+# Part of every test too. A path among the flags of a test would keep ccache from sharing its objects.
+add_library(synod_test_paths STATIC support/paths.cpp)
+target_compile_features(synod_test_paths PRIVATE cxx_std_20)
+target_compile_definitions(synod_test_paths PRIVATE
+  SYNOD_SOURCE_FOLDER="${PROJECT_SOURCE_DIR}" SYNOD_JOURNAL_COMMAND="$<TARGET_FILE:synod-journal>")
+
 # There are many test programs, and mold links them several times as fast. All that users get is linked as usual.
 find_program(MOLD_PROGRAM ld.mold)
 if(MOLD_PROGRAM AND SYNOD_PRECOMPILE)

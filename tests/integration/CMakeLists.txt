@@ -21,16 +21,12 @@ if(TARGET synod::delegation)
     target_link_libraries(node_test PRIVATE synod::monitor)
   endif()
   add_dependencies(node_test synod-journal)
-  target_compile_definitions(node_test PRIVATE
-    SYNOD_JOURNAL_COMMAND="$<TARGET_FILE:synod-journal>")
 
   # A program of its own, because it replaces a function of the C library.
   synod_add_test(backup_test LABEL integration
                  SOURCES backup_test.cpp
                  DEPENDS synod::host synod::delegation synod::recommended)
   add_dependencies(backup_test synod-journal)
-  target_compile_definitions(backup_test PRIVATE
-    SYNOD_JOURNAL_COMMAND="$<TARGET_FILE:synod-journal>")
 
   # A program that cannot be right does not compile, and the message names the remedy.
   function(synod_add_refused file messages)

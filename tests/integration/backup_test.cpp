@@ -16,6 +16,7 @@
 #include <gtest/gtest.h>
 
 #include "integration/accounts.hpp"
+#include "support/paths.hpp"
 
 namespace {
 
@@ -54,7 +55,7 @@ struct Ran {
 };
 
 Ran journal_command(const std::string& arguments) {
-  FILE* const pipe = ::popen((SYNOD_JOURNAL_COMMAND " " + arguments + " 2>&1").c_str(), "r");
+  FILE* const pipe = ::popen((paths::journal_program() + (" " + arguments) + " 2>&1").c_str(), "r");
   Ran ran;
   for (int letter = 0; (letter = std::fgetc(pipe)) != EOF;) ran.output += static_cast<char>(letter);
   const int status = ::pclose(pipe);

@@ -14,6 +14,7 @@
 #include <gtest/gtest.h>
 
 #include "integration/accounts.hpp"
+#include "support/paths.hpp"
 
 namespace synod::test {
 namespace {
@@ -28,7 +29,7 @@ bool tells_birth_times(const std::string& path) {
 }
 
 int adopt(const std::string& directory) {
-  const std::string command = SYNOD_JOURNAL_COMMAND;
+  const std::string command = paths::journal_program();
   return std::system(
       (command + " adopt " + directory + " --this-is-the-latest > /dev/null").c_str());
 }

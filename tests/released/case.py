@@ -86,7 +86,8 @@ class Case(ProcessCase):
     def build(self, source, folder, *options, targets=()):
         """Configures and builds a CMake project as cheaply as possible."""
         cache = ["-DCMAKE_CXX_COMPILER_LAUNCHER=ccache"] if shutil.which("ccache") else []
-        self.call("cmake", "-S", source, "-B", folder, "-G", "Ninja", "-Wno-dev", "-DCMAKE_CXX_FLAGS=-O0 -g0", *cache,
+        flags = f'-O0 -g0 "-fmacro-prefix-map={ROOT}/="'  # So that ccache finds what another clone compiled.
+        self.call("cmake", "-S", source, "-B", folder, "-G", "Ninja", "-Wno-dev", f"-DCMAKE_CXX_FLAGS={flags}", *cache,
                   *options)
         self.call("cmake", "--build", folder, "--parallel", os.environ.get("SYNOD_JOBS", os.cpu_count()), "--",
                   *targets, patience=1800, group=True)

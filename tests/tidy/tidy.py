@@ -153,6 +153,10 @@ def read(*parts):
     return path.read_text(encoding="utf-8") if path.exists() else ""
 
 
+# A pattern finds the fuzz targets, and tests/lint/run compiles its plugin.
+NOT_LISTED = ("_fuzz.cpp", "tests/lint/own_code.cpp")
+
+
 def is_listed(root, path):
     """Whether a CMakeLists.txt of the file's folder, or of one above, names it or takes the whole folder."""
     folder = os.path.dirname(path).replace("compat/api/", "")  # These sources belong to their floors.
@@ -225,7 +229,7 @@ def check(root):
             if path.endswith((".hpp", ".cpp")):
                 twin = read(root, path[:-3] + ("hpp" if path.endswith("cpp") else "cpp"))
                 found += check_code(path, source, "|".join(HASHED.findall(source + twin)))
-            if path.endswith(".cpp") and not path.endswith("_fuzz.cpp") and not is_listed(root, path):
+            if path.endswith(".cpp") and not path.endswith(NOT_LISTED) and not is_listed(root, path):
                 found.append((1, "in no CMakeLists.txt"))
             yield from (f"{path}:{number}: {what}" for number, what in found)
 

@@ -11,4 +11,3 @@ synod_add_test(trace_test LABEL traces
     harness/stage.cpp
     harness/story.cpp
   DEPENDS synod::protocol synod::simulation)
-target_compile_definitions(trace_test PRIVATE SYNOD_TRACES="${CMAKE_CURRENT_SOURCE_DIR}")

@@ -13,6 +13,7 @@
 #include <synod/detail/check.hpp>
 
 #include "base/mutants.hpp"
+#include "support/paths.hpp"
 #include "traces/harness/story.hpp"
 
 namespace synod::traces {
@@ -25,7 +26,8 @@ fs::path g_drawings;
 
 std::vector<fs::path> all_stories() {
   std::vector<fs::path> paths;
-  for (const auto& each : fs::directory_iterator(SYNOD_TRACES)) {
+  for (const auto& each :
+       fs::directory_iterator(fs::path(paths::source_folder()) / "tests/traces")) {
     if (each.path().extension() == ".trace") paths.push_back(each.path());
   }
   std::sort(paths.begin(), paths.end());

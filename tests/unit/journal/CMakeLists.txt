@@ -15,4 +15,3 @@ set_tests_properties(synod_journal_command PROPERTIES LABELS unit TIMEOUT 60)
 synod_add_executable(make_journal SOURCES make_journal.cpp DEPENDS synod::journal synod::posix)
 # The test runs the command, so a build of this folder alone needs it, too.
 add_dependencies(make_journal synod-journal)
-target_compile_definitions(journal_test PRIVATE SYNOD_SOURCE_DIR="${PROJECT_SOURCE_DIR}")

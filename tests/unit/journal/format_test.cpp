@@ -6,6 +6,7 @@
 #include <fstream>
 #include <sstream>
 
+#include "support/paths.hpp"
 #include "unit/journal/support.hpp"
 
 namespace synod::testing {
@@ -13,7 +14,7 @@ namespace {
 
 // The lines between ```hex and ```, without offsets and remarks: `0000  53 59 …  remark`.
 Bytes documented(std::string_view block) {
-  std::ifstream file(SYNOD_SOURCE_DIR "/docs/formats/journal.md");
+  std::ifstream file(std::string(paths::source_folder()) + "/docs/formats/journal.md");
   EXPECT_TRUE(file.good());
   Bytes bytes;
   bool inside = false;

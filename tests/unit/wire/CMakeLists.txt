@@ -5,4 +5,3 @@ synod_add_test(wire_test
   DEPENDS synod::wire synod::checksum)
 # Compiled by itself: g++ takes its operators, where it inlines one of them, for a mismatch.
 set_source_files_properties(allocation_count.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-target_compile_definitions(wire_test PRIVATE SYNOD_DOCS_FOLDER="${PROJECT_SOURCE_DIR}/docs")

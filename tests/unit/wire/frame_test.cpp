@@ -6,6 +6,7 @@
 
 #include <synod/checksum.hpp>
 
+#include "support/paths.hpp"
 #include "unit/wire/samples.hpp"
 
 namespace synod {
@@ -120,7 +121,7 @@ Message example_message() {
 
 // The hexadecimal bytes of the fenced block marked "frame"; what follows a # is said to people.
 Bytes documented_frame() {
-  std::ifstream file(SYNOD_DOCS_FOLDER "/formats/wire.md");
+  std::ifstream file(std::string(paths::source_folder()) + "/docs/formats/wire.md");
   Bytes bytes;
   bool inside = false;
   for (std::string line; std::getline(file, line);) {
