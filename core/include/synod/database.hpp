@@ -27,7 +27,7 @@ class DatabaseView {
   // Empty if there is no such row.
   [[nodiscard]] virtual absl::StatusOr<Payload> row(std::uint64_t key) = 0;
   // Appends the next piece of the data to `out`, about a megabyte at most; false after the last.
-  // Database::restore() of all pieces gives the same data. They may contain the rows, too.
+  // Database::restore() of all pieces gives the same data.
   [[nodiscard]] virtual absl::StatusOr<bool> next_piece(Bytes& out) = 0;
   // Of all data, without the rows: equal data has equal digests, however the files are laid out.
   // Compute it without next_piece(), because tests use it to check the pieces.
@@ -40,7 +40,7 @@ class DatabaseView {
 // ended before a successful sync() began. So a commit need not sync.
 //
 // The node makes one call at a time, on a thread of its own. Only sync() and view() come from other
-// threads, at any time after open(). All calls may block.
+// threads, at any time after open(). All calls may block, and none throws.
 //
 // Unavailable and ResourceExhausted mean that the error will pass, like a lock or a full disk. The
 // node then calls roll_back(), waits, and repeats the whole transaction. After another error it
@@ -52,7 +52,8 @@ class Database {
   virtual ~Database() = default;
 
   // Opens or creates the database, and returns all rows by ascending key. It fails, and changes
-  // nothing, if there is data but no row, or if another node has the database open.
+  // nothing, if there is data but no row, or if another node has the database open. After
+  // Unavailable the node tries again, for three seconds.
   [[nodiscard]] virtual absl::StatusOr<std::vector<HeadRow>> open() = 0;
 
   // A transaction sees its own writes. Views see them after the commit.
@@ -73,8 +74,8 @@ class Database {
   [[nodiscard]] virtual absl::Status clear() = 0;
   // The bytes come from another machine: refuse what is malformed.
   [[nodiscard]] virtual absl::Status restore(std::span<const std::byte> piece) = 0;
-  // If the pieces contain the sender's rows, the result may become the database at once: it is a
-  // whole commit. The transaction must be open afterwards.
+  // A database that has collected the pieces elsewhere switches to them with the next commit.
+  // Neither this call nor restore() changes the rows, even if the pieces contain the sender's.
   [[nodiscard]] virtual absl::Status end_restore() { return absl::OkStatus(); }
 
   // Makes all commits durable that ended before the call. Commits go on meanwhile. After any error

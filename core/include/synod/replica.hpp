@@ -156,10 +156,16 @@ struct AskVersions {};
 // Answered by FoundingEnded.
 struct FoundCluster {};
 
+// A backup of a state on disk begins or ends reading the newest whole snapshot.
+struct SnapshotLent {
+  bool is_lent = false;
+};
+
 struct InputKinds {
-  using List = std::variant<Deliver, Append, Read, FetchRange, Written, StorageTrouble,
-                            TakeSnapshot, InstallSnapshot, PartSaved, SnapshotRead, Eject, ShutDown,
-                            Tick, PeerGone, Transfer, StepDown, AskVersions, FoundCluster, Transit>;
+  using List =
+      std::variant<Deliver, Append, Read, FetchRange, Written, StorageTrouble, TakeSnapshot,
+                   InstallSnapshot, PartSaved, SnapshotRead, Eject, ShutDown, Tick, PeerGone,
+                   Transfer, StepDown, AskVersions, FoundCluster, Transit, SnapshotLent>;
 };
 using Input = OneOf<InputKinds>;
 

@@ -19,12 +19,26 @@ class Exports::Frozen final : public FrozenState {
   std::uint64_t number_;
 };
 
-std::unique_ptr<FrozenState> Exports::add(Mark& mark) {
-  mark.number = ++last_number_;
-  Export& added = exports_[mark.number];
+std::unique_ptr<FrozenState> Exports::add_pieces(std::uint64_t& number) {
+  number = ++last_number_;
   const auto first = std::as_bytes(std::span(kFirstPiece));
-  if (mark.needs_view) added.pieces.emplace_back(first.begin(), first.end());
-  return std::make_unique<Frozen>(*this, mark.number);
+  exports_[number].pieces.emplace_back(first.begin(), first.end());
+  return std::make_unique<Frozen>(*this, number);
+}
+
+std::unique_ptr<FrozenState> Exports::add_sync(RoundNum round) {
+  exports_[++last_number_].waits_for = round;
+  set_committed(committed_);
+  return std::make_unique<Frozen>(*this, last_number_);
+}
+
+void Exports::set_committed(std::optional<RoundNum> round) {
+  committed_ = round;
+  for (auto& [number, each] : exports_) {
+    if (!each.waits_for.has_value() || committed_ < each.waits_for) continue;
+    each.waits_for.reset();
+    sync(number, 0);
+  }
 }
 
 // A whole snapshot syncs too. Otherwise a start after a power cut might have to load it.

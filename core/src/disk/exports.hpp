@@ -12,16 +12,18 @@
 
 namespace synod::disk {
 
-// On the node's thread; the work is on the background lane. Each export begins when the writer
-// reaches its mark.
+// On the node's thread; the work is on the background lane.
 class Exports {
  public:
   Exports(Work& work, Database& database) : work_(work), database_(database) {}
 
-  // Syncs, and then gives the pieces if the mark needs a view. The result must not outlive this
-  // object.
-  [[nodiscard]] std::unique_ptr<FrozenState> add(Mark& mark);
+  // The results of these two must not outlive this object. The first one syncs, and gives the
+  // pieces of the view that on() gets with `number`. The second one is StateStore::sync().
+  [[nodiscard]] std::unique_ptr<FrozenState> add_pieces(std::uint64_t& number);
+  [[nodiscard]] std::unique_ptr<FrozenState> add_sync(RoundNum round);
+  // Without a number, it only syncs.
   void on(Reached reached);
+  void set_committed(std::optional<RoundNum> round);
   // Ends all exports: they fail.
   void stop();
 
@@ -37,6 +39,7 @@ class Exports {
     std::deque<Bytes> pieces;
     FrozenState::Next then = FrozenState::Next::kLater;  // After those pieces.
     bool is_synced = false;
+    std::optional<RoundNum> waits_for = {};  // A commit, before the sync.
   };
   class Frozen;
 
@@ -48,6 +51,7 @@ class Exports {
   Work& work_;
   Database& database_;
   std::map<std::uint64_t, Export> exports_;
+  std::optional<RoundNum> committed_;
   std::uint64_t last_number_ = 0;
   int syncs_ = 0;
   bool is_stopped_ = false;

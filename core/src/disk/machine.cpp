@@ -1,10 +1,10 @@
 #include "disk/machine.hpp"
 
+#include <algorithm>
 #include <iterator>
 #include <utility>
 
 #include <synod/detail/check.hpp>
-#include <synod/detail/state_adapter.hpp>
 #include <synod/probe.hpp>
 #include <synod/status.hpp>
 #include <synod/tuning.hpp>
@@ -24,6 +24,8 @@ namespace {
 
 // The pauses before so many attempts add up to a quarter of a second.
 constexpr int kFailuresWorthAWarning = 7;
+// These add up to three seconds.
+constexpr int kAttemptsToOpen = 12;
 
 }  // namespace
 
@@ -38,34 +40,37 @@ Machine::Machine(std::unique_ptr<DiskStateType> type, std::unique_ptr<Database> 
 
 // --- Life.
 
-// After a kill, the last commits may be only in the page cache (H11).
 void Machine::open(std::function<void()> on_progress) {
   on_progress_ = std::move(on_progress);
+  try_to_open(0);
+}
+
+void Machine::try_to_open(int failures) {
   const auto rows = std::make_shared<absl::StatusOr<std::vector<HeadRow>>>();
-  const auto job = [rows, database = database_.get()] {
-    const std::string thrown = adapter::caught("the database", [&] {
-      *rows = database->open();
-      if (!rows->ok()) return;
-      if (absl::Status synced = database->sync(); !synced.ok()) *rows = std::move(synced);
-    });
-    if (!thrown.empty()) *rows = absl::InternalError(thrown);
-  };
+  const auto job = [rows, database = database_.get()] { *rows = database->open(); };
   is_writing_ = true;
-  work_.run(Lane::kWrite, Duration::zero(), job, [this, rows] {
+  work_.run(Lane::kWrite, pause_after(failures), job, [this, rows, failures] {
     is_writing_ = false;
-    if (rows->ok()) rows_ = std::move(**rows);
-    if (!rows->ok())
+    const bool goes_on = failures < kAttemptsToOpen && !is_closing_;
+    if (absl::IsUnavailable(rows->status()) && goes_on) return try_to_open(failures + 1);
+    if (!rows->ok()) {
       open_failure_ = "the database does not open: " + std::string(rows->status().message());
+      return;
+    }
+    rows_ = std::move(**rows);
+    // After a kill, the last commits may be only in the page cache (H11).
+    waits_for_sync_ = true;
+    exports_.on({});
   });
 }
 
 bool Machine::resume(RoundNum round, Payload fields) {
   if (!load_fields(mirror_, fields)) return false;
-  is_initial_ = false;
+  is_initial_ = waits_for_sync_ = false;
   applied_ = round;
   fields_ = fields;
   tasks_.emplace_back(Resume{std::move(fields)});
-  readers_.set_committed(round);
+  set_committed(round);
   return true;
 }
 
@@ -101,9 +106,9 @@ void Machine::after_each_job() {
 // --- The writer's jobs.
 
 StoreProgress Machine::progress() const {
-  const bool is_distrusting = is_distrusting_ && exports_.is_syncing();
   return {.prepared_to = prepared_to_,
-          .is_busy = is_writing_ || !tasks_.empty() || is_distrusting,
+          .is_busy = is_writing_ || !tasks_.empty() || (waits_for_sync_ && exports_.is_syncing()),
+          .is_stuck = failures_ >= kFailuresWorthAWarning,
           .has_room = tasks_.empty()};
 }
 
@@ -117,13 +122,19 @@ void Machine::start_job() {
   if (is_writing_ || tasks_.empty()) return;
   is_writing_ = true;
   const auto job = std::make_shared<Job>();
-  job->tasks = std::exchange(tasks_, {});
+  // Reads and stubs wait for a commit, and must not wait for the next batch too.
+  const auto apply = std::ranges::find_if(
+      tasks_, [](const Task& task) { return std::holds_alternative<Apply>(task); });
+  const auto end = apply == tasks_.begin() ? tasks_.end() : apply;
+  job->tasks.assign(std::move_iterator(tasks_.begin()), std::move_iterator(end));
+  tasks_.erase(tasks_.begin(), end);
   work_.run(
       Lane::kWrite, pause_after(failures_), [this, job] { writer_->run(*job); },
       [this, job, drops = drops_] {
         is_writing_ = false;
         note_trouble(job->trouble);
         if (drops == drops_) take_results(*job);
+        if (on_progress_ && fault_.empty()) start_job();
       });
 }
 
@@ -145,7 +156,7 @@ void Machine::take_results(Job& job) {
   } else {
     show_fields();
   }
-  if (job.committed.has_value()) readers_.set_committed(job.committed);
+  if (job.committed.has_value()) set_committed(job.committed);
   for (Reached& reached : job.reached) exports_.on(std::move(reached));
   if (will_pass(job.trouble)) {
     SYNOD_MARK("machine.error-will-pass");
@@ -154,6 +165,11 @@ void Machine::take_results(Job& job) {
   } else if (!job.trouble.ok()) {
     fault_ = "its database or its state has failed: " + std::string(job.trouble.message());
   }
+}
+
+void Machine::set_committed(std::optional<RoundNum> round) {
+  readers_.set_committed(round);
+  exports_.set_committed(round);
 }
 
 void Machine::show_fields() {
@@ -195,6 +211,7 @@ bool Machine::save_outcome(Bytes& out) {
 }
 
 void Machine::commit(RoundNum round, std::vector<HeadRow> rows) {
+  waits_for_sync_ = false;
   if (std::exchange(is_initial_, false)) tasks_.emplace_back(Begin{mirror_.version()});
   tasks_.emplace_back(Commit{round, std::move(rows)});
 }
@@ -215,27 +232,27 @@ void Machine::drop() {
   tasks_.clear();
   tasks_.emplace_back(Discard{});
   mirror_.drop();
-  is_initial_ = is_distrusting_ = false;
+  is_initial_ = waits_for_sync_ = false;
   prepared_to_ = RoundNum(0);
   answers_.clear();
   last_.reset();
   fields_ = next_fields_ = {};
   fault_.clear();
-  readers_.set_committed(std::nullopt);
+  set_committed(std::nullopt);
   readers_.fail_all(to_status({.kind = AppendErrorKind::kNoState,
                                .fate = Fate::kDidNotHappen,
                                .detail = "the node has no state"}));
 }
 
 void Machine::distrust() {
-  is_distrusting_ = true;
+  waits_for_sync_ = true;
   tasks_.emplace_back(Distrust{});
   tasks_.emplace_back(Mark{});
 }
 
-std::unique_ptr<FrozenState> Machine::add_export(bool needs_view) {
-  Mark mark{needs_view};
-  std::unique_ptr<FrozenState> frozen = exports_.add(mark);
+std::unique_ptr<FrozenState> Machine::freeze() {
+  Mark mark{.needs_view = true};
+  std::unique_ptr<FrozenState> frozen = exports_.add_pieces(mark.number);
   tasks_.emplace_back(mark);
   return frozen;
 }

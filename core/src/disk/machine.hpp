@@ -60,7 +60,7 @@ class Machine final : public DiskMachine, private StateStore, private StoreLife 
   void keep_outcomes_of(const OriginId& origin) override { mirror_.keep_outcomes_of(origin); }
   bool save_outcome(Bytes& out) override;
   bool save(Bytes& out) const override { return mirror_.save(out); }
-  std::unique_ptr<FrozenState> freeze() override { return add_export(true); }
+  std::unique_ptr<FrozenState> freeze() override;
   bool load_piece(std::span<const std::byte> bytes) override;
   bool load(std::span<const std::byte> bytes) override;
   [[nodiscard]] std::string_view snapshot_failure() const override;
@@ -77,7 +77,7 @@ class Machine final : public DiskMachine, private StateStore, private StoreLife 
   void commit(RoundNum round, std::vector<HeadRow> rows) override;
   void begin_load(HeadRow head) override;
   void distrust() override;
-  std::unique_ptr<FrozenState> sync() override { return add_export(false); }
+  std::unique_ptr<FrozenState> sync(RoundNum round) override { return exports_.add_sync(round); }
   void flush(Timestamp now) override;
   StoreLife* life() override { return this; }
 
@@ -92,7 +92,8 @@ class Machine final : public DiskMachine, private StateStore, private StoreLife 
   void close(std::function<void()> done) override;
   void halt() override;
 
-  [[nodiscard]] std::unique_ptr<FrozenState> add_export(bool needs_view);
+  void try_to_open(int failures);
+  void set_committed(std::optional<RoundNum> round);
   [[nodiscard]] const Answers& take_answers(RoundNum round);
   void show_fields();
   void start_job();
@@ -121,8 +122,8 @@ class Machine final : public DiskMachine, private StateStore, private StoreLife 
   std::optional<Answers> last_;  // Of `applied_`, unless the mirror is at that round anyway.
   Payload fields_;               // The mirror's.
   Payload next_fields_;
-  bool is_initial_ = true;  // The database has never had a state.
-  bool is_distrusting_ = false;
+  bool is_initial_ = true;       // The database has never had a state.
+  bool waits_for_sync_ = false;  // After open() and distrust(), a sync counts as busy.
 
   std::function<void()> on_progress_;
   std::function<void()> on_closed_;

@@ -74,10 +74,8 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   // The newest snapshot that the storage has saved since the start, unless that is a stub. The
   // caller may read it from the storage until it calls release_snapshot(). There is one such caller
   // at a time.
-  [[nodiscard]] std::optional<SavedSnapshot> hold_snapshot() {
-    return storage_work_.holds().lend();
-  }
-  void release_snapshot() { storage_work_.holds().take_back(); }
+  [[nodiscard]] std::optional<SavedSnapshot> hold_snapshot();
+  void release_snapshot();
   void install_snapshot(SnapshotPtr snapshot) {
     queue(protocol::InstallSnapshot{std::move(snapshot)});
   }
@@ -166,6 +164,7 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   // applied all that it can. For a state in memory that is at once.
   void after_store(absl::AnyInvocable<void()> next);
   void catch_up_with_journal(absl::AnyInvocable<void()> next);
+  [[nodiscard]] bool waits_for_store() const;
   void on_store_progress();
 
   // --- Turns (runner_turn.cpp) ---

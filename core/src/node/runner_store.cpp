@@ -48,10 +48,16 @@ void Runner::choose_start(Loaded loaded, std::optional<LoadedSnapshot> snapshot)
   recover(std::move(loaded), std::move(recovered));
 }
 
+// A stuck database must not keep the node from voting. The replay then holds its entries.
+bool Runner::waits_for_store() const {
+  const StoreProgress progress = store_->progress();
+  return progress.is_busy && (replaying_ == nullptr || !progress.is_stuck);
+}
+
 void Runner::after_store(absl::AnyInvocable<void()> next) {
   if (store_ == nullptr) return next();
   store_->flush(runtime_.now());
-  if (!store_->progress().is_busy) return next();
+  if (!waits_for_store()) return next();
   after_store_ = std::move(next);
 }
 
@@ -59,7 +65,7 @@ void Runner::catch_up_with_journal(absl::AnyInvocable<void()> next) {
   if (!replaying_->violation().empty()) {
     return start_failed(absl::FailedPreconditionError(replaying_->violation()));
   }
-  if (store_ == nullptr || !store_->progress().is_busy) return next();
+  if (store_ == nullptr || !waits_for_store()) return next();
   after_store([this, next = std::move(next)]() mutable {
     now_ = std::max(now_, runtime_.now());
     replaying_->replay(now_, {});
@@ -76,7 +82,7 @@ void Runner::on_store_progress() {
       failure.empty() ? step(protocol::Tick{}) : fail(absl::DataLossError(failure));
     });
   }
-  if (!after_store_) return;
+  if (!after_store_) return store_->flush(runtime_.now());  // Reads may wait for a commit.
   if (!warning.empty() && observer_) observer_(Warning{std::move(warning)});
   absl::AnyInvocable<void()> next = std::exchange(after_store_, nullptr);
   if (!failure.empty()) return start_failed(absl::FailedPreconditionError(failure));

@@ -72,6 +72,24 @@ void Runner::ask_for_snapshot(SnapshotCallers::Done done, bool needs_state) {
   queue(protocol::TakeSnapshot{needs_state});
 }
 
+// The replica must know at once: its next turn might replace the snapshot by a stub.
+std::optional<SavedSnapshot> Runner::hold_snapshot() {
+  if (store_ == nullptr) return storage_work_.holds().lend();
+  const std::optional<SavedSnapshot> saved = view().snapshots.saved;
+  if (!saved.has_value() || saved->is_stub) return std::nullopt;
+  const std::optional<SavedSnapshot> lent = storage_work_.holds().lend();
+  step(protocol::SnapshotLent{lent.has_value()});
+  schedule_turn();
+  return lent;
+}
+
+void Runner::release_snapshot() {
+  storage_work_.holds().take_back();
+  if (store_ == nullptr) return;
+  step(protocol::SnapshotLent{false});
+  schedule_turn();
+}
+
 void Runner::receive(std::span<Received> received) {
   if (!active()) {
     return;

@@ -123,7 +123,8 @@ void CatchUp::on_deadline(DecorationContext& context) {
   if (view.standing == Standing::kNoState || view.snapshots.work == SnapshotWork::kFetching) {
     return ranges_.clear();
   }
-  const std::vector<RoundRange> missing = missing_rounds(gaps_, view.applied);
+  const std::vector<RoundRange> missing =
+      missing_rounds(gaps_, std::max(view.applied, view.settled_to));
   std::vector<PeerStatus> peers = context.peers();
   forgive(peers, now);
   drop_finished(missing, peers, now);

@@ -63,7 +63,9 @@ void Verification::on_event(DecorationContext& /*context*/, const Event& event) 
   } else if (const auto* started = std::get_if<Started>(&event)) {
     // The state may come from a wrong snapshot, and a cluster at rest appends no marker by itself.
     applied_ = started->applied;
-    if (context_->replica().snapshots.saved.has_value()) copy_ = context_->prng().next() | 1;
+    const ReplicaView view = context_->replica();
+    const bool may_be_a_copy = view.snapshots.saved || (view.is_on_disk && applied_ > RoundNum(0));
+    if (may_be_a_copy) copy_ = context_->prng().next() | 1;
     wants_marker_ = wants_marker_ || applied_ > RoundNum(0);
   } else if (const auto* installed = std::get_if<Installed>(&event)) {
     applied_ = installed->round;

@@ -60,6 +60,7 @@ inline constexpr std::string_view kMarkNames[] = {
     "journal.start-overrules-a-batch",
     "journal.takes-an-older-snapshot",
     "journal.writes-the-last-batch-again",
+    "keeper.replaces-a-whole-snapshot",
     "keeper.takes-a-stub",
     "leadership.an-earlier-leader-comes-late",
     "leadership.leader-is-gone",

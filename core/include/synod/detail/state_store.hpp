@@ -32,9 +32,10 @@ struct StoreStep {
 };
 
 struct StoreProgress {
-  RoundNum prepared_to;  // The state machine can apply the rounds up to this one.
-  bool is_busy = false;  // Some work is not done yet, apart from freeze() and sync().
-  bool has_room = true;  // For more pieces.
+  RoundNum prepared_to;   // The state machine can apply the rounds up to this one.
+  bool is_busy = false;   // Some work is not done yet, apart from freeze() and sync().
+  bool is_stuck = false;  // By an error that should pass, and has not.
+  bool has_room = true;   // For more pieces.
 };
 
 // What the runner needs of a store. All calls and callbacks are on the node's thread.
@@ -75,8 +76,9 @@ class StateStore {
   virtual void begin_load(HeadRow head) = 0;
   // Marks the database as wrong, durably. Requires: the state was dropped.
   virtual void distrust() = 0;
-  // Has no piece, and ends when the last commit() is durable.
-  [[nodiscard]] virtual std::unique_ptr<FrozenState> sync() = 0;
+  // Has no piece, and ends when a commit of `round` or a later one is durable. Waits for no other
+  // work.
+  [[nodiscard]] virtual std::unique_ptr<FrozenState> sync(RoundNum round) = 0;
   // Begins the work that the calls above, and those of the state machine, have asked for.
   virtual void flush(Timestamp now) = 0;
 

@@ -46,6 +46,9 @@ void Learner::keep(const PlacedRun& run, const std::optional<std::uint64_t>& hel
   log_.put(run, is_urgent ? shared_.outbox.sequence() : held_by.value_or(0));
   SYNOD_CHECK(log_.count() == before + run.end().above(run.first), "a committed entry stays");
   pending_ += run.entries.size();
+  if (shared_.is_on_disk) {
+    for (const Entry& entry : run.entries) unapplied_bytes_ += cost(entry);
+  }
   if (!applies_at_once()) ready_to_ = settled_to();
   gaps_stale_ = true;
   if (held_by.has_value() || replaying_) return;
@@ -131,6 +134,7 @@ ApplyResult Learner::apply(Applied& step) {
   if (entry.is_marker() && !replaying_) step.digest = state_.digest();
   applied_ = round;
   --pending_;
+  if (shared_.is_on_disk) unapplied_bytes_ -= cost(entry);
   gaps_stale_ = true;
   retained_bytes_ += cost(entry);
   applied_bytes_ += cost(entry);
@@ -234,6 +238,10 @@ void Learner::restart(RoundNum round, std::uint64_t digest, RoundNum time_step, 
   retained_from_ = round.next();
   retained_bytes_ = 0;
   pending_ = log_.count();
+  unapplied_bytes_ = 0;
+  for (RoundNum at = log_.first(); shared_.is_on_disk && at < log_.end(); at = at.next()) {
+    if (const HeldRun* const run = log_.find(at)) unapplied_bytes_ += cost(run->at(at));
+  }
   gaps_stale_ = true;
   marked_ = std::max(marked_, round);
   durably_applied_ = round;

@@ -58,6 +58,8 @@ class Learner {
   [[nodiscard]] static std::uint64_t cost(const Entry& entry) { return entry.payload.size() + 128; }
   [[nodiscard]] std::uint64_t retained_bytes() const { return retained_bytes_; }
   [[nodiscard]] std::uint64_t applied_bytes() const { return applied_bytes_; }
+  // Of the committed entries that a state on disk has not applied; 0 for other states.
+  [[nodiscard]] std::uint64_t unapplied_bytes() const { return unapplied_bytes_; }
   // Committed entries that wait for a round before them.
   [[nodiscard]] bool has_pending() const { return pending_ > 0; }
   // Beyond the highest round that is known to be committed.
@@ -167,6 +169,7 @@ class Learner {
   RoundNum retained_from_ = RoundNum(1);
   std::uint64_t retained_bytes_ = 0;
   std::uint64_t applied_bytes_ = 0;
+  std::uint64_t unapplied_bytes_ = 0;
   std::uint64_t pending_ = 0;
   bool has_state_ = true;
   bool has_failed_ = false;
@@ -189,7 +192,8 @@ class Learner {
                  applied_, highest_seen_, ready_to_, retained_from_, retained_bytes_,
                  applied_bytes_, pending_, has_state_, has_failed_, replaying_, digest_, gaps_,
                  gaps_stale_, durable_sequence_, marked_, mark_sequence_, mark_in_flight_,
-                 last_mark_, last_mark_sequence_, durably_applied_, marks_wait_for_);
+                 last_mark_, last_mark_sequence_, durably_applied_, marks_wait_for_,
+                 unapplied_bytes_);
 };
 
 }  // namespace synod::protocol

@@ -29,6 +29,10 @@ class ProposalWindow {
   [[nodiscard]] RoundNum last() const {
     const Limits& limits = shared_.options.limits;
     const RoundNum applied = learner_.applied();
+    // Chosen entries no longer count in the proposer's bytes, but still wait for a state on disk.
+    if (learner_.unapplied_bytes() > limits.window_bytes_max && learner_.settled_to() > applied) {
+      return applied;
+    }
     // A change binds after the largest recent window. A small one would take minutes to get there.
     const std::uint64_t to_change = electorates_.last_change().previous().above(applied);
     const std::uint64_t window = std::min(

@@ -143,10 +143,14 @@ Timestamp Reads::deadline() const {
   return shared_.now < stuck_at_ ? std::min(deadline, stuck_at_) : deadline;
 }
 
-void Reads::serve_by_lease(RoundNum applied) {
+void Reads::serve_by_lease(RoundNum applied, RoundNum chosen_to) {
   for (std::vector<Ticket>* tickets : {&asking_, &waiting_, &only_by_lease_}) {
+    for (Ticket& ticket : *tickets) {
+      if (chosen_to.next() < ticket.lease_from) continue;
+      ticket.served_at = std::min(ticket.served_at, chosen_to);
+    }
     std::erase_if(*tickets, [&](const Ticket& ticket) {
-      if (applied.next() < ticket.lease_from) return false;
+      if (applied < ticket.served_at) return false;
       shared_.outbox.event(ReadReady{ticket.number});
       return true;
     });

@@ -42,8 +42,9 @@ class Reads {
   void tick(RoundNum applied);
   [[nodiscard]] Timestamp deadline() const;
   void fail_all(const AppendError& error);
-  // Requires: this node holds a master lease now, and `applied` is all that is chosen (H9).
-  void serve_by_lease(RoundNum applied);
+  // Requires: this node holds a master lease now, and `chosen_to` is all that is chosen (H9). A
+  // read waits until the first such round that it has seen is applied.
+  void serve_by_lease(RoundNum applied, RoundNum chosen_to);
   // Fails the reads that only a lease may serve.
   void refuse_by_lease(const AppendError& error);
 
@@ -52,6 +53,7 @@ class Reads {
     std::uint64_t number;
     Timestamp deadline;
     RoundNum lease_from;
+    RoundNum served_at = RoundNum::max();  // By a lease, once this round is applied.
   };
   struct Answer {
     NodeId id;

@@ -88,8 +88,8 @@ class TapedApplication final : public StateMachine, public Voter, private StateS
   void distrust() override {
     if (state_ != nullptr) state_->store()->distrust();
   }
-  std::unique_ptr<FrozenState> sync() override {
-    return taped(state_ != nullptr ? state_->store()->sync() : nullptr);
+  std::unique_ptr<FrozenState> sync(RoundNum round) override {
+    return taped(state_ != nullptr ? state_->store()->sync(round) : nullptr);
   }
   void flush(Timestamp now) override {
     if (state_ != nullptr) state_->store()->flush(now);

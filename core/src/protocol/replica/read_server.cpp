@@ -48,7 +48,7 @@ void ReadServer::serve(NodeId from, const ReadQuery& query) {
 // out at a lower number, and the grants at a higher one. At its own number the leader learns of the
 // choice first, except for listeners (see Proposer::listened_end()).
 bool ReadServer::may_read_alone(Timestamp now) const {
-  const RoundNum next = learner_.applied().next();
+  const RoundNum next = learner_.settled_to().next();
   const ElectoratePtr& electorate = electorates_.at(next);
   if (!lease_.is_wanted() || !proposer_.leads()) return false;
   if (electorate == nullptr || learner_.settled(next) != nullptr) return false;
@@ -60,6 +60,7 @@ bool ReadServer::may_read_alone(Timestamp now) const {
 // Only a stepped Read renews the lease, or waits for rounds that listeners may have applied.
 bool ReadServer::may_read_at_once(Timestamp now, Duration lease) const {
   return lease_.needs_no_request(lease, now) && learner_.has_state() &&
+         learner_.applied() == learner_.settled_to() &&
          learner_.applied().next() >= proposer_.listened_end() && may_read_alone(now);
 }
 
@@ -78,7 +79,7 @@ void ReadServer::settle(const Leader& leader) {
   lease_.renew(learner_.applied().next());
   if (may_read_alone(shared_.now)) {
     SYNOD_MARK("replica.reads-by-its-lease");
-    reads_.serve_by_lease(learner_.applied());
+    reads_.serve_by_lease(learner_.applied(), learner_.settled_to());
   }
   reads_.settle(learner_.applied(),
                 participant_.may_vote() ? std::optional(untouched_from()) : std::nullopt);

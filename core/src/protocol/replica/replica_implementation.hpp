@@ -164,11 +164,9 @@ class Replica::Implementation {
   void stop_if_too_old();
   void leave_old_version();
   void eject(const std::string& reason);
-  // A state on disk first works off the entries that the node has.
   [[nodiscard]] bool may_fetch() const {
     return learner_.has_state() && electorates_.genesis().has_value() &&
-           !snapshots_.is_installing() &&
-           (!shared_.is_on_disk || learner_.settled_to() <= feeder_.handed_to());
+           !snapshots_.is_installing() && (!shared_.is_on_disk || feeder_.wants_entries());
   }
   // A wrong database must be marked before a snapshot of its round can be saved (plan_start()).
   [[nodiscard]] bool lacks_state() const {
@@ -185,6 +183,7 @@ class Replica::Implementation {
   void on(const TakeSnapshot& take) { snapshots_.want(take.needs_state); }
   void on(const InstallSnapshot& install);
   void on(const PartSaved& saved);
+  void on(const SnapshotLent& lent) { snapshots_.on(lent); }
   void on(const SnapshotRead& read);
   void on(From from, const SnapshotRequest& request);
   void on(From from, const SnapshotChunk& chunk);

@@ -61,7 +61,7 @@ void Replica::Implementation::on(const InstallSnapshot& install) {
 void Replica::Implementation::install(const LoadedSnapshot& loaded) {
   const RoundNum round = loaded.saved.round;
   if (!go_on_from(loaded)) return;
-  snapshots_.saver().set_saved(SnapshotName{loaded.saved, loaded.checksum});
+  snapshots_.installed(loaded);
   // Also without a state: otherwise the storage would keep the records that the snapshot replaces.
   if (!learner_.is_replaying()) snapshots_.want_checkpoint(round);
   if (shared_.is_on_disk) feeder_.restart(false);

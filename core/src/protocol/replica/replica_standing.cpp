@@ -19,7 +19,9 @@ Standing Replica::Implementation::standing() const {
 bool Replica::Implementation::lags() const {
   const RoundNum applied = learner_.applied();
   if (learner_.highest_seen() == RoundNum(0) && !leader().is_known()) return true;
-  if (learner_.highest_seen().above(applied) > window_.concurrency()) return true;
+  // A state on disk works on one window while the next one arrives.
+  const std::uint64_t windows = shared_.is_on_disk ? 2 : 1;
+  if (learner_.highest_seen().above(applied) > windows * window_.concurrency()) return true;
   // A node that takes a detour, or waits to join, fetches every entry. It is often a little behind.
   const NodeId self = shared_.options.id;
   const bool joins = !may_vote() && !electorates_.has_member(self) && electorates_.welcomes(self);
@@ -54,6 +56,8 @@ ReplicaView Replica::Implementation::view() const {
   view.participation_detail = participation_detail();
   view.is_unsure = participant_.is_unsure();
   view.applied = learner_.applied();
+  view.is_on_disk = shared_.is_on_disk;
+  view.settled_to = learner_.settled_to();
   view.durably_applied = learner_.durably_applied();
   view.highest_seen = std::max(learner_.highest_seen(), fetcher_.known_settled());
   view.leader = leader();

@@ -10,8 +10,8 @@ namespace synod::protocol {
 
 void SnapshotKeeper::settle() {
   receiver_.settle(useful_from());
-  if (shared_.is_on_disk) replace_whole_by_stub();
   if (is_wanted_ && may_take()) take();
+  if (shared_.is_on_disk) replace_whole_by_stub();
   if (given_ != nullptr && saver_.is_idle() && !loader_.has_value()) {
     const SnapshotPart whole = as_part(std::exchange(given_, nullptr));
     if (whole.round >= useful_from()) {
@@ -26,21 +26,50 @@ void SnapshotKeeper::settle() {
 
 // The checkpoint of an installed snapshot goes first: only it says that the journal needs that one.
 bool SnapshotKeeper::may_take() const {
-  const bool is_on_disk = shared_.is_on_disk && learner_.has_state() && electorates_.genesis();
-  return saver_.is_idle() && !loader_.has_value() && !checkpoint_wanted_.has_value() &&
-         (!is_on_disk || feeder_.is_between_batches());
+  if (!saver_.is_idle() || loader_.has_value() || checkpoint_wanted_.has_value()) return false;
+  if (!shared_.is_on_disk || !learner_.has_state() || !electorates_.genesis()) return true;
+  return takes_stub() ? feeder_.has_committed() : feeder_.is_between_batches();
 }
 
-// A whole snapshot has served its peer or its backup, and takes as much space as the database.
+bool SnapshotKeeper::has_whole() const {
+  return saver_.saved().has_value() && !saver_.saved()->is_stub;
+}
+
+// A stub would replace a whole snapshot of its round, even while a peer or a backup reads that.
+bool SnapshotKeeper::takes_stub() const {
+  const bool replaces = has_whole() && saver_.saved()->round == learner_.applied();
+  return shared_.is_on_disk && !needs_state_ && !(replaces && is_in_use());
+}
+
+// A whole snapshot has served its peer or its backup, and takes as much space as the database. Its
+// own head makes the stub, because the writer may be waiting for that space.
 void SnapshotKeeper::replace_whole_by_stub() {
-  const std::optional<SnapshotName>& saved = saver_.saved();
-  if (!saved.has_value() || saved->is_stub || saved->round >= learner_.applied()) return;
-  if (learner_.has_state() && saver_.is_idle() && !saver_.has_trouble() && !sender_.has_receivers())
-    want();
+  if (!has_whole() || is_in_use() || !learner_.has_state() || !saver_.is_idle()) {
+    whole_used_at_ = shared_.now;
+    return;
+  }
+  if (shared_.now.since(whole_used_at_) < shared_.options.idle_interval) return;
+  const std::optional<SnapshotHead> head = decode_head(saver_.saved()->round, whole_head_);
+  if (!head.has_value()) return;
+  SYNOD_MARK("keeper.replaces-a-whole-snapshot");
+  take_stub(*head);
+}
+
+void SnapshotKeeper::take_stub(const SnapshotHead& head) {
+  SYNOD_MARK("keeper.takes-a-stub");
+  if (has_whole() && saver_.saved()->round == head.round) saver_.set_saved(std::nullopt);
+  saver_.take_stub(head, state_);
+}
+
+void SnapshotKeeper::installed(const LoadedSnapshot& loaded) {
+  saver_.set_saved(SnapshotName{loaded.saved, loaded.checksum});
+  if (shared_.is_on_disk) whole_head_ = loaded.head;
+  whole_used_at_ = shared_.now;
 }
 
 void SnapshotKeeper::take() {
   is_wanted_ = false;
+  const bool is_stub = takes_stub();
   const bool needs_state = std::exchange(needs_state_, false);
   if (!learner_.has_state() || !electorates_.genesis().has_value()) {
     return shared_.outbox.event(SnapshotTaken{});
@@ -48,8 +77,7 @@ void SnapshotKeeper::take() {
   const RoundNum round = learner_.applied();
   // A snapshot that was saved before the request may have been damaged since.
   const bool has_round = saver_.saved().has_value() && saver_.saved()->round == round;
-  const bool has_whole = has_round && !saver_.saved()->is_stub;
-  if (std::exchange(saved_since_request_, false) && (needs_state ? has_whole : has_round)) {
+  if (std::exchange(saved_since_request_, false) && has_round && (has_whole() || !needs_state)) {
     SYNOD_MARK("replica.snapshot-is-saved-already");
     checkpoint_wanted_ = round;
     return shared_.outbox.event(SnapshotTaken{*saver_.saved()});
@@ -60,12 +88,12 @@ void SnapshotKeeper::take() {
                           learner_.time_step(),
                           learner_.origins(),
                           learner_.version()};
-  // A stub would replace a whole snapshot of its round, even while a peer or a backup reads that.
-  if (shared_.is_on_disk && !needs_state && !has_whole) {
-    SYNOD_MARK("keeper.takes-a-stub");
-    saver_.take_stub(head, state_);
+  if (is_stub) {
+    take_stub(head);
   } else if (!saver_.take(head, state_)) {
     return;
+  } else if (shared_.is_on_disk) {
+    whole_head_ = encode_head(head);
   }
   // Write the checkpoint now: few entries lie above the snapshot, but once it is saved there may be
   // many, or the learner may have dropped them. Failed attempts must not fill the disk with
@@ -90,6 +118,7 @@ void SnapshotKeeper::on(const PartSaved& saved) {
   if (receiver_.is_fetching() || is_installing()) receiver_.made_progress(learner_.applied());
   const bool was_taking = saver_.taking().has_value();
   const bool has_fetched = saver_.part_saved();
+  whole_used_at_ = shared_.now;
   const bool has_taken = was_taking && saver_.is_idle();
   // The checkpoint of an earlier attempt would keep the records since then.
   if (has_taken && checkpoint_round_ != saver_.saved()->round &&

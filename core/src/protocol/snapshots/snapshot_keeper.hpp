@@ -50,6 +50,9 @@ class SnapshotKeeper {
   }
   void on(NodeId from, const SnapshotRequest& request);
   void on(const PartSaved& saved);
+  void on(const SnapshotLent& lent) { is_lent_ = lent.is_lent; }
+  // The node goes on from this saved snapshot.
+  void installed(const LoadedSnapshot& loaded);
 
   // Call it before each load(). False if entries have overtaken the snapshot: the loading ends.
   [[nodiscard]] bool goes_on_loading(RoundNum round);
@@ -71,7 +74,11 @@ class SnapshotKeeper {
  private:
   void take();
   [[nodiscard]] bool may_take() const;
+  [[nodiscard]] bool has_whole() const;
+  [[nodiscard]] bool is_in_use() const { return is_lent_ || sender_.has_receivers(); }
+  [[nodiscard]] bool takes_stub() const;
   void replace_whole_by_stub();
+  void take_stub(const SnapshotHead& head);
   [[nodiscard]] RoundNum useful_from() const;
 
   Shared& shared_;
@@ -92,10 +99,14 @@ class SnapshotKeeper {
   std::optional<RoundNum> checkpoint_wanted_;
   RoundNum checkpoint_round_;  // Of the last one.
   bool checkpoint_lacks_snapshot_ = false;
+  // For a state on disk, of the last whole snapshot.
+  Bytes whole_head_;
+  Timestamp whole_used_at_;
+  bool is_lent_ = false;
 
   SYNOD_RECORDED(saver_, sender_, receiver_, is_wanted_, saved_since_request_, given_, loader_,
                  checkpoint_wanted_, checkpoint_round_, checkpoint_lacks_snapshot_, needs_state_,
-                 waits_for_store_);
+                 waits_for_store_, whole_head_, whole_used_at_, is_lent_);
 };
 
 }  // namespace synod::protocol

@@ -27,7 +27,7 @@ void SnapshotSaver::take_stub(const SnapshotHead& head, StateMachine& state) {
   ByteWriter(rest).u64(kEndOfStub.size());
   ByteWriter(rest).raw(kEndOfStub);
   job_ = Job{.round = head.round,
-             .pieces = state.store()->sync(),
+             .pieces = state.store()->sync(head.round),
              .rest = Payload::of(std::move(rest)),
              .is_stub = true};
   add(Payload::of(begin_snapshot(head)));

@@ -24,6 +24,18 @@ void StoreFeeder::restart(bool has_rows) {
   }
 }
 
+// A gap cannot wait for the backlog: the other nodes would drop its entries meanwhile.
+bool StoreFeeder::wants_entries() const {
+  const Limits& limits = shared_.options.limits;
+  const RoundNum settled = learner_.settled_to();
+  if (settled == learner_.applied()) return true;
+  const bool has_gap = learner_.end() > settled.next();
+  const std::uint64_t bytes_max =
+      has_gap ? limits.ahead_bytes_max : std::min(limits.window_bytes_max, limits.ahead_bytes_max);
+  return settled.above(learner_.applied()) < limits.accepted_ahead_max &&
+         learner_.unapplied_bytes() < bytes_max;
+}
+
 void StoreFeeder::commit() {
   const RoundNum round = learner_.applied();
   const bool is_due = learner_.has_state() && electorates_.genesis().has_value();
@@ -74,12 +86,16 @@ void StoreFeeder::hand_out() {
        steps.size() < steps_max && bytes < kBatchBytesMax && learner_.is_durable(round);
        round = round.next()) {
     const Entry& entry = learner_.settled(round)->at(round);
+    // The replica stops at such an entry, and the rounds before it must have their commit.
+    const bool is_too_new = entry.tag != 0 && !shared_.versions.newest.includes(version_of(entry));
+    if (is_too_new && !steps.empty()) break;
     steps.push_back({round, entry, skip_reason(scout_, scout_time_step_, round, entry),
                      entry.is_marker() && !learner_.is_replaying()});
     bytes += Learner::cost(entry);
     touched_.insert(entry.id.origin.round);
     may_have_changed_all_ =
         may_have_changed_all_ || entry.kind == EntryKind::kOrigin || entry.kind == EntryKind::kTime;
+    if (is_too_new) break;
   }
   if (steps.empty()) return;
   handed_to_ = steps.back().round;

@@ -29,11 +29,13 @@ class StoreFeeder {
   // The learner goes on from a snapshot, or else from the rows that the database has.
   void restart(bool has_rows);
   [[nodiscard]] StoreProgress progress() const { return state_.store()->progress(); }
-  // The last round that the store has got.
-  [[nodiscard]] RoundNum handed_to() const { return std::max(handed_to_, learner_.applied()); }
-  // The database holds exactly the applied rounds, or will after the work that it has.
+  // Whether the node should fetch what it lacks, or first work off the entries that it has.
+  [[nodiscard]] bool wants_entries() const;
+  // The store has got the commit of the applied rounds.
+  [[nodiscard]] bool has_committed() const { return committed_ == learner_.applied(); }
+  // And no later round.
   [[nodiscard]] bool is_between_batches() const {
-    return committed_ == learner_.applied() && handed_to_ <= learner_.applied();
+    return has_committed() && handed_to_ <= learner_.applied();
   }
 
   // Call it after applying.
