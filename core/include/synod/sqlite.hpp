@@ -1,0 +1,137 @@
+// File: sqlite.hpp
+//
+// SQLite as the database of a state on disk: docs/how-to/databases.md. Link synod::sqlite.
+#pragma once
+
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include <synod/database.hpp>
+#include <synod/sql.hpp>
+
+namespace synod {
+namespace detail {
+class SqliteFiles;
+class SqliteLiveFile;
+class SqlitePageSender;
+}  // namespace detail
+
+// The options of synod::sqlite().
+struct SqliteOptions {
+  // The writer's cache of pages. Each view has 2 MB more.
+  std::size_t cache_bytes = 32 << 20;
+  // Checkpoints begin in the background at half of this size of the write-ahead log. At the full
+  // size, begin() waits for them. The log grows further only while an old view or reader needs it.
+  std::size_t wal_bytes_max = 64 << 20;
+  // Lets apply() use random(), 'now' and the like. Nodes then differ, unless it stores no result.
+  bool allow_nondeterminism = false;
+  // For the simulator: no threads, no waiting and no syncs. A real power cut may destroy the file.
+  bool simulated = false;
+  // Called for each new connection, on any thread: add functions and collations, or set pragmas.
+  // It must do the same on every node, and must not write.
+  std::function<void(sqlite3*)> configure{};
+};
+
+// Bounds for a query that the program did not write.
+struct SqlLimits {
+  // Beyond this, the query throws SQLITE_INTERRUPT.
+  std::chrono::milliseconds time_max{1000};
+  // The size of the result, with 8 bytes more for each value. Beyond it: SQLITE_TOOBIG.
+  std::size_t bytes_max = 1 << 20;
+};
+
+// A result whose columns the program does not know.
+struct SqlTable {
+  std::vector<std::string> columns;         // Their names.
+  std::vector<std::vector<SqlValue>> rows;  // Each has a value for each column.
+};
+
+// A transaction holds many entries, and nodes group them differently. So statements are refused
+// that would end it, or whose effect depends on the connection or the machine.
+class Sqlite final : public Database, public SqlQueries {
+ public:
+  class View;
+  class Savepoint;
+
+  explicit Sqlite(std::string path, SqliteOptions options = {});
+  ~Sqlite() override;
+
+  // Runs one statement, and returns the number of rows that it inserted, updated or deleted.
+  template <class... Parameters>
+  std::int64_t execute(std::string_view sql, const Parameters&... parameters) {
+    return run(sql, {SqlParameter(parameters)...}, [](const SqlRow&) { return true; });
+  }
+  // Runs several statements without parameters, such as a schema. Stops at the first error.
+  void execute_script(std::string_view sql);
+  // Like View::digest(), with the changes of the open transaction. It reads all tables.
+  [[nodiscard]] std::uint64_t digest();
+
+  [[nodiscard]] absl::StatusOr<std::vector<HeadRow>> open() override;
+  [[nodiscard]] absl::Status begin() override;
+  [[nodiscard]] absl::Status commit(std::span<const HeadRow> rows) override;
+  void roll_back() override;
+  [[nodiscard]] absl::Status trouble() const override;
+  [[nodiscard]] absl::Status clear() override;
+  [[nodiscard]] absl::Status restore(std::span<const std::byte> piece) override;
+  [[nodiscard]] absl::Status end_restore() override;
+  [[nodiscard]] absl::Status sync() override;
+  [[nodiscard]] absl::StatusOr<std::unique_ptr<DatabaseView>> view() override;
+
+ private:
+  [[nodiscard]] detail::SqlConnection& connection() const override;
+
+  std::unique_ptr<detail::SqliteFiles> files_;
+};
+
+// Undoes all changes since its construction when it is destroyed, unless keep() was called.
+// Savepoints nest, and must end within their entry.
+class Sqlite::Savepoint {
+ public:
+  explicit Savepoint(Sqlite& database);
+  Savepoint(const Savepoint&) = delete;
+  Savepoint& operator=(const Savepoint&) = delete;
+  ~Savepoint();
+
+  // The changes stay.
+  void keep() { is_kept_ = true; }
+
+ private:
+  detail::SqlConnection& connection_;
+  bool is_kept_ = false;
+};
+
+// Reads one commit, and cannot write. While it lives, the write-ahead log cannot start again.
+class Sqlite::View final : public DatabaseView, public SqlQueries {
+ public:
+  // Made by Sqlite::view().
+  View(std::shared_ptr<detail::SqliteLiveFile> file, std::unique_ptr<detail::SqlConnection> reader);
+  ~View() override;
+
+  // Runs one statement that may come from anyone who may read all data. Throws SqlError.
+  [[nodiscard]] SqlTable table(std::string_view sql, const SqlLimits& limits = {},
+                               std::span<const SqlValue> parameters = {});
+
+  [[nodiscard]] absl::StatusOr<Payload> row(std::uint64_t key) override;
+  [[nodiscard]] absl::StatusOr<bool> next_piece(Bytes& out) override;
+  [[nodiscard]] absl::StatusOr<std::uint64_t> digest() override;
+  [[nodiscard]] absl::Status trouble() const override;
+
+ private:
+  [[nodiscard]] detail::SqlConnection& connection() const override;
+
+  std::shared_ptr<detail::SqliteLiveFile> file_;
+  std::unique_ptr<detail::SqlConnection> reader_;
+  std::unique_ptr<detail::SqlitePageSender> sender_;
+};
+
+// A database in the file `path`, for a node to open. Other files get that name and a suffix.
+[[nodiscard]] std::unique_ptr<Sqlite> sqlite(std::string path, SqliteOptions options = {});
+
+}  // namespace synod

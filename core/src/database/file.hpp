@@ -1,0 +1,128 @@
+// File: file.hpp
+//
+// The files that the libraries for databases handle themselves. Errors throw Failure.
+#pragma once
+
+#include <fcntl.h>
+#include <sys/file.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <cstdint>
+#include <cstdio>
+#include <filesystem>
+#include <span>
+#include <string>
+#include <system_error>
+#include <utility>
+
+#include "database/failure.hpp"
+
+namespace synod::database {
+
+[[noreturn]] inline void fail_on_file(const char* verb, const std::string& path,
+                                      int error = errno) {
+  const std::string text =
+      std::string("cannot ") + verb + " " + path + ": " + std::generic_category().message(error);
+  const bool passes =
+      error == ENOSPC || error == EDQUOT || error == EMFILE || error == ENFILE || error == ENOMEM;
+  throw Failure(passes ? absl::ResourceExhaustedError(text) : absl::InternalError(text));
+}
+
+// An open file or directory.
+class File {
+ public:
+  File(std::string path, int flags)
+      : path_(std::move(path)), descriptor_(::open(path_.c_str(), flags | O_CLOEXEC, 0644)) {
+    if (descriptor_ < 0) fail_on_file("open", path_);
+  }
+  File(const File&) = delete;
+  File& operator=(const File&) = delete;
+  ~File() { ::close(descriptor_); }
+
+  // Holds until the file is closed, also against this process. `owner` is what the lock protects.
+  void lock(const std::string& owner) const {
+    if (::flock(descriptor_, LOCK_EX | LOCK_NB) == 0) return;
+    if (errno != EWOULDBLOCK) fail_on_file("lock", path_);
+    refuse_call(owner + " is open in another node: stop that node, or give each its own path");
+  }
+
+  void write(std::uint64_t offset, std::span<const std::byte> bytes) const {
+    while (!bytes.empty()) {
+      const ssize_t count = ::pwrite(descriptor_, bytes.data(), bytes.size(), off_t(offset));
+      if (count < 0 && errno == EINTR) continue;
+      if (count < 0) fail_on_file("write", path_);
+      bytes = bytes.subspan(count);
+      offset += count;
+    }
+  }
+
+  // Fills `bytes`, unless the file ends. Returns how many it read.
+  [[nodiscard]] std::size_t read(std::uint64_t offset, std::span<std::byte> bytes) const {
+    std::size_t done = 0;
+    while (done < bytes.size()) {
+      const ssize_t count =
+          ::pread(descriptor_, &bytes[done], bytes.size() - done, off_t(offset + done));
+      if (count == 0) break;
+      if (count < 0 && errno != EINTR) fail_on_file("read", path_);
+      if (count > 0) done += count;
+    }
+    return done;
+  }
+
+  // Lets the disk work meanwhile, so that sync() has little left to do. That reports the errors.
+  void start_sync() const { ::sync_file_range(descriptor_, 0, 0, SYNC_FILE_RANGE_WRITE); }
+
+  // Its error never passes, because the kernel may have dropped the data.
+  void sync() const {
+    if (::fsync(descriptor_) == 0) return;
+    const std::string reason = std::generic_category().message(errno);
+    throw Failure(absl::DataLossError("cannot sync " + path_ + ": " + reason));
+  }
+
+ private:
+  std::string path_;
+  int descriptor_;
+};
+
+inline bool exists(const std::string& path) {
+  if (::access(path.c_str(), F_OK) == 0) return true;
+  if (errno != ENOENT) fail_on_file("look for", path);
+  return false;
+}
+
+inline void rename_file(const std::string& from, const std::string& to) {
+  if (::rename(from.c_str(), to.c_str()) != 0) fail_on_file("rename", from);
+}
+
+inline void remove_file(const std::string& path) {
+  if (::unlink(path.c_str()) != 0 && errno != ENOENT) fail_on_file("remove", path);
+}
+
+inline void make_directories(const std::string& path) {
+  std::error_code error;
+  std::filesystem::create_directories(path, error);
+  if (error) fail_on_file("create", path, error.value());
+}
+
+inline std::string parent_of(const std::string& path) {
+  return std::filesystem::path(path).parent_path();
+}
+
+// An absolute path without links, so that all names of a database have the same lock.
+inline std::string resolved(const std::string& path) {
+  return std::filesystem::weakly_canonical(std::filesystem::absolute(path));
+}
+
+inline void sync_path(const std::string& path) { File(path, O_RDONLY).sync(); }
+
+// Makes the name durable, with those of all directories that this user may have created for it.
+inline void sync_name(std::string path) {
+  while (path != "/") {
+    path = parent_of(path);
+    if (::access(path.c_str(), R_OK | W_OK) != 0) return;
+    sync_path(path);
+  }
+}
+
+}  // namespace synod::database

@@ -1,0 +1,91 @@
+// File: connection.hpp
+//
+// One connection to SQLite, with its prepared statements and its guards.
+#pragma once
+
+#include <sqlite3.h>
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <memory>
+#include <span>
+#include <string>
+#include <string_view>
+
+#include <absl/functional/function_ref.h>
+#include <absl/status/status.h>
+
+#include <synod/sqlite.hpp>
+
+namespace synod::detail {
+
+// It keeps the state's SQL inside the transaction that the library began, and remembers the first
+// error of this machine. After one, no statement runs until the transaction ends. Errors throw
+// SqlError. One thread uses it at a time.
+class SqlConnection {
+ public:
+  enum class Role { kWriter, kReader, kCheckpointer };
+  using Visit = absl::FunctionRef<bool(const SqlRow&)>;
+  using Statement = std::unique_ptr<sqlite3_stmt, int (*)(sqlite3_stmt*)>;
+
+  SqlConnection(std::string path, Role role, const SqliteOptions& options);
+  SqlConnection(const SqlConnection&) = delete;
+  SqlConnection& operator=(const SqlConnection&) = delete;
+  ~SqlConnection();
+
+  // The state's statements. run() returns the number of changed rows.
+  std::int64_t run(std::string_view sql, std::span<const SqlParameter> parameters, Visit visit);
+  void run_script(std::string_view sql);
+  // The two halves of run(), without the cache.
+  [[nodiscard]] Statement prepare(std::string_view sql);
+  void step_through(sqlite3_stmt* statement, std::span<const SqlParameter> parameters, Visit visit);
+
+  // The library's statements, which the guards let pass.
+  void run_own(std::string_view sql, std::initializer_list<SqlParameter> parameters = {});
+  void scan_own(std::string_view sql, std::initializer_list<SqlParameter> parameters, Visit visit);
+
+  // A writer takes the lock; a reader fixes the commit that it sees.
+  void begin();
+  void commit();
+  void roll_back();
+  [[nodiscard]] bool is_in_transaction() const { return is_in_transaction_; }
+
+  int check(int code);
+  [[nodiscard]] absl::Status trouble() const;
+  // Does nothing if there is trouble already.
+  void add_trouble(const absl::Status& status) { trouble_.Update(status); }
+  void require_no_trouble();
+
+  // Lets the last connection move the write-ahead log into the file, and remove it, as it closes.
+  void tidy_on_close();
+  // Fails if the state has kept a statement of its own. Nothing else may be called afterwards.
+  void close();
+
+  [[nodiscard]] sqlite3* handle() const { return handle_.get(); }
+  [[nodiscard]] const std::string& path() const { return path_; }
+
+ private:
+  using Cache = std::map<std::string, Statement, std::less<>>;
+
+  void set_up(const SqliteOptions& options);
+  [[nodiscard]] int authorize(int code, const char* first, const char* second, const char* schema);
+  // Removes the first statement from `sql`. Null if there are only comments.
+  [[nodiscard]] Statement prepare_next(std::string_view& sql);
+  void run_cached(Cache& cache, std::string_view sql, std::span<const SqlParameter> parameters,
+                  Visit visit);
+  void bind(sqlite3_stmt* statement, std::span<const SqlParameter> parameters);
+
+  std::string path_;
+  Role role_;
+  std::unique_ptr<sqlite3, int (*)(sqlite3*)> handle_{nullptr, sqlite3_close_v2};
+  // Two caches, because SQLite asks the authorizer only while it prepares.
+  Cache statements_;
+  Cache own_statements_;
+  bool is_own_ = false;             // The current statement is the library's.
+  bool is_in_transaction_ = false;  // As the library wants it: SQLite may have rolled back.
+  const char* refusal_ = nullptr;   // Why the authorizer last said no.
+  absl::Status trouble_;
+};
+
+}  // namespace synod::detail

@@ -1,0 +1,46 @@
+#include "sqlite/errors.hpp"
+
+#include <sqlite3.h>
+
+namespace synod {
+
+bool SqlError::is_constraint() const { return (code_ & 0xff) == SQLITE_CONSTRAINT; }
+
+bool detail::is_local_sql_error(int code) {
+  switch (code & 0xff) {
+    case SQLITE_AUTH:
+    case SQLITE_CONSTRAINT:
+    case SQLITE_ERROR:
+    case SQLITE_LOCKED:  // Without a shared cache, only the connection's own statements lock.
+    case SQLITE_MISMATCH:
+    case SQLITE_MISUSE:
+    case SQLITE_RANGE:
+    case SQLITE_TOOBIG:
+      return false;
+    default:
+      return true;
+  }
+}
+
+absl::Status detail::status_of_sql_error(int code, const std::string& path,
+                                         const std::string& message) {
+  const std::string text = path + ": " + message;
+  if (code == SQLITE_IOERR_NOMEM || code == SQLITE_IOERR_SHMSIZE) code = SQLITE_FULL;
+  switch (code & 0xff) {
+    case SQLITE_BUSY:
+    case SQLITE_PROTOCOL:
+      return absl::UnavailableError(text);
+    case SQLITE_FULL:
+    case SQLITE_NOMEM:
+      return absl::ResourceExhaustedError(text);
+    case SQLITE_CORRUPT:
+    case SQLITE_NOTADB:
+      return absl::DataLossError(text);
+    case SQLITE_IOERR:
+      return absl::InternalError(text);
+    default:
+      return absl::FailedPreconditionError(text);
+  }
+}
+
+}  // namespace synod

@@ -1,0 +1,142 @@
+// Prepares, caches and runs the statements of a connection.
+#include <utility>
+
+#include <absl/cleanup/cleanup.h>
+
+#include "sqlite/connection.hpp"
+#include "sqlite/guard.hpp"
+
+namespace synod::detail {
+namespace {
+
+// A program that puts values into its texts must not fill the memory.
+constexpr std::size_t kCachedStatementsMax = 256;
+
+// SQLite takes a null pointer for NULL, even if it stands for an empty text.
+struct Binder {
+  int operator()(std::monostate /*null*/) const { return sqlite3_bind_null(statement, index); }
+  int operator()(std::int64_t value) const { return sqlite3_bind_int64(statement, index, value); }
+  int operator()(double value) const { return sqlite3_bind_double(statement, index, value); }
+  int operator()(std::string_view text) const {
+    return sqlite3_bind_text64(statement, index, text.empty() ? "" : text.data(), text.size(),
+                               SQLITE_STATIC, SQLITE_UTF8);
+  }
+  int operator()(std::span<const std::byte> bytes) const {
+    if (bytes.empty()) return sqlite3_bind_zeroblob(statement, index, 0);
+    return sqlite3_bind_blob64(statement, index, bytes.data(), bytes.size(), SQLITE_STATIC);
+  }
+
+  sqlite3_stmt* statement;
+  int index;
+};
+
+bool skip_row(const SqlRow& /*row*/) { return true; }
+
+}  // namespace
+
+std::int64_t SqlConnection::run(std::string_view sql, std::span<const SqlParameter> parameters,
+                                Visit visit) {
+  const std::int64_t before = sqlite3_total_changes64(handle());
+  run_cached(statements_, sql, parameters, visit);
+  // After other kinds of statements, SQLite still has the count of an earlier one.
+  return sqlite3_total_changes64(handle()) == before ? 0 : sqlite3_changes64(handle());
+}
+
+void SqlConnection::run_script(std::string_view sql) {
+  while (const Statement statement = prepare_next(sql)) step_through(statement.get(), {}, skip_row);
+}
+
+void SqlConnection::run_own(std::string_view sql, std::initializer_list<SqlParameter> parameters) {
+  scan_own(sql, parameters, skip_row);
+}
+
+void SqlConnection::scan_own(std::string_view sql, std::initializer_list<SqlParameter> parameters,
+                             Visit visit) {
+  const absl::Cleanup restore = [this, was_own = std::exchange(is_own_, true)] {
+    is_own_ = was_own;
+  };
+  run_cached(own_statements_, sql, {parameters.begin(), parameters.size()}, visit);
+}
+
+void SqlConnection::run_cached(Cache& cache, std::string_view sql,
+                               std::span<const SqlParameter> parameters, Visit visit) {
+  auto found = cache.find(sql);
+  if (found == cache.end()) {
+    if (cache.size() >= kCachedStatementsMax) cache.clear();
+    found = cache.emplace(sql, prepare(sql)).first;
+  }
+  // It leaves the cache while it runs, because `visit` may run the same text.
+  Cache::node_type node = cache.extract(found);
+  const absl::Cleanup put_back = [&] { cache.insert(std::move(node)); };
+  step_through(node.mapped().get(), parameters, visit);
+}
+
+SqlConnection::Statement SqlConnection::prepare(std::string_view sql) {
+  Statement statement = prepare_next(sql);
+  if (statement == nullptr || prepare_next(sql) != nullptr) {
+    throw SqlError(SQLITE_MISUSE, "expected exactly one statement");
+  }
+  return statement;
+}
+
+SqlConnection::Statement SqlConnection::prepare_next(std::string_view& sql) {
+  require_no_trouble();
+  if (!std::in_range<int>(sql.size()) || sql.find('\0') != std::string_view::npos) {
+    throw SqlError(SQLITE_MISUSE, "the SQL is too long, or contains a zero byte");
+  }
+  Statement statement(nullptr, sqlite3_finalize);
+  while (statement == nullptr && !sql.empty()) {
+    sqlite3_stmt* prepared = nullptr;
+    const char* rest = nullptr;
+    refusal_ = nullptr;
+    const int code = sqlite3_prepare_v2(handle(), sql.data(), int(sql.size()), &prepared, &rest);
+    statement.reset(prepared);
+    check(code);
+    const std::string_view text(sql.data(), rest);
+    sql.remove_prefix(text.size());
+    const char* refusal = is_own_ ? nullptr : refusal_of_text(text);
+    if (refusal != nullptr) throw SqlError(SQLITE_AUTH, refusal);
+  }
+  return statement;
+}
+
+void SqlConnection::step_through(sqlite3_stmt* statement, std::span<const SqlParameter> parameters,
+                                 Visit visit) {
+  require_no_trouble();
+  if (!is_own_ && sqlite3_stmt_readonly(statement) == 0) {
+    if (role_ != Role::kWriter) throw SqlError(SQLITE_AUTH, "a view cannot write");
+    if (!is_in_transaction_) throw SqlError(SQLITE_AUTH, "a write outside the node's transaction");
+  }
+  const absl::Cleanup reset = [&] {
+    sqlite3_reset(statement);
+    sqlite3_clear_bindings(statement);
+  };
+  bind(statement, parameters);
+  const SqlRow row(statement);
+  bool wants_more = true;
+  while (wants_more && check(sqlite3_step(statement)) == SQLITE_ROW) {
+    // A column that SQLite could not copy looks empty, and one that the program could not may
+    // be caught like any other exception.
+    try {
+      wants_more = visit(row);
+    } catch (const std::bad_alloc&) {
+      check(SQLITE_NOMEM);
+    }
+    if (sqlite3_errcode(handle()) == SQLITE_NOMEM) check(SQLITE_NOMEM);
+  }
+  // A statement with RETURNING checks its foreign keys only here.
+  check(sqlite3_reset(statement));
+}
+
+void SqlConnection::bind(sqlite3_stmt* statement, std::span<const SqlParameter> parameters) {
+  const int count = sqlite3_bind_parameter_count(statement);
+  if (std::cmp_not_equal(count, parameters.size())) {
+    throw SqlError(SQLITE_RANGE, "the statement has " + std::to_string(count) +
+                                     " parameters, not " + std::to_string(parameters.size()));
+  }
+  for (int i = 0; i < count; ++i) {
+    check(std::visit(Binder{statement, i + 1}, parameters[i].value()));
+  }
+}
+
+}  // namespace synod::detail

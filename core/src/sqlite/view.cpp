@@ -1,0 +1,121 @@
+#include <algorithm>
+#include <chrono>
+#include <utility>
+
+#include <absl/cleanup/cleanup.h>
+
+#include <synod/sqlite.hpp>
+
+#include "sqlite/errors.hpp"
+#include "sqlite/live_file.hpp"
+#include "sqlite/pages.hpp"
+#include "sqlite/tables.hpp"
+
+namespace synod {
+namespace {
+
+constexpr int kStepsBetweenClockReads = 100;
+// Even a query with a small result may have to read values and a schema of this size.
+constexpr std::size_t kValueLimitMin = 1 << 20;
+constexpr std::size_t kValueLimitMax = 1 << 30;
+
+struct QueryClock {
+  static int is_over(void* self) {
+    const auto& clock = *static_cast<QueryClock*>(self);
+    const auto spent = std::chrono::steady_clock::now() - clock.start;
+    return std::chrono::floor<std::chrono::milliseconds>(spent) >= clock.time_max ? 1 : 0;
+  }
+
+  std::chrono::milliseconds time_max;
+  std::chrono::steady_clock::time_point start = std::chrono::steady_clock::now();
+};
+
+std::size_t size_in_result(const SqlValue& value) {
+  if (const auto* text = std::get_if<std::string>(&value)) return 8 + text->size();
+  if (const auto* bytes = std::get_if<Bytes>(&value)) return 8 + bytes->size();
+  return 8;
+}
+
+SqlTable collect_table(detail::SqlConnection& reader, std::string_view sql,
+                       std::span<const SqlParameter> parameters, std::size_t bytes_max) {
+  SqlTable table;
+  std::size_t bytes = 0;
+  const auto statement = reader.prepare(sql);
+  reader.step_through(statement.get(), parameters, [&](const SqlRow& row) {
+    std::vector<SqlValue>& values = table.rows.emplace_back();
+    for (int column = 0; column < row.size() && bytes <= bytes_max; ++column) {
+      bytes += size_in_result(values.emplace_back(row.get<SqlValue>(column)));
+    }
+    if (bytes <= bytes_max) return true;
+    throw SqlError(SQLITE_TOOBIG, "the result exceeds " + std::to_string(bytes_max) + " bytes");
+  });
+  // Only now, because the first step prepares the statement again if the schema has changed.
+  for (int column = 0; column < sqlite3_column_count(statement.get()); ++column) {
+    const char* name = sqlite3_column_name(statement.get(), column);
+    if (name == nullptr) reader.check(SQLITE_NOMEM);
+    table.columns.emplace_back(name);
+  }
+  return table;
+}
+
+}  // namespace
+
+Sqlite::View::View(std::shared_ptr<detail::SqliteLiveFile> file,
+                   std::unique_ptr<detail::SqlConnection> reader)
+    : file_(std::move(file)), reader_(std::move(reader)) {}
+
+Sqlite::View::~View() {
+  sender_.reset();
+  file_->give_back(std::move(reader_));
+}
+
+detail::SqlConnection& Sqlite::View::connection() const { return *reader_; }
+
+SqlTable Sqlite::View::table(std::string_view sql, const SqlLimits& limits,
+                             std::span<const SqlValue> parameters) {
+  const std::vector<SqlParameter> bound(parameters.begin(), parameters.end());
+  QueryClock clock{limits.time_max};
+  const std::size_t value_max = std::clamp(limits.bytes_max, kValueLimitMin, kValueLimitMax);
+  const int usual = sqlite3_limit(handle(), SQLITE_LIMIT_LENGTH, int(value_max));
+  sqlite3_progress_handler(handle(), kStepsBetweenClockReads, QueryClock::is_over, &clock);
+  const absl::Cleanup lift_limits = [&] {
+    sqlite3_progress_handler(handle(), 0, nullptr, nullptr);
+    sqlite3_limit(handle(), SQLITE_LIMIT_LENGTH, usual);
+  };
+  try {
+    return collect_table(*reader_, sql, bound, limits.bytes_max);
+  } catch (const SqlError& error) {
+    if (error.code() != SQLITE_INTERRUPT) throw;
+    throw SqlError(SQLITE_INTERRUPT,
+                   "the query took more than " + std::to_string(limits.time_max.count()) + " ms");
+  }
+}
+
+absl::StatusOr<Payload> Sqlite::View::row(std::uint64_t key) {
+  return detail::catch_sql_errors(reader_->path(), [&]() -> absl::StatusOr<Payload> {
+    return detail::read_sql_head_row(*reader_, key);
+  });
+}
+
+absl::StatusOr<bool> Sqlite::View::next_piece(Bytes& out) {
+  const std::size_t size = out.size();
+  absl::StatusOr<bool> result =
+      detail::catch_sql_errors(reader_->path(), [&]() -> absl::StatusOr<bool> {
+        if (sender_ == nullptr) sender_ = std::make_unique<detail::SqlitePageSender>(*reader_);
+        return sender_->next_piece(out);
+      });
+  // Pages are lost, so later pieces would be useless.
+  if (!result.ok()) out.resize(size);
+  reader_->add_trouble(result.status());
+  return result;
+}
+
+absl::StatusOr<std::uint64_t> Sqlite::View::digest() {
+  return detail::catch_sql_errors(reader_->path(), [&]() -> absl::StatusOr<std::uint64_t> {
+    return detail::digest_sql_tables(*reader_);
+  });
+}
+
+absl::Status Sqlite::View::trouble() const { return reader_->trouble(); }
+
+}  // namespace synod

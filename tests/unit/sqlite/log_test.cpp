@@ -1,0 +1,79 @@
+// Syncs, and the size of the write-ahead log.
+#include "unit/sqlite/sqlite_under_test.hpp"
+
+namespace synod::testing {
+namespace {
+
+constexpr std::size_t kShortLog = 512 << 10;
+
+std::size_t log_size(const SqliteDriver& own) {
+  return std::filesystem::file_size(own.path() + "-wal");
+}
+
+// Returns the greatest size of the log.
+std::size_t write_logs_full(SqliteDriver& own, int logs) {
+  std::size_t greatest = 0;
+  for (int i = 0; i < 10 * logs; ++i) {
+    own.write(std::to_string(i), std::string(kShortLog / 10, 'x'));
+    greatest = std::max(greatest, log_size(own));
+  }
+  return greatest;
+}
+
+TEST(SqliteLog, StaysShortUnderContinuousCommits) {
+  SqliteDriver own = opened_sqlite({.wal_bytes_max = kShortLog});
+  EXPECT_LT(write_logs_full(own, 8), kShortLog * 5 / 4);
+  SqliteDriver killed({.simulated = true}, own.folder().copy());
+  killed.open();
+  EXPECT_EQ(killed.digest(), own.digest());
+}
+
+TEST(SqliteLog, AnOldViewMakesItGrowButStopsNoCommit) {
+  SqliteDriver own = opened_sqlite({.wal_bytes_max = kShortLog});
+  own.write("key", "value");
+  auto view = own.view();
+  EXPECT_GT(write_logs_full(own, 2), 2 * kShortLog);
+  EXPECT_EQ(own.get(*view, "0"), std::nullopt);
+  view.reset();
+  write_logs_full(own, 2);
+  EXPECT_LT(log_size(own), kShortLog * 5 / 4);
+}
+
+TEST(SqliteLog, TheFirstSyncCoversWhatAKilledProcessLeft) {
+  SqliteDriver killed = opened_sqlite();
+  killed.write("key", "value");
+  SqliteDriver own({}, killed.folder().copy());
+  own.open();
+  std::vector<std::string> calls;
+  const FileCallWatch watch([&](const std::string& call) { return calls.push_back(call), 0; });
+  own.expect(own->sync());
+  EXPECT_THAT(calls, ::testing::IsSupersetOf({"fsync state.db-wal", "fsync directory"}));
+  calls.clear();
+  own.write("key", "new");
+  own.expect(own->sync());
+  EXPECT_THAT(calls, ::testing::ElementsAre("fsync state.db-wal"));
+}
+
+TEST(SqliteLog, AFailedSyncNeverPasses) {
+  SqliteDriver own = opened_sqlite({});
+  const FileCallWatch watch([](const std::string& /*call*/) { return ENOSPC; });
+  EXPECT_TRUE(absl::IsDataLoss(own->sync()));
+}
+
+TEST(SqliteLog, ASimulationNeverSyncsAndItsPiecesRepeat) {
+  const FileCallWatch watch([](const std::string& call) {
+    EXPECT_FALSE(call.starts_with("fsync")) << call;
+    return 0;
+  });
+  const auto run = [] {
+    SqliteDriver own = opened_sqlite();
+    own.fill(3);
+    own.load(own.pieces());
+    own.reopen();
+    return own.pieces();
+  };
+  EXPECT_TRUE(run() == run());
+}
+
+}  // namespace
+}  // namespace synod::testing
