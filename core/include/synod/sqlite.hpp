@@ -36,13 +36,13 @@ struct SqliteOptions {
   bool simulated = false;
   // Called for each new connection, on any thread: add functions and collations, or set pragmas.
   // It must do the same on every node, and must not write.
-  std::function<void(sqlite3*)> configure{};
+  std::function<void(sqlite3*)> configure = nullptr;
 };
 
 // Bounds for a query that the program did not write.
 struct SqlLimits {
   // Beyond this, the query throws SQLITE_INTERRUPT.
-  std::chrono::milliseconds time_max{1000};
+  std::chrono::milliseconds time_max = std::chrono::seconds(1);
   // The size of the result, with 8 bytes more for each value. Beyond it: SQLITE_TOOBIG.
   std::size_t bytes_max = 1 << 20;
 };

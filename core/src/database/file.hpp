@@ -116,6 +116,13 @@ inline std::string resolved(const std::string& path) {
 
 inline void sync_path(const std::string& path) { File(path, O_RDONLY).sync(); }
 
+inline void sync_files_in(const std::string& directory) {
+  for (const auto& entry : std::filesystem::directory_iterator(directory)) {
+    sync_path(entry.path());
+  }
+  sync_path(directory);
+}
+
 // Makes the name durable, with those of all directories that this user may have created for it.
 inline void sync_name(std::string path) {
   while (path != "/") {

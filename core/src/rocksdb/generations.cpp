@@ -1,0 +1,255 @@
+#include "rocksdb/generations.hpp"
+
+#include <algorithm>
+#include <charconv>
+#include <filesystem>
+#include <utility>
+
+#include "rocksdb/rocks_options.hpp"
+
+namespace synod::detail {
+namespace {
+
+constexpr std::string_view kOwnPrefix = "synod-";
+
+// Zero for the library's other directories.
+std::uint64_t generation_of(std::string_view name) {
+  std::uint64_t number = 0;
+  const char* end = name.data() + name.size();
+  return std::from_chars(name.data() + kOwnPrefix.size(), end, number).ptr == end ? number : 0;
+}
+
+bool is_own_name(const std::string& name) {
+  if (!name.starts_with(kOwnPrefix)) return false;
+  const std::string_view stem = std::string_view(name).substr(0, name.find("-export-", 6));
+  return name == "synod-empty" || name == "synod-incoming" || generation_of(stem) != 0;
+}
+
+bool has_values(RocksSession& session) {
+  bool found = false;
+  session.scan("", "", [&](std::string_view /*key*/, std::string_view /*value*/) {
+    found = true;
+    return false;
+  });
+  return found;
+}
+
+void remove_directory(const std::string& path) {
+  std::error_code error;
+  std::filesystem::remove_all(path, error);
+  if (error) database::fail_on_file("remove", path, error.value());
+}
+
+[[noreturn]] void refuse_foreign_data(const std::string& path, const std::string& example) {
+  database::refuse_call(path + " has data that no node wrote" + example +
+                        ": move it away, or use another path, and add the data through entries");
+}
+
+}  // namespace
+
+RocksGenerations::RocksGenerations(std::string path, RocksDbOptions options)
+    : path_(std::move(path)), options_(std::move(options)) {}
+
+std::vector<HeadRow> RocksGenerations::open() {
+  if (live_ != nullptr) database::refuse_call(path_ + " is open already");
+  path_ = database::resolved(path_);
+  if (database::exists(path_) && !std::filesystem::is_directory(path_)) {
+    database::refuse_call(path_ + " is not a directory: move it away, or use another path");
+  }
+  database::make_directories(path_);
+  rocks_options_ = rocks_options_of(options_);
+  try {
+    lock_.emplace(path_, O_RDONLY).lock(path_);
+    return open_newest();
+  } catch (const std::exception&) {
+    lock_.reset();
+    throw;
+  }
+}
+
+std::vector<HeadRow> RocksGenerations::open_newest() {
+  generation_ = 0;
+  for (const std::string& name : own_names()) {
+    generation_ = std::max(generation_, generation_of(name));
+  }
+  if (generation_ == 0) {
+    const std::string empty = create_empty()->path();
+    install(empty);
+  }
+  if (!options_.simulated) {
+    // The files may be a copy in the page cache, or a killed process may have just renamed them.
+    database::sync_files_in(path_of(std::to_string(generation_)));
+    database::sync_name(path_of(std::to_string(generation_)));
+  }
+  std::shared_ptr<RocksInstance> instance = open_generation();
+  auto writer = std::make_unique<RocksSession>(instance, RocksSession::Role::kWriter);
+  std::vector<HeadRow> rows = writer->rows();
+  if (rows.empty() && has_values(*writer)) refuse_foreign_data(path_, "");
+  for (const std::string& name : own_names()) {
+    if (generation_of(name) != generation_) remove_directory(path_ + "/" + name);
+  }
+  live_ = std::move(instance);
+  writer_ = std::move(writer);
+  return rows;
+}
+
+std::vector<std::string> RocksGenerations::own_names() const {
+  std::vector<std::string> names;
+  for (const auto& entry : std::filesystem::directory_iterator(path_)) {
+    std::string name = entry.path().filename();
+    if (name == "lost+found") continue;
+    if (!is_own_name(name)) refuse_foreign_data(path_, ", such as " + name);
+    names.push_back(std::move(name));
+  }
+  return names;
+}
+
+std::string RocksGenerations::path_of(const std::string& suffix) const {
+  return path_ + "/" + std::string(kOwnPrefix) + suffix;
+}
+
+std::shared_ptr<RocksInstance> RocksGenerations::open_generation() const {
+  return std::make_shared<RocksInstance>(path_of(std::to_string(generation_)), rocks_options_,
+                                         options_.simulated, RocksInstance::Mode::kOpen);
+}
+
+std::shared_ptr<RocksInstance> RocksGenerations::create_empty() const {
+  remove_directory(path_of("empty"));
+  return std::make_shared<RocksInstance>(path_of("empty"), rocks_options_, options_.simulated,
+                                         RocksInstance::Mode::kCreate);
+}
+
+void RocksGenerations::require_open() const {
+  database::require(failure_);
+  if (live_ == nullptr) database::refuse_call(path_ + " is not open");
+}
+
+void RocksGenerations::require_transaction() const {
+  std::ignore = writer().batch();
+  database::require(trouble());
+}
+
+RocksSession& RocksGenerations::writer() const {
+  require_open();
+  return successor_ != nullptr ? *successor_ : *writer_;
+}
+
+absl::Status RocksGenerations::trouble() const {
+  return live_ == nullptr || !failure_.ok() ? failure_ : writer().trouble();
+}
+
+void RocksGenerations::begin() {
+  roll_back();
+  writer().begin();
+}
+
+void RocksGenerations::commit(std::span<const HeadRow> rows) {
+  require_transaction();
+  writer().write_rows(rows);
+  if (successor_ == nullptr) {
+    writer_->commit();
+  } else {
+    try {
+      promote_successor();
+    } catch (const std::exception&) {
+      // The successor may have changed, so the node could not repeat the transaction.
+      const std::lock_guard lock(mutex_);
+      database::require(failure_ = database::as_lasting(database::current_failure()));
+    }
+  }
+  if (receiver_) receiver_->commit();
+}
+
+void RocksGenerations::roll_back() {
+  successor_.reset();
+  if (writer_ != nullptr) writer_->roll_back();
+  if (receiver_) receiver_->roll_back();
+}
+
+void RocksGenerations::clear() {
+  require_transaction();
+  successor_.reset();
+  receiver_.reset();
+  remove_directory(path_of("incoming"));
+  start_successor(create_empty());
+  is_cleared_ = true;
+}
+
+void RocksGenerations::restore(std::span<const std::byte> piece) {
+  require_transaction();
+  if (!is_cleared_) database::refuse_call("restore() without clear()");
+  if (!receiver_) receiver_.emplace(path_of("incoming"), rocks_options_, options_.simulated);
+  receiver_->add(piece);
+}
+
+void RocksGenerations::end_restore() {
+  require_transaction();
+  if (!receiver_) database::refuse_piece("it has no pieces");
+  const std::vector<HeadRow> rows = writer().rows();
+  start_successor(receiver_->result());
+  // Only the node's commits decide which rows there are.
+  std::vector<HeadRow> senders = successor_->rows();
+  for (HeadRow& row : senders) row.value = {};
+  successor_->write_rows(senders);
+  successor_->write_rows(rows);
+}
+
+void RocksGenerations::start_successor(std::shared_ptr<RocksInstance> instance) {
+  auto successor = std::make_unique<RocksSession>(std::move(instance), RocksSession::Role::kWriter);
+  successor->begin();
+  successor_ = std::move(successor);
+  writer_->roll_back();
+}
+
+void RocksGenerations::promote_successor() {
+  const std::string path = successor_->instance().path();
+  successor_->commit();
+  successor_->instance().flush();
+  successor_.reset();
+  if (path == path_of("incoming")) {
+    receiver_.reset();
+    is_cleared_ = false;
+  }
+  install(path);
+  std::shared_ptr<RocksInstance> instance = open_generation();
+  writer_ = std::make_unique<RocksSession>(instance, RocksSession::Role::kWriter);
+  live_->remove_when_closed();
+  std::unique_lock lock(mutex_);
+  live_.swap(instance);
+  lock.unlock();
+  if (options_.simulated) return;
+  closing_ = std::async([old = std::move(instance), earlier = std::move(closing_)]() mutable {
+    old.reset();
+    earlier = {};
+  });
+}
+
+void RocksGenerations::install(const std::string& path) {
+  sync_directory(path);
+  database::rename_file(path, path_of(std::to_string(++generation_)));
+  sync_directory(path_);
+}
+
+void RocksGenerations::sync_directory(const std::string& path) const {
+  if (!options_.simulated) database::sync_path(path);
+}
+
+std::shared_ptr<RocksInstance> RocksGenerations::shared_live() {
+  const std::lock_guard lock(mutex_);
+  require_open();
+  return live_;
+}
+
+void RocksGenerations::sync() {
+  const std::shared_ptr<RocksInstance> instance = shared_live();
+  if (options_.simulated) return;
+  const absl::Status status = status_of_rocks(instance->handle().SyncWAL(), instance->path());
+  if (!status.ok()) throw database::Failure(absl::DataLossError(status.message()));
+}
+
+std::unique_ptr<DatabaseView> RocksGenerations::view() {
+  return std::make_unique<RocksDb::View>(
+      std::make_unique<RocksSession>(shared_live(), RocksSession::Role::kReader));
+}
+
+}  // namespace synod::detail

@@ -1,0 +1,125 @@
+#include "rocksdb/instance.hpp"
+
+#include <algorithm>
+#include <filesystem>
+#include <utility>
+
+#include "database/failure.hpp"
+
+namespace synod::detail {
+namespace {
+
+// Old releases give the database as a plain pointer, and new ones as a unique one.
+template <class Database, class... Arguments>
+::rocksdb::Status open_rocks(std::unique_ptr<Database>& handle, const Arguments&... arguments) {
+  if constexpr (requires { Database::Open(arguments..., &handle); }) {
+    return Database::Open(arguments..., &handle);
+  } else {
+    Database* opened = nullptr;
+    ::rocksdb::Status status = Database::Open(arguments..., &opened);
+    handle.reset(opened);
+    return status;
+  }
+}
+
+}  // namespace
+
+absl::Status status_of_rocks(const ::rocksdb::Status& status, const std::string& path) {
+  if (status.ok()) return absl::OkStatus();
+  const std::string text = path + ": " + status.ToString();
+  if (status.IsNoSpace() || status.IsMemoryLimit()) return absl::ResourceExhaustedError(text);
+  if (status.IsBusy() || status.IsTryAgain() || status.IsTimedOut()) {
+    return absl::UnavailableError(text);
+  }
+  return status.IsCorruption() ? absl::DataLossError(text) : absl::InternalError(text);
+}
+
+RocksInstance::RocksInstance(std::string path, const ::rocksdb::Options& options, bool is_simulated,
+                             Mode mode)
+    : path_(std::move(path)),
+      is_simulated_(is_simulated),
+      change_bytes_max_(options.write_buffer_size / 2) {
+  ::rocksdb::DBOptions whole(options);
+  whole.create_if_missing = whole.create_missing_column_families = mode == Mode::kCreate;
+  ::rocksdb::ColumnFamilyOptions head;
+  head.table_factory = options.table_factory;
+  head.write_buffer_size = options.write_buffer_size / 4;
+  head.disable_auto_compactions = is_simulated;
+  const std::vector<::rocksdb::ColumnFamilyDescriptor> families = {
+      {::rocksdb::kDefaultColumnFamilyName, options}, {"synod_head", head}};
+  require(open_rocks(handle_, whole, path_, families, &families_));
+}
+
+RocksInstance::~RocksInstance() {
+  for (auto* family : families_) handle_->DestroyColumnFamilyHandle(family).PermitUncheckedError();
+  handle_.reset();
+  std::error_code ignored;  // The next open() removes what is left.
+  if (is_obsolete_) std::filesystem::remove_all(path_, ignored);
+}
+
+void RocksInstance::require(const ::rocksdb::Status& status) const {
+  database::require(status_of_rocks(status, path_));
+}
+
+void RocksInstance::write(::rocksdb::WriteBatchWithIndex& batch) {
+  if (batch.GetWriteBatch()->Count() == 0) return;
+  // First, because a checkpoint may contain the write before this call returns.
+  if (!is_simulated_) remember_keys(batch);
+  require_write(handle_->Write({}, batch.GetWriteBatch()));
+}
+
+void RocksInstance::write_unlogged(::rocksdb::WriteBatch& batch) {
+  ::rocksdb::WriteOptions options;
+  options.disableWAL = true;
+  require_write(handle_->Write(options, &batch));
+}
+
+void RocksInstance::require_write(const ::rocksdb::Status& status) {
+  has_failed_ = !status.ok();
+  require(status);
+}
+
+void RocksInstance::resume() {
+  if (has_failed_) require(handle_->Resume());
+  has_failed_ = false;
+}
+
+void RocksInstance::flush() { require(handle_->Flush({}, families_)); }
+
+void RocksInstance::remember_keys(::rocksdb::WriteBatchWithIndex& batch) {
+  Change change{handle_->GetLatestSequenceNumber(), {}};
+  const std::unique_ptr<::rocksdb::WBWIIterator> entry(batch.NewIterator(values()));
+  for (entry->SeekToFirst(); entry->Valid(); entry->Next()) {
+    ByteWriter(change.keys).text(text_of_slice(entry->Entry().key));
+  }
+  change.keys.shrink_to_fit();
+  const std::lock_guard lock(mutex_);
+  change_bytes_ += sizeof(Change) + changes_.emplace_back(std::move(change)).keys.size();
+  while (change_bytes_ > change_bytes_max_) {
+    known_from_ = changes_.front().sequence + 1;
+    change_bytes_ -= sizeof(Change) + changes_.front().keys.size();
+    changes_.pop_front();
+  }
+}
+
+std::optional<std::vector<std::string>> RocksInstance::keys_since(
+    const ::rocksdb::Snapshot& snapshot) const {
+  std::vector<std::string> keys;
+  std::unique_lock lock(mutex_);
+  if (snapshot.GetSequenceNumber() < known_from_) return std::nullopt;
+  for (const Change& change : changes_) {
+    if (change.sequence < snapshot.GetSequenceNumber()) continue;
+    ByteReader reader(change.keys);
+    while (reader.left() > 0) keys.emplace_back(reader.text(change.keys.size()));
+  }
+  lock.unlock();
+  std::ranges::sort(keys);
+  keys.erase(std::unique(keys.begin(), keys.end()), keys.end());
+  return keys;
+}
+
+std::string RocksInstance::new_export_path() {
+  return path_ + "-export-" + std::to_string(++exports_);
+}
+
+}  // namespace synod::detail
