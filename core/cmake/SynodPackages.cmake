@@ -24,6 +24,7 @@ if(SYNOD_CONFIG)
   list(APPEND needed libspdlog-dev libtomlplusplus-dev)
 endif()
 list(JOIN needed ", " CPACK_DEBIAN_DEVELOPMENT_PACKAGE_DEPENDS)
+set(CPACK_DEBIAN_DEVELOPMENT_PACKAGE_SUGGESTS "libsqlite3-dev, librocksdb-dev")
 
 set(CPACK_DEBIAN_TOOLS_DESCRIPTION "The command synod, and the documentation.")
 set(CPACK_DEBIAN_CALCULATOR_DESCRIPTION "A replicated calculator, as an example of a service.")

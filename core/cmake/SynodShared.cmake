@@ -1,5 +1,7 @@
-# synod::shared: the objects of all static libraries in one shared library, and its pkg-config file.
-get_property(libraries GLOBAL PROPERTY SYNOD_LIBRARIES)
+# synod::shared: the objects of the static libraries in one shared library, and its pkg-config file.
+get_property(parts GLOBAL PROPERTY SYNOD_LIBRARIES)
+# Otherwise every program would need both databases at run time.
+list(REMOVE_ITEM parts synod_sqlite synod_rocksdb)
 # Before 1.0 each minor version has its own binary interface.
 set(SYNOD_ABI ${PROJECT_VERSION_MAJOR}.${PROJECT_VERSION_MINOR})
 
@@ -9,9 +11,9 @@ set_target_properties(synod_shared PROPERTIES OUTPUT_NAME synod EXPORT_NAME shar
                                               VERSION ${PROJECT_VERSION} SOVERSION ${SYNOD_ABI})
 target_compile_features(synod_shared PUBLIC cxx_std_20)
 target_include_directories(synod_shared INTERFACE $<INSTALL_INTERFACE:${CMAKE_INSTALL_INCLUDEDIR}>)
-target_link_libraries(synod_shared PRIVATE ${libraries} PUBLIC Asio::asio absl::any_invocable absl::statusor cereal::cereal)
+target_link_libraries(synod_shared PRIVATE ${parts} PUBLIC Asio::asio absl::any_invocable absl::statusor cereal::cereal)
 set(SYNOD_CFLAGS "")
-foreach(library IN LISTS libraries)
+foreach(library IN LISTS parts)
   target_sources(synod_shared PRIVATE $<TARGET_OBJECTS:${library}>)
   target_include_directories(synod_shared INTERFACE
     $<BUILD_INTERFACE:$<TARGET_PROPERTY:${library},INTERFACE_INCLUDE_DIRECTORIES>>)

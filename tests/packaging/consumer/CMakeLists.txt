@@ -43,5 +43,11 @@ if(NOT SYNOD_SOURCE AND NOT STATIC_ONLY)
   target_link_libraries(consumer-config PRIVATE ${libraries} "$<LINK_LIBRARY:WHOLE_ARCHIVE,synod::config>")
 endif()
 
+if(NOT SYNOD_SOURCE AND NOT STATIC_ONLY)
+  find_package(synod 0.2 REQUIRED COMPONENTS sqlite rocksdb)
+  add_executable(consumer-databases databases.cpp)
+  target_link_libraries(consumer-databases PRIVATE synod::sqlite synod::rocksdb)
+endif()
+
 add_executable(check check.cpp)
 target_link_libraries(check PRIVATE synod::simulation)
