@@ -133,7 +133,8 @@ class StateOnDisk : public ::testing::Test {
 TEST_F(StateOnDisk, RestartsFromItsDatabaseAndKeepsItsSessions) {
   found(1);
   const SessionId session = nodes_[0]->async_open_session(asio::use_future).get().value();
-  const AppendOptions once{.session = SessionRequest{session, 1}};
+  AppendOptions once;
+  once.session = SessionEntry{session, 1};
   EXPECT_EQ(deposit(0, 5, once), 5);
   EXPECT_EQ(deposit(0, 2), 7);
   stop(0);
@@ -216,7 +217,8 @@ TEST_F(StateOnDisk, WaitsForALockOfAnotherProgram) {
   ASSERT_EQ(sqlite3_open(file_of(0).c_str(), &other), SQLITE_OK);
   sqlite3_busy_timeout(other, 60'000);
   ASSERT_EQ(sqlite3_exec(other, "BEGIN IMMEDIATE", nullptr, nullptr, nullptr), SQLITE_OK);
-  const AppendOptions patient{.timeout = std::chrono::minutes(2)};
+  AppendOptions patient;
+  patient.timeout = std::chrono::minutes(2);
   auto appended = nodes_[0]->async_append(Deposit{2}, patient, asio::use_future);
   warned.get();
   sqlite3_close(other);

@@ -44,6 +44,18 @@
 
 namespace synod {
 
+// The type of a state's answers to queries.
+template <class S>
+struct AnswerOf {
+  using Type = std::decay_t<decltype(std::declval<const S&>().answer(
+      std::declval<const typename S::Query&>()))>;
+};
+template <AnswersFromDatabase S>
+struct AnswerOf<S> {
+  using Type = std::decay_t<decltype(std::declval<const S&>().answer(
+      std::declval<const typename S::Query&>(), std::declval<typename S::Database::View&>()))>;
+};
+
 class ClientCore;
 using ClientCorePtr = std::shared_ptr<ClientCore>;
 
@@ -146,7 +158,7 @@ class Client {
   requires AnswersQueries<State> && std::same_as < std::remove_cvref_t<Query>,
   typename State::Query >
       auto async_ask(Query&& query, const ClientRequestOptions& options, Token&& token) {
-    using Value = std::decay_t<decltype(std::declval<const S&>().answer(query))>;
+    using Value = typename AnswerOf<S>::Type;
     using Result = absl::StatusOr<Value>;
     refuse_freed_twice<Query, Token, Result>();
     Bytes bytes;
