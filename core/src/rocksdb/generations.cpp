@@ -240,12 +240,7 @@ std::shared_ptr<RocksInstance> RocksGenerations::shared_live() {
   return live_;
 }
 
-void RocksGenerations::sync() {
-  const std::shared_ptr<RocksInstance> instance = shared_live();
-  if (options_.simulated) return;
-  const absl::Status status = status_of_rocks(instance->handle().SyncWAL(), instance->path());
-  if (!status.ok()) throw database::Failure(absl::DataLossError(status.message()));
-}
+void RocksGenerations::sync() { shared_live()->sync(); }
 
 std::unique_ptr<DatabaseView> RocksGenerations::view() {
   return std::make_unique<RocksDb::View>(

@@ -84,6 +84,14 @@ void RocksInstance::resume() {
   has_failed_ = false;
 }
 
+void RocksInstance::sync() const {
+  if (is_simulated_) return;
+  // The log would refuse, and RocksDB would take that for an error that never passes.
+  if (has_failed_) database::require(absl::UnavailableError(path_ + ": a write has failed"));
+  const absl::Status status = status_of_rocks(handle_->SyncWAL(), path_);
+  if (!status.ok()) throw database::Failure(absl::DataLossError(status.message()));
+}
+
 void RocksInstance::flush() { require(handle_->Flush({}, families_)); }
 
 void RocksInstance::remember_keys(::rocksdb::WriteBatchWithIndex& batch) {

@@ -51,6 +51,8 @@ class RocksInstance {
   void write_unlogged(::rocksdb::WriteBatch& batch);
   // After a failed write, RocksDB takes no other until this succeeds.
   void resume();
+  // Any thread. Unavailable from a failed write until resume().
+  void sync() const;
   // Moves all writes into tables, and syncs those.
   void flush();
   // The directory goes with the object, which views may keep for a while.
@@ -76,7 +78,7 @@ class RocksInstance {
   const std::size_t change_bytes_max_;
   std::unique_ptr<::rocksdb::DB> handle_;
   std::vector<::rocksdb::ColumnFamilyHandle*> families_;
-  bool has_failed_ = false;
+  std::atomic<bool> has_failed_ = false;
   std::atomic<bool> is_obsolete_ = false;
   std::atomic<std::uint64_t> exports_ = 0;
 
