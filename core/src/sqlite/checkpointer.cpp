@@ -50,15 +50,16 @@ void SqliteCheckpointer::on_commit(std::int64_t frames) {
   if (!was_idle_ || frames_ - frames_held_ < frames_max_ / 2) return;
   if (passes_++ >= kPassesBeforeRestart) return;
   try {
-    pass_ = std::async(std::launch::async, [this] {
-      // SQLite syncs the file only after the last frame, and would leave that to the writer.
-      if (note(sqlite3_wal_checkpoint(connection_.handle(), "main"))) {
-        note(file_->pMethods->xSync(file_, SQLITE_SYNC_NORMAL));
-      }
-    });
+    pass_ = std::async(std::launch::async, [this] { run_pass(); });
   } catch (const std::exception&) {
     passes_ = kPassesBeforeRestart;  // Without a thread, the writer does it all.
   }
+}
+
+void SqliteCheckpointer::run_pass() {
+  if (!note(sqlite3_wal_checkpoint(connection_.handle(), "main"))) return;
+  // SQLite syncs the file only after the last frame, and would leave that to the writer.
+  note(file_->pMethods->xSync(file_, SQLITE_SYNC_NORMAL));
 }
 
 bool SqliteCheckpointer::is_idle() const {

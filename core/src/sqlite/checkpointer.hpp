@@ -37,6 +37,7 @@ class SqliteCheckpointer {
 
  private:
   void on_commit(std::int64_t frames);
+  void run_pass();
   [[nodiscard]] bool is_idle() const;
   void restart_log();
   // Remembers a lasting error. Returns whether `code` is SQLITE_OK.

@@ -47,12 +47,9 @@ TEST(RocksKeys, AScanSeesItsOwnWritesWhereverTheTransactionBegan) {
     std::string seen;
     own.rocks().scan("", [&](std::string_view key, std::string_view value) {
       if (key == "a") own.put("b", "b"), own.erase("d"), own.put("large", std::string(9999, '.'));
-      if (key == "c") {
-        const RocksDb::Savepoint undone(own.rocks());
-        own.erase("e");
-      } else {
-        own.rocks().erase(key);
-      }
+      std::optional<RocksDb::Savepoint> undone;
+      if (key == "c") undone.emplace(own.rocks()), own.erase("e");
+      own.rocks().erase(key);
       seen += value.substr(0, 1);
       return true;
     });

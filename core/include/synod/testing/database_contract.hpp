@@ -26,6 +26,7 @@ namespace synod::testing {
 // The suite. Its parameter makes the databases.
 class DatabaseContract : public DatabaseFixture {};
 
+// Each name states a rule.
 TEST_P(DatabaseContract, ANewDatabaseIsEmptyAndStaysSoWithoutACommit) {
   DatabaseDriver own = make();
   EXPECT_TRUE(own.open().empty());
