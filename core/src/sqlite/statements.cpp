@@ -124,7 +124,7 @@ void SqlConnection::step_through(sqlite3_stmt* statement, std::span<const SqlPar
     }
     if (sqlite3_errcode(handle()) == SQLITE_NOMEM) check(SQLITE_NOMEM);
   }
-  // A statement with RETURNING checks its foreign keys only here.
+  // A write whose rows were not all read ends only here, and that can fail.
   check(sqlite3_reset(statement));
 }
 
