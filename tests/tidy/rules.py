@@ -18,6 +18,8 @@ BELOW = {
     "host": ["base", "protocol", "node", "wire", "journal", "state"],
     "client": ["base", "protocol", "node", "wire", "requests", "state", "host"],
     "monitor": ["base", "protocol", "node", "host", "client"],
+    "database": ["base"],  # Only headers, which the next two share.
+    "sqlite": ["base", "node", "database"], "rocksdb": ["base", "node", "database"],
     "tls": ["base", "protocol", "node", "host"],
     "simulation": ["base", "protocol", "node", "wire", "requests", "journal", "state"],
     "compat": ["base", "protocol", "node", "wire", "journal", "state"],  # Its folder migrate/.
@@ -26,7 +28,7 @@ BELOW = {
     "config": ["base", "protocol", "node", "state", "host", "client", "decorations", "serve", "monitor"],
     "testing": ["base", "protocol", "node", "wire", "journal", "state"],
     "examples": ["base", "protocol", "node", "wire", "journal", "state", "host", "client",
-                 "simulation", "decorations", "serve", "config", "testing", "tls", "monitor", "tools",
+                 "simulation", "decorations", "serve", "config", "testing", "tls", "monitor", "tools", "sqlite", "rocksdb",
                  "compat"],
 }
 # Within these floors, a folder may include only itself and the folders before it. "" is the floor's own folder.
@@ -51,6 +53,7 @@ PUBLIC = {
     "host": "asio_runtime awaited_temporary bound_handler cancellable fault_injector in_process_communicator"
             " destinations listener log multicast_communicator node node_core node_options posix_file_system"
             " tcp_communicator text_file tls tls_session tracer typed_append users old_append old_calls",
+    "sqlite": "sql sqlite", "rocksdb": "rocksdb",
     "tls": "authority", "monitor": "monitor",
     "client": "admin_port client client_port status_line",
     "simulation": "simulation/", "testing": "testing/", "decorations": "decorations/",
@@ -60,16 +63,18 @@ FLOOR_OF = {name: floor for floor, names in PUBLIC.items() for name in names.spl
 # The floors that may include each third-party header; a std header has neither dot nor slash.
 THIRD_PARTY = [
     (r"absl/", "disk node wire requests journal state host client simulation decorations serve testing"
-               " tls monitor config compat examples"),
+               " database sqlite rocksdb tls monitor config compat examples"),
     (r"cereal/", "state examples"),
     (r"asio", "host client monitor serve config examples"),
+    (r"sqlite3\.h", "sqlite examples"),
+    (r"rocksdb/", "rocksdb examples"),
     (r"openssl/", "tls"),
     (r"prometheus/|microhttpd", "monitor"),
     (r"isa-l|xxh", "wire journal"),
     (r"CLI/|spdlog/|toml\+\+/", "config"),
     (r"boost/asio/|nlohmann/|ext/pb_ds/", "examples"),
     (r"gtest/|gmock/", "testing"),
-    (r"[\w/]+\.h$", "host client tls monitor serve examples"),
+    (r"[\w/]+\.h$", "host client database tls monitor serve examples"),
 ]
 SEEDED = "base protocol node wire requests journal state disk simulation decorations"
 QUIET = "base protocol node wire requests journal decorations"
