@@ -39,6 +39,8 @@
 #include <synod/detail/bound_handler.hpp>
 #include <synod/detail/cancellable.hpp>
 #include <synod/detail/typed_append.hpp>
+#include <synod/detail/typed_page.hpp>
+#include <synod/feed_page.hpp>
 #include <synod/state.hpp>
 #include <synod/status.hpp>
 
@@ -59,6 +61,13 @@ void append(const ClientCorePtr& core, Payload entry, const ClientRequestOptions
             Done done, StateVersion needs = 0, CancellationPtr cancellation = nullptr);
 void ask(const ClientCorePtr& core, Payload query, const ClientRequestOptions& options, Done done,
          StateVersion needs = 0, CancellationPtr cancellation = nullptr);
+void ask_with_round(const ClientCorePtr& core, Payload query, const ClientRequestOptions& options,
+                    Done done, StateVersion needs, CancellationPtr cancellation);
+void follow(const ClientCorePtr& core, RoundNum after, const FollowOptions& options, Done done,
+            CancellationPtr cancellation);
+// These decode the answers to the last two.
+[[nodiscard]] absl::StatusOr<WithRound<Payload>> round_in(absl::StatusOr<Payload> answer);
+[[nodiscard]] absl::StatusOr<FeedPage<Payload>> page_in(absl::StatusOr<Payload> answer);
 void close(const ClientCorePtr& core, absl::AnyInvocable<void(absl::Status)> done);
 
 template <class Value>
@@ -68,6 +77,15 @@ absl::StatusOr<Value> decoded(absl::StatusOr<Payload> bytes) {
   const std::string wrong = decode_value(bytes->bytes(), value);
   if (wrong.empty()) return value;
   return append_request::happened("the answer: " + wrong);
+}
+
+template <class Value>
+absl::StatusOr<WithRound<Value>> decoded_with_round(absl::StatusOr<Payload> bytes) {
+  absl::StatusOr<WithRound<Payload>> answer = round_in(std::move(bytes));
+  if (!answer.ok()) return std::move(answer).status();
+  absl::StatusOr<Value> value = decoded<Value>(answer->value);
+  if (!value.ok()) return std::move(value).status();
+  return WithRound<Value>{answer->round, *std::move(value)};
 }
 
 }  // namespace client_calls
@@ -147,36 +165,50 @@ class Client {
   typename State::Query >
       auto async_ask(Query&& query, const ClientRequestOptions& options, Token&& token) {
     using Value = std::decay_t<decltype(std::declval<const S&>().answer(query))>;
-    using Result = absl::StatusOr<Value>;
-    refuse_freed_twice<Query, Token, Result>();
-    Bytes bytes;
-    StateVersion version = 0;
-    const std::string wrong =
-        encode_value(query, bytes)
-            ? adapter::caught("version_of_query()",
-                              [&] { version = version_needed_by_query<State>(query); })
-            : "the query cannot be serialised";
-    return initiate<Result, Token>(
-        token,
-        at_core([](auto handler, const ClientCorePtr& core, Payload asked, StateVersion needs,
-                   std::string failure, const ClientRequestOptions& how) {
-          CancellationPtr cancellation = cancellation_at(core, handler);
-          auto done = bind_handler<Result>(std::move(handler), client_calls::executor_of(core));
-          if (!failure.empty()) return done(Result(append_request::invalid(std::move(failure))));
-          client_calls::ask(
-              core, std::move(asked), how,
-              [done = std::move(done)](absl::StatusOr<Payload> answer) mutable {
-                done(client_calls::decoded<Value>(std::move(answer)));
-              },
-              needs, std::move(cancellation));
-        }),
-        Payload::copy_of(bytes), version, wrong, options);
+    refuse_freed_twice<Query, Token, absl::StatusOr<Value>>();
+    return ask<Value, client_calls::ask, client_calls::decoded<Value>, Token>(query, options,
+                                                                              token);
   }
   template <class State = S, class Query = typename State::Query, class Token>
   requires AnswersQueries<State> && std::same_as < std::remove_cvref_t<Query>,
   typename State::Query > auto async_ask(Query&& query, Token&& token) {
     return async_ask<State>(std::forward<Query>(query), ClientRequestOptions(),
                             std::forward<Token>(token));
+  }
+
+  // As async_ask(), and tells which round the answer has seen:
+  // void(absl::StatusOr<WithRound<the answer>>).
+  template <class State = S, class Query = typename State::Query, class Token>
+  requires AnswersQueries<State> && std::same_as < std::remove_cvref_t<Query>,
+  typename State::Query >
+      auto async_ask_with_round(Query&& query, const ClientRequestOptions& options, Token&& token) {
+    using Value = std::decay_t<decltype(std::declval<const S&>().answer(query))>;
+    refuse_freed_twice<Query, Token, absl::StatusOr<WithRound<Value>>>();
+    return ask<WithRound<Value>, client_calls::ask_with_round,
+               client_calls::decoded_with_round<Value>, Token>(query, options, token);
+  }
+
+  // Gets the next entries that took effect after round `after`; 0 is the beginning of the log:
+  // void(absl::StatusOr<FeedPage<Entry>>). The nodes need a synod::Feed: docs/how-to/follow.md.
+  // OutOfRange: every node has said that it does not have them.
+  template <class Token>
+  auto async_follow(RoundNum after, FollowOptions options, Token&& token) {
+    using Result = absl::StatusOr<FeedPage<typename S::Entry>>;
+    const auto follow = [after, options](auto handler, const ClientCorePtr& core) {
+      CancellationPtr cancellation = cancellation_at(core, handler);
+      auto done = bind_handler<Result>(std::move(handler), client_calls::executor_of(core));
+      client_calls::follow(
+          core, after, options,
+          [done = std::move(done)](absl::StatusOr<Payload> page) mutable {
+            done(typed_page<typename S::Entry>(client_calls::page_in(std::move(page))));
+          },
+          std::move(cancellation));
+    };
+    return initiate<Result, Token>(token, at_core(follow));
+  }
+  template <class Token>
+  auto async_follow(RoundNum after, Token&& token) {
+    return async_follow(after, FollowOptions(), std::forward<Token>(token));
   }
 
   // Ends pending requests with kShutDown, and then the session, so that the cluster can forget it:
@@ -193,6 +225,33 @@ class Client {
   }
 
  private:
+  template <class Value, auto kAsk, auto kDecode, class Token, class Query>
+  auto ask(const Query& query, const ClientRequestOptions& options, Token& token) {
+    using Result = absl::StatusOr<Value>;
+    Bytes bytes;
+    StateVersion version = 0;
+    const std::string wrong =
+        encode_value(query, bytes)
+            ? adapter::caught("version_of_query()",
+                              [&] { version = version_needed_by_query<S>(query); })
+            : "the query cannot be serialised";
+    return initiate<Result, Token>(
+        token,
+        at_core([](auto handler, const ClientCorePtr& core, Payload asked, StateVersion needs,
+                   std::string failure, const ClientRequestOptions& how) {
+          CancellationPtr cancellation = cancellation_at(core, handler);
+          auto done = bind_handler<Result>(std::move(handler), client_calls::executor_of(core));
+          if (!failure.empty()) return done(Result(append_request::invalid(std::move(failure))));
+          kAsk(
+              core, std::move(asked), how,
+              [done = std::move(done)](absl::StatusOr<Payload> answer) mutable {
+                done(kDecode(std::move(answer)));
+              },
+              needs, std::move(cancellation));
+        }),
+        Payload::copy_of(bytes), version, wrong, options);
+  }
+
   template <class Start>
   auto at_core(Start start) const {
     return InitiationAt<ClientCorePtr, client_calls::executor_of, Start>(core_, std::move(start));

@@ -23,6 +23,8 @@
 
 #include <synod/admin_port.hpp>
 #include <synod/detail/client_service.hpp>
+#include <synod/detail/feed_source.hpp>
+#include <synod/fields.hpp>
 #include <synod/node.hpp>
 #include <synod/status.hpp>
 #include <synod/users.hpp>
@@ -52,6 +54,23 @@ class NodeService final : public ClientService {
   }
   void end_session(SessionId session, absl::AnyInvocable<void(absl::Status)> done) override {
     core_->post(&NodeCore::end_session, session, std::move(done));
+  }
+  void follow(RoundNum after, FollowOptions options, Done done) override {
+    follow_at(*link_to(core_), after, options,
+              [done = std::move(done)](const absl::StatusOr<FeedPage<Payload>>& page) mutable {
+                done(page.ok() ? absl::StatusOr<Payload>(to_payload(*page)) : page.status());
+              });
+  }
+  // ask() calls back before the node applies the next round.
+  void ask_with_round(const Payload& bytes, ReadOptions options, Done done) override {
+    if constexpr (requires { typename S::Database; }) {
+      return ClientService::ask_with_round(bytes, options, std::move(done));
+    }
+    ask(bytes, options,
+        [core = core_.get(), done = std::move(done)](absl::StatusOr<Payload> answer) mutable {
+          if (answer.ok()) answer = to_payload(WithRound<Payload>{core->view().applied, *answer});
+          done(std::move(answer));
+        });
   }
   void append(const Payload& bytes, AppendOptions options, Done done) override {
     typename S::Entry entry{};

@@ -24,6 +24,10 @@
 
 namespace synod {
 
+namespace journal_format {
+class Custodian;
+}
+
 // What the journal does at a start if its segments are copies: made by cp or rsync, or restored
 // from a backup. A copy may lack what the node did after it was made (H25).
 enum class Copies : std::uint8_t {
@@ -78,6 +82,8 @@ class Journal : public Storage {
   // For a class that derives from Journal this calls load(), which that class may have overridden.
   void load_in_parts(LoadDone done) override;
   void read_records(RecordPartDone done) override;
+  // Not for applications: they use synod/feed.hpp. Requires: the journal is not loaded yet.
+  void entrust(std::shared_ptr<journal_format::Custodian> custodian);
 
  protected:
   // What load_in_parts() does for a plain Journal. Unlike load(), it keeps a damaged journal if it

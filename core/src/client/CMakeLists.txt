@@ -2,4 +2,4 @@ file(GLOB sources CONFIGURE_DEPENDS *.cpp admin/*.cpp)
 synod_add_library(client
   SOURCES ${sources}
   DEPENDS synod::requests synod::host
-  PRIVATE_DEPENDS synod::checksum absl::strings absl::time)
+  PRIVATE_DEPENDS synod::checksum absl::function_ref absl::strings absl::time)

@@ -6,11 +6,13 @@
 #include <algorithm>
 #include <utility>
 
+#include <absl/functional/function_ref.h>
 #include <asio/ip/tcp.hpp>
 #include <asio/post.hpp>
 
 #include <synod/asio_runtime.hpp>
 #include <synod/destinations.hpp>
+#include <synod/fields.hpp>
 #include <synod/status_line.hpp>
 
 #include "client/client_link.hpp"
@@ -68,9 +70,9 @@ class ClientCore final : public std::enable_shared_from_this<ClientCore>,
         refusal_(refusal_of(options_)),
         requests_(options_, system_seed()) {}
   ~ClientCore() override { hang_up(); }
-  using Begin = decltype(&ClientRequests::append);  // Or ask().
-  void begin(Begin method, Payload bytes, const ClientRequestOptions& options, Done done,
-             StateVersion needs, const CancellationPtr& cancellation);
+  // Makes a request, and returns its number.
+  using Begin = absl::FunctionRef<std::uint64_t(ClientRequests&, Timestamp, Done)>;
+  void begin(Begin request, Done done, const CancellationPtr& cancellation);
   void close(ClientRequests::Closed done);
   void drop() override {
     const ClientCorePtr self = shared_from_this();
@@ -121,8 +123,7 @@ std::string ClientCore::refusal() const {
                      : refusal_;
 }
 
-void ClientCore::begin(Begin method, Payload bytes, const ClientRequestOptions& options, Done done,
-                       StateVersion needs, const CancellationPtr& cancellation) {
+void ClientCore::begin(Begin request, Done done, const CancellationPtr& cancellation) {
   if (const std::string why = refusal(); !why.empty()) return done(append_request::invalid(why));
   if (is_cancelled(cancellation.get(), Fate::kDidNotHappen))
     return done(cancelled_status(Fate::kDidNotHappen));
@@ -132,8 +133,7 @@ void ClientCore::begin(Begin method, Payload bytes, const ClientRequestOptions& 
       then(std::move(result));
     };
   }
-  const std::uint64_t number =
-      (requests_.*method)(runtime_.now(), std::move(bytes), options, std::move(done), needs);
+  const std::uint64_t number = request(requests_, runtime_.now(), std::move(done));
   if (cancellation != nullptr) {
     cancellation->listen([weak = weak_from_this(), number, own = cancellation.get()] {
       const ClientCorePtr self = weak.lock();
@@ -285,22 +285,68 @@ ClientCorePtr make(const asio::any_io_executor& executor, ClientOptions options)
 
 asio::any_io_executor executor_of(const ClientCorePtr& core) { return core->strand(); }
 
+namespace {
+
+template <class Value>
+absl::StatusOr<Value> unpacked(absl::StatusOr<Payload> answer) {
+  if (!answer.ok()) return std::move(answer).status();
+  Value value;
+  if (from_bytes(answer->bytes(), value)) return value;
+  return append_request::invalid("the node's answer is malformed");
+}
+
+using Method = decltype(&ClientRequests::append);  // Or one of those that ask.
+
+void post_request(const ClientCorePtr& core, Method method, Payload bytes,
+                  const ClientRequestOptions& options, Done done, StateVersion needs,
+                  CancellationPtr cancellation) {
+  asio::post(core->strand(),
+             [core, method, bytes = std::move(bytes), options, needs, done = std::move(done),
+              cancellation = std::move(cancellation)]() mutable {
+               const auto request = [&](ClientRequests& requests, Timestamp now, Done then) {
+                 return (requests.*method)(now, std::move(bytes), options, std::move(then), needs);
+               };
+               core->begin(request, std::move(done), cancellation);
+             });
+}
+
+}  // namespace
+
 void append(const ClientCorePtr& core, Payload entry, const ClientRequestOptions& options,
             Done done, StateVersion needs, CancellationPtr cancellation) {
-  asio::post(core->strand(), [core, entry = std::move(entry), options, done = std::move(done),
-                              needs, cancellation = std::move(cancellation)]() mutable {
-    core->begin(&ClientRequests::append, std::move(entry), options, std::move(done), needs,
-                cancellation);
-  });
+  post_request(core, &ClientRequests::append, std::move(entry), options, std::move(done), needs,
+               std::move(cancellation));
 }
 
 void ask(const ClientCorePtr& core, Payload query, const ClientRequestOptions& options, Done done,
          StateVersion needs, CancellationPtr cancellation) {
-  asio::post(core->strand(), [core, query = std::move(query), options, done = std::move(done),
-                              needs, cancellation = std::move(cancellation)]() mutable {
-    core->begin(&ClientRequests::ask, std::move(query), options, std::move(done), needs,
-                cancellation);
+  post_request(core, &ClientRequests::ask, std::move(query), options, std::move(done), needs,
+               std::move(cancellation));
+}
+
+void ask_with_round(const ClientCorePtr& core, Payload query, const ClientRequestOptions& options,
+                    Done done, StateVersion needs, CancellationPtr cancellation) {
+  post_request(core, &ClientRequests::ask_with_round, std::move(query), options, std::move(done),
+               needs, std::move(cancellation));
+}
+
+void follow(const ClientCorePtr& core, RoundNum after, const FollowOptions& options, Done done,
+            CancellationPtr cancellation) {
+  asio::post(core->strand(), [core, after, options, done = std::move(done),
+                              cancellation = std::move(cancellation)]() mutable {
+    const auto request = [&](ClientRequests& requests, Timestamp now, Done then) {
+      return requests.follow(now, after, options, std::move(then));
+    };
+    core->begin(request, std::move(done), cancellation);
   });
+}
+
+absl::StatusOr<FeedPage<Payload>> page_in(absl::StatusOr<Payload> answer) {
+  return unpacked<FeedPage<Payload>>(std::move(answer));
+}
+
+absl::StatusOr<WithRound<Payload>> round_in(absl::StatusOr<Payload> answer) {
+  return unpacked<WithRound<Payload>>(std::move(answer));
 }
 
 void close(const ClientCorePtr& core, absl::AnyInvocable<void(absl::Status)> done) {

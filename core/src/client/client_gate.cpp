@@ -214,7 +214,7 @@ absl::Status ClientGate::authorize(const std::string& user, const Request& reque
   if (options_.tls == nullptr) {
     why = mistake();  // The client may have connected before the node started with TLS.
   } else if (options_.users.has_value()) {
-    const bool writes = !std::holds_alternative<AskRequest>(request.what);
+    const bool writes = !request.only_reads();
     const std::shared_ptr<const Users> listed = users();
     const auto found = listed->find(user);
     const bool is_gone = found == listed->end();

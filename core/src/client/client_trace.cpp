@@ -20,6 +20,12 @@ std::string in_words(const AskRequest& ask) {
   return absl::StrCat("ask a ", ask.stale ? "stale" : "linearizable", " query, ", ask.query.size(),
                       " bytes");
 }
+std::string in_words(const AskWithRound& ask) {
+  return in_words(static_cast<const AskRequest&>(ask)) + ", with its round";
+}
+std::string in_words(const FollowRequest& follow) {
+  return "follow the log after round " + to_string(follow.after);
+}
 
 }  // namespace
 

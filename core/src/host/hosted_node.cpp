@@ -12,6 +12,7 @@
 
 #include <synod/compat/communicator_adapter.hpp>
 #include <synod/detail/check.hpp>
+#include <synod/detail/feed_source.hpp>
 #include <synod/status.hpp>
 
 #include "compat/api/host/old_options.hpp"
@@ -228,6 +229,9 @@ absl::Status HostedNode::build() {
   auto storage = call_factory(make_storage_, context, "storage");
   if (!storage.ok()) {
     return storage.status();
+  }
+  for (Decoration* const each : added_) {
+    if (auto* const feed = dynamic_cast<FeedSource*>(each)) feed->attach(**storage);
   }
   storage_ = compat::adapted(*std::move(storage), runtime_);
   communicator_ = compat::adapted(*std::move(communicator), options_.limits);

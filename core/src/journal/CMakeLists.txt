@@ -1,5 +1,5 @@
-file(GLOB sources CONFIGURE_DEPENDS *.cpp reading/*.cpp scrub/*.cpp)
+file(GLOB sources CONFIGURE_DEPENDS *.cpp custody/*.cpp reading/*.cpp scrub/*.cpp)
 synod_add_library(journal
   SOURCES ${sources}
   DEPENDS synod::node
-  PRIVATE_DEPENDS synod::wire synod::checksum absl::status absl::statusor)
+  PRIVATE_DEPENDS synod::wire synod::checksum absl::cord absl::status absl::statusor)

@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "journal/custody/custody.hpp"
 #include "journal/loader.hpp"
 #include "journal/mark_file.hpp"
 #include "journal/scrub/scrub.hpp"
@@ -44,7 +45,11 @@ class Journal::Implementation : public std::enable_shared_from_this<Implementati
   void hold(const std::set<RoundNum>& rounds);
   [[nodiscard]] std::optional<std::uint64_t> space_left() { return files_.space_left(); }
   [[nodiscard]] std::uint64_t size() const {
-    return segments_->size() + snapshots_->unfinished_bytes() + sweeper_->bytes();
+    return segments_->size() + snapshots_->unfinished_bytes() + sweeper_->bytes() +
+           (custody_ != nullptr ? custody_->bytes() : 0);
+  }
+  void entrust(std::shared_ptr<journal_format::Custodian> custodian) {
+    custody_ = std::make_shared<journal_format::Custody>(std::move(custodian));
   }
   void keep_free(std::uint64_t bytes) { segments_->keep_free(bytes); }
   [[nodiscard]] bool is_nearly_full() const { return segments_->lack_space(); }
@@ -56,6 +61,10 @@ class Journal::Implementation : public std::enable_shared_from_this<Implementati
   void close();
 
  private:
+  [[nodiscard]] journal_format::JournalParts parts() const {
+    return {files_, owner_, segments_, mark_, snapshots_, custody_ != nullptr};
+  }
+  void open_custody(Opened opened, LoadDone done);
   void check_batch(const WriteBatch& batch);
   void begin_segment();
   [[nodiscard]] bool segment_has_rest() const {
@@ -96,6 +105,7 @@ class Journal::Implementation : public std::enable_shared_from_this<Implementati
   std::shared_ptr<journal_format::MarkFile> mark_;
   std::shared_ptr<journal_format::SnapshotFiles> snapshots_;
   std::shared_ptr<journal_format::Sweeper> sweeper_;
+  std::shared_ptr<journal_format::Custody> custody_;  // Null without a feed.
   bool loaded_ = false;
   absl::Status failure_;  // The first failure, which is permanent.
   journal_format::Tail tail_;
@@ -124,7 +134,7 @@ class Journal::Implementation : public std::enable_shared_from_this<Implementati
 
 void Journal::Implementation::load(journal_format::Loading loading, LoadDone done) {
   journal_format::open_journal(
-      {files_, owner_, segments_, mark_, snapshots_}, copies_, loading,
+      parts(), copies_, loading,
       guarded([this, done = std::move(done)](absl::StatusOr<Opened> opened) mutable {
         if (!opened.ok()) {
           failure_ = opened.status();
@@ -140,8 +150,18 @@ void Journal::Implementation::load(journal_format::Loading loading, LoadDone don
         summary_ = std::move(opened->summary);
         reader_ = std::move(opened->reader);
         unusable_snapshots_ = std::move(opened->unusable_snapshots);
+        if (custody_ != nullptr) return open_custody(*std::move(opened), std::move(done));
         done(std::move(opened->loaded));
       }));
+}
+
+void Journal::Implementation::open_custody(Opened opened, LoadDone done) {
+  const std::optional<SavedSnapshot> snapshot = opened.loaded.snapshot;
+  custody_->open(parts(), tail_, snapshot,
+                 [this, opened = std::move(opened), done = std::move(done)]() mutable {
+                   for (const std::string& name : opened.old_segments) remove(name);
+                   done(std::move(opened.loaded));
+                 });
 }
 
 void Journal::Implementation::read_records(RecordPartDone done) {
@@ -172,6 +192,7 @@ void Journal::Implementation::write(const WriteBatch& batch, WriteDone done) {
   check_batch(batch);
   batch_ = &batch;
   done_ = std::move(done);
+  if (custody_ != nullptr) custody_->on_write_begun();
   if (buffer_.use_count() > 1) buffer_ = std::make_shared<BatchBuffer>();
   if (const absl::Status encoded = buffer_->encode(batch.records); !encoded.ok()) {
     fail(encoded);
@@ -273,10 +294,10 @@ void Journal::Implementation::on_durable(const journal_format::Tail& after) {
     // The closed segment stays until the snapshot is saved, and the snapshot may need its space.
     if (segment_has_rest()) free_rest_of_segment([](const absl::Status& /*status*/) {});
   }
-  summary_.add(after.batch,
-               batch_->checkpoint ? std::optional(batch_->checkpoint_round) : std::nullopt,
-               batch_->records);
+  const auto round = batch_->checkpoint ? std::optional(batch_->checkpoint_round) : std::nullopt;
+  summary_.add(after.batch, round, batch_->records);
   tail_ = after;
+  if (custody_ != nullptr) custody_->on_durable(after, round, new_segment && is_nearly_full());
   may_say_closed_ = true;
   if (std::exchange(has_doubt_file_, false)) {
     files_.remove(std::string(journal_format::kDoubtName), [](const absl::Status& /*status*/) {});
@@ -297,7 +318,7 @@ void Journal::Implementation::on_durable(const journal_format::Tail& after) {
 void Journal::Implementation::end_write(const absl::Status& status) {
   batch_ = nullptr;
   WriteDone done = std::move(done_);
-  done(status);
+  custody_ != nullptr ? custody_->end_write(status, std::move(done)) : done(status);
 }
 
 journal_format::BatchKind Journal::Implementation::kind_of(const WriteBatch& batch) const {
@@ -395,7 +416,8 @@ void Journal::Implementation::remove_old_snapshots() {
 
 void Journal::Implementation::remove(const std::string& name) {
   SYNOD_MARK("journal.removes-what-a-checkpoint-replaced");
-  sweeper_->remove(name, segments_->files().at(name));
+  const std::uint64_t bytes = segments_->files().at(name);
+  if (custody_ == nullptr || !custody_->take(name, bytes)) sweeper_->remove(name, bytes);
   segments_->remove_file(name);
 }
 
@@ -422,7 +444,10 @@ void Journal::Implementation::save(const SnapshotPart& part, WriteDone done) {
     done(status);
   };
   if (part.is_last) scrub_->begin_change(journal_format::snapshot_name(part.round));
-  snapshots_->save(part, tail_.incarnation, guarded(std::move(saved)));
+  if (custody_ != nullptr) {
+    return custody_->save(*snapshots_, part, tail_.incarnation, guarded(std::move(saved)));
+  }
+  snapshots_->save(part, tail_.incarnation, nullptr, guarded(std::move(saved)));
 }
 
 void Journal::Implementation::read(const SnapshotRange& range, SnapshotReadDone done) {
@@ -464,6 +489,7 @@ void Journal::Implementation::keep_violation(const std::string& text) {
 }
 
 void Journal::Implementation::close() {
+  if (custody_ != nullptr) custody_->close();
   // A mark that is under way may name an earlier batch. This one then follows it into the same
   // slot.
   const bool may_mark = !marking_ || mark_->is_ready();
@@ -496,6 +522,10 @@ void Journal::open_for_parts(LoadDone done) {
 }
 
 void Journal::read_records(RecordPartDone done) { implementation_->read_records(std::move(done)); }
+
+void Journal::entrust(std::shared_ptr<journal_format::Custodian> custodian) {
+  implementation_->entrust(std::move(custodian));
+}
 
 WriteStart Journal::write(const WriteBatch& batch, WriteDone done) {
   implementation_->write(batch, std::move(done));

@@ -205,7 +205,9 @@ void Loader::plan_removing_old_files() {
     const auto sequence = segment_sequence(name);
     const bool is_old_segment = sequence.has_value() && *sequence <= last().header.segment &&
                                 std::ranges::count(chain, *sequence) == 0;
-    if (is_old_segment && !is_kept_for_recovery(*sequence)) plan_removal(name);
+    if (is_old_segment && !is_kept_for_recovery(*sequence)) {
+      parts_.has_custodian ? opened_.old_segments.push_back(name) : plan_removal(name);
+    }
     const std::optional<RoundNum> round = snapshot_round(name);
     if (!round.has_value() || name == kept) continue;
     const bool lacks_snapshot = survey_.loss.has_value() && !snapshot.has_value();

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <memory>
+#include <string>
 #include <vector>
 
 #include <absl/functional/any_invocable.h>
@@ -29,6 +30,7 @@ struct Opened {
   Summary summary;
   std::shared_ptr<RecordReader> reader;      // With Loaded::has_more_records.
   std::vector<RoundNum> unusable_snapshots;  // They must go once another one is saved.
+  std::vector<std::string> old_segments;     // For the custodian: the chain does not need them.
 };
 
 enum class Loading : std::uint8_t { kWhole, kInParts };

@@ -73,7 +73,8 @@ void SnapshotFiles::verify_next(std::shared_ptr<Verification> verification) {
                    verification->header.size() + verification->body.size(), kReadBytes, on_read);
 }
 
-void SnapshotFiles::save(const SnapshotPart& part, Incarnation memory, WriteDone done) {
+void SnapshotFiles::save(const SnapshotPart& part, Incarnation memory, Step before_naming,
+                         WriteDone done) {
   std::vector<Step> steps;
   if (part.offset == 0) {
     unfinished_ = {};
@@ -91,6 +92,7 @@ void SnapshotFiles::save(const SnapshotPart& part, Incarnation memory, WriteDone
     Bytes header(kHeaderBytes);
     put(SnapshotHeader{owner_, part.round, end, unfinished_.before(end), memory}, header);
     steps.push_back(write_unfinished(files_, 0, Payload::of(std::move(header))));
+    if (before_naming) steps.push_back(std::move(before_naming));
     steps.push_back([&files = files_, round = part.round](auto next) {
       files.rename(unfinished_name(), snapshot_name(round), std::move(next));
     });

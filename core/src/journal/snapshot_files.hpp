@@ -10,6 +10,7 @@
 #include <synod/storage.hpp>
 
 #include "journal/format.hpp"
+#include "journal/steps.hpp"
 
 namespace synod::journal_format {
 
@@ -41,8 +42,8 @@ class SnapshotFiles : public std::enable_shared_from_this<SnapshotFiles> {
 
   // Reads the whole file of an earlier start. If it is sound, it counts as saved.
   void verify(RoundNum round, Incarnation memory, Verified done);
-  // These three are those of Storage.
-  void save(const SnapshotPart& part, Incarnation memory, WriteDone done);
+  // These three are those of Storage. A whole file gets its name after `before_naming`, if any.
+  void save(const SnapshotPart& part, Incarnation memory, Step before_naming, WriteDone done);
   void read(const SnapshotRange& range, SnapshotReadDone done);
   void hold(const std::set<RoundNum>& rounds) { held_ = rounds; }
   // Forgets the snapshots before `round`, except the held ones. The caller removes their files.

@@ -24,6 +24,7 @@ struct JournalParts {
   std::shared_ptr<Segments> segments;
   std::shared_ptr<MarkFile> mark;
   std::shared_ptr<SnapshotFiles> snapshots;
+  bool has_custodian = false;  // A start then leaves the old segments to the journal.
 };
 
 class Survey {

@@ -36,6 +36,13 @@ struct EndRequest {
   SessionId session;
   static auto fields(auto& m) { return std::tie(m.session); }
 };
+struct FollowRequest {
+  RoundNum after;
+  Duration wait = Duration::zero();  // Request::within begins after it.
+  std::uint64_t bytes_max = 0;
+  static auto fields(auto& m) { return std::tie(m.after, m.wait, m.bytes_max); }
+};
+struct AskWithRound : AskRequest {};
 
 // The number of a request can carry the version of the state that its entry or query needs: a
 // marker, the version, and 32 bits of the count. A node of Synod 0.2 only repeats the number, but
@@ -64,7 +71,14 @@ struct Request {
   ClusterId cluster;                   // Its identity; 0: the client does not know it.
   Duration within = Duration::zero();  // How long the node is to try.
   // New kinds go at the end: the place in this list is the kind's number.
-  std::variant<OpenRequest, AppendMessage, AskRequest, EndRequest> what;
+  std::variant<OpenRequest, AppendMessage, AskRequest, EndRequest, FollowRequest, AskWithRound>
+      what;
+
+  [[nodiscard]] bool only_reads() const {
+    return std::holds_alternative<AskRequest>(what) ||
+           std::holds_alternative<FollowRequest>(what) ||
+           std::holds_alternative<AskWithRound>(what);
+  }
 };
 
 struct Answer {

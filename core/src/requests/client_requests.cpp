@@ -77,12 +77,41 @@ std::uint64_t ClientRequests::append(Timestamp now, Payload entry,
 
 std::uint64_t ClientRequests::ask(Timestamp now, Payload query, const ClientRequestOptions& options,
                                   Done done, StateVersion needs) {
-  if (absl::Status refused = refusal(query.size()); !refused.ok()) {
+  const std::size_t bytes = query.size();
+  return begin_reading(now, AskRequest{options.stale, std::move(query)}, bytes, options,
+                       std::move(done), needs);
+}
+
+std::uint64_t ClientRequests::ask_with_round(Timestamp now, Payload query,
+                                             const ClientRequestOptions& options, Done done,
+                                             StateVersion needs) {
+  const std::size_t bytes = query.size();
+  return begin_reading(now, AskWithRound{{options.stale, std::move(query)}}, bytes, options,
+                       std::move(done), needs);
+}
+
+std::uint64_t ClientRequests::follow(Timestamp now, RoundNum after, const FollowOptions& options,
+                                     Done done) {
+  const Duration wait = std::clamp(options.wait, Duration::zero(), kFollowWaitMax);
+  ClientRequestOptions how;
+  how.timeout = options.timeout;
+  const std::uint64_t number =
+      begin_reading(now, FollowRequest{after, wait, options.bytes_max}, 0, how, std::move(done), 0);
+  if (number == 0) return 0;
+  Operation& operation = operations_.at(number);
+  operation.wait_until = now.after(wait);
+  operation.deadline = operation.deadline.after(wait);
+  return number;
+}
+
+std::uint64_t ClientRequests::begin_reading(Timestamp now, decltype(Request::what) what,
+                                            std::size_t bytes, const ClientRequestOptions& options,
+                                            Done done, StateVersion needs) {
+  if (absl::Status refused = refusal(bytes); !refused.ok()) {
     done(std::move(refused));
     return 0;
   }
-  Operation& operation =
-      begin(now, AskRequest{options.stale, std::move(query)}, options, std::move(done), needs);
+  Operation& operation = begin(now, std::move(what), options, std::move(done), needs);
   make_ready(operation);
   return operation.request.number;
 }
@@ -211,6 +240,10 @@ const Request* ClientRequests::next_to_send(Timestamp now) {
   next->request.name = options_.cluster;
   next->request.cluster = cluster_;
   next->answer_by = now.after(next->request.within + kGrace);
+  if (auto* const follow = std::get_if<FollowRequest>(&next->request.what)) {
+    follow->wait = std::max(next->wait_until.since(now), Duration::zero());
+    next->answer_by = next->answer_by.after(follow->wait);
+  }
   next->stage = Stage::kSent;
   ++sent_;
   next->may_have_happened = true;  // Until the node says that it did not.
@@ -285,7 +318,10 @@ void ClientRequests::failed(Timestamp now, Operation& operation, AppendError err
       operation.until_certain && error.fate == Fate::kUnknown && !is_forgotten && !is_unread;
   // The request had too little time left, which is not the node's fault.
   const bool ran_out = error.kind == AppendErrorKind::kDeadline && operation.is_last_attempt;
-  const bool is_at_fault = (is_the_nodes_fault(error.kind) && !ran_out) || is_elsewhere;
+  operation.node_lacks_entries = error.kind == AppendErrorKind::kRangeFull &&
+                                 std::holds_alternative<FollowRequest>(operation.request.what);
+  const bool is_at_fault =
+      (is_the_nodes_fault(error.kind) && !ran_out) || is_elsewhere || operation.node_lacks_entries;
   if (is_at_fault || stays_overloaded(now, error.kind)) complaint_ = text_of(error);
   const bool may_help = (is_at_fault || error.curable()) && !is_forgotten;
   if (error.fate == Fate::kHappened || (!may_help && !asks_log)) {
@@ -324,6 +360,24 @@ void ClientRequests::give_up_as_denied() {
   }
 }
 
+// A node that does not answer may have the entries, so the count begins anew.
+void ClientRequests::count_nodes_lacking(bool ends_name) {
+  std::vector<std::uint64_t> hopeless;
+  for (auto& [number, operation] : operations_) {
+    if (!std::exchange(operation.node_lacks_entries, false)) {
+      operation.nodes_lacking = 0;
+    } else if (ends_name && ++operation.nodes_lacking >= options_.nodes.size()) {
+      hopeless.push_back(number);
+    } else {
+      make_ready(operation);
+    }
+  }
+  for (const std::uint64_t number : hopeless) {
+    const auto found = operations_.find(number);
+    if (found != operations_.end()) give_up(found->second, AppendErrorKind::kRangeFull);
+  }
+}
+
 void ClientRequests::left_node(const std::string& why, bool ends_name) {
   complaint_.clear();
   overloaded_since_.reset();
@@ -337,6 +391,7 @@ void ClientRequests::left_node(const std::string& why, bool ends_name) {
   for (auto& [number, operation] : operations_) {
     if (operation.stage == Stage::kSent || operation.stage == Stage::kReady) make_ready(operation);
   }
+  count_nodes_lacking(ends_name);
   if (ends_name && !denial_.empty() && ++left_since_denial_ >= options_.nodes.size())
     give_up_as_denied();
 }
@@ -365,8 +420,8 @@ void ClientRequests::tick(Timestamp now) {
 }
 
 Fate ClientRequests::fate_so_far(const Operation& operation) {
-  const bool is_query = std::holds_alternative<AskRequest>(operation.request.what);
-  return !is_query && operation.may_have_happened ? Fate::kUnknown : Fate::kDidNotHappen;
+  return !operation.request.only_reads() && operation.may_have_happened ? Fate::kUnknown
+                                                                        : Fate::kDidNotHappen;
 }
 
 void ClientRequests::give_up(Operation& operation, AppendErrorKind kind) {

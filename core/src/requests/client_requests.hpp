@@ -13,6 +13,7 @@
 #include <absl/status/statusor.h>
 #include <synod/cancellation.hpp>
 #include <synod/client_options.hpp>
+#include <synod/feed_page.hpp>
 #include <synod/origin.hpp>
 
 #include "requests/client_messages.hpp"
@@ -30,12 +31,16 @@ class ClientRequests {
   // `nonce` identifies the client's session: each client draws a new one.
   ClientRequests(const ClientOptions& options, std::uint64_t nonce);
 
-  // `needs` is the version of the state that the entry or the query needs. Both return the number
+  // `needs` is the version of the state that the entry or the query needs. All return the number
   // of the request, or 0 if it has ended already.
   std::uint64_t append(Timestamp now, Payload entry, const ClientRequestOptions& options, Done done,
                        StateVersion needs = 0);
   std::uint64_t ask(Timestamp now, Payload query, const ClientRequestOptions& options, Done done,
                     StateVersion needs = 0);
+  std::uint64_t ask_with_round(Timestamp now, Payload query, const ClientRequestOptions& options,
+                               Done done, StateVersion needs = 0);
+  // Fails with kRangeFull only if all nodes lack the entries, one after the other.
+  std::uint64_t follow(Timestamp now, RoundNum after, const FollowOptions& options, Done done);
   // Ends the request, if it still waits and the cancellation accepts its fate.
   void cancel(std::uint64_t number, const Cancellation& cancellation);
   // Ends all requests, and then the session. `done` may be null.
@@ -82,11 +87,17 @@ class ClientRequests {
     Timestamp answer_by;           // Of a request that was sent.
     Timestamp again_at;            // After a pause.
     std::string last_reason = {};  // Why an attempt failed; empty: none did.
+    // For a FollowRequest.
+    Timestamp wait_until;
+    bool node_lacks_entries = false;  // The current one has said so.
+    std::size_t nodes_lacking = 0;    // Those before it, in a row.
   };
 
   [[nodiscard]] absl::Status refusal(std::size_t bytes) const;
   Operation& begin(Timestamp now, decltype(Request::what) what, const ClientRequestOptions& options,
                    Done done, StateVersion needs = 0);
+  std::uint64_t begin_reading(Timestamp now, decltype(Request::what) what, std::size_t bytes,
+                              const ClientRequestOptions& options, Done done, StateVersion needs);
   void make_ready(Operation& operation);
   [[nodiscard]] bool has_room_for_outcome() const;
   Operation* take_next();
@@ -94,6 +105,7 @@ class ClientRequests {
   void failed(Timestamp now, Operation& operation, AppendError error);
   void denied(const AppendError& error);
   void give_up_as_denied();
+  void count_nodes_lacking(bool ends_name);
   [[nodiscard]] static Fate fate_so_far(const Operation& operation);
   void give_up(Operation& operation, AppendErrorKind kind);
   void end(std::uint64_t number, absl::StatusOr<Payload> result);

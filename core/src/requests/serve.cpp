@@ -19,6 +19,13 @@ AppendOptions options_of(const Request& request, const AppendMessage& append) {
   return options;
 }
 
+ReadOptions options_of(const Request& request, const AskRequest& ask) {
+  ReadOptions how(ask.stale ? kStale : kLinearizable);
+  how.timeout = request.within;
+  how.needs_version = version_in(request.number);
+  return how;
+}
+
 }  // namespace
 
 void serve(ClientService& service, const Request& request, ClientService::Done done) {
@@ -34,10 +41,12 @@ void serve(ClientService& service, const Request& request, ClientService::Done d
   } else if (const auto* const append = std::get_if<AppendMessage>(&request.what)) {
     service.append(append->payload, options_of(request, *append), std::move(done));
   } else if (const auto* const ask = std::get_if<AskRequest>(&request.what)) {
-    ReadOptions options(ask->stale ? kStale : kLinearizable);
-    options.timeout = request.within;
-    options.needs_version = version_in(request.number);
-    service.ask(ask->query, options, std::move(done));
+    service.ask(ask->query, options_of(request, *ask), std::move(done));
+  } else if (const auto* const with_round = std::get_if<AskWithRound>(&request.what)) {
+    service.ask_with_round(with_round->query, options_of(request, *with_round), std::move(done));
+  } else if (const auto* const follow = std::get_if<FollowRequest>(&request.what)) {
+    service.follow(follow->after, {follow->wait, follow->bytes_max, request.within},
+                   std::move(done));
   } else {
     service.end_session(std::get<EndRequest>(request.what).session,
                         [done = std::move(done)](const absl::Status& ended) mutable {

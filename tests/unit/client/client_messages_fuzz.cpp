@@ -1,5 +1,7 @@
 // Any bytes as a client's request, and as a node's answer. Each request has one form.
 #include <synod/detail/check.hpp>
+#include <synod/feed_page.hpp>
+#include <synod/fields.hpp>
 
 #include <cstring>
 
@@ -40,6 +42,15 @@ void fuzz_answer(std::span<const std::byte> body) {
   if (client_detail::decode(body, answer)) (void)client_detail::decode(answer.value, session);
 }
 
+// An entry of a page takes six bytes at least, and 72 in memory beside its payload.
+void fuzz_values(std::span<const std::byte> value) {
+  const testing::AllocationBound bound(value.size(), {.factor = 24});
+  FeedPage<Payload> page;
+  (void)from_bytes(value, page);
+  WithRound<Payload> answer;
+  (void)from_bytes(value, answer);
+}
+
 }  // namespace
 
 // The worst case is longer than the fuzzer's inputs.
@@ -54,5 +65,6 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* input, std::size_t siz
   const auto body = std::as_bytes(std::span(input, size));
   fuzz_request(body);
   fuzz_answer(body);
+  fuzz_values(body);
   return 0;
 }

@@ -99,6 +99,30 @@ TEST_F(ClientRequestsTest, LeavesANodeThatStaysOverloaded) {
   EXPECT_FALSE(complains_of_overload()) << "the next node gets as much time";
 }
 
+TEST_F(ClientRequestsTest, EntriesAreGoneOnlyIfAllNodesSaySoInARow) {
+  const auto lack_them = [&] {
+    refuse(sent_one<FollowRequest>(), AppendErrorKind::kRangeFull, Fate::kDidNotHappen, "gone");
+    requests.left_node(std::string(requests.complaint()));
+  };
+  requests.follow(now, RoundNum(5), {}, [this](Result page) { results.push_back(page); });
+  lack_them();
+  (void)sent();
+  requests.left_node("b:1: it is down");
+  lack_them();
+  EXPECT_TRUE(results.empty());
+  lack_them();
+  EXPECT_TRUE(absl::IsOutOfRange(results.at(0).status()));
+}
+
+TEST_F(ClientRequestsTest, ANodeThatWaitsForEntriesIsNotSilent) {
+  requests.follow(now, RoundNum(5), {.wait = seconds(30)}, [](const Result& /*page*/) { FAIL(); });
+  EXPECT_EQ(std::get<FollowRequest>(sent_one<FollowRequest>().what).wait, seconds(30));
+  wait(seconds(31));
+  EXPECT_EQ(requests.complaint(), "");
+  wait(seconds(1));
+  EXPECT_EQ(requests.complaint(), "no answer");
+}
+
 TEST_F(ClientRequestsTest, ADeniedUserTriesEachNodeOnce) {
   append();
   deny();

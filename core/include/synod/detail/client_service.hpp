@@ -11,6 +11,7 @@
 #include <absl/status/statusor.h>
 
 #include <synod/bytes.hpp>
+#include <synod/feed_page.hpp>
 #include <synod/network_status.hpp>
 #include <synod/request_options.hpp>
 #include <synod/types.hpp>
@@ -39,6 +40,14 @@ class ClientService {
   // Runs a command of the admin port. `done` gets the answer, one line without a newline.
   virtual void administer(const std::string& /*line*/, absl::AnyInvocable<void(std::string)> done) {
     done("error this port has no node to administer");
+  }
+  // `done` gets the bytes of a FeedPage<Payload>.
+  virtual void follow(RoundNum /*after*/, FollowOptions /*options*/, Done done) {
+    done(absl::UnimplementedError("this port has no log to follow"));
+  }
+  // As ask(), but `done` gets the bytes of a WithRound<Payload>.
+  virtual void ask_with_round(const Payload& /*query*/, ReadOptions /*options*/, Done done) {
+    done(absl::UnimplementedError("this port cannot tell the round of an answer"));
   }
 };
 

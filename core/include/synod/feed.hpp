@@ -1,0 +1,120 @@
+// File: feed.hpp
+//
+// Follows the log: reads the entries that took effect from a round on, in order and without a gap.
+// Link synod::follow, and see docs/how-to/follow.md.
+//
+//   node.decorate<synod::Feed>({.keep_bytes = 1u << 30});  // At every node, before the start.
+//   for (synod::RoundNum after;;) {
+//     auto page = co_await synod::async_follow(node, after, asio::use_awaitable);
+//     if (!page.ok()) break;
+//     for (const auto& each : page->entries) publish(each.round, each.entry);
+//     after = page->through;
+//   }
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <string_view>
+#include <type_traits>
+#include <utility>
+
+#include <absl/status/statusor.h>
+
+#include <synod/detail/feed_source.hpp>
+#include <synod/detail/typed_page.hpp>
+#include <synod/feed_page.hpp>
+#include <synod/request_options.hpp>
+
+namespace synod {
+
+// Serves the consumers of one node, and those of its ClientPort. It reads one piece of the journal
+// at a time, and keeps nothing for a consumer that does not ask.
+class Feed final : public FeedSource {
+ public:
+  // The name of the decoration.
+  static constexpr std::string_view kName = "feed";
+
+  // The nodes of a cluster may have different ones.
+  struct Options {
+    // The disk space for the parts of the journal that the node itself no longer needs. Beyond it,
+    // or if the disk is full, the oldest go. Only synod::journal() can keep any.
+    std::uint64_t keep_bytes = 1u << 30;
+    // The latest entries, for consumers that keep up.
+    std::uint64_t memory_bytes = 8u << 20;
+    // How many positions in the journal the node remembers, for consumers that are further behind.
+    // Any other call first reads from the last snapshot before its round.
+    std::size_t readers_max = 8;
+    // Calls that wait. One more fails with kOverloaded.
+    std::size_t calls_max = 4096;
+  };
+
+  Feed() : Feed(Options()) {}
+  explicit Feed(Options options);
+  ~Feed() override;
+
+  // On the node's executor only; other callers use release_feed().
+  void release(RoundNum through);
+
+  [[nodiscard]] std::string_view name() const override { return kName; }
+  void attach(Storage& storage) override;
+  void follow(RoundNum after, FollowOptions options, PageDone done) override;
+  void on_start(DecorationContext& context) override;
+  void on_event(DecorationContext& context, const Event& event) override;
+  [[nodiscard]] Timestamp deadline() const override;
+  void on_deadline(DecorationContext& context) override;
+  void on_shut_down(DecorationContext& context) override;
+
+ private:
+  class Implementation;
+  std::unique_ptr<Implementation> implementation_;
+};
+
+// Gets the next entries after round `after`; 0 is the beginning of the log:
+// void(absl::StatusOr<FeedPage<Entry>>). OutOfRange: this node does not have them, but another one
+// may. InvalidArgument: the node has no Feed, the log has not reached `after`, or the next entry
+// does not decode. After any other error, call again.
+template <class AnyNode, class Token>
+auto async_follow(AnyNode& node, RoundNum after, FollowOptions options, Token&& token) {
+  using Typed = typename AnyNode::Entry;
+  const auto start = [after, options](const std::shared_ptr<NodeLink>& link, auto done,
+                                      const auto& /*cancellation*/) {
+    follow_at(*link, after, options,
+              [done = std::move(done)](absl::StatusOr<FeedPage<Payload>> page) mutable {
+                done(typed_page<Typed>(std::move(page)));
+              });
+  };
+  return node.template async_call<absl::StatusOr<FeedPage<Typed>>>(start,
+                                                                   std::forward<Token>(token));
+}
+template <class AnyNode, class Token>
+auto async_follow(AnyNode& node, RoundNum after, Token&& token) {
+  return async_follow(node, after, FollowOptions(), std::forward<Token>(token));
+}
+
+// As Node::async_read(), and tells which round the function has seen:
+// void(absl::StatusOr<WithRound<its result>>).
+template <template <class> class AnyNode, class S, class Function, class Token>
+auto async_read_with_round(AnyNode<S>& node, ReadOptions options, const Function& function,
+                           Token&& token) {
+  static_assert(
+      !requires { typename S::Database; },
+      "synod: a state on disk tells its own round: store ApplyContext::round in the database");
+  using Value = std::decay_t<std::invoke_result_t<Function&, const S&>>;
+  // The core calls the function, so it lives.
+  auto read = [function, core = node.core().get()](const S& state) mutable {
+    return WithRound<Value>{core->view().applied, function(state)};
+  };
+  return node.async_read(options, read, std::forward<Token>(token));
+}
+
+// No consumer needs the entries up to round `through` any more, so this node may free their space
+// before it reaches Feed::Options::keep_bytes. From any thread. A node that does not run ignores
+// it.
+void release_feed(NodeLink& node, RoundNum through);
+template <class AnyNode>
+requires(!std::is_base_of_v<NodeLink, AnyNode>) void release_feed(AnyNode& node, RoundNum through) {
+  release_feed(*link_to(node.core()), through);
+}
+
+}  // namespace synod

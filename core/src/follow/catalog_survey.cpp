@@ -1,0 +1,100 @@
+#include "follow/catalog_survey.hpp"
+
+#include <memory>
+#include <utility>
+
+#include "follow/kept_format.hpp"
+#include "journal/steps.hpp"
+
+namespace synod::follow {
+namespace {
+
+using journal_format::HeaderKind;
+
+constexpr std::size_t kFileStartBytes =
+    journal_format::kSegmentHeaderBytes + journal_format::kHeaderBytes;
+
+struct CatalogSurvey {
+  journal_format::Owner owner;
+  Incarnation memory;
+  Surveyed found = {};
+
+  void add(const std::string& name, std::span<const std::byte> start) {
+    const std::optional<RoundNum> round = head_round(name);
+    const bool is_useful = round.has_value() ? add_head(*round, start) : add_segment(name, start);
+    if (!is_useful && is_kept_file(name)) found.useless.push_back(name);
+  }
+
+  // A damaged head stays: readers must know that there was a snapshot.
+  bool add_head(RoundNum round, std::span<const std::byte> start) {
+    journal_format::SnapshotHeader header;
+    const bool is_sound =
+        start.size() >= kHeadStartBytes && journal_format::get(start, header) == HeaderKind::kSound;
+    if (is_sound ? header.owner != owner || header.memory != memory : memory == Incarnation()) {
+      return false;
+    }
+    found.catalog.digests[round] =
+        is_sound ? ByteReader(start.subspan(journal_format::kHeaderBytes)).u64() : 0;
+    if (is_sound)
+      found.catalog.head_bytes[round] = journal_format::kHeaderBytes + header.body_bytes;
+    return true;
+  }
+
+  bool add_segment(const std::string& name, std::span<const std::byte> start) {
+    const std::optional<KeptSegmentName> kept = kept_segment(name);
+    const auto sequence =
+        kept.has_value() ? kept->sequence : journal_format::segment_sequence(name);
+    journal_format::SegmentHeader header;
+    journal_format::BatchHeader first;
+    const bool is_sound =
+        start.size() == kFileStartBytes &&
+        journal_format::get(start, header) == HeaderKind::kSound &&
+        journal_format::get(start.subspan(journal_format::kSegmentHeaderBytes), first);
+    if (!is_sound || header.owner != owner || header.incarnation != memory) return false;
+    CatalogSegment segment{name, header.first_batch};
+    if (first.checkpoint != journal_format::Checkpoint::kNone || first.number == 1) {
+      segment.begins_after = first.checkpoint_round;
+    }
+    if (kept.has_value()) segment.kept_bytes = kept->bytes;
+    return header.sequence == sequence &&
+           found.catalog.segments.emplace(header.sequence, std::move(segment)).second;
+  }
+};
+
+journal_format::Step read_start(FileSystem& files, const std::string& name,
+                                const std::shared_ptr<CatalogSurvey>& survey) {
+  return [&files, name, survey](FileSystem::Done next) {
+    files.read_part(name, 0, kFileStartBytes,
+                    [name, survey, next = std::move(next)](absl::StatusOr<Bytes> start) mutable {
+                      // The file may be sound, so it stays. But a head counts even then.
+                      if (start.ok() || head_round(name).has_value()) {
+                        survey->add(name, std::move(start).value_or(Bytes()));
+                      }
+                      next(absl::OkStatus());
+                    });
+  };
+}
+
+}  // namespace
+
+void survey_catalog(const journal_format::JournalParts& parts, const journal_format::Tail& tail,
+                    absl::AnyInvocable<void(Surveyed)> done) {
+  const auto survey = std::make_shared<CatalogSurvey>(CatalogSurvey{parts.owner, tail.incarnation});
+  survey->found.catalog.last_batch = tail.batch;
+  parts.files.list([&files = parts.files, last = tail.segment, survey, done = std::move(done)](
+                       absl::StatusOr<std::vector<std::string>> names) mutable {
+    std::vector<journal_format::Step> steps;
+    for (const std::string& name : std::move(names).value_or(std::vector<std::string>())) {
+      const std::optional<std::uint64_t> sequence = journal_format::segment_sequence(name);
+      if (sequence.has_value() ? *sequence <= last : is_kept_file(name)) {
+        steps.push_back(read_start(files, name, survey));
+      }
+    }
+    journal_format::run_in_turn(
+        std::move(steps), [survey, done = std::move(done)](const absl::Status& /*ok*/) mutable {
+          done(std::move(survey->found));
+        });
+  });
+}
+
+}  // namespace synod::follow

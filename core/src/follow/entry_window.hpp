@@ -1,0 +1,44 @@
+// The entries that took effect in a range of rounds.
+#pragma once
+
+#include <cstdint>
+#include <deque>
+
+#include <synod/entry.hpp>
+#include <synod/feed_page.hpp>
+
+namespace synod::follow {
+
+// Invariant: it holds every such entry of the rounds above after(), up to through().
+class EntryWindow {
+ public:
+  explicit EntryWindow(RoundNum after = {}) : after_(after), through_(after) {}
+
+  [[nodiscard]] RoundNum after() const { return after_; }
+  [[nodiscard]] RoundNum through() const { return through_; }
+  [[nodiscard]] bool has_entry_after(RoundNum round) const {
+    return !entries_.empty() && entries_.back().round > round;
+  }
+
+  // Adds the next round. The window keeps only entries for the state that were not skipped.
+  void add(const Entry& entry, bool is_skipped);
+  // after() rises to `round`, or to through() if that is lower.
+  void drop_through(RoundNum round);
+  void shrink_to(std::uint64_t bytes_max);
+  // Ends with the entry that reaches `bytes_max`. Requires: after() <= `after`.
+  [[nodiscard]] FeedPage<Payload> page(RoundNum after, std::uint64_t bytes_max) const;
+
+  [[nodiscard]] static std::uint64_t cost(const Followed<Payload>& each) {
+    return each.entry.size() + sizeof(each);
+  }
+
+ private:
+  void drop_first();
+
+  RoundNum after_;
+  RoundNum through_;
+  std::deque<Followed<Payload>> entries_;
+  std::uint64_t bytes_ = 0;
+};
+
+}  // namespace synod::follow

@@ -1,0 +1,113 @@
+#include "follow/journal_reader.hpp"
+
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+#include "follow/kept_format.hpp"
+
+namespace synod::follow {
+
+JournalReader::JournalReader(const KeptFiles& kept, ReplayStart start)
+    : kept_(kept),
+      has_head_(start.round == RoundNum(0)),
+      segment_(start.segment),
+      batch_(kept.catalog().segments.at(start.segment).first_batch) {
+  protocol::SnapshotHead empty;
+  empty.round = start.round;
+  replay_.emplace(std::move(empty), kept.catalog().digests);
+}
+
+bool JournalReader::may_read() const {
+  return failure_.ok() && batch_ <= kept_.catalog().last_batch;
+}
+
+void JournalReader::read_head(Done done) {
+  const RoundNum round = window().through();
+  kept_.files().read(
+      head_name(round), [this, weak = weak_from_this(), round,
+                         done = std::move(done)](const absl::StatusOr<Bytes>& file) mutable {
+        if (weak.expired()) return;
+        auto head = file.ok() ? head_in(*file, round) : std::nullopt;
+        has_head_ = head.has_value();
+        if (has_head_) {
+          replay_.emplace(*std::move(head), kept_.catalog().digests);
+        } else {
+          failure_ =
+              file.ok() ? absl::DataLossError(head_name(round) + " is damaged") : file.status();
+        }
+        done();
+      });
+}
+
+void JournalReader::find_segment() {
+  const Catalog& catalog = kept_.catalog();
+  while (catalog.end_of(segment_) <= batch_) {
+    segment_ = catalog.segments.upper_bound(segment_)->first;
+    offset_ = journal_format::kSegmentHeaderBytes;
+  }
+}
+
+// The read bypasses the journal's queue and the page cache, so no write waits for it.
+void JournalReader::read(Done done) {
+  constexpr std::uint64_t kPieceBytes = 256u << 10;
+  if (!has_head_) return read_head(std::move(done));
+  find_segment();
+  const Catalog& catalog = kept_.catalog();
+  const auto segment = catalog.segments.find(segment_);
+  const std::string name = segment != catalog.segments.end()
+                               ? segment->second.name
+                               : journal_format::segment_name(segment_);
+  const std::uint64_t size = std::max(kPieceBytes, batch_bytes_);
+  const std::uint64_t last = std::min(catalog.last_batch, catalog.end_of(segment_) - 1);
+  auto on_read = [this, weak = weak_from_this(), name, size, last,
+                  done = std::move(done)](const absl::StatusOr<Bytes>& piece) mutable {
+    if (weak.expired()) return;
+    const auto now = kept_.catalog().segments.find(segment_);
+    if (piece.ok()) {
+      take({segment_, offset_, *piece, piece->size() < size}, last);
+    } else if (now == kept_.catalog().segments.end()) {
+      failure_ = absl::DataLossError("it has removed them, to stay within its space");
+    } else if (now->second.name == name) {  // Otherwise the next read takes the new name.
+      failure_ = piece.status();
+    }
+    done();
+  };
+  kept_.files().read_uncached(name, offset_, size, std::move(on_read));
+}
+
+void JournalReader::take(journal_format::SegmentWindow window, std::uint64_t last_batch) {
+  using journal_format::Sighting;
+  batch_bytes_ = 0;
+  while (batch_ <= last_batch && failure_.ok()) {
+    const Sighting found = window.is_exhausted() ? Sighting{Sighting::Kind::kZeros} : window.next();
+    if (found.kind == Sighting::Kind::kIncomplete) {
+      batch_bytes_ = found.size;
+      return;
+    }
+    if (!take(found)) {
+      failure_ = absl::DataLossError("batch " + std::to_string(batch_) +
+                                     " of its journal is missing or damaged");
+    } else if (replay_->has_gap()) {
+      failure_ = absl::DataLossError("it has skipped them with a snapshot");
+    }
+    offset_ = window.offset;
+  }
+}
+
+bool JournalReader::take(const journal_format::Sighting& found) {
+  const journal_format::BatchHeader& header = found.header;
+  std::vector<Record> records;
+  const bool is_next = found.kind == journal_format::Sighting::Kind::kBatch &&
+                       header.number == batch_ && checksum_.value_or(header.chain) == header.chain;
+  if (!is_next || !journal_format::decode_body(found.body, records)) return false;
+  ++batch_;
+  checksum_ = header.checksum;
+  if (header.checkpoint != journal_format::Checkpoint::kNone) {
+    replay_->add_checkpoint(header.checkpoint_round);
+  }
+  for (const Record& record : records) replay_->add(record);
+  return true;
+}
+
+}  // namespace synod::follow

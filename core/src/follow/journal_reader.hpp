@@ -1,0 +1,55 @@
+// Reads the log from a journal's segments, a piece at a time, while the journal goes on.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+
+#include <absl/functional/any_invocable.h>
+#include <absl/status/status.h>
+
+#include "follow/kept_files.hpp"
+#include "follow/log_replay.hpp"
+#include "journal/reading/segment_window.hpp"
+
+namespace synod::follow {
+
+// It takes only durable batches, and checks that each follows from the one before.
+class JournalReader : public std::enable_shared_from_this<JournalReader> {
+ public:
+  using Done = absl::AnyInvocable<void()>;
+
+  // `kept` must outlive the reader, and have the start's segment.
+  JournalReader(const KeptFiles& kept, ReplayStart start);
+
+  // Whether read() has work. Only a new batch changes that from false to true.
+  [[nodiscard]] bool may_read() const;
+  // Reads one piece. Calls `done` later, unless the reader is gone. One call at a time. Requires:
+  // may_read(), and the kept files are ready.
+  void read(Done done);
+
+  // DataLoss: the files lack the round after window().through(). Other errors may pass.
+  [[nodiscard]] const absl::Status& failure() const { return failure_; }
+  [[nodiscard]] const EntryWindow& window() const { return replay_->window(); }
+  void drop_through(RoundNum round) { replay_->window().drop_through(round); }
+  [[nodiscard]] std::uint64_t segment() const { return segment_; }
+
+ private:
+  void read_head(Done done);
+  void find_segment();
+  void take(journal_format::SegmentWindow window, std::uint64_t last_batch);
+  [[nodiscard]] bool take(const journal_format::Sighting& found);
+
+  const KeptFiles& kept_;
+  std::optional<LogReplay> replay_;  // Never empty.
+  bool has_head_;
+  std::uint64_t segment_;
+  std::uint64_t offset_ = journal_format::kSegmentHeaderBytes;
+  std::uint64_t batch_;                    // The next one.
+  std::uint64_t batch_bytes_ = 0;          // Its size, if it did not fit into the last piece.
+  std::optional<std::uint32_t> checksum_;  // Of the one before.
+  absl::Status failure_;
+};
+
+}  // namespace synod::follow

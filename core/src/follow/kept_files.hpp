@@ -1,0 +1,75 @@
+// Keeps the segments that a journal has replaced, and the heads of its snapshots, within a bound.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+
+#include <synod/detail/snapshot_loader.hpp>
+
+#include "follow/catalog.hpp"
+#include "journal/custody/custodian.hpp"
+#include "journal/sweeper.hpp"
+
+namespace synod::follow {
+
+// The oldest files go first. A head is durable before the node writes a record that depends on its
+// snapshot, or else all older files are gone.
+class KeptFiles final : public journal_format::Custodian,
+                        public std::enable_shared_from_this<KeptFiles> {
+ public:
+  explicit KeptFiles(std::uint64_t bytes_max) : bytes_max_(bytes_max) {}
+
+  // Calls `listener` whenever readers may get further. Null: no more calls.
+  void listen(std::function<void()> listener) { listener_ = std::move(listener); }
+  // No reader needs the rounds up to this one.
+  void release(RoundNum through);
+
+  // False while the catalog lacks the newest head, and while the journal is not open.
+  [[nodiscard]] bool is_ready() const { return parts_.has_value() && !is_copying_; }
+  [[nodiscard]] const Catalog& catalog() const { return catalog_; }
+  // Requires: the journal is open.
+  [[nodiscard]] FileSystem& files() const { return parts_->files; }
+
+  void open(const journal_format::JournalParts& parts, const journal_format::Tail& tail,
+            std::optional<SavedSnapshot> snapshot, Done done) override;
+  void close() override;
+  void on_durable(const journal_format::Tail& tail, std::optional<RoundNum> checkpoint) override;
+  void on_saved(const SavedSnapshot& snapshot, Done done) override;
+  [[nodiscard]] bool take(const std::string& name, std::uint64_t bytes) override;
+  void make_room() override;
+  [[nodiscard]] std::uint64_t bytes() const override;
+
+ private:
+  void read_head(SavedSnapshot snapshot, SnapshotSections sections, std::uint64_t offset,
+                 Done done);
+  void write_head(RoundNum round, const Bytes& section, Done done);
+  void end_copy(RoundNum round, std::uint64_t bytes, Done done);
+  void prune();
+  [[nodiscard]] bool has_kept_segment() const;
+  void drop_to_next_start();
+  void drop_heads_below(RoundNum round);
+  void remove(const std::string& name);
+
+  // A callback that does nothing once the journal is closed.
+  template <class Work>
+  auto while_open(Work work) {
+    return [weak = weak_from_this(), work = std::move(work)](auto&& result) mutable {
+      const auto self = weak.lock();
+      if (self != nullptr && self->parts_.has_value()) work(std::forward<decltype(result)>(result));
+    };
+  }
+
+  const std::uint64_t bytes_max_;
+  std::function<void()> listener_;
+  std::optional<journal_format::JournalParts> parts_;
+  std::shared_ptr<journal_format::Sweeper> sweeper_;
+  Incarnation memory_;
+  Catalog catalog_;
+  RoundNum released_;
+  bool is_copying_ = false;
+};
+
+}  // namespace synod::follow

@@ -1,0 +1,109 @@
+#include "follow/log_replay.hpp"
+
+#include <utility>
+#include <variant>
+
+#include <synod/hash.hpp>
+
+namespace synod::follow {
+namespace {
+
+// As in Learner::apply().
+std::uint64_t digest_after(std::uint64_t digest, RoundNum round, const Entry& entry) {
+  return mix(digest ^ mix(round.value() ^ hash_of(entry.id)));
+}
+
+}  // namespace
+
+LogReplay::LogReplay(protocol::SnapshotHead head, const Digests& digests)
+    : digests_(digests),
+      window_(head.round),
+      origins_(std::move(head.origins)),
+      time_step_(head.time_step),
+      digest_(head.digest),
+      is_founded_(head.round > RoundNum(0)) {}
+
+void LogReplay::add(const Record& record) {
+  if (has_gap_) return;
+  if (const auto* const accepted = std::get_if<AcceptedRecord>(&record)) {
+    const PlacedRun& run = accepted->run;
+    for (RoundNum at = run.first; at < run.end(); at = at.next()) hold(at, run.at(at), false);
+  } else if (const auto* const committed = std::get_if<CommittedRecord>(&record)) {
+    hold(committed->placed.round, committed->placed.entry, true);
+  } else if (const auto* const mark = std::get_if<CommitMarkRecord>(&record)) {
+    cross_snapshots(mark->round);
+    apply_through(mark->round);
+  } else if (const auto* const genesis = std::get_if<GenesisRecord>(&record)) {
+    if (!std::exchange(is_founded_, true)) origins_ = protocol::Origins(genesis->map.origins_max);
+  }
+  while (next() != nullptr && next()->is_committed) apply_next();
+}
+
+void LogReplay::hold(RoundNum round, const Entry& entry, bool is_committed) {
+  if (round <= window_.through()) return;
+  Held& held = held_.try_emplace(held_.end(), round)->second;
+  if (!held.is_committed) held = {entry, is_committed};
+}
+
+// 1. The node accepts an entry, but another one is chosen. 2. It installs a snapshot above that
+// round. 3. Its next commit mark passes the round, as if the acceptance were the chosen entry.
+void LogReplay::cross_snapshots(RoundNum up_to) {
+  for (auto snapshot = digests_.upper_bound(window_.through());
+       !has_gap_ && snapshot != digests_.end() && snapshot->first <= up_to; ++snapshot) {
+    has_gap_ = !leads_to(snapshot->first, snapshot->second);
+    apply_through(snapshot->first);
+  }
+}
+
+bool LogReplay::leads_to(RoundNum round, std::uint64_t digest) const {
+  RoundNum reached = window_.through();
+  std::uint64_t found = digest_;
+  for (auto held = held_.begin(); reached < round; ++held) {
+    reached = reached.next();
+    if (held == held_.end() || held->first != reached) return false;
+    found = digest_after(found, reached, held->second.entry);
+  }
+  return found == digest;
+}
+
+void LogReplay::apply_through(RoundNum round) {
+  while (window_.through() < round && next() != nullptr) apply_next();
+  has_gap_ = has_gap_ || window_.through() < round;
+}
+
+const LogReplay::Held* LogReplay::next() const {
+  if (has_gap_ || !is_founded_ || held_.empty()) return nullptr;
+  return held_.begin()->first == window_.through().next() ? &held_.begin()->second : nullptr;
+}
+
+void LogReplay::apply_next() {
+  const auto& [round, held] = *held_.begin();
+  window_.add(held.entry, is_skipped(round, held.entry));
+  digest_ = digest_after(digest_, round, held.entry);
+  held_.erase(held_.begin());
+}
+
+// As Learner::skip_reason().
+bool LogReplay::is_skipped(RoundNum round, const Entry& entry) {
+  switch (entry.kind) {
+    case EntryKind::kState:
+    case EntryKind::kComponent:
+      return origins_.admit(round, entry).has_value();
+    case EntryKind::kOrigin:
+      if (OriginChange change; decode(entry.payload, change)) origins_.obey(round, change);
+      break;
+    case EntryKind::kTime:
+      if (TimeStep step; decode(entry.payload, step) && step.after == time_step_) {
+        time_step_ = round;
+        origins_.pass(step.after, step.passed);
+      }
+      break;
+    case EntryKind::kNoop:
+    case EntryKind::kReadmit:
+    case EntryKind::kMembers:
+      break;
+  }
+  return true;
+}
+
+}  // namespace synod::follow

@@ -1,0 +1,48 @@
+// Serves the consumers that are too far behind for the entries in memory.
+#pragma once
+
+#include <cstddef>
+#include <functional>
+#include <list>
+#include <memory>
+
+#include <absl/status/statusor.h>
+
+#include "follow/journal_reader.hpp"
+#include "follow/kept_files.hpp"
+
+namespace synod::follow {
+
+// Keeps a few readers where their consumers have left off. One of them reads at a time.
+class PastEntries {
+ public:
+  // `on_progress` is called whenever look() may get further, never inside that call.
+  PastEntries(std::shared_ptr<KeptFiles> kept, std::size_t readers_max,
+              std::function<void()> on_progress);
+  ~PastEntries() { kept_->listen(nullptr); }
+  PastEntries(const PastEntries&) = delete;
+  PastEntries& operator=(const PastEntries&) = delete;
+
+  // Returns a window that begins at or before `after`, and ends above it. It is valid until the
+  // next call. Null: not yet; the caller that asks first after on_progress gets the next read.
+  // DataLoss, with the reason: the node lacks the round after `after`.
+  [[nodiscard]] absl::StatusOr<const EntryWindow*> look(RoundNum after);
+
+ private:
+  struct Place {
+    std::shared_ptr<JournalReader> reader;
+    RoundNum wanted;  // The last `after` that it was used for.
+  };
+  using Places = std::list<Place>;
+
+  [[nodiscard]] Places::iterator find(RoundNum after);
+  [[nodiscard]] absl::Status go_on(Places::iterator place, RoundNum after);
+
+  std::shared_ptr<KeptFiles> kept_;
+  std::size_t readers_max_;
+  std::function<void()> on_progress_;
+  Places places_;  // The last one was used last.
+  bool is_reading_ = false;
+};
+
+}  // namespace synod::follow

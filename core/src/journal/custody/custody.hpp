@@ -1,0 +1,53 @@
+// What a journal does differently if it has a custodian (ADR 58).
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <utility>
+
+#include <synod/storage.hpp>
+
+#include "journal/custody/custodian.hpp"
+#include "journal/snapshot_files.hpp"
+
+namespace synod::journal_format {
+
+// Tells the custodian what happens, and lets a snapshot wait for the records of its rounds.
+class Custody : public std::enable_shared_from_this<Custody> {
+ public:
+  explicit Custody(std::shared_ptr<Custodian> custodian) : custodian_(std::move(custodian)) {}
+
+  void open(const JournalParts& parts, const Tail& tail, std::optional<SavedSnapshot> snapshot,
+            Custodian::Done done) {
+    custodian_->open(parts, tail, std::move(snapshot), std::move(done));
+  }
+  void close();
+  [[nodiscard]] bool take(const std::string& name, std::uint64_t bytes) {
+    return custodian_->take(name, bytes);
+  }
+  [[nodiscard]] std::uint64_t bytes() const { return custodian_->bytes(); }
+
+  void on_write_begun() { is_writing_ = true; }
+  void on_durable(const Tail& tail, std::optional<RoundNum> checkpoint, bool lacks_space);
+  // Calls `done`, which may begin the next write.
+  void end_write(const absl::Status& status, WriteDone done);
+  // As SnapshotFiles::save().
+  void save(SnapshotFiles& snapshots, const SnapshotPart& part, Incarnation memory, WriteDone done);
+
+ private:
+  void note(const absl::Status& status);
+  void let_snapshot_pass();
+
+  std::shared_ptr<Custodian> custodian_;
+  bool is_closed_ = false;
+  bool is_writing_ = false;
+  RoundNum checkpoint_;  // Of the last durable one.
+  // The snapshot that waits for its name.
+  RoundNum waiting_round_;
+  int writes_left_ = 0;
+  FileSystem::Done name_it_;
+};
+
+}  // namespace synod::journal_format

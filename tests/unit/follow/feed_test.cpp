@@ -1,0 +1,356 @@
+// Consumers of a cluster whose nodes take many snapshots, and keep next to nothing in memory.
+#include <synod/feed.hpp>
+
+#include <algorithm>
+#include <optional>
+
+#include <gmock/gmock.h>
+
+#include "support/small_cluster.hpp"
+
+namespace synod::testing {
+namespace {
+
+using namespace std::chrono_literals;
+using ::testing::HasSubstr;
+using Page = absl::StatusOr<FeedPage<Payload>>;
+
+struct Consumer {
+  RoundNum after;
+  std::map<RoundNum, std::string> entries;
+};
+
+class FeedCluster : public SmallCluster {
+ public:
+  explicit FeedCluster(std::uint64_t seed = 1) : SmallCluster(seed) {
+    options.replica.snapshot_every_bytes = 8192;
+    options.replica.limits.retained_entries_max = 16;
+    decorate = [this](std::uint64_t id, Journal& journal) {
+      Decorations list;
+      list.push_back(std::make_unique<Feed>(feed_options));
+      feeds[id] = static_cast<Feed*>(list.back().get());
+      if (reads_journal) feeds[id]->attach(journal);
+      return list;
+    };
+  }
+
+  void begin_append(std::uint64_t id, AppendDone done = nullptr) {
+    AppendRequest request = request_for(std::to_string(++last_) + std::string(100, '.'));
+    request.done = std::move(done);
+    node(id).runner.append(std::move(request));
+  }
+  void append(std::uint64_t id, int count) {
+    for (int i = 0; i < count; ++i) {
+      std::optional<absl::Status> result;
+      begin_append(id, [&](const auto& receipt) { result = receipt.status(); });
+      ASSERT_TRUE(wait([&] { return result.has_value(); }));
+      ASSERT_TRUE(result->ok()) << *result;
+    }
+  }
+  void append_raw(std::uint64_t id, Entry entry) {
+    bool has_ended = false;
+    AppendRequest request;
+    request.entry = std::move(entry);
+    request.done = [&](const auto& /*result*/) { has_ended = true; };
+    node(id).runner.append(std::move(request));
+    ASSERT_TRUE(wait([&] { return has_ended; }));
+  }
+
+  void ask(std::uint64_t id, RoundNum after, FollowOptions how, std::optional<Page>& page) {
+    feeds.at(id)->follow(after, how, [&page](Page result) { page = std::move(result); });
+    node(id).runner.run_turn();
+  }
+  Page page_after(std::uint64_t id, RoundNum after) {
+    std::optional<Page> page;
+    ask(id, after, {.wait = 0s, .bytes_max = 2000}, page);
+    EXPECT_TRUE(wait([&] { return page.has_value(); }));
+    return page.value_or(absl::UnknownError("no answer"));
+  }
+  // Ok: the consumer has got an empty page.
+  absl::Status consume(std::uint64_t id, Consumer& consumer) {
+    for (;;) {
+      const Page page = page_after(id, consumer.after);
+      if (!page.ok()) return page.status();
+      for (const Followed<Payload>& each : page->entries) {
+        EXPECT_GT(each.round, std::exchange(consumer.after, each.round));
+        consumer.entries[each.round] = each.entry.text();
+      }
+      EXPECT_GE(page->through, std::exchange(consumer.after, page->through));
+      if (page->entries.empty()) return absl::OkStatus();
+    }
+  }
+  // As a client does. False if all nodes lack the next entry.
+  bool consume_anywhere(Consumer& consumer) {
+    std::uint64_t id = prng.below(kNodes);
+    for (std::uint64_t lacking = 0; lacking < kNodes;) {
+      const RoundNum before = consumer.after;
+      const absl::Status status = consume(++id % kNodes + 1, consumer);
+      if (status.ok()) return true;
+      gaps_met += absl::IsOutOfRange(status) ? 1 : 0;
+      lacking = absl::IsOutOfRange(status) ? (consumer.after == before ? lacking : 0) + 1 : 0;
+      world.run_for(10ms);
+    }
+    return false;
+  }
+  [[nodiscard]] std::vector<std::string> kept(std::uint64_t id, std::string_view prefix = "kept-") {
+    std::vector<std::string> names = disk(id).names();
+    std::erase_if(names, [&](const std::string& name) { return !name.starts_with(prefix); });
+    return names;
+  }
+  [[nodiscard]] std::uint64_t kept_bytes(std::uint64_t id) {
+    world.run_for(1s);
+    std::uint64_t bytes = 0;
+    for (const std::string& name : kept(id)) bytes += disk(id).content(name)->size();
+    return bytes;
+  }
+
+  Feed::Options feed_options{.memory_bytes = 1000};
+  bool reads_journal = true;
+  std::map<std::uint64_t, Feed*> feeds;
+  std::uint64_t gaps_met = 0;
+
+ private:
+  std::uint64_t last_ = 0;
+};
+
+TEST(FeedTest, EveryNodeServesTheWholeLogAcrossItsSnapshotsAndRestarts) {
+  FeedCluster cluster;
+  cluster.start_all();
+  cluster.append(1, 300);
+  cluster.world.run_for(1s);
+  for (std::uint64_t id = 1; id <= 3; ++id) {
+    EXPECT_GT(cluster.kept(id, "kept-head-").size(), 3u);
+    cluster.end(id, true);
+    cluster.start_all();
+    Consumer consumer;
+    EXPECT_EQ(cluster.consume(id, consumer), absl::OkStatus());
+    EXPECT_EQ(consumer.entries.size(), 300u);
+    EXPECT_EQ(consumer.entries, cluster.effects);
+  }
+}
+
+// The table that decides comes from the head of a snapshot.
+TEST(FeedTest, AReaderSkipsWhatTheStateHasSkipped) {
+  FeedCluster cluster;
+  cluster.start_all();
+  cluster.append_raw(1, entry_of(OpenOrigin{7, 5s}));
+  Entry entry = FeedCluster::request_for("of the session").entry;
+  const auto place = [&](std::uint64_t number) {
+    // The same entry twice in one turn: the node does not share attempts with different rounds.
+    entry.id = {cluster.node(1).runner.origin_of(7).value_or(entry.id.origin), number};
+    for (const std::uint64_t last : {1'000'000, 2'000'000}) {
+      AppendRequest request;
+      request.entry = entry;
+      request.rounds.last = RoundNum(last);
+      cluster.node(1).runner.append(std::move(request));
+    }
+  };
+  cluster.append(1, 100);
+  const RoundNum middle = cluster.effects.rbegin()->first;
+  place(1);
+  cluster.append(1, 1);
+  AppendRequest close;
+  close.entry = entry_of(CloseEntries{{{entry.id.origin, 2}}});
+  cluster.node(1).runner.append(std::move(close));
+  place(2);
+  cluster.append(1, 100);
+  for (const SkipReason reason : {SkipReason::kRepeat, SkipReason::kClosed}) {
+    EXPECT_THAT(cluster.skipped, ::testing::Contains(::testing::Pair(::testing::_, reason)));
+  }
+  Consumer consumer{middle, {cluster.effects.begin(), cluster.effects.upper_bound(middle)}};
+  EXPECT_EQ(cluster.consume(2, consumer), absl::OkStatus());
+  EXPECT_EQ(consumer.entries, cluster.effects);
+}
+
+TEST(FeedTest, ANodeThatHasInstalledASnapshotNamesItsGapAndAnotherOneFillsIt) {
+  FeedCluster cluster;
+  cluster.start_all();
+  cluster.append(1, 50);
+  cluster.world.run_for(1s);
+  cluster.end(3, false);
+  cluster.append(1, 100);
+  cluster.start_all();
+  cluster.append(3, 50);
+  Consumer consumer;
+  const absl::Status gone = cluster.consume(3, consumer);
+  EXPECT_TRUE(absl::IsOutOfRange(gone)) << gone;
+  EXPECT_THAT(std::string(gone.message()), HasSubstr("skipped them with a snapshot"));
+  EXPECT_EQ(consumer.entries.size(), 50u);
+  EXPECT_EQ(cluster.consume(2, consumer), absl::OkStatus());
+  EXPECT_EQ(consumer.entries, cluster.effects);
+}
+
+void strike(FeedCluster& cluster) {
+  const std::uint64_t appender = 1 + cluster.prng.below(3);
+  for (std::uint64_t left = cluster.prng.below(150); left > 0; --left) {
+    if (cluster.is_up(appender)) cluster.begin_append(appender);
+    cluster.world.run_for(Duration(cluster.prng.below(2000)));
+  }
+  const std::uint64_t victim = cluster.prng.below(4);  // 0: all.
+  const bool cuts_power = cluster.prng.below(2) == 0;
+  for (std::uint64_t id = 1; id <= 3; ++id) {
+    if (!cluster.is_up(id)) {
+      cluster.start(id);
+    } else if (victim == 0 || victim == id) {
+      cluster.end(id, cuts_power);
+    }
+  }
+}
+
+TEST(FeedTest, KillsAndPowerCutsLeaveNoGapAndNoRepeat) {
+  std::uint64_t gaps_met = 0;
+  for (std::uint64_t seed = 1; seed <= 20; ++seed) {
+    SCOPED_TRACE(seed);
+    FeedCluster cluster(seed);
+    cluster.start_all();
+    cluster.loss_percent = 2;
+    Consumer steady;
+    for (int turn = 0; turn < 4; ++turn) {
+      for (int i = 0; i < 8; ++i) strike(cluster);
+      cluster.start_all();
+      ASSERT_TRUE(cluster.consume_anywhere(steady)) << to_string(steady.after);
+    }
+    cluster.world.run_for(15s);
+    for (Consumer consumer : {steady, Consumer()}) {
+      ASSERT_TRUE(cluster.consume_anywhere(consumer)) << to_string(consumer.after);
+      ASSERT_EQ(consumer.entries, cluster.effects);
+    }
+    gaps_met += cluster.gaps_met;
+  }
+  EXPECT_GT(gaps_met, 0u) << "no node has installed a snapshot";
+}
+
+// With several batches queued, the snapshot would be durable before their records.
+TEST(FeedTest, ASnapshotWaitsForTheRecordsOfItsRounds) {
+  FeedCluster cluster;
+  cluster.options.replica.snapshot_every_bytes = 0;
+  cluster.options.replica.limits.retained_entries_max = 1000;
+  cluster.start_all();
+  cluster.append(1, 1);
+  cluster.world.run_for(1s);
+  cluster.disk(3).faults().hung = true;
+  for (int i = 0; i < 24; ++i) {
+    cluster.append_raw(1, FeedCluster::request_for(std::string(1u << 20, 'x')).entry);
+  }
+  cluster.world.run_for(100ms);
+  const RoundNum last = cluster.effects.rbegin()->first;
+  ASSERT_EQ(cluster.node(3).runner.view().applied, last);
+  cluster.node(3).runner.take_snapshot(nullptr);
+  cluster.world.run_for(1ms);
+  cluster.disk(3).faults().hung = false;
+  cluster.disk(3).wake();
+  ASSERT_TRUE(cluster.wait([&] { return !cluster.kept(3, "snapshot-0").empty(); }));
+  cluster.end(3, true);
+  cluster.start_all();
+  Consumer consumer;
+  EXPECT_EQ(cluster.consume(3, consumer), absl::OkStatus());
+  EXPECT_GE(consumer.after, last);
+}
+
+TEST(FeedTest, TheOldestEntriesGoBeyondTheBoundOrAfterARelease) {
+  FeedCluster cluster;
+  cluster.feed_options.keep_bytes = 50'000;
+  cluster.start_all();
+  cluster.append(1, 600);
+  EXPECT_THAT(cluster.kept_bytes(1),
+              ::testing::AllOf(::testing::Gt(30'000), ::testing::Le(50'000)));
+  EXPECT_TRUE(absl::IsOutOfRange(cluster.page_after(1, RoundNum(0)).status()));
+  const RoundNum last = cluster.effects.rbegin()->first;
+  Consumer late{RoundNum(last.value() - 100), {}};
+  EXPECT_EQ(cluster.consume(1, late), absl::OkStatus());
+  EXPECT_EQ(late.entries.size(), 100u);
+  cluster.feeds[1]->release(last);
+  EXPECT_LT(cluster.kept_bytes(1), 1000u);
+  EXPECT_TRUE(absl::IsOutOfRange(cluster.page_after(1, RoundNum(last.value() - 100)).status()));
+}
+
+TEST(FeedTest, HeldEntriesGiveWayOnAFullDisk) {
+  FeedCluster cluster;
+  for (std::uint64_t id = 1; id <= 3; ++id) cluster.disk(id).faults().capacity = 100'000;
+  cluster.start_all();
+  cluster.append(1, 1000);
+  EXPECT_GT(cluster.kept_bytes(1), 0u);
+  EXPECT_TRUE(absl::IsOutOfRange(cluster.page_after(1, RoundNum(0)).status()));
+}
+
+TEST(FeedTest, DamageInAKeptFileIsAGapAndNeverAnotherEntry) {
+  for (const std::string_view kind : {"kept-segment-", "kept-head-"}) {
+    for (const std::uint64_t offset : {20, 70, 100}) {
+      FeedCluster cluster;
+      cluster.start_all();
+      cluster.append(1, 150);
+      cluster.end(2, false);
+      ASSERT_TRUE(cluster.disk(2).rot(cluster.kept(2, kind).at(1), offset));
+      cluster.start_all();
+      Consumer consumer;
+      const absl::Status status = cluster.consume(2, consumer);
+      EXPECT_TRUE(absl::IsOutOfRange(status)) << kind << offset << ": " << status;
+      EXPECT_EQ(cluster.consume(1, consumer), absl::OkStatus());
+      EXPECT_EQ(consumer.entries, cluster.effects);
+    }
+  }
+}
+
+TEST(FeedTest, ANewMemoryRemovesTheFilesOfTheOldOne) {
+  FeedCluster cluster;
+  cluster.start_all();
+  cluster.append(1, 150);
+  cluster.end(3, false);
+  cluster.disk(3).become(cluster.disk(3).image());
+  const std::vector<std::string> old = cluster.kept(3, "kept-segment-");
+  ASSERT_FALSE(old.empty());
+  cluster.start_all();
+  EXPECT_EQ(cluster.disk(3).content(old.back()), nullptr);
+  EXPECT_TRUE(absl::IsOutOfRange(cluster.page_after(3, RoundNum(0)).status()));
+}
+
+TEST(FeedTest, ACallWaitsForTheNextEntry) {
+  FeedCluster cluster;
+  cluster.feed_options.calls_max = 1;
+  cluster.start_all();
+  cluster.append(1, 1);
+  std::optional<Page> page;
+  std::optional<Page> another;
+  cluster.ask(2, cluster.effects.rbegin()->first, {.wait = 30s}, page);
+  cluster.ask(2, RoundNum(0), {}, another);
+  EXPECT_THAT(std::string(another->status().message()), HasSubstr("calls_max"));
+  cluster.world.run_for(20s);
+  EXPECT_FALSE(page.has_value());
+  cluster.append(1, 1);
+  cluster.world.run_for(20ms);
+  ASSERT_TRUE(page.has_value() && page->ok());
+  ASSERT_EQ((*page)->entries.size(), 1u);
+  EXPECT_EQ((*page)->entries[0].round, cluster.effects.rbegin()->first);
+}
+
+TEST(FeedTest, ANodeThatIsCutOffDoesNotSayThatNothingIsNew) {
+  FeedCluster cluster;
+  cluster.start_all();
+  cluster.append(1, 1);
+  Consumer consumer;
+  EXPECT_EQ(cluster.consume(3, consumer), absl::OkStatus());
+  cluster.isolated = NodeId(3);
+  cluster.append(1, 1);
+  EXPECT_TRUE(absl::IsDeadlineExceeded(cluster.consume(3, consumer)));
+}
+
+TEST(FeedTest, ARoundBeyondTheLogIsRefused) {
+  FeedCluster cluster;
+  cluster.start_all();
+  cluster.append(1, 1);
+  const absl::Status refusal = cluster.page_after(1, RoundNum::max()).status();
+  EXPECT_TRUE(absl::IsInvalidArgument(refusal)) << refusal;
+  EXPECT_THAT(std::string(refusal.message()), HasSubstr("the log ends at round"));
+}
+
+TEST(FeedTest, WithoutAJournalOnlyTheLatestEntriesAreThere) {
+  FeedCluster cluster;
+  cluster.reads_journal = false;
+  cluster.start_all();
+  cluster.append(1, 20);
+  EXPECT_TRUE(absl::IsOutOfRange(cluster.page_after(1, RoundNum(0)).status()));
+  EXPECT_EQ(cluster.page_after(1, cluster.effects.rbegin()->first.previous())->entries.size(), 1u);
+}
+
+}  // namespace
+}  // namespace synod::testing
