@@ -1,5 +1,5 @@
 // Reads a second at the leader of three nodes on loopback: stale, by a master lease, and by a
-// quorum.
+// quorum. Then appends a second there, without and with an order.
 #include <algorithm>
 #include <chrono>
 #include <cstdio>
@@ -54,19 +54,37 @@ class ThreeNodes {
 
   // Each of `readers` begins its next read when the last one has ended.
   double reads_per_second(Consistency consistency, int readers) {
-    const Clock::time_point began = Clock::now();
-    end_ = began + 300ms;
-    reads_ = 0;
-    readers_ = readers;
-    done_ = {};
-    std::future<void> done = done_.get_future();
-    for (int i = 0; i < readers; ++i) read(consistency);
-    done.wait();
-    return static_cast<double>(reads_) /
-           std::chrono::duration<double>(Clock::now() - began).count();
+    return calls_per_second(readers, [&] { read(consistency); });
+  }
+  // The same for appends. `stream` may be null.
+  double appends_per_second(OrderedStreamPtr stream, int appenders) {
+    append_options_.stream = std::move(stream);
+    return calls_per_second(appenders, [this] { append(); });
   }
 
  private:
+  template <class Call>
+  double calls_per_second(int callers, Call call) {
+    const Clock::time_point began = Clock::now();
+    end_ = began + 300ms;
+    calls_ = 0;
+    callers_ = callers;
+    done_ = {};
+    std::future<void> done = done_.get_future();
+    for (int i = 0; i < callers; ++i) call();
+    done.wait();
+    return static_cast<double>(calls_) /
+           std::chrono::duration<double>(Clock::now() - began).count();
+  }
+  // Counts a call that has ended. Returns whether its caller goes on.
+  bool goes_on(const absl::Status& result) {
+    demand(result);
+    ++calls_;
+    if (Clock::now() < end_) return true;
+    if (--callers_ == 0) done_.set_value();
+    return false;
+  }
+
   static std::vector<Member> on_free_ports() {
     asio::io_context io;
     std::vector<asio::ip::tcp::acceptor> held;
@@ -83,25 +101,44 @@ class ThreeNodes {
     const auto look = [](const BlobCount& state) { return state.count; };
     nodes_[0]->async_read(consistency, look,
                           [this, consistency](const absl::StatusOr<std::uint64_t>& count) {
-                            demand(count.status());
-                            ++reads_;
-                            if (Clock::now() < end_) return read(consistency);
-                            if (--readers_ == 0) done_.set_value();
+                            if (goes_on(count.status())) read(consistency);
                           });
+  }
+  void append() {
+    nodes_[0]->async_append(Blob{}, append_options_,
+                            [this](const absl::StatusOr<std::uint64_t>& count) {
+                              if (goes_on(count.status())) append();
+                            });
   }
 
   asio::io_context io_[2];
   std::vector<std::unique_ptr<CountNode>> nodes_;
   std::vector<std::jthread> threads_;
   Clock::time_point end_;
-  std::uint64_t reads_ = 0;
-  int readers_ = 0;
+  AppendOptions append_options_;
+  std::uint64_t calls_ = 0;
+  int callers_ = 0;
   std::promise<void> done_;
 };
 
 double median(std::vector<double> values) {
   std::ranges::sort(values);
   return values[values.size() / 2];
+}
+
+void compare_appends(ThreeNodes& nodes) {
+  std::puts("outstanding  unordered/s    ordered/s  ordered/unordered");
+  const OrderedStreamPtr stream = make_ordered_stream();
+  for (const int outstanding : {8, 512}) {
+    std::vector<double> unordered, ordered, ratios;
+    for (int turn = 0; turn < 5; ++turn) {
+      unordered.push_back(nodes.appends_per_second(nullptr, outstanding));
+      ordered.push_back(nodes.appends_per_second(stream, outstanding));
+      ratios.push_back(ordered.back() / unordered.back());
+    }
+    std::printf("%11d %12.0f %12.0f %18.2f\n", outstanding, median(unordered), median(ordered),
+                median(ratios));
+  }
 }
 
 }  // namespace
@@ -125,4 +162,5 @@ int main() {
     std::printf("%7d %11.0f %11.0f %12.0f %12.2f %13.1f\n", readers, median(stale), median(lease),
                 median(quorum), median(to_stale), median(to_quorum));
   }
+  compare_appends(plain);
 }

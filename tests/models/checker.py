@@ -15,7 +15,7 @@ SECONDS_MAX = 240     # Of one program, on however slow a machine.
 
 # What the models assert, and what it means that one of them does not hold.
 VIOLATIONS = {"agreement": BROKEN, "once": BROKEN, "truth": BROKEN, "kept": BROKEN,
-              "over": BROKEN, "apart": BROKEN, "live": BROKEN,
+              "over": BROKEN, "apart": BROKEN, "live": BROKEN, "prefix": BROKEN,
               "!(met)": REACHED, "ghosts": "broken inside"}
 # Whatever of this a search says, it did not see everything.
 CUT_SHORT = ("max search depth too small", "Search not completed", "out of memory", "MEMLIM bound",

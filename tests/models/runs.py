@@ -132,6 +132,12 @@ RUNS = (
     _run("once", "always anew", BROKEN, "ALWAYS_ANEW"),
     _run("once", "gone means no", BROKEN, "SESSION GONE_MEANS_NO"),
 
+    _run("order", "a stream", SAFE, "", 39168),
+    _run("order", "an early entry comes again", REACHED, "REACH_SECOND_TRY"),
+    _run("order", "early unchecked", BROKEN, "EARLY_UNCHECKED"),
+    _run("order", "release unchecked", BROKEN, "RELEASE_UNCHECKED"),
+    _run("order", "goes on anew", BROKEN, "GOES_ON_ANEW"),
+
     _run("time", "a client that renews or dies", SAFE, "", 12412),
     _run("time", "any client", SAFE, "ANY_CLIENT", 27408),
     _run("time", "a dead session ends", REACHED, "REACH_END"),

@@ -59,6 +59,8 @@ using Done = absl::AnyInvocable<void(absl::StatusOr<Payload>)>;
 // `needs` is the version of the state that the entry or the query needs.
 void append(const ClientCorePtr& core, Payload entry, const ClientRequestOptions& options,
             Done done, StateVersion needs = 0, CancellationPtr cancellation = nullptr);
+// An append has failed before it got that far.
+void note_refused_append(const ClientCorePtr& core);
 void ask(const ClientCorePtr& core, Payload query, const ClientRequestOptions& options, Done done,
          StateVersion needs = 0, CancellationPtr cancellation = nullptr);
 void ask_with_round(const ClientCorePtr& core, Payload query, const ClientRequestOptions& options,
@@ -118,9 +120,9 @@ class Client {
 
   // Appends an entry, void(absl::StatusOr<Outcome>), or a typed command, void(absl::StatusOr<its
   // Result>), like Node::async_append. If it fails, append_error(status)->fate is the entry's fate.
-  // Entries that are appended at the same time may take effect in any order: if order matters, wait
-  // for one before the next. A cancellation stops the retries, but cannot recall an entry
-  // that has left.
+  // Entries that are appended at the same time may take effect in any order: if order matters, set
+  // ClientOptions::ordered. A cancellation stops the retries, but cannot recall an entry that has
+  // left.
   template <class Request, class Token>
   requires Appendable<std::remove_cvref_t<Request>, S>
   auto async_append(Request&& request, const ClientRequestOptions& options, Token&& token) {
@@ -135,6 +137,7 @@ class Client {
                    std::string failure, const ClientRequestOptions& how) {
           CancellationPtr cancellation = cancellation_at(core, handler);
           auto done = bind_handler<Result>(std::move(handler), client_calls::executor_of(core));
+          if (!failure.empty()) client_calls::note_refused_append(core);
           if (!failure.empty()) return done(Result(append_request::invalid(std::move(failure))));
           client_calls::append(
               core, std::move(bytes), how,

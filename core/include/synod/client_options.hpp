@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include <synod/compat/deprecated.hpp>
 #include <synod/types.hpp>
 
 namespace synod {
@@ -40,6 +41,12 @@ struct ClientOptions {
   std::function<void(const std::string& line)> trace = nullptr;
   // Not null: the client uses TLS, with this certificate of a user.
   std::shared_ptr<Tls> tls = nullptr;
+  // The client's appends take effect in the order of their calls. Once one has failed, so do all
+  // later ones: make a new client. The cluster needs format 8. See docs/how-to/ordered.md.
+  bool ordered = false;
+
+  SYNOD_BINDS(nodes, cluster, cluster_id, timeout, patience, session_timeout, requests_max, trace,
+              tls);
 };
 
 // Options of one request. Has a constructor because of a bug in g++ 12 (docs/how-to/state.md).
@@ -55,3 +62,5 @@ struct ClientRequestOptions {
 };
 
 }  // namespace synod
+
+SYNOD_BINDABLE(synod::ClientOptions);

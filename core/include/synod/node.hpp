@@ -203,8 +203,8 @@ class Node {
 
   // Appends an entry, void(absl::StatusOr<Outcome>), or a typed command, void(absl::StatusOr<its
   // Result>). If it fails, append_error(status)->fate is the entry's fate. Appends that run at the
-  // same time may take effect in any order. If the order matters, wait for each append before you
-  // start the next. A cancellation stops the retries, but cannot recall an entry that has left.
+  // same time may take effect in any order. If the order matters, set AppendOptions::stream.
+  // A cancellation stops the retries, but cannot recall an entry that has left.
   template <class Request, class Token>
   requires Appendable<std::remove_cvref_t<Request>, S>
   auto async_append(Request&& request, AppendOptions options, Token&& token) {

@@ -59,7 +59,15 @@ struct EndOrigin {
   friend bool operator==(const EndOrigin&, const EndOrigin&) = default;
   static auto fields(auto& m) { return std::tie(m.origin); }
 };
-using OriginChange = std::variant<OpenOrigin, CloseEntries, EndOrigin>;
+// As OpenOrigin, but each entry of the row takes effect only after the one before it (ADR 59).
+// EndOrigin also removes such a row of a process. Requires: the cluster has kOrderFormat.
+struct OpenOrdered : OpenOrigin {};
+using OriginChange = std::variant<OpenOrigin, CloseEntries, EndOrigin, OpenOrdered>;
+
+// The key in the name of a row. An ordered row has no other mark, so all rows have the same fields.
+[[nodiscard]] constexpr std::uint32_t key_of_row(std::uint64_t nonce, bool is_ordered) {
+  return static_cast<std::uint32_t>(is_ordered ? ~nonce : nonce);
+}
 
 // The limits of a session's time-out. The table replaces a value outside by the nearest limit.
 inline constexpr Duration kSessionTimeoutMin = std::chrono::seconds(1);

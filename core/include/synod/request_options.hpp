@@ -51,7 +51,18 @@ struct SessionOptions {
   std::uint64_t nonce = 0;
   // How long the node tries to open it. Zero: Tuning::append_timeout.
   Duration within = Duration::zero();
+  // Entry n takes effect only after entry n - 1 has. The session needs format 8, and its numbers
+  // must have no gap. See docs/how-to/ordered.md.
+  bool ordered = false;
+
+  SYNOD_BINDS(timeout, nonce, within);
 };
+
+// The appends that name one stream take effect in the order of their calls, and none after one that
+// has failed: docs/how-to/ordered.md. A stream belongs to the first node that it is used with.
+class OrderedStream;
+using OrderedStreamPtr = std::shared_ptr<OrderedStream>;
+[[nodiscard]] OrderedStreamPtr make_ordered_stream();
 
 SYNOD_OLD_NAMES_BEGIN
 // Has a constructor, so g++ 12 compiles it correctly inside a co_await expression.
@@ -85,6 +96,9 @@ struct AppendOptions {
   SYNOD_OLD("use `rounds`, or `session` for a client that retries")
   RoundNum last_round = RoundNum::max();
   SYNOD_OLD("use `session` for a client that retries") compat::MintedHere id_minted_here = {};
+
+  // From make_ordered_stream(). Null: the entry may change places with others. Not with `session`.
+  OrderedStreamPtr stream;
   SYNOD_BINDS(rounds, importance, timeout, retry, session, until_certain, certain_within,
               needs_version);
 };
@@ -111,4 +125,5 @@ struct ReadOptions {
 
 }  // namespace synod
 
+SYNOD_BINDABLE(synod::SessionOptions);
 SYNOD_BINDABLE(synod::AppendOptions);

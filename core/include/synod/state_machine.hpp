@@ -44,6 +44,7 @@ enum class SkipReason : std::uint8_t {
   kReleased,  // Its origin had released it: it took effect before, or never does.
   kNoOrigin,  // The row of its origin is gone.
   kTime,      // A step of replicated time that took effect; the payload is its TimeStep.
+  kEarly,     // The entry before it in its ordered stream has not taken effect. A copy still may.
   kExpired SYNOD_OLD("use kClosed") = kClosed,
 };
 
@@ -93,6 +94,8 @@ class StateMachine {
 
   // From now on, keep the outcomes of this origin's entries: the node takes them in log order.
   virtual void keep_outcomes_of(const OriginId& /*origin*/) {}
+  // The same for each ordered stream of this node, until it says that it no longer `keeps` them.
+  virtual void keep_outcomes_of_stream(const OriginId& /*origin*/, bool /*keeps*/) {}
   // Appends the outcome of the entry that was applied last. False: it cannot be saved.
   virtual bool save_outcome(Bytes& /*out*/) { return false; }
 

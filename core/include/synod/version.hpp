@@ -20,6 +20,8 @@ inline constexpr std::uint8_t kOldestFormat = 6;
 inline constexpr std::uint8_t kNewestFormat = 8;
 // From this format on, nodes can be unsure of their votes (synod/doubt.hpp).
 inline constexpr std::uint8_t kDoubtFormat = 8;
+// From this format on, an origin can be ordered (synod/origin.hpp).
+inline constexpr std::uint8_t kOrderFormat = 8;
 
 using StateVersion = std::uint16_t;
 

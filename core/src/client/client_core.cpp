@@ -73,6 +73,7 @@ class ClientCore final : public std::enable_shared_from_this<ClientCore>,
   // Makes a request, and returns its number.
   using Begin = absl::FunctionRef<std::uint64_t(ClientRequests&, Timestamp, Done)>;
   void begin(Begin request, Done done, const CancellationPtr& cancellation);
+  void note_refused_append() { requests_.note_refused_append(); }
   void close(ClientRequests::Closed done);
   void drop() override {
     const ClientCorePtr self = shared_from_this();
@@ -303,10 +304,13 @@ void post_request(const ClientCorePtr& core, Method method, Payload bytes,
   asio::post(core->strand(),
              [core, method, bytes = std::move(bytes), options, needs, done = std::move(done),
               cancellation = std::move(cancellation)]() mutable {
+               bool was_made = false;
                const auto request = [&](ClientRequests& requests, Timestamp now, Done then) {
+                 was_made = true;
                  return (requests.*method)(now, std::move(bytes), options, std::move(then), needs);
                };
                core->begin(request, std::move(done), cancellation);
+               if (!was_made && method == &ClientRequests::append) core->note_refused_append();
              });
 }
 
@@ -316,6 +320,10 @@ void append(const ClientCorePtr& core, Payload entry, const ClientRequestOptions
             Done done, StateVersion needs, CancellationPtr cancellation) {
   post_request(core, &ClientRequests::append, std::move(entry), options, std::move(done), needs,
                std::move(cancellation));
+}
+
+void note_refused_append(const ClientCorePtr& core) {
+  asio::post(core->strand(), [core] { core->note_refused_append(); });
 }
 
 void ask(const ClientCorePtr& core, Payload query, const ClientRequestOptions& options, Done done,

@@ -11,6 +11,7 @@ namespace synod::client_detail {
 namespace {
 
 std::string in_words(const OpenRequest&) { return "open a session"; }
+std::string in_words(const OpenOrderedRequest&) { return "open an ordered session"; }
 std::string in_words(const EndRequest&) { return "end the session"; }
 std::string in_words(const AppendMessage& append) {
   return absl::StrCat("append entry ", append.entry.number, " of the session",

@@ -92,18 +92,21 @@ void HostedNode::take_all(std::vector<Inbox::Item>& items) {
 
 void HostedNode::take_up(std::unique_ptr<PendingAppend> append) {
   AppendRequest request;
+  const OrderedStreamPtr& stream = append->options.stream;
   if (const auto refusal = prepare(*append, request)) {
+    if (stream != nullptr) Streams::note_refusal(*stream);
     return complete(std::move(append), to_status(*refusal));
   }
   if (++waiting_ == 1) at_work_ = asio::prefer(strand(), asio::execution::outstanding_work.tracked);
-  Cancellation* const cancellation = append->cancellation.get();
+  const CancellationPtr& cancellation = append->cancellation;
   request.done = [this,
                   append = std::move(append)](const absl::StatusOr<AppendReceipt>& result) mutable {
     complete(std::move(append), result);
     if (--waiting_ == 0) at_work_.reset();
   };
   runner_->promise_turn();
-  upgrades_->append(std::move(request), cancellation);
+  if (stream != nullptr) return streams_->append(stream, std::move(request), cancellation);
+  upgrades_->append(std::move(request), cancellation.get());
 }
 
 // Returns why the node refuses the append, or else fills in all of `request` except `done`.
@@ -241,6 +244,8 @@ absl::Status HostedNode::build() {
                                *state_, std::move(options_.voter), std::move(decorations_));
   sessions_.emplace(*runner_);
   upgrades_.emplace(*runner_);
+  streams_.emplace(Streams::Parts{*runner_, *sessions_, *upgrades_, *state_, options_.limits},
+                   system_seed());
   backups_.emplace(options_, runtime_, *runner_, *storage_,
                    [this](std::string text) { show(Warning{std::move(text)}); });
   runner_->on_event([this](const Event& event) { show(event); });
@@ -323,6 +328,7 @@ void HostedNode::abandon(std::shared_ptr<HostedNode> core) {
 void HostedNode::drop() {
   const std::shared_ptr<HostedNode> self = shared_from_this();
   recordings_.wait();
+  streams_.reset();
   sessions_.reset();
   upgrades_.reset();
   backups_.reset();

@@ -24,6 +24,7 @@
 #include "host/shared/context_member.hpp"
 #include "node/runner.hpp"
 #include "node/sessions.hpp"
+#include "node/streams.hpp"
 #include "node/upgrades.hpp"
 
 namespace synod {
@@ -122,6 +123,7 @@ class HostedNode final : public NodeCore,
   std::unique_ptr<Runner> runner_;
   std::optional<Sessions> sessions_;    // While there is a runner.
   std::optional<Upgrades> upgrades_;    // Likewise.
+  std::optional<Streams> streams_;      // Likewise.
   std::optional<NodeBackups> backups_;  // Likewise.
   RecordingFiles recordings_{options_, runtime_};
   Phase phase_ = Phase::kNew;

@@ -13,19 +13,51 @@ AppendError knows_no_cluster() {
           .detail = "the node does not know its cluster yet"};
 }
 
-// The row is named by the round that opened it, which only the table knows.
 void Sessions::open(SessionOptions options, Timestamp deadline,
                     absl::AnyInvocable<void(absl::StatusOr<SessionId>)> done) {
   if (options.timeout < kSessionTimeoutMin || options.timeout > kSessionTimeoutMax) {
     return done(absl::InvalidArgumentError(
         "SessionOptions::timeout must be between one second and one year"));
   }
+  open_row(options, deadline, std::move(done));
+}
+
+bool Sessions::may_order() const {
+  const ReplicaView view = runner_.view();
+  return view.cluster_id != ClusterId() && view.version.format >= kOrderFormat;
+}
+
+// The upgrade may have completed at another node, so a read comes before a refusal.
+void Sessions::open_row(SessionOptions options, Timestamp deadline,
+                        absl::AnyInvocable<void(absl::StatusOr<SessionId>)> done) {
+  if (!options.ordered || may_order()) return append_opening(options, deadline, std::move(done));
+  auto on_read = [this, options, deadline,
+                  done = std::move(done)](const absl::Status& read) mutable {
+    if (!read.ok()) return done(read);
+    if (may_order()) return append_opening(options, deadline, std::move(done));
+    done(to_status({.kind = AppendErrorKind::kInvalid,
+                    .fate = Fate::kDidNotHappen,
+                    .detail = "ordered appends need format " + std::to_string(kOrderFormat) +
+                              ", but the cluster has version " + to_string(runner_.view().version) +
+                              ": run `synod upgrade` once all nodes have the new program"}));
+  };
+  runner_.read({deadline, std::move(on_read)});
+}
+
+// The row is named by the round that opened it, which only the table knows.
+void Sessions::append_opening(SessionOptions options, Timestamp deadline,
+                              absl::AnyInvocable<void(absl::StatusOr<SessionId>)> done) {
+  const OpenOrigin open{options.nonce, options.timeout};
   change_origins(
-      OpenOrigin{options.nonce, options.timeout}, deadline,
-      [this, nonce = options.nonce,
-       done = std::move(done)](absl::StatusOr<AppendReceipt> result) mutable {
+      options.ordered ? OriginChange(OpenOrdered{open}) : OriginChange(open), deadline,
+      [this, options, done = std::move(done)](absl::StatusOr<AppendReceipt> result) mutable {
         if (!result.ok()) return done(std::move(result).status());
-        const std::optional<OriginId> row = runner_.origin_of(nonce);
+        const std::optional<OriginId> row = runner_.origin_of(options.nonce);
+        if (options.ordered && row.has_value() && row->key != key_of_row(options.nonce, true)) {
+          return done(to_status({.kind = AppendErrorKind::kInvalid,
+                                 .fate = Fate::kDidNotHappen,
+                                 .detail = "a session that is not ordered has the same nonce"}));
+        }
         if (row.has_value()) return done(SessionId{runner_.view().cluster_id, *row});
         done(to_status({.kind = AppendErrorKind::kOverloaded,
                         .fate = Fate::kDidNotHappen,

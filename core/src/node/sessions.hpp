@@ -26,12 +26,18 @@ class Sessions {
   // Timestamp::max(): the usual time-out. Requires: the nonce is not 0.
   void open(SessionOptions options, Timestamp deadline,
             absl::AnyInvocable<void(absl::StatusOr<SessionId>)> done);
+  // The same without a check of the time-out: zero opens a row for a process.
+  void open_row(SessionOptions options, Timestamp deadline,
+                absl::AnyInvocable<void(absl::StatusOr<SessionId>)> done);
   void end(SessionId session, absl::AnyInvocable<void(absl::Status)> done);
   // Gives the entry its id in the session. Fails if the session is not one of this cluster's.
   [[nodiscard]] std::optional<AppendError> name(const SessionEntry& place,
                                                 AppendRequest& request) const;
 
  private:
+  [[nodiscard]] bool may_order() const;
+  void append_opening(SessionOptions options, Timestamp deadline,
+                      absl::AnyInvocable<void(absl::StatusOr<SessionId>)> done);
   [[nodiscard]] std::optional<AppendError> not_ours(const SessionId& session) const;
   void change_origins(const OriginChange& change, Timestamp deadline, AppendDone done);
 

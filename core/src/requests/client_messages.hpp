@@ -43,6 +43,7 @@ struct FollowRequest {
   static auto fields(auto& m) { return std::tie(m.after, m.wait, m.bytes_max); }
 };
 struct AskWithRound : AskRequest {};
+struct OpenOrderedRequest : OpenRequest {};
 
 // The number of a request can carry the version of the state that its entry or query needs: a
 // marker, the version, and 32 bits of the count. A node of Synod 0.2 only repeats the number, but
@@ -71,9 +72,15 @@ struct Request {
   ClusterId cluster;                   // Its identity; 0: the client does not know it.
   Duration within = Duration::zero();  // How long the node is to try.
   // New kinds go at the end: the place in this list is the kind's number.
-  std::variant<OpenRequest, AppendMessage, AskRequest, EndRequest, FollowRequest, AskWithRound>
+  std::variant<OpenRequest, AppendMessage, AskRequest, EndRequest, FollowRequest, AskWithRound,
+               OpenOrderedRequest>
       what;
 
+  // Null unless it opens a session of either kind.
+  [[nodiscard]] const OpenRequest* opening() const {
+    const auto* const ordered = std::get_if<OpenOrderedRequest>(&what);
+    return ordered != nullptr ? ordered : std::get_if<OpenRequest>(&what);
+  }
   [[nodiscard]] bool only_reads() const {
     return std::holds_alternative<AskRequest>(what) ||
            std::holds_alternative<FollowRequest>(what) ||

@@ -59,6 +59,11 @@ ClientRequests::ClientRequests(const ClientOptions& options, std::uint64_t nonce
 std::uint64_t ClientRequests::append(Timestamp now, Payload entry,
                                      const ClientRequestOptions& options, Done done,
                                      StateVersion needs) {
+  if (options_.ordered && order_.is_broken()) {
+    done(after_failure(Fate::kDidNotHappen));
+    return 0;
+  }
+  if (options_.ordered) done = in_order(std::move(done));
   if (absl::Status refused = refusal(entry.size()); !refused.ok()) {
     done(std::move(refused));
     return 0;
@@ -66,6 +71,7 @@ std::uint64_t ClientRequests::append(Timestamp now, Payload entry,
   Operation& operation =
       begin(now, AppendMessage{{}, false, std::move(entry)}, options, std::move(done), needs);
   operation.until_certain = options.until_certain;
+  if (options_.ordered) unsent_.insert(operation.request.number);
   if (session_is_fresh(now)) {
     make_ready(operation);
   } else {
@@ -73,6 +79,29 @@ std::uint64_t ClientRequests::append(Timestamp now, Payload entry,
     open_session(now);
   }
   return operation.request.number;
+}
+
+// For the next request. The later appends end first, so that the order knows their fates.
+ClientRequests::Done ClientRequests::in_order(Done done) {
+  return [this, count = last_count_ + 1,
+          place = order_.add(std::move(done))](absl::StatusOr<Payload> result) {
+    if (!took_effect(result.status())) give_up_appends(count, AppendErrorKind::kClosed);
+    order_.end(place, std::move(result));
+  };
+}
+
+// The last one goes first, or each would give up all later ones again.
+void ClientRequests::give_up_appends(std::uint64_t after_count, AppendErrorKind kind) {
+  std::vector<std::uint64_t> later;
+  for (auto each = operations_.rbegin();
+       each != operations_.rend() && count_in(each->first) > after_count; ++each) {
+    if (std::holds_alternative<AppendMessage>(each->second.request.what))
+      later.push_back(each->first);
+  }
+  for (const std::uint64_t number : later) {
+    const auto found = operations_.find(number);
+    if (found != operations_.end()) give_up(found->second, kind);
+  }
 }
 
 std::uint64_t ClientRequests::ask(Timestamp now, Payload query, const ClientRequestOptions& options,
@@ -161,7 +190,7 @@ void ClientRequests::close(Timestamp now, Closed done) {
   if (done) closers_.push_back(std::move(done));
   std::vector<std::uint64_t> others;
   for (auto& [number, operation] : operations_) {
-    const bool opens = std::holds_alternative<OpenRequest>(operation.request.what);
+    const bool opens = operation.request.opening() != nullptr;
     if (opens && operation.may_have_happened) {
       operation.deadline = std::min(operation.deadline, close_by_);
     } else if (!std::holds_alternative<EndRequest>(operation.request.what)) {
@@ -177,6 +206,7 @@ void ClientRequests::close(Timestamp now, Closed done) {
 
 void ClientRequests::drop() {
   operations_.clear();
+  order_.drop();
   closers_.clear();
 }
 
@@ -200,6 +230,7 @@ void ClientRequests::end_session(const absl::Status& last) {
 void ClientRequests::make_ready(Operation& operation) {
   operation.stage = Stage::kReady;
   const auto* const append = std::get_if<AppendMessage>(&operation.request.what);
+  if (append != nullptr && options_.ordered) return (void)unsent_.insert(operation.request.number);
   const bool is_unnamed = append != nullptr && append->entry.session.is_nil();
   (is_unnamed ? unnamed_ : ready_).push_back(operation.request.number);
 }
@@ -214,6 +245,7 @@ bool ClientRequests::has_room_for_outcome() const {
 
 ClientRequests::Operation* ClientRequests::take_next() {
   while (sent_ < kSentMax) {
+    if (ready_.empty() && options_.ordered) return take_next_in_order();
     std::deque<std::uint64_t>& next = ready_.empty() && has_room_for_outcome() ? unnamed_ : ready_;
     if (next.empty()) return nullptr;
     const auto found = operations_.find(next.front());
@@ -222,6 +254,16 @@ ClientRequests::Operation* ClientRequests::take_next() {
     if (waits) return &found->second;
   }
   return nullptr;
+}
+
+// An append that overtook one that pauses would only wait at the node, and take its place there.
+ClientRequests::Operation* ClientRequests::take_next_in_order() {
+  if (unsent_.empty()) return nullptr;
+  Operation& first = operations_.at(*unsent_.begin());
+  const bool is_named = !std::get<AppendMessage>(first.request.what).entry.session.is_nil();
+  if (first.stage != Stage::kReady || !(is_named || has_room_for_outcome())) return nullptr;
+  unsent_.erase(unsent_.begin());
+  return &first;
 }
 
 const Request* ClientRequests::next_to_send(Timestamp now) {
@@ -296,8 +338,7 @@ void ClientRequests::failed(Timestamp now, Operation& operation, AppendError err
   const bool is_forgotten = error.kind == AppendErrorKind::kSessionEnded ||
                             error.kind == AppendErrorKind::kReleased || is_misled || is_reused;
   if (error.kind == AppendErrorKind::kSessionEnded) used_at_ = Timestamp();
-  if (std::holds_alternative<OpenRequest>(operation.request.what))
-    session_trouble_ = text_of(error);
+  if (operation.request.opening() != nullptr) session_trouble_ = text_of(error);
   // A node that did not read the entry says only that it did not take it. Another one may have a
   // copy.
   const bool is_unread = error.kind == AppendErrorKind::kTooLarge ||
@@ -311,7 +352,7 @@ void ClientRequests::failed(Timestamp now, Operation& operation, AppendError err
        (operation.until_certain && ++operation.unread < options_.nodes.size()));
   operation.may_have_happened = error.fate != Fate::kDidNotHappen;
   if (error.kind == AppendErrorKind::kSessionEnded && !operation.may_have_happened &&
-      now < operation.deadline) {
+      now < operation.deadline && !options_.ordered) {
     return begin_anew(operation);
   }
   const bool asks_log =
@@ -331,6 +372,7 @@ void ClientRequests::failed(Timestamp now, Operation& operation, AppendError err
   if (!may_help) operation.deadline = std::min(operation.deadline, now);
   if (operation.stage == Stage::kSent) --sent_;
   operation.stage = Stage::kPausing;
+  if (append != nullptr && options_.ordered) unsent_.insert(operation.request.number);
   operation.again_at = now.after(std::min(doubled(kPauseMin, operation.attempts), kPauseMax));
   operation.last_reason = text_of(error);
 }
@@ -436,8 +478,10 @@ void ClientRequests::give_up(Operation& operation, AppendErrorKind kind) {
 
 void ClientRequests::end(std::uint64_t number, absl::StatusOr<Payload> result) {
   const auto found = operations_.find(number);
+  if (found == operations_.end()) return;  // It has ended with an earlier append.
   Operation operation = std::move(found->second);
   operations_.erase(found);
+  unsent_.erase(number);
   if (operation.stage == Stage::kSent) --sent_;
   if (const auto* append = std::get_if<AppendMessage>(&operation.request.what)) {
     if (append->entry.session == session_) origin_.release({session_.origin, append->entry.number});
@@ -456,7 +500,9 @@ bool ClientRequests::session_is_fresh(Timestamp now) const {
 
 void ClientRequests::open_session(Timestamp now) {
   if (std::exchange(opening_, true)) return;
-  make_ready(begin(now, OpenRequest{nonce_, options_.session_timeout}, {},
+  using What = decltype(Request::what);
+  const OpenRequest open{nonce_, options_.session_timeout};
+  make_ready(begin(now, options_.ordered ? What(OpenOrderedRequest{open}) : What(open), {},
                    [this, now](const absl::StatusOr<Payload>& result) {
                      opened(now, result);
                      const bool is_left =
@@ -472,6 +518,9 @@ void ClientRequests::opened(Timestamp began, const absl::StatusOr<Payload>& resu
   if (!decode(*result, session)) return;
   session_trouble_.clear();
   if (session != session_) {
+    // The cluster orders the entries of one session only.
+    if (options_.ordered && origin_.unreleased() > 0)
+      give_up_appends(0, AppendErrorKind::kSessionEnded);
     session_ = session;
     origin_ = Origin(nonce_);
     origin_.found(session.origin);

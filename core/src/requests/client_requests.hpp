@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <deque>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -16,6 +17,7 @@
 #include <synod/feed_page.hpp>
 #include <synod/origin.hpp>
 
+#include "node/appends/call_order.hpp"
 #include "requests/client_messages.hpp"
 
 namespace synod::client_detail {
@@ -41,6 +43,8 @@ class ClientRequests {
                                Done done, StateVersion needs = 0);
   // Fails with kRangeFull only if all nodes lack the entries, one after the other.
   std::uint64_t follow(Timestamp now, RoundNum after, const FollowOptions& options, Done done);
+  // An append has failed before it came here. In an ordered client, all later ones fail too.
+  void note_refused_append() { order_.refuse_further(); }
   // Ends the request, if it still waits and the cancellation accepts its fate.
   void cancel(std::uint64_t number, const Cancellation& cancellation);
   // Ends all requests, and then the session. `done` may be null.
@@ -101,6 +105,9 @@ class ClientRequests {
   void make_ready(Operation& operation);
   [[nodiscard]] bool has_room_for_outcome() const;
   Operation* take_next();
+  Operation* take_next_in_order();
+  [[nodiscard]] Done in_order(Done done);
+  void give_up_appends(std::uint64_t after_count, AppendErrorKind kind);
   [[nodiscard]] bool stays_overloaded(Timestamp now, AppendErrorKind kind);
   void failed(Timestamp now, Operation& operation, AppendError error);
   void denied(const AppendError& error);
@@ -123,7 +130,9 @@ class ClientRequests {
   std::map<std::uint64_t, Operation, ByCount> operations_;  // By the number of the request.
   std::deque<std::uint64_t> ready_;                         // Those to be sent, in order.
   std::deque<std::uint64_t> unnamed_;                       // Appends that were never sent.
-  std::size_t sent_ = 0;                                    // Requests in flight.
+  std::set<std::uint64_t, ByCount> unsent_;  // Instead, if ordered: the appends not in flight.
+  CallOrder<Payload> order_;
+  std::size_t sent_ = 0;  // Requests in flight.
   Timestamp heard_at_;
   std::optional<Timestamp> overloaded_since_;  // The node has served nothing since it said so.
   std::uint64_t last_count_ = 0;

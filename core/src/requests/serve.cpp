@@ -32,9 +32,12 @@ void serve(ClientService& service, const Request& request, ClientService::Done d
   if (const auto refusal = misdirected(request, service.name(), service.cluster())) {
     return done(to_status(*refusal));
   }
-  if (const auto* const open = std::get_if<OpenRequest>(&request.what)) {
+  if (const OpenRequest* const open = request.opening()) {
     service.open_session(
-        {.timeout = open->timeout, .nonce = open->nonce, .within = request.within},
+        {.timeout = open->timeout,
+         .nonce = open->nonce,
+         .within = request.within,
+         .ordered = std::holds_alternative<OpenOrderedRequest>(request.what)},
         [done = std::move(done)](const absl::StatusOr<SessionId>& opened) mutable {
           done(opened.ok() ? absl::StatusOr<Payload>(encode(*opened)) : opened.status());
         });

@@ -31,3 +31,9 @@ synod_add_test(synod_unit_runner LABEL unit
 # The library's replica may be linked besides, for something else in the same object: the first one,
 # which is the scripted one, is taken.
 target_link_options(synod_unit_runner PRIVATE -Wl,--allow-multiple-definition)
+
+if(TARGET synod::delegation)
+  synod_add_test(streams_test LABEL unit
+    SOURCES small_world.cpp streams_test.cpp
+    DEPENDS synod::delegation synod::journal synod::requests synod::simulated_disk)
+endif()

@@ -9,6 +9,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -241,6 +242,9 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
   StateVersion version() const override { return version_; }
 
   void keep_outcomes_of(const OriginId& origin) override { own_ = origin; }
+  void keep_outcomes_of_stream(const OriginId& origin, bool keeps) override {
+    keeps ? (void)streams_.insert(origin) : (void)streams_.erase(origin);
+  }
   bool save_outcome(Bytes& out) override {
     bool saved = false;
     if constexpr (KeepsOutcomes<S>) {
@@ -440,8 +444,11 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
     ApplyContext shown = context;
     if constexpr (compat::MayBeOld<S>) shown.id = context.id.with_halves();
     if (own_id != compat::OldId()) shown.id = compat::entry_id_of(own_id);
-    const bool is_own = context.id.origin == own_ && !own_.is_nil();
+    const bool is_own = owns(context.id.origin);
     return settle(shown, is_own, entry, call_apply(*state_, shown, entry, local_));
+  }
+  [[nodiscard]] bool owns(const OriginId& origin) const {
+    return (origin == own_ && !own_.is_nil()) || streams_.contains(origin);
   }
   template <class Returned>
   ApplyResult settle(const ApplyContext& context, bool is_own, const typename S::Entry& entry,
@@ -480,7 +487,8 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
   mutable std::string snapshot_failure_;
   mutable std::uint64_t concurrency_ = kDefaultConcurrency;
   OriginId own_;                                       // This node's row in the table of origins.
-  std::deque<std::pair<RoundNum, Outcome>> outcomes_;  // Of its entries, by round.
+  std::set<OriginId> streams_;                         // The rows of its ordered streams.
+  std::deque<std::pair<RoundNum, Outcome>> outcomes_;  // Of their entries, by round.
   std::optional<Outcome> last_;                        // Of the last entry of another origin.
   std::vector<Observer> observers_;
   std::vector<std::function<void(const S&)>> watchers_;

@@ -138,6 +138,7 @@ void Appends::attempt(AppendWaiter&& waiter) {
       return fates_.complete(waiters_.add(std::move(waiter)), reused_number());
     }
   }
+  if (early_.has_one_before(id)) return hold_back(waiters_.add(std::move(waiter)));
   // The replica refuses such an entry for certain. Once a decoration takes it, its fate is unknown.
   const bool is_too_large =
       waiter.request.entry.payload.size() > shared_.options.replica.limits.entry_bytes_max;
@@ -277,6 +278,7 @@ void Appends::run_timers() {
 void Appends::on_installed() {
   SYNOD_MARK("runner.snapshot-passed-over-rounds");
   look_for_row(true);
+  early_.take_if([](const EntryId& /*id*/) { return true; }, resumed_);
   for (WaiterSlot slot = 0; slot < waiters_.slots(); ++slot) {
     const AppendWaiter& waiter = waiters_[slot];
     if (waiter.state == AppendWaiter::State::kFree) {
@@ -318,6 +320,39 @@ void Appends::end_cancelled_before_start() {
     return queued.cancellation != nullptr && !queued.request.done;
   });
   fates_.run_completions();
+}
+
+// --- Appends of ordered streams ------------------------------------------------------------------
+
+// Appends in any other state have their next attempt coming.
+void Appends::on_early(const EntryId& id) {
+  for (WaiterSlot slot = waiters_.first(id); slot != kNoWaiter; slot = waiters_[slot].next) {
+    AppendWaiter& waiter = waiters_[slot];
+    if (waiter.state != AppendWaiter::State::kInReplica &&
+        waiter.state != AppendWaiter::State::kTaken) {
+      continue;
+    }
+    waiter.possible = true;  // The entry may have been a copy, while this attempt goes on.
+    hold_back(slot);
+  }
+}
+
+void Appends::hold_back(WaiterSlot slot) {
+  AppendWaiter& waiter = waiters_[slot];
+  waiter.state = AppendWaiter::State::kPausing;
+  waiter.taken_by = AppendWaiter::kNoDecoration;
+  fates_.watch(waiter.request.deadline);
+  early_.add(waiter.request.entry.id, waiters_.handle(slot));
+}
+
+void Appends::resume_early(const Applied& applied) {
+  const Entry& entry = applied.placed.entry;
+  if (!applied.skipped.has_value()) return early_.take_after(entry.id, resumed_);
+  if (entry.kind != EntryKind::kOrigin) return;
+  // A stream may have ended, or lost an entry for good.
+  early_.take_if(
+      [this](const EntryId& id) { return shared_.replica->fate_of(id) != EntryFate::kOpen; },
+      resumed_);
 }
 
 // --- Appends that need the own row ---------------------------------------------------------------

@@ -14,6 +14,7 @@
 
 #include "node/appends/append_fates.hpp"
 #include "node/appends/append_waiters.hpp"
+#include "node/appends/early_appends.hpp"
 #include "node/appends/own_row.hpp"
 #include "node/shared/hooks.hpp"
 #include "node/shared/runner_shared.hpp"
@@ -55,7 +56,11 @@ class Appends {
   }
   void hand_over(DiskLoad disk);
 
-  void on(const Applied& applied) { fates_.on(applied); }
+  void on(const Applied& applied) {
+    if (applied.skipped == SkipReason::kEarly) return on_early(applied.placed.entry.id);
+    fates_.on(applied);
+    if (!early_.empty()) resume_early(applied);
+  }
   void on(const AppendFailed& failed);
   void on_installed();
   // Call only after an output's last event: the table of origins already reflects all of them.
@@ -93,6 +98,9 @@ class Appends {
   void step_or_share(AppendWaiter&& added);
   void go_on();
   void attempt_failed(WaiterSlot slot, AppendError error);
+  void on_early(const EntryId& id);
+  void hold_back(WaiterSlot slot);
+  void resume_early(const Applied& applied);
   void queue_awaited(std::optional<AppendRequest> request);
   void wait_for_number(AppendWaiter&& waiter);
   void number_those_that_wait();
@@ -105,6 +113,7 @@ class Appends {
   std::vector<AppendWaiter> queued_;
   std::vector<AppendWaiter> queued_at_hand_;
   AppendWaiters waiters_;
+  EarlyAppends early_{waiters_};
   OwnRow row_;
   AppendFates fates_{shared_, waiters_, row_};
   std::vector<Retry> retries_;         // A heap, the earliest on top.

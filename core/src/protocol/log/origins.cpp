@@ -66,6 +66,16 @@ std::size_t Origins::Row::outcome_bytes() const {
   return bytes;
 }
 
+std::uint64_t Origins::Row::next() const {
+  return !runs.empty() && runs.front().happened ? runs.front().last + 1 : low;
+}
+
+// Only the first run can have taken effect.
+bool Origins::Row::is_cut_off(std::uint64_t number) const {
+  const auto closed = std::ranges::find(runs, false, &Run::happened);
+  return closed != runs.end() && closed->first <= number;
+}
+
 // --- The table -----------------------------------------------------------------------------------
 
 const Origins::Row* Origins::row(const OriginId& name) const {
@@ -86,22 +96,24 @@ void Origins::erase(const OriginId& name) {
 
 void Origins::obey(RoundNum round, const OriginChange& change) {
   if (const auto* opened = std::get_if<OpenOrigin>(&change)) {
-    open(round, *opened);
+    open(round, *opened, false);
+  } else if (const auto* ordered = std::get_if<OpenOrdered>(&change)) {
+    open(round, *ordered, true);
   } else if (const auto* closed = std::get_if<CloseEntries>(&change)) {
     for (const EntryId& id : closed->ids) close(id);
-  } else if (const OriginId& ended = std::get<EndOrigin>(change).origin; is_session(ended)) {
-    erase(ended);
+  } else if (const Row* const ended = row(std::get<EndOrigin>(change).origin)) {
+    if (ended->is_session() || ended->is_ordered()) erase(OriginId(ended->name));
   }
 }
 
-void Origins::open(RoundNum round, const OpenOrigin& open) {
+void Origins::open(RoundNum round, const OpenOrigin& open, bool is_ordered) {
   if (const std::optional<OriginId> known = find(open.nonce); known.has_value()) {
     return row(*known)->idle.use(round);
   }
   const bool is_session = open.timeout > Duration::zero();
   if (!make_room(is_session)) return;
   Row fresh;
-  fresh.name = {round, static_cast<std::uint32_t>(open.nonce)};
+  fresh.name = {round, key_of_row(open.nonce, is_ordered)};
   fresh.nonce = open.nonce;
   if (is_session) {
     fresh.idle.timeout = std::clamp(open.timeout, kSessionTimeoutMin, kSessionTimeoutMax);
@@ -182,10 +194,14 @@ std::optional<SkipReason> Origins::admit(RoundNum round, const Entry& entry) {
     reason = SkipReason::kReleased;
   } else if (const Run* known = origin->find(id.number); known != nullptr) {
     reason = known->happened ? SkipReason::kRepeat : SkipReason::kClosed;
+  } else if (origin->is_ordered() && id.number != origin->next()) {
+    reason = origin->is_cut_off(id.number) ? SkipReason::kClosed : SkipReason::kEarly;
   } else {
     origin->add(id.number, true);
   }
-  origin->release_below(entry.released_below);
+  // An origin also releases an entry that has failed. The next one must not take its place.
+  origin->release_below(origin->is_ordered() ? std::min(entry.released_below, origin->next())
+                                             : entry.released_below);
   if (origin->runs.size() > kRunsOfRowMax) erase(id.origin);
   return reason;
 }
@@ -226,7 +242,10 @@ EntryFate Origins::fate_of(const EntryId& id) const {
   if (origin == nullptr) return EntryFate::kUnknown;
   if (id.number < origin->low) return EntryFate::kReleased;
   const Run* const known = origin->find(id.number);
-  if (known == nullptr) return EntryFate::kOpen;
+  if (known == nullptr) {
+    const bool is_cut_off = origin->is_ordered() && origin->is_cut_off(id.number);
+    return is_cut_off ? EntryFate::kClosed : EntryFate::kOpen;
+  }
   return known->happened ? EntryFate::kHappened : EntryFate::kClosed;
 }
 

@@ -28,6 +28,9 @@ struct OpenSessions {
 // was idle for longest, if that is at least kIdle. If a process needs a row and none is free, the
 // process that was idle for longest loses its row. A row that would hold too much goes, too. This
 // is safe at any time: an entry without a row has no effect, and its origin opens another row.
+//
+// In an ordered row, the entries that took effect are always those from 1 to some number, and they
+// did so in this order (ADR 59).
 class Origins {
  public:
   // A session that was idle for so long makes room for another, whatever its time-out.
@@ -100,6 +103,11 @@ class Origins {
     void release_below(std::uint64_t number);
     [[nodiscard]] std::size_t outcome_bytes() const;
     [[nodiscard]] bool is_session() const { return idle.timeout > Duration::zero(); }
+    [[nodiscard]] bool is_ordered() const { return name.key != key_of_row(nonce, false); }
+    // These two are for an ordered row. The number that may take effect next.
+    [[nodiscard]] std::uint64_t next() const;
+    // Whether `number` or an earlier one is closed.
+    [[nodiscard]] bool is_cut_off(std::uint64_t number) const;
 
     friend bool operator==(const Row&, const Row&) = default;
     static auto fields(auto& row) {
@@ -109,7 +117,7 @@ class Origins {
 
   [[nodiscard]] Row* row(const OriginId& name);
   [[nodiscard]] const Row* row(const OriginId& name) const;
-  void open(RoundNum round, const OpenOrigin& open);
+  void open(RoundNum round, const OpenOrigin& open, bool is_ordered);
   [[nodiscard]] bool make_room(bool for_session);
   [[nodiscard]] std::uint64_t sessions_max() const {
     return std::max<std::uint64_t>(rows_max_ / 2, 1);

@@ -20,6 +20,8 @@ std::string reason_of(SkipReason reason) {
       return "no origin";
     case SkipReason::kTime:
       return "time";
+    case SkipReason::kEarly:
+      return "early";
   }
   return "unknown";
 }

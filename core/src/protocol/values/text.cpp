@@ -59,6 +59,9 @@ std::string origin_change(const Entry& entry) {
     return "open(" + drawn(open->nonce) +
            (open->timeout > Duration::zero() ? " for a session)" : ")");
   }
+  if (const auto* open = std::get_if<OpenOrdered>(&change)) {
+    return "open(" + drawn(open->nonce) + " in order)";
+  }
   if (const auto* close = std::get_if<CloseEntries>(&change)) {
     return "close(" + listed(close->ids, id).substr(close->ids.empty() ? 0 : 1) + ")";
   }

@@ -22,6 +22,10 @@ class OriginsTest : public ::testing::Test {
     obey(OpenOrigin{nonce, timeout});
     return {round_, static_cast<std::uint32_t>(nonce)};
   }
+  OriginId open_ordered(std::uint64_t nonce) {
+    obey(OpenOrdered{{nonce}});
+    return {round_, key_of_row(nonce, true)};
+  }
   OriginId open_session(std::uint64_t nonce) { return open(nonce, 8s); }
   void obey(const OriginChange& change) { table_.obey(next(), change); }
   std::optional<SkipReason> append(const OriginId& row, std::uint64_t number,
@@ -44,6 +48,33 @@ class OriginsTest : public ::testing::Test {
   RoundNum round_;
   RoundNum last_step_;
 };
+
+TEST_F(OriginsTest, AnEntryOfAnOrderedRowWaitsForTheOneBeforeAlsoAfterASnapshot) {
+  const OriginId row = open_ordered(7);
+  ASSERT_TRUE(from_bytes(bytes_of(table_), table_) && table_.is_sound());
+  EXPECT_EQ(append(row, 2), SkipReason::kEarly);
+  EXPECT_EQ(table_.fate_of({row, 2}), EntryFate::kOpen);
+  EXPECT_EQ(append(row, 1), std::nullopt);
+  EXPECT_EQ(append(row, 2, 2), std::nullopt);
+  EXPECT_EQ(append(row, 2), SkipReason::kRepeat);
+  obey(EndOrigin{row});
+  EXPECT_EQ(append(row, 3), SkipReason::kNoOrigin);
+}
+
+TEST_F(OriginsTest, AReleaseDoesNotLetAnOrderedRowPassOverAnEntry) {
+  const OriginId row = open_ordered(7);
+  EXPECT_EQ(append(row, 2, 2), SkipReason::kEarly);
+  EXPECT_EQ(append(row, 2, 2), SkipReason::kEarly);
+}
+
+TEST_F(OriginsTest, AClosedEntryOfAnOrderedRowClosesTheLaterOnesOnly) {
+  const OriginId row = open_ordered(7);
+  obey(CloseEntries{{{row, 2}}});
+  EXPECT_EQ(table_.fate_of({row, 3}), EntryFate::kClosed);
+  EXPECT_EQ(append(row, 1), std::nullopt);
+  EXPECT_EQ(append(row, 3, 3), SkipReason::kClosed);
+  EXPECT_EQ(append(row, 3, 3), SkipReason::kClosed);
+}
 
 TEST_F(OriginsTest, AnEntryTakesEffectOnceHoweverLateARepeatComes) {
   const OriginId row = open(7);
