@@ -92,6 +92,10 @@ auto async_follow(AnyNode& node, RoundNum after, Token&& token) {
   return async_follow(node, after, FollowOptions(), std::forward<Token>(token));
 }
 
+// For an OutOfRange of async_follow(): the round after which to ask another node. It may lie above
+// `after`, if the rounds between had nothing for the consumer. The other node may lack those.
+[[nodiscard]] RoundNum round_before_gap(const absl::Status& gone);
+
 // As Node::async_read(), and tells which round the function has seen:
 // void(absl::StatusOr<WithRound<its result>>).
 template <template <class> class AnyNode, class S, class Function, class Token>

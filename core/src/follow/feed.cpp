@@ -29,9 +29,10 @@ absl::Status feed_error(AppendErrorKind kind, std::string detail = {}) {
 }
 
 absl::Status entries_are_gone(RoundNum after, const std::string& why) {
-  return feed_error(
-      AppendErrorKind::kRangeFull,
-      "this node does not have the entries after round " + to_string(after) + ": " + why);
+  AppendError error{.kind = AppendErrorKind::kRangeFull, .fate = Fate::kDidNotHappen};
+  error.id.origin.round = after;
+  error.detail = "this node does not have the entries after round " + to_string(after) + ": " + why;
+  return to_status(error);
 }
 
 }  // namespace
@@ -238,6 +239,10 @@ void Feed::on_event(DecorationContext& /*context*/, const Event& event) {
 Timestamp Feed::deadline() const { return implementation_->deadline(); }
 void Feed::on_deadline(DecorationContext& /*context*/) { implementation_->on_deadline(); }
 void Feed::on_shut_down(DecorationContext& /*context*/) { implementation_->stop(); }
+
+RoundNum round_before_gap(const absl::Status& gone) {
+  return append_error(gone).value_or(AppendError()).id.origin.round;
+}
 
 void release_feed(NodeLink& node, RoundNum through) {
   node.run([through](const absl::StatusOr<NodeLink::Decorations>& all) {

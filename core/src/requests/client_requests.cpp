@@ -359,8 +359,7 @@ void ClientRequests::failed(Timestamp now, Operation& operation, AppendError err
       operation.until_certain && error.fate == Fate::kUnknown && !is_forgotten && !is_unread;
   // The request had too little time left, which is not the node's fault.
   const bool ran_out = error.kind == AppendErrorKind::kDeadline && operation.is_last_attempt;
-  operation.node_lacks_entries = error.kind == AppendErrorKind::kRangeFull &&
-                                 std::holds_alternative<FollowRequest>(operation.request.what);
+  note_gap(operation, error);
   const bool is_at_fault =
       (is_the_nodes_fault(error.kind) && !ran_out) || is_elsewhere || operation.node_lacks_entries;
   if (is_at_fault || stays_overloaded(now, error.kind)) complaint_ = text_of(error);
@@ -400,6 +399,15 @@ void ClientRequests::give_up_as_denied() {
     const auto found = operations_.find(number);
     if (found != operations_.end()) give_up(found->second, AppendErrorKind::kUnacceptable);
   }
+}
+
+// The node may have got over some rounds without entries, which the nodes before it lack.
+void ClientRequests::note_gap(Operation& operation, const AppendError& error) {
+  auto* const follow = std::get_if<FollowRequest>(&operation.request.what);
+  operation.node_lacks_entries = follow != nullptr && error.kind == AppendErrorKind::kRangeFull;
+  if (!operation.node_lacks_entries || error.id.origin.round <= follow->after) return;
+  follow->after = error.id.origin.round;
+  operation.nodes_lacking = 0;
 }
 
 // A node that does not answer may have the entries, so the count begins anew.

@@ -112,6 +112,7 @@ class ClientRequests {
   void failed(Timestamp now, Operation& operation, AppendError error);
   void denied(const AppendError& error);
   void give_up_as_denied();
+  static void note_gap(Operation& operation, const AppendError& error);
   void count_nodes_lacking(bool ends_name);
   [[nodiscard]] static Fate fate_so_far(const Operation& operation);
   void give_up(Operation& operation, AppendErrorKind kind);

@@ -114,6 +114,17 @@ TEST_F(ClientRequestsTest, EntriesAreGoneOnlyIfAllNodesSaySoInARow) {
   EXPECT_TRUE(absl::IsOutOfRange(results.at(0).status()));
 }
 
+TEST_F(ClientRequestsTest, TheNextNodeIsAskedForWhatFollowsTheRoundsWithoutEntries) {
+  requests.follow(now, RoundNum(5), {}, [](const Result& /*page*/) { FAIL(); });
+  AppendError gap{.kind = AppendErrorKind::kRangeFull, .fate = Fate::kDidNotHappen};
+  for (const std::uint64_t round : {5, 6}) {
+    gap.id.origin.round = RoundNum(round);
+    requests.on(now, {sent_one<FollowRequest>().number, ClusterId(5), gap, {}});
+    requests.left_node(std::string(requests.complaint()));
+  }
+  EXPECT_EQ(std::get<FollowRequest>(sent_one<FollowRequest>().what).after, RoundNum(6));
+}
+
 TEST_F(ClientRequestsTest, ANodeThatWaitsForEntriesIsNotSilent) {
   requests.follow(now, RoundNum(5), {.wait = seconds(30)}, [](const Result& /*page*/) { FAIL(); });
   EXPECT_EQ(std::get<FollowRequest>(sent_one<FollowRequest>().what).wait, seconds(30));

@@ -70,6 +70,7 @@ class FeedCluster : public SmallCluster {
   absl::Status consume(std::uint64_t id, Consumer& consumer) {
     for (;;) {
       const Page page = page_after(id, consumer.after);
+      if (absl::IsOutOfRange(page.status())) consumer.after = round_before_gap(page.status());
       if (!page.ok()) return page.status();
       for (const Followed<Payload>& each : page->entries) {
         EXPECT_GT(each.round, std::exchange(consumer.after, each.round));
@@ -199,7 +200,8 @@ void strike(FeedCluster& cluster) {
 
 TEST(FeedTest, KillsAndPowerCutsLeaveNoGapAndNoRepeat) {
   std::uint64_t gaps_met = 0;
-  for (std::uint64_t seed = 1; seed <= 20; ++seed) {
+  // With seed 58, only a node with a gap of its own has the no-op before another node's snapshot.
+  for (std::uint64_t seed = 45; seed < 60; ++seed) {
     SCOPED_TRACE(seed);
     FeedCluster cluster(seed);
     cluster.start_all();
