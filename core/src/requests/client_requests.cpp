@@ -59,6 +59,11 @@ ClientRequests::ClientRequests(const ClientOptions& options, std::uint64_t nonce
 std::uint64_t ClientRequests::append(Timestamp now, Payload entry,
                                      const ClientRequestOptions& options, Done done,
                                      StateVersion needs) {
+  if (options_.ordered && order_.is_broken()) {
+    done(after_failure(Fate::kDidNotHappen));
+    return 0;
+  }
+  if (options_.ordered) done = in_order(std::move(done));
   if (absl::Status refused = refusal(entry.size()); !refused.ok()) {
     done(std::move(refused));
     return 0;
@@ -66,6 +71,7 @@ std::uint64_t ClientRequests::append(Timestamp now, Payload entry,
   Operation& operation =
       begin(now, AppendMessage{{}, false, std::move(entry)}, options, std::move(done), needs);
   operation.until_certain = options.until_certain;
+  if (options_.ordered) unsent_.insert(operation.request.number);
   if (session_is_fresh(now)) {
     make_ready(operation);
   } else {
@@ -75,14 +81,66 @@ std::uint64_t ClientRequests::append(Timestamp now, Payload entry,
   return operation.request.number;
 }
 
+// For the next request. The later appends end first, so that the order knows their fates.
+ClientRequests::Done ClientRequests::in_order(Done done) {
+  return [this, count = last_count_ + 1,
+          place = order_.add(std::move(done))](absl::StatusOr<Payload> result) {
+    if (!took_effect(result.status())) give_up_appends(count, AppendErrorKind::kClosed);
+    order_.end(place, std::move(result));
+  };
+}
+
+// The last one goes first, or each would give up all later ones again.
+void ClientRequests::give_up_appends(std::uint64_t after_count, AppendErrorKind kind) {
+  std::vector<std::uint64_t> later;
+  for (auto each = operations_.rbegin();
+       each != operations_.rend() && count_in(each->first) > after_count; ++each) {
+    if (std::holds_alternative<AppendMessage>(each->second.request.what))
+      later.push_back(each->first);
+  }
+  for (const std::uint64_t number : later) {
+    const auto found = operations_.find(number);
+    if (found != operations_.end()) give_up(found->second, kind);
+  }
+}
+
 std::uint64_t ClientRequests::ask(Timestamp now, Payload query, const ClientRequestOptions& options,
                                   Done done, StateVersion needs) {
-  if (absl::Status refused = refusal(query.size()); !refused.ok()) {
+  const std::size_t bytes = query.size();
+  return begin_reading(now, AskRequest{options.stale, std::move(query)}, bytes, options,
+                       std::move(done), needs);
+}
+
+std::uint64_t ClientRequests::ask_with_round(Timestamp now, Payload query,
+                                             const ClientRequestOptions& options, Done done,
+                                             StateVersion needs) {
+  const std::size_t bytes = query.size();
+  return begin_reading(now, AskWithRound{{options.stale, std::move(query)}}, bytes, options,
+                       std::move(done), needs);
+}
+
+std::uint64_t ClientRequests::follow(Timestamp now, RoundNum after, const FollowOptions& options,
+                                     Done done) {
+  const Duration wait = std::clamp(options.wait, Duration::zero(), kFollowWaitMax);
+  ClientRequestOptions how;
+  how.timeout = options.timeout;
+  const std::uint64_t number =
+      begin_reading(now, FollowRequest{after, wait, options.bytes_max}, 0, how, std::move(done), 0);
+  if (number == 0) return 0;
+  Operation& operation = operations_.at(number);
+  operation.wait_until = now.after(wait);
+  operation.deadline = operation.deadline.after(wait);
+  return number;
+}
+
+std::uint64_t ClientRequests::begin_reading(Timestamp now, decltype(Request::what) what,
+                                            std::size_t bytes, const ClientRequestOptions& options,
+                                            Done done, StateVersion needs) {
+  if (absl::Status refused = refusal(bytes); !refused.ok()) {
     done(std::move(refused));
     return 0;
   }
-  Operation& operation =
-      begin(now, AskRequest{options.stale, std::move(query)}, options, std::move(done), needs);
+  Operation& operation = begin(now, std::move(what), options, std::move(done), needs);
   make_ready(operation);
   return operation.request.number;
 }
@@ -132,7 +190,7 @@ void ClientRequests::close(Timestamp now, Closed done) {
   if (done) closers_.push_back(std::move(done));
   std::vector<std::uint64_t> others;
   for (auto& [number, operation] : operations_) {
-    const bool opens = std::holds_alternative<OpenRequest>(operation.request.what);
+    const bool opens = operation.request.opening() != nullptr;
     if (opens && operation.may_have_happened) {
       operation.deadline = std::min(operation.deadline, close_by_);
     } else if (!std::holds_alternative<EndRequest>(operation.request.what)) {
@@ -148,6 +206,7 @@ void ClientRequests::close(Timestamp now, Closed done) {
 
 void ClientRequests::drop() {
   operations_.clear();
+  order_.drop();
   closers_.clear();
 }
 
@@ -171,6 +230,7 @@ void ClientRequests::end_session(const absl::Status& last) {
 void ClientRequests::make_ready(Operation& operation) {
   operation.stage = Stage::kReady;
   const auto* const append = std::get_if<AppendMessage>(&operation.request.what);
+  if (append != nullptr && options_.ordered) return (void)unsent_.insert(operation.request.number);
   const bool is_unnamed = append != nullptr && append->entry.session.is_nil();
   (is_unnamed ? unnamed_ : ready_).push_back(operation.request.number);
 }
@@ -185,6 +245,7 @@ bool ClientRequests::has_room_for_outcome() const {
 
 ClientRequests::Operation* ClientRequests::take_next() {
   while (sent_ < kSentMax) {
+    if (ready_.empty() && options_.ordered) return take_next_in_order();
     std::deque<std::uint64_t>& next = ready_.empty() && has_room_for_outcome() ? unnamed_ : ready_;
     if (next.empty()) return nullptr;
     const auto found = operations_.find(next.front());
@@ -193,6 +254,16 @@ ClientRequests::Operation* ClientRequests::take_next() {
     if (waits) return &found->second;
   }
   return nullptr;
+}
+
+// An append that overtook one that pauses would only wait at the node, and take its place there.
+ClientRequests::Operation* ClientRequests::take_next_in_order() {
+  if (unsent_.empty()) return nullptr;
+  Operation& first = operations_.at(*unsent_.begin());
+  const bool is_named = !std::get<AppendMessage>(first.request.what).entry.session.is_nil();
+  if (first.stage != Stage::kReady || !(is_named || has_room_for_outcome())) return nullptr;
+  unsent_.erase(unsent_.begin());
+  return &first;
 }
 
 const Request* ClientRequests::next_to_send(Timestamp now) {
@@ -211,6 +282,10 @@ const Request* ClientRequests::next_to_send(Timestamp now) {
   next->request.name = options_.cluster;
   next->request.cluster = cluster_;
   next->answer_by = now.after(next->request.within + kGrace);
+  if (auto* const follow = std::get_if<FollowRequest>(&next->request.what)) {
+    follow->wait = std::max(next->wait_until.since(now), Duration::zero());
+    next->answer_by = next->answer_by.after(follow->wait);
+  }
   next->stage = Stage::kSent;
   ++sent_;
   next->may_have_happened = true;  // Until the node says that it did not.
@@ -263,8 +338,7 @@ void ClientRequests::failed(Timestamp now, Operation& operation, AppendError err
   const bool is_forgotten = error.kind == AppendErrorKind::kSessionEnded ||
                             error.kind == AppendErrorKind::kReleased || is_misled || is_reused;
   if (error.kind == AppendErrorKind::kSessionEnded) used_at_ = Timestamp();
-  if (std::holds_alternative<OpenRequest>(operation.request.what))
-    session_trouble_ = text_of(error);
+  if (operation.request.opening() != nullptr) session_trouble_ = text_of(error);
   // A node that did not read the entry says only that it did not take it. Another one may have a
   // copy.
   const bool is_unread = error.kind == AppendErrorKind::kTooLarge ||
@@ -278,14 +352,16 @@ void ClientRequests::failed(Timestamp now, Operation& operation, AppendError err
        (operation.until_certain && ++operation.unread < options_.nodes.size()));
   operation.may_have_happened = error.fate != Fate::kDidNotHappen;
   if (error.kind == AppendErrorKind::kSessionEnded && !operation.may_have_happened &&
-      now < operation.deadline) {
+      now < operation.deadline && !options_.ordered) {
     return begin_anew(operation);
   }
   const bool asks_log =
       operation.until_certain && error.fate == Fate::kUnknown && !is_forgotten && !is_unread;
   // The request had too little time left, which is not the node's fault.
   const bool ran_out = error.kind == AppendErrorKind::kDeadline && operation.is_last_attempt;
-  const bool is_at_fault = (is_the_nodes_fault(error.kind) && !ran_out) || is_elsewhere;
+  note_gap(operation, error);
+  const bool is_at_fault =
+      (is_the_nodes_fault(error.kind) && !ran_out) || is_elsewhere || operation.node_lacks_entries;
   if (is_at_fault || stays_overloaded(now, error.kind)) complaint_ = text_of(error);
   const bool may_help = (is_at_fault || error.curable()) && !is_forgotten;
   if (error.fate == Fate::kHappened || (!may_help && !asks_log)) {
@@ -295,6 +371,7 @@ void ClientRequests::failed(Timestamp now, Operation& operation, AppendError err
   if (!may_help) operation.deadline = std::min(operation.deadline, now);
   if (operation.stage == Stage::kSent) --sent_;
   operation.stage = Stage::kPausing;
+  if (append != nullptr && options_.ordered) unsent_.insert(operation.request.number);
   operation.again_at = now.after(std::min(doubled(kPauseMin, operation.attempts), kPauseMax));
   operation.last_reason = text_of(error);
 }
@@ -324,6 +401,33 @@ void ClientRequests::give_up_as_denied() {
   }
 }
 
+// The node may have got over some rounds without entries, which the nodes before it lack.
+void ClientRequests::note_gap(Operation& operation, const AppendError& error) {
+  auto* const follow = std::get_if<FollowRequest>(&operation.request.what);
+  operation.node_lacks_entries = follow != nullptr && error.kind == AppendErrorKind::kRangeFull;
+  if (!operation.node_lacks_entries || error.id.origin.round <= follow->after) return;
+  follow->after = error.id.origin.round;
+  operation.nodes_lacking = 0;
+}
+
+// A node that does not answer may have the entries, so the count begins anew.
+void ClientRequests::count_nodes_lacking(bool ends_name) {
+  std::vector<std::uint64_t> hopeless;
+  for (auto& [number, operation] : operations_) {
+    if (!std::exchange(operation.node_lacks_entries, false)) {
+      operation.nodes_lacking = 0;
+    } else if (ends_name && ++operation.nodes_lacking >= options_.nodes.size()) {
+      hopeless.push_back(number);
+    } else {
+      make_ready(operation);
+    }
+  }
+  for (const std::uint64_t number : hopeless) {
+    const auto found = operations_.find(number);
+    if (found != operations_.end()) give_up(found->second, AppendErrorKind::kRangeFull);
+  }
+}
+
 void ClientRequests::left_node(const std::string& why, bool ends_name) {
   complaint_.clear();
   overloaded_since_.reset();
@@ -337,6 +441,7 @@ void ClientRequests::left_node(const std::string& why, bool ends_name) {
   for (auto& [number, operation] : operations_) {
     if (operation.stage == Stage::kSent || operation.stage == Stage::kReady) make_ready(operation);
   }
+  count_nodes_lacking(ends_name);
   if (ends_name && !denial_.empty() && ++left_since_denial_ >= options_.nodes.size())
     give_up_as_denied();
 }
@@ -365,8 +470,8 @@ void ClientRequests::tick(Timestamp now) {
 }
 
 Fate ClientRequests::fate_so_far(const Operation& operation) {
-  const bool is_query = std::holds_alternative<AskRequest>(operation.request.what);
-  return !is_query && operation.may_have_happened ? Fate::kUnknown : Fate::kDidNotHappen;
+  return !operation.request.only_reads() && operation.may_have_happened ? Fate::kUnknown
+                                                                        : Fate::kDidNotHappen;
 }
 
 void ClientRequests::give_up(Operation& operation, AppendErrorKind kind) {
@@ -381,8 +486,10 @@ void ClientRequests::give_up(Operation& operation, AppendErrorKind kind) {
 
 void ClientRequests::end(std::uint64_t number, absl::StatusOr<Payload> result) {
   const auto found = operations_.find(number);
+  if (found == operations_.end()) return;  // It has ended with an earlier append.
   Operation operation = std::move(found->second);
   operations_.erase(found);
+  unsent_.erase(number);
   if (operation.stage == Stage::kSent) --sent_;
   if (const auto* append = std::get_if<AppendMessage>(&operation.request.what)) {
     if (append->entry.session == session_) origin_.release({session_.origin, append->entry.number});
@@ -401,7 +508,9 @@ bool ClientRequests::session_is_fresh(Timestamp now) const {
 
 void ClientRequests::open_session(Timestamp now) {
   if (std::exchange(opening_, true)) return;
-  make_ready(begin(now, OpenRequest{nonce_, options_.session_timeout}, {},
+  using What = decltype(Request::what);
+  const OpenRequest open{nonce_, options_.session_timeout};
+  make_ready(begin(now, options_.ordered ? What(OpenOrderedRequest{open}) : What(open), {},
                    [this, now](const absl::StatusOr<Payload>& result) {
                      opened(now, result);
                      const bool is_left =
@@ -417,6 +526,9 @@ void ClientRequests::opened(Timestamp began, const absl::StatusOr<Payload>& resu
   if (!decode(*result, session)) return;
   session_trouble_.clear();
   if (session != session_) {
+    // The cluster orders the entries of one session only.
+    if (options_.ordered && origin_.unreleased() > 0)
+      give_up_appends(0, AppendErrorKind::kSessionEnded);
     session_ = session;
     origin_ = Origin(nonce_);
     origin_.found(session.origin);

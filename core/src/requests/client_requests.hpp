@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <deque>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -13,8 +14,10 @@
 #include <absl/status/statusor.h>
 #include <synod/cancellation.hpp>
 #include <synod/client_options.hpp>
+#include <synod/feed_page.hpp>
 #include <synod/origin.hpp>
 
+#include "node/appends/call_order.hpp"
 #include "requests/client_messages.hpp"
 
 namespace synod::client_detail {
@@ -30,12 +33,18 @@ class ClientRequests {
   // `nonce` identifies the client's session: each client draws a new one.
   ClientRequests(const ClientOptions& options, std::uint64_t nonce);
 
-  // `needs` is the version of the state that the entry or the query needs. Both return the number
+  // `needs` is the version of the state that the entry or the query needs. All return the number
   // of the request, or 0 if it has ended already.
   std::uint64_t append(Timestamp now, Payload entry, const ClientRequestOptions& options, Done done,
                        StateVersion needs = 0);
   std::uint64_t ask(Timestamp now, Payload query, const ClientRequestOptions& options, Done done,
                     StateVersion needs = 0);
+  std::uint64_t ask_with_round(Timestamp now, Payload query, const ClientRequestOptions& options,
+                               Done done, StateVersion needs = 0);
+  // Fails with kRangeFull only if all nodes lack the entries, one after the other.
+  std::uint64_t follow(Timestamp now, RoundNum after, const FollowOptions& options, Done done);
+  // An append has failed before it came here. In an ordered client, all later ones fail too.
+  void note_refused_append() { order_.refuse_further(); }
   // Ends the request, if it still waits and the cancellation accepts its fate.
   void cancel(std::uint64_t number, const Cancellation& cancellation);
   // Ends all requests, and then the session. `done` may be null.
@@ -82,18 +91,29 @@ class ClientRequests {
     Timestamp answer_by;           // Of a request that was sent.
     Timestamp again_at;            // After a pause.
     std::string last_reason = {};  // Why an attempt failed; empty: none did.
+    // For a FollowRequest.
+    Timestamp wait_until;
+    bool node_lacks_entries = false;  // The current one has said so.
+    std::size_t nodes_lacking = 0;    // Those before it, in a row.
   };
 
   [[nodiscard]] absl::Status refusal(std::size_t bytes) const;
   Operation& begin(Timestamp now, decltype(Request::what) what, const ClientRequestOptions& options,
                    Done done, StateVersion needs = 0);
+  std::uint64_t begin_reading(Timestamp now, decltype(Request::what) what, std::size_t bytes,
+                              const ClientRequestOptions& options, Done done, StateVersion needs);
   void make_ready(Operation& operation);
   [[nodiscard]] bool has_room_for_outcome() const;
   Operation* take_next();
+  Operation* take_next_in_order();
+  [[nodiscard]] Done in_order(Done done);
+  void give_up_appends(std::uint64_t after_count, AppendErrorKind kind);
   [[nodiscard]] bool stays_overloaded(Timestamp now, AppendErrorKind kind);
   void failed(Timestamp now, Operation& operation, AppendError error);
   void denied(const AppendError& error);
   void give_up_as_denied();
+  static void note_gap(Operation& operation, const AppendError& error);
+  void count_nodes_lacking(bool ends_name);
   [[nodiscard]] static Fate fate_so_far(const Operation& operation);
   void give_up(Operation& operation, AppendErrorKind kind);
   void end(std::uint64_t number, absl::StatusOr<Payload> result);
@@ -111,7 +131,9 @@ class ClientRequests {
   std::map<std::uint64_t, Operation, ByCount> operations_;  // By the number of the request.
   std::deque<std::uint64_t> ready_;                         // Those to be sent, in order.
   std::deque<std::uint64_t> unnamed_;                       // Appends that were never sent.
-  std::size_t sent_ = 0;                                    // Requests in flight.
+  std::set<std::uint64_t, ByCount> unsent_;  // Instead, if ordered: the appends not in flight.
+  CallOrder<Payload> order_;
+  std::size_t sent_ = 0;  // Requests in flight.
   Timestamp heard_at_;
   std::optional<Timestamp> overloaded_since_;  // The node has served nothing since it said so.
   std::uint64_t last_count_ = 0;

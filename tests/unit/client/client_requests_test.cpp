@@ -99,6 +99,41 @@ TEST_F(ClientRequestsTest, LeavesANodeThatStaysOverloaded) {
   EXPECT_FALSE(complains_of_overload()) << "the next node gets as much time";
 }
 
+TEST_F(ClientRequestsTest, EntriesAreGoneOnlyIfAllNodesSaySoInARow) {
+  const auto lack_them = [&] {
+    refuse(sent_one<FollowRequest>(), AppendErrorKind::kRangeFull, Fate::kDidNotHappen, "gone");
+    requests.left_node(std::string(requests.complaint()));
+  };
+  requests.follow(now, RoundNum(5), {}, [this](Result page) { results.push_back(page); });
+  lack_them();
+  (void)sent();
+  requests.left_node("b:1: it is down");
+  lack_them();
+  EXPECT_TRUE(results.empty());
+  lack_them();
+  EXPECT_TRUE(absl::IsOutOfRange(results.at(0).status()));
+}
+
+TEST_F(ClientRequestsTest, TheNextNodeIsAskedForWhatFollowsTheRoundsWithoutEntries) {
+  requests.follow(now, RoundNum(5), {}, [](const Result& /*page*/) { FAIL(); });
+  AppendError gap{.kind = AppendErrorKind::kRangeFull, .fate = Fate::kDidNotHappen};
+  for (const std::uint64_t round : {5, 6}) {
+    gap.id.origin.round = RoundNum(round);
+    requests.on(now, {sent_one<FollowRequest>().number, ClusterId(5), gap, {}});
+    requests.left_node(std::string(requests.complaint()));
+  }
+  EXPECT_EQ(std::get<FollowRequest>(sent_one<FollowRequest>().what).after, RoundNum(6));
+}
+
+TEST_F(ClientRequestsTest, ANodeThatWaitsForEntriesIsNotSilent) {
+  requests.follow(now, RoundNum(5), {.wait = seconds(30)}, [](const Result& /*page*/) { FAIL(); });
+  EXPECT_EQ(std::get<FollowRequest>(sent_one<FollowRequest>().what).wait, seconds(30));
+  wait(seconds(31));
+  EXPECT_EQ(requests.complaint(), "");
+  wait(seconds(1));
+  EXPECT_EQ(requests.complaint(), "no answer");
+}
+
 TEST_F(ClientRequestsTest, ADeniedUserTriesEachNodeOnce) {
   append();
   deny();
