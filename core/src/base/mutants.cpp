@@ -5,6 +5,27 @@ namespace {
 
 // Grouped by the part of the node that they affect.
 constexpr Mutant kMutantList[] = {
+    // --- States on disk.
+    {"stub-before-sync", "H19", "a stub frees the journal before the database has synced",
+     "--on-disk --faults crash --exactly --entries 100"},
+    {"database-unsynced-at-start", "H11", "what a database has at a start is taken for durable",
+     "--on-disk --faults wrong-database --exactly --entries 100"},
+    {"marks-beyond-the-journal", "H18", "a mark covers rounds that only the database has",
+     "--on-disk --faults swapped-database --exactly --entries 100"},
+    {"database-before-journal", "H18", "the database gets entries that the journal lacks",
+     "--on-disk --faults loss --exactly --entries 100"},
+    {"database-of-any-founding", "H21", "a node takes the database of another founding",
+     "--on-disk --faults foreign-database --exactly --entries 100"},
+    {"database-of-any-name", "H21", "a node takes the database of another cluster",
+     "--on-disk --faults foreign-database --exactly --entries 100"},
+    {"wrong-database-is-unmarked", "H12", "a restart trusts a database that was found wrong",
+     "--on-disk --faults wrong-database --exactly --entries 100"},
+    {"fetches-before-the-mark", "H11", "a node asks for a snapshot before its distrust is durable",
+     "--on-disk --faults wrong-database --exactly --entries 100"},
+    {"rolled-back-is-not-repeated", "H24", "a passing error loses the entries of a transaction",
+     "--on-disk --faults busy-database --exactly --entries 100"},
+    {"every-snapshot-is-whole", "H19", "a state on disk is copied to free the journal",
+     "--on-disk --faults none --exactly --entries 100"},
     // --- Durability.
     {"skip-sync-promise", "H11 RT-02", "a promise is written and not synced"},
     {"skip-sync-accept", "H11 RT-01", "an acceptance is written and not synced"},

@@ -81,7 +81,9 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   void install_snapshot(SnapshotPtr snapshot) {
     queue(protocol::InstallSnapshot{std::move(snapshot)});
   }
-  void eject(std::string reason) { queue(Eject{std::move(reason)}); }
+  void eject(std::string reason, std::vector<NodeId> sources = {}) {
+    queue(Eject{std::move(reason), std::move(sources)});
+  }
 
   // Asks the leader to hand over to `successor`. The event TransferEnded follows.
   void transfer_leadership(NodeId successor) { queue(protocol::Transfer{successor}); }

@@ -1,10 +1,12 @@
 add_subdirectory(disk)
 
-file(GLOB sources CONFIGURE_DEPENDS *.cpp check/*.cpp checkers/*.cpp faults/*.cpp minimize/*.cpp timeline/*.cpp)
+file(GLOB sources CONFIGURE_DEPENDS *.cpp check/*.cpp checkers/*.cpp database/*.cpp faults/*.cpp minimize/*.cpp
+     timeline/*.cpp)
 synod_add_library(simulation
   SOURCES ${sources}
   DEPENDS
     synod::requests
+    synod::disk
     synod::node
     synod::simulated_disk
     synod::state

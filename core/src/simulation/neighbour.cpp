@@ -24,6 +24,7 @@ SimulationOptions options_of(const SimulationOptions& home) {
   options.snapshot_every_bytes = home.snapshot_every_bytes;
   options.timeline = home.timeline;
   options.trace = home.trace;
+  options.on_disk = home.on_disk;
   return options;
 }
 

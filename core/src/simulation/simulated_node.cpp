@@ -6,6 +6,7 @@
 #include <synod/hash.hpp>
 
 #include "protocol/recording/recorder.hpp"
+#include "simulation/database/watched_store.hpp"
 
 namespace synod::simulation {
 namespace {
@@ -43,6 +44,7 @@ SimulatedNode::SimulatedNode(World& world, NodeId id, std::uint64_t seed, ClockD
       disk_(prng_.fork()),
       disk_owner_(id) {
   world_.network.add(site_.place, lane_);
+  if (world_.options.on_disk) make_database(seed);
 }
 
 SimulatedNode::~SimulatedNode() {
@@ -112,7 +114,7 @@ void SimulatedNode::start() {
       *life_->journal, world_.checker, *life_->space, id_, process(), std::move(tell),
       std::bind_front(&SimulatedNode::on_memory, this));
   life_->state = std::make_unique<WatchedState>(
-      world_.observer->make_state(process()), world_.checker, process(), world_.has_fixed_members,
+      make_state(), world_.checker, process(), world_.has_fixed_members,
       [this](RoundNum round, const Entry& entry, std::optional<SkipReason> skipped) {
         on_applied(round, entry, skipped);
       });
@@ -121,6 +123,10 @@ void SimulatedNode::start() {
     life_->state->support(world_.program(id_, life_->state->versions()), world_.versions_needed);
   life_->communicator = std::make_unique<WatchedCommunicator>(
       world_.network.connect(site_.place, site_.list), world_.checker);
+  if (is_on_disk()) {
+    life_->store->attach(*life_->state);
+    life_->communicator->listen(std::bind_front(&WatchedStore::on_sent, life_->store.get()));
+  }
   make_runner();
 }
 
@@ -174,11 +180,17 @@ void SimulatedNode::end_life() {
   life_->communicator->stop();
 }
 
+void SimulatedNode::destroy_life() {
+  life_.reset();
+  if (database_ != nullptr) database_->process_ended();
+}
+
 void SimulatedNode::crash() {
   world_.tell(Happening::kCrashes, site_.place, "crashes: what was not synced is lost, in part");
   end_life();
   disk_.crash(prng_);
-  life_.reset();
+  destroy_life();
+  if (database_ != nullptr) database_->lose_power();
 }
 
 void SimulatedNode::tell(Moment moment) const {
@@ -186,7 +198,11 @@ void SimulatedNode::tell(Moment moment) const {
   world_.tell(std::move(moment));
 }
 
-void SimulatedNode::lose_power() { up() ? crash() : disk_.crash(prng_); }
+void SimulatedNode::lose_power() {
+  if (up()) return crash();
+  disk_.crash(prng_);
+  if (database_ != nullptr) database_->lose_power();
+}
 
 void SimulatedNode::pause(bool clock_too) {
   world_.tell(Happening::kPauses, site_.place,
@@ -214,7 +230,7 @@ void SimulatedNode::retire() {
     world_.scheduler.at(world_.scheduler.now(), lane_, [this] {
       world_.tell(Happening::kRetires, site_.place, "is retired");
       end_life();
-      life_.reset();
+      destroy_life();
     });
   });
 }
@@ -224,14 +240,14 @@ void SimulatedNode::kill() {
   end_life();
   world_.network.close_connections(site_.place, id_);
   disk_.kill(prng_);
-  life_.reset();
+  destroy_life();
 }
 
 void SimulatedNode::end_process() {
   world_.tell(Happening::kCrashes, site_.place, "ends, and closes its journal");
   end_life();
   world_.network.close_connections(site_.place, id_);
-  life_.reset();
+  destroy_life();
 }
 
 // The trap springs inside of a turn: from then on the node writes nothing and says nothing, and its
@@ -260,6 +276,7 @@ void SimulatedNode::replace_disk(const SimulatedDisk::Image& image, NodeId owner
   disk_owner_ = owner;
   if (image.empty()) memory_ = Incarnation(0);
   disk_.become(image);
+  replace_journal_of_database(image.empty() && owner == id_);
 }
 
 void SimulatedNode::roll_back(const OwnVolume& volume) {
@@ -267,6 +284,7 @@ void SimulatedNode::roll_back(const OwnVolume& volume) {
   disk_owner_ = id_;
   loss_expected_ = loss_expected_ || volume.may_be_damaged;
   disk_.roll_back(volume.files);
+  replace_journal_of_database(false);
 }
 
 // --- Memory --------------------------------------------------------------------------------------
@@ -308,7 +326,11 @@ bool SimulatedNode::stopped_for_cause() const {
   const DiskCounts& now = disk_.counts();
   const DiskCounts& then = counts_at_start_;
   const std::string text(stopped_.message());
-  const auto names = [&text](const char* what) { return text.find(what) != std::string::npos; };
+  const auto names = [&text](std::string_view what) {
+    return text.find(what) != std::string::npos;
+  };
+  if (is_on_disk() && database_->is_foreign() && names("the database")) return true;
+  if (is_on_disk() && database_->has_failed && names(kLastingError)) return true;
   return (names("simulated read error") && now.read_errors > then.read_errors) ||
          (names("simulated write error") && now.write_errors > then.write_errors) ||
          (names("simulated open error") && now.open_errors > then.open_errors) ||
@@ -326,8 +348,10 @@ void SimulatedNode::check_space() {
   check_space_at_ = disk_.counts().operations + 16;
   if (disk_failed() || damage_ == Damage::kUnseen) return;
   std::string waste = life_->space->check_files();
-  if (!awaits_snapshot() && !paused() && !life_->shuts_down && stopped_.ok()) {
-    waste += life_->space->check_log(world_.options.snapshot_every_bytes);
+  // A stub waits for the end of the writer's batch.
+  const bool writes = is_on_disk() && !life_->store->is_idle();
+  if (!awaits_snapshot() && !writes && !paused() && !life_->shuts_down && stopped_.ok()) {
+    waste += life_->space->check_log(world_.options.snapshot_every_bytes, is_on_disk());
   }
   if (!waste.empty()) world_.checker.violation("I22", "node " + to_string(id_) + waste);
 }
@@ -378,6 +402,7 @@ bool SimulatedNode::says_it_stands_still() const {
 void SimulatedNode::take_time_to_apply() {
   if (apply_max_ == Duration::zero()) return;
   ++slow_applies_;
+  if (is_on_disk()) return;  // The writer has taken the time.
   const Timestamp now = world_.scheduler.now();
   applying_until_ = std::max(now, applying_until_).after(prng_.between(Duration(1), apply_max_));
   if (std::exchange(applying_, true)) return;
@@ -387,6 +412,7 @@ void SimulatedNode::take_time_to_apply() {
 
 void SimulatedNode::slow_apply(Duration max) {
   apply_max_ = max;
+  if (database_ != nullptr) database_->slowness = max;
   if (max > Duration::zero() || !std::exchange(applying_, false)) return;
   if (!standing_still_) world_.scheduler.resume(lane_);
 }
@@ -402,13 +428,16 @@ void SimulatedNode::go_on_after_apply() {
 
 void SimulatedNode::shut_down(absl::AnyInvocable<void()> done) {
   life_->shuts_down = true;
-  life_->runner->shut_down(std::move(done));
+  if (!is_on_disk()) return life_->runner->shut_down(std::move(done));
+  life_->runner->shut_down(
+      [this, done = std::move(done)]() mutable { life_->store->close(std::move(done)); });
 }
 
 void SimulatedNode::on_applied(RoundNum round, const Entry& entry,
                                std::optional<SkipReason> skipped) {
   world_.surroundings.stamp(fingerprint(entry) ^ mix(round.value()) ^ site_.place.value());
   world_.checker.on_applied(process(), round, entry, skipped, life_->state->concurrency());
+  if (world_.reference != nullptr) world_.reference->follow(round, entry, skipped);
   if (!skipped) take_time_to_apply();
 }
 
@@ -433,6 +462,7 @@ void SimulatedNode::on_event(const Event& event) {
     if (is_told_by_clients(moment.happening)) moment.happening = Happening::kDetail;
     tell(std::move(moment));
   }
+  if (is_on_disk()) life_->store->on_event(event, loss_expected_);
   if (world_.watcher && process() == id_) world_.watcher(id_, event);
   if (std::holds_alternative<AppendFailed>(event) && has(world_.still_broken, id_)) {
     world_.broken_node_appends = true;
@@ -443,6 +473,7 @@ void SimulatedNode::on_event(const Event& event) {
   if (const auto* won = std::get_if<MandateWon>(&event)) world_.note_mandate(won->coord.proposer);
   if (const auto* started = std::get_if<Started>(&event)) {
     on_loaded(started->applied);
+    if (is_on_disk()) world_.checker.on_checkpoint(id_, memory(), life_->store->opened_at());
   } else if (const auto* taken = std::get_if<SnapshotTaken>(&event)) {
     life_->snapshot_failed = !taken->snapshot.has_value();
   } else if (const auto* heard = std::get_if<VersionsHeard>(&event)) {

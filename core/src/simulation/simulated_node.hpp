@@ -15,12 +15,16 @@
 #include "simulation/checkers/watched_communicator.hpp"
 #include "simulation/checkers/watched_state.hpp"
 #include "simulation/checkers/watched_storage.hpp"
+#include "simulation/database/simulated_database.hpp"
 #include "simulation/moody_voter.hpp"
 #include "simulation/world.hpp"
 
 namespace synod::simulation {
 
+class WatchedStore;
+
 inline constexpr const char* kEjectedOnPurpose = "by the simulator";
+inline constexpr const char* kFoundWrong = "the simulator has found it wrong";
 
 // Where a process runs and where it looks for the others.
 struct Site {
@@ -141,6 +145,12 @@ class SimulatedNode {
   // The number of syncs, over all lives.
   [[nodiscard]] std::uint64_t syncs() const { return disk_.syncs(); }
 
+  // Requires: SimulationOptions::on_disk.
+  [[nodiscard]] SimulatedDatabase& database() { return *database_; }
+  // From the next start on, the node runs the program from before the move to a database.
+  void keep_state_in_memory(bool in_memory) { keeps_state_in_memory_ = in_memory; }
+  [[nodiscard]] bool is_on_disk() const { return up() && life_->store != nullptr; }
+
   // Checks I22, if the disk has worked since the last check and is idle now.
   void check_space();
   // Whether the journal may exceed its bound for now: only a snapshot shortens it, and the node is
@@ -158,10 +168,17 @@ class SimulatedNode {
   [[nodiscard]] Decoration* decoration(std::string_view name) const;
   // Makes the node drop its state.
   void eject() { life_->runner->eject(kEjectedOnPurpose); }
+  // The same, because the state is wrong. The states of `sources` are right.
+  void distrust(std::vector<NodeId> sources) {
+    life_->runner->eject(kFoundWrong, std::move(sources));
+  }
+  // As DiskMachine::read(). Requires: is_on_disk().
+  void read_database(Duration timeout, absl::AnyInvocable<void(const DiskReading&)> function,
+                     absl::AnyInvocable<void(absl::Status)> done);
   void found() { life_->runner->found(); }
   void take_snapshot() { life_->runner->take_snapshot(nullptr); }
   void transfer_leadership(NodeId successor) { life_->runner->transfer_leadership(successor); }
-  void copy_snapshot(SnapshotCopied done) { life_->runner->copy_snapshot(std::move(done)); }
+  void copy_snapshot(SnapshotCopied done);
   void install_snapshot(SnapshotPtr snapshot) {
     life_->runner->install_snapshot(std::move(snapshot));
   }
@@ -184,8 +201,9 @@ class SimulatedNode {
     std::unique_ptr<Journal> journal;
     std::optional<SpaceWatch> space;
     std::unique_ptr<WatchedStorage> storage;
+    std::shared_ptr<WatchedStore> store;  // Null unless the state is on disk.
     std::unique_ptr<WatchedState> state;
-    std::unique_ptr<Communicator> communicator;
+    std::unique_ptr<WatchedCommunicator> communicator;
     std::unique_ptr<Runner> runner;
     std::vector<Decoration*> decorations;  // The runner's.
     std::optional<Sessions> sessions;
@@ -194,6 +212,11 @@ class SimulatedNode {
     bool shuts_down = false;
     bool snapshot_failed = false;  // The last one; the node waits before the next.
   };
+
+  // simulated_node_database.cpp
+  void make_database(std::uint64_t seed);
+  [[nodiscard]] std::unique_ptr<StateMachine> make_state();
+  void replace_journal_of_database(bool is_wiped);
 
   void make_runner();
   void list_members();
@@ -207,6 +230,7 @@ class SimulatedNode {
   void on_loaded(RoundNum round);
   void on_applied(RoundNum round, const Entry& entry, std::optional<SkipReason> skipped);
   void end_life();
+  void destroy_life();
   [[nodiscard]] RunnerOptions runner_options();
 
   // The id under which the checker and the observer know this process.
@@ -222,6 +246,8 @@ class SimulatedNode {
   Limits limits_;
   Defect defect_;
   SimulatedDisk disk_;
+  std::unique_ptr<SimulatedDatabase> database_;  // Null without SimulationOptions::on_disk.
+  bool keeps_state_in_memory_ = false;
   std::unique_ptr<Life> life_;
   absl::Status stopped_;
   bool in_service_ = true;

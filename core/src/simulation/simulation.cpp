@@ -80,6 +80,9 @@ FaultPlan plan_of(SimulationOptions& options, Prng& prng) {
     if (Fault::kFlexibleQuorums <= fault && fault <= Fault::kEject) faults.set(fault, false);
     if (fault == Fault::kFailingState) faults.set(fault, false);
   }
+  for (std::size_t i = 0; !options.on_disk && i < kFaultCount; ++i) {
+    if (needs_a_database(static_cast<Fault>(i))) faults.set(static_cast<Fault>(i), false);
+  }
   // Only a typed state, or the built-in one, is sure to understand the entry of an upgrade.
   if (options.state) faults.set(Fault::kUpgrade, false);
   // A cluster that a quorum founds has fixed members.

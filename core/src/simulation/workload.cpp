@@ -294,20 +294,34 @@ void Workload::read(std::size_t index, SimulatedNode& node) {
     request.lease = prng_.between(std::chrono::milliseconds(10), std::chrono::seconds(2));
     request.only_by_lease = prng_.chance(0.3);
   }
-  request.done = [this, index, operation](const absl::Status& status) {
-    was_read(index, operation, status);
+  request.done = [this, index, operation, &node](const absl::Status& status) {
+    if (status.ok() && node.is_on_disk()) return read_database(index, operation, node);
+    was_read(index, operation, status, status.ok() ? node.applied() : RoundNum());
   };
   world_.tell(Happening::kReadAsked, node.id(), "asked to read");
   world_.observer->on_read({index, node.id()});
   node.read(std::move(request));
 }
 
-void Workload::was_read(std::size_t index, std::uint64_t operation, const absl::Status& status) {
+void Workload::read_database(std::size_t index, std::uint64_t operation, SimulatedNode& node) {
+  const auto seen = std::make_shared<RoundNum>();
+  node.read_database(
+      timeout_,
+      [this, seen, call = ClientCall{index, node.id()}](const DiskReading& reading) {
+        *seen = reading.round;
+        world_.observer->on_database_read(call, reading);
+      },
+      [this, seen, index, operation](const absl::Status& status) {
+        was_read(index, operation, status, *seen);
+      });
+}
+
+void Workload::was_read(std::size_t index, std::uint64_t operation, const absl::Status& status,
+                        RoundNum applied) {
   Client& client = clients_[index];
   if (!end_operation(client, operation)) return;
   if (status.ok()) {
     ++stats_.reads;
-    const RoundNum applied = nodes_[client.node.value() - 1]->applied();
     if (world_.tracing()) {
       world_.tell(Happening::kReadAnswered, client.node, "read after r" + to_string(applied));
     }

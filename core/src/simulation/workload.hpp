@@ -94,7 +94,10 @@ class Workload {
   void read(std::size_t client, SimulatedNode& node);
   void appended(std::size_t client, std::uint64_t operation,
                 const absl::StatusOr<AppendReceipt>& result);
-  void was_read(std::size_t client, std::uint64_t operation, const absl::Status& status);
+  void read_database(std::size_t client, std::uint64_t operation, SimulatedNode& node);
+  // `applied` is the last round that the read has seen.
+  void was_read(std::size_t client, std::uint64_t operation, const absl::Status& status,
+                RoundNum applied);
   void give_up(Client& client);
   void retry_or_go_on(std::size_t client);
   void tell_acknowledged(const Client& client, RoundNum round) const;

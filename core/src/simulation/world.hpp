@@ -3,6 +3,7 @@
 
 #include <functional>
 #include <map>
+#include <memory>
 #include <string_view>
 #include <vector>
 
@@ -12,6 +13,8 @@
 #include <synod/simulation/simulated_network.hpp>
 
 namespace synod::simulation {
+
+class ReferenceCopy;
 
 // Nodes by their ids, which are below 64.
 using NodeSet = std::uint64_t;
@@ -100,7 +103,8 @@ struct World {
   StateVersion upgraded_to = 0;  // Some node has applied the upgrade to this version.
   // The versions that clients' entries need, if above 0. A node may tag them otherwise.
   std::map<EntryId, StateVersion> versions_needed;
-  Observer* observer = nullptr;  // Set before the first node starts.
+  Observer* observer = nullptr;              // Set before the first node starts.
+  std::shared_ptr<ReferenceCopy> reference;  // Null unless the state is on disk.
 };
 
 }  // namespace synod::simulation

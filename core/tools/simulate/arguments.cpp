@@ -32,6 +32,7 @@ const char* const kUsage =
     "  --exactly           turn on all of these classes; otherwise each seed draws some\n"
     "  --no-buggify        no unlikely behaviour (SYNOD_BUGGIFY), and the usual limits\n"
     "  --decorations       give every node all decorations that are built\n"
+    "  --on-disk           keep the state in a simulated database\n"
     "  --mutant NAME       remove this guard; needs a build with mutants, --mutants lists them\n"
     "  --strikes LIST      only these strikes happen: their numbers as 3,7, or none\n"
     "  --until TIME        end after this much virtual time: 2s, 1500ms, 90us\n"
@@ -160,11 +161,12 @@ std::vector<tools::Flag> flags_of(Arguments& arguments, bool& no_buggify, bool& 
       flags.end(),
       {switch_flag("--exactly", arguments.options.exactly),
        switch_flag("--roles", arguments.options.replica.found_by_quorum),
-       switch_flag("--no-buggify", no_buggify), switch_flag("--decorations", is_decorated),
-       switch_flag("--trace", arguments.trace), switch_flag("--quiet", arguments.quiet),
-       switch_flag("--stop", arguments.stop), switch_flag("--probes", arguments.probes),
-       switch_flag("--totals", arguments.totals), switch_flag("--mutants", arguments.mutants),
-       switch_flag("--minimize", arguments.minimize), switch_flag("--help", arguments.help)});
+       switch_flag("--on-disk", arguments.options.on_disk), switch_flag("--no-buggify", no_buggify),
+       switch_flag("--decorations", is_decorated), switch_flag("--trace", arguments.trace),
+       switch_flag("--quiet", arguments.quiet), switch_flag("--stop", arguments.stop),
+       switch_flag("--probes", arguments.probes), switch_flag("--totals", arguments.totals),
+       switch_flag("--mutants", arguments.mutants), switch_flag("--minimize", arguments.minimize),
+       switch_flag("--help", arguments.help)});
   return flags;
 }
 

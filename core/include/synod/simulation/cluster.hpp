@@ -70,6 +70,8 @@ struct SimulationOptions {
   Timeline timeline = nullptr;
   // The same as lines for a person.
   std::function<void(std::string_view)> trace;
+  // The built-in state keeps its list in a simulated database. Requires: no `state`.
+  bool on_disk = false;
 };
 
 // One of the faults that strike at moments.

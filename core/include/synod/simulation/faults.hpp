@@ -130,8 +130,16 @@ enum class Fault : std::uint8_t {
   kFailingState,           // A node starts with a program that fails on its snapshot or its log.
   kBadTail,  // After a power failure, synced batches that no mark names yet are damaged or gone.
   kDoubt,    // Each start of a node has a setting of Doubt of its own.
+
+  // The database of a state on disk.
+  kSwappedDatabase,  // A node starts with an empty one, an earlier copy, or another node's.
+  kForeignDatabase,  // It finds one of another cluster or of a later release, and must refuse it.
+  kWrongDatabase,    // It hears that its data is wrong, as from verification.
+  kBusyDatabase,     // Calls fail for a while, with errors that will pass.
+  kBrokenDatabase,   // One call fails with an error that will not.
+  kStalledDatabase,  // The writer, or the syncs, stand still.
 };
-inline constexpr std::size_t kFaultCount = static_cast<std::size_t>(Fault::kDoubt) + 1;
+inline constexpr std::size_t kFaultCount = static_cast<std::size_t>(Fault::kStalledDatabase) + 1;
 
 [[nodiscard]] std::string_view to_string(Fault fault);
 // Whether the fault comes and goes; the others are continuous.
@@ -141,6 +149,10 @@ inline constexpr std::size_t kFaultCount = static_cast<std::size_t>(Fault::kDoub
 [[nodiscard]] bool changes_members(Fault fault);
 // Whether a node may have to start without what it remembered.
 [[nodiscard]] bool may_cost_a_memory(Fault fault);
+// Whether the fault strikes only a state on disk.
+[[nodiscard]] inline bool needs_a_database(Fault fault) {
+  return Fault::kSwappedDatabase <= fault && fault <= Fault::kStalledDatabase;
+}
 
 // How often each class struck: a lost message, a crash, a slow sync.
 using FaultCounts = std::array<std::uint64_t, kFaultCount>;

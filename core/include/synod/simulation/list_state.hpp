@@ -8,6 +8,7 @@
 #include <memory>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include <synod/detail/component_set.hpp>
@@ -64,6 +65,8 @@ class ListState final : public StateMachine {
 
   [[nodiscard]] RoundNum applied() const { return applied_; }
   [[nodiscard]] const std::vector<Item>& items() const { return items_; }
+  // For a state that keeps them elsewhere.
+  [[nodiscard]] std::vector<Item> take_items() { return std::exchange(items_, {}); }
 
  private:
   void obey(std::string_view text);

@@ -17,7 +17,13 @@
 #include <synod/state_machine.hpp>
 #include <synod/types.hpp>
 
+namespace synod {
+struct DiskReading;  // synod/detail/disk_machine.hpp
+}
+
 namespace synod::simulation {
+
+class StateOnDisk;  // synod/simulation/detail/state_on_disk.hpp
 
 // The client that asks, and the node.
 struct ClientCall {
@@ -58,6 +64,11 @@ class Observer {
   // Called at the end of a run that has found no violation so far.
   virtual void finish() {}
   [[nodiscard]] virtual HistoryCounts counts() const { return {}; }
+
+  // Not for applications. With SimulationOptions::on_disk, the result replaces make_state(); null:
+  // the built-in state. A read sees one commit of the database before it gets its answer.
+  [[nodiscard]] virtual std::unique_ptr<StateOnDisk> make_state_on_disk();
+  virtual void on_database_read(const ClientCall& /*call*/, const DiskReading& /*reading*/) {}
 
  protected:
   // Report violations to this checker.

@@ -1,5 +1,6 @@
 #include "simulation/check/factory_observer.hpp"
 
+#include <synod/simulation/detail/state_on_disk.hpp>
 #include <synod/simulation/list_state.hpp>
 
 #include "simulation/check/register_histories.hpp"
@@ -9,6 +10,8 @@ namespace synod::simulation {
 std::string Observer::describe(const Entry& entry) const {
   return std::string(entry.payload.text());
 }
+
+std::unique_ptr<StateOnDisk> Observer::make_state_on_disk() { return nullptr; }
 
 std::unique_ptr<StateMachine> FactoryObserver::make_state(NodeId /*node*/) {
   if (options_.state) return options_.state();

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <charconv>
 
+#include "simulation/database/list_database.hpp"
+
 namespace synod::simulation {
 namespace {
 
@@ -22,6 +24,14 @@ RegisterModel::Input parse(std::string_view text) {
   const char* const equals = std::from_chars(text.data() + 1, end, key).ptr;
   std::from_chars(equals + 1, end, value);
   return write_of(key, value);
+}
+
+template <class Items>
+std::uint64_t register_among(const Items& items, std::uint64_t key) {
+  const std::string wanted = "k" + std::to_string(key) + "=";
+  const auto found = std::find_if(items.rbegin(), items.rend(),
+                                  [&](const auto& item) { return item.text.starts_with(wanted); });
+  return found == items.rend() ? 0 : parse(found->text).value;
 }
 
 }  // namespace
@@ -66,9 +76,14 @@ void RegisterHistories::on_read(const ClientCall& call) {
       .client = call.client, .input = read_of(prng_.below(keys_)), .invoked = clients_.now()};
 }
 
+void RegisterHistories::on_database_read(const ClientCall& call, const DiskReading& reading) {
+  RegisterOperation& read = reading_.at(call.client);
+  read.output = register_among(static_cast<ListView&>(reading.view).list().items(), read.input.key);
+}
+
 void RegisterHistories::on_read_answer(const ClientCall& call, RoundNum /*applied*/) {
   RegisterOperation read = reading_.at(call.client);
-  read.output = register_in(*states_.at(call.node), read.input.key);
+  if (!read.output.has_value()) read.output = register_in(*states_.at(call.node), read.input.key);
   read.returned = clients_.now();
   reads_.push_back(read);
 }
@@ -94,12 +109,7 @@ void RegisterHistories::finish() {
 }
 
 std::uint64_t register_in(const ListState& state, std::uint64_t key) {
-  const std::string wanted = "k" + std::to_string(key) + "=";
-  const auto& items = state.items();
-  const auto found = std::find_if(items.rbegin(), items.rend(), [&](const ListState::Item& item) {
-    return item.text.starts_with(wanted);
-  });
-  return found == items.rend() ? 0 : parse(found->text).value;
+  return register_among(state.items(), key);
 }
 
 }  // namespace synod::simulation

@@ -26,6 +26,7 @@ class RegisterHistories final : public Observer {
   void on_append_answer(const ClientCall& call, const Entry& entry,
                         const absl::StatusOr<AppendReceipt>& result) override;
   void on_read(const ClientCall& call) override;
+  void on_database_read(const ClientCall& call, const DiskReading& reading) override;
   void on_read_answer(const ClientCall& call, RoundNum applied) override;
   void finish() override;
   [[nodiscard]] HistoryCounts counts() const override { return counts_; }

@@ -20,6 +20,7 @@ bool has_sound_disk(SimulatedNode& node) {
 bool is_healthy(SimulatedNode& node) {
   const bool runs = node.in_service() && node.ready() && node.stopped().ok() &&
                     !node.shuts_down() && !node.paused() && !node.applies_slowly();
+  if (runs && node.is_on_disk() && node.database().faults().any()) return false;
   if (!runs || !has_sound_disk(node) || !node.moods().is_calm()) return false;
   const ReplicaView view = node.view();
   return view.participation == Participation::kActive && view.standing != Standing::kNoState &&

@@ -84,9 +84,10 @@ std::string SpaceWatch::check_files() {
          too_many(usage.written, needed, "bytes of batches");
 }
 
-std::string SpaceWatch::check_log(std::uint64_t snapshot_every_bytes) const {
+std::string SpaceWatch::check_log(std::uint64_t snapshot_every_bytes, bool takes_stubs) const {
   if (snapshot_every_bytes == 0) return {};
-  return too_many(stretches_.back().entry_bytes, std::max(snapshot_every_bytes, snapshot_.size / 2),
+  return too_many(stretches_.back().entry_bytes,
+                  std::max(snapshot_every_bytes, takes_stubs ? 0 : snapshot_.size / 2),
                   "bytes of entries since its last snapshot");
 }
 

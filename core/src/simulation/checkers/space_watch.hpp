@@ -24,7 +24,9 @@ class SpaceWatch {
   void saved(const SavedSnapshot& snapshot) { snapshot_ = snapshot; }
   // Both require an idle disk that works.
   [[nodiscard]] std::string check_files();
-  [[nodiscard]] std::string check_log(std::uint64_t snapshot_every_bytes) const;
+  // With `takes_stubs`, the size of the last snapshot excuses nothing.
+  [[nodiscard]] std::string check_log(std::uint64_t snapshot_every_bytes,
+                                      bool takes_stubs = false) const;
 
  private:
   // The batches from one checkpoint to the next.

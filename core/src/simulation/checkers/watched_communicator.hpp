@@ -1,6 +1,7 @@
 // Passes everything on to a communicator and shows the checker what a node says.
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <utility>
 
@@ -15,6 +16,9 @@ class WatchedCommunicator final : public CommunicatorWrapper {
   WatchedCommunicator(std::unique_ptr<Communicator> communicator, Checker& checker)
       : CommunicatorWrapper(std::move(communicator)), checker_(checker) {}
 
+  // `listener` sees each message that the node sends.
+  void listen(std::function<void(const Message&)> listener) { listener_ = std::move(listener); }
+
   void start(const LocalIdentity& self, Receiver& receiver) override {
     self_ = self;
     CommunicatorWrapper::start(self, receiver);
@@ -27,6 +31,7 @@ class WatchedCommunicator final : public CommunicatorWrapper {
     if (!is_running()) return;
     for (const Outgoing& outgoing : turn) {
       checker_.on_vote(self_.id, self_.incarnation, outgoing.message);
+      if (listener_) listener_(outgoing.message);
     }
     CommunicatorWrapper::send(turn);
   }
@@ -34,6 +39,7 @@ class WatchedCommunicator final : public CommunicatorWrapper {
  private:
   Checker& checker_;
   LocalIdentity self_;
+  std::function<void(const Message&)> listener_;
 };
 
 }  // namespace synod::simulation

@@ -6,9 +6,16 @@ ApplyResult WatchedState::apply(RoundNum round, const Entry& entry) {
   applied_ = round;
   follow_version(round, entry);
   on_applied_(round, entry, std::nullopt);
-  if (++applies_ != defect_.fails_at_apply) return state_->apply(round, entry);
-  has_shown_defect_ = true;
-  return {true, "simulated defect"};
+  if (++applies_ == defect_.fails_at_apply) {
+    has_shown_defect_ = true;
+    return {true, "simulated defect"};
+  }
+  ApplyResult result = state_->apply(round, entry);
+  if (!on_outcome_) return result;
+  Bytes bytes;
+  const bool is_saved = state_->save_outcome(bytes);
+  on_outcome_(round, is_saved ? std::optional(Payload::of(std::move(bytes))) : std::nullopt);
+  return result;
 }
 
 void WatchedState::follow_version(RoundNum round, const Entry& entry) {
@@ -37,6 +44,9 @@ bool WatchedState::load(std::span<const std::byte> bytes) {
   return !defect_.reads_no_snapshot && state_->load(bytes);
 }
 
-void WatchedState::drop() { state_->drop(); }
+void WatchedState::drop() {
+  has_resumed_ = false;
+  state_->drop();
+}
 
 }  // namespace synod::simulation

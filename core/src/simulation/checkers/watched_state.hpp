@@ -23,6 +23,7 @@ struct Defect {
 class WatchedState final : public StateMachine {
  public:
   using OnApplied = std::function<void(RoundNum, const Entry&, std::optional<SkipReason>)>;
+  using OnOutcome = std::function<void(RoundNum, const std::optional<Payload>&)>;
 
   WatchedState(std::unique_ptr<StateMachine> state, Checker& checker, NodeId node,
                bool has_fixed_members, OnApplied on_applied)
@@ -62,6 +63,20 @@ class WatchedState final : public StateMachine {
   [[nodiscard]] const compat::Labeller* old_labeller() const override {
     return state_->old_labeller();
   }
+  StateStore* store() override { return store_; }
+
+  // For a state on disk. `store` must outlive this object. Requires: the node has not started.
+  void set_store(StateStore& store, OnOutcome on_outcome) {
+    store_ = &store;
+    on_outcome_ = std::move(on_outcome);
+  }
+  // The database has a state of this version.
+  void resumes_at(StateVersion version) {
+    version_ = version;
+    has_resumed_ = true;
+  }
+  // The node has not dropped the state that it found in its database.
+  [[nodiscard]] bool has_resumed() const { return has_resumed_; }
 
   // Plays another release of the program. `needed` has the true versions of entries, whatever their
   // tags say, and must outlive this state. Requires: the node has not started.
@@ -92,6 +107,9 @@ class WatchedState final : public StateMachine {
   Defect defect_;
   bool has_shown_defect_ = false;
   std::uint64_t applies_ = 0;
+  StateStore* store_ = nullptr;
+  OnOutcome on_outcome_;
+  bool has_resumed_ = false;
 };
 
 }  // namespace synod::simulation

@@ -16,6 +16,7 @@ LoadDone WatchedStorage::watched(LoadDone done) {
         checker_.on_state_loaded(process_);
         checker_.on_installed(process_, loaded->snapshot->round);
       }
+      tell_listener(*loaded);
       loaded->has_more_records ? void(loading_ = *loaded) : check_start(*loaded);
     }
     if (loaded.ok()) on_memory_(loaded->memory, loaded->loss.has_value());
@@ -33,9 +34,22 @@ void WatchedStorage::read_records(RecordPartDone done) {
       checker_.on_durable(node_, incarnation_, record, /*rewritten=*/true);
       loading_.records.push_back(record);
     }
+    tell_listener(part->records, false);
     if (part->is_last) check_start(std::exchange(loading_, {}));
     done(std::move(part));
   });
+}
+
+void WatchedStorage::tell_listener(const Loaded& loaded) const {
+  if (listener_ == nullptr) return;
+  if (loaded.snapshot.has_value()) listener_->on_snapshot(loaded.snapshot->round);
+  if (loaded.loss.has_value()) listener_->on_loss();
+  tell_listener(loaded.records, false);
+}
+
+void WatchedStorage::tell_listener(const std::vector<Record>& records, bool are_new) const {
+  if (listener_ == nullptr) return;
+  for (const Record& record : records) listener_->on_record(record, are_new);
 }
 
 void WatchedStorage::check_start(const Loaded& loaded) {
@@ -94,6 +108,7 @@ void WatchedStorage::note(const absl::Status& status) {
 
 void WatchedStorage::written(const WriteBatch& batch) {
   space_.written(batch);
+  tell_listener(batch.records, true);
   for (const Record& record : batch.records) {
     if (const auto* identity = std::get_if<IdentityRecord>(&record)) {
       incarnation_ = identity->incarnation;
@@ -110,6 +125,7 @@ void WatchedStorage::save(const SnapshotPart& part, WriteDone done) {
     if (tell_ && (part.is_last || !status.ok())) tell_saved(status, part.round);
     if (status.ok() && part.is_last) {
       checker_.on_checkpoint(node_, incarnation_, part.round);
+      if (listener_ != nullptr) listener_->on_snapshot(part.round);
       space_.saved({part.round, part.size_min});
     }
     done(std::move(status));

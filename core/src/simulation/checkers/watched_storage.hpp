@@ -21,6 +21,15 @@ class WatchedStorage final : public Storage {
   // Receives the kind of memory that a start found, and whether it has lost entries.
   using OnMemory = std::function<void(MemoryKind, bool)>;
 
+  // Hears what is durable: what the start finds, and what is written later.
+  class Listener {
+   public:
+    virtual ~Listener() = default;
+    virtual void on_record(const Record& record, bool is_new) = 0;
+    virtual void on_snapshot(RoundNum round) = 0;
+    virtual void on_loss() = 0;
+  };
+
   // The references must outlive this object. Votes count for `node`, applies for `process`.
   WatchedStorage(Storage& storage, Checker& checker, SpaceWatch& space, NodeId node, NodeId process,
                  Tell tell, OnMemory on_memory)
@@ -32,6 +41,8 @@ class WatchedStorage final : public Storage {
         tell_(std::move(tell)),
         on_memory_(std::move(on_memory)) {}
 
+  // `listener` must live as long as this object is used.
+  void listen(Listener& listener) { listener_ = &listener; }
   // `work` runs once the next write is durable.
   void on_first_durable(std::function<void()> work) { on_first_durable_ = std::move(work); }
 
@@ -58,6 +69,8 @@ class WatchedStorage final : public Storage {
   [[nodiscard]] LoadDone watched(LoadDone done);
   // Requires: `loaded` has all records.
   void check_start(const Loaded& loaded);
+  void tell_listener(const Loaded& loaded) const;
+  void tell_listener(const std::vector<Record>& records, bool are_new) const;
   void written(const WriteBatch& batch);
   void note(const absl::Status& status);
   void begin(const WriteBatch& batch) const;
@@ -73,6 +86,7 @@ class WatchedStorage final : public Storage {
   Loaded loading_;  // With the parts so far.
   Tell tell_;
   OnMemory on_memory_;
+  Listener* listener_ = nullptr;
   std::function<void()> on_first_durable_;
   absl::Status failure_;  // The first permanent failure.
 };

@@ -11,6 +11,11 @@ void FaultAtlas::lose(SimulatedNode& node) {
   node.expect_memory_loss();
 }
 
+void FaultAtlas::lose_state(const SimulatedNode& node) {
+  at_risk_.try_emplace(node.id(), node.memory());
+  needs_state_.insert(node.id());
+}
+
 bool FaultAtlas::may_forget(const SimulatedNode& node) {
   return world_.checker.genesis().has_value() && none_at_risk() && may_lose(node);
 }
@@ -41,10 +46,11 @@ void FaultAtlas::look_again() {
     if (lost == at_risk_.end() || in_doubt_.contains(node->id()) || !node->ready()) continue;
     const ReplicaView view = node->view();
     const bool votes = view.participation == Participation::kActive && !view.is_unsure;
-    if (!votes) continue;
+    if (!votes || (needs_state_.contains(node->id()) && !node->has_state())) continue;
     const bool is_another = view.incarnation != lost->second;
     if (!is_another && !audit(node->disk().image(), node->id()).whole) continue;
     at_risk_.erase(lost);
+    needs_state_.erase(node->id());
     node->need_doubt(std::nullopt);
   }
 }

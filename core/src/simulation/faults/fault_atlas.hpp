@@ -29,6 +29,9 @@ class FaultAtlas {
   void state_wants(RoundNum round, const Cluster& cluster) { wanted_[round] = cluster; }
   // The node's memory is lost, or the node will find it lost at its next start.
   void lose(SimulatedNode& node);
+  // Its database may be useless. A journal with a stub cannot make up for that, so the memory is at
+  // risk until the node has a state again.
+  void lose_state(const SimulatedNode& node);
   // Whether the node may lose votes without noticing. Synod survives that at one node at a time,
   // and only while no other memory is lost.
   [[nodiscard]] bool may_forget(const SimulatedNode& node);
@@ -59,7 +62,8 @@ class FaultAtlas {
   std::set<std::uint64_t> changes_;
   std::map<RoundNum, Cluster> wanted_;
   std::map<NodeId, Incarnation> at_risk_;  // Which memory it was; 0 if unknown.
-  std::set<NodeId> in_doubt_;              // A subset of at_risk_.
+  std::set<NodeId> needs_state_;
+  std::set<NodeId> in_doubt_;  // A subset of at_risk_.
 };
 
 }  // namespace synod::simulation

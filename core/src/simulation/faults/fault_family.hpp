@@ -167,6 +167,7 @@ class FaultFamily {
 
 // Each family is private to the source of its name.
 [[nodiscard]] std::unique_ptr<FaultFamily> make_clock_faults(FaultStage& stage);
+[[nodiscard]] std::unique_ptr<FaultFamily> make_database_faults(FaultStage& stage);
 [[nodiscard]] std::unique_ptr<FaultFamily> make_disk_faults(FaultStage& stage);
 [[nodiscard]] std::unique_ptr<FaultFamily> make_eject_faults(FaultStage& stage);
 [[nodiscard]] std::unique_ptr<FaultFamily> make_forgetting_faults(FaultStage& stage);

@@ -36,7 +36,10 @@ constexpr std::array<std::string_view, kFaultCount> kFaultNames = {
     "false-death", "transfer", "clean-stop", "leases",
     // Usage.
     "crowded-turns", "mixed-options", "stubborn-voter", "reservations", "flexible-quorums",
-    "learner", "acceptances-to-learners", "eject", "upgrade", "failing-state", "bad-tail", "doubt"};
+    "learner", "acceptances-to-learners", "eject", "upgrade", "failing-state", "bad-tail", "doubt",
+    // Databases.
+    "swapped-database", "foreign-database", "wrong-database", "busy-database", "broken-database",
+    "stalled-database"};
 
 bool find(std::string_view name, Fault& fault) {
   for (std::size_t i = 0; i < kFaultCount; ++i) {
@@ -110,6 +113,9 @@ bool may_cost_a_memory(Fault fault) {
     case Fault::kStrangeDirectory:
     case Fault::kTwin:
     case Fault::kMissingVolumes:
+    case Fault::kSwappedDatabase:
+    case Fault::kForeignDatabase:
+    case Fault::kWrongDatabase:
       return true;
     default:
       return false;

@@ -28,6 +28,7 @@ Nemesis::Nemesis(World& world, Workload::Nodes& nodes, Workload& workload, const
   families_.push_back(make_upgrade_faults(stage_));
   families_.push_back(make_state_faults(stage_));
   families_.push_back(make_forgetting_faults(stage_));
+  families_.push_back(make_database_faults(stage_));
   // Last, because it starts the nodes that the other families have healed.
   families_.push_back(make_node_faults(stage_));
   for (std::size_t i = 0; i < kFaultCount; ++i) {

@@ -73,6 +73,9 @@ class TwinFaults final : public FaultFamily {
                                                      Site{.place = place, .process = place}));
     SimulatedNode& twin = *twins_.back();
     if (stage_.prng.chance(0.5)) twin.replace_disk(node.disk().image(), node.id());
+    if (stage_.world.options.on_disk && stage_.prng.chance(0.5)) {
+      twin.database().become(node.database().copy());
+    }
     stage_.atlas.doubt(node);
     admissions_.clear();
     twin.start();

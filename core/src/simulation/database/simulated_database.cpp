@@ -1,0 +1,71 @@
+#include "simulation/database/simulated_database.hpp"
+
+#include <string>
+#include <utility>
+
+namespace synod::simulation {
+
+std::unique_ptr<Database> SimulatedDatabase::connect() {
+  return is_foreign() ? foreign_->connect() : files_->connect();
+}
+
+absl::Status SimulatedDatabase::attempt(DatabaseCall call) {
+  if ((faults_.broken & bit_of(call)) != 0) {
+    faults_.broken = 0;
+    ++lasting_errors;
+    has_failed = true;
+    return absl::DataLossError(std::string(kLastingError));
+  }
+  if ((faults_.busy & bit_of(call)) == 0 || !prng_.chance(faults_.busy_share))
+    return absl::OkStatus();
+  ++passing_errors;
+  // A sync that finds no space has lost something.
+  const bool is_full = call != DatabaseCall::kSync && prng_.chance(0.3);
+  return is_full ? absl::ResourceExhaustedError(std::string(kPassingError))
+                 : absl::UnavailableError(std::string(kPassingError));
+}
+
+void SimulatedDatabase::before_commit() {
+  if (!std::exchange(is_dirty_, true)) {
+    commits_that_survive_ = prng_.chance(0.5) ? 0 : prng_.below(1 + prng_.below(64));
+  }
+  if (survivor_.has_value() || commits_that_survive_-- > 0) return;
+  survivor_ = {files_->copy(), trust_};
+}
+
+void SimulatedDatabase::synced() {
+  if (is_foreign()) return;
+  is_dirty_ = false;
+  survivor_.reset();
+}
+
+void SimulatedDatabase::set_trust(Trust trust) {
+  trust_ = trust;
+  if (survivor_.has_value()) survivor_->trust = trust;
+}
+
+void SimulatedDatabase::process_ended() {
+  foreign_.reset();
+  has_failed = false;
+}
+
+void SimulatedDatabase::lose_power() {
+  if (survivor_.has_value()) {
+    files_->become(survivor_->files);
+    trust_ = survivor_->trust;
+  }
+  synced();
+}
+
+SimulatedDatabase::Content SimulatedDatabase::copy() const {
+  return {files_->copy(), trust_ == Trust::kCondemned ? trust_ : Trust::kSound};
+}
+
+void SimulatedDatabase::become(const Content& content) {
+  before_commit();
+  files_->become(content.files);
+  trust_ = content.trust;
+  may_not_fit = true;
+}
+
+}  // namespace synod::simulation
