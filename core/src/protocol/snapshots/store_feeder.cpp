@@ -76,6 +76,11 @@ void StoreFeeder::hand_out() {
     const Entry& entry = learner_.settled(round)->at(round);
     steps.push_back({round, entry, skip_reason(scout_, scout_time_step_, round, entry),
                      entry.is_marker() && !learner_.is_replaying()});
+    if (!steps.back().skipped.has_value() && !shared_.versions.newest.includes(version_of(entry))) {
+      // The replica stops at this round and commits nothing, but the state would see it first.
+      steps.back().skipped = SkipReason::kNoop;
+      break;
+    }
     bytes += Learner::cost(entry);
     touched_.insert(entry.id.origin.round);
     may_have_changed_all_ =
