@@ -3,7 +3,21 @@
 #include <utility>
 #include <vector>
 
+#include <synod/detail/state_adapter.hpp>
+
 namespace synod::disk {
+namespace {
+
+// An exception would end the lane's thread, and with it the process.
+template <class Call>
+std::invoke_result_t<Call> without_exception(Call call) {
+  std::invoke_result_t<Call> result;
+  const std::string thrown = adapter::caught("the database", [&] { result = call(); });
+  if (!thrown.empty()) result = absl::InternalError(thrown);
+  return result;
+}
+
+}  // namespace
 
 class Exports::Frozen final : public FrozenState {
  public:
@@ -53,7 +67,13 @@ void Exports::sync(std::uint64_t number, int failures) {
   const auto status = std::make_shared<absl::Status>();
   const auto done = [this, number, failures, status] {
     --syncs_;
-    if (absl::IsUnavailable(*status)) return sync(number, failures + 1);
+    if (absl::IsUnavailable(*status)) {
+      if (failures + 1 == kFailuresWorthAWarning) {
+        warning_ = "this node's database does not sync, so the node tries again until it does: " +
+                   std::string(status->message());
+      }
+      return sync(number, failures + 1);
+    }
     if (!status->ok() && failure_.empty()) {
       failure_ = "the database cannot sync: " + std::string(status->message());
     }
@@ -65,9 +85,10 @@ void Exports::sync(std::uint64_t number, int failures) {
     found->second.then = FrozenState::Next::kEnd;
   };
   ++syncs_;
-  work_.run(
-      Lane::kBackground, pause_after(failures), [this, status] { *status = database_.sync(); },
-      done);
+  const auto job = [this, status] {
+    *status = without_exception([this] { return database_.sync(); });
+  };
+  work_.run(Lane::kBackground, pause_after(failures), job, done);
 }
 
 void Exports::read_pieces(std::uint64_t number) {
@@ -81,7 +102,7 @@ void Exports::read_pieces(std::uint64_t number) {
   const auto read = [reading] {
     for (std::size_t bytes = 0; bytes < kBytesAtOnce && reading->has_more.value_or(false);) {
       Bytes piece;
-      reading->has_more = reading->view->next_piece(piece);
+      reading->has_more = without_exception([&] { return reading->view->next_piece(piece); });
       bytes += piece.size() + 64;
       if (reading->has_more.value_or(false)) reading->pieces.push_back(std::move(piece));
     }

@@ -6,6 +6,7 @@
 #include <map>
 #include <memory>
 #include <string>
+#include <utility>
 
 #include "disk/tasks.hpp"
 #include "disk/work.hpp"
@@ -22,6 +23,8 @@ class Exports {
   // object.
   [[nodiscard]] std::unique_ptr<FrozenState> add(Mark& mark);
   void on(Reached reached);
+  // Only syncs.
+  void sync() { sync(0, 0); }
   // Ends all exports: they fail.
   void stop();
 
@@ -30,6 +33,7 @@ class Exports {
   [[nodiscard]] const std::string& failure() const { return failure_; }
   // Why the last export failed.
   [[nodiscard]] const std::string& last_trouble() const { return last_trouble_; }
+  [[nodiscard]] std::string take_warning() { return std::exchange(warning_, {}); }
 
  private:
   struct Export {
@@ -53,6 +57,7 @@ class Exports {
   bool is_stopped_ = false;
   std::string failure_;
   std::string last_trouble_;
+  std::string warning_;
 };
 
 }  // namespace synod::disk

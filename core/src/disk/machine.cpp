@@ -20,12 +20,6 @@ std::unique_ptr<DiskMachine> make_disk_machine(std::unique_ptr<DiskStateType> ty
 }  // namespace synod
 
 namespace synod::disk {
-namespace {
-
-// The pauses before so many attempts add up to a quarter of a second.
-constexpr int kFailuresWorthAWarning = 7;
-
-}  // namespace
 
 Machine::Machine(std::unique_ptr<DiskStateType> type, std::unique_ptr<Database> database)
     : type_(std::move(type)),
@@ -43,20 +37,29 @@ void Machine::open(std::function<void()> on_progress) {
   on_progress_ = std::move(on_progress);
   const auto rows = std::make_shared<absl::StatusOr<std::vector<HeadRow>>>();
   const auto job = [rows, database = database_.get()] {
-    const std::string thrown = adapter::caught("the database", [&] {
-      *rows = database->open();
-      if (!rows->ok()) return;
-      if (absl::Status synced = database->sync(); !synced.ok()) *rows = std::move(synced);
-    });
+    const std::string thrown = adapter::caught("the database", [&] { *rows = database->open(); });
     if (!thrown.empty()) *rows = absl::InternalError(thrown);
   };
   is_writing_ = true;
   work_.run(Lane::kWrite, Duration::zero(), job, [this, rows] {
     is_writing_ = false;
-    if (rows->ok()) rows_ = std::move(**rows);
-    if (!rows->ok())
+    if (!rows->ok()) {
       open_failure_ = "the database does not open: " + std::string(rows->status().message());
+      return;
+    }
+    rows_ = std::move(**rows);
+    waits_for_sync_ = true;
+    exports_.sync();
   });
+}
+
+std::vector<HeadRow> Machine::take_rows() {
+  waits_for_sync_ = false;
+  return std::move(rows_);
+}
+
+std::string Machine::take_warning() {
+  return warning_.empty() ? exports_.take_warning() : std::exchange(warning_, {});
 }
 
 bool Machine::resume(RoundNum round, Payload fields) {
@@ -101,9 +104,9 @@ void Machine::after_each_job() {
 // --- The writer's jobs.
 
 StoreProgress Machine::progress() const {
-  const bool is_distrusting = is_distrusting_ && exports_.is_syncing();
+  const bool is_syncing = waits_for_sync_ && exports_.is_syncing();
   return {.prepared_to = prepared_to_,
-          .is_busy = is_writing_ || !tasks_.empty() || is_distrusting,
+          .is_busy = is_writing_ || !tasks_.empty() || is_syncing,
           .has_room = tasks_.empty()};
 }
 
@@ -215,7 +218,7 @@ void Machine::drop() {
   tasks_.clear();
   tasks_.emplace_back(Discard{});
   mirror_.drop();
-  is_initial_ = is_distrusting_ = false;
+  is_initial_ = waits_for_sync_ = false;
   prepared_to_ = RoundNum(0);
   answers_.clear();
   last_.reset();
@@ -228,7 +231,7 @@ void Machine::drop() {
 }
 
 void Machine::distrust() {
-  is_distrusting_ = true;
+  waits_for_sync_ = true;
   tasks_.emplace_back(Distrust{});
   tasks_.emplace_back(Mark{});
 }

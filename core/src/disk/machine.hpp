@@ -83,12 +83,12 @@ class Machine final : public DiskMachine, private StateStore, private StoreLife 
 
   // --- StoreLife ---
   void open(std::function<void()> on_progress) override;
-  std::vector<HeadRow> take_rows() override { return std::move(rows_); }
+  std::vector<HeadRow> take_rows() override;
   bool resume(RoundNum round, Payload fields) override;
   [[nodiscard]] const std::string& failure() const override {
     return open_failure_.empty() ? exports_.failure() : open_failure_;
   }
-  std::string take_warning() override { return std::exchange(warning_, {}); }
+  std::string take_warning() override;
   void close(std::function<void()> done) override;
   void halt() override;
 
@@ -121,8 +121,8 @@ class Machine final : public DiskMachine, private StateStore, private StoreLife 
   std::optional<Answers> last_;  // Of `applied_`, unless the mirror is at that round anyway.
   Payload fields_;               // The mirror's.
   Payload next_fields_;
-  bool is_initial_ = true;  // The database has never had a state.
-  bool is_distrusting_ = false;
+  bool is_initial_ = true;       // The database has never had a state.
+  bool waits_for_sync_ = false;  // Of the start, or of distrust().
 
   std::function<void()> on_progress_;
   std::function<void()> on_closed_;

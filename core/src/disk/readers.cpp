@@ -72,7 +72,12 @@ void Readers::begin_due() {
     waiting_.pop_front();
     ++running_;
     work_.run(
-        Lane::kRead, Duration::zero(), [this, read] { read->second = perform(read->first); },
+        Lane::kRead, Duration::zero(),
+        [this, read] {
+          const std::string thrown =
+              adapter::caught("the database", [&] { read->second = perform(read->first); });
+          if (!thrown.empty()) read->second = absl::InternalError(thrown);
+        },
         [this, read] {
           --running_;
           begin_due();

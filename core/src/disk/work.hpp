@@ -20,6 +20,9 @@ using Lane = DatabaseLanes::Lane;
   return std::chrono::milliseconds(2 << std::min(failures, 8));
 }
 
+// The pauses before so many attempts add up to a quarter of a second.
+inline constexpr int kFailuresWorthAWarning = 7;
+
 // On the node's thread.
 class Work {
  public:
