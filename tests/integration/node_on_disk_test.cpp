@@ -8,6 +8,7 @@
 
 #include <synod/client.hpp>
 #include <synod/client_port.hpp>
+#include <synod/feed.hpp>
 #include <synod/sqlite.hpp>
 
 #include "integration/accounts.hpp"
@@ -264,6 +265,15 @@ TEST_F(StateOnDisk, ServesClientsAndObservers) {
   EXPECT_TRUE(client.async_ask(AtLeast{5}, asio::use_future).get().value());
   EXPECT_FALSE(client.async_ask(AtLeast{6}, asio::use_future).get().value());
   EXPECT_EQ(*outcomes, 25);
+
+  const RoundNum applied = nodes_[0]->async_status(asio::use_future).get().applied;
+  const auto asked = client.async_ask_with_round(AtLeast{5}, {}, asio::use_future).get().value();
+  const auto read =
+      async_read_with_round(*nodes_[0], kLinearizable, total_of_book, asio::use_future)
+          .get()
+          .value();
+  EXPECT_TRUE(asked.value && read.value == 5);
+  EXPECT_TRUE(applied <= asked.round && asked.round <= read.round);
 }
 
 TEST_F(StateOnDisk, TakesOverFromAStateInMemoryNodeByNode) {

@@ -15,6 +15,7 @@
 
 #include <synod/bytes.hpp>
 #include <synod/head_row.hpp>
+#include <synod/types.hpp>
 
 namespace synod {
 
@@ -34,6 +35,14 @@ class DatabaseView {
   [[nodiscard]] virtual absl::StatusOr<std::uint64_t> digest() = 0;
   // Like Database::trouble(), for the state's own queries.
   [[nodiscard]] virtual absl::Status trouble() const = 0;
+
+  // The last round in this commit, for a state's reads.
+  [[nodiscard]] RoundNum round() const { return round_; }
+  // The node calls this before a read.
+  void set_round(RoundNum round) { round_ = round; }
+
+ private:
+  RoundNum round_;
 };
 
 // The one promise: after any crash, open() finds a whole commit, no older than the last one that

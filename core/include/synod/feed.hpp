@@ -101,15 +101,19 @@ auto async_follow(AnyNode& node, RoundNum after, Token&& token) {
 template <template <class> class AnyNode, class S, class Function, class Token>
 auto async_read_with_round(AnyNode<S>& node, ReadOptions options, const Function& function,
                            Token&& token) {
-  static_assert(
-      !requires { typename S::Database; },
-      "synod: a state on disk tells its own round: store ApplyContext::round in the database");
-  using Value = std::decay_t<std::invoke_result_t<Function&, const S&>>;
-  // The core calls the function, so it lives.
-  auto read = [function, core = node.core().get()](const S& state) mutable {
-    return WithRound<Value>{core->view().applied, function(state)};
-  };
-  return node.async_read(options, read, std::forward<Token>(token));
+  if constexpr (requires { typename S::Database::View; }) {
+    auto read = [own = function](const S& state, typename S::Database::View& view) mutable {
+      return WithRound<std::decay_t<decltype(own(state, view))>>{view.round(), own(state, view)};
+    };
+    return node.async_read(options, read, std::forward<Token>(token));
+  } else {
+    using Value = std::decay_t<std::invoke_result_t<Function&, const S&>>;
+    // The core calls the function, so it lives.
+    auto read = [function, core = node.core().get()](const S& state) mutable {
+      return WithRound<Value>{core->view().applied, function(state)};
+    };
+    return node.async_read(options, read, std::forward<Token>(token));
+  }
 }
 
 // No consumer needs the entries up to round `through` any more, so this node may free their space

@@ -22,9 +22,7 @@ std::unique_ptr<DiskMachine> make_disk_machine(std::unique_ptr<DiskStateType> ty
 namespace synod::disk {
 namespace {
 
-// The pauses before so many attempts add up to a quarter of a second.
-constexpr int kFailuresWorthAWarning = 7;
-// These add up to three seconds.
+// The pauses before so many attempts add up to three seconds.
 constexpr int kAttemptsToOpen = 12;
 
 }  // namespace
@@ -60,13 +58,22 @@ void Machine::try_to_open(int failures) {
     rows_ = std::move(**rows);
     // After a kill, the last commits may be only in the page cache (H11).
     waits_for_sync_ = true;
-    exports_.on({});
+    exports_.sync();
   });
+}
+
+std::vector<HeadRow> Machine::take_rows() {
+  waits_for_sync_ = false;
+  return std::move(rows_);
+}
+
+std::string Machine::take_warning() {
+  return warning_.empty() ? exports_.take_warning() : std::exchange(warning_, {});
 }
 
 bool Machine::resume(RoundNum round, Payload fields) {
   if (!load_fields(mirror_, fields)) return false;
-  is_initial_ = waits_for_sync_ = false;
+  is_initial_ = false;
   applied_ = round;
   fields_ = fields;
   tasks_.emplace_back(Resume{std::move(fields)});
@@ -211,7 +218,6 @@ bool Machine::save_outcome(Bytes& out) {
 }
 
 void Machine::commit(RoundNum round, std::vector<HeadRow> rows) {
-  waits_for_sync_ = false;
   if (std::exchange(is_initial_, false)) tasks_.emplace_back(Begin{mirror_.version()});
   tasks_.emplace_back(Commit{round, std::move(rows)});
 }

@@ -72,7 +72,12 @@ void Readers::begin_due() {
     waiting_.pop_front();
     ++running_;
     work_.run(
-        Lane::kRead, Duration::zero(), [this, read] { read->second = perform(read->first); },
+        Lane::kRead, Duration::zero(),
+        [this, read] {
+          const std::string thrown =
+              adapter::caught("the database", [&] { read->second = perform(read->first); });
+          if (!thrown.empty()) read->second = absl::InternalError(thrown);
+        },
         [this, read] {
           --running_;
           begin_due();
@@ -98,6 +103,7 @@ absl::Status Readers::perform(Read& read) const {
       adapter::caught("the state's constructor", [&] { state = type_.make(nullptr); });
   if (failure.empty() && !load_fields(*state, *fields)) failure = state->snapshot_failure();
   if (!failure.empty()) return absl::InternalError(failure);
+  view.set_round(round);
   read.function({round, *state, view});
   return view.trouble().ok() ? absl::OkStatus() : error_of_database(view.trouble());
 }

@@ -203,11 +203,12 @@ absl::StatusOr<ReadValue<Function, S>> read_state(const StateAdapter<S>& adapter
       [&]() -> decltype(auto) { return function(*adapter.state()); });
 }
 
-// The same for `function(const S&, View&, RoundNum)`, which runs on a reader's thread. Calls `done`
-// with the result, on the node's strand.
-template <class Value, class S, class Function, class Done>
+// The same for a function that runs on a reader's thread. Calls `done` with the result, on the
+// node's strand.
+template <class S, class Function, class Done>
 void read_database(const StateAdapter<S>& adapter, absl::Status ready, Duration timeout,
                    Function function, Done done) {
+  using Value = ReadValue<Function, S>;
   using Result = absl::StatusOr<Value>;
   ready = with_state(adapter, std::move(ready));
   if (!ready.ok()) return done(Result(std::move(ready)));
@@ -215,8 +216,7 @@ void read_database(const StateAdapter<S>& adapter, absl::Status ready, Duration 
   auto call = [function = std::move(function), &into = *result](const DiskReading& at) mutable {
     const S& state = *static_cast<const StateAdapter<S>&>(at.state).state();
     auto& view = static_cast<typename S::Database::View&>(at.view);
-    into = result_of_reading<Value>(
-        [&]() -> decltype(auto) { return function(state, view, at.round); });
+    into = result_of_reading<Value>([&]() -> decltype(auto) { return function(state, view); });
   };
   adapter.disk()->read(
       timeout, std::move(call),
@@ -230,12 +230,7 @@ template <class S, class Function, class Done>
 void finish_read(const StateAdapter<S>& adapter, absl::Status ready, Duration timeout,
                  Function& function, Done& done) {
   if constexpr (ReadsDatabase<Function, S>) {
-    auto call = [own = std::move(function)](const S& state, auto& view,
-                                            RoundNum) mutable -> decltype(auto) {
-      return own(state, view);
-    };
-    read_database<ReadValue<Function, S>>(adapter, std::move(ready), timeout, std::move(call),
-                                          std::move(done));
+    read_database(adapter, std::move(ready), timeout, std::move(function), std::move(done));
   } else {
     done(read_state(adapter, std::move(ready), function));
   }

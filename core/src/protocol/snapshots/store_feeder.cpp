@@ -91,6 +91,7 @@ void StoreFeeder::hand_out() {
     if (is_too_new && !steps.empty()) break;
     steps.push_back({round, entry, skip_reason(scout_, scout_time_step_, round, entry),
                      entry.is_marker() && !learner_.is_replaying()});
+    if (is_too_new) steps.back().skipped = SkipReason::kNoop;  // The state must not see it.
     bytes += Learner::cost(entry);
     touched_.insert(entry.id.origin.round);
     may_have_changed_all_ =
