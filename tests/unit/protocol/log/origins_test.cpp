@@ -51,7 +51,10 @@ class OriginsTest : public ::testing::Test {
 
 TEST_F(OriginsTest, AnEntryOfAnOrderedRowWaitsForTheOneBeforeAlsoAfterASnapshot) {
   const OriginId row = open_ordered(7);
-  ASSERT_TRUE(from_bytes(bytes_of(table_), table_) && table_.is_sound());
+  const Bytes saved = bytes_of(std::exchange(table_, Origins(0)));
+  ByteReader reader(saved);
+  decode(reader, table_);
+  ASSERT_TRUE(reader.done() && table_.is_sound());
   EXPECT_EQ(append(row, 2), SkipReason::kEarly);
   EXPECT_EQ(table_.fate_of({row, 2}), EntryFate::kOpen);
   EXPECT_EQ(append(row, 1), std::nullopt);
