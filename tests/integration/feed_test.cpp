@@ -31,7 +31,7 @@ class FeedOfNodesTest : public ::testing::Test {
       addresses_.push_back(ports_.back()->address());
     }
   }
-  ~FeedOfNodesTest() override {
+  void TearDown() override {
     ports_.clear();
     for (const auto& node : nodes_) EXPECT_TRUE(node->async_shut_down(asio::use_future).get().ok());
   }

@@ -19,8 +19,11 @@ struct CatalogSurvey {
   Incarnation memory;
   Surveyed found = {};
 
-  void add(const std::string& name, std::span<const std::byte> start) {
+  // A file that cannot be read may be sound, so it stays. But a head counts even then.
+  void add(const std::string& name, absl::StatusOr<Bytes> read) {
     const std::optional<RoundNum> round = head_round(name);
+    if (!read.ok() && !round.has_value()) return;
+    const Bytes start = std::move(read).value_or(Bytes());
     const bool is_useful = round.has_value() ? add_head(*round, start) : add_segment(name, start);
     if (!is_useful && is_kept_file(name)) found.useless.push_back(name);
   }
@@ -66,13 +69,24 @@ journal_format::Step read_start(FileSystem& files, const std::string& name,
   return [&files, name, survey](FileSystem::Done next) {
     files.read_part(name, 0, kFileStartBytes,
                     [name, survey, next = std::move(next)](absl::StatusOr<Bytes> start) mutable {
-                      // The file may be sound, so it stays. But a head counts even then.
-                      if (start.ok() || head_round(name).has_value()) {
-                        survey->add(name, std::move(start).value_or(Bytes()));
-                      }
+                      survey->add(name, std::move(start));
                       next(absl::OkStatus());
                     });
   };
+}
+
+std::vector<journal_format::Step> read_starts(FileSystem& files,
+                                              const std::vector<std::string>& names,
+                                              std::uint64_t last_segment,
+                                              const std::shared_ptr<CatalogSurvey>& survey) {
+  std::vector<journal_format::Step> steps;
+  for (const std::string& name : names) {
+    const std::optional<std::uint64_t> sequence = journal_format::segment_sequence(name);
+    if (sequence.has_value() ? *sequence <= last_segment : is_kept_file(name)) {
+      steps.push_back(read_start(files, name, survey));
+    }
+  }
+  return steps;
 }
 
 }  // namespace
@@ -83,13 +97,8 @@ void survey_catalog(const journal_format::JournalParts& parts, const journal_for
   survey->found.catalog.last_batch = tail.batch;
   parts.files.list([&files = parts.files, last = tail.segment, survey, done = std::move(done)](
                        absl::StatusOr<std::vector<std::string>> names) mutable {
-    std::vector<journal_format::Step> steps;
-    for (const std::string& name : std::move(names).value_or(std::vector<std::string>())) {
-      const std::optional<std::uint64_t> sequence = journal_format::segment_sequence(name);
-      if (sequence.has_value() ? *sequence <= last : is_kept_file(name)) {
-        steps.push_back(read_start(files, name, survey));
-      }
-    }
+    auto steps =
+        read_starts(files, std::move(names).value_or(std::vector<std::string>()), last, survey);
     journal_format::run_in_turn(
         std::move(steps), [survey, done = std::move(done)](const absl::Status& /*ok*/) mutable {
           done(std::move(survey->found));

@@ -48,8 +48,8 @@ void KeptFiles::on_saved(const SavedSnapshot& snapshot, Done done) {
   read_head(snapshot, SnapshotSections(snapshot.size), 0, std::move(done));
 }
 
-void KeptFiles::read_head(SavedSnapshot snapshot, SnapshotSections sections, std::uint64_t offset,
-                          Done done) {
+void KeptFiles::read_head(const SavedSnapshot& snapshot, SnapshotSections sections,
+                          std::uint64_t offset, Done done) {
   constexpr std::uint64_t kReadBytes = 256u << 10;
   const SnapshotRange range{snapshot.round, offset, std::min(kReadBytes, snapshot.size - offset)};
   auto on_read = [this, snapshot, sections = std::move(sections), end = offset + range.size,

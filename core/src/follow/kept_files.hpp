@@ -43,7 +43,7 @@ class KeptFiles final : public journal_format::Custodian,
   [[nodiscard]] std::uint64_t bytes() const override;
 
  private:
-  void read_head(SavedSnapshot snapshot, SnapshotSections sections, std::uint64_t offset,
+  void read_head(const SavedSnapshot& snapshot, SnapshotSections sections, std::uint64_t offset,
                  Done done);
   void write_head(RoundNum round, const Bytes& section, Done done);
   void end_copy(RoundNum round, std::uint64_t bytes, Done done);

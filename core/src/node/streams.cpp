@@ -35,7 +35,7 @@ absl::Status stream_refusal(AppendErrorKind kind, std::string why) {
   return to_status({.kind = kind, .fate = Fate::kDidNotHappen, .detail = std::move(why)});
 }
 
-void end_if_cancelled(const OrderedStreamPtr& stream, std::uint64_t place,
+void end_if_cancelled(OrderedStream* stream, std::uint64_t place,
                       const Cancellation& cancellation) {
   if (stream == nullptr || stream->waiting.empty()) return;
   if (cancellation.ends_with(Fate::kDidNotHappen)) {
@@ -79,9 +79,10 @@ absl::Status Streams::admit(const OrderedStreamPtr& stream, const AppendRequest&
   return absl::OkStatus();
 }
 
-void Streams::append(OrderedStreamPtr stream, AppendRequest&& request,
+void Streams::append(const OrderedStreamPtr& given, AppendRequest&& request,
                      CancellationPtr cancellation) {
-  if (absl::Status refusal = admit(stream, request); !refusal.ok()) {
+  OrderedStream* const stream = given.get();
+  if (absl::Status refusal = admit(given, request); !refusal.ok()) {
     note_refusal(*stream);
     return request.done(std::move(refusal));
   }
@@ -93,8 +94,8 @@ void Streams::append(OrderedStreamPtr stream, AppendRequest&& request,
   waiting_bytes_ += request.entry.payload.size();
   stream->waiting.push_back({std::move(request), cancellation});
   if (cancellation != nullptr) {
-    cancellation->listen([weak = std::weak_ptr(stream), place, own = cancellation.get()] {
-      end_if_cancelled(weak.lock(), place, *own);
+    cancellation->listen([weak = std::weak_ptr(given), place, own = cancellation.get()] {
+      end_if_cancelled(weak.lock().get(), place, *own);
     });
     end_if_cancelled(stream, place, *cancellation);
   }

@@ -31,8 +31,8 @@ class Streams {
   Streams(const Streams&) = delete;
   Streams& operator=(const Streams&) = delete;
 
-  // As Upgrades::append(). `request.done` may be called inside this call.
-  void append(OrderedStreamPtr stream, AppendRequest&& request, CancellationPtr cancellation);
+  // As Upgrades::append(). `request.done` may be called inside this call, and may own `given`.
+  void append(const OrderedStreamPtr& given, AppendRequest&& request, CancellationPtr cancellation);
   // An append of this stream has failed before it came here. On any thread.
   static void note_refusal(OrderedStream& stream);
 

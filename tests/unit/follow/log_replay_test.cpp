@@ -15,7 +15,7 @@ class LogReplayTest : public ::testing::Test {
 
   static PlacedEntry placed(std::uint64_t round, char letter) {
     Entry entry;
-    entry.id.number = static_cast<std::uint64_t>(letter);
+    entry.id.number = static_cast<unsigned char>(letter);
     entry.kind = EntryKind::kState;
     entry.payload = Payload::copy_of(std::string(1, letter));
     return {RoundNum(round), {}, entry};

@@ -22,8 +22,8 @@ using ::testing::ElementsAre;
 class Service final : public ClientService {
  public:
   explicit Service(SmallCluster::Life& node) : node_(node) {}
-  const std::string& name() const override { return name_; }
-  ClusterId cluster() const override { return node_.runner.view().cluster_id; }
+  [[nodiscard]] const std::string& name() const override { return name_; }
+  [[nodiscard]] ClusterId cluster() const override { return node_.runner.view().cluster_id; }
   void open_session(SessionOptions options,
                     absl::AnyInvocable<void(absl::StatusOr<SessionId>)> done) override {
     node_.sessions.open(options, node_.runtime.now().after(options.within), std::move(done));
@@ -90,14 +90,7 @@ class StreamCluster : public SmallCluster {
     }
     Service service(node(1 + connection_ % kNodes));
     while (const client_detail::Request* const request = client.next_to_send(world.now())) {
-      client_detail::serve(service, *request,
-                           [this, &client, number = request->number, id = service.cluster(),
-                            own = connection_](absl::StatusOr<Payload> result) {
-                             world.at(world.now(), [=, this, &client] {
-                               if (own != connection_) return;
-                               client.on(world.now(), client_detail::answer_of(number, id, result));
-                             });
-                           });
+      client_detail::serve(service, *request, way_back(client, request->number, service.cluster()));
     }
   }
   // A millisecond. Now and then the lead is handed over, or a node is cut off for a while.
@@ -118,6 +111,7 @@ class StreamCluster : public SmallCluster {
 
   [[nodiscard]] std::vector<std::uint64_t> log() const {
     std::vector<std::uint64_t> numbers;
+    numbers.reserve(effects.size());
     for (const auto& [round, text] : effects) numbers.push_back(std::stoull(text));
     return numbers;
   }
@@ -128,6 +122,7 @@ class StreamCluster : public SmallCluster {
   }
   [[nodiscard]] std::vector<Fate> fates() const {
     std::vector<Fate> all;
+    all.reserve(results.size());
     for (const auto& [call, result] : results) all.push_back(fate_in(result));
     return all;
   }
@@ -138,6 +133,15 @@ class StreamCluster : public SmallCluster {
   std::uint64_t leaders = 0;
 
  private:
+  ClientService::Done way_back(client_detail::ClientRequests& client, std::uint64_t number,
+                               ClusterId id) {
+    return [this, &client, number, id, own = connection_](absl::StatusOr<Payload> result) {
+      world.at(world.now(), [this, &client, own,
+                             answer = client_detail::answer_of(number, id, std::move(result))] {
+        if (own == connection_) client.on(world.now(), answer);
+      });
+    };
+  }
   void note(std::uint64_t call, const absl::Status& result) {
     ended.push_back(call);
     results[call] = result;
