@@ -276,6 +276,15 @@ TEST_F(StateOnDisk, ServesClientsAndObservers) {
   EXPECT_TRUE(applied <= asked.round && asked.round <= read.round);
 }
 
+TEST_F(StateOnDisk, GivesAnOrderedStreamItsOutcomes) {
+  found(1);
+  AppendOptions in_order;
+  in_order.stream = make_ordered_stream();
+  auto first = nodes_[0]->async_append(Deposit{5}, in_order, asio::use_future);
+  EXPECT_EQ(deposit(0, 2, in_order), 7);
+  EXPECT_EQ(first.get().value(), 5);
+}
+
 TEST_F(StateOnDisk, TakesOverFromAStateInMemoryNodeByNode) {
   Cluster3 old(threads_.io, [this](NodeId id) { return journal(files_.part(id)); });
   members_ = old.members;

@@ -16,6 +16,7 @@ BELOW = {
     "state": ["base", "protocol", "node"],
     "disk": ["base", "protocol", "node", "state"],
     "host": ["base", "protocol", "node", "wire", "journal", "state"],
+    "follow": ["base", "protocol", "node", "wire", "journal", "state"],
     "client": ["base", "protocol", "node", "wire", "requests", "state", "host"],
     "monitor": ["base", "protocol", "node", "host", "client"],
     "database": ["base"],  # Only headers, which the next two share.
@@ -27,7 +28,7 @@ BELOW = {
     "serve": ["base", "protocol", "node", "state", "host", "client", "decorations"],
     "config": ["base", "protocol", "node", "state", "host", "client", "decorations", "serve", "monitor"],
     "testing": ["base", "protocol", "node", "wire", "journal", "state"],
-    "examples": ["base", "protocol", "node", "wire", "journal", "state", "host", "client",
+    "examples": ["follow", "base", "protocol", "node", "wire", "journal", "state", "host", "client",
                  "simulation", "decorations", "serve", "config", "testing", "tls", "monitor", "tools", "sqlite", "rocksdb",
                  "compat"],
 }
@@ -45,16 +46,16 @@ PUBLIC = {
             " head_row stored text tuning types",
     "protocol": "append cluster component entry event fields leader message origin record replica"
                 " replica_view snapshot snapshot_loader state_machine state_store transit version voter doubt labeller",
-    "node": "cancellation communicator communicator_wrapper component_access decoration file_system memory_storage"
+    "node": "feed_page feed_source cancellation communicator communicator_wrapper component_access decoration file_system memory_storage"
             " database duration network_status node_link node_status request_options retry runtime status storage storage_adapter",
     "wire": "checksum communicator_adapter wire", "requests": "client_options client_service", "journal": "backup journal",
-    "state": "component_set guarded_archive state state_adapter state_arguments typed_voter disk_machine disk_state"
+    "state": "typed_page component_set guarded_archive state state_adapter state_arguments typed_voter disk_machine disk_state"
              " protobuf_message value_format id_memory old_component own_ids",
     "host": "asio_runtime awaited_temporary bound_handler cancellable fault_injector in_process_communicator"
             " destinations listener log multicast_communicator node node_core node_options posix_file_system"
             " tcp_communicator text_file tls tls_session tracer typed_append users old_append old_calls",
     "sqlite": "sql sqlite", "rocksdb": "rocksdb",
-    "tls": "authority", "monitor": "monitor",
+    "follow": "feed", "tls": "authority", "monitor": "monitor",
     "client": "admin_port client client_port status_line",
     "simulation": "simulation/", "testing": "testing/", "decorations": "decorations/",
     "serve": "serve", "config": "config settings",
@@ -62,7 +63,7 @@ PUBLIC = {
 FLOOR_OF = {name: floor for floor, names in PUBLIC.items() for name in names.split()}
 # The floors that may include each third-party header; a std header has neither dot nor slash.
 THIRD_PARTY = [
-    (r"absl/", "disk node wire requests journal state host client simulation decorations serve testing"
+    (r"absl/", "follow disk node wire requests journal state host client simulation decorations serve testing"
                " database sqlite rocksdb tls monitor config compat examples"),
     (r"cereal/", "state examples"),
     (r"asio", "host client monitor serve config examples"),
@@ -76,8 +77,8 @@ THIRD_PARTY = [
     (r"gtest/|gmock/", "testing"),
     (r"[\w/]+\.h$", "host client database tls monitor serve examples"),
 ]
-SEEDED = "base protocol node wire requests journal state disk simulation decorations"
-QUIET = "base protocol node wire requests journal decorations"
+SEEDED = "follow base protocol node wire requests journal state disk simulation decorations"
+QUIET = "follow base protocol node wire requests journal decorations"
 BANNED = [  # pattern, floors that may not hold it, what is wrong
     (r"_clock::now|clock_gettime|gettimeofday|std::time\(|absl::Now|#include <ctime>", SEEDED,
      "reads a clock: time is an argument"),

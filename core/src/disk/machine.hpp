@@ -58,6 +58,9 @@ class Machine final : public DiskMachine, private StateStore, private StoreLife 
   void set_version(StateVersion version) override { mirror_.set_version(version); }
   [[nodiscard]] StateVersion version() const override { return mirror_.version(); }
   void keep_outcomes_of(const OriginId& origin) override { mirror_.keep_outcomes_of(origin); }
+  void keep_outcomes_of_stream(const OriginId& origin, bool keeps) override {
+    mirror_.keep_outcomes_of_stream(origin, keeps);
+  }
   bool save_outcome(Bytes& out) override;
   bool save(Bytes& out) const override { return mirror_.save(out); }
   std::unique_ptr<FrozenState> freeze() override;

@@ -314,7 +314,7 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
   void set_disk(DiskMachine* disk) { disk_ = disk; }
   // Does what apply() does with the outcome of an entry.
   void echo(RoundNum round, const Entry& entry, const Payload& bytes) {
-    const bool is_own = entry.id.origin == own_ && !own_.is_nil();
+    const bool is_own = owns(entry.id.origin);
     if (!is_own && observers_.empty()) return;
     std::optional<Outcome> outcome = decode_outcome(bytes);
     typename S::Entry typed{};
