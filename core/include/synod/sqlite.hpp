@@ -39,12 +39,15 @@ struct SqliteOptions {
   std::function<void(sqlite3*)> configure = nullptr;
 };
 
-// Bounds for a query that the program did not write.
+// Bounds for a query that the program did not write. They stop mistakes, not attacks.
 struct SqlLimits {
-  // Beyond this, the query throws SQLITE_INTERRUPT.
+  // Beyond this, the query throws SQLITE_INTERRUPT. SQLite looks at the clock only between rows.
   std::chrono::milliseconds time_max = std::chrono::seconds(1);
   // The size of the result, with 8 bytes more for each value. Beyond it: SQLITE_TOOBIG.
   std::size_t bytes_max = 1 << 20;
+  // The size of each value that the query reads or makes, and of each row that it sorts. Beyond it:
+  // SQLITE_TOOBIG. The time of some functions grows with the square of this.
+  std::size_t value_bytes_max = 128 << 10;
 };
 
 // A result whose columns the program does not know.
@@ -91,7 +94,8 @@ class Sqlite final : public Database, public SqlQueries {
 };
 
 // Undoes all changes since its construction when it is destroyed, unless keep() was called.
-// Savepoints nest, and must end within their entry.
+// Savepoints nest, and must end within their entry. None may begin or end while a statement runs,
+// as in a scan(): the constructor then throws SQLITE_AUTH.
 class Sqlite::Savepoint {
  public:
   explicit Savepoint(Sqlite& database);
@@ -114,7 +118,8 @@ class Sqlite::View final : public DatabaseView, public SqlQueries {
   View(std::shared_ptr<detail::SqliteLiveFile> file, std::unique_ptr<detail::SqlConnection> reader);
   ~View() override;
 
-  // Runs one statement that may come from anyone who may read all data. Throws SqlError.
+  // Runs one statement of a person whom you trust with all data, and with the time and memory of
+  // the process: a query that is made for it can exceed the limits by far. Throws SqlError.
   [[nodiscard]] SqlTable table(std::string_view sql, const SqlLimits& limits = {},
                                std::span<const SqlValue> parameters = {});
 

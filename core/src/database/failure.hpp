@@ -48,6 +48,11 @@ inline absl::Status current_failure() {
   }
 }
 
+// Whether the node repeats the transaction after this error.
+inline bool is_passing(const absl::Status& status) {
+  return absl::IsUnavailable(status) || absl::IsResourceExhausted(status);
+}
+
 // For an error after which the transaction must not be repeated, whatever its cause.
 inline absl::Status as_lasting(const absl::Status& status) {
   return absl::InternalError(status.message());

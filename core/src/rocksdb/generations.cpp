@@ -74,6 +74,7 @@ std::vector<HeadRow> RocksGenerations::open_newest() {
   }
   if (generation_ == 0) {
     const std::string empty = create_empty()->path();
+    sync_directory(empty);
     install(empty);
   }
   if (!options_.simulated) {
@@ -149,13 +150,7 @@ void RocksGenerations::commit(std::span<const HeadRow> rows) {
   if (successor_ == nullptr) {
     writer_->commit();
   } else {
-    try {
-      promote_successor();
-    } catch (const std::exception&) {
-      // The successor may have changed, so the node could not repeat the transaction.
-      const std::lock_guard lock(mutex_);
-      database::require(failure_ = database::as_lasting(database::current_failure()));
-    }
+    promote_successor();
   }
   if (receiver_) receiver_->commit();
 }
@@ -167,7 +162,7 @@ void RocksGenerations::roll_back() {
 }
 
 void RocksGenerations::clear() {
-  require_transaction();
+  std::ignore = writer().batch();
   successor_.reset();
   receiver_.reset();
   remove_directory(path_of("incoming"));
@@ -201,16 +196,42 @@ void RocksGenerations::start_successor(std::shared_ptr<RocksInstance> instance) 
   writer_->roll_back();
 }
 
+void RocksGenerations::seal_successor() {
+  std::unique_ptr<RocksSession> successor = std::move(successor_);
+  const std::string path = successor->instance().path();
+  successor->commit();
+  successor->instance().flush();
+  successor.reset();
+  sync_directory(path);
+}
+
 void RocksGenerations::promote_successor() {
   const std::string path = successor_->instance().path();
-  successor_->commit();
-  successor_->instance().flush();
-  successor_.reset();
-  if (path == path_of("incoming")) {
+  const bool ends_load = path == path_of("incoming");
+  if (ends_load) {
     receiver_.reset();
     is_cleared_ = false;
   }
-  install(path);
+  const std::uint64_t before = generation_;
+  bool is_sealed = false;
+  try {
+    seal_successor();
+    is_sealed = true;
+    install(path);
+    switch_to_newest();
+  } catch (const std::exception&) {
+    const absl::Status status = database::current_failure();
+    // After a rename that fails for another reason than a shortage, either name is possible.
+    if (generation_ != before || (is_sealed && !database::is_passing(status))) {
+      const std::lock_guard lock(mutex_);
+      database::require(failure_ = database::as_lasting(status));
+    }
+    // The live database is as it was. But a loaded one has changed, so only a new load can go on.
+    database::require(ends_load ? database::as_lasting(status) : status);
+  }
+}
+
+void RocksGenerations::switch_to_newest() {
   std::shared_ptr<RocksInstance> instance = open_generation();
   writer_ = std::make_unique<RocksSession>(instance, RocksSession::Role::kWriter);
   live_->remove_when_closed();
@@ -225,8 +246,8 @@ void RocksGenerations::promote_successor() {
 }
 
 void RocksGenerations::install(const std::string& path) {
-  sync_directory(path);
-  database::rename_file(path, path_of(std::to_string(++generation_)));
+  database::rename_file(path, path_of(std::to_string(generation_ + 1)));
+  ++generation_;
   sync_directory(path_);
 }
 

@@ -54,8 +54,11 @@ class RocksGenerations {
   void require_transaction() const;
   void start_successor(std::shared_ptr<RocksInstance> instance);
   void promote_successor();
-  // Makes a closed database the next generation.
+  // Commits, closes and syncs the successor. After an error it is gone.
+  void seal_successor();
+  // Makes a closed and synced database the next generation.
   void install(const std::string& path);
+  void switch_to_newest();
   void sync_directory(const std::string& path) const;
 
   std::string path_;

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "database/failure.hpp"
+#include "rocksdb/rocks_environment.hpp"
 
 namespace synod::detail {
 namespace {
@@ -27,7 +28,10 @@ template <class Database, class... Arguments>
 absl::Status status_of_rocks(const ::rocksdb::Status& status, const std::string& path) {
   if (status.ok()) return absl::OkStatus();
   const std::string text = path + ": " + status.ToString();
-  if (status.IsNoSpace() || status.IsMemoryLimit()) return absl::ResourceExhaustedError(text);
+  // RocksDB never recovers from these, whatever their cause.
+  const bool is_fatal = status.severity() >= ::rocksdb::Status::kFatalError;
+  if (!is_fatal && (is_rocks_shortage(status) || status.IsMemoryLimit()))
+    return absl::ResourceExhaustedError(text);
   if (status.IsBusy() || status.IsTryAgain() || status.IsTimedOut()) {
     return absl::UnavailableError(text);
   }
@@ -40,6 +44,10 @@ RocksInstance::RocksInstance(std::string path, const ::rocksdb::Options& options
       is_simulated_(is_simulated),
       change_bytes_max_(options.write_buffer_size / 2) {
   ::rocksdb::DBOptions whole(options);
+  if (!is_simulated) {
+    environment_ = rocks_environment(options.env, path_);
+    whole.env = environment_.get();
+  }
   whole.create_if_missing = whole.create_missing_column_families = mode == Mode::kCreate;
   ::rocksdb::ColumnFamilyOptions head;
   head.table_factory = options.table_factory;

@@ -76,6 +76,7 @@ class RocksInstance {
   const std::string path_;
   const bool is_simulated_;
   const std::size_t change_bytes_max_;
+  std::unique_ptr<::rocksdb::Env> environment_;  // Null in a simulation.
   std::unique_ptr<::rocksdb::DB> handle_;
   std::vector<::rocksdb::ColumnFamilyHandle*> families_;
   std::atomic<bool> has_failed_ = false;

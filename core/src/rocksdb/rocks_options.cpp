@@ -60,7 +60,7 @@ void simulate_in(::rocksdb::Options& options) {
   options.info_log = std::make_shared<SilentLogger>();
   options.allow_fallocate = false;
   options.disable_auto_compactions = true;
-  options.bytes_per_sync = 0;
+  options.bytes_per_sync = options.wal_bytes_per_sync = 0;
 }
 
 }  // namespace
@@ -80,7 +80,7 @@ void simulate_in(::rocksdb::Options& options) {
   // The few rows would otherwise keep old logs for long, and open() would read them all.
   result.max_total_wal_size = 4 * options.write_buffer_bytes;
   result.level_compaction_dynamic_level_bytes = true;
-  result.bytes_per_sync = 1 << 20;
+  result.bytes_per_sync = result.wal_bytes_per_sync = 1 << 20;
   result.max_open_files = 512;
   result.max_file_opening_threads = 1;
   result.max_manifest_file_size = 16 << 20;
@@ -90,8 +90,10 @@ void simulate_in(::rocksdb::Options& options) {
   result.keep_log_file_num = 4;
   if (options.simulated) simulate_in(result);
   if (options.configure) options.configure(result);
-  // After a power cut, the log ends before its first gap, so the commits are whole and in order.
+  // After a power cut, recovery stops at the first gap in a log. Only the newest can have one,
+  // because rocks_environment() syncs each log before it creates the next.
   result.wal_recovery_mode = ::rocksdb::WALRecoveryMode::kPointInTimeRecovery;
+  result.recycle_log_file_num = 0;
   // SyncWAL() covers neither a log that a killed process left, nor a buffer of this one.
   result.avoid_flush_during_recovery = false;
   result.manual_wal_flush = false;

@@ -132,7 +132,13 @@ std::vector<HeadRow> RocksSession::rows() {
 void RocksSession::begin() {
   roll_back();
   trouble_ = absl::OkStatus();
-  instance_->resume();
+  try {
+    instance_->resume();
+  } catch (const database::Failure& failure) {
+    if (database::is_passing(failure.status())) throw;
+    // clear() needs nothing of a damaged database. No other transaction can commit.
+    trouble_ = failure.status();
+  }
   batch_.emplace(::rocksdb::BytewiseComparator(), 0, /*overwrite_key=*/true);
 }
 

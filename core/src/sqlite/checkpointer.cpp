@@ -85,10 +85,11 @@ void SqliteCheckpointer::restart_log() {
 
 bool SqliteCheckpointer::note(int code) {
   if (code == SQLITE_OK) return true;
-  const absl::Status status = status_of_sql_error(
-      code, connection_.path(), std::string("in a checkpoint: ") + sqlite3_errstr(code));
+  const absl::Status status =
+      status_of_sql_error(refined_sql_error(connection_.handle(), code), connection_.path(),
+                          std::string("in a checkpoint: ") + sqlite3_errstr(code));
   const std::lock_guard lock(mutex_);
-  if (!absl::IsUnavailable(status) && !absl::IsResourceExhausted(status)) failure_.Update(status);
+  if (!database::is_passing(status)) failure_.Update(status);
   return false;
 }
 

@@ -1,7 +1,6 @@
 // Opens and closes a connection, and keeps its transactions. statements.cpp has the rest.
 #include "sqlite/connection.hpp"
 
-#include <cerrno>
 #include <system_error>
 #include <utility>
 
@@ -56,6 +55,7 @@ void SqlConnection::set_up(const SqliteOptions& options) {
     run_own("PRAGMA cache_size = -" + std::to_string(options.cache_bytes / 1024));
     run_own("PRAGMA journal_size_limit = " + std::to_string(options.wal_bytes_max));
   }
+  if (role_ == Role::kReader) check(replace_slow_functions(handle()));
   if (role_ != Role::kCheckpointer && options.configure) options.configure(handle());
   // NORMAL syncs only around checkpoints, and that keeps each commit whole through a power cut.
   run_own(options.simulated ? "PRAGMA synchronous = OFF" : "PRAGMA synchronous = NORMAL");
@@ -77,8 +77,6 @@ void SqlConnection::set_up(const SqliteOptions& options) {
 int SqlConnection::authorize(int code, const char* first, const char* second, const char* schema) {
   if (is_own_) return SQLITE_OK;
   const SqlAction action{code, name_or_empty(first), name_or_empty(second), name_or_empty(schema)};
-  // Its statistics would depend on where the last transaction ended.
-  if (code == SQLITE_ANALYZE && is_head_table(action.first)) return SQLITE_IGNORE;
   const char* refusal = refusal_of_action(action, role_ == Role::kWriter);
   if (refusal == nullptr) return SQLITE_OK;
   refusal_ = refusal;
@@ -91,6 +89,12 @@ void SqlConnection::begin() {
   run_own(role_ == Role::kWriter ? "BEGIN IMMEDIATE" : "BEGIN");
   is_in_transaction_ = true;
   if (role_ == Role::kReader) run_own("SELECT 1 FROM synod_head LIMIT 1");
+}
+
+void SqlConnection::begin_in_trouble(const absl::Status& status) {
+  roll_back();
+  trouble_ = status;
+  is_in_transaction_ = true;
 }
 
 void SqlConnection::commit() {
@@ -117,8 +121,7 @@ int SqlConnection::check(int code) {
   if (primary == SQLITE_CANTOPEN || primary == SQLITE_IOERR) {
     const int error = sqlite3_system_errno(handle());
     if (error != 0) message += ": " + std::generic_category().message(error);
-    const bool passes = error == EMFILE || error == ENFILE || error == ENOSPC || error == EDQUOT;
-    if (passes && code != SQLITE_IOERR_FSYNC) code = SQLITE_FULL;
+    code = refined_sql_error(handle(), code);
   }
   if (refusal != nullptr && (!is_local_sql_error(code) || code == SQLITE_SCHEMA)) {
     throw SqlError(SQLITE_AUTH, refusal);

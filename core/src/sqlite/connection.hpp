@@ -39,7 +39,12 @@ class SqlConnection {
   void run_script(std::string_view sql);
   // The two halves of run(), without the cache.
   [[nodiscard]] Statement prepare(std::string_view sql);
+  // SQLite reports a program beyond SQLITE_LIMIT_VDBE_OP as a lack of memory. Here, that is
+  // SQLITE_TOOBIG, and no trouble.
+  [[nodiscard]] Statement prepare_within_limits(std::string_view sql);
   void step_through(sqlite3_stmt* statement, std::span<const SqlParameter> parameters, Visit visit);
+  // Whether a statement is between two of its rows, also one that was made through the handle.
+  [[nodiscard]] bool has_running_statement(bool counts_reads) const;
 
   // The library's statements, which the guards let pass.
   void run_own(std::string_view sql, std::initializer_list<SqlParameter> parameters = {});
@@ -47,6 +52,8 @@ class SqlConnection {
 
   // A writer takes the lock; a reader fixes the commit that it sees.
   void begin();
+  // For a damaged file: no statement runs in this transaction, and it cannot commit.
+  void begin_in_trouble(const absl::Status& status);
   void commit();
   void roll_back();
   [[nodiscard]] bool is_in_transaction() const { return is_in_transaction_; }
@@ -72,7 +79,8 @@ class SqlConnection {
   [[nodiscard]] int authorize(int code, const char* first, const char* second, const char* schema);
   // Removes the first statement from `sql`. Null if there are only comments.
   [[nodiscard]] Statement prepare_next(std::string_view& sql);
-  void run_cached(Cache& cache, std::string_view sql, std::span<const SqlParameter> parameters,
+  // Returns whether the statement is one that writes.
+  bool run_cached(Cache& cache, std::string_view sql, std::span<const SqlParameter> parameters,
                   Visit visit);
   void bind(sqlite3_stmt* statement, std::span<const SqlParameter> parameters);
 
@@ -83,6 +91,7 @@ class SqlConnection {
   Cache statements_;
   Cache own_statements_;
   bool is_own_ = false;             // The current statement is the library's.
+  bool is_limited_ = false;         // Inside prepare_within_limits().
   bool is_in_transaction_ = false;  // As the library wants it: SQLite may have rolled back.
   const char* refusal_ = nullptr;   // Why the authorizer last said no.
   absl::Status trouble_;

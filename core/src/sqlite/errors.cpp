@@ -2,6 +2,8 @@
 
 #include <sqlite3.h>
 
+#include <cerrno>
+
 namespace synod {
 
 bool SqlError::is_constraint() const { return (code_ & 0xff) == SQLITE_CONSTRAINT; }
@@ -20,6 +22,14 @@ bool detail::is_local_sql_error(int code) {
     default:
       return true;
   }
+}
+
+int detail::refined_sql_error(sqlite3* handle, int code) {
+  const bool is_of_system = (code & 0xff) == SQLITE_CANTOPEN || (code & 0xff) == SQLITE_IOERR;
+  if (!is_of_system || code == SQLITE_IOERR_FSYNC) return code;
+  const int error = sqlite3_system_errno(handle);
+  const bool passes = error == EMFILE || error == ENFILE || error == ENOSPC || error == EDQUOT;
+  return passes ? SQLITE_FULL : code;
 }
 
 absl::Status detail::status_of_sql_error(int code, const std::string& path,

@@ -93,7 +93,13 @@ absl::Status SqliteFiles::trouble() const {
 void SqliteFiles::begin() {
   require_open();
   roll_back();
-  live_->begin();
+  const absl::Status status = catch_sql_errors(path_, [&] {
+    live_->begin();
+    return absl::OkStatus();
+  });
+  if (database::is_passing(status)) database::require(status);
+  // clear() needs nothing of a damaged file. All else in the transaction fails.
+  if (!status.ok()) live_->writer().begin_in_trouble(status);
 }
 
 void SqliteFiles::commit(std::span<const HeadRow> rows) {
@@ -103,13 +109,7 @@ void SqliteFiles::commit(std::span<const HeadRow> rows) {
     live_->commit();
   } else {
     successor_->commit();
-    // The successor has changed, so the node could not repeat the transaction.
-    const absl::Status status = catch_sql_errors(path_, [&] {
-      promote_successor();
-      return absl::OkStatus();
-    });
-    const std::lock_guard lock(mutex_);
-    if (!status.ok()) database::require(failure_ = database::as_lasting(status));
+    promote_successor();
   }
   if (receiver_) receiver_->commit();
 }
@@ -121,7 +121,7 @@ void SqliteFiles::roll_back() {
 }
 
 void SqliteFiles::clear() {
-  require_transaction();
+  if (!writer().is_in_transaction()) database::refuse_call(path_ + " has no transaction");
   successor_.reset();
   receiver_.reset();
   remove_with_logs(path_ + "-incoming");
@@ -160,23 +160,45 @@ void SqliteFiles::start_successor(std::unique_ptr<SqlConnection> successor) {
   live_->writer().roll_back();
 }
 
+std::string SqliteFiles::seal_successor() {
+  const std::unique_ptr<SqlConnection> successor = std::move(successor_);
+  successor->check(sqlite3_wal_checkpoint_v2(successor->handle(), "main",
+                                             SQLITE_CHECKPOINT_TRUNCATE, nullptr, nullptr));
+  successor->close();
+  remove_logs_of(successor->path());
+  if (!options_.simulated) database::sync_path(successor->path());
+  return successor->path();
+}
+
 void SqliteFiles::promote_successor() {
-  const std::string path = successor_->path();
-  successor_->check(sqlite3_wal_checkpoint_v2(successor_->handle(), "main",
-                                              SQLITE_CHECKPOINT_TRUNCATE, nullptr, nullptr));
-  successor_->close();
-  successor_.reset();
-  if (path == path_ + "-incoming") {
+  const bool ends_load = successor_->path() == path_ + "-incoming";
+  if (ends_load) {
     receiver_.reset();
     is_cleared_ = false;
   }
-  remove_logs_of(path);
-  if (!options_.simulated) database::sync_path(path);
+  std::unique_lock lock(mutex_, std::defer_lock);
+  const absl::Status status = catch_sql_errors(path_, [&] {
+    const std::string path = seal_successor();
+    lock.lock();
+    replace_live_file(path);
+    return absl::OkStatus();
+  });
+  if (status.ok()) return;
+  if (!failure_.ok()) database::require(failure_ = database::as_lasting(status));
+  // The live file is as it was. But a loaded one has changed, so only a new load can go on.
+  database::require(ends_load ? database::as_lasting(status) : status);
+}
 
-  const std::lock_guard lock(mutex_);
+void SqliteFiles::replace_live_file(const std::string& path) {
   // No view may open the name from here on, unless all steps succeed.
   failure_ = absl::InternalError(path_ + " is half replaced: restart the node");
-  database::rename_file(path, path_ + "-ready");
+  try {
+    database::rename_file(path, path_ + "-ready");
+  } catch (const database::Failure& failure) {
+    // After another error, the file may have either name.
+    if (database::is_passing(failure.status())) failure_ = absl::OkStatus();
+    throw;
+  }
   finish_promotion();
   auto old =
       std::exchange(live_, std::make_shared<SqliteLiveFile>(connect_writer(path_), options_));

@@ -49,7 +49,11 @@ class SqliteFiles {
   void require_open() const;
   void require_transaction() const;
   void start_successor(std::unique_ptr<SqlConnection> successor);
+  // Closes and syncs the committed successor, and returns its path. After an error it is gone.
+  [[nodiscard]] std::string seal_successor();
   void promote_successor();
+  // The caller holds the mutex.
+  void replace_live_file(const std::string& path);
   void finish_promotion() const;
   void sync_directory() const;
 

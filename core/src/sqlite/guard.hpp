@@ -3,6 +3,7 @@
 // What a state's SQL may not do. The refusals depend only on the statement, so all nodes agree.
 #pragma once
 
+#include <cstddef>
 #include <string_view>
 
 struct sqlite3;
@@ -17,16 +18,22 @@ struct SqlAction {
   std::string_view schema;
 };
 
-[[nodiscard]] bool is_head_table(std::string_view name);
-
 // These return the reason for a refusal, or null.
 [[nodiscard]] const char* refusal_of_action(const SqlAction& action, bool is_writer);
 // For the clauses of which the authorizer is not told.
 [[nodiscard]] const char* refusal_of_text(std::string_view sql);
 
+// Whether a statement that writes is an insert, an update or a delete.
+[[nodiscard]] bool may_change_rows(std::string_view sql);
+// SQLite copies a common table expression for each use, and no limit stops that. This tells whether
+// the copies may have more than `tokens_max` tokens. It is an estimate, and usually too high.
+[[nodiscard]] bool may_expand_beyond(std::string_view sql, std::size_t tokens_max);
+
 // Replaces the functions whose result depends on the connection's past; with `is_strict` also
 // those that depend on the machine. The authorizer would miss those in a column's default.
 // Returns SQLite's result code.
 [[nodiscard]] int replace_unsafe_functions(sqlite3* handle, bool is_strict);
+// Replaces printf(), which goes on repeating a character beyond SQLITE_LIMIT_LENGTH.
+[[nodiscard]] int replace_slow_functions(sqlite3* handle);
 
 }  // namespace synod::detail

@@ -68,11 +68,19 @@ Sqlite::Savepoint::Savepoint(Sqlite& database) : connection_(database.connection
   if (!connection_.is_in_transaction()) {
     throw SqlError(SQLITE_AUTH, "a savepoint outside the node's transaction");
   }
+  // Inside a write, SQLite would be busy for ever. Undoing would end a read, but only if an earlier
+  // entry of this node's transaction has changed the schema.
+  if (connection_.has_running_statement(/*counts_reads=*/true)) {
+    throw SqlError(SQLITE_AUTH, "a savepoint while a statement runs: read all its rows first");
+  }
   connection_.run_own("SAVEPOINT synod");
 }
 
 Sqlite::Savepoint::~Savepoint() {
   connection_.add_trouble(detail::catch_sql_errors(connection_.path(), [&] {
+    if (connection_.has_running_statement(/*counts_reads=*/!is_kept_)) {
+      database::refuse_call("a savepoint has ended while a statement ran");
+    }
     if (!is_kept_) connection_.run_own("ROLLBACK TO synod");
     connection_.run_own("RELEASE synod");
     return absl::OkStatus();

@@ -36,10 +36,9 @@ bool skip_row(const SqlRow& /*row*/) { return true; }
 
 std::int64_t SqlConnection::run(std::string_view sql, std::span<const SqlParameter> parameters,
                                 Visit visit) {
-  const std::int64_t before = sqlite3_total_changes64(handle());
-  run_cached(statements_, sql, parameters, visit);
-  // After other kinds of statements, SQLite still has the count of an earlier one.
-  return sqlite3_total_changes64(handle()) == before ? 0 : sqlite3_changes64(handle());
+  const bool writes = run_cached(statements_, sql, parameters, visit);
+  // After other kinds of statements, SQLite has the count of an earlier one, or of a module's.
+  return writes && may_change_rows(sql) ? sqlite3_changes64(handle()) : 0;
 }
 
 void SqlConnection::run_script(std::string_view sql) {
@@ -58,7 +57,7 @@ void SqlConnection::scan_own(std::string_view sql, std::initializer_list<SqlPara
   run_cached(own_statements_, sql, {parameters.begin(), parameters.size()}, visit);
 }
 
-void SqlConnection::run_cached(Cache& cache, std::string_view sql,
+bool SqlConnection::run_cached(Cache& cache, std::string_view sql,
                                std::span<const SqlParameter> parameters, Visit visit) {
   auto found = cache.find(sql);
   if (found == cache.end()) {
@@ -69,6 +68,23 @@ void SqlConnection::run_cached(Cache& cache, std::string_view sql,
   Cache::node_type node = cache.extract(found);
   const absl::Cleanup put_back = [&] { cache.insert(std::move(node)); };
   step_through(node.mapped().get(), parameters, visit);
+  return sqlite3_stmt_readonly(node.mapped().get()) == 0;
+}
+
+bool SqlConnection::has_running_statement(bool counts_reads) const {
+  sqlite3_stmt* each = nullptr;
+  while ((each = sqlite3_next_stmt(handle(), each)) != nullptr) {
+    // One without a text is an open blob. Modules keep those from one entry to the next.
+    if (sqlite3_stmt_busy(each) == 0 || sqlite3_sql(each) == nullptr) continue;
+    if (counts_reads || sqlite3_stmt_readonly(each) == 0) return true;
+  }
+  return false;
+}
+
+SqlConnection::Statement SqlConnection::prepare_within_limits(std::string_view sql) {
+  is_limited_ = true;
+  const absl::Cleanup restore = [this] { is_limited_ = false; };
+  return prepare(sql);
 }
 
 SqlConnection::Statement SqlConnection::prepare(std::string_view sql) {
@@ -91,6 +107,8 @@ SqlConnection::Statement SqlConnection::prepare_next(std::string_view& sql) {
     refusal_ = nullptr;
     const int code = sqlite3_prepare_v2(handle(), sql.data(), int(sql.size()), &prepared, &rest);
     statement.reset(prepared);
+    if (code == SQLITE_NOMEM && is_limited_)
+      throw SqlError(SQLITE_TOOBIG, "the query is too complex");
     check(code);
     const std::string_view text(sql.data(), rest);
     sql.remove_prefix(text.size());

@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <array>
 #include <chrono>
 #include <utility>
 
@@ -7,6 +8,7 @@
 #include <synod/sqlite.hpp>
 
 #include "sqlite/errors.hpp"
+#include "sqlite/guard.hpp"
 #include "sqlite/live_file.hpp"
 #include "sqlite/pages.hpp"
 #include "sqlite/tables.hpp"
@@ -15,9 +17,39 @@ namespace synod {
 namespace {
 
 constexpr int kStepsBetweenClockReads = 100;
-// Even a query with a small result may have to read values and a schema of this size.
-constexpr std::size_t kValueLimitMin = 1 << 20;
+constexpr int kQueryBytesMax = 64 << 10;
+constexpr std::size_t kExpandedTokensMax = 500'000;
+// SQLite's own messages and statements must fit.
+constexpr std::size_t kValueLimitMin = 4 << 10;
 constexpr std::size_t kValueLimitMax = 1 << 30;
+
+// Lowers SQLite's limits while it lives. They would also apply to the schema, but the view has read
+// that when it began.
+class LoweredLimits {
+ public:
+  LoweredLimits(sqlite3* handle, std::size_t value_bytes_max) : handle_(handle) {
+    others_[0].second = int(std::clamp(value_bytes_max, kValueLimitMin, kValueLimitMax));
+    exchange();
+  }
+  LoweredLimits(const LoweredLimits&) = delete;
+  LoweredLimits& operator=(const LoweredLimits&) = delete;
+  ~LoweredLimits() { exchange(); }
+
+ private:
+  void exchange() {
+    for (auto& [kind, value] : others_) value = sqlite3_limit(handle_, kind, value);
+  }
+
+  sqlite3* handle_;
+  // Those that are not in force.
+  std::array<std::pair<int, int>, 7> others_ = {{{SQLITE_LIMIT_LENGTH, 0},
+                                                 {SQLITE_LIMIT_SQL_LENGTH, kQueryBytesMax},
+                                                 {SQLITE_LIMIT_COLUMN, 200},
+                                                 {SQLITE_LIMIT_EXPR_DEPTH, 200},
+                                                 {SQLITE_LIMIT_COMPOUND_SELECT, 50},
+                                                 {SQLITE_LIMIT_VDBE_OP, 25'000},
+                                                 {SQLITE_LIMIT_LIKE_PATTERN_LENGTH, 256}}};
+};
 
 struct QueryClock {
   static int is_over(void* self) {
@@ -40,7 +72,7 @@ SqlTable collect_table(detail::SqlConnection& reader, std::string_view sql,
                        std::span<const SqlParameter> parameters, std::size_t bytes_max) {
   SqlTable table;
   std::size_t bytes = 0;
-  const auto statement = reader.prepare(sql);
+  const auto statement = reader.prepare_within_limits(sql);
   reader.step_through(statement.get(), parameters, [&](const SqlRow& row) {
     std::vector<SqlValue>& values = table.rows.emplace_back();
     for (int column = 0; column < row.size() && bytes <= bytes_max; ++column) {
@@ -73,15 +105,14 @@ detail::SqlConnection& Sqlite::View::connection() const { return *reader_; }
 
 SqlTable Sqlite::View::table(std::string_view sql, const SqlLimits& limits,
                              std::span<const SqlValue> parameters) {
+  if (sql.size() > kQueryBytesMax || detail::may_expand_beyond(sql, kExpandedTokensMax)) {
+    throw SqlError(SQLITE_TOOBIG, "the query is too long, or uses its WITH tables too often");
+  }
   const std::vector<SqlParameter> bound(parameters.begin(), parameters.end());
   QueryClock clock{limits.time_max};
-  const std::size_t value_max = std::clamp(limits.bytes_max, kValueLimitMin, kValueLimitMax);
-  const int usual = sqlite3_limit(handle(), SQLITE_LIMIT_LENGTH, int(value_max));
+  const LoweredLimits lowered(handle(), limits.value_bytes_max);
   sqlite3_progress_handler(handle(), kStepsBetweenClockReads, QueryClock::is_over, &clock);
-  const absl::Cleanup lift_limits = [&] {
-    sqlite3_progress_handler(handle(), 0, nullptr, nullptr);
-    sqlite3_limit(handle(), SQLITE_LIMIT_LENGTH, usual);
-  };
+  const absl::Cleanup stop_clock = [&] { sqlite3_progress_handler(handle(), 0, nullptr, nullptr); };
   try {
     return collect_table(*reader_, sql, bound, limits.bytes_max);
   } catch (const SqlError& error) {

@@ -78,7 +78,9 @@ TEST(RocksDirectories, AReplacementIsSyncedAroundItsRename) {
   std::vector<std::string> calls;
   const FileCallWatch watch([&](const std::string& call) { return calls.push_back(call), 0; });
   own.commit();
-  EXPECT_THAT(calls,
+  // Before these, the flush starts a new log.
+  ASSERT_GE(calls.size(), 3U);
+  EXPECT_THAT(std::vector(calls.end() - 3, calls.end()),
               ::testing::ElementsAre("fsync directory", "rename directory", "fsync directory"));
 }
 
@@ -88,12 +90,39 @@ TEST(RocksDirectories, AfterAFailedReplacementOnlyANewOpenGoesOn) {
   own.begin();
   own.expect(own->clear());
   {
-    const FileCallWatch watch([](const std::string& /*call*/) { return ENOSPC; });
+    const FileCallWatch watch([](const std::string& /*call*/) { return EIO; });
     EXPECT_TRUE(absl::IsInternal(own->commit({})));
   }
   own->roll_back();
   EXPECT_FALSE(own->begin().ok() || own->view().ok() || own->sync().ok());
   own.open();
+  EXPECT_EQ(own.committed("key"), "old");
+}
+
+TEST(RocksDirectories, AFullDiskBeforeTheRenameFailsOnlyTheTransactionOrTheLoad) {
+  RocksDriver own = opened_rocks({});
+  own.write("key", "old");
+  const DatabaseDriver::Pieces pieces = own.pieces();
+  const auto commit_failing = [&](const char* verb) {
+    const FileCallWatch watch(
+        [&](const std::string& call) { return call.starts_with(verb) ? ENOSPC : 0; });
+    absl::Status status = own->commit({});
+    own->roll_back();
+    return status;
+  };
+  own.begin();
+  own.expect(own->clear());
+  EXPECT_TRUE(absl::IsResourceExhausted(commit_failing("rename")));
+  for (const char* verb : {"fsync", "rename"}) {
+    own.begin();
+    own.expect(own->clear());
+    for (const Bytes& piece : pieces) own.expect(own->restore(piece));
+    own.expect(own->end_restore());
+    EXPECT_TRUE(absl::IsInternal(commit_failing(verb)));
+    EXPECT_EQ(own.committed("key"), "old");
+  }
+  own.load(pieces);
+  own.reopen();
   EXPECT_EQ(own.committed("key"), "old");
 }
 

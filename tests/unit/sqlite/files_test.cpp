@@ -120,6 +120,33 @@ TEST(SqliteFiles, AfterAFailedReplacementOnlyANewOpenGoesOn) {
   EXPECT_EQ(own.committed("key"), "new");
 }
 
+TEST(SqliteFiles, AFullDiskBeforeTheRenameFailsOnlyTheTransactionOrTheLoad) {
+  SqliteDriver own = opened_sqlite({});
+  own.write("key", "old");
+  const DatabaseDriver::Pieces pieces = own.pieces();
+  const auto commit_failing = [&](const char* verb) {
+    const FileCallWatch watch(
+        [&](const std::string& call) { return call.starts_with(verb) ? ENOSPC : 0; });
+    absl::Status status = own->commit({});
+    own->roll_back();
+    return status;
+  };
+  own.begin();
+  own.expect(own->clear());
+  EXPECT_TRUE(absl::IsResourceExhausted(commit_failing("rename")));
+  for (const char* verb : {"fsync", "rename"}) {
+    own.begin();
+    own.expect(own->clear());
+    for (const Bytes& piece : pieces) own.expect(own->restore(piece));
+    own.expect(own->end_restore());
+    EXPECT_TRUE(absl::IsInternal(commit_failing(verb)));
+    EXPECT_EQ(own.committed("key"), "old");
+  }
+  own.load(pieces);
+  own.reopen();
+  EXPECT_EQ(own.committed("key"), "old");
+}
+
 TEST(SqlitePieces, TheSendersRowsDoNotArrive) {
   SqliteDriver source = opened_sqlite();
   source.write("key", "value", {source.head(9, "the sender's")});

@@ -60,6 +60,62 @@ TEST(SqliteGuard, NoResultDependsOnTheConnectionOrTheMachine) {
                   "SELECT sqlite_version()"});
 }
 
+TEST(SqliteGuard, NoStatementPassesAddresses) {
+  SqliteDriver own = sqlite_with("");
+  const char* select = "SELECT fts3_tokenizer(?, ?)";
+  EXPECT_EQ(code_of([&] { own.sql().execute(select, "name", Bytes(8)); }), SQLITE_AUTH);
+  EXPECT_EQ(
+      code_of([&] { std::ignore = own.sql_view()->table("SELECT FTS3_tokenizer('simple')"); }),
+      SQLITE_AUTH);
+}
+
+TEST(SqliteGuard, ThereAreNoStatistics) {
+  expect_refused({"ANALYZE", "ANALYZE t", "ANALYZE sqlite_schema", "PRAGMA optimize"});
+  SqliteDriver own = opened_sqlite();
+  own.write("key", "value");
+  Outsider(own.path()).run("ANALYZE");
+  own.begin();
+  own.put("key", "new");
+  for (const char* sql : {"INSERT INTO sqlite_stat1 VALUES(1, 2, 3)", "DELETE FROM sqlite_stat1",
+                          "UPDATE 'sqlite_stat1' SET stat = 1", "DROP TABLE sqlite_stat1"}) {
+    EXPECT_EQ(code_of([&] { own.sql().execute(sql); }), SQLITE_AUTH) << sql;
+  }
+  own.sql().execute("DROP TABLE pairs");
+}
+
+TEST(SqliteGuard, OnlyANewColumnRunsAQuickCheck) {
+  expect_refused(
+      {"PRAGMA quick_check", "PRAGMA main.'quick_check'(t)", "SELECT * FROM pragma_quick_check"});
+  SqliteDriver own = sqlite_with("CREATE TABLE t(a); INSERT INTO t VALUES(1)");
+  own.sql().execute("ALTER TABLE t ADD COLUMN c INTEGER CHECK (c >= 0)");
+  EXPECT_THROW(own.sql().execute("ALTER TABLE t ADD COLUMN d DEFAULT 0 CHECK (d > 0)"), SqlError);
+  own.commit();
+}
+
+TEST(SqliteGuard, NoSavepointBeginsWhileAStatementRuns) {
+  SqliteDriver own = sqlite_with("CREATE VIRTUAL TABLE r USING rtree(id, x, y); CREATE TABLE t(a)");
+  const auto save = [&](const SqlRow& /*row*/) {
+    const Sqlite::Savepoint savepoint(own.sql());
+    return true;
+  };
+  for (const char* sql : {"INSERT INTO t VALUES(1) RETURNING a", "SELECT * FROM t"}) {
+    EXPECT_EQ(code_of([&] { own.sql().scan(save, sql); }), SQLITE_AUTH) << sql;
+  }
+  // The module keeps a blob open.
+  own.sql().execute_script("INSERT INTO r VALUES(1, 2, 3); SELECT * FROM r");
+  save(SqlRow(nullptr));
+  own.commit();
+}
+
+TEST(SqliteTrouble, ASavepointThatEndsInsideAWriteIsNotRepeated) {
+  SqliteDriver own = sqlite_with("CREATE TABLE t(a)");
+  auto savepoint = std::make_unique<Sqlite::Savepoint>(own.sql());
+  savepoint->keep();
+  own.sql().scan([&](const SqlRow& /*row*/) { return savepoint.reset(), true; },
+                 "INSERT INTO t VALUES(1) RETURNING a");
+  EXPECT_TRUE(absl::IsFailedPrecondition(own->trouble())) << own->trouble();
+}
+
 TEST(SqliteGuard, WhatOnlyLooksDangerousRuns) {
   SqliteDriver own = sqlite_with(R"(
       CREATE TABLE t(id INTEGER PRIMARY KEY AUTOINCREMENT, rollback, "on conflict rollback");
@@ -67,7 +123,7 @@ TEST(SqliteGuard, WhatOnlyLooksDangerousRuns) {
       INSERT INTO t(rollback) VALUES('insert or rollback'); -- insert or rollback
       SELECT 1 FROM t WHERE id OR rollback;
       ALTER TABLE t RENAME TO u; ALTER TABLE u ADD COLUMN more; ALTER TABLE u DROP COLUMN more;
-      CREATE TABLE gone(a); DROP TABLE gone; ANALYZE; REINDEX)");
+      CREATE TABLE gone(a); DROP TABLE gone; REINDEX)");
   EXPECT_EQ(own.sql().first<int>("SELECT count(*) FROM pragma_table_info('u')"), 3);
   EXPECT_EQ(own.sql().first<std::string>("SELECT date(?, '+1 day') || date(0, 'unixepoch', ?)",
                                          "2024-02-28", "+1 year"),

@@ -1,4 +1,8 @@
 // Syncs, and the size of the write-ahead log.
+#include <unistd.h>
+
+#include <atomic>
+
 #include "unit/sqlite/sqlite_under_test.hpp"
 
 namespace synod::testing {
@@ -73,6 +77,59 @@ TEST(SqliteLog, ASimulationNeverSyncsAndItsPiecesRepeat) {
     return own.pieces();
   };
   EXPECT_TRUE(run() == run());
+}
+
+// While it lives, SQLite's ftruncate() fails with `error`, if that is set. Checkpoints call it.
+struct TruncationFault {
+  TruncationFault() { replace(reinterpret_cast<sqlite3_syscall_ptr>(truncate)); }
+  TruncationFault(const TruncationFault&) = delete;
+  TruncationFault& operator=(const TruncationFault&) = delete;
+  ~TruncationFault() { replace(nullptr); }
+
+  static void replace(sqlite3_syscall_ptr call) {
+    sqlite3_vfs* system = sqlite3_vfs_find(nullptr);
+    system->xSetSystemCall(system, "ftruncate", call);
+  }
+  static int truncate(int descriptor, off_t size) {
+    if (error == 0) return ::ftruncate(descriptor, size);
+    errno = error;
+    return -1;
+  }
+
+  static inline std::atomic<int> error = 0;
+};
+
+// Begins a transaction after a checkpoint that has failed.
+void fail_checkpoint(SqliteDriver& own, int error) {
+  own.begin();
+  own.put("key", std::string(2 * kShortLog, 'x'));
+  TruncationFault::error = error;
+  own.commit();
+  own.begin();
+  TruncationFault::error = 0;
+}
+
+TEST(SqliteLog, AnExceededQuotaInACheckpointPasses) {
+  const TruncationFault fault;
+  SqliteDriver own = opened_sqlite({.wal_bytes_max = kShortLog});
+  fail_checkpoint(own, EDQUOT);
+  own.commit();
+  own.expect(own->sync());
+}
+
+TEST(SqliteLog, AfterAFailedCheckpointOnlyClearCommits) {
+  const TruncationFault fault;
+  SqliteDriver own = opened_sqlite({.wal_bytes_max = kShortLog});
+  fail_checkpoint(own, EIO);
+  EXPECT_TRUE(absl::IsInternal(own->trouble())) << own->trouble();
+  EXPECT_TRUE(absl::IsInternal(own->commit({})));
+  own->roll_back();
+  own.begin();
+  own.expect(own->clear());
+  own.commit();
+  own.write("key", "new");
+  own.reopen();
+  EXPECT_EQ(own.committed("key"), "new");
 }
 
 }  // namespace

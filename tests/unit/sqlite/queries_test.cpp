@@ -47,6 +47,18 @@ TEST(SqliteQueries, ExecuteCountsOnlyTheChangesOfItsStatement) {
   EXPECT_EQ(own.sql().execute("DELETE FROM t WHERE a = 3"), 0);
 }
 
+TEST(SqliteQueries, ExecuteDoesNotCountWhatAModuleWrites) {
+  SqliteDriver own = sqlite_with("CREATE TABLE t(a); CREATE VIRTUAL TABLE f USING fts5(a)");
+  for (const char* sql : {"CREATE UNIQUE INDEX i ON t(a)", "DELETE FROM t WHERE a = 3",
+                          "WITH w AS (SELECT 1) SELECT * FROM f('word')"}) {
+    EXPECT_EQ(own.sql().execute("; /**/ WITH w AS (SELECT 'word') INSERT INTO f SELECT * FROM w"),
+              1);
+    // The module keeps this in memory, and writes it during a later statement.
+    own.sql().execute("INSERT INTO f VALUES('word')");
+    EXPECT_EQ(own.sql().execute(sql), 0) << sql;
+  }
+}
+
 TEST(SqliteQueries, AScanMayRunItsOwnTextAndOverflowTheCache) {
   SqliteDriver own = sqlite_with("CREATE TABLE t(a); INSERT INTO t VALUES(1), (2), (3)");
   const char* select = "SELECT a FROM t WHERE a >= ?";
@@ -113,7 +125,6 @@ TEST(SqliteQueries, TheDigestDoesNotDependOnWhereTransactionsEnd) {
       own.commit({own.head(std::strlen(word), "row")});
       own.begin();
     }
-    own.sql().execute("ANALYZE 'synod_head'");
     own.commit();
     EXPECT_EQ(own.sql_view()->first<int>("SELECT rowid FROM t WHERE t MATCH 'two'"), 2);
     return own.digest();
@@ -156,6 +167,56 @@ TEST(SqliteTable, ALimitEndsTheQueryButNotTheView) {
   EXPECT_TRUE(view->trouble().ok());
   EXPECT_EQ(own.get(*view, "key"), "old");
   EXPECT_EQ(view->first<int>("SELECT length(randomblob(2000000))"), 2000000);
+}
+
+std::string repeated(int count, std::string_view part) {
+  std::string text;
+  for (int i = 0; i < count; ++i) text += part;
+  return text;
+}
+
+// Each table uses the one before it twice.
+std::string doubling_query(int count) {
+  std::string sql = "WITH t0 AS (SELECT 1)";
+  for (int i = 1; i <= count; ++i) {
+    const std::string last = "t" + std::to_string(i - 1);
+    sql += ", t" + std::to_string(i) + " AS (SELECT 1 FROM ";
+    sql.append(last).append(" a, ").append(last).append(" b)");
+  }
+  return sql + " SELECT * FROM t" + std::to_string(count);
+}
+
+TEST(SqliteTable, ExpensiveQueriesAreRefused) {
+  SqliteDriver own = sqlite_with("CREATE TABLE t(a)");
+  const auto view = own.sql_view();
+  for (const auto& pair : std::vector<std::pair<std::string, int>>{
+           {"SELECT printf('%.*c', 2000000000, 'x')", SQLITE_TOOBIG},
+           {"SELECT format('%d%%%-5.2000000000c', 1, 'x')", SQLITE_TOOBIG},
+           {"SELECT instr(hex(zeroblob(500000)), hex(zeroblob(250000)) || 1)", SQLITE_TOOBIG},
+           {"SELECT hex(zeroblob(50000)) LIKE '%' || hex(zeroblob(200)) || 1", SQLITE_ERROR},
+           {"SELECT 1" + repeated(999, ", randomblob(1e5)"), SQLITE_ERROR},
+           {"SELECT 1" + repeated(300, " + 1"), SQLITE_ERROR},
+           {"SELECT 1" + repeated(60, " UNION SELECT 1"), SQLITE_ERROR},
+           {"SELECT 1" + repeated(70'000, " "), SQLITE_TOOBIG},
+           {"SELECT 1 FROM t WHERE a IN (1" + repeated(20'000, ",1") + ")", SQLITE_TOOBIG},
+           {doubling_query(25), SQLITE_TOOBIG},
+           {doubling_query(5), SQLITE_OK}}) {
+    EXPECT_EQ(code_of([&] { std::ignore = view->table(pair.first); }), pair.second)
+        << pair.first.substr(0, 70);
+  }
+  EXPECT_TRUE(view->trouble().ok()) << view->trouble();
+  EXPECT_EQ(view->table("SELECT zeroblob(200000)", {.value_bytes_max = 1 << 20}).rows.size(), 1U);
+  EXPECT_EQ(view->first<std::string>("SELECT printf('%d%.*c', 2000000000, 2, 'x')"),
+            "2000000000xx");
+  EXPECT_EQ(view->first<int>("SELECT 1" + repeated(300, " + 1")), 301);
+}
+
+TEST(SqliteTable, TheLimitsDoNotApplyToTheSchema) {
+  SqliteDriver own = sqlite_with("");
+  std::ignore = own.sql_view();  // The next view gets this connection, with its old schema.
+  own.sql().execute("CREATE TABLE t(a CHECK (a" + repeated(300, " + 1") + "))");
+  own.commit();
+  EXPECT_THAT(own.sql_view()->table("SELECT * FROM t").columns, ElementsAre("a"));
 }
 
 }  // namespace
