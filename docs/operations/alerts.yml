@@ -44,6 +44,13 @@ groups:
         annotations:
           summary: A node may have lost votes, and the cluster has not admitted it again. `synod status` says for whom it waits.
 
+      - alert: SynodStateStuck
+        expr: synod_is_state_stuck == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: A node's database refuses commits, or is very slow. The node's log says why.
+
       - alert: SynodNodePassive
         expr: synod_is_active == 0 or synod_has_state == 0
         for: 10m

@@ -222,6 +222,7 @@ TEST_F(StateOnDisk, WaitsForALockOfAnotherProgram) {
   patient.timeout = std::chrono::minutes(2);
   auto appended = nodes_[0]->async_append(Deposit{2}, patient, asio::use_future);
   warned.get();
+  EXPECT_TRUE(nodes_[0]->async_status(asio::use_future).get().is_state_stuck);
   sqlite3_close(other);
   EXPECT_EQ(appended.get().value(), 7);
   EXPECT_EQ(nodes_[0]->async_status(asio::use_future).get().activity.ejections, 0u);

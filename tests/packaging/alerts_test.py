@@ -29,6 +29,7 @@ CASES = {
                          'synod_info{cluster_id="b"}': ('_', 1)},
     "SynodNoNodeToSpare": {'synod_tolerated_losses': (1, 0),
                            'synod_voters': (3, 3)},
+    "SynodStateStuck": {'synod_is_state_stuck': (0, 1)},
     "SynodNodeUnsure": {'synod_is_unsure': (0, 1)},
     "SynodNodePassive": {'synod_is_active': (1, 0)},
     "SynodPeerBehind": {'synod_peer_caught_up{peer="2"}': (1, 0),

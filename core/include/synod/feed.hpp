@@ -101,7 +101,7 @@ auto async_follow(AnyNode& node, RoundNum after, Token&& token) {
 template <template <class> class AnyNode, class S, class Function, class Token>
 auto async_read_with_round(AnyNode<S>& node, ReadOptions options, const Function& function,
                            Token&& token) {
-  if constexpr (requires { typename S::Database::View; }) {
+  if constexpr (OnDisk<S>) {
     auto read = [own = function](const S& state, typename S::Database::View& view) mutable {
       return WithRound<std::decay_t<decltype(own(state, view))>>{view.round(), own(state, view)};
     };

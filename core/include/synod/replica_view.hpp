@@ -95,6 +95,8 @@ struct ReplicaStatus {
   bool is_unsure = false;
   // Its journal has lost entries up to this round, and it has not fetched them all yet. 0: none.
   RoundNum floor = RoundNum(0);
+  // A state on disk makes no progress: its database refuses commits, or a batch takes too long.
+  bool is_state_stuck = false;
 };
 
 // Valid until the next step() of the replica.
@@ -103,7 +105,7 @@ struct ReplicaView : ReplicaStatus {
   const GenesisMap* genesis = nullptr;  // Null before the founding.
   const Cluster* wanted = nullptr;      // The members that the state wants, until they apply.
   SYNOD_GONE("use PeerStatus::retained_from at another node") static const int retained_from;
-  bool is_on_disk = false;  // The state is.
+  bool is_on_disk = false;  // The state is in a database.
   // The node has all entries up to this round. A state on disk may not have applied them yet.
   RoundNum settled_to = RoundNum(0);
 };

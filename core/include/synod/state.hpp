@@ -61,6 +61,8 @@
 
 namespace synod {
 
+class Database;  // synod/database.hpp
+
 // Where an entry takes effect: the same on every node. There is no coordination number in it,
 // because nodes may learn one entry under different ones.
 struct ApplyContext {
@@ -102,7 +104,8 @@ struct LocalOf<S> {
 template <class S>
 concept OnDisk = requires {
   typename S::Database::View;
-};
+}
+&&std::is_base_of_v<Database, typename S::Database>;
 // The database takes the place of the Local. Only the object that applies the entries has one.
 template <OnDisk S>
 requires(!HasLocal<S>) struct LocalOf<S> {
@@ -118,17 +121,17 @@ concept HasPrevious = requires(S& state, const typename S::Previous& previous,
   state.import(previous, database);
 };
 template <class S>
-concept UpgradesDatabase = requires(const S& state, StateVersion to,
-                                    typename S::Database& database) {
+concept UpgradesDatabase = OnDisk<S> &&
+    requires(const S& state, StateVersion to, typename S::Database& database) {
   state.upgrade(to, database);
 };
 template <class S>
-concept DigestsDatabase = requires(const S& state, typename S::Database& database) {
+concept DigestsDatabase = OnDisk<S> && requires(const S& state, typename S::Database& database) {
   { state.digest(database) } -> std::convertible_to<std::uint64_t>;
 };
 template <class S>
-concept AnswersFromDatabase = requires(const S& state, const typename S::Query& query,
-                                       typename S::Database::View& view) {
+concept AnswersFromDatabase = OnDisk<S> &&
+    requires(const S& state, const typename S::Query& query, typename S::Database::View& view) {
   state.answer(query, view);
 };
 

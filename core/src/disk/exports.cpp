@@ -6,18 +6,6 @@
 #include <synod/detail/state_adapter.hpp>
 
 namespace synod::disk {
-namespace {
-
-// An exception would end the lane's thread, and with it the process.
-template <class Call>
-std::invoke_result_t<Call> without_exception(Call call) {
-  std::invoke_result_t<Call> result;
-  const std::string thrown = adapter::caught("the database", [&] { result = call(); });
-  if (!thrown.empty()) result = absl::InternalError(thrown);
-  return result;
-}
-
-}  // namespace
 
 class Exports::Frozen final : public FrozenState {
  public:

@@ -7,7 +7,6 @@
 #include <synod/detail/check.hpp>
 #include <synod/probe.hpp>
 #include <synod/status.hpp>
-#include <synod/tuning.hpp>
 
 namespace synod {
 
@@ -45,7 +44,9 @@ void Machine::open(std::function<void()> on_progress) {
 
 void Machine::try_to_open(int failures) {
   const auto rows = std::make_shared<absl::StatusOr<std::vector<HeadRow>>>();
-  const auto job = [rows, database = database_.get()] { *rows = database->open(); };
+  const auto job = [rows, database = database_.get()] {
+    *rows = without_exception([database] { return database->open(); });
+  };
   is_writing_ = true;
   work_.run(Lane::kWrite, pause_after(failures), job, [this, rows, failures] {
     is_writing_ = false;
@@ -86,6 +87,7 @@ void Machine::close(std::function<void()> done) {
   on_closed_ = std::move(done);
   on_progress_ = nullptr;
   exports_.stop();
+  std::erase_if(tasks_, [](const Task& task) { return std::holds_alternative<Apply>(task); });
   readers_.fail_all(to_status({.kind = AppendErrorKind::kShutDown, .fate = Fate::kDidNotHappen}));
   work_.answer([] {});
 }
@@ -227,7 +229,7 @@ void Machine::read(Duration timeout, absl::AnyInvocable<void(const DiskReading&)
   if (!on_progress_) {
     return done(to_status({.kind = AppendErrorKind::kShutDown, .fate = Fate::kDidNotHappen}));
   }
-  const Duration patience = timeout > Duration::zero() ? timeout : Tuning().append_timeout;
+  const Duration patience = timeout > Duration::zero() ? timeout : readers_.limits().timeout;
   readers_.add({applied_, now_.after(patience), std::move(function), std::move(done)});
 }
 

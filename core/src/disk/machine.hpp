@@ -31,6 +31,7 @@ class Machine final : public DiskMachine, private StateStore, private StoreLife 
   void set_lanes(std::unique_ptr<DatabaseLanes> lanes) override {
     work_.set_lanes(std::move(lanes));
   }
+  void set_limits(const DiskReadLimits& limits) override { readers_.set_limits(limits); }
   void read(Duration timeout, absl::AnyInvocable<void(const DiskReading&)> function,
             absl::AnyInvocable<void(absl::Status)> done) override;
 

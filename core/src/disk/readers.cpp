@@ -6,16 +6,12 @@
 #include <utility>
 
 #include <synod/detail/state_adapter.hpp>
-#include <synod/limits.hpp>
 #include <synod/status.hpp>
 
 #include "disk/tasks.hpp"
 
 namespace synod::disk {
 namespace {
-
-// The others wait at the node, where they can still fail at their deadline.
-constexpr std::size_t kReadsRunningMax = 32;
 
 absl::Status read_error(AppendErrorKind kind, std::string detail) {
   return to_status({.kind = kind, .fate = Fate::kDidNotHappen, .detail = std::move(detail)});
@@ -30,7 +26,7 @@ absl::Status error_of_database(const absl::Status& status) {
 void Readers::add(Read read) {
   expire_at_ = std::min(expire_at_, read.deadline);
   waiting_.push_back(std::move(read));
-  if (waiting_.size() <= Limits().reads_max) return begin_due();
+  if (waiting_.size() <= limits_.reads_max) return begin_due();
   std::deque<Read> refused;
   refused.push_back(std::move(waiting_.back()));
   waiting_.pop_back();
@@ -57,7 +53,7 @@ void Readers::expire(Timestamp now) {
 
 void Readers::fail_all(const absl::Status& why) { fail(std::exchange(waiting_, {}), why); }
 
-// Later, because the caller may be inside a step of the replica.
+// Answers in a later turn, because the caller may be inside a step of the replica.
 void Readers::fail(std::deque<Read> reads, const absl::Status& why) {
   if (reads.empty()) return;
   work_.answer([reads = std::move(reads), why]() mutable {
@@ -65,8 +61,10 @@ void Readers::fail(std::deque<Read> reads, const absl::Status& why) {
   });
 }
 
+// Each reader has one read in reserve. The others wait here, where they can fail at their deadline.
 void Readers::begin_due() {
-  while (!waiting_.empty() && committed_ >= waiting_.front().round && running_ < kReadsRunningMax) {
+  while (!waiting_.empty() && committed_ >= waiting_.front().round &&
+         running_ < 2 * limits_.readers) {
     auto read = std::make_shared<std::pair<Read, absl::Status>>(std::move(waiting_.front()),
                                                                 absl::OkStatus());
     waiting_.pop_front();

@@ -23,6 +23,8 @@ class Readers {
   Readers(Work& work, const DiskStateType& type, Database& database)
       : work_(work), type_(type), database_(database) {}
 
+  void set_limits(const DiskReadLimits& limits) { limits_ = limits; }
+  [[nodiscard]] const DiskReadLimits& limits() const { return limits_; }
   void add(Read read);
   // Empty: the database has no commit that reads may see.
   void set_committed(std::optional<RoundNum> round);
@@ -40,6 +42,7 @@ class Readers {
   Work& work_;
   const DiskStateType& type_;
   Database& database_;
+  DiskReadLimits limits_;
   std::deque<Read> waiting_;
   std::size_t running_ = 0;
   std::optional<RoundNum> committed_;

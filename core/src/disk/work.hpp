@@ -9,6 +9,7 @@
 #include <utility>
 
 #include <synod/detail/disk_machine.hpp>
+#include <synod/detail/state_adapter.hpp>
 
 namespace synod::disk {
 
@@ -22,6 +23,15 @@ using Lane = DatabaseLanes::Lane;
 
 // The pauses before so many attempts add up to a quarter of a second.
 inline constexpr int kFailuresWorthAWarning = 7;
+
+// An exception would end the lane's thread, and with it the process.
+template <class Call>
+std::invoke_result_t<Call> without_exception(Call call) {
+  std::invoke_result_t<Call> result;
+  const std::string thrown = adapter::caught("the database", [&] { result = call(); });
+  if (!thrown.empty()) result = absl::InternalError(thrown);
+  return result;
+}
 
 // On the node's thread.
 class Work {

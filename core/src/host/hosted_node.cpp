@@ -57,6 +57,8 @@ HostedNode::HostedNode(const asio::any_io_executor& executor, NodeOptions option
                 [this](LogRecord record) { log_for(options_, std::move(record)); }) {
   if (auto* const disk = dynamic_cast<DiskMachine*>(state_.get())) {
     disk->set_lanes(std::make_unique<DatabaseThreads>(strand(), options_.database_readers));
+    disk->set_limits(
+        {options_.database_readers, options_.limits.reads_max, options_.tuning.append_timeout});
   }
 }
 

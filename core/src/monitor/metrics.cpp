@@ -113,6 +113,8 @@ void add_standing(Families& out, const NodeStatus& status) {
           status.is_unsure);
   out.add("synod_is_repairing", "1 while the node fetches entries that its journal has lost.",
           status.floor > RoundNum(0));
+  out.add("synod_is_state_stuck", "1 while a state on disk makes no progress.",
+          status.is_state_stuck);
   out.add("synod_is_leader", "1 if the node leads.", status.leader.is_self());
   out.add("synod_leader_id", "The leader that the node reaches; 0 if there is none.",
           status.leader.id().value());

@@ -54,7 +54,7 @@ SnapshotPtr newest_snapshot(const Image& image, const Image::Places& places, Out
     if (snapshot.ok()) {
       output.print_line(
           "  its state is in a database, so add a backup: start the node, which needs no quorum, "
-          "run `synod backup`, and stop it");
+          "run `synod backup DIR stale`, and stop it");
       continue;
     }
     output.print_line("  skipped " + std::string(snapshot.status().message()));

@@ -12,7 +12,9 @@
 #include <absl/status/status.h>
 
 #include <synod/database.hpp>
+#include <synod/limits.hpp>
 #include <synod/state_machine.hpp>
+#include <synod/tuning.hpp>
 
 namespace synod {
 
@@ -65,14 +67,22 @@ struct DiskReading {
   DatabaseView& view;
 };
 
+// From the node's options.
+struct DiskReadLimits {
+  std::uint64_t readers = 2;
+  std::uint64_t reads_max = Limits().reads_max;
+  Duration timeout = Tuning().append_timeout;  // Of a read that has none.
+};
+
 // Runs a state on disk on its lanes. All calls are on the node's thread, and none blocks.
 class DiskMachine : public StateMachine {
  public:
   // Call it once, before the node starts.
   virtual void set_lanes(std::unique_ptr<DatabaseLanes> lanes) = 0;
+  virtual void set_limits(const DiskReadLimits& limits) = 0;
   // Calls `function` on a reader's lane, with a commit that has all that the node has applied. Then
   // calls `done` on the node's thread, with an error if the function's result is of no use or if it
-  // was not called. Waits for `timeout` at most before the function begins; zero: ten seconds.
+  // was not called. Waits for `timeout` at most before the function begins.
   virtual void read(Duration timeout, absl::AnyInvocable<void(const DiskReading&)> function,
                     absl::AnyInvocable<void(absl::Status)> done) = 0;
 };

@@ -26,6 +26,8 @@ class DiskState final : public DiskStateType {
   [[nodiscard]] std::unique_ptr<StateMachine> make_previous() const override {
     if constexpr (HasPrevious<S>) {
       using Previous = typename S::Previous;
+      static_assert(std::default_initializable<Previous>,
+                    "synod::State: Previous needs a default constructor");
       return std::make_unique<StateAdapter<Previous>>(std::make_unique<Previous>());
     }
     return nullptr;

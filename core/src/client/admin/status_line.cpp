@@ -107,6 +107,7 @@ std::string status_line(const NodeStatus& status) {
   add_pair(line, "coord", to_string(status.promised));
   add_pair(line, "mandate", to_string(status.mandate));
   if (status.is_unsure) add_pair(line, "votes", "unsure");
+  if (status.is_state_stuck) add_pair(line, "database", "stuck");
   if (status.has_lease) add_pair(line, "lease", "held");
   add_pair(line, "members", members_of(status));
   if (!status.members_detail.empty())

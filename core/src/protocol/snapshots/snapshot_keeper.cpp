@@ -10,7 +10,12 @@ namespace synod::protocol {
 
 void SnapshotKeeper::settle() {
   receiver_.settle(useful_from());
-  if (is_wanted_ && may_take()) take();
+  // A stub would wait for a commit, and that for the space which the whole snapshot takes.
+  const bool frees_first =
+      shared_.is_on_disk && has_whole() && !is_in_use() && feeder_.progress().is_stuck;
+  if (frees_first && saver_.taking() > saver_.saved()->round && !saver_.taking_whole())
+    saver_.abandon();
+  if (is_wanted_ && !frees_first && may_take()) take();
   if (shared_.is_on_disk) replace_whole_by_stub();
   if (given_ != nullptr && saver_.is_idle() && !loader_.has_value()) {
     const SnapshotPart whole = as_part(std::exchange(given_, nullptr));
@@ -28,17 +33,11 @@ void SnapshotKeeper::settle() {
 bool SnapshotKeeper::may_take() const {
   if (!saver_.is_idle() || loader_.has_value() || checkpoint_wanted_.has_value()) return false;
   if (!shared_.is_on_disk || !learner_.has_state() || !electorates_.genesis()) return true;
-  return takes_stub() ? feeder_.has_committed() : feeder_.is_between_batches();
+  return needs_state_ ? feeder_.is_between_batches() : feeder_.has_committed();
 }
 
 bool SnapshotKeeper::has_whole() const {
   return saver_.saved().has_value() && !saver_.saved()->is_stub;
-}
-
-// A stub would replace a whole snapshot of its round, even while a peer or a backup reads that.
-bool SnapshotKeeper::takes_stub() const {
-  const bool replaces = has_whole() && saver_.saved()->round == learner_.applied();
-  return shared_.is_on_disk && !needs_state_ && !(replaces && is_in_use());
 }
 
 // A whole snapshot has served its peer or its backup, and takes as much space as the database. Its
@@ -50,7 +49,7 @@ void SnapshotKeeper::replace_whole_by_stub() {
   }
   if (shared_.now.since(whole_used_at_) < shared_.options.idle_interval) return;
   const std::optional<SnapshotHead> head = decode_head(saver_.saved()->round, whole_head_);
-  if (!head.has_value()) return;
+  if (!head.has_value()) return want();
   SYNOD_MARK("keeper.replaces-a-whole-snapshot");
   take_stub(*head);
 }
@@ -69,7 +68,6 @@ void SnapshotKeeper::installed(const LoadedSnapshot& loaded) {
 
 void SnapshotKeeper::take() {
   is_wanted_ = false;
-  const bool is_stub = takes_stub();
   const bool needs_state = std::exchange(needs_state_, false);
   if (!learner_.has_state() || !electorates_.genesis().has_value()) {
     return shared_.outbox.event(SnapshotTaken{});
@@ -77,7 +75,10 @@ void SnapshotKeeper::take() {
   const RoundNum round = learner_.applied();
   // A snapshot that was saved before the request may have been damaged since.
   const bool has_round = saver_.saved().has_value() && saver_.saved()->round == round;
-  if (std::exchange(saved_since_request_, false) && has_round && (has_whole() || !needs_state)) {
+  // But another one of its round would replace it, while a peer or a backup reads it.
+  const bool is_read = shared_.is_on_disk && has_whole() && is_in_use();
+  const bool will_do = std::exchange(saved_since_request_, false) && (has_whole() || !needs_state);
+  if (has_round && (will_do || is_read)) {
     SYNOD_MARK("replica.snapshot-is-saved-already");
     checkpoint_wanted_ = round;
     return shared_.outbox.event(SnapshotTaken{*saver_.saved()});
@@ -88,7 +89,7 @@ void SnapshotKeeper::take() {
                           learner_.time_step(),
                           learner_.origins(),
                           learner_.version()};
-  if (is_stub) {
+  if (shared_.is_on_disk && !needs_state) {
     take_stub(head);
   } else if (!saver_.take(head, state_)) {
     return;

@@ -76,7 +76,6 @@ class SnapshotKeeper {
   [[nodiscard]] bool may_take() const;
   [[nodiscard]] bool has_whole() const;
   [[nodiscard]] bool is_in_use() const { return is_lent_ || sender_.has_receivers(); }
-  [[nodiscard]] bool takes_stub() const;
   void replace_whole_by_stub();
   void take_stub(const SnapshotHead& head);
   [[nodiscard]] RoundNum useful_from() const;
@@ -95,7 +94,7 @@ class SnapshotKeeper {
   bool saved_since_request_ = false;
   SnapshotPtr given_;  // By the user; it waits for the saver.
   std::optional<SnapshotLoader> loader_;
-  bool waits_for_store_ = false;  // The loader does; no read is under way.
+  bool waits_for_store_ = false;  // The loader waits for the database, not for a read.
   std::optional<RoundNum> checkpoint_wanted_;
   RoundNum checkpoint_round_;  // Of the last one.
   bool checkpoint_lacks_snapshot_ = false;

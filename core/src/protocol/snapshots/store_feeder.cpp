@@ -104,7 +104,7 @@ void StoreFeeder::hand_out() {
   state_.store()->prepare(std::move(steps));
 }
 
-// The same patience as with a write of the journal.
+// The state hangs after ten quorum time-outs, as a write of the journal does.
 void StoreFeeder::watch() {
   const bool hangs = learner_.has_state() && handed_to_ > learner_.applied() &&
                      shared_.now.since(handed_at_) > 10 * shared_.options.quorum_timeout;

@@ -33,7 +33,7 @@ class StoreFeeder {
   [[nodiscard]] bool wants_entries() const;
   // The store has got the commit of the applied rounds.
   [[nodiscard]] bool has_committed() const { return committed_ == learner_.applied(); }
-  // And no later round.
+  // As has_committed(), and the store has no later round.
   [[nodiscard]] bool is_between_batches() const {
     return has_committed() && handed_to_ <= learner_.applied();
   }
