@@ -91,7 +91,8 @@ std::optional<SkipReason> skip_reason(Origins& origins, RoundNum& time_step, Rou
 void Learner::warn_of_sessions(const Entry& entry) {
   OriginChange change;
   if (!decode(entry.payload, change)) return;
-  const auto* const open = std::get_if<OpenOrigin>(&change);
+  const OpenOrigin* open = std::get_if<OpenOrigin>(&change);
+  if (open == nullptr) open = std::get_if<OpenOrdered>(&change);
   if (open == nullptr || open->timeout <= Duration::zero()) return;
   const bool refused = !origins_.find(open->nonce).has_value();
   if (refused && !refuses_sessions_) {

@@ -6,6 +6,7 @@
 
 #include <synod/prng.hpp>
 
+#include "protocol/log/learner.hpp"
 #include "protocol/snapshots/snapshot_codec.hpp"
 
 namespace synod::protocol {
@@ -34,9 +35,9 @@ const GenesisMap* genesis_in(const Salvage::Memory& memory) {
 std::optional<std::uint32_t> key_opened_by(const Entry& entry) {
   OriginChange change;
   if (entry.kind != EntryKind::kOrigin || !decode(entry.payload, change)) return std::nullopt;
-  const auto* const open = std::get_if<OpenOrigin>(&change);
-  if (open == nullptr) return std::nullopt;
-  return static_cast<std::uint32_t>(open->nonce);
+  if (const auto* open = std::get_if<OpenOrigin>(&change)) return key_of_row(open->nonce, false);
+  if (const auto* open = std::get_if<OpenOrdered>(&change)) return key_of_row(open->nonce, true);
+  return std::nullopt;
 }
 
 void extend(std::vector<RoundRange>& ranges, RoundNum round) {
@@ -50,24 +51,23 @@ std::vector<RoundRange> without_effect(const Salvage::Memory& memory, std::uint6
   SnapshotHead at;
   at.origins = Origins(origins_max);
   if (memory.snapshot != nullptr) at = *head_of(*memory.snapshot);
-  std::vector<RoundRange> rounds;
-  std::set<EntryId> seen;
+  std::map<EntryId, RoundNum> first_copies;
+  std::set<RoundNum> skipped;
   for (const Record& record : memory.records) {
     const auto* const committed = std::get_if<CommittedRecord>(&record);
     if (committed == nullptr) continue;
     const auto& [round, coord, entry] = committed->placed;
-    if (entry.kind == EntryKind::kState || entry.kind == EntryKind::kComponent) {
-      const std::optional<SkipReason> skipped = at.origins.admit(round, entry);
-      const bool is_repeat = !seen.insert(entry.id).second || skipped == SkipReason::kRepeat;
-      if (skipped.has_value() && !is_repeat) extend(rounds, round);
-    } else if (entry.kind == EntryKind::kOrigin) {
-      if (OriginChange change; decode(entry.payload, change)) at.origins.obey(round, change);
-    } else if (entry.kind == EntryKind::kTime) {
-      TimeStep step;
-      if (!decode(entry.payload, step) || step.after != at.time_step) continue;
-      at.origins.pass(std::exchange(at.time_step, round), step.passed);
+    const std::optional<SkipReason> reason = skip_reason(at.origins, at.time_step, round, entry);
+    if (entry.kind != EntryKind::kState && entry.kind != EntryKind::kComponent) continue;
+    const auto [first, is_first] = first_copies.try_emplace(entry.id, round);
+    if (!reason.has_value()) {
+      skipped.erase(first->second);  // That copy came early.
+    } else if (is_first && reason != SkipReason::kRepeat) {
+      skipped.insert(round);
     }
   }
+  std::vector<RoundRange> rounds;
+  for (const RoundNum round : skipped) extend(rounds, round);
   return rounds;
 }
 

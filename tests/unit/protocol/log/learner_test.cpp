@@ -67,6 +67,15 @@ TEST_F(LearnerTest, EntriesThatDifferOnlyInWhatTheySettleContradict) {
   EXPECT_EQ(learn(1, other), Learned::kContradiction);
 }
 
+TEST_F(LearnerTest, WarnsIfAnOrderedSessionIsRefused) {
+  learner_.found(2);
+  for (const std::uint64_t round : {1, 2}) {
+    EXPECT_EQ(learn(round, entry_of(OpenOrdered{{round, std::chrono::minutes(1)}})), Learned::kNew);
+  }
+  apply_all();
+  EXPECT_EQ(all_of<Warning>(parts_.take().events).size(), 1u);
+}
+
 // H13: one effect per id, and the state is told of each round.
 TEST_F(LearnerTest, AnIdTakesEffectOnce) {
   learner_.found(10);

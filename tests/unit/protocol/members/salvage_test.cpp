@@ -131,6 +131,31 @@ TEST_F(SalvageTest, NamesAnEntryThatAnUnconfirmedCloseCancels) {
   EXPECT_EQ(result().without_effect, (std::vector<RoundRange>{{r(3), r(3)}}));
 }
 
+Record of_stream(std::uint64_t round, std::uint64_t opened_in, std::uint64_t number) {
+  Entry ordered = entry(number, std::to_string(number));
+  ordered.id = {{r(opened_in), key_of_row(77, true)}, number};
+  return AcceptedRecord{placed(round, c(2), ordered)};
+}
+
+Record opening_of_stream(std::uint64_t round) {
+  Entry opening = entry_of(OpenOrdered{{77}});
+  opening.id = entry(9).id;
+  return AcceptedRecord{placed(round, c(1), opening)};
+}
+
+TEST_F(SalvageTest, AStreamKeepsItsOrderAndOnlyEntriesThatStayEarlyAreNamed) {
+  add({opening_of_stream(1), of_stream(2, 1, 2), of_stream(3, 1, 1), of_stream(4, 1, 2),
+       of_stream(5, 1, 4)});
+  EXPECT_EQ(result().holes.size(), 0u);
+  EXPECT_EQ(result().without_effect, (std::vector<RoundRange>{{r(5), r(5)}}));
+}
+
+TEST_F(SalvageTest, AnAttemptToOpenAStreamThatWasNotChosenIsDropped) {
+  add({opening_of_stream(1), opening_of_stream(2), of_stream(3, 2, 1)});
+  EXPECT_EQ(result().holes, (std::vector<RoundRange>{{r(1), r(1)}}));
+  EXPECT_EQ(result().without_effect.size(), 0u);
+}
+
 // Leaders change, messages get lost, and nodes take and install snapshots. Then all nodes stop.
 // Returns what any of them had applied.
 std::set<std::string> run_and_crash(Nodes& nodes, Prng& prng) {
