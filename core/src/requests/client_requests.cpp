@@ -322,6 +322,17 @@ bool ClientRequests::stays_overloaded(Timestamp now, AppendErrorKind kind) {
   return now.since(*overloaded_since_) >= options_.patience;
 }
 
+// 1. The node refuses an ordered entry. 2. It holds the later ones, which have come early.
+// 3. They fill the connection's share of the port, which then does not read the retry.
+bool ClientRequests::blocks_its_retry(const Operation& operation, AppendErrorKind kind) const {
+  const auto is_sent_append = [](const Operation& each) {
+    return each.stage == Stage::kSent && std::holds_alternative<AppendMessage>(each.request.what);
+  };
+  return options_.ordered && kind == AppendErrorKind::kOverloaded && is_sent_append(operation) &&
+         std::any_of(operations_.upper_bound(operation.request.number), operations_.end(),
+                     [&](const auto& later) { return is_sent_append(later.second); });
+}
+
 void ClientRequests::failed(Timestamp now, Operation& operation, AppendError error) {
   if (error.kind == AppendErrorKind::kWrongNode && !std::exchange(is_wrong_node_, true))
     ++wrong_nodes_;
@@ -363,6 +374,7 @@ void ClientRequests::failed(Timestamp now, Operation& operation, AppendError err
   const bool is_at_fault =
       (is_the_nodes_fault(error.kind) && !ran_out) || is_elsewhere || operation.node_lacks_entries;
   if (is_at_fault || stays_overloaded(now, error.kind)) complaint_ = text_of(error);
+  if (blocks_its_retry(operation, error.kind)) complaint_ = text_of(error);
   const bool may_help = (is_at_fault || error.curable()) && !is_forgotten;
   if (error.fate == Fate::kHappened || (!may_help && !asks_log)) {
     return end(operation.request.number, to_status(error));
@@ -407,16 +419,21 @@ void ClientRequests::note_gap(Operation& operation, const AppendError& error) {
   operation.node_lacks_entries = follow != nullptr && error.kind == AppendErrorKind::kRangeFull;
   if (!operation.node_lacks_entries || error.id.origin.round <= follow->after) return;
   follow->after = error.id.origin.round;
+  operation.name_lacks_entries = false;
   operation.nodes_lacking = 0;
 }
 
-// A node that does not answer may have the entries, so the count begins anew.
+// A node that does not answer may have the entries, so the count begins anew. A name counts only
+// if the client has asked it from its first address on.
 void ClientRequests::count_nodes_lacking(bool ends_name) {
   std::vector<std::uint64_t> hopeless;
   for (auto& [number, operation] : operations_) {
-    if (!std::exchange(operation.node_lacks_entries, false)) {
+    const bool lacks = std::exchange(operation.node_lacks_entries, false);
+    operation.name_lacks_entries = lacks && (begins_name_ || operation.name_lacks_entries);
+    if (!lacks) {
       operation.nodes_lacking = 0;
-    } else if (ends_name && ++operation.nodes_lacking >= options_.nodes.size()) {
+    } else if (ends_name && operation.name_lacks_entries &&
+               ++operation.nodes_lacking >= options_.nodes.size()) {
       hopeless.push_back(number);
     } else {
       make_ready(operation);
@@ -442,6 +459,7 @@ void ClientRequests::left_node(const std::string& why, bool ends_name) {
     if (operation.stage == Stage::kSent || operation.stage == Stage::kReady) make_ready(operation);
   }
   count_nodes_lacking(ends_name);
+  begins_name_ = ends_name;
   if (ends_name && !denial_.empty() && ++left_since_denial_ >= options_.nodes.size())
     give_up_as_denied();
 }
@@ -481,7 +499,11 @@ void ClientRequests::give_up(Operation& operation, AppendErrorKind kind) {
     why = kNoSession + session_trouble_;
   }
   if (kind == AppendErrorKind::kShutDown) why = kClosed;
-  end(operation.request.number, to_status({.kind = kind, .fate = fate, .detail = std::move(why)}));
+  AppendError error{.kind = kind, .fate = fate, .detail = std::move(why)};
+  const auto* const follow = std::get_if<FollowRequest>(&operation.request.what);
+  if (follow != nullptr && kind == AppendErrorKind::kRangeFull)
+    error.id.origin.round = follow->after;
+  end(operation.request.number, to_status(error));
 }
 
 void ClientRequests::end(std::uint64_t number, absl::StatusOr<Payload> result) {

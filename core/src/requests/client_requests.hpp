@@ -94,7 +94,8 @@ class ClientRequests {
     // For a FollowRequest.
     Timestamp wait_until;
     bool node_lacks_entries = false;  // The current one has said so.
-    std::size_t nodes_lacking = 0;    // Those before it, in a row.
+    bool name_lacks_entries = false;  // So have all earlier addresses of its name.
+    std::size_t nodes_lacking = 0;    // The names before it, in a row, with all their addresses.
   };
 
   [[nodiscard]] absl::Status refusal(std::size_t bytes) const;
@@ -109,6 +110,7 @@ class ClientRequests {
   [[nodiscard]] Done in_order(Done done);
   void give_up_appends(std::uint64_t after_count, AppendErrorKind kind);
   [[nodiscard]] bool stays_overloaded(Timestamp now, AppendErrorKind kind);
+  [[nodiscard]] bool blocks_its_retry(const Operation& operation, AppendErrorKind kind) const;
   void failed(Timestamp now, Operation& operation, AppendError error);
   void denied(const AppendError& error);
   void give_up_as_denied();
@@ -144,6 +146,7 @@ class ClientRequests {
   std::string trouble_;  // Why the client left the last node.
   std::string denial_;   // Why a node refused the user, unless another has answered since.
   std::size_t left_since_denial_ = 0;  // Nodes, including that one.
+  bool begins_name_ = true;            // The current node has the first address of its name.
 
   ClusterId cluster_;            // From the options or the first answer; 0 if unknown.
   std::size_t wrong_nodes_ = 0;  // Consecutive nodes that belonged to another cluster.

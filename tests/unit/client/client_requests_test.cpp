@@ -112,6 +112,34 @@ TEST_F(ClientRequestsTest, EntriesAreGoneOnlyIfAllNodesSaySoInARow) {
   EXPECT_TRUE(results.empty());
   lack_them();
   EXPECT_TRUE(absl::IsOutOfRange(results.at(0).status()));
+  EXPECT_EQ(error_of(0).id.origin.round, RoundNum(5)) << "for round_before_gap()";
+}
+
+TEST_F(ClientRequestsTest, EntriesAreGoneOnlyIfEachAddressOfANameSaysSo) {
+  ClientRequests client({.nodes = {"all:1"}}, 7);
+  client.left_node("the first address is down", false);
+  client.left_node("the second address is down", false);
+  client.follow(now, RoundNum(5), {}, [this](Result page) { results.push_back(page); });
+  const AppendError gap{.kind = AppendErrorKind::kRangeFull, .fate = Fate::kDidNotHappen};
+  for (const bool ends_name : {true, false, false, true}) {
+    ASSERT_TRUE(results.empty());
+    client.on(now, {client.next_to_send(now)->number, ClusterId(5), gap, {}});
+    client.left_node("gone", ends_name);
+  }
+  EXPECT_TRUE(absl::IsOutOfRange(results.at(0).status()));
+}
+
+TEST_F(ClientRequestsTest, AnOrderedClientLeavesANodeThatHoldsTheSuccessorsOfARefusedEntry) {
+  ClientRequests client({.nodes = {"a:1"}, .ordered = true}, 7);
+  for (int i = 0; i < 3; ++i) client.append(now, payload("entry"), {}, [](const Result&) {});
+  client.on(now, {client.next_to_send(now)->number, ClusterId(5), std::nullopt, encode(kSession)});
+  std::vector<std::uint64_t> numbers;
+  while (const Request* request = client.next_to_send(now)) numbers.push_back(request->number);
+  const AppendError busy{.kind = AppendErrorKind::kOverloaded, .fate = Fate::kDidNotHappen};
+  client.on(now, {numbers.at(2), ClusterId(5), busy, {}});
+  EXPECT_EQ(client.complaint(), "") << "nothing waits for the last one";
+  client.on(now, {numbers.at(0), ClusterId(5), busy, {}});
+  EXPECT_NE(client.complaint(), "");
 }
 
 TEST_F(ClientRequestsTest, TheNextNodeIsAskedForWhatFollowsTheRoundsWithoutEntries) {
