@@ -9,6 +9,7 @@ namespace synod::follow {
 std::optional<ReplayStart> Catalog::start_for(RoundNum round) const {
   const auto above = head_bytes.upper_bound(round);
   const RoundNum head = above == head_bytes.begin() ? RoundNum(0) : std::prev(above)->first;
+  if (head == RoundNum(0) && !has_beginning) return std::nullopt;
   const auto found = std::find_if(segments.rbegin(), segments.rend(), [&](const auto& each) {
     const auto& [sequence, segment] = each;
     return segment.begins_after.has_value() && *segment.begins_after <= head &&

@@ -30,6 +30,7 @@ struct Catalog {
   Digests digests;
   std::map<RoundNum, std::uint64_t> head_bytes;  // Of the heads that have a file.
   std::uint64_t last_batch = 0;                  // It is durable.
+  bool has_beginning = false;                    // A reader may begin at round 0.
 
   // The last start at or before `round`.
   [[nodiscard]] std::optional<ReplayStart> start_for(RoundNum round) const;

@@ -81,6 +81,7 @@ std::vector<journal_format::Step> read_starts(FileSystem& files,
                                               const std::shared_ptr<CatalogSurvey>& survey) {
   std::vector<journal_format::Step> steps;
   for (const std::string& name : names) {
+    if (name == kBeginningName) survey->found.catalog.has_beginning = true;
     const std::optional<std::uint64_t> sequence = journal_format::segment_sequence(name);
     if (sequence.has_value() ? *sequence <= last_segment : is_kept_file(name)) {
       steps.push_back(read_start(files, name, survey));

@@ -80,6 +80,7 @@ class Feed::Implementation {
   std::uint64_t last_call_ = 0;
   bool waits_for_journal_ = false;
   Timestamp serve_at_ = Timestamp::max();
+  Timestamp pause_until_;  // Nothing ends a pause early.
 };
 
 void Feed::Implementation::attach(Storage& storage) {
@@ -149,12 +150,16 @@ void Feed::Implementation::on(const Event& event) {
 void Feed::Implementation::serve() {
   if (context_ == nullptr) return;
   const Timestamp now = context_->now();
+  if (now < pause_until_) {
+    serve_at_ = pause_until_;
+    return;
+  }
   serve_at_ = Timestamp::max();
   waits_for_journal_ = false;
   std::uint64_t bytes = 0;
   for (auto next = calls_.begin(); next != calls_.end();) {
     if (bytes >= kBytesAtOnce) {
-      serve_at_ = std::min(serve_at_, now.after(kFeedPause));
+      serve_at_ = pause_until_ = now.after(kFeedPause);
       return;
     }
     Call& call = next->second;

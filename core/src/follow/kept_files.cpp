@@ -7,6 +7,7 @@
 #include "follow/catalog_survey.hpp"
 #include "follow/kept_format.hpp"
 #include "journal/steps.hpp"
+#include "node/shared/descriptors.hpp"
 
 namespace synod::follow {
 
@@ -20,7 +21,7 @@ void KeptFiles::open(const journal_format::JournalParts& parts, const journal_fo
                  while_open([this, snapshot, done = std::move(done)](Surveyed found) mutable {
                    catalog_ = std::move(found.catalog);
                    for (const std::string& name : found.useless) remove(name);
-                   // Also if there is a copy: a crash may have torn it.
+                   if (!snapshot.has_value()) keep_beginning();
                    snapshot.has_value() ? on_saved(*snapshot, std::move(done)) : done();
                  }));
 }
@@ -28,6 +29,7 @@ void KeptFiles::open(const journal_format::JournalParts& parts, const journal_fo
 void KeptFiles::close() {
   parts_.reset();
   sweeper_.reset();
+  after_copy_ = nullptr;
 }
 
 void KeptFiles::on_durable(const journal_format::Tail& tail, std::optional<RoundNum> checkpoint) {
@@ -43,9 +45,52 @@ void KeptFiles::on_durable(const journal_format::Tail& tail, std::optional<Round
 
 // --- Heads ---------------------------------------------------------------------------------------
 
+// Not if the journal has had a snapshot, and lost it. Without the file, a later start only refuses
+// readers from round 0.
+void KeptFiles::keep_beginning() {
+  const auto has_checkpoint = [](const auto& each) {
+    return each.second.begins_after > RoundNum(0);
+  };
+  if (!catalog_.digests.empty() || std::ranges::any_of(catalog_.segments, has_checkpoint)) return;
+  if (std::exchange(catalog_.has_beginning, true)) return;
+  files().create(std::string(kBeginningName), 0, [](const absl::Status& /*status*/) {});
+}
+
+void KeptFiles::on_replacing(Done done) {
+  if (!uncopied_.has_value()) return done();
+  after_copy_ = [this, done = std::move(done)]() mutable {
+    if (const auto uncopied = std::exchange(uncopied_, {})) give_up_below(uncopied->round);
+    done();
+  };
+  if (!is_copying_) on_saved(SavedSnapshot(*uncopied_), [] {});
+}
+
 void KeptFiles::on_saved(const SavedSnapshot& snapshot, Done done) {
   is_copying_ = true;
+  uncopied_ = snapshot;
+  if (catalog_.head_bytes.contains(snapshot.round)) return check_head(snapshot, std::move(done));
   read_head(snapshot, SnapshotSections(snapshot.size), 0, std::move(done));
+}
+
+// A crash may have torn the file.
+void KeptFiles::check_head(const SavedSnapshot& snapshot, Done done) {
+  auto on_read = [this, snapshot,
+                  done = std::move(done)](const absl::StatusOr<Bytes>& file) mutable {
+    if (file.ok() && head_in(*file, snapshot.round).has_value()) {
+      return sync_head(snapshot, std::move(done));
+    }
+    read_head(snapshot, SnapshotSections(snapshot.size), 0, std::move(done));
+  };
+  files().read(head_name(snapshot.round), while_open(std::move(on_read)));
+}
+
+// After a kill, the file may be only in the page cache.
+void KeptFiles::sync_head(const SavedSnapshot& snapshot, Done done) {
+  auto on_synced = [this, snapshot, done = std::move(done)](const absl::Status& status) mutable {
+    if (status.ok()) return end_copy(snapshot.round, std::move(done));
+    read_head(snapshot, SnapshotSections(snapshot.size), 0, std::move(done));
+  };
+  files().write(head_name(snapshot.round), 0, {}, true, while_open(std::move(on_synced)));
 }
 
 void KeptFiles::read_head(const SavedSnapshot& snapshot, SnapshotSections sections,
@@ -54,58 +99,84 @@ void KeptFiles::read_head(const SavedSnapshot& snapshot, SnapshotSections sectio
   const SnapshotRange range{snapshot.round, offset, std::min(kReadBytes, snapshot.size - offset)};
   auto on_read = [this, snapshot, sections = std::move(sections), end = offset + range.size,
                   done = std::move(done)](const absl::StatusOr<Payload>& read) mutable {
-    if (!read.ok()) return end_copy(snapshot.round, 0, std::move(done));
+    if (!read.ok()) return end_copy(snapshot.round, std::move(done));
     std::span<const std::byte> bytes = read->bytes();
     if (const std::optional<Bytes> section = sections.next(bytes)) {
-      return write_head(snapshot.round, *section, std::move(done));
+      return copy_head(snapshot.round, *section, std::move(done));
     }
     if (sections.is_malformed() || end == snapshot.size) {
-      return end_copy(snapshot.round, 0, std::move(done));
+      return end_copy(snapshot.round, std::move(done));
     }
     read_head(snapshot, std::move(sections), end, std::move(done));
   };
   parts_->snapshots->read(range, while_open(std::move(on_read)));
 }
 
-void KeptFiles::write_head(RoundNum round, const Bytes& section, Done done) {
+void KeptFiles::copy_head(RoundNum round, const Bytes& section, Done done) {
   const std::optional<protocol::SnapshotHead> head = protocol::decode_head(round, section);
-  if (!head.has_value()) return end_copy(round, 0, std::move(done));
+  if (!head.has_value()) return end_copy(round, std::move(done));
   catalog_.digests[round] = head->digest;
-  const Payload file =
-      Payload::of(head_file({parts_->owner, round, 0, 0, memory_}, head->digest, section));
-  const std::string name = head_name(round);
-  remove(name);
-  files().create(name, 0, [](const absl::Status& /*the write fails too*/) {});
-  files().write(
-      name, 0, file.bytes(), true,
-      while_open([this, round, file, done = std::move(done)](const absl::Status& status) mutable {
-        end_copy(round, status.ok() ? file.size() : 0, std::move(done));
-      }));
+  catalog_.head_bytes.erase(round);
+  const Bytes file = head_file({parts_->owner, round, 0, 0, memory_}, head->digest, section);
+  write_head(round, Payload::copy_of(file), std::move(done));
 }
 
-// Without a file (`bytes` is 0), a later start would not know that readers from below may cross a
-// snapshot here. So no such reader may be left.
-void KeptFiles::end_copy(RoundNum round, std::uint64_t bytes, Done done) {
+void KeptFiles::write_head(RoundNum round, const Payload& file, Done done) {
+  const std::string name = head_name(round);
+  remove(name);
+  const auto created = std::make_shared<absl::Status>();
+  files().create(name, 0, [created](const absl::Status& status) { *created = status; });
+  auto on_written = [this, round, file, created, was_sweeping = sweeper_->bytes() > 0,
+                     done = std::move(done)](const absl::Status& written) mutable {
+    const absl::Status& status = created->ok() ? written : *created;
+    if (makes_room_after(status, was_sweeping)) return write_head(round, file, std::move(done));
+    if (status.ok()) catalog_.head_bytes[round] = file.size();
+    end_copy(round, std::move(done));
+  };
+  files().write(name, 0, file.bytes(), true, while_open(std::move(on_written)));
+}
+
+// Whether another attempt will find more space.
+bool KeptFiles::makes_room_after(const absl::Status& status, bool was_sweeping) {
+  if (!absl::IsResourceExhausted(status) || lacks_descriptors(status)) return false;
+  if (was_sweeping) return true;
+  if (!has_kept_segment()) return false;
+  drop_to_next_start();
+  return true;
+}
+
+void KeptFiles::end_copy(RoundNum round, Done done) {
   is_copying_ = false;
   catalog_.digests.try_emplace(round, 0);
-  if (bytes > 0) {
-    catalog_.head_bytes[round] = bytes;
-  } else {
-    catalog_.head_bytes.erase(round);
-    while (has_kept_segment()) drop_to_next_start();
-    drop_heads_below(round);
-  }
+  if (catalog_.head_bytes.contains(round)) uncopied_.reset();
   prune();
+  if (after_copy_) std::exchange(after_copy_, nullptr)();
   if (listener_) listener_();
   done();
 }
 
+// 1. The node accepts an entry that is not chosen, and installs a snapshot above it. 2. The head
+// gets no file. 3. After the next snapshot, a start does not know of the first. 4. A reader from
+// below takes the acceptance for the chosen entry. Its segment may be one that the journal needs.
+void KeptFiles::give_up_below(RoundNum round) {
+  remove_heads_below(round);
+  while (has_kept_segment()) drop_to_next_start();
+}
+
 void KeptFiles::drop_heads_below(RoundNum round) {
-  while (!catalog_.digests.empty() && catalog_.digests.begin()->first < round) {
-    const RoundNum oldest = catalog_.digests.begin()->first;
-    remove(head_name(oldest));
-    catalog_.head_bytes.erase(oldest);
-    catalog_.digests.erase(oldest);
+  remove_heads_below(round);
+  catalog_.digests.erase(catalog_.digests.begin(), catalog_.digests.lower_bound(round));
+}
+
+// The oldest first, so that a crash leaves no head without the later ones.
+void KeptFiles::remove_heads_below(RoundNum round) {
+  if (round > RoundNum(0) && std::exchange(catalog_.has_beginning, false)) {
+    remove(std::string(kBeginningName));
+  }
+  for (const auto& [older, digest] : catalog_.digests) {
+    if (older >= round) break;
+    remove(head_name(older));
+    catalog_.head_bytes.erase(older);
   }
 }
 
@@ -134,6 +205,14 @@ void KeptFiles::release(RoundNum through) {
 
 void KeptFiles::make_room() {
   if (parts_.has_value() && has_kept_segment()) drop_to_next_start();
+}
+
+void KeptFiles::on_space_measured(bool is_low) {
+  if (!is_ready()) return;
+  const bool gives_way = is_low && is_space_settled_ && sweeper_->bytes() == 0;
+  is_space_settled_ = !gives_way && sweeper_->bytes() == 0;
+  if (gives_way) make_room();
+  if (uncopied_.has_value()) on_saved(SavedSnapshot(*uncopied_), [] {});
 }
 
 std::uint64_t KeptFiles::bytes() const {

@@ -15,8 +15,9 @@
 
 namespace synod::follow {
 
-// The oldest files go first. A head is durable before the node writes a record that depends on its
-// snapshot, or else all older files are gone.
+// The oldest files go first. A start must know each snapshot that a reader can cross. It finds the
+// newest one itself. Before that is replaced, its head is durable, or else all older heads are
+// gone.
 class KeptFiles final : public journal_format::Custodian,
                         public std::enable_shared_from_this<KeptFiles> {
  public:
@@ -37,20 +38,29 @@ class KeptFiles final : public journal_format::Custodian,
             std::optional<SavedSnapshot> snapshot, Done done) override;
   void close() override;
   void on_durable(const journal_format::Tail& tail, std::optional<RoundNum> checkpoint) override;
+  void on_replacing(Done done) override;
   void on_saved(const SavedSnapshot& snapshot, Done done) override;
   [[nodiscard]] bool take(const std::string& name, std::uint64_t bytes) override;
   void make_room() override;
+  void on_space_measured(bool is_low) override;
   [[nodiscard]] std::uint64_t bytes() const override;
 
  private:
+  void keep_beginning();
+  void check_head(const SavedSnapshot& snapshot, Done done);
+  void sync_head(const SavedSnapshot& snapshot, Done done);
   void read_head(const SavedSnapshot& snapshot, SnapshotSections sections, std::uint64_t offset,
                  Done done);
-  void write_head(RoundNum round, const Bytes& section, Done done);
-  void end_copy(RoundNum round, std::uint64_t bytes, Done done);
+  void copy_head(RoundNum round, const Bytes& section, Done done);
+  void write_head(RoundNum round, const Payload& file, Done done);
+  [[nodiscard]] bool makes_room_after(const absl::Status& status, bool was_sweeping);
+  void end_copy(RoundNum round, Done done);
+  void give_up_below(RoundNum round);
   void prune();
   [[nodiscard]] bool has_kept_segment() const;
   void drop_to_next_start();
   void drop_heads_below(RoundNum round);
+  void remove_heads_below(RoundNum round);
   void remove(const std::string& name);
 
   // A callback that does nothing once the journal is closed.
@@ -70,6 +80,9 @@ class KeptFiles final : public journal_format::Custodian,
   Catalog catalog_;
   RoundNum released_;
   bool is_copying_ = false;
+  std::optional<SavedSnapshot> uncopied_;  // The newest snapshot, while its head has no file.
+  Done after_copy_;                        // Of on_replacing(), if it had to wait.
+  bool is_space_settled_ = true;           // Nothing was being freed at the last measurement.
 };
 
 }  // namespace synod::follow

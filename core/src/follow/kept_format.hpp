@@ -26,6 +26,9 @@ struct KeptSegmentName {
 // Also true for a kept segment that is being removed.
 [[nodiscard]] bool is_kept_file(std::string_view name);
 
+// An empty file that stands for the head of round 0.
+inline constexpr std::string_view kBeginningName = "kept-beginning";
+
 // A head's file has a snapshot's header, the digest of the log, and the snapshot's first section.
 inline constexpr std::size_t kHeadStartBytes = journal_format::kHeaderBytes + sizeof(std::uint64_t);
 [[nodiscard]] Bytes head_file(journal_format::SnapshotHeader header, std::uint64_t digest,

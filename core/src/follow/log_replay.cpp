@@ -3,17 +3,9 @@
 #include <utility>
 #include <variant>
 
-#include <synod/hash.hpp>
+#include "protocol/log/learner.hpp"
 
 namespace synod::follow {
-namespace {
-
-// As in Learner::apply().
-std::uint64_t digest_after(std::uint64_t digest, RoundNum round, const Entry& entry) {
-  return mix(digest ^ mix(round.value() ^ hash_of(entry.id)));
-}
-
-}  // namespace
 
 LogReplay::LogReplay(protocol::SnapshotHead head, const Digests& digests)
     : digests_(digests),
@@ -61,7 +53,7 @@ bool LogReplay::leads_to(RoundNum round, std::uint64_t digest) const {
   for (auto held = held_.begin(); reached < round; ++held) {
     reached = reached.next();
     if (held == held_.end() || held->first != reached) return false;
-    found = digest_after(found, reached, held->second.entry);
+    found = protocol::Learner::digest_after(found, reached, held->second.entry);
   }
   return found == digest;
 }
@@ -78,32 +70,10 @@ const LogReplay::Held* LogReplay::next() const {
 
 void LogReplay::apply_next() {
   const auto& [round, held] = *held_.begin();
-  window_.add(held.entry, is_skipped(round, held.entry));
-  digest_ = digest_after(digest_, round, held.entry);
+  window_.add(held.entry,
+              protocol::skip_reason(origins_, time_step_, round, held.entry).has_value());
+  digest_ = protocol::Learner::digest_after(digest_, round, held.entry);
   held_.erase(held_.begin());
-}
-
-// As Learner::skip_reason().
-bool LogReplay::is_skipped(RoundNum round, const Entry& entry) {
-  switch (entry.kind) {
-    case EntryKind::kState:
-    case EntryKind::kComponent:
-      return origins_.admit(round, entry).has_value();
-    case EntryKind::kOrigin:
-      if (OriginChange change; decode(entry.payload, change)) origins_.obey(round, change);
-      break;
-    case EntryKind::kTime:
-      if (TimeStep step; decode(entry.payload, step) && step.after == time_step_) {
-        time_step_ = round;
-        origins_.pass(step.after, step.passed);
-      }
-      break;
-    case EntryKind::kNoop:
-    case EntryKind::kReadmit:
-    case EntryKind::kMembers:
-      break;
-  }
-  return true;
 }
 
 }  // namespace synod::follow

@@ -43,7 +43,6 @@ class LogReplay {
   void apply_through(RoundNum round);
   void apply_next();
   [[nodiscard]] const Held* next() const;
-  [[nodiscard]] bool is_skipped(RoundNum round, const Entry& entry);
 
   const Digests& digests_;
   EntryWindow window_;

@@ -30,6 +30,7 @@ class Journal::Implementation : public std::enable_shared_from_this<Implementati
       : files_(files),
         owner_{options.cluster, options.node},
         copies_(options.copies),
+        low_space_(kLowSpaceSegments * options.segment_bytes),
         segments_(std::make_shared<journal_format::Segments>(files, options.segment_bytes)),
         mark_(std::make_shared<journal_format::MarkFile>(files)),
         snapshots_(std::make_shared<journal_format::SnapshotFiles>(files, owner_)),
@@ -43,7 +44,7 @@ class Journal::Implementation : public std::enable_shared_from_this<Implementati
   void save(const SnapshotPart& part, WriteDone done);
   void read(const SnapshotRange& range, SnapshotReadDone done);
   void hold(const std::set<RoundNum>& rounds);
-  [[nodiscard]] std::optional<std::uint64_t> space_left() { return files_.space_left(); }
+  [[nodiscard]] std::optional<std::uint64_t> space_left();
   [[nodiscard]] std::uint64_t size() const {
     return segments_->size() + snapshots_->unfinished_bytes() + sweeper_->bytes() +
            (custody_ != nullptr ? custody_->bytes() : 0);
@@ -61,6 +62,8 @@ class Journal::Implementation : public std::enable_shared_from_this<Implementati
   void close();
 
  private:
+  static constexpr std::uint64_t kLowSpaceSegments = 8;
+
   [[nodiscard]] journal_format::JournalParts parts() const {
     return {files_, owner_, segments_, mark_, snapshots_, custody_ != nullptr};
   }
@@ -101,6 +104,7 @@ class Journal::Implementation : public std::enable_shared_from_this<Implementati
   FileSystem& files_;
   const journal_format::Owner owner_;
   const Copies copies_;
+  const std::uint64_t low_space_;  // With fewer free bytes, the custodian gives some up.
   std::shared_ptr<journal_format::Segments> segments_;
   std::shared_ptr<journal_format::MarkFile> mark_;
   std::shared_ptr<journal_format::SnapshotFiles> snapshots_;
@@ -452,6 +456,13 @@ void Journal::Implementation::save(const SnapshotPart& part, WriteDone done) {
 
 void Journal::Implementation::read(const SnapshotRange& range, SnapshotReadDone done) {
   snapshots_->read(range, guarded(std::move(done)));
+}
+
+// A database on the same disk may need the space, and cannot ask the custodian for it.
+std::optional<std::uint64_t> Journal::Implementation::space_left() {
+  const std::optional<std::uint64_t> left = files_.space_left();
+  if (custody_ != nullptr) custody_->on_space_measured(left.value_or(low_space_) < low_space_);
+  return left;
 }
 
 void Journal::Implementation::hold(const std::set<RoundNum>& rounds) {

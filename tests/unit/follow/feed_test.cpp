@@ -275,6 +275,106 @@ TEST(FeedTest, HeldEntriesGiveWayOnAFullDisk) {
   EXPECT_TRUE(absl::IsOutOfRange(cluster.page_after(1, RoundNum(0)).status()));
 }
 
+TEST(FeedTest, HeldEntriesGiveWayToOtherFilesOnTheDisk) {
+  FeedCluster cluster;
+  cluster.start_all();
+  cluster.append(1, 300);
+  const std::uint64_t before = cluster.kept_bytes(1);
+  cluster.disk(1).faults().capacity = cluster.disk(1).used();
+  cluster.world.run_for(10s);
+  EXPECT_LT(cluster.kept_bytes(1), before);
+  EXPECT_FALSE(cluster.kept(1, "kept-segment-").empty()) << "no more than necessary";
+}
+
+// Runs until the node has named a new snapshot, and has begun to read its head.
+void name_snapshot(FeedCluster& cluster, std::uint64_t id) {
+  const std::vector<std::string> before = cluster.kept(id, "snapshot-0");
+  cluster.node(id).runner.take_snapshot(nullptr);
+  while (cluster.kept(id, "snapshot-0") == before) cluster.world.run_for(Duration(10));
+}
+
+class FailedHeadTest : public ::testing::Test {
+ protected:
+  FailedHeadTest() {
+    cluster_.options.replica.snapshot_every_bytes = 0;
+    faults().delay_min = faults().delay_max = Duration(100);
+    cluster_.start_all();
+  }
+  DiskFaults& faults() { return cluster_.disk(1).faults(); }
+  void append_and_name_snapshot() {
+    cluster_.append(1, 20);
+    cluster_.world.run_for(1s);
+    name_snapshot(cluster_, 1);
+  }
+  void restart() {
+    cluster_.end(1, true);
+    cluster_.start_all();
+  }
+  absl::Status consume_all() {
+    Consumer consumer;
+    return cluster_.consume(1, consumer);
+  }
+
+  FeedCluster cluster_;
+};
+
+TEST_F(FailedHeadTest, AFailureThatPassesCostsNoEntry) {
+  append_and_name_snapshot();
+  append_and_name_snapshot();
+  faults().open_errors = 1;
+  append_and_name_snapshot();
+  restart();
+  EXPECT_EQ(cluster_.disk(1).counts().open_errors, 1u);
+  EXPECT_EQ(consume_all(), absl::OkStatus());
+}
+
+TEST_F(FailedHeadTest, OnAFullDiskOnlyTheOldestPartGoes) {
+  for (int i = 0; i < 4; ++i) append_and_name_snapshot();
+  faults().capacity = cluster_.disk(1).used();
+  const std::vector<std::string> before = cluster_.kept(1, "kept-segment-");
+  cluster_.world.run_for(5ms);
+  EXPECT_EQ(cluster_.disk(1).content(before.front()), nullptr);
+  EXPECT_NE(cluster_.disk(1).content(before.back()), nullptr);
+  EXPECT_FALSE(cluster_.disk(1).content(cluster_.kept(1, "kept-head-").back())->empty());
+}
+
+// The node may have installed that snapshot, and a later start cannot know of it.
+TEST_F(FailedHeadTest, NoReaderCrossesASnapshotThatLeftNoHead) {
+  faults().read_errors = kForGood;
+  append_and_name_snapshot();
+  append_and_name_snapshot();
+  faults().read_errors = 0;
+  restart();
+  EXPECT_TRUE(absl::IsOutOfRange(cluster_.page_after(1, RoundNum(0)).status()));
+}
+
+TEST_F(FailedHeadTest, AStartLeavesASoundHeadAsItIs) {
+  append_and_name_snapshot();
+  cluster_.world.run_for(1s);
+  const std::string head = cluster_.kept(1, "kept-head-").at(0);
+  const FileIdentity before = cluster_.disk(1).volume().at(head).identity;
+  restart();
+  EXPECT_EQ(cluster_.disk(1).volume().at(head).identity, before);
+}
+
+TEST(FeedTest, NothingEndsThePauseBetweenLargePages) {
+  FeedCluster cluster;
+  cluster.options.replica.snapshot_every_bytes = 0;
+  cluster.feed_options.memory_bytes = 8u << 20;
+  cluster.start_all();
+  cluster.append_raw(1, FeedCluster::request_for(std::string(1u << 20, 'x')).entry);
+  const RoundNum after = cluster.effects.rbegin()->first.previous();
+  int pages = 0;
+  for (int i = 0; i < 5; ++i) cluster.feeds[1]->follow(after, {}, [&](const Page&) { ++pages; });
+  cluster.node(1).runner.run_turn();
+  EXPECT_EQ(pages, 2);
+  std::optional<Page> last;
+  cluster.ask(1, after, {}, last);
+  EXPECT_EQ(pages, 2);
+  cluster.world.run_for(3ms);
+  EXPECT_TRUE(last.has_value());
+}
+
 TEST(FeedTest, DamageInAKeptFileIsAGapAndNeverAnotherEntry) {
   for (const std::string_view kind : {"kept-segment-", "kept-head-"}) {
     for (const std::uint64_t offset : {20, 70, 100}) {

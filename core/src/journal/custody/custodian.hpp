@@ -27,12 +27,16 @@ class Custodian {
   virtual void close() = 0;
   // The last batch of `tail` is durable. It is a checkpoint if it names a round.
   virtual void on_durable(const Tail& tail, std::optional<RoundNum> checkpoint) = 0;
+  // After `done`, a snapshot gets its name. From then on, a start may not see the one before.
+  virtual void on_replacing(Done done) { done(); }
   // The snapshot is durable. The node learns that after `done`.
   virtual void on_saved(const SavedSnapshot& snapshot, Done done) = 0;
   // False: the journal must remove the file itself.
   [[nodiscard]] virtual bool take(const std::string& name, std::uint64_t bytes) = 0;
   // The journal lacks space.
   virtual void make_room() = 0;
+  // About twice a second. `is_low` tells what the call before has measured.
+  virtual void on_space_measured(bool /*is_low*/) {}
   [[nodiscard]] virtual std::uint64_t bytes() const = 0;
 };
 

@@ -35,6 +35,13 @@ void Custody::end_write(const absl::Status& status, WriteDone done) {
   let_snapshot_pass();
 }
 
+void Custody::await_records(RoundNum round, FileSystem::Done name_it) {
+  waiting_round_ = round;
+  writes_left_ = kAwaitedWritesMax;
+  name_it_ = std::move(name_it);
+  let_snapshot_pass();
+}
+
 // 1. The node applies entries whose records still wait for the disk. 2. It saves a snapshot of
 // them. 3. It crashes, or drops those records as replaced. Its journal now lacks these rounds.
 void Custody::let_snapshot_pass() {
@@ -44,12 +51,11 @@ void Custody::let_snapshot_pass() {
 
 void Custody::save(SnapshotFiles& snapshots, const SnapshotPart& part, Incarnation memory,
                    WriteDone done) {
-  Step await_records = [self = shared_from_this(), round = part.round](FileSystem::Done next) {
+  Step before_naming = [self = shared_from_this(), round = part.round](FileSystem::Done next) {
     if (self->is_closed_) return;
-    self->waiting_round_ = round;
-    self->writes_left_ = kAwaitedWritesMax;
-    self->name_it_ = std::move(next);
-    self->let_snapshot_pass();
+    self->custodian_->on_replacing([self, round, next = std::move(next)]() mutable {
+      self->await_records(round, std::move(next));
+    });
   };
   auto on_saved = [self = shared_from_this(), is_last = part.is_last,
                    saved = SavedSnapshot{part.round, part.offset + part.bytes.size()},
@@ -60,7 +66,7 @@ void Custody::save(SnapshotFiles& snapshots, const SnapshotPart& part, Incarnati
     self->custodian_->on_saved(saved,
                                [done = std::move(done)]() mutable { done(absl::OkStatus()); });
   };
-  snapshots.save(part, memory, std::move(await_records), std::move(on_saved));
+  snapshots.save(part, memory, std::move(before_naming), std::move(on_saved));
 }
 
 }  // namespace synod::journal_format

@@ -29,6 +29,7 @@ class Custody : public std::enable_shared_from_this<Custody> {
   }
   [[nodiscard]] std::uint64_t bytes() const { return custodian_->bytes(); }
 
+  void on_space_measured(bool is_low) { custodian_->on_space_measured(is_low); }
   void on_write_begun() { is_writing_ = true; }
   void on_durable(const Tail& tail, std::optional<RoundNum> checkpoint, bool lacks_space);
   // Calls `done`, which may begin the next write.
@@ -38,6 +39,7 @@ class Custody : public std::enable_shared_from_this<Custody> {
 
  private:
   void note(const absl::Status& status);
+  void await_records(RoundNum round, FileSystem::Done name_it);
   void let_snapshot_pass();
 
   std::shared_ptr<Custodian> custodian_;
