@@ -46,7 +46,7 @@ class SnapshotKeeper {
   // Call it in every turn.
   void settle();
   [[nodiscard]] Timestamp deadline() const {
-    return std::min(sender_.deadline(), receiver_.deadline());
+    return std::min({saver_.deadline(), sender_.deadline(), receiver_.deadline()});
   }
   void on(NodeId from, const SnapshotRequest& request);
   void on(const PartSaved& saved);

@@ -21,6 +21,9 @@ bool SnapshotSaver::take(const SnapshotHead& head, StateMachine& state) {
   return true;
 }
 
+// The stub waits until the other journals have its entries and their marks. Otherwise: 1. All nodes
+// take stubs at about the same round. 2. All die, while one is a few entries behind. 3. No journal
+// has these any more, so that node needs a copy of the whole database.
 void SnapshotSaver::take_stub(const SnapshotHead& head, StateMachine& state) {
   state_ = &state;
   Bytes rest;
@@ -30,6 +33,7 @@ void SnapshotSaver::take_stub(const SnapshotHead& head, StateMachine& state) {
              .pieces = state.store()->sync(),
              .rest = Payload::of(std::move(rest)),
              .is_stub = true};
+  stub_due_at_ = shared_.now.after(3 * shared_.options.lazy_after);
   add(Payload::of(begin_snapshot(head)));
 }
 
@@ -52,6 +56,7 @@ void SnapshotSaver::abandon() {
 void SnapshotSaver::drop_job() {
   if (!is_receiving()) shared_.outbox.event(SnapshotTaken{});
   job_.reset();
+  waits_since_.reset();
 }
 
 // The larger the snapshot, the more another attempt costs this node and the sender.
@@ -89,6 +94,8 @@ bool SnapshotSaver::add_pieces() {
   };
   while (bytes.size() < shared_.options.limits.snapshot_part_bytes && add_section(bytes, save)) {
   }
+  const bool waits = next == Next::kLater && bytes.empty();
+  waits_since_ = waits ? std::optional(waits_since_.value_or(shared_.now)) : std::nullopt;
   if (!bytes.empty()) add(Payload::of(std::move(bytes)));
   if (next != Next::kEnd) return next != Next::kFailed;
   job_->pieces.reset();
@@ -158,6 +165,7 @@ void SnapshotSaver::settle() {
   if (!job_.has_value()) return;
   if (job_->pieces != nullptr && has_room() && !add_pieces()) return fail();
   if (part_since_.has_value() || (has_room() && !job_->has_all())) return;
+  if (job_->is_stub && shared_.now < stub_due_at_) return;
   SnapshotPart part = next_part();
   if (const std::string why = is_receiving() ? check(part) : ""; !why.empty()) {
     job_.reset();
@@ -168,6 +176,10 @@ void SnapshotSaver::settle() {
   part_since_ = shared_.now;
   has_leftover_ = !part.is_last;
   shared_.outbox.save(std::move(part));
+}
+
+Timestamp SnapshotSaver::deadline() const {
+  return job_.has_value() && stub_due_at_ > shared_.now ? stub_due_at_ : Timestamp::max();
 }
 
 bool SnapshotSaver::part_saved() {
@@ -193,6 +205,7 @@ std::optional<RoundNum> SnapshotSaver::taking_whole() const {
 
 bool SnapshotSaver::has_trouble() const {
   if (lacks_space() || shared_.state_hangs) return true;
+  if (waits_since_.has_value() && shared_.hangs(*waits_since_)) return true;
   if (part_since_.has_value()) return shared_.hangs(*part_since_);
   return failed_at_.has_value() &&
          shared_.now.since(*failed_at_) < 30 * shared_.options.idle_interval;

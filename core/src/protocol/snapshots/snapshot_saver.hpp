@@ -36,6 +36,7 @@ class SnapshotSaver {
 
   // Hands out the next part; called once a turn.
   void settle();
+  [[nodiscard]] Timestamp deadline() const;
   // True if that completed another node's snapshot.
   [[nodiscard]] bool part_saved();
   void part_found_no_space();
@@ -88,15 +89,17 @@ class SnapshotSaver {
   const ClusterId& cluster_;
   const StateMachine* state_ = nullptr;  // Of the last take().
   std::optional<Job> job_;
-  std::optional<Timestamp> part_since_;  // While the storage works on a part.
-  std::optional<Timestamp> failed_at_;   // Until the state is saved again.
+  std::optional<Timestamp> part_since_;   // While the storage works on a part.
+  std::optional<Timestamp> failed_at_;    // Until the state is saved again.
+  std::optional<Timestamp> waits_since_;  // For a database to give a piece, or to sync.
+  Timestamp stub_due_at_;
   Timestamp lacks_space_until_;
   bool has_leftover_ = false;  // The storage holds the beginning of a snapshot.
   bool warned_of_refusal_ = false;
   std::optional<SnapshotName> saved_;
 
   SYNOD_RECORDED(state_, job_, part_since_, failed_at_, lacks_space_until_, has_leftover_,
-                 warned_of_refusal_, saved_);
+                 warned_of_refusal_, saved_, waits_since_, stub_due_at_);
 };
 
 }  // namespace synod::protocol
