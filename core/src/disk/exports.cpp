@@ -4,6 +4,7 @@
 #include <vector>
 
 #include <synod/detail/state_adapter.hpp>
+#include <synod/probe.hpp>
 
 namespace synod::disk {
 namespace {
@@ -92,15 +93,15 @@ void Exports::sync(std::uint64_t number, int failures) {
 }
 
 void Exports::read_pieces(std::uint64_t number) {
-  constexpr std::size_t kBytesAtOnce = 2u << 20;
+  const std::size_t bytes_max = SYNOD_BUGGIFY("exports.reads-one-piece") ? 1 : 2u << 20;
   struct Reading {
     std::unique_ptr<DatabaseView> view;
     std::vector<Bytes> pieces = {};
     absl::StatusOr<bool> has_more = true;
   };
   const auto reading = std::make_shared<Reading>(Reading{std::move(exports_.at(number).view)});
-  const auto read = [reading] {
-    for (std::size_t bytes = 0; bytes < kBytesAtOnce && reading->has_more.value_or(false);) {
+  const auto read = [reading, bytes_max] {
+    for (std::size_t bytes = 0; bytes < bytes_max && reading->has_more.value_or(false);) {
       Bytes piece;
       reading->has_more = without_exception([&] { return reading->view->next_piece(piece); });
       bytes += piece.size() + 64;
