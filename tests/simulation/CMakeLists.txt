@@ -25,6 +25,16 @@ synod_add_test(simulation_test LABEL simulation
     upgrade_test.cpp
   DEPENDS synod::simulation)
 
+synod_add_test(on_disk_test LABEL simulation
+  SOURCES on_disk_test.cpp
+  DEPENDS synod::simulation)
+
+if(TARGET synod::sqlite)
+  synod_add_test(check_on_disk_test LABEL simulation
+    SOURCES check_on_disk_test.cpp
+    DEPENDS synod::simulation synod::sqlite SQLite::SQLite3)
+endif()
+
 # Puts its own functions in front of the library's that tell the time.
 synod_add_test(simulated_clock_test LABEL simulation
   SOURCES clock_test.cpp

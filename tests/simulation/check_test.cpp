@@ -44,6 +44,25 @@ void expect_found(const CheckResult& result, const std::vector<std::string>& rul
   EXPECT_NE(first.find(says), std::string::npos) << result;
 }
 
+struct ScaledSum : Sum {
+  explicit ScaledSum(std::int64_t given) : factor(given) {}
+  Outcome apply(const ApplyContext& context, const Add& add) {
+    return Sum::apply(context, add) * factor;
+  }
+  std::int64_t factor;
+};
+
+TEST(CheckTest, AStateWithoutADefaultConstructorComesFromItsMaker) {
+  CheckOptions<ScaledSum> options = few_seeds<ScaledSum>();
+  EXPECT_EQ(check(options).text(),
+            "nothing was checked: a state without a default constructor needs CheckOptions::state");
+  options.state = arguments(3).maker<ScaledSum>();
+  const CheckResult result = check(options);
+  EXPECT_TRUE(result) << result;
+  EXPECT_GT(result.compared.snapshots, 0u);
+  EXPECT_GT(result.compared.copies, 0u);
+}
+
 // Wants five members but the one that an entry last named.
 struct AllButOne {
   using Entry = std::uint64_t;

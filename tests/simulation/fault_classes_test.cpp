@@ -41,6 +41,7 @@ TEST_P(FaultClassTest, StrikesAndBreaksNothing) {
     options.faults.set(fault());
     add_what_it_needs(fault(), options.faults);
     options.exactly = true;
+    options.on_disk = needs_a_database(fault());
     const Report report = simulate(options);
     EXPECT_TRUE(report.ok()) << report.text();
     if (fault() != Fault::kRotEverywhere) {

@@ -7,7 +7,7 @@ namespace {
 constexpr Mutant kMutantList[] = {
     // --- States on disk.
     {"stub-before-sync", "H19", "a stub frees the journal before the database has synced",
-     "--on-disk --faults crash --exactly --entries 100"},
+     "--on-disk --faults crash,stalled-database --exactly --entries 100"},
     {"database-unsynced-at-start", "H11", "what a database has at a start is taken for durable",
      "--on-disk --faults wrong-database --exactly --entries 100"},
     {"marks-beyond-the-journal", "H18", "a mark covers rounds that only the database has",

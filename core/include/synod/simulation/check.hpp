@@ -14,7 +14,8 @@
 //   }
 //
 // In addition to the simulator's checks, it compares all nodes' states and outcomes after each
-// round, runs restored snapshots beside the originals, and replays the clients' histories.
+// round, runs restored snapshots beside the originals, and replays the clients' histories. For a
+// state on disk, it compares each commit of each node with a copy that never crashes.
 #pragma once
 
 #include <source_location>
@@ -23,6 +24,7 @@
 #include <synod/simulation/check_options.hpp>
 #include <synod/simulation/check_result.hpp>
 #include <synod/simulation/detail/check_seeds.hpp>
+#include <synod/simulation/detail/disk_rehearsal.hpp>
 #include <synod/simulation/detail/rehearsal.hpp>
 
 namespace synod::simulation {
@@ -42,10 +44,24 @@ template <class S>
   each.decorations = options.decorations;
   each.voter = options.voter;
   each.trace = options.trace;
-  return check_seeds(
-      std::move(each), options.seeds,
-      [&options](std::uint64_t seed) { return std::make_unique<Rehearsal<S>>(options, seed); },
-      where);
+  each.on_disk = OnDisk<S>;
+  if (!std::is_default_constructible_v<S> && !options.state) {
+    return refused_check("a state without a default constructor needs CheckOptions::state");
+  }
+  if constexpr (OnDisk<S>) {
+    if (!options.database) return refused_check("a state on disk needs CheckOptions::database");
+    if (options.across_nodes) {
+      return refused_check("CheckOptions::across_nodes is not for a state on disk");
+    }
+  }
+  const auto rehearse = [&options](std::uint64_t seed) {
+    if constexpr (OnDisk<S>) {
+      return make_disk_rehearsal(disk_check_of(options), seed);
+    } else {
+      return std::make_unique<Rehearsal<S>>(options, seed);
+    }
+  };
+  return check_seeds(std::move(each), options.seeds, rehearse, where);
 }
 
 }  // namespace synod::simulation

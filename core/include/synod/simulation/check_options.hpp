@@ -35,6 +35,7 @@ struct CheckOptions {
 
   // Called at each start of a node. Null: a default state, no decorations, a voter that agrees.
   // Voters must not refuse an entry for ever: appends must complete once the faults end.
+  // A state without a default constructor needs `state`, which then also runs for each snapshot.
   std::function<std::unique_ptr<S>()> state = nullptr;
   std::function<std::vector<std::unique_ptr<Decoration>>(NodeId)> decorations = nullptr;
   std::function<std::unique_ptr<Voter>(NodeId)> voter = nullptr;
@@ -43,6 +44,8 @@ struct CheckOptions {
   ReplicaOptions replica = {};  // As in SimulationOptions.
   // Gets the events of every seed, line by line.
   std::function<void(std::string_view)> trace = nullptr;
+  // Required for a state on disk: makes its database, with all files in the given directory.
+  typename DatabaseSourceOf<S>::Type database = nullptr;
 };
 
 }  // namespace synod::simulation

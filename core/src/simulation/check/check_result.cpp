@@ -42,6 +42,7 @@ std::string totals(const CheckResult& result) {
 
 std::string CheckResult::text() const {
   if (ok()) return counted(seeds, "seeds ok: ") + totals(*this);
+  if (seeds == 0 && replay.empty()) return violations.front();
   std::string text = "seed " + std::to_string(failed_seed) + " FAILED";
   for (std::size_t i = 0; i < std::min(kViolationsShown, violations.size()); ++i) {
     text += "\n  " + violations[i];

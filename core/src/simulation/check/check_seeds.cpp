@@ -192,6 +192,12 @@ CheckResult check_seeds(SimulationOptions options, std::uint64_t seeds,
   return SeedLoop(std::move(options), make_observer, where).run(seeds);
 }
 
+CheckResult refused_check(const char* why) {
+  CheckResult result;
+  result.violations.push_back(std::string("nothing was checked: ") + why);
+  return result;
+}
+
 std::string test_name_of(std::string_view function) {
   constexpr std::string_view kEnd = "_Test::TestBody";
   const std::size_t end = function.find(kEnd);

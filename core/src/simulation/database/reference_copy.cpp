@@ -81,7 +81,7 @@ absl::StatusOr<ReferenceCopy::Result> ReferenceCopy::apply(Copy& copy, RoundNum 
   const absl::StatusOr<std::unique_ptr<DatabaseView>> view = copy.database->view();
   const absl::StatusOr<std::uint64_t> data = view.ok() ? (*view)->digest() : view.status();
   if (!data.ok()) return data.status();
-  if (shows) state_->on_round({round, *copy.state, **view}, entry_of(round));
+  if (shows) state_->on_round({round, *copy.state, **view}, name(round));
   result.data = *data;
   result.fields = synod::fingerprint(fields.bytes());
   return result;
@@ -125,6 +125,7 @@ void ReferenceCopy::compare(NodeId node, After after, const HeadRows& rows, std:
         "I25", whose + " is at r" + to_string(round) + ", which no node has applied");
   }
   Round& known = rounds_[round.value()];
+  state_->on_commit_compared(after == After::kRestore);
   const char* const when = after == After::kOpen       ? "when it opens, "
                            : after == After::kRollBack ? "after a rollback, "
                            : after == After::kRestore  ? "after it has loaded a snapshot, "
@@ -154,6 +155,7 @@ std::string ReferenceCopy::difference_of_rows(const HeadRows& rows, Round& known
 void ReferenceCopy::compare(NodeId node, RoundNum round, const std::optional<Payload>& outcome) {
   if (!begin() || round.value() >= rounds_.size()) return;
   const std::optional<Payload> known = rounds_[round.value()].result.outcome;
+  state_->on_outcome_compared();
   if (outcome == known) return;
   const auto shown = [this](const std::optional<Payload>& each) {
     return each.has_value() ? state_->describe_outcome(*each) : "none";

@@ -6,6 +6,7 @@
 
 #include <concepts>
 #include <functional>
+#include <memory>
 #include <optional>
 #include <string>
 #include <type_traits>
@@ -14,6 +15,7 @@
 
 #include <synod/prng.hpp>
 #include <synod/simulation/detail/value_text.hpp>
+#include <synod/state.hpp>
 #include <synod/types.hpp>
 
 namespace synod::simulation {
@@ -146,6 +148,82 @@ class StateReading {
   }
 
   std::function<std::string(const S&, Prng&)> reading_;
+};
+
+// --- For a state on disk, these functions also get a view of its database.
+
+template <OnDisk S>
+class StateRule<S> {
+ public:
+  using View = typename S::Database::View;
+  StateRule() = default;
+  template <class F>
+  requires(!std::same_as<std::decay_t<F>, StateRule>) StateRule(F rule) {
+    static_assert(Rule<F, const S&, View&>,
+                  "synod::simulation::check: for a state on disk, .invariant must be callable with "
+                  "`(const State&, State::Database::View&)` and return a bool, or a "
+                  "std::optional<std::string> with the error");
+    if constexpr (Rule<F, const S&, View&>) {
+      rule_ = [rule = std::move(rule)](const S& state, View& view) mutable {
+        return complaint_of(rule(state, view));
+      };
+    }
+  }
+  explicit operator bool() const { return rule_ != nullptr; }
+  [[nodiscard]] Complaint operator()(const S& state, View& view) const {
+    return rule_(state, view);
+  }
+
+ private:
+  std::function<Complaint(const S&, View&)> rule_;
+};
+
+template <OnDisk S>
+class StateReading<S> {
+ public:
+  using View = typename S::Database::View;
+  StateReading() = default;
+  template <class F>
+  requires(!std::same_as<std::decay_t<F>, StateReading>) StateReading(F reading) {
+    constexpr bool kDraws = std::is_invocable_v<F&, const S&, View&, Prng&>;
+    static_assert(kDraws || std::is_invocable_v<F&, const S&, View&>,
+                  "synod::simulation::check: for a state on disk, .read must be callable with "
+                  "`(const State&, State::Database::View&)`, and may also take a `synod::Prng&`");
+    reading_ = [reading](const S& state, View& view, [[maybe_unused]] Prng& prng) {
+      if constexpr (kDraws) {
+        return shown(reading(state, view, prng));
+      } else {
+        return shown(reading(state, view));
+      }
+    };
+  }
+  explicit operator bool() const { return reading_ != nullptr; }
+  // The same seed selects the same data.
+  [[nodiscard]] std::string operator()(const S& state, View& view, std::uint64_t seed) const {
+    Prng prng(seed);
+    return reading_(state, view, prng);
+  }
+
+ private:
+  template <class Value>
+  [[nodiscard]] static std::string shown(const Value& value) {
+    static_assert(
+        Streamable<Value> || Serializable<Value>,
+        "synod::simulation::check: the result of .read must have operator<< or serialize()");
+    return text_of(value);
+  }
+
+  std::function<std::string(const S&, View&, Prng&)> reading_;
+};
+
+// The type of CheckOptions::database.
+template <class S>
+struct DatabaseSourceOf {
+  using Type = std::nullptr_t;
+};
+template <OnDisk S>
+struct DatabaseSourceOf<S> {
+  using Type = std::function<std::unique_ptr<typename S::Database>(const std::string& directory)>;
 };
 
 }  // namespace synod::simulation

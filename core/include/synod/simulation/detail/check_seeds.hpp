@@ -35,6 +35,9 @@ using MakeStateObserver = std::function<std::unique_ptr<StateObserver>(std::uint
                                       const MakeStateObserver& make_observer,
                                       const std::source_location& where);
 
+// The result of a check whose options are wrong.
+[[nodiscard]] CheckResult refused_check(const char* why);
+
 // "Suite.Name" if `function` is the body of a GoogleTest case, else empty.
 [[nodiscard]] std::string test_name_of(std::string_view function);
 

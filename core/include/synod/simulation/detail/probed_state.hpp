@@ -17,6 +17,18 @@
 
 namespace synod::simulation {
 
+// An adapter that begins with `first`, and loads snapshots into default states. A state without a
+// default constructor always comes from `make`.
+template <class S>
+[[nodiscard]] StateAdapter<S> adapter_of([[maybe_unused]] std::unique_ptr<S> first,
+                                         [[maybe_unused]] const StateMaker<S>& make) {
+  if constexpr (std::is_default_constructible_v<S>) {
+    return StateAdapter<S>(std::move(first));
+  } else {
+    return StateAdapter<S>(make);
+  }
+}
+
 template <class S>
 class ProbedState final : public StateMachine {
  public:
@@ -37,8 +49,9 @@ class ProbedState final : public StateMachine {
   };
 
   // `watcher` must outlive this object.
-  ProbedState(NodeId node, std::unique_ptr<S> state, Watcher& watcher, Prng prng)
-      : node_(node), adapter_(std::move(state)), watcher_(watcher), noise_(prng) {
+  ProbedState(NodeId node, std::unique_ptr<S> state, const StateMaker<S>& make, Watcher& watcher,
+              Prng prng)
+      : node_(node), adapter_(adapter_of(std::move(state), make)), watcher_(watcher), noise_(prng) {
     adapter_.on_applied([this](const AppliedEffect<S>& effect) { outcome_ = effect.outcome; });
   }
   ~ProbedState() override { watcher_.on_gone(*this); }

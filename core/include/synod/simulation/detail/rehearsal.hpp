@@ -20,6 +20,7 @@
 #include <synod/hash.hpp>
 #include <synod/simulation/check_options.hpp>
 #include <synod/simulation/detail/check_seeds.hpp>
+#include <synod/simulation/detail/checked_entries.hpp>
 #include <synod/simulation/detail/client_history.hpp>
 #include <synod/simulation/detail/probed_state.hpp>
 #include <synod/simulation/detail/restored_copy.hpp>
@@ -40,38 +41,16 @@ class Rehearsal final : public StateObserver, private ProbedState<S>::Watcher {
   // --- Observer ---
   std::unique_ptr<StateMachine> make_state(NodeId node) override {
     typename ProbedState<S>::Watcher& watcher = *this;
-    auto state = std::make_unique<ProbedState<S>>(node, fresh_state(), watcher, prng_.fork());
+    auto state = std::make_unique<ProbedState<S>>(node, fresh_state(), options_.state, watcher,
+                                                  prng_.fork());
     probes_[node] = {.state = state.get()};
     return state;
   }
   Entry make_entry(std::uint64_t /*number*/) override {
-    Entry entry;
-    entry.kind = EntryKind::kState;
-    Bytes bytes;
-    bool encoded = false;
-    EntryId own_id;
-    const std::string failure = adapter::caught(".entries", [&] {
-      const typename S::Entry typed = options_.entries(entries_prng_);
-      encoded = encode_value(typed, bytes);
-      entry.tag = version_needed_by<S>(typed);
-      if constexpr (compat::MayBeOld<S>) own_id = typed.id();
-    });
-    if (!failure.empty()) broken("S4", failure);
-    if (failure.empty() && !encoded) broken("S4", "an entry that .entries made does not serialise");
-    const compat::Label label{compat::halves_of(own_id), RoundNum::max(),
-                              compat::kRememberedRounds};
-    entry.payload = compat::needs_label<S>(own_id, bytes) ? compat::with_label(bytes, label)
-                                                          : Payload::copy_of(bytes);
-    return entry;
+    return next_entry(options_.entries, entries_prng_, this->checker());
   }
   [[nodiscard]] std::string describe(const Entry& entry) const override {
-    typename S::Entry typed{};
-    if (entry.is_upgrade()) return synod::describe(entry);
-    const bool is_own = entry.kind == EntryKind::kState;
-    const auto split = compat::labelled<typename S::Entry>(entry.payload.bytes());
-    const auto bytes = split.has_value() ? split->payload : entry.payload.bytes();
-    if (is_own && decode_value(bytes, typed).empty()) return text_of(typed);
-    return is_own ? hexadecimal(entry.payload.bytes()) : "an entry that is not the state's";
+    return describe_entry<S>(entry);
   }
   void on_append(const ClientCall& call, const Entry& entry) override {
     clients_.append_begins(call.client, call.number, entry.id);
@@ -135,9 +114,13 @@ class Rehearsal final : public StateObserver, private ProbedState<S>::Watcher {
     const std::string what = settled.skipped ? "nothing for the state" : describe(settled.entry);
     return "r" + to_string(round) + " (" + what + ")";
   }
+  // For adapter_of().
   [[nodiscard]] std::unique_ptr<S> fresh_state() {
-    const auto pattern = static_cast<std::byte>(prng_.next());
-    return options_.state ? options_.state() : make_in_used_memory<S>(pattern);
+    [[maybe_unused]] const auto pattern = static_cast<std::byte>(prng_.next());
+    if constexpr (std::is_default_constructible_v<S>) {
+      return options_.state ? options_.state() : make_in_used_memory<S>(pattern);
+    }
+    return nullptr;
   }
   LogRound& at(RoundNum round) {
     if (log_.size() <= round.value()) log_.resize(round.value() + 1);
@@ -236,9 +219,9 @@ class Rehearsal final : public StateObserver, private ProbedState<S>::Watcher {
 
   // Equal states (by operator==) may have different snapshots. A snapshot that the ledger has
   // dropped counts as equal.
-  [[nodiscard]] static bool maybe_equal(const S& state, const Bytes& other) {
+  [[nodiscard]] bool maybe_equal(const S& state, const Bytes& other) const {
     if constexpr (std::equality_comparable<S>) {
-      StateAdapter<S> loaded(nullptr);
+      StateAdapter<S> loaded = adapter_of<S>(nullptr, options_.state);
       return other.empty() || (load_whole(loaded, other) && state == *loaded.state());
     } else {
       return false;
@@ -269,7 +252,8 @@ class Rehearsal final : public StateObserver, private ProbedState<S>::Watcher {
     if (is_new) {
       if (snapshot == nullptr || prng_.below(4) != 0) return;
       ++counts_.copies;
-      probe.copy = std::make_unique<RestoredCopy<S>>(*original.state(), *snapshot, round);
+      probe.copy =
+          std::make_unique<RestoredCopy<S>>(*original.state(), *snapshot, round, options_.state);
     } else if (settled.skipped) {
       probe.copy->skip(round, settled.entry, *settled.skipped);
     } else {
@@ -372,7 +356,7 @@ std::optional<std::string> Rehearsal<S>::replay_log() {
   for (const ClientHistory::Read& read : clients_.reads()) {
     if (options_.read) reads[read.applied].push_back(&read);
   }
-  StateAdapter<S> replay(fresh_state());
+  StateAdapter<S> replay = adapter_of(fresh_state(), options_.state);
   replay.set_version(first_version_);
   std::optional<Outcome> outcome;
   replay.on_applied([&](const AppliedEffect<S>& effect) { outcome = effect.outcome; });

@@ -16,6 +16,7 @@
 #include <synod/detail/state_adapter.hpp>
 #include <synod/entry.hpp>
 #include <synod/simulation/detail/check_functions.hpp>
+#include <synod/simulation/detail/probed_state.hpp>
 #include <synod/simulation/detail/value_text.hpp>
 #include <synod/simulation/detail/whole_state.hpp>
 #include <synod/types.hpp>
@@ -42,9 +43,9 @@ class RestoredCopy {
   // The copy follows the original for this many rounds.
   static constexpr std::uint64_t kRounds = 24;
 
-  // `snapshot` is the original's after `round`.
-  RestoredCopy(const S& original, const Bytes& snapshot, RoundNum round)
-      : taken_(round), same_until_(round) {
+  // `snapshot` is the original's after `round`. `make` is for adapter_of(), and must outlive this.
+  RestoredCopy(const S& original, const Bytes& snapshot, RoundNum round, const StateMaker<S>& make)
+      : make_(make), taken_(round), same_until_(round) {
     for (One* one : {&copy_, &twin_}) {
       one->adapter.on_applied(
           [one](const AppliedEffect<S>& effect) { one->outcome = effect.outcome; });
@@ -107,8 +108,8 @@ class RestoredCopy {
   static constexpr std::size_t kObjectBytesMax = 4096;
 
   struct One {
-    StateAdapter<S> adapter{nullptr};
-    std::optional<Outcome> outcome;
+    StateAdapter<S> adapter;
+    std::optional<Outcome> outcome = {};
   };
 
   void look_into_memory(const S& original) {
@@ -165,8 +166,8 @@ class RestoredCopy {
 
   // Through copies, because the order of the pieces may depend on the later entries.
   [[nodiscard]] bool stayed_frozen() {
-    StateAdapter<S> early(nullptr);
-    StateAdapter<S> late(nullptr);
+    StateAdapter<S> early = adapter_of<S>(nullptr, make_);
+    StateAdapter<S> late = adapter_of<S>(nullptr, make_);
     Bytes bytes;
     if (!std::exchange(frozen_, std::nullopt)->finish(bytes) || !load_whole(late, bytes))
       return false;
@@ -203,8 +204,9 @@ class RestoredCopy {
     return {"S2", text + ". apply() looks at something that is neither the state nor the entry"};
   }
 
-  One copy_;
-  One twin_;
+  const StateMaker<S>& make_;
+  One copy_{adapter_of<S>(nullptr, make_)};
+  One twin_{adapter_of<S>(nullptr, make_)};
   Bytes snapshot_;
   std::optional<GradualSave> frozen_;  // Of the twin.
   RoundNum taken_;

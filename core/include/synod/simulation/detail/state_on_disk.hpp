@@ -35,8 +35,11 @@ class StateOnDisk {
   [[nodiscard]] virtual std::unique_ptr<DiskStateType> make_type() = 0;
   // They are empty.
   [[nodiscard]] virtual std::unique_ptr<DatabaseFiles> make_files() = 0;
-  // Shows each round of the copy that never crashes, in order.
-  virtual void on_round(const DiskReading& /*reading*/, const Entry& /*entry*/) {}
+  // Shows each round of the copy that never crashes, in order. `name` is like "r17 (add 5)".
+  virtual void on_round(const DiskReading& /*reading*/, const std::string& /*name*/) {}
+  // Something of a node was compared with that copy. `is_restored`: from a snapshot, just now.
+  virtual void on_commit_compared(bool /*is_restored*/) {}
+  virtual void on_outcome_compared() {}
   [[nodiscard]] virtual std::string describe_outcome(const Payload& outcome) const {
     return std::string(outcome.text());
   }

@@ -1,0 +1,48 @@
+// File: checked_entries.hpp
+//
+// The entries of a user's state, as simulated clients append them and as a trace shows them.
+#pragma once
+
+#include <string>
+
+#include <synod/detail/state_adapter.hpp>
+#include <synod/simulation/checker.hpp>
+#include <synod/simulation/detail/check_functions.hpp>
+
+namespace synod::simulation {
+
+// Tells `checker` if there is no such entry.
+template <class S>
+[[nodiscard]] Entry next_entry(const EntrySource<S>& source, Prng& prng, Checker& checker) {
+  Entry entry;
+  entry.kind = EntryKind::kState;
+  Bytes bytes;
+  bool encoded = false;
+  EntryId own_id;
+  const std::string failure = adapter::caught(".entries", [&] {
+    const typename S::Entry typed = source(prng);
+    encoded = encode_value(typed, bytes);
+    entry.tag = version_needed_by<S>(typed);
+    if constexpr (compat::MayBeOld<S>) own_id = typed.id();
+  });
+  if (!failure.empty()) checker.violation("S4", failure);
+  if (failure.empty() && !encoded)
+    checker.violation("S4", "an entry that .entries made does not serialise");
+  const compat::Label label{compat::halves_of(own_id), RoundNum::max(), compat::kRememberedRounds};
+  entry.payload = compat::needs_label<S>(own_id, bytes) ? compat::with_label(bytes, label)
+                                                        : Payload::copy_of(bytes);
+  return entry;
+}
+
+template <class S>
+[[nodiscard]] std::string describe_entry(const Entry& entry) {
+  typename S::Entry typed{};
+  if (entry.is_upgrade()) return synod::describe(entry);
+  const bool is_own = entry.kind == EntryKind::kState;
+  const auto split = compat::labelled<typename S::Entry>(entry.payload.bytes());
+  const auto bytes = split.has_value() ? split->payload : entry.payload.bytes();
+  if (is_own && decode_value(bytes, typed).empty()) return text_of(typed);
+  return is_own ? hexadecimal(entry.payload.bytes()) : "an entry that is not the state's";
+}
+
+}  // namespace synod::simulation

@@ -1,0 +1,201 @@
+// States on disk in whole clusters: seeds, and what seeds cannot show.
+#include <gtest/gtest.h>
+
+#include <string>
+
+#include "simulation/scripted_cluster.hpp"
+
+namespace synod::simulation::on_disk_test {
+namespace {
+
+using namespace std::chrono_literals;
+
+SimulationOptions on_disk(std::uint64_t seed = 1, std::string_view faults = "all") {
+  SimulationOptions options;
+  options.seed = seed;
+  options.entries = 100;
+  options.on_disk = true;
+  EXPECT_TRUE(options.faults.parse(faults));
+  options.exactly = faults != "all";
+  return options;
+}
+
+bool has_reached(const ProbeCounts& counts, const std::string& mark) {
+  return counts.unreached().find("  " + mark + "\n") == std::string::npos;
+}
+
+TEST(OnDiskSeeds, KeepEveryInvariant) {
+  for (std::uint64_t seed = 1; seed <= 8; ++seed) {
+    const Report report = simulate(on_disk(seed));
+    EXPECT_TRUE(report.ok()) << report.text();
+    EXPECT_NE(report.replay.find(" --on-disk"), std::string::npos);
+  }
+}
+
+TEST(OnDiskSeeds, ReachTheRareStarts) {
+  ProbeCounts counts;
+  for (std::uint64_t seed = 1; seed <= 8; ++seed) {
+    const Report report = simulate(on_disk(seed, "swapped-database,busy-database,kill,upgrade"));
+    EXPECT_TRUE(report.ok()) << report.text();
+    counts.add(report.probes);
+  }
+  for (const char* mark :
+       {"keeper.takes-a-stub", "machine.error-will-pass", "writer.repeats-a-transaction",
+        "replica.starts-from-its-database", "replica.database-is-ahead-of-the-journal",
+        "replica.database-proves-the-acceptances", "replica.stub-without-its-database"}) {
+    EXPECT_TRUE(has_reached(counts, mark)) << mark;
+  }
+}
+
+TEST(OnDiskSeeds, EveryReplayOfARecordingGivesTheSameOutput) {
+  for (std::uint64_t seed = 1; seed <= 3; ++seed) {
+    SimulationOptions options = on_disk(seed, "swapped-database,wrong-database,broken-database");
+    options.buggify = false;
+    const std::uint64_t history = simulate(options).trace_hash;
+    options.replica.recording_bytes = 1;
+    const Report report = simulate(options);
+    EXPECT_TRUE(report.ok()) << report.text();
+    EXPECT_EQ(report.trace_hash, history);
+    EXPECT_GT(report.turns_replayed, 1000u);
+  }
+}
+
+class OnDisk : public testing::Test {
+ protected:
+  void TearDown() override { EXPECT_EQ(cluster_->violations(), ""); }
+
+  // Node 1 leads.
+  void found(bool in_memory = false) {
+    SimulationOptions options = on_disk();
+    options.snapshot_every_bytes = 2048;
+    cluster_.emplace(options);
+    for (auto& each : cluster_->nodes) each->keep_state_in_memory(in_memory);
+    ASSERT_TRUE(cluster_->found());
+    ASSERT_TRUE(cluster_->append_now(1));
+    cluster_->run(1s);
+  }
+  SimulatedNode& node(std::uint64_t id) { return cluster_->node(id); }
+  bool catches_up(std::uint64_t id, Duration limit = 5s) {
+    return cluster_->run_until(limit, [&, settled = cluster_->world.checker.settled_to()] {
+      return node(id).has_state() && node(id).applied() >= settled;
+    });
+  }
+  void append_until_it_fails(std::uint64_t id) {
+    cluster_->append(node(id), "load", 1s, [this, id](bool ok) {
+      if (ok) append_until_it_fails(id);
+    });
+  }
+  void lose_database(std::uint64_t id) {
+    node(id).kill();
+    node(id).database().become({});
+    node(id).start();
+  }
+
+  Probes probes_{1, false};
+  ProbeScope scope_{probes_};
+  std::optional<ScriptedCluster> cluster_;
+};
+
+TEST_F(OnDisk, NoSnapshotTravelsAfterAllNodesHaveDiedUnderLoad) {
+  found();
+  // Its journal is always a few entries behind.
+  node(3).disk_faults().delay_max = 20ms;
+  std::uint64_t requests = 0;
+  cluster_->lose([&](NodeId, NodeId, const Message& message) {
+    requests += std::holds_alternative<protocol::SnapshotRequest>(message) ? 1 : 0;
+    return false;
+  });
+  for (int death = 0; death < 12; ++death) {
+    for (int client = 0; client < 4; ++client) append_until_it_fails(1);
+    // The worst moment: the quick nodes have just freed their journals.
+    const RoundNum begun = node(1).applied();
+    ASSERT_TRUE(cluster_->step_until([&] {
+      const auto first = node(1).view().snapshots.saved;
+      const auto second = node(2).view().snapshots.saved;
+      return first && second && std::min(first->round, second->round) > begun;
+    }));
+    for (auto& each : cluster_->nodes) death % 2 == 0 ? each->kill() : each->crash();
+    ASSERT_TRUE(cluster_->found());
+    ASSERT_TRUE(cluster_->append_now(1));
+    ASSERT_TRUE(catches_up(2) && catches_up(3));
+  }
+  EXPECT_EQ(requests, 0u);
+}
+
+TEST_F(OnDisk, AFollowerWhoseWriterStallsVotesAndKeepsItsLeader) {
+  found();
+  const CoordNum mandate = node(1).view().mandate;
+  node(3).crash();
+  node(2).database().faults().writer_stalls = true;
+  const RoundNum stalled_at = node(2).applied();
+  for (int i = 0; i < 5; ++i) {
+    EXPECT_TRUE(cluster_->append_now(1, "x", 20ms));
+    cluster_->run(3s);
+  }
+  EXPECT_EQ(node(1).view().mandate, mandate);
+  EXPECT_EQ(node(2).applied(), stalled_at);
+  node(2).database().faults().writer_stalls = false;
+  EXPECT_TRUE(catches_up(2));
+}
+
+TEST_F(OnDisk, ALeaderWhoseWriterStallsBeatsAndLaterHandsOver) {
+  found();
+  const CoordNum mandate = node(1).view().mandate;
+  node(1).database().faults().writer_stalls = true;
+  const auto asked = cluster_->ask(1);
+  cluster_->run(8s);
+  EXPECT_EQ(node(1).view().mandate, mandate);
+  EXPECT_GT(node(2).applied(), node(1).applied());
+  EXPECT_TRUE(cluster_->run_until(4s, [&] { return cluster_->leader() > 1; }));
+  EXPECT_TRUE(has_reached(probes_.counts(), "feeder.state-hangs"));
+  EXPECT_TRUE(has_reached(probes_.counts(), "replica.leader-with-a-hung-state-hands-over"));
+  for (int i = 0; i < 50; ++i) ASSERT_TRUE(cluster_->append_now(cluster_->leader()));
+  node(1).database().faults().writer_stalls = false;
+  EXPECT_TRUE(catches_up(1));
+}
+
+TEST_F(OnDisk, ANodeDoesNotWaitForASourceWhoseSyncHangs) {
+  found();
+  node(3).take_snapshot();
+  cluster_->run(1s);
+  node(1).database().faults().background_stalls = true;
+  cluster_->lose(
+      [](NodeId from, NodeId to, const Message&) { return from == NodeId(3) && to == NodeId(2); });
+  lose_database(3);
+  ASSERT_TRUE(
+      cluster_->run_until(60s, [&] { return !node(1).view().snapshots.receivers.empty(); }));
+  cluster_->lose(nullptr);
+  EXPECT_TRUE(catches_up(3, 30s));
+}
+
+TEST_F(OnDisk, ARunningClusterMovesFromMemoryToDiskThroughPassingErrors) {
+  found(/*in_memory=*/true);
+  for (std::uint64_t id = 1; id <= 3; ++id) {
+    for (int i = 0; i < 30; ++i) ASSERT_TRUE(cluster_->append_now(id));
+    node(id).kill();
+    node(id).keep_state_in_memory(false);
+    node(id).database().faults() = {.busy_share = 0.2, .busy = ~bit_of(DatabaseCall::kOpen)};
+    node(id).start();
+    ASSERT_TRUE(catches_up(id, 60s));
+    node(id).database().faults() = {};
+    ASSERT_TRUE(cluster_->append_now(id));
+  }
+  EXPECT_TRUE(has_reached(probes_.counts(), "writer.imports-a-state-from-memory"));
+  cluster_->run(2s);
+  for (auto& each : cluster_->nodes) EXPECT_TRUE(each->view().snapshots.saved.value().is_stub);
+}
+
+TEST_F(OnDisk, AStartWaitsUntilItsDatabaseSyncs) {
+  found();
+  node(2).kill();
+  node(2).database().faults() = {.busy_share = 1, .busy = bit_of(DatabaseCall::kSync)};
+  node(2).start();
+  cluster_->run(5s);
+  EXPECT_FALSE(node(2).ready());
+  EXPECT_EQ(node(2).stopped(), absl::OkStatus());
+  node(2).database().faults() = {};
+  EXPECT_TRUE(catches_up(2));
+}
+
+}  // namespace
+}  // namespace synod::simulation::on_disk_test
