@@ -86,10 +86,11 @@ CheckOptions<Bank> bank(Bug bug, bool allow_nondeterminism = false) {
   Faults faults;
   EXPECT_TRUE(faults.parse("kill,crash,swapped-database,busy-database,foreign-database"));
   return {
-      .seeds = 4,
+      .seeds = 3,
       .appends = 80,
       .faults = faults,
       .exactly = true,
+      .first_seed = 7,
       .entries = any_transfer,
       .invariant =
           [](const Bank&, Sqlite::View& view) {

@@ -9,7 +9,7 @@ constexpr Mutant kMutantList[] = {
     {"stub-before-sync", "H19", "a stub frees the journal before the database has synced",
      "--on-disk --faults crash,stalled-database --exactly --entries 100"},
     {"database-unsynced-at-start", "H11", "what a database has at a start is taken for durable",
-     "--on-disk --faults wrong-database --exactly --entries 100"},
+     "--on-disk --faults kill --exactly --entries 100"},
     {"marks-beyond-the-journal", "H18", "a mark covers rounds that only the database has",
      "--on-disk --faults swapped-database --exactly --entries 100"},
     {"database-before-journal", "H18", "the database gets entries that the journal lacks",

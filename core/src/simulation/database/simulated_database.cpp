@@ -6,6 +6,7 @@
 namespace synod::simulation {
 
 std::unique_ptr<Database> SimulatedDatabase::connect() {
+  was_left_dirty_ = is_dirty_;
   return is_foreign() ? foreign_->connect() : files_->connect();
 }
 
@@ -35,7 +36,7 @@ void SimulatedDatabase::before_commit() {
 
 void SimulatedDatabase::synced() {
   if (is_foreign()) return;
-  is_dirty_ = false;
+  is_dirty_ = was_left_dirty_ = false;
   survivor_.reset();
 }
 

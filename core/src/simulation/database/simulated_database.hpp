@@ -74,8 +74,8 @@ class SimulatedDatabase {
   // Also of what a loss of power would leave.
   void set_trust(Trust trust);
   [[nodiscard]] Trust trust() const { return trust_; }
-  // Some commit is not synced.
-  [[nodiscard]] bool is_dirty() const { return is_dirty_; }
+  // A commit of an earlier process is not synced.
+  [[nodiscard]] bool was_left_dirty() const { return was_left_dirty_; }
   [[nodiscard]] Prng& prng() { return prng_; }
 
   // --- For faults. All but copy() and faults() require that the process has ended. ---
@@ -105,6 +105,7 @@ class SimulatedDatabase {
   DatabaseFaults faults_;
   Trust trust_ = Trust::kSound;
   bool is_dirty_ = false;
+  bool was_left_dirty_ = false;
   // A copy may be expensive. So the commit that a loss of power would leave is drawn in advance,
   // and copied only when a later one replaces it.
   std::uint64_t commits_that_survive_ = 0;
