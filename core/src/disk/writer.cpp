@@ -81,6 +81,14 @@ absl::Status Writer::commit_transaction(std::span<const HeadRow> rows) {
   return status;
 }
 
+absl::Status Writer::commit_empty(std::span<const HeadRow> rows) {
+  absl::Status status = begin_transaction();
+  if (status.ok()) status = database_.clear();
+  if (status.ok()) status = commit_transaction(rows);
+  if (status.ok()) committed_fields_ = {};
+  return status;
+}
+
 void Writer::roll_back() {
   database_.roll_back();
   is_in_transaction_ = false;
@@ -183,14 +191,16 @@ absl::Status Writer::on(const Discard& /*discard*/, Job& /*job*/) {
   return absl::OkStatus();
 }
 
-// A database that takes no commit at all is marked well enough by that.
+// A database that does not take the mark is emptied. If that fails too, no snapshot would load, so
+// the node may as well keep trying.
 absl::Status Writer::on(const Distrust& /*distrust*/, Job& /*job*/) {
   if (committed_fields_.size() == 0) return absl::OkStatus();
   const HeadRow row{kDistrustRow, Payload::of({std::byte{1}})};
   absl::Status status = commit_transaction({&row, 1});
   if (status.ok() || will_pass(status)) return status;
   roll_back();
-  return absl::OkStatus();
+  status = commit_empty({});
+  return status.ok() ? status : absl::UnavailableError(status.message());
 }
 
 absl::Status Writer::on(const Mark& mark, Job& job) {
@@ -210,10 +220,7 @@ absl::Status Writer::on(const Mark& mark, Job& job) {
 absl::Status Writer::on(const Clear& clear, Job& /*job*/) {
   version_ = clear.version;
   is_lost_ = is_from_disk_ = has_loaded_previous_ = false;
-  committed_fields_ = {};
-  absl::Status status = begin_transaction();
-  if (status.ok()) status = database_.clear();
-  return status.ok() ? commit_transaction({&clear.head, 1}) : status;
+  return commit_empty({&clear.head, 1});
 }
 
 absl::Status Writer::on(const Restore& restore, Job& /*job*/) {

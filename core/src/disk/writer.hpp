@@ -38,6 +38,8 @@ class Writer {
 
   absl::Status begin_transaction();
   absl::Status commit_transaction(std::span<const HeadRow> rows);
+  // Leaves only these rows.
+  absl::Status commit_empty(std::span<const HeadRow> rows);
   void roll_back();
   absl::Status make_initial_state(StateVersion version);
   absl::Status make_previous();

@@ -12,7 +12,11 @@ void SnapshotKeeper::settle() {
   receiver_.settle(useful_from());
   if (shared_.is_on_disk) replace_whole_by_stub();
   if (is_wanted_ && may_take()) take();
-  if (given_ != nullptr && saver_.is_idle() && !loader_.has_value()) {
+  // As before a fetch, a wrong database must be marked first (plan_start()).
+  const auto is_marking = [this] {
+    return shared_.is_on_disk && !learner_.has_state() && feeder_.progress().is_busy;
+  };
+  if (given_ != nullptr && saver_.is_idle() && !loader_.has_value() && !is_marking()) {
     const SnapshotPart whole = as_part(std::exchange(given_, nullptr));
     if (whole.round >= useful_from()) {
       receiver_.end();
