@@ -185,6 +185,38 @@ TEST_F(OnDisk, ARunningClusterMovesFromMemoryToDiskThroughPassingErrors) {
   for (auto& each : cluster_->nodes) EXPECT_TRUE(each->view().snapshots.saved.value().is_stub);
 }
 
+TEST_F(OnDisk, AWrongDatabaseThatTakesNoMarkDoesNotComeBack) {
+  found();
+  node(3).take_snapshot();
+  cluster_->run(1s);
+  cluster_->isolate(3);
+  node(3).database().faults().broken = bit_of(DatabaseCall::kCommit);
+  node(3).distrust({NodeId(1)});
+  cluster_->run(1s);
+  node(3).crash();
+  node(3).start();
+  ASSERT_TRUE(cluster_->run_until(5s, [&] { return node(3).ready(); }));
+  EXPECT_FALSE(node(3).has_state());
+  cluster_->isolate(3, false);
+  EXPECT_TRUE(catches_up(3, 30s));
+}
+
+TEST_F(OnDisk, AWrongDatabaseDoesNotWinAgainstASnapshotThatTheOperatorInstalls) {
+  found();
+  SnapshotPtr copy;
+  node(1).copy_snapshot([&](const absl::StatusOr<SnapshotPtr>& made) { copy = made.value(); });
+  cluster_->run(1s);
+  ASSERT_EQ(copy->round, node(3).applied());
+  cluster_->isolate(3);
+  node(3).database().faults().writer_stalls = true;
+  node(3).distrust({NodeId(1)});
+  node(3).install_snapshot(copy);
+  cluster_->run(1s);
+  EXPECT_FALSE(node(3).view().snapshots.saved.has_value());
+  node(3).database().faults().writer_stalls = false;
+  EXPECT_TRUE(catches_up(3));
+}
+
 TEST_F(OnDisk, AStartWaitsUntilItsDatabaseSyncs) {
   found();
   node(2).kill();

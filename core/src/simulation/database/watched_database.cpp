@@ -121,6 +121,8 @@ absl::Status WatchedDatabase::commit(std::span<const HeadRow> rows) {
     rows_.clear();
     is_restoring_ = false;
     files_.cleared();
+    // The node has emptied a wrong database, because it could not mark it.
+    if (rows.empty() && files_.has_failed) files_.may_not_fit = true;
   }
   for (const auto& [key, value] : rows) {
     rows_[key] = value;
