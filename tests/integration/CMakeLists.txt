@@ -3,7 +3,8 @@ if(TARGET synod::delegation)
   synod_add_test(node_test LABEL integration
                  SOURCES admin_port_test.cpp client_test.cpp node_test.cpp node_copies_test.cpp
                          node_cancel_test.cpp node_coroutine_test.cpp node_life_test.cpp node_members_test.cpp
-                 DEPENDS synod::client synod::delegation synod::recommended)
+                         feed_test.cpp ordered_test.cpp
+                 DEPENDS synod::client synod::delegation synod::follow synod::recommended)
   if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
     # A unity build includes the sources, so g++ takes a lambda in a coroutine's frame for one in a header.
     target_compile_options(node_test PRIVATE -Wno-subobject-linkage)
@@ -16,21 +17,21 @@ if(TARGET synod::delegation)
     target_sources(node_test PRIVATE client_tls_test.cpp)
     target_link_libraries(node_test PRIVATE synod::tls)
   endif()
+  if(TARGET synod::sqlite)
+    target_sources(node_test PRIVATE node_on_disk_test.cpp)
+    target_link_libraries(node_test PRIVATE synod::sqlite SQLite::SQLite3)
+  endif()
   if(TARGET synod::monitor)
     target_sources(node_test PRIVATE monitor_test.cpp)
     target_link_libraries(node_test PRIVATE synod::monitor)
   endif()
   add_dependencies(node_test synod-journal)
-  target_compile_definitions(node_test PRIVATE
-    SYNOD_JOURNAL_COMMAND="$<TARGET_FILE:synod-journal>")
 
   # A program of its own, because it replaces a function of the C library.
   synod_add_test(backup_test LABEL integration
                  SOURCES backup_test.cpp
                  DEPENDS synod::host synod::delegation synod::recommended)
   add_dependencies(backup_test synod-journal)
-  target_compile_definitions(backup_test PRIVATE
-    SYNOD_JOURNAL_COMMAND="$<TARGET_FILE:synod-journal>")
 
   # A program that cannot be right does not compile, and the message names the remedy.
   function(synod_add_refused file messages)

@@ -1,12 +1,13 @@
 # Spin's models of the protocol, and their variants that must fail (docs/models.md).
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 
-set(models paxos mandate passivity doubt remember founding strangers once time)
+set(models paxos mandate passivity doubt remember founding strangers once order time)
 foreach(model IN LISTS models)
   add_test(NAME models.${model}
            COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/run ${model})
 endforeach()
 add_test(NAME models.self_test
          COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/run_test.py)
+add_test(NAME models.state_on_disk COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/state_on_disk.py)
 list(TRANSFORM models PREPEND models.)
-set_tests_properties(${models} models.self_test PROPERTIES LABELS models TIMEOUT 600)
+set_tests_properties(${models} models.self_test models.state_on_disk PROPERTIES LABELS models TIMEOUT 600)

@@ -23,6 +23,8 @@
 
 #include <synod/admin_port.hpp>
 #include <synod/detail/client_service.hpp>
+#include <synod/detail/feed_source.hpp>
+#include <synod/fields.hpp>
 #include <synod/node.hpp>
 #include <synod/status.hpp>
 #include <synod/users.hpp>
@@ -53,6 +55,15 @@ class NodeService final : public ClientService {
   void end_session(SessionId session, absl::AnyInvocable<void(absl::Status)> done) override {
     core_->post(&NodeCore::end_session, session, std::move(done));
   }
+  void follow(RoundNum after, FollowOptions options, Done done) override {
+    follow_at(*link_to(core_), after, options,
+              [done = std::move(done)](const absl::StatusOr<FeedPage<Payload>>& page) mutable {
+                done(page.ok() ? absl::StatusOr<Payload>(to_payload(*page)) : page.status());
+              });
+  }
+  void ask_with_round(const Payload& bytes, ReadOptions options, Done done) override {
+    ask(bytes, options, true, std::move(done));
+  }
   void append(const Payload& bytes, AppendOptions options, Done done) override {
     typename S::Entry entry{};
     if (std::string wrong = read(bytes, options.needs_version, entry); !wrong.empty()) {
@@ -72,6 +83,11 @@ class NodeService final : public ClientService {
     core_->append(std::move(pending));
   }
   void ask(const Payload& bytes, ReadOptions options, Done done) override {
+    ask(bytes, options, false, std::move(done));
+  }
+
+ private:
+  void ask(const Payload& bytes, ReadOptions options, bool with_round, Done done) {
     if constexpr (AnswersQueries<S>) {
       typename S::Query query{};
       std::string wrong = read(bytes, options.needs_version, query);
@@ -83,7 +99,7 @@ class NodeService final : public ClientService {
       }
       if (!wrong.empty()) return done(append_request::invalid("the query: " + wrong));
       // The port gets each answer at once, so the answers of one turn do not pile up in memory.
-      auto on_ready = [adapter = adapter_, answer = answerer(std::move(query)),
+      auto on_ready = [adapter = adapter_, answer = answerer(std::move(query), with_round),
                        timeout = options.timeout,
                        done = std::move(done)](absl::Status ready) mutable {
         auto flatten = [own = std::move(done)](auto result) mutable {
@@ -97,16 +113,21 @@ class NodeService final : public ClientService {
           "this state answers no queries: define Query and answer() in it"));
     }
   }
-
- private:
   template <class Query>
-  static auto answerer(Query query) {
+  auto answerer(Query query, bool with_round) const {
+    const auto finish = [with_round](absl::StatusOr<Payload> answer, RoundNum round) {
+      if (with_round && answer.ok()) answer = to_payload(WithRound<Payload>{round, *answer});
+      return answer;
+    };
     if constexpr (AnswersFromDatabase<S>) {
-      return [own = std::move(query)](const S& state, typename S::Database::View& view) {
-        return encoded(state.answer(own, view));
+      return [own = std::move(query), finish](const S& state, typename S::Database::View& view) {
+        return finish(encoded(state.answer(own, view)), view.round());
       };
     } else {
-      return [own = std::move(query)](const S& state) { return encoded(state.answer(own)); };
+      // The core calls the function, so it lives.
+      return [own = std::move(query), finish, with_round, core = core_.get()](const S& state) {
+        return finish(encoded(state.answer(own)), with_round ? core->view().applied : RoundNum());
+      };
     }
   }
   // Returns what is wrong. Bytes of a later version than this program's stay unread: the node

@@ -11,6 +11,7 @@ namespace synod::client_detail {
 namespace {
 
 std::string in_words(const OpenRequest&) { return "open a session"; }
+std::string in_words(const OpenOrderedRequest&) { return "open an ordered session"; }
 std::string in_words(const EndRequest&) { return "end the session"; }
 std::string in_words(const AppendMessage& append) {
   return absl::StrCat("append entry ", append.entry.number, " of the session",
@@ -19,6 +20,12 @@ std::string in_words(const AppendMessage& append) {
 std::string in_words(const AskRequest& ask) {
   return absl::StrCat("ask a ", ask.stale ? "stale" : "linearizable", " query, ", ask.query.size(),
                       " bytes");
+}
+std::string in_words(const AskWithRound& ask) {
+  return in_words(static_cast<const AskRequest&>(ask)) + ", with its round";
+}
+std::string in_words(const FollowRequest& follow) {
+  return "follow the log after round " + to_string(follow.after);
 }
 
 }  // namespace

@@ -103,6 +103,7 @@ absl::Status Readers::perform(Read& read) const {
       adapter::caught("the state's constructor", [&] { state = type_.make(nullptr); });
   if (failure.empty() && !load_fields(*state, *fields)) failure = state->snapshot_failure();
   if (!failure.empty()) return absl::InternalError(failure);
+  view.set_round(round);
   read.function({round, *state, view});
   return view.trouble().ok() ? absl::OkStatus() : error_of_database(view.trouble());
 }

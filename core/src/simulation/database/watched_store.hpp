@@ -56,7 +56,7 @@ class WatchedStore final : public StateStore, public WatchedStorage::Listener {
   }
   void begin_load(HeadRow head) override { store().begin_load(std::move(head)); }
   void distrust() override;
-  std::unique_ptr<FrozenState> sync() override { return store().sync(); }
+  std::unique_ptr<FrozenState> sync(RoundNum round) override { return store().sync(round); }
   void flush(Timestamp now) override { store().flush(now); }
   StoreLife* life() override { return store().life(); }
 
