@@ -40,9 +40,10 @@ TEST(OnDiskSeeds, ReachTheRareStarts) {
     counts.add(report.probes);
   }
   for (const char* mark :
-       {"keeper.takes-a-stub", "machine.error-will-pass", "writer.repeats-a-transaction",
-        "replica.starts-from-its-database", "replica.database-is-ahead-of-the-journal",
-        "replica.database-proves-the-acceptances", "replica.stub-without-its-database"}) {
+       {"keeper.takes-a-stub", "keeper.replaces-a-whole-snapshot", "machine.error-will-pass",
+        "writer.repeats-a-transaction", "replica.starts-from-its-database",
+        "replica.database-is-ahead-of-the-journal", "replica.database-proves-the-acceptances",
+        "replica.stub-without-its-database"}) {
     EXPECT_TRUE(has_reached(counts, mark)) << mark;
   }
 }

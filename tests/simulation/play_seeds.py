@@ -46,6 +46,11 @@ FIXED = (
     # Rolling upgrades and downgrades, beside the faults that they depend on most.
     (60, ["--nodes", "3", "--entries", "200", "--faults", "upgrade,partition,crash,wipe,join,snapshot-cut", "--exactly"]),
     (30, ["--nodes", "3", "--entries", "200", "--faults", "upgrade,failing-state,grow,leave", "--exactly"]),
+    # States on disk.
+    (50, ["--nodes", "3", "--entries", "100", "--on-disk"]),
+    (20, ["--nodes", "3", "--entries", "100", "--on-disk", "--decorations"]),
+    (80, ["--nodes", "3", "--entries", "300", "--on-disk", "--exactly", "--faults",
+          "swapped-database,foreign-database,wrong-database,busy-database,broken-database,stalled-database"]),
     # After it a run has nothing more to show, so the others hardly ever draw it.
     (60, ["--nodes", "5", "--entries", "300", "--faults", "loss,crash,rot,rot-everywhere", "--exactly"]),
 )

@@ -330,6 +330,8 @@ bool SimulatedNode::stopped_for_cause() const {
     return text.find(what) != std::string::npos;
   };
   if (is_on_disk() && database_->is_foreign() && names("the database")) return true;
+  // A lock that lasts may be another node's.
+  if (names("the database does not open") && names(kPassingError)) return true;
   if (is_on_disk() && database_->has_failed && names(kLastingError)) return true;
   return (names("simulated read error") && now.read_errors > then.read_errors) ||
          (names("simulated write error") && now.write_errors > then.write_errors) ||

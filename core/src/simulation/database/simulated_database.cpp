@@ -20,8 +20,9 @@ absl::Status SimulatedDatabase::attempt(DatabaseCall call) {
   if ((faults_.busy & bit_of(call)) == 0 || !prng_.chance(faults_.busy_share))
     return absl::OkStatus();
   ++passing_errors;
-  // A sync that finds no space has lost something.
-  const bool is_full = call != DatabaseCall::kSync && prng_.chance(0.3);
+  // For these two calls, only Unavailable means that the error will pass.
+  const bool is_full =
+      call != DatabaseCall::kSync && call != DatabaseCall::kOpen && prng_.chance(0.3);
   return is_full ? absl::ResourceExhaustedError(std::string(kPassingError))
                  : absl::UnavailableError(std::string(kPassingError));
 }

@@ -140,7 +140,7 @@ class DatabaseFaultFamily final : public FaultFamily {
   }
 
   void make_busy(DatabaseFaults& faults) {
-    faults.busy = ~draw_calls() & ~bit_of(DatabaseCall::kOpen);
+    faults.busy = ~draw_calls();
     faults.busy_share = 1.0 / (1 << stage_.prng.below(6));
     stage_.later(2 * stage_.length(), [&faults] { faults.busy = 0; });
   }
