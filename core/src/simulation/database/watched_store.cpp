@@ -70,6 +70,8 @@ void WatchedStore::on_open(const HeadRows& rows) {
 
 void WatchedStore::on(const Started& started) {
   if (database_.is_foreign()) return report("starts with a database that is not its own");
+  // It tells others that it holds the database's round durably, and acts on the mark of distrust.
+  if (database_.was_left_dirty()) report("starts from commits that a loss of power would take");
   if (database_.trust() == SimulatedDatabase::Trust::kCondemned && state_->has_resumed() &&
       started.standing != Standing::kNoState) {
     report("starts from a database that it has found wrong");
@@ -142,7 +144,8 @@ void WatchedStore::on(const Ejected& ejected, bool may_be_damaged) {
   }
 }
 
-// A stub cannot replace a whole snapshot of its round, so the node then takes a whole one again.
+// A stub cannot replace a whole snapshot of its round that is in use, so the node then takes a
+// whole one again.
 void WatchedStore::on(const SavedSnapshot& taken) {
   if (taken.is_stub) database_.may_not_fit = false;
   if (taken.is_stub || std::exchange(whole_round_, taken.round) == taken.round) return;
