@@ -22,7 +22,7 @@ BELOW = {
     "database": ["base"],  # Only headers, which the next two share.
     "sqlite": ["base", "node", "database"], "rocksdb": ["base", "node", "database"],
     "tls": ["base", "protocol", "node", "host"],
-    "simulation": ["base", "protocol", "node", "wire", "requests", "journal", "state"],
+    "simulation": ["disk", "base", "protocol", "node", "wire", "requests", "journal", "state"],
     "compat": ["base", "protocol", "node", "wire", "journal", "state"],  # Its folder migrate/.
     "decorations": ["base", "protocol", "node"],
     "serve": ["base", "protocol", "node", "state", "host", "client", "decorations"],

@@ -120,7 +120,7 @@ class StateMachine {
   // Not for applications. Null unless the state keeps the ids of release 0.1 (ADR 56).
   [[nodiscard]] virtual const compat::Labeller* old_labeller() const { return nullptr; }
   // Not for applications. Null unless the state is on disk; the answer never changes.
-  [[nodiscard]] virtual StateStore* store() { return nullptr; }
+  [[nodiscard]] virtual StateStore* state_store() { return nullptr; }
 };
 
 }  // namespace synod

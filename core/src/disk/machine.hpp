@@ -70,7 +70,7 @@ class Machine final : public DiskMachine, private StateStore, private StoreLife 
   [[nodiscard]] std::string_view snapshot_failure() const override;
   void drop() override;
   void set_snapshot_round(RoundNum round) override { applied_ = round; }
-  StateStore* store() override { return this; }
+  StateStore* state_store() override { return this; }
 
  private:
   // --- StateStore ---

@@ -238,7 +238,7 @@ absl::Status HostedNode::build() {
   }
   const bool backs_up_each =
       !options_.backup_directory.empty() && options_.backup_interval == Duration::zero();
-  if (backs_up_each && state_->store() != nullptr) {
+  if (backs_up_each && state_->state_store() != nullptr) {
     return absl::InvalidArgumentError(
         "a state on disk takes no snapshots by itself, so NodeOptions::backup_directory needs a "
         "backup_interval");
@@ -317,7 +317,7 @@ void HostedNode::shut_down(Done<absl::Status> done) {
 }
 
 void HostedNode::close_state() {
-  StateStore* const store = state_->store();
+  StateStore* const store = state_->state_store();
   if (store == nullptr) return ended();
   store->life()->close([self = shared_from_this()] { self->ended(); });
 }
@@ -348,7 +348,7 @@ void HostedNode::abandon(std::shared_ptr<HostedNode> core) {
 void HostedNode::drop() {
   const std::shared_ptr<HostedNode> self = shared_from_this();
   recordings_.wait();
-  if (StateStore* const store = state_->store()) store->life()->halt();
+  if (StateStore* const store = state_->state_store()) store->life()->halt();
   streams_.reset();
   sessions_.reset();
   upgrades_.reset();

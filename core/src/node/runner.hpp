@@ -216,7 +216,7 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   Storage& storage_;
   Communicator& communicator_;
   StateMachine& state_;
-  StateStore* const store_ = state_.store();  // Null for a state in memory.
+  StateStore* const store_ = state_.state_store();  // Null for a state in memory.
   Hooks hooks_{state_.old_labeller()};  // Outlives the voter that the decorations have wrapped.
 
   // Life.

@@ -17,7 +17,7 @@ class TapedApplication final : public StateMachine, public Voter, private StateS
       : state_(&state),
         voter_(&voter),
         may_change_members_(state.may_change_members()),
-        is_on_disk_(state.store() != nullptr) {}
+        is_on_disk_(state.state_store() != nullptr) {}
 
   // Null outside of the replica's steps: a replay does not repeat its other calls, such as view().
   void use(Tape* tape) { tape_ = tape; }
@@ -62,7 +62,7 @@ class TapedApplication final : public StateMachine, public Voter, private StateS
     if (state_ != nullptr) state_->drop();
   }
 
-  StateStore* store() override { return is_on_disk_ ? this : nullptr; }
+  StateStore* state_store() override { return is_on_disk_ ? this : nullptr; }
 
   // --- Voter ---
   CandidateVote vote_on_candidate(const Candidacy& candidacy) override;
@@ -74,25 +74,25 @@ class TapedApplication final : public StateMachine, public Voter, private StateS
 
   // --- StateStore ---
   StoreProgress progress() const override {
-    return answer([this] { return state_->store()->progress(); });
+    return answer([this] { return state_->state_store()->progress(); });
   }
   void prepare(std::vector<StoreStep> steps) override {
-    if (state_ != nullptr) state_->store()->prepare(std::move(steps));
+    if (state_ != nullptr) state_->state_store()->prepare(std::move(steps));
   }
   void commit(RoundNum round, std::vector<HeadRow> rows) override {
-    if (state_ != nullptr) state_->store()->commit(round, std::move(rows));
+    if (state_ != nullptr) state_->state_store()->commit(round, std::move(rows));
   }
   void begin_load(HeadRow head) override {
-    if (state_ != nullptr) state_->store()->begin_load(std::move(head));
+    if (state_ != nullptr) state_->state_store()->begin_load(std::move(head));
   }
   void distrust() override {
-    if (state_ != nullptr) state_->store()->distrust();
+    if (state_ != nullptr) state_->state_store()->distrust();
   }
   std::unique_ptr<FrozenState> sync(RoundNum round) override {
-    return taped(state_ != nullptr ? state_->store()->sync(round) : nullptr);
+    return taped(state_ != nullptr ? state_->state_store()->sync(round) : nullptr);
   }
   void flush(Timestamp now) override {
-    if (state_ != nullptr) state_->store()->flush(now);
+    if (state_ != nullptr) state_->state_store()->flush(now);
   }
 
   template <class Call>

@@ -120,7 +120,7 @@ Replica::Implementation::Implementation(const ReplicaOptions& options, StateMach
       read_server_(shared_, electorates_, learner_, acceptor_, proposer_, participant_, reads_,
                    lease_, settle_requests_) {
   shared_.versions = state.versions();
-  shared_.is_on_disk = state.store() != nullptr;
+  shared_.is_on_disk = state.state_store() != nullptr;
   learner_.set_version(shared_.versions.newest);
   begin_replay(recovered);
   replay(now, {.records = std::move(recovered.records), .is_last = !recovered.has_more_records});
@@ -267,7 +267,7 @@ void Replica::Implementation::on(const Eject& given) {
   const bool had_state = learner_.has_state();
   if (had_state) fetcher_.restrict_sources(given.sources);
   eject(given.reason);
-  if (had_state && shared_.is_on_disk && !given.sources.empty()) state_.store()->distrust();
+  if (had_state && shared_.is_on_disk && !given.sources.empty()) state_.state_store()->distrust();
 }
 
 void Replica::Implementation::on(const ShutDown& /*shut_down*/) {

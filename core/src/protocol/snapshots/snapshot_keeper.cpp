@@ -159,7 +159,7 @@ std::optional<LoadedSnapshot> SnapshotKeeper::load(const Payload& bytes) {
 std::optional<LoadedSnapshot> SnapshotKeeper::go_on_loading() {
   if (!waits_for_store_) return std::nullopt;
   if (shared_.is_on_disk) {
-    state_.store()->flush(shared_.now);
+    state_.state_store()->flush(shared_.now);
     receiver_.made_progress(learner_.applied());
     const StoreProgress progress = feeder_.progress();
     if (loader_->is_done() ? progress.is_busy : !progress.has_room) return std::nullopt;

@@ -63,7 +63,7 @@ void SnapshotLoader::add_to_state(const Bytes& section) {
   if (!std::exchange(has_begun_state_, true)) {
     loaded_.saved.is_stub = sections_.is_at_end() && protocol::is_end_of_stub(section);
     if (loaded_.saved.is_stub) return;
-    StateStore* const store = state_->store();
+    StateStore* const store = state_->state_store();
     if (store != nullptr) store->begin_load(protocol::head_row(loaded_.saved.round, loaded_.head));
   }
   if (sections_.is_at_end()) {

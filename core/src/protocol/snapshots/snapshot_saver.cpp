@@ -30,7 +30,7 @@ void SnapshotSaver::take_stub(const SnapshotHead& head, StateMachine& state) {
   ByteWriter(rest).u64(kEndOfStub.size());
   ByteWriter(rest).raw(kEndOfStub);
   job_ = Job{.round = head.round,
-             .pieces = state.store()->sync(head.round),
+             .pieces = state.state_store()->sync(head.round),
              .rest = Payload::of(std::move(rest)),
              .is_stub = true};
   stub_due_at_ = shared_.now.after(3 * shared_.options.lazy_after);

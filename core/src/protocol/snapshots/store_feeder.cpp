@@ -50,7 +50,7 @@ void StoreFeeder::commit() {
   if (!committed_.has_value()) rows.push_back(name_row(shared_.options.cluster));
   add_origins(rows);
   committed_ = round;
-  state_.store()->commit(round, std::move(rows));
+  state_.state_store()->commit(round, std::move(rows));
 }
 
 void StoreFeeder::add_origins(std::vector<HeadRow>& rows) {
@@ -72,7 +72,7 @@ void StoreFeeder::feed() {
   commit();
   if (learner_.has_state() && is_between_batches() && !shared_.is_shut_down) hand_out();
   watch();
-  state_.store()->flush(shared_.now);
+  state_.state_store()->flush(shared_.now);
 }
 
 // An entry waits for this node's journal. Otherwise: 1. The database commits it. 2. All nodes are
@@ -101,7 +101,7 @@ void StoreFeeder::hand_out() {
   if (steps.empty()) return;
   handed_to_ = steps.back().round;
   handed_at_ = shared_.now;
-  state_.store()->prepare(std::move(steps));
+  state_.state_store()->prepare(std::move(steps));
 }
 
 // The state hangs after ten quorum time-outs, as a write of the journal does.

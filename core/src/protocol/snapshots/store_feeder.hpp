@@ -28,7 +28,7 @@ class StoreFeeder {
 
   // The learner goes on from a snapshot, or else from the rows that the database has.
   void restart(bool has_rows);
-  [[nodiscard]] StoreProgress progress() const { return state_.store()->progress(); }
+  [[nodiscard]] StoreProgress progress() const { return state_.state_store()->progress(); }
   // Whether the node should fetch what it lacks, or first work off the entries that it has.
   [[nodiscard]] bool wants_entries() const;
   // The store has got the commit of the applied rounds.

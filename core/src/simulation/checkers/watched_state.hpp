@@ -63,7 +63,7 @@ class WatchedState final : public StateMachine {
   [[nodiscard]] const compat::Labeller* old_labeller() const override {
     return state_->old_labeller();
   }
-  StateStore* store() override { return store_; }
+  StateStore* state_store() override { return store_; }
 
   // For a state on disk. `store` must outlive this object. Requires: the node has not started.
   void set_store(StateStore& store, OnOutcome on_outcome) {

@@ -61,7 +61,7 @@ class WatchedStore final : public StateStore, public WatchedStorage::Listener {
   StoreLife* life() override { return store().life(); }
 
  private:
-  [[nodiscard]] StateStore& store() const { return *machine_->store(); }
+  [[nodiscard]] StateStore& store() const { return *machine_->state_store(); }
   void on_open(const HeadRows& rows);
   void on(const Started& started);
   void on(const Ejected& ejected, bool may_be_damaged);

@@ -17,7 +17,7 @@ class ScriptedStore final : public StateMachine, private StateStore {
   bool save(Bytes& /*out*/) const override { return true; }
   bool load(std::span<const std::byte> /*bytes*/) override { return true; }
   void drop() override {}
-  StateStore* store() override { return this; }
+  StateStore* state_store() override { return this; }
 
   RoundNum committed;
   bool is_stuck = false;
