@@ -15,6 +15,7 @@
 
 namespace synod::protocol {
 
+class LogBelowStore;
 class TapedApplication;
 
 // Unlike FieldWriter, it keeps every value exactly, and only the same release can read its bytes.
@@ -91,6 +92,7 @@ class Tape {
   void pass(EntryRun& run);
   void pass(ReplicaOptions& options);
   void pass(Output& /*empty_between_turns*/) {}
+  void pass(std::optional<LogBelowStore>& /*empty_after_the_start*/) {}
   void pass(StateMachine*& state);
   void pass(const StateMachine*& state);
   void pass(std::unique_ptr<FrozenState>& pieces);
