@@ -1,0 +1,7 @@
+if(NOT TARGET synod::sqlite)
+  return()
+endif()
+
+synod_add_executable(synod-ledger
+  SOURCES commands.cpp follow.cpp main.cpp node.cpp output.cpp
+  DEPENDS examples_common synod::config synod::follow synod::sqlite absl::str_format absl::strings)
