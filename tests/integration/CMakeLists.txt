@@ -160,3 +160,16 @@ if(TARGET synod-calculator)
     CASES RunScript SLOW RunScript
     ENVIRONMENT SYNOD_CALCULATOR=$<TARGET_FILE:synod-calculator>)
 endif()
+
+if(TARGET synod-ledger AND TARGET synod::delegation)
+  add_library(forgetful_disk MODULE forgetful_disk.cpp)
+  synod_compile_options(forgetful_disk)
+  set_target_properties(forgetful_disk PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
+  add_custom_target(ledger_programs ALL DEPENDS synod-ledger forgetful_disk)
+  synod_add_integration_tests(ledger_test
+    CASES Commands Feed LongScript
+    ENVIRONMENT SYNOD_LEDGER=$<TARGET_FILE:synod-ledger>)
+  synod_add_integration_tests(ledger_crash_test
+    CASES LongStrikes HEAVY LongStrikes
+    ENVIRONMENT SYNOD_LEDGER=$<TARGET_FILE:synod-ledger> SYNOD_FORGETFUL_DISK=$<TARGET_FILE:forgetful_disk>)
+endif()
