@@ -97,6 +97,12 @@ step_bench() (
   "$programs-reads"
   rm -rf build/large-state
   "$programs-large-state" 8 20 build/large-state
+  for database in sqlite rocksdb; do
+    for kind in 'size 5 --seconds 1' 'writes --entries 2000' 'rate --seconds 1 --repeats 1'; do
+      # shellcheck disable=SC2086  # Several words.
+      bench/disk.py "$programs-disk" "$database" $kind
+    done
+  done
   bench/failover.py build/release/examples/calculator/synod-calculator kill 1
   bench/delegation.py build/release/examples/calculator/synod-calculator 100
   bench/broadcast.py build/release/examples/broadcast/synod-abcast "$programs-multicast" 1

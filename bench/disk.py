@@ -1,0 +1,214 @@
+#!/usr/bin/env -S python3 -B
+"""Measures three nodes whose state is in SQLite or RocksDB. bench/README.md explains the figures."""
+import argparse
+import os
+import pathlib
+import shutil
+import signal
+import statistics
+import subprocess
+import sys
+import time
+
+from disk_cluster import SETTINGS, Cluster, Failure, Node, bytes_in, files_in, wait_until
+
+MIB = 1 << 20
+ENTRY_BYTES = 256
+LEDGER_ENTRY_BYTES = 64  # A transfer of examples/ledger with an id of 16 bytes, and names of 6.
+FILLER_BYTES = 1000
+FEW_ACCOUNTS = 10_000
+
+
+def cluster_of(options: argparse.Namespace, accounts: int) -> Cluster:
+    return Cluster(options.program, options.database, options.set, accounts)
+
+
+def report(what: str, figure: float, aim: float, unit: str = "", is_minimum: bool = False) -> None:
+    is_met = figure >= aim if is_minimum else figure <= aim
+    print(f"  {what}: {figure:.2f}{unit} (aim: {'at least' if is_minimum else 'at most'} {aim:g}{unit}"
+          f"{'' if is_met else '; MISSED'})")
+
+
+def sync_files(directory: pathlib.Path) -> None:
+    for path in files_in(directory):
+        with open(path, "rb") as file:
+            os.fsync(file.fileno())
+
+
+def copy_database(source: Node, target: Node) -> float:
+    """The seconds of a plain copy with a sync."""
+    shutil.rmtree(target.database)
+    began = time.monotonic()
+    subprocess.run(["cp", "-r", "--reflink=never", source.database, target.database], check=True)
+    sync_files(target.database)
+    return time.monotonic() - began
+
+
+def fill_and_seed(cluster: Cluster) -> float:
+    """Fills the first node, and gives the others copies. Returns the mean seconds of a copy."""
+    first, *others = cluster.nodes
+    first.start()
+    for node in others:
+        node.start("--skip-openings")
+    cluster.wait_for_all()
+    cluster.fill(FILLER_BYTES)
+    for node in cluster.nodes:  # Or a new node would get the openings, and not a snapshot.
+        node.read()
+        if not (answer := node.tell("snapshot")).startswith("ok "):
+            raise Failure(answer)
+    for node in cluster.nodes:
+        node.stop()
+    sync_files(first.database)
+    copies = [copy_database(first, node) for node in others]
+    print(f"{sum(path.stat().st_size for path in files_in(first.database)) / 1e6:.0f} MB in {cluster.database}; "
+          f"a plain copy takes {copies[0]:.2f} and {copies[1]:.2f} s")
+    cluster.start()
+    return statistics.mean(copies)
+
+
+def time_restart(node: Node, role: str) -> float:
+    journal = bytes_in(node.journal)
+    node.kill()
+    began = time.monotonic()
+    node.start()
+    wait_until(node.takes_part, "the node restarts", 0.005)
+    started = time.monotonic() - began
+    node.read()
+    serves = time.monotonic() - began
+    print(f"  a {role} with a journal of {journal / MIB:.0f} MiB takes part after {started:.2f} s, "
+          f"and answers a read after {serves:.2f} s")
+    return serves
+
+
+def time_arrival(node: Node) -> float:
+    node.start()
+    began = time.monotonic()
+    wait_until(node.takes_part, "the node arrives", 0.05)
+    node.read()
+    return time.monotonic() - began
+
+
+def measure_size(options: argparse.Namespace, megabytes: int) -> float:
+    """Returns the seconds of the slowest restart."""
+    with cluster_of(options, megabytes * 10**6 // FILLER_BYTES) as cluster:
+        copy = fill_and_seed(cluster)
+        full = cluster.finish_load(cluster.begin_load(ENTRY_BYTES, "--time", f"{options.seconds}s"))
+        print(f"  at full speed: {full:.0f} transfers/s; from here on the clients offer {options.rate or 'as many'}")
+
+        load = cluster.begin_load(ENTRY_BYTES, "--rate", options.rate)
+        restarts = []
+        for role, rank in (("follower", 1), ("follower", 2), ("leader", 0)):
+            time.sleep(options.seconds / 10)
+            restarts.append(time_restart(cluster.leader_first()[rank], role))
+        load.terminate()
+        report(f"slowest restart, at {cluster.finish_load(load):.0f} transfers/s", max(restarts), 2, " s")
+
+        joiner = cluster.leader_first()[2]
+        load = cluster.begin_load(ENTRY_BYTES, "--rate", options.rate)
+        joiner.kill()
+        joiner.wipe()
+        time.sleep(options.seconds / 10)
+        arrival = time_arrival(joiner)
+        load.terminate()
+        if "installed r" not in joiner.log.read_text():
+            raise Failure("the node has arrived without a snapshot")
+        report(f"arrival in {arrival:.2f} s, at {cluster.finish_load(load):.0f} transfers/s, to a plain copy",
+               arrival / copy, 3)
+
+        cluster.check()
+        for node in cluster.nodes:
+            node.note_memory()
+            report(f"peak memory of node {node.number}{', which arrived' * (node is joiner)}", node.memory_max / MIB,
+                   256, " MiB")
+        return max(restarts)
+
+
+def measure_sizes(options: argparse.Namespace) -> None:
+    restarts = [measure_size(options, megabytes) for megabytes in options.megabytes]
+    for megabytes, restart in zip(options.megabytes[1:], restarts[1:]):
+        print(f"a restart with {megabytes} MB, to one with {options.megabytes[0]} MB: {restart / restarts[0]:.2f}")
+
+
+def measure_writes(options: argparse.Namespace) -> None:
+    for entry_bytes in (ENTRY_BYTES, LEDGER_ENTRY_BYTES):
+        with cluster_of(options, FEW_ACCOUNTS) as cluster:
+            cluster.start()
+            cluster.fill(0)
+            load = cluster.begin_load(entry_bytes, "--count", options.entries, "--clients", options.clients)
+            journal = 0
+            while load.poll() is None:
+                journal = max(journal, *(bytes_in(node.journal) for node in cluster.nodes if node.status()))
+                time.sleep(0.05)
+            rate = cluster.finish_load(load)
+            cluster.check()
+            entries = cluster.transfers * entry_bytes
+            everything = max(node.figure("io", "write_bytes") for node in cluster.nodes)
+            own, zeros, pages = max(node.stop() for node in cluster.nodes)
+            if own < entries:
+                raise Failure("the program cannot count the journal's writes: link Synod statically")
+            print(f"{cluster.transfers} entries of {entry_bytes} bytes in {cluster.database}, "
+                  f"from {options.clients} clients at {rate:.0f} a second")
+            report("bytes written beside the database, to those of the entries", own / entries, 1.3)
+            print(f"  without zeros: {(own - zeros) / entries:.2f}; in whole pages: {pages / entries:.2f}; "
+                  f"with the database: {everything / entries:.2f}")
+            report("largest journal", journal / MIB, 200, " MiB")
+
+
+def measure_rate(options: argparse.Namespace) -> None:
+    with cluster_of(options, FEW_ACCOUNTS) as cluster:
+        cluster.start()
+        cluster.fill(0)
+        ratios, duration = [], f"{options.seconds}s"
+        print(f"transfers of {LEDGER_ENTRY_BYTES} bytes a second")
+        for repeat in range(options.repeats):
+            local = cluster.spawn("local", "--database", cluster.folder / f"local-{repeat}", "--time", duration,
+                                  "--accounts", FEW_ACCOUNTS, "--entry-bytes", LEDGER_ENTRY_BYTES)
+            count, seconds = local.numbers()
+            replicated = cluster.finish_load(cluster.begin_load(LEDGER_ENTRY_BYTES, "--time", duration))
+            cluster.check()
+            ratios.append(replicated * seconds / count)
+            print(f"  local SQLite {count / seconds:.0f}, three nodes on {cluster.database} {replicated:.0f}: "
+                  f"{ratios[-1]:.2f}")
+        report("median ratio", statistics.median(ratios), 3, is_minimum=True)
+
+
+def positive(text: str) -> int:
+    if int(text) < 1:
+        raise ValueError(text)
+    return int(text)
+
+
+def parse_options() -> argparse.Namespace:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("program", help="the path of synod-bench-disk")
+    parser.add_argument("database", choices=("sqlite", "rocksdb"))
+    parser.add_argument("--set", action="append", default=[], metavar="KEY=VALUE", help="a setting of the nodes")
+    kinds = parser.add_subparsers(required=True)
+    size = kinds.add_parser("size", help="restarts, memory and a node that arrives")
+    size.add_argument("megabytes", type=positive, nargs="+")
+    size.add_argument("--seconds", type=positive, default=20, help="of full load before the first restart")
+    size.add_argument("--rate", type=int, default=2000, help="transfers a second afterwards; 0: full load")
+    size.set_defaults(measure=measure_sizes)
+    writes = kinds.add_parser("writes", help="the bytes that a node writes, and the size of its journal")
+    writes.add_argument("--entries", type=positive, default=1_500_000)
+    writes.add_argument("--clients", type=positive, default=64)
+    writes.set_defaults(measure=measure_writes)
+    rate = kinds.add_parser("rate", help="transfers a second, against one local SQLite")
+    rate.add_argument("--seconds", type=positive, default=5)
+    rate.add_argument("--repeats", type=positive, default=5)
+    rate.set_defaults(measure=measure_rate)
+    return parser.parse_args()
+
+
+def main() -> None:
+    options = parse_options()
+    signal.signal(signal.SIGTERM, signal.default_int_handler)  # So that it removes its files.
+    print("settings:", *SETTINGS, *options.set)
+    try:
+        options.measure(options)
+    except Failure as failure:
+        sys.exit(f"failed: {failure}")
+
+
+if __name__ == "__main__":
+    main()
