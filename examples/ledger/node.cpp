@@ -23,11 +23,10 @@ int run_node(std::vector<std::string> arguments) {
 
   const auto prepare = [&](synod::Node<Ledger>& node) {
     node.decorate<synod::Feed>(feed);
-    return config.open_monitor(node.core());
+    return absl::OkStatus();
   };
   const std::string file = config.options().directory + "/ledger.db";
-  return synod::serve<Ledger>(std::move(config.options()), {.before_start = prepare},
-                              synod::sqlite(file, sqlite));
+  return synod::serve<Ledger>(config, {.before_start = prepare}, synod::sqlite(file, sqlite));
 }
 
 }  // namespace ledger

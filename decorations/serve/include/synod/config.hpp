@@ -63,14 +63,15 @@ class ServerConfig {
   std::unique_ptr<Implementation> implementation_;
 };
 
-// Runs the server that `config` has read, and takes its options.
-template <class S>
-[[nodiscard]] int serve(ServerConfig& config, ServeHooks<S> hooks = {}) {
+// Runs the server that `config` has read, and takes its options. `for_state` is as in
+// synod/serve.hpp.
+template <class S, class... ForState>
+[[nodiscard]] int serve(ServerConfig& config, ServeHooks<S> hooks = {}, ForState... for_state) {
   hooks.before_start = [&config, own = std::move(hooks.before_start)](Node<S>& node) {
     const absl::Status prepared = own ? own(node) : absl::OkStatus();
     return prepared.ok() ? config.open_monitor(node.core()) : prepared;
   };
-  return serve<S>(std::move(config.options()), std::move(hooks));
+  return serve<S>(std::move(config.options()), std::move(hooks), std::move(for_state)...);
 }
 
 // Reads the arguments of main() and the file that they name, and runs the server.
