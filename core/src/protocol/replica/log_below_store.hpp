@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <optional>
 
+#include <synod/detail/recorded.hpp>
 #include <synod/limits.hpp>
 #include <synod/record.hpp>
 
@@ -25,6 +26,7 @@ class LogBelowStore {
     kContradicts,  // The journal has committed other entries.
   };
 
+  LogBelowStore() = default;  // For a recording.
   // The journal begins after `snapshot`, and the database is at `store`.
   LogBelowStore(Point snapshot, Point store, const Limits& limits);
 
@@ -42,12 +44,15 @@ class LogBelowStore {
 
   Point reached_;
   Point store_;
-  std::uint64_t entries_max_;
-  std::uint64_t bytes_max_;
+  std::uint64_t entries_max_ = 0;
+  std::uint64_t bytes_max_ = 0;
   RunTable accepted_;
   RunTable committed_;
   std::uint64_t bytes_ = 0;  // Of the committed entries up to `reached_`.
   bool has_gap_ = false;
+
+  SYNOD_RECORDED(reached_, store_, entries_max_, bytes_max_, accepted_, committed_, bytes_,
+                 has_gap_);
 };
 
 }  // namespace synod::protocol

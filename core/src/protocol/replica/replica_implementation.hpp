@@ -308,7 +308,8 @@ class Replica::Implementation {
                  sources_, doorkeeper_, greeter_, beats_, settle_requests_, backlog_, losses_,
                  window_, commits_, own_votes_, intake_, fetch_server_, candidate_,
                  campaign_planner_, vote_server_, read_server_, witness_, survey_, standing_,
-                 ejected_, checked_promise_, checked_applied_, repair_, recency_, feeder_);
+                 ejected_, checked_promise_, checked_applied_, repair_, recency_, feeder_,
+                 below_store_, journal_snapshot_);
 };
 
 }  // namespace synod::protocol

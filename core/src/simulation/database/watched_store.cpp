@@ -144,8 +144,7 @@ void WatchedStore::on(const Ejected& ejected, bool may_be_damaged) {
   }
 }
 
-// A stub cannot replace a whole snapshot of its round that is in use, so the node then takes a
-// whole one again.
+// A node also reports a snapshot that it has saved already.
 void WatchedStore::on(const SavedSnapshot& taken) {
   if (taken.is_stub) database_.may_not_fit = false;
   if (taken.is_stub || std::exchange(whole_round_, taken.round) == taken.round) return;
