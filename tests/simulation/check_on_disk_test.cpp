@@ -157,8 +157,8 @@ class Dumped final : public Database {
       if (tables_.empty()) return false;
       std::string dump = kSchema;
       for (const std::string& table : std::exchange(tables_, {})) {
-        auto& sql = static_cast<Sqlite::View&>(*view_);
-        for (const auto& [id, value] : sql.query<int, int>("SELECT * FROM " + table)) {
+        auto& reader = static_cast<Sqlite::View&>(*view_);
+        for (const auto& [id, value] : reader.query<int, int>("SELECT * FROM " + table)) {
           dump += "INSERT INTO " + table + " VALUES (" + std::to_string(id) + ", " +
                   std::to_string(value) + ");";
         }

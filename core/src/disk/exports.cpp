@@ -7,6 +7,13 @@
 #include <synod/probe.hpp>
 
 namespace synod::disk {
+namespace {
+
+absl::StatusOr<bool> next_piece_of(DatabaseView& view, Bytes& piece) {
+  return without_exception([&] { return view.next_piece(piece); });
+}
+
+}  // namespace
 
 class Exports::Frozen final : public FrozenState {
  public:
@@ -70,13 +77,11 @@ void Exports::sync(std::uint64_t number, int failures) {
   const auto status = std::make_shared<absl::Status>();
   const auto done = [this, number, failures, status] {
     --syncs_;
-    if (absl::IsUnavailable(*status)) {
-      if (failures + 1 == kFailuresWorthAWarning) {
-        warning_ = "this node's database does not sync, so the node tries again until it does: " +
-                   std::string(status->message());
-      }
-      return sync(number, failures + 1);
+    if (absl::IsUnavailable(*status) && failures + 1 == kFailuresWorthAWarning) {
+      warning_ = "this node's database does not sync, so the node tries again until it does: " +
+                 std::string(status->message());
     }
+    if (absl::IsUnavailable(*status)) return sync(number, failures + 1);
     if (!status->ok() && failure_.empty()) {
       failure_ = "the database cannot sync: " + std::string(status->message());
     }
@@ -105,7 +110,7 @@ void Exports::read_pieces(std::uint64_t number) {
   const auto read = [reading, bytes_max] {
     for (std::size_t bytes = 0; bytes < bytes_max && reading->has_more.value_or(false);) {
       Bytes piece;
-      reading->has_more = without_exception([&] { return reading->view->next_piece(piece); });
+      reading->has_more = next_piece_of(*reading->view, piece);
       bytes += piece.size() + 64;
       if (reading->has_more.value_or(false)) reading->pieces.push_back(std::move(piece));
     }

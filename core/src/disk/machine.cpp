@@ -193,8 +193,8 @@ void Machine::show_fields() {
 // --- Entries.
 
 const Answers& Machine::take_answers(RoundNum round) {
-  SYNOD_CHECK(!answers_.empty() && round.plus(answers_.size() - 1) == prepared_to_,
-              "the replica applies what the store has prepared");
+  const bool is_next = !answers_.empty() && round.plus(answers_.size() - 1) == prepared_to_;
+  SYNOD_CHECK(is_next, "the replica applies what the store has prepared");
   show_fields();
   applied_ = round;
   last_ = std::move(answers_.front());

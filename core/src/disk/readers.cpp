@@ -69,13 +69,9 @@ void Readers::begin_due() {
                                                                 absl::OkStatus());
     waiting_.pop_front();
     ++running_;
+    const auto call = [this, read] { return perform(read->first); };
     work_.run(
-        Lane::kRead, Duration::zero(),
-        [this, read] {
-          const std::string thrown =
-              adapter::caught("the database", [&] { read->second = perform(read->first); });
-          if (!thrown.empty()) read->second = absl::InternalError(thrown);
-        },
+        Lane::kRead, Duration::zero(), [read, call] { read->second = without_exception(call); },
         [this, read] {
           --running_;
           begin_due();

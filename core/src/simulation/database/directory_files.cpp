@@ -15,22 +15,24 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr const char* kNeedsTemporaryFiles =
-    "check() needs a temporary directory with space for the databases: set TMPDIR.";
+void require_files(bool work) {
+  SYNOD_CHECK(work,
+              "check() needs a temporary directory with space for the databases: set TMPDIR.");
+}
 
 class DirectoryFiles final : public DatabaseFiles {
  public:
   explicit DirectoryFiles(DatabaseIn database_in) : database_in_(std::move(database_in)) {
     std::error_code error;
     const fs::path parent = fs::temp_directory_path(error);
-    SYNOD_CHECK(!error, kNeedsTemporaryFiles);
+    require_files(!error);
     std::uint64_t number = reinterpret_cast<std::uintptr_t>(this);
     do {
       number = mix(number + 1);
       directory_ = parent / ("synod-check-" + std::to_string(number));
     } while (!fs::create_directory(directory_, error) && !error);
     if (!error) fs::permissions(directory_, fs::perms::owner_all, error);
-    SYNOD_CHECK(!error, kNeedsTemporaryFiles);
+    require_files(!error);
   }
   ~DirectoryFiles() override {
     std::error_code ignored;
@@ -48,20 +50,21 @@ class DirectoryFiles final : public DatabaseFiles {
   // A database may have threads that change its files. Two equal copies show one moment.
   [[nodiscard]] DatabaseImage copy() const override {
     constexpr int kAttemptsMax = 1000;
-    std::optional<Image> last = read();
-    for (int attempt = 0;; ++attempt) {
-      SYNOD_CHECK(attempt < kAttemptsMax, "The files of the database do not come to rest.");
-      std::optional<Image> next = read();
-      if (next.has_value() && next == last) return std::make_shared<const Image>(*std::move(next));
-      last = std::move(next);
+    std::optional<Image> last;
+    std::optional<Image> next = read();
+    for (int attempt = 0; attempt < kAttemptsMax && (!next || next != last); ++attempt) {
+      last = std::exchange(next, read());
     }
+    const bool is_at_rest = next.has_value() && next == last;
+    SYNOD_CHECK(is_at_rest, "The files of the database do not come to rest.");
+    return std::make_shared<const Image>(*std::move(next));
   }
 
   void become(const DatabaseImage& image) override {
     std::error_code error;
     for (const auto& [path, size] : list().value_or(Sizes())) {
       fs::remove_all(directory_ / path, error);
-      SYNOD_CHECK(!error, kNeedsTemporaryFiles);
+      require_files(!error);
     }
     if (image == nullptr) return;
     for (const auto& [path, content] : *static_cast<const Image*>(image.get())) {
@@ -69,7 +72,7 @@ class DirectoryFiles final : public DatabaseFiles {
           content.has_value()
               ? (std::ofstream(directory_ / path, std::ios::binary) << *content).flush().good()
               : fs::create_directory(directory_ / path, error);
-      SYNOD_CHECK(is_written, kNeedsTemporaryFiles);
+      require_files(is_written);
     }
   }
 

@@ -29,7 +29,7 @@ class DiskList final : public StateMachine {
     ApplyResult result = fields_.apply(round, entry);
     outcome_.reset();
     if (entry.kind == EntryKind::kState) outcome_ = entry.payload;
-    store(fields_.take_items());
+    add_to_database(fields_.take_items());
     return result;
   }
   void skip(RoundNum round, const Entry& entry, SkipReason reason) override {
@@ -64,12 +64,12 @@ class DiskList final : public StateMachine {
       if (!fields_.load_piece(bytes)) return false;
     }
     if (!previous.save(bytes) || !fields_.load(bytes)) return false;
-    store(fields_.take_items());
+    add_to_database(fields_.take_items());
     return true;
   }
 
  private:
-  void store(std::vector<ListState::Item> items) {
+  void add_to_database(std::vector<ListState::Item> items) {
     for (ListState::Item& item : items) {
       database_->list().add(hash_of(item.id) + item.round.value(), std::move(item.text));
     }
