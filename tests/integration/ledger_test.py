@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
 """examples/ledger: its commands and its script."""
+import os
 import pathlib
 import re
 import signal
@@ -139,7 +140,11 @@ class Feed(LedgerCase):
     def test_says_what_to_do_when_entries_are_gone(self):
         self.start({"feed.keep_bytes": 0, "feed.memory_bytes": 0, "tuning.snapshot_every_bytes": 1000})
         self.assertEqual(self.ledger(lines="".join(f"transfer {n} ann bob 1\n" for n in range(60)))[0], 0)
-        wait_until(lambda: self.ledger("history")[0] == 4, "all nodes have removed the first entries")
+        # Not by asking for them: a node keeps in memory what a consumer has just read.
+        first = "segment-0000000000000001"
+        wait_until(lambda: not any(first in name for node in self.cluster.nodes for name in os.listdir(node.directory)),
+                   "all nodes have removed the first entries")
+        self.assertEqual(self.ledger("history")[0], 4)
         status, output, complaints = self.ledger("follow")
         self.assertEqual((status, output), (4, ""))
         self.assertIn("Run `ledger view`", complaints)

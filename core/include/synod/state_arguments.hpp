@@ -21,7 +21,7 @@ using StateMaker = std::function<std::unique_ptr<S>()>;
 // What arguments() returns.
 template <class... Values>
 struct StateArguments {
-  std::tuple<Values...> values;
+  std::tuple<Values...> values;  // For the constructor, in its order.
 
   // A function that makes an S from these arguments, as often as it is called.
   template <class S>
