@@ -94,6 +94,10 @@ def measure_size(options: argparse.Namespace, megabytes: int) -> float:
         copy = fill_and_seed(cluster)
         full = cluster.finish_load(cluster.begin_load(ENTRY_BYTES, "--time", f"{options.seconds}s"))
         print(f"  at full speed: {full:.0f} transfers/s; from here on the clients offer {options.rate or 'as many'}")
+        began = time.monotonic()
+        for node in cluster.nodes:  # A slow follower does not slow the leader, and its backlog is no part of a restart.
+            node.read()
+        print(f"  all nodes have applied that after {time.monotonic() - began:.2f} s more")
 
         load = cluster.begin_load(ENTRY_BYTES, "--rate", options.rate)
         restarts = []
@@ -187,7 +191,7 @@ def parse_options() -> argparse.Namespace:
     size = kinds.add_parser("size", help="restarts, memory and a node that arrives")
     size.add_argument("megabytes", type=positive, nargs="+")
     size.add_argument("--seconds", type=positive, default=20, help="of full load before the first restart")
-    size.add_argument("--rate", type=int, default=2000, help="transfers a second afterwards; 0: full load")
+    size.add_argument("--rate", type=int, default=500, help="transfers a second afterwards; 0: full load")
     size.set_defaults(measure=measure_sizes)
     writes = kinds.add_parser("writes", help="the bytes that a node writes, and the size of its journal")
     writes.add_argument("--entries", type=positive, default=1_500_000)
