@@ -410,8 +410,10 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
   [[nodiscard]] std::uint64_t digest_of_state() const {
     if constexpr (DigestsDatabase<S>) {
       return std::as_const(*state_).digest(*local_);
-    } else {
+    } else if constexpr (HasDigest<S>) {
       return state_->digest();
+    } else {
+      return 0;
     }
   }
   void adopt(std::unique_ptr<S> state) {
