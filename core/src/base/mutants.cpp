@@ -21,7 +21,7 @@ constexpr Mutant kMutantList[] = {
     {"wrong-database-is-unmarked", "H12", "a restart trusts a database that was found wrong",
      "--on-disk --faults wrong-database --exactly --entries 100"},
     {"fetches-before-the-mark", "H11", "a node asks for a snapshot before its distrust is durable",
-     "--on-disk --faults wrong-database --exactly --entries 100"},
+     "--on-disk --faults crash,crash-all,wrong-database --exactly --entries 100"},
     {"rolled-back-is-not-repeated", "H24", "a passing error loses the entries of a transaction",
      "--on-disk --faults busy-database --exactly --entries 100"},
     {"every-snapshot-is-whole", "H19", "a state on disk is copied to free the journal",
