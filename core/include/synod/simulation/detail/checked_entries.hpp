@@ -6,6 +6,7 @@
 #include <string>
 
 #include <synod/detail/state_adapter.hpp>
+#include <synod/replica.hpp>
 #include <synod/simulation/checker.hpp>
 #include <synod/simulation/detail/check_functions.hpp>
 
