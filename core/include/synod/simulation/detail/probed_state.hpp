@@ -49,6 +49,8 @@ class ProbedState final : public StateMachine {
   };
 
   // `watcher` must outlive this object.
+  ProbedState(NodeId node, std::unique_ptr<S> state, Watcher& watcher, Prng prng)
+      : ProbedState(node, std::move(state), arguments().template maker<S>(), watcher, prng) {}
   ProbedState(NodeId node, std::unique_ptr<S> state, const StateMaker<S>& make, Watcher& watcher,
               Prng prng)
       : node_(node), adapter_(adapter_of(std::move(state), make)), watcher_(watcher), noise_(prng) {
