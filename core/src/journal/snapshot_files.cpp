@@ -23,10 +23,13 @@ Step remove_unfinished(FileSystem& files) {
   };
 }
 
-// Each part is synced, so that no batch waits behind the sync of gigabytes.
-Step write_unfinished(FileSystem& files, std::uint64_t offset, Payload bytes) {
-  return [&files, offset, bytes = std::move(bytes)](FileSystem::Done next) {
-    files.write(unfinished_name(), offset, bytes.bytes(), true, std::move(next));
+// A sync after so many bytes: no batch waits behind the sync of gigabytes, and the disk is not idle
+// after each part.
+constexpr std::uint64_t kBytesPerSync = 16u << 20;
+
+Step write_unfinished(FileSystem& files, std::uint64_t offset, Payload bytes, bool sync) {
+  return [&files, offset, sync, bytes = std::move(bytes)](FileSystem::Done next) {
+    files.write(unfinished_name(), offset, bytes.bytes(), sync, std::move(next));
   };
 }
 
@@ -87,11 +90,12 @@ void SnapshotFiles::save(const SnapshotPart& part, Incarnation memory, Step befo
   unfinished_.add(part.bytes.bytes());
   const std::uint64_t end = part.offset + part.bytes.size();
   SYNOD_CHECK(end == unfinished_.size(), "the parts of a snapshot come in order");
-  steps.push_back(write_unfinished(files_, kHeaderBytes + part.offset, part.bytes));
+  const bool sync = end / kBytesPerSync > part.offset / kBytesPerSync;
+  steps.push_back(write_unfinished(files_, kHeaderBytes + part.offset, part.bytes, sync));
   if (part.is_last) {
     Bytes header(kHeaderBytes);
     put(SnapshotHeader{owner_, part.round, end, unfinished_.before(end), memory}, header);
-    steps.push_back(write_unfinished(files_, 0, Payload::of(std::move(header))));
+    steps.push_back(write_unfinished(files_, 0, Payload::of(std::move(header)), true));
     if (before_naming) steps.push_back(std::move(before_naming));
     steps.push_back([&files = files_, round = part.round](auto next) {
       files.rename(unfinished_name(), snapshot_name(round), std::move(next));

@@ -1,5 +1,6 @@
 #include <fcntl.h>
 #include <sched.h>
+#include <sys/inotify.h>
 #include <sys/mount.h>
 #include <sys/resource.h>
 #include <unistd.h>
@@ -196,6 +197,29 @@ TEST_F(PosixFileSystemTest, RenamingToItselfIsHarmless) {
   ASSERT_EQ(wait([&](auto done) { files_->rename("one", "one", std::move(done)); }),
             absl::OkStatus());
   EXPECT_EQ(read("one").value(), Bytes(8));
+}
+
+TEST_F(PosixFileSystemTest, AReplacedFileIsFreedInStepsUnlessItHasAnotherName) {
+  constexpr off_t kLarge = 64 << 20;
+  ASSERT_TRUE(lock(*files_).ok());
+  for (const char* name : {"linked", "alone"}) ASSERT_TRUE(create(name, kLarge).ok());
+  const std::string folder = path_ + "/";
+  std::filesystem::create_hard_link(folder + "linked", folder + "link");
+  const int alone = ::open((folder + "alone").c_str(), O_RDONLY);
+  const int changes = ::inotify_init();
+  ASSERT_GE(::inotify_add_watch(changes, (folder + "alone").c_str(), IN_MODIFY), 0);
+
+  for (const char* name : {"linked", "alone"}) {
+    ASSERT_TRUE(create("new", 1).ok());
+    ASSERT_TRUE(wait([&](auto done) { files_->rename("new", name, std::move(done)); }).ok());
+    EXPECT_EQ(*read(name), Bytes(1));
+  }
+  inotify_event change{};
+  ASSERT_GT(::read(changes, &change, sizeof(change)), 0);
+  EXPECT_LT(::lseek(alone, 0, SEEK_END), kLarge);
+  EXPECT_EQ(std::filesystem::file_size(folder + "link"), kLarge);  // Its turn came first.
+  ::close(changes);
+  ::close(alone);
 }
 
 TEST_F(PosixFileSystemTest, AFileIsKnownAgainAndACopyIsAnother) {

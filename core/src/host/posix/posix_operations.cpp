@@ -79,6 +79,14 @@ bool write_all(int file, std::uint64_t offset, std::span<const std::byte> bytes)
   return true;
 }
 
+// Lets the disk work on a large write meanwhile, so that the next sync has little left to do. That
+// sync reports the errors.
+void start_write_back(int file, std::uint64_t offset, std::size_t size) {
+  if (size < (256u << 10)) return;
+  (void)::sync_file_range(file, static_cast<off_t>(offset), static_cast<off_t>(size),
+                          SYNC_FILE_RANGE_WRITE);
+}
+
 // Allocates zeroed space. Writes zeros if the file system lacks fallocate(). Sets errno if it
 // fails.
 bool reserve(int file, std::uint64_t size) {
@@ -336,7 +344,10 @@ absl::Status Directory::write(const std::string& name, std::uint64_t offset,
   absl::StatusOr<int> file = open_file(name, Access::kWrite);
   if (!file.ok()) return file.status();
   if (!write_all(*file, offset, bytes)) return failure_at("write", name);
-  if (!sync) return absl::OkStatus();
+  if (!sync) {
+    start_write_back(*file, offset, bytes.size());
+    return absl::OkStatus();
+  }
   // Never retry a failed sync: the kernel marks the pages clean, so a later success proves nothing
   // (H11). An interrupted sync has not failed.
   if (retried([&] { return ::fdatasync(*file); }) != 0) return failure_at("sync", name);
@@ -359,9 +370,13 @@ absl::Status Directory::rename(const std::string& from, const std::string& to) {
   files_.erase(from);
   files_.erase(to);
   const int here = directory_.number();
+  Descriptor replaced(open_at(here, to.c_str(), O_WRONLY | O_NOFOLLOW | O_NONBLOCK));
   if (::renameat(here, from.c_str(), here, to.c_str()) != 0)
     return failure_at("rename", from + " to " + to);
-  return sync_names();
+  absl::Status status = sync_names();
+  // Until the new name is durable, a power failure may bring the replaced file back.
+  if (status.ok()) replaced_.free(std::move(replaced));
+  return status;
 }
 
 absl::Status Directory::remove(const std::string& name) {

@@ -15,6 +15,8 @@
 #include <synod/bytes.hpp>
 #include <synod/file_system.hpp>
 
+#include "host/posix/replaced_files.hpp"
+
 namespace synod::posix {
 
 // A file descriptor that is closed with its owner.
@@ -82,6 +84,7 @@ class Directory {
   Descriptor lock_;
   pid_t locker_ = 0;  // The process that took the lock.
   std::map<std::string, OpenFile> files_;
+  ReplacedFiles replaced_;
 };
 
 }  // namespace synod::posix
