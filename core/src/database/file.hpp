@@ -7,14 +7,17 @@
 #include <sys/file.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <cstdint>
 #include <cstdio>
 #include <filesystem>
+#include <future>
 #include <span>
 #include <string>
 #include <system_error>
 #include <utility>
+#include <vector>
 
 #include "database/failure.hpp"
 
@@ -116,10 +119,22 @@ inline std::string resolved(const std::string& path) {
 
 inline void sync_path(const std::string& path) { File(path, O_RDONLY).sync(); }
 
+// A sync waits for the disk even if the file is clean, and syncs that overlap share that wait.
 inline void sync_files_in(const std::string& directory) {
-  for (const auto& entry : std::filesystem::directory_iterator(directory)) {
-    sync_path(entry.path());
+  constexpr std::size_t kFilesPerThreadMin = 32;
+  constexpr std::size_t kThreadsMax = 8;
+  const std::vector<std::filesystem::path> paths(std::filesystem::directory_iterator(directory),
+                                                 {});
+  const std::size_t threads = std::min(1 + paths.size() / kFilesPerThreadMin, kThreadsMax);
+  const auto sync_share = [&](std::size_t first) {
+    for (std::size_t each = first; each < paths.size(); each += threads) sync_path(paths[each]);
+  };
+  std::vector<std::future<void>> others;
+  for (std::size_t first = 1; first < threads; ++first) {
+    others.push_back(std::async(sync_share, first));
   }
+  sync_share(0);
+  for (std::future<void>& other : others) other.get();
   sync_path(directory);
 }
 

@@ -2,6 +2,7 @@
 #include <array>
 #include <fstream>
 
+#include "database/file.hpp"
 #include "unit/rocksdb/rocksdb_under_test.hpp"
 
 namespace synod::testing {
@@ -136,6 +137,28 @@ TEST(RocksDirectories, OpenSyncsWhatAKilledProcessLeft) {
   EXPECT_THAT(calls, ::testing::Contains(::testing::EndsWith(".log")));
   EXPECT_THAT(calls, ::testing::Contains("fsync directory"));
   EXPECT_EQ(own.committed("key"), "value");
+}
+
+TEST(RocksDirectories, SeveralThreadsSyncAllFilesAndReportEachFailure) {
+  constexpr int kFiles = 70;
+  const DatabaseFolder targets;
+  const DatabaseFolder links;
+  const auto target = [&](int number) { return targets.path() / std::to_string(number); };
+  for (int number = 0; number < kFiles; ++number) {
+    std::ofstream(target(number)).flush();
+    std::filesystem::create_symlink(target(number), links.path() / std::to_string(number));
+  }
+  const int before = fsync_count();
+  database::sync_files_in(links.path());
+  EXPECT_EQ(fsync_count() - before, kFiles + 1);
+  // The first files in the directory's order go to different threads.
+  auto link = std::filesystem::directory_iterator(links.path());
+  for (int thread = 0; thread < 3; ++thread, ++link) {
+    const std::filesystem::path file = std::filesystem::read_symlink(link->path());
+    std::filesystem::remove(file);
+    EXPECT_THROW(database::sync_files_in(links.path()), database::Failure);
+    std::ofstream(file).flush();
+  }
 }
 
 TEST(RocksPieces, AViewSendsFilesUntilItsChangesAreForgotten) {

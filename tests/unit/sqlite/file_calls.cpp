@@ -1,6 +1,7 @@
 #include "unit/sqlite/file_calls.hpp"
 
 #include <algorithm>
+#include <atomic>
 #include <cerrno>
 #include <cstdlib>
 #include <fstream>
@@ -10,6 +11,7 @@ namespace synod::testing {
 namespace {
 
 thread_local std::function<int(const std::string&)> current_watch;
+std::atomic<int> fsyncs;
 
 bool fails(const std::string& call, const std::filesystem::path& path) {
   if (!current_watch) return false;
@@ -39,6 +41,7 @@ int watched_unlink(const char* path) {
 }
 
 int watched_fsync(int descriptor) {
+  ++fsyncs;
   const auto path = std::filesystem::read_symlink("/proc/self/fd/" + std::to_string(descriptor));
   return fails("fsync", path) ? -1 : real_fsync(descriptor);
 }
@@ -48,6 +51,8 @@ FileCallWatch::FileCallWatch(std::function<int(const std::string&)> watch) {
 }
 
 FileCallWatch::~FileCallWatch() { current_watch = nullptr; }
+
+int fsync_count() { return fsyncs; }
 
 DatabaseFolder::DatabaseFolder() {
   std::string name = std::filesystem::temp_directory_path() / "synod-database-XXXXXX";

@@ -37,6 +37,9 @@ class FileCallWatch {
   ~FileCallWatch();
 };
 
+// The calls of fsync so far, of all threads.
+[[nodiscard]] int fsync_count();
+
 [[nodiscard]] std::string content_of(const std::filesystem::path& path);
 
 }  // namespace synod::testing
