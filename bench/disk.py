@@ -68,6 +68,7 @@ def fill_and_seed(cluster: Cluster) -> float:
 
 def time_restart(node: Node, role: str) -> float:
     journal = bytes_in(node.journal)
+    rounds = [int(each.status()["round"]) for each in (*node.cluster.nodes, node)]
     node.kill()
     began = time.monotonic()
     node.start()
@@ -75,8 +76,8 @@ def time_restart(node: Node, role: str) -> float:
     started = time.monotonic() - began
     node.read()
     serves = time.monotonic() - began
-    print(f"  a {role} with a journal of {journal / MIB:.0f} MiB takes part after {started:.2f} s, "
-          f"and answers a read after {serves:.2f} s")
+    print(f"  a {role} with a journal of {journal / MIB:.0f} MiB, {max(rounds) - rounds[-1]} rounds behind, "
+          f"takes part after {started:.2f} s, and answers a read after {serves:.2f} s")
     return serves
 
 
@@ -84,6 +85,7 @@ def time_arrival(node: Node) -> float:
     node.start()
     began = time.monotonic()
     wait_until(node.takes_part, "the node arrives", 0.05)
+    print(f"  a node without files takes part after {time.monotonic() - began:.2f} s")
     node.read()
     return time.monotonic() - began
 
