@@ -110,6 +110,10 @@ step_bench() (
   bench/store.py "$store" speed 2000 1
   bench/store.py "$store" memory 1000
   bench/store.py "$store" large 100000
+  # Installing the package would start a service.
+  . core/cmake/install-packages.sh
+  [ -x build/etcd/usr/bin/etcd ] || synod_unpack_package etcd-server build/etcd
+  bench/etcd.py "$store" build/etcd/usr/bin/etcd --requests 10 --rounds 1
 )
 
 # Each parser gets its corpus, and 200,000 new inputs.
