@@ -47,7 +47,8 @@ PUBLIC = {
     "protocol": "append cluster component entry event fields leader message origin record replica"
                 " replica_view snapshot snapshot_loader state_machine state_store transit version voter doubt labeller",
     "node": "feed_page feed_source cancellation communicator communicator_wrapper component_access decoration file_system memory_storage"
-            " database duration network_status node_link node_status request_options retry runtime status storage storage_adapter",
+            " database duration network_status node_link node_status request_options retry runtime status storage storage_adapter"
+            " write_status",
     "wire": "checksum communicator_adapter wire", "requests": "client_options client_service", "journal": "backup journal",
     "state": "typed_page component_set guarded_archive state state_adapter state_arguments typed_voter disk_machine disk_state"
              " protobuf_message value_format id_memory old_component own_ids",

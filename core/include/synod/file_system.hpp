@@ -17,6 +17,7 @@
 #include <absl/status/statusor.h>
 
 #include <synod/bytes.hpp>
+#include <synod/write_status.hpp>
 
 namespace synod {
 
@@ -95,6 +96,17 @@ class FileSystem {
                              ReadDone done) {
     read_part(name, offset, size, std::move(done));
   }
+  // Describes write_sectors(). Valid after lock(), and the sector size never changes: it is a power
+  // of two from 128 to 32768. With the default, 0, the journal neither pads batches nor reuses
+  // files.
+  [[nodiscard]] virtual WriteStatus write_status() const { return {}; }
+  // Overwrites whole sectors within the file, and makes them durable. Unlike write(), it need not
+  // sync the rest of the file. `bytes` begins at a multiple of kSectorAlignment in memory.
+  virtual void write_sectors(const std::string& name, std::uint64_t offset,
+                             std::span<const std::byte> bytes, Done done) {
+    write(name, offset, bytes, true, std::move(done));
+  }
+  static constexpr std::size_t kSectorAlignment = 4096;
 
  private:
   bool reads_whole_ = false;  // read_part() is calling read().

@@ -21,6 +21,7 @@
 #include <synod/record.hpp>
 #include <synod/snapshot.hpp>
 #include <synod/types.hpp>
+#include <synod/write_status.hpp>
 
 namespace synod {
 
@@ -192,6 +193,11 @@ class Storage : public compat::OldSave {
   [[nodiscard]] virtual bool scrub(std::uint64_t /*bytes_max*/, ScrubDone /*done*/) {
     return false;
   }
+  // The cluster has reached this format (synod/version.hpp), so no program that lacks it will read
+  // the storage again. The node says so within a second after a write. Another may be under way.
+  virtual void allow_format(std::uint8_t /*format*/) {}
+  // For the node's status. The node calls it after each write, too, so it must be cheap.
+  [[nodiscard]] virtual WriteStatus write_status() const { return {}; }
 
   // A new function of this class must be passed on by compat::StorageAdapter, which calls these
   // two.

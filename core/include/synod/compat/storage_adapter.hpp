@@ -50,6 +50,8 @@ class StorageAdapter final : public Storage {
   [[nodiscard]] bool scrub(std::uint64_t bytes_max, ScrubDone done) override {
     return inner_->scrub(bytes_max, std::move(done));
   }
+  void allow_format(std::uint8_t format) override { inner_->allow_format(format); }
+  [[nodiscard]] WriteStatus write_status() const override { return inner_->write_status(); }
 
  private:
   [[nodiscard]] LoadDone after_load(LoadDone done);

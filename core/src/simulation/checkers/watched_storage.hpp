@@ -63,6 +63,8 @@ class WatchedStorage final : public Storage {
   [[nodiscard]] bool scrub(std::uint64_t bytes_max, ScrubDone done) override {
     return storage_.scrub(bytes_max, std::move(done));
   }
+  void allow_format(std::uint8_t format) override { storage_.allow_format(format); }
+  [[nodiscard]] WriteStatus write_status() const override { return storage_.write_status(); }
   // keep_violation() is not passed on: the checker hears of each violation, and does not forget it.
 
  private:
