@@ -45,6 +45,7 @@ find_package(Asio MODULE REQUIRED)  # Conan's asio-config.cmake gives the target
 find_package(cereal REQUIRED)
 set(SYNOD_VERSION_OF_OpenSSL 3)
 synod_optional_part(SYNOD_TLS "Build synod::tls" OpenSSL)
+synod_optional_part(SYNOD_IO_URING "Write the journal through io_uring" Uring)
 synod_optional_part(SYNOD_MONITOR "Build synod::monitor" prometheus-cpp MicroHttpd)
 synod_optional_part(SYNOD_COMMAND "Build the command synod" nlohmann_json)
 synod_optional_part(SYNOD_CONFIG "Build synod::config and synod::settings" CLI11 spdlog tomlplusplus)

@@ -49,7 +49,7 @@ class Synod(ConanFile):
         toolchain.cache_variables.update(
             SYNOD_TESTS=False, SYNOD_EXAMPLES=False, SYNOD_SHARED=False, SYNOD_TLS=bool(self.options.tls),
             SYNOD_MONITOR=bool(self.options.monitor), SYNOD_COMMAND=bool(self.options.command),
-            SYNOD_CONFIG=bool(self.options.config), SYNOD_SQLITE=False, SYNOD_ROCKSDB=False)
+            SYNOD_CONFIG=bool(self.options.config), SYNOD_SQLITE=False, SYNOD_ROCKSDB=False, SYNOD_IO_URING=False)
         toolchain.generate()
         CMakeDeps(self).generate()
 

@@ -66,6 +66,9 @@ install(EXPORT synodTargets NAMESPACE synod:: DESTINATION ${destination})
 
 # Which third-party packages the libraries link.
 set(SYNOD_DEPENDENCIES ISAL cereal)
+if(SYNOD_IO_URING)
+  list(APPEND SYNOD_DEPENDENCIES Uring)
+endif()
 if(SYNOD_TLS)
   list(APPEND SYNOD_DEPENDENCIES OpenSSL)
 endif()
@@ -83,7 +86,7 @@ write_basic_package_version_file(${CMAKE_CURRENT_BINARY_DIR}/synodConfigVersion.
 install(FILES ${CMAKE_CURRENT_BINARY_DIR}/synodConfig.cmake
               ${CMAKE_CURRENT_BINARY_DIR}/synodConfigVersion.cmake
               core/cmake/FindISAL.cmake core/cmake/FindAsio.cmake core/cmake/FindMicroHttpd.cmake
-              core/cmake/FindRocksDB.cmake
+              core/cmake/FindRocksDB.cmake core/cmake/FindUring.cmake
         DESTINATION ${destination})
 install(FILES LICENSE README.md CHANGELOG.md DESTINATION ${CMAKE_INSTALL_DOCDIR} COMPONENT tools)
 install(DIRECTORY docs DESTINATION ${CMAKE_INSTALL_DOCDIR} COMPONENT tools

@@ -4,7 +4,7 @@
 # To build the library and the examples.
 SYNOD_BUILD_PACKAGES=(g++ cmake ninja-build ccache libasio-dev libcereal-dev libabsl-dev libisal-dev
   libedit-dev libcli11-dev nlohmann-json3-dev libssl-dev prometheus-cpp-dev libmicrohttpd-dev
-  libspdlog-dev libtomlplusplus-dev libsqlite3-dev)
+  libspdlog-dev libtomlplusplus-dev libsqlite3-dev liburing-dev)
 # To build and run the tests besides.
 SYNOD_TEST_PACKAGES=(libgtest-dev libgmock-dev python3 mold spin chromium openssl iproute2
   sqlite3 librocksdb-dev libprotobuf-dev protobuf-compiler)

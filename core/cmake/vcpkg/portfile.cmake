@@ -6,7 +6,7 @@ vcpkg_check_features(OUT_FEATURE_OPTIONS parts
                      FEATURES command SYNOD_COMMAND config SYNOD_CONFIG monitor SYNOD_MONITOR tls SYNOD_TLS)
 vcpkg_cmake_configure(SOURCE_PATH "${SOURCE_PATH}"
                       OPTIONS ${parts} -DSYNOD_TESTS=OFF -DSYNOD_EXAMPLES=OFF -DSYNOD_SHARED=OFF
-                              -DSYNOD_SQLITE=OFF -DSYNOD_ROCKSDB=OFF)
+                              -DSYNOD_SQLITE=OFF -DSYNOD_ROCKSDB=OFF -DSYNOD_IO_URING=OFF)
 vcpkg_cmake_install()
 vcpkg_cmake_config_fixup(CONFIG_PATH lib/cmake/synod)
 

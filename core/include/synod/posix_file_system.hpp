@@ -14,6 +14,16 @@
 
 namespace synod {
 
+struct PosixOptions {
+  // Calls `ready` once, on the node's thread, when `descriptor` is or has become readable. The
+  // descriptor is always the same one, and is closed only after this function is destroyed.
+  using Watch = absl::AnyInvocable<void(int descriptor, absl::AnyInvocable<void()> ready)>;
+
+  // The file system takes this path if it works, and otherwise the next slower one.
+  WritePath fastest = WritePath::kIoUring;
+  Watch watch = nullptr;  // Without it, the file system does not use io_uring.
+};
+
 // Call it on the node's thread. It calls `post` on its own thread, and `post` must pass the work to
 // the node's thread, as Runtime::post does. It takes queued operations in batches.
 //
@@ -32,6 +42,7 @@ class PosixFileSystem final : public FileSystem {
   PosixFileSystem(std::string directory, Post post);
   // `runtime` must outlive the file system.
   PosixFileSystem(std::string directory, Runtime& runtime);
+  PosixFileSystem(std::string directory, Post post, PosixOptions options);
   // Called on the node's thread. Blocks until the queued operations finish, then releases the lock.
   // Completions that have not run by then never will.
   ~PosixFileSystem() override;
@@ -54,6 +65,9 @@ class PosixFileSystem final : public FileSystem {
   // The destructor does not wait for such a read.
   void read_uncached(const std::string& name, std::uint64_t offset, std::uint64_t size,
                      ReadDone done) override;
+  [[nodiscard]] WriteStatus write_status() const override;
+  void write_sectors(const std::string& name, std::uint64_t offset,
+                     std::span<const std::byte> bytes, Done done) override;
 
  private:
   class Implementation;

@@ -1,5 +1,6 @@
 #include <synod/posix_file_system.hpp>
 
+#include <algorithm>
 #include <condition_variable>
 #include <deque>
 #include <mutex>
@@ -10,18 +11,28 @@
 #include "host/posix/blocked_signals.hpp"
 #include "host/posix/posix_operations.hpp"
 #include "host/posix/side_thread.hpp"
+#include "host/posix/write_ring.hpp"
 
 namespace synod {
 
 // One queue and one disk thread. Each operation runs on that thread and returns a completion for
-// the node's thread.
+// the node's thread. While that thread has nothing to do, the node's thread may use the directory,
+// and submit a write to the ring. Later operations then wait for that write.
 class PosixFileSystem::Implementation {
  public:
   using Completion = absl::AnyInvocable<void()>;
   using Operation = absl::AnyInvocable<Completion(posix::Directory&)>;
 
-  Implementation(std::string directory, Post post)
-      : directory_(std::move(directory)), post_(std::move(post)) {
+  struct SectorWrite {
+    std::uint64_t offset = 0;
+    std::span<const std::byte> bytes;
+    Done done;
+  };
+
+  Implementation(std::string directory, Post post, PosixOptions options)
+      : directory_(std::move(directory), options.fastest >= WritePath::kDirect),
+        post_(std::move(post)),
+        watch_(options.fastest == WritePath::kIoUring ? std::move(options.watch) : nullptr) {
     const posix::BlockedSignals blocked;
     thread_ = std::thread([this] { run(); });
   }
@@ -29,6 +40,7 @@ class PosixFileSystem::Implementation {
   ~Implementation() {
     side_.reset();
     alive_.reset();
+    if (in_ring_.has_value()) (void)leave_ring(ring_->wait());
     {
       const std::lock_guard guard(mutex_);
       stopping_ = true;
@@ -47,18 +59,59 @@ class PosixFileSystem::Implementation {
     if (was_empty) wake_.notify_one();
   }
 
-  // Queues `work`. Its result goes to `done` on the node's thread, but only if the file system
+  // The result of `work` goes to `done` on the node's thread, but only if the file system
   // still exists, because `done` may use it again.
   template <class Done, class Work>
-  void run_on_disk(Done done, Work work) {
-    add([done = std::move(done), work = std::move(work),
-         alive = std::weak_ptr<bool>(alive_)](posix::Directory& directory) mutable -> Completion {
+  Operation operation_of(Done done, Work work) {
+    return [done = std::move(done), work = std::move(work), alive = std::weak_ptr<bool>(alive_)](
+               posix::Directory& directory) mutable -> Completion {
       return
           [done = std::move(done), result = work(directory), alive = std::move(alive)]() mutable {
             if (!alive.expired()) done(std::move(result));
           };
-    });
+    };
   }
+
+  template <class Done, class Work>
+  void run_on_disk(Done done, Work work) {
+    ++unanswered_;
+    auto answer = [this, done = std::move(done)](auto result) mutable {
+      --unanswered_;
+      done(std::move(result));
+    };
+    Operation operation = operation_of(std::move(answer), std::move(work));
+    in_ring_.has_value() ? behind_ring_.push_back(std::move(operation)) : add(std::move(operation));
+  }
+
+  void lock(Done done) {
+    auto locked = [this, done = std::move(done)](Written result) mutable {
+      status_.sector_bytes = result.sector_bytes;
+      if (status_.path == WritePath::kUnknown) {
+        if (result.is_direct && watch_) ring_ = posix::WriteRing::open();
+        status_.path = ring_ != nullptr ? WritePath::kIoUring : WritePath::kDirect;
+      }
+      done(note(std::move(result)));
+    };
+    run_on_disk(std::move(locked),
+                [](posix::Directory& directory) { return Written(directory.lock(), directory); });
+  }
+
+  void write_sectors(const std::string& name, SectorWrite write) {
+    const bool may_submit = status_.path == WritePath::kIoUring && unanswered_ == 0 &&
+                            !in_ring_.has_value() && write.bytes.size() <= kRingBytesMax;
+    const std::optional<int> file = may_submit ? directory_.direct_descriptor(name) : std::nullopt;
+    if (!file.has_value()) return write_on_thread(name, std::move(write));
+    if (!ring_->submit(*file, write.offset, write.bytes)) {
+      status_.path = WritePath::kDirect;
+      return write_on_thread(name, std::move(write));
+    }
+    in_ring_ = std::move(write);
+    ring_name_ = name;
+    watch_ring();
+  }
+
+  void count(std::size_t bytes) { status_.bytes += bytes; }
+  [[nodiscard]] const WriteStatus& status() const { return status_; }
 
   // The disk thread opens the file and posts the result. Only the read takes place beside it, and
   // `done` stays on the node's thread, because the read may outlive all else.
@@ -95,6 +148,61 @@ class PosixFileSystem::Implementation {
   }
 
  private:
+  static constexpr std::size_t kRingBytesMax = 1u << 30;
+
+  // The result of an operation, and how the directory writes since.
+  struct Written {
+    Written(absl::Status result, const posix::Directory& directory)
+        : status(std::move(result)),
+          is_direct(directory.writes_directly()),
+          sector_bytes(directory.sector_bytes()) {}
+
+    absl::Status status;
+    bool is_direct;
+    std::uint32_t sector_bytes;
+  };
+
+  absl::Status note(Written written) {
+    if (!written.is_direct) status_.path = WritePath::kBuffered;
+    return std::move(written.status);
+  }
+
+  void write_on_thread(const std::string& name, SectorWrite write) {
+    auto written = [this, done = std::move(write.done)](Written result) mutable {
+      done(note(std::move(result)));
+    };
+    run_on_disk(std::move(written),
+                [name, offset = write.offset, bytes = write.bytes](posix::Directory& directory) {
+                  return Written(directory.write_sectors(name, offset, bytes), directory);
+                });
+  }
+
+  void watch_ring() {
+    watch_(ring_->descriptor(), [this, alive = std::weak_ptr<bool>(alive_)] {
+      if (alive.expired()) return;
+      const std::optional<int> result = ring_->take_result();
+      if (!result.has_value()) return watch_ring();
+      if (auto ended = leave_ring(*result)) ended->first(std::move(ended->second));
+    });
+  }
+
+  // Returns the write's answer, unless the thread has to write it again.
+  std::optional<std::pair<Done, absl::Status>> leave_ring(int result) {
+    SectorWrite write = *std::exchange(in_ring_, std::nullopt);
+    const bool is_refused = result < 0 && posix::is_refusal(-result);
+    const bool is_short = result >= 0 && static_cast<std::size_t>(result) < write.bytes.size();
+    std::optional<std::pair<Done, absl::Status>> ended;
+    if (is_refused) status_.path = WritePath::kDirect;
+    if (is_refused || is_short) {
+      write_on_thread(ring_name_, std::move(write));
+    } else {
+      ended.emplace(std::move(write.done), directory_.end_direct_write(std::max(-result, 0)));
+    }
+    for (Operation& operation : behind_ring_) add(std::move(operation));
+    behind_ring_.clear();
+    return ended;
+  }
+
   // On the side thread.
   void report_read(absl::StatusOr<Bytes> bytes) {
     const auto answer = [this](absl::StatusOr<Bytes> read) {
@@ -102,8 +210,9 @@ class PosixFileSystem::Implementation {
       readers_.pop_front();
       done(std::move(read));
     };
-    run_on_disk(answer,
-                [bytes = std::move(bytes)](posix::Directory&) mutable { return std::move(bytes); });
+    add(operation_of(answer, [bytes = std::move(bytes)](posix::Directory&) mutable {
+      return std::move(bytes);
+    }));
   }
 
   void run() {
@@ -122,7 +231,7 @@ class PosixFileSystem::Implementation {
     return !taken.empty();
   }
 
-  posix::Directory directory_;               // Used by the thread alone, except path_of().
+  posix::Directory directory_;               // The thread's, unless `unanswered_` is 0.
   Post post_;                                // Used by the thread alone.
   std::optional<std::uint64_t> space_left_;  // On the node's thread, like the next one.
   int looks_ = 0;                            // Measurements under way.
@@ -132,12 +241,24 @@ class PosixFileSystem::Implementation {
   bool stopping_ = false;         // Guarded by mutex_.
   std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);
   std::deque<ReadDone> readers_;  // On the node's thread: of the reads that `side_` has.
+  // These are the node's too.
+  WriteStatus status_;
+  int unanswered_ = 0;  // Operations whose completion has not run yet.
+  std::unique_ptr<posix::WriteRing> ring_;
+  PosixOptions::Watch watch_;  // After the ring, so that it ends first.
+  std::optional<SectorWrite> in_ring_;
+  std::string ring_name_;  // The file of that write.
+  std::vector<Operation> behind_ring_;
   std::optional<posix::SideThread> side_{std::in_place};
   std::thread thread_;
 };
 
+PosixFileSystem::PosixFileSystem(std::string directory, Post post, PosixOptions options)
+    : implementation_(std::make_unique<Implementation>(std::move(directory), std::move(post),
+                                                       std::move(options))) {}
+
 PosixFileSystem::PosixFileSystem(std::string directory, Post post)
-    : implementation_(std::make_unique<Implementation>(std::move(directory), std::move(post))) {}
+    : PosixFileSystem(std::move(directory), std::move(post), {}) {}
 
 PosixFileSystem::PosixFileSystem(std::string directory, Runtime& runtime)
     : PosixFileSystem(std::move(directory), [&runtime](absl::AnyInvocable<void()> work) {
@@ -146,10 +267,7 @@ PosixFileSystem::PosixFileSystem(std::string directory, Runtime& runtime)
 
 PosixFileSystem::~PosixFileSystem() = default;
 
-void PosixFileSystem::lock(Done done) {
-  implementation_->run_on_disk(std::move(done),
-                               [](posix::Directory& directory) { return directory.lock(); });
-}
+void PosixFileSystem::lock(Done done) { implementation_->lock(std::move(done)); }
 
 void PosixFileSystem::list(ListDone done) {
   implementation_->run_on_disk(std::move(done),
@@ -177,11 +295,20 @@ void PosixFileSystem::create(const std::string& name, std::uint64_t size, Done d
 
 void PosixFileSystem::write(const std::string& name, std::uint64_t offset,
                             std::span<const std::byte> bytes, bool sync, Done done) {
+  implementation_->count(bytes.size());
   implementation_->run_on_disk(std::move(done),
                                [name, offset, bytes, sync](posix::Directory& directory) {
                                  return directory.write(name, offset, bytes, sync);
                                });
 }
+
+void PosixFileSystem::write_sectors(const std::string& name, std::uint64_t offset,
+                                    std::span<const std::byte> bytes, Done done) {
+  implementation_->count(bytes.size());
+  implementation_->write_sectors(name, {offset, bytes, std::move(done)});
+}
+
+WriteStatus PosixFileSystem::write_status() const { return implementation_->status(); }
 
 void PosixFileSystem::shrink(const std::string& name, std::uint64_t size, Done done) {
   implementation_->run_on_disk(std::move(done), [name, size](posix::Directory& directory) {

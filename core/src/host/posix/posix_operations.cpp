@@ -5,16 +5,19 @@
 #include <linux/magic.h>
 #include <sys/file.h>
 #include <sys/stat.h>
+#include <sys/uio.h>
 #include <sys/vfs.h>
 #include <unistd.h>
 
 #include <algorithm>
+#include <array>
 #include <cerrno>
 #include <filesystem>
 #include <memory>
 #include <system_error>
 #include <utility>
 
+#include "host/posix/sector_size.hpp"
 #include "node/shared/descriptors.hpp"
 
 namespace synod::posix {
@@ -44,9 +47,10 @@ auto retried(Call call) {
 
 // Asks only for the link count: since Linux 6.13, reading a file's times makes the next sync a
 // third slower.
-bool is_deleted(int file) {
+bool is_deleted(int file, int flags = 0) {
   struct statx status = {};
-  if (::statx(file, "", AT_EMPTY_PATH, STATX_NLINK, &status) == 0) return status.stx_nlink == 0;
+  if (::statx(file, "", AT_EMPTY_PATH | flags, STATX_NLINK, &status) == 0)
+    return status.stx_nlink == 0;
   struct stat old_status = {};  // Sandboxes that do not know statx forbid it.
   return ::fstat(file, &old_status) == 0 && old_status.st_nlink == 0;
 }
@@ -77,6 +81,26 @@ bool write_all(int file, std::uint64_t offset, std::span<const std::byte> bytes)
     bytes = bytes.subspan(static_cast<std::size_t>(written));
   }
   return true;
+}
+
+// Returns errno, or 0.
+int write_and_sync_directly(int file, std::uint64_t offset, std::span<const std::byte> bytes) {
+  while (!bytes.empty()) {
+    const iovec piece = {const_cast<std::byte*>(bytes.data()), bytes.size()};
+    const ssize_t written =
+        retried([&] { return ::pwritev2(file, &piece, 1, static_cast<off_t>(offset), RWF_DSYNC); });
+    if (written <= 0) return written == 0 ? EIO : errno;
+    offset += static_cast<std::uint64_t>(written);
+    bytes = bytes.subspan(static_cast<std::size_t>(written));
+  }
+  return 0;
+}
+
+// 1. A process submits a write through io_uring, and is killed. 2. The next one reads the file, and
+// writes a batch to the same place. 3. The first write lands. So the writer holds a lock on the
+// file, which the kernel keeps until the write has ended.
+void await_earlier_writes(int file) {
+  if (retried([&] { return ::flock(file, LOCK_EX); }) == 0) ::flock(file, LOCK_UN);
 }
 
 // Allocates zeroed space. Writes zeros if the file system lacks fallocate(). Sets errno if it
@@ -116,6 +140,12 @@ bool is_impossible_birth(std::int64_t seconds, std::uint32_t nanoseconds, std::i
   return nanoseconds >= 1'000'000'000 || seconds < kYear2020 || seconds > changed;
 }
 
+bool is_refusal(int code) {
+  constexpr std::array kRefusals = {EINVAL, EOPNOTSUPP, ENOSYS, EPERM,    EACCES,
+                                    EAGAIN, EINTR,      ENOMEM, ECANCELED};
+  return std::ranges::find(kRefusals, code) != kRefusals.end();
+}
+
 Descriptor::~Descriptor() {
   if (number_ >= 0) ::close(number_);
 }
@@ -149,6 +179,7 @@ static absl::Status create_durably(const std::filesystem::path& path) {
 // exec. So the next node could not start.
 Directory::~Directory() {
   if (locker_ != ::getpid()) return;
+  close_direct_file();
   ::flock(directory_.number(), LOCK_UN);
   if (lock_.is_open()) ::flock(lock_.number(), LOCK_UN);
 }
@@ -197,6 +228,9 @@ absl::Status Directory::lock() {
     return errno == EWOULDBLOCK ? in_use() : failure("lock " + path_, errno);
   }
   lock_ = std::move(file);
+  const std::optional<std::uint32_t> sector = direct_sector_bytes(number);
+  sector_bytes_ = sector.value_or(sector_bytes_);
+  writes_directly_ = writes_directly_ && sector.has_value();
   return sync_names();
 }
 
@@ -240,6 +274,7 @@ absl::StatusOr<int> Directory::open_file(const std::string& name, Access access)
   const int flags = access == Access::kRead ? O_RDONLY : O_RDWR;
   const int number = open_at(directory_.number(), name.c_str(), flags);
   if (number < 0) return failure_at("open", name);
+  if (lock_.is_open() && name != direct_name_) await_earlier_writes(number);
   if (files_.size() >= kOpenMax) files_.clear();
   files_[name] = {Descriptor(number), access};
   return number;
@@ -345,6 +380,53 @@ absl::Status Directory::write(const std::string& name, std::uint64_t offset,
   return absl::DataLossError(path_of(name) + " was deleted while the node ran");
 }
 
+bool Directory::open_directly(const std::string& name) {
+  if (name == direct_name_) return true;
+  close_direct_file();
+  const int number = open_at(directory_.number(), name.c_str(), O_RDWR | O_DIRECT);
+  if (number < 0) {
+    if (errno == EINVAL) writes_directly_ = false;
+    return false;
+  }
+  direct_ = Descriptor(number);
+  direct_name_ = name;
+  ::flock(number, LOCK_SH | LOCK_NB);  // For await_earlier_writes().
+  return true;
+}
+
+void Directory::close_direct_file() {
+  if (direct_.is_open()) ::flock(direct_.number(), LOCK_UN);
+  direct_ = Descriptor();
+  direct_name_.clear();
+}
+
+void Directory::close_file(const std::string& name) {
+  files_.erase(name);
+  if (name == direct_name_) close_direct_file();
+}
+
+absl::Status Directory::write_sectors(const std::string& name, std::uint64_t offset,
+                                      std::span<const std::byte> bytes) {
+  if (lock_.is_open() && writes_directly_ && open_directly(name)) {
+    const int code = write_and_sync_directly(direct_.number(), offset, bytes);
+    if (!is_refusal(code)) return end_direct_write(code);
+    // All bytes are written again, so this is no second sync of pages that were given up (H11).
+    writes_directly_ = false;
+    close_direct_file();
+  }
+  return write(name, offset, bytes, true);
+}
+
+std::optional<int> Directory::direct_descriptor(const std::string& name) const {
+  return direct_.is_open() && name == direct_name_ ? std::optional(direct_.number()) : std::nullopt;
+}
+
+absl::Status Directory::end_direct_write(int code) const {
+  if (code != 0) return failure("write " + path_of(direct_name_), code);
+  if (!is_deleted(direct_.number(), AT_STATX_DONT_SYNC)) return absl::OkStatus();
+  return absl::DataLossError(path_of(direct_name_) + " was deleted while the node ran");
+}
+
 absl::Status Directory::shrink(const std::string& name, std::uint64_t size) {
   absl::StatusOr<int> file = open_file(name, Access::kWrite);
   if (!file.ok()) return file.status();
@@ -356,8 +438,8 @@ absl::Status Directory::shrink(const std::string& name, std::uint64_t size) {
 
 absl::Status Directory::rename(const std::string& from, const std::string& to) {
   if (absl::Status status = open(); !status.ok()) return status;
-  files_.erase(from);
-  files_.erase(to);
+  close_file(from);
+  close_file(to);
   const int here = directory_.number();
   if (::renameat(here, from.c_str(), here, to.c_str()) != 0)
     return failure_at("rename", from + " to " + to);
@@ -366,7 +448,7 @@ absl::Status Directory::rename(const std::string& from, const std::string& to) {
 
 absl::Status Directory::remove(const std::string& name) {
   if (absl::Status status = open(); !status.ok()) return status;
-  files_.erase(name);
+  close_file(name);
   if (::unlinkat(directory_.number(), name.c_str(), 0) != 0) return failure_at("remove", name);
   return sync_names();
 }

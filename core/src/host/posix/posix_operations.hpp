@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <span>
 #include <string>
 #include <vector>
@@ -41,10 +42,14 @@ absl::StatusOr<Bytes> read_uncached(const Descriptor& file, const std::string& p
 [[nodiscard]] bool is_impossible_birth(std::int64_t seconds, std::uint32_t nanoseconds,
                                        std::int64_t changed);
 
+// Whether this errno of a direct write says that a simpler way of writing may work.
+[[nodiscard]] bool is_refusal(int code);
+
 // Not thread-safe. Caches open files, and holds the lock until it is destroyed.
 class Directory {
  public:
-  explicit Directory(std::string path) : path_(std::move(path)) {}
+  explicit Directory(std::string path, bool may_write_directly = true)
+      : path_(std::move(path)), writes_directly_(may_write_directly) {}
   ~Directory();
 
   // For messages. Safe on any thread.
@@ -64,6 +69,17 @@ class Directory {
   absl::StatusOr<FileIdentity> identify(const std::string& name);
   std::optional<std::uint64_t> space_left();
 
+  // With O_DIRECT and RWF_DSYNC. Once that is refused, it is the same as write() with a sync.
+  absl::Status write_sectors(const std::string& name, std::uint64_t offset,
+                             std::span<const std::byte> bytes);
+  // Both are valid after lock().
+  [[nodiscard]] bool writes_directly() const { return writes_directly_; }
+  [[nodiscard]] std::uint32_t sector_bytes() const { return sector_bytes_; }
+  // The next two never block. The descriptor of the last direct write, if that went to `name`.
+  [[nodiscard]] std::optional<int> direct_descriptor(const std::string& name) const;
+  // The outcome of a write to that descriptor, which has ended with this errno or 0.
+  [[nodiscard]] absl::Status end_direct_write(int code) const;
+
  private:
   enum class Access { kRead, kWrite };
   struct OpenFile {
@@ -76,12 +92,19 @@ class Directory {
   absl::Status sync_names();
   absl::Status open();
   absl::StatusOr<int> open_file(const std::string& name, Access access);
+  [[nodiscard]] bool open_directly(const std::string& name);
+  void close_direct_file();
+  void close_file(const std::string& name);
 
   const std::string path_;
   Descriptor directory_;
   Descriptor lock_;
   pid_t locker_ = 0;  // The process that took the lock.
   std::map<std::string, OpenFile> files_;
+  bool writes_directly_;
+  std::uint32_t sector_bytes_ = 512;
+  std::string direct_name_;  // Empty if `direct_` is closed.
+  Descriptor direct_;
 };
 
 }  // namespace synod::posix
