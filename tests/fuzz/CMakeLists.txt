@@ -31,14 +31,15 @@ set(client_messages_fuzz_sources ${core}/requests/client_messages.cpp)
 set(journal_files_fuzz_links synod::wire)
 set(journal_files_fuzz_sources ${core}/journal/format.cpp ${core}/journal/scan.cpp ${core}/journal/migration_advice.cpp
                                ${core}/journal/reading/chain.cpp ${core}/journal/reading/record_reader.cpp
-                               ${core}/journal/reading/segment_window.cpp ${core}/journal/reading/summary.cpp)
+                               ${core}/journal/reading/segment_window.cpp ${core}/journal/reading/summary.cpp
+                               ${core}/journal/reuse/sectors.cpp)
 set(multicast_datagram_fuzz_links synod::wire)
 set(multicast_datagram_fuzz_sources ${core}/host/multicast/multicast_datagram.cpp
                                     ${core}/host/multicast/multicast_parts.cpp)
 set(old_journal_fuzz_links synod::wire)
 set(old_journal_fuzz_sources ${core}/compat/migrate/old_chain.cpp ${core}/compat/migrate/old_format.cpp
                              ${core}/compat/migrate/old_journal.cpp ${core}/journal/format.cpp
-                             ${core}/journal/reading/segment_window.cpp)
+                             ${core}/journal/reading/segment_window.cpp ${core}/journal/reuse/sectors.cpp)
 set(snapshot_content_fuzz_links ${components})
 set(snapshot_content_fuzz_sources ${core}/protocol/snapshots/snapshot_codec.cpp)
 set(tcp_stream_fuzz_links synod::wire)

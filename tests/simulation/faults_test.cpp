@@ -111,8 +111,9 @@ TEST(RotTest, ANodeNoticesThatItsJournalLostItsEndAfterACrash) {
   SimulatedDisk::Image image = cluster.node(2).disk().image();
   const DiskVerdict before = audit(image, NodeId(2));
   ASSERT_TRUE(before.sound);
-  Bytes& segment = image.at(journal_format::segment_name(before.segment));
-  segment.resize(used_bytes(segment) - 1);
+  const std::string name = journal_format::segment_name(before.segment);
+  Bytes& segment = image.at(name);
+  segment.resize(used_bytes(name, segment) - 1);
   EXPECT_FALSE(audit(image, NodeId(2)).sound);
 }
 

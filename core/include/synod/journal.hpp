@@ -10,7 +10,9 @@
 // before the header of a later batch, is therefore damage. Any other bad batch is the torn end of a
 // write that was never acknowledged (H12). One case remains: if the disk loses the batches after
 // the mark, those of the last second before a crash, they look like a torn write. load()
-// then reports Loaded::is_doubtful, unless the loss has left only zeros.
+// then reports Loaded::is_doubtful, unless the loss has left only zeros or what was there before.
+//
+// From format 8 on, a batch fills whole sectors, and the journal reuses its segments (ADR 60).
 //
 // docs/formats/journal.md shows the files byte by byte; docs/how-to/storage.md says how to use it.
 #pragma once
@@ -43,6 +45,8 @@ struct JournalOptions {
   // Space reserved at a time; a batch that is larger gets a segment of its own size. At least 4096.
   std::uint64_t segment_bytes = 16u << 20;
   Copies copies = Copies::kMayBeOld;
+  // So many replaced segments may wait to be used again. With 0, the journal deletes them all.
+  std::uint32_t spare_segments_max = 8;
 };
 
 // Called on the node's thread. Requires: no other FileSystem user in the same directory.
@@ -82,6 +86,8 @@ class Journal : public Storage {
   // For a class that derives from Journal this calls load(), which that class may have overridden.
   void load_in_parts(LoadDone done) override;
   void read_records(RecordPartDone done) override;
+  void allow_format(std::uint8_t format) override;
+  [[nodiscard]] WriteStatus write_status() const override;
   // Not for applications: they use synod/feed.hpp. Requires: the journal is not loaded yet.
   void entrust(std::shared_ptr<journal_format::Custodian> custodian);
 

@@ -64,10 +64,11 @@ void JournalReader::read(Done done) {
                   done = std::move(done)](const absl::StatusOr<Bytes>& piece) mutable {
     if (weak.expired()) return;
     const auto now = kept_.catalog().segments.find(segment_);
-    if (piece.ok()) {
-      take({segment_, offset_, *piece, piece->size() < size}, last);
-    } else if (now == kept_.catalog().segments.end()) {
+    // The journal may have reused the file since, so the piece may be of another segment.
+    if (now == kept_.catalog().segments.end()) {
       failure_ = absl::DataLossError("it has removed them, to stay within its space");
+    } else if (piece.ok()) {
+      take({segment_, offset_, *piece, piece->size() < size}, last);
     } else if (now->second.name == name) {  // Otherwise the next read takes the new name.
       failure_ = piece.status();
     }

@@ -15,7 +15,8 @@ void KeptFiles::open(const journal_format::JournalParts& parts, const journal_fo
                      std::optional<SavedSnapshot> snapshot, Done done) {
   constexpr std::uint64_t kSweepBytes = 32u << 20;
   parts_.emplace(parts);
-  sweeper_ = std::make_shared<journal_format::Sweeper>(parts.files, kSweepBytes);
+  sweeper_ =
+      std::make_shared<journal_format::Sweeper>(parts.files, kSweepBytes, parts.segments->spares());
   memory_ = tail.incarnation;
   survey_catalog(parts, tail,
                  while_open([this, snapshot, done = std::move(done)](Surveyed found) mutable {
@@ -139,7 +140,7 @@ void KeptFiles::write_head(RoundNum round, const Payload& file, Done done) {
 // Whether another attempt will find more space.
 bool KeptFiles::makes_room_after(const absl::Status& status, bool was_sweeping) {
   if (!absl::IsResourceExhausted(status) || lacks_descriptors(status)) return false;
-  if (was_sweeping) return true;
+  if (parts_->segments->spares()->release() || was_sweeping) return true;
   if (!has_kept_segment()) return false;
   drop_to_next_start();
   return true;
@@ -237,8 +238,8 @@ bool KeptFiles::has_kept_segment() const {
 // A reader can begin only at a checkpoint, and with a head that is not older.
 void KeptFiles::drop_to_next_start() {
   do {
-    const CatalogSegment& first = catalog_.segments.begin()->second;
-    sweeper_->remove(first.name, first.kept_bytes);
+    const auto& [sequence, first] = *catalog_.segments.begin();
+    sweeper_->remove(first.name, first.kept_bytes, sequence);
     catalog_.segments.erase(catalog_.segments.begin());
   } while (has_kept_segment() && !catalog_.segments.begin()->second.begins_after.has_value());
   RoundNum lowest = catalog_.digests.empty() ? RoundNum(0) : catalog_.digests.rbegin()->first;

@@ -41,7 +41,8 @@ constexpr bool kBeginsFile = kSize > sizeof(kBatchMagic) + 1;
 
 class HeaderWriter {
  public:
-  explicit HeaderWriter(std::byte* at) : at_(at) {}
+  explicit HeaderWriter(std::byte* at, std::uint64_t version = kVersion)
+      : at_(at), version_(version) {}
 
   template <Listed Struct>
   void put(const Struct& value) {
@@ -50,7 +51,7 @@ class HeaderWriter {
   template <std::size_t kSize>
   void put(const char (&magic)[kSize]) {
     for (std::size_t i = 0; i + 1 < kSize; ++i) *at_++ = static_cast<std::byte>(magic[i]);
-    if (kBeginsFile<kSize>) put(std::uint64_t{kVersion});
+    if (kBeginsFile<kSize>) put(version_);
   }
   template <std::unsigned_integral Integer>
   void put(Integer value) {
@@ -61,15 +62,16 @@ class HeaderWriter {
     put(number.value());
   }
   void put(bool flag) { put(std::uint32_t{flag}); }
-  void put(Checkpoint kind) { put(static_cast<std::uint32_t>(kind)); }
+  void put(Checkpoint kind) { put(static_cast<std::uint16_t>(kind)); }
 
  private:
   std::byte* at_;
+  std::uint64_t version_;
 };
 
 class HeaderReader {
  public:
-  explicit HeaderReader(std::span<const std::byte> in) : in_(in) {}
+  HeaderReader(std::span<const std::byte> in, std::uint64_t version) : in_(in), version_(version) {}
 
   template <Listed Struct>
   void get(Struct& value) {
@@ -79,17 +81,22 @@ class HeaderReader {
   void get(const char (&magic)[kSize]) {
     const std::string_view wanted = magic;
     const bool same = std::ranges::equal(in_.raw(kSize - 1), std::as_bytes(std::span(wanted)));
-    const bool other = kBeginsFile<kSize> && in_.u64() != kVersion;
+    const bool other = kBeginsFile<kSize> && in_.u64() != version_;
     if (other) kind_ = HeaderKind::kOtherVersion;
     if (!same) kind_ = HeaderKind::kBad;
   }
   void get(std::uint64_t& value) { value = in_.u64(); }
   void get(std::uint32_t& value) { value = in_.u32(); }
+  void get(std::uint16_t& value) {
+    const unsigned low = in_.u8();
+    value = static_cast<std::uint16_t>(low | unsigned{in_.u8()} << 8);
+  }
   void get(bool& flag) { flag = in_.u32() != 0; }
   void get(Checkpoint& kind) {
-    const std::uint32_t value = in_.u32();
+    std::uint16_t value = 0;
+    get(value);
     kind = static_cast<Checkpoint>(value);
-    if (value > static_cast<std::uint32_t>(Checkpoint::kAhead)) kind_ = HeaderKind::kBad;
+    if (kind > Checkpoint::kAhead) kind_ = HeaderKind::kBad;
   }
   template <class Tag>
   void get(Number<Tag>& number) {
@@ -99,15 +106,17 @@ class HeaderReader {
 
  private:
   ByteReader in_;
+  std::uint64_t version_;
   HeaderKind kind_ = HeaderKind::kSound;
 };
 
 // Writes the fields, zeros, and the checksum of both. Returns the checksum.
 template <class Header>
-std::uint32_t put_header(const Header& header, std::span<std::byte> out) {
+std::uint32_t put_header(const Header& header, std::span<std::byte> out,
+                         std::uint64_t version = kVersion) {
   SYNOD_CHECK(out.size() >= kHeaderBytes, "a header needs 64 bytes");
   std::ranges::fill(out.first(kChecked), std::byte{0});
-  HeaderWriter(out.data()).put(header);
+  HeaderWriter(out.data(), version).put(header);
   const std::uint32_t sum = crc32c(out.first(kChecked));
   HeaderWriter(out.data() + kChecked).put(sum);
   return sum;
@@ -118,21 +127,29 @@ std::uint32_t sum_in(std::span<const std::byte> in) {
 }
 
 template <class Header>
-HeaderKind get_header(std::span<const std::byte> in, Header& header) {
+HeaderKind get_header(std::span<const std::byte> in, Header& header,
+                      std::uint64_t version = kVersion) {
   if (in.size() < kHeaderBytes || sum_in(in) != crc32c(in.first(kChecked))) return HeaderKind::kBad;
-  HeaderReader reader(in);
+  HeaderReader reader(in, version);
   reader.get(header);
   return reader.kind();
 }
 
 template <class Header>
-HeaderKind get_with_file(std::span<const std::byte> in, Header& header) {
-  const HeaderKind kind = get_header(in, header);
+HeaderKind get_with_file(std::span<const std::byte> in, Header& header,
+                         std::uint64_t version = kVersion) {
+  const HeaderKind kind = get_header(in, header, version);
   if (kind != HeaderKind::kSound) return kind;
   FileHeader file;
   if (get_header(in.subspan(kHeaderBytes), file) != HeaderKind::kSound) return HeaderKind::kBad;
   header.file = file.file;
   return kind;
+}
+
+// The eight bytes behind a segment's magic.
+std::uint64_t version_of(const SegmentHeader& header) {
+  if (header.sector_bytes == 0) return kVersion;
+  return kPaddedVersion | std::uint64_t{header.sector_bytes} << 32;
 }
 
 std::string numbered(std::string_view prefix, std::uint64_t number) {
@@ -158,7 +175,7 @@ std::optional<std::uint64_t> number_in(std::string_view prefix, std::string_view
 }  // namespace
 
 void put(const SegmentHeader& header, std::span<std::byte> out) {
-  put_header(header, out);
+  put_header(header, out, version_of(header));
   put(header.file, out.subspan(kHeaderBytes));
 }
 void put(const FileIdentity& file, std::span<std::byte> out) { put_header(FileHeader{file}, out); }
@@ -179,7 +196,11 @@ void put(const Mark& mark, std::span<std::byte> out) {
 void put(const SnapshotHeader& header, std::span<std::byte> out) { put_header(header, out); }
 
 HeaderKind get(std::span<const std::byte> in, SegmentHeader& header) {
-  return get_with_file(in, header);
+  constexpr std::size_t kSectorAt = 12;
+  const std::uint32_t sector =
+      in.size() < kHeaderBytes ? 0 : ByteReader(in.subspan(kSectorAt)).u32();
+  header.sector_bytes = is_sector_size(sector) ? static_cast<std::uint16_t>(sector) : 0;
+  return get_with_file(in, header, version_of(header));
 }
 HeaderKind get(std::span<const std::byte> in, Mark& mark) {
   const HeaderKind kind = get_with_file(in, mark);
@@ -202,7 +223,7 @@ HeaderKind get(std::span<const std::byte> in, SnapshotHeader& header) {
 bool get(std::span<const std::byte> in, BatchHeader& header) {
   if (!may_be_batch(in) || get_header(in, header) != HeaderKind::kSound) return false;
   header.checksum = sum_in(in);
-  return true;
+  return header.sector_bytes == 0 || is_sector_size(header.sector_bytes);
 }
 
 std::optional<Owner> owner_of(std::span<const std::byte> content) {

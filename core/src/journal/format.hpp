@@ -3,6 +3,7 @@
 // uses them. It lists its fields once, behind its magic; each stands there at its full width.
 #pragma once
 
+#include <bit>
 #include <cstdint>
 #include <optional>
 #include <span>
@@ -17,6 +18,8 @@
 namespace synod::journal_format {
 
 inline constexpr std::uint32_t kVersion = 5;
+// In the header of a segment whose batches fill whole sectors. Release 0.2 refuses it.
+inline constexpr std::uint32_t kPaddedVersion = 6;
 inline constexpr std::size_t kHeaderBytes = 64;
 // A segment's header, and behind it the header that says which file it was written to.
 inline constexpr std::size_t kSegmentHeaderBytes = 2 * kHeaderBytes;
@@ -47,12 +50,13 @@ struct SegmentHeader {
   std::uint32_t chain = 0;
   // The original file; a segment in any other file is a copy. This field has its own header.
   FileIdentity file;
+  std::uint16_t sector_bytes = 0;  // 0: the batches are not padded. It stands behind the version.
   static auto fields(auto& h) {
     return std::tie("SYNODSEG", h.owner, h.incarnation, h.sequence, h.first_batch, h.chain);
   }
 };
 
-enum class Checkpoint : std::uint32_t {
+enum class Checkpoint : std::uint16_t {
   kNone = 0,
   kComplete = 1,  // Its snapshot, or a newer one, was saved before: nothing earlier is needed.
   // Its snapshot was still to be saved: until it is, a start needs the earlier batches.
@@ -69,11 +73,12 @@ struct BatchHeader {
   RoundNum checkpoint_round;
   std::uint32_t body_bytes = 0;
   std::uint32_t body_checksum = 0;
-  std::uint32_t chain = 0;     // The checksum of the batch before; 0 at the first of all.
-  std::uint32_t checksum = 0;  // Of this header, in its last bytes.
+  std::uint32_t chain = 0;         // The checksum of the batch before; 0 at the first of all.
+  std::uint32_t checksum = 0;      // Of this header, in its last bytes.
+  std::uint16_t sector_bytes = 0;  // As in the segment's header.
   static auto fields(auto& h) {
-    return std::tie("SYNB", h.checkpoint, h.number, h.segment, h.offset, h.incarnation,
-                    h.checkpoint_round, h.body_bytes, h.body_checksum, h.chain);
+    return std::tie("SYNB", h.checkpoint, h.sector_bytes, h.number, h.segment, h.offset,
+                    h.incarnation, h.checkpoint_round, h.body_bytes, h.body_checksum, h.chain);
   }
 };
 
@@ -153,6 +158,9 @@ inline constexpr std::uint32_t kBatchMagic = 0x424e5953;  // "SYNB"
 
 [[nodiscard]] constexpr std::uint64_t aligned(std::uint64_t size) {
   return (size + kAlignment - 1) / kAlignment * kAlignment;
+}
+[[nodiscard]] constexpr bool is_sector_size(std::uint64_t bytes) {
+  return std::has_single_bit(bytes) && kSegmentHeaderBytes <= bytes && bytes <= 32u << 10;
 }
 [[nodiscard]] bool all_zero(std::span<const std::byte> bytes);
 [[nodiscard]] std::string describe(const Owner& owner);

@@ -107,13 +107,18 @@ absl::Status Loader::plan_continuation() {
   tail.checksum = header.checksum;
   tail.segment = header.segment;
   tail.offset = last().end;
+  tail.sector_bytes = header.sector_bytes;
+  // A journal that was padded once stays so, even on a disk that does not tell its sector size.
+  const std::uint16_t of_disk = sector_bytes_of(parts_.files);
+  opened_.sector_bytes = scan_.sector_bytes() > 0 && of_disk > 0 ? of_disk : scan_.sector_bytes();
   // The checksum matters too: the mark may name an earlier copy of the same batch.
   const bool is_marked =
       scan_.mark().number == tail.batch && scan_.mark().checksum == tail.checksum;
   doubts_ = scan_.doubts();
   const bool is_clean =
       scan_.clean_end() && doubts_.empty() && !SYNOD_BUGGIFY("journal.start-rewrites-anyway");
-  const bool keeps_last_segment = is_clean && is_marked;
+  const bool keeps_last_segment =
+      is_clean && is_marked && tail.sector_bytes == opened_.sector_bytes;
 
   plan_freeing_space(keeps_last_segment);
   if (keeps_last_segment) {
@@ -229,11 +234,12 @@ void Loader::plan_removal(const std::string& name) {
 void Loader::write_segment(BatchKind kind, FileSystem::Done done) {
   auto write = [this, kind, done = std::move(done)](absl::StatusOr<FreshSegment> fresh) mutable {
     if (!fresh.ok()) return done(fresh.status());
-    const BatchBuffer::Sealed sealed = buffer_.seal_first(parts_.owner, opened_.tail, kind, *fresh);
+    const BatchBuffer::Sealed sealed =
+        buffer_.seal_first(parts_.owner, opened_.tail, kind, *fresh, opened_.sector_bytes);
     opened_.tail = sealed.after;
     parts_.files.write(segment_name(fresh->sequence), 0, sealed.bytes, true, std::move(done));
   };
-  parts_.segments->reserve(opened_.tail.segment, kSegmentHeaderBytes + buffer_.size(),
+  parts_.segments->reserve(opened_.tail.segment, buffer_.end_as_first(opened_.sector_bytes),
                            std::move(write));
 }
 
@@ -261,7 +267,9 @@ void Loader::report_intact() {
   opened_.summary = scan_.summary();
   SYNOD_CHECK(!loaded.records.empty(), "an intact journal begins with an identity");
   // Each start after a crash may begin a segment, even if no entries ever make a snapshot due.
-  const auto is_tiny = [this](std::uint64_t segment) { return scan_.used_bytes(segment) < 4096; };
+  const auto is_tiny = [this](std::uint64_t segment) {
+    return scan_.used_bytes(segment) < 4096u + opened_.sector_bytes;
+  };
   loaded.wants_checkpoint = std::ranges::count_if(scan_.segments(), is_tiny) >= 16;
   for (const BatchHeader& header : scan_.chain().beginnings()) {
     if (header.checkpoint == Checkpoint::kNone) continue;

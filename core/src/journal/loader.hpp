@@ -25,6 +25,7 @@ struct WrittenCheckpoint {
 struct Opened {
   Loaded loaded;
   Tail tail;
+  std::uint16_t sector_bytes = 0;              // For new segments.
   std::vector<WrittenCheckpoint> checkpoints;  // Of the chain, in order.
   bool has_doubt_file = false;                 // It must go once a write is durable.
   Summary summary;

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "journal/migration_advice.hpp"
+#include "journal/reuse/sectors.hpp"
 
 namespace synod::journal_format {
 namespace {
@@ -19,7 +20,7 @@ absl::Status check_owner(std::string_view file, std::span<const std::byte> heade
     if (is_of_0_1(header)) return needs_migration();
     return absl::FailedPreconditionError(
         std::string(file) + " has another format than this release reads (" +
-        std::to_string(kVersion) +
+        std::to_string(kVersion) + " and " + std::to_string(kPaddedVersion) +
         "): start the node with the release that wrote the file. Do not " +
         "delete the directory, which contains the cluster's data");
   }
@@ -286,7 +287,7 @@ void Scan::finish() {
 
 void Scan::take(const BatchHeader& header) {
   chain_.append(header);
-  last_ = {header, header.offset + aligned(kHeaderBytes + header.body_bytes)};
+  last_ = {header, header.offset + stored_bytes(header)};
   found_[header.segment] = {cursor_.header->file, last_.end};
   cursor_.expected = last_.end;
   cursor_.is_broken = false;
@@ -314,7 +315,8 @@ void Scan::on_batch(const Sighting& found) {
       cursor_.header.has_value() && (!cursor_.is_broken || options_.allows_holes);
   std::string flaw;
   decoded_.clear();
-  if (!may_have_place || header.incarnation != cursor_.header->incarnation) {
+  if (!may_have_place || header.incarnation != cursor_.header->incarnation ||
+      header.sector_bytes != sector_bytes_) {
     flaw = "a batch that belongs elsewhere";
   } else if (!decode_body(found.body, decoded_)) {
     status_.Update(absl::FailedPreconditionError(
@@ -357,6 +359,7 @@ void Scan::begin_segment(SegmentWindow& window) {
   status_.Update(check_owner(segment_name(window.segment), bytes, kind, segment.owner, owner_));
   if (!status_.ok()) return;
   if (segment.first_batch > 0) prove(segment.first_batch - 1, segment.chain);
+  sector_bytes_ = segment.sector_bytes;
   cursor_.header = segment;
   cursor_.expected = kSegmentHeaderBytes;
 }
@@ -372,6 +375,7 @@ void Scan::end_segment(std::uint64_t file_bytes) {
 std::uint64_t Scan::add_window(SegmentWindow& window) {
   using enum Sighting::Kind;
   if (window.offset == 0) begin_segment(window);
+  window.sector_bytes = sector_bytes_;
   while (status_.ok() && !window.is_exhausted()) {
     const std::uint64_t offset = window.offset;
     const Sighting found = window.next();
@@ -390,19 +394,15 @@ void Scan::add_segment(std::uint64_t sequence, std::span<const std::byte> conten
 }
 
 void read_sound_batches(std::uint64_t sequence, std::span<const std::byte> content,
-                        std::vector<Record>& records) {
-  for (std::uint64_t offset = 0; offset < content.size(); offset += kAlignment) {
-    const std::span<const std::byte> rest = content.subspan(offset);
-    BatchHeader header;
-    if (!may_be_batch(rest) || !get(rest, header)) continue;
-    const bool is_in_place = header.segment == sequence && header.offset == offset;
-    if (!is_in_place || header.body_bytes > rest.size() - kHeaderBytes) continue;
-    const std::span<const std::byte> body = rest.subspan(kHeaderBytes, header.body_bytes);
+                        std::uint16_t& sector_bytes, std::vector<Record>& records) {
+  SegmentHeader header;
+  if (get(content, header) == HeaderKind::kSound) sector_bytes = header.sector_bytes;
+  SegmentWindow window{sequence, 0, content, true, sector_bytes};
+  window.skip(std::min(kSegmentHeaderBytes, content.size()));
+  while (!window.is_exhausted()) {
     std::vector<Record> batch;
-    if (crc32c(body) == header.body_checksum && decode_body(body, batch)) {
-      records.insert(records.end(), batch.begin(), batch.end());
-    }
-    offset += aligned(body.size());
+    if (!decode_body(window.next().body, batch)) continue;
+    records.insert(records.end(), batch.begin(), batch.end());
   }
 }
 

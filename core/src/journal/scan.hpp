@@ -95,6 +95,8 @@ class Scan {
   // What suggests that batches after the chain are lost, and no earlier start has cleaned up.
   [[nodiscard]] std::vector<Problem> doubts() const;
   [[nodiscard]] Incarnation incarnation() const { return incarnation_; }
+  // Of the last segment with a sound header; 0 if that is not padded.
+  [[nodiscard]] std::uint16_t sector_bytes() const { return sector_bytes_; }
   // The oldest snapshot with which the chain is usable; 0 if it needs none.
   [[nodiscard]] RoundNum checkpoint_round() const;
   // Whether this journal itself took, or was about to take, a snapshot of `round`.
@@ -106,7 +108,7 @@ class Scan {
   [[nodiscard]] std::vector<Record>& records() { return records_; }
   [[nodiscard]] const std::vector<Record>& records() const { return records_; }
   [[nodiscard]] const std::vector<Problem>& problems() const { return problems_; }
-  // The last segment of the chain holds nothing but zeros behind its last batch.
+  // The last segment of the chain holds only zeros and stale sectors behind its last batch.
   [[nodiscard]] bool clean_end() const { return clean_end_; }
   // How much of a segment to keep: its batches, and one more header, which may prove that the last
   // one was synced.
@@ -159,6 +161,8 @@ class Scan {
   Cursor cursor_;
   absl::Status status_;
   Incarnation incarnation_;
+  // It also holds for a later segment without a header: that may be a reused one.
+  std::uint16_t sector_bytes_ = 0;
   std::uint64_t synced_ = 0;
   std::vector<Proof> proofs_;
   std::vector<Proof> written_again_;  // Earlier copies of batches that a start rewrote.
@@ -188,9 +192,9 @@ class Scan {
 };
 
 // Appends the records of every sound batch in a segment, whether the chain reaches it or not. Any
-// records between them may be missing.
+// records between them may be missing. `sector_bytes` is that of the segment before, 0 at first.
 void read_sound_batches(std::uint64_t sequence, std::span<const std::byte> content,
-                        std::vector<Record>& records);
+                        std::uint16_t& sector_bytes, std::vector<Record>& records);
 
 // Compares the header at the start of `content` with `expected`. DataLoss if it does not verify;
 // FailedPrecondition if it has another owner, incarnation or format version.

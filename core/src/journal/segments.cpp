@@ -6,10 +6,18 @@
 #include <synod/wire.hpp>
 
 #include <algorithm>
+#include <functional>
 #include <limits>
 #include <utility>
 
+#include "journal/steps.hpp"
+
 namespace synod::journal_format {
+
+std::uint16_t sector_bytes_of(const FileSystem& files) {
+  const std::uint32_t bytes = files.write_status().sector_bytes;
+  return is_sector_size(bytes) ? static_cast<std::uint16_t>(bytes) : 0;
+}
 
 Mark mark_of(const Owner& owner, const Tail& tail, const Summary& summary) {
   Mark mark{owner, tail.incarnation, tail.batch, tail.segment, tail.checksum};
@@ -28,40 +36,67 @@ absl::Status BatchBuffer::encode(std::span<const Record> records) {
     return absl::InvalidArgumentError("a batch of 4 GiB or more");
   }
   body_bytes_ = static_cast<std::uint32_t>(body);
-  bytes_.resize(aligned(bytes_.size()));
   return absl::OkStatus();
 }
 
-BatchBuffer::Sealed BatchBuffer::seal_at(std::uint64_t offset, const Tail& before,
-                                         const BatchKind& kind, Tail after) {
-  const std::span<std::byte> bytes(bytes_);
+std::uint64_t BatchBuffer::end_behind(const Tail& before) const {
+  BatchHeader header;
+  header.offset = before.offset;
+  header.body_bytes = body_bytes_;
+  header.sector_bytes = before.sector_bytes;
+  return before.offset + stored_bytes(header);
+}
+
+std::uint64_t BatchBuffer::end_as_first(std::uint16_t sector_bytes) const {
+  return end_behind(
+      {.incarnation = {}, .offset = kSegmentHeaderBytes, .sector_bytes = sector_bytes});
+}
+
+std::span<std::byte> BatchBuffer::lay_out(const BatchKind& kind, std::uint64_t front,
+                                          std::uint64_t zeros, Tail& tail) {
+  const auto body = std::span(bytes_).subspan(kSegmentHeaderBytes + kHeaderBytes, body_bytes_);
   BatchHeader header;
   header.checkpoint = kind.checkpoint;
   header.checkpoint_round = kind.checkpoint_round;
-  header.number = before.batch + 1;
-  header.segment = after.segment;
-  header.offset = offset;
-  header.incarnation = before.incarnation;
+  header.sector_bytes = tail.sector_bytes;
+  header.number = tail.batch + 1;
+  header.segment = tail.segment;
+  header.offset = tail.offset;
+  header.incarnation = tail.incarnation;
   header.body_bytes = body_bytes_;
-  header.body_checksum = crc32c(bytes.subspan(kSegmentHeaderBytes + kHeaderBytes, body_bytes_));
-  header.chain = before.checksum;
-  after.checksum = put(header, bytes.subspan(kSegmentHeaderBytes));
-  after.batch = header.number;
-  after.offset = offset + size();
-  SYNOD_CHECK(after.offset <= after.segment_bytes, "a batch fits into its segment");
-  return {bytes.subspan(kSegmentHeaderBytes), offset, after};
+  header.body_checksum = crc32c(body);
+  header.chain = tail.checksum;
+  const std::uint64_t size = stored_bytes(header);
+  std::span<std::byte> out;
+  if (tail.sector_bytes == 0) {
+    bytes_.resize(kSegmentHeaderBytes + size + zeros);
+    out = std::span(bytes_).subspan(kSegmentHeaderBytes - front);
+  } else {
+    out = sectors_.resize(front + size + zeros);
+    spread_body(header, body, out.subspan(front + kHeaderBytes));
+  }
+  tail.checksum = put(header, out.subspan(front));
+  tail.batch = header.number;
+  tail.offset += size;
+  SYNOD_CHECK(tail.offset <= tail.segment_bytes, "a batch fits into its segment");
+  return out;
 }
 
-BatchBuffer::Sealed BatchBuffer::seal(const Tail& before, const BatchKind& kind) {
-  return seal_at(before.offset, before, kind, before);
+BatchBuffer::Sealed BatchBuffer::seal(const Tail& before, std::uint64_t zeros) {
+  Tail after = before;
+  const std::span<const std::byte> bytes = lay_out({}, 0, zeros, after);
+  return {bytes, before.offset, after};
 }
 
 BatchBuffer::Sealed BatchBuffer::seal_first(const Owner& owner, const Tail& before,
-                                            const BatchKind& kind, const FreshSegment& fresh) {
+                                            const BatchKind& kind, const FreshSegment& fresh,
+                                            std::uint16_t sector_bytes) {
   Tail after = before;
   after.segment = fresh.sequence;
   after.segment_bytes = fresh.bytes;
-  Sealed sealed = seal_at(kSegmentHeaderBytes, before, kind, after);
+  after.offset = kSegmentHeaderBytes;
+  after.sector_bytes = sector_bytes;
+  const std::span<std::byte> bytes = lay_out(kind, kSegmentHeaderBytes, 0, after);
   SegmentHeader header;
   header.owner = owner;
   header.incarnation = before.incarnation;
@@ -69,15 +104,9 @@ BatchBuffer::Sealed BatchBuffer::seal_first(const Owner& owner, const Tail& befo
   header.first_batch = before.batch + 1;
   header.chain = before.checksum;
   header.file = fresh.file;
-  put(header, bytes_);
-  sealed.bytes = bytes_;
-  sealed.offset = 0;
-  return sealed;
-}
-
-void BatchBuffer::pad(Sealed& sealed, std::uint64_t zeros) {
-  bytes_.resize(bytes_.size() + zeros);
-  sealed.bytes = std::span(bytes_).last(sealed.bytes.size() + zeros);
+  header.sector_bytes = sector_bytes;
+  put(header, bytes);
+  return {bytes, 0, after};
 }
 
 std::uint64_t Segments::size() const {
@@ -119,6 +148,33 @@ void Segments::create(std::uint64_t sequence, std::uint64_t bytes, std::uint64_t
               });
 }
 
+void Segments::provide(std::uint64_t sequence, std::uint64_t bytes, std::uint64_t least,
+                       Reserved done) {
+  const std::string name = segment_name(sequence);
+  // 1. A batch is durable. 2. Its answer starts the next one, which begins the prepared segment.
+  // 3. The journal prepares that segment again. create() then fails, but a rename would replace it.
+  const bool may_reuse = bytes == segment_bytes_ && !sizes_.contains(name);
+  const std::optional<Spares::Spare> spare = may_reuse ? spares_->take() : std::nullopt;
+  if (!spare.has_value()) return create(sequence, bytes, least, std::move(done));
+  std::vector<Step> steps;
+  // With its old header under the new name, the file would look like a misplaced segment.
+  steps.emplace_back(std::bind_front(erase_sectors, std::ref(*files_), spare->name(), 0,
+                                     sector_bytes_of(*files_)));
+  steps.emplace_back(std::bind_front(&FileSystem::rename, files_, spare->name(), name));
+  run_in_turn(std::move(steps), [weak = weak_from_this(), spare, sequence, bytes, least,
+                                 done = std::move(done)](const absl::Status& status) mutable {
+    const auto self = weak.lock();
+    if (self == nullptr) return;
+    if (!status.ok()) {
+      self->files_->remove(spare->name(), [](const absl::Status& /*a start tries again*/) {});
+      return self->create(sequence, bytes, least, std::move(done));
+    }
+    self->lack_space_ = false;
+    self->add_file(segment_name(sequence), bytes);
+    self->identify({sequence, bytes, {}, spare->touched_bytes}, std::move(done));
+  });
+}
+
 void Segments::identify(FreshSegment fresh, Reserved done) {
   files_->identify(segment_name(fresh.sequence),
                    [weak = weak_from_this(), fresh,
@@ -133,12 +189,12 @@ void Segments::identify(FreshSegment fresh, Reserved done) {
 void Segments::prepare(std::uint64_t last) {
   if (prepared()) return;
   preparing_ = true;
-  create(last + 1, segment_bytes_, segment_bytes_,
-         [this](const absl::StatusOr<FreshSegment>& fresh) {
-           preparing_ = false;
-           if (fresh.ok()) prepared_ = *fresh;
-           if (waiting_) std::exchange(waiting_, nullptr)();
-         });
+  provide(last + 1, segment_bytes_, segment_bytes_,
+          [this](const absl::StatusOr<FreshSegment>& fresh) {
+            preparing_ = false;
+            if (fresh.ok()) prepared_ = *fresh;
+            if (waiting_) std::exchange(waiting_, nullptr)();
+          });
 }
 
 void Segments::reserve(std::uint64_t last, std::uint64_t bytes, Reserved done) {
@@ -157,7 +213,7 @@ void Segments::reserve(std::uint64_t last, std::uint64_t bytes, Reserved done) {
     reserving_ = false;
     done(std::move(fresh));
   };
-  if (prepared.sequence == 0) return create(last + 1, size, bytes, std::move(done));
+  if (prepared.sequence == 0) return provide(last + 1, size, bytes, std::move(done));
   SYNOD_CHECK(prepared.sequence == last + 1, "segments are prepared in order");
   // A segment that was prepared for a larger batch, since replaced, is too large.
   if (prepared.bytes >= bytes && prepared.bytes <= size) return done(prepared);

@@ -6,6 +6,7 @@
 #include <map>
 #include <memory>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include <absl/functional/any_invocable.h>
@@ -16,6 +17,8 @@
 
 #include "journal/format.hpp"
 #include "journal/reading/summary.hpp"
+#include "journal/reuse/sectors.hpp"
+#include "journal/reuse/spares.hpp"
 
 namespace synod::journal_format {
 
@@ -26,8 +29,12 @@ struct Tail {
   std::uint32_t checksum = 0;  // The last one's.
   std::uint64_t segment = 0;
   std::uint64_t segment_bytes = 0;
-  std::uint64_t offset = 0;  // In the segment, of the next batch.
+  std::uint64_t offset = 0;        // In the segment, of the next batch.
+  std::uint16_t sector_bytes = 0;  // Of the segment; 0 if it is not padded.
 };
+
+// The size to which the journal can pad its batches on `files`; 0 if there is none.
+[[nodiscard]] std::uint16_t sector_bytes_of(const FileSystem& files);
 
 // The mark that names the last batch.
 [[nodiscard]] Mark mark_of(const Owner& owner, const Tail& tail, const Summary& summary);
@@ -42,6 +49,7 @@ struct FreshSegment {
   std::uint64_t sequence = 0;
   std::uint64_t bytes = 0;
   FileIdentity file = {};
+  std::uint64_t touched_bytes = 0;  // If it is reused: up to here, its blocks have been written.
 };
 
 // One batch as it will lie on the disk, behind room for the header of a segment that it may start.
@@ -56,19 +64,21 @@ class BatchBuffer {
 
   // InvalidArgument if the records take 4 GiB or more.
   absl::Status encode(std::span<const Record> records);
-  // The batch's size in a segment, without the segment's header.
-  [[nodiscard]] std::uint64_t size() const { return bytes_.size() - kSegmentHeaderBytes; }
-  // Both only after encode(). The bytes belong to the buffer.
-  Sealed seal(const Tail& before, const BatchKind& kind);
+  // The rest only after encode(). Where the batch would end behind `before`, or in a new segment.
+  [[nodiscard]] std::uint64_t end_behind(const Tail& before) const;
+  [[nodiscard]] std::uint64_t end_as_first(std::uint16_t sector_bytes) const;
+  // The bytes belong to the buffer. They end with so many zeros behind the batch.
+  Sealed seal(const Tail& before, std::uint64_t zeros);
   Sealed seal_first(const Owner& owner, const Tail& before, const BatchKind& kind,
-                    const FreshSegment& fresh);
-  // Makes `sealed` longer by so many zeros.
-  void pad(Sealed& sealed, std::uint64_t zeros);
+                    const FreshSegment& fresh, std::uint16_t sector_bytes);
 
  private:
-  Sealed seal_at(std::uint64_t offset, const Tail& before, const BatchKind& kind, Tail after);
+  // Returns the bytes from the batch's header on, behind `front` others for the caller to fill.
+  std::span<std::byte> lay_out(const BatchKind& kind, std::uint64_t front, std::uint64_t zeros,
+                               Tail& tail);
 
   Bytes bytes_;
+  SectorBuffer sectors_;  // For a padded batch.
   std::uint32_t body_bytes_ = 0;
 };
 
@@ -77,8 +87,8 @@ class Segments : public std::enable_shared_from_this<Segments> {
  public:
   using Reserved = absl::AnyInvocable<void(absl::StatusOr<FreshSegment>)>;
 
-  Segments(FileSystem& files, std::uint64_t segment_bytes)
-      : files_(&files), segment_bytes_(segment_bytes) {}
+  Segments(FileSystem& files, std::uint64_t segment_bytes, std::shared_ptr<Spares> spares)
+      : files_(&files), segment_bytes_(segment_bytes), spares_(std::move(spares)) {}
 
   // Reserves a new segment behind `last`, of at least `bytes`; uses the prepared one if it is large
   // enough. If the disk is nearly full, the segment is smaller than usual. One call at a time; may
@@ -95,6 +105,10 @@ class Segments : public std::enable_shared_from_this<Segments> {
     return prepared_.sequence != 0 || preparing_ || reserving_;
   }
 
+  [[nodiscard]] const std::shared_ptr<Spares>& spares() const { return spares_; }
+  // Whether reserve() would not have to wait for the disk.
+  [[nodiscard]] bool has_next() const { return prepared_.sequence != 0; }
+
   // The last segment of the usual size found no space.
   [[nodiscard]] bool lack_space() const { return lack_space_; }
 
@@ -108,11 +122,14 @@ class Segments : public std::enable_shared_from_this<Segments> {
   void create_file(const std::string& name, std::uint64_t bytes, FileSystem::Done done);
   // If there is no space for `bytes`, tries smaller sizes down to `least`.
   void create(std::uint64_t sequence, std::uint64_t bytes, std::uint64_t least, Reserved done);
+  // As create(), but takes a spare if there is one.
+  void provide(std::uint64_t sequence, std::uint64_t bytes, std::uint64_t least, Reserved done);
   // Adds the new file's identity, which the segment's header needs.
   void identify(FreshSegment fresh, Reserved done);
 
   FileSystem* files_;
   std::uint64_t segment_bytes_;
+  std::shared_ptr<Spares> spares_;
   std::map<std::string, std::uint64_t> sizes_;
   std::uint64_t kept_free_ = 0;
   FreshSegment prepared_;

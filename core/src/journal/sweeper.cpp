@@ -8,8 +8,8 @@
 
 namespace synod::journal_format {
 
-void Sweeper::remove(std::string name, std::uint64_t bytes) {
-  waiting_.push_back({std::move(name), bytes});
+void Sweeper::remove(std::string name, std::uint64_t bytes, std::uint64_t sequence) {
+  waiting_.push_back({std::move(name), bytes, sequence});
   if (!is_busy_) step();
 }
 
@@ -19,6 +19,20 @@ std::uint64_t Sweeper::bytes() const {
   return bytes;
 }
 
+// After a failure, the next step removes the file.
+void Sweeper::make_spare(const Spares::Spare& spare) {
+  files_.rename(waiting_.front().name, spare.name(),
+                [weak = weak_from_this(), spare](const absl::Status& status) {
+                  const auto self = weak.lock();
+                  if (self == nullptr) return;
+                  if (status.ok()) {
+                    self->waiting_.pop_front();
+                    self->spares_->add(spare);
+                  }
+                  self->step();
+                });
+}
+
 void Sweeper::step() {
   is_busy_ = !waiting_.empty();
   if (!is_busy_) return;
@@ -26,6 +40,7 @@ void Sweeper::step() {
     if (const auto self = weak.lock()) self->step();
   };
   File& file = waiting_.front();
+  if (const auto spare = spares_->claim(file.sequence, file.bytes)) return make_spare(*spare);
   if (file.bytes <= step_bytes_) {
     files_.remove(file.name, next);
     return waiting_.pop_front();

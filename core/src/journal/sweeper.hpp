@@ -5,8 +5,11 @@
 #include <deque>
 #include <memory>
 #include <string>
+#include <utility>
 
 #include <synod/file_system.hpp>
+
+#include "journal/reuse/spares.hpp"
 
 namespace synod::journal_format {
 
@@ -14,9 +17,12 @@ namespace synod::journal_format {
 // and batches go between the steps. The next start removes what a failure or a crash leaves.
 class Sweeper : public std::enable_shared_from_this<Sweeper> {
  public:
-  Sweeper(FileSystem& files, std::uint64_t step_bytes) : files_(files), step_bytes_(step_bytes) {}
+  Sweeper(FileSystem& files, std::uint64_t step_bytes, std::shared_ptr<Spares> spares)
+      : files_(files), step_bytes_(step_bytes), spares_(std::move(spares)) {}
 
-  void remove(std::string name, std::uint64_t bytes);
+  // A file that held the segment `sequence` may become a spare instead. A read of it that is still
+  // under way may then return the bytes of another segment.
+  void remove(std::string name, std::uint64_t bytes, std::uint64_t sequence = 0);
   // Of the files that are not gone yet.
   [[nodiscard]] std::uint64_t bytes() const;
 
@@ -24,11 +30,14 @@ class Sweeper : public std::enable_shared_from_this<Sweeper> {
   struct File {
     std::string name;
     std::uint64_t bytes;
+    std::uint64_t sequence = 0;
   };
   void step();
+  void make_spare(const Spares::Spare& spare);
 
   FileSystem& files_;
   std::uint64_t step_bytes_;
+  std::shared_ptr<Spares> spares_;
   std::deque<File> waiting_;
   bool is_busy_ = false;
 };

@@ -74,9 +74,11 @@ RoundNum needed_snapshot(const Scan& scan, const Image::Places& places) {
 std::vector<Record> sound_records(const Image& image, const Image::Places& places,
                                   RoundNum& marked) {
   std::vector<Record> records;
+  std::uint16_t sector_bytes = 0;
   for (const auto& [name, stored] : places) {
     const std::optional<std::uint64_t> sequence = segment_sequence(name);
-    if (sequence.has_value()) read_sound_batches(*sequence, image.content.at(stored), records);
+    if (sequence.has_value())
+      read_sound_batches(*sequence, image.content.at(stored), sector_bytes, records);
   }
   protocol::drop_commit_marks(records, marked);
   return records;

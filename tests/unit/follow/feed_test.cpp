@@ -266,6 +266,41 @@ TEST(FeedTest, TheOldestEntriesGoBeyondTheBoundOrAfterARelease) {
   EXPECT_TRUE(absl::IsOutOfRange(cluster.page_after(1, RoundNum(last.value() - 100)).status()));
 }
 
+TEST(FeedTest, TheJournalReusesWhatTheFeedGivesUpWhileAConsumerReads) {
+  FeedCluster cluster;
+  cluster.feed_options.keep_bytes = 50'000;
+  cluster.start_all();
+  cluster.world.run_for(3s);
+  Consumer consumer;
+  const auto newest_file_after = [&](int steps) {
+    for (int step = 0; step < steps; ++step) {
+      cluster.append(1, 30);
+      EXPECT_EQ(cluster.consume(1, consumer), absl::OkStatus());
+    }
+    std::uint64_t newest = 0;
+    for (const auto& [name, file] : cluster.disk(1).volume()) {
+      if (name.starts_with("segment")) newest = std::max(newest, file.identity.number);
+    }
+    return newest;
+  };
+  (void)newest_file_after(20);
+  const std::uint64_t made = cluster.disk(1).volume().rbegin()->second.identity.number;
+  EXPECT_LT(newest_file_after(10), made) << "no segment is younger than that snapshot";
+  EXPECT_EQ(consumer.entries, cluster.effects);
+}
+
+TEST(FeedTest, TheUnusedEndsOfSegmentsTakeLittleOfTheBound) {
+  FeedCluster cluster;
+  cluster.start_all();
+  cluster.world.run_for(3s);
+  for (int i = 0; i < 20; ++i) {
+    cluster.append(1, 1);
+    cluster.node(1).runner.take_snapshot(nullptr);
+    cluster.world.run_for(1s);
+  }
+  EXPECT_LT(cluster.kept_bytes(1), 20 * 3000u);
+}
+
 TEST(FeedTest, HeldEntriesGiveWayOnAFullDisk) {
   FeedCluster cluster;
   for (std::uint64_t id = 1; id <= 3; ++id) cluster.disk(id).faults().capacity = 100'000;

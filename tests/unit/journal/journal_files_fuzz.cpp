@@ -2,6 +2,7 @@
 // and the input then changes them, with or without a right checksum.
 #include <synod/wire.hpp>
 
+#include "journal/reuse/sectors.hpp"
 #include "journal/scan.hpp"
 #include "support/allocation_bound.hpp"
 #include "support/fuzz_input.hpp"
@@ -44,7 +45,11 @@ std::size_t add_batch(ByteReader& in, BatchHeader& batch, Bytes& file) {
   put(batch, header);
   batch.checksum = forge(header, in);
   const std::size_t records = count_records(body);
-  file.resize(aligned(file.size()));
+  const Bytes plain(body.begin(), body.end());
+  file.resize(batch.offset + stored_bytes(batch));
+  if (batch.sector_bytes > 0) {
+    spread_body(batch, plain, std::span(file).subspan(batch.offset + kHeaderBytes));
+  }
   return records;
 }
 
@@ -63,14 +68,18 @@ Bytes next_segment(ByteReader& in, BatchHeader& batch, std::size_t& records) {
   }
   batch.segment += 1;
   Bytes file(kSegmentHeaderBytes);
-  put(SegmentHeader{kOwner, kMemory, batch.segment, batch.number + 1, batch.checksum, {}}, file);
+  put(
+      SegmentHeader{
+          kOwner, kMemory, batch.segment, batch.number + 1, batch.checksum, {}, batch.sector_bytes},
+      file);
   for (int count = choice % 3; count >= 0; --count) records += add_batch(in, batch, file);
   damage_file(file, in);
   return file;
 }
 
-void fuzz_scan(ByteReader& in, std::size_t segment_count) {
+void fuzz_scan(ByteReader& in, std::size_t segment_count, bool is_padded) {
   BatchHeader batch;
+  batch.sector_bytes = is_padded ? 128 : 0;
   batch.incarnation = kMemory;
   Bytes segments[3];
   std::size_t records = 0;
@@ -104,7 +113,8 @@ void fuzz_scan(ByteReader& in, std::size_t segment_count) {
   if (scan.damaged()) {
     std::vector<Record> rescued;
     scan = Scan(kOwner);
-    return read_sound_batches(1, segments[0], rescued);
+    std::uint16_t sector_bytes = 0;
+    return read_sound_batches(1, segments[0], sector_bytes, rescued);
   }
   if (scan.empty()) return;
   (void)scan.last_is_proven();
@@ -128,7 +138,8 @@ void fuzz_snapshot_file(ByteReader& in) {
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* input, std::size_t size) {
   ByteReader in(std::as_bytes(std::span(input, size)));
-  const std::size_t segment_count = in.u8() % 4;
-  segment_count > 0 ? fuzz_scan(in, segment_count) : fuzz_snapshot_file(in);
+  const std::uint8_t choice = in.u8();
+  const std::size_t segment_count = choice % 4;
+  segment_count > 0 ? fuzz_scan(in, segment_count, choice >= 0xc0) : fuzz_snapshot_file(in);
   return 0;
 }

@@ -45,6 +45,8 @@ struct DiskFaults {
   // those before some moment do), and whether one of them may survive in part.
   bool reorders = true;
   bool tears = true;
+  // A write that survives in part may ruin any sector that it touches, also the bytes beside it.
+  bool ruins_sectors = false;
 };
 inline constexpr std::uint64_t kForGood = ~std::uint64_t{0};  // For the numbers of errors.
 
@@ -142,6 +144,10 @@ class SimulatedDisk {
   void roll_back(const Volume& volume);
   // Sets whether the disk reports file identities.
   void tell_identities(bool tells) { tells_identities_ = tells; }
+  // Sets the size of a sector, 512 at first. With 0 the disk does not tell it. Requires: no node
+  // uses the disk.
+  void set_sector_bytes(std::uint32_t bytes) { sector_bytes_ = bytes; }
+  [[nodiscard]] std::uint32_t sector_bytes() const { return sector_bytes_; }
   // The file as a reader would see it now; null if it does not exist.
   [[nodiscard]] const Bytes* content(const std::string& name) const;
   [[nodiscard]] std::vector<std::string> names() const;
@@ -179,6 +185,7 @@ class SimulatedDisk {
   static void show_what_is_durable(File& file);
   void lose_power(Survives survives);
   void lose_power(Prng& prng);
+  void ruin_a_sector(File& file, const Unsynced& torn, Prng& prng) const;
 
   Prng prng_;
   DiskFaults faults_;
@@ -191,6 +198,8 @@ class SimulatedDisk {
   std::uint64_t born_first_;
   std::uint64_t files_made_ = 0;
   bool tells_identities_ = true;
+  std::uint32_t sector_bytes_ = 512;
+  std::uint64_t written_bytes_ = 0;
 };
 
 }  // namespace synod

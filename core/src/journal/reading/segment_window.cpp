@@ -7,29 +7,52 @@
 #include <synod/checksum.hpp>
 #include <synod/wire.hpp>
 
+#include "journal/reuse/sectors.hpp"
+
 namespace synod::journal_format {
 namespace {
 
+SectorPlace place_of(const SegmentWindow& window) {
+  return {window.segment, window.offset, window.sector_bytes};
+}
+
+// The distance to the next place at which a batch may begin.
+std::uint64_t search_step(const SegmentWindow& window) {
+  if (window.sector_bytes == 0) return kAlignment;
+  return std::min<std::uint64_t>(place_of(window).rest_of_sector(), window.bytes.size());
+}
+
 // A search goes on inside a bad batch: its length may be that of an older write.
-Sighting sight_batch(const SegmentWindow& window, const BatchHeader& header) {
+Sighting sight_batch(SegmentWindow& window, const BatchHeader& header) {
   using enum Sighting::Kind;
-  const std::uint64_t size = aligned(kHeaderBytes + header.body_bytes);
+  const std::uint64_t size = stored_bytes(header);
   if (size > window.bytes.size() && !window.ends_file) return {kIncomplete, size};
-  const auto bad = [&header](std::string_view flaw) {
-    return Sighting{kBadBatch, kAlignment, flaw, header};
+  const auto bad = [&](std::string_view flaw, std::span<const std::byte> body = {}) {
+    return Sighting{kBadBatch, search_step(window), flaw, header, body};
   };
   const auto whole = window.bytes.first(std::min<std::uint64_t>(size, window.bytes.size()));
-  const auto rest = whole.subspan(kHeaderBytes);
-  if (header.body_bytes > rest.size()) return bad("a batch longer than its segment");
-  const auto body = rest.first(header.body_bytes);
+  const std::uint64_t body_end = bytes_to_body_end(header);
+  if (body_end > whole.size()) return bad("a batch longer than its segment");
+  auto body = whole.first(body_end).subspan(kHeaderBytes);
+  if (body.size() > header.body_bytes) {
+    if (!gather_body(header, body, window.gathered)) return bad("a batch that lacks a sector");
+    body = window.gathered;
+  }
   if (crc32c(body) != header.body_checksum) return bad("a batch body whose checksum does not hold");
-  if (!all_zero(rest.subspan(body.size()))) return bad("something in the padding of a batch");
+  if (!all_zero(whole.subspan(body_end))) return bad("something in the padding of a batch", body);
   return {kBatch, whole.size(), {}, header, body};
+}
+
+Sighting sight_sector(const SegmentWindow& window, std::string_view flaw) {
+  const auto sector = window.bytes.first(search_step(window));
+  const bool is_blank = all_zero(sector) || is_stale(place_of(window), sector);
+  return {is_blank ? Sighting::Kind::kZeros : Sighting::Kind::kJunk, sector.size(), flaw};
 }
 
 // Everything up to the next place at which a batch may begin.
 Sighting sight_junk(const SegmentWindow& window, std::string_view flaw) {
   using enum Sighting::Kind;
+  if (window.sector_bytes > 0) return sight_sector(window, flaw);
   const std::span<const std::byte> bytes = window.bytes;
   if (all_zero(bytes)) return {kZeros, bytes.size()};
   std::uint64_t size = kAlignment;
@@ -40,9 +63,11 @@ Sighting sight_junk(const SegmentWindow& window, std::string_view flaw) {
   return {all_zero(bytes.first(size)) ? kZeros : kJunk, size, flaw};
 }
 
-Sighting sight(const SegmentWindow& window) {
-  if (window.bytes.size() < kHeaderBytes && !window.ends_file) {
-    return {Sighting::Kind::kIncomplete, kHeaderBytes};
+Sighting sight(SegmentWindow& window) {
+  const std::uint64_t needed =
+      window.sector_bytes == 0 ? kHeaderBytes : place_of(window).rest_of_sector();
+  if (window.bytes.size() < needed && !window.ends_file) {
+    return {Sighting::Kind::kIncomplete, needed};
   }
   BatchHeader header;
   if (!get(window.bytes, header)) return sight_junk(window, "no sound batch header");

@@ -20,7 +20,7 @@ namespace synod::journal_format {
 struct Sighting {
   enum class Kind : std::uint8_t {
     kIncomplete,  // Only a window of `size` bytes can tell.
-    kZeros,
+    kZeros,       // Or stale sectors.
     kJunk,
     kBadBatch,  // Its header is sound, and in the place that it names.
     kBatch,
@@ -29,7 +29,7 @@ struct Sighting {
   std::uint64_t size = 0;
   std::string_view flaw = {};
   BatchHeader header = {};
-  std::span<const std::byte> body = {};  // In the window.
+  std::span<const std::byte> body = {};  // If it is sound. Valid until the window moves again.
 };
 
 // Some bytes of a segment, from a multiple of kAlignment on.
@@ -38,6 +38,10 @@ struct SegmentWindow {
   std::uint64_t offset = 0;
   std::span<const std::byte> bytes;
   bool ends_file = false;
+  // Set it to search a padded segment: batches then begin only with a sector, or behind the
+  // segment's header. A reader that knows where its batches lie does not need it.
+  std::uint16_t sector_bytes = 0;
+  Bytes gathered = {};  // The body of the last padded batch, without its stamps.
 
   [[nodiscard]] bool is_exhausted() const { return ends_file && bytes.empty(); }
   // Moves past what it returns, unless that is incomplete. Requires: !is_exhausted().

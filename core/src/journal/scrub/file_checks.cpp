@@ -4,6 +4,7 @@
 
 #include <synod/checksum.hpp>
 
+#include "journal/reuse/sectors.hpp"
 #include "journal/scan.hpp"
 
 namespace synod::journal_format {
@@ -30,7 +31,6 @@ void SegmentCheck::expect(Part part, std::uint64_t bytes) {
   part_begin_ = offset_;
   part_end_ = offset_ + bytes;
   kept_.clear();
-  body_checksum_ = 0;
 }
 
 std::string SegmentCheck::end_part() {
@@ -39,8 +39,28 @@ std::string SegmentCheck::end_part() {
   if (next_ == Part::kPadding) {
     return all_zero(kept_) ? reach({batch_.number, batch_.checksum}) : "the padding is not zero";
   }
-  if (body_checksum_ != batch_.body_checksum) return "the checksum of a batch does not hold";
-  expect(Part::kPadding, aligned(offset_) - offset_);
+  const SectorPlace place{sequence_, part_begin_, batch_.sector_bytes};
+  if (next_ == Part::kStamp && ByteReader(kept_).u64() != place.stamp()) {
+    return "a batch lacks a sector";
+  }
+  return go_on_in_body();
+}
+
+// A padded body comes in pieces, with a stamp between each two.
+std::string SegmentCheck::go_on_in_body() {
+  const SectorPlace place{sequence_, offset_, batch_.sector_bytes};
+  const std::uint64_t left = body_end_ - offset_;
+  if (left == 0) {
+    part_begin_ = batch_.offset + kHeaderBytes;
+    if (body_checksum_ != batch_.body_checksum) return "the checksum of a batch does not hold";
+    expect(Part::kPadding, batch_.offset + stored_bytes(batch_) - offset_);
+  } else if (batch_.sector_bytes == 0) {
+    expect(Part::kBody, left);
+  } else if (place.begins_sector()) {
+    expect(Part::kStamp, kStampBytes);
+  } else {
+    expect(Part::kBody, std::min(left, place.rest_of_sector()));
+  }
   return {};
 }
 
@@ -61,8 +81,9 @@ std::string SegmentCheck::end_batch_header() {
   if (!is_in_place || ChainLink{batch_.number - 1, batch_.chain} != reached_) {
     return "this batch belongs elsewhere";
   }
-  expect(Part::kBody, batch_.body_bytes);
-  return {};
+  body_end_ = batch_.offset + bytes_to_body_end(batch_);
+  body_checksum_ = 0;
+  return go_on_in_body();
 }
 
 std::string SegmentCheck::reach(ChainLink link) {

@@ -40,12 +40,20 @@ class SegmentCheck final : public FileCheck {
   [[nodiscard]] ChainLink before_first() const { return before_first_; }
 
  private:
-  enum class Part : std::uint8_t { kSegmentHeader, kBatchHeader, kBody, kPadding, kNothing };
+  enum class Part : std::uint8_t {
+    kSegmentHeader,
+    kBatchHeader,
+    kStamp,
+    kBody,
+    kPadding,
+    kNothing
+  };
 
   // Each of these judges a whole part, and moves on to the next.
   [[nodiscard]] std::string end_part();
   [[nodiscard]] std::string end_segment_header();
   [[nodiscard]] std::string end_batch_header();
+  [[nodiscard]] std::string go_on_in_body();
   [[nodiscard]] std::string reach(ChainLink link);
   void expect(Part part, std::uint64_t bytes);
 
@@ -61,6 +69,7 @@ class SegmentCheck final : public FileCheck {
   std::uint64_t part_end_ = kSegmentHeaderBytes;
   std::uint64_t offset_ = 0;
   Bytes kept_;  // Of this part, unless it is a body.
+  std::uint64_t body_end_ = 0;
   std::uint32_t body_checksum_ = 0;
 };
 

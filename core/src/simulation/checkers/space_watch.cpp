@@ -2,7 +2,10 @@
 
 #include <algorithm>
 
+#include <synod/journal.hpp>
+
 #include "journal/format.hpp"
+#include "journal/reuse/sectors.hpp"
 #include "node/storage/write_queue.hpp"
 #include "simulation/faults/disk_audit.hpp"
 
@@ -16,6 +19,7 @@ struct Usage {
   std::uint64_t snapshots = 0;  // Also unfinished ones.
   std::uint64_t segments = 0;
   std::uint64_t empty_segments = 0;
+  std::uint64_t spares = 0;
   std::uint64_t reserved = 0;
   std::uint64_t written = 0;
 };
@@ -26,13 +30,24 @@ Usage usage_of(const SimulatedDisk& disk) {
   for (const std::string& name : disk.names()) {
     if (name.starts_with("snapshot")) ++usage.snapshots;
     if (!name.starts_with("segment")) continue;
-    const std::uint64_t written = used_bytes(*disk.content(name));
+    if (journal_format::is_temporary(name)) {
+      ++usage.spares;
+      continue;
+    }
+    const std::uint64_t written = used_bytes(name, *disk.content(name));
     ++usage.segments;
     if (written == 0) ++usage.empty_segments;
     usage.reserved += disk.content(name)->size();
     usage.written += written;
   }
   return usage;
+}
+
+// The most that a batch takes in a padded segment: each sector begins with a stamp.
+std::uint64_t stored_bytes_max(const WriteBatch& batch, std::uint64_t sector) {
+  std::uint64_t bytes = kBatchOverhead;
+  for (const Record& record : batch.records) bytes += size_of(record);
+  return (bytes / (sector - journal_format::kStampBytes) + 1) * sector;
 }
 
 std::string too_many(std::uint64_t found, std::uint64_t max, const std::string& what) {
@@ -46,12 +61,14 @@ std::string too_many(std::uint64_t found, std::uint64_t max, const std::string& 
 std::string SpaceWatch::check_start(const Loaded& loaded) {
   const Usage usage = usage_of(disk_);
   snapshot_ = loaded.snapshot.value_or(SavedSnapshot{});
-  stretches_.back().bytes = usage.written + kBatchOverhead;
+  stretches_.back().bytes = usage.written + kBatchOverhead + disk_.sector_bytes();
   for (const Record& record : loaded.records) {
     if (holds_entry(record)) stretches_.back().entry_bytes += size_of(record);
   }
+  const std::uint64_t slack = kBatchOverhead + disk_.sector_bytes();
   return too_many(usage.snapshots, 1, "snapshots after a start") +
-         too_many(usage.reserved - usage.written, segment_bytes_ + usage.segments * kBatchOverhead,
+         too_many(usage.spares, 0, "spare segments after a start") +
+         too_many(usage.reserved - usage.written, segment_bytes_ + usage.segments * slack,
                   "unused bytes after a start");
 }
 
@@ -59,18 +76,14 @@ void SpaceWatch::written(const WriteBatch& batch) {
   if (batch.checkpoint) stretches_.push_back({batch.checkpoint_round});
   refused_bytes_ = 0;
   Stretch& last = stretches_.back();
-  last.bytes += kBatchOverhead;
+  last.bytes += stored_bytes_max(batch, disk_.sector_bytes());
   for (const Record& record : batch.records) {
-    const std::uint64_t size = size_of(record);
-    last.bytes += size;
-    if (holds_entry(record) && !batch.checkpoint) last.entry_bytes += size;
+    if (holds_entry(record) && !batch.checkpoint) last.entry_bytes += size_of(record);
   }
 }
 
 void SpaceWatch::refused(const WriteBatch& batch) {
-  std::uint64_t bytes = kBatchOverhead;
-  for (const Record& record : batch.records) bytes += size_of(record);
-  refused_bytes_ = std::max(refused_bytes_, bytes);
+  refused_bytes_ = std::max(refused_bytes_, stored_bytes_max(batch, disk_.sector_bytes()));
 }
 
 std::string SpaceWatch::check_files() {
@@ -81,6 +94,7 @@ std::string SpaceWatch::check_files() {
   const Usage usage = usage_of(disk_);
   return too_many(usage.snapshots, 3, "snapshots") +
          too_many(usage.empty_segments, 1, "empty segments") +
+         too_many(usage.spares, JournalOptions().spare_segments_max, "spare segments") +
          too_many(usage.written, needed, "bytes of batches");
 }
 

@@ -116,8 +116,19 @@ void SimulatedDisk::lose_power(Prng& prng) {
           file.durable[offset] = std::byte{0};
         }
       }
+      if (fate.tears() && faults_.ruins_sectors) ruin_a_sector(file, unsynced, prng);
     }
     show_what_is_durable(file);
+  }
+}
+
+void SimulatedDisk::ruin_a_sector(File& file, const Unsynced& torn, Prng& prng) const {
+  if (torn.bytes.empty() || sector_bytes_ == 0) return;
+  const std::uint64_t hit = torn.offset + prng.below(torn.bytes.size());
+  const std::uint64_t first = hit - hit % sector_bytes_;
+  const std::uint64_t end = std::min<std::uint64_t>(first + sector_bytes_, file.durable.size());
+  for (std::uint64_t at = first; at < end; ++at) {
+    file.visible[at] = file.durable[at] = static_cast<std::byte>(prng.below(256));
   }
 }
 

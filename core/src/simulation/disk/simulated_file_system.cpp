@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include <synod/detail/check.hpp>
+
 namespace synod {
 namespace {
 
@@ -165,6 +167,7 @@ absl::Status SimulatedDisk::Handle::start_write(const Operation& operation) {
   if (lacks_space && disk_->prng_.chance(0.5)) bytes = bytes.first(bytes.size() / 2);
   std::ranges::copy(bytes, file.visible.begin() + static_cast<std::ptrdiff_t>(operation.offset));
   file.unsynced.push_back({operation.offset, Bytes(bytes.begin(), bytes.end())});
+  disk_->written_bytes_ += bytes.size();
   if (!lacks_space) return absl::OkStatus();
   ++disk_->counts_.refused;
   return absl::ResourceExhaustedError("no space for a write to " + operation.name);
@@ -318,6 +321,43 @@ void SimulatedDisk::Handle::write(const std::string& name, std::uint64_t offset,
   operation.bytes = bytes;
   operation.complete = [this, name, sync, done = std::move(done)](absl::Status started) mutable {
     tell(done, finish_write(name, sync, started));
+  };
+  add(std::move(operation));
+}
+
+WriteStatus SimulatedDisk::Handle::write_status() const {
+  if (disk_ == nullptr) return {};
+  return {WritePath::kDirect, disk_->sector_bytes_, disk_->written_bytes_};
+}
+
+absl::Status SimulatedDisk::Handle::finish_sectors(const std::string& name,
+                                                   const absl::Status& started) {
+  const auto found = disk_->files_.find(name);
+  if (!started.ok() || found == disk_->files_.end() || found->second.unsynced.empty()) {
+    return finish_write(name, true, started);
+  }
+  // The earlier writes stay unsynced, but they cannot undo this one.
+  std::vector<Unsynced>& unsynced = found->second.unsynced;
+  std::vector<Unsynced> earlier(unsynced.begin(), unsynced.end() - 1);
+  unsynced.erase(unsynced.begin(), unsynced.end() - 1);
+  for (Unsynced& other : earlier) overlay(unsynced.back(), other);
+  absl::Status status = finish_write(name, true, started);
+  unsynced.insert(unsynced.begin(), earlier.begin(), earlier.end());
+  return status;
+}
+
+void SimulatedDisk::Handle::write_sectors(const std::string& name, std::uint64_t offset,
+                                          std::span<const std::byte> bytes, Done done) {
+  if (disk_ == nullptr) return;
+  const std::uint64_t sector = std::max<std::uint64_t>(disk_->sector_bytes_, 1);
+  SYNOD_CHECK(offset % sector == 0 && bytes.size() % sector == 0, "a write of whole sectors");
+  Operation operation;
+  operation.kind = Kind::kWrite;
+  operation.name = name;
+  operation.offset = offset;
+  operation.bytes = bytes;
+  operation.complete = [this, name, done = std::move(done)](const absl::Status& started) mutable {
+    tell(done, finish_sectors(name, started));
   };
   add(std::move(operation));
 }

@@ -33,6 +33,11 @@ class SimulatedDisk::Handle final : public FileSystem {
   void read_uncached(const std::string& name, std::uint64_t offset, std::uint64_t size,
                      ReadDone done) override;
 
+  [[nodiscard]] WriteStatus write_status() const override;
+  // Syncs only its own bytes.
+  void write_sectors(const std::string& name, std::uint64_t offset,
+                     std::span<const std::byte> bytes, Done done) override;
+
   // Ends this life. With `prng`, the running operation may still take effect.
   void die(Prng* prng);
   void wake();
@@ -71,6 +76,7 @@ class SimulatedDisk::Handle final : public FileSystem {
   bool springs(TrapMoment moment);
   absl::Status create_file(const std::string& name, std::uint64_t size);
   absl::Status finish_write(const std::string& name, bool sync, const absl::Status& started);
+  absl::Status finish_sectors(const std::string& name, const absl::Status& started);
   static void overlay(const Unsynced& newer, Unsynced& older);
   absl::Status shrink_file(const std::string& name, std::uint64_t size);
   absl::Status rename_file(const std::string& from, const std::string& to);

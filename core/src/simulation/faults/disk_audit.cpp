@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "journal/format.hpp"
+#include "journal/reuse/sectors.hpp"
 #include "journal/scan.hpp"
 
 namespace synod::simulation {
@@ -49,14 +50,12 @@ std::vector<std::string> files_in_use(const SimulatedDisk::Image& image) {
     const bool read = name == journal_format::kMarkName ||
                       journal_format::segment_sequence(name).has_value() ||
                       journal_format::snapshot_round(name).has_value();
-    if (read && used_bytes(content) > 0) names.push_back(name);
+    if (read && used_bytes(name, content) > 0) names.push_back(name);
   }
   return names;
 }
 
-}  // namespace
-
-std::uint64_t used_bytes(const Bytes& content) {
+std::uint64_t without_zeros(std::span<const std::byte> content) {
   constexpr std::size_t kBlock = 256;
   constexpr std::array<std::byte, kBlock> kZeros{};
   std::size_t used = content.size();
@@ -65,6 +64,25 @@ std::uint64_t used_bytes(const Bytes& content) {
     used -= kBlock;
   }
   while (used > 0 && content[used - 1] == std::byte{0}) --used;
+  return used;
+}
+
+}  // namespace
+
+std::uint64_t used_bytes(const Bytes& content) { return without_zeros(content); }
+
+std::uint64_t used_bytes(const std::string& name, const Bytes& content) {
+  std::uint64_t used = used_bytes(content);
+  const std::uint64_t segment = journal_format::segment_sequence(name).value_or(0);
+  // A reused segment has no header until its first batch, so this tries the simulator's sizes.
+  for (const std::uint16_t sector : {std::uint16_t{512}, std::uint16_t{128}}) {
+    while (used > 0) {
+      const std::uint64_t last = (used - 1) / sector * sector;
+      if (!journal_format::is_stale({segment, last, sector}, std::span(content).subspan(last)))
+        break;
+      used = without_zeros(std::span(content).first(last));
+    }
+  }
   return used;
 }
 
@@ -78,7 +96,7 @@ DiskVerdict audit(const SimulatedDisk::Image& image, NodeId node) {
     const auto sequence = journal_format::segment_sequence(name);
     if (!sequence.has_value()) continue;
     scan.add_segment(*sequence, content);
-    if (used_bytes(content) > 0) newest = std::max(newest, *sequence);
+    if (used_bytes(name, content) > 0) newest = std::max(newest, *sequence);
   }
   scan.finish();
   DiskVerdict verdict;
@@ -115,7 +133,7 @@ Damage draw_rot(Prng& prng, const SimulatedDisk::Image& image, std::uint64_t byt
   Damage damage;
   damage.name = names[prng.below(names.size())];
   const Bytes& content = image.at(damage.name);
-  const std::uint64_t used = used_bytes(content);
+  const std::uint64_t used = used_bytes(damage.name, content);
   damage.offset = prng.below(used);
   if (prng.chance(0.2)) {  // The file loses its end, and with it the headers that prove the loss.
     damage.bytes.resize(used - damage.offset);
@@ -147,7 +165,7 @@ Damage draw_misread(Prng& prng, const SimulatedDisk::Image& image) {
     damage.bytes.resize(size);
     return damage;
   }
-  const std::size_t to = prng.below(used_bytes(damage.bytes)) / kSector * kSector;
+  const std::size_t to = prng.below(used_bytes(damage.name, damage.bytes)) / kSector * kSector;
   const std::size_t from = prng.below(other.size()) / kSector * kSector;
   for (std::size_t i = 0; i < kSector; ++i) {
     if (to + i < damage.bytes.size() && from + i < other.size()) {

@@ -49,5 +49,7 @@ void apply(const Damage& damage, SimulatedDisk::Image& image);
 
 // The length of a file without its trailing zeros.
 [[nodiscard]] std::uint64_t used_bytes(const Bytes& content);
+// The same, but a segment's stale sectors count as zeros.
+[[nodiscard]] std::uint64_t used_bytes(const std::string& name, const Bytes& content);
 
 }  // namespace synod::simulation

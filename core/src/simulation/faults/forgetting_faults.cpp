@@ -50,7 +50,7 @@ class ForgettingFaults final : public FaultFamily {
     if (!was.whole) return;
     Damage damage{journal_format::segment_name(was.segment), 0, {}};
     const Bytes& content = image.at(damage.name);
-    const std::uint64_t used = used_bytes(content);
+    const std::uint64_t used = used_bytes(damage.name, content);
     const bool flips = stage_.prng.chance(0.5);
     damage.offset = used - 1 - stage_.prng.below(std::min<std::uint64_t>(used, flips ? 64 : 1024));
     damage.bytes =

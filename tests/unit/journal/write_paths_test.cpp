@@ -1,0 +1,274 @@
+// Each path to a real disk, and the way from each one to the next.
+#include <fcntl.h>
+#include <linux/filter.h>
+#include <linux/seccomp.h>
+#include <poll.h>
+#include <sys/file.h>
+#include <sys/prctl.h>
+#include <sys/stat.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <array>
+#include <deque>
+#include <fstream>
+#include <future>
+#include <optional>
+#include <thread>
+
+#include "host/posix/posix_operations.hpp"
+#include "host/posix/write_ring.hpp"
+#include "journal/reuse/sectors.hpp"
+#include "unit/journal/posix_support.hpp"
+
+namespace synod::testing {
+namespace {
+
+constexpr std::size_t kBlockBytes = 4096;
+
+// A directory with the file `one`, of four blocks.
+class PathUnderTest {
+ public:
+  PathUnderTest(const std::string& directory, WritePath fastest) {
+    const auto watch = [this](int descriptor, absl::AnyInvocable<void()> ready) {
+      ++submitted;
+      work.post([descriptor, ready = std::move(ready)]() mutable {
+        pollfd readable = {descriptor, POLLIN, 0};
+        (void)::poll(&readable, 1, -1);
+        ready();
+      });
+    };
+    files.emplace(directory, work.poster(), PosixOptions{fastest, watch});
+    files->lock(answer());
+    files->create("one", 4 * kBlockBytes, answer());
+    settle();
+  }
+
+  FileSystem::Done answer() {
+    ++asked_;
+    return [this, number = asked_](const absl::Status& status) {
+      EXPECT_EQ(status, expected);
+      EXPECT_EQ(++answered_, number);
+    };
+  }
+  void settle() {
+    files->list([done = answer()](const auto& /*names*/) mutable { done(absl::OkStatus()); });
+    wait();
+  }
+  void wait() {
+    work.run_until([this] { return answered_ == asked_; });
+  }
+  void fill(std::uint64_t block, char letter, FileSystem::Done done) {
+    const std::span<std::byte> bytes = buffers_.emplace_back().resize(kBlockBytes);
+    std::ranges::fill(bytes, static_cast<std::byte>(letter));
+    files->write_sectors("one", block * kBlockBytes, bytes, std::move(done));
+  }
+  // The first write opens the file, so it never goes through the ring.
+  void fill_all() {
+    for (const char letter : {'a', 'b', 'c', 'd'}) {
+      fill(letter - 'a', letter, answer());
+      wait();
+    }
+  }
+  // The last byte of each block.
+  std::string letters(const std::string& name = "one") {
+    std::string found;
+    files->read(name, [&found, done = answer()](const absl::StatusOr<Bytes>& read) mutable {
+      for (std::size_t end = kBlockBytes; read.ok() && end <= read->size(); end += kBlockBytes) {
+        found += static_cast<char>((*read)[end - 1]);
+      }
+      done(read.status());
+    });
+    wait();
+    return found;
+  }
+  [[nodiscard]] WritePath path() const { return files->write_status().path; }
+
+  PostedWork work;
+  int submitted = 0;
+  absl::Status expected;
+
+ private:
+  std::deque<journal_format::SectorBuffer> buffers_;
+  int asked_ = 0;
+  int answered_ = 0;
+
+ public:
+  std::optional<PosixFileSystem> files;  // Last, because it finishes the writes of the buffers.
+};
+
+class WritePaths : public ::testing::TestWithParam<WritePath> {
+ protected:
+  void SetUp() override {
+    // Asks the system by itself, so that a fault of the file system cannot skip the test.
+    const std::string probe = directory.path() + "/probe";
+    const posix::Descriptor file(::open(probe.c_str(), O_RDWR | O_CREAT | O_DIRECT, 0600));
+    struct stat status = {};
+    const bool has_device = ::fstat(file.number(), &status) == 0 && status.st_dev >> 8 != 0;
+    if (GetParam() >= WritePath::kDirect && !has_device) GTEST_SKIP() << "no direct writes here";
+    if (GetParam() == WritePath::kIoUring && posix::WriteRing::open() == nullptr) {
+      GTEST_SKIP() << "no io_uring here";
+    }
+  }
+
+  TemporaryDirectory directory;
+};
+
+TEST_P(WritePaths, WritesSectorsAndSaysHow) {
+  PathUnderTest disk(directory.path(), GetParam());
+  disk.fill_all();
+  EXPECT_EQ(disk.letters(), "abcd");
+  EXPECT_EQ(disk.path(), GetParam());
+  EXPECT_EQ(disk.submitted >= 3, GetParam() == WritePath::kIoUring) << disk.submitted;
+  EXPECT_GE(disk.files->write_status().sector_bytes, 512u);
+  EXPECT_EQ(disk.files->write_status().bytes, 4 * kBlockBytes);
+}
+
+TEST_P(WritePaths, KeepsTheOrderOfAllOperations) {
+  PathUnderTest disk(directory.path(), GetParam());
+  disk.fill_all();
+  const Bytes buffered(kBlockBytes, std::byte{'y'});
+  disk.fill(0, 'x', disk.answer());
+  disk.files->write("one", 0, buffered, false, disk.answer());
+  disk.files->write("one", kBlockBytes, buffered, false, disk.answer());
+  disk.fill(1, 'z', disk.answer());
+  disk.wait();
+  const int submitted = disk.submitted;
+  disk.files->write("one", 2 * kBlockBytes, buffered, false, disk.answer());
+  disk.fill(2, 'c', disk.answer());
+  EXPECT_EQ(disk.submitted, submitted) << "it must wait for the thread";
+  disk.files->rename("one", "two", disk.answer());
+  disk.files->create("one", kBlockBytes, disk.answer());
+  disk.settle();
+  disk.fill(0, 'n', disk.answer());
+  EXPECT_EQ(disk.letters("two"), "yzcd");
+  EXPECT_EQ(disk.letters("one"), "n");
+}
+
+TEST_P(WritePaths, FinishesWhatIsQueuedAndCallsNoHandler) {
+  {
+    PathUnderTest disk(directory.path(), GetParam());
+    disk.fill_all();
+    disk.fill(0, 'x', [](const absl::Status& /*status*/) { ADD_FAILURE(); });
+    disk.files->rename("one", "two", [](const absl::Status& /*status*/) { ADD_FAILURE(); });
+  }
+  EXPECT_EQ(PathUnderTest(directory.path(), GetParam()).letters("two"), "xbcd");
+}
+
+TEST_P(WritePaths, AWriteToADeletedFileFails) {
+  PathUnderTest disk(directory.path(), GetParam());
+  disk.fill_all();
+  std::filesystem::remove(directory.path() + "/one");
+  disk.expected = absl::DataLossError(directory.path() + "/one was deleted while the node ran");
+  disk.fill(0, 'x', disk.answer());
+  disk.wait();
+}
+
+TEST_P(WritePaths, BytesThatTheDeviceRefusesAreWrittenThroughTheCache) {
+  PathUnderTest disk(directory.path(), GetParam());
+  disk.fill_all();
+  const Bytes odd(3, std::byte{'x'});
+  disk.files->write_sectors("one", kBlockBytes - odd.size(), odd, disk.answer());
+  disk.fill(1, 'y', disk.answer());
+  EXPECT_EQ(disk.letters(), "xycd");
+  EXPECT_EQ(disk.path(), WritePath::kBuffered);
+}
+
+// The call fails on this thread, and on those that it starts.
+bool forbid(long call) {
+  std::array<sock_filter, 4> program = {{
+      BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(seccomp_data, nr)),
+      BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, static_cast<std::uint32_t>(call), 0, 1),
+      BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | EPERM),
+      BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW),
+  }};
+  const sock_fprog filter = {program.size(), program.data()};
+  return ::prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) == 0 &&
+         ::prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &filter) == 0;
+}
+
+TEST_P(WritePaths, FallsBackFromACallThatIsForbidden) {
+  const std::array<std::pair<long, WritePath>, 3> refusals = {{
+      {SYS_io_uring_setup, WritePath::kDirect},
+      {SYS_io_uring_enter, WritePath::kDirect},
+      {SYS_pwritev2, WritePath::kBuffered},
+  }};
+  for (const auto& refusal : refusals) {
+    std::thread([this, &refusal] {
+      if (!forbid(refusal.first)) GTEST_SKIP() << "no seccomp here";
+      PathUnderTest disk(directory.path() + "/" + std::to_string(refusal.first), GetParam());
+      disk.fill_all();
+      EXPECT_EQ(disk.letters(), "abcd");
+      EXPECT_EQ(disk.path(), std::min(GetParam(), refusal.second)) << refusal.first;
+    }).join();
+  }
+}
+
+// The kernel cancels what such a thread has submitted, unless it has begun.
+TEST_P(WritePaths, AWriteOutlivesTheThreadThatAskedForIt) {
+  PathUnderTest disk(directory.path(), GetParam());
+  disk.fill_all();
+  std::thread([&disk] { disk.fill(0, 'x', disk.answer()); }).join();
+  EXPECT_EQ(disk.letters(), "xbcd");
+}
+
+TEST_P(WritePaths, AFileWithDirectWritesIsLockedAgainstTheNextProcess) {
+  PathUnderTest disk(directory.path(), GetParam());
+  disk.fill_all();
+  const posix::Descriptor file(::open((directory.path() + "/one").c_str(), O_RDONLY));
+  EXPECT_EQ(::flock(file.number(), LOCK_EX | LOCK_NB) != 0, GetParam() >= WritePath::kDirect);
+}
+
+INSTANTIATE_TEST_SUITE_P(All, WritePaths,
+                         ::testing::Values(WritePath::kBuffered, WritePath::kDirect,
+                                           WritePath::kIoUring),
+                         [](const auto& each) { return std::string(to_string(each.param)); });
+
+bool has_waiter_for_lock(const std::string& path) {
+  struct stat status = {};
+  EXPECT_EQ(::stat(path.c_str(), &status), 0);
+  std::ifstream locks("/proc/locks");
+  for (std::string line; std::getline(locks, line);) {
+    const bool names_file =
+        line.find(":" + std::to_string(status.st_ino) + " ") != std::string::npos;
+    if (names_file && line.find("->") != std::string::npos) return true;
+  }
+  return false;
+}
+
+TEST(WritePathsAtAStart, AReadWaitsForTheLastWriteOfAKilledProcess) {
+  if (!std::filesystem::exists("/proc/locks")) GTEST_SKIP() << "the kernel does not list its locks";
+  const TemporaryDirectory directory;
+  const std::string path = directory.path() + "/old";
+  posix::Descriptor writer(::open(path.c_str(), O_RDWR | O_CREAT, 0600));
+  ASSERT_EQ(::flock(writer.number(), LOCK_SH), 0);
+  posix::Directory next(directory.path());
+  ASSERT_TRUE(next.lock().ok());
+  auto read = std::async(std::launch::async, [&next] { return next.read("old", 0, 10); });
+  while (!has_waiter_for_lock(path) &&
+         read.wait_for(std::chrono::seconds(0)) != std::future_status::ready) {
+    std::this_thread::yield();
+  }
+  EXPECT_EQ(::write(writer.number(), "late", 4), 4);
+  writer = posix::Descriptor();
+  EXPECT_EQ(read.get().value().size(), 4u);
+}
+
+TEST(WritePathsInMemory, AFileSystemWithoutADeviceIsWrittenThroughTheCache) {
+  std::string pattern = "/dev/shm/synod-XXXXXX";
+  if (::mkdtemp(pattern.data()) == nullptr) GTEST_SKIP() << "no file system in memory here";
+  {
+    PathUnderTest disk(pattern, WritePath::kIoUring);
+    disk.fill_all();
+    EXPECT_EQ(disk.letters(), "abcd");
+    EXPECT_EQ(disk.path(), WritePath::kBuffered);
+    EXPECT_EQ(disk.files->write_status().sector_bytes, 512u);
+  }
+  std::filesystem::remove_all(pattern);
+}
+
+}  // namespace
+}  // namespace synod::testing
