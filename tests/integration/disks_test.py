@@ -1,12 +1,12 @@
 #!/usr/bin/env python3
 """Real nodes whose volumes go missing, or whose files rot while they run."""
 import os
-import struct
 import subprocess
 import unittest
 
 from cluster import Cluster
 from support.processes import PATIENCE, wait_until
+from volumes import flip_bit_in_batch
 
 
 class CommandedCluster(Cluster):
@@ -100,17 +100,6 @@ class Founding(unittest.TestCase):
             self.assertEqual(cluster.settle("value").split()[:2], ["ok", "7"])
 
 
-def flip_bit_in_batch(node, number):
-    """See docs/formats/journal.md."""
-    with open(min(node.directory.glob("segment-*")), "r+b") as file:
-        content, offset = file.read(1 << 20), 128
-        for _ in range(number - 1):
-            offset += 64 + (struct.unpack_from("<I", content, offset + 48)[0] + 7) // 8 * 8
-        assert content[offset:offset + 4] == b"SYNB"
-        file.seek(offset + 65)
-        file.write(bytes([content[offset + 65] ^ 1]))
-
-
 class Scrubbing(unittest.TestCase):
     def test_damage_at_every_node_of_an_idle_cluster_is_repaired(self):
         with Cluster() as cluster:
@@ -119,10 +108,10 @@ class Scrubbing(unittest.TestCase):
             identities = [node.status()["incarnation"] for node in cluster.nodes]
             for node in cluster.nodes:
                 node.wait_to_say("warning: the new cluster .* was founded")
-                flip_bit_in_batch(node, 5 * node.number)
+                flip_bit_in_batch(node.directory, 5 * node.number)
             for node in cluster.nodes:
                 wait_until(lambda node=node: node.status()["damage_repaired"] == "1", "the repair")
-                node.wait_to_say("storage is damaged .segment-0+1, offset")
+                node.wait_to_say("storage is damaged .segment-0+[12], offset")
                 self.assertGreater(int(node.status()["scrubbed"]), 0)
             for node in cluster.nodes:
                 self.assertEqual(node.stop(), 0)

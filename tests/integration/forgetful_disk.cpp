@@ -7,10 +7,12 @@
 #include <fcntl.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
+#include <sys/uio.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <array>
+#include <cerrno>
 #include <csignal>
 #include <cstdint>
 #include <cstdio>
@@ -112,6 +114,16 @@ int ftruncate64(int file, off64_t size) noexcept { return ftruncate(file, size);
 // It only extends the file, because freeing real blocks would take most of a test's time.
 int fallocate(int file, int /*mode*/, off_t at, off_t size) {
   return ::lseek(file, 0, SEEK_END) < at + size ? ftruncate(file, at + size) : 0;
+}
+// The journal's direct writes, of one piece each. The cache lets this library read the old bytes.
+ssize_t pwritev2(int file, const iovec* pieces, int /*count*/, off_t at, int /*flags*/) {
+  ::fcntl(file, F_SETFL, 0);
+  const ssize_t written = pwrite(file, pieces->iov_base, pieces->iov_len, at);
+  return written < 0 || sync_file(file) != 0 ? -1 : written;
+}
+// It could not see the writes of a ring.
+int io_uring_queue_init(unsigned /*entries*/, void* /*ring*/, unsigned /*flags*/) {
+  return -ENOSYS;
 }
 int fdatasync(int file) { return sync_file(file); }
 int fsync(int file) { return sync_file(file); }

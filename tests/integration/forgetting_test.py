@@ -54,14 +54,14 @@ class LongBadTail(ForgettingTest):
         follower = cluster[3 - leader.number]
         operation = cluster.operation()
         mark = follower.directory / "mark"
-        path, _ = last_batches(follower.directory)
         # The node may write a mark or a further batch before it is killed. Undo that.
         old_mark = mark.read_bytes()
         self.assertRegex(leader.ask(f"add 100 as={operation}"), "^ok 101 ")
         leader.kill()
         follower.kill()
         overwrite(mark, 0, lambda _: old_mark)
-        flip_bit(path, last_batches(follower.directory)[1][-1][1] - 1)
+        path, batches = last_batches(follower.directory)
+        flip_bit(path, batches[-1][1] - 1)
         return follower, leader
 
     def test_waits_for_the_node_that_has_the_entry(self):

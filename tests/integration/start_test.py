@@ -1,34 +1,16 @@
 """What a start of real processes makes of a long journal, and of a damaged one."""
 import pathlib
 import re
-import struct
 import unittest
 
 from cluster import Cluster, Lines, Node, wait_until
+from volumes import flip_bit, flip_bit_in_batch
 
 
 def peak_memory(node: Node) -> int:
     """The most memory that the node's process has had, in KiB."""
     status = pathlib.Path(f"/proc/{node.process.pid}/status").read_text()
     return int(re.findall(r"VmHWM:\s+(\d+)", status)[0])
-
-
-def flip_bit(path: pathlib.Path, offset: int) -> None:
-    with path.open("r+b") as file:
-        file.seek(offset)
-        byte = file.read(1)[0]
-        file.seek(offset)
-        file.write(bytes([byte ^ 1]))
-
-
-def damage_batch(node: Node, number: int) -> None:
-    """Flips a bit in the body of a batch of the first segment; see docs/formats/journal.md."""
-    segment = min(node.directory.glob("segment-*"))
-    content, offset = segment.read_bytes(), 128
-    for _ in range(number - 1):
-        offset += 64 + (struct.unpack_from("<I", content, offset + 48)[0] + 7) // 8 * 8
-    assert content[offset:offset + 4] == b"SYNB"
-    flip_bit(segment, offset + 64)
 
 
 def count_to(cluster: Cluster, count: int) -> None:
@@ -56,9 +38,7 @@ class Floors(unittest.TestCase):
             count_to(cluster, 40)
             for node in cluster.nodes:
                 self.assertEqual(node.stop(), 0)
-            for node, batch in zip(cluster.nodes, (20, 40, 60)):
-                damage_batch(node, batch)
-            damaged = [min(node.directory.glob("segment-*")) for node in cluster.nodes]
+            damaged = [flip_bit_in_batch(node.directory, batch) for node, batch in zip(cluster.nodes, (20, 40, 60))]
             self.start_one_by_one(cluster)
             self.assertRegex(cluster.settle(f"add 1 as={cluster.operation()}"), "^ok 41 ")
             wait_until(lambda: not any(map(pathlib.Path.exists, damaged)), "the damaged files are gone")

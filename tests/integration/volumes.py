@@ -89,18 +89,39 @@ class Ext4:
         subprocess.run(["cp", "--sparse=always", "--remove-destination", source, target], check=True)
 
 
+def batches_in(path):
+    """Where the batches of a segment begin, and where their bodies end (docs/formats/journal.md)."""
+    batches, at = [], 128
+    with open(path, "rb") as file:
+        while (header := os.pread(file.fileno(), 64, at))[:4] == b"SYNB" and len(header) == 64:
+            sector, sequence, size = struct.unpack_from("<6xH8xQ24xI", header)
+            if sequence != int(path.name[-16:], 16):
+                break  # It is stale.
+            end = at + 64 + size
+            if sector:
+                end += 8 * -(-max(end - (at // sector + 1) * sector, 0) // (sector - 8))  # The stamps.
+            batches.append((at, end))
+            at = end + -end % (sector or 8)
+    return batches
+
+
+def segments_in(directory):
+    return sorted(directory.glob("segment-" + "?" * 16))
+
+
 def last_batches(directory):
-    """The last segment in use, and where its batches begin and end (docs/formats/journal.md)."""
-    for path in sorted(directory.glob("segment-" + "?" * 16), reverse=True):
-        batches, at = [], 128
-        with open(path, "rb") as file:
-            while (header := os.pread(file.fileno(), 64, at))[:4] == b"SYNB" and len(header) == 64:
-                size = struct.unpack_from("<I", header, 48)[0]
-                batches.append((at, at + 64 + size))
-                at += 64 + (size + 7) // 8 * 8
-        if batches:
+    """The last segment in use, and its batches."""
+    for path in reversed(segments_in(directory)):
+        if batches := batches_in(path):
             return path, batches
     raise AssertionError(f"{directory} holds no batch")
+
+
+def flip_bit_in_batch(directory, number):
+    """In its body. The first batch of the first segment has the number 1. Returns the file."""
+    path, at = [(path, at) for path in segments_in(directory) for at, _ in batches_in(path)][number - 1]
+    flip_bit(path, at + 64)
+    return path
 
 
 def overwrite(path, offset, change):
