@@ -15,6 +15,7 @@
 
 #include <synod/network_status.hpp>
 #include <synod/replica_view.hpp>
+#include <synod/write_status.hpp>
 
 namespace synod {
 
@@ -85,6 +86,7 @@ struct DiskStatus {
   Duration longest_write = Duration::zero();     // Of those that ended since the node started.
   std::optional<std::uint64_t> space_left = {};  // In bytes, about a second ago; empty if unknown.
   ScrubStatus scrub = {};
+  WriteStatus writes = {};
 };
 
 // The node's backups, on request and automatic ones.

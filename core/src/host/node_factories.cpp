@@ -1,3 +1,4 @@
+#include <functional>
 #include <utility>
 
 #include <synod/journal.hpp>
@@ -6,6 +7,7 @@
 #include <synod/posix_file_system.hpp>
 #include <synod/tcp_communicator.hpp>
 
+#include "host/shared/descriptor_watch.hpp"
 #include "journal/migration_advice.hpp"
 
 namespace synod {
@@ -20,7 +22,8 @@ struct OwnFiles {
 class JournalInDirectory final : private OwnFiles, public Journal {
  public:
   JournalInDirectory(std::string directory, Copies copies, const HostContext& context)
-      : OwnFiles{PosixFileSystem(directory, context.runtime)},
+      : OwnFiles{PosixFileSystem(directory, std::bind_front(&Runtime::post, &context.runtime),
+                                 {.watch = watch_on(context.strand)})},
         Journal(files, {.cluster = context.cluster, .node = context.id, .copies = copies}),
         directory_(std::move(directory)) {}
 

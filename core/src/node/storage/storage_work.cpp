@@ -47,6 +47,7 @@ Timestamp StorageWork::deadline() const {
 DiskStatus StorageWork::status(Timestamp now) const {
   DiskStatus status = disk_watch_.status(now);
   status.scrub = scrubber_.status();
+  status.writes = write_status_;
   return status;
 }
 
@@ -58,10 +59,20 @@ void StorageWork::run_timers() {
   if (mark_at_ <= shared_.now) {
     mark_at_ = Timestamp::max();
     storage_.mark_durable();
+    tell_format();
   }
   reads_.run_timers();
   scrubber_.run_timers();
   snapshot_if_due();
+}
+
+void StorageWork::tell_format() {
+  if (format_ == kNewestFormat || !shared_.active()) return;
+  const ReplicaView view = shared_.replica->view();
+  if (view.cluster_id == ClusterId() || view.version.format <= format_) return;
+  format_ = view.version.format;
+  storage_.allow_format(format_);
+  write_status_ = storage_.write_status();
 }
 
 void StorageWork::start_write() {
@@ -108,9 +119,12 @@ void StorageWork::on_write_done(const absl::Status& status) {
   stats_.write_times.add(disk_watch_.status(shared_.now).last_write);
   stats_.records_written += batch.batch.records.size();
   // Entries that a checkpoint rewrites do not count towards the next one. A batch with one small
-  // entry consists mostly of its header and its commit mark.
+  // entry consists mostly of its header, its commit mark and its padding.
   constexpr std::uint64_t kBatchOverhead = 128;
-  const std::uint64_t bytes = batch.entry_bytes > 0 ? batch.entry_bytes + kBatchOverhead : 0;
+  write_status_ = storage_.write_status();
+  const std::uint64_t sector = std::max<std::uint64_t>(write_status_.sector_bytes, 1);
+  const std::uint64_t sectors = (batch.entry_bytes + kBatchOverhead + sector - 1) / sector;
+  const std::uint64_t bytes = batch.entry_bytes > 0 ? sectors * sector : 0;
   batch.batch.checkpoint ? schedule_.checkpoint_written(batch.batch.checkpoint_round)
                          : schedule_.entries_written(bytes);
   const std::uint64_t sequence = batch.sequence;

@@ -73,6 +73,7 @@ class StorageWork {
   }
 
  private:
+  void tell_format();
   void write_in_flight();
   void on_write_done(const absl::Status& status);
   void on_trouble(std::string why);
@@ -96,6 +97,8 @@ class StorageWork {
   DiskWatch disk_watch_;
   // The disk is full, hangs, or has not yet written what piled up meanwhile.
   bool trouble_ = false;
+  std::uint8_t format_ = 0;   // The last one that the storage was told.
+  WriteStatus write_status_;  // A copy, because the status outlives the storage.
 
   bool has_loss_ = false;  // From the start until the next checkpoint.
   SnapshotSchedule schedule_;

@@ -1,0 +1,42 @@
+#include "host/shared/descriptor_watch.hpp"
+
+#include <memory>
+#include <utility>
+
+#include <asio/posix/basic_stream_descriptor.hpp>
+
+namespace synod {
+namespace {
+
+// It does not own the descriptor.
+class DescriptorWatch {
+ public:
+  explicit DescriptorWatch(const Strand& strand) : watched_(strand) {}
+  ~DescriptorWatch() { (void)watched_.release(); }
+  DescriptorWatch(const DescriptorWatch&) = delete;
+  DescriptorWatch& operator=(const DescriptorWatch&) = delete;
+
+  // After an error, `ready` comes too early. The file system then asks again.
+  void await(int descriptor, absl::AnyInvocable<void()> ready) {
+    asio::error_code ignored;
+    if (!watched_.is_open()) (void)watched_.assign(descriptor, ignored);
+    watched_.async_wait(asio::posix::descriptor_base::wait_read,
+                        [ready = std::move(ready)](const asio::error_code& error) mutable {
+                          if (error != asio::error::operation_aborted) ready();
+                        });
+  }
+
+ private:
+  asio::posix::basic_stream_descriptor<Strand> watched_;
+};
+
+}  // namespace
+
+PosixOptions::Watch watch_on(const Strand& strand) {
+  return [watch = std::make_unique<DescriptorWatch>(strand)](int descriptor,
+                                                             absl::AnyInvocable<void()> ready) {
+    watch->await(descriptor, std::move(ready));
+  };
+}
+
+}  // namespace synod
