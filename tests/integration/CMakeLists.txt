@@ -106,6 +106,10 @@ if(TARGET synod-calculator)
     ENVIRONMENT SYNOD_CALCULATOR=$<TARGET_FILE:synod-calculator>
                 SYNOD_JOURNAL=$<TARGET_FILE:synod-journal>
                 SYNOD_HANGING_DISK=$<TARGET_FILE:hanging_disk>)
+  synod_add_integration_tests(write_path_test
+    CASES LongPaths
+    ENVIRONMENT SYNOD_CALCULATOR=$<TARGET_FILE:synod-calculator> SYNOD_HANGING_DISK=$<TARGET_FILE:hanging_disk>
+                SYNOD_FASTEST_PATH=$<IF:$<BOOL:${SYNOD_IO_URING}>,io_uring,direct>)
   synod_add_integration_tests(start_test
     CASES Floors LongJournal
     ENVIRONMENT SYNOD_CALCULATOR=$<TARGET_FILE:synod-calculator>)
