@@ -330,6 +330,18 @@ WriteStatus SimulatedDisk::Handle::write_status() const {
   return {WritePath::kDirect, disk_->sector_bytes_, disk_->written_bytes_};
 }
 
+void SimulatedDisk::Handle::add_parts_beside(const Unsynced& older, const Unsynced& newer,
+                                             std::vector<Unsynced>& parts) {
+  const auto add_part = [&](std::uint64_t first, std::uint64_t end) {
+    if (first >= end) return;
+    const auto bytes = std::span(older.bytes).subspan(first - older.offset, end - first);
+    parts.push_back({first, Bytes(bytes.begin(), bytes.end()), older.given_up});
+  };
+  const std::uint64_t end = older.offset + older.bytes.size();
+  add_part(older.offset, std::min(end, newer.offset));
+  add_part(std::max(older.offset, newer.offset + newer.bytes.size()), end);
+}
+
 absl::Status SimulatedDisk::Handle::finish_sectors(const std::string& name,
                                                    const absl::Status& started) {
   const auto found = disk_->files_.find(name);
@@ -338,9 +350,11 @@ absl::Status SimulatedDisk::Handle::finish_sectors(const std::string& name,
   }
   // The earlier writes stay unsynced, but they cannot undo this one.
   std::vector<Unsynced>& unsynced = found->second.unsynced;
-  std::vector<Unsynced> earlier(unsynced.begin(), unsynced.end() - 1);
+  std::vector<Unsynced> earlier;
+  for (const Unsynced& other : std::span(unsynced).first(unsynced.size() - 1)) {
+    add_parts_beside(other, unsynced.back(), earlier);
+  }
   unsynced.erase(unsynced.begin(), unsynced.end() - 1);
-  for (Unsynced& other : earlier) overlay(unsynced.back(), other);
   absl::Status status = finish_write(name, true, started);
   unsynced.insert(unsynced.begin(), earlier.begin(), earlier.end());
   return status;

@@ -5,6 +5,7 @@
 #include <memory>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include <synod/simulation/simulated_disk.hpp>
 
@@ -77,6 +78,8 @@ class SimulatedDisk::Handle final : public FileSystem {
   absl::Status create_file(const std::string& name, std::uint64_t size);
   absl::Status finish_write(const std::string& name, bool sync, const absl::Status& started);
   absl::Status finish_sectors(const std::string& name, const absl::Status& started);
+  static void add_parts_beside(const Unsynced& older, const Unsynced& newer,
+                               std::vector<Unsynced>& parts);
   static void overlay(const Unsynced& newer, Unsynced& older);
   absl::Status shrink_file(const std::string& name, std::uint64_t size);
   absl::Status rename_file(const std::string& from, const std::string& to);
