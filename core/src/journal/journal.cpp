@@ -207,7 +207,10 @@ void Journal::Implementation::scrub(std::uint64_t bytes_max, ScrubDone done) {
   // An idle node writes no mark by itself, and the last attempt may have found no space.
   if (damaged_slots_ > 0 && !marking_ && failure_.ok()) write_mark();
   scrub_->step(std::max<std::uint64_t>(bytes_max, journal_format::kMarkFileBytes),
-               guarded(std::move(done)));
+               guarded([this, done = std::move(done)](Scrubbed result) mutable {
+                 if (!result.damage.empty()) spares_->distrust_segments();
+                 done(std::move(result));
+               }));
 }
 
 // Answers on a later turn, with the help of an operation that changes nothing.

@@ -92,24 +92,27 @@ TEST(JournalStaleBytes, APowerFailureAtAnyStepLosesNothingEvenIfItRuinsASector) 
   }
 }
 
+bool loses_an_acknowledged_batch(std::uint8_t format, std::uint64_t seed) {
+  JournalOnDisk node(seed);
+  node.disk.faults().ruins_sectors = true;
+  EXPECT_TRUE(node.open_and_load().ok());
+  node.journal->allow_format(format);
+  EXPECT_TRUE(node.write(batch_of({kAll[0]})).ok());
+  EXPECT_TRUE(node.write(batch_of({promise(1)})).ok());
+  const WriteBatch torn = batch_of({promise(2)});
+  (void)node.journal->write(torn, [](const absl::Status& /*status*/) {});
+  node.crash();
+  return node.open_and_load()->records.size() < 2;
+}
+
 // The reason for the padding.
 TEST(JournalStaleBytes, WithoutPaddingARuinedSectorTakesAnAcknowledgedBatch) {
-  for (const std::uint8_t format : {std::uint8_t{7}, std::uint8_t{8}}) {
-    int losses = 0;
-    for (std::uint64_t seed = 1; seed <= 20; ++seed) {
-      JournalOnDisk node(seed);
-      node.disk.faults().ruins_sectors = true;
-      ASSERT_TRUE(node.open_and_load().ok());
-      node.journal->allow_format(format);
-      ASSERT_TRUE(node.write(batch_of({kAll[0]})).ok());
-      ASSERT_TRUE(node.write(batch_of({promise(1)})).ok());
-      const WriteBatch torn = batch_of({promise(2)});
-      (void)node.journal->write(torn, [](const absl::Status& /*status*/) {});
-      node.crash();
-      losses += node.open_and_load()->records.size() < 2 ? 1 : 0;
-    }
-    EXPECT_EQ(losses > 0, format == 7) << losses;
+  bool has_lost = false;
+  for (std::uint64_t seed = 1; seed <= 20; ++seed) {
+    has_lost = has_lost || loses_an_acknowledged_batch(7, seed);
+    EXPECT_FALSE(loses_an_acknowledged_batch(8, seed)) << seed;
   }
+  EXPECT_TRUE(has_lost);
 }
 
 // A batch of four sectors was acknowledged over stale ones, and no mark names it.
@@ -217,6 +220,20 @@ TEST(JournalStaleBytes, AWriteThatFoundNoSpaceRaisesNoDoubtAfterAPowerFailure) {
   EXPECT_FALSE(loaded->is_doubtful) << loaded->detail;
 }
 
+TEST(JournalStaleBytes, APowerFailureCannotBringBackARefusedWriteOverALaterOne) {
+  for (std::uint64_t seed = 1; seed <= 20; ++seed) {
+    ReusingNode node(seed);
+    node.disk.faults().copies_on_write = true;
+    node.disk.faults().capacity = node.disk.used();
+    ASSERT_TRUE(absl::IsResourceExhausted(node.write(batch_of({accepted(99, 2500)}))));
+    node.disk.faults().capacity.reset();
+    node.append({promise(1)});
+    EXPECT_GT(node.disk.unsynced_bytes(), 0u) << "a write of sectors syncs only these";
+    node.crash();
+    EXPECT_EQ(node.open_and_load()->records, node.records) << seed;
+  }
+}
+
 TEST(JournalStaleBytes, NoByteOfAnEntryBeginsASector) {
   ReusingNode node(1, 64u << 10);
   for (std::size_t bytes = 380; bytes < 1100; bytes += 20) node.append({accepted(0, bytes)});
@@ -273,6 +290,15 @@ std::string damage_in_one_pass(ReusingNode& node) {
     node.loop.run();
   }
   return result.damage;
+}
+
+TEST(JournalStaleBytes, ADamagedSegmentIsNotReused) {
+  ReusingNode node;
+  node.append_entries(2, 1200);
+  node.disk.rot(segment(1), 2 * kSectorBytes);
+  ASSERT_NE(damage_in_one_pass(node), "");
+  node.take_snapshot();
+  EXPECT_EQ(node.spares().size(), 0u);
 }
 
 TEST(JournalStaleBytes, TheScrubChecksStampsAndPaddingButNoStaleSector) {

@@ -35,6 +35,8 @@ class Spares {
   [[nodiscard]] bool is_enlisted(std::uint64_t sequence) const {
     return enlisted_.contains(sequence);
   }
+  // The disk has damaged a file, so the present segments may hold anything.
+  void distrust_segments() { enlisted_.clear(); }
   // A segment of this size is about to be removed. If there is a result, the caller gives the file
   // that name instead, and then calls add().
   [[nodiscard]] std::optional<Spare> claim(std::uint64_t sequence, std::uint64_t bytes);

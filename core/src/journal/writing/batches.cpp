@@ -13,15 +13,14 @@ using journal_format::BatchBuffer;
 using journal_format::FreshSegment;
 
 void Journal::Implementation::check_batch(const WriteBatch& batch) {
-  SYNOD_CHECK(loaded_ || !failure_.ok(), "load() comes first");
+  SYNOD_CHECK(loaded_, "load() comes first");
   SYNOD_CHECK(batch_ == nullptr, "one write at a time");
   if (tail_.batch > 0 && !batch.checkpoint) return;
   const auto* identity =
       batch.records.empty() ? nullptr : std::get_if<IdentityRecord>(&batch.records.front());
   SYNOD_CHECK(identity != nullptr, "a memory and a checkpoint begin with the identity");
-  SYNOD_CHECK(tail_.batch == 0 || identity->incarnation == tail_.incarnation,
-              "a memory keeps its incarnation");
-  if (failure_.ok()) tail_.incarnation = identity->incarnation;
+  if (tail_.batch == 0) tail_.incarnation = identity->incarnation;
+  SYNOD_CHECK(identity->incarnation == tail_.incarnation, "a memory keeps its incarnation");
 }
 
 void Journal::Implementation::write(const WriteBatch& batch, WriteDone done) {
@@ -47,17 +46,19 @@ void Journal::Implementation::begin_segment() {
   segments_->reserve(
       tail_.segment, buffer_->end_as_first(sector_bytes_),
       guarded([this, sector_bytes = sector_bytes_](const absl::StatusOr<FreshSegment>& fresh) {
-        // A checkpoint needs a new segment. On a full disk, free the unused end of the current one.
-        if (absl::IsResourceExhausted(fresh.status()) && batch_->checkpoint && segment_has_rest()) {
-          return free_rest_of_segment(guarded([this](const absl::Status&) { begin_segment(); }));
-        }
-        if (!fresh.ok()) {
-          if (!absl::IsResourceExhausted(fresh.status())) fail(fresh.status());
-          return end_write(fresh.status());
-        }
+        if (!fresh.ok()) return on_no_segment(fresh.status());
         start_write(buffer_->seal_first(owner_, tail_, kind_of(*batch_), *fresh, sector_bytes),
                     *fresh);
       }));
+}
+
+void Journal::Implementation::on_no_segment(const absl::Status& status) {
+  // A checkpoint needs a new segment. On a full disk, free the unused end of the current one.
+  if (absl::IsResourceExhausted(status) && batch_->checkpoint && segment_has_rest()) {
+    return free_rest_of_segment(guarded([this](const absl::Status&) { begin_segment(); }));
+  }
+  if (!absl::IsResourceExhausted(status)) fail(status);
+  end_write(status);
 }
 
 void Journal::Implementation::free_rest_of_segment(FileSystem::Done done) {
@@ -84,23 +85,8 @@ void Journal::Implementation::start_write(BatchBuffer::Sealed sealed, const Fres
   auto done = guarded([this, sealed, fresh](const absl::Status& status) {
     if (status.ok() && fresh.sequence != 0) touched_to_ = fresh.touched_bytes;
     if (status.ok()) return on_durable(sealed.after);
-    const std::uint64_t without_zeros = sealed.after.offset - sealed.offset;
-    if (absl::IsResourceExhausted(status) && without_zeros < sealed.bytes.size()) {
-      // The batch alone may fit.
-      return start_write({sealed.bytes.first(without_zeros), sealed.offset, sealed.after});
-    }
-    if (absl::IsResourceExhausted(status)) {
-      // Some file systems need free space even to overwrite. A start could find the partial write,
-      // so the next batch must replace it. Only then does a sync prove anything (H11).
-      SYNOD_MARK("journal.no-space-to-write-over-a-segment");
-      erase_refused(sealed);
-      if (fresh.sequence != 0) {
-        segments_->give_back(fresh);
-        began_next_ = true;
-      }
-    } else {
-      fail(status);
-    }
+    if (absl::IsResourceExhausted(status)) return on_no_space(sealed, fresh, status);
+    fail(status);
     end_write(status);
   });
   auto written = [buffer = buffer_, done = std::move(done)](const absl::Status& status) mutable {
@@ -111,6 +97,24 @@ void Journal::Implementation::start_write(BatchBuffer::Sealed sealed, const Fres
   const bool is_padded = sealed.after.sector_bytes > 0;
   if (is_padded) return files_.write_sectors(name, sealed.offset, sealed.bytes, std::move(written));
   files_.write(name, sealed.offset, sealed.bytes, /*sync=*/true, std::move(written));
+}
+
+void Journal::Implementation::on_no_space(const BatchBuffer::Sealed& sealed,
+                                          const FreshSegment& fresh, const absl::Status& status) {
+  const std::uint64_t without_zeros = sealed.after.offset - sealed.offset;
+  if (without_zeros < sealed.bytes.size()) {
+    // The batch alone may fit.
+    return start_write({sealed.bytes.first(without_zeros), sealed.offset, sealed.after});
+  }
+  // Some file systems need free space even to overwrite. A start could find the partial write,
+  // so the next batch must replace it. Only then does a sync prove anything (H11).
+  SYNOD_MARK("journal.no-space-to-write-over-a-segment");
+  erase_refused(sealed);
+  if (fresh.sequence != 0) {
+    segments_->give_back(fresh);
+    began_next_ = true;
+  }
+  end_write(status);
 }
 
 // A start would take the part that was written for a damaged batch. If this fails too, it does.

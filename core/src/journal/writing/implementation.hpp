@@ -79,6 +79,7 @@ class Journal::Implementation : public std::enable_shared_from_this<Implementati
   void open_custody(journal_format::Opened opened, LoadDone done);
   void check_batch(const WriteBatch& batch);
   void begin_segment();
+  void on_no_segment(const absl::Status& status);
   [[nodiscard]] bool segment_has_rest() const {
     return tail_.offset + journal_format::kHeaderBytes < tail_.segment_bytes;
   }
@@ -91,6 +92,8 @@ class Journal::Implementation : public std::enable_shared_from_this<Implementati
   [[nodiscard]] bool begins_padding() const {
     return tail_.sector_bytes != sector_bytes_ && segments_->has_next();
   }
+  void on_no_space(const journal_format::BatchBuffer::Sealed& sealed,
+                   const journal_format::FreshSegment& fresh, const absl::Status& status);
   void erase_refused(const journal_format::BatchBuffer::Sealed& sealed);
   void on_durable(const journal_format::Tail& after);
   [[nodiscard]] bool keeps_rest_of_segment() const;
