@@ -45,8 +45,9 @@ class LongPaths(unittest.TestCase):
             wait_for_path(node, "direct")
             node.kill()
             # With this option, ext4 has no direct writes.
-            cluster.volume.close()
-            subprocess.run(["mount", "-o", "loop,data=journal", cluster.volume.image, cluster.volume.mounted], check=True)
+            volume = cluster.volume
+            volume.close()
+            subprocess.run(["mount", "-o", "loop,data=journal", volume.image, volume.mounted], check=True)
             node.start()
             wait_for_path(node, "buffered")
             wait_until(cluster.all_active, "all nodes vote")

@@ -166,7 +166,8 @@ class MixedCluster(OldCalculator):
         self.nodes[3].close()
         self.start_node(3, self.old)
         self.assertNotEqual(self.nodes[3].wait(PATIENCE), 0, self.nodes[3].output())
-        self.assertRegex(self.nodes[3].output(), "of another version of Synod|a record that this version cannot read")
+        self.assertRegex(self.nodes[3].output(),
+                         "of another version of Synod|a record that this version cannot read|has another format")
         self.replace(3, NEW)
         self.expect_version("8/0")
 

@@ -135,6 +135,7 @@ TEST(NoExcuseTest, ALimitIsFinalUnlessTheNodesCatchUp) {
 
 TEST(NoExcuseTest, AFullDiskMayKeepOnlyTheWriteThatItRefused) {
   SimulatedDisk disk{Prng(1)};
+  disk.set_sector_bytes(128);
   SpaceWatch watch(disk, 8192);
   disk.put("segment-1", Bytes(200, std::byte{1}));
   EXPECT_NE(watch.check_files(), "");

@@ -27,7 +27,8 @@ class DamageAtRest : public testing::Test {
   // In the first file of this kind, at every node.
   void rot(const std::string& kind) {
     for (auto& node : cluster_->nodes) {
-      const std::vector<std::string> names = node->disk().names();
+      std::vector<std::string> names = node->disk().names();
+      std::erase_if(names, [](const std::string& name) { return name.ends_with(".new"); });
       const auto name = std::ranges::lower_bound(names, kind);
       ASSERT_TRUE(node->disk().rot(*name, 100));
     }

@@ -128,7 +128,7 @@ TEST(SnapshotOfTheSameRound, TheFetchedOneIsInstalledOnceItIsSaved) {
   const auto has_state = [&] { return node.view().standing != Standing::kNoState; };
   const auto is_saving = [&] {
     return std::ranges::any_of(node.disk().names(),
-                               [](const auto& name) { return name.ends_with(".new"); });
+                               [](const auto& name) { return name == "snapshot.new"; });
   };
   ASSERT_TRUE(cluster.run_until(seconds(1), [&] { return !has_state(); }));
   ASSERT_TRUE(cluster.run_until(seconds(60), has_state));

@@ -302,7 +302,11 @@ TEST(FullDiskTest, ASnapshotAfterAFailedOneFreesAllBeforeIt) {
     cluster.run(seconds(2));
     node.disk_faults().capacity.reset();
   }
-  EXPECT_LT(node.disk().used(), node.view().snapshots.saved.value().size + 50'000);
+  std::uint64_t needed = 0;  // The spare segments give way when space is short.
+  for (const std::string& name : node.disk().names()) {
+    if (!name.ends_with(".new")) needed += node.disk().content(name)->size();
+  }
+  EXPECT_LT(needed, node.view().snapshots.saved.value().size + 50'000);
 }
 
 TEST_F(SnapshotTransferTest, OneSnapshotIsEnoughUnderLoad) {

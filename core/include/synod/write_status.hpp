@@ -16,6 +16,7 @@ enum class WritePath : std::uint8_t {
   kIoUring,   // The node submits such writes through io_uring.
 };
 
+// As the status of a node names it.
 [[nodiscard]] constexpr std::string_view to_string(WritePath path) {
   switch (path) {
     case WritePath::kBuffered:
@@ -31,7 +32,7 @@ enum class WritePath : std::uint8_t {
 }
 
 struct WriteStatus {
-  WritePath path = WritePath::kUnknown;
+  WritePath path = WritePath::kUnknown;  // Of the next batch.
   std::uint32_t sector_bytes = 0;  // Each batch fills whole sectors of this size; 0 if it does not.
   std::uint64_t bytes = 0;         // Of all writes to all files so far; 0 if nobody counts them.
 };

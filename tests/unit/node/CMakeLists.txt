@@ -34,6 +34,6 @@ target_link_options(synod_unit_runner PRIVATE -Wl,--allow-multiple-definition)
 
 if(TARGET synod::delegation)
   synod_add_test(streams_test LABEL unit
-    SOURCES small_world.cpp streams_test.cpp
+    SOURCES padding_test.cpp small_world.cpp streams_test.cpp
     DEPENDS synod::delegation synod::journal synod::requests synod::simulated_disk)
 endif()
