@@ -43,6 +43,7 @@ SimulatedNode::SimulatedNode(World& world, NodeId id, std::uint64_t seed, ClockD
       limits_(world.options.replica.limits),
       disk_(prng_.fork()),
       disk_owner_(id) {
+  disk_.set_sector_bytes(128);  // Small sectors suit the small segments.
   world_.network.add(site_.place, lane_);
   if (world_.options.on_disk) make_database(seed);
 }
@@ -102,8 +103,6 @@ void SimulatedNode::start() {
   world_.network.add(site_.place, lane_);  // Reclaim the place from any guest.
   life_ = std::make_unique<Life>();
   life_->runtime = std::make_unique<SimulatedRuntime>(world_.scheduler, lane_, drift_);
-  // Small sectors suit the small segments. A node in four has those of a real disk.
-  disk_.set_sector_bytes(id_.value() % 4 == 2 ? 512 : 128);
   life_->files = disk_.make_file_system([this](Duration delay, Work work) {
     world_.scheduler.at(world_.scheduler.now().after(delay), lane_, std::move(work));
   });

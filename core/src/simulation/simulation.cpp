@@ -194,6 +194,7 @@ void Simulation::make_nodes() {
     nodes_.push_back(std::make_unique<SimulatedNode>(
         world_, NodeId(i), stream(options_.seed, Stream::kNode, i), draw_clock(clocks)));
     nodes_.back()->disk_faults().delay_max = milliseconds(2);
+    if (plan_.faults.has(Fault::kTorn) && i % 2 == 0) nodes_.back()->disk().set_sector_bytes(512);
     nodes_.back()->set_in_service(i <= founders);
     if (options_.buggify) {
       nodes_.back()->set_limits(

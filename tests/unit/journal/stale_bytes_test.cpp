@@ -225,7 +225,7 @@ TEST(JournalStaleBytes, APowerFailureCannotBringBackARefusedWriteOverALaterOne) 
     ReusingNode node(seed);
     node.disk.faults().copies_on_write = true;
     node.disk.faults().capacity = node.disk.used();
-    ASSERT_TRUE(absl::IsResourceExhausted(node.write(batch_of({accepted(99, 2500)}))));
+    ASSERT_TRUE(absl::IsResourceExhausted(node.write(batch_of({accepted(99, 7000)}))));
     node.disk.faults().capacity.reset();
     node.append({promise(1)});
     EXPECT_GT(node.disk.unsynced_bytes(), 0u) << "a write of sectors syncs only these";

@@ -26,6 +26,7 @@ StorageWork::StorageWork(const RunnerShared& shared, StorageDriver& driver, Runt
 // would grow for ever.
 void StorageWork::recover(const Loaded& loaded) {
   recover(loaded.records);
+  write_status_ = storage_.write_status();
   has_loss_ = loaded.loss.has_value();
   if (has_loss_) note_damage();
   if (loaded.wants_checkpoint) schedule_.make_due();
