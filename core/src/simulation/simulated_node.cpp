@@ -43,6 +43,7 @@ SimulatedNode::SimulatedNode(World& world, NodeId id, std::uint64_t seed, ClockD
       limits_(world.options.replica.limits),
       disk_(prng_.fork()),
       disk_owner_(id) {
+  disk_.set_sector_bytes(128);  // Small sectors suit the small segments.
   world_.network.add(site_.place, lane_);
   if (world_.options.on_disk) make_database(seed);
 }
