@@ -54,7 +54,7 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   void start(absl::AnyInvocable<void(absl::Status)> done);
 
   // `request.done` is called exactly once, on this thread, at the end of a turn.
-  void append(AppendRequest request);
+  void append(AppendRequest&& request);
   // The same, until its caller cancels it. `request.done` must keep `cancellation` alive.
   void append_until(Cancellation& cancellation, AppendRequest request);
   void read(ReadRequest request) override;

@@ -39,7 +39,7 @@ void Runner::schedule_turn() {
   });
 }
 
-void Runner::append(AppendRequest request) {
+void Runner::append(AppendRequest&& request) {
   appends_.queue(std::move(request), hooks_.size());
   schedule_turn();
 }
@@ -103,8 +103,8 @@ void Runner::receive(std::span<Received> received) {
       } else if (brings_entries(one.message) && storage_work_.is_behind()) {
         SYNOD_MARK("runner.entries-do-not-wait-for-the-disk");
       } else {
-        step(protocol::Deliver{one.from, one.incarnation, std::move(one.message), one.cluster,
-                               one.reached});
+        shared_.step(std::in_place_type<protocol::Deliver>, one.from, one.incarnation,
+                     std::move(one.message), one.cluster, one.reached);
       }
     }
   });
@@ -202,8 +202,10 @@ void Runner::run_pass() {
 }
 
 void Runner::run_timers() {
-  // A replica that was stepped in this turn looks at its deadlines anyway.
-  if (stepped_at_ != now_ && replica_->deadline() <= now_) {
+  // A replica that was stepped in this turn looks at its deadlines anyway. Unless it was stepped at
+  // all, the timer is set for its deadline or earlier.
+  const bool may_be_due = stepped_ || armed_ <= now_ || armed_ == Timestamp::max();
+  if (stepped_at_ != now_ && may_be_due && replica_->deadline() <= now_) {
     step(protocol::Tick{});
     take_output();  // The replica goes first, because its errors are more precise.
   }
@@ -246,7 +248,8 @@ void Runner::take_output() {
   }
   const bool speaks = active() || phase_ == Phase::kStopping;
   if (speaks) {
-    std::move(output_.messages.begin(), output_.messages.end(), std::back_inserter(leaving_));
+    if (leaving_.empty()) leaving_.swap(output_.messages);
+    std::ranges::move(output_.messages, std::back_inserter(leaving_));
     storage_work_.gather(output_);
   }
   if (active()) storage_work_.pass_on_snapshot_work(output_);

@@ -118,6 +118,7 @@ void AppendFates::refuse(AppendDone done, const AppendError& error) {
 }
 
 void AppendFates::run_completions() {
+  if (completions_.empty()) return;
   std::swap(completions_, completions_at_hand_);
   for (Completion& completion : completions_at_hand_) {
     completion.done(std::move(completion.result));

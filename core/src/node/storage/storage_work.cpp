@@ -74,18 +74,16 @@ void StorageWork::start_write() {
 void StorageWork::write_in_flight() {
   write_again_ = Timestamp::max();
   disk_watch_.began(shared_.now);
-  std::shared_ptr<const QueuedBatch> batch = writes_.in_flight();
-  const WriteBatch& records = batch->batch;
-  auto done = [this, alive = std::weak_ptr<bool>(alive_),
-               batch = std::move(batch)](absl::Status status) mutable {
-    if (alive.expired()) {
-      return;
+  write_->batch = writes_.in_flight();
+  auto done = [write = write_](absl::Status status) {
+    write->batch.reset();  // The queue may then use its buffers again.
+    if (StorageWork* const self = write->owner) {
+      self->driver_.run_as_turn([self, &status] { self->on_write_done(status); });
     }
-    batch.reset();  // The queue may then use its buffers again.
-    driver_.run_as_turn([this, &status] { on_write_done(status); });
   };
   storage_.keep_free(schedule_.space_wanted());
-  if (storage_.write(records, std::move(done)) == WriteStart::kWritten) {
+  if (storage_.write(write_->batch->batch, std::move(done)) == WriteStart::kWritten) {
+    write_->batch.reset();
     on_write_done(absl::OkStatus());
   }
 }
@@ -121,7 +119,7 @@ void StorageWork::on_write_done(const absl::Status& status) {
     shared_.step(protocol::StorageTrouble{false, {}});
   }
   if (sequence > 0) {
-    shared_.step(protocol::Written{sequence});
+    shared_.step(std::in_place_type<protocol::Written>, sequence);
   }
   snapshot_if_due();
 }

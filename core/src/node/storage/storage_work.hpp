@@ -29,6 +29,9 @@ class StorageWork {
  public:
   StorageWork(const RunnerShared& shared, StorageDriver& driver, Runtime& runtime, Storage& storage,
               const StateMachine& state, RunnerStats& stats, std::vector<Outgoing>& leaving);
+  ~StorageWork() { write_->owner = nullptr; }
+  StorageWork(const StorageWork&) = delete;
+  StorageWork& operator=(const StorageWork&) = delete;
 
   // The entries that the storage held at the start count towards the next snapshot.
   void recover(const Loaded& loaded);
@@ -73,6 +76,12 @@ class StorageWork {
   }
 
  private:
+  // All that the completion of a write needs. With one pointer to it, that allocates nothing.
+  struct Write {
+    StorageWork* owner = nullptr;
+    std::shared_ptr<const QueuedBatch> batch;  // The storage may outlive the owner.
+  };
+
   void write_in_flight();
   void on_write_done(const absl::Status& status);
   void on_trouble(std::string why);
@@ -90,6 +99,7 @@ class StorageWork {
   std::vector<Outgoing>& leaving_;
   std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);  // Completions hold it weakly.
 
+  std::shared_ptr<Write> write_ = std::make_shared<Write>(Write{this, nullptr});
   WriteQueue writes_;
   Timestamp write_again_ = Timestamp::max();  // After a write that found no space.
   Timestamp mark_at_ = Timestamp::max();      // The next call of Storage::mark_durable().

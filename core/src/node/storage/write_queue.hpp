@@ -11,6 +11,8 @@
 #include <synod/replica.hpp>
 #include <synod/storage.hpp>
 
+#include "base/fifo.hpp"
+
 namespace synod {
 
 struct QueuedBatch {
@@ -76,7 +78,7 @@ class WriteQueue {
   std::shared_ptr<QueuedBatch> in_flight_;
   std::shared_ptr<QueuedBatch> spare_;  // Kept for its buffers.
   std::uint64_t last_ordinal_ = 0;
-  std::deque<Held> held_;  // By ascending ordinal.
+  Fifo<Held> held_;  // By ascending ordinal.
 };
 
 }  // namespace synod

@@ -55,7 +55,7 @@ void Commits::commit(const PlacedRun& run, NodeId told_by) {
 void Commits::learn(PlacedRun run, const HeldRun* holder, NodeId told_by) {
   SYNOD_CHECK(holder == nullptr || (holder->first <= run.first && run.end() <= holder->end()),
               "the record of the holder covers all these rounds");
-  learner_.keep(run, holder != nullptr ? std::optional(holder->sequence) : std::nullopt);
+  learner_.keep(run, holder != nullptr ? std::optional(holder->sequence) : std::nullopt, holder);
   learner_.saw(run.last());
   if (run.first == learner_.applied().next()) strangers_.supplied_by(told_by);
   proposer_.settled(run);

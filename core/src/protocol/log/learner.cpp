@@ -8,8 +8,7 @@
 
 namespace synod::protocol {
 
-RoundNum Learner::settled_to() const {
-  if (applies_at_once()) return applied_;
+RoundNum Learner::known_to() const {
   RoundNum round = std::max(applied_, ready_to_);
   while (settled(round.next()) != nullptr) round = round.next();
   return round;
@@ -37,13 +36,17 @@ Learner::Learned Learner::admit(const PlacedRun& run, RoundNum round, bool is_ac
   return Learned::kNew;
 }
 
-void Learner::keep(const PlacedRun& run, const std::optional<std::uint64_t>& held_by) {
+void Learner::keep(const PlacedRun& run, const std::optional<std::uint64_t>& held_by,
+                   const HeldRun* holder) {
   SYNOD_CHECK(run.first > applied_, "an applied round is not learned again");
   if (run.first > applied_.next()) SYNOD_MARK("learner.out-of-order");
   const std::size_t before = log_.count();
   // A state on disk waits for these records, so they are not lazy.
   const bool is_urgent = shared_.is_on_disk && !held_by.has_value() && !replaying_;
-  log_.put(run, is_urgent ? shared_.outbox.sequence() : held_by.value_or(0));
+  const bool is_whole = holder != nullptr && holder->coord == run.coord &&
+                        holder->entries.size() == run.entries.size() && holder->sequence == held_by;
+  is_whole ? log_.share(*holder)
+           : log_.put(run, is_urgent ? shared_.outbox.sequence() : held_by.value_or(0));
   SYNOD_CHECK(log_.count() == before + run.end().above(run.first), "a committed entry stays");
   pending_ += run.entries.size();
   if (shared_.is_on_disk) {

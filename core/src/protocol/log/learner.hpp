@@ -35,7 +35,7 @@ class Learner {
   [[nodiscard]] RoundNum applied() const { return applied_; }
   // The node has the committed entries of all rounds up to this one, or has applied them. Without a
   // state, or with one on disk, it may lie far above applied().
-  [[nodiscard]] RoundNum settled_to() const;
+  [[nodiscard]] RoundNum settled_to() const { return applies_at_once() ? applied_ : known_to(); }
   // Applied, and durably so.
   [[nodiscard]] RoundNum durably_applied() const { return durably_applied_; }
   [[nodiscard]] bool has_state() const { return has_state_; }
@@ -76,7 +76,9 @@ class Learner {
   [[nodiscard]] Learned admit(const PlacedRun& run, RoundNum round, bool is_accepted);
   // `held_by` is the sequence of the output whose AcceptedRecord contains the entries. If there is
   // none, the learner writes them as lazy records.
-  void keep(const PlacedRun& run, const std::optional<std::uint64_t>& held_by);
+  // `holder` is the acceptor's run with these entries, if the caller has it.
+  void keep(const PlacedRun& run, const std::optional<std::uint64_t>& held_by,
+            const HeldRun* holder = nullptr);
   // Both steps, for a run of one round.
   [[nodiscard]] Learned learn(const PlacedRun& one, const std::optional<std::uint64_t>& held_by);
 
@@ -147,6 +149,8 @@ class Learner {
  private:
   // Whether the node applies the next entries before the turn ends.
   [[nodiscard]] bool applies_at_once() const { return has_state_ && !shared_.is_on_disk; }
+  // The last round before the first gap.
+  [[nodiscard]] RoundNum known_to() const;
   // The first round above applied() that the log can hold.
   [[nodiscard]] RoundNum open_from() const { return std::max(applied_.next(), log_.first()); }
   void warn_of_sessions(const Entry& entry);

@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <cstdint>
-#include <deque>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -13,6 +12,7 @@
 #include <synod/detail/recorded.hpp>
 #include <synod/entry.hpp>
 
+#include "base/fifo.hpp"
 #include "protocol/shared/electorate.hpp"
 
 namespace synod::protocol {
@@ -53,7 +53,8 @@ struct Flight {
 class Flights {
  public:
   struct Stretch {
-    std::deque<Flight>::iterator from, to;
+    Flight* from;
+    Flight* to;
     [[nodiscard]] auto begin() const { return from; }
     [[nodiscard]] auto end() const { return to; }
   };
@@ -73,8 +74,8 @@ class Flights {
 
   // The first flight that has `round` or a later one; null if there is none.
   [[nodiscard]] const Flight* from(RoundNum round) const {
-    const auto found = begin() + place_of(round);
-    return found == end() ? nullptr : &*found;
+    const Flight* const found = begin() + place_of(round);
+    return found == end() ? nullptr : found;
   }
 
   // The flights of exactly the rounds [first, end). Earlier references to flights become invalid.
@@ -100,16 +101,19 @@ class Flights {
   // Returns the number of flights below `round`.
   std::ptrdiff_t split_at(RoundNum round) {
     const std::ptrdiff_t place = place_of(round);
-    const auto found = begin() + place;
+    Flight* const found = begin() + place;
     if (found == end() || found->run.first >= round) return place;
-    Flight lower = *found;
-    lower.run = found->run.part(found->run.first, round);
-    found->run = found->run.part(round, found->run.end());
-    flights_.insert(found, std::move(lower));
+    split(*found, round);
     return place + 1;
   }
+  [[gnu::noinline]] void split(Flight& flight, RoundNum round) {
+    Flight lower = flight;
+    lower.run = flight.run.part(flight.run.first, round);
+    flight.run = flight.run.part(round, flight.run.end());
+    flights_.insert(static_cast<std::size_t>(&flight - begin()), std::move(lower));
+  }
 
-  std::deque<Flight> flights_;
+  Fifo<Flight> flights_;
   std::size_t rounds_ = 0;
 
   SYNOD_RECORDED(flights_, rounds_);

@@ -2,13 +2,13 @@
 #pragma once
 
 #include <cstdint>
-#include <deque>
 #include <optional>
 #include <utility>
 #include <variant>
 
 #include <synod/message.hpp>
 
+#include "base/fifo.hpp"
 #include "protocol/paxos/acceptor.hpp"
 #include "protocol/paxos/proposer.hpp"
 #include "protocol/shared/shared.hpp"
@@ -27,7 +27,7 @@ class OwnVotes {
   // Returns its promise if that outranks the mandate: the leader must resign then.
   [[nodiscard]] std::optional<CoordNum> vote_on(Proposer::Batch& batch);
   // Keeps a vote until the records of this turn are durable.
-  void hold(Vote vote) { held_.push_back({shared_.outbox.sequence(), std::move(vote)}); }
+  void hold(Vote&& vote) { held_.push_back({shared_.outbox.sequence(), std::move(vote)}); }
   // The oldest vote, if it counts when the records up to `sequence` are durable.
   [[nodiscard]] std::optional<Vote> take_durable(std::uint64_t sequence);
 
@@ -41,7 +41,7 @@ class OwnVotes {
   Acceptor& acceptor_;
   Proposer& proposer_;
   Violations& violations_;
-  std::deque<Held> held_;
+  Fifo<Held> held_;
 
   SYNOD_RECORDED(held_);
 };

@@ -139,12 +139,15 @@ bool Proposer::covers(const ElectoratePtr& electorate, RoundNum round) {
   return false;
 }
 
-bool Proposer::must_fill(RoundNum round, RoundNum window_end) const {
+bool Proposer::is_expected(RoundNum round) const {
   // H14: a new leader closes every hole below what it learned of, without waiting for an append.
   // A late promise can report rounds above those that the leader has set out to settle.
   const bool is_below_bound = round < mandate_->forced_end();
-  const bool is_expected = round <= settle_to_ || round < learner_.end() || is_below_bound;
-  if (is_expected) return true;
+  return round <= settle_to_ || round < learner_.end() || is_below_bound;
+}
+
+bool Proposer::must_fill(RoundNum round, RoundNum window_end) const {
+  if (is_expected(round)) return true;
   return std::any_of(queue_.begin(), queue_.end(), [&](const Append& append) {
     return append.rounds.first > round && append.rounds.first <= window_end;
   });
@@ -202,14 +205,24 @@ bool Proposer::waits_for_open_rounds() const {
   return says_who_votes && unchosen_ > 0;
 }
 
+bool Proposer::is_idle() const {
+  return queue_.empty() && !is_expected(next_) && electorates_.at(next_) == covered_;
+}
+
 std::optional<Proposer::Batch> Proposer::next_batch(RoundNum window_end) {
   if (!leads() || wants_renewal()) return std::nullopt;
-  const Limits& limits = shared_.options.limits;
   const std::size_t entries_max =
-      SYNOD_BUGGIFY("proposer.batch-of-one") ? 1 : limits.batch_entries_max;
+      SYNOD_BUGGIFY("proposer.batch-of-one") ? 1 : shared_.options.limits.batch_entries_max;
   next_ = std::max(next_, learner_.applied().next());
+  std::optional<Batch> batch = is_idle() ? std::nullopt : gather(window_end, entries_max);
+  mandate_->forget_below(next_);
+  return batch;
+}
+
+std::optional<Proposer::Batch> Proposer::gather(RoundNum window_end, std::size_t entries_max) {
+  const Limits& limits = shared_.options.limits;
   Batch batch;
-  std::vector<Entry> entries;
+  std::vector<Entry>& entries = gathered_;
   provenances_.clear();
   std::size_t bytes = 0;
   while (next_ <= window_end && entries.size() < entries_max && bytes < limits.batch_bytes_max &&
@@ -238,9 +251,10 @@ std::optional<Proposer::Batch> Proposer::next_batch(RoundNum window_end) {
     unchosen_bytes_ += entries.back().payload.size();
     next_ = next_.next();
   }
-  mandate_->forget_below(next_);
   if (entries.empty()) return std::nullopt;
-  batch.entries = std::move(entries);
+  // A lone entry needs no vector, so the next batch can use this one.
+  batch.entries = entries.size() == 1 ? EntryRun(std::move(entries[0])) : std::move(entries);
+  entries.clear();
   batch.listeners = listening_learners(*batch.electorate);
   launch(batch);
   return batch;
@@ -338,19 +352,19 @@ void Proposer::send(Batch batch) {
 
 // The leader is the distinguished learner of "Paxos Made Simple", section 2.3. It counts acceptors,
 // not messages, because the network can duplicate an acceptance.
-std::vector<PlacedRun> Proposer::on(NodeId from, Incarnation incarnation,
-                                    const Acceptance& acceptance) {
-  std::vector<PlacedRun> chosen;
-  if (!leads() || acceptance.coord != mandate_->coord()) return chosen;
+const std::vector<PlacedRun>& Proposer::on(NodeId from, Incarnation incarnation,
+                                           const Acceptance& acceptance) {
+  chosen_.clear();
+  if (!leads() || acceptance.coord != mandate_->coord()) return chosen_;
   for (Flight& flight :
        flights_.split_out(acceptance.first, acceptance.first.plus(acceptance.count))) {
     flight.accepted |= flight.electorate->vote_of(from, incarnation);
     if (flight.is_chosen || !flight.electorate->chooses(flight.accepted, shared_.assurances))
       continue;
     choose(flight);
-    chosen.push_back(flight.run);
+    chosen_.push_back(flight.run);
   }
-  return chosen;
+  return chosen_;
 }
 
 void Proposer::close(Flight& flight) {

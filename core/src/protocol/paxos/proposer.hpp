@@ -102,9 +102,9 @@ class Proposer {
   void send(Batch batch);
 
   // --- Counting.
-  // Returns the runs that this acceptance makes chosen.
-  [[nodiscard]] std::vector<PlacedRun> on(NodeId from, Incarnation incarnation,
-                                          const Acceptance& acceptance);
+  // Returns the runs that this acceptance makes chosen. They are valid until the next one.
+  [[nodiscard]] const std::vector<PlacedRun>& on(NodeId from, Incarnation incarnation,
+                                                 const Acceptance& acceptance);
   // Both return true if a round can no longer get a quorum: the leader must then resign.
   [[nodiscard]] bool on(NodeId from, Incarnation incarnation, const Rejection& rejection);
   [[nodiscard]] bool on(NodeId from, Incarnation incarnation, const Conflict& conflict);
@@ -137,6 +137,11 @@ class Proposer {
   void heard_a_stray(NodeId from, Incarnation incarnation);
   [[nodiscard]] bool covers(const ElectoratePtr& electorate, RoundNum round);
   [[nodiscard]] AppendQueue::Iterator next_append(RoundNum round);
+  // Whether the round must be settled, even if no append waits.
+  [[nodiscard]] bool is_expected(RoundNum round) const;
+  // Whether the next round needs neither an entry nor more promises.
+  [[nodiscard]] bool is_idle() const;
+  [[nodiscard]] std::optional<Batch> gather(RoundNum window_end, std::size_t entries_max);
   [[nodiscard]] bool must_fill(RoundNum round, RoundNum window_end) const;
   // Whether the next entry changes who votes while earlier rounds are open. Such an entry waits.
   // Then, if only its leader holds it and stops, the next leader's first entry replaces it. Behind
@@ -179,7 +184,9 @@ class Proposer {
   RoundNum settle_to_;
   RoundNum listened_end_;
   Flights flights_;
-  std::vector<Provenance> provenances_;  // Of each round of the batch that is being made.
+  std::vector<Entry> gathered_;          // For the batch that is being made.
+  std::vector<Provenance> provenances_;  // Of each of its rounds.
+  std::vector<PlacedRun> chosen_;        // By the last acceptance.
   std::size_t unchosen_ = 0;
   std::uint64_t unchosen_bytes_ = 0;
 
@@ -209,7 +216,7 @@ class Proposer {
                  unchosen_, unchosen_bytes_, untold_, untold_whole_, untold_bytes_, untold_to_,
                  told_at_once_, tell_by_, quorum_at_, echoed_, waiting_since_, resend_at_,
                  resent_at_, withheld_from_, wants_echoes_, resends_, stray_at_, renew_from_,
-                 renewals_);
+                 renewals_, gathered_, chosen_);
 };
 
 }  // namespace synod::protocol

@@ -94,7 +94,7 @@ void Proposer::resend() {
   const auto is_due = [&](const Flight& each) {
     return !each.is_chosen && each.asked_at <= overdue;
   };
-  auto flight = flights_.begin();
+  Flight* flight = flights_.begin();
   for (int runs = 0; runs < kRunsMax; ++runs) {
     flight = std::find_if(flight, flights_.end(), is_due);
     if (flight == flights_.end()) break;
@@ -102,7 +102,7 @@ void Proposer::resend() {
     const ElectoratePtr electorate = flight->electorate;
     AcceptorSet everywhere = ~AcceptorSet{0};
     Timestamp sent_at;
-    const auto joined = flight;
+    Flight* const joined = flight;
     std::vector<Entry> entries;
     // Joins neighbouring flights within the limits of a batch. The first one was sent before, so it
     // fits.
@@ -132,7 +132,7 @@ void Proposer::resend() {
       return waits;
     });
     for (const NodeId acceptor : to) {
-      for (auto each = joined; each != flight; ++each)
+      for (Flight* each = joined; each != flight; ++each)
         each->repeated |= electorate->bit_of(acceptor);
     }
     shared_.outbox.send(std::move(to), std::move(propose));

@@ -45,11 +45,15 @@ class RunTable {
 
   // Requires: the run has no round below first().
   void put(PlacedRun run, std::uint64_t sequence) {
-    const RoundNum from = run.first;
-    const RoundNum to = run.end();
-    if (from == to) return;
-    auto* const counted = new Counted{{std::move(run), sequence}, to.above(from)};
-    for (RoundNum at = from; at < to; at = at.next()) rounds_.put(at, Share(counted));
+    if (!run.entries.empty()) share(*new Counted{{std::move(run), sequence}});
+  }
+  // The same for all rounds of a run that find() has returned, of this table or another one.
+  void share(const HeldRun& run) {
+    auto* const counted = static_cast<Counted*>(const_cast<HeldRun*>(&run));
+    counted->rounds += run.entries.size();
+    for (RoundNum at = run.first, to = run.end(); at < to; at = at.next()) {
+      rounds_.put(at, Share(counted));
+    }
   }
 
   // Calls `visit(PlacedRun)` for the rounds from `from` on, in order, and gives them `sequence`.

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <type_traits>
 #include <utility>
 #include <variant>
 #include <vector>
@@ -28,6 +29,11 @@ struct Speaker {
   ClusterId cluster;     // As the sender claims.
   bool reached = false;  // This node called the address in its own list, and found `id` there.
 };
+
+template <class Kind>
+inline constexpr bool kIsFrequent =
+    std::is_same_v<Kind, Applied> || std::is_same_v<Kind, Committed> ||
+    std::is_same_v<Kind, Directive> || std::is_same_v<Kind, VoteReceived>;
 
 // Gathers the replica's output until take_output(). Numbers the records, so that their writer can
 // report when they are durable.
@@ -74,14 +80,21 @@ class Outbox {
   void save(SnapshotPart part) { output_.snapshot_part = std::move(part); }
   void read(SnapshotRead read) { output_.snapshot_reads.push_back(std::move(read)); }
   void event(Event&& event) { output_.events.push_back(std::move(event)); }
-  // The one event that comes for each entry.
-  void event(Applied&& applied) {
-    output_.events.emplace_back(std::in_place_type<Applied>, std::move(applied));
+  // Those that come with each entry or batch are made in their place.
+  template <class Kind>
+  requires kIsFrequent<Kind>
+  void event(Kind&& event) {
+    output_.events.emplace_back(std::in_place_type<Kind>, std::forward<Kind>(event));
   }
 
   // The records of this turn are durable once Written reaches this number.
   [[nodiscard]] std::uint64_t sequence() const { return taken_ + 1; }
   [[nodiscard]] bool has_records() const { return !output_.records.empty(); }
+  // Of the messages, records and events of this turn.
+  [[nodiscard]] std::size_t count() const {
+    return output_.messages.size() + output_.after_records.size() + output_.records.size() +
+           output_.lazy_records.size() + output_.events.size();
+  }
 
   // Field by field: a swap of the whole costs a small turn a twentieth of its time.
   void take(Output& output) {

@@ -46,6 +46,14 @@ void FieldReader::get(Entry& entry) {
 }
 
 [[gnu::flatten]] void FieldReader::get(EntryRun& entries) {
+  // A lone entry needs no vector.
+  if (ByteReader(in_).u8() == 1) {
+    Entry lone;
+    (void)in_.u8();
+    get(lone);
+    if (in_.ok()) entries = std::move(lone);
+    return;
+  }
   std::vector<Entry> read;
   get(read);
   // A run gives back spare room, which takes a second vector. After a failure, there may be much.

@@ -41,5 +41,20 @@ TEST(RunTableTest, FreesARunWithItsLastRound) {
   EXPECT_EQ(owner.use_count(), 1);
 }
 
+TEST(RunTableTest, ARunThatTwoTablesShareLivesUntilBothHaveDroppedIt) {
+  RunTable accepted;
+  RunTable learned;
+  const auto owner = std::make_shared<Bytes>(1);
+  accepted.put({r(1), c(1), {Entry{.id = {}, .payload = {owner, *owner}}, entry(2)}}, 7);
+  learned.share(*accepted.find(r(1)));
+  EXPECT_EQ(learned.find(r(2)), accepted.find(r(2)));
+  accepted.drop_below(r(3));
+  learned.drop_below(r(2));
+  EXPECT_EQ(learned.find(r(2))->sequence, 7u);
+  EXPECT_EQ(owner.use_count(), 2);
+  learned.drop_below(r(3));
+  EXPECT_EQ(owner.use_count(), 1);
+}
+
 }  // namespace
 }  // namespace synod::protocol::testing
