@@ -29,6 +29,11 @@ class Leadership {
   // Brings view() up to date, and tells of a change; true if there was one. `own` is this node's
   // mandate, or zero.
   bool update(const CoordNum& own);
+  // Whether this node is in touch, and update() would change nothing.
+  [[nodiscard]] bool stays_in_touch(const CoordNum& own) const {
+    if (own != CoordNum()) return view_.coord == own && view_.hops == 0 && until_ == Timestamp();
+    return shared_.now < until_ && is_heard_ && view_.coord == trusted_ && view_.hops == 1;
+  }
   [[nodiscard]] const Leader& view() const { return view_; }
   // The number of the last leader that this node knew, also if it no longer trusts it.
   [[nodiscard]] const CoordNum& latest() const { return last_known_.coord; }

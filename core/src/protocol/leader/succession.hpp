@@ -47,6 +47,12 @@ class Succession {
   [[nodiscard]] bool is_designated() const { return shared_.now < designated_until_; }
   void campaigns() { designated_until_ = Timestamp(); }
 
+  // Whether this node has no part in any transfer.
+  [[nodiscard]] bool is_idle() const {
+    return !wish_.has_value() && !(request_.has_value() && is_current(*request_)) &&
+           !is_designated();
+  }
+
  private:
   struct Wish {
     NodeId successor;

@@ -48,6 +48,8 @@ class Doubts {
   void on(NodeId from, const FloorReport& report) { floors_[from] = report.floor; }
   // Once a turn, before votes are counted.
   void settle();
+  // If not, settle() has nothing to weigh.
+  [[nodiscard]] bool knows_an_unsure_voter(const Electorate& electorate) const;
   // For whom the cluster waits, and what to do; empty unless it waits because of unsure nodes.
   [[nodiscard]] const std::string& detail() const { return detail_; }
 
@@ -58,7 +60,6 @@ class Doubts {
   };
 
   void draw_successor();
-  [[nodiscard]] bool knows_an_unsure_voter(const Electorate& electorate) const;
   // The rest of settle(), for the rare turn in which a voter is unsure.
   [[gnu::cold]] void weigh(const Electorate& electorate);
   [[nodiscard]] bool answers(const Peers::Row& row) const;

@@ -8,7 +8,7 @@
 namespace synod::protocol {
 
 void Memories::look_for_silent() {
-  if (shared_.now < look_at_ || electorates_.newest() == nullptr) return;
+  if (!is_due() || electorates_.newest() == nullptr) return;
   const Duration idle = shared_.options.idle_interval;
   look_at_ = shared_.now.after(idle);
   if (silence_from_ == Timestamp()) silence_from_ = shared_.now;

@@ -21,6 +21,7 @@ class Memories {
 
   // Looks now and then which voters are silent.
   void look_for_silent();
+  [[nodiscard]] bool is_due() const { return shared_.now >= look_at_; }
   // What changed since the last call.
   [[nodiscard]] std::vector<SilenceChanged> take_news() { return std::exchange(news_, {}); }
   [[nodiscard]] const std::set<NodeId>& silent() const { return silent_; }

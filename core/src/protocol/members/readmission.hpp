@@ -56,6 +56,8 @@ class Readmission {
   // Those of `nodes` that did not prove lately that they are alive.
   [[nodiscard]] std::vector<NodeId> silent(std::vector<NodeId> nodes) const;
   [[nodiscard]] Timestamp deadline() const;
+  // Whether no other node asks for its admission.
+  [[nodiscard]] bool is_idle() const { return candidates_.empty(); }
 
  private:
   struct Candidate {

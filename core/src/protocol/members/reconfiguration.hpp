@@ -33,11 +33,12 @@ class Reconfiguration {
   [[nodiscard]] Timestamp deadline() const { return ask_at_; }
   // The reason of the last warning; empty if no change is overdue.
   [[nodiscard]] const std::string& last_objection() const { return last_objection_; }
-
- private:
+  // Whether the state wants other members, valid or not.
   [[nodiscard]] bool is_wanted() const {
     return electorates_.wanted() != nullptr || !electorates_.refusal().empty();
   }
+
+ private:
   [[nodiscard]] std::string objection() const;
 
   Shared& shared_;

@@ -16,8 +16,10 @@ std::string LossWatch::advice() {
 
 void LossWatch::watch(bool knows_leader, Timestamp asked_for_cluster_at) {
   if (electorates_.newest() == nullptr) return;
-  memories_.look_for_silent();
-  for (const SilenceChanged& change : memories_.take_news()) shared_.outbox.event(change);
+  if (memories_.is_due()) {
+    memories_.look_for_silent();
+    for (const SilenceChanged& change : memories_.take_news()) shared_.outbox.event(change);
+  }
   const RoundNum next = learner_.applied().next();
   memories_.count(next, participant_.may_vote());
   // A node that is behind does not know yet which memories count. One whose own memory is lost

@@ -147,6 +147,7 @@ void Replica::Implementation::step(Timestamp now, Input&& input) {
   SYNOD_CHECK(now >= shared_.now, "time went back");
   shared_.now = now;
   if (violations_.any()) return;
+  if (!is_steady(input)) calm_.reset();
   std::visit([this](auto&& taken) { on(std::forward<decltype(taken)>(taken)); }, std::move(input));
 }
 
@@ -171,18 +172,12 @@ void Replica::Implementation::settle() {
   }
   apply_ready();
   if (violations_.any()) return;
-  look_for_a_forgotten_start();
-  update_participation();
-  doubts_.settle();
-  if (participant_.seeks_admission()) readmission_.announce(sources_.all());
-  follow_leader();
-  pass_on_the_lead();
-  admit_others();
-  change_members();
+  if (!stays_calm()) review_roles();
   pass_time();
-  if (campaign_planner_.decide(leader())) candidate_.campaign();
+  if (!calm_.has_value()) campaign_if_due();
   read_server_.settle(leader());
   repair_.settle();
+  if (!calm_.has_value()) resign_if_unfit();
   propose();
   settle_requests_.ask(leader());
   if (!shared_.is_shut_down) snapshots_.settle();
@@ -202,16 +197,17 @@ void Replica::Implementation::settle() {
   learner_.emit_mark();
   learner_.refresh_gaps();
   proposer_.tell_origins();
-  reconfiguration_.report();
+  if (!stays_calm()) report_roles();
   beat();
   greeter_.greet();
   alarm_.settle();
   if (survey_.runs()) survey_.settle(learner_.version(), learner_.health());
-  removal_.settle(fetcher_.is_behind(learner_.applied()));
+  if (!calm_.has_value()) leave_if_removed();
   update_standing();
   losses_.watch(leader().is_known(), greeter_.asked_for_cluster_at());
   if (const auto round = snapshots_.take_due_checkpoint()) journal_.write_checkpoint(*round);
   if (shared_.is_on_disk) feeder_.feed();
+  calm_.has_value() ? check_calm() : calm_down();
   // This comes last, because a checkpoint needs the entries above its snapshot.
   learner_.forget_old(snapshots_.sender().needed_from());
 }
@@ -302,7 +298,7 @@ void Replica::Implementation::tick() {
   if (!reads_.empty()) reads_.tick(learner_.applied());
 }
 
-Timestamp Replica::Implementation::deadline() const {
+[[gnu::flatten]] Timestamp Replica::Implementation::deadline() const {
   if (violations_.any()) return Timestamp::max();
   Timestamp deadline = std::min({founding_.deadline(), election_.deadline(), proposer_.deadline(),
                                  reads_.deadline(), readmission_.deadline(), leadership_.deadline(),

@@ -114,6 +114,25 @@ class Replica::Implementation {
   void settle();
   void tick();
 
+  // replica_calm.cpp: the work on roles, and when a turn does without it.
+  struct Calm {
+    std::uint64_t peers = 0;   // Peers::version(), when the calm began.
+    std::uint64_t wishes = 0;  // Electorates::wishes().
+  };
+  void review_roles();
+  void campaign_if_due();
+  void resign_if_unfit();
+  void report_roles();
+  void leave_if_removed();
+  [[nodiscard]] static bool is_steady(const Input& input);
+  [[nodiscard]] bool has_stable_leader() const;
+  void calm_down();
+  // Ends the calm if its reasons are gone.
+  [[nodiscard]] bool stays_calm();
+  void check_calm();
+  // In recording/roles_digest.cpp: of all that the work on roles can change.
+  [[nodiscard]] std::uint64_t digest_of_roles();
+
   // replica_voting.cpp: phases 1 and 2.
   void on(From from, const Prepare& prepare);
   void on(From from, const Promise& promise);
@@ -293,6 +312,8 @@ class Replica::Implementation {
   std::optional<LogBelowStore> below_store_;
   std::optional<SavedSnapshot> journal_snapshot_;
 
+  std::optional<Calm> calm_;
+
   // Standing.
   Standing standing_ = Standing::kNoState;
   std::string ejected_;  // Why the node has no state; empty if it has one, or never had.
@@ -309,7 +330,7 @@ class Replica::Implementation {
                  window_, commits_, own_votes_, intake_, fetch_server_, candidate_,
                  campaign_planner_, vote_server_, read_server_, witness_, survey_, standing_,
                  ejected_, checked_promise_, checked_applied_, repair_, recency_, feeder_,
-                 below_store_, journal_snapshot_);
+                 below_store_, journal_snapshot_, calm_);
 };
 
 }  // namespace synod::protocol

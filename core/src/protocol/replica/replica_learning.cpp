@@ -38,6 +38,7 @@ inline void Replica::Implementation::apply(RoundNum round) {
     snapshots_.want();  // The next program may no longer read the earlier version.
   }
   const Entry& entry = step.placed.entry;
+  if (entry.kind != EntryKind::kState) calm_.reset();
   if (entry.kind == EntryKind::kMembers) {
     MembersChange change;
     if (decode(entry.payload, change)) reconfiguration_.apply(change, round);
@@ -86,6 +87,7 @@ void Replica::Implementation::leave_old_version() {
 
 void Replica::Implementation::eject(const std::string& reason) {
   if (!learner_.has_state()) return;
+  calm_.reset();
   candidate_.resign({}, AppendErrorKind::kNoState);
   const AppendError error{.kind = AppendErrorKind::kNoState, .fate = Fate::kDidNotHappen};
   proposer_.fail_queue(error);

@@ -60,6 +60,7 @@ void Replica::Implementation::on(const InstallSnapshot& install) {
 // H4: advances the applied state; promises and acceptances above the snapshot's round stay.
 void Replica::Implementation::install(const LoadedSnapshot& loaded) {
   const RoundNum round = loaded.saved.round;
+  calm_.reset();
   if (!go_on_from(loaded)) return;
   snapshots_.installed(loaded);
   // Also without a state: otherwise the storage would keep the records that the snapshot replaces.

@@ -65,8 +65,6 @@ void Replica::Implementation::on(From from, const Propose& propose) {
 }
 
 void Replica::Implementation::propose() {
-  if (proposer_.leads() && !participant_.may_campaign())
-    candidate_.resign({}, AppendErrorKind::kWrongNode);
   if (!proposer_.leads()) return;
   if (settle_requests_.is_open()) proposer_.settle_up_to(settle_requests_.round());
   // A change of members or memories binds once the rounds before it are settled.

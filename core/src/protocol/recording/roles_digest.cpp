@@ -1,0 +1,19 @@
+// Lets a simulation see whether the work on roles has changed anything (replica_calm.cpp).
+#include "protocol/recording/tape.hpp"
+#include "protocol/replica/replica_implementation.hpp"
+
+namespace synod::protocol {
+
+std::uint64_t Replica::Implementation::digest_of_roles() {
+  Tape tape;
+  tape(shared_.prng, shared_.assurances, shared_.options.incarnation, leadership_, canvass_,
+       succession_, lease_, readmission_, reconfiguration_, participant_, doubts_, removal_,
+       greeter_, beats_);
+  tape.number(shared_.outbox.count());
+  tape.number(proposer_.queued());
+  tape.flag(proposer_.leads());
+  tape.flag(election_.is_running());
+  return tape.digest();
+}
+
+}  // namespace synod::protocol

@@ -1,0 +1,92 @@
+// The work on roles: who is a member, who votes and who leads. A calm replica leaves it out of its
+// turns, because entries of the state, their votes and their commits change none of this (ADR 61).
+#include <variant>
+
+#include <synod/detail/check.hpp>
+#include <synod/hash.hpp>
+#include <synod/probe.hpp>
+
+#include "protocol/replica/replica_implementation.hpp"
+
+namespace synod::protocol {
+
+void Replica::Implementation::review_roles() {
+  look_for_a_forgotten_start();
+  update_participation();
+  doubts_.settle();
+  if (participant_.seeks_admission()) readmission_.announce(sources_.all());
+  follow_leader();
+  pass_on_the_lead();
+  admit_others();
+  change_members();
+}
+
+void Replica::Implementation::campaign_if_due() {
+  if (campaign_planner_.decide(leader())) candidate_.campaign();
+}
+
+void Replica::Implementation::resign_if_unfit() {
+  if (proposer_.leads() && !participant_.may_campaign())
+    candidate_.resign({}, AppendErrorKind::kWrongNode);
+}
+
+void Replica::Implementation::report_roles() {
+  reconfiguration_.report();
+  follow_leader();
+}
+
+void Replica::Implementation::leave_if_removed() {
+  removal_.settle(fetcher_.is_behind(learner_.applied()));
+}
+
+// Any other input ends the calm. So does any other entry than one of the state, and a lost or a new
+// state.
+bool Replica::Implementation::is_steady(const Input& input) {
+  if (const auto* const deliver = std::get_if<Deliver>(&input)) {
+    const Message& message = deliver->message;
+    return std::holds_alternative<Propose>(message) ||
+           std::holds_alternative<Acceptance>(message) || std::holds_alternative<Commit>(message);
+  }
+  return std::holds_alternative<Append>(input) || std::holds_alternative<Written>(input);
+}
+
+// Time and steady inputs can change this, so every turn asks.
+bool Replica::Implementation::has_stable_leader() const {
+  const bool would_campaign =
+      proposer_.leads() ? proposer_.wants_renewal() : proposer_.wants_mandate();
+  return !would_campaign && leadership_.stays_in_touch(proposer_.coord());
+}
+
+// Requires: this turn has done the work on roles.
+void Replica::Implementation::calm_down() {
+  if (!has_stable_leader() || election_.is_running() || !succession_.is_idle()) return;
+  const bool votes = may_vote() && !participant_.is_behind_its_admission() &&
+                     learner_.has_state() && !shared_.is_shut_down;
+  if (!votes || !electorates_.has_member(shared_.options.id)) return;
+  const bool members_stay = electorates_.last_change() <= learner_.applied() &&
+                            !reconfiguration_.is_wanted() && readmission_.is_idle();
+  if (!members_stay || doubts_.knows_an_unsure_voter(*electorates_.newest())) return;
+  calm_ = Calm{peers_.version(), electorates_.wishes()};
+}
+
+bool Replica::Implementation::stays_calm() {
+  if (!calm_.has_value()) return false;
+  const bool is_same = calm_->peers == peers_.version() && calm_->wishes == electorates_.wishes();
+  if (!is_same || !has_stable_leader()) calm_.reset();
+  return calm_.has_value();
+}
+
+// A simulation does the work after all in a quarter of the calm turns. It must change nothing.
+void Replica::Implementation::check_calm() {
+  if (probe_internal::current == nullptr) return;
+  if (mix(static_cast<std::uint64_t>(shared_.now.microseconds())) % 4 != 0) return;
+  const std::uint64_t before = digest_of_roles();
+  review_roles();
+  campaign_if_due();
+  resign_if_unfit();
+  report_roles();
+  leave_if_removed();
+  SYNOD_CHECK(digest_of_roles() == before, "a calm replica has no work on roles");
+}
+
+}  // namespace synod::protocol
