@@ -10,6 +10,8 @@
 
 #include <synod/detail/check.hpp>
 
+#include "host/shared/quick_strand.hpp"
+
 namespace synod {
 namespace {
 
@@ -29,7 +31,7 @@ constexpr Duration kTimerRest = std::chrono::milliseconds(4);
 
 // Shared with pending handlers, which may outlive the runtime.
 struct AsioRuntime::Shared : std::enable_shared_from_this<Shared> {
-  explicit Shared(Strand on) : strand(std::move(on)), timer(strand) {}
+  explicit Shared(Strand on) : strand(std::move(on)), timer(strand.strand()) {}
 
   [[nodiscard]] Timestamp due() const { return std::max(deadline, rests_until); }
 
@@ -56,7 +58,7 @@ struct AsioRuntime::Shared : std::enable_shared_from_this<Shared> {
   }
 
   // Constant after construction, and after on_wake().
-  Strand strand;
+  QuickStrand strand;
   absl::AnyInvocable<void()> waker;
   // On the strand only.
   Timer timer;
@@ -75,7 +77,7 @@ AsioRuntime::~AsioRuntime() {
   shared_->timer.cancel();
 }
 
-const Strand& AsioRuntime::strand() const { return shared_->strand; }
+const Strand& AsioRuntime::strand() const { return shared_->strand.strand(); }
 
 Timestamp AsioRuntime::boot_time() {
   timespec time = {};
@@ -87,7 +89,7 @@ Timestamp AsioRuntime::boot_time() {
 Timestamp AsioRuntime::now() { return boot_time(); }
 
 void AsioRuntime::post(absl::AnyInvocable<void()> work) {
-  asio::post(shared_->strand, [shared = shared_, work = std::move(work)]() mutable {
+  shared_->strand.post([shared = shared_, work = std::move(work)]() mutable {
     if (!shared->closed) work();
   });
 }

@@ -19,6 +19,7 @@
 #include "host/database_threads.hpp"
 #include "host/node_options.hpp"
 #include "host/shared/system_seed.hpp"
+#include "host/warm_heap.hpp"
 
 namespace synod {
 namespace {
@@ -27,6 +28,12 @@ namespace {
 // leader prepares the next. With one long turn they would wait for each other. Shorter turns cost
 // more syncs.
 constexpr std::size_t kTurnAppends = 256;
+
+// Only observers want these.
+bool is_frequent(const Event& event) {
+  return std::holds_alternative<Applied>(event) || std::holds_alternative<VoteReceived>(event) ||
+         std::holds_alternative<Directive>(event) || std::holds_alternative<Committed>(event);
+}
 
 absl::Status does_not_run() { return absl::FailedPreconditionError("the node does not run"); }
 
@@ -73,9 +80,9 @@ void HostedNode::add(std::unique_ptr<Decoration> decoration) {
 void HostedNode::append(std::unique_ptr<PendingAppend> append) { put(std::move(append)); }
 void HostedNode::run(absl::AnyInvocable<void()> work) { put(std::move(work)); }
 
-void HostedNode::put(Inbox::Item item) {
+void HostedNode::put(Inbox::Item&& item) {
   if (!inbox_.put(std::move(item))) return;
-  asio::post(strand(), [self = shared_from_this()] { self->drain(); });
+  quick_strand_.post([self = shared_from_this()] { self->drain(); });
 }
 
 void HostedNode::drain() {
@@ -155,7 +162,7 @@ void HostedNode::complete(std::unique_ptr<PendingAppend> append,
 }
 
 void HostedNode::deliver_later() {
-  asio::post(strand(), [self = shared_from_this()] { self->deliver(); });
+  quick_strand_.post([self = shared_from_this()] { self->deliver(); });
 }
 
 // One post delivers all completions of a turn. If a handler throws, the exception leaves the
@@ -209,6 +216,7 @@ void HostedNode::start_on_strand(Done<absl::Status> done) {
     return done(built);
   }
   phase_ = Phase::kRunning;
+  keep_heap_warm();
   // While another thread loads the storage, the context has nothing else to wait for.
   auto work = asio::prefer(strand(), asio::execution::outstanding_work.tracked);
   runner_->start([this, work, done = std::move(done)](absl::Status status) mutable {
@@ -497,7 +505,7 @@ void HostedNode::on_event(absl::AnyInvocable<void(const Event&)> observer) {
 }
 
 void HostedNode::show(const Event& event) {
-  if (!reporter_.has_observers() && std::holds_alternative<Applied>(event)) return;
+  if (!reporter_.has_observers() && is_frequent(event)) return;
   record_.on(event);
   if (const auto* const ended = std::get_if<TransferEnded>(&event)) on(*ended);
   if (const auto* const ended = std::get_if<FoundingEnded>(&event)) on(*ended);

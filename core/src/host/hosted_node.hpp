@@ -22,6 +22,7 @@
 #include "host/node_backups.hpp"
 #include "host/recording_files.hpp"
 #include "host/shared/context_member.hpp"
+#include "host/shared/quick_strand.hpp"
 #include "node/runner.hpp"
 #include "node/sessions.hpp"
 #include "node/streams.hpp"
@@ -79,7 +80,7 @@ class HostedNode final : public NodeCore,
  private:
   enum class Phase : std::uint8_t { kNew, kRunning, kStopped };
 
-  void put(Inbox::Item item);
+  void put(Inbox::Item&& item);
   void drain();
   void take_all(std::vector<Inbox::Item>& items);
   void take_up(std::unique_ptr<PendingAppend> append);
@@ -116,6 +117,7 @@ class HostedNode final : public NodeCore,
 
   // On the strand only. Declared in dependency order.
   AsioRuntime runtime_;
+  const QuickStrand quick_strand_{runtime_.strand()};  // Any thread may post to it.
   std::unique_ptr<StateMachine> state_;
   std::unique_ptr<Storage> storage_;
   std::unique_ptr<Communicator> communicator_;

@@ -24,7 +24,7 @@ class Inbox {
   using Item = std::variant<Append, Work>;
 
   // On any thread. Returns whether the caller must arrange for a drain().
-  [[nodiscard]] bool put(Item item) {
+  [[nodiscard]] bool put(Item&& item) {
     const std::lock_guard lock(mutex_);
     waiting_.push_back(std::move(item));
     return !std::exchange(will_drain_, true);

@@ -30,11 +30,16 @@ std::uint32_t sum_by_library(std::span<const std::byte> bytes, std::uint32_t sum
     __builtin_ia32_vzeroupper();
     return sum;
   }
-  for (std::uint64_t word = 0; bytes.size() >= sizeof(word); bytes = bytes.subspan(sizeof(word))) {
-    std::memcpy(&word, bytes.data(), sizeof(word));
-    sum = static_cast<std::uint32_t>(__builtin_ia32_crc32di(sum, word));
+  const std::byte* at = bytes.data();
+  std::uint64_t wide = sum;
+#pragma GCC unroll 4
+  for (std::size_t words = bytes.size() / sizeof(wide); words > 0; --words, at += sizeof(wide)) {
+    std::uint64_t word = 0;
+    std::memcpy(&word, at, sizeof(word));
+    wide = __builtin_ia32_crc32di(wide, word);
   }
-  for (const std::byte byte : bytes)
+  sum = static_cast<std::uint32_t>(wide);
+  for (const std::byte byte : bytes.last(bytes.size() % sizeof(wide)))
     sum = __builtin_ia32_crc32qi(sum, static_cast<std::uint8_t>(byte));
   return sum;
 }

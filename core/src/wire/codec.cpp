@@ -6,10 +6,10 @@
 
 namespace synod {
 
-std::byte* wire::append_body(const Message& message, std::size_t before, Bytes& out) {
-  return std::visit(
+void wire::write_body(const Message& message, std::size_t start, Bytes& out) {
+  std::visit(
       [&](const auto& each) {
-        return append_measured(out, before, [&each](auto& sink) { FieldWriter(sink).put(each); });
+        write_measured(out, start, [&each](auto& sink) { FieldWriter(sink).put(each); });
       },
       message);
 }
@@ -28,7 +28,7 @@ bool wire::decode_body(std::uint8_t kind, std::span<const std::byte> body, Paylo
 void encode_record(const Record& record, ByteWriter& out) {
   std::visit(
       [&](const auto& each) {
-        wire::append_measured(out.out(), 0, [&](auto& sink) {
+        wire::write_measured(out.out(), out.out().size(), [&](auto& sink) {
           sink.u8(static_cast<std::uint8_t>(record.index()));
           FieldWriter(sink).put(each);
         });

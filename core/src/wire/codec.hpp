@@ -10,8 +10,8 @@
 
 namespace synod::wire {
 
-// Appends `before` spare bytes and then the body to `out`. Returns the start of the spare bytes.
-std::byte* append_body(const Message& message, std::size_t before, Bytes& out);
+// The body replaces the bytes of `out` from `start` on, which may lie beyond its end.
+void write_body(const Message& message, std::size_t start, Bytes& out);
 
 [[nodiscard]] bool is_known_kind(std::uint8_t kind);
 // Decodes `body` as a message of this kind. Returns false if it is malformed or has extra bytes.

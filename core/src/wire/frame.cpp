@@ -11,6 +11,7 @@
 #include <synod/detail/check.hpp>
 
 #include "wire/codec.hpp"
+#include "wire/frame.hpp"
 #include "wire/sinks.hpp"
 
 namespace synod {
@@ -21,12 +22,7 @@ constexpr std::array<std::byte, 4> kMagic = {std::byte{'S'}, std::byte{'y'}, std
 // The header's own checksum comes last and covers all before it.
 constexpr std::size_t kHeaderSummedBytes = kFrameHeaderBytes - sizeof(std::uint32_t);
 
-struct Header {
-  Envelope envelope;
-  std::uint8_t kind = 0;
-  std::uint32_t body_bytes = 0;
-  std::uint32_t body_checksum = 0;
-};
+using wire::Header;
 
 void write_header(const Header& header, std::byte* at) {
   wire::Fill fill(at);
@@ -105,8 +101,12 @@ std::string_view to_string(FrameStatus status) {
 }
 
 void encode_frame(const Envelope& envelope, const Message& message, Bytes& out) {
-  const std::size_t start = out.size();
-  std::byte* const at = wire::append_body(message, kFrameHeaderBytes, out);
+  wire::write_frame(envelope, message, out, out.size());
+}
+
+void wire::write_frame(const Envelope& envelope, const Message& message, Bytes& out,
+                       std::size_t start) {
+  write_body(message, start + kFrameHeaderBytes, out);
   const std::span<const std::byte> body = std::span(out).subspan(start + kFrameHeaderBytes);
   SYNOD_CHECK(body.size() <= std::numeric_limits<std::uint32_t>::max() - kFrameHeaderBytes,
               "no message is that long");
@@ -114,19 +114,24 @@ void encode_frame(const Envelope& envelope, const Message& message, Bytes& out) 
                 .kind = static_cast<std::uint8_t>(message.index()),
                 .body_bytes = static_cast<std::uint32_t>(body.size()),
                 .body_checksum = crc32c(body)},
-               at);
+               out.data() + start);
+}
+
+FrameStatus wire::peek_header(std::span<const std::byte> bytes, const Limits& limits,
+                              Header& header) {
+  if (bytes.size() < kFrameHeaderBytes) {
+    return starts_with_magic(bytes) ? FrameStatus::kNeedMore : FrameStatus::kNoFrame;
+  }
+  return read_header(bytes.first(kFrameHeaderBytes), limits, header);
 }
 
 FrameStatus peek_frame(std::span<const std::byte> bytes, const Limits& limits,
                        std::size_t& frame_size) {
   frame_size = 0;
-  if (bytes.size() < kFrameHeaderBytes) {
-    return starts_with_magic(bytes) ? FrameStatus::kNeedMore : FrameStatus::kNoFrame;
-  }
   Header header;
-  const FrameStatus status = read_header(bytes.first(kFrameHeaderBytes), limits, header);
+  const FrameStatus status = wire::peek_header(bytes, limits, header);
   const bool is_sound = status == FrameStatus::kReady || status == FrameStatus::kTooLong;
-  if (is_sound) frame_size = kFrameHeaderBytes + header.body_bytes;
+  if (is_sound) frame_size = header.frame_bytes();
   if (status != FrameStatus::kReady) return status;
   return bytes.size() < frame_size ? FrameStatus::kNeedMore : FrameStatus::kReady;
 }
@@ -139,7 +144,16 @@ absl::StatusOr<std::pair<Envelope, Message>> decode_frame(std::shared_ptr<const 
   const FrameStatus status = read_header(frame.first(kFrameHeaderBytes), limits, header);
   if (status != FrameStatus::kReady) return refused(status, header);
 
-  const std::span<const std::byte> body = frame.subspan(kFrameHeaderBytes);
+  std::pair<Envelope, Message> decoded(header.envelope, Message());
+  absl::Status read = wire::read_body(header, std::move(owner), frame.subspan(kFrameHeaderBytes),
+                                      limits, decoded.second);
+  if (!read.ok()) return read;
+  return decoded;
+}
+
+absl::Status wire::read_body(const Header& header, std::shared_ptr<const void> owner,
+                             std::span<const std::byte> body, const Limits& limits,
+                             Message& message) {
   if (body.size() != header.body_bytes) {
     return absl::InvalidArgumentError(
         "A frame was refused: its length differs from the one in its header");
@@ -151,13 +165,11 @@ absl::StatusOr<std::pair<Envelope, Message>> decode_frame(std::shared_ptr<const 
     return absl::UnimplementedError("A frame was refused: unknown kind " +
                                     std::to_string(header.kind));
   }
-  std::pair<Envelope, Message> decoded(header.envelope, Message());
-  if (!wire::decode_body(header.kind, body, PayloadSource(std::move(owner), body), limits,
-                         decoded.second)) {
+  if (!decode_body(header.kind, body, PayloadSource(std::move(owner), body), limits, message)) {
     return absl::InvalidArgumentError("A frame was refused: malformed body of kind " +
                                       std::to_string(header.kind));
   }
-  return decoded;
+  return absl::OkStatus();
 }
 
 }  // namespace synod

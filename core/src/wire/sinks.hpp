@@ -51,19 +51,16 @@ class Fill {
   std::byte* at_;
 };
 
-// Appends `before` bytes for the caller to fill in, and then the output of `write(sink)`. Returns
-// the start of the appended bytes.
+// Replaces the bytes of `out` from `start` on by the output of `write(sink)`. Only what `out` gains
+// is zeroed first.
 template <class Write>
-std::byte* append_measured(Bytes& out, std::size_t before, const Write& write) {
+void write_measured(Bytes& out, std::size_t start, const Write& write) {
   Measure measure;
   write(measure);
-  const std::size_t start = out.size();
-  out.resize(start + before + measure.size());
-
-  Fill fill(out.data() + start + before);
+  out.resize(start + measure.size());
+  Fill fill(out.data() + start);
   write(fill);
   SYNOD_CHECK(fill.at() == out.data() + out.size(), "what is written is what was measured");
-  return out.data() + start;
 }
 
 }  // namespace synod::wire

@@ -48,7 +48,7 @@ Bytes frame_of(const Envelope& envelope, const Message& message) {
 
 Bytes body_of(const Message& message) {
   Bytes body;
-  wire::append_body(message, 0, body);
+  wire::write_body(message, 0, body);
   return body;
 }
 

@@ -38,7 +38,7 @@ void fuzz_body(std::uint8_t kind, std::span<const std::byte> body) {
   Message message;
   if (!wire::decode_body(kind, body, PayloadSource(nullptr, body), limits, message)) return;
 
-  wire::append_body(message, 0, encoded);
+  wire::write_body(message, 0, encoded);
   // Of a vote what does not fit is dropped; anything else comes out as it went in.
   expect(encoded.size() <= body.size());
   if (encoded.size() == body.size()) {

@@ -31,13 +31,11 @@ void Stream::shake_hands(Done done) {
 // --- Reading -------------------------------------------------------------------------------------
 
 void Stream::receive(Done done) {
-  socket_.async_read_some(asio::buffer(input_),
-                          [self = shared_from_this(), done = std::move(done)](
-                              const asio::error_code& error, std::size_t bytes) mutable {
-                            if (!error)
-                              self->session_->add_input(std::span(self->input_).first(bytes));
-                            done(error);
-                          });
+  read_socket(asio::buffer(input_), [self = shared_from_this(), done = std::move(done)](
+                                        const asio::error_code& error, std::size_t bytes) mutable {
+    if (!error) self->session_->add_input(std::span(self->input_).first(bytes));
+    done(error);
+  });
 }
 
 // The session may still hold bytes of an earlier receive().

@@ -19,6 +19,8 @@
 
 #include <synod/tls_session.hpp>
 
+#include "host/shared/quick_strand.hpp"
+
 namespace synod::tcp_detail {
 
 using Socket = asio::basic_stream_socket<asio::ip::tcp, Strand>;
@@ -47,7 +49,7 @@ class Stream : public std::enable_shared_from_this<Stream> {
   [[nodiscard]] Strand get_executor() { return socket_.get_executor(); }
   template <class Handler>
   void async_read_some(asio::mutable_buffer room, Handler&& done) {
-    if (session_ == nullptr) return socket_.async_read_some(room, std::forward<Handler>(done));
+    if (session_ == nullptr) return read_socket(room, std::forward<Handler>(done));
     read_tls({static_cast<std::byte*>(room.data()), room.size()}, std::forward<Handler>(done));
   }
   template <class Buffers, class Handler>
@@ -79,6 +81,11 @@ class Stream : public std::enable_shared_from_this<Stream> {
   [[nodiscard]] std::string address(bool with_port) const;
 
  private:
+  template <class Handler>
+  void read_socket(asio::mutable_buffer room, Handler done) {
+    strand_.with_handler(std::move(done),
+                         [&](auto bound) { socket_.async_read_some(room, std::move(bound)); });
+  }
   void shake_hands(Done done);
   void receive(Done done);
   void read_tls(std::span<std::byte> room, Transferred done);
@@ -92,6 +99,7 @@ class Stream : public std::enable_shared_from_this<Stream> {
   void complete_later(Done done);
 
   Socket socket_;
+  QuickStrand strand_{socket_.get_executor()};
   std::unique_ptr<TlsSession> session_;
   Bytes input_;   // Encrypted.
   Bytes staged_;  // Plain. Small frames are gathered here, so that they share a record.

@@ -8,9 +8,11 @@
 #include "host/shared/system_seed.hpp"
 #include "host/shared/warning_filter.hpp"
 #include "host/tcp/certificate_watch.hpp"
+#include "host/tcp/frame_pool.hpp"
 #include "host/tcp/node_port.hpp"
 #include "host/tcp/tcp_address.hpp"
 #include "host/tcp/tcp_peer.hpp"
+#include "wire/frame.hpp"
 
 #include <asio/post.hpp>
 
@@ -103,6 +105,7 @@ class TcpCommunicator::Implementation final : public std::enable_shared_from_thi
   Timer watch_timer_;
   CertificateWatch certificate_watch_;
   Envelope envelope_;
+  tcp_detail::FramePool frames_;
   Receiver* receiver_ = nullptr;  // Null before start() and after stop().
 
   std::map<NodeId, std::shared_ptr<TcpPeer>> peers_;
@@ -306,8 +309,9 @@ void TcpCommunicator::Implementation::drop(const std::shared_ptr<TcpConnection>&
 }
 
 Frame TcpCommunicator::Implementation::encode(const Message& message) {
-  auto bytes = std::make_shared<Bytes>();
-  encode_frame(envelope_, message, *bytes);
+  std::shared_ptr<Bytes> bytes = frames_.take();
+  wire::write_frame(envelope_, message, *bytes, 0);
+  frames_.drop_if_large(bytes);
   if (bytes->size() <= shared_.options.limits.frame_bytes_max) return bytes;
   ++shared_.stats.frames_refused;
   return nullptr;

@@ -79,16 +79,19 @@ bool TcpFrames::take_frame(NodeId from, std::vector<Received>& received, Taken& 
     skip_ -= skipped;
     return true;
   }
-  std::size_t size = 0;
-  const FrameStatus status = peek_frame(unread(), limits_, size);
+  wire::Header header;
+  const FrameStatus status = wire::peek_header(unread(), limits_, header);
+  const std::size_t size = header.frame_bytes();
   taken.fault = fault_of(status);
   if (status == FrameStatus::kTooLong) {
     ++taken.too_long;
     skip_ = size;
     return true;
   }
-  if (status != FrameStatus::kReady) return false;
-  taken.fault = take_one(unread().first(size), from, received, taken.unknown);
+  if (status != FrameStatus::kReady || unread().size() < size) return false;
+  // Pass no owner: a long-lived payload must not pin the buffer.
+  taken.fault =
+      take_one(header, nullptr, unread().data() + kFrameHeaderBytes, from, received, taken.unknown);
   start_ += size;
   return taken.fault == StreamFault::kNone;
 }
@@ -98,36 +101,36 @@ bool TcpFrames::begin_part(Taken& taken) {
   part_left_ = decode_part_head(unread());
   start_ += kPartHeadBytes;
   if (part_left_ == 0 || part_left_ > kPartBytes) taken.fault = StreamFault::kDamaged;
-  if (!joined_) joined_ = std::make_unique<TcpFrames>(limits_, read_bytes_);
   return true;
 }
 
 void TcpFrames::join_part(NodeId from, std::vector<Received>& received, Taken& taken) {
-  const std::span<std::byte> room = joined_->room();
-  const std::size_t bytes = std::min({room.size(), unread().size(), part_left_});
-  std::memcpy(room.data(), unread().data(), bytes);
-  joined_->filled(bytes);
-  start_ += bytes;
-  part_left_ -= bytes;
-  if (joined_->skip_ == 0) taken.arriving = cargo_of_frame(joined_->unread());
-  while (!joined_->unread().empty() && joined_->take_frame(from, received, taken)) {
-  }
-  if (joined_->unread().empty()) (void)joined_->room();  // Frees a buffer that has grown large.
+  std::span<const std::byte> bytes = unread().first(std::min(unread().size(), part_left_));
+  const std::size_t before = bytes.size();
+  const FrameStatus status = joined_.add(bytes, limits_);
+  start_ += before - bytes.size();
+  part_left_ -= before - bytes.size();
+  if (!joined_.head().empty()) taken.arriving = cargo_of_frame(joined_.head());
+  taken.fault = fault_of(status);
+  if (status == FrameStatus::kTooLong) ++taken.too_long;
+  if (status != FrameStatus::kReady) return;
+  const std::shared_ptr<const std::byte[]> body = joined_.take_body();
+  taken.fault = take_one(joined_.header(), body, body.get(), from, received, taken.unknown);
 }
 
-StreamFault TcpFrames::take_one(std::span<const std::byte> frame, NodeId from,
-                                std::vector<Received>& received, std::uint64_t& unknown) const {
-  // Pass no owner, so that the decoder copies: a long-lived payload must not pin the buffer.
-  absl::StatusOr<std::pair<Envelope, Message>> decoded = decode_frame(nullptr, frame, limits_);
-  if (!decoded.ok()) {
-    if (decoded.status().code() != absl::StatusCode::kUnimplemented) return StreamFault::kDamaged;
-    ++unknown;
-    return StreamFault::kNone;
-  }
-  const Envelope& envelope = decoded->first;
-  if (envelope.from != from) return StreamFault::kDamaged;
-  received.push_back(
-      {envelope.from, envelope.incarnation, std::move(decoded->second), envelope.cluster});
+StreamFault TcpFrames::take_one(const wire::Header& header, std::shared_ptr<const void> owner,
+                                const std::byte* body, NodeId from, std::vector<Received>& received,
+                                std::uint64_t& unknown) const {
+  Received& one = received.emplace_back();
+  one.from = header.envelope.from;
+  one.incarnation = header.envelope.incarnation;
+  one.cluster = header.envelope.cluster;
+  const absl::Status read =
+      wire::read_body(header, std::move(owner), {body, header.body_bytes}, limits_, one.message);
+  if (read.ok() && one.from == from) return StreamFault::kNone;
+  received.pop_back();
+  if (read.code() != absl::StatusCode::kUnimplemented) return StreamFault::kDamaged;
+  ++unknown;
   return StreamFault::kNone;
 }
 

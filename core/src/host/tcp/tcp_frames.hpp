@@ -12,6 +12,9 @@
 #include <span>
 #include <vector>
 
+#include "host/tcp/joined_frame.hpp"
+#include "wire/frame.hpp"
+
 namespace synod::tcp_detail {
 
 // Why the rest of a stream is unreadable.
@@ -37,9 +40,7 @@ class TcpFrames {
   // Appends the messages of all complete frames to `received`. All must be from `from`.
   [[nodiscard]] Taken take(NodeId from, std::vector<Received>& received);
 
-  [[nodiscard]] std::size_t capacity() const {
-    return capacity_ + (joined_ ? joined_->capacity_ : 0);
-  }
+  [[nodiscard]] std::size_t capacity() const { return capacity_ + joined_.capacity(); }
 
  private:
   // Each handles the start of the unread bytes. False if that needs more of them.
@@ -49,8 +50,10 @@ class TcpFrames {
   [[nodiscard]] std::span<const std::byte> unread() const {
     return {buffer_.get() + start_, end_ - start_};
   }
-  StreamFault take_one(std::span<const std::byte> frame, NodeId from,
-                       std::vector<Received>& received, std::uint64_t& unknown) const;
+  // Without an `owner`, the payloads get a copy of the body.
+  StreamFault take_one(const wire::Header& header, std::shared_ptr<const void> owner,
+                       const std::byte* body, NodeId from, std::vector<Received>& received,
+                       std::uint64_t& unknown) const;
   // Moves the unread bytes to the front, and reallocates if the capacity changes.
   void move_into(std::size_t capacity);
 
@@ -62,7 +65,7 @@ class TcpFrames {
   std::size_t start_ = 0;   // The start of the unread bytes.
   std::size_t end_ = 0;     // Their end.
   // The bytes of all parts form a second stream of frames.
-  std::unique_ptr<TcpFrames> joined_;
+  JoinedFrame joined_;
   std::size_t part_left_ = 0;
 };
 

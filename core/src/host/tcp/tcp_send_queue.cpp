@@ -23,7 +23,7 @@ class TcpSendQueue::Gathering {
 
   // Adds the lane's bytes after the first `skip`.
   void add(const Lane& lane, std::size_t skip) {
-    for (auto item = lane.items.begin(); item != lane.items.end() && !is_full(); ++item) {
+    for (const Item* item = lane.items.begin(); item != lane.items.end() && !is_full(); ++item) {
       add(*item, std::exchange(skip, 0), queue_.wire_size(*item));
     }
   }
@@ -93,8 +93,7 @@ void TcpSendQueue::erase(Lane& lane, std::size_t place) {
   const Item& item = lane.items[place];
   bytes_ -= item.frame->size();
   if (item.label.cargo.has_value()) --cargoes_;
-  if (place == 0) return lane.items.pop_front();
-  lane.items.erase(lane.items.begin() + static_cast<std::ptrdiff_t>(place));
+  lane.items.erase(place);
 }
 
 bool TcpSendQueue::is_cut(const Item& item) const {

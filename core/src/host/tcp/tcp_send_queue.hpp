@@ -3,13 +3,13 @@
 
 #include <synod/bytes.hpp>
 
+#include "base/fifo.hpp"
 #include "host/tcp/tcp_parts.hpp"
 
 #include <sys/uio.h>
 
 #include <cstddef>
 #include <cstdint>
-#include <deque>
 #include <memory>
 #include <optional>
 #include <span>
@@ -68,7 +68,7 @@ class TcpSendQueue {
     PartHead last_head;
   };
   struct Lane {
-    std::deque<Item> items;
+    Fifo<Item> items;
     std::size_t written = 0;  // Of the first item, with the heads of its parts.
   };
   class Gathering;

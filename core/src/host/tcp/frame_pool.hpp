@@ -1,0 +1,39 @@
+// The buffers of frames that have left, for the next ones.
+#pragma once
+
+#include <array>
+#include <cstddef>
+#include <memory>
+
+#include <synod/bytes.hpp>
+
+namespace synod::tcp_detail {
+
+// It has few buffers, so that a small frame in a large one cannot hide much memory from the limits
+// of a send queue. Use it and its buffers on one strand.
+class FramePool {
+ public:
+  static constexpr std::size_t kBuffers = 8;
+  static constexpr std::size_t kBufferBytesMax = 2u << 20;
+
+  // A buffer that no other holds, with any content. The pool has it back with its last pointer.
+  [[nodiscard]] std::shared_ptr<Bytes> take() {
+    for (std::shared_ptr<Bytes>& buffer : buffers_) {
+      if (buffer == nullptr) buffer = std::make_shared<Bytes>();
+      if (buffer.use_count() == 1) return buffer;
+    }
+    return std::make_shared<Bytes>();
+  }
+  // Call it after filling a buffer.
+  void drop_if_large(const std::shared_ptr<Bytes>& filled) {
+    if (filled->capacity() <= kBufferBytesMax) return;
+    for (std::shared_ptr<Bytes>& buffer : buffers_) {
+      if (buffer == filled) buffer = nullptr;
+    }
+  }
+
+ private:
+  std::array<std::shared_ptr<Bytes>, kBuffers> buffers_;
+};
+
+}  // namespace synod::tcp_detail

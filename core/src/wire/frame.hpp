@@ -1,0 +1,36 @@
+// The steps of synod/wire.hpp, for a caller that keeps its buffers.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <span>
+
+#include <absl/status/status.h>
+
+#include <synod/wire.hpp>
+
+namespace synod::wire {
+
+struct Header {
+  Envelope envelope;
+  std::uint8_t kind = 0;
+  std::uint32_t body_bytes = 0;
+  std::uint32_t body_checksum = 0;
+
+  [[nodiscard]] std::size_t frame_bytes() const { return kFrameHeaderBytes + body_bytes; }
+};
+
+// As encode_frame(), but the frame replaces the bytes of `out` from `start` on.
+void write_frame(const Envelope& envelope, const Message& message, Bytes& out, std::size_t start);
+
+// Looks only at the header in `bytes`. It is valid after kReady and kTooLong.
+[[nodiscard]] FrameStatus peek_header(std::span<const std::byte> bytes, const Limits& limits,
+                                      Header& header);
+
+// The rest of decode_frame(), with its errors.
+[[nodiscard]] absl::Status read_body(const Header& header, std::shared_ptr<const void> owner,
+                                     std::span<const std::byte> body, const Limits& limits,
+                                     Message& message);
+
+}  // namespace synod::wire

@@ -1,0 +1,53 @@
+#include "host/shared/quick_strand.hpp"
+
+#include <chrono>
+#include <string>
+
+#include <gtest/gtest.h>
+#include <asio/io_context.hpp>
+#include <asio/post.hpp>
+#include <asio/steady_timer.hpp>
+
+namespace synod {
+namespace {
+
+// With the plain executor of a context, and with one of another type.
+class QuickStrandTest : public ::testing::TestWithParam<bool> {
+ protected:
+  asio::io_context io_;
+  Strand strand_{GetParam() ? asio::any_io_executor(io_.get_executor())
+                            : asio::any_io_executor(asio::make_strand(io_))};
+  QuickStrand quick_{strand_};
+  std::string order_;
+};
+
+TEST_P(QuickStrandTest, WorkWaitsInTheQueueOfTheStrand) {
+  quick_.post([this] {
+    EXPECT_TRUE(strand_.running_in_this_thread());
+    asio::post(strand_, [this] { order_ += 'b'; });
+    quick_.post([this] { order_ += 'c'; });
+    asio::post(strand_, [this] { order_ += 'd'; });
+    order_ += 'a';
+  });
+  EXPECT_EQ(order_, "");
+  io_.run();
+  EXPECT_EQ(order_, "abcd");
+}
+
+TEST_P(QuickStrandTest, AHandlerGetsItsResultOnTheStrand) {
+  asio::steady_timer timer(strand_, std::chrono::hours(1));
+  const auto handler = [this](const asio::error_code& error) {
+    EXPECT_TRUE(strand_.running_in_this_thread());
+    EXPECT_EQ(error, asio::error::operation_aborted);
+    order_ += 'a';
+  };
+  quick_.with_handler(handler, [&](auto bound) { timer.async_wait(std::move(bound)); });
+  timer.cancel();
+  io_.run();
+  EXPECT_EQ(order_, "a");
+}
+
+INSTANTIATE_TEST_SUITE_P(Executors, QuickStrandTest, ::testing::Bool());
+
+}  // namespace
+}  // namespace synod
