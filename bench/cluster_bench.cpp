@@ -32,6 +32,7 @@ struct Options {
   std::string only;       // The one system to run; empty: all.
   int tries = 4;          // Of a window that something else disturbs.
   bool pinned = true;
+  LoadShape load;
   double stopped_follower = 0;  // Seconds; 0: the usual benchmark.
 };
 
@@ -39,8 +40,9 @@ struct Options {
   std::fprintf(stderr,
                "usage: synod-bench-cluster [--outstanding 1,8,64,512] [--repeats 3] [--seconds 1]\n"
                "         [--warm 0.5] [--directory DIR] [--only NAME] [--no-pinned]\n"
-               "         [--tries 4] [--stopped-follower SECONDS]\n"
-               "NAME: echo, fan-out, syncs, memory, journal, or tls (with memory)\n");
+               "         [--tries 4] [--stopped-follower SECONDS] [--bytes 256]\n"
+               "NAME: echo, fan-out, syncs, memory, journal, or tls (with memory)\n"
+               "More --bytes need --only memory, journal or tls.\n");
   std::exit(2);
 }
 
@@ -81,6 +83,8 @@ Options parse(const std::vector<std::string_view>& words) {
       options.warm = number_of(value);
     } else if (name == "--tries") {
       options.tries = static_cast<int>(number_of(value));
+    } else if (name == "--bytes") {
+      options.load.entry_bytes = static_cast<std::size_t>(number_of(value));
     } else if (name == "--directory") {
       options.directory = value;
     } else if (name == "--only") {
@@ -91,6 +95,11 @@ Options parse(const std::vector<std::string_view>& words) {
       usage();
     }
   }
+  // The controls have only one size.
+  const bool has_only_nodes =
+      options.only == "memory" || options.only == "journal" || options.only == "tls";
+  const std::size_t bytes = options.load.entry_bytes;
+  if (bytes < kMessageBytes || (bytes > kMessageBytes && !has_only_nodes)) usage();
   return options;
 }
 
@@ -137,21 +146,22 @@ std::vector<Contender> make_contenders(const Options& options,
   if (wanted("echo")) contenders.push_back({make_echo(any, ""), options.outstanding});
   if (wanted("fan-out")) contenders.push_back({make_fan_out(any, ""), options.outstanding});
   if (wanted("memory") || wanted("tls"))
-    contenders.push_back({make_cluster(any, "", ""), options.outstanding});
+    contenders.push_back({make_cluster(any, options.load, "", ""), options.outstanding});
   if (wanted("tls"))
     contenders.push_back(
-        {make_cluster(any, "", ", TLS", directory.part("tls")), options.outstanding});
+        {make_cluster(any, options.load, "", ", TLS", directory.part("tls")), options.outstanding});
   if (wanted("syncs")) contenders.push_back({make_syncs(directory.part("syncs"), ""), {1}});
   if (wanted("journal")) {
-    contenders.push_back({make_cluster(any, directory.part("free"), ""), options.outstanding});
+    contenders.push_back(
+        {make_cluster(any, options.load, directory.part("free"), ""), options.outstanding});
   }
   if (!options.pinned) return contenders;
   const std::string pinned = ", pinned";
   if (wanted("echo")) contenders.push_back({make_echo(0, pinned), {1}});
   if (wanted("fan-out")) contenders.push_back({make_fan_out(0, pinned), {1}});
-  if (wanted("memory")) contenders.push_back({make_cluster(0, "", pinned), {1}});
+  if (wanted("memory")) contenders.push_back({make_cluster(0, options.load, "", pinned), {1}});
   if (wanted("journal")) {
-    contenders.push_back({make_cluster(0, directory.part("pinned"), pinned), {1}});
+    contenders.push_back({make_cluster(0, options.load, directory.part("pinned"), pinned), {1}});
   }
   return contenders;
 }
@@ -226,7 +236,8 @@ void watch(const char* phase, double seconds, const System& cluster) {
 int run_stopped_follower(const Options& options) {
   const TemporaryDirectory directory(options.directory);
   const bool durable = options.only == "journal";
-  const System cluster = make_cluster(Process::kAnyCpu, durable ? directory.part("free") : "", "");
+  const System cluster =
+      make_cluster(Process::kAnyCpu, options.load, durable ? directory.part("free") : "", "");
   const std::uint32_t outstanding = options.outstanding.back();
   std::printf("%-8s %6s %12s %12s %12s %12s\n", "phase", "s", "leader MiB", "node 2 MiB",
               "node 3 MiB", "entries/s");

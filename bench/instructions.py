@@ -1,18 +1,36 @@
 #!/usr/bin/env python3
-"""Counts the instructions of the protocol's step with callgrind, and fails if they exceed their budget.
+"""Counts instructions with callgrind, and allocations, and fails if they exceed their budget.
 
-instructions.py SYNOD-BENCH-STEP
+instructions.py SYNOD-BENCH-STEP [PROFILES]
 
-Unlike a time, the count does not depend on the machine's load. The budgets are for the preset release with g++ 12 on x86-64.
+It also runs synod-bench-counted, from the same directory. The directory PROFILES gets the profile of each node.
+Unlike a time, a count hardly depends on the machine's load. The budgets are for the preset release with g++ 12 on x86-64.
 """
+import pathlib
 import re
+import shutil
 import subprocess
 import sys
+import tempfile
+from typing import NamedTuple
 
-# For each entry and replica, by the size of the batch. At most a tenth above the measured values.
-BUDGETS = {1: 17000, 64: 1800, 512: 1620}
+# For each entry and replica, by the size of the batch. All budgets are at most a tenth above the measured values.
+BUDGETS = {1: 12600, 64: 1800, 512: 1620}
 BATCHES = 200  # As counted_batches in step_bench.cpp.
 REPLICAS = 3
+
+
+class Load(NamedTuple):
+    """A run of a real cluster, and its budgets for each entry."""
+    name: str
+    outstanding: int
+    entries: int
+    is_durable: bool
+    instructions: int  # At the leader, on all its threads.
+    allocations: float  # At all nodes.
+
+
+LOADS = [Load("lone", 1, 200, True, 48500, 47), Load("batched", 512, 8192, False, 6600, 2.3)]
 
 
 def instructions(program, size):
@@ -21,10 +39,34 @@ def instructions(program, size):
     return int(re.search(r"Collected : (\d+)", report.stderr)[1]) // (BATCHES * size * REPLICAS)
 
 
-if len(sys.argv) != 2:
+def count_cluster(program, load, profiles):
+    """Returns the instructions of the leader and the allocations of all nodes, for each entry."""
+    with tempfile.TemporaryDirectory() as directory:
+        report = subprocess.run(["valgrind", "--quiet", "--tool=callgrind", "--vgdb=no", f"--callgrind-out-file={directory}/%p",
+                                 "--zero-before=*begin_count*", "--dump-before=*end_count*",
+                                 program, str(load.outstanding), str(load.entries), *[directory] * load.is_durable],
+                                stdout=subprocess.PIPE, text=True, check=True)
+        nodes = sorted(line.split() for line in report.stdout.splitlines())
+        dumps = [pathlib.Path(directory, f"{process}.1") for _, process, _ in nodes]
+        for node, dump in enumerate(dumps if profiles else [], 1):
+            shutil.copy(dump, pathlib.Path(profiles, f"{load.name}.{node}"))
+        leader = int(re.search(r"^totals: (\d+)", dumps[0].read_text(), re.MULTILINE)[1])
+    return leader // load.entries, round(sum(int(node[2]) for node in nodes) / load.entries, 2)
+
+
+def report_count(what, count, budget):
+    print(f"{what}: {count}; the budget is {budget}")
+    return 0 < count <= budget
+
+
+if len(sys.argv) not in (2, 3):
     sys.exit(__doc__)
-counts = {size: instructions(sys.argv[1], size) for size in BUDGETS}
-for size, count in counts.items():
-    print(f"batches of {size}: {count} instructions per entry and replica; the budget is {BUDGETS[size]}")
-if not all(0 < count <= BUDGETS[size] for size, count in counts.items()):
+step = pathlib.Path(sys.argv[1])
+kept = [report_count(f"batches of {size}, instructions per entry and replica", instructions(step, size), budget)
+        for size, budget in BUDGETS.items()]
+for each in LOADS:
+    executed, allocated = count_cluster(step.with_name("synod-bench-counted"), each, sys.argv[2] if len(sys.argv) == 3 else None)
+    kept.append(report_count(f"a {each.name} append, instructions at the leader", executed, each.instructions))
+    kept.append(report_count(f"a {each.name} append, allocations in the cluster", allocated, each.allocations))
+if not all(kept):
     sys.exit("A count is 0 or exceeds its budget. Find the cause with callgrind before you raise a budget.")

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <cstring>
 #include <span>
+#include <vector>
 
 #include <cereal/types/array.hpp>
 
@@ -13,6 +14,10 @@
 #include "cluster/process.hpp"
 
 namespace synod::bench {
+
+// What makes entries larger than a message. All entries of a process are written from it, and read
+// into it.
+inline std::vector<std::uint8_t> blob_filler;
 
 // A message's bytes: what its client knows it by, and something beside it.
 struct Blob {
@@ -23,6 +28,7 @@ struct Blob {
   template <class Archive>
   void serialize(Archive& archive) {
     archive(high, low, rest);
+    if (!blob_filler.empty()) archive(cereal::binary_data(blob_filler.data(), blob_filler.size()));
   }
 };
 static_assert(sizeof(Blob) == kMessageBytes);

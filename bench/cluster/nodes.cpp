@@ -165,18 +165,8 @@ class Gate {
 
 }  // namespace
 
-std::vector<std::uint16_t> free_ports(std::size_t count) {
-  asio::io_context io;
-  std::vector<asio::ip::tcp::acceptor> held;
-  std::vector<std::uint16_t> ports;
-  for (std::size_t i = 0; i < count; ++i) {
-    held.emplace_back(io, asio::ip::tcp::endpoint(asio::ip::address_v4::loopback(), 0));
-    ports.push_back(held.back().local_endpoint().port());
-  }
-  return ports;
-}
-
 void run_node(Control& control, const NodePlan& plan) {
+  blob_filler.resize(plan.load.entry_bytes - kMessageBytes);
   asio::io_context io(1);
   LoadedNode loaded(io, control, plan);
   std::unique_ptr<Gate> gate;

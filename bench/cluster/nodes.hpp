@@ -8,6 +8,7 @@
 #include <synod/cluster.hpp>
 #include <synod/tls.hpp>
 
+#include "cluster/free_ports.hpp"
 #include "cluster/process.hpp"
 
 namespace synod::bench {
@@ -18,10 +19,8 @@ struct NodePlan {
   std::string directory;          // Of the journal; empty: memory alone.
   std::uint16_t client_port = 0;  // Where to serve a separate client; 0: nowhere.
   std::shared_ptr<Tls> tls = nullptr;
+  LoadShape load = {};
 };
-
-// Free ports on this machine.
-[[nodiscard]] std::vector<std::uint16_t> free_ports(std::size_t count);
 
 // Keeps as many appends outstanding as the parent says, begun on the node's own io_context.
 void run_node(Control& control, const NodePlan& plan);

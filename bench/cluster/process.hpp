@@ -12,6 +12,11 @@ namespace synod::bench {
 // Of every message, in all the systems that are compared.
 inline constexpr std::size_t kMessageBytes = 256;
 
+// What a node appends for its own load.
+struct LoadShape {
+  std::size_t entry_bytes = kMessageBytes;  // At least that.
+};
+
 enum class Order : std::uint32_t {
   kLoad,    // Keep `value` requests outstanding from now on; 0: none.
   kSample,  // Tell the counters, and begin to collect latencies anew.

@@ -160,8 +160,8 @@ System make_syncs(const std::string& directory, const std::string& suffix) {
   return {std::move(processes), {{"3 syncs" + suffix, {0, 1, 2}}}, 0};
 }
 
-System make_cluster(int cpu, const std::string& directory, const std::string& suffix,
-                    const std::string& certificates) {
+System make_cluster(int cpu, const LoadShape& load, const std::string& directory,
+                    const std::string& suffix, const std::string& certificates) {
   const std::vector<std::uint16_t> ports = free_ports(4);
   std::vector<Member> members;
   for (std::size_t i = 0; i < 3; ++i) {
@@ -170,6 +170,7 @@ System make_cluster(int cpu, const std::string& directory, const std::string& su
   std::vector<Process> processes;
   for (std::size_t i = 0; i < 3; ++i) {
     NodePlan plan{NodeId(i + 1), members, {}, i == 0 ? ports[3] : std::uint16_t{0}};
+    plan.load = load;
     if (!directory.empty()) plan.directory = directory + "/node-" + std::to_string(i + 1);
     if (!certificates.empty()) plan.tls = certify(plan.id, certificates);
     processes.emplace_back(cpu, [plan](Control& c) { run_node(c, plan); });
@@ -178,7 +179,9 @@ System make_cluster(int cpu, const std::string& directory, const std::string& su
   processes.emplace_back(cpu, [&](Control& c) { run_client(c, ports[3]); });
   require_ready(processes.back());
   const std::string name = (directory.empty() ? "memory" : "journal") + suffix;
-  System cluster(std::move(processes), {{name, {0}}, {name + ", client", {3}}}, 3);
+  std::vector<System::Driver> drivers = {{name, {0}}};
+  if (load.entry_bytes == kMessageBytes) drivers.push_back({name + ", client", {3}});
+  System cluster(std::move(processes), std::move(drivers), 3);
   // The first append waits for the founding, and makes node 1 the leader.
   (void)cluster.measure(cluster.drivers()[0], 1, 1.0, 0.1);
   return cluster;

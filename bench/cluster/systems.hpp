@@ -68,7 +68,7 @@ class System {
 [[nodiscard]] System make_syncs(const std::string& directory, const std::string& suffix);
 // Three nodes and a client; node 1 leads. With a journal where `directory` is not empty.
 // The nodes use TLS if `certificates` names a directory for them.
-[[nodiscard]] System make_cluster(int cpu, const std::string& directory, const std::string& suffix,
-                                  const std::string& certificates = {});
+[[nodiscard]] System make_cluster(int cpu, const LoadShape& load, const std::string& directory,
+                                  const std::string& suffix, const std::string& certificates = {});
 
 }  // namespace synod::bench

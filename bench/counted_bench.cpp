@@ -1,0 +1,171 @@
+// Three nodes, one process each, apply a fixed number of entries, for instructions.py to count.
+//
+// synod-bench-counted OUTSTANDING ENTRIES [DIRECTORY]
+//
+// With a directory the nodes have journals. Each node prints its id, its process and its
+// allocations between begin_count() and end_count().
+#include <sys/syscall.h>
+#include <unistd.h>
+
+#include <atomic>
+#include <cinttypes>
+#include <cstdio>
+#include <ctime>
+#include <string>
+#include <vector>
+
+#include <absl/strings/numbers.h>
+#include <asio/io_context.hpp>
+
+#include <synod/node.hpp>
+#include <synod/tcp_communicator.hpp>
+
+#include "allocation_count.hpp"
+#include "cluster/blob.hpp"
+#include "cluster/free_ports.hpp"
+#include "cluster/process.hpp"
+
+namespace {
+
+constexpr std::int64_t kSecond = 1'000'000'000;
+// About what passes between two readings at a node that runs at its usual speed.
+constexpr std::int64_t kReading = 20'000;
+
+// In nanoseconds, for the monotonic clock and the boot clock. 0: the system's clock holds.
+std::atomic<std::int64_t> counted_monotonic_time = 0;
+std::atomic<std::int64_t> counted_boot_time = 0;
+
+std::int64_t time_of(clockid_t clock) {
+  timespec time = {};
+  syscall(SYS_clock_gettime, clock, &time);
+  return time.tv_sec * kSecond + time.tv_nsec;
+}
+
+}  // namespace
+
+// Replaces the C library's function. During the count, time passes only when it is read. Otherwise
+// the number of timers that expire would depend on the machine's load.
+// NOLINTNEXTLINE(readability-inconsistent-declaration-parameter-name): those names are reserved.
+extern "C" int clock_gettime(clockid_t clock, timespec* time) noexcept {
+  if (counted_boot_time == 0 || (clock != CLOCK_MONOTONIC && clock != CLOCK_BOOTTIME)) {
+    return static_cast<int>(syscall(SYS_clock_gettime, clock, time));
+  }
+  const std::int64_t monotonic = counted_monotonic_time += kReading;
+  const std::int64_t boot = counted_boot_time += kReading;
+  const std::int64_t now = clock == CLOCK_MONOTONIC ? monotonic : boot;
+  *time = {.tv_sec = now / kSecond, .tv_nsec = now % kSecond};
+  return 0;
+}
+
+namespace synod::bench {
+namespace {
+
+struct CountPlan {
+  std::uint64_t outstanding = 0;
+  std::uint64_t entries = 0;  // Those that count. Half as many come before them.
+  std::string directory;
+  std::vector<Member> members;
+};
+
+// What the state of this process needs for its report.
+struct Count {
+  std::uint64_t first = 0;
+  std::uint64_t last = 0;
+  std::uint64_t allocations = 0;
+  NodeId node;
+  const Control* control = nullptr;
+} count;
+
+// callgrind knows these two by their names.
+[[gnu::noinline]] void begin_count() {
+  counted_monotonic_time = time_of(CLOCK_MONOTONIC);
+  counted_boot_time = time_of(CLOCK_BOOTTIME);
+  count.allocations = allocations();
+}
+
+[[gnu::noinline]] void end_count() {
+  std::printf("%" PRIu64 " %d %" PRIu64 "\n", count.node.value(), getpid(),
+              allocations() - count.allocations);
+  (void)std::fflush(stdout);
+  count.control->answer({});
+}
+
+struct CountedState : BlobCount {
+  Outcome apply(const ApplyContext& context, const Blob& blob) {
+    const Outcome applied = BlobCount::apply(context, blob);
+    if (applied == bench::count.first) begin_count();
+    if (applied == bench::count.last) end_count();
+    return applied;
+  }
+};
+
+[[noreturn]] void stop_with(const absl::Status& status) {
+  (void)std::fprintf(stderr, "%s\n", status.ToString().c_str());
+  _exit(1);
+}
+
+void append_for_ever(Node<CountedState>& node) {
+  node.async_append(Blob(), [&node](const absl::StatusOr<std::uint64_t>& result) {
+    if (!result.ok()) stop_with(result.status());
+    append_for_ever(node);
+  });
+}
+
+NodeOptions counted_options(const CountPlan& plan, NodeId id) {
+  NodeOptions options;
+  options.id = id;
+  options.cluster = "bench";
+  options.members = plan.members;
+  options.founding_delay = Duration(0);
+  options.log = [](const LogRecord& /*about_the_founding*/) {};
+  // A node that has run for long forgets an entry for each new one.
+  options.limits.retained_entries_max = plan.entries / 2;
+  // callgrind is slow, above all where it meets code for the first time.
+  options.tuning.quorum_timeout = options.tuning.campaign_timeout = std::chrono::seconds(20);
+  options.tuning.append_timeout = std::chrono::seconds(30);
+  return options;
+}
+
+void run_counted(const Control& control, const CountPlan& plan, const Member& self) {
+  const std::uint64_t first = plan.entries / 2;
+  count = {.first = first, .last = first + plan.entries, .node = self.id, .control = &control};
+  asio::io_context io(1);
+  Node<CountedState> node(
+      io, counted_options(plan, self.id), tcp(self.address),
+      plan.directory.empty() ? memory() : journal(plan.directory + "/" + to_string(self.id)));
+  node.async_start([&](const absl::Status& status) {
+    if (!status.ok()) stop_with(status);
+    if (self.id != NodeId(1)) return;
+    for (std::uint64_t i = 0; i < plan.outstanding; ++i) append_for_ever(node);
+  });
+  io.run();
+}
+
+bool run_cluster(CountPlan plan) {
+  for (const std::uint16_t port : free_ports(3)) {
+    const NodeId id(plan.members.size() + 1);
+    plan.members.push_back({.id = id, .address = "127.0.0.1:" + std::to_string(port)});
+  }
+  std::vector<Process> nodes;
+  nodes.reserve(plan.members.size());
+  for (const Member& member : plan.members) {
+    nodes.emplace_back(Process::kAnyCpu,
+                       [&](const Control& control) { run_counted(control, plan, member); });
+  }
+  return std::ranges::all_of(nodes, &Process::wait_ready);
+}
+
+}  // namespace
+}  // namespace synod::bench
+
+int main(int argc, char** argv) {
+  const std::vector<std::string> words(argv + 1, argv + argc);
+  synod::bench::CountPlan plan;
+  if (words.size() < 2 || words.size() > 3 || !absl::SimpleAtoi(words[0], &plan.outstanding) ||
+      !absl::SimpleAtoi(words[1], &plan.entries) || plan.entries < 2) {
+    (void)std::fputs("usage: synod-bench-counted OUTSTANDING ENTRIES [DIRECTORY]\n", stderr);
+    return 2;
+  }
+  if (words.size() == 3) plan.directory = words[2];
+  return synod::bench::run_cluster(std::move(plan)) ? 0 : 1;
+}
