@@ -132,6 +132,8 @@ class GuardedOutputArchive
   }
   void leave() { --depth_; }
   void finish() const;
+  // Not for applications: see guarded::Borrowed.
+  void restart(Bytes& out, StateVersion version);
   [[nodiscard]] StateVersion snapshot_version() const { return version_; }
 
  private:
@@ -234,6 +236,8 @@ class GuardedInputArchive
 
   [[nodiscard]] StateVersion snapshot_version() const { return version_; }
   [[nodiscard]] std::size_t left() const { return rest_.size(); }
+  // Not for applications: see guarded::Borrowed.
+  void restart(std::span<const std::byte> bytes, StateVersion version);
   static void require(bool condition, const char* otherwise) {
     if (!condition) refuse(otherwise);
   }
@@ -437,13 +441,34 @@ concept Serializable = UsesValueFormat<T> ||
 
 // --- Whole values --------------------------------------------------------------------------------
 
+namespace guarded {
+
+// An archive for one value. Making cereal's tables costs more than a small value does. So each
+// thread keeps an archive for as long as they stay blank, and lends it to one value at a time.
+template <class Archive, class Medium>
+class Borrowed {
+ public:
+  Borrowed(Medium medium, StateVersion version);
+  ~Borrowed();
+  Borrowed(const Borrowed&) = delete;
+  Borrowed& operator=(const Borrowed&) = delete;
+
+  [[nodiscard]] Archive& archive() const { return *archive_; }
+
+ private:
+  Archive* archive_;
+};
+
+}  // namespace guarded
+
 // Appends `value` to `out`. Throws what a function of the value throws, or cereal::Exception.
 template <class T>
 void write_value(const T& value, Bytes& out, StateVersion version = guarded::kEveryVersion) {
   if constexpr (UsesValueFormat<T>) {
     guarded::write_formatted(value, out);
   } else {
-    GuardedOutputArchive archive(out, version);
+    const guarded::Borrowed<GuardedOutputArchive, Bytes&> borrowed(out, version);
+    GuardedOutputArchive& archive = borrowed.archive();
     archive(value);
     archive.finish();
   }
@@ -471,7 +496,9 @@ template <class T>
     if constexpr (UsesValueFormat<T>) {
       ValueFormat<T>::read(bytes, value);
     } else {
-      GuardedInputArchive archive(bytes, version);
+      const guarded::Borrowed<GuardedInputArchive, std::span<const std::byte>> borrowed(bytes,
+                                                                                        version);
+      GuardedInputArchive& archive = borrowed.archive();
       archive(value);
       GuardedInputArchive::require(archive.left() == 0, "there are bytes left over");
     }

@@ -6,6 +6,14 @@ GuardedOutputArchive::GuardedOutputArchive(Bytes& out, StateVersion version)
     : OutputArchive(this), out_(&out), lengths_end_(out.size()), version_(version) {}
 GuardedOutputArchive::~GuardedOutputArchive() = default;
 
+void GuardedOutputArchive::restart(Bytes& out, StateVersion version) {
+  out_ = &out;
+  lengths_end_ = out.size();
+  longest_end_ = 0;
+  depth_ = 0;
+  version_ = version;
+}
+
 void GuardedOutputArchive::length(cereal::size_type size) {
   number(size);
   lengths_end_ += size;
@@ -34,6 +42,13 @@ GuardedInputArchive::GuardedInputArchive(std::span<const std::byte> bytes, State
       elements_left_(bytes.size() + guarded::kEmptyElementsMax),
       version_(version) {}
 GuardedInputArchive::~GuardedInputArchive() = default;
+
+void GuardedInputArchive::restart(std::span<const std::byte> bytes, StateVersion version) {
+  rest_ = bytes;
+  elements_left_ = bytes.size() + guarded::kEmptyElementsMax;
+  depth_ = 0;
+  version_ = version;
+}
 
 std::span<const std::byte> GuardedInputArchive::bytes() {
   cereal::size_type size = 0;

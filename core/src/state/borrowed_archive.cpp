@@ -1,0 +1,92 @@
+// Lends each thread's archives to one value after the other (guarded::Borrowed).
+#include <array>
+#include <cstddef>
+#include <memory>
+#include <new>
+#include <span>
+#include <utility>
+
+#include <synod/guarded_archive.hpp>
+
+namespace synod::guarded {
+
+// Asks an archive whether cereal keeps anything of the last value. Only a specialisation of one of
+// cereal's own functions can see its tables.
+struct BlankQuestion {
+  bool is_blank = false;
+};
+
+}  // namespace synod::guarded
+
+template <>
+template <>
+inline void
+cereal::OutputArchive<synod::GuardedOutputArchive, cereal::AllowEmptyClassElision>::process(
+    synod::guarded::BlankQuestion& head) {
+  head.is_blank = itsVersionedTypes.empty() && itsBaseClassSet.empty() && itsDeferments.empty() &&
+                  itsSharedPointerMap.empty() && itsPolymorphicTypeMap.empty();
+}
+
+template <>
+template <>
+inline void
+cereal::InputArchive<synod::GuardedInputArchive, cereal::AllowEmptyClassElision>::process(
+    synod::guarded::BlankQuestion& head) {
+  head.is_blank = itsVersionedTypes.empty() && itsBaseClassSet.empty() && itsDeferments.empty() &&
+                  itsSharedPointerMap.empty() && itsPolymorphicTypeMap.empty();
+}
+
+namespace synod::guarded {
+namespace {
+
+// It needs no destructor, because a blank archive owns no memory. So values can still be written
+// while a thread or the program ends.
+template <class Archive>
+struct KeptArchive {
+  alignas(Archive) std::array<std::byte, sizeof(Archive)> room = {};
+  Archive* archive = nullptr;  // In `room`.
+  bool is_lent = false;
+};
+
+template <class Archive>
+KeptArchive<Archive>& kept_archive() {
+  static constinit thread_local KeptArchive<Archive> kept;
+  return kept;
+}
+
+}  // namespace
+
+// A value may write or read another one in its own serialize().
+template <class Archive, class Medium>
+Borrowed<Archive, Medium>::Borrowed(Medium medium, StateVersion version) {
+  KeptArchive<Archive>& kept = kept_archive<Archive>();
+  if (kept.is_lent) {
+    archive_ = new Archive(medium, version);
+    return;
+  }
+  if (kept.archive != nullptr) {
+    kept.archive->restart(medium, version);
+  } else {
+    kept.archive = new (kept.room.data()) Archive(medium, version);
+  }
+  kept.is_lent = true;
+  archive_ = kept.archive;
+}
+
+template <class Archive, class Medium>
+Borrowed<Archive, Medium>::~Borrowed() {
+  KeptArchive<Archive>& kept = kept_archive<Archive>();
+  if (archive_ != kept.archive) {
+    delete archive_;
+    return;
+  }
+  kept.is_lent = false;
+  BlankQuestion question;
+  (*archive_)(question);
+  if (!question.is_blank) std::destroy_at(std::exchange(kept.archive, nullptr));
+}
+
+template class Borrowed<GuardedOutputArchive, Bytes&>;
+template class Borrowed<GuardedInputArchive, std::span<const std::byte>>;
+
+}  // namespace synod::guarded
