@@ -40,7 +40,7 @@ struct Options {
   std::fprintf(stderr,
                "usage: synod-bench-cluster [--outstanding 1,8,64,512] [--repeats 3] [--seconds 1]\n"
                "         [--warm 0.5] [--directory DIR] [--only NAME] [--no-pinned]\n"
-               "         [--tries 4] [--stopped-follower SECONDS] [--bytes 256]\n"
+               "         [--tries 4] [--stopped-follower SECONDS] [--bytes 256] [--per-call 1]\n"
                "NAME: echo, fan-out, syncs, memory, journal, or tls (with memory)\n"
                "More --bytes need --only memory, journal or tls.\n");
   std::exit(2);
@@ -85,6 +85,8 @@ Options parse(const std::vector<std::string_view>& words) {
       options.tries = static_cast<int>(number_of(value));
     } else if (name == "--bytes") {
       options.load.entry_bytes = static_cast<std::size_t>(number_of(value));
+    } else if (name == "--per-call") {
+      options.load.entries_per_call = static_cast<std::uint32_t>(number_of(value));
     } else if (name == "--directory") {
       options.directory = value;
     } else if (name == "--only") {

@@ -1,6 +1,6 @@
 // Three nodes, one process each, apply a fixed number of entries, for instructions.py to count.
 //
-// synod-bench-counted OUTSTANDING ENTRIES [DIRECTORY]
+// synod-bench-counted CALLS ENTRIES-PER-CALL ENTRIES [DIRECTORY]
 //
 // With a directory the nodes have journals. Each node prints its id, its process and its
 // allocations between begin_count() and end_count().
@@ -61,7 +61,8 @@ namespace synod::bench {
 namespace {
 
 struct CountPlan {
-  std::uint64_t outstanding = 0;
+  std::uint64_t calls = 0;  // That are outstanding.
+  std::uint64_t entries_per_call = 0;
   std::uint64_t entries = 0;  // Those that count. Half as many come before them.
   std::string directory;
   std::vector<Member> members;
@@ -111,6 +112,15 @@ void append_for_ever(Node<CountedState>& node) {
   });
 }
 
+void append_for_ever(Node<CountedState>& node, const std::vector<Blob>& blobs) {
+  node.async_append_all(blobs, [&](const std::vector<absl::StatusOr<std::uint64_t>>& results) {
+    for (const absl::StatusOr<std::uint64_t>& result : results) {
+      if (!result.ok()) stop_with(result.status());
+    }
+    append_for_ever(node, blobs);
+  });
+}
+
 NodeOptions counted_options(const CountPlan& plan, NodeId id) {
   NodeOptions options;
   options.id = id;
@@ -133,10 +143,13 @@ void run_counted(const Control& control, const CountPlan& plan, const Member& se
   Node<CountedState> node(
       io, counted_options(plan, self.id), tcp(self.address),
       plan.directory.empty() ? memory() : journal(plan.directory + "/" + to_string(self.id)));
+  const std::vector<Blob> blobs(plan.entries_per_call);
   node.async_start([&](const absl::Status& status) {
     if (!status.ok()) stop_with(status);
     if (self.id != NodeId(1)) return;
-    for (std::uint64_t i = 0; i < plan.outstanding; ++i) append_for_ever(node);
+    for (std::uint64_t i = 0; i < plan.calls; ++i) {
+      blobs.size() > 1 ? append_for_ever(node, blobs) : append_for_ever(node);
+    }
   });
   io.run();
 }
@@ -161,11 +174,13 @@ bool run_cluster(CountPlan plan) {
 int main(int argc, char** argv) {
   const std::vector<std::string> words(argv + 1, argv + argc);
   synod::bench::CountPlan plan;
-  if (words.size() < 2 || words.size() > 3 || !absl::SimpleAtoi(words[0], &plan.outstanding) ||
-      !absl::SimpleAtoi(words[1], &plan.entries) || plan.entries < 2) {
-    (void)std::fputs("usage: synod-bench-counted OUTSTANDING ENTRIES [DIRECTORY]\n", stderr);
+  if (words.size() < 3 || words.size() > 4 || !absl::SimpleAtoi(words[0], &plan.calls) ||
+      !absl::SimpleAtoi(words[1], &plan.entries_per_call) ||
+      !absl::SimpleAtoi(words[2], &plan.entries) || plan.entries < 2) {
+    (void)std::fputs("usage: synod-bench-counted CALLS ENTRIES-PER-CALL ENTRIES [DIRECTORY]\n",
+                     stderr);
     return 2;
   }
-  if (words.size() == 3) plan.directory = words[2];
+  if (words.size() == 4) plan.directory = words[3];
   return synod::bench::run_cluster(std::move(plan)) ? 0 : 1;
 }

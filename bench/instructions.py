@@ -23,14 +23,16 @@ REPLICAS = 3
 class Load(NamedTuple):
     """A run of a real cluster, and its budgets for each entry."""
     name: str
-    outstanding: int
+    calls: int  # That are outstanding.
+    entries_per_call: int
     entries: int
     is_durable: bool
     instructions: int  # At the leader, on all its threads.
     allocations: float  # At all nodes.
 
 
-LOADS = [Load("lone", 1, 200, True, 48500, 47), Load("batched", 512, 8192, False, 6600, 2.3)]
+LOADS = [Load("lone", 1, 1, 200, True, 48500, 47), Load("batched", 512, 1, 8192, False, 6200, 2.3),
+         Load("joint", 4, 128, 8192, False, 5800, 1.3)]
 
 
 def instructions(program, size):
@@ -44,7 +46,7 @@ def count_cluster(program, load, profiles):
     with tempfile.TemporaryDirectory() as directory:
         report = subprocess.run(["valgrind", "--quiet", "--tool=callgrind", "--vgdb=no", f"--callgrind-out-file={directory}/%p",
                                  "--zero-before=*begin_count*", "--dump-before=*end_count*",
-                                 program, str(load.outstanding), str(load.entries), *[directory] * load.is_durable],
+                                 program, str(load.calls), str(load.entries_per_call), str(load.entries), *[directory] * load.is_durable],
                                 stdout=subprocess.PIPE, text=True, check=True)
         nodes = sorted(line.split() for line in report.stdout.splitlines())
         dumps = [pathlib.Path(directory, f"{process}.1") for _, process, _ in nodes]

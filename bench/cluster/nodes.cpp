@@ -2,6 +2,7 @@
 
 #include <unistd.h>
 
+#include <algorithm>
 #include <array>
 #include <cstdio>
 #include <list>
@@ -48,6 +49,7 @@ class LoadedNode {
       : node_(io, options_of(plan), kept_tcp(plan.members[plan.id.value() - 1].address, plan.tls),
               storage_of(plan)),
         control_(io, control, [this](const Command& command) { obey(command); }),
+        entries_per_call_(plan.load.entries_per_call),
         prng_(monotonic_now() + static_cast<std::uint64_t>(getpid())) {
     next_.high = prng_.next();
     node_.async_start([this](absl::Status status) { started(status); });
@@ -97,7 +99,27 @@ class LoadedNode {
     });
   }
 
-  void fill() {
+  void fill() { entries_per_call_ > 1 ? fill_with_many() : fill_one_by_one(); }
+
+  void fill_with_many() {
+    while (const std::uint32_t count = std::min(loop_.missing(), entries_per_call_)) {
+      loop_.begin(count);
+      blobs_.resize(count, next_);
+      for (Blob& blob : blobs_) blob.low = ++next_.low;
+      node_.async_append_all(blobs_,
+                             [this, began_at = monotonic_now()](
+                                 const std::vector<absl::StatusOr<std::uint64_t>>& results) {
+                               const std::int64_t now = monotonic_now();
+                               for (const absl::StatusOr<std::uint64_t>& result : results) {
+                                 loop_.end(began_at, now, result.ok());
+                                 if (!result.ok()) tell(result.status());
+                               }
+                               fill();
+                             });
+    }
+  }
+
+  void fill_one_by_one() {
     for (std::uint32_t missing = loop_.missing(); missing > 0; --missing) {
       loop_.begin();
       ++next_.low;
@@ -120,8 +142,10 @@ class LoadedNode {
   BlobNode node_;
   AsioControl control_;
   ClosedLoop loop_;
+  std::uint32_t entries_per_call_;
   Prng prng_;
   Blob next_;
+  std::vector<Blob> blobs_;
   bool told_ = false;
 };
 

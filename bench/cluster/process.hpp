@@ -15,6 +15,7 @@ inline constexpr std::size_t kMessageBytes = 256;
 // What a node appends for its own load.
 struct LoadShape {
   std::size_t entry_bytes = kMessageBytes;  // At least that.
+  std::uint32_t entries_per_call = 1;       // More than one: by async_append_all().
 };
 
 enum class Order : std::uint32_t {

@@ -53,7 +53,7 @@ PUBLIC = {
              " protobuf_message value_format id_memory old_component own_ids",
     "host": "asio_runtime awaited_temporary bound_handler cancellable fault_injector in_process_communicator"
             " destinations listener log multicast_communicator node node_core node_options posix_file_system"
-            " tcp_communicator text_file tls tls_session tracer typed_append users old_append old_calls",
+            " tcp_communicator text_file tls tls_session tracer typed_append typed_appends users old_append old_calls",
     "sqlite": "sql sqlite", "rocksdb": "rocksdb",
     "follow": "feed", "tls": "authority", "monitor": "monitor",
     "client": "admin_port client client_port status_line",

@@ -39,6 +39,7 @@
 #include <synod/detail/bound_handler.hpp>
 #include <synod/detail/cancellable.hpp>
 #include <synod/detail/typed_append.hpp>
+#include <synod/detail/typed_appends.hpp>
 #include <synod/detail/typed_page.hpp>
 #include <synod/feed_page.hpp>
 #include <synod/state.hpp>
@@ -71,6 +72,11 @@ using Done = absl::AnyInvocable<void(absl::StatusOr<Payload>)>;
 // `needs` is the version of the state that the entry or the query needs.
 void append(const ClientCorePtr& core, Payload entry, const ClientRequestOptions& options,
             Done done, StateVersion needs = 0, CancellationPtr cancellation = nullptr);
+// Calls `each` with the place and the result of every entry, and then `done`.
+void append_all(const ClientCorePtr& core, std::vector<EncodedEntry> entries,
+                const ClientRequestOptions& options,
+                absl::AnyInvocable<void(std::size_t, absl::StatusOr<Payload>)> each,
+                absl::AnyInvocable<void()> done, CancellationPtr cancellation);
 // An append has failed before it got that far.
 void note_refused_append(const ClientCorePtr& core);
 void ask(const ClientCorePtr& core, Payload query, const ClientRequestOptions& options, Done done,
@@ -172,6 +178,38 @@ class Client {
   auto async_append(Request&& request, Token&& token) {
     return async_append(std::forward<Request>(request), ClientRequestOptions(),
                         std::forward<Token>(token));
+  }
+
+  // Appends each entry or typed command of a range, like Node::async_append_all:
+  // void(std::vector<absl::StatusOr<Outcome or Result>>). Each takes effect at most once.
+  template <AllAppendable<S> Requests, class Token>
+  auto async_append_all(Requests&& requests, const ClientRequestOptions& options, Token&& token) {
+    using Results = AppendResults<Requests, S>;
+    refuse_freed_twice<Requests, Token, Results>();
+    const auto start = [](auto handler, const ClientCorePtr& core,
+                          std::vector<EncodedEntry> encoded, const ClientRequestOptions& how) {
+      CancellationPtr cancellation = cancellation_at(core, handler);
+      auto done = bind_handler<Results>(std::move(handler), client_calls::executor_of(core));
+      auto results = std::make_unique<Results>(
+          append_request::blank_results<typename Results::value_type>(encoded.size()));
+      const auto keep = [&kept = *results](std::size_t place, absl::StatusOr<Payload> outcome) {
+        append_request::set_result(
+            kept[place], project<std::ranges::range_value_t<Requests>>(std::move(outcome)));
+      };
+      client_calls::append_all(
+          core, std::move(encoded), how, keep,
+          [done = std::move(done), results = std::move(results)]() mutable {
+            done(std::move(*results));
+          },
+          std::move(cancellation));
+    };
+    return initiate<Results, Token>(token, at_core(start), append_request::encode_all<S>(requests),
+                                    options);
+  }
+  template <AllAppendable<S> Requests, class Token>
+  auto async_append_all(Requests&& requests, Token&& token) {
+    return async_append_all(std::forward<Requests>(requests), ClientRequestOptions(),
+                            std::forward<Token>(token));
   }
 
   // Completes with what S::answer(query) returns on a node: void(absl::StatusOr<that>).

@@ -38,6 +38,7 @@
 #include <synod/detail/node_core.hpp>
 #include <synod/detail/state_adapter.hpp>
 #include <synod/detail/typed_append.hpp>
+#include <synod/detail/typed_appends.hpp>
 #include <synod/state.hpp>
 #include <synod/state_arguments.hpp>
 
@@ -245,6 +246,30 @@ class Node {
   auto async_append(Request&& request, Token&& token) {
     return async_append(std::forward<Request>(request), AppendOptions(),
                         std::forward<Token>(token));
+  }
+
+  // Appends each entry or typed command of a range, and completes when all have ended:
+  // void(std::vector<absl::StatusOr<Outcome or Result>>), in the range's order. Each is an append
+  // of its own, so some may fail while others take effect: docs/how-to/append-many.md. With
+  // AppendOptions::session, their numbers count up from the given one. The call encodes the range
+  // before it returns.
+  template <AllAppendable<S> Requests, class Token>
+  auto async_append_all(Requests&& requests, AppendOptions options, Token&& token) {
+    static_assert(!compat::MayBeOld<S>, "synod: an entry with its own id() needs async_append()");
+    using Results = AppendResults<Requests, S>;
+    refuse_freed_twice<Requests, Token, Results>();
+    const auto start = [](auto handler, const NodeCorePtr& core, StateAdapter<S>* adapter,
+                          std::vector<EncodedEntry> encoded, AppendOptions how) {
+      begin_appends<std::ranges::range_value_t<Requests>>(core, *adapter, std::move(encoded),
+                                                          std::move(how), std::move(handler));
+    };
+    return initiate<Results, Token>(token, at_core(start), adapter_,
+                                    append_request::encode_all<S>(requests), std::move(options));
+  }
+  template <AllAppendable<S> Requests, class Token>
+  auto async_append_all(Requests&& requests, Token&& token) {
+    return async_append_all(std::forward<Requests>(requests), AppendOptions(),
+                            std::forward<Token>(token));
   }
 
   // Opens a session for a client that may retry its entries through this node or another one:
@@ -463,18 +488,19 @@ class Node {
   template <class Token, class Request>
   auto append(Request&& request, AppendOptions options, Token& token) {
     using What = std::remove_cvref_t<Request>;
+    // Only a token that begins the call later makes a copy.
+    using Passed = std::conditional_t<std::is_lvalue_reference_v<Request>, const What&, Request&&>;
     return initiate<absl::StatusOr<AppendResult<What, S>>, Token>(
         token,
-        at_core([](auto handler, const NodeCorePtr& core, StateAdapter<S>* adapter, What what,
-                   AppendOptions how) {
+        at_core([](auto handler, const NodeCorePtr& core, StateAdapter<S>* adapter,
+                   const What& what, AppendOptions how) {
           if constexpr (compat::MayBeOld<S>) {
-            compat::begin_old_append(core, *adapter, std::move(what), std::move(how),
-                                     std::move(handler));
+            compat::begin_old_append(core, *adapter, what, std::move(how), std::move(handler));
           } else {
-            begin_append(core, *adapter, std::move(what), std::move(how), std::move(handler));
+            begin_append(core, *adapter, what, std::move(how), std::move(handler));
           }
         }),
-        adapter_, What(std::forward<Request>(request)), std::move(options));
+        adapter_, static_cast<Passed>(request), std::move(options));
   }
   template <class Token, class Function>
   auto read(ReadOptions options, Function&& function, Token& token) {

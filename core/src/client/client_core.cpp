@@ -298,21 +298,40 @@ absl::StatusOr<Value> unpacked(absl::StatusOr<Payload> answer) {
 
 using Method = decltype(&ClientRequests::append);  // Or one of those that ask.
 
+// On the strand.
+void begin_request(ClientCore& core, Method method, Payload bytes,
+                   const ClientRequestOptions& options, Done done, StateVersion needs,
+                   const CancellationPtr& cancellation) {
+  bool was_made = false;
+  const auto request = [&](ClientRequests& requests, Timestamp now, Done then) {
+    was_made = true;
+    return (requests.*method)(now, std::move(bytes), options, std::move(then), needs);
+  };
+  core.begin(request, std::move(done), cancellation);
+  if (!was_made && method == &ClientRequests::append) core.note_refused_append();
+}
+
 void post_request(const ClientCorePtr& core, Method method, Payload bytes,
                   const ClientRequestOptions& options, Done done, StateVersion needs,
                   CancellationPtr cancellation) {
-  asio::post(core->strand(),
-             [core, method, bytes = std::move(bytes), options, needs, done = std::move(done),
-              cancellation = std::move(cancellation)]() mutable {
-               bool was_made = false;
-               const auto request = [&](ClientRequests& requests, Timestamp now, Done then) {
-                 was_made = true;
-                 return (requests.*method)(now, std::move(bytes), options, std::move(then), needs);
-               };
-               core->begin(request, std::move(done), cancellation);
-               if (!was_made && method == &ClientRequests::append) core->note_refused_append();
-             });
+  asio::post(core->strand(), [core, method, bytes = std::move(bytes), options, needs,
+                              done = std::move(done),
+                              cancellation = std::move(cancellation)]() mutable {
+    begin_request(*core, method, std::move(bytes), options, std::move(done), needs, cancellation);
+  });
 }
+
+// What the appends of one call share.
+struct OpenAppends {
+  void end(std::size_t place, absl::StatusOr<Payload> result) {
+    each(place, std::move(result));
+    if (--open == 0) done();
+  }
+
+  absl::AnyInvocable<void(std::size_t, absl::StatusOr<Payload>)> each;
+  absl::AnyInvocable<void()> done;
+  std::size_t open = 0;
+};
 
 }  // namespace
 
@@ -320,6 +339,29 @@ void append(const ClientCorePtr& core, Payload entry, const ClientRequestOptions
             Done done, StateVersion needs, CancellationPtr cancellation) {
   post_request(core, &ClientRequests::append, std::move(entry), options, std::move(done), needs,
                std::move(cancellation));
+}
+
+void append_all(const ClientCorePtr& core, std::vector<EncodedEntry> entries,
+                const ClientRequestOptions& options,
+                absl::AnyInvocable<void(std::size_t, absl::StatusOr<Payload>)> each,
+                absl::AnyInvocable<void()> done, CancellationPtr cancellation) {
+  if (entries.empty()) return done();
+  auto call =
+      std::make_shared<OpenAppends>(OpenAppends{std::move(each), std::move(done), entries.size()});
+  asio::post(core->strand(), [core, entries = std::move(entries), options, call = std::move(call),
+                              cancellation = std::move(cancellation)] {
+    for (std::size_t place = 0; place < entries.size(); ++place) {
+      const auto& [entry, refusal] = entries[place];
+      Done end = std::bind_front(&OpenAppends::end, call, place);
+      if (refusal.empty()) {
+        begin_request(*core, &ClientRequests::append, entry.payload, options, std::move(end),
+                      entry.tag, cancellation);
+      } else {
+        core->note_refused_append();
+        end(append_request::invalid(refusal));
+      }
+    }
+  });
 }
 
 void note_refused_append(const ClientCorePtr& core) {

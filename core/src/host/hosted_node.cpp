@@ -24,11 +24,6 @@
 namespace synod {
 namespace {
 
-// The node ends a turn after this many appends, so that the followers work on one batch while the
-// leader prepares the next. With one long turn they would wait for each other. Shorter turns cost
-// more syncs.
-constexpr std::size_t kTurnAppends = 256;
-
 // Only observers want these.
 bool is_frequent(const Event& event) {
   return std::holds_alternative<Applied>(event) || std::holds_alternative<VoteReceived>(event) ||
@@ -73,115 +68,6 @@ void HostedNode::add(std::unique_ptr<Decoration> decoration) {
   SYNOD_CHECK(!start_begun_, "Decorations are added before the node starts.");
   added_.push_back(decoration.get());
   decorations_.push_back(std::move(decoration));
-}
-
-// --- Arrivals ------------------------------------------------------------------------------------
-
-void HostedNode::append(std::unique_ptr<PendingAppend> append) { put(std::move(append)); }
-void HostedNode::run(absl::AnyInvocable<void()> work) { put(std::move(work)); }
-
-void HostedNode::put(Inbox::Item&& item) {
-  if (!inbox_.put(std::move(item))) return;
-  quick_strand_.post([self = shared_from_this()] { self->drain(); });
-}
-
-void HostedNode::drain() {
-  const bool took = inbox_.drain(std::bind_front(&HostedNode::take_all, this));
-  if (took && phase_ == Phase::kRunning) runner_->run_turn();
-}
-
-void HostedNode::take_all(std::vector<Inbox::Item>& items) {
-  std::size_t appends = 0;
-  const Timestamp now = runtime_.now();
-  for (Inbox::Item& item : items) {
-    if (auto* append = std::get_if<Inbox::Append>(&item)) {
-      (*append)->began = now;
-      take_up(std::move(*append));
-      if (++appends % kTurnAppends == 0 && phase_ == Phase::kRunning) runner_->run_turn();
-    } else {
-      std::get<Inbox::Work>(item)();
-    }
-  }
-}
-
-void HostedNode::take_up(std::unique_ptr<PendingAppend> append) {
-  AppendRequest request;
-  const OrderedStreamPtr& stream = append->options.stream;
-  if (const auto refusal = prepare(*append, request)) {
-    if (stream != nullptr) Streams::note_refusal(*stream);
-    return complete(std::move(append), to_status(*refusal));
-  }
-  if (++waiting_ == 1) at_work_ = asio::prefer(strand(), asio::execution::outstanding_work.tracked);
-  const CancellationPtr& cancellation = append->cancellation;
-  request.done = [this,
-                  append = std::move(append)](const absl::StatusOr<AppendReceipt>& result) mutable {
-    complete(std::move(append), result);
-    if (--waiting_ == 0) at_work_.reset();
-  };
-  runner_->promise_turn();
-  if (stream != nullptr) return streams_->append(stream, std::move(request), cancellation);
-  upgrades_->append(std::move(request), cancellation.get());
-}
-
-// Returns why the node refuses the append, or else fills in all of `request` except `done`.
-std::optional<AppendError> HostedNode::prepare(PendingAppend& append, AppendRequest& request) {
-  const AppendOptions& options = append.options;
-  if (!append.refusal.empty()) {
-    return AppendError{.kind = AppendErrorKind::kInvalid,
-                       .fate = options.fate_if_refused(),
-                       .detail = append.refusal};
-  }
-  if (!takes_requests()) {
-    AppendError refusal = why_not_running();
-    refusal.fate = options.fate_if_refused();
-    return refusal;
-  }
-  append.finish_entry();
-  request.entry = std::move(append.entry);
-  if (request.entry.kind == EntryKind::kState)
-    request.entry.tag = std::max(request.entry.tag, options.needs_version);
-  request.importance = options.importance;
-  request.rounds = options.rounds;
-  request.deadline = deadline_after(options.timeout);
-  request.until_certain = options.until_certain;
-  request.certain_within = options.certain_within;
-  request.retry = options.retry;
-  return options.session.has_value() ? sessions_->name(*options.session, request) : std::nullopt;
-}
-
-// --- Handlers ------------------------------------------------------------------------------------
-
-void HostedNode::complete(std::unique_ptr<PendingAppend> append,
-                          const absl::StatusOr<AppendReceipt>& result) {
-  // The turn's time saves a reading of the clock for each append.
-  const Timestamp now = runner_ != nullptr ? runner_->time_of_turn() : Timestamp();
-  record_.on_append_ended(result.status(), std::max(now, append->began).since(append->began));
-  if (append->complete(result) == Completion::kPosted) return;
-  completed_.push_back(std::move(append));
-  if (completed_.size() == 1) deliver_later();
-}
-
-void HostedNode::deliver_later() {
-  quick_strand_.post([self = shared_from_this()] { self->deliver(); });
-}
-
-// One post delivers all completions of a turn. If a handler throws, the exception leaves the
-// io_context's run(), and the next call runs the remaining handlers.
-void HostedNode::deliver() {
-  // Handlers often append. Their appends need no post of their own, which would cost a system call.
-  inbox_.promise_drain();
-  while (delivered_ < completed_.size()) {
-    const std::unique_ptr<PendingAppend> append = std::move(completed_[delivered_++]);
-    try {
-      append->deliver();
-    } catch (...) {
-      deliver_later();
-      throw;
-    }
-  }
-  completed_.clear();
-  delivered_ = 0;
-  drain();
 }
 
 // Requires: !takes_requests().
@@ -363,6 +249,7 @@ void HostedNode::drop() {
   backups_.reset();
   runner_.reset();
   inbox_.clear();
+  open_calls_.clear();
   completed_.clear();
   reporter_.clear();
   shut_down_waiters_.clear();

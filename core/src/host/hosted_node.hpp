@@ -6,6 +6,7 @@
 
 #include <atomic>
 #include <exception>
+#include <list>
 #include <map>
 #include <memory>
 #include <optional>
@@ -42,6 +43,7 @@ class HostedNode final : public NodeCore,
   void add(std::unique_ptr<Decoration> decoration) override;
   void start(Done<absl::Status> done) override;
   void append(std::unique_ptr<PendingAppend> append) override;
+  void append_all(std::unique_ptr<PendingAppends> appends) override;
   void run(absl::AnyInvocable<void()> work) override;
   // The owner calls this once to give up its reference. The core is destroyed on its strand.
   static void abandon(std::shared_ptr<HostedNode> core);
@@ -80,14 +82,30 @@ class HostedNode final : public NodeCore,
  private:
   enum class Phase : std::uint8_t { kNew, kRunning, kStopped };
 
+  // A call with many entries, of which `open` have not ended.
+  struct OpenCall {
+    HostedNode* node;
+    std::unique_ptr<PendingAppends> appends;
+    std::size_t open;
+  };
+  using OpenCalls = std::list<OpenCall>;
+
+  // hosted_appends.cpp
   void put(Inbox::Item&& item);
   void drain();
   void take_all(std::vector<Inbox::Item>& items);
+  void begin_call();
   void take_up(std::unique_ptr<PendingAppend> append);
+  void take_up_all(std::unique_ptr<PendingAppends> appends);
+  void pass_on(PendingAppend& append, AppendDone&& done);
+  void note_end(const PendingAppend& append, const absl::StatusOr<AppendReceipt>& result);
+  void complete_one(OpenCalls::iterator call, std::size_t place,
+                    const absl::StatusOr<AppendReceipt>& result);
   void complete(std::unique_ptr<PendingAppend> append, const absl::StatusOr<AppendReceipt>& result);
   void deliver_later();
   void deliver();
   std::optional<AppendError> prepare(PendingAppend& append, AppendRequest& request);
+
   [[nodiscard]] bool runs() const { return phase_ == Phase::kRunning && !shutting_down_; }
   [[nodiscard]] bool takes_requests() const { return runner_ != nullptr && !shutting_down_; }
   [[nodiscard]] AppendError why_not_running() const;
@@ -138,7 +156,9 @@ class HostedNode final : public NodeCore,
   ActivityRecord record_;
   std::vector<std::unique_ptr<PendingAppend>> completed_;  // Their handlers are to be called.
   std::size_t delivered_ = 0;                              // Of completed_.
-  std::size_t waiting_ = 0;                                // Appends that the runner has.
+  std::size_t waiting_ = 0;                                // Calls whose appends have not ended.
+  std::size_t taken_up_ = 0;                               // Appends, in this drain.
+  OpenCalls open_calls_;
   std::optional<Strand> at_work_;  // Keeps the io_context running while appends are pending.
   EventReporter reporter_;
   std::vector<Done<absl::Status>> shut_down_waiters_;

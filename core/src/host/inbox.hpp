@@ -20,8 +20,9 @@ namespace synod {
 class Inbox {
  public:
   using Append = std::unique_ptr<PendingAppend>;
+  using Appends = std::unique_ptr<PendingAppends>;
   using Work = absl::AnyInvocable<void()>;
-  using Item = std::variant<Append, Work>;
+  using Item = std::variant<Append, Appends, Work>;
 
   // On any thread. Returns whether the caller must arrange for a drain().
   [[nodiscard]] bool put(Item&& item) {

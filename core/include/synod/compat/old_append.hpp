@@ -103,7 +103,7 @@ class OldAppend final : public PendingAppend {
 
 // As synod::begin_append(), for a state that may be one of 0.1.
 template <class S, class R, class Handler>
-void begin_old_append(const NodeCorePtr& core, StateAdapter<S>& adapter, R request,
+void begin_old_append(const NodeCorePtr& core, StateAdapter<S>& adapter, const R& request,
                       AppendOptions options, Handler handler) {
   Entry entry;
   EntryId id;

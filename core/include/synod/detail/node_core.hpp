@@ -19,6 +19,7 @@
 #include <synod/backup.hpp>
 #include <synod/cancellation.hpp>
 #include <synod/detail/bound_handler.hpp>
+#include <synod/detail/check.hpp>
 #include <synod/entry.hpp>
 #include <synod/event.hpp>
 #include <synod/node_options.hpp>
@@ -51,6 +52,21 @@ class PendingAppend {
   CancellationPtr cancellation;
 };
 
+// An entry of a call that appends many.
+struct EncodedEntry {
+  Entry entry;
+  std::string refusal;  // As in PendingAppend.
+};
+
+// The appends of one call, which share its options, cancellation and handler. The node calls keep()
+// for each entry, and then complete() with a receipt that means nothing.
+class PendingAppends : public PendingAppend {
+ public:
+  virtual void keep(std::size_t place, const absl::StatusOr<AppendReceipt>& result) = 0;
+
+  std::vector<EncodedEntry> entries;
+};
+
 // The inside of a Node. It calls every `done` exactly once, on the node's strand. It outlives the
 // Node while it shuts down, and while an operation that has not begun refers to it.
 class NodeCore {
@@ -70,6 +86,10 @@ class NodeCore {
   virtual void start(Done<absl::Status> done) = 0;
   virtual void append(std::unique_ptr<PendingAppend> append) = 0;
   virtual void run(absl::AnyInvocable<void()> work) = 0;
+  // It takes the same way.
+  virtual void append_all(std::unique_ptr<PendingAppends> /*appends*/) {
+    SYNOD_CHECK(false, "this node cannot append many entries in one call");
+  }
   // Calls one of the methods below.
   template <class... Parameters>
   void post(void (NodeCore::*method)(Parameters...), std::type_identity_t<Parameters>... given) {

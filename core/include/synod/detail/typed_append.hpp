@@ -68,8 +68,14 @@ template <class R, class S>
     }
   });
   out.kind = EntryKind::kState;
-  out.payload = Payload::copy_of(bytes);
-  if (bytes.capacity() <= kKeptMax) kept = std::move(bytes);
+  if (bytes.capacity() <= kKeptMax) {
+    out.payload = Payload::copy_of(bytes);
+    kept = std::move(bytes);
+  } else {
+    // No limit of the node counts a payload's unused capacity.
+    const bool is_tight = bytes.capacity() - bytes.size() <= bytes.size() / 16;
+    out.payload = is_tight ? Payload::of(std::move(bytes)) : Payload::copy_of(bytes);
+  }
   return failure;
 }
 
@@ -96,6 +102,32 @@ template <class R, class S>
   }
 }
 
+// The result of an append that has ended with `receipt`. On the node's strand.
+template <class R, class S>
+[[nodiscard]] absl::StatusOr<AppendResult<R, S>> result_of(
+    StateAdapter<S>& adapter, const absl::StatusOr<AppendReceipt>& receipt) {
+  using Result = absl::StatusOr<AppendResult<R, S>>;
+  if (!receipt.ok()) {
+    return Result(receipt.status());
+  }
+  std::optional<typename S::Outcome> outcome = adapter.take(receipt->round);
+  if (receipt->kept_outcome.has_value()) {
+    outcome = StateAdapter<S>::decode_outcome(*receipt->kept_outcome);
+  }
+  return outcome.has_value() ? project<R, S>(*std::move(outcome))
+                             : Result(happened("this node does not have the outcome of the entry"));
+}
+
+// What takes the result for `handler`: a BoundHandler, or a HeldHandler.
+template <class Result, class Handler>
+[[nodiscard]] auto done_for(const NodeCorePtr& core, Handler handler) {
+  if constexpr (has_own_executor<Handler>) {
+    return bind_handler<Result>(std::move(handler), core->executor());
+  } else {
+    return HeldHandler<Handler, Result>(std::move(handler));
+  }
+}
+
 }  // namespace append_request
 
 template <class S, class R, class Done>
@@ -106,25 +138,12 @@ class TypedAppend final : public PendingAppend {
   TypedAppend(StateAdapter<S>& adapter, Done done) : adapter_(&adapter), done_(std::move(done)) {}
 
   Completion complete(const absl::StatusOr<AppendReceipt>& receipt) override {
-    done_(result(receipt));
+    done_(append_request::result_of<R>(*adapter_, receipt));
     return Done::kCompletion;
   }
   void deliver() override { done_.deliver(); }
 
  private:
-  [[nodiscard]] Result result(const absl::StatusOr<AppendReceipt>& receipt) {
-    if (!receipt.ok()) {
-      return Result(receipt.status());
-    }
-    std::optional<typename S::Outcome> outcome = adapter_->take(receipt->round);
-    if (receipt->kept_outcome.has_value()) {
-      outcome = StateAdapter<S>::decode_outcome(*receipt->kept_outcome);
-    }
-    return outcome.has_value() ? append_request::project<R, S>(*std::move(outcome))
-                               : Result(append_request::happened(
-                                     "this node does not have the outcome of the entry"));
-  }
-
   StateAdapter<S>* adapter_;
   Done done_;
 };
@@ -133,17 +152,11 @@ class TypedAppend final : public PendingAppend {
 template <class S, class R, template <class, class, class> class Pending = TypedAppend,
           class Handler, class... More>
 std::unique_ptr<PendingAppend> prepare_append(const NodeCorePtr& core, StateAdapter<S>& adapter,
-                                              AppendOptions options, Handler handler,
+                                              AppendOptions&& options, Handler handler,
                                               More... more) {
   using Result = absl::StatusOr<AppendResult<R, S>>;
   CancellationPtr cancellation = cancellation_of(handler, [&] { return core->executor(); });
-  auto done = [&] {
-    if constexpr (has_own_executor<Handler>) {
-      return bind_handler<Result>(std::move(handler), core->executor());
-    } else {
-      return HeldHandler<Handler, Result>(std::move(handler));
-    }
-  }();
+  auto done = append_request::done_for<Result>(core, std::move(handler));
   auto pending = std::make_unique<Pending<S, R, decltype(done)>>(adapter, std::move(done), more...);
   pending->options = std::move(options);
   pending->cancellation = std::move(cancellation);
@@ -151,8 +164,8 @@ std::unique_ptr<PendingAppend> prepare_append(const NodeCorePtr& core, StateAdap
 }
 
 template <class S, class R, class Handler>
-void begin_append(const NodeCorePtr& core, StateAdapter<S>& adapter, R request,
-                  AppendOptions options, Handler handler) {
+void begin_append(const NodeCorePtr& core, StateAdapter<S>& adapter, const R& request,
+                  AppendOptions&& options, Handler handler) {
   auto pending = prepare_append<S, R>(core, adapter, std::move(options), std::move(handler));
   pending->refusal = append_request::encode<R, S>(request, pending->entry);
   core->append(std::move(pending));

@@ -1,0 +1,108 @@
+// File: typed_appends.hpp
+//
+// Converts between a call that appends many typed entries and their bytes. Not for applications:
+// they use synod/node.hpp or synod/client.hpp.
+#pragma once
+
+#include <cstddef>
+#include <memory>
+#include <ranges>
+#include <utility>
+#include <vector>
+
+#include <absl/status/statusor.h>
+
+#include <synod/detail/node_core.hpp>
+#include <synod/detail/typed_append.hpp>
+
+namespace synod {
+
+// A range of entries, or of typed commands of one type.
+template <class Requests, class S>
+concept AllAppendable =
+    std::ranges::forward_range<Requests> && Appendable<std::ranges::range_value_t<Requests>, S>;
+
+// The results of appending such a range, in its order.
+template <class Requests, class S>
+using AppendResults =
+    std::vector<absl::StatusOr<AppendResult<std::ranges::range_value_t<Requests>, S>>>;
+
+namespace append_request {
+
+// Encodes each request, or says why it cannot.
+template <class S, class Requests>
+[[nodiscard]] std::vector<EncodedEntry> encode_all(Requests& requests) {
+  std::vector<EncodedEntry> encoded;
+  if constexpr (std::ranges::sized_range<Requests>) encoded.reserve(std::ranges::size(requests));
+  for (const auto& request : requests) {
+    EncodedEntry& one = encoded.emplace_back();
+    one.refusal = encode<std::ranges::range_value_t<Requests>, S>(request, one.entry);
+  }
+  return encoded;
+}
+
+// Room for results that come in any order.
+template <class Result>
+[[nodiscard]] std::vector<Result> blank_results(std::size_t count) {
+  std::vector<Result> results;
+  results.reserve(count);
+  // A status without a message allocates nothing.
+  while (results.size() < count) results.emplace_back(absl::Status(absl::StatusCode::kUnknown, ""));
+  return results;
+}
+
+// Also for a value that cannot be assigned.
+template <class Value>
+void set_result(absl::StatusOr<Value>& place, absl::StatusOr<Value>&& result) {
+  if (result.ok()) {
+    place.emplace(*std::move(result));
+  } else {
+    place = std::move(result).status();
+  }
+}
+
+}  // namespace append_request
+
+// The appends of Rs at a node, with what takes their results.
+template <class S, class R, class Done>
+class TypedAppends final : public PendingAppends {
+ public:
+  TypedAppends(StateAdapter<S>& adapter, Done done, std::vector<EncodedEntry> encoded)
+      : adapter_(&adapter),
+        done_(std::move(done)),
+        results_(append_request::blank_results<Result>(encoded.size())) {
+    entries = std::move(encoded);
+  }
+
+  void keep(std::size_t place, const absl::StatusOr<AppendReceipt>& receipt) override {
+    append_request::set_result(results_[place], append_request::result_of<R>(*adapter_, receipt));
+  }
+  Completion complete(const absl::StatusOr<AppendReceipt>& /*none*/) override {
+    done_(std::move(results_));
+    return Done::kCompletion;
+  }
+  void deliver() override { done_.deliver(); }
+
+ private:
+  using Result = absl::StatusOr<AppendResult<R, S>>;
+
+  StateAdapter<S>* adapter_;
+  Done done_;
+  std::vector<Result> results_;
+};
+
+// Hands the encoded Rs to the node.
+template <class R, class S, class Handler>
+void begin_appends(const NodeCorePtr& core, StateAdapter<S>& adapter,
+                   std::vector<EncodedEntry> encoded, AppendOptions&& options, Handler handler) {
+  using Results = std::vector<absl::StatusOr<AppendResult<R, S>>>;
+  CancellationPtr cancellation = cancellation_of(handler, [&] { return core->executor(); });
+  auto done = append_request::done_for<Results>(core, std::move(handler));
+  auto pending = std::make_unique<TypedAppends<S, R, decltype(done)>>(adapter, std::move(done),
+                                                                      std::move(encoded));
+  pending->options = std::move(options);
+  pending->cancellation = std::move(cancellation);
+  core->append_all(std::move(pending));
+}
+
+}  // namespace synod
