@@ -20,11 +20,12 @@ namespace synod {
 class Inbox {
  public:
   using Append = std::unique_ptr<PendingAppend>;
+  using Appends = std::unique_ptr<PendingAppends>;
   using Work = absl::AnyInvocable<void()>;
-  using Item = std::variant<Append, Work>;
+  using Item = std::variant<Append, Appends, Work>;
 
   // On any thread. Returns whether the caller must arrange for a drain().
-  [[nodiscard]] bool put(Item item) {
+  [[nodiscard]] bool put(Item&& item) {
     const std::lock_guard lock(mutex_);
     waiting_.push_back(std::move(item));
     return !std::exchange(will_drain_, true);
