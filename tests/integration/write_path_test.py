@@ -8,7 +8,7 @@ import unittest
 
 from cluster import Cluster, Node
 from support.processes import wait_until
-from volumes import Ext4
+from volumes import Ext4, last_batches
 
 FASTEST = os.environ["SYNOD_FASTEST_PATH"]  # Of this build.
 
@@ -22,11 +22,11 @@ def wait_for_path(node: Node, path: str) -> None:
 
 
 class ClusterOnExt4(Cluster):
-    """Node 3 has a file system of its own."""
+    """The last node has a file system of its own."""
 
     def make_nodes(self) -> None:
         super().make_nodes()
-        self.volume = Ext4(self[3])
+        self.volume = Ext4(self.nodes[-1])
 
     def end(self) -> None:
         super().end()
@@ -40,6 +40,9 @@ class LongPaths(unittest.TestCase):
             node = cluster[3]
             wait_for_path(node, FASTEST)
             incarnation = node.status()["incarnation"]
+            node.kill()
+            node.start("--set", "write_path=direct")
+            wait_for_path(node, "direct")
             node.kill()
             node.start(LD_LIBRARY_PATH=folder, LD_PRELOAD=library, ASAN_OPTIONS="verify_asan_link_order=0")
             wait_for_path(node, "direct")
@@ -67,6 +70,26 @@ class LongPaths(unittest.TestCase):
                 subprocess.run(["fsfreeze", "--unfreeze", cluster.volume.mounted], check=True)
             wait_until(lambda: (node.ask("value") or "").startswith(f"ok {value} "), "the node goes on")
             self.assertEqual(node.status()["write_path"], FASTEST)
+
+    def test_a_power_cut_takes_nothing_from_a_reused_segment(self) -> None:
+        with ClusterOnExt4(count=1, options=["--found-alone"]) as cluster:
+            node = cluster[1]
+            for _ in range(3):
+                wait_for_path(node, FASTEST)
+                # The later, shorter segments lie over the stale batches of the earlier ones.
+                inodes = []
+                for count in (40, 30, 20, 10, 5):
+                    self.assertRegex(node.ask("snapshot") or "", "^ok")
+                    value = [add(cluster) for _ in range(count)][-1]
+                    inodes.append(last_batches(node.directory)[0].stat().st_ino)
+                self.assertIn(inodes[-1], inodes[:-1])
+                self.assertTrue(list(node.directory.glob("segment-*.new")))
+                cluster.volume.cut_power()
+                node.kill()
+                cluster.volume.restore_power()
+                node.start(*cluster.options)
+                self.assertRegex(cluster.settle("value"), f"^ok {value} ")
+            self.assertEqual(list(node.directory.glob("damaged-*")), [])
 
 
 def can_run() -> bool:

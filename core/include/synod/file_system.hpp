@@ -29,6 +29,8 @@ struct FileIdentity {
   // The file system has lost the birth time in a power failure, so `born` means nothing. The
   // journal does not store this.
   bool has_lost_birth = false;
+  // A hard link gives it another name, so the journal does not reuse it. This is not stored either.
+  bool has_other_name = false;
   friend bool operator==(const FileIdentity&, const FileIdentity&) = default;
   static auto fields(auto& f) { return std::tie(f.number, f.born); }
 };

@@ -25,6 +25,7 @@
 #include <synod/tuning.hpp>
 #include <synod/types.hpp>
 #include <synod/voter.hpp>
+#include <synod/write_status.hpp>
 
 namespace synod {
 
@@ -121,6 +122,8 @@ struct NodeOptions {
 
   // The threads that read the database of a state on disk; from 1 to 32.
   std::uint32_t database_readers = 2;
+  // The fastest path to the disk that synod::journal() may take. See docs/how-to/storage.md.
+  WritePath write_path = WritePath::kIoUring;
 };
 SYNOD_OLD_NAMES_END
 
@@ -134,6 +137,7 @@ struct HostContext {
   NodeId id;
   ClusterId cluster;
   const Limits& limits;
+  WritePath write_path = WritePath::kIoUring;  // That of NodeOptions.
 };
 
 // The node calls each factory once, on its strand, when it starts. If one fails, the start fails.

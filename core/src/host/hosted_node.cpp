@@ -122,7 +122,8 @@ absl::Status HostedNode::build() {
         "the node has the decoration " + std::string(decoration->name()) +
         " twice. To change one of the recommended set, use set_options()");
   }
-  const HostContext context{strand(), runtime_, options_.id, cluster_, options_.limits};
+  const HostContext context{strand(), runtime_,        options_.id,
+                            cluster_, options_.limits, options_.write_path};
   auto communicator = call_factory(make_communicator_, context, "communicator");
   if (!communicator.ok()) {
     return communicator.status();

@@ -156,22 +156,34 @@ void Segments::provide(std::uint64_t sequence, std::uint64_t bytes, std::uint64_
   const bool may_reuse = bytes == segment_bytes_ && !sizes_.contains(name);
   const std::optional<Spares::Spare> spare = may_reuse ? spares_->take() : std::nullopt;
   if (!spare.has_value()) return create(sequence, bytes, least, std::move(done));
+  const auto fresh =
+      std::make_shared<FreshSegment>(FreshSegment{sequence, bytes, {}, spare->touched_bytes});
   std::vector<Step> steps;
+  // First, so that no failure leaves a file under the new name. A rename keeps the identity.
+  steps.emplace_back([files = files_, old_name = spare->name(), fresh](FileSystem::Done next) {
+    files->identify(old_name, [fresh, next = std::move(next)](
+                                  const absl::StatusOr<FileIdentity>& file) mutable {
+      if (!file.ok()) return next(file.status());
+      fresh->file = *file;
+      next(file->has_other_name ? absl::FailedPreconditionError("it has a hard link")
+                                : absl::OkStatus());
+    });
+  });
   // With its old header under the new name, the file would look like a misplaced segment.
   steps.emplace_back(std::bind_front(erase_sectors, std::ref(*files_), spare->name(), 0,
                                      sector_bytes_of(*files_)));
   steps.emplace_back(std::bind_front(&FileSystem::rename, files_, spare->name(), name));
-  run_in_turn(std::move(steps), [weak = weak_from_this(), spare, sequence, bytes, least,
+  run_in_turn(std::move(steps), [weak = weak_from_this(), spare, fresh, least,
                                  done = std::move(done)](const absl::Status& status) mutable {
     const auto self = weak.lock();
     if (self == nullptr) return;
     if (!status.ok()) {
       self->files_->remove(spare->name(), [](const absl::Status& /*a start tries again*/) {});
-      return self->create(sequence, bytes, least, std::move(done));
+      return self->create(fresh->sequence, fresh->bytes, least, std::move(done));
     }
     self->lack_space_ = false;
-    self->add_file(segment_name(sequence), bytes);
-    self->identify({sequence, bytes, {}, spare->touched_bytes}, std::move(done));
+    self->add_file(segment_name(fresh->sequence), fresh->bytes);
+    done(*fresh);
   });
 }
 

@@ -26,6 +26,18 @@ SettingValue cluster_id_setting(ClusterId& id) {
   return {.read = read, .show = [&id] { return id == ClusterId() ? "" : to_string(id); }};
 }
 
+SettingValue write_path_setting(WritePath& path) {
+  const auto read = [&path](const std::string& text) -> std::string {
+    for (const WritePath each : {WritePath::kBuffered, WritePath::kDirect, WritePath::kIoUring}) {
+      if (text != to_string(each)) continue;
+      path = each;
+      return {};
+    }
+    return "io_uring, direct or buffered";
+  };
+  return {.read = read, .show = [&path] { return std::string(to_string(path)); }};
+}
+
 void add_founding(Settings& settings, NodeOptions& node) {
   settings.add({"cluster_id", "--cluster-id", "ID", "Refuse every cluster with another identity"},
                cluster_id_setting(node.cluster_id));
@@ -46,6 +58,7 @@ void add_founding(Settings& settings, NodeOptions& node) {
 }
 
 void add_files(Settings& settings, NodeOptions& node) {
+  settings.add({"write_path"}, write_path_setting(node.write_path));
   settings.add({"backup.directory", "--backups", "DIR", "Make automatic backups there"},
                text_setting(node.backup_directory));
   settings.add({"backup.interval", "--backup-interval", "TIME",

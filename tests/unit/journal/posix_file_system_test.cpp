@@ -205,6 +205,8 @@ TEST_F(PosixFileSystemTest, AReplacedFileIsFreedInStepsUnlessItHasAnotherName) {
   for (const char* name : {"linked", "alone"}) ASSERT_TRUE(create(name, kLarge).ok());
   const std::string folder = path_ + "/";
   std::filesystem::create_hard_link(folder + "linked", folder + "link");
+  EXPECT_TRUE(identify("linked")->has_other_name);
+  EXPECT_FALSE(identify("alone")->has_other_name);
   const int alone = ::open((folder + "alone").c_str(), O_RDONLY);
   const int changes = ::inotify_init();
   ASSERT_GE(::inotify_add_watch(changes, (folder + "alone").c_str(), IN_MODIFY), 0);

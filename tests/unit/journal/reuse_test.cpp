@@ -185,6 +185,23 @@ TEST(JournalReuse, ASpareThatCannotBeRenamedIsReplacedByANewFile) {
   EXPECT_EQ(node.open_and_load()->records, node.records);
 }
 
+TEST(JournalReuse, ASpareWithAHardLinkIsNotOverwritten) {
+  ReusingNode node;
+  node.reach_a_reused_segment();
+  std::set<std::uint64_t> linked;
+  auto volume = node.disk.volume();
+  for (const std::string& name : node.spares()) {
+    FileIdentity& identity = volume.at(name).identity;
+    identity.has_other_name = true;
+    linked.insert(identity.number);
+  }
+  node.disk.roll_back(volume);
+  node.append_entries(30, 1200);
+  for (const std::uint64_t number : segment_files(node.disk)) EXPECT_FALSE(linked.contains(number));
+  node.kill();
+  EXPECT_EQ(node.open_and_load()->records, node.records);
+}
+
 TEST(JournalReuse, ASpareNeverReplacesTheSegmentThatTheNextBatchHasBegun) {
   ReusingNode node;
   node.reach_a_reused_segment();

@@ -119,8 +119,10 @@ std::string status_line(const NodeStatus& status) {
   add_pair(line, "further_losses", status.further_losses);
   add_pair(line, "journal", status.storage_bytes);
   if (status.disk.space_left.has_value()) add_pair(line, "space_left", *status.disk.space_left);
-  if (status.disk.writes.path != WritePath::kUnknown)
+  if (status.disk.writes.path != WritePath::kUnknown) {
     add_pair(line, "write_path", std::string(to_string(status.disk.writes.path)));
+    add_pair(line, "written_bytes", status.disk.writes.bytes);
+  }
   add_pair(line, "scrubbed", status.disk.scrub.bytes);
   add_pair(line, "damage_found", status.disk.scrub.damage_found);
   add_pair(line, "damage_repaired", status.disk.scrub.damage_repaired);

@@ -149,8 +149,8 @@ bool is_impossible_birth(std::int64_t seconds, std::uint32_t nanoseconds, std::i
 }
 
 bool is_refusal(int code) {
-  constexpr std::array kRefusals = {EINVAL, EOPNOTSUPP, ENOSYS, EPERM,    EACCES,
-                                    EAGAIN, EINTR,      ENOMEM, ECANCELED};
+  constexpr std::array kRefusals = {EINVAL, EOPNOTSUPP, ENOSYS, EPERM,     EACCES,
+                                    EAGAIN, EINTR,      ENOMEM, ECANCELED, EFAULT};
   return std::ranges::find(kRefusals, code) != kRefusals.end();
 }
 
@@ -401,7 +401,7 @@ bool Directory::open_directly(const std::string& name) {
   }
   direct_ = Descriptor(number);
   direct_name_ = name;
-  ::flock(number, LOCK_SH | LOCK_NB);  // For await_earlier_writes().
+  is_direct_locked_ = ::flock(number, LOCK_SH | LOCK_NB) == 0;  // For await_earlier_writes().
   return true;
 }
 
@@ -429,7 +429,8 @@ absl::Status Directory::write_sectors(const std::string& name, std::uint64_t off
 }
 
 std::optional<int> Directory::direct_descriptor(const std::string& name) const {
-  return direct_.is_open() && name == direct_name_ ? std::optional(direct_.number()) : std::nullopt;
+  if (!direct_.is_open() || name != direct_name_ || !is_direct_locked_) return std::nullopt;
+  return direct_.number();
 }
 
 absl::Status Directory::end_direct_write(int code) const {
@@ -472,15 +473,15 @@ absl::StatusOr<FileIdentity> Directory::identify(const std::string& name) {
   absl::StatusOr<int> file = open_file(name, Access::kRead);
   if (!file.ok()) return file.status();
   struct statx status = {};
-  constexpr unsigned kWanted = STATX_INO | STATX_BTIME | STATX_CTIME;
+  constexpr unsigned kWanted = STATX_INO | STATX_BTIME | STATX_CTIME | STATX_NLINK;
   if (retried([&] { return ::statx(*file, "", AT_EMPTY_PATH, kWanted, &status); }) != 0) {
     // Sandboxes that do not know the call forbid it.
     if (errno == ENOSYS || errno == EPERM) return FileIdentity{};
     return failure_at("identify", name);
   }
-  if ((status.stx_mask & STATX_BTIME) == 0) return FileIdentity{};
+  FileIdentity identity{.has_other_name = status.stx_nlink > 1};
+  if ((status.stx_mask & STATX_BTIME) == 0) return identity;
   constexpr std::uint64_t kNanoseconds = 1'000'000'000;
-  FileIdentity identity;
   identity.number = numbers_may_change(*file) ? 0 : status.stx_ino;
   identity.born =
       static_cast<std::uint64_t>(status.stx_btime.tv_sec) * kNanoseconds + status.stx_btime.tv_nsec;

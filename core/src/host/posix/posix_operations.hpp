@@ -108,6 +108,7 @@ class Directory {
   std::uint32_t sector_bytes_ = 512;
   std::string direct_name_;  // Empty if `direct_` is closed.
   Descriptor direct_;
+  bool is_direct_locked_ = false;  // Only then may a write to it outlive the process.
 };
 
 }  // namespace synod::posix
