@@ -177,6 +177,19 @@ TEST_F(AppendAllTest, AClientCancelsEachEntry) {
   EXPECT_EQ(await(call), Values(2, kPerhaps));
 }
 
+TEST_F(AppendAllTest, ACancellationSendsNoEntryThatWasWaiting) {
+  ClientPort port(node_);
+  Client<Account> client(io_, through(port));
+  turnstile_.verdicts.assign(2000, AppendVerdict::kHeld);
+  WatchedCall<Results> call;
+  client.async_append_all(std::vector<Deposit>(2000, {1}), call.token());
+  while (turnstile_.verdicts.size() == 2000) io_.run_one();
+  call.signal.emit(asio::cancellation_type::terminal);
+  const Values values = await(call);
+  EXPECT_EQ(values.front(), kPerhaps);
+  EXPECT_EQ(values.back(), kNever);
+}
+
 TEST(AppendAllInAClusterTest, AFollowerDelegatesTheEntriesOfAFuture) {
   Threads threads;
   Cluster3 cluster(threads.io);

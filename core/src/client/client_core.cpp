@@ -140,7 +140,8 @@ void ClientCore::begin(Begin request, Done done, const CancellationPtr& cancella
       const ClientCorePtr self = weak.lock();
       if (self == nullptr) return;
       self->requests_.cancel(number, *own);
-      self->act();
+      // Not now: that would send the next requests, which the same signal may be about to cancel.
+      asio::post(self->strand(), [self] { self->act(); });
     });
   }
   act();
