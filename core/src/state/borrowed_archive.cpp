@@ -6,6 +6,8 @@
 #include <span>
 #include <utility>
 
+#include <cereal/version.hpp>
+
 #include <synod/guarded_archive.hpp>
 
 namespace synod::guarded {
@@ -17,6 +19,9 @@ struct BlankQuestion {
 };
 
 }  // namespace synod::guarded
+
+// Another version may have other tables, so there each value gets a new archive.
+#if CEREAL_VERSION == 10302
 
 template <>
 template <>
@@ -35,6 +40,8 @@ cereal::InputArchive<synod::GuardedInputArchive, cereal::AllowEmptyClassElision>
   head.is_blank = itsVersionedTypes.empty() && itsBaseClassSet.empty() && itsDeferments.empty() &&
                   itsSharedPointerMap.empty() && itsPolymorphicTypeMap.empty();
 }
+
+#endif
 
 namespace synod::guarded {
 namespace {
@@ -82,7 +89,9 @@ Borrowed<Archive, Medium>::~Borrowed() {
   }
   kept.is_lent = false;
   BlankQuestion question;
+#if CEREAL_VERSION == 10302
   (*archive_)(question);
+#endif
   if (!question.is_blank) std::destroy_at(std::exchange(kept.archive, nullptr));
 }
 
