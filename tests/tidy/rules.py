@@ -19,7 +19,7 @@ BELOW = {
     "follow": ["base", "protocol", "node", "wire", "journal", "state"],
     "client": ["base", "protocol", "node", "wire", "requests", "state", "host"],
     "monitor": ["base", "protocol", "node", "host", "client"],
-    "database": ["base"],  # Only headers, which the next two share.
+    "database": ["base", "node"],  # Only headers, which the next two share.
     "sqlite": ["base", "node", "database"], "rocksdb": ["base", "node", "database"],
     "tls": ["base", "protocol", "node", "host"],
     "simulation": ["disk", "base", "protocol", "node", "wire", "requests", "journal", "state"],

@@ -19,6 +19,11 @@
 
 namespace synod {
 
+// Whether the node repeats the transaction after this error of a database.
+[[nodiscard]] inline bool will_pass(const absl::Status& status) {
+  return absl::IsUnavailable(status) || absl::IsResourceExhausted(status);
+}
+
 // One whole commit, whatever is committed while the view lives. One thread uses it at a time, but
 // not always the same one. The node destroys its views before their database.
 class DatabaseView {

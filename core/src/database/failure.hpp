@@ -11,6 +11,8 @@
 
 #include <absl/status/status.h>
 
+#include <synod/database.hpp>
+
 namespace synod::database {
 
 class Failure : public std::runtime_error {
@@ -46,11 +48,6 @@ inline absl::Status current_failure() {
   } catch (const std::exception& error) {
     return absl::InternalError(error.what());
   }
-}
-
-// Whether the node repeats the transaction after this error.
-inline bool is_passing(const absl::Status& status) {
-  return absl::IsUnavailable(status) || absl::IsResourceExhausted(status);
 }
 
 // For an error after which the transaction must not be repeated, whatever its cause.

@@ -16,11 +16,6 @@ namespace synod::disk {
 // The first piece in each snapshot of a state on disk.
 inline constexpr std::string_view kFirstPiece = "Synod state on disk";
 
-// Whether the error may pass by itself.
-[[nodiscard]] inline bool will_pass(const absl::Status& status) {
-  return absl::IsUnavailable(status) || absl::IsResourceExhausted(status);
-}
-
 // The content of kFieldsRow. Empty if the state cannot be saved.
 [[nodiscard]] Payload fields_of(const StateMachine& state);
 // False: see StateMachine::snapshot_failure().

@@ -222,7 +222,7 @@ void RocksGenerations::promote_successor() {
   } catch (const std::exception&) {
     const absl::Status status = database::current_failure();
     // After a rename that fails for another reason than a shortage, either name is possible.
-    if (generation_ != before || (is_sealed && !database::is_passing(status))) {
+    if (generation_ != before || (is_sealed && !will_pass(status))) {
       const std::lock_guard lock(mutex_);
       database::require(failure_ = database::as_lasting(status));
     }

@@ -135,7 +135,7 @@ void RocksSession::begin() {
   try {
     instance_->resume();
   } catch (const database::Failure& failure) {
-    if (database::is_passing(failure.status())) throw;
+    if (will_pass(failure.status())) throw;
     // clear() needs nothing of a damaged database. No other transaction can commit.
     trouble_ = failure.status();
   }

@@ -89,7 +89,7 @@ bool SqliteCheckpointer::note(int code) {
       status_of_sql_error(refined_sql_error(connection_.handle(), code), connection_.path(),
                           std::string("in a checkpoint: ") + sqlite3_errstr(code));
   const std::lock_guard lock(mutex_);
-  if (!database::is_passing(status)) failure_.Update(status);
+  if (!will_pass(status)) failure_.Update(status);
   return false;
 }
 

@@ -97,7 +97,7 @@ void SqliteFiles::begin() {
     live_->begin();
     return absl::OkStatus();
   });
-  if (database::is_passing(status)) database::require(status);
+  if (will_pass(status)) database::require(status);
   // clear() needs nothing of a damaged file. All else in the transaction fails.
   if (!status.ok()) live_->writer().begin_in_trouble(status);
 }
@@ -196,7 +196,7 @@ void SqliteFiles::replace_live_file(const std::string& path) {
     database::rename_file(path, path_ + "-ready");
   } catch (const database::Failure& failure) {
     // After another error, the file may have either name.
-    if (database::is_passing(failure.status())) failure_ = absl::OkStatus();
+    if (will_pass(failure.status())) failure_ = absl::OkStatus();
     throw;
   }
   finish_promotion();
