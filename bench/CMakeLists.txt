@@ -40,7 +40,6 @@ if(TARGET synod::sqlite AND TARGET synod::rocksdb AND TARGET synod::config)
   synod_add_benchmark(synod-bench-disk
     SOURCES disk_bench.cpp disk/clients.cpp disk/local.cpp disk/node.cpp
     DEPENDS synod::config synod::rocksdb synod::sqlite SQLite::SQLite3)
-  target_link_options(synod-bench-disk PRIVATE LINKER:--wrap=pwrite)
 endif()
 
 find_library(HIREDIS_LIBRARY hiredis)

@@ -34,6 +34,7 @@ struct Options {
   bool pinned = true;
   LoadShape load;
   double stopped_follower = 0;  // Seconds; 0: the usual benchmark.
+  int sustained = 0;            // Likewise.
 };
 
 [[noreturn]] void usage() {
@@ -41,7 +42,8 @@ struct Options {
                "usage: synod-bench-cluster [--outstanding 1,8,64,512] [--repeats 3] [--seconds 1]\n"
                "         [--warm 0.5] [--directory DIR] [--only NAME] [--no-pinned]\n"
                "         [--tries 4] [--stopped-follower SECONDS] [--bytes 256] [--per-call 1]\n"
-               "NAME: echo, fan-out, syncs, memory, journal, or tls (with memory)\n"
+               "         [--sustained SECONDS]\n"
+               "NAME: echo, fan-out, syncs, bare-log, memory, journal, or tls (with memory)\n"
                "More --bytes need --only memory, journal or tls.\n");
   std::exit(2);
 }
@@ -91,6 +93,8 @@ Options parse(const std::vector<std::string_view>& words) {
       options.directory = value;
     } else if (name == "--only") {
       options.only = value;
+    } else if (name == "--sustained") {
+      options.sustained = static_cast<int>(number_of(value));
     } else if (name == "--stopped-follower") {
       options.stopped_follower = number_of(value);
     } else {
@@ -153,6 +157,9 @@ std::vector<Contender> make_contenders(const Options& options,
     contenders.push_back(
         {make_cluster(any, options.load, "", ", TLS", directory.part("tls")), options.outstanding});
   if (wanted("syncs")) contenders.push_back({make_syncs(directory.part("syncs"), ""), {1}});
+  if (wanted("bare-log")) {
+    contenders.push_back({make_fan_out(any, "", directory.part("log")), options.outstanding});
+  }
   if (wanted("journal")) {
     contenders.push_back(
         {make_cluster(any, options.load, directory.part("free"), ""), options.outstanding});
@@ -211,6 +218,34 @@ int run_benchmark(const Options& options) {
   return 0;
 }
 
+// --- Full load for a long time -------------------------------------------------------------------
+
+int run_sustained(const Options& options) {
+  const TemporaryDirectory directory(options.directory);
+  const System cluster = make_cluster(Process::kAnyCpu, options.load, directory.part("free"), "");
+  const Process& leader = cluster.process(0);
+  cluster.load(cluster.drivers()[0], options.outstanding.back());
+  std::this_thread::sleep_for(std::chrono::seconds(5));  // The retained entries reach their limit.
+  const Sample first = leader.sample();
+  const auto first_bytes = leader.resident_bytes();
+  Sample last = first;
+  std::vector<double> longest;
+  while (std::ssize(longest) < options.sustained) {
+    std::this_thread::sleep_for(std::chrono::seconds(1));
+    last = leader.sample();
+    longest.push_back(static_cast<double>(last.longest) / 1e6);
+  }
+  std::ranges::sort(longest);
+  std::printf("%.0f entries/s; a second's longest append: median %.1f ms, worst %.1f ms\n",
+              static_cast<double>(last.completed - first.completed) * 1e9 /
+                  static_cast<double>(last.at - first.at),
+              longest[longest.size() / 2], longest.back());
+  std::printf("the leader's memory: first %.0f MiB, last %.0f MiB\n",
+              static_cast<double>(first_bytes) / (1 << 20),
+              static_cast<double>(leader.resident_bytes()) / (1 << 20));
+  return last.failed == 0 ? 0 : 1;
+}
+
 // --- A follower that is stopped at full load -----------------------------------------------------
 
 void print_memory(const char* phase, double second, const System& cluster, double rate) {
@@ -262,6 +297,7 @@ int run_stopped_follower(const Options& options) {
 
 int main(int count, char** words) {
   const auto options = synod::bench::parse({words + 1, words + count});
+  if (options.sustained > 0) return synod::bench::run_sustained(options);
   return options.stopped_follower > 0 ? synod::bench::run_stopped_follower(options)
                                       : synod::bench::run_benchmark(options);
 }

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Compares two builds of synod-bench-cluster.
 
-compare.py OLD NEW [PAIRS [OUTSTANDING [STORAGES]]]      for example: compare.py OLD NEW 50 1,512 journal
+compare.py OLD NEW [PAIRS [OUTSTANDING [STORAGES [FLAGS]]]]      for example: compare.py OLD NEW 50 1,512 journal '--bytes 4096'
 
 Runs the two programs in turns, for a short time each, so that both meet the same state of the machine. For each figure it
 prints the median of NEW / OLD, and in brackets the range that holds the true median with a probability of 90%. Lower is better.
@@ -17,12 +17,12 @@ ROW = re.compile(r"^((?:memory|journal)(?:, pinned)?(?:, client)?) +\d+ +(\d+) +
 FIGURES = ("time per entry", "median latency", "99th percentile", "processor time")
 
 
-def measure(program, storage, outstanding):
+def measure(program, storage, outstanding, flags):
     """The figures of each system. Under load, a cluster first has to fill its memory of retained entries."""
     options = f"--seconds 0.2 --warm {0.05 if outstanding < 64 else 0.3} --repeats 1 --tries 1 --only {storage} --outstanding {outstanding}"
     if (storage, outstanding) != ("memory", 1):
         options += " --no-pinned"
-    table = subprocess.run([program, *options.split()], capture_output=True, text=True, check=True).stdout
+    table = subprocess.run([program, *options.split(), *flags.split()], capture_output=True, text=True, check=True).stdout
     figures = {}
     for system, rate, median, tail, processor, failed in ROW.findall(table):
         if int(failed) > 0 or int(rate) == 0:
@@ -40,13 +40,13 @@ def summary(ratios):
     return f"{statistics.median(ratios):.2f} ({ratios[outside]:.2f}-{ratios[-1 - outside]:.2f})"
 
 
-def main(old, new, pairs="50", loads="1,8,64,512", storages="memory,journal"):
+def main(old, new, pairs="50", loads="1,8,64,512", storages="memory,journal", flags=""):
     ratios = collections.defaultdict(list)
     for pair in range(int(pairs)):
         for storage in storages.split(","):
             for outstanding in map(int, loads.split(",")):
                 order = 1 if pair % 2 == 0 else -1
-                before, after = [measure(program, storage, outstanding) for program in (old, new)[::order]][::order]
+                before, after = [measure(program, storage, outstanding, flags) for program in (old, new)[::order]][::order]
                 for system, figures in after.items():
                     ratios[system, outstanding].append([a / b for a, b in zip(figures, before[system])])
     print("| system | outstanding | " + " | ".join(FIGURES) + " |\n" + "|---" * (len(FIGURES) + 2) + "|")
@@ -54,6 +54,6 @@ def main(old, new, pairs="50", loads="1,8,64,512", storages="memory,journal"):
         print(f"| {system} | {outstanding} | " + " | ".join(map(summary, zip(*rows))) + " |")
 
 
-if not 3 <= len(sys.argv) <= 6:
+if not 3 <= len(sys.argv) <= 7:
     sys.exit(__doc__)
 main(*sys.argv[1:])

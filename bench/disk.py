@@ -140,23 +140,23 @@ def measure_writes(options: argparse.Namespace) -> None:
         with cluster_of(options, FEW_ACCOUNTS) as cluster:
             cluster.start()
             cluster.fill(0)
-            load = cluster.begin_load(entry_bytes, "--count", options.entries, "--clients", options.clients)
-            journal = 0
-            while load.poll() is None:
-                journal = max(journal, *(bytes_in(node.journal) for node in cluster.nodes if node.status()))
-                time.sleep(0.05)
-            rate = cluster.finish_load(load)
-            cluster.check()
+            written, journal = [], 0
+            for _ in range(2):  # In the first half, the journal has no segments to reuse yet.
+                load = cluster.begin_load(entry_bytes, "--count", options.entries // 2, "--clients", options.clients)
+                while load.poll() is None:
+                    journal = max(journal, *(bytes_in(node.journal) for node in cluster.nodes if node.status()))
+                    time.sleep(0.05)
+                rate = cluster.finish_load(load)
+                cluster.check()
+                written.append([int(node.status()["written_bytes"]) for node in cluster.nodes])
             entries = cluster.transfers * entry_bytes
             everything = max(node.figure("io", "write_bytes") for node in cluster.nodes)
-            own, zeros, pages = max(node.stop() for node in cluster.nodes)
-            if own < entries:
-                raise Failure("the program cannot count the journal's writes: link Synod statically")
+            steady = max(end - middle for middle, end in zip(*written))
             print(f"{cluster.transfers} entries of {entry_bytes} bytes in {cluster.database}, "
                   f"from {options.clients} clients at {rate:.0f} a second")
-            report("bytes written beside the database, to those of the entries", own / entries, 1.3)
-            print(f"  without zeros: {(own - zeros) / entries:.2f}; in whole pages: {pages / entries:.2f}; "
-                  f"with the database: {everything / entries:.2f}")
+            report("bytes written beside the database in the second half, to those of the entries",
+                   2 * steady / entries, 1.3)
+            print(f"  from the start: {max(written[1]) / entries:.2f}; with the database: {everything / entries:.2f}")
             report("largest journal", journal / MIB, 200, " MiB")
 
 

@@ -116,11 +116,10 @@ class Node:
         self.process.kill()
         self.process.communicate()
 
-    def stop(self) -> list[float]:
-        """The bytes that Synod has written itself, the zeros among them, and the bytes of their pages."""
+    def stop(self) -> None:
         self.note_memory()
         self.process.terminate()
-        return self.process.numbers()
+        self.process.numbers()
 
     def wipe(self) -> None:
         shutil.rmtree(self.journal)

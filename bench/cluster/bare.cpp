@@ -13,6 +13,7 @@
 #include <cstdio>
 #include <cstdlib>
 #include <deque>
+#include <memory>
 #include <vector>
 
 #include "cluster/closed_loop.hpp"
@@ -34,11 +35,46 @@ Result must(Result result, const char* what) {
   return result;
 }
 
+// A file that was written before, and is overwritten in a circle, past the page cache if it can be.
+class BareLog {
+ public:
+  // Without a path, it writes nothing.
+  explicit BareLog(const std::string& path) {
+    if (path.empty()) return;
+    file_ = must(open(path.c_str(), O_RDWR | O_CREAT | O_DSYNC | O_CLOEXEC, 0600), "open");
+    bytes_ = std::make_unique<Content>();
+    must(pwrite(file_, bytes_.get(), sizeof(Content), 0), "write");
+    if (fcntl(file_, F_SETFL, O_DIRECT) != 0) std::perror("the bare log is buffered");
+    if (pwrite(file_, bytes_.get(), sector_, 0) < 0) sector_ = alignof(Content);
+  }
+
+  void write(std::size_t messages) {
+    for (std::size_t left = messages * kMessageBytes; file_ >= 0 && left > 0;) {
+      const std::size_t size =
+          std::min((left + sector_ - 1) / sector_ * sector_, sizeof(Content) - at_);
+      must(pwrite(file_, bytes_.get(), size, static_cast<off_t>(at_)), "write");
+      at_ = (at_ + size) % sizeof(Content);
+      left -= std::min(left, size);
+    }
+  }
+
+ private:
+  struct alignas(4096) Content {
+    Content() { bytes.fill('l'); }
+    std::array<char, 16u << 20> bytes;
+  };
+
+  int file_ = -1;
+  std::unique_ptr<Content> bytes_;
+  std::size_t sector_ = 512;
+  std::size_t at_ = 0;
+};
+
 // The leader of the fan-out. Messages are alike, so that what is unsent is a number of bytes.
 class Leader {
  public:
-  Leader(Control& control, int first, int second)
-      : control_(control), poll_(must(epoll_create1(EPOLL_CLOEXEC), "epoll_create1")) {
+  Leader(Control& control, int first, int second, const std::string& log)
+      : control_(control), log_(log), poll_(must(epoll_create1(EPOLL_CLOEXEC), "epoll_create1")) {
     followers_[0].socket = first;
     followers_[1].socket = second;
     watch(control.descriptor(), EPOLLIN, EPOLL_CTL_ADD);
@@ -83,6 +119,7 @@ class Leader {
       follower.unsent += count * kMessageBytes;
       flush(follower);
     }
+    log_.write(count);
   }
 
   void flush(Follower& follower) {
@@ -127,6 +164,7 @@ class Leader {
   }
 
   Control& control_;
+  BareLog log_;
   int poll_;
   std::array<Follower, 2> followers_;
   ClosedLoop loop_;
@@ -159,14 +197,16 @@ Connection::Connection() {
   }
 }
 
-void run_fan_out_leader(Control& control, int first, int second) {
-  Leader leader(control, first, second);
+void run_fan_out_leader(Control& control, int first, int second, const std::string& log) {
+  Leader leader(control, first, second, log);
   control.answer({});
   leader.run();
 }
 
-void run_fan_out_follower(Control& control, int socket) {
-  std::vector<char> received(kReadBytes);
+void run_fan_out_follower(Control& control, int socket, const std::string& log) {
+  BareLog file(log);
+  // One write takes all that has arrived.
+  std::vector<char> received(log.empty() ? kReadBytes : 1u << 20);
   const std::vector<char> answers(received.size() / kMessageBytes * kAnswerBytes + kAnswerBytes);
   std::size_t part = 0;  // Bytes of a message that has not come as a whole.
   control.answer({});
@@ -175,6 +215,7 @@ void run_fan_out_follower(Control& control, int socket) {
     if (got <= 0) _exit(0);
     part += static_cast<std::size_t>(got);
     const std::size_t bytes = part / kMessageBytes * kAnswerBytes;
+    file.write(part / kMessageBytes);
     part %= kMessageBytes;
     if (bytes > 0 && ::send(socket, answers.data(), bytes, MSG_NOSIGNAL) < 0) _exit(0);
   }

@@ -31,6 +31,7 @@ class ClosedLoop {
     sample.failed = failed_;
     sample.p50 = latencies_.quantile(0.5);
     sample.p99 = latencies_.quantile(0.99);
+    sample.longest = latencies_.quantile(1);
     sample.allocations = allocations();
     latencies_.clear();
     return sample;

@@ -22,6 +22,7 @@ class Histogram {
   // In nanoseconds; 0 where nothing was recorded.
   [[nodiscard]] std::uint64_t quantile(double part) const {
     std::uint64_t below = static_cast<std::uint64_t>(part * static_cast<double>(count_));
+    below = std::min(below, count_ - 1);
     for (std::size_t i = 0; i < buckets_.size(); ++i) {
       if (buckets_[i] > below) return start_of(i);
       below -= buckets_[i];

@@ -9,6 +9,7 @@
 #include <memory>
 #include <utility>
 
+#include <asio/detached.hpp>
 #include <asio/io_context.hpp>
 #include <asio/ip/tcp.hpp>
 
@@ -99,23 +100,30 @@ class LoadedNode {
     });
   }
 
-  void fill() { entries_per_call_ > 1 ? fill_with_many() : fill_one_by_one(); }
+  // bench/against compiles this with releases that lack async_append_all().
+  template <class Caller = BlobNode>
+  void fill() {
+    if constexpr (requires(Caller & node) { node.async_append_all(blobs_, asio::detached); }) {
+      if (entries_per_call_ > 1) return fill_with_many<Caller>(node_);
+    }
+    fill_one_by_one();
+  }
 
-  void fill_with_many() {
+  template <class Caller>
+  void fill_with_many(Caller& node) {
     while (const std::uint32_t count = std::min(loop_.missing(), entries_per_call_)) {
       loop_.begin(count);
       blobs_.resize(count, next_);
       for (Blob& blob : blobs_) blob.low = ++next_.low;
-      node_.async_append_all(blobs_,
-                             [this, began_at = monotonic_now()](
-                                 const std::vector<absl::StatusOr<std::uint64_t>>& results) {
-                               const std::int64_t now = monotonic_now();
-                               for (const absl::StatusOr<std::uint64_t>& result : results) {
-                                 loop_.end(began_at, now, result.ok());
-                                 if (!result.ok()) tell(result.status());
-                               }
-                               fill();
-                             });
+      node.async_append_all(blobs_, [this, began_at = monotonic_now()](
+                                        const std::vector<absl::StatusOr<std::uint64_t>>& results) {
+        const std::int64_t now = monotonic_now();
+        for (const absl::StatusOr<std::uint64_t>& result : results) {
+          loop_.end(began_at, now, result.ok());
+          if (!result.ok()) tell(result.status());
+        }
+        fill();
+      });
     }
   }
 

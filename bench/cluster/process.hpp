@@ -36,6 +36,7 @@ struct Sample {
   std::uint64_t failed = 0;
   std::uint64_t p50 = 0;  // Nanoseconds.
   std::uint64_t p99 = 0;
+  std::uint64_t longest = 0;
   std::uint64_t allocations = 0;
   std::uint64_t syncs = 0;
   std::uint64_t messages = 0;      // Sent; each receiver counts.

@@ -70,6 +70,7 @@ void Report::print_ratios() const {
   for (const auto& [key, windows] : windows_) {
     const auto& [name, outstanding] = key;
     if (name == "memory") print_ratio(name, outstanding, "entries/s", rate_of, {"fan-out"});
+    if (name == "journal") print_ratio(name, outstanding, "entries/s", rate_of, {"bare log"});
     if (name == "memory, TLS") print_ratio(name, outstanding, "entries/s", rate_of, {"memory"});
   }
   print_ratio("memory, pinned", 1, "p50", p50_of, {"fan-out, pinned"});

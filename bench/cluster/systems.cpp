@@ -139,15 +139,17 @@ System make_echo(int cpu, const std::string& suffix) {
   return {std::move(processes), {{"echo" + suffix, {0}}}, 0};
 }
 
-System make_fan_out(int cpu, const std::string& suffix) {
+System make_fan_out(int cpu, const std::string& suffix, const std::string& directory) {
+  const auto log = [&](const char* name) { return directory.empty() ? "" : directory + name; };
   const Connection first;
   const Connection second;
   std::vector<Process> processes;
-  processes.emplace_back(cpu, [&](Control& c) { run_fan_out_leader(c, first.near, second.near); });
-  processes.emplace_back(cpu, [&](Control& c) { run_fan_out_follower(c, first.far); });
-  processes.emplace_back(cpu, [&](Control& c) { run_fan_out_follower(c, second.far); });
+  processes.emplace_back(
+      cpu, [&](Control& c) { run_fan_out_leader(c, first.near, second.near, log("/1")); });
+  processes.emplace_back(cpu, [&](Control& c) { run_fan_out_follower(c, first.far, log("/2")); });
+  processes.emplace_back(cpu, [&](Control& c) { run_fan_out_follower(c, second.far, log("/3")); });
   require_ready(processes);
-  return {std::move(processes), {{"fan-out" + suffix, {0}}}, 0};
+  return {std::move(processes), {{(directory.empty() ? "fan-out" : "bare log") + suffix, {0}}}, 0};
 }
 
 System make_syncs(const std::string& directory, const std::string& suffix) {

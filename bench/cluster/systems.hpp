@@ -63,7 +63,9 @@ class System {
 // Each forks its processes, on `cpu` alone where it is not Process::kAnyCpu, and waits until they
 // are ready; ends the program where they are not. Names get `suffix`.
 [[nodiscard]] System make_echo(int cpu, const std::string& suffix);
-[[nodiscard]] System make_fan_out(int cpu, const std::string& suffix);
+// With a `directory`, each process keeps a log there.
+[[nodiscard]] System make_fan_out(int cpu, const std::string& suffix,
+                                  const std::string& directory = {});
 // Three processes that sync at once, in `directory`.
 [[nodiscard]] System make_syncs(const std::string& directory, const std::string& suffix);
 // Three nodes and a client; node 1 leads. With a journal where `directory` is not empty.
