@@ -26,6 +26,8 @@ constexpr Mutant kMutantList[] = {
      "--on-disk --faults busy-database --exactly --entries 100"},
     {"every-snapshot-is-whole", "H19", "a state on disk is copied to free the journal",
      "--on-disk --faults none --exactly --entries 100"},
+    // --- The calm.
+    {"calm-ignores-the-leader", "calm", "a calm replica neither campaigns nor misses its leader"},
     // --- Durability.
     {"skip-sync-promise", "H11 RT-02", "a promise is written and not synced"},
     {"skip-sync-accept", "H11 RT-01", "an acceptance is written and not synced"},
