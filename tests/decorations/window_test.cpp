@@ -135,6 +135,15 @@ TEST(Window, AnInitialOneThatComesLateHasNoEffect) {
   EXPECT_EQ(window.concurrency(), 7u);
 }
 
+TEST(Window, AnAdaptationStaysWithinTheBounds) {
+  Window window;
+  ASSERT_TRUE(window.apply(RoundNum(1), Payload::copy_of(std::string_view("\0\4\7", 3))));
+  ASSERT_TRUE(window.apply(RoundNum(2), Payload::copy_of("\1\2")));
+  EXPECT_EQ(window.concurrency(), 4u);
+  ASSERT_TRUE(window.apply(RoundNum(3), Payload::copy_of("\1\100")));
+  EXPECT_EQ(window.concurrency(), 7u);
+}
+
 TEST(Window, RefusesBoundsThatMakeNoSense) {
   WindowCluster cluster;
   cluster.begin();
