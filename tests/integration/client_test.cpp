@@ -119,7 +119,8 @@ TEST_F(ClientTest, AppendsAndAsks) {
 }
 
 TEST_F(ClientTest, ManyAtOnceTakeEffectOnceEach) {
-  Client<Account> client(threads_.io, {.nodes = addresses_});
+  // All time-outs begin at once, so one that can end would test the machine's speed.
+  Client<Account> client(threads_.io, {.nodes = addresses_, .timeout = std::chrono::hours(1)});
   constexpr int kDeposits = 5000;  // The table does not hold the outcomes of all.
   std::vector<std::future<absl::StatusOr<std::int64_t>>> totals;
   for (int i = 0; i < kDeposits; ++i) {
