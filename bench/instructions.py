@@ -14,7 +14,7 @@ import sys
 import tempfile
 from typing import NamedTuple
 
-# For each entry and replica, by the size of the batch. All budgets are at most a tenth above the measured values.
+# For each entry and replica, by the size of the batch. At most a tenth above the measured values.
 BUDGETS = {1: 12600, 64: 1800, 512: 1620}
 BATCHES = 200  # As counted_batches in step_bench.cpp.
 REPLICAS = 3
