@@ -7,10 +7,10 @@ jobs=${SYNOD_JOBS:-$(nproc)}
 repeats='^integration\.(.*\.Long|refused|run_script_test)'
 
 # Steps that often wait come early, while there is still something to compile beside them.
-all_steps=(format lint syntax tests slow released boost subsets asan tsan programs release bench packaging headers
-  fuzz mutants seeds)
+all_steps=(format syntax tests slow released boost tsan programs release bench asan packaging headers fuzz mutants
+  seeds subsets lint)
 # The builds that each step needs.
-declare -A needs=([tests]=dev [slow]=dev [released]=dev [subsets]=dev [asan]=asan [tsan]=tsan
+declare -A needs=([tests]=dev [slow]=dev [released]=dev [subsets]=subsets [lint]=lint [asan]=asan [tsan]=tsan
   [programs]=programs [release]=release [bench]=release [packaging]=release [headers]=headers [fuzz]=asan
   [mutants]=asan [seeds]='dev asan' [boost]=dev [aarch64]=dev [neighbour]=dev [long]='dev fuzz')
 
@@ -23,6 +23,9 @@ build_programs() { build asan-programs tests_integration checked_example_test do
 build_release() { build release bench/all tests_integration synod-calculator synod-abcast synod-store; }
 build_headers() { build_in build/headers dev synod_headers; }
 build_fuzz() { build fuzz wire_fuzz store_frames_fuzz store_requests_fuzz; }
+# These two only fill the caches while other steps wait. Their steps report the errors.
+build_subsets() { for subset in $(subsets); do build_subset "$subset" || true; done; }
+build_lint() { tests/lint/run || true; }
 
 # --- The steps -------------------------------------------------------------------------------------
 
@@ -126,18 +129,15 @@ step_mutants() { ./tests/mutants/kill_mutants.py build/asan --jobs "$jobs" --sec
 # Without decorations, the tests of the programs run as well.
 step_subsets() {
   local subset status=0
-  for subset in none $(basename -a decorations/*/ | grep -vxE 'recommended|serve'); do
+  for subset in $(subsets); do
     printf '\n--- decorations: %s ---\n' "$subset"
-    cmake --preset dev -B build/subsets -Wno-dev -DCMAKE_CXX_COMPILER_LAUNCHER=ccache \
-      -DSYNOD_DECORATIONS="$subset" &&
-      cmake --build build/subsets --parallel "$jobs" -- decorations_test synod-calculator synod-simulate &&
+    build_subset "$subset" &&
       run_ctest build/subsets/tests/decorations &&
       run_ctest build/subsets/tests/integration -R calculator_test.Decorations &&
       build/subsets/bin/synod-simulate --decorations --seeds 20 --entries 200 \
         --processes "$jobs" --quiet || status=1
     [ "$subset" = none ] || continue
-    cmake --build build/subsets --parallel "$jobs" &&
-      run_ctest build/subsets -L 'integration|docs' -E "$repeats|calculator_test.(Clients|Disk|Hostility)" || status=1
+    run_ctest build/subsets -L 'integration|docs' -E "$repeats|calculator_test.(Clients|Disk|Hostility)" || status=1
   done
   return "$status"
 }
@@ -204,6 +204,15 @@ same_histories() {
 }
 
 # --- What they use ---------------------------------------------------------------------------------
+
+subsets() { echo none && basename -a decorations/*/ | grep -vxE 'recommended|serve'; }
+
+build_subset() {
+  local targets=(decorations_test synod-calculator synod-simulate)
+  [ "$1" != none ] || targets+=(all)
+  cmake --preset dev -B build/subsets -Wno-dev -DCMAKE_CXX_COMPILER_LAUNCHER=ccache -DSYNOD_DECORATIONS="$1" &&
+    cmake --build build/subsets --parallel "$jobs" -- "${targets[@]}"
+}
 
 # build PRESET [TARGET…]: presets that compile the library with the same flags share it through ccache.
 build() { build_in "build/$1" "$@"; }
