@@ -57,13 +57,20 @@ void Origins::Row::release_below(std::uint64_t number) {
   while (first != runs.end() && first->last < low) ++first;
   runs.erase(runs.begin(), first);
   if (!runs.empty()) runs.front().first = std::max(runs.front().first, low);
-  std::erase_if(outcomes, [this](const Outcome& outcome) { return outcome.number < low; });
+  auto kept = outcomes.begin();
+  for (; kept != outcomes.end() && kept->number < low; ++kept) {
+    counted_bytes = outcome_bytes() - kept->bytes.size() - kOutcomeOverhead;
+  }
+  outcomes.erase(outcomes.begin(), kept);
 }
 
 std::size_t Origins::Row::outcome_bytes() const {
-  std::size_t bytes = 0;
-  for (const Outcome& outcome : outcomes) bytes += outcome.bytes.size() + kOutcomeOverhead;
-  return bytes;
+  if (!counted_bytes.has_value()) {
+    counted_bytes = 0;
+    for (const Outcome& outcome : outcomes)
+      *counted_bytes += outcome.bytes.size() + kOutcomeOverhead;
+  }
+  return *counted_bytes;
 }
 
 std::uint64_t Origins::Row::next() const {
@@ -219,8 +226,9 @@ bool Origins::is_process(const OriginId& origin) const {
 void Origins::keep_outcome(const EntryId& id, Payload outcome) {
   Row* const origin = row(id.origin);
   if (origin == nullptr || id.number < origin->low) return;
-  const std::size_t bytes = outcome.size() + kOutcomeOverhead;
-  if (origin->outcome_bytes() + bytes > kOutcomeBytesMax) return;
+  const std::size_t bytes = origin->outcome_bytes() + outcome.size() + kOutcomeOverhead;
+  if (bytes > kOutcomeBytesMax) return;
+  origin->counted_bytes = bytes;
   const auto after = std::ranges::upper_bound(origin->outcomes, id.number, {}, &Outcome::number);
   origin->outcomes.insert(after, {id.number, std::move(outcome)});
 }

@@ -102,6 +102,7 @@ class Origins {
     std::uint64_t low = 1;          // All lower numbers are released.
     std::vector<Run> runs;          // From `low` on, ascending, as few as possible.
     std::vector<Outcome> outcomes;  // By ascending number.
+    mutable std::optional<std::size_t> counted_bytes;  // Of the outcomes, once they were asked for.
 
     // Null if `number` is in no run.
     [[nodiscard]] const Run* find(std::uint64_t number) const;
@@ -116,10 +117,10 @@ class Origins {
     // Whether `number` or an earlier one is closed.
     [[nodiscard]] bool is_cut_off(std::uint64_t number) const;
 
-    friend bool operator==(const Row&, const Row&) = default;
     static auto fields(auto& row) {
       return std::tie(row.name, row.nonce, row.idle, row.low, row.runs, row.outcomes);
     }
+    friend bool operator==(const Row& a, const Row& b) { return fields(a) == fields(b); }
   };
 
   [[nodiscard]] Row* row(const OriginId& name);

@@ -318,6 +318,28 @@ TEST_F(OriginsTest, OutcomesAreBounded) {
   EXPECT_EQ(table_.fate_of({session, 10}), EntryFate::kHappened);
 }
 
+TEST_F(OriginsTest, TheRoomForOutcomesDependsOnlyOnThoseThatAreKept) {
+  const OriginId session = open_session(7);
+  const auto keeps = [&](std::uint64_t number, std::uint64_t released_below) {
+    (void)append(session, number, released_below);
+    table_.keep_outcome({session, number}, Payload::copy_of(std::string(100'000, 'x')));
+    return table_.outcome_of({session, number}) != nullptr;
+  };
+  const auto load = [&](const Bytes& bytes) {
+    ByteReader reader(bytes);
+    decode(reader, table_);
+  };
+  EXPECT_TRUE(keeps(1, 1));
+  const Bytes with_one = bytes_of(table_);
+  EXPECT_TRUE(keeps(2, 1));
+  EXPECT_FALSE(keeps(3, 1));
+  EXPECT_TRUE(keeps(4, 2));
+  EXPECT_FALSE(keeps(5, 2));
+  load(with_one);
+  EXPECT_TRUE(keeps(2, 1));
+  EXPECT_FALSE(keeps(3, 1));
+}
+
 TEST_F(OriginsTest, IsTheSameAfterItsBytesAndRefusesEveryPrefix) {
   const OriginId row = open_session(7);
   open(8);
