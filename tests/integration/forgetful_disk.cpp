@@ -116,10 +116,10 @@ int fallocate(int file, int /*mode*/, off_t at, off_t size) {
   return ::lseek(file, 0, SEEK_END) < at + size ? ftruncate(file, at + size) : 0;
 }
 // The journal's direct writes, of one piece each. The cache lets this library read the old bytes.
-ssize_t pwritev2(int file, const iovec* pieces, int /*count*/, off_t at, int /*flags*/) {
+ssize_t pwritev2(int file, const iovec* pieces, int /*count*/, off_t at, int flags) {
   ::fcntl(file, F_SETFL, 0);
   const ssize_t written = pwrite(file, pieces->iov_base, pieces->iov_len, at);
-  return written < 0 || sync_file(file) != 0 ? -1 : written;
+  return written < 0 || ((flags & RWF_DSYNC) != 0 && sync_file(file) != 0) ? -1 : written;
 }
 // It could not see the writes of a ring.
 int io_uring_queue_init(unsigned /*entries*/, void* /*ring*/, unsigned /*flags*/) {

@@ -4,6 +4,7 @@
 #include <linux/seccomp.h>
 #include <poll.h>
 #include <sys/file.h>
+#include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
@@ -18,6 +19,8 @@
 #include <future>
 #include <optional>
 #include <thread>
+
+#include <synod/prng.hpp>
 
 #include "host/posix/posix_operations.hpp"
 #include "host/posix/write_ring.hpp"
@@ -62,12 +65,18 @@ class PathUnderTest {
     work.run_until([this] { return answered_ == asked_; });
   }
   void fill(std::uint64_t block, char letter, FileSystem::Done done) {
-    const std::span<std::byte> bytes = buffers_.emplace_back().resize(kBlockBytes);
-    std::ranges::fill(bytes, static_cast<std::byte>(letter));
-    files->write_sectors("one", block * kBlockBytes, bytes, std::move(done));
+    write("one", block * kBlockBytes, kBlockBytes, letter, std::move(done));
   }
-  // The first write opens the file, so it never goes through the ring.
+  void write(const std::string& name, std::uint64_t offset, std::size_t size, char letter,
+             FileSystem::Done done) {
+    const std::span<std::byte> bytes = buffers_.emplace_back().resize(size);
+    std::ranges::fill(bytes, static_cast<std::byte>(letter));
+    files->write_sectors(name, offset, bytes, std::move(done));
+  }
+  // It takes each way: through the cache to unused blocks, behind others on the thread, and alone.
   void fill_all() {
+    for (const std::uint64_t block : {0, 1, 2, 3, 0}) fill(block, '-', answer());
+    wait();
     for (const char letter : {'a', 'b', 'c', 'd'}) {
       fill(letter - 'a', letter, answer());
       wait();
@@ -124,7 +133,53 @@ TEST_P(WritePaths, WritesSectorsAndSaysHow) {
   EXPECT_EQ(disk.path(), GetParam());
   EXPECT_EQ(disk.submitted >= 3, GetParam() == WritePath::kIoUring) << disk.submitted;
   EXPECT_GE(disk.files->write_status().sector_bytes, 512u);
-  EXPECT_EQ(disk.files->write_status().bytes, 4 * kBlockBytes);
+  EXPECT_EQ(disk.files->write_status().bytes, 9 * kBlockBytes);
+}
+
+TEST_P(WritePaths, AWriteToANewFileChangesOnlyItsOwnBytes) {
+  PathUnderTest disk(directory.path(), GetParam());
+  const std::size_t sector = disk.files->write_status().sector_bytes;
+  Prng prng(1);
+  for (int file = 0; file < 20; ++file) {
+    const std::string name = std::to_string(file);
+    const std::size_t sectors = 40 + prng.below(8);
+    Bytes expected(sectors * sector);
+    disk.files->create(name, expected.size(), disk.answer());
+    for (const char letter : std::string_view("abcdef")) {
+      const std::size_t count = 1 + prng.below(20);
+      const std::size_t offset = prng.below(sectors - count + 1) * sector;
+      const auto bytes = std::span(expected).subspan(offset, count * sector);
+      std::ranges::fill(bytes, static_cast<std::byte>(letter));
+      if (prng.below(8) == 0) {
+        disk.files->write(name, offset, bytes, false, disk.answer());
+      } else {
+        disk.write(name, offset, bytes.size(), letter, disk.answer());
+      }
+      disk.wait();
+    }
+    disk.files->read(name, [&, done = disk.answer()](const absl::StatusOr<Bytes>& read) mutable {
+      EXPECT_TRUE(read.ok() && *read == expected) << name;
+      done(read.status());
+    });
+    disk.wait();
+  }
+  EXPECT_EQ(disk.path(), GetParam());
+}
+
+// The kernel would write all of a cached page again, with the acknowledged sectors in it.
+TEST_P(WritePaths, APageWithEarlierBytesIsNotWrittenThroughTheCache) {
+  PathUnderTest disk(directory.path(), GetParam());
+  const std::size_t sector = disk.files->write_status().sector_bytes;
+  if (sector >= kBlockBytes || ::getpagesize() != kBlockBytes) GTEST_SKIP() << "other sizes here";
+  disk.write("one", 0, sector, 'a', disk.answer());
+  disk.write("one", sector, 2 * kBlockBytes, 'b', disk.answer());
+  disk.wait();
+  const posix::Descriptor file(::open((directory.path() + "/one").c_str(), O_RDONLY));
+  void* const pages = ::mmap(nullptr, kBlockBytes, PROT_READ, MAP_SHARED, file.number(), 0);
+  unsigned char is_cached = 0;
+  ASSERT_EQ(::mincore(pages, kBlockBytes, &is_cached), 0);
+  ::munmap(pages, kBlockBytes);
+  EXPECT_TRUE((is_cached & 1) == 0 || GetParam() == WritePath::kBuffered);
 }
 
 TEST_P(WritePaths, KeepsTheOrderOfAllOperations) {
@@ -205,6 +260,19 @@ TEST_P(WritePaths, FallsBackFromACallThatIsForbidden) {
       EXPECT_EQ(disk.path(), std::min(GetParam(), refusal.second)) << refusal.first;
     }).join();
   }
+}
+
+TEST_P(WritePaths, AWriteInTwoPartsFailsWithoutItsSync) {
+  std::thread([this] {
+    if (!forbid(SYS_fdatasync)) GTEST_SKIP() << "no seccomp here";
+    PathUnderTest disk(directory.path(), GetParam());
+    const std::size_t sector = disk.files->write_status().sector_bytes;
+    if (sector >= kBlockBytes) GTEST_SKIP() << "each write here is of whole blocks";
+    disk.expected =
+        absl::UnknownError("sync " + directory.path() + "/one: Operation not permitted");
+    disk.write("one", sector, 2 * kBlockBytes, 'x', disk.answer());
+    disk.wait();
+  }).join();
 }
 
 // The kernel cancels what such a thread has submitted, unless it has begun.

@@ -99,7 +99,9 @@ class PosixFileSystem::Implementation {
   void write_sectors(const std::string& name, SectorWrite write) {
     const bool may_submit = status_.path == WritePath::kIoUring && unanswered_ == 0 &&
                             !in_ring_.has_value() && write.bytes.size() <= kRingBytesMax;
-    const std::optional<int> file = may_submit ? directory_.direct_descriptor(name) : std::nullopt;
+    const std::optional<int> file =
+        may_submit ? directory_.direct_descriptor(name, write.offset, write.bytes.size())
+                   : std::nullopt;
     if (!file.has_value()) return write_on_thread(name, std::move(write));
     if (!ring_->submit(*file, write.offset, write.bytes)) {
       status_.path = WritePath::kDirect;

@@ -5,18 +5,17 @@
 #include <linux/magic.h>
 #include <sys/file.h>
 #include <sys/stat.h>
-#include <sys/uio.h>
 #include <sys/vfs.h>
 #include <unistd.h>
 
 #include <algorithm>
-#include <array>
 #include <cerrno>
 #include <filesystem>
 #include <memory>
 #include <system_error>
 #include <utility>
 
+#include "host/posix/retried.hpp"
 #include "host/posix/sector_size.hpp"
 #include "node/shared/descriptors.hpp"
 
@@ -26,6 +25,7 @@ namespace {
 constexpr const char* kLockName = "lock";
 // Open descriptors kept; a journal writes to two or three files at a time.
 constexpr std::size_t kOpenMax = 16;
+constexpr std::size_t kLargeWriteBytes = 256u << 10;
 
 absl::Status failure(const std::string& what, int code) {
   const std::string text = what + ": " + std::generic_category().message(code);
@@ -35,14 +35,6 @@ absl::Status failure(const std::string& what, int code) {
   if (code == ENOENT) return absl::NotFoundError(text);
   if (code == EEXIST) return absl::AlreadyExistsError(text);
   return absl::UnknownError(text);
-}
-
-// Repeats the call if a signal interrupted it.
-template <class Call>
-auto retried(Call call) {
-  auto result = call();
-  while (result < 0 && errno == EINTR) result = call();
-  return result;
 }
 
 // Asks only for the link count: since Linux 6.13, reading a file's times makes the next sync a
@@ -83,25 +75,11 @@ bool write_all(int file, std::uint64_t offset, std::span<const std::byte> bytes)
   return true;
 }
 
-// Lets the disk work on a large write meanwhile, so that the next sync has little left to do. That
+// Lets the disk work on a write meanwhile, so that the next sync has little left to do. That
 // sync reports the errors.
 void start_write_back(int file, std::uint64_t offset, std::size_t size) {
-  if (size < (256u << 10)) return;
   (void)::sync_file_range(file, static_cast<off_t>(offset), static_cast<off_t>(size),
                           SYNC_FILE_RANGE_WRITE);
-}
-
-// Returns errno, or 0.
-int write_and_sync_directly(int file, std::uint64_t offset, std::span<const std::byte> bytes) {
-  while (!bytes.empty()) {
-    const iovec piece = {const_cast<std::byte*>(bytes.data()), bytes.size()};
-    const ssize_t written =
-        retried([&] { return ::pwritev2(file, &piece, 1, static_cast<off_t>(offset), RWF_DSYNC); });
-    if (written <= 0) return written == 0 ? EIO : errno;
-    offset += static_cast<std::uint64_t>(written);
-    bytes = bytes.subspan(static_cast<std::size_t>(written));
-  }
-  return 0;
 }
 
 // 1. A process submits a write through io_uring, and is killed. 2. The next one reads the file, and
@@ -146,12 +124,6 @@ bool may_lose_births(int file) {
 bool is_impossible_birth(std::int64_t seconds, std::uint32_t nanoseconds, std::int64_t changed) {
   constexpr std::int64_t kYear2020 = 1'577'836'800;  // No journal is older.
   return nanoseconds >= 1'000'000'000 || seconds < kYear2020 || seconds > changed;
-}
-
-bool is_refusal(int code) {
-  constexpr std::array kRefusals = {EINVAL, EOPNOTSUPP, ENOSYS, EPERM,     EACCES,
-                                    EAGAIN, EINTR,      ENOMEM, ECANCELED, EFAULT};
-  return std::ranges::find(kRefusals, code) != kRefusals.end();
 }
 
 Descriptor::~Descriptor() {
@@ -371,6 +343,7 @@ absl::Status Directory::create(const std::string& name, std::uint64_t size) {
     return status;
   }
   files_[name] = {std::move(file), Access::kWrite};
+  unused_from_[name] = 0;
   return sync_names();
 }
 
@@ -378,16 +351,19 @@ absl::Status Directory::write(const std::string& name, std::uint64_t offset,
                               std::span<const std::byte> bytes, bool sync) {
   absl::StatusOr<int> file = open_file(name, Access::kWrite);
   if (!file.ok()) return file.status();
+  unused_from_.erase(name);
   if (!write_all(*file, offset, bytes)) return failure_at("write", name);
-  if (!sync) {
-    start_write_back(*file, offset, bytes.size());
-    return absl::OkStatus();
-  }
+  if (sync) return sync_data(*file, name);
+  if (bytes.size() >= kLargeWriteBytes) start_write_back(*file, offset, bytes.size());
+  return absl::OkStatus();
+}
+
+absl::Status Directory::sync_data(int file, const std::string& name) const {
   // Never retry a failed sync: the kernel marks the pages clean, so a later success proves nothing
   // (H11). An interrupted sync has not failed.
-  if (retried([&] { return ::fdatasync(*file); }) != 0) return failure_at("sync", name);
+  if (retried([&] { return ::fdatasync(file); }) != 0) return failure_at("sync", name);
   // Data in a deleted file disappears when the process exits.
-  if (!is_deleted(*file)) return absl::OkStatus();
+  if (!is_deleted(file)) return absl::OkStatus();
   return absl::DataLossError(path_of(name) + " was deleted while the node ran");
 }
 
@@ -413,23 +389,47 @@ void Directory::close_direct_file() {
 
 void Directory::close_file(const std::string& name) {
   files_.erase(name);
+  unused_from_.erase(name);
   if (name == direct_name_) close_direct_file();
 }
 
+bool Directory::is_first_use(const std::string& name, std::uint64_t end) const {
+  const auto unused = unused_from_.find(name);
+  return unused != unused_from_.end() && end > unused->second;
+}
+
+// Unused blocks are written twice as fast through the cache. The kernel writes whole pages from
+// there, so a page that earlier bytes share still gets a direct write.
 absl::Status Directory::write_sectors(const std::string& name, std::uint64_t offset,
                                       std::span<const std::byte> bytes) {
-  if (lock_.is_open() && writes_directly_ && open_directly(name)) {
-    const int code = write_and_sync_directly(direct_.number(), offset, bytes);
-    if (!is_refusal(code)) return end_direct_write(code);
-    // All bytes are written again, so this is no second sync of pages that were given up (H11).
-    writes_directly_ = false;
-    close_direct_file();
+  if (!lock_.is_open() || !writes_directly_ || !open_directly(name))
+    return write(name, offset, bytes, true);
+  const std::uint64_t end = offset + bytes.size();
+  std::size_t direct = bytes.size();
+  if (is_first_use(name, end)) {
+    direct = std::min(direct, rest_of_page(offset));
+    unused_from_[name] = end + rest_of_page(end);
   }
+  const std::span<const std::byte> cached = bytes.subspan(direct);
+  const absl::StatusOr<int> file = cached.empty() ? -1 : open_file(name, Access::kWrite);
+  if (!file.ok()) return file.status();
+  if (!cached.empty()) {
+    if (!write_all(*file, offset + direct, cached)) return failure_at("write", name);
+    start_write_back(*file, offset + direct, cached.size());
+  }
+  const int code = write_directly(direct_.number(), offset, bytes.first(direct), cached.empty());
+  if (code == 0 && !cached.empty()) return sync_data(*file, name);
+  if (!is_refusal(code)) return end_direct_write(code);
+  // All bytes are written again, so this is no second sync of pages that were given up (H11).
+  writes_directly_ = false;
+  close_direct_file();
   return write(name, offset, bytes, true);
 }
 
-std::optional<int> Directory::direct_descriptor(const std::string& name) const {
+std::optional<int> Directory::direct_descriptor(const std::string& name, std::uint64_t offset,
+                                                std::size_t size) const {
   if (!direct_.is_open() || name != direct_name_ || !is_direct_locked_) return std::nullopt;
+  if (is_first_use(name, offset + size)) return std::nullopt;
   return direct_.number();
 }
 

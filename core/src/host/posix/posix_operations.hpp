@@ -16,6 +16,7 @@
 #include <synod/bytes.hpp>
 #include <synod/file_system.hpp>
 
+#include "host/posix/direct_write.hpp"
 #include "host/posix/replaced_files.hpp"
 
 namespace synod::posix {
@@ -44,9 +45,6 @@ absl::StatusOr<Bytes> read_uncached(const Descriptor& file, const std::string& p
 [[nodiscard]] bool is_impossible_birth(std::int64_t seconds, std::uint32_t nanoseconds,
                                        std::int64_t changed);
 
-// Whether this errno of a direct write says that a simpler way of writing may work.
-[[nodiscard]] bool is_refusal(int code);
-
 // Not thread-safe. Caches open files, and holds the lock until it is destroyed.
 class Directory {
  public:
@@ -71,14 +69,17 @@ class Directory {
   absl::StatusOr<FileIdentity> identify(const std::string& name);
   std::optional<std::uint64_t> space_left();
 
-  // With O_DIRECT and RWF_DSYNC. Once that is refused, it is the same as write() with a sync.
+  // Overwrites with O_DIRECT and RWF_DSYNC. Once that is refused, it is the same as write() with a
+  // sync.
   absl::Status write_sectors(const std::string& name, std::uint64_t offset,
                              std::span<const std::byte> bytes);
   // Both are valid after lock().
   [[nodiscard]] bool writes_directly() const { return writes_directly_; }
   [[nodiscard]] std::uint32_t sector_bytes() const { return sector_bytes_; }
-  // The next two never block. The descriptor of the last direct write, if that went to `name`.
-  [[nodiscard]] std::optional<int> direct_descriptor(const std::string& name) const;
+  // The next two never block. The descriptor of the last direct write, if that went to `name`,
+  // and if these bytes only overwrite others.
+  [[nodiscard]] std::optional<int> direct_descriptor(const std::string& name, std::uint64_t offset,
+                                                     std::size_t size) const;
   // The outcome of a write to that descriptor, which has ended with this errno or 0.
   [[nodiscard]] absl::Status end_direct_write(int code) const;
 
@@ -94,6 +95,8 @@ class Directory {
   absl::Status sync_names();
   absl::Status open();
   absl::StatusOr<int> open_file(const std::string& name, Access access);
+  [[nodiscard]] absl::Status sync_data(int file, const std::string& name) const;
+  [[nodiscard]] bool is_first_use(const std::string& name, std::uint64_t end) const;
   [[nodiscard]] bool open_directly(const std::string& name);
   void close_direct_file();
   void close_file(const std::string& name);
@@ -103,6 +106,8 @@ class Directory {
   Descriptor lock_;
   pid_t locker_ = 0;  // The process that took the lock.
   std::map<std::string, OpenFile> files_;
+  // For a file that create() has made: no write has reached its pages from here on.
+  std::map<std::string, std::uint64_t> unused_from_;
   ReplacedFiles replaced_;
   bool writes_directly_;
   std::uint32_t sector_bytes_ = 512;

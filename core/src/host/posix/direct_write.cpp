@@ -1,0 +1,37 @@
+#include "host/posix/direct_write.hpp"
+
+#include <sys/uio.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+
+#include "host/posix/retried.hpp"
+
+namespace synod::posix {
+
+bool is_refusal(int code) {
+  constexpr std::array kRefusals = {EINVAL, EOPNOTSUPP, ENOSYS, EPERM,     EACCES,
+                                    EAGAIN, EINTR,      ENOMEM, ECANCELED, EFAULT};
+  return std::ranges::find(kRefusals, code) != kRefusals.end();
+}
+
+int write_directly(int file, std::uint64_t offset, std::span<const std::byte> bytes, bool sync) {
+  while (!bytes.empty()) {
+    const iovec piece = {const_cast<std::byte*>(bytes.data()), bytes.size()};
+    const ssize_t written = retried([&] {
+      return ::pwritev2(file, &piece, 1, static_cast<off_t>(offset), sync ? RWF_DSYNC : 0);
+    });
+    if (written <= 0) return written == 0 ? EIO : errno;
+    offset += static_cast<std::uint64_t>(written);
+    bytes = bytes.subspan(static_cast<std::size_t>(written));
+  }
+  return 0;
+}
+
+std::size_t rest_of_page(std::uint64_t offset) {
+  static const auto kPageBytes = static_cast<std::uint64_t>(::sysconf(_SC_PAGESIZE));
+  return (kPageBytes - offset % kPageBytes) % kPageBytes;
+}
+
+}  // namespace synod::posix

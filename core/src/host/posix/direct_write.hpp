@@ -1,0 +1,20 @@
+// Writes to a file that is open with O_DIRECT.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <span>
+
+namespace synod::posix {
+
+// Whether this errno of a direct write says that a simpler way of writing may work.
+[[nodiscard]] bool is_refusal(int code);
+
+// Returns errno, or 0.
+[[nodiscard]] int write_directly(int file, std::uint64_t offset, std::span<const std::byte> bytes,
+                                 bool sync);
+
+// The bytes from `offset` up to the next start of a page; 0 if one starts there.
+[[nodiscard]] std::size_t rest_of_page(std::uint64_t offset);
+
+}  // namespace synod::posix
