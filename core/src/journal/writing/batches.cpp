@@ -93,7 +93,9 @@ void Journal::Implementation::start_write(BatchBuffer::Sealed sealed, const Fres
     buffer.reset();  // Free for the next batch, which `done` may start.
     done(status);
   };
-  const std::string name = journal_format::segment_name(sealed.after.segment);
+  if (named_segment_.first != sealed.after.segment)
+    named_segment_ = {sealed.after.segment, journal_format::segment_name(sealed.after.segment)};
+  const std::string& name = named_segment_.second;
   const bool is_padded = sealed.after.sector_bytes > 0;
   if (is_padded) return files_.write_sectors(name, sealed.offset, sealed.bytes, std::move(written));
   files_.write(name, sealed.offset, sealed.bytes, /*sync=*/true, std::move(written));

@@ -140,6 +140,7 @@ class Journal::Implementation : public std::enable_shared_from_this<Implementati
   // The write under way.
   const WriteBatch* batch_ = nullptr;
   WriteDone done_;
+  std::pair<std::uint64_t, std::string> named_segment_;  // Saves each batch an allocation.
   // Shared with the file system, which may need it longer than the Journal lives.
   std::shared_ptr<journal_format::BatchBuffer> buffer_ =
       std::make_shared<journal_format::BatchBuffer>();
