@@ -11,11 +11,13 @@
 #include <cinttypes>
 #include <cstdio>
 #include <ctime>
+#include <functional>
 #include <string>
 #include <vector>
 
 #include <absl/strings/numbers.h>
 #include <asio/io_context.hpp>
+#include <asio/steady_timer.hpp>
 
 #include <synod/node.hpp>
 #include <synod/tcp_communicator.hpp>
@@ -136,6 +138,16 @@ NodeOptions counted_options(const CountPlan& plan, NodeId id) {
   return options;
 }
 
+// Calls `then` once `ask` has answered true.
+void poll_until(asio::steady_timer& timer, std::function<void(std::function<void(bool)>)> ask,
+                std::function<void()> then) {
+  ask([&timer, ask, then = std::move(then)](bool holds) {
+    if (holds) return then();
+    timer.expires_after(std::chrono::milliseconds(20));
+    timer.async_wait([&timer, ask, then](std::error_code) { poll_until(timer, ask, then); });
+  });
+}
+
 void run_counted(const Control& control, const CountPlan& plan, const Member& self) {
   const std::uint64_t first = plan.entries / 2;
   count = {.first = first, .last = first + plan.entries, .node = self.id, .control = &control};
@@ -144,12 +156,28 @@ void run_counted(const Control& control, const CountPlan& plan, const Member& se
       io, counted_options(plan, self.id), tcp(self.address),
       plan.directory.empty() ? memory() : journal(plan.directory + "/" + to_string(self.id)));
   const std::vector<Blob> blobs(plan.entries_per_call);
-  node.async_start([&](const absl::Status& status) {
-    if (!status.ok()) stop_with(status);
-    if (self.id != NodeId(1)) return;
+  asio::steady_timer timer(io);
+  // A new journal begins on the buffered path, which would count if the machine were fast.
+  const auto has_final_path = [&](const std::function<void(bool)>& answer) {
+    node.async_status([&plan, answer](const NodeStatus& status) {
+      answer(plan.directory.empty() || status.disk.writes.sector_bytes > 0);
+    });
+  };
+  const auto has_order = [&](const std::function<void(bool)>& answer) {
+    Command command;
+    answer(control.receive(command, false));
+  };
+  const auto append = [&] {
     for (std::uint64_t i = 0; i < plan.calls; ++i) {
       blobs.size() > 1 ? append_for_ever(node, blobs) : append_for_ever(node);
     }
+  };
+  node.async_start([&](const absl::Status& status) {
+    if (!status.ok()) stop_with(status);
+    poll_until(timer, has_final_path, [&] {
+      control.answer({});
+      if (self.id == NodeId(1)) poll_until(timer, has_order, append);
+    });
   });
   io.run();
 }
@@ -165,6 +193,8 @@ bool run_cluster(CountPlan plan) {
     nodes.emplace_back(Process::kAnyCpu,
                        [&](const Control& control) { run_counted(control, plan, member); });
   }
+  if (!std::ranges::all_of(nodes, &Process::wait_ready)) return false;
+  nodes.front().load(1);
   return std::ranges::all_of(nodes, &Process::wait_ready);
 }
 
