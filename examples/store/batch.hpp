@@ -46,6 +46,7 @@ struct Wait {
   std::vector<std::string> keys = {};
   Type type = Type::kList;
   std::int64_t milliseconds = 0;  // 0: no limit.
+  std::string request = {};       // If set, it runs in place of the command when a key changes.
 
   void serialize(auto& archive) { archive(keys, type, milliseconds); }
 };

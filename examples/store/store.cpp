@@ -30,7 +30,7 @@ void fit_into(std::int64_t& room, Answer& answer) {
 Answer Store::apply(const synod::ApplyContext& context, const Entry& entry, Local& local) {
   Answer answer =
       std::visit([&](const auto& each) { return run(each, local, context.round); }, entry);
-  local.totals = keys_.totals();
+  local.totals = keys_[0].totals();
   local.time = time_;
   return answer;
 }
@@ -38,7 +38,7 @@ Answer Store::apply(const synod::ApplyContext& context, const Entry& entry, Loca
 Answer Store::run(const Batch& batch, Local& local, synod::RoundNum round) {
   Listener& listener = listener_of(local);
   time_ = std::max(time_, batch.time);
-  keys_.erase_expired(time_, batch.requests.size() / 8);  // More keys than the batch can add.
+  keys_[0].erase_expired(time_, batch.requests.size() / 8);  // More keys than the batch can add.
   Database database(keys_, time_, [&listener](Text key) { listener.on_filled(key); });
   Answer answer = run_batch(batch, database, &listener, synod::mix(round.value()) ^ time_);
   local.work += database.work().done;
@@ -48,9 +48,9 @@ Answer Store::run(const Batch& batch, Local& local, synod::RoundNum round) {
 
 Answer Store::run(const Sweep& sweep, Local& /*local*/, synod::RoundNum /*round*/) {
   time_ = std::max(time_, sweep.time);
-  keys_.erase_expired(time_, kExpiredPerSweep);
+  keys_[0].erase_expired(time_, kExpiredPerSweep);
   // An expired key must not come back.
-  if (sweep.corrects_time && !keys_.totals().has_expired(time_))
+  if (sweep.corrects_time && !keys_[0].totals().has_expired(time_))
     time_ = std::max<Time>(sweep.time, 0);
   return {};
 }
@@ -67,16 +67,16 @@ std::optional<Type> Store::type_of(Text key) const {
 }
 
 std::function<std::optional<Piece>()> Store::freeze(std::size_t piece_bytes) {
-  return [view = keys_.freeze(piece_bytes)] { return view->next_piece(); };
+  return [view = keys_[0].freeze(piece_bytes)] { return view->next_piece(); };
 }
 
 void Store::restore(const Piece& piece) {
   synod::ByteReader in(std::as_bytes(std::span(piece)));
-  while (in.left() > 0) keys_.restore(SavedKey::read(in));
+  while (in.left() > 0) keys_[0].restore(SavedKey::read(in));
 }
 
 void Store::on_loaded(Local& local) const {
-  local.totals = keys_.totals();
+  local.totals = keys_[0].totals();
   local.time = time_;
   listener_of(local).on_loaded();
 }

@@ -14,6 +14,7 @@
 #include <synod/state.hpp>
 
 #include "store/batch.hpp"
+#include "store/keys/databases.hpp"
 
 namespace store {
 
@@ -44,14 +45,14 @@ class Store {
   using Piece = store::Piece;
   [[nodiscard]] std::function<std::optional<Piece>()> freeze(std::size_t piece_bytes = 128u << 10);
   void restore(const Piece& piece);
-  void serialize(auto& archive, std::uint32_t /*version*/) { archive(time_, keys_); }
+  void serialize(auto& archive, std::uint32_t /*version*/) { archive(time_, keys_[0]); }
   void on_loaded(Local& local) const;
 
  private:
   Answer run(const Batch& batch, Local& local, synod::RoundNum round);
   Answer run(const Sweep& sweep, Local& local, synod::RoundNum round);
 
-  Keyspace keys_;
+  Databases keys_;
   Time time_ = 0;  // The highest time of any entry so far, unless a Sweep has set it back.
   synod::Membership members_;
 };

@@ -6,6 +6,8 @@
 #include <span>
 #include <vector>
 
+#include <synod/version.hpp>
+
 #include "store/batch.hpp"
 #include "store/keys/database.hpp"
 #include "store/resp/arguments.hpp"
@@ -20,6 +22,16 @@ struct Call : Arguments {
   Answer& answer;
   Listener* listener;  // Null in a read.
   const Batch& batch;
+  // The cluster's. At version 0, each command must do exactly what it does in Synod 0.2.
+  synod::StateVersion version = 1;
+  bool is_nested = false;  // A script has called it.
+
+  // Whether a blocking command waits if it finds nothing.
+  [[nodiscard]] bool may_wait() const { return !batch.is_transaction && !is_nested; }
+  // A command that this one calls.
+  [[nodiscard]] Call nested(Words words, Reply inner) const {
+    return {Arguments(words), database, inner, prng, answer, listener, batch, version, true};
+  }
 };
 
 enum class Effect : std::uint8_t {
@@ -44,6 +56,7 @@ struct Command {
   Effect effect;
   void (*run)(Call&);
   KeyPositions keys = {};
+  synod::StateVersion since = 0;  // A cluster of a lower version refuses it.
 };
 using Commands = std::vector<Command>;
 

@@ -72,7 +72,7 @@ std::optional<Text> key_to_pop(Call& call, const Pop& pop, Type type) {
         call.batch.has_waited ? call.database.find(key) : call.database.find(key, type);
     if (record != nullptr && record->type() == type) return key;
   }
-  if (pop.timeout.has_value() && !call.batch.is_transaction) {
+  if (pop.timeout.has_value() && call.may_wait()) {
     call.answer.stop = Stop::kWaits;
     call.answer.wait = {{pop.keys.begin(), pop.keys.end()}, type, *pop.timeout};
   } else {

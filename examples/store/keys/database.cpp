@@ -11,7 +11,7 @@ bool Database::is_live(const Record& record) const {
 }
 
 const Record* Database::find(Text key) const {
-  const Record* record = keys_.find(Name(key));
+  const Record* record = keys().find(Name(key));
   return record != nullptr && is_live(*record) ? record : nullptr;
 }
 
@@ -48,20 +48,20 @@ const Value& Database::value_of(const Record& record) {
 }
 
 ValuePtr Database::open(const Record& record) {
-  ValuePtr value = writable_->open(record);
+  ValuePtr value = writable().open(record);
   if (record.large() == nullptr) work_.spend(kStep * size_of(*value));
   return value;
 }
 
 void Database::put(Text key, ValuePtr value, Time expires) {
-  if (size_of(*value) == 0) return writable_->erase(Name(key));
+  if (size_of(*value) == 0) return writable().erase(Name(key));
   put(Record(Name(key), std::move(value)), expires);
 }
 
 void Database::put(Record record, Time expires) {
-  if (expires != kNoExpiry && expires < now_) return writable_->erase(record.key());
+  if (expires != kNoExpiry && expires < now_) return writable().erase(record.key());
   if (record.type() == Type::kList || record.type() == Type::kSortedSet) on_filled_(record.name());
-  writable_->put(std::move(record), expires);
+  writable().put(std::move(record), expires);
 }
 
 void Database::put_string(Text key, Text value, Time expires) {
@@ -70,13 +70,13 @@ void Database::put_string(Text key, Text value, Time expires) {
 }
 
 void Database::expire(const Record& record, Time expires) {
-  if (expires <= now_) return writable_->erase(record.key());
+  if (expires <= now_) return writable().erase(record.key());
   put(record.copy_as(record.key()), expires);
 }
 
 bool Database::erase(Text key) {
   const bool existed = find(key) != nullptr;
-  writable_->erase(Name(key));
+  writable().erase(Name(key));
   return existed;
 }
 

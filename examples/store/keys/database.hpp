@@ -6,7 +6,7 @@
 #include <map>
 #include <optional>
 
-#include "store/keys/keyspace.hpp"
+#include "store/keys/databases.hpp"
 #include "store/keys/work.hpp"
 
 namespace store {
@@ -21,19 +21,21 @@ class Edit;
 class Database {
  public:
   // For reading only. Throws NeedsSweep for a key that expired between the two times.
-  Database(const Keyspace& keys, Time log_time, Time now)
-      : keys_(keys), log_time_(log_time), now_(now) {}
+  Database(const Databases& all, Time log_time, Time now)
+      : all_(all), log_time_(log_time), now_(now) {}
   // Calls `on_filled` with each key that gets a list or a sorted set.
-  Database(Keyspace& keys, Time now, std::function<void(Text)> on_filled)
-      : keys_(keys),
-        writable_(&keys),
-        log_time_(now),
-        now_(now),
-        on_filled_(std::move(on_filled)) {}
+  Database(Databases& all, Time now, std::function<void(Text)> on_filled)
+      : all_(all), writable_(&all), log_time_(now), now_(now), on_filled_(std::move(on_filled)) {}
 
   [[nodiscard]] Time now() const { return now_; }
   [[nodiscard]] Work& work() { return work_; }
-  [[nodiscard]] const Keyspace& keys() const { return keys_; }
+  [[nodiscard]] const Keyspace& keys() const { return all_[selected_]; }
+  // All other calls concern the selected database, which is 0 at first.
+  [[nodiscard]] std::size_t selected() const { return selected_; }
+  void select(std::size_t number) {
+    release();
+    selected_ = number;
+  }
   [[nodiscard]] bool is_live(const Record& record) const;
   // The result is valid until the next change of any key.
   [[nodiscard]] const Record* find(Text key) const;
@@ -74,14 +76,17 @@ class Database {
   void expire(const Record& record, Time expires);
   void persist(const Record& record) { put(record.copy_as(record.key()), kNoExpiry); }
   bool erase(Text key);
-  void clear() { writable_->clear(); }
+  void clear() { writable().clear(); }
 
  private:
   [[nodiscard]] const Value& value_of(const Record& record);
   [[nodiscard]] ValuePtr open(const Record& record);
 
-  const Keyspace& keys_;
-  Keyspace* writable_ = nullptr;
+  [[nodiscard]] Keyspace& writable() { return (*writable_)[selected_]; }
+
+  const Databases& all_;
+  Databases* writable_ = nullptr;
+  std::size_t selected_ = 0;
   Time log_time_;
   Time now_;
   std::function<void(Text)> on_filled_;
