@@ -60,7 +60,8 @@ void Database::put(Text key, ValuePtr value, Time expires) {
 
 void Database::put(Record record, Time expires) {
   if (expires != kNoExpiry && expires < now_) return writable().erase(record.key());
-  if (record.type() == Type::kList || record.type() == Type::kSortedSet) on_filled_(record.name());
+  const Type type = record.type();
+  if (type != Type::kString && type != Type::kSet && type != Type::kHash) on_filled_(record.name());
   writable().put(std::move(record), expires);
 }
 

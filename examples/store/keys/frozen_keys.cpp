@@ -33,7 +33,8 @@ SavedKey SavedKey::read(synod::ByteReader& in) {
                        in.text(in.left()),
                        static_cast<Time>(in.varint() - 1),
                        in.varint()};
-  if (!in.ok() || saved.form > Form::kLarge || saved.type > Type::kHash)
+  const bool is_known_type = static_cast<std::size_t>(saved.type) < std::variant_size_v<Value>;
+  if (!in.ok() || saved.form > Form::kLarge || !is_known_type)
     throw std::runtime_error("a key of the snapshot is damaged");
   return saved;
 }
