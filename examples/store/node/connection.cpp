@@ -20,6 +20,7 @@ void Connection::start() {
   asio::error_code ignored;
   const std::string address = synod::address_text(socket_.remote_endpoint(ignored));
   conversation_ = std::make_shared<Conversation>(server_, *this, address);
+  client().local_address = synod::address_text(socket_.local_endpoint(ignored));
   self_ = shared_from_this();
   update();
 }

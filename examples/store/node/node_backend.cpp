@@ -117,11 +117,17 @@ void NodeBackend::end_session(synod::SessionId session, Done<absl::Status> done)
 
 Overview NodeBackend::overview() const {
   const synod::ReplicaView view = node_.view();
+  const bool has_caught_up =
+      view.standing != synod::Standing::kNoState && view.standing != synod::Standing::kLagging;
   return {.totals = node_.local().totals,
+          .databases = {node_.local().totals},
           .clocks_agree = clock_.is_confirmed(),
           .node = view.id.value(),
           .leader = view.leader.id().value(),
-          .copies = view.cluster != nullptr ? copies_in(*view.cluster) : 1};
+          .copies = view.cluster != nullptr ? copies_in(*view.cluster) : 1,
+          .members = view.cluster != nullptr ? view.cluster->members.size() : 1,
+          .is_ready = view.leader.is_known() && has_caught_up &&
+                      view.participation == synod::Participation::kActive};
 }
 
 void NodeBackend::release_early_jobs() {

@@ -51,6 +51,7 @@ bool has_tls_clients(const synod::Settings& line, const synod::ServerConfig& con
 Setup::Setup() : config_(line_, default_options(), {.client_port = false}) {
   add_admins();
   add_limits();
+  add_sentinel();
   line_.add_check([this] { return conflict_in(accounts(), has_tls_clients(line_, config_)); });
 }
 
@@ -95,6 +96,16 @@ void Setup::add_limits() {
     if (options_.no_lease) leave_out_leases();
     return "";
   });
+}
+
+void Setup::add_sentinel() {
+  line_.heading("Sentinel");
+  line_.add({"store.sentinel_name", "--sentinel-name", "NAME",
+             "The master's name for Sentinel clients (default mymaster)"},
+            synod::text_setting(options_.settings.sentinel_name));
+  line_.add({"store.announce", "--announce", "HOST:PORT",
+             "This node's address for them (default: the one that they have reached)"},
+            synod::address_setting(options_.settings.announced_address));
 }
 
 void Setup::leave_out_leases() {

@@ -31,6 +31,7 @@ class Setup {
  private:
   void add_admins();
   void add_limits();
+  void add_sentinel();
   void leave_out_leases();
 
   Options options_;

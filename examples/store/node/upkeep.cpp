@@ -63,6 +63,7 @@ void Upkeep::bound_replay() {
 }
 
 void Upkeep::watch_leader() {
+  if (backend_.overview().is_ready) server_.is_in_service = true;
   without_leader_ = node_.view().leader.is_known() ? synod::Duration() : without_leader_ + kTick;
   if (without_leader_ > options_.timeout) server_.on_cut_off();
 }

@@ -46,9 +46,9 @@ class Reply {
     for (const Text text : texts) string(text);
   }
   [[nodiscard]] std::size_t string_count() const { return string_count_; }
+  [[nodiscard]] bool is_resp3() const { return protocol_ == Protocol::kResp3; }
 
  private:
-  [[nodiscard]] bool is_resp3() const { return protocol_ == Protocol::kResp3; }
   void header(char kind, std::int64_t number);
   void line(char kind, Text text);
 

@@ -23,11 +23,14 @@ struct Job {
 
 // What this node knows, without asking another.
 struct Overview {
-  KeyTotals totals = {};
+  KeyTotals totals = {};  // Of all databases. Scripts count only as weight.
+  std::array<KeyTotals, kDatabaseCount> databases = {};
   bool clocks_agree = true;
   std::uint64_t node = 0;
   std::uint64_t leader = 0;  // 0: none.
   std::uint64_t copies = 1;  // How many nodes have each acknowledged write on disk, at least.
+  std::uint64_t members = 1;
+  bool is_ready = true;  // As the monitor's /ready.
 };
 
 // Each `done` is called once, and never from inside the call.

@@ -47,6 +47,7 @@ struct Client {
   Link& link;
   std::uint64_t id = 0;
   std::string address, name, library, library_version;
+  std::string local_address;  // Where it has reached this node.
   std::chrono::steady_clock::time_point connected, last_input;
   Text last_command = "NULL";
 
@@ -57,6 +58,7 @@ struct Client {
   Phase phase = Phase::kOpen;
   Protocol protocol = Protocol::kResp2;
   bool allows_stale = false;
+  std::size_t database = 0;
   Transaction transaction;
   std::uint64_t ticket = 0;                            // Not 0: its place among the Waiters.
   std::array<std::set<std::string>, 3> subscriptions;  // For each kind of Topic.

@@ -73,9 +73,15 @@ void Server::on_loaded() {
 }
 
 void Server::on_cut_off() {
+  is_in_service = false;
+  // A Sentinel client asks for another master only when its connection ends.
+  const bool closes_all = std::exchange(has_named_itself, false);
   for (const auto& [id, client] : std::map(clients.by_id())) {
-    if (!client->is_subscribed() && client->ticket == 0) continue;
-    clients.evict(*client, "it waits for messages or elements, but this node reaches no leader");
+    if (client->is_subscribed() || client->ticket != 0) {
+      clients.evict(*client, "it waits for messages or elements, but this node reaches no leader");
+    } else if (closes_all && !client->allows_stale) {
+      clients.evict(*client, "Sentinel has sent clients here, but this node reaches no leader");
+    }
   }
 }
 

@@ -24,6 +24,8 @@ struct Settings {
   ClientLimits clients = {};
   std::uint64_t memory_max = UINT64_MAX;
   Clients::Log log = [](const std::string&) {};
+  std::string sentinel_name = "mymaster";
+  std::string announced_address = {};  // Empty: the one that each client has reached.
 };
 
 struct Counters {
@@ -61,7 +63,9 @@ struct Server final : Listener {
   Subscriptions subscriptions{clients, settings.clients.busy_max};
   Waiters waiters{backend};
   Counters counters;
-  std::uint64_t job_bytes = 0;  // Of all jobs under way, even those whose clients have left.
+  std::uint64_t job_bytes = 0;    // Of all jobs under way, even those whose clients have left.
+  bool is_in_service = false;     // It has been ready, and has not been cut off or stopped since.
+  bool has_named_itself = false;  // As the master, to a Sentinel client.
 };
 
 [[nodiscard]] std::uint64_t seconds_since(std::chrono::steady_clock::time_point then);

@@ -69,9 +69,7 @@ TEST_F(Talk, AddsDecimalsAsPeopleDo) {
   EXPECT_EQ(ann("INCRBYFLOAT k 0.1;INCRBYFLOAT k 0.2;INCRBYFLOAT k -0.3"), "$3 0.1 $3 0.3 $1 0");
 }
 
-TEST_F(Talk, SaysThatItRunsNoScripts) {
-  EXPECT_THAT(ann("EVAL x 0"), HasSubstr("runs no scripts"));
-}
+TEST_F(Talk, SaysWhatItLeavesOut) { EXPECT_THAT(ann("GEOADD k"), HasSubstr("no geospatial")); }
 
 TEST_F(Talk, ClosesAnHttpRequestBeforeItsBodyRuns) {
   ann("POST / HTTP/1.1;;SET k 1");

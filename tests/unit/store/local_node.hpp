@@ -56,7 +56,9 @@ class LocalNode final : public Backend {
   void end_session(synod::SessionId, Done<absl::Status> done) override {
     later(std::move(done), absl::OkStatus());
   }
-  Overview overview() const override { return {.totals = local.totals}; }
+  Overview overview() const override {
+    return {.totals = local.totals, .databases = {local.totals}};
+  }
 
   Store state;
   Server server;
