@@ -1,7 +1,7 @@
 // Ranges of a sorted set. Each kind of range is first turned into a range of ranks.
 #include <cmath>
 
-#include "store/commands/shared.hpp"
+#include "store/commands/name_range.hpp"
 
 namespace store {
 namespace {
@@ -21,20 +21,8 @@ Bound score_bound(Text word, bool is_max) {
   return [first](const SortedSet& sorted) { return sorted.count_below({first, ""}); };
 }
 
-// As in Redis, this makes sense only if all scores are equal.
-Bound name_bound(Text word, bool is_max) {
-  if (word == "-") return [](const SortedSet&) { return 0; };
-  if (word == "+") return &SortedSet::size;
-  const bool is_open = word.starts_with('(');
-  require(is_open || word.starts_with('['), "ERR min or max not valid string range item");
-  std::string first(word.substr(1));
-  if (is_max != is_open) first += '\0';
-  return [first](const SortedSet& sorted) {
-    return sorted.size() == 0 ? 0 : sorted.count_below({sorted.at_rank(0)->first, first});
-  };
-}
-
-Ranks ranks_between(By by, Text from, Text to, bool is_reversed = false) {
+Ranks ranks_between(const Call& call, By by, Text from, Text to, bool is_reversed = false,
+                    std::size_t offset = 0) {
   if (by == By::kRank) {
     return [first = to_integer(from), last = to_integer(to), is_reversed](const SortedSet& sorted) {
       const Range range = index_range(first, last, sorted.size());
@@ -42,10 +30,14 @@ Ranks ranks_between(By by, Text from, Text to, bool is_reversed = false) {
     };
   }
   if (is_reversed) std::swap(from, to);
-  const auto bound = by == By::kScore ? score_bound : name_bound;
-  return [min = bound(from, false), max = bound(to, true)](const SortedSet& sorted) {
-    const Range range{min(sorted), max(sorted)};
-    return range.begin < range.end ? range : Range();
+  if (by == By::kName) {
+    return [&call, names = NameRange(from, to), is_reversed, offset](const SortedSet& sorted) {
+      return names.ranks_in(call, sorted, is_reversed, offset);
+    };
+  }
+  return [min = score_bound(from, false), max = score_bound(to, true), is_reversed,
+          offset](const SortedSet& sorted) {
+    return without_first(min(sorted), max(sorted), offset, is_reversed);
   };
 }
 
@@ -55,7 +47,7 @@ struct RangeQuery {
   bool is_general = false;  // Options may change the two above.
   bool stores = false;
   bool with_scores = false;
-  std::int64_t offset = 0, count = -1;
+  std::int64_t offset = 0, count = -1;  // A negative offset skips all.
 
   void take_options(Call& call) {
     while (call.left() > 0) {
@@ -76,12 +68,11 @@ struct RangeQuery {
             "ERR syntax error, WITHSCORES not supported in combination with BYLEX");
   }
 
-  // A negative offset skips all, and a negative count takes all.
+  // A negative count takes all.
   Range limited(Range all) const {
     if (by == By::kRank) return all;
-    const std::size_t skipped = std::min<std::size_t>(offset, all.size());
-    const std::size_t size = std::min<std::size_t>(count, all.size() - skipped);
-    const std::size_t begin = is_reversed ? all.end - skipped - size : all.begin + skipped;
+    const std::size_t size = std::min<std::size_t>(count, all.size());
+    const std::size_t begin = is_reversed ? all.end - size : all.begin;
     return {begin, begin + size};
   }
 };
@@ -90,7 +81,7 @@ void query_range(Call& call, RangeQuery query) {
   const Text target = query.stores ? call.next() : "";
   const Text key = call.next(), from = call.next(), to = call.next();
   query.take_options(call);
-  const Ranks ranks = ranks_between(query.by, from, to, query.is_reversed);
+  const Ranks ranks = ranks_between(call, query.by, from, to, query.is_reversed, query.offset);
   const SortedSet& sorted = call.database.read<SortedSet>(key);
   const Range range = query.limited(ranks(sorted));
   if (!query.stores)
@@ -113,13 +104,13 @@ void zrangeby(Call& call) {
 
 template <By kBy>
 void zcount(Call& call) {
-  const Ranks ranks = ranks_between(kBy, call[2], call[3]);
+  const Ranks ranks = ranks_between(call, kBy, call[2], call[3]);
   call.reply.integer(ranks(call.database.read<SortedSet>(call[1])).size());
 }
 
 template <By kBy>
 void zremrange(Call& call) {
-  const Ranks ranks = ranks_between(kBy, call[2], call[3]);
+  const Ranks ranks = ranks_between(call, kBy, call[2], call[3]);
   const auto sorted = call.database.edit<SortedSet>(call[1]);
   const Range range = ranks(*sorted);
   call.database.work().spend(2 * kStep * range.size());
