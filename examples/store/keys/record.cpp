@@ -27,6 +27,12 @@ Text Record::bytes() const {
   return {head_->text() + head_->key_bytes, head_->value_bytes};
 }
 
+std::optional<Text> Record::field(Text name) const {
+  if (large() == nullptr) return packed_field(bytes(), name);
+  const std::string* value = std::get<Hash>(*large()).find(name);
+  return value != nullptr ? std::optional<Text>(*value) : std::nullopt;
+}
+
 ValuePtr Record::unpacked() const {
   if (large() != nullptr) return large();
   ValuePtr value = empty_value(type());

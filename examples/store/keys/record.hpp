@@ -4,11 +4,11 @@
 #include <cstdint>
 #include <memory>
 
+#include "store/keys/time.hpp"
 #include "store/keys/value.hpp"
 
 namespace store {
 
-using Time = std::int64_t;  // Milliseconds since 1970.
 inline constexpr Time kNoExpiry = -1;
 using Change = std::uint64_t;  // The keyspace numbers its writes from 1.
 
@@ -29,6 +29,8 @@ class Record {
   [[nodiscard]] const ValuePtr& large() const { return head_->large; }
   // Requires: the value is packed, or a string.
   [[nodiscard]] Text bytes() const;
+  // Requires: the value is a hash.
+  [[nodiscard]] std::optional<Text> field(Text name) const;
   [[nodiscard]] ValuePtr unpacked() const;
   void prefetch() const { __builtin_prefetch(head_.get()); }
   // Its estimated memory, when it was made.

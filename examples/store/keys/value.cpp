@@ -61,7 +61,12 @@ Packer packer_for(const auto& collection) {
 }
 
 std::size_t bytes_in(const std::string& string) { return string.size(); }
+std::size_t bytes_in(const Stream& stream) { return stream.weight(); }
 std::size_t bytes_in(const auto& collection) { return collection.bytes(); }
+std::size_t size_in(const std::string& /*string*/) { return 1; }
+std::size_t size_in(const Stream& stream) { return stream.weight() / 128; }
+std::size_t size_in(const auto& collection) { return collection.size(); }
+
 std::size_t bytes_of(const Value& value) {
   return std::visit([](const auto& each) { return bytes_in(each); }, value);
 }
@@ -69,20 +74,21 @@ std::size_t bytes_of(const Value& value) {
 }  // namespace
 
 Text name_of(Type type) {
-  return std::array{"string", "list", "set", "zset", "hash"}[static_cast<std::size_t>(type)];
+  return std::array{
+      "string", "list", "set", "zset", "hash", "stream"}[static_cast<std::size_t>(type)];
 }
 
 std::size_t size_of(const Value& value) {
-  if (type_of(value) == Type::kString) return 1;
-  return std::visit([](const auto& each) { return each.size(); }, value);
+  return std::visit([](const auto& each) { return size_in(each); }, value);
 }
 
 bool is_small(const Value& value) {
+  if (type_of(value) == Type::kStream) return false;
   return size_of(value) <= kSmallElementsMax && bytes_of(value) <= kSmallBytesMax;
 }
 
 std::size_t weight_of(const Value& value) {
-  constexpr std::array<std::size_t, 5> kPerElement{128, 8, 64, 160, 112};
+  constexpr std::array<std::size_t, 6> kPerElement{128, 8, 64, 160, 112, 0};
   const std::size_t copies = type_of(value) == Type::kSortedSet ? 2 : 1;
   return copies * bytes_of(value) + kPerElement[value.index()] * size_of(value);
 }
@@ -111,6 +117,8 @@ ValuePtr empty_value(Type type) {
       return std::make_shared<Value>(std::in_place_type<SortedSet>);
     case Type::kHash:
       return std::make_shared<Value>(std::in_place_type<Hash>);
+    case Type::kStream:
+      return std::make_shared<Value>(std::in_place_type<Stream>);
   }
   throw std::runtime_error("a value has an unknown type");
 }

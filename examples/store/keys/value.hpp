@@ -9,12 +9,13 @@
 
 #include "store/keys/collections.hpp"
 #include "store/keys/list.hpp"
+#include "store/keys/stream.hpp"
 
 namespace store {
 
 // Both in the same order. Snapshots contain these numbers.
-enum class Type : std::uint8_t { kString, kList, kSet, kSortedSet, kHash };
-using Value = std::variant<std::string, List, Set, SortedSet, Hash>;
+enum class Type : std::uint8_t { kString, kList, kSet, kSortedSet, kHash, kStream };
+using Value = std::variant<std::string, List, Set, SortedSet, Hash, Stream>;
 using ValuePtr = std::shared_ptr<Value>;
 
 template <class T>
@@ -22,6 +23,7 @@ inline constexpr Type kTypeOf = std::same_as<T, List>        ? Type::kList
                                 : std::same_as<T, Set>       ? Type::kSet
                                 : std::same_as<T, SortedSet> ? Type::kSortedSet
                                 : std::same_as<T, Hash>      ? Type::kHash
+                                : std::same_as<T, Stream>    ? Type::kStream
                                                              : Type::kString;
 [[nodiscard]] inline Type type_of(const Value& value) { return static_cast<Type>(value.index()); }
 [[nodiscard]] Text name_of(Type type);
@@ -29,8 +31,9 @@ inline constexpr Type kTypeOf = std::same_as<T, List>        ? Type::kList
 inline constexpr std::size_t kSmallBytesMax = 4096;
 inline constexpr std::size_t kSmallElementsMax = 128;
 
-// A string counts as one element.
+// A string counts as one element. A stream counts by its weight, so it is never empty.
 [[nodiscard]] std::size_t size_of(const Value& value);
+// No stream is small: each XADD would unpack it.
 [[nodiscard]] bool is_small(const Value& value);
 // Estimates the memory of an unpacked value. The result depends only on the elements.
 [[nodiscard]] std::size_t weight_of(const Value& value);

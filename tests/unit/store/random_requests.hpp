@@ -3,6 +3,7 @@
 
 #include <array>
 #include <functional>
+#include <map>
 
 #include "store/commands/command.hpp"
 
@@ -73,11 +74,74 @@ inline std::string random_request(const Draw& draw, Text name, int arity) {
   return encode_request(words);
 }
 
-inline std::string random_state_request(const Draw& draw) {
-  constexpr std::array kFillers{"set", "hset", "rpush", "sadd", "zadd"};
-  const Command& command = draw(5) == 0 ? *find_command(kFillers[draw(kFillers.size())])
-                                        : all_commands()[draw(all_commands().size())];
-  return random_request(draw, command.name, command.arity);
+// The arguments of commands that random words would seldom satisfy. "a|b" is one of the two, "?"
+// is a random word, "#" is the id of a stream's entry, and the arguments may end at a ".".
+inline const std::multimap<Text, Text> kShapes{
+    {"copy", "k|x|h k|x|h db 0|1|15 . replace"},
+    {"move", "k|x|h|l 0|1|15"},
+    {"select", "0|0|0|1|15"},
+    {"swapdb", "0|1 0|1|15"},
+    {"xack", "x g|h # . # #"},
+    {"xadd", "x *|*|#|1-* ? ? . ? ?"},
+    {"xadd", "x maxlen|minid ~|= 2|100|# * ? ?"},
+    {"xautoclaim", "x g|h a|b 0|5 -|# . count 1|2 . justid"},
+    {"xclaim", "x g|h a|b 0|5 # . # force . idle|time|retrycount|lastid ? . justid"},
+    {"xdel", "x # . # #"},
+    {"xgroup", "create x g|h 0|$|# . mkstream . entriesread ?"},
+    {"xgroup", "createconsumer|delconsumer x g|h a|b"},
+    {"xgroup", "setid|destroy x g|h . 0|$|# . entriesread ?"},
+    {"xinfo", "stream x . full . count ?"},
+    {"xinfo", "groups|consumers x . g|h"},
+    {"xpending", "x g|h . -|# +|# ? . a|b"},
+    {"xrange", "x -|# +|# . count ?"},
+    {"xread", "count|block ? streams x 0|$|#"},
+    {"xreadgroup", "group g|h a|b count|count|block 1|2|0 streams x >|>|0|#"},
+    {"xreadgroup", "group g|h a|b streams x x|k >|0 >|0"},
+    {"xrevrange", "x +|# -|# . count ?"},
+    {"xsetid", "x # . entriesadded ? . maxdeletedid #"},
+    {"xtrim", "x maxlen|minid ~|= 0|2|# . limit ?"},
+};
+
+inline std::string shaped_request(const Draw& draw, Text name, Text shape) {
+  const auto split = [](Text text, char at) {
+    std::vector<Text> parts;
+    for (std::size_t end = 0; end != Text::npos; text.remove_prefix(end + 1)) {
+      parts.push_back(text.substr(0, end = text.find(at)));
+    }
+    return parts;
+  };
+  constexpr std::array kIds{"0-1", "0-2", "0-3", "1", "1-1", "2", "50", "99", "99-1", "99-2"};
+  std::vector<Text> words{name};
+  for (const Text part : split(shape, ' ')) {
+    if (part == "." && draw(2) == 0) break;
+    if (part == ".") continue;
+    const std::vector<Text> choices = split(part, '|');
+    Text word = choices[draw(choices.size())];
+    if (word == "#") word = kIds[draw(kIds.size())];
+    words.push_back(word == "?" || draw(40) == 0 ? random_word(draw, "x") : word);
+  }
+  return encode_request(words);
+}
+
+// For version 0, the requests must stay as they are: a test knows their outcome in Synod 0.2.
+inline std::string random_state_request(const Draw& draw, synod::StateVersion version = 1) {
+  constexpr std::array kFillers{"set",  "hset", "rpush",  "sadd",      "zadd",
+                                "xadd", "xadd", "xgroup", "xreadgroup"};
+  static const std::vector<const Command*> kOldestFirst = [] {
+    std::vector<const Command*> all;
+    for (const Command& command : all_commands()) all.push_back(&command);
+    std::ranges::stable_sort(all, {}, &Command::since);
+    return all;
+  }();
+  const std::size_t known =
+      std::ranges::upper_bound(kOldestFirst, version, {}, &Command::since) - kOldestFirst.begin();
+  const Command& command = draw(5) == 0
+                               ? *find_command(kFillers[draw(version == 0 ? 5 : kFillers.size())])
+                               : *kOldestFirst[draw(known)];
+  const std::size_t shapes = version == 0 ? 0 : kShapes.count(command.name);
+  if (shapes == 0 || draw(8) == 0) return random_request(draw, command.name, command.arity);
+  return shaped_request(draw, command.name,
+                        std::next(kShapes.lower_bound(command.name), draw(shapes))->second);
 }
 
 }  // namespace store
