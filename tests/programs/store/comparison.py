@@ -16,8 +16,21 @@ DIFFERENCES = {
     "lowest bit field": -2**62,
     # There are no databases 1 to 15.
     "databases": [0],
+    # LPOS refuses the RANK -2^63, which overflows in Redis.
+    "lowest rank": -2**63 + 1,
+    # A timeout of 2^63 ms or more is "out of range". In Redis it overflows, and is "negative" on some processors.
+    "huge timeouts": [],
+    # SORT works on a sorted set with a subnormal score. Redis takes the ERANGE of that score for its own.
+    "lowest score": "3e-300",
     # SORT ALPHA compares bytes, whatever the locale.
     "environment of Redis": {"LC_ALL": "C"},
+    # A transaction with a wrong subcommand of these is not discarded. Only the command fails.
+    "words of subcommands": {
+        b"XGROUP": {b"CREATE": range(5, 99), b"SETID": range(5, 99), b"DESTROY": [4], b"CREATECONSUMER": [5],
+                    b"DELCONSUMER": [5]},
+        b"XINFO": {b"STREAM": range(3, 99), b"GROUPS": [3], b"CONSUMERS": [4]}},
+    # XINFO STREAM counts blocks here. The store fills them by another count of bytes, and has no radix tree.
+    "fields of XINFO": [b"radix-tree-keys", b"radix-tree-nodes"],
     # A score of -0 is stored as 0.
     "scores": {b"-0": b"0"},
 }
@@ -91,6 +104,8 @@ def is_equivalent(exchange, witness):
     if name in (b"TTL", b"PTTL"):
         low, high = sorted([int(expected.value), int(actual.value)])
         return low > 0 and high - low <= TOLERANCE_SECONDS * (1000 if name == b"PTTL" else 1)
+    if name in (b"XINFO", b"XPENDING"):
+        return is_same_description(expected, actual, b"pending" if name == b"XPENDING" else None)
     if name in DRAWS:
         return shape(expected) == shape(actual) and is_drawn_from(witness, exchange)
     if name in SCANS:
@@ -100,6 +115,21 @@ def is_equivalent(exchange, witness):
     return name.startswith((b"Z", b"BZ")) and shape(expected) == shape(actual) and all(
         right.value in (left.value, DIFFERENCES["scores"].get(left.value))
         for left, right in zip(leaves(expected), leaves(actual)))
+
+
+def is_same_description(expected, actual, field):
+    """Whether two parts of a reply about a stream differ only in their times. `field` is the word before them."""
+    if expected.kind == actual.kind == ":":
+        tolerance = 1000 * TOLERANCE_SECONDS if field in (b"idle", b"seen-time", b"delivery") else 0
+        return abs(int(expected.value) - int(actual.value)) <= tolerance or field in DIFFERENCES["fields of XINFO"]
+    if not is_list(expected) or not same_length(expected, actual):
+        return expected == actual
+    fields = [None, *(each.value for each in expected.value)]
+    if field == b"pending":
+        fields = [b"pending entry"] * len(fields)
+    elif field == b"pending entry":  # It ends with a time and a count.
+        fields = [None] * (len(expected.value) - 2) + [b"delivery", None]
+    return all(map(is_same_description, expected.value, actual.value, fields))
 
 
 def same_length(expected, actual):

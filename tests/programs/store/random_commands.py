@@ -10,6 +10,7 @@ from comparison import DIFFERENCES
 #   (a|b)  one of them                     [a|b] one of them, or nothing      {a|b}  up to three of them
 #   a+     one to three times              a!    about as often as fills a collection
 #   a#     a number, and so many times a   a=    as often as the last number says
+# `id` is near the ids of the latest stream entries, and `newid` is most often above them.
 # `key` is most often a key of the group's type. Each group has its reads first, then its writes.
 GRAMMAR = {
     "string": ("""
@@ -33,7 +34,7 @@ GRAMMAR = {
         HDEL key member+; HDEL key member!; HINCRBY key member integer; HINCRBYFLOAT key member float"""),
     "list": ("""
         LLEN key; LINDEX key index; LRANGE key index index
-        LPOS key member {RANK index|COUNT count|MAXLEN count}""", """
+        LPOS key member {RANK rank|COUNT count|MAXLEN count}""", """
         LPUSH key member+; RPUSH key member+; LPUSH key member!; RPUSH key member!; LPUSHX key member+
         RPUSHX key member+; LPOP key [count]; RPOP key [count]; LSET key index member; LREM key index member
         LINSERT key (BEFORE|AFTER) member member; LTRIM key index index; RPOPLPUSH key key
@@ -66,13 +67,36 @@ GRAMMAR = {
         ZUNIONSTORE key source# {WEIGHTS weight=|AGGREGATE (SUM|MIN|MAX)}; ZDIFFSTORE key source#
         ZINTERSTORE key source# {WEIGHTS weight=|AGGREGATE (SUM|MIN|MAX)}
         BZPOPMIN key+ timeout; BZPOPMAX key+ timeout; BZMPOP timeout key# (MIN|MAX) {COUNT count}"""),
-    # No other group writes these keys, so all of their scores are equal.
+    # In a large set, the result of Redis is random unless names and scores have the same order. So in a large episode,
+    # `ranked` is a score and a member that keep this order, and no other group writes these keys.
     "lex": ("""
         ZLEXCOUNT lex edge edge; ZRANGEBYLEX lex edge edge {LIMIT count count}
         ZREVRANGEBYLEX lex edge edge [LIMIT count count|LIMIT count count|WITHSCORES]
         ZRANGE lex edge edge BYLEX {REV|REV|LIMIT count count|LIMIT count count|WITHSCORES|BYSCORE}""", """
-        ZADD lex ('1 member)+; ZADD lex ('1 member)!; ZREMRANGEBYLEX lex edge edge; SET 'lex2 member
+        ZADD lex ranked+; ZADD lex ranked!; ZREMRANGEBYLEX lex edge edge; SET 'lex2 member
         ZRANGESTORE lex lex edge edge BYLEX {REV|LIMIT count count}"""),
+    "stream": ("""
+        XLEN key; XRANGE key low high {COUNT count}; XREVRANGE key high low {COUNT count}
+        XREAD {COUNT count|COUNT count|BLOCK wait} STREAMS (key after|key key after after)
+        XREAD {NOACK|GROUP group consumer} STREAMS key {after}
+        XPENDING key group [[IDLE idle] low high count [consumer]]; XPENDING key group '- '+ '1000 [consumer]
+        XINFO STREAM key [FULL [COUNT count]]; XINFO GROUPS key; XINFO CONSUMERS key group""", """
+        XADD key newid (member value)+; XADD key newid member member; XADD key newid (member member)+
+        XADD key {NOMKSTREAM|MAXLEN ['=] length|MINID ['=] id|LIMIT count} newid member value
+        XTRIM key (MAXLEN ['=] length|MINID ['=] id) {LIMIT count|MAXLEN length}; XTRIM key LIMIT count
+        XDEL key id+; XSETID key (id|newid) {ENTRIESADDED count|MAXDELETEDID id}
+        XGROUP CREATE key group after {MKSTREAM|ENTRIESREAD count}; XGROUP CREATE key group '0 MKSTREAM
+        XGROUP (SETID key group (after|low) {ENTRIESREAD count}|DESTROY key group|unknown key)
+        XGROUP (CREATECONSUMER|DELCONSUMER) key group consumer
+        XREADGROUP GROUP group consumer {COUNT count|COUNT '2|NOACK|BLOCK wait} STREAMS key unread
+        XREADGROUP GROUP group consumer [COUNT count] STREAMS (key unread|key key unread unread)
+        XACK key group id+; XAUTOCLAIM key group consumer idle low {COUNT count|JUSTID}
+        XCLAIM key group consumer idle id+ [FORCE] {JUSTID|IDLE age|TIME moment|RETRYCOUNT count|LASTID id}"""),
+    # No other group writes these keys. Their entries are short, so "~" removes the same blocks on both servers.
+    "events": ("""
+        XLEN events; XRANGE events low high COUNT '3; XREVRANGE events high low COUNT '3""", """
+        XADD events (MAXLEN '~ length|MINID '~ id) [LIMIT length] newid 'f digit; XADD events newid 'f digit
+        XTRIM events (MAXLEN '~ length|MINID '~ id) [LIMIT length]; XTRIM events MAXLEN length; XDEL events id+"""),
     "sort": ("""
         SORT_RO sortable [BY lookup] {ASC|DESC|ALPHA|LIMIT count count|GET lookup}
         SORT_RO sortable BY 'w_* GET 'w_* ALPHA {DESC|LIMIT count count|STORE list}""", """
@@ -117,37 +141,58 @@ EXPIRING = set(b"SET GETEX SETEX PSETEX EXPIRE PEXPIRE".split())
 # Each of these commands comes after a read that tells the comparison which replies are possible.
 WITNESSES = {b"SRANDMEMBER": [b"SMEMBERS"], b"HRANDFIELD": [b"HGETALL"],
              b"ZRANDMEMBER": [b"ZRANGE", b"0", b"-1", b"WITHSCORES"]}
-TYPES = ["string", "hash", "list", "set", "zset"]
+# The store counts these as changes of a watched key, and Redis does not.
+UNWATCHED = set(b"XGROUP XREADGROUP XACK XCLAIM XAUTOCLAIM XSETID".split())
+TYPES = ["string", "hash", "list", "set", "zset", "stream"]
 MAX = 2**63 - 1
 FUTURE = 20_000_000_000  # In seconds. No relative expiry comes near it.
 JUNK = as_words("", "junk", "NX", "COUNT", "LIMIT", "WITHSCORES", b"\xfe\r\n")
 NOT_INTEGERS = ["", "x", "1.5", " 1", "1 ", "+1", "01", "-0", "-", "1e2", MAX + 1, -MAX - 2, "9" * 30]
 NOT_FLOATS = ["", "x", "nan", " 1", "1 ", "1e", "1,5", "--1"]
-ODD_SCORES = ["inf", "-inf", "+inf", "Infinity", "-0", 0.1, -3.3, "1e17", "1e308", "1e-7", "0x10", 2**53 + 1, MAX]
+NOT_IDS = ["", "x", "-1", "1-", "1-2-3", "1--1", "1.5", "(", "(-", "$", ">", "*-1", 2**64, f"1-{2**64}", "1" * 128]
+TOP = 2**64 - 1
+ODD_IDS = [0, "0-0", "0-1", "+1", "01-01", " 1", "-", "+", f"1-{TOP}", f"{MAX + 1}-0", TOP, f"{TOP}-{TOP}"]
+ODD_SCORES = ["inf", "-inf", "+inf", "Infinity", "-0", 0.1, -3.3, "1e17", "1e308", "1e-7", "0x10", 2**53 + 1, MAX,
+              "-1e308", DIFFERENCES["lowest score"], "1.", "-.5", 1 / 3, -MAX - 1, "1e15", 123456789012345678]
 # Redis's SORT ALPHA stops at a zero byte, so no two members are equal up to one.
 ODD_MEMBERS = ["", "a", "b", "ab", "B", "a b", "01", "1.5", "-7", MAX, b"z\0\xff", b"\xff\r\n"]
+# Both servers keep integers in fewer bytes. These are at the ends of each size, or only look like integers.
+NUMBERS = [*(sign * 2**bits + step for bits in (5, 12, 15, 31, 61, 62, 63) for sign in (1, -1) for step in (-1, 0)),
+           "-0", "+1", "00"]
+
+
+def has_wrong_subcommand(words):
+    """Redis refuses such a command when it is queued, and the store when it runs."""
+    sizes = DIFFERENCES["words of subcommands"].get(words[0].upper())
+    return sizes is not None and len(words) > 1 and len(words) not in sizes.get(words[1].upper(), [])
 
 
 def make_vocabulary(choose, large, odd_scores):
     """For each name in the rules, the words to choose from. A word that occurs more often is more likely."""
-    size = choose([150, 260, 260, 700]) if large else choose([3, 8, 14])
-    padding = choose([0, 0, 30, 70]) if large else 0
+    # The form of a collection changes at 128 and 512 elements, at 4 KiB and 64 KiB, and in Redis at elements of 64 bytes.
+    size = choose([135, 260, 540, 1500]) if large else choose([3, 8, 14])
+    padding = choose([0, 0, 0, 30, 62, 130]) if large else 0
     members = as_words(*(str(n) + "m" * padding for n in range(size)), *choose([[], ODD_MEMBERS, ODD_MEMBERS]))
+    members += as_words(*choose([[], [], NUMBERS[choose(range(4))::4]]))
     long = [b"L" * 4090, b"\xff" * 4097, b"ab" * 1000] if large else []
     members += choose([[], long])
-    far = [*range(10, size, size // 8), 127, 128, 129] if large else [20]
+    far = [*range(10, size, size // 8), 127, 128, 129, 512] if large else [20]
     scores = [*range(-3, 7), 0.5, -1.25, "2.0", "+3", "1e1", *far, *(ODD_SCORES if odd_scores else [])]
     bits = [*range(70), *(range(32750, 32790) if large else [])]
     bad_bits = [-1, *DIFFERENCES["huge bit offsets"], *NOT_INTEGERS]
     bad_times = [0, 0, -1, -10**6, *NOT_INTEGERS]
+    step = choose([1, 3, len(members)])
+    in_order = [as_words(rank // step, member) for rank, member in enumerate(sorted(set(members)))]
+    indexes = [0, 0, 0, -1, -1, -1, *range(-6, 8), *far, *(-n for n in far)]
     return {
         "member": members,
+        "ranked": in_order if large or choose([0, 1]) else [as_words(choose(scores), each) for each in members * 3],
         "value": as_words(*ODD_MEMBERS, 0, 10, -MAX - 1, "abcabba", "cbabac" * 8, b"\0\0", b"\xff" * 9, *long),
         "integer": mostly([*range(-3, 6), 127, -128, 255, 2**31, -2**40, MAX, MAX - 1, -MAX - 1], NOT_INTEGERS),
         "field": mostly([*range(-3, 6), 127, -128, 255, 2**31, MAX, DIFFERENCES["lowest bit field"]], NOT_INTEGERS),
-        "index": mostly([0, 0, 0, -1, -1, -1, *range(-6, 8), *far, *(-n for n in far)],
-                        [*[MAX, -MAX, 2**32, 4096] * 3, *NOT_INTEGERS]),
-        "count": mostly([-1, 0, 0, 1, 1, 1, 2, 2, 3, 5, *far[::3]], [*[MAX, -MAX, 2**32] * 3, *NOT_INTEGERS]),
+        "index": mostly(indexes, [*[MAX, -MAX, -MAX - 1, 2**31, -2**31, 2**32, 4096] * 2, *NOT_INTEGERS]),
+        "rank": mostly(indexes, [MAX, DIFFERENCES["lowest rank"], 2**32, *NOT_INTEGERS]),
+        "count": mostly([-1, 0, 0, 1, 1, 1, 2, 2, 3, 5, *far[::3]], [*[MAX, -MAX, -MAX - 1, 2**31, 2**32] * 2, *NOT_INTEGERS]),
         "draws": mostly([*range(-4, 6), *far, DIFFERENCES["most repeated draws"]], [MAX, -MAX - 1, *NOT_INTEGERS]),
         "offset": mostly([*range(12), *(range(4090, 4100) if large else [])],
                          [-1, *DIFFERENCES["huge offsets"], *NOT_INTEGERS]),
@@ -157,15 +202,27 @@ def make_vocabulary(choose, large, odd_scores):
         "width": mostly("i1 u1 i5 u4 i8 u8 i16 u17 i32 u32 i63 u63 i64".split(), ["u64", "i65", "i0", "u", "8", ""]),
         "float": mostly(DIFFERENCES["float operands"], ["inf", "-inf", *NOT_FLOATS]),
         "goodscore": as_words(*scores),
-        "score": mostly(scores, ["1e999", *NOT_FLOATS]),
+        "score": mostly(scores, ["1e999", "1e-999", *NOT_FLOATS]),
         "weight": mostly([1, 2, -1, 0.5, 3 if odd_scores else 0], NOT_FLOATS),
-        "bound": mostly([*scores, *(f"({score}" for score in scores), *["-inf", "+inf"] * 8], ["(", "[1", *NOT_FLOATS]),
-        "edge": mostly([edge for m in members for edge in (b"[" + m, b"(" + m, choose("+-"))], ["", "a", "+a", "-1"]),
-        "seconds": mostly([10**6, 10**7, 10**8], [MAX, MAX // 1000, -MAX, *bad_times]),
-        "millis": mostly([10**9, 10**10, 10**11], [MAX, *bad_times]),
-        "date": mostly([1, *range(FUTURE, FUTURE + 5)], [MAX, -MAX, *bad_times]),
-        "millidate": mostly([1, *(1000 * FUTURE + n for n in (0, 499, 500, 1000, 3999))], [2**62, *bad_times]),
-        "timeout": mostly([0, 1, 0.5, 1000], [-1, -0.5, *NOT_FLOATS]),
+        "bound": mostly([*scores, *(f"({score}" for score in scores), *["-inf", "+inf"] * 8], 
+                        ["(", "[1", "(inf", "(-inf", "((1", "1e999", "-1e999", "1e-999", *NOT_FLOATS]),
+        "edge": mostly([edge for m in members for edge in (b"[" + m, b"(" + m, choose("+-"))], 
+                       ["", "a", "+a", "-1", "[", "(", "[-", "(+"]),
+        "seconds": mostly([10**6, 10**7, 10**8], [MAX, MAX // 1000, -MAX, -MAX // 1000, -MAX - 1, *bad_times]),
+        "millis": mostly([10**9, 10**10, 10**11], [MAX, -MAX, -MAX - 1, *bad_times]),
+        "date": mostly([1, *range(FUTURE, FUTURE + 5)], [MAX, -MAX, MAX // 1000, MAX // 1000 + 1, *bad_times]),
+        "millidate": mostly([1, *(1000 * FUTURE + n for n in (0, 499, 500, 1000, 3999))], 
+                            [2**62, MAX, -MAX - 1, *bad_times]),
+        "timeout": mostly([0, 1, 0.5, 1000], [-1, -0.5, "-0", "1e-9", *DIFFERENCES["huge timeouts"], *NOT_FLOATS]),
+        "wait": mostly([0, 1000], [-1, 0.5, MAX, "x"]),
+        "length": mostly([0, 1, 3, 8, 20, 99, 100, 101, 150, 250], [MAX, -1, "x", "~"]),
+        "group": mostly(["g", "g", "g", "h"], ["", b"\xff\0g"]),
+        "consumer": mostly(["a", "b", "B"], ["", b"a\0\xff"]),
+        # Each pending entry has been idle for much less than 10**6 ms, or for much longer.
+        "idle": mostly([0, 0, 0, 10**6], [-1, MAX, "x"]),
+        "age": mostly([0, 10**7, 10**9], [-5, MAX, "x"]),
+        "moment": mostly([0, 1000, 1000 * FUTURE], [-1, -5, MAX, "x"]),
+        "events": as_words("events0", "events0", "events1"),
         "cursor": mostly([0], ["x", " 0", "1.5", "9" * 30]),
         "pattern": as_words("", *r"* * * ? ?* a* *1 *s*t? [a-l]* [^s1]* [l-a]* *[01] \a a\ [a [\]a]* a?b ab".split()),
         "type": as_words(*TYPES, "LIST", "junk"),
@@ -186,12 +243,16 @@ class RandomCommands:
     def __init__(self, seed, large=False):
         self.random = random.Random(seed)
         self.chance, self.large, self.number = self.random.random, large, 0
+        # With ids in the future, XADD's "*" does not depend on the clock.
+        self.first_time = self.time = self.choose([1, 1000 * FUTURE])
+        self.may_watch = False
         # A sum of three inexact or infinite scores depends on their order, which Redis does not specify.
         odd_scores = self.chance() < 0.4
         self.numbers = [1, 2, 2] if odd_scores else [1, 2, 2, 3, 4]
         self.vocabulary = make_vocabulary(self.choose, large, odd_scores)
         self.add_keys(2 if large else self.choose([1, 2, 3, 5]))
-        groups = self.random.sample([*TYPES, "zset", "bitmap", "lex", "sort"], self.choose([2, 3, 5, 9]))
+        groups = self.random.sample([*TYPES, "zset", "stream", "events", "bitmap", "lex", "sort"],
+                                    self.choose([2, 3, 5, 12]))
         rules = functools.cache(self.rules)
         self.reads, self.writes = (
             [rule for group in groups * 2 + ["generic"] for rule in rules(GRAMMAR[group][half], group)]
@@ -207,11 +268,12 @@ class RandomCommands:
         names = {type: mostly(own[type], keys) + as_words(*own[type]) * 60 for type in TYPES}
         self.vocabulary.update(names, generic=keys, bitmap=names["string"], source=names["zset"] * 3 + names["set"],
                                sortable=names["list"] + names["set"] + names["zset"])
-        self.keys = {*keys, *self.vocabulary["lex"]}
+        self.vocabulary["lex"] += [] if self.large else as_words(*own["zset"])
+        self.keys = {*keys, *self.vocabulary["lex"], *self.vocabulary["events"]}
 
     def rules(self, text, group="generic"):
         """Turns each rule into a function that appends words to a list. LCS is too slow for large strings."""
-        return [self.parse_choice(re.findall(r"'[\w*]+|\w+|\S", re.sub(r"\bkey\b", group, rule)) + [")"])
+        return [self.parse_choice(re.findall(r"'[\w*~=+-]+|\w+|\S", re.sub(r"\bkey\b", group, rule)) + [")"])
                 for rule in split_rules(text) if not (self.large and rule.startswith("LCS"))]
 
     def parse_choice(self, tokens):
@@ -238,6 +300,10 @@ class RandomCommands:
         if token == "sibling":  # Most often a key of the same type as the one before it.
             return lambda words: words.append(self.choose(
                 self.vocabulary.get(words[-1][:-1].decode(), self.vocabulary["generic"])))
+        if token == "ranked":
+            return lambda words: words.extend(self.choose(self.vocabulary["ranked"]))
+        if token in ("id", "newid", "low", "high", "after", "unread"):
+            return lambda words: words.extend(as_words(self.stream_id(token)))
         if token[0].isupper():
             choices = as_words(token, token, token, token.lower(), token.title().swapcase())
         else:
@@ -245,9 +311,22 @@ class RandomCommands:
         chance, count = self.chance, len(choices)
         return lambda words: words.append(choices[int(chance() * count)])
 
+    def stream_id(self, token):
+        if self.chance() < 0.03:  # After a new id near the top, a stream would take no more entries.
+            return self.choose(NOT_IDS + (ODD_IDS if token != "newid" or self.chance() < 0.1 else [0, "0-*"]))
+        if token == "newid":
+            self.time += self.choose([0, 1, 1])
+            if self.first_time > 1 and self.chance() < 0.2:
+                return "*"
+            return f"{self.time}{self.choose(['', '-1', '-*', '-*', '-*'])}"
+        back = self.choose([2, 8, 30, self.time - self.first_time + 1])
+        near = f"{max(self.time - int(self.chance() * back), 0)}{self.choose(['', '-0', '-0', '-1', '-2'])}"
+        return self.choose([near, *{"id": [], "low": ["-", "-", f"({near}"], "high": ["+", "+", f"({near}"],
+                                    "after": [0, "$"], "unread": [0, ">", ">", ">"]}[token]])
+
     def repeated(self, part, sign):
         counts = {"[": [0, 1, 1], "{": [0, 0, 1, 1, 1, 2, 2, 3], "+": [1, 1, 2, 3],
-                  "!": [5, 20, 60, 127, 129, 220] if self.large else [3, 5, 8]}.get(sign)
+                  "!": [5, 5, 20, 20, 60, 127, 129, 220, 600] if self.large else [3, 5, 8]}.get(sign)
 
         def append(words):
             if sign == "#":
@@ -285,6 +364,10 @@ class RandomCommands:
         if name in (b"SORT", b"SORT_RO"):
             # Redis's SORT fails if an earlier command has left ERANGE in errno. Parsing a cursor clears it.
             return [[b"SSCAN", b"absent", b"0"], [b"TYPE", key], words]
+        if name == b"XADD":
+            fills = self.chance() < (0.15 if key.startswith(b"events") else 0.02 * self.large)
+            count = self.choose([30, 120]) if fills else b"*" in words
+            return [*[as_words("XADD", key, f"{self.time}-*", "f", 1)] * count, words]
         if name == b"SPOP":
             members = [b"SMEMBERS", key]
             return [[b"COPY", key, b"spare"], members, words, members, [b"TTL", key], [b"RENAME", b"spare", key]]
@@ -304,8 +387,14 @@ class RandomCommands:
         """A step outside of a transaction. Blocking commands are slow, so most of them are dropped."""
         words = self.command(rules)
         name = words[0].upper()
+        if name.startswith(b"XREAD") and b"BLOCK" in map(bytes.upper, words):
+            return []
+        if name in UNWATCHED and self.may_watch:
+            self.may_watch = False
+            return [[b"UNWATCH"], words]
         if name not in BLOCKING:
-            return self.escorted(words)
+            # Some commands keep the expiry of their key, and some must not.
+            return self.escorted(words) + [[b"PEXPIRETIME", key] for key in words[1:2] if self.chance() < 0.03]
         first = 3 if name.endswith(b"MPOP") else 1
         if self.chance() > 0.04 or len(words) <= first:
             return []
@@ -316,13 +405,16 @@ class RandomCommands:
     def transaction(self, rules):
         step = []
         if self.chance() < 0.35:
+            self.may_watch = True
             between = self.single(rules) + self.single(rules)
             keys = [word for words in between for word in words if word in self.keys] or [b"absent"]
             step += [[b"WATCH", self.choose(keys), self.choose(keys)], *between]
+            self.may_watch = True
             step += [[b"UNWATCH"]] if self.chance() < 0.1 else []
         step.append([b"MULTI"])
         for _ in range(self.choose([0, 1, 3, 8, 20, 40])):
-            step += self.escorted(self.command(rules, damage=0.02))
+            words = self.command(rules, damage=0.02)
+            step += [] if has_wrong_subcommand(words) else self.escorted(words)
         if self.chance() < 0.1:
             step.append(self.choose([b"MULTI", b"WATCH absent", b"UNWATCH", b"DISCARD x", b"EXEC x"]).split())
         return step + [[b"EXEC" if self.chance() < 0.93 else b"DISCARD"]]
@@ -338,6 +430,7 @@ class RandomCommands:
                 commands += self.transaction(rules)
             elif luck < 0.005 and not only_reads:
                 commands.append(self.command(self.rare, damage=0))
+                self.may_watch = True
             else:
                 commands += self.single(rules)
         return commands

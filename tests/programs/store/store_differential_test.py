@@ -24,7 +24,7 @@ MAX_REPORTS = 30
 MARK = b"end-of-replies"
 SILENCE, CLOSED = Reply("!", b"no reply"), Reply("!", b"connection closed")
 READ_ALL = {b"string": b"GET", b"hash": b"HGETALL", b"list": b"LRANGE 0 -1", b"set": b"SMEMBERS",
-            b"zset": b"ZRANGE 0 -1 WITHSCORES"}
+            b"zset": b"ZRANGE 0 -1 WITHSCORES", b"stream": b"XRANGE - +"}
 
 # Each of these is followed by a line end and a PING.
 RAW_LINES = [
@@ -151,6 +151,7 @@ class Episode:
         keys = sorted(key.value for key in self.compare([[b"KEYS", b"*"], [b"DBSIZE"]])[0].value)
         reads = [READ_ALL[type.value].split() for type in self.compare([[b"TYPE", key] for key in keys])]
         self.compare([[name, key, *rest] for key, (name, *rest) in zip(keys, reads)])
+        self.compare([[b"XINFO", b"STREAM", key, b"FULL", b"COUNT", b"0"] for key in keys])
         self.compare([[b"PEXPIRETIME", key] for key in keys])
 
     def leading_to(self, exchange):
@@ -281,6 +282,13 @@ class Comparison(unittest.TestCase):
         self.check("TTL k", 9000, 8999, [8000, -1])
         self.check("TTL k", -1, -1, [-2, 1])
         self.check("EXPIRETIME k", 9000, 9000, [8999])
+
+    def test_only_the_times_of_a_stream_have_a_tolerance(self):
+        self.check("XPENDING k g - + 1", [["1-1", "a", 5, 2]], [["1-1", "a", 9, 2]],
+                   [[["1-1", "a", 5, 3]], [["1-1", "a", 10**6, 2]], [["1-2", "a", 5, 2]], []])
+        self.check("XPENDING k g", [1, "1-1", "1-1", []], [1, "1-1", "1-1", []], [[2, "1-1", "1-1", []]])
+        self.check("XINFO CONSUMERS k g", [["pending", 1, "idle", 5]], [["pending", 1, "idle", 9]],
+                   [[["pending", 2, "idle", 5]], [["pending", 1, "idle", 10**6]]])
 
     def test_random_replies_come_from_the_collection(self):
         members, fields = [("SMEMBERS k", [*"abc"], [*"cba"])], [("HGETALL k", [*"a1b2"], [*"a1b2"])]
