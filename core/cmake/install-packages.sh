@@ -4,12 +4,12 @@
 # To build the library and the examples.
 SYNOD_BUILD_PACKAGES=(g++ cmake ninja-build ccache libasio-dev libcereal-dev libabsl-dev libisal-dev
   libedit-dev libcli11-dev nlohmann-json3-dev libssl-dev prometheus-cpp-dev libmicrohttpd-dev
-  libspdlog-dev libtomlplusplus-dev libsqlite3-dev liburing-dev)
+  libspdlog-dev libtomlplusplus-dev libsqlite3-dev liburing-dev liblua5.1-0-dev lua-bitop-dev)
 # To build and run the tests besides.
 SYNOD_TEST_PACKAGES=(libgtest-dev libgmock-dev python3 mold spin chromium openssl iproute2
   sqlite3 librocksdb-dev libprotobuf-dev protobuf-compiler)
 # Redis and its clients, for the tests of the store. Debian's npm conflicts with other builds of Node.js.
-SYNOD_STORE_PACKAGES=(redis-tools python3-redis libhiredis-dev)
+SYNOD_STORE_PACKAGES=(redis-tools python3-redis python3-rq libhiredis-dev)
 command -v npm >/dev/null || SYNOD_STORE_PACKAGES+=(npm)
 # What .ci/run needs besides: the second compiler, its run-time libraries, the benchmarks, the formatter,
 # the linters, Boost, and the tools for packages. The sanitizers get the names of functions from llvm-16.

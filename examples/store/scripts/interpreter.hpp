@@ -1,0 +1,47 @@
+// Compiles and runs scripts. The result depends only on the script, its arguments and the state:
+// see docs/adr/0063-a-script-runs-in-a-copy-of-a-heap.md.
+#pragma once
+
+#include "store/commands/command.hpp"
+#include "store/scripts/shebang.hpp"
+
+namespace store::scripts {
+
+inline constexpr std::size_t kShaBytes = 40;
+inline constexpr std::size_t kSourceBytesMax = 1u << 20;
+// Of one call with its commands, and of one compilation. Well below the leader's timeout.
+inline constexpr std::uint64_t kScriptWorkMax = 250 * kMillisecondOfWork;
+inline constexpr Text kMemoryIsFull = "OOM command not allowed when used memory > 'maxmemory'.";
+
+struct Script {
+  std::string sha, source;
+  Shebang shebang;
+  std::string heap;  // With the libraries and the compiled function.
+  std::uint64_t compile_work = 0;
+};
+
+[[nodiscard]] std::string sha1_of(Text text);
+
+// The result is valid until the thread's next call. `payer` is charged for the compilation, whether
+// or not this thread has the script in its cache. It is null if an earlier command has paid.
+[[nodiscard]] const Script& compile(const std::string& sha, Text source, Work* payer);
+
+// The rest of the call's words become ARGV. Unlike a command, a script may write before it throws.
+void run(const Script& script, Call& call, Words keys, bool may_write);
+
+// Whether the data is so far above --max-memory that even a script that has begun must not add any.
+[[nodiscard]] bool has_no_reserve(const Call& call);
+
+// Selects the present database again at the end of its scope.
+class KeepsSelection {
+ public:
+  explicit KeepsSelection(Database& database) : database_(database), number_(database.selected()) {}
+  KeepsSelection(const KeepsSelection&) = delete;
+  ~KeepsSelection() { database_.select(number_); }
+
+ private:
+  Database& database_;
+  std::size_t number_;
+};
+
+}  // namespace store::scripts
