@@ -114,10 +114,22 @@ void client_setinfo(Request& request) {
 }
 
 void client_tracking(Request& request) {
-  require(is(request[2], "off"),
-          "ERR synod-store has no tracking: a client's cache would be stale");
+  request.next();
+  const bool is_on = request.either("on", "off");
+  while (request.left() > 0) {
+    if (request.accept("redirect", 1)) {
+      request.integer();
+    } else if (request.accept("prefix", 1)) {
+      request.next();
+    } else if (!request.accept("bcast") && !request.accept("noloop")) {
+      request.either("optin", "optout");
+    }
+  }
+  require(!is_on, "ERR synod-store has no tracking: a client's cache would be stale");
   request.reply.ok();
 }
+
+void client_getredir(Request& request) { request.reply.integer(-1); }
 
 // Libraries expect the fields that are always 0 here.
 std::string line_about(const Client& client) {
@@ -125,57 +137,102 @@ std::string line_about(const Client& client) {
       absl::StrCat(client.is_subscribed() ? "P" : "", client.transaction.is_open() ? "x" : "",
                    client.ticket != 0 ? "b" : "", client.allows_stale ? "r" : "");
   return absl::StrCat(
-      "id=", client.id, " addr=", client.address, " fd=0 name=", client.name,
-      " age=", seconds_since(client.connected), " idle=", seconds_since(client.last_input),
-      " flags=", flags.empty() ? "N" : flags, " db=0 sub=", client.subscriptions[kChannel].size(),
+      "id=", client.id, " addr=", client.address, " laddr=", client.local_address,
+      " fd=0 name=", client.name, " age=", seconds_since(client.connected),
+      " idle=", seconds_since(client.last_input), " flags=", flags.empty() ? "N" : flags,
+      " db=", static_cast<int>(client.database), " sub=", client.subscriptions[kChannel].size(),
       " psub=", client.subscriptions[kPattern].size(),
       " ssub=", client.subscriptions[kShardChannel].size(), " multi=", client.transaction.queued(),
       " qbuf=", client.input.size(),
-      " qbuf-free=0 argv-mem=0 obl=0 oll=0 omem=", client.output.size(), " tot-mem=", client.held(),
-      " cmd=", std::string(client.last_command), " user=", synod::escape_text(client.user, " "),
-      " resp=", static_cast<int>(client.protocol), " lib-name=", client.library,
+      " qbuf-free=0 argv-mem=0 multi-mem=", client.transaction.held(),
+      " rbs=0 rbp=0 obl=0 oll=0 omem=", client.output.size(), " tot-mem=", client.held(),
+      " events=r cmd=", std::string(client.last_command),
+      " user=", synod::escape_text(client.user, " "),
+      " redir=-1 resp=", static_cast<int>(client.protocol), " lib-name=", client.library,
       " lib-ver=", client.library_version, "\n");
 }
 
 void client_info(Request& request) { request.reply.verbatim(line_about(request.client)); }
 
-// Takes filters such as "TYPE pubsub".
-std::vector<Client*> take_clients(Request& request, bool skips_caller) {
-  std::set<std::uint64_t> ids;
-  std::map<std::string, Text> filters{{"skipme", skips_caller ? "yes" : "no"}};
-  if (request.left() == 1 && skips_caller) filters = {{"addr", request.next()}, {"skipme", "no"}};
-  while (request.left() > 0) {
-    const std::string name = lower(request.next());
-    require(std::set<Text>{"id", "addr", "user", "type", "skipme"}.contains(name), kSyntaxError);
-    filters[name] = request.next();
-    if (name != "id") continue;
-    ids.insert(to_integer(filters[name], "ERR Invalid client ID"));
-    while (request.left() > 0 && parse_integer(request.rest()[0])) ids.insert(request.integer());
-  }
-  std::vector<Client*> chosen;
-  for (const auto& [id, client] : request.server.clients.by_id()) {
-    if (filters.contains("id") && !ids.contains(id)) continue;
-    if (filters.contains("addr") && filters["addr"] != client->address) continue;
-    if (filters.contains("user") && filters["user"] != client->user) continue;
-    if (filters.contains("type") &&
-        !is(filters["type"], client->is_subscribed() ? "pubsub" : "normal"))
-      continue;
-    if (client != &request.client || is(filters["skipme"], "no")) chosen.push_back(client);
-  }
-  return chosen;
+using Filter = std::function<bool(const Client&)>;
+
+Filter type_filter(Text word) {
+  const std::string type = lower(word);
+  require(std::set<Text>{"normal", "pubsub", "master", "replica", "slave"}.contains(type),
+          "ERR Unknown client type '" + excerpt(word) + "'");
+  return [type](const Client& client) {
+    return type == (client.is_subscribed() ? "pubsub" : "normal");
+  };
 }
 
+Filter field_filter(std::string Client::*field, Text value) {
+  return [field, value](const Client& client) { return client.*field == value; };
+}
+
+// Takes the value of a filter of CLIENT KILL.
+Filter take_filter(Request& request, Text name) {
+  if (name == "type") return type_filter(request.next());
+  if (name == "addr") return field_filter(&Client::address, request.next());
+  if (name == "laddr") return field_filter(&Client::local_address, request.next());
+  if (name == "skipme") {
+    return [skips = request.either("yes", "no"), caller = &request.client](const Client& client) {
+      return !skips || &client != caller;
+    };
+  }
+  const Text value = request.next();
+  if (name == "id") {
+    const std::int64_t id = parse_integer(value).value_or(0);
+    require(id > 0, "ERR client-id should be greater than 0");
+    return [id](const Client& client) { return std::cmp_equal(client.id, id); };
+  }
+  require(name == "user", kSyntaxError);
+  const Accounts& accounts = request.server.settings.accounts;
+  require(value == "default" ||
+              (accounts.needs_login && accounts.rights_of(std::string(value)) != Rights::kNone),
+          "ERR No such user '" + excerpt(value) + "'");
+  return field_filter(&Client::user, value);
+}
+
+// RQ's workers look for their own connection. So each user sees theirs, and an administrator all.
 void client_list(Request& request) {
   request.next();
+  Filter selects = [](const Client&) { return true; };
+  if (request.left() == 2 && request.accept("type")) {
+    selects = type_filter(request.next());
+  } else if (request.accept("id", 1)) {
+    std::set<std::uint64_t> ids;
+    while (request.left() > 0) ids.insert(request.integer("ERR Invalid client ID"));
+    selects = [ids = std::move(ids)](const Client& client) { return ids.contains(client.id); };
+  }
+  request.finish();
+  const Client& caller = request.client;
   std::string lines;
-  for (const Client* client : take_clients(request, false)) lines += line_about(*client);
+  for (const auto& [id, client] : request.server.clients.by_id()) {
+    const bool is_own = client->rights != Rights::kNone && client->user == caller.user;
+    if ((is_own || caller.rights == Rights::kAdmin) && selects(*client))
+      lines += line_about(*client);
+  }
   request.reply.verbatim(lines);
 }
 
 void client_kill(Request& request) {
   request.next();
   const bool has_filters = request.left() > 1;
-  const std::vector<Client*> chosen = take_clients(request, true);
+  std::map<std::string, Filter> filters;
+  if (has_filters) {
+    filters["skipme"] = [&](const Client& client) { return &client != &request.client; };
+  } else {
+    filters["addr"] = take_filter(request, "addr");
+  }
+  while (request.left() > 0) {
+    const std::string name = lower(request.next());
+    filters[name] = take_filter(request, name);
+  }
+  std::vector<Client*> chosen;
+  for (const auto& [id, client] : request.server.clients.by_id()) {
+    const auto passes = [client = client](const auto& filter) { return filter.second(*client); };
+    if (std::ranges::all_of(filters, passes)) chosen.push_back(client);
+  }
   require(has_filters || !chosen.empty(), "ERR No such client");
   for (Client* client : chosen) {
     client->phase = Client::Phase::kEnding;
@@ -197,10 +254,11 @@ NodeCommands client_commands() {
       {"auth", -2, auth, Timing::kAlone, Rights::kNone},
       {"client", -2, list_subcommands},
       {"client|getname", 2, client_getname},
+      {"client|getredir", 2, client_getredir},
       {"client|id", 2, client_id},
       {"client|info", 2, client_info},
       {"client|kill", -3, client_kill, Timing::kInOrder, Rights::kAdmin},
-      {"client|list", -2, client_list, Timing::kInOrder, Rights::kAdmin},
+      {"client|list", -2, client_list},
       {"client|setinfo", 4, client_setinfo},
       {"client|setname", 3, client_setname},
       {"client|tracking", -3, client_tracking},

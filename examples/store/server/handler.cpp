@@ -7,19 +7,13 @@ namespace {
 
 // Commands of Redis that the store lacks, between spaces, and what their user should know.
 constexpr std::pair<Text, Text> kLeftOut[] = {
-    {" eval eval_ro evalsha evalsha_ro script fcall fcall_ro function ",
-     "runs no scripts: use WATCH, MULTI and EXEC"},
-    {" xack xadd xautoclaim xclaim xdel xgroup xinfo xlen xpending xrange xread xreadgroup "
-     "xrevrange xsetid xtrim ",
-     "has no streams: use a list"},
+    {" fcall fcall_ro function ", "has no functions: use EVAL"},
     {" geoadd geodist geohash geopos georadius georadiusbymember geosearch geosearchstore pfadd "
      "pfcount pfmerge ",
      "has no geospatial indexes and no HyperLogLog"},
     {" save bgsave bgrewriteaof lastsave dump restore migrate sync psync ",
      "syncs every write, and has no RDB format: use `synod backup`"},
     {" replicaof slaveof failover ", "elects its leader itself: see SYNOD HELP"},
-    {" sentinel ", "needs no Sentinel: connect to any node, or to a load balancer"},
-    {" move swapdb ", "has only database 0"},
     {" shutdown ", "stops when it gets SIGTERM"},
 };
 
@@ -59,8 +53,8 @@ bool suits_a_subscriber(Text name) {
 const std::map<Text, NodeCommand>& all_node_commands() {
   static const auto kAll = [] {
     std::map<Text, NodeCommand> all;
-    for (const auto group :
-         {client_commands, connection_commands, info_commands, pubsub_commands, synod_commands}) {
+    for (const auto group : {catalog_commands, client_commands, connection_commands, info_commands,
+                             pubsub_commands, sentinel_commands, synod_commands}) {
       for (const NodeCommand& command : group()) all.emplace(command.name, command);
     }
     return all;
@@ -108,6 +102,8 @@ std::string Handler::refusal(const Client& client, Words words) const {
 void list_subcommands(Request& request) {
   require(is(request[1], "help"), unknown_subcommand(request.words()));
   const std::string prefix = lower(request[0]) + '|';
+  require(request.words().size() == 2,
+          "ERR wrong number of arguments for '" + prefix + "help' command");
   std::vector<std::string> lines{upper(request[0]) + " has these subcommands:"};
   for (const auto& [name, command] : all_node_commands()) {
     if (name.starts_with(prefix)) lines.push_back(upper(name.substr(prefix.size())));

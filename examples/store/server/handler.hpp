@@ -52,10 +52,12 @@ struct Handler {
 void list_subcommands(Request& request);
 
 // Each comes from the file of its name.
+NodeCommands catalog_commands();
 NodeCommands client_commands();
 NodeCommands connection_commands();
 NodeCommands info_commands();
 NodeCommands pubsub_commands();
+NodeCommands sentinel_commands();
 NodeCommands synod_commands();
 
 }  // namespace store

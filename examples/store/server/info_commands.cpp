@@ -1,40 +1,116 @@
-// What the server is: INFO, ROLE, CONFIG and COMMAND. To a client, each node is a single master.
+// What the server is: INFO, ROLE and CONFIG. To a client, each node is a single master.
+#include <sys/resource.h>
+#include <sys/utsname.h>
 #include <unistd.h>
 
+#include <fstream>
+
 #include <absl/strings/str_cat.h>
+#include <absl/strings/str_format.h>
 
 #include "store/server/handler.hpp"
+#include "store/server/identity.hpp"
 
 namespace store {
 namespace {
 
+std::string line(const char* field, const absl::AlphaNum& value) {
+  return absl::StrCat(field, ":", value, "\r\n");
+}
+
+// Such as "used_memory_human:1.50M".
+std::string human_line(const char* field, std::uint64_t bytes) {
+  constexpr Text kUnits = "BKMGTPE";
+  auto amount = static_cast<double>(bytes);
+  std::size_t unit = 0;
+  for (; amount >= 1024; ++unit) amount /= 1024;
+  return absl::StrFormat("%s_human:%.*f%c\r\n", field, unit == 0 ? 0 : 2, amount, kUnits[unit]);
+}
+
+std::string size_lines(const char* field, std::uint64_t bytes) {
+  return line(field, bytes) + human_line(field, bytes);
+}
+
+std::string port_of(const Client& client) {
+  return std::string(Address::of(client.local_address).port);
+}
+
+std::string server_lines(const Request& request) {
+  utsname system = {};
+  uname(&system);
+  const std::uint64_t uptime = seconds_since(request.server.started);
+  const auto now = std::chrono::system_clock::now().time_since_epoch();
+  return line("redis_version", std::string(kRedisVersion)) + line("server_name", "synod-store") +
+         line("redis_mode", "standalone") +
+         line("os", absl::StrCat(system.sysname, " ", system.release, " ", system.machine)) +
+         line("arch_bits", 64) + line("process_id", getpid()) + line("run_id", run_id()) +
+         line("tcp_port", port_of(request.client)) +
+         line("server_time_usec", now / std::chrono::microseconds(1)) +
+         line("uptime_in_seconds", uptime) + line("uptime_in_days", uptime / 86'400);
+}
+
+// The peak is that of the whole process.
+std::string memory_lines(const Server& server, std::uint64_t used, const rusage& usage) {
+  const std::uint64_t page = sysconf(_SC_PAGESIZE);
+  std::uint64_t pages = 0, resident_pages = 0;
+  std::ifstream("/proc/self/statm") >> pages >> resident_pages;
+  const std::uint64_t resident = resident_pages * page;
+  const auto peak = std::max<std::uint64_t>({used, resident, 1024UL * usage.ru_maxrss});
+  const double ratio = used > 0 ? static_cast<double>(resident) / static_cast<double>(used) : 1;
+  return human_line("used_memory", used) + size_lines("used_memory_rss", resident) +
+         size_lines("used_memory_peak", peak) +
+         size_lines("total_system_memory", sysconf(_SC_PHYS_PAGES) * page) +
+         human_line("maxmemory", server.settings.memory_max) +
+         line("maxmemory_policy", "noeviction") +
+         line("mem_fragmentation_ratio", absl::StrFormat("%.2f", ratio));
+}
+
+std::string time_line(const char* field, timeval time) {
+  return line(field, absl::StrFormat("%d.%06d", time.tv_sec, time.tv_usec));
+}
+
+std::string keyspace_lines(const Overview& node) {
+  std::string lines;
+  for (std::size_t i = 0; i < kDatabaseCount; ++i) {
+    const KeyTotals& totals = node.databases[i];
+    if (totals.keys == 0) continue;
+    absl::StrAppend(&lines, "db", i, ":keys=", totals.keys, ",expires=", totals.expiring,
+                    ",avg_ttl=0\r\n");
+  }
+  return lines;
+}
+
 // Each section's title, and its lines that are no Figure.
-std::vector<std::pair<Text, std::string>> info_sections(const Server& server) {
+std::vector<std::pair<Text, std::string>> info_sections(const Request& request) {
+  const Server& server = request.server;
   const Overview node = server.backend.overview();
-  const std::string keys = absl::StrCat("db0:keys=", node.totals.keys,
-                                        ",expires=", node.totals.expiring, ",avg_ttl=0\r\n");
+  rusage usage = {};
+  getrusage(RUSAGE_SELF, &usage);
   return {
-      {"Server",
-       absl::StrCat(
-           "redis_version:", std::string(kRedisVersion),
-           "\r\nserver_name:synod-store\r\nredis_mode:standalone\r\narch_bits:64\r\nprocess_id:",
-           getpid(), "\r\nuptime_in_seconds:", seconds_since(server.started), "\r\n")},
-      {"Clients", ""},
-      {"Memory", absl::StrCat("maxmemory_policy:noeviction\r\nused_memory_human:",
-                              node.totals.weight >> 20, "M\r\n")},
-      {"Persistence", "loading:0\r\n"},
-      {"Stats", ""},
-      {"Replication", "role:master\r\nconnected_slaves:0\r\n"},
-      {"Cluster", "cluster_enabled:0\r\n"},
-      {"Synod", absl::StrCat("node:", node.node, "\r\nleader:", node.leader, "\r\n")},
-      {"Keyspace", node.totals.keys > 0 ? keys : ""},
+      {"Server", server_lines(request)},
+      {"Clients", line("tracking_clients", 0)},
+      {"Memory", memory_lines(server, node.totals.weight, usage)},
+      {"Persistence", line("loading", 0) + line("async_loading", 0) +
+                          line("rdb_bgsave_in_progress", 0) + line("aof_enabled", 1) +
+                          line("aof_rewrite_in_progress", 0)},
+      {"Stats", line("evicted_keys", 0) +
+                    line("pubsub_patterns", server.subscriptions.of(kPattern).size()) +
+                    line("pubsubshard_channels", server.subscriptions.of(kShardChannel).size())},
+      {"Replication",
+       line("role", "master") + line("connected_slaves", 0) + line("master_repl_offset", 0)},
+      {"CPU",
+       time_line("used_cpu_sys", usage.ru_stime) + time_line("used_cpu_user", usage.ru_utime)},
+      {"Modules", ""},
+      {"Cluster", line("cluster_enabled", 0)},
+      {"Synod", line("node", node.node) + line("leader", node.leader)},
+      {"Keyspace", keyspace_lines(node)},
   };
 }
 
 void tell_info(Request& request) {
   const std::vector<Figure> figures = request.server.figures();
   std::string text;
-  for (const auto& [title, lines] : info_sections(request.server)) {
+  for (const auto& [title, lines] : info_sections(request)) {
     const auto selects = [section = lower(title)](Text word) {
       return is(word, section) || is(word, "all") || is(word, "default") || is(word, "everything");
     };
@@ -57,93 +133,65 @@ void role(Request& request) {
 
 void cluster(Request& /*request*/) { fail("ERR This instance has cluster support disabled"); }
 
-void config_get(Request& request) {
+std::map<Text, std::string> configuration(const Request& request) {
   const Settings& settings = request.server.settings;
-  std::map<Text, std::string> values{
+  return {
       {"appendfsync", "always"},
       {"appendonly", "yes"},
       {"cluster-enabled", "no"},
-      {"databases", "1"},
+      {"databases", std::to_string(kDatabaseCount)},
       {"maxclients", std::to_string(settings.clients.count_max)},
       {"maxmemory", std::to_string(settings.memory_max)},
       {"maxmemory-clients", std::to_string(settings.clients.bytes_max)},
       {"maxmemory-policy", "noeviction"},
       {"notify-keyspace-events", ""},
+      {"port", port_of(request.client)},
       {"proto-max-bulk-len", std::to_string(kRequestBytesMax)},
+      {"replicaof", ""},
       {"save", ""},
+      {"slaveof", ""},
       {"timeout", "0"},
   };
-  std::erase_if(values, [&](const auto& value) {
-    const auto selects = [&](Text word) { return matches(lower(to_pattern(word)), value.first); };
-    return std::ranges::none_of(request.words().subspan(2), selects);
-  });
-  request.reply.map(values.size());
-  for (const auto& [name, value] : values) {
+}
+
+void config_get(Request& request) {
+  std::vector<std::pair<Text, std::string>> found;
+  const Words patterns = request.words().subspan(2);
+  for (const auto& [name, value] : configuration(request)) {
+    const auto selects = [name = name](Text word) {
+      return matches(lower(to_pattern(word)), name);
+    };
+    const auto word = std::ranges::find_if(patterns, selects);
+    // A name keeps the client's spelling.
+    if (word != patterns.end()) found.emplace_back(is(*word, name) ? *word : name, value);
+  }
+  request.reply.map(found.size());
+  for (const auto& [name, value] : found) {
     request.reply.string(name);
     request.reply.string(value);
   }
 }
 
-void config_set(Request& /*request*/) {
-  fail("ERR synod-store takes its settings from the command line");
-}
-
-std::vector<Text> command_names() {
-  std::vector<Text> names;
-  for (const Command& command : all_commands()) names.push_back(command.name);
-  for (const auto& [name, command] : all_node_commands()) {
-    if (name.find('|') == Text::npos && find_command(name) == nullptr) names.push_back(name);
+// Some programs set what they need, such as "maxmemory-policy noeviction", without asking first.
+void config_set(Request& request) {
+  request.next();
+  require(request.left() % 2 == 0, kSyntaxError);
+  const std::map<Text, std::string> values = configuration(request);
+  while (request.left() > 0) {
+    const auto found = values.find(lower(request.next()));
+    require(found != values.end() && is(request.next(), found->second),
+            "ERR synod-store takes its settings from the command line");
   }
-  return names;
+  request.reply.ok();
 }
-
-std::vector<Text> flags_of(const Command* command) {
-  if (command == nullptr) return {};
-  if (command->effect == kGrows) return {"write", "denyoom"};
-  return {command->effect == kReads ? "readonly" : command->effect == kWrites ? "write" : "pubsub"};
-}
-
-void describe_command(Reply& reply, Text name) {
-  const Handler handler = Handler::of({&name, 1});
-  if (handler.in_state == nullptr && handler.at_node == nullptr) return reply.null();
-  reply.array(10);
-  reply.string(handler.name());
-  reply.integer(handler.arity());
-  const std::vector<Text> flags = flags_of(handler.in_state);
-  reply.set(flags.size());
-  for (const Text flag : flags) reply.status(flag);
-  KeyPositions keys = handler.in_state != nullptr ? handler.in_state->keys : kNoFixedKeys;
-  if (is(name, "ssubscribe") || is(name, "sunsubscribe")) keys = kOnlyKeys;
-  for (const int position : {keys.first, keys.last, keys.step}) reply.integer(position);
-  for (int i = 0; i < 4; ++i) reply.set(0);  // Categories, tips, key specifications, subcommands.
-}
-
-void command_info(Request& request) {
-  if (request.left() > 0 && !request.accept("info")) return list_subcommands(request);
-  const std::vector<Text> all = command_names();
-  const Words names = request.left() > 0 ? request.rest() : all;
-  request.reply.array(names.size());
-  for (const Text name : names) describe_command(request.reply, name);
-}
-
-void command_count(Request& request) { request.reply.integer(command_names().size()); }
-void command_list(Request& request) { request.reply.strings(command_names()); }
 
 }  // namespace
 
-// COMMAND DOCS is missing on purpose: redis-cli then shows its own help.
 NodeCommands info_commands() {
   return {
-      {"cluster", -2, cluster},
-      {"command", -1, command_info},
-      {"command|count", 2, command_count},
-      {"command|info", -2, command_info},
-      {"command|list", 2, command_list},
-      {"config", -2, list_subcommands},
-      {"config|get", -3, config_get},
-      {"config|set", -4, config_set},
-      {"info", -1, tell_info},
-      {"role", 1, role},
+      {"cluster", -2, cluster},       {"config", -2, list_subcommands},
+      {"config|get", -3, config_get}, {"config|set", -4, config_set},
+      {"info", -1, tell_info},        {"role", 1, role},
   };
 }
 
