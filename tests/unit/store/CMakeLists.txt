@@ -5,5 +5,5 @@ if(TARGET synod-store)
     SOURCES ${sources}
             ${PROJECT_SOURCE_DIR}/examples/store/node/agreed_clock.cpp
             ${PROJECT_SOURCE_DIR}/examples/store/node/memory_limit.cpp
-    DEPENDS store_server synod::simulation Asio::asio)
+    DEPENDS store_server synod::simulation synod::verification Asio::asio)
 endif()
