@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "store/keys/keyspace.hpp"
+#include "store/reports.hpp"
 #include "store/resp/reply.hpp"
 
 namespace store {
@@ -25,10 +26,23 @@ struct Batch {
   std::vector<Watch> watches = {};  // The transaction runs only if these keys are unchanged.
   std::uint64_t sender = 0;         // The id of the node.
   std::uint64_t once = 0;           // Under SYNOD ONCE: a fingerprint of the requests.
+  // Only a BatchV1 carries these, and the databases of the watches.
+  std::uint8_t database = 0;
+  Ticket ticket = {};
+  std::uint64_t uploaded = 0;  // Not 0: the requests have come in Parts, with this many bytes.
 
   void serialize(auto& archive) {
     archive(requests, protocol, time, time_max, memory_max, has_waited, is_transaction, watches,
             sender, once);
+  }
+};
+// The bytes of an entry must never change, so new fields need a new kind.
+struct BatchV1 {
+  Batch batch = {};
+
+  void serialize(auto& archive) {
+    archive(batch, batch.database, batch.ticket, batch.uploaded);
+    for (Watch& watch : batch.watches) archive(watch.database);
   }
 };
 inline constexpr Text kGap = "\n";
@@ -41,12 +55,21 @@ struct Sweep {
   void serialize(auto& archive) { archive(time, corrects_time); }
 };
 
+// A waiter takes elements out of these types. It only reads a stream.
+[[nodiscard]] inline bool is_popped(Type type) {
+  return type == Type::kList || type == Type::kSortedSet;
+}
+
 // What a blocking command waits for.
 struct Wait {
   std::vector<std::string> keys = {};
   Type type = Type::kList;
   std::int64_t milliseconds = 0;  // 0: no limit.
-  std::string request = {};       // If set, it runs in place of the command when a key changes.
+  // Sessions do not keep the following, because a command under SYNOD ONCE does not wait.
+  std::string request = {};  // If set, it runs in place of the command when a key changes.
+  std::uint8_t database = 0;
+  bool is_queued = false;           // The state serves it. Otherwise the node repeats the command.
+  std::vector<Watch> watches = {};  // Of the streams that it has read, unless it is queued.
 
   void serialize(auto& archive) { archive(keys, type, milliseconds); }
 };
@@ -59,9 +82,10 @@ enum class Stop : std::uint8_t {
   kNeedsRead,   // At a costly read among writes. Only the client's node should run that.
   kPostponed,   // The node has no room for replies at the moment, and ran nothing.
   kCut,         // The batch ran, but the node had no room for its replies.
+  kLost,        // The state does not know the ticket, and ran nothing.
 };
 
-inline constexpr std::uint64_t kNoGap = UINT64_MAX;  // The state has refused a PUBLISH.
+inline constexpr std::uint64_t kNoGap = UINT64_MAX;  // The state has answered the request itself.
 
 // A transaction has all its replies, or none.
 struct Answer {
@@ -86,7 +110,10 @@ class Listener {
  public:
   virtual ~Listener() = default;
   virtual void on_published(Text /*channel*/, Text /*message*/, bool /*is_sharded*/) {}
-  virtual void on_filled(Text /*key*/) {}
+  virtual void on_changed(std::size_t /*database*/, Text /*key*/) {}
+  virtual void on_all_changed() {}
+  // A waiter has left the queues: it has a reply to claim, or must send its command again.
+  virtual void on_called(Ticket /*ticket*/) {}
   // The state came from a snapshot, so the listener has missed some calls.
   virtual void on_loaded() {}
 };

@@ -1,6 +1,7 @@
 // synod-store: gives the state to synod::serve(), and puts a port for Redis clients in front of it.
 #include <synod/config.hpp>
 
+#include "store/node/gentle_stop.hpp"
 #include "store/node/node_backend.hpp"
 #include "store/node/options.hpp"
 #include "store/node/port.hpp"
@@ -18,7 +19,8 @@ class Front {
         backend_(node, clock_, options),
         server_(backend_, options.settings),
         upkeep_(node, clock_, backend_, server_, options),
-        port_(node.get_executor(), server_, std::move(tls), backend_.admin()) {
+        port_(node.get_executor(), server_, std::move(tls), backend_.admin()),
+        gentle_stop_(node.get_executor(), server_, port_) {
     local_.listener = &server_;
   }
   ~Front() { local_.listener = nullptr; }
@@ -29,6 +31,7 @@ class Front {
   }
   void set_accounts(Accounts accounts) { server_.set_accounts(std::move(accounts)); }
   void stop() {
+    gentle_stop_.cancel();
     upkeep_.stop();
     backend_.stop();
     port_.close();
@@ -50,6 +53,7 @@ class Front {
   Server server_;
   Upkeep upkeep_;
   Port port_;
+  GentleStop gentle_stop_;
 };
 
 int run_store(Setup& setup) {
@@ -77,6 +81,7 @@ int run_store(Setup& setup) {
 }  // namespace store
 
 int main(int count, char** words) {
+  store::GentleStop::block_signals();
   store::Setup setup;
   const std::optional<int> status = setup.read({words + 1, words + count});
   return status.has_value() ? *status : store::run_store(setup);

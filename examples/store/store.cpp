@@ -25,60 +25,115 @@ void fit_into(std::int64_t& room, Answer& answer) {
   room -= std::ssize(answer.replies);
 }
 
+std::vector<Ticket> tickets_of(ProcessId process, const std::vector<std::uint64_t>& numbers) {
+  std::vector<Ticket> tickets;
+  for (const std::uint64_t number : numbers) tickets.push_back({process, number});
+  return tickets;
+}
+
 }  // namespace
 
-Answer Store::apply(const synod::ApplyContext& context, const Entry& entry, Local& local) {
-  Answer answer =
-      std::visit([&](const auto& each) { return run(each, local, context.round); }, entry);
-  local.totals = keys_[0].totals();
-  local.time = time_;
+synod::StateVersion Store::version_of(const Entry& entry) {
+  if (const Batch* batch = std::get_if<Batch>(&entry)) return newest_version_in(*batch);
+  return std::holds_alternative<Sweep>(entry) ? 0 : 1;
+}
+
+Answer Store::apply(const Context& context, const Entry& entry, Local& local) {
+  Answer answer = std::visit([&](const auto& each) { return run(each, local, context); }, entry);
+  show_to(local);
   return answer;
 }
 
-Answer Store::run(const Batch& batch, Local& local, synod::RoundNum round) {
-  Listener& listener = listener_of(local);
+Answer Store::run(const Batch& batch, Local& local, const Context& context) {
   time_ = std::max(time_, batch.time);
-  keys_[0].erase_expired(time_, batch.requests.size() / 8);  // More keys than the batch can add.
-  Database database(keys_, time_, [&listener](Text key) { listener.on_filled(key); });
-  Answer answer = run_batch(batch, database, &listener, synod::mix(round.value()) ^ time_);
-  local.work += database.work().done;
+  erase_expired(batch.requests.size() / 8);  // More keys than the batch can add.
+  Usher usher(keys_, time_, presence_, listener_of(local));
+  Answer answer = run_batch(batch, {usher.database(), presence_.audience, &usher, context.version,
+                                    synod::mix(context.round.value()) ^ time_});
+  local.work += usher.database().work().done;
   if (batch.sender == local.node) fit_into(local.reply_room, answer);
   return answer;
 }
 
-Answer Store::run(const Sweep& sweep, Local& /*local*/, synod::RoundNum /*round*/) {
+Answer Store::run(const BatchV1& entry, Local& local, const Context& context) {
+  if (entry.batch.uploaded == 0) return run(entry.batch, local, context);
+  auto upload = presence_.uploads.extract(entry.batch.ticket);
+  if (upload.empty() || upload.mapped().size() != entry.batch.uploaded)
+    return {.stop = Stop::kLost, .once = entry.batch.once};
+  Batch whole = entry.batch;
+  whole.requests = std::move(upload.mapped());
+  return run(whole, local, context);
+}
+
+Answer Store::run(const Sweep& sweep, Local& /*local*/, const Context& /*context*/) {
   time_ = std::max(time_, sweep.time);
-  keys_[0].erase_expired(time_, kExpiredPerSweep);
+  erase_expired(kExpiredPerSweep);
   // An expired key must not come back.
-  if (sweep.corrects_time && !keys_[0].totals().has_expired(time_))
+  const auto has_expired = [this](const Keyspace& each) {
+    return each.totals().has_expired(time_);
+  };
+  if (sweep.corrects_time && std::ranges::none_of(keys_, has_expired))
     time_ = std::max<Time>(sweep.time, 0);
   return {};
+}
+
+Answer Store::run(const Report& report, Local& local, const Context& /*context*/) {
+  Usher usher(keys_, time_, presence_, listener_of(local));
+  usher.end(tickets_of(report.process, report.left), tickets_of(report.process, report.ended));
+  return {.stop = presence_.count(report) ? Stop::kDone : Stop::kLost};
+}
+
+Answer Store::run(const Forget& forget, Local& local, const Context& /*context*/) {
+  const auto found = presence_.processes.find(forget.process);
+  if (found == presence_.processes.end() || found->second.pulse != forget.pulse) return {};
+  presence_.processes.erase(found);
+  presence_.audience.forget(forget.process);
+  Usher(keys_, time_, presence_, listener_of(local)).end({}, presence_.tickets_of(forget.process));
+  return {};
+}
+
+Answer Store::run(const Claim& claim, Local& local, const Context& /*context*/) {
+  return Usher(keys_, time_, presence_, listener_of(local)).claim(claim.ticket);
+}
+
+Answer Store::run(const Part& part, Local& /*local*/, const Context& /*context*/) {
+  return {.stop = presence_.add(part) ? Stop::kDone : Stop::kLost};
+}
+
+void Store::erase_expired(std::size_t count_max) {
+  for (Keyspace& each : keys_) each.erase_expired(time_, count_max);
 }
 
 Answer Store::read(const Batch& batch, bool is_stale, std::uint64_t seed) const {
   const Time now = std::max(time_, batch.time);
   Database database(keys_, is_stale ? now : time_, now);
-  return run_batch(batch, database, nullptr, seed);
+  return run_batch(batch, {database, presence_.audience, nullptr, version_, seed});
 }
 
-std::optional<Type> Store::type_of(Text key) const {
-  const Record* record = Database(keys_, time_, time_).find(key);
-  return record != nullptr ? std::optional(record->type()) : std::nullopt;
+std::optional<Type> Store::type_of(std::size_t database, Text key) const {
+  const Record* record = keys_[database].find(Name(key));
+  return record != nullptr && !record->is_expired(time_) ? std::optional(record->type())
+                                                         : std::nullopt;
 }
 
 std::function<std::optional<Piece>()> Store::freeze(std::size_t piece_bytes) {
-  return [view = keys_[0].freeze(piece_bytes)] { return view->next_piece(); };
+  return store::freeze(keys_, piece_bytes);
 }
 
-void Store::restore(const Piece& piece) {
-  synod::ByteReader in(std::as_bytes(std::span(piece)));
-  while (in.left() > 0) keys_[0].restore(SavedKey::read(in));
-}
+void Store::restore(const Piece& piece) { store::restore(keys_, restored_database_, piece); }
 
 void Store::on_loaded(Local& local) const {
-  local.totals = keys_[0].totals();
-  local.time = time_;
+  show_to(local);
   listener_of(local).on_loaded();
+}
+
+void Store::show_to(Local& local) const {
+  local.time = time_;
+  local.totals = {.weight = keys_[kScriptDatabase].weight()};
+  for (std::size_t number = 0; number < kDatabaseCount; ++number) {
+    local.databases[number] = keys_[number].totals();
+    local.totals.add(local.databases[number]);
+  }
 }
 
 }  // namespace store

@@ -10,6 +10,7 @@
 
 #include "store/batch.hpp"
 #include "store/keys/database.hpp"
+#include "store/keys/presence.hpp"
 #include "store/resp/arguments.hpp"
 
 namespace store {
@@ -24,13 +25,18 @@ struct Call : Arguments {
   const Batch& batch;
   // The cluster's. At version 0, each command must do exactly what it does in Synod 0.2.
   synod::StateVersion version = 1;
-  bool is_nested = false;  // A script has called it.
+  bool is_nested = false;                         // A script has called it.
+  bool is_in_transaction = batch.is_transaction;  // A pipeline may hold transactions too.
+  const Audience* audience = nullptr;
+  // Set while the state serves a waiter. It names the key whose turn it is.
+  Taken* taken = nullptr;
 
   // Whether a blocking command waits if it finds nothing.
-  [[nodiscard]] bool may_wait() const { return !batch.is_transaction && !is_nested; }
+  [[nodiscard]] bool may_wait() const { return !is_in_transaction && !is_nested; }
   // A command that this one calls.
   [[nodiscard]] Call nested(Words words, Reply inner) const {
-    return {Arguments(words), database, inner, prng, answer, listener, batch, version, true};
+    return {Arguments(words),  database, inner, prng, answer, listener, batch, version, true,
+            is_in_transaction, audience};
   }
 };
 
@@ -38,7 +44,7 @@ enum class Effect : std::uint8_t {
   kReads,
   kWrites,
   kGrows,      // Writes, and is refused while the memory is full.
-  kPublishes,  // Goes through the log, but leaves a gap for its reply.
+  kPublishes,  // Goes through the log. At version 0, it leaves a gap for its reply.
 };
 using enum Effect;
 
@@ -62,6 +68,13 @@ using Commands = std::vector<Command>;
 
 [[nodiscard]] inline bool has_arity(Words words, int arity) {
   return arity < 0 ? std::ssize(words) >= -arity : std::ssize(words) == arity;
+}
+
+// Whether an answer has a gap for the request. Null stands for a request that only concerns the
+// node. The node answers SELECT, so that it knows what the connection has selected, also in a
+// repeat.
+[[nodiscard]] inline bool has_gap(const Command* command) {
+  return command == nullptr || command->effect == kPublishes || command->name == "select";
 }
 
 [[nodiscard]] const Commands& all_commands();

@@ -1,8 +1,13 @@
-// Keys of any type, and the state's part of WATCH and PUBLISH.
+// Keys of any type, whole databases, and the state's part of WATCH and PUBLISH.
+#include "store/commands/pubsub.hpp"
 #include "store/commands/shared.hpp"
 
 namespace store {
 namespace {
+
+constexpr Text kSameObjects = "ERR source and destination objects are the same";
+// Beyond it, the nodes close the subscribers of patterns anyway.
+constexpr std::uint64_t kCountingWorkMax = 500 * kMillisecondOfWork;
 
 void del(Call& call) {
   std::size_t erased = 0;
@@ -22,17 +27,23 @@ void key_type(Call& call) {
 }
 
 // Returns whether it made the copy.
-bool copy_record(Database& database, Text from, Text to, bool replaces) {
+bool copy_record(Database& database, Text from, std::size_t target, Text to, bool replaces) {
   const Record* record = database.find(from);
-  if (record == nullptr || from == to || (!replaces && database.find(to) != nullptr)) return false;
-  database.put(record->copy_as(Name(to)), record->expires());
-  return true;
+  if (record == nullptr) return false;
+  const std::size_t source = database.selected();
+  database.select(target);
+  const bool has_room = replaces || database.find(to) == nullptr;
+  if (has_room) database.put(record->copy_as(Name(to)), record->expires());
+  database.select(source);
+  return has_room;
 }
 
 template <bool kReplaces>
 void rename_key(Call& call) {
   require(call.database.find(call[1]) != nullptr, kNoSuchKey);
-  const bool is_moved = copy_record(call.database, call[1], call[2], kReplaces);
+  const bool is_moved =
+      call[1] != call[2] &&
+      copy_record(call.database, call[1], call.database.selected(), call[2], kReplaces);
   if (is_moved) call.database.erase(call[1]);
   kReplaces ? call.reply.ok() : call.reply.integer(is_moved);
 }
@@ -40,16 +51,25 @@ void rename_key(Call& call) {
 void copy_key(Call& call) {
   const Text from = call.next(), to = call.next();
   bool replaces = false;
+  std::size_t target = call.database.selected();
   while (call.left() > 0) {
     if (call.flag("replace", replaces)) continue;
     call.expect("db");
-    check_database(call.next());
+    target = to_database(call.next(), call.version >= 1 ? kDatabaseCount : 1);
   }
-  require(from != to, "ERR source and destination objects are the same");
+  require(from != to || target != call.database.selected(), kSameObjects);
   // The next change of either key makes the real copy.
   if (const Record* record = call.database.find(from))
     call.database.work().spend(2 * record->weight());
-  call.reply.integer(copy_record(call.database, from, to, replaces));
+  call.reply.integer(copy_record(call.database, from, target, to, replaces));
+}
+
+void move_key(Call& call) {
+  const std::size_t target = to_database(call[2]);
+  require(target != call.database.selected(), kSameObjects);
+  const bool is_moved = copy_record(call.database, call[1], target, call[1], false);
+  if (is_moved) call.database.erase(call[1]);
+  call.reply.integer(is_moved);
 }
 
 std::vector<Text> scan_keys(Database& database, std::uint64_t& cursor, const ScanOptions& options) {
@@ -88,17 +108,39 @@ void randomkey(Call& call) {
 
 void dbsize(Call& call) { call.reply.integer(call.database.keys().totals().keys); }
 
-void flushall(Call& call) {
+template <bool kAll>
+void flush(Call& call) {
   if (call.left() > 0) call.either("sync", "async");
   call.finish();
-  call.database.clear();
+  const std::size_t selected = call.database.selected();
+  for (std::size_t number = 0; number < kDatabaseCount; ++number) {
+    call.database.select(number);
+    if (kAll || number == selected) call.database.clear();
+  }
+  call.database.select(selected);
+  call.reply.ok();
+}
+
+void select_database(Call& call) {
+  call.database.select(to_database(call[1]));
+  if (call.is_nested) call.reply.ok();  // See has_gap().
+}
+
+void swapdb(Call& call) {
+  for (const auto& [word, error] : {std::pair(call[1], "ERR invalid first DB index"),
+                                    {call[2], "ERR invalid second DB index"}}) {
+    require(std::in_range<std::int32_t>(to_integer(word, error)), error);
+  }
+  const std::size_t first = to_database(call[1]), second = to_database(call[2]);
+  if (first != second) call.database.swap(first, second);
   call.reply.ok();
 }
 
 void watch_keys(Call& call) {
   for (const Text key : call.rest()) {
     const bool is_there = call.database.find(key) != nullptr;
-    call.answer.watches.push_back({std::string(key), call.database.keys().changes(), is_there});
+    call.answer.watches.push_back({std::string(key), call.database.keys().changes(), is_there,
+                                   static_cast<std::uint8_t>(call.database.selected())});
   }
   call.reply.ok();
 }
@@ -107,7 +149,20 @@ template <bool kIsSharded>
 void publish(Call& call) {
   check_channel(call[1]);
   call.listener->on_published(call[1], call[2], kIsSharded);
+  if (call.version == 0) return;  // Its node counts its own subscribers.
+  std::uint64_t count = call.audience->count(kIsSharded ? kShardChannel : kChannel, call[1]);
+  if (kIsSharded) return call.reply.integer(count);
+  std::uint64_t work = 0;
+  for (const auto& [pattern, subscribers] : call.audience->of(kPattern)) {
+    if (work > kCountingWorkMax) break;
+    work += matching_work(pattern, call[1]);
+    if (matches(pattern, call[1])) count += call.audience->count(kPattern, pattern);
+  }
+  call.database.work().done += work;  // The message is out, so this must not fail.
+  call.reply.integer(count);
 }
+
+void pubsub(Call& call) { answer_pubsub(call, call.reply, *call.audience, call.database.work()); }
 
 }  // namespace
 
@@ -117,15 +172,19 @@ Commands key_commands() {
       {"dbsize", 1, kReads, dbsize, kNoFixedKeys},
       {"del", -2, kWrites, del, kOnlyKeys},
       {"exists", -2, kReads, exists, kOnlyKeys},
-      {"flushall", -1, kWrites, flushall, kNoFixedKeys},
-      {"flushdb", -1, kWrites, flushall, kNoFixedKeys},
+      {"flushall", -1, kWrites, flush<true>, kNoFixedKeys},
+      {"flushdb", -1, kWrites, flush<false>, kNoFixedKeys},
       {"keys", 2, kReads, all_keys, kNoFixedKeys},
+      {"move", 3, kWrites, move_key, {}, 1},
       {"publish", 3, kPublishes, publish<false>, kNoFixedKeys},
+      {"pubsub", -2, kReads, pubsub, kNoFixedKeys, 1},
       {"randomkey", 1, kReads, randomkey, kNoFixedKeys},
       {"rename", 3, kGrows, rename_key<true>, kTwoKeys},
       {"renamenx", 3, kGrows, rename_key<false>, kTwoKeys},
       {"scan", -2, kReads, some_keys, kNoFixedKeys},
+      {"select", 2, kReads, select_database, kNoFixedKeys, 1},
       {"spublish", 3, kPublishes, publish<true>},
+      {"swapdb", 3, kWrites, swapdb, kNoFixedKeys, 1},
       {"touch", -2, kReads, exists, kOnlyKeys},
       {"type", 2, kReads, key_type},
       {"unlink", -2, kWrites, del, kOnlyKeys},

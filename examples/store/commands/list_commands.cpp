@@ -1,4 +1,4 @@
-// Lists. The state never blocks: it only tells the node what a command would wait for.
+// Lists. A blocking command that finds nothing only says what it waits for: see usher.hpp.
 #include "store/commands/shared.hpp"
 
 namespace store {
@@ -66,8 +66,9 @@ void lmove(Call& call) {
   const bool from_left = has_sides && call.either("left", "right");
   const bool to_left = !has_sides || call.either("left", "right");
   if (call.left() > 0) {
-    const Pop pop{.keys = {&from, 1}, .timeout = to_timeout(call, call.next())};
-    if (!call.batch.is_transaction && !key_to_pop(call, pop, Type::kList).has_value()) return;
+    const Pop pop{
+        .keys = {&from, 1}, .is_front = from_left, .timeout = to_timeout(call, call.next())};
+    if (call.may_wait() && !key_to_pop(call, pop, Type::kList).has_value()) return;
   }
   const auto source = call.database.edit<List>(from);
   if (source->size() == 0) return call.reply.null();
@@ -77,6 +78,10 @@ void lmove(Call& call) {
   source.commit();
   target.commit();
   call.reply.string(element);
+  if (call.taken == nullptr) return;
+  call.taken->is_moved = true;
+  call.taken->target = to;
+  call.taken->is_target_front = to_left;
 }
 
 std::optional<std::size_t> index_in(const List& list, Text word) {

@@ -1,14 +1,23 @@
 // Runs the requests of a batch, for the log and for reads alike.
 #pragma once
 
-#include "store/batch.hpp"
-#include "store/keys/database.hpp"
+#include "store/commands/usher.hpp"
 
 namespace store {
 
-// `listener` is null in a read. Throws std::runtime_error for a batch that this program cannot have
-// made. The node then drops its state, rather than differ from the others.
-[[nodiscard]] Answer run_batch(const Batch& batch, Database& database, Listener* listener,
-                               std::uint64_t seed);
+// Where a batch runs.
+struct Stage {
+  Database& database;
+  const Audience& audience;
+  Usher* usher;  // Null in a read.
+  synod::StateVersion version;
+  std::uint64_t seed;
+};
+
+// Throws std::runtime_error for a batch that this program cannot have made. The node then drops its
+// state, rather than differ from the others.
+[[nodiscard]] Answer run_batch(const Batch& batch, const Stage& stage);
+// The highest `since` of its commands.
+[[nodiscard]] synod::StateVersion newest_version_in(const Batch& batch);
 
 }  // namespace store

@@ -6,6 +6,28 @@
 #include <absl/strings/ascii.h>
 
 namespace store {
+namespace {
+
+void note_taken(Taken& taken, Database& database, const Record& record, const Pop& pop) {
+  taken.is_front = pop.is_front;
+  taken.expires = record.expires();
+  const auto note = [&](std::size_t size, auto element_at) {
+    for (std::size_t i = 0; i < std::min(pop.count, size); ++i) {
+      taken.elements.push_back(element_at(pop.is_front ? i : size - 1 - i));
+    }
+  };
+  if (record.type() == Type::kList) {
+    const List& list = database.read<List>(taken.key);
+    note(list.size(), [&](std::size_t at) { return std::pair(std::string(list[at]), 0.0); });
+  } else {
+    const SortedSet& set = database.read<SortedSet>(taken.key);
+    note(set.size(), [&](std::size_t at) {
+      return std::pair(set.at_rank(at)->second, set.at_rank(at)->first);
+    });
+  }
+}
+
+}  // namespace
 
 Range index_range(std::int64_t first, std::int64_t last, std::size_t size) {
   const auto count = static_cast<std::int64_t>(size);
@@ -27,11 +49,12 @@ std::int64_t take_symmetric(Call& call) {
   return number;
 }
 
-void check_database(Text word) {
+std::size_t to_database(Text word, std::size_t count) {
   const std::int64_t index = to_integer(word);
   require(std::in_range<std::int32_t>(index),
           "ERR value is out of range, value must between -2147483648 and 2147483647");
-  require(index == 0, "ERR DB index is out of range");
+  require(0 <= index && std::cmp_less(index, count), "ERR DB index is out of range");
+  return index;
 }
 
 Time expiry_of(const Call& call, std::int64_t amount, TimeUnit unit) {
@@ -67,10 +90,13 @@ Pop take_multi_pop(Call& call, bool blocks, Text front, Text back) {
 
 std::optional<Text> key_to_pop(Call& call, const Pop& pop, Type type) {
   for (const Text key : pop.keys) {
+    if (call.taken != nullptr && key != call.taken->key) continue;
     // As in Redis, a key of another type is an error only before the wait.
     const Record* record =
         call.batch.has_waited ? call.database.find(key) : call.database.find(key, type);
-    if (record != nullptr && record->type() == type) return key;
+    if (record == nullptr || record->type() != type) continue;
+    if (call.taken != nullptr) note_taken(*call.taken, call.database, *record, pop);
+    return key;
   }
   if (pop.timeout.has_value() && call.may_wait()) {
     call.answer.stop = Stop::kWaits;

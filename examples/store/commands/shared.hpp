@@ -26,8 +26,8 @@ struct Range {
 [[nodiscard]] Range string_range(std::int64_t first, std::int64_t last, std::size_t size);
 // Takes an integer that can be negated without overflow.
 [[nodiscard]] std::int64_t take_symmetric(Call& call);
-// Throws unless `word` is 0.
-void check_database(Text word);
+// Throws unless `word` is the number of one of the first `count` databases.
+[[nodiscard]] std::size_t to_database(Text word, std::size_t count = kDatabaseCount);
 void check_channel(Text name);
 [[nodiscard]] std::uint64_t matching_work(Text pattern, Text name);
 

@@ -4,6 +4,18 @@
 
 namespace store {
 
+std::size_t Database::weight() const {
+  std::size_t sum = 0;
+  for (const Keyspace& each : all_) sum += each.weight();
+  return sum;
+}
+
+void Database::swap(std::size_t first, std::size_t second) {
+  release();
+  (*writable_)[first].swap_records((*writable_)[second]);
+  observer_->on_swapped(first, second);
+}
+
 bool Database::is_live(const Record& record) const {
   if (record.is_expired(log_time_)) return false;
   if (record.is_expired(now_)) throw NeedsSweep{};
@@ -30,9 +42,7 @@ std::optional<Text> Database::string(Text key) const {
 std::optional<Text> Database::field(const Record* hash, Text name) {
   if (hash == nullptr) return std::nullopt;
   work_.spend(2 * kStep);
-  if (hash->large() == nullptr) return packed_field(hash->bytes(), name);
-  const std::string* value = std::get<Hash>(*hash->large()).find(name);
-  return value != nullptr ? std::optional<Text>(*value) : std::nullopt;
+  return hash->field(name);
 }
 
 const Value& Database::value_of(const Record& record) {
@@ -54,14 +64,13 @@ ValuePtr Database::open(const Record& record) {
 }
 
 void Database::put(Text key, ValuePtr value, Time expires) {
-  if (size_of(*value) == 0) return writable().erase(Name(key));
+  if (size_of(*value) == 0) return remove(Name(key));
   put(Record(Name(key), std::move(value)), expires);
 }
 
 void Database::put(Record record, Time expires) {
-  if (expires != kNoExpiry && expires < now_) return writable().erase(record.key());
-  const Type type = record.type();
-  if (type != Type::kString && type != Type::kSet && type != Type::kHash) on_filled_(record.name());
+  if (expires != kNoExpiry && expires < now_) return remove(record.key());
+  observer_->on_changed(selected_, record.name());
   writable().put(std::move(record), expires);
 }
 
@@ -71,14 +80,25 @@ void Database::put_string(Text key, Text value, Time expires) {
 }
 
 void Database::expire(const Record& record, Time expires) {
-  if (expires <= now_) return writable().erase(record.key());
+  if (expires <= now_) return remove(record.key());
   put(record.copy_as(record.key()), expires);
 }
 
 bool Database::erase(Text key) {
   const bool existed = find(key) != nullptr;
-  writable().erase(Name(key));
+  remove(Name(key));
   return existed;
+}
+
+void Database::clear() {
+  writable().clear();
+  observer_->on_cleared(selected_);
+}
+
+void Database::remove(Name key) {
+  observer_->on_changed(selected_,
+                        key.name());  // First, because the name may be part of the record.
+  writable().erase(key);
 }
 
 }  // namespace store

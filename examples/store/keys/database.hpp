@@ -2,7 +2,6 @@
 // A missing key looks like an empty collection, and an empty collection is removed.
 #pragma once
 
-#include <functional>
 #include <map>
 #include <optional>
 
@@ -15,6 +14,15 @@ namespace store {
 // could still show the key afterwards, so a Sweep must first advance the time of the log.
 struct NeedsSweep {};
 
+// Learns of each change that a command makes. Expiry is no such change.
+class KeyObserver {
+ public:
+  virtual ~KeyObserver() = default;
+  virtual void on_changed(std::size_t database, Text key) = 0;
+  virtual void on_cleared(std::size_t database) = 0;
+  virtual void on_swapped(std::size_t first, std::size_t second) = 0;
+};
+
 template <class T>
 class Edit;
 
@@ -23,14 +31,16 @@ class Database {
   // For reading only. Throws NeedsSweep for a key that expired between the two times.
   Database(const Databases& all, Time log_time, Time now)
       : all_(all), log_time_(log_time), now_(now) {}
-  // Calls `on_filled` with each key that gets a list or a sorted set.
-  Database(Databases& all, Time now, std::function<void(Text)> on_filled)
-      : all_(all), writable_(&all), log_time_(now), now_(now), on_filled_(std::move(on_filled)) {}
+  Database(Databases& all, Time now, KeyObserver& observer)
+      : all_(all), writable_(&all), log_time_(now), now_(now), observer_(&observer) {}
 
   [[nodiscard]] Time now() const { return now_; }
   [[nodiscard]] Work& work() { return work_; }
-  [[nodiscard]] const Keyspace& keys() const { return all_[selected_]; }
+  // The estimated memory of all databases.
+  [[nodiscard]] std::size_t weight() const;
+  void swap(std::size_t first, std::size_t second);
   // All other calls concern the selected database, which is 0 at first.
+  [[nodiscard]] const Keyspace& keys() const { return all_[selected_]; }
   [[nodiscard]] std::size_t selected() const { return selected_; }
   void select(std::size_t number) {
     release();
@@ -76,11 +86,12 @@ class Database {
   void expire(const Record& record, Time expires);
   void persist(const Record& record) { put(record.copy_as(record.key()), kNoExpiry); }
   bool erase(Text key);
-  void clear() { writable().clear(); }
+  void clear();
 
  private:
   [[nodiscard]] const Value& value_of(const Record& record);
   [[nodiscard]] ValuePtr open(const Record& record);
+  void remove(Name key);
 
   [[nodiscard]] Keyspace& writable() { return (*writable_)[selected_]; }
 
@@ -89,7 +100,7 @@ class Database {
   std::size_t selected_ = 0;
   Time log_time_;
   Time now_;
-  std::function<void(Text)> on_filled_;
+  KeyObserver* observer_ = nullptr;
   std::map<Change, ValuePtr> unpacked_;
   std::size_t unpacked_weight_ = 0;
   Work work_;

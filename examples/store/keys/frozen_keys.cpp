@@ -34,7 +34,7 @@ SavedKey SavedKey::read(synod::ByteReader& in) {
                        static_cast<Time>(in.varint() - 1),
                        in.varint()};
   const bool is_known_type = static_cast<std::size_t>(saved.type) < std::variant_size_v<Value>;
-  if (!in.ok() || saved.form > Form::kLarge || !is_known_type)
+  if (!in.ok() || saved.form > Form::kDatabase || !is_known_type)
     throw std::runtime_error("a key of the snapshot is damaged");
   return saved;
 }

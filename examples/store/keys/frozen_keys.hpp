@@ -16,7 +16,8 @@ using Records = absl::btree_set<Record, ByHash>;
 
 struct SavedKey {
   // A large value takes several kPart, which have only a type and bytes, and then one kLarge.
-  enum class Form : std::uint8_t { kSmall, kPart, kLarge };
+  // The keys after a kDatabase belong to the database whose number is in `written`.
+  enum class Form : std::uint8_t { kSmall, kPart, kLarge, kDatabase };
 
   Form form = Form::kSmall;
   Type type = Type::kString;

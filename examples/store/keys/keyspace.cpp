@@ -13,6 +13,14 @@ Record& slot_of(const Record& record) { return const_cast<Record&>(record); }
 
 }  // namespace
 
+void KeyTotals::add(const KeyTotals& other) {
+  if (other.expiring > 0 && (expiring == 0 || other.next_expiry < next_expiry))
+    next_expiry = other.next_expiry;
+  keys += other.keys;
+  expiring += other.expiring;
+  weight += other.weight;
+}
+
 const Record* Keyspace::find(Name key) const {
   const auto found = records_->find(key);
   return found == records_->end() ? nullptr : &*found;
@@ -27,7 +35,9 @@ KeyTotals Keyspace::totals() const {
 
 bool Keyspace::has_changed(const Watch& watch, Time now) const {
   const Name key(watch.key);
+  if (swapped_earlier_ > watch.since) return true;
   if (const Record* record = find(key)) {
+    if (swapped_ > watch.since) return watch.existed || !record->is_expired(now);
     return record->written() > watch.since || (watch.existed && record->is_expired(now));
   }
   const auto came_and_went = [&](const auto& removal) {
@@ -61,7 +71,7 @@ ValuePtr Keyspace::open(const Record& record) {
 void Keyspace::erase(Name key) {
   auto removed = records_->extract(key);
   if (removed.empty()) return;
-  removals_.emplace_back(key.hash(), removed.value().written());
+  removals_.emplace_back(key.hash(), std::max(removed.value().written(), swapped_));
   if (removals_.size() > kRemovalsKept) {
     forgotten_ = std::max(forgotten_, removals_.front().second);
     removals_.pop_front();
@@ -86,6 +96,17 @@ void Keyspace::clear() {
   weight_ = 0;
   forgotten_ = changes_;
   garbage_.add(std::exchange(records_, std::make_shared<Records>()));
+}
+
+void Keyspace::swap_records(Keyspace& other) {
+  std::swap(records_, other.records_);
+  std::swap(expiries_, other.expiries_);
+  std::swap(weight_, other.weight_);
+  std::swap(views_, other.views_);
+  // Each later write must have a higher number than all records of either side.
+  changes_ = other.changes_ = std::max(changes_, other.changes_) + 1;
+  for (Keyspace* each : {this, &other})
+    each->swapped_earlier_ = std::exchange(each->swapped_, changes_);
 }
 
 std::shared_ptr<FrozenKeys> Keyspace::freeze(std::size_t piece_bytes) {

@@ -7,6 +7,8 @@
 #include <utility>
 #include <vector>
 
+#include <synod/guarded_archive.hpp>
+
 #include "store/keys/frozen_keys.hpp"
 #include "store/keys/garbage.hpp"
 
@@ -17,6 +19,7 @@ struct Watch {
   std::string key;
   Change since = 0;
   bool existed = false;
+  std::uint8_t database = 0;  // See BatchV1.
 
   void serialize(auto& archive) { archive(key, since, existed); }
 };
@@ -28,6 +31,7 @@ struct KeyTotals {
   Time next_expiry = kNoExpiry;
 
   [[nodiscard]] bool has_expired(Time now) const { return expiring > 0 && next_expiry < now; }
+  void add(const KeyTotals& other);
 };
 
 class Keyspace {
@@ -36,6 +40,7 @@ class Keyspace {
   [[nodiscard]] const Record* find(Name key) const;
   [[nodiscard]] const Records& records() const { return *records_; }
   [[nodiscard]] KeyTotals totals() const;
+  [[nodiscard]] std::size_t weight() const { return weight_; }
   [[nodiscard]] Change changes() const { return changes_; }
   // If the key was missing and still is, many removals of other keys can cause a false positive.
   [[nodiscard]] bool has_changed(const Watch& watch, Time now) const;
@@ -46,10 +51,14 @@ class Keyspace {
   void erase(Name key);
   void erase_expired(Time now, std::size_t count_max);
   void clear();
+  void swap_records(Keyspace& other);
 
   [[nodiscard]] std::shared_ptr<FrozenKeys> freeze(std::size_t piece_bytes);
   void restore(const SavedKey& saved);
-  void serialize(auto& archive) { archive(changes_, removals_, forgotten_); }
+  void serialize(auto& archive) {
+    archive(changes_, removals_, forgotten_);
+    if (synod::snapshot_version(archive) >= 1) archive(swapped_, swapped_earlier_);
+  }
 
  private:
   void enter(const Record& record);
@@ -62,6 +71,7 @@ class Keyspace {
   // write of all earlier ones.
   std::deque<std::pair<std::uint64_t, Change>> removals_;
   Change forgotten_ = 0;
+  Change swapped_ = 0, swapped_earlier_ = 0;  // The last two swaps count as writes.
 
   // These follow from the records.
   absl::btree_set<std::pair<Time, Text>> expiries_;

@@ -123,6 +123,7 @@ void Connection::hand_over() {
 }
 
 ByteQueue& Connection::next_output() {
+  if (client().awaits_report()) return encrypted_;  // Without TLS, that is empty.
   if (tls_ == nullptr) return client().output;
   if (encrypted_.size() > 0) return encrypted_;
   const Text plain = client().output.front().substr(0, 4 * buffer_.size());

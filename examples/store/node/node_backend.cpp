@@ -3,6 +3,8 @@
 #include <numeric>
 #include <set>
 
+#include <asio/bind_cancellation_slot.hpp>
+
 namespace store {
 namespace {
 
@@ -37,6 +39,11 @@ NodeBackend::NodeBackend(synod::Node<Store>& node, const AgreedClock& clock, con
   node.local().node = options.id.value();
 }
 
+void NodeBackend::on_tick() {
+  release_early_jobs();
+  drop_abandoned_jobs();
+}
+
 void NodeBackend::stop() {
   is_stopped_ = true;
   release_early_jobs();
@@ -52,35 +59,65 @@ void NodeBackend::run(Job& job, Done<absl::StatusOr<Answer>> done) {
   job.batch.sender = node_.local().node;
   if (job.route == Route::kSweepAndRead) return sweep_and_read(job, std::move(done));
   if (job.route != Route::kLog) return read(job, std::move(done));
-  group_.add([this, &job, done = std::move(done)]() mutable { append(job, std::move(done)); });
+  group_.add([this, &job, done = std::move(done)]() mutable { append_job(job, std::move(done)); });
 }
 
 // If the leader fails meanwhile, the node sends the entry to the next one. It takes effect once.
-void NodeBackend::append(const Job& job, Done<absl::StatusOr<Answer>> done) {
+void NodeBackend::append_job(Job& job, Done<absl::StatusOr<Answer>> done) {
   synod::AppendOptions options;
   options.timeout = timeout_;
-  options.session = job.once;
+  if (job.next_part().empty()) options.session = job.once;
   node_.local().reply_room = reply_bytes_max_;
-  auto then = [this, done = std::move(done)](absl::StatusOr<Answer> answer) mutable {
+  const auto signal = appends_[&job] = std::make_shared<asio::cancellation_signal>();
+  auto then = [this, &job, signal, done = std::move(done)](absl::StatusOr<Answer> answer) mutable {
+    appends_.erase(&job);
     group_.on_ended();
     done(std::move(answer));
   };
-  node_.async_append(Store::Entry(job.batch), std::move(options), std::move(then));
+  node_.async_append(job.entry(), std::move(options),
+                     asio::bind_cancellation_slot(signal->slot(), std::move(then)));
+}
+
+void NodeBackend::abandon(Job& job) {
+  job.is_abandoned = true;
+  const auto found = appends_.find(&job);
+  if (found == appends_.end() || node_.view().leader.is_known()) return;
+  // This type of cancellation ends only an append whose entry has not left the node.
+  found->second->emit(asio::cancellation_type::total);
+}
+
+void NodeBackend::drop_abandoned_jobs() {
+  for (const auto& [job, signal] : appends_) {
+    if (job->is_abandoned) abandon(*job);
+  }
+}
+
+void NodeBackend::append(Store::Entry entry, Done<absl::StatusOr<Answer>> done) {
+  synod::AppendOptions options;
+  options.timeout = timeout_;
+  node_.async_append(std::move(entry), std::move(options), std::move(done));
+}
+
+synod::StateVersion NodeBackend::version() {
+  if (version_ == Store::kVersion) return version_;
+  const synod::ReplicaView view = node_.view();
+  if (view.cluster_id != synod::ClusterId())
+    version_ = std::min(view.version.state, Store::kVersion);
+  return version_;
 }
 
 void NodeBackend::sweep_and_read(const Job& job, Done<absl::StatusOr<Answer>> done) {
-  synod::AppendOptions options;
-  options.timeout = timeout_;
   auto then = [this, &job, done = std::move(done)](absl::StatusOr<Answer> swept) mutable {
     swept.ok() ? read(job, std::move(done)) : done(std::move(swept));
   };
-  node_.async_append(Store::Entry(Sweep{job.batch.time}), std::move(options), std::move(then));
+  append(Sweep{job.batch.time}, std::move(then));
 }
 
 void NodeBackend::read(const Job& job, Done<absl::StatusOr<Answer>> done) {
   const bool is_stale = job.route == Route::kStaleRead;
   synod::ReadOptions options(is_stale ? synod::kStale : synod::kLinearizable);
   options.timeout = timeout_;
+  options.needs_version = job.version;
   const auto answer_from = [this, &job, is_stale](const Store& store) {
     // The node runs all reads that are ready before it calls any handler.
     if (undelivered_bytes_ > kUndeliveredBytesMax) return Answer{.stop = Stop::kPostponed};
@@ -120,7 +157,7 @@ Overview NodeBackend::overview() const {
   const bool has_caught_up =
       view.standing != synod::Standing::kNoState && view.standing != synod::Standing::kLagging;
   return {.totals = node_.local().totals,
-          .databases = {node_.local().totals},
+          .databases = node_.local().databases,
           .clocks_agree = clock_.is_confirmed(),
           .node = view.id.value(),
           .leader = view.leader.id().value(),
@@ -132,9 +169,11 @@ Overview NodeBackend::overview() const {
 
 void NodeBackend::release_early_jobs() {
   for (EarlyJob& early : std::exchange(early_jobs_, {})) {
-    if (clock_.now().has_value() || is_stopped_) {
+    const bool is_dropped =
+        early.job.is_abandoned && early.job.route == Route::kLog && !node_.view().leader.is_known();
+    if (!is_dropped && (clock_.now().has_value() || is_stopped_)) {
       run(early.job, std::move(early.done));
-    } else if (steady_clock::now() < early.deadline) {
+    } else if (!is_dropped && steady_clock::now() < early.deadline) {
       early_jobs_.push_back(std::move(early));
     } else {
       early.done(synod::to_status(

@@ -2,7 +2,9 @@
 #pragma once
 
 #include <deque>
+#include <map>
 
+#include <asio/cancellation_signal.hpp>
 #include <synod/admin_port.hpp>
 #include <synod/node.hpp>
 
@@ -17,11 +19,14 @@ class NodeBackend final : public Backend {
  public:
   NodeBackend(synod::Node<Store>& node, const AgreedClock& clock, const Options& options);
   // Call this regularly.
-  void release_early_jobs();
+  void on_tick();
   void stop();
   [[nodiscard]] synod::AdminPort& admin() { return admin_; }
 
   void run(Job& job, Done<absl::StatusOr<Answer>> done) override;
+  void abandon(Job& job) override;
+  void append(Store::Entry entry, Done<absl::StatusOr<Answer>> done) override;
+  [[nodiscard]] synod::StateVersion version() override;
   void inspect(std::function<void(const Store&)> look) override;
   void administer(const std::string& line, Done<std::string> done) override;
   void open_session(Done<absl::StatusOr<synod::SessionId>> done) override;
@@ -36,7 +41,9 @@ class NodeBackend final : public Backend {
     std::chrono::steady_clock::time_point deadline;
   };
 
-  void append(const Job& job, Done<absl::StatusOr<Answer>> done);
+  void release_early_jobs();
+  void drop_abandoned_jobs();
+  void append_job(Job& job, Done<absl::StatusOr<Answer>> done);
   void read(const Job& job, Done<absl::StatusOr<Answer>> done);
   void sweep_and_read(const Job& job, Done<absl::StatusOr<Answer>> done);
 
@@ -47,6 +54,8 @@ class NodeBackend final : public Backend {
   synod::AdminPort admin_;
   GroupCommit group_;
   std::deque<EarlyJob> early_jobs_;
+  std::map<Job*, std::shared_ptr<asio::cancellation_signal>> appends_;  // Under way.
+  synod::StateVersion version_ = 0;
   std::uint64_t seed_;
   std::size_t undelivered_bytes_ = 0;  // Replies to reads, on their way to the conversations.
   bool is_stopped_ = false;

@@ -1,5 +1,7 @@
 #include "store/node/options.hpp"
 
+#include <random>
+
 #include <absl/strings/str_join.h>
 #include <synod/text.hpp>
 
@@ -23,7 +25,7 @@ synod::ServeOptions default_options() {
                               .decorations = *synod::choose_decorations({.with = "master_leases"})};
   synod::Limits& limits = options.node.limits;
   limits.entry_bytes_max =
-      kRequestBytesMax + (256u << 10);      // Small requests may precede a large one.
+      kBatchBytesMax + (256u << 10);        // Small requests may precede a large one.
   limits.snapshot_part_bytes = 512u << 10;  // Commands wait while the node makes a part.
   return options;
 }
@@ -133,6 +135,8 @@ std::optional<int> Setup::read(std::vector<std::string> arguments) {
   options_.id = config_.options().node.id;
   Settings& settings = options_.settings;
   settings.accounts = accounts();
+  std::random_device random;
+  settings.process = std::uniform_int_distribution<ProcessId>()(random);
   settings.clients.count_max = examples::clients_max(settings.clients.count_max);
   settings.log = [name = "node " + to_string(options_.id) + ": "](const std::string& line) {
     examples::log_line(name + line);

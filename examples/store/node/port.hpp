@@ -19,6 +19,7 @@ class Port {
 
   // Returns the address, with the port that the system chose if it was 0.
   [[nodiscard]] absl::StatusOr<std::string> open(const std::string& address);
+  void stop_accepting() { listener_.close(); }
   // Also closes all connections.
   void close();
 

@@ -15,7 +15,8 @@ void Upkeep::start() {
   timer_.expires_after(kTick);
   timer_.async_wait([this](const asio::error_code&) {
     if (is_stopped_) return;
-    backend_.release_early_jobs();
+    backend_.on_tick();
+    server_.reporter.on_tick(node_.view().leader.is_self());
     server_.subscriptions.on_break();
     sweep();
     bound_replay();
@@ -63,7 +64,7 @@ void Upkeep::bound_replay() {
 }
 
 void Upkeep::watch_leader() {
-  if (backend_.overview().is_ready) server_.is_in_service = true;
+  if (!server_.is_stopping && backend_.overview().is_ready) server_.is_in_service = true;
   without_leader_ = node_.view().leader.is_known() ? synod::Duration() : without_leader_ + kTick;
   if (without_leader_ > options_.timeout) server_.on_cut_off();
 }

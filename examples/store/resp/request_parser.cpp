@@ -25,6 +25,29 @@ std::optional<Text> header_in(Text input, Text too_long) {
   return input.substr(0, end);
 }
 
+// One word of a request.
+struct Bulk {
+  std::size_t begin, length;
+  [[nodiscard]] std::size_t size() const { return begin + length + 2; }
+};
+
+// Nothing if its header is incomplete.
+std::optional<Bulk> bulk_in(Text input) {
+  const auto header = header_in(input, "ERR Protocol error: too big bulk count string");
+  if (!header.has_value()) return std::nullopt;
+  if (input[0] != '$')
+    fail(std::string("ERR Protocol error: expected '$', got '") + input[0] + "'");
+  const std::int64_t length = to_integer(header->substr(1), kWrongLength);
+  require(0 <= length && length <= kRedisBulkBytesMax, kWrongLength);
+  return Bulk{header->size() + 2, static_cast<std::size_t>(length)};
+}
+
+Error too_long(std::size_t bytes_max) {
+  if (bytes_max == kRequestBytesMax)
+    return {"ERR a value may have at most 64 MiB, and a request 65 MiB", true};
+  return {"ERR Protocol error: a request may have at most " + std::to_string(bytes_max) + " bytes"};
+}
+
 // `line` begins after a backslash.
 char take_escaped(Text& line) {
   const char first = line[0];
@@ -72,6 +95,22 @@ std::size_t RequestParser::parse(Text input, std::size_t bytes_max) {
   return parse_array(input, bytes_max, true) ? std::exchange(checked_, 0) : 0;
 }
 
+// Meanwhile, `checked_` counts the bytes up to the next word that have yet to be dropped.
+std::size_t RequestParser::skip(Text input) {
+  is_skipping_ = true;
+  for (std::size_t dropped = 0;;) {
+    const std::size_t step = std::min(checked_, input.size() - dropped);
+    dropped += step;
+    checked_ -= step;
+    is_skipping_ = checked_ > 0 || missing_ > 0;
+    if (checked_ > 0 || !is_skipping_) return dropped;
+    const std::optional<Bulk> bulk = bulk_in(input.substr(dropped));
+    if (!bulk.has_value()) return dropped;
+    checked_ = bulk->size();
+    --missing_;
+  }
+}
+
 void RequestParser::release() {
   words_.clear();
   if (words_.capacity() > kCapacityKept) words_.shrink_to_fit();
@@ -88,19 +127,12 @@ bool RequestParser::parse_array(Text input, std::size_t bytes_max, bool keeps_wo
   }
   for (; missing_ > 0; --missing_) {
     const Text rest = input.substr(checked_);
-    const auto header = header_in(rest, "ERR Protocol error: too big bulk count string");
-    if (!header.has_value()) return false;
-    if (rest[0] != '$')
-      fail(std::string("ERR Protocol error: expected '$', got '") + rest[0] + "'");
-    const std::int64_t length = to_integer(header->substr(1), kWrongLength);
-    require(0 <= length && length <= kRedisBulkBytesMax, kWrongLength);
-    const std::size_t size = header->size() + length + 4;
-    if (checked_ + size > bytes_max) {
-      fail("ERR Protocol error: a request may have at most " + std::to_string(bytes_max) +
-           " bytes");
-    }
+    const std::optional<Bulk> bulk = bulk_in(rest);
+    if (!bulk.has_value()) return false;
+    const std::size_t size = bulk->size();
+    if (bulk->length > kValueBytesMax || checked_ + size > bytes_max) throw too_long(bytes_max);
     if (rest.size() < size) return false;
-    if (keeps_words) words_.push_back(rest.substr(header->size() + 2, length));
+    if (keeps_words) words_.push_back(rest.substr(bulk->begin, bulk->length));
     checked_ += size;
   }
   return true;

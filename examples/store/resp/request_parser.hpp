@@ -20,6 +20,10 @@ class RequestParser {
   // if the bytes are no request.
   [[nodiscard]] std::size_t parse(Text input, std::size_t bytes_max = kRequestBytesMax);
   void restart() { checked_ = 0; }
+  // After an Error with `is_limit`, the request is merely too long. Call this with the same input,
+  // and then with what follows, to get past it. Returns how many bytes to drop.
+  [[nodiscard]] std::size_t skip(Text input);
+  [[nodiscard]] bool is_skipping() const { return is_skipping_; }
   // Frees the words of a long request.
   void release();
   // Valid until the input changes, or the next call. An empty line has no words.
@@ -31,6 +35,7 @@ class RequestParser {
 
   std::size_t checked_ = 0;   // The bytes of the request's header and its complete words.
   std::int64_t missing_ = 0;  // Its other words.
+  bool is_skipping_ = false;
   std::vector<Text> words_;
   std::string unquoted_;  // The words of an inline command point here.
 };

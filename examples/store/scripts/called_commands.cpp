@@ -70,7 +70,7 @@ bool is_known_command(Text name) {
 }
 
 bool has_no_reserve(const Call& call) {
-  const std::uint64_t weight = call.database.keys().totals().weight;
+  const std::uint64_t weight = call.database.weight();
   return weight > kReserveBytes && weight - kReserveBytes > call.batch.memory_max;
 }
 
@@ -79,7 +79,7 @@ void run_command(Run& run) {
   // Many commands leave it to their caller to count the words.
   spend(2 * kStep);
   for (const Text word : run.words) spend(kStep / 2 + word.size() / 2);
-  const std::uint64_t weight_before = database.keys().totals().weight;
+  const std::uint64_t weight_before = database.weight();
   run.reply.clear();
   try {
     const Command& command = allowed_command(run);
@@ -95,7 +95,7 @@ void run_command(Run& run) {
     Reply(run.reply, run.protocol).error(error.text);
   }
   database.release();
-  spend(run.reply.size() / 2 + (std::max(database.keys().totals().weight, weight_before) - weight_before));
+  spend(run.reply.size() / 2 + (std::max(database.weight(), weight_before) - weight_before));
 }
 
 }  // namespace store::scripts

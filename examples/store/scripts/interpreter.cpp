@@ -175,7 +175,7 @@ const Script& compile(const std::string& sha, Text source, Work* payer) {
 
 void run(const Script& script, Call& call, Words keys, bool may_write) {
   const Shebang& shebang = script.shebang;
-  const bool is_full = call.database.keys().totals().weight > call.batch.memory_max && !shebang.allows_oom;
+  const bool is_full = call.database.weight() > call.batch.memory_max && !shebang.allows_oom;
   if (shebang.bytes > 0 && !shebang.forbids_writes) {  // It has declared that it writes.
     require(may_write, "ERR Can not execute a script with write flag using *_ro command.");
     require(!is_full, kMemoryIsFull);
@@ -189,7 +189,7 @@ void run(const Script& script, Call& call, Words keys, bool may_write) {
   } catch (Error& error) {
     if (!error.is_limit || !limit.is_lower()) throw;
     // Otherwise a transaction of endless scripts would hold up all nodes for many seconds.
-    if (call.batch.is_transaction) work.done = kWorkMax + 1;
+    if (call.is_in_transaction) work.done = kWorkMax + 1;
     if (error.text == kTooMuchWork) error.text = "ERR the script runs too long: do less at a time";
     throw;
   }

@@ -19,7 +19,19 @@ struct Job {
   Batch batch = {};
   Route route = Route::kStaleRead;
   std::optional<synod::SessionEntry> once = {};
+  synod::StateVersion version = 0;  // The cluster must have it.
+  bool is_claim = false;            // It fetches the reply of the waiter with the batch's ticket.
+  // The requests enter the log in parts, and then the batch. A large entry would hold up all
+  // others.
+  bool is_in_parts = false;
+  bool is_abandoned = false;  // Its client has left.
+
+  // What its next step appends. Requires: the route is kLog.
+  [[nodiscard]] Store::Entry entry() const;
+  // The bytes that its next step uploads.
+  [[nodiscard]] Text next_part() const;
 };
+inline constexpr std::size_t kPartBytes = 1u << 20;
 
 // What this node knows, without asking another.
 struct Overview {
@@ -42,6 +54,11 @@ class Backend {
   virtual ~Backend() = default;
   // Sets the batch's time. The job must live until `done`.
   virtual void run(Job& job, Done<absl::StatusOr<Answer>> done) = 0;
+  // Marks the job. While this node knows no leader, the job then fails if it has not left the node.
+  virtual void abandon(Job& job) = 0;
+  virtual void append(Store::Entry entry, Done<absl::StatusOr<Answer>> done) = 0;
+  // The cluster's, as far as this node knows.
+  [[nodiscard]] virtual synod::StateVersion version() = 0;
   // Calls `look` soon with this node's state, unless it has none.
   virtual void inspect(std::function<void(const Store&)> look) = 0;
   // Runs a command of the admin port.

@@ -39,6 +39,19 @@ struct Client {
   [[nodiscard]] bool only_listens() const {
     return is_subscribed() && protocol == Protocol::kResp2;
   }
+  // Its output waits until the state knows what it has done: see Reporter.
+  [[nodiscard]] bool awaits_report() const { return awaited_report != 0 && phase == Phase::kOpen; }
+  void select(std::size_t number) {
+    database = number;
+    has_database = true;
+  }
+  // Call this for each request that gets an error. Many libraries ignore a failed SELECT, and their
+  // commands must not reach another application's keys.
+  void on_failed(Words words) {
+    if (is(words[0], "select") &&
+        (words.size() != 2 || parse_integer(words[1]) != static_cast<std::int64_t>(database)))
+      has_database = false;
+  }
   [[nodiscard]] std::size_t held() const {
     return input.held() + output.held() + transaction.held() + subscription_bytes + job_bytes +
            link_bytes;
@@ -59,8 +72,12 @@ struct Client {
   Protocol protocol = Protocol::kResp2;
   bool allows_stale = false;
   std::size_t database = 0;
+  bool has_database = true;
   Transaction transaction;
-  std::uint64_t ticket = 0;                            // Not 0: its place among the Waiters.
+  std::uint64_t ticket = 0;      // Not 0: its place among the Waiters.
+  std::uint64_t job_ticket = 0;  // Of its job under way.
+  std::uint64_t awaited_report = 0;
+  bool is_report_late = false;                         // An earlier report has ended meanwhile.
   std::array<std::set<std::string>, 3> subscriptions;  // For each kind of Topic.
 
   ByteQueue input, output;

@@ -16,7 +16,7 @@ void ping(Request& request) {
 void echo(Request& request) { request.reply.string(request[1]); }
 
 void select_database(Request& request) {
-  check_database(request[1]);
+  request.client.select(to_database(request[1]));
   request.reply.ok();
 }
 
@@ -32,6 +32,7 @@ void reset(Request& request) {
   client.transaction = {};
   client.protocol = Protocol::kResp2;
   client.allows_stale = false;
+  client.select(0);
   client.name.clear();
   request.reply.status("RESET");
 }

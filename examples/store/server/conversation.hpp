@@ -22,7 +22,8 @@ class Conversation : public std::enable_shared_from_this<Conversation> {
   [[nodiscard]] bool wants_input() const;
   [[nodiscard]] bool can_advance() const;
   void receive(Text bytes);
-  // The client has sent all. It still gets its replies, unless it would have to wait for a key.
+  // The client has sent all. It still gets its replies, unless it would have to wait for a key
+  // or for a leader.
   void on_input_ended() { has_input_ended_ = true; }
   void on_alarm() { is_overdue_ = client_.ticket != 0; }
   // Runs the requests that can run now. Afterwards, send the output and count the memory.
@@ -39,20 +40,24 @@ class Conversation : public std::enable_shared_from_this<Conversation> {
  private:
   static constexpr std::size_t kPipelineBytes = 128u << 10;  // Of one job, plus one request.
 
+  [[nodiscard]] bool has_sent_all() const { return has_input_ended_ || server_.is_stopping; }
   void run_requests();
   [[nodiscard]] bool step();
+  [[nodiscard]] bool skip_long_request();
   [[nodiscard]] std::size_t parse(Text input);
-  [[nodiscard]] const Command* batchable_command() const;
-  void start_pipeline(const Command* command, std::size_t size);
+  [[nodiscard]] bool start_pipeline(std::size_t size);
   void run_alone(Text request);
   void run_here(const Handler& handler, Words words);
+
+  // These are in conversation_jobs.cpp.
   void send_job();
   void on_done(absl::StatusOr<Answer> answer);
   void on_answer(Answer answer);
   void on_failure(Text error);
   void write_replies(const Answer& answer);
+  void go_on_waiting(std::size_t size);
   void begin_wait(Wait wait);
-  void end_wait();
+  void end_wait(bool has_reply);
 
   Server& server_;
   Client client_;
@@ -68,6 +73,7 @@ class Conversation : public std::enable_shared_from_this<Conversation> {
 
   // While the first request of the input waits for a key:
   bool is_woken_ = false;
+  bool is_dismissed_ = false;  // The state has dropped it from its queues.
   bool is_overdue_ = false;
 };
 

@@ -9,6 +9,10 @@
 
 namespace store {
 
+[[nodiscard]] inline synod::StateVersion version_needed_by(const Command& command, Text request) {
+  return std::max<synod::StateVersion>(command.since, request.size() > kBatchBytesMax ? 1 : 0);
+}
+
 struct Draft {
   Job job = {};
   // The requests that this node answers itself, one for each gap in the answer.
@@ -20,8 +24,16 @@ struct Draft {
   // `command` is null for a request that only concerns this node. That one stays out of the log.
   void add(const Command* command, Text request) {
     job.batch.requests += command != nullptr ? request : kGap;
-    if (command == nullptr || command->effect == kPublishes) gap_requests.emplace_back(request);
+    if (has_gap(command)) gap_requests.emplace_back(request);
+    if (command != nullptr)
+      job.version = std::max(job.version, version_needed_by(*command, request));
     if (command != nullptr && command->effect != kReads) job.route = Route::kLog;
+    ++count;
+    bytes += request.size();
+  }
+  // MULTI or EXEC, within a pipeline.
+  void add_bracket(Text request) {
+    job.batch.requests += request;
     ++count;
     bytes += request.size();
   }

@@ -1,5 +1,6 @@
-// Publish and subscribe. As in a Redis Cluster, all counts are those of this node.
-#include "store/commands/shared.hpp"
+// Publish and subscribe. From version 1 on, the state answers PUBLISH and PUBSUB for the whole
+// cluster. Until then, the counts are those of this node.
+#include "store/commands/pubsub.hpp"
 #include "store/server/handler.hpp"
 
 namespace store {
@@ -46,34 +47,9 @@ void count_receivers(Request& request) {
   request.reply.integer(request.server.subscriptions.count_receivers(request[1], kIsSharded));
 }
 
-template <Topic kTopic>
-void list_channels(Request& request) {
-  require(request.left() <= 2, "ERR unknown subcommand or wrong number of arguments for '" +
-                                   excerpt(request[1]) + "'. Try PUBSUB HELP.");
-  const Text pattern = request.left() == 2 ? to_pattern(request[2]) : "*";
-  std::vector<Text> names;
+void pubsub(Request& request) {
   Work work{.max = 500 * kMillisecondOfWork};
-  for (const auto& [name, subscribers] : request.server.subscriptions.of(kTopic)) {
-    work.spend(matching_work(pattern, name));
-    if (request.left() == 1 || matches(pattern, name)) names.push_back(name);
-  }
-  request.reply.strings(names);
-}
-
-template <Topic kTopic>
-void count_subscribers(Request& request) {
-  const Subscriptions::ByName& channels = request.server.subscriptions.of(kTopic);
-  request.next();
-  request.reply.array(2 * request.left());
-  for (const Text name : request.rest()) {
-    const auto found = channels.find(name);
-    request.reply.string(name);
-    request.reply.integer(found != channels.end() ? found->second.size() : 0);
-  }
-}
-
-void count_patterns(Request& request) {
-  request.reply.integer(request.server.subscriptions.of(kPattern).size());
+  answer_pubsub(request, request.reply, request.server.subscriptions, work);
 }
 
 }  // namespace
@@ -84,11 +60,11 @@ NodeCommands pubsub_commands() {
       {"psubscribe", -2, subscribe<kPattern>, Timing::kAfterRead},
       {"publish", 3, count_receivers<false>},
       {"pubsub", -2, list_subcommands},
-      {"pubsub|channels", -2, list_channels<kChannel>},
-      {"pubsub|numpat", 2, count_patterns},
-      {"pubsub|numsub", -2, count_subscribers<kChannel>},
-      {"pubsub|shardchannels", -2, list_channels<kShardChannel>},
-      {"pubsub|shardnumsub", -2, count_subscribers<kShardChannel>},
+      {"pubsub|channels", -2, pubsub},
+      {"pubsub|numpat", 2, pubsub},
+      {"pubsub|numsub", -2, pubsub},
+      {"pubsub|shardchannels", -2, pubsub},
+      {"pubsub|shardnumsub", -2, pubsub},
       {"punsubscribe", -1, unsubscribe<kPattern>},
       {"spublish", 3, count_receivers<true>},
       {"ssubscribe", -2, subscribe<kShardChannel>, Timing::kAfterRead},

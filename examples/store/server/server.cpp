@@ -69,7 +69,7 @@ void Server::on_loaded() {
     if (client->is_subscribed())
       clients.evict(*client, "this node has skipped messages, because it loaded a snapshot");
   }
-  waiters.check_all();
+  waiters.on_loaded();
 }
 
 void Server::on_cut_off() {
@@ -83,6 +83,19 @@ void Server::on_cut_off() {
       clients.evict(*client, "Sentinel has sent clients here, but this node reaches no leader");
     }
   }
+}
+
+void Server::begin_stop() {
+  is_stopping = true;
+  is_in_service = false;
+  for (const auto& [id, client] : clients.by_id()) client->link.update_soon();
+}
+
+bool Server::has_finished() const {
+  const auto is_served = [](const auto& each) {
+    return each.second->phase != Client::Phase::kOpen && each.second->output.size() == 0;
+  };
+  return job_bytes == 0 && reporter.is_idle() && std::ranges::all_of(clients.by_id(), is_served);
 }
 
 std::uint64_t seconds_since(std::chrono::steady_clock::time_point then) {

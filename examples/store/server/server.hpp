@@ -3,8 +3,7 @@
 
 #include <synod/users.hpp>
 
-#include "store/server/subscriptions.hpp"
-#include "store/server/waiters.hpp"
+#include "store/server/reporter.hpp"
 
 namespace store {
 
@@ -26,6 +25,7 @@ struct Settings {
   Clients::Log log = [](const std::string&) {};
   std::string sentinel_name = "mymaster";
   std::string announced_address = {};  // Empty: the one that each client has reached.
+  ProcessId process = 1;
 };
 
 struct Counters {
@@ -51,17 +51,30 @@ struct Server final : Listener {
   [[nodiscard]] std::vector<Figure> figures() const;
 
   void on_published(Text channel, Text message, bool is_sharded) override;
-  void on_filled(Text key) override { waiters.check(key); }
+  void on_changed(std::size_t database, Text key) override { waiters.on_changed(database, key); }
+  void on_all_changed() override { waiters.check_all(); }
+  void on_called(Ticket ticket) override {
+    if (ticket.process == settings.process) waiters.on_called(ticket.number);
+  }
   void on_loaded() override;
   // The clients that wait would never notice, so they must connect to another node.
   void on_cut_off();
+  // From now on, each client gets the replies to what it has sent so far, and is then closed.
+  void begin_stop();
+  // Whether that is done.
+  [[nodiscard]] bool has_finished() const;
 
   Backend& backend;
   Settings settings;  // Only the accounts change.
   const std::chrono::steady_clock::time_point started = std::chrono::steady_clock::now();
   Clients clients{settings.clients, settings.log};
-  Subscriptions subscriptions{clients, settings.clients.busy_max};
-  Waiters waiters{backend};
+  Subscriptions subscriptions{
+      clients, settings.clients.busy_max,
+      [this](Topic topic, const std::string& name) { reporter.note_count(topic, name); }};
+  Waiters waiters{backend, settings.process};
+  Reporter reporter{backend, settings.process, clients, subscriptions, waiters};
+  std::uint64_t last_ticket = 0;
+  bool is_stopping = false;
   Counters counters;
   std::uint64_t job_bytes = 0;    // Of all jobs under way, even those whose clients have left.
   bool is_in_service = false;     // It has been ready, and has not been cut off or stopped since.

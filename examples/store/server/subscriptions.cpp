@@ -9,6 +9,11 @@ std::size_t subscription_weight(Text name) { return 2 * name.size() + 256; }
 
 }  // namespace
 
+std::size_t Subscriptions::count(Topic topic, Text name) const {
+  const auto found = topics_[topic].find(name);
+  return found != topics_[topic].end() ? found->second.size() : 0;
+}
+
 std::size_t Subscriptions::count_receivers(Text channel, bool is_sharded) {
   std::size_t count = 0;
   each_match(channel, is_sharded,
@@ -20,12 +25,14 @@ void Subscriptions::add(Client& client, Topic topic, const std::string& name) {
   if (!client.subscriptions[topic].insert(name).second) return;
   client.subscription_bytes += subscription_weight(name);
   topics_[topic][name].insert(&client);
+  on_change_(topic, name);
 }
 
 void Subscriptions::remove(Client& client, Topic topic, const std::string& name) {
   const auto found = topics_[topic].find(name);
   if (found == topics_[topic].end() || found->second.erase(&client) == 0) return;
   if (found->second.empty()) topics_[topic].erase(found);
+  on_change_(topic, name);
   client.subscription_bytes -= subscription_weight(name);
   client.subscriptions[topic].erase(name);
 }
@@ -63,22 +70,24 @@ void Subscriptions::each_match(Text channel, bool is_sharded,
     busy_ += std::min(now - std::exchange(last, now), busy_max_ / 10);
     return busy_ >= busy_max_;
   };
-  ByName& channels = topics_[is_sharded ? kShardChannel : kChannel];
+  const Topic topic = is_sharded ? kShardChannel : kChannel;
+  ByName& channels = topics_[topic];
   if (const auto found = channels.find(channel); found != channels.end()) {
     visit(found->second, std::array<Text, 2>{is_sharded ? "smessage" : "message", channel});
-    if (is_overloaded()) shed(channels, found, std::next(found));
+    if (is_overloaded()) shed(topic, found, std::next(found));
   }
   if (is_sharded) return;
   ByName& patterns = topics_[kPattern];
   for (const auto& [pattern, subscribers] : patterns) {
     if (matches(pattern, channel))
       visit(subscribers, std::array<Text, 3>{"pmessage", pattern, channel});
-    if (is_overloaded()) return shed(patterns, patterns.begin(), patterns.end());
+    if (is_overloaded()) return shed(kPattern, patterns.begin(), patterns.end());
   }
 }
 
-void Subscriptions::shed(ByName& topics, ByName::iterator begin, ByName::iterator end) {
-  for (; begin != end; begin = topics.erase(begin)) {
+void Subscriptions::shed(Topic topic, ByName::iterator begin, ByName::iterator end) {
+  for (; begin != end; begin = topics_[topic].erase(begin)) {
+    on_change_(topic, begin->first);
     for (Client* client : begin->second)
       clients_.evict(*client, "this node cannot deliver messages as fast as they come");
   }

@@ -8,16 +8,20 @@
 
 namespace store {
 
-enum Topic : std::uint8_t { kChannel, kPattern, kShardChannel };
-
 class Subscriptions {
  public:
   using ByName = std::map<std::string, std::set<Client*>, std::less<>>;
 
-  Subscriptions(Clients& clients, std::chrono::nanoseconds busy_max)
-      : clients_(clients), busy_max_(busy_max) {}
+  using OnChange = std::function<void(Topic, const std::string& name)>;
+
+  Subscriptions(Clients& clients, std::chrono::nanoseconds busy_max, OnChange on_change)
+      : clients_(clients), on_change_(std::move(on_change)), busy_max_(busy_max) {}
 
   [[nodiscard]] const ByName& of(Topic topic) const { return topics_[topic]; }
+  [[nodiscard]] std::size_t count(Topic topic, Text name) const;
+  [[nodiscard]] bool is_empty() const {
+    return std::ranges::all_of(topics_, [](const ByName& each) { return each.empty(); });
+  }
   [[nodiscard]] std::size_t count_receivers(Text channel, bool is_sharded);
 
   void add(Client& client, Topic topic, const std::string& name);
@@ -31,9 +35,10 @@ class Subscriptions {
   // Calls `visit(subscribers, the words before the message)`.
   void each_match(Text channel, bool is_sharded,
                   const std::function<void(const std::set<Client*>&, Words)>& visit);
-  void shed(ByName& topics, ByName::iterator begin, ByName::iterator end);
+  void shed(Topic topic, ByName::iterator begin, ByName::iterator end);
 
   Clients& clients_;
+  OnChange on_change_;
   std::chrono::nanoseconds busy_max_, busy_ = {};
   std::array<ByName, 3> topics_;
 };

@@ -2,6 +2,7 @@
 #include <synod/status.hpp>
 
 #include "store/server/handler.hpp"
+#include "store/server/pipeline.hpp"
 
 namespace store {
 namespace {
@@ -78,6 +79,7 @@ Draft draft_once(Client& client, Words words) {
   if (const std::string refusal = handler.refusal(client, words); !refusal.empty()) fail(refusal);
   require(handler.in_state != nullptr && handler.name() != "watch",
           "ERR SYNOD ONCE takes a command on keys, PUBLISH or EXEC");
+  check_database(client, *handler.in_state);
   Draft draft;
   draft.add(handler.in_state, encode_request(words));
   return draft;

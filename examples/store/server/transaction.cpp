@@ -3,18 +3,18 @@
 namespace store {
 
 void Transaction::watch(Watch watch) {
-  if (const auto old = watches_.find(watch.key); old != watches_.end()) {
+  if (const auto old = watches_.find({watch.database, watch.key}); old != watches_.end()) {
     const bool was_lost = old->second.existed && old->second.since == 0;
     if (was_lost) old->second = std::move(watch);
     return;
   }
   const std::size_t bytes = watch_bytes_ + watch.key.size() + sizeof(watch);
-  if (watches_.size() == kWatchesMax || bytes > kRequestBytesMax) {
+  if (watches_.size() == kWatchesMax || bytes > kBatchBytesMax) {
     refusal_ = "EXECABORT Transaction discarded because it watches over 16384 keys or 4 MiB.";
     return;
   }
   watch_bytes_ = bytes;
-  watches_.emplace(watch.key, watch);
+  watches_.emplace(std::pair(watch.database, watch.key), watch);
 }
 
 void Transaction::open() {
@@ -24,8 +24,9 @@ void Transaction::open() {
 
 void Transaction::add(const Command* command, Text request) {
   require(watch_bytes_ + queue_->bytes + request.size() <= kRequestBytesMax,
-          "ERR a transaction may have at most 4 MiB: split it, or use a pipeline without MULTI");
+          "ERR a transaction may have at most 65 MiB: split it, or use a pipeline without MULTI");
   queue_->add(command, request);
+  if (watch_bytes_ + queue_->bytes > kBatchBytesMax) queue_->job.version = 1;
 }
 
 void Transaction::on_refused_request() {

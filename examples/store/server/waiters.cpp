@@ -2,50 +2,93 @@
 
 namespace store {
 
-Waiters::Ticket Waiters::add(Wait wait, std::function<void()> wake) {
-  ++last_ticket_;
-  for (const std::string& key : wait.keys) by_key_[key].insert(last_ticket_);
-  waiters_[last_ticket_] = {std::move(wait), std::move(wake)};
-  return last_ticket_;
+const Wait* Waiters::find(Number number) const {
+  const auto found = waiters_.find(number);
+  return found == waiters_.end() ? nullptr : &found->second.wait;
 }
 
-void Waiters::remove(Ticket ticket) {
-  const auto removed = waiters_.extract(ticket);
-  for (const std::string& key : removed.mapped().wait.keys) {
-    std::set<Ticket>& queue = by_key_[key];
-    queue.erase(ticket);
-    if (queue.empty()) by_key_.erase(key);
-    check(key);
+void Waiters::put(Number number, Wait wait, std::function<void()> wake) {
+  if (waiters_.contains(number)) remove(number);
+  if (!wait.is_queued) {
+    for (const std::string& key : wait.keys) by_key_[wait.database][key].insert(number);
+  }
+  waiters_[number] = {std::move(wait), std::move(wake)};
+  check(number);  // A later entry may have changed a key already.
+}
+
+void Waiters::remove(Number number) {
+  const Wait wait = std::move(waiters_.extract(number).mapped().wait);
+  if (wait.is_queued) return;
+  auto& queues = by_key_[wait.database];
+  for (const std::string& key : wait.keys) {
+    std::set<Number>& queue = queues[key];
+    queue.erase(number);
+    if (is_popped(wait.type)) check(first_in(queue, wait.type));  // Elements may be left.
+    if (queue.empty()) queues.erase(key);
   }
 }
 
-void Waiters::check(Text key) {
-  if (!by_key_.contains(key)) return;
-  const bool is_asked = !unchecked_.empty();
-  unchecked_.emplace(key);
-  if (is_asked) return;
+void Waiters::on_called(Number number) {
+  if (const auto found = waiters_.find(number); found != waiters_.end()) found->second.wake();
+}
+
+void Waiters::on_changed(std::size_t database, Text key) {
+  const auto queue = by_key_[database].find(key);
+  if (queue == by_key_[database].end()) return;
+  for (const Number number : queue->second) check(number);
+}
+
+void Waiters::check(Number number) {
+  if (number == 0) return;
+  unchecked_.insert(number);
+  look_soon();
+}
+
+void Waiters::check_all() {
+  if (waiters_.empty() || checks_all_) return;
+  checks_all_ = true;
+  look_soon();
+}
+
+void Waiters::on_loaded() {
+  is_looking_ = checks_all_ = false;  // The last inspect() may have found no state.
+  check_all();
+}
+
+void Waiters::look_soon() {
+  if (std::exchange(is_looking_, true)) return;
   backend_.inspect([this](const Store& store) {
-    for (const std::string& each : std::exchange(unchecked_, {})) {
-      if (const std::optional<Type> type = store.type_of(each)) wake_first(each, *type);
+    is_looking_ = false;
+    if (std::exchange(checks_all_, false)) {
+      for (const auto& [number, waiter] : waiters_) unchecked_.insert(number);
+    }
+    for (const Number number : std::exchange(unchecked_, {})) {
+      const Wait* wait = find(number);
+      if (wait != nullptr && is_due(number, *wait, store)) on_called(number);
     }
   });
 }
 
-void Waiters::check(Ticket ticket) {
-  for (const std::string& key : waiters_.at(ticket).wait.keys) check(key);
-}
-
-void Waiters::check_all() {
-  unchecked_.clear();  // The last inspect() may have found no state.
-  for (const auto& [key, queue] : by_key_) check(key);
-}
-
-void Waiters::wake_first(const std::string& key, Type type) {
-  const auto queue = by_key_.find(key);
-  if (queue == by_key_.end()) return;
-  for (const Ticket ticket : queue->second) {
-    if (const Waiter& waiter = waiters_.at(ticket); waiter.wait.type == type) return waiter.wake();
+bool Waiters::is_due(Number number, const Wait& wait, const Store& store) const {
+  if (wait.is_queued) {
+    const store::Waiter* waiter = store.presence().waiters.find({process_, number});
+    return waiter == nullptr || waiter->phase != store::Waiter::Phase::kQueued;
   }
+  if (!is_popped(wait.type)) {
+    return std::ranges::any_of(
+        wait.watches, [&](const Watch& watch) { return store.has_changed(wait.database, watch); });
+  }
+  return std::ranges::any_of(wait.keys, [&](const std::string& key) {
+    return first_in(by_key_[wait.database].find(key)->second, wait.type) == number &&
+           store.type_of(wait.database, key) == wait.type;
+  });
+}
+
+// 0 if there is none.
+Waiters::Number Waiters::first_in(const std::set<Number>& queue, Type type) const {
+  const auto first =
+      std::ranges::find(queue, type, [this](Number each) { return find(each)->type; });
+  return first == queue.end() ? 0 : *first;
 }
 
 }  // namespace store

@@ -202,7 +202,7 @@ TEST_F(Talk, ASnapshotWakesWaitersAndClosesSubscribers) {
   ann("BLPOP q 0");
   bob("SUBSCRIBE c");
   Store::Local elsewhere;
-  node.state.apply({}, Batch{"RPUSH q a\n"}, elsewhere);
+  node.state.apply({.round = {}, .id = {}, .version = 1}, Batch{"RPUSH q a\n"}, elsewhere);
   node.state.on_loaded(node.local);
   EXPECT_EQ(ann(), "*2 $1 q $1 a");
   EXPECT_FALSE(bob.is_open());
@@ -253,6 +253,7 @@ TEST(StoreLimits, SubscribersThatTakeTooLongAreClosed) {
   Caller ann(node), bob(node), carl(node);
   ann("PSUBSCRIBE a* b*");
   bob("SUBSCRIBE c");
+  carl("PUBLISH c m");
   EXPECT_EQ(carl("PUBLISH c m;PUBSUB NUMPAT"), ":0 :0");
   EXPECT_FALSE(ann.is_open());
   EXPECT_FALSE(bob.is_open());
@@ -301,17 +302,6 @@ TEST(StoreLimits, TheJobsOfClientsThatHaveLeftStillCount) {
   EXPECT_THAT(callers.back().received, StartsWith("-TRYAGAIN"));
   node.settle();
   EXPECT_EQ(node.server.job_bytes, 0u);
-}
-
-TEST_F(Talk, RefusesALargeRequestBeforeItArrives) {
-  EXPECT_THAT(ann("INCR k;*1\r\n$5000000\r"), MatchesRegex(":1 -ERR.* at most 4194304 bytes"));
-}
-
-TEST_F(Talk, RefusesATransactionThatDoesNotFitIntoAnEntry) {
-  const std::string replies =
-      ann("MULTI;" + times(80, "SET k " + std::string(60'000, 'x') + ";") + "EXEC");
-  EXPECT_THAT(replies, MatchesRegex(".*at most 4 MiB.*EXECABORT.*"));
-  EXPECT_EQ(node.entries, 0u);
 }
 
 TEST_F(Talk, RefusesToMultiplyAValue) {

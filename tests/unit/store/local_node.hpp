@@ -12,8 +12,12 @@ namespace store {
 class LocalNode final : public Backend {
  public:
   // The default keeps the speed of the machine out of a test.
-  explicit LocalNode(Settings settings = {.clients = {.busy_max = std::chrono::hours(1)}})
-      : server(*this, std::move(settings)) {}
+  explicit LocalNode(Settings settings = {.clients = {.busy_max = std::chrono::hours(1)}},
+                     synod::StateVersion first_version = Store::kVersion)
+      : server(*this, std::move(settings)) {
+    upgrade(first_version);
+  }
+  void upgrade(synod::StateVersion to) { state.upgrade(version_ = to); }
 
   void step() {
     auto next = std::move(work.front());
@@ -24,7 +28,8 @@ class LocalNode final : public Backend {
     while (!work.empty()) step();
   }
   Answer apply(const Store::Entry& entry) {
-    return state.apply({.round = synod::RoundNum(++entries), .id = {}}, entry, local);
+    return state.apply({.round = synod::RoundNum(++entries), .id = {}, .version = version_}, entry,
+                       local);
   }
 
   // One step runs the job, and a later one delivers its answer.
@@ -33,16 +38,32 @@ class LocalNode final : public Backend {
     routes.push_back(job.route);
     work.emplace_back([this, &job, done = std::move(done)]() mutable {
       if (failure.has_value()) return done(synod::to_status({.fate = *std::exchange(failure, {})}));
+      if (job.version > version_) {
+        return done(synod::to_status(
+            {.kind = synod::AppendErrorKind::kInvalid, .detail = "run `synod upgrade`"}));
+      }
       if (job.route == Route::kLog) last_logged = job.batch.requests;
       if (std::exchange(postpones, false)) return done(Answer{.stop = Stop::kPostponed});
       if (job.route == Route::kSweepAndRead) apply(Sweep{job.batch.time});
       Answer answer = job.route == Route::kLog
-                          ? apply(job.batch)
+                          ? apply(job.entry())
                           : state.read(job.batch, job.route == Route::kStaleRead, routes.size());
       work.emplace_back([answer = std::move(answer), done = std::move(done)]() mutable {
         done(std::move(answer));
       });
     });
+  }
+  void abandon(Job& job) override { job.is_abandoned = true; }
+  void append(Store::Entry entry, Done<absl::StatusOr<Answer>> done) override {
+    work.emplace_back([this, entry = std::move(entry), done = std::move(done)]() mutable {
+      if (std::exchange(loses_report, false))
+        return done(synod::to_status({.fate = synod::Fate::kUnknown}));
+      later(std::move(done), apply(entry));
+    });
+  }
+  synod::StateVersion version() override { return version_; }
+  void tick(int count = 1) {
+    for (; count > 0; --count, settle()) server.reporter.on_tick(true);
   }
   void inspect(std::function<void(const Store&)> look) override {
     work.emplace_back([this, look] { look(state); });
@@ -57,7 +78,7 @@ class LocalNode final : public Backend {
     later(std::move(done), absl::OkStatus());
   }
   Overview overview() const override {
-    return {.totals = local.totals, .databases = {local.totals}};
+    return {.totals = local.totals, .databases = local.databases};
   }
 
   Store state;
@@ -67,6 +88,7 @@ class LocalNode final : public Backend {
   Time now = 1'000'000;
   std::optional<synod::Fate> failure;  // Of the next job.
   bool postpones = false;
+  bool loses_report = false;
   std::uint64_t entries = 0;
   std::vector<Route> routes;
   std::string last_logged;
@@ -75,6 +97,8 @@ class LocalNode final : public Backend {
   void later(auto done, auto result) {
     work.emplace_back([done = std::move(done), result]() mutable { done(result); });
   }
+
+  synod::StateVersion version_ = 0;
 };
 
 class Caller final : public Link {
@@ -109,7 +133,7 @@ class Caller final : public Link {
   void update() override {
     Client& client = conversation->client();
     conversation->advance();
-    if (reads && client.output.size() > 0) {
+    if (reads && !client.awaits_report() && client.output.size() > 0) {
       received += client.output.front();
       client.output.take(client.output.size());
       update_soon();

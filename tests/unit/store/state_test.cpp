@@ -8,8 +8,8 @@
 namespace store {
 namespace {
 
-std::string request_from(synod::Prng& prng) {
-  return random_state_request([&prng](std::size_t bound) { return prng.below(bound); });
+std::string request_from(synod::Prng& prng, synod::StateVersion version = 1) {
+  return random_state_request([&prng](std::size_t bound) { return prng.below(bound); }, version);
 }
 
 TEST(StoreState, StaysEqualOnAllNodesThroughFaults) {
@@ -29,6 +29,59 @@ TEST(StoreState, StaysEqualOnAllNodesThroughFaults) {
   };
   const auto result =
       synod::simulation::check<Store>({.seeds = 20, .entries = entries, .read = read});
+  EXPECT_TRUE(result) << result;
+}
+
+// Any process may wait, claim, leave or be forgotten at any time, also while snapshots are made.
+Store::Entry presence_entry(synod::Prng& prng) {
+  const Ticket ticket{prng.below(3), 1 + prng.below(3)};
+  constexpr std::array kRequests{"BLPOP a b 0\n",
+                                 "BRPOP b 0\n",
+                                 "BLMPOP 0 1 a LEFT COUNT 2\n",
+                                 "BLMOVE a b LEFT RIGHT 0\n",
+                                 "BZPOPMIN z 0\n",
+                                 "MULTI\nRPUSH a x y\nRPUSH b z\nEXEC\n",
+                                 "LPUSH b x\n",
+                                 "ZADD z 1 m\n",
+                                 "PUBLISH c m\n",
+                                 "SWAPDB 0 1\n"};
+  switch (prng.below(10)) {
+    case 0:
+      return Claim{ticket};
+    case 1:
+      return Forget{ticket.process, prng.below(8)};
+    case 2:
+      return Report{ticket.process,  prng.below(50), 0, {{kChannel, "c", prng.below(3)}},
+                    {ticket.number}, {prng.below(4)}};
+    case 3:
+      return Part{ticket, 0, "INCR n\n"};
+    case 4:
+      return BatchV1{{.ticket = ticket, .uploaded = 7}};
+    default:
+      return BatchV1{{.requests = kRequests[prng.below(kRequests.size())],
+                      .database = static_cast<std::uint8_t>(prng.below(2)),
+                      .ticket = ticket}};
+  }
+}
+
+TEST(StoreState, WaitersAndSubscribersStayEqualOnAllNodesThroughFaults) {
+  // No client waits for a list or a sorted set that exists.
+  const auto invariant = [](const Store& state) {
+    for (const auto& [ticket, waiter] : state.presence().waiters.all()) {
+      for (const std::string& key : waiter.keys) {
+        if (state.type_of(waiter.database, key) == waiter.type) return false;
+      }
+    }
+    return true;
+  };
+  const auto read = [](const Store& state) {
+    return state.read({"LRANGE a 0 -1\nLRANGE b 0 -1\nZCARD z\n"}, true, 0).replies;
+  };
+  const auto entries = [](synod::Prng& prng) -> Store::Entry {
+    return prng.chance(0.1) ? Batch{"RPUSH a old\n"} : presence_entry(prng);
+  };
+  const auto result = synod::simulation::check<Store>(
+      {.seeds = 20, .entries = entries, .invariant = invariant, .read = read});
   EXPECT_TRUE(result) << result;
 }
 
@@ -95,13 +148,13 @@ TEST(StoreState, RefusesACommandOfALaterReleaseRatherThanSkipIt) {
 }
 
 // The log holds commands, so what they do is part of its format. If this test fails, the new
-// program would replay an old log differently: see the end of the store's README.
+// program would replay an old log differently: see docs/how-to/upgrade.md.
 TEST(StoreState, RepliesWorkAndSnapshotsAreThoseOfTheLastRelease) {
-  LocalNode node;
+  LocalNode node({}, 0);
   synod::Prng prng(4);
   synod::RunningFingerprint print;
   for (int i = 0; i < 20'000; ++i) {
-    const Store::Entry entry = Batch{.requests = request_from(prng), .time = i};
+    const Store::Entry entry = Batch{.requests = request_from(prng, 0), .time = i};
     synod::Bytes bytes;
     synod::write_value(entry, bytes);
     synod::write_value(node.apply(entry), bytes);

@@ -18,10 +18,28 @@ std::string outcome_of(RequestParser& parser, Text input, std::size_t cut) {
   }
 }
 
+// How much the parser drops of a request that is too long, if that arrives in two pieces.
+std::string skipped_of(Text input, std::size_t cut) {
+  RequestParser parser;
+  try {
+    try {
+      return std::to_string(parser.parse(input));
+    } catch (const Error& error) {
+      if (!error.is_limit) throw;
+    }
+    std::size_t dropped = parser.skip(input.substr(0, cut));
+    if (parser.is_skipping()) dropped += parser.skip(input.substr(dropped));
+    return std::to_string(dropped);
+  } catch (const Error& error) {
+    return error.text;
+  }
+}
+
 void parse_frame(Text input) {
   RequestParser split, whole;
   const std::string outcome = outcome_of(whole, input, 0);
   if (outcome_of(split, input, input.size() / 2) != outcome) std::abort();
+  if (skipped_of(input, input.size() / 2) != skipped_of(input, 0)) std::abort();
   if (parse_integer(outcome) > 0 && !std::ranges::equal(split.words(), whole.words())) std::abort();
 }
 

@@ -40,9 +40,15 @@ void play(const Draw& draw) {
   for (int i = 0; i < 5; ++i) send_ten(draw, node, callers[draw(2)]);
   if (rest_of(frozen) != expected) std::abort();
   for (auto& caller : callers) caller.reset();
+  node.tick(Reporter::kTicksPerReport);
+  const Presence& presence = node.state.presence();
+  std::size_t left =
+      presence.tickets_of(node.server.settings.process).size() + presence.waiters.held();
+  for (const Topic topic : {kChannel, kPattern, kShardChannel})
+    left += presence.audience.of(topic).size();
   node.apply(Batch{"FLUSHALL\n"});
-  if (node.server.job_bytes + node.server.waiters.size() + node.local.totals.weight > 0)
-    std::abort();
+  for (const KeyTotals& totals : node.local.databases) left += totals.weight;
+  if (node.server.job_bytes + node.server.waiters.size() + left > 0) std::abort();
 }
 
 }  // namespace

@@ -31,6 +31,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* bytes, std::size_t siz
     if (size > 0)
       store::read_as(bytes[0] % 8, {reinterpret_cast<const char*>(bytes) + 1, size - 1});
   } catch (const std::runtime_error&) {
+  } catch (const std::out_of_range&) {
   } catch (const store::Error&) {
   }
   return 0;
