@@ -1,7 +1,7 @@
 // Hashes.
 #include <cmath>
 
-#include "store/commands/shared.hpp"
+#include "store/commands/element_commands.hpp"
 
 namespace store {
 namespace {
@@ -35,7 +35,7 @@ void hset(Call& call) {
   std::size_t added = 0;
   while (call.left() > 0) {
     const Words pair = call.next(2);
-    added += hash->put(pair[0], std::string(pair[1]));
+    added += hash->put(pair[0], pair[1]);
   }
   hash.commit();
   kCounts ? call.reply.integer(added) : call.reply.ok();
@@ -72,7 +72,7 @@ void hincrbyfloat(Call& call) {
 Commands hash_commands() {
   return {
       {"hdel", -3, kWrites, erase_elements<Hash>},
-      {"hexists", 3, kReads, has_element<Hash>},
+      {"hexists", 3, kReads, contains_element<Hash>},
       {"hget", 3, kReads, hget},
       {"hgetall", 2, kReads, hgetall<true, true>},
       {"hincrby", 4, kGrows, hincrby},
@@ -81,8 +81,8 @@ Commands hash_commands() {
       {"hlen", 2, kReads, count_elements<Hash>},
       {"hmget", -3, kReads, hmget},
       {"hmset", -4, kGrows, hset<false>},
-      {"hrandfield", -2, kReads, random_elements<Hash>},
-      {"hscan", -3, kReads, scan_elements<Hash>},
+      {"hrandfield", -2, kReads, reply_drawn<Hash>},
+      {"hscan", -3, kReads, scan_collection<Hash>},
       {"hset", -4, kGrows, hset<true>},
       {"hsetnx", 4, kGrows, hsetnx},
       {"hstrlen", 3, kReads, hstrlen},

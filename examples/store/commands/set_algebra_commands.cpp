@@ -17,15 +17,17 @@ struct Operand {
 
   std::size_t size() const { return plain != nullptr ? plain->size() : sorted->size(); }
   std::optional<double> find(Text member) const {
-    if (plain != nullptr) return plain->find(member) ? std::optional(weight) : std::nullopt;
+    if (plain != nullptr) return plain->contains(member) ? std::optional(weight) : std::nullopt;
     const double* score = sorted->find(member);
     return score != nullptr ? std::optional(weight * *score) : std::nullopt;
   }
   // Stops when `visit` returns false.
   bool each(const std::function<bool(Text member, double score)>& visit) const {
     if (plain != nullptr) {
-      return std::ranges::all_of(plain->elements(),
-                                 [&](auto& it) { return visit(it.text, weight); });
+      for (const Set::Element& member : plain->elements()) {
+        if (!visit(member.text, weight)) return false;
+      }
+      return true;
     }
     return std::ranges::all_of(sorted->elements(), [&](auto& it) {
       return visit(it.text, std::isnan(weight * it.value) ? 0 : weight * it.value);

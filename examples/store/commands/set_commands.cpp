@@ -1,5 +1,5 @@
 // The members of one set.
-#include "store/commands/shared.hpp"
+#include "store/commands/element_commands.hpp"
 
 namespace store {
 namespace {
@@ -17,12 +17,12 @@ void smembers(Call& call) { reply_members(call.reply, call.database.read<Set>(ca
 void smismember(Call& call) {
   const Set& members = call.database.read<Set>(call.next());
   call.reply.array(call.left());
-  for (const Text member : call.rest()) call.reply.integer(members.find(member) != nullptr);
+  for (const Text member : call.rest()) call.reply.integer(members.contains(member));
 }
 
 void smove(Call& call) {
   const auto source = call.database.edit<Set>(call[1]);
-  const bool is_member = source->find(call[3]) != nullptr;
+  const bool is_member = source->contains(call[3]);
   call.reply.integer(is_member);
   if (source->size() == 0 || call[1] == call[2]) return;
   const auto target = call.database.edit<Set>(call[2]);
@@ -37,8 +37,8 @@ void spop(Call& call) {
   const std::int64_t count = has_count ? call.at_least(0, kNotPositive) : 1;
   const auto members = call.database.edit<Set>(key);
   std::vector<std::string> popped;
-  for (const auto* member : pick_elements(members->elements(), count, call)) {
-    popped.push_back(member->text);
+  for (const auto& member : draw_elements(members->elements(), count, call)) {
+    popped.emplace_back(member->name());
   }
   if (has_count) call.reply.set(popped.size());
   if (!has_count && popped.empty()) call.reply.null();
@@ -55,14 +55,14 @@ Commands set_commands() {
   return {
       {"sadd", -3, kGrows, sadd},
       {"scard", 2, kReads, count_elements<Set>},
-      {"sismember", 3, kReads, has_element<Set>},
+      {"sismember", 3, kReads, contains_element<Set>},
       {"smembers", 2, kReads, smembers},
       {"smismember", -3, kReads, smismember},
       {"smove", 4, kGrows, smove, kTwoKeys},
       {"spop", -2, kWrites, spop},
-      {"srandmember", -2, kReads, random_elements<Set>},
+      {"srandmember", -2, kReads, reply_drawn<Set>},
       {"srem", -3, kWrites, erase_elements<Set>},
-      {"sscan", -3, kReads, scan_elements<Set>},
+      {"sscan", -3, kReads, scan_collection<Set>},
   };
 }
 

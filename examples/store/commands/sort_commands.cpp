@@ -1,5 +1,6 @@
 // SORT. It compares bytes, because a locale could differ between nodes.
 #include <cerrno>
+#include <deque>
 #include <tuple>
 
 #include "store/commands/shared.hpp"
@@ -50,7 +51,8 @@ std::optional<Text> look_up(Database& database, Text pattern, Text element) {
   return has_field ? database.field(record, pattern.substr(arrow + 2)) : record->bytes();
 }
 
-std::vector<Text> elements_at(Database& database, Text key) {
+// `members` keeps the text of those of a set.
+std::vector<Text> elements_at(Database& database, Text key, std::deque<ElementName>& members) {
   const Record* record = database.find(key);
   if (record != nullptr) database.work().spend(8 * record->weight());
   std::vector<Text> all;
@@ -58,7 +60,9 @@ std::vector<Text> elements_at(Database& database, Text key) {
     const SortedSet& sorted = database.read<SortedSet>(key);
     for (auto at = sorted.at_rank(0); all.size() < sorted.size(); ++at) all.push_back(at->second);
   } else if (record != nullptr && record->type() == Type::kSet) {
-    for (const auto& member : database.read<Set>(key).elements()) all.push_back(member.text);
+    for (const Set::Element& member : database.read<Set>(key).elements()) {
+      all.push_back(members.emplace_back(member.text));
+    }
     std::ranges::sort(all);
   } else {
     const List& list = database.read<List>(key);
@@ -89,7 +93,8 @@ template <bool kMayStore>
 void sort_key(Call& call) {
   const Text key = call.next();
   const SortOptions options = take_sort_options(call, kMayStore);
-  std::vector<Text> all = elements_at(call.database, key);
+  std::deque<ElementName> members;
+  std::vector<Text> all = elements_at(call.database, key, members);
   if (options.sorts) sort_elements(call.database, all, options);
   if (options.is_descending) std::ranges::reverse(all);
   Words chosen = Words(all).subspan(std::min<std::size_t>(options.offset, all.size()));

@@ -1,7 +1,7 @@
 // The members of one sorted set.
 #include <cmath>
 
-#include "store/commands/shared.hpp"
+#include "store/commands/element_commands.hpp"
 
 namespace store {
 namespace {
@@ -145,11 +145,11 @@ Commands sorted_set_commands() {
       {"zmscore", -3, kReads, zscore<true>},
       {"zpopmax", -2, kWrites, zpop<kHighest>},
       {"zpopmin", -2, kWrites, zpop<kLowest>},
-      {"zrandmember", -2, kReads, random_elements<SortedSet>},
+      {"zrandmember", -2, kReads, reply_drawn<SortedSet>},
       {"zrank", 3, kReads, zrank<kLowest>},
       {"zrem", -3, kWrites, erase_elements<SortedSet>},
       {"zrevrank", 3, kReads, zrank<kHighest>},
-      {"zscan", -3, kReads, scan_elements<SortedSet>},
+      {"zscan", -3, kReads, scan_collection<SortedSet>},
       {"zscore", 3, kReads, zscore<false>},
   };
 }

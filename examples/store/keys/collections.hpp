@@ -1,9 +1,8 @@
-// Sets, hashes and sorted sets. Each counts the bytes of its elements.
+// Sorted sets, and the trees of large sets and hashes. Each counts the bytes of its elements.
 #pragma once
 
 #include <string>
 #include <utility>
-#include <variant>
 
 #include <absl/container/btree_set.h>
 #include <ext/pb_ds/assoc_container.hpp>
@@ -60,9 +59,6 @@ class Dictionary {
   absl::btree_set<Element, ByHash> elements_;
   std::size_t bytes_ = 0;
 };
-
-using Set = Dictionary<std::monostate>;
-using Hash = Dictionary<std::string>;
 
 // Holds each member twice: by name, and by score in a tree that knows the ranks.
 class SortedSet {

@@ -28,9 +28,7 @@ Text Record::bytes() const {
 }
 
 std::optional<Text> Record::field(Text name) const {
-  if (large() == nullptr) return packed_field(bytes(), name);
-  const std::string* value = std::get<Hash>(*large()).find(name);
-  return value != nullptr ? std::optional<Text>(*value) : std::nullopt;
+  return large() != nullptr ? std::get<Hash>(*large()).find(name) : packed_field(bytes(), name);
 }
 
 ValuePtr Record::unpacked() const {

@@ -29,7 +29,7 @@ void read_element(ByteReader& in, List& list) { list.insert(list.size(), read_te
 void read_element(ByteReader& in, Set& set) { set.put(read_text(in)); }
 void read_element(ByteReader& in, Hash& hash) {
   const Text field = read_text(in);
-  hash.put(field, std::string(read_text(in)));
+  hash.put(field, read_text(in));
 }
 void read_element(ByteReader& in, SortedSet& set) {
   const Text member = read_text(in);

@@ -7,7 +7,7 @@
 #include <string>
 #include <variant>
 
-#include "store/keys/collections.hpp"
+#include "store/keys/compact_dictionary.hpp"
 #include "store/keys/list.hpp"
 #include "store/keys/stream.hpp"
 

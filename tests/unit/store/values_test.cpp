@@ -1,0 +1,108 @@
+// The forms of sets and hashes, and ranges by name. The differential test compares their replies.
+#include <gmock/gmock.h>
+
+#include <map>
+
+#include "local_node.hpp"
+
+namespace store {
+namespace {
+
+// Integers at the ends of each size, texts that look like integers, and long texts.
+std::string odd_name(synod::Prng& prng) {
+  const auto number =
+      static_cast<std::int64_t>((std::uint64_t{1} << prng.below(64)) - prng.below(2));
+  switch (prng.below(6)) {
+    case 0:
+      return std::to_string(number);
+    case 1:
+      return std::to_string(~number);
+    case 2:
+      return std::array{"", "-0", "+1", "01", "1 ", "-", "9223372036854775808"}[prng.below(7)];
+    case 3:
+      return std::string(prng.below(120), '\xff');
+    default:
+      return std::to_string(prng.below(600));
+  }
+}
+
+using Model = std::map<std::pair<std::uint64_t, std::string>, std::string>;
+
+void expect_equal(const Hash& hash, const Model& model, std::uint64_t cursor) {
+  Model::const_iterator expected = model.begin();
+  std::size_t bytes = 0;
+  ASSERT_EQ(hash.size(), model.size());
+  for (const Hash::Element& element : hash.elements()) {
+    ASSERT_EQ(element.hash(), expected->first.first);
+    ASSERT_EQ(element.name(), expected->first.second);
+    ASSERT_EQ(element.value, expected++->second);
+    bytes += element.name().size() + element.value.size();
+  }
+  EXPECT_EQ(hash.bytes(), bytes);
+  expected = model.lower_bound({cursor, ""});
+  const Hash::Iterator found = hash.lower_bound(Name(cursor, ""));
+  ASSERT_EQ(found == hash.end(), expected == model.end());
+  if (expected == model.end()) return;
+  EXPECT_EQ(found->name(), expected->first.second);
+}
+
+TEST(StoreHash, BehavesLikeAMapInBothForms) {
+  synod::Prng prng(1);
+  for (const std::size_t value_bytes : {3, 140, 1000}) {
+    Hash hash;
+    Model model;
+    for (int i = 0; i < 3000; ++i) {
+      const std::string name = odd_name(prng), value(prng.below(value_bytes), "ab"[i % 2]);
+      const Model::key_type key(Name(name).hash(), name);
+      if (prng.chance(0.25)) {
+        ASSERT_EQ(hash.erase(name), model.erase(key) == 1);
+        ASSERT_FALSE(hash.contains(name));
+      } else {
+        ASSERT_EQ(hash.put(name, value), model.insert_or_assign(key, value).second);
+        ASSERT_EQ(hash.find(name), value);
+      }
+      if (i % 20 == 0) expect_equal(hash, model, prng.next() >> prng.below(16));
+      ASSERT_TRUE(hash.is_dense() || i > 100);
+    }
+    EXPECT_FALSE(hash.is_dense());
+  }
+}
+
+TEST(StoreSet, StaysDenseUpTo512ShortMembers) {
+  Set set;
+  for (int i = 0; i < 512; ++i) set.put(std::to_string(i) + std::string(i % 2 * 61, 'x'));
+  EXPECT_TRUE(set.is_dense());
+  set.put("one more");
+  EXPECT_FALSE(set.is_dense());
+  EXPECT_EQ(set.size(), 513u);
+}
+
+TEST(StoreSet, BecomesATreeIfItsMembersCollide) {
+  Set set;
+  for (int i = 0; set.size() < 65; ++i) {
+    if (const std::string name = std::to_string(i); Name(name).hash() >> 48 == 0) set.put(name);
+  }
+  EXPECT_FALSE(set.is_dense());
+}
+
+TEST(StoreSet, KeepsSmallIntegersInTwoBytes) {
+  DenseElements set(false);
+  for (int i = 0; i < 512; ++i) ASSERT_TRUE(set.put(Name(std::to_string(i * 64)), ""));
+  EXPECT_EQ(set.end(), 1024u);
+}
+
+TEST(StoreSortedSet, RangesByNameFollowTheNamesIfTheScoresDo) {
+  for (const int size : {4, 1000}) {
+    LocalNode node;
+    Caller call(node);
+    for (int i = 0; i < size; ++i) {
+      call("ZADD z " + std::to_string(i) + " n" + std::to_string(1000 + i));
+    }
+    EXPECT_EQ(call("ZRANGE z [n1001 [n1002 BYLEX"), "*2 $5 n1001 $5 n1002");
+    EXPECT_EQ(call("ZREVRANGEBYLEX z (n1003 - LIMIT 1 1"), "*1 $5 n1001");
+    EXPECT_EQ(call("ZREMRANGEBYLEX z (n1002 +;ZCARD z"), ":" + std::to_string(size - 3) + " :3");
+  }
+}
+
+}  // namespace
+}  // namespace store
