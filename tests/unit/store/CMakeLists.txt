@@ -1,4 +1,4 @@
-if(TARGET synod-store)
+if(TARGET synod-store AND TARGET synod::verification)
   file(GLOB sources CONFIGURE_DEPENDS *_test.cpp)
   synod_add_test(store_unit_test
     LABEL unit PREFIX store.
