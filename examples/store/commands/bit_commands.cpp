@@ -21,20 +21,20 @@ bool put_bit(std::string& bits, std::size_t at, bool bit) {
   return grows || flips;
 }
 
-std::size_t to_bit_offset(Text word, std::int64_t unit = 1) {
+std::size_t to_bit_offset(const Call& call, Text word, std::int64_t unit = 1) {
   constexpr Text kWrong = "ERR bit offset is not an integer or out of range";
   const Wide offset = Wide{to_integer(word, kWrong)} * unit;
-  require(0 <= offset && offset < 8 * kStringBytesMax, kWrong);
+  require(0 <= offset && offset < 8 * string_bytes_max(call.version), kWrong);
   return static_cast<std::size_t>(offset);
 }
 
 void getbit(Call& call) {
-  const std::size_t at = to_bit_offset(call[2]);
+  const std::size_t at = to_bit_offset(call, call[2]);
   call.reply.integer(bit_at(call.database.string(call[1]).value_or(""), at));
 }
 
 void setbit(Call& call) {
-  const std::size_t at = to_bit_offset(call[2]);
+  const std::size_t at = to_bit_offset(call, call[2]);
   require(call[3] == "0" || call[3] == "1", "ERR bit is not an integer or out of range");
   const auto bits = call.database.edit<std::string>(call[1]);
   call.reply.integer(bit_at(*bits, at));
@@ -175,8 +175,8 @@ std::vector<BitField> take_bit_fields(Call& call) {
     require(field.is_signed || type.starts_with('u'), kWrongType);
     field.width = to_integer(type.substr(1), kWrongType);
     require(1 <= field.width && field.width <= (field.is_signed ? 64 : 63), kWrongType);
-    field.offset = offset.starts_with('#') ? to_bit_offset(offset.substr(1), field.width)
-                                           : to_bit_offset(offset);
+    field.offset = offset.starts_with('#') ? to_bit_offset(call, offset.substr(1), field.width)
+                                           : to_bit_offset(call, offset);
     field.operand = field.writes() ? call.integer() : 0;
     fields.push_back(field);
   }

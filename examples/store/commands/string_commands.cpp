@@ -134,7 +134,7 @@ void string_length(Call& call) {
 
 void append(Call& call) {
   const auto value = call.database.edit<std::string>(call[1]);
-  require(value->size() + call[2].size() <= kStringBytesMax, kStringTooLong);
+  require(value->size() + call[2].size() <= string_bytes_max(call.version), kStringTooLong);
   *value += call[2];
   store_result(call, value);
 }
@@ -152,7 +152,7 @@ void setrange(Call& call) {
   require(offset >= 0, "ERR offset is out of range");
   if (part.empty()) return string_length(call);
   const auto value = call.database.edit<std::string>(call[1]);
-  require(offset + part.size() <= kStringBytesMax, kStringTooLong);
+  require(offset + part.size() <= string_bytes_max(call.version), kStringTooLong);
   value->resize(std::max(value->size(), offset + part.size()));
   value->replace(offset, part.size(), part);
   store_result(call, value);

@@ -4,6 +4,7 @@
 #include <map>
 
 #include "local_node.hpp"
+#include "random_requests.hpp"
 
 namespace store {
 namespace {
@@ -89,6 +90,51 @@ TEST(StoreSet, KeepsSmallIntegersInTwoBytes) {
   DenseElements set(false);
   for (int i = 0; i < 512; ++i) ASSERT_TRUE(set.put(Name(std::to_string(i * 64)), ""));
   EXPECT_EQ(set.end(), 1024u);
+}
+
+// A node that has loaded a snapshot can have a dense value where the others have a tree.
+TEST(StoreValues, NoCommandCanTellTheTwoFormsApart) {
+  const auto fill = [](LocalNode& node, int surplus) {
+    std::string members, pairs, removed;
+    for (int i = 0; i < 300 + surplus; ++i) {
+      const std::string name = (i % 3 == 0 ? " m" : " ") + std::to_string(i * i - 9);
+      members += name;
+      pairs += name + " 1";
+      if (i >= 300) removed += name;
+    }
+    node.apply(Batch{"DEL s h\nSADD s" + members + "\nHSET h" + pairs + "\nSREM s" + removed +
+                     "\nHDEL h" + removed + "\n"});
+  };
+  LocalNode dense({}, 0), tree({}, 0);
+  synod::Prng prng(2);
+  for (int i = 0; i < 10'000; ++i) {
+    if (i % 100 == 0) {
+      ASSERT_EQ(rest_of(dense.state.freeze(500)), rest_of(tree.state.freeze(500)));
+      fill(dense, 1);
+      fill(tree, 300);
+      dense.local.work = tree.local.work = 0;
+    }
+    const Batch batch{
+        random_state_request([&](std::size_t bound) { return prng.below(bound); }, 0)};
+    ASSERT_EQ(dense.apply(batch).replies, tree.apply(batch).replies) << batch.requests;
+    ASSERT_EQ(dense.local.work, tree.local.work) << batch.requests;
+    ASSERT_EQ(dense.local.totals.weight, tree.local.totals.weight) << batch.requests;
+  }
+}
+
+TEST(StoreValues, AStringGrowsTo64MiBFromVersion1On) {
+  const std::string lines =
+      "SETRANGE a 67108863 x;APPEND a x;GETBIT a 536870911;GETBIT a 536870912";
+  LocalNode current, old({}, 0);
+  EXPECT_THAT(Caller(current)(lines),
+              testing::MatchesRegex(":67108864 -ERR string [^:]*:0 -ERR bit [^:]*"));
+  EXPECT_THAT(Caller(old)(lines),
+              testing::MatchesRegex("-ERR string [^:]*:1 -ERR bit [^:]*-ERR bit [^:]*"));
+}
+
+TEST(StoreSortedSet, Version0SearchesForNamesOnlyAmongTheLowestScore) {
+  LocalNode node({}, 0);
+  EXPECT_EQ(Caller(node)("ZADD z 1 a 2 b 3 c;ZLEXCOUNT z [b [c;ZLEXCOUNT z (c +"), ":3 :0 :2");
 }
 
 TEST(StoreSortedSet, RangesByNameFollowTheNamesIfTheScoresDo) {
