@@ -7,18 +7,18 @@ from resp import Reply
 DIFFERENCES = {
     # INCRBYFLOAT and HINCRBYFLOAT compute with doubles, not long doubles. Sums of these are exact in both.
     "float operands": [0, 1, -1, 7, 0.5, -0.25, 10.125, "3.0", "+2", ".5", "1e3", "25E-2", 123456789],
-    # A string has at most 32 MiB, not 512 MiB. An offset is either small or beyond both limits.
+    # A string has at most 64 MiB, not 512 MiB. An offset is either small or beyond both limits.
     "huge offsets": [2**29, 2**40, 2**63 - 1],
     "huge bit offsets": [2**32, 2**63 - 1],
     # A reply has at most 128 MiB. SRANDMEMBER and its like get no valid count below this one.
     "most repeated draws": -40,
     # With OVERFLOW SAT, BITFIELD SET turns a value near -2^63 into the minimum. Redis overflows to the maximum.
     "lowest bit field": -2**62,
-    # There are no databases 1 to 15.
-    "databases": [0],
+    # After a SELECT that fails, a connection has no database. A transaction with one is discarded.
+    "databases": [b"0", b"0", b"0", b"1", b"15"],
     # LPOS refuses the RANK -2^63, which overflows in Redis.
     "lowest rank": -2**63 + 1,
-    # A timeout of 2^63 ms or more is "out of range". In Redis it overflows, and is "negative" on some processors.
+    # A timeout that ends after 2^63 ms is "out of range". In Redis it overflows.
     "huge timeouts": [],
     # SORT works on a sorted set with a subnormal score. Redis takes the ERANGE of that score for its own.
     "lowest score": "3e-300",

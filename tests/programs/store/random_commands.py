@@ -109,6 +109,7 @@ GRAMMAR = {
         RANDOMKEY; DBSIZE; SCAN cursor {MATCH pattern|COUNT count|TYPE type}; PING [value]; ECHO value
         SELECT database; unknown {value}""", """
         DEL key+; UNLINK key+; RENAME key sibling; RENAMENX key sibling; COPY key sibling {REPLACE|DB database}
+        MOVE key database; SWAPDB database database
         EXPIRE key seconds {NX|XX|GT|LT}; PEXPIRE key millis {NX|XX|GT|LT}; PERSIST key
         EXPIREAT key date {NX|XX|GT|LT}; PEXPIREAT key millidate {NX|XX|GT|LT}"""),
 }
@@ -159,6 +160,10 @@ ODD_MEMBERS = ["", "a", "b", "ab", "B", "a b", "01", "1.5", "-7", MAX, b"z\0\xff
 # Both servers keep integers in fewer bytes. These are at the ends of each size, or only look like integers.
 NUMBERS = [*(sign * 2**bits + step for bits in (5, 12, 15, 31, 61, 62, 63) for sign in (1, -1) for step in (-1, 0)),
            "-0", "+1", "00"]
+
+
+def is_wrong_select(words):
+    return words[0].upper() == b"SELECT" and (len(words) != 2 or words[1] not in DIFFERENCES["databases"])
 
 
 def has_wrong_subcommand(words):
@@ -214,7 +219,7 @@ def make_vocabulary(choose, large, odd_scores):
         "millidate": mostly([1, *(1000 * FUTURE + n for n in (0, 499, 500, 1000, 3999))], 
                             [2**62, MAX, -MAX - 1, *bad_times]),
         "timeout": mostly([0, 1, 0.5, 1000], [-1, -0.5, "-0", "1e-9", *DIFFERENCES["huge timeouts"], *NOT_FLOATS]),
-        "wait": mostly([0, 1000], [-1, 0.5, MAX, "x"]),
+        "wait": mostly([0, 1000], [-1, 0.5, *DIFFERENCES["huge timeouts"], "x"]),
         "length": mostly([0, 1, 3, 8, 20, 99, 100, 101, 150, 250], [MAX, -1, "x", "~"]),
         "group": mostly(["g", "g", "g", "h"], ["", b"\xff\0g"]),
         "consumer": mostly(["a", "b", "B"], ["", b"a\0\xff"]),
@@ -253,6 +258,8 @@ class RandomCommands:
         self.add_keys(2 if large else self.choose([1, 2, 3, 5]))
         groups = self.random.sample([*TYPES, "zset", "stream", "events", "bitmap", "lex", "sort"],
                                     self.choose([2, 3, 5, 12]))
+        if not large and "sort" not in groups:  # After SORT, Redis keeps a sorted set in the form of a large one.
+            self.vocabulary["lex"] += self.vocabulary["zset"][:6]
         rules = functools.cache(self.rules)
         self.reads, self.writes = (
             [rule for group in groups * 2 + ["generic"] for rule in rules(GRAMMAR[group][half], group)]
@@ -268,7 +275,6 @@ class RandomCommands:
         names = {type: mostly(own[type], keys) + as_words(*own[type]) * 60 for type in TYPES}
         self.vocabulary.update(names, generic=keys, bitmap=names["string"], source=names["zset"] * 3 + names["set"],
                                sortable=names["list"] + names["set"] + names["zset"])
-        self.vocabulary["lex"] += [] if self.large else as_words(*own["zset"])
         self.keys = {*keys, *self.vocabulary["lex"], *self.vocabulary["events"]}
 
     def rules(self, text, group="generic"):
@@ -319,7 +325,7 @@ class RandomCommands:
             if self.first_time > 1 and self.chance() < 0.2:
                 return "*"
             return f"{self.time}{self.choose(['', '-1', '-*', '-*', '-*'])}"
-        back = self.choose([2, 8, 30, self.time - self.first_time + 1])
+        back = self.choose([1, 2, 8, 30, self.time - self.first_time + 1])
         near = f"{max(self.time - int(self.chance() * back), 0)}{self.choose(['', '-0', '-0', '-1', '-2'])}"
         return self.choose([near, *{"id": [], "low": ["-", "-", f"({near}"], "high": ["+", "+", f"({near}"],
                                     "after": [0, "$"], "unread": [0, ">", ">", ">"]}[token]])
@@ -368,6 +374,10 @@ class RandomCommands:
             fills = self.chance() < (0.15 if key.startswith(b"events") else 0.02 * self.large)
             count = self.choose([30, 120]) if fills else b"*" in words
             return [*[as_words("XADD", key, f"{self.time}-*", "f", 1)] * count, words]
+        if name in (b"XACK", b"XCLAIM", b"XAUTOCLAIM") and len(words) > 2 and self.chance() < 0.4:
+            return [*[as_words("XADD", key, f"{self.time}-*", "f", 1)] * 2,
+                    as_words("XGROUP", "CREATE", key, words[2], 0),
+                    as_words("XREADGROUP", "GROUP", words[2], "a", "STREAMS", key, ">"), words]
         if name == b"SPOP":
             members = [b"SMEMBERS", key]
             return [[b"COPY", key, b"spare"], members, words, members, [b"TTL", key], [b"RENAME", b"spare", key]]
@@ -389,9 +399,11 @@ class RandomCommands:
         name = words[0].upper()
         if name.startswith(b"XREAD") and b"BLOCK" in map(bytes.upper, words):
             return []
+        if is_wrong_select(words):
+            return [words, [b"SELECT", b"0"]]
         if name in UNWATCHED and self.may_watch:
             self.may_watch = False
-            return [[b"UNWATCH"], words]
+            return [[b"UNWATCH"], *self.escorted(words)]
         if name not in BLOCKING:
             # Some commands keep the expiry of their key, and some must not.
             return self.escorted(words) + [[b"PEXPIRETIME", key] for key in words[1:2] if self.chance() < 0.03]
@@ -414,7 +426,7 @@ class RandomCommands:
         step.append([b"MULTI"])
         for _ in range(self.choose([0, 1, 3, 8, 20, 40])):
             words = self.command(rules, damage=0.02)
-            step += [] if has_wrong_subcommand(words) else self.escorted(words)
+            step += [] if has_wrong_subcommand(words) or is_wrong_select(words) else self.escorted(words)
         if self.chance() < 0.1:
             step.append(self.choose([b"MULTI", b"WATCH absent", b"UNWATCH", b"DISCARD x", b"EXEC x"]).split())
         return step + [[b"EXEC" if self.chance() < 0.93 else b"DISCARD"]]

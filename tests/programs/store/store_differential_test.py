@@ -14,7 +14,7 @@ from comparison import (DIFFERENCES, OK, QUEUED, SCANS, Exchange, exchanges, fir
                         is_page, is_trivial, leaves, scanned)
 from random_commands import NAMES, PUBLISHER, PUBSUB, RandomCommands
 from resp import Connection, Reply, encode
-from servers import Servers
+from servers import Servers, wait_until
 
 FULL_RUN = 1_000_000
 COMMANDS = int(os.environ.get("SYNOD_COMMANDS", FULL_RUN))
@@ -38,6 +38,19 @@ RAW_LINES = [
     b"*1\r\n$04", b"*1\r\n$536870913", b"*1\r\n$0\r\n", b"*1\r\n$4\r\nPINGxx", b"PING\r\n*2\r\n$4\r\nECHO\r\n+a",
 ]
 ENDLESS_LINES = [start + b"1" * 66000 for start in (b"", b"*", b"*1\r\n$")]
+# The commands that wait, and those that end their waits. Stream x has the entry 1-0, and group g has read it.
+# XREAD is a read, which the node repeats soon after a change. Without a COUNT, it could find later entries too.
+READ, CONSUME = "XREAD COUNT 1 BLOCK 0 STREAMS", "XREADGROUP GROUP g a BLOCK 0"
+WAITS = [
+    (f"{READ} x $; {READ} y x $ 1; {READ} x 2", "XADD x 2 f v; XADD x 3 f v"),
+    (f"{READ} x $; XREAD BLOCK 0 STREAMS x $", "MULTI; XADD x 2 f v; XADD x 3 f v; EXEC"),
+    (f"{READ} x $", "DEL x; SET x 1; DEL x; XADD x 1 f v; XADD x 5 f v"),
+    (f"{READ} y $; {READ} z 0", "COPY x y; RENAME x z"),
+    (f"{READ} y $", "SELECT 1; XADD y 1 f v; XADD y 2 f v; SWAPDB 0 1; SELECT 0"),
+    (f"{CONSUME} STREAMS x >; {CONSUME} NOACK STREAMS x >; {READ} x $", "XADD x 2 f v; XADD x 3 f v"),
+    (f"{CONSUME} COUNT 1 STREAMS x >; {CONSUME} STREAMS x >", "MULTI; XADD x 2 f v; XADD x 3 f v; XADD x 4 f v; EXEC"),
+    *((f"{CONSUME} STREAMS x >", end) for end in ("XGROUP DESTROY x g", "DEL x", "SET x 1", "FLUSHDB", "SWAPDB 0 1")),
+]
 
 
 def shorten(text, limit):
@@ -102,6 +115,20 @@ def iterate(connection, before, after):
     return Reply("!", b"endless iteration")
 
 
+def replies_of_waits(server, protocol, waits, ends):
+    def run(connection, commands):
+        return replies_to(connection, b"".join(encode(*each.split()) for each in commands.split(";")))
+
+    with contextlib.ExitStack() as stack:
+        actor, waiters = stack.enter_context(connect(server, protocol)), []
+        run(actor, "FLUSHALL; XADD x 1 f v; XGROUP CREATE x g $; XGROUP CREATECONSUMER x g a")
+        for command in waits.split(";"):
+            waiters.append(stack.enter_context(connect(server, protocol)))
+            waiters[-1].send(*command.split())
+            wait_until(lambda: f"blocked_clients:{len(waiters)}\r" in server("INFO", "clients"), "a blocked client")
+        return Reply("*", run(actor, f"{ends}; XPENDING x g") + [next(incoming(each)) for each in waiters])
+
+
 class Mismatch(Exception):
     """Ends an episode. Its argument is the exchange."""
 
@@ -121,7 +148,9 @@ class Episode:
             self.sent += len(chunk)
             self.compare(chunk)
             self.compare_iteration(*self.commands.scan())
-        self.compare_contents()
+        for database in sorted(set(DIFFERENCES["databases"])):
+            self.compare([[b"SELECT", database]])
+            self.compare_contents()
 
     def compare(self, commands):
         """Returns the replies of Redis."""
@@ -150,9 +179,8 @@ class Episode:
     def compare_contents(self):
         keys = sorted(key.value for key in self.compare([[b"KEYS", b"*"], [b"DBSIZE"]])[0].value)
         reads = [READ_ALL[type.value].split() for type in self.compare([[b"TYPE", key] for key in keys])]
-        self.compare([[name, key, *rest] for key, (name, *rest) in zip(keys, reads)])
-        self.compare([[b"XINFO", b"STREAM", key, b"FULL", b"COUNT", b"0"] for key in keys])
-        self.compare([[b"PEXPIRETIME", key] for key in keys])
+        self.compare([words for key, (name, *rest) in zip(keys, reads) for words in (
+            [name, key, *rest], [b"XINFO", b"STREAM", key, b"FULL", b"COUNT", b"0"], [b"PEXPIRETIME", key])])
 
     def leading_to(self, exchange):
         """The last commands on the keys of a command, newest first. For EXEC, those on the watched keys."""
@@ -230,6 +258,14 @@ class Differential(unittest.TestCase):
                     self.reports.setdefault(exchange.name, describe(place, exchange, earlier[:5]))
                     return
             earlier.insert(0, [b"client %d" % actor, *words])
+
+    def test_waiting_for_streams(self):
+        for number, (waits, ends) in enumerate(WAITS):
+            expected, actual = (replies_of_waits(server, 2 + number % 2, waits, ends)
+                                for server in (self.redis, self.nodes[number % len(self.nodes)]))
+            if expected != actual:
+                self.reports[number] = describe(waits, Exchange(None, ends.encode().split(), expected, actual))
+        self.assert_no_reports()
 
     def test_inline_commands_and_protocol_errors(self):
         for line in RAW_LINES + ENDLESS_LINES:
