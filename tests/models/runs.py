@@ -152,4 +152,13 @@ RUNS = (
     _run("time", "two wrong clocks", BROKEN, "WRONG=2"),
     _run("time", "no renewal passes", BROKEN, "NO_RENEWAL_PASSES WRONG=0"),
     _run("time", "one down, one clock stands", BROKEN, "ONE_DOWN"),
+
+    _run("aside", "two waiters, two elements", SAFE, "", 1),
+    _run("aside", "a dead node's element goes to the next", REACHED, "REACH_RETURN"),
+    _run("aside", "no claim", BROKEN, "NO_CLAIM"),
+    _run("aside", "no return", BROKEN, "NO_RETURN"),
+    _run("aside", "claimed returns", BROKEN, "CLAIMED_RETURNS"),
+    _run("aside", "left too late", BROKEN, "LEFT_TOO_LATE"),
+    _run("aside", "replies anyway", BROKEN, "REPLIES_ANYWAY"),
+    _run("aside", "return unserved", BROKEN, "RETURN_UNSERVED"),
 )

@@ -6,6 +6,7 @@ from case import PATIENCE, Connection, free_ports, local
 
 class Calculator:
     name, journal, has_backups = "calculator", "data", True
+    version = "8/0"
 
     def __init__(self, case):
         self.case, self.process = case, None
@@ -37,7 +38,7 @@ class Calculator:
 
 
 class Store(Calculator):
-    name = "store"
+    name, version = "store", "8/1"
 
     def words(self):
         return ("--timeout", 60_000)

@@ -30,8 +30,8 @@ class Opening:
         write, *later = self.expected["then"]
         self.compare(service, [write])
         if service.has_backups:  # The chat has no admin port.
-            self.assertEqual(service.admin("versions")["text"], "version=7/0 node1=8/0")
-            self.assertEqual(service.admin("upgrade")["version"], "8/0")
+            self.assertEqual(service.admin("versions")["text"], f"version=7/0 node1={service.version}")
+            self.assertEqual(service.admin("upgrade")["version"], service.version)
         service.process.close()
         service.start()
         self.compare(service, later)

@@ -205,7 +205,10 @@ class Sockets(StoreCase):
             client.socket.shutdown(socket.SHUT_WR)
             self.assertEqual([client.receive() for _ in range(400)].count(value), 399)
         with self.subTest("the error reaches a client that is still sending"):
-            self.refuses("at most 4194304 bytes", node, "SET", "k", "x" * 8_000_000)
+            rude = self.connect(node)
+            rude.socket.sendall(b"*1\r\n$x\r\n" + b"x" * 8_000_000)
+            self.refuses("invalid bulk length", rude.receive)
+            rude.close()
         with self.subTest("a waiting client times out or leaves"):
             self.assertIsNone(node("BLPOP", "q", 0.01))
             with Connection(node.port) as waiter:
