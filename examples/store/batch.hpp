@@ -98,6 +98,7 @@ struct Answer {
   Wait wait = {};
   std::string slow_command = {};  // Its name, for the node's log.
   std::uint64_t once = 0;         // As in the batch that ran, which may be an earlier one.
+  bool is_returnable = false;     // The state can put back what was popped. Never in a session.
 
   void serialize(auto& archive) {
     archive(stop, replies, count, consumed, gaps, watches, wait, slow_command, once);

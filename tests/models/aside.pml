@@ -16,7 +16,7 @@
  *   REPLIES_ANYWAY    a node replies after it has reported that the client has left.
  *   RETURN_UNSERVED   an element that returns is not offered to the next waiter.
  *
- * Shortened without loss: a BLPOP that finds an element is an LPOP. The order of the list is left out. */
+ * Shortened without loss: the order of the list is left out. */
 
 #define NONE 0
 #define QUEUED 1
@@ -103,7 +103,7 @@ end:
        blpop[_pid] ->
        blpop[_pid] = false;
        if
-       :: HAS_ELEMENT -> got[NEXT]++; listed[NEXT]--; waits[_pid] = false
+       :: HAS_ELEMENT -> aside[_pid] = NEXT; listed[NEXT]--; phase[_pid] = CLAIMED; answer[_pid] = aside[_pid]
        :: else -> first = (phase[1 - _pid] == QUEUED -> 1 - _pid : _pid); phase[_pid] = QUEUED
        fi;
        check()

@@ -153,7 +153,7 @@ RUNS = (
     _run("time", "no renewal passes", BROKEN, "NO_RENEWAL_PASSES WRONG=0"),
     _run("time", "one down, one clock stands", BROKEN, "ONE_DOWN"),
 
-    _run("aside", "two waiters, two elements", SAFE, "", 1),
+    _run("aside", "two waiters, two elements", SAFE, "", 18896),
     _run("aside", "a dead node's element goes to the next", REACHED, "REACH_RETURN"),
     _run("aside", "no claim", BROKEN, "NO_CLAIM"),
     _run("aside", "no return", BROKEN, "NO_RETURN"),

@@ -28,8 +28,8 @@ struct Call : Arguments {
   bool is_nested = false;                         // A script has called it.
   bool is_in_transaction = batch.is_transaction;  // A pipeline may hold transactions too.
   const Audience* audience = nullptr;
-  // Set while the state serves a waiter. It names the key whose turn it is.
-  Taken* taken = nullptr;
+  Taken* taken = nullptr;         // If set, a blocking command notes here what it pops.
+  std::optional<Text> turn = {};  // While the state serves a waiter: the key that has changed.
 
   // Whether a blocking command waits if it finds nothing.
   [[nodiscard]] bool may_wait() const { return !is_in_transaction && !is_nested; }

@@ -78,7 +78,7 @@ void lmove(Call& call) {
   source.commit();
   target.commit();
   call.reply.string(element);
-  if (call.taken == nullptr) return;
+  if (call.taken == nullptr || call.taken->elements.empty()) return;
   call.taken->is_moved = true;
   call.taken->target = to;
   call.taken->is_target_front = to_left;

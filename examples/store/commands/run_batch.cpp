@@ -110,7 +110,7 @@ class BatchRun {
   void begin_wait(const Command& command, Text request) {
     Wait& wait = answer_.wait;
     wait.database = static_cast<std::uint8_t>(database_.selected());
-    wait.is_queued = command.effect != kReads && batch_.ticket.number != 0 && batch_.once == 0;
+    wait.is_queued = command.effect != kReads && has_ticket();
     if (wait.is_queued) {
       stage_.usher->enqueue(
           batch_.ticket,
@@ -192,6 +192,8 @@ class BatchRun {
               false,
               is_in_transaction,
               &stage_.audience};
+    Taken taken;
+    if (!is_in_transaction && has_ticket() && stage_.usher->has_room()) call.taken = &taken;
     std::optional<Error> error;
     try {
       work.spend(0);  // An earlier command may have used up the work.
@@ -202,11 +204,19 @@ class BatchRun {
       error = thrown;
     }
     work.done += call.reply.string_count() * kStep / 4;
+    if (!error.has_value() && !taken.elements.empty()) {
+      stage_.usher->keep_claimed(batch_.ticket, std::move(taken));
+      answer_.is_returnable = true;
+    }
     return error;
   }
 
   Reply reply(std::size_t bytes_max = Text::npos) {
     return {answer_.replies, batch_.protocol, bytes_max};
+  }
+  // A session keeps the reply for a repeat, so what it has popped must not return.
+  bool has_ticket() const {
+    return batch_.ticket.number != 0 && batch_.once == 0 && stage_.usher != nullptr;
   }
   std::uint64_t weight() const { return database_.weight(); }
   void select(std::size_t number) {

@@ -9,8 +9,7 @@ namespace store {
 namespace {
 
 void note_taken(Taken& taken, Database& database, const Record& record, const Pop& pop) {
-  taken.is_front = pop.is_front;
-  taken.expires = record.expires();
+  taken = {std::string(record.name()), record.type(), pop.is_front, record.expires()};
   const auto note = [&](std::size_t size, auto element_at) {
     for (std::size_t i = 0; i < std::min(pop.count, size); ++i) {
       taken.elements.push_back(element_at(pop.is_front ? i : size - 1 - i));
@@ -90,12 +89,13 @@ Pop take_multi_pop(Call& call, bool blocks, Text front, Text back) {
 
 std::optional<Text> key_to_pop(Call& call, const Pop& pop, Type type) {
   for (const Text key : pop.keys) {
-    if (call.taken != nullptr && key != call.taken->key) continue;
+    if (call.turn.has_value() && key != *call.turn) continue;
     // As in Redis, a key of another type is an error only before the wait.
     const Record* record =
         call.batch.has_waited ? call.database.find(key) : call.database.find(key, type);
     if (record == nullptr || record->type() != type) continue;
-    if (call.taken != nullptr) note_taken(*call.taken, call.database, *record, pop);
+    if (call.taken != nullptr && pop.timeout.has_value())
+      note_taken(*call.taken, call.database, *record, pop);
     return key;
   }
   if (pop.timeout.has_value() && call.may_wait()) {

@@ -12,6 +12,12 @@ void Usher::enqueue(Ticket ticket, Waiter waiter) {
   presence_.waiters.add(ticket, std::move(waiter));
 }
 
+void Usher::keep_claimed(Ticket ticket, Taken taken) {
+  enqueue(ticket, {.database = static_cast<std::uint8_t>(database_.selected())});
+  presence_.waiters.serve(ticket, "", std::move(taken));
+  (void)presence_.waiters.claim(ticket);
+}
+
 void Usher::serve() {
   if (touched_.empty()) return;
   const std::size_t selected = database_.selected();
@@ -49,7 +55,7 @@ void Usher::serve_queue(const std::string& key) {
 void Usher::run(Ticket ticket, const std::string& key) {
   WaitQueues& waiters = presence_.waiters;
   Work& work = database_.work();
-  if (waiters.held() > kReplyBytesMax || work.done > work.max - kWorkMax / 2) {
+  if (!has_room() || work.done > work.max - kWorkMax / 2) {
     waiters.remove(ticket);  // Its node sends the command again, in an entry of its own.
     return listener_.on_called(ticket);
   }
@@ -59,7 +65,7 @@ void Usher::run(Ticket ticket, const std::string& key) {
   const Batch batch{.protocol = waiter.protocol, .time = database_.now(), .has_waited = true};
   synod::Prng prng(waiter.place);
   Answer answer;
-  Taken taken{key};
+  Taken taken;
   Call call{Arguments(parser.words()),
             database_,
             Reply(answer.replies, waiter.protocol),
@@ -68,6 +74,7 @@ void Usher::run(Ticket ticket, const std::string& key) {
             &listener_,
             batch};
   call.taken = &taken;
+  call.turn = key;
   const std::size_t touched = touched_.size();
   try {
     find_command(call[0])->run(call);
@@ -120,10 +127,10 @@ void Usher::put_back(const Waiter& waiter) {
   database_.work().max = UINT64_MAX;
   const Record* record = database_.find(taken.key);
   // A value of another type would have replaced the elements too.
-  if (record != nullptr && record->type() != waiter.type) return;
+  if (record != nullptr && record->type() != taken.type) return;
   if (taken.is_moved && !take_from_target(taken)) return;
   const bool is_new = database_.find(taken.key) == nullptr;
-  if (waiter.type == Type::kList) {
+  if (taken.type == Type::kList) {
     const auto list = database_.edit<List>(taken.key);
     for (auto at = taken.elements.rbegin(); at != taken.elements.rend(); ++at)
       list->insert(taken.is_front ? 0 : list->size(), at->first);

@@ -18,7 +18,11 @@ class Usher final : private KeyObserver {
   [[nodiscard]] Database& database() { return database_; }
   [[nodiscard]] Listener& listener() { return listener_; }
 
+  // Whether more replies and elements may be set aside.
+  [[nodiscard]] bool has_room() const { return presence_.waiters.held() <= kReplyBytesMax; }
   void enqueue(Ticket ticket, Waiter waiter);
+  // For a blocking command that did not have to wait. Its client may have left too.
+  void keep_claimed(Ticket ticket, Taken taken);
   // Call this after each command or transaction.
   void serve();
   [[nodiscard]] Answer claim(Ticket ticket);

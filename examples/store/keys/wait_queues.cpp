@@ -28,7 +28,6 @@ void WaitQueues::serve(Ticket ticket, std::string reply, Taken taken) {
   leave_queues(waiter);
   held_ += reply.size() + bytes_of(taken);
   waiter = {.database = waiter.database,
-            .type = waiter.type,
             .phase = Waiter::Phase::kServed,
             .place = ++last_place_,
             .reply = std::move(reply),

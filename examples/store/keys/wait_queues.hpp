@@ -9,9 +9,10 @@
 
 namespace store {
 
-// What a command has popped for a waiter: enough to put it back.
+// What a blocking command has popped: enough to put it back.
 struct Taken {
   std::string key = {};
+  Type type = Type::kList;
   bool is_front = true;
   Time expires = kNoExpiry;  // Of the key.
   std::vector<std::pair<std::string, double>> elements =
@@ -21,7 +22,7 @@ struct Taken {
   bool is_target_front = true;
 
   void serialize(auto& archive) {
-    archive(key, is_front, expires, elements, is_moved, target, is_target_front);
+    archive(key, type, is_front, expires, elements, is_moved, target, is_target_front);
   }
 };
 

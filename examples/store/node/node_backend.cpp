@@ -82,6 +82,7 @@ void NodeBackend::abandon(Job& job) {
   job.is_abandoned = true;
   const auto found = appends_.find(&job);
   if (found == appends_.end() || node_.view().leader.is_known()) return;
+  job.is_stranded = true;
   // This type of cancellation ends only an append whose entry has not left the node.
   found->second->emit(asio::cancellation_type::total);
 }

@@ -24,7 +24,8 @@ struct Job {
   // The requests enter the log in parts, and then the batch. A large entry would hold up all
   // others.
   bool is_in_parts = false;
-  bool is_abandoned = false;  // Its client has left.
+  bool is_abandoned = false;  // Its client has left, or has at least sent all.
+  bool is_stranded = false;   // Since then, this node has been without a leader.
 
   // What its next step appends. Requires: the route is kLog.
   [[nodiscard]] Store::Entry entry() const;

@@ -48,6 +48,7 @@ struct Client {
   // Call this for each request that gets an error. Many libraries ignore a failed SELECT, and their
   // commands must not reach another application's keys.
   void on_failed(Words words) {
+    if (words.size() > 4 && is(words[0], "synod") && is(words[1], "once")) words = words.subspan(4);
     if (is(words[0], "select") &&
         (words.size() != 2 || parse_integer(words[1]) != static_cast<std::int64_t>(database)))
       has_database = false;

@@ -51,11 +51,15 @@ void Conversation::send_job() {
   auto done = [this, alive = shared_from_this()](absl::StatusOr<Answer> answer) {
     server_.job_bytes -= draft_.held();
     const std::uint64_t ticket = std::exchange(client_.job_ticket, 0);
+    const bool is_returnable = answer.ok() && answer->is_returnable;
+    // Such a client has most likely given up, so the element is safer in its list.
+    if (is_returnable && draft_.job.is_stranded) server_.clients.drop(client_);
+    const bool is_kept = is_returnable || (answer.ok() && answer->wait.is_queued);
     if (client_.phase == Client::Phase::kOpen) {
       on_done(std::move(answer));
-      return client_.link.update();
+      if (client_.phase != Client::Phase::kDropped) return client_.link.update();
     }
-    if (answer.ok() && answer->wait.is_queued) server_.reporter.note_left(ticket);
+    if (is_kept) server_.reporter.note_left(ticket);
   };
   server_.backend.run(draft_.job, std::move(done));
 }
@@ -123,6 +127,9 @@ void Conversation::on_failure(Text error) {
   const std::size_t count = draft_.is_pipeline ? draft_.count : 1;
   server_.counters.failed_commands += count;
   for (const std::string& request : draft_.gap_requests) fail_gap(client_, request);
+  if (draft_.is_pipeline && draft_.job.version >= 1 && error.starts_with("UNKNOWN")) {
+    server_.reporter.note_left(draft_.job.batch.ticket.number);  // It may have popped or waited.
+  }
   // If the client repeats its transaction, that must have the same guards.
   for (Watch& watch : draft_.job.batch.watches) client_.transaction.watch(std::move(watch));
   draft_.is_pipeline&& client_.ticket == 0 ? fail_pipeline(client_, draft_, error)

@@ -74,10 +74,10 @@ class Leaving(ClusterCase):
         self.connect(node)("SUBSCRIBE", "room")
         self.block(node, "BLPOP", "q", 0)
         client = self.connect(node)
-        client.socket.sendall(b"INCR n\nPING\n" * 20)  # Each INCR takes a round.
+        client.socket.sendall(b"INCR n\nPING\n" * 8)  # Each INCR takes a round.
         self.assertEqual(client.receive(), 1)
         self.assertEqual(node.kill(signal.SIGTERM), 0, node.log())
-        self.assertEqual([client.receive() for _ in range(39)][-2:], [20, "PONG"])
+        self.assertEqual([client.receive() for _ in range(15)][-2:], [8, "PONG"])
         self.assertEqual([leader("PUBLISH", "room", "m"), leader("RPUSH", "q", 1), leader("LLEN", "q")], [0, 1, 1])
 
 

@@ -28,7 +28,8 @@ TEST_F(StoreDatabases, SelectHoldsInPipelinesTransactionsAndSessions) {
 }
 
 TEST_F(StoreDatabases, NoCommandReachesAKeyAfterARefusedSelect) {
-  for (const std::string refused : {"SELECT 16", "SELECT one", "SELECT 1 1", "GET k;SELECT -1"}) {
+  for (const std::string refused :
+       {"SELECT 16", "SELECT one", "SELECT 1 1", "GET k;SELECT -1", "SYNOD ONCE none 1 SELECT 1"}) {
     EXPECT_THAT(ann(refused + ";SET k v"), EndsWith("send SELECT again")) << refused;
     EXPECT_THAT(ann("MULTI;SET k v;EXEC"), HasSubstr("EXECABORT"));
     EXPECT_THAT(ann("SYNOD ONCE 0000000000000001-1-00000001 1 SET k v"),

@@ -53,7 +53,10 @@ class LocalNode final : public Backend {
       });
     });
   }
-  void abandon(Job& job) override { job.is_abandoned = true; }
+  void abandon(Job& job) override {
+    job.is_abandoned = true;
+    job.is_stranded |= is_leaderless;
+  }
   void append(Store::Entry entry, Done<absl::StatusOr<Answer>> done) override {
     work.emplace_back([this, entry = std::move(entry), done = std::move(done)]() mutable {
       if (std::exchange(loses_report, false))
@@ -89,6 +92,7 @@ class LocalNode final : public Backend {
   std::optional<synod::Fate> failure;  // Of the next job.
   bool postpones = false;
   bool loses_report = false;
+  bool is_leaderless = false;  // But its jobs have left it already.
   std::uint64_t entries = 0;
   std::vector<Route> routes;
   std::string last_logged;

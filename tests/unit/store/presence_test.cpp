@@ -108,6 +108,26 @@ TEST_F(StorePresence, AClientThatLeavesAtAnyStepEitherHasTheElementOrLeavesIt) {
   }
 }
 
+TEST_F(StorePresence, APopReturnsIfItsClientLeftDuringAnOutage) {
+  for (const bool is_outage : {true, false}) {
+    Caller worker(node);
+    bob("DEL q;RPUSH q a b");
+    node.is_leaderless = is_outage;
+    worker.send("BRPOP q 1\n");
+    worker.conversation->on_input_ended();
+    EXPECT_EQ(worker(), is_outage ? "" : "*2 $1 q $1 b");
+    node.tick(Reporter::kTicksPerReport);
+    EXPECT_EQ(bob("LINDEX q -1"), is_outage ? "$1 b" : "$1 a");
+    EXPECT_TRUE(node.state.presence().waiters.all().empty());
+  }
+}
+
+TEST_F(StorePresence, APopThatHasItsReplyStaysPoppedWhenALaterWaitEnds) {
+  EXPECT_EQ(ann("RPUSH q a;BLPOP q 1;BLPOP q 1"), ":1 *2 $1 q $1 a");
+  ann.ring();
+  EXPECT_EQ(ann("LLEN q"), "*-1 :0");
+}
+
 TEST_F(StorePresence, AFailedClaimLosesNoElement) {
   ann("BLPOP q 0");
   node.apply(Batch{"RPUSH q a\n"});

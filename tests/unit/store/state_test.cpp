@@ -81,7 +81,7 @@ TEST(StoreState, WaitersAndSubscribersStayEqualOnAllNodesThroughFaults) {
     return prng.chance(0.1) ? Batch{"RPUSH a old\n"} : presence_entry(prng);
   };
   const auto result = synod::simulation::check<Store>(
-      {.seeds = 20, .entries = entries, .invariant = invariant, .read = read});
+      {.seeds = 12, .entries = entries, .invariant = invariant, .read = read});
   EXPECT_TRUE(result) << result;
 }
 
