@@ -8,11 +8,13 @@ Text Job::next_part() const {
   return is_in_parts ? Text(batch.requests).substr(batch.uploaded, kPartBytes) : Text();
 }
 
-Store::Entry Job::entry() const {
+Store::Entry Job::entry() {
   if (is_claim) return Claim{batch.ticket};
   if (!next_part().empty()) return Part{batch.ticket, batch.uploaded, std::string(next_part())};
+  std::string uploaded;  // Aside, so that it is not copied.
+  if (is_in_parts) uploaded.swap(batch.requests);
   Batch sent = batch;
-  if (is_in_parts) sent.requests.clear();
+  if (is_in_parts) uploaded.swap(batch.requests);
   if (version >= 1) return BatchV1{std::move(sent)};
   sent.ticket = {};
   return sent;

@@ -28,7 +28,7 @@ struct Job {
   bool is_stranded = false;   // Since then, this node has been without a leader.
 
   // What its next step appends. Requires: the route is kLog.
-  [[nodiscard]] Store::Entry entry() const;
+  [[nodiscard]] Store::Entry entry();
   // The bytes that its next step uploads.
   [[nodiscard]] Text next_part() const;
 };

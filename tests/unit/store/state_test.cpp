@@ -22,8 +22,12 @@ TEST(StoreState, StaysEqualOnAllNodesThroughFaults) {
     return batch;
   };
   const auto read = [](const Store& state) {
+    // A seed may begin at version 0, which has no streams.
+    const std::string streams =
+        state.type_of(0, "x") == Type::kStream ? "XINFO STREAM x FULL\n" : "";
     return state
-        .read({"KEYS *\nGET k\nPTTL k\nHGETALL h\nLRANGE l 0 -1\nSMEMBERS s\nZRANGE z 0 -1\n"},
+        .read({"KEYS *\nGET k\nPTTL k\nHGETALL h\nLRANGE l 0 -1\nSMEMBERS s\nZRANGE z 0 -1\n" +
+               streams},
               true, 0)
         .replies;
   };

@@ -29,7 +29,7 @@ void read_as(std::uint8_t kind, Text input) {
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* bytes, std::size_t size) {
   try {
     if (size > 0)
-      store::read_as(bytes[0] % 8, {reinterpret_cast<const char*>(bytes) + 1, size - 1});
+      store::read_as(bytes[0] % 9, {reinterpret_cast<const char*>(bytes) + 1, size - 1});
   } catch (const std::runtime_error&) {
   } catch (const std::out_of_range&) {
   } catch (const store::Error&) {
