@@ -16,6 +16,8 @@ DIFFERENCES = {
     "lowest bit field": -2**62,
     # After a SELECT that fails, a connection has no database. A transaction with one is discarded.
     "databases": [b"0", b"0", b"0", b"1", b"15"],
+    # After more swaps of its database, a watched key counts as changed, even if neither database has it.
+    "swaps under WATCH": 1,
     # LPOS refuses the RANK -2^63, which overflows in Redis.
     "lowest rank": -2**63 + 1,
     # A timeout that ends after 2^63 ms is "out of range". In Redis it overflows.

@@ -250,7 +250,7 @@ class RandomCommands:
         self.chance, self.large, self.number = self.random.random, large, 0
         # With ids in the future, XADD's "*" does not depend on the clock.
         self.first_time = self.time = self.choose([1, 1000 * FUTURE])
-        self.may_watch = False
+        self.may_watch, self.swaps = False, 0
         # A sum of three inexact or infinite scores depends on their order, which Redis does not specify.
         odd_scores = self.chance() < 0.4
         self.numbers = [1, 2, 2] if odd_scores else [1, 2, 2, 3, 4]
@@ -445,7 +445,13 @@ class RandomCommands:
                 self.may_watch = True
             else:
                 commands += self.single(rules)
-        return commands
+        return [each for words in commands for each in self.limit_swaps(words)]
+
+    def limit_swaps(self, words):
+        if words[0].upper() != b"SWAPDB":
+            return [words]
+        self.swaps += 1
+        return [words] if self.swaps % (1 + DIFFERENCES["swaps under WATCH"]) else [[b"UNWATCH"], words]
 
     def scan(self):
         """The words before and after the cursor of a valid iteration."""
