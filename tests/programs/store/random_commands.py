@@ -174,7 +174,7 @@ def has_wrong_subcommand(words):
 
 def make_vocabulary(choose, large, odd_scores):
     """For each name in the rules, the words to choose from. A word that occurs more often is more likely."""
-    # The form of a collection changes at 128 and 512 elements, at 4 KiB and 64 KiB, and in Redis at elements of 64 bytes.
+    # A collection changes its form at 128 and 512 elements, at 4 and 64 KiB, and at elements of 64 and 119 bytes.
     size = choose([135, 260, 540, 1500]) if large else choose([3, 8, 14])
     padding = choose([0, 0, 0, 30, 62, 130]) if large else 0
     members = as_words(*(str(n) + "m" * padding for n in range(size)), *choose([[], ODD_MEMBERS, ODD_MEMBERS]))
@@ -197,7 +197,8 @@ def make_vocabulary(choose, large, odd_scores):
         "field": mostly([*range(-3, 6), 127, -128, 255, 2**31, MAX, DIFFERENCES["lowest bit field"]], NOT_INTEGERS),
         "index": mostly(indexes, [*[MAX, -MAX, -MAX - 1, 2**31, -2**31, 2**32, 4096] * 2, *NOT_INTEGERS]),
         "rank": mostly(indexes, [MAX, DIFFERENCES["lowest rank"], 2**32, *NOT_INTEGERS]),
-        "count": mostly([-1, 0, 0, 1, 1, 1, 2, 2, 3, 5, *far[::3]], [*[MAX, -MAX, -MAX - 1, 2**31, 2**32] * 2, *NOT_INTEGERS]),
+        "count": mostly([-1, 0, 0, 1, 1, 1, 2, 2, 3, 5, *far[::3]],
+                        [*[MAX, -MAX, -MAX - 1, 2**31, 2**32] * 2, *NOT_INTEGERS]),
         "draws": mostly([*range(-4, 6), *far, DIFFERENCES["most repeated draws"]], [MAX, -MAX - 1, *NOT_INTEGERS]),
         "offset": mostly([*range(12), *(range(4090, 4100) if large else [])],
                          [-1, *DIFFERENCES["huge offsets"], *NOT_INTEGERS]),
@@ -209,14 +210,14 @@ def make_vocabulary(choose, large, odd_scores):
         "goodscore": as_words(*scores),
         "score": mostly(scores, ["1e999", "1e-999", *NOT_FLOATS]),
         "weight": mostly([1, 2, -1, 0.5, 3 if odd_scores else 0], NOT_FLOATS),
-        "bound": mostly([*scores, *(f"({score}" for score in scores), *["-inf", "+inf"] * 8], 
+        "bound": mostly([*scores, *(f"({score}" for score in scores), *["-inf", "+inf"] * 8],
                         ["(", "[1", "(inf", "(-inf", "((1", "1e999", "-1e999", "1e-999", *NOT_FLOATS]),
-        "edge": mostly([edge for m in members for edge in (b"[" + m, b"(" + m, choose("+-"))], 
+        "edge": mostly([edge for m in members for edge in (b"[" + m, b"(" + m, choose("+-"))],
                        ["", "a", "+a", "-1", "[", "(", "[-", "(+"]),
         "seconds": mostly([10**6, 10**7, 10**8], [MAX, MAX // 1000, -MAX, -MAX // 1000, -MAX - 1, *bad_times]),
         "millis": mostly([10**9, 10**10, 10**11], [MAX, -MAX, -MAX - 1, *bad_times]),
         "date": mostly([1, *range(FUTURE, FUTURE + 5)], [MAX, -MAX, MAX // 1000, MAX // 1000 + 1, *bad_times]),
-        "millidate": mostly([1, *(1000 * FUTURE + n for n in (0, 499, 500, 1000, 3999))], 
+        "millidate": mostly([1, *(1000 * FUTURE + n for n in (0, 499, 500, 1000, 3999))],
                             [2**62, MAX, -MAX - 1, *bad_times]),
         "timeout": mostly([0, 1, 0.5, 1000], [-1, -0.5, "-0", "1e-9", *DIFFERENCES["huge timeouts"], *NOT_FLOATS]),
         "wait": mostly([0, 1000], [-1, 0.5, *DIFFERENCES["huge timeouts"], "x"]),
