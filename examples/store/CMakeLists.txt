@@ -16,8 +16,8 @@ endif()
 # to __wrap_f, in scripts/meter.cpp or scripts/numbers.cpp.
 set(libraries luaopen_base luaopen_bit luaopen_math luaopen_string luaopen_table)
 set(wrapped luaD_poscall luaD_precall luaF_findupval luaH_get luaH_getn luaH_getnum luaH_getstr luaH_next luaH_set
-            luaH_setnum luaH_setstr luaO_pushvfstring luaO_str2d luaS_newlstr lua_checkstack strcoll sprintf
-            __sprintf_chk acos asin atan atan2 cos cosh exp fmod log log10 pow sin sinh tan tanh)
+            luaH_setnum luaH_setstr luaO_pushvfstring luaO_str2d luaS_newlstr luaX_next lua_checkstack lua_getstack
+            strcoll sprintf __sprintf_chk acos asin atan atan2 cos cosh exp fmod log log10 pow sin sinh tan tanh)
 list(TRANSFORM libraries PREPEND --undefined=)
 list(TRANSFORM wrapped PREPEND --wrap=)
 add_custom_command(OUTPUT lua.o DEPENDS ${StaticLua_LIBRARIES} VERBATIM

@@ -63,6 +63,21 @@ struct Thread {
 };
 [[nodiscard]] inline Thread& thread_of(lua_State* lua) { return *reinterpret_cast<Thread*>(lua); }
 
+// A function that is being compiled.
+struct Function {
+  void* unused_first[2];
+  Function* outer;
+  void* unused_pointers[3];
+  int unused_counts[6];
+  std::int16_t declared_locals;
+  std::uint8_t visible_locals;
+};
+
+struct Lexer {
+  void* unused[6];
+  Function* function;
+};
+
 // NOLINTBEGIN(readability-identifier-naming)
 extern "C" {
 int luaD_poscall(lua_State* lua, Slot* first_result);
@@ -80,6 +95,7 @@ Slot* luaH_setstr(lua_State* lua, Table* table, String* key);
 const char* luaO_pushvfstring(lua_State* lua, const char* format, va_list arguments);
 int luaO_str2d(const char* text, double* number);
 void luaS_resize(lua_State* lua, int chain_count);
+void luaX_next(Lexer* lexer);
 }
 // NOLINTEND(readability-identifier-naming)
 

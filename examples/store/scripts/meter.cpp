@@ -17,8 +17,12 @@ namespace internals {
 namespace {
 
 constexpr int kInstructionsPerHook = 100;
-constexpr std::uint64_t kInstructionWork = 8;
 constexpr std::uint64_t kLinkWork = 4;  // One step along a chain.
+
+// One instruction can clear all variables of its function.
+void spend_on_instructions(lua_State* lua, lua_Debug* /*event*/) {
+  spend(kInstructionsPerHook * (7 + (thread_of(lua).top - thread_of(lua).base) / 4));
+}
 
 // A search does not say how far it went, so each pays for the longest chain, if that is unusual.
 void spend_on_search(std::uint64_t work) {
@@ -115,6 +119,19 @@ int __wrap_luaD_poscall(lua_State* lua, Slot* first_result) {
 int __wrap_lua_checkstack(lua_State* lua, int count) {
   spend(4 * std::clamp(count, 0, LUAI_MAXCSTACK));
   return lua_checkstack(lua, count);
+}
+
+int __wrap_lua_getstack(lua_State* lua, int level, lua_Debug* frame) {
+  spend(200 + 2 * std::clamp(level, 0, LUAI_MAXCALLS));
+  return lua_getstack(lua, level, frame);
+}
+
+// The compiler compares each name with all visible local variables.
+void __wrap_luaX_next(Lexer* lexer) {
+  for (const Function* each = lexer->function; each != nullptr; each = each->outer) {
+    spend(10 + each->visible_locals);
+  }
+  luaX_next(lexer);
 }
 
 void* __wrap_luaF_findupval(lua_State* lua, Slot* variable) {
@@ -234,10 +251,8 @@ lua_State* new_metered_state() {
                                    std::size_t bytes) { return allocate(block, old_bytes, bytes); },
                                 nullptr);
   lua_gc(lua, LUA_GCSTOP, 0);  // So weak tables keep their entries.
-  const auto hook = [](lua_State* /*lua*/, lua_Debug* /*event*/) {
-    spend(internals::kInstructionsPerHook * internals::kInstructionWork);
-  };
-  lua_sethook(lua, hook, LUA_MASKCOUNT, internals::kInstructionsPerHook);  // Coroutines inherit it.
+  // Coroutines inherit the hook.
+  lua_sethook(lua, internals::spend_on_instructions, LUA_MASKCOUNT, internals::kInstructionsPerHook);
   return lua;
 }
 

@@ -34,7 +34,7 @@ int find_plain(lua_State* lua, Text subject, std::size_t begin, Text wanted) {
   const auto* found = static_cast<const char*>(
       memmem(subject.data() + begin, subject.size() - begin, wanted.data(), wanted.size()));
   const std::size_t offset = found != nullptr ? found - subject.data() : subject.size();
-  spend(50 + 2 * (offset - begin + wanted.size()));
+  spend(50 + 3 * (offset - begin + wanted.size()));
   if (found == nullptr) return return_nil(lua);
   push_offset(lua, offset + 1);
   push_offset(lua, offset + wanted.size());
