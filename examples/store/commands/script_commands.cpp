@@ -9,6 +9,7 @@ using scripts::KeepsSelection;
 
 // The text is valid until SCRIPT FLUSH.
 std::optional<Text> stored_script(Database& database, Text sha) {
+  if (sha.size() != scripts::kShaBytes) return std::nullopt;  // ScriptLimit has keys there too.
   const KeepsSelection selection(database);
   database.select(kScriptDatabase);
   return database.string(sha);

@@ -6,6 +6,7 @@
 #include <openssl/sha.h>
 
 #include "store/scripts/run.hpp"
+#include "store/scripts/script_limit.hpp"
 
 namespace store::scripts {
 namespace {
@@ -132,22 +133,6 @@ Interpreter& interpreter() {
   return of_this_thread;
 }
 
-// Lowers the limit of work for one scope.
-class ScriptLimit {
- public:
-  explicit ScriptLimit(Work& work) : work_(work), outer_max_(work.max) {
-    work.max = std::min(work.max, work.done + kScriptWorkMax);
-  }
-  ScriptLimit(const ScriptLimit&) = delete;
-  ~ScriptLimit() { work_.max = outer_max_; }
-
-  [[nodiscard]] bool is_lower() const { return work_.max < outer_max_; }
-
- private:
-  Work& work_;
-  std::uint64_t outer_max_;
-};
-
 }  // namespace
 
 std::string sha1_of(Text text) {
@@ -175,22 +160,19 @@ const Script& compile(const std::string& sha, Text source, Work* payer) {
 
 void run(const Script& script, Call& call, Words keys, bool may_write) {
   const Shebang& shebang = script.shebang;
-  const bool is_full = call.database.weight() > call.batch.memory_max && !shebang.allows_oom;
+  const bool is_full =
+      call.database.weight() > call.batch.memory_max && !shebang.allows_oom;
   if (shebang.bytes > 0 && !shebang.forbids_writes) {  // It has declared that it writes.
     require(may_write, "ERR Can not execute a script with write flag using *_ro command.");
     require(!is_full, kMemoryIsFull);
   }
   Run run{call, may_write && !shebang.forbids_writes, is_full};
   const KeepsSelection selection(call.database);
-  Work& work = call.database.work();
-  const ScriptLimit limit(work);
+  ScriptLimit limit(call, script.sha);
   try {
     interpreter().call(script, keys, run);
   } catch (Error& error) {
-    if (!error.is_limit || !limit.is_lower()) throw;
-    // Otherwise a transaction of endless scripts would hold up all nodes for many seconds.
-    if (call.is_in_transaction) work.done = kWorkMax + 1;
-    if (error.text == kTooMuchWork) error.text = "ERR the script runs too long: do less at a time";
+    if (error.is_limit) limit.on_exceeded(error, may_write);
     throw;
   }
 }
