@@ -46,7 +46,7 @@ set(tcp_stream_fuzz_links synod::wire)
 set(tcp_stream_fuzz_sources ${core}/host/tcp/tcp_frames.cpp ${core}/host/tcp/tcp_hello.cpp
                             ${core}/host/tcp/tcp_parts.cpp ${core}/host/tcp/joined_frame.cpp)
 set(wire_fuzz_links synod::wire)
-foreach(name store_frames store_requests store_state)
+foreach(name store_frames store_requests store_scripts store_state)
   set(${name}_fuzz_links store_server)
 endforeach()
 
