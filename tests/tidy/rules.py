@@ -70,11 +70,11 @@ THIRD_PARTY = [
     (r"asio", "host client monitor serve config examples"),
     (r"sqlite3\.h", "sqlite examples"),
     (r"rocksdb/", "rocksdb examples"),
-    (r"openssl/", "tls"),
+    (r"openssl/", "tls examples"),
     (r"prometheus/|microhttpd", "monitor"),
     (r"isa-l|xxh", "wire journal"),
     (r"CLI/|spdlog/|toml\+\+/", "config"),
-    (r"boost/asio/|nlohmann/|ext/pb_ds/", "examples"),
+    (r"boost/asio/|lua5\.1/|nlohmann/|ext/pb_ds/", "examples"),
     (r"gtest/|gmock/", "testing"),
     (r"[\w/]+\.h$", "host client database tls monitor serve examples"),
 ]

@@ -11,12 +11,13 @@ constexpr std::uint64_t kReserveBytes = 256u << 20;
 
 // They wait, run scripts, or concern one connection or one node.
 constexpr Text kNotInScripts[] = {
-    "acl",          "auth",     "blmove",      "blpop",      "brpop",        "brpoplpush",
-    "bzpopmax",     "bzpopmin", "client",      "command",    "config",       "debug",
-    "discard",      "eval",     "eval_ro",     "evalsha",    "evalsha_ro",   "exec",
-    "hello",        "info",     "multi",       "psubscribe", "punsubscribe", "quit",
-    "reset",        "role",     "script",      "sentinel",   "ssubscribe",   "subscribe",
-    "sunsubscribe", "synod",    "unsubscribe", "unwatch",    "wait",         "watch"};
+    "acl",      "auth",       "blmove",    "blpop",        "brpop",      "brpoplpush",
+    "bzpopmax", "bzpopmin",   "client",    "cluster",      "command",    "config",
+    "debug",    "discard",    "eval",      "eval_ro",      "evalsha",    "evalsha_ro",
+    "exec",     "hello",      "info",      "multi",        "psubscribe", "punsubscribe",
+    "quit",     "readonly",   "readwrite", "reset",        "role",       "script",
+    "sentinel", "ssubscribe", "subscribe", "sunsubscribe", "synod",      "unsubscribe",
+    "unwatch",  "wait",       "watch"};
 static_assert(std::ranges::is_sorted(kNotInScripts));
 
 void echo_word(Call& call) { call.reply.string(call[1]); }
@@ -26,17 +27,9 @@ void answer_ping(Call& call) {
   call.left() > 0 ? echo_word(call) : call.reply.status("PONG");
 }
 
-void time_of_log(Call& call) {
-  const Time now = call.database.now();
-  call.reply.array(2);
-  call.reply.string(std::to_string(now / 1000));
-  call.reply.string(std::to_string(now % 1000 * 1000));
-}
-
 // Outside scripts, the client's node answers these.
 constexpr Command kOnlyInScripts[] = {{"echo", 2, kReads, echo_word},
-                                      {"ping", -1, kReads, answer_ping},
-                                      {"time", 1, kReads, time_of_log}};
+                                      {"ping", -1, kReads, answer_ping}};
 
 std::string command_name(Text word) { return lower(word.substr(0, 32)); }
 bool is_refused(Text name) { return std::ranges::binary_search(kNotInScripts, name); }
@@ -50,11 +43,11 @@ const Command* known_command(Text name) {
 
 const Command& allowed_command(const Run& run) {
   const std::string name = command_name(run.words[0]);
-  require(!is_refused(name), "ERR This Redis command is not allowed from script");
   const Command* command = known_command(name);
-  require(command != nullptr, "ERR Unknown Redis command called from script");
-  require(has_arity(run.words, command->arity),
+  require(command == nullptr || has_arity(run.words, command->arity),
           "ERR Wrong number of args calling Redis command from script");
+  require(!is_refused(name), "ERR This Redis command is not allowed from script");
+  require(command != nullptr, "ERR Unknown Redis command called from script");
   require(run.may_write || command->effect == kReads,
           "ERR Write commands are not allowed from read-only scripts.");
   require(command->effect != kGrows || !(run.refuses_growth || has_no_reserve(run.call)),

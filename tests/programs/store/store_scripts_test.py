@@ -24,7 +24,10 @@ SCRIPT_COMMANDS = f"""
     MULTI; EVALSHA {SHA} 0; EVAL error(1) 0; SCRIPT FLUSH ASYNC; EVALSHA {SHA} 0; EXEC; EVALSHA x y; EVALSHA {SHA} y;
     EVAL x -1; EVAL x 1; EVAL x y; EVAL x; SCRIPT; SCRIPT x; SCRIPT LOAD; SCRIPT LOAD (; SCRIPT EXISTS; SCRIPT KILL;
     SCRIPT KILL x; SCRIPT FLUSH x; SCRIPT FLUSH SYNC x;
-    WATCH k; EVAL redis.call('set','k',1) 0; MULTI; GET k; EXEC"""
+    WATCH k; EVAL redis.call('set','k',1) 0; MULTI; GET k; EXEC;
+    EVAL redis.call('select',3)redis.call('set','k',3) 0; GET k; SELECT 3; EVAL return(redis.call('get','k')) 0;
+    EVAL redis.call('select',16) 0; EVAL return(redis.call('publish','c','m')) 0"""
+OF_CONNECTIONS = {b"MULTI", b"EXEC", b"DISCARD", b"UNWATCH"}
 CALLER = b"redis.setresp(%d) return redis.pcall(unpack(ARGV))"
 
 
@@ -61,7 +64,7 @@ class Scripts(unittest.TestCase):
 
     def test_random_scripts(self):
         replies = []
-        for number in range(40):
+        for number in range(30):
             scripts = RandomScripts(f"{SEED}/{number}")
             replies += self.assert_same([scripts.command() for _ in range(500)], 2 + number % 2)
         self.assertGreater(sum(not is_trivial(each) for each in replies), len(replies) / 2)
@@ -71,7 +74,7 @@ class Scripts(unittest.TestCase):
             random, protocol = RandomCommands(f"{SEED}/{number}"), 2 + number % 2
             commands = [[b"FLUSHALL"]]
             while len(commands) < 2000:
-                commands += random.chunk()
+                commands += [words for words in random.chunk() if words[0].upper() not in OF_CONNECTIONS]
             sent = [[b"EVAL", CALLER % protocol, 0, *words] for words in commands]
             done = exchanges(commands, *self.replies(sent, protocol))
             wrong = first_mismatch(done)

@@ -25,7 +25,10 @@ void run_as(std::size_t kind, Text input) {
   const auto outcome = [&batch] {
     Store::Local local;
     std::string replies =
-        Store().apply({.round = synod::RoundNum(1), .id = {}}, batch, local).replies;
+        Store()
+            .apply({.round = synod::RoundNum(1), .id = {}, .version = Store::kVersion}, batch,
+                   local)
+            .replies;
     return std::pair(std::move(replies), local.work);
   };
   if (const auto first_outcome = outcome(); first_outcome != outcome()) std::abort();
