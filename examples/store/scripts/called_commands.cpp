@@ -8,6 +8,8 @@ namespace store::scripts {
 namespace {
 
 constexpr std::uint64_t kReserveBytes = 256u << 20;
+constexpr Text kWrongArity = "ERR Wrong number of args calling Redis command from script";
+constexpr Text kUnknownInScript = "ERR Unknown Redis command called from script";
 
 // They wait, run scripts, or concern one connection or one node.
 constexpr Text kNotInScripts[] = {
@@ -44,15 +46,21 @@ const Command* known_command(Text name) {
 const Command& allowed_command(const Run& run) {
   const std::string name = command_name(run.words[0]);
   const Command* command = known_command(name);
-  require(command == nullptr || has_arity(run.words, command->arity),
-          "ERR Wrong number of args calling Redis command from script");
+  require(command == nullptr || has_arity(run.words, command->arity), kWrongArity);
   require(!is_refused(name), "ERR This Redis command is not allowed from script");
-  require(command != nullptr, "ERR Unknown Redis command called from script");
+  require(command != nullptr, kUnknownInScript);
   require(run.may_write || command->effect == kReads,
           "ERR Write commands are not allowed from read-only scripts.");
   require(command->effect != kGrows || !(run.refuses_growth || has_no_reserve(run.call)),
           kMemoryIsFull);
   return *command;
+}
+
+// A command checks its subcommands itself. In Redis, a script gets the errors for commands instead.
+Text as_for_a_script(Text error) {
+  if (error.starts_with("ERR unknown subcommand '")) return kUnknownInScript;
+  const bool is_arity = error.starts_with("ERR wrong number of arguments for '");
+  return is_arity && error.find('|') != Text::npos ? kWrongArity : error;
 }
 
 }  // namespace
@@ -85,7 +93,7 @@ void run_command(Run& run) {
     if (error.is_limit) throw;
     spend(20 * kStep);
     run.reply.clear();
-    Reply(run.reply, run.protocol).error(error.text);
+    Reply(run.reply, run.protocol).error(as_for_a_script(error.text));
   }
   database.release();
   spend(run.reply.size() / 2 + (std::max(database.weight(), weight_before) - weight_before));

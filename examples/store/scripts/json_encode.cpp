@@ -98,7 +98,7 @@ class JsonWriter {
 
   void write_object(int depth) {
     out_.add('{');
-    Text separator = "";
+    Text separator;
     for (lua_pushnil(lua_); lua_next(lua_, -2) != 0; lua_pop(lua_, 1)) {
       out_.add(separator);
       separator = ",";

@@ -139,9 +139,8 @@ int struct_unpack(lua_State* lua) {
       push_text(lua, take(end - at));
       ++at;
     } else if (field.letter == 'c' && field.size == 0) {  // The value before it is its size.
-      if (lua_gettop(lua) == 2 || lua_isnumber(lua, -1) == 0) {
-        complain(lua, "format 'c0' needs a previous size");
-      }
+      const bool has_size = lua_gettop(lua) > 2 && lua_isnumber(lua, -1) != 0;
+      if (!has_size) complain(lua, "format 'c0' needs a previous size");
       push_text(lua, take(truncated(lua_tonumber(lua, -1))));
       lua_replace(lua, -2);
     } else if (field.letter == 'c') {

@@ -6,7 +6,8 @@ PATTERN_PARTS = [*"aab.()()[]^$*+-?%", "%a", "%d", "%s", "%W", "%p", "%z", "%.",
 JSON_PARTS = [*'[]{}:," \n\\', '"a"', '"a":', "true", "false", "null", "nul", "1", "-", "-0.5e2", "1e999", "01", "0x1f",
               "+1", "Inf", "\\n", "\\u00e9", "\\u12", "\\ud83d", "\\ude00", "\\q", "\0"]
 STRUCT_PARTS = [*"bBhHlLTiIxfds<>! c", "i1", "I3", "i8", "I7", "c2", "Bc0", "!2", "!4", "!3", "y"]
-NUMBERS = [sign * 2**bits + step for sign in (1, -1) for bits in (0, 5, 7, 8, 15, 16, 31, 32, 52) for step in (-1, 0, 1)]
+NUMBERS = [sign * 2**bits + step for sign in (1, -1) for bits in (0, 5, 7, 8, 15, 16, 31, 32, 52)
+           for step in (-1, 0, 1)]
 FRACTIONS = ["0.5", "-0.1", "1e100", "1e-7", "123456.789012345678"]
 # Shows values exactly: a reply would cut numbers, and end at a nil.
 SHOW = "local function show(...) return cmsgpack.pack(select('#', ...), ...) end "
@@ -33,8 +34,10 @@ class RandomScripts:
         if depth == 0 or self.random.random() < 0.4:
             text = "".join(f"\\{self.random.randrange(256)}" for _ in range(choose([0, 1, 3, 31, 32])))
             return choose([self.number(), self.number(), f"'{text}'", "'word'", "true", "false", "nil", "cjson.null"])
-        keys = choose([[""], [""], ["a=", "b=", "[2]=", "[30]=", "[1.5]=", ""], ["ok=", "err=", "map=", "set=", "double="]])
-        return "{" + ",".join(choose(keys) + self.value(depth - 1) for _ in range(choose([0, 1, 2, 3, 17 // depth]))) + "}"
+        keys = choose([[""], [""], ["a=", "b=", "[2]=", "[30]=", "[1.5]=", ""],
+                       ["ok=", "err=", "map=", "set=", "double="]])
+        count = choose([0, 1, 2, 3, 17 // depth])
+        return "{" + ",".join(choose(keys) + self.value(depth - 1) for _ in range(count)) + "}"
 
     def pattern(self):
         script = self.random.choice([
@@ -48,7 +51,8 @@ class RandomScripts:
 
     def json(self):
         if self.random.random() < 0.6:
-            return "return show(cjson.decode(ARGV[1]))", self.join(["[", '"', '{"a":', '{"a":[1,'], 1) + self.join(JSON_PARTS, 5)
+            start = self.join(["[", '"', '{"a":', '{"a":[1,'], 1)
+            return "return show(cjson.decode(ARGV[1]))", start + self.join(JSON_PARTS, 5)
         return (f"local text = cjson.encode({self.value()}) return {{text, show(cjson.decode(text))}}",)
 
     def msgpack(self):
@@ -56,7 +60,8 @@ class RandomScripts:
             return (f"local bytes = cmsgpack.pack({self.value()}) return {{bytes, show(cmsgpack.unpack(bytes))}}",)
         # A float's bytes could be a NaN, whose bits the store does not keep.
         firsts = [byte for byte in range(0xc0, 0xe1) if byte not in (0xca, 0xcb)]
-        return "return show(cmsgpack.unpack(ARGV[1]))", self.join([*map(chr, firsts), *"\0\1\2\x81\x92\xa1\xff" * 8], 10)
+        parts = [*map(chr, firsts), *"\0\1\2\x81\x92\xa1\xff" * 8]
+        return "return show(cmsgpack.unpack(ARGV[1]))", self.join(parts, 10)
 
     def struct(self):
         form, values = self.join(STRUCT_PARTS, 4), ",".join(self.number() for _ in range(4))

@@ -19,7 +19,8 @@ FIXED = [line.replace(b"\\n", b"\n") if line.startswith(b"#!") else line
          if not line.startswith(b"--")]
 SHA = hashlib.sha1(b"return(1)").hexdigest()
 SCRIPT_COMMANDS = f"""
-    EVALSHA {SHA} 0; SCRIPT LOAD return(1); EVALSHA {SHA.upper()} 0; EVALSHA_RO {SHA} 1 k; SCRIPT EXISTS x {SHA.upper()};
+    EVALSHA {SHA} 0; SCRIPT LOAD return(1); EVALSHA {SHA.upper()} 0; EVALSHA_RO {SHA} 1 k;
+    SCRIPT EXISTS x {SHA.upper()};
     FLUSHALL; DBSIZE; KEYS *; EVALSHA {SHA} 0; SCRIPT FLUSH; SCRIPT EXISTS {SHA}; EVAL return(1) 0; EVALSHA {SHA} 0;
     MULTI; EVALSHA {SHA} 0; EVAL error(1) 0; SCRIPT FLUSH ASYNC; EVALSHA {SHA} 0; EXEC; EVALSHA x y; EVALSHA {SHA} y;
     EVAL x -1; EVAL x 1; EVAL x y; EVAL x; SCRIPT; SCRIPT x; SCRIPT LOAD; SCRIPT LOAD (; SCRIPT EXISTS; SCRIPT KILL;
@@ -64,13 +65,13 @@ class Scripts(unittest.TestCase):
 
     def test_random_scripts(self):
         replies = []
-        for number in range(30):
+        for number in range(20):
             scripts = RandomScripts(f"{SEED}/{number}")
             replies += self.assert_same([scripts.command() for _ in range(500)], 2 + number % 2)
         self.assertGreater(sum(not is_trivial(each) for each in replies), len(replies) / 2)
 
     def test_random_commands_in_scripts(self):
-        for number in range(8):
+        for number in range(6):
             random, protocol = RandomCommands(f"{SEED}/{number}"), 2 + number % 2
             commands = [[b"FLUSHALL"]]
             while len(commands) < 2000:

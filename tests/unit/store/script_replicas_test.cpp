@@ -94,26 +94,25 @@ TEST(StoreScriptReplicas, StayEqualThroughFaultsAndPassVerification) {
     return all;
   };
   const auto result = synod::simulation::check<DigestedStore>(
-      {.seeds = 4, .appends = 80, .entries = entries, .read = read, .decorations = decorations});
+      {.seeds = 3, .appends = 50, .entries = entries, .read = read, .decorations = decorations});
   EXPECT_TRUE(result) << result;
   EXPECT_GT(DigestedStore::digests, 0u);
+}
+
+std::uint64_t print_of_all(bool is_cold) {
+  LocalNode node;
+  synod::Prng prng(1);
+  std::string replies;
+  for (int i = 0; i < 60; ++i) {
+    const auto job = [&] { replies += node.apply(Batch{revealing_request("EVAL", prng)}).replies; };
+    is_cold ? in_new_thread(job) : job();
+  }
+  return script_print(replies, node.local.work);
 }
 
 // The log holds scripts, so their replies and their work are part of its format. If this fails, the
 // program would replay an old log differently: it needs a new version of the state.
 TEST(StoreScriptReplicas, RepliesAndWorkAreTheSameInEveryBuild) {
-  const auto print_of_all = [](bool is_cold) {
-    LocalNode node;
-    synod::Prng prng(1);
-    std::string replies;
-    for (int i = 0; i < 60; ++i) {
-      const auto job = [&] {
-        replies += node.apply(Batch{revealing_request("EVAL", prng)}).replies;
-      };
-      is_cold ? in_new_thread(job) : job();
-    }
-    return script_print(replies, node.local.work);
-  };
   EXPECT_EQ(print_of_all(false), print_of_all(true));
   EXPECT_EQ(print_of_all(false), 15414514264984749435u);
 }

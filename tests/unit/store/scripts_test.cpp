@@ -37,10 +37,12 @@ constexpr Text kRunsTooLong = "-ERR the script runs too long";
 TEST_F(StoreScripts, NothingCatchesALimit) {
   for (const Text catcher : {"pcall(f)", "xpcall(f, f)", "xpcall(error, f)", "load(f)",
                              "coroutine.resume(coroutine.create(f))"}) {
-    const std::string start = "local s = ('1'):rep(1e6) local function f() ";
-    const std::string end = " end " + std::string(catcher) + " redis.call('set', 'went-on', 1)";
-    EXPECT_THAT(eval(start + "while true do s = s, s + 1 end" + end), StartsWith(kRunsTooLong));
-    EXPECT_THAT(eval(start + "s:rep(1000)" + end), HasSubstr("more than 128 MiB of memory"));
+    const auto caught = [&](const std::string& body) {
+      return eval("local s = ('1'):rep(1e6) local function f() " + body + " end " +
+                  std::string(catcher) + " redis.call('set', 'went-on', 1)");
+    };
+    EXPECT_THAT(caught("while s + 1 do end"), StartsWith(kRunsTooLong));
+    EXPECT_THAT(caught("s:rep(1000)"), HasSubstr("more than 128 MiB of memory"));
   }
   EXPECT_EQ(apply("EXISTS went-on\n"), ":0\r\n");
 }
