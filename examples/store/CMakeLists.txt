@@ -24,7 +24,7 @@ add_custom_command(OUTPUT lua.o DEPENDS ${StaticLua_LIBRARIES} VERBATIM
   COMMAND ${CMAKE_LINKER} -r ${libraries} ${wrapped} ${StaticLua_LIBRARIES} -o lua.o)
 
 # The replicated state.
-file(GLOB sources CONFIGURE_DEPENDS resp/*.cpp keys/*.cpp commands/*.cpp)
+file(GLOB sources CONFIGURE_DEPENDS resp/*.cpp keys/*.cpp commands/*.cpp streams/*.cpp presence/*.cpp)
 file(GLOB script_sources CONFIGURE_DEPENDS scripts/*.cpp)
 add_library(store_state STATIC store.cpp ${sources} ${script_sources} ${CMAKE_CURRENT_BINARY_DIR}/lua.o)
 target_include_directories(store_state SYSTEM PRIVATE ${StaticLua_INCLUDE_DIR})
@@ -36,7 +36,7 @@ target_compile_options(store_state PRIVATE -ffp-contract=off)
 synod_compile_options(store_state)
 
 # The conversations with clients, without I/O.
-file(GLOB sources CONFIGURE_DEPENDS server/*.cpp)
+file(GLOB sources CONFIGURE_DEPENDS server/*.cpp server/jobs/*.cpp)
 add_library(store_server STATIC ${sources})
 target_link_libraries(store_server PUBLIC store_state)
 synod_compile_options(store_server)
