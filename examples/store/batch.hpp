@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "store/keys/keyspace.hpp"
-#include "store/reports.hpp"
+#include "store/presence/reports.hpp"
 #include "store/resp/reply.hpp"
 
 namespace store {

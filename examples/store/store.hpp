@@ -16,7 +16,7 @@
 
 #include "store/batch.hpp"
 #include "store/keys/databases.hpp"
-#include "store/keys/presence.hpp"
+#include "store/presence/presence.hpp"
 
 namespace store {
 

@@ -10,7 +10,7 @@
 
 #include "store/batch.hpp"
 #include "store/keys/database.hpp"
-#include "store/keys/presence.hpp"
+#include "store/presence/presence.hpp"
 #include "store/resp/arguments.hpp"
 
 namespace store {

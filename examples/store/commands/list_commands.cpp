@@ -1,4 +1,4 @@
-// Lists. A blocking command that finds nothing only says what it waits for: see usher.hpp.
+// Lists. A blocking command that finds nothing only says what it waits for: see presence/usher.hpp.
 #include "store/commands/shared.hpp"
 
 namespace store {

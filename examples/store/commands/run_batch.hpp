@@ -1,7 +1,7 @@
 // Runs the requests of a batch, for the log and for reads alike.
 #pragma once
 
-#include "store/commands/usher.hpp"
+#include "store/presence/usher.hpp"
 
 namespace store {
 

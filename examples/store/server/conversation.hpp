@@ -49,7 +49,7 @@ class Conversation : public std::enable_shared_from_this<Conversation> {
   void run_alone(Text request);
   void run_here(const Handler& handler, Words words);
 
-  // These are in conversation_jobs.cpp.
+  // These are in jobs/conversation_jobs.cpp.
   void send_job();
   void on_done(absl::StatusOr<Answer> answer);
   void on_answer(Answer answer);

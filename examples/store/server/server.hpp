@@ -3,7 +3,7 @@
 
 #include <synod/users.hpp>
 
-#include "store/server/reporter.hpp"
+#include "store/server/jobs/reporter.hpp"
 
 namespace store {
 

@@ -2,7 +2,7 @@
 #include <synod/status.hpp>
 
 #include "store/server/handler.hpp"
-#include "store/server/pipeline.hpp"
+#include "store/server/jobs/pipeline.hpp"
 
 namespace store {
 namespace {

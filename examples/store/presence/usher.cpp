@@ -1,4 +1,4 @@
-#include "store/commands/usher.hpp"
+#include "store/presence/usher.hpp"
 
 namespace store {
 

@@ -1,4 +1,4 @@
-#include "store/server/reporter.hpp"
+#include "store/server/jobs/reporter.hpp"
 
 namespace store {
 namespace {

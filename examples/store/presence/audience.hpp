@@ -4,7 +4,7 @@
 #include <array>
 #include <map>
 
-#include "store/reports.hpp"
+#include "store/presence/reports.hpp"
 #include "store/resp/text.hpp"
 
 namespace store {

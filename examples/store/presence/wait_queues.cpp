@@ -1,4 +1,4 @@
-#include "store/keys/wait_queues.hpp"
+#include "store/presence/wait_queues.hpp"
 
 namespace store {
 namespace {

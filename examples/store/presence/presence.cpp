@@ -1,4 +1,4 @@
-#include "store/keys/presence.hpp"
+#include "store/presence/presence.hpp"
 
 namespace store {
 

@@ -1,8 +1,8 @@
 // What the state knows about the nodes' clients. Each item belongs to a process, and ends with it.
 #pragma once
 
-#include "store/keys/audience.hpp"
-#include "store/keys/wait_queues.hpp"
+#include "store/presence/audience.hpp"
+#include "store/presence/wait_queues.hpp"
 
 namespace store {
 

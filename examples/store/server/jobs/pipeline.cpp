@@ -1,4 +1,4 @@
-#include "store/server/pipeline.hpp"
+#include "store/server/jobs/pipeline.hpp"
 
 #include "store/commands/shared.hpp"
 #include "store/server/handler.hpp"
