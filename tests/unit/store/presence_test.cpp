@@ -48,6 +48,14 @@ TEST_F(StorePresence, ATransactionEndsBeforeItsWaitersAreServed) {
   EXPECT_EQ(ann(), "*2 $1 b $1 2");
 }
 
+TEST_F(StorePresence, AScriptEndsBeforeItsWaitersAreServed) {
+  ann("SELECT 1;BZPOPMIN z 0");
+  const std::string script =
+      "redis.call('select',1) redis.call('zadd','z',2,'a',1,'b') return redis.call('zcard','z')";
+  EXPECT_EQ(bob("EVAL \"" + script + "\" 0;ZCARD z;SELECT 1;ZRANGE z 0 -1"), ":2 :0 +OK *1 $1 a");
+  EXPECT_EQ(ann(), "*3 $1 z $1 b $1 1");
+}
+
 TEST_F(StorePresence, WaitersOfAllNodesShareOneQueue) {
   ann("BLPOP q 0");
   wait_elsewhere(1, "BLMOVE q d LEFT LEFT 0");

@@ -39,12 +39,12 @@ class Drafter {
   }
 
  private:
-  bool is_word(Text name) const {
+  [[nodiscard]] bool is_word(Text name) const {
     return parser_.words().size() == 1 && is(parser_.words()[0], name);
   }
 
   // Null unless the state can run the request that was just parsed.
-  const Command* runnable() const {
+  [[nodiscard]] const Command* runnable() const {
     const Words words = parser_.words();
     const Command* command = words.empty() ? nullptr : state_command(words, rules_.version);
     if (command == nullptr || lacks_database(client_, *command)) return nullptr;

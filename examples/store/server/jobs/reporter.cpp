@@ -79,7 +79,7 @@ void Reporter::send(const Presence& presence) {
   is_due_ = !changed_.empty();
   is_sending_ = true;
   auto done = [this, edition = is_due_ ? 0 : edition_++, left = report.left](
-                  absl::StatusOr<Answer> answer) { on_sent(answer, edition, left); };
+                  const absl::StatusOr<Answer>& answer) { on_sent(answer, edition, left); };
   backend_.append(std::move(report), std::move(done));
 }
 
