@@ -192,7 +192,7 @@ class Security(StoreCase):
         self.assertRaises(ConnectionError, wait_until, lambda: not probe("PING"), "the node distrusts bob")
         ann("RPUSH", "jobs", 1)
         self.assertRaises(ConnectionError, waiter.receive)
-        self.assertEqual(ann("LLEN", "jobs"), 1)
+        wait_until(lambda: ann("LLEN", "jobs") == 1, "the element that was set aside returns")
 
 
 class Sockets(StoreCase):
