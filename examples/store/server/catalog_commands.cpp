@@ -12,6 +12,10 @@ constexpr std::pair<Text, std::size_t> kKeyCounts[] = {
     {"zinterstore", 2}, {"zmpop", 1},      {"zunion", 1}, {"zunionstore", 2},
 };
 
+// Redis calls these neither reads nor writes: they touch no value, or that depends on a subcommand.
+constexpr Text kWithoutEffect[] = {"pubsub", "script", "select", "time",
+                                   "watch",  "xgroup", "xinfo"};
+
 // 0 if the command has none.
 std::size_t key_count_position(Text name) {
   const auto* found = std::ranges::find(kKeyCounts, name, &std::pair<Text, std::size_t>::first);
@@ -43,7 +47,8 @@ std::vector<Text> flags_of(const Handler& handler) {
     flags = {"pubsub"};
   } else if (runs_script(name)) {
     flags = {"noscript", "no_mandatory_keys"};
-  } else if (handler.in_state != nullptr) {
+    if (name.ends_with("_ro")) flags.emplace_back("readonly");
+  } else if (handler.in_state != nullptr && std::ranges::count(kWithoutEffect, name) == 0) {
     flags = {handler.in_state->effect == kReads ? "readonly" : "write"};
     if (handler.in_state->effect == kGrows) flags.emplace_back("denyoom");
   }

@@ -51,6 +51,17 @@ struct Handler {
 // For a command that has subcommands: answers HELP, and refuses every other word.
 void list_subcommands(Request& request);
 
+// How INFO and SENTINEL describe this node.
+struct Address {
+  // Splits "host:port" or "[address]:port".
+  [[nodiscard]] static Address of(Text text);
+
+  Text host, port;
+};
+
+// Forty hexadecimal digits that change with each start of the process.
+[[nodiscard]] const std::string& run_id();
+
 // Each comes from the file of its name.
 NodeCommands catalog_commands();
 NodeCommands client_commands();

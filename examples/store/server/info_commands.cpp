@@ -9,7 +9,6 @@
 #include <absl/strings/str_format.h>
 
 #include "store/server/handler.hpp"
-#include "store/server/identity.hpp"
 
 namespace store {
 namespace {
@@ -146,7 +145,7 @@ std::map<Text, std::string> configuration(const Request& request) {
       {"maxmemory-policy", "noeviction"},
       {"notify-keyspace-events", ""},
       {"port", port_of(request.client)},
-      {"proto-max-bulk-len", std::to_string(kRequestBytesMax)},
+      {"proto-max-bulk-len", std::to_string(kValueBytesMax)},
       {"replicaof", ""},
       {"save", ""},
       {"slaveof", ""},

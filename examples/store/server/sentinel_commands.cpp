@@ -1,7 +1,8 @@
 // Lets the Sentinel mode of client libraries find a node that works. Every node takes writes, so
 // each names itself as the master, or none if it is cut off. The client then asks the next one.
+#include <random>
+
 #include "store/server/handler.hpp"
-#include "store/server/identity.hpp"
 
 namespace store {
 namespace {
@@ -73,6 +74,27 @@ void list_others(Request& request) {
 void my_id(Request& request) { request.reply.string(run_id()); }
 
 }  // namespace
+
+Address Address::of(Text text) {
+  const std::size_t colon = text.rfind(':');
+  if (colon == Text::npos) return {text, "0"};
+  Text host = text.substr(0, colon);
+  if (host.starts_with('[') && host.ends_with(']')) host = host.substr(1, host.size() - 2);
+  // This is how a socket for both kinds of address shows one of IPv4.
+  constexpr Text kMapped = "::ffff:";
+  if (host.starts_with(kMapped) && host.find('.') != Text::npos) host.remove_prefix(kMapped.size());
+  return {host, text.substr(colon + 1)};
+}
+
+const std::string& run_id() {
+  static const std::string kId = [] {
+    std::random_device random;
+    std::string id;
+    while (id.size() < 40) id += Text("0123456789abcdef")[random() % 16];
+    return id;
+  }();
+  return kId;
+}
 
 NodeCommands sentinel_commands() {
   return {

@@ -57,13 +57,25 @@ class Servers:
         assert not ended, ended[0]
 
     def start_redis(self, *options):
+        return self.start_other(["--save", "", *options], "Ready to accept")
+
+    def start_sentinel(self, master):
+        file = self.folder / f"sentinel-{master.port}.conf"
+        file.write_text(f"sentinel monitor mymaster 127.0.0.1 {master.port} 1\n")
+        return self.start_other([file, "--sentinel"], "+monitor master")
+
+    def start_other(self, options, ready):
         # Debian's redis-server is a link to this program of redis-tools, which installs no service.
         program = shutil.which("redis-server") or shutil.which("redis-check-rdb")
         [port] = free_ports(1)
-        command = ["redis-server", "--bind", "127.0.0.1", "--port", port, "--dir", self.folder, "--save", ""]
-        self.others.append(Server([*command, *options], port, self.folder / f"{port}.log", "Ready to accept", program))
+        command = ["redis-server", *options, "--bind", "127.0.0.1", "--port", port, "--dir", self.folder]
+        self.others.append(Server(command, port, self.folder / f"{port}.log", ready, program))
         self.others[-1].start()
         return self.others[-1]
+
+    def found_cluster(self, count=3, *options):
+        """As start_cluster(), but the nodes do not first listen three seconds for an older cluster."""
+        return self.start_cluster(count, *options, "--set", "founding_delay=100ms")
 
     def start_cluster(self, count=3, *options):
         """Returns the nodes once they all follow a leader. In `options`, {id} stands for each node's id."""
