@@ -1,0 +1,136 @@
+"""Reads a Redis in pages, and turns each key into the commands that make it."""
+import dataclasses
+import hashlib
+from typing import Any, Iterator
+
+from .link import Link, Refused, Stop, Words, checked, quoted
+
+# For each type that the store has, the command that tells a value's length.
+LENGTH = {"string": "STRLEN", "list": "LLEN", "hash": "HLEN", "set": "SCARD", "zset": "ZCARD", "stream": "XLEN"}
+SCAN = {"hash": "HSCAN", "set": "SSCAN", "zset": "ZSCAN"}
+PAGE_BYTES = 1 << 20
+PAGE_ELEMENTS = 1000
+SMALL_BYTES = 64 << 10  # Keys up to this size are read together.
+STRING_PART_BYTES = 16 << 20
+
+
+@dataclasses.dataclass
+class Key:
+    name: bytes
+    type: str
+    expiry: int | None  # In milliseconds since 1970.
+    length: int = 0
+    memory: int | None = None  # An estimate, if the source gives one.
+
+    def page(self) -> int:
+        """How many elements to read at a time."""
+        if self.memory is None:
+            return 64
+        return max(1, min(PAGE_ELEMENTS, PAGE_BYTES * self.length // max(self.memory, 1)))
+
+    def read(self, position: int | bytes = 0) -> Words:
+        """The request for one page."""
+        if self.type in SCAN:
+            return SCAN[self.type], self.name, position, "COUNT", self.page()
+        if self.type == "list":
+            return "LRANGE", self.name, position, int(position) + self.page() - 1
+        return "GETRANGE", self.name, position, int(position) + STRING_PART_BYTES - 1
+
+
+class Source:
+    def __init__(self, link: Link) -> None:
+        self.link, self.first_pages = link, dict[Words, Any]()
+        server = link.info("server")
+        if server.get("server_name") == "synod-store":
+            raise Stop(f"the source {link.name} is a store: name the Redis first. To copy a store, use `synod backup`")
+        if server.get("redis_mode", server.get("server_mode")) != "standalone":
+            raise Stop(f"the source {link.name} is a Sentinel or part of a Redis Cluster: name a single master")
+        self.has_expiry_times = int(server["redis_version"].split(".")[0]) >= 7
+        self.at_start = link.info("persistence")
+
+    def has_changed(self) -> bool:
+        """Whether it has counted a write since the start. Each save resets that count."""
+        now, saved, changes = self.link.info("persistence"), "rdb_last_save_time", "rdb_changes_since_last_save"
+        before = self.at_start.get(changes, 0) if now.get(saved) == self.at_start.get(saved) else 0
+        return int(now.get(changes, 0)) > int(before)
+
+    def libraries(self) -> list[bytes]:
+        reply, = self.link.ask_all([("FUNCTION", "LIST")])
+        return [] if isinstance(reply, Refused) else [library[1] for library in reply]
+
+    def keys(self, database: int) -> Iterator[Key]:
+        self.link.ask("SELECT", database)
+        cursor, seen = b"0", set[bytes]()
+        while True:
+            cursor, names = self.link.ask("SCAN", cursor, "COUNT", 500)
+            # SCAN can return a key twice.
+            digests = {hashlib.blake2b(name, digest_size=16).digest(): name for name in names}
+            keys = self.describe([name for digest, name in digests.items() if digest not in seen])
+            seen.update(digests)
+            requests = [key.read() for key in keys
+                        if key.type in LENGTH.keys() - {"stream"} and (key.memory or PAGE_BYTES) <= SMALL_BYTES]
+            self.first_pages = dict(zip(requests, self.link.ask_all(requests)))
+            yield from keys
+            if cursor == b"0":
+                return
+
+    def describe(self, names: list[bytes]) -> list[Key]:
+        """Leaves out those that have expired."""
+        now = 0 if self.has_expiry_times else self.link.milliseconds()
+        commands = "TYPE", "PEXPIRETIME" if self.has_expiry_times else "PTTL"
+        replies = self.link.ask_all([(command, name) for name in names for command in commands])
+        keys = []
+        for name, kind, expiry in zip(names, replies[::2], replies[1::2]):
+            if isinstance(kind, Refused) or isinstance(expiry, Refused):
+                raise Stop(f"cannot read the key {quoted(name)}: {kind if isinstance(kind, Refused) else expiry}")
+            if kind != b"none" and expiry != -2:
+                keys.append(Key(name, kind.decode(), None if expiry == -1 else now + expiry))
+        known = [key for key in keys if key.type in LENGTH]
+        requests: list[Words] = []
+        for key in known:
+            requests += (LENGTH[key.type], key.name), ("MEMORY", "USAGE", key.name)
+        replies = self.link.ask_all(requests)
+        for key, length, memory in zip(known, replies[::2], replies[1::2]):
+            key.length, key.memory = checked(length), memory if isinstance(memory, int) else None
+        return keys
+
+    def read(self, key: Key, position: int | bytes) -> Any:
+        request = key.read(position)
+        return checked(self.first_pages.pop(request)) if request in self.first_pages else self.link.ask(*request)
+
+    def commands(self, key: Key) -> Iterator[Words]:
+        """For all types but streams."""
+        if key.type == "string":
+            for start in range(0, max(key.length, 1), STRING_PART_BYTES):
+                yield "APPEND" if start else "SET", key.name, self.read(key, start)
+        elif key.type == "list":
+            for start in range(0, key.length, key.page()):
+                yield from in_parts(("RPUSH", key.name), self.read(key, start), 1)
+        else:
+            yield from self.scanned(key)
+
+    def scanned(self, key: Key) -> Iterator[Words]:
+        cursor: int | bytes = 0
+        while cursor != b"0":
+            cursor, words = self.read(key, cursor)
+            if key.type == "set":
+                yield from in_parts(("SADD", key.name), words, 1)
+            elif key.type == "hash":
+                yield from in_parts(("HSET", key.name), words, 2)
+            else:
+                yield from in_parts(("ZADD", key.name), words[::-1], 2)  # Each score comes before its member.
+
+
+def in_parts(start: Words, words: list[bytes], width: int) -> Iterator[Words]:
+    """Commands of about PAGE_BYTES. An element has `width` words, and a larger one gets a command of its own."""
+    part, size = list[bytes](), 0
+    for index in range(0, len(words), width):
+        element = words[index:index + width]
+        element_size = sum(map(len, element))
+        if part and size + element_size > PAGE_BYTES:
+            yield *start, *part
+            part, size = [], 0
+        part += element
+        size += element_size
+    if part:
+        yield *start, *part
