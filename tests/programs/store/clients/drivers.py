@@ -4,15 +4,14 @@
 with NULL for a null and "ERROR," before an error. It prints LOST if the connection is gone.
 `DRIVER PORT PORT` tours the library's features, with default options, at two nodes of an empty store.
 """
-import filecmp
 import os
 import pathlib
 import re
 import select
-import shutil
 import subprocess
 
-from support.processes import PATIENCE, Process, exclusive
+import npm
+from support.processes import PATIENCE, Process
 
 SOURCES = pathlib.Path(__file__).resolve().parent
 COMMANDS = {
@@ -35,17 +34,7 @@ def run(*command, input=""):
 
 
 def install_ioredis():
-    """Installs it below the working folder, unless the locked version is there."""
-    folder = pathlib.Path("npm").resolve()
-    installed = folder / "node_modules" / ".installed"
-    with exclusive("npm"):  # Two cases share the folder.
-        if not installed.exists() or not filecmp.cmp(installed, SOURCES / "package-lock.json"):
-            folder.mkdir(exist_ok=True)
-            for name in "package.json", "package-lock.json":
-                shutil.copyfile(SOURCES / name, folder / name)
-            subprocess.run(["npm", "ci", "--ignore-scripts", "--no-audit", "--no-fund"], cwd=folder, check=True)
-            shutil.copyfile(SOURCES / "package-lock.json", installed)
-    os.environ["NODE_PATH"] = str(installed.parent)
+    os.environ["NODE_PATH"] = npm.install(SOURCES, pathlib.Path("npm"))
 
 
 class NoResult(Exception):

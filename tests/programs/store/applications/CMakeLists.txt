@@ -1,0 +1,4 @@
+# Locks and job queues, unchanged, against a cluster of the store. `.ci/run applications` runs the case Others.
+synod_add_integration_tests(store_applications_test
+  CASES Failover Discovery SLOW Failover
+  ENVIRONMENT SYNOD_STORE=$<TARGET_FILE:synod-store>)
