@@ -12,7 +12,8 @@ all_steps=(format syntax tests slow released boost tsan programs release bench a
 # The builds that each step needs.
 declare -A needs=([tests]=dev [slow]=dev [released]=dev [subsets]=subsets [lint]=lint [asan]=asan [tsan]=tsan
   [programs]=programs [release]=release [bench]=release [packaging]=release [headers]=headers [fuzz]=asan
-  [mutants]=asan [seeds]='dev asan' [boost]=dev [aarch64]=dev [neighbour]=dev [long]='dev fuzz')
+  [mutants]=asan [seeds]='dev asan' [boost]=dev [aarch64]=dev [neighbour]=dev [long]='dev fuzz'
+  [applications]=dev)
 
 # --- The builds: each has a folder of its own ------------------------------------------------------
 
@@ -58,6 +59,7 @@ step_asan() {
   # The simulator runs a third faster with these options. Run a test without them to get a longer report.
   export ASAN_OPTIONS=detect_stack_use_after_return=0:malloc_context_size=2:quarantine_size_mb=16
   local store='StaysEqualOnAllNodes|store_test.RunScript|store_clients_test.(Tours|Benchmark)'
+  store+='|store_import_test|store_applications_test'
   export SYNOD_COMMANDS=30000  # For the store's comparison with Redis; `slow` sends a million.
   run_ctest build/asan -LE 'models|tidy|fuzz' \
     -E "$repeats|LinkGraphs.FiveNodes|MinimizeTest.KeepsOnly|tool_test.Minimize|FaultPair|diagram_test|$store" &&
@@ -113,6 +115,8 @@ step_bench() (
   bench/store.py "$store" speed 2000 1
   bench/store.py "$store" memory 1000
   bench/store.py "$store" large 100000
+  bench/store.py "$store" applications 50 1
+  bench/store.py "$store" against "$store" 1000 1
   # Installing the package would start a service.
   . core/cmake/install-packages.sh
   [ -x build/etcd/usr/bin/etcd ] || synod_unpack_package etcd-server build/etcd
@@ -158,6 +162,15 @@ step_boost() {
   build dev synod-boost-counter &&
     python3 -B tests/toolchains/boost_test.py build/dev/examples/boost_asio/synod-boost-counter
 }
+
+# Sidekiq, Celery, socket.io and other libraries against the store. Only on request: it installs Ruby and Celery.
+step_applications() (
+  . core/cmake/install-packages.sh
+  synod_install_packages python3-celery ruby-sidekiq && build dev synod-store || exit 1
+  export SYNOD_STORE=$PWD/build/dev/examples/store/synod-store
+  folder=tests/programs/store/applications test=$PWD/$folder/store_applications_test.py
+  cd "build/dev/$folder" && python3 -B "$test" -v
+)
 
 # The Conan recipe and the vcpkg port. Only on request: it needs both tools in PATH, and VCPKG_ROOT.
 step_ports() { ./tests/packaging/ports; }

@@ -4,9 +4,12 @@
   store.py PROGRAM speed [REQUESTS [ROUNDS [GATHER]]]   redis-benchmark at three nodes and at Redis, in turns
   store.py PROGRAM memory [KEYS]                        bytes for each key, for several kinds of value
   store.py PROGRAM large [KEYS]                         a snapshot under writes, a restart and a new member
+  store.py PROGRAM applications [MILLISECONDS [ROUNDS]] locks and jobs of BullMQ, at three nodes and at Redis, in turns
+  store.py PROGRAM against OTHER [REQUESTS [ROUNDS]]    SET at the leaders of two programs, in turns
 """
 import concurrent.futures
 import csv
+import json
 import os
 import pathlib
 import statistics
@@ -15,7 +18,9 @@ import sys
 import time
 
 sys.dont_write_bytecode = True
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "tests/programs/store"))
+ROOT = pathlib.Path(__file__).resolve().parents[1]
+sys.path[:0] = str(ROOT / "tests/programs/store"), str(ROOT / "tests")
+import npm
 from resp import Connection, Error
 from servers import Servers, wait_until
 
@@ -25,6 +30,10 @@ def benchmark(server, test, pipeline, requests):
     command = f"redis-benchmark -p {server.port} -c 50 -d 256 -r 100000 -t {test} -P {pipeline} -n {requests} --csv"
     row, = csv.DictReader(subprocess.check_output(command.split(), text=True).splitlines())
     return float(row["rps"]), float(row["p99_latency_ms"])
+
+
+def spread(ratios):
+    return f"{statistics.median(ratios):.2f} ({min(ratios):.2f} to {max(ratios):.2f})"
 
 
 def speed(requests=200_000, rounds=5, gather=1000):
@@ -40,9 +49,44 @@ def speed(requests=200_000, rounds=5, gather=1000):
             ratios = [run[1][0] / run[0][0] for run in runs]
             print(f"| `{test}`{', `-P 16`' * (pipeline > 1)} |",
                   *(f"{rate / 1000:.0f} k/s | {p99:.1f} ms |" for rate, p99 in medians),
-                  f"{statistics.median(ratios):.2f} ({min(ratios):.2f} to {max(ratios):.2f}) |", flush=True)
+                  f"{spread(ratios)} |", flush=True)
         if servers.leader() is not leader:
             print("The leader changed, so repeat the run.")
+
+
+def applications(milliseconds=700, rounds=7):
+    packages = npm.install(ROOT / "tests/programs/store/applications", ROOT / "build/bench-npm")
+    with Servers() as servers:
+        nodes, leader = servers.start_cluster(), servers.leader()
+        redis = servers.start_redis("--appendonly", "yes", "--appendfsync", "always")
+        ports = [each.port for each in (redis, leader, next(node for node in nodes if node is not leader))]
+        command = ["node", ROOT / "bench/store_applications.js", *map(str, (milliseconds, rounds, *ports))]
+        output = subprocess.check_output(command, env=os.environ | {"NODE_PATH": packages}, text=True)
+        print("| 50 clients | Redis | leader | follower | leader / Redis | follower / Redis |\n" + "|---" * 6 + "|")
+        for name, runs in map(json.loads, output.splitlines()):
+            print(f"| {name} |", *(f"{statistics.median(rates):,.0f}/s |" for rates in zip(*runs)),
+                  *(f"{spread([run[node] / run[0] for run in runs])} |" for node in (1, 2)))
+        if servers.leader() is not leader:
+            print("The leader changed, so repeat the run.")
+
+
+def against(other, requests=20_000, rounds=15):
+    with Servers() as ours, Servers() as theirs:
+        ours.start_cluster()
+        os.environ["SYNOD_STORE"] = other
+        theirs.start_cluster()
+        leaders = [ours.leader(), theirs.leader()]
+        print("| | PROGRAM | OTHER | PROGRAM / OTHER |\n" + "|---" * 4 + "|")
+        for pipeline in 1, 16:
+            count, runs = requests * (5 if pipeline > 1 else 1), []
+            for round in range(rounds):
+                step = -1 if round % 2 else 1  # Each goes first equally often.
+                runs.append([benchmark(leader, "SET", pipeline, count)[0] for leader in leaders[::step]][::step])
+            print(f"| `SET`{', `-P 16`' * (pipeline > 1)} |",
+                  *(f"{statistics.median(rates) / 1000:.0f} k/s |" for rates in zip(*runs)),
+                  f"{spread([first / second for first, second in runs])} |", flush=True)
+        if [ours.leader(), theirs.leader()] != leaders:
+            print("A leader changed, so repeat the run.")
 
 
 def fill(server, line, count):
@@ -59,6 +103,8 @@ def memory(keys=10_000_000):
             ("a small number", 1, "SET {} 1"), ("16 bytes, with an expiry", 1, "SET {} " + "x" * 16 + " EX 9999"),
             ("256 bytes", 1, "SET {} " + "x" * 256), ("a hash of 5", 1, "HSET {} " + pairs(5)),
             ("a sorted set of 100", 40, "ZADD {} " + pairs(100)), ("a hash of 1000", 1000, "HSET {} " + pairs(1000)),
+            ("a hash of 300", 100, "HSET {} " + pairs(300)),
+            ("a set of 300 numbers", 10, "SADD {} " + " ".join(str(10**9 + n) for n in range(300))),
             ("a sorted set of 1000", 1000, "ZADD {} " + pairs(1000)), ("a list of 1000", 200, "RPUSH {} " + pairs(500))]:
         count, sizes = max(keys // share, 1), []
         with Servers() as servers:
@@ -111,8 +157,9 @@ def large(keys=10_000_000):
 
 
 if __name__ == "__main__":
-    parts = {part.__name__: part for part in (speed, memory, large)}
-    if len(sys.argv) < 3 or sys.argv[2] not in parts:
+    parts = {part.__name__: part for part in (speed, memory, large, applications, against)}
+    if len(sys.argv) < 3 or sys.argv[2] not in parts or sys.argv[2:] == ["against"]:
         sys.exit(__doc__)
     os.environ["SYNOD_STORE"] = sys.argv[1]
-    parts[sys.argv[2]](*map(int, sys.argv[3:]))
+    numbers = 4 if sys.argv[2] == "against" else 3
+    parts[sys.argv[2]](*sys.argv[3:numbers], *map(int, sys.argv[numbers:]))
