@@ -3,7 +3,7 @@
 #include <unordered_map>
 
 #include "store/commands/script_commands.hpp"
-#include "store/commands/stream_shared.hpp"
+#include "store/streams/commands.hpp"
 
 namespace store {
 
@@ -13,7 +13,7 @@ const Commands& all_commands() {
     for (const auto group :
          {bit_commands, expiry_commands, hash_commands, key_commands, lcs_commands, list_commands,
           script_commands, set_algebra_commands, set_commands, sort_commands, sorted_range_commands,
-          sorted_set_commands, stream_commands, stream_group_commands, stream_info_commands,
+          sorted_set_commands, stream_entry_commands, stream_group_commands, stream_info_commands,
           stream_pending_commands, stream_read_commands, string_commands}) {
       std::ranges::copy(group(), std::back_inserter(all));
     }

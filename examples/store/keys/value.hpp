@@ -9,7 +9,7 @@
 
 #include "store/keys/compact_dictionary.hpp"
 #include "store/keys/list.hpp"
-#include "store/keys/stream.hpp"
+#include "store/streams/stream.hpp"
 
 namespace store {
 

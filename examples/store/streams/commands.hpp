@@ -5,8 +5,8 @@
 
 namespace store {
 
-// Each comes from the file of its name.
-Commands stream_commands();
+// Each comes from the file of its name, without "stream_".
+Commands stream_entry_commands();
 Commands stream_group_commands();
 Commands stream_info_commands();
 Commands stream_pending_commands();

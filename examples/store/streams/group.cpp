@@ -1,4 +1,4 @@
-#include "store/keys/stream_group.hpp"
+#include "store/streams/group.hpp"
 
 namespace store {
 

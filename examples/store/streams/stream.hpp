@@ -2,7 +2,7 @@
 // Because of that memory, its key stays when the last entry goes.
 #pragma once
 
-#include "store/keys/stream_group.hpp"
+#include "store/streams/group.hpp"
 
 namespace store {
 
@@ -40,7 +40,7 @@ struct Stream {
   [[nodiscard]] std::optional<std::uint64_t> lag_of(const ConsumerGroup& group) const;
 };
 
-// For snapshots: see Packer and unpack() in value.hpp.
+// For snapshots: see Packer and unpack() in keys/value.hpp.
 [[nodiscard]] std::function<std::string(std::size_t bytes)> packer_for(const Stream& stream);
 void read_element(synod::ByteReader& in, Stream& stream);
 

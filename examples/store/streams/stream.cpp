@@ -1,4 +1,4 @@
-#include "store/keys/stream.hpp"
+#include "store/streams/stream.hpp"
 
 namespace store {
 namespace {

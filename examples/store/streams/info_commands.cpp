@@ -1,5 +1,5 @@
 // XINFO: describes a stream, its groups and their consumers.
-#include "store/commands/stream_shared.hpp"
+#include "store/streams/commands.hpp"
 
 namespace store {
 namespace {

@@ -1,4 +1,4 @@
-#include "store/commands/stream_shared.hpp"
+#include "store/streams/commands.hpp"
 
 #include <cerrno>
 

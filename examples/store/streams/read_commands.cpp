@@ -1,5 +1,5 @@
 // XREAD and XREADGROUP: the new entries of several streams. If there are none, they can wait.
-#include "store/commands/stream_shared.hpp"
+#include "store/streams/commands.hpp"
 
 namespace store {
 namespace {

@@ -8,8 +8,8 @@
 
 #include <absl/container/btree_set.h>
 
-#include "store/keys/stream_entries.hpp"
 #include "store/keys/time.hpp"
+#include "store/streams/entries.hpp"
 
 namespace store {
 

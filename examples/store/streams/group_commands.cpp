@@ -1,5 +1,5 @@
 // XGROUP: creates and removes the consumer groups of a stream, and their consumers.
-#include "store/commands/stream_shared.hpp"
+#include "store/streams/commands.hpp"
 
 namespace store {
 namespace {

@@ -1,5 +1,5 @@
 // A stream in a snapshot: a row of small items, so that a piece can end after any of them.
-#include "store/keys/stream.hpp"
+#include "store/streams/stream.hpp"
 
 namespace store {
 namespace {

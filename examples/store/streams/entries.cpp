@@ -1,4 +1,4 @@
-#include "store/keys/stream_entries.hpp"
+#include "store/streams/entries.hpp"
 
 #include <algorithm>
 #include <iterator>

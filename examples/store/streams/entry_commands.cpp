@@ -1,5 +1,5 @@
 // The entries of one stream. New ids come from the time of the batch, never from a clock.
-#include "store/commands/stream_shared.hpp"
+#include "store/streams/commands.hpp"
 
 namespace store {
 namespace {
@@ -177,7 +177,7 @@ void xrange(Call& call) {
 
 }  // namespace
 
-Commands stream_commands() {
+Commands stream_entry_commands() {
   return {
       {"xadd", -5, kGrows, xadd, {}, kStreams},
       {"xdel", -3, kWrites, xdel, {}, kStreams},

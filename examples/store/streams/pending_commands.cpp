@@ -1,5 +1,5 @@
 // The entries that a group has delivered, and that no consumer has acknowledged yet.
-#include "store/commands/stream_shared.hpp"
+#include "store/streams/commands.hpp"
 
 namespace store {
 namespace {
@@ -96,7 +96,7 @@ void xpending(Call& call) {
 // --- XCLAIM and XAUTOCLAIM ---
 
 // Gives pending entries to a consumer. Those that the stream has lost are no longer pending.
-struct Claim {
+struct Takeover {
   Text key, group, consumer;
   Time time = 0;  // Of the new delivery.
   std::int64_t idle_min = 0;
@@ -148,11 +148,11 @@ struct Claim {
   }
 };
 
-Claim take_claim(Call& call) {
+Takeover take_claim(Call& call) {
   return {call.next(), call.next(), to_new_name(call.next()), call.database.now()};
 }
 
-void take_claim_option(Call& call, Claim& claim) {
+void take_claim_option(Call& call, Takeover& claim) {
   if (call.flag("force", claim.is_forced) || call.flag("justid", claim.replies_ids)) return;
   const Time now = call.database.now();
   if (call.accept("idle", 1)) {
@@ -171,7 +171,7 @@ void take_claim_option(Call& call, Claim& claim) {
 }
 
 void xclaim(Call& call) {
-  Claim claim = take_claim(call);
+  Takeover claim = take_claim(call);
   (void)group_at(call, claim.key, claim.group);
   claim.idle_min = call.integer("ERR Invalid min-idle-time argument for XCLAIM");
   std::vector<StreamId> ids;
@@ -183,7 +183,7 @@ void xclaim(Call& call) {
 
 void xautoclaim(Call& call) {
   constexpr Text kBadCount = "ERR COUNT must be > 0";
-  Claim claim = take_claim(call);
+  Takeover claim = take_claim(call);
   claim.idle_min = call.integer("ERR Invalid min-idle-time argument for XAUTOCLAIM");
   const StreamId low = to_low_id(call.next());
   std::int64_t count = 100;
