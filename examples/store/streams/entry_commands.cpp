@@ -66,7 +66,7 @@ struct WantedId {
     return {to_id(std::string(word.substr(0, word.size() - 1)) + '0'), false};
   }
 
-  StreamId after(StreamId last, Time now) const {
+  [[nodiscard]] StreamId after(StreamId last, Time now) const {
     require(last != kHighestId,
             "ERR The stream has exhausted the last possible ID, unable to add more items");
     if (!id.has_value()) return std::max(StreamId{static_cast<std::uint64_t>(now)}, *last.next());

@@ -27,7 +27,7 @@ struct GroupRequest {
     call.database.work().spend(kIdWork);
   }
 
-  const ConsumerGroup& existing() const { return group_in(*stream, key, group); }
+  [[nodiscard]] const ConsumerGroup& existing() const { return group_in(*stream, key, group); }
 
   void move_to(Call& call, StreamId id) const {
     change_group(call, key, group, [&](const Stream&, ConsumerGroup& changed) {
@@ -49,7 +49,7 @@ void create(Call& call) {
 
 void setid(Call& call) {
   const GroupRequest request(call);
-  request.existing();
+  (void)request.existing();
   if (call.words().size() > 7) fail_subcommand(call);
   request.move_to(call, call[4] == "$" ? request.stream->last_id : to_id_or_edge(call[4]));
 }

@@ -125,7 +125,7 @@ struct Takeover {
     });
   }
 
-  bool may_take(const Call& call, const ConsumerGroup& from, StreamId id) const {
+  [[nodiscard]] bool may_take(const Call& call, const ConsumerGroup& from, StreamId id) const {
     const Delivery* delivery = from.delivery(id);
     return delivery != nullptr ? has_idled(*delivery, call.database.now(), idle_min) : is_forced;
   }

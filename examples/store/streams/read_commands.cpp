@@ -131,23 +131,25 @@ class GroupRead {
 
   void run(Found& found) const {
     if (!history_from_.has_value() && select(stream(), nullptr, 1).empty()) return;
-    const Time now = call_.database.now();
     change_group(call_, key_, options_.group, [&](const Stream& changed, ConsumerGroup& group) {
-      group.see(options_.consumer, now);
+      group.see(options_.consumer, call_.database.now());
       found.emplace_back(key_, select(changed, nullptr));
-      for (const StreamEntry& entry : found.back().second) {
-        if (!history_from_.has_value()) {
-          changed.advance(group, entry.id);
-          if (!options_.needs_no_ack) group.deliver(entry.id, options_.consumer, now, 1);
-        } else if (entry.word_count > 0) {
-          group.deliver(entry.id, options_.consumer, now, group.delivery(entry.id)->count + 1);
-        }
-      }
+      for (const StreamEntry& entry : found.back().second) deliver(changed, group, entry);
     });
   }
 
  private:
-  const Stream& stream() const { return call_.database.read<Stream>(key_); }
+  [[nodiscard]] const Stream& stream() const { return call_.database.read<Stream>(key_); }
+
+  void deliver(const Stream& from, ConsumerGroup& group, const StreamEntry& entry) const {
+    const Time now = call_.database.now();
+    if (!history_from_.has_value()) {
+      from.advance(group, entry.id);
+      if (!options_.needs_no_ack) group.deliver(entry.id, options_.consumer, now, 1);
+    } else if (entry.word_count > 0) {
+      group.deliver(entry.id, options_.consumer, now, group.delivery(entry.id)->count + 1);
+    }
+  }
 
   std::vector<StreamEntry> select(const Stream& from, ReplyBudget* budget,
                                   std::size_t count_max = SIZE_MAX) const {

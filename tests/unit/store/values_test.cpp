@@ -47,21 +47,25 @@ void expect_equal(const Hash& hash, const Model& model, std::uint64_t cursor) {
   EXPECT_EQ(found->name(), expected->first.second);
 }
 
+void change_both(Hash& hash, Model& model, synod::Prng& prng, std::size_t value_bytes) {
+  const std::string name = odd_name(prng), value(prng.below(value_bytes), "ab"[model.size() % 2]);
+  const Model::key_type key(Name(name).hash(), name);
+  if (prng.chance(0.25)) {
+    ASSERT_EQ(hash.erase(name), model.erase(key) == 1);
+    ASSERT_FALSE(hash.contains(name));
+  } else {
+    ASSERT_EQ(hash.put(name, value), model.insert_or_assign(key, value).second);
+    ASSERT_EQ(hash.find(name), value);
+  }
+}
+
 TEST(StoreHash, BehavesLikeAMapInBothForms) {
   synod::Prng prng(1);
   for (const std::size_t value_bytes : {3, 140, 1000}) {
     Hash hash;
     Model model;
-    for (int i = 0; i < 3000; ++i) {
-      const std::string name = odd_name(prng), value(prng.below(value_bytes), "ab"[i % 2]);
-      const Model::key_type key(Name(name).hash(), name);
-      if (prng.chance(0.25)) {
-        ASSERT_EQ(hash.erase(name), model.erase(key) == 1);
-        ASSERT_FALSE(hash.contains(name));
-      } else {
-        ASSERT_EQ(hash.put(name, value), model.insert_or_assign(key, value).second);
-        ASSERT_EQ(hash.find(name), value);
-      }
+    for (int i = 0; i < 3000 && !HasFailure(); ++i) {
+      change_both(hash, model, prng, value_bytes);
       if (i % 20 == 0) expect_equal(hash, model, prng.next() >> prng.below(16));
       ASSERT_TRUE(hash.is_dense() || i > 100);
     }
