@@ -169,8 +169,20 @@ Filter field_filter(std::string Client::*field, Text value) {
   return [field, value](const Client& client) { return client.*field == value; };
 }
 
-// Takes the value of a filter of CLIENT KILL.
-Filter take_filter(Request& request, Text name) {
+Filter take_ids(Request& request, bool kills) {
+  const Text error = kills ? "ERR client-id should be greater than 0" : "ERR Invalid client ID";
+  std::set<std::uint64_t> ids;
+  do {
+    const std::int64_t id = to_integer(request.next(), error);
+    require(id > 0 || !kills, error);
+    ids.insert(id);
+  } while (request.left() > 0 && parse_integer(request.rest()[0]).has_value());
+  return [ids = std::move(ids)](const Client& client) { return ids.contains(client.id); };
+}
+
+// Takes the value of the filter `name`.
+Filter take_filter(Request& request, Text name, bool kills) {
+  if (name == "id") return take_ids(request, kills);
   if (name == "type") return type_filter(request.next());
   if (name == "addr") return field_filter(&Client::address, request.next());
   if (name == "laddr") return field_filter(&Client::local_address, request.next());
@@ -179,38 +191,38 @@ Filter take_filter(Request& request, Text name) {
       return !skips || &client != caller;
     };
   }
-  const Text value = request.next();
-  if (name == "id") {
-    const std::int64_t id = parse_integer(value).value_or(0);
-    require(id > 0, "ERR client-id should be greater than 0");
-    return [id](const Client& client) { return std::cmp_equal(client.id, id); };
-  }
   require(name == "user", kSyntaxError);
+  const Text user = request.next();
   const Accounts& accounts = request.server.settings.accounts;
-  require(value == "default" ||
-              (accounts.needs_login && accounts.rights_of(std::string(value)) != Rights::kNone),
-          "ERR No such user '" + excerpt(value) + "'");
-  return field_filter(&Client::user, value);
+  require(!kills || user == "default" ||
+              (accounts.needs_login && accounts.rights_of(std::string(user)) != Rights::kNone),
+          "ERR No such user '" + excerpt(user) + "'");
+  return field_filter(&Client::user, user);
+}
+
+// Takes filters such as "TYPE pubsub". Each replaces the one of its name in `filters`.
+std::vector<Client*> take_clients(Request& request, std::map<std::string, Filter> filters,
+                                  bool kills) {
+  while (request.left() > 0) {
+    const std::string name = lower(request.next());
+    filters[name] = take_filter(request, name, kills);
+  }
+  std::vector<Client*> chosen;
+  for (const auto& [id, client] : request.server.clients.by_id()) {
+    const auto passes = [client = client](const auto& filter) { return filter.second(*client); };
+    if (std::ranges::all_of(filters, passes)) chosen.push_back(client);
+  }
+  return chosen;
 }
 
 // RQ's workers look for their own connection. So each user sees theirs, and an administrator all.
 void client_list(Request& request) {
   request.next();
-  Filter selects = [](const Client&) { return true; };
-  if (request.left() == 2 && request.accept("type")) {
-    selects = type_filter(request.next());
-  } else if (request.accept("id", 1)) {
-    std::set<std::uint64_t> ids;
-    while (request.left() > 0) ids.insert(request.integer("ERR Invalid client ID"));
-    selects = [ids = std::move(ids)](const Client& client) { return ids.contains(client.id); };
-  }
-  request.finish();
   const Client& caller = request.client;
   std::string lines;
-  for (const auto& [id, client] : request.server.clients.by_id()) {
+  for (const Client* client : take_clients(request, {}, false)) {
     const bool is_own = client->rights != Rights::kNone && client->user == caller.user;
-    if ((is_own || caller.rights == Rights::kAdmin) && selects(*client))
-      lines += line_about(*client);
+    if (is_own || caller.rights == Rights::kAdmin) lines += line_about(*client);
   }
   request.reply.verbatim(lines);
 }
@@ -222,17 +234,9 @@ void client_kill(Request& request) {
   if (has_filters) {
     filters["skipme"] = [&](const Client& client) { return &client != &request.client; };
   } else {
-    filters["addr"] = take_filter(request, "addr");
+    filters["addr"] = take_filter(request, "addr", true);
   }
-  while (request.left() > 0) {
-    const std::string name = lower(request.next());
-    filters[name] = take_filter(request, name);
-  }
-  std::vector<Client*> chosen;
-  for (const auto& [id, client] : request.server.clients.by_id()) {
-    const auto passes = [client = client](const auto& filter) { return filter.second(*client); };
-    if (std::ranges::all_of(filters, passes)) chosen.push_back(client);
-  }
+  const std::vector<Client*> chosen = take_clients(request, std::move(filters), true);
   require(has_filters || !chosen.empty(), "ERR No such client");
   for (Client* client : chosen) {
     client->phase = Client::Phase::kEnding;

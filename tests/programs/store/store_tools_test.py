@@ -10,8 +10,8 @@ from support.processes import wait_until
 SAME_REPLIES = """
 client; client x; client help x; client id x; client getredir; client getname; client setname; client info x
 client list x; client list type x; client list type master; client list type normal x; client list id; client list id x
-client list id 0 99999; client list user default; client kill; client kill x; client kill x y; client kill id 0
-client kill id x; client kill id 99998 99999; client kill id 99999; client kill type x; client kill type slave
+client list id 0 99999; client kill; client kill x; client kill x y; client kill id 0
+client kill id x; client kill id 99999; client kill type x; client kill type slave
 client kill user x; client kill skipme x; client kill laddr x; client kill addr x skipme no; client kill type pubsub id
 client tracking x; client tracking off; client tracking off x; client tracking off noloop bcast prefix a
 client tracking off redirect x; client tracking off prefix
@@ -144,6 +144,9 @@ class Users(ToolsCase):
         ann("AUTH", "ann", "secret")
         self.assertEqual(default("CLIENT", "LIST").count("\n"), 1)
         self.assertEqual(ann("CLIENT", "LIST").count("\n"), 3)
+        # Synod 0.2 takes these filters, and Redis does not.
+        self.assertEqual(ann("CLIENT", "LIST", "USER", "default", "SKIPME", "yes").count("\n"), 1)
+        self.assertEqual(ann("CLIENT", "KILL", "ID", 99998, 99999), 0)
         self.assertRaisesRegex(Error, "^NOPERM", default, "CLIENT", "KILL", "USER", "ann")
 
 
