@@ -47,6 +47,6 @@ if(HIREDIS_LIBRARY)
   file(GLOB parser ${PROJECT_SOURCE_DIR}/examples/store/resp/*.cpp)
   synod_add_benchmark(synod-bench-resp
     SOURCES resp_bench.cpp ${parser}
-    DEPENDS ${HIREDIS_LIBRARY} absl::strings benchmark::benchmark)
+    DEPENDS ${HIREDIS_LIBRARY} synod::state absl::strings benchmark::benchmark)
   target_include_directories(synod-bench-resp PRIVATE ${PROJECT_SOURCE_DIR}/examples)
 endif()
