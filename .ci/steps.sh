@@ -13,7 +13,7 @@ all_steps=(format syntax tests slow released boost tsan programs release bench a
 declare -A needs=([tests]=dev [slow]=dev [released]=dev [subsets]=subsets [lint]=lint [asan]=asan [tsan]=tsan
   [programs]=programs [release]=release [bench]=release [packaging]=release [headers]=headers [fuzz]=asan
   [mutants]=asan [seeds]='dev asan' [boost]=dev [aarch64]=dev [neighbour]=dev [long]='dev fuzz'
-  [applications]=dev)
+  [applications]=dev [store_upgrade]=dev)
 
 # --- The builds: each has a folder of its own ------------------------------------------------------
 
@@ -23,7 +23,7 @@ build_tsan() { build tsan tests_unit_host tests_integration; }
 build_programs() { build asan-programs tests_integration checked_example_test docs_programs; }
 build_release() { build release bench/all tests_integration synod-calculator synod-abcast synod-store; }
 build_headers() { build_in build/headers dev synod_headers; }
-build_fuzz() { build fuzz wire_fuzz store_frames_fuzz store_requests_fuzz; }
+build_fuzz() { build fuzz wire_fuzz store_{frames,requests,scripts}_fuzz; }
 # These two only fill the caches while other steps wait. Their steps report the errors.
 build_subsets() { for subset in $(subsets); do build_subset "$subset" || true; done; }
 build_lint() { tests/lint/run || true; }
@@ -59,7 +59,7 @@ step_asan() {
   # The simulator runs a third faster with these options. Run a test without them to get a longer report.
   export ASAN_OPTIONS=detect_stack_use_after_return=0:malloc_context_size=2:quarantine_size_mb=16
   local store='StaysEqualOnAllNodes|store_test.RunScript|store_clients_test.(Tours|Benchmark)'
-  store+='|store_import_test|store_applications_test'
+  store+='|store_import_test|store_applications_test|EndlessScripts|store_cluster_test.LongRequests'
   export SYNOD_COMMANDS=30000  # For the store's comparison with Redis; `slow` sends a million.
   run_ctest build/asan -LE 'models|tidy|fuzz' \
     -E "$repeats|LinkGraphs.FiveNodes|MinimizeTest.KeepsOnly|tool_test.Minimize|FaultPair|diagram_test|$store" &&
@@ -172,6 +172,15 @@ step_applications() (
   cd "build/dev/$folder" && python3 -B "$test" -v
 )
 
+# A cluster of the store of Synod 0.2 is upgraded node by node. Only on request: it needs the history, and compiles
+# that library.
+step_store_upgrade() {
+  local old=build/released-store store=build/dev/examples/store/synod-store
+  mkdir -p "$old" && git archive 10fef325 | tar -x -C "$old" &&
+    (cd "$old" && CCACHE_BASEDIR=$PWD build dev synod-store) && build dev synod-store synod-command || return 1
+  SYNOD_RELEASED_STORE=$PWD/$old/$store run_ctest build/dev -R store_cluster_test.Upgrade
+}
+
 # The Conan recipe and the vcpkg port. Only on request: it needs both tools in PATH, and VCPKG_ROOT.
 step_ports() { ./tests/packaging/ports; }
 
@@ -199,7 +208,7 @@ step_seeds() { same_histories && ./tests/simulation/play_seeds.py build/dev --jo
 # What a release must pass besides: ten million inputs for the parsers that face the network, and new seeds.
 step_long() {
   local name status=0
-  for name in wire store_frames store_requests; do
+  for name in wire store_frames store_requests store_scripts; do
     tests/fuzz/run --long --seed 0 "build/fuzz/tests/fuzz/${name}_fuzz" || status=1
   done
   ./tests/simulation/play_seeds.py build/dev --jobs "$jobs" --fresh && return "$status"

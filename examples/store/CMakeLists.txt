@@ -8,7 +8,7 @@ endforeach()
 list(APPEND CMAKE_MODULE_PATH ${CMAKE_CURRENT_SOURCE_DIR}/scripts)
 find_package(StaticLua QUIET)
 if(NOT StaticLua_FOUND OR NOT CMAKE_SIZEOF_VOID_P EQUAL 8)
-  message(STATUS "The store is not built: it needs 64 bits, and Lua (liblua5.1-0-dev and lua-bitop-dev)")
+  message(STATUS "The store is not built: it needs 64 bits, GNU ld, and Lua (liblua5.1-0-dev and lua-bitop-dev)")
   return()
 endif()
 
@@ -21,7 +21,7 @@ set(wrapped luaD_poscall luaD_precall luaF_findupval luaH_get luaH_getn luaH_get
 list(TRANSFORM libraries PREPEND --undefined=)
 list(TRANSFORM wrapped PREPEND --wrap=)
 add_custom_command(OUTPUT lua.o DEPENDS ${StaticLua_LIBRARIES} VERBATIM
-  COMMAND ${CMAKE_LINKER} -r ${libraries} ${wrapped} ${StaticLua_LIBRARIES} -o lua.o)
+  COMMAND ${StaticLua_LINKER} -r ${libraries} ${wrapped} ${StaticLua_LIBRARIES} -o lua.o)
 
 # The replicated state.
 file(GLOB sources CONFIGURE_DEPENDS resp/*.cpp keys/*.cpp commands/*.cpp streams/*.cpp presence/*.cpp)

@@ -6,6 +6,9 @@ set_property(DIRECTORY PROPERTY LINK_OPTIONS ${SYNOD_PROGRAM_FLAGS})  # Not all 
 if(NOT TARGET store_server)
   add_subdirectory(${PROJECT_SOURCE_DIR}/examples/store store)
 endif()
+if(NOT TARGET store_server)
+  message(FATAL_ERROR "The fuzz targets need the store's libraries: see the message above")
+endif()
 
 # Only the parsers report their coverage to the fuzzer: a target's own sources, and these libraries.
 # Tracing comparisons would slow them down; the targets supply headers and words instead.

@@ -1,6 +1,6 @@
-"""Runs the same scripts in Redis 7.0.15 and in the store, and compares the replies. SYNOD_SEED changes the random ones.
+"""Runs the same scripts in Redis 7.0.15 and in the store, and compares the replies.
 
-Also checks that scripts which never end stop no node.
+SYNOD_SEED and SYNOD_COMMANDS change the random ones. Also checks that scripts which never end stop no node.
 """
 import hashlib
 import os
@@ -12,7 +12,7 @@ from random_commands import RandomCommands
 from random_scripts import RandomScripts
 from resp import Error, encode
 from servers import Servers
-from store_differential_test import SEED, connect, describe, replies_to
+from store_differential_test import COMMANDS, FULL_RUN, SEED, connect, describe, replies_to
 
 FIXED = [line.replace(b"\\n", b"\n") if line.startswith(b"#!") else line
          for line in pathlib.Path(__file__).with_name("fixed_scripts.txt").read_bytes().splitlines()
@@ -30,6 +30,10 @@ SCRIPT_COMMANDS = f"""
     EVAL redis.call('select',16) 0; EVAL return(redis.call('publish','c','m')) 0"""
 OF_CONNECTIONS = {b"MULTI", b"EXEC", b"DISCARD", b"UNWATCH"}
 CALLER = b"redis.setresp(%d) return redis.pcall(unpack(ARGV))"
+
+
+def share_of(episodes):
+    return max(2, episodes * COMMANDS // FULL_RUN)
 
 
 class Scripts(unittest.TestCase):
@@ -65,13 +69,13 @@ class Scripts(unittest.TestCase):
 
     def test_random_scripts(self):
         replies = []
-        for number in range(20):
+        for number in range(share_of(20)):
             scripts = RandomScripts(f"{SEED}/{number}")
             replies += self.assert_same([scripts.command() for _ in range(500)], 2 + number % 2)
         self.assertGreater(sum(not is_trivial(each) for each in replies), len(replies) / 2)
 
     def test_random_commands_in_scripts(self):
-        for number in range(6):
+        for number in range(share_of(6)):
             random, protocol = RandomCommands(f"{SEED}/{number}"), 2 + number % 2
             commands = [[b"FLUSHALL"]]
             while len(commands) < 2000:

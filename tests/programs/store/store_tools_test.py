@@ -145,7 +145,7 @@ class Users(ToolsCase):
         self.assertEqual(default("CLIENT", "LIST").count("\n"), 1)
         self.assertEqual(ann("CLIENT", "LIST").count("\n"), 3)
         # Synod 0.2 takes these filters, and Redis does not.
-        self.assertEqual(ann("CLIENT", "LIST", "USER", "default", "SKIPME", "yes").count("\n"), 1)
+        self.assertEqual(ann("CLIENT", "LIST", "USER", "ann", "SKIPME", "yes"), "")
         self.assertEqual(ann("CLIENT", "KILL", "ID", 99998, 99999), 0)
         self.assertRaisesRegex(Error, "^NOPERM", default, "CLIENT", "KILL", "USER", "ann")
 
@@ -179,6 +179,7 @@ class Sentinel(ToolsCase):
         self.assertEqual(pairs(node("SENTINEL", "MASTERS")[0])["num-other-sentinels"], "1")
         idle, stale = self.connect(node), self.connect(node)
         self.assertEqual([idle("PING"), stale("READONLY")], ["PONG", "OK"])
+        wait_until(master, "it still names itself")
         other.kill()
         self.assertRaises(ConnectionError, idle.receive)
         self.assertEqual([master(), stale("PING")], [None, "PONG"])

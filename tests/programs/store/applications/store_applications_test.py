@@ -56,7 +56,7 @@ class ApplicationCase(unittest.TestCase):
     def follow_master(self, name):
         """The client begins at a cluster that then loses its quorum. Its next Sentinel is another cluster."""
         users = "--users", "default:" + hashlib.sha256(b"secret").hexdigest()
-        first, peer = self.servers.found_cluster(2, *users, "--timeout", 2000)
+        first, peer = self.servers.found_cluster(2, *users, "--timeout", 5000)
         second, = self.enterContext(Servers()).found_cluster(1, *users)
         for node, place in (first, "first"), (second, "second"):
             with Connection(node.port) as client:
