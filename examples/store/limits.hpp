@@ -16,6 +16,8 @@ inline constexpr std::size_t kBatchBytesMax = 4u << 20;
 inline constexpr std::size_t kInlineBytesMax = 64u << 10;
 inline constexpr std::size_t kStringBytesMax = 32u << 20;
 inline constexpr std::size_t kReplyBytesMax = 128u << 20;
+// What a transaction or a script that has begun may add above --max-memory.
+inline constexpr std::size_t kReserveBytes = 256u << 20;
 inline constexpr std::size_t kPatternBytesMax = 1024;
 inline constexpr std::size_t kRandomPicksMax = 1'000'000;
 inline constexpr std::size_t kWatchesMax = 16'384;

@@ -6,6 +6,7 @@
 #include "store/node/options.hpp"
 #include "store/node/port.hpp"
 #include "store/node/upkeep.hpp"
+#include "store/scripts/interpreter.hpp"
 
 namespace store {
 namespace {
@@ -64,6 +65,11 @@ int run_store(Setup& setup) {
   const auto prepare =
       [&, directory = served.directory,
        tls = served.client_port.allow_plain ? nullptr : served.tls](synod::Node<Store>& node) {
+        try {
+          scripts::prepare();  // If it failed at the first script, the node would drop its state.
+        } catch (const std::runtime_error& error) {
+          return absl::ResourceExhaustedError(error.what());
+        }
         options.settings.log("loading the snapshot and replaying the log in " + directory);
         front.emplace(node, options, tls);
         return absl::OkStatus();

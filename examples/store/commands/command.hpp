@@ -15,6 +15,8 @@
 
 namespace store {
 
+inline constexpr Text kMemoryIsFull = "OOM command not allowed when used memory > 'maxmemory'.";
+
 // One run of a command.
 struct Call : Arguments {
   Database& database;

@@ -9,7 +9,6 @@ constexpr std::size_t kRepliesPerBatch = 1u << 20;  // In bytes.
 constexpr std::uint64_t kWorkPerBatch = 20 * kMillisecondOfWork;
 constexpr std::uint64_t kSlowWork = 250 * kMillisecondOfWork;
 constexpr std::size_t kCheapReplyBytes = 64u << 10;
-constexpr Text kOutOfMemory = "OOM command not allowed when used memory > 'maxmemory'.";
 
 // They enclose a transaction within a pipeline.
 constexpr Command kMulti{"multi", 1, kReads, nullptr, kNoFixedKeys, 1};
@@ -83,12 +82,12 @@ class BatchRun {
     }
     if (grows && weight() > batch_.memory_max) {
       return reply().error("EXECABORT Transaction discarded because of: " +
-                           std::string(kOutOfMemory));
+                           std::string(kMemoryIsFull));
     }
     if (has_watched_change()) return reply().null_array();
     reply().array(count);
     // A transaction that has begun may exceed the limit, but it must not use up all memory.
-    const std::uint64_t memory_max = std::max(batch_.memory_max, weight() + 8 * kStringBytesMax);
+    const std::uint64_t memory_max = std::max(batch_.memory_max, weight() + kReserveBytes);
     for (Text rest = requests; !rest.empty() && answer_.stop == Stop::kDone;) {
       run_command(take_command(rest), memory_max, true, must_be_cheap);
     }
@@ -156,7 +155,7 @@ class BatchRun {
     const std::uint64_t weight_before = weight();
     const std::optional<Error> error =
         command->effect == kGrows && weight_before > memory_max
-            ? Error{std::string(kOutOfMemory)}
+            ? Error{std::string(kMemoryIsFull)}
             : try_command(*command, is_in_transaction, must_be_cheap);
     database_.release();
 

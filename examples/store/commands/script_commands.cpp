@@ -41,8 +41,7 @@ Loaded load_script(Call& call, Text source, bool stores) {
   call.database.work().spend(2 * source.size());
   const std::string sha = scripts::sha1_of(source);
   const bool is_stored = stored_script(call.database, sha).has_value();
-  const scripts::Script& script =
-      scripts::compile(sha, source, is_stored ? nullptr : &call.database.work());
+  const scripts::Script& script = scripts::compile(sha, source, call.database.work(), is_stored);
   return {script, is_stored || (stores && store_script(call, sha, source))};
 }
 
@@ -62,12 +61,12 @@ void evalsha(Call& call) {
   const Words keys = take_script_keys(call);
   const std::optional<Text> source = stored_script(call.database, sha);
   require(source.has_value(), kNoScript);
-  scripts::run(scripts::compile(sha, *source, nullptr), call, keys, kMayWrite);
+  scripts::run(scripts::compile(sha, *source, call.database.work(), true), call, keys, kMayWrite);
 }
 
 void script_load(Call& call) {
   const Loaded loaded = load_script(call, call.next(), true);
-  require(loaded.is_stored, scripts::kMemoryIsFull);
+  require(loaded.is_stored, kMemoryIsFull);
   call.reply.string(loaded.script.sha);
 }
 

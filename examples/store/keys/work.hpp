@@ -19,6 +19,9 @@ inline constexpr Text kTooMuchWork =
 struct Work {
   std::uint64_t done = 0;
   std::uint64_t max = kWorkMax;
+  // For compiling stored scripts, which only a node without them in its cache has to do.
+  std::uint64_t risked = 0;
+  std::uint64_t last_script = 0;
 
   // Call this before the work, and before the command changes anything.
   void spend(std::uint64_t amount) {

@@ -1,6 +1,9 @@
 // Lua's basic functions, and the libraries coroutine, table, math and bit. What could differ
 // between nodes, or escape the meter, is replaced or removed.
+#include <algorithm>
+#include <array>
 #include <cstdio>
+#include <cstring>
 
 #include "store/scripts/run.hpp"
 
@@ -32,7 +35,10 @@ int base_pcall(lua_State* lua) {
 }
 
 int return_loaded(lua_State* lua, Text source, const char* name) {
-  if (load_source(lua, source, name)) return 1;
+  // Lua reads all of the name for each error, and shows only 80 bytes of it.
+  std::array<char, 256> short_name = {};
+  std::copy_n(name, strnlen(name, short_name.size() - 1), short_name.begin());
+  if (load_source(lua, source, short_name.data())) return 1;
   lua_pushnil(lua);
   lua_insert(lua, -2);
   return 2;

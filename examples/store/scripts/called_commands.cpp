@@ -7,7 +7,6 @@
 namespace store::scripts {
 namespace {
 
-constexpr std::uint64_t kReserveBytes = 256u << 20;
 constexpr Text kWrongArity = "ERR Wrong number of args calling Redis command from script";
 constexpr Text kUnknownInScript = "ERR Unknown Redis command called from script";
 
@@ -91,7 +90,7 @@ void run_command(Run& run) {
     command.run(call);
   } catch (const Error& error) {
     if (error.is_limit) throw;
-    spend(20 * kStep);
+    spend(20 * kStep + run.reply.size() / 2);
     run.reply.clear();
     Reply(run.reply, run.protocol).error(as_for_a_script(error.text));
   }

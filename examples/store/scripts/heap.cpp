@@ -2,34 +2,41 @@
 
 #include <sys/mman.h>
 
-#include <cerrno>
+#include <cstdint>
 #include <cstring>
-#include <system_error>
+#include <stdexcept>
 
 namespace store::scripts {
 namespace {
 
 // Lua hashes the low 32 bits of an address, for example when a table is the key in another.
 constexpr std::size_t kHeapAlignment = std::size_t{1} << 32;
-constexpr std::size_t kMappedBytes = kHeapAlignment + kHeapBytes;  // Addresses, not memory.
 constexpr std::size_t kResidentBytes = 4u << 20;
 
 std::size_t padded(std::size_t bytes) { return (bytes + 7) / 8 * 8; }
 
-}  // namespace
-
-Heap::Heap()
-    : mapping_(mmap(nullptr, kMappedBytes, PROT_NONE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0)) {
-  if (mapping_ != MAP_FAILED) {
-    const std::size_t gap = -reinterpret_cast<std::uintptr_t>(mapping_) % kHeapAlignment;
-    begin_ = static_cast<char*>(mapping_) + gap;
-    if (mprotect(begin_, kHeapBytes, PROT_READ | PROT_WRITE) == 0) return;
-    munmap(mapping_, kMappedBytes);
+// It asks for one aligned address after the other. Reserving 4 GiB instead would exceed many limits
+// of the address space.
+char* map_aligned() {
+  std::uintptr_t wanted = 0;
+  for (std::uintptr_t tries = 0; tries < 1024; ++tries) {
+    // NOLINTNEXTLINE(performance-no-int-to-ptr): it is only a hint.
+    void* const found = mmap(reinterpret_cast<void*>(wanted), kHeapBytes, PROT_READ | PROT_WRITE,
+                             MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+    if (found == MAP_FAILED) break;
+    const auto address = reinterpret_cast<std::uintptr_t>(found);
+    if (address % kHeapAlignment == 0) return static_cast<char*>(found);
+    munmap(found, kHeapBytes);
+    wanted = (address / kHeapAlignment - tries) * kHeapAlignment;
   }
-  throw std::system_error(errno, std::generic_category(), "cannot map the heap for scripts");
+  throw std::runtime_error("cannot map 128 MiB for scripts: raise `ulimit -v`, or LimitAS");
 }
 
-Heap::~Heap() { munmap(mapping_, kMappedBytes); }
+}  // namespace
+
+Heap::Heap() : begin_(map_aligned()) {}
+
+Heap::~Heap() { munmap(begin_, kHeapBytes); }
 
 void* Heap::resize(void* block, std::size_t old_bytes, std::size_t bytes) {
   if (bytes <= old_bytes) return bytes > 0 ? block : nullptr;
@@ -37,7 +44,10 @@ void* Heap::resize(void* block, std::size_t old_bytes, std::size_t bytes) {
   const std::size_t offset = is_last ? used_ - padded(old_bytes) : used_;
   static_assert(kHeapBytes == 128u << 20);
   if (bytes > kHeapBytes - offset) {
-    throw Error{"ERR the script needs more than 128 MiB of memory: do less at a time", true};
+    throw Error{
+        "ERR the script needs more than 128 MiB of memory: do less at a time, or join strings with "
+        "table.concat",
+        true};
   }
   used_ = offset + padded(bytes);
   if (!is_last && old_bytes > 0) std::memcpy(begin_ + offset, block, old_bytes);

@@ -26,7 +26,6 @@ class Heap {
   void clear();
 
  private:
-  void* mapping_;
   char* begin_;
   std::size_t used_ = 0;
 };

@@ -133,6 +133,15 @@ Interpreter& interpreter() {
   return of_this_thread;
 }
 
+// Any call may miss the cache, unless the one before it ran the same script. A batch may risk a
+// second of such work for free.
+bool risks_too_much(Work& work, const Script& script) {
+  const std::uint64_t name = Name(script.sha).hash();
+  if (std::exchange(work.last_script, name) == name) return false;
+  work.risked += script.compile_work;
+  return work.risked > 1000 * kMillisecondOfWork;
+}
+
 }  // namespace
 
 std::string sha1_of(Text text) {
@@ -143,16 +152,18 @@ std::string sha1_of(Text text) {
   return absl::BytesToHexString({reinterpret_cast<const char*>(digest), sizeof digest});
 }
 
-const Script& compile(const std::string& sha, Text source, Work* payer) {
+void prepare() { (void)interpreter(); }
+
+const Script& compile(const std::string& sha, Text source, Work& payer, bool is_stored) {
   static_assert(kSourceBytesMax == 1u << 20);
   require(source.size() <= kSourceBytesMax, "ERR a script may have at most 1 MiB");
   Work work{.max = kScriptWorkMax};
   try {
     const Script& script = interpreter().compiled(sha, source, work);
-    if (payer != nullptr) payer->done += work.done;
+    if (!is_stored || risks_too_much(payer, script)) payer.done += work.done;
     return script;
   } catch (const Error& error) {
-    if (payer != nullptr) payer->done += work.done;
+    payer.done += work.done;
     require(!error.is_limit, "ERR Error compiling script (new function): it needs too much work");
     throw;
   }
@@ -160,8 +171,7 @@ const Script& compile(const std::string& sha, Text source, Work* payer) {
 
 void run(const Script& script, Call& call, Words keys, bool may_write) {
   const Shebang& shebang = script.shebang;
-  const bool is_full =
-      call.database.weight() > call.batch.memory_max && !shebang.allows_oom;
+  const bool is_full = call.database.weight() > call.batch.memory_max && !shebang.allows_oom;
   if (shebang.bytes > 0 && !shebang.forbids_writes) {  // It has declared that it writes.
     require(may_write, "ERR Can not execute a script with write flag using *_ro command.");
     require(!is_full, kMemoryIsFull);

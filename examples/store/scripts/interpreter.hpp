@@ -11,7 +11,6 @@ inline constexpr std::size_t kShaBytes = 40;
 inline constexpr std::size_t kSourceBytesMax = 1u << 20;
 // Of one call with its commands, and of one compilation. Well below the leader's timeout.
 inline constexpr std::uint64_t kScriptWorkMax = 250 * kMillisecondOfWork;
-inline constexpr Text kMemoryIsFull = "OOM command not allowed when used memory > 'maxmemory'.";
 
 struct Script {
   std::string sha, source;
@@ -22,9 +21,13 @@ struct Script {
 
 [[nodiscard]] std::string sha1_of(Text text);
 
-// The result is valid until the thread's next call. `payer` is charged for the compilation, whether
-// or not this thread has the script in its cache. It is null if an earlier command has paid.
-[[nodiscard]] const Script& compile(const std::string& sha, Text source, Work* payer);
+// Builds this thread's interpreter now, instead of at its first script. Throws std::runtime_error.
+void prepare();
+
+// The result is valid until the thread's next call. What `payer` is charged does not depend on this
+// thread's cache. `is_stored`: an earlier command has paid for the compilation.
+[[nodiscard]] const Script& compile(const std::string& sha, Text source, Work& payer,
+                                    bool is_stored);
 
 // The rest of the call's words become ARGV. Unlike a command, a script may write before it throws.
 void run(const Script& script, Call& call, Words keys, bool may_write);

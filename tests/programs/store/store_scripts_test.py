@@ -105,6 +105,14 @@ class EndlessScripts(unittest.TestCase):
                 self.assertEqual(node("EVAL_RO", "return redis.call('get', 'calls')", 0), calls)
                 self.assertEqual(node("SCRIPT", "EXISTS", sha), [1])
 
+    def test_scripts_need_little_address_space(self):
+        with Servers() as servers:
+            node, = servers.found_cluster(1)
+            before = node.memory("VmSize")
+            self.assertEqual(node("EVAL", "return 1", 0), 1)
+            self.assertLess(node.memory("VmSize") - before, 128 << 20, "the start has mapped the heap")
+            self.assertLess(before, 4 << 30)
+
 
 if __name__ == "__main__":
     unittest.main()

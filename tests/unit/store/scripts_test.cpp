@@ -66,6 +66,9 @@ TEST_F(StoreScripts, CountWhatASingleInstructionOrFunctionCanDo) {
            "local t = {} for i = 1, 98 do t = setmetatable({}, {__index = t}) end "
            "for i = 1, 1e6 do local x = t.x end",
            "table.insert({}, -2e7, 1)",
+           "local s = ('x'):rep(1e6) for i = 1, 1e4 do pcall(struct.unpack, 's', s) end",
+           "redis.call('setrange', 'big', 1e6, 'x') "
+           "for i = 1, 1e4 do redis.pcall('getex', 'big', 'ex', 0) end",
            "for i = 1, 1e5 do pcall(error, 'x', 19000) end",
            "for i = 1, 2e5 do math.sin(i) end",
            "for i = 1, 1e5 do ('%.99f'):format(1e308) end",
@@ -82,6 +85,24 @@ TEST_F(StoreScripts, CountWhatASingleInstructionOrFunctionCanDo) {
        }) {
     EXPECT_THAT(eval(script).substr(0, 100), StartsWith(kRunsTooLong)) << script;
   }
+}
+
+TEST_F(StoreScripts, AChunkKeepsOnlyTheStartOfItsName) {
+  EXPECT_THAT(text_of("local f = loadstring('error(1)', '@' .. ('x'):rep(1e3) .. 'y') "
+                      "return select(2, pcall(f))"),
+              HasSubstr("x:1:"));
+}
+
+TEST_F(StoreScripts, ATransactionPaysForScriptsThatTheCacheMayHaveLost) {
+  std::string slow = "local a = 1 return a";
+  for (int i = 0; i < 3000; ++i) slow += " or a";
+  const auto in_turns_with = [&](const std::string& other) {
+    Batch batch{.is_transaction = true};
+    for (int i = 0; i < 500; ++i) batch.requests += eval_request(slow) + eval_request(other);
+    return node.apply(batch).replies;
+  };
+  EXPECT_THAT(in_turns_with(slow), EndsWith(":1\r\n"));
+  EXPECT_THAT(in_turns_with(slow + ' '), HasSubstr("too much work"));
 }
 
 TEST_F(StoreScripts, HaveRoomForOrdinaryWork) {
