@@ -21,7 +21,7 @@ class Front {
         server_(backend_, options.settings),
         upkeep_(node, clock_, backend_, server_, options),
         port_(node.get_executor(), server_, std::move(tls), backend_.admin()),
-        gentle_stop_(node.get_executor(), server_, port_) {
+        gentle_stop_(node.get_executor(), server_, port_, options.timeout / 3) {
     local_.listener = &server_;
   }
   ~Front() { local_.listener = nullptr; }

@@ -50,6 +50,7 @@ class BatchRun {
       if (answer_.stop != Stop::kDone) return;
       answer_.count += count;
       answer_.consumed = batch_.requests.size() - rest.size();
+      if (answer_.is_returnable) return;  // The ticket can keep only one pop.
       if (answer_.replies.size() > kRepliesPerBatch || database_.work().done > kWorkPerBatch)
         return;
     }

@@ -7,7 +7,6 @@
 namespace store {
 namespace {
 
-constexpr std::chrono::seconds kPatience(3);
 constexpr std::chrono::milliseconds kPause(5);
 
 sigset_t stop_signals() {
@@ -27,7 +26,8 @@ void mask_signals(int how) {
 
 void GentleStop::block_signals() { mask_signals(SIG_BLOCK); }
 
-GentleStop::GentleStop(const asio::any_io_executor& executor, Server& server, Port& port)
+GentleStop::GentleStop(const asio::any_io_executor& executor, Server& server, Port& port,
+                       synod::Duration patience)
     : server_(server), port_(port), pending_(executor), timer_(executor) {
   const sigset_t signals = stop_signals();
   const int descriptor = signalfd(-1, &signals, SFD_CLOEXEC);
@@ -36,11 +36,11 @@ GentleStop::GentleStop(const asio::any_io_executor& executor, Server& server, Po
     return;
   }
   pending_.assign(descriptor);
-  pending_.async_wait(pending_.wait_read, [this](const asio::error_code& cancelled) {
+  pending_.async_wait(pending_.wait_read, [this, patience](const asio::error_code& cancelled) {
     if (cancelled) return;
     port_.stop_accepting();
     server_.begin_stop();
-    wait_for_clients(std::chrono::steady_clock::now() + kPatience);
+    wait_for_clients(std::chrono::steady_clock::now() + patience);
   });
 }
 

@@ -14,7 +14,8 @@ class GentleStop {
   // Call this before any thread starts: each inherits the blocked signals.
   static void block_signals();
 
-  GentleStop(const asio::any_io_executor& executor, Server& server, Port& port);
+  GentleStop(const asio::any_io_executor& executor, Server& server, Port& port,
+             synod::Duration patience);
   void cancel();
 
  private:

@@ -12,6 +12,9 @@ using std::chrono::steady_clock;
 using std::chrono::system_clock;
 
 constexpr std::size_t kUndeliveredBytesMax = 16u << 20;
+// A client that closes only its sending side still wants its reply. One that has closed it, and
+// whose command takes this long, has more likely given up.
+constexpr std::chrono::milliseconds kUsualWaitMax(200);
 
 // The fewest acceptors that can choose an entry.
 std::uint64_t copies_in(const synod::Cluster& cluster) {
@@ -69,8 +72,10 @@ void NodeBackend::append_job(Job& job, Done<absl::StatusOr<Answer>> done) {
   if (job.next_part().empty()) options.session = job.once;
   node_.local().reply_room = reply_bytes_max_;
   const auto signal = appends_[&job] = std::make_shared<asio::cancellation_signal>();
-  auto then = [this, &job, signal, done = std::move(done)](absl::StatusOr<Answer> answer) mutable {
+  auto then = [this, &job, signal, began = steady_clock::now(),
+               done = std::move(done)](absl::StatusOr<Answer> answer) mutable {
     appends_.erase(&job);
+    job.is_stranded |= job.is_abandoned && steady_clock::now() - began > kUsualWaitMax;
     group_.on_ended();
     done(std::move(answer));
   };

@@ -19,7 +19,7 @@ class Usher final : private KeyObserver {
   [[nodiscard]] Listener& listener() { return listener_; }
 
   // Whether more replies and elements may be set aside.
-  [[nodiscard]] bool has_room() const { return presence_.waiters.held() <= kReplyBytesMax; }
+  [[nodiscard]] bool has_room() const { return presence_.waiters.held() <= 4 * kValueBytesMax; }
   void enqueue(Ticket ticket, Waiter waiter);
   // For a blocking command that did not have to wait. Its client may have left too.
   void keep_claimed(Ticket ticket, Taken taken);

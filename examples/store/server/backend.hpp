@@ -25,7 +25,7 @@ struct Job {
   // others.
   bool is_in_parts = false;
   bool is_abandoned = false;  // Its client has left, or has at least sent all.
-  bool is_stranded = false;   // Since then, this node has been without a leader.
+  bool is_stranded = false;   // Besides, it was slow, or the node has had no leader.
 
   // What its next step appends. Requires: the route is kLog.
   [[nodiscard]] Store::Entry entry();

@@ -55,6 +55,12 @@ void Waiters::on_loaded() {
   check_all();
 }
 
+void Waiters::wake_unqueued_pops() {
+  for (const auto& [number, waiter] : waiters_) {
+    if (!waiter.wait.is_queued && is_popped(waiter.wait.type)) waiter.wake();
+  }
+}
+
 void Waiters::look_soon() {
   if (std::exchange(is_looking_, true)) return;
   backend_.inspect([this](const Store& store) {

@@ -31,6 +31,8 @@ class Waiters {
   void check(Number number);
   void check_all();
   void on_loaded();
+  // From version 1 on, they would never get an element while the state has queued others.
+  void wake_unqueued_pops();
 
  private:
   struct Waiter {

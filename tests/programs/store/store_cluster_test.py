@@ -69,6 +69,18 @@ class Leaving(ClusterCase):
         other.start()
         self.assertEqual([client.receive(), client("LLEN", "jobs")], [11, 11])
 
+    def test_a_pop_is_undone_if_its_client_gives_up_while_the_leader_is_silent(self):
+        leader, node, _ = self.start_roles("--leader-timeout", 3000)
+        client = self.connect(node)
+        client("RPUSH", "jobs", "job")
+        os.kill(leader.process.pid, signal.SIGSTOP)
+        with Connection(node.port) as worker:
+            worker("PING")
+            worker.send("BLPOP", "jobs", 0)
+        client("SET", "has-a-leader", 1)
+        wait_until(lambda: figure(client, "connected_clients") == 1, "the pop has ended")
+        wait_until(lambda: client("LRANGE", "jobs", 0, -1) == ["job"], "the job is back")
+
     def test_sigterm_lets_the_commands_under_way_finish(self):
         leader, node, _ = self.start_roles()
         self.connect(node)("SUBSCRIBE", "room")

@@ -130,6 +130,16 @@ TEST_F(StorePresence, APopReturnsIfItsClientLeftDuringAnOutage) {
   }
 }
 
+TEST_F(StorePresence, AllPipelinedPopsOfAClientThatLeftDuringAnOutageAreUndone) {
+  bob("RPUSH q a b c");
+  node.is_leaderless = true;
+  ann.send("BLPOP q 0\nBLPOP q 0\nBLPOP q 0\n");
+  ann.conversation->on_input_ended();
+  EXPECT_EQ(ann(), "");
+  node.tick(Reporter::kTicksPerReport);
+  EXPECT_EQ(bob("LRANGE q 0 -1"), "*3 $1 a $1 b $1 c");
+}
+
 TEST_F(StorePresence, APopThatHasItsReplyStaysPoppedWhenALaterWaitEnds) {
   EXPECT_EQ(ann("RPUSH q a;BLPOP q 1;BLPOP q 1"), ":1 *2 $1 q $1 a");
   ann.ring();

@@ -46,8 +46,11 @@ TEST_F(StoreVersion0, SubscribersAndWaitersOutliveTheUpgrade) {
   ann("SUBSCRIBE c");
   bob("BLPOP q 0");
   EXPECT_EQ(carl("PUBLISH c m;PUBSUB NUMSUB c"), ":1 *2 $1 c :1");
+  Caller later(node);
+  node.tick();
   node.upgrade(1);
-  node.tick(Reporter::kTicksPerReport);
+  node.tick();
+  EXPECT_EQ(later("BLPOP q 0"), "");
   EXPECT_EQ(carl("PUBLISH c m;PUBSUB NUMSUB c;RPUSH q a"), ":1 *2 $1 c :1 :1");
   EXPECT_THAT(bob(), EndsWith("$1 a"));
 }

@@ -25,7 +25,11 @@ void Reporter::hold(Client& client) {
 }
 
 void Reporter::on_tick(bool leads) {
-  if (backend_.version() == 0) return;
+  if (backend_.version() == 0) {
+    ticks_ = kTicksPerReport;  // The first report follows the upgrade at once.
+    return;
+  }
+  waiters_.wake_unqueued_pops();
   is_looking_ = false;  // The last inspect() may have found no state.
   ticks_ = std::min(ticks_ + 1, kTicksPerReport);
   backend_.inspect([this, leads](const Store& store) {

@@ -14,7 +14,7 @@ class Reporter {
   static constexpr int kSilentTicksMax = 30;
 
   Reporter(Backend& backend, ProcessId process, Clients& clients,
-           const Subscriptions& subscriptions, const Waiters& waiters)
+           const Subscriptions& subscriptions, Waiters& waiters)
       : backend_(backend),
         process_(process),
         clients_(clients),
@@ -51,7 +51,7 @@ class Reporter {
   ProcessId process_;
   Clients& clients_;
   const Subscriptions& subscriptions_;
-  const Waiters& waiters_;
+  Waiters& waiters_;
 
   std::set<std::pair<Topic, std::string>> changed_;
   std::vector<std::uint64_t> left_;
