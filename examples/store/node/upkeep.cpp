@@ -64,7 +64,10 @@ void Upkeep::bound_replay() {
 }
 
 void Upkeep::watch_leader() {
-  if (!server_.is_stopping && backend_.overview().is_ready) server_.is_in_service = true;
+  const bool is_ready = backend_.overview().is_ready;
+  if (!server_.is_stopping && is_ready) server_.is_in_service = true;
+  not_ready_ = is_ready ? synod::Duration() : not_ready_ + kTick;
+  if (not_ready_ > options_.timeout) server_.on_out_of_service();
   without_leader_ = node_.view().leader.is_known() ? synod::Duration() : without_leader_ + kTick;
   if (without_leader_ > options_.timeout) server_.on_cut_off();
 }

@@ -34,6 +34,7 @@ class Upkeep {
   const Options& options_;
   asio::steady_timer timer_;
   synod::Duration without_leader_ = {};
+  synod::Duration not_ready_ = {};
   std::uint64_t work_at_snapshot_ = 0;
   std::uint64_t work_at_tick_ = 0;
   bool is_sweeping_ = false;

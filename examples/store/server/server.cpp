@@ -73,15 +73,19 @@ void Server::on_loaded() {
 }
 
 void Server::on_cut_off() {
-  is_in_service = false;
-  // A Sentinel client asks for another master only when its connection ends.
-  const bool closes_all = std::exchange(has_named_itself, false);
   for (const auto& [id, client] : std::map(clients.by_id())) {
-    if (client->is_subscribed() || client->ticket != 0) {
+    if (client->is_subscribed() || client->ticket != 0)
       clients.evict(*client, "it waits for messages or elements, but this node reaches no leader");
-    } else if (closes_all && !client->allows_stale) {
-      clients.evict(*client, "Sentinel has sent clients here, but this node reaches no leader");
-    }
+  }
+}
+
+// A Sentinel client asks for another master only when its connection ends.
+void Server::on_out_of_service() {
+  is_in_service = false;
+  if (!std::exchange(has_named_itself, false)) return;
+  for (const auto& [id, client] : std::map(clients.by_id())) {
+    if (!client->allows_stale)
+      clients.evict(*client, "Sentinel has sent clients here, but this node is not ready");
   }
 }
 

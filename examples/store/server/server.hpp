@@ -59,6 +59,8 @@ struct Server final : Listener {
   void on_loaded() override;
   // The clients that wait would never notice, so they must connect to another node.
   void on_cut_off();
+  // The node has not been ready for long: it has no leader or no state, or is no member.
+  void on_out_of_service();
   // From now on, each client gets the replies to what it has sent so far, and is then closed.
   void begin_stop();
   // Whether that is done.
@@ -77,7 +79,7 @@ struct Server final : Listener {
   bool is_stopping = false;
   Counters counters;
   std::uint64_t job_bytes = 0;    // Of all jobs under way, even those whose clients have left.
-  bool is_in_service = false;     // It has been ready, and has not been cut off or stopped since.
+  bool is_in_service = false;     // It has been ready, and has not left the service since.
   bool has_named_itself = false;  // As the master, to a Sentinel client.
 };
 

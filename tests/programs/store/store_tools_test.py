@@ -187,6 +187,19 @@ class Sentinel(ToolsCase):
         other.start()
         wait_until(master, "it serves again")
 
+    def test_a_node_that_was_removed_names_no_master(self):
+        stays, _, leaves = self.servers.found_cluster(3)
+        leaves.kill()
+        leaves.command[leaves.command.index("--timeout") + 1] = 1000
+        leaves.start()
+
+        def master():
+            return leaves("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "mymaster")
+
+        wait_until(master, "it is ready")
+        stays("SYNOD", "MEMBER", "REMOVE", leaves.id, "FORCE")
+        wait_until(lambda: master() is None, "it names no master")
+
 
 if __name__ == "__main__":
     unittest.main()
