@@ -55,8 +55,9 @@ def serve_file(path: str, patience: int) -> Iterator[Link]:
             try:
                 while not is_loaded(link):
                     if server.poll() is not None:
-                        raise Stop(f"this machine's Redis cannot load {path!r}. If a newer Redis or a module has "
-                                   f"written it, import from that server's address.\n{complaints(folder / 'log')}")
+                        raise Stop(f"this machine's Redis cannot load {path!r}. It is damaged or incomplete, or a "
+                                   "newer Redis or a module has written it. In that case, import from that server's "
+                                   f"address.\n{complaints(folder / 'log')}")
                     time.sleep(0.02)
                 yield link
             finally:

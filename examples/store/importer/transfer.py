@@ -26,7 +26,8 @@ class DatabaseCopy:
         self.expiries = array.array("q")
 
     def say(self, text: str) -> None:
-        print(f"database {self.number}: {text}", flush=True)
+        into = "" if self.target.database == self.number else f", into {self.target.database}"
+        print(f"database {self.number}{into}: {text}", flush=True)
 
     def fail(self, key: Key, reason: str) -> None:
         if key.name in self.failed:
@@ -127,6 +128,8 @@ def plan(source: Source, target: Target) -> dict[int, int]:
     """For each database of the source that it copies, the one in the store."""
     chosen, into = source.link.database, target.links[0].database
     present = sorted(source.link.keyspace())
+    if chosen is not None and chosen not in present:
+        raise Stop(f"the source has no keys in database {chosen}")
     numbers = present if chosen is None else [chosen]
     if into is not None and len(numbers) > 1:
         raise Stop(f"the source has the databases {present}: leave out the database in the store's address")
@@ -138,6 +141,7 @@ def plan(source: Source, target: Target) -> dict[int, int]:
 def copy_all(source: Source, target: Target, flushes: bool) -> bool:
     """Returns whether the store has everything."""
     databases, missing = plan(source, target), []
+    target.ask("EVAL_RO", "return 1", 0)  # Before any change: a store of Synod 0.2 needs its upgrade.
     for number, into in list(databases.items()):
         if into >= target.database_count:
             missing.append(f"left out database {number}: the store has the databases 0 to {target.database_count - 1}")

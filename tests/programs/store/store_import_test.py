@@ -236,6 +236,7 @@ class Refusals(ImportCase):
         for words, complaint in [([self.folder, url(node)], "is no file"), ([url(node), source], "is no node"),
                                  ([url(node), url(node)], "is a store"), ([source, url(node, 2)], "databases [0, 1]"),
                                  ([source, url(node, "x")], "a number"),
+                                 ([url(self.redis, 7), url(node, 0)], "no keys in database 7"),
                                  ([source, f"127.0.0.1:{node.port}"], "HOST:PORT"),
                                  ([source, f"redis://127.0.0.1:{free_ports(1)[0]}"], "refused")]:
             self.assertIn(complaint, self.run_import(2, *words, "--flush"))
