@@ -1,6 +1,7 @@
 #include "host/posix/direct_write.hpp"
 
 #include <sys/uio.h>
+#include <sys/vfs.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -29,9 +30,10 @@ int write_directly(int file, std::uint64_t offset, std::span<const std::byte> by
   return 0;
 }
 
-std::size_t rest_of_page(std::uint64_t offset) {
-  static const auto kPageBytes = static_cast<std::uint64_t>(::sysconf(_SC_PAGESIZE));
-  return (kPageBytes - offset % kPageBytes) % kPageBytes;
+std::size_t page_bytes_of(int file) {
+  struct statfs status = {};
+  const long block = ::fstatfs(file, &status) == 0 ? status.f_bsize : 0;
+  return static_cast<std::size_t>(std::max(block, ::sysconf(_SC_PAGESIZE)));
 }
 
 }  // namespace synod::posix

@@ -14,7 +14,7 @@ namespace synod::posix {
 [[nodiscard]] int write_directly(int file, std::uint64_t offset, std::span<const std::byte> bytes,
                                  bool sync);
 
-// The bytes from `offset` up to the next start of a page; 0 if one starts there.
-[[nodiscard]] std::size_t rest_of_page(std::uint64_t offset);
+// The unit in which the kernel writes from the cache: a page, or a larger block of the file system.
+[[nodiscard]] std::size_t page_bytes_of(int file);
 
 }  // namespace synod::posix

@@ -209,6 +209,7 @@ absl::Status Directory::lock() {
   }
   lock_ = std::move(file);
   const std::optional<std::uint32_t> sector = direct_sector_bytes(number);
+  page_bytes_ = page_bytes_of(number);
   sector_bytes_ = sector.value_or(sector_bytes_);
   writes_directly_ = writes_directly_ && sector.has_value();
   return sync_names();
@@ -407,7 +408,10 @@ absl::Status Directory::write_sectors(const std::string& name, std::uint64_t off
   const std::uint64_t end = offset + bytes.size();
   std::size_t direct = bytes.size();
   if (is_first_use(name, end)) {
-    direct = std::min(direct, rest_of_page(offset));
+    const auto rest_of_page = [this](std::uint64_t at) {
+      return (page_bytes_ - at % page_bytes_) % page_bytes_;
+    };
+    direct = std::min<std::size_t>(direct, rest_of_page(offset));
     unused_from_[name] = end + rest_of_page(end);
   }
   const std::span<const std::byte> cached = bytes.subspan(direct);

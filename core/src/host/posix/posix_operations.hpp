@@ -111,7 +111,8 @@ class Directory {
   ReplacedFiles replaced_;
   bool writes_directly_;
   std::uint32_t sector_bytes_ = 512;
-  std::string direct_name_;  // Empty if `direct_` is closed.
+  std::size_t page_bytes_ = 0;  // Known after lock().
+  std::string direct_name_;     // Empty if `direct_` is closed.
   Descriptor direct_;
   bool is_direct_locked_ = false;  // Only then may a write to it outlive the process.
 };
