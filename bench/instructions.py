@@ -31,7 +31,7 @@ class Load(NamedTuple):
     allocations: float  # At all nodes.
 
 
-LOADS = [Load("lone", 1, 1, 200, True, 48500, 47), Load("batched", 512, 1, 8192, False, 6200, 2.3),
+LOADS = [Load("lone", 1, 1, 200, True, 47500, 35), Load("batched", 512, 1, 8192, False, 6200, 2.3),
          Load("joint", 4, 128, 8192, False, 5800, 1.3)]
 
 
