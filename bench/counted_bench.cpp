@@ -139,7 +139,8 @@ NodeOptions counted_options(const CountPlan& plan, NodeId id) {
 }
 
 // Calls `then` once `ask` has answered true.
-void poll_until(asio::steady_timer& timer, std::function<void(std::function<void(bool)>)> ask,
+void poll_until(asio::steady_timer& timer,
+                const std::function<void(std::function<void(bool)>)>& ask,
                 std::function<void()> then) {
   ask([&timer, ask, then = std::move(then)](bool holds) {
     if (holds) return then();

@@ -135,10 +135,8 @@ int struct_unpack(lua_State* lua) {
     luaL_checkstack(lua, 2, "too many results");
     if (field.letter == 's') {
       const std::size_t end = data.find('\0', at);
-      if (end == Text::npos) {
-        spend(data.size());
-        complain(lua, "unfinished string in data");
-      }
+      if (end == Text::npos) spend(data.size());
+      if (end == Text::npos) complain(lua, "unfinished string in data");
       push_text(lua, take(end - at));
       ++at;
     } else if (field.letter == 'c' && field.size == 0) {  // The value before it is its size.

@@ -7,6 +7,7 @@ import os
 import pathlib
 import shutil
 import signal
+import time
 import unittest
 import unittest.mock
 
@@ -70,14 +71,16 @@ class Leaving(ClusterCase):
         self.assertEqual([client.receive(), client("LLEN", "jobs")], [11, 11])
 
     def test_a_pop_is_undone_if_its_client_gives_up_while_the_leader_is_silent(self):
-        leader, node, _ = self.start_roles("--leader-timeout", 3000)
+        leader, node, _ = self.start_roles("--leader-timeout", 20_000)
         client = self.connect(node)
         client("RPUSH", "jobs", "job")
         os.kill(leader.process.pid, signal.SIGSTOP)
         with Connection(node.port) as worker:
             worker("PING")
             worker.send("BLPOP", "jobs", 0)
-        client("SET", "has-a-leader", 1)
+        wait_until(lambda: "cmd=blpop" in client("CLIENT", "LIST"), "the node has the pop")
+        time.sleep(0.5)  # The length of the fault.
+        os.kill(leader.process.pid, signal.SIGCONT)
         wait_until(lambda: figure(client, "connected_clients") == 1, "the pop has ended")
         wait_until(lambda: client("LRANGE", "jobs", 0, -1) == ["job"], "the job is back")
 

@@ -197,6 +197,7 @@ class Sentinel(ToolsCase):
             return leaves("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "mymaster")
 
         wait_until(master, "it is ready")
+        leaves("BLPOP", "none", 0.3)  # Its timer has seen that too.
         stays("SYNOD", "MEMBER", "REMOVE", leaves.id, "FORCE")
         wait_until(lambda: master() is None, "it names no master")
 

@@ -150,11 +150,8 @@ TEST_P(WritePaths, AWriteToANewFileChangesOnlyItsOwnBytes) {
       const std::size_t offset = prng.below(sectors - count + 1) * sector;
       const auto bytes = std::span(expected).subspan(offset, count * sector);
       std::ranges::fill(bytes, static_cast<std::byte>(letter));
-      if (prng.below(8) == 0) {
-        disk.files->write(name, offset, bytes, false, disk.answer());
-      } else {
-        disk.write(name, offset, bytes.size(), letter, disk.answer());
-      }
+      prng.below(8) == 0 ? disk.files->write(name, offset, bytes, false, disk.answer())
+                         : disk.write(name, offset, bytes.size(), letter, disk.answer());
       disk.wait();
     }
     disk.files->read(name, [&, done = disk.answer()](const absl::StatusOr<Bytes>& read) mutable {
