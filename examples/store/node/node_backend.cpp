@@ -71,16 +71,22 @@ void NodeBackend::append_job(Job& job, Done<absl::StatusOr<Answer>> done) {
   options.timeout = timeout_;
   if (job.next_part().empty()) options.session = job.once;
   node_.local().reply_room = reply_bytes_max_;
-  const auto signal = appends_[&job] = std::make_shared<asio::cancellation_signal>();
-  auto then = [this, &job, signal, began = steady_clock::now(),
+  auto then = [this, &job, began = steady_clock::now(),
                done = std::move(done)](absl::StatusOr<Answer> answer) mutable {
     appends_.erase(&job);
     job.is_stranded |= job.is_abandoned && steady_clock::now() - began > kUsualWaitMax;
     group_.on_ended();
     done(std::move(answer));
   };
+  // With a leader, the entry leaves at once, so there is nothing to cancel.
+  if (node_.view().leader.is_known())
+    return node_.async_append(job.entry(), std::move(options), std::move(then));
+  const auto signal = appends_[&job] = std::make_shared<asio::cancellation_signal>();
+  auto kept = [signal, then = std::move(then)](absl::StatusOr<Answer> answer) mutable {
+    then(std::move(answer));
+  };
   node_.async_append(job.entry(), std::move(options),
-                     asio::bind_cancellation_slot(signal->slot(), std::move(then)));
+                     asio::bind_cancellation_slot(signal->slot(), std::move(kept)));
 }
 
 void NodeBackend::abandon(Job& job) {

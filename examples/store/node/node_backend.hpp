@@ -54,7 +54,7 @@ class NodeBackend final : public Backend {
   synod::AdminPort admin_;
   GroupCommit group_;
   std::deque<EarlyJob> early_jobs_;
-  std::map<Job*, std::shared_ptr<asio::cancellation_signal>> appends_;  // Under way.
+  std::map<Job*, std::shared_ptr<asio::cancellation_signal>> appends_;  // Begun without a leader.
   synod::StateVersion version_ = 0;
   std::uint64_t seed_;
   std::size_t undelivered_bytes_ = 0;  // Replies to reads, on their way to the conversations.
