@@ -81,7 +81,7 @@ class Interpreter {
     if (!load_source(lua_, source.substr(shebang.bytes), "@user_script")) {
       fail("ERR Error compiling script (new function): " + excerpt(text_at(lua_, -1), 1024));
     }
-    Script script{sha, std::string(source), shebang, heap_.copy(), work.done};
+    Script script{sha, std::string(source), shebang, copy_without_garbage(), work.done};
     const std::size_t bytes = script.heap.size() + source.size();
     if (cache_bytes_ + bytes > kCacheBytesMax) {
       cache_.clear();
@@ -119,6 +119,19 @@ class Interpreter {
       running = nullptr;
     }
   };
+
+  // Each call copies the heap, and most of it is the compiler's garbage. So this loads the compiled
+  // function into a fresh one.
+  std::string copy_without_garbage() {
+    std::string whole = heap_.copy(), code;
+    const auto write = [](lua_State* /*lua*/, const void* bytes, std::size_t size, void* to) {
+      static_cast<std::string*>(to)->append(static_cast<const char*>(bytes), size);
+      return 0;
+    };
+    lua_dump(lua_, write, &code);
+    heap_.restore(libraries_);
+    return luaL_loadbuffer(lua_, code.data(), code.size(), "") == 0 ? heap_.copy() : whole;
+  }
 
   Heap heap_;
   lua_State* lua_;  // At the same place in each copy.
