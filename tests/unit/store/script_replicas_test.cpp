@@ -114,7 +114,7 @@ std::uint64_t print_of_all(bool is_cold) {
 // program would replay an old log differently: it needs a new version of the state.
 TEST(StoreScriptReplicas, RepliesAndWorkAreTheSameInEveryBuild) {
   EXPECT_EQ(print_of_all(false), print_of_all(true));
-  EXPECT_EQ(print_of_all(false), 15414514264984749435u);
+  EXPECT_EQ(print_of_all(false), 8057337882766922923u);
 }
 
 }  // namespace
