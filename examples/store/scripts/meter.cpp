@@ -252,7 +252,8 @@ lua_State* new_metered_state() {
                                 nullptr);
   lua_gc(lua, LUA_GCSTOP, 0);  // So weak tables keep their entries.
   // Coroutines inherit the hook.
-  lua_sethook(lua, internals::spend_on_instructions, LUA_MASKCOUNT, internals::kInstructionsPerHook);
+  lua_sethook(lua, internals::spend_on_instructions, LUA_MASKCOUNT,
+              internals::kInstructionsPerHook);
   return lua;
 }
 

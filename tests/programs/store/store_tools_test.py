@@ -171,19 +171,21 @@ class Sentinel(ToolsCase):
     def test_a_node_names_its_announced_address_until_it_is_cut_off(self):
         node, other = self.servers.found_cluster(2, "--sentinel-name", "jobs",
                                                  "--announce", "[::1]:7{id}", "--timeout", 1000)
+        stale = self.connect(node)
+        stale("READONLY")
 
         def master():
-            return node("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "jobs")
+            return stale("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "jobs")
 
         self.assertEqual(wait_until(master, "it is ready"), ["::1", "71"])
-        self.assertEqual(pairs(node("SENTINEL", "MASTERS")[0])["num-other-sentinels"], "1")
-        idle, stale = self.connect(node), self.connect(node)
-        self.assertEqual([idle("PING"), stale("READONLY")], ["PONG", "OK"])
+        self.assertEqual(pairs(stale("SENTINEL", "MASTERS")[0])["num-other-sentinels"], "1")
+        idle = self.connect(node)
+        self.assertEqual(idle("PING"), "PONG")
         wait_until(master, "it still names itself")
         other.kill()
         self.assertRaises(ConnectionError, idle.receive)
         self.assertEqual([master(), stale("PING")], [None, "PONG"])
-        self.assertIn("s_down", pairs(node("SENTINEL", "MASTERS")[0])["flags"])
+        self.assertIn("s_down", pairs(stale("SENTINEL", "MASTERS")[0])["flags"])
         other.start()
         wait_until(master, "it serves again")
 
@@ -192,12 +194,14 @@ class Sentinel(ToolsCase):
         leaves.kill()
         leaves.command[leaves.command.index("--timeout") + 1] = 1000
         leaves.start()
+        stale = self.connect(leaves)
+        stale("READONLY")  # So the node does not close it.
 
         def master():
-            return leaves("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "mymaster")
+            return stale("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "mymaster")
 
         wait_until(master, "it is ready")
-        leaves("BLPOP", "none", 0.3)  # Its timer has seen that too.
+        stays("BLPOP", "none", 0.3)  # Its timer has seen that too.
         stays("SYNOD", "MEMBER", "REMOVE", leaves.id, "FORCE")
         wait_until(lambda: master() is None, "it names no master")
 

@@ -63,15 +63,15 @@ TEST_F(StorePipeline, ALongRequestEntersTheLogInPartsWhileOthersGoOn) {
 }
 
 TEST_F(StorePipeline, ALongRequestThatLosesAPartHasNoEffectAndLeavesNothing) {
-  ann.send(set_request(3 * kPartBytes));
+  ann.send(set_request(5 * kPartBytes));
   while (node.entries < 2) node.step();
   node.failure = synod::Fate::kUnknown;
   EXPECT_THAT(ann(), StartsWith("-TRYAGAIN"));
   node.tick(Reporter::kTicksPerReport);
   EXPECT_TRUE(node.state.presence().uploads.empty());
 
-  for (const std::uint64_t parts : {1, 4}) {
-    ann.send(set_request(3 * kPartBytes));
+  for (const std::uint64_t parts : {1, 6}) {
+    ann.send(set_request(5 * kPartBytes));
     for (const std::uint64_t end = node.entries + parts; node.entries < end;) node.step();
     node.apply(Forget{1, node.state.presence().processes.at(1).pulse});
     EXPECT_THAT(ann("EXISTS k"), MatchesRegex("-TRYAGAIN.* :0"));

@@ -22,8 +22,8 @@ void Conversation::start(Draft draft) {
   Job& job = draft_.job;
   job.version = std::max(job.version, server_.backend.version());
   if (!client_.allows_stale) job.route = std::max(job.route, Route::kRead);
-  job.is_in_parts = job.version >= 1 && job.route == Route::kLog && draft_.held() > kPartBytes &&
-                    !job.batch.requests.empty();
+  job.is_in_parts = job.version >= 1 && job.route == Route::kLog &&
+                    draft_.held() > kBatchBytesMax && !job.batch.requests.empty();
   job.batch.protocol = client_.protocol;
   job.batch.memory_max = server_.settings.memory_max;
   job.batch.database = static_cast<std::uint8_t>(client_.database);
