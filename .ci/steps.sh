@@ -58,7 +58,7 @@ step_headers() { echo 'each header compiles by itself'; }
 step_asan() {
   # The simulator runs a third faster with these options. Run a test without them to get a longer report.
   export ASAN_OPTIONS=detect_stack_use_after_return=0:malloc_context_size=2:quarantine_size_mb=16
-  local store='StaysEqualOnAllNodes|store_test.RunScript|store_clients_test.(Tours|Benchmark)'
+  local store='Stays?Equal(OnAllNodes|ThroughFaults)|store_test.RunScript|store_clients_test.(Tours|Benchmark)'
   store+='|store_import_test|store_applications_test|EndlessScripts|store_cluster_test.LongRequests'
   export SYNOD_COMMANDS=30000  # For the store's comparison with Redis; `slow` sends a million.
   run_ctest build/asan -LE 'models|tidy|fuzz' \
