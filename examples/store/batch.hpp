@@ -96,9 +96,10 @@ struct Answer {
   std::vector<std::uint64_t> gaps = {};  // Where the node inserts its own replies.
   std::vector<Watch> watches = {};       // From WATCH.
   Wait wait = {};
-  std::string slow_command = {};  // Its name, for the node's log.
-  std::uint64_t once = 0;         // As in the batch that ran, which may be an earlier one.
-  bool is_returnable = false;     // The state can put back what was popped. Never in a session.
+  std::string slow_command = {};   // Its name, for the node's log.
+  std::uint64_t once = 0;          // As in the batch that ran, which may be an earlier one.
+  bool is_returnable = false;      // The state can put back what was popped. Never in a session.
+  std::uint64_t pop_reply_at = 0;  // If so: where the last reply begins.
 
   void serialize(auto& archive) {
     archive(stop, replies, count, consumed, gaps, watches, wait, slow_command, once);

@@ -207,6 +207,7 @@ class BatchRun {
     if (!error.has_value() && !taken.elements.empty()) {
       stage_.usher->keep_claimed(batch_.ticket, std::move(taken));
       answer_.is_returnable = true;
+      answer_.pop_reply_at = reply_begin_;
     }
     return error;
   }

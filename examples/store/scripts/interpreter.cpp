@@ -129,6 +129,7 @@ class Interpreter {
       return 0;
     };
     lua_dump(lua_, write, &code);
+    heap_.clear();
     heap_.restore(libraries_);
     return luaL_loadbuffer(lua_, code.data(), code.size(), "") == 0 ? heap_.copy() : whole;
   }

@@ -51,6 +51,7 @@ class Conversation : public std::enable_shared_from_this<Conversation> {
 
   // These are in jobs/conversation_jobs.cpp.
   void send_job();
+  void end_before_pop(Answer& answer);
   void on_done(absl::StatusOr<Answer> answer);
   void on_answer(Answer answer);
   void on_failure(Text error);
@@ -63,6 +64,7 @@ class Conversation : public std::enable_shared_from_this<Conversation> {
   Client client_;
   RequestParser parser_;
   bool has_input_ended_ = false;
+  bool has_given_up_ = false;  // Most likely: its input has ended, and a job was stranded.
   std::size_t login_requests_ = 0;
 
   bool is_busy_ = false;

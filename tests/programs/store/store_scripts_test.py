@@ -111,7 +111,7 @@ class EndlessScripts(unittest.TestCase):
             before = node.memory("VmSize")
             self.assertEqual(node("EVAL", "return 1", 0), 1)
             self.assertLess(node.memory("VmSize") - before, 128 << 20, "the start has mapped the heap")
-            self.assertLess(before, 4 << 30)
+            self.assertNotIn(before, range(4 << 30, 1 << 40))  # A sanitizer reserves terabytes.
 
 
 if __name__ == "__main__":

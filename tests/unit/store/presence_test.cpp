@@ -140,6 +140,39 @@ TEST_F(StorePresence, AllPipelinedPopsOfAClientThatLeftDuringAnOutageAreUndone) 
   EXPECT_EQ(bob("LRANGE q 0 -1"), "*3 $1 a $1 b $1 c");
 }
 
+TEST_F(StorePresence, AClientWhosePopIsUndoneGetsTheEarlierReplies) {
+  bob("RPUSH q a b");
+  node.is_leaderless = true;
+  ann.send("LPOP q\nBLPOP q 0\nINCR n\n");
+  ann.conversation->on_input_ended();
+  EXPECT_EQ(ann(), "$1 a");
+  EXPECT_FALSE(ann.is_open());
+  node.tick(Reporter::kTicksPerReport);
+  EXPECT_EQ(bob("LRANGE q 0 -1;EXISTS n"), "*1 $1 b :0");
+}
+
+TEST_F(StorePresence, APopBehindAStrandedWriteIsUndone) {
+  bob("RPUSH q a");
+  node.is_leaderless = true;
+  ann.send("INCR n\n");
+  ann.send("BLPOP q 0\n");
+  ann.conversation->on_input_ended();
+  ann.update();
+  node.is_leaderless = false;
+  EXPECT_EQ(ann(), ":1");
+  node.tick(Reporter::kTicksPerReport);
+  EXPECT_EQ(bob("LLEN q"), ":1");
+}
+
+TEST_F(StorePresence, ANodeThatStopsAnswersAStrandedPop) {
+  bob("RPUSH q a b");
+  node.is_leaderless = true;
+  ann.send("LPOP q\nBLPOP q 0\n");
+  node.server.begin_stop();
+  ann.update();
+  EXPECT_EQ(ann(), "$1 a *2 $1 q $1 b");
+}
+
 TEST_F(StorePresence, APopThatHasItsReplyStaysPoppedWhenALaterWaitEnds) {
   EXPECT_EQ(ann("RPUSH q a;BLPOP q 1;BLPOP q 1"), ":1 *2 $1 q $1 a");
   ann.ring();

@@ -52,8 +52,8 @@ void Conversation::send_job() {
     server_.job_bytes -= draft_.held();
     const std::uint64_t ticket = std::exchange(client_.job_ticket, 0);
     const bool is_returnable = answer.ok() && answer->is_returnable;
-    // Such a client has most likely given up, so the element is safer in its list.
-    if (is_returnable && draft_.job.is_stranded) server_.clients.drop(client_);
+    has_given_up_ |= draft_.job.is_stranded && has_input_ended_;
+    if (is_returnable && has_given_up_) end_before_pop(*answer);
     const bool is_kept = is_returnable || (answer.ok() && answer->wait.is_queued);
     if (client_.phase == Client::Phase::kOpen) {
       on_done(std::move(answer));
@@ -62,6 +62,15 @@ void Conversation::send_job() {
     if (is_kept) server_.reporter.note_left(ticket);
   };
   server_.backend.run(draft_.job, std::move(done));
+}
+
+// The element is safer in its list. If the client still reads, it gets the earlier replies.
+void Conversation::end_before_pop(Answer& answer) {
+  if (client_.phase != Client::Phase::kOpen) return;
+  answer.replies.resize(std::min<std::size_t>(answer.pop_reply_at, answer.replies.size()));
+  if (answer.stop == Stop::kDone) write_replies(answer);
+  client_.phase = Client::Phase::kEnding;
+  client_.link.update_soon();
 }
 
 void Conversation::on_done(absl::StatusOr<Answer> answer) {
