@@ -191,7 +191,7 @@ class Episode:
         return [each for each in reversed(self.history) if not keys or keys.intersection(each)][:5]
 
 
-class Differential(unittest.TestCase):
+class BesideRedis(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         servers = cls.enterClassContext(Servers())
@@ -199,6 +199,8 @@ class Differential(unittest.TestCase):
         os.environ.update(DIFFERENCES["environment of Redis"])
         cls.redis = servers.start_redis()
 
+
+class Differential(BesideRedis):
     def setUp(self):
         self.reports = {}
 

@@ -3,16 +3,15 @@
 SYNOD_SEED and SYNOD_COMMANDS change the random ones. Also checks that scripts which never end stop no node.
 """
 import hashlib
-import os
 import pathlib
 import unittest
 
-from comparison import DIFFERENCES, exchanges, first_mismatch, is_trivial
+from comparison import exchanges, first_mismatch, is_trivial
 from random_commands import RandomCommands
 from random_scripts import RandomScripts
 from resp import Error, encode
 from servers import Servers
-from store_differential_test import COMMANDS, FULL_RUN, SEED, connect, describe, replies_to
+from store_differential_test import COMMANDS, FULL_RUN, SEED, BesideRedis, connect, describe, replies_to
 
 FIXED = [line.replace(b"\\n", b"\n") if line.startswith(b"#!") else line
          for line in pathlib.Path(__file__).with_name("fixed_scripts.txt").read_bytes().splitlines()
@@ -36,14 +35,7 @@ def share_of(episodes):
     return max(2, episodes * COMMANDS // FULL_RUN)
 
 
-class Scripts(unittest.TestCase):
-    @classmethod
-    def setUpClass(cls):
-        servers = cls.enterClassContext(Servers())
-        cls.nodes = servers.start_cluster(3)
-        os.environ.update(DIFFERENCES["environment of Redis"])
-        cls.redis = servers.start_redis()
-
+class Scripts(BesideRedis):
     def replies(self, commands, protocol):
         """Those of Redis, and those of the store."""
         request = b"".join(encode(*words) for words in commands)
