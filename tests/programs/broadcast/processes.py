@@ -73,6 +73,11 @@ class BroadcastCase(ProcessCase):
         for process in killed:
             process.wait()
 
+    def stop(self, *names):
+        for name in names:
+            self.processes[name].terminate()
+            self.assertEqual(self.status_of(name), 0, self.log(name))
+
     def log(self, name):
         return (self.folder / f"{name}.log").read_text()
 
@@ -96,6 +101,7 @@ class BroadcastCase(ProcessCase):
 
     def verdicts(self):
         done = subprocess.run([KIT / "check_all.sh"], cwd=self.folder, capture_output=True, text=True)
+        self.checked = done.stdout
         return [line[4:] for line in done.stdout.splitlines() if line.startswith("  > ")]
 
     def expect_complete(self):
@@ -105,7 +111,7 @@ class BroadcastCase(ProcessCase):
         sent = [self.lines(file.name) for file in self.folder.glob("prop[0-9]")]
         for file in self.folder.glob("learn[0-9]"):
             self.wait_for_values(sum(map(len, sent)), file.name[-1])
-        self.assertEqual(self.verdicts(), ["OK"] * 3)
+        self.assertEqual(self.verdicts(), ["OK"] * 3, self.checked)
         learned = self.lines("learn1")
         for values in sent:
             own = set(values)
