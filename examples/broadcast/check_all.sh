@@ -15,10 +15,11 @@ fi
 
 # A learner that is behind has printed the beginning of what the others have printed.
 disorder() {
-  local other
+  local other size
+  size=$(stat -c %s "$1")  # Only once, because the learners may still write.
   for other in "${learned[@]}"; do
-    [ "$(stat -c %s "$1")" -le "$(stat -c %s "$other")" ] || continue
-    cmp -s --bytes "$(stat -c %s "$1")" "$1" "$other" || echo "$1 is not the beginning of $other"
+    [ "$size" -le "$(stat -c %s "$other")" ] || continue
+    cmp -s --bytes "$size" "$1" "$other" || echo "$1 is not the beginning of $other"
   done
   [ ! -s "$1" ] || [ "$(tail -c 1 "$1" | wc -l)" -eq 1 ] || echo "$1 ends within a value"
 }
