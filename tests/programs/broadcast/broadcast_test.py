@@ -243,7 +243,8 @@ class LongCrashes(BroadcastCase):
         self.wait_for_values(len(acknowledged))
         self.assertEqual(self.lines("learn1")[:len(acknowledged)], acknowledged)
         # Values that were never acknowledged may still come, and the checker needs files that do not grow.
-        self.stop("learner1", "learner2")
+        for name in ("learner1", "learner2"):
+            self.assertEqual(self.processes[name].stop(), 0, self.log(name))
         self.assertEqual(self.verdicts()[:2], ["OK", "OK"], self.checked)
 
     def test_every_process_is_replaced_by_one_without_memory(self):

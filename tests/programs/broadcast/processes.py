@@ -73,11 +73,6 @@ class BroadcastCase(ProcessCase):
         for process in killed:
             process.wait()
 
-    def stop(self, *names):
-        for name in names:
-            self.processes[name].terminate()
-            self.assertEqual(self.status_of(name), 0, self.log(name))
-
     def log(self, name):
         return (self.folder / f"{name}.log").read_text()
 
