@@ -22,7 +22,7 @@ endif()
 # tests_quick has what tests/run needs without arguments.
 add_custom_target(tests_quick DEPENDS $<TARGET_NAME_IF_EXISTS:checked_example_test>)
 foreach(folder unit/base unit/protocol unit/node unit/wire unit/journal unit/state unit/host unit/client
-               unit/disk unit/follow unit/sqlite unit/rocksdb unit/entries unit/ledger
+               unit/disk unit/groups unit/follow unit/sqlite unit/rocksdb unit/entries unit/ledger
                unit/tls unit/migrate unit/tools unit/calculator unit/common unit/console unit/chat unit/broadcast unit/store
                traces models simulation decorations mutants integration programs docs packaging tidy)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt)
