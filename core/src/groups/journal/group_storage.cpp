@@ -1,0 +1,234 @@
+#include "groups/journal/group_storage.hpp"
+
+#include <algorithm>
+#include <utility>
+#include <variant>
+
+#include <absl/strings/str_cat.h>
+
+#include <synod/detail/check.hpp>
+
+namespace synod::groups::shared_format {
+
+GroupStorage::GroupStorage(std::shared_ptr<SharedLog> log, StoredGroup& group)
+    : log_(std::move(log)), group_(group) {
+  group_.is_open = true;
+}
+
+// The next load of the group, and its removal, wait behind this work.
+GroupStorage::~GroupStorage() {
+  group_.is_open = false;
+  group_.space_wanted = 0;
+  if (group_.files == nullptr) return;
+  log_->when_settled(group_, [&group = group_] {
+    group.files->hold({});
+    group.files->remove_unfinished();
+    SharedLog::remove_old_files(group);
+  });
+}
+
+// --- Loading -------------------------------------------------------------------------------------
+
+void GroupStorage::begin_load(bool is_in_parts, LoadDone done) {
+  log_->when_settled(group_, while_open([this, is_in_parts, done = std::move(done)]() mutable {
+                       done(describe_memory(is_in_parts));
+                     }));
+}
+
+absl::StatusOr<Loaded> GroupStorage::describe_memory(bool is_in_parts) const {
+  if (!log_->failure().ok()) return log_->failure();
+  Loaded loaded;
+  if (group_.writes.empty()) {
+    if (group_.creation.kind == ItemKind::kCreation) return loaded;
+    loaded.memory = MemoryKind::kDamaged;
+    loaded.detail = "the shared journal was damaged or a copy, so " + name() + " has no memory";
+    return loaded;
+  }
+  absl::StatusOr<std::vector<Record>> records = decode_writes();
+  if (!records.ok()) return records.status();
+  loaded.memory = MemoryKind::kIntact;
+  loaded.is_doubtful = group_.writes.back().number < log_->header().doubted_at;
+  loaded.was_closed = group_.writes.back().number > log_->header().crashed_at;
+  const RoundNum lost = group_.lost_round();
+  if (lost == RoundNum(0)) {
+    loaded.records = *std::move(records);
+    loaded.snapshot = group_.snapshot();
+    return loaded;
+  }
+  loaded.detail = absl::StrCat("the snapshot of round ", lost.value(), ", which ", name(),
+                               " needs, is missing or damaged: check the disk");
+  const auto genesis = std::ranges::find_if(
+      *records, [](const Record& each) { return std::get_if<GenesisRecord>(&each) != nullptr; });
+  if (!is_in_parts || genesis == records->end()) return absl::DataLossError(loaded.detail);
+  loaded.records = {records->front(), *genesis};
+  loaded.has_more_records = true;
+  loaded.loss = KnownLoss{lost, RoundNum(0)};
+  return loaded;
+}
+
+absl::StatusOr<std::vector<Record>> GroupStorage::decode_writes() const {
+  std::vector<Record> records;
+  for (const Item& write : group_.writes) {
+    if (append_records(write, records)) continue;
+    return absl::FailedPreconditionError(
+        name() + " has a record that this program does not know: use a newer one");
+  }
+  return records;
+}
+
+void GroupStorage::read_records(RecordPartDone done) {
+  log_->post(while_open([this, done = std::move(done)]() mutable {
+    absl::StatusOr<std::vector<Record>> records = decode_writes();
+    records.ok() ? done(RecordPart{*std::move(records), false, true}) : done(records.status());
+  }));
+}
+
+// --- Writing -------------------------------------------------------------------------------------
+
+WriteStart GroupStorage::write(const WriteBatch& batch, WriteDone done) {
+  const bool has_identity =
+      !batch.records.empty() && std::get_if<IdentityRecord>(&batch.records.front()) != nullptr;
+  SYNOD_CHECK(has_identity || (group_.last_index > 0 && !batch.checkpoint) || !log_->failure().ok(),
+              "a memory and a checkpoint begin with the identity");
+  const ItemLabel label{batch.checkpoint ? ItemKind::kCheckpoint : ItemKind::kWrite,
+                        group_.creation.group, log_->take_number(), group_.last_index + 1,
+                        batch.checkpoint ? batch.checkpoint_round : RoundNum(0)};
+  log_->submit(make_item(label, batch.records), begin_operation(std::move(done)));
+  return WriteStart::kPending;
+}
+
+WriteDone GroupStorage::begin_operation(WriteDone done) {
+  ++group_.under_way;
+  auto answer = while_open([this, done = std::move(done)](const absl::Status& status) mutable {
+    last_batch_ = log_->batches();
+    done(status);
+  });
+  return [log = log_.get(), &group = group_,
+          answer = std::move(answer)](const absl::Status& status) mutable {
+    log->end_operation(group);
+    answer(status);
+  };
+}
+
+// --- Snapshots -----------------------------------------------------------------------------------
+
+void GroupStorage::save(const SnapshotPart& part, WriteDone done) {
+  if (part.offset == 0) {
+    unfinished_ = Bytes();
+    is_saving_large_ = false;
+    if (group_.files != nullptr) group_.files->remove_unfinished();
+  }
+  const auto answer_later = [&] {
+    log_->post(while_open([this, done = std::move(done)]() mutable { done(log_->failure()); }));
+  };
+  const std::uint64_t end = part.offset + part.bytes.size();
+  if (!log_->failure().ok() || (end == 0 && !part.is_last)) return answer_later();
+  if (is_saving_large_) return save_large(part, std::move(done));
+  SYNOD_CHECK(part.offset == unfinished_.size(), "the parts of a snapshot come in order");
+  // A start prefers a file to an item of the same round, so only a file can replace one.
+  const bool has_file = group_.files != nullptr && group_.files->contains(part.round);
+  const std::uint64_t size_min = std::max(end, part.size_min);
+  is_saving_large_ = has_file || size_min > log_->options().small_snapshot_bytes_max;
+  SnapshotPart first{part.round, 0, part.bytes, size_min, part.is_last};
+  if (is_saving_large_ && part.offset == 0) return save_large(first, std::move(done));
+  ByteWriter(unfinished_).raw(part.bytes.bytes());
+  if (!is_saving_large_)
+    return part.is_last ? save_small(part.round, std::move(done)) : answer_later();
+  first.bytes = Payload::of(std::exchange(unfinished_, Bytes()));
+  save_large(first, std::move(done));
+}
+
+void GroupStorage::save_small(RoundNum round, WriteDone done) {
+  const ItemLabel label{ItemKind::kSnapshot, group_.creation.group, log_->take_number(), 0, round};
+  const Item item = make_item(label, std::exchange(unfinished_, Bytes()));
+  auto saved = [this, item, done = std::move(done)](const absl::Status& status) mutable {
+    if (status.ok() && held_.contains(item.round)) held_small_[item.round] = item.body();
+    if (status.ok()) SharedLog::remove_old_files(group_);
+    done(status);
+  };
+  log_->submit(item, begin_operation(std::move(saved)));
+}
+
+void GroupStorage::save_large(const SnapshotPart& part, WriteDone done) {
+  auto saved = [log = log_.get(), &group = group_, part,
+                end = begin_operation(std::move(done))](const absl::Status& status) mutable {
+    if (!status.ok() && !absl::IsResourceExhausted(status)) log->fail(status);
+    if (status.ok() && part.is_last) {
+      log->table().apply(group, {part.round, part.offset + part.bytes.size()});
+      SharedLog::remove_old_files(group);
+    }
+    (void)log->journal().space_left();  // Measures anew: no segment may count on this space.
+    end(status);
+  };
+  GroupFiles& files = log_->files_of(group_);
+  files.hold(held_);
+  files.save(part, log_->guarded(std::move(saved)));
+}
+
+void GroupStorage::read(const SnapshotRange& range, SnapshotReadDone done) {
+  Read& read = reads_.emplace_back(Read{std::move(done), std::nullopt});
+  auto finish = while_open([this, &read](absl::StatusOr<Payload> result) {
+    read.result = std::move(result);
+    answer_reads();
+  });
+  if (group_.files != nullptr && group_.files->contains(range.round)) {
+    return group_.files->read(range, std::move(finish));
+  }
+  log_->post([finish = std::move(finish), result = read_small(range)]() mutable {
+    finish(std::move(result));
+  });
+}
+
+absl::StatusOr<Payload> GroupStorage::read_small(const SnapshotRange& range) const {
+  std::optional<Payload> whole;
+  if (held_small_.contains(range.round)) whole = held_small_.at(range.round);
+  const std::optional<Item>& newest = group_.small_snapshot;
+  if (newest.has_value() && newest->round == range.round) whole = newest->body();
+  if (!whole || range.offset > whole->size() || range.size > whole->size() - range.offset) {
+    return absl::NotFoundError(
+        absl::StrCat(name(), " lacks these bytes of a snapshot of round ", range.round.value()));
+  }
+  return whole->slice(range.offset, range.size);
+}
+
+void GroupStorage::answer_reads() {
+  const std::weak_ptr alive(alive_);
+  while (!alive.expired() && !reads_.empty() && reads_.front().result.has_value()) {
+    Read read = std::move(reads_.front());
+    reads_.pop_front();
+    read.done(*std::move(read.result));
+  }
+}
+
+void GroupStorage::hold(const std::set<RoundNum>& rounds) {
+  held_ = rounds;
+  std::erase_if(held_small_, [this](const auto& held) { return !held_.contains(held.first); });
+  const std::optional<Item>& newest = group_.small_snapshot;
+  if (newest && held_.contains(newest->round)) held_small_[newest->round] = newest->body();
+  if (group_.files != nullptr) group_.files->hold(held_);
+  SharedLog::remove_old_files(group_);
+}
+
+// --- The rest ------------------------------------------------------------------------------------
+
+std::uint64_t GroupStorage::size() const {
+  return group_.bytes + (group_.files != nullptr ? group_.files->bytes() : 0);
+}
+
+std::optional<std::uint64_t> GroupStorage::space_left() { return log_->journal().space_left(); }
+
+bool GroupStorage::is_nearly_full() const {
+  const GroupTable& table = log_->table();
+  const bool is_large = group_.bytes >= table.bytes() / table.groups().size();
+  return log_->is_nearly_full() || (is_large && table.bytes() > log_->options().live_bytes_wanted);
+}
+
+void GroupStorage::keep_violation(const std::string& text) {
+  log_->journal().keep_violation(name() + ": " + text);
+}
+
+WriteStatus GroupStorage::write_status() const { return log_->journal().write_status(); }
+
+std::string GroupStorage::name() const { return absl::StrCat("group ", group_.creation.group); }
+
+}  // namespace synod::groups::shared_format

@@ -1,0 +1,86 @@
+// The live items of all groups: those that a start needs.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <optional>
+#include <vector>
+
+#include <absl/functional/any_invocable.h>
+
+#include <synod/snapshot.hpp>
+
+#include "groups/journal/item.hpp"
+
+namespace synod::groups::shared_format {
+
+class GroupFiles;
+
+struct StoredGroup {
+  // Only the table changes these.
+  Item creation;
+  // Consecutive. They begin with the group's first write, or with a checkpoint.
+  std::vector<Item> writes;
+  std::uint64_t last_index = 0;
+  // The newest snapshot is one of these two.
+  std::optional<Item> small_snapshot;
+  std::optional<SavedSnapshot> large_snapshot;
+  std::uint64_t bytes = 0;  // The cost of its items.
+
+  std::shared_ptr<GroupFiles> files;  // Null until it has a large snapshot.
+  bool is_open = false;
+  bool is_being_removed = false;
+  std::uint64_t space_wanted = 0;                   // For its next snapshot.
+  std::uint32_t under_way = 0;                      // Writes and saves.
+  std::vector<absl::AnyInvocable<void()>> waiting;  // For these to end.
+
+  [[nodiscard]] std::optional<SavedSnapshot> snapshot() const;
+  // 0 if there is no snapshot.
+  [[nodiscard]] RoundNum saved_round() const { return snapshot().value_or(SavedSnapshot{}).round; }
+  // The writes need a snapshot of this round, and it is gone. 0: it is not.
+  [[nodiscard]] RoundNum lost_round() const;
+};
+
+// Where a compaction goes on. In a group, the creation and the small snapshot have place 0, and a
+// write has its index.
+struct CopyCursor {
+  std::uint64_t group = 0;
+  std::uint64_t place = 0;
+};
+
+// Applying the items in the order of their numbers gives the same table, whichever dead ones are
+// left out, provided that no creation comes without the removal that cancels it.
+class GroupTable {
+ public:
+  // Requires: the item is durable, and no header.
+  void apply(Item item);
+  // A large snapshot is durable.
+  void apply(StoredGroup& group, const SavedSnapshot& large);
+
+  // Appends the next live items from before `epoch`, and adds their cost to `bytes`, until that
+  // reaches `bytes_min`. Returns where to go on; nothing if they were the last.
+  [[nodiscard]] std::optional<CopyCursor> collect(CopyCursor from, std::uint64_t epoch,
+                                                  std::uint64_t bytes_min,
+                                                  std::vector<Payload>& copies,
+                                                  std::uint64_t& bytes) const;
+
+  // Null if there is none. A group stays at its address until it is removed.
+  [[nodiscard]] StoredGroup* find(std::uint64_t group);
+  [[nodiscard]] const std::map<std::uint64_t, StoredGroup>& groups() const { return groups_; }
+  [[nodiscard]] std::uint64_t bytes() const { return bytes_; }
+
+ private:
+  void add_write(StoredGroup& group, Item item);
+  void add_snapshot(StoredGroup& group, Item item);
+  void drop_small_snapshot(StoredGroup& group);
+  void drop_replaced_writes(StoredGroup& group);
+  void drop_writes(StoredGroup& group, std::vector<Item>::iterator end);
+  void count(StoredGroup& group, const Item& item);
+  void discount(StoredGroup& group, const Item& item);
+
+  std::map<std::uint64_t, StoredGroup> groups_;
+  std::uint64_t bytes_ = 0;
+};
+
+}  // namespace synod::groups::shared_format

@@ -1,0 +1,297 @@
+#include "groups/journal/shared_log.hpp"
+
+#include <algorithm>
+#include <iterator>
+
+#include <synod/detail/check.hpp>
+
+namespace synod::groups::shared_format {
+namespace {
+
+// A batch ends with the item that reaches this size.
+constexpr std::uint64_t kRequestBytesMax = 4u << 20;
+// A compaction delays a batch by this many bytes, or by as many as the batch has itself.
+constexpr std::uint64_t kCopyStepBytes = 256u << 10;
+
+// Only these items let a compaction free space.
+bool frees_space(const Item& item) {
+  return item.kind == ItemKind::kCheckpoint || item.kind == ItemKind::kSnapshot ||
+         item.kind == ItemKind::kRemoval;
+}
+
+Record record_of(std::vector<Payload> items) {
+  std::vector<Entry> entries(items.size());
+  for (std::size_t place = 0; place < items.size(); ++place) {
+    entries[place].kind = EntryKind::kState;
+    entries[place].payload = std::move(items[place]);
+  }
+  return AcceptedRecord{{RoundNum(1), CoordNum{}, std::move(entries)}};
+}
+
+}  // namespace
+
+// --- Batches -------------------------------------------------------------------------------------
+
+void SharedLog::submit(Item item, WriteDone done) {
+  queue_.push_back({std::move(item), std::move(done)});
+  is_stalled_ = false;
+  schedule();
+}
+
+// Later, so that the writes of one turn share a batch.
+void SharedLog::schedule() {
+  if (batch_.has_value() || std::exchange(is_scheduled_, true)) return;
+  post([this] {
+    is_scheduled_ = false;
+    proceed();
+  });
+}
+
+void SharedLog::proceed() {
+  if (batch_.has_value()) return;
+  if (!failure_.ok()) {
+    for (Request& request : std::exchange(queue_, {})) {
+      post([this, done = std::move(request.done)]() mutable { done(failure_); });
+    }
+    return;
+  }
+  const bool has_copied = header_.copied == header_.epoch;
+  if (!is_stalled_ && is_compacting() && has_copied && !is_sealing_) seal();
+  const bool copies = !is_stalled_ && (is_compacting() ? !has_copied : is_compaction_due());
+  // On a full disk, the reserve is only for what frees space. The other requests wait for that.
+  const bool only_freeing =
+      is_short_ && (copies || std::ranges::any_of(queue_, frees_space, &Request::item));
+  Batch batch;
+  batch.uses_reserve = copies || only_freeing;
+  take_requests(batch, only_freeing);
+  if (copies || !batch.requests.empty()) write(std::move(batch), copies);
+}
+
+void SharedLog::take_requests(Batch& batch, bool only_freeing) {
+  std::vector<Request> passed;
+  for (; !queue_.empty() && batch.request_bytes < kRequestBytesMax; queue_.pop_front()) {
+    const bool is_taken = !only_freeing || frees_space(queue_.front().item);
+    if (is_taken) batch.request_bytes += queue_.front().item.cost();
+    (is_taken ? batch.requests : passed).push_back(std::move(queue_.front()));
+  }
+  std::move(passed.rbegin(), passed.rend(), std::front_inserter(queue_));
+}
+
+void SharedLog::write(Batch batch, bool copies) {
+  const bool begins_epoch = copies && !is_compacting();
+  batch.header = header_;
+  batch.header.epoch += begins_epoch ? 1 : 0;
+  std::vector<Payload> items;
+  if (copies) {
+    const std::uint64_t step = std::min(kCopyStepBytes, options_.journal.segment_bytes / 4);
+    const auto next =
+        table_.collect(cursor_, batch.header.epoch, std::max(step, batch.request_bytes), items,
+                       batch.copied_bytes);
+    batch.cursor = next.value_or(CopyCursor{});
+    if (!next.has_value()) batch.header.copied = batch.header.epoch;
+  } else {
+    batch.cursor = cursor_;
+  }
+  if (is_header_due_ || batch.header != header_) {
+    items.insert(items.begin(), make_item(take_number(), batch.header).bytes);
+  }
+  for (const Request& request : batch.requests) items.push_back(request.item.bytes);
+
+  std::vector<Record>& records = batch.records.records;
+  if (begins_epoch || !has_identity_) records.emplace_back(IdentityRecord{incarnation_});
+  if (!items.empty()) records.push_back(record_of(std::move(items)));
+  batch.records.checkpoint = begins_epoch;
+  if (begins_epoch) batch.records.checkpoint_round = RoundNum(batch.header.epoch);
+  journal_.keep_free(batch.uses_reserve ? reserve_for_seal() : reserve());
+  batch_ = std::move(batch);
+  const WriteStart start = journal_.write(
+      batch_->records, guarded([this](const absl::Status& status) { on_written(status); }));
+  SYNOD_CHECK(start == WriteStart::kPending, "a journal is never done at once");
+}
+
+void SharedLog::on_written(const absl::Status& status) {
+  if (status.ok()) {
+    on_durable(*batch_);
+  } else if (absl::IsResourceExhausted(status)) {
+    on_no_space(*batch_);
+  } else {
+    fail(status);
+  }
+  // What the answers submit goes into the next batch.
+  for (Request& request : batch_->requests) {
+    request.done(status);
+    if (weak_from_this().use_count() == 1) return;  // The answer has closed the journal.
+  }
+  batch_.reset();
+  proceed();
+}
+
+void SharedLog::on_durable(Batch& batch) {
+  ++counts_.batches;
+  counts_.copied_bytes += batch.copied_bytes;
+  if (batch.records.checkpoint) {
+    epoch_bytes_ = 0;
+    wants_compaction_ = false;
+  }
+  epoch_bytes_ += batch.request_bytes + batch.copied_bytes;
+  // A compaction frees the header and the padding of a batch too, but not those of its own.
+  if (!batch.requests.empty()) epoch_bytes_ += 64 + journal_.write_status().sector_bytes / 2;
+  header_ = batch.header;
+  cursor_ = batch.cursor;
+  has_identity_ = true;
+  is_header_due_ = false;
+  is_short_ = is_short_ && batch.uses_reserve;
+  bool removes = false;
+  for (Request& request : batch.requests) {
+    removes = removes || request.item.kind == ItemKind::kRemoval;
+    request.item.epoch = header_.epoch;
+    table_.apply(std::move(request.item));
+  }
+  // Without a mark, damage to this batch would look like a torn write, and bring the group back.
+  if (removes) mark_durable();
+}
+
+void SharedLog::on_no_space(Batch& batch) {
+  measure_space_wanted();
+  if (std::exchange(is_short_, true)) {
+    is_stalled_ = is_stalled_ || batch.uses_reserve;
+    return;
+  }
+  // What frees space gets a second chance, with the reserve.
+  const auto freeing = std::ranges::stable_partition(
+      batch.requests, [](const Request& request) { return !frees_space(request.item); });
+  std::move(freeing.begin(), freeing.end(), std::back_inserter(queue_));
+  batch.requests.erase(freeing.begin(), freeing.end());
+}
+
+void SharedLog::fail(const absl::Status& status) {
+  if (failure_.ok()) failure_ = status;
+}
+
+void SharedLog::mark_durable() {
+  marked_ = counts_.batches;
+  journal_.mark_durable();
+  if (std::exchange(is_stalled_, false)) schedule();
+}
+
+void SharedLog::mark_durable(std::uint64_t batch) {
+  if (batch > marked_) mark_durable();
+}
+
+// --- Compaction ----------------------------------------------------------------------------------
+
+// Usually a compaction copies at most as many bytes as it frees, however the load is spread.
+bool SharedLog::is_compaction_due() const {
+  if (!has_identity_) return false;
+  const std::uint64_t live = table_.bytes();
+  const std::uint64_t dead = epoch_bytes_ - std::min(epoch_bytes_, live);
+  const std::uint64_t segment = options_.journal.segment_bytes;
+  if (wants_compaction_ || (is_short_ && dead > live / 8)) return true;
+  return dead > (journal_.is_nearly_full() ? std::max(live / 4, segment / 8)
+                                           : std::max(live, 2 * segment));
+}
+
+// The mark comes first: the copies are about to be the only ones, so damage to them must not pass
+// for a torn write.
+void SharedLog::seal() {
+  is_sealing_ = true;
+  mark_durable();
+  const Payload text = Payload::copy_of("seal");
+  journal_.save({RoundNum(header_.epoch), 0, text, text.size(), true},
+                guarded([this](const absl::Status& status) {
+                  is_sealing_ = false;
+                  if (status.ok()) {
+                    sealed_ = header_.epoch;
+                    ++counts_.compactions;
+                    measure_space_wanted();
+                  } else if (absl::IsResourceExhausted(status)) {
+                    is_stalled_ = true;
+                  } else {
+                    fail(status);
+                  }
+                  proceed();
+                }));
+}
+
+void SharedLog::scrub(std::uint64_t bytes_max, ScrubDone done) {
+  // The journal reports damage until a compaction has replaced it, so a report during one is old,
+  // or comes again.
+  auto scrubbed = [this, done = std::move(done)](Scrubbed result) mutable {
+    if (!result.damage.empty()) {
+      wants_compaction_ = wants_compaction_ || !is_compacting();
+      is_stalled_ = false;
+      schedule();
+    }
+    done(std::move(result));
+  };
+  (void)journal_.scrub(bytes_max, guarded(std::move(scrubbed)));
+}
+
+// --- Space ---------------------------------------------------------------------------------------
+
+// A compaction needs space for the live items, and for as many bytes of requests beside them. The
+// live items may grow by a segment before the journal looks at the free space again.
+std::uint64_t SharedLog::reserve() const {
+  return 2 * table_.bytes() + options_.journal.segment_bytes + space_wanted_;
+}
+
+std::uint64_t SharedLog::reserve_for_seal() const {
+  return std::min<std::uint64_t>(options_.journal.segment_bytes / 16, 64u << 10);
+}
+
+// One snapshot after the other fits into the space of the largest.
+void SharedLog::keep_free(StoredGroup& group, std::uint64_t bytes) {
+  group.space_wanted = bytes > options_.small_snapshot_bytes_max ? bytes : 0;
+  space_wanted_ = std::max(space_wanted_, group.space_wanted);
+}
+
+void SharedLog::measure_space_wanted() {
+  space_wanted_ = 0;
+  for (const auto& [id, group] : table_.groups()) {
+    space_wanted_ = std::max(space_wanted_, group.space_wanted);
+  }
+}
+
+// --- The groups ----------------------------------------------------------------------------------
+
+void SharedLog::post(Work work) { post_(guarded(std::move(work))); }
+
+void SharedLog::when_settled(StoredGroup& group, Work work) {
+  group.under_way == 0 ? post(std::move(work)) : group.waiting.push_back(std::move(work));
+}
+
+void SharedLog::end_operation(StoredGroup& group) {
+  if (--group.under_way > 0) return;
+  for (Work& work : std::exchange(group.waiting, {})) post(std::move(work));
+}
+
+GroupFiles& SharedLog::files_of(StoredGroup& group) {
+  if (group.files == nullptr) {
+    const journal_format::Owner owner{options_.journal.cluster, options_.journal.node};
+    group.files = std::make_shared<GroupFiles>(files_, owner, incarnation_, group.creation);
+  }
+  return *group.files;
+}
+
+// If no other node has the state, a person needs whatever is left of a lost snapshot.
+void SharedLog::remove_old_files(StoredGroup& group) {
+  if (group.files == nullptr || group.lost_round() > RoundNum(0)) return;
+  group.files->remove_before(group.saved_round());
+}
+
+GroupTable& SharedLog::table() {
+  SYNOD_CHECK(is_loaded_, "SharedJournal::load() comes first, and must succeed");
+  return table_;
+}
+
+SharedJournalStatus SharedLog::status() const {
+  SharedJournalStatus status = counts_;
+  status.incarnation = incarnation_;
+  status.has_lost_groups = header_.has_lost_groups;
+  status.groups = table_.groups().size();
+  status.live_bytes = table_.bytes();
+  status.log_bytes = journal_.size();
+  return status;
+}
+
+}  // namespace synod::groups::shared_format
