@@ -1,0 +1,130 @@
+#include "groups/network/carrier.hpp"
+
+#include <string>
+#include <utility>
+#include <variant>
+
+#include <synod/fields.hpp>
+
+namespace synod::groups {
+namespace {
+
+const protocol::Note* bundle_note_in(const Received& received) {
+  const auto* const note = std::get_if<protocol::Note>(&received.message);
+  return note != nullptr && note->name == kBundleNote ? note : nullptr;
+}
+
+protocol::Note note_of(const Bundle& bundle) {
+  Measure measure;
+  FieldWriter(measure).put(bundle);
+  Bytes bytes;
+  bytes.reserve(measure.size());
+  ByteWriter out(bytes);
+  encode(bundle, out);
+  return {std::string(kBundleNote), Payload::of(std::move(bytes))};
+}
+
+}  // namespace
+
+Carrier::Carrier(std::unique_ptr<Communicator> inner, Runtime& runtime,
+                 std::shared_ptr<Switchboard> board)
+    : CommunicatorWrapper(std::move(inner)), runtime_(runtime), board_(std::move(board)) {}
+
+Carrier::~Carrier() { board_->close(); }
+
+void Carrier::start(const LocalIdentity& self, Receiver& receiver) {
+  board_->open([this, &runtime = runtime_, alive = std::weak_ptr(alive_)] {
+    runtime.post([this, alive] {
+      if (!alive.expired()) send_bundles();
+    });
+  });
+  CommunicatorWrapper::start(self, receiver);
+}
+
+void Carrier::belong(ClusterId cluster) {
+  CommunicatorWrapper::belong(cluster);
+  cluster_ = cluster;
+  tell_machines();
+}
+
+void Carrier::reach(const std::vector<Member>& members) {
+  CommunicatorWrapper::reach(members);
+  const std::map<NodeId, Timestamp> before = std::exchange(heard_at_, {});
+  for (const Member& member : members) {
+    if (member.id == id()) continue;
+    heard_at_[member.id] = before.contains(member.id) ? before.at(member.id) : runtime_.now();
+  }
+  tell_machines();
+}
+
+void Carrier::tell_machines() {
+  if (cluster_ == ClusterId() || !is_running()) return;
+  std::vector<NodeId> machines;
+  machines.reserve(heard_at_.size());
+  for (const auto& [machine, time] : heard_at_) machines.push_back(machine);
+  board_->reach(machines);
+}
+
+void Carrier::send(std::span<const Outgoing> turn) {
+  CommunicatorWrapper::send(turn);
+  const Timestamp now = runtime_.now();
+  for (const auto& [machine, time] : heard_at_) {
+    if (now.since(time) >= board_->options().silence) board_->discard(machine);
+    board_->nudge(machine);
+  }
+}
+
+// The groups have stopped before, and their last messages hand the lead over.
+void Carrier::stop() {
+  send_bundles();
+  board_->close();
+  CommunicatorWrapper::stop();
+}
+
+void Carrier::send_bundles() {
+  if (!is_running()) return;
+  std::vector<Outgoing> turn;
+  for (const auto& [machine, bundle] : board_->take_bundles()) {
+    turn.push_back({{machine}, note_of(bundle)});
+  }
+  if (!turn.empty()) CommunicatorWrapper::send(turn);
+}
+
+void Carrier::receive(std::span<Received> received) {
+  const Timestamp now = runtime_.now();
+  std::size_t kept = 0;
+  for (Received& one : received) {
+    const auto heard = heard_at_.find(one.from);
+    const bool is_ours =
+        heard != heard_at_.end() && cluster_ != ClusterId() && one.cluster == cluster_;
+    if (is_ours) heard->second = now;
+    if (const protocol::Note* const note = bundle_note_in(one)) {
+      if (is_ours) take_note(one.from, *note);
+      continue;
+    }
+    if (&one != &received[kept]) received[kept] = std::move(one);
+    ++kept;
+  }
+  CommunicatorWrapper::receive(received.first(kept));
+}
+
+// Each frame gets memory of its own, so a queue holds no more than it counts.
+void Carrier::take_note(NodeId machine, const protocol::Note& note) {
+  Bundle bundle;
+  if (!from_bytes(note.bytes.bytes(), bundle)) return board_->count_malformed();
+  board_->receive(machine, std::move(bundle));
+}
+
+void Carrier::gone(NodeId node) {
+  board_->discard(node);
+  board_->report_gone(node);
+  CommunicatorWrapper::gone(node);
+}
+
+// On a busy link some bundle is always in transit. Group 0 would take it for a note of its own
+// decorations, and never repeat one that was lost.
+void Carrier::in_transit(const Transit& transit) {
+  if (transit.cargo != Cargo::kNote) CommunicatorWrapper::in_transit(transit);
+}
+
+}  // namespace synod::groups

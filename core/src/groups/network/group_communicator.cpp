@@ -1,0 +1,76 @@
+#include "groups/network/group_communicator.hpp"
+
+#include <utility>
+
+namespace synod::groups {
+
+GroupCommunicator::GroupCommunicator(std::shared_ptr<Switchboard> board, GroupId group,
+                                     Runtime& runtime, const Limits& limits,
+                                     std::function<void(ClusterId)> on_identity)
+    : board_(std::move(board)),
+      group_(group),
+      runtime_(runtime),
+      limits_(limits),
+      on_identity_(std::move(on_identity)) {}
+
+void GroupCommunicator::start(const LocalIdentity& self, Receiver& receiver) {
+  envelope_ = {.cluster = self.cluster, .from = self.id, .incarnation = self.incarnation};
+  receiver_ = &receiver;
+  board_->plug(group_, [this, &runtime = runtime_, alive = std::weak_ptr(alive_)] {
+    runtime.post([this, alive] {
+      if (!alive.expired() && receiver_ != nullptr) deliver();
+    });
+  });
+}
+
+void GroupCommunicator::belong(ClusterId cluster) {
+  envelope_.cluster = cluster;
+  if (on_identity_ != nullptr) on_identity_(cluster);
+}
+
+void GroupCommunicator::send(std::span<const Outgoing> turn) {
+  if (receiver_ == nullptr) return;
+  std::vector<QueuedFrame> frames;
+  for (const Outgoing& outgoing : turn) {
+    Bytes bytes;
+    encode_frame(envelope_, outgoing.message, bytes);
+    bytes.shrink_to_fit();  // The queues count only the size.
+    const Payload frame = Payload::of(std::move(bytes));
+    for (const NodeId machine : outgoing.to) frames.push_back({group_, machine, frame});
+  }
+  board_->send(std::move(frames));
+}
+
+void GroupCommunicator::stop() {
+  if (std::exchange(receiver_, nullptr) != nullptr) board_->unplug(group_);
+}
+
+void GroupCommunicator::deliver() {
+  Switchboard::Delivery delivery = board_->take_delivery(group_);
+  std::vector<Received> received = decode_all(std::move(delivery.frames));
+  if (!received.empty()) receiver_->receive(received);
+  for (const NodeId machine : delivery.gone) {
+    if (receiver_ != nullptr) receiver_->gone(machine);
+  }
+}
+
+// The connection vouches for the machine, perhaps by a certificate. So a frame must not name
+// another sender.
+std::vector<Received> GroupCommunicator::decode_all(std::vector<QueuedFrame> frames) const {
+  std::vector<Received> received;
+  received.reserve(frames.size());
+  for (QueuedFrame& frame : frames) {
+    const auto owner = std::make_shared<const Payload>(std::move(frame.bytes));
+    auto decoded = decode_frame(owner, owner->bytes(), limits_);
+    if (!decoded.ok() || decoded->first.from != frame.machine) {
+      board_->count_malformed();
+      continue;
+    }
+    auto& [envelope, message] = *decoded;
+    received.push_back(
+        {envelope.from, envelope.incarnation, std::move(message), envelope.cluster, true});
+  }
+  return received;
+}
+
+}  // namespace synod::groups

@@ -1,0 +1,51 @@
+// What the groups of this machine send to one other machine.
+#pragma once
+
+#include <cstdint>
+
+#include <synod/groups/link_options.hpp>
+
+#include "groups/network/bundle.hpp"
+#include "groups/network/fair_queue.hpp"
+
+namespace synod::groups {
+
+// Frames wait here, where the groups take turns, and not in the communicator, where they would not.
+// So only a window of bytes may be on its way. An echo of a mark says that the bytes before the
+// mark have arrived or are lost; the link repeats no frame.
+//
+// Invariant: if the window is full, a mark has left whose echo opens it. If either is lost, nudge()
+// repeats the mark.
+class Link {
+ public:
+  // A bundle has frames of at most this cost, or a single longer one.
+  static constexpr std::uint64_t kBundleBytes = 48u << 10;
+
+  explicit Link(const LinkOptions& options)
+      : window_bytes_(options.window_bytes), queue_(options.queue_bytes_max) {}
+
+  [[nodiscard]] FairQueue& queue() { return queue_; }
+  [[nodiscard]] const FairQueue& queue() const { return queue_; }
+
+  // A bundle has come from the other machine.
+  void hear(const Bundle& bundle);
+  void nudge() { repeats_mark_ = is_full(); }
+
+  [[nodiscard]] bool has_bundle() const;
+  // Requires: has_bundle().
+  [[nodiscard]] Bundle take_bundle();
+
+ private:
+  [[nodiscard]] bool is_full() const { return sent_ - echoed_ >= window_bytes_; }
+  [[nodiscard]] bool may_send() const { return !queue_.empty() && !is_full(); }
+
+  std::uint64_t window_bytes_;
+  FairQueue queue_;
+  std::uint64_t sent_ = 0;
+  std::uint64_t marked_ = 0;  // At most sent_.
+  std::uint64_t echoed_ = 0;  // Likewise.
+  std::uint64_t owed_echo_ = 0;
+  bool repeats_mark_ = false;
+};
+
+}  // namespace synod::groups

@@ -1,0 +1,146 @@
+#include "groups/network/switchboard.hpp"
+
+#include <algorithm>
+
+#include <synod/detail/check.hpp>
+
+#include "base/add_once.hpp"
+
+namespace synod::groups {
+namespace {
+
+constexpr std::uint64_t kDeliveryBytes = 256u << 10;
+
+}  // namespace
+
+LinkStatus Switchboard::status() const {
+  const std::lock_guard lock(mutex_);
+  LinkStatus status = counts_;
+  status.queued_bytes = arrived_.bytes();
+  for (const auto& [machine, link] : links_) status.queued_bytes += link.queue().bytes();
+  return status;
+}
+
+void Switchboard::count_malformed() {
+  const std::lock_guard lock(mutex_);
+  ++counts_.malformed;
+}
+
+Link* Switchboard::find_link(NodeId machine) {
+  const auto found = links_.find(machine);
+  return found != links_.end() ? &found->second : nullptr;
+}
+
+// --- For a group ---------------------------------------------------------------------------------
+
+void Switchboard::plug(GroupId group, Waker waker) {
+  const std::lock_guard lock(mutex_);
+  const bool is_new = plugs_.emplace(group, Plug{{std::move(waker)}}).second;
+  SYNOD_CHECK(is_new, "a machine runs each group once");
+}
+
+void Switchboard::unplug(GroupId group) {
+  const std::lock_guard lock(mutex_);
+  plugs_.erase(group);
+  std::ignore = arrived_.take(group, UINT64_MAX);
+}
+
+void Switchboard::send(std::vector<QueuedFrame> frames) {
+  const std::lock_guard lock(mutex_);
+  for (QueuedFrame& frame : frames) {
+    Link* const link = find_link(frame.machine);
+    if (link == nullptr) continue;
+    if (frame.bytes.size() + kBundleOverheadBytes > frame_bytes_max_) {
+      ++counts_.too_long;
+      continue;
+    }
+    counts_.dropped += link->queue().push(std::move(frame));
+    if (link->has_bundle()) carrier_.wake();
+  }
+}
+
+Switchboard::Delivery Switchboard::take_delivery(GroupId group) {
+  const std::lock_guard lock(mutex_);
+  Plug& plug = plugs_.at(group);
+  plug.sleeper.is_woken = false;
+  Delivery delivery{arrived_.take(group, kDeliveryBytes), {}};
+  // A machine's last messages come before its end.
+  if (arrived_.has(group)) {
+    plug.sleeper.wake();
+  } else {
+    delivery.gone = std::exchange(plug.gone, {});
+  }
+  return delivery;
+}
+
+// --- For the carrier -----------------------------------------------------------------------------
+
+void Switchboard::open(Waker waker) {
+  const std::lock_guard lock(mutex_);
+  carrier_ = {std::move(waker)};
+}
+
+void Switchboard::close() {
+  const std::lock_guard lock(mutex_);
+  carrier_ = {};
+  links_.clear();
+}
+
+void Switchboard::reach(const std::vector<NodeId>& machines) {
+  const std::lock_guard lock(mutex_);
+  std::erase_if(links_,
+                [&](const auto& link) { return std::ranges::count(machines, link.first) == 0; });
+  for (const NodeId machine : machines) links_.try_emplace(machine, options_);
+}
+
+std::vector<std::pair<NodeId, Bundle>> Switchboard::take_bundles() {
+  const std::lock_guard lock(mutex_);
+  carrier_.is_woken = false;
+  std::vector<std::pair<NodeId, Bundle>> bundles;
+  for (auto& [machine, link] : links_) {
+    while (link.has_bundle()) bundles.emplace_back(machine, link.take_bundle());
+  }
+  return bundles;
+}
+
+void Switchboard::receive(NodeId machine, Bundle bundle) {
+  const std::lock_guard lock(mutex_);
+  Link* const link = find_link(machine);
+  if (link == nullptr) return;
+  link->hear(bundle);
+  for (CarriedFrame& carried : bundle.frames) {
+    const auto plug = plugs_.find(carried.group);
+    if (plug == plugs_.end()) {
+      ++counts_.for_unknown_groups;
+      counts_.last_unknown_group = carried.group;
+      continue;
+    }
+    counts_.dropped += arrived_.push({carried.group, machine, std::move(carried.frame)});
+    plug->second.sleeper.wake();
+  }
+  if (link->has_bundle()) carrier_.wake();
+}
+
+void Switchboard::nudge(NodeId machine) {
+  const std::lock_guard lock(mutex_);
+  Link* const link = find_link(machine);
+  if (link == nullptr) return;
+  link->nudge();
+  if (link->has_bundle()) carrier_.wake();
+}
+
+void Switchboard::discard(NodeId machine) {
+  const std::lock_guard lock(mutex_);
+  if (Link* const link = find_link(machine)) counts_.dropped += link->queue().clear();
+}
+
+void Switchboard::report_gone(NodeId machine) {
+  const std::lock_guard lock(mutex_);
+  if (find_link(machine) == nullptr) return;
+  for (auto& [group, plug] : plugs_) {
+    add_once(plug.gone, machine);
+    plug.sleeper.wake();
+  }
+}
+
+}  // namespace synod::groups

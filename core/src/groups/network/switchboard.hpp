@@ -1,0 +1,90 @@
+// Where the groups of one machine meet its one communicator.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <mutex>
+#include <utility>
+#include <vector>
+
+#include <synod/groups/link_options.hpp>
+
+#include "groups/network/fair_queue.hpp"
+#include "groups/network/link.hpp"
+
+namespace synod::groups {
+
+// Holds the queues between the strands of the groups and that of the Carrier. It has no thread,
+// clock or socket, so it is deterministic if its callers are. All calls may come from any thread.
+class Switchboard {
+ public:
+  // Posts a task that fetches what waits. It runs under the lock, on any thread, and not again
+  // until that task has fetched.
+  using Waker = std::function<void()>;
+
+  Switchboard(const LinkOptions& options, std::uint32_t frame_bytes_max)
+      : options_(options), frame_bytes_max_(frame_bytes_max), arrived_(options.queue_bytes_max) {}
+
+  [[nodiscard]] const LinkOptions& options() const { return options_; }
+  // That of the machine's communicator.
+  [[nodiscard]] std::uint32_t frame_bytes_max() const { return frame_bytes_max_; }
+  [[nodiscard]] LinkStatus status() const;
+  void count_malformed();
+
+  // --- For a group ---
+  struct Delivery {
+    std::vector<QueuedFrame> frames;
+    std::vector<NodeId> gone;
+  };
+  // Requires: the group is not plugged in. After unplug() has returned, the waker is not called.
+  void plug(GroupId group, Waker waker);
+  void unplug(GroupId group);
+  // Skips frames for unknown machines.
+  void send(std::vector<QueuedFrame> frames);
+  // Takes a limited amount, so that the group leaves its thread to others, and wakes it for more.
+  [[nodiscard]] Delivery take_delivery(GroupId group);
+
+  // --- For the carrier ---
+  void open(Waker waker);
+  // Drops what waits to be sent. Afterwards the waker is not called.
+  void close();
+  void reach(const std::vector<NodeId>& machines);
+  [[nodiscard]] std::vector<std::pair<NodeId, Bundle>> take_bundles();
+  // Ignores an unknown machine.
+  void receive(NodeId machine, Bundle bundle);
+  // Call it regularly for each machine: Link::nudge().
+  void nudge(NodeId machine);
+  // Drops the frames that wait for `machine`.
+  void discard(NodeId machine);
+  // Tells all groups: Receiver::gone().
+  void report_gone(NodeId machine);
+
+ private:
+  struct Sleeper {
+    Waker waker;
+    bool is_woken = false;
+
+    void wake() {
+      if (waker != nullptr && !std::exchange(is_woken, true)) waker();
+    }
+  };
+  struct Plug {
+    Sleeper sleeper;
+    std::vector<NodeId> gone = {};  // Each once.
+  };
+
+  [[nodiscard]] Link* find_link(NodeId machine);
+
+  const LinkOptions options_;
+  const std::uint32_t frame_bytes_max_;
+
+  mutable std::mutex mutex_;
+  Sleeper carrier_;
+  std::map<NodeId, Link> links_;
+  std::map<GroupId, Plug> plugs_;
+  FairQueue arrived_;  // Only for groups that are plugged in.
+  LinkStatus counts_;
+};
+
+}  // namespace synod::groups

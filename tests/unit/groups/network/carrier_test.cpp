@@ -1,0 +1,231 @@
+#include <gtest/gtest.h>
+
+#include <synod/prng.hpp>
+
+#include "unit/groups/network/machines.hpp"
+
+namespace synod::groups::test {
+namespace {
+
+constexpr LinkOptions kSmallLinks = {.window_bytes = 100'000, .queue_bytes_max = 2'000'000};
+
+void flood(GroupEnd& from, std::uint64_t to, int messages) {
+  for (int count = 0; count < messages; ++count) from.send(to, message_of_size(10'000));
+}
+
+Payload frame_from(std::uint64_t machine, const Message& message) {
+  Bytes bytes;
+  encode_frame({ClusterId(7), NodeId(machine), Incarnation(machine)}, message, bytes);
+  return Payload::of(std::move(bytes));
+}
+
+void send_note(Machines& machines, Payload bytes) {
+  machines[1].zero.send(2, protocol::Note{std::string(kBundleNote), std::move(bytes)});
+  machines.run();
+}
+
+TEST(Carrier, each_group_gets_its_own_messages_and_they_share_one_note) {
+  Machines machines;
+  for (std::uint64_t group = 1; group <= 50; ++group) {
+    machines.group(2, group);
+    machines.group(1, group).send(2, protocol::ReadQuery{group});
+  }
+  machines.runtime.run();
+  EXPECT_EQ(machines.cable.frames.size(), 1u);
+  machines.beat(1, 2);
+  machines.run();
+  for (std::uint64_t group = 1; group <= 50; ++group) {
+    const std::vector<Received>& received = machines.group(2, group).inbox.received;
+    ASSERT_EQ(received.size(), 1u);
+    EXPECT_EQ(received[0].message, Message(protocol::ReadQuery{group}));
+  }
+  ASSERT_EQ(machines[2].zero.inbox.received.size(), 1u);
+  EXPECT_EQ(kind_of(machines[2].zero.inbox.received[0].message), "beat");
+}
+
+TEST(Carrier, an_idle_link_adds_nothing_to_the_beats) {
+  Machines machines(kSmallLinks);
+  flood(machines.group(1, 7), 2, 100);
+  machines.run();
+  machines.beat(1, 2);
+  machines.runtime.run();
+  EXPECT_EQ(machines.cable.frames.size(), 1u);
+}
+
+TEST(Carrier, a_quiet_group_waits_for_one_window_of_a_flood) {
+  Machines machines(kSmallLinks);
+  machines.group(2, 1);
+  flood(machines.group(1, 1), 2, 1000);
+  machines.runtime.run();
+  const Collector& quiet = machines.group(2, 2).inbox;
+  machines.group(1, 2).send(2, protocol::ReadQuery{1});
+  std::size_t moved = 0;
+  for (; quiet.received.empty() && !machines.cable.frames.empty(); machines.runtime.run()) {
+    moved += machines.cable.move_one();
+    flood(machines.group(1, 1), 2, 50);
+    ASSERT_LE(machines[1].board->status().queued_bytes, kSmallLinks.queue_bytes_max);
+  }
+  EXPECT_EQ(quiet.received.size(), 1u);
+  EXPECT_LT(moved, kSmallLinks.window_bytes + 2 * Link::kBundleBytes);
+  EXPECT_GT(machines[1].board->status().dropped, 0u);
+}
+
+TEST(Carrier, a_group_that_does_not_run_its_tasks_costs_bounded_memory_and_blocks_no_other) {
+  Machines machines(kSmallLinks);
+  ManualRuntime stalled;
+  Collector late;
+  GroupCommunicator slow(machines[2].board, GroupId(1), stalled, machines.limits);
+  slow.start({ClusterId(1), NodeId(2), Incarnation(2)}, late);
+  const Collector& other = machines.group(2, 2).inbox;
+  for (int round = 0; round < 10; ++round) {
+    flood(machines.group(1, 1), 2, 100);
+    machines.group(1, 2).send(2, protocol::ReadQuery{1});
+    machines.run();
+    ASSERT_LE(machines[2].board->status().queued_bytes, kSmallLinks.queue_bytes_max);
+  }
+  EXPECT_EQ(other.received.size(), 10u);
+  stalled.run();
+  EXPECT_EQ(late.received.size() + machines[2].board->status().dropped, 1000u);
+}
+
+TEST(Carrier, a_beat_opens_a_window_whose_marks_were_lost) {
+  Machines machines(kSmallLinks);
+  flood(machines.group(1, 1), 2, 100);
+  machines.runtime.run();
+  machines.cable.frames.clear();
+  machines.restart(2);
+  const Collector& inbox = machines.group(2, 1).inbox;
+  machines.run();
+  EXPECT_TRUE(inbox.received.empty());
+  machines.beat(1, 2);
+  machines.run();
+  EXPECT_EQ(inbox.received.size(), 90u);
+}
+
+// Notes are lost, repeated and reordered, and both ends restart.
+TEST(Carrier, a_link_recovers_from_any_faults_with_one_beat) {
+  for (std::uint64_t seed = 1; seed <= 200; ++seed) {
+    Prng prng(seed);
+    Machines machines({.window_bytes = 1 + prng.next() % 5000});
+    auto& frames = machines.cable.frames;
+    for (int step = 0; step < 60; ++step, machines.runtime.run()) {
+      const std::uint64_t from = 1 + prng.next() % 2;
+      const std::uint64_t choice = prng.next() % 16;
+      if (choice < 6) machines.group(from, 1).send(3 - from, message_of_size(prng.next() % 2000));
+      if (choice == 6) machines.restart(from);
+      if (choice == 7) machines.beat(from, 3 - from);
+      if (choice < 8 || frames.empty()) continue;
+      std::swap(frames.front(), frames[prng.next() % frames.size()]);
+      if (choice == 8) frames.push_back(frames.front());
+      choice > 12 ? frames.pop_front() : void(machines.cable.move_one());
+    }
+    machines.run();
+    const Collector& inbox = machines.group(2, 2).inbox;
+    machines.group(1, 2).send(2, protocol::ReadQuery{1});
+    machines.beat(1, 2);
+    machines.run();
+    ASSERT_EQ(inbox.received.size(), 1u) << "seed " << seed;
+    ASSERT_EQ(machines[1].board->status().queued_bytes, 0u) << "seed " << seed;
+  }
+}
+
+TEST(Carrier, nothing_waits_for_a_silent_machine) {
+  Machines machines(kSmallLinks);
+  flood(machines.group(1, 1), 2, 100);
+  machines.runtime.run();
+  machines.beat(1, 2);
+  EXPECT_GT(machines[1].board->status().queued_bytes, 0u);
+  machines.runtime.time = machines.runtime.time.after(kSmallLinks.silence);
+  machines.beat(1, 2);
+  EXPECT_EQ(machines[1].board->status().queued_bytes, 0u);
+}
+
+TEST(Carrier, all_groups_hear_that_a_machine_is_gone) {
+  Machines machines;
+  const Collector& inbox = machines.group(1, 7).inbox;
+  machines.cable.ends.at(NodeId(1))->gone(NodeId(3));
+  machines.run();
+  EXPECT_EQ(inbox.gone_nodes, std::vector{NodeId(3)});
+  EXPECT_EQ(machines[1].zero.inbox.gone_nodes, std::vector{NodeId(3)});
+}
+
+TEST(Carrier, messages_for_unknown_groups_are_counted_and_not_kept) {
+  Machines machines(kSmallLinks);
+  for (std::uint64_t group = 1; group <= 2000; ++group) {
+    machines.group(1, group).send(2, protocol::ReadQuery{group});
+  }
+  machines.run();
+  const LinkStatus status = machines[2].board->status();
+  EXPECT_EQ(status.for_unknown_groups, 2000u);
+  EXPECT_EQ(status.last_unknown_group, GroupId(2000));
+  EXPECT_EQ(status.queued_bytes, 0u);
+}
+
+TEST(Carrier, nothing_passes_between_machines_of_different_or_unknown_clusters) {
+  for (const ClusterId other : {ClusterId(), ClusterId(98)}) {
+    Machines machines;
+    machines.restart(2, other);
+    machines.group(1, 7).send(2, protocol::ReadQuery{1});
+    machines.group(2, 7).send(1, protocol::ReadQuery{2});
+    machines.run();
+    EXPECT_TRUE(machines.group(1, 7).inbox.received.empty());
+    EXPECT_TRUE(machines.group(2, 7).inbox.received.empty());
+  }
+}
+
+TEST(Carrier, the_longest_frame_fits_its_note_and_a_longer_one_is_counted) {
+  Machines machines;
+  const std::uint64_t group = GroupId::max().value();
+  const Collector& inbox = machines.group(2, group).inbox;
+  const std::size_t longest = machines.limits.frame_bytes_max - kBundleOverheadBytes;
+  const std::size_t around = frame_from(1, message_of_size(longest)).size() - longest;
+  machines.group(1, group).send(2, message_of_size(longest - around));
+  machines.group(1, group).send(2, message_of_size(longest - around + 1));
+  machines.run();
+  EXPECT_EQ(inbox.received.size(), 1u);
+  EXPECT_EQ(machines[1].board->status().too_long, 1u);
+}
+
+TEST(Carrier, a_frame_that_names_another_sender_is_refused) {
+  Machines machines;
+  const Collector& inbox = machines.group(2, 7).inbox;
+  send_note(machines,
+            to_payload(Bundle{.frames = {{GroupId(7), frame_from(3, protocol::Beat())},
+                                         {GroupId(7), frame_from(1, protocol::Beat())}}}));
+  ASSERT_EQ(inbox.received.size(), 1u);
+  EXPECT_EQ(inbox.received[0].from, NodeId(1));
+  EXPECT_EQ(machines[2].board->status().malformed, 1u);
+}
+
+TEST(Carrier, a_bundle_has_the_documented_bytes) {
+  const Bundle bundle{300, 2, {{GroupId(7), Payload::copy_of("ab")}}};
+  EXPECT_EQ(to_payload(bundle).text(),
+            "\xac\x02\x02\x01\x07\x02"
+            "ab");
+}
+
+TEST(Carrier, a_damaged_bundle_never_delivers_a_changed_message) {
+  Machines machines;
+  const Collector& inbox = machines.group(2, 7).inbox;
+  const Message message = protocol::Fetch{5, RoundNum(6), RoundNum(7)};
+  const CarriedFrame carried{GroupId(7), frame_from(1, message)};
+  const Payload whole = to_payload(Bundle{1000, 2000, {carried, carried}});
+  for (std::size_t size = 0; size < whole.size(); ++size) send_note(machines, whole.slice(0, size));
+  EXPECT_TRUE(inbox.received.empty());
+  EXPECT_EQ(machines[2].board->status().malformed, whole.size());
+  for (std::size_t bit = 0; bit < 8 * whole.size(); ++bit) {
+    Bytes bytes(whole.bytes().begin(), whole.bytes().end());
+    bytes[bit / 8] ^= std::byte{1} << (bit % 8);
+    send_note(machines, Payload::of(std::move(bytes)));
+  }
+  for (const Received& one : inbox.received) ASSERT_EQ(one.message, message);
+  EXPECT_EQ(machines[2].board->status().queued_bytes, 0u);
+
+  const Collector& answers = machines.group(1, 7).inbox;
+  machines.group(2, 7).send(1, message);
+  machines.run();
+  EXPECT_EQ(answers.received.size(), 1u) << "a false echo has closed the window";
+}
+
+}  // namespace
+}  // namespace synod::groups::test
