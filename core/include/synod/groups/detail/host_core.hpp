@@ -1,0 +1,60 @@
+// File: host_core.hpp
+//
+// The part of a Host that does not depend on the types of states and handlers. Not for
+// applications: they use synod/groups/host.hpp.
+#pragma once
+
+#include <memory>
+#include <string>
+#include <typeinfo>
+
+#include <absl/functional/any_invocable.h>
+#include <absl/status/statusor.h>
+
+#include <synod/groups/host_options.hpp>
+#include <synod/groups/node_parts.hpp>
+
+namespace synod::groups {
+
+// A Node of any state.
+struct AnyNode {
+  std::shared_ptr<void> node;
+  const std::type_info* type = nullptr;
+  NodeCore* core = nullptr;  // Lives as long as `node`.
+};
+using NodeMaker = absl::AnyInvocable<AnyNode(NodeParts)>;
+
+// All calls may come from any thread. Host describes them. Each `done` is called once.
+class HostCore {
+ public:
+  template <class Result>
+  using Done = absl::AnyInvocable<void(Result)>;
+
+  virtual ~HostCore() = default;
+
+  [[nodiscard]] virtual const NodeCorePtr& machines() const = 0;
+  virtual void define(std::string kind, NodeMaker maker) = 0;
+  virtual void start(Done<absl::Status> done) = 0;
+  virtual void create(GroupId group, GroupPlan plan, Done<absl::Status> done) = 0;
+  virtual void open(GroupId group, Done<absl::StatusOr<AnyNode>> done) = 0;
+  virtual void remove(GroupId group, Done<absl::Status> done) = 0;
+  virtual void status(Done<HostStatus> done) = 0;
+  virtual void shut_down(Done<absl::Status> done) = 0;
+};
+using HostCorePtr = std::shared_ptr<HostCore>;
+
+[[nodiscard]] inline asio::any_io_executor strand_of_host(const HostCorePtr& core) {
+  return core->machines()->executor();
+}
+
+// InvalidArgument if the node of `group` is not a `Typed`.
+template <class Typed>
+[[nodiscard]] absl::StatusOr<std::shared_ptr<Typed>> typed(GroupId group,
+                                                           const absl::StatusOr<AnyNode>& any) {
+  if (!any.ok()) return any.status();
+  if (*any->type == typeid(Typed)) return std::static_pointer_cast<Typed>(any->node);
+  return absl::InvalidArgumentError(describe(group) +
+                                    " has another type of state: open it with that of its kind");
+}
+
+}  // namespace synod::groups

@@ -1,0 +1,47 @@
+// File: group_storages.hpp
+//
+// Where a host keeps the memory of all its groups.
+#pragma once
+
+#include <memory>
+#include <string>
+#include <vector>
+
+#include <absl/functional/any_invocable.h>
+#include <absl/status/status.h>
+#include <absl/status/statusor.h>
+
+#include <synod/groups/group_id.hpp>
+#include <synod/node_options.hpp>
+
+namespace synod::groups {
+
+// Except for of_machines(), the host calls it on the strand of group 0, and expects each `done`
+// there, inside the call or later. It destroys this object after all nodes have stopped.
+class GroupStorages {
+ public:
+  using ListDone = absl::AnyInvocable<void(absl::StatusOr<std::vector<GroupId>>)>;
+  using EraseDone = absl::AnyInvocable<void(absl::Status)>;
+
+  virtual ~GroupStorages() = default;
+
+  // The storage of group 0. Called once, first.
+  [[nodiscard]] virtual StorageFactory of_machines() = 0;
+  // Called once, when group 0 has started. Lists the other groups that have a storage here.
+  virtual void start(ListDone done) = 0;
+  // The group's storage, which is created if there is none. Unless `is_founded`, nothing of the
+  // group was ever acknowledged, so a missing storage is no loss.
+  [[nodiscard]] virtual StorageFactory of(GroupId group, bool is_founded) = 0;
+  // The group is removed for good, and has no node here. Ok also if it has no storage. If a crash
+  // leaves a part behind, start() must list the group again.
+  virtual void erase(GroupId group, EraseDone done) = 0;
+};
+
+// Keeps everything in memory, as synod::memory() does.
+[[nodiscard]] std::unique_ptr<GroupStorages> memories();
+// Keeps a synod::journal() for each group, in the folders "0", "1", … of `directory`. Each takes a
+// thread, descriptors and a segment, so this suits a few groups.
+[[nodiscard]] std::unique_ptr<GroupStorages> journals(std::string directory,
+                                                      Copies copies = Copies::kMayBeOld);
+
+}  // namespace synod::groups

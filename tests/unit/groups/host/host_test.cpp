@@ -1,0 +1,304 @@
+#include <malloc.h>
+
+#include "unit/groups/host/three_hosts.hpp"
+
+namespace synod::groups::test {
+namespace {
+
+using absl::StatusCode;
+using HostTest = ThreeHosts;
+
+TEST_F(HostTest, groups_of_two_types_and_with_different_members_keep_their_own_states) {
+  start_all();
+  create_accounts(1, 30);
+  ASSERT_EQ(create(1, 31, plan_of("diary", {3, 2})), ok());
+  ASSERT_EQ(create(2, 32, plan_of("diary", {1})), ok());
+  for (std::uint64_t group = 1; group <= 30; ++group) {
+    const auto amount = static_cast<std::int64_t>(group);
+    EXPECT_EQ(deposit(1 + group % 3, group, amount), amount);
+    EXPECT_EQ(total(1 + (group + 1) % 3, group), amount);
+  }
+  EXPECT_EQ(write(2, 31, "first"), "empty");
+  EXPECT_EQ(write(3, 31, "second"), "first");
+  EXPECT_EQ(write(1, 32, "alone"), "empty");
+  EXPECT_THAT(try_open<Diary>(1, 31).status(),
+              is_error(StatusCode::kFailedPrecondition, "not run on machine 1, but on: 2 3"));
+  EXPECT_THAT(try_open<Diary>(1, 1).status(), is_error(StatusCode::kInvalidArgument, "type"));
+  EXPECT_THAT(try_open(1, 33).status(), is_error(StatusCode::kNotFound, "never created"));
+  EXPECT_EQ(status(1).groups.size(), 31u);
+}
+
+TEST_F(HostTest, group_0_needs_no_decorations) {
+  decorates_machines_ = false;
+  start_all();
+  create_accounts(1, 6);
+  EXPECT_EQ(deposit(2, 4, 5), 5);
+}
+
+TEST_F(HostTest, a_wrong_creation_is_refused_with_its_cause) {
+  adjust_ = [](HostOptions& options) { options.groups_max = 2; };
+  start_all();
+  const auto is_invalid = std::bind_front(is_error, StatusCode::kInvalidArgument);
+  EXPECT_THAT(create(1, 0, plan_of("account")), is_invalid("group 0"));
+  EXPECT_THAT(create(1, 1, plan_of("ledger")), is_invalid("\"ledger\""));
+  EXPECT_THAT(create(1, 1, plan_of(std::string(65, 'k'))), is_invalid("at most 64 bytes"));
+  EXPECT_THAT(create(1, 1, plan_of("account", {})), is_invalid("cannot create group 1"));
+  EXPECT_THAT(create(1, 1, plan_of("account", {1, 1})), is_invalid("cannot create group 1"));
+  EXPECT_THAT(create(1, 1, plan_of("account", {1, 4})), is_invalid("node 4"));
+  create_accounts(1, 2);
+  EXPECT_EQ(create(2, 1, plan_of("account", {3, 1, 2})), ok());
+  EXPECT_THAT(create(2, 1, plan_of("diary")), is_error(StatusCode::kAlreadyExists, "group 1"));
+  EXPECT_THAT(create(2, 3, plan_of("diary")),
+              is_error(StatusCode::kResourceExhausted, "groups_max is 2"));
+}
+
+TEST_F(HostTest, calls_fail_before_the_start_after_a_failed_one_and_after_the_shutdown) {
+  adjust_ = [](HostOptions& options) { options.links.window_bytes = 0; };
+  make(1);
+  EXPECT_THAT(try_open(1, 1).status(), is_error(StatusCode::kUnavailable, "async_start"));
+  EXPECT_THAT(host(1).async_start(asio::use_future).get(),
+              is_error(StatusCode::kInvalidArgument, "window_bytes"));
+  EXPECT_THAT(remove(1, 1), is_error(StatusCode::kUnavailable, "shut down"));
+  adjust_ = [](HostOptions& /*options*/) {};
+  start_all();
+  create_accounts(1, 1);
+  const auto node = try_open(1, 1).value();
+  stop(1);
+  EXPECT_EQ(node->async_wait_stopped(asio::use_future).get(), ok());
+  EXPECT_THAT(try_open(1, 1).status(), is_error(StatusCode::kUnavailable, "shut down"));
+  stop(1);
+}
+
+TEST_F(HostTest, a_removal_stops_the_group_everywhere_and_for_good) {
+  start_all();
+  create_accounts(1, 2);
+  const std::array nodes = {try_open(1, 1).value(), try_open(2, 1).value(), try_open(3, 1).value()};
+  ASSERT_EQ(remove(2, 1), ok());
+  EXPECT_THAT(try_open(2, 1).status(), is_error(StatusCode::kNotFound, "is removed"));
+  for (const auto& node : nodes) EXPECT_EQ(node->async_wait_stopped(asio::use_future).get(), ok());
+  EXPECT_THAT(create(3, 1, plan_of("account")),
+              is_error(StatusCode::kFailedPrecondition, "was removed"));
+  EXPECT_EQ(remove(1, 1), ok());
+  EXPECT_EQ(deposit(3, 2, 5), 5);
+}
+
+TEST_F(HostTest, a_machine_that_cannot_run_a_group_says_why_and_drops_its_messages) {
+  const auto note = [](NodeParts parts) { return parts.make<Account>(); };
+  make(1).define("new", note);
+  make(2).define("new", [](const NodeParts& /*parts*/) -> Node<Account> {
+    throw std::runtime_error("no database");
+  });
+  start(3);
+  for (const std::uint64_t id : {1u, 2u}) {
+    ASSERT_EQ(host(id).async_start(asio::use_future).get(), ok());
+  }
+  ASSERT_EQ(create(1, 7, plan_of("new")), ok());
+  EXPECT_THAT(try_open(2, 7).status(), is_error(StatusCode::kUnknown, "no database"));
+  EXPECT_THAT(try_open(3, 7).status(),
+              is_error(StatusCode::kInvalidArgument, "no Host::define() for the kind \"new\""));
+  await(3, [](const HostStatus& now) { return now.links.for_unknown_groups > 0; });
+  EXPECT_EQ(status(3).links.last_unknown_group, GroupId(7));
+  EXPECT_EQ(status(3).groups.at(0).phase, GroupPhase::kFailed);
+
+  auto waiting = host(1).async_open<Account>(GroupId(7), asio::use_future);
+  ASSERT_EQ(remove(1, 7), ok());
+  EXPECT_THAT(waiting.get().status(), is_error(StatusCode::kNotFound, "is removed"));
+}
+
+TEST_F(HostTest, a_quiet_group_works_beside_one_that_floods_the_links) {
+  adjust_ = [](HostOptions& options) { options.links.window_bytes = 64u << 10; };
+  start_all();
+  create_accounts(1, 1);
+  ASSERT_EQ(create(1, 2, plan_of("diary")), ok());
+  ASSERT_EQ(deposit(1, 1, 1), 1);
+  ASSERT_EQ(write(1, 2, "first"), "empty");
+  const auto loud = try_open<Diary>(1, 2).value();
+  const std::string line(100'000, 'x');
+  std::vector<std::future<absl::StatusOr<std::string>>> flood;
+  for (std::int64_t sum = 2; sum <= 10; ++sum) {
+    for (int count = 0; count < 30; ++count) {
+      flood.push_back(loud->async_append(line, asio::use_future));
+    }
+    ASSERT_EQ(deposit(1, 1, 1), sum);
+  }
+  for (auto& each : flood) ASSERT_EQ(each.get().status(), ok());
+}
+
+TEST(HostInAContextThatEnds, is_freed_without_another_run) {
+  const auto token = std::make_shared<int>();
+  {
+    asio::io_context io;
+    HostOptions options;
+    options.machines.id = NodeId(1);
+    options.machines.cluster = "alone";
+    options.machines.members = synod::test::members_on_free_ports(1);
+    options.machines.found_alone = true;
+    options.machines.founding_delay = Duration::zero();
+    options.machines.log = [token](const LogRecord& /*record*/) {};
+    const std::string address = options.machines.members[0].address;
+    Host host(io.get_executor(), std::move(options), tcp(address), memories());
+    host.define("account", [token](NodeParts parts) { return parts.make<Account>(); });
+    const auto run = [&](auto future) {
+      while (future.wait_for(Duration::zero()) != std::future_status::ready) io.run_one();
+      return future.get();
+    };
+    ASSERT_TRUE(run(host.async_start(asio::use_future)).ok());
+    ASSERT_TRUE(run(host.async_create(GroupId(1), plan_of("account", {1}), asio::use_future)).ok());
+    ASSERT_TRUE(run(host.async_open<Account>(GroupId(1), asio::use_future)).ok());
+  }
+  EXPECT_EQ(token.use_count(), 1);
+}
+
+// --- On disk -------------------------------------------------------------------------------------
+
+struct Layout {
+  std::unique_ptr<GroupStorages> (*make)(std::string, Copies);
+  std::string folder_of_group_1;
+};
+
+class HostOnDisk : public ThreeHosts, public ::testing::WithParamInterface<Layout> {
+ protected:
+  HostOnDisk() {
+    storages_ = [](const std::string& directory) {
+      return GetParam().make(directory, Copies::kMayBeOld);
+    };
+  }
+
+  void stop_all() {
+    for (std::uint64_t id = 1; id <= 3; ++id) stop(id);
+  }
+  void lose_group_1(std::uint64_t id) {
+    ASSERT_GT(std::filesystem::remove_all(directory_of(id) + "/" + GetParam().folder_of_group_1),
+              0u);
+  }
+};
+
+TEST_P(HostOnDisk, a_machine_that_restarts_runs_its_groups_again_and_catches_up) {
+  start_all();
+  create_accounts(1, 3);
+  for (std::uint64_t group = 1; group <= 3; ++group) ASSERT_EQ(deposit(group, group, 1), 1);
+  ASSERT_TRUE(try_open(3, 1).value()->async_take_snapshot(asio::use_future).get().ok());
+  stop(3);
+  for (std::uint64_t group = 1; group <= 3; ++group) ASSERT_EQ(deposit(1, group, 2), 3);
+  start(3);
+  for (std::uint64_t group = 1; group <= 3; ++group) EXPECT_EQ(total(3, group), 3);
+  stop_all();
+  start_all();
+  for (std::uint64_t group = 1; group <= 3; ++group) EXPECT_EQ(deposit(2, group, 4), 7);
+}
+
+TEST_P(HostOnDisk, a_group_is_founded_when_its_last_member_returns) {
+  start_all();
+  create_accounts(1, 1);
+  stop(3);
+  ASSERT_EQ(create(1, 2, plan_of("account")), ok());
+  stop(1);
+  adjust_ = [](HostOptions& options) {
+    options.machines.tuning.append_timeout = std::chrono::milliseconds(300);
+  };
+  start(1);
+  await(1, [](const HostStatus& now) {
+    return now.groups.size() == 2 && now.groups[1].phase == GroupPhase::kStarting;
+  });
+  for (int twice = 0; twice < 2; ++twice) {  // The first command to found it has expired by then.
+    EXPECT_THAT(try_open(1, 2).status(),
+                is_error(StatusCode::kDeadlineExceeded, "all its members"));
+  }
+  adjust_ = [](HostOptions& /*options*/) {};
+  start(3);
+  EXPECT_EQ(deposit(3, 2, 5), 5);
+}
+
+TEST_P(HostOnDisk, a_machine_that_has_missed_a_removal_never_starts_the_group) {
+  start_all();
+  create_accounts(1, 2);
+  stop(3);
+  ASSERT_EQ(remove(1, 1), ok());
+  stop(1);
+  stop(2);
+  start(3);
+  ASSERT_EQ(status(3).groups.at(0).phase, GroupPhase::kWaiting);
+  start(1);
+  EXPECT_EQ(deposit(3, 2, 5), 5);
+  EXPECT_THAT(try_open(3, 1).status(), is_error(StatusCode::kNotFound, "is removed"));
+  EXPECT_EQ(made(3, 1).size(), 1u);
+}
+
+TEST_P(HostOnDisk, a_member_that_has_lost_its_storage_joins_the_group_and_founds_none) {
+  start_all();
+  create_accounts(1, 1);
+  ASSERT_EQ(deposit(1, 1, 5), 5);
+  const ClusterId identity =
+      try_open(1, 1).value()->async_status(asio::use_future).get().cluster_id;
+  stop(1);
+  lose_group_1(1);
+  start(1);
+  EXPECT_EQ(total(1, 1), 5);
+  EXPECT_EQ(made(1, 1).back(), identity);
+}
+
+TEST_P(HostOnDisk, a_machine_with_an_empty_disk_gets_the_catalog_from_a_snapshot) {
+  start_all();
+  create_accounts(1, 2);
+  ASSERT_EQ(deposit(1, 2, 5), 5);
+  ASSERT_EQ(remove(1, 1), ok());
+  stop(3);
+  std::filesystem::remove_all(directory_of(3));
+  for (const std::uint64_t id : {1u, 2u}) {
+    ASSERT_EQ(remove(id, 1), ok());
+    std::promise<absl::Status> taken;
+    host(id).core()->post(
+        &NodeCore::take_snapshot,
+        [&](const absl::StatusOr<SavedSnapshot>& saved) { taken.set_value(saved.status()); });
+    ASSERT_EQ(taken.get_future().get(), ok());
+    stop(id);
+    start(id);
+  }
+  start(3);
+  EXPECT_EQ(total(3, 2), 5);
+  EXPECT_EQ(made(3, 1).size(), 1u);
+}
+
+INSTANTIATE_TEST_SUITE_P(Journals, HostOnDisk, ::testing::Values(Layout{journals, "1"}));
+
+TEST_F(HostTest, a_removal_erases_the_storage_also_if_a_crash_has_left_it_behind) {
+  storages_ = [](const std::string& directory) { return journals(directory); };
+  start_all();
+  create_accounts(1, 1);
+  const std::string folder = directory_of(1) + "/1";
+  ASSERT_TRUE(std::filesystem::exists(folder));
+  ASSERT_EQ(remove(1, 1), ok());
+  await(1, [](const HostStatus& now) { return now.groups.empty(); });
+  EXPECT_FALSE(std::filesystem::exists(folder));
+  stop(1);
+  std::filesystem::remove_all(directory_of(1));
+  std::filesystem::create_directories(folder);
+  std::filesystem::create_directories(directory_of(1) + "/9");
+  start(1);
+  await(1, [&](const HostStatus& /*now*/) { return !std::filesystem::exists(folder); });
+  EXPECT_TRUE(std::filesystem::exists(directory_of(1) + "/9")) << "no removal of it is recorded";
+}
+
+// --- Costs ---------------------------------------------------------------------------------------
+
+std::ptrdiff_t files_in(const char* folder) {
+  return std::distance(std::filesystem::directory_iterator(folder), {});
+}
+
+TEST_F(HostTest, more_groups_take_no_threads_and_no_descriptors_and_little_memory) {
+  constexpr std::uint64_t kMore = 200;
+  start_all();
+  create_accounts(1, 10);
+  const std::ptrdiff_t threads = files_in("/proc/self/task");
+  const std::ptrdiff_t descriptors = files_in("/proc/self/fd");
+  const std::size_t before = mallinfo2().uordblks;
+  create_accounts(11, 10 + kMore);
+  const std::size_t each = (std::max(before, mallinfo2().uordblks) - before) / (3 * kMore);
+  std::cout << "bytes for each empty group and machine: " << each << "\n";
+  EXPECT_LE(each, 64u << 10);  // With room for the messages that are under way.
+  EXPECT_LE(files_in("/proc/self/task"), threads);
+  EXPECT_LE(files_in("/proc/self/fd"), descriptors);
+}
+
+}  // namespace
+}  // namespace synod::groups::test
