@@ -39,6 +39,10 @@ class GroupStorages {
 
 // Keeps everything in memory, as synod::memory() does.
 [[nodiscard]] std::unique_ptr<GroupStorages> memories();
+// Keeps all groups in one journal, whose syncs they share, in the folder "groups" of `directory`.
+// Group 0 has a synod::journal() in the folder "machines".
+[[nodiscard]] std::unique_ptr<GroupStorages> shared_journal(const std::string& directory,
+                                                            Copies copies = Copies::kMayBeOld);
 // Keeps a synod::journal() for each group, in the folders "0", "1", … of `directory`. Each takes a
 // thread, descriptors and a segment, so this suits a few groups.
 [[nodiscard]] std::unique_ptr<GroupStorages> journals(std::string directory,

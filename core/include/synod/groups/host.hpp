@@ -4,7 +4,7 @@
 // its own state, members and decorations. Link synod::groups. ADR 66 has the design.
 //
 //   groups::Host host(io.get_executor(), std::move(options), tcp(address),
-//   groups::journals("data")); host.define("counter", [](groups::NodeParts parts) { return
+//   groups::shared_journal("data")); host.define("counter", [](groups::NodeParts parts) { return
 //   parts.make<Counter>(); }); co_await host.async_start(asio::use_awaitable); co_await
 //   host.async_create(groups::GroupId(7), plan, asio::use_awaitable); auto counter = co_await
 //   host.async_open<Counter>(groups::GroupId(7), asio::use_awaitable);

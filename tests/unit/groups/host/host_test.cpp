@@ -1,5 +1,8 @@
 #include <malloc.h>
 
+#include <synod/groups/shared_journal.hpp>
+#include <synod/posix_file_system.hpp>
+
 #include "unit/groups/host/three_hosts.hpp"
 
 namespace synod::groups::test {
@@ -152,7 +155,7 @@ TEST(HostInAContextThatEnds, is_freed_without_another_run) {
 // --- On disk -------------------------------------------------------------------------------------
 
 struct Layout {
-  std::unique_ptr<GroupStorages> (*make)(std::string, Copies);
+  std::function<std::unique_ptr<GroupStorages>(std::string, Copies)> make;
   std::string folder_of_group_1;
 };
 
@@ -246,11 +249,7 @@ TEST_P(HostOnDisk, a_machine_with_an_empty_disk_gets_the_catalog_from_a_snapshot
   std::filesystem::remove_all(directory_of(3));
   for (const std::uint64_t id : {1u, 2u}) {
     ASSERT_EQ(remove(id, 1), ok());
-    std::promise<absl::Status> taken;
-    host(id).core()->post(
-        &NodeCore::take_snapshot,
-        [&](const absl::StatusOr<SavedSnapshot>& saved) { taken.set_value(saved.status()); });
-    ASSERT_EQ(taken.get_future().get(), ok());
+    save_catalog(id);
     stop(id);
     start(id);
   }
@@ -260,6 +259,29 @@ TEST_P(HostOnDisk, a_machine_with_an_empty_disk_gets_the_catalog_from_a_snapshot
 }
 
 INSTANTIATE_TEST_SUITE_P(Journals, HostOnDisk, ::testing::Values(Layout{journals, "1"}));
+INSTANTIATE_TEST_SUITE_P(Shared, HostOnDisk, ::testing::Values(Layout{shared_journal, "groups"}));
+
+TEST_F(HostTest, a_removal_takes_the_group_out_of_the_shared_journal) {
+  storages_ = [](const std::string& directory) { return shared_journal(directory); };
+  start_all();
+  create_accounts(1, 2);
+  ASSERT_EQ(remove(1, 1), ok());
+  await(1, [](const HostStatus& now) { return now.groups.size() == 1; });
+  stop(1);
+
+  asio::io_context io;
+  const auto work = asio::make_work_guard(io);
+  const auto post = std::bind_front(post_to, io.get_executor());
+  PosixFileSystem files(directory_of(1) + "/groups", post);
+  SharedJournal journal(
+      files, post, {.journal = {ClusterId::of("hosts"), NodeId(1)}, .incarnation = Incarnation(1)});
+  journal.load([&](const absl::StatusOr<Loaded>& loaded) {
+    EXPECT_TRUE(loaded.ok() && loaded->was_closed) << loaded.status();
+    io.stop();
+  });
+  io.run();
+  EXPECT_THAT(journal.groups(), ::testing::ElementsAre(2));
+}
 
 TEST_F(HostTest, a_removal_erases_the_storage_also_if_a_crash_has_left_it_behind) {
   storages_ = [](const std::string& directory) { return journals(directory); };
@@ -270,12 +292,13 @@ TEST_F(HostTest, a_removal_erases_the_storage_also_if_a_crash_has_left_it_behind
   ASSERT_EQ(remove(1, 1), ok());
   await(1, [](const HostStatus& now) { return now.groups.empty(); });
   EXPECT_FALSE(std::filesystem::exists(folder));
+  save_catalog(1);  // So that the start does not apply the removal again.
   stop(1);
-  std::filesystem::remove_all(directory_of(1));
   std::filesystem::create_directories(folder);
   std::filesystem::create_directories(directory_of(1) + "/9");
   start(1);
   await(1, [&](const HostStatus& /*now*/) { return !std::filesystem::exists(folder); });
+  stop(1);
   EXPECT_TRUE(std::filesystem::exists(directory_of(1) + "/9")) << "no removal of it is recorded";
 }
 
@@ -287,6 +310,7 @@ std::ptrdiff_t files_in(const char* folder) {
 
 TEST_F(HostTest, more_groups_take_no_threads_and_no_descriptors_and_little_memory) {
   constexpr std::uint64_t kMore = 200;
+  storages_ = [](const std::string& directory) { return shared_journal(directory); };
   start_all();
   create_accounts(1, 10);
   const std::ptrdiff_t threads = files_in("/proc/self/task");
@@ -295,9 +319,10 @@ TEST_F(HostTest, more_groups_take_no_threads_and_no_descriptors_and_little_memor
   create_accounts(11, 10 + kMore);
   const std::size_t each = (std::max(before, mallinfo2().uordblks) - before) / (3 * kMore);
   std::cout << "bytes for each empty group and machine: " << each << "\n";
-  EXPECT_LE(each, 64u << 10);  // With room for the messages that are under way.
-  EXPECT_LE(files_in("/proc/self/task"), threads);
-  EXPECT_LE(files_in("/proc/self/fd"), descriptors);
+  EXPECT_LE(each, 80u << 10);  // With room for buffers, and for messages that are under way.
+  // The six journals open some files, and the kernel starts their workers, only at the first use.
+  EXPECT_LT(files_in("/proc/self/task"), threads + 30);
+  EXPECT_LT(files_in("/proc/self/fd"), descriptors + 30);
 }
 
 }  // namespace

@@ -121,6 +121,17 @@ class ThreeHosts : public ::testing::Test {
     return try_open<Diary>(id, group).value()->async_append(line, asio::use_future).get().value();
   }
 
+  void save_catalog(std::uint64_t id) {
+    std::promise<absl::Status> taken;
+    auto result = taken.get_future();
+    host(id).core()->post(
+        &NodeCore::take_snapshot,
+        [own = std::move(taken)](const absl::StatusOr<SavedSnapshot>& saved) mutable {
+          own.set_value(saved.status());
+        });
+    ASSERT_EQ(result.get(), ok());
+  }
+
   HostStatus status(std::uint64_t id) { return host(id).async_status(asio::use_future).get(); }
   // Waits until the status has the property.
   void await(std::uint64_t id, const std::function<bool(const HostStatus&)>& holds) {
