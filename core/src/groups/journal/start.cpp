@@ -5,6 +5,7 @@
 #include <utility>
 #include <variant>
 
+#include <absl/strings/match.h>
 #include <absl/strings/str_cat.h>
 
 #include <synod/version.hpp>
@@ -21,6 +22,13 @@ SharedJournalOptions with_shared_owner(SharedJournalOptions options) {
   constexpr std::uint64_t kSharedOwnerBits = 0x5350'554f'5247'0000;  // "GROUPS"
   options.journal.cluster = ClusterId(options.journal.cluster.value() ^ kSharedOwnerBits);
   return options;
+}
+
+absl::Status explain_refusal(const absl::Status& status) {
+  if (!absl::StrContains(status.message(), "a cluster with another name")) return status;
+  return {status.code(), absl::StrCat(status.message(),
+                                      ". Or it is the directory of a node without groups, which a "
+                                      "shared journal cannot use")};
 }
 
 // Removes the file unless a group takes it.
@@ -54,7 +62,7 @@ void SharedLog::load(LoadDone done) {
     });
   }
   journal_.load(guarded([this, done = std::move(done)](absl::StatusOr<Loaded> loaded) mutable {
-    if (!loaded.ok()) return done(loaded.status());
+    if (!loaded.ok()) return done(explain_refusal(loaded.status()));
     if (const absl::Status status = recover(*loaded); !status.ok()) return done(status);
     files_.list(guarded([this, loaded = *std::move(loaded), done = std::move(done)](
                             const absl::StatusOr<std::vector<std::string>>& names) mutable {

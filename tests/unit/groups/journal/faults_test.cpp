@@ -253,5 +253,18 @@ TEST_F(SharedJournalFaults, AOneGroupJournalRefusesTheDirectory) {
   EXPECT_TRUE(absl::IsFailedPrecondition(loaded.status()));
 }
 
+TEST(SharedJournalStart, RefusesTheDirectoryOfOneGroup) {
+  JournalOnDisk single;
+  ASSERT_TRUE(single.open_and_load().ok());
+  ASSERT_TRUE(single.write(batch_of({kIdentity})).ok());
+  single.close();
+  Machine machine;
+  machine.disk.become(single.disk.image());
+  const absl::Status refusal = machine.start().status();
+  EXPECT_TRUE(absl::IsFailedPrecondition(refusal));
+  EXPECT_NE(refusal.message().find("a node without groups"), std::string::npos) << refusal;
+  EXPECT_EQ(machine.disk.image(), single.disk.image());
+}
+
 }  // namespace
 }  // namespace synod::testing
