@@ -88,8 +88,9 @@ void GroupStorage::read_records(RecordPartDone done) {
 WriteStart GroupStorage::write(const WriteBatch& batch, WriteDone done) {
   const bool has_identity =
       !batch.records.empty() && std::get_if<IdentityRecord>(&batch.records.front()) != nullptr;
-  SYNOD_CHECK(has_identity || (group_.last_index > 0 && !batch.checkpoint) || !log_->failure().ok(),
-              "a memory and a checkpoint begin with the identity");
+  const bool needs_identity = log_->failure().ok() && (group_.last_index == 0 || batch.checkpoint);
+  const bool is_in_order = has_identity || !needs_identity;
+  SYNOD_CHECK(is_in_order, "a memory and a checkpoint begin with the identity");
   const ItemLabel label{batch.checkpoint ? ItemKind::kCheckpoint : ItemKind::kWrite,
                         group_.creation.group, log_->take_number(), group_.last_index + 1,
                         batch.checkpoint ? batch.checkpoint_round : RoundNum(0)};

@@ -49,12 +49,7 @@ void SharedLog::schedule() {
 
 void SharedLog::proceed() {
   if (batch_.has_value()) return;
-  if (!failure_.ok()) {
-    for (Request& request : std::exchange(queue_, {})) {
-      post([this, done = std::move(request.done)]() mutable { done(failure_); });
-    }
-    return;
-  }
+  if (!failure_.ok()) return refuse_requests();
   const bool has_copied = header_.copied == header_.epoch;
   if (!is_stalled_ && is_compacting() && has_copied && !is_sealing_) seal();
   const bool copies = !is_stalled_ && (is_compacting() ? !has_copied : is_compaction_due());
@@ -65,6 +60,12 @@ void SharedLog::proceed() {
   batch.uses_reserve = copies || only_freeing;
   take_requests(batch, only_freeing);
   if (copies || !batch.requests.empty()) write(std::move(batch), copies);
+}
+
+void SharedLog::refuse_requests() {
+  for (Request& request : std::exchange(queue_, {})) {
+    post([this, done = std::move(request.done)]() mutable { done(failure_); });
+  }
 }
 
 void SharedLog::take_requests(Batch& batch, bool only_freeing) {

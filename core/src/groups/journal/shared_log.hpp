@@ -92,6 +92,7 @@ class SharedLog : public std::enable_shared_from_this<SharedLog> {
 
   void schedule();
   void proceed();
+  void refuse_requests();
   void take_requests(Batch& batch, bool only_freeing);
   void write(Batch batch, bool copies);
   void on_written(const absl::Status& status);

@@ -45,6 +45,15 @@ void claim_file(SharedLog& log, FileSystem& files, const std::string& name,
   files.remove(name, [](const absl::Status& /*the next start tries again*/) {});
 }
 
+// It posts, because steps that end inside their call would deepen the stack for each group.
+journal_format::Step verification_of(SharedLog& log, const StoredGroup& group) {
+  return log.guarded([&log, &group](FileSystem::Done next) {
+    log.post([&group, next = std::move(next)]() mutable {
+      group.files->verify(group.saved_round(), std::move(next));
+    });
+  });
+}
+
 }  // namespace
 
 SharedLog::SharedLog(FileSystem& files, SharedJournal::Post post,
@@ -124,13 +133,7 @@ void SharedLog::open_files(const std::vector<std::string>& names, Loaded loaded,
   }
   std::vector<journal_format::Step> steps;
   for (const auto& [id, group] : table_.groups()) {
-    if (group.files == nullptr) continue;
-    // A step that ended inside its call would deepen the stack for each group.
-    steps.emplace_back(guarded([this, &group = group](FileSystem::Done next) {
-      post([&group, next = std::move(next)]() mutable {
-        group.files->verify(group.saved_round(), std::move(next));
-      });
-    }));
+    if (group.files != nullptr) steps.push_back(verification_of(*this, group));
   }
   journal_format::run_in_turn(std::move(steps),
                               guarded([this, loaded = std::move(loaded),
