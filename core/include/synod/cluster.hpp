@@ -111,4 +111,12 @@ struct GenesisMap {
 // identity. It depends on all of the map but the addresses and the version.
 [[nodiscard]] ClusterId identity_of(ClusterId name, const GenesisMap& map);
 
+// What a host of many nodes knows of a member's machine. A node that rests (Tuning::rests) sends no
+// beats, so it cannot find that out by itself.
+enum class Presence : std::uint8_t {
+  kHeard,    // Messages pass both ways. Every member counts as heard until the host says otherwise.
+  kUnheard,  // The node may rest although that member lags, and does not wait for it as a leader.
+  kAnew,     // Heard, but the machine may have lost the member, for instance with its journal.
+};
+
 }  // namespace synod

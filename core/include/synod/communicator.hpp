@@ -57,6 +57,10 @@ class Receiver {
   // never call it from inside send().
   [[nodiscard]] virtual bool follows_transit() const { return false; }
   virtual void in_transit(const Transit& /*transit*/) {}
+  // Optional, and only for a node that rests. Report each change for the nodes that reach() lists;
+  // reports of others are dropped. A wrong report is never unsafe, but a member that wrongly stays
+  // kUnheard may lag until the next append.
+  virtual void sees(NodeId /*node*/, Presence /*presence*/) {}
 };
 
 // The node calls all methods on its own thread.

@@ -56,6 +56,9 @@ class CommunicatorWrapper : public Communicator, protected Receiver {
   void in_transit(const Transit& transit) override {
     if (is_running()) receiver_->in_transit(transit);
   }
+  void sees(NodeId node, Presence presence) override {
+    if (is_running()) receiver_->sees(node, presence);
+  }
 
   // Between start() and stop().
   [[nodiscard]] bool is_running() const { return receiver_ != nullptr; }

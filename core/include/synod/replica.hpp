@@ -161,11 +161,21 @@ struct SnapshotLent {
   bool is_lent = false;
 };
 
+// As Receiver::sees() in synod/communicator.hpp.
+struct PeerSeen {
+  NodeId node;
+  Presence presence = Presence::kHeard;
+};
+// Whether appends wait outside the replica, for instance in a decoration. It then does not rest.
+struct Demand {
+  bool exists = false;
+};
+
 struct InputKinds {
-  using List =
-      std::variant<Deliver, Append, Read, FetchRange, Written, StorageTrouble, TakeSnapshot,
-                   InstallSnapshot, PartSaved, SnapshotRead, Eject, ShutDown, Tick, PeerGone,
-                   Transfer, StepDown, AskVersions, FoundCluster, Transit, SnapshotLent>;
+  using List = std::variant<Deliver, Append, Read, FetchRange, Written, StorageTrouble,
+                            TakeSnapshot, InstallSnapshot, PartSaved, SnapshotRead, Eject, ShutDown,
+                            Tick, PeerGone, Transfer, StepDown, AskVersions, FoundCluster, Transit,
+                            SnapshotLent, PeerSeen, Demand>;
 };
 using Input = OneOf<InputKinds>;
 

@@ -97,6 +97,8 @@ struct ReplicaStatus {
   RoundNum floor = RoundNum(0);
   // A state on disk makes no progress: its database refuses commits, or a batch takes too long.
   bool is_state_stuck = false;
+  // See Tuning::rests. `leader` and `silent` are then as they were when the rest began.
+  bool is_resting = false;
 };
 
 // Valid until the next step() of the replica.

@@ -65,6 +65,9 @@ struct Tuning {
   // How fast a running node reads its storage, to find and repair damage. After each pass it pauses
   // for five idle_intervals. 0: it does not check.
   std::uint64_t scrub_bytes_per_second = 256u << 10;
+  // An idle node sends no beats and sets no timer for them, so only work finds a dead leader and
+  // replaces it (ADR 64). For processes with many nodes. Give all members the same value.
+  bool rests = false;
 };
 
 }  // namespace synod

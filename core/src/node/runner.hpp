@@ -121,6 +121,8 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   [[nodiscard]] std::vector<PeerStatus> peers() const {
     return replica_ != nullptr ? replica_->peers(runtime_.now()) : std::vector<PeerStatus>();
   }
+  // When the node needs its next turn; max() if it needs none.
+  [[nodiscard]] Timestamp deadline() const;
   [[nodiscard]] Timestamp time_of_turn() const { return now_; }
   [[nodiscard]] DiskStatus disk() const { return storage_work_.status(runtime_.now()); }
 
@@ -132,6 +134,9 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   void gone(NodeId node) override { queue(protocol::PeerGone{node}); }
   [[nodiscard]] bool follows_transit() const override { return true; }
   void in_transit(const Transit& transit) override { queue(transit); }
+  void sees(NodeId node, Presence presence) override {
+    if (options_.replica.rests) queue(protocol::PeerSeen{node, presence});
+  }
   // Stepped in the next turn.
   void queue(protocol::Input input) override;
   void ask_for_snapshot(SnapshotCallers::Done done, bool needs_state);
@@ -183,6 +188,10 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   void run_timers();
   void step(protocol::Input&& input) { shared_.step(std::move(input)); }
   void hand_over_requests();
+  // A replica that may rest must know of the appends that it does not see, such as forwarded ones.
+  [[nodiscard]] bool has_demand_changed() const {
+    return options_.replica.rests && has_demand_ != appends_.has_any();
+  }
   void take_output();
   void send_all();
   void run_completions();
@@ -190,7 +199,6 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   void reach_members();
   // Tells the communicator the cluster's identity, once the node knows it.
   void belong();
-  [[nodiscard]] Timestamp deadline() const;
   [[nodiscard]] bool requests_wait() const;
   [[nodiscard]] bool more_to_do() const;
   [[nodiscard]] bool active() const { return phase_ == Phase::kRunning; }
@@ -241,6 +249,7 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   bool turn_posted_ = false;
   bool turn_promised_ = false;
   bool stepped_ = false;
+  bool has_demand_ = false;  // As the replica knows it.
   Timestamp stepped_at_;
   bool membership_may_have_changed_ = true;
   Timestamp armed_ = Timestamp::max();

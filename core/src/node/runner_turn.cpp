@@ -134,7 +134,8 @@ bool Runner::requests_wait() const {
     case Phase::kLoading:
       return false;
     case Phase::kRunning:
-      return queued || appends_.may_go_on() || stepped_ || stop_wanted_ || !leaving_.empty();
+      return queued || appends_.may_go_on() || stepped_ || stop_wanted_ || !leaving_.empty() ||
+             has_demand_changed();
     case Phase::kStopping:
       // Without space, another turn makes no progress. A pending save starts the last turn.
       return queued || (stepped_ && !storage_work_.lacks_space());
@@ -180,7 +181,7 @@ void Runner::settle() {
 
 bool Runner::more_to_do() const {
   return stepped_ || appends_.may_go_on() || appends_.has_queued() || !reads_.empty() ||
-         !inputs_.empty() || hooks_.deadline() <= now_;
+         !inputs_.empty() || hooks_.deadline() <= now_ || has_demand_changed();
 }
 
 // Fails the requests that arrive once the node no longer runs.
@@ -221,6 +222,10 @@ void Runner::hand_over_requests() {
     for (protocol::Input& input : std::exchange(inputs_, {})) step(std::move(input));
   }
   appends_.hand_over(storage_work_.load());
+  if (has_demand_changed()) {
+    has_demand_ = !has_demand_;
+    step(protocol::Demand{has_demand_});
+  }
   if (reads_.empty()) return;
   // A lease must be checked against a time after the read began, which may have been in this turn
   // (H10).

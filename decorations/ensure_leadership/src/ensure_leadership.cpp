@@ -13,6 +13,7 @@ constexpr int kDoublingsMax = 6;
 }  // namespace
 
 void EnsureLeadership::on_event(DecorationContext& context, const Event& event) {
+  if (std::exchange(is_paused_, false)) due_ = context.now().after(kLookEvery);
   if (const auto* changed = std::get_if<LeaderChanged>(&event)) {
     due_ = changed->leader.is_self() ? context.now().after(kLookEvery) : Timestamp::max();
     fit_since_.clear();
@@ -47,6 +48,11 @@ void EnsureLeadership::on_deadline(DecorationContext& context) {
   due_ = context.now().after(kLookEvery);
   if (successor_ != NodeId()) return;
   const ReplicaView own = context.replica();
+  is_paused_ = own.is_resting;
+  if (is_paused_) {
+    due_ = Timestamp::max();
+    return;
+  }
   const std::vector<PeerStatus> peers = context.peers();
   const PeerStatus* next = faster(peers, own.write_time, context.now());
   if (next == nullptr) next = preferred(peers, own, context.now());

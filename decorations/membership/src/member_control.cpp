@@ -46,6 +46,7 @@ void MemberControl::change(MemberChange change, Done done) {
     return done(absl::ResourceExhaustedError("too many changes of members wait at this node"));
   }
   ++calls_;
+  if (context_ != nullptr && readiness_->has_paused()) readiness_->ask_members();
   done = [this, done = std::move(done)](absl::Status status) mutable {
     --calls_;
     done(std::move(status));
@@ -124,11 +125,13 @@ void MemberControl::on_event(DecorationContext& context, const Event& event) {
   const bool matters = may_change<Membership>(event) ||
                        std::holds_alternative<LeaderChanged>(event) ||
                        std::holds_alternative<ClusterChanged>(event);
-  if (matters) look_at_ = context.now();
+  const bool resumes = std::holds_alternative<Ejected>(event) && readiness_->has_paused();
+  if (matters || resumes) look_at_ = context.now();
 }
 
-void MemberControl::on_message(DecorationContext& /*context*/, NodeId from,
+void MemberControl::on_message(DecorationContext& context, NodeId from,
                                std::span<const std::byte> bytes) {
+  if (bytes.empty()) look_at_ = context.now();
   readiness_->on_note(from, bytes);
 }
 
@@ -141,10 +144,10 @@ void MemberControl::on_deadline(DecorationContext& context) {
     return;
   }
   if (!waiters_.empty()) look_at_waiters(membership::roster_of(context));
-  const bool promotes = context.leader().is_self() && state->roster() != nullptr &&
-                        !state->roster()->promotions.empty();
+  const bool has_promotions = state->roster() != nullptr && !state->roster()->promotions.empty();
+  const bool promotes = context.leader().is_self() && has_promotions;
   if (promotes && !is_promoting_) promote(*state);
-  look_at_ = readiness_->tell_members();
+  look_at_ = readiness_->tell_members(!has_promotions);
   if (promotes || !waiters_.empty()) {
     look_at_ = std::min(look_at_, context.now().after(kLookInterval));
   }

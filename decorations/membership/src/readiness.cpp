@@ -45,7 +45,7 @@ bool has_same_votes(const Cluster& a, const Cluster& b) {
   return a.policy == b.policy && is_in(a, b) && is_in(b, a);
 }
 
-Timestamp Readiness::tell_members() {
+Timestamp Readiness::tell_members(bool may_pause) {
   const Timestamp now = context_.now();
   if (now < tell_at_) return tell_at_;
   const ReplicaView view = context_.replica();
@@ -60,7 +60,16 @@ Timestamp Readiness::tell_members() {
   }
   context_.send(report.reached, to_payload(report).bytes());
   reaches_[view.id] = {now, report.has_state, std::move(report.reached)};
-  return tell_at_ = now.after(is_learner ? kLearnerTellsEvery : kVoterTellsEvery);
+  tell_at_ = now.after(is_learner ? kLearnerTellsEvery : kVoterTellsEvery);
+  if (!may_pause || !view.is_resting) return tell_at_;
+  has_paused_ = true;
+  return Timestamp::max();
+}
+
+void Readiness::ask_members() {
+  std::vector<NodeId> members;
+  for (const PeerStatus& peer : context_.peers()) members.push_back(peer.id);
+  context_.send(members, {});
 }
 
 void Readiness::on_note(NodeId from, std::span<const std::byte> bytes) {

@@ -17,8 +17,13 @@ class Readiness {
  public:
   explicit Readiness(DecorationContext& context) : context_(context) {}
 
-  // Sends this node's note if one is due. Returns when to call it again.
-  [[nodiscard]] Timestamp tell_members();
+  // Sends this node's note if one is due. Returns when to call it again; never, if the node rests
+  // and `may_pause`.
+  [[nodiscard]] Timestamp tell_members(bool may_pause = false);
+  // Whether the notes have ever paused. The members then send them only on request.
+  [[nodiscard]] bool has_paused() const { return has_paused_; }
+  // Sends the request, which is an empty note.
+  void ask_members();
   void on_note(NodeId from, std::span<const std::byte> bytes);
   // Whether `node` has said lately that it has no state. Such a node still votes.
   [[nodiscard]] bool lacks_state(NodeId node) const;
@@ -48,6 +53,7 @@ class Readiness {
   DecorationContext& context_;
   std::map<NodeId, Reach> reaches_;  // By member, including this node.
   Timestamp tell_at_;
+  bool has_paused_ = false;
 };
 
 }  // namespace synod::membership

@@ -88,6 +88,7 @@ void add_tuning(const SectionOf& add, Tuning& tuning) {
   add("acceptances_to_learners", switch_setting(tuning.acceptances_to_learners));
   add("doubt_patience", time_setting(tuning.doubt_patience));
   add("scrub_bytes_per_second", bytes_setting(tuning.scrub_bytes_per_second));
+  add("rests", switch_setting(tuning.rests));
 }
 
 void add_limits(const SectionOf& add, Limits& limits) {

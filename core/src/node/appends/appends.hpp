@@ -48,6 +48,7 @@ class Appends {
   void resume(const EntryId& id, std::size_t place);
   void fail(const EntryId& id, std::size_t place, AppendError error);
 
+  [[nodiscard]] bool has_any() const { return waiters_.size() > 0; }
   // If either is true, hand_over() has work.
   [[nodiscard]] bool has_queued() const { return !queued_.empty(); }
   [[nodiscard]] bool may_go_on() const {

@@ -12,22 +12,26 @@ void Beats::send(const PeerReport& report, bool leads) {
   Beat beat{static_cast<std::uint64_t>(shared_.now.microseconds()), report, {}};
   std::vector<NodeId> members = electorates_.members_left();
   const bool is_member = std::erase(members, shared_.options.id) > 0;
-  if (leads) {
-    // A follower that has not yet echoed a new leader sends its own beats only so often.
-    const Timestamp since = shared_.now.after(-shared_.options.quorum_timeout);
+  // A follower that has not yet echoed a new leader sends its own beats only so often.
+  const Timestamp since = shared_.now.after(-shared_.options.quorum_timeout);
+  if (leads && !peers_.has_rested(since)) {
     for (const NodeId member : members) {
       if (!peers_.has_heard(member, since)) beat.unheard.push_back(member);
     }
   }
-  const bool is_at_ease = beat.report.hops == 1 || (!is_member && !members.empty());
+  // A leader that rests renews the trust only when it is asked.
+  const bool is_told = beat.report.hops == 1 && !shared_.options.rests;
+  const bool is_at_ease = is_told || (!is_member && !members.empty());
   const int sooner = SYNOD_BUGGIFY("replica.beats-early") ? 8 : 1;
   last_beat_ = shared_.now;
+  has_news_ = false;
   beat_at_ = shared_.now.after((is_at_ease ? shared_.slow_beat() : shared_.beat()) / sooner);
   shared_.outbox.send(std::move(members), std::move(beat));
 }
 
 // At once if this node stops: it gets no further turn.
 void Beats::send_soon() {
+  has_news_ = true;
   beat_at_ = std::min(beat_at_,
                       shared_.is_shut_down ? shared_.now : last_beat_.after(shared_.beat() / 32));
 }

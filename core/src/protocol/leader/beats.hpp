@@ -23,6 +23,7 @@ class Beats {
   void send(const PeerReport& report, bool leads);
   // There is news: the next beat is due after a short pause.
   void send_soon();
+  [[nodiscard]] bool has_news() const { return has_news_; }
 
   // Call it after each beat. True once, after about four quorum_timeouts out of touch in a row.
   [[nodiscard]] bool count_out_of_touch(bool is_out);
@@ -34,8 +35,9 @@ class Beats {
   std::uint64_t beats_out_of_touch_ = 0;
   Timestamp last_beat_ = shared_.now;
   Timestamp beat_at_ = shared_.now.after(shared_.beat());
+  bool has_news_ = false;
 
-  SYNOD_RECORDED(beats_out_of_touch_, last_beat_, beat_at_);
+  SYNOD_RECORDED(beats_out_of_touch_, last_beat_, beat_at_, has_news_);
 };
 
 }  // namespace synod::protocol

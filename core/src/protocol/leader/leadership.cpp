@@ -16,6 +16,7 @@ void Leadership::shown(const CoordNum& coord, Duration trust) {
     until_ = Timestamp();
     is_heard_ = true;
   }
+  is_presumed_ = false;
   // The leader may have another quorum_timeout than this node.
   until_ =
       std::max(until_, shared_.now.after(std::min(trust, 10 * shared_.options.quorum_timeout)));
@@ -39,6 +40,12 @@ void Leadership::gone(NodeId node) {
   if (node != trusted_.proposer || shared_.now >= until_) return;
   SYNOD_MARK("leadership.leader-is-gone");
   until_ = Timestamp();
+}
+
+void Leadership::presume() {
+  if (view_.coord != trusted_) return;
+  until_ = std::max(until_, shared_.now.after(shared_.options.quorum_timeout));
+  is_presumed_ = true;
 }
 
 bool Leadership::update(const CoordNum& own) {

@@ -25,6 +25,9 @@ class Leadership {
   void heard_by(NodeId from, bool hears);
   // The process of `node` seems to have ended. If it has not, its next beat restores the trust.
   void gone(NodeId node);
+  // After a rest, the leader of view() gets one time-out to show itself.
+  void presume();
+  [[nodiscard]] bool is_presumed() const { return is_presumed_ && shared_.now < until_; }
 
   // Brings view() up to date, and tells of a change; true if there was one. `own` is this node's
   // mandate, or zero.
@@ -54,11 +57,13 @@ class Leadership {
   CoordNum trusted_;
   Timestamp until_;
   bool is_heard_ = true;  // By that leader.
+  bool is_presumed_ = false;
   std::optional<Timestamp> out_of_touch_since_;
   Leader view_;
   Leader last_known_;
 
-  SYNOD_RECORDED(trusted_, until_, is_heard_, out_of_touch_since_, view_, last_known_);
+  SYNOD_RECORDED(trusted_, until_, is_heard_, out_of_touch_since_, view_, last_known_,
+                 is_presumed_);
 };
 
 }  // namespace synod::protocol

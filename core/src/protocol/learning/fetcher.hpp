@@ -57,6 +57,11 @@ class Fetcher {
 
   [[nodiscard]] RoundNum known_settled() const { return known_settled_; }
   [[nodiscard]] bool is_behind(RoundNum applied) const { return applied < known_settled_; }
+  // Whether the node knows of nothing to fetch, or has no peer to ask.
+  [[nodiscard]] bool is_idle(RoundNum applied) const {
+    if (!has_peers_) return true;
+    return !is_behind(applied) && gap_below_ <= applied && receiver_.sender() == NodeId(0);
+  }
   // Another node said that it has applied more. This node may also know of later rounds only, while
   // no node has the next one.
   [[nodiscard]] bool lacks_what_another_has(RoundNum applied) const {

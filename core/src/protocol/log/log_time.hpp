@@ -31,6 +31,8 @@ class Timekeeper {
   // Returns the step that the leader must append now, if any. Queries the acceptors first.
   [[nodiscard]] std::optional<TimeStep> due(const Electorate& electorate,
                                             Duration shortest_timeout);
+  // When the next step is due by this node's clock; max() if no time-out runs.
+  [[nodiscard]] Timestamp due_at(Duration shortest_timeout) const;
   // When to call due() again.
   [[nodiscard]] Timestamp deadline(Duration shortest_timeout) const;
 
@@ -42,7 +44,6 @@ class Timekeeper {
   };
   [[nodiscard]] Duration passed() const { return shared_.now.since(since_); }
   [[nodiscard]] Duration measured(const Electorate& electorate) const;
-  [[nodiscard]] Timestamp due_at(Duration shortest_timeout) const;
 
   Shared& shared_;
   std::optional<RoundNum> step_;  // Nothing before the first turn.

@@ -23,6 +23,7 @@ void Memories::look_for_silent() {
                                : peers_.cleared_at().value_or(silence_from_);
     const bool is_silent = shared_.now.since(last) >= idle * 5;
     const bool was_silent = silent_.contains(voter);
+    if (is_silent && peers_.has_rested(shared_.now.after(-idle * 5))) continue;
     if (is_silent == was_silent || (was_silent && known == peers_.rows().end())) continue;
     is_silent ? (void)silent_.insert(voter) : (void)silent_.erase(voter);
     news_.push_back({voter, is_silent});

@@ -71,7 +71,10 @@ void RollbackAlarm::write_anew() {
 }
 
 void RollbackAlarm::settle() {
-  if (shared_.now < report_at_ && !shared_.is_shut_down) return;
+  if (shared_.now >= report_at_ || shared_.is_shut_down) report();
+}
+
+void RollbackAlarm::report() {
   report_at_ = shared_.now.after(shared_.options.idle_interval);
   if (!is_in_use()) return;
   for (auto& [node, known] : peers_) {

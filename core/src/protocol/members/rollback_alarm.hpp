@@ -43,6 +43,8 @@ class RollbackAlarm {
 
   // Reports this node's last vote, and records those of the others, once in an idle_interval.
   void settle();
+  // The same, now.
+  void report();
 
  private:
   struct Remembered {

@@ -125,6 +125,18 @@ class Proposer {
   void on(const Transit& transit);
   // How long followers may trust this leader: no longer than until it would resign.
   [[nodiscard]] Duration trust() const;
+  // During a rest and at its end, the wait for a quorum begins anew.
+  void presume_quorum() {
+    quorum_at_ = presumed_at_ = shared_.now;
+    echoed_ = 0;
+  }
+  // Whether nothing is queued, open or untold.
+  [[nodiscard]] bool has_finished() const {
+    if (!queue_.empty()) return false;
+    return !leads() ||
+           (unchosen_ == 0 && tell_by_ == Timestamp::max() && !lacks_promises_ && !wants_renewal());
+  }
+  [[nodiscard]] bool is_presumed() const { return leads() && quorum_at_ == presumed_at_; }
   // A listener may apply a round below this one before the leader knows that it is chosen.
   [[nodiscard]] RoundNum listened_end() const { return leads() ? listened_end_ : RoundNum(0); }
   // When `round` was first proposed under this mandate; now if it was not.
@@ -198,7 +210,8 @@ class Proposer {
   std::vector<NodeId> told_at_once_;
   Timestamp tell_by_ = Timestamp::max();
 
-  Timestamp quorum_at_;      // When a quorum last answered; from the mandate on.
+  Timestamp quorum_at_;  // When a quorum last answered; from the mandate on.
+  Timestamp presumed_at_ = Timestamp::max();
   AcceptorSet echoed_ = 0;   // Since a quorum last echoed.
   Timestamp waiting_since_;  // For the first round in flight, or the last choice.
   Timestamp resend_at_ = Timestamp::max();
@@ -216,7 +229,7 @@ class Proposer {
                  unchosen_, unchosen_bytes_, untold_, untold_whole_, untold_bytes_, untold_to_,
                  told_at_once_, tell_by_, quorum_at_, echoed_, waiting_since_, resend_at_,
                  resent_at_, withheld_from_, wants_echoes_, resends_, stray_at_, renew_from_,
-                 renewals_, gathered_, chosen_);
+                 renewals_, gathered_, chosen_, presumed_at_);
 };
 
 }  // namespace synod::protocol

@@ -28,7 +28,7 @@ consteval std::size_t count_members() {
 template <class Struct, class Visit>
 void visit_members([[maybe_unused]] Struct& value, [[maybe_unused]] Visit& visit) {
   constexpr std::size_t kCount = count_members<Struct>();
-  static_assert(kCount <= 15 && (kCount > 0 || sizeof(Struct) == 1),
+  static_assert(kCount <= 16 && (kCount > 0 || sizeof(Struct) == 1),
                 "give the struct a SYNOD_RECORDED");
   SYNOD_IF_MEMBERS(1, a)
   SYNOD_IF_MEMBERS(2, a, b)
@@ -45,6 +45,7 @@ void visit_members([[maybe_unused]] Struct& value, [[maybe_unused]] Visit& visit
   SYNOD_IF_MEMBERS(13, a, b, c, d, e, f, g, h, i, j, k, l, m)
   SYNOD_IF_MEMBERS(14, a, b, c, d, e, f, g, h, i, j, k, l, m, n)
   SYNOD_IF_MEMBERS(15, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o)
+  SYNOD_IF_MEMBERS(16, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p)
 }
 
 #undef SYNOD_IF_MEMBERS

@@ -148,6 +148,7 @@ void Replica::Implementation::step(Timestamp now, Input&& input) {
   shared_.now = now;
   if (violations_.any()) return;
   if (!is_steady(input)) calm_.reset();
+  if (is_resting_) proposer_.presume_quorum();
   std::visit([this](auto&& taken) { on(std::forward<decltype(taken)>(taken)); }, std::move(input));
 }
 
@@ -172,6 +173,7 @@ void Replica::Implementation::settle() {
   }
   apply_ready();
   if (violations_.any()) return;
+  if (is_resting_) wake_for_work();
   if (!stays_calm()) review_roles();
   pass_time();
   if (!calm_.has_value()) campaign_if_due();
@@ -183,7 +185,7 @@ void Replica::Implementation::settle() {
   if (!shared_.is_shut_down) snapshots_.settle();
   if (learner_.has_pending()) fetcher_.gap_below(learner_.end().previous());
   // Entries are of no use before the genesis map is known, and would be fetched over and over.
-  if (may_fetch()) {
+  if (may_fetch() && !is_resting_) {
     // A node that founded the cluster alone may know no other node, and still need a snapshot.
     const std::vector<NodeId> callers =
         sources_.all().empty() ? strangers_.with_trusted({}) : std::vector<NodeId>();
@@ -198,8 +200,10 @@ void Replica::Implementation::settle() {
   learner_.refresh_gaps();
   proposer_.tell_origins();
   if (!stays_calm()) report_roles();
-  beat();
-  greeter_.greet();
+  if (!is_resting_) {
+    beat();
+    greeter_.greet();
+  }
   alarm_.settle();
   if (survey_.runs()) survey_.settle(learner_.version(), learner_.health());
   if (!calm_.has_value()) leave_if_removed();
@@ -208,6 +212,7 @@ void Replica::Implementation::settle() {
   if (const auto round = snapshots_.take_due_checkpoint()) journal_.write_checkpoint(*round);
   if (shared_.is_on_disk) feeder_.feed();
   calm_.has_value() ? check_calm() : calm_down();
+  if (shared_.options.rests) review_rest();
   // This comes last, because a checkpoint needs the entries above its snapshot.
   learner_.forget_old(snapshots_.sender().needed_from());
 }
@@ -300,27 +305,32 @@ void Replica::Implementation::tick() {
 
 [[gnu::flatten]] Timestamp Replica::Implementation::deadline() const {
   if (violations_.any()) return Timestamp::max();
-  Timestamp deadline = std::min({founding_.deadline(), election_.deadline(), proposer_.deadline(),
-                                 reads_.deadline(), readmission_.deadline(), leadership_.deadline(),
-                                 canvass_.deadline(), snapshots_.deadline(), beats_.deadline()});
+  // Never return a past time: this turn has handled everything that was due.
+  constexpr Duration kBreath = Duration(200);
+  return std::max(is_resting_ ? deadline_at_rest() : deadline_awake(), shared_.now.after(kBreath));
+}
+
+Timestamp Replica::Implementation::task_deadline() const {
+  return std::min({founding_.deadline(), election_.deadline(), reads_.deadline(),
+                   readmission_.deadline(), snapshots_.deadline(), settle_requests_.deadline(),
+                   promises_.deadline(), backlog_.deadline(), survey_.deadline(),
+                   reconfiguration_.deadline(), removal_.deadline(), succession_.deadline()});
+}
+
+Timestamp Replica::Implementation::deadline_awake() const {
+  Timestamp deadline =
+      std::min({task_deadline(), proposer_.deadline(), leadership_.deadline(), canvass_.deadline(),
+                beats_.deadline(), acceptor_.lessor().deadline(), greeter_.deadline()});
   if (may_fetch()) deadline = std::min(deadline, fetcher_.deadline(learner_.settled_to()));
   if (lacks_state()) deadline = std::min(deadline, fetcher_.state_deadline());
   if (reads_.waits_for_lease()) deadline = std::min(deadline, lease_.deadline());
-  deadline = std::min(deadline, settle_requests_.deadline());
-  deadline = std::min({deadline, promises_.deadline(), acceptor_.lessor().deadline()});
   if (election_.may_start_at() > shared_.now)
     deadline = std::min(deadline, election_.may_start_at());
   if (proposer_.leads()) {
     deadline = std::min(deadline, timekeeper_.deadline(learner_.shortest_timeout()));
   }
-  deadline = std::min(deadline, backlog_.deadline());
   if (participant_.seeks_admission()) deadline = std::min(deadline, readmission_.announce_at());
-  deadline = std::min({deadline, greeter_.deadline(), survey_.deadline()});
-  deadline = std::min(
-      {deadline, reconfiguration_.deadline(), removal_.deadline(), succession_.deadline()});
-  // Never return a past time: this turn has handled everything that was due.
-  constexpr Duration kBreath = Duration(200);
-  return std::max(deadline, shared_.now.after(kBreath));
+  return deadline;
 }
 
 }  // namespace synod::protocol

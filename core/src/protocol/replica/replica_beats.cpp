@@ -44,6 +44,8 @@ void Replica::Implementation::limit_rate() {
 
 void Replica::Implementation::follow_leader() {
   lease_.follow(proposer_.coord());
+  // A node keeps its leader while it rests, so that it can forward an append at once.
+  if (is_resting_ && leader().is_another() && leadership_.trust() == Duration::zero()) return;
   const bool has_led = leadership_.view().is_self();
   if (!leadership_.update(proposer_.coord())) return;
   if (has_led && !proposer_.leads()) canvass_.stand_back();
@@ -70,6 +72,7 @@ void Replica::Implementation::warn_if_out_of_touch() {
 // of it.
 void Replica::Implementation::on(From from, const Beat& beat) {
   if (knows(from.first)) {
+    if (is_resting_ && electorates_.has_member(from.first)) wake_for(beat);
     const bool seeks = leadership_.out_of_touch_since().has_value();
     if (seeks && peers_.is_news(from.first, beat.report)) beats_.send_soon();
     take(from, beat.report);
@@ -176,7 +179,13 @@ void Replica::Implementation::on(From from, const HandOver& message) {
 
 std::vector<PeerStatus> Replica::Implementation::peers(Timestamp now) const {
   std::vector<PeerStatus> peers = peers_.status(now);
-  for (PeerStatus& peer : peers) peer.could_lead = succession_.could_lead(peer.id);
+  for (PeerStatus& peer : peers) {
+    peer.could_lead = succession_.could_lead(peer.id);
+    if (roll_call_.hears(peer.id)) continue;
+    peer.link = PeerLink::kDown;
+    peer.round_trip.reset();
+    peer.votes = peer.has_caught_up = peer.could_lead = false;
+  }
   return peers;
 }
 

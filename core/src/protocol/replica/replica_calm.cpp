@@ -22,7 +22,7 @@ void Replica::Implementation::review_roles() {
 }
 
 void Replica::Implementation::campaign_if_due() {
-  if (campaign_planner_.decide(leader())) candidate_.campaign();
+  if (!is_resting_ && campaign_planner_.decide(leader())) candidate_.campaign();
 }
 
 void Replica::Implementation::resign_if_unfit() {
@@ -47,7 +47,8 @@ bool Replica::Implementation::is_steady(const Input& input) {
     return std::holds_alternative<Propose>(message) ||
            std::holds_alternative<Acceptance>(message) || std::holds_alternative<Commit>(message);
   }
-  return std::holds_alternative<Append>(input) || std::holds_alternative<Written>(input);
+  return std::holds_alternative<Append>(input) || std::holds_alternative<Written>(input) ||
+         std::holds_alternative<Demand>(input);
 }
 
 // Time and steady inputs can change this, so every turn asks.

@@ -15,6 +15,7 @@
 #include "protocol/leader/canvass.hpp"
 #include "protocol/leader/leadership.hpp"
 #include "protocol/leader/recency.hpp"
+#include "protocol/leader/roll_call.hpp"
 #include "protocol/leader/succession.hpp"
 #include "protocol/learning/commits.hpp"
 #include "protocol/learning/fetch_server.hpp"
@@ -113,6 +114,24 @@ class Replica::Implementation {
   void on(const Tick& tick);
   void settle();
   void tick();
+  // Of the parts that have a deadline only while they work on something.
+  [[nodiscard]] Timestamp task_deadline() const;
+  [[nodiscard]] Timestamp deadline_awake() const;
+
+  // replica_rest.cpp: when the node rests, and what wakes it.
+  void on(const PeerSeen& seen);
+  void on(const Demand& demand) { has_demand_ = demand.exists; }
+  // These three require that the node rests.
+  void wake_for(const Beat& beat);
+  void wake_for_work();
+  void wake();
+  void review_rest();
+  [[nodiscard]] bool seems_to_run(NodeId node) const;
+  [[nodiscard]] bool has_work() const;
+  [[nodiscard]] bool has_open_rounds() const;
+  [[nodiscard]] bool is_settled_member() const;
+  [[nodiscard]] Timestamp next_step_of_time() const;
+  [[nodiscard]] Timestamp deadline_at_rest() const;
 
   // replica_calm.cpp: the work on roles, and when a turn does without it.
   struct Calm {
@@ -314,6 +333,11 @@ class Replica::Implementation {
 
   std::optional<Calm> calm_;
 
+  // Rest.
+  RollCall roll_call_{shared_, peers_};
+  bool has_demand_ = false;
+  bool is_resting_ = false;
+
   // Standing.
   Standing standing_ = Standing::kNoState;
   std::string ejected_;  // Why the node has no state; empty if it has one, or never had.
@@ -330,7 +354,7 @@ class Replica::Implementation {
                  window_, commits_, own_votes_, intake_, fetch_server_, candidate_,
                  campaign_planner_, vote_server_, read_server_, witness_, survey_, standing_,
                  ejected_, checked_promise_, checked_applied_, repair_, recency_, feeder_,
-                 below_store_, journal_snapshot_, calm_);
+                 below_store_, journal_snapshot_, calm_, roll_call_, has_demand_, is_resting_);
 };
 
 }  // namespace synod::protocol

@@ -80,6 +80,11 @@ void Peers::all_admitted() {
   ++version_;
 }
 
+Timestamp Peers::before(Timestamp now, Duration length) const {
+  const Timestamp then = now.after(-length);
+  return has_rested(then) ? then.after(-std::min(*rested_until_, now).since(rested_from_)) : then;
+}
+
 template <class Predicate>
 AcceptorSet Peers::self_and(const Electorate& electorate, Predicate counts) const {
   AcceptorSet voters = electorate.bit_of(shared_.options.id, shared_.options.incarnation);
@@ -102,6 +107,7 @@ bool Peers::heard_quorums(Timestamp since, bool has_mandate, NodeId without) con
 }
 
 bool Peers::is_cut_off(Timestamp since, const Electorate& electorate) const {
+  if (has_rested(since)) return false;
   const AcceptorSet reached =
       self_and(electorate, [since](const Row& row) { return row.has_echoed(since); });
   // A change of members clears the rows of those that leave, and they still vote for a while.
@@ -109,7 +115,7 @@ bool Peers::is_cut_off(Timestamp since, const Electorate& electorate) const {
 }
 
 bool Peers::reaches_quorums(const Electorate& electorate) const {
-  const Timestamp since = shared_.now.after(-2 * shared_.slow_beat());
+  const Timestamp since = before(shared_.now, 2 * shared_.slow_beat());
   const AcceptorSet reached = self_and(electorate, [since](const Row& row) {
     return row.has_echoed(since) && row.reached_at >= row.gone_at && !row.is_passive();
   });
@@ -218,7 +224,7 @@ std::vector<PeerStatus> Peers::status(Timestamp now) const {
     peer.retained_from = row.retained_from;
     peer.is_unsure = is_relative(row.memory, electorates_.last_chosen(node));
     // A follower sends a beat in each quorum_timeout.
-    const Timestamp lately = now.after(-2 * shared_.options.quorum_timeout);
+    const Timestamp lately = before(now, 2 * shared_.options.quorum_timeout);
     if (row.gone_at >= row.heard_at) continue;
     if (row.heard_at >= lately) peer.link = PeerLink::kIncomingOnly;
     if (!row.reached_at.has_value() || row.reached_at->after(row.round_trip) < lately) continue;

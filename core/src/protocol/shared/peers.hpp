@@ -62,6 +62,15 @@ class Peers {
   void admitted(NodeId node);
   void all_admitted();  // After a snapshot or a change of members.
 
+  // While this node rests it asks nothing, so the silence of its peers means nothing (ADR 64).
+  void begin_rest() {
+    rested_from_ = shared_.now;
+    rested_until_ = Timestamp::max();
+  }
+  void end_rest() { rested_until_ = shared_.now; }
+  // Whether this node has rested at any time since then.
+  [[nodiscard]] bool has_rested(Timestamp since) const { return rested_until_ > since; }
+
   [[nodiscard]] const std::map<NodeId, Row>& rows() const { return rows_; }
   // Changes when a row comes or goes, a memory is admitted, or a peer starts or stops voting.
   [[nodiscard]] std::uint64_t version() const { return version_; }
@@ -111,6 +120,8 @@ class Peers {
     std::optional<Timestamp> delegating_at = {};  // As PeerStatus::transit_ago.
   };
 
+  // The time `length` before `now`, where the last rest does not count.
+  [[nodiscard]] Timestamp before(Timestamp now, Duration length) const;
   // The voters among this node and the peers whose row `counts`.
   template <class Predicate>
   [[nodiscard]] AcceptorSet self_and(const Electorate& electorate, Predicate counts) const;
@@ -122,8 +133,10 @@ class Peers {
   std::uint64_t version_ = 0;
   std::optional<Timestamp> cleared_at_;
   std::map<NodeId, Transits> transits_;
+  Timestamp rested_from_;
+  std::optional<Timestamp> rested_until_;
 
-  SYNOD_RECORDED(started_at_, rows_, version_, cleared_at_, transits_);
+  SYNOD_RECORDED(started_at_, rows_, version_, cleared_at_, transits_, rested_from_, rested_until_);
 };
 
 }  // namespace synod::protocol

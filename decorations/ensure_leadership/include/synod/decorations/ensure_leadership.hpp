@@ -60,6 +60,7 @@ class EnsureLeadership final : public Decoration {
   Timestamp last_leader_since_;
   std::map<NodeId, Timestamp> fit_since_;
   std::map<NodeId, Failures> failures_;
+  bool is_paused_ = false;  // The leader has rested, and nothing has happened since.
 };
 
 }  // namespace synod

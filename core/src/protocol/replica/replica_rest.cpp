@@ -1,0 +1,86 @@
+// Rest: a replica with nothing to do sends no beats, polls no peer and holds no election. It
+// answers every message as usual. All of this runs only with Tuning::rests (ADR 64).
+#include <algorithm>
+
+#include "protocol/replica/replica_implementation.hpp"
+
+namespace synod::protocol {
+
+void Replica::Implementation::on(const PeerSeen& seen) {
+  roll_call_.on(seen.node, seen.presence);
+  roll_call_.keep_only([this](NodeId node) { return knows(node) || electorates_.welcomes(node); });
+}
+
+// A beat shows that its sender is awake, and may need a leader that is awake too. Nothing wakes in
+// the other direction, so two nodes cannot keep each other awake.
+void Replica::Implementation::wake_for(const Beat& beat) {
+  const PeerReport& report = beat.report;
+  const bool is_in_touch = report.leader != CoordNum() && report.hops <= 1;
+  if (proposer_.leads() || !is_in_touch) wake();
+}
+
+void Replica::Implementation::wake_for_work() {
+  if (has_work()) wake();
+}
+
+void Replica::Implementation::wake() {
+  is_resting_ = false;
+  calm_.reset();
+  peers_.end_rest();
+  fetcher_.heard();
+  const Leader known = leader();
+  if (known.is_another() && seems_to_run(known.id())) leadership_.presume();
+}
+
+bool Replica::Implementation::seems_to_run(NodeId node) const {
+  const auto row = peers_.rows().find(node);
+  const bool is_gone = row != peers_.rows().end() && row->second.gone_at >= row->second.heard_at;
+  return !is_gone && roll_call_.hears(node);
+}
+
+// A node that rested on a presumption would renew it with each waking, and could keep a dead leader
+// in office for ever.
+void Replica::Implementation::review_rest() {
+  if (is_resting_) return wake_for_work();
+  if (proposer_.is_presumed() || leadership_.is_presumed() || has_work()) return;
+  is_resting_ = true;
+  peers_.begin_rest();
+  alarm_.report();
+}
+
+// What a busy node has most often comes first.
+bool Replica::Implementation::has_work() const {
+  if (has_demand_ || !proposer_.has_finished() || !reads_.empty() || has_open_rounds()) return true;
+  const Leader known = leader();
+  if (!known.is_known() || known.hops > 1 || beats_.has_news() || !is_settled_member()) return true;
+  if (!roll_call_.is_complete(electorates_.newest()->members(), learner_.applied())) return true;
+  if (next_step_of_time() <= shared_.now || task_deadline() != Timestamp::max()) return true;
+  const SnapshotStatus snapshots = snapshots_.status();
+  return snapshots.work != SnapshotWork::kNone || !snapshots.receivers.empty() ||
+         !succession_.is_idle();
+}
+
+bool Replica::Implementation::has_open_rounds() const {
+  const RoundNum applied = learner_.applied();
+  return acceptor_.accepted_end() > applied.next() || learner_.has_pending() ||
+         learner_.settled_to() > applied || !fetcher_.is_idle(applied);
+}
+
+// Whether the node votes, and neither its own standing nor the members are about to change.
+bool Replica::Implementation::is_settled_member() const {
+  if (!may_vote() || !learner_.has_state() || shared_.is_shut_down) return false;
+  if (participant_.is_unsure() || participant_.is_behind_its_admission()) return false;
+  return electorates_.has_member(shared_.options.id) && !reconfiguration_.is_wanted() &&
+         electorates_.last_change() <= learner_.applied().next();
+}
+
+// Every node keeps this timer: otherwise no session or lease would end after the leader's death.
+Timestamp Replica::Implementation::next_step_of_time() const {
+  return timekeeper_.due_at(learner_.shortest_timeout());
+}
+
+Timestamp Replica::Implementation::deadline_at_rest() const {
+  return std::min(next_step_of_time(), acceptor_.lessor().deadline());
+}
+
+}  // namespace synod::protocol
