@@ -47,6 +47,12 @@ if(TARGET synod::delegation)
     DEPENDS synod::simulation synod::delegation synod::recommended)
 endif()
 
+if(TARGET synod::delegation AND TARGET synod::leases AND TARGET synod::membership)
+  synod_add_test(rest_test LABEL simulation
+    SOURCES rest_test.cpp
+    DEPENDS synod::simulation synod::state synod::recommended synod::leases synod::membership)
+endif()
+
 # The tool over state machines that are wrong: nothing fails in a healthy build.
 add_executable(broken-simulate broken_simulate.cpp)
 target_include_directories(broken-simulate PRIVATE ${PROJECT_SOURCE_DIR}/tests)

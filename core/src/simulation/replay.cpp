@@ -31,6 +31,7 @@ std::string replay_line(const SimulationOptions& options) {
   if (options.replica.found_by_quorum) line += " --roles";
   if (options.decorations) line += " --decorations";
   if (options.on_disk) line += " --on-disk";
+  if (options.replica.rests) line += " --rest";
   if (options.strikes) line += " --strikes " + text_of(*options.strikes);
   if (options.until != Duration::max()) {
     line += " --until " + std::to_string(options.until.count()) + "us";

@@ -222,6 +222,11 @@ void SimulatedNode::resume() {
   drift_ = life_->runtime->drift();
 }
 
+void SimulatedNode::see(NodeId node, Presence presence) {
+  world_.scheduler.at(world_.scheduler.now(), lane_,
+                      [this, node, presence] { life_->communicator->sees(node, presence); });
+}
+
 void SimulatedNode::retire() {
   if (!ready() || !in_service_) return;
   in_service_ = false;

@@ -175,6 +175,10 @@ class SimulatedNode {
   // As DiskMachine::read(). Requires: is_on_disk().
   void read_database(Duration timeout, absl::AnyInvocable<void(const DiskReading&)> function,
                      absl::AnyInvocable<void(absl::Status)> done);
+  // As Receiver::sees(), as soon as the node runs.
+  void see(NodeId node, Presence presence);
+  [[nodiscard]] std::uint64_t member_lists() const { return life_->communicator->lists(); }
+  [[nodiscard]] Timestamp deadline() const { return life_->runner->deadline(); }
   void found() { life_->runner->found(); }
   void take_snapshot() { life_->runner->take_snapshot(nullptr); }
   void transfer_leadership(NodeId successor) { life_->runner->transfer_leadership(successor); }

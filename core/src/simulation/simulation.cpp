@@ -213,6 +213,7 @@ Timestamp Simulation::next_look(Timestamp end) const {
 
 void Simulation::look_after_nodes() {
   nemesis_->look_after_nodes();
+  if (options_.replica.rests) machines_.look();
   watch_progress();
   for (const auto& node : nodes_) {
     node->check_space();
@@ -323,6 +324,7 @@ std::string Simulation::standings() const {
       continue;
     }
     const ReplicaView view = node->view();
+    if (view.is_resting) text += " resting";
     text += " " + std::string(to_string(view.standing)) + " " +
             std::string(to_string(view.participation)) + " applied r" + to_string(view.applied) +
             " of r" + to_string(view.highest_seen);

@@ -10,6 +10,7 @@
 
 #include "simulation/checkers/progress_watch.hpp"
 #include "simulation/faults/nemesis.hpp"
+#include "simulation/machine_watch.hpp"
 #include "simulation/simulated_node.hpp"
 #include "simulation/workload.hpp"
 
@@ -77,6 +78,7 @@ class Simulation {
   void judge_calm(std::uint64_t leads_taken);
   void demand_snapshots();
   void demand_convergence();
+  void demand_rest();
   // Appends an entry at `leader` while `follower` loses most messages or all, then heals the links.
   void leave_behind(const SimulatedNode& follower, SimulatedNode& leader);
   [[nodiscard]] bool is_shielded_by_delegation() const;
@@ -121,6 +123,7 @@ class Simulation {
   World world_;
   Timestamp until_;  // In true time.
   Workload::Nodes nodes_;
+  MachineWatch machines_{world_, nodes_};
   std::unique_ptr<Workload> workload_;
   std::unique_ptr<Nemesis> nemesis_;
   std::unique_ptr<ProgressWatch> progress_;

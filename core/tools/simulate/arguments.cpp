@@ -33,6 +33,7 @@ const char* const kUsage =
     "  --no-buggify        no unlikely behaviour (SYNOD_BUGGIFY), and the usual limits\n"
     "  --decorations       give every node all decorations that are built\n"
     "  --on-disk           keep the state in a simulated database\n"
+    "  --rest              idle nodes rest, and must do so once the faults have ended\n"
     "  --mutant NAME       remove this guard; needs a build with mutants, --mutants lists them\n"
     "  --strikes LIST      only these strikes happen: their numbers as 3,7, or none\n"
     "  --until TIME        end after this much virtual time: 2s, 1500ms, 90us\n"
@@ -161,6 +162,7 @@ std::vector<tools::Flag> flags_of(Arguments& arguments, bool& no_buggify, bool& 
       flags.end(),
       {switch_flag("--exactly", arguments.options.exactly),
        switch_flag("--roles", arguments.options.replica.found_by_quorum),
+       switch_flag("--rest", arguments.options.replica.rests),
        switch_flag("--on-disk", arguments.options.on_disk), switch_flag("--no-buggify", no_buggify),
        switch_flag("--decorations", is_decorated), switch_flag("--trace", arguments.trace),
        switch_flag("--quiet", arguments.quiet), switch_flag("--stop", arguments.stop),

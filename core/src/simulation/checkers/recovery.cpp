@@ -158,11 +158,14 @@ void Simulation::recover() {
   heal();
   demand_liveness();
   first_core_ = static_cast<std::uint64_t>(std::popcount(core_));
-  if (!world_.checker.ok() || !unrecoverable_.empty() || prng_.below(2) == 0) return;
+  if (!world_.checker.ok() || !unrecoverable_.empty()) return;
+  if (prng_.below(2) == 0 && !options_.replica.rests) return;
   core_ = ~NodeSet{0};
   heal();
+  demand_rest();
   demand_liveness();
   if (world_.checker.ok() && unrecoverable_.empty()) demand_convergence();
+  demand_rest();
 }
 
 void Simulation::demand_standstill() {
@@ -497,6 +500,23 @@ void Simulation::demand_snapshots() {
   };
   if (!are_saved())
     (void)demand(patience(kEqualTimeouts), "I22: a healed node saves no snapshot", are_saved);
+}
+
+// Without a further append, the members must reach the last round and rest, all at one moment.
+// Requires: all nodes are healed.
+void Simulation::demand_rest() {
+  if (!options_.replica.rests || options_.decorations) return;  // These may append for ever.
+  ++late_client_;                                               // Stops the appending client.
+  const auto rests = [this](const auto& node) {
+    if (!node->in_service() || world_.checker.next_cluster().find(node->id()) == nullptr)
+      return true;
+    if (!node->ready() || node->applied() < world_.checker.settled_to()) return false;
+    // A change of members may wait for a node that never runs.
+    const ReplicaView view = node->view();
+    return view.is_resting || view.wanted != nullptr;
+  };
+  (void)demand(patience(kEqualTimeouts), "I16: the members do not converge and rest",
+               [&] { return std::ranges::all_of(nodes_, rests); });
 }
 
 void Simulation::leave_behind(const SimulatedNode& follower, SimulatedNode& leader) {

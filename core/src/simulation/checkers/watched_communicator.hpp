@@ -19,6 +19,15 @@ class WatchedCommunicator final : public CommunicatorWrapper {
   // `listener` sees each message that the node sends.
   void listen(std::function<void(const Message&)> listener) { listener_ = std::move(listener); }
 
+  // The simulator plays the host, which tells the node of the other machines.
+  using CommunicatorWrapper::sees;
+  // How often the node has named its members.
+  [[nodiscard]] std::uint64_t lists() const { return lists_; }
+
+  void reach(const std::vector<Member>& members) override {
+    ++lists_;
+    CommunicatorWrapper::reach(members);
+  }
   void start(const LocalIdentity& self, Receiver& receiver) override {
     self_ = self;
     CommunicatorWrapper::start(self, receiver);
@@ -39,6 +48,7 @@ class WatchedCommunicator final : public CommunicatorWrapper {
  private:
   Checker& checker_;
   LocalIdentity self_;
+  std::uint64_t lists_ = 0;
   std::function<void(const Message&)> listener_;
 };
 

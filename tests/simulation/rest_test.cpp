@@ -1,0 +1,358 @@
+// Rest (ADR 64), with the recommended decorations but heartbeats. The tests play the host.
+#include <gtest/gtest.h>
+
+#include <synod/decorations/leases.hpp>
+#include <synod/decorations/membership.hpp>
+
+#include "decorations/component_cluster.hpp"
+
+namespace synod::simulation {
+namespace {
+
+using namespace std::chrono_literals;
+
+struct Locked : CountingBase {
+  auto components() { return std::tie(members, leases); }
+
+  Membership members;
+  Leases leases;
+};
+
+// Node 1 leads, and all nodes rest.
+class RestingCluster : public ComponentCluster<Locked> {
+ public:
+  explicit RestingCluster(std::uint64_t size = 3, std::uint64_t spares = 0)
+      : ComponentCluster(size, spares) {
+    options.replica.rests = true;
+    options.replica.scrub_bytes_per_second = 0;
+    adjust = [](DecorationList& list) {
+      std::erase_if(list, [](const auto& each) { return each->name() == "heartbeats"; });
+    };
+    begin();
+    EXPECT_TRUE(falls_silent());
+  }
+
+  // The host tells all other nodes.
+  void report(std::uint64_t id, Presence presence) {
+    for (auto& other : nodes) {
+      if (other->ready() && other->id() != NodeId(id)) other->see(NodeId(id), presence);
+    }
+  }
+  void cut(std::uint64_t one, std::uint64_t other) {
+    for (const auto& [from, to] : {std::pair(one, other), std::pair(other, one)}) {
+      world.network.cut(NodeId(from), NodeId(to));
+      node(from).see(NodeId(to), Presence::kUnheard);
+    }
+  }
+  void replace_disk(std::uint64_t id) {
+    node(id).crash();
+    node(id).expect_memory_loss();
+    node(id).replace_disk({}, NodeId(id));
+  }
+
+  [[nodiscard]] std::uint64_t sent() const { return world.network.stats().sent; }
+  [[nodiscard]] bool rests(std::uint64_t id) { return node(id).view().is_resting; }
+  // Whether, after the timers that run once, no node that runs has a deadline.
+  [[nodiscard]] bool falls_silent() {
+    run(1min);
+    return std::ranges::all_of(nodes, [](const auto& each) {
+      return !each->ready() || (each->view().is_resting && each->deadline() == Timestamp::max());
+    });
+  }
+  [[nodiscard]] Duration time_of_append(std::uint64_t id) {
+    const Timestamp began = now();
+    return count_at(id) ? now().since(began) : Duration::max();
+  }
+  [[nodiscard]] Duration time_of_read(std::uint64_t id) {
+    const Timestamp began = now();
+    const auto answer = std::make_shared<std::optional<bool>>();
+    node(id).read({.done = [answer](const absl::Status& status) { *answer = status.ok(); }});
+    return wait(answer) ? now().since(began) : Duration::max();
+  }
+};
+
+TEST(Rest, IsOffByDefault) {
+  ComponentCluster<Locked> cluster(3);
+  cluster.begin();
+  EXPECT_FALSE(cluster.run_until(10s, [&] { return cluster.node(2).view().is_resting; }));
+}
+
+TEST(Rest, CostsNoMessageTimerOrSync) {
+  for (const std::uint64_t size : {1, 3, 5}) {
+    RestingCluster cluster(size);
+    const std::uint64_t steps = cluster.world.scheduler.steps();
+    cluster.run(1h);
+    EXPECT_EQ(cluster.world.scheduler.steps(), steps) << size << " nodes";
+  }
+}
+
+TEST(Rest, WorkCompletesAtOnceAndKeepsTheLeader) {
+  RestingCluster cluster;
+  const CoordNum mandate = cluster.node(1).view().mandate;
+  std::uint64_t alarms = 0;
+  cluster.world.watcher = [&alarms](NodeId /*node*/, const Event& event) {
+    alarms += std::holds_alternative<LeaderChanged>(event) ||
+              std::holds_alternative<SilenceChanged>(event) ||
+              std::holds_alternative<Warning>(event);
+  };
+  for (const std::uint64_t id : {1, 2, 3}) {
+    const std::uint64_t before = cluster.sent();
+    EXPECT_LT(cluster.time_of_append(id), 30ms) << "at node " << id;
+    EXPECT_TRUE(cluster.falls_silent());
+    EXPECT_LE(cluster.sent() - before, 60u);
+    EXPECT_LT(cluster.time_of_read(id), 30ms) << "at node " << id;
+    EXPECT_TRUE(cluster.falls_silent());
+  }
+  EXPECT_EQ(cluster.node(1).view().mandate, mandate);
+  EXPECT_EQ(alarms, 0u);
+  cluster.world.watcher = nullptr;
+}
+
+TEST(Rest, TheStatusTakesTheLinksFromTheHost) {
+  RestingCluster cluster;
+  cluster.node(3).crash();
+  cluster.report(3, Presence::kUnheard);
+  EXPECT_TRUE(cluster.falls_silent());
+  const std::string members = cluster.command<MemberControl>(1, "members");
+  EXPECT_NE(members.find("2=,voter,up 3=,voter,down"), std::string::npos) << members;
+}
+
+TEST(Rest, OnlyWorkReplacesADeadLeader) {
+  RestingCluster cluster;
+  const std::uint64_t before = cluster.sent();
+  cluster.node(1).crash();
+  cluster.report(1, Presence::kUnheard);
+  EXPECT_TRUE(cluster.falls_silent());
+  EXPECT_EQ(cluster.sent(), before);
+  EXPECT_EQ(cluster.leader(), 0u);
+
+  EXPECT_LT(cluster.time_of_append(3), 200ms);
+  EXPECT_TRUE(cluster.falls_silent()) << "It rests beside the dead machine.";
+}
+
+TEST(Rest, ALeaderThatIsGoneGetsNoTimeOut) {
+  RestingCluster cluster;
+  cluster.node(1).crash();
+  cluster.world.network.close_connections(NodeId(1), NodeId(1));
+  EXPECT_TRUE(cluster.falls_silent());
+  EXPECT_LT(cluster.time_of_append(3), 200ms);
+}
+
+TEST(Rest, AnOpenAcceptanceIsSettledAfterTheLeadersDeath) {
+  RestingCluster cluster;
+  const RoundNum before = cluster.node(2).applied();
+  for (const std::uint64_t id : {2, 3}) cluster.world.network.cut(NodeId(id), NodeId(1));
+  cluster.count_later(1, [](bool /*ok*/) {});
+  cluster.run(20ms);
+  cluster.node(1).crash();
+  cluster.report(1, Presence::kUnheard);
+  EXPECT_TRUE(cluster.falls_silent());
+  EXPECT_GT(cluster.node(2).applied(), before);
+}
+
+TEST(Rest, ADeadLeaderOnAMachineThatIsHeardCostsOneTimeOut) {
+  RestingCluster cluster;
+  cluster.node(1).crash();
+  // Each waking of node 2 might renew its trust.
+  const auto asked = std::make_shared<std::optional<bool>>();
+  cluster.count_later(3, [asked](bool ok) { *asked = ok; });
+  for (int read = 0; read < 5; ++read) {
+    EXPECT_LT(cluster.time_of_read(2), 1s);
+    cluster.run(300ms);
+  }
+  EXPECT_EQ(*asked, true);
+}
+
+TEST(Rest, AFollowerThatIsCutOffFromTheLeaderDoesNotUnseatIt) {
+  RestingCluster cluster;
+  const CoordNum mandate = cluster.node(1).view().mandate;
+  cluster.cut(1, 2);
+  EXPECT_LT(cluster.time_of_append(2), 1s);
+  EXPECT_EQ(cluster.node(1).view().mandate, mandate);
+  EXPECT_FALSE(cluster.run_until(5s, [&] { return cluster.rests(2); })) << "It takes a detour.";
+}
+
+TEST(Rest, ALeaderWithoutAQuorumResignsWhenAFollowerNeedsIt) {
+  RestingCluster cluster(5);
+  for (const std::uint64_t id : {3, 4, 5}) cluster.cut(1, id);
+  EXPECT_LT(cluster.time_of_read(2), 30ms);
+  EXPECT_TRUE(cluster.run_until(2s, [&] { return cluster.leader() != 1; }));
+}
+
+TEST(Rest, AWokenNodeStaysAwakeUntilItHasALeader) {
+  RestingCluster cluster;
+  for (const std::uint64_t id : {1, 2}) cluster.cut(3, id);
+  EXPECT_EQ(cluster.time_of_read(3), Duration::max());
+  EXPECT_FALSE(cluster.run_until(1min, [&] { return cluster.rests(3); }));
+}
+
+TEST(Rest, APassiveNodeAsksUntilItIsAdmitted) {
+  RestingCluster cluster;
+  cluster.replace_disk(3);
+  cluster.lose([](NodeId /*from*/, NodeId /*to*/, const Message& message) {
+    return std::holds_alternative<protocol::Announcement>(message);
+  });
+  cluster.node(3).start();
+  cluster.run(1min);
+  EXPECT_FALSE(cluster.votes(cluster.node(3)));
+  cluster.lose(nullptr);
+  EXPECT_TRUE(cluster.falls_silent());
+  EXPECT_TRUE(cluster.votes(cluster.node(3)));
+}
+
+TEST(Rest, AReturningMemberIsLevelled) {
+  RestingCluster cluster;
+  cluster.isolate(3);
+  cluster.report(3, Presence::kUnheard);
+  ASSERT_TRUE(cluster.count_at(1));
+  EXPECT_TRUE(cluster.falls_silent());
+  cluster.isolate(3, false);
+  EXPECT_TRUE(cluster.falls_silent());
+  EXPECT_LT(cluster.node(3).applied(), cluster.node(1).applied());
+
+  // Only a follower hears it.
+  cluster.node(2).see(NodeId(3), Presence::kHeard);
+  EXPECT_TRUE(cluster.falls_silent());
+  EXPECT_EQ(cluster.node(3).applied(), cluster.node(1).applied());
+}
+
+TEST(Rest, ALossThatTheHostMissesIsMadeUpFor) {
+  RestingCluster cluster;
+  cluster.isolate(3);
+  ASSERT_TRUE(cluster.count_at(1));
+  EXPECT_FALSE(cluster.falls_silent());
+  cluster.isolate(3, false);
+  EXPECT_TRUE(cluster.falls_silent());
+  EXPECT_EQ(cluster.node(3).applied(), cluster.node(1).applied());
+}
+
+TEST(Rest, TheReturnOfALevelMemberWakesNoNode) {
+  RestingCluster cluster;
+  const std::uint64_t before = cluster.sent();
+  cluster.report(3, Presence::kUnheard);
+  cluster.run(1min);
+  cluster.report(3, Presence::kHeard);
+  EXPECT_TRUE(cluster.falls_silent());
+  EXPECT_EQ(cluster.sent(), before);
+}
+
+TEST(Rest, AMachineWithANewJournalIsCalledUntilItAnswers) {
+  RestingCluster cluster;
+  // An echo of the old member is on its way.
+  cluster.world.network.clog(NodeId(3), NodeId(1));
+  EXPECT_LT(cluster.time_of_read(1), 30ms);
+  cluster.run(1s);
+  cluster.replace_disk(3);
+  cluster.report(3, Presence::kAnew);
+  cluster.run(1s);
+  cluster.world.network.clog(NodeId(3), NodeId(1), false);
+  cluster.run(1min);
+  EXPECT_FALSE(cluster.rests(1));
+
+  cluster.node(3).start();
+  EXPECT_TRUE(cluster.falls_silent());
+  EXPECT_TRUE(cluster.votes(cluster.node(3)));
+}
+
+TEST(Rest, AnEmptiedNodeIsAdmittedAlthoughTheLeaderIsDead) {
+  RestingCluster cluster(5);
+  cluster.node(1).crash();
+  cluster.report(1, Presence::kUnheard);
+  cluster.replace_disk(5);
+  cluster.node(5).start();
+  ASSERT_TRUE(cluster.run_until(30s, [&] { return cluster.votes(cluster.node(5)); }));
+  cluster.report(1, Presence::kUnheard);
+  EXPECT_TRUE(cluster.falls_silent());
+}
+
+TEST(Rest, ALeaseExpiresAlthoughItsHolderWasTheLeader) {
+  RestingCluster cluster;
+  const auto taken = cluster.call<absl::StatusOr<Lease>>(1, &Leaser::take, std::string("till"),
+                                                         LeaseOptions(40s), cluster.link(1));
+  const Lease lease = cluster.wait(taken).value();
+  cluster.run(2s);
+  ASSERT_TRUE(cluster.rests(2) && cluster.rests(3));
+  cluster.node(1).crash();
+  cluster.report(1, Presence::kUnheard);
+  const auto has_expired = [&] { return !cluster.state(2).leases.is_held("till", lease.token()); };
+  EXPECT_FALSE(cluster.run_until(38s, has_expired));
+  EXPECT_TRUE(cluster.run_until(22s, has_expired));
+  EXPECT_TRUE(cluster.falls_silent());
+}
+
+TEST(Rest, TheLeadCanBeHandedOver) {
+  RestingCluster cluster;
+  for (const auto& [asker, successor] : {std::pair(1u, 2u), std::pair(3u, 1u), std::pair(3u, 3u)}) {
+    cluster.node(asker).transfer_leadership(NodeId(successor));
+    cluster.run(500ms);
+    EXPECT_EQ(cluster.leader(), successor);
+    EXPECT_TRUE(cluster.falls_silent());
+  }
+}
+
+TEST(Rest, TheMembersCanChange) {
+  RestingCluster cluster(3, 1);
+  cluster.start_spare(4);
+  cluster.run(10s);
+  EXPECT_FALSE(cluster.run_until(5s, [&] { return !cluster.rests(1); })) << "4 is no member.";
+  const MemberChange adding = MemberChange().add(NodeId(4), "place-4");
+  EXPECT_EQ(cluster.wait(cluster.call<absl::Status>(2, &MemberControl::change, adding)),
+            absl::OkStatus());
+  EXPECT_TRUE(cluster.falls_silent());
+  EXPECT_TRUE(cluster.node(1).view().cluster->find(NodeId(4))->roles.accept);
+}
+
+TEST(Rest, AMemberCanRemoveItselfOnlyWhileTheOthersRun) {
+  RestingCluster cluster;
+  const auto leave = [&cluster] {
+    const MemberChange leaving = MemberChange().remove(NodeId(3));
+    return cluster.wait(cluster.call<absl::Status>(3, &MemberControl::change, leaving));
+  };
+  cluster.isolate(2);
+  cluster.report(2, Presence::kUnheard);
+  EXPECT_TRUE(absl::IsFailedPrecondition(leave()));
+  cluster.isolate(2, false);
+  cluster.report(2, Presence::kHeard);
+  EXPECT_TRUE(cluster.falls_silent());
+  // The first answer may overtake the notes that tell which members reach each other.
+  if (!leave().ok()) {
+    EXPECT_EQ(leave(), absl::OkStatus());
+  }
+}
+
+// Each run demands that the members converge and rest once the faults have ended.
+TEST(Rest, SurvivesAllFaults) {
+  for (std::uint64_t seed = 1; seed <= 12; ++seed) {
+    SimulationOptions options;
+    options.seed = seed;
+    options.nodes = seed % 3 == 0 ? 5 : 3;
+    options.entries = 40;
+    options.replica.rests = true;
+    const Report report = simulate(options);
+    EXPECT_TRUE(report.ok()) << report.text();
+  }
+}
+
+// The sender of its last snapshot was removed before the transfer had ended.
+TEST(Rest, TheOnlyMemberDoesNotWaitForAFormerPeer) {
+  SimulationOptions options;
+  options.seed = 1006;
+  options.entries = 40;
+  options.replica.rests = true;
+  const Report report = simulate(options);
+  EXPECT_TRUE(report.ok()) << report.text();
+}
+
+TEST(Rest, ARecordingReplaysIt) {
+  SimulationOptions options;
+  options.entries = 40;
+  options.buggify = false;
+  options.replica.rests = true;
+  options.replica.recording_bytes = 1;
+  const Report report = simulate(options);
+  EXPECT_TRUE(report.ok()) << report.text();
+  EXPECT_GT(report.turns_replayed, 0u);
+}
+
+}  // namespace
+}  // namespace synod::simulation
