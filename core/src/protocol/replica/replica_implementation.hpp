@@ -260,7 +260,7 @@ class Replica::Implementation {
   void change_members();
   [[nodiscard]] bool may_vote() const { return participant_.may_vote(); }
 
-  // replica_doubts.cpp: votes that a node may have forgotten.
+  // Also there: votes that a node may have forgotten.
   void on(From from, const VoteQuery& query) { alarm_.on(from.first, from.second, query); }
   void on(From from, const VoteReminder& reminder);
   void on(From from, const VoteReport& report) { note_vote(from, report.last); }
