@@ -37,6 +37,12 @@ CommunicatorFactory carrying(CommunicatorFactory inner, std::shared_ptr<Switchbo
   };
 }
 
+// The beats of group 0 are the heartbeat of the machines.
+NodeOptions never_resting(NodeOptions options) {
+  options.tuning.rests = false;
+  return options;
+}
+
 // So that two plans for the same group are equal.
 GroupPlan normalized(GroupPlan plan) {
   std::ranges::sort(plan.members, {}, &Member::id);
@@ -67,8 +73,8 @@ MachineHost::MachineHost(const asio::any_io_executor& executor, HostOptions opti
       board_(std::make_shared<Switchboard>(options.links, options.machines.limits.frame_bytes_max)),
       workshop_(executor, options.machines, board_),
       storages_(std::move(storages)),
-      node_(executor, std::move(options.machines), carrying(std::move(communicator), board_),
-            storages_->of_machines()),
+      node_(executor, never_resting(std::move(options.machines)),
+            carrying(std::move(communicator), board_), storages_->of_machines()),
       roster_(std::make_shared<Roster>(*this, *storages_)) {
   node_.local().on_change = [weak = std::weak_ptr(roster_)](const Catalog& catalog,
                                                             std::optional<GroupId> changed) {
@@ -82,9 +88,13 @@ void MachineHost::run(absl::AnyInvocable<void()> work) {
 
 // --- Life ----------------------------------------------------------------------------------------
 
+void MachineHost::require_new() const {
+  SYNOD_CHECK(phase_ == Phase::kNew, "Kinds of groups are defined before the host starts.");
+}
+
 void MachineHost::define(std::string kind, NodeMaker maker) {
   run([this, kind = std::move(kind), maker = std::move(maker)]() mutable {
-    SYNOD_CHECK(phase_ == Phase::kNew, "Kinds of groups are defined before the host starts.");
+    require_new();
     workshop_.define(std::move(kind), std::move(maker));
   });
 }

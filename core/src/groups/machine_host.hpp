@@ -52,6 +52,7 @@ class MachineHost final : public HostCore,
   void run(absl::AnyInvocable<void()> work);
   // Calls `done` with the result of `reader`, after a linearizable read.
   void read(absl::AnyInvocable<absl::Status(const Catalog&)> reader, Done<absl::Status> done);
+  void require_new() const;
   [[nodiscard]] absl::Status check_running() const;
   [[nodiscard]] absl::Status check_plan(GroupId group, const GroupPlan& plan) const;
   [[nodiscard]] absl::Status check_machines(const GroupPlan& plan) const;

@@ -68,6 +68,7 @@ NodeOptions NodeWorkshop::options_of(GroupId group, const GroupRecord& record) c
   options.found = Found::kOnCommand;
   options.found_alone = record.plan.members.size() == 1;
   options.founding_delay = Duration::zero();  // The catalog knows whether the group exists.
+  if (options.tuning.rests) options.tuning.scrub_bytes_per_second = 0;
   options.log = log_of(group);
   return options;
 }

@@ -43,9 +43,9 @@ class Host {
   // the node, but must not start it. It runs on the strand of group 0, each time this machine
   // begins to run such a group. If it throws, the group fails here. Each kind has one definition.
   template <std::invocable<NodeParts> Make>
-  void define(std::string kind, Make make) {
+  void define(const std::string& kind, Make make) {
     using Typed = std::invoke_result_t<Make&, NodeParts>;
-    core_->define(std::move(kind), [make = std::move(make)](NodeParts parts) mutable {
+    core_->define(kind, [make = std::move(make)](NodeParts parts) mutable {
       const auto node = std::make_shared<Typed>(make(std::move(parts)));
       return AnyNode{node, &typeid(Typed), node->core().get()};
     });

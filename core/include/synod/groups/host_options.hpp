@@ -21,7 +21,8 @@ namespace synod::groups {
 struct HostOptions {
   // Those of group 0: this machine's id, the cluster's name, and the machines with their addresses.
   // The other groups start from its `limits`, `tuning`, `doubt`, `write_path` and `log`, so `log`
-  // may run on several threads at once.
+  // may run on several threads at once. With `tuning.rests` they rest, and do not scrub their
+  // storages. Group 0 never rests.
   NodeOptions machines = {};
   // A creation through this host fails if one of its members already has this many groups.
   std::uint64_t groups_max = 16'384;

@@ -20,7 +20,8 @@ struct LinkOptions {
   // have arrived and wait for their groups. Past it, the groups with the longest queues lose their
   // oldest messages. At least twice Limits::frame_bytes_max.
   std::uint64_t queue_bytes_max = 32u << 20;
-  // Messages do not wait for a machine that was not heard for this long.
+  // After this long without a sign of a machine, no message waits for it, and groups rest without
+  // it.
   Duration silence = std::chrono::seconds(5);
 };
 

@@ -49,10 +49,11 @@ void Carrier::belong(ClusterId cluster) {
 
 void Carrier::reach(const std::vector<Member>& members) {
   CommunicatorWrapper::reach(members);
-  const std::map<NodeId, Timestamp> before = std::exchange(heard_at_, {});
+  std::map<NodeId, MachineWatch> before = std::exchange(watches_, {});
   for (const Member& member : members) {
     if (member.id == id()) continue;
-    heard_at_[member.id] = before.contains(member.id) ? before.at(member.id) : runtime_.now();
+    watches_.insert(before.extract(member.id));
+    watches_.try_emplace(member.id, board_->options().silence, runtime_.now());
   }
   tell_machines();
 }
@@ -60,16 +61,21 @@ void Carrier::reach(const std::vector<Member>& members) {
 void Carrier::tell_machines() {
   if (cluster_ == ClusterId() || !is_running()) return;
   std::vector<NodeId> machines;
-  machines.reserve(heard_at_.size());
-  for (const auto& [machine, time] : heard_at_) machines.push_back(machine);
+  machines.reserve(watches_.size());
+  for (const auto& [machine, watch] : watches_) machines.push_back(machine);
   board_->reach(machines);
+}
+
+void Carrier::report(NodeId machine, std::optional<Presence> presence) {
+  if (presence.has_value()) board_->report(machine, *presence);
 }
 
 void Carrier::send(std::span<const Outgoing> turn) {
   CommunicatorWrapper::send(turn);
   const Timestamp now = runtime_.now();
-  for (const auto& [machine, time] : heard_at_) {
-    if (now.since(time) >= board_->options().silence) board_->discard(machine);
+  for (auto& [machine, watch] : watches_) {
+    report(machine, watch.look(now));
+    if (watch.is_silent(now)) board_->discard(machine);
     board_->nudge(machine);
   }
 }
@@ -94,10 +100,10 @@ void Carrier::receive(std::span<Received> received) {
   const Timestamp now = runtime_.now();
   std::size_t kept = 0;
   for (Received& one : received) {
-    const auto heard = heard_at_.find(one.from);
+    const auto watch = watches_.find(one.from);
     const bool is_ours =
-        heard != heard_at_.end() && cluster_ != ClusterId() && one.cluster == cluster_;
-    if (is_ours) heard->second = now;
+        watch != watches_.end() && cluster_ != ClusterId() && one.cluster == cluster_;
+    if (is_ours) report(one.from, watch->second.hear(one, now));
     if (const protocol::Note* const note = bundle_note_in(one)) {
       if (is_ours) take_note(one.from, *note);
       continue;
@@ -118,6 +124,7 @@ void Carrier::take_note(NodeId machine, const protocol::Note& note) {
 void Carrier::gone(NodeId node) {
   board_->discard(node);
   board_->report_gone(node);
+  if (watches_.contains(node)) report(node, watches_.at(node).lose());
   CommunicatorWrapper::gone(node);
 }
 

@@ -3,19 +3,21 @@
 
 #include <map>
 #include <memory>
+#include <optional>
 #include <span>
 #include <vector>
 
 #include <synod/communicator_wrapper.hpp>
 #include <synod/runtime.hpp>
 
+#include "groups/network/machine_watch.hpp"
 #include "groups/network/switchboard.hpp"
 
 namespace synod::groups {
 
 // Sends the switchboard's bundles as notes, and takes such notes out of what arrives. It does so
 // only between machines that know their cluster, and the same one. The messages of group 0 pass at
-// once. They are also the link's only clock: each one nudges it.
+// once. They are also the only clock: with each, it looks at all links and machines.
 class Carrier final : public CommunicatorWrapper {
  public:
   // `runtime` is that of group 0, and outlives this object. `inner` must implement belong().
@@ -37,11 +39,12 @@ class Carrier final : public CommunicatorWrapper {
   void take_note(NodeId machine, const protocol::Note& note);
   void send_bundles();
   void tell_machines();
+  void report(NodeId machine, std::optional<Presence> presence);
 
   Runtime& runtime_;
   std::shared_ptr<Switchboard> board_;
-  ClusterId cluster_;                     // 0 until belong().
-  std::map<NodeId, Timestamp> heard_at_;  // For each other machine.
+  ClusterId cluster_;                       // 0 until belong().
+  std::map<NodeId, MachineWatch> watches_;  // For each other machine.
   std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);
 };
 

@@ -41,14 +41,22 @@ void GroupCommunicator::send(std::span<const Outgoing> turn) {
   board_->send(std::move(frames));
 }
 
+// The node has dropped the reports about machines that were no members then.
+void GroupCommunicator::reach(const std::vector<Member>& /*members*/) {
+  if (receiver_ != nullptr) board_->repeat_reports(group_);
+}
+
 void GroupCommunicator::stop() {
   if (std::exchange(receiver_, nullptr) != nullptr) board_->unplug(group_);
 }
 
 void GroupCommunicator::deliver() {
   Switchboard::Delivery delivery = board_->take_delivery(group_);
+  for (const auto& [machine, presence] : delivery.sights) {
+    if (receiver_ != nullptr) receiver_->sees(machine, presence);
+  }
   std::vector<Received> received = decode_all(std::move(delivery.frames));
-  if (!received.empty()) receiver_->receive(received);
+  if (receiver_ != nullptr && !received.empty()) receiver_->receive(received);
   for (const NodeId machine : delivery.gone) {
     if (receiver_ != nullptr) receiver_->gone(machine);
   }

@@ -28,7 +28,7 @@ class GroupCommunicator final : public Communicator {
   void start(const LocalIdentity& self, Receiver& receiver) override;
   void belong(ClusterId cluster) override;
   void send(std::span<const Outgoing> turn) override;
-  void reach(const std::vector<Member>& /*members*/) override {}
+  void reach(const std::vector<Member>& members) override;
   [[nodiscard]] bool shares_addresses() const override { return true; }
   void stop() override;
   [[nodiscard]] bool can_become() const override { return true; }

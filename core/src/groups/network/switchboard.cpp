@@ -45,6 +45,11 @@ void Switchboard::unplug(GroupId group) {
   std::ignore = arrived_.take(group, UINT64_MAX);
 }
 
+void Switchboard::repeat_reports(GroupId group) {
+  const std::lock_guard lock(mutex_);
+  for (const NodeId machine : unheard_) plugs_.at(group).see(machine, Presence::kUnheard);
+}
+
 void Switchboard::send(std::vector<QueuedFrame> frames) {
   const std::lock_guard lock(mutex_);
   for (QueuedFrame& frame : frames) {
@@ -63,7 +68,7 @@ Switchboard::Delivery Switchboard::take_delivery(GroupId group) {
   const std::lock_guard lock(mutex_);
   Plug& plug = plugs_.at(group);
   plug.sleeper.is_woken = false;
-  Delivery delivery{arrived_.take(group, kDeliveryBytes), {}};
+  Delivery delivery{std::exchange(plug.sights, {}), arrived_.take(group, kDeliveryBytes), {}};
   // A machine's last messages come before its end.
   if (arrived_.has(group)) {
     plug.sleeper.wake();
@@ -91,6 +96,7 @@ void Switchboard::reach(const std::vector<NodeId>& machines) {
   std::erase_if(links_,
                 [&](const auto& link) { return std::ranges::count(machines, link.first) == 0; });
   for (const NodeId machine : machines) links_.try_emplace(machine, options_);
+  std::erase_if(unheard_, [this](NodeId machine) { return !links_.contains(machine); });
 }
 
 std::vector<std::pair<NodeId, Bundle>> Switchboard::take_bundles() {
@@ -141,6 +147,20 @@ void Switchboard::report_gone(NodeId machine) {
     add_once(plug.gone, machine);
     plug.sleeper.wake();
   }
+}
+
+void Switchboard::report(NodeId machine, Presence presence) {
+  const std::lock_guard lock(mutex_);
+  unheard_.erase(machine);
+  if (presence == Presence::kUnheard) unheard_.insert(machine);
+  for (auto& [group, plug] : plugs_) plug.see(machine, presence);
+}
+
+void Switchboard::Plug::see(NodeId machine, Presence presence) {
+  std::erase(sights, std::pair(machine, Presence::kHeard));
+  std::erase(sights, std::pair(machine, Presence::kUnheard));
+  add_once(sights, std::pair(machine, presence));
+  sleeper.wake();
 }
 
 }  // namespace synod::groups

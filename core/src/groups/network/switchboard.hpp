@@ -5,9 +5,11 @@
 #include <functional>
 #include <map>
 #include <mutex>
+#include <set>
 #include <utility>
 #include <vector>
 
+#include <synod/cluster.hpp>
 #include <synod/groups/link_options.hpp>
 
 #include "groups/network/fair_queue.hpp"
@@ -33,13 +35,18 @@ class Switchboard {
   void count_malformed();
 
   // --- For a group ---
+  // For each machine at most kAnew, and then one other value.
+  using Sights = std::vector<std::pair<NodeId, Presence>>;
   struct Delivery {
+    Sights sights;
     std::vector<QueuedFrame> frames;
     std::vector<NodeId> gone;
   };
   // Requires: the group is not plugged in. After unplug() has returned, the waker is not called.
   void plug(GroupId group, Waker waker);
   void unplug(GroupId group);
+  // Tells the group again which machines are unheard.
+  void repeat_reports(GroupId group);
   // Skips frames for unknown machines.
   void send(std::vector<QueuedFrame> frames);
   // Takes a limited amount, so that the group leaves its thread to others, and wakes it for more.
@@ -59,6 +66,8 @@ class Switchboard {
   void discard(NodeId machine);
   // Tells all groups: Receiver::gone().
   void report_gone(NodeId machine);
+  // Likewise: Receiver::sees().
+  void report(NodeId machine, Presence presence);
 
  private:
   struct Sleeper {
@@ -72,6 +81,9 @@ class Switchboard {
   struct Plug {
     Sleeper sleeper;
     std::vector<NodeId> gone = {};  // Each once.
+    Sights sights = {};
+
+    void see(NodeId machine, Presence presence);
   };
 
   [[nodiscard]] Link* find_link(NodeId machine);
@@ -82,6 +94,7 @@ class Switchboard {
   mutable std::mutex mutex_;
   Sleeper carrier_;
   std::map<NodeId, Link> links_;
+  std::set<NodeId> unheard_;
   std::map<GroupId, Plug> plugs_;
   FairQueue arrived_;  // Only for groups that are plugged in.
   LinkStatus counts_;

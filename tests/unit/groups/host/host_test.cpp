@@ -1,4 +1,6 @@
 #include <malloc.h>
+#include <asio/co_spawn.hpp>
+#include <asio/use_awaitable.hpp>
 
 #include <synod/groups/shared_journal.hpp>
 #include <synod/posix_file_system.hpp>
@@ -30,6 +32,27 @@ TEST_F(HostTest, groups_of_two_types_and_with_different_members_keep_their_own_s
   EXPECT_THAT(try_open(1, 33).status(), is_error(StatusCode::kNotFound, "never created"));
   EXPECT_EQ(status(1).groups.size(), 31u);
 }
+
+#if defined(ASIO_HAS_CO_AWAIT)
+asio::awaitable<std::int64_t> live_one_life(Host& host) {
+  const GroupPlan plan{"account", {{NodeId(1)}, {NodeId(2)}, {NodeId(3)}}};
+  absl::Status status = co_await host.async_start(asio::use_awaitable);
+  status.Update(co_await host.async_create(GroupId(7), plan, asio::use_awaitable));
+  auto account = co_await host.async_open<Account>(GroupId(7), asio::use_awaitable);
+  const auto sum = co_await account.value()->async_append(Deposit{5}, asio::use_awaitable);
+  status.Update(co_await host.async_remove(GroupId(7), asio::use_awaitable));
+  EXPECT_EQ(status, absl::OkStatus());
+  co_return sum.value();
+}
+
+TEST_F(HostTest, a_coroutine_creates_uses_and_removes_a_group) {
+  start(2);
+  start(3);
+  Host& first = make(1);
+  EXPECT_EQ(asio::co_spawn(first.core()->executor(), live_one_life(first), asio::use_future).get(),
+            5);
+}
+#endif
 
 TEST_F(HostTest, group_0_needs_no_decorations) {
   decorates_machines_ = false;
@@ -188,6 +211,27 @@ TEST_P(HostOnDisk, a_machine_that_restarts_runs_its_groups_again_and_catches_up)
   stop_all();
   start_all();
   for (std::uint64_t group = 1; group <= 3; ++group) EXPECT_EQ(deposit(2, group, 4), 7);
+}
+
+TEST_P(HostOnDisk, groups_rest_beside_a_stopped_machine_and_it_catches_up_without_any_work) {
+  adjust_ = [](HostOptions& options) { options.machines.tuning.rests = true; };
+  start_all();
+  create_accounts(1, 1);
+  ASSERT_EQ(deposit(3, 1, 1), 1);
+  const auto await_node = [this](std::uint64_t id, const auto& holds) {
+    const auto node = try_open(id, 1).value();
+    await(id, [&](const HostStatus& /*now*/) {
+      return holds(node->async_status(asio::use_future).get());
+    });
+  };
+  const auto rests = [](const NodeStatus& now) { return now.is_resting; };
+  for (const std::uint64_t id : {1u, 2u, 3u}) await_node(id, rests);
+  stop(3);
+  ASSERT_EQ(deposit(1, 1, 2), 3);
+  for (const std::uint64_t id : {1u, 2u}) await_node(id, rests);
+  EXPECT_FALSE(status(1).machines.is_resting);
+  start(3);
+  await_node(3, [](const NodeStatus& now) { return now.is_resting && now.state_digest == 3u; });
 }
 
 TEST_P(HostOnDisk, a_group_is_founded_when_its_last_member_returns) {

@@ -149,6 +149,41 @@ TEST(Carrier, all_groups_hear_that_a_machine_is_gone) {
   EXPECT_EQ(machines[1].zero.inbox.gone_nodes, std::vector{NodeId(3)});
 }
 
+TEST(Carrier, a_machine_is_heard_only_while_it_echoes) {
+  Machines machines;
+  Collector& early = machines.group(1, 7).inbox;
+  machines.runtime.time = machines.runtime.time.after(LinkOptions().silence);
+  machines[2].zero.send(1, protocol::Echo());
+  machines.beat(3, 1);
+  machines.run();
+  machines.beat(1, 2);
+  machines.group(1, 8).communicator->reach({});
+  machines.run();
+  machines[3].zero.send(1, protocol::Echo());
+  machines.run();
+  const std::vector expected = {Presence::kUnheard, Presence::kHeard};
+  EXPECT_EQ(early.sights[NodeId(3)], expected);
+  EXPECT_EQ(machines.group(1, 8).inbox.sights[NodeId(3)], expected);
+  EXPECT_TRUE(early.sights[NodeId(2)].empty());
+}
+
+TEST(Carrier, a_machine_is_heard_anew_after_its_end_or_with_another_memory) {
+  Machines machines;
+  const std::vector<Presence>& sights = machines.group(1, 7).inbox.sights[NodeId(2)];
+  const auto echo = [&] {
+    machines[2].zero.send(1, protocol::Echo());
+    machines.run();
+  };
+  echo();
+  machines.cable.ends.at(NodeId(1))->gone(NodeId(2));
+  echo();
+  EXPECT_EQ(sights, (std::vector{Presence::kUnheard, Presence::kAnew}));
+  machines[2].zero.communicator->become(Incarnation(22));
+  echo();
+  echo();
+  EXPECT_EQ(sights, (std::vector{Presence::kUnheard, Presence::kAnew, Presence::kAnew}));
+}
+
 TEST(Carrier, messages_for_unknown_groups_are_counted_and_not_kept) {
   Machines machines(kSmallLinks);
   for (std::uint64_t group = 1; group <= 2000; ++group) {

@@ -44,9 +44,11 @@ struct Collector final : Receiver {
     for (Received& one : all) received.push_back(std::move(one));
   }
   void gone(NodeId node) override { gone_nodes.push_back(node); }
+  void sees(NodeId node, Presence presence) override { sights[node].push_back(presence); }
 
   std::vector<Received> received;
   std::vector<NodeId> gone_nodes;
+  std::map<NodeId, std::vector<Presence>> sights;
 };
 
 // All messages wait in one queue, until the test moves them.
@@ -75,6 +77,7 @@ class CableEnd final : public Communicator {
     cable_.ends[self.id] = &receiver;
   }
   void belong(ClusterId cluster) override { envelope_.cluster = cluster; }
+  void become(Incarnation incarnation) override { envelope_.incarnation = incarnation; }
   void send(std::span<const Outgoing> turn) override {
     for (const Outgoing& outgoing : turn) {
       for (const NodeId to : outgoing.to) {
