@@ -128,6 +128,12 @@ class DecorationContext {
   virtual void take_snapshot() = 0;
   // Tells the operator: the node shows a Warning with this text.
   virtual void warn(std::string text) = 0;
+
+  // For nodes that share one budget. The memory of the entries that the node holds, applied or not.
+  [[nodiscard]] virtual std::uint64_t held_bytes() const { return 0; }
+  // Lowers the node's Limits on such memory to about `bytes`, but never so far that an entry finds
+  // no room. A later call replaces this one.
+  virtual void limit_memory(std::uint64_t /*bytes*/) {}
 };
 
 // A random number that also differs between two starts with one seed.

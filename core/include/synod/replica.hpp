@@ -171,11 +171,21 @@ struct Demand {
   bool exists = false;
 };
 
+// Replaces these members of the replica's Limits. What it holds beyond them it keeps until it may
+// let it go.
+struct MemoryLimits {
+  std::uint64_t retained_bytes_max = 0;
+  std::uint64_t ahead_bytes_max = 0;
+  std::uint64_t window_bytes_max = 0;
+  std::uint64_t queue_bytes_max = 0;
+  std::uint64_t backlog_bytes_max = 0;
+};
+
 struct InputKinds {
   using List = std::variant<Deliver, Append, Read, FetchRange, Written, StorageTrouble,
                             TakeSnapshot, InstallSnapshot, PartSaved, SnapshotRead, Eject, ShutDown,
                             Tick, PeerGone, Transfer, StepDown, AskVersions, FoundCluster, Transit,
-                            SnapshotLent, PeerSeen, Demand>;
+                            SnapshotLent, PeerSeen, Demand, MemoryLimits>;
 };
 using Input = OneOf<InputKinds>;
 
@@ -249,6 +259,8 @@ class Replica {
   [[nodiscard]] Incarnation incarnation() const;
   // The same as view().leader, but cheap.
   [[nodiscard]] Leader leader() const;
+  // The memory of the entries that it retains, cannot apply yet, or has yet to get chosen. Cheap.
+  [[nodiscard]] std::uint64_t held_bytes() const;
   // The error for an append that has waited for a leader in vain.
   [[nodiscard]] AppendError why_no_leader() const;
   // Whether a master lease of length `lease` allows a linearizable read of the state as it is. If

@@ -40,6 +40,8 @@ class Proposer {
   [[nodiscard]] std::size_t queued() const { return queue_.size(); }
   // Whether an entry of this kind waits, or is proposed and not applied yet.
   [[nodiscard]] bool is_under_way(EntryKind kind) const;
+  // Of the entries that are queued, or proposed and not chosen yet.
+  [[nodiscard]] std::uint64_t held_bytes() const { return queue_bytes_ + unchosen_bytes_; }
   // Fails all queued appends.
   void fail_queue(const AppendError& error);
   // Fails the queued appends whose deadline has passed.

@@ -50,6 +50,7 @@ Timestamp Replica::deadline() const { return implementation_->deadline(); }
 ReplicaView Replica::view() const { return implementation_->view(); }
 Incarnation Replica::incarnation() const { return implementation_->incarnation(); }
 Leader Replica::leader() const { return implementation_->leader(); }
+std::uint64_t Replica::held_bytes() const { return implementation_->held_bytes(); }
 AppendError Replica::why_no_leader() const { return implementation_->why_no_leader(); }
 bool Replica::may_read_at_once(Timestamp now, Duration lease) const {
   return implementation_->may_read_at_once(now, lease);
@@ -215,6 +216,15 @@ void Replica::Implementation::settle() {
   if (shared_.options.rests) review_rest();
   // This comes last, because a checkpoint needs the entries above its snapshot.
   learner_.forget_old(snapshots_.sender().needed_from());
+}
+
+void Replica::Implementation::on(const MemoryLimits& lower) {
+  Limits& limits = shared_.options.limits;
+  limits.retained_bytes_max = lower.retained_bytes_max;
+  limits.ahead_bytes_max = lower.ahead_bytes_max;
+  limits.window_bytes_max = lower.window_bytes_max;
+  limits.queue_bytes_max = lower.queue_bytes_max;
+  limits.backlog_bytes_max = lower.backlog_bytes_max;
 }
 
 void Replica::Implementation::on(const Deliver& deliver) {

@@ -96,6 +96,9 @@ class Replica::Implementation {
   [[nodiscard]] const Learner& learner() const { return learner_; }
   [[nodiscard]] std::vector<PeerStatus> peers(Timestamp now) const;
   [[nodiscard]] Leader leader() const;
+  [[nodiscard]] std::uint64_t held_bytes() const {
+    return learner_.retained_bytes() + learner_.unapplied_bytes() + proposer_.held_bytes();
+  }
   [[nodiscard]] AppendError why_no_leader() const;
   [[nodiscard]] bool may_read_at_once(Timestamp now, Duration lease) const;
   [[nodiscard]] bool knows(NodeId id) { return sources_.knows(id); }
@@ -112,6 +115,7 @@ class Replica::Implementation {
   void on(const Eject& eject);
   void on(const ShutDown& shut_down);
   void on(const Tick& tick);
+  void on(const MemoryLimits& lower);
   void settle();
   void tick();
   // Of the parts that have a deadline only while they work on something.
