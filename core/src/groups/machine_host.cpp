@@ -201,6 +201,29 @@ void MachineHost::open(GroupId group, Done<absl::StatusOr<AnyNode>> done) {
   });
 }
 
+void MachineHost::locate(GroupId group, Done<absl::StatusOr<GroupLocation>> done) {
+  using Result = absl::StatusOr<GroupLocation>;
+  struct Found {
+    Result result;
+  };
+  const auto find = [group](const Catalog& catalog) {
+    const GroupRecord* const record = catalog.find(group);
+    if (record == nullptr) return Found{catalog.check_member(group, NodeId())};
+    GroupLocation location{record->plan.kind, {}, record->plan.members.front().id};
+    for (const Member& member : record->plan.members) location.members.push_back(member.id);
+    return Found{location};
+  };
+  node_.async_read(ReadOptions(Consistency::kStale), find,
+                   [self = shared_from_this(), find,
+                    done = std::move(done)](const absl::StatusOr<Found>& own) mutable {
+                     if (own.ok() && own->result.ok()) return done(own->result);
+                     self->node_.async_read(
+                         find, [done = std::move(done)](const absl::StatusOr<Found>& read) mutable {
+                           done(read.ok() ? read->result : Result(read.status()));
+                         });
+                   });
+}
+
 void MachineHost::remove(GroupId group, Done<absl::Status> done) {
   run([this, group, done = std::move(done)]() mutable { change(Removal{group}, std::move(done)); });
 }

@@ -32,6 +32,7 @@ class MachineHost final : public HostCore,
   void start(Done<absl::Status> done) override;
   void create(GroupId group, GroupPlan plan, Done<absl::Status> done) override;
   void open(GroupId group, Done<absl::StatusOr<AnyNode>> done) override;
+  void locate(GroupId group, Done<absl::StatusOr<GroupLocation>> done) override;
   void remove(GroupId group, Done<absl::Status> done) override;
   void status(Done<HostStatus> done) override;
   void shut_down(Done<absl::Status> done) override;

@@ -79,6 +79,8 @@ class Host {
   }
   // The node of group 0, for the ports of the library. If it stops, all groups here are cut off.
   [[nodiscard]] const NodeCorePtr& core() const { return core_->machines(); }
+  // Likewise.
+  [[nodiscard]] const HostCorePtr& host_core() const { return core_; }
 
   // --- Groups ------------------------------------------------------------------------------------
 
@@ -102,6 +104,13 @@ class Host {
         done(typed<Node<S>>(group, any));
       });
     });
+  }
+  // Says where the group runs: void(absl::StatusOr<GroupLocation>). It asks the other machines only
+  // if this one does not know the group, so the answer may be old. NotFound: the group was never
+  // created, or is removed. Other errors are those of a read.
+  template <class Token>
+  auto async_locate(GroupId group, Token&& token) {
+    return call<absl::StatusOr<GroupLocation>, Token>(token, &HostCore::locate, group);
   }
   // Records that the group is removed, for good: void(absl::Status). Each member stops its node and
   // erases its storage when it learns of that; until then the node may still answer. Ok also if the

@@ -40,6 +40,13 @@ struct GroupPlan {
   static auto fields(auto& m) { return std::tie(m.kind, m.members, m.policy); }
 };
 
+// Where a group runs, as far as one machine knows.
+struct GroupLocation {
+  std::string kind;
+  std::vector<NodeId> members;  // Machines, by ascending id.
+  NodeId leader;                // The member that should lead. Another one may lead for now.
+};
+
 // The life of a group on one machine.
 enum class GroupPhase : std::uint8_t {
   kWaiting,   // The host has yet to confirm, with a quorum of the machines, that the group exists.

@@ -37,6 +37,7 @@ class HostCore {
   virtual void start(Done<absl::Status> done) = 0;
   virtual void create(GroupId group, GroupPlan plan, Done<absl::Status> done) = 0;
   virtual void open(GroupId group, Done<absl::StatusOr<AnyNode>> done) = 0;
+  virtual void locate(GroupId group, Done<absl::StatusOr<GroupLocation>> done) = 0;
   virtual void remove(GroupId group, Done<absl::Status> done) = 0;
   virtual void status(Done<HostStatus> done) = 0;
   virtual void shut_down(Done<absl::Status> done) = 0;
