@@ -33,6 +33,30 @@ void HookContext::send(std::span<const NodeId> to, std::span<const std::byte> by
   want_turn();
 }
 
+std::uint64_t HookContext::held_bytes() const {
+  return node_.shared.replica->held_bytes() + node_.appends.held_bytes() +
+         node_.shared.memory.unwritten_bytes;
+}
+
+// The runner's limits and the window admit one more entry while they are not exceeded, so they need
+// no room for the largest one. The others do.
+void HookContext::limit_memory(std::uint64_t bytes) {
+  constexpr std::uint64_t kPartBytesMin = 4u << 10;
+  const RunnerShared& shared = node_.shared;
+  if (shared.in_turn) shared.memory.bytes_max = std::max(bytes / 8, kPartBytesMin);
+  const Limits& own = shared.options.replica.limits;
+  const std::uint64_t part = shared.memory.bytes_max;
+  const std::uint64_t entry = own.entry_bytes_max + kPartBytesMin;
+  const protocol::MemoryLimits lower{
+      .retained_bytes_max = std::min(own.retained_bytes_max, bytes / 2),
+      .ahead_bytes_max = std::min(own.ahead_bytes_max, 2 * part + entry),
+      .window_bytes_max = std::min(own.window_bytes_max, part),
+      .queue_bytes_max = std::min(own.queue_bytes_max, part + entry),
+      .backlog_bytes_max = std::min(own.backlog_bytes_max, 2 * part + 4 * entry)};
+  // At once if possible, because the next append of this turn may need the room.
+  shared.in_turn ? shared.step(lower) : node_.driver.queue(lower);
+}
+
 void HookContext::warn(std::string text) {
   node_.runtime.post([this, alive = std::weak_ptr<bool>(alive_), text = std::move(text)]() mutable {
     if (!alive.expired()) node_.driver.warn(std::move(text));

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <memory>
 #include <span>
 #include <string>
@@ -73,6 +74,10 @@ class HookContext final : public DecorationContext {
     node_.driver.queue(protocol::Transfer{successor});
   }
   void take_snapshot() override { node_.driver.queue(protocol::TakeSnapshot{}); }
+  [[nodiscard]] std::uint64_t held_bytes() const override;
+  // Half of `bytes` is for applied entries. A call from outside a hook changes only that limit, so
+  // it frees memory without refusing an append or ending a transfer.
+  void limit_memory(std::uint64_t bytes) override;
 
  private:
   void want_turn() {

@@ -61,6 +61,7 @@ std::optional<OriginId> Replica::origin_of(std::uint64_t nonce) const {
 }
 bool Replica::is_process(const OriginId&) const { return false; }
 Leader Replica::leader() const { return {}; }
+std::uint64_t Replica::held_bytes() const { return 0; }
 AppendError Replica::why_no_leader() const { return {}; }
 bool Replica::may_read_at_once(Timestamp now, Duration /*lease*/) const {
   return now < testing::script().lease_until;

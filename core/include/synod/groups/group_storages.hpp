@@ -12,6 +12,7 @@
 #include <absl/status/statusor.h>
 
 #include <synod/groups/group_id.hpp>
+#include <synod/groups/storage_hooks.hpp>
 #include <synod/node_options.hpp>
 
 namespace synod::groups {
@@ -32,9 +33,16 @@ class GroupStorages {
   // The group's storage, which is created if there is none. Unless `is_founded`, nothing of the
   // group was ever acknowledged, so a missing storage is no loss.
   [[nodiscard]] virtual StorageFactory of(GroupId group, bool is_founded) = 0;
-  // The group is removed for good, and has no node here. Ok also if it has no storage. If a crash
-  // leaves a part behind, start() must list the group again.
+  // The group is removed, or has moved away, and has no node here. Ok also if it has no storage. If
+  // a crash leaves a part behind, start() must list the group again.
   virtual void erase(GroupId group, EraseDone done) = 0;
+
+  // Called once, before start().
+  // NOLINTNEXTLINE(performance-unnecessary-value-param): an override keeps them.
+  virtual void attach(StorageHooks /*hooks*/) {}
+  // Whether it checks the data of all groups by itself, so that their nodes need not.
+  [[nodiscard]] virtual bool scrubs() const { return false; }
+  [[nodiscard]] virtual StorageStatus status() const { return {}; }
 };
 
 // Keeps everything in memory, as synod::memory() does.

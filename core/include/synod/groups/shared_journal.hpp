@@ -6,6 +6,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <vector>
 
@@ -20,6 +21,7 @@
 
 namespace synod::groups {
 
+class JournalStation;
 namespace shared_format {
 class SharedLog;
 }
@@ -31,8 +33,6 @@ struct SharedJournalOptions {
   Incarnation incarnation = {};
   // A snapshot up to this size lies among the records, and in memory. A larger one gets a file.
   std::uint64_t small_snapshot_bytes_max = 16u << 10;
-  // Above so many live bytes, the storages of the larger groups ask for an early snapshot.
-  std::uint64_t live_bytes_wanted = 256u << 20;
 };
 
 // What the caller knows about a group that it creates.
@@ -87,10 +87,16 @@ class SharedJournal {
   // Ok: the group exists durably, and is empty. AlreadyExists: it is listed, or being created.
   // ResourceExhausted: there is no space, and nothing changed.
   void create(std::uint64_t group, GroupPast past, Done done);
+  // Creates the group with a memory from elsewhere: for a tool that fills a new directory. The
+  // records begin with the identity; `snapshot` may be null. It fails as create() does, but a
+  // failure or a crash may leave a part of the group. Calls that overlap share their syncs.
+  // Requires: no other storage is open if this object is destroyed before `done` is called.
+  void import(std::uint64_t group, std::vector<Record> records, SnapshotPtr snapshot, Done done);
   // NotFound: the group is not listed. FailedPrecondition: it is open, or being removed.
   // Destroy the storage to close the group: that drops its completions, but a write or a save that
   // is under way may still take effect. The group can be opened again at once.
   // If a large snapshot is lost, load_in_parts() reports a KnownLoss, and load() fails.
+  // After keep_violation(), all loads of this group fail until it is removed.
   [[nodiscard]] absl::StatusOr<std::unique_ptr<Storage>> open(std::uint64_t group);
   // Ok: no later start lists the group, or gives its data to a new group of that number. It fails
   // as open() does, and with ResourceExhausted as create() does.
@@ -105,7 +111,10 @@ class SharedJournal {
   [[nodiscard]] SharedJournalStatus status() const;
 
  private:
+  friend class JournalStation;
+
   std::shared_ptr<shared_format::SharedLog> log_;
+  std::map<std::uint64_t, std::unique_ptr<Storage>> imports_;  // Under way.
 };
 
 }  // namespace synod::groups

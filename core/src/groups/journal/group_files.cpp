@@ -20,6 +20,10 @@ class PrefixedFiles final : public FileSystem {
                  ReadDone done) override {
     files_.read_part(prefix_ + name, offset, size, std::move(done));
   }
+  void read_uncached(const std::string& name, std::uint64_t offset, std::uint64_t size,
+                     ReadDone done) override {
+    files_.read_uncached(prefix_ + name, offset, size, std::move(done));
+  }
   void create(const std::string& name, std::uint64_t size, Done done) override {
     files_.create(prefix_ + name, size, std::move(done));
   }
@@ -56,7 +60,8 @@ std::string files_prefix(Incarnation journal, std::uint64_t creation) {
 // The header names the group too, so that no file passes for another group's.
 GroupFiles::GroupFiles(FileSystem& files, journal_format::Owner owner, Incarnation journal,
                        const ItemLabel& creation)
-    : memory_(journal.value() ^ creation.number ^ std::rotl(creation.group, 32)),
+    : owner_(owner),
+      memory_(journal.value() ^ creation.number ^ std::rotl(creation.group, 32)),
       prefixed_(std::make_unique<PrefixedFiles>(files, files_prefix(journal, creation.number))),
       snapshots_(std::make_shared<journal_format::SnapshotFiles>(*prefixed_, owner)) {}
 
@@ -82,10 +87,12 @@ void GroupFiles::verify_below(RoundNum end, RoundNum round_min, FileSystem::Done
 }
 
 void GroupFiles::save(const SnapshotPart& part, WriteDone done) {
-  has_unfinished_ = true;
+  has_unfinished_ = is_saving_ = true;
   unverified_.erase(part.round);  // Otherwise remove_before() could follow the rename.
   auto saved = [self = shared_from_this(), part,
                 done = std::move(done)](const absl::Status& status) mutable {
+    self->is_saving_ = false;
+    self->visit_.reset();
     if (status.ok() && part.is_last) {
       self->has_unfinished_ = false;
       self->sizes_[part.round] = part.offset + part.bytes.size();
@@ -97,6 +104,30 @@ void GroupFiles::save(const SnapshotPart& part, WriteDone done) {
 
 void GroupFiles::read(const SnapshotRange& range, SnapshotReadDone done) {
   snapshots_->read(range, std::move(done));
+}
+
+void GroupFiles::scrub(RoundNum round, std::uint64_t bytes_max, ScrubDone done) {
+  if (!visit_.has_value() || visit_->round != round) {
+    visit_.emplace(Visit{round, journal_format::SnapshotCheck(owner_, memory_, round)});
+  }
+  prefixed_->read_uncached(journal_format::snapshot_name(round), visit_->offset, bytes_max,
+                           [self = shared_from_this(), bytes_max,
+                            done = std::move(done)](const absl::StatusOr<Bytes>& read) mutable {
+                             done(self->on_scrub_read(read, bytes_max));
+                           });
+}
+
+Scrubbed GroupFiles::on_scrub_read(const absl::StatusOr<Bytes>& read, std::uint64_t wanted) {
+  if (absl::IsResourceExhausted(read.status())) return {};  // No file descriptor, for now.
+  Scrubbed result{.bytes = read.ok() ? read->size() : 0, .is_last = true};
+  if (visit_.has_value() && !is_saving_ && contains(visit_->round)) {
+    result.damage = read.ok() ? visit_->check.add(*read, result.bytes < wanted)
+                              : std::string(read.status().message());
+    visit_->offset += result.bytes;
+    result.is_last = !result.damage.empty() || visit_->check.is_done();
+  }
+  if (result.is_last) visit_.reset();
+  return result;
 }
 
 void GroupFiles::remove_unfinished() {

@@ -13,6 +13,7 @@
 #include <synod/storage.hpp>
 
 #include "groups/journal/item.hpp"
+#include "journal/scrub/file_checks.hpp"
 #include "journal/snapshot_files.hpp"
 
 namespace synod::groups::shared_format {
@@ -40,6 +41,10 @@ class GroupFiles : public std::enable_shared_from_this<GroupFiles> {
   void read(const SnapshotRange& range, SnapshotReadDone done);
   void hold(const std::set<RoundNum>& rounds) { snapshots_->hold(rounds); }
 
+  // Checks the next part of this round's file, from the disk. After damage, and if a save has come
+  // between, the next call begins again. One call at a time.
+  void scrub(RoundNum round, std::uint64_t bytes_max, ScrubDone done);
+
   // Requires: no save is under way.
   void remove_unfinished();
   // Removes the damaged files, and those before `round` that are not held.
@@ -51,9 +56,17 @@ class GroupFiles : public std::enable_shared_from_this<GroupFiles> {
   [[nodiscard]] std::uint64_t bytes() const;
 
  private:
+  struct Visit {
+    RoundNum round;
+    journal_format::SnapshotCheck check;
+    std::uint64_t offset = 0;
+  };
+
+  [[nodiscard]] Scrubbed on_scrub_read(const absl::StatusOr<Bytes>& read, std::uint64_t wanted);
   void verify_below(RoundNum end, RoundNum round_min, FileSystem::Done done);
   void remove(const std::string& name);
 
+  journal_format::Owner owner_;
   Incarnation memory_;
   std::unique_ptr<FileSystem> prefixed_;
   // Its saves and checks keep this object alive, because their later steps need `prefixed_`.
@@ -61,6 +74,8 @@ class GroupFiles : public std::enable_shared_from_this<GroupFiles> {
   std::map<RoundNum, std::uint64_t> sizes_;  // Of the sound snapshots.
   std::set<RoundNum> unverified_;            // Damaged, or too old to be read.
   bool has_unfinished_ = false;
+  bool is_saving_ = false;
+  std::optional<Visit> visit_;  // Of a scrub. A save ends it.
 };
 
 }  // namespace synod::groups::shared_format

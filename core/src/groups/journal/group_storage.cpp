@@ -37,6 +37,9 @@ void GroupStorage::begin_load(bool is_in_parts, LoadDone done) {
 
 absl::StatusOr<Loaded> GroupStorage::describe_memory(bool is_in_parts) const {
   if (!log_->failure().ok()) return log_->failure();
+  if (absl::Status barred = log_->violations().check(group_.creation.group); !barred.ok()) {
+    return barred;
+  }
   Loaded loaded;
   if (group_.writes.empty()) {
     if (group_.creation.kind == ItemKind::kCreation) return loaded;
@@ -86,16 +89,21 @@ void GroupStorage::read_records(RecordPartDone done) {
 // --- Writing -------------------------------------------------------------------------------------
 
 WriteStart GroupStorage::write(const WriteBatch& batch, WriteDone done) {
-  const bool has_identity =
-      !batch.records.empty() && std::get_if<IdentityRecord>(&batch.records.front()) != nullptr;
-  const bool needs_identity = log_->failure().ok() && (group_.last_index == 0 || batch.checkpoint);
-  const bool is_in_order = has_identity || !needs_identity;
-  SYNOD_CHECK(is_in_order, "a memory and a checkpoint begin with the identity");
-  const ItemLabel label{batch.checkpoint ? ItemKind::kCheckpoint : ItemKind::kWrite,
-                        group_.creation.group, log_->take_number(), group_.last_index + 1,
-                        batch.checkpoint ? batch.checkpoint_round : RoundNum(0)};
-  log_->submit(make_item(label, batch.records), begin_operation(std::move(done)));
+  write(EncodedWrite(batch), std::move(done));
   return WriteStart::kPending;
+}
+
+void GroupStorage::write(EncodedWrite encoded, WriteDone done) {
+  const bool is_checkpoint = encoded.checkpoint.has_value();
+  const bool needs_identity = log_->failure().ok() && (group_.last_index == 0 || is_checkpoint);
+  const bool is_in_order = encoded.has_identity || !needs_identity;
+  SYNOD_CHECK(is_in_order, "a memory and a checkpoint begin with the identity");
+  const ItemLabel label{is_checkpoint ? ItemKind::kCheckpoint : ItemKind::kWrite,
+                        group_.creation.group, log_->take_number(), group_.last_index + 1,
+                        encoded.checkpoint.value_or(RoundNum(0))};
+  // A node writes in order, so the checkpoint of a saved snapshot may be waiting behind this write.
+  const bool frees_space = is_checkpoint || group_.saved_round() > group_.checkpoint_round;
+  log_->submit(make_item(label, std::move(encoded)), begin_operation(std::move(done)), frees_space);
 }
 
 WriteDone GroupStorage::begin_operation(WriteDone done) {
@@ -147,7 +155,7 @@ void GroupStorage::save_small(RoundNum round, WriteDone done) {
     if (status.ok()) SharedLog::remove_old_files(group_);
     done(status);
   };
-  log_->submit(item, begin_operation(std::move(saved)));
+  log_->submit(item, begin_operation(std::move(saved)), /*frees_space=*/true);
 }
 
 void GroupStorage::save_large(const SnapshotPart& part, WriteDone done) {
@@ -218,14 +226,8 @@ std::uint64_t GroupStorage::size() const {
 
 std::optional<std::uint64_t> GroupStorage::space_left() { return log_->journal().space_left(); }
 
-bool GroupStorage::is_nearly_full() const {
-  const GroupTable& table = log_->table();
-  const bool is_large = group_.bytes >= table.bytes() / table.groups().size();
-  return log_->is_nearly_full() || (is_large && table.bytes() > log_->options().live_bytes_wanted);
-}
-
 void GroupStorage::keep_violation(const std::string& text) {
-  log_->journal().keep_violation(name() + ": " + text);
+  log_->violations().keep(group_.creation.group, text);
 }
 
 WriteStatus GroupStorage::write_status() const { return log_->journal().write_status(); }

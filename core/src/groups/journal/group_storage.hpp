@@ -27,6 +27,7 @@ class GroupStorage final : public Storage {
   void load_in_parts(LoadDone done) override { begin_load(true, std::move(done)); }
   void read_records(RecordPartDone done) override;
   [[nodiscard]] WriteStart write(const WriteBatch& batch, WriteDone done) override;
+  void write(EncodedWrite encoded, WriteDone done);
   void save(const SnapshotPart& part, WriteDone done) override;
   using Storage::save;
   void read(const SnapshotRange& range, SnapshotReadDone done) override;
@@ -34,7 +35,7 @@ class GroupStorage final : public Storage {
   [[nodiscard]] std::uint64_t size() const override;
   [[nodiscard]] std::optional<std::uint64_t> space_left() override;
   void keep_free(std::uint64_t bytes) override { log_->keep_free(group_, bytes); }
-  [[nodiscard]] bool is_nearly_full() const override;
+  [[nodiscard]] bool is_nearly_full() const override { return log_->is_nearly_full(); }
   void mark_durable() override { log_->mark_durable(last_batch_); }
   void keep_violation(const std::string& text) override;
   [[nodiscard]] WriteStatus write_status() const override;

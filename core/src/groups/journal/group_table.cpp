@@ -1,10 +1,16 @@
 #include "groups/journal/group_table.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <iterator>
 #include <utility>
 
 namespace synod::groups::shared_format {
+namespace {
+
+constexpr std::uint64_t kWorthSavingMin = 4u << 10;
+
+}  // namespace
 
 std::optional<SavedSnapshot> StoredGroup::snapshot() const {
   if (!small_snapshot.has_value()) return large_snapshot;
@@ -16,11 +22,22 @@ RoundNum StoredGroup::lost_round() const {
   return needed > saved_round() ? needed : RoundNum(0);
 }
 
+std::uint64_t StoredGroup::replaceable_memory() const {
+  if (writes.empty()) return 0;
+  const std::uint64_t of_snapshot = small_snapshot.has_value() ? small_snapshot->memory() : 0;
+  const bool is_checkpoint = writes.front().kind == ItemKind::kCheckpoint;
+  // A large checkpoint has entries, which the next one need not have.
+  const std::uint64_t of_checkpoint =
+      is_checkpoint ? std::min(writes.front().memory(), kWorthSavingMin) : 0;
+  return memory - creation.memory() - of_snapshot - of_checkpoint;
+}
+
 void GroupTable::apply(Item item) {
   StoredGroup* const group = find(item.group);
   const bool creates = item.kind == ItemKind::kCreation || item.kind == ItemKind::kReplacement;
   if (group != nullptr && (creates || item.kind == ItemKind::kRemoval)) {
     bytes_ -= group->bytes;
+    memory_ -= group->memory;
     groups_.erase(item.group);
   } else if (group != nullptr) {
     return item.kind == ItemKind::kSnapshot ? add_snapshot(*group, std::move(item))
@@ -46,6 +63,7 @@ void GroupTable::add_write(StoredGroup& group, Item item) {
   const bool is_checkpoint = item.kind == ItemKind::kCheckpoint;
   if (item.index != group.last_index + 1) drop_writes(group, group.writes.end());
   group.last_index = item.index;
+  if (is_checkpoint) group.checkpoint_round = item.round;
   if (group.writes.empty() && item.index != 1 && !is_checkpoint) return;
   count(group, item);
   group.writes.push_back(std::move(item));
@@ -76,6 +94,8 @@ void GroupTable::drop_replaced_writes(StoredGroup& group) {
 }
 
 void GroupTable::drop_writes(StoredGroup& group, std::vector<Item>::iterator end) {
+  if (end == group.writes.begin()) return;
+  group.was_asked = false;
   for (auto write = group.writes.begin(); write != end; ++write) discount(group, *write);
   group.writes =
       std::vector<Item>(std::make_move_iterator(end), std::make_move_iterator(group.writes.end()));
@@ -84,11 +104,33 @@ void GroupTable::drop_writes(StoredGroup& group, std::vector<Item>::iterator end
 void GroupTable::count(StoredGroup& group, const Item& item) {
   group.bytes += item.cost();
   bytes_ += item.cost();
+  group.memory += item.memory();
+  memory_ += item.memory();
 }
 
 void GroupTable::discount(StoredGroup& group, const Item& item) {
   group.bytes -= item.cost();
   bytes_ -= item.cost();
+  group.memory -= item.memory();
+  memory_ -= item.memory();
+}
+
+std::vector<std::uint64_t> GroupTable::choose_for_snapshots(std::uint64_t bytes) {
+  std::vector<std::pair<std::uint64_t, std::uint64_t>> by_gain;
+  for (const auto& [id, group] : groups_) {
+    const std::uint64_t gain = group.replaceable_memory();
+    const std::uint64_t size = group.snapshot().value_or(SavedSnapshot{}).size;
+    if (group.is_open && gain >= std::max(kWorthSavingMin, size / 16))
+      by_gain.emplace_back(gain, id);
+  }
+  std::ranges::sort(by_gain, std::greater());
+  std::vector<std::uint64_t> chosen;
+  for (const auto& [gain, id] : by_gain) {
+    if (bytes == 0) break;
+    chosen.push_back(id);
+    if (!std::exchange(find(id)->was_asked, true)) bytes -= std::min(bytes, gain);
+  }
+  return chosen;
 }
 
 std::optional<CopyCursor> GroupTable::collect(CopyCursor from, std::uint64_t epoch,

@@ -27,12 +27,15 @@ struct StoredGroup {
   std::optional<Item> small_snapshot;
   std::optional<SavedSnapshot> large_snapshot;
   std::uint64_t bytes = 0;  // The cost of its items.
+  std::uint64_t memory = 0;
+  RoundNum checkpoint_round;  // Of the last one.
 
   std::shared_ptr<GroupFiles> files;  // Null until it has a large snapshot.
   bool is_open = false;
   bool is_being_removed = false;
-  std::uint64_t space_wanted = 0;                   // For its next snapshot.
-  std::uint32_t under_way = 0;                      // Writes and saves.
+  bool was_asked = false;          // For a snapshot, which has not replaced any write yet.
+  std::uint64_t space_wanted = 0;  // For its next snapshot.
+  std::uint32_t under_way = 0;     // Writes and saves.
   std::vector<absl::AnyInvocable<void()>> waiting;  // For these to end.
 
   [[nodiscard]] std::optional<SavedSnapshot> snapshot() const;
@@ -40,6 +43,8 @@ struct StoredGroup {
   [[nodiscard]] RoundNum saved_round() const { return snapshot().value_or(SavedSnapshot{}).round; }
   // The writes need a snapshot of this round, and it is gone. 0: it is not.
   [[nodiscard]] RoundNum lost_round() const;
+  // About the memory that a new snapshot and its checkpoint would free.
+  [[nodiscard]] std::uint64_t replaceable_memory() const;
 };
 
 // Where a compaction goes on. In a group, the creation and the small snapshot have place 0, and a
@@ -69,6 +74,11 @@ class GroupTable {
   [[nodiscard]] StoredGroup* find(std::uint64_t group);
   [[nodiscard]] const std::map<std::uint64_t, StoredGroup>& groups() const { return groups_; }
   [[nodiscard]] std::uint64_t bytes() const { return bytes_; }
+  [[nodiscard]] std::uint64_t memory() const { return memory_; }
+  // The open groups whose snapshots would free `bytes` of memory, the largest first. It leaves out
+  // those whose snapshot costs much more than it frees. Those that it has named before come again,
+  // but do not count: they may be unable to save their state.
+  [[nodiscard]] std::vector<std::uint64_t> choose_for_snapshots(std::uint64_t bytes);
 
  private:
   void add_write(StoredGroup& group, Item item);
@@ -81,6 +91,7 @@ class GroupTable {
 
   std::map<std::uint64_t, StoredGroup> groups_;
   std::uint64_t bytes_ = 0;
+  std::uint64_t memory_ = 0;
 };
 
 }  // namespace synod::groups::shared_format

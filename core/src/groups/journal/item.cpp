@@ -1,6 +1,8 @@
 #include "groups/journal/item.hpp"
 
+#include <cstring>
 #include <utility>
+#include <variant>
 
 #include <synod/wire.hpp>
 
@@ -8,16 +10,21 @@ namespace synod::groups::shared_format {
 namespace {
 
 constexpr std::uint8_t kSharedVersion = 1;
+constexpr std::size_t kLabelBytesMax = 1 + 4 * 10;
+
+void put_label(const ItemLabel& label, ByteWriter& out) {
+  out.u8(static_cast<std::uint8_t>(label.kind));
+  for (const auto field : {label.group, label.number, label.index, label.round.value()}) {
+    out.varint(field);
+  }
+}
 
 template <class WriteBody>
 Item build_item(const ItemLabel& label, const WriteBody& write_body) {
   Bytes bytes;
   bytes.reserve(256);
   ByteWriter out(bytes);
-  out.u8(static_cast<std::uint8_t>(label.kind));
-  for (const auto field : {label.group, label.number, label.index, label.round.value()}) {
-    out.varint(field);
-  }
+  put_label(label, out);
   const std::uint64_t body_at = bytes.size();
   write_body(out);
   // The item may stay in memory for long, so it gets no spare capacity.
@@ -30,10 +37,34 @@ Item make_item(const ItemLabel& label, std::span<const std::byte> body) {
   return build_item(label, [body](ByteWriter& out) { out.raw(body); });
 }
 
-Item make_item(const ItemLabel& label, const std::vector<Record>& records) {
-  return build_item(label, [&records](ByteWriter& out) {
-    for (const Record& record : records) encode_record(record, out);
-  });
+// The second room is where make_item() writes the label first.
+EncodedWrite::EncodedWrite(const WriteBatch& batch)
+    : has_identity(!batch.records.empty() &&
+                   std::get_if<IdentityRecord>(&batch.records.front()) != nullptr),
+      checkpoint(batch.checkpoint ? std::optional(batch.checkpoint_round) : std::nullopt) {
+  std::size_t size = 2 * kLabelBytesMax;
+  for (const Record& record : batch.records) size += size_of(record);
+  bytes.reserve(size);
+  bytes.resize(kLabelBytesMax);
+  ByteWriter out(bytes);
+  for (const Record& record : batch.records) encode_record(record, out);
+}
+
+// The label moves in front of the records, so that a large write is not copied.
+Item make_item(const ItemLabel& label, EncodedWrite write) {
+  constexpr std::size_t kCopiedBytesMax = 1024;
+  Bytes& bytes = write.bytes;
+  const std::size_t end = bytes.size();
+  ByteWriter out(bytes);
+  put_label(label, out);
+  const std::size_t body_at = bytes.size() - end;
+  const std::size_t first = kLabelBytesMax - body_at;
+  std::memcpy(bytes.data() + first, bytes.data() + end, body_at);
+  const std::size_t size = end - first;
+  return {label,
+          size <= kCopiedBytesMax ? Payload::copy_of(std::span(bytes).subspan(first, size))
+                                  : Payload::of(std::move(bytes)).slice(first, size),
+          body_at};
 }
 
 Item make_item(std::uint64_t number, const JournalHeader& header) {

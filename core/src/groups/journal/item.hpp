@@ -9,6 +9,7 @@
 
 #include <synod/bytes.hpp>
 #include <synod/record.hpp>
+#include <synod/storage.hpp>
 #include <synod/types.hpp>
 
 namespace synod::groups::shared_format {
@@ -40,6 +41,8 @@ struct Item : ItemLabel {
   [[nodiscard]] Payload body() const { return bytes.slice(body_at, bytes.size() - body_at); }
   // About what it takes in a batch.
   [[nodiscard]] std::uint64_t cost() const { return bytes.size() + 16; }
+  // About what it takes in memory, with its place in a vector and its allocation.
+  [[nodiscard]] std::uint64_t memory() const { return bytes.size() + 160; }
 };
 
 // What holds for all groups. The last one in the log counts.
@@ -53,8 +56,18 @@ struct JournalHeader {
   friend bool operator==(const JournalHeader&, const JournalHeader&) = default;
 };
 
+// A group's write before it has a label. Any thread can make it.
+struct EncodedWrite {
+  EncodedWrite() = default;
+  explicit EncodedWrite(const WriteBatch& batch);
+
+  Bytes bytes;  // Room for the longest label, then the records.
+  bool has_identity = false;
+  std::optional<RoundNum> checkpoint;
+};
+
 [[nodiscard]] Item make_item(const ItemLabel& label, std::span<const std::byte> body = {});
-[[nodiscard]] Item make_item(const ItemLabel& label, const std::vector<Record>& records);
+[[nodiscard]] Item make_item(const ItemLabel& label, EncodedWrite write);
 [[nodiscard]] Item make_item(std::uint64_t number, const JournalHeader& header);
 
 // These three return nothing, or false, if the bytes have another format.

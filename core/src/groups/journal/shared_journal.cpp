@@ -6,6 +6,7 @@
 
 #include "groups/journal/group_storage.hpp"
 #include "groups/journal/shared_log.hpp"
+#include "journal/steps.hpp"
 
 namespace synod::groups {
 namespace shared_format {
@@ -27,14 +28,15 @@ void refuse_later(SharedLog& log, absl::Status why, SharedJournal::Done done) {
 
 // The files go only once the removal is durable. If a crash comes between, a start removes them.
 void submit_removal(SharedLog& log, StoredGroup& group, SharedJournal::Done done) {
-  auto removed = [&group, files = group.files,
+  auto removed = [&log, &group, id = group.creation.group, files = group.files,
                   done = std::move(done)](const absl::Status& status) mutable {
     if (!status.ok()) group.is_being_removed = false;
     if (status.ok() && files != nullptr) files->remove_all();
+    if (status.ok()) log.violations().forget(id);
     done(status);
   };
   const ItemLabel label{ItemKind::kRemoval, group.creation.group, log.take_number()};
-  log.submit(make_item(label), std::move(removed));
+  log.submit(make_item(label), std::move(removed), /*frees_space=*/true);
 }
 
 }  // namespace
@@ -72,6 +74,33 @@ void SharedJournal::create(std::uint64_t group, GroupPast past, Done done) {
     log->being_created().erase(group);
     done(status);
   });
+}
+
+// The records come first: without their snapshot no node votes with them.
+void SharedJournal::import(std::uint64_t group, std::vector<Record> records, SnapshotPtr snapshot,
+                           Done done) {
+  const bool has_snapshot = snapshot != nullptr;
+  WriteBatch batch{std::move(records), has_snapshot, has_snapshot ? snapshot->round : RoundNum(0)};
+  using Next = FileSystem::Done;
+  std::vector<journal_format::Step> steps;
+  steps.emplace_back(
+      [this, group](Next next) { create(group, GroupPast::kNone, std::move(next)); });
+  steps.emplace_back([this, group, batch = std::move(batch)](Next next) {
+    absl::StatusOr<std::unique_ptr<Storage>> opened = open(group);
+    if (!opened.ok()) return next(opened.status());
+    imports_[group] = *std::move(opened);
+    (void)imports_[group]->write(batch, std::move(next));
+  });
+  if (has_snapshot) {
+    steps.emplace_back([this, group, snapshot = std::move(snapshot)](Next next) {
+      imports_[group]->save(as_part(snapshot), std::move(next));
+    });
+  }
+  journal_format::run_in_turn(
+      std::move(steps), [this, group, done = std::move(done)](const absl::Status& status) mutable {
+        if (!absl::IsAlreadyExists(status)) imports_.erase(group);
+        done(status);
+      });
 }
 
 absl::StatusOr<std::unique_ptr<Storage>> SharedJournal::open(std::uint64_t group) {

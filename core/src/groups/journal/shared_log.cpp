@@ -13,12 +13,6 @@ constexpr std::uint64_t kRequestBytesMax = 4u << 20;
 // A compaction delays a batch by this many bytes, or by as many as the batch has itself.
 constexpr std::uint64_t kCopyStepBytes = 256u << 10;
 
-// Only these items let a compaction free space.
-bool frees_space(const Item& item) {
-  return item.kind == ItemKind::kCheckpoint || item.kind == ItemKind::kSnapshot ||
-         item.kind == ItemKind::kRemoval;
-}
-
 Record record_of(std::vector<Payload> items) {
   std::vector<Entry> entries(items.size());
   for (std::size_t place = 0; place < items.size(); ++place) {
@@ -32,8 +26,8 @@ Record record_of(std::vector<Payload> items) {
 
 // --- Batches -------------------------------------------------------------------------------------
 
-void SharedLog::submit(Item item, WriteDone done) {
-  queue_.push_back({std::move(item), std::move(done)});
+void SharedLog::submit(Item item, WriteDone done, bool frees_space) {
+  queue_.push_back({std::move(item), std::move(done), frees_space});
   is_stalled_ = false;
   schedule();
 }
@@ -55,7 +49,7 @@ void SharedLog::proceed() {
   const bool copies = !is_stalled_ && (is_compacting() ? !has_copied : is_compaction_due());
   // On a full disk, the reserve is only for what frees space. The other requests wait for that.
   const bool only_freeing =
-      is_short_ && (copies || std::ranges::any_of(queue_, frees_space, &Request::item));
+      is_short_ && (copies || std::ranges::any_of(queue_, &Request::frees_space));
   Batch batch;
   batch.uses_reserve = copies || only_freeing;
   take_requests(batch, only_freeing);
@@ -70,8 +64,9 @@ void SharedLog::refuse_requests() {
 
 void SharedLog::take_requests(Batch& batch, bool only_freeing) {
   std::vector<Request> passed;
+  batch.requests.reserve(queue_.size());
   for (; !queue_.empty() && batch.request_bytes < kRequestBytesMax; queue_.pop_front()) {
-    const bool is_taken = !only_freeing || frees_space(queue_.front().item);
+    const bool is_taken = !only_freeing || queue_.front().frees_space;
     if (is_taken) batch.request_bytes += queue_.front().item.cost();
     (is_taken ? batch.requests : passed).push_back(std::move(queue_.front()));
   }
@@ -83,6 +78,7 @@ void SharedLog::write(Batch batch, bool copies) {
   batch.header = header_;
   batch.header.epoch += begins_epoch ? 1 : 0;
   std::vector<Payload> items;
+  items.reserve(batch.requests.size() + 1);
   if (copies) {
     const std::uint64_t step = std::min(kCopyStepBytes, options_.journal.segment_bytes / 4);
     const auto next =
@@ -105,6 +101,7 @@ void SharedLog::write(Batch batch, bool copies) {
   if (begins_epoch) batch.records.checkpoint_round = RoundNum(batch.header.epoch);
   journal_.keep_free(batch.uses_reserve ? reserve_for_seal() : reserve());
   batch_ = std::move(batch);
+  if (watcher_ != nullptr) watcher_->on_batch_begun();
   const WriteStart start = journal_.write(
       batch_->records, guarded([this](const absl::Status& status) { on_written(status); }));
   SYNOD_CHECK(start == WriteStart::kPending, "a journal is never done at once");
@@ -118,6 +115,7 @@ void SharedLog::on_written(const absl::Status& status) {
   } else {
     fail(status);
   }
+  if (watcher_ != nullptr) watcher_->on_batch_ended();
   // What the answers submit goes into the next batch.
   for (Request& request : batch_->requests) {
     request.done(status);
@@ -142,14 +140,15 @@ void SharedLog::on_durable(Batch& batch) {
   has_identity_ = true;
   is_header_due_ = false;
   is_short_ = is_short_ && batch.uses_reserve;
-  bool removes = false;
+  bool needs_mark = false;
   for (Request& request : batch.requests) {
-    removes = removes || request.item.kind == ItemKind::kRemoval;
+    needs_mark = needs_mark || request.item.kind == ItemKind::kRemoval || request.item.index == 1;
     request.item.epoch = header_.epoch;
     table_.apply(std::move(request.item));
   }
-  // Without a mark, damage to this batch would look like a torn write, and bring the group back.
-  if (removes) mark_durable();
+  // Without a mark, damage to this batch would look like a torn write. A removed group would be
+  // back, and one that has its first write here would seem never to have had a memory.
+  if (needs_mark) mark_durable();
 }
 
 void SharedLog::on_no_space(Batch& batch) {
@@ -160,13 +159,15 @@ void SharedLog::on_no_space(Batch& batch) {
   }
   // What frees space gets a second chance, with the reserve.
   const auto freeing = std::ranges::stable_partition(
-      batch.requests, [](const Request& request) { return !frees_space(request.item); });
+      batch.requests, [](const Request& request) { return !request.frees_space; });
   std::move(freeing.begin(), freeing.end(), std::back_inserter(queue_));
   batch.requests.erase(freeing.begin(), freeing.end());
 }
 
 void SharedLog::fail(const absl::Status& status) {
-  if (failure_.ok()) failure_ = status;
+  if (!failure_.ok()) return;
+  failure_ = status;
+  if (watcher_ != nullptr) watcher_->on_failure(status);
 }
 
 void SharedLog::mark_durable() {

@@ -15,6 +15,7 @@
 
 #include "groups/journal/group_files.hpp"
 #include "groups/journal/group_table.hpp"
+#include "groups/journal/violations.hpp"
 
 namespace synod::groups::shared_format {
 
@@ -28,12 +29,25 @@ class SharedLog : public std::enable_shared_from_this<SharedLog> {
  public:
   using Work = absl::AnyInvocable<void()>;
 
+  // Called inside the log's own work, so it must not close the journal.
+  class Watcher {
+   public:
+    virtual void on_batch_begun() = 0;
+    virtual void on_batch_ended() = 0;  // Also if it has failed.
+    virtual void on_failure(const absl::Status& failure) = 0;
+
+   protected:
+    ~Watcher() = default;
+  };
+
   SharedLog(FileSystem& files, SharedJournal::Post post, const SharedJournalOptions& options);
 
   void load(LoadDone done);
   [[nodiscard]] std::uint64_t take_number() { return ++last_number_; }
-  // Writes the item with the next batch, and applies it to the table.
-  void submit(Item item, WriteDone done);
+  void watch(Watcher* watcher) { watcher_ = watcher; }
+  // Writes the item with the next batch, and applies it to the table. `frees_space`: it helps a
+  // compaction to free some, so it may use the reserve.
+  void submit(Item item, WriteDone done, bool frees_space = false);
   void mark_durable();
   // Does nothing if an earlier call covers this batch, which counts as status().batches does.
   void mark_durable(std::uint64_t batch);
@@ -53,6 +67,7 @@ class SharedLog : public std::enable_shared_from_this<SharedLog> {
 
   [[nodiscard]] GroupTable& table();
   [[nodiscard]] std::set<std::uint64_t>& being_created() { return being_created_; }
+  [[nodiscard]] Violations& violations() { return violations_; }
   [[nodiscard]] Journal& journal() { return journal_; }
   [[nodiscard]] const SharedJournalOptions& options() const { return options_; }
   [[nodiscard]] const JournalHeader& header() const { return header_; }
@@ -73,6 +88,7 @@ class SharedLog : public std::enable_shared_from_this<SharedLog> {
   struct Request {
     Item item;
     WriteDone done;
+    bool frees_space = false;
   };
   // One batch, and what holds once it is durable.
   struct Batch {
@@ -110,6 +126,8 @@ class SharedLog : public std::enable_shared_from_this<SharedLog> {
   const SharedJournalOptions options_;
   GroupTable table_;
   std::set<std::uint64_t> being_created_;
+  Violations violations_{files_};
+  Watcher* watcher_ = nullptr;
   bool is_loaded_ = false;
   absl::Status failure_;  // The first failure, which is permanent.
   Incarnation incarnation_;

@@ -131,6 +131,7 @@ void SharedLog::open_files(const std::vector<std::string>& names, Loaded loaded,
   for (const std::string& name : names) {
     if (has_identity_ && name.starts_with(own)) claim_file(*this, files_, name, by_prefix);
   }
+  violations_.find_in(names);
   std::vector<journal_format::Step> steps;
   for (const auto& [id, group] : table_.groups()) {
     if (group.files != nullptr) steps.push_back(verification_of(*this, group));
@@ -157,6 +158,12 @@ absl::Status SharedLog::end_load(const Loaded& loaded) {
     remove_old_files(group);
   }
   if (loaded.memory == MemoryKind::kDamaged) header_.has_lost_groups = true;
+  // A crash has come between a group's removal and that of its note.
+  for (const std::uint64_t group : violations_.groups()) {
+    const bool is_removed =
+        has_identity_ && !header_.has_lost_groups && table_.find(group) == nullptr;
+    if (is_removed) violations_.forget(group);
+  }
   // No release without padded segments reads a shared journal.
   journal_.allow_format(kNewestFormat);
   is_loaded_ = true;

@@ -86,6 +86,11 @@ std::optional<AppendError> Appends::overload(const AppendRequest& request, DiskL
     return refused(AppendErrorKind::kOverloaded,
                    "too many repeats of this entry are waiting: wait for their answer");
   }
+  if (held_bytes() >= shared_.memory.bytes_max) {
+    return refused(AppendErrorKind::kOverloaded,
+                   "this node has used up its share of a budget of memory: wait for earlier "
+                   "appends, or raise the budget");
+  }
   const Limits& limits = shared_.options.replica.limits;
   if (waiters_.size() < limits.appends_max && waiters_.payload_bytes() < limits.appends_bytes_max) {
     return std::nullopt;

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <cstdint>
 #include <memory>
 #include <optional>
 #include <utility>
@@ -49,6 +50,10 @@ class Appends {
   void fail(const EntryId& id, std::size_t place, AppendError error);
 
   [[nodiscard]] bool has_any() const { return waiters_.size() > 0; }
+  // About the memory of the appends that hand_over() has taken.
+  [[nodiscard]] std::uint64_t held_bytes() const {
+    return waiters_.payload_bytes() + waiters_.size() * sizeof(AppendWaiter);
+  }
   // If either is true, hand_over() has work.
   [[nodiscard]] bool has_queued() const { return !queued_.empty(); }
   [[nodiscard]] bool may_go_on() const {

@@ -28,6 +28,13 @@ enum class RunnerPhase : std::uint8_t {
 // Behind: more waits for the disk than this node may hold in memory.
 enum class DiskLoad : std::uint8_t { kKeepsUp, kBehind, kBehindInTrouble };
 
+// The runner's own part in DecorationContext::held_bytes() and limit_memory().
+struct RunnerMemory {
+  std::uint64_t unwritten_bytes = 0;
+  // For the unwritten records, and once more for the pending appends. The Limits hold as well.
+  std::uint64_t bytes_max = std::uint64_t{1} << 61;
+};
+
 // The runner owns all of this, and it alone changes the time and the phase. A part may draw random
 // numbers and step the replica; the runner takes the output.
 struct RunnerShared {
@@ -39,6 +46,7 @@ struct RunnerShared {
   Prng& prng;
   bool& stepped;  // Since the output was last taken.
   Timestamp& stepped_at;
+  mutable RunnerMemory memory = {};
 
   [[nodiscard]] bool active() const { return phase == RunnerPhase::kRunning; }
   // If true, the storage may be gone.

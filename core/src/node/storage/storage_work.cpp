@@ -128,6 +128,7 @@ void StorageWork::on_write_done(const absl::Status& status) {
                          : schedule_.entries_written(bytes);
   const std::uint64_t sequence = batch.sequence;
   writes_.written(leaving_);
+  shared_.memory.unwritten_bytes = writes_.bytes();
   // The trouble ends only when the node has written enough of its backlog.
   if (trouble_ && writes_.bytes() <= shared_.options.replica.limits.unwritten_bytes_max / 2) {
     trouble_ = false;

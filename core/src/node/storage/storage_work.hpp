@@ -1,6 +1,7 @@
 // What a running node asks of its storage: writes, the parts of snapshots, and reads.
 #pragma once
 
+#include <algorithm>
 #include <memory>
 #include <optional>
 #include <string>
@@ -40,8 +41,9 @@ class StorageWork {
   // Takes the records out of `output`, and the messages that wait for them.
   void gather(protocol::Output& output) {
     writes_.gather(output, leaving_);
+    shared_.memory.unwritten_bytes = writes_.bytes();
     // Otherwise lazy records would make the node refuse appends while its disk is idle.
-    if (writes_.bytes() > shared_.options.replica.limits.unwritten_bytes_max / 2) want_all();
+    if (writes_.bytes() > unwritten_bytes_max() / 2) want_all();
   }
   // Begins the next write, if one is due and none is under way.
   void start_write();
@@ -62,9 +64,7 @@ class StorageWork {
 
   [[nodiscard]] DiskStatus status(Timestamp now) const;
   // More waits for the disk than this node may hold in memory.
-  [[nodiscard]] bool is_behind() const {
-    return writes_.bytes() > shared_.options.replica.limits.unwritten_bytes_max;
-  }
+  [[nodiscard]] bool is_behind() const { return writes_.bytes() > unwritten_bytes_max(); }
   [[nodiscard]] DiskLoad load() const {
     if (!is_behind()) return DiskLoad::kKeepsUp;
     return trouble_ ? DiskLoad::kBehindInTrouble : DiskLoad::kBehind;
@@ -82,6 +82,9 @@ class StorageWork {
     std::shared_ptr<const QueuedBatch> batch;  // The storage may outlive the owner.
   };
 
+  [[nodiscard]] std::uint64_t unwritten_bytes_max() const {
+    return std::min(shared_.options.replica.limits.unwritten_bytes_max, shared_.memory.bytes_max);
+  }
   void tell_format();
   void write_in_flight();
   void on_write_done(const absl::Status& status);

@@ -131,6 +131,8 @@ void WriteQueue::written(std::vector<Outgoing>& leaving) {
     held_.pop_front();
   }
   bytes_ -= memory_of(*in_flight_);
+  // An idle node would otherwise keep the entries of its last batch.
+  if (in_flight_.use_count() == 1) in_flight_->batch.records.clear();
   spare_ = std::move(in_flight_);
   in_flight_ = nullptr;
 }

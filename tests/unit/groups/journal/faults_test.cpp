@@ -151,12 +151,21 @@ TEST_F(SharedJournalFaults, EachGroupHearsOfACrashUntilItHasWritten) {
   EXPECT_FALSE(load(2).was_closed);
 }
 
+TEST_F(SharedJournalFaults, DamageToAFirstWriteIsNoTornWrite) {
+  populate(3, 1, {kIdentity, accepted(25, 100)});
+  cut_power();
+  rot_entry('z', 40);
+  expect_all_groups_damaged();
+}
+
 TEST_F(SharedJournalFaults, AMemoryThatALostEndHasTakenLeavesNoSnapshot) {
   ASSERT_TRUE(create(3).ok());
+  const Bytes earlier_mark = *disk.content("mark");
   ASSERT_TRUE(write(3, batch_of({kIdentity, accepted(25, 100)})).ok());
   ASSERT_TRUE(save(3, snapshot(1, kLarge)).ok());
   cut_power();
   rot_entry('z', 40);
+  disk.overwrite("mark", 0, earlier_mark);
   ASSERT_TRUE(restart().is_doubtful);
   EXPECT_EQ(load(3).memory, MemoryKind::kAbsent);
   ASSERT_TRUE(write(3, batch_of({kIdentity})).ok());
@@ -239,10 +248,25 @@ TEST_F(SharedJournalFaults, WritesGoOnWhenAnotherProgramFreesTheDisk) {
   EXPECT_FALSE(storage(1).is_nearly_full());
 }
 
-TEST_F(SharedJournalFaults, AViolationStopsTheNextStart) {
+TEST_F(SharedJournalFaults, AViolationBarsItsGroupAloneUntilThatIsRemoved) {
+  const auto load_status = [this] {
+    return await<absl::StatusOr<Loaded>>([&](auto done) { storage(1).load(done); }).status();
+  };
   storage(1).keep_violation("two entries in one round");
+  restart();
+  EXPECT_TRUE(absl::IsFailedPrecondition(load_status()));
+  EXPECT_EQ(Payload::copy_of(*disk.content("violation-1")).text(), "two entries in one round\n");
+  EXPECT_TRUE(load(2).records == records_);
+
   close();
-  EXPECT_TRUE(absl::IsFailedPrecondition(start().status()));
+  disk.become(disk.image());
+  ASSERT_EQ(restart().memory, MemoryKind::kDamaged);
+  ASSERT_TRUE(create(1).ok());
+  EXPECT_TRUE(absl::IsFailedPrecondition(load_status()));
+  ASSERT_TRUE(remove(1).ok());
+  ASSERT_TRUE(create(1).ok());
+  restart();
+  EXPECT_TRUE(load_status().ok());
 }
 
 TEST_F(SharedJournalFaults, AOneGroupJournalRefusesTheDirectory) {

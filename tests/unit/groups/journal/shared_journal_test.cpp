@@ -115,7 +115,7 @@ TEST(GroupTable, LeftOverWritesDoNotPassForAWholeHistory) {
 TEST(SharedJournalFormat, ItemsHaveTheDocumentedBytes) {
   using namespace std::string_view_literals;
   namespace format = groups::shared_format;
-  const std::vector<Record> mark = {CommitMarkRecord{RoundNum(2)}};
+  const format::EncodedWrite mark(batch_of({CommitMarkRecord{RoundNum(2)}}));
   EXPECT_EQ(format::make_item({format::ItemKind::kWrite, 7, 300, 4}, mark).bytes.text(),
             "\x03\x07\xac\x02\x04\x00\x05\x02"sv);
   EXPECT_EQ(format::make_item(9, format::JournalHeader{3, 2, 0, 8, true}).bytes.text(),
@@ -189,15 +189,24 @@ TEST_F(SharedJournalTest, CompactionsDoNotRewriteLargeSnapshots) {
   EXPECT_LT(journal->status().copied_bytes, 1000u);
 }
 
-TEST_F(SharedJournalTest, TheLargerGroupsAreAskedForSnapshotsWhenMemoryIsShort) {
-  options.live_bytes_wanted = 5000;
+TEST_F(SharedJournalTest, ImportsGroupsWithTheirSnapshots) {
   begin();
-  populate(1, 2, {kIdentity});
-  ASSERT_TRUE(write(1, batch_of({accepted(1, 3000)})).ok());
-  EXPECT_FALSE(storage(1).is_nearly_full());
-  ASSERT_TRUE(write(1, batch_of({accepted(2, 3000)})).ok());
-  EXPECT_TRUE(storage(1).is_nearly_full());
-  EXPECT_FALSE(storage(2).is_nearly_full());
+  const std::vector<Record> records = {kIdentity, accepted(6, 2000)};
+  const auto state = std::make_shared<Snapshot>();
+  state->round = RoundNum(5);
+  state->bytes.resize(kLarge);
+  const auto import = [&](std::uint64_t group, const SnapshotPtr& whole) {
+    return await([&](auto done) { journal->import(group, records, whole, done); });
+  };
+  ASSERT_TRUE(import(1, state).ok());
+  ASSERT_TRUE(import(2, nullptr).ok());
+  EXPECT_TRUE(absl::IsAlreadyExists(import(1, nullptr)));
+  EXPECT_TRUE(load(2).records == records);
+  cut_power();
+  restart();
+  EXPECT_TRUE(load(1).records == records);
+  EXPECT_EQ(load(1).snapshot, (SavedSnapshot{RoundNum(5), kLarge}));
+  EXPECT_EQ(load(2).snapshot, std::nullopt);
 }
 
 TEST_F(SharedJournalTest, AStartWithTenThousandGroupsReadsEachByteOnce) {

@@ -1,0 +1,60 @@
+// The decoration that keeps one node within its machine's budget of memory.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string_view>
+
+#include <absl/functional/any_invocable.h>
+
+#include <synod/decoration.hpp>
+
+#include "groups/memory/memory_budget.hpp"
+
+namespace synod::groups {
+
+// Reports somewhat more than the node holds, so that most hooks only compare numbers. It has no
+// deadline and sends nothing, so a resting node rests on.
+class BudgetShare final : public Decoration, private MemoryBudget::Holder {
+ public:
+  // Runs the work on the node's strand, never inside the call. Any thread may call it.
+  using Post = std::function<void(absl::AnyInvocable<void()>)>;
+
+  BudgetShare(std::shared_ptr<MemoryBudget> budget, GroupId group, Post post);
+  ~BudgetShare() override { leave(); }
+  BudgetShare(const BudgetShare&) = delete;
+  BudgetShare& operator=(const BudgetShare&) = delete;
+
+  [[nodiscard]] std::string_view name() const override { return "groups/memory"; }
+  void on_start(DecorationContext& context) override;
+  void on_event(DecorationContext& context, const Event& event) override;
+  AppendVerdict on_append(DecorationContext& context, const AppendRequest& request) override;
+  void on_shut_down(DecorationContext& /*context*/) override { leave(); }
+
+ private:
+  void ask_to_release() override { post(&BudgetShare::release); }
+  void ask_for_snapshot() override { post(&BudgetShare::take_snapshot); }
+
+  void post(void (BudgetShare::*method)());
+  // `coming` is about to be added to what the node holds.
+  void look(std::uint64_t coming);
+  void release();
+  void end_release();
+  void take_snapshot();
+  void leave();
+
+  const std::shared_ptr<MemoryBudget> budget_;
+  const GroupId group_;
+  const Post post_;
+  const std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);
+  DecorationContext* context_ = nullptr;  // Null unless the node runs.
+  std::uint64_t reported_ = 0;
+  std::uint64_t applied_ = 0;           // Bytes of entries since the last report.
+  std::optional<std::uint64_t> limit_;  // As the node has it; empty after a release.
+  bool is_releasing_ = false;
+  bool is_taking_snapshot_ = false;
+};
+
+}  // namespace synod::groups
