@@ -19,6 +19,7 @@ BELOW = {
     "groups": ["base", "protocol", "node", "wire", "journal", "state", "host"],
     "follow": ["base", "protocol", "node", "wire", "journal", "state"],
     "client": ["base", "protocol", "node", "wire", "requests", "state", "host"],
+    "groups_client": ["base", "protocol", "node", "wire", "requests", "state", "host", "groups", "client"],
     "monitor": ["base", "protocol", "node", "host", "client"],
     "database": ["base", "node"],  # Only headers, which the next two share.
     "sqlite": ["base", "node", "database"], "rocksdb": ["base", "node", "database"],
@@ -29,7 +30,7 @@ BELOW = {
     "serve": ["base", "protocol", "node", "state", "host", "client", "decorations"],
     "config": ["base", "protocol", "node", "state", "host", "client", "decorations", "serve", "monitor"],
     "testing": ["base", "protocol", "node", "wire", "journal", "state"],
-    "examples": ["groups", "follow", "base", "protocol", "node", "wire", "journal", "state", "host", "client",
+    "examples": ["groups", "groups_client", "follow", "base", "protocol", "node", "wire", "journal", "state", "host", "client",
                  "simulation", "decorations", "serve", "config", "testing", "tls", "monitor", "tools", "sqlite", "rocksdb",
                  "compat"],
 }
@@ -58,6 +59,7 @@ PUBLIC = {
             " tcp_communicator text_file tls tls_session tracer typed_append typed_appends users old_append old_calls",
     "sqlite": "sql sqlite", "rocksdb": "rocksdb",
     "groups": "groups/", "follow": "feed", "tls": "authority", "monitor": "monitor",
+    "groups_client": "groups/group_client groups/group_port",
     "client": "admin_port client client_port status_line",
     "simulation": "simulation/", "testing": "testing/", "decorations": "decorations/",
     "serve": "serve", "config": "config settings",
@@ -65,10 +67,10 @@ PUBLIC = {
 FLOOR_OF = {name: floor for floor, names in PUBLIC.items() for name in names.split()}
 # The floors that may include each third-party header; a std header has neither dot nor slash.
 THIRD_PARTY = [
-    (r"absl/", "groups follow disk node wire requests journal state host client simulation decorations serve testing"
+    (r"absl/", "groups groups_client follow disk node wire requests journal state host client simulation decorations serve testing"
                " database sqlite rocksdb tls monitor config compat examples"),
     (r"cereal/", "state groups examples"),
-    (r"asio", "host groups client monitor serve config examples"),
+    (r"asio", "host groups groups_client client monitor serve config examples"),
     (r"sqlite3\.h", "sqlite examples"),
     (r"rocksdb/", "rocksdb examples"),
     (r"openssl/", "tls examples"),
@@ -93,7 +95,7 @@ BANNED = [  # pattern, floors that may not hold it, what is wrong
     (r"unordered_(map|set)|(flat|node)_hash_(map|set)", "base protocol", "uses a hash container"),
     (r"\bthrow\b(?! *\()", QUIET, "throws"),
     (r"(?<![\w_])assert\(", " ".join(BELOW), "uses assert: SYNOD_CHECK is always on"),
-    (r"\bco_(await|return|yield)\b", SEEDED + " host groups client", "uses a coroutine (docs/adr/0007)"),
+    (r"\bco_(await|return|yield)\b", SEEDED + " host groups groups_client client", "uses a coroutine (docs/adr/0007)"),
     (r"SYNOD_(HAS_|\w+_LEADERSHIP|DELEGATION|HEARTBEATS|CATCH_UP|AUTOFILL|MASTER_LEASES|VERIFICATION|"
      r"SNAPSHOTS)",
      QUIET + " state host",

@@ -23,6 +23,8 @@ def floor_of(path):
         return None
     if path.startswith("core/src/compat/api/"):  # Each folder is a part of the floor of its name.
         return path.split("/")[4]
+    if path.startswith("core/src/groups/client/"):
+        return "groups_client"
     if path.startswith("core/src/"):
         return path.split("/")[2]
     if path.startswith("core/tools/"):
@@ -36,7 +38,7 @@ def floor_of(path):
 
 def floor_of_header(name):
     name = name.removeprefix("detail/").removeprefix("compat/")
-    return FLOOR_OF.get(name.split("/")[0] + "/" if "/" in name else name.removesuffix(".hpp"))
+    return FLOOR_OF.get(name.removesuffix(".hpp")) or FLOOR_OF.get(name.split("/")[0] + "/")
 
 
 def rank_of(name):

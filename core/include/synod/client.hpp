@@ -127,6 +127,8 @@ class Client {
   template <std::derived_from<asio::execution_context> Context>
   Client(Context& context, ClientOptions options)
       : Client(context.get_executor(), std::move(options)) {}
+  // Not for applications.
+  explicit Client(ClientCorePtr core) : core_(std::move(core)) {}
   // Pending requests fail with kShutDown. If the executor still runs, the client ends its session
   // in the background. Until then io_context::run() does not return, for ClientOptions::patience at
   // most.

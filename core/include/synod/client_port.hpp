@@ -205,10 +205,11 @@ class ClientPort {
   // Serves a client on a connection that your program accepted. Requires: nothing was read from it.
   // A synod::Client's first byte is zero. Text never starts with it.
   void serve(asio::ip::tcp::socket socket);
+  // Not for applications. Requires: the port runs on that node's strand.
+  void close_with(const NodeCorePtr& node);
 
  private:
   class Implementation;
-  void close_with(const NodeCorePtr& node);
 
   std::shared_ptr<Implementation> implementation_;
 };

@@ -1,40 +1,26 @@
-// The client's side of the connection: which node to ask, and when to ask the next one.
-#include <synod/client.hpp>
+// The client of one cluster, and the calls of all clients.
+#include "client/client_core.hpp"
 
-#include <unistd.h>
-
-#include <algorithm>
 #include <utility>
 
-#include <absl/functional/function_ref.h>
-#include <asio/ip/tcp.hpp>
 #include <asio/post.hpp>
 
-#include <synod/asio_runtime.hpp>
-#include <synod/destinations.hpp>
 #include <synod/fields.hpp>
-#include <synod/status_line.hpp>
+#include <synod/tls.hpp>
 
-#include "client/client_link.hpp"
-#include "client/client_trace.hpp"
+#include "client/client_dialler.hpp"
 #include "host/shared/context_member.hpp"
 #include "host/shared/system_seed.hpp"
 #include "host/tcp/tcp_address.hpp"
-#include "requests/client_messages.hpp"
-#include "requests/client_requests.hpp"
 
 namespace synod {
 
 using namespace client_detail;
 using client_calls::Done;
 
-namespace {
+namespace client_detail {
 
-// How often the client checks for time-outs while requests are pending.
-constexpr Duration kLook = std::chrono::milliseconds(10);
-constexpr Duration kPause = std::chrono::milliseconds(20);
-
-std::string refusal_of(const ClientOptions& options) {
+std::string mistake_in_options(const ClientOptions& options) {
   if (options.nodes.empty()) return "ClientOptions::nodes is empty";
   for (const std::string& node : options.nodes) {
     if (!tcp_detail::parse_address(node).has_value()) {
@@ -55,234 +41,148 @@ std::string refusal_of(const ClientOptions& options) {
   return {};
 }
 
-}  // namespace
+// Both processes would use one session, and the cluster would take an entry of the one for a repeat
+// of the other's.
+std::string ClientGuard::refusal() const {
+  return is_forked() ? "this client was created before a fork: create a new one in this process"
+                     : mistake_;
+}
 
-// Everything happens on the strand.
-class ClientCore final : public std::enable_shared_from_this<ClientCore>,
-                         public ContextMember,
-                         private ClientLink::Owner {
+bool ClientGuard::refuses_to_close(ClientRequests::Closed& done) const {
+  if (!is_forked()) return false;
+  if (done) done(absl::FailedPreconditionError(refusal()));
+  return true;
+}
+
+void begin_cancellable(ClientRequests& requests, ClientCore::Begin request, Done done,
+                       const CancellationPtr& cancellation,
+                       absl::AnyInvocable<void(std::uint64_t number, const Cancellation&)> cancel) {
+  if (cancellation == nullptr)
+    return (void)request(requests, AsioRuntime::boot_time(), std::move(done));
+  if (cancellation->ends_with(Fate::kDidNotHappen))
+    return done(cancelled_status(Fate::kDidNotHappen));
+  // The request keeps its cancellation alive.
+  auto keeping = [cancellation, then = std::move(done)](absl::StatusOr<Payload> result) mutable {
+    then(std::move(result));
+  };
+  const std::uint64_t number = request(requests, AsioRuntime::boot_time(), std::move(keeping));
+  cancellation->listen([cancel = std::move(cancel), number, own = cancellation.get()]() mutable {
+    cancel(number, *own);
+  });
+}
+
+}  // namespace client_detail
+
+namespace {
+
+// Asks one node, and the next one when that fails. Everything happens on the strand.
+class ClusterClient final : public ClientCore,
+                            public std::enable_shared_from_this<ClusterClient>,
+                            public ContextMember,
+                            private ClientDialler::Owner {
  public:
-  ClientCore(const asio::any_io_executor& executor, ClientOptions options)
+  ClusterClient(const asio::any_io_executor& executor, ClientOptions options)
       : ContextMember(executor),
         options_(std::move(options)),
         runtime_(executor),
         timer_(runtime_.strand()),
-        refusal_(refusal_of(options_)),
         requests_(options_, system_seed()) {}
-  ~ClientCore() override { hang_up(); }
-  // Makes a request, and returns its number.
-  using Begin = absl::FunctionRef<std::uint64_t(ClientRequests&, Timestamp, Done)>;
-  void begin(Begin request, Done done, const CancellationPtr& cancellation);
-  void note_refused_append() { requests_.note_refused_append(); }
-  void close(ClientRequests::Closed done);
+  void begin(Begin request, Done done, const CancellationPtr& cancellation) override;
+  void note_refused_append() override { requests_.note_refused_append(); }
+  void close(ClientRequests::Closed done) override;
   void drop() override {
     const ClientCorePtr self = shared_from_this();
     requests_.drop();
   }
-  [[nodiscard]] const Strand& strand() const { return runtime_.strand(); }
+  [[nodiscard]] const Strand& strand() const override { return runtime_.strand(); }
 
  private:
-  [[nodiscard]] bool is_forked() const { return ::getpid() != process_; }
-  [[nodiscard]] std::string refusal() const;
   // Switches nodes, connects or sends, as the pending requests require.
   void act();
   void look_later();
   void look();
-  void connect();
-  void connected(std::uint64_t dial, const asio::error_code& error);
-  void hang_up();
-  [[nodiscard]] std::string why_closed(const Stream& stream) const;
-  void leave_node(const std::string& why);
-  bool on_frame(ClientLink& link, std::span<const std::byte> body) override;
-  void on_heard(ClientLink& /*link*/) override { requests_.heard(runtime_.now()); }
-  void on_ended(ClientLink& link) override;
+  [[nodiscard]] std::shared_ptr<void> kept_alive() override { return shared_from_this(); }
+  void on_progress() override { act(); }
+  void on_heard() override { requests_.heard(runtime_.now()); }
+  void on_answer(Answer answer) override {
+    requests_.on(runtime_.now(), std::move(answer));
+    act();
+  }
+  void on_left(const std::string& trouble, bool ends_name) override {
+    requests_.left_node(trouble, ends_name);
+  }
 
   ClientOptions options_;
   AsioRuntime runtime_;
   Timer timer_;
-  pid_t process_ = ::getpid();
-  std::string refusal_;  // Why the options are invalid; empty if they are valid.
+  ClientGuard guard_{mistake_in_options(options_)};
   ClientRequests requests_;
   bool will_look_ = false;
-
-  Destinations nodes_{options_.nodes};
-  std::vector<bool> has_answered_ = std::vector<bool>(options_.nodes.size());
-  std::shared_ptr<ClientLink> link_;
-  std::shared_ptr<Stream> dialling_;  // Until the end of the TLS handshake.
-  std::uint64_t dials_ = 0;
-  Timestamp dial_by_;
-  std::uint32_t nodes_left_ = 0;  // Since the last answer.
-  Timestamp connect_at_;
+  ClientDialler dialler_{options_, options_.nodes, runtime_.strand(), *this};
 };
 
-// --- Requests ------------------------------------------------------------------------------------
-
-// Both processes would use one session, and the cluster would take an entry of the one for a repeat
-// of the other's.
-std::string ClientCore::refusal() const {
-  return is_forked() ? "this client was created before a fork: create a new one in this process"
-                     : refusal_;
-}
-
-void ClientCore::begin(Begin request, Done done, const CancellationPtr& cancellation) {
-  if (const std::string why = refusal(); !why.empty()) return done(append_request::invalid(why));
-  if (is_cancelled(cancellation.get(), Fate::kDidNotHappen))
-    return done(cancelled_status(Fate::kDidNotHappen));
-  if (cancellation != nullptr) {
-    // The request keeps its cancellation alive.
-    done = [cancellation, then = std::move(done)](absl::StatusOr<Payload> result) mutable {
-      then(std::move(result));
-    };
-  }
-  const std::uint64_t number = request(requests_, runtime_.now(), std::move(done));
-  if (cancellation != nullptr) {
-    cancellation->listen([weak = weak_from_this(), number, own = cancellation.get()] {
-      const ClientCorePtr self = weak.lock();
-      if (self == nullptr) return;
-      self->requests_.cancel(number, *own);
-      // Not now: that would send the next requests, which the same signal may be about to cancel.
-      asio::post(self->strand(), [self] { self->act(); });
-    });
-  }
+void ClusterClient::begin(Begin request, Done done, const CancellationPtr& cancellation) {
+  if (const std::string why = guard_.refusal(); !why.empty())
+    return done(append_request::invalid(why));
+  begin_cancellable(requests_, request, std::move(done), cancellation,
+                    [weak = weak_from_this()](std::uint64_t number, const Cancellation& own) {
+                      const auto self = weak.lock();
+                      if (self == nullptr) return;
+                      self->requests_.cancel(number, own);
+                      // Not now: that would send the next requests, which the same signal may be
+                      // about to cancel.
+                      asio::post(self->strand(), [self] { self->act(); });
+                    });
   act();
 }
 
-void ClientCore::close(ClientRequests::Closed done) {
-  if (is_forked()) {
-    if (done) done(absl::FailedPreconditionError(refusal()));  // The destructor passes none.
-    return;
-  }
+void ClusterClient::close(ClientRequests::Closed done) {
+  if (guard_.refuses_to_close(done)) return;
   requests_.close(runtime_.now(), std::move(done));
   act();
 }
 
-void ClientCore::act() {
-  if (is_forked()) return;  // The connection is the other process's.
-  if (link_ != nullptr && !requests_.complaint().empty()) leave_node(requests_.complaint());
+void ClusterClient::act() {
+  if (guard_.is_forked()) return;  // The connection is the other process's.
+  if (dialler_.link() != nullptr && !requests_.complaint().empty())
+    dialler_.leave(requests_.complaint());
+  ClientLink* const link = dialler_.link();
   if (requests_.idle()) {
-    if (requests_.closed()) return hang_up();
-    if (link_ != nullptr) link_->rest();
+    if (requests_.closed()) return dialler_.hang_up();
+    if (link != nullptr) link->rest();
     // A node that hangs never ends the handshake, which would keep the executor busy.
-    if (dialling_ != nullptr && dialling_->tls() != nullptr) look_later();
+    if (dialler_.shakes_hands()) look_later();
     return;
   }
   const Timestamp now = runtime_.now();
   look_later();
-  if (link_ == nullptr) return connect();
-  link_->resume();
-  while (const Request* request = requests_.next_to_send(now)) {
-    if (options_.trace) options_.trace(trace_line(options_.nodes[nodes_.index()], *request));
-    link_->send(frame_of(*request));
-  }
+  if (link == nullptr) return dialler_.connect();
+  link->resume();
+  while (const Request* request = requests_.next_to_send(now)) dialler_.send(*request);
 }
 
 // The handler keeps the core alive, so requests complete even if the client is destroyed first.
-void ClientCore::look_later() {
+void ClusterClient::look_later() {
   if (std::exchange(will_look_, true)) return;
   timer_.expires_after(kLook);
   timer_.async_wait([self = shared_from_this()](const asio::error_code&) { self->look(); });
 }
 
-void ClientCore::look() {
+void ClusterClient::look() {
   will_look_ = false;
   requests_.tick(runtime_.now());
-  if (dialling_ != nullptr && runtime_.now() >= dial_by_) leave_node("no answer");
+  dialler_.look();
   act();
 }
 
-// --- The node that is asked ----------------------------------------------------------------------
-
-void ClientCore::connect() {
-  if (dialling_ != nullptr || link_ != nullptr || runtime_.now() < connect_at_) return;
-  const auto next = nodes_.current();
-  if (!next.has_value()) return;
-  if (!next->ok()) return leave_node(std::string(next->status().message()));
-  dialling_ = std::make_shared<Stream>(Socket(strand()));
-  // Give up early, since the next node may answer at once. Each lap allows more time.
-  const std::size_t laps = nodes_left_ / nodes_.size();
-  dial_by_ = runtime_.now().after(doubled(options_.patience / 4, laps));
-  if (const asio::error_code error = open_socket(dialling_->socket(), (*next)->protocol())) {
-    return leave_node(error.message());
-  }
-  dialling_->socket().async_connect(**next, [self = shared_from_this(), dial = ++dials_,
-                                             stream = dialling_](const asio::error_code& error) {
-    self->connected(dial, error ? error : stream->refuse_itself());
-  });
-}
-
-void ClientCore::connected(std::uint64_t dial, const asio::error_code& error) {
-  if (dial != dials_ || dialling_ == nullptr) return;
-  if (error && dialling_->tls() == nullptr) return leave_node(error.message());
-  dialling_->note_error(error);
-  if (error) return leave_node(why_closed(*dialling_));
-  if (options_.tls != nullptr && dialling_->tls() == nullptr) {
-    dial_by_ = dial_by_.after(options_.patience);
-    dialling_->secure(options_.tls->begin(TlsRole::kDialsNode), kClientTlsBufferBytes,
-                      [self = shared_from_this(), dial](const asio::error_code& failed) {
-                        self->connected(dial, failed);
-                      });
-    return act();
-  }
-  link_ = std::make_shared<ClientLink>(std::move(dialling_), static_cast<ClientLink::Owner&>(*this),
-                                       kFrameBytesMax);
-  if (options_.tls != nullptr && !options_.tls->password().empty())
-    link_->send(frame_of(Login{options_.tls->name().user, options_.tls->password()}));
-  link_->greet();
-  act();
-}
-
-void ClientCore::hang_up() {
-  ++dials_;
-  if (dialling_ != nullptr) std::exchange(dialling_, nullptr)->close();
-  if (link_ != nullptr) std::exchange(link_, nullptr)->close();
-}
-
-void ClientCore::leave_node(const std::string& why) {
-  const std::string trouble = nodes_.text() + ": " + why;
-  if (options_.trace) options_.trace("leaving " + one_line(trouble));
-  hang_up();
-  const std::size_t name = nodes_.index();
-  const bool ends_name = nodes_.pass() || nodes_.index() != name;
-  requests_.left_node(trouble, ends_name);
-  // Once all nodes have failed, the client backs off exponentially.
-  const std::size_t laps = ++nodes_left_ / nodes_.size();
-  connect_at_ = laps == 0 ? Timestamp() : runtime_.now().after(doubled(kPause, laps));
-}
-
-bool ClientCore::on_frame(ClientLink& /*link*/, std::span<const std::byte> body) {
-  Answer answer;
-  if (!decode(body, answer)) return false;
-  if (options_.trace) options_.trace(trace_line(options_.nodes[nodes_.index()], answer));
-  if (!answer.error.has_value()) nodes_left_ = 0;
-  has_answered_[nodes_.index()] = true;
-  requests_.on(runtime_.now(), std::move(answer));
-  act();
-  return true;
-}
-
-void ClientCore::on_ended(ClientLink& link) {
-  link_.reset();
-  leave_node(why_closed(link.stream()));
-  act();
-}
-
-std::string ClientCore::why_closed(const Stream& stream) const {
-  if (const auto refused = stream.refusal()) return refused->text;
-  if (stream.error() && stream.error() != asio::error::connection_reset) {
-    return stream.error().message();
-  }
-  if (has_answered_[nodes_.index()]) return "it closed the connection";
-  return std::string("it closed the connection: check that this is the address of a client port") +
-         (options_.tls != nullptr ? " with TLS, and read the node's log"
-                                  : ", and whether it needs TLS");
-}
+}  // namespace
 
 // --- The calls -----------------------------------------------------------------------------------
 
 namespace client_calls {
 
 ClientCorePtr make(const asio::any_io_executor& executor, ClientOptions options) {
-  return std::make_shared<ClientCore>(executor, std::move(options));
+  return std::make_shared<ClusterClient>(executor, std::move(options));
 }
 
 asio::any_io_executor executor_of(const ClientCorePtr& core) { return core->strand(); }

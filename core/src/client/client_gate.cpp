@@ -7,6 +7,7 @@
 
 #include <synod/checksum.hpp>
 
+#include "client/client_router.hpp"
 #include "host/shared/crowded_host.hpp"
 
 namespace synod::client_detail {
@@ -225,8 +226,7 @@ absl::Status ClientGate::authorize(const std::string& user, const Request& reque
   }
   if (why.empty()) return absl::OkStatus();
   // Another node may have taken an earlier copy of an append. After kInvalid the client asks there.
-  const auto* const append = std::get_if<AppendMessage>(&request.what);
-  const Fate fate = append != nullptr ? append->entry.fate_if_refused() : Fate::kDidNotHappen;
+  const Fate fate = fate_if_refused(request);
   const auto kind =
       fate == Fate::kUnknown ? AppendErrorKind::kInvalid : AppendErrorKind::kUnacceptable;
   return to_status({.kind = kind, .fate = fate, .detail = std::move(why)});

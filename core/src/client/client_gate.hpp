@@ -28,6 +28,8 @@ class ClientGate {
   void admit(Socket socket, Admitted admitted);
   // An error if the admitted `user` may not make this request.
   [[nodiscard]] absl::Status authorize(const std::string& user, const Request& request) const;
+  // Empty if the caller whose certificate names `user` may administer.
+  [[nodiscard]] std::string why_no_administrator(const std::string& user) const;
   void close();
 
  private:
@@ -56,8 +58,6 @@ class ClientGate {
   void proceed(const CallerPtr& caller, const asio::error_code& error, Step next);
   void on_secured(const CallerPtr& caller);
   void on_administrator(const CallerPtr& caller);
-  // Empty if `user` may administer.
-  [[nodiscard]] std::string why_no_administrator(const std::string& user) const;
   void on_login_head(const CallerPtr& caller);
   void on_login(const CallerPtr& caller);
   void let_in(const CallerPtr& caller, const std::string& user);

@@ -19,6 +19,8 @@
 
 #include "client/client_gate.hpp"
 #include "client/client_link.hpp"
+#include "client/client_router.hpp"
+#include "client/shares.hpp"
 #include "client/unsent_answers.hpp"
 #include "host/tcp/tcp_address.hpp"
 #include "requests/serve.hpp"
@@ -34,8 +36,6 @@ constexpr std::size_t kUnsentBytesMax = 256u << 10;
 constexpr int kUnacknowledgedMilliseconds = 30'000;
 // A request outlives its connection. A client that is still there asks again.
 constexpr Duration kWithinMax = std::chrono::minutes(1);
-// Small requests and answers bypass the byte limits, because they keep sessions alive.
-constexpr std::size_t kSmallBytes = 256;
 
 ClientPortOptions within_descriptor_limit(ClientPortOptions options) {
   rlimit limit{};
@@ -45,22 +45,28 @@ ClientPortOptions within_descriptor_limit(ClientPortOptions options) {
   return options;
 }
 
-absl::Status refusal_when_busy(const Request& request) {
+absl::Status refusal_when_busy(const Request& request, const std::string& limit) {
+  return to_status({.kind = AppendErrorKind::kOverloaded,
+                    .fate = fate_if_refused(request),
+                    .detail = "the requests in progress exceed " + limit});
+}
+
+// What a request takes of the port's bytes. A stuck part must not collect small ones without end.
+std::size_t weight_of(std::size_t bytes) { return std::max(bytes, kSmallBytes); }
+
+}  // namespace
+
+Fate client_detail::fate_if_refused(const Request& request) {
   const auto* const append = std::get_if<AppendMessage>(&request.what);
-  return to_status(
-      {.kind = AppendErrorKind::kOverloaded,
-       .fate = append != nullptr ? append->entry.fate_if_refused() : Fate::kDidNotHappen,
-       .detail = "the requests in progress exceed ClientPortOptions::busy_bytes_max"});
+  return append != nullptr ? append->entry.fate_if_refused() : Fate::kDidNotHappen;
 }
 
 // An append has taken effect by now. Its repeat has no effect, and gets the outcome.
-absl::Status refusal_of_answer(bool is_append) {
+absl::Status client_detail::refusal_of_answer(bool is_append) {
   return to_status({.kind = AppendErrorKind::kOverloaded,
                     .fate = is_append ? Fate::kUnknown : Fate::kDidNotHappen,
                     .detail = "the unsent answers exceed ClientPortOptions::unsent_bytes_max"});
 }
-
-}  // namespace
 
 class ClientPort::Implementation : public std::enable_shared_from_this<Implementation> {
  public:
@@ -88,8 +94,11 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
     void on_drained(ClientLink& /*from*/) override { go_on(); }
     void on_ended(ClientLink& /*from*/) override { port->drop(*this); }
     bool may_grow(ClientLink& /*from*/) override { return port->begin_large(*this); }
-    void begin(const Request& request, std::size_t bytes);
-    void answer(std::uint64_t number, absl::StatusOr<Payload> result);
+    // Counts a request in progress, and returns what takes its result.
+    auto begin(const Request& request, std::size_t bytes);
+    void route(const Request& request, std::size_t bytes);
+    void answer(std::uint64_t number, absl::StatusOr<Payload> result,
+                const ClientRouter::Postscript* postscript = nullptr);
     void go_on();
     [[nodiscard]] bool is_full() const {
       return busy >= port->options_.requests_max ||
@@ -102,6 +111,8 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
     std::string user;      // Empty without TLS.
     std::size_t busy = 0;  // Requests without an answer.
     std::size_t busy_bytes = 0;
+    Shares request_shares{port->options_.requests_max};  // Only a port with a router uses these.
+    Shares byte_shares{port->options_.busy_bytes_max / 2};
     std::size_t unsent_bytes = 0;  // As last counted in the port's sum.
     std::list<std::shared_ptr<Connection>>::iterator place;
     bool sends_large = false;                     // It is in `large_`.
@@ -116,6 +127,7 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
   void admit_large();
 
   std::unique_ptr<ClientService> service_;
+  ClientRouter* router_ = dynamic_cast<ClientRouter*>(service_.get());  // Null for one node.
   ClientPortOptions options_;
   ClientGate gate_{options_, *service_};
   Strand strand_;
@@ -124,6 +136,7 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
   std::vector<Connection*> large_;  // Those that are sending a large request, the oldest first.
   Timer patience_;                  // Closes the oldest of them if it is late and another waits.
   std::size_t busy_bytes_ = 0;      // Also of connections that have ended.
+  Shares shares_{options_.busy_bytes_max};
   UnsentAnswers unsent_{options_.unsent_bytes_max};
   std::atomic<bool> closed_ = false;  // listen() reads it on any thread.
   mutable std::mutex mutex_;
@@ -131,6 +144,26 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
 };
 
 // --- Clients -------------------------------------------------------------------------------------
+
+auto ClientPort::Implementation::Connection::begin(const Request& request, std::size_t bytes) {
+  busy_bytes += bytes;
+  port->busy_bytes_ += bytes;
+  // The client, or the port, may be gone when the answer comes.
+  return [weak = weak_from_this(), weak_port = port->weak_from_this(), bytes,
+          is_append = std::holds_alternative<AppendMessage>(request.what), number = request.number](
+             absl::StatusOr<Payload> result, const ClientRouter::Postscript* postscript = nullptr) {
+    const auto open = weak_port.lock();
+    if (open == nullptr) return;
+    open->busy_bytes_ -= bytes;
+    const auto asked = weak.lock();
+    if (asked == nullptr) return;
+    asked->busy_bytes -= bytes;
+    const bool is_large = result.ok() && result->size() > kSmallBytes;
+    const bool has_room = open->unsent_.has_room(asked->unsent_bytes, is_append);
+    asked->answer(number, is_large && !has_room ? refusal_of_answer(is_append) : std::move(result),
+                  postscript);
+  };
+}
 
 bool ClientPort::Implementation::Connection::on_frame(ClientLink& from,
                                                       std::span<const std::byte> body) {
@@ -143,32 +176,41 @@ bool ClientPort::Implementation::Connection::on_frame(ClientLink& from,
   if (absl::Status allowed = port->gate_.authorize(user, request); !allowed.ok()) {
     answer(request.number, std::move(allowed));
   } else if (body.size() > kSmallBytes && port->busy_bytes_ > port->options_.busy_bytes_max) {
-    answer(request.number, refusal_when_busy(request));
+    answer(request.number, refusal_when_busy(request, "ClientPortOptions::busy_bytes_max"));
+  } else if (port->router_ != nullptr) {
+    route(request, body.size());
   } else {
-    begin(request, body.size());
+    client_detail::serve(*port->service_, request, begin(request, body.size()));
   }
   if (is_full()) from.pause();
   return true;
 }
 
-void ClientPort::Implementation::Connection::begin(const Request& request, std::size_t bytes) {
-  busy_bytes += bytes;
-  port->busy_bytes_ += bytes;
-  // The client, or the port, may be gone when the answer comes.
-  auto done = [weak = weak_from_this(), weak_port = port->weak_from_this(), bytes,
-               is_append = std::holds_alternative<AppendMessage>(request.what),
-               number = request.number](absl::StatusOr<Payload> result) {
-    const auto open = weak_port.lock();
-    if (open == nullptr) return;
-    open->busy_bytes_ -= bytes;
-    const auto asked = weak.lock();
-    if (asked == nullptr) return;
-    asked->busy_bytes -= bytes;
-    const bool is_large = result.ok() && result->size() > kSmallBytes;
-    const bool has_room = open->unsent_.has_room(asked->unsent_bytes, is_append);
-    asked->answer(number, is_large && !has_room ? refusal_of_answer(is_append) : std::move(result));
+// A part that exceeded its share would stop the reading of the connection, or fill the port.
+void ClientPort::Implementation::Connection::route(const Request& request, std::size_t bytes) {
+  const std::uint64_t part = port->router_->part_of(request);
+  if (!request_shares.has_room(part, 1) || !byte_shares.has_room(part, bytes) ||
+      !port->shares_.has_room(part, weight_of(bytes))) {
+    return answer(request.number, refusal_when_busy(request, "this group's share of the port"));
+  }
+  request_shares.take(part, 1);
+  byte_shares.take(part, bytes);
+  port->shares_.take(part, weight_of(bytes));
+  auto reply = [weak = weak_from_this(), weak_port = port->weak_from_this(), part, bytes,
+                done = begin(request, bytes)](absl::StatusOr<Payload> result,
+                                              const ClientRouter::Postscript* postscript) {
+    if (const auto open = weak_port.lock()) open->shares_.give_back(part, weight_of(bytes));
+    if (const auto asked = weak.lock()) {
+      asked->request_shares.give_back(part, 1);
+      asked->byte_shares.give_back(part, bytes);
+    }
+    done(std::move(result), postscript);
   };
-  client_detail::serve(*port->service_, request, std::move(done));
+  const auto check = [this] {
+    const TlsSession* const tls = link->stream().tls();
+    return port->gate_.why_no_administrator(tls != nullptr ? tls->peer().user : "");
+  };
+  port->router_->route(request, check, std::move(reply));
 }
 
 bool ClientPort::Implementation::Connection::on_long_frame(ClientLink& /*from*/,
@@ -183,9 +225,13 @@ bool ClientPort::Implementation::Connection::on_long_frame(ClientLink& /*from*/,
 }
 
 void ClientPort::Implementation::Connection::answer(std::uint64_t number,
-                                                    absl::StatusOr<Payload> result) {
+                                                    absl::StatusOr<Payload> result,
+                                                    const ClientRouter::Postscript* postscript) {
   --busy;
-  link->send(frame_of(answer_of(number, port->service_->cluster(), std::move(result))));
+  const ClusterId cluster = postscript != nullptr ? postscript->cluster : port->service_->cluster();
+  Answer whole = answer_of(number, cluster, std::move(result));
+  if (postscript != nullptr && whole.error.has_value()) whole.value = postscript->hint;
+  link->send(frame_of(whole));
   go_on();
 }
 

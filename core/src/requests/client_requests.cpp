@@ -59,7 +59,7 @@ ClientRequests::ClientRequests(const ClientOptions& options, std::uint64_t nonce
 std::uint64_t ClientRequests::append(Timestamp now, Payload entry,
                                      const ClientRequestOptions& options, Done done,
                                      StateVersion needs) {
-  if (options_.ordered && order_.is_broken()) {
+  if (is_broken()) {
     done(after_failure(Fate::kDidNotHappen));
     return 0;
   }
@@ -315,6 +315,17 @@ void ClientRequests::on(Timestamp now, Answer answer) {
   outcome_bytes_ = std::max(outcome_bytes_ / 2, std::exchange(latest_bytes_, 0));
 }
 
+void ClientRequests::turned_away(std::uint64_t number) {
+  const auto found = operations_.find(number);
+  if (found == operations_.end() || found->second.stage != Stage::kSent) return;
+  Operation& operation = found->second;
+  const auto* const append = std::get_if<AppendMessage>(&operation.request.what);
+  if (append != nullptr && append->entry.is_first) operation.may_have_happened = false;
+  --operation.attempts;
+  --sent_;
+  make_ready(operation);
+}
+
 // Switching nodes would resend all requests, so the client waits for a node that is only busy.
 bool ClientRequests::stays_overloaded(Timestamp now, AppendErrorKind kind) {
   if (kind != AppendErrorKind::kOverloaded) return false;
@@ -339,7 +350,7 @@ void ClientRequests::failed(Timestamp now, Operation& operation, AppendError err
   // If all nodes belong to another cluster, none will ever know the outcome. One address may lead
   // to several nodes, so the client keeps trying for a while.
   const bool is_misled =
-      error.kind == AppendErrorKind::kWrongNode && wrong_nodes_ >= options_.nodes.size() &&
+      error.kind == AppendErrorKind::kWrongNode && wrong_nodes_ >= node_count_ &&
       now >=
           (operation.until_certain ? operation.deadline : operation.began.after(options_.patience));
   const auto* const append = std::get_if<AppendMessage>(&operation.request.what);
@@ -359,8 +370,7 @@ void ClientRequests::failed(Timestamp now, Operation& operation, AppendError err
   }
   const bool is_elsewhere =
       is_unread && error.fate == Fate::kUnknown &&
-      (now < operation.deadline ||
-       (operation.until_certain && ++operation.unread < options_.nodes.size()));
+      (now < operation.deadline || (operation.until_certain && ++operation.unread < node_count_));
   operation.may_have_happened = error.fate != Fate::kDidNotHappen;
   if (error.kind == AppendErrorKind::kSessionEnded && !operation.may_have_happened &&
       now < operation.deadline && !options_.ordered) {
@@ -433,7 +443,7 @@ void ClientRequests::count_nodes_lacking(bool ends_name) {
     if (!lacks) {
       operation.nodes_lacking = 0;
     } else if (ends_name && operation.name_lacks_entries &&
-               ++operation.nodes_lacking >= options_.nodes.size()) {
+               ++operation.nodes_lacking >= node_count_) {
       hopeless.push_back(number);
     } else {
       make_ready(operation);
@@ -460,8 +470,7 @@ void ClientRequests::left_node(const std::string& why, bool ends_name) {
   }
   count_nodes_lacking(ends_name);
   begins_name_ = ends_name;
-  if (ends_name && !denial_.empty() && ++left_since_denial_ >= options_.nodes.size())
-    give_up_as_denied();
+  if (ends_name && !denial_.empty() && ++left_since_denial_ >= node_count_) give_up_as_denied();
 }
 
 void ClientRequests::tick(Timestamp now) {
@@ -485,11 +494,6 @@ void ClientRequests::tick(Timestamp now) {
     if (found != operations_.end()) give_up(found->second, AppendErrorKind::kDeadline);
   }
   if (needs_session) open_session(now);
-}
-
-Fate ClientRequests::fate_so_far(const Operation& operation) {
-  return !operation.request.only_reads() && operation.may_have_happened ? Fate::kUnknown
-                                                                        : Fate::kDidNotHappen;
 }
 
 void ClientRequests::give_up(Operation& operation, AppendErrorKind kind) {

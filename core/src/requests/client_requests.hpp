@@ -64,6 +64,14 @@ class ClientRequests {
   // The client has switched nodes. The new node gets all unanswered requests.
   // `ends_name` is false if the node's name has another IP address to try.
   void left_node(const std::string& why, bool ends_name = true);
+  // Instead of on(): the node has not taken the request, which is to be sent again at once.
+  void turned_away(std::uint64_t number);
+  // How many nodes the owner asks in turn. At first, those of the options.
+  void set_node_count(std::size_t count) { node_count_ = count; }
+  // The requests that the current node has yet to answer.
+  [[nodiscard]] std::size_t in_flight() const { return sent_; }
+  // The client is ordered, and all further appends fail.
+  [[nodiscard]] bool is_broken() const { return options_.ordered && order_.is_broken(); }
   [[nodiscard]] bool closed() const { return closed_; }
   // Nothing waits for an answer.
   [[nodiscard]] bool idle() const { return operations_.empty(); }
@@ -116,7 +124,10 @@ class ClientRequests {
   void give_up_as_denied();
   static void note_gap(Operation& operation, const AppendError& error);
   void count_nodes_lacking(bool ends_name);
-  [[nodiscard]] static Fate fate_so_far(const Operation& operation);
+  [[nodiscard]] static Fate fate_so_far(const Operation& operation) {
+    return !operation.request.only_reads() && operation.may_have_happened ? Fate::kUnknown
+                                                                          : Fate::kDidNotHappen;
+  }
   void give_up(Operation& operation, AppendErrorKind kind);
   void end(std::uint64_t number, absl::StatusOr<Payload> result);
 
@@ -130,6 +141,7 @@ class ClientRequests {
   void name(AppendMessage& append);
 
   const ClientOptions options_;
+  std::size_t node_count_ = options_.nodes.size();
   std::map<std::uint64_t, Operation, ByCount> operations_;  // By the number of the request.
   std::deque<std::uint64_t> ready_;                         // Those to be sent, in order.
   std::deque<std::uint64_t> unnamed_;                       // Appends that were never sent.

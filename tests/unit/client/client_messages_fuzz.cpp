@@ -5,6 +5,7 @@
 
 #include <cstring>
 
+#include "groups/client/group_messages.hpp"
 #include "requests/client_messages.hpp"
 #include "support/allocation_bound.hpp"
 
@@ -31,7 +32,9 @@ void fuzz_request(std::span<const std::byte> body) {
   Login login;
   (void)decode_and_compare(body, login);
   Request request;
-  if (decode_and_compare(body, request)) (void)misdirected(request, "a", ClusterId(1));
+  if (!decode_and_compare(body, request)) return;
+  (void)misdirected(request, "a", ClusterId(1));
+  (void)groups::target_in(request.name, "a");
 }
 
 // An answer need not come out as it went in: the reader drops the excess sections of a vote.
@@ -51,6 +54,14 @@ void fuzz_values(std::span<const std::byte> value) {
   (void)from_bytes(value, answer);
 }
 
+// A machine in a route takes two bytes at least, and 40 in memory.
+template <class Value>
+void fuzz_group_value(std::span<const std::byte> bytes) {
+  const testing::AllocationBound bound(bytes.size(), {.factor = 24});
+  Value value;
+  (void)from_bytes(bytes, value);
+}
+
 }  // namespace
 
 // The worst case is longer than the fuzzer's inputs.
@@ -66,5 +77,9 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* input, std::size_t siz
   fuzz_request(body);
   fuzz_answer(body);
   fuzz_values(body);
+  fuzz_group_value<groups::Route>(body);
+  fuzz_group_value<groups::Order>(body);
+  fuzz_group_value<groups::Verdict>(body);
+  fuzz_group_value<groups::AddressNote>(body);
   return 0;
 }

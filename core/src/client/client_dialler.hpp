@@ -1,0 +1,79 @@
+// A client's connection to one of a list of addresses: dialling, TLS, login and back-off.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include <synod/client_options.hpp>
+#include <synod/destinations.hpp>
+
+#include "client/client_link.hpp"
+#include "requests/client_messages.hpp"
+
+namespace synod::client_detail {
+
+// Everything happens on the strand. It has no timer: the owner calls look() regularly.
+class ClientDialler final : private ClientLink::Owner {
+ public:
+  class Owner {
+   public:
+    virtual ~Owner() = default;
+    // Keeps the dialler alive while it dials.
+    [[nodiscard]] virtual std::shared_ptr<void> kept_alive() = 0;
+    // The handshake has begun, or the link has come or gone. Never from inside a call.
+    virtual void on_progress() = 0;
+    // Some bytes came, perhaps a part of an answer.
+    virtual void on_heard() = 0;
+    virtual void on_answer(Answer answer) = 0;
+    // Also from inside a call. `ends_name` is false if the name has another IP address to try.
+    virtual void on_left(const std::string& trouble, bool ends_name) = 0;
+  };
+
+  // It uses `options` until hang_up().
+  ClientDialler(const ClientOptions& options, std::vector<std::string> addresses, Strand strand,
+                Owner& owner);
+  ~ClientDialler() override { hang_up(); }
+  ClientDialler(const ClientDialler&) = delete;
+  ClientDialler& operator=(const ClientDialler&) = delete;
+
+  // Dials, unless it is connected, dials already, or backs off.
+  void connect();
+  // Gives up an attempt that takes too long.
+  void look();
+  // Hangs up, and goes on to the next address.
+  void leave(const std::string& why);
+  void hang_up();
+  // Requires: link() is not null. In the trace, `remark` follows the address.
+  void send(const Request& request, std::string_view remark = {});
+
+  // Null while it is not connected.
+  [[nodiscard]] ClientLink* link() const { return link_.get(); }
+  [[nodiscard]] bool is_dialling() const { return dialling_ != nullptr; }
+  [[nodiscard]] bool shakes_hands() const { return is_dialling() && dialling_->tls() != nullptr; }
+  [[nodiscard]] const std::string& address() const { return addresses_[nodes_.index()]; }
+
+ private:
+  void connected(std::uint64_t dial, const asio::error_code& error);
+  [[nodiscard]] std::string why_closed(const Stream& stream) const;
+  bool on_frame(ClientLink& link, std::span<const std::byte> body) override;
+  void on_heard(ClientLink& /*link*/) override { owner_.on_heard(); }
+  void on_ended(ClientLink& link) override;
+
+  const ClientOptions& options_;
+  const std::vector<std::string> addresses_;
+  Strand strand_;
+  Owner& owner_;
+  Destinations nodes_{addresses_};
+  std::vector<bool> has_answered_ = std::vector<bool>(addresses_.size());
+  std::shared_ptr<ClientLink> link_;
+  std::shared_ptr<Stream> dialling_;  // Until the end of the TLS handshake.
+  std::uint64_t dials_ = 0;
+  Timestamp dial_by_;
+  std::uint32_t nodes_left_ = 0;  // Since the last answer.
+  Timestamp connect_at_;
+};
+
+}  // namespace synod::client_detail

@@ -1,0 +1,47 @@
+// Takes requests of clients to the strand of their group, and the answers back.
+#pragma once
+
+#include <atomic>
+#include <cstddef>
+#include <memory>
+#include <vector>
+
+#include <synod/groups/group_port.hpp>
+
+#include "client/client_router.hpp"
+#include "groups/client/group_messages.hpp"
+
+namespace synod::groups {
+
+struct GroupCall {
+  client_detail::Request request;
+  bool wants_leader = false;
+  client_detail::ClientRouter::Reply reply;
+
+  // On the port's strand. The request has had no effect here.
+  void refuse(AppendErrorKind kind, std::string why, Payload hint = {});
+};
+using GroupCalls = std::vector<GroupCall>;
+
+// All threads share it.
+class GroupCourier final : public std::enable_shared_from_this<GroupCourier> {
+ public:
+  // Beyond `bytes_max` of answers on their way to `port`, it refuses large answers to queries.
+  GroupCourier(asio::any_io_executor port, std::size_t bytes_max)
+      : port_(std::move(port)), bytes_max_(bytes_max) {}
+
+  // The leader in `route` counts only if the node knows none.
+  void deliver(const AnyNode& node, GroupPort::ServiceMaker maker, Route route, GroupCalls calls);
+
+ private:
+  void serve(const AnyNode& node, ClientService& service, Route route, GroupCalls calls);
+  void refuse(GroupCall call, AppendErrorKind kind, std::string why, Payload hint = {});
+  void answer(client_detail::ClientRouter::Reply reply, ClusterId cluster, bool only_reads,
+              absl::StatusOr<Payload> result);
+
+  const asio::any_io_executor port_;
+  const std::size_t bytes_max_;
+  std::atomic<std::size_t> bytes_ = 0;
+};
+
+}  // namespace synod::groups

@@ -1,0 +1,201 @@
+#include "groups/client/group_dispatcher.hpp"
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+#include <variant>
+
+#include <synod/fields.hpp>
+
+namespace synod::groups {
+namespace {
+
+using client_detail::ClientRouter;
+
+constexpr std::size_t kWaitingCallsMax = 16'384;
+
+// After an error that is no verdict, the client asks another machine.
+HostCore::Done<absl::Status> answering(GroupCall call) {
+  return [call = std::move(call)](const absl::Status& status) mutable {
+    const std::string text(status.message());
+    if (append_error(status).has_value()) return call.reply(status, nullptr);
+    if (absl::IsUnavailable(status) || absl::IsDeadlineExceeded(status)) {
+      return call.refuse(AppendErrorKind::kNoQuorum, text);
+    }
+    call.reply(
+        to_payload(Verdict{static_cast<std::uint32_t>(status.code()), Payload::copy_of(text)}),
+        nullptr);
+  };
+}
+
+// The errors are those that end a request of any client. The sessions have gone with the group.
+void refuse_as_absent(GroupCall& call, const std::string& why) {
+  if (std::holds_alternative<client_detail::EndRequest>(call.request.what))
+    return call.reply(Payload(), nullptr);
+  const bool may_have_happened = client_detail::fate_if_refused(call.request) == Fate::kUnknown;
+  call.refuse(may_have_happened ? AppendErrorKind::kSessionEnded : AppendErrorKind::kInvalid, why,
+              to_payload(Route()));
+}
+
+}  // namespace
+
+GroupDispatcher::GroupDispatcher(Host& host, const GroupPortOptions& options)
+    : host_(host.host_core()),
+      book_(host.decorate(std::make_unique<AddressBook>())),
+      clients_change_groups_(options.clients_change_groups && !options.port.users.has_value()),
+      courier_(
+          std::make_shared<GroupCourier>(machines()->executor(), options.port.unsent_bytes_max)) {}
+
+void GroupDispatcher::offer(std::string kind, GroupPort::ServiceMaker maker) {
+  post_to(machines()->executor(), [self = shared_from_this(), kind = std::move(kind), maker] {
+    self->makers_[kind] = maker;
+  });
+}
+
+void GroupDispatcher::advertise(std::string address) {
+  machines()->run([book = &book_, address = std::move(address)] { book->advertise(address); });
+}
+
+void GroupDispatcher::route(const client_detail::Request& request, ClientRouter::AdminCheck check,
+                            ClientRouter::Reply reply) {
+  const std::optional<Target> target = target_in(request.name, machines()->cluster_name());
+  GroupCall call{request, target.has_value() && target->wants_leader, std::move(reply)};
+  if (!target.has_value()) return refuse_name(call);
+  if (target->group == GroupId(0)) return obey(std::move(call), check);
+  make_room();
+  const auto [waiting, is_new] = waiting_.try_emplace(target->group);
+  waiting->second.calls.push_back(std::move(call));
+  ++waiting_calls_;
+  if (is_new) locate(target->group);
+}
+
+void GroupDispatcher::refuse_name(GroupCall& call) const {
+  const std::string& own = machines()->cluster_name();
+  const std::string& name = call.request.name;
+  if (name.empty() || name == own || name.starts_with(own + "/")) {
+    return call.refuse(
+        AppendErrorKind::kInvalid,
+        "this port serves many groups: use a GroupClient, or name one group, as in \"" + own +
+            "/7\"");
+  }
+  call.reply(to_status(*client_detail::misdirected(call.request, own, ClusterId())), nullptr);
+}
+
+void GroupDispatcher::obey(GroupCall call, ClientRouter::AdminCheck check) {
+  const auto* const ask = std::get_if<client_detail::AskRequest>(&call.request.what);
+  Order order;
+  if (ask == nullptr || !from_bytes(ask->query.bytes(), order)) {
+    return call.refuse(AppendErrorKind::kInvalid,
+                       "this is no valid request to the catalog of groups");
+  }
+  if (order.verb == Verb::kList) return call.reply(to_payload(all_machines()), nullptr);
+  if (const std::string why = clients_change_groups_ ? "" : check(); !why.empty()) {
+    return call.refuse(AppendErrorKind::kUnacceptable, why);
+  }
+  if (order.verb == Verb::kRemove) return host_->remove(order.group, answering(std::move(call)));
+  GroupPlan plan;
+  if (!from_bytes(order.plan.bytes(), plan)) {
+    return call.refuse(AppendErrorKind::kInvalid, "the plan is malformed, or has too long a name");
+  }
+  host_->create(order.group, std::move(plan), answering(std::move(call)));
+}
+
+// Calls for a group that runs hardly wait, so this hits those for unknown and starting groups.
+void GroupDispatcher::make_room() {
+  if (waiting_calls_ < kWaitingCallsMax) return;
+  waiting_calls_ = 0;
+  for (auto& [group, waiting] : waiting_) {
+    waiting.asked_for = 0;
+    for (GroupCall& call : std::exchange(waiting.calls, {})) {
+      call.refuse(AppendErrorKind::kOverloaded,
+                  "too many requests wait for unknown or starting groups");
+    }
+  }
+}
+
+void GroupDispatcher::locate(GroupId group) {
+  Waiting& waiting = waiting_.at(group);
+  waiting.asked_for = waiting.calls.size();
+  host_->locate(group,
+                [weak = weak_from_this(), group](const absl::StatusOr<GroupLocation>& location) {
+                  if (const auto self = weak.lock()) self->on_located(group, location);
+                });
+}
+
+void GroupDispatcher::on_located(GroupId group, const absl::StatusOr<GroupLocation>& location) {
+  if (absl::IsNotFound(location.status())) return on_absent(group, location.status());
+  if (!location.ok()) {
+    return refuse_all(
+        group, AppendErrorKind::kNoQuorum,
+        "cannot look " + describe(group) + " up: " + std::string(location.status().message()));
+  }
+  Route route = route_to(location->members, location->leader);
+  if (std::ranges::count(location->members, route.from) == 0) {
+    return refuse_all(group, AppendErrorKind::kWrongNode,
+                      describe(group) + " does not run on machine " + to_string(route.from),
+                      to_payload(route));
+  }
+  const auto offered = makers_.find(location->kind);
+  if (offered == makers_.end()) {
+    return refuse_all(group, AppendErrorKind::kInvalid,
+                      describe(group) +
+                          " serves no clients: there is no GroupPort::offer() for the kind \"" +
+                          location->kind + "\"");
+  }
+  host_->open(group, [weak = weak_from_this(), group, maker = offered->second,
+                      route = std::move(route)](const absl::StatusOr<AnyNode>& node) mutable {
+    if (const auto self = weak.lock()) self->on_opened(group, maker, std::move(route), node);
+  });
+}
+
+// 1. The host begins its read. 2. A client creates the group, and sends a request. 3. The read ends
+// without the group. So a call that came later needs a read of its own.
+void GroupDispatcher::on_absent(GroupId group, const absl::Status& status) {
+  const std::size_t asked_for = waiting_.at(group).asked_for;
+  GroupCalls calls = take(group);
+  const auto later = calls.begin() + static_cast<std::ptrdiff_t>(asked_for);
+  std::for_each(calls.begin(), later,
+                [&](GroupCall& call) { refuse_as_absent(call, std::string(status.message())); });
+  if (later == calls.end()) return;
+  waiting_calls_ += calls.size() - asked_for;
+  std::move(later, calls.end(), std::back_inserter(waiting_[group].calls));
+  locate(group);
+}
+
+// If the group has just moved or gone, the client's next attempt learns that.
+void GroupDispatcher::on_opened(GroupId group, GroupPort::ServiceMaker maker, Route route,
+                                const absl::StatusOr<AnyNode>& node) {
+  if (!node.ok())
+    return refuse_all(group, AppendErrorKind::kNoState, std::string(node.status().message()));
+  courier_->deliver(*node, maker, std::move(route), take(group));
+}
+
+GroupCalls GroupDispatcher::take(GroupId group) {
+  GroupCalls calls = std::move(waiting_.at(group).calls);
+  waiting_.erase(group);
+  waiting_calls_ -= calls.size();
+  return calls;
+}
+
+void GroupDispatcher::refuse_all(GroupId group, AppendErrorKind kind, const std::string& why,
+                                 const Payload& hint) {
+  for (GroupCall& call : take(group)) call.refuse(kind, why, hint);
+}
+
+Route GroupDispatcher::route_to(const std::vector<NodeId>& members, NodeId leader) const {
+  const ReplicaView view = machines()->view();
+  Route route{view.id, leader};
+  for (const NodeId id : members)
+    route.machines.push_back({id, book_.address_of(id, view.cluster.get())});
+  return route;
+}
+
+Route GroupDispatcher::all_machines() const {
+  std::vector<NodeId> ids;
+  if (const std::shared_ptr<const Cluster> cluster = machines()->view().cluster) {
+    for (const Member& member : cluster->members) ids.push_back(member.id);
+  }
+  return route_to(ids, NodeId());
+}
+
+}  // namespace synod::groups

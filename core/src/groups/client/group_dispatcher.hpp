@@ -1,0 +1,62 @@
+// Finds the node for each request that comes to the port of a host.
+#pragma once
+
+#include <cstddef>
+#include <map>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include <synod/groups/group_port.hpp>
+
+#include "groups/client/address_book.hpp"
+#include "groups/client/group_calls.hpp"
+
+namespace synod::groups {
+
+// Runs on the strand of group 0. It keeps nothing of a group but the calls that wait for the host,
+// so it never uses a node that the host has replaced.
+//
+// Invariant: it has at most one question about each group open at the host.
+class GroupDispatcher final : public std::enable_shared_from_this<GroupDispatcher> {
+ public:
+  GroupDispatcher(Host& host, const GroupPortOptions& options);
+
+  // These three may come from any thread.
+  [[nodiscard]] const NodeCorePtr& machines() const { return host_->machines(); }
+  void offer(std::string kind, GroupPort::ServiceMaker maker);
+  void advertise(std::string address);
+
+  void route(const client_detail::Request& request, client_detail::ClientRouter::AdminCheck check,
+             client_detail::ClientRouter::Reply reply);
+
+ private:
+  struct Waiting {
+    GroupCalls calls;
+    std::size_t asked_for = 0;  // So many of them came before the host was asked.
+  };
+
+  void refuse_name(GroupCall& call) const;
+  void obey(GroupCall call, client_detail::ClientRouter::AdminCheck check);
+  void make_room();
+  void locate(GroupId group);
+  void on_located(GroupId group, const absl::StatusOr<GroupLocation>& location);
+  void on_absent(GroupId group, const absl::Status& status);
+  void on_opened(GroupId group, GroupPort::ServiceMaker maker, Route route,
+                 const absl::StatusOr<AnyNode>& node);
+  [[nodiscard]] GroupCalls take(GroupId group);
+  void refuse_all(GroupId group, AppendErrorKind kind, const std::string& why,
+                  const Payload& hint = {});
+  [[nodiscard]] Route route_to(const std::vector<NodeId>& members, NodeId leader) const;
+  [[nodiscard]] Route all_machines() const;
+
+  const HostCorePtr host_;
+  AddressBook& book_;  // The node of group 0 owns it.
+  const bool clients_change_groups_;
+  const std::shared_ptr<GroupCourier> courier_;
+  std::map<std::string, GroupPort::ServiceMaker> makers_;  // By kind.
+  std::map<GroupId, Waiting> waiting_;
+  std::size_t waiting_calls_ = 0;
+};
+
+}  // namespace synod::groups

@@ -1,0 +1,86 @@
+// What a client of many groups and their port add to the client's protocol
+// (docs/formats/client.md).
+#pragma once
+
+#include <charconv>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <tuple>
+#include <vector>
+
+#include <synod/bytes.hpp>
+#include <synod/groups/group_id.hpp>
+
+namespace synod::groups {
+
+// What the name in a request selects. Group 0 is the catalog, which takes only an Order.
+struct Target {
+  GroupId group;
+  bool wants_leader = false;  // Another member shall turn the request away.
+};
+
+[[nodiscard]] inline std::string name_of(const Target& target, const std::string& cluster) {
+  if (target.group == GroupId(0)) return cluster + "/groups";
+  return cluster + "/" + std::to_string(target.group.value()) +
+         (target.wants_leader ? "/leader" : "");
+}
+
+// Empty unless name_of() gives `name` for this cluster.
+[[nodiscard]] inline std::optional<Target> target_in(std::string_view name,
+                                                     const std::string& cluster) {
+  if (name.size() <= cluster.size()) return std::nullopt;
+  std::uint64_t id = 0;
+  (void)std::from_chars(name.data() + cluster.size() + 1, name.data() + name.size(), id);
+  const Target target{GroupId(id), name.ends_with("/leader")};
+  return name == name_of(target, cluster) ? std::optional(target) : std::nullopt;
+}
+
+inline constexpr std::size_t kAddressBytesMax = 256;
+
+struct MachineAddress {
+  NodeId id;
+  std::string address = {};  // Of its client port; empty if it is not known.
+
+  static auto fields(auto& m) { return std::tie(m.id, m.address); }
+};
+
+// Where a group runs. Without machines: it does not exist.
+struct Route {
+  NodeId from = {};  // The machine that says so.
+  NodeId leader = {};
+  std::vector<MachineAddress> machines = {};
+
+  static auto fields(auto& m) { return std::tie(m.from, m.leader, m.machines); }
+};
+
+// The answer to kList is a Route with all machines, and to the others a Verdict.
+enum class Verb : std::uint8_t { kList, kCreate, kRemove };
+constexpr Verb last_of(Verb) { return Verb::kRemove; }
+
+struct Order {
+  Verb verb = Verb::kList;
+  GroupId group = {};
+  Payload plan = {};  // For kCreate: a GroupPlan.
+
+  static auto fields(auto& m) { return std::tie(m.verb, m.group, m.plan); }
+};
+
+struct Verdict {
+  std::uint32_t code = 0;  // An absl::StatusCode.
+  Payload text = {};
+
+  static auto fields(auto& m) { return std::tie(m.code, m.text); }
+};
+
+// A note between the ports of two machines.
+struct AddressNote {
+  bool asks = false;  // For an answer, which is a note that does not ask.
+  std::string own = {};
+  std::string yours = {};  // In an answer: the address in the note that asked.
+
+  static auto fields(auto& m) { return std::tie(m.asks, m.own, m.yours); }
+};
+
+}  // namespace synod::groups
