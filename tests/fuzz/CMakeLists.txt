@@ -43,6 +43,9 @@ set(old_journal_fuzz_links synod::wire)
 set(old_journal_fuzz_sources ${core}/compat/migrate/old_chain.cpp ${core}/compat/migrate/old_format.cpp
                              ${core}/compat/migrate/old_journal.cpp ${core}/journal/format.cpp
                              ${core}/journal/reading/segment_window.cpp ${core}/journal/reuse/sectors.cpp)
+set(shared_items_fuzz_links synod::wire)
+set(shared_items_fuzz_sources ${core}/groups/journal/group_table.cpp ${core}/groups/journal/item.cpp
+                              ${core}/groups/journal/replay.cpp)
 set(snapshot_content_fuzz_links ${components})
 set(snapshot_content_fuzz_sources ${core}/protocol/snapshots/snapshot_codec.cpp)
 set(tcp_stream_fuzz_links synod::wire)

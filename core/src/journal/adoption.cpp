@@ -104,6 +104,7 @@ absl::Status Adopter::judge() {
   }
   adoption_.owner = image_.owner();
   adoption_.incarnation = scan.incarnation();
+  adoption_.is_shared = image_.is_shared();
   adoption_.last_round = Image::last_round(scan);
   adoption_.copied = image_.copied(chosen_, scan);
   mark_slot_ = scan.mark_slot();

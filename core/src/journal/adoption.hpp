@@ -28,6 +28,7 @@ struct Adoption {
   std::vector<CopiedFile> copied;
   // A start set the copy aside and began a new memory, which never voted. Adoption removes it.
   bool brings_back = false;
+  bool is_shared = false;  // Then `last_round` means nothing.
 };
 
 // Locks and checks the directory. With kAdopt, writes each segment's present file identity into its

@@ -83,6 +83,24 @@ Owner Image::owner() const {
   return {};
 }
 
+// No node accepts an entry without a coordination number.
+bool Image::is_shared() const {
+  std::uint16_t sector_bytes = 0;
+  for (const auto& [stored, bytes] : content) {
+    const auto aside = set_aside_as(stored);
+    const auto sequence = segment_sequence(aside.has_value() ? aside->name : stored);
+    if (!sequence.has_value()) continue;
+    std::vector<Record> records;
+    read_sound_batches(*sequence, bytes, sector_bytes, records);
+    for (const Record& record : records) {
+      if (std::holds_alternative<IdentityRecord>(record)) continue;
+      const auto* const accepted = std::get_if<AcceptedRecord>(&record);
+      return accepted != nullptr && accepted->run.coord == CoordNum();
+    }
+  }
+  return false;
+}
+
 Scan Image::scan(const Places& places, ScanOptions options) const {
   Scan scan(owner(), options);
   const auto mark = places.find(std::string(kMarkName));

@@ -28,6 +28,9 @@ struct Image {
 
   // The owner that the first sound header names.
   [[nodiscard]] Owner owner() const;
+  // Whether many groups share this journal (docs/formats/shared-journal.md). Its records are then
+  // not those of a node.
+  [[nodiscard]] bool is_shared() const;
   [[nodiscard]] Scan scan(const Places& places, ScanOptions options = {}) const;
   // The segments of the chain, and the mark, that are not the files that they were written to.
   [[nodiscard]] std::vector<CopiedFile> copied(const Places& places, const Scan& scan) const;

@@ -1,7 +1,7 @@
-add_library(synod_journal_tool STATIC backup_file.cpp new_journal.cpp recover.cpp synod_journal.cpp)
+add_library(synod_journal_tool STATIC backup_file.cpp new_journal.cpp recover.cpp shared_journal.cpp synod_journal.cpp)
 target_link_libraries(synod_journal_tool
   PUBLIC synod_tools_shared
-  PRIVATE synod::journal synod::posix synod::protocol_values synod::checksum)
+  PRIVATE synod::journal synod::posix synod::protocol_values synod::checksum absl::strings)
 synod_compile_options(synod_journal_tool)
 
 synod_add_executable(synod-journal

@@ -138,6 +138,11 @@ absl::Status Survivors::add(const std::string& directory) {
         "contains no journal that this release can read: leave it out. If it contains backups, "
         "name one of its files");
   }
+  if (image->is_shared()) {
+    return absl::FailedPreconditionError(
+        "is the journal that the groups of a machine share, and not that of one node: this "
+        "command cannot recover a cluster from it");
+  }
   if (absl::Status status = add_owner(owner); !status.ok()) return status;
   if (image->incomplete.has_value()) image->copies[*image->incomplete].merge(image->in_place);
   output_.print_line(directory + ": node " + to_string(owner.node));

@@ -21,6 +21,7 @@
 #include "tools/journal/backup_file.hpp"
 #include "tools/journal/disk.hpp"
 #include "tools/journal/recover.hpp"
+#include "tools/journal/shared_journal.hpp"
 #include "tools/journal/violation.hpp"
 
 namespace {
@@ -35,7 +36,7 @@ constexpr int kNotWhole = 1;
 constexpr int kUsage = 2;
 constexpr int kCannotOpen = 3;
 
-void print(Scan& scan, Output& output) {
+void print(Scan& scan, bool is_shared, Output& output) {
   for (const ScannedBatch& batch : scan.batches()) {
     const BatchHeader& header = batch.header;
     output.print("batch=%llu file=%s offset=%llu bytes=%u%s\n",
@@ -43,6 +44,7 @@ void print(Scan& scan, Output& output) {
                  segment_name(header.segment).c_str(),
                  static_cast<unsigned long long>(header.offset), header.body_bytes,
                  header.checkpoint != Checkpoint::kNone ? " checkpoint" : "");
+    if (is_shared) continue;
     for (std::size_t i = batch.records_begin; i < batch.records_end; ++i) {
       output.print("  %s\n", synod::describe(scan.records()[i]).c_str());
     }
@@ -105,6 +107,11 @@ int explain_interruption(const std::string& set, Output& output) {
 }
 
 const char* explain_damage(const Image& image) {
+  if (image.is_shared()) {
+    return "damaged: entries or votes that were durable may be missing. When the machine starts, "
+           "it "
+           "sets these files aside, and all its groups learn from their other members";
+  }
   const Scan scan = image.scan(image.in_place, {.keeps_records = false, .allows_holes = true});
   if (!scan.damaged() && scan.knows_its_loss() && image.copied(image.in_place, scan).empty()) {
     return "damaged: entries that were durable may be missing. When the node starts, it keeps the "
@@ -115,11 +122,17 @@ const char* explain_damage(const Image& image) {
          "cannot form a quorum, as in a cluster of one, the cluster stops";
 }
 
+std::string title_of(const Owner& owner, bool is_shared) {
+  return is_shared ? "shared journal of the groups of machine " + to_string(owner.node)
+                   : "journal of " + synod::journal_format::describe(owner);
+}
+
 int examine(const std::string& directory, const Image& image, bool inspect, Output& output) {
   if (image.incomplete.has_value()) return explain_interruption(*image.incomplete, output);
   Scan scan = image.scan(image.in_place);
   const bool has_segments = std::ranges::any_of(
       image.in_place, [](const auto& place) { return segment_sequence(place.first).has_value(); });
+  if (!has_segments && synod::tools::explain_host_directory(directory, output)) return kCannotOpen;
   if (!has_segments) {
     output.remark(
         image.in_place.empty()
@@ -133,12 +146,12 @@ int examine(const std::string& directory, const Image& image, bool inspect, Outp
     output.remark("%s\n", std::string(with_directory(scan.status(), directory).message()).c_str());
     return kCannotOpen;
   }
-  output.print("journal of %s, incarnation %s\n",
-               synod::journal_format::describe(image.owner()).c_str(),
+  const bool is_shared = image.is_shared();
+  output.print("%s, incarnation %s\n", title_of(image.owner(), is_shared).c_str(),
                to_string(scan.incarnation()).c_str());
   output.set(
       {{"node", image.owner().node.value()}, {"incarnation", to_string(scan.incarnation())}});
-  if (inspect) print(scan, output);
+  if (inspect) print(scan, is_shared, output);
   for (const Problem& problem : scan.problems()) {
     print_problem(problem.file, " ",
                   "offset=" + std::to_string(problem.offset) + ": " + problem.what, output);
@@ -151,6 +164,9 @@ int examine(const std::string& directory, const Image& image, bool inspect, Outp
     print_problem(snapshot_name(scan.checkpoint_round()), ": ",
                   "missing, although the records need it", output);
   }
+  const bool are_groups_whole =
+      !is_shared ||
+      synod::tools::check_group_files(directory, image.owner(), scan.incarnation(), output);
   const bool lost = !has_snapshot || scan.damaged();
   const bool torn = !snapshots.ok() || !scan.problems().empty();
   output.print("whole up to batch %llu, durable at least up to batch %llu\n",
@@ -164,10 +180,12 @@ int examine(const std::string& directory, const Image& image, bool inspect, Outp
       : torn  ? "torn: the next start drops what is bad. If a crash interrupted the write, "
                 "nothing that was acknowledged is lost. If the disk damaged it later, the "
                 "votes of the last second before the crash may be lost"
-              : "whole");
-  if (!refused) output.set({{"condition", lost ? "damaged" : torn ? "torn" : "whole"}});
+      : are_groups_whole ? "whole"
+                         : "damaged: the log is whole, but the groups with bad files are not");
+  const bool is_damaged = lost || !are_groups_whole;
+  if (!refused) output.set({{"condition", is_damaged ? "damaged" : torn ? "torn" : "whole"}});
   print_copies(image, scan, output);
-  return print_violation(directory, output) || lost || torn ? kNotWhole : kFine;
+  return print_violation(directory, output) || is_damaged || torn ? kNotWhole : kFine;
 }
 
 bool is_directory(const std::string& directory, Output& output) {
@@ -233,12 +251,14 @@ int adopt(const std::string& directory, AdoptionMode mode, Output& output) {
                   std::string(with_directory(adoption.status(), directory).message()).c_str());
     return absl::IsDataLoss(adoption.status()) ? kNotWhole : kCannotOpen;
   }
-  output.print("journal of %s, incarnation %s, rounds up to %s: checked, whole\n",
-               synod::journal_format::describe(adoption->owner).c_str(),
-               to_string(adoption->incarnation).c_str(), to_string(adoption->last_round).c_str());
+  const std::string extent =
+      adoption->is_shared ? "its log" : "rounds up to " + to_string(adoption->last_round);
+  output.print("%s, incarnation %s, %s: checked, whole\n",
+               title_of(adoption->owner, adoption->is_shared).c_str(),
+               to_string(adoption->incarnation).c_str(), extent.c_str());
   output.set({{"node", adoption->owner.node.value()},
               {"incarnation", to_string(adoption->incarnation)},
-              {"last_round", adoption->last_round.value()},
+              {"last_round", adoption->is_shared ? 0 : adoption->last_round.value()},
               {"condition", "whole"}});
   for (const CopiedFile& file : adoption->copied) {
     output.print("copied: %s was written as %s, and is now %s\n", file.name.c_str(),

@@ -47,12 +47,13 @@ void SharedLog::proceed() {
   const bool has_copied = header_.copied == header_.epoch;
   if (!is_stalled_ && is_compacting() && has_copied && !is_sealing_) seal();
   const bool copies = !is_stalled_ && (is_compacting() ? !has_copied : is_compaction_due());
-  // On a full disk, the reserve is only for what frees space. The other requests wait for that.
-  const bool only_freeing =
-      is_short_ && (copies || std::ranges::any_of(queue_, &Request::frees_space));
+  // On a full disk, the reserve is only for what frees space. A compaction goes first and alone:
+  // checkpoints beside it could take the space that it needs to end.
+  if (is_short_ && is_sealing_) return;
+  const bool only_freeing = is_short_ && std::ranges::any_of(queue_, &Request::frees_space);
   Batch batch;
   batch.uses_reserve = copies || only_freeing;
-  take_requests(batch, only_freeing);
+  if (!is_short_ || !copies) take_requests(batch, only_freeing);
   if (copies || !batch.requests.empty()) write(std::move(batch), copies);
 }
 
@@ -139,6 +140,7 @@ void SharedLog::on_durable(Batch& batch) {
   cursor_ = batch.cursor;
   has_identity_ = true;
   is_header_due_ = false;
+  is_stalled_ = false;
   is_short_ = is_short_ && batch.uses_reserve;
   bool needs_mark = false;
   for (Request& request : batch.requests) {

@@ -64,7 +64,12 @@ class StorageWork {
 
   [[nodiscard]] DiskStatus status(Timestamp now) const;
   // More waits for the disk than this node may hold in memory.
-  [[nodiscard]] bool is_behind() const { return writes_.bytes() > unwritten_bytes_max(); }
+  [[nodiscard]] bool is_behind() const {
+    if (writes_.bytes() <= unwritten_bytes_max()) return false;
+    // A limit that a decoration has lowered may be smaller than one entry.
+    return writes_.bytes() > shared_.options.replica.limits.unwritten_bytes_max ||
+           writes_.backlog_bytes() > shared_.memory.bytes_max;
+  }
   [[nodiscard]] DiskLoad load() const {
     if (!is_behind()) return DiskLoad::kKeepsUp;
     return trouble_ ? DiskLoad::kBehindInTrouble : DiskLoad::kBehind;

@@ -177,6 +177,14 @@ void WriteQueue::want_all() {
   }
 }
 
+std::uint64_t WriteQueue::backlog_bytes() const {
+  std::uint64_t bytes = bytes_ - (in_flight_ != nullptr ? in_flight_->bytes : 0);
+  for (const std::shared_ptr<QueuedBatch>& batch : pending_) {
+    if (batch->batch.checkpoint) bytes -= batch->bytes;
+  }
+  return bytes;
+}
+
 Timestamp WriteQueue::deadline() const {
   return in_flight_ != nullptr || pending_.empty() ? Timestamp::max() : pending_.front()->write_by;
 }

@@ -58,6 +58,8 @@ class WriteQueue {
   [[nodiscard]] bool idle() const { return in_flight_ == nullptr && pending_.empty(); }
   // The approximate memory of the records that are not durable yet.
   [[nodiscard]] std::uint64_t bytes() const { return bytes_; }
+  // The same without the bodies of the batch under way and of checkpoints: what piles up.
+  [[nodiscard]] std::uint64_t backlog_bytes() const;
   // When the next batch is due, even if nothing waits for it.
   [[nodiscard]] Timestamp deadline() const;
 
