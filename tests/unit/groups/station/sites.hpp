@@ -110,6 +110,9 @@ class EntryCount final : public StateMachine {
 
 // Every group has a resting node on each machine. Appends go to machine 1.
 class Sites : public ::testing::Test {
+ public:
+  ~Sites() override { stop(); }
+
  protected:
   class Link final : public Communicator {
    public:
@@ -174,8 +177,6 @@ class Sites : public ::testing::Test {
     Runner runner;
     std::optional<absl::Status> started;
   };
-
-  ~Sites() override { stop(); }
 
   void start(std::uint64_t machines, std::uint64_t groups) {
     for (std::uint64_t id = 1; id <= machines; ++id) {
