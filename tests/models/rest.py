@@ -4,7 +4,8 @@
 A setting names the faults that may strike, and how many. From every state that it reaches, the nodes' own steps must
 be able to lead to a state without a flaw(), with no further append, fault or repair. So a group whose steps come in
 random order gets there. A beat and its echoes are one step, unless a fault loses or delays a part of it. As in the
-replica, a node rests as soon as it may. Values and safety are left out: a promise is the highest one, or not.
+replica, a node rests as soon as it may. The leader's roll may come at any time of its rest, or never, so it does not
+count among the own steps. Values and safety are left out: a promise is the highest one, or not.
 """
 import collections
 import itertools
@@ -32,7 +33,7 @@ class Node(NamedTuple):
 
 
 class Late(NamedTuple):
-    kind: str  # "beat", "echo" or "proposal".
+    kind: str  # "beat", "echo", "proposal" or "roll".
     sender: int
     receiver: int
     report: Node
@@ -150,10 +151,26 @@ class Turn:
         level = self.nodes[i].level - {j}
         self.set(i, level=level | {j} if report.applied == self.nodes[i].applied else level)
 
-    def on_proposal(self, j: int, i: int, report: Node) -> None:
-        if self.votes(j) and (i == self.world.highest or not self.nodes[j].promised):
-            self.want(j, "accepted", report.applied + 1)
-            self.set(j, promised=i == self.world.highest)
+    def on_proposal(self, j: int, i: int, report: Node, is_recent: bool = True) -> bool:
+        """Whether `j` accepts."""
+        if not self.votes(j) or i != self.world.highest and self.nodes[j].promised:
+            return False
+        self.want(j, "accepted", report.applied + 1)
+        self.set(j, promised=i == self.world.highest)
+        if is_recent and i != j:
+            self.wake(j)
+            self.follow(j, i, report)
+        return True
+
+    def on_roll(self, j: int, i: int, report: Node) -> "Turn":
+        """With the commit before it. A member that is still empty has sent no echo since it was reported as new."""
+        if self.nodes[j].accepted == report.applied:
+            self.apply(j, report.applied)
+        self.want(j, "heard_of", report.applied)
+        if self.nodes[j].applied > report.applied:
+            return self
+        named = self.ids if self.broken == "the roll names all members" else report.level | {i}
+        return self.set(j, level=self.nodes[j].level | {k for k in named if k != j and self.nodes[k].life != "empty"})
 
     def end(self, **fields) -> World:
         for i in self.ids:
@@ -194,11 +211,11 @@ def beat(t: Turn, i: int, missed: int = NOBODY, unanswered: int = NOBODY) -> Tur
 
 
 def propose(t: Turn, i: int, missed: int = NOBODY, is_answered: bool = True) -> Turn:
-    for j in t.ids:
-        if j == i or t.reaches(i, j) and j != missed:
-            t.on_proposal(j, i, t.nodes[i])
+    accepting = {j for j in t.ids if (j == i or t.reaches(i, j) and j != missed) and t.on_proposal(j, i, t.nodes[i])}
     if is_answered and i == t.world.highest and t.is_quorum(set(t.around(i)) - {missed}):
         t.apply(i, t.nodes[i].applied + 1)
+        counted = t.ids if t.broken == "a proposal makes its receiver level" else accepting & set(t.around(i))
+        t.set(i, presumes=False, level=frozenset(counted) - {i})
     return t
 
 
@@ -244,7 +261,9 @@ def arrive(t: Turn, late: Late) -> Turn:
     if late.kind == "beat" and t.reaches(late.sender, j):
         t.on_beat(j, late.sender, late.report, is_recent=False)
     elif late.kind == "proposal":
-        t.on_proposal(j, late.sender, late.report)
+        t.on_proposal(j, late.sender, late.report, is_recent=False)
+    elif late.kind == "roll":
+        return t.on_roll(j, late.sender, late.report) if t.nodes[j].life == "runs" else t
     elif t.nodes[j].life == "runs" and (not late.is_outdated or t.broken == "an old echo counts"):
         t.on_echo(j, late.sender, late.report)
     return t
@@ -271,6 +290,14 @@ def message_faults(w: World, kinds: list[str], broken: str) -> Moves:
                 yield f"the {kind} from {sender} to {receiver} is late", turn.end(late=late)
 
 
+def rolls(w: World, broken: str) -> Iterator[tuple[int, int]]:
+    """Each resting leader, with each level member that is still awake."""
+    for i, n in enumerate(w.nodes):
+        for j in sorted(n.level) if n.life == "runs" and n.rests and n.leader == i else ():
+            if Turn(w, broken).reaches(i, j) and w.nodes[j].life == "runs" and not w.nodes[j].rests:
+                yield i, j
+
+
 def empty_disk(w: World, i: int, broken: str) -> World:
     t = Turn(w, broken)
     t.nodes[i] = Node("empty", rests=False, leader=NOBODY, promised=False)
@@ -283,6 +310,9 @@ def empty_disk(w: World, i: int, broken: str) -> World:
 def faults(w: World, kinds: list[str], broken: str) -> Moves:
     if "loss" in kinds or "delay" in kinds:
         yield from message_faults(w, kinds, broken)
+    for i, j in rolls(w, broken) if "delay" in kinds and w.late is None else ():
+        said = Node(leader=i, applied=w.nodes[i].applied, level=w.nodes[i].level)
+        yield f"the roll from {i} to {j} is late", w._replace(late=Late("roll", i, j, said))
     for i, n in enumerate(w.nodes):
         if n.life != "runs":
             continue
@@ -307,6 +337,8 @@ def outside_events(w: World, setting: Setting, broken: str) -> Moves:
         elif n.life == "runs" and w.appends:
             work = max(each.applied for each in w.nodes) + 1
             yield f"append at {i}", Turn(w, broken).set(i, work=work).end(appends=w.appends - 1)
+    for i, j in rolls(w, broken):
+        yield f"the roll of {i} reaches {j}", Turn(w, broken).on_roll(j, i, w.nodes[i]).end()
     if w.cut:
         yield "the links heal", Turn(w._replace(cut=frozenset()), broken).end()
     for name, after in faults(w, setting.faults[-w.faults].split(), broken) if w.faults else ():
@@ -389,21 +421,21 @@ def explore(setting: Setting, broken: str) -> tuple[str, int]:
 LAGS, WAITS, AWAKE = "a member lags", "work waits", "the group stays awake"
 UNSEATED = "a leader that works is unseated"
 SETTINGS = {
-    "one cut": Setting(3, ("cut",), 1, 604, keeps_leader=True),
-    "two cuts": Setting(3, ("cut", "cut"), 1, 7_985),
-    "a stop": Setting(3, ("crash hang",), 2, 9_599),
-    "loss and a crash": Setting(3, ("loss", "crash"), 1, 1_890),
-    "delay and an emptied disk": Setting(3, ("delay", "wipe"), 1, 9_937),
-    "the same, one dead": Setting(3, ("delay", "wipe"), 1, 705, dead=1),
-    "a lease": Setting(3, ("crash cut",), 0, 2_222, lease=1),
-    "five, readmission": Setting(5, ("hang", "wipe"), 0, 346),
-    "five, a crash": Setting(5, ("crash",), 1, 6_473, dead=1),
-    "five, a cut": Setting(5, ("cut",), 1, 3_060, dead=1, keeps_leader=True),
-    "five, a stale leader": Setting(5, (), 0, 495, has_stale_leader=True),
+    "one cut": Setting(3, ("cut",), 1, 543, keeps_leader=True),
+    "two cuts": Setting(3, ("cut", "cut"), 1, 8_359),
+    "a stop": Setting(3, ("crash hang",), 2, 8_012),
+    "loss and a crash": Setting(3, ("loss", "crash"), 1, 1_586),
+    "delay and an emptied disk": Setting(3, ("delay", "wipe"), 1, 10_054),
+    "a loss and the same, one dead": Setting(3, ("loss", "delay", "wipe"), 1, 718, dead=1),
+    "a lease": Setting(3, ("crash cut",), 0, 1_725, lease=1),
+    "five, readmission": Setting(5, ("hang", "wipe"), 0, 358),
+    "five, a crash": Setting(5, ("crash",), 1, 6_638, dead=1),
+    "five, a cut": Setting(5, ("cut",), 1, 3_189, dead=1, keeps_leader=True),
+    "five, a stale leader": Setting(5, (), 0, 425, has_stale_leader=True),
 }
 VARIANTS = {
     "work does not wake": ("one cut", WAITS),
-    "an acceptance may stay open": ("loss and a crash", WAITS),
+    "an acceptance may stay open": ("loss and a crash", LAGS),
     "news do not wake": ("one cut", LAGS),
     "a passive node rests": ("delay and an emptied disk", WAITS),
     "only the leader keeps time": ("a lease", WAITS),
@@ -412,7 +444,9 @@ VARIANTS = {
     "only the leader levels": ("one cut", LAGS),
     "unheard members must be level": ("loss and a crash", AWAKE),
     "a beat makes its receiver level": ("loss and a crash", LAGS),
-    "an old echo counts": ("the same, one dead", LAGS),
+    "a proposal makes its receiver level": ("one cut", LAGS),
+    "the roll names all members": ("one cut", LAGS),
+    "an old echo counts": ("a loss and the same, one dead", LAGS),
     "a return wakes no node": ("two cuts", LAGS),
     "a new journal stays level": ("delay and an emptied disk", LAGS),
     "a search for a leader wakes no node": ("one cut", UNSEATED),
