@@ -31,7 +31,9 @@ Timestamp Heartbeats::deadline() const {
 }
 
 void Heartbeats::on_deadline(DecorationContext& context) {
-  if (leader_.is_self()) {
+  if (context.replica().is_resting) {
+    silent_since_ = Timestamp::max();  // Until the next entry.
+  } else if (leader_.is_self()) {
     append(context);
   } else {
     ask_leader(context);

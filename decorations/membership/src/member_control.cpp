@@ -46,15 +46,19 @@ void MemberControl::change(MemberChange change, Done done) {
     return done(absl::ResourceExhaustedError("too many changes of members wait at this node"));
   }
   ++calls_;
-  if (context_ != nullptr && readiness_->has_paused()) readiness_->ask_members();
   done = [this, done = std::move(done)](absl::Status status) mutable {
     --calls_;
     done(std::move(status));
   };
-  read_component<Membership>(context_, [this, change = std::move(change),
-                                        done = std::move(done)](const auto& found) mutable {
-    found.ok() ? record(std::move(change), 0, std::move(done)) : done(found.status());
-  });
+  auto read = [this, change = std::move(change), done = std::move(done)]() mutable {
+    read_component<Membership>(context_, [this, wanted = std::move(change),
+                                          end = std::move(done)](const auto& found) mutable {
+      found.ok() ? record(std::move(wanted), 0, std::move(end)) : end(found.status());
+    });
+  };
+  if (context_ == nullptr || !readiness_->has_paused()) return read();
+  readiness_->ask_members(std::move(read));
+  look_at_ = context_->now();
 }
 
 void MemberControl::record(MemberChange change, int attempt, Done done) {
@@ -131,7 +135,7 @@ void MemberControl::on_event(DecorationContext& context, const Event& event) {
 
 void MemberControl::on_message(DecorationContext& context, NodeId from,
                                std::span<const std::byte> bytes) {
-  if (bytes.empty()) look_at_ = context.now();
+  if (bytes.empty() || readiness_->is_asking()) look_at_ = context.now();
   readiness_->on_note(from, bytes);
 }
 
@@ -139,6 +143,7 @@ void MemberControl::on_deadline(DecorationContext& context) {
   look_at_ = Timestamp::max();
   const Membership* const state = context.component<Membership>();
   if (state == nullptr) {
+    readiness_->resume_at_once();
     for (Waiter& waiter : std::exchange(waiters_, {})) waiter.done(cannot_follow_change());
     if (context.replica().standing == Standing::kNoState) look_at_ = readiness_->tell_members();
     return;
@@ -148,6 +153,7 @@ void MemberControl::on_deadline(DecorationContext& context) {
   const bool promotes = context.leader().is_self() && has_promotions;
   if (promotes && !is_promoting_) promote(*state);
   look_at_ = readiness_->tell_members(!has_promotions);
+  look_at_ = std::min(look_at_, readiness_->resume());
   if (promotes || !waiters_.empty()) {
     look_at_ = std::min(look_at_, context.now().after(kLookInterval));
   }
@@ -199,6 +205,7 @@ void MemberControl::promote(const Membership& state) {
 
 void MemberControl::on_shut_down(DecorationContext& /*context*/) {
   context_ = nullptr;
+  if (readiness_ != nullptr) readiness_->resume_at_once();
   look_at_ = Timestamp::max();
   for (Waiter& waiter : std::exchange(waiters_, {})) waiter.done(cannot_follow_change());
 }

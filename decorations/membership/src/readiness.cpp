@@ -14,6 +14,7 @@ namespace {
 constexpr Duration kLearnerTellsEvery = std::chrono::milliseconds(250);
 constexpr Duration kVoterTellsEvery = std::chrono::seconds(1);
 constexpr Duration kReachLasts = std::chrono::seconds(2);
+constexpr Duration kAskingLasts = std::chrono::milliseconds(250);
 
 // The survivor of a recovery knows nothing of the other voters until it admits them all at once.
 bool awaits_recovery(NodeId node, const ReplicaView& view) {
@@ -66,10 +67,28 @@ Timestamp Readiness::tell_members(bool may_pause) {
   return Timestamp::max();
 }
 
-void Readiness::ask_members() {
+void Readiness::ask_members(absl::AnyInvocable<void()> then) {
+  askers_.push_back(std::move(then));
   std::vector<NodeId> members;
   for (const PeerStatus& peer : context_.peers()) members.push_back(peer.id);
   context_.send(members, {});
+}
+
+Timestamp Readiness::resume() {
+  if (!is_asking()) return Timestamp::max();
+  // Not in ask_members(): between turns, now() is the time of the last one.
+  asks_until_ = std::min(asks_until_, context_.now().after(kAskingLasts));
+  const bool lacks_note = std::ranges::any_of(context_.peers(), [this](const PeerStatus& peer) {
+    return peer.link == PeerLink::kUp && reach_of(peer.id) == nullptr;
+  });
+  if (lacks_note && context_.now() < asks_until_) return asks_until_;
+  resume_at_once();
+  return Timestamp::max();
+}
+
+void Readiness::resume_at_once() {
+  asks_until_ = Timestamp::max();
+  for (auto& then : std::exchange(askers_, {})) then();
 }
 
 void Readiness::on_note(NodeId from, std::span<const std::byte> bytes) {

@@ -6,6 +6,8 @@
 #include <string>
 #include <vector>
 
+#include <absl/functional/any_invocable.h>
+
 #include <synod/decorations/membership.hpp>
 
 namespace synod::membership {
@@ -22,8 +24,13 @@ class Readiness {
   [[nodiscard]] Timestamp tell_members(bool may_pause = false);
   // Whether the notes have ever paused. The members then send them only on request.
   [[nodiscard]] bool has_paused() const { return has_paused_; }
-  // Sends the request, which is an empty note.
-  void ask_members();
+  // Sends the request, which is an empty note. resume() calls `then` when the notes have come, or
+  // have had their time.
+  void ask_members(absl::AnyInvocable<void()> then);
+  [[nodiscard]] bool is_asking() const { return !askers_.empty(); }
+  // Returns when to call it again.
+  [[nodiscard]] Timestamp resume();
+  void resume_at_once();
   void on_note(NodeId from, std::span<const std::byte> bytes);
   // Whether `node` has said lately that it has no state. Such a node still votes.
   [[nodiscard]] bool lacks_state(NodeId node) const;
@@ -54,6 +61,8 @@ class Readiness {
   std::map<NodeId, Reach> reaches_;  // By member, including this node.
   Timestamp tell_at_;
   bool has_paused_ = false;
+  std::vector<absl::AnyInvocable<void()>> askers_;
+  Timestamp asks_until_ = Timestamp::max();
 };
 
 }  // namespace synod::membership
