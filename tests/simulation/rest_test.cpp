@@ -1,4 +1,4 @@
-// Rest (ADR 64), with the recommended decorations but heartbeats. The tests play the host.
+// Rest (ADR 64), with the recommended decorations. The tests play the host.
 #include <gtest/gtest.h>
 
 #include <synod/decorations/leases.hpp>
@@ -25,9 +25,6 @@ class RestingCluster : public ComponentCluster<Locked> {
       : ComponentCluster(size, spares) {
     options.replica.rests = true;
     options.replica.scrub_bytes_per_second = 0;
-    adjust = [](DecorationList& list) {
-      std::erase_if(list, [](const auto& each) { return each->name() == "heartbeats"; });
-    };
     begin();
     EXPECT_TRUE(falls_silent());
   }
@@ -54,7 +51,7 @@ class RestingCluster : public ComponentCluster<Locked> {
   [[nodiscard]] bool rests(std::uint64_t id) { return node(id).view().is_resting; }
   // Whether, after the timers that run once, no node that runs has a deadline.
   [[nodiscard]] bool falls_silent() {
-    run(1min);
+    run(11min);
     return std::ranges::all_of(nodes, [](const auto& each) {
       return !each->ready() || (each->view().is_resting && each->deadline() == Timestamp::max());
     });
@@ -99,13 +96,87 @@ TEST(Rest, WorkCompletesAtOnceAndKeepsTheLeader) {
     const std::uint64_t before = cluster.sent();
     EXPECT_LT(cluster.time_of_append(id), 30ms) << "at node " << id;
     EXPECT_TRUE(cluster.falls_silent());
-    EXPECT_LE(cluster.sent() - before, 60u);
+    // Each follower gets the proposal, the commit, the leader's vote and the roll, and accepts. The
+    // first append of a node opens its row, and a follower forwards both.
+    EXPECT_LE(cluster.sent() - before, 24u);
     EXPECT_LT(cluster.time_of_read(id), 30ms) << "at node " << id;
     EXPECT_TRUE(cluster.falls_silent());
   }
   EXPECT_EQ(cluster.node(1).view().mandate, mandate);
   EXPECT_EQ(alarms, 0u);
   cluster.world.watcher = nullptr;
+}
+
+TEST(Rest, ALoneAppendCostsFiveMessagesForEachFollower) {
+  for (const std::uint64_t size : {3, 5}) {
+    RestingCluster cluster(size);
+    ASSERT_TRUE(cluster.count_at(1));
+    ASSERT_TRUE(cluster.falls_silent());
+    const std::uint64_t before = cluster.sent();
+    ASSERT_TRUE(cluster.count_at(1));
+    EXPECT_TRUE(cluster.falls_silent());
+    EXPECT_EQ(cluster.sent() - before, 5 * (size - 1));
+  }
+}
+
+TEST(Rest, FollowersAskIfTheRollIsLost) {
+  RestingCluster cluster;
+  cluster.lose([](NodeId /*from*/, NodeId /*to*/, const Message& message) {
+    const auto* const propose = std::get_if<protocol::Propose>(&message);
+    return propose != nullptr && propose->entries.empty();
+  });
+  ASSERT_TRUE(cluster.count_at(1));
+  cluster.run(100ms);
+  EXPECT_FALSE(cluster.rests(2));
+  EXPECT_TRUE(cluster.falls_silent());
+}
+
+TEST(Rest, TheRollOmitsAMemberThatTheLeaderDoesNotReach) {
+  RestingCluster cluster;
+  cluster.cut(1, 3);
+  ASSERT_TRUE(cluster.count_at(1));
+  cluster.run(5s);
+  EXPECT_EQ(cluster.node(3).applied(), cluster.node(1).applied());
+}
+
+// No node sends a beat meanwhile, so all echoes are old.
+TEST(Rest, TheLeadCanBeHandedOverBetweenLoneAppends) {
+  RestingCluster cluster;
+  for (int append = 0; append < 200; ++append) {
+    if (append == 180) cluster.node(3).transfer_leadership(NodeId(2));
+    ASSERT_TRUE(cluster.count_at(1));
+    cluster.run(50ms);
+  }
+  EXPECT_EQ(cluster.leader(), 2u);
+}
+
+TEST(Rest, ALeaderOnASlowNetworkSoonSendsNoCopyAndNoBeat) {
+  RestingCluster cluster;
+  std::uint64_t before = 0;
+  for (int append = 0; append < 3; ++append) {
+    before = cluster.sent();
+    for (const std::uint64_t id : {2, 3}) cluster.world.network.clog(NodeId(id), NodeId(1));
+    cluster.count_later(1, [](bool /*ok*/) {});
+    cluster.run(300ms);
+    for (const std::uint64_t id : {2, 3}) cluster.world.network.clog(NodeId(id), NodeId(1), false);
+    cluster.run(5s);
+  }
+  EXPECT_EQ(cluster.sent() - before, 10u);
+}
+
+TEST(Rest, ANodeAnnouncesANewLeaderBeforeItRests) {
+  RestingCluster cluster(5);
+  std::map<NodeId, NodeId> announced;
+  cluster.lose([&announced](NodeId from, NodeId /*to*/, const Message& message) {
+    if (const auto* const beat = std::get_if<protocol::Beat>(&message)) {
+      announced[from] = beat->report.leader.proposer;
+    }
+    return false;
+  });
+  cluster.node(1).transfer_leadership(NodeId(2));
+  EXPECT_TRUE(cluster.falls_silent());
+  for (std::uint64_t id = 1; id <= 5; ++id) EXPECT_EQ(announced[NodeId(id)], NodeId(2)) << id;
+  cluster.lose(nullptr);
 }
 
 TEST(Rest, TheStatusTakesTheLinksFromTheHost) {
@@ -128,6 +199,19 @@ TEST(Rest, OnlyWorkReplacesADeadLeader) {
 
   EXPECT_LT(cluster.time_of_append(3), 200ms);
   EXPECT_TRUE(cluster.falls_silent()) << "It rests beside the dead machine.";
+}
+
+TEST(Rest, AnElectionDoesNotWaitForTheOneBeforeTheRest) {
+  RestingCluster cluster;
+  for (const std::uint64_t successor : {2, 3}) {
+    cluster.node(1).transfer_leadership(NodeId(successor));
+    ASSERT_TRUE(cluster.run_until(1s, [&] { return cluster.leader() == successor; }));
+    ASSERT_TRUE(cluster.run_until(1s, [&] { return cluster.rests(1) && cluster.rests(2); }));
+  }
+  cluster.node(3).crash();
+  cluster.world.network.close_connections(NodeId(3), NodeId(3));
+  cluster.report(3, Presence::kUnheard);
+  EXPECT_LT(cluster.time_of_append(1), 100ms);
 }
 
 TEST(Rest, ALeaderThatIsGoneGetsNoTimeOut) {
@@ -314,10 +398,16 @@ TEST(Rest, AMemberCanRemoveItselfOnlyWhileTheOthersRun) {
   cluster.isolate(2, false);
   cluster.report(2, Presence::kHeard);
   EXPECT_TRUE(cluster.falls_silent());
-  // The first answer may overtake the notes that tell which members reach each other.
-  if (!leave().ok()) {
-    EXPECT_EQ(leave(), absl::OkStatus());
-  }
+  // A read would overtake the notes that tell which members reach each other.
+  cluster.lose([](NodeId from, NodeId /*to*/, const Message& message) {
+    return from == NodeId(1) && std::holds_alternative<protocol::Note>(message);
+  });
+  cluster.world.network.clog(NodeId(2), NodeId(3));
+  const auto left =
+      cluster.call<absl::Status>(3, &MemberControl::change, MemberChange().remove(NodeId(3)));
+  cluster.run(100ms);
+  cluster.world.network.clog(NodeId(2), NodeId(3), false);
+  EXPECT_EQ(cluster.wait(left), absl::OkStatus());
 }
 
 // Each run demands that the members converge and rest once the faults have ended.

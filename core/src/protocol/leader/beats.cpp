@@ -36,6 +36,19 @@ void Beats::send_soon() {
                       shared_.is_shut_down ? shared_.now : last_beat_.after(shared_.beat() / 32));
 }
 
+void Beats::begin_pause() {
+  woke_at_ = shared_.now;
+  extend_pause();
+}
+
+void Beats::extend_pause() {
+  if (has_news_) return;
+  const Timestamp latest = std::max(last_beat_, woke_at_).after(shared_.slow_beat());
+  // Under overload votes are slow, and beats would add to it. Two beats still fit into the trust.
+  const Duration pause = 2 * shared_.beat();
+  beat_at_ = std::max(beat_at_, std::min(shared_.now.after(pause), latest));
+}
+
 bool Beats::count_out_of_touch(bool is_out) {
   beats_out_of_touch_ = is_out ? beats_out_of_touch_ + 1 : 0;
   return beats_out_of_touch_ == 16;

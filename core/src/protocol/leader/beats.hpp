@@ -24,6 +24,11 @@ class Beats {
   // There is news: the next beat is due after a short pause.
   void send_soon();
   [[nodiscard]] bool has_news() const { return has_news_; }
+  [[nodiscard]] Timestamp last() const { return last_beat_; }
+  // With Tuning::rests, proposals and acceptances stand in for beats. Call the first when they end
+  // a rest, and the second when a follower gets one. Neither delays news.
+  void begin_pause();
+  void extend_pause();
 
   // Call it after each beat. True once, after about four quorum_timeouts out of touch in a row.
   [[nodiscard]] bool count_out_of_touch(bool is_out);
@@ -35,9 +40,10 @@ class Beats {
   std::uint64_t beats_out_of_touch_ = 0;
   Timestamp last_beat_ = shared_.now;
   Timestamp beat_at_ = shared_.now.after(shared_.beat());
+  Timestamp woke_at_;
   bool has_news_ = false;
 
-  SYNOD_RECORDED(beats_out_of_touch_, last_beat_, beat_at_, has_news_);
+  SYNOD_RECORDED(beats_out_of_touch_, last_beat_, beat_at_, woke_at_, has_news_);
 };
 
 }  // namespace synod::protocol

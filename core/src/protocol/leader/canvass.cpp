@@ -32,6 +32,11 @@ void Canvass::gone(NodeId node) {
   asked_from_ = Timestamp();
 }
 
+void Canvass::begin_rest() {
+  not_before_ = std::min(not_before_, shared_.now);
+  asked_from_ = goes_last_until_ = Timestamp();
+}
+
 bool Canvass::take_turn(const Electorate* electorate, RoundNum applied) {
   const std::optional<int> better =
       electorate != nullptr ? rank(*electorate, applied) : std::nullopt;
@@ -44,7 +49,9 @@ bool Canvass::take_turn(const Electorate* electorate, RoundNum applied) {
   const Duration step = shared_.pace.patience(shared_.options.back_off);
   const bool goes_last = shared_.now < goes_last_until_;
   const int place = goes_last ? places_back_ : *better;
-  turn_ = std::max(vacant_since_, not_before_).after(place * step + step / 8);
+  // After a rest, the pace may be that of a load that has long ended.
+  const Duration first_wait = (shared_.options.rests ? shared_.options.back_off : step) / 8;
+  turn_ = std::max(vacant_since_, not_before_).after(place * step + first_wait);
   if (shared_.now < turn_) return false;
   const std::size_t members = electorate->members().size();
   places_back_ = static_cast<int>(members + shared_.prng.below(members));

@@ -26,6 +26,8 @@ class Canvass {
   void on(NodeId from, const PeerReport& report, const CoordNum& own_promise);
   // A candidate that is gone needs no more time.
   void gone(NodeId node);
+  // The node rests, so the last election has succeeded. The next one need not wait for it.
+  void begin_rest();
   // Call it in every turn. If it returns true, the node must campaign. `electorate` is that of the
   // round after `applied`; null if this node cannot campaign now.
   [[nodiscard]] bool take_turn(const Electorate* electorate, RoundNum applied);

@@ -17,6 +17,7 @@ void Leadership::shown(const CoordNum& coord, Duration trust) {
     is_heard_ = true;
   }
   is_presumed_ = false;
+  shown_at_ = shared_.now;
   // The leader may have another quorum_timeout than this node.
   until_ =
       std::max(until_, shared_.now.after(std::min(trust, 10 * shared_.options.quorum_timeout)));
@@ -43,7 +44,7 @@ void Leadership::gone(NodeId node) {
 }
 
 void Leadership::presume() {
-  if (view_.coord != trusted_) return;
+  if (view_.coord != trusted_ || shown_at_ == shared_.now) return;
   until_ = std::max(until_, shared_.now.after(shared_.options.quorum_timeout));
   is_presumed_ = true;
 }

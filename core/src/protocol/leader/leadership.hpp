@@ -25,7 +25,7 @@ class Leadership {
   void heard_by(NodeId from, bool hears);
   // The process of `node` seems to have ended. If it has not, its next beat restores the trust.
   void gone(NodeId node);
-  // After a rest, the leader of view() gets one time-out to show itself.
+  // After a rest, the leader of view() gets one time-out to show itself, unless it just has.
   void presume();
   [[nodiscard]] bool is_presumed() const { return is_presumed_ && shared_.now < until_; }
 
@@ -56,6 +56,7 @@ class Leadership {
   const Peers& peers_;
   CoordNum trusted_;
   Timestamp until_;
+  Timestamp shown_at_;
   bool is_heard_ = true;  // By that leader.
   bool is_presumed_ = false;
   std::optional<Timestamp> out_of_touch_since_;
@@ -63,7 +64,7 @@ class Leadership {
   Leader last_known_;
 
   SYNOD_RECORDED(trusted_, until_, is_heard_, out_of_touch_since_, view_, last_known_,
-                 is_presumed_);
+                 is_presumed_, shown_at_);
 };
 
 }  // namespace synod::protocol

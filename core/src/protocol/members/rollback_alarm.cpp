@@ -71,23 +71,36 @@ void RollbackAlarm::write_anew() {
 }
 
 void RollbackAlarm::settle() {
-  if (shared_.now >= report_at_ || shared_.is_shut_down) report();
-}
-
-void RollbackAlarm::report() {
+  if (shared_.now < report_at_ && !shared_.is_shut_down) return;
   report_at_ = shared_.now.after(shared_.options.idle_interval);
   if (!is_in_use()) return;
+  record_peers();
+  report(false);
+}
+
+void RollbackAlarm::begin_rest(bool leads, bool are_durable) {
+  report_at_ = Timestamp::max();
+  if (!is_in_use()) return;
+  record_peers();
+  if (leads) report(are_durable);
+}
+
+void RollbackAlarm::record_peers() {
   for (auto& [node, known] : peers_) {
     if (std::exchange(known.recorded, known.last) == known.last) continue;
     // It waits for the next write: a cluster at rest must not sync for this.
     shared_.outbox.lazy_record(PeerVoteRecord{node, known.incarnation, known.last},
                                Timestamp::max());
   }
-  // Only the leader sees acceptances, and no node sees those of the leader.
+}
+
+// Only the leader sees acceptances, and no node sees those of the leader.
+void RollbackAlarm::report(bool are_durable) {
   const VoteMark& last = acceptor_.votes_cast().highest;
   if (std::exchange(reported_, last) == last) return;
   std::vector<NodeId> others = electorates_.acceptors_from(learner_.applied().next());
   std::erase(others, shared_.options.id);
+  if (are_durable) return shared_.outbox.send(std::move(others), VoteReport{last});
   shared_.outbox.send_after_records(std::move(others), VoteReport{last});
 }
 

@@ -43,8 +43,12 @@ class RollbackAlarm {
 
   // Reports this node's last vote, and records those of the others, once in an idle_interval.
   void settle();
-  // The same, now.
-  void report();
+
+  // --- With Tuning::rests. Time at rest does not count towards that interval.
+  void end_rest() { report_at_ = shared_.now.after(shared_.options.idle_interval); }
+  // The leader has seen the acceptances of the others, so only it reports. If all its votes
+  // `are_durable`, the report waits for no write.
+  void begin_rest(bool leads, bool are_durable);
 
  private:
   struct Remembered {
@@ -55,6 +59,8 @@ class RollbackAlarm {
     VoteMark before = {};     // `last` when that question first came.
   };
 
+  void record_peers();
+  void report(bool are_durable);
   [[nodiscard]] bool is_in_use() const;
   [[nodiscard]] std::uint64_t own_start() const;
 

@@ -51,7 +51,7 @@ void Election::ask(bool again) {
 void Election::plan_repeat() {
   const int sooner = SYNOD_BUGGIFY("election.asks-again-early") ? 20 : 1;
   ask_again_at_ =
-      shared_.now.after(shared_.backed_off(shared_.options.retransmit_after / sooner, attempts_));
+      shared_.now.after(shared_.backed_off(shared_.wait_for_votes() / sooner, attempts_));
   ++attempts_;
 }
 

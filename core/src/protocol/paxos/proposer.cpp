@@ -346,7 +346,7 @@ void Proposer::send(Batch batch) {
   }
   shared_.outbox.send(std::move(to), std::move(propose));
   if (resend_at_ == Timestamp::max()) {
-    resend_at_ = shared_.now.after(shared_.jittered(shared_.options.retransmit_after));
+    resend_at_ = shared_.now.after(shared_.jittered(shared_.wait_for_votes()));
   }
 }
 

@@ -157,7 +157,10 @@ void Replica::Implementation::take_output(Output& output) {
   if (!violations_.any()) settle();
   shared_.outbox.take(output);
   output.held_snapshot = snapshots_.sender().held();
-  if (!output.records.empty()) shared_.pace.handed_over(output.sequence, shared_.now);
+  if (!output.records.empty()) {
+    shared_.pace.handed_over(output.sequence, shared_.now);
+    awaited_sequence_ = output.sequence;
+  }
   if (!violations_.any()) return;
   // After a violation, the node sends no messages and writes no records.
   output.messages.clear();
@@ -252,6 +255,7 @@ void Replica::Implementation::on(const FetchRange& range) {
 
 void Replica::Implementation::on(const Written& written) {
   shared_.pace.written(written.sequence, shared_.now);
+  if (written.sequence >= awaited_sequence_) awaited_sequence_ = 0;
   learner_.written(written.sequence);
   founding_.written(written.sequence);
   participant_.written(written.sequence);

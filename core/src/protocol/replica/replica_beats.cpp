@@ -89,7 +89,10 @@ void Replica::Implementation::on(From from, const Beat& beat) {
 }
 
 void Replica::Implementation::on(From from, const Echo& echo) {
-  if (peers_.on(from.first, echo, learner_.applied())) proposer_.on(from.first, from.second, echo);
+  if (peers_.on(from.first, echo, learner_.applied())) {
+    proposer_.on(from.first, from.second, echo);
+    if (shared_.options.rests) shared_.pace.echoed(peers_.rows().at(from.first).round_trip);
+  }
   take(from, echo.report);
   if (recency_.admit(from.first, echo)) leadership_.on(from.first, from.second, echo.report);
   if (echo.report.applied > learner_.applied() && !peers_.has_transit(from.first)) {
@@ -136,7 +139,11 @@ void Replica::Implementation::take(From from, const PeerReport& report) {
 
 void Replica::Implementation::on(From from, const TransferRequest& request) {
   const bool is_own = from.first == shared_.options.id;
-  if (!is_own && succession_.is_late(request)) return;
+  if (!is_own && succession_.is_late(request)) {
+    // A leader that often rests may send no beats, and only a beat can date the repeat.
+    if (shared_.options.rests && proposer_.leads()) beats_.send_soon();
+    return;
+  }
   if (request.coord == proposer_.coord()) {
     succession_.on(request);
     return beats_.send_soon();

@@ -41,11 +41,12 @@ void Replica::Implementation::leave_if_removed() {
 
 // Any other input ends the calm. So does any other entry than one of the state, and a lost or a new
 // state.
-bool Replica::Implementation::is_steady(const Input& input) {
+bool Replica::Implementation::is_steady(const Input& input) const {
   if (const auto* const deliver = std::get_if<Deliver>(&input)) {
     const Message& message = deliver->message;
     return std::holds_alternative<Propose>(message) ||
-           std::holds_alternative<Acceptance>(message) || std::holds_alternative<Commit>(message);
+           std::holds_alternative<Acceptance>(message) || std::holds_alternative<Commit>(message) ||
+           (shared_.options.rests && std::holds_alternative<VoteReport>(message));
   }
   return std::holds_alternative<Append>(input) || std::holds_alternative<Written>(input) ||
          std::holds_alternative<Demand>(input);

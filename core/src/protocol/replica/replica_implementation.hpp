@@ -130,6 +130,8 @@ class Replica::Implementation {
   void wake_for_work();
   void wake();
   void review_rest();
+  void call_the_roll();
+  void on_roll(NodeId leader, const Propose& roll);
   [[nodiscard]] bool seems_to_run(NodeId node) const;
   [[nodiscard]] bool has_work() const;
   [[nodiscard]] bool has_open_rounds() const;
@@ -147,7 +149,7 @@ class Replica::Implementation {
   void resign_if_unfit();
   void report_roles();
   void leave_if_removed();
-  [[nodiscard]] static bool is_steady(const Input& input);
+  [[nodiscard]] bool is_steady(const Input& input) const;
   [[nodiscard]] bool has_stable_leader() const;
   void calm_down();
   // Ends the calm if its reasons are gone.
@@ -341,6 +343,7 @@ class Replica::Implementation {
   RollCall roll_call_{shared_, peers_};
   bool has_demand_ = false;
   bool is_resting_ = false;
+  std::uint64_t awaited_sequence_ = 0;  // Of the last records that are not lazy; 0 once written.
 
   // Standing.
   Standing standing_ = Standing::kNoState;
@@ -358,7 +361,8 @@ class Replica::Implementation {
                  window_, commits_, own_votes_, intake_, fetch_server_, candidate_,
                  campaign_planner_, vote_server_, read_server_, witness_, survey_, standing_,
                  ejected_, checked_promise_, checked_applied_, repair_, recency_, feeder_,
-                 below_store_, journal_snapshot_, calm_, roll_call_, has_demand_, is_resting_);
+                 below_store_, journal_snapshot_, calm_, roll_call_, has_demand_, is_resting_,
+                 awaited_sequence_);
 };
 
 }  // namespace synod::protocol

@@ -1,13 +1,19 @@
 // Rest: a replica with nothing to do sends no beats, polls no peer and holds no election. It
 // answers every message as usual. All of this runs only with Tuning::rests (ADR 64).
 #include <algorithm>
+#include <utility>
+#include <vector>
 
 #include "protocol/replica/replica_implementation.hpp"
 
 namespace synod::protocol {
 
 void Replica::Implementation::on(const PeerSeen& seen) {
-  roll_call_.on(seen.node, seen.presence);
+  // A member that has missed a beat counts as down until it echoes one, even if it is level.
+  const auto row = peers_.rows().find(seen.node);
+  const bool owes_echo = row != peers_.rows().end() && row->second.reached_at < beats_.last();
+  const bool returns = seen.presence == Presence::kHeard && !roll_call_.hears(seen.node);
+  roll_call_.on(seen.node, returns && owes_echo ? Presence::kAnew : seen.presence);
   roll_call_.keep_only([this](NodeId node) { return knows(node) || electorates_.welcomes(node); });
 }
 
@@ -20,13 +26,18 @@ void Replica::Implementation::wake_for(const Beat& beat) {
 }
 
 void Replica::Implementation::wake_for_work() {
-  if (has_work()) wake();
+  if (!has_work()) return;
+  wake();
+  // Most such work has ended, and the node rests again, before a beat is due.
+  const bool is_routine = has_demand_ || !proposer_.has_finished() || !reads_.empty() ||
+                          acceptor_.accepted_end() > learner_.applied().next();
+  if (is_routine) beats_.begin_pause();
 }
 
 void Replica::Implementation::wake() {
   is_resting_ = false;
-  calm_.reset();
   peers_.end_rest();
+  alarm_.end_rest();
   fetcher_.heard();
   const Leader known = leader();
   if (known.is_another() && seems_to_run(known.id())) leadership_.presume();
@@ -44,8 +55,31 @@ void Replica::Implementation::review_rest() {
   if (is_resting_) return wake_for_work();
   if (proposer_.is_presumed() || leadership_.is_presumed() || has_work()) return;
   is_resting_ = true;
-  peers_.begin_rest();
-  alarm_.report();
+  canvass_.begin_rest();
+  peers_.begin_rest(beats_.last());
+  alarm_.begin_rest(proposer_.leads(), awaited_sequence_ == 0 && !shared_.outbox.has_records());
+  if (proposer_.leads()) call_the_roll();
+}
+
+// Only the leader sees the acceptances. Without its roll, each follower would have to ask all
+// members. The roll is a proposal without entries, whose listeners are the level members.
+void Replica::Implementation::call_the_roll() {
+  const RoundNum applied = learner_.applied();
+  std::vector<NodeId> level = roll_call_.take_roll(electorates_.newest()->members(), applied);
+  Propose roll{.coord = proposer_.coord(),
+               .first = applied.next(),
+               .entries = {},
+               .commits = {},
+               .trust = proposer_.trust(),
+               .listeners = level};
+  shared_.outbox.send(std::move(level), std::move(roll));
+}
+
+void Replica::Implementation::on_roll(NodeId leader, const Propose& roll) {
+  const RoundNum round = roll.first.previous();
+  roll_call_.holds(leader, round);
+  for (const NodeId member : roll.listeners) roll_call_.holds(member, round);
+  if (round > learner_.applied()) fetcher_.gap_below(round, leader);
 }
 
 // What a busy node has most often comes first.

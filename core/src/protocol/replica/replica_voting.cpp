@@ -53,9 +53,15 @@ void Replica::Implementation::on(From from, const Propose& propose) {
   if (!propose.commits.empty() || propose.first <= learner_.applied().next()) fetcher_.heard();
   acceptor_.note_counter(propose.coord);
   // Even if this node promised more: a leader that a quorum follows works without its vote (H15).
-  if (recency_.admit(propose)) leadership_.shown(propose.coord, propose.trust);
+  if (recency_.admit(propose)) {
+    leadership_.shown(propose.coord, propose.trust);
+    if (shared_.options.rests && !is_resting_ && leader().hops == 1) beats_.extend_pause();
+  }
   for (const CommitRun& run : propose.commits) commits_.commit_by_id(run, from.first);
-  if (propose.entries.empty()) return;
+  if (propose.entries.empty()) {
+    if (shared_.options.rests) on_roll(from.first, propose);
+    return;
+  }
   const bool listens = std::ranges::count(propose.listeners, shared_.options.id) > 0;
   if (may_vote()) vote_server_.serve(from.first, propose, listens);
   if (!listens || violations_.any()) return;
@@ -93,7 +99,9 @@ void Replica::Implementation::count_own_votes(std::uint64_t sequence) {
 }
 
 void Replica::Implementation::on(From from, const Acceptance& acceptance) {
-  note_vote(from, {acceptance.coord, acceptance.first.plus(acceptance.count).previous()});
+  const RoundNum last = acceptance.first.plus(acceptance.count).previous();
+  note_vote(from, {acceptance.coord, last});
+  if (shared_.options.rests) roll_call_.holds(from.first, last);
   if (acceptance.coord.proposer == shared_.options.id) {
     shared_.pace.answered(Pace::Question::kAcceptance, acceptance.coord, acceptance.first,
                           acceptance.count, from.first, from.second, shared_.now);

@@ -3,12 +3,13 @@
 
 #include <algorithm>
 #include <cstdint>
-#include <deque>
 #include <utility>
 
 #include <synod/detail/recorded.hpp>
 #include <synod/limits.hpp>
 #include <synod/types.hpp>
+
+#include "base/fifo.hpp"
 
 namespace synod::protocol {
 
@@ -40,7 +41,7 @@ class AheadBudget {
     std::uint64_t bytes = 0;
   };
   Step open_;
-  std::deque<Step> full_;
+  Fifo<Step> full_;
   std::uint64_t bytes_ = 0;  // Of the full steps.
 
   SYNOD_RECORDED(open_, full_, bytes_);

@@ -62,9 +62,10 @@ class Peers {
   void admitted(NodeId node);
   void all_admitted();  // After a snapshot or a change of members.
 
-  // While this node rests it asks nothing, so the silence of its peers means nothing (ADR 64).
-  void begin_rest() {
-    rested_from_ = shared_.now;
+  // While this node rests it asks nothing, so the silence of its peers means nothing (ADR 64). Two
+  // rests without a beat between them count as one.
+  void begin_rest(Timestamp last_beat) {
+    if (!has_rested(last_beat)) rested_from_ = shared_.now;
     rested_until_ = Timestamp::max();
   }
   void end_rest() { rested_until_ = shared_.now; }

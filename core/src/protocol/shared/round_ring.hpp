@@ -90,7 +90,7 @@ class RoundRing {
   }
 
   void resize(std::size_t needed) {
-    std::size_t capacity = 16;
+    std::size_t capacity = 4;
     while (capacity < needed) capacity *= 2;
     std::vector<Cell> resized(capacity);
     for (RoundNum old = first_; old < end_; old = old.next()) {

@@ -153,6 +153,12 @@ struct Shared {
     return std::clamp(took * 3 / 2, options.retransmit_after, 4 * options.retransmit_after);
   }
 
+  // The wait before a Prepare or a Propose is repeated. Nodes that rest share their machine with
+  // many others. If that is overloaded, their copies must not add to the load.
+  [[nodiscard]] Duration wait_for_votes() const {
+    return options.rests ? pace.patience(options.retransmit_after) : options.retransmit_after;
+  }
+
   // The pause between the beats of a leader, and of a node that is out of touch with its leader.
   [[nodiscard]] Duration beat() const {
     return std::min(options.quorum_timeout / 4, options.idle_interval);
