@@ -1,5 +1,7 @@
 #include "groups/network/carrier.hpp"
 
+#include <algorithm>
+#include <chrono>
 #include <string>
 #include <utility>
 #include <variant>
@@ -8,6 +10,9 @@
 
 namespace synod::groups {
 namespace {
+
+// Group 0 beats four times a second, so about 1,000 groups hear of a return in each second.
+constexpr Duration kSpreadPause = std::chrono::milliseconds(200);
 
 const protocol::Note* bundle_note_in(const Received& received) {
   const auto* const note = std::get_if<protocol::Note>(&received.message);
@@ -67,7 +72,14 @@ void Carrier::tell_machines() {
 }
 
 void Carrier::report(NodeId machine, std::optional<Presence> presence) {
-  if (presence.has_value()) board_->report(machine, *presence);
+  if (!presence.has_value()) return;
+  board_->report(machine, *presence);
+  spread_reports();
+}
+
+void Carrier::spread_reports() {
+  spread_at_ = runtime_.now().after(kSpreadPause);
+  board_->spread_reports();
 }
 
 void Carrier::send(std::span<const Outgoing> turn) {
@@ -78,6 +90,7 @@ void Carrier::send(std::span<const Outgoing> turn) {
     if (watch.is_silent(now)) board_->discard(machine);
     board_->nudge(machine);
   }
+  if (now >= spread_at_) spread_reports();
 }
 
 // The groups have stopped before, and their last messages hand the lead over.
@@ -114,10 +127,19 @@ void Carrier::receive(std::span<Received> received) {
   CommunicatorWrapper::receive(received.first(kept));
 }
 
-// Each frame gets memory of its own, so a queue holds no more than it counts.
+// A frame gets memory of its own, unless it is large and nearly the whole note. So a queue holds
+// little more than it counts.
 void Carrier::take_note(NodeId machine, const protocol::Note& note) {
   Bundle bundle;
-  if (!from_bytes(note.bytes.bytes(), bundle)) return board_->count_malformed();
+  ByteReader in(note.bytes.bytes());
+  FieldReader(in, PayloadSource(std::make_shared<const Payload>(note.bytes), note.bytes.bytes()),
+              {})
+      .get(bundle);
+  if (!in.done()) return board_->count_malformed();
+  const std::size_t shared_from = std::max<std::size_t>(note.bytes.size() / 8 * 7, 16u << 10);
+  for (CarriedFrame& carried : bundle.frames) {
+    if (carried.frame.size() < shared_from) carried.frame = Payload::copy_of(carried.frame.bytes());
+  }
   board_->receive(machine, std::move(bundle));
 }
 

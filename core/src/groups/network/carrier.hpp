@@ -40,11 +40,13 @@ class Carrier final : public CommunicatorWrapper {
   void send_bundles();
   void tell_machines();
   void report(NodeId machine, std::optional<Presence> presence);
+  void spread_reports();
 
   Runtime& runtime_;
   std::shared_ptr<Switchboard> board_;
   ClusterId cluster_;                       // 0 until belong().
   std::map<NodeId, MachineWatch> watches_;  // For each other machine.
+  Timestamp spread_at_;
   std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);
 };
 

@@ -1,5 +1,6 @@
 #include "groups/network/fair_queue.hpp"
 
+#include <algorithm>
 #include <queue>
 #include <utility>
 
@@ -8,13 +9,28 @@
 namespace synod::groups {
 namespace {
 
+constexpr std::size_t kSparesMax = 512;
+constexpr std::size_t kSmallLaneFrames = 4;
+
 // Wraps around, unlike Number::next().
 GroupId group_after(GroupId group) { return GroupId(group.value() + 1); }
 
 }  // namespace
 
+FairQueue::Lane& FairQueue::lane_of(GroupId group) {
+  const auto place = lanes_.lower_bound(group);
+  if (place != lanes_.end() && place->first == group) return place->second;
+  if (spares_.empty()) return lanes_.try_emplace(place, group)->second;
+  Lanes::node_type spare = std::move(spares_.back());
+  spares_.pop_back();
+  spare.key() = group;
+  spare.mapped().credit = kTurnBytes;
+  return lanes_.insert(place, std::move(spare))->second;
+}
+
 std::size_t FairQueue::push(QueuedFrame frame) {
-  Lane& lane = lanes_[frame.group];
+  Lane& lane = lane_of(frame.group);
+  lane.is_small = lane.is_small && lane.frames.size() < kSmallLaneFrames;
   lane.bytes += frame.cost();
   bytes_ += frame.cost();
   lane.frames.push_back(std::move(frame));
@@ -40,10 +56,11 @@ QueuedFrame FairQueue::pop() {
 
 std::vector<QueuedFrame> FairQueue::take(GroupId group, std::uint64_t bytes_wanted) {
   std::vector<QueuedFrame> taken;
-  for (std::uint64_t bytes = 0; bytes < bytes_wanted; bytes += taken.back().cost()) {
-    const auto lane = lanes_.find(group);
-    if (lane == lanes_.end()) break;
-    taken.push_back(take_oldest(lane));
+  const auto lane = lanes_.find(group);
+  std::size_t left = lane != lanes_.end() ? lane->second.frames.size() : 0;
+  taken.reserve(std::min(left, kSmallLaneFrames));
+  for (std::uint64_t bytes = 0; left > 0 && bytes < bytes_wanted; --left) {
+    bytes += taken.emplace_back(take_oldest(lane)).cost();
   }
   return taken;
 }
@@ -63,7 +80,9 @@ QueuedFrame FairQueue::take_oldest(Lanes::iterator lane) {
   lane->second.frames.pop_front();
   lane->second.bytes -= frame.cost();
   bytes_ -= frame.cost();
-  if (lane->second.frames.empty()) lanes_.erase(lane);
+  if (!lane->second.frames.empty()) return frame;
+  Lanes::node_type spare = lanes_.extract(lane);
+  if (spare.mapped().is_small && spares_.size() < kSparesMax) spares_.push_back(std::move(spare));
   return frame;
 }
 

@@ -51,17 +51,20 @@ class FairQueue {
     Fifo<QueuedFrame> frames;  // Never empty.
     std::uint64_t bytes = 0;
     std::uint64_t credit = kTurnBytes;
+    bool is_small = true;  // It has never had more than a few frames.
   };
   using Lanes = std::map<GroupId, Lane>;
 
   [[nodiscard]] Lanes::iterator lane_in_turn();
+  [[nodiscard]] Lane& lane_of(GroupId group);
   QueuedFrame take_oldest(Lanes::iterator lane);
   std::size_t shed();
 
   std::uint64_t bytes_max_;
   std::uint64_t bytes_ = 0;
   Lanes lanes_;
-  GroupId turn_;  // The first group from this one on has its turn.
+  std::vector<Lanes::node_type> spares_;  // Empty lanes, with their buffers.
+  GroupId turn_;                          // The first group from this one on has its turn.
 };
 
 }  // namespace synod::groups

@@ -3,6 +3,12 @@
 #include <utility>
 
 namespace synod::groups {
+namespace {
+
+// Below this size, a copy costs less than to share a buffer.
+constexpr std::size_t kSmallFrameBytes = 1024;
+
+}  // namespace
 
 GroupCommunicator::GroupCommunicator(std::shared_ptr<Switchboard> board, GroupId group,
                                      Runtime& runtime, const Limits& limits,
@@ -31,11 +37,15 @@ void GroupCommunicator::belong(ClusterId cluster) {
 void GroupCommunicator::send(std::span<const Outgoing> turn) {
   if (receiver_ == nullptr) return;
   std::vector<QueuedFrame> frames;
+  frames.reserve(2 * turn.size());
+  Bytes bytes;
   for (const Outgoing& outgoing : turn) {
-    Bytes bytes;
+    bytes.clear();
+    bytes.reserve(kSmallFrameBytes);
     encode_frame(envelope_, outgoing.message, bytes);
-    bytes.shrink_to_fit();  // The queues count only the size.
-    const Payload frame = Payload::of(std::move(bytes));
+    // The queues count only the size, so a buffer with much room to spare stays here.
+    const bool is_snug = bytes.capacity() - bytes.size() < bytes.size() / 8;
+    const Payload frame = is_snug ? Payload::of(std::exchange(bytes, {})) : Payload::copy_of(bytes);
     for (const NodeId machine : outgoing.to) frames.push_back({group_, machine, frame});
   }
   board_->send(std::move(frames));
@@ -68,8 +78,9 @@ std::vector<Received> GroupCommunicator::decode_all(std::vector<QueuedFrame> fra
   std::vector<Received> received;
   received.reserve(frames.size());
   for (QueuedFrame& frame : frames) {
-    const auto owner = std::make_shared<const Payload>(std::move(frame.bytes));
-    auto decoded = decode_frame(owner, owner->bytes(), limits_);
+    const bool is_small = frame.bytes.size() < kSmallFrameBytes;
+    auto owner = is_small ? nullptr : std::make_shared<const Payload>(frame.bytes);
+    auto decoded = decode_frame(std::move(owner), frame.bytes.bytes(), limits_);
     if (!decoded.ok() || decoded->first.from != frame.machine) {
       board_->count_malformed();
       continue;

@@ -47,7 +47,9 @@ void Switchboard::unplug(GroupId group) {
 
 void Switchboard::repeat_reports(GroupId group) {
   const std::lock_guard lock(mutex_);
-  for (const NodeId machine : unheard_) plugs_.at(group).see(machine, Presence::kUnheard);
+  Plug& plug = plugs_.at(group);
+  for (const NodeId machine : unheard_) plug.see(machine, Presence::kUnheard);
+  if (!unheard_.empty()) plug.sleeper.wake();
 }
 
 void Switchboard::send(std::vector<QueuedFrame> frames) {
@@ -153,14 +155,29 @@ void Switchboard::report(NodeId machine, Presence presence) {
   const std::lock_guard lock(mutex_);
   unheard_.erase(machine);
   if (presence == Presence::kUnheard) unheard_.insert(machine);
-  for (auto& [group, plug] : plugs_) plug.see(machine, presence);
+  for (auto& [group, plug] : plugs_) {
+    plug.see(machine, presence);
+    if (presence == Presence::kUnheard) plug.sleeper.wake();
+  }
+  if (presence != Presence::kUnheard) unreported_from_ = GroupId(0);
+}
+
+void Switchboard::spread_reports() {
+  const std::lock_guard lock(mutex_);
+  if (!unreported_from_.has_value()) return;
+  auto plug = plugs_.lower_bound(*unreported_from_);
+  for (std::size_t woken = 0; plug != plugs_.end() && woken < kReportsAtOnce; ++plug) {
+    if (plug->second.sights.empty()) continue;
+    plug->second.sleeper.wake();
+    ++woken;
+  }
+  unreported_from_ = plug != plugs_.end() ? std::optional(plug->first) : std::nullopt;
 }
 
 void Switchboard::Plug::see(NodeId machine, Presence presence) {
   std::erase(sights, std::pair(machine, Presence::kHeard));
   std::erase(sights, std::pair(machine, Presence::kUnheard));
   add_once(sights, std::pair(machine, presence));
-  sleeper.wake();
 }
 
 }  // namespace synod::groups

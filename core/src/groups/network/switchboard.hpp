@@ -5,6 +5,7 @@
 #include <functional>
 #include <map>
 #include <mutex>
+#include <optional>
 #include <set>
 #include <utility>
 #include <vector>
@@ -66,8 +67,13 @@ class Switchboard {
   void discard(NodeId machine);
   // Tells all groups: Receiver::gone().
   void report_gone(NodeId machine);
-  // Likewise: Receiver::sees().
+  // Likewise: Receiver::sees(). A group that hears of a return calls that machine until its member
+  // there answers, and that may start much later. So each group hears of it with its next frame,
+  // or else from spread_reports().
   void report(NodeId machine, Presence presence);
+  // Wakes up to kReportsAtOnce groups that have yet to hear of a return. Call it regularly.
+  static constexpr std::size_t kReportsAtOnce = 256;
+  void spread_reports();
 
  private:
   struct Sleeper {
@@ -96,6 +102,7 @@ class Switchboard {
   std::map<NodeId, Link> links_;
   std::set<NodeId> unheard_;
   std::map<GroupId, Plug> plugs_;
+  std::optional<GroupId> unreported_from_;
   FairQueue arrived_;  // Only for groups that are plugged in.
   LinkStatus counts_;
 };

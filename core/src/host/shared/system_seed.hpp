@@ -7,7 +7,8 @@
 namespace synod {
 
 [[nodiscard]] inline std::uint64_t system_seed() {
-  std::random_device device;
+  // Its constructor asks the processor for its features, which is slow in a virtual machine.
+  thread_local std::random_device device;
   return (std::uint64_t{device()} << 32) ^ device();
 }
 

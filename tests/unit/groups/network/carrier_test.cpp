@@ -184,6 +184,31 @@ TEST(Carrier, a_machine_is_heard_anew_after_its_end_or_with_another_memory) {
   EXPECT_EQ(sights, (std::vector{Presence::kUnheard, Presence::kAnew, Presence::kAnew}));
 }
 
+TEST(Carrier, the_groups_hear_of_a_return_in_steps_or_with_their_next_frame) {
+  constexpr std::uint64_t kGroups = 2 * Switchboard::kReportsAtOnce + 1;
+  Machines machines;
+  const auto count_told = [&machines](Presence presence) {
+    machines.run();
+    std::uint64_t told = 0;
+    for (std::uint64_t group = 1; group <= kGroups; ++group) {
+      const std::vector<Presence>& sights = machines.group(1, group).inbox.sights[NodeId(2)];
+      if (!sights.empty() && sights.back() == presence) ++told;
+    }
+    return told;
+  };
+  EXPECT_EQ(count_told(Presence::kUnheard), 0u);
+  machines.cable.ends.at(NodeId(1))->gone(NodeId(2));
+  EXPECT_EQ(count_told(Presence::kUnheard), kGroups);
+  machines[2].zero.send(1, protocol::Echo());
+  EXPECT_EQ(count_told(Presence::kAnew), Switchboard::kReportsAtOnce);
+  machines.group(2, kGroups).send(1, protocol::Beat());
+  machines.beat(1, 2);
+  EXPECT_EQ(count_told(Presence::kAnew), Switchboard::kReportsAtOnce + 1);
+  machines.runtime.time = machines.runtime.time.after(std::chrono::milliseconds(250));
+  machines.beat(1, 2);
+  EXPECT_EQ(count_told(Presence::kAnew), kGroups);
+}
+
 TEST(Carrier, messages_for_unknown_groups_are_counted_and_not_kept) {
   Machines machines(kSmallLinks);
   for (std::uint64_t group = 1; group <= 2000; ++group) {
