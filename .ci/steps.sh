@@ -100,6 +100,7 @@ step_bench() (
   for name in step codec journal resp; do "$programs-$name" --benchmark_min_time=0.01; done
   "$programs-cluster" --seconds 0.05 --warm 0.05 --repeats 1 --tries 1
   "$programs-reads"
+  "$programs-groups" 50 0.1
   rm -rf build/large-state
   "$programs-large-state" 8 20 build/large-state
   for database in sqlite rocksdb; do

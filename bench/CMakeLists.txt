@@ -36,6 +36,12 @@ if(TARGET synod::master_leases)
     SOURCES read_bench.cpp
     DEPENDS synod::host synod::state synod::master_leases)
 endif()
+if(TARGET synod::groups)
+  synod_add_benchmark(synod-bench-groups
+    SOURCES groups_bench.cpp allocation_count.cpp cluster/process.cpp groups/machine.cpp
+            groups/machines.cpp
+    DEPENDS synod::groups synod::recommended synod::state absl::strings)
+endif()
 if(TARGET synod::sqlite AND TARGET synod::rocksdb AND TARGET synod::config)
   synod_add_benchmark(synod-bench-disk
     SOURCES disk_bench.cpp disk/clients.cpp disk/local.cpp disk/node.cpp

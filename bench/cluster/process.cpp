@@ -105,6 +105,10 @@ void Process::load(std::uint32_t outstanding) const { send({Order::kLoad, outsta
 
 Sample Process::sample() const {
   send({Order::kSample, 0});
+  return answer();
+}
+
+Sample Process::answer() const {
   Sample sample;
   if (!receive(sample)) give_up("a child does not answer");
   return sample;

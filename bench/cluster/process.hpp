@@ -23,6 +23,13 @@ enum class Order : std::uint32_t {
   kSample,  // Tell the counters, and begin to collect latencies anew.
   kTrim,    // Return the allocator's unused memory to the system.
   kEnd,     // End the process.
+  // For many groups: see groups/machine.hpp.
+  kCreate,
+  kOpen,
+  kLead,
+  kSurvey,
+  kRecover,
+  kSpread,
 };
 struct Command {
   Order order = Order::kSample;
@@ -42,6 +49,10 @@ struct Sample {
   std::uint64_t messages = 0;      // Sent; each receiver counts.
   std::uint64_t socket_calls = 0;  // System calls that read or wrote between nodes.
   std::uint64_t turns = 0;
+  // Only for many groups.
+  std::uint64_t bytes = 0;   // Sent.
+  std::uint64_t writes = 0;  // Of the groups, which share their syncs.
+  std::uint64_t leader = 0;  // Of group 1.
 };
 
 [[nodiscard]] std::int64_t monotonic_now();
@@ -73,6 +84,9 @@ class Process {
 
   // Blocks until the child is ready. False where it died.
   [[nodiscard]] bool wait_ready() const;
+  void send(Command command) const;
+  // Blocks for the next one. Ends the program if none comes.
+  [[nodiscard]] Sample answer() const;
   void load(std::uint32_t outstanding) const;
   // From then on what is resident is what is used.
   void trim() const { send({Order::kTrim, 0}); }
@@ -83,7 +97,6 @@ class Process {
   [[nodiscard]] pid_t id() const { return id_; }
 
  private:
-  void send(Command command) const;
   bool receive(Sample& sample) const;
 
   pid_t id_ = -1;
