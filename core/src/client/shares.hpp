@@ -30,7 +30,9 @@ class Shares {
   }
   void give_back(std::uint64_t part, std::size_t amount) {
     total_ -= amount;
-    if ((held_[part] -= amount) == 0) held_.erase(part);
+    std::size_t& own = held_[part];
+    own -= amount;
+    if (own == 0) held_.erase(part);
   }
 
  private:

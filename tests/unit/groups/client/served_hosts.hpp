@@ -66,14 +66,15 @@ class Lines {
 inline std::string message_of(const absl::Status& status) { return std::string(status.message()); }
 
 class ServedHosts : public ::testing::Test {
- protected:
-  static constexpr std::chrono::seconds kLong{100};
-
+ public:
   ~ServedHosts() override {
     if (client_.has_value()) client_->async_close(asio::use_future).wait();
     machines_.clear();
     threads_.finish();
   }
+
+ protected:
+  static constexpr std::chrono::seconds kLong{100};
 
   void start(std::uint64_t id) {
     HostOptions options;
