@@ -28,6 +28,8 @@ using Step = std::function<void(std::size_t place, const Next& next)>;
 
 // How many groups a machine works on at once, outside the loads.
 constexpr std::size_t kGroupsAtOnce = 500;
+// A transfer ends before the other members have done their part of it.
+constexpr std::size_t kTransfersAtOnce = 32;
 
 void require_ok(const absl::Status& status, const char* what) {
   if (status.ok()) return;
@@ -41,10 +43,11 @@ struct Walk : std::enable_shared_from_this<Walk> {
   std::size_t end = 0;
   Step step;
   Next done;
+  std::size_t at_once = 0;
   std::size_t under_way = 0;
 
   void go_on() {
-    while (place < end && under_way < kGroupsAtOnce) {
+    while (place < end && under_way < at_once) {
       ++under_way;
       step(place++, [self = shared_from_this()] {
         --self->under_way;
@@ -114,10 +117,12 @@ class Machine {
 
   using Places = std::vector<std::size_t>;  // In nodes_.
 
-  void walk(std::size_t first, std::size_t end, Step step, Next done = nullptr) {
+  void walk(std::size_t first, std::size_t end, Step step, Next done = nullptr,
+            std::size_t at_once = kGroupsAtOnce) {
     const auto walk = std::make_shared<Walk>();
     walk->place = first;
     walk->end = end;
+    walk->at_once = at_once;
     walk->step = std::move(step);
     walk->done = done != nullptr ? std::move(done) : [this] { control_.answer({}); };
     walk->go_on();
@@ -165,12 +170,13 @@ class Machine {
   // A transfer may fail, or the host may undo it. The survey shows who really leads.
   void lead() {
     const std::size_t first = plan_.id.value() - 1;
-    walk(0, (nodes_.size() + 2 - first) / 3, [this, first](std::size_t turn, const Next& next) {
+    const Step take = [this, first](std::size_t turn, const Next& next) {
       const std::size_t place = first + 3 * turn;
       append(place, [this, place, next] {
         nodes_[place]->async_transfer_leadership(plan_.id, [next](const absl::Status&) { next(); });
       });
-    });
+    };
+    walk(0, (nodes_.size() + 2 - first) / 3, take, nullptr, kTransfersAtOnce);
   }
 
   void survey() {
