@@ -77,9 +77,9 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* input, std::size_t siz
   fuzz_request(body);
   fuzz_answer(body);
   fuzz_values(body);
-  fuzz_group_value<groups::Route>(body);
-  fuzz_group_value<groups::Order>(body);
-  fuzz_group_value<groups::Verdict>(body);
+  fuzz_group_value<groups::GroupRoute>(body);
+  fuzz_group_value<groups::CatalogRequest>(body);
+  fuzz_group_value<groups::CatalogVerdict>(body);
   fuzz_group_value<groups::AddressNote>(body);
   return 0;
 }

@@ -16,7 +16,7 @@ void GroupCall::refuse(AppendErrorKind kind, std::string why, Payload hint) {
         &postscript);
 }
 
-void GroupCourier::deliver(const AnyNode& node, GroupPort::ServiceMaker maker, Route route,
+void GroupCourier::deliver(const AnyNode& node, GroupPort::ServiceMaker maker, GroupRoute route,
                            GroupCalls calls) {
   post_to(node.core->executor(), [self = shared_from_this(), node, maker, route = std::move(route),
                                   calls = std::move(calls)]() mutable {
@@ -30,7 +30,7 @@ void GroupCourier::deliver(const AnyNode& node, GroupPort::ServiceMaker maker, R
   });
 }
 
-void GroupCourier::serve(const AnyNode& node, ClientService& service, Route route,
+void GroupCourier::serve(const AnyNode& node, ClientService& service, GroupRoute route,
                          GroupCalls calls) {
   const ReplicaView view = node.core->view();
   if (view.leader.is_known()) route.leader = view.leader.id();

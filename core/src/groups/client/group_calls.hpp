@@ -31,10 +31,11 @@ class GroupCourier final : public std::enable_shared_from_this<GroupCourier> {
       : port_(std::move(port)), bytes_max_(bytes_max) {}
 
   // The leader in `route` counts only if the node knows none.
-  void deliver(const AnyNode& node, GroupPort::ServiceMaker maker, Route route, GroupCalls calls);
+  void deliver(const AnyNode& node, GroupPort::ServiceMaker maker, GroupRoute route,
+               GroupCalls calls);
 
  private:
-  void serve(const AnyNode& node, ClientService& service, Route route, GroupCalls calls);
+  void serve(const AnyNode& node, ClientService& service, GroupRoute route, GroupCalls calls);
   void refuse(GroupCall call, AppendErrorKind kind, std::string why, Payload hint = {});
   void answer(client_detail::ClientRouter::Reply reply, ClusterId cluster, bool only_reads,
               absl::StatusOr<Payload> result);

@@ -41,7 +41,7 @@ absl::Status verdict_in(const absl::StatusOr<Payload>& answer) {
     error.fate = Fate::kUnknown;
     return to_status(error);
   }
-  Verdict verdict;
+  CatalogVerdict verdict;
   if (!from_bytes(answer->bytes(), verdict) ||
       verdict.code > static_cast<std::uint32_t>(absl::StatusCode::kUnauthenticated)) {
     return append_request::invalid("the machine's answer is malformed", Fate::kUnknown);
@@ -65,10 +65,12 @@ ClientCorePtr GroupClient::core_of(GroupId id) const {
 }
 
 Payload GroupClient::creation(GroupId id, const GroupPlan& plan) {
-  return to_payload(Order{Verb::kCreate, id, to_payload(plan)});
+  return to_payload(CatalogRequest{CatalogVerb::kCreate, id, to_payload(plan)});
 }
 
-Payload GroupClient::removal(GroupId id) { return to_payload(Order{Verb::kRemove, id}); }
+Payload GroupClient::removal(GroupId id) {
+  return to_payload(CatalogRequest{CatalogVerb::kRemove, id});
+}
 
 void GroupClient::order(const ClientCorePtr& core, Payload order,
                         absl::AnyInvocable<void(absl::Status)> done) {

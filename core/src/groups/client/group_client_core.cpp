@@ -144,7 +144,7 @@ void GroupClientCore::set_resting(bool is_resting) {
 
 // --- What the links report -----------------------------------------------------------------------
 
-void GroupClientCore::on_answer(const Ticket& ticket, client_detail::Answer answer) {
+void GroupClientCore::on_answer(const LaneTicket& ticket, client_detail::Answer answer) {
   const GroupLanePtr lane = ticket.lane.lock();
   if (lane == nullptr || !active_.contains(lane)) return;
   lane->on(AsioRuntime::boot_time(), ticket, std::move(answer));
@@ -156,7 +156,7 @@ void GroupClientCore::on_denied(const MachineLink& link, const client_detail::An
   for (const GroupLanePtr& lane : active_) lane->on_denied(AsioRuntime::boot_time(), link, denial);
 }
 
-void GroupClientCore::on_machines(const MachineLinkPtr& link, const Route& machines) {
+void GroupClientCore::on_machines(const MachineLinkPtr& link, const GroupRoute& machines) {
   machines_.learn_all(link, machines);
 }
 

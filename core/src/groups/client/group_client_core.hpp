@@ -58,9 +58,9 @@ class GroupClientCore final : public ClientCore,
     return {active_.begin(), active_.end()};
   }
 
-  void on_answer(const Ticket& ticket, client_detail::Answer answer) override;
+  void on_answer(const LaneTicket& ticket, client_detail::Answer answer) override;
   void on_denied(const MachineLink& link, const client_detail::Answer& denial) override;
-  void on_machines(const MachineLinkPtr& link, const Route& machines) override;
+  void on_machines(const MachineLinkPtr& link, const GroupRoute& machines) override;
   void on_link_changed() override;
 
   const ClientOptions options_;

@@ -22,9 +22,9 @@ HostCore::Done<absl::Status> answering(GroupCall call) {
     if (absl::IsUnavailable(status) || absl::IsDeadlineExceeded(status)) {
       return call.refuse(AppendErrorKind::kNoQuorum, text);
     }
-    call.reply(
-        to_payload(Verdict{static_cast<std::uint32_t>(status.code()), Payload::copy_of(text)}),
-        nullptr);
+    call.reply(to_payload(CatalogVerdict{static_cast<std::uint32_t>(status.code()),
+                                         Payload::copy_of(text)}),
+               nullptr);
   };
 }
 
@@ -34,7 +34,7 @@ void refuse_as_absent(GroupCall& call, const std::string& why) {
     return call.reply(Payload(), nullptr);
   const bool may_have_happened = client_detail::fate_if_refused(call.request) == Fate::kUnknown;
   call.refuse(may_have_happened ? AppendErrorKind::kSessionEnded : AppendErrorKind::kInvalid, why,
-              to_payload(Route()));
+              to_payload(GroupRoute()));
 }
 
 }  // namespace
@@ -58,7 +58,7 @@ void GroupDispatcher::advertise(std::string address) {
 
 void GroupDispatcher::route(const client_detail::Request& request, ClientRouter::AdminCheck check,
                             ClientRouter::Reply reply) {
-  const std::optional<Target> target = target_in(request.name, machines()->cluster_name());
+  const std::optional<GroupTarget> target = target_in(request.name, machines()->cluster_name());
   GroupCall call{request, target.has_value() && target->wants_leader, std::move(reply)};
   if (!target.has_value()) return refuse_name(call);
   if (target->group == GroupId(0)) return obey(std::move(call), check);
@@ -83,16 +83,17 @@ void GroupDispatcher::refuse_name(GroupCall& call) const {
 
 void GroupDispatcher::obey(GroupCall call, ClientRouter::AdminCheck check) {
   const auto* const ask = std::get_if<client_detail::AskRequest>(&call.request.what);
-  Order order;
+  CatalogRequest order;
   if (ask == nullptr || !from_bytes(ask->query.bytes(), order)) {
     return call.refuse(AppendErrorKind::kInvalid,
                        "this is no valid request to the catalog of groups");
   }
-  if (order.verb == Verb::kList) return call.reply(to_payload(all_machines()), nullptr);
+  if (order.verb == CatalogVerb::kList) return call.reply(to_payload(all_machines()), nullptr);
   if (const std::string why = clients_change_groups_ ? "" : check(); !why.empty()) {
     return call.refuse(AppendErrorKind::kUnacceptable, why);
   }
-  if (order.verb == Verb::kRemove) return host_->remove(order.group, answering(std::move(call)));
+  if (order.verb == CatalogVerb::kRemove)
+    return host_->remove(order.group, answering(std::move(call)));
   GroupPlan plan;
   if (!from_bytes(order.plan.bytes(), plan)) {
     return call.refuse(AppendErrorKind::kInvalid, "the plan is malformed, or has too long a name");
@@ -129,7 +130,7 @@ void GroupDispatcher::on_located(GroupId group, const absl::StatusOr<GroupLocati
         group, AppendErrorKind::kNoQuorum,
         "cannot look " + describe(group) + " up: " + std::string(location.status().message()));
   }
-  Route route = route_to(location->members, location->leader);
+  GroupRoute route = route_to(location->members, location->leader);
   if (std::ranges::count(location->members, route.from) == 0) {
     return refuse_all(group, AppendErrorKind::kWrongNode,
                       describe(group) + " does not run on machine " + to_string(route.from),
@@ -163,7 +164,7 @@ void GroupDispatcher::on_absent(GroupId group, const absl::Status& status) {
 }
 
 // If the group has just moved or gone, the client's next attempt learns that.
-void GroupDispatcher::on_opened(GroupId group, GroupPort::ServiceMaker maker, Route route,
+void GroupDispatcher::on_opened(GroupId group, GroupPort::ServiceMaker maker, GroupRoute route,
                                 const absl::StatusOr<AnyNode>& node) {
   if (!node.ok())
     return refuse_all(group, AppendErrorKind::kNoState, std::string(node.status().message()));
@@ -182,15 +183,15 @@ void GroupDispatcher::refuse_all(GroupId group, AppendErrorKind kind, const std:
   for (GroupCall& call : take(group)) call.refuse(kind, why, hint);
 }
 
-Route GroupDispatcher::route_to(const std::vector<NodeId>& members, NodeId leader) const {
+GroupRoute GroupDispatcher::route_to(const std::vector<NodeId>& members, NodeId leader) const {
   const ReplicaView view = machines()->view();
-  Route route{view.id, leader};
+  GroupRoute route{view.id, leader};
   for (const NodeId id : members)
     route.machines.push_back({id, book_.address_of(id, view.cluster.get())});
   return route;
 }
 
-Route GroupDispatcher::all_machines() const {
+GroupRoute GroupDispatcher::all_machines() const {
   std::vector<NodeId> ids;
   if (const std::shared_ptr<const Cluster> cluster = machines()->view().cluster) {
     for (const Member& member : cluster->members) ids.push_back(member.id);

@@ -42,13 +42,13 @@ class GroupDispatcher final : public std::enable_shared_from_this<GroupDispatche
   void locate(GroupId group);
   void on_located(GroupId group, const absl::StatusOr<GroupLocation>& location);
   void on_absent(GroupId group, const absl::Status& status);
-  void on_opened(GroupId group, GroupPort::ServiceMaker maker, Route route,
+  void on_opened(GroupId group, GroupPort::ServiceMaker maker, GroupRoute route,
                  const absl::StatusOr<AnyNode>& node);
   [[nodiscard]] GroupCalls take(GroupId group);
   void refuse_all(GroupId group, AppendErrorKind kind, const std::string& why,
                   const Payload& hint = {});
-  [[nodiscard]] Route route_to(const std::vector<NodeId>& members, NodeId leader) const;
-  [[nodiscard]] Route all_machines() const;
+  [[nodiscard]] GroupRoute route_to(const std::vector<NodeId>& members, NodeId leader) const;
+  [[nodiscard]] GroupRoute all_machines() const;
 
   const HostCorePtr host_;
   AddressBook& book_;  // The node of group 0 owns it.

@@ -72,11 +72,11 @@ void GroupLane::choose() {
   at_ = std::move(choice.link);
 }
 
-void GroupLane::on(Timestamp now, const Ticket& ticket, client_detail::Answer answer) {
+void GroupLane::on(Timestamp now, const LaneTicket& ticket, client_detail::Answer answer) {
   if (ticket.visit != visit_) return;
   requests_.heard(now);
   answer.number = ticket.number;
-  Route route;
+  GroupRoute route;
   if (!answer.error.has_value()) {
     turns_ = failures_ = 0;
   } else if (from_bytes(answer.value.bytes(), route)) {
@@ -88,7 +88,7 @@ void GroupLane::on(Timestamp now, const Ticket& ticket, client_detail::Answer an
   is_absent_ = false;
 }
 
-bool GroupLane::follow(Timestamp now, std::uint64_t number, const Route& route) {
+bool GroupLane::follow(Timestamp now, std::uint64_t number, const GroupRoute& route) {
   machines_.learn(route);
   members_.clear();
   for (const MachineAddress& member : route.machines) members_.push_back(member.id);

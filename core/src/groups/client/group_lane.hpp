@@ -25,7 +25,7 @@ class GroupLane final : public std::enable_shared_from_this<GroupLane> {
   // Leaves a machine that has failed, and sends what is ready.
   void send(Timestamp now);
   void tick(Timestamp now);
-  void on(Timestamp now, const Ticket& ticket, client_detail::Answer answer);
+  void on(Timestamp now, const LaneTicket& ticket, client_detail::Answer answer);
   void on_denied(Timestamp now, const MachineLink& link, const client_detail::Answer& denial);
 
   [[nodiscard]] GroupId group() const { return group_; }
@@ -40,7 +40,7 @@ class GroupLane final : public std::enable_shared_from_this<GroupLane> {
   void choose();
   void leave(const std::string& why);
   // False if the request has nowhere to go.
-  [[nodiscard]] bool follow(Timestamp now, std::uint64_t number, const Route& route);
+  [[nodiscard]] bool follow(Timestamp now, std::uint64_t number, const GroupRoute& route);
 
   const GroupId group_;
   MachineTable& machines_;

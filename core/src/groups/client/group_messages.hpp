@@ -15,25 +15,25 @@
 
 namespace synod::groups {
 
-// What the name in a request selects. Group 0 is the catalog, which takes only an Order.
-struct Target {
+// What the name in a request selects. Group 0 is the catalog, which takes only a CatalogRequest.
+struct GroupTarget {
   GroupId group;
   bool wants_leader = false;  // Another member shall turn the request away.
 };
 
-[[nodiscard]] inline std::string name_of(const Target& target, const std::string& cluster) {
+[[nodiscard]] inline std::string name_of(const GroupTarget& target, const std::string& cluster) {
   if (target.group == GroupId(0)) return cluster + "/groups";
   return cluster + "/" + std::to_string(target.group.value()) +
          (target.wants_leader ? "/leader" : "");
 }
 
 // Empty unless name_of() gives `name` for this cluster.
-[[nodiscard]] inline std::optional<Target> target_in(std::string_view name,
-                                                     const std::string& cluster) {
+[[nodiscard]] inline std::optional<GroupTarget> target_in(std::string_view name,
+                                                          const std::string& cluster) {
   if (name.size() <= cluster.size()) return std::nullopt;
   std::uint64_t id = 0;
   (void)std::from_chars(name.data() + cluster.size() + 1, name.data() + name.size(), id);
-  const Target target{GroupId(id), name.ends_with("/leader")};
+  const GroupTarget target{GroupId(id), name.ends_with("/leader")};
   return name == name_of(target, cluster) ? std::optional(target) : std::nullopt;
 }
 
@@ -47,7 +47,7 @@ struct MachineAddress {
 };
 
 // Where a group runs. Without machines: it does not exist.
-struct Route {
+struct GroupRoute {
   NodeId from = {};  // The machine that says so.
   NodeId leader = {};
   std::vector<MachineAddress> machines = {};
@@ -55,19 +55,19 @@ struct Route {
   static auto fields(auto& m) { return std::tie(m.from, m.leader, m.machines); }
 };
 
-// The answer to kList is a Route with all machines, and to the others a Verdict.
-enum class Verb : std::uint8_t { kList, kCreate, kRemove };
-constexpr Verb last_of(Verb) { return Verb::kRemove; }
+// The answer to kList is a GroupRoute with all machines, and to the others a CatalogVerdict.
+enum class CatalogVerb : std::uint8_t { kList, kCreate, kRemove };
+constexpr CatalogVerb last_of(CatalogVerb) { return CatalogVerb::kRemove; }
 
-struct Order {
-  Verb verb = Verb::kList;
+struct CatalogRequest {
+  CatalogVerb verb = CatalogVerb::kList;
   GroupId group = {};
   Payload plan = {};  // For kCreate: a GroupPlan.
 
   static auto fields(auto& m) { return std::tie(m.verb, m.group, m.plan); }
 };
 
-struct Verdict {
+struct CatalogVerdict {
   std::uint32_t code = 0;  // An absl::StatusCode.
   Payload text = {};
 

@@ -27,7 +27,7 @@ class MachinesService final : public client_detail::ClientRouter {
     AdminPort::ask(dispatcher_->machines(), line, std::move(done));
   }
   [[nodiscard]] std::uint64_t part_of(const client_detail::Request& request) const override {
-    return target_in(request.name, name()).value_or(Target()).group.value();
+    return target_in(request.name, name()).value_or(GroupTarget()).group.value();
   }
   void route(const client_detail::Request& request, AdminCheck check, Reply reply) override {
     dispatcher_->route(request, check, std::move(reply));

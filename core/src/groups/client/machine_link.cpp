@@ -26,7 +26,8 @@ bool MachineLink::has_room(std::size_t own) const {
   return client_detail::fits_share(own, 1, tickets_.size(), kPortRequestsMax);
 }
 
-void MachineLink::send(client_detail::Request request, const Target& target, Ticket ticket) {
+void MachineLink::send(client_detail::Request request, const GroupTarget& target,
+                       LaneTicket ticket) {
   request.number =
       client_detail::request_number(++count_, client_detail::version_in(request.number));
   request.name = name_of(target, options_.cluster);
@@ -38,7 +39,7 @@ void MachineLink::greet() {
   greeting_ = ++count_;
   greeted_at_ = AsioRuntime::boot_time();
   dialler_.send({greeting_, name_of({}, options_.cluster), ClusterId(), options_.patience,
-                 client_detail::AskRequest{true, to_payload(Order())}},
+                 client_detail::AskRequest{true, to_payload(CatalogRequest())}},
                 " for the list of machines");
 }
 
@@ -110,7 +111,7 @@ void MachineLink::on_answer(client_detail::Answer answer) {
 
 void MachineLink::on_greeted(const client_detail::Answer& answer) {
   greeting_ = 0;
-  Route machines;
+  GroupRoute machines;
   if (!answer.error.has_value() && from_bytes(answer.value.bytes(), machines)) {
     client_.on_machines(shared_from_this(), machines);
   }

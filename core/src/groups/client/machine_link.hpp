@@ -17,7 +17,7 @@ class MachineLink;
 using MachineLinkPtr = std::shared_ptr<MachineLink>;
 
 // Whose request an answer belongs to.
-struct Ticket {
+struct LaneTicket {
   std::weak_ptr<GroupLane> lane;
   std::uint64_t visit = 0;
   std::uint64_t number = 0;  // In that lane.
@@ -32,10 +32,10 @@ class MachineLink final : public std::enable_shared_from_this<MachineLink>,
   class Client {
    public:
     virtual ~Client() = default;
-    virtual void on_answer(const Ticket& ticket, client_detail::Answer answer) = 0;
+    virtual void on_answer(const LaneTicket& ticket, client_detail::Answer answer) = 0;
     // The machine has refused the user, and has read no request of this connection.
     virtual void on_denied(const MachineLink& link, const client_detail::Answer& denial) = 0;
-    virtual void on_machines(const MachineLinkPtr& link, const Route& machines) = 0;
+    virtual void on_machines(const MachineLinkPtr& link, const GroupRoute& machines) = 0;
     // A link has come, gone or recovered. It may be called inside a call, so it acts only later.
     virtual void on_link_changed() = 0;
   };
@@ -50,7 +50,7 @@ class MachineLink final : public std::enable_shared_from_this<MachineLink>,
   // Whether a group with `own` requests in flight may send another, by the port's default limits.
   [[nodiscard]] bool has_room(std::size_t own) const;
   // Requires: is_up().
-  void send(client_detail::Request request, const Target& target, Ticket ticket);
+  void send(client_detail::Request request, const GroupTarget& target, LaneTicket ticket);
   void look();
   // A link at rest keeps no executor busy.
   void set_resting(bool is_resting);
@@ -82,7 +82,7 @@ class MachineLink final : public std::enable_shared_from_this<MachineLink>,
   const ClientOptions& options_;
   Client& client_;
   client_detail::ClientDialler dialler_;
-  std::map<std::uint64_t, Ticket> tickets_;  // By the number on this link.
+  std::map<std::uint64_t, LaneTicket> tickets_;  // By the number on this link.
   std::uint64_t count_ = 0;
   std::uint64_t greeting_ = 0;  // Its number, until it is answered.
   Timestamp greeted_at_;

@@ -48,7 +48,7 @@ MachineTable::Choice MachineTable::next(const std::vector<NodeId>& members,
   return choice;
 }
 
-void MachineTable::learn(const Route& route) {
+void MachineTable::learn(const GroupRoute& route) {
   bool has_replaced = false;
   for (const auto& [id, address] : route.machines) {
     if (address.empty()) continue;
@@ -61,7 +61,7 @@ void MachineTable::learn(const Route& route) {
 }
 
 // A given address may be spelled otherwise than the advertised one, or lead to several machines.
-void MachineTable::learn_all(const MachineLinkPtr& link, const Route& machines) {
+void MachineTable::learn_all(const MachineLinkPtr& link, const GroupRoute& machines) {
   std::erase_if(machines_, [&](const auto& known) {
     const bool is_listed =
         std::ranges::count(machines.machines, known.first, &MachineAddress::id) > 0;

@@ -30,9 +30,9 @@ class MachineTable {
   // The next usable one after `last`, in a ring. No `members`: among all machines.
   [[nodiscard]] Choice next(const std::vector<NodeId>& members, const MachineLinkPtr& last);
   // A link that works stays, even if the route has another address for its machine.
-  void learn(const Route& route);
+  void learn(const GroupRoute& route);
   // `machines` lists all of them, and came over `link`.
-  void learn_all(const MachineLinkPtr& link, const Route& machines);
+  void learn_all(const MachineLinkPtr& link, const GroupRoute& machines);
 
   [[nodiscard]] const std::vector<MachineLinkPtr>& links() const { return links_; }
   void retire();

@@ -27,7 +27,7 @@ class ScriptedRouter final : public ClientRouter {
     return 0;
   }
   void route(const client_detail::Request& request, AdminCheck /*check*/, Reply reply) override {
-    if (request.name == "shop/groups") return reply(to_payload(Route{id_}), nullptr);
+    if (request.name == "shop/groups") return reply(to_payload(GroupRoute{id_}), nullptr);
     if (request.opening() == nullptr) return held_.push_back({request, std::move(reply)});
     reply(client_detail::encode(SessionId{ClusterId(1), {RoundNum(1), 1}}), nullptr);
   }
@@ -77,9 +77,9 @@ class RoutesTest : public ::testing::Test {
                &postscript);
   }
   void send_on(HeldCall call, std::uint64_t from, std::uint64_t leader) {
-    const Route route{NodeId(from),
-                      NodeId(leader),
-                      {{NodeId(1), ports_[1]->address()}, {NodeId(2), ports_[2]->address()}}};
+    const GroupRoute route{NodeId(from),
+                           NodeId(leader),
+                           {{NodeId(1), ports_[1]->address()}, {NodeId(2), ports_[2]->address()}}};
     refuse(std::move(call), AppendErrorKind::kLost, to_payload(route));
   }
   static void accept(HeldCall call) {
@@ -127,10 +127,10 @@ TEST_F(RoutesTest, MembersThatNameEachOtherAreToldToServe) {
 }
 
 TEST_F(RoutesTest, AMemberServesWhileItsLeaderCannotBeReached) {
-  const Route route{NodeId(1),
-                    NodeId(2),
-                    {{NodeId(1), ports_[1]->address()},
-                     {NodeId(2), synod::test::members_on_free_ports(1).front().address}}};
+  const GroupRoute route{NodeId(1),
+                         NodeId(2),
+                         {{NodeId(1), ports_[1]->address()},
+                          {NodeId(2), synod::test::members_on_free_ports(1).front().address}}};
   append();
   refuse(next_at(1), AppendErrorKind::kLost, to_payload(route));
   refuse(next_at(1), AppendErrorKind::kLost, to_payload(route));
@@ -138,9 +138,9 @@ TEST_F(RoutesTest, AMemberServesWhileItsLeaderCannotBeReached) {
 }
 
 TEST(TargetTest, EachHasOneName) {
-  for (const Target target :
-       {Target{GroupId(0)}, Target{GroupId(7)}, Target{GroupId::max(), true}}) {
-    const std::optional<Target> read = target_in(name_of(target, "a/1"), "a/1");
+  for (const GroupTarget target :
+       {GroupTarget{GroupId(0)}, GroupTarget{GroupId(7)}, GroupTarget{GroupId::max(), true}}) {
+    const std::optional<GroupTarget> read = target_in(name_of(target, "a/1"), "a/1");
     ASSERT_TRUE(read.has_value());
     EXPECT_EQ(read->group, target.group);
     EXPECT_EQ(read->wants_leader, target.wants_leader);
